@@ -310,18 +310,22 @@ export class Session {
 			// What was just typed must have arrived. It takes its own way to the simulation.
 			await new Promise((resolve) => setTimeout(resolve, pause));
 			this.asksAgain = false;
-			const { life } = this;
 			const begun = performance.now();
-			try {
-				const recorded = await this.source.recording();
-				if (life === this.life && this.phase === 'live') this.recorded = recorded;
-				this.onChange();
-			} catch {
-				// The simulation has stopped, and the page says so.
-			}
+			await this.askOnce();
 			pause = Math.min(1000, Math.max(ARRIVAL_MS, (performance.now() - begun) * RECORDING_SHARE));
 		}
 		this.isAsking = false;
+	}
+
+	private async askOnce(): Promise<void> {
+		const { life } = this;
+		try {
+			const recorded = await this.source.recording();
+			if (life === this.life && this.phase === 'live') this.recorded = recorded;
+			this.onChange();
+		} catch {
+			// The simulation has stopped, and the page says so.
+		}
 	}
 
 	/** The cluster at the moment in view. */
@@ -378,13 +382,13 @@ export class Session {
 	}
 
 	/** Takes over a new branch: everything is as it was at its beginning. */
-	adopt({ t, view, lesson, output }: Past, recording: Recording): void {
+	adopt({ t, seq = Infinity, view, lesson, output }: Past, recording: Recording): void {
 		const step = this.presentLesson?.current ?? -1;
 		this.life++;
 		this.begun = { ...this.begun!, recording };
 		this.recorded = recording;
 		this.typed = [];
-		this.past = new StoryEvents(this.past.events.filter((event) => event.t <= t));
+		this.past = new StoryEvents(this.past.events.filter((event) => event.t <= t && event.seq <= seq));
 		this.told = undefined;
 		this.known = { cluster: revived(view!), timeline: timelineAt(this.past.events, t) };
 		this.newest = this.past.events.findLast(isTelling);
@@ -585,7 +589,13 @@ export class Session {
 	};
 	run = (machine: string, command: string): Promise<RunResult> =>
 		this.recordedBy(() => this.source.run(machine, command));
-	fault = (text: string): Promise<{ error?: string }> => this.recordedBy(() => this.source.fault(text));
+	fault = (text: string): Promise<{ error?: string }> =>
+		this.recordedBy(async () => {
+			const result = await this.source.fault(text);
+			// Keys are stored without waiting for the simulation, but only it knows whether this is a fault.
+			await this.askOnce();
+			return result;
+		});
 	recording = (): Promise<Recording> => this.source.recording();
 	snapshot = (): Promise<unknown> => this.source.snapshot();
 	hash = (): Promise<string> => this.source.hash();

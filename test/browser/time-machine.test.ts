@@ -208,6 +208,35 @@ describe('changing the past', () => {
 		await isPast(page, false);
 	});
 
+	it('undoes, names and keeps what is done while time is paused', async () => {
+		const page = await busySandbox();
+		const faults = async (): Promise<string[]> => {
+			const { inputs } = await page.evaluate(() => window.swarmlab.recording());
+			return inputs.flatMap((input) => (input.type === 'fault' ? input.text : []));
+		};
+		const undo = page.getByRole('button', { name: timeMachine.undo });
+		await pauseClock(page);
+		await page.evaluate(() => window.swarmlab.fault('power off wrk2'));
+		await page.evaluate(() => window.swarmlab.fault('power off mgr2'));
+		await undo.click();
+		await page.getByRole('button', { name: timeMachine.open(2) }).waitFor();
+		await expect.poll(faults).toEqual(['power off wrk1', 'power off wrk2']);
+		await page.evaluate(() => window.swarmlab.fault('power off mgr3'));
+		await undo.click();
+		await page.getByRole('button', { name: timeMachine.open(3) }).waitFor();
+		await Promise.all([
+			page.waitForEvent('load'),
+			page.evaluate(() => void window.swarmlab.fault('power on wrk1').then(() => location.reload()))
+		]);
+		await waitForPage(page);
+		await expect.poll(faults).toEqual(['power off wrk1', 'power off wrk2', 'power on wrk1']);
+		await page.getByRole('button', { name: timeMachine.open(3) }).click();
+		const tree = page.getByRole('dialog', { name: branches.title }).getByRole('checkbox');
+		await expect
+			.poll(() => tree.evaluateAll((boxes) => boxes.map((box) => box.getAttribute('aria-label')?.split(': ')[1])))
+			.toEqual(['power off mgr2', 'power off mgr3', 'power on wrk1']);
+	});
+
 	it('survives a reload with all its branches', async () => {
 		const page = await busySandbox();
 		await page.getByRole('button', { name: timeMachine.undo }).click();

@@ -44,9 +44,9 @@ export function createLiveSource(): Source {
 		fault: (text) => api.fault(text),
 		enterStep: (index) => void api.enterStep(index),
 		look: (look) => api.look(look),
-		branch(at) {
+		branch(at, staying) {
 			awaited++;
-			return api.branch(at);
+			return api.branch(at, staying);
 		},
 		beside: (recording, at) => api.beside(recording, at),
 		lastAct: () => api.lastAct(),

@@ -12,7 +12,7 @@ import type {
 	Status,
 	Stopped
 } from '../worker/protocol.ts';
-import type { Recording } from '../../core/world/recording.ts';
+import type { Input, Recording } from '../../core/world/recording.ts';
 import type { PageRequest, PageResult } from '../../core/world/world.ts';
 
 /** Where a trace comes from. The page does not know whether a world is running behind it or a recording is read. */
@@ -32,7 +32,7 @@ export interface Source {
 	fault(text: string): Promise<{ error?: string }>;
 	enterStep(index: number): void;
 	look(look: Look): Promise<Past>;
-	branch(at: number): Promise<Past>;
+	branch(at: number, staying?: readonly Input[]): Promise<Past>;
 	beside(recording: Recording, at: number): Promise<Past>;
 	lastAct(): Promise<LastAct | undefined>;
 	recording(): Promise<Recording>;

@@ -1,7 +1,7 @@
 import { isNoise } from '../../core/sim/trace.ts';
 import { revived } from '../../core/view/revive.ts';
 import type { ClusterView, SeenEvent } from '../../core/view/cluster.ts';
-import type { Recording } from '../../core/world/recording.ts';
+import type { Input, Recording } from '../../core/world/recording.ts';
 import { isTelling } from '../explanation/story-events.ts';
 import { timelineAt, type Known } from '../known.ts';
 import type { Session } from '../session.svelte.ts';
@@ -205,7 +205,7 @@ export class TimeMachine {
 			if (!act || session.begun !== begun) return false;
 			// It's in view at once; the simulation needs a moment to get there.
 			await this.look(act.t - 1);
-			const left = await this.branchAt(act.t - 1);
+			const left = await this.branchAt(act.t - 1, act.before);
 			this.undone = [...this.undone, left];
 			if (act.typedOn !== undefined) this.source.input(act.typedOn, CLEAR_LINE);
 			session.noteChange();
@@ -251,15 +251,15 @@ export class TimeMachine {
 	}
 
 	/** @returns the branch that was left */
-	private async branchAt(t: number): Promise<Branch> {
+	private async branchAt(t: number, staying: readonly Input[] = []): Promise<Branch> {
 		const { session } = this;
 		this.pause();
 		const present = await this.present();
-		const past = await this.source.branch(t);
+		const past = await this.source.branch(t, staying);
 		const left = this.branches.leave(present);
 		this.texts.clear();
 		session.adopt(past, await this.source.recording());
-		this.branches.begin(past.t, left);
+		this.branches.begin({ t: past.t, seq: past.seq ?? session.past.events.at(-1)?.seq ?? 0 }, left);
 		return left;
 	}
 

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { LessonState } from '../../core/lesson/runner.ts';
 import type { PageRequest, PageResult } from '../../core/world/world.ts';
-import type { Recording } from '../../core/world/recording.ts';
+import type { Input, Recording } from '../../core/world/recording.ts';
 import { FRAME_MS, Frames } from './frames.ts';
 import type { History } from './history.ts';
 import type { Host } from './host.ts';
@@ -138,9 +138,10 @@ export class Driver {
 
 	/**
 	 * Goes back to a moment: what came after it hasn't happened. Whoever calls this has kept the recording.
+	 * @param staying the first inputs of the next millisecond, which the branch has, too
 	 * @returns how everything is there; what happens next is told as usual
 	 */
-	async branch(at: number): Promise<Past> {
+	async branch(at: number, staying: readonly Input[] = []): Promise<Past> {
 		// From here on, all that's told is of the branch, also that it can't be made. Until it's there, only the time is told.
 		this.pause();
 		this.host.post({ type: 'started' });
@@ -166,6 +167,9 @@ export class Driver {
 		const { world } = life;
 		const history = historyOf(this.theLife()).upTo(world.sim.now, world.view);
 		life.history = history;
+		for (const input of staying) world.plan(input);
+		while (staying.length > 0 && this.guard(() => world.sim.runUntil(at + 1)) === false) await this.rest();
+		if (generation !== this.generation) throw new Error('another world was started');
 		this.leave();
 		this.frames.clear();
 		life.tell(this.frames);
@@ -173,6 +177,7 @@ export class Driver {
 		this.anchor();
 		return {
 			t: world.sim.now,
+			seq: world.sim.trace.count,
 			view: world.view,
 			lesson: life.lesson?.state,
 			output: textsOf(

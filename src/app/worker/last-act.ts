@@ -1,26 +1,32 @@
 import type { CommandView } from '../../core/view/cluster.ts';
-import type { Recording } from '../../core/world/recording.ts';
+import type { Input, Recording } from '../../core/world/recording.ts';
 
 /** Something that can be undone. */
 export interface LastAct {
 	/** Virtual millisecond in which it came. */
 	t: number;
+	/** What came before it in the same millisecond, and stays. While time is paused, that's everything since the pause. */
+	before: Input[];
 	/** The machine on whose terminal it was typed. Its prompt still has the line when one goes back. */
 	typedOn?: string;
 }
 
 /** The last command or fault. @param commands those that have begun */
 export function lastAct({ inputs }: Recording, commands: readonly CommandView[]): LastAct | undefined {
-	const fault = inputs.findLast(({ type }) => type === 'fault');
 	const command = commands.findLast(({ line }) => line !== 'undo');
-	const given =
-		command &&
-		inputs.findLast(
-			(input) =>
-				input.t <= command.at &&
-				((input.type === 'key' && input.machine === command.machine && /[\r\n]/.test(input.data)) ||
-					(input.type === 'run' && input.machine === command.machine))
-		);
-	if (!given || (fault && fault.t > given.t)) return fault && { t: fault.t };
-	return { t: given.t, ...(given.type === 'key' && { typedOn: given.machine }) };
+	const isAct = (input: Input): boolean => {
+		if (input.type === 'fault') return true;
+		if (!command || input.t > command.at) return false;
+		if (input.type === 'run') return input.machine === command.machine;
+		return input.type === 'key' && input.machine === command.machine && /[\r\n]/.test(input.data);
+	};
+	const place = inputs.findLastIndex(isAct);
+	const act = inputs[place];
+	if (!act) return undefined;
+	const before = inputs.slice(0, place).filter(({ t }) => t === act.t);
+	if (act.type !== 'key') return { t: act.t, before };
+	// Lines that were typed in one go are undone together: the last of them may be `undo` itself.
+	const isTypedThere = (input: Input): boolean => input.type === 'key' && input.machine === act.machine;
+	const typedFrom = before.findLastIndex((input) => !isTypedThere(input) && input.type !== 'size') + 1;
+	return { t: act.t, before: before.slice(0, typedFrom), typedOn: act.machine };
 }

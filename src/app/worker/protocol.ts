@@ -4,7 +4,7 @@ import type { Titles } from '../../core/lesson/export/titles.ts';
 import type { Language, Lesson } from '../../core/lesson/lesson-types.ts';
 import type { LessonState } from '../../core/lesson/runner.ts';
 import type { ClusterView, SeenEvent } from '../../core/view/cluster.ts';
-import type { Recording } from '../../core/world/recording.ts';
+import type { Input, Recording } from '../../core/world/recording.ts';
 import type { PageRequest, PageResult } from '../../core/world/world.ts';
 import type { LastAct } from './last-act.ts';
 
@@ -85,6 +85,8 @@ export interface Look {
 /** Everything as it was at the end of a virtual millisecond. */
 export interface Past {
 	t: number;
+	/** Number of the last event, where a branch begins. More can happen in the same millisecond. */
+	seq?: number;
 	/** The facts of a ClusterView, without its methods (core/view/revive.ts); or else `events`. */
 	view?: ClusterView;
 	/** What has happened since the moment that the page shows already. */
@@ -120,8 +122,8 @@ export interface WorkerApi {
 	fault(text: string): Promise<{ error?: string }>;
 	enterStep(index: number): void;
 	look(look: Look): Past;
-	/** Makes the past the present: what came after this virtual millisecond hasn't happened. */
-	branch(at: number): Promise<Past>;
+	/** Makes the past the present: what came after this virtual millisecond hasn't happened, except for `staying`, in the next one. */
+	branch(at: number, staying?: readonly Input[]): Promise<Past>;
 	/** A moment of another recording that begins like this one. */
 	beside(recording: Recording, at: number): Promise<Past>;
 	lastAct(): LastAct | undefined;

@@ -52,7 +52,7 @@ export function simulate(endpoint?: Endpoint, after = later): () => void {
 		fault: (text) => driver.fault(text),
 		enterStep: (index) => driver.enterStep(index),
 		look: (look) => driver.look(look),
-		branch: (at) => driver.branch(at),
+		branch: (at, staying) => driver.branch(at, staying),
 		beside: (recording, at) => driver.beside(recording, at),
 		lastAct: () => driver.lastAct(),
 		recording: () => driver.recording(),

@@ -1,6 +1,13 @@
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { Moment } from '../timeline.ts';
 
+/** Where two branches part. While time is paused, both go on in the same millisecond, so only the events tell them apart. */
+interface Parting {
+	t: number;
+	/** Number of the last event that both have. */
+	seq: number;
+}
+
 /** One course that a session has taken. */
 export interface Branch {
 	id: number;
@@ -9,7 +16,7 @@ export interface Branch {
 	/** Its commands, faults and steps (timeline.ts). */
 	moments: readonly Moment[];
 	/** The branch that it parted from, and when. */
-	from: { id: number; t: number } | undefined;
+	from: (Parting & { id: number }) | undefined;
 	recording: Recording;
 	/** Which commands of the lesson were clicked (lesson/step-run.ts). */
 	clicks: Record<string, string>;
@@ -47,19 +54,19 @@ export class Branches {
 		return left;
 	}
 
-	/** A new branch begins at `t`, after another one was left there. */
-	begin(t: number, left: Branch): void {
+	/** A new branch begins, after another one was left there. */
+	begin(at: Parting, left: Branch): void {
 		const id = Math.max(left.id, ...this.others.map((branch) => branch.id)) + 1;
-		this.current = { id, name: '', from: this.parentAt(left, t) };
+		this.current = { id, name: '', from: this.parentAt(left, at) };
 		this.shared.clear();
 	}
 
-	/** Where a branch that begins at `t` has parted: from `branch`, or from an earlier one if nothing of `branch` is in it. */
-	private parentAt(branch: Branch, t: number): Branch['from'] {
+	/** Where a new branch has parted: from `branch`, or from an earlier one if nothing of `branch` is in it. */
+	private parentAt(branch: Branch, at: Parting): Branch['from'] {
 		const { from } = branch;
-		if (!from || (t >= from.t && isWorthKeeping(branch))) return { id: branch.id, t };
+		if (!from || (at.seq >= from.seq && isWorthKeeping(branch))) return { ...at, id: branch.id };
 		const parent = this.others.find(({ id }) => id === from.id);
-		return parent ? this.parentAt(parent, Math.min(t, from.t)) : { id: branch.id, t };
+		return parent ? this.parentAt(parent, at.seq < from.seq ? at : from) : { ...at, id: branch.id };
 	}
 
 	/** Shows one of the others. */
@@ -107,11 +114,11 @@ export class Branches {
 }
 
 /** What's left without anything done in it is a part of the branch that it parted from. */
-const isWorthKeeping = (branch: Branch): boolean => !branch.from || firstAct(branch) !== '';
+const isWorthKeeping = (branch: Branch): boolean => !branch.from || actsOf(branch).length > 0;
 
-/** The first command or fault after a branch parted from another one. */
-export function firstAct({ moments, from }: Pick<Branch, 'moments' | 'from'>): string {
-	return moments.find(({ kind, t }) => kind !== 'step' && t > (from?.t ?? -1))?.text ?? '';
+/** The commands and faults after a branch parted from another one. */
+export function actsOf({ moments, from }: Pick<Branch, 'moments' | 'from'>): Moment[] {
+	return moments.filter(({ kind, seq }) => kind !== 'step' && seq > (from?.seq ?? 0));
 }
 
 function sameInputs(one: readonly Input[], other: readonly Input[]): number {

@@ -1,5 +1,5 @@
 import type { Moment } from '../timeline.ts';
-import { firstAct, type Branch } from './branches.svelte.ts';
+import { actsOf, type Branch } from './branches.svelte.ts';
 
 /** A branch as a line from top to bottom. Times are virtual milliseconds. */
 export interface TreeLine {
@@ -23,7 +23,6 @@ export function treeOf(branches: readonly Branch[]): TreeLine[] {
 	const lines: TreeLine[] = [];
 	for (const branch of branches.toSorted((a, b) => a.id - b.id)) {
 		const from = branch.from?.t ?? 0;
-		const marks = branch.moments.filter(({ kind, t }) => kind !== 'step' && t > from);
 		lines.push({
 			id: branch.id,
 			letter: letterOf(lines.length),
@@ -32,7 +31,7 @@ export function treeOf(branches: readonly Branch[]): TreeLine[] {
 			from,
 			to: Math.max(from, branch.recording.end),
 			parent: branch.from && lines.find(({ id }) => id === branch.from?.id)?.column,
-			marks,
+			marks: actsOf(branch),
 			commands: branch.moments.filter(({ kind }) => kind === 'command').length
 		});
 	}
@@ -45,11 +44,9 @@ const letterOf = (n: number): string =>
 
 /** The first thing that only this branch has: others may have parted from it later than it began. */
 function ownAct(branch: Branch, all: readonly Branch[]): string {
-	const children = all.flatMap(({ from }) => (from?.id === branch.id ? from.t : []));
-	const since = Math.min(...children);
-	return (
-		branch.moments.find(({ kind, t }) => kind !== 'step' && children.length > 0 && t > since)?.text ?? firstAct(branch)
-	);
+	const since = Math.min(...all.flatMap(({ from }) => (from?.id === branch.id ? from.seq : [])));
+	const acts = actsOf(branch);
+	return (acts.find(({ seq }) => seq > since) ?? acts[0])?.text ?? '';
 }
 
 /** 'service scale web=5' out of 'mgr1$ docker service scale web=5'. A command of several lines becomes one. */
