@@ -18,11 +18,37 @@ async function saved(page: Page, name: string): Promise<string> {
 	return textOf(download);
 }
 
+/** Saves a diagram, and looks at it as other programs do. */
+async function drawing(page: Page, diagram: string): Promise<string> {
+	mkdirSync(OUTPUT, { recursive: true });
+	await page.getByRole('tab', { name: diagram, exact: true }).click();
+	await page.getByRole('button', { name: en.top.share }).click();
+	await page.getByRole('button', { name: exportTexts.saveAs }).click();
+	const svg = await saved(page, exportTexts.svg(diagram));
+	writeFileSync(join(OUTPUT, `${diagram}.svg`), svg);
+	expect(svg).not.toMatch(/ opacity="0"|var\(|light-dark|class=|style=|NaN|undefined|foreignObject|color\(/);
+	// As an image, it has nothing but itself, and the browser refuses it if it isn't valid.
+	const other = await page.context().newPage();
+	await other.setContent('<img alt="">');
+	const size = await other.evaluate(async (text) => {
+		const image = document.querySelector('img')!;
+		image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;
+		await image.decode();
+		return { width: image.width, height: image.height };
+	}, svg);
+	expect(size.width, diagram).toBeGreaterThan(300);
+	expect(size.height, diagram).toBeGreaterThan(100);
+	await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
+	await other.close();
+	await page.keyboard.press('Escape');
+	return svg;
+}
+
 describe('"Save as"', () => {
 	it('saves the session as a script, as Markdown and for asciinema, and the diagram as a drawing', async () => {
-		mkdirSync(OUTPUT, { recursive: true });
 		const page = await site.open('#/sandbox', { colorScheme: 'dark' });
-		await startSandbox(page, 1, 1);
+		await startSandbox(page, 3, 1);
+		await page.evaluate(() => window.swarmlab.speed(10));
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'docker service create --name web --replicas 3 -p 80:80 nginx');
 		await prompted(page, 'mgr1');
@@ -37,28 +63,16 @@ describe('"Save as"', () => {
 		const cast = await saved(page, exportTexts.cast);
 		expect(JSON.parse(cast.split('\n')[0]!)).toMatchObject({ version: 2 });
 
-		for (const diagram of ['Replicas', 'Raft', 'Ingress']) {
-			await page.keyboard.press('Escape');
-			await page.getByRole('tab', { name: diagram }).click();
-			await page.getByRole('button', { name: en.top.share }).click();
-			await page.getByRole('button', { name: exportTexts.saveAs }).click();
-			const svg = await saved(page, exportTexts.svg(diagram));
-			writeFileSync(join(OUTPUT, `${diagram}.svg`), svg);
-			expect(svg).toContain('mgr1</text>');
-			expect(svg).not.toMatch(/ opacity="0"|var\(|light-dark|class=|style=|NaN|undefined/);
-			// As an image, it has nothing but itself, and the browser refuses it if it isn't valid.
-			const other = await page.context().newPage();
-			await other.setContent('<img alt="">');
-			const size = await other.evaluate(async (text) => {
-				const image = document.querySelector('img')!;
-				image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;
-				await image.decode();
-				return { width: image.width, height: image.height };
-			}, svg);
-			expect(size.width, diagram).toBeGreaterThan(300);
-			expect(size.height, diagram).toBeGreaterThan(100);
-			await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
-			await other.close();
-		}
+		await page.keyboard.press('Escape');
+		for (const diagram of ['Replicas', 'Raft', 'Ingress', 'Messages'])
+			expect(await drawing(page, diagram), diagram).toContain('mgr1</text>');
+		const networks = await drawing(page, 'Networks');
+		for (const text of ['mgr1', 'ingress', '10.0.0.0/24', 'web.3']) expect(networks).toContain(`>${text}</text>`);
+	});
+
+	it("saves the diagrams of 2014's Swarm", async () => {
+		const page = await site.open('#/lesson/classic-swarm/filters');
+		for (const diagram of ['Swarm', 'Scheduling', 'Discovery'])
+			expect(await drawing(page, diagram), diagram).toMatch(/<text[^>]*>[^<]*(node-1|192\.168)/);
 	});
 });

@@ -1,7 +1,6 @@
 <!-- @component "Save as": the session in view as a script, a transcript or a terminal recording, and the open diagram. -->
 <script lang="ts">
 	import type { ExportForm } from '../../core/lesson/export/export-session.ts';
-	import type { DiagramName } from '../../core/lesson/lesson-types.ts';
 	import { titlesOf } from '../../core/lesson/export/titles.ts';
 	import { download } from '../download.ts';
 	import Icon from '../icons/Icon.svelte';
@@ -10,9 +9,6 @@
 	import { startWorker } from '../worker/client.ts';
 	import { EXPORT_WORDS } from './export-words.ts';
 	import { standaloneSvg } from './standalone-svg.ts';
-
-	/** The others are tables. */
-	const DRAWN: ReadonlySet<DiagramName> = new Set(['replicas', 'raft', 'ingress', 'classic', 'schedule']);
 
 	// The menu stays open, because somebody may want more than one file.
 	let { close: _close }: { close: () => void } = $props();
@@ -28,7 +24,7 @@
 
 	/** What a standalone Swarm did can't be repeated on real machines. */
 	let forms = $derived<ExportForm[]>(session.shape?.classic === undefined ? ['sh', 'md', 'cast'] : ['md', 'cast']);
-	let Diagram = $derived(DRAWN.has(app.focus) ? BENCH.now?.diagramComponent(app.focus) : undefined);
+	let Diagram = $derived(BENCH.now?.diagramComponent(app.focus));
 	let diagramName = $derived(BENCH.now?.nameOf(app.focus, app.language) ?? '');
 	let fileName = $derived(session.begun?.lesson?.id ?? 'swarmlab');
 
@@ -76,9 +72,7 @@
 					else animation.cancel();
 				}
 			}
-			const svg = picture?.querySelector<SVGSVGElement>('svg[role="graphics-document"]');
-			if (!svg) throw new Error('nothing is drawn');
-			return standaloneSvg(svg, diagramName, getComputedStyle(picture!).backgroundColor);
+			return standaloneSvg(picture!, diagramName);
 		} finally {
 			isDrawing = false;
 		}

@@ -1,105 +1,37 @@
-const NAMESPACE = 'http://www.w3.org/2000/svg';
-const MARGIN = 12;
-/** Typefaces that computers have. */
-const FONTS = {
-	sans: "Arial, Helvetica, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif",
-	mono: "Menlo, Consolas, 'DejaVu Sans Mono', 'Courier New', monospace"
-};
+import { copyOf, svgElement } from './svg-copy.ts';
+import { tracedHtml } from './traced-html.ts';
 
-/** Properties that a drawing gets from the page's styles, with what they are if nobody says anything. */
-const STYLES: Readonly<Record<string, string>> = {
-	fill: 'rgb(0, 0, 0)',
-	'fill-opacity': '1',
-	stroke: 'none',
-	'stroke-width': '1px',
-	'stroke-opacity': '1',
-	'stroke-dasharray': 'none',
-	'stroke-dashoffset': '0px',
-	'stroke-linecap': 'butt',
-	'stroke-linejoin': 'miter',
-	'paint-order': 'normal',
-	opacity: '1',
-	visibility: 'visible',
-	'font-size': '',
-	'font-weight': '400',
-	'font-style': 'normal',
-	'letter-spacing': 'normal',
-	'text-anchor': 'start',
-	'dominant-baseline': 'auto',
-	transform: 'none'
-};
-/** Those that an element takes from the one around it, if it has none of its own. */
-const INHERITED = new Set(Object.keys(STYLES).filter((name) => name !== 'opacity' && name !== 'transform'));
-/** Sizes and places that styles can set, too, except those of texts. */
-const GEOMETRY = ['x', 'y', 'width', 'height', 'cx', 'cy', 'r', 'rx', 'ry'] as const;
+const MARGIN = 12;
 
 /**
- * A drawing as a file of its own, which looks the same without the page's styles.
- * @param svg on the page, in light colours
- * @param background a colour
+ * A diagram as a file of its own, which looks the same without the page's styles.
+ * @param picture has it on the page, in light colours
  */
-export function standaloneSvg(svg: SVGSVGElement, title: string, background: string): string {
-	const copy = copyOf(svg, undefined);
-	const box = svg.getBBox();
-	const left = Math.floor(Math.min(0, box.x) - MARGIN);
-	const top = Math.floor(Math.min(0, box.y) - MARGIN);
-	const width = Math.ceil(box.x + box.width + MARGIN) - left;
-	const height = Math.ceil(box.y + box.height + MARGIN) - top;
-	copy.setAttribute('viewBox', `${left} ${top} ${width} ${height}`);
-	copy.setAttribute('width', String(width));
-	copy.setAttribute('height', String(height));
-	copy.setAttribute('role', 'img');
-	const name = document.createElementNS(NAMESPACE, 'title');
-	name.textContent = title;
-	const paper = document.createElementNS(NAMESPACE, 'rect');
-	for (const [key, value] of Object.entries({ x: left, y: top, width, height, fill: background }))
-		paper.setAttribute(key, String(value));
-	copy.prepend(name, paper);
-	return `<?xml version="1.0" encoding="UTF-8"?>\n${new XMLSerializer().serializeToString(copy)}\n`;
+export function standaloneSvg(picture: HTMLElement, title: string): string {
+	const { svg, box } = drawingOf(picture);
+	const x = Math.floor(box.x - MARGIN);
+	const y = Math.floor(box.y - MARGIN);
+	const width = Math.ceil(box.right + MARGIN) - x;
+	const height = Math.ceil(box.bottom + MARGIN) - y;
+	svg.setAttribute('viewBox', `${x} ${y} ${width} ${height}`);
+	svg.setAttribute('width', String(width));
+	svg.setAttribute('height', String(height));
+	svg.setAttribute('role', 'img');
+	const fill = getComputedStyle(picture).backgroundColor;
+	svg.prepend(svgElement('title', {}, title), svgElement('rect', { x, y, width, height, fill }));
+	return `<?xml version="1.0" encoding="UTF-8"?>\n${new XMLSerializer().serializeToString(svg)}\n`;
 }
 
-function copyOf(element: SVGElement, around: CSSStyleDeclaration | undefined): SVGElement {
-	const copy = document.createElementNS(NAMESPACE, element.localName);
-	const style = getComputedStyle(element);
-	for (const { name, value } of element.attributes)
-		if (!/^(class|style|tabindex|role|on.*|aria-.*|data-.*)$/.test(name)) copy.setAttribute(name, value);
-	for (const [name, usual] of Object.entries(STYLES)) {
-		// Patterns have one of another name.
-		if (name === 'transform' && !(element instanceof SVGGraphicsElement)) continue;
-		const value = style.getPropertyValue(name);
-		const before = INHERITED.has(name) && around ? around.getPropertyValue(name) : usual;
-		if (value !== before)
-			copy.setAttribute(name, name === 'transform' ? transformOf(element, value) : plainValue(value));
-		else copy.removeAttribute(name);
+/** @returns also where its content is */
+function drawingOf(picture: HTMLElement): { svg: SVGElement; box: DOMRect } {
+	const drawing = picture.querySelector<SVGSVGElement>('svg[role="graphics-document"]');
+	if (drawing) {
+		const { x, y, width, height } = drawing.getBBox();
+		const [left, top] = [Math.min(0, x), Math.min(0, y)];
+		return { svg: copyOf(drawing), box: new DOMRect(left, top, x + width - left, y + height - top) };
 	}
-	// An attribute stays as it was where no style says otherwise.
-	if (style.transform === 'none' && element.hasAttribute('transform'))
-		copy.setAttribute('transform', element.getAttribute('transform')!);
-	for (const name of GEOMETRY) {
-		const value = style.getPropertyValue(name);
-		if (!(element instanceof SVGTextContentElement) && element.hasAttribute(name) && /^-?[\d.]+px$/.test(value))
-			copy.setAttribute(name, value.slice(0, -2));
-	}
-	if (!around || style.fontFamily !== around.fontFamily)
-		copy.setAttribute('font-family', /mono/i.test(style.fontFamily) ? FONTS.mono : FONTS.sans);
-	for (const child of element.childNodes) {
-		if (child instanceof Text) copy.append(child.data);
-		else if (child instanceof SVGElement && isSeen(child)) copy.append(copyOf(child, style));
-	}
-	return copy;
-}
-
-function isSeen(element: SVGElement): boolean {
-	return element.closest('defs') !== null || getComputedStyle(element).display !== 'none';
-}
-
-/** `url("#id")` needs no quotes, and other programs don't know lengths like `1px` everywhere. */
-function plainValue(value: string): string {
-	return value.replace(/url\("([^"]*)"\)/g, 'url($1)').replace(/(\d)px\b/g, '$1');
-}
-
-/** In attributes, a transform has its origin at 0 0. */
-function transformOf(element: SVGElement, value: string): string {
-	const [x = 0, y = 0] = getComputedStyle(element).transformOrigin.split(' ').map(parseFloat);
-	return x === 0 && y === 0 ? value : `translate(${x} ${y}) ${value} translate(${-x} ${-y})`;
+	const { x, y } = picture.getBoundingClientRect();
+	const traced = [...picture.children].flatMap(tracedHtml);
+	const svg = svgElement('svg', {}, svgElement('g', { transform: `translate(${-x} ${-y})` }, ...traced));
+	return { svg, box: new DOMRect(0, 0, picture.scrollWidth, picture.scrollHeight) };
 }

@@ -1,0 +1,114 @@
+import { copyOf, fontOf, isSeen, plainValue, svgElement } from './svg-copy.ts';
+
+/** What only makes sense on the page. */
+const LEFT_OUT = 'button, input, select, label, fieldset, .visually-hidden';
+const SIDES = ['top', 'right', 'bottom', 'left'] as const;
+
+/**
+ * Draws what a piece of HTML shows: its boxes, its text, and the drawings in it. Some diagrams leave their layout to the browser,
+ * and programs other than browsers can't show HTML inside SVG.
+ * @returns in the coordinates of the viewport
+ */
+export function tracedHtml(element: Element): SVGElement[] {
+	if (!isSeen(element) || element.matches(LEFT_OUT)) return [];
+	const { x, y, width, height } = element.getBoundingClientRect();
+	if (element instanceof SVGSVGElement) return [svgElement('svg', { x, y, width, height }, copyOf(element))];
+	const style = getComputedStyle(element);
+	const content = [...element.childNodes].flatMap((child) => {
+		if (child instanceof Text) return linesOf(child).map((line) => textOf(line, style));
+		return child instanceof Element ? tracedHtml(child) : [];
+	});
+	// What has been scrolled away stays out of the picture.
+	const viewBox = `${x} ${y} ${width} ${height}`;
+	const inView = element.scrollTop > 0 ? [svgElement('svg', { x, y, width, height, viewBox }, ...content)] : content;
+	return [...boxOf(new DOMRect(x, y, width, height), style), ...inView, ...markOf(element)];
+}
+
+function boxOf(box: DOMRect, style: CSSStyleDeclaration): SVGElement[] {
+	const { x, y, width, height, right, bottom } = box;
+	const radius = style.borderTopLeftRadius;
+	const rx = Math.min(height / 2, parseFloat(radius) * (radius.endsWith('%') ? width / 100 : 1));
+	const shapes: SVGElement[] = [];
+	if (style.backgroundColor !== 'rgba(0, 0, 0, 0)')
+		shapes.push(svgElement('rect', { x, y, width, height, rx, fill: plainValue(style.backgroundColor) }));
+	const [, colour, stripe] = /^(.+) ([\d.]+)px 0px 0px 0px inset$/.exec(style.boxShadow) ?? [];
+	if (colour && stripe) shapes.push(svgElement('rect', { x, y, width: stripe, height, fill: plainValue(colour) }));
+	const borders = SIDES.flatMap((side) => {
+		const thickness = parseFloat(style.getPropertyValue(`border-${side}-width`));
+		const pen = {
+			fill: 'none',
+			stroke: plainValue(style.getPropertyValue(`border-${side}-color`)),
+			'stroke-width': thickness,
+			...(style.getPropertyValue(`border-${side}-style`) === 'dashed' && { 'stroke-dasharray': '4 3' })
+		};
+		return thickness > 0 ? { side, half: thickness / 2, pen } : [];
+	});
+	if (borders.length === SIDES.length) {
+		const { half, pen } = borders[0]!;
+		const inner = { x: x + half, y: y + half, width: width - 2 * half, height: height - 2 * half };
+		return [...shapes, svgElement('rect', { ...inner, rx, ...pen })];
+	}
+	const lines = borders.map(({ side, half, pen }) => {
+		const d = {
+			top: `M${x} ${y + half}h${width}`,
+			right: `M${right - half} ${y}v${height}`,
+			bottom: `M${x} ${bottom - half}h${width}`,
+			left: `M${x + half} ${y}v${height}`
+		}[side];
+		return svgElement('path', { d, ...pen });
+	});
+	return [...shapes, ...lines];
+}
+
+/** What styles have put onto an element, such as a stop on a line. */
+function markOf(element: Element): SVGElement[] {
+	const style = getComputedStyle(element, '::after');
+	if (style.content !== '""' || style.position !== 'absolute') return [];
+	const { x, y } = element.getBoundingClientRect();
+	const left = x + element.clientLeft + parseFloat(style.left);
+	const top = y + element.clientTop + parseFloat(style.top);
+	return boxOf(new DOMRect(left, top, parseFloat(style.width), parseFloat(style.height)), style);
+}
+
+interface Line {
+	text: string;
+	box: DOMRect;
+}
+
+/** Where the browser has broken a text into lines. */
+function linesOf(text: Text): Line[] {
+	const range = new Range();
+	const boxFrom = (start: number, end: number): DOMRect => {
+		range.setStart(text, start);
+		range.setEnd(text, end);
+		return range.getBoundingClientRect();
+	};
+	const lines: { start: number; end: number; top: number }[] = [];
+	for (const { index, 0: letter } of text.data.matchAll(/\S/gu)) {
+		const end = index + letter.length;
+		const { top, height } = boxFrom(index, end);
+		const line = lines.at(-1);
+		if (line && top < line.top + height / 2) line.end = end;
+		else lines.push({ start: index, end, top });
+	}
+	return lines.map(({ start, end }) => ({
+		text: text.data.slice(start, end).replace(/\s+/g, ' '),
+		box: boxFrom(start, end)
+	}));
+}
+
+function textOf({ text, box }: Line, style: CSSStyleDeclaration): SVGElement {
+	const size = parseFloat(style.fontSize);
+	const attributes = {
+		x: box.x,
+		y: box.y + box.height / 2 + size * 0.35,
+		// The reader's fonts may be wider.
+		textLength: box.width,
+		lengthAdjust: 'spacingAndGlyphs',
+		fill: plainValue(style.color),
+		'font-family': fontOf(style),
+		'font-size': size,
+		'font-weight': style.fontWeight
+	};
+	return svgElement('text', attributes, text);
+}
