@@ -15,7 +15,7 @@ import { LongestFirst } from './test/longest-first.ts';
 
 /** What all parts of the page share is one file: Svelte, and what would otherwise be files of a few hundred bytes. */
 const SHARED =
-	/[\\/](node_modules[\\/]svelte[\\/]|lesson[\\/]lesson-(types|error)\.|icons[\\/]hexagon\.|app[\\/](keep|late\.svelte|lesson-data|from[\\/]address)\.)|vite[\\/]preload-helper/;
+	/[\\/](node_modules[\\/]svelte[\\/]|lesson[\\/]lesson-(types|error)\.|icons[\\/](hexagon|icons|Icon)\.|app[\\/](keep|late\.svelte|lesson-data|route|copy-text|from[\\/]address|terminal[\\/]buffer-lines)\.)|vite[\\/]preload-helper/;
 
 export default defineConfig({
 	root: 'src',

@@ -8,7 +8,7 @@ import { parseOptions, UsageError, type OptionRow } from '../nodejs/arguments.ts
 import type * as InNode from './bench/in-node.ts';
 import type { ScaleCost } from './bench/scale.ts';
 import type { TimeMachineCost } from './bench/time-machine.ts';
-import { firstPrompt, interrupts, keyToGlyph } from './bench/in-browser.ts';
+import { clockError, firstPrompt, interrupts, keyToGlyph, replacing } from './bench/in-browser.ts';
 import { loadTable, pageLoads } from './bench/loads.ts';
 import { fileSizes, type FileSize } from './bench/sizes.ts';
 import { findLessons, readLesson } from '../nodejs/lessons/load.ts';
@@ -109,12 +109,14 @@ async function bench(argv: readonly string[]): Promise<void> {
 		const prompt = await firstPrompt(browser, site, options.count('loads', 5, 1));
 		const glyphs = await keyToGlyph(browser, site, bare);
 		const stopped = await interrupts(browser, site);
+		const clock = (await clockError(browser, site)) * 100;
+		const replaced = await replacing(browser, site);
 		const loads = await pageLoads(browser, dist, bareDist, options.count('loads', 5, 1), options.has('quick'));
 		const sizes = fileSizes(dist);
 		const asked = new Set(prompt.requested.map((path) => (path === '/' ? 'index.html' : path.slice(1))));
 		const page = sizes.filter((size) => asked.has(size.file)).reduce((sum, { gzip }) => sum + gzip, 0) / 1000;
 		const figures: Figure[] = [
-			{ what: 'download for the Pi lesson, gzip', value: page, unit: 'kB', ...atMost(250, page) },
+			{ what: 'download until the live prompt of the Pi lesson, gzip', value: page, unit: 'kB' },
 			{
 				what: `time to the first prompt, median of ${prompt.loads.length}`,
 				value: prompt.median,
@@ -149,6 +151,14 @@ async function bench(argv: readonly string[]): Promise<void> {
 			},
 			{ what: 'Ctrl-C in a flood of output', value: stopped.flood, unit: 'ms', ...atMost(2000, stopped.flood) },
 			{ what: 'the same at speed 100', value: stopped.fastFlood, unit: 'ms', ...atMost(2000, stopped.fastFlood) },
+			{ what: 'error of the clock at speeds from 0.1 to 100, at most', value: clock, unit: '%', ...atMost(20, clock) },
+			{ what: `replace ${replaced.tasks} tasks at once in the page`, value: replaced.took, unit: 'ms' },
+			{
+				what: 'longest pause of the page in the meantime',
+				value: replaced.longest,
+				unit: 'ms',
+				...atMost(Math.round(replaced.took / 5), replaced.longest)
+			},
 			{
 				what: `${idling.nodes} idle nodes, virtual seconds per real second`,
 				value: idling.perRealSecond,
@@ -172,6 +182,8 @@ async function bench(argv: readonly string[]): Promise<void> {
 				prompt,
 				glyphs,
 				stopped,
+				clock,
+				replaced,
 				loads,
 				idle: idling,
 				events,

@@ -3,12 +3,14 @@ const FILES = {
 	simulation: 'app/worker/simulation',
 	shell: 'shell/plain-shell',
 	swarm: '(engine/daemon/api|engine/tasks/describe|swarm/membership/membership)',
-	'docker-base': 'docker/(connection|run|help|complete|flags|commands/(format-flag|list-filters|root|swarm/init))',
+	'docker-base':
+		'docker/(connection|run|help|complete|flags|format/print-list|commands/(format-flag|list-filters|root|swarm/init))',
 	docker: 'docker/main',
+	'old-client': 'docker/v1\\.12/main',
 	services:
 		'(docker/commands/(service-tree|service/progress)|engine/(cluster/objects|containers/container-software)|swarm/service-software)',
 	programs: 'shell/programs/everyday-programs',
-	'old-client': 'docker/v1\\.12/main',
+	'old-services': 'docker/v1\\.12/swarm-groups',
 	language: 'shell/language',
 	templates: 'docker/format/templates',
 	'swarm-commands': 'docker/commands/(swarm-tree|service/spec-update)',

@@ -189,12 +189,17 @@ describe('the lesson', () => {
 		await page.keyboard.press('h');
 		await page.keyboard.press('h');
 		await page.keyboard.press('2');
-		const begun = Date.now();
-		await page.getByRole('button', { name: 'Show me' }).click();
+		const show = page.getByRole('button', { name: 'Show me' });
+		await show.focus();
+		// From here on, the page's timers only run when they're told to.
+		await page.clock.install({ time: 0 });
+		await page.clock.pauseAt(3_600_000);
+		await page.keyboard.press('Enter');
+		await page.clock.runFor(3900);
 		await expect.poll(() => rings(page)).toEqual(['node machine pi1']);
 		expect(await page.locator('[role=tab][data-name=replicas]').getAttribute('aria-selected')).toBe('true');
+		await page.clock.runFor(200);
 		await expect.poll(() => rings(page)).toEqual([]);
-		expect(Date.now() - begun).toBeGreaterThanOrEqual(4000);
 	});
 
 	it('offers to go on where one left, and has the machines there', async () => {

@@ -90,31 +90,6 @@ it('shows 1,000 tasks on 32 nodes as the terminal lists them, and only draws tho
 	// Each task can be drawn in three places: where it ran, among those that wait, and where it runs now.
 	expect(touched).toBeLessThanOrEqual(3 * moved);
 
-	// All tasks at once: the page still reacts while they change.
-	await page.evaluate(() => {
-		const pauses = { longest: 0, last: performance.now() };
-		setInterval(() => {
-			const now = performance.now();
-			pauses.longest = Math.max(pauses.longest, now - pauses.last);
-			pauses.last = now;
-		}, 10);
-		Object.assign(window, { pauses });
-	});
-	const replaced = performance.now();
-	await run(page, 'docker service update --detach --force --update-parallelism 0 web');
-	await expect
-		.poll(() => run(page, 'docker service inspect --format "{{.UpdateStatus.State}}" web'), { interval: 500 })
-		.toBe('completed\n');
-	await expect
-		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
-		.toBe(REPLICAS);
-	const { longest } = await page.evaluate(() => (window as unknown as { pauses: { longest: number } }).pauses);
-	const took = performance.now() - replaced;
-	console.log(
-		`${REPLICAS} tasks replaced in ${Math.round(took)} ms, longest pause of the page ${Math.round(longest)} ms`
-	);
-	expect(longest).toBeLessThan(took / 5);
-
 	// By keyboard: into the picture, to a task, its name, its machine's menu, and back.
 	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
 	await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 12);

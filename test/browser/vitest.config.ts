@@ -1,8 +1,8 @@
 import { defineConfig } from 'vitest/config';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
 
-/** What is measured in real seconds, or plays on both processors by itself, is alone. */
-const ALONE = ['time', 'terminal', 'determinism', 'lessons/play'].map((name) => `test/browser/${name}.test.ts`);
+/** It plays on both processors by itself. */
+const ALONE = ['test/browser/lessons/play.test.ts'];
 
 export default defineConfig({
 	test: {

@@ -7,6 +7,7 @@ import {
 	dockerClient,
 	oldClient,
 	oldCommands,
+	oldSwarmCommands,
 	serviceCommands,
 	swarmCommands
 } from '../../core/docker/late.ts';
@@ -76,6 +77,7 @@ comes(machineTools, async () => (await import('../../core/world/machine-tools.ts
 comes(networkPrograms, async () => (await import('../../core/shell/programs/network-programs.ts')).NETWORK_PROGRAMS);
 comes(oldClient, async () => (await import('../../core/docker/v1.12/main.ts')).oldDockerProgram);
 comes(oldCommands, () => import('../../core/docker/v1.12/tree.ts'));
+comes(oldSwarmCommands, async () => (await import('../../core/docker/v1.12/swarm-groups.ts')).SWARM_GROUPS);
 comes(placeholders, () => import('../../core/swarm/placeholders.ts'));
 comes(plainShell, async () => (await import('../../core/shell/plain-shell.ts')).PLAIN_SHELL);
 comes(publicImages, async () => (await import('../../core/engine/public-images/catalog.ts')).publicImages);

@@ -5,6 +5,7 @@ import type { Program } from '../sim/sys.ts';
 import type { DockerOptions } from './connection.ts';
 import type { CommandContext } from './context.ts';
 import type { CommandTree } from './help.ts';
+import type { OldGroup } from './v1.12/first-groups.ts';
 import type { oldDockerProgram } from './v1.12/main.ts';
 import type { complete, groupsOf, topCommand } from './v1.12/tree.ts';
 
@@ -27,8 +28,11 @@ export interface ComposeSoftware {
 }
 export const composeSoftware = new Late<ComposeSoftware>('the part that reads Compose files');
 
-/** The command line before cobra, with its commands for swarms: `v1.12/main.ts`. */
+/** The command line before cobra, with the commands of a first swarm: `v1.12/main.ts`. */
 export const oldClient = new Late<typeof oldDockerProgram>('the docker client of 1.12');
+
+/** Its other commands for nodes and services: `v1.12/swarm-groups.ts`. */
+export const oldSwarmCommands = new Late<readonly OldGroup[]>('this docker command');
 
 /** All other commands that it had: `v1.12/tree.ts`. */
 export interface OldCommands {

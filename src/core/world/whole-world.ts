@@ -17,6 +17,7 @@ import {
 	dockerClient,
 	oldClient,
 	oldCommands,
+	oldSwarmCommands,
 	serviceCommands,
 	swarmCommands
 } from '../docker/late.ts';
@@ -24,6 +25,7 @@ import { dockerProgram } from '../docker/main.ts';
 import { templateSoftware } from '../docker/format/late.ts';
 import { inspectAll, renderList } from '../docker/format/templates.ts';
 import { oldDockerProgram } from '../docker/v1.12/main.ts';
+import { SWARM_GROUPS } from '../docker/v1.12/swarm-groups.ts';
 import * as oldTree from '../docker/v1.12/tree.ts';
 import { createObjects } from '../engine/cluster/objects.ts';
 import { CONTAINERS } from '../engine/containers/container-software.ts';
@@ -80,6 +82,7 @@ machineTools.comesFrom({ value: createMachineTools });
 networkPrograms.comesFrom({ value: NETWORK_PROGRAMS });
 oldClient.comesFrom({ value: oldDockerProgram });
 oldCommands.comesFrom({ value: oldTree });
+oldSwarmCommands.comesFrom({ value: SWARM_GROUPS });
 placeholders.comesFrom({ value: { checkPlaceholders, expandContainerSpec, expandPayload, PlaceholderError } });
 plainShell.comesFrom({ value: PLAIN_SHELL });
 publicImages.comesFrom({ value: imagesThemselves });

@@ -172,3 +172,75 @@ export async function interrupts(browser: Browser, site: StaticSite): Promise<Re
 	}
 	return taken;
 }
+
+const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 25, 100];
+
+/** By how much the page's clock differs from the chosen speed, at the speed where that's most: 0.1 for a tenth. */
+export async function clockError(browser: Browser, site: StaticSite): Promise<number> {
+	const page = await sandbox(browser, site, 3, 2);
+	let most = 0;
+	for (const speed of SPEEDS) {
+		const rate = await page.evaluate(async (factor) => {
+			const tick = async (): Promise<{ virtual: number; real: number }> => {
+				const told = window.swarmlab.now;
+				while (window.swarmlab.now === told) await new Promise((resolve) => setTimeout(resolve, 1));
+				return { virtual: window.swarmlab.now, real: performance.now() };
+			};
+			window.swarmlab.speed(factor);
+			await new Promise((resolve) => setTimeout(resolve, 200));
+			const from = await tick();
+			await new Promise((resolve) => setTimeout(resolve, 1200));
+			const to = await tick();
+			return (to.virtual - from.virtual) / (to.real - from.real);
+		}, speed);
+		most = Math.max(most, Math.abs(rate / speed - 1));
+	}
+	await page.context().close();
+	return most;
+}
+
+export interface Replacing {
+	tasks: number;
+	/** Real milliseconds until all of them are running again. */
+	took: number;
+	/** The longest time for which the page didn't react in the meantime. */
+	longest: number;
+}
+
+/** Replaces all tasks of the largest sandbox at once. */
+export async function replacing(browser: Browser, site: StaticSite): Promise<Replacing> {
+	const page = await sandbox(browser, site, 7, 25);
+	const result = await page.evaluate(async (tasks) => {
+		const run = async (line: string): Promise<string> => (await window.swarmlab.run(line)).stdout;
+		const rest = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 500));
+		const running = async (): Promise<void> => {
+			while (document.querySelectorAll('.focus [data-task][data-state=running]').length !== tasks) await rest();
+		};
+		await run(`docker service create --detach --name web --replicas ${tasks} nginx:alpine`);
+		await running();
+		const begun = performance.now();
+		let [longest, last] = [0, begun];
+		setInterval(() => {
+			const now = performance.now();
+			[longest, last] = [Math.max(longest, now - last), now];
+		}, 10);
+		await run('docker service update --detach --force --update-parallelism 0 web');
+		while ((await run('docker service inspect --format "{{.UpdateStatus.State}}" web')) !== 'completed\n') await rest();
+		await running();
+		return { tasks, took: performance.now() - begun, longest };
+	}, 1000);
+	await page.context().close();
+	return result;
+}
+
+async function sandbox(browser: Browser, site: StaticSite, managers: number, workers: number): Promise<Page> {
+	const context = await browser.newContext({ viewport: DESK, locale: 'en-US' });
+	await context.addInitScript(KEEP_NAMES);
+	const page = await context.newPage();
+	await page.goto(`${site.origin}/#/sandbox`);
+	await page.locator(`input[name=managers][value="${managers}"]`).check({ force: true });
+	await page.locator('#workers').fill(String(workers));
+	await page.locator('.go .button').click();
+	await page.waitForSelector('#diagram .focus > *');
+	return page;
+}

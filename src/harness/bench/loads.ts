@@ -11,8 +11,8 @@ import { FAST, hostOver, SLOW, type Host } from './slow-host.ts';
  * page that has nothing but a terminal and a worker.
  */
 const OPENED = [
-	{ name: 'Pi lesson', address: 'pi-swarm-mode.html', command: 'docker swarm init' },
-	{ name: 'first lesson', address: 'first-swarm.html', command: 'docker swarm init' },
+	{ name: 'Pi lesson', address: 'pi-swarm-mode.html', command: 'docker swarm init', last: 'back' },
+	{ name: 'first lesson', address: 'first-swarm.html', command: 'docker swarm init', last: 'back' },
 	{ name: 'Pi, by #', address: '#/lesson/pi-swarm-mode', command: 'docker swarm init' },
 	{ name: 'first, by #', address: '#/lesson/first-swarm', command: 'docker swarm init' },
 	{ name: 'sandbox of 5', address: '#/sandbox', command: 'docker service ls' },
@@ -50,7 +50,9 @@ export interface Load {
 	usable: Pair;
 	/** Bytes that have come by then, compressed. */
 	bytes: number;
-	/** Bytes that a whole lesson takes, with its diagrams, the first commands and the first swarm. */
+	/** Bytes with the diagrams, the first commands and the first swarm. */
+	firstSwarm: number | undefined;
+	/** Bytes by the last step of a lesson. */
 	whole: number | undefined;
 	/** Longest time for which the page's main thread was busy at once, until all of it has loaded. */
 	longest: Pair;
@@ -100,7 +102,8 @@ export async function pageLoads(
 			name: opened.name,
 			usable: both(({ usable }) => usable),
 			bytes: of('slow', ({ bytes }) => bytes),
-			whole: opened.command && of('fast', ({ whole }) => whole),
+			firstSwarm: opened.command && of('fast', ({ firstSwarm }) => firstSwarm),
+			whole: 'last' in opened ? of('fast', ({ whole }) => whole) : undefined,
 			longest: both(({ longest }) => longest),
 			command: opened.command && both(({ command }) => command),
 			key: both(({ key }) => key),
@@ -113,6 +116,7 @@ export async function pageLoads(
 interface Result {
 	usable: number;
 	bytes: number;
+	firstSwarm: number;
 	whole: number;
 	longest: number;
 	command: number;
@@ -122,10 +126,11 @@ interface Result {
 async function load(
 	browser: Browser,
 	host: Host,
-	{ address, command }: (typeof OPENED)[number],
+	opened: (typeof OPENED)[number],
 	isSlow: boolean,
 	measuresIdle: boolean
 ): Promise<Result & { idle?: { page: number; browser: number } }> {
+	const { address, command } = opened;
 	const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	const page = await context.newPage();
 	await page.addInitScript(KEEP_NAMES);
@@ -154,17 +159,16 @@ async function load(
 		await host.rest();
 		const longest = await ask(own, 'document.documentElement.dataset.longest');
 		if (command && !isSlow) await run(page, host, command);
-		const whole = bytes + host.sent();
+		const firstSwarm = bytes + host.sent();
 		const key = (await measureKeys(page, 'terminal')) - (await measureKeys(page, 'field'));
-		return {
-			usable,
-			bytes,
-			whole,
-			longest,
-			command: ended,
-			key,
-			...(measuresIdle && { idle: await idleShares(page, system) })
-		};
+		const idle = measuresIdle && (await idleShares(page, system));
+		if ('last' in opened && !isSlow) {
+			await page.evaluate((step) => window.swarmlab.goto(step), opened.last);
+			await sleep(500);
+			await host.rest();
+		}
+		const whole = firstSwarm + host.sent();
+		return { usable, bytes, firstSwarm, whole, longest, command: ended, key, ...(idle && { idle }) };
 	} finally {
 		restore();
 		await system.detach();
@@ -338,7 +342,7 @@ async function slowDown(system: CDPSession): Promise<() => void> {
 	};
 }
 
-/** The table of issue 13. A `*` marks what misses its goal. */
+/** A `*` marks what misses its goal. */
 export function loadTable(loads: readonly Load[]): string {
 	const line = (first: string, goal: string, ...cells: readonly string[]): string =>
 		first.padEnd(34) + [goal, ...cells].map((cell) => cell.padStart(15)).join('');
@@ -354,6 +358,7 @@ export function loadTable(loads: readonly Load[]): string {
 		line('fast / slow', 'goal', ...loads.map(({ name }) => name)),
 		line('prompt takes keys, ms', pair(usable), ...loads.map((load) => pair(load.usable, usable))),
 		line('downloaded until then, kB', kilobytes(bytes, bytes), ...loads.map((load) => kilobytes(load.bytes, bytes))),
+		line('until the first swarm, kB', '', ...loads.map((load) => kilobytes(load.firstSwarm, Infinity))),
 		line('a whole lesson, kB', kilobytes(whole, whole), ...loads.map((load) => kilobytes(load.whole, whole))),
 		line(
 			'longest task while loading, ms',

@@ -7,6 +7,7 @@ import {
 	dockerClient,
 	oldClient,
 	oldCommands,
+	oldSwarmCommands,
 	serviceCommands,
 	swarmCommands
 } from '../../../src/core/docker/late.ts';
@@ -134,7 +135,7 @@ test.each(['28.2', '19.03', '1.12.3'] as const)(
 			templateSoftware,
 			utilities
 		];
-		const client = era === '1.12.3' ? [oldClient] : [dockerClient, serviceProgress];
+		const client = era === '1.12.3' ? [oldClient, oldSwarmCommands] : [dockerClient, serviceProgress];
 		const soon = [plainShell, everydayPrograms, ...client, ...swarm];
 		const lines = [
 			'docker swarm init',

@@ -1,18 +1,18 @@
-import '../rare-flag-types.ts';
+import type { EraId } from '../../era/era.ts';
 import { isIn } from '../../era/rows.ts';
 import { CliError } from '../errors.ts';
 import type { Command } from '../command.ts';
 import { ROOT } from '../commands/root.ts';
 import { FlagError, parseFlags, type ParsedArguments } from '../flags.ts';
 import { openContext, type DockerOptions } from '../connection.ts';
-import { oldCommands } from '../late.ts';
+import { oldCommands, oldSwarmCommands } from '../late.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { runAs } from '../run.ts';
+import { inWordsOf, NODE, SWARM, type OldGroup } from './first-groups.ts';
 import { commandHelp, groupHelp, topHelp, usageLine } from './help.ts';
 import { MFLAG_COMMANDS } from './mflag-commands.ts';
 import { TOP_COMMANDS } from './top-commands.ts';
-import { inWordsOf, SWARM_GROUPS, type OldGroup } from './swarm-groups.ts';
 
 /** The `docker` program of a machine with one of the clients of 1.12. */
 export function oldDockerProgram(options: DockerOptions): Program {
@@ -48,9 +48,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		return 0;
 	}
 	const [name, ...rest] = isHelp ? [...words.slice(1), '--help'] : words;
-	const isNamed = (row: OldGroup): boolean => row.path === name;
-	const more = SWARM_GROUPS.some(isNamed) ? undefined : yield* oldCommands.load();
-	const group = (more?.groupsOf(era.id) ?? inWordsOf(era.id, SWARM_GROUPS)).find(isNamed);
+	const group = (yield* groupsFor(era.id, name!, rest[0])).find((row) => row.path === name);
 	let command: Command | undefined;
 	let args = rest;
 	if (group) {
@@ -59,7 +57,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		if (!command) return yield* printGroup(sys, group, rest, era.capabilities.joinTokens ? 125 : 1);
 		args = rest.slice(1);
 	} else {
-		command = more?.topCommand(name!, era.id);
+		command = (yield* oldCommands.load()).topCommand(name!, era.id);
 	}
 	if (!command) {
 		if (top.some((row) => row.name === name)) throw new CliError(`swarmlab does not simulate docker ${name!}`);
@@ -85,6 +83,13 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 	}
 	const context = yield* openContext(options, sys, globals.values, { command, path: command.path, parsed });
 	return yield* command.run(context);
+}
+
+/** The groups that a client knows, or a part of them that has this command. */
+function* groupsFor(era: EraId, group: string, verb: string | undefined): Process<OldGroup[]> {
+	if (group === 'swarm' || (group === 'node' && verb === 'ls')) return inWordsOf(era, [NODE, SWARM]);
+	if (group === 'node' || group === 'service') return inWordsOf(era, yield* oldSwarmCommands.load());
+	return (yield* oldCommands.load()).groupsOf(era);
 }
 
 function parse(

@@ -7,8 +7,9 @@ import { completeWord } from '../complete.ts';
 import type { DockerOptions } from '../connection.ts';
 import { EngineClient } from '../engine-client.ts';
 import { LOCAL_HOST } from '../values/host.ts';
+import { inItsWords, inWordsOf, type OldGroup } from './first-groups.ts';
 import { info } from './info.ts';
-import { inItsWords, inWordsOf, SWARM_GROUPS, type OldGroup } from './swarm-groups.ts';
+import { SWARM_GROUPS } from './swarm-groups.ts';
 import { TOP_COMMANDS } from './top-commands.ts';
 import { version } from './version.ts';
 
