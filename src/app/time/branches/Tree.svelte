@@ -3,7 +3,7 @@
 	import { hexagon } from '../../icons/hexagon.ts';
 	import type { BranchWords } from '../../i18n/en/branches.ts';
 	import { formatClock } from '../clock.ts';
-	import type { TreeLine } from './tree.ts';
+	import { nameLines, type TreeLine } from './tree.ts';
 
 	interface Props {
 		lines: readonly TreeLine[];
@@ -23,6 +23,8 @@
 	const GAP = 92;
 	/** Between marks that would cover one another. */
 	const ROOM = 11;
+	/** Height of the curve in which a branch leaves another one. */
+	const BEND = 24;
 	let end = $derived(Math.max(1, ...lines.map(({ to }) => to)));
 	const y = (t: number): number => TOP + (t / end) * HEIGHT;
 	const x = (column: number): number => LEFT + column * GAP;
@@ -31,30 +33,33 @@
 	/** From the branch that it parted from, in a curve, and down to its end. */
 	function path({ column, parent, from, to }: TreeLine): string {
 		if (parent === undefined) return `M${x(column)} ${y(0)}V${y(to)}`;
-		const bend = Math.min(24, Math.max(8, y(to) - y(from)));
+		const bend = Math.min(BEND, Math.max(8, y(to) - y(from)));
 		return `M${x(parent)} ${y(from)}C${x(parent)} ${y(from) + bend} ${x(column)} ${y(from)} ${x(column)} ${y(from) + bend}V${Math.max(y(to), y(from) + bend)}`;
 	}
-	function thin(line: TreeLine): TreeLine['marks'] {
+	/** What was done right after a parting stands below its curve. */
+	function placed(line: TreeLine): (TreeLine['marks'][number] & { y: number })[] {
+		const partings = lines.filter((one) => one.parent !== undefined && (one === line || one.parent === line.column));
 		let last = -Infinity;
-		return line.marks.filter(({ t }) => {
-			if (y(t) - last < ROOM || y(line.to) - y(t) < ROOM) return false;
-			last = y(t);
-			return true;
+		return line.marks.flatMap((mark) => {
+			const at = Math.max(y(mark.t), ...partings.flatMap(({ from }) => (from <= mark.t ? y(from) + BEND : [])));
+			if (at - last < ROOM || y(line.to) - at < ROOM) return [];
+			last = at;
+			return { ...mark, y: at };
 		});
 	}
 	const foot = (line: TreeLine): number =>
-		line.parent === undefined ? y(line.to) : Math.max(y(line.to), y(line.from) + 24);
+		line.parent === undefined ? y(line.to) : Math.max(y(line.to), y(line.from) + BEND);
 	const nameOf = (line: TreeLine): string => line.name || words.start;
 </script>
 
 <div class="tree">
-	<svg {width} height={HEIGHT + TOP + 56} role="group" aria-label={words.title}>
+	<svg {width} height={HEIGHT + TOP + 70} role="group" aria-label={words.title}>
 		{#each lines.toReversed() as line (line.id)}
 			<path class="line" class:chosen={chosen.includes(line.id)} d={path(line)} />
 		{/each}
 		{#each lines as line (line.id)}
-			{#each thin(line) as mark (mark.seq)}
-				<g transform="translate({x(line.column)} {y(mark.t)})">
+			{#each placed(line) as mark (mark.seq)}
+				<g transform="translate({x(line.column)} {mark.y})">
 					<title>{`${formatClock(mark.t)} ${mark.text}`}</title>
 					{#if mark.kind === 'fault'}<path class="fault" d="M1.5-7-4 1h3.2l-1 6L4-.5H.8z" />
 					{:else}<path class="command" d="M-5-4H5L0 5z" />{/if}
@@ -82,13 +87,13 @@
 					onchoose(line.id);
 				}}
 			>
-				<rect class="hit" x={-GAP / 2} y="-14" width={GAP} height="46" />
+				<rect class="hit" x={-GAP / 2} y="-14" width={GAP} height="60" />
 				<polygon points={hexagon(11)} />
 				<text class="letter" y="4">{line.letter}</text>
-				<text class="name" y="26"
-					>{nameOf(line).length > 14 ? `${nameOf(line).slice(0, 13)}…` : nameOf(line)}<title>{nameOf(line)}</title
-					></text
-				>
+				<title>{nameOf(line)}</title>
+				{#each nameLines(nameOf(line), GAP - 6, 11) as text, i (i)}
+					<text class="name" y={26 + 14 * i}>{text}</text>
+				{/each}
 			</g>
 		{/each}
 	</svg>

@@ -116,9 +116,12 @@ export class Branches {
 /** What's left without anything done in it is a part of the branch that it parted from. */
 const isWorthKeeping = (branch: Branch): boolean => !branch.from || actsOf(branch).length > 0;
 
+/** `undo` only leads to another branch. */
+export const isAct = ({ kind, text }: Moment): boolean => kind !== 'step' && !/^\S+\$ undo$/.test(text);
+
 /** The commands and faults after a branch parted from another one. */
 export function actsOf({ moments, from }: Pick<Branch, 'moments' | 'from'>): Moment[] {
-	return moments.filter(({ kind, seq }) => kind !== 'step' && seq > (from?.seq ?? 0));
+	return moments.filter((moment) => isAct(moment) && moment.seq > (from?.seq ?? 0));
 }
 
 function sameInputs(one: readonly Input[], other: readonly Input[]): number {

@@ -1,5 +1,6 @@
+import { fit, textWidth } from '../../diagrams/layout/text.ts';
 import type { Moment } from '../timeline.ts';
-import { actsOf, type Branch } from './branches.svelte.ts';
+import { actsOf, isAct, type Branch } from './branches.svelte.ts';
 
 /** A branch as a line from top to bottom. Times are virtual milliseconds. */
 export interface TreeLine {
@@ -32,7 +33,7 @@ export function treeOf(branches: readonly Branch[]): TreeLine[] {
 			to: Math.max(from, branch.recording.end),
 			parent: branch.from && lines.find(({ id }) => id === branch.from?.id)?.column,
 			marks: actsOf(branch),
-			commands: branch.moments.filter(({ kind }) => kind === 'command').length
+			commands: branch.moments.filter((moment) => moment.kind === 'command' && isAct(moment)).length
 		});
 	}
 	return lines;
@@ -51,6 +52,16 @@ function ownAct(branch: Branch, all: readonly Branch[]): string {
 
 /** 'service scale web=5' out of 'mgr1$ docker service scale web=5'. A command of several lines becomes one. */
 const shortened = (act: string): string => act.replace(/^\S+\$ (?:docker )?/, '').replace(/\s*\\\s+/g, ' ');
+
+/** A branch's name in one or two lines of the typewriter face. What tells names apart often comes last: `power off wrk1`. */
+export function nameLines(name: string, width: number, px: number): string[] {
+	const words = name.split(' ');
+	const tooMany = words.findIndex((_, i) => textWidth(words.slice(0, i + 1).join(' '), px, 'mono') > width);
+	const count = tooMany < 0 ? words.length : Math.max(1, tooMany);
+	return [words.slice(0, count), words.slice(count)].flatMap((line) =>
+		line.length > 0 ? fit(line.join(' '), width, px, 'mono') : []
+	);
+}
 
 /** When two branches have parted. */
 export function partedAt(one: Branch, other: Branch, all: readonly Branch[]): number {
