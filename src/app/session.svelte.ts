@@ -57,6 +57,8 @@ export class Session {
 	/** The terminals aren't as large any more as the machines know: they're told when the present is in view again. */
 	private hasOtherSizes = false;
 	private presentLesson = $state.raw<LessonState | undefined>();
+	/** The step that the learner is reading. The simulation says so a little later, and not in a branch that begins before it. */
+	private step: number | undefined;
 	stopped = $state.raw<Stopped | undefined>();
 	phase = $state<'starting' | 'live'>('starting');
 	/** Terminals side by side; the active one is where commands go. */
@@ -383,7 +385,7 @@ export class Session {
 
 	/** Takes over a new branch: everything is as it was at its beginning. */
 	adopt({ t, seq = Infinity, view, lesson, output }: Past, recording: Recording): void {
-		const step = this.presentLesson?.current ?? -1;
+		const step = (this.step ??= this.presentLesson?.current) ?? -1;
 		this.life++;
 		this.begun = { ...this.begun!, recording };
 		this.recorded = recording;
@@ -406,11 +408,11 @@ export class Session {
 	/** Starts another recording of the same session, and goes on at its end. */
 	async restart(recording: Recording, clicks: Record<string, string>): Promise<void> {
 		const lesson = this.begun?.lesson;
-		const step = this.presentLesson?.current ?? -1;
+		const step = this.step ?? this.presentLesson?.current ?? -1;
 		const desk = deskOf(this, this.isPlaying, this.speed);
 		await this.start(recording, { desk, ...(lesson && { lesson }) });
 		this.notes.clicks = clicks;
-		if (step >= 0 && this.presentLesson?.current !== step) this.source.enterStep(step);
+		if (step >= 0) this.enterStep(step);
 	}
 
 	/** Something else than an input has changed what's stored. */
@@ -613,6 +615,7 @@ export class Session {
 	enterStep(index: number): void {
 		// Going on in the lesson is nothing that's done in the past.
 		if (this.lookedAt) void this.timeMachine?.toNow();
+		this.step = index;
 		this.source.enterStep(index);
 		this.changed(false);
 	}
@@ -713,6 +716,7 @@ export class Session {
 	}
 
 	private take(status: Status, events: readonly SeenEvent[], lesson: LessonState | undefined): void {
+		const isNew = this.phase === 'live' && !status.replaying;
 		for (const event of events) {
 			this.stepEnds.before(event, this, this.begun?.lesson?.view ?? []);
 			this.known.cluster.apply(event);
@@ -720,7 +724,9 @@ export class Session {
 			this.known.timeline.apply(event);
 			this.past.add(event);
 			// A replay has come back from it already.
-			if (event.type === 'undo' && this.phase === 'live') void this.time?.undo();
+			if (isNew && event.type === 'undo') void this.time?.undo();
+			// While the simulation waits for a part of its code, what it's given isn't in its recording yet.
+			if (isNew && (event.type === 'command' || event.type === 'fault')) this.changed(false);
 			if (isTelling(event) || this.isStoppedByHand(event)) this.newest = event;
 			if (this.isGlance && isUrgent(event)) this.hold(undefined);
 		}
@@ -768,7 +774,7 @@ export class Session {
 		this.latest = undefined;
 		this.newest = undefined;
 		this.held = undefined;
-		this.presentLesson = undefined;
+		this.presentLesson = this.step = undefined;
 		this.pasted = undefined;
 		this.copied = undefined;
 		this.tokens = {};

@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { en } from '../../src/app/i18n/en.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from './site.ts';
-import { pauseClock, waitForPage } from './waits.ts';
+import { pauseClock, waitForPage, waitVirtual } from './waits.ts';
 
 /** Nobody loses work: whatever was on the page is there again after a reload, and in a page that's opened later. */
 const site = useSite();
@@ -55,6 +55,27 @@ describe('a sandbox', () => {
 		await next.goto(`${site.origin}/#/sandbox/run`);
 		await waitForPage(next);
 		await shows(next, 'mgr2', '--fil');
+	});
+
+	it('is the same after a reload if a command was typed while the one before waited for its code', async () => {
+		const page = await site.open('#/sandbox');
+		await startSandbox(page, 1, 1);
+		let arrive = (): void => {};
+		const held = new Promise<void>((resolve) => (arrive = resolve));
+		await page.context().route(/assets\/services-/, (route) => held.then(() => route.continue()));
+		const requested = page.context().waitForEvent('request', (request) => request.url().includes('assets/services-'));
+		await page.evaluate(() => window.swarmlab.type('docker service create -d --name web nginx\r'));
+		await requested;
+		await page.evaluate(() => window.swarmlab.type('docker service scale -d web=2\r'));
+		// A slow line.
+		await page.waitForTimeout(500);
+		arrive();
+		await shows(page, 'mgr1', 'web scaled to 2');
+		await waitVirtual(page, 1500);
+		await pauseClock(page);
+		const before = await screen(page, 'mgr1');
+		await reload(page);
+		await expect.poll(() => screen(page, 'mgr1')).toBe(before);
 	});
 
 	it('has a name, and can be opened, renamed and deleted with the keyboard', async () => {

@@ -5,11 +5,16 @@ import type { Source, SourceListener } from './source.ts';
 /** A world that runs now, in a worker of its own. */
 export function createLiveSource(): Source {
 	const listeners = new Set<SourceListener>();
-	/** Worlds that were asked for and haven't begun: until then, all that comes is of the one before. */
-	let awaited = 0;
+	/**
+	 * Worlds and branches that were asked for and haven't begun: until then, all that comes is of the one before. A branch
+	 * needs that, because it goes on from there.
+	 */
+	const awaited: ('world' | (() => void))[] = [];
 	const hear = (message: FromWorker): void => {
-		if (message.type === 'started') awaited--;
-		else if (awaited === 0) tell(message);
+		if (message.type === 'started') {
+			const begun = awaited.shift();
+			if (begun !== 'world') begun?.();
+		} else if (!awaited.includes('world')) tell(message);
 	};
 	const tell = (message: Exclude<FromWorker, { type: 'started' }>): void => {
 		for (const listener of listeners) {
@@ -29,7 +34,7 @@ export function createLiveSource(): Source {
 			return () => listeners.delete(listener);
 		},
 		start(start) {
-			awaited++;
+			awaited.push('world');
 			return api.start(start);
 		},
 		play: () => void api.play(),
@@ -44,9 +49,10 @@ export function createLiveSource(): Source {
 		fault: (text) => api.fault(text),
 		enterStep: (index) => void api.enterStep(index),
 		look: (look) => api.look(look),
-		branch(at, staying) {
-			awaited++;
-			return api.branch(at, staying);
+		async branch(at, staying) {
+			const begun = new Promise<void>((resolve) => awaited.push(resolve));
+			const [past] = await Promise.all([api.branch(at, staying), begun]);
+			return past;
 		},
 		beside: (recording, at) => api.beside(recording, at),
 		lastAct: () => api.lastAct(),

@@ -165,10 +165,14 @@ export class Driver {
 		const life = isThere && standby.take(at);
 		if (!life) throw new Error(this.stopped?.message ?? 'the simulation has stopped');
 		const { world } = life;
-		const history = historyOf(this.theLife()).upTo(world.sim.now, world.view);
+		// No world goes back to before its beginning. It's as it was then, without what came in that first millisecond.
+		const history = historyOf(world.sim.now > at ? this.beginning(true) : this.theLife()).upTo(
+			world.sim.now,
+			world.view
+		);
 		life.history = history;
 		for (const input of staying) world.plan(input);
-		while (staying.length > 0 && this.guard(() => world.sim.runUntil(at + 1)) === false) await this.rest();
+		while (staying.length > 0 && this.guard(() => world.sim.runUntil(staying[0]!.t)) === false) await this.rest();
 		if (generation !== this.generation) throw new Error('another world was started');
 		this.leave();
 		this.frames.clear();
@@ -395,7 +399,8 @@ export class Driver {
 			arrived = this.guard(() => sim.runUntil(end, () => this.host.clock() - begun >= REPLAY_SLICE_MS));
 			while (done < inputs.length && inputs[done]!.t <= sim.now) done++;
 			this.replaying = { done, of: inputs.length };
-			this.frames.flush(false);
+			// The page must be able to tell what was replayed from what happens afterwards.
+			this.frames.flush(arrived !== false);
 			if (arrived === false) await this.rest();
 			if (generation !== this.generation) return;
 		}
@@ -439,13 +444,15 @@ export class Driver {
 		const { Standby } = await loadTwice(() => import('./standby.ts'));
 		return (this.standby ??= new Standby(
 			() => this.life,
-			() => {
-				if (!this.makers) throw new Error('no world has been started');
-				const recording = { ...this.recording(), inputs: [] };
-				return new Life(this.makers, this.start_?.lesson, { recording, hasHistory: false });
-			},
+			() => this.beginning(false),
 			this.host
 		));
+	}
+
+	/** The world in view once more, before any input. */
+	private beginning(hasHistory: boolean): Life {
+		if (!this.makers) throw new Error('no world has been started');
+		return new Life(this.makers, this.start_?.lesson, { recording: { ...this.recording(), inputs: [] }, hasHistory });
 	}
 
 	private turnIn(ms: number): void {
