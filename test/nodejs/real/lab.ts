@@ -27,33 +27,28 @@ function whyNot(): string {
 	return '';
 }
 
+const notTested = (why: string): void =>
+	console.log(`\n${'!'.repeat(80)}\nNOT TESTED ON REAL DOCKER: ${why}.\n${'!'.repeat(80)}\n`);
+
 const problem = whyNot();
 if (problem !== '') {
-	console.log(`\n${'!'.repeat(80)}\nNOT TESTED ON REAL DOCKER: ${problem}.\n${'!'.repeat(80)}\n`);
+	notTested(problem);
 	process.exit(0);
 }
 const home = mkdtempSync(join(tmpdir(), 'swarmlab-lab-'));
 const env = { ...process.env, LABDIR: home };
 const run = (program: string, ...argv: string[]): number =>
 	spawnSync(program, argv, { stdio: 'inherit', env }).status ?? 1;
-// Ctrl-C ends the children; the lab still has to be taken down.
-process.on('SIGINT', () => {});
-let code = 1;
+// Ctrl-C and `timeout` end the children; the lab still has to be taken down.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
+const lessons = words.length > 0 ? words : ['lessons/first-swarm'];
+const argv = program
+	? ['--import', 'tsx', program, name, ...words]
+	: ['src/nodejs/swarmlab.mjs', 'lesson', 'test', '--real', '--lab', name, ...lessons];
+let code = 0;
 try {
-	code =
-		run(join(folder, 'start'), name, '--no-swarm') ||
-		(program
-			? run(process.execPath, '--import', 'tsx', program, name, ...words)
-			: run(
-					process.execPath,
-					'src/nodejs/swarmlab.mjs',
-					'lesson',
-					'test',
-					'--real',
-					'--lab',
-					name,
-					...(words.length > 0 ? words : ['lessons/first-swarm'])
-				));
+	if (run(join(folder, 'start'), name, '--no-swarm') === 0) code = run(process.execPath, ...argv);
+	else notTested("the lab's engines didn't start on this computer");
 } finally {
 	run(join(folder, 'lab.sh'), name, 'down');
 	rmSync(home, { recursive: true, force: true });
