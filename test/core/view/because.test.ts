@@ -128,3 +128,35 @@ test('without a majority, a manager stands for election because of the machines 
 	expect(elections.length).toBeGreaterThan(0);
 	for (const line of elections) expect(line).toMatch(/you cut the power to mgr[23]/);
 });
+
+test.each([
+	['lost messages', ['fault drop raft 100%', 'fault heal'], / because you repaired the network$/],
+	[
+		'a manager that was cut off',
+		['fault partition mgr3 | mgr1 mgr2 wrk1', 'fault heal'],
+		/ because you repaired the network$/
+	],
+	[
+		'two power cuts',
+		['fault power off mgr1', 'fault power off mgr2', 'fault power on mgr2'],
+		/ because you turned mgr2 back on$/
+	]
+])('after %s, a leader is elected because of the repair', (_, faults, reason) => {
+	const story = Story.swarm(3, 1);
+	for (const fault of faults.slice(0, -1)) story.do(fault, 50);
+	const elected = (): string[] => story.lines().filter((line) => /^mgr\d became leader/.test(line));
+	const before = elected().length;
+	story.do(faults.at(-1)!, 120);
+	expectAll(elected().slice(before), reason);
+});
+
+test('a leader that is only gone for a moment is replaced because of that, not because it came back', () => {
+	const story = Story.swarm(3, 1).do('fault power off mgr1', 1).do('fault power on mgr1', 60);
+	const elected = story.lines().filter((line) => /^mgr\d became leader/.test(line));
+	expectAll(elected.slice(1), / you cut the power to mgr1$/);
+});
+
+test('a network with a subnet of its own is created, not updated', () => {
+	const story = Story.swarm(1, 1).do('docker network create -d overlay --subnet 10.0.10.0/24 back');
+	expectAll(story.lines('The back network'), /^The back network was created /);
+});

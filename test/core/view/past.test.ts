@@ -104,7 +104,7 @@ test('a failure is folded away once its slot has been running elsewhere for a wh
 test('an update that changes nothing says so', () => {
 	const story = Story.swarm(1, 0).do('docker service create -d --name web nginx', 10);
 	story.do('docker service update -d --image nginx web', 5);
-	expect(story.lines('web kept its settings')).toHaveLength(1);
+	expect(story.lines('web was updated with the settings that it already had')).toHaveLength(1);
 });
 
 test('after a cut is healed, the managers that the leader reaches are those that docker node ls lists as reachable', () => {

@@ -23,6 +23,10 @@ export class RaftCauses {
 	lastChange = 0;
 	/** Number of the event in which this manager became leader. */
 	ledBy = 0;
+	/** Number of the event in which this manager first stood for election since it last knew a leader; 0 if it hasn't. */
+	private firstStood = 0;
+	/** Why it stood last. */
+	private stoodBecause = 0;
 	/** The machine whose message Raft is taking. */
 	sender = '';
 
@@ -35,9 +39,10 @@ export class RaftCauses {
 	of(change: RoleChange): number {
 		const { sim, net, where } = this.options;
 		const { cause, latest } = sim.trace;
-		if (change.role === 'leader') return this.lastChange;
+		if (change.role === 'leader') return this.repair() || this.lastChange;
 		if (change.role === 'candidate') {
-			return (change.why === 'election timeout' ? this.silence() : cause) || this.lastChange;
+			this.stoodBecause = (change.why === 'election timeout' ? this.silence() : cause) || this.lastChange;
+			return this.stoodBecause;
 		}
 		if (change.leader !== '') {
 			// It follows as soon as there's a leader and the two can hear each other.
@@ -57,14 +62,35 @@ export class RaftCauses {
 	 */
 	private silence(): number {
 		const { net, where } = this.options;
-		const silent = this.managers()
-			.map((machine) => ({ ...net.silence(where, machine), machine }))
-			.filter(({ by }) => by > 0);
+		const silent = this.silent();
 		const lasting = silent.filter(({ endedBy }) => endedBy === 0);
 		const ofLeader = lasting.find(({ machine }) => machine === this.lastLeader);
 		const reason =
 			ofLeader?.by ?? (this.lossOfMajority(lasting) || lastEnded(silent) || net.whySilent(where, this.lastLeader));
 		return reason === 0 ? 0 : Math.max(reason, this.started);
+	}
+
+	/** The managers that can't be heard now, or couldn't for a while. */
+	private silent(): (Silence & { machine: string })[] {
+		const { net, where } = this.options;
+		return this.managers()
+			.map((machine) => ({ ...net.silence(where, machine), machine }))
+			.filter(({ by }) => by > 0);
+	}
+
+	/** The repair because of which this manager has won an election; 0 if it would have won anyway. */
+	private repair(): number {
+		const silent = this.silent();
+		// It has stood in vain, until enough of the others could be heard again.
+		const lasting = silent.filter(({ endedBy }) => endedBy === 0).length;
+		const since = this.firstStood || Infinity;
+		const repairs = silent.flatMap(({ endedBy }) => (endedBy > since ? endedBy : [])).sort((a, b) => b - a);
+		const majority = repairs[Math.ceil(this.managers().length / 2) - lasting - 1];
+		if (majority !== undefined) return majority;
+		// The leader could be heard all the time. Those who were cut off have come back with a higher term.
+		const back = silent.filter(({ by, endedBy }) => by === this.stoodBecause && endedBy > 0);
+		if (back.some(({ machine }) => machine === this.lastLeader)) return 0;
+		return Math.max(0, ...back.map(({ endedBy }) => endedBy));
 	}
 
 	/** The event after which too few managers were left; 0 if there are enough. */
@@ -81,6 +107,8 @@ export class RaftCauses {
 		if (!sim.trace.latest.has(entry)) sim.trace.latest.set(entry, seq);
 		if (this.started === 0) this.started = seq;
 		if (leader !== '') this.lastLeader = leader;
+		if (leader !== '' || role === 'leader') this.firstStood = 0;
+		else if (role === 'candidate') this.firstStood ||= seq;
 		if (role !== 'leader') return;
 		this.ledBy = seq;
 		sim.trace.latest.set(leadership(where, term), seq);

@@ -166,7 +166,8 @@ export class Storyteller implements SummaryFacts {
 	/** What the allocator or a plugin notes on an object is no news. */
 	private tellObject(change: Extract<Change, { kind: 'network' | 'secret' | 'config' | 'volume' }>): void {
 		const { kind } = change;
-		if (change.op === 'update' && sameSpec(change.object.spec, change.old?.spec)) return;
+		// Nobody else can update a network.
+		if (change.op === 'update' && (kind === 'network' || sameSpec(change.object.spec, change.old?.spec))) return;
 		const what = ({ create: 'created', update: 'updated', delete: 'removed' } as const)[change.op];
 		this.sim.trace.emit({ type: 'object.change', where: this.where, kind, name: nameOf(kind, change.object), what });
 	}

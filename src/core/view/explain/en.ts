@@ -298,7 +298,7 @@ export const EXPLAIN_EN: Sentences = {
 			case 'scaled':
 				return scaled;
 			case 'updated':
-				if (detail === 'no changes') return `${service.name} kept its settings`;
+				if (detail === 'no changes') return `${service.name} was updated with the settings that it already had`;
 				if (image === '') return replicas ? scaled : `the ${service.name} settings were updated`;
 				return `${replicas ? `${scaled} and` : `${service.name} was`} updated to ${image}`;
 			case 'rolled back':

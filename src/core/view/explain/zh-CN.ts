@@ -287,7 +287,7 @@ export const EXPLAIN_ZH_CN: Sentences = {
 			case 'scaled':
 				return scaled;
 			case 'updated':
-				if (detail === 'no changes') return `服务 ${service.name} 的设置没有变化`;
+				if (detail === 'no changes') return `服务 ${service.name} 按原有设置更新了一次`;
 				if (image === '') return replicas ? scaled : `服务 ${service.name} 的设置已更新`;
 				return replicas ? `${scaled}，镜像更新为 ${image}` : `服务 ${service.name} 的镜像更新为 ${image}`;
 			case 'rolled back':
