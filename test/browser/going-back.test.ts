@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { branches } from '../../src/app/i18n/en/branches.ts';
 import { timeMachine } from '../../src/app/i18n/en/time-machine.ts';
 import { enterTerminal, prompted, typeLine, useSite } from './site.ts';
+import { pauseClock } from './waits.ts';
 
 /** The two lessons in which learners go back and try something else. */
 const site = useSite();
@@ -35,32 +36,51 @@ it('a rolling update is undone and repeated in larger groups, and both branches 
 	const page = await openStep('deep-dive-updates', 'again');
 	const heading = await title(page);
 	await enterTerminal(page, 'mgr1');
+	// So that the new update begins right where the rollback did.
+	await pauseClock(page);
 	await typeLine(page, 'undo');
 	await page.getByRole('button', { name: timeMachine.open(2) }).waitFor();
 	await prompted(page, 'mgr1');
 	expect(await title(page)).toBe(heading);
 	expect(await reached(page)).toBe(0);
 	await runCommand(page, '--update-parallelism 6');
+	await page.evaluate(() => window.swarmlab.play());
 	await expect.poll(() => reached(page)).toBe(1);
 	await page.getByRole('button', { name: timeMachine.open(2) }).click();
 	const dialog = page.getByRole('dialog', { name: branches.title });
-	await dialog.getByRole('radio', { name: branches.ends }).click();
-	await expect.poll(() => dialog.getByRole('table').innerText()).toMatch(/uber-svc/);
+	const row = dialog.getByRole('row', { name: /^uber-svc/ });
+	await expect.poll(() => row.innerText()).toMatch(/\t12 of 12[^\t]*\t[^\t]*$/);
+	// From where they parted, forward to a moment at which six replicas are missing in the new branch.
+	const slider = dialog.getByRole('slider', { name: branches.slider });
+	await slider.press('Home');
+	await expect
+		.poll(async () => {
+			const text = await row.innerText();
+			const isAtEnd = (await slider.inputValue()) === (await slider.getAttribute('max'));
+			await slider.press(isAtEnd ? 'Home' : 'ArrowRight');
+			return text;
+		})
+		.toMatch(/\t1[12] of 12[^\t]*\t6 of 12/);
 	await site.picture(page, 'going-back-updates');
+	await dialog.getByRole('radio', { name: branches.ends }).click();
+	await expect.poll(() => row.innerText()).toMatch(/\t12 of 12[^\t]*\t[^\t]*$/);
 });
 
 it('a network is split again in another way, and this time the swarm can be changed', async () => {
 	const page = await openStep('deep-dive-managers', 'back');
 	const heading = await title(page);
-	const splits = (): Promise<number> => page.locator('.timeline .fault title', { hasText: 'partition' }).count();
-	expect(await splits()).toBe(1);
+	const acts = async (): Promise<string[]> => {
+		const { inputs } = await page.evaluate(() => window.swarmlab.recording());
+		return inputs.flatMap((input) => (input.type === 'fault' ? input.text : input.type === 'run' ? input.command : []));
+	};
+	const splits = (all: readonly string[]): number => all.filter((act) => act.startsWith('partition')).length;
+	let left = await acts();
+	expect(splits(left)).toBe(1);
 	// As the lesson says: "until you're there".
-	for (let i = 0; (await splits()) > 0; i++) {
-		expect(i).toBeLessThan(12);
-		const before = await page.evaluate(() => window.swarmlab.now);
+	while (splits(left) > 0) {
 		await page.getByRole('button', { name: timeMachine.undo }).click();
-		await expect.poll(() => page.evaluate(() => window.swarmlab.now)).not.toBe(before);
-		// The moment is in view at once, and the branch begins a little later.
+		left = left.slice(0, -1);
+		await expect.poll(acts).toEqual(left);
 		await expect.poll(() => page.locator('.clock.past').count()).toBe(0);
 	}
 	expect(await title(page)).toBe(heading);

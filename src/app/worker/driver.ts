@@ -34,8 +34,8 @@ export const SPEEDS = { least: 0.1, most: 100 } as const;
 export class Driver {
 	private life: Life | undefined;
 	private makers: Makers | undefined;
-	/** The branch that's looked at beside the one in view. */
-	private other: { life: Life; of: number } | undefined;
+	/** The two branches that were compared last, besides the one in view. */
+	private others: { life: Life; of: number }[] = [];
 	/** Loaded when there's a past worth going back to. */
 	private standby: Standby | undefined;
 	private isStandbyComing = false;
@@ -117,7 +117,7 @@ export class Driver {
 	private leave(): void {
 		this.life?.tell(undefined);
 		this.life = undefined;
-		this.other = undefined;
+		this.others = [];
 	}
 
 	/** Shows a moment of the past. Time stands still in the meantime. */
@@ -194,13 +194,17 @@ export class Driver {
 
 	/** How another branch of this session was at a moment. It's lived through once, and then kept for as long as it's looked at. */
 	async beside(recording: Recording, at: number): Promise<Past> {
-		if (this.other?.of !== recording.end || !isSameRun(this.other.life.world.recording(), recording)) {
+		let other = this.others.find(
+			({ life, of }) => of === recording.end && isSameRun(life.world.recording(), recording)
+		);
+		if (!other) {
 			if (!this.makers) throw new Error('no world has been started');
 			const life = new Life(this.makers, this.start_?.lesson, { recording });
-			this.other = { life, of: recording.end };
+			other = { life, of: recording.end };
 			while (!this.runOn(life, recording.end)) await this.rest();
 		}
-		const { life } = this.other;
+		this.others = [other, ...this.others.filter((one) => one !== other)].slice(0, 2);
+		const { life } = other;
 		const history = historyOf(life);
 		const t = Math.min(at, life.world.sim.now);
 		return { t, view: history.at(t), lesson: history.lessonAt(t), output: {} };

@@ -13,6 +13,7 @@ export const branches = {
 	sameTime: (clock: string): string => `Same time: ${clock}`,
 	ends: 'Each at its end',
 	when: 'Moment to compare',
+	slider: 'Time in both branches',
 	start: 'The first one',
 	commands: (n: number): string => `${n} ${n === 1 ? 'command' : 'commands'}`,
 	goOn: 'Go on here',

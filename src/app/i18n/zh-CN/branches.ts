@@ -9,6 +9,7 @@ export const branches: BranchWords = {
 	sameTime: (clock) => `同一时刻：${clock}`,
 	ends: '各自的终点',
 	when: '对比的时刻',
+	slider: '两个分支的时间',
 	start: '最初的分支',
 	commands: (n) => `${n} 条命令`,
 	goOn: '从这里继续',

@@ -34,6 +34,12 @@
 	);
 	/** The last moment that both have. */
 	let common = $derived(Math.min(...pair.map(({ branch }) => branch.recording.end)));
+	let parted = $derived(pair.length === 2 ? partedAt(pair[0]!.branch, pair[1]!.branch, branches) : 0);
+	/** What's chosen with the slider; at first the last one. */
+	let moment = $derived(common);
+	/** Virtual milliseconds from one position of the slider to the next. */
+	const STEP_MS = 500;
+	let steps = $derived(Math.max(0, Math.ceil((common - parted) / STEP_MS)));
 	let shown = $state.raw<readonly { id: number; t: number; cluster: ClusterView }[]>([]);
 	let renaming = $state<number | undefined>();
 
@@ -50,19 +56,24 @@
 	});
 
 	$effect(() => {
-		const wanted = pair;
-		const at = atEnd ? Infinity : common;
-		let isOver = false;
+		void pair;
 		shown = [];
-		void (async () => {
-			// One after the other: they share a processor.
+	});
+
+	/** One after the other: they share a processor. Moments that the slider has left in the meantime are skipped. */
+	let showing = Promise.resolve();
+	$effect(() => {
+		const wanted = pair;
+		const at = atEnd ? Infinity : moment;
+		let isOver = false;
+		const show = async (): Promise<void> => {
+			if (isOver) return;
 			const found: { id: number; t: number; cluster: ClusterView }[] = [];
-			for (const { branch } of wanted) {
-				found.push({ id: branch.id, ...(await time.clusterOf(branch, at)) });
-				if (isOver) return;
-			}
-			shown = found;
-		})();
+			for (const { branch } of wanted)
+				if (dialog?.open) found.push({ id: branch.id, ...(await time.clusterOf(branch, at)) });
+			if (wanted === pair) shown = found;
+		};
+		showing = showing.then(show, show);
 		return () => (isOver = true);
 	});
 
@@ -115,11 +126,11 @@
 		<header>
 			{#if pair.length === 2}
 				<h3>{t.beside(pair[0]!.line.letter, pair[1]!.line.letter)}</h3>
-				<p>{t.parted(formatClock(partedAt(pair[0]!.branch, pair[1]!.branch, branches)))}</p>
+				<p>{t.parted(formatClock(parted))}</p>
 				<Segmented
 					label={t.when}
 					options={[
-						{ value: false, text: t.sameTime(formatClock(common)) },
+						{ value: false, text: t.sameTime(formatClock(moment)) },
 						{ value: true, text: t.ends }
 					]}
 					value={atEnd}
@@ -128,6 +139,19 @@
 			{/if}
 			<button class="icon-button" aria-label={t.close} onclick={() => dialog.close()}><Icon name="cross" /></button>
 		</header>
+		{#if pair.length === 2 && steps > 0}
+			<input
+				type="range"
+				aria-label={t.slider}
+				aria-valuetext={formatClock(moment)}
+				max={steps}
+				value={steps - Math.ceil((common - moment) / STEP_MS)}
+				oninput={({ currentTarget }) => {
+					moment = Math.max(parted, common - (steps - currentTarget.valueAsNumber) * STEP_MS);
+					atEnd = false;
+				}}
+			/>
+		{/if}
 		<div class="pair">
 			{#each pair as { branch, line } (branch.id)}
 				{@const there = shown.find(({ id }) => id === branch.id)}
@@ -224,7 +248,7 @@
 
 	dialog[open] {
 		display: grid;
-		grid-template-columns: minmax(15rem, 24rem) 1fr;
+		grid-template-columns: fit-content(24rem) 1fr;
 	}
 
 	aside {
@@ -242,6 +266,12 @@
 		line-height: 1.5;
 	}
 
+	/* The tree decides how much room is left for the diagrams. */
+	aside p {
+		width: 0;
+		min-width: 100%;
+	}
+
 	section {
 		display: flex;
 		flex-direction: column;
@@ -256,6 +286,15 @@
 		flex-wrap: wrap;
 		align-items: center;
 		gap: 0.75rem;
+	}
+
+	input[type='range'] {
+		flex: none;
+		height: 1.5rem;
+		margin: 0;
+		padding: 0;
+		border: 0;
+		accent-color: var(--ink);
 	}
 
 	header > .icon-button {
