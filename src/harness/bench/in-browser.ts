@@ -144,6 +144,7 @@ export async function interrupts(browser: Browser, site: StaticSite): Promise<Re
 	const taken = { loop: 0, flood: 0, fastFlood: 0 };
 	for (const [name, { line, speed }] of Object.entries(PROGRAMS)) {
 		const context = await browser.newContext({ viewport: DESK, locale: 'en-US' });
+		await context.addInitScript(KEEP_NAMES);
 		const page = await context.newPage();
 		await page.goto(`${site.origin}/${LESSON}`);
 		await page.waitForSelector('.xterm-rows');
