@@ -90,6 +90,15 @@ it('shows 1,000 tasks on 32 nodes as the terminal lists them, and only draws tho
 	// Each task can be drawn in three places: where it ran, among those that wait, and where it runs now.
 	expect(touched).toBeLessThanOrEqual(3 * moved);
 
+	// All tasks at once. `npm run bench` measures whether the page still reacts while they change.
+	await run(page, 'docker service update --detach --force --update-parallelism 0 web');
+	await expect
+		.poll(() => run(page, 'docker service inspect --format "{{.UpdateStatus.State}}" web'), { interval: 500 })
+		.toBe('completed\n');
+	await expect
+		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
+		.toBe(REPLICAS);
+
 	// By keyboard: into the picture, to a task, its name, its machine's menu, and back.
 	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
 	await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 12);
