@@ -4,6 +4,7 @@
 	import { stayAboveKeyboard } from './above-keyboard.ts';
 	import Icon from './icons/Icon.svelte';
 	import Lesson from './lesson/Lesson.svelte';
+	import { taskAfter } from './next-task.svelte.ts';
 	import { CLASS_PAGES, COURSE_PAGES, KEYS_PANEL, SANDBOX_START, SMALL_SCREEN } from './parts.ts';
 	import Separator from './Separator.svelte';
 	import { goTo, shortcuts } from './shortcuts.ts';
@@ -21,6 +22,7 @@
 	let session = $derived(app.session);
 	let hasLesson = $derived(app.route.page === 'lesson' && app.lesson !== undefined);
 	let bench = $derived(session && app.bench);
+	const timeBar = taskAfter(() => bench !== undefined);
 	let desk = $derived(app.layout === 'wide' || app.layout === 'desk' || app.layout === 'narrow');
 	let folded = $state(false);
 	let benchBox = $state.raw<DOMRectReadOnly | undefined>();
@@ -107,7 +109,7 @@
 {/snippet}
 
 {#snippet controls(compact: boolean)}
-	{#if session && bench}
+	{#if session && bench && timeBar.isDue}
 		<bench.Controls {session} {compact} />
 	{:else}
 		<div class="awaited time" class:compact class:as-text={app.asText && !compact} id="time"></div>

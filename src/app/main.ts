@@ -49,10 +49,7 @@ function begin(): AppState {
 	const app = new AppState();
 	const begun = app.begin(() => {
 		const place = document.getElementById('app')!;
-		// If this throws, the outline is still there, and the script in index.html says what's wrong.
-		const outline = [...place.querySelectorAll<HTMLElement>(':scope > *')];
-		mount(App, { target: place, props: { app } });
-		replaceOutline(place, outline, app);
+		replaceOutline(place, app, () => mount(App, { target: place, props: { app } }));
 	});
 	begun.catch((error: unknown) => {
 		app.note ??= { tone: 'bad', title: app.t.notStarted.title, text: app.t.notStarted.text(String(error)) };

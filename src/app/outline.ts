@@ -2,17 +2,19 @@ import type { AppState } from './state.svelte.ts';
 import { keepEarlyTerminal } from './terminal/early/take-over.ts';
 
 /**
- * Removes what index.html shows before the page is there. A lesson's own page comes with the first step
+ * Mounts the page, and removes what index.html shows before it's there. A lesson's own page comes with the first step
  * (nodejs/lesson-pages.ts), which stays in view until the lesson has loaded.
- * @param place where the page was mounted
+ * @param mount if it throws, the outline is still there, and the script in index.html says what's wrong
  */
-export function replaceOutline(place: Element, outline: readonly HTMLElement[], app: AppState): void {
+export function replaceOutline(place: Element, app: AppState, mount: () => void): void {
+	const outline = [...place.querySelectorAll<HTMLElement>(':scope > *')];
+	const scrolled = followScrolling(place);
+	mount();
 	/** Below the top bar there's a lesson, another page, or a message. */
 	const isDrawn = (): boolean => (place.querySelector(':scope > .page')?.childElementCount ?? 0) > 1;
 	const replace = (): void => {
-		const read = outline.map((element) => element.querySelector('.first-text')?.scrollTop ?? 0);
 		for (const element of outline) if (!app.lessonSession || !keepEarlyTerminal(element)) element.remove();
-		keepPlace(Math.max(0, ...read), app);
+		keepPlace(scrolled(), app);
 	};
 	if (isDrawn() || !outline.some((element) => element.matches('.first'))) return replace();
 	// By this class, the script in index.html knows that the page hasn't started.
@@ -23,6 +25,16 @@ export function replaceOutline(place: Element, outline: readonly HTMLElement[], 
 		replace();
 	});
 	observer.observe(place, { childList: true, subtree: true });
+}
+
+/** @returns how far the first step is scrolled. Asking the browser later would lay out the new page in the task that has made it. */
+function followScrolling(place: Element): () => number {
+	let top = 0;
+	for (const text of place.querySelectorAll('.first-text')) {
+		top = Math.max(top, text.scrollTop);
+		text.addEventListener('scroll', () => (top = text.scrollTop));
+	}
+	return () => top;
 }
 
 /** Whoever has begun to read goes on at the same place. */

@@ -31,6 +31,8 @@ export const PRINT = new Late(async () => {
 });
 /** What only some steps have, and what opens when the learner asks for it. */
 export const LESSON_EXTRAS = new Late(() => import('./lesson/extras.ts'));
+/** Few lessons have one, and only their plots need d3's scales. */
+export const EXPERIMENT = new Late(() => import('./lesson/Experiment.svelte'));
 /** The titles of all lessons and their steps. */
 export const COURSE = new Late(loadCourse);
 /** The start page and the contents, which show them. */

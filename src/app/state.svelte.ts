@@ -15,7 +15,7 @@ import { recordingOf, rememberTab, stepNamed, worldOfLesson } from './kept/lesso
 import { KeptWorlds } from './kept/worlds.ts';
 import { retried } from './late.svelte.ts';
 import { lessons, loadGlossary, type CourseEntry } from './lesson-data.ts';
-import { isPlain } from './lesson/blocks.ts';
+import { partsFor } from './lesson/blocks.ts';
 import { KeptProgress } from './lesson/kept-progress.svelte.ts';
 import type { Progress } from './lesson/progress.ts';
 import { triesOf } from './lesson/tries.ts';
@@ -563,8 +563,8 @@ export class AppState extends Look {
 		const lesson = known ?? (await this.loadLesson(id, this.language));
 		if (recordings) await recordings;
 		// A question that arrives later would push the text below it away.
-		if (lesson && !known && !isPlain(lesson.steps[stepNamed(lesson, stepName).index]!))
-			await LESSON_EXTRAS.request().catch(() => {});
+		const parts = lesson && !known ? partsFor([lesson.steps[stepNamed(lesson, stepName).index]!]) : [];
+		if (parts.length > 0) await Promise.allSettled(parts.map((part) => part.request()));
 		if (!lesson || turn !== this.turn) return;
 		// It was about the lesson before.
 		if (this.lesson && !known && this.note?.tone === 'plain') this.note = undefined;

@@ -2,6 +2,7 @@
 <script lang="ts">
 	import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
 	import Icon from '../icons/Icon.svelte';
+	import { taskAfter } from '../next-task.svelte.ts';
 	import { TIMELINE_TEXT } from '../parts.ts';
 	import Separator from '../Separator.svelte';
 	import Segmented from '../Segmented.svelte';
@@ -31,12 +32,7 @@
 			? app.diagrams.filter((name) => name !== app.focus).slice(0, 2)
 			: []
 	);
-	/** The small diagrams come after the large one, so that a key that's pressed in between needn't wait for all of them. */
-	let hasDrawn = $state(false);
-	$effect(() => {
-		const timer = setTimeout(() => (hasDrawn = true));
-		return () => clearTimeout(timer);
-	});
+	const smallOnes = taskAfter();
 	let menu = $state.raw<{ machine: string; mark: Element } | undefined>();
 	let hold: ReturnType<typeof setTimeout> | undefined;
 	/** The network is being cut by a line: with the pointer down already, where that was. */
@@ -234,7 +230,7 @@
 						<button aria-label={t.focus(nameOf(name, app.language))} onclick={() => (app.focus = name)}></button>
 						<p><strong>{nameOf(name, app.language)}</strong><span>{aside(name)}</span></p>
 						<div class="small-picture" style:zoom style:--unzoom={1 / app.scale} inert>
-							{#if hasDrawn && session.machines.length > 0}{@render diagram(name, 'peek')}{/if}
+							{#if smallOnes.isDue && session.machines.length > 0}{@render diagram(name, 'peek')}{/if}
 						</div>
 					</div>
 				{/each}

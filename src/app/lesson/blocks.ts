@@ -1,7 +1,8 @@
 import type { Component } from 'svelte';
 import type { Block, BlockOf, Step } from '../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../core/view/cluster.ts';
-import { LESSON_EXTRAS } from '../parts.ts';
+import type { Late } from '../late.svelte.ts';
+import { EXPERIMENT, LESSON_EXTRAS } from '../parts.ts';
 import type { Session } from '../session.svelte.ts';
 import Command from './blocks/Command.svelte';
 import Fault from './blocks/Fault.svelte';
@@ -24,22 +25,27 @@ export interface BlockProps<Type extends Block['type']> {
 
 type Look<Type extends Block['type']> = Component<BlockProps<Type>>;
 
+interface LateLook<Type extends Block['type']> {
+	part: Late<object>;
+	late: () => Look<Type> | undefined;
+}
+
 /**
  * How each type of block looks, or where that comes from when it's needed. undefined: the step shows it below its text. What
  * the parser has to know about blocks is in core/lesson/blocks.ts, and paper/papers.ts prints them.
  */
-const LOOKS: { readonly [Type in Block['type']]: Look<Type> | { late: () => Look<Type> | undefined } | undefined } = {
+const LOOKS: { readonly [Type in Block['type']]: Look<Type> | LateLook<Type> | undefined } = {
 	html: Text,
 	command: Command,
 	output: Output,
 	check: undefined,
-	predict: { late: () => LESSON_EXTRAS.now?.Predict },
+	predict: { part: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Predict },
 	fault: Fault,
 	hint: undefined,
 	note: Text,
 	figure: Figure,
-	experiment: { late: () => LESSON_EXTRAS.now?.Experiment },
-	quiz: { late: () => LESSON_EXTRAS.now?.Quiz }
+	experiment: { part: EXPERIMENT, late: () => EXPERIMENT.now?.default },
+	quiz: { part: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Quiz }
 };
 
 /** The component that shows a block in its step. undefined: none does, or it's still being loaded. */
@@ -48,9 +54,11 @@ export function lookOf({ type }: Block): Look<Block['type']> | undefined {
 	return (look && 'late' in look ? look.late() : look) as Look<Block['type']> | undefined;
 }
 
-/** Whether all of a step can be shown without the extras. */
-export const isPlain = ({ blocks }: Step): boolean =>
-	blocks.every(({ type }) => {
-		const look = LOOKS[type];
-		return !look || !('late' in look);
-	});
+/** What has to be loaded before all of these steps can be shown. */
+export const partsFor = (steps: readonly Step[]): Late<object>[] =>
+	steps.flatMap(({ blocks }) =>
+		blocks.flatMap(({ type }) => {
+			const look = LOOKS[type];
+			return look && 'late' in look ? [look.part] : [];
+		})
+	);

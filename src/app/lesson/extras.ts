@@ -1,5 +1,4 @@
 export { default as Dialog } from '../Dialog.svelte';
-export { default as Experiment } from './Experiment.svelte';
 export { default as Glossary } from './Glossary.svelte';
 export { missingRepairs, playCommands } from './play-step.ts';
 export { default as Predict } from './Predict.svelte';

@@ -1,3 +1,4 @@
+import { partsFor } from '../lesson/blocks.ts';
 import { LESSON_EXTRAS, PRINT } from '../parts.ts';
 import type { AppState } from '../state.svelte.ts';
 
@@ -20,6 +21,7 @@ export function keepSiteLater(app: AppState): void {
 }
 
 /** Paper can't wait for what's printed, and nobody wants to wait for the first popover. By now it's in the browser's storage. */
-function loadRest({ route }: AppState): void {
-	if (route.page === 'lesson') for (const part of [LESSON_EXTRAS, PRINT]) part.request().catch(() => {});
+function loadRest({ route, lesson }: AppState): void {
+	if (route.page !== 'lesson') return;
+	for (const part of [LESSON_EXTRAS, PRINT, ...partsFor(lesson?.steps ?? [])]) part.request().catch(() => {});
 }

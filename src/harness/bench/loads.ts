@@ -34,6 +34,8 @@ const GOALS = {
 /** DevTools can slow down a page, but not its worker. So the whole process only runs for a part of the time. */
 const SLOWDOWN = 4;
 const TURN_MS = 4;
+/** A new profile starts processes of its own, which would take the processors from the page. A reader's browser is running already. */
+const SETTLE_MS = 1000;
 /** An idle page rests after 20 seconds (app/worker/frames.ts), and then V8 collects its garbage for the last time. */
 const REST_MS = 32_000;
 const IDLE_MS = 10_000;
@@ -140,6 +142,7 @@ async function load(
 		if ('serviceWorker' in navigator) navigator.serviceWorker.register = () => new Promise(() => {});
 	});
 	const system = await browser.newBrowserCDPSession();
+	await sleep(SETTLE_MS);
 	const restore = isSlow ? await slowDown(system) : () => undefined;
 	host.sent();
 	try {
@@ -291,6 +294,13 @@ async function measureKeys(page: Page, where: 'terminal' | 'field'): Promise<num
 			i,
 			{ polling: 20, timeout: 60_000 }
 		);
+	}
+	// Its blinking cursor would count as the page's work.
+	if (where === 'field') {
+		await page.evaluate(() => {
+			document.querySelector('body > input')!.remove();
+			document.querySelector<HTMLElement>('.xterm-helper-textarea')!.focus();
+		});
 	}
 	return median(JSON.parse((await page.getAttribute('html', 'data-keys'))!) as number[]);
 }

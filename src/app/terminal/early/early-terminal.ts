@@ -55,6 +55,7 @@ export class EarlyTerminal {
 		input.addEventListener('compositionstart', () => (this.isHalfTyped = true));
 		input.addEventListener('compositionend', () => this.takeText());
 		input.addEventListener('paste', (event) => this.paste(event));
+		input.addEventListener('focus', () => this.followCursor());
 		screen.append(input);
 		screen.addEventListener('click', () => input.focus());
 		this.draw();
@@ -131,6 +132,7 @@ export class EarlyTerminal {
 	private take(typed: Typed): void {
 		this.line.take(typed);
 		this.draw();
+		this.followCursor();
 		if (this.successor) this.successor.take(typed);
 		else this.typed.push(typed);
 	}
@@ -141,7 +143,11 @@ export class EarlyTerminal {
 		before!.textContent = shown[0];
 		cursor!.textContent = shown[1];
 		after!.textContent = shown[2];
-		// Input methods open their list here.
-		this.input.style.translate = `${cursor!.offsetLeft}px ${cursor!.offsetTop}px`;
+	}
+
+	/** Input methods open their list where the field is. This lays out the page, so it waits until somebody wants to type. */
+	private followCursor(): void {
+		const { offsetLeft, offsetTop } = this.screen.querySelector('i')!;
+		this.input.style.translate = `${offsetLeft}px ${offsetTop}px`;
 	}
 }

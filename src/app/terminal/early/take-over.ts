@@ -46,8 +46,8 @@ function coverPane(page: HTMLElement): void {
 		const { left, top, width, height } = pane.getBoundingClientRect();
 		page.style.cssText = `left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
 	};
+	// It reports before the next frame is drawn. Measuring now would lay out the new page in the task that has made it.
 	observer.observe(page.parentElement!);
-	follow();
 }
 
 /** Removes the terminal that a lesson's page came with: it has stopped, or something else is open. */
