@@ -4,17 +4,26 @@ const FILES = {
 	shell: 'shell/plain-shell',
 	swarm: '(engine/daemon/api|engine/tasks/describe|swarm/membership/membership)',
 	'docker-base':
-		'docker/(connection|run|help|complete|flags|format/print-list|commands/(format-flag|list-filters|root|swarm/init))',
+		'docker/(connection|run|help|complete|flags|format/(inspect|json|print-list)|commands/(format-flag|list-filters|root|swarm/init))',
 	docker: 'docker/main',
 	'old-client': 'docker/v1\\.12/main',
 	services:
-		'(docker/commands/(service-tree|service/progress)|engine/(cluster/objects|containers/container-software)|swarm/service-software)',
+		'(docker/commands/(service-commands|service/progress)|engine/(cluster/objects|containers/container-software)|swarm/service-software)',
+	'program-options': 'shell/programs/options',
 	programs: 'shell/programs/everyday-programs',
-	'old-services': 'docker/v1\\.12/swarm-groups',
 	language: 'shell/language',
+	// What several of the files below share.
+	updates: 'docker/commands/(node/(inspect|rm|update)|service/(inspect|update))',
+	'command-parts':
+		'(api/all-routes|docker/(commands/(container/network-flags|image/pull|logs-flags|prompt)|format/moment))',
+	'old-services': 'docker/v1\\.12/swarm-groups',
+	'old-commands': 'docker/v1\\.12/tree',
 	templates: 'docker/format/templates',
-	'swarm-commands': 'docker/commands/(swarm-tree|service/spec-update)',
-	commands: '(api/all-routes|docker/commands/tree|engine/(containers|images)/requests)',
+	'swarm-commands': 'docker/commands/(swarm-commands|service/spec-update)',
+	'container-commands': '(docker/commands/container-commands|engine/containers/api)',
+	'image-commands': '(docker/commands/image-commands|engine/images/requests)',
+	'engine-commands': 'docker/commands/engine-commands',
+	commands: '(docker/commands/tree|engine/images/workshop)',
 	utilities: 'shell/programs/utilities'
 } as const;
 

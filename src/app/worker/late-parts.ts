@@ -3,14 +3,13 @@ import { tcpSoftware } from '../../core/api/tcp/late.ts';
 import { classicSoftware } from '../../core/classic/late.ts';
 import {
 	allCommands,
-	composeSoftware,
-	dockerClient,
-	oldClient,
-	oldCommands,
-	oldSwarmCommands,
+	engineCommands,
+	imageCommands,
+	containerCommands,
 	serviceCommands,
 	swarmCommands
-} from '../../core/docker/late.ts';
+} from '../../core/docker/commands/late.ts';
+import { composeSoftware, dockerClient, oldClient, oldCommands, oldSwarmCommands } from '../../core/docker/late.ts';
 import { serviceChange, serviceProgress } from '../../core/docker/commands/service/late.ts';
 import { templateSoftware } from '../../core/docker/format/late.ts';
 import {
@@ -19,6 +18,7 @@ import {
 	containerSoftware,
 	daemonApi,
 	imageRequests,
+	imageWorkshop,
 	taskSoftware
 } from '../../core/engine/late.ts';
 import { redis } from '../../core/engine/programs/redis/late.ts';
@@ -58,20 +58,26 @@ function comes<T>(part: Late<T>, load: () => Promise<T>): void {
 	});
 }
 
-comes(allCommands, async () => (await import('../../core/docker/commands/tree.ts')).treeOf);
+comes(allCommands, async () => (await import('../../core/docker/commands/tree.ts')).COMMAND_TREE.commands);
+comes(engineCommands, async () => (await import('../../core/docker/commands/engine-commands.ts')).ENGINE_COMMANDS);
+comes(imageCommands, async () => (await import('../../core/docker/commands/image-commands.ts')).IMAGE_COMMANDS);
+comes(
+	containerCommands,
+	async () => (await import('../../core/docker/commands/container-commands.ts')).CONTAINER_COMMANDS
+);
+comes(serviceCommands, async () => (await import('../../core/docker/commands/service-commands.ts')).SERVICE_COMMANDS);
+comes(swarmCommands, async () => (await import('../../core/docker/commands/swarm-commands.ts')).SWARM_COMMANDS);
 comes(allRoutes, async () => (await import('../../core/api/all-routes.ts')).ROUTES);
 comes(classicSoftware, async () => (await import('../../core/classic/classic-software.ts')).classic);
 comes(clusterObjects, async () => (await import('../../core/engine/cluster/objects.ts')).createObjects);
 comes(composeSoftware, async () => (await import('../../core/docker/compose/compose-software.ts')).compose);
-comes(
-	containerRequests,
-	async () => (await import('../../core/engine/containers/requests.ts')).createContainerRequests
-);
+comes(containerRequests, async () => (await import('../../core/engine/containers/api.ts')).ContainerApi);
 comes(containerSoftware, async () => (await import('../../core/engine/containers/container-software.ts')).CONTAINERS);
 comes(daemonApi, async () => (await import('../../core/engine/daemon/api.ts')).createDaemonApi);
 comes(dockerClient, async () => (await import('../../core/docker/main.ts')).dockerProgram);
 comes(everydayPrograms, async () => (await import('../../core/shell/programs/everyday-programs.ts')).EVERYDAY_PROGRAMS);
 comes(imageRequests, () => import('../../core/engine/images/requests.ts'));
+comes(imageWorkshop, async () => (await import('../../core/engine/images/workshop.ts')).ImageWorkshop);
 comes(internet, async () => (await import('../../core/internet/internet.ts')).internet);
 comes(machineTools, async () => (await import('../../core/world/machine-tools.ts')).createMachineTools);
 comes(networkPrograms, async () => (await import('../../core/shell/programs/network-programs.ts')).NETWORK_PROGRAMS);
@@ -83,11 +89,9 @@ comes(plainShell, async () => (await import('../../core/shell/plain-shell.ts')).
 comes(publicImages, async () => (await import('../../core/engine/public-images/catalog.ts')).publicImages);
 comes(redis, async () => (await import('../../core/engine/programs/redis/redis-software.ts')).REDIS);
 comes(serviceChange, async () => (await import('../../core/docker/commands/service/spec-update.ts')).changeSpec);
-comes(serviceCommands, async () => (await import('../../core/docker/commands/service-tree.ts')).serviceTreeOf);
 comes(serviceProgress, () => import('../../core/docker/commands/service/progress.ts'));
 comes(serviceSoftware, async () => (await import('../../core/swarm/service-software.ts')).SERVICES);
 comes(shellLanguage, async () => (await import('../../core/shell/language.ts')).LANGUAGE);
-comes(swarmCommands, async () => (await import('../../core/docker/commands/swarm-tree.ts')).swarmTreeOf);
 comes(swarmMode, async () => (await import('../../core/swarm/membership/membership.ts')).createSwarm);
 comes(taskSoftware, async () => (await import('../../core/engine/tasks/describe.ts')).describeMachine);
 comes(tcpSoftware, () => import('../../core/api/tcp/software.ts'));

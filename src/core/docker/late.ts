@@ -1,25 +1,14 @@
-import type { EraId } from '../era/era.ts';
 import { Late } from '../sim/late.ts';
 import type { Process } from '../sim/process.ts';
 import type { Program } from '../sim/sys.ts';
 import type { DockerOptions } from './connection.ts';
 import type { CommandContext } from './context.ts';
-import type { CommandTree } from './help.ts';
 import type { OldGroup } from './v1.12/first-groups.ts';
 import type { oldDockerProgram } from './v1.12/main.ts';
-import type { complete, groupsOf, topCommand } from './v1.12/tree.ts';
+import type { complete, groupNamed, topCommand } from './v1.12/tree.ts';
 
 /** The client itself, with the commands of a first swarm: `main.ts`. */
 export const dockerClient = new Late<(options: DockerOptions) => Program>('the docker client');
-
-/** Those that create services, list and scale them: `commands/service-tree.ts`. */
-export const serviceCommands = new Late<(era: EraId) => CommandTree>('this docker command');
-
-/** The other commands for swarms and what's in them: `commands/swarm-tree.ts`. */
-export const swarmCommands = new Late<(era: EraId) => CommandTree>('this docker command');
-
-/** All commands that the client of an era knows: `commands/tree.ts`. */
-export const allCommands = new Late<(era: EraId) => CommandTree>('this docker command');
 
 /** What reads Compose files: `compose`. */
 export interface ComposeSoftware {
@@ -37,7 +26,7 @@ export const oldSwarmCommands = new Late<readonly OldGroup[]>('this docker comma
 /** All other commands that it had: `v1.12/tree.ts`. */
 export interface OldCommands {
 	readonly complete: typeof complete;
-	readonly groupsOf: typeof groupsOf;
+	readonly groupNamed: typeof groupNamed;
 	readonly topCommand: typeof topCommand;
 }
 export const oldCommands = new Late<OldCommands>('this docker command');

@@ -2,7 +2,8 @@ import { isOlder } from '../era/api-version.ts';
 import type { Era } from '../era/era.ts';
 import type { Process } from '../sim/process.ts';
 import type { Program, Sys } from '../sim/sys.ts';
-import { firstTreeOf } from './commands/first-tree.ts';
+import { FIRST_TREE, treeOf } from './commands/first-tree.ts';
+import { commandsFor } from './commands/late.ts';
 import type { Command, Flag, Group } from './command.ts';
 import { completeWord } from './complete.ts';
 import { engineForHelp, openContext, type DockerOptions } from './connection.ts';
@@ -11,7 +12,7 @@ import { EngineClient } from './engine-client.ts';
 import { CliError } from './errors.ts';
 import { FlagError, parseFlags, type FlagValues, type ParsedArguments } from './flags.ts';
 import { commandHelp, groupHelp, topHelp, type CommandTree } from './help.ts';
-import { allCommands, dockerProgram as lateProgram, serviceCommands, swarmCommands } from './late.ts';
+import { dockerProgram as lateProgram } from './late.ts';
 import { runAs } from './run.ts';
 import { isHiddenBySwarm } from './swarm-needs.ts';
 import { LOCAL_HOST } from './values/host.ts';
@@ -36,23 +37,11 @@ export function dockerProgram(options: DockerOptions): Program {
 	};
 }
 
-/** Groups with commands in `swarmCommands`. */
-const SWARM_GROUPS = ['config', 'network', 'node', 'secret', 'service', 'stack', 'swarm'];
-
 /** What a client knows, or a part of it that has the command with which the words begin. */
 function* treeFor({ id }: Era, words: readonly string[]): Process<CommandTree> {
-	const isIn = (tree: CommandTree): boolean => 'command' in (findCommand(tree, words) ?? {});
-	const first = firstTreeOf(id);
-	if (isIn(first)) return first;
-	if (words[0] === 'service') {
-		const tree = (yield* serviceCommands.load())(id);
-		if (isIn(tree)) return tree;
-	}
-	if (SWARM_GROUPS.includes(words[0]!)) {
-		const tree = (yield* swarmCommands.load())(id);
-		if (isIn(tree)) return tree;
-	}
-	return (yield* allCommands.load())(id);
+	const hasIt = (commands: readonly Command[]): boolean =>
+		'command' in (findCommand(treeOf(commands, id), words) ?? {});
+	return treeOf(hasIt(FIRST_TREE.commands) ? FIRST_TREE.commands : yield* commandsFor(words[0] ?? '', hasIt), id);
 }
 
 function* runClient(options: DockerOptions, sys: Sys): Process<number> {

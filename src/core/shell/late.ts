@@ -6,7 +6,7 @@ import type { complete } from './completion.ts';
 import type { runCompound } from './compound.ts';
 import type { expandString, expandText, expandWords, quoteForShell } from './expand.ts';
 import type { endOfFileMessage, parseCommands, Parsed } from './parse.ts';
-import { plainCommand } from './plain-command.ts';
+import { plainCommands } from './plain-command.ts';
 import type { applyRedirects, applyRedirectsForGood } from './redirect.ts';
 import type { runNode } from './run.ts';
 
@@ -38,6 +38,5 @@ export const shellLanguage = new Late<ShellLanguage>('the shell');
 
 /** Parses complete commands; says whether more lines are needed, or which token bash would not take. */
 export function* parsed(source: string): Process<Parsed> {
-	const script = plainCommand(source);
-	return script ? { status: 'complete', script, source } : (yield* shellLanguage.load()).parseCommands(source);
+	return plainCommands(source) ?? (yield* shellLanguage.load()).parseCommands(source);
 }

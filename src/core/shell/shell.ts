@@ -145,7 +145,7 @@ class Session {
 				if (!until) return undefined;
 				this.tty.show('\n');
 				shell.lastStatus = 2;
-				yield* shell.write(2, `${shell.prefix()}${shellLanguage.loaded.endOfFileMessage(until)}\n`);
+				yield* shell.write(2, `${shell.prefix()}${(yield* shellLanguage.load()).endOfFileMessage(until)}\n`);
 				return '';
 			}
 			const line = yield* this.expanded(result.text);

@@ -7,29 +7,32 @@ import { classicSoftware } from '../classic/late.ts';
 import { serviceChange, serviceProgress } from '../docker/commands/service/late.ts';
 import * as progress from '../docker/commands/service/progress.ts';
 import { changeSpec } from '../docker/commands/service/spec-update.ts';
-import { serviceTreeOf } from '../docker/commands/service-tree.ts';
-import { swarmTreeOf } from '../docker/commands/swarm-tree.ts';
-import { treeOf } from '../docker/commands/tree.ts';
+import { ENGINE_COMMANDS } from '../docker/commands/engine-commands.ts';
+import { IMAGE_COMMANDS } from '../docker/commands/image-commands.ts';
+import { CONTAINER_COMMANDS } from '../docker/commands/container-commands.ts';
+import { SERVICE_COMMANDS } from '../docker/commands/service-commands.ts';
+import { SWARM_COMMANDS } from '../docker/commands/swarm-commands.ts';
+import { COMMAND_TREE } from '../docker/commands/tree.ts';
 import { compose } from '../docker/compose/compose-software.ts';
 import {
 	allCommands,
-	composeSoftware,
-	dockerClient,
-	oldClient,
-	oldCommands,
-	oldSwarmCommands,
+	engineCommands,
+	imageCommands,
+	containerCommands,
 	serviceCommands,
 	swarmCommands
-} from '../docker/late.ts';
+} from '../docker/commands/late.ts';
+import { composeSoftware, dockerClient, oldClient, oldCommands, oldSwarmCommands } from '../docker/late.ts';
 import { dockerProgram } from '../docker/main.ts';
 import { templateSoftware } from '../docker/format/late.ts';
-import { inspectAll, renderList } from '../docker/format/templates.ts';
+import * as templates from '../docker/format/templates.ts';
 import { oldDockerProgram } from '../docker/v1.12/main.ts';
 import { SWARM_GROUPS } from '../docker/v1.12/swarm-groups.ts';
 import * as oldTree from '../docker/v1.12/tree.ts';
 import { createObjects } from '../engine/cluster/objects.ts';
 import { CONTAINERS } from '../engine/containers/container-software.ts';
-import { createContainerRequests } from '../engine/containers/requests.ts';
+import { ContainerApi } from '../engine/containers/api.ts';
+import { ImageWorkshop } from '../engine/images/workshop.ts';
 import { createDaemonApi } from '../engine/daemon/api.ts';
 import * as images from '../engine/images/requests.ts';
 import type { ImageSource } from '../engine/images/source.ts';
@@ -39,6 +42,7 @@ import {
 	containerSoftware,
 	daemonApi,
 	imageRequests,
+	imageWorkshop,
 	taskSoftware
 } from '../engine/late.ts';
 import { redis } from '../engine/programs/redis/late.ts';
@@ -66,17 +70,23 @@ import type { Recording } from './recording.ts';
 import { World } from './world.ts';
 
 /** Every late part is there, for those who need not count bytes: programs in Node, and tests. */
-allCommands.comesFrom({ value: treeOf });
+allCommands.comesFrom({ value: COMMAND_TREE.commands });
+engineCommands.comesFrom({ value: ENGINE_COMMANDS });
+imageCommands.comesFrom({ value: IMAGE_COMMANDS });
+containerCommands.comesFrom({ value: CONTAINER_COMMANDS });
+serviceCommands.comesFrom({ value: SERVICE_COMMANDS });
+swarmCommands.comesFrom({ value: SWARM_COMMANDS });
 allRoutes.comesFrom({ value: ROUTES });
 classicSoftware.comesFrom({ value: classic });
 clusterObjects.comesFrom({ value: createObjects });
 composeSoftware.comesFrom({ value: compose });
-containerRequests.comesFrom({ value: createContainerRequests });
+containerRequests.comesFrom({ value: ContainerApi });
 containerSoftware.comesFrom({ value: CONTAINERS });
 daemonApi.comesFrom({ value: createDaemonApi });
 dockerClient.comesFrom({ value: dockerProgram });
 everydayPrograms.comesFrom({ value: EVERYDAY_PROGRAMS });
 imageRequests.comesFrom({ value: images });
+imageWorkshop.comesFrom({ value: ImageWorkshop });
 internet.comesFrom({ value: internetItself });
 machineTools.comesFrom({ value: createMachineTools });
 networkPrograms.comesFrom({ value: NETWORK_PROGRAMS });
@@ -88,15 +98,13 @@ plainShell.comesFrom({ value: PLAIN_SHELL });
 publicImages.comesFrom({ value: imagesThemselves });
 redis.comesFrom({ value: REDIS });
 serviceChange.comesFrom({ value: changeSpec });
-serviceCommands.comesFrom({ value: serviceTreeOf });
 serviceProgress.comesFrom({ value: progress });
 serviceSoftware.comesFrom({ value: SERVICES });
 shellLanguage.comesFrom({ value: LANGUAGE });
-swarmCommands.comesFrom({ value: swarmTreeOf });
 swarmMode.comesFrom({ value: createSwarm });
 taskSoftware.comesFrom({ value: describeMachine });
 tcpSoftware.comesFrom({ value: tcp });
-templateSoftware.comesFrom({ value: { inspectAll, renderList } });
+templateSoftware.comesFrom({ value: templates });
 textPrograms.comesFrom({ value: TEXT_PROGRAMS });
 utilities.comesFrom({ value: UTILITIES });
 

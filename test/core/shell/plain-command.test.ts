@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseCommands } from '../../../src/core/shell/parse.ts';
-import { plainCommand } from '../../../src/core/shell/plain-command.ts';
+import { plainCommands } from '../../../src/core/shell/plain-command.ts';
 import { createRng } from '../../../src/core/sim/rng.ts';
 
 /** Everything that the shell reads of a tree, also what the parser only computes when it's asked for. */
@@ -58,21 +58,35 @@ const PIECES = [
 	...['"a b"', '$x', '~', 'a|b', '#c', '*', '{a,b}', '!', 'é', ';', '&', '\\', '\n', '[', '[[', ':', '_']
 ];
 
-test('a command of plain words has the tree that the parser makes', () => {
+const GAPS = [';', '; ', ' ;', ';;', ' \\\n', ' \\\n  ', '\\\n', ' \\\n\\\n', '; \\\n', ' \\\n;'];
+
+test('commands of plain words have the tree that the parser makes', () => {
 	const rng = createRng('plain commands');
-	let plain = 0;
-	for (let i = 0; i < 20_000; i++) {
+	const counts = { one: 0, several: 0, joined: 0, incomplete: 0 };
+	for (let i = 0; i < 40_000; i++) {
 		const words = Array.from({ length: 1 + rng.int(5) }, () => PIECES[rng.int(rng.chance(0.8) ? 29 : PIECES.length)]!);
-		const source = ['', ' '][rng.int(2)]! + words.join([' ', '  ', '\t'][rng.int(3)]) + ['', '\n', ' \n'][rng.int(3)]!;
-		const script = plainCommand(source);
-		if (!script) continue;
-		plain++;
+		const pick = (usual: readonly string[], rare: readonly string[]): string => {
+			const all = rng.chance(0.8) ? usual : rare;
+			return all[rng.int(all.length)]!;
+		};
+		const line = words.reduce((text, word) => text + pick([' ', '  ', '\t'], GAPS) + word);
+		const source = pick(['', ' '], ['', ' \\\n']) + line + pick(['', '\n', ' \n'], [...GAPS, ' \\\n\n', ' \\']);
+		const plain = plainCommands(source);
+		if (!plain) continue;
 		const parsed = parseCommands(source);
+		if (plain.status !== 'complete') {
+			counts.incomplete++;
+			expect(plain, source).toEqual(parsed);
+			continue;
+		}
+		counts[source.includes('\\') ? 'joined' : source.includes(';') ? 'several' : 'one']++;
 		expect(parsed, source).toMatchObject({ status: 'complete', source });
-		expect(read(script), source).toEqual(read('script' in parsed && parsed.script));
+		expect(read(plain.script), source).toEqual(read('script' in parsed && parsed.script));
 	}
-	expect(plain).toBeGreaterThan(5_000);
+	console.log('plain commands', counts);
+	expect(counts.one).toBeGreaterThan(5_000);
+	expect(Math.min(...Object.values(counts))).toBeGreaterThan(200);
 	expect(
-		['docker node ls\n', 'curl -s 192.168.178.24\n', 'ls', 'cat /etc/hostname'].every((line) => plainCommand(line))
+		['docker node ls\n', 'curl -s 192.168.178.24\n', 'ls', 'cat /etc/hostname'].every((line) => plainCommands(line))
 	).toBe(true);
 });

@@ -3,13 +3,18 @@ import { expect, test } from 'vitest';
 import { allRoutes } from '../../../src/core/api/late.ts';
 import {
 	allCommands,
+	engineCommands,
+	imageCommands,
+	containerCommands,
+	serviceCommands,
+	swarmCommands
+} from '../../../src/core/docker/commands/late.ts';
+import {
 	composeSoftware,
 	dockerClient,
 	oldClient,
 	oldCommands,
-	oldSwarmCommands,
-	serviceCommands,
-	swarmCommands
+	oldSwarmCommands
 } from '../../../src/core/docker/late.ts';
 import { serviceChange, serviceProgress } from '../../../src/core/docker/commands/service/late.ts';
 import { templateSoftware } from '../../../src/core/docker/format/late.ts';
@@ -18,6 +23,7 @@ import {
 	containerRequests,
 	containerSoftware,
 	daemonApi,
+	imageWorkshop,
 	taskSoftware
 } from '../../../src/core/engine/late.ts';
 import { publicImages } from '../../../src/core/engine/registry/registry.ts';
@@ -128,6 +134,9 @@ test.each(['28.2', '19.03', '1.12.3'] as const)(
 			oldCommands,
 			composeSoftware,
 			containerRequests,
+			containerCommands,
+			engineCommands,
+			imageCommands,
 			swarmCommands,
 			placeholders,
 			serviceChange,
@@ -146,5 +155,27 @@ test.each(['28.2', '19.03', '1.12.3'] as const)(
 		];
 		const asked = live({ ...START, era, cluster }, [...soon, ...rest], lines, 'ls /\r');
 		expect(asked.sort()).toEqual(soon.map(({ name }) => name).sort());
+	}
+);
+
+test.each(['28.2', '1.12.3'] as const)(
+	'what lessons often run with Docker %s needs neither all commands, nor templates, nor the parser',
+	(era) => {
+		const lines = [
+			'docker service create --name web \\\r  --replicas 2 nginx:alpine',
+			'sleep 1; docker service inspect web',
+			'docker network create -d overlay back',
+			'docker pull nginx:alpine; docker images',
+			'docker run -d --name own nginx:alpine',
+			...['docker ps', 'docker logs own', 'docker inspect own', 'docker rm -f own', 'docker info', 'docker version']
+		];
+		const rare = [allCommands, imageWorkshop, shellLanguage, templateSoftware];
+		const often = [containerCommands, imageCommands, swarmCommands];
+		expect(live({ ...START, era }, [...rare, ...often], lines)).toHaveLength(often.length);
+		const formatted = ["docker service inspect -f '{{.ID}}' web", "docker ps --format '{{.ID}}'"];
+		expect(live({ ...START, era }, rare, [lines[0]!, ...formatted])).toEqual([
+			shellLanguage.name,
+			templateSoftware.name
+		]);
 	}
 );

@@ -1,6 +1,6 @@
 import type { EraId } from '../../era/era.ts';
 import { rowsOf } from '../../era/rows.ts';
-import type { Flag } from '../command.ts';
+import type { Command, Flag } from '../command.ts';
 import type { CommandTree } from '../help.ts';
 import { init as swarmInit } from './swarm/init.ts';
 import { join as swarmJoin } from './swarm/join.ts';
@@ -75,25 +75,20 @@ export const FIRST_TREE: CommandTree = {
 	commands: [swarmInit, swarmJoin, swarmJoinToken, swarmLeave, nodeLs]
 };
 
-/** What the client of an era knows of a tree, in its words. */
-export function byEra(tree: CommandTree): (era: EraId) => CommandTree {
-	const known = new Map<EraId, CommandTree>();
-	return (era) => {
-		const withFlags = <Row extends { readonly flags?: readonly Flag[] }>(row: Row): Row =>
-			row.flags ? { ...row, flags: rowsOf(era, row.flags) } : row;
-		let found = known.get(era);
-		if (!found) {
-			found = {
-				...tree,
-				root: withFlags(tree.root),
-				groups: rowsOf(era, tree.groups).map(withFlags),
-				commands: rowsOf(era, tree.commands).map(withFlags),
-				listed: rowsOf(era, tree.listed)
-			};
-			known.set(era, found);
-		}
-		return found;
-	};
-}
+const known = new WeakMap<readonly Command[], Map<EraId, CommandTree>>();
 
-export const firstTreeOf = byEra(FIRST_TREE);
+/** What the client of an era knows of these commands, in its words. */
+export function treeOf(commands: readonly Command[], era: EraId): CommandTree {
+	const withFlags = <Row extends { readonly flags?: readonly Flag[] }>(row: Row): Row =>
+		row.flags ? { ...row, flags: rowsOf(era, row.flags) } : row;
+	const trees = known.get(commands) ?? new Map<EraId, CommandTree>();
+	const tree = trees.get(era) ?? {
+		...FIRST_TREE,
+		root: withFlags(FIRST_TREE.root),
+		groups: rowsOf(era, FIRST_TREE.groups).map(withFlags),
+		commands: rowsOf(era, commands).map(withFlags),
+		listed: rowsOf(era, FIRST_TREE.listed)
+	};
+	known.set(commands, trees.set(era, tree));
+	return tree;
+}

@@ -2,9 +2,20 @@ import type { CommandContext } from '../context.ts';
 import { CliError } from '../errors.ts';
 import type { EraId } from '../../era/era.ts';
 import type { Process } from '../../sim/process.ts';
-import { templateFault } from './list.ts';
 import { goJson } from '../../sim/go-json.ts';
-import { Template, TemplateError } from './template.ts';
+import { templateSoftware } from './late.ts';
+
+interface InspectOptions {
+	format: string;
+	/** The Go type that today's client keeps what it found in. */
+	type?: string | ((found: unknown) => string | undefined);
+	/** Where the typed value has no such field the engine's own JSON is looked at. */
+	falls?: true;
+	/** Some commands print JSON with <, > and & escaped. */
+	escapesHtml?: boolean;
+	/** Old clients print this command's errors inside their own. */
+	nested?: true;
+}
 
 /**
  * What every `inspect` does: looks the names up one after another, prints what it found as JSON or by a template, and
@@ -14,37 +25,22 @@ export function* inspectAll(
 	context: CommandContext,
 	names: readonly string[],
 	fetch: (name: string) => Process<unknown>,
-	options: {
-		format: string;
-		/** The Go type that today's client keeps what it found in. */
-		type?: string | ((found: unknown) => string | undefined);
-		/** Where the typed value has no such field the engine's own JSON is looked at. */
-		falls?: true;
-		/** Some commands print JSON with <, > and & escaped. */ escapesHtml?: boolean;
-		/** Old clients print this command's errors inside their own. */
-		nested?: true;
-	}
+	options: InspectOptions
 ): Process<number> {
 	const found: unknown[] = [];
 	const errors: string[] = [];
 	const isWord = options.format === 'json' && context.era.capabilities.jsonFormat;
 	const asJson = options.format === '' || isWord;
-	let template: Template | undefined;
-	try {
-		if (!asJson) template = new Template(options.format);
-	} catch (error) {
-		throw templateFault(error, options.nested ? 1 : 64);
-	}
+	const render = asJson ? undefined : yield* renderer(context.era.id, options);
 	let text = '';
 	for (const name of names) {
 		try {
 			const object = yield* fetch(name);
-			if (template) text += rendered(template, object, context.era.id, options) + '\n';
+			if (render) text += render(object) + '\n';
 			else found.push(object);
 		} catch (error) {
-			const fault = templateFault(error);
-			if (!(fault instanceof CliError)) throw fault;
-			errors.push(fault.message);
+			if (!(error instanceof CliError)) throw error;
+			errors.push(error.message);
 		}
 	}
 	if (asJson) text = goJson(found, options.escapesHtml ?? false, isWord ? undefined : '    ');
@@ -57,16 +53,28 @@ export function* inspectAll(
 	return 1;
 }
 
-function rendered(
-	template: Template,
-	found: unknown,
-	era: EraId,
-	{ type, falls }: { type?: string | ((found: unknown) => string | undefined); falls?: true }
-): string {
+/** @throws CliError for a bad template, and so does what it returns */
+function* renderer(era: EraId, { format, type, falls, nested }: InspectOptions): Process<(found: unknown) => string> {
+	const { Template, TemplateError, templateFault } = yield* templateSoftware.load();
+	let template: InstanceType<typeof Template>;
 	try {
-		return template.execute(found, typeof type === 'function' ? type(found) : type, era);
+		template = new Template(format);
 	} catch (error) {
-		if (!falls || !(error instanceof TemplateError)) throw error;
-		return template.executeRaw(found);
+		throw templateFault(error, nested ? 1 : 64);
 	}
+	const render = (found: unknown): string => {
+		try {
+			return template.execute(found, typeof type === 'function' ? type(found) : type, era);
+		} catch (error) {
+			if (!falls || !(error instanceof TemplateError)) throw error;
+			return template.executeRaw(found);
+		}
+	};
+	return (found) => {
+		try {
+			return render(found);
+		} catch (error) {
+			throw templateFault(error);
+		}
+	};
 }

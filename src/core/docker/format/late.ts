@@ -1,16 +1,6 @@
 import { Late } from '../../sim/late.ts';
-import type { Process } from '../../sim/process.ts';
-import type { inspectAll as inspect } from './inspect.ts';
-import type { renderList } from './list.ts';
+import type * as Templates from './templates.ts';
 
-/** What needs Go templates: `inspect`, and lists with a format of their own. */
-export interface TemplateSoftware {
-	readonly inspectAll: typeof inspect;
-	readonly renderList: typeof renderList;
-}
+/** Go templates, which only a `--format` of somebody's own needs: `templates.ts`. */
+export type TemplateSoftware = typeof Templates;
 export const templateSoftware = new Late<TemplateSoftware>('Go templates');
-
-/** What every `inspect` does: `inspect.ts`. */
-export function* inspectAll(...call: Parameters<typeof inspect>): Process<number> {
-	return yield* (yield* templateSoftware.load()).inspectAll(...call);
-}

@@ -1,3 +1,3 @@
 /** What `late.ts` declares, for a page to load at once. */
-export { inspectAll } from './inspect.ts';
-export { renderList } from './list.ts';
+export { renderList, rowOf, templateFault } from './list.ts';
+export { Template, TemplateError, TemplateSyntaxError } from './template.ts';

@@ -48,7 +48,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		return 0;
 	}
 	const [name, ...rest] = isHelp ? [...words.slice(1), '--help'] : words;
-	const group = (yield* groupsFor(era.id, name!, rest[0])).find((row) => row.path === name);
+	const group = yield* groupFor(era.id, name!, rest[0]);
 	let command: Command | undefined;
 	let args = rest;
 	if (group) {
@@ -57,7 +57,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		if (!command) return yield* printGroup(sys, group, rest, era.capabilities.joinTokens ? 125 : 1);
 		args = rest.slice(1);
 	} else {
-		command = (yield* oldCommands.load()).topCommand(name!, era.id);
+		command = yield* (yield* oldCommands.load()).topCommand(name!, era.id);
 	}
 	if (!command) {
 		if (top.some((row) => row.name === name)) throw new CliError(`swarmlab does not simulate docker ${name!}`);
@@ -85,11 +85,12 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 	return yield* command.run(context);
 }
 
-/** The groups that a client knows, or a part of them that has this command. */
-function* groupsFor(era: EraId, group: string, verb: string | undefined): Process<OldGroup[]> {
-	if (group === 'swarm' || (group === 'node' && verb === 'ls')) return inWordsOf(era, [NODE, SWARM]);
-	if (group === 'node' || group === 'service') return inWordsOf(era, yield* oldSwarmCommands.load());
-	return (yield* oldCommands.load()).groupsOf(era);
+/** The group with this name, or a part of it that has this command. */
+function* groupFor(era: EraId, name: string, verb: string | undefined): Process<OldGroup | undefined> {
+	const among = (groups: readonly OldGroup[]) => inWordsOf(era, groups).find(({ path }) => path === name);
+	if (name === 'swarm' || (name === 'node' && verb === 'ls')) return among([NODE, SWARM]);
+	if (name === 'node' || name === 'service') return among(yield* oldSwarmCommands.load());
+	return yield* (yield* oldCommands.load()).groupNamed(name, era);
 }
 
 function parse(

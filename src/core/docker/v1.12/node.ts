@@ -2,7 +2,7 @@ import { exactArgs, minArgs, type Command } from '../command.ts';
 import type { CommandContext } from '../context.ts';
 import { encodeFilters } from '../engine-client.ts';
 import { CliError } from '../errors.ts';
-import { inspectAll } from '../format/late.ts';
+import { inspectAll } from '../format/inspect.ts';
 import { decoded } from '../format/json.ts';
 import { filtersOf } from '../commands/list-filters.ts';
 import { inspect as inspectRow } from '../commands/node/inspect.ts';

@@ -1,7 +1,7 @@
 import { exactArgs, type Command } from '../command.ts';
 import { encodeFilters } from '../engine-client.ts';
 import { CliError } from '../errors.ts';
-import { inspectAll } from '../format/late.ts';
+import { inspectAll } from '../format/inspect.ts';
 import { isNotFound, type CommandContext } from '../context.ts';
 import { filtersOf } from '../commands/list-filters.ts';
 import { create as createRow } from '../commands/service/create.ts';

@@ -1,7 +1,7 @@
 import { exactArgs, NO_ARGS, type Command } from '../command.ts';
 import { CliError } from '../errors.ts';
 import type { FlagValues } from '../flags.ts';
-import { inspectAll } from '../format/late.ts';
+import { inspectAll } from '../format/inspect.ts';
 import type { OldFlag } from './old-flags.ts';
 import type { Swarm, SwarmInitRequest, SwarmJoinRequest, SwarmSpec } from '../../api/wire/swarm.ts';
 

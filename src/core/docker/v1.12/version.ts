@@ -1,7 +1,6 @@
 import { NO_ARGS, type Command } from '../command.ts';
 import { CliError } from '../errors.ts';
-import { templateFault } from '../format/list.ts';
-import { Template } from '../format/template.ts';
+import { templateSoftware } from '../format/late.ts';
 import type { VersionResponse } from '../../api/wire/system.ts';
 
 /** Layout: docker/docker v1.12.0-rc1, api/client/version.go. */
@@ -36,6 +35,7 @@ export const version: Command = {
 			yield* context.print(block('Client', ours));
 			if (theirs) yield* context.print('\n' + block('Server', theirs));
 		} else {
+			const { Template, templateFault } = yield* templateSoftware.load();
 			try {
 				const found = { Client: { ...ours, ApiVersion: ours.APIVersion }, Server: theirs ?? null };
 				yield* context.printLine(new Template(format).execute(found, 'types.VersionResponse', context.era.id));

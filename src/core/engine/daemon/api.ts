@@ -5,12 +5,13 @@ import { standIn } from '../../sim/late.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Swarm } from '../../swarm/swarm.ts';
 import { createCluster } from '../cluster/cluster.ts';
+import type { ContainerApi } from '../containers/api.ts';
 import type { Containers } from '../containers/containers.ts';
 import { newContainerName } from '../containers/name.ts';
-import type { ContainerRequests } from '../containers/requests.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
-import { containerRequests } from '../late.ts';
+import type { ImageWorkshop } from '../images/workshop.ts';
+import { containerRequests, imageWorkshop } from '../late.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { Volumes } from '../volumes/volumes.ts';
 import { createSystem } from './system.ts';
@@ -28,19 +29,19 @@ export function createDaemonApi(
 ): DaemonApi {
 	const { containers, images, networks, volumes, swarm } = parts;
 	const { era, rng, scope, sim, where } = context;
-	let made: ContainerRequests | undefined;
-	const requests = function* (): Process<ContainerRequests> {
-		const create = yield* containerRequests.load();
-		return (made ??= create(context, containers, images));
+	let api: ContainerApi | undefined;
+	let workshop: ImageWorkshop | undefined;
+	const requests = function* (): Process<ContainerApi> {
+		const Api = yield* containerRequests.load();
+		return (api ??= new Api(containers));
 	};
 	const backend: Backend = {
 		system: createSystem(context, daemonId, { containers, images, volumes, requests }),
-		containers: standIn(function* () {
-			return (yield* requests()).containers;
-		}),
+		containers: standIn(requests),
 		images,
 		making: standIn(function* () {
-			return (yield* requests()).making;
+			const Workshop = yield* imageWorkshop.load();
+			return (workshop ??= new Workshop(context, containers, images));
 		}),
 		networks,
 		volumes,

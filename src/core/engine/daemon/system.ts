@@ -3,7 +3,7 @@ import type { SystemBackend } from '../../api/backend.ts';
 import { ApiError } from '../../api/error.ts';
 import type { DiskUsage } from '../../api/wire/system.ts';
 import type { Containers } from '../containers/containers.ts';
-import type { ContainerRequests } from '../containers/requests.ts';
+import type { ContainerApi } from '../containers/api.ts';
 import { connectionFault, timeoutOf } from '../registry/registry.ts';
 import { draw, TIMING } from '../timings.ts';
 import { sleep, type Process } from '../../sim/process.ts';
@@ -11,13 +11,13 @@ import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
 import { configInfo, systemInfo, versionInfo } from './info.ts';
 import { view, type Volumes } from '../volumes/volumes.ts';
-import { imageSummary } from '../images/view.ts';
+import { imageRequests } from '../late.ts';
 
 /** docker info, version, events and system df of one engine. */
 export function createSystem(
 	context: EngineContext,
 	daemonId: string,
-	parts: { containers: Containers; images: Images; volumes: Volumes; requests: () => Process<ContainerRequests> }
+	parts: { containers: Containers; images: Images; volumes: Volumes; requests: () => Process<ContainerApi> }
 ): SystemBackend {
 	const { containers, images, volumes, requests } = parts;
 	return {
@@ -40,7 +40,8 @@ export function createSystem(
 			return context.events.stream(context.scope, options);
 		},
 		*diskUsage(): Process<DiskUsage> {
-			const { containers: shown } = yield* requests();
+			const shown = yield* requests();
+			const { imageSummary } = yield* imageRequests.load();
 			return {
 				LayersSize: images.layersSize(),
 				Images: images.newestFirst().map((image) => ({

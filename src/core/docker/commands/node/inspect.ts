@@ -3,7 +3,7 @@ import { minArgs, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import { decoded } from '../../format/json.ts';
-import { inspectAll } from '../../format/late.ts';
+import { inspectAll } from '../../format/inspect.ts';
 import { capitalized, sortedEntries } from '../../format/text.ts';
 import { goTimeString } from '../../../sim/go-time.ts';
 import { bytesSize } from '../../format/units.ts';

@@ -3,7 +3,7 @@ import { minArgs, type Command } from '../../command.ts';
 import { isNotFound, type CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import { decoded } from '../../format/json.ts';
-import { inspectAll } from '../../format/late.ts';
+import { inspectAll } from '../../format/inspect.ts';
 import type { Network } from '../../../api/wire/network.ts';
 import type { Service } from '../../../api/wire/service.ts';
 import type { Process } from '../../../sim/process.ts';

@@ -1,6 +1,5 @@
 import '../rare-flag-types.ts';
-import type { CommandTree } from '../help.ts';
-import { byEra, FIRST_TREE } from './first-tree.ts';
+import type { Command } from '../command.ts';
 import { create } from './service/create.ts';
 import { ls } from './service/ls.ts';
 import { ps } from './service/ps.ts';
@@ -8,9 +7,4 @@ import { rm } from './service/rm.ts';
 import { scale } from './service/scale.ts';
 
 /** The commands for the first services. */
-export const SERVICE_TREE: CommandTree = {
-	...FIRST_TREE,
-	commands: [...FIRST_TREE.commands, create, ls, ps, rm, scale]
-};
-
-export const serviceTreeOf = byEra(SERVICE_TREE);
+export const SERVICE_COMMANDS: readonly Command[] = [create, ls, ps, rm, scale];

@@ -1,6 +1,5 @@
-import type { CommandTree } from '../help.ts';
-import { byEra } from './first-tree.ts';
-import { SERVICE_TREE } from './service-tree.ts';
+import '../rare-flag-types.ts';
+import type { Command } from '../command.ts';
 import { create as configCreate } from './config/create.ts';
 import { inspect as configInspect } from './config/inspect.ts';
 import { ls as configLs } from './config/ls.ts';
@@ -37,47 +36,41 @@ import { unlockKey as swarmUnlockKey } from './swarm/unlock-key.ts';
 import { unlock as swarmUnlock } from './swarm/unlock.ts';
 import { update as swarmUpdate } from './swarm/update.ts';
 
-/** The commands for swarms and what's in them. */
-export const SWARM_TREE: CommandTree = {
-	...SERVICE_TREE,
-	commands: [
-		...SERVICE_TREE.commands,
-		swarmCa,
-		swarmUnlock,
-		swarmUnlockKey,
-		swarmUpdate,
-		nodeDemote,
-		nodeInspect,
-		nodePromote,
-		nodePs,
-		nodeRm,
-		nodeUpdate,
-		serviceInspect,
-		serviceLogs,
-		serviceRollback,
-		serviceUpdate,
-		networkConnect,
-		networkCreate,
-		networkDisconnect,
-		networkInspect,
-		networkLs,
-		networkPrune,
-		networkRm,
-		stackConfig,
-		stackDeploy,
-		stackLs,
-		stackPs,
-		stackRm,
-		stackServices,
-		secretCreate,
-		secretInspect,
-		secretLs,
-		secretRm,
-		configCreate,
-		configInspect,
-		configLs,
-		configRm
-	]
-};
-
-export const swarmTreeOf = byEra(SWARM_TREE);
+/** The other commands for swarms and what's in them. */
+export const SWARM_COMMANDS: readonly Command[] = [
+	swarmCa,
+	swarmUnlock,
+	swarmUnlockKey,
+	swarmUpdate,
+	nodeDemote,
+	nodeInspect,
+	nodePromote,
+	nodePs,
+	nodeRm,
+	nodeUpdate,
+	serviceInspect,
+	serviceLogs,
+	serviceRollback,
+	serviceUpdate,
+	networkConnect,
+	networkCreate,
+	networkDisconnect,
+	networkInspect,
+	networkLs,
+	networkPrune,
+	networkRm,
+	stackConfig,
+	stackDeploy,
+	stackLs,
+	stackPs,
+	stackRm,
+	stackServices,
+	secretCreate,
+	secretInspect,
+	secretLs,
+	secretRm,
+	configCreate,
+	configInspect,
+	configLs,
+	configRm
+];
