@@ -22,7 +22,11 @@
 	let session = $derived(app.session);
 	let hasLesson = $derived(app.route.page === 'lesson' && app.lesson !== undefined);
 	let bench = $derived(session && app.bench);
-	const timeBar = taskAfter(() => bench !== undefined);
+	// The page is drawn bit by bit: the top bar, the terminal's pane, the lesson, the diagrams, the time bar.
+	const belowBar = taskAfter();
+	const lessonText = taskAfter(() => belowBar.isDue && session !== undefined);
+	const drawings = taskAfter(() => bench !== undefined);
+	const timeBar = taskAfter(() => drawings.isDue);
 	let desk = $derived(app.layout === 'wide' || app.layout === 'desk' || app.layout === 'narrow');
 	let folded = $state(false);
 	let benchBox = $state.raw<DOMRectReadOnly | undefined>();
@@ -95,9 +99,13 @@
 	{/if}
 {/snippet}
 
+{#snippet lesson()}
+	{#if session && lessonText.isDue}<Lesson {session} />{/if}
+{/snippet}
+
 <!-- What comes later has its place from the start. -->
 {#snippet diagrams()}
-	{#if session && bench}
+	{#if session && bench && drawings.isDue}
 		<bench.Diagrams {session} />
 		<div class="line"></div>
 		<bench.Explanation {session} />
@@ -161,12 +169,12 @@
 	{:else if app.route.page === 'start'}
 		{@const start = SANDBOX_START.now}
 		{#if start}<start.default />{/if}
-	{:else if session}
-		<main>
+	{:else if session && belowBar.isDue}
+		<main aria-busy={!lessonText.isDue || undefined}>
 			{#if !hasLesson}<h1 class="visually-hidden">{t.top.sandbox}</h1>{/if}
 			{#if desk}
 				{#if hasLesson}
-					<div class="lesson" style:width="{app.sizes.lesson}px"><Lesson {session} /></div>
+					<div class="lesson" style:width="{app.sizes.lesson}px">{@render lesson()}</div>
 				{/if}
 				<div class="bench" bind:contentRect={benchBox}>
 					{#if app.enlarged !== 'terminal'}
@@ -216,7 +224,7 @@
 				<div class="bench sheets">
 					{#if hasLesson && !app.enlarged}
 						<div class="sheet" class:folded>
-							<Lesson {session} />
+							{@render lesson()}
 							<button
 								class="icon-button fold"
 								aria-label={folded ? t.pane.unfold : t.pane.fold}
@@ -252,7 +260,7 @@
 					<div class="halves">
 						<div class="half">
 							{#if hasLesson && app.lessonAside}
-								<Lesson {session} />
+								{@render lesson()}
 							{:else}
 								{@render diagrams()}
 							{/if}
@@ -265,7 +273,7 @@
 			{:else}
 				<div class="bench">
 					{#if pane === 'lesson'}
-						<Lesson {session} />
+						{@render lesson()}
 						{@render peek()}
 					{:else if pane === 'terminal'}
 						<TerminalPane {session} />

@@ -6,7 +6,7 @@ import { keepSiteLater } from './offline/later.ts';
 import { whenMissing } from './late.svelte.ts';
 import { exposePageApi } from './page-api.ts';
 import { replaceOutline } from './outline.ts';
-import { TERMINAL } from './parts.ts';
+import { SANDBOX_START, TERMINAL } from './parts.ts';
 import { parseRoute } from './route.ts';
 import { AppState } from './state.svelte.ts';
 import { terminalFont } from './terminal/font.ts';
@@ -18,8 +18,9 @@ const packaged = document.documentElement.dataset['scorm'];
 // The font and the terminal are requested before the page is made, not after. Here and below, whatever takes a while has a
 // task of its own, so that keys can get in between.
 void terminalFont();
-if (!isEmbedded && ['lesson', 'sandbox'].includes(parseRoute(location.hash).page))
-	setTimeout(() => void TERMINAL.request().catch(() => {}));
+const first = isEmbedded ? undefined : parseRoute(location.hash);
+if (first?.page === 'lesson' || first?.page === 'sandbox') setTimeout(() => void TERMINAL.request().catch(() => {}));
+if (first?.page === 'start') SANDBOX_START.request().catch(() => {});
 
 if (isEmbedded) void import('./embed/start.ts');
 else if (document.documentElement.hasAttribute('data-connect')) void import('./connect/start.ts');

@@ -11,7 +11,7 @@ export function replaceOutline(place: Element, app: AppState, mount: () => void)
 	const scrolled = followScrolling(place);
 	mount();
 	/** Below the top bar there's a lesson, another page, or a message. */
-	const isDrawn = (): boolean => (place.querySelector(':scope > .page')?.childElementCount ?? 0) > 1;
+	const isDrawn = (): boolean => place.querySelector(':scope > .page > :not(:first-child, [aria-busy])') !== null;
 	const replace = (): void => {
 		for (const element of outline) if (!app.lessonSession || !keepEarlyTerminal(element)) element.remove();
 		keepPlace(scrolled(), app);
@@ -24,7 +24,7 @@ export function replaceOutline(place: Element, app: AppState, mount: () => void)
 		observer.disconnect();
 		replace();
 	});
-	observer.observe(place, { childList: true, subtree: true });
+	observer.observe(place, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
 }
 
 /** @returns how far the first step is scrolled. Asking the browser later would lay out the new page in the task that has made it. */

@@ -74,9 +74,10 @@
 	// A terminal may have been opened from a diagram, while its tab is out of sight.
 	$effect(() => {
 		void app.layout;
-		tabList
-			?.querySelector(`[data-machine="${session.shown}"]`)
-			?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+		const tab = tabList?.querySelector(`[data-machine="${session.shown}"]`);
+		// Scrolling at once would lay out a new page in the task that has made it.
+		const frame = requestAnimationFrame(() => tab?.scrollIntoView({ block: 'nearest', inline: 'nearest' }));
+		return () => cancelAnimationFrame(frame);
 	});
 
 	/** Waits 300 ms before it says that something is being waited for. */
