@@ -1,6 +1,7 @@
 <!-- @component Mark, where one is, what runs, and the things that belong to the whole page: sandbox, recordings, language, theme, keys. -->
 <script lang="ts">
 	import { LANGUAGES, type Language } from '../core/lesson/lesson-types.ts';
+	import { markOfMachine } from '../core/view/machine-mark.ts';
 	import Icon from './icons/Icon.svelte';
 	import Mark from './icons/Mark.svelte';
 	import Popover from './Popover.svelte';
@@ -35,11 +36,15 @@
 						: (app.lesson?.title ?? '')
 	);
 	let chip = $derived.by(() => {
-		const begun = app.session?.begun?.recording;
-		if (!begun) return '';
+		const { session } = app;
+		const begun = session?.begun?.recording;
+		if (!session || !begun) return '';
+		void session.version;
 		const { machines, formed } = begun.cluster;
-		const managers = machines.filter(({ role }) => role === 'manager').length;
-		return formed
+		// Machines are promoted, demoted and leave. While they're starting, they're what was asked for.
+		const marks = machines.map(({ name, role }) => markOfMachine(session.cluster, name, role));
+		const managers = marks.filter(({ shape }) => shape === 'manager').length;
+		return formed && (session.cluster.machines.size === 0 || marks.every(({ state }) => state !== 'none'))
 			? t.cluster(managers, machines.length - managers, begun.era, begun.seed)
 			: t.machines(machines.length, begun.era, begun.seed);
 	});

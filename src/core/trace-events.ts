@@ -263,7 +263,15 @@ export type TraceEvent =
 	/** Manager `where` has an empty store again (left, restored from a snapshot follows as store.apply). */
 	| { type: 'store.reset'; where: string }
 	/** Told once, by the leader, when it happened in the replicated store. */
-	| { type: 'node.state'; where: string; node: NodeSummary; was: 'none' | NodeSummary['state']; gone?: true }
+	| {
+			type: 'node.state';
+			where: string;
+			node: NodeSummary;
+			was: 'none' | NodeSummary['state'];
+			gone?: true;
+			/** Its machine has joined again since, as another node. */
+			isFormer?: true;
+	  }
 	| { type: 'node.spec'; where: string; node: NodeSummary; what: string }
 	| {
 			type: 'service.change';

@@ -277,3 +277,15 @@ function wrapped(text: string): RegExp {
 	const characters = [...text.replace(/\s+/g, '')].map((c) => c.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&'));
 	return new RegExp(characters.join('\\s*'));
 }
+
+describe('the top bar', () => {
+	it('counts the managers and workers that there are now', async () => {
+		const page = await swarm();
+		const chip = expect.poll(() => page.locator('header .chip').textContent());
+		await chip.toMatch(/^3 managers, 2 workers /);
+		await page.evaluate(() => window.swarmlab.run('docker node promote wrk1', { node: 'mgr1' }));
+		await chip.toMatch(/^4 managers, 1 worker /);
+		await page.evaluate(() => window.swarmlab.run('docker swarm leave', { node: 'wrk2' }));
+		await chip.toMatch(/^5 machines /);
+	});
+});

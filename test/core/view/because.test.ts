@@ -30,6 +30,20 @@ test('a machine leaves because of the command, not because its containers are re
 	expectAll(story.lines('wrk1 was marked Down'), / because you ran docker swarm leave on wrk1$/);
 });
 
+test('a machine that has left and joined again is not the one that is marked Down or removed', () => {
+	const story = Story.swarm(1, 1).do('wrk1$ docker swarm leave', 1);
+	story.do('wrk1$ docker swarm join --token {{worker-token}} 10.0.0.1:2377', 30);
+	story.do("docker node rm $(docker node ls | awk '/Down/ { print $1 }')");
+	expectAll(story.lines('The old node of wrk1 was marked Down'), / because you ran docker swarm leave on wrk1$/);
+	expectAll(story.lines('The old node of wrk1 was removed'), / because you ran docker node rm /);
+	expect(
+		[...story.lines('wrk1 was marked Down'), ...story.lines('wrk1 was removed')].filter((line) =>
+			line.startsWith('wrk1')
+		)
+	).toEqual([]);
+	expect(story.lines('wrk1 is Ready').at(-1)).toMatch(/^wrk1 is Ready/);
+});
+
 test('a task is placed because of its own service while another service keeps failing', () => {
 	const story = Story.swarm(1, 2).do('docker service create -d --name svc1 busybox sh -c "sleep 1; exit 1"', 9);
 	for (let i = 0; i < 8; i++) story.do(`docker service create -d --name api${i} nginx`, 0.7);

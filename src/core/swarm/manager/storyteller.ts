@@ -176,17 +176,32 @@ export class Storyteller implements SummaryFacts {
 		const { sim, where } = this;
 		if (!node) {
 			const summary = summariseNode(old!);
-			sim.trace.emit({ type: 'node.state', where, node: summary, was: summary.state, gone: true });
+			sim.trace.emit({
+				type: 'node.state',
+				where,
+				node: summary,
+				was: summary.state,
+				gone: true,
+				...this.former(old!)
+			});
 			return;
 		}
 		const summary = summariseNode(node);
 		const was = old ? summariseNode(old) : undefined;
 		if (!was || was.state !== summary.state || was.message !== summary.message || was.hostname !== summary.hostname) {
-			sim.trace.emit({ type: 'node.state', where, node: summary, was: was?.state ?? 'none' });
+			sim.trace.emit({ type: 'node.state', where, node: summary, was: was?.state ?? 'none', ...this.former(node) });
 		}
 		if (!old) return;
 		const what = nodeSpecChange(node, old);
 		if (what) sim.trace.emit({ type: 'node.spec', where, node: summary, what });
+	}
+
+	/** Whether the node's machine has joined again since, as another node. */
+	private former({ description, meta }: SwarmNode): { isFormer?: true } {
+		const isLater = (other: SwarmNode): boolean =>
+			other.description?.hostname === description?.hostname &&
+			Date.parse(other.meta.createdAt) > Date.parse(meta.createdAt);
+		return description?.hostname && this.store.all('node').some(isLater) ? { isFormer: true } : {};
 	}
 
 	private tellService(service: Service | undefined, old: Service | undefined): void {

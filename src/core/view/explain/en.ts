@@ -263,8 +263,8 @@ export const EXPLAIN_EN: Sentences = {
 	'raft.ignored': ({ where, from, what, why }) => `${where} ignored a ${what} message from ${from} ${ignored(why)}`,
 	'store.apply': ({ where, index, label }) => `${where} applied log entry ${index} (${label})`,
 	'store.reset': ({ where }) => `${where} cleared its copy of the swarm's data`,
-	'node.state'({ node, was, gone }) {
-		const name = node.hostname || NAMELESS;
+	'node.state'({ node, was, gone, isFormer }) {
+		const name = isFormer ? `the old node of ${node.hostname}` : node.hostname || NAMELESS;
 		if (gone) return `${name} was removed from the swarm`;
 		if (was === 'none') return `${name} joined the swarm`;
 		switch (node.state) {

@@ -247,11 +247,11 @@ export const EXPLAIN_ZH_CN: Sentences = {
 	'raft.ignored': ({ where, from, what, why }) => `${where} 忽略了 ${from} 发来的 ${what} 消息${ignored(why)}`,
 	'store.apply': ({ where, index, label }) => `${where} 应用了日志条目 ${index}（${label}）`,
 	'store.reset': ({ where }) => `${where} 清空了自己保存的集群数据`,
-	'node.state'({ node, was, gone }) {
-		const name = node.hostname ? `${node.hostname} ` : NAMELESS;
+	'node.state'({ node, was, gone, isFormer }) {
+		const name = node.hostname ? `${node.hostname} ${isFormer ? '以前的节点' : ''}` : NAMELESS;
 		if (gone) return `${name}已从集群中移除`;
 		if (was === 'none') return `${name}加入了集群`;
-		const is = node.hostname ? `${node.hostname} ` : `${NAMELESS} `;
+		const is = node.hostname ? name : `${NAMELESS} `;
 		switch (node.state) {
 			case 'ready':
 				return `${is}的状态变为 Ready`;
