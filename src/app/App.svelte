@@ -24,7 +24,8 @@
 	let bench = $derived(session && app.bench);
 	// The page is drawn bit by bit: the top bar, the terminal's pane, the lesson, the diagrams, the time bar.
 	const belowBar = taskAfter();
-	const lessonText = taskAfter(() => belowBar.isDue && session !== undefined);
+	// Whoever comes from another page gets the lesson at once, because the focus goes there.
+	const lessonText = taskAfter(() => belowBar.isDue && (session !== undefined || app.route.page !== 'lesson'));
 	const drawings = taskAfter(() => bench !== undefined);
 	const timeBar = taskAfter(() => drawings.isDue);
 	let desk = $derived(app.layout === 'wide' || app.layout === 'desk' || app.layout === 'narrow');

@@ -44,7 +44,8 @@ it('is there again at once after Back, with its machines', async () => {
 				location.href = './favicon.svg';
 			});
 			await page.waitForURL('**/favicon.svg');
-			await page.evaluate(() => history.back());
+			// The page may be gone before it has answered.
+			await page.evaluate(() => void setTimeout(() => history.back()));
 			await expect.poll(() => page.evaluate(() => location.hash).catch(() => '')).toBe(HASH);
 			return page.evaluate(() => {
 				const [entry] = performance.getEntriesByType('navigation') as { notRestoredReasons?: unknown }[];
