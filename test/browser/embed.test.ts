@@ -43,6 +43,8 @@ $ docker service create --detach \\
 	options: `${SCRIPT}<swarm-lab lesson="access-mesh" steps="remove..again" view="terminal" controls="reset" readonly></swarm-lab>
 		<swarm-lab cluster="2m1w" panels="raft" aspect="2/1" loading="visible"></swarm-lab>`,
 	elsewhere: `${SCRIPT}<swarm-lab lesson="LAB/own/en.md"></swarm-lab>`,
+	eager: `${SCRIPT}${'<p>Some more text.</p>'.repeat(40)}<swarm-lab lesson="first-swarm" loading="eager"></swarm-lab>
+		<swarm-lab cluster="3m9w" loading="eager"></swarm-lab>`,
 	storage: '<iframe src="LAB/storage.html" title="Storage"></iframe>'
 };
 
@@ -661,4 +663,29 @@ it.runIf(process.platform === 'linux')('works where the browser blocks the stora
 		await visitor.close();
 		elsewhere.close();
 	}
+});
+
+it('leaves the page where the reader is when labs start by themselves, and runs commands out of sight', async () => {
+	await openPost('eager');
+	const scrolled = (): Promise<number> => page.evaluate(() => scrollY);
+	await expect.poll(() => page.frames().length).toBe(3);
+	for (const frame of page.frames().slice(1)) {
+		await frame.waitForFunction(() => 'swarmlab' in window, undefined, { polling: 50 });
+		await frame.evaluate(() => window.swarmlab.ready);
+		expect(await frame.evaluate(() => window.swarmlab.run('docker version'))).toMatchObject({ code: 0 });
+	}
+	expect(await scrolled()).toBe(0);
+
+	// Only the upper edge of the last one is in view when another of its terminals opens.
+	const last = page.locator('iframe').last();
+	await last.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - innerHeight + 30));
+	const before = await scrolled();
+	const frame = (await (await last.elementHandle())!.contentFrame())!;
+	await frame.evaluate(() => window.swarmlab.type('', { node: 'wrk9' }));
+	const beyond = (): Promise<number> =>
+		frame
+			.locator('[role=tab][data-machine=wrk9]')
+			.evaluate((tab) => tab.getBoundingClientRect().right - tab.parentElement!.getBoundingClientRect().right);
+	await expect.poll(beyond).toBeLessThanOrEqual(0);
+	expect(await scrolled()).toBe(before);
 });

@@ -35,7 +35,8 @@ afterAll(async () => {
 });
 
 async function openPost(post: keyof typeof POSTS): Promise<Frame[]> {
-	const context = await browser.newContext({ viewport: { width: 1024, height: 1800 }, locale: 'en-US' });
+	// All labs are in view, so none of them stands still.
+	const context = await browser.newContext({ viewport: { width: 1024, height: 4000 }, locale: 'en-US' });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	page = await context.newPage();
 	await page.goto(`${blog.origin}/${post}`);
@@ -120,10 +121,10 @@ it('goes on with the other labs when one has brought the worker to a halt', asyn
 	await run(good!, 'docker service create --detach --name web nginx');
 	// No browser ever finishes this search.
 	await type(bad!, `echo ${'a'.repeat(60)}b | grep -E '(a+)+$'\r`);
+	await expect.poll(() => page.workers().length).toBeGreaterThan(0);
 	await expect
 		.poll(() => run(good!, 'docker service ls --format {{.Name}}').catch((error: unknown) => String(error)))
 		.toBe('web\n');
-	expect(page.workers().length).toBeGreaterThan(0);
 	expect(await good!.locator('.note').count()).toBe(0);
 });
 

@@ -9,7 +9,7 @@ import { talkToHost } from './host.svelte.ts';
 import { passWheelOn, refuseTyping } from './manners.ts';
 import { readOptions } from './options.ts';
 import { applyOverrides } from './overrides.ts';
-import { isSeen } from './seen.svelte.ts';
+import { isSeen, keepAwake } from './seen.svelte.ts';
 import { roleIn } from './shared-source.svelte.ts';
 
 applyOverrides(asked.search);
@@ -30,5 +30,8 @@ void roleIn(options.sync).then((role) => {
 	whenMissing(() => (app.note = { tone: 'bad', ...app.t.fileMissing }));
 	keepFocus();
 	exposePageApi(app, ready);
+	// A command takes virtual time, which stands still in a lab that's out of sight.
+	const { run } = window.swarmlab;
+	window.swarmlab.run = (...call) => keepAwake(() => run(...call));
 	talkToHost(app, ready);
 });

@@ -76,9 +76,17 @@
 		void app.layout;
 		const tab = tabList?.querySelector(`[data-machine="${session.shown}"]`);
 		// Scrolling at once would lay out a new page in the task that has made it.
-		const frame = requestAnimationFrame(() => tab?.scrollIntoView({ block: 'nearest', inline: 'nearest' }));
+		const frame = requestAnimationFrame(() => tab && scrollToTab(tab));
 		return () => cancelAnimationFrame(frame);
 	});
+
+	/** `scrollIntoView` would also scroll the page around an embedded lab. */
+	function scrollToTab(tab: Element): void {
+		if (!tabList) return;
+		const list = tabList.getBoundingClientRect();
+		const { left, right } = tab.getBoundingClientRect();
+		tabList.scrollLeft += left < list.left ? Math.floor(left - list.left) : Math.ceil(Math.max(0, right - list.right));
+	}
 
 	/** Waits 300 ms before it says that something is being waited for. */
 	let slow = $state(false);
