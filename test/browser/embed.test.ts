@@ -680,7 +680,7 @@ it('leaves the page where the reader is when labs start by themselves, and runs 
 	const last = page.locator('iframe').last();
 	await last.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - innerHeight + 30));
 	const before = await scrolled();
-	const frame = (await (await last.elementHandle())!.contentFrame())!;
+	const frame = (await (await last.elementHandle()).contentFrame())!;
 	await frame.evaluate(() => window.swarmlab.type('', { node: 'wrk9' }));
 	const beyond = (): Promise<number> =>
 		frame
