@@ -252,21 +252,22 @@ export const EXPLAIN_ZH_CN: Sentences = {
 		if (gone) return `${name}已从集群中移除`;
 		if (was === 'none') return `${name}加入了集群`;
 		const is = node.hostname ? name : `${NAMELESS} `;
+		const its = isFormer ? is : `${is}的`;
 		switch (node.state) {
 			case 'ready':
-				return `${is}的状态变为 Ready`;
+				return `${its}状态变为 Ready`;
 			case 'down':
 				return node.message.includes('"unknown" state')
 					? `${is}没有向新领导者报到，被标记为 Down`
 					: node.message.startsWith('heartbeat failure')
-						? `${is}的心跳中断，被标记为 Down`
-						: `${is}的状态变为 Down`;
+						? `${its}心跳中断，被标记为 Down`
+						: `${its}状态变为 Down`;
 			case 'unknown':
 				return node.message.includes('leadership change')
 					? `${is}还没有向新领导者报到，暂时标记为 Unknown`
-					: `${is}的状态变为 Unknown`;
+					: `${its}状态变为 Unknown`;
 			case 'disconnected':
-				return `${is}的状态变为 Disconnected`;
+				return `${its}状态变为 Disconnected`;
 		}
 	},
 	'node.spec': ({ node, what }) =>
