@@ -19,6 +19,8 @@ const SLICE_MS = 8;
 const REPLAY_SLICE_MS = 50;
 /** Real milliseconds of arrears that are made up for; what is older is dropped (a laptop that slept). */
 const ARREARS_MS = 250;
+/** Real milliseconds by which something may be shown late on a resting page. Waking up for each heartbeat costs more than simulating it. */
+const RESTING_MS = 500;
 /** Events after which it could take long to live through everything again. */
 const MANY_EVENTS = 4000;
 /** The page can go on from the moment that it shows, instead of getting all of the next one, if it's so many events away. */
@@ -349,7 +351,8 @@ export class Driver {
 	/** Real milliseconds until something happens in the world, or the page's clock shows another time. */
 	private untilNext({ sim }: WorldFace): number {
 		const due = this.anchorNow + (this.host.clock() - this.anchorWall) * this.speed;
-		return Math.min(((sim.nextAt() ?? Infinity) - due) / this.speed, this.frames.untilClock());
+		const untilEvent = ((sim.nextAt() ?? Infinity) - due) / this.speed;
+		return Math.min(Math.max(untilEvent, this.frames.isResting ? RESTING_MS : 0), this.frames.untilClock());
 	}
 
 	/**

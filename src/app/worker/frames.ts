@@ -12,9 +12,11 @@ export const FRAME_MS = 16;
 const CLOCK_MS = 100;
 /** The same when time goes faster than real time. */
 const FAST_CLOCK_MS = 33;
-/** The same when nothing else has been told for a while. Most of what an idle page costs is drawing its clock. */
+/** When nothing but the time and heartbeats has been told for so long, the page rests. */
+const REST_MS = 20_000;
+/** Between such frames when nothing else has been told for a while. Most of what an idle page costs is drawing its clock. */
 const CALM = [
-	{ afterMs: 20_000, clockMs: 5000 },
+	{ afterMs: REST_MS, clockMs: 5000 },
 	{ afterMs: 2000, clockMs: 1000 }
 ] as const;
 /** Characters a terminal may be behind before time waits for it. */
@@ -78,6 +80,10 @@ export class Frames {
 	isBehind(): boolean {
 		for (const length of this.behind.values()) if (length > BEHIND) return true;
 		return false;
+	}
+
+	get isResting(): boolean {
+		return this.host.clock() - this.lastNews > REST_MS;
 	}
 
 	/** Real milliseconds until the page's clock shows another time. */

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
 import { Driver } from '../../../src/app/worker/driver.ts';
+import { loadMakers } from '../../../src/app/worker/load-makers.ts';
 import type { FromWorker, Start, Status } from '../../../src/app/worker/protocol.ts';
 import type { Makers } from '../../../src/app/worker/world-face.ts';
 import { createWorld } from '../stand-in/world.ts';
@@ -13,8 +14,10 @@ const standInMakers = ({ recording }: Start): Promise<Makers> =>
 class Desk {
 	now = 0;
 	posted: FromWorker[] = [];
+	wakings = 0;
 	private timers: { at: number; run: () => void }[] = [];
-	readonly driver = new Driver(standInMakers, {
+	makers = standInMakers;
+	readonly driver = new Driver((start) => this.makers(start), {
 		clock: () => this.now,
 		after: (ms, run) => {
 			const timer = { at: this.now + ms, run };
@@ -32,6 +35,7 @@ class Desk {
 			if (!next) break;
 			this.timers = this.timers.filter((timer) => timer !== next);
 			this.now = Math.max(this.now, next.at) + 0.25;
+			this.wakings++;
 			next.run();
 		}
 		this.now = end;
@@ -240,6 +244,21 @@ describe('the driver of a world', () => {
 		}
 		expect(frames().length).toBeGreaterThan(20);
 		expect(frames().length).toBeLessThanOrEqual(64);
+	});
+
+	it('wakes up twice a second when the page rests, and keeps its time', async () => {
+		// Real managers send heartbeats all the time.
+		desk.makers = loadMakers;
+		await desk.driver.start({ recording, playing: true, speed: 1 });
+		desk.driver.pause();
+		desk.driver.play();
+		const begun = desk.status.now;
+		desk.pass(40_000);
+		desk.wakings = 0;
+		desk.pass(50_000);
+		expect(desk.wakings).toBeLessThanOrEqual(110);
+		desk.driver.pause();
+		expect(desk.status.now - begun).toBe(90_000);
 	});
 
 	it('posts ten frames a second while only time passes, soon one a second, and later one in five seconds', () => {
