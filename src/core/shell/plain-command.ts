@@ -6,6 +6,8 @@ const SPECIAL =
 	/^(alias|case|coproc|declare|do|done|elif|else|esac|export|fi|for|function|if|in|local|readonly|select|then|time|typeset|until|while)$/;
 const NAME = /^[\w./-]+$/;
 const ARGUMENT = /^[\w@%+=:,./-]+$/;
+/** Ends the search early: a here-document is tried again with each of its lines. */
+const NOT_PLAIN = /[^\w@%+=:,./ \t;\\\n-]/;
 /** Between two words, a backslash joins two lines. */
 const JOINT = /(?<=[ \t])\\\n/g;
 
@@ -14,6 +16,7 @@ const JOINT = /(?<=[ \t])\\\n/g;
  * line; undefined for anything else. Most of what learners type is so plain that a page never loads the parser.
  */
 export function plainCommands(source: string): Parsed | undefined {
+	if (NOT_PLAIN.test(source)) return undefined;
 	const commands: Statement[] = [];
 	let pos = 0;
 	for (const text of source.replace(JOINT, '  ').replace(/\n$/, '').split(';')) {
