@@ -12,7 +12,11 @@ export const TERMINAL = new Late(() => import('./terminal/live-screens.ts'));
 /** The diagrams, the explanation line, and the time bar: everything that explains the cluster. */
 export const BENCH = new Late(() => import('./bench/bench.ts'));
 /** Their Chinese sentences. The English ones come with them. */
-export const CHINESE_SENTENCES = new Late(() => import('../core/view/chinese.ts'));
+export const CHINESE_SENTENCES = new Late(async () => {
+	const chinese = await import('../core/view/chinese.ts');
+	chinese.addChinese();
+	return chinese;
+});
 /** The routing mesh, once there is one to draw. */
 export const MESH = new Late(() => import('./diagrams/IngressDiagram.svelte'));
 /** Diagrams as text. */

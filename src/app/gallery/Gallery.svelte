@@ -3,10 +3,12 @@ Every case of test/cases in every diagram it is for, at each size, theme and lan
 For those who work on the diagrams; no part of the site.
 -->
 <script lang="ts">
-	import '../../core/view/chinese.ts';
+	import { addChinese } from '../../core/view/chinese.ts';
 	import { CASES, viewOf, type Case } from '../../../test/cases/cases.ts';
 	import { LARGE_CASES } from '../../../test/cases/large.ts';
 	import { diagramComponent } from '../bench/diagram.ts';
+
+	addChinese();
 
 	const query = new URLSearchParams(location.search);
 	type Form = 'full' | 'peek' | 'phone' | 'text';

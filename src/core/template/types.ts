@@ -49,20 +49,21 @@ export function describeTypes(text: string): Types {
 }
 
 /** Those of the template that is running. */
-let known = describeTypes('');
+const running = { types: describeTypes('') };
 
 /** Runs a template that knows these types. It can't wait for anything, so there's only one at a time. */
 export function withTypes<Result>(types: Types, run: () => Result): Result {
-	const before = known;
-	known = types;
+	const before = running.types;
+	running.types = types;
 	try {
 		return run();
 	} finally {
-		known = before;
+		running.types = before;
 	}
 }
 
 export function fieldsOf(struct: string): readonly Field[] {
+	const known = running.types;
 	let fields = known.fields.get(struct);
 	if (!fields) known.fields.set(struct, (fields = (known.structs.get(struct) ?? []).map(fieldOf)));
 	return fields;
@@ -88,7 +89,7 @@ export function fieldNamed(struct: string, name: string): Field | undefined {
 
 /** Without the name that it was given: 'string' for 'swarm.NodeRole'. */
 export function underlying(type: string): string {
-	return known.names.get(type) ?? type;
+	return running.types.names.get(type) ?? type;
 }
 
 export function kindOf(type: string): Kind {
@@ -138,5 +139,5 @@ export function isAssignable(type: string, to: string): boolean {
 }
 
 function isNamed(type: string): boolean {
-	return known.names.has(type) || !/^[*[]|^map\[/.test(type);
+	return running.types.names.has(type) || !/^[*[]|^map\[/.test(type);
 }

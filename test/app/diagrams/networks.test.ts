@@ -1,12 +1,14 @@
 import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
-import '../../../src/core/view/chinese.ts';
+import { addChinese } from '../../../src/core/view/chinese.ts';
 import NetworksDiagram from '../../../src/app/diagrams/networks/NetworksDiagram.svelte';
 import { DIAGRAMS } from '../../../src/app/bench/diagram-table.ts';
 import { diagramOfKey, diagramsOf } from '../../../src/core/lesson/lesson-types.ts';
 import { networksView } from '../../../src/core/view/networks.ts';
 import { attachedTo, networksTwin } from '../../../src/core/view/networks-twin.ts';
 import { Story } from '../../core/view/story.ts';
+
+addChinese();
 
 /** Picture and text are made from one object; here the two are compared, mark by mark. */
 const shop = Story.swarm(1, 2)

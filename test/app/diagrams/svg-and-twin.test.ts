@@ -1,6 +1,6 @@
 import { render } from 'svelte/server';
 import { beforeAll, describe, expect, it } from 'vitest';
-import '../../../src/core/view/chinese.ts';
+import { addChinese } from '../../../src/core/view/chinese.ts';
 import IngressDiagram from '../../../src/app/diagrams/IngressDiagram.svelte';
 import { loadGrid } from '../../../src/app/diagrams/load-grid.ts';
 import RaftDiagram from '../../../src/app/diagrams/RaftDiagram.svelte';
@@ -11,6 +11,8 @@ import { replicasView } from '../../../src/core/view/replicas.ts';
 import { ingressTwin, raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 import { LARGE_CASES } from '../../cases/large.ts';
+
+addChinese();
 
 /** Picture and text are made from one object; here the two are compared, mark by mark. */
 

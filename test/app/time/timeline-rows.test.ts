@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import '../../../src/core/view/chinese.ts';
+import { addChinese } from '../../../src/core/view/chinese.ts';
 import { Story } from '../../../src/app/explanation/explained.ts';
 import { TimelineRows } from '../../../src/app/time/timeline-rows.ts';
 import { CASES } from '../../cases/cases.ts';
+
+addChinese();
 
 const told = (name: string): Story => {
 	const story = new Story();

@@ -1,4 +1,4 @@
-import '../../../src/core/view/chinese.ts';
+import { addChinese } from '../../../src/core/view/chinese.ts';
 import { en } from '../../../src/app/i18n/en.ts';
 import { zhCN } from '../../../src/app/i18n/zh-CN.ts';
 import { fillCommand } from '../../../src/core/lesson/fill.ts';
@@ -10,6 +10,8 @@ import { DEFAULT_NETWORK, numberedMachines, type ClusterShape } from '../../../s
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { wholeWorld } from '../../../src/core/world/whole-world.ts';
 import type { World } from '../../../src/core/world/world.ts';
+
+addChinese();
 
 /** A world that something happens in, told as the explanation line tells it. */
 export class Story {
