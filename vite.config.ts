@@ -64,8 +64,7 @@ export default defineConfig({
 				test: {
 					name: 'core',
 					include: ['test/core/**/*.test.ts'],
-					isolate: false,
-					setupFiles: ['test/core/all-parts.ts']
+					isolate: false
 				}
 			},
 			{

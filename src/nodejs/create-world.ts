@@ -1,8 +1,7 @@
 import { notADuration, parseDuration } from '../core/lesson/duration.ts';
 import { takeSnapshot, type Snapshot } from '../core/lesson/snapshot.ts';
 import { readRecording, RECORDING_VERSION, type Recording as SavedRecording } from '../core/world/recording.ts';
-import { wholeWorld } from '../core/world/whole-world.ts';
-import type { RunResult, World as SimulatedWorld } from '../core/world/world.ts';
+import { World as SimulatedWorld, type RunResult } from '../core/world/world.ts';
 import { eraNamed } from './arguments.ts';
 import { PATIENCE_MS, runToEnd } from './run-to-end.ts';
 import { formedShape, looseShape, unknownMachine } from './script.ts';
@@ -62,7 +61,7 @@ export function createWorld(options: WorldOptions = {}): World {
 	if (!Number.isInteger(seed) || seed < 0)
 		throw new Error(`${seed} isn't a valid seed. Use a whole number, 0 or higher.`);
 	return faceOf(
-		wholeWorld({
+		new SimulatedWorld({
 			version: RECORDING_VERSION,
 			seed,
 			era: eraNamed(era),
@@ -77,7 +76,7 @@ export function createWorld(options: WorldOptions = {}): World {
 /** Repeats a recorded run. You can continue it from there. The recording can also come from the page, as parsed JSON. */
 export function replay(recording: Recording): World {
 	const saved: SavedRecording = readRecording(JSON.stringify(recording));
-	const world = wholeWorld(saved);
+	const world = new SimulatedWorld(saved);
 	world.sim.runUntil(saved.end);
 	return faceOf(world);
 }

@@ -3,8 +3,7 @@ import type { EraId } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
-import type { World } from '../core/world/world.ts';
-import { wholeWorld } from '../core/world/whole-world.ts';
+import { World } from '../core/world/world.ts';
 import { eraNamed, InputError, parseOptions, UsageError, type OptionRow } from './arguments.ts';
 import { recordingIn } from './lessons/record.ts';
 import { readInput } from './read-input.ts';
@@ -94,7 +93,7 @@ class Script {
 	) {
 		const { recording } = options;
 		if (!recording) return;
-		this.world = wholeWorld(recording);
+		this.world = new World(recording);
 		this.world.sim.runUntil(recording.end);
 		this.traced = this.world.sim.trace.kept.length;
 	}
@@ -195,7 +194,7 @@ class Script {
 
 	private build(cluster: ClusterShape): World {
 		const { seed, era, client } = this.options;
-		return wholeWorld({ version: RECORDING_VERSION, seed, era, client, cluster, lesson: '', inputs: [], end: 0 });
+		return new World({ version: RECORDING_VERSION, seed, era, client, cluster, lesson: '', inputs: [], end: 0 });
 	}
 }
 

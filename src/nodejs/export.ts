@@ -5,7 +5,7 @@ import { titlesOf, type Titles } from '../core/lesson/export/titles.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import type { Recording } from '../core/world/recording.ts';
-import { wholeWorld } from '../core/world/whole-world.ts';
+import { World } from '../core/world/world.ts';
 import { InputError, parseOptions, UsageError, type OptionRow } from './arguments.ts';
 import { solutionRecording } from './export/solution.ts';
 import { findLessons, readLesson } from './lessons/load.ts';
@@ -35,7 +35,7 @@ export function exportLesson(argv: readonly string[]): number {
 		throw new InputError(
 			"a script for real machines isn't possible: standalone Swarm needs programs that nobody offers any more"
 		);
-	const text = exportSession(recording, wholeWorld, format, titles);
+	const text = exportSession(recording, (beginning) => new World(beginning), format, titles);
 	if (out === '') process.stdout.write(text);
 	else writeFileSync(out, text, { mode: format === 'sh' ? 0o755 : 0o644 });
 	return 0;

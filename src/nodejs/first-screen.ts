@@ -1,7 +1,7 @@
 import { recordingOf } from '../app/kept/lesson-worlds.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { markOfMachine, type MachineMark } from '../core/view/machine-mark.ts';
-import { wholeWorld } from '../core/world/whole-world.ts';
+import { World } from '../core/world/world.ts';
 
 /** What a lesson's terminals show when it opens. */
 export interface FirstScreen {
@@ -12,7 +12,7 @@ export interface FirstScreen {
 
 /** Starts a lesson's world, which is the same one each time. @returns undefined if its first screen isn't just a prompt */
 export function firstScreen(lesson: Lesson): FirstScreen | undefined {
-	const world = wholeWorld(recordingOf(lesson));
+	const world = new World(recordingOf(lesson));
 	const { machines } = lesson.cluster;
 	let printed = '';
 	world.terminal(machines[0]!.name).onOutput((text) => (printed += text));

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import type { EraId } from '../core/era/era.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { RECORDING_VERSION } from '../core/world/recording.ts';
-import { wholeWorld } from '../core/world/whole-world.ts';
+import { World } from '../core/world/world.ts';
 import { eraNamed, InputError, parseOptions, type OptionRow } from './arguments.ts';
 import { readInput } from './read-input.ts';
 import { formedShape, parseScript } from './script.ts';
@@ -81,7 +81,7 @@ export async function startServing(argv: readonly string[]): Promise<Serving> {
 	const publish = options.has('publish') ? options.text('publish', '').split(',').map(publishedPort) : [];
 	const seed = options.count('seed', 1);
 	const dir = folderForSockets(options.has('dir') ? resolve(options.text('dir', '')) : undefined);
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed,
 		era,

@@ -2,7 +2,6 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { en } from '../../src/app/i18n/en.ts';
 import { runsOfExperiment, type ExperimentId, type Reading } from '../../src/core/lesson/experiment/experiment.ts';
-import '../../src/core/world/whole-world.ts';
 import { measure } from '../../src/core/lesson/experiment/measure.ts';
 import { summarise } from '../../src/core/lesson/experiment/summary.ts';
 import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';

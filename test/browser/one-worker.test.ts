@@ -1,7 +1,7 @@
 import { chromium, type Browser, type CDPSession, type Frame, type Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
 import type { Recording } from '../../src/core/world/recording.ts';
-import { wholeWorld } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/core/world/world.ts';
 import { serveBlog, serveLab, type Served } from './blog/blog.ts';
 import { DIST } from './site.ts';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
@@ -156,7 +156,7 @@ it('lives through three recordings at the same time, with the same traces as alo
 	const worker = lab.requested.findLast((path) => /\/worker-[^/]*\.js$/.test(path))!;
 	const recordings = [recordingOf(1, 3), recordingOf(2, 1), recordingOf(3, 3)];
 	const alone = recordings.map((recording) => {
-		const world = wholeWorld(recording);
+		const world = new World(recording);
 		world.sim.runUntil(recording.end);
 		return world.sim.trace.hash();
 	});

@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { en } from '../../src/app/i18n/en.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
-import { wholeWorld } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/core/world/world.ts';
 import { writeProgressFile } from '../../src/app/contents/progress-file.ts';
 import { OLD_ENCODINGS, WAYS } from '../saved-ways.ts';
 import { waitVirtual, pauseClock } from './waits.ts';
@@ -50,7 +50,7 @@ describe('a saved recording', () => {
 			`saved: ${text.length} characters, ${recording.inputs.length} inputs, ${recording.end} virtual ms, hash ${hash}`
 		);
 
-		const world = wholeWorld(readRecording(text));
+		const world = new World(readRecording(text));
 		world.sim.runUntil(recording.end);
 		expect(world.sim.trace.hash()).toBe(hash);
 
@@ -61,7 +61,7 @@ describe('a saved recording', () => {
 		// The other page goes on from there, and its screens may have another size: what it has done is a recording too.
 		expect(again.recording.inputs.slice(0, recording.inputs.length)).toEqual(recording.inputs);
 		expect(again.recording.end).toBeGreaterThanOrEqual(recording.end);
-		const twin = wholeWorld(again.recording);
+		const twin = new World(again.recording);
 		twin.sim.runUntil(again.recording.end);
 		expect(again.hash).toBe(twin.sim.trace.hash());
 		expect(await screen(other, 'mgr2')).toContain('docker service create --detach --name web');

@@ -4,7 +4,7 @@ import { recordedLesson } from '../../src/core/lesson/record.ts';
 import { LANGUAGES, type Language } from '../../src/core/lesson/lesson-types.ts';
 import { numberedMachines, DEFAULT_NETWORK } from '../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../src/core/world/recording.ts';
-import { wholeWorld } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/core/world/world.ts';
 import { testLesson } from '../../src/nodejs/lessons/test.ts';
 import { withLesson } from '../../src/nodejs/lessons/new.ts';
 
@@ -22,7 +22,7 @@ const PLAYED: Recording = {
 	],
 	end: 100_000
 };
-const lessonOf = (language: Language): string => recordedLesson(PLAYED, wholeWorld(PLAYED), language);
+const lessonOf = (language: Language): string => recordedLesson(PLAYED, new World(PLAYED), language);
 const parsed = (language: Language) =>
 	parseLesson(lessonOf(language), 'recorded', language, 'recorded.md', { chapter: '' });
 

@@ -1,8 +1,7 @@
 import { createRng, type Rng } from '../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../src/core/world/recording.ts';
-import { wholeWorld } from '../../src/core/world/whole-world.ts';
-import type { World } from '../../src/core/world/world.ts';
+import { World } from '../../src/core/world/world.ts';
 
 const STEPS = 9;
 
@@ -15,7 +14,7 @@ export function randomWorld(
 	const managers = [1, 1, 3, 3, 5][rng.int(5)]!;
 	const machines = numberedMachines(managers, rng.int(4));
 	const cluster = { machines, formed: true, network: DEFAULT_NETWORK };
-	const world = wholeWorld({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
+	const world = new World({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
 	const since = world.sim.now;
 	const names = machines.map(({ name }) => name);
 	for (let step = 0; step < STEPS; step++) {

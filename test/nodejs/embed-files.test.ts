@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { PreviewData } from '../../src/app/embed/loader/preview.ts';
 import { recordingOf } from '../../src/app/kept/lesson-worlds.ts';
-import { loadAllSoftware } from '../../src/app/worker/create-world.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
 import { WORDS } from '../../src/core/view/words/words.ts';
 import { World } from '../../src/core/world/world.ts';
@@ -27,8 +26,7 @@ function previewIn(site: string, name: string): PreviewData {
 	return JSON.parse(/^document\.currentScript\.preview=(.*);\n$/.exec(script)![1]!) as PreviewData;
 }
 
-it('previews the machines of each lesson as they are when it begins', async () => {
-	await loadAllSoftware();
+it('previews the machines of each lesson as they are when it begins', () => {
 	const site = newSite();
 	writeEmbedFiles(site, lessons);
 	for (const lesson of lessons.filter(({ language }) => language === 'en')) {

@@ -29,7 +29,7 @@ beforeAll(async () => {
 }, 120_000);
 
 test('clusters keep their promises whatever happens to them, and get to where they should be once repaired', () => {
-	const { live, planOf, readRecording, wholeWorld } = simulation;
+	const { live, planOf, readRecording, World } = simulation;
 	const tally = new simulation.Tally();
 	let replays = 0;
 	const failures: string[] = [];
@@ -44,7 +44,7 @@ test('clusters keep their promises whatever happens to them, and get to where th
 			);
 		if ((seed * REPLAYED) % 1 !== 0) continue;
 		replays++;
-		const again = wholeWorld(readRecording(JSON.stringify(life.recording)));
+		const again = new World(readRecording(JSON.stringify(life.recording)));
 		again.sim.runUntil(life.recording.end);
 		if (again.sim.trace.hash() !== life.world.sim.trace.hash())
 			failures.push(`seed ${seed}: its recording gives another trace`);

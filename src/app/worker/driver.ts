@@ -345,7 +345,7 @@ export class Driver {
 		if (isThere && this.playing) this.follow();
 		this.frames.flush(false);
 		if (this.stopped || !this.playing || this.frames.isBehind()) return;
-		this.turnIn(!isThere ? 0 : world.sim.isWaiting ? FRAME_MS / 2 : Math.max(FRAME_MS / 2, this.untilNext(world)));
+		this.turnIn(!isThere ? 0 : Math.max(FRAME_MS / 2, this.untilNext(world)));
 	}
 
 	/** Real milliseconds until something happens in the world, or the page's clock shows another time. */
@@ -373,7 +373,7 @@ export class Driver {
 			world.sim.runUntil(target, () => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong())
 		);
 		if (isReached === false && due - world.sim.now > ARREARS_MS * this.speed) this.anchor();
-		return isReached !== false || world.sim.isWaiting;
+		return isReached !== false;
 	}
 
 	/** Does something to the world between two virtual milliseconds, then what follows from it at once. */

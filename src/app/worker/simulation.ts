@@ -1,6 +1,5 @@
 import { expose, type Endpoint } from 'comlink';
 import { World } from '../../core/world/world.ts';
-import { loadAhead, loadAllSoftware, loadSwarm } from './create-world.ts';
 import { Driver } from './driver.ts';
 import type { Host } from './host.ts';
 import { loadMakers } from './load-makers.ts';
@@ -37,12 +36,7 @@ export function simulate(endpoint?: Endpoint, after = later): () => void {
 				else driver.receive(data);
 			};
 		},
-		start(start) {
-			// This requests what the world itself needs.
-			const started = driver.start(start);
-			loadAhead(start.recording);
-			return started;
-		},
+		start: (start) => driver.start(start),
 		play: () => driver.play(),
 		pause: () => driver.pause(),
 		setSpeed: (speed) => driver.setSpeed(speed),
@@ -58,15 +52,15 @@ export function simulate(endpoint?: Endpoint, after = later): () => void {
 		recording: () => driver.recording(),
 		snapshot: () => driver.snapshot(),
 		async measure(id, parameter, run) {
-			const [experiment] = await Promise.all([import('../../core/lesson/experiment/measure.ts'), loadSwarm()]);
+			const experiment = await import('../../core/lesson/experiment/measure.ts');
 			return experiment.measure(id, parameter, run);
 		},
 		async recordedLesson(recording, language) {
-			const [lessons] = await Promise.all([import('../../core/lesson/record.ts'), loadAllSoftware()]);
+			const lessons = await import('../../core/lesson/record.ts');
 			return lessons.recordedLesson(recording, new World(recording), language);
 		},
 		async exported(recording, form, titles) {
-			const [exports] = await Promise.all([import('../../core/lesson/export/export-session.ts'), loadAllSoftware()]);
+			const exports = await import('../../core/lesson/export/export-session.ts');
 			return exports.exportSession(recording, (beginning) => new World(beginning), form, titles);
 		},
 		hash: () => driver.hash(),

@@ -3,11 +3,11 @@ import { Deferred, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Sim } from '../sim/sim.ts';
 import { adjustAnswer, adjustError, adjustRequest } from './adjust.ts';
+import { ROUTES } from './all-routes.ts';
 import type { Backend } from './backend.ts';
 import { copyJson } from './compact.ts';
 import { readBody } from './bodies/read.ts';
 import { ApiError } from './error.ts';
-import { allRoutes } from './late.ts';
 import { heard } from './overhear.ts';
 import { POLL_HEADER } from './wire/poll.ts';
 import { Query } from './query.ts';
@@ -66,8 +66,8 @@ export function createApi(options: ApiOptions): ApiHandler {
 	let all: readonly CompiledRoute[] | undefined;
 	let requests = 0;
 
-	function* find(method: string, of: string): Process<Found | undefined> {
-		return findRoute(first, method, of) ?? findRoute((all ??= compiled(yield* allRoutes.load())), method, of);
+	function find(method: string, of: string): Found | undefined {
+		return findRoute(first, method, of) ?? findRoute((all ??= compiled(ROUTES)), method, of);
 	}
 
 	function* answer(request: ApiRequest): Process<ApiResponse> {
@@ -122,7 +122,7 @@ function compile(route: Route): CompiledRoute {
 
 function* handle(
 	options: ApiOptions,
-	find: (method: string, path: string) => Process<Found | undefined>,
+	find: (method: string, path: string) => Found | undefined,
 	request: ApiRequest
 ): Process<ApiResponse> {
 	const { era, backend } = options;
@@ -130,7 +130,7 @@ function* handle(
 	const { version, isAsked, path, query } = parsePath(era, request.path);
 	// There is a route for this method of every path (moby api/server/router/system/system.go).
 	if ((request.method as string) === 'OPTIONS') return { status: 200, headers };
-	const found = yield* find(request.method, path);
+	const found = find(request.method, path);
 	// Nothing that the daemon puts around its routes is around the page that is not there.
 	if (!found) return failure(request, new ApiError('notFound', 'page not found'), {});
 	// Before API 1.24 errors were plain text (moby api/server/errorhandler.go).

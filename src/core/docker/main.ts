@@ -1,10 +1,11 @@
 import { isOlder } from '../era/api-version.ts';
 import type { Era } from '../era/era.ts';
+import { isIn } from '../era/rows.ts';
 import type { Process } from '../sim/process.ts';
 import type { Program, Sys } from '../sim/sys.ts';
-import { FIRST_TREE, treeOf } from './commands/first-tree.ts';
-import { commandsFor } from './commands/late.ts';
 import type { Command, Flag, Group } from './command.ts';
+import { treeOf } from './commands/outline.ts';
+import { COMMAND_TREE, commandNamed } from './commands/tree.ts';
 import { completeWord } from './complete.ts';
 import { engineForHelp, openContext, type DockerOptions } from './connection.ts';
 import type { CommandContext } from './context.ts';
@@ -12,9 +13,9 @@ import { EngineClient } from './engine-client.ts';
 import { CliError } from './errors.ts';
 import { FlagError, parseFlags, type FlagValues, type ParsedArguments } from './flags.ts';
 import { commandHelp, groupHelp, topHelp, type CommandTree } from './help.ts';
-import { dockerProgram as lateProgram } from './late.ts';
 import { runAs } from './run.ts';
 import { isHiddenBySwarm } from './swarm-needs.ts';
+import { oldDockerProgram } from './v1.12/main.ts';
 import { LOCAL_HOST } from './values/host.ts';
 
 /** Source: logrus ParseLevel. */
@@ -26,27 +27,26 @@ const COLUMNS = 80;
 /** The `docker` program of one machine. */
 export function dockerProgram(options: DockerOptions): Program {
 	const { era, handler } = options;
-	if (era.commandLine === 'mflag') return lateProgram(options);
+	if (era.commandLine === 'mflag') return oldDockerProgram(options);
 	return {
 		name: 'docker',
 		run: (sys) => runAs(runClient, options, sys),
 		*complete(_machine, words, word) {
-			const tree = yield* treeFor(era, words.slice(1));
+			const tree = treeFor(era, words.slice(1));
 			return yield* completeWord(tree, new EngineClient(handler, era, LOCAL_HOST), words, word);
 		}
 	};
 }
 
-/** What a client knows, or a part of it that has the command with which the words begin. */
-function* treeFor({ id }: Era, words: readonly string[]): Process<CommandTree> {
-	const hasIt = (commands: readonly Command[]): boolean =>
-		'command' in (findCommand(treeOf(commands, id), words) ?? {});
-	return treeOf(hasIt(FIRST_TREE.commands) ? FIRST_TREE.commands : yield* commandsFor(words[0] ?? '', hasIt), id);
+/** A tree with only the command that the words begin with, or else with all that the client knows. */
+function treeFor({ id }: Era, words: readonly string[]): CommandTree {
+	const command = commandNamed(words);
+	return treeOf(command && isIn(id, command) ? [command] : COMMAND_TREE.commands, id);
 }
 
 function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 	const { era } = options;
-	const tree = yield* treeFor(era, sys.argv.slice(1));
+	const tree = treeFor(era, sys.argv.slice(1));
 	const columns = sys.terminal(0)?.columns ?? COLUMNS;
 	const globals = parseOrFail(tree.root.flags, sys.argv.slice(1), false, {
 		usage: 'docker [OPTIONS] COMMAND [ARG...]',

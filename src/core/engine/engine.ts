@@ -1,6 +1,6 @@
 import type { Backend } from '../api/backend.ts';
 import { ApiError } from '../api/error.ts';
-import { serve } from '../api/tcp/late.ts';
+import { serveTcp } from '../api/tcp/server.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../api/wire/http.ts';
 import type { Era } from '../era/era.ts';
 import type { Files } from '../sim/files.ts';
@@ -22,13 +22,12 @@ import { EngineExecutor } from './tasks/executor.ts';
 import type { CommandTable, EngineContext } from './engine-context.ts';
 import { CONFIG_FILE, daemonConfig, DaemonConfigError, type DaemonConfig } from './daemon/config.ts';
 import { Events } from './daemon/events.ts';
-import { daemonApi, taskSoftware } from './late.ts';
 import { Gossip } from './networks/gossip.ts';
 import type { HostLog } from './logs/host-log.ts';
 import { createImageDisk, Images, type ImageDisk } from './images/images.ts';
 import { Ingress } from './networks/ingress.ts';
 import { createNetworkDisk, Networks, type NetworkDisk } from './networks/networks.ts';
-import type { DaemonApi } from './daemon/api.ts';
+import { createDaemonApi, type DaemonApi } from './daemon/api.ts';
 import { daemonId } from './daemon/id.ts';
 import { PublishedPorts } from './networks/published-ports.ts';
 import type { Registry } from './registry/registry.ts';
@@ -333,13 +332,12 @@ export class Engine {
 		host.onRefused = (port, client) => this.tellRefusal(context, executor, port, client);
 		let made: DaemonApi | undefined;
 		const parts = { containers, images, networks, volumes, swarm };
-		const api = (): DaemonApi => (made ??= daemonApi.loaded(context, id, parts));
+		const api = (): DaemonApi => (made ??= createDaemonApi(context, id, parts));
 		const handler: ApiHandler = function* (request) {
-			yield* daemonApi.load();
 			return yield* api().handler(request);
 		};
 		const tcp = scope.child('tcp');
-		if (tcpPort !== undefined) serve(host, tcpPort, tcp, handler);
+		if (tcpPort !== undefined) serveTcp(host, tcpPort, tcp, () => handler);
 		return {
 			context,
 			containers,
@@ -375,12 +373,10 @@ function leavingCleanly(swarm: Swarm, executor: EngineExecutor, config: DaemonCo
 		info: () => swarm.info(),
 		*init(request) {
 			refuseLiveRestore();
-			yield* taskSoftware.load();
 			return yield* swarm.init(request);
 		},
 		*join(request) {
 			refuseLiveRestore();
-			yield* taskSoftware.load();
 			return yield* swarm.join(request);
 		},
 		*leave(force) {

@@ -1,9 +1,31 @@
 import { Environment } from '@marcbachmann/cel-js';
-import { CHECK_NAMES, checkLanguage } from './check.ts';
 import type { Program } from './plain-check.ts';
 
-const environment = new Environment({ unlistedVariablesAreDyn: false });
-for (const name of CHECK_NAMES) environment.registerVariable(name, 'dyn');
+/** The names that a check can use: the fields of the snapshot, and `before`, the snapshot from the start of the step. */
+export const CHECK_NAMES = [
+	'time',
+	'machines',
+	'swarm',
+	'nodes',
+	'services',
+	'networks',
+	'secrets',
+	'configs',
+	'tasks',
+	'requests',
+	'programs',
+	'commands',
+	'classic',
+	'before'
+] as const;
+
+const environment = createEnvironment();
+
+function createEnvironment(): Environment {
+	const created = new Environment({ unlistedVariablesAreDyn: false });
+	for (const name of CHECK_NAMES) created.registerVariable(name, 'dyn');
+	return created;
+}
 
 /** @throws Error with a one-line message if there's a mistake in the expression */
 export function compileCheck(expression: string): Program {
@@ -28,6 +50,3 @@ export function compileCheck(expression: string): Program {
 function firstLine(error: unknown): string {
 	return (error instanceof Error ? error.message : String(error)).split('\n')[0]!;
 }
-
-// Whoever reads a lesson's source checks its expressions with this, and has it from then on.
-checkLanguage.comesFrom({ value: compileCheck });

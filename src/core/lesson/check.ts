@@ -1,64 +1,20 @@
-import { Late } from '../sim/late.ts';
-import type { compileCheck } from './check-language.ts';
-import { checksOf, predictionsOf, type Check, type Lesson } from './lesson-types.ts';
+import { CHECK_NAMES, compileCheck } from './check-language.ts';
+import type { Check } from './lesson-types.ts';
 import { compilePlain, valueOf, type Program } from './plain-check.ts';
 import type { Snapshot } from './snapshot.ts';
-
-/** The names that a check can use: the fields of the snapshot, and `before`, the snapshot from the start of the step. */
-export const CHECK_NAMES = [
-	'time',
-	'machines',
-	'swarm',
-	'nodes',
-	'services',
-	'networks',
-	'secrets',
-	'configs',
-	'tasks',
-	'requests',
-	'programs',
-	'commands',
-	'classic',
-	'before'
-] as const;
-
-/** All of CEL: `check-language.ts`. Only few lessons need more than `plain-check.ts` knows. */
-export const checkLanguage = new Late<typeof compileCheck>('the language of goals');
 
 const compiled = new Map<string, Program>();
 
 function programOf(expression: string): Program {
-	const program = plainProgram(expression) ?? checkLanguage.loaded(expression);
+	const program = compiled.get(expression) ?? plainProgram(expression) ?? compileCheck(expression);
 	compiled.set(expression, program);
 	return program;
 }
 
-/** undefined if it takes all of CEL, and nobody has compiled it yet. */
+/** undefined if it takes all of CEL, which only few lessons need. */
 function plainProgram(expression: string): Program | undefined {
-	const known = compiled.get(expression);
-	if (known) return known;
 	const program = compilePlain(expression, CHECK_NAMES);
-	if (!program) return undefined;
-	const whole: Program = (scope) => valueOf(program, scope);
-	compiled.set(expression, whole);
-	return whole;
-}
-
-/** Whether a lesson's goals and questions can only be judged with all of CEL. */
-export function needsCheckLanguage({ steps }: Lesson): boolean {
-	return steps.some((step) => {
-		const goals = checksOf(step).flatMap(({ that, else: reasons, progress }) => [
-			that,
-			...reasons.map(({ when }) => when),
-			progress?.wanted,
-			progress?.reached
-		]);
-		const questions = predictionsOf(step).flatMap(({ reveal, choices }) => [
-			reveal,
-			...choices.map(({ that }) => that)
-		]);
-		return [...goals, ...questions].some((one) => typeof one === 'string' && !plainProgram(one));
-	});
+	return program && ((scope) => valueOf(program, scope));
 }
 
 /** Whether the expression is true. If a key doesn't exist, such as a service that hasn't been created, it's false. */

@@ -6,8 +6,6 @@ import { checksOf, predictionsOf, type Lesson, type Step } from './lesson-types.
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 import { isJudged, isKnown, judge, type Verdict } from './verdict.ts';
 
-export { needsCheckLanguage } from './check.ts';
-
 export interface CheckState extends CheckResult {
 	/** Virtual time at which the goal was reached. It stays reached. */
 	at: number | undefined;

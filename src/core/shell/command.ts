@@ -1,11 +1,13 @@
 import type { Command, Redirection, Word } from 'unbash';
 import type { Process } from '../sim/process.ts';
+import { assign, assignElements, traceAssignments, valueOf } from './assignment.ts';
 import { builtins } from './builtins/table.ts';
 import { shareDescriptors } from './descriptors.ts';
+import { expandText, expandWords, quoteForShell } from './expand.ts';
 import { Interpreter } from './interpreter.ts';
-import { shellLanguage } from './late.ts';
 import { findCommand, type Found } from './lookup.ts';
 import { processesOf } from './processes.ts';
+import { applyRedirects, applyRedirectsForGood } from './redirect.ts';
 import type { RunOptions } from './run.ts';
 import { runNode } from './run.ts';
 import { Jump } from './shell-error.ts';
@@ -22,11 +24,11 @@ export function* runCommand(shell: Interpreter, node: Command, options: RunOptio
 	shell.substitutionStatus = undefined;
 	const { words, arrays } = yield* expandArguments(shell, node);
 	if (words.length === 0) {
-		if (shell.options.has('xtrace')) yield* shellLanguage.loaded.traceAssignments(shell, assignments);
+		if (shell.options.has('xtrace')) yield* traceAssignments(shell, assignments);
 		const undo = yield* redirected(shell, redirects);
 		if (!undo) return 1;
 		try {
-			for (const assignment of assignments) yield* shellLanguage.loaded.assign(shell, assignment);
+			for (const assignment of assignments) yield* assign(shell, assignment);
 		} finally {
 			undo();
 		}
@@ -36,8 +38,7 @@ export function* runCommand(shell: Interpreter, node: Command, options: RunOptio
 	if (name === 'exec') return yield* runExec(shell, args, redirects);
 	const assigned: Assigned[] = [];
 	for (const assignment of assignments) {
-		if (assignment.value.type === 'Word')
-			assigned.push([assignment.name, yield* shellLanguage.loaded.valueOf(shell, assignment)]);
+		if (assignment.value.type === 'Word') assigned.push([assignment.name, yield* valueOf(shell, assignment)]);
 	}
 	if (shell.options.has('xtrace')) {
 		const lines = [
@@ -50,8 +51,7 @@ export function* runCommand(shell: Interpreter, node: Command, options: RunOptio
 	if (!undo) return 1;
 	try {
 		const status = yield* dispatch(shell, name, args, assigned, shell.textOf(node), options);
-		for (const [variable, elements] of arrays)
-			yield* shellLanguage.loaded.assignElements(shell, variable, elements, false);
+		for (const [variable, elements] of arrays) yield* assignElements(shell, variable, elements, false);
 		if (shell.descriptors.get(2)?.terminal) {
 			const advice = shell.machine.advice?.(words, status);
 			if (advice !== undefined) yield* shell.write(2, `\x1b[2m${advice}\x1b[22m\n`);
@@ -182,7 +182,7 @@ function* runHere(
 
 /** `exec`: with a command the shell becomes it, without one its redirections stay. */
 function* runExec(shell: Interpreter, args: readonly string[], redirects: readonly Redirection[]): Process<number> {
-	if (redirects.length > 0 && !(yield* shellLanguage.loaded.applyRedirectsForGood(shell, redirects))) {
+	if (redirects.length > 0 && !(yield* applyRedirectsForGood(shell, redirects))) {
 		if (shell.hasJobControl) return 1;
 		throw new Jump('exit', 1);
 	}
@@ -198,13 +198,13 @@ function* runExec(shell: Interpreter, args: readonly string[], redirects: readon
 }
 
 function* redirected(shell: Interpreter, redirects: readonly Redirection[]): Process<(() => void) | undefined> {
-	return redirects.length === 0 ? () => {} : yield* shellLanguage.loaded.applyRedirects(shell, redirects);
+	return redirects.length === 0 ? () => {} : yield* applyRedirects(shell, redirects);
 }
 
 /** What a word stands for: most only for themselves. */
 function* expanded(shell: Interpreter, word: Word): Process<string[]> {
 	if (!word.parts && !/[\\~]/.test(word.text)) return [word.text];
-	return yield* shellLanguage.loaded.expandWords(shell, [word]);
+	return yield* expandWords(shell, [word]);
 }
 
 function* expandArguments(
@@ -217,7 +217,7 @@ function* expandArguments(
 	for (const arg of node.args) {
 		if (arg.type === 'Word') words.push(...(yield* expanded(shell, arg)));
 		else if (arg.value.type === 'Word')
-			words.push(`${arg.name}=${yield* shellLanguage.loaded.expandText(shell, arg.value, { isAssignment: true })}`);
+			words.push(`${arg.name}=${yield* expandText(shell, arg.value, { isAssignment: true })}`);
 		else {
 			words.push(arg.name);
 			arrays.push([arg.name, arg.value.elements]);
@@ -228,7 +228,7 @@ function* expandArguments(
 
 /** As `set -x` and `printf %q` would show a word. */
 export function quoteIfNeeded(word: string): string {
-	return /^[\w@%+=:,./-]+$/.test(word) ? word : shellLanguage.loaded.quoteForShell(word);
+	return /^[\w@%+=:,./-]+$/.test(word) ? word : quoteForShell(word);
 }
 
 /** The text an alias puts in place of the command word; aliases count in interactive shells only. */

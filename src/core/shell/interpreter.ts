@@ -6,9 +6,10 @@ import type { MachineFace } from '../sim/sys.ts';
 import { openText, releaseDescriptors, shareDescriptors, type Descriptors } from './descriptors.ts';
 import type { History } from './history.ts';
 import { Jobs, type Job } from './jobs.ts';
-import { parsed, plainShell, shellLanguage } from './late.ts';
 import { DEFAULT_PATH } from './lookup.ts';
+import { endOfFileMessage, parsed } from './parse.ts';
 import { DUMPING, processesOf, SIGNAL_TEXT, type ProcessEntry } from './processes.ts';
+import { runNode } from './run.ts';
 import { Jump, ShellError } from './shell-error.ts';
 import { Tty } from './tty.ts';
 import { ReadonlyError, Variables } from './variables.ts';
@@ -230,14 +231,13 @@ export class Interpreter {
 	 * @returns the last status. Throws Jump('exit') only when `exits` is false.
 	 */
 	*runText(text: string): Process<number> {
-		yield* plainShell.load();
 		const lines = text.split('\n');
 		if (lines.at(-1) === '') lines.pop();
 		let first = 0;
 		this.lastStatus = lines.length === 0 ? 0 : this.lastStatus;
 		for (let next = 1; next <= lines.length; next++) {
 			let chunk = lines.slice(first, next).join('\n');
-			let found = yield* parsed(chunk + '\n');
+			let found = parsed(chunk + '\n');
 			if (found.status === 'incomplete') {
 				if (next < lines.length) continue;
 				if (found.until.what === 'heredoc') {
@@ -250,10 +250,10 @@ export class Interpreter {
 				} else if (found.until.what === 'line') chunk = chunk.replace(/\\$/, '');
 				else {
 					const line = found.until.what === 'quote' && found.until.mark !== ')' ? first + 1 : lines.length + 1;
-					yield* this.syntaxError(shellLanguage.loaded.endOfFileMessage(found.until), line);
+					yield* this.syntaxError(endOfFileMessage(found.until), line);
 					return this.lastStatus;
 				}
-				found = yield* parsed(chunk + '\n');
+				found = parsed(chunk + '\n');
 			}
 			this.firstLine = first + 1;
 			if (found.status === 'error') {
@@ -322,7 +322,7 @@ export class Interpreter {
 			yield* pause();
 			try {
 				if (statement.background) yield* this.runInBackground(statement);
-				else this.lastStatus = yield* plainShell.loaded.runNode(this, statement.command);
+				else this.lastStatus = yield* runNode(this, statement.command);
 			} catch (error) {
 				if (!(error instanceof Signal) || !(yield* this.handleTrap(error.signal))) throw error;
 			}
@@ -462,12 +462,7 @@ export class Interpreter {
 			child.descriptors.get(0)?.release();
 			child.descriptors.set(0, openText(''));
 		}
-		const entry = this.spawnSubshell(
-			child,
-			group,
-			() => plainShell.loaded.runNode(child, statement.command, { isLast: true }),
-			command
-		);
+		const entry = this.spawnSubshell(child, group, () => runNode(child, statement.command, { isLast: true }), command);
 		const job = this.jobs.add(command, [entry], group);
 		this.lastBackgroundPid = entry.pid;
 		if (this.hasJobControl) yield* this.write(2, `[${job.id}] ${entry.pid}\n`);

@@ -1,4 +1,5 @@
 import { forEachChild, parse, type ParsedScript, type SyntaxNode } from 'unbash';
+import { plainCommands } from './plain-command.ts';
 
 export type Parsed =
 	| { status: 'complete'; script: ParsedScript; source: string }
@@ -17,6 +18,11 @@ export type Until =
 	{ what: 'quote'; mark: string } | { what: 'heredoc'; word: string } | { what: 'line' } | { what: 'command' };
 
 /** Parses complete commands; says whether more lines are needed, or which token bash would not take. */
+export function parsed(source: string): Parsed {
+	return plainCommands(source) ?? parseCommands(source);
+}
+
+/** Like `parsed`, but always with bash's whole grammar. */
 export function parseCommands(source: string): Parsed {
 	if (/(^|[^\\])(\\\\)*\\\n?$/.test(source) && !endsInSingleQuotesOrComment(source))
 		return { status: 'incomplete', until: { what: 'line' } };

@@ -1,7 +1,7 @@
 import type { Process } from '../sim/process.ts';
 import { formatDate } from './date-format.ts';
+import { expandString } from './expand.ts';
 import type { Interpreter } from './interpreter.ts';
-import { shellLanguage } from './late.ts';
 
 /** `root@pi6 $ ` in green and bold. */
 export const DEFAULT_PS1 = '\\[\\e[1;32m\\]\\u@\\h $\\[\\e[0m\\] ';
@@ -72,5 +72,5 @@ export function* expandPrompt(shell: Interpreter, text: string, commandNumber: n
 	});
 	// In most prompts a $ only stands for itself: the first one needs no parser.
 	if (!/[\\`]|\$[^ \x1b]/.test(decoded)) return decoded;
-	return yield* (yield* shellLanguage.load()).expandString(shell, decoded);
+	return yield* expandString(shell, decoded);
 }

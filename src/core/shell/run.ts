@@ -1,8 +1,8 @@
 import type { AndOr, PipelineNode } from 'unbash';
 import type { Process } from '../sim/process.ts';
 import { runCommand } from './command.ts';
+import { runCompound } from './compound.ts';
 import type { Interpreter } from './interpreter.ts';
-import { shellLanguage } from './late.ts';
 import { Jump } from './shell-error.ts';
 
 export interface RunOptions {
@@ -25,7 +25,7 @@ function endsOnError(node: PipelineNode | AndOr): boolean {
 }
 
 function* runAny(shell: Interpreter, node: PipelineNode | AndOr, options: RunOptions): Process<number> {
-	if (node.type !== 'Command') return yield* shellLanguage.loaded.runCompound(shell, node);
+	if (node.type !== 'Command') return yield* runCompound(shell, node);
 	shell.position = node.pos;
 	return yield* runCommand(shell, node, options);
 }

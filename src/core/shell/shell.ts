@@ -2,13 +2,13 @@ import { ProcGroup, Signal, type Proc, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { ReadEnd, WriteEnd } from '../sim/stream.ts';
 import type { MachineFace } from '../sim/sys.ts';
+import { complete } from './completion.ts';
 import { Bottomless, EMPTY_READER, OpenFile, type Descriptors } from './descriptors.ts';
 import { expandHistory, History } from './history.ts';
 import { Interpreter, loginEnvironment } from './interpreter.ts';
 import { KeyDecoder } from './keys.ts';
-import { parsed, plainShell, shellLanguage } from './late.ts';
 import { KillRing, LineEditor, type LineResult, type LineSource } from './line.ts';
-import type { Parsed } from './parse.ts';
+import { endOfFileMessage, parsed, type Parsed } from './parse.ts';
 import { processesOf } from './processes.ts';
 import { DEFAULT_PS1, expandPrompt } from './prompt.ts';
 import { Jump } from './shell-error.ts';
@@ -145,14 +145,14 @@ class Session {
 				if (!until) return undefined;
 				this.tty.show('\n');
 				shell.lastStatus = 2;
-				yield* shell.write(2, `${shell.prefix()}${(yield* shellLanguage.load()).endOfFileMessage(until)}\n`);
+				yield* shell.write(2, `${shell.prefix()}${endOfFileMessage(until)}\n`);
 				return '';
 			}
 			const line = yield* this.expanded(result.text);
 			if (line === undefined) return '';
 			folded = until ? joinForHistory(folded, line, until) : line;
 			text = until?.what === 'line' ? text.replace(/\\\n?$/, '') + line : until ? `${text}\n${line}` : line;
-			const found = yield* parsed(`${text}\n`);
+			const found = parsed(`${text}\n`);
 			if (found.status === 'incomplete') {
 				until = found.until;
 				continue;
@@ -166,9 +166,7 @@ class Session {
 		const { shell } = this;
 		const source: LineSource = {
 			history: this.history.lines,
-			*complete(line, cursor) {
-				return yield* (yield* plainShell.load()).complete(shell, line, cursor);
-			}
+			complete: (line, cursor) => complete(shell, line, cursor)
 		};
 		this.tty.isAtPrompt = shell.isTraced;
 		try {

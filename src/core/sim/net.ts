@@ -6,7 +6,7 @@ import type { Scope } from './scope.ts';
 import { NetworkHistory, NO_SILENCE, type Silence } from './silence.ts';
 import type { Sim } from './sim.ts';
 import { Pipe, type ReadEnd, type WriteEnd } from './stream.ts';
-import { internet, isPublicAddress, mayBePublic, type Lookup, type Uplink } from './uplink.ts';
+import { isPublicAddress, mayBePublic, type Lookup, type Uplink } from './uplink.ts';
 
 /**
  * How a wire or a far end can fail. `refused` and `reset` are answers; `timeout` is the lack of one. With `no network`, the
@@ -199,7 +199,7 @@ export class Net {
 		const known = this.resolve(name, from);
 		if (known.length > 0 || !this.uplink || !mayBePublic(name)) return known;
 		if (!this.uplink.isUp) return 'no answer';
-		const found = (yield* internet.load()).addressesOf(name.toLowerCase().replace(/\.$/, ''));
+		const found = this.uplink.internet.addressesOf(name.toLowerCase().replace(/\.$/, ''));
 		yield* sleep(Math.round(this.rng.between(...NAME_SERVER_MS)));
 		return found;
 	}
@@ -210,7 +210,7 @@ export class Net {
 		if (known) return known.name;
 		if (!this.uplink || !isPublicAddress(address)) return undefined;
 		if (!this.uplink.isUp) return 'no answer';
-		return (yield* internet.load()).nameOf(address);
+		return this.uplink.internet.nameOf(address);
 	}
 
 	/** Whether a packet to this address would leave the cluster. */
@@ -219,12 +219,10 @@ export class Net {
 	}
 
 	/** Somebody sends something to the internet: then there has to be a host. */
-	private *discover(address: string): Process<void> {
+	private discover(address: string): void {
 		if (this.hosts.has(address) || !this.uplink || !this.leadsOut(address)) return;
 		const { sim } = this;
-		const { ports, ...distant } = (yield* internet.load()).hostAt(address, () => sim.wallMs);
-		// Somebody else may have been faster while it was loaded.
-		if (this.hosts.has(address)) return;
+		const { ports, ...distant } = this.uplink.internet.hostAt(address, () => sim.wallMs);
 		const host = new Host(address, address, true, distant);
 		this.hosts.set(address, host);
 		for (const [port, serve] of Object.entries(ports)) host.listen(`tcp/${port}`, sim.root, serve);
@@ -459,7 +457,7 @@ export class Net {
 	 * @throws NetError refused; timeout when nothing comes back (host without power, cut wire).
 	 */
 	*connect(from: string, to: string, port: string, timeoutMs = 130_000, passage: Passage = {}): Process<Connection> {
-		yield* this.discover(to);
+		this.discover(to);
 		if (!this.hosts.has(to)) throw new NetError('unknown host');
 		const done = new Deferred<Connection | 'refused'>();
 		let opening: Proc | undefined;
@@ -514,7 +512,7 @@ export class Net {
 	 * card on the sender's own network has that address (its ARP requests will stay without an answer).
 	 */
 	*ping(from: string, to: string, timeoutMs: number): Process<number | 'nobody' | undefined> {
-		yield* this.discover(to);
+		this.discover(to);
 		const start = this.sim.now;
 		const exact = this.latency(from, to) + this.latency(to, from);
 		const isDistant = this.hosts.get(to)?.distant !== undefined;

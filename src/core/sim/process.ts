@@ -11,8 +11,7 @@ export type Syscall =
 	| { call: 'sleep'; ms: number }
 	| { call: 'park'; on: WaitQueue; timeoutMs: number | undefined; isAnswer: boolean }
 	| { call: 'pause' }
-	| { call: 'self' }
-	| { call: 'outside'; fetch: (arrived: (take: () => unknown) => void) => void };
+	| { call: 'self' };
 
 export type SignalName = 'SIGHUP' | 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGPIPE' | 'SIGTERM' | 'SIGXFSZ' | 'SIGWINCH';
 export const SIGNAL_NUMBER: Record<SignalName, number> = {
@@ -60,18 +59,6 @@ export function* pause(): Process<void> {
 /** The process that asks. */
 export function* self(): Process<Proc> {
 	return (yield SELF) as Proc;
-}
-
-/**
- * Something that is part of the world but may still be on its way to this computer (a page loads it when it's needed).
- * Whoever has it gives it at once; `fetch` calls `arrived` later, with a function that returns it or throws.
- */
-export type Supply<T> = { value: T } | { fetch: (arrived: (take: () => T) => void) => void };
-
-/** Takes what may have to come from outside. The whole world stands still until it's there, so no run depends on it. */
-export function* fromOutside<T>(supply: Supply<T>): Process<T> {
-	if ('value' in supply) return supply.value;
-	return ((yield { call: 'outside', fetch: supply.fetch }) as () => T)();
 }
 
 /** Processes that wait for the same thing. */
@@ -198,14 +185,12 @@ export class Proc {
 		this.stopWaiting = () => timer.cancel();
 	}
 
-	/** @param isFromOutside the world has stood still meanwhile, so no signal has come */
-	private run(value: unknown, isFromOutside = false): void {
+	private run(value: unknown): void {
 		if (this.isOver) return;
 		this.running = true;
 		try {
 			for (;;) {
-				const signal = isFromOutside ? undefined : this.pending.shift();
-				isFromOutside = false;
+				const signal = this.pending.shift();
 				if (signal?.signal === 'SIGKILL') {
 					this.running = false;
 					this.finish(this.close(137));
@@ -227,9 +212,6 @@ export class Proc {
 					}
 					if (++this.pauses < PAUSES_PER_MS) continue;
 					this.sleepFor(1, undefined);
-					break;
-				} else if (syscall.call === 'outside') {
-					this.scope.sim.standStill(syscall.fetch, (take) => this.run(take, true));
 					break;
 				} else if (this.pending.length > 0) {
 					continue;

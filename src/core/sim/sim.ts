@@ -37,8 +37,6 @@ export class Sim {
 	private inserted = 0;
 	/** The last time stamp: thousands of tasks may ask for the same one. */
 	private stamp = { wallMs: NaN, text: '' };
-	/** What goes on first when something from outside has arrived; nothing happens before that. */
-	private standing: { resume?: () => void } | undefined;
 
 	constructor(
 		readonly seed: number | string,
@@ -89,28 +87,8 @@ export class Sim {
 		return this.at(this.now + Math.max(0, ms), run);
 	}
 
-	/** Whether the world stands still until something from outside is there. */
-	get isWaiting(): boolean {
-		return this.standing !== undefined && this.standing.resume === undefined;
-	}
-
-	/** @internal Stops everything in the middle of a step; `goOn` is the rest of it. */
-	standStill<T>(fetch: (arrived: (take: () => T) => void) => void, goOn: (take: () => T) => void): void {
-		const { cause } = this.trace;
-		const standing: { resume?: () => void } = {};
-		this.standing = standing;
-		fetch((take) => {
-			standing.resume = () => {
-				this.trace.cause = cause;
-				goOn(take);
-				this.trace.cause = 0;
-			};
-		});
-	}
-
-	/** Time of the next thing to do, or undefined when the queue is empty or the world stands still. */
+	/** Time of the next thing to do, or undefined when the queue is empty. */
 	nextAt(): number | undefined {
-		if (this.standing) return this.isWaiting ? undefined : this.now;
 		while (this.heap.length > 0 && this.heap[0]!.run === undefined) this.pop();
 		return this.heap[0]?.at;
 	}
@@ -118,12 +96,6 @@ export class Sim {
 	/** Does the next thing. Returns false when there is none. */
 	step(): boolean {
 		if (this.nextAt() === undefined) return false;
-		if (this.standing) {
-			const { resume } = this.standing;
-			this.standing = undefined;
-			resume!();
-			return true;
-		}
 		const item = this.pop();
 		this.now = item.at;
 		this.steps++;
@@ -144,7 +116,6 @@ export class Sim {
 		let counter = 0;
 		for (;;) {
 			const at = this.nextAt();
-			if (this.isWaiting) return false;
 			if (at === undefined || at > time) break;
 			this.step();
 			if (enough && (++counter & 63) === 0 && enough()) return false;

@@ -1,4 +1,3 @@
-import { Late } from './late.ts';
 import type { Connection } from './net.ts';
 import type { Process } from './process.ts';
 
@@ -21,7 +20,6 @@ export interface Internet {
 	/** @param nowMs reads the clock, in milliseconds since 1970 */
 	hostAt(address: string, nowMs: () => number): DistantHost;
 }
-export const internet = new Late<Internet>('the simulated internet');
 
 /** What a name server can say: addresses (none: the name doesn't exist), a failure, or nothing at all. */
 export type Lookup = readonly string[] | 'failure' | 'no answer';
@@ -29,6 +27,8 @@ export type Lookup = readonly string[] | 'failure' | 'no answer';
 /** The cluster's connection to the internet. */
 export class Uplink {
 	isUp = true;
+
+	constructor(readonly internet: Internet) {}
 }
 
 /** Whether a name may be one of the internet's. Those of machines, services and networks at home aren't. */

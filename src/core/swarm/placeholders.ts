@@ -17,6 +17,10 @@ export class PlaceholderError extends Error {
 	override name = 'PlaceholderError';
 }
 
+export function hasPlaceholders(spec: object): boolean {
+	return JSON.stringify(spec).includes('{{');
+}
+
 /** The machine that a task runs on. */
 export interface PlaceholderNode {
 	hostname: string;

@@ -18,8 +18,21 @@ export interface ToolParts {
 	readonly lacks: readonly string[];
 }
 
-/** Programs that manage a machine, by name. */
-export function createMachineTools(parts: ToolParts): ReadonlyMap<string, Program> {
+const NAMES = ['halt', 'journalctl', 'lsmod', 'modprobe', 'poweroff', 'reboot', 'service', 'shutdown', 'systemctl'];
+
+/** Programs that manage a machine. Most machines never run one, so they're only created then. */
+export function machineTools(parts: ToolParts): Program[] {
+	let tools: ReadonlyMap<string, Program> | undefined;
+	return NAMES.map((name) => ({
+		name,
+		*run(sys) {
+			tools ??= createTools(parts);
+			return yield* tools.get(name)!.run(sys);
+		}
+	}));
+}
+
+function createTools(parts: ToolParts): ReadonlyMap<string, Program> {
 	const { unit, journal, style, power, kernel, lacks } = parts;
 	const units = [serviceProgram(unit), systemctlProgram(unit), journalctlProgram(journal, style)];
 	const programs = [...units, ...powerPrograms(power), ...modulePrograms(kernel, lacks)];

@@ -1,14 +1,15 @@
 import type { Era } from '../era/era.ts';
 import { createEngineDisk, Engine } from '../engine/engine.ts';
-import { redisCliProgram } from '../engine/programs/redis/late.ts';
+import { redisCliProgram } from '../engine/programs/redis/programs.ts';
 import type { Registry } from '../engine/registry/registry.ts';
 import type { ApiResponse } from '../api/wire/http.ts';
 import { parseAddress } from '../api/tcp/address.ts';
-import { dial } from '../api/tcp/late.ts';
+import { dialTcp } from '../api/tcp/client.ts';
 import type { Dialect } from '../classic/dialect.ts';
-import { classicSoftware, type ClassicSoftware } from '../classic/late.ts';
+import { swarmProgram } from '../classic/program/swarm.ts';
+import { DiscoveryService } from '../classic/services/table.ts';
 import type { DockerOptions } from '../docker/connection.ts';
-import { dockerProgram } from '../docker/late.ts';
+import { dockerProgram } from '../docker/main.ts';
 import { busyboxPrograms, inetutils, packageManagers, shellPrograms } from '../shell/programs/table.ts';
 import { startLoginShell } from '../shell/shell.ts';
 import { UNOPENED_SIZE } from '../shell/terminal-size.ts';
@@ -28,11 +29,10 @@ import { Outsider } from '../swarm/membership/outsider.ts';
 import { adviceAbout } from './dead-ends.ts';
 import { diskTree } from './disk-tree.ts';
 import type { MachineShape } from './cluster-shape.ts';
-import { machineTools } from './late.ts';
 import { SYSTEMS, type System } from './systems.ts';
 import { DockerUnit, type DaemonFace } from './docker-unit.ts';
 import { Journal } from './journal.ts';
-import type { ToolParts } from './machine-tools.ts';
+import { machineTools } from './machine-tools.ts';
 import type { PowerFace } from './power-programs.ts';
 import { systemdStyle } from './systemd-style.ts';
 
@@ -96,7 +96,7 @@ export class Machine implements MachineFace {
 	readonly swarmDisk = createSwarmDisk();
 	private readonly swarmFiles: DiskFiles;
 	private readonly programs = new Map<string, Program>();
-	private readonly services: readonly ReturnType<ClassicSoftware['service']>[];
+	private readonly services: readonly DiscoveryService[];
 	/** Modules that its kernel does not have. */
 	private readonly lacks: readonly string[];
 
@@ -127,13 +127,17 @@ export class Machine implements MachineFace {
 		const managers = packageManagers.filter(({ name }) => installerOf(this.era.hardware.operatingSystem).test(name));
 		const { unit, lacks } = this;
 		const { kernel } = this.era.hardware;
-		const tools = toolPrograms({ unit, journal, style, power: this.powerFace(), kernel, lacks });
+		const tools = machineTools({ unit, journal, style, power: this.powerFace(), kernel, lacks });
 		for (const program of [redisCliProgram, ...managers, ...tools]) this.programs.set(program.name, program);
 		this.useClient(options.clientEra ?? era);
 		const { classic } = options;
-		if (classic !== undefined) this.programs.set('swarm', classicSoftware.loaded.program(classic));
-		this.services = (shape.services ?? []).map((name) =>
-			classicSoftware.loaded.service(name, sim, shape.name, this.rng.fork(name))
+		if (classic !== undefined)
+			this.programs.set(
+				'swarm',
+				swarmProgram(() => classic)
+			);
+		this.services = (shape.services ?? []).map(
+			(name) => new DiscoveryService(name, sim, shape.name, this.rng.fork(name))
 		);
 		this.boot();
 	}
@@ -147,7 +151,7 @@ export class Machine implements MachineFace {
 			dial: (machine, text) => {
 				const address = text.startsWith('tcp://') ? parseAddress(text) : undefined;
 				const nameServer = (): string | undefined => nameServerOf(machine.files);
-				return address && dial({ net: machine.net, from: machine.hostname, address, nameServer });
+				return address && dialTcp({ net: machine.net, from: machine.hostname, address, nameServer });
 			}
 		};
 		this.programs.set('docker', dockerProgram(this.docker));
@@ -438,21 +442,6 @@ export class Machine implements MachineFace {
 			era: this.era.id
 		});
 	}
-}
-
-const TOOLS = ['halt', 'journalctl', 'lsmod', 'modprobe', 'poweroff', 'reboot', 'service', 'shutdown', 'systemctl'];
-
-/** What manages a machine. */
-function toolPrograms(parts: ToolParts): Program[] {
-	let tools: ReadonlyMap<string, Program> | undefined;
-	return TOOLS.map((name) => ({
-		name,
-		*run(sys) {
-			const create = yield* machineTools.load();
-			tools ??= create(parts);
-			return yield* tools.get(name)!.run(sys);
-		}
-	}));
 }
 
 /** Names of what installs packages in an operating system. */

@@ -1,5 +1,6 @@
-import { classicSoftware } from '../classic/late.ts';
+import { openHub } from '../classic/services/open-hub.ts';
 import { eraOf } from '../era/eras.ts';
+import { internet } from '../internet/internet.ts';
 import { scriptedImage } from '../engine/programs/scripted-image.ts';
 import { Registry } from '../engine/registry/registry.ts';
 import type { ImageSource } from '../engine/images/source.ts';
@@ -70,7 +71,7 @@ export class World {
 		this.sim.trace.listen((event) => this.view.apply(event));
 		this.net = new Net(this.sim);
 		// Other images than Docker Hub's are all there are, and then nothing else of the internet is there either.
-		if (!images) this.net.uplink = new Uplink();
+		if (!images) this.net.uplink = new Uplink(internet);
 		const registry = new Registry(images, undefined, images === undefined, era.epochMs);
 		this.registry = registry;
 		// Images are fetched by HTTPS.
@@ -81,7 +82,7 @@ export class World {
 			name,
 			address: `${from.cluster.network}${host}`
 		}));
-		if (from.cluster.classic !== undefined) classicSoftware.loaded.openHub(this.sim, this.net);
+		if (from.cluster.classic !== undefined) openHub(this.sim, this.net);
 		const fault = faultProgram((text) => this.faultNow(text));
 		const undo = undoProgram(
 			() => this.view.commands.some(({ line }) => line !== 'undo') || this.inputs.some(({ type }) => type === 'fault'),

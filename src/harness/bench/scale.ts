@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { wholeWorld } from '../../core/world/whole-world.ts';
+import { World } from '../../core/world/world.ts';
 
 /** What a cluster of some size costs. Times are seconds on the processor. */
 export interface ScaleCost {
@@ -25,7 +25,7 @@ const MANAGERS = 3;
 /** `scale.mjs NODES TASKS`: each size has a process of its own, whose memory can be measured. */
 function scaleCost(nodes: number, tasks: number): ScaleCost {
 	const forming = stopwatch();
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
 		era: '28.2',

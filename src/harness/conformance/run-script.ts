@@ -1,8 +1,7 @@
 import type { EraId } from '../../core/era/era.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import type { World } from '../../core/world/world.ts';
-import { wholeWorld } from '../../core/world/whole-world.ts';
+import { World } from '../../core/world/world.ts';
 import { formedShape, type ScriptStep } from '../../nodejs/script.ts';
 import { OurSide } from './our-side.ts';
 import { isPlainDocker, type RecordedCommand } from './recorded-command.ts';
@@ -132,7 +131,7 @@ function differences(real: Outcome, ours: Outcome): Omit<Difference, 'line' | 'c
 
 function createWorld(cluster: ClusterShape, { era, engines, seed }: ConformanceOptions): World {
 	const client = engines === era ? {} : { client: era };
-	return wholeWorld({
+	return new World({
 		version: RECORDING_VERSION,
 		// The real client's clock stands still while it starts, so ours takes no time either.
 		commandsTakeTimeFrom: Infinity,

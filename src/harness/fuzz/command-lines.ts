@@ -1,6 +1,5 @@
 import type { Command, Flag } from '../../core/docker/command.ts';
 import { COMMAND_TREE } from '../../core/docker/commands/tree.ts';
-import { SWARM_GROUPS } from '../../core/docker/v1.12/swarm-groups.ts';
 import { oldTree } from '../../core/docker/v1.12/tree.ts';
 import { eraOf } from '../../core/era/eras.ts';
 import { builtins } from '../../core/shell/builtins/table.ts';
@@ -26,9 +25,7 @@ export function commandLine(rng: Rng, era: StageEra): string {
 
 /** Clients since 19.03 get today's commands. The older ones don't have all of them, which is worth trying, too. */
 function commandsOf(era: StageEra): readonly Command[] {
-	return eraOf(era).commandLine === 'mflag'
-		? oldTree(era, COMMAND_TREE.commands, SWARM_GROUPS).commands
-		: COMMAND_TREE.commands;
+	return eraOf(era).commandLine === 'mflag' ? oldTree(era).commands : COMMAND_TREE.commands;
 }
 
 function line(rng: Rng, at: Place): string {

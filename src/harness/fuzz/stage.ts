@@ -3,8 +3,7 @@ import { createRng, type Rng } from '../../core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { InvariantWatch } from '../../core/world/invariants.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { wholeWorld } from '../../core/world/whole-world.ts';
-import type { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/world.ts';
 import { pick } from './words.ts';
 
 /** A running swarm that has one of everything, for random commands and requests. */
@@ -63,7 +62,7 @@ export function createStage(seed: string, era: StageEra): Stage {
 	const [managers, workers] = pick(rng, SHAPES);
 	const machines = numberedMachines(managers, workers);
 	const cluster = { machines, formed: true, network: DEFAULT_NETWORK };
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: rng.int(1_000_000),
 		era,

@@ -1,13 +1,12 @@
 import { eraOf } from '../../core/era/eras.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { wholeWorld } from '../../core/world/whole-world.ts';
-import type { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/world.ts';
 import { laboratoryImages, loadImages } from './laboratory.ts';
 
 /** The six recorded machines with their images. If `formed`, they're already a swarm. */
 export function laboratoryWorld(seed: number, formed: boolean): World {
-	const world = wholeWorld(
+	const world = new World(
 		{
 			version: RECORDING_VERSION,
 			// Commands start at the recorded times, which already include the time that the client takes.

@@ -1,12 +1,12 @@
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { wholeWorld } from '../../core/world/whole-world.ts';
+import { World } from '../../core/world/world.ts';
 import { formedShape } from '../script.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { shellQuote } from '../../core/lesson/export/shell-quote.ts';
 
 /** An image that everybody can pull in a sandbox, for each of these. Those that are public have their own name. */
 export function pullable(images: readonly string[]): { names: Map<string, string>; notes: string[] } {
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
 		era: '28.2',

@@ -5,8 +5,7 @@ import { shellQuote } from '../../core/lesson/export/shell-quote.ts';
 import { isWanted } from '../../core/view/replicas.ts';
 import { outcomeOf } from '../../core/world/outcome.ts';
 import { RECORDING_VERSION, type Recording } from '../../core/world/recording.ts';
-import { wholeWorld } from '../../core/world/whole-world.ts';
-import type { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/world.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { hidden } from './hidden.ts';
 import { pullable } from './images.ts';
@@ -66,7 +65,7 @@ class Builder {
 		private readonly withoutHealth: ReadonlySet<string>
 	) {
 		const { era, shape } = machines;
-		this.world = wholeWorld({
+		this.world = new World({
 			version: RECORDING_VERSION,
 			seed,
 			era,

@@ -8,7 +8,7 @@ import {
 	RECORDING_VERSION,
 	type Recording
 } from '../../core/world/recording.ts';
-import { wholeWorld } from '../../core/world/whole-world.ts';
+import { World } from '../../core/world/world.ts';
 import { InputError } from '../arguments.ts';
 import { readInput } from '../read-input.ts';
 import { formedShape, parseScript, unknownMachine } from '../script.ts';
@@ -21,7 +21,7 @@ const COMMAND_LIMIT_MS = 600_000;
  */
 export function recordLesson(file: string): string {
 	const recording = recordingIn(file);
-	return recordedLesson(recording, wholeWorld(recording), 'en');
+	return recordedLesson(recording, new World(recording), 'en');
 }
 
 /** @throws InputError, LessonError */
@@ -51,7 +51,7 @@ function savedRecording(text: string, file: string): Recording {
 function scriptRecording(text: string, file: string): Recording {
 	const steps = parseScript(text);
 	const shape = steps.find((step) => step.type === 'cluster')?.shape ?? formedShape('3m2w');
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
 		era: '28.2',

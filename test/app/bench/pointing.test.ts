@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest';
 import { mentionsIn, pointedAt, seqOfThing, ThingNames, thingsOfMark } from '../../../src/app/bench/pointing.ts';
-import { createWorld, loadAllSoftware } from '../../../src/app/worker/create-world.ts';
+import { createWorld } from '../../../src/app/worker/create-world.ts';
 import { sandboxRecording } from '../../../src/app/sandbox/start-shape.ts';
 import type { RunResult } from '../../../src/app/worker/protocol.ts';
 
 const recording = sandboxRecording({ managers: 1, workers: 2, formed: true, era: '28.2', seed: 7 });
-await loadAllSoftware();
 const world = createWorld(recording);
 world.sim.runUntil(10_000);
 

@@ -13,8 +13,7 @@ import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
-import type { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { findLessons, readLesson } from '../../../src/nodejs/lessons/load.ts';
 import { LessonPlay, lessonRecording } from '../../../src/nodejs/lessons/play.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
@@ -86,7 +85,7 @@ const FIFTEEN: readonly [machine: string, line: string][] = [
 describe('a link', () => {
 	it('has room for fifteen commands in 2 kB, and brings them back to the byte', async () => {
 		const rng = createRng(`${SEED}/link`);
-		const world = wholeWorld(sandbox);
+		const world = new World(sandbox);
 		for (const { name } of sandbox.cluster.machines) world.terminal(name).resize(132, 14);
 		for (const [machine, line] of FIFTEEN) {
 			typeLine(world, machine, line, rng);
@@ -101,7 +100,7 @@ describe('a link', () => {
 		expect(link.length).toBeLessThan(SHORT_LINK - 100);
 		const opened = await unpackSession(await readLink(link), lessonStart);
 		expect(opened).toEqual(session);
-		const again = wholeWorld(opened.recording);
+		const again = new World(opened.recording);
 		again.sim.runUntil(opened.recording.end);
 		expect(again.sim.trace.hash()).toBe(session.hash);
 	});

@@ -6,23 +6,6 @@ import type { MachineInfo, RunResult } from '../../../src/app/worker/protocol.ts
 import type { WorldFace } from '../../../src/app/worker/world-face.ts';
 
 /**
- * Nothing has to be fetched for it.
- * @public taken by load-makers.ts in the stand-in page
- */
-export function loadSoftware(): Promise<void> {
-	return Promise.resolve();
-}
-
-/** @public taken by simulation.ts in the stand-in page */
-export const loadAllSoftware = loadSoftware;
-
-/** @public taken by simulation.ts in the stand-in page */
-export const loadAhead = loadSoftware;
-
-/** @public taken by simulation.ts in the stand-in page */
-export const loadSwarm = loadSoftware;
-
-/**
  * A world just deep enough to hold the page against: lines are echoed, commands take 300 ms, machines form a swarm, a fault
  * ends a leader. Nothing in it is Docker.
  */

@@ -4,7 +4,7 @@ import { loadMakers } from '../../../src/app/worker/load-makers.ts';
 import type { FromWorker } from '../../../src/app/worker/protocol.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 /** Undoing while time is paused, when everything happens in the same millisecond. */
 const EMPTY: Recording = {
@@ -16,7 +16,7 @@ const EMPTY: Recording = {
 	inputs: [],
 	end: 0
 };
-const BEGINNING = wholeWorld(EMPTY).sim.now;
+const BEGINNING = new World(EMPTY).sim.now;
 
 async function replayed(inputs: Input[]): Promise<{ driver: Driver; posted: FromWorker[] }> {
 	const posted: FromWorker[] = [];
@@ -50,7 +50,7 @@ it.each([BEGINNING, BEGINNING + 500])('takes back one thing after the other at %
 		const past = await driver.branch(act.t - 1, act.before);
 		const recording = driver.recording();
 		expect(recording.inputs).toEqual(inputs.slice(0, left));
-		const { sim } = wholeWorld(recording);
+		const { sim } = new World(recording);
 		sim.runUntil(recording.end);
 		expect([driver.hash(), past.seq]).toEqual([sim.trace.hash(), sim.trace.count]);
 		expect(past.output['mgr1']!.match(/echo \w+/g) ?? []).toEqual(

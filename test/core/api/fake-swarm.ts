@@ -17,7 +17,6 @@ import {
 	type Swarm,
 	type SwarmInfo
 } from '../../../src/core/swarm/swarm.ts';
-import '../../../src/core/world/whole-world.ts';
 
 /** A swarm that is only tables: what a manager holds, without anybody working on it. */
 export class FakeSwarm implements Swarm {

@@ -1,4 +1,3 @@
-import '../../../src/core/world/whole-world.ts';
 import { describe, expect, test } from 'vitest';
 import type { ApiHandler, ApiRequest, StreamChunk } from '../../../src/core/api/wire/http.ts';
 import { dockerProgram } from '../../../src/core/docker/main.ts';

@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Command } from '../../../src/core/docker/command.ts';
-import { treeOf } from '../../../src/core/docker/commands/first-tree.ts';
+import { treeOf } from '../../../src/core/docker/commands/outline.ts';
 import { COMMAND_TREE } from '../../../src/core/docker/commands/tree.ts';
-import { SWARM_GROUPS } from '../../../src/core/docker/v1.12/swarm-groups.ts';
 import { oldTree } from '../../../src/core/docker/v1.12/tree.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { isIn } from '../../../src/core/era/rows.ts';
@@ -20,10 +19,7 @@ const SECTIONS = readFileSync(new URL('era-flags.txt', import.meta.url), 'utf8')
 const LEFT_OUT = /^((image )?build$|builder |context (create|export|update)$|deploy$|engine |plugin |trust )/;
 
 const rowOf = (era: EraId, path: string): Command | undefined => {
-	if (era !== '19.03')
-		return oldTree(era, COMMAND_TREE.commands, SWARM_GROUPS).commands.find(
-			(row) => row.path === path && isIn(era, row)
-		);
+	if (era !== '19.03') return oldTree(era).commands.find((row) => row.path === path && isIn(era, row));
 	return treeOf(COMMAND_TREE.commands, era).commands.find((one) => one.path === path || one.also?.includes(path));
 };
 

@@ -1,4 +1,3 @@
-import '../../../src/core/world/whole-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, StreamChunk } from '../../../src/core/api/wire/http.ts';
 import { dockerProgram } from '../../../src/core/docker/main.ts';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';

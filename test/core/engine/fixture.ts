@@ -17,7 +17,6 @@ import type { Network, Task } from '../../../src/core/swarm/objects.ts';
 import { SwarmError, type Swarm } from '../../../src/core/swarm/swarm.ts';
 import type { ApiResponse } from '../../../src/core/api/wire/http.ts';
 import type { TraceEvent } from '../../../src/core/trace-events.ts';
-import '../../../src/core/world/whole-world.ts';
 
 /** Runs a process to its end in virtual time and gives its result; throws what it throws. */
 export function complete<T>(sim: Sim, body: Process<T>, limitMs = 600_000): T {

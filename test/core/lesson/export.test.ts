@@ -5,8 +5,7 @@ import { screenText } from '../../../src/core/lesson/export/screen-text.ts';
 import { sessionLog } from '../../../src/core/lesson/export/session-log.ts';
 import { FAULT_USAGE } from '../../../src/core/world/fault.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
-import type { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { formedShape } from '../../../src/nodejs/script.ts';
 
 function recordingOf(inputs: Input[], end: number): Recording {
@@ -15,7 +14,7 @@ function recordingOf(inputs: Input[], end: number): Recording {
 
 /** Types a line when a second has passed since the one before. */
 function typed(...lines: [machine: string, line: string][]): Recording {
-	const start = wholeWorld(recordingOf([], 0)).sim.now;
+	const start = new World(recordingOf([], 0)).sim.now;
 	const inputs = lines.flatMap(([machine, data], i): Input[] => {
 		const t = start + (i + 1) * 5000;
 		return [
@@ -27,7 +26,11 @@ function typed(...lines: [machine: string, line: string][]): Recording {
 }
 
 const save = (recording: Recording, form: ExportForm): string =>
-	exportSession(recording, wholeWorld, form, { title: 'A *title*\nrm -rf $HOME', summary: '', steps: {} });
+	exportSession(recording, (beginning) => new World(beginning), form, {
+		title: 'A *title*\nrm -rf $HOME',
+		summary: '',
+		steps: {}
+	});
 
 describe('a session that was typed', () => {
 	const awkward = `echo "it's" '\`\`\`' $((6*7)) \\$HOME 中文`;
@@ -42,8 +45,8 @@ describe('a session that was typed', () => {
 
 	it('is lived through exactly as it was', () => {
 		let again: World | undefined;
-		sessionLog(recording, (beginning) => (again = wholeWorld(beginning)));
-		const world = wholeWorld(recording);
+		sessionLog(recording, (beginning) => (again = new World(beginning)));
+		const world = new World(recording);
 		world.sim.runUntil(recording.end);
 		expect(again!.sim.trace.hash()).toBe(world.sim.trace.hash());
 	});

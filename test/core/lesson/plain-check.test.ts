@@ -1,8 +1,7 @@
 // Pages judge nearly all goals without the library for CEL. What comes out must be the same.
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { compileCheck } from '../../../src/core/lesson/check-language.ts';
-import { CHECK_NAMES, needsCheckLanguage } from '../../../src/core/lesson/check.ts';
+import { CHECK_NAMES, compileCheck } from '../../../src/core/lesson/check-language.ts';
 import { checksOf, predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
 import { compilePlain, valueOf } from '../../../src/core/lesson/plain-check.ts';
 import { findLessons, readLesson } from '../../../src/nodejs/lessons/load.ts';
@@ -89,10 +88,13 @@ test('no lesson of the course needs the library, and both say the same of their 
 	let count = 0;
 	for (const file of files.filter(({ language }) => language === 'en')) {
 		const lesson = readLesson(file, course);
-		expect(needsCheckLanguage(lesson), lesson.id).toBe(false);
 		for (const step of lesson.steps) {
 			const goals = checksOf(step).flatMap((check) => [check.that, ...check.else.map(({ when }) => when)]);
 			const answers = predictionsOf(step).flatMap(({ choices }) => choices.map(({ that }) => that));
+			const counts = checksOf(step).flatMap(({ progress }) => [progress?.wanted, progress?.reached]);
+			const reveals = predictionsOf(step).map(({ reveal }) => reveal);
+			for (const one of [...goals, ...answers, ...counts, ...reveals])
+				if (typeof one === 'string') expect(compilePlain(one, CHECK_NAMES), `${lesson.id}: ${one}`).toBeDefined();
 			for (const expression of [...goals, ...answers]) {
 				if (!expression) continue;
 				const [plain, library] = [compilePlain(expression, CHECK_NAMES)!, compileCheck(expression)];

@@ -9,7 +9,6 @@ import { debianTree } from './debian-tree.ts';
 import { shellPrograms } from '../../../src/core/shell/programs/table.ts';
 import { HeadlessShell, startLoginShell } from '../../../src/core/shell/shell.ts';
 import { Tty } from '../../../src/core/shell/tty.ts';
-import '../../../src/core/world/whole-world.ts';
 
 /** 2026-11-05 10:00:00 UTC */
 export const EPOCH_MS = Date.UTC(2026, 10, 5, 10);

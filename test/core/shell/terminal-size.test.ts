@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 it('stty, tput and $COLUMNS know how large the terminal is, also after it has changed', () => {
-	const world = wholeWorld({
+	const world = new World({
 		version: 1,
 		seed: 7,
 		era: '28.2',

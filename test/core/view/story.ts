@@ -8,8 +8,7 @@ import { reasonsOf } from '../../../src/core/view/reasons.ts';
 import type { Language } from '../../../src/core/view/words/language.ts';
 import { DEFAULT_NETWORK, numberedMachines, type ClusterShape } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
-import type { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 addChinese();
 
@@ -18,7 +17,7 @@ export class Story {
 	readonly world: World;
 
 	constructor(cluster: ClusterShape, seed = 4) {
-		this.world = wholeWorld({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
+		this.world = new World({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
 	}
 
 	static swarm(managers: number, workers: number, formed = true): Story {

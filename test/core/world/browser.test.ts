@@ -2,13 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { followed } from '../../../src/core/shell/programs/url.ts';
 import type { PageRequest, PageResult } from '../../../src/core/world/browser.ts';
 import { parseUrl } from '../../../src/core/shell/programs/url.ts';
-import type { World } from '../../../src/core/world/world.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, readRecording } from '../../../src/core/world/recording.ts';
 
 function newWorld(): World {
-	return wholeWorld({
+	return new World({
 		version: RECORDING_VERSION,
 		seed: 7,
 		era: '28.2',
@@ -93,7 +92,7 @@ describe('the browser beside the cluster', () => {
 		browse(world, 'http://wrk1:8080/');
 		const recording = readRecording(JSON.stringify(world.recording()));
 		expect(recording.inputs.map(({ type }) => type)).toEqual(['run', 'browse']);
-		const again = wholeWorld(recording);
+		const again = new World(recording);
 		again.sim.runUntil(recording.end);
 		expect(again.sim.trace.hash()).toBe(world.sim.trace.hash());
 	});

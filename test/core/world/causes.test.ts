@@ -5,11 +5,10 @@ import type { TracedEvent } from '../../../src/core/sim/trace.ts';
 import { explain } from '../../../src/core/view/explain.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
-import type { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 const formedWorld = (seed: number, managers: number): World =>
-	wholeWorld({
+	new World({
 		version: RECORDING_VERSION,
 		seed,
 		era: '28.2',

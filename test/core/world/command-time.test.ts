@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
-import type { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 // Goal: a docker command takes as long as a real one, so the next one sees its effects. A service with a published port
 // shows whether that's true: the allocator writes to it a few milliseconds after it was created. A client that read the
@@ -13,7 +12,7 @@ const SEEDS = [1, 2, 3, 4, 5];
 
 function swarm(seed: number): World {
 	const cluster = { machines: numberedMachines(3, 2), formed: true, network: '10.0.0.' };
-	return wholeWorld({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
+	return new World({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
 }
 
 /** Runs a command line next to the terminal. @returns its output */

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 /** One manager, and what its command lines print, errors included. */
 function manager(era: EraId): (command: string) => string {
-	const world = wholeWorld({
+	const world = new World({
 		version: 1,
 		seed: 1,
 		era,

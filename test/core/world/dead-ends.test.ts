@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { adviceAbout } from '../../../src/core/world/dead-ends.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 /** What people type, what a real machine answers, and what we suggest. */
 const TYPED: [line: string, real: string, advice: string][] = [
@@ -30,7 +30,7 @@ const recording: Recording = {
 };
 
 test('a dead end has the real message, and then one dim line', () => {
-	const world = wholeWorld(recording);
+	const world = new World(recording);
 	let printed = '';
 	const terminal = world.terminal('mgr1');
 	terminal.onOutput((text) => (printed += text));

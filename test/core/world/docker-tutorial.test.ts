@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 const MACHINES = ['manager1', 'worker1', 'worker2'] as const;
 type Machine = (typeof MACHINES)[number];
@@ -14,7 +14,7 @@ const PROMPT = /root@\w+ \$ $/;
 
 /** Three Docker hosts, and somebody who types. */
 function createHosts() {
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 7,
 		era: '28.2',

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RunResult, World } from '../../../src/core/world/world.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World, type RunResult } from '../../../src/core/world/world.ts';
 
 /** Two Pis of the first release candidate, as in the article. */
 function twoPis(seed: number): { world: World; run: (machine: string, command: string) => RunResult } {
@@ -8,7 +7,7 @@ function twoPis(seed: number): { world: World; run: (machine: string, command: s
 		{ name: 'pi6', role: 'manager' as const, host: 24 },
 		{ name: 'pi1', role: 'worker' as const, host: 19 }
 	];
-	const world = wholeWorld({
+	const world = new World({
 		version: 1,
 		seed,
 		era: '1.12.0-rc1',

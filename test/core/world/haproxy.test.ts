@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseProxyConfig } from '../../../src/core/engine/programs/haproxy-config.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import type { World } from '../../../src/core/world/world.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 const CONFIG = `defaults
   mode http
@@ -23,7 +22,7 @@ function balanced(config: string): (machine: string, command: string) => string 
 }
 
 function balancedWorld(config: string): { world: World; run: (machine: string, command: string) => string } {
-	const world = wholeWorld({
+	const world = new World({
 		version: 1,
 		seed: 1,
 		era: '28.2',

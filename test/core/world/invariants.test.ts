@@ -3,12 +3,11 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { InvariantWatch } from '../../../src/core/world/invariants.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import type { World } from '../../../src/core/world/world.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 function smallWorld(managers: number): { world: World; watch: InvariantWatch; run: (line: string) => void } {
 	const cluster = { machines: numberedMachines(managers, 0), formed: true, network: DEFAULT_NETWORK };
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 5,
 		era: '28.2',
@@ -47,7 +46,7 @@ test('a node that leaves while its daemon is still starting has none to start', 
 
 test('once the only manager goes on after a pause, its workers stay Ready', () => {
 	const cluster = { machines: numberedMachines(1, 2), formed: true, network: DEFAULT_NETWORK };
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 5,
 		era: '28.2',

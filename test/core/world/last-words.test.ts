@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 /** A terminal in which images have been pulled. Each call types something and returns what appears in the next seconds. */
 function terminal(): (keys: string) => string {
-	const world = wholeWorld({
+	const world = new World({
 		version: 1,
 		seed: 7,
 		era: '28.2',

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 /** What a command prints on the only machine of a swarm. */
 function errorOf(era: EraId, command: string): string {
 	const cluster = { machines: numberedMachines(1, 0), formed: true, network: DEFAULT_NETWORK };
-	const world = wholeWorld({ version: RECORDING_VERSION, seed: 4, era, cluster, lesson: '', inputs: [], end: 0 });
+	const world = new World({ version: RECORDING_VERSION, seed: 4, era, cluster, lesson: '', inputs: [], end: 0 });
 	let printed = '';
 	world.sim.runUntil(20_000);
 	world.run('mgr1', command, ({ stderr }) => (printed = stderr));

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { readRecording } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 // Goal: recordings that people saved with Swarmlab 0.1.0 still open and end the same way.
 // Method: testdata/recordings has such recordings, each with the output of some commands at its end, as 0.1.0 printed it.
@@ -27,7 +27,7 @@ describe('recordings of version 0.1.0', () => {
 	test.each(files)('%s ends the same way', (name) => {
 		const saved = JSON.parse(readFileSync(FOLDER + name, 'utf8')) as Saved;
 		const recording = readRecording(JSON.stringify(saved.recording));
-		const world = wholeWorld(recording);
+		const world = new World(recording);
 		world.sim.runUntil(recording.end);
 		const ends = Object.keys(saved.ends).map((command) => {
 			let printed: string | undefined;

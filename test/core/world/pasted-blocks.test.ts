@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { run } from '../../../src/harness/replay/play.ts';
 
 // Goal: blocks of commands print what they print on a real swarm, though nobody waits between them.
@@ -18,7 +18,7 @@ test.each([
 	for (const seed of SEEDS) {
 		const cluster = { machines: numberedMachines(3, 3), formed, network: '10.0.0.' };
 		const versions = { era: '20.10', client: '28.2' } as const;
-		const world = wholeWorld({
+		const world = new World({
 			version: RECORDING_VERSION,
 			seed,
 			...versions,

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { run } from '../../../src/harness/replay/play.ts';
 
 const PG = '-e POSTGRES_PASSWORD=x';
@@ -57,7 +57,7 @@ const TOOLS: readonly (readonly [command: string, code: number, printed: RegExp]
 ];
 
 test('popular images run as their documentation says', () => {
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
 		era: '28.2',

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { run } from '../../../src/harness/replay/play.ts';
 
 const SETS = JSON.parse(
@@ -54,7 +54,7 @@ function stackFile(images: readonly string[]): string {
 }
 
 test.for(Object.entries(SETS))('%s reaches full strength', ([name, images]) => {
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
 		era: '28.2',

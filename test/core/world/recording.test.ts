@@ -8,8 +8,7 @@ import {
 	SWARMLAB_VERSION,
 	type Recording
 } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
-import type { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 const CREATE = 'docker service create -d --name web -p 8080:80 --replicas 2 nginx';
 
@@ -24,7 +23,7 @@ function type(world: World, text: string): void {
 }
 
 function replay(recording: Recording): World {
-	const world = wholeWorld(recording);
+	const world = new World(recording);
 	world.sim.runUntil(recording.end);
 	return world;
 }
@@ -35,7 +34,7 @@ const reopened = (recording: Recording): Recording => readRecording(JSON.stringi
 test('a recording stores the version that made it and how it ended, and a replay ends the same way', () => {
 	const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
 	expect(SWARMLAB_VERSION).toBe(version);
-	const world = wholeWorld(start());
+	const world = new World(start());
 	type(world, `${CREATE}\ndocker node update --availability drain wrk2\n`);
 	const recording = world.recording();
 	expect(recording.madeBy).toBe(version);

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { run } from '../../../src/harness/replay/play.ts';
 
 interface Recorded {
@@ -17,7 +17,7 @@ test('registries say what real ones say: login, push, pull, run, services', () =
 	const commands = recorded(
 		readFileSync(new URL('../../testdata/engine/registry-recorded.txt', import.meta.url), 'utf8')
 	);
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
 		era: '20.10',

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 test.each([
 	'tar -xzf /root/s.tgz -C /',
 	'mkdir /tmp/s; tar -xzf /root/s.tgz -C /tmp/s; cp -r /tmp/s/var/lib/docker/swarm /var/lib/docker'
 ])('a backup that is restored over the files of a new swarm brings the old one back: %s', (restore) => {
-	const world = wholeWorld({
+	const world = new World({
 		version: 1,
 		seed: 1,
 		era: '20.10',

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 test.each(['service docker', 'systemctl'])(
 	'the daemon stops and starts by %s, which waits until it is done',
 	(words) => {
-		const world = wholeWorld({
+		const world = new World({
 			version: 1,
 			seed: 1,
 			era: '28.2',
@@ -36,7 +36,7 @@ test.each(['service docker', 'systemctl'])(
 );
 
 test('a manager whose disk was taken back while the others went on dies of it, as etcd says, until systemd gives up', () => {
-	const world = wholeWorld({
+	const world = new World({
 		version: 1,
 		seed: 1,
 		era: '20.10',

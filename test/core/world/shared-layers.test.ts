@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 test('versions of an image share their base, which is only pulled once', () => {
-	const world = wholeWorld({
+	const world = new World({
 		version: 1,
 		seed: 1,
 		era: '19.03',

@@ -1,7 +1,7 @@
 import type { EraId } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 export interface StartedMachines {
 	/** Runs a command to its end. @returns what it prints, on both streams */
@@ -14,7 +14,7 @@ export function startMachines(
 	era: EraId,
 	{ managers = 1, workers = 0, formed = true }: { managers?: number; workers?: number; formed?: boolean } = {}
 ): StartedMachines {
-	const world = wholeWorld({
+	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
 		era,

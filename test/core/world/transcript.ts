@@ -9,8 +9,7 @@ import {
 	type ClusterShape
 } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import type { World } from '../../../src/core/world/world.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { run } from '../../../src/harness/replay/play.ts';
 
 /**
@@ -76,7 +75,7 @@ export class Transcript {
 
 	private start(era: EraId, cluster: ClusterShape, seed: number): void {
 		this.ids.clear();
-		this.world = wholeWorld({
+		this.world = new World({
 			version: RECORDING_VERSION,
 			seed,
 			era,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 
 test('a terminal is read while telnet looks for input, and not any more when it has ended', () => {
-	const world = wholeWorld({
+	const world = new World({
 		version: 1,
 		seed: 1,
 		era: '28.2',

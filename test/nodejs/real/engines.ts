@@ -2,8 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
-import type { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { looseShape, formedShape } from '../../../src/nodejs/script.ts';
 import { ServedWorld } from '../../../src/nodejs/serve/served-world.ts';
 import { WallClock } from '../../../src/nodejs/serve/wall-clock.ts';
@@ -18,7 +17,7 @@ export class Engines {
 	/** @param shape '3m2w', or the names of machines that aren't in a swarm */
 	constructor(shape: string | readonly string[], speed = 10) {
 		const cluster = typeof shape === 'string' ? formedShape(shape) : looseShape(shape);
-		this.world = wholeWorld({
+		this.world = new World({
 			version: RECORDING_VERSION,
 			seed: 1,
 			era: '28.2',

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readRecording } from '../../../src/core/world/recording.ts';
-import { wholeWorld } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/core/world/world.ts';
 import { importSwarm } from '../../../src/nodejs/import.ts';
 import { connect } from '../../../src/nodejs/real/connect.ts';
 import { Lab } from '../../../src/nodejs/real/lab.ts';
@@ -59,7 +59,7 @@ try {
 	const text = readFileSync(file, 'utf8');
 	if (text.includes('s3cret')) throw new Error('the file has the content of a secret');
 	const recording = readRecording(text);
-	const world = wholeWorld(recording);
+	const world = new World(recording);
 	world.sim.runUntil(recording.end);
 	for (const question of QUESTIONS) {
 		const real = lines((await swarm.run('mgr1', question)).stdout);

@@ -17,7 +17,7 @@ export function serveTcp(host: Host, port: number, scope: Scope, handlerFor: (fr
 }
 
 /** Answers one client. */
-export function* converse(connection: Connection, scope: Scope, handler: ApiHandler): Process {
+function* converse(connection: Connection, scope: Scope, handler: ApiHandler): Process {
 	const reader = new MessageReader(connection);
 	for (;;) {
 		const head = yield* reader.head();

@@ -1,9 +1,10 @@
 import type { CommandContext } from '../context.ts';
 import { CliError } from '../errors.ts';
+import { templateFault } from './list.ts';
+import { Template, TemplateError } from './template.ts';
 import type { EraId } from '../../era/era.ts';
 import type { Process } from '../../sim/process.ts';
 import { goJson } from '../../sim/go-json.ts';
-import { templateSoftware } from './late.ts';
 
 interface InspectOptions {
 	format: string;
@@ -31,7 +32,7 @@ export function* inspectAll(
 	const errors: string[] = [];
 	const isWord = options.format === 'json' && context.era.capabilities.jsonFormat;
 	const asJson = options.format === '' || isWord;
-	const render = asJson ? undefined : yield* renderer(context.era.id, options);
+	const render = asJson ? undefined : renderer(context.era.id, options);
 	let text = '';
 	for (const name of names) {
 		try {
@@ -54,9 +55,8 @@ export function* inspectAll(
 }
 
 /** @throws CliError for a bad template, and so does what it returns */
-function* renderer(era: EraId, { format, type, falls, nested }: InspectOptions): Process<(found: unknown) => string> {
-	const { Template, TemplateError, templateFault } = yield* templateSoftware.load();
-	let template: InstanceType<typeof Template>;
+function renderer(era: EraId, { format, type, falls, nested }: InspectOptions): (found: unknown) => string {
+	let template: Template;
 	try {
 		template = new Template(format);
 	} catch (error) {

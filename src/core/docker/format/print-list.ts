@@ -1,10 +1,10 @@
 import type { Column } from '../command.ts';
 import type { FormatSetting } from '../config-file.ts';
 import type { CommandContext } from '../context.ts';
+import { renderList } from './list.ts';
 import type { Era } from '../../era/era.ts';
 import { isIn } from '../../era/rows.ts';
 import type { Process } from '../../sim/process.ts';
-import { templateSoftware } from './late.ts';
 import { alignColumns } from './table.ts';
 import { spacedUnits } from './units.ts';
 
@@ -43,8 +43,7 @@ export function* printList<T>(context: CommandContext, options: ListOptions<T>):
 	const configured = options.setting ? context.config.string(options.setting) : '';
 	const isDefault = ['', 'table'].includes(format || configured);
 	const text =
-		(isDefault ? plainTable(context.era, options) : undefined) ??
-		(yield* templateSoftware.load()).renderList(context.era, options, configured);
+		(isDefault ? plainTable(context.era, options) : undefined) ?? renderList(context.era, options, configured);
 	yield* context.print(text);
 }
 

@@ -6,7 +6,7 @@ import { helpTexts } from './help-texts.ts';
 import { MFLAG_COMMANDS } from './mflag-commands.ts';
 import type { OldFlag } from './old-flags.ts';
 import type { TopCommand } from './top-commands.ts';
-import type { OldGroup } from './first-groups.ts';
+import type { OldGroup } from './groups.ts';
 
 /**
  * Help screens as the clients of 1.12 laid them out: their own flag package at the top, cobra below.

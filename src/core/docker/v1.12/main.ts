@@ -1,18 +1,20 @@
-import type { EraId } from '../../era/era.ts';
 import { isIn } from '../../era/rows.ts';
 import { CliError } from '../errors.ts';
 import type { Command } from '../command.ts';
 import { ROOT } from '../commands/root.ts';
+import { completeWord } from '../complete.ts';
 import { FlagError, parseFlags, type ParsedArguments } from '../flags.ts';
 import { openContext, type DockerOptions } from '../connection.ts';
-import { oldCommands, oldSwarmCommands } from '../late.ts';
+import { EngineClient } from '../engine-client.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { runAs } from '../run.ts';
-import { inWordsOf, NODE, SWARM, type OldGroup } from './first-groups.ts';
+import { LOCAL_HOST } from '../values/host.ts';
+import { groupNamed, type OldGroup } from './groups.ts';
 import { commandHelp, groupHelp, topHelp, usageLine } from './help.ts';
 import { MFLAG_COMMANDS } from './mflag-commands.ts';
 import { TOP_COMMANDS } from './top-commands.ts';
+import { oldTree, topCommand } from './tree.ts';
 
 /** The `docker` program of a machine with one of the clients of 1.12. */
 export function oldDockerProgram(options: DockerOptions): Program {
@@ -20,7 +22,8 @@ export function oldDockerProgram(options: DockerOptions): Program {
 		name: 'docker',
 		run: (sys) => runAs(runMflagClient, options, sys),
 		*complete(_machine, words, word) {
-			return yield* (yield* oldCommands.load()).complete(options, words, word);
+			const { era, handler } = options;
+			return yield* completeWord(oldTree(era.id), new EngineClient(handler, era, LOCAL_HOST), words, word);
 		}
 	};
 }
@@ -48,7 +51,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		return 0;
 	}
 	const [name, ...rest] = isHelp ? [...words.slice(1), '--help'] : words;
-	const group = yield* groupFor(era.id, name!, rest[0]);
+	const group = groupNamed(name!, era.id, rest[0]);
 	let command: Command | undefined;
 	let args = rest;
 	if (group) {
@@ -57,7 +60,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		if (!command) return yield* printGroup(sys, group, rest, era.capabilities.joinTokens ? 125 : 1);
 		args = rest.slice(1);
 	} else {
-		command = yield* (yield* oldCommands.load()).topCommand(name!, era.id);
+		command = topCommand(name!, era.id);
 	}
 	if (!command) {
 		if (top.some((row) => row.name === name)) throw new CliError(`swarmlab does not simulate docker ${name!}`);
@@ -83,14 +86,6 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 	}
 	const context = yield* openContext(options, sys, globals.values, { command, path: command.path, parsed });
 	return yield* command.run(context);
-}
-
-/** The group with this name, or a part of it that has this command. */
-function* groupFor(era: EraId, name: string, verb: string | undefined): Process<OldGroup | undefined> {
-	const among = (groups: readonly OldGroup[]) => inWordsOf(era, groups).find(({ path }) => path === name);
-	if (name === 'swarm' || (name === 'node' && verb === 'ls')) return among([NODE, SWARM]);
-	if (name === 'node' || name === 'service') return among(yield* oldSwarmCommands.load());
-	return yield* (yield* oldCommands.load()).groupNamed(name, era);
 }
 
 function parse(

@@ -175,13 +175,12 @@ const taskList: Omit<Command, 'path' | 'flags'> = {
 	}
 };
 
+export const tasks: Command = {
+	...taskList,
+	path: 'node tasks',
+	flags: TASKS_FLAGS.map((flag) => (flag.name === 'all' ? { ...flag, text: 'Display all instances' } : flag)),
+	...RC1
+};
+
 /** `node tasks` became `node ps` (1.12.0-rc3). */
-export const tasks: readonly Command[] = [
-	{
-		...taskList,
-		path: 'node tasks',
-		flags: TASKS_FLAGS.map((flag) => (flag.name === 'all' ? { ...flag, text: 'Display all instances' } : flag)),
-		...RC1
-	},
-	{ ...taskList, path: 'node ps', flags: PS_FLAGS, ...FINAL }
-];
+export const ps: Command = { ...taskList, path: 'node ps', flags: PS_FLAGS, ...FINAL };

@@ -133,7 +133,17 @@ const taskList: Omit<Command, 'path' | 'use' | 'flags'> = {
 	}
 };
 
-export const tasks: readonly Command[] = [
-	{ ...taskList, path: 'service tasks', use: '[OPTIONS] SERVICE', flags: TASKS_FLAGS, until: '1.12.0-rc1' },
-	{ ...taskList, path: 'service ps', use: '[OPTIONS] SERVICE', flags: PS_FLAGS, since: '1.12.3' }
-];
+export const tasks: Command = {
+	...taskList,
+	path: 'service tasks',
+	use: '[OPTIONS] SERVICE',
+	flags: TASKS_FLAGS,
+	until: '1.12.0-rc1'
+};
+export const ps: Command = {
+	...taskList,
+	path: 'service ps',
+	use: '[OPTIONS] SERVICE',
+	flags: PS_FLAGS,
+	since: '1.12.3'
+};

@@ -1,6 +1,7 @@
 import { NO_ARGS, type Command } from '../command.ts';
 import { CliError } from '../errors.ts';
-import { templateSoftware } from '../format/late.ts';
+import { templateFault } from '../format/list.ts';
+import { Template } from '../format/template.ts';
 import type { VersionResponse } from '../../api/wire/system.ts';
 
 /** Layout: docker/docker v1.12.0-rc1, api/client/version.go. */
@@ -35,7 +36,6 @@ export const version: Command = {
 			yield* context.print(block('Client', ours));
 			if (theirs) yield* context.print('\n' + block('Server', theirs));
 		} else {
-			const { Template, templateFault } = yield* templateSoftware.load();
 			try {
 				const found = { Client: { ...ours, ApiVersion: ours.APIVersion }, Server: theirs ?? null };
 				yield* context.printLine(new Template(format).execute(found, 'types.VersionResponse', context.era.id));

@@ -2,44 +2,16 @@ import type { NetworkBackend, SwarmBackend } from '../../api/backend.ts';
 import { ApiError, kindOfStatus } from '../../api/error.ts';
 import type { DistributionInspect } from '../../api/wire/image.ts';
 import type { Era } from '../../era/era.ts';
-import { standIn } from '../../sim/late.ts';
 import type { Process } from '../../sim/process.ts';
 import { SwarmError, type Swarm } from '../../swarm/swarm.ts';
-import { clusterObjects } from '../late.ts';
+import * as files from './files.ts';
+import { serviceLogs } from './logs.ts';
+import * as networks from './networks.ts';
 import * as nodes from './nodes.ts';
-import type { createObjects } from './objects.ts';
+import * as services from './services.ts';
 import * as swarms from './swarm.ts';
-
-/** What answers these is late: `objects.ts`. */
-export const OBJECT_METHODS = [
-	'services',
-	'service',
-	'createService',
-	'updateService',
-	'removeService',
-	'logs',
-	'tasks',
-	'task',
-	'secrets',
-	'secret',
-	'createSecret',
-	'updateSecret',
-	'removeSecret',
-	'configs',
-	'config',
-	'createConfig',
-	'updateConfig',
-	'removeConfig',
-	'volumes',
-	'volume',
-	'createVolume',
-	'updateVolume',
-	'removeVolume',
-	'networks',
-	'network',
-	'createNetwork',
-	'removeNetwork'
-] as const;
+import * as tasks from './tasks.ts';
+import * as volumes from './volumes.ts';
 
 export interface ClusterOptions {
 	readonly swarm: Swarm;
@@ -58,11 +30,6 @@ export interface ClusterOptions {
  * Source: moby daemon/cluster.
  */
 export function createCluster(options: ClusterOptions): SwarmBackend {
-	let made: ReturnType<typeof createObjects> | undefined;
-	const objects = standIn(function* () {
-		const create = yield* clusterObjects.load();
-		return (made ??= create(options));
-	});
 	return speakingApi({
 		info: () => swarms.swarmInfo(options),
 		status: () => swarms.swarmStatus(options),
@@ -79,7 +46,37 @@ export function createCluster(options: ClusterOptions): SwarmBackend {
 		updateNode: (id, version, spec) => nodes.updateNode(options, id, version, spec),
 		removeNode: (id, force) => nodes.removeNode(options, id, force),
 
-		...(Object.fromEntries(OBJECT_METHODS.map((name) => [name, objects[name]])) as typeof objects)
+		services: (query) => services.listServices(options, query),
+		service: (id, { insertDefaults }) => services.inspectService(options, id, insertDefaults),
+		createService: (spec, extra) => services.createService(options, spec, extra),
+		updateService: (id, spec, extra) => services.updateService(options, id, spec, extra),
+		removeService: (id) => services.removeService(options, id),
+		logs: (selector, wanted) => serviceLogs(options, selector, wanted),
+
+		tasks: (filters) => tasks.listTasks(options, filters),
+		task: (id) => tasks.inspectTask(options, id),
+
+		secrets: (filters) => files.listSecrets(options, filters),
+		secret: (id) => files.inspectSecret(options, id),
+		createSecret: (spec) => files.createSecret(options, spec),
+		updateSecret: (id, version, spec) => files.updateSecret(options, id, version, spec),
+		removeSecret: (id) => files.removeSecret(options, id),
+		configs: (filters) => files.listConfigs(options, filters),
+		config: (id) => files.inspectConfig(options, id),
+		createConfig: (spec) => files.createConfig(options, spec),
+		updateConfig: (id, version, spec) => files.updateConfig(options, id, version, spec),
+		removeConfig: (id) => files.removeConfig(options, id),
+
+		volumes: () => volumes.listVolumes(options),
+		volume: (id) => volumes.inspectVolume(options, id),
+		createVolume: (request) => volumes.createVolume(options, request),
+		updateVolume: (id, version, request) => volumes.updateVolume(options, id, version, request),
+		removeVolume: (id, force) => volumes.removeVolume(options, id, force),
+
+		networks: () => networks.listNetworks(options),
+		network: (id) => networks.inspectNetwork(options, id),
+		createNetwork: (request) => networks.createNetwork(options, request),
+		removeNetwork: (id) => networks.removeNetwork(options, id)
 	});
 }
 

@@ -6,20 +6,16 @@ import type { Life, Output } from '../runtime/life.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
-import { containerSoftware } from '../late.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { PublishedPorts } from '../networks/published-ports.ts';
 import type { Volumes } from '../volumes/volumes.ts';
-import type { ContainerLives } from './container-lives.ts';
+import { ContainerLives } from './container-lives.ts';
 import type { TaskExtras } from './create.ts';
-import type { ContainerNetworking, NetworkAttacher } from './networking.ts';
+import { ContainerNetworking, type NetworkAttacher } from './networking.ts';
 import { isRunning, type ContainerRecord } from './record.ts';
 import type { ContainerDisk } from './table.ts';
 
-/**
- * The containers of one engine. What happens to them is in `container-lives.ts`, which only loads when the first one is
- * created: no container is there before that.
- */
+/** The containers of one engine. What happens to them is in `container-lives.ts`. */
 export class Containers {
 	/** Where a container can go in the net; set by the composition (networks/routing.ts). */
 	routesOf: (record: ContainerRecord) => ContainerRoutes = () => ({
@@ -41,9 +37,8 @@ export class Containers {
 		private readonly ports: PublishedPorts
 	) {}
 
-	private get software(): { lives: ContainerLives; networking: ContainerNetworking } {
+	private get parts(): { lives: ContainerLives; networking: ContainerNetworking } {
 		if (!this.made) {
-			const { ContainerLives, ContainerNetworking } = containerSoftware.loaded;
 			const networking = new ContainerNetworking(this.context, this.networks, this.ports, this);
 			this.made = { lives: new ContainerLives(this, networking), networking };
 		}
@@ -51,22 +46,20 @@ export class Containers {
 	}
 
 	private get lives(): ContainerLives {
-		return this.software.lives;
+		return this.parts.lives;
 	}
 
 	get networking(): ContainerNetworking {
-		return this.software.networking;
+		return this.parts.networking;
 	}
 
 	/** Adds a running or stopped container to a network. */
-	*connect(...call: Parameters<ContainerNetworking['connect']>): Process<void> {
-		yield* containerSoftware.load();
-		yield* this.networking.connect(...call);
+	connect(...call: Parameters<ContainerNetworking['connect']>): Process<void> {
+		return this.networking.connect(...call);
 	}
 
-	*disconnect(...call: Parameters<ContainerNetworking['disconnect']>): Process<void> {
-		yield* containerSoftware.load();
-		yield* this.networking.disconnect(...call);
+	disconnect(...call: Parameters<ContainerNetworking['disconnect']>): Process<void> {
+		return this.networking.disconnect(...call);
 	}
 
 	/** Newest first, as `docker ps` lists them. */
@@ -114,9 +107,8 @@ export class Containers {
 			.map((record) => ({ id: record.id, running: isRunning(record) }));
 	}
 
-	*create(name: string, request: ContainerCreateRequest, extras?: TaskExtras): Process<ContainerRecord> {
-		yield* containerSoftware.load();
-		return yield* this.lives.create(name, request, extras);
+	create(name: string, request: ContainerCreateRequest, extras?: TaskExtras): Process<ContainerRecord> {
+		return this.lives.create(name, request, extras);
 	}
 
 	/** The run that what is typed goes to: of a container that was only created, the one that will be. */

@@ -1,17 +1,14 @@
 import type { Backend } from '../../api/backend.ts';
 import { createApi } from '../../api/router.ts';
 import type { ApiHandler } from '../../api/wire/http.ts';
-import { standIn } from '../../sim/late.ts';
-import type { Process } from '../../sim/process.ts';
 import type { Swarm } from '../../swarm/swarm.ts';
 import { createCluster } from '../cluster/cluster.ts';
-import type { ContainerApi } from '../containers/api.ts';
+import { ContainerApi } from '../containers/api.ts';
 import type { Containers } from '../containers/containers.ts';
 import { newContainerName } from '../containers/name.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
-import type { ImageWorkshop } from '../images/workshop.ts';
-import { containerRequests, imageWorkshop } from '../late.ts';
+import { ImageWorkshop } from '../images/workshop.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { Volumes } from '../volumes/volumes.ts';
 import { createSystem } from './system.ts';
@@ -31,18 +28,16 @@ export function createDaemonApi(
 	const { era, rng, scope, sim, where } = context;
 	let api: ContainerApi | undefined;
 	let workshop: ImageWorkshop | undefined;
-	const requests = function* (): Process<ContainerApi> {
-		const Api = yield* containerRequests.load();
-		return (api ??= new Api(containers));
-	};
+	const requests = (): ContainerApi => (api ??= new ContainerApi(containers));
 	const backend: Backend = {
 		system: createSystem(context, daemonId, { containers, images, volumes, requests }),
-		containers: standIn(requests),
+		get containers() {
+			return requests();
+		},
 		images,
-		making: standIn(function* () {
-			const Workshop = yield* imageWorkshop.load();
-			return (workshop ??= new Workshop(context, containers, images));
-		}),
+		get making() {
+			return (workshop ??= new ImageWorkshop(context, containers, images));
+		},
 		networks,
 		volumes,
 		swarm: createCluster({

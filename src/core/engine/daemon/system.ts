@@ -9,15 +9,15 @@ import { draw, TIMING } from '../timings.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
+import { imageSummary } from '../images/view.ts';
 import { configInfo, systemInfo, versionInfo } from './info.ts';
 import { view, type Volumes } from '../volumes/volumes.ts';
-import { imageRequests } from '../late.ts';
 
 /** docker info, version, events and system df of one engine. */
 export function createSystem(
 	context: EngineContext,
 	daemonId: string,
-	parts: { containers: Containers; images: Images; volumes: Volumes; requests: () => Process<ContainerApi> }
+	parts: { containers: Containers; images: Images; volumes: Volumes; requests: () => ContainerApi }
 ): SystemBackend {
 	const { containers, images, volumes, requests } = parts;
 	return {
@@ -40,8 +40,7 @@ export function createSystem(
 			return context.events.stream(context.scope, options);
 		},
 		*diskUsage(): Process<DiskUsage> {
-			const shown = yield* requests();
-			const { imageSummary } = yield* imageRequests.load();
+			const shown = requests();
 			return {
 				LayersSize: images.layersSize(),
 				Images: images.newestFirst().map((image) => ({

@@ -17,8 +17,8 @@ import { sleep, type Process } from '../../sim/process.ts';
 import { credentialsOf, type Credentials } from '../registry/credentials.ts';
 import { refuseFullDisk } from '../daemon/disk-space.ts';
 import type { EngineContext } from '../engine-context.ts';
-import { containerSoftware, imageRequests } from '../late.ts';
 import { contentOf, diffIdsOf, imageConfig, type ImageContent } from './content.ts';
+import { pruneImages, removeImage } from './delete.ts';
 import {
 	canonicalName,
 	familiarName,
@@ -32,8 +32,10 @@ import { pruneFilter } from '../prune-filter.ts';
 import { parsePlatform, platformOfMachine, platformOf, platformMismatch, readPlatform } from './platform.ts';
 import type { Manifest } from '../registry/registry.ts';
 import type { ImageSource, Platform } from './source.ts';
+import { imageHistory, inspectImage, listImages } from './view.ts';
 import { draw, TIMING } from '../timings.ts';
-import type { ImagePulls } from './pull.ts';
+import { ImagePulls } from './pull.ts';
+import { pushImage } from './push.ts';
 
 /** An image on the disk of one machine. */
 export interface StoredImage {
@@ -74,8 +76,7 @@ export class Images implements ImageBackend {
 		private readonly disk: ImageDisk
 	) {}
 
-	private *pulls(): Process<ImagePulls> {
-		const { ImagePulls } = yield* containerSoftware.load();
+	private get pulls(): ImagePulls {
 		return (this.made ??= new ImagePulls(this.context, this.disk, this));
 	}
 
@@ -135,16 +136,16 @@ export class Images implements ImageBackend {
 	 * What a task's prepare does: asks the registry, fetches what is missing. One download per image at a time.
 	 * @throws ApiError as `docker pull` shows it
 	 */
-	*ensure(name: string, credentials?: Credentials): Process<'new' | 'up to date'> {
-		return yield* (yield* this.pulls()).ensure(name, undefined, credentials);
+	ensure(name: string, credentials?: Credentials): Process<'new' | 'up to date'> {
+		return this.pulls.ensure(name, undefined, credentials);
 	}
 
-	*pull(name: string, tag: string, auth?: string, platform?: string): Process<ApiStream> {
-		return yield* (yield* this.pulls()).pull(name, tag, auth, platform);
+	pull(name: string, tag: string, auth?: string, platform?: string): Process<ApiStream> {
+		return this.pulls.pull(name, tag, auth, platform);
 	}
 
-	*distribution(name: string, auth?: string): Process<DistributionInspect> {
-		return yield* (yield* this.pulls()).distribution(name, auth);
+	distribution(name: string, auth?: string): Process<DistributionInspect> {
+		return this.pulls.distribution(name, auth);
 	}
 
 	*push(name: string, tag: string, auth: string, platform = ''): Process<ApiStream> {
@@ -167,12 +168,8 @@ export class Images implements ImageBackend {
 		const stream = new ChunkStream();
 		const push = function* (): Process {
 			const hasOtherTags = known.length > 0;
-			const fault = yield* (yield* imageRequests.load()).pushImage(
-				context,
-				reference,
-				{ tags, hasOtherTags },
-				credentials,
-				(message) => stream.pushJson(message)
+			const fault = yield* pushImage(context, reference, { tags, hasOtherTags }, credentials, (message) =>
+				stream.pushJson(message)
 			);
 			if (fault !== undefined) stream.pushJson({ errorDetail: { message: fault }, error: fault });
 			else context.events.emit('image', 'push', familiarReference(reference), { name: familiarName(reference) });
@@ -184,14 +181,14 @@ export class Images implements ImageBackend {
 	}
 
 	*list(options: { all: boolean; digests: boolean; filters: Filters }): Process<ImageSummary[]> {
-		return (yield* imageRequests.load()).listImages(this, options);
+		return listImages(this, options);
 	}
 
 	/** @throws ApiError `no such image: nosuch: No such image: nosuch:latest` (404) */
 	*inspect(name: string, platform = ''): Process<ImageInspect> {
 		const image = this.inspected(name);
 		this.match(image, name, readPlatform(platform));
-		return (yield* imageRequests.load()).inspectImage(image, this.era);
+		return inspectImage(image, this.era);
 	}
 
 	private inspected(name: string): StoredImage {
@@ -206,7 +203,7 @@ export class Images implements ImageBackend {
 	*history(name: string, platform = ''): Process<ImageHistoryItem[]> {
 		const image = this.get(name);
 		this.match(image, name, readPlatform(platform));
-		return (yield* imageRequests.load()).imageHistory(image, (id) => this.disk.images.get(id));
+		return imageHistory(image, (id) => this.disk.images.get(id));
 	}
 
 	*tag(name: string, repository: string, tag: string): Process<void> {
@@ -244,7 +241,7 @@ export class Images implements ImageBackend {
 		const image = this.get(name);
 		this.match(image, name, readPlatform(options.platform));
 		yield* sleep(draw(this.context.rng, TIMING.record));
-		return (yield* imageRequests.load()).removeImage(this, this.disk, image, name, options);
+		return removeImage(this, this.disk, image, name, options);
 	}
 
 	*prune(filters: Filters): Process<ImagePruneResponse> {
@@ -252,7 +249,7 @@ export class Images implements ImageBackend {
 		acceptFilters(era, filters, ['dangling', 'label', 'label!', 'until']);
 		const isDangling = truthOf(era, filters, 'dangling') ?? true;
 		const isMeant = pruneFilter(era, filters, sim.wallMs);
-		return (yield* imageRequests.load()).pruneImages(this, this.disk, isDangling, (image) =>
+		return pruneImages(this, this.disk, isDangling, (image) =>
 			isMeant(imageConfig(image.source).Labels, image.source.createdMs)
 		);
 	}

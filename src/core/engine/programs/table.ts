@@ -1,7 +1,12 @@
 import type { ImageSource, Platform } from '../images/source.ts';
+import { haproxy } from './haproxy.ts';
+import { httpd } from './httpd.ts';
 import { HTTPD_INDEX, NGINX_INDEX } from './index-pages.ts';
-import { usualProgram } from './late.ts';
-import { redisCli, redisEntrypoint, redisServer } from './redis/late.ts';
+import { nginx, nginxEntrypoint } from './nginx.ts';
+import type { ContainerProgram } from './program.ts';
+import { redisCli, redisEntrypoint, redisServer } from './redis/programs.ts';
+import { tuDemo } from './tu-demo.ts';
+import { rpiWhoami, traefikWhoami } from './whoami.ts';
 
 /** The machines of the course are amd64, its Raspberry Pis arm. */
 export const PLATFORMS: readonly Platform[] = [
@@ -39,7 +44,7 @@ export const IMAGES: readonly ImageSource[] = [
 		platforms: PLATFORMS,
 		layers: layers([2.6, 6.8, 'COPY file:http in /http']),
 		config: { cmd: ['/http'], env: ['PORT=8000'], exposedPorts: ['8000/tcp'] },
-		programs: { http: usualProgram('rpiWhoami') },
+		programs: onDemand({ http: () => rpiWhoami }),
 		userland: 'none'
 	},
 	{
@@ -53,7 +58,7 @@ export const IMAGES: readonly ImageSource[] = [
 			[2.6, 5.9, 'COPY whoami / # buildkit']
 		),
 		config: { entrypoint: ['/whoami'], env: [PATH], exposedPorts: ['80/tcp'] },
-		programs: { whoami: usualProgram('traefikWhoami') },
+		programs: onDemand({ whoami: () => traefikWhoami }),
 		userland: 'none'
 	},
 	...nginxImages(),
@@ -139,7 +144,7 @@ export const IMAGES: readonly ImageSource[] = [
 			user: 'haproxy',
 			workingDir: '/var/lib/haproxy'
 		},
-		programs: { 'docker-entrypoint.sh': redisEntrypoint, haproxy: usualProgram('haproxy') },
+		programs: onDemand({ 'docker-entrypoint.sh': () => redisEntrypoint, haproxy: () => haproxy }),
 		userland: 'debian'
 	},
 	...httpdImages(),
@@ -151,10 +156,16 @@ export const IMAGES: readonly ImageSource[] = [
 		platforms: PLATFORMS,
 		layers: layers([18.2, 44.6, 'ADD rootfs.tar / '], [1.6, 3.7, 'COPY dir:app in /app ']),
 		config: { cmd: ['tu-demo'], env: [PATH], exposedPorts: ['80/tcp'] },
-		programs: { 'tu-demo': usualProgram(version === 'v1' ? 'tuDemo1' : 'tuDemo2') },
+		programs: onDemand({ 'tu-demo': () => tuDemo(version) }),
 		userland: 'busybox'
 	}))
 ];
+
+/** The programs of an image. Each one is only read when it's looked up, because most images are never run. */
+function onDemand(programs: Readonly<Record<string, () => ContainerProgram>>): ImageSource['programs'] {
+	const getters = Object.entries(programs).map(([name, get]) => [name, { get, enumerable: true }] as const);
+	return Object.defineProperties({}, Object.fromEntries(getters));
+}
 
 function nginxImages(): ImageSource[] {
 	const config = (version: string): ImageSource['config'] => ({
@@ -168,7 +179,7 @@ function nginxImages(): ImageSource[] {
 	const common = {
 		name: 'nginx',
 		platforms: PLATFORMS,
-		programs: { 'docker-entrypoint.sh': usualProgram('nginxEntrypoint'), nginx: usualProgram('nginx') },
+		programs: onDemand({ 'docker-entrypoint.sh': () => nginxEntrypoint, nginx: () => nginx }),
 		accounts: ['nginx:101'],
 		also: ['curl'],
 		files: { '/usr/share/nginx/html/index.html': NGINX_INDEX }
@@ -249,7 +260,7 @@ function httpdImages(): ImageSource[] {
 			workingDir: '/usr/local/apache2',
 			stopSignal: 'SIGWINCH'
 		},
-		programs: { 'httpd-foreground': usualProgram('httpd'), httpd: usualProgram('httpd') },
+		programs: onDemand({ 'httpd-foreground': () => httpd, httpd: () => httpd }),
 		userland,
 		files: { '/usr/local/apache2/htdocs/index.html': HTTPD_INDEX }
 	});

@@ -1,7 +1,6 @@
 import { isOlder } from '../../era/api-version.ts';
-import type { PublicImages } from '../registry/registry.ts';
 import type { ImageSource } from '../images/source.ts';
-import { familiarName, stableHex } from '../images/reference.ts';
+import { familiarName, stableHex, type ImageReference } from '../images/reference.ts';
 import { FACTS } from './facts.ts';
 import { factualImage } from './factual-image.ts';
 import { likeRedis, relativeFacts } from './relatives.ts';
@@ -20,32 +19,39 @@ const DAY_MS = 86_400_000;
 /** The first versions that don't run as root. */
 const USER_SINCE: Readonly<Record<string, string>> = { haproxy: '2.4' };
 
-/** Everything that can be pulled from public registries: images with facts behind them, and stand-ins for all others. */
-export const publicImages: PublicImages = {
-	find(reference, known, nowMs) {
-		const name = familiarName(reference);
-		const facts = BY_NAME.get(name);
-		const tag = reference.tag || 'latest';
-		// Their authors push a new version every few weeks.
-		const createdMs = (content: string): number =>
-			nowMs - DAY_MS * (2 + (parseInt(stableHex(`age of ${name} ${content}`).slice(0, 6), 16) % 40_000) / 1000);
-		if (facts) {
-			if (facts.missingTags?.includes(tag) || !new RegExp(facts.tagPattern).test(tag)) return 'tag';
-			const versions = versionsOf(facts.tags);
-			const content = versions.get(tag) ?? tag;
-			const same = [...versions].flatMap(([other, version]) => (version === content && other !== tag ? [other] : []));
-			const pushed = { tags: [tag, ...same], content, createdMs: Math.trunc(createdMs(content)) };
-			return known.length > 0 ? otherVersion(known, pushed) : factualImage(facts, reference, pushed);
-		}
-		if (known.length > 0) return 'tag';
-		const isOfficial = reference.domain === 'docker.io' && !name.includes('/');
-		if (isOfficial ? !OFFICIAL.has(name) : NOBODY.test(name)) return 'repository';
-		const relative = relativeFacts(name, tag, (other) => BY_NAME.get(other));
-		const pushed = { tags: [tag], content: tag, createdMs: Math.trunc(createdMs(tag)) };
-		if (relative) return factualImage(relative.facts, reference, pushed, relative.version);
-		return likeRedis(reference, pushed) ?? standIn(reference, pushed);
+/**
+ * Everything that can be pulled from public registries: images with facts behind them, and stand-ins for all others.
+ * @param known the repository's images that every world has
+ * @param nowMs when the world begins, in milliseconds since 1970
+ * @returns the image as its author pushed it, or which part of its name doesn't exist
+ */
+export function findPublicImage(
+	reference: ImageReference,
+	known: readonly ImageSource[],
+	nowMs: number
+): ImageSource | 'repository' | 'tag' {
+	const name = familiarName(reference);
+	const facts = BY_NAME.get(name);
+	const tag = reference.tag || 'latest';
+	// Their authors push a new version every few weeks.
+	const createdMs = (content: string): number =>
+		nowMs - DAY_MS * (2 + (parseInt(stableHex(`age of ${name} ${content}`).slice(0, 6), 16) % 40_000) / 1000);
+	if (facts) {
+		if (facts.missingTags?.includes(tag) || !new RegExp(facts.tagPattern).test(tag)) return 'tag';
+		const versions = versionsOf(facts.tags);
+		const content = versions.get(tag) ?? tag;
+		const same = [...versions].flatMap(([other, version]) => (version === content && other !== tag ? [other] : []));
+		const pushed = { tags: [tag, ...same], content, createdMs: Math.trunc(createdMs(content)) };
+		return known.length > 0 ? otherVersion(known, pushed) : factualImage(facts, reference, pushed);
 	}
-};
+	if (known.length > 0) return 'tag';
+	const isOfficial = reference.domain === 'docker.io' && !name.includes('/');
+	if (isOfficial ? !OFFICIAL.has(name) : NOBODY.test(name)) return 'repository';
+	const relative = relativeFacts(name, tag, (other) => BY_NAME.get(other));
+	const pushed = { tags: [tag], content: tag, createdMs: Math.trunc(createdMs(tag)) };
+	if (relative) return factualImage(relative.facts, reference, pushed, relative.version);
+	return likeRedis(reference, pushed) ?? standIn(reference, pushed);
+}
 
 /** 'latest=18.1 18.1' → both tags with 18.1 */
 function versionsOf(tags: string): Map<string, string> {

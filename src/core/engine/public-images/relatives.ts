@@ -1,6 +1,6 @@
 import type { ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
-import { redisCli, redisServer } from '../programs/redis/late.ts';
+import { redisCli, redisServer } from '../programs/redis/programs.ts';
 import { IMAGES } from '../programs/table.ts';
 import type { ImageFacts } from './facts.ts';
 import type { Pushed } from './factual-image.ts';

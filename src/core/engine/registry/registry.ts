@@ -3,8 +3,8 @@ import type { EraId } from '../../era/era.ts';
 import type { Credentials } from './credentials.ts';
 import { sourceKey } from '../images/layer.ts';
 import { IMAGES } from '../programs/table.ts';
+import { findPublicImage } from '../public-images/catalog.ts';
 import type { ContainerProgram } from '../programs/program.ts';
-import { Late } from '../../sim/late.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { mayBePublic } from '../../sim/uplink.ts';
 import { canonicalName, parseReference, stableHex, type ImageReference } from '../images/reference.ts';
@@ -50,17 +50,6 @@ export interface PrivateRegistry {
 	/** It speaks no TLS, or has a certificate that no machine trusts from the beginning. */
 	tls?: 'none' | 'unknown';
 }
-
-/** The public images beyond those that every world has: `engine/public-images`. */
-export interface PublicImages {
-	/**
-	 * An image as its author pushed it; what there is no such of.
-	 * @param known the repository's images that every world has
-	 * @param nowMs when the world begins, in milliseconds since 1970
-	 */
-	find(reference: ImageReference, known: readonly ImageSource[], nowMs: number): ImageSource | 'repository' | 'tag';
-}
-export const publicImages = new Late<PublicImages>('the list of public images');
 
 /** What every world has. */
 const ACCOUNTS = { learner: 'swarmlab' };
@@ -242,9 +231,8 @@ export class Registry {
 		const isAsked = 'missing' in found && (found.missing === 'repository' || found.missing === 'tag');
 		const name = canonicalName(reference);
 		if (!isAsked || !this.hasPublicImages || !this.isPublic(reference.domain) || this.isOwn(name)) return found;
-		const images = yield* publicImages.load();
 		const known = [...this.sources.values()].filter((source) => nameOf(source) === name);
-		const source = images.find(reference, known, this.nowMs);
+		const source = findPublicImage(reference, known, this.nowMs);
 		if (typeof source === 'string') return { missing: source };
 		this.put(source);
 		const manifest = this.manifests.get(`${name}:${reference.tag || source.tags[0]}`)!;

@@ -4,7 +4,7 @@ import { TaskError, type Controller, type LogReader } from '../../swarm/agent/co
 import type { LogSubscribeOptions } from '../../swarm/swarm.ts';
 import { isAtLeast } from '../../swarm/task-state.ts';
 import type { ContainerSpec, PortConfig, Task } from '../../swarm/objects.ts';
-import { hasPlaceholders, placeholders } from '../../swarm/late.ts';
+import { expandContainerSpec, hasPlaceholders, PlaceholderError } from '../../swarm/placeholders.ts';
 import { AttachmentController } from './attachment.ts';
 import { isRunning, type ContainerRecord } from '../containers/record.ts';
 import { credentialsOf } from '../registry/credentials.ts';
@@ -42,7 +42,6 @@ export function controllerOf(executor: EngineExecutor, task: Task): Controller {
 	if (!spec) throw new TaskError('unsupported task runtime');
 	checkMounts(spec.mounts ?? []);
 	if (!hasPlaceholders(spec)) return new TaskController(executor, task, spec);
-	const { expandContainerSpec, PlaceholderError } = placeholders.loaded;
 	try {
 		return new TaskController(executor, task, expandContainerSpec(spec, task, executor.describe()));
 	} catch (error) {
@@ -96,8 +95,6 @@ class TaskController implements Controller {
 
 	*start(): Process<void> {
 		const record = this.required();
-		const { secrets, configs } = this.executor.assignment;
-		if ([...secrets, ...configs].some((object) => object.spec.templating)) yield* placeholders.load();
 		try {
 			this.placeFiles(record);
 			yield* this.executor.containers.start(record);

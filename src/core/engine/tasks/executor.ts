@@ -4,10 +4,11 @@ import type { NodeDescription, Task } from '../../swarm/objects.ts';
 import type { Containers } from '../containers/containers.ts';
 import { taskOf } from '../containers/record.ts';
 import type { EngineContext } from '../engine-context.ts';
-import { containerSoftware, taskSoftware } from '../late.ts';
 import type { Gossip } from '../networks/gossip.ts';
 import { GATEWAY_BRIDGE, type EngineNetwork, type Networks } from '../networks/networks.ts';
 import type { Attachments } from './attachment.ts';
+import { controllerOf } from './controller.ts';
+import { describeMachine } from './describe.ts';
 
 /** How often a task looks for its node's addresses, and for how long. */
 const ADDRESS_POLL_MS = 100;
@@ -16,7 +17,7 @@ const ADDRESS_TIMEOUT_MS = 30_000;
 export const NO_ASSIGNMENT: NodeAssignment = { nodeId: '', peers: [], networks: [], secrets: [], configs: [] };
 const PREDEFINED_DRIVERS = ['host', 'bridge', 'null', 'none'];
 
-/** What this machine's engine does for the swarm agent on it. What it needs once it's in a swarm is late. */
+/** What this machine's engine does for the swarm agent on it. */
 export class EngineExecutor implements Executor {
 	/** From the last session; before the first one empty. */
 	assignment: NodeAssignment = NO_ASSIGNMENT;
@@ -33,7 +34,7 @@ export class EngineExecutor implements Executor {
 	) {}
 
 	describe(): NodeDescription {
-		return (this.description ??= taskSoftware.loaded(this.context));
+		return (this.description ??= describeMachine(this.context));
 	}
 
 	configure(node: NodeAssignment): void {
@@ -72,7 +73,7 @@ export class EngineExecutor implements Executor {
 	}
 
 	controller(task: Task): Controller {
-		return containerSoftware.loaded.controllerOf(this, task);
+		return controllerOf(this, task);
 	}
 
 	removeStale(taskIds: ReadonlySet<string>): void {

@@ -1,8 +1,7 @@
 import { TaskError, type NodeAssignment } from '../../swarm/agent/controller.ts';
 import type { Config, ContainerSpec, FileReference, Secret, Task } from '../../swarm/objects.ts';
 import { fromBase64 } from '../../sim/base64.ts';
-import { placeholders } from '../../swarm/late.ts';
-import type { Payloads, PlaceholderNode } from '../../swarm/placeholders.ts';
+import { expandPayload, PlaceholderError, type Payloads, type PlaceholderNode } from '../../swarm/placeholders.ts';
 
 export interface TaskFile {
 	path: string;
@@ -44,7 +43,7 @@ export function taskFiles(
 	};
 	return [...secrets, ...configs].map((part) => {
 		const { file } = part.reference;
-		const content = contentOf(part, (text) => placeholders.loaded.expandPayload(text, task, node, payloads));
+		const content = contentOf(part, (text) => expandPayload(text, task, node, payloads));
 		return { path: file.name.startsWith('/') ? file.name : part.folder + file.name, content, mode: file.mode };
 	});
 }
@@ -72,7 +71,7 @@ function contentOf({ kind, reference: { id }, object }: Part, expand: (text: str
 	try {
 		return expand(text);
 	} catch (error) {
-		if (!(error instanceof placeholders.loaded.PlaceholderError)) throw error;
+		if (!(error instanceof PlaceholderError)) throw error;
 		return fail(`failed to expand templated ${kind} ${id}: ${error.message}`);
 	}
 }

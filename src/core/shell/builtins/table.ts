@@ -1,6 +1,6 @@
 import type { Process } from '../../sim/process.ts';
 import type { Interpreter } from '../interpreter.ts';
-import { shellLanguage } from '../late.ts';
+import { alias, command, hash, type, unalias } from './commands.ts';
 import {
 	breakLoop,
 	colon,
@@ -14,6 +14,12 @@ import {
 } from './control.ts';
 import { cd, pwd, umask } from './directory.ts';
 import { echo } from './echo.ts';
+import { help } from './help.ts';
+import { bg, disown, fg, jobs, kill, wait } from './jobs.ts';
+import { history, set, shift, shopt, times, trap } from './settings.ts';
+import { test } from './test.ts';
+import { printf, read } from './text.ts';
+import { declare, exportVariables, letArithmetic, local, readonly, unset } from './variables.ts';
 
 /** A command that is part of the shell. `args` are without the name. */
 export type Builtin = (shell: Interpreter, args: readonly string[], name: string) => Process<number>;
@@ -37,45 +43,55 @@ const NOT_SIMULATED = [
 	'ulimit'
 ];
 
-/** These only come with the rest of the language. */
-const MORE = [
-	'[',
-	'alias',
-	'bg',
-	'command',
-	'declare',
-	'disown',
-	'export',
-	'fg',
-	'hash',
-	'help',
-	'history',
-	'jobs',
-	'kill',
-	'let',
-	'local',
-	'printf',
-	'read',
-	'readonly',
-	'set',
-	'shift',
-	'shopt',
-	'test',
-	'times',
-	'trap',
-	'type',
-	'typeset',
-	'unalias',
-	'unset',
-	'wait'
-] as const;
-export type MoreBuiltin = (typeof MORE)[number];
-
-function later(name: MoreBuiltin): Builtin {
-	return function* (...call) {
-		return yield* (yield* shellLanguage.load()).moreBuiltins[name](...call);
-	};
-}
+/** Each builtin is only read when it's run. */
+const SIMULATED: Readonly<Record<string, () => Builtin>> = {
+	':': () => colon,
+	'.': () => source,
+	break: () => breakLoop,
+	builtin: () => builtin,
+	cd: () => cd,
+	continue: () => continueLoop,
+	echo: () => echo,
+	eval: () => evalText,
+	exec: () => colon,
+	exit: () => exit,
+	false: () => falseBuiltin,
+	logout: () => exit,
+	pwd: () => pwd,
+	return: () => returnFrom,
+	source: () => source,
+	true: () => trueBuiltin,
+	umask: () => umask,
+	'[': () => test,
+	alias: () => alias,
+	bg: () => bg,
+	command: () => command,
+	declare: () => declare,
+	disown: () => disown,
+	export: () => exportVariables,
+	fg: () => fg,
+	hash: () => hash,
+	help: () => help,
+	history: () => history,
+	jobs: () => jobs,
+	kill: () => kill,
+	let: () => letArithmetic,
+	local: () => local,
+	printf: () => printf,
+	read: () => read,
+	readonly: () => readonly,
+	set: () => set,
+	shift: () => shift,
+	shopt: () => shopt,
+	test: () => test,
+	times: () => times,
+	trap: () => trap,
+	type: () => type,
+	typeset: () => declare,
+	unalias: () => unalias,
+	unset: () => unset,
+	wait: () => wait
+};
 
 function* refuse(shell: Interpreter, _args: readonly string[], name: string): Process<number> {
 	yield* shell.complain(`${name}: swarmlab does not simulate this builtin`);
@@ -92,24 +108,7 @@ function* builtin(shell: Interpreter, args: readonly string[]): Process<number> 
 }
 
 export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
-	[':', colon],
-	['.', source],
-	['break', breakLoop],
-	['builtin', builtin],
-	['cd', cd],
-	['continue', continueLoop],
-	['echo', echo],
-	['eval', evalText],
-	['exec', colon],
-	['exit', exit],
-	['false', falseBuiltin],
-	['logout', exit],
-	['pwd', pwd],
-	['return', returnFrom],
-	['source', source],
-	['true', trueBuiltin],
-	['umask', umask],
-	...MORE.map((name): [string, Builtin] => [name, later(name)]),
+	...Object.entries(SIMULATED).map(([name, read]): [string, Builtin] => [name, (...call) => read()(...call)]),
 	...NOT_SIMULATED.map((name): [string, Builtin] => [name, refuse])
 ]);
 

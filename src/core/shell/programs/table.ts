@@ -1,117 +1,172 @@
-import { Late } from '../../sim/late.ts';
 import type { Program } from '../../sim/sys.ts';
+import { awk, mawk } from './awk/awk.ts';
+import { bash, sh } from './bash.ts';
+import { ip as busyboxIp } from './busybox/ip.ts';
+import { ps as busyboxPs } from './busybox/ps.ts';
+import { wget as busyboxWget } from './busybox/wget.ts';
+import { cat } from './cat.ts';
+import { chmod } from './chmod.ts';
+import { cp, mv } from './cp.ts';
+import { curl } from './curl.ts';
+import { cut } from './cut.ts';
+import { date } from './date.ts';
+import { mkdir, pwd, rmdir } from './directories.ts';
+import { bindNslookup, dig, host } from './dns-tools.ts';
+import { echo } from './echo.ts';
+import { env, printenv, sudo } from './env.ts';
+import { getent } from './getent.ts';
+import { egrep, fgrep, grep } from './grep.ts';
+import { head } from './head.ts';
+import { nl, rev, shuf, tac } from './lines.ts';
+import { ln, readlink, realpath } from './links.ts';
+import { ls } from './ls.ts';
+import { nano } from './nano/nano.ts';
+import { busyboxNc, nc } from './nc.ts';
+import { nslookup as busyboxNslookup } from './nslookup.ts';
+import { apk } from './packages/apk.ts';
+import { apt, aptGet } from './packages/apt.ts';
+import { dnf, microdnf, yum } from './packages/dnf.ts';
+import { busyboxPing, inetutilsPing, ping } from './ping.ts';
+import { printf } from './printf.ts';
+import { kill, pkill, ps } from './ps.ts';
+import { rm } from './rm.ts';
+import { sed } from './sed/sed.ts';
+import { seq } from './seq.ts';
+import {
+	basename,
+	clear,
+	dirname,
+	falseProgram,
+	hostname,
+	id,
+	nproc,
+	trueProgram,
+	uname,
+	which,
+	whoami,
+	yes
+} from './simple.ts';
+import { sleep } from './sleep.ts';
+import { sort } from './sort.ts';
+import { tail } from './tail.ts';
+import { tar } from './tar.ts';
+import { tee } from './tee.ts';
+import { telnet } from './telnet.ts';
+import { stty, tput } from './terminal-size.ts';
+import { timeout } from './timeout.ts';
+import { touch } from './touch.ts';
+import { tr } from './tr.ts';
+import { uniq } from './uniq.ts';
+import { watch } from './watch.ts';
+import { wc } from './wc.ts';
+import { wget } from './wget.ts';
+import { xargs } from './xargs.ts';
 
-/** Programs that a page loads together. */
-type Programs<Name extends string> = Readonly<Record<Name, Program>>;
+/** Every program of this folder, for a machine's table. */
+export const shellPrograms = programs({
+	basename: () => basename,
+	bash: () => bash,
+	cat: () => cat,
+	clear: () => clear,
+	curl: () => curl,
+	dirname: () => dirname,
+	echo: () => echo,
+	false: () => falseProgram,
+	head: () => head,
+	hostname: () => hostname,
+	id: () => id,
+	ls: () => ls,
+	nproc: () => nproc,
+	sh: () => sh,
+	sleep: () => sleep,
+	true: () => trueProgram,
+	uname: () => uname,
+	which: () => which,
+	whoami: () => whoami,
+	yes: () => yes,
+	chmod: () => chmod,
+	cp: () => cp,
+	cut: () => cut,
+	date: () => date,
+	egrep: () => egrep,
+	env: () => env,
+	fgrep: () => fgrep,
+	grep: () => grep,
+	kill: () => kill,
+	ln: () => ln,
+	mkdir: () => mkdir,
+	mv: () => mv,
+	nl: () => nl,
+	ping: () => ping,
+	pkill: () => pkill,
+	printenv: () => printenv,
+	printf: () => printf,
+	ps: () => ps,
+	pwd: () => pwd,
+	readlink: () => readlink,
+	realpath: () => realpath,
+	rev: () => rev,
+	rm: () => rm,
+	rmdir: () => rmdir,
+	seq: () => seq,
+	shuf: () => shuf,
+	sort: () => sort,
+	sudo: () => sudo,
+	tac: () => tac,
+	tail: () => tail,
+	tar: () => tar,
+	tee: () => tee,
+	timeout: () => timeout,
+	touch: () => touch,
+	tr: () => tr,
+	uniq: () => uniq,
+	watch: () => watch,
+	wc: () => wc,
+	xargs: () => xargs,
+	awk: () => awk,
+	mawk: () => mawk,
+	nano: () => nano,
+	sed: () => sed,
+	stty: () => stty,
+	tput: () => tput,
+	dig: () => dig,
+	getent: () => getent,
+	host: () => host,
+	nc: () => nc,
+	nslookup: () => bindNslookup,
+	telnet: () => telnet,
+	wget: () => wget
+});
 
-/** What stands for each of them in a machine's table. */
-function standIns<Name extends string>(names: readonly Name[], part: Late<Programs<Name>>): readonly Program[] {
-	return names.map((name) => ({
-		// 'busybox wget' is one of two programs with that name.
-		name: name.slice(name.lastIndexOf(' ') + 1),
+/** Commands of images with busybox (alpine, busybox) that differ from Debian's. */
+export const busyboxPrograms = programs({
+	ping: () => busyboxPing,
+	ps: () => busyboxPs,
+	ip: () => busyboxIp,
+	nc: () => busyboxNc,
+	nslookup: () => busyboxNslookup,
+	wget: () => busyboxWget
+});
+
+/** Commands of slim Debian images that differ from those of machines. */
+export const inetutils = programs({ ping: () => inetutilsPing });
+
+/** Each of them only exists in some systems. */
+export const packageManagers = programs({
+	apk: () => apk,
+	apt: () => apt,
+	'apt-get': () => aptGet,
+	dnf: () => dnf,
+	microdnf: () => microdnf,
+	yum: () => yum
+});
+
+/** A machine only needs the names. Each program is read when it's run. */
+function programs(byName: Readonly<Record<string, () => Program>>): readonly Program[] {
+	return Object.entries(byName).map(([name, read]) => ({
+		name,
 		*run(sys) {
-			return yield* (yield* part.load())[name].run(sys);
+			return yield* read().run(sys);
 		}
 	}));
 }
-
-const EVERYDAY = [
-	'basename',
-	'bash',
-	'cat',
-	'clear',
-	'curl',
-	'dirname',
-	'echo',
-	'false',
-	'head',
-	'hostname',
-	'id',
-	'ls',
-	'nproc',
-	'sh',
-	'sleep',
-	'true',
-	'uname',
-	'which',
-	'whoami',
-	'yes'
-] as const;
-export type EverydayPrograms = Programs<(typeof EVERYDAY)[number]>;
-export const everydayPrograms = new Late<EverydayPrograms>('the programs of the shell');
-
-const UTILITY_NAMES = [
-	'chmod',
-	'cp',
-	'cut',
-	'date',
-	'egrep',
-	'env',
-	'fgrep',
-	'grep',
-	'kill',
-	'ln',
-	'mkdir',
-	'mv',
-	'nl',
-	'ping',
-	'pkill',
-	'printenv',
-	'printf',
-	'ps',
-	'pwd',
-	'readlink',
-	'realpath',
-	'rev',
-	'rm',
-	'rmdir',
-	'seq',
-	'shuf',
-	'sort',
-	'sudo',
-	'tac',
-	'tail',
-	'tar',
-	'tee',
-	'timeout',
-	'touch',
-	'tr',
-	'uniq',
-	'watch',
-	'wc',
-	'xargs'
-] as const;
-const BUSYBOX_UTILITIES = ['busybox ping', 'busybox ps'] as const;
-const INETUTILS = ['inetutils ping'] as const;
-export type Utilities = Programs<(typeof UTILITY_NAMES | typeof BUSYBOX_UTILITIES | typeof INETUTILS)[number]>;
-export const utilities = new Late<Utilities>('this program');
-
-const TEXT = ['awk', 'mawk', 'nano', 'sed', 'stty', 'tput'] as const;
-export type TextPrograms = Programs<(typeof TEXT)[number]>;
-export const textPrograms = new Late<TextPrograms>('this program');
-
-const NETWORK = ['dig', 'getent', 'host', 'nc', 'nslookup', 'telnet', 'wget'] as const;
-const BUSYBOX_NETWORK = ['busybox ip', 'busybox nc', 'busybox nslookup', 'busybox wget'] as const;
-const MANAGERS = ['apk', 'apt', 'apt-get', 'dnf', 'microdnf', 'yum'] as const;
-export type NetworkPrograms = Programs<(typeof NETWORK | typeof BUSYBOX_NETWORK | typeof MANAGERS)[number]>;
-export const networkPrograms = new Late<NetworkPrograms>('this program');
-
-/** Every program of this folder, for a machine's table. */
-export const shellPrograms: readonly Program[] = [
-	...standIns(EVERYDAY, everydayPrograms),
-	...standIns(UTILITY_NAMES, utilities),
-	...standIns(TEXT, textPrograms),
-	...standIns(NETWORK, networkPrograms)
-];
-
-/** Commands of images with busybox (alpine, busybox) that differ from Debian's. */
-export const busyboxPrograms: readonly Program[] = [
-	...standIns(BUSYBOX_UTILITIES, utilities),
-	...standIns(BUSYBOX_NETWORK, networkPrograms)
-];
-
-/** Commands of slim Debian images that differ from those of machines. */
-export const inetutils: readonly Program[] = standIns(INETUTILS, utilities);
-
-/** Each of them only exists in some systems. */
-export const packageManagers: readonly Program[] = standIns(MANAGERS, networkPrograms);

@@ -1,6 +1,5 @@
 import { park, sleep, WaitQueue, type Proc, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { loadPlaceholdersOf } from '../late.ts';
 import type { Task, TaskStatus } from '../objects.ts';
 import { isAtLeast, isBefore } from '../task-state.ts';
 import type { LogSubscribeOptions } from '../swarm.ts';
@@ -72,7 +71,6 @@ export class TaskRunner {
 	private readonly timestamp = (): string => this.scope.sim.timestamp();
 
 	private *run(): Process {
-		yield* loadPlaceholdersOf(this.task.spec);
 		const resolved = resolve(this.task, (task) => this.executor.controller(task), this.timestamp);
 		this.controller = resolved.controller;
 		if (resolved.status !== this.task.status) this.setStatus(resolved.status);

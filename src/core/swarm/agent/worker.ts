@@ -1,9 +1,8 @@
 import type { Scope } from '../../sim/scope.ts';
 import type { SwarmDisk } from '../disk.ts';
-import { serviceSoftware } from '../late.ts';
 import type { Task } from '../objects.ts';
 import type { Executor } from './controller.ts';
-import type { TaskRunner } from './task-runner.ts';
+import { TaskRunner } from './task-runner.ts';
 
 /**
  * The tasks of this node, in memory and on its disk. What was assigned goes on running without a dispatcher, and is
@@ -75,7 +74,7 @@ export class Worker {
 	}
 
 	private startTask(task: Task): void {
-		const runner = new serviceSoftware.loaded.TaskRunner(task, this.scope, this.executor, (changed) => {
+		const runner = new TaskRunner(task, this.scope, this.executor, (changed) => {
 			// The last words of a task that is not assigned any more are of no use to anybody.
 			if (this.runners.get(task.id) !== runner) return;
 			this.save(changed);

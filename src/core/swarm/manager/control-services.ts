@@ -2,7 +2,6 @@ import type { Process } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import { commit } from '../commit.ts';
 import { newId } from '../identity.ts';
-import { loadPlaceholdersOf } from '../late.ts';
 import { NO_META, type FileReference, type PortConfig, type Service, type ServiceSpec } from '../objects.ts';
 import { StoreError, type MemoryStore, type ReadTx } from '../store/store.ts';
 import { SwarmError } from '../swarm.ts';
@@ -18,7 +17,6 @@ export function* createService(
 	timestamp: () => string,
 	spec: ServiceSpec
 ): Process<Service> {
-	yield* loadPlaceholdersOf(spec);
 	validateServiceSpec(spec);
 	const id = newId(rng);
 	const { name } = spec.annotations;
@@ -51,7 +49,6 @@ export interface ServiceUpdate {
 export function* updateService(store: MemoryStore, timestamp: () => string, update: ServiceUpdate): Process<Service> {
 	const { id, version, spec, rollback } = update;
 	for (const part of [id, version]) required(part);
-	yield* loadPlaceholdersOf(spec);
 	validateServiceSpec(spec);
 	return yield* commit(store, updateLabel(store.get('service', id), update), (tx) => {
 		const service = tx.get('service', id);

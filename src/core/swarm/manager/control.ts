@@ -5,7 +5,6 @@ import { rotatedRoot } from '../ca/root-rotation.ts';
 import { commit } from '../commit.ts';
 import { orphanTasks } from '../dispatcher/dispatcher.ts';
 import { newId } from '../identity.ts';
-import { serviceSoftware } from '../late.ts';
 import {
 	NO_META,
 	type Cluster,
@@ -25,6 +24,8 @@ import {
 import { StoreError, type MemoryStore, type WriteTx } from '../store/store.ts';
 import { SwarmError, type LeaderApi, type ManagerStatus } from '../swarm.ts';
 import { newUnlockKey, rotatedTokens } from './bootstrap.ts';
+import { createService, removeService, updateService } from './control-services.ts';
+import { createVolume, removeVolume, updateVolume } from './control-volumes.ts';
 import { networkUser, servicesUsing } from './references.ts';
 import type { RaftHost } from './raft-host.ts';
 import { invalid, required, validateConfigSpec, validateSecretSpec } from './validate-name.ts';
@@ -85,34 +86,28 @@ export class ControlServer implements LeaderApi {
 
 	// ── services ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-	*createService(spec: ServiceSpec): Process<Service> {
-		const { services } = yield* serviceSoftware.load();
-		return yield* services.createService(this.store, this.rng, this.timestamp, spec);
+	createService(spec: ServiceSpec): Process<Service> {
+		return createService(this.store, this.rng, this.timestamp, spec);
 	}
 
-	*updateService(id: string, version: number, spec: ServiceSpec, rollback: 'none' | 'previous'): Process<Service> {
-		const { services } = yield* serviceSoftware.load();
-		return yield* services.updateService(this.store, this.timestamp, { id, version, spec, rollback });
+	updateService(id: string, version: number, spec: ServiceSpec, rollback: 'none' | 'previous'): Process<Service> {
+		return updateService(this.store, this.timestamp, { id, version, spec, rollback });
 	}
 
-	*removeService(id: string): Process<void> {
-		const { services } = yield* serviceSoftware.load();
-		yield* services.removeService(this.store, id);
+	removeService(id: string): Process<void> {
+		return removeService(this.store, id);
 	}
 
-	*createVolume(spec: VolumeSpec): Process<Volume> {
-		const { volumes } = yield* serviceSoftware.load();
-		return yield* volumes.createVolume(this.store, this.rng, spec);
+	createVolume(spec: VolumeSpec): Process<Volume> {
+		return createVolume(this.store, this.rng, spec);
 	}
 
-	*updateVolume(id: string, version: number, spec: VolumeSpec): Process<Volume> {
-		const { volumes } = yield* serviceSoftware.load();
-		return yield* volumes.updateVolume(this.store, id, version, spec);
+	updateVolume(id: string, version: number, spec: VolumeSpec): Process<Volume> {
+		return updateVolume(this.store, id, version, spec);
 	}
 
-	*removeVolume(id: string, force: boolean): Process<void> {
-		const { volumes } = yield* serviceSoftware.load();
-		yield* volumes.removeVolume(this.store, id, force);
+	removeVolume(id: string, force: boolean): Process<void> {
+		return removeVolume(this.store, id, force);
 	}
 
 	// ── nodes ────────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -2,7 +2,6 @@ import type { Process } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import { commit } from '../commit.ts';
 import { newId } from '../identity.ts';
-import { serviceSoftware } from '../late.ts';
 import { NO_META, type Task } from '../objects.ts';
 import type { MemoryStore } from '../store/store.ts';
 import { SwarmError } from '../swarm.ts';
@@ -41,7 +40,6 @@ export function* serveAttachment(
 			return attachmentId;
 		});
 	}
-	yield* serviceSoftware.load();
 	const { nodeId, target, containerId, addresses } = request;
 	const id = newId(rng);
 	return yield* commit(store, `attach container to ${target}`, (tx) => {

@@ -10,9 +10,9 @@ import type {
 	TaskSpec,
 	UpdateConfig
 } from '../objects.ts';
+import { checkPlaceholders, hasPlaceholders, PlaceholderError } from '../placeholders.ts';
 import { SwarmError } from '../swarm.ts';
 import { isImageReference } from './image-reference.ts';
-import { hasPlaceholders, placeholders } from '../late.ts';
 import { invalid, required, validateAnnotations } from './validate-name.ts';
 
 const MINIMUM_NANO_CPUS = 1_000_000;
@@ -88,9 +88,9 @@ export function validateUpdate(update: UpdateConfig | undefined): void {
 export function validateContainerSpec(container: ContainerSpec): void {
 	// Templates are tried out first, against a task that does not exist.
 	try {
-		if (hasPlaceholders(container)) placeholders.loaded.checkPlaceholders(container);
+		if (hasPlaceholders(container)) checkPlaceholders(container);
 	} catch (error) {
-		throw error instanceof placeholders.loaded.PlaceholderError ? invalid(error.message) : error;
+		throw error instanceof PlaceholderError ? invalid(error.message) : error;
 	}
 	if (!container.image) throw invalid('ContainerSpec: image reference must be provided');
 	if (!isImageReference(container.image)) {

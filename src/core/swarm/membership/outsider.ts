@@ -1,10 +1,10 @@
 import type { Process } from '../../sim/process.ts';
-import { swarmMode } from '../late.ts';
 import type { AttachmentApi, ControlApi, InitRequest, JoinRequest, Swarm, SwarmInfo } from '../swarm.ts';
+import { createSwarm } from './membership.ts';
 import type { SwarmOptions } from './options.ts';
 import { NO_SWARM, notAvailable } from './texts.ts';
 
-/** What a daemon needs of swarm mode as long as its machine is in no swarm: hardly any code. */
+/** Swarm mode of a daemon whose machine may be in no swarm. It only creates a `Membership` when it needs one. */
 export class Outsider implements Swarm {
 	private membership: Swarm | undefined;
 	private hasTold = false;
@@ -52,32 +52,27 @@ export class Outsider implements Swarm {
 		return this.membership?.attachments();
 	}
 
-	*init(request: InitRequest): Process<string> {
-		return yield* (yield* this.load()).init(request);
+	init(request: InitRequest): Process<string> {
+		return this.member().init(request);
 	}
 
-	*join(request: JoinRequest): Process<void> {
-		return yield* (yield* this.load()).join(request);
+	join(request: JoinRequest): Process<void> {
+		return this.member().join(request);
 	}
 
-	*leave(force: boolean): Process<void> {
-		return yield* (yield* this.load()).leave(force);
+	leave(force: boolean): Process<void> {
+		return this.member().leave(force);
 	}
 
-	*unlock(key: string): Process<void> {
-		return yield* (yield* this.load()).unlock(key);
+	unlock(key: string): Process<void> {
+		return this.member().unlock(key);
 	}
 
-	*unlockKey(): Process<string> {
-		return yield* (yield* this.load()).unlockKey();
-	}
-
-	private *load(): Process<Swarm> {
-		yield* swarmMode.load();
-		return this.member();
+	unlockKey(): Process<string> {
+		return this.member().unlockKey();
 	}
 
 	private member(): Swarm {
-		return (this.membership ??= swarmMode.loaded(this.options, this.hasTold));
+		return (this.membership ??= createSwarm(this.options, this.hasTold));
 	}
 }

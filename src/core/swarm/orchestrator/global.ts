@@ -1,6 +1,5 @@
 import { changeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
-import { serviceSoftware } from '../late.ts';
 import { constraintsOf, nodeMatches } from '../constraint.ts';
 import type { Service, SwarmNode, Task } from '../objects.ts';
 import type { Change, WriteTx } from '../store/store.ts';
@@ -11,7 +10,7 @@ import { removeTasksOfService } from './service-removal.ts';
 import { groupBy, type Slot } from './slot.ts';
 import { defaultCluster, isGlobal, isInvalidNode, newTask, shortNames } from './task.ts';
 import { checkTasks } from './task-init.ts';
-import type { UpdateSupervisor } from './update.ts';
+import { UpdateSupervisor } from './update.ts';
 
 /**
  * Keeps one task of every global service on every node that is neither drained nor down and meets its constraints.
@@ -37,7 +36,7 @@ class GlobalOrchestrator {
 	}
 
 	private get updates(): UpdateSupervisor {
-		return (this.madeUpdates ??= new serviceSoftware.loaded.UpdateSupervisor(this.context, this.restarts));
+		return (this.madeUpdates ??= new UpdateSupervisor(this.context, this.restarts));
 	}
 
 	start(): void {

@@ -1,6 +1,5 @@
 import { changeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
-import { serviceSoftware } from '../late.ts';
 import type { Service, Task } from '../objects.ts';
 import type { Change, WriteTx } from '../store/store.ts';
 import { isAfter, isAtMost } from '../task-state.ts';
@@ -9,7 +8,7 @@ import { removeTasksOfService } from './service-removal.ts';
 import { freeSlots, groupBy, scaleDownOrder, type Slot } from './slot.ts';
 import { defaultCluster, isInvalidNode, isReplicated, newTask, shortNames } from './task.ts';
 import { checkTasks } from './task-init.ts';
-import type { UpdateSupervisor } from './update.ts';
+import { UpdateSupervisor } from './update.ts';
 
 /**
  * Keeps as many tasks of every replicated service as it asks for.
@@ -33,7 +32,7 @@ class ReplicatedOrchestrator {
 	}
 
 	private get updates(): UpdateSupervisor {
-		return (this.madeUpdates ??= new serviceSoftware.loaded.UpdateSupervisor(this.context, this.restarts));
+		return (this.madeUpdates ??= new UpdateSupervisor(this.context, this.restarts));
 	}
 
 	start(): void {

@@ -1,14 +1,14 @@
 import type { Timer } from '../../sim/sim.ts';
 import { changeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
-import { serviceSoftware } from '../late.ts';
 import type { SwarmNode, Task, Volume } from '../objects.ts';
 import { shortNames, taskName } from '../orchestrator/task.ts';
 import type { Change, WriteTx } from '../store/store.ts';
 import { isAfter, isAtLeast, isBefore } from '../task-state.ts';
 import { isScheduled, NodeInfo } from './nodes.ts';
-import type { Pipeline } from './pipeline.ts';
-import type { VolumeSet } from './volumes.ts';
+import { Pipeline } from './pipeline.ts';
+import { placeGroup } from './spread.ts';
+import { VolumeSet } from './volumes.ts';
 
 /** The scheduler waits this long after the last commit … */
 const DEBOUNCE_MS = 50;
@@ -40,12 +40,12 @@ class Scheduler {
 	constructor(private readonly context: LeaderContext) {}
 
 	private get volumes(): VolumeSet {
-		return (this.madeVolumes ??= new serviceSoftware.loaded.VolumeSet());
+		return (this.madeVolumes ??= new VolumeSet());
 	}
 
 	private get pipeline(): Pipeline {
 		const { store } = this.context;
-		return (this.madePipeline ??= new serviceSoftware.loaded.Pipeline((id) => store.get('network', id), this.volumes));
+		return (this.madePipeline ??= new Pipeline((id) => store.get('network', id), this.volumes));
 	}
 
 	start(): void {
@@ -222,7 +222,7 @@ class Scheduler {
 		const written: Task[] = [];
 		const keys = rng.shuffle([...groups.keys()]).sort((a, b) => Number(a.startsWith('~')) - Number(b.startsWith('~')));
 		for (const key of keys) {
-			const { placed, left } = serviceSoftware.loaded.placeGroup(groups.get(key)!, {
+			const { placed, left } = placeGroup(groups.get(key)!, {
 				nodes: [...this.nodes.values()],
 				pipeline: this.pipeline,
 				rng,

@@ -1,7 +1,6 @@
 import { DEFAULT_NETWORK, numberedMachines } from '../../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../core/world/recording.ts';
-import { wholeWorld } from '../../../core/world/whole-world.ts';
-import type { World } from '../../../core/world/world.ts';
+import { World } from '../../../core/world/world.ts';
 import { UNLOCK_KEY, WORKER_TOKEN } from './commands.ts';
 import type { Invariant, Problem } from './invariants.ts';
 import type { Plan } from './plan.ts';
@@ -33,7 +32,7 @@ export interface Life {
  */
 export function live({ seed, managers, workers, deeds }: Plan, onFormed = (): void => {}): Life {
 	const cluster = { machines: numberedMachines(managers, workers), formed: true, network: DEFAULT_NETWORK };
-	const world = wholeWorld({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
+	const world = new World({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
 	onFormed();
 	const { findings, commits } = watched(world, (look) => {
 		for (const deed of deeds) {

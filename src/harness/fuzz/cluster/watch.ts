@@ -1,8 +1,7 @@
 import { overhear } from '../../../core/api/overhear.ts';
 import { isNoise, type TracedEvent } from '../../../core/sim/trace.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { wholeWorld } from '../../../core/world/whole-world.ts';
-import type { World } from '../../../core/world/world.ts';
+import { World } from '../../../core/world/world.ts';
 import { thrown } from '../findings.ts';
 import { AgreedStore } from './agreed-store.ts';
 import { listenToAnswers } from './api-answers.ts';
@@ -69,6 +68,6 @@ export function watched(world: World, happen: (look: (calmMs: number) => void) =
 
 /** Lives through a recording that ends with a repaired cluster. */
 export function watchedRecording(recording: Recording): Findings {
-	const world = wholeWorld(recording);
+	const world = new World(recording);
 	return watched(world, () => void world.sim.runUntil(recording.end)).findings;
 }

@@ -1,8 +1,7 @@
 import type { Dialect } from '../../../core/classic/dialect.ts';
 import { classicShape, type ClusterShape } from '../../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../core/world/recording.ts';
-import type { RunResult, World } from '../../../core/world/world.ts';
-import { wholeWorld } from '../../../core/world/whole-world.ts';
+import { World, type RunResult } from '../../../core/world/world.ts';
 
 /** The output of a command that's still running. */
 const PATIENCE_MS = 180_000;
@@ -13,7 +12,7 @@ export class ClassicWorld {
 
 	/** @param labels additional labels for all engines */
 	constructor(dialect: Dialect, labels: readonly string[] = []) {
-		this.world = wholeWorld({
+		this.world = new World({
 			version: RECORDING_VERSION,
 			seed: 1,
 			era: '1.12.0-rc1',

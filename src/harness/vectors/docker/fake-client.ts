@@ -1,4 +1,3 @@
-import '../../../core/world/whole-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../../core/api/wire/http.ts';
 import { dockerProgram } from '../../../core/docker/main.ts';
 import type { Era } from '../../../core/era/era.ts';

@@ -2,9 +2,9 @@ import { listFormat } from '../format-flag.ts';
 import { NO_ARGS, type Column, type Command } from '../../command.ts';
 import { encodeFilters } from '../../engine-client.ts';
 import { familiarImage } from '../../format/image-name.ts';
-import { templateSoftware } from '../../format/late.ts';
+import { rowOf } from '../../format/list.ts';
 import { printList } from '../../format/print-list.ts';
-import type { Process } from '../../../sim/process.ts';
+import { Template, TemplateError, TemplateSyntaxError } from '../../format/template.ts';
 import { labelsText } from '../../format/text.ts';
 import { unixTimeString } from '../../../sim/go-time.ts';
 import { ellipsis, humanDuration, humanSize, shortId } from '../../format/units.ts';
@@ -133,7 +133,7 @@ export const ls: Command = {
 		const { flags } = context;
 		const format = flags.string('format');
 		const quiet = flags.bool('quiet');
-		yield* tryFormat(context, format);
+		tryFormat(context, format);
 		const last = flags.bool('latest') ? 1 : flags.number('last');
 		// The word json asks for no sizes; `--size=false` is an answer, too.
 		const wantsSize = format !== 'json' && /\.Size|json/.test(format);
@@ -177,10 +177,9 @@ function commandText({ container, truncate, era }: ContainerRow): string {
 const IGNORED = 'WARNING: Ignoring custom format, because both --format and --quiet are set.';
 
 /** A template is tried on no container before the engine is asked: it says whether sizes are wanted. */
-function* tryFormat(context: CommandContext, format: string): Process<void> {
+function tryFormat(context: CommandContext, format: string): void {
 	const source = (format || context.config.string('psFormat')).trim().replace(/^table/, '');
 	if (source === 'json' || source === '') return;
-	const { rowOf, Template, TemplateError, TemplateSyntaxError } = yield* templateSoftware.load();
 	const none = { Id: '', Names: [], Image: '', ImageID: '', Command: '', Created: 0, Ports: [], Labels: {} };
 	const container = { ...none, State: '', Status: '', NetworkSettings: { Networks: {} }, Mounts: [] };
 	const row = { container: container as unknown as ContainerSummary, truncate: true, era: context.era, nowMs: 0 };

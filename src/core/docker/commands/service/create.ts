@@ -9,7 +9,7 @@ import {
 } from '../../values/checks.ts';
 import type { ServiceCreateResponse } from '../../../api/wire/service.ts';
 import { pinImage, registryAuth, tagImage } from './image-pin.ts';
-import { waitForService } from './late.ts';
+import { waitForService } from './progress.ts';
 import { sharedFlags } from './shared-flags.ts';
 import { serviceSpecOf } from './spec-from-flags.ts';
 

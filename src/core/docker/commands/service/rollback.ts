@@ -1,8 +1,8 @@
 import { exactArgs, type Command } from '../../command.ts';
 import type { ServiceUpdateResponse } from '../../../api/wire/service.ts';
 import { tagImage } from './image-pin.ts';
+import { waitForService } from './progress.ts';
 import { fetchService } from './fetch.ts';
-import { waitForService } from './late.ts';
 
 export const rollback: Command = {
 	path: 'service rollback',

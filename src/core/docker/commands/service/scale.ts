@@ -5,8 +5,8 @@ import { parseUint10 } from '../../format/go-values.ts';
 import type { ServiceUpdateResponse } from '../../../api/wire/service.ts';
 import type { Process } from '../../../sim/process.ts';
 import { tagImage } from './image-pin.ts';
+import { waitForServices } from './progress.ts';
 import { fetchService } from './fetch.ts';
-import { waitForServices } from './late.ts';
 
 export const scale: Command = {
 	path: 'service scale',

@@ -3,8 +3,9 @@ import { CliError } from '../../errors.ts';
 import type { ServiceUpdateResponse } from '../../../api/wire/service.ts';
 import { fetchService } from './fetch.ts';
 import { pinImage, registryAuth, tagImage } from './image-pin.ts';
-import { changeSpec, waitForService } from './late.ts';
+import { waitForService } from './progress.ts';
 import { sharedFlags } from './shared-flags.ts';
+import { changeSpec } from './spec-update.ts';
 import { UPDATE_FLAGS } from './update-flags.ts';
 
 export const update: Command = {

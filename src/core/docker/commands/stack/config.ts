@@ -1,5 +1,5 @@
 import { NO_ARGS, type Command } from '../../command.ts';
-import { composeSoftware } from '../../late.ts';
+import { printConfig } from '../../compose/print-config.ts';
 
 export const config: Command = {
 	path: 'stack config',
@@ -12,7 +12,5 @@ export const config: Command = {
 		{ name: 'skip-interpolation', type: 'bool', text: 'Skip interpolation and output only merged config' }
 	],
 	args: NO_ARGS,
-	*run(context) {
-		return yield* (yield* composeSoftware.load()).printConfig(context);
-	}
+	run: printConfig
 };

@@ -1,5 +1,5 @@
 import { exactArgs, type Command } from '../../command.ts';
-import { composeSoftware } from '../../late.ts';
+import { deploy as deployStack } from '../../compose/deploy.ts';
 import { ORCHESTRATOR } from './kubernetes-flags.ts';
 
 export const deploy: Command = {
@@ -43,7 +43,5 @@ export const deploy: Command = {
 		{ name: 'with-registry-auth', type: 'bool', text: 'Send registry authentication details to Swarm agents' }
 	],
 	args: exactArgs(1),
-	*run(context) {
-		return yield* (yield* composeSoftware.load()).deploy(context);
-	}
+	run: deployStack
 };

@@ -5,8 +5,9 @@ import { CliError, EndpointError } from '../../errors.ts';
 import type { Era, EraId } from '../../../era/era.ts';
 import { isIn } from '../../../era/rows.ts';
 import { decoded } from '../../format/json.ts';
+import { templateFault } from '../../format/list.ts';
+import { Template, TemplateError } from '../../format/template.ts';
 import { goJson } from '../../../sim/go-json.ts';
-import { templateSoftware } from '../../format/late.ts';
 import type { SystemInfo } from '../../../api/wire/system.ts';
 import type { Process } from '../../../sim/process.ts';
 import { describeInfo, serverWarnings } from './info-text.ts';
@@ -127,7 +128,6 @@ function* printTemplate(
 		yield* context.printLine(goJson(withClient(known(found))));
 		return;
 	}
-	const { Template, TemplateError, templateFault } = yield* templateSoftware.load();
 	try {
 		const type = capabilities.words29 ? 'system.dockerInfo29' : 'system.dockerInfo';
 		yield* context.printLine(new Template(format).execute(withClient({ ...found }), type, id));

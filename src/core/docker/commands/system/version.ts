@@ -2,8 +2,9 @@ import { INSPECT_FORMAT } from '../format-flag.ts';
 import { NO_ARGS, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError, EndpointError } from '../../errors.ts';
+import { templateFault } from '../../format/list.ts';
+import { Template, TemplateError } from '../../format/template.ts';
 import { goJson } from '../../../sim/go-json.ts';
-import { templateSoftware } from '../../format/late.ts';
 import { ansic } from '../../../sim/go-time.ts';
 import type { Era } from '../../../era/era.ts';
 import type { VersionResponse } from '../../../api/wire/system.ts';
@@ -55,7 +56,6 @@ function* printTemplate(
 	client: ClientVersion,
 	server: VersionResponse | undefined
 ): Process<void> {
-	const { Template, TemplateError, templateFault } = yield* templateSoftware.load();
 	try {
 		const template = new Template(format, 'version');
 		// The Go fields are named APIVersion; their JSON is ApiVersion.

@@ -1,6 +1,6 @@
 /** What the build with the seeded bugs offers (build.ts). */
 export { readRecording } from '../../../../core/world/recording.ts';
-export { wholeWorld } from '../../../../core/world/whole-world.ts';
+export { World } from '../../../../core/world/world.ts';
 export { fuzzCluster, Tally } from '../fuzz-cluster.ts';
 export { live } from '../live.ts';
 export { planOf } from '../plan.ts';

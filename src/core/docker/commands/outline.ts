@@ -2,16 +2,11 @@ import type { EraId } from '../../era/era.ts';
 import { rowsOf } from '../../era/rows.ts';
 import type { Command, Flag } from '../command.ts';
 import type { CommandTree } from '../help.ts';
-import { init as swarmInit } from './swarm/init.ts';
-import { join as swarmJoin } from './swarm/join.ts';
-import { joinToken as swarmJoinToken } from './swarm/join-token.ts';
-import { leave as swarmLeave } from './swarm/leave.ts';
-import { ls as nodeLs } from './node/ls.ts';
 import { ROOT } from './root.ts';
 import { KUBECONFIG, ORCHESTRATOR } from './stack/kubernetes-flags.ts';
 
-/** The commands of a first swarm, and what every command line needs. */
-export const FIRST_TREE: CommandTree = {
+/** What every command line needs: the tree without its commands. */
+export const OUTLINE: Omit<CommandTree, 'commands'> = {
 	root: ROOT,
 	groups: [
 		{ path: 'builder', short: 'Manage builds', section: 'management', leftOut: true },
@@ -71,8 +66,7 @@ export const FIRST_TREE: CommandTree = {
 			since: '20.10',
 			until: '20.10'
 		}
-	],
-	commands: [swarmInit, swarmJoin, swarmJoinToken, swarmLeave, nodeLs]
+	]
 };
 
 const known = new WeakMap<readonly Command[], Map<EraId, CommandTree>>();
@@ -83,11 +77,11 @@ export function treeOf(commands: readonly Command[], era: EraId): CommandTree {
 		row.flags ? { ...row, flags: rowsOf(era, row.flags) } : row;
 	const trees = known.get(commands) ?? new Map<EraId, CommandTree>();
 	const tree = trees.get(era) ?? {
-		...FIRST_TREE,
-		root: withFlags(FIRST_TREE.root),
-		groups: rowsOf(era, FIRST_TREE.groups).map(withFlags),
+		...OUTLINE,
+		root: withFlags(OUTLINE.root),
+		groups: rowsOf(era, OUTLINE.groups).map(withFlags),
 		commands: rowsOf(era, commands).map(withFlags),
-		listed: rowsOf(era, FIRST_TREE.listed)
+		listed: rowsOf(era, OUTLINE.listed)
 	};
 	known.set(commands, trees.set(era, tree));
 	return tree;
