@@ -10,7 +10,7 @@ import { lessons } from './src/nodejs/lessons/plugin.ts';
 import { diagramsFile } from './src/nodejs/page-files.ts';
 import { serviceWorker } from './src/nodejs/service-worker.ts';
 import { shortNames } from './src/nodejs/short-names.ts';
-import { workerFiles } from './src/nodejs/worker-files.ts';
+import { workerFiles } from './src/nodejs/worker-files/plugin.ts';
 import { LongestFirst } from './test/longest-first.ts';
 
 /** What all parts of the page share is one file: Svelte, and what would otherwise be files of a few hundred bytes. */
@@ -32,7 +32,7 @@ export default defineConfig({
 		embedPages('lessons', process.env['SWARMLAB_URL']),
 		process.env['SWARMLAB_COMPRESS'] === '1' && compressedCopies()
 	],
-	worker: { format: 'es', rolldownOptions: { output: { codeSplitting: { groups: workerFiles() } } } },
+	worker: { format: 'es', plugins: () => [workerFiles('src', 'lessons')] },
 	build: {
 		outDir: '../dist',
 		emptyOutDir: true,

@@ -5,7 +5,7 @@ const SPARE = 'app/worker/spare.ts';
 
 /**
  * Starts the simulation's worker with a small script that runs before the page's own. A module only runs once all its imports
- * are loaded and compiled; meanwhile, another processor can do the same with the worker's megabyte.
+ * are loaded and compiled; meanwhile, another processor can do the same with the worker's.
  */
 export function earlyWorker(root: string): Plugin {
 	let base = '/';

@@ -1,6 +1,6 @@
 import type { FromShared, ToShared } from '../worker/shared.ts';
 
-/** Real milliseconds for the shared worker's first word, which only takes a few hundred bytes of it. */
+/** Real milliseconds for the shared worker's first word. */
 const GREETING_MS = 10_000;
 /** The same between two questions whether it still answers. */
 const PULSE_MS = 3000;
@@ -51,7 +51,6 @@ export function shareWorker(page: string): void {
 		}
 		const line = shared.port;
 		const post = (message: ToShared, ports: Transferable[] = []): void => line.postMessage(message, ports);
-		let isGreeted = false;
 		let isIn = false;
 		let isOver = false;
 		let unanswered = 0;
@@ -91,11 +90,11 @@ export function shareWorker(page: string): void {
 		line.onmessage = ({ data }: MessageEvent<FromShared>) => {
 			unanswered = 0;
 			if (data.type === 'failed') lab.onerror?.(data);
-			else if (data.type === 'there' && !isGreeted) {
-				isGreeted = true;
+			else if (data.type === 'ready') {
 				clearTimeout(timer);
+				timer = setInterval(ask, PULSE_MS);
 				enter();
-			} else if (data.type === 'ready') timer = setInterval(ask, PULSE_MS);
+			}
 		};
 		window.addEventListener('pagehide', ({ persisted }) => {
 			if (!persisted) leave();

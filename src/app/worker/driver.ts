@@ -9,8 +9,7 @@ import { enterStep, playSteps } from './jump.ts';
 import { lastAct, type LastAct } from './last-act.ts';
 import type { Look, MachineInfo, Moment, Past, RunResult, Start, Status, Stopped, ToWorker } from './protocol.ts';
 import { Life } from './life.ts';
-import { loadTwice } from './load-twice.ts';
-import type { Standby } from './standby.ts';
+import { Standby } from './standby.ts';
 import type { LessonFace, Makers, WorldFace } from './world-face.ts';
 
 /** Real milliseconds after which a slice of simulation lets messages in. */
@@ -38,9 +37,8 @@ export class Driver {
 	private makers: Makers | undefined;
 	/** The two branches that were compared last, besides the one in view. */
 	private others: { life: Life; of: number }[] = [];
-	/** Loaded when there's a past worth going back to. */
+	/** Made when there's a past worth going back to. */
 	private standby: Standby | undefined;
-	private isStandbyComing = false;
 	private start_: Start | undefined;
 	private playing = false;
 	private speed = 1;
@@ -57,7 +55,7 @@ export class Driver {
 	private generation = 0;
 
 	constructor(
-		private readonly load: (start: Start) => Promise<Makers>,
+		private readonly load: (start: Start) => Makers | Promise<Makers>,
 		private readonly host: Host
 	) {
 		this.frames = new Frames(
@@ -95,8 +93,8 @@ export class Driver {
 		this.playing = false;
 		this.leave();
 		this.standby?.drop();
-		const makers = await this.attempt(() => this.load(start));
-		if (!makers || generation !== this.generation) return [];
+		const makers = await this.load(start);
+		if (generation !== this.generation) return [];
 		this.makers = makers;
 		const opened = this.guard(() => {
 			const life = new Life(makers, start.lesson, { hearer: this.frames });
@@ -128,7 +126,7 @@ export class Driver {
 		this.pause();
 		const { now } = this.theWorld().sim;
 		const t = Math.min(at, now);
-		if (t < now) this.withStandby((standby) => standby.aim(t));
+		if (t < now) this.theStandby().aim(t);
 		const events = since !== undefined && since <= t ? history.between(since, t, MOST_STEPS) : undefined;
 		return {
 			t,
@@ -149,8 +147,7 @@ export class Driver {
 		this.host.post({ type: 'started' });
 		if (this.opening) throw new Error('another world is being started');
 		const generation = ++this.generation;
-		const standby = await this.attempt(() => this.loadStandby());
-		if (!standby) throw new Error(this.stopped?.message);
+		const standby = this.theStandby();
 		if (at >= this.theWorld().sim.now) await this.finishMillisecond();
 		const { inputs } = this.theWorld();
 		const of = inputs.filter(({ t }) => t <= at).length;
@@ -345,7 +342,7 @@ export class Driver {
 		if (isThere && this.playing) this.follow();
 		this.frames.flush(false);
 		if (this.stopped || !this.playing || this.frames.isBehind()) return;
-		this.turnIn(!isThere ? 0 : Math.max(FRAME_MS / 2, this.untilNext(world)));
+		this.turnIn(isThere ? Math.max(FRAME_MS / 2, this.untilNext(world)) : 0);
 	}
 
 	/** Real milliseconds until something happens in the world, or the page's clock shows another time. */
@@ -436,19 +433,10 @@ export class Driver {
 
 	/** The world in view has gone on: so should those that follow it. */
 	private follow(): void {
-		if (this.standby) this.standby.follow();
-		else if (!this.isStandbyComing && this.theWorld().sim.trace.kept.length > MANY_EVENTS)
-			this.withStandby((standby) => standby.follow());
+		if (this.standby || this.theWorld().sim.trace.kept.length > MANY_EVENTS) this.theStandby().follow();
 	}
 
-	/** Does something that can be left out: if it can't be loaded now, that's told when somebody goes back. */
-	private withStandby(use: (standby: Standby) => void): void {
-		this.isStandbyComing = true;
-		this.loadStandby().then(use, () => {});
-	}
-
-	private async loadStandby(): Promise<Standby> {
-		const { Standby } = await loadTwice(() => import('./standby.ts'));
+	private theStandby(): Standby {
 		return (this.standby ??= new Standby(
 			() => this.life,
 			() => this.beginning(false),
@@ -503,19 +491,17 @@ export class Driver {
 
 	/** Runs our own code; what it throws stops the simulation and is shown with the recording. */
 	private guard<T>(run: () => T): T | undefined {
+		const before = this.host.loadFailure?.();
+		// The simulation may catch it, or take it for an error of its own.
+		const loadFailure = (): Error | undefined => {
+			const failure = this.host.loadFailure?.();
+			return failure === before ? undefined : failure;
+		};
 		try {
-			return run();
+			const result = run();
+			return loadFailure() ? this.fail(loadFailure()) : result;
 		} catch (error) {
-			return this.fail(error);
-		}
-	}
-
-	/** The same for what is fetched. */
-	private async attempt<T>(run: () => Promise<T>): Promise<T | undefined> {
-		try {
-			return await run();
-		} catch (error) {
-			return this.fail(error);
+			return this.fail(loadFailure() ?? error);
 		}
 	}
 

@@ -130,11 +130,11 @@ export interface WorkerApi {
 	recording(): Recording;
 	snapshot(): unknown;
 	/** Measures one world of an experiment, beside the one that was started, if any. */
-	measure(id: ExperimentId, parameter: number, run: Run): Promise<Reading>;
+	measure(id: ExperimentId, parameter: number, run: Run): Reading;
 	/** The Markdown of a lesson that a recording could become. */
-	recordedLesson(recording: Recording, language: Language): Promise<string>;
+	recordedLesson(recording: Recording, language: Language): string;
 	/** What a recording becomes in another form: a script, a transcript or an asciicast. */
-	exported(recording: Recording, form: ExportForm, titles: Titles): Promise<string>;
+	exported(recording: Recording, form: ExportForm, titles: Titles): string;
 	/** Hash over the whole trace: equal hashes, equal runs. */
 	hash(): string;
 	/** The recording up to now, with the hash of the trace that it gives. */

@@ -2,7 +2,7 @@
  * The worker as the labs of one page share it (embed/one-worker.ts). Each lab has a simulation of its own, and they take turns:
  * a driver never simulates for more than a few milliseconds at once. Nothing in `core` is kept between two worlds.
  */
-import type * as Simulation from './simulation.ts';
+import { later, simulate } from './simulation.ts';
 
 /** Lab → worker. */
 export type ToShared =
@@ -11,15 +11,11 @@ export type ToShared =
 
 /** Worker → lab. */
 export type FromShared =
-	/** The simulation may still be loading. */
-	| { type: 'there' }
 	/** From now on, it answers every 'ping'. */
 	| { type: 'ready' }
 	| { type: 'pong' }
-	/** Our code has thrown, or couldn't be loaded. The other labs go on. */
+	/** Our code has thrown. The other labs go on. */
 	| { type: 'failed'; message: string };
-
-const simulation = import('./simulation.ts');
 
 /** Labs that say goodbye are gone at once. Those that can't, because their page has crashed, are found after so many milliseconds. */
 const SWEEP_MS = 30_000;
@@ -39,34 +35,32 @@ async function sweep(): Promise<void> {
 	const alive = new Set(held.map(({ name }) => name));
 	for (const lock of labs.keys()) if (!alive.has(lock)) end(lock);
 }
-setInterval(() => void sweep(), SWEEP_MS);
 
-addEventListener('connect', (event) => {
-	const [line] = (event as MessageEvent).ports;
-	if (!line) return;
+export function shareSimulations(): void {
+	setInterval(() => void sweep(), SWEEP_MS);
+	addEventListener('connect', (event) => {
+		const [line] = (event as MessageEvent).ports;
+		if (line) greet(line);
+	});
+}
+
+function greet(line: MessagePort): void {
 	const post = (message: FromShared): void => line.postMessage(message);
 	const fail = (error: unknown): void => post({ type: 'failed', message: String(error) });
 	let own = '';
 	line.onmessage = ({ data, ports: [endpoint] }: MessageEvent<ToShared>) => {
 		if (data.type === 'ping') post({ type: 'pong' });
-		else if (data.type === 'end') {
-			end(own);
-			own = '';
-		} else if (endpoint) {
+		else if (data.type === 'end') end(own);
+		else if (endpoint) {
 			own = data.lock;
-			simulation.then((loaded) => {
-				// It may have gone again.
-				if (own) labs.set(own, begin(loaded, endpoint, fail));
-			}, fail);
+			labs.set(own, begin(endpoint, fail));
 		}
 	};
-	post({ type: 'there' });
-	simulation.then(() => post({ type: 'ready' }), fail);
-});
+	post({ type: 'ready' });
+}
 
 /** @returns ends it: nothing that it had planned happens */
 function begin(
-	{ later, simulate }: typeof Simulation,
 	endpoint: MessagePort,
 	fail: (error: unknown) => void
 ): () => void {

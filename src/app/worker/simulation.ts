@@ -1,8 +1,14 @@
 import { expose, type Endpoint } from 'comlink';
+import { measure } from '../../core/lesson/experiment/measure.ts';
+import { exportSession } from '../../core/lesson/export/export-session.ts';
+import { recordedLesson } from '../../core/lesson/record.ts';
 import { World } from '../../core/world/world.ts';
 import { Driver } from './driver.ts';
+import { LOADER } from './files/catalog.ts';
+import type { Loader } from './files/loader.ts';
+import { ReadAhead } from './files/read-ahead.ts';
 import type { Host } from './host.ts';
-import { loadMakers } from './load-makers.ts';
+import { makersOf } from './makers.ts';
 import type { ToWorker, WorkerApi } from './protocol.ts';
 import { Sender, type UseShortcut } from './shortcut.ts';
 
@@ -12,6 +18,9 @@ export const later: Host['after'] = (ms, run) => {
 	return () => clearTimeout(timer);
 };
 
+/** Calls that may set something off in the simulation. */
+const COMMANDS: ReadonlySet<string> = new Set<keyof WorkerApi>(['run', 'browse', 'fault']);
+
 /**
  * All that the worker does for a page: a driver, real time, and the ways to the page.
  * @param endpoint where the page calls it; by default, the worker is the page's own
@@ -20,21 +29,29 @@ export const later: Host['after'] = (ms, run) => {
 export function simulate(endpoint?: Endpoint, after = later): () => void {
 	let sender: Sender | undefined;
 	let stream: MessagePort | undefined;
+	// Only the built worker has one.
+	const loader = Reflect.get(globalThis, LOADER) as Loader | undefined;
+	const ahead = new ReadAhead(loader);
 
-	const driver = new Driver(loadMakers, {
-		clock: () => performance.now(),
+	const driver = new Driver((start) => ahead.begin(start).then(() => makersOf(start)), {
+		// Virtual time doesn't make up for the wait.
+		clock: () => performance.now() - (loader?.blockedMs ?? 0),
 		after,
-		post: (message) => sender?.post(message)
+		post: (message) => sender?.post(message),
+		loadFailure: () => loader?.failure
 	});
+
+	function receive(message: ToWorker | UseShortcut): void {
+		if (message.type === 'shortcut') sender?.use(message.isOpen);
+		else if (message.type === 'ack') driver.receive(message);
+		else ahead.inTurn(() => driver.receive(message), message.type === 'input' && /[\r\n\t]/.test(message.text));
+	}
 
 	const api: WorkerApi = {
 		connect(port, shortcut) {
 			stream = port;
 			sender = new Sender(port, shortcut);
-			port.onmessage = ({ data }: MessageEvent<ToWorker | UseShortcut>) => {
-				if (data.type === 'shortcut') sender?.use(data.isOpen);
-				else driver.receive(data);
-			};
+			port.onmessage = ({ data }: MessageEvent<ToWorker | UseShortcut>) => receive(data);
 		},
 		start: (start) => driver.start(start),
 		play: () => driver.play(),
@@ -51,23 +68,21 @@ export function simulate(endpoint?: Endpoint, after = later): () => void {
 		lastAct: () => driver.lastAct(),
 		recording: () => driver.recording(),
 		snapshot: () => driver.snapshot(),
-		async measure(id, parameter, run) {
-			const experiment = await import('../../core/lesson/experiment/measure.ts');
-			return experiment.measure(id, parameter, run);
-		},
-		async recordedLesson(recording, language) {
-			const lessons = await import('../../core/lesson/record.ts');
-			return lessons.recordedLesson(recording, new World(recording), language);
-		},
-		async exported(recording, form, titles) {
-			const exports = await import('../../core/lesson/export/export-session.ts');
-			return exports.exportSession(recording, (beginning) => new World(beginning), form, titles);
-		},
+		measure,
+		recordedLesson: (recording, language) => recordedLesson(recording, new World(recording), language),
+		exported: (recording, form, titles) => exportSession(recording, (beginning) => new World(beginning), form, titles),
 		hash: () => driver.hash(),
 		moment: () => driver.moment()
 	};
 
-	expose(api, endpoint);
+	const calls = Object.entries(api as unknown as Record<string, (...args: unknown[]) => unknown>).map(([name, call]) => [
+		name,
+		(...args: unknown[]) =>
+			new Promise((resolve) =>
+				ahead.inTurn(() => resolve(new Promise((result) => result(call(...args)))), COMMANDS.has(name))
+			)
+	]);
+	expose(Object.fromEntries(calls), endpoint);
 	return () => {
 		sender?.use(false);
 		stream?.close();

@@ -1,7 +1,9 @@
 /**
- * The page's first worker, begun before anything else of the page runs: a megabyte of simulation is read and compiled
- * on another processor while this one makes the page. A file of its own in the built page (nodejs/early-worker.ts).
+ * The page's first worker, begun before anything else of the page runs: the simulation is read and compiled on
+ * another processor while this one makes the page. A file of its own in the built page (nodejs/early-worker.ts).
  */
+import script from './worker.ts?worker&url';
+
 let spare: { worker: Worker; failure?: string } | undefined = begin();
 
 /** A worker that nobody has spoken to yet. @param onFailure called when it cannot be loaded, or throws */
@@ -14,7 +16,8 @@ export function takeWorker(onFailure: (message: string) => void): Worker {
 }
 
 function begin(): { worker: Worker; failure?: string } {
-	const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'swarmlab' });
+	// Only a classic worker can wait for a file in the middle of a call (files/loader.ts).
+	const worker = new Worker(script, { type: import.meta.env.DEV ? 'module' : 'classic', name: 'swarmlab' });
 	const begun: { worker: Worker; failure?: string } = { worker };
 	worker.onerror = (event) => (begun.failure = messageOf(event));
 	return begun;

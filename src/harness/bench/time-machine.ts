@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Driver } from '../../app/worker/driver.ts';
-import { loadMakers } from '../../app/worker/load-makers.ts';
+import { makersOf } from '../../app/worker/makers.ts';
 import { packSession } from '../../app/share/link-data.ts';
 import { writeLink } from '../../app/share/link.ts';
 import { createRng } from '../../core/sim/rng.ts';
@@ -64,7 +64,7 @@ function busyHour(): Recording {
 async function measure(): Promise<TimeMachineCost> {
 	const recording = busyHour();
 	const pending = new Set<NodeJS.Immediate>();
-	const driver = new Driver(loadMakers, {
+	const driver = new Driver(makersOf, {
 		clock: () => performance.now(),
 		// Nobody has to be let in between two slices, so what's spread over a learner's hour is done at once.
 		after(_ms, run) {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { packRecording } from '../../../src/app/kept/pack.ts';
 import { unpackRecording } from '../../../src/app/kept/unpack.ts';
 import { Driver } from '../../../src/app/worker/driver.ts';
-import { loadMakers } from '../../../src/app/worker/load-makers.ts';
+import { makersOf } from '../../../src/app/worker/makers.ts';
 import type { FromWorker } from '../../../src/app/worker/protocol.ts';
 import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
@@ -70,7 +70,7 @@ function live(lesson: Lesson, rng: Rng): Moment[] {
 async function reload({ stored }: Moment, lesson: Lesson): Promise<Omit<Moment, 'stored'>> {
 	const told: FromWorker[] = [];
 	const real = { now: 0 };
-	const driver = new Driver(loadMakers, {
+	const driver = new Driver(makersOf, {
 		clock: () => real.now++,
 		after(_ms, run) {
 			const timer = setImmediate(run);

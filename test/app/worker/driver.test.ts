@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
 import { Driver } from '../../../src/app/worker/driver.ts';
-import { loadMakers } from '../../../src/app/worker/load-makers.ts';
+import { makersOf } from '../../../src/app/worker/makers.ts';
 import type { FromWorker, Start, Status } from '../../../src/app/worker/protocol.ts';
 import type { Makers } from '../../../src/app/worker/world-face.ts';
 import { createWorld } from '../stand-in/world.ts';
@@ -248,7 +248,7 @@ describe('the driver of a world', () => {
 
 	it('wakes up twice a second when the page rests, and keeps its time', async () => {
 		// Real managers send heartbeats all the time.
-		desk.makers = loadMakers;
+		desk.makers = makersOf;
 		await desk.driver.start({ recording, playing: true, speed: 1 });
 		desk.driver.pause();
 		desk.driver.play();

@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
 import { Driver } from '../../../src/app/worker/driver.ts';
-import { loadMakers } from '../../../src/app/worker/load-makers.ts';
+import { makersOf } from '../../../src/app/worker/makers.ts';
 import type { Past } from '../../../src/app/worker/protocol.ts';
 import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
@@ -86,7 +86,7 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 /** Lets a driver live through a recording to its end. */
 async function replayed(play: LessonPlay, lesson: Lesson): Promise<Driver> {
 	let now = 0;
-	const driver = new Driver(loadMakers, {
+	const driver = new Driver(makersOf, {
 		clock: () => now++,
 		after(_ms, run) {
 			const timer = setImmediate(run);

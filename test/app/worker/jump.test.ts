@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { Driver } from '../../../src/app/worker/driver.ts';
-import { loadMakers } from '../../../src/app/worker/load-makers.ts';
+import { makersOf } from '../../../src/app/worker/makers.ts';
 import { findLessons, readLesson } from '../../../src/nodejs/lessons/load.ts';
 import { LessonPlay, lessonRecording } from '../../../src/nodejs/lessons/play.ts';
 
@@ -18,7 +18,7 @@ function jumpsOf({ steps }: Lesson): number[] {
 
 function createDriver(): Driver {
 	const real = { now: 0 };
-	return new Driver(loadMakers, {
+	return new Driver(makersOf, {
 		// A clock by which every look takes a millisecond: slices end in the middle of things.
 		clock: () => real.now++,
 		after: (_ms, run) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Driver } from '../../../src/app/worker/driver.ts';
-import { loadMakers } from '../../../src/app/worker/load-makers.ts';
+import { makersOf } from '../../../src/app/worker/makers.ts';
 import { createRng } from '../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
@@ -39,7 +39,7 @@ it(`goes back to ${BRANCHES} moments of ${MINUTES} minutes, and goes on from the
 	const pending = new Set<NodeJS.Immediate>();
 	const driver = new Driver(
 		async (start) => {
-			const makers = await loadMakers(start);
+			const makers = await makersOf(start);
 			return {
 				...makers,
 				world(other) {

@@ -1,0 +1,38 @@
+import type { Recording } from '../../../core/world/recording.ts';
+
+/**
+ * What the build (nodejs/worker-files) tells the worker about its files. Each function and each value of the worker has a
+ * number. They're counted through the files in order, and within a file, the functions come first.
+ */
+export interface Catalog {
+	/** The first file is the worker's own script, and has none. */
+	names: readonly string[];
+	counts: readonly (readonly [functions: number, values: number])[];
+	/** By the ID of a lesson, or by `sandboxKind`. */
+	needs: Readonly<Record<string, Needs>>;
+}
+
+/** Indexes of files. */
+export type Needs = readonly [forFirstCommand: readonly number[], forTheRest: readonly number[]];
+
+/** The global through which the files reach the loader. */
+export const LOADER = 'swarmlabFiles';
+
+/** The global with the address of the worker's script, if that isn't the worker's own location. */
+export const SCRIPT = 'swarmlabScript';
+
+const FIRST = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz$_';
+/** Keywords and the minifier's names have a small letter in this place. */
+const SECOND = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ$';
+
+/** The name of the global that holds the function or value with this number. */
+export function globalName(number: number): string {
+	const column = Math.floor(number / FIRST.length);
+	return FIRST[number % FIRST.length]! + SECOND[column % SECOND.length]! + (Math.floor(column / SECOND.length) || '');
+}
+
+/** Sandboxes of one kind need much the same. So do lessons that the build didn't know. */
+export function sandboxKind({ era, client = era, cluster }: Recording): string {
+	if (cluster.classic !== undefined) return ':classic';
+	return client.startsWith('1.') ? ':old' : ':new';
+}

@@ -1,0 +1,48 @@
+import { basename, relative, resolve } from 'node:path';
+import { normalizePath, type Plugin } from 'vite';
+import type { Catalog } from '../../app/worker/files/catalog.ts';
+import { bundled } from '../bundled.ts';
+import { readLessons } from '../site/read-lessons.ts';
+import { rehearse } from './rehearse.ts';
+import { scenariosOf } from './scenarios.ts';
+import { split } from './split.ts';
+import { takeApart, type ModuleStart } from './take-apart.ts';
+
+/**
+ * Splits the worker into files by what is used together: README.md.
+ * @param root the folder of the sources
+ * @param lessons the folder of the lessons
+ */
+export function workerFiles(root: string, lessons: string): Plugin {
+	return {
+		name: 'swarmlab-worker-files',
+		apply: 'build',
+		outputOptions: (options) => ({ ...options, codeSplitting: false, minify: false }),
+		renderChunk: {
+			order: 'post',
+			async handler(code, chunk) {
+				const program = takeApart(code, moduleStarts(code, chunk.modules, root));
+				const all = readLessons([resolve(lessons)]).lessons.map(({ lesson }) => lesson);
+				const scenarios = scenariosOf([...new Map(all.map((lesson) => [lesson.id, lesson])).values()]);
+				const { scripts, counts, needs } = split(program, scenarios, await rehearse(program, scenarios));
+				const emit = (source: string): string =>
+					basename(this.getFileName(this.emitFile({ type: 'asset', name: 'sim.js', source })));
+				const catalog: Catalog = { names: ['', ...scripts.slice(1).map(emit)], counts, needs };
+				const loader = await bundled(resolve(root, 'app/worker/files/install.ts'), {
+					lib: { formats: ['iife'], name: 'loader' }
+				});
+				return `"use strict";${loader.replace('CATALOG', () => JSON.stringify(catalog))}${scripts[0]!}`;
+			}
+		}
+	};
+}
+
+function moduleStarts(code: string, modules: Record<string, { code: string | null }>, root: string): ModuleStart[] {
+	const starts = Object.entries(modules).flatMap(([id, module]) => {
+		if (!module.code) return [];
+		const at = code.indexOf(module.code);
+		if (at < 0) throw new Error(`${id} isn't in the worker's bundle`);
+		return { path: normalizePath(relative(root, id.replace('\0', ''))), at };
+	});
+	return starts.sort((a, b) => a.at - b.at);
+}

@@ -1,0 +1,82 @@
+import { recordingOf } from '../../app/kept/lesson-worlds.ts';
+import { classicRecording, sandboxRecording } from '../../app/sandbox/start-shape.ts';
+import { sandboxKind } from '../../app/worker/files/catalog.ts';
+import type { Start } from '../../app/worker/protocol.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import type { Recording } from '../../core/world/recording.ts';
+
+/** Something that learners do. The build plays it to find out which code that takes. */
+export interface Scenario {
+	stages: Stage[];
+	/** Its key in `Catalog.needs`, if the worker requests its two stages ahead. */
+	key?: string;
+}
+
+/** A world that's started, and what's typed into its first terminal. It needs what the stages before it need, too. */
+export interface Stage {
+	start: Omit<Start, 'playing' | 'speed'>;
+	keys: readonly string[];
+	/** How much its bytes count, compared with those of one lesson. */
+	weight: number;
+}
+
+const NEW = sandboxRecording({ managers: 3, workers: 2, formed: true, era: '28.2', seed: 1 });
+const OLD = { ...NEW, era: '1.12.0-rc1' } as const;
+const unformed = (recording: Recording): Recording => ({ ...recording, cluster: { ...recording.cluster, formed: false } });
+
+const lines = (...commands: readonly string[]): string[] => commands.map((command) => `${command}\r`);
+const FIRST_COMMAND = lines('docker node ls');
+const serviceCommands = (list: 'ps' | 'tasks'): string[] =>
+	lines(
+		'docker service create --name web --replicas 2 --publish 80:80 nginx',
+		'docker service ls',
+		`docker service ${list} web`,
+		'docker service scale web=3',
+		'docker service rm web'
+	);
+
+/** Nobody should wait for a key while editing a line. What this takes is in the worker's own script. */
+const PROMPT: Scenario = {
+	stages: [NEW, OLD].map((recording) => ({
+		start: { recording: unformed(recording) },
+		keys: ['dcokre ls', '\x7f', '\x1b[D', '\x1b[C', '\x01', '\x05', '\x17', '\x1b[A', '\x15', '\x1b[200~ls\x1b[201~', '\x03'],
+		weight: 0
+	}))
+};
+
+/** The worker doesn't request these ahead. But each of them gets its code in a few files, instead of in one from each folder. */
+const SIDE_TRIPS: readonly (readonly string[])[] = [
+	[...lines('dcoker node ls', 'docker node ls x', 'docker node ls --al', 'clear'), 'doc\t', '\x03'],
+	[...lines('docker nod ls', 'docker node', 'docker --help', 'docker service create --help'), 'docker se\t\t', '\x03'],
+	lines('docker run -d --name one nginx', 'docker ps', 'docker logs one', 'docker exec one ls', 'docker rm -f one'),
+	lines('docker info', 'docker version', 'docker images', 'docker network ls', 'docker node inspect self'),
+	lines('ls', 'cd /tmp', 'echo "$PWD" > a', 'cat a | grep tmp', 'for i in 1 2; do echo $i; done')
+];
+
+/** The first one is about the prompt. */
+export function scenariosOf(lessons: readonly Lesson[]): Scenario[] {
+	const sandbox = (recording: Recording, first: readonly string[], rest: readonly string[]): Scenario => ({
+		key: sandboxKind(recording),
+		stages: [
+			{ start: { recording }, keys: first, weight: 2 },
+			{ start: { recording }, keys: rest, weight: 1 }
+		]
+	});
+	return [
+		PROMPT,
+		...lessons.map((lesson): Scenario => {
+			const start = { recording: recordingOf(lesson), lesson };
+			return {
+				key: lesson.id,
+				stages: [
+					{ start, keys: FIRST_COMMAND, weight: 1 },
+					{ start: { ...start, step: lesson.steps.length }, keys: [], weight: 1 }
+				]
+			};
+		}),
+		sandbox(NEW, FIRST_COMMAND, serviceCommands('ps')),
+		sandbox(OLD, FIRST_COMMAND, serviceCommands('tasks')),
+		sandbox(classicRecording('rc1', 1), lines('docker info'), lines('swarm create', 'docker ps')),
+		...SIDE_TRIPS.map((keys) => ({ stages: [{ start: { recording: NEW }, keys, weight: 0.3 }] }))
+	];
+}

@@ -1,0 +1,44 @@
+import { minifySync } from 'vite';
+import type { Catalog, Needs } from '../../app/worker/files/catalog.ts';
+import { groupByUse } from './group.ts';
+import { Linker } from './linker.ts';
+import type { Definition, Program } from './program.ts';
+import type { Scenario } from './scenarios.ts';
+
+/** What talks to the page is always there, so that it can say when a file is missing. */
+const ALWAYS = /^app\/worker\/|comlink/;
+
+/**
+ * Decides which files the worker has, and writes them.
+ * @param needed for each stage of each scenario
+ */
+export function split(
+	{ definitions, start }: Program,
+	scenarios: readonly Scenario[],
+	needed: readonly (readonly ReadonlySet<Definition>[])[]
+): Omit<Catalog, 'names'> & { scripts: string[] } {
+	const forPrompt = needed[0]!.at(-1)!;
+	const own = new Set(definitions.filter((definition) => ALWAYS.test(definition.module) || forPrompt.has(definition)));
+	const uses = scenarios.flatMap(({ stages }, i) =>
+		stages.map(({ weight }, stage) => ({ weight, definitions: needed[i]![stage]! }))
+	);
+	const others = definitions.filter((definition) => !own.has(definition));
+	const groups = [[...own], ...groupByUse(others, uses)];
+	const linker = new Linker(groups, minified);
+	const scripts = groups.map((_, file) => linker.file(file, file === 0 ? start : []));
+
+	function needsOf(stages: readonly ReadonlySet<Definition>[]): Needs {
+		const [first = [], all = []] = stages.map((stage) =>
+			groups.flatMap((group, file) => (file > 0 && group.some((definition) => stage.has(definition)) ? file : []))
+		);
+		return [first, all.filter((file) => !first.includes(file))];
+	}
+	const needs = scenarios.flatMap(({ key }, i) => (key === undefined ? [] : [[key, needsOf(needed[i]!)] as const]));
+	return { scripts, counts: linker.counts, needs: Object.fromEntries(needs) };
+}
+
+function minified(script: string): string {
+	const { code, errors } = minifySync('sim.js', script, { module: true });
+	if (errors[0]) throw new Error(`a file of the worker can't be minified: ${errors[0].message}`);
+	return code;
+}
