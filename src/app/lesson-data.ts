@@ -9,7 +9,13 @@ export interface SiteIndex {
 	/** Titles of the chapters. */
 	chapters: Record<Language, string>[];
 	/** In the course's order. */
-	lessons: { id: string; /** Index of its chapter, if it has one. */ chapter?: number; files: Partial<Texts> }[];
+	lessons: {
+		id: string;
+		title: Record<Language, string>;
+		/** Index of its chapter, if it has one. */
+		chapter?: number;
+		files: Partial<Texts>;
+	}[];
 	/** `CourseEntry[]` */
 	course: string;
 	/** `Term[]` */
@@ -23,6 +29,7 @@ type Texts = Record<Language, string>;
 
 interface LessonEntry {
 	id: string;
+	title: Record<Language, string>;
 	/** Its title. */
 	chapter: Record<Language, string> | undefined;
 	load: Record<Language, () => Promise<Lesson>>;
@@ -47,8 +54,9 @@ const text = typeof document === 'undefined' ? undefined : document.getElementBy
 const index = text ? (JSON.parse(text) as SiteIndex) : undefined;
 
 /** Every lesson, in the course's order. Where a translation is missing, the other language takes its place. */
-export const lessons: readonly LessonEntry[] = (index?.lessons ?? []).map(({ id, chapter, files }) => ({
+export const lessons: readonly LessonEntry[] = (index?.lessons ?? []).map(({ id, title, chapter, files }) => ({
 	id,
+	title,
 	chapter: index!.chapters[chapter ?? -1],
 	load: {
 		en: () => loadData(files.en ?? files['zh-CN']!),

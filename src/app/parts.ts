@@ -21,14 +21,14 @@ export const CHINESE_SENTENCES = new Late(async () => {
 export const MESH = new Late(() => import('./diagrams/IngressDiagram.svelte'));
 /** Diagrams as text. */
 export const TEXT_TWIN = new Late(() => import('./diagrams/TextTwin.svelte'));
-/** What each manager believes, below the Raft diagram: while the network is cut, or if somebody wants to see it. */
-export const BELIEFS = new Late(() => import('./diagrams/RaftBeliefs.svelte'));
+/** What only the large Raft diagram has: the quorum, the logs, and what each manager believes. */
+export const RAFT_DETAILS = new Late(() => import('./diagrams/raft-details.ts'));
 /** The time bar in words. */
 export const TIMELINE_TEXT = new Late(() => import('./time/TimelineText.svelte'));
 export const NODE_MENU = new Late(() => import('./bench/NodeMenu.svelte'));
 /** The lesson on paper. */
 export const PRINT = new Late(async () => {
-	const diagrams = Promise.all([MESH.request(), BELIEFS.request()]);
+	const diagrams = Promise.all([MESH.request(), RAFT_DETAILS.request()]);
 	const { default: PrintLesson } = await import('./lesson/PrintLesson.svelte');
 	await diagrams;
 	return { PrintLesson };

@@ -6,7 +6,7 @@ in a partition the sides, named, with the cut between them and what each manager
 	import type { RaftManager as Manager, RaftViewModel } from '../../core/view/raft.ts';
 	import { raftTwin } from '../../core/view/twin.ts';
 	import { WORDS } from '../../core/view/words/words.ts';
-	import { BELIEFS } from '../parts.ts';
+	import { RAFT_DETAILS } from '../parts.ts';
 	import { wholeSeconds, type DrawnProps } from './diagram-props.ts';
 	import Drawing from './Drawing.svelte';
 	import Empty from './Empty.svelte';
@@ -15,9 +15,7 @@ in a partition the sides, named, with the cut between them and what each manager
 	import { messageWay, raftPlaces } from './layout/raft-places.ts';
 	import { fit, textWidth, wrap } from './layout/text.ts';
 	import { appear, drawDown, glide, leave, translate } from './motion.ts';
-	import QuorumGauge from './QuorumGauge.svelte';
 	import RaftLink from './RaftLink.svelte';
-	import RaftLog from './RaftLog.svelte';
 	import RaftManager from './RaftManager.svelte';
 	import RaftMessages from './RaftMessages.svelte';
 	import { Stage } from './stage.svelte.ts';
@@ -39,6 +37,7 @@ in a partition the sides, named, with the cut between them and what each manager
 	let t = $derived(words.raft);
 	let moves = $derived(stage.moves(speed));
 	let peek = $derived(size === 'peek');
+	let details = $derived(peek ? undefined : RAFT_DETAILS.now);
 	let sentence = $derived(raftTwin(view, language).sentence);
 	let hasBeliefs = $derived(!peek && eachBelief && view.managers.length > 0 && view.seenBy === '');
 	let places = $derived(
@@ -181,17 +180,17 @@ in a partition the sides, named, with the cut between them and what each manager
 					</g>
 				{/each}
 			{/if}
-			{#if places.gauge}
+			{#if details && places.gauge}
 				<g transform={translate(places.gauge)}
-					><QuorumGauge
+					><details.QuorumGauge
 						quorum={view.quorum}
 						{words}
 						room={(places.log && places.log.x > 100 ? places.log.x : places.width) - places.gauge.x - 12}
 					/></g
 				>
 			{/if}
-			{#if places.log}
-				<RaftLog
+			{#if details && places.log}
+				<details.RaftLog
 					{view}
 					place={places.log}
 					{moves}
@@ -209,10 +208,7 @@ in a partition the sides, named, with the cut between them and what each manager
 				>
 			{/if}
 		</Drawing>
-		{#if hasBeliefs}
-			{@const beliefs = BELIEFS.now}
-			{#if beliefs}<beliefs.default {view} {words} now={textNow} />{/if}
-		{/if}
+		{#if details && hasBeliefs}<details.RaftBeliefs {view} {words} now={textNow} />{/if}
 	</div>
 {/if}
 

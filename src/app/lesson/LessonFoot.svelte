@@ -1,7 +1,9 @@
 <!-- @component At the foot of the lesson: back, a hint, and on to the next step; after the last one to the next lesson. -->
 <script lang="ts">
+	import { classOf, courseOf } from '../class/learner.ts';
 	import { firstClick } from '../first-click.ts';
 	import Icon from '../icons/Icon.svelte';
+	import { lessons } from '../lesson-data.ts';
 	import { useApp } from '../state.svelte.ts';
 
 	interface Props {
@@ -16,9 +18,9 @@
 	let t = $derived(app.t.step);
 	let next = $derived(app.lesson?.steps[app.step + 1]);
 	let nextLesson = $derived.by(() => {
-		const entry = app.course[app.course.findIndex(({ id }) => id === app.lesson?.id) + 1];
-		const head = entry?.languages[app.language] ?? entry?.languages.en;
-		return entry && head && { id: entry.id, title: head.title };
+		const titles = lessons.map(({ id, title }) => ({ id, title: title[app.language], chapter: null }));
+		const course = courseOf(titles, classOf(app.learner));
+		return course[course.findIndex(({ id }) => id === app.lesson?.id) + 1];
 	});
 </script>
 

@@ -50,6 +50,7 @@ export function lessonFiles(lessons: readonly ReadLesson[], course: Course): Les
 			const data = own.map((lesson) => [lesson.language, add(`${id}/${lesson.language}`, lesson)]);
 			return {
 				id,
+				title: byLanguage((language) => inLanguage(own, id, language)!.title),
 				...(chapter >= 0 && { chapter }),
 				files: Object.fromEntries(data) as Partial<Record<Language, string>>
 			};

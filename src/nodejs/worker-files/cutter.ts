@@ -1,7 +1,7 @@
 import type { ESTree } from 'vite';
+import { childrenOf, walk, type Node } from '../syntax.ts';
 import type { Definition, Piece } from './program.ts';
 
-type Node = ESTree.Node;
 type FunctionNode = ESTree.Function | ESTree.ArrowFunctionExpression;
 
 /** Characters up to which a function within a value isn't worth a place of its own. */
@@ -20,13 +20,9 @@ export class Cutter {
 		private readonly code: string,
 		program: Node
 	) {
-		const visit = (node: Node): void => {
-			for (const child of childrenOf(node)) {
-				if (child.type === 'Identifier') this.parents.set(child, node);
-				visit(child);
-			}
-		};
-		visit(program);
+		walk(program, (node, parent) => {
+			if (node.type === 'Identifier') this.parents.set(node, parent);
+		});
 	}
 
 	replace(identifiers: readonly Node[], by: Piece): void {
@@ -131,15 +127,4 @@ function isMovable(method: ESTree.MethodDefinition, type: ESTree.Class): boolean
 /** Whether it only works where it's written. */
 function isBound(node: Node): boolean {
 	return node.type === 'Super' || node.type === 'PrivateIdentifier' || childrenOf(node).some(isBound);
-}
-
-/** In the order of the code. */
-function childrenOf(node: Node): Node[] {
-	const children: Node[] = [];
-	for (const value of Object.values(node) as unknown[]) {
-		if (typeof value !== 'object') continue;
-		for (const child of Array.isArray(value) ? (value as unknown[]) : [value])
-			if (typeof child === 'object' && child !== null && 'type' in child) children.push(child as Node);
-	}
-	return children.sort((a, b) => a.start - b.start);
 }

@@ -9,10 +9,11 @@ export interface Use {
 }
 
 /** A further file costs about as much as so many characters of code: it's another request, and compresses worse. */
-const FILE_COST = Number(process.env['FC'] ?? 6000);
+const FILE_COST = 6000;
 /** Characters from which on what nobody is known to need is a file, at the end of a folder. Twice as many are one anyway. */
 const RARE_FILE = 36_000;
 
+/** What may become a file. A use that needs any of it loads all of it. */
 interface Group {
 	definitions: Definition[];
 	size: number;
@@ -23,21 +24,24 @@ interface Group {
 /** Groups definitions so that each use gets few files, with little in them that it doesn't need. The most needed come first. */
 export function groupByUse(definitions: readonly Definition[], uses: readonly Use[]): Definition[][] {
 	const alike = new Map<string, Group>();
+	const rare: Definition[] = [];
 	for (const definition of definitions) {
 		const weights = uses.map((use) => (use.definitions.has(definition) ? use.weight : 0));
+		if (sum(weights) === 0) {
+			rare.push(definition);
+			continue;
+		}
 		const group = alike.get(weights.join()) ?? { definitions: [], size: 0, weights };
 		alike.set(weights.join(), group);
 		group.definitions.push(definition);
 		group.size += sizeOf(definition.code);
 	}
-	const groups = [...alike.values()];
-	const rare = groups.find(({ weights }) => sum(weights) === 0);
 	const order = new Map(definitions.map((definition, i) => [definition, i]));
-	const needed = merged(groups.filter((group) => group !== rare))
+	const needed = merged([...alike.values()])
 		.sort((a, b) => sum(b.weights) - sum(a.weights))
 		// Neighbours in the source are alike, so they compress better together.
 		.map((group) => group.definitions.sort((a, b) => order.get(a)! - order.get(b)!));
-	return [...needed, ...byFolder(rare?.definitions ?? [])];
+	return [...needed, ...byFolder(rare)];
 }
 
 /** Merges the two groups for which that saves the most, for as long as there are any. */
@@ -54,21 +58,27 @@ function merged(given: readonly Group[]): Group[] {
 	}
 	groups.forEach(findPartner);
 	while (partners.size > 0) {
-		const [kept, { other: gone }] = [...partners].reduce((a, b) => (b[1].saved > a[1].saved ? b : a));
-		kept.definitions.push(...gone.definitions);
-		kept.size += gone.size;
-		kept.weights = kept.weights.map((weight, i) => weight || gone.weights[i]!);
-		groups.delete(gone);
-		partners.delete(gone);
+		const [one, { other }] = [...partners].reduce((a, b) => (b[1].saved > a[1].saved ? b : a));
+		for (const gone of [one, other]) {
+			groups.delete(gone);
+			partners.delete(gone);
+		}
+		const both = {
+			definitions: [...one.definitions, ...other.definitions],
+			size: one.size + other.size,
+			weights: one.weights.map((weight, i) => weight || other.weights[i]!)
+		};
+		groups.add(both);
 		for (const group of groups) {
-			const other = partners.get(group)?.other;
-			if (group === kept || other === kept || other === gone) findPartner(group);
-			else offer(group, kept);
+			const partner = partners.get(group)?.other;
+			if (group === both || partner === one || partner === other) findPartner(group);
+			else offer(group, both);
 		}
 	}
 	return [...groups];
 }
 
+/** By making one file of two. */
 function savedBy(a: Group, b: Group): number {
 	let saved = 0;
 	for (let i = 0; i < a.weights.length; i++) {

@@ -14,9 +14,13 @@ import { takeApart, type ModuleStart } from './take-apart.ts';
  * @param lessons the folder of the lessons
  */
 export function workerFiles(root: string, lessons: string): Plugin {
+	let cacheFolder = '';
 	return {
 		name: 'swarmlab-worker-files',
 		apply: 'build',
+		configResolved({ cacheDir }) {
+			cacheFolder = cacheDir;
+		},
 		outputOptions: (options) => ({ ...options, codeSplitting: false, minify: false }),
 		renderChunk: {
 			order: 'post',
@@ -24,7 +28,7 @@ export function workerFiles(root: string, lessons: string): Plugin {
 				const program = takeApart(code, moduleStarts(code, chunk.modules, root));
 				const all = readLessons([resolve(lessons)]).lessons.map(({ lesson }) => lesson);
 				const scenarios = scenariosOf([...new Map(all.map((lesson) => [lesson.id, lesson])).values()]);
-				const { scripts, counts, needs } = split(program, scenarios, await rehearse(program, scenarios));
+				const { scripts, counts, needs } = split(program, scenarios, await rehearse(program, scenarios, cacheFolder));
 				const emit = (source: string): string =>
 					basename(this.getFileName(this.emitFile({ type: 'asset', name: 'sim.js', source })));
 				const catalog: Catalog = { names: ['', ...scripts.slice(1).map(emit)], counts, needs };

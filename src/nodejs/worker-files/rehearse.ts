@@ -1,5 +1,7 @@
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { bundled } from '../bundled.ts';
 import { Linker } from './linker.ts';
@@ -8,7 +10,7 @@ import type { Definition, Program } from './program.ts';
 import type { Scenario } from './scenarios.ts';
 
 /** Plays scenarios with the worker's code. @returns for each stage of each, the definitions that were needed until its end */
-export async function rehearse({ definitions }: Program, scenarios: readonly Scenario[]): Promise<Set<Definition>[][]> {
+export async function rehearse({ definitions }: Program, scenarios: readonly Scenario[], cacheFolder: string): Promise<Set<Definition>[][]> {
 	// Nothing has a number that's in the same file as its owner.
 	const groups = [definitions.filter(({ owner }) => !owner), definitions.filter(({ owner }) => owner)];
 	const linker = new Linker(groups);
@@ -25,7 +27,22 @@ export async function rehearse({ definitions }: Program, scenarios: readonly Sce
 		scenarios
 	};
 	const player = await bundled(join(import.meta.dirname, 'play.ts'), { target: 'node20' });
-	const url = new URL(`data:text/javascript;base64,${Buffer.from(player).toString('base64')}`);
-	const [needed] = (await once(new Worker(url, { workerData, execArgv: [] }), 'message')) as [Needed];
+	const key = createHash('sha256').update(player).update(JSON.stringify(workerData)).digest('hex');
+	const needed = await cached(join(cacheFolder, 'rehearsal.txt'), key, async () => {
+		const url = new URL(`data:text/javascript;base64,${Buffer.from(player).toString('base64')}`);
+		const [result] = (await once(new Worker(url, { workerData, execArgv: [] }), 'message')) as [Needed];
+		return result;
+	});
 	return needed.map((stages) => stages.map((numbers) => new Set(numbers.map((number) => numbered[number]!))));
+}
+
+/** Playing takes longer than the rest of a build, and most changes don't concern the worker. */
+async function cached(file: string, key: string, make: () => Promise<Needed>): Promise<Needed> {
+	const known = existsSync(file) ? readFileSync(file, 'utf8') : '';
+	// The key comes last, so a file that has it is complete.
+	if (known.endsWith(key)) return JSON.parse(known.slice(0, -key.length)) as Needed;
+	const needed = await make();
+	mkdirSync(dirname(file), { recursive: true });
+	writeFileSync(file, JSON.stringify(needed) + key);
+	return needed;
 }

@@ -1,5 +1,5 @@
-import { minifySync } from 'vite';
 import type { Catalog, Needs } from '../../app/worker/files/catalog.ts';
+import { minified } from '../syntax.ts';
 import { groupByUse } from './group.ts';
 import { Linker } from './linker.ts';
 import type { Definition, Program } from './program.ts';
@@ -35,10 +35,4 @@ export function split(
 	}
 	const needs = scenarios.flatMap(({ key }, i) => (key === undefined ? [] : [[key, needsOf(needed[i]!)] as const]));
 	return { scripts, counts: linker.counts, needs: Object.fromEntries(needs) };
-}
-
-function minified(script: string): string {
-	const { code, errors } = minifySync('sim.js', script, { module: true });
-	if (errors[0]) throw new Error(`a file of the worker can't be minified: ${errors[0].message}`);
-	return code;
 }

@@ -1,9 +1,7 @@
-import { analyze, type Reference, type Variable } from 'eslint-scope';
-import { parseSync, type ESTree } from 'vite';
+import type { Reference, Variable } from 'eslint-scope';
+import { parsed, scopesOf, type Node } from '../syntax.ts';
 import { Cutter, hasStaticCode, isFunction } from './cutter.ts';
 import type { Definition, Piece, Program } from './program.ts';
-
-type Node = ESTree.Node;
 
 /** Where a module's code begins in the bundle. */
 export interface ModuleStart {
@@ -21,9 +19,8 @@ const SMALL_CONSTANT = 6;
  * they fill their tables with statements. So all values of a module or package with statements are made together, in order.
  */
 export function takeApart(code: string, modules: readonly ModuleStart[]): Program {
-	const { program, errors } = parseSync('worker.js', code, { sourceType: 'module', range: true });
-	if (errors[0]) throw new Error(`the worker's bundle can't be parsed: ${errors[0].message}`);
-	const scopes = analyze(program as never, { ecmaVersion: 2025, sourceType: 'module' });
+	const program = parsed(code);
+	const scopes = scopesOf(program);
 	const variablesOf = (statement: Node): Variable[] =>
 		scopes.getDeclaredVariables(statement as never).filter(({ scope }) => scope.type === 'module');
 	const cutter = new Cutter(code, program);

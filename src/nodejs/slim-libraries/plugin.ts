@@ -1,0 +1,50 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import type { Plugin } from 'vite';
+import { minified } from '../syntax.ts';
+import { withShortNames } from './short-names.ts';
+import { withoutUnusedMethods, withoutUnusedVariables } from './unused.ts';
+
+/** What may use xterm's members: its API, and the add-on that also uses private ones. */
+const USERS = ['@xterm/xterm/typings/xterm.d.ts', '@xterm/addon-fit/lib/addon-fit.mjs'];
+/** Methods that the language or the browser calls. */
+const CALLED = ['constructor', 'handleEvent', 'next', 'then', 'toJSON', 'toString', 'valueOf'];
+
+/**
+ * Removes what the bundler can't. xterm has long names, and helpers from VS Code that it never calls; all of its API stays. d3
+ * sets up every kind of curve, whichever is used.
+ */
+export function slimLibraries(): Plugin {
+	return {
+		name: 'swarmlab-slim-libraries',
+		apply: 'build',
+		transform: {
+			filter: { id: /[\\/]@xterm[\\/]xterm[\\/].*\.mjs$/ },
+			handler(given) {
+				const { resolve } = createRequire(import.meta.url);
+				const used = new Set([...CALLED, ...namesIn(USERS.map((file) => resolve(file)))]);
+				let code = minified(given);
+				// What's removed may have been the last to use something else.
+				for (let before = Infinity; code.length < before; ) {
+					before = code.length;
+					code = minified(withoutUnusedVariables(withoutUnusedMethods(code, used)));
+				}
+				const types = dirname(resolve('typescript'));
+				const builtIn = readdirSync(types).flatMap((file) => (/^lib\..*\.d\.ts$/.test(file) ? join(types, file) : []));
+				return { code: withShortNames(code, new Set([...used, ...namesIn(builtIn)])), map: null };
+			}
+		},
+		renderChunk: (code, { name }) => (name.startsWith('d3-') ? { code: withoutUnusedVariables(code), map: null } : null)
+	};
+}
+
+function namesIn(files: readonly string[]): string[] {
+	return files.flatMap((file) => [
+		...new Set(
+			readFileSync(file, 'utf8')
+				.replace(/\/\*[^]*?\*\//g, '')
+				.match(/[\w$]+/g)
+		)
+	]);
+}
