@@ -9,7 +9,7 @@ import { lessonPages } from './src/nodejs/lesson-pages.ts';
 import { lessons } from './src/nodejs/lessons/plugin.ts';
 import { diagramsFile } from './src/nodejs/page-files.ts';
 import { serviceWorker } from './src/nodejs/service-worker.ts';
-import { slimLibraries } from './src/nodejs/slim-libraries/plugin.ts';
+import { slimXterm } from './src/nodejs/slim-xterm/plugin.ts';
 import { workerFiles } from './src/nodejs/worker-files/plugin.ts';
 import { LongestFirst } from './test/longest-first.ts';
 
@@ -24,7 +24,7 @@ export default defineConfig({
 	plugins: [
 		lessons('lessons'),
 		earlyWorker('src'),
-		slimLibraries(),
+		slimXterm(),
 		serviceWorker('src'),
 		svelte({ configFile: false }),
 		earlyScript('src'),

@@ -1,45 +1,116 @@
-import type { ParsedScript, Statement, Word } from 'unbash';
+import type { Command, For, ParsedScript, Redirect, Statement, Word } from 'unbash';
 import type { Parsed } from './parse.ts';
+import { plainWord } from './plain-word.ts';
 
 /** Words that bash doesn't read as the name of an ordinary command. */
 const SPECIAL =
 	/^(alias|case|coproc|declare|do|done|elif|else|esac|export|fi|for|function|if|in|local|readonly|select|then|time|typeset|until|while)$/;
 const NAME = /^[\w./-]+$/;
-const ARGUMENT = /^[\w@%+=:,./-]+$/;
-/** Ends the search early: a here-document is tried again with each of its lines. */
-const NOT_PLAIN = /[^\w@%+=:,./ \t;\\\n-]/;
 /** Between two words, a backslash joins two lines. */
-const JOINT = /(?<=[ \t])\\\n/g;
+const GAP = /(?:[ \t]|(?<=[ \t])\\\n)*/y;
+/** One that a word touches may be a part of something else, as in `2>` or `a&>b`. */
+const OPERATOR = /[;&|]|(?<=[ \t])>>?/y;
 
 /**
- * What the parser makes of commands of plain words (`docker node ls`), which may have `;` between them and go on in the next
- * line; undefined for anything else. Most of what learners type is so plain that a page never loads the parser.
+ * What the parser makes of a line of plain commands (`docker node ls`), which may have `;`, `&`, `|`, `>` and `for` loops, and
+ * go on in the next line; undefined for anything else. Most of what learners type is so plain that a page never loads the parser.
  */
 export function plainCommands(source: string): Parsed | undefined {
-	if (NOT_PLAIN.test(source)) return undefined;
-	const commands: Statement[] = [];
-	let pos = 0;
-	for (const text of source.replace(JOINT, '  ').replace(/\n$/, '').split(';')) {
-		const statement = plainStatement(text, pos);
-		if (!statement) return undefined;
-		commands.push(statement);
-		pos += text.length + 1;
-	}
+	const reader = new Reader(source);
+	const commands = reader.statements();
+	if (!commands || !reader.isAtEnd()) return undefined;
 	if (source.endsWith('\\\n')) return { status: 'incomplete', until: { what: 'line' } };
 	const script: ParsedScript = { type: 'Script', pos: 0, end: source.length, shebang: undefined, commands };
 	return { status: 'complete', script, source };
 }
 
-/** @param from where the text begins in its script */
-function plainStatement(source: string, from: number): Statement | undefined {
-	const words = [...source.matchAll(/[^ \t]+/g)].map(({ 0: text, index }): Word => {
-		const pos = from + index;
-		return { type: 'Word', text, value: text, pos, end: pos + text.length };
-	});
-	const [name, ...args] = words;
-	if (!name || !NAME.test(name.text) || SPECIAL.test(name.text)) return undefined;
-	if (!args.every(({ text }) => ARGUMENT.test(text))) return undefined;
-	const place = { pos: name.pos, end: words.at(-1)!.end };
-	const command = { type: 'Command', ...place, name, prefix: [], suffix: args, args, redirects: [] } as const;
-	return { type: 'Statement', ...place, command, background: undefined };
+/** Each of its methods gives up with undefined. */
+class Reader {
+	private at = 0;
+	/** undefined: the end, or something that isn't plain. */
+	private next: Word | { type: 'Operator'; text: string; pos: number; end: number } | undefined;
+	/** Where the last token ended. */
+	private end = 0;
+
+	constructor(private readonly source: string) {
+		this.advance();
+	}
+
+	isAtEnd(): boolean {
+		return !this.next && /^\n?$/.test(this.source.slice(this.at));
+	}
+
+	statements(isInLoop = false): Statement[] | undefined {
+		const statements: Statement[] = [];
+		do {
+			const command = this.pipeline(isInLoop);
+			if (!command) return undefined;
+			const background = this.skips('&') || undefined;
+			statements.push({ type: 'Statement', pos: command.pos, end: this.end, command, background });
+			if (!background && !this.skips(';')) return isInLoop ? undefined : statements;
+		} while (this.next && !(isInLoop && this.next.text === 'done'));
+		return statements;
+	}
+
+	private pipeline(isInLoop: boolean): Statement['command'] | undefined {
+		const commands: (Command | For)[] = [];
+		do {
+			const command = !isInLoop && this.next?.text === 'for' ? this.loop() : this.command();
+			if (!command) return undefined;
+			commands.push(command);
+		} while (this.skips('|'));
+		const [first, ...others] = commands as [Command | For, ...(Command | For)[]];
+		if (others.length === 0) return first;
+		return { type: 'Pipeline', pos: first.pos, end: this.end, prefixes: [], commands, operators: others.map(() => '|') };
+	}
+
+	private loop(): For | undefined {
+		const { pos } = this.word()!;
+		const name = this.word();
+		if (!name || !/^[a-z_]\w*$/i.test(name.text) || SPECIAL.test(name.text) || !this.skips('in')) return undefined;
+		const wordlist: Word[] = [];
+		for (let word = this.word(); word; word = this.word()) wordlist.push(word);
+		const commands = wordlist.length > 0 && this.skips(';') && this.skips('do') ? this.statements(true) : undefined;
+		if (!commands || !this.skips('done')) return undefined;
+		const body = { type: 'CompoundList', pos: commands[0]!.pos, end: commands.at(-1)!.end, commands } as const;
+		return { type: 'For', pos, end: this.end, name, wordlist, body };
+	}
+
+	private command(): Command | undefined {
+		const name = this.word();
+		if (!name || !NAME.test(name.text) || SPECIAL.test(name.text)) return undefined;
+		const suffix: (Word | Redirect)[] = [];
+		for (let token = this.next; token?.type === 'Word' || token?.text.startsWith('>'); token = this.next) {
+			this.advance();
+			const target = token.type === 'Word' ? token : this.word();
+			if (!target) return undefined;
+			const operator = token.text as '>' | '>>';
+			suffix.push(
+				target === token ? target : { type: 'Redirect', pos: token.pos, end: this.end, operator, descriptor: undefined, target }
+			);
+		}
+		const args = suffix.filter((one) => one.type === 'Word');
+		const redirects = suffix.filter((one) => one.type === 'Redirect');
+		return { type: 'Command', pos: name.pos, end: this.end, name, prefix: [], suffix, args, redirects };
+	}
+
+	private word(): Word | undefined {
+		const { next } = this;
+		if (next?.type !== 'Word') return undefined;
+		this.advance();
+		return next;
+	}
+
+	private skips(text: string): boolean {
+		if (this.next?.text !== text) return false;
+		this.advance();
+		return true;
+	}
+
+	private advance(): void {
+		this.end = GAP.lastIndex = this.next?.end ?? 0;
+		const pos = (this.at = OPERATOR.lastIndex = this.end + GAP.exec(this.source)![0].length);
+		const text = OPERATOR.exec(this.source)?.[0];
+		this.next = text ? { type: 'Operator', text, pos, end: pos + text.length } : plainWord(this.source, pos);
+	}
 }

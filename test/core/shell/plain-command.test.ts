@@ -3,22 +3,15 @@ import { parseCommands } from '../../../src/core/shell/parse.ts';
 import { plainCommands } from '../../../src/core/shell/plain-command.ts';
 import { createRng } from '../../../src/core/sim/rng.ts';
 
+const FIELDS = `type pos end text value parts name prefix suffix args redirects commands command background prefixes operators
+	operator descriptor target wordlist body`.split(/\s+/);
+
 /** Everything that the shell reads of a tree, also what the parser only computes when it's asked for. */
 function read(node: unknown): unknown {
 	if (Array.isArray(node)) return node.map(read);
 	if (typeof node !== 'object' || node === null) return node;
-	const { type, pos, end, text, value, parts, name, prefix, suffix, args, redirects, commands, command, background } =
-		node as Record<string, unknown>;
-	const children = { parts, name, prefix, suffix, args, redirects, commands, command };
-	return {
-		type,
-		pos,
-		end,
-		text,
-		value,
-		background,
-		...Object.fromEntries(Object.entries(children).map(([k, v]) => [k, read(v)]))
-	};
+	const fields = FIELDS.map((name) => [name, read((node as Record<string, unknown>)[name])]);
+	return Object.fromEntries(fields);
 }
 
 const PIECES = [
@@ -89,4 +82,40 @@ test('commands of plain words have the tree that the parser makes', () => {
 	expect(
 		['docker node ls\n', 'curl -s 192.168.178.24\n', 'ls', 'cat /etc/hostname'].every((line) => plainCommands(line))
 	).toBe(true);
+});
+
+const PARTS = [
+	...['a', 'web', '-s', '1', 'x=y', 'http://', ':80', '^U', '$i', '$host_1', '{1..5}', "'a b'", '"a b"', '"$i"', '"a $i.b"'],
+	...['""', "''", '\'"$x\'', '"\'é*"', '\'\\\'', '"$"', '"$1"', '"\\""', '$', '$(a)', '${a}', '{a}', '{1..}', '"', "'", '#', '~', '*']
+];
+const MISTAKES = [';', '&', '|', '>', '>>', '&&', '||', '|&', '&>', '>&', '2>', '<', 'do', 'done', 'for', 'in', '\n', '(', '}'];
+
+test('so do quotes, variables, pipes, redirections and loops', () => {
+	const rng = createRng('less plain commands');
+	const pick = (all: readonly string[]): string => all[rng.int(all.length)]!;
+	const some = (most: number, make: () => string[], between: () => string[] = () => []): string[] =>
+		Array.from({ length: 1 + rng.int(most) }, (_, i) => [...(i > 0 ? between() : []), ...make()]).flat();
+	const word = (): string[] => [some(2, () => [pick(rng.chance(0.8) ? PARTS.slice(0, 15) : PARTS)]).join('')];
+	const command = (): string[] => [
+		pick(['curl', 'echo', './x', 'let', 'test']),
+		...some(2, () => (rng.chance(0.15) ? [pick(['>', '>>']), ...word()] : word()))
+	];
+	const list = (make: () => string[]): string[] => some(2, make, () => [pick([';', '&', '|'])]);
+	const loop = (): string[] => ['for', pick(['i', 'i', 'in', '1']), 'in', ...some(2, word), ';', 'do', ...list(command), pick([';', '&']), 'done'];
+	const counts = { For: 0, Pipeline: 0, Redirect: 0, DoubleQuoted: 0, BraceExpansion: 0, background: 0 };
+	for (let i = 0; i < 20_000; i++) {
+		const tokens = list(() => (rng.chance(0.3) ? loop() : command()));
+		if (rng.chance(0.4)) tokens.splice(rng.int(tokens.length + 1), rng.int(2), ...(rng.chance(0.8) ? [pick(MISTAKES)] : []));
+		const source = tokens.map((token) => token + pick(rng.chance(0.9) ? [' '] : ['', '', '\t', ' \\\n'])).join('') + pick(['', '\n']);
+		const plain = plainCommands(source);
+		if (!plain) continue;
+		const parsed = parseCommands(source);
+		const tree = (one: typeof parsed): string => JSON.stringify('script' in one ? read(one.script) : one);
+		const made = tree(plain);
+		expect(made, source).toBe(tree(parsed));
+		for (const name of Object.keys(counts) as (keyof typeof counts)[]) if (made.includes(`"${name}"`)) counts[name]++;
+	}
+	console.log('less plain commands', counts);
+	expect(Math.min(...Object.values(counts))).toBeGreaterThan(500);
+	expect(plainCommands('for i in {1..5}; do curl -s "http://$i" > /dev/null; done | grep \'a b\' &\n')).toBeDefined();
 });

@@ -1,4 +1,3 @@
-import { line, linkHorizontal } from 'd3';
 import type { Flight, HopLetter, IngressViewModel } from '../../../core/view/ingress.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import { along, curvePoints, type FlightWay } from './flight-ways.ts';
@@ -111,11 +110,14 @@ export function ingressPlaces(
 	};
 }
 
-const curve = linkHorizontal<{ source: [number, number]; target: [number, number] }, [number, number]>();
-const straight = line<Point>(
-	({ x }) => x,
-	({ y }) => y
-);
+const pair = (x: number, y: number): string => `${+x.toFixed(3)},${+y.toFixed(3)}`;
+const straight = (points: readonly Point[]): string => `M${points.map(({ x, y }) => pair(x, y)).join('L')}`;
+
+/** Goes on from a path that ends at `from`. It's level at both ends. */
+function curve(from: Point, to: Point): string {
+	const middle = (from.x + to.x) / 2;
+	return `C${pair(middle, from.y)},${pair(middle, to.y)},${pair(to.x, to.y)}`;
+}
 
 /** The hops a flight has made, and for one that failed the way it was on. */
 export function flightWays(places: IngressPlaces, flight: Flight, peek = false): FlightWay[] {
@@ -153,7 +155,7 @@ function firstHop(places: IngressPlaces, entry: IngressPlace): FlightWay {
 	return {
 		key: 'a',
 		letter: 'a',
-		path: curve({ source: [from.x, from.y], target: [to.x, to.y] }) ?? '',
+		path: straight([from]) + curve(from, to),
 		points,
 		letterAt: along(points, 0.5),
 		ballAt: along(points, 0.72),
@@ -213,11 +215,10 @@ function answer(places: IngressPlaces, flight: Flight, entry: IngressPlace, targ
 			? [start, { x: places.overlay.x - off, y: target.y + off }, { x: places.overlay.x - off, y: entry.y + off }, tab]
 			: [start, tab];
 	const points = [...inside, ...curvePoints(tab, { x: back, y: clientY }).slice(1)];
-	const curved = curve({ source: [tab.x, tab.y], target: [back, clientY] }) ?? '';
 	return {
 		key: 'd',
 		letter: 'd',
-		path: `${straight(inside) ?? ''}${curved.replace(/^M[^C]*/, '')}`,
+		path: straight(inside) + curve(tab, { x: back, y: clientY }),
 		points,
 		// Where the curve is too short for letters they stand inside the node.
 		letterAt: tab.x - back < 60 ? along(inside, 0.86) : along(curvePoints(tab, { x: back, y: clientY }), 0.2),
@@ -231,7 +232,7 @@ function way(letter: HopLetter, points: Point[], letterShare: number, ballShare:
 	return {
 		key: letter,
 		letter,
-		path: straight(points) ?? '',
+		path: straight(points),
 		points,
 		letterAt: along(points, letterShare),
 		ballAt: along(points, ballShare),

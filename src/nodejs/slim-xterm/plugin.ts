@@ -12,12 +12,12 @@ const USERS = ['@xterm/xterm/typings/xterm.d.ts', '@xterm/addon-fit/lib/addon-fi
 const CALLED = ['constructor', 'handleEvent', 'next', 'then', 'toJSON', 'toString', 'valueOf'];
 
 /**
- * Removes what the bundler can't. xterm has long names, and helpers from VS Code that it never calls; all of its API stays. d3
- * sets up every kind of curve, whichever is used.
+ * xterm comes as one bundle, with long names and with helpers from VS Code that it never calls. This shortens the names and
+ * removes the helpers. All of its API stays.
  */
-export function slimLibraries(): Plugin {
+export function slimXterm(): Plugin {
 	return {
-		name: 'swarmlab-slim-libraries',
+		name: 'swarmlab-slim-xterm',
 		apply: 'build',
 		transform: {
 			filter: { id: /[\\/]@xterm[\\/]xterm[\\/].*\.mjs$/ },
@@ -34,8 +34,7 @@ export function slimLibraries(): Plugin {
 				const builtIn = readdirSync(types).flatMap((file) => (/^lib\..*\.d\.ts$/.test(file) ? join(types, file) : []));
 				return { code: withShortNames(code, new Set([...used, ...namesIn(builtIn)])), map: null };
 			}
-		},
-		renderChunk: (code, { name }) => (name.startsWith('d3-') ? { code: withoutUnusedVariables(code), map: null } : null)
+		}
 	};
 }
 
