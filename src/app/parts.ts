@@ -19,6 +19,8 @@ export const CHINESE_SENTENCES = new Late(async () => {
 });
 /** The routing mesh, once there is one to draw. */
 export const MESH = new Late(() => import('./diagrams/IngressDiagram.svelte'));
+/** What only the large one has beside and below it. */
+export const MESH_DETAILS = new Late(() => import('./diagrams/mesh-details.ts'));
 /** Diagrams as text. */
 export const TEXT_TWIN = new Late(() => import('./diagrams/TextTwin.svelte'));
 /** What only the large Raft diagram has: the quorum, the logs, and what each manager believes. */
@@ -28,7 +30,7 @@ export const TIMELINE_TEXT = new Late(() => import('./time/TimelineText.svelte')
 export const NODE_MENU = new Late(() => import('./bench/NodeMenu.svelte'));
 /** The lesson on paper. */
 export const PRINT = new Late(async () => {
-	const diagrams = Promise.all([MESH.request(), RAFT_DETAILS.request()]);
+	const diagrams = Promise.all([MESH.request(), MESH_DETAILS.request(), RAFT_DETAILS.request()]);
 	const { default: PrintLesson } = await import('./lesson/PrintLesson.svelte');
 	await diagrams;
 	return { PrintLesson };
@@ -37,6 +39,7 @@ export const PRINT = new Late(async () => {
 export const LESSON_EXTRAS = new Late(() => import('./lesson/extras.ts'));
 /** Few lessons have one, and only their plots need d3's scales. */
 export const EXPERIMENT = new Late(() => import('./lesson/Experiment.svelte'));
+export const QUIZ = new Late(() => import('./lesson/quiz/Quiz.svelte'));
 /** The titles of all lessons and their steps. */
 export const COURSE = new Late(loadCourse);
 /** The start page and the contents, which show them. */

@@ -6,16 +6,15 @@ others as rows beside it. Takes an `IngressViewModel`.
 	import type { IngressViewModel } from '../../core/view/ingress.ts';
 	import { ingressTwin } from '../../core/view/twin.ts';
 	import { WORDS } from '../../core/view/words/words.ts';
+	import { MESH_DETAILS } from '../parts.ts';
 	import type { DrawnProps } from './diagram-props.ts';
 	import Drawing from './Drawing.svelte';
-	import FlightCaption from './FlightCaption.svelte';
 	import FlightLayer from './FlightLayer.svelte';
 	import Patterns from './glyphs/Patterns.svelte';
 	import { serviceLook } from './glyphs/service-look.ts';
 	import IngressClient from './IngressClient.svelte';
 	import IngressEmpty from './IngressEmpty.svelte';
 	import IngressNode from './IngressNode.svelte';
-	import IngressSide from './IngressSide.svelte';
 	import IngressTask from './IngressTask.svelte';
 	import { fewRows, fewTasks } from './layout/ingress-few.ts';
 	import { ingressPlaces, overlayNameAt } from './layout/ingress-places.ts';
@@ -36,6 +35,7 @@ others as rows beside it. Takes an `IngressViewModel`.
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.ingress);
 	let peek = $derived(size === 'peek');
+	let details = $derived(peek ? undefined : MESH_DETAILS.now);
 	let moves = $derived(stage.moves(speed));
 	let sentence = $derived(ingressTwin(view, language).sentence);
 	/** Of a large cluster, all nodes were asked for. */
@@ -170,7 +170,7 @@ others as rows beside it. Takes an `IngressViewModel`.
 					>
 				{/if}
 			</div>
-			{#if !peek}<IngressSide
+			{#if details}<details.IngressSide
 					{view}
 					shown={counts ? 0 : (flight?.n ?? 0)}
 					{words}
@@ -181,8 +181,8 @@ others as rows beside it. Takes an `IngressViewModel`.
 		{#if !peek}
 			{#if counts}
 				<p class="counts">{t.rate(view.perSecond)}</p>
-			{:else if flight}
-				<FlightCaption {flight} {hops} {words} onhops={(hops) => (stepped = { n: flight.n, hops })} />
+			{:else if flight && details}
+				<details.FlightCaption {flight} {hops} {words} onhops={(hops) => (stepped = { n: flight.n, hops })} />
 			{/if}
 		{/if}
 	</div>

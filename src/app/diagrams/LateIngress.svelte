@@ -1,7 +1,7 @@
 <!-- @component The routing mesh, whose code only loads once there is something to draw. Takes what `IngressDiagram.svelte` takes. -->
 <script lang="ts">
 	import type { ComponentProps } from 'svelte';
-	import { MESH } from '../parts.ts';
+	import { MESH, MESH_DETAILS } from '../parts.ts';
 	import type IngressDiagram from './IngressDiagram.svelte';
 	import IngressEmpty from './IngressEmpty.svelte';
 
@@ -16,6 +16,11 @@
 		onmenu,
 		onshow = () => {}
 	}: ComponentProps<typeof IngressDiagram> = $props();
+
+	// The large one needs both files, so they're requested together.
+	$effect(() => {
+		if (view.service && size !== 'peek') MESH_DETAILS.request().catch(() => {});
+	});
 </script>
 
 {#if view.rows.length === 0 || !view.service}

@@ -2,6 +2,5 @@ export { default as Dialog } from '../Dialog.svelte';
 export { default as Glossary } from './Glossary.svelte';
 export { missingRepairs, playCommands } from './play-step.ts';
 export { default as Predict } from './Predict.svelte';
-export { default as Quiz } from './quiz/Quiz.svelte';
 export { default as TermPopover } from './TermPopover.svelte';
 export { bringEnvironment, finishStep } from './walk.ts';

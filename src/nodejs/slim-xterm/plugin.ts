@@ -1,9 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
+import { namesIn, shortNames, type Judge } from '../short-names.ts';
 import { minified } from '../syntax.ts';
-import { withShortNames } from './short-names.ts';
 import { withoutUnusedMethods, withoutUnusedVariables } from './unused.ts';
 
 /** What may use xterm's members: its API, and the add-on that also uses private ones. */
@@ -30,20 +28,14 @@ export function slimXterm(): Plugin {
 					before = code.length;
 					code = minified(withoutUnusedVariables(withoutUnusedMethods(code, used)));
 				}
-				const types = dirname(resolve('typescript'));
-				const builtIn = readdirSync(types).flatMap((file) => (/^lib\..*\.d\.ts$/.test(file) ? join(types, file) : []));
-				return { code: withShortNames(code, new Set([...used, ...namesIn(builtIn)])), map: null };
+				return { code: shortNames(code, used, members)(code), map: null };
 			}
 		}
 	};
 }
 
-function namesIn(files: readonly string[]): string[] {
-	return files.flatMap((file) => [
-		...new Set(
-			readFileSync(file, 'utf8')
-				.replace(/\/\*[^]*?\*\//g, '')
-				.match(/[\w$]+/g)
-		)
-	]);
-}
+const members: Judge = (node, parent) => {
+	const isOwn = node.type === 'MemberExpression' && node.object.type === 'ThisExpression';
+	const isSet = parent.type === 'AssignmentExpression' && parent.left === node;
+	return parent.type === 'ClassBody' || (isOwn && isSet) ? 'shorten' : undefined;
+};

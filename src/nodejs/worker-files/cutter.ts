@@ -40,7 +40,7 @@ export class Cutter {
 
 	/** @param found gets the functions and methods within a value: they only see top-level names, so they can be moved */
 	expression(node: Node, owner: Definition, found: Definition[]): Piece[] {
-		if (isFunction(node)) return this.function(node);
+		if (isFunction(node)) return this.function(node, owner.kind === 'function');
 		const lift = (code: Piece[]): Definition => {
 			const definition: Definition = { name: owner.name, module: owner.module, kind: 'function', code, owner };
 			found.push(definition);
@@ -98,9 +98,12 @@ export class Cutter {
 		return by === undefined ? undefined : [by];
 	}
 
-	/** As an expression. A declaration's name is a global from now on. */
-	private function(node: FunctionNode): Piece[] {
-		return this.cut(node, (inner) => (node.type === 'FunctionDeclaration' && inner === node.id ? [] : undefined));
+	/** As an expression, and as an arrow function if it can be one. A declaration's name is a global from now on. */
+	private function(node: FunctionNode, canBeArrow = false): Piece[] {
+		if (node.type !== 'FunctionDeclaration') return this.cut(node);
+		if (!canBeArrow || node.generator || node.async || /\b(this|arguments)\b/.test(this.text(node)))
+			return this.cut(node, (inner) => (inner === node.id ? [] : undefined));
+		return ['(', ...node.params.flatMap((param) => [...this.cut(param), ',']).slice(0, -1), ')=>', ...this.cut(node.body!)];
 	}
 
 	private method(node: FunctionNode): Piece[] {

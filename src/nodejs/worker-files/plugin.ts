@@ -2,7 +2,9 @@ import { basename, relative, resolve } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 import type { Catalog } from '../../app/worker/files/catalog.ts';
 import { bundled } from '../bundled.ts';
+import { namesIn, shortNames, type Judge } from '../short-names.ts';
 import { readLessons } from '../site/read-lessons.ts';
+import { minified } from '../syntax.ts';
 import { rehearse } from './rehearse.ts';
 import { scenariosOf } from './scenarios.ts';
 import { split } from './split.ts';
@@ -28,7 +30,11 @@ export function workerFiles(root: string, lessons: string): Plugin {
 				const program = takeApart(code, moduleStarts(code, chunk.modules, root));
 				const all = readLessons([resolve(lessons)]).lessons.map(({ lesson }) => lesson);
 				const scenarios = scenariosOf([...new Map(all.map((lesson) => [lesson.id, lesson])).values()]);
-				const { scripts, counts, needs } = split(program, scenarios, await rehearse(program, scenarios, cacheFolder));
+				const [needed, shortened] = await Promise.all([
+					rehearse(program, scenarios, cacheFolder),
+					shortNames(code, namesIn([resolve(root, 'app/worker/files/loader.ts')]), methods)
+				]);
+				const { scripts, counts, needs } = split(program, scenarios, needed, (script) => shortened(minified(script)));
 				const emit = (source: string): string =>
 					basename(this.getFileName(this.emitFile({ type: 'asset', name: 'sim.js', source })));
 				const catalog: Catalog = { names: ['', ...scripts.slice(1).map(emit)], counts, needs };
@@ -40,6 +46,13 @@ export function workerFiles(root: string, lessons: string): Plugin {
 		}
 	};
 }
+
+/** Data keeps its names: it's printed, hashed and sent to the page. The methods of classes aren't. */
+const methods: Judge = (node, parent) => {
+	if (node.type === 'MethodDefinition') return node.kind === 'method' ? 'shorten' : 'keep';
+	const isSet = parent.type === 'AssignmentExpression' && parent.left === node;
+	return isSet || parent.type === 'ClassBody' || parent.type === 'ObjectExpression' ? 'keep' : undefined;
+};
 
 function moduleStarts(code: string, modules: Record<string, { code: string | null }>, root: string): ModuleStart[] {
 	const starts = Object.entries(modules).flatMap(([id, module]) => {

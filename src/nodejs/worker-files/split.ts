@@ -1,21 +1,22 @@
 import type { Catalog, Needs } from '../../app/worker/files/catalog.ts';
-import { minified } from '../syntax.ts';
 import { groupByUse } from './group.ts';
 import { Linker } from './linker.ts';
 import type { Definition, Program } from './program.ts';
 import type { Scenario } from './scenarios.ts';
 
 /** What talks to the page is always there, so that it can say when a file is missing. */
-const ALWAYS = /^app\/worker\/|comlink/;
+const ALWAYS = /^app\/worker\/(?!standby)|comlink/;
 
 /**
  * Decides which files the worker has, and writes them.
  * @param needed for each stage of each scenario
+ * @param finish makes a script small
  */
 export function split(
 	{ definitions, start }: Program,
 	scenarios: readonly Scenario[],
-	needed: readonly (readonly ReadonlySet<Definition>[])[]
+	needed: readonly (readonly ReadonlySet<Definition>[])[],
+	finish: (script: string) => string
 ): Omit<Catalog, 'names'> & { scripts: string[] } {
 	const forPrompt = needed[0]!.at(-1)!;
 	const own = new Set(definitions.filter((definition) => ALWAYS.test(definition.module) || forPrompt.has(definition)));
@@ -24,7 +25,7 @@ export function split(
 	);
 	const others = definitions.filter((definition) => !own.has(definition));
 	const groups = [[...own], ...groupByUse(others, uses)];
-	const linker = new Linker(groups, minified);
+	const linker = new Linker(groups, finish);
 	const scripts = groups.map((_, file) => linker.file(file, file === 0 ? start : []));
 
 	function needsOf(stages: readonly ReadonlySet<Definition>[]): Needs {
