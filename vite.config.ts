@@ -7,7 +7,7 @@ import { earlyWorker } from './src/nodejs/early-worker.ts';
 import { embedPages } from './src/nodejs/embed-pages.ts';
 import { lessonPages } from './src/nodejs/lesson-pages.ts';
 import { lessons } from './src/nodejs/lessons/plugin.ts';
-import { diagramsFile } from './src/nodejs/page-files.ts';
+import { laterFiles } from './src/nodejs/page-files.ts';
 import { serviceWorker } from './src/nodejs/service-worker.ts';
 import { slimXterm } from './src/nodejs/slim-xterm/plugin.ts';
 import { workerFiles } from './src/nodejs/worker-files/plugin.ts';
@@ -15,7 +15,7 @@ import { LongestFirst } from './test/longest-first.ts';
 
 /** What all parts of the page share is one file: Svelte, and what would otherwise be files of a few hundred bytes. */
 const SHARED =
-	/[\\/](node_modules[\\/]svelte[\\/]|lesson[\\/]lesson-(types|error)\.|icons[\\/](hexagon|icons|Icon)\.|app[\\/](keep|late\.svelte|lesson-data|route|copy-text|from[\\/]address|terminal[\\/]buffer-lines)\.)|vite[\\/]preload-helper/;
+	/[\\/](node_modules[\\/]svelte[\\/]|lesson[\\/]lesson-(types|error)\.|icons[\\/](hexagon|icons|Icon)\.|app[\\/](keep|parts|lesson[\\/]progress|late\.svelte|lesson-data|route|copy-text|from[\\/]address|terminal[\\/]buffer-lines)\.)|vite[\\/]preload-helper/;
 
 export default defineConfig({
 	root: 'src',
@@ -40,7 +40,7 @@ export default defineConfig({
 		// All of these browsers know it.
 		modulePreload: { polyfill: false },
 		rolldownOptions: {
-			output: { codeSplitting: { groups: [{ name: 'svelte', test: SHARED, priority: 1 }, diagramsFile('src')] } }
+			output: { codeSplitting: { groups: [{ name: 'svelte', test: SHARED, priority: 1 }, laterFiles('src')] } }
 		}
 	},
 	server: { host: '127.0.0.1', fs: { allow: ['..'] } },

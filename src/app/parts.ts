@@ -25,6 +25,8 @@ export const MESH_DETAILS = new Late(() => import('./diagrams/mesh-details.ts'))
 export const TEXT_TWIN = new Late(() => import('./diagrams/TextTwin.svelte'));
 /** What only the large Raft diagram has: the quorum, the logs, and what each manager believes. */
 export const RAFT_DETAILS = new Late(() => import('./diagrams/raft-details.ts'));
+/** The choice of whose view the diagrams show, once there are several managers. */
+export const VIEWPOINTS = new Late(() => import('./bench/viewpoints.ts'));
 /** The time bar in words. */
 export const TIMELINE_TEXT = new Late(() => import('./time/TimelineText.svelte'));
 export const NODE_MENU = new Late(() => import('./bench/NodeMenu.svelte'));

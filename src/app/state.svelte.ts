@@ -259,14 +259,12 @@ export class AppState extends Look {
 		if (same) await this.playTo(0);
 	}
 
-	/** Takes over the progress of another browser. @returns false where the text is no such file */
-	private takeProgress(text: string): boolean {
-		const known = this.keptProgress.take(text);
-		if (!known) return false;
+	/** Takes over the progress of another browser. */
+	private takeProgress(read: Readonly<Record<string, Progress>>): void {
+		const known = this.keptProgress.takeAll(read);
 		if (this.lesson && known.includes(this.lesson.id)) this.progress = this.keptProgress.of(this.lesson.id);
 		this.note = { tone: 'plain', title: this.t.contents.progressRead(known.length), text: '' };
 		this.go({ page: 'contents' });
-		return true;
 	}
 
 	/** Goes on where one left another day: with the machines as they were, or else after playing the steps before. */
@@ -424,11 +422,12 @@ export class AppState extends Look {
 	/** Opens a recording from a file; what is no recording changes nothing. */
 	async openRecording(file: File): Promise<void> {
 		const t = this.t.recording;
-		const { playedSteps, readRecording, textOfFile, whyUnreadable } = await RECORDINGS.request();
+		const { playedSteps, readProgressFile, readRecording, textOfFile, whyUnreadable } = await RECORDINGS.request();
 		let recording: Recording;
 		try {
 			const text = await textOfFile(file);
-			if (this.takeProgress(text)) return;
+			const progress = readProgressFile(text);
+			if (progress) return this.takeProgress(progress);
 			recording = readRecording(text);
 		} catch (error) {
 			this.note = {

@@ -1,34 +1,39 @@
 import { resolve } from 'node:path';
 
-/** What rolldown tells of a module. */
-interface ModuleInfo {
-	importedIds: readonly string[];
+interface Context {
+	getModuleInfo(id: string): { importedIds: readonly string[] } | null;
 }
 
-/**
- * For rolldown's `codeSplitting`: everything that comes with the diagrams is one file, except for what the page has already.
- * Parts that load later share some of it, so it would otherwise be ten files, which compress worse.
- */
-export function diagramsFile(root: string): {
-	name: (id: string, context: { getModuleInfo(id: string): ModuleInfo | null }) => string | null;
+interface Group {
+	name: (id: string, context: Context) => string | null;
+	debugName: string;
 	includeDependenciesRecursively: false;
-} {
-	let inFile: ReadonlySet<string> | undefined;
-	return {
-		name(id, context) {
-			if (!inFile) {
-				const page = importedBy('app/main.ts');
-				inFile = new Set([...importedBy('app/bench/bench.ts')].filter((module) => !page.has(module)));
-			}
-			return inFile.has(id) ? 'bench' : null;
+}
 
-			function importedBy(path: string): Set<string> {
-				const found = new Set([resolve(root, path)]);
-				for (const module of found)
-					for (const next of context.getModuleInfo(module)?.importedIds ?? []) found.add(next);
-				return found;
+/** What each of these files begins with. */
+const FILES = {
+	bench: 'app/bench/bench.ts',
+	extras: 'app/lesson/extras.ts',
+	mesh: 'app/diagrams/IngressDiagram.svelte'
+};
+
+/**
+ * For rolldown's `codeSplitting`: each of these files has all that it imports, except for what the page or a file before it has.
+ * Other parts share some of that, so each would otherwise be several files, which compress worse.
+ */
+export function laterFiles(root: string): Group {
+	let files: Map<string, string | null> | undefined;
+	function filesOfModules(context: Context): Map<string, string | null> {
+		const found = new Map<string, string | null>();
+		for (const [file, path] of [[null, 'app/main.ts'] as const, ...Object.entries(FILES)]) {
+			const modules = new Set([resolve(root, path)]);
+			for (const module of modules) {
+				if (!found.has(module)) found.set(module, file);
+				for (const next of context.getModuleInfo(module)?.importedIds ?? []) modules.add(next);
 			}
-		},
-		includeDependenciesRecursively: false
-	};
+		}
+		return found;
+	}
+	const name: Group['name'] = (id, context) => (files ??= filesOfModules(context)).get(id) ?? null;
+	return { name, debugName: 'later files', includeDependenciesRecursively: false };
 }

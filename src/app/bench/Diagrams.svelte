@@ -3,12 +3,11 @@
 	import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { taskAfter } from '../next-task.svelte.ts';
-	import { TIMELINE_TEXT } from '../parts.ts';
+	import { TIMELINE_TEXT, VIEWPOINTS } from '../parts.ts';
 	import Separator from '../Separator.svelte';
 	import Segmented from '../Segmented.svelte';
 	import type { Session } from '../session.svelte.ts';
 	import { useApp } from '../state.svelte.ts';
-	import { believedBy } from '../../core/view/believed.ts';
 	import { leastHeight } from '../diagrams/layout/raft-places.ts';
 	import { diagramComponent, type DiagramProps } from './diagram.ts';
 	import { nameOf } from './diagram-table.ts';
@@ -20,7 +19,6 @@
 	import { longPress } from './long-press.ts';
 	import { ring } from './rings.ts';
 	import { seenByOf } from './seen-by.ts';
-	import SeenBy from './SeenBy.svelte';
 	import Stopped from './Stopped.svelte';
 
 	let { session }: { session: Session } = $props();
@@ -61,11 +59,15 @@
 		void session.version;
 		return seenByOf(session.seenBy, session.cluster);
 	});
+	let viewpoints = $derived.by(() => {
+		void session.version;
+		return VIEWPOINTS.loaded ?? (session.cluster.managers().length > 1 ? VIEWPOINTS.now : undefined);
+	});
 	/** What is drawn: the facts, changed in place, or what one manager believes of them, made anew with every change. */
 	let cluster = $derived.by(() => {
-		if (seenBy.kind !== 'manager') return session.cluster;
+		if (seenBy.kind !== 'manager' || !viewpoints) return session.cluster;
 		void [session.version, session.beats];
-		return believedBy(session.cluster, seenBy.machine);
+		return viewpoints.believedBy(session.cluster, seenBy.machine);
 	});
 
 	/** Pictures are drawn in pixels. */
@@ -155,7 +157,7 @@
 		{/if}
 		<div class="tools">
 			{#if !app.touch}{@render breaking()}{/if}
-			<SeenBy {session} {seenBy} />
+			{#if viewpoints}<viewpoints.SeenBy {session} {seenBy} />{/if}
 			<button
 				class="button ghost small text"
 				class:on={app.asText}

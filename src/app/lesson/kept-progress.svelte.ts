@@ -1,6 +1,5 @@
-import { mergeProgress, readProgressFile } from '../contents/progress-file.ts';
 import { keep, kept } from '../keep.ts';
-import { isProgress, withAnswersByPrediction, withNewNames, type Progress } from './progress.ts';
+import { isProgress, mergeProgress, withAnswersByPrediction, withNewNames, type Progress } from './progress.ts';
 
 /** The progress of every lesson, as this browser keeps it. */
 export class KeptProgress {
@@ -56,15 +55,9 @@ export class KeptProgress {
 	}
 
 	/**
-	 * Takes over the progress of another browser from its file; what was reached here stays reached.
-	 * @returns IDs of the lessons it told of; undefined where the text is no such file
+	 * Takes over the progress of another browser; what was reached here stays reached.
+	 * @returns IDs of the lessons that it knows
 	 */
-	take(text: string): string[] | undefined {
-		const read = readProgressFile(text);
-		return read && this.takeAll(read);
-	}
-
-	/** @returns IDs of the lessons that it knows */
 	takeAll(read: Readonly<Record<string, Progress>>): string[] {
 		const known = Object.entries(read).filter(([lesson]) => this.lessons.includes(lesson));
 		for (const [lesson, progress] of known) this.add(lesson, progress);

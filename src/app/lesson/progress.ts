@@ -86,3 +86,32 @@ function isAnswer(value: unknown): boolean {
 	const { choice, sure } = value as { choice?: unknown; sure?: unknown };
 	return Number.isInteger(choice) && ['guess', 'fairly', 'certain'].includes(sure as string);
 }
+
+/** Nothing that was reached in either is lost; where one was and what one answered is taken from the file. */
+export function mergeProgress(mine: Progress | undefined, theirs: Progress): Progress {
+	if (!mine) return theirs;
+	const union = (a: readonly string[] = [], b: readonly string[] = []): string[] => [...new Set([...a, ...b])];
+	const done = union(mine.done, theirs.done);
+	const skipped = union(mine.skipped, theirs.skipped).filter((step) => !done.includes(step));
+	return {
+		step: theirs.step,
+		done,
+		assisted: union(mine.assisted, theirs.assisted),
+		...(skipped.length > 0 && { skipped }),
+		answers: { ...mine.answers, ...theirs.answers },
+		...merged('reached', mine, theirs, Math.min),
+		...merged('tries', mine, theirs, Math.max)
+	};
+}
+
+function merged<Key extends 'reached' | 'tries'>(
+	key: Key,
+	mine: Progress,
+	theirs: Progress,
+	choose: (a: number, b: number) => number
+): Partial<Record<Key, Record<string, number>>> {
+	const result: Record<string, number> = { ...mine[key] };
+	for (const [step, number] of Object.entries<number>(theirs[key] ?? {}))
+		result[step] = choose(result[step] ?? number, number);
+	return Object.keys(result).length > 0 ? ({ [key]: result } as Record<Key, Record<string, number>>) : {};
+}

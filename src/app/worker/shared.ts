@@ -60,10 +60,7 @@ function greet(line: MessagePort): void {
 }
 
 /** @returns ends it: nothing that it had planned happens */
-function begin(
-	endpoint: MessagePort,
-	fail: (error: unknown) => void
-): () => void {
+function begin(endpoint: MessagePort, fail: (error: unknown) => void): () => void {
 	const planned = new Set<() => void>();
 	let isOver = false;
 	const close = simulate(endpoint, (ms, run) => {

@@ -75,13 +75,15 @@ export function simulate(endpoint?: Endpoint, after = later): () => void {
 		moment: () => driver.moment()
 	};
 
-	const calls = Object.entries(api as unknown as Record<string, (...args: unknown[]) => unknown>).map(([name, call]) => [
-		name,
-		(...args: unknown[]) =>
-			new Promise((resolve) =>
-				ahead.inTurn(() => resolve(new Promise((result) => result(call(...args)))), COMMANDS.has(name))
-			)
-	]);
+	const calls = Object.entries(api as unknown as Record<string, (...args: unknown[]) => unknown>).map(
+		([name, call]) => [
+			name,
+			(...args: unknown[]) =>
+				new Promise((resolve) =>
+					ahead.inTurn(() => resolve(new Promise((result) => result(call(...args)))), COMMANDS.has(name))
+				)
+		]
+	);
 	expose(Object.fromEntries(calls), endpoint);
 	return () => {
 		sender?.use(false);

@@ -61,7 +61,14 @@ class Reader {
 		} while (this.skips('|'));
 		const [first, ...others] = commands as [Command | For, ...(Command | For)[]];
 		if (others.length === 0) return first;
-		return { type: 'Pipeline', pos: first.pos, end: this.end, prefixes: [], commands, operators: others.map(() => '|') };
+		return {
+			type: 'Pipeline',
+			pos: first.pos,
+			end: this.end,
+			prefixes: [],
+			commands,
+			operators: others.map(() => '|')
+		};
 	}
 
 	private loop(): For | undefined {
@@ -86,7 +93,9 @@ class Reader {
 			if (!target) return undefined;
 			const operator = token.text as '>' | '>>';
 			suffix.push(
-				target === token ? target : { type: 'Redirect', pos: token.pos, end: this.end, operator, descriptor: undefined, target }
+				target === token
+					? target
+					: { type: 'Redirect', pos: token.pos, end: this.end, operator, descriptor: undefined, target }
 			);
 		}
 		const args = suffix.filter((one) => one.type === 'Word');

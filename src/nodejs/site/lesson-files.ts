@@ -47,7 +47,7 @@ export function lessonFiles(lessons: readonly ReadLesson[], course: Course): Les
 		lessons: ids.map((id) => {
 			const chapter = course.chapters.findIndex((one) => one.lessons.includes(id));
 			const own = shown.filter((lesson) => lesson.id === id);
-			const data = own.map((lesson) => [lesson.language, add(`${id}/${lesson.language}`, lesson)]);
+			const data = own.map((lesson) => [lesson.language, add(`${id}/${lesson.language}`, withoutTests(lesson))]);
 			return {
 				id,
 				title: byLanguage((language) => inLanguage(own, id, language)!.title),
@@ -81,6 +81,12 @@ export function withIndex(page: string, index: SiteIndex): string {
 	const data = `<script type="application/json" id="site-index">${text}</script>`;
 	return hasIndex(page) ? page.replace(INDEX, () => data) : page.replace(/(?=<script)/, () => `${data}\n\t\t`);
 }
+
+/** The page has no use for what only `swarmlab lesson` reads. */
+const withoutTests = (lesson: Lesson): Lesson => ({
+	...lesson,
+	steps: lesson.steps.map((step) => ({ ...step, expects: [], covers: [] }))
+});
 
 /** The IDs of the lessons that are there: first those in the chapters, then any others. */
 function inOrder(course: Course, ids: readonly string[]): string[] {

@@ -24,7 +24,7 @@ export function slimXterm(): Plugin {
 				const used = new Set([...CALLED, ...namesIn(USERS.map((file) => resolve(file)))]);
 				let code = minified(given);
 				// What's removed may have been the last to use something else.
-				for (let before = Infinity; code.length < before; ) {
+				for (let before = Infinity; code.length < before;) {
 					before = code.length;
 					code = minified(withoutUnusedVariables(withoutUnusedMethods(code, used)));
 				}

@@ -28,7 +28,9 @@ export function withoutUnusedVariables(code: string): string {
 	const parts = program.body.flatMap((statement): Node[] => {
 		if (statement.type === 'VariableDeclaration') return statement.declarations;
 		if (statement.type !== 'ExpressionStatement') return [statement];
-		return statement.expression.type === 'SequenceExpression' ? statement.expression.expressions : [statement.expression];
+		return statement.expression.type === 'SequenceExpression'
+			? statement.expression.expressions
+			: [statement.expression];
 	});
 	const partAt = (identifier: unknown): Node => parts.find(({ end }) => (identifier as Node).start < end)!;
 	const needs = new Map(parts.map((part) => [part, new Set<Node>()]));

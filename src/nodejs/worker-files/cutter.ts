@@ -4,8 +4,9 @@ import type { Definition, Piece } from './program.ts';
 
 type FunctionNode = ESTree.Function | ESTree.ArrowFunctionExpression;
 
-/** Characters up to which a function within a value isn't worth a place of its own. */
-const SMALL = 90;
+/** Characters up to which these aren't worth a place of their own. */
+const SMALL_FUNCTION = 90;
+const SMALL_TEXT = 20;
 
 export const isFunction = (node: Node): node is FunctionNode =>
 	node.type === 'FunctionDeclaration' || node.type === 'FunctionExpression' || node.type === 'ArrowFunctionExpression';
@@ -16,12 +17,18 @@ export class Cutter {
 	/** By where an identifier begins. */
 	private readonly replacements = new Map<number, Piece>();
 
+	/** Strings that aren't expressions, and templates with a tag. */
+	private readonly fixed = new Set<Node>();
+
+	/** @param found gets the definitions within others */
 	constructor(
 		private readonly code: string,
-		program: Node
+		program: Node,
+		private readonly found: Definition[]
 	) {
 		walk(program, (node, parent) => {
 			if (node.type === 'Identifier') this.parents.set(node, parent);
+			if (('key' in parent && parent.key === node) || parent.type === 'TaggedTemplateExpression') this.fixed.add(node);
 		});
 	}
 
@@ -38,41 +45,41 @@ export class Cutter {
 		return parent?.type === 'ClassExpression';
 	}
 
-	/** @param found gets the functions and methods within a value: they only see top-level names, so they can be moved */
-	expression(node: Node, owner: Definition, found: Definition[]): Piece[] {
-		if (isFunction(node)) return this.function(node, owner.kind === 'function');
-		const lift = (code: Piece[]): Definition => {
-			const definition: Definition = { name: owner.name, module: owner.module, kind: 'function', code, owner };
-			found.push(definition);
-			return definition;
-		};
+	/** The code of a function or value. What can be moved out of it becomes a definition, too. */
+	expression(node: Node, owner: Definition): Piece[] {
+		if (isFunction(node)) return this.function(node, owner);
 		if (node.type === 'ClassExpression') {
 			const pieces = this.cut(node, (member) => {
-				if (member.type !== 'MethodDefinition' || !isMovable(member, node)) return undefined;
-				return [{ method: lift(this.method(member.value)), written: this.cut(member), key: this.text(member.key) }];
+				if (member.type !== 'MethodDefinition' || !isMovable(member, node)) return this.message(member, owner);
+				const { inner, written } = this.method(member, member.value, owner);
+				return [{ method: inner, written, key: this.text(member.key) }];
 			});
 			return [{ class: pieces }];
 		}
-		return this.cut(node, (inner) => {
-			const isMember = inner.type === 'Property' && (inner.method || inner.kind !== 'init');
-			if (!isMember && !isFunction(inner) && inner.type !== 'ClassExpression') return undefined;
-			const written = this.cut(inner);
-			if (inner.end - inner.start <= SMALL) return written;
-			if (isFunction(inner)) return [{ inner: lift(written), written, label: '' }];
-			if (!isMember || !inner.method || inner.computed || isBound(inner)) return written;
-			return [{ inner: lift(this.method(inner.value as FunctionNode)), written, label: `${this.text(inner.key)}:` }];
+		return this.cut(node, (part) => {
+			const isMember = part.type === 'Property' && (part.method || part.kind !== 'init');
+			if (!isMember && !isFunction(part) && part.type !== 'ClassExpression') return undefined;
+			if (part.end - part.start <= SMALL_FUNCTION) return this.cut(part);
+			if (isFunction(part)) {
+				const inner = this.within(owner, 'function');
+				inner.code = this.function(part, inner);
+				return [{ inner, written: inner.code, moved: [{ refersTo: inner }] }];
+			}
+			if (!isMember || !part.method || part.computed || isBound(part)) return this.cut(part);
+			const { inner, written } = this.method(part, part.value as FunctionNode, owner);
+			return [{ inner, written, moved: [`${this.text(part.key)}:`, { refersTo: inner }] }];
 		});
 	}
 
 	/** Declarations become assignments, because their variables are globals. */
-	statement(node: Node, owner: Definition, found: Definition[]): Piece[] {
+	statement(node: Node, owner: Definition): Piece[] {
 		if (node.type === 'ClassDeclaration') throw new Error(`${owner.module}: classes have to be expressions`);
 		if (node.type !== 'VariableDeclaration') return [...this.cut(node), ';'];
 		return node.declarations.flatMap(({ id, init }) => [
 			'(',
 			...this.cut(id),
 			'=',
-			...(init ? this.expression(init, owner, found) : ['void 0']),
+			...(init ? this.expression(init, owner) : ['void 0']),
 			');'
 		]);
 	}
@@ -99,15 +106,49 @@ export class Cutter {
 	}
 
 	/** As an expression, and as an arrow function if it can be one. A declaration's name is a global from now on. */
-	private function(node: FunctionNode, canBeArrow = false): Piece[] {
-		if (node.type !== 'FunctionDeclaration') return this.cut(node);
-		if (!canBeArrow || node.generator || node.async || /\b(this|arguments)\b/.test(this.text(node)))
-			return this.cut(node, (inner) => (inner === node.id ? [] : undefined));
-		return ['(', ...node.params.flatMap((param) => [...this.cut(param), ',']).slice(0, -1), ')=>', ...this.cut(node.body!)];
+	private function(node: FunctionNode, owner: Definition): Piece[] {
+		const name = node.type === 'FunctionDeclaration' ? node.id : undefined;
+		const cut = (part: Node): Piece[] => this.cut(part, (inner) => (inner === name ? [] : this.message(inner, owner)));
+		const isPlain = !node.generator && !node.async && !/\b(this|arguments)\b/.test(this.text(node));
+		if (!name || !isPlain || owner.kind !== 'function') return cut(node);
+		return ['(', ...node.params.flatMap((param) => [...cut(param), ',']).slice(0, -1), ')=>', ...cut(node.body!)];
 	}
 
-	private method(node: FunctionNode): Piece[] {
-		return [`${node.async ? 'async ' : ''}function${node.generator ? '*' : ''}`, ...this.cut(node)];
+	private method(member: Node, node: FunctionNode, owner: Definition): { inner: Definition; written: Piece[] } {
+		const inner = this.within(owner, 'function');
+		const body = this.function(node, inner);
+		inner.code = [`${node.async ? 'async ' : ''}function${node.generator ? '*' : ''}`, ...body];
+		return { inner, written: [this.code.slice(member.start, node.start), ...body] };
+	}
+
+	/** Much of a function is often messages for errors that don't happen. */
+	private message(node: Node, owner: Definition): Piece[] | undefined {
+		if (this.fixed.has(node)) return undefined;
+		if (node.type === 'Literal' && typeof node.value === 'string' && node.value.length > SMALL_TEXT) {
+			const inner = this.within(owner, 'value');
+			inner.code = [this.text(node)];
+			return [{ inner, written: inner.code, moved: [' ', { refersTo: inner }, ' '] }];
+		}
+		if (node.type !== 'TemplateLiteral') return undefined;
+		const texts = node.quasis.map(({ value }) => value.raw);
+		if (texts.join('').length <= SMALL_TEXT) return undefined;
+		const filled = (values: readonly Piece[][]): Piece[] => [
+			'`',
+			...texts.flatMap((text, i) => (values[i] ? [text, '${', ...values[i], '}'] : text)),
+			'`'
+		];
+		const values = node.expressions.map((value) => ['(', ...this.cut(value, (part) => this.message(part, owner)), ')']);
+		const names = values.map((_, i) => [`value${i}`]);
+		const inner = this.within(owner, 'function');
+		inner.code = [`(${names.join()})=>`, ...filled(names)];
+		const call = ['(', { refersTo: inner }, '(', ...values.flatMap((value) => [...value, ',']), '))'];
+		return [{ inner, written: filled(values), moved: call }];
+	}
+
+	private within(owner: Definition, kind: Definition['kind']): Definition {
+		const definition: Definition = { name: owner.name, module: owner.module, kind, code: [], owner };
+		this.found.push(definition);
+		return definition;
 	}
 
 	private text(node: Node): string {
@@ -124,7 +165,7 @@ export function hasStaticCode({ body }: ESTree.Class): boolean {
 
 function isMovable(method: ESTree.MethodDefinition, type: ESTree.Class): boolean {
 	const isPlain = method.kind === 'method' && !method.static && !method.computed && type.body.body.includes(method);
-	return isPlain && method.end - method.start > SMALL && !isBound(method) && !hasStaticCode(type);
+	return isPlain && method.end - method.start > SMALL_FUNCTION && !isBound(method) && !hasStaticCode(type);
 }
 
 /** Whether it only works where it's written. */

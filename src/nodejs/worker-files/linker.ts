@@ -3,7 +3,7 @@ import type { Definition, Piece } from './program.ts';
 
 /** Gives each definition its number, and writes the scripts that have them. */
 export class Linker {
-	/** In the order of their numbers. A function within a value of the same file has none. */
+	/** In the order of their numbers. One that stays within another one has none. */
 	readonly numbered: Definition[];
 	/** For each file, how many functions and values it has. */
 	readonly counts: Catalog['counts'];
@@ -34,7 +34,9 @@ export class Linker {
 	/** @param start runs at its end */
 	file(index: number, start: readonly Piece[] = []): string {
 		const definitions = this.files[index]!;
-		const codes = definitions.map(({ kind, code }) => (kind === 'value' ? `()=>(${this.write(code)})` : this.write(code)));
+		const codes = definitions.map(({ kind, code }) =>
+			kind === 'value' ? `()=>(${this.write(code)})` : this.write(code)
+		);
 		const script = this.finish(`${LOADER}.add(${index},[${codes.join(',\n')}]);${this.write(start)}`);
 		return `"use strict";${script.replace(/__global(\d+)__/g, (_, number: string) => globalName(Number(number)))}`;
 	}
@@ -51,7 +53,7 @@ export class Linker {
 		const name = (definition: Definition): string => `__global${this.numbers.get(definition)!}__`;
 		if (typeof piece === 'string') return piece;
 		if ('refersTo' in piece) return name(piece.refersTo);
-		if ('inner' in piece) return this.stays(piece.inner) ? this.write(piece.written) : piece.label + name(piece.inner);
+		if ('inner' in piece) return this.write(this.stays(piece.inner) ? piece.written : piece.moved);
 		if ('method' in piece) return this.stays(piece.method) ? this.write(piece.written) : '';
 		const moved = piece.class.flatMap((member) =>
 			typeof member === 'object' && 'method' in member && !this.stays(member.method)

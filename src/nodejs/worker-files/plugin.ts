@@ -47,11 +47,10 @@ export function workerFiles(root: string, lessons: string): Plugin {
 	};
 }
 
-/** Data keeps its names: it's printed, hashed and sent to the page. The methods of classes aren't. */
+/** Data keeps its names: it's printed, hashed, parsed and sent to the page. The methods of classes are only called. */
 const methods: Judge = (node, parent) => {
-	if (node.type === 'MethodDefinition') return node.kind === 'method' ? 'shorten' : 'keep';
-	const isSet = parent.type === 'AssignmentExpression' && parent.left === node;
-	return isSet || parent.type === 'ClassBody' || parent.type === 'ObjectExpression' ? 'keep' : undefined;
+	if (node.type === 'MethodDefinition' && node.kind === 'method') return 'shorten';
+	return parent.type === 'CallExpression' && parent.callee === node ? undefined : 'keep';
 };
 
 function moduleStarts(code: string, modules: Record<string, { code: string | null }>, root: string): ModuleStart[] {

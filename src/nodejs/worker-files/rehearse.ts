@@ -10,9 +10,14 @@ import type { Definition, Program } from './program.ts';
 import type { Scenario } from './scenarios.ts';
 
 /** Plays scenarios with the worker's code. @returns for each stage of each, the definitions that were needed until its end */
-export async function rehearse({ definitions }: Program, scenarios: readonly Scenario[], cacheFolder: string): Promise<Set<Definition>[][]> {
+export async function rehearse(
+	{ definitions }: Program,
+	scenarios: readonly Scenario[],
+	cacheFolder: string
+): Promise<Set<Definition>[][]> {
 	// Nothing has a number that's in the same file as its owner.
-	const groups = [definitions.filter(({ owner }) => !owner), definitions.filter(({ owner }) => owner)];
+	const depthOf = ({ owner }: Definition): number => (owner ? 1 + depthOf(owner) : 0);
+	const groups = [0, 1].map((file) => definitions.filter((definition) => depthOf(definition) % 2 === file));
 	const linker = new Linker(groups);
 	const { numbered, counts } = linker;
 	function numberOf(wanted: string): number {

@@ -22,7 +22,10 @@ export interface Stage {
 
 const NEW = sandboxRecording({ managers: 3, workers: 2, formed: true, era: '28.2', seed: 1 });
 const OLD = { ...NEW, era: '1.12.0-rc1' } as const;
-const unformed = (recording: Recording): Recording => ({ ...recording, cluster: { ...recording.cluster, formed: false } });
+const unformed = (recording: Recording): Recording => ({
+	...recording,
+	cluster: { ...recording.cluster, formed: false }
+});
 
 const lines = (...commands: readonly string[]): string[] => commands.map((command) => `${command}\r`);
 const FIRST_COMMAND = lines('docker node ls');
@@ -39,7 +42,19 @@ const serviceCommands = (list: 'ps' | 'tasks'): string[] =>
 const PROMPT: Scenario = {
 	stages: [NEW, OLD].map((recording) => ({
 		start: { recording: unformed(recording) },
-		keys: ['dcokre ls', '\x7f', '\x1b[D', '\x1b[C', '\x01', '\x05', '\x17', '\x1b[A', '\x15', '\x1b[200~ls\x1b[201~', '\x03'],
+		keys: [
+			'dcokre ls',
+			'\x7f',
+			'\x1b[D',
+			'\x1b[C',
+			'\x01',
+			'\x05',
+			'\x17',
+			'\x1b[A',
+			'\x15',
+			'\x1b[200~ls\x1b[201~',
+			'\x03'
+		],
 		weight: 0
 	}))
 };

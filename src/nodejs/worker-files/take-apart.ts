@@ -23,8 +23,8 @@ export function takeApart(code: string, modules: readonly ModuleStart[]): Progra
 	const scopes = scopesOf(program);
 	const variablesOf = (statement: Node): Variable[] =>
 		scopes.getDeclaredVariables(statement as never).filter(({ scope }) => scope.type === 'module');
-	const cutter = new Cutter(code, program);
 	const definitions: Definition[] = [];
+	const cutter = new Cutter(code, program, definitions);
 	const start: Piece[] = [];
 	/** Code can only be cut when all names are known. */
 	const cuts: (() => void)[] = [];
@@ -53,7 +53,7 @@ export function takeApart(code: string, modules: readonly ModuleStart[]): Progra
 		const definition = define(name, module, kind);
 		cutter.replace(places, { refersTo: definition });
 		shareName(init, definition);
-		cuts.push(() => (definition.code = cutter.expression(init, definition, definitions)));
+		cuts.push(() => (definition.code = cutter.expression(init, definition)));
 	}
 
 	function defineWithin(whole: Definition, statement: Node): void {
@@ -64,7 +64,7 @@ export function takeApart(code: string, modules: readonly ModuleStart[]): Progra
 			shareName(namedBy(statement), definition);
 			definition.code = ['(', { refersTo: whole }, ',', { refersTo: definition }, ')'];
 		}
-		cuts.push(() => whole.code.splice(-1, 0, ...cutter.statement(statement, whole, definitions)));
+		cuts.push(() => whole.code.splice(-1, 0, ...cutter.statement(statement, whole)));
 	}
 
 	for (const [module, statements] of byModule(program.body, modules)) {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { overview, type CourseLesson } from '../../../src/app/contents/overview.ts';
-import { mergeProgress, readProgressFile, writeProgressFile } from '../../../src/app/contents/progress-file.ts';
+import { readProgressFile, writeProgressFile } from '../../../src/app/contents/progress-file.ts';
+import { mergeProgress } from '../../../src/app/lesson/progress.ts';
 import type { Progress } from '../../../src/app/lesson/progress.ts';
 
 const chapter = { id: 'deep-dive', title: { en: 'Deep dive', 'zh-CN': '深入' } };

@@ -3,7 +3,8 @@ import { parseCommands } from '../../../src/core/shell/parse.ts';
 import { plainCommands } from '../../../src/core/shell/plain-command.ts';
 import { createRng } from '../../../src/core/sim/rng.ts';
 
-const FIELDS = `type pos end text value parts name prefix suffix args redirects commands command background prefixes operators
+const FIELDS =
+	`type pos end text value parts name prefix suffix args redirects commands command background prefixes operators
 	operator descriptor target wordlist body`.split(/\s+/);
 
 /** Everything that the shell reads of a tree, also what the parser only computes when it's asked for. */
@@ -85,10 +86,65 @@ test('commands of plain words have the tree that the parser makes', () => {
 });
 
 const PARTS = [
-	...['a', 'web', '-s', '1', 'x=y', 'http://', ':80', '^U', '$i', '$host_1', '{1..5}', "'a b'", '"a b"', '"$i"', '"a $i.b"'],
-	...['""', "''", '\'"$x\'', '"\'é*"', '\'\\\'', '"$"', '"$1"', '"\\""', '$', '$(a)', '${a}', '{a}', '{1..}', '"', "'", '#', '~', '*']
+	...[
+		'a',
+		'web',
+		'-s',
+		'1',
+		'x=y',
+		'http://',
+		':80',
+		'^U',
+		'$i',
+		'$host_1',
+		'{1..5}',
+		"'a b'",
+		'"a b"',
+		'"$i"',
+		'"a $i.b"'
+	],
+	...[
+		'""',
+		"''",
+		"'\"$x'",
+		'"\'é*"',
+		"'\\'",
+		'"$"',
+		'"$1"',
+		'"\\""',
+		'$',
+		'$(a)',
+		'${a}',
+		'{a}',
+		'{1..}',
+		'"',
+		"'",
+		'#',
+		'~',
+		'*'
+	]
 ];
-const MISTAKES = [';', '&', '|', '>', '>>', '&&', '||', '|&', '&>', '>&', '2>', '<', 'do', 'done', 'for', 'in', '\n', '(', '}'];
+const MISTAKES = [
+	';',
+	'&',
+	'|',
+	'>',
+	'>>',
+	'&&',
+	'||',
+	'|&',
+	'&>',
+	'>&',
+	'2>',
+	'<',
+	'do',
+	'done',
+	'for',
+	'in',
+	'\n',
+	'(',
+	'}'
+];
 
 test('so do quotes, variables, pipes, redirections and loops', () => {
 	const rng = createRng('less plain commands');
@@ -101,12 +157,25 @@ test('so do quotes, variables, pipes, redirections and loops', () => {
 		...some(2, () => (rng.chance(0.15) ? [pick(['>', '>>']), ...word()] : word()))
 	];
 	const list = (make: () => string[]): string[] => some(2, make, () => [pick([';', '&', '|'])]);
-	const loop = (): string[] => ['for', pick(['i', 'i', 'in', '1']), 'in', ...some(2, word), ';', 'do', ...list(command), pick([';', '&']), 'done'];
+	const loop = (): string[] => [
+		'for',
+		pick(['i', 'i', 'in', '1']),
+		'in',
+		...some(2, word),
+		';',
+		'do',
+		...list(command),
+		pick([';', '&']),
+		'done'
+	];
 	const counts = { For: 0, Pipeline: 0, Redirect: 0, DoubleQuoted: 0, BraceExpansion: 0, background: 0 };
 	for (let i = 0; i < 20_000; i++) {
 		const tokens = list(() => (rng.chance(0.3) ? loop() : command()));
-		if (rng.chance(0.4)) tokens.splice(rng.int(tokens.length + 1), rng.int(2), ...(rng.chance(0.8) ? [pick(MISTAKES)] : []));
-		const source = tokens.map((token) => token + pick(rng.chance(0.9) ? [' '] : ['', '', '\t', ' \\\n'])).join('') + pick(['', '\n']);
+		if (rng.chance(0.4))
+			tokens.splice(rng.int(tokens.length + 1), rng.int(2), ...(rng.chance(0.8) ? [pick(MISTAKES)] : []));
+		const source =
+			tokens.map((token) => token + pick(rng.chance(0.9) ? [' '] : ['', '', '\t', ' \\\n'])).join('') +
+			pick(['', '\n']);
 		const plain = plainCommands(source);
 		if (!plain) continue;
 		const parsed = parseCommands(source);

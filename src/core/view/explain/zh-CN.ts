@@ -1,5 +1,5 @@
 import type { Sentences } from '../explain.ts';
-import { messageInChinese } from './messages.ts';
+import { messageInChinese } from './messages-zh-CN.ts';
 import { CLASSIC_ZH_CN } from './classic-zh-CN.ts';
 import { FAULTS_ZH_CN, smallFault } from './faults-zh-CN.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from './names.ts';

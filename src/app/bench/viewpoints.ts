@@ -1,0 +1,2 @@
+export { believedBy } from '../../core/view/believed.ts';
+export { default as SeenBy } from './SeenBy.svelte';
