@@ -3,9 +3,12 @@ import type { Page } from 'playwright';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { LessonRunner } from '../../src/core/lesson/runner.ts';
+import { createRng } from '../../src/core/sim/rng.ts';
 import { isNoise, type TracedEvent } from '../../src/core/sim/trace.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
 import { World } from '../../src/core/world/world.ts';
+import { commandLine } from '../../src/harness/fuzz/command-lines.ts';
+import { createStage, type StageEra } from '../../src/harness/fuzz/stage.ts';
 import { LessonPlay } from '../../src/nodejs/lessons/play.ts';
 import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';
 import { useSite } from './site.ts';
@@ -105,7 +108,7 @@ async function liveInChromium(
 ): Promise<Life> {
 	const { hash, told, printed } = await page.evaluate(
 		async ([url, what, given, events, printedBytes]) => {
-			const worker = new Worker(url, { type: 'module' });
+			const worker = new Worker(url);
 			const { port1, port2 } = new MessageChannel();
 			const told: string[] = [];
 			const printed = new Map<string, string>();
@@ -205,6 +208,23 @@ function sandboxRecording(): Recording {
 	);
 }
 
+/** Most of these need code that no lesson does, so the built worker loads it in the middle of a command. */
+function randomCommands(era: StageEra): Recording {
+	const seed = `built worker ${era} ${process.env['SEED'] ?? ''}`;
+	const { world } = createStage(seed, era);
+	const rng = createRng(seed);
+	for (let i = 0; i < 250; i++) {
+		const line = commandLine(rng, era);
+		// These would take long, or leave nothing to type into.
+		if (/\b(while|until|yes|exit|exec|fault|poweroff|halt|shutdown|systemctl|leave)\b/.test(line)) continue;
+		for (const keys of [`\x1b[200~${line}\x1b[201~\r`, '\x03']) {
+			world.terminal('mgr1').input(keys);
+			world.sim.runUntil(world.sim.now + 700);
+		}
+	}
+	return world.recording();
+}
+
 describe('the same seed and inputs', () => {
 	let page: Page;
 	let worker = '';
@@ -220,7 +240,9 @@ describe('the same seed and inputs', () => {
 
 	it.each([
 		['the whole Pi lesson', () => recorded, lesson],
-		['a swarm under faults', sandboxRecording, undefined]
+		['a swarm under faults', sandboxRecording, undefined],
+		['random commands', () => randomCommands('28.2'), undefined],
+		['random commands of 1.12', () => randomCommands('1.12.3'), undefined]
 	] as const)('%s: twice in Node and twice in Chromium, the same to the byte', async (name, make, given) => {
 		await pageOfItsOwn();
 		const recording = make();

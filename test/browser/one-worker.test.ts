@@ -166,7 +166,7 @@ it('lives through three recordings at the same time, with the same traces as alo
 		([url, recordings]) =>
 			Promise.all(
 				recordings.map(async (recording, i) => {
-					const { port: line } = new SharedWorker(url, { type: 'module', name: 'three recordings' });
+					const { port: line } = new SharedWorker(url, { name: 'three recordings' });
 					const { port1, port2 } = new MessageChannel();
 					await new Promise((there) => (line.onmessage = there));
 					const lock = `recording ${i}`;

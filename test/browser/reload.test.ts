@@ -62,9 +62,10 @@ describe('a sandbox', () => {
 		await startSandbox(page, 1, 1);
 		let arrive = (): void => {};
 		const held = new Promise<void>((resolve) => (arrive = resolve));
-		await page.context().route(/assets\/services-/, (route) => held.then(() => route.continue()));
-		const requested = page.context().waitForEvent('request', (request) => request.url().includes('assets/services-'));
-		await page.evaluate(() => window.swarmlab.type('docker service create -d --name web nginx\r'));
+		await page.evaluate(() => window.swarmlab.run('docker node ls'));
+		await page.context().route(/assets\/sim-/, (route) => held.then(() => route.continue()));
+		const requested = page.context().waitForEvent('request', (request) => request.url().includes('assets/sim-'));
+		await page.evaluate(() => window.swarmlab.type('docker service create -d --name web --limit-memory 64M redis\r'));
 		await requested;
 		await page.evaluate(() => window.swarmlab.type('docker service scale -d web=2\r'));
 		// A slow line.

@@ -9,9 +9,9 @@ export function withoutUnusedMethods(code: string, outside: ReadonlySet<string>)
 		const text = stringOf(node);
 		if (text !== undefined) mentioned.add(text);
 		else if (node.type === 'MemberExpression' && node.property.type === 'Identifier') mentioned.add(node.property.name);
-		else if (!('key' in node) || node.key.type !== 'Identifier' || node.computed) return;
+		else if (!('key' in node) || node.key.type !== 'Identifier') return;
 		else if (parent.type === 'ObjectPattern') mentioned.add(node.key.name);
-		else if (node.type === 'MethodDefinition') methods.push([node.key.name, { ...node, text: '' }]);
+		else if (node.type === 'MethodDefinition' && !node.computed) methods.push([node.key.name, { ...node, text: '' }]);
 	});
 	return edited(
 		code,

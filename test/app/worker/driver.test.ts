@@ -16,7 +16,7 @@ class Desk {
 	posted: FromWorker[] = [];
 	wakings = 0;
 	private timers: { at: number; run: () => void }[] = [];
-	makers = standInMakers;
+	makers: (start: Start) => Makers | Promise<Makers> = standInMakers;
 	readonly driver = new Driver((start) => this.makers(start), {
 		clock: () => this.now,
 		after: (ms, run) => {
@@ -174,16 +174,25 @@ describe('the driver of a world', () => {
 		await expect(desk.driver.run('mgr1', 'ls')).rejects.toThrow('told to throw');
 	});
 
-	it('stops with the recording when a part of the simulation cannot be fetched', async () => {
-		const posted: FromWorker[] = [];
-		const driver = new Driver(() => Promise.reject(new Error('Failed to fetch')), {
-			clock: () => 0,
-			after: () => () => undefined,
-			post: (message) => posted.push(message)
-		});
-		expect(await driver.start({ recording, playing: true, speed: 1 })).toEqual([]);
-		expect(posted.at(-1)).toMatchObject({ type: 'stopped', stopped: { message: 'Error: Failed to fetch', recording } });
-	});
+	it.each(['ls\r', 'throw\r'])(
+		'stops when a file is missing, whatever the simulation makes of it: %j',
+		async (text) => {
+			const posted: FromWorker[] = [];
+			const world = createWorld(recording);
+			const failure = new Error('Failed to fetch');
+			const driver = new Driver(() => ({ world: () => world, lesson: () => undefined }), {
+				clock: () => 0,
+				after: () => () => undefined,
+				post: (message) => posted.push(message),
+				loadFailure: () => (world.inputs.length > 0 ? failure : undefined)
+			});
+			await driver.start({ recording, playing: false, speed: 1 });
+			driver.receive({ type: 'input', machine: 'mgr1', text });
+			expect(posted.filter(({ type }) => type === 'stopped')).toMatchObject([
+				{ stopped: { message: 'Error: Failed to fetch', recording: { inputs: [{ data: text }] } } }
+			]);
+		}
+	);
 
 	it('makes only the world of the last start, however long the one before takes to fetch', async () => {
 		let arrive = (): void => undefined;

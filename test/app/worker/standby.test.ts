@@ -39,7 +39,7 @@ it(`goes back to ${BRANCHES} moments of ${MINUTES} minutes, and goes on from the
 	const pending = new Set<NodeJS.Immediate>();
 	const driver = new Driver(
 		async (start) => {
-			const makers = await makersOf(start);
+			const makers = makersOf(start);
 			return {
 				...makers,
 				world(other) {
@@ -65,8 +65,6 @@ it(`goes back to ${BRANCHES} moments of ${MINUTES} minutes, and goes on from the
 		}
 	);
 	const settled = async (): Promise<void> => {
-		// Its own file is loaded first.
-		await import('../../../src/app/worker/standby.ts');
 		do await new Promise((resolve) => void setImmediate(resolve));
 		while (pending.size > 0);
 	};

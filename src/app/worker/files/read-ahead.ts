@@ -3,8 +3,8 @@ import { sandboxKind, type Needs } from './catalog.ts';
 import type { Loader } from './loader.ts';
 
 /**
- * Requests the files that a simulation is likely to need, all at once: at its start those for the first command, and after that
- * command the rest. What might need them waits until they're there, or it would request them again, one by one.
+ * Requests the files that a simulation is likely to need: at its start those for the first command, and then the rest. Commands
+ * wait for files that are on their way, or they would request them again, one by one.
  */
 export class ReadAhead {
 	private coming: Promise<unknown> | undefined;
@@ -22,7 +22,9 @@ export class ReadAhead {
 		const hasPast = step > 0 || inputs.length > 0;
 		this.rest = rest;
 		this.request(hasPast ? [...first, ...rest] : first);
-		if (hasPast || cluster.formed || cluster.classic !== undefined) await this.coming;
+		const { coming } = this;
+		if (!coming) this.requestRest();
+		if (hasPast || cluster.formed || cluster.classic !== undefined) await coming;
 	}
 
 	/**
@@ -37,17 +39,23 @@ export class ReadAhead {
 		for (let next = this.waiting[0]; next && !(next.isCommand && this.coming); next = this.waiting[0]) {
 			this.waiting.shift();
 			next.act();
-			if (!next.isCommand) continue;
-			this.request(this.rest);
-			this.rest = [];
+			if (next.isCommand) this.requestRest();
 		}
+	}
+
+	private requestRest(): void {
+		const { rest } = this;
+		this.rest = [];
+		this.request(rest);
 	}
 
 	private request(files: readonly number[]): void {
 		const coming = this.loader?.loadAhead(files)?.then(() => {
 			if (this.coming !== coming) return;
 			this.coming = undefined;
+			// A command that's waiting already needn't wait for the rest, too.
 			this.goOn();
+			this.requestRest();
 		});
 		this.coming = coming ?? this.coming;
 	}

@@ -1,0 +1,65 @@
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { en } from '../../src/app/i18n/en.ts';
+import { prompted, shows, startSandbox, textOf, useSite } from './site.ts';
+
+const site = useSite();
+const FILES = /assets\/sim-/;
+const requestedFiles = (): string[] => site.served.requested.filter((path) => FILES.test(path));
+const type = (page: Page, line: string): Promise<void> =>
+	page.evaluate((keys) => window.swarmlab.type(keys), `${line}\r`);
+
+/** A sandbox that has all the files which are requested ahead. */
+async function openSandbox(): Promise<Page> {
+	const page = await site.open('#/sandbox');
+	await startSandbox(page, 1, 1);
+	await page.evaluate(async () => {
+		await window.swarmlab.run('docker node ls');
+		await window.swarmlab.run('docker service ls');
+	});
+	return page;
+}
+
+describe("the worker's files", () => {
+	it('are each requested once, even if the first commands come before them', async () => {
+		site.served.requested.length = 0;
+		const page = await site.open('#/');
+		let arrive = (): void => {};
+		const held = new Promise<void>((resolve) => (arrive = resolve));
+		await page.context().route(FILES, (route) => held.then(() => route.continue()));
+		await page.goto(`${site.origin}/first-swarm.html`);
+		await page.evaluate(() => window.swarmlab.ready);
+		await prompted(page, 'mgr1');
+		await type(page, 'docker node ls');
+		await type(page, 'docker swarm init --advertise-addr 10.0.0.1');
+		arrive();
+		await shows(page, 'mgr1', /not a swarm manager[^]*Swarm initialized/);
+		expect(requestedFiles().length).toBeGreaterThan(3);
+		expect(requestedFiles()).toEqual([...new Set(requestedFiles())]);
+	});
+
+	it('are requested once more if the connection breaks off for a moment', async () => {
+		const page = await openSandbox();
+		let refused = 0;
+		await page.context().route(FILES, (route) => (refused++, route.abort()), { times: 1 });
+		await type(page, "echo 20 | awk '{ print $1 * 21 }'");
+		await shows(page, 'mgr1', '420');
+		expect(refused).toBe(1);
+		site.complaints = site.complaints.filter((complaint) => !complaint.includes('ERR_FAILED'));
+	});
+
+	it('stop the simulation if one stays away, and the learner can go on when it is back', async () => {
+		const page = await openSandbox();
+		await page.context().route(FILES, (route) => route.abort());
+		await type(page, "echo 20 | awk '{ print $1 * 21 }'");
+		await page.getByText("Couldn't load a part of the simulation. Check your connection").waitFor();
+		const download = page.waitForEvent('download');
+		await page.getByRole('alert').getByRole('button', { name: en.stopped.save }).click();
+		expect(await textOf(await download)).toContain('awk');
+		await page.context().unroute(FILES);
+		await page.getByRole('button', { name: en.stopped.replay }).click();
+		await type(page, "echo 30 | awk '{ print $1 * 21 }'");
+		await shows(page, 'mgr1', '630');
+		site.complaints = site.complaints.filter((complaint) => !complaint.includes('ERR_FAILED'));
+	});
+});
