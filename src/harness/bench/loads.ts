@@ -5,14 +5,15 @@ import { UsageError } from '../../nodejs/arguments.ts';
 import { KEEP_NAMES } from '../static-site.ts';
 import { median } from './figures.ts';
 import { FAST, hostOver, SLOW, type Host } from './slow-host.ts';
+import { showWholeLesson, withoutOffline } from './whole-lesson.ts';
 
 /**
  * What is opened: two lessons, each by its own page and by its address on the start page, a sandbox with five machines, and a
  * page that has nothing but a terminal and a worker.
  */
 const OPENED = [
-	{ name: 'Pi lesson', address: 'pi-swarm-mode.html', command: 'docker swarm init', last: 'back' },
-	{ name: 'first lesson', address: 'first-swarm.html', command: 'docker swarm init', last: 'back' },
+	{ name: 'Pi lesson', address: 'pi-swarm-mode.html', command: 'docker swarm init', isWhole: true },
+	{ name: 'first lesson', address: 'first-swarm.html', command: 'docker swarm init', isWhole: true },
 	{ name: 'Pi, by #', address: '#/lesson/pi-swarm-mode', command: 'docker swarm init' },
 	{ name: 'first, by #', address: '#/lesson/first-swarm', command: 'docker swarm init' },
 	{ name: 'sandbox of 5', address: '#/sandbox', command: 'docker service ls' },
@@ -105,7 +106,7 @@ export async function pageLoads(
 			usable: both(({ usable }) => usable),
 			bytes: of('slow', ({ bytes }) => bytes),
 			firstSwarm: opened.command && of('fast', ({ firstSwarm }) => firstSwarm),
-			whole: 'last' in opened ? of('fast', ({ whole }) => whole) : undefined,
+			whole: 'isWhole' in opened ? of('fast', ({ whole }) => whole) : undefined,
 			longest: both(({ longest }) => longest),
 			command: opened.command && both(({ command }) => command),
 			key: both(({ key }) => key),
@@ -137,10 +138,7 @@ async function load(
 	const page = await context.newPage();
 	await page.addInitScript(KEEP_NAMES);
 	await page.addInitScript(watch);
-	// The page would store the whole site while it's being measured.
-	await page.addInitScript(() => {
-		if ('serviceWorker' in navigator) navigator.serviceWorker.register = () => new Promise(() => {});
-	});
+	await withoutOffline(page);
 	const system = await browser.newBrowserCDPSession();
 	await sleep(SETTLE_MS);
 	const restore = isSlow ? await slowDown(system) : () => undefined;
@@ -165,8 +163,8 @@ async function load(
 		const firstSwarm = bytes + host.sent();
 		const key = (await measureKeys(page, 'terminal')) - (await measureKeys(page, 'field'));
 		const idle = measuresIdle && (await idleShares(page, system));
-		if ('last' in opened && !isSlow) {
-			await page.evaluate((step) => window.swarmlab.goto(step), opened.last);
+		if ('isWhole' in opened && !isSlow) {
+			await showWholeLesson(page, host.directory);
 			await sleep(500);
 			await host.rest();
 		}

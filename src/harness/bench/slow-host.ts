@@ -5,6 +5,7 @@ import { extname, join, normalize } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { TYPES } from '../static-site.ts';
+import { FOR_OFFLINE } from './whole-lesson.ts';
 
 /** A connection as the table in bench.ts has it: what everything that's downloaded shares. */
 export interface Line {
@@ -19,6 +20,7 @@ export const SLOW: Line = { latencyMs: 150, bytesPerMs: 200 };
 
 export interface Host {
 	origin: string;
+	directory: string;
 	/** Bytes sent since the last call, compressed. @param until only up to then, in milliseconds since 1970 */
 	sent(until?: number): number;
 	/** Settles when nothing has been sent for half a second. */
@@ -59,13 +61,14 @@ export async function hostOver(directory: string, line: Line): Promise<Host> {
 		freeAt = Math.max(freeAt, begin) + (line.bytesPerMs === 0 ? 0 : content.length / line.bytesPerMs);
 		setTimeout(() => {
 			sentAt = performance.now();
-			sent.push({ at: Date.now(), bytes: content.length });
+			if (!FOR_OFFLINE.test(path)) sent.push({ at: Date.now(), bytes: content.length });
 			response.writeHead(200, { 'cache-control': 'no-store', ...encoding }).end(content);
 		}, freeAt - performance.now());
 	}).listen(0, '127.0.0.1');
 	await new Promise((listening) => server.once('listening', listening));
 	return {
 		origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+		directory,
 		sent(until = Infinity) {
 			const counted = sent.filter(({ at }) => at <= until);
 			sent = sent.filter(({ at }) => at > until);

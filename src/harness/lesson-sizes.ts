@@ -1,0 +1,70 @@
+/** The second half of `npm run size`: what a browser downloads for each whole lesson, in English and with an empty cache. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
+import type { Browser } from 'playwright';
+import { FOR_OFFLINE, showWholeLesson, withoutOffline } from './bench/whole-lesson.ts';
+import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
+
+const DIST = process.env['SWARMLAB_DIST'] ?? 'dist';
+/** The lessons that the bench measures, too. */
+const YARDSTICKS = ['first-swarm', 'pi-swarm-mode'];
+const budgetOf = (lesson: string): Size => ({ gzip: YARDSTICKS.includes(lesson) ? 500_000 : 570_000, brotli: 500_000 });
+/** Milliseconds without a request, after which a page has all that it wants. */
+const QUIET_MS = 400;
+
+interface Size {
+	gzip: number;
+	brotli: number;
+}
+
+async function requestsOf(browser: Browser, lesson: string): Promise<string[]> {
+	const site = await serveStatic(DIST);
+	const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+	await page.addInitScript(KEEP_NAMES);
+	await withoutOffline(page);
+	await page.goto(`${site.origin}/${lesson}.html`);
+	await page.waitForSelector('.xterm-rows');
+	await showWholeLesson(page, DIST);
+	for (let count = 0; count < site.requested.length; await sleep(QUIET_MS)) count = site.requested.length;
+	await page.close();
+	site.close();
+	// The host of these tests allows no cache, so a browser may request the same file again.
+	return [...new Set(site.requested)].filter((path) => !FOR_OFFLINE.test(path));
+}
+
+const sizes = new Map<string, Size>();
+
+function sizeOf(path: string): Size {
+	const known = sizes.get(path);
+	if (known) return known;
+	const content = readFileSync(join(DIST, path));
+	// Fonts are compressed already.
+	const gzip = Math.min(content.length, gzipSync(content, { level: 9 }).length);
+	const size = { gzip, brotli: Math.min(content.length, brotliCompressSync(content).length) };
+	sizes.set(path, size);
+	return size;
+}
+
+const lessons = readdirSync(join(DIST, 'lessons'), { withFileTypes: true }).flatMap((entry) =>
+	entry.isDirectory() ? entry.name : []
+);
+const browser = await launchChromium();
+const row = (first: string, ...cells: string[]): string =>
+	first.padEnd(24) + cells.map((cell) => cell.padStart(16)).join('');
+console.log(row('  a whole lesson, kB', 'gzip', 'Brotli', 'files'));
+let tooLarge = 0;
+for (const lesson of lessons) {
+	const requests = await requestsOf(browser, lesson);
+	const cells = (['gzip', 'brotli'] as const).map((form) => {
+		const bytes = requests.reduce((sum, path) => sum + sizeOf(path)[form], 0);
+		const most = budgetOf(lesson)[form];
+		if (bytes > most) tooLarge++;
+		return `${(bytes / 1000).toFixed(1)} ${bytes > most ? '>' : 'of'} ${most / 1000}`;
+	});
+	console.log(row(`  ${lesson}`, ...cells, String(requests.length)));
+}
+await browser.close();
+console.log(`\n  ${lessons.length} lessons, ${tooLarge} budgets exceeded`);
+if (tooLarge > 0 || !YARDSTICKS.every((lesson) => lessons.includes(lesson))) process.exitCode = 1;
