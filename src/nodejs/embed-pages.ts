@@ -8,7 +8,7 @@ import { findLessons, readLesson } from './lessons/load.ts';
 type Bundle = Rolldown.OutputBundle;
 type Target = string | string[] | false;
 
-/** Parts of the page that a running embed loads right away, and files of the worker up to its first prompt. */
+/** Parts of the page that a running embed loads right away. */
 const PARTS = [
 	'app/main.ts',
 	'app/terminal/live-screens.ts',
@@ -17,7 +17,7 @@ const PARTS = [
 	'app/bench/bench.ts',
 	'app/lesson/extras.ts'
 ];
-const WORKER_FILES = /^assets\/(worker|rolldown-runtime|simulation|shell|swarm|docker-base|docker|runner)-[^/]*\.js$/;
+const WORKER = /^assets\/worker-[^/]*\.js$/;
 /** The others only load for rare characters. */
 const FIRST_FONTS = /^assets\/mono-[^/]*\.woff2$/;
 
@@ -51,9 +51,9 @@ export function embedPages(folder: string, address: string | undefined): Plugin 
 	};
 }
 
-/** What a running embed loads, except for its lesson. */
+/** What a running embed loads, except for its lesson and the worker's files for it. */
 function kilobytes(bundle: Bundle): number {
-	const files = new Set(Object.keys(bundle).filter((name) => WORKER_FILES.test(name) || FIRST_FONTS.test(name)));
+	const files = new Set(Object.keys(bundle).filter((name) => WORKER.test(name) || FIRST_FONTS.test(name)));
 	const add = (name: string): void => {
 		const file = bundle[name];
 		if (!file || files.has(name)) return;

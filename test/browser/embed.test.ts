@@ -243,6 +243,8 @@ describe('a running lesson', () => {
 		await startButton().click();
 		const frame = await frameOf();
 		await frame.waitForSelector('#diagram svg');
+		// The second one waits for the last files that the worker requests by itself.
+		for (let i = 0; i < 2; i++) await frame.evaluate(() => window.swarmlab.run('docker node ls'));
 		const files = new Set(lab.requested.filter((path) => /^\/(assets|lessons)\//.test(path)));
 		const sizes = [...files].map((path) => gzipSync(readFileSync(join(DIST, path))).length);
 		const loaded = sizes.reduce((sum, size) => sum + size, 0) / 1000;

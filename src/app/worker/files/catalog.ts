@@ -36,3 +36,7 @@ export function sandboxKind({ era, client = era, cluster }: Recording): string {
 	if (cluster.classic !== undefined) return ':classic';
 	return client.startsWith('1.') ? ':old' : ':new';
 }
+
+export function needsOf({ needs }: Catalog, recording: Recording): Needs {
+	return needs[Object.hasOwn(needs, recording.lesson) ? recording.lesson : sandboxKind(recording)]!;
+}

@@ -1,5 +1,5 @@
 import type { Start } from '../protocol.ts';
-import { sandboxKind, type Needs } from './catalog.ts';
+import { needsOf, type Needs } from './catalog.ts';
 import type { Loader } from './loader.ts';
 
 /**
@@ -16,9 +16,8 @@ export class ReadAhead {
 	/** @returns settles when its world can begin */
 	async begin({ recording, step = 0 }: Start): Promise<void> {
 		if (!this.loader) return;
-		const { needs } = this.loader.catalog;
-		const { lesson, cluster, inputs } = recording;
-		const [first, rest] = needs[Object.hasOwn(needs, lesson) ? lesson : sandboxKind(recording)]!;
+		const { cluster, inputs } = recording;
+		const [first, rest] = needsOf(this.loader.catalog, recording);
 		const hasPast = step > 0 || inputs.length > 0;
 		this.rest = rest;
 		this.request(hasPast ? [...first, ...rest] : first);
