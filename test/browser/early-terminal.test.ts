@@ -30,7 +30,7 @@ beforeAll(async () => {
 		};
 		if (path === '/blank')
 			response.writeHead(200, { 'content-type': 'text/html' }).end('<link rel="icon" href="data:,">');
-		else if (path.includes('/simulation-')) void released.then(answer);
+		else if (path.includes('/worker-')) void released.then(answer);
 		else answer();
 	}).listen(0, '127.0.0.1');
 	await new Promise((listening) => server.once('listening', listening));

@@ -16,8 +16,8 @@ export function takeWorker(onFailure: (message: string) => void): Worker {
 }
 
 function begin(): { worker: Worker; failure?: string } {
-	// Only a classic worker can wait for a file in the middle of a call (files/loader.ts).
-	const worker = new Worker(script, { type: import.meta.env.DEV ? 'module' : 'classic', name: 'swarmlab' });
+	// Only a classic worker can wait for a file in the middle of a call (files/loader.ts). Vite's own server has modules.
+	const worker = new Worker(script, { type: import.meta.hot ? 'module' : 'classic', name: 'swarmlab' });
 	const begun: { worker: Worker; failure?: string } = { worker };
 	worker.onerror = (event) => (begun.failure = messageOf(event));
 	return begun;
