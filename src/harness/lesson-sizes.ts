@@ -30,8 +30,9 @@ async function requestsOf(browser: Browser, lesson: string): Promise<string[]> {
 	for (let count = 0; count < site.requested.length; await sleep(QUIET_MS)) count = site.requested.length;
 	await page.close();
 	site.close();
-	// The host of these tests allows no cache, so a browser may request the same file again.
-	return [...new Set(site.requested)].filter((path) => !FOR_OFFLINE.test(path));
+	// This host allows no cache, so a file that's requested twice counts twice. Chromium requests the icon for each step.
+	const isAgain = (path: string, i: number): boolean => path.includes('favicon') && site.requested.indexOf(path) < i;
+	return site.requested.filter((path, i) => !FOR_OFFLINE.test(path) && !isAgain(path, i));
 }
 
 const sizes = new Map<string, Size>();

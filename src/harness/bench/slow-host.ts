@@ -62,7 +62,9 @@ export async function hostOver(directory: string, line: Line): Promise<Host> {
 		setTimeout(() => {
 			sentAt = performance.now();
 			if (!FOR_OFFLINE.test(path)) sent.push({ at: Date.now(), bytes: content.length });
-			response.writeHead(200, { 'cache-control': 'no-store', ...encoding }).end(content);
+			// Chromium would request the icon again for each step.
+			const cache = path.includes('favicon') ? 'max-age=600' : 'no-store';
+			response.writeHead(200, { 'cache-control': cache, ...encoding }).end(content);
 		}, freeAt - performance.now());
 	}).listen(0, '127.0.0.1');
 	await new Promise((listening) => server.once('listening', listening));

@@ -1,6 +1,6 @@
 import { recordingOf } from '../../app/kept/lesson-worlds.ts';
 import { classicRecording, sandboxRecording } from '../../app/sandbox/start-shape.ts';
-import { sandboxKind } from '../../app/worker/files/catalog.ts';
+import { isBare, sandboxKind } from '../../app/worker/files/catalog.ts';
 import type { Start } from '../../app/worker/protocol.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../core/world/recording.ts';
@@ -38,26 +38,27 @@ const serviceCommands = (list: 'ps' | 'tasks'): string[] =>
 		'docker service rm web'
 	);
 
-/** Nobody should wait for a key while editing a line. What this takes is in the worker's own script. */
-const PROMPT: Scenario = {
-	stages: [NEW, OLD].map((recording) => ({
-		start: { recording: unformed(recording) },
-		keys: [
-			'dcokre ls',
-			'\x7f',
-			'\x1b[D',
-			'\x1b[C',
-			'\x01',
-			'\x05',
-			'\x17',
-			'\x1b[A',
-			'\x15',
-			'\x1b[200~ls\x1b[201~',
-			'\x03'
-		],
-		weight: 0
-	}))
-};
+const LINE_EDITING = [
+	'dcokre ls',
+	'\x7f',
+	'\x1b[D',
+	'\x1b[C',
+	'\x01',
+	'\x05',
+	'\x17',
+	'\x1b[A',
+	'\x15',
+	'\x1b[200~ls\x1b[201~',
+	'\x03'
+];
+
+/** Nobody should wait for the prompt, or for a key while editing a line. What this takes is in the worker's own script. */
+function untilEnter(lessons: readonly Lesson[]): Scenario {
+	const sandboxes = [NEW, OLD].map((recording) => ({ start: { recording: unformed(recording) }, keys: LINE_EDITING }));
+	const starts = lessons.map((lesson) => ({ start: { recording: recordingOf(lesson), lesson }, keys: [] }));
+	const stages = [...sandboxes, ...starts].filter(({ start }) => isBare(start.recording));
+	return { stages: stages.map((stage) => ({ ...stage, weight: 0 })) };
+}
 
 /** The worker doesn't request these ahead. But each of them gets its code in a few files, instead of in one from each folder. */
 const SIDE_TRIPS: readonly (readonly string[])[] = [
@@ -78,7 +79,7 @@ export function scenariosOf(lessons: readonly Lesson[]): Scenario[] {
 		]
 	});
 	return [
-		PROMPT,
+		untilEnter(lessons),
 		...lessons.map((lesson): Scenario => {
 			const start = { recording: recordingOf(lesson), lesson };
 			return {

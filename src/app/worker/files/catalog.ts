@@ -40,3 +40,6 @@ export function sandboxKind({ era, client = era, cluster }: Recording): string {
 export function needsOf({ needs }: Catalog, recording: Recording): Needs {
 	return needs[Object.hasOwn(needs, recording.lesson) ? recording.lesson : sandboxKind(recording)]!;
 }
+
+/** Whether its machines only have to boot. The worker's own script is enough for that. */
+export const isBare = ({ cluster }: Recording): boolean => !cluster.formed && cluster.classic === undefined;

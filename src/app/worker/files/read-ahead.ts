@@ -1,5 +1,5 @@
 import type { Start } from '../protocol.ts';
-import { needsOf, type Needs } from './catalog.ts';
+import { isBare, needsOf, type Needs } from './catalog.ts';
 import type { Loader } from './loader.ts';
 
 /**
@@ -16,14 +16,13 @@ export class ReadAhead {
 	/** @returns settles when its world can begin */
 	async begin({ recording, step = 0 }: Start): Promise<void> {
 		if (!this.loader) return;
-		const { cluster, inputs } = recording;
 		const [first, rest] = needsOf(this.loader.catalog, recording);
-		const hasPast = step > 0 || inputs.length > 0;
+		const hasPast = step > 0 || recording.inputs.length > 0;
 		this.rest = rest;
 		this.request(hasPast ? [...first, ...rest] : first);
 		const { coming } = this;
 		if (!coming) this.requestRest();
-		if (hasPast || cluster.formed || cluster.classic !== undefined) await coming;
+		if (hasPast || !isBare(recording)) await coming;
 	}
 
 	/**
