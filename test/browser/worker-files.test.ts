@@ -58,7 +58,8 @@ describe("the worker's files", () => {
 		expect(await textOf(await download)).toContain('awk');
 		await page.context().unroute(FILES);
 		await page.getByRole('button', { name: en.stopped.replay }).click();
-		await page.getByRole('button', { name: en.stopped.replay }).waitFor({ state: 'detached' });
+		await shows(page, 'mgr1', '420');
+		await page.evaluate(() => window.swarmlab.hash());
 		await page.evaluate(() => window.swarmlab.play());
 		await type(page, "echo 30 | awk '{ print $1 * 21 }'");
 		await shows(page, 'mgr1', '630');

@@ -85,6 +85,7 @@ async function play({ start, keys }: Stage): Promise<void> {
 	const pause = (): Promise<void> => until(new Promise<void>((resolve) => after(PAUSE_MS / SPEED, resolve)));
 
 	await until(driver.start({ ...start, playing: true, speed: SPEED }));
+	if (start.lesson) driver.enterStep(start.step ?? 0);
 	const machine = start.recording.cluster.machines[0]!.name;
 	send({ type: 'resize', machine, columns: 100, rows: 20 });
 	for (const text of keys) {
