@@ -130,7 +130,7 @@ export interface WorkerApi {
 	recording(): Recording;
 	snapshot(): unknown;
 	/** Measures one world of an experiment, beside the one that was started, if any. */
-	measure(id: ExperimentId, parameter: number, run: Run): Reading;
+	measure(id: ExperimentId, parameter: number, run: Run): Promise<Reading>;
 	/** The Markdown of a lesson that a recording could become. */
 	recordedLesson(recording: Recording, language: Language): string;
 	/** What a recording becomes in another form: a script, a transcript or an asciicast. */

@@ -4,7 +4,7 @@ import { exportSession } from '../../core/lesson/export/export-session.ts';
 import { recordedLesson } from '../../core/lesson/record.ts';
 import { World } from '../../core/world/world.ts';
 import { Driver } from './driver.ts';
-import { LOADER } from './files/catalog.ts';
+import { EXPERIMENTING, LOADER } from './files/catalog.ts';
 import type { Loader } from './files/loader.ts';
 import { ReadAhead } from './files/read-ahead.ts';
 import type { Host } from './host.ts';
@@ -68,7 +68,10 @@ export function simulate(endpoint?: Endpoint, after = later): () => void {
 		lastAct: () => driver.lastAct(),
 		recording: () => driver.recording(),
 		snapshot: () => driver.snapshot(),
-		measure,
+		async measure(id, parameter, run) {
+			await loader?.loadAhead(loader.catalog.needs[EXPERIMENTING]!.flat());
+			return measure(id, parameter, run);
+		},
 		recordedLesson: (recording, language) => recordedLesson(recording, new World(recording), language),
 		exported: (recording, form, titles) => exportSession(recording, (beginning) => new World(beginning), form, titles),
 		hash: () => driver.hash(),

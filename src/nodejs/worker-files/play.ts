@@ -7,6 +7,7 @@ import { globalName, LOADER, type Catalog } from '../../app/worker/files/catalog
 import { Loader, type Code } from '../../app/worker/files/loader.ts';
 import type { makersOf } from '../../app/worker/makers.ts';
 import type { ToWorker } from '../../app/worker/protocol.ts';
+import type { measure } from '../../core/lesson/experiment/measure.ts';
 import type { Scenario, Stage } from './scenarios.ts';
 
 export interface Rehearsal {
@@ -14,7 +15,7 @@ export interface Rehearsal {
 	scripts: string[];
 	counts: Catalog['counts'];
 	/** The numbers of these definitions. */
-	entries: { Driver: number; makersOf: number };
+	entries: { Driver: number; makersOf: number; measure: number };
 	scenarios: readonly Scenario[];
 }
 
@@ -52,7 +53,7 @@ function install(): Set<number> {
 }
 
 /** Does what a page would, with a clock that jumps from one timer to the next. So each build has the same result. */
-async function play({ start, keys }: Stage): Promise<void> {
+async function play({ start, keys, measures = [] }: Stage): Promise<void> {
 	const entry = (name: keyof typeof entries): unknown => Reflect.get(globalThis, globalName(entries[name]));
 	const timers = new Set<{ at: number; run: () => void }>();
 	let now = 0;
@@ -66,7 +67,9 @@ async function play({ start, keys }: Stage): Promise<void> {
 		clock: () => now,
 		after,
 		post(message) {
-			if (message.type === 'stopped') throw new Error(message.stopped.message);
+			// The page works without the rest of it, only more slowly.
+			if (message.type === 'stopped')
+				console.warn(`The simulation of ${start.lesson?.id ?? 'a sandbox'} stopped: ${message.stopped.message}`);
 			if (message.type !== 'output') return;
 			after(0, () => send({ type: 'ack', machine: message.machine, length: message.text.length }));
 		}
@@ -94,8 +97,10 @@ async function play({ start, keys }: Stage): Promise<void> {
 	}
 	await pause();
 	await until(driver.moment());
+	driver.look({ at: 0, machines: [machine] });
 	driver.lastAct();
 	driver.snapshot();
+	for (const run of measures) (entry('measure') as typeof measure)(...run);
 }
 
 const result: Needed = [];

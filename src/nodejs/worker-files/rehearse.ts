@@ -20,15 +20,21 @@ export async function rehearse(
 	const groups = [0, 1].map((file) => definitions.filter((definition) => depthOf(definition) % 2 === file));
 	const linker = new Linker(groups);
 	const { numbered, counts } = linker;
-	function numberOf(wanted: string): number {
-		const number = numbered.findIndex(({ name, module }) => name === wanted && module.includes('app/worker/'));
-		if (number < 0) throw new Error(`the worker has no ${wanted}`);
+	function numberOf(wanted: string, file: string): number {
+		const number = numbered.findIndex(
+			({ name, module }) => name.replace(/\$\d+$/, '') === wanted && module.endsWith(file)
+		);
+		if (number < 0) throw new Error(`the worker has no ${wanted} from ${file}`);
 		return number;
 	}
 	const workerData: Rehearsal = {
 		scripts: groups.map((_, file) => linker.file(file)),
 		counts,
-		entries: { Driver: numberOf('Driver'), makersOf: numberOf('makersOf') },
+		entries: {
+			Driver: numberOf('Driver', 'worker/driver.ts'),
+			makersOf: numberOf('makersOf', 'worker/makers.ts'),
+			measure: numberOf('measure', 'experiment/measure.ts')
+		},
 		scenarios
 	};
 	const player = await bundled(join(import.meta.dirname, 'play.ts'), { target: 'node20' });

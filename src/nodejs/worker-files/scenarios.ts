@@ -1,7 +1,8 @@
 import { recordingOf } from '../../app/kept/lesson-worlds.ts';
 import { classicRecording, sandboxRecording } from '../../app/sandbox/start-shape.ts';
-import { isBare, sandboxKind } from '../../app/worker/files/catalog.ts';
+import { EXPERIMENTING, isBare, sandboxKind } from '../../app/worker/files/catalog.ts';
 import type { Start } from '../../app/worker/protocol.ts';
+import type { measure } from '../../core/lesson/experiment/measure.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../core/world/recording.ts';
 
@@ -16,6 +17,8 @@ export interface Scenario {
 export interface Stage {
 	start: Omit<Start, 'playing' | 'speed'>;
 	keys: readonly string[];
+	/** Experiments that are done afterwards. */
+	measures?: readonly Parameters<typeof measure>[];
 	/** How much its bytes count, compared with those of one lesson. */
 	weight: number;
 }
@@ -28,7 +31,8 @@ const unformed = (recording: Recording): Recording => ({
 });
 
 const lines = (...commands: readonly string[]): string[] => commands.map((command) => `${command}\r`);
-const FIRST_COMMAND = lines('docker node ls');
+/** And a look at it in the history. */
+const FIRST_COMMAND = [...lines('docker node ls'), '\x1b[A', '\x15'];
 const serviceCommands = (list: 'ps' | 'tasks'): string[] =>
 	lines(
 		'docker service create --name web --replicas 2 --publish 80:80 nginx',
@@ -69,6 +73,12 @@ const SIDE_TRIPS: readonly (readonly string[])[] = [
 	lines('ls', 'cd /tmp', 'echo "$PWD" > a', 'cat a | grep tmp', 'for i in 1 2; do echo $i; done')
 ];
 
+const MEASURES: Parameters<typeof measure>[] = [
+	['agreement', 10, { x: 3, seed: 1 }],
+	['elections', 3, { x: 50, seed: 1 }],
+	['split', 5, { x: 2, seed: 1 }]
+];
+
 /** The first one is about the prompt. */
 export function scenariosOf(lessons: readonly Lesson[]): Scenario[] {
 	const sandbox = (recording: Recording, first: readonly string[], rest: readonly string[]): Scenario => ({
@@ -93,6 +103,7 @@ export function scenariosOf(lessons: readonly Lesson[]): Scenario[] {
 		sandbox(NEW, FIRST_COMMAND, serviceCommands('ps')),
 		sandbox(OLD, FIRST_COMMAND, serviceCommands('tasks')),
 		sandbox(classicRecording('rc1', 1), lines('docker info'), lines('swarm create', 'docker ps')),
+		{ key: EXPERIMENTING, stages: [{ start: { recording: NEW }, keys: [], measures: MEASURES, weight: 0.3 }] },
 		...SIDE_TRIPS.map((keys) => ({ stages: [{ start: { recording: NEW }, keys, weight: 0.3 }] }))
 	];
 }

@@ -21,6 +21,9 @@ export const LOADER = 'swarmlabFiles';
 /** The global with the address of the worker's script, if that isn't the worker's own location. */
 export const SCRIPT = 'swarmlabScript';
 
+/** The key in `needs` for experiments, which have a worker of their own. */
+export const EXPERIMENTING = ':experiments';
+
 const FIRST = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz$_';
 /** Keywords and the minifier's names have a small letter in this place. */
 const SECOND = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ$';
