@@ -210,7 +210,7 @@ function sandboxRecording(): Recording {
 
 /** Most of these need code that no lesson does, so the built worker loads it in the middle of a command. */
 function randomCommands(era: StageEra): Recording {
-	const seed = `built worker ${era} ${process.env['SEED'] ?? ''}`;
+	const seed = `built worker ${era}`;
 	const { world } = createStage(seed, era);
 	const rng = createRng(seed);
 	for (let i = 0; i < 250; i++) {

@@ -588,6 +588,18 @@ describe.each(Object.entries(ENGINES))('in %s', (name, start) => {
 		await told().toBe('it runs');
 	});
 
+	// No lesson needs awk, so the worker loads it in the middle of the command.
+	it.each(['one', 'inline'])('loads what its lesson does not need, in the post %s', async (post) => {
+		await visitor.open(`${blog.origin}/${post}`);
+		await expect.poll(() => visitor.ask(() => customElements.get('swarm-lab') !== undefined)).toBe(true);
+		await visitor.ask(() => {
+			const lab = document.querySelector('swarm-lab') as Lab;
+			lab.scrollIntoView({ block: 'center' });
+			void lab.run("awk 'BEGIN { print 6 * 7 }'").then(({ stdout }) => (document.body.dataset['told'] = stdout));
+		});
+		await told().toBe('42\n');
+	});
+
 	it('runs in a sandbox that only allows scripts', async () => {
 		await visitor.open(`${blog.origin}/sandboxed`);
 		// As a page without our script does it (docs/bloggers.md).
@@ -598,7 +610,7 @@ describe.each(Object.entries(ENGINES))('in %s', (name, start) => {
 				// The page from before `src` changed may still say hello, so each one gets a port of its own.
 				const { port1, port2 } = new MessageChannel();
 				port1.onmessage = ({ data }: MessageEvent<{ type: string; value: { stdout: string } }>) => {
-					if (data.type === 'ready') port1.postMessage({ id: 1, type: 'run', command: 'hostname' });
+					if (data.type === 'ready') port1.postMessage({ id: 1, type: 'run', command: 'hostname | sed -n p' });
 					if (data.type === 'result') document.body.dataset['told'] = data.value.stdout;
 				};
 				frame.contentWindow!.postMessage({ type: 'swarm-lab:connect', v: 1 }, '*', [port2]);

@@ -16,7 +16,6 @@ export class Cutter {
 	private readonly parents = new Map<Node, Node>();
 	/** By where an identifier begins. */
 	private readonly replacements = new Map<number, Piece>();
-
 	/** Strings that aren't expressions, and templates with a tag. */
 	private readonly fixed = new Set<Node>();
 

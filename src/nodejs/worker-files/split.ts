@@ -5,7 +5,7 @@ import type { Definition, Program } from './program.ts';
 import type { Scenario } from './scenarios.ts';
 
 /** What talks to the page is always there, so that it can say when a file is missing. */
-const ALWAYS = /^app\/worker\/(?!standby)|comlink/;
+const ALWAYS = /^app\/worker\/|comlink/;
 
 /**
  * Decides which files the worker has, and writes them.

@@ -5,6 +5,7 @@ import IngressDiagram from '../../../src/app/diagrams/IngressDiagram.svelte';
 import { loadGrid } from '../../../src/app/diagrams/load-grid.ts';
 import RaftDiagram from '../../../src/app/diagrams/RaftDiagram.svelte';
 import ReplicasDiagram from '../../../src/app/diagrams/ReplicasDiagram.svelte';
+import { MESH_DETAILS, RAFT_DETAILS } from '../../../src/app/parts.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
@@ -26,7 +27,7 @@ const given = { speed: 1, playing: false, onfocus: () => {}, onmenu: () => {} };
 const cases = (diagram: 'raft' | 'replicas' | 'ingress') => CASES.filter(({ diagrams }) => diagrams.includes(diagram));
 
 beforeAll(async () => {
-	await loadGrid();
+	await Promise.all([loadGrid(), RAFT_DETAILS.request(), MESH_DETAILS.request()]);
 });
 
 describe.each(LANGUAGES)('in %s', (language) => {

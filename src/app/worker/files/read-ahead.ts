@@ -30,7 +30,8 @@ export class ReadAhead {
 	 * @param isCommand whether it may set something off in the simulation, as a letter that's typed doesn't
 	 */
 	inTurn(act: () => void, isCommand: boolean): void {
-		if (this.waiting.push({ act, isCommand }) === 1) this.goOn();
+		this.waiting.push({ act, isCommand });
+		this.goOn();
 	}
 
 	private goOn(): void {
