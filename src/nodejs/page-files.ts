@@ -13,8 +13,7 @@ interface Group {
 /** What each of these files begins with. */
 const FILES = {
 	bench: 'app/bench/bench.ts',
-	extras: 'app/lesson/extras.ts',
-	mesh: 'app/diagrams/IngressDiagram.svelte'
+	extras: 'app/lesson/extras.ts'
 };
 
 /**
