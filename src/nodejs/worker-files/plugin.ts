@@ -1,6 +1,7 @@
 import { basename, relative, resolve } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 import type { Catalog } from '../../app/worker/files/catalog.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { bundled } from '../bundled.ts';
 import { namesIn, shortNames, type Judge } from '../short-names.ts';
 import { readLessons } from '../site/read-lessons.ts';
@@ -28,8 +29,7 @@ export function workerFiles(root: string, lessons: string): Plugin {
 			order: 'post',
 			async handler(code, chunk) {
 				const program = takeApart(code, moduleStarts(code, chunk.modules, root));
-				const all = readLessons([resolve(lessons)]).lessons.map(({ lesson }) => lesson);
-				const scenarios = scenariosOf([...new Map(all.map((lesson) => [lesson.id, lesson])).values()]);
+				const scenarios = scenariosOf(inOrder(lessons));
 				const [needed, shortened] = await Promise.all([
 					rehearse(program, scenarios, cacheFolder),
 					shortNames(code, namesIn([resolve(root, 'app/worker/files/loader.ts')]), methods)
@@ -52,6 +52,14 @@ const methods: Judge = (node, parent) => {
 	if (node.type === 'MethodDefinition' && node.kind === 'method') return 'shorten';
 	return parent.type === 'CallExpression' && parent.callee === node ? undefined : 'keep';
 };
+
+/** Each lesson in one of its languages. */
+function inOrder(folder: string): Lesson[] {
+	const { lessons, course } = readLessons([resolve(folder)]);
+	const byId = new Map(lessons.map(({ lesson }) => [lesson.id, lesson]));
+	const ids = new Set([...course.chapters.flatMap((chapter) => chapter.lessons), ...byId.keys()]);
+	return [...ids].flatMap((id) => byId.get(id) ?? []);
+}
 
 function moduleStarts(code: string, modules: Record<string, { code: string | null }>, root: string): ModuleStart[] {
 	const starts = Object.entries(modules).flatMap(([id, module]) => {

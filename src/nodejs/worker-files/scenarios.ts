@@ -23,6 +23,9 @@ export interface Stage {
 	weight: number;
 }
 
+/** People begin with these lessons. For the later ones, their browser has most files already. */
+const FIRST_OF_CHAPTER = 3;
+
 const NEW = sandboxRecording({ managers: 3, workers: 2, formed: true, era: '28.2', seed: 1 });
 const OLD = { ...NEW, era: '1.12.0-rc1' } as const;
 const unformed = (recording: Recording): Recording => ({
@@ -79,7 +82,10 @@ const MEASURES: Parameters<typeof measure>[] = [
 	['split', 5, { x: 2, seed: 1 }]
 ];
 
-/** The first one is about the prompt. */
+/**
+ * The first one is about the prompt.
+ * @param lessons in the course's order
+ */
 export function scenariosOf(lessons: readonly Lesson[]): Scenario[] {
 	const sandbox = (recording: Recording, first: readonly string[], rest: readonly string[]): Scenario => ({
 		key: sandboxKind(recording),
@@ -92,11 +98,12 @@ export function scenariosOf(lessons: readonly Lesson[]): Scenario[] {
 		untilEnter(lessons),
 		...lessons.map((lesson): Scenario => {
 			const start = { recording: recordingOf(lesson), lesson };
+			const isFirst = lessons.find(({ chapter }) => chapter === lesson.chapter) === lesson;
 			return {
 				key: lesson.id,
 				stages: [
 					{ start, keys: FIRST_COMMAND, weight: 1 },
-					{ start: { ...start, step: lesson.steps.length }, keys: [], weight: 1 }
+					{ start: { ...start, step: lesson.steps.length }, keys: [], weight: isFirst ? FIRST_OF_CHAPTER : 1 }
 				]
 			};
 		}),
