@@ -30,10 +30,8 @@ export function workerFiles(root: string, lessons: string): Plugin {
 			async handler(code, chunk) {
 				const program = takeApart(code, moduleStarts(code, chunk.modules, root));
 				const scenarios = scenariosOf(inOrder(lessons));
-				const [needed, shortened] = await Promise.all([
-					rehearse(program, scenarios, cacheFolder),
-					shortNames(code, namesIn([resolve(root, 'app/worker/files/loader.ts')]), methods)
-				]);
+				const needed = await rehearse(program, scenarios, cacheFolder);
+				const shortened = shortNames(code, namesIn([resolve(root, 'app/worker/files/loader.ts')]), methods);
 				const { scripts, counts, needs } = split(program, scenarios, needed, (script) => shortened(minified(script)));
 				const emit = (source: string): string =>
 					basename(this.getFileName(this.emitFile({ type: 'asset', name: 'sim.js', source })));

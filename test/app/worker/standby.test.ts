@@ -38,7 +38,7 @@ it(`goes back to ${BRANCHES} moments of ${MINUTES} minutes, and goes on from the
 	let now = 0;
 	const pending = new Set<NodeJS.Immediate>();
 	const driver = new Driver(
-		async (start) => {
+		(start) => {
 			const makers = makersOf(start);
 			return {
 				...makers,
