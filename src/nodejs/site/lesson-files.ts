@@ -89,7 +89,7 @@ const withoutTests = (lesson: Lesson): Lesson => ({
 });
 
 /** The IDs of the lessons that are there: first those in the chapters, then any others. */
-function inOrder(course: Course, ids: readonly string[]): string[] {
+export function inOrder(course: Course, ids: readonly string[]): string[] {
 	const listed = course.chapters.flatMap((chapter) => chapter.lessons).filter((id) => ids.includes(id));
 	return [...new Set([...listed, ...ids])];
 }

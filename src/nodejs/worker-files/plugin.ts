@@ -4,6 +4,7 @@ import type { Catalog } from '../../app/worker/files/catalog.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { bundled } from '../bundled.ts';
 import { namesIn, shortNames, type Judge } from '../short-names.ts';
+import { inOrder } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
 import { minified } from '../syntax.ts';
 import { rehearse } from './rehearse.ts';
@@ -29,7 +30,7 @@ export function workerFiles(root: string, lessons: string): Plugin {
 			order: 'post',
 			async handler(code, chunk) {
 				const program = takeApart(code, moduleStarts(code, chunk.modules, root));
-				const scenarios = scenariosOf(inOrder(lessons));
+				const scenarios = scenariosOf(lessonsIn(lessons));
 				const needed = await rehearse(program, scenarios, cacheFolder);
 				const shortened = shortNames(code, namesIn([resolve(root, 'app/worker/files/loader.ts')]), methods);
 				const { scripts, counts, needs } = split(program, scenarios, needed, (script) => shortened(minified(script)));
@@ -51,12 +52,11 @@ const methods: Judge = (node, parent) => {
 	return parent.type === 'CallExpression' && parent.callee === node ? undefined : 'keep';
 };
 
-/** Each lesson in one of its languages. */
-function inOrder(folder: string): Lesson[] {
+/** Each lesson in one of its languages, in the course's order. */
+function lessonsIn(folder: string): Lesson[] {
 	const { lessons, course } = readLessons([resolve(folder)]);
 	const byId = new Map(lessons.map(({ lesson }) => [lesson.id, lesson]));
-	const ids = new Set([...course.chapters.flatMap((chapter) => chapter.lessons), ...byId.keys()]);
-	return [...ids].flatMap((id) => byId.get(id) ?? []);
+	return inOrder(course, [...byId.keys()]).map((id) => byId.get(id)!);
 }
 
 function moduleStarts(code: string, modules: Record<string, { code: string | null }>, root: string): ModuleStart[] {

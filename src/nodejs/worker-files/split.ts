@@ -28,12 +28,12 @@ export function split(
 	const linker = new Linker(groups, finish);
 	const scripts = groups.map((_, file) => linker.file(file, file === 0 ? start : []));
 
-	function needsOf(stages: readonly ReadonlySet<Definition>[]): Needs {
+	function filesFor(stages: readonly ReadonlySet<Definition>[]): Needs {
 		const [first = [], all = []] = stages.map((stage) =>
 			groups.flatMap((group, file) => (file > 0 && group.some((definition) => stage.has(definition)) ? file : []))
 		);
 		return [first, all.filter((file) => !first.includes(file))];
 	}
-	const needs = scenarios.flatMap(({ key }, i) => (key === undefined ? [] : [[key, needsOf(needed[i]!)] as const]));
+	const needs = scenarios.flatMap(({ key }, i) => (key === undefined ? [] : [[key, filesFor(needed[i]!)] as const]));
 	return { scripts, counts: linker.counts, needs: Object.fromEntries(needs) };
 }
