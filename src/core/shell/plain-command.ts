@@ -1,5 +1,6 @@
-import type { Command, For, ParsedScript, Redirect, Statement, Word } from 'unbash';
+import type { Command, For, HereDoc, ParsedScript, Redirect, Statement, Word } from 'unbash';
 import type { Parsed } from './parse.ts';
+import { plainHereDocument } from './plain-heredoc.ts';
 import { plainWord } from './plain-word.ts';
 
 /** Words that bash doesn't read as the name of an ordinary command. */
@@ -9,23 +10,28 @@ const NAME = /^[\w./-]+$/;
 /** Between two words, a backslash joins two lines. */
 const GAP = /(?:[ \t]|(?<=[ \t])\\\n)*/y;
 /** One that a word touches may be a part of something else, as in `2>` or `a&>b`. */
-const OPERATOR = /[;&|]|(?<=[ \t])>>?/y;
+const OPERATOR = /[;&|]|(?<=[ \t])(?:>>?|<<)/y;
 
 /**
- * What the parser makes of a line of plain commands (`docker node ls`), which may have `;`, `&`, `|`, `>` and `for` loops, and
- * go on in the next line; undefined for anything else. Most of what learners type is so plain that a page never loads the parser.
+ * What the parser makes of a line of plain commands (`docker node ls`), which may have `;`, `&`, `|`, `>`, `for` loops and one
+ * here-document, and go on in the next line; undefined for anything else. Most of what learners type is so plain that a page
+ * never loads the parser.
  */
 export function plainCommands(source: string): Parsed | undefined {
 	const reader = new Reader(source);
 	const commands = reader.statements();
 	if (!commands || !reader.isAtEnd()) return undefined;
 	if (source.endsWith('\\\n')) return { status: 'incomplete', until: { what: 'line' } };
+	const { hereDocument } = reader;
+	if (hereDocument && !hereDocument.closing)
+		return { status: 'incomplete', until: { what: 'heredoc', word: hereDocument.delimiter!.value } };
 	const script: ParsedScript = { type: 'Script', pos: 0, end: source.length, shebang: undefined, commands };
 	return { status: 'complete', script, source };
 }
 
 /** Each of its methods gives up with undefined. */
 class Reader {
+	hereDocument: HereDoc | undefined;
 	private at = 0;
 	/** undefined: the end, or something that isn't plain. */
 	private next: Word | { type: 'Operator'; text: string; pos: number; end: number } | undefined;
@@ -37,7 +43,10 @@ class Reader {
 	}
 
 	isAtEnd(): boolean {
-		return !this.next && /^\n?$/.test(this.source.slice(this.at));
+		if (this.next) return false;
+		const rest = this.source.length - this.at;
+		if (this.hereDocument) return rest === 0 ? !this.source.includes('\n') : this.at === this.source.indexOf('\n');
+		return rest === 0 || (rest === 1 && this.source.endsWith('\n'));
 	}
 
 	statements(isInLoop = false): Statement[] | undefined {
@@ -86,21 +95,25 @@ class Reader {
 	private command(): Command | undefined {
 		const name = this.word();
 		if (!name || !NAME.test(name.text) || SPECIAL.test(name.text)) return undefined;
-		const suffix: (Word | Redirect)[] = [];
-		for (let token = this.next; token?.type === 'Word' || token?.text.startsWith('>'); token = this.next) {
-			this.advance();
-			const target = token.type === 'Word' ? token : this.word();
-			if (!target) return undefined;
-			const operator = token.text as '>' | '>>';
-			suffix.push(
-				target === token
-					? target
-					: { type: 'Redirect', pos: token.pos, end: this.end, operator, descriptor: undefined, target }
-			);
+		const suffix: (Word | Redirect | HereDoc)[] = [];
+		while (this.next?.type === 'Word' || /^[<>]/.test(this.next?.text ?? '')) {
+			const one = this.word() ?? this.redirect();
+			if (!one) return undefined;
+			suffix.push(one);
 		}
 		const args = suffix.filter((one) => one.type === 'Word');
-		const redirects = suffix.filter((one) => one.type === 'Redirect');
+		const redirects = suffix.filter((one) => one.type !== 'Word');
 		return { type: 'Command', pos: name.pos, end: this.end, name, prefix: [], suffix, args, redirects };
+	}
+
+	private redirect(): Redirect | HereDoc | undefined {
+		const { pos, text } = this.next!;
+		this.advance();
+		const target = this.word();
+		if (!target) return undefined;
+		if (text === '>' || text === '>>')
+			return { type: 'Redirect', pos, end: this.end, operator: text, descriptor: undefined, target };
+		return this.hereDocument ? undefined : (this.hereDocument = plainHereDocument(this.source, pos, target));
 	}
 
 	private word(): Word | undefined {

@@ -5,7 +5,7 @@ import { createRng } from '../../../src/core/sim/rng.ts';
 
 const FIELDS =
 	`type pos end text value parts name prefix suffix args redirects commands command background prefixes operators
-	operator descriptor target wordlist body`.split(/\s+/);
+	operator descriptor target wordlist body delimiter quoted closing`.split(/\s+/);
 
 /** Everything that the shell reads of a tree, also what the parser only computes when it's asked for. */
 function read(node: unknown): unknown {
@@ -187,4 +187,32 @@ test('so do quotes, variables, pipes, redirections and loops', () => {
 	console.log('less plain commands', counts);
 	expect(Math.min(...Object.values(counts))).toBeGreaterThan(500);
 	expect(plainCommands('for i in {1..5}; do curl -s "http://$i" > /dev/null; done | grep \'a b\' &\n')).toBeDefined();
+});
+
+test('so do here-documents', () => {
+	const rng = createRng('plain here-documents');
+	const pick = (usual: readonly string[], rare: readonly string[]): string => {
+		const all = rng.chance(0.85) ? usual : rare;
+		return all[rng.int(all.length)]!;
+	};
+	const counts = { complete: 0, incomplete: 0, error: 0, parser: 0 };
+	for (let i = 0; i < 20_000; i++) {
+		const first = [
+			pick(['cat', 'cat > a', 'ls; cat', 'ls | cat -n'], ['', 'cat \\\n', 'cat 3', 'cat <<A', 'for i in 1; do cat']),
+			pick([' <<', ' << '], ['<<', ' <<-', ' <<<', ' <', ' << \\\n']),
+			pick(['EOF', "'EOF'", '"EOF"'], ["E'OF'", '\\EOF', '$EOF', '1', 'E.F', '']),
+			pick(['', ' ', ' > a', ' | wc -l'], [' &', ';', '; done', ' |', ' \\\n', ' \\', ' # c', ' <<EOF', " 'a", '>a'])
+		].join('');
+		const lines = Array.from({ length: rng.int(4) }, () =>
+			pick(['a: 1', '  - "b" *', '', 'é'], ['$a', '`a`', 'a\\', '\\$', "it's", '\tEOF', 'EOF ', 'EOFS', 'EOF', 'A', '\r'])
+		);
+		const source = [first, ...lines].join('\n') + pick(['\nEOF', '\nEOF\n', '\n', ''], ['\nEOF\nls', '\nEOF\n\n']);
+		const plain = plainCommands(source);
+		counts[plain?.status ?? 'parser']++;
+		if (!plain) continue;
+		const tree = (one: typeof plain): string => JSON.stringify('script' in one ? read(one.script) : one);
+		expect(tree(plain), source).toBe(tree(parseCommands(source)));
+	}
+	console.log('plain here-documents', counts);
+	expect(Math.min(counts.complete, counts.incomplete, counts.parser)).toBeGreaterThan(2_000);
 });
