@@ -213,8 +213,12 @@ function randomCommands(era: StageEra): Recording {
 	const seed = `built worker ${era}`;
 	const { world } = createStage(seed, era);
 	const rng = createRng(seed);
-	for (let i = 0; i < 250; i++) {
-		const line = commandLine(rng, era);
+	// A worker's stack is smaller than Node's.
+	const deep = [
+		'down() { if true; then for i in 1; do down; done; fi; }; down',
+		"awk 'function f(n) { while (1) if (1) { return 1 + (2 * (3 + f(n))) } } BEGIN { f(1) }'"
+	];
+	for (const line of [...deep, ...Array.from({ length: 250 }, () => commandLine(rng, era))]) {
 		// These would take long, or leave nothing to type into.
 		if (/\b(while|until|yes|exit|exec|fault|poweroff|halt|shutdown|systemctl|leave)\b/.test(line)) continue;
 		for (const keys of [`\x1b[200~${line}\x1b[201~\r`, '\x03']) {

@@ -1,5 +1,5 @@
 import type { CompoundList, Function as FunctionNode, ParsedScript, Statement } from 'unbash';
-import { park, pause, ProcGroup, Signal, type Process, type SignalName } from '../sim/process.ts';
+import { nested, park, pause, ProcGroup, Signal, type Process, type SignalName } from '../sim/process.ts';
 import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { MachineFace } from '../sim/sys.ts';
@@ -39,7 +39,7 @@ export interface InterpreterOptions {
 	isTraced?: boolean;
 }
 
-/** Deeper, the host's own stack would end. */
+/** Real bash only stops when it runs out of memory. */
 const NESTING_MAX = 200;
 /** The exit code of a program that was killed: 128 and the number of SIGKILL. */
 const KILLED = 137;
@@ -352,13 +352,13 @@ export class Interpreter {
 		}
 	}
 
-	/** Guards the host's stack. */
+	/** Ends endless recursion. */
 	*deeper<T>(what: string, run: () => Process<T>): Process<T> {
 		if (this.nesting >= NESTING_MAX)
 			throw new ShellError(`${what}: maximum function nesting level exceeded (${NESTING_MAX})`);
 		this.nesting++;
 		try {
-			return yield* run();
+			return yield* nested(run());
 		} finally {
 			this.nesting--;
 		}

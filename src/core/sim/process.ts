@@ -1,3 +1,4 @@
+import { CallStack } from './call-stack.ts';
 import { InvariantError } from './invariant.ts';
 import type { Scope } from './scope.ts';
 
@@ -11,7 +12,8 @@ export type Syscall =
 	| { call: 'sleep'; ms: number }
 	| { call: 'park'; on: WaitQueue; timeoutMs: number | undefined; isAnswer: boolean }
 	| { call: 'pause' }
-	| { call: 'self' };
+	| { call: 'self' }
+	| { call: 'nest'; process: Process<unknown> };
 
 export type SignalName = 'SIGHUP' | 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGPIPE' | 'SIGTERM' | 'SIGXFSZ' | 'SIGWINCH';
 export const SIGNAL_NUMBER: Record<SignalName, number> = {
@@ -61,6 +63,11 @@ export function* self(): Process<Proc> {
 	return (yield SELF) as Proc;
 }
 
+/** For recursion whose depth learners decide: like `yield* process`, but it takes no room on the host's stack. */
+export function* nested<R>(process: Process<R>): Process<R> {
+	return (yield { call: 'nest', process }) as R;
+}
+
 /** Processes that wait for the same thing. */
 export class WaitQueue {
 	/** Only made when somebody waits, because there are many things that nobody ever waits for. */
@@ -107,6 +114,7 @@ export class Proc {
 	signal: SignalName | undefined;
 	readonly exited = new WaitQueue();
 	readonly group: ProcGroup | undefined;
+	private readonly stack: CallStack;
 	private readonly exitListeners: ((code: number) => void)[] = [];
 	private stopWaiting: (() => void) | undefined;
 	private running = false;
@@ -116,10 +124,11 @@ export class Proc {
 
 	constructor(
 		readonly scope: Scope,
-		private readonly body: Process<number>,
+		body: Process<number>,
 		options: SpawnOptions
 	) {
 		this.name = options.name;
+		this.stack = new CallStack(body);
 		this.group = options.group;
 		this.group?.members.add(this);
 		if (options.onExit) this.exitListeners.push(options.onExit);
@@ -168,9 +177,9 @@ export class Proc {
 	private close(code: number): number {
 		this.signal = 'SIGKILL';
 		try {
-			this.body.return(code);
+			this.stack.resume('return', code);
 			// A `finally` block that tries to wait is cut short.
-			this.body.return(code);
+			this.stack.resume('return', code);
 		} catch (error) {
 			if (!(error instanceof Signal)) throw error;
 		}
@@ -196,7 +205,7 @@ export class Proc {
 					this.finish(this.close(137));
 					return;
 				}
-				const result = signal ? this.body.throw(signal) : this.body.next(value);
+				const result = signal ? this.stack.resume('throw', signal) : this.stack.resume('next', value);
 				if (result.done) {
 					this.finish(result.value);
 					return;

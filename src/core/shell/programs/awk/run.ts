@@ -1,4 +1,4 @@
-import { pause, type Process } from '../../../sim/process.ts';
+import { nested, pause, type Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { FileError } from '../../../sim/files.ts';
 import { openInput } from '../input.ts';
@@ -444,7 +444,7 @@ export class AwkRun {
 		this.locals = cells;
 		this.depth++;
 		try {
-			yield* this.execute(body);
+			yield* nested(this.execute(body));
 			return undefined;
 		} catch (error) {
 			if (!(error instanceof Leap) || error.kind !== 'return') throw error;
