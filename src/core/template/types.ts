@@ -23,8 +23,10 @@ export interface Field {
 const INTS = new Set(['int', 'int8', 'int16', 'int32', 'int64']);
 const UINTS = new Set(['uint', 'uint8', 'uint16', 'uint32', 'uint64']);
 
-/** The named types that a template knows. */
-export interface Types {
+/** Where a template finds a named type. */
+export type Types = (name: string) => Description;
+
+export interface Description {
 	/** By name, with a line for each field. */
 	readonly structs: ReadonlyMap<string, readonly string[]>;
 	readonly names: ReadonlyMap<string, string>;
@@ -32,7 +34,7 @@ export interface Types {
 	readonly fields: Map<string, readonly Field[]>;
 }
 
-export function describeTypes(text: string): Types {
+export function describeTypes(text: string): Description {
 	const structs = new Map<string, string[]>();
 	const names = new Map<string, string>();
 	let fields: string[] = [];
@@ -49,7 +51,7 @@ export function describeTypes(text: string): Types {
 }
 
 /** Those of the template that is running. */
-const running = { types: describeTypes('') };
+const running: { types: Types } = { types: () => describeTypes('') };
 
 /** Runs a template that knows these types. It can't wait for anything, so there's only one at a time. */
 export function withTypes<Result>(types: Types, run: () => Result): Result {
@@ -63,7 +65,7 @@ export function withTypes<Result>(types: Types, run: () => Result): Result {
 }
 
 export function fieldsOf(struct: string): readonly Field[] {
-	const known = running.types;
+	const known = running.types(struct);
 	let fields = known.fields.get(struct);
 	if (!fields) known.fields.set(struct, (fields = (known.structs.get(struct) ?? []).map(fieldOf)));
 	return fields;
@@ -89,7 +91,7 @@ export function fieldNamed(struct: string, name: string): Field | undefined {
 
 /** Without the name that it was given: 'string' for 'swarm.NodeRole'. */
 export function underlying(type: string): string {
-	return running.types.names.get(type) ?? type;
+	return running.types(type).names.get(type) ?? type;
 }
 
 export function kindOf(type: string): Kind {
@@ -139,5 +141,5 @@ export function isAssignable(type: string, to: string): boolean {
 }
 
 function isNamed(type: string): boolean {
-	return running.types.names.has(type) || !/^[*[]|^map\[/.test(type);
+	return running.types(type).names.has(type) || !/^[*[]|^map\[/.test(type);
 }

@@ -259,9 +259,6 @@ container.DefaultNetworkSettings was types.DefaultNetworkSettings until 20.10
   IPPrefixLen int
   IPv6Gateway string
   MacAddress string
-network.Address
-  Addr string
-  PrefixLen int
 mount.Mount
   Type mount.Type ?
   Source string ?

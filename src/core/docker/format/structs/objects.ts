@@ -1,5 +1,8 @@
 /** Source: moby api/types/{network,image,volume,events}, OCI image-spec. The grammar is in ../types.ts. */
 export const OBJECT_TYPES = `
+network.Address
+  Addr string
+  PrefixLen int
 network.EndpointSettings
   IPAMConfig *network.EndpointIPAMConfig
   Links []string
