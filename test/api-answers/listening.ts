@@ -70,7 +70,10 @@ export class Listening {
 		const parts: unknown[] = Array.isArray(body) && body.length > 0 ? body.map((part: unknown) => [part]) : [body];
 		for (const part of parts) {
 			const key = `${route}${isLine ? ' line' : ''} ${shapeOf(part)}`;
-			if (!this.kept.has(key)) this.kept.set(key, { version, method, path, status, body: part, isLine, file: '' });
+			if (this.kept.has(key)) continue;
+			// A copy, because a client may change what it has got, and send it back.
+			const answer = JSON.stringify({ version, method, path, status, body: part, isLine, file: '' });
+			this.kept.set(key, JSON.parse(answer) as KeptAnswer);
 		}
 	}
 }
