@@ -9,13 +9,14 @@ import { lessonPages } from './src/nodejs/lesson-pages.ts';
 import { lessons } from './src/nodejs/lessons/plugin.ts';
 import { laterFiles } from './src/nodejs/page-files.ts';
 import { serviceWorker } from './src/nodejs/service-worker.ts';
+import { shortScopes, slimSvelte } from './src/nodejs/slim-svelte.ts';
 import { slimXterm } from './src/nodejs/slim-xterm/plugin.ts';
 import { workerFiles } from './src/nodejs/worker-files/plugin.ts';
 import { LongestFirst } from './test/longest-first.ts';
 
 /** What all parts of the page share is one file: Svelte, and what would otherwise be files of a few hundred bytes. */
 const SHARED =
-	/[\\/](node_modules[\\/]svelte[\\/]|lesson[\\/]lesson-(types|error)\.|icons[\\/](hexagon|icons|Icon)\.|app[\\/](keep|parts|lesson[\\/]progress|late\.svelte|lesson-data|route|copy-text|from[\\/]address|terminal[\\/]buffer-lines)\.)|vite[\\/]preload-helper/;
+	/[\\/](node_modules[\\/]svelte[\\/](?!.*[\\/](input|select|await)\.js)|lesson[\\/]lesson-(types|error)\.|icons[\\/](hexagon|icons|Icon)\.|app[\\/](keep|parts|lesson[\\/]progress|late\.svelte|lesson-data|route|copy-text|from[\\/]address|terminal[\\/]buffer-lines)\.)|vite[\\/]preload-helper/;
 
 export default defineConfig({
 	root: 'src',
@@ -24,9 +25,10 @@ export default defineConfig({
 	plugins: [
 		lessons('lessons'),
 		earlyWorker('src'),
-		slimXterm(),
+		slimXterm('src/app/terminal'),
 		serviceWorker('src'),
-		svelte({ configFile: false }),
+		svelte({ configFile: false, compilerOptions: { cssHash: shortScopes('src'), discloseVersion: false } }),
+		slimSvelte(),
 		earlyScript('src'),
 		lessonPages('lessons', 'src/app/styles/first-step.css'),
 		embedPages('lessons', process.env['SWARMLAB_URL']),

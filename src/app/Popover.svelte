@@ -1,6 +1,8 @@
 <!-- @component A button and what it opens. Focus moves into it, arrows walk its rows, Esc gives focus back. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
+	import type { Attachment } from 'svelte/attachments';
+	import type { Late } from './late.svelte.ts';
 
 	interface Props {
 		open: boolean;
@@ -9,7 +11,10 @@
 		side?: 'below' | 'above';
 		align?: 'start' | 'end';
 		role?: 'menu' | 'dialog';
-		trigger: Snippet<[{ 'aria-expanded': boolean; 'aria-haspopup': 'menu' | 'dialog'; onclick: () => void }]>;
+		/** What has to be loaded first. The focus moves into the popover when it opens, so there must be something in it. */
+		part?: Late<object>;
+		/** Gets what makes its button open the popover. */
+		trigger: Snippet<[Attachment<HTMLElement>]>;
 		children: Snippet;
 	}
 
@@ -19,6 +24,7 @@
 		side = 'below',
 		align = 'start',
 		role = 'menu',
+		part,
 		trigger,
 		children
 	}: Props = $props();
@@ -56,6 +62,17 @@
 		};
 	});
 
+	const opens: Attachment<HTMLElement> = (button) => {
+		button.setAttribute('aria-expanded', String(open));
+		button.setAttribute('aria-haspopup', role);
+		button.onclick = toggle;
+	};
+
+	async function toggle(): Promise<void> {
+		if (open || !part) open = !open;
+		else if (await part.request().catch(() => undefined)) open = true;
+	}
+
 	function close(): void {
 		open = false;
 		frame.querySelector<HTMLElement>('[aria-haspopup]')?.focus();
@@ -81,7 +98,7 @@
 
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <span class="frame" bind:this={frame} onkeydown={key}>
-	{@render trigger({ 'aria-expanded': open, 'aria-haspopup': role, onclick: () => (open = !open) })}
+	{@render trigger(opens)}
 	{#if open}
 		<div class="popover {side} {align}" bind:this={body} {role} aria-label={label} tabindex="-1">
 			{@render children()}

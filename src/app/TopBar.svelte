@@ -95,8 +95,8 @@
 	{#if !phone}
 		<span class="rule" aria-hidden="true"></span>
 		<Popover bind:open={titleOpen} label={t.contents}>
-			{#snippet trigger(attributes)}
-				<button class="title" {...attributes}>
+			{#snippet trigger(opens)}
+				<button class="title" {@attach opens}>
 					{#if app.route.page === 'lesson' && chapter && app.layout !== 'sheet'}
 						<span class="chapter">{chapter[app.language]}</span><span class="slash" aria-hidden="true">/</span>
 					{/if}
@@ -161,12 +161,12 @@
 			onchange={(language) => void app.setLanguage(language)}
 		/>
 		<Popover bind:open={themeOpen} label={t.theme.label} align="end">
-			{#snippet trigger(attributes)}
+			{#snippet trigger(opens)}
 				<button
 					class="icon-button"
 					aria-label={`${t.theme.label}: ${t.theme[app.theme]}`}
 					title={t.theme.label}
-					{...attributes}><Icon name={themeIcon[app.theme]} /></button
+					{@attach opens}><Icon name={themeIcon[app.theme]} /></button
 				>
 			{/snippet}
 			{#each themes as { value, text } (value)}
@@ -208,8 +208,8 @@
 		{/if}
 		{#if app.session}<Share />{/if}
 		<Popover bind:open={menuOpen} label={t.more} align="end" role="dialog">
-			{#snippet trigger(attributes)}
-				<button class="icon-button" aria-label={t.more} {...attributes}><Icon name="menu" size={20} /></button>
+			{#snippet trigger(opens)}
+				<button class="icon-button" aria-label={t.more} {@attach opens}><Icon name="menu" size={20} /></button>
 			{/snippet}
 			<div class="phone-menu">
 				{@render contents()}
@@ -318,7 +318,7 @@
 	}
 
 	.title:hover,
-	.title[aria-expanded='true'] {
+	.title:global([aria-expanded='true']) {
 		background: var(--hover);
 	}
 

@@ -1,7 +1,11 @@
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
 import { shortNames } from '../../src/nodejs/short-names.ts';
-import { withoutUnusedMethods, withoutUnusedVariables } from '../../src/nodejs/slim-xterm/unused.ts';
+import {
+	withoutUnusedMembers,
+	withoutUnusedMethods,
+	withoutUnusedVariables
+} from '../../src/nodejs/slim-xterm/unused.ts';
 
 it('removes the methods that nobody mentions', () => {
 	const code =
@@ -16,6 +20,15 @@ it('removes variables together with what sets them up', () => {
 	const left = withoutUnusedVariables(code);
 	expect(left).not.toMatch(/gesture|friction|member/);
 	expect(left).toMatch(/Used = class[^]*Used\.kept = 1[^]*addEventListener/);
+});
+
+it('removes the members that nobody reads, unless their object is passed around', () => {
+	const code = `var Space; ((n) => { n.read = 1; n.inside = 2; n.unused = 3; n.sum = () => n.inside; })(Space ||= {});
+		var Table = { first: 1, needless: 2, last: 3 }, Whole = { kept: 1 }, Own = { size: 4, get() { return this.size; } };
+		JSON.stringify([Space.read, Space.sum(), Table.last, Whole, Own.get()]);`;
+	const left = withoutUnusedMembers(code);
+	expect(left).not.toMatch(/unused|first|needless/);
+	expect(runInNewContext(left)).toBe(runInNewContext(code));
 });
 
 it('shortens names, but not those that others, strings or the browser have', () => {

@@ -48,13 +48,13 @@
 
 {#if managers.length > 0}
 	<Popover bind:open label={t.label} align="end">
-		{#snippet trigger(attributes)}
+		{#snippet trigger(opens)}
 			<button
 				class="button ghost small seen"
 				class:on={seenBy.kind === 'manager'}
 				title={t.by(name)}
 				aria-label={t.by(name)}
-				{...attributes}><Icon name="eye" /><span>{t.by(name)}</span><Icon name="chevron-down" size={14} /></button
+				{@attach opens}><Icon name="eye" /><span>{t.by(name)}</span><Icon name="chevron-down" size={14} /></button
 			>
 		{/snippet}
 		{#each [{ kind: 'swarm', title: t.swarm, text: t.swarmText }, { kind: 'each', title: t.each, text: t.eachText }] as const as row (row.kind)}

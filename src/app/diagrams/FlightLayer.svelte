@@ -33,12 +33,7 @@ One request through the mesh, hop by hop; crossed where it failed. Takes a `Flig
 	{peek}
 	{uid}
 	{label}
-	marks={{
-		'data-mark': peek ? undefined : `flight ${flight.n}`,
-		'data-flight': flight.n,
-		'data-stage': flight.stage,
-		'data-seq': flight.seqs[Math.max(0, hops - 1)] ?? flight.seqs.at(-1)
-	}}
+	marks={{ flight: flight.n, stage: flight.stage, seq: flight.seqs[Math.max(0, hops - 1)] ?? flight.seqs.at(-1) }}
 >
 	{#snippet under()}
 		{#if failed && flight.hops.length === 0}<path class="lost" d={lostWay(places, flight)} />{/if}

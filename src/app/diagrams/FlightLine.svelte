@@ -22,7 +22,7 @@ way back. While time runs each piece is drawn once, one after the other.
 		uid: string;
 		label: string;
 		/** What tests and the explanation find it by. */
-		marks: Readonly<Record<`data-${string}`, string | number | undefined>>;
+		marks: { flight: number; seq: number | undefined; stage?: string; status?: string | number };
 		/** Below its line. */
 		under?: Snippet;
 		/** At its end, where it is not its number. */
@@ -120,7 +120,17 @@ way back. While time runs each piece is drawn once, one after the other.
 	}
 </script>
 
-<g class="flight" class:peek {...marks} role="graphics-symbol" aria-label={label}>
+<g
+	class="flight"
+	class:peek
+	data-mark={peek ? undefined : `flight ${marks.flight}`}
+	data-flight={marks.flight}
+	data-stage={marks.stage}
+	data-status={marks.status}
+	data-seq={marks.seq}
+	role="graphics-symbol"
+	aria-label={label}
+>
 	<defs>
 		<marker
 			id="{uid}-arrow"

@@ -75,13 +75,13 @@
 		{/if}
 		{#if told.hasStory}
 			<Popover bind:open label={t.chainTitle} side="above" align="end" role="dialog">
-				{#snippet trigger(attributes)}
+				{#snippet trigger(opens)}
 					{#if app.touch || app.layout === 'narrow'}
-						<button class="icon-button" aria-label={t.chain} title={t.chain} {...attributes}
+						<button class="icon-button" aria-label={t.chain} title={t.chain} {@attach opens}
 							><Icon name="list" /></button
 						>
 					{:else}
-						<button class="text" {...attributes}>{t.chain}</button>
+						<button class="text" {@attach opens}>{t.chain}</button>
 					{/if}
 				{/snippet}
 				<div class="chain">

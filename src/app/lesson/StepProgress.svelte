@@ -49,8 +49,8 @@
 <nav class="progress" class:touch={app.touch} aria-label={t.progress}>
 	{#if app.touch}
 		<Popover bind:open label={t.list}>
-			{#snippet trigger(attributes)}
-				<button class="steps" aria-label={`${t.of(app.step + 1, lesson.steps.length)}. ${t.list}`} {...attributes}>
+			{#snippet trigger(opens)}
+				<button class="steps" aria-label={`${t.of(app.step + 1, lesson.steps.length)}. ${t.list}`} {@attach opens}>
 					{#each lesson.steps as { id }, i (id)}<Cell state={cellOf(i)} size={15} />{/each}
 					<Icon name="chevron-down" size={14} />
 				</button>

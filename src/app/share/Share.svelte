@@ -9,22 +9,15 @@
 	const app = useApp();
 	let open = $state(false);
 	let menu = $derived(SHARE_MENU.loaded);
-
-	/** The focus moves into the menu when it opens, so there must be something in it. */
-	async function toggle(): Promise<void> {
-		if (open) open = false;
-		else if (await SHARE_MENU.request().catch(() => undefined)) open = true;
-	}
 </script>
 
-<Popover bind:open label={app.t.top.share} align="end" role="dialog">
-	{#snippet trigger(attributes)}
+<Popover bind:open label={app.t.top.share} align="end" role="dialog" part={SHARE_MENU}>
+	{#snippet trigger(opens)}
 		<button
 			class={withText ? 'button' : 'icon-button'}
 			aria-label={withText ? undefined : app.t.top.share}
 			title={withText ? undefined : app.t.top.share}
-			{...attributes}
-			onclick={() => void toggle()}
+			{@attach opens}
 		>
 			<Icon name="share" size={app.touch ? 20 : 16} />{#if withText}{app.t.top.share}{/if}
 		</button>

@@ -27,12 +27,12 @@
 </script>
 
 <Popover bind:open label={t.machines} side={app.touch ? 'below' : 'above'} align="end">
-	{#snippet trigger(attributes)}
+	{#snippet trigger(opens)}
 		<button
 			class="icon-button"
 			aria-label={t.allMachines(machines.length)}
 			title={t.allMachines(machines.length)}
-			{...attributes}><Icon name="list" /></button
+			{@attach opens}><Icon name="list" /></button
 		>
 	{/snippet}
 	<div class="machines">

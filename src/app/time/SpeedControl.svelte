@@ -27,8 +27,8 @@
 </script>
 
 <Popover bind:open label={t.speed} side="above" align="end" role="dialog">
-	{#snippet trigger(attributes)}
-		<button class="button speed" class:compact aria-label={t.speedOf(name(speed))} title={t.speed} {...attributes}>
+	{#snippet trigger(opens)}
+		<button class="button speed" class:compact aria-label={t.speedOf(name(speed))} title={t.speed} {@attach opens}>
 			{name(speed)}{#if !compact}<Icon name="chevron-down" size={14} />{/if}
 		</button>
 	{/snippet}

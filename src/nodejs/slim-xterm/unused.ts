@@ -1,4 +1,5 @@
 import type { Reference } from 'eslint-scope';
+import type { ESTree } from 'vite';
 import { edited, parsed, scopesOf, stringOf, walk, type Edit, type Node } from '../syntax.ts';
 
 /** Removes the methods whose names nobody mentions. @param outside names that other code may use */
@@ -17,6 +18,54 @@ export function withoutUnusedMethods(code: string, outside: ReadonlySet<string>)
 		code,
 		methods.flatMap(([name, edit]) => (mentioned.has(name) ? [] : edit))
 	);
+}
+
+/** Removes the members that nobody reads from top-level objects and namespaces, unless these are passed around as a whole. */
+export function withoutUnusedMembers(code: string): string {
+	const program = parsed(code);
+	const scopes = scopesOf(program);
+	const parents = new Map<unknown, Node>();
+	walk(program, (node, parent) => parents.set(node, parent));
+	const edits = scopes.scopes[1]!.variables.flatMap(({ references }) => {
+		const read = new Set<string>();
+		const members: [string, Edit][] = [];
+		const uses = [...references];
+		for (const { identifier, writeExpr } of uses) {
+			const parent = parents.get(identifier)!;
+			const above = parents.get(parent)!;
+			const value = writeExpr as Node | null | undefined;
+			if (parent.type === 'MemberExpression' && !parent.computed && parent.property.type === 'Identifier') {
+				const { name } = parent.property;
+				const isSet = above.type === 'AssignmentExpression' && above.operator === '=' && above.left === parent;
+				if (isSet) members.push([name, { start: above.start, end: above.right.start, text: '' }]);
+				else read.add(name);
+			} else if (value?.type !== 'ObjectExpression') {
+				return [];
+			} else if (
+				above.type === 'CallExpression' &&
+				above.callee.type !== 'Identifier' &&
+				parent === above.arguments[0]
+			) {
+				// A namespace is filled like this: `((n) => { n.member = … })(Space ||= {})`.
+				const setUp = above.callee.type === 'ParenthesizedExpression' ? above.callee.expression : above.callee;
+				if (setUp.type !== 'ArrowFunctionExpression') return [];
+				uses.push(...scopes.getDeclaredVariables(setUp as never).flatMap((variable) => variable.references));
+			} else if (parent.type === 'VariableDeclarator' && value.properties.every(isConstant)) {
+				for (const { key, start, end } of value.properties.filter(isConstant))
+					members.push([key.name, { start, end: code[end] === ',' ? end + 1 : end, text: '' }]);
+			} else {
+				return [];
+			}
+		}
+		const isKnown = uses.some((use) => use.isWrite());
+		return members.flatMap(([name, edit]) => (read.has(name) || !isKnown ? [] : edit));
+	});
+	return edited(code, edits);
+}
+
+function isConstant(node: Node): node is ESTree.ObjectProperty & { key: { name: string } } {
+	if (node.type !== 'Property' || node.computed || node.key.type !== 'Identifier') return false;
+	return node.value.type !== 'FunctionExpression' && !/Call|New/.test(node.value.type);
 }
 
 /**

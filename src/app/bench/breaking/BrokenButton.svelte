@@ -20,13 +20,13 @@
 
 {#if count > 0}
 	<Popover bind:open label={t.broken} side={app.touch ? 'above' : 'below'} align="end" role="dialog">
-		{#snippet trigger(attributes)}
+		{#snippet trigger(opens)}
 			<button
 				class="button ghost small alarm"
 				title="{t.count(count)} (B)"
 				aria-label={t.count(count)}
 				data-key="B"
-				{...attributes}><Icon name="bolt" /><span>{count}</span></button
+				{@attach opens}><Icon name="bolt" /><span>{count}</span></button
 			>
 		{/snippet}
 		<div><BrokenList {session} onrepaired={() => (open = false)} /></div>

@@ -119,12 +119,7 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 					{peek}
 					uid="{uid}-{flight.n}"
 					label="{flight.label}{words.comma}{words.request(flight)}"
-					marks={{
-						'data-mark': peek ? undefined : `flight ${flight.number}`,
-						'data-flight': flight.number,
-						'data-status': flight.status,
-						'data-seq': flight.n
-					}}
+					marks={{ flight: flight.number, status: flight.status, seq: flight.n }}
 				/>
 			{/each}
 		</Drawing>
