@@ -39,7 +39,8 @@ const TURN_MS = 4;
 const SETTLE_MS = 1000;
 /** An idle page rests after 20 seconds (app/worker/frames.ts), and then V8 collects its garbage for the last time. */
 const REST_MS = 32_000;
-const IDLE_MS = 10_000;
+/** The system counts each process's time in steps of 10 ms. In a shorter time, these steps would be half of the goal. */
+const IDLE_MS = 40_000;
 
 /** At full speed, and on a slow machine with a slow connection. */
 interface Pair {
@@ -68,7 +69,7 @@ export interface Load {
 }
 
 /**
- * @param isQuick leaves out how the pages rest, which takes half a minute for each
+ * @param isQuick leaves out how the pages rest, which takes more than a minute for each
  * @param only a part of the names of those that are opened
  */
 export async function pageLoads(
