@@ -8,9 +8,8 @@ import { FOR_OFFLINE, showWholeLesson, withoutOffline } from './bench/whole-less
 import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
 
 const DIST = process.env['SWARMLAB_DIST'] ?? 'dist';
-/** The lessons that the bench measures, too. */
-const YARDSTICKS = ['first-swarm', 'pi-swarm-mode'];
-const budgetOf = (lesson: string): Size => ({ gzip: YARDSTICKS.includes(lesson) ? 500_000 : 570_000, brotli: 500_000 });
+/** Bytes with gzip. */
+const BUDGET = 500_000;
 /** Milliseconds without a request, after which a page has all that it wants. */
 const QUIET_MS = 400;
 
@@ -53,19 +52,16 @@ const lessons = readdirSync(join(DIST, 'lessons'), { withFileTypes: true }).flat
 );
 const browser = await launchChromium();
 const row = (first: string, ...cells: string[]): string =>
-	first.padEnd(24) + cells.map((cell) => cell.padStart(16)).join('');
+	first.padEnd(24) + cells.map((cell) => cell.padStart(10)).join('');
 console.log(row('  a whole lesson, kB', 'gzip', 'Brotli', 'files'));
-let tooLarge = 0;
+const tooLarge: string[] = [];
 for (const lesson of lessons) {
 	const requests = await requestsOf(browser, lesson);
-	const cells = (['gzip', 'brotli'] as const).map((form) => {
-		const bytes = requests.reduce((sum, path) => sum + sizeOf(path)[form], 0);
-		const most = budgetOf(lesson)[form];
-		if (bytes > most) tooLarge++;
-		return `${(bytes / 1000).toFixed(1)} ${bytes > most ? '>' : 'of'} ${most / 1000}`;
-	});
+	const bytes = (form: keyof Size): number => requests.reduce((sum, path) => sum + sizeOf(path)[form], 0);
+	if (bytes('gzip') > BUDGET) tooLarge.push(lesson);
+	const cells = [bytes('gzip'), bytes('brotli')].map((sum) => (sum / 1000).toFixed(1));
 	console.log(row(`  ${lesson}`, ...cells, String(requests.length)));
 }
 await browser.close();
-console.log(`\n  ${lessons.length} lessons, ${tooLarge} budgets exceeded`);
-if (tooLarge > 0 || !YARDSTICKS.every((lesson) => lessons.includes(lesson))) process.exitCode = 1;
+console.log(`\n  ${lessons.length} lessons, above ${BUDGET / 1000} kB with gzip: ${tooLarge.join(', ') || 'none'}`);
+if (tooLarge.length > 0 || lessons.length === 0) process.exitCode = 1;

@@ -113,6 +113,18 @@ const comeBack = (page: Page): Promise<boolean> =>
 	page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 
 describe('after one visit', () => {
+	it("another lesson uses the stored files instead of its extracts, which aren't stored", async () => {
+		const extracts: string[] = [];
+		server.on('request', ({ url = '' }) => url.includes('sim-extract-') && extracts.push(url));
+		const page = await open('some/path/first-swarm.html');
+		await expect.poll(() => stored(page)).toBe(1);
+		await page.goto(`${address}some/path/deep-dive-managers.html`);
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'docker node ls');
+		await shows(page, 'mgr1', 'Leader');
+		expect(extracts.map((url) => url.includes('first-swarm'))).toEqual([true, true]);
+	});
+
 	it('everything works without a network, also what was never opened', async () => {
 		const page = await open('some/path/');
 		// The first visit doesn't wait for what it doesn't need.

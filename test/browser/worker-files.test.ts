@@ -34,7 +34,7 @@ describe("the worker's files", () => {
 		await type(page, 'docker swarm init --advertise-addr 10.0.0.1');
 		arrive();
 		await shows(page, 'mgr1', /not a swarm manager[^]*Swarm initialized/);
-		expect(requestedFiles().length).toBeGreaterThan(3);
+		expect(requestedFiles().filter((path) => path.includes('sim-extract-first-swarm-'))).toHaveLength(2);
 		expect(requestedFiles()).toEqual([...new Set(requestedFiles())]);
 	});
 

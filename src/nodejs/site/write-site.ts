@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { EXTRACT } from '../../app/worker/files/catalog.ts';
 import type { Course } from '../../core/lesson/course.ts';
 import { writeEmbedFiles } from '../embed-files.ts';
 import { firstScreen } from '../first-screen.ts';
@@ -23,6 +24,8 @@ export function writeSite(folder: string, lessons: readonly ReadLesson[], course
 	for (const [name, content] of files) write(name, content);
 	const page = builtPage();
 	for (const [name, content] of page) {
+		const extractFor = new RegExp(`^assets/${EXTRACT}-(.+)-.{8}\\.js$`).exec(name)?.[1];
+		if (extractFor !== undefined && !index.lessons.some(({ id }) => id === extractFor)) continue;
 		const html = name.endsWith('.html') ? Buffer.from(content).toString() : '';
 		write(name, hasIndex(html) ? withIndex(html, index) : content);
 	}

@@ -1,5 +1,6 @@
 import type { ESTree } from 'vite';
 import { childrenOf, walk, type Node } from '../syntax.ts';
+import type { Branches, Call } from './branches.ts';
 import type { Definition, Piece } from './program.ts';
 
 type FunctionNode = ESTree.Function | ESTree.ArrowFunctionExpression;
@@ -23,10 +24,11 @@ export class Cutter {
 	constructor(
 		private readonly code: string,
 		program: Node,
+		private readonly branches: Branches,
 		private readonly found: Definition[]
 	) {
 		walk(program, (node, parent) => {
-			if (node.type === 'Identifier') this.parents.set(node, parent);
+			this.parents.set(node, parent);
 			if (('key' in parent && parent.key === node) || parent.type === 'TaggedTemplateExpression') this.fixed.add(node);
 		});
 	}
@@ -107,7 +109,8 @@ export class Cutter {
 	/** As an expression, and as an arrow function if it can be one. A declaration's name is a global from now on. */
 	private function(node: FunctionNode, owner: Definition): Piece[] {
 		const name = node.type === 'FunctionDeclaration' ? node.id : undefined;
-		const cut = (part: Node): Piece[] => this.cut(part, (inner) => (inner === name ? [] : this.message(inner, owner)));
+		const cut = (part: Node): Piece[] =>
+			this.cut(part, (inner) => (inner === name ? [] : this.part(inner, owner, node)));
 		const isPlain = !node.generator && !node.async && !/\b(this|arguments)\b/.test(this.text(node));
 		if (!name || !isPlain || owner.kind !== 'function') return cut(node);
 		return ['(', ...node.params.flatMap((param) => [...cut(param), ',']).slice(0, -1), ')=>', ...cut(node.body!)];
@@ -118,6 +121,51 @@ export class Cutter {
 		const body = this.function(node, inner);
 		inner.code = [`${node.async ? 'async ' : ''}function${node.generator ? '*' : ''}`, ...body];
 		return { inner, written: [this.code.slice(member.start, node.start), ...body] };
+	}
+
+	/** A node within a function, if it can be moved or has statements. @param top the function */
+	private part(node: Node, owner: Definition, top: Node): Piece[] | undefined {
+		const parent = this.parents.get(node)!;
+		const isBody = isFunction(parent) && parent.body === node;
+		const isBranch = isBody ? parent !== top : mayBeSkipped(node, parent);
+		if (node.type === 'BlockStatement') return ['{', ...this.statements(node.body, owner, top, isBranch, isBody), '}'];
+		if (node.type === 'SwitchCase') {
+			const label = node.test ? ['case ', ...this.cut(node.test)] : ['default'];
+			return [...label, ':', ...this.statements(node.consequent, owner, top, true)];
+		}
+		if (!isBranch) return this.message(node, owner);
+		if (node.type.endsWith('Statement')) return ['{', ...this.statements([node], owner, top, true), '}'];
+		const call = this.branches.callOf([node]);
+		if (!call) return this.message(node, owner);
+		const inner = this.within(owner, 'function');
+		const written = this.inside(node, inner, top);
+		inner.code = functionOf(call, ['return(', ...written, ')']);
+		return [{ inner, written, moved: ['(', ...callOf(call, inner), ')'] }];
+	}
+
+	/** A node that has been found to be a branch, or not to be one. */
+	private inside(node: Node, owner: Definition, top: Node): Piece[] {
+		return this.cut(node, (part) => (part === node ? this.message(part, owner) : this.part(part, owner, top)));
+	}
+
+	private statements(all: readonly Node[], owner: Definition, top: Node, isBranch: boolean, isLast = false): Piece[] {
+		const jump = /^(Break|Continue)Statement$/.test(all.at(-1)?.type ?? '') ? all.slice(-1) : [];
+		const others = all.slice(0, all.length - jump.length);
+		const call = isBranch && this.branches.callOf(others, isLast);
+		if (call) {
+			const inner = this.within(owner, 'function');
+			const written = this.statements(others, inner, top, false, isLast);
+			inner.code = functionOf(call, written);
+			const moved = [call.returns ? 'return ' : '', ...callOf(call, inner), ';'];
+			return [{ inner, written, moved }, ...jump.map((one) => this.text(one))];
+		}
+		const count = all.findIndex((statement) => this.branches.mayLeave(statement)) + 1 || all.length;
+		const cut = (one: Node): Piece[] =>
+			one.type === 'BlockStatement'
+				? ['{', ...this.statements(one.body, owner, top, false), '}']
+				: this.inside(one, owner, top);
+		const rest = count < all.length ? this.statements(all.slice(count), owner, top, true, isLast) : [];
+		return [...all.slice(0, count).flatMap(cut), ...rest];
 	}
 
 	/** Much of a function is often messages for errors that don't happen. */
@@ -153,6 +201,22 @@ export class Cutter {
 	private text(node: Node): string {
 		return this.code.slice(node.start, node.end);
 	}
+}
+
+function mayBeSkipped(node: Node, parent: Node): boolean {
+	if (parent.type === 'IfStatement' || parent.type === 'ConditionalExpression') return parent.test !== node;
+	if (parent.type === 'LogicalExpression') return parent.right === node;
+	return /^(CatchClause|For|While)/.test(parent.type) && 'body' in parent && parent.body === node;
+}
+
+function functionOf({ variables, usesThis, yields }: Call, body: readonly Piece[]): Piece[] {
+	const list = `(${variables.join()})`;
+	return [yields ? `function*${list}{` : usesThis ? `function${list}{` : `${list}=>{`, ...body, '}'];
+}
+
+function callOf({ variables, usesThis, yields }: Call, inner: Definition): Piece[] {
+	const list = usesThis ? `.call(${['this', ...variables].join()})` : `(${variables.join()})`;
+	return [yields ? 'yield*' : '', { refersTo: inner }, list];
 }
 
 /** Whether it runs code while it's made, before its name is known and its methods are complete. */

@@ -9,7 +9,7 @@ export interface Use {
 }
 
 /** A further file costs about as much as so many characters of code: it's another request, and compresses worse. */
-const FILE_COST = 3500;
+const FILE_COST = 5000;
 /** Characters from which on what nobody is known to need is a file, at the end of a folder. Twice as many are one anyway. */
 const RARE_FILE = 36_000;
 

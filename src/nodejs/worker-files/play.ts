@@ -7,8 +7,10 @@ import { globalName, LOADER, type Catalog } from '../../app/worker/files/catalog
 import { Loader, type Code } from '../../app/worker/files/loader.ts';
 import type { makersOf } from '../../app/worker/makers.ts';
 import type { ToWorker } from '../../app/worker/protocol.ts';
+import type { Makers, WorldFace } from '../../app/worker/world-face.ts';
 import type { measure } from '../../core/lesson/experiment/measure.ts';
 import type { Scenario, Stage } from './scenarios.ts';
+import { typeLesson } from './type-lesson.ts';
 
 export interface Rehearsal {
 	/** The linked worker, without its start. */
@@ -34,7 +36,7 @@ const compiled = scripts.map((script) => new Script(script));
 function install(): Set<number> {
 	const needed = new Set<number>();
 	const nowhere = { now: () => {}, soon: () => Promise.resolve(), clock: () => 0 };
-	const loader = new Loader({ names: [], counts, needs: {} }, nowhere);
+	const loader = new Loader({ names: [], counts, sources: [], needs: {} }, nowhere);
 	let count = 0;
 	function noted(code: Code): Code {
 		const number = count++;
@@ -46,14 +48,14 @@ function install(): Set<number> {
 		};
 	}
 	const add = loader.add.bind(loader);
-	loader.add = (file, codes) => add(file, codes.map(noted));
+	loader.add = (file, codes, gaps) => add(file, codes.map(noted), gaps);
 	Reflect.set(globalThis, LOADER, loader);
 	for (const script of compiled) script.runInThisContext();
 	return needed;
 }
 
 /** Does what a page would, with a clock that jumps from one timer to the next. So each build has the same result. */
-async function play({ start, keys, measures = [] }: Stage): Promise<void> {
+async function play({ start, keys, readingMs, measures = [] }: Stage): Promise<void> {
 	const entry = (name: keyof typeof entries): unknown => Reflect.get(globalThis, globalName(entries[name]));
 	const timers = new Set<{ at: number; run: () => void }>();
 	let now = 0;
@@ -63,7 +65,17 @@ async function play({ start, keys, measures = [] }: Stage): Promise<void> {
 		return () => timers.delete(timer);
 	};
 	const send = (message: ToWorker): void => driver.receive(message);
-	const driver = new (entry('Driver') as typeof Driver)(entry('makersOf') as typeof makersOf, {
+	const makers = (entry('makersOf') as typeof makersOf)({ ...start, playing: true, speed: SPEED });
+	let world: WorldFace | undefined;
+	const load = (): Makers => ({
+		...makers,
+		world: (other) => {
+			const made = makers.world(other);
+			world ??= made;
+			return made;
+		}
+	});
+	const driver = new (entry('Driver') as typeof Driver)(load, {
 		clock: () => now,
 		after,
 		post(message) {
@@ -85,7 +97,7 @@ async function play({ start, keys, measures = [] }: Stage): Promise<void> {
 		}
 		await ended;
 	}
-	const pause = (): Promise<void> => until(new Promise<void>((resolve) => after(PAUSE_MS / SPEED, resolve)));
+	const pause = (ms = PAUSE_MS): Promise<void> => until(new Promise<void>((resolve) => after(ms / SPEED, resolve)));
 
 	await until(driver.start({ ...start, playing: true, speed: SPEED }));
 	if (start.lesson) driver.enterStep(start.step ?? 0);
@@ -95,6 +107,8 @@ async function play({ start, keys, measures = [] }: Stage): Promise<void> {
 		send({ type: 'input', machine, text });
 		await pause();
 	}
+	if (start.lesson && readingMs !== undefined)
+		await typeLesson(start.lesson, readingMs, { driver, cluster: world!.view, pause });
 	await pause();
 	await until(driver.moment());
 	driver.look({ at: 0, machines: [machine] });

@@ -1,4 +1,4 @@
-import { basename, relative, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 import type { Catalog } from '../../app/worker/files/catalog.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
@@ -7,6 +7,7 @@ import { namesIn, shortNames, type Judge } from '../short-names.ts';
 import { inOrder } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
 import { minified } from '../syntax.ts';
+import { cached } from './cached.ts';
 import { rehearse } from './rehearse.ts';
 import { scenariosOf } from './scenarios.ts';
 import { split } from './split.ts';
@@ -29,14 +30,20 @@ export function workerFiles(root: string, lessons: string): Plugin {
 		renderChunk: {
 			order: 'post',
 			async handler(code, chunk) {
-				const program = takeApart(code, moduleStarts(code, chunk.modules, root));
 				const scenarios = scenariosOf(lessonsIn(lessons));
-				const needed = await rehearse(program, scenarios, cacheFolder);
-				const shortened = shortNames(code, namesIn([resolve(root, 'app/worker/files/loader.ts')]), methods);
-				const { scripts, counts, needs } = split(program, scenarios, needed, (script) => shortened(minified(script)));
-				const emit = (source: string): string =>
-					basename(this.getFileName(this.emitFile({ type: 'asset', name: 'sim.js', source })));
-				const catalog: Catalog = { names: ['', ...scripts.slice(1).map(emit)], counts, needs };
+				const { scripts, ...plan } = await cached(
+					join(cacheFolder, 'worker-files.txt'),
+					[code, scenarios],
+					async () => {
+						const program = takeApart(code, moduleStarts(code, chunk.modules, root));
+						const needed = await rehearse(program, scenarios);
+						const shortened = shortNames(code, namesIn([resolve(root, 'app/worker/files/loader.ts')]), methods);
+						return split(program, scenarios, needed, (script) => shortened(minified(script)));
+					}
+				);
+				const emit = (name: string, file: number): string =>
+					file === 0 ? '' : basename(this.getFileName(this.emitFile({ type: 'asset', name, source: scripts[file]! })));
+				const catalog: Catalog = { ...plan, names: plan.names.map(emit) };
 				const loader = await bundled(resolve(root, 'app/worker/files/install.ts'), {
 					lib: { formats: ['iife'], name: 'loader' }
 				});

@@ -9,22 +9,28 @@ import type { Recording } from '../../core/world/recording.ts';
 /** Something that learners do. The build plays it to find out which code that takes. */
 export interface Scenario {
 	stages: Stage[];
-	/** Its key in `Catalog.needs`, if the worker requests its two stages ahead. */
+	/** Its key in `Catalog.needs`, if the worker requests ahead what its first stage needs, and then the rest. */
 	key?: string;
+	/** Whether each of these two gets a file with exactly that. */
+	hasExtracts?: boolean;
 }
 
 /** A world that's started, and what's typed into its first terminal. It needs what the stages before it need, too. */
 export interface Stage {
 	start: Omit<Start, 'playing' | 'speed'>;
 	keys: readonly string[];
+	/** The lesson's solutions are typed afterwards, with so many virtual milliseconds before each command. */
+	readingMs?: number;
 	/** Experiments that are done afterwards. */
 	measures?: readonly Parameters<typeof measure>[];
 	/** How much its bytes count, compared with those of one lesson. */
 	weight: number;
 }
 
-/** People begin with these lessons. For the later ones, their browser has most files already. */
-const FIRST_OF_CHAPTER = 3;
+/** Lessons have extracts. Whoever leaves their path waits for one file after the other, so each of those counts more. */
+const SIDE_TRIP = 5;
+
+const READING_MS = 4000;
 
 const NEW = sandboxRecording({ managers: 3, workers: 2, formed: true, era: '28.2', seed: 1 });
 const OLD = { ...NEW, era: '1.12.0-rc1' } as const;
@@ -98,12 +104,13 @@ export function scenariosOf(lessons: readonly Lesson[]): Scenario[] {
 		untilEnter(lessons),
 		...lessons.map((lesson): Scenario => {
 			const start = { recording: recordingOf(lesson), lesson };
-			const isFirst = lessons.find(({ chapter }) => chapter === lesson.chapter) === lesson;
 			return {
 				key: lesson.id,
+				hasExtracts: true,
 				stages: [
 					{ start, keys: FIRST_COMMAND, weight: 1 },
-					{ start: { ...start, step: lesson.steps.length }, keys: [], weight: isFirst ? FIRST_OF_CHAPTER : 1 }
+					{ start: { ...start, step: lesson.steps.length }, keys: [], weight: 0 },
+					{ start, keys: [], readingMs: READING_MS, weight: 1 }
 				]
 			};
 		}),
@@ -111,6 +118,6 @@ export function scenariosOf(lessons: readonly Lesson[]): Scenario[] {
 		sandbox(OLD, FIRST_COMMAND, serviceCommands('tasks')),
 		sandbox(classicRecording('rc1', 1), lines('docker info'), lines('swarm create', 'docker ps')),
 		{ key: EXPERIMENTING, stages: [{ start: { recording: NEW }, keys: [], measures: MEASURES, weight: 0.3 }] },
-		...SIDE_TRIPS.map((keys) => ({ stages: [{ start: { recording: NEW }, keys, weight: 0.3 }] }))
+		...SIDE_TRIPS.map((keys) => ({ stages: [{ start: { recording: NEW }, keys, weight: SIDE_TRIP }] }))
 	];
 }

@@ -1,5 +1,6 @@
 import type { Reference, Variable } from 'eslint-scope';
 import { parsed, scopesOf, type Node } from '../syntax.ts';
+import { Branches } from './branches.ts';
 import { Cutter, hasStaticCode, isFunction } from './cutter.ts';
 import type { Definition, Piece, Program } from './program.ts';
 
@@ -24,7 +25,7 @@ export function takeApart(code: string, modules: readonly ModuleStart[]): Progra
 	const variablesOf = (statement: Node): Variable[] =>
 		scopes.getDeclaredVariables(statement as never).filter(({ scope }) => scope.type === 'module');
 	const definitions: Definition[] = [];
-	const cutter = new Cutter(code, program, definitions);
+	const cutter = new Cutter(code, program, new Branches(scopes), definitions);
 	const start: Piece[] = [];
 	/** Code can only be cut when all names are known. */
 	const cuts: (() => void)[] = [];

@@ -10,7 +10,12 @@ function begin(changes: Partial<Recording>, step = 0) {
 	const log: string[] = [];
 	const arrivals: (() => void)[] = [];
 	const ahead = new ReadAhead({
-		catalog: { names: [], counts: [], needs: { ':new': [[1], [2]], ':old': [[3], [4]], known: [[5], [6]] } },
+		catalog: {
+			names: [],
+			counts: [],
+			sources: [],
+			needs: { ':new': [[1], [2]], ':old': [[3], [4]], known: [[5], [6]] }
+		},
 		loadAhead(files) {
 			if (files.length === 0) return undefined;
 			log.push(`request ${files.join()}`);

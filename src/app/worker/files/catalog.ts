@@ -5,9 +5,12 @@ import type { Recording } from '../../../core/world/recording.ts';
  * number. They're counted through the files in order, and within a file, the functions come first.
  */
 export interface Catalog {
-	/** The first file is the worker's own script, and has none. */
+	/** The first file is the worker's own script, and has none. The last ones are extracts. */
 	names: readonly string[];
+	/** For each file that isn't an extract. */
 	counts: readonly (readonly [functions: number, values: number])[];
+	/** An extract has copies of what one lesson needs of several files. For each of them, these files. */
+	sources: readonly (readonly number[])[];
 	/** By the ID of a lesson, or by `sandboxKind`. */
 	needs: Readonly<Record<string, Needs>>;
 }
@@ -20,6 +23,9 @@ export const LOADER = 'swarmlabFiles';
 
 /** The global with the address of the worker's script, if that isn't the worker's own location. */
 export const SCRIPT = 'swarmlabScript';
+
+/** What the names of extracts begin with. The ID of their lesson follows. */
+export const EXTRACT = 'sim-extract';
 
 /** The key in `needs` for experiments, which have a worker of their own. */
 export const EXPERIMENTING = ':experiments';

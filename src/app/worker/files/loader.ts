@@ -3,11 +3,6 @@ import { globalName, type Catalog } from './catalog.ts';
 /** A function, or what makes a value. */
 export type Code = (this: unknown, ...args: unknown[]) => unknown;
 
-interface Place {
-	file: number;
-	index: number;
-}
-
 /** How files get into the worker. Each of them calls `Loader.add` when it runs. */
 export interface Transport {
 	/** Nothing else happens in the meantime. @throws if it can't be loaded */
@@ -30,10 +25,10 @@ export class Loader {
 	blockedMs = 0;
 	/** The last file that couldn't be loaded. The simulation may have caught the error, but mustn't go on. */
 	failure: Error | undefined;
-	/** By file. */
-	private readonly codes: (readonly Code[] | undefined)[] = [];
 	/** By the number of a function or value. */
-	private readonly places: Place[] = [];
+	private readonly codes: (Code | undefined)[] = [];
+	private readonly fileOf: number[] = [];
+	private readonly arrived = new Set<number>();
 
 	constructor(
 		readonly catalog: Catalog,
@@ -41,23 +36,25 @@ export class Loader {
 	) {
 		catalog.counts.forEach(([functions, values], file) => {
 			for (let index = 0; index < functions + values; index++) {
-				const place = { file, index };
-				const name = globalName(this.places.push(place) - 1);
-				if (index < functions) this.declareFunction(name, place);
-				else this.declareValue(name, place);
+				const number = this.fileOf.push(file) - 1;
+				if (index < functions) this.declareFunction(globalName(number), number);
+				else this.declareValue(globalName(number), number);
 			}
 		});
 	}
 
-	add(file: number, codes: readonly Code[]): void {
-		this.codes[file] ??= codes;
+	/** @param gaps how many numbers are left out before each code */
+	add(file: number, codes: readonly Code[], gaps: readonly number[]): void {
+		this.arrived.add(file);
+		let number = -1;
+		codes.forEach((code, i) => (this.codes[(number += 1 + (gaps[i] ?? 0))] ??= code));
 	}
 
 	/** Gives a class those of its methods that are in other files. @param methods their numbers, by name */
 	complete<Class extends { prototype: object }>(type: Class, methods: Readonly<Record<string, number>>): Class {
 		for (const [name, number] of Object.entries(methods)) {
 			const install = (method: Code): Code => put(type.prototype, name, method);
-			install(this.functionAt(this.places[number]!, install));
+			install(this.functionAt(number, install));
 		}
 		return type;
 	}
@@ -67,26 +64,39 @@ export class Loader {
 	 * @returns undefined if all are there
 	 */
 	loadAhead(files: readonly number[]): Promise<unknown> | undefined {
-		const missing = files.filter((file) => !this.codes[file]);
+		const missing = files.filter((file) => !this.has(file));
 		if (missing.length === 0) return undefined;
-		return Promise.allSettled(missing.map((file) => this.transport.soon(this.catalog.names[file]!)));
+		const load = async (file: number): Promise<unknown> => {
+			await this.transport.soon(this.catalog.names[file]!).catch(() => {});
+			// A browser that has stored the site gets empty extracts.
+			return this.arrived.has(file) || this.loadAhead(this.sourcesOf(file) ?? []);
+		};
+		return Promise.all(missing.map(load));
+	}
+
+	private has(file: number): boolean {
+		return this.arrived.has(file) || this.sourcesOf(file)?.every((source) => this.arrived.has(source)) === true;
+	}
+
+	private sourcesOf(file: number): readonly number[] | undefined {
+		return this.catalog.sources[file - this.catalog.counts.length];
 	}
 
 	/** Once it has been read, a global never changes, so a function is always equal to itself. */
-	private declareFunction(name: string, place: Place): void {
-		const get = (): Code => put(globalThis, name, this.functionAt(place));
+	private declareFunction(name: string, number: number): void {
+		const get = (): Code => put(globalThis, name, this.functionAt(number));
 		Object.defineProperty(globalThis, name, { get, configurable: true });
 	}
 
-	private declareValue(name: string, place: Place): void {
+	private declareValue(name: string, number: number): void {
 		const get = (): unknown => {
-			const make = this.codeAt(place);
+			const make = this.codeAt(number);
 			// A variable is undefined while its module is still running.
 			put(globalThis, name, undefined);
 			try {
 				return put(globalThis, name, make());
 			} catch (error) {
-				this.declareValue(name, place);
+				this.declareValue(name, number);
 				throw error;
 			}
 		};
@@ -98,10 +108,10 @@ export class Loader {
 	}
 
 	/** The function itself if its file is there, or else one that loads it. */
-	private functionAt(place: Place, onLoaded?: (code: Code) => void): Code {
-		let code = this.codes[place.file]?.[place.index];
+	private functionAt(number: number, onLoaded?: (code: Code) => void): Code {
+		let code = this.codes[number];
 		const load = (): Code => {
-			code = this.codeAt(place);
+			code = this.codeAt(number);
 			onLoaded?.(code);
 			return code;
 		};
@@ -113,34 +123,34 @@ export class Loader {
 		);
 	}
 
-	private codeAt({ file, index }: Place): Code {
-		return (this.codes[file] ?? this.waitFor(file))[index]!;
+	private codeAt(number: number): Code {
+		return this.codes[number] ?? this.waitFor(number);
 	}
 
-	private waitFor(file: number): readonly Code[] {
+	private waitFor(number: number): Code {
 		const { clock } = this.transport;
 		const begun = clock();
-		let codes = this.attempt(file);
-		if (!codes) {
+		let code = this.attempt(number);
+		if (!code) {
 			const againAt = clock() + AGAIN_MS;
 			// A worker can't sleep.
 			while (clock() < againAt);
-			codes = this.attempt(file);
+			code = this.attempt(number);
 		}
 		this.blockedMs += clock() - begun;
-		if (codes) return codes;
+		if (code) return code;
 		this.failure = new Error("Couldn't load a part of the simulation. Check your connection and reload the page.");
 		throw this.failure;
 	}
 
 	/** A host may also respond with a page of its own, such as a login form. */
-	private attempt(file: number): readonly Code[] | undefined {
+	private attempt(number: number): Code | undefined {
 		try {
-			this.transport.now(this.catalog.names[file]!);
+			this.transport.now(this.catalog.names[this.fileOf[number]!]!);
 		} catch {
 			// Then it's still missing.
 		}
-		return this.codes[file];
+		return this.codes[number];
 	}
 }
 
