@@ -1,6 +1,7 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import supportedBrowsers from 'browserslist-to-esbuild';
 import { defineConfig } from 'vitest/config';
+import { compileHints } from './src/nodejs/compile-hints.ts';
 import { compressedCopies } from './src/nodejs/compressed-copies.ts';
 import { earlyScript } from './src/nodejs/early-script.ts';
 import { earlyWorker } from './src/nodejs/early-worker.ts';
@@ -29,6 +30,7 @@ export default defineConfig({
 		serviceWorker('src'),
 		svelte({ configFile: false, compilerOptions: { cssHash: shortScopes('src'), discloseVersion: false } }),
 		slimSvelte(),
+		compileHints(),
 		earlyScript('src'),
 		lessonPages('lessons', 'src/app/styles/first-step.css'),
 		embedPages('lessons', process.env['SWARMLAB_URL']),

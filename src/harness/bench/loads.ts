@@ -27,6 +27,8 @@ const GOALS = {
 	bytes: 250_000,
 	whole: 500_000,
 	longest: 50,
+	/** What the best similar site with a terminal had. */
+	blocked: { fast: 196, slow: 867 },
 	/** One frame. */
 	key: 1000 / 60,
 	idle: 0.01
@@ -60,6 +62,8 @@ export interface Load {
 	whole: number | undefined;
 	/** Longest time for which the page's main thread was busy at once, until all of it has loaded. */
 	longest: Pair;
+	/** In the same time, the sum of what its tasks took beyond 50 ms. */
+	blocked: Pair;
 	/** Until a command typed at once has ended; undefined where there are none. */
 	command: Pair | undefined;
 	/** How much later than in an input field of the same page a letter is on the screen. */
@@ -109,6 +113,7 @@ export async function pageLoads(
 			firstSwarm: opened.command && of('fast', ({ firstSwarm }) => firstSwarm),
 			whole: 'isWhole' in opened ? of('fast', ({ whole }) => whole) : undefined,
 			longest: both(({ longest }) => longest),
+			blocked: both(({ blocked }) => blocked),
 			command: opened.command && both(({ command }) => command),
 			key: both(({ key }) => key),
 			idle
@@ -123,6 +128,7 @@ interface Result {
 	firstSwarm: number;
 	whole: number;
 	longest: number;
+	blocked: number;
 	command: number;
 	key: number;
 }
@@ -160,6 +166,7 @@ async function load(
 		// The diagrams and the rest come after what the command needs.
 		await host.rest();
 		const longest = await ask(own, 'document.documentElement.dataset.longest');
+		const blocked = await ask(own, 'document.documentElement.dataset.blocked');
 		if (command && !isSlow) await run(page, host, command);
 		const firstSwarm = bytes + host.sent();
 		const key = (await measureKeys(page, 'terminal')) - (await measureKeys(page, 'field'));
@@ -170,7 +177,7 @@ async function load(
 			await host.rest();
 		}
 		const whole = firstSwarm + host.sent();
-		return { usable, bytes, firstSwarm, whole, longest, command: ended, key, ...(idle && { idle }) };
+		return { usable, bytes, firstSwarm, whole, longest, blocked, command: ended, key, ...(idle && { idle }) };
 	} finally {
 		restore();
 		await system.detach();
@@ -210,14 +217,16 @@ async function until(page: CDPSession, expression: string): Promise<number> {
 
 /**
  * Runs in the page: types a `d` as soon as something takes keys, and notes when it's on the screen, and when `docker node ls`
- * has printed something and ended. Also notes the longest task.
+ * has printed something and ended. Also notes the tasks that take more than 50 ms.
  */
 function watch(): void {
 	// The document has no element yet when this begins.
 	new PerformanceObserver((list) => {
 		const { dataset } = document.documentElement;
-		const longest = Math.max(Number(dataset['longest'] ?? 0), ...list.getEntries().map(({ duration }) => duration));
-		dataset['longest'] = String(longest);
+		for (const { duration } of list.getEntries()) {
+			dataset['longest'] = String(Math.max(Number(dataset['longest'] ?? 0), duration));
+			dataset['blocked'] = String(Number(dataset['blocked'] ?? 0) + duration - 50);
+		}
 	}).observe({ type: 'longtask', buffered: true });
 	let isTyped = false;
 	const look = (): void => {
@@ -362,7 +371,7 @@ export function loadTable(loads: readonly Load[]): string {
 	const percent = (share: number): string => (share * 100).toFixed(1);
 	const kilobytes = (bytes: number | undefined, most: number): string =>
 		bytes === undefined ? '' : mark((bytes / 1000).toFixed(0), bytes <= most);
-	const { usable, bytes, whole, longest, key, idle } = GOALS;
+	const { usable, bytes, whole, longest, blocked, key, idle } = GOALS;
 	return `${[
 		line('fast / slow', 'goal', ...loads.map(({ name }) => name)),
 		line('prompt takes keys, ms', pair(usable), ...loads.map((load) => pair(load.usable, usable))),
@@ -374,6 +383,7 @@ export function loadTable(loads: readonly Load[]): string {
 			longest.toFixed(0),
 			...loads.map((load) => pair(load.longest, both(longest)))
 		),
+		line('main thread blocked, ms', pair(blocked), ...loads.map((load) => pair(load.blocked, blocked))),
 		line('docker node ls, typed at once, ms', '', ...loads.map(({ command }) => (command ? pair(command) : ''))),
 		line('letter later than in a field, ms', key.toFixed(0), ...loads.map((load) => pair(load.key, both(key)))),
 		line(
