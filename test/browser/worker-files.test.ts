@@ -1,6 +1,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { en } from '../../src/app/i18n/en.ts';
+import { zhCN } from '../../src/app/i18n/zh-CN.ts';
 import { prompted, shows, startSandbox, textOf, useSite } from './site.ts';
 
 const site = useSite();
@@ -52,7 +53,10 @@ describe("the worker's files", () => {
 		const page = await openSandbox();
 		await page.context().route(FILES, (route) => route.abort());
 		await type(page, "echo 20 | awk '{ print $1 * 21 }'");
-		await page.getByText("Couldn't load a part of the simulation. Check your connection").waitFor();
+		await page.getByText(en.fileMissing.text).waitFor();
+		await page.getByRole('radio', { name: '中文' }).click();
+		await page.getByText(zhCN.fileMissing.text).waitFor();
+		await page.getByRole('radio', { name: 'EN' }).click();
 		const download = page.waitForEvent('download');
 		await page.getByRole('alert').getByRole('button', { name: en.stopped.save }).click();
 		expect(await textOf(await download)).toContain('awk');

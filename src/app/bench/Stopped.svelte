@@ -14,7 +14,11 @@
 	{:else}
 		<strong>{app.t.stopped.loading}</strong>
 	{/if}
-	<p class="message">{stopped.message}</p>
+	{#if stopped.isFileMissing}
+		<p>{app.t.fileMissing.title} {app.t.fileMissing.text}</p>
+	{:else}
+		<p class="message">{stopped.message}</p>
+	{/if}
 	{#if stopped.recording}
 		<p class="buttons">
 			<button class="button primary" onclick={() => void app.replayStopped()}>{app.t.stopped.replay}</button>

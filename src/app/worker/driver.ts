@@ -514,7 +514,8 @@ export class Driver {
 			recording = this.start_?.recording;
 		}
 		const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-		this.stopped = { at: this.world?.sim.now ?? 0, message, recording };
+		const isFileMissing = error === this.host.loadFailure?.();
+		this.stopped = { at: this.world?.sim.now ?? 0, message, recording, ...(isFileMissing && { isFileMissing }) };
 		this.frames.flush(true);
 		this.host.post({ type: 'stopped', stopped: this.stopped });
 		return undefined;

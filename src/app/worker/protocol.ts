@@ -52,6 +52,8 @@ export interface Status {
 export interface Stopped {
 	at: number;
 	message: string;
+	/** Whether the cause is a file that couldn't be loaded, and no mistake of ours. */
+	isFileMissing?: boolean;
 	recording: Recording | undefined;
 }
 
