@@ -17,3 +17,21 @@ export function taskAfter(isReady: () => boolean = () => true): { readonly isDue
 		}
 	};
 }
+
+/**
+ * For what is redrawn in a task of its own. Call it while a component is being made.
+ * @returns `current` follows the value one task later, so it's undefined at first
+ */
+export function taskBehind<Value>(value: () => Value): { readonly current: Value | undefined } {
+	let current = $state.raw<Value>();
+	$effect(() => {
+		const next = value();
+		const timer = setTimeout(() => (current = next));
+		return () => clearTimeout(timer);
+	});
+	return {
+		get current() {
+			return current;
+		}
+	};
+}

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { taskAfter } from '../next-task.svelte.ts';
+	import { taskBehind } from '../next-task.svelte.ts';
 	import { TIMELINE_TEXT, VIEWPOINTS } from '../parts.ts';
 	import Separator from '../Separator.svelte';
 	import Segmented from '../Segmented.svelte';
@@ -30,7 +30,6 @@
 			? app.diagrams.filter((name) => name !== app.focus).slice(0, 2)
 			: []
 	);
-	const smallOnes = taskAfter();
 	let menu = $state.raw<{ machine: string; mark: Element } | undefined>();
 	let hold: ReturnType<typeof setTimeout> | undefined;
 	/** The network is being cut by a line: with the pointer down already, where that was. */
@@ -70,6 +69,13 @@
 		return viewpoints.believedBy(session.cluster, seenBy.machine);
 	});
 
+	// When much has changed, drawing all three diagrams at once would hold up the keys.
+	let changes = $derived(
+		session.machines.length > 0 ? { cluster, version: session.version, beats: session.beats } : undefined
+	);
+	const upper = taskBehind(() => changes);
+	const lower = taskBehind(() => upper.current);
+
 	/** Pictures are drawn in pixels. */
 	let zoom = $derived(app.scale === 1 ? undefined : app.scale);
 	let area: HTMLElement;
@@ -105,13 +111,16 @@
 	}
 </script>
 
-{#snippet diagram(name: DiagramName, form: DiagramProps['form'])}
+{#snippet diagram(name: DiagramName, form: DiagramProps['form'], at: NonNullable<typeof changes>)}
+	<!-- Each apart, so that a heartbeat only redraws what shows it. -->
+	{@const shown = at.cluster}
+	{@const version = name === 'raft' || name === 'messages' ? at.version + at.beats : at.version}
 	{@const Diagram = diagramComponent(name)}
 	{#if Diagram}
 		<!-- One by one, not spread: with a spread object every change of one would draw all of them anew. -->
 		<Diagram
-			{cluster}
-			version={name === 'raft' || name === 'messages' ? session.version + session.beats : session.version}
+			cluster={shown}
+			{version}
 			now={session.now}
 			{speed}
 			{playing}
@@ -203,8 +212,8 @@
 			tabindex={app.asText && !app.touch ? 0 : undefined}
 			aria-label={nameOf(app.focus, app.language)}
 		>
-			{#if session.machines.length > 0}
-				{@render diagram(app.focus, app.asText ? 'text' : 'full')}
+			{#if changes}
+				{@render diagram(app.focus, app.asText ? 'text' : 'full', changes)}
 				{#if app.asText && hasFaults && BREAKING.now}
 					<div class="broken page-sized"><BREAKING.now.BrokenList {session} /></div>
 				{/if}
@@ -226,13 +235,14 @@
 				onreset={() => app.resetSize('peeks')}
 			/>
 			<div class="peeks" style:width="{app.sizes.peeks}px">
-				{#each peeks as name (name)}
+				{#each peeks as name, i (name)}
+					{@const own = (i === 0 ? upper : lower).current}
 					<!-- The button lies under the picture: a click anywhere brings the diagram into focus. -->
 					<div class="peek">
 						<button aria-label={t.focus(nameOf(name, app.language))} onclick={() => (app.focus = name)}></button>
 						<p><strong>{nameOf(name, app.language)}</strong><span>{aside(name)}</span></p>
 						<div class="small-picture" style:zoom style:--unzoom={1 / app.scale} inert>
-							{#if smallOnes.isDue && session.machines.length > 0}{@render diagram(name, 'peek')}{/if}
+							{#if changes && own}{@render diagram(name, 'peek', own)}{/if}
 						</div>
 					</div>
 				{/each}
