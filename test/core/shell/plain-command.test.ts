@@ -204,7 +204,10 @@ test('so do here-documents', () => {
 			pick(['', ' ', ' > a', ' | wc -l'], [' &', ';', '; done', ' |', ' \\\n', ' \\', ' # c', ' <<EOF', " 'a", '>a'])
 		].join('');
 		const lines = Array.from({ length: rng.int(4) }, () =>
-			pick(['a: 1', '  - "b" *', '', 'é'], ['$a', '`a`', 'a\\', '\\$', "it's", '\tEOF', 'EOF ', 'EOFS', 'EOF', 'A', '\r'])
+			pick(
+				['a: 1', '  - "b" *', '', 'é'],
+				['$a', '`a`', 'a\\', '\\$', "it's", '\tEOF', 'EOF ', 'EOFS', 'EOF', 'A', '\r']
+			)
 		);
 		const source = [first, ...lines].join('\n') + pick(['\nEOF', '\nEOF\n', '\n', ''], ['\nEOF\nls', '\nEOF\n\n']);
 		const plain = plainCommands(source);
