@@ -43,6 +43,8 @@ describe('the browser', () => {
 		await page.locator('#terminal [role=tab][aria-selected=true]').focus();
 		await page.keyboard.press('ArrowLeft');
 		await expect.poll(() => page.locator('[role=tab][data-web]').getAttribute('aria-selected')).toBe('true');
+		// Its code is only loaded now.
+		await page.waitForSelector('.web input');
 		await tabTo(page, page.locator('.web input:focus'), 'Tab', 8);
 		await page.keyboard.press('Control+a');
 		await page.keyboard.type('/missing');
