@@ -1,8 +1,7 @@
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { brotliCompressSync, constants } from 'node:zlib';
+import { cpSync, writeFileSync } from 'node:fs';
 import { build } from 'vite';
 import { builtPage } from '../site/built-page.ts';
+import { packed } from '../site/packed-page.ts';
 import { declarations } from './declarations.ts';
 
 /**
@@ -35,8 +34,4 @@ cpSync('src/app/styles/first-step.css', 'lib/first-step.css');
 // $SWARMLAB_DIST names a page that has just been built.
 const dist = process.env['SWARMLAB_DIST'] ?? 'dist';
 if (!process.env['SWARMLAB_DIST']) await build({ logLevel: 'warn' });
-for (const [name, bytes] of builtPage(dist)) {
-	const file = join('lib/page', `${name}.br`);
-	mkdirSync(dirname(file), { recursive: true });
-	writeFileSync(file, brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }));
-}
+writeFileSync('lib/page.br', packed(builtPage(dist)));

@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { brotliDecompressSync } from 'node:zlib';
 import { InputError } from '../arguments.ts';
 import { filesIn } from './file-list.ts';
+import { unpacked } from './packed-page.ts';
 
 /** In the installed package, these are next to the script. In the project, they are where the build puts them. */
-const PACKED = fileURLToPath(new URL('page', import.meta.url));
+const PACKED = fileURLToPath(new URL('page.br', import.meta.url));
 const PROJECT = fileURLToPath(new URL('../../..', import.meta.url));
 const isPacked = existsSync(PACKED);
 
@@ -19,10 +19,7 @@ export const COURSE = isPacked ? fileURLToPath(new URL('../lessons', import.meta
  * @throws InputError if it hasn't been built
  */
 export function builtPage(dist?: string): Map<string, Uint8Array> {
-	if (!dist && isPacked)
-		return new Map(
-			filesIn(PACKED).map((name) => [name.replace(/\.br$/, ''), brotliDecompressSync(readFileSync(join(PACKED, name)))])
-		);
+	if (!dist && isPacked) return unpacked(readFileSync(PACKED));
 	const folder = dist ?? join(PROJECT, 'dist');
 	if (!existsSync(join(folder, 'index.html'))) throw new InputError('build the page first: npm run build');
 	const files = filesIn(folder)

@@ -1,0 +1,18 @@
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
+
+/**
+ * The page as the package has it: a line with the names and sizes of its files, followed by their contents. They're compressed
+ * together, because the worker's extracts repeat its other files.
+ */
+export function packed(files: ReadonlyMap<string, Uint8Array>): Buffer {
+	const list = JSON.stringify([...files].map(([name, { length }]) => [name, length]));
+	const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
+	return brotliCompressSync(Buffer.concat([Buffer.from(`${list}\n`), ...files.values()]), { params });
+}
+
+export function unpacked(archive: Uint8Array): Map<string, Uint8Array> {
+	const all = brotliDecompressSync(archive);
+	let at = all.indexOf('\n') + 1;
+	const list = JSON.parse(all.toString('utf8', 0, at)) as [name: string, size: number][];
+	return new Map(list.map(([name, size]) => [name, all.subarray(at, (at += size))]));
+}
