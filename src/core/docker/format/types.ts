@@ -36,6 +36,7 @@ function typesIn(era: EraId): ClientTypes {
 	const described = new Map<string, Description>();
 	/** By what this client calls them. */
 	const todaysNames = new Map<string, string>();
+	const ownNames = new Map<string, string>();
 
 	function ownName(name: string): string {
 		const [, , oldName, dates = ''] = LINE.exec(linesOf(name)[0] ?? '')!;
@@ -43,7 +44,8 @@ function typesIn(era: EraId): ClientTypes {
 		todaysNames.set(oldName, name);
 		return oldName;
 	}
-	const nameOf = (type: string): string => type.replace(/\w+\.\w+/g, ownName);
+	const nameOf = (type: string): string =>
+		type.replace(/\w+\.\w+/g, (name) => ownNames.get(name) ?? ownNames.set(name, ownName(name)).get(name)!);
 
 	function describe(name: string): Description {
 		const lines = linesOf(todaysNames.get(name) ?? name).flatMap((text) => {
