@@ -77,7 +77,7 @@ async function saysThatTheQuorumIsLost(page: Page, node: string): Promise<void> 
 	const noLeader =
 		"Error response from daemon: rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 	const deadline = 'Error response from daemon: rpc error: code = DeadlineExceeded desc = context deadline exceeded';
-	// A leader that's shutting down still sends heartbeats, so these 20 s could end before its followers miss it.
+	// If the first call comes within a second of the stops, the simulated manager lets the second one hang, too.
 	await typeIn(page, node, 'sleep 3; docker node ls');
 	await shows(page, node, new RegExp(`${wrapped(noLeader).source}|${wrapped(deadline).source}`));
 	await typeIn(page, node, 'clear; docker node ls');
