@@ -11,7 +11,7 @@ import { startFirefox } from './engines/firefox.ts';
 import type { Visitor } from './engines/visitor.ts';
 import { startWebKit } from './engines/webkit.ts';
 import { axe, DIST, OUTPUT } from './site.ts';
-import { WAIT_TIMEOUT_MS } from './waits.ts';
+import { WAIT_TIMEOUT_MS, waitForMachines } from './waits.ts';
 
 /**
  * Lessons embedded in a blog post: another origin, a strict policy, long text and a light theme with serifs. Each of the
@@ -137,8 +137,7 @@ async function openPost(post: keyof typeof POSTS): Promise<Page> {
 async function frameOf(index = 0): Promise<Frame> {
 	const element = await page.locator('iframe').nth(index).elementHandle();
 	const frame = (await element.contentFrame())!;
-	await frame.waitForFunction(() => 'swarmlab' in window);
-	await frame.evaluate(() => window.swarmlab.ready);
+	await waitForMachines(frame);
 	return frame;
 }
 

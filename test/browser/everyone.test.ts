@@ -216,6 +216,21 @@ describe('without a mouse', () => {
 		await shows(page, 'pi6', /echo two\nthree$/);
 	});
 
+	it('copies what was selected, even if the keys come right after each other', async () => {
+		const page = await site.open(AT);
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'echo one; echo two; echo three');
+		await prompted(page, 'pi6');
+		const copied = await listenTo(page, '#terminal .copied');
+		// A busy browser handles all keys that are waiting before anything else.
+		await page.evaluate(() => {
+			for (const keys of [{ key: 'ArrowUp' }, { key: 'ArrowUp' }, { key: 'C', ctrlKey: true }])
+				document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { shiftKey: true, ...keys }));
+		});
+		await expect.poll(copied).not.toEqual([]);
+		expect(await copied()).toContain(en.terminal.copied(2));
+	});
+
 	it('over plain http, it copies the last output where nothing is selected', async () => {
 		const page = await site.open(AT);
 		await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));

@@ -86,10 +86,11 @@ it('a network is split again in another way, and this time the swarm can be chan
 	expect(await title(page)).toBe(heading);
 	await answer(page);
 	await page.locator('#lesson button', { hasText: 'partition mgr4 wrk2' }).click();
-	await page.waitForFunction(async () => {
+	const isNoticed = async (): Promise<boolean> => {
 		const { nodes } = (await window.swarmlab.snapshot()) as { nodes: Record<string, { state: string }> };
 		return Object.values(nodes).some(({ state }) => state !== 'ready');
-	});
+	};
+	await expect.poll(() => page.evaluate(isNoticed)).toBe(true);
 	await runCommand(page, 'scale web=4');
 	await expect.poll(() => reached(page)).toBe(1);
 	await page.locator('#lesson button', { hasText: /heal/ }).click();

@@ -4,7 +4,7 @@ import type { Recording } from '../../src/core/world/recording.ts';
 import { World } from '../../src/core/world/world.ts';
 import { serveBlog, serveLab, type Served } from './blog/blog.ts';
 import { DIST } from './site.ts';
-import { WAIT_TIMEOUT_MS } from './waits.ts';
+import { WAIT_TIMEOUT_MS, waitForMachines } from './waits.ts';
 
 /** All labs of a page share one worker, and each of them behaves as if it were alone. */
 const eager = (options: string): string => `<swarm-lab ${options} loading="eager"></swarm-lab>`;
@@ -43,8 +43,7 @@ async function openPost(post: keyof typeof POSTS): Promise<Frame[]> {
 	const frames: Frame[] = [];
 	for (const element of await page.locator('iframe').elementHandles()) {
 		const frame = (await element.contentFrame())!;
-		await frame.waitForFunction(() => 'swarmlab' in window);
-		await frame.evaluate(() => window.swarmlab.ready);
+		await waitForMachines(frame);
 		frames.push(frame);
 	}
 	return frames;

@@ -1,4 +1,4 @@
-import type { Page } from 'playwright';
+import type { Frame, Page } from 'playwright';
 
 /**
  * What to wait for before a test reads the page or presses a key. Anything that depends on the simulation's worker, on fonts
@@ -8,10 +8,16 @@ import type { Page } from 'playwright';
 /** The longest that tests wait for anything. It's no performance goal, only a way to end a test that hangs. */
 export const WAIT_TIMEOUT_MS = 90_000;
 
+/** Waits until a page or an embedded lab has its machines. */
+export async function waitForMachines(page: Page | Frame): Promise<void> {
+	// By default, Playwright looks again with each animation frame. An iframe that's out of sight gets none.
+	await page.waitForFunction(() => 'swarmlab' in window, undefined, { polling: 20 });
+	await page.evaluate(() => window.swarmlab.ready);
+}
+
 /** Waits until a page that was opened or reloaded has its machines, terminals and diagrams. */
 export async function waitForPage(page: Page): Promise<void> {
-	await page.waitForFunction(() => 'swarmlab' in window);
-	await page.evaluate(() => window.swarmlab.ready);
+	await waitForMachines(page);
 	await waitForPanes(page);
 }
 

@@ -2,7 +2,6 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal, type ILink } from '@xterm/xterm';
 import { UNOPENED_SIZE } from '../../core/shell/terminal-size.ts';
 import { copyText } from '../copy-text.ts';
-import { retried } from '../late.svelte.ts';
 import { CHARACTER_WIDTHS } from '../parts.ts';
 import { cursorRow, lastOutput, linesFrom } from './buffer-lines.ts';
 import { findToken } from './carried.ts';
@@ -10,7 +9,7 @@ import type { Typed } from './early/early-terminal.ts';
 import { firstColumns, widestTable } from './first-column.ts';
 import { LeaveKeys } from './leave-keys.ts';
 import { FONT, FONT_SIZE } from './font.ts';
-import type { LineSelection } from './line-selection.ts';
+import { LineSelection } from './line-selection.ts';
 import { LocalEcho } from './local-echo.ts';
 import type { ScreenListener, ScreenLook } from './screens.ts';
 import { Spoken } from './spoken.ts';
@@ -448,12 +447,7 @@ export class LiveScreens {
 			if (!this.isStarting) this.listener.resized(machine, cols, rows);
 		});
 		const leave = new LeaveKeys();
-		let selection: LineSelection | undefined;
-		const selectLine = async (way: -1 | 1): Promise<void> => {
-			const { LineSelection } = await retried(() => import('./line-selection.ts'));
-			selection ??= new LineSelection(terminal);
-			this.listener.say(machine, selection.move(way), 0);
-		};
+		const selection = new LineSelection(terminal);
 		terminal.attachCustomKeyEventHandler((event) => {
 			// While an input method composes, its keys aren't for the shell: Esc only closes its list.
 			if (event.type !== 'keydown' || event.isComposing || event.keyCode === 229) return true;
@@ -468,7 +462,7 @@ export class LiveScreens {
 			const isArrow = event.key === 'ArrowUp' || event.key === 'ArrowDown';
 			if (isArrow && event.shiftKey && !ctrl && terminal.buffer.active.type === 'normal') {
 				event.preventDefault();
-				void selectLine(event.key === 'ArrowUp' ? -1 : 1);
+				this.listener.say(machine, selection.move(event.key === 'ArrowUp' ? -1 : 1), 0);
 				return false;
 			}
 			if (event.key === 'F2' && terminal.buffer.active.type === 'normal' && this.listener.carry(machine)) {
