@@ -17,7 +17,7 @@ const packaged = document.documentElement.dataset['scorm'];
 
 // The font and the terminal are requested before the page is made, not after. Here and below, whatever takes a while has a
 // task of its own, so that keys can get in between.
-void terminalFont();
+setTimeout(() => void terminalFont());
 const first = isEmbedded ? undefined : parseRoute(location.hash);
 if (first?.page === 'lesson' || first?.page === 'sandbox') setTimeout(() => void TERMINAL.request().catch(() => {}));
 if (first?.page === 'start') SANDBOX_START.request().catch(() => {});

@@ -14,15 +14,18 @@ export class Redraws {
 	/** @param draw changes what the page depends on */
 	constructor(private readonly draw: () => void) {}
 
-	/** Draws now, or as soon as the page has had its rest. */
-	request(): void {
+	/**
+	 * Draws as soon as the page has had its rest.
+	 * @param isMuch it gets a task of its own, even if the page needs no rest
+	 */
+	request(isMuch: boolean): void {
 		if (this.timer !== undefined) return;
 		const rest = this.nextAt - performance.now();
-		if (rest <= 0) void this.measure();
+		if (rest <= 0 && !isMuch) void this.measure();
 		else this.timer = setTimeout(() => void this.measure(), rest);
 	}
 
-	/** Draws now what was to be drawn after a rest. */
+	/** Draws now what was to be drawn later. */
 	catchUp(): void {
 		if (this.timer === undefined) return;
 		clearTimeout(this.timer);

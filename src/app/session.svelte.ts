@@ -46,6 +46,8 @@ const keysIn = ({ inputs }: Recording): number => inputs.filter(({ type }) => ty
 export class Session {
 	machines = $state.raw<MachineInfo[]>([]);
 	status = $state.raw<Status>(IDLE);
+	/** How fast time really passes. While something is played for the learner, that isn't the speed they've chosen. */
+	pace = $state(1);
 	/** Grows whenever `cluster`, `timeline` or `past` have changed, or another moment is in view; they are changed in place. */
 	version = $state(0);
 	/** Grows instead when nothing but heartbeats has come: only timers and messages of Raft have changed. */
@@ -730,14 +732,14 @@ export class Session {
 			if (isTelling(event) || this.isStoppedByHand(event)) this.newest = event;
 			if (this.isGlance && isUrgent(event)) this.hold(undefined);
 		}
-		// How fast a replay goes isn't what the learner has chosen.
+		this.pace = status.replaying ? FAST : status.speed;
 		this.status = this.isFast ? { ...status, speed: this.speed } : status;
 		if (status.read.join() !== this.read.join()) this.read = status.read;
 		if (lesson) this.presentLesson = lesson;
 		if (!this.lookedAt && (!this.isLineInUse || !this.latest)) this.latest = this.newest;
 		if (events.length > 0) {
 			this.hasNews ||= !events.every(isNoise);
-			this.redraws.request();
+			this.redraws.request(this.hasNews);
 			for (const watcher of this.watchers) watcher(events);
 		}
 		for (const clock of [...this.clocks]) clock();

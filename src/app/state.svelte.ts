@@ -39,6 +39,9 @@ import { startWorker } from './worker/client.ts';
 
 export type { Pane };
 
+/** Milliseconds in which a slow machine draws a new page. */
+const DRAWN_MS = 300;
+
 const isText = (value: unknown): value is string => typeof value === 'string';
 
 /** How a session is opened that isn't new. */
@@ -516,8 +519,8 @@ export class AppState extends Look {
 			// The page before stays until there's something to show.
 			if (!partOf(route.page).loaded) await requestPart(route);
 			if (turn === this.turn) this.route = route;
-			// That's what comes after choosing machines.
-			if (route.page === 'start') TERMINAL.request().catch(() => {});
+			// That's what comes after choosing machines. Compiling it now would hold up this page.
+			if (route.page === 'start') setTimeout(() => void TERMINAL.request().catch(() => {}), DRAWN_MS);
 			return;
 		}
 		const world = route.world ?? this.sandboxId ?? this.worlds.of('')[0]?.id;

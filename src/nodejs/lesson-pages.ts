@@ -17,6 +17,8 @@ import { findLessons, readLesson } from './lessons/load.ts';
 
 /** xterm, and what belongs to it. */
 const TERMINAL = 'app/terminal/live-screens.ts';
+/** The page's own scripts. The one that starts the worker is `async`. */
+const SCRIPTS = /<script type="module"(?! async)[^>]*><\/script>|<link rel="modulepreload"[^>]*>/g;
 const MESSAGES: Readonly<Record<Language, Messages>> = { en, 'zh-CN': zhCN };
 const WITHOUT_SCRIPTS: Readonly<Record<Language, string>> = {
 	en: 'This is the first step of the lesson. It runs on a simulated cluster, which needs JavaScript. Turn it on in your browser settings, then reload this page.',
@@ -100,7 +102,13 @@ export function lessonPage(
 	replace(/<meta\s+name="description"[^>]*>\s*/, '');
 	replace(/<title>[^<]*<\/title>/, head.join('\n\t\t'));
 	replace(/(?=<\/head>)/, `<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}</style>\n\t`);
-	replace(/<div id="app">[^]*<\/div>(?=\s*<(?:script|\/body)>)/, `<div id="app">\n${views.join('\n')}\n</div>`);
+	// Compiling them would take the processors from the first layout. app/terminal/early/early-script.ts adds them after it.
+	const scripts = `<template id="scripts">${page.match(SCRIPTS)?.join('') ?? ''}</template>`;
+	replace(SCRIPTS, '');
+	replace(
+		/<div id="app">[^]*<\/div>(?=\s*<(?:script|\/body)>)/,
+		`<div id="app">\n${views.join('\n')}\n</div>\n${scripts}`
+	);
 	return page;
 }
 

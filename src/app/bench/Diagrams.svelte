@@ -9,6 +9,7 @@
 	import type { Session } from '../session.svelte.ts';
 	import { useApp } from '../state.svelte.ts';
 	import { leastHeight } from '../diagrams/layout/raft-places.ts';
+	import { providePlaces, Size } from '../diagrams/size.svelte.ts';
 	import { diagramComponent, type DiagramProps } from './diagram.ts';
 	import { nameOf } from './diagram-table.ts';
 	import { BREAKING } from './breaking/late.ts';
@@ -41,7 +42,7 @@
 	});
 
 	// Each apart: the status is a new object with every frame, and what reads it is done anew with every frame.
-	let speed = $derived(session.status.speed);
+	let speed = $derived(session.pace);
 	let playing = $derived(session.status.playing);
 	const watch: DiagramProps['watch'] = (watcher) => session.watch(watcher);
 	function onpick(seq: number | undefined): void {
@@ -71,25 +72,35 @@
 
 	// When much has changed, drawing all three diagrams at once would hold up the keys.
 	let changes = $derived(
-		session.machines.length > 0 ? { cluster, version: session.version, beats: session.beats } : undefined
+		session.machines.length > 0 ? { cluster, version: session.version, beats: session.beats, peeks } : undefined
 	);
 	const upper = taskBehind(() => changes);
 	const lower = taskBehind(() => upper.current);
 
+	// So would a new step together with its diagram.
+	const stepDrawn = taskBehind(() => app.step);
+	let before: DiagramName | undefined;
+	/** The diagram that's drawn large; undefined in the task that makes the bar above it. */
+	let large = $derived((before = stepDrawn.current === app.step ? app.focus : before));
+
+	const largePlace = new Size();
+	const peekPlace = new Size();
+	providePlaces((size) => (size === 'peek' ? peekPlace : largePlace));
+
 	/** Pictures are drawn in pixels. */
 	let zoom = $derived(app.scale === 1 ? undefined : app.scale);
 	let area: HTMLElement;
-	let areaHeight = $state(0);
+	const areaSize = new Size();
 	/** On a low screen the Raft diagram is drawn smaller, so that all managers and the quorum can be seen. */
 	let fit = $derived.by(() => {
 		void session.version;
-		if (app.focus !== 'raft' || app.asText || app.touch || areaHeight === 0) return 1;
-		return Math.min(1, Math.max(0.7, areaHeight / app.scale / leastHeight(session.cluster.rafts.size)));
+		if (large !== 'raft' || app.asText || app.touch || areaSize.height === 0) return 1;
+		return Math.min(1, Math.max(0.7, areaSize.height / app.scale / leastHeight(session.cluster.rafts.size)));
 	});
 	// Drawn anew with every change: the marks may have changed, moved, or be new.
 	$effect(() => {
 		void session.version;
-		void [app.focus, app.asText, app.sizes, peeks];
+		void [large, app.asText, app.sizes, peeks];
 		ring(area, session.pointed);
 		if (!session.pointed) return;
 		// A diagram that has just been opened learns its size with the first frame, and moves its marks in the second.
@@ -198,12 +209,13 @@
 			<button class="button small" onclick={() => (session.seenBy = { kind: 'swarm' })}>{app.t.seenBy.back}</button>
 		</div>
 	{/if}
-	<div class="area" bind:this={area} bind:clientHeight={areaHeight} use:longPress={onmenu}>
+	<div class="area" bind:this={area} use:areaSize.observe use:longPress={onmenu}>
 		<!-- A text that scrolls has to be reached by keyboard. -->
 		<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 		<div
 			class="focus"
 			bind:this={drawing}
+			use:largePlace.observe
 			style:user-select={cutting ? 'none' : undefined}
 			use:lineStart={(start) => (cutting = app.asText || session.machines.length < 2 ? undefined : { start })}
 			style:zoom={fit === 1 ? zoom : app.scale * fit}
@@ -212,8 +224,8 @@
 			tabindex={app.asText && !app.touch ? 0 : undefined}
 			aria-label={nameOf(app.focus, app.language)}
 		>
-			{#if changes}
-				{@render diagram(app.focus, app.asText ? 'text' : 'full', changes)}
+			{#if changes && large}
+				{@render diagram(large, app.asText ? 'text' : 'full', changes)}
 				{#if app.asText && hasFaults && BREAKING.now}
 					<div class="broken page-sized"><BREAKING.now.BrokenList {session} /></div>
 				{/if}
@@ -241,8 +253,8 @@
 					<div class="peek">
 						<button aria-label={t.focus(nameOf(name, app.language))} onclick={() => (app.focus = name)}></button>
 						<p><strong>{nameOf(name, app.language)}</strong><span>{aside(name)}</span></p>
-						<div class="small-picture" style:zoom style:--unzoom={1 / app.scale} inert>
-							{#if changes && own}{@render diagram(name, 'peek', own)}{/if}
+						<div class="small-picture" style:zoom style:--unzoom={1 / app.scale} use:peekPlace.observe inert>
+							{#if changes && own?.peeks.includes(name)}{@render diagram(name, 'peek', own)}{/if}
 						</div>
 					</div>
 				{/each}

@@ -11,3 +11,4 @@ export { ring } from './rings.ts';
 export { mentionsIn, pointedAt, seqOfThing, ThingNames, thingsOfMark } from './pointing.ts';
 export { default as PastNote } from '../time/PastNote.svelte';
 export { TimeMachine } from '../time/time-machine.svelte.ts';
+export { providePlaces, Size } from '../diagrams/size.svelte.ts';

@@ -20,6 +20,7 @@ others as rows beside it. Takes an `IngressViewModel`.
 	import { ingressPlaces, overlayNameAt } from './layout/ingress-places.ts';
 	import { fit } from './layout/text.ts';
 	import { appear } from './motion.ts';
+	import { sizeOfPart } from './size.svelte.ts';
 	import { Stage } from './stage.svelte.ts';
 
 	interface Props extends DrawnProps<IngressViewModel> {
@@ -30,8 +31,8 @@ others as rows beside it. Takes an `IngressViewModel`.
 	let { view, now, speed, playing, size, language, onfocus, onmenu, onshow = () => {} }: Props = $props();
 	const uid = $props.id();
 	const stage = new Stage();
-	let width = $state(720);
-	let height = $state(480);
+	const room = sizeOfPart(720, 480);
+	let { width, height } = $derived(room);
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.ingress);
 	let peek = $derived(size === 'peek');
@@ -70,7 +71,7 @@ others as rows beside it. Takes an `IngressViewModel`.
 {:else}
 	<div class="ingress {size}" use:stage.observe>
 		<div class="mesh">
-			<div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
+			<div class="picture" use:room.observe>
 				<Drawing
 					name={t.name}
 					{sentence}

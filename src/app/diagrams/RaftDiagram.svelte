@@ -18,6 +18,7 @@ in a partition the sides, named, with the cut between them and what each manager
 	import RaftLink from './RaftLink.svelte';
 	import RaftManager from './RaftManager.svelte';
 	import RaftMessages from './RaftMessages.svelte';
+	import { sizeOfWhole } from './size.svelte.ts';
 	import { Stage } from './stage.svelte.ts';
 
 	interface Props extends DrawnProps<RaftViewModel> {
@@ -31,8 +32,9 @@ in a partition the sides, named, with the cut between them and what each manager
 	const FAR: ReadonlySet<Manager['role']> = new Set(['stopped', 'unknown']);
 	const uid = $props.id();
 	const stage = new Stage();
-	let width = $state(1050);
-	let height = $state(470);
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1050, 470);
+	let { width, height } = $derived(room);
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.raft);
 	let moves = $derived(stage.moves(speed));
@@ -70,7 +72,7 @@ in a partition the sides, named, with the cut between them and what each manager
 {#if view.managers.length === 0}
 	<Empty title={t.none.title} text={t.none.text} command="docker swarm init" {peek} />
 {:else}
-	<div class="raft" bind:clientWidth={width} bind:clientHeight={height} use:stage.observe>
+	<div class="raft" use:room.observe use:stage.observe>
 		<Drawing name={t.name} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
 			<Patterns id={uid} />
 			{#each places.sides as { side, x, y, width, height } (side.letter)}

@@ -25,9 +25,12 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 
 	let { messages, places, now, speed, playing, moves, reduced, peek, words }: Props = $props();
 	const LOST_MS = 400;
+	/** When more than these come at once, each would be gone before it can be seen. Only the newest ones travel. */
+	const MOST_AT_ONCE = 48;
 	const finished = new SvelteSet<number>();
 	const crossed = new SvelteSet<number>();
-	const plans = new Map<number, { delay: number; ms: number }>();
+	/** undefined: the message doesn't travel. */
+	const plans = new Map<number, { delay: number; ms: number } | undefined>();
 
 	interface Way {
 		message: MessageView;
@@ -67,7 +70,8 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 		const fresh = all.filter(({ message }) => !plans.has(message.id));
 		if (fresh.length > 0) {
 			const stages = new Map<MessageView, number>();
-			for (const { message } of fresh) {
+			for (const { message } of fresh) plans.set(message.id, undefined);
+			for (const { message } of fresh.slice(-MOST_AT_ONCE)) {
 				let stage = 0;
 				for (const [earlier, at] of stages) {
 					if (earlier.to === message.from && earlier.state === 'arrived' && earlier.endedAt <= message.sentAt)
@@ -81,7 +85,7 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 			const known = new Set(messages.map(({ id }) => id));
 			for (const id of plans.keys()) if (!known.has(id)) plans.delete(id);
 		}
-		return all;
+		return all.filter(({ message }) => plans.get(message.id));
 	}
 
 	function travel(element: SVGElement, { message, from, to, end }: Way) {

@@ -21,6 +21,7 @@ what runs. A task that takes the place of another is a new box on its node; ende
 	import { fit, textWidth } from './layout/text.ts';
 	import { appear, glide, leave, outlineChange, translate } from './motion.ts';
 	import ServiceBand from './ServiceBand.svelte';
+	import { sizeOfPart, sizeOfWhole } from './size.svelte.ts';
 	import { Stage } from './stage.svelte.ts';
 	import { titleWithoutServices } from './without-services.ts';
 
@@ -32,9 +33,10 @@ what runs. A task that takes the place of another is a new box on its node; ende
 	let { view, now, speed, size, isLow, language, onfocus, onmenu }: Props = $props();
 	const uid = $props.id();
 	const stage = new Stage();
-	let width = $state(1050);
-	let height = $state(500);
-	let bandsHeight = $state(40);
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1050, 500);
+	let { width, height } = $derived(room);
+	const bands = sizeOfPart(0, 40);
 	const open = new SvelteSet<string>();
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.replicas);
@@ -43,9 +45,9 @@ what runs. A task that takes the place of another is a new box on its node; ende
 	let sentence = $derived(replicasTwin(view, language).sentence);
 	let textNow = $derived(wholeSeconds(now, speed));
 	let places = $derived.by(() => {
-		const room = height - bandsHeight - (peek ? 4 : 6);
-		if (isLow) return lowPlaces(view, { width, height: Math.max(60, room) });
-		return columnPlaces(view, size, { width, height: Math.max(peek ? 60 : 200, room) }, open);
+		const below = height - bands.height - (peek ? 4 : 6);
+		if (isLow) return lowPlaces(view, { width, height: Math.max(60, below) });
+		return columnPlaces(view, size, { width, height: Math.max(peek ? 60 : 200, below) }, open);
 	});
 	let folded = $derived(view.columns.filter(({ key, history }) => history.length > 0 && !open.has(key)));
 
@@ -103,8 +105,8 @@ what runs. A task that takes the place of another is a new box on its node; ende
 {#if view.columns.length === 0}
 	<Empty title={t.noServices.title} text={t.noServices.text} {peek} />
 {:else}
-	<div class="replicas {size}" class:low={isLow} bind:clientWidth={width} bind:clientHeight={height} use:stage.observe>
-		<div class="bands" bind:clientHeight={bandsHeight}>
+	<div class="replicas {size}" class:low={isLow} use:room.observe use:stage.observe>
+		<div class="bands" use:bands.observe>
 			<div class="list">
 				{#if view.isOld && !peek}<p class="old">{t.old}</p>{/if}
 				{#each peek ? view.services.slice(0, 2) : view.services as band (band.id)}
@@ -163,12 +165,12 @@ what runs. A task that takes the place of another is a new box on its node; ende
 							>
 						{:else if isLow}
 							{@const name = fit(mark.machine, place.width - 36, 13, 'mono')}
-							{@const room = place.width - 52 - textWidth(name, 13, 'mono')}
+							{@const rest = place.width - 52 - textWidth(name, 13, 'mono')}
 							<g transform="translate({place.x + 17} {place.y + 15})"><Machine {mark} r={mark.leader ? 7 : 7.5} /></g>
 							<text class="name" x={place.x + 32} y={place.y + 19.5}>{name}</text>
-							{#if room > 34}
+							{#if rest > 34}
 								<text class="aside" x={place.x + place.width - 10} y={place.y + 19.5}
-									>{fit(words.machine.head(mark), room, 12)}</text
+									>{fit(words.machine.head(mark), rest, 12)}</text
 								>
 							{/if}
 							<path class="rule" d="M{place.x} {place.y + places.head}h{place.width}" />

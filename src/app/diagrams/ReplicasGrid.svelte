@@ -17,6 +17,7 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	import { nodeGrid, oldestFirst, placeInGrid, type TaskPlaces } from './layout/node-grid.ts';
 	import { translate } from './motion.ts';
 	import ServiceBand from './ServiceBand.svelte';
+	import { sizeOfPart, sizeOfWhole } from './size.svelte.ts';
 	import { Stage } from './stage.svelte.ts';
 	import { tallyKey } from './task-tally.ts';
 	import TaskTally from './TaskTally.svelte';
@@ -25,9 +26,10 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	let { view, now, speed, size, language, onfocus, onmenu }: DrawnProps<ReplicasViewModel> = $props();
 	const uid = $props.id();
 	const stage = new Stage();
-	let width = $state(1050);
-	let height = $state(500);
-	let bandsHeight = $state(60);
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1050, 500);
+	let { width, height } = $derived(room);
+	const bands = sizeOfPart(0, 60);
 	let picture = $state<HTMLElement>();
 	let last: ReplicasViewModel | undefined;
 	let shown = $derived((last = keepUnchanged(last, oldestFirst(view))));
@@ -36,7 +38,7 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	let peek = $derived(size === 'peek');
 	let sentence = $derived(replicasTwin(view, language).sentence);
 	let textNow = $derived(wholeSeconds(now, speed));
-	let grid = $derived(nodeGrid(shown, size, { width, height: Math.max(60, height - bandsHeight) }));
+	let grid = $derived(nodeGrid(shown, size, { width, height: Math.max(60, height - bands.height) }));
 	/** The same object as before if nothing in it has changed: all tasks depend on it. */
 	let lastPlaces: TaskPlaces | undefined;
 	let places = $derived((lastPlaces = same(lastPlaces, grid.task)));
@@ -72,8 +74,8 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	let lastFound = '';
 </script>
 
-<div class="replicas {size}" bind:clientWidth={width} bind:clientHeight={height} use:stage.observe>
-	<div class="bands" bind:clientHeight={bandsHeight}>
+<div class="replicas {size}" use:room.observe use:stage.observe>
+	<div class="bands" use:bands.observe>
 		<div class="list">
 			{#each peek ? shown.services.slice(0, 1) : shown.services as band (band.id)}
 				<ServiceBand

@@ -16,10 +16,13 @@
 	let { session, bench, hasMenu, narrow }: Props = $props();
 	const app = useApp();
 	let area: HTMLElement;
-	let height = $state(0);
+	// svelte-ignore state_referenced_locally
+	const { Size, providePlaces } = bench;
+	const place = new Size();
+	providePlaces(() => place);
 	let Diagram = $derived(bench.diagramComponent(app.focus));
 	let menu = $state.raw<{ machine: string; mark: Element } | undefined>();
-	let speed = $derived(session.status.speed);
+	let speed = $derived(session.pace);
 	let playing = $derived(session.status.playing);
 	/** Below this height, the small form of a diagram says more than a part of the large one. */
 	const LOW = 240;
@@ -38,7 +41,7 @@
 	aria-label={bench.nameOf(app.focus, app.language)}
 	tabindex="-1"
 	bind:this={area}
-	bind:clientHeight={height}
+	use:place.observe
 >
 	{#if Diagram && session.machines.length > 0}
 		<Diagram
@@ -47,7 +50,7 @@
 			now={session.now}
 			{speed}
 			{playing}
-			form={height > 0 && height < LOW ? 'low' : 'full'}
+			form={place.height > 0 && place.height < LOW ? 'low' : 'full'}
 			{narrow}
 			language={app.language}
 			machines={session.machines}

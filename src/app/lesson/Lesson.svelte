@@ -83,8 +83,9 @@
 		if (shown !== '' && shown !== here) {
 			restoring = undefined;
 			session.notes.scroll = 0;
-			scroller.scrollTop = 0;
-		} else if (session.phase === 'live' && shown === '') {
+			// Scrolling lays out the new step, which the next frame does anyway.
+			requestAnimationFrame(() => scroller?.scrollTo(0, 0));
+		} else if (session.phase === 'live' && shown === '' && session.notes.scroll > 0) {
 			void tick().then(() => restoreScroll(session.notes.scroll, RESTORING_MS / RESTORE_EVERY_MS));
 		}
 		if (session.phase === 'live') shown = here;

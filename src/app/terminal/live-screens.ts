@@ -168,12 +168,15 @@ export class LiveScreens {
 		return this.screens.get(machine)?.terminal.element !== undefined;
 	}
 
-	/**
-	 * What it takes to open the first terminal of a page, before it's shown. Each of these takes about as long as all of a
-	 * later one.
-	 */
+	/** What it takes to open a terminal before it's shown, in parts that each get a task. The page's first one takes longest. */
 	opening(machine: string, place: HTMLElement): (() => void)[] {
-		if ([...this.screens.values()].some(({ terminal }) => terminal.element)) return [];
+		const openLater = (): void => {
+			this.open(machine, place);
+			// Until it has the focus, letters are shortcuts.
+			if (this.awaited === machine) this.focus(machine);
+			else drawCursor(this.screen(machine).terminal);
+		};
+		if ([...this.screens.values()].some(({ terminal }) => terminal.element)) return [openLater];
 		return [
 			// xterm measures letters like this.
 			() => void document.createElement('canvas').getContext('2d')?.measureText('W'),

@@ -120,7 +120,9 @@ export class Screens {
 	}
 
 	clear(): void {
-		this.do((live) => live.clear());
+		// Not yet a reason to load them: a new sandbox draws its page first.
+		if (this.ready) this.ready.clear();
+		else this.waiting.push((live) => live.clear());
 	}
 
 	announce(): void {

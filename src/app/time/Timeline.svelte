@@ -1,6 +1,7 @@
 <!-- @component The story so far from left to right: who leads in which term, ticks of events, commands, steps and faults; the thick rule is the moment in view, and dragging it shows another one. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
+	import { Size } from '../diagrams/size.svelte.ts';
 	import { hexagon } from '../icons/hexagon.ts';
 	import type { Session } from '../session.svelte.ts';
 	import { useApp } from '../state.svelte.ts';
@@ -12,7 +13,8 @@
 	const app = useApp();
 	let t = $derived(app.t.time);
 	let words = $derived(TIME_WORDS[app.language]);
-	let width = $state(600);
+	const size = new Size(600);
+	let width = $derived(size.width);
 	/** The picture changes ten times a second at most: nobody reads faster. */
 	const PAUSE_MS = 100;
 	let drawn = $state(0);
@@ -181,7 +183,7 @@
 	});
 </script>
 
-<div class="timeline" class:compact style:zoom={app.scale === 1 ? undefined : app.scale} bind:clientWidth={width}>
+<div class="timeline" class:compact style:zoom={app.scale === 1 ? undefined : app.scale} use:size.observe>
 	<span id="timeline-summary" hidden>{t.timeline}: {summary}</span>
 	<svg
 		{width}

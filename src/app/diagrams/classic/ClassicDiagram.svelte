@@ -13,6 +13,7 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 	import { classicPlaces, legWays } from '../layout/classic-places.ts';
 	import { fit } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
+	import { sizeOfPart } from '../size.svelte.ts';
 	import { Stage } from '../stage.svelte.ts';
 	import ClassicNode from './ClassicNode.svelte';
 
@@ -28,8 +29,8 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 	}: DrawnProps<ClassicViewModel> = $props();
 	const uid = $props.id();
 	const stage = new Stage();
-	let width = $state(760);
-	let height = $state(420);
+	const room = sizeOfPart(760, 420);
+	let { width, height } = $derived(room);
 	let words = $derived(CLASSIC_WORDS[language]);
 	let peek = $derived(size === 'peek');
 	let moves = $derived(stage.moves(speed));
@@ -42,7 +43,7 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 </script>
 
 <div class="classic {size}" use:stage.observe>
-	<div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
+	<div class="picture" use:room.observe>
 		<Drawing name={words.name.classic} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
 			{#if !peek}
 				<text class="head" x={places.heads.client} y={places.headY}>{words.columns.client}</text>

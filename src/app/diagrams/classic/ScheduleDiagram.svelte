@@ -11,6 +11,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 	import Empty from '../Empty.svelte';
 	import { schedulePlaces } from '../layout/schedule-places.ts';
 	import { fit } from '../layout/text.ts';
+	import { sizeOfPart } from '../size.svelte.ts';
 	import { Stage } from '../stage.svelte.ts';
 	import ScheduleRow from './ScheduleRow.svelte';
 
@@ -31,8 +32,8 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 		onshow = () => {}
 	}: Props = $props();
 	const stage = new Stage();
-	let width = $state(760);
-	let height = $state(320);
+	const room = sizeOfPart(760, 320);
+	let { width, height } = $derived(room);
 	let all = $derived(CLASSIC_WORDS[language]);
 	let words = $derived(all.schedule);
 	let peek = $derived(size === 'peek');
@@ -69,7 +70,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 						{#if decision.isSecondPass}<span>{words.softGivenUp}</span>{/if}
 					</p>
 				{/if}
-				<div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
+				<div class="picture" use:room.observe>
 					<Drawing name={all.name.schedule} {sentence} width={places.width} height={places.height} {peek} {onfocus}>
 						{#each decision.filters as filter, i (filter)}
 							{@const x = places.filters[i]!}

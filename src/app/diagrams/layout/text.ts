@@ -5,6 +5,7 @@ const NARROW = /[ijltfr.,:;'|()[\]!\u202f]/;
 const CACHED = 4000;
 
 let brush: CanvasRenderingContext2D | null | undefined;
+const families = new Map<string, string>();
 const measured = new Map<string, number>();
 
 /** How wide `text` is at `px`. A cell of the typewriter face is 0.6 em, whether it has been loaded or not. */
@@ -27,11 +28,19 @@ function measure(text: string, px: number, weight: number): number {
 	if (known !== undefined) return known;
 	brush ??= document.createElement('canvas').getContext('2d');
 	if (!brush) return text.length * px * 0.6;
-	brush.font = `${weight} ${px}px ${getComputedStyle(document.documentElement).getPropertyValue('--sans')}`;
+	brush.font = `${weight} ${px}px ${sansFamily()}`;
 	const { width } = brush.measureText(text);
 	if (measured.size > CACHED) measured.clear();
 	measured.set(key, width);
 	return width;
+}
+
+/** Asks once for each language: the browser first has to work out the styles of everything that's being drawn. */
+function sansFamily(): string {
+	const root = document.documentElement;
+	const family = families.get(root.lang) ?? getComputedStyle(root).getPropertyValue('--sans');
+	families.set(root.lang, family);
+	return family;
 }
 
 /** `text`, shortened with … where it is wider than `width`. */

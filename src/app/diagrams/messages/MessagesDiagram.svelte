@@ -21,6 +21,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	import { arrowsOf, withLetters, type Arrow } from './arrows.ts';
 	import MessageArrow from './MessageArrow.svelte';
 	import { barOf, ticksOf, timeScale, USUAL_ZOOM, ZOOMS } from './time-scale.ts';
+	import { sizeOfPart } from '../size.svelte.ts';
 
 	type Props = Pick<DrawnProps<MessagesViewModel>, 'view' | 'size' | 'language' | 'onfocus' | 'onmenu'>;
 	let { view, size, language, onfocus, onmenu }: Props = $props();
@@ -34,8 +35,8 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	let peek = $derived(size === 'peek');
 	let words = $derived(MESSAGES_WORDS[language]);
 	let zoom = $state(USUAL_ZOOM);
-	let width = $state(600);
-	let height = $state(300);
+	const room = sizeOfPart(600, 300);
+	let { width, height } = $derived(room);
 	let top = $state(0);
 
 	let gutter = $derived(peek ? 0 : size === 'phone' ? 64 : 84);
@@ -247,7 +248,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 {#if view.machines.length === 0}
 	<Empty title={words.noSwarm.title} command="docker swarm init" text={words.noSwarm.text} {peek} />
 {:else if peek}
-	<div class="small" bind:clientWidth={width} bind:clientHeight={height}>{@render picture()}</div>
+	<div class="small" use:room.observe>{@render picture()}</div>
 {:else}
 	<div
 		class="picture"
@@ -279,8 +280,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 			<div
 				class="scroller"
 				bind:this={scroller}
-				bind:clientWidth={width}
-				bind:clientHeight={height}
+				use:room.observe
 				onscroll={scrolled}
 				use:zooms
 			>

@@ -1,0 +1,56 @@
+import { getContext, setContext } from 'svelte';
+import type { DiagramSize } from './diagram-props.ts';
+
+/** The place in which a diagram of each size is drawn. Its width is 0 until the browser has laid it out. */
+type Places = (size: DiagramSize) => Size;
+const PLACES = Symbol();
+
+/**
+ * How large an element is, in whole pixels and without scroll bars. `bind:clientWidth` would lay out the page in the task that
+ * has made the element. This waits for the next frame, and still knows it before anything is painted.
+ */
+export class Size {
+	width: number;
+	height: number;
+
+	/**
+	 * Takes a guess, which holds until it's measured.
+	 * @param isUrgent there may be no next frame, as on paper
+	 */
+	constructor(
+		width = 0,
+		height = 0,
+		private readonly isUrgent = false
+	) {
+		this.width = $state(width);
+		this.height = $state(height);
+	}
+
+	/** For `use:`, on the element. */
+	observe = (element: Element) => {
+		const measure = (): void => {
+			this.width = element.clientWidth;
+			this.height = element.clientHeight;
+		};
+		if (this.isUrgent) measure();
+		const observer = new ResizeObserver(measure);
+		observer.observe(element, { box: 'border-box' });
+		return { destroy: () => observer.disconnect() };
+	};
+}
+
+/** Tells the diagrams in a component where they're drawn. Call it while the component is being made. */
+export function providePlaces(places: Places): void {
+	setContext(PLACES, places);
+}
+
+/** The size of a part of a diagram, from a guess. Where nobody provides places, it's measured at once. */
+export function sizeOfPart(width: number, height: number): Size {
+	return new Size(width, height, getContext<Places | undefined>(PLACES) === undefined);
+}
+
+/** The same for a diagram that fills its place. That is usually known, so the diagram needn't be drawn twice. */
+export function sizeOfWhole(size: DiagramSize, width: number, height: number): Size {
+	const place = getContext<Places | undefined>(PLACES)?.(size);
+	return place?.width ? new Size(place.width, place.height) : sizeOfPart(width, height);
+}
