@@ -9,6 +9,7 @@ import { embedPages } from './src/nodejs/embed-pages.ts';
 import { lessonPages } from './src/nodejs/lesson-pages.ts';
 import { lessons } from './src/nodejs/lessons/plugin.ts';
 import { laterFiles } from './src/nodejs/page-files.ts';
+import { sandboxFiles } from './src/nodejs/sandbox-files.ts';
 import { serviceWorker } from './src/nodejs/service-worker.ts';
 import { shortScopes, slimSvelte } from './src/nodejs/slim-svelte.ts';
 import { slimXterm } from './src/nodejs/slim-xterm/plugin.ts';
@@ -32,6 +33,7 @@ export default defineConfig({
 		slimSvelte(),
 		compileHints(),
 		earlyScript('src'),
+		sandboxFiles(),
 		lessonPages('lessons', 'src/app/styles/first-step.css'),
 		embedPages('lessons', process.env['SWARMLAB_URL']),
 		process.env['SWARMLAB_COMPRESS'] === '1' && compressedCopies()

@@ -4,7 +4,7 @@
 	import { stayAboveKeyboard } from './above-keyboard.ts';
 	import Icon from './icons/Icon.svelte';
 	import Lesson from './lesson/Lesson.svelte';
-	import { taskAfter } from './next-task.svelte.ts';
+	import { taskAfter, taskBehind } from './next-task.svelte.ts';
 	import { CLASS_PAGES, COURSE_PAGES, KEYS_PANEL, SANDBOX_START, SMALL_SCREEN } from './parts.ts';
 	import Separator from './Separator.svelte';
 	import { goTo, shortcuts } from './shortcuts.ts';
@@ -28,6 +28,8 @@
 	const lessonText = taskAfter(() => belowBar.isDue && (session !== undefined || app.route.page !== 'lesson'));
 	const drawings = taskAfter(() => bench !== undefined);
 	const timeBar = taskAfter(() => drawings.isDue);
+	// While a new sandbox starts, its machines take a processor, so the page is changed in two tasks.
+	const pageBefore = taskBehind(() => app.route.page);
 	let desk = $derived(app.layout === 'wide' || app.layout === 'desk' || app.layout === 'narrow');
 	let folded = $state(false);
 	let benchBox = $state.raw<DOMRectReadOnly | undefined>();
@@ -102,6 +104,10 @@
 
 {#snippet lesson()}
 	{#if session && lessonText.isDue}<Lesson {session} />{/if}
+{/snippet}
+
+{#snippet terminals()}
+	{#if session && pageBefore.current !== 'start'}<TerminalPane {session} />{/if}
 {/snippet}
 
 <!-- What comes later has its place from the start. -->
@@ -205,7 +211,7 @@
 								? undefined
 								: `${Math.min(app.sizes.terminal, benchHeight * 0.7)}px`}
 						>
-							<TerminalPane {session} />
+							{@render terminals()}
 						</div>
 					{/if}
 				</div>
@@ -247,7 +253,7 @@
 							</div>
 						{/if}
 						{#if lower === 'terminal'}
-							<TerminalPane {session} />
+							{@render terminals()}
 						{:else}
 							{@render diagrams()}
 							{@render peek()}
@@ -266,7 +272,7 @@
 								{@render diagrams()}
 							{/if}
 						</div>
-						<div class="half"><TerminalPane {session} /></div>
+						<div class="half">{@render terminals()}</div>
 					</div>
 					<div class="line"></div>
 					{@render controls(true)}
@@ -277,7 +283,7 @@
 						{@render lesson()}
 						{@render peek()}
 					{:else if pane === 'terminal'}
-						<TerminalPane {session} />
+						{@render terminals()}
 					{:else}
 						{@render diagrams()}
 					{/if}

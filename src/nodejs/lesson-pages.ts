@@ -100,6 +100,7 @@ export function lessonPage(
 		`<html lang="en" data-lesson="${escaped(main.id)}" data-step="${escaped(main.steps[0]!.id)}">`
 	);
 	replace(/<meta\s+name="description"[^>]*>\s*/, '');
+	page = page.replace(/<meta name="sandbox-files"[^>]*>\s*/, '');
 	replace(/<title>[^<]*<\/title>/, head.join('\n\t\t'));
 	replace(/(?=<\/head>)/, `<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}</style>\n\t`);
 	// Compiling them would take the processors from the first layout. app/terminal/early/early-script.ts adds them after it.
