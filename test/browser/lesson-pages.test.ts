@@ -49,3 +49,24 @@ it('stays in view until the lesson takes over, at the place where one is reading
 	await page.goBack();
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe(title);
 });
+
+it('lays out the first step before its scripts take the processors', async () => {
+	const page = await site.browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
+	const scripts: string[] = [];
+	page.on('request', (request) =>
+		scripts.push(...(/(index|svelte|live-screens)-.*\.js$/.exec(request.url())?.slice(1) ?? []))
+	);
+	// Nothing is laid out without the styles. The worker needs a script of its own, so it's the last to be requested.
+	const worker = page.waitForEvent('worker');
+	let early: string[] | undefined;
+	await page.route('**/index-*.css', async (route) => {
+		await worker;
+		early = [...scripts];
+		await route.continue();
+	});
+	await page.goto(`${site.origin}/first-swarm.html`);
+	expect(await page.evaluate(() => 'swarmlab' in window), 'there when the page has loaded').toBe(true);
+	expect(early).toEqual([]);
+	expect(scripts.toSorted()).toEqual(['index', 'live-screens', 'svelte']);
+});

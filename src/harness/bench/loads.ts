@@ -64,6 +64,8 @@ export interface Load {
 	longest: Pair;
 	/** In the same time, the sum of what its tasks took beyond 50 ms. */
 	blocked: Pair;
+	/** The longest task at full speed while a lesson jumps to its last step, and then shows each of the others. */
+	longestLater: number | undefined;
 	/** Until a command typed at once has ended; undefined where there are none. */
 	command: Pair | undefined;
 	/** How much later than in an input field of the same page a letter is on the screen. */
@@ -114,6 +116,7 @@ export async function pageLoads(
 			whole: 'isWhole' in opened ? of('fast', ({ whole }) => whole) : undefined,
 			longest: both(({ longest }) => longest),
 			blocked: both(({ blocked }) => blocked),
+			longestLater: 'isWhole' in opened ? of('fast', ({ longestLater }) => longestLater) : undefined,
 			command: opened.command && both(({ command }) => command),
 			key: both(({ key }) => key),
 			idle
@@ -129,6 +132,7 @@ interface Result {
 	whole: number;
 	longest: number;
 	blocked: number;
+	longestLater: number;
 	command: number;
 	key: number;
 }
@@ -171,13 +175,26 @@ async function load(
 		const firstSwarm = bytes + host.sent();
 		const key = (await measureKeys(page, 'terminal')) - (await measureKeys(page, 'field'));
 		const idle = measuresIdle && (await idleShares(page, system));
+		await ask(own, 'document.documentElement.dataset.longest = 0');
 		if ('isWhole' in opened && !isSlow) {
 			await showWholeLesson(page, host.directory);
 			await sleep(500);
 			await host.rest();
 		}
 		const whole = firstSwarm + host.sent();
-		return { usable, bytes, firstSwarm, whole, longest, blocked, command: ended, key, ...(idle && { idle }) };
+		const longestLater = await ask(own, 'document.documentElement.dataset.longest');
+		return {
+			usable,
+			bytes,
+			firstSwarm,
+			whole,
+			longest,
+			blocked,
+			longestLater,
+			command: ended,
+			key,
+			...(idle && { idle })
+		};
 	} finally {
 		restore();
 		await system.detach();
@@ -382,6 +399,11 @@ export function loadTable(loads: readonly Load[]): string {
 			'longest task while loading, ms',
 			longest.toFixed(0),
 			...loads.map((load) => pair(load.longest, both(longest)))
+		),
+		line(
+			'longest task in all steps, ms',
+			longest.toFixed(0),
+			...loads.map(({ longestLater: ms }) => (ms === undefined ? '' : mark(ms.toFixed(0), ms <= longest)))
 		),
 		line('main thread blocked, ms', pair(blocked), ...loads.map((load) => pair(load.blocked, blocked))),
 		line('docker node ls, typed at once, ms', '', ...loads.map(({ command }) => (command ? pair(command) : ''))),

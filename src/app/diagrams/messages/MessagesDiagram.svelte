@@ -277,13 +277,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 			{/each}
 		</div>
 		<div class="over">
-			<div
-				class="scroller"
-				bind:this={scroller}
-				use:room.observe
-				onscroll={scrolled}
-				use:zooms
-			>
+			<div class="scroller" bind:this={scroller} use:room.observe onscroll={scrolled} use:zooms>
 				{#if view.messages.length > 0}
 					{@render picture()}
 				{:else if view.filtered > 0}

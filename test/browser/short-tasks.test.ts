@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import { useSite } from './site.ts';
+import { WAIT_TIMEOUT_MS, waitForAnimations } from './waits.ts';
+
+/** What keeps the page's tasks short, and its start early. How long they take is measured by `npm run bench`. */
+const site = useSite();
+
+it.each([
+	['deep-dive-updates', ['raft', 'ingress', 'messages', 'replicas']],
+	['classic-swarm', ['schedule', 'discovery', 'classic']]
+])('the diagrams of %s are only measured when the browser has laid them out', async (lesson, names) => {
+	const page = await site.open(`#/lesson/${lesson}`);
+	const reads = await page.evaluateHandle(() => {
+		const counts = { laidOut: 0, forced: [] as string[] };
+		let isLaidOut = false;
+		window.ResizeObserver = class extends ResizeObserver {
+			constructor(tell: ResizeObserverCallback) {
+				super((...told) => {
+					isLaidOut = true;
+					tell(...told);
+					isLaidOut = false;
+				});
+			}
+		};
+		const width = Object.getOwnPropertyDescriptor(Element.prototype, 'clientWidth')!;
+		Object.defineProperty(Element.prototype, 'clientWidth', {
+			get(this: Element): unknown {
+				// The places of the diagrams are older than this test's observer.
+				if (this.matches(':is(.focus, .small-picture) *')) {
+					if (isLaidOut) counts.laidOut++;
+					else counts.forced.push(this.className);
+				}
+				return width.get!.call(this);
+			}
+		});
+		return counts;
+	});
+	await page.evaluate(() => window.swarmlab.goto(4));
+	for (const name of names) {
+		await page.click(`[role=tab][data-name=${name}]`);
+		await page.waitForSelector('.focus > *');
+		await waitForAnimations(page);
+	}
+	const { laidOut, forced } = await reads.jsonValue();
+	expect(forced).toEqual([]);
+	expect(laidOut).toBeGreaterThan(1);
+});
+
+it("the sandbox's files are requested before the page's script has arrived", async () => {
+	const page = await site.browser.newPage({ locale: 'en-US' });
+	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
+	site.served.requested.length = 0;
+	const requested = (): string[] => site.served.requested.filter((path) => path.includes('/Choose-'));
+	let deliver = (): void => {};
+	const waits = new Promise<void>((resolve) => (deliver = resolve));
+	await page.route('**/index-*.js', async (route) => {
+		await waits;
+		await route.continue();
+	});
+	await page.goto(`${site.origin}/#/sandbox`, { waitUntil: 'commit' });
+	await expect.poll(requested).toHaveLength(2);
+	deliver();
+	await page.waitForSelector('.go .button');
+	expect(requested(), 'its script and its styles, once each').toHaveLength(2);
+});
