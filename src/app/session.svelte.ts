@@ -733,6 +733,7 @@ export class Session {
 			if (this.isGlance && isUrgent(event)) this.hold(undefined);
 		}
 		this.pace = status.replaying ? FAST : status.speed;
+		// How fast a replay goes isn't what the learner has chosen.
 		this.status = this.isFast ? { ...status, speed: this.speed } : status;
 		if (status.read.join() !== this.read.join()) this.read = status.read;
 		if (lesson) this.presentLesson = lesson;

@@ -2,12 +2,13 @@ import { keysOf } from '../shell/keys.ts';
 import { HeadlessShell } from '../shell/shell.ts';
 import { UNOPENED_SIZE } from '../shell/terminal-size.ts';
 import { Tty } from '../shell/tty.ts';
+import { Signal } from '../sim/process.ts';
 import type { WriteEnd } from '../sim/stream.ts';
 import { joinBytes } from '../sim/utf8.ts';
 import type { Machine } from './machine.ts';
 
 export interface RunResult {
-	/** Exit code; 137 when the machine lost its power meanwhile. */
+	/** Exit code; 137 when the machine lost its power meanwhile, 141 when it went on printing after 64 million characters. */
 	code: number;
 	stdout: string;
 	stderr: string;
@@ -22,6 +23,8 @@ interface Waiting {
 /** How long one looks at what a program says before typing the next line to it. */
 const BEFORE_TYPING_MS = 2300;
 const DRAINING_MS = 10;
+/** Of stdout, and of stderr. After that, nobody reads any more, as after `| head`. */
+const MOST_CHARACTERS = 64_000_000;
 
 /** Command lines given beside the terminal, for one machine: they share a shell and take turns. */
 export class RunQueue {
@@ -52,6 +55,7 @@ export class RunQueue {
 		const texts = { stdout: '', stderr: '' };
 		const collect = (key: 'stdout' | 'stderr'): WriteEnd => ({
 			*write(text) {
+				if (texts[key].length >= MOST_CHARACTERS) throw new Signal('SIGPIPE');
 				texts[key] += text;
 			},
 			close: () => {}
