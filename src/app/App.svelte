@@ -28,7 +28,7 @@
 	const lessonText = taskAfter(() => belowBar.isDue && (session !== undefined || app.route.page !== 'lesson'));
 	const drawings = taskAfter(() => bench !== undefined);
 	const timeBar = taskAfter(() => drawings.isDue);
-	// While a new sandbox starts, its machines take a processor, so the page is changed in two tasks.
+	// Coming from another page, the diagrams follow in the next task. So do a new sandbox's terminals: its machines take a processor.
 	const pageBefore = taskBehind(() => app.route.page);
 	let desk = $derived(app.layout === 'wide' || app.layout === 'desk' || app.layout === 'narrow');
 	let folded = $state(false);
@@ -112,7 +112,7 @@
 
 <!-- What comes later has its place from the start. -->
 {#snippet diagrams()}
-	{#if session && bench && drawings.isDue}
+	{#if session && bench && drawings.isDue && pageBefore.current === app.route.page}
 		<bench.Diagrams {session} />
 		<div class="line"></div>
 		<bench.Explanation {session} />

@@ -5,6 +5,7 @@
 	import Mark from '../icons/Mark.svelte';
 	import Glossary from '../lesson/Glossary.svelte';
 	import Cell from '../lesson/StepCell.svelte';
+	import { taskAfter } from '../next-task.svelte.ts';
 	import { useApp } from '../state.svelte.ts';
 	import { overview } from './overview.ts';
 
@@ -23,9 +24,12 @@
 	/** What a newcomer begins with, and what comes after the lessons that are done. */
 	let next = $derived(rows.find(({ state }) => state === 'new') ?? rows[0]);
 	let words = $state(false);
+	// Together with the rest of the page, its hundreds of cells would hold up the keys.
+	const list = taskAfter();
 
 	// `#/contents/<chapter>` begins to read at this chapter.
 	$effect(() => {
+		if (!list.isDue) return;
 		const [, chapter = ''] = /^#\/contents\/([\w-]+)$/.exec(location.hash) ?? [];
 		const heading = document.getElementById(`chapter-${chapter}`);
 		heading?.scrollIntoView();
@@ -82,7 +86,7 @@
 				<li><Cell {state} />{t.cells[state]}</li>
 			{/each}
 		</ul>
-		{#each chapters as chapter (chapter.id)}
+		{#each list.isDue ? chapters : [] as chapter (chapter.id)}
 			<section aria-labelledby="chapter-{chapter.id}">
 				<h2 id="chapter-{chapter.id}" tabindex="-1">{chapter.title} <code>Docker {chapter.era}</code></h2>
 				<ol>

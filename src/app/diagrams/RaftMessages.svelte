@@ -25,8 +25,8 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 
 	let { messages, places, now, speed, playing, moves, reduced, peek, words }: Props = $props();
 	const LOST_MS = 400;
-	/** When more than these come at once, each would be gone before it can be seen. Only the newest ones travel. */
-	const MOST_AT_ONCE = 48;
+	/** When more appends than these come at once, each would be gone before it can be seen. Only the newest ones travel. */
+	const MOST_APPENDS = 48;
 	const finished = new SvelteSet<number>();
 	const crossed = new SvelteSet<number>();
 	/** undefined: the message doesn't travel. */
@@ -70,8 +70,9 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 		const fresh = all.filter(({ message }) => !plans.has(message.id));
 		if (fresh.length > 0) {
 			const stages = new Map<MessageView, number>();
-			for (const { message } of fresh) plans.set(message.id, undefined);
-			for (const { message } of fresh.slice(-MOST_AT_ONCE)) {
+			const appends = fresh.filter(({ message }) => message.kind === 'A' && message.state !== 'lost');
+			for (const { message } of appends.slice(0, -MOST_APPENDS)) plans.set(message.id, undefined);
+			for (const { message } of fresh.filter(({ message }) => !plans.has(message.id))) {
 				let stage = 0;
 				for (const [earlier, at] of stages) {
 					if (earlier.to === message.from && earlier.state === 'arrived' && earlier.endedAt <= message.sentAt)

@@ -16,6 +16,7 @@ import { Spoken } from './spoken.ts';
 import { TERMINAL_THEMES } from './theme.ts';
 import { rowToShow } from './talked-about.ts';
 import { scrollByTouch } from './touch-scroll.ts';
+import { writeInParts } from './write-in-parts.ts';
 
 const SCROLLBACK = 5000;
 /** Pixels; xterm takes it from the ruler's width, which the bar shares. */
@@ -99,7 +100,7 @@ export class LiveScreens {
 		};
 		// xterm would draw the line again.
 		if (rest === '') drawn();
-		else this.inTurn(() => screen.terminal.write(rest, drawn));
+		else this.inTurn(() => writeInParts(screen.terminal, rest, drawn));
 	}
 
 	/**
@@ -110,7 +111,7 @@ export class LiveScreens {
 		const { terminal, spoken, echo } = this.screen(machine);
 		const isMore = before !== undefined && text.startsWith(before);
 		const change = echo.takeBack() + (isMore ? text.slice(before.length) : `\x1bc${text}`);
-		this.inTurn(() => terminal.write(change, () => spoken.skip()));
+		this.inTurn(() => writeInParts(terminal, change, () => spoken.skip()));
 	}
 
 	/** Several machines begin at once. Each gets its terminal in a task of its own, so that keys aren't held up. */

@@ -140,3 +140,21 @@ describe.each(LANGUAGES)('in %s', (language) => {
 		expect(pictures).toBeGreaterThan(100);
 	});
 });
+
+it('of hundreds of appends at once, the newest travel, and so do all votes and lost messages', () => {
+	const cluster = cases('raft')
+		.map((one) => viewOf(one.build()))
+		.find(({ rafts }) => rafts.size > 1)!;
+	const view = raftView(cluster, () => 'manager');
+	const [from, to] = view.managers.map(({ machine }) => machine) as [string, string];
+	const same = { from, to, reply: '', what: '', sentAt: 0, latencyMs: 1, endedAt: 1, why: '', seq: 1 } as const;
+	view.messages = Array.from({ length: 300 }, (_, id) => ({
+		...same,
+		id,
+		kind: id === 0 ? 'V' : 'A',
+		state: id === 1 ? 'lost' : 'arrived'
+	}));
+	const props = { ...given, playing: true, view, now: cluster.now, size: 'focus', language: 'en' } as const;
+	const travelling = all(render(RaftDiagram, { props }).body, 'data-message').map(Number);
+	expect(travelling).toEqual([0, 1, ...Array.from({ length: 48 }, (_, i) => 252 + i)]);
+});
