@@ -63,3 +63,19 @@ it("the sandbox's files are requested before the page's script has arrived", asy
 	await page.waitForSelector('.go .button');
 	expect(requested(), 'its script and its styles, once each').toHaveLength(2);
 });
+
+it('a terminal that opens in several tasks has its size as soon as it takes keys', async () => {
+	const page = await site.open('#/lesson/first-swarm');
+	const rows = await page.locator('.xterm-rows > div').count();
+	const atFocus = await page.evaluateHandle(() => {
+		const counts: number[] = [];
+		addEventListener('focusin', ({ target }) => {
+			const terminal = (target as Element).closest('.xterm');
+			if (terminal) counts.push(terminal.querySelectorAll('.xterm-rows > div').length);
+		});
+		return counts;
+	});
+	await page.click('[role=tab][data-machine=wrk1]');
+	await expect.poll(() => atFocus.jsonValue()).not.toEqual([]);
+	expect(await atFocus.jsonValue()).toEqual([rows]);
+});

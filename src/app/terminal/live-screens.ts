@@ -173,9 +173,10 @@ export class LiveScreens {
 	opening(machine: string, place: HTMLElement): (() => void)[] {
 		const openLater = (): void => {
 			this.open(machine, place);
-			// Until it has the focus, letters are shortcuts.
-			if (this.awaited === machine) this.focus(machine);
-			else drawCursor(this.screen(machine).terminal);
+			if (this.awaited !== machine) return drawCursor(this.screen(machine).terminal);
+			// Keys may be waiting. Without the focus they'd be shortcuts, and their command needs the terminal's size.
+			this.fit(machine);
+			this.focus(machine);
 		};
 		if ([...this.screens.values()].some(({ terminal }) => terminal.element)) return [openLater];
 		return [
