@@ -1,17 +1,23 @@
 import { expect, it } from 'vitest';
 import { useSite } from './site.ts';
-import { WAIT_TIMEOUT_MS, waitForAnimations } from './waits.ts';
+import { WAIT_TIMEOUT_MS, waitForAnimations, waitForPage } from './waits.ts';
 
 /** What keeps the page's tasks short, and its start early. How long they take is measured by `npm run bench`. */
 const site = useSite();
+
+/** How often a width was read after the browser had laid out the page, and whose were read at other times. */
+interface Reads {
+	laidOut: number;
+	forced: string[];
+}
 
 it.each([
 	['deep-dive-updates', ['raft', 'ingress', 'messages', 'replicas']],
 	['classic-swarm', ['schedule', 'discovery', 'classic']]
 ])('the diagrams of %s are only measured when the browser has laid them out', async (lesson, names) => {
 	const page = await site.open(`#/lesson/${lesson}`);
-	const reads = await page.evaluateHandle(() => {
-		const counts = { laidOut: 0, forced: [] as string[] };
+	await page.addInitScript(() => {
+		const counts: Reads = { laidOut: 0, forced: [] };
 		let isLaidOut = false;
 		window.ResizeObserver = class extends ResizeObserver {
 			constructor(tell: ResizeObserverCallback) {
@@ -25,7 +31,6 @@ it.each([
 		const width = Object.getOwnPropertyDescriptor(Element.prototype, 'clientWidth')!;
 		Object.defineProperty(Element.prototype, 'clientWidth', {
 			get(this: Element): unknown {
-				// The places of the diagrams are older than this test's observer.
 				if (this.matches(':is(.focus, .small-picture) *')) {
 					if (isLaidOut) counts.laidOut++;
 					else counts.forced.push(this.className);
@@ -33,15 +38,17 @@ it.each([
 				return width.get!.call(this);
 			}
 		});
-		return counts;
+		Object.assign(window, { counts });
 	});
+	await page.reload();
+	await waitForPage(page);
 	await page.evaluate(() => window.swarmlab.goto(4));
 	for (const name of names) {
 		await page.click(`[role=tab][data-name=${name}]`);
 		await page.waitForSelector('.focus > *');
 		await waitForAnimations(page);
 	}
-	const { laidOut, forced } = await reads.jsonValue();
+	const { laidOut, forced } = await page.evaluate(() => Reflect.get(window, 'counts') as Reads);
 	expect(forced).toEqual([]);
 	expect(laidOut).toBeGreaterThan(1);
 });
