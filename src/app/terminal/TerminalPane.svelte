@@ -161,7 +161,7 @@
 	});
 
 	let pane: HTMLElement;
-	$effect(() => (aside || !takesFiles ? undefined : TERMINAL.now?.takeDroppedFiles(pane, session, app)));
+	$effect(() => (aside || !takesFiles ? undefined : TERMINAL.loaded?.takeDroppedFiles(pane, session, app)));
 
 	let traps = $derived(explainTraps(session.pasted?.text ?? ''));
 
