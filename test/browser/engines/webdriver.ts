@@ -1,3 +1,5 @@
+import { vi } from 'vitest';
+import { WAIT_TIMEOUT_MS } from '../waits.ts';
 import type { Visitor } from './visitor.ts';
 
 /** Sends commands of the WebDriver standard to a browser: https://www.w3.org/TR/webdriver2/ */
@@ -70,7 +72,9 @@ export class WebDriver implements Visitor {
 		return this.connection.close();
 	}
 
+	/** Waits for the element, as Playwright does: the page's parts arrive one after the other. */
 	private async find(value: string): Promise<{ [ELEMENT]: string }> {
-		return (await this.connection.send('FindElement', { using: 'css selector', value })) as { [ELEMENT]: string };
+		const look = (): Promise<unknown> => this.connection.send('FindElement', { using: 'css selector', value });
+		return (await vi.waitFor(look, { timeout: WAIT_TIMEOUT_MS })) as { [ELEMENT]: string };
 	}
 }

@@ -99,6 +99,7 @@ async function isReady(driver: string): Promise<boolean> {
 async function request(method: string, url: string, parameters?: Record<string, unknown>): Promise<unknown> {
 	const response = await fetch(url, { method, ...(method === 'POST' && { body: JSON.stringify(parameters) }) });
 	const { value } = (await response.json()) as { value: unknown };
-	if (!response.ok) throw new Error((value as { message: string }).message);
-	return value;
+	if (response.ok) return value;
+	const { error, message } = value as { error: string; message: string };
+	throw new Error(`${error}: ${message}`);
 }
