@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { writeEmbedFiles } from './embed-files.ts';
 import { findLessons, readLesson } from './lessons/load.ts';
+import { neededFiles } from './needed-files.ts';
 
 type Bundle = Rolldown.OutputBundle;
 type Target = string | string[] | false;
@@ -54,17 +55,10 @@ export function embedPages(folder: string, address: string | undefined): Plugin 
 /** What a running embed loads, except for its lesson and the worker's files for it. */
 function kilobytes(bundle: Bundle): number {
 	const files = new Set(Object.keys(bundle).filter((name) => WORKER.test(name) || FIRST_FONTS.test(name)));
-	const add = (name: string): void => {
-		const file = bundle[name];
-		if (!file || files.has(name)) return;
-		files.add(name);
-		if (file.type !== 'chunk') return;
-		for (const imported of [...file.imports, ...(file.viteMetadata?.importedCss ?? [])]) add(imported);
-	};
 	for (const part of PARTS) {
 		const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && part in namesOf(file));
 		if (!chunk) throw new Error(`${part} is in no file of its own`);
-		add(chunk.fileName);
+		for (const name of neededFiles(bundle, chunk.fileName)) files.add(name);
 	}
 	const sizes = [...files].map((name) => {
 		const file = bundle[name]!;

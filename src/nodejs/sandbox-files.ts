@@ -1,4 +1,5 @@
-import type { Plugin, Rolldown } from 'vite';
+import type { Plugin } from 'vite';
+import { neededFiles } from './needed-files.ts';
 
 const CHOOSE = 'app/sandbox/Choose.svelte';
 
@@ -16,14 +17,8 @@ export function sandboxFiles(): Plugin {
 				const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
 				const choose = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(CHOOSE));
 				if (!choose || !page) throw new Error(`${CHOOSE} has become no file of its own`);
-				const filesOf = (first: Rolldown.OutputChunk): string[] => {
-					const needed = new Set([first]);
-					for (const { imports } of needed)
-						for (const chunk of chunks) if (imports.includes(chunk.fileName)) needed.add(chunk);
-					return [...needed].flatMap(({ fileName, viteMetadata }) => [fileName, ...(viteMetadata?.importedCss ?? [])]);
-				};
-				const known = filesOf(page);
-				const files = filesOf(choose).filter((name) => !known.includes(name));
+				const known = neededFiles(bundle, page.fileName);
+				const files = neededFiles(bundle, choose.fileName).filter((name) => !known.includes(name));
 				return html.replace(/(?=<script>)/, `<meta name="sandbox-files" content="${files.join(' ')}" />\n\t\t`);
 			}
 		}

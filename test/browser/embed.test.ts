@@ -683,8 +683,7 @@ it('leaves the page where the reader is when labs start by themselves, and runs 
 	const scrolled = (): Promise<number> => page.evaluate(() => scrollY);
 	await expect.poll(() => page.frames().length).toBe(3);
 	for (const frame of page.frames().slice(1)) {
-		await frame.waitForFunction(() => 'swarmlab' in window, undefined, { polling: 50 });
-		await frame.evaluate(() => window.swarmlab.ready);
+		await waitForMachines(frame);
 		expect(await frame.evaluate(() => window.swarmlab.run('docker version'))).toMatchObject({ code: 0 });
 	}
 	expect(await scrolled()).toBe(0);
