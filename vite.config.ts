@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config';
 import { compileHints } from './src/nodejs/compile-hints.ts';
 import { compressedCopies } from './src/nodejs/compressed-copies.ts';
 import { earlyScript } from './src/nodejs/early-script.ts';
-import { earlyWorker } from './src/nodejs/early-worker.ts';
+import { earlyWorker, SPARE_FILE } from './src/nodejs/early-worker.ts';
 import { embedPages } from './src/nodejs/embed-pages.ts';
 import { lessonPages } from './src/nodejs/lesson-pages.ts';
 import { lessons } from './src/nodejs/lessons/plugin.ts';
@@ -26,7 +26,7 @@ export default defineConfig({
 	publicDir: '../public',
 	plugins: [
 		lessons('lessons'),
-		earlyWorker('src'),
+		earlyWorker(),
 		slimXterm('src/app/terminal'),
 		serviceWorker('src'),
 		svelte({ configFile: false, compilerOptions: { cssHash: shortScopes('src'), discloseVersion: false } }),
@@ -46,7 +46,7 @@ export default defineConfig({
 		// All of these browsers know it.
 		modulePreload: { polyfill: false },
 		rolldownOptions: {
-			output: { codeSplitting: { groups: [{ name: 'svelte', test: SHARED, priority: 1 }, laterFiles('src')] } }
+			output: { codeSplitting: { groups: [{ name: 'svelte', test: SHARED, priority: 1 }, SPARE_FILE, laterFiles('src')] } }
 		}
 	},
 	server: { host: '127.0.0.1', fs: { allow: ['..'] } },

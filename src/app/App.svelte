@@ -28,7 +28,7 @@
 	const lessonText = taskAfter(() => belowBar.isDue && (session !== undefined || app.route.page !== 'lesson'));
 	const drawings = taskAfter(() => bench !== undefined);
 	const timeBar = taskAfter(() => drawings.isDue);
-	// Coming from another page, the diagrams follow in the next task. So do a new sandbox's terminals: its machines take a processor.
+	// Coming from another page, the diagrams follow in the next task.
 	const pageBefore = taskBehind(() => app.route.page);
 	let desk = $derived(app.layout === 'wide' || app.layout === 'desk' || app.layout === 'narrow');
 	let folded = $state(false);
@@ -107,7 +107,7 @@
 {/snippet}
 
 {#snippet terminals()}
-	{#if session && pageBefore.current !== 'start'}<TerminalPane {session} />{/if}
+	{#if session}<TerminalPane {session} />{/if}
 {/snippet}
 
 <!-- What comes later has its place from the start. -->

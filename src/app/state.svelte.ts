@@ -36,6 +36,7 @@ import { Session } from './session.svelte.ts';
 import { formatClock } from './time/clock.ts';
 import { createLiveSource } from './source/live.ts';
 import { startWorker } from './worker/client.ts';
+import { beginSpare } from './worker/spare.ts';
 
 export type { Pane };
 
@@ -380,6 +381,8 @@ export class AppState extends Look {
 		if (desk.focus) this.focus = desk.focus;
 		if (!diagrams.includes(this.focus)) this.focus = diagrams[0]!;
 		this.go({ page: 'sandbox', world: keeper.id });
+		// The browser would draw the form once more before it reports the new address.
+		if (this.route.page === 'start') this.route = { page: 'sandbox', world: keeper.id };
 		if (kept === undefined) await this.startRecording(session, recording, opening);
 		else await session.start(recording, { desk });
 		keeper.changed();
@@ -519,8 +522,8 @@ export class AppState extends Look {
 			// The page before stays until there's something to show.
 			if (!partOf(route.page).loaded) await requestPart(route);
 			if (turn === this.turn) this.route = route;
-			// That's what comes after choosing machines. Compiling it now would hold up this page.
-			if (route.page === 'start') setTimeout(() => void TERMINAL.request().catch(() => {}), DRAWN_MS);
+			// Compiling it now would hold up this page.
+			if (route.page === 'start') setTimeout(prepareSandbox, DRAWN_MS);
 			return;
 		}
 		const world = route.world ?? this.sandboxId ?? this.worlds.of('')[0]?.id;
@@ -685,6 +688,12 @@ const stepsOf = (entry: CourseEntry | undefined) => (entry?.languages.en ?? entr
 async function requestPart({ page }: Route): Promise<void> {
 	const part = partOf(page);
 	await Promise.allSettled([part, ...(part === BENCH ? [TERMINAL] : [])].map((one) => one.request()));
+}
+
+/** Loads what comes after choosing machines. */
+function prepareSandbox(): void {
+	beginSpare();
+	TERMINAL.request().catch(() => {});
 }
 
 function orderOf(view: readonly DiagramName[], shape: ClusterShape | undefined): DiagramName[] {

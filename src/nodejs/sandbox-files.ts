@@ -4,7 +4,7 @@ import { neededFiles } from './needed-files.ts';
 const CHOOSE = 'app/sandbox/Choose.svelte';
 
 /**
- * Names the files of the sandbox's start in index.html. If the address leads there, app/terminal/early/early-script.ts requests them
+ * Names the files of the sandbox's start in index.html. If the address leads there, the script in it requests them
  * without waiting for the page's own script, which saves a round trip.
  */
 export function sandboxFiles(): Plugin {

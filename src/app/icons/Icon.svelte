@@ -15,21 +15,15 @@
 	let drawing = $derived(path ?? (ICONS as Drawings)[name] ?? (SOLID_ICONS as Drawings)[name]);
 </script>
 
-<svg width="{size / 16}rem" height="{size / 16}rem" viewBox="0 0 16 16" aria-hidden="true" class:solid
-	><path d={drawing} /></svg
+<!-- Styles would be a file of their own, which every page would have to wait for. -->
+<svg
+	width="{size / 16}rem"
+	height="{size / 16}rem"
+	viewBox="0 0 16 16"
+	aria-hidden="true"
+	fill={solid ? 'currentColor' : 'none'}
+	stroke="currentColor"
+	stroke-width={solid ? 0.75 : 1.5}
+	stroke-linecap="round"
+	stroke-linejoin="round"><path d={drawing} /></svg
 >
-
-<style>
-	svg {
-		fill: none;
-		stroke: currentColor;
-		stroke-width: 1.5;
-		stroke-linecap: round;
-		stroke-linejoin: round;
-	}
-
-	.solid {
-		fill: currentColor;
-		stroke-width: 0.75;
-	}
-</style>

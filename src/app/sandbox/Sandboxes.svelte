@@ -1,9 +1,9 @@
 <!-- @component The last sandboxes, to be continued, renamed or deleted. -->
 <script lang="ts">
 	import { tick } from 'svelte';
-	import Dialog from '../Dialog.svelte';
 	import Icon from '../icons/Icon.svelte';
 	import type { KeptWorld } from '../kept/worlds.ts';
+	import { LESSON_EXTRAS } from '../parts.ts';
 	import { useApp } from '../state.svelte.ts';
 	import { formatClock } from '../time/clock.ts';
 
@@ -16,6 +16,7 @@
 	let removing = $state.raw<KeptWorld | undefined>();
 	let list = $state<HTMLElement>();
 	let heading = $state<HTMLElement>();
+	let extras = $derived(worlds.length > 0 ? LESSON_EXTRAS.now : undefined);
 
 	let dates = $derived(new Intl.DateTimeFormat(app.language, { dateStyle: 'medium', timeStyle: 'short' }));
 	const nameOf = (world: KeptWorld): string => world.name || t.unnamed(world.machines);
@@ -99,9 +100,9 @@
 	</section>
 {/if}
 
-{#if removing}
+{#if removing && extras}
 	{@const world = removing}
-	<Dialog
+	<extras.Dialog
 		title={t.removeTitle(nameOf(world))}
 		text={t.removeText}
 		yes={t.remove}

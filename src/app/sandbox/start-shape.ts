@@ -1,6 +1,6 @@
 import type { EraId } from '../../core/era/era.ts';
 import { classicShape, DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
-import { RECORDING_VERSION, type Recording } from '../../core/world/recording.ts';
+import type { Recording } from '../../core/world/recording.ts';
 
 /** Versions of Docker that can be had, newest first. */
 export const SANDBOX_ERAS: readonly EraId[] = ['28.2', '1.12.0-rc1'];
@@ -41,7 +41,7 @@ function parseCount(text: string, most: number): number | undefined {
 
 export function sandboxRecording({ managers, workers, formed, era, seed }: SandboxShape): Recording {
 	return {
-		version: RECORDING_VERSION,
+		version: 1,
 		seed,
 		era,
 		cluster: { machines: numberedMachines(managers, workers), formed, network: DEFAULT_NETWORK },
@@ -54,7 +54,7 @@ export function sandboxRecording({ managers, workers, formed, era, seed }: Sandb
 /** The machines of the lessons on classic Swarm, before anything was typed; engines are of its time. */
 export function classicRecording(version: Exclude<SwarmKind, 'mode'>, seed: number): Recording {
 	return {
-		version: RECORDING_VERSION,
+		version: 1,
 		seed,
 		era: '1.12.0-rc1',
 		cluster: classicShape(version),

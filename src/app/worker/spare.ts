@@ -4,12 +4,21 @@
  */
 import script from './worker.ts?worker&url';
 
-let spare: { worker: Worker; failure?: string } | undefined = begin();
+/** The form for choosing machines needs no simulation, and both processors are busy with it at first. */
+let isPutOff = location.hash === '#/sandbox';
+let spare = isPutOff ? undefined : begin();
+
+/** Begins the first worker, unless that has happened. */
+export function beginSpare(): void {
+	if (isPutOff) spare = begin();
+	isPutOff = false;
+}
 
 /** A worker that nobody has spoken to yet. @param onFailure called when it cannot be loaded, or throws */
 export function takeWorker(onFailure: (message: string) => void): Worker {
 	const { worker, failure } = spare ?? begin();
 	spare = undefined;
+	isPutOff = false;
 	worker.onerror = (event) => onFailure(messageOf(event));
 	if (failure !== undefined) queueMicrotask(() => onFailure(failure));
 	return worker;

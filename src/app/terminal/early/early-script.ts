@@ -38,18 +38,9 @@ async function showLesson(requested: Promise<Response>): Promise<void> {
 	takeKeys();
 }
 
-/** The page's own script would only ask for them once it has arrived. */
-function requestSandbox(): void {
-	for (const file of document.querySelector<HTMLMetaElement>('meta[name=sandbox-files]')?.content.split(' ') ?? []) {
-		const kind = file.endsWith('.css') ? { rel: 'preload', as: 'style' } : { rel: 'modulepreload' };
-		document.head.append(Object.assign(document.createElement('link'), kind, { crossOrigin: '', href: file }));
-	}
-}
-
 takeKeys();
 // That has laid out the first step, so a lesson's page can now load the rest.
 const scripts = document.querySelector<HTMLTemplateElement>('template#scripts');
 if (scripts) document.head.append(document.importNode(scripts.content, true));
-if (location.hash === '#/sandbox') requestSandbox();
 // Without it, the live page shows the lesson a little later.
 if (root.lessonPage) showLesson(root.lessonPage).catch(() => {});
