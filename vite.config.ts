@@ -46,7 +46,9 @@ export default defineConfig({
 		// All of these browsers know it.
 		modulePreload: { polyfill: false },
 		rolldownOptions: {
-			output: { codeSplitting: { groups: [{ name: 'svelte', test: SHARED, priority: 1 }, SPARE_FILE, laterFiles('src')] } }
+			output: {
+				codeSplitting: { groups: [{ name: 'svelte', test: SHARED, priority: 1 }, SPARE_FILE, laterFiles('src')] }
+			}
 		}
 	},
 	server: { host: '127.0.0.1', fs: { allow: ['..'] } },

@@ -22,6 +22,7 @@
 	let session = $derived(app.session);
 	let hasLesson = $derived(app.route.page === 'lesson' && app.lesson !== undefined);
 	let bench = $derived(session && app.bench);
+	let start = $derived(app.route.page === 'start' ? SANDBOX_START.now : undefined);
 	// The page is drawn bit by bit: the top bar, the terminal's pane, the lesson, the diagrams, the time bar.
 	const belowBar = taskAfter();
 	// Whoever comes from another page gets the lesson at once, because the focus goes there.
@@ -173,13 +174,12 @@
 	{:else if app.route.page === 'class'}
 		{@const pages = CLASS_PAGES.now}
 		{#if pages && app.route.link}<pages.Join link={app.route.link} />{:else if pages}<pages.ClassPage />{/if}
-	{:else if app.route.page === 'start'}
-		{@const start = SANDBOX_START.now}
-		{#if start}<start.default />{/if}
-	{:else if session && belowBar.isDue}
-		<main aria-busy={!lessonText.isDue || undefined}>
-			{#if !hasLesson}<h1 class="visually-hidden">{t.top.sandbox}</h1>{/if}
-			{#if desk}
+	{:else if start || (session && belowBar.isDue)}
+		<main aria-busy={(!start && !lessonText.isDue) || undefined}>
+			{#if !start && !hasLesson}<h1 class="visually-hidden">{t.top.sandbox}</h1>{/if}
+			{#if start}
+				<start.default />
+			{:else if desk}
 				{#if hasLesson}
 					<div class="lesson" style:width="{app.sizes.lesson}px">{@render lesson()}</div>
 				{/if}

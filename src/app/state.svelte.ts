@@ -381,8 +381,6 @@ export class AppState extends Look {
 		if (desk.focus) this.focus = desk.focus;
 		if (!diagrams.includes(this.focus)) this.focus = diagrams[0]!;
 		this.go({ page: 'sandbox', world: keeper.id });
-		// The browser would draw the form once more before it reports the new address.
-		if (this.route.page === 'start') this.route = { page: 'sandbox', world: keeper.id };
 		if (kept === undefined) await this.startRecording(session, recording, opening);
 		else await session.start(recording, { desk });
 		keeper.changed();

@@ -19,7 +19,9 @@ export function earlyWorker(): Plugin {
 		transformIndexHtml: {
 			order: 'post',
 			handler(_html, { bundle }) {
-				const chunk = Object.values(bundle ?? {}).find((file) => file.type === 'chunk' && file.name === SPARE_FILE.name);
+				const chunk = Object.values(bundle ?? {}).find(
+					(file) => file.type === 'chunk' && file.name === SPARE_FILE.name
+				);
 				if (bundle && !chunk) throw new Error(`${SPARE} has become no file of its own`);
 				const src = `${base}${chunk?.fileName ?? SPARE}`;
 				return [{ tag: 'script', attrs: { type: 'module', async: true, src }, injectTo: 'head' }];

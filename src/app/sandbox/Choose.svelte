@@ -52,9 +52,13 @@
 		return { x: 210 + ((i % PER_ROW) - (inRow - 1) / 2) * 30, y: 372 + row * 30 };
 	}
 
+	/** Enter clicks the button, too. After a real `submit`, Chromium's autofill would lay out the next page at once. */
 	function start(event: Event): void {
 		event.preventDefault();
 		if (seed === undefined || (kind === 'mode' && workers === undefined)) return;
+		// So would removing the form while it has the focus.
+		const main = document.activeElement?.closest('main');
+		if (main) Object.assign(main, { tabIndex: -1 }).focus({ preventScroll: true });
 		void app.startSandbox(
 			kind === 'mode'
 				? sandboxRecording({ managers, workers: workers ?? 0, formed, era, seed })
@@ -63,9 +67,9 @@
 	}
 </script>
 
-<main>
+<div class="choose">
 	<div class="choice">
-		<form onsubmit={start}>
+		<form>
 			<h1>{t.title}</h1>
 			<p class="lead">{t.lead}</p>
 
@@ -176,7 +180,10 @@
 			</div>
 
 			<p class="go">
-				<button class="button primary" disabled={seed === undefined || (kind === 'mode' && workers === undefined)}
+				<button
+					class="button primary"
+					onclick={start}
+					disabled={seed === undefined || (kind === 'mode' && workers === undefined)}
 					>{t.go}<Icon name="chevron-right" /></button
 				>
 				<span>{t.orPress} <span class="key">↵</span></span>
@@ -223,14 +230,15 @@
 			</svg>
 		{/if}
 	</div>
-</main>
+</div>
 
 <style>
-	main {
+	.choose {
 		display: grid;
+		flex: 1;
 		grid-template-columns: minmax(0, 54fr) minmax(0, 46fr);
+		min-width: 0;
 		min-height: 0;
-		height: 100%;
 		overflow: auto;
 	}
 
@@ -506,7 +514,7 @@
 	}
 
 	@media (max-width: 1023.98px) {
-		main {
+		.choose {
 			grid-template-columns: minmax(0, 1fr);
 		}
 
