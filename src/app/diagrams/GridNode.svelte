@@ -8,7 +8,7 @@ changed.
 	import type { Words } from '../../core/view/words/en.ts';
 	import Machine from './glyphs/Machine.svelte';
 	import GridTasks from './GridTasks.svelte';
-	import type { TaskPlaces } from './layout/node-grid.ts';
+	import type { Cell } from './layout/grid-cells.ts';
 	import { fit, textWidth } from './layout/text.ts';
 	import { outlineChange } from './motion.ts';
 
@@ -19,14 +19,14 @@ changed.
 		/** 0: there's no room for a name. */
 		head: number;
 		pad: number;
-		places: TaskPlaces;
+		cells: readonly Cell[];
 		words: Words;
 		/** Of the picture's patterns. */
 		patterns: string;
 		reduced: boolean;
 	}
 
-	let { column, width, height, head, pad, places, words, patterns, reduced }: Props = $props();
+	let { column, width, height, head, pad, cells, words, patterns, reduced }: Props = $props();
 	let mark = $derived(column.mark);
 	let count = $derived(String(column.tasks.length));
 	let sign = $derived(
@@ -70,7 +70,7 @@ changed.
 	<rect class="ring" x="-2.5" y="-2.5" width={width + 5} height={height + 5} rx="7.5" />
 </g>
 <g role="group" aria-label={mark.machine} transform="translate({pad} {head + pad})">
-	<GridTasks tasks={column.tasks} {places} {words} {patterns} />
+	<GridTasks {cells} {words} {patterns} />
 </g>
 
 <style>

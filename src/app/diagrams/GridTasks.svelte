@@ -1,26 +1,25 @@
-<!-- @component Tasks in rows: those of a node, or those that wait for one. Takes `TaskMark`s; only draws those anew that have changed. -->
+<!-- @component Tasks in rows: those of a node, or those that wait for one. Takes their cells; only draws those anew that have changed. -->
 <script lang="ts">
-	import type { TaskMark } from '../../core/view/replicas.ts';
 	import type { Words } from '../../core/view/words/en.ts';
 	import TaskCell from './glyphs/TaskCell.svelte';
-	import { placeInGrid, type TaskPlaces } from './layout/node-grid.ts';
+	import type { Cell } from './layout/grid-cells.ts';
 	import { translate } from './motion.ts';
 
 	interface Props {
-		tasks: readonly TaskMark[];
-		places: TaskPlaces;
+		cells: readonly Cell[];
 		words: Words;
 		/** Of the picture's patterns. */
 		patterns: string;
 	}
 
-	let { tasks, places, words, patterns }: Props = $props();
+	let { cells, words, patterns }: Props = $props();
 </script>
 
-{#each tasks as task, i (task.id)}
+{#each cells as cell (cell.task.id)}
+	{@const { task, places, at } = cell}
 	<g
 		class="cell"
-		transform={translate(placeInGrid(i, places))}
+		transform={translate(at)}
 		data-mark="task {task.id}"
 		data-task={task.id}
 		data-state={task.state}

@@ -13,7 +13,9 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	import { isNewTask } from './glyphs/task-look.ts';
 	import GridTasks from './GridTasks.svelte';
 	import GridTip from './GridTip.svelte';
+	import { inPortions } from './in-portions.svelte.ts';
 	import { keepUnchanged, same } from './keep-unchanged.ts';
+	import { byColumn, gridCells } from './layout/grid-cells.ts';
 	import { nodeGrid, oldestFirst, placeInGrid, type TaskPlaces } from './layout/node-grid.ts';
 	import { translate } from './motion.ts';
 	import ServiceBand from './ServiceBand.svelte';
@@ -43,6 +45,9 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	let lastPlaces: TaskPlaces | undefined;
 	let places = $derived((lastPlaces = same(lastPlaces, grid.task)));
 	const placeOf = (key: string) => grid.nodes.get(key)!;
+	const CELLS_A_FRAME = 50;
+	const drawn = inPortions(() => gridCells(shown, places, grid.waiting?.perRow ?? 1), CELLS_A_FRAME);
+	let cells = $derived(byColumn(drawn.current.values()));
 
 	/** More new tasks than this are no longer something to point out. */
 	const MOST_FRESH = 40;
@@ -106,7 +111,7 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 						height={placeOf(column.key).height}
 						head={grid.head}
 						pad={grid.pad}
-						{places}
+						cells={cells.get(column.key) ?? []}
 						{words}
 						patterns={uid}
 						reduced={stage.reduced}
@@ -116,7 +121,7 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 			{#if grid.waiting}
 				<text x={grid.waiting.x} y={grid.waiting.y - 8}>{t.waiting}</text>
 				<g role="group" aria-label={t.waiting} transform={translate(grid.waiting)}>
-					<GridTasks tasks={shown.waiting} places={{ ...places, perRow: grid.waiting.perRow }} {words} patterns={uid} />
+					<GridTasks cells={cells.get(undefined) ?? []} {words} patterns={uid} />
 				</g>
 			{/if}
 			{#each fresh as { id, x, y } (id)}

@@ -1,6 +1,7 @@
 <!-- @component A diagram as text: its sentence and real tables, made from the same object as the picture. Takes a `TextTwin`. -->
 <script lang="ts">
 	import type { TextTwin } from '../../core/view/twin.ts';
+	import TwinRows from './TwinRows.svelte';
 
 	let { twin, onfocus }: { twin: TextTwin; onfocus: (seq: number | undefined) => void } = $props();
 </script>
@@ -18,15 +19,7 @@
 						>{#each table.head as head (head)}<th scope="col">{head}</th>{/each}</tr
 					>
 				</thead>
-				<tbody>
-					{#each table.rows as row (row.key)}
-						<tr data-row={row.key} onpointerenter={() => onfocus(row.seq)} onpointerleave={() => onfocus(undefined)}>
-							{#each row.cells as cell, i (i)}
-								{#if i === 0}<th scope="row">{cell}</th>{:else}<td>{cell}</td>{/if}
-							{/each}
-						</tr>
-					{/each}
-				</tbody>
+				<tbody><TwinRows rows={table.rows} {onfocus} /></tbody>
 			</table>
 		</div>
 	{/each}
@@ -63,8 +56,7 @@
 		text-align: left;
 	}
 
-	th,
-	td {
+	table :global(:is(th, td)) {
 		padding: 0.375rem 0.75rem 0.375rem 0.5rem;
 		border-bottom: 1px solid var(--line);
 		text-align: left;
@@ -72,7 +64,7 @@
 		vertical-align: top;
 	}
 
-	thead th {
+	table thead th {
 		background: var(--sunk);
 		border-bottom-color: var(--line-2);
 		font-size: 0.78125rem;
@@ -80,14 +72,14 @@
 		white-space: nowrap;
 	}
 
-	tbody th {
+	table tbody :global(th) {
 		font-family: var(--mono);
 		font-size: 0.78125rem;
 		font-weight: 600;
 		white-space: nowrap;
 	}
 
-	tbody tr:hover {
+	tbody :global(tr:hover) {
 		background: var(--hover);
 	}
 </style>

@@ -21,8 +21,20 @@
 			const rows = session.screens.text(machine).split('\n').length;
 			isBelow = (rows + 6) * ROW_PX * app.scale < (place.parentElement?.clientHeight ?? 0);
 		};
-		look();
-		return session.screens.onDrawn(machine, look);
+		// It's told about every line that scrolls by.
+		let frame = 0;
+		const lookSoon = (): void => {
+			frame ||= requestAnimationFrame(() => {
+				frame = 0;
+				look();
+			});
+		};
+		lookSoon();
+		const stop = session.screens.onDrawn(machine, lookSoon);
+		return () => {
+			stop();
+			cancelAnimationFrame(frame);
+		};
 	});
 </script>
 

@@ -4,13 +4,14 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 `MessagesViewModel`.
 -->
 <script lang="ts">
-	import { onDestroy, tick, untrack } from 'svelte';
+	import { onDestroy, onMount, tick, untrack } from 'svelte';
 	import { exactClock, lately, tellMessage } from '../../../core/view/messages-twin.ts';
 	import { hasMissed, type MessagesViewModel } from '../../../core/view/messages.ts';
 	import { MESSAGES_WORDS } from '../../../core/view/words/messages.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import Icon from '../../icons/Icon.svelte';
 	import MachineGlyph from '../../icons/MachineGlyph.svelte';
+	import { afterFrame } from '../after-frame.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Empty from '../Empty.svelte';
 	import { same } from '../keep-unchanged.ts';
@@ -21,7 +22,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	import { arrowsOf, withLetters, type Arrow } from './arrows.ts';
 	import MessageArrow from './MessageArrow.svelte';
 	import { barOf, ticksOf, timeScale, USUAL_ZOOM, ZOOMS } from './time-scale.ts';
-	import { sizeOfPart } from '../size.svelte.ts';
+	import { hasPlace, sizeOfPart } from '../size.svelte.ts';
 
 	type Props = Pick<DrawnProps<MessagesViewModel>, 'view' | 'size' | 'language' | 'onfocus' | 'onmenu'>;
 	let { view, size, language, onfocus, onmenu }: Props = $props();
@@ -37,7 +38,10 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	let zoom = $state(USUAL_ZOOM);
 	const room = sizeOfPart(600, 300);
 	let { width, height } = $derived(room);
-	let top = $state(0);
+	/** Until then, arrows would be drawn at a width that's a guess, and scrolling would lay out the page. */
+	let isLaidOut = $state(!hasPlace());
+	onMount(() => afterFrame(() => (isLaidOut = true)));
+	let scrolledTo = $state<number>();
 
 	let gutter = $derived(peek ? 0 : size === 'phone' ? 64 : 84);
 	let lane = $derived((width - gutter) / Math.max(1, view.machines.length));
@@ -54,7 +58,8 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	let ticks = $derived(peek ? [] : ticksOf(scale));
 	let bar = $derived(barOf(ZOOMS[zoom]!));
 	/** At the side, it's always the end that is shown. */
-	let from = $derived((peek ? scale.height - height : top) - SPARE);
+	let top = $derived((peek ? undefined : scrolledTo) ?? scale.height - height);
+	let from = $derived(top - SPARE);
 	let to = $derived(from + height + 2 * SPARE);
 	const isSeen = (y: number, end = y): boolean => end >= from && y <= to;
 
@@ -65,6 +70,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	/** Only arrows that are another object are drawn again. */
 	let last = new Map<number, Arrow>();
 	let shown = $derived.by(() => {
+		if (!isLaidOut) return [];
 		const near = arrows.filter(
 			({ from, to, message: { id } }) => isSeen(from.y, to.y) || id === focused || id === left
 		);
@@ -102,18 +108,20 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 
 	function scrolled(): void {
 		if (!scroller) return;
-		top = scroller.scrollTop;
+		scrolledTo = scroller.scrollTop;
 		follows = scale.height - height - top < NEAR_END;
 		anchor = { t: scale.timeAt(top), y: 0 };
 	}
 
+	function keepPlace(): void {
+		if (!scroller) return;
+		scroller.scrollTop = follows && !isHeld ? scale.height : scale.yOf(anchor.t) - anchor.y;
+		scrolledTo = scroller.scrollTop;
+	}
+
 	$effect(() => {
 		void [scale, height];
-		untrack(() => {
-			if (!scroller) return;
-			scroller.scrollTop = follows && !isHeld ? scale.height : scale.yOf(anchor.t) - anchor.y;
-			top = scroller.scrollTop;
-		});
+		if (isLaidOut) untrack(keepPlace);
 	});
 
 	function toLatest(): void {
