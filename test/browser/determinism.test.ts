@@ -234,8 +234,9 @@ describe('the same seed and inputs', () => {
 	let worker = '';
 	const pageOfItsOwn = async (): Promise<void> => {
 		page = await site.open('#/sandbox');
-		// The page has asked for it by itself, to have it ready.
-		worker = `${site.origin}${site.served.requested.findLast((path) => /\/worker-[^/]*\.js$/.test(path))!}`;
+		// The page starts one shortly after the form, to have it ready.
+		await expect.poll(() => page.workers().length).toBe(1);
+		worker = page.workers()[0]!.url();
 	};
 	let recorded: Recording;
 	beforeAll(() => {
