@@ -43,9 +43,10 @@
 		overflow-x: auto;
 	}
 
+	/* Collapsed borders would be worked out for all rows whenever one changes. */
 	table {
 		width: 100%;
-		border-collapse: collapse;
+		border-spacing: 0;
 	}
 
 	caption {

@@ -40,7 +40,12 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	let { width, height } = $derived(room);
 	/** Until then, arrows would be drawn at a width that's a guess, and scrolling would lay out the page. */
 	let isLaidOut = $state(!hasPlace());
-	onMount(() => afterFrame(() => (isLaidOut = true)));
+	onMount(() =>
+		afterFrame(() => {
+			keepPlace();
+			isLaidOut = true;
+		})
+	);
 	let scrolledTo = $state<number>();
 
 	let gutter = $derived(peek ? 0 : size === 'phone' ? 64 : 84);
@@ -121,7 +126,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 
 	$effect(() => {
 		void [scale, height];
-		if (isLaidOut) untrack(keepPlace);
+		untrack(() => isLaidOut && keepPlace());
 	});
 
 	function toLatest(): void {
