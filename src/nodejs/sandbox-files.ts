@@ -4,8 +4,8 @@ import { neededFiles } from './needed-files.ts';
 const CHOOSE = 'app/sandbox/Choose.svelte';
 
 /**
- * Names the files of the sandbox's start in index.html. If the address leads there, the script in it requests them
- * without waiting for the page's own script, which saves a round trip.
+ * Names the files of the sandbox's start in index.html. If the address leads there, the inline script requests them
+ * without waiting for the page's modules, which saves a round trip.
  */
 export function sandboxFiles(): Plugin {
 	return {

@@ -3,6 +3,7 @@ The replicas of a large cluster: nodes in a grid, tasks as cells in them, and a 
 Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 -->
 <script lang="ts">
+	import { groupBy } from '../../core/view/group-by.ts';
 	import type { ReplicasViewModel } from '../../core/view/replicas.ts';
 	import { replicasTwin } from '../../core/view/twin.ts';
 	import { WORDS } from '../../core/view/words/words.ts';
@@ -15,7 +16,7 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	import GridTip from './GridTip.svelte';
 	import { inPortions } from './in-portions.svelte.ts';
 	import { keepUnchanged, same } from './keep-unchanged.ts';
-	import { byColumn, gridCells } from './layout/grid-cells.ts';
+	import { gridCells } from './layout/grid-cells.ts';
 	import { nodeGrid, oldestFirst, placeInGrid, type TaskPlaces } from './layout/node-grid.ts';
 	import { translate } from './motion.ts';
 	import ServiceBand from './ServiceBand.svelte';
@@ -47,7 +48,7 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	const placeOf = (key: string) => grid.nodes.get(key)!;
 	const CELLS_A_FRAME = 50;
 	const drawn = inPortions(() => gridCells(shown, places, grid.waiting?.perRow ?? 1), CELLS_A_FRAME);
-	let cells = $derived(byColumn(drawn.current.values()));
+	let cells = $derived(groupBy(drawn.current.values(), ({ column }) => column));
 
 	/** More new tasks than this are no longer something to point out. */
 	const MOST_FRESH = 40;

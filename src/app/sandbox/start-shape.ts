@@ -41,6 +41,7 @@ function parseCount(text: string, most: number): number | undefined {
 
 export function sandboxRecording({ managers, workers, formed, era, seed }: SandboxShape): Recording {
 	return {
+		// Importing the constant would cost the form another file. The compiler checks that they're the same.
 		version: 1,
 		seed,
 		era,

@@ -3,6 +3,7 @@ import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
 import { shortId } from './explain/names.ts';
 import type { StoreView } from './fold/stores.ts';
+import { groupBy } from './group-by.ts';
 import { conditionOf, isUnnoticed, markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { isRunning, runningContainers, runningTasks } from './running.ts';
 import { isUpdating, shortImage, Versions } from './versions.ts';
@@ -231,17 +232,6 @@ function indexOf(
 		),
 		running: view.seenBy === '' ? runningTasks(view) : undefined
 	};
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
-	const groups = new Map<string, T[]>();
-	for (const item of items) {
-		const key = keyOf(item);
-		const group = groups.get(key);
-		if (group) group.push(item);
-		else groups.set(key, [item]);
-	}
-	return groups;
 }
 
 function hasNode(store: StoreView | undefined, taskId: string): boolean {

@@ -24,12 +24,3 @@ export function gridCells(view: ReplicasViewModel, places: TaskPlaces, waitingPe
 	add(undefined, view.waiting, waitingPerRow);
 	return cells;
 }
-
-export function byColumn(cells: Iterable<Cell>): Map<Cell['column'], Cell[]> {
-	const columns = new Map<Cell['column'], Cell[]>();
-	for (const cell of cells) {
-		if (!columns.has(cell.column)) columns.set(cell.column, []);
-		columns.get(cell.column)!.push(cell);
-	}
-	return columns;
-}
