@@ -4,12 +4,13 @@ import { isNoise } from '../core/sim/trace.ts';
 import type { ClusterView, CommandView, SeenEvent } from '../core/view/cluster.ts';
 import { revived } from '../core/view/revive.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
-import type { Input, Recording } from '../core/world/recording.ts';
+import type { Recording } from '../core/world/recording.ts';
 import type { SeenBy } from './bench/seen-by.ts';
 import type { Pointed, Thing, ThingNames } from './bench/pointing.ts';
 import type { Story } from './explanation/explained.ts';
 import { isTelling, isUrgent, StoryEvents } from './explanation/story-events.ts';
 import { deskOf, type SessionDesk } from './kept/desk.ts';
+import { RecordingCopy } from './kept/recording-copy.ts';
 import { knowingNothing, timelineAt, type Known } from './known.ts';
 import { LessonNotes } from './lesson/notes.svelte.ts';
 import type { Stage } from './lesson/play-step.ts';
@@ -36,11 +37,6 @@ const RESTS_MS = 6000;
 const IDLE: Status = { now: 0, playing: false, speed: 1, waiting: false, read: [] };
 /** Virtual seconds for each real one while commands are played for the learner; the page then hears no heartbeats. */
 const FAST = 100;
-const ARRIVAL_MS = 20;
-/** The longer it takes to tell a recording, the longer the pause before the next one. */
-const RECORDING_SHARE = 10;
-
-const keysIn = ({ inputs }: Recording): number => inputs.filter(({ type }) => type === 'key').length;
 
 /** One simulated world and all that the page knows of it. The lesson and the sandbox have one each. */
 export class Session {
@@ -122,12 +118,7 @@ export class Session {
 	isTouched = false;
 	/** Grows with every world. */
 	private life = 0;
-	/** The recording, as the simulation last told it. */
-	private recorded: Recording | undefined;
-	/** Everything typed in this world. What the recording doesn't have yet is added when it's stored. */
-	private typed: { machine: string; data: string }[] = [];
-	private isAsking = false;
-	private asksAgain = false;
+	private recorded: RecordingCopy | undefined;
 	/** Told about every frame, even if nothing but time has passed. */
 	private readonly clocks = new Set<() => void>();
 	private readonly greeted = new Set<string>();
@@ -207,6 +198,10 @@ export class Session {
 					this.unread = new Set([...this.unread, machine]);
 				}
 			},
+			recorded: (first, inputs) => {
+				this.recorded?.add(first, inputs);
+				if (this.phase === 'live') this.onChange();
+			},
 			stopped: (stopped) => {
 				this.stopped = stopped;
 				for (const clock of [...this.clocks]) clock();
@@ -242,6 +237,7 @@ export class Session {
 		// Another lesson begins at its first machine.
 		const keepsColumns = desk?.columns !== undefined || isSameLesson;
 		this.begun = { recording, ...(options.lesson && { lesson: options.lesson }) };
+		const recorded = (this.recorded = new RecordingCopy(recording));
 		this.keptBranches = desk?.branches;
 		if (desk?.branches) this.timeMachine?.branches.takeUp(desk.branches, recording);
 		this.expected = recording.cluster.machines.length;
@@ -276,60 +272,32 @@ export class Session {
 		this.resumes = this.isPlaying = playing && !this.isHeld;
 		if (isReplay && this.resumes && !this.isAway) this.source.play();
 		if (this.isHeld) this.source.pause();
-		const recorded = await this.source.recording();
-		if (life === this.life) this.recorded = recorded;
+		recorded.take(await this.source.recording());
 	}
 
 	/** Everything that it takes to continue another day, up to this moment; undefined while there's nothing new to keep. */
 	kept(): { recording: Recording; desk: SessionDesk } | undefined {
-		const { begun, status, stopped } = this;
-		// A sandbox that has just started has nothing else to tell. A lesson may have played some steps.
-		const recorded = this.recorded ?? (begun?.lesson ? undefined : begun?.recording);
+		const { begun, recorded, status, stopped } = this;
 		if (!recorded || this.phase !== 'live' || stopped) return undefined;
 		// Opening a lesson alone keeps nothing.
 		if (begun?.lesson && !this.isTouched) return undefined;
-		const end = Math.max(recorded.end, status.now);
-		const known = keysIn(recorded) - (begun ? keysIn(begun.recording) : 0);
-		const late = this.typed.slice(known).map((key): Input => ({ t: end, type: 'key', ...key }));
-		const inputs = [...recorded.inputs, ...late];
 		const outcome = BENCH.loaded?.outcomeOf(this.known.cluster);
-		const recording = { ...recorded, inputs, end, ...(outcome && { outcome }) };
+		const recording = { ...recorded.withTyped(status.now), ...(outcome && { outcome }) };
 		const desk = deskOf(this, this.isAway ? this.resumes : this.isPlaying, this.speed);
 		const branches = this.timeMachine ? this.timeMachine.branches.kept(recording) : this.keptBranches;
 		return { recording, desk: { ...desk, ...(branches && { branches }) } };
 	}
 
-	/** Asks for the recording: when the page is being closed, it's too late for that. */
+	/** Starts the world again with everything that it had taken. The keys after that may be what has stopped it. */
+	async recover(): Promise<void> {
+		const { lesson } = this.begun ?? {};
+		const recording = this.recorded?.taken(this.status.now);
+		if (recording) await this.start(recording, { ...(lesson && { lesson }), desk: this.kept()?.desk });
+	}
+
 	private changed(isTouched = true): void {
 		this.isTouched ||= isTouched;
 		this.onChange();
-		this.asksAgain = true;
-		if (!this.isAsking) void this.ask();
-	}
-
-	private async ask(): Promise<void> {
-		this.isAsking = true;
-		let pause = ARRIVAL_MS;
-		while (this.asksAgain) {
-			// What was just typed must have arrived. It takes its own way to the simulation.
-			await new Promise((resolve) => setTimeout(resolve, pause));
-			this.asksAgain = false;
-			const begun = performance.now();
-			await this.askOnce();
-			pause = Math.min(1000, Math.max(ARRIVAL_MS, (performance.now() - begun) * RECORDING_SHARE));
-		}
-		this.isAsking = false;
-	}
-
-	private async askOnce(): Promise<void> {
-		const { life } = this;
-		try {
-			const recorded = await this.source.recording();
-			if (life === this.life && this.phase === 'live') this.recorded = recorded;
-			this.onChange();
-		} catch {
-			// The simulation has stopped, and the page says so.
-		}
 	}
 
 	/** The cluster at the moment in view. */
@@ -390,8 +358,8 @@ export class Session {
 		const step = (this.step ??= this.presentLesson?.current) ?? -1;
 		this.life++;
 		this.begun = { ...this.begun!, recording };
-		this.recorded = recording;
-		this.typed = [];
+		this.recorded = new RecordingCopy(recording);
+		this.recorded.take(recording);
 		this.past = new StoryEvents(this.past.events.filter((event) => event.t <= t && event.seq <= seq));
 		this.told = undefined;
 		this.known = { cluster: revived(view!), timeline: timelineAt(this.past.events, t) };
@@ -516,7 +484,7 @@ export class Session {
 		// Ctrl+C and Ctrl+U clear the line, with the command that a lesson has typed into it.
 		if (/[\x03\x15]/.test(text) && this.notes.typed?.machine === machine) this.notes.typed = undefined;
 		this.source.input(machine, text);
-		this.typed.push({ machine, data: text });
+		this.recorded?.type(machine, text);
 		this.changed();
 	}
 
@@ -595,9 +563,14 @@ export class Session {
 		this.recordedBy(() => this.source.run(machine, command));
 	fault = (text: string): Promise<{ error?: string }> =>
 		this.recordedBy(async () => {
+			const { recorded } = this;
 			const result = await this.source.fault(text);
-			// Keys are stored without waiting for the simulation, but only it knows whether this is a fault.
-			await this.askOnce();
+			// The answer can overtake the stream, and a reload right after it must bring the fault back.
+			await this.source.recording().then(
+				(recording) => recorded?.take(recording),
+				// The simulation has stopped, and the page says so.
+				() => {}
+			);
 			return result;
 		});
 	recording = (): Promise<Recording> => this.source.recording();
@@ -727,8 +700,6 @@ export class Session {
 			this.past.add(event);
 			// A replay has come back from it already.
 			if (isNew && event.type === 'undo') void this.time?.undo();
-			// While the simulation waits for a part of its code, what it's given isn't in its recording yet.
-			if (isNew && (event.type === 'command' || event.type === 'fault')) this.changed(false);
 			if (isTelling(event) || this.isStoppedByHand(event)) this.newest = event;
 			if (this.isGlance && isUrgent(event)) this.hold(undefined);
 		}
@@ -763,8 +734,6 @@ export class Session {
 		this.life++;
 		this.isHeld = false;
 		this.isTouched = false;
-		this.recorded = undefined;
-		this.typed = [];
 		this.lookedAt = undefined;
 		this.isLookingBack = false;
 		this.timeMachine?.forget();

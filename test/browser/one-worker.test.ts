@@ -14,6 +14,9 @@ const POSTS = {
 	two: '<script type="module" src="LAB/embed.js"></script>' + eager('cluster="1m1w"') + eager('cluster="1m1w"')
 };
 
+/** No browser ever finishes this search. */
+const ENDLESS = `echo ${'a'.repeat(60)}b | grep -E '(a+)+$'`;
+
 let lab: Served;
 let blog: Served;
 let browser: Browser;
@@ -118,13 +121,31 @@ it('runs all labs of a post in one worker, and frees what belonged to a lab that
 it('goes on with the other labs when one has brought the worker to a halt', async () => {
 	const [bad, good] = await openPost('two');
 	await run(good!, 'docker service create --detach --name web nginx');
-	// No browser ever finishes this search.
-	await type(bad!, `echo ${'a'.repeat(60)}b | grep -E '(a+)+$'\r`);
+	await type(bad!, `${ENDLESS}\r`);
 	await expect.poll(() => page.workers().length).toBeGreaterThan(0);
 	await expect
 		.poll(() => run(good!, 'docker service ls --format {{.Name}}').catch((error: unknown) => String(error)))
 		.toBe('web\n');
 	expect(await good!.locator('.note').count()).toBe(0);
+	// The other one starts again, too, and without the search.
+	await expect.poll(() => run(bad!, 'echo again').catch((error: unknown) => String(error))).toBe('again\n');
+});
+
+it('keeps what a lab did just before the worker came to a halt', async () => {
+	const [bad, good] = await openPost('two');
+	// The worker has all the files that it needs, so nothing delays what follows.
+	await run(bad!, 'echo a | grep -E a');
+	await run(good!, 'echo first > notes');
+	await type(bad!, ENDLESS);
+	await bad!.evaluate(() => {
+		new BroadcastChannel('now').onmessage = () => void window.swarmlab.type('\r');
+	});
+	await good!.evaluate(async () => {
+		await window.swarmlab.run('echo last >> notes');
+		new BroadcastChannel('now').postMessage('');
+	});
+	await expect.poll(() => page.workers().length).toBeGreaterThan(0);
+	await expect.poll(() => run(good!, 'cat notes').catch((error: unknown) => String(error))).toBe('first\nlast\n');
 });
 
 const recordingOf = (seed: number, managers: number): Recording => ({

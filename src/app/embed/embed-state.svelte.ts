@@ -121,10 +121,7 @@ export class EmbedState extends AppState {
 			this.tellSeen = source.tellSeen;
 			return super.newSession(source);
 		}
-		const source = createSafeSource((recording) => {
-			const { lesson } = session.begun ?? {};
-			void session.start(recording, { ...(lesson && { lesson }), desk: session.kept()?.desk });
-		});
+		const source = createSafeSource(() => void session.recover());
 		const session = super.newSession(this.role === 'host' ? sharedSource(sync, source) : source);
 		return session;
 	}

@@ -1,4 +1,3 @@
-import type { Recording } from '../../core/world/recording.ts';
 import { createLiveSource } from '../source/live.ts';
 import type { Source, SourceListener } from '../source/source.ts';
 import { LOST } from './one-worker.ts';
@@ -6,14 +5,10 @@ import { LOST } from './one-worker.ts';
 /**
  * A cluster in the worker that the labs of a page share. If another lab brings that worker to a halt, this one goes on in a
  * worker of its own.
- * @param onLost starts the cluster again from this recording. What was typed while nothing answered isn't in it: it may be what
- * has stopped the worker.
+ * @param onLost starts the cluster again. One that is still starting does that by itself.
  */
-export function createSafeSource(onLost: (recording: Recording) => void): Source {
+export function createSafeSource(onLost: () => void): Source {
 	const listeners = new Set<SourceListener>();
-	let now = 0;
-	/** As the worker last told it. */
-	let known: Recording | undefined;
 	let isStarting = false;
 	let lost = createLoss();
 	let inner = begin();
@@ -21,9 +16,11 @@ export function createSafeSource(onLost: (recording: Recording) => void): Source
 	function begin(): Source {
 		const source = createLiveSource();
 		source.listen({
-			frame(status, ...rest) {
-				now = status.now;
-				for (const listener of listeners) listener.frame(status, ...rest);
+			frame(...given) {
+				for (const listener of listeners) listener.frame(...given);
+			},
+			recorded(...given) {
+				for (const listener of listeners) listener.recorded(...given);
 			},
 			output(...given) {
 				for (const listener of listeners) listener.output(...given);
@@ -42,7 +39,7 @@ export function createSafeSource(onLost: (recording: Recording) => void): Source
 		inner = begin();
 		lost = createLoss();
 		tell(new Error('Another lab on this page had stopped the simulation. It has started again, so try once more.'));
-		if (known && !isStarting) onLost({ ...known, end: Math.max(known.end, now) });
+		if (!isStarting) onLost();
 	}
 
 	const forward =
@@ -59,18 +56,13 @@ export function createSafeSource(onLost: (recording: Recording) => void): Source
 			return () => listeners.delete(listener);
 		},
 		async start(start) {
-			known = undefined;
 			isStarting = true;
 			for (;;) {
 				const machines = await Promise.race([inner.start(start), lost.loss.catch(() => undefined)]);
 				if (!machines) continue;
 				isStarting = false;
-				known ??= start.recording;
 				return machines;
 			}
-		},
-		async recording() {
-			return (known = await Promise.race([inner.recording(), lost.loss]));
 		}
 	};
 }

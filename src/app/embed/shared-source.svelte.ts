@@ -96,6 +96,7 @@ export function sharedSource(name: string, source: Source): Source {
 	source.listen({
 		frame: (...given) => tell({ name: 'frame', given }),
 		output: (...given) => tell({ name: 'output', given }),
+		recorded: (...given) => tell({ name: 'recorded', given }),
 		stopped: (...given) => tell({ name: 'stopped', given })
 	});
 	channel.onmessage = async ({ data }: MessageEvent<Message>) => {

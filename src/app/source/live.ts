@@ -21,6 +21,7 @@ export function createLiveSource(): Source {
 			if (message.type === 'output') listener.output(message.machine, message.text);
 			else if (message.type === 'frame')
 				listener.frame(message.status, message.events, message.lesson, message.printed ?? []);
+			else if (message.type === 'recorded') listener.recorded(message.first, message.inputs);
 			else listener.stopped(message.stopped);
 		}
 	};

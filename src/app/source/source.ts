@@ -50,5 +50,7 @@ export interface SourceListener {
 		printed: readonly PrintedBy[]
 	): void;
 	output(machine: string, text: string): void;
+	/** @param first the place of `inputs` in the recording */
+	recorded(first: number, inputs: readonly Input[]): void;
 	stopped(stopped: Stopped): void;
 }

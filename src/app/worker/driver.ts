@@ -61,7 +61,8 @@ export class Driver {
 		this.frames = new Frames(
 			host,
 			() => this.status(),
-			() => this.lessonState()
+			() => this.lessonState(),
+			(first) => this.inputsFrom(first)
 		);
 	}
 
@@ -174,7 +175,7 @@ export class Driver {
 		while (staying.length > 0 && this.guard(() => world.sim.runUntil(staying[0]!.t)) === false) await this.rest();
 		if (generation !== this.generation) throw new Error('another world was started');
 		this.leave();
-		this.frames.clear();
+		this.frames.clear(world.inputs.length);
 		life.tell(this.frames);
 		this.life = life;
 		this.anchor();
@@ -473,6 +474,13 @@ export class Driver {
 	/** The lesson's state, unless what was started has failed. */
 	private lessonState(): LessonState | undefined {
 		return this.stopped ? undefined : this.lesson?.state;
+	}
+
+	/** A key may set off something that never ends. So while time goes on, it's only told when its millisecond is over. */
+	private inputsFrom(first: number): Input[] {
+		const inputs = this.world?.inputs.slice(first) ?? [];
+		const open = inputs.findIndex(({ type, t }) => this.playing && type === 'key' && t === this.world?.sim.nextAt());
+		return open < 0 ? inputs : inputs.slice(0, open);
 	}
 
 	private anchor(): void {

@@ -1,6 +1,7 @@
 import type { LessonState } from '../../core/lesson/runner.ts';
 import { isNoise } from '../../core/sim/trace.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
+import type { Input } from '../../core/world/recording.ts';
 import { Collapse } from './collapse.ts';
 import type { Host } from './host.ts';
 import { Printed } from './printed.ts';
@@ -25,11 +26,13 @@ const BEHIND = 128 * 1024;
 const COLLAPSE_SPEED = 10;
 
 /**
- * What the page is told of a world: what terminals print at once, all else in frames, of which there are no more than
- * the page can draw.
+ * What the page is told of a world: its inputs and what terminals print at once, all else in frames, of which there
+ * are no more than the page can draw.
  */
 export class Frames {
 	private output = new Map<string, string>();
+	/** How many of the world's inputs the page has. */
+	private inputsTold = 0;
 	private readonly printed = new Printed();
 	/** Characters posted for each terminal and not drawn yet. */
 	private readonly behind = new Map<string, number>();
@@ -46,11 +49,13 @@ export class Frames {
 	constructor(
 		private readonly host: Host,
 		private readonly status: () => Status,
-		private readonly lesson: () => LessonState | undefined
+		private readonly lesson: () => LessonState | undefined,
+		private readonly inputsFrom: (first: number) => Input[]
 	) {}
 
-	/** Begins with nothing told. */
-	clear(): void {
+	/** Begins with nothing told, except for the inputs that a branch begins with. */
+	clear(inputsTold = 0): void {
+		this.inputsTold = inputsTold;
 		this.output.clear();
 		this.printed.clear();
 		this.behind.clear();
@@ -108,6 +113,7 @@ export class Frames {
 
 	/** @param always also when the last frame is younger than FRAME_MS */
 	flush(always: boolean): void {
+		this.flushInputs();
 		this.flushOutput();
 		const wall = this.host.clock();
 		const status = this.status();
@@ -139,6 +145,13 @@ export class Frames {
 			...(lesson && { lesson }),
 			...(printed.length > 0 && { printed })
 		});
+	}
+
+	private flushInputs(): void {
+		const inputs = this.inputsFrom(this.inputsTold);
+		if (inputs.length === 0) return;
+		this.host.post({ type: 'recorded', first: this.inputsTold, inputs });
+		this.inputsTold += inputs.length;
 	}
 
 	private flushOutput(): void {

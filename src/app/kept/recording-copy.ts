@@ -1,0 +1,51 @@
+import type { Input, Recording } from '../../core/world/recording.ts';
+
+/**
+ * The page's copy of a running simulation's recording. When the page is being closed or the worker has stopped answering, it's
+ * too late to ask for one. So the simulation tells each input as soon as it has taken it.
+ */
+export class RecordingCopy {
+	private readonly inputs: Input[] = [];
+	/** Keys that are on their way to the simulation. */
+	private readonly typed: { machine: string; data: string }[] = [];
+
+	/** @param whole what the simulation begins with */
+	constructor(private whole: Recording) {}
+
+	/** The simulation has told all of it. */
+	take(recording: Recording): void {
+		this.whole = recording;
+		this.add(0, recording.inputs);
+	}
+
+	/**
+	 * Answers and the stream can overtake each other, so an input may be told twice.
+	 * @param first the place of `inputs` in the recording
+	 */
+	add(first: number, inputs: readonly Input[]): void {
+		if (first > this.inputs.length) return;
+		for (const input of inputs.slice(this.inputs.length - first)) {
+			this.inputs.push(input);
+			const [next] = this.typed;
+			if (input.type === 'key' && input.machine === next?.machine && input.data === next.data) this.typed.shift();
+		}
+	}
+
+	type(machine: string, data: string): void {
+		this.typed.push({ machine, data });
+	}
+
+	/** Everything that the simulation has taken. It has no outcome, because the one that was told is of an earlier time. */
+	taken(now: number): Recording {
+		const { outcome: _, ...whole } = this.whole;
+		const inputs = this.inputs.length > whole.inputs.length ? [...this.inputs] : whole.inputs;
+		return { ...whole, inputs, end: Math.max(whole.end, now, inputs.at(-1)?.t ?? 0) };
+	}
+
+	/** The same with the keys that are still on their way. */
+	withTyped(now: number): Recording {
+		const taken = this.taken(now);
+		const late = this.typed.map((key): Input => ({ t: taken.end, type: 'key', ...key }));
+		return { ...taken, inputs: [...taken.inputs, ...late] };
+	}
+}
