@@ -288,7 +288,7 @@ export class Session {
 		return { recording, desk: { ...desk, ...(branches && { branches }) } };
 	}
 
-	/** Starts the world again with everything that it had taken. The keys after that may be what has stopped it. */
+	/** Starts the world again from its recording. Keys that aren't in it yet are dropped: they may have stopped the worker. */
 	async recover(): Promise<void> {
 		const { lesson } = this.begun ?? {};
 		const recording = this.recorded?.taken(this.status.now);

@@ -54,6 +54,8 @@ async function openPost(post: keyof typeof POSTS): Promise<Frame[]> {
 
 const run = (frame: Frame, command: string): Promise<string> =>
 	frame.evaluate(async (line) => (await window.swarmlab.run(line)).stdout, command);
+/** A command fails if the worker is lost before it has answered. */
+const tryToRun = (frame: Frame, command: string): Promise<string> => run(frame, command).catch(String);
 const type = (frame: Frame, text: string): Promise<void> => frame.evaluate((keys) => window.swarmlab.type(keys), text);
 const screen = (frame: Frame): Promise<string> => frame.evaluate(() => window.swarmlab.screen());
 
@@ -123,12 +125,10 @@ it('goes on with the other labs when one has brought the worker to a halt', asyn
 	await run(good!, 'docker service create --detach --name web nginx');
 	await type(bad!, `${ENDLESS}\r`);
 	await expect.poll(() => page.workers().length).toBeGreaterThan(0);
-	await expect
-		.poll(() => run(good!, 'docker service ls --format {{.Name}}').catch((error: unknown) => String(error)))
-		.toBe('web\n');
+	await expect.poll(() => tryToRun(good!, 'docker service ls --format {{.Name}}')).toBe('web\n');
 	expect(await good!.locator('.note').count()).toBe(0);
 	// The other one starts again, too, and without the search.
-	await expect.poll(() => run(bad!, 'echo again').catch((error: unknown) => String(error))).toBe('again\n');
+	await expect.poll(() => tryToRun(bad!, 'echo again')).toBe('again\n');
 });
 
 it('keeps what a lab did just before the worker came to a halt', async () => {
@@ -145,7 +145,7 @@ it('keeps what a lab did just before the worker came to a halt', async () => {
 		new BroadcastChannel('now').postMessage('');
 	});
 	await expect.poll(() => page.workers().length).toBeGreaterThan(0);
-	await expect.poll(() => run(good!, 'cat notes').catch((error: unknown) => String(error))).toBe('first\nlast\n');
+	await expect.poll(() => tryToRun(good!, 'cat notes')).toBe('first\nlast\n');
 });
 
 const recordingOf = (seed: number, managers: number): Recording => ({

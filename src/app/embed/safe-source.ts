@@ -5,7 +5,7 @@ import { LOST } from './one-worker.ts';
 /**
  * A cluster in the worker that the labs of a page share. If another lab brings that worker to a halt, this one goes on in a
  * worker of its own.
- * @param onLost starts the cluster again. One that is still starting does that by itself.
+ * @param onLost starts the cluster again. It isn't called during a start, because that is retried anyway.
  */
 export function createSafeSource(onLost: () => void): Source {
 	const listeners = new Set<SourceListener>();

@@ -2,7 +2,7 @@ import type { Input, Recording } from '../../core/world/recording.ts';
 
 /**
  * The page's copy of a running simulation's recording. When the page is being closed or the worker has stopped answering, it's
- * too late to ask for one. So the simulation tells each input as soon as it has taken it.
+ * too late to ask for one. So the simulation reports every input right away.
  */
 export class RecordingCopy {
 	private readonly inputs: Input[] = [];
@@ -12,14 +12,14 @@ export class RecordingCopy {
 	/** @param whole what the simulation begins with */
 	constructor(private whole: Recording) {}
 
-	/** The simulation has told all of it. */
+	/** Takes the whole recording, as the simulation has it now. */
 	take(recording: Recording): void {
 		this.whole = recording;
 		this.add(0, recording.inputs);
 	}
 
 	/**
-	 * Answers and the stream can overtake each other, so an input may be told twice.
+	 * Answers and the stream can overtake each other, so an input may arrive twice.
 	 * @param first the place of `inputs` in the recording
 	 */
 	add(first: number, inputs: readonly Input[]): void {
@@ -35,7 +35,7 @@ export class RecordingCopy {
 		this.typed.push({ machine, data });
 	}
 
-	/** Everything that the simulation has taken. It has no outcome, because the one that was told is of an earlier time. */
+	/** Everything that the simulation has taken. The outcome is left out, because it may be out of date. */
 	taken(now: number): Recording {
 		const { outcome: _, ...whole } = this.whole;
 		const inputs = this.inputs.length > whole.inputs.length ? [...this.inputs] : whole.inputs;

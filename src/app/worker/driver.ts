@@ -476,7 +476,7 @@ export class Driver {
 		return this.stopped ? undefined : this.lesson?.state;
 	}
 
-	/** A key may set off something that never ends. So while time goes on, it's only told when its millisecond is over. */
+	/** A key may start something that never ends. So while time runs, it's held back until its millisecond is over. */
 	private inputsFrom(first: number): Input[] {
 		const inputs = this.world?.inputs.slice(first) ?? [];
 		const open = inputs.findIndex(({ type, t }) => this.playing && type === 'key' && t === this.world?.sim.nextAt());

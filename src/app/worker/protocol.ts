@@ -22,7 +22,7 @@ export type FromWorker =
 	/** The answer to `start`: what came before is of the world that was there. */
 	| { type: 'started' }
 	| { type: 'output'; machine: string; text: string }
-	/** The world has taken these inputs. It doesn't wait for a frame. `first` is their place in the recording. */
+	/** New inputs of the recording, sent without waiting for a frame. `first` is the index of the first one. */
 	| { type: 'recorded'; first: number; inputs: Input[] }
 	/** At most one for each animation frame. */
 	| { type: 'frame'; status: Status; events: SeenEvent[]; lesson?: LessonState; printed?: PrintedBy[] }

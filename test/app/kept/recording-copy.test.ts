@@ -1,20 +1,12 @@
 import { expect, it } from 'vitest';
 import { RecordingCopy } from '../../../src/app/kept/recording-copy.ts';
+import { sandboxRecording } from '../../../src/app/sandbox/start-shape.ts';
 import { Driver } from '../../../src/app/worker/driver.ts';
 import { makersOf } from '../../../src/app/worker/makers.ts';
 import type { FromWorker } from '../../../src/app/worker/protocol.ts';
-import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { readRecording, type Input, type Recording } from '../../../src/core/world/recording.ts';
 
-const EMPTY: Recording = {
-	version: 1,
-	seed: 7,
-	era: '28.2',
-	cluster: { machines: numberedMachines(1, 1), formed: true, network: '10.0.0.' },
-	lesson: '',
-	inputs: [],
-	end: 0
-};
+const EMPTY = sandboxRecording({ managers: 1, workers: 1, formed: true, era: '28.2', seed: 7 });
 const key = (t: number, data: string): Input => ({ t, type: 'key', machine: 'mgr1', data });
 
 /** A paused simulation and a page that only listens. By default, frames are never due. */
