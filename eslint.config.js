@@ -16,6 +16,7 @@ export default tseslint.config(
 			'lib/',
 			'node_modules/',
 			'test/output/',
+			'test/promises/0.2.0/',
 			'test/app/stand-in/*.svelte',
 			'**/*.cjs',
 			'eslint.config.js'

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import supportedBrowsers from 'browserslist-to-esbuild';
 import { defineConfig } from 'vitest/config';
@@ -63,6 +64,8 @@ export default defineConfig({
 		maxWorkers: '100%',
 		sequence: { sequencer: LongestFirst },
 
+		// For programs that were written for the package.
+		alias: { swarmlab: resolve('src/nodejs/create-world.ts') },
 		globalSetup: 'test/api-answers/global.ts',
 		setupFiles: 'test/api-answers/setup.ts',
 		projects: [
