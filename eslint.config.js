@@ -105,10 +105,6 @@ export default tseslint.config(
 				{
 					selector: 'NewExpression[callee.name="Promise"]',
 					message: 'The core has processes and Deferred, no promises.'
-				},
-				{
-					selector: 'Program > :matches(:statement:not(:declaration), VariableDeclaration[kind!="const"])',
-					message: 'The built worker makes each constant when it is first read: src/nodejs/worker-files/README.md.'
 				}
 			]
 		}

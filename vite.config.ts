@@ -2,24 +2,20 @@ import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import supportedBrowsers from 'browserslist-to-esbuild';
 import { defineConfig } from 'vitest/config';
-import { compileHints } from './src/nodejs/compile-hints.ts';
 import { compressedCopies } from './src/nodejs/compressed-copies.ts';
 import { earlyScript } from './src/nodejs/early-script.ts';
-import { earlyWorker, SPARE_FILE } from './src/nodejs/early-worker.ts';
+import { earlyWorker } from './src/nodejs/early-worker.ts';
 import { embedPages } from './src/nodejs/embed-pages.ts';
 import { lessonPages } from './src/nodejs/lesson-pages.ts';
 import { lessons } from './src/nodejs/lessons/plugin.ts';
-import { laterFiles } from './src/nodejs/page-files.ts';
 import { sandboxFiles } from './src/nodejs/sandbox-files.ts';
 import { serviceWorker } from './src/nodejs/service-worker.ts';
-import { shortScopes, slimSvelte } from './src/nodejs/slim-svelte.ts';
-import { slimXterm } from './src/nodejs/slim-xterm/plugin.ts';
-import { workerFiles } from './src/nodejs/worker-files/plugin.ts';
 import { LongestFirst } from './test/longest-first.ts';
 
-/** What all parts of the page share is one file: Svelte, and what would otherwise be files of a few hundred bytes. */
-const SHARED =
-	/[\\/](node_modules[\\/]svelte[\\/](?!.*[\\/](input|select|await)\.js)|lesson[\\/]lesson-(types|error)\.|icons[\\/](hexagon|icons|Icon)\.|app[\\/](keep|parts|lesson[\\/]progress|late\.svelte|lesson-data|route|copy-text|from[\\/]address|terminal[\\/]buffer-lines)\.)|vite[\\/]preload-helper/;
+/** Files of a bundle. Each has the modules that match and all that they import, except for what a file before it has. */
+const chunks = (files: Readonly<Record<string, RegExp>>) => ({
+	groups: Object.entries(files).map(([name, test]) => ({ name, test }))
+});
 
 export default defineConfig({
 	root: 'src',
@@ -28,27 +24,37 @@ export default defineConfig({
 	plugins: [
 		lessons('lessons'),
 		earlyWorker(),
-		slimXterm('src/app/terminal'),
 		serviceWorker('src'),
-		svelte({ configFile: false, compilerOptions: { cssHash: shortScopes('src'), discloseVersion: false } }),
-		slimSvelte(),
-		compileHints(),
+		svelte({ configFile: false }),
 		earlyScript('src'),
 		sandboxFiles(),
 		lessonPages('lessons', 'src/app/styles/first-step.css'),
 		embedPages('lessons', process.env['SWARMLAB_URL']),
 		process.env['SWARMLAB_COMPRESS'] === '1' && compressedCopies()
 	],
-	worker: { format: 'es', plugins: () => [workerFiles('src', 'lessons')] },
+	worker: {
+		format: 'es',
+		rolldownOptions: {
+			output: {
+				chunkFileNames: 'assets/sim-[name]-[hash].js',
+				codeSplitting: chunks({ base: /worker\/simulation\.ts/, 'first-command': /world\/first-command\.ts/ })
+			}
+		}
+	},
 	build: {
 		outDir: '../dist',
 		emptyOutDir: true,
+		sourcemap: true,
 		target: supportedBrowsers(),
 		// All of these browsers know it.
 		modulePreload: { polyfill: false },
 		rolldownOptions: {
 			output: {
-				codeSplitting: { groups: [{ name: 'svelte', test: SHARED, priority: 1 }, SPARE_FILE, laterFiles('src')] }
+				codeSplitting: chunks({
+					spare: /worker\/spare\.ts/,
+					index: /app\/main\.ts|copy-text\.ts/,
+					bench: /bench\/bench\.ts/
+				})
 			}
 		}
 	},

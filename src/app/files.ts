@@ -22,7 +22,7 @@ export function whyUnreadable(error: unknown, why: Messages['recording']['why'])
 	return era === undefined ? why.shape(error.detail.replace(/:.*/, '')) : why.era(era);
 }
 
-/** A line that replaces what stood there, and Enter: as lesson/play-step.ts types it. */
+/** A line that replaces what stood there, and Enter: as lesson/terminal-machines.ts types it. */
 const isWholeLine = (keys: string): boolean => keys.startsWith('\x05\x15') && keys.endsWith('\r');
 
 /**

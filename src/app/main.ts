@@ -3,7 +3,7 @@ import type { Lesson } from '../core/lesson/lesson-types.ts';
 import App from './App.svelte';
 import { keepFocus } from './keep-focus.ts';
 import { keepSiteLater } from './offline/later.ts';
-import { whenMissing } from './late.svelte.ts';
+import { whenMissing } from './retried.ts';
 import { exposePageApi } from './page-api.ts';
 import { replaceOutline } from './outline.ts';
 import { SANDBOX_START, TERMINAL } from './parts.ts';

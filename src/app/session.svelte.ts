@@ -13,7 +13,7 @@ import { deskOf, type SessionDesk } from './kept/desk.ts';
 import { RecordingCopy } from './kept/recording-copy.ts';
 import { knowingNothing, timelineAt, type Known } from './known.ts';
 import { LessonNotes } from './lesson/notes.svelte.ts';
-import type { Stage } from './lesson/play-step.ts';
+import type { Stage } from './lesson/terminal-machines.ts';
 import { StepEnds } from './lesson/step-ends.ts';
 import { BENCH } from './parts.ts';
 import { Redraws } from './redraws.ts';
@@ -142,7 +142,7 @@ export class Session {
 		private readonly source: Source,
 		look: ScreenLook
 	) {
-		this.web = new WebPage((request) => this.recordedBy(() => source.browse(request)));
+		this.web = new WebPage((request) => this.recordedBy(() => source.call('browse', request)));
 		this.screens = new Screens(
 			{
 				input: (machine, text) => this.input(machine, text),
@@ -153,10 +153,10 @@ export class Session {
 						this.hasOtherSizes = true;
 						return;
 					}
-					source.resize(machine, columns, rows);
+					source.send({ type: 'resize', machine, columns, rows });
 					this.changed(false);
 				},
-				drawn: (machine, length) => source.acknowledge(machine, length),
+				drawn: (machine, length) => source.send({ type: 'ack', machine, length }),
 				pasted: (machine, text) => {
 					if (findTraps(text).length > 0) this.pasted = { machine, text };
 				},
@@ -242,7 +242,7 @@ export class Session {
 		if (desk?.branches) this.timeMachine?.branches.takeUp(desk.branches, recording);
 		this.expected = recording.cluster.machines.length;
 		this.shape = recording.cluster;
-		const machines = await this.source.start({
+		const machines = await this.source.call('start', {
 			recording,
 			...(options.lesson && { lesson: options.lesson }),
 			...(options.step !== undefined && { step: options.step }),
@@ -252,7 +252,7 @@ export class Session {
 		if (machines.length === 0 || life !== this.life) return;
 		// The terminals that are drawn next may have other sizes, and programs can hear of that.
 		if (options.onReplayed) {
-			options.onReplayed(await this.source.moment());
+			options.onReplayed(await this.source.call('moment'));
 			if (life !== this.life) return;
 		}
 		this.machines = machines;
@@ -268,11 +268,11 @@ export class Session {
 		this.phase = 'live';
 		this.screens.announce();
 		this.isFast = false;
-		if (isReplay) this.source.setSpeed(this.speed);
+		if (isReplay) void this.source.call('setSpeed', this.speed);
 		this.resumes = this.isPlaying = playing && !this.isHeld;
-		if (isReplay && this.resumes && !this.isAway) this.source.play();
-		if (this.isHeld) this.source.pause();
-		recorded.take(await this.source.recording());
+		if (isReplay && this.resumes && !this.isAway) void this.source.call('play');
+		if (this.isHeld) void this.source.call('pause');
+		recorded.take(await this.source.call('recording'));
 	}
 
 	/** Everything that it takes to continue another day, up to this moment; undefined while there's nothing new to keep. */
@@ -350,7 +350,7 @@ export class Session {
 		}
 		if (this.hasOtherSizes) this.screens.announce();
 		this.hasOtherSizes = false;
-		if (this.isPlaying && !this.isAway) this.source.play();
+		if (this.isPlaying && !this.isAway) void this.source.call('play');
 	}
 
 	/** Takes over a new branch: everything is as it was at its beginning. */
@@ -371,7 +371,7 @@ export class Session {
 		this.hasOtherSizes = true;
 		this.lookAt(undefined);
 		// The learner goes on with the step that they're reading.
-		if (lesson && step >= 0 && lesson.current !== step) this.source.enterStep(step);
+		if (lesson && step >= 0 && lesson.current !== step) void this.source.call('enterStep', step);
 		this.changed();
 	}
 
@@ -483,7 +483,7 @@ export class Session {
 		this.timeMachine?.forgetUndone();
 		// Ctrl+C and Ctrl+U clear the line, with the command that a lesson has typed into it.
 		if (/[\x03\x15]/.test(text) && this.notes.typed?.machine === machine) this.notes.typed = undefined;
-		this.source.input(machine, text);
+		this.source.send({ type: 'input', machine, text });
 		this.recorded?.type(machine, text);
 		this.changed();
 	}
@@ -546,37 +546,37 @@ export class Session {
 	}
 	private setPlaying(isPlaying: boolean): void {
 		this.isPlaying = isPlaying;
-		if (isPlaying) this.source.play();
-		else this.source.pause();
+		if (isPlaying) void this.source.call('play');
+		else void this.source.call('pause');
 	}
 	stepEvent = (): void => {
 		if (this.lookedAt) return void this.time?.step(1);
 		this.isHeld = true;
 		this.isPlaying = false;
-		this.source.stepEvent();
+		void this.source.call('stepEvent');
 	};
 	setSpeed = (speed: number): void => {
 		this.speed = speed;
-		this.source.setSpeed(speed);
+		void this.source.call('setSpeed', speed);
 	};
 	run = (machine: string, command: string): Promise<RunResult> =>
-		this.recordedBy(() => this.source.run(machine, command));
+		this.recordedBy(() => this.source.call('run', machine, command));
 	fault = (text: string): Promise<{ error?: string }> =>
 		this.recordedBy(async () => {
 			const { recorded } = this;
-			const result = await this.source.fault(text);
+			const result = await this.source.call('fault', text);
 			// The answer can overtake the stream, and a reload right after it must bring the fault back.
-			await this.source.recording().then(
+			await this.source.call('recording').then(
 				(recording) => recorded?.take(recording),
 				// The simulation has stopped, and the page says so.
 				() => {}
 			);
 			return result;
 		});
-	recording = (): Promise<Recording> => this.source.recording();
-	snapshot = (): Promise<unknown> => this.source.snapshot();
-	hash = (): Promise<string> => this.source.hash();
-	moment = (): Promise<Moment> => this.source.moment();
+	recording = (): Promise<Recording> => this.source.call('recording');
+	snapshot = (): Promise<unknown> => this.source.call('snapshot');
+	hash = (): Promise<string> => this.source.call('hash');
+	moment = (): Promise<Moment> => this.source.call('moment');
 
 	/** What the learner or a program in the page did. Once it's done, the page shows what came of it. */
 	private recordedBy<T>(act: () => Promise<T>): Promise<T> {
@@ -591,7 +591,7 @@ export class Session {
 		// Going on in the lesson is nothing that's done in the past.
 		if (this.lookedAt) void this.timeMachine?.toNow();
 		this.step = index;
-		this.source.enterStep(index);
+		void this.source.call('enterStep', index);
 		this.changed(false);
 	}
 
@@ -600,7 +600,7 @@ export class Session {
 		const { life, speed, isPlaying } = this;
 		const isOver = (): boolean => life !== this.life || this.stopped !== undefined;
 		this.isFast = true;
-		this.source.setSpeed(FAST);
+		void this.source.call('setSpeed', FAST);
 		if (!isPlaying) this.setPlaying(true);
 		try {
 			return await play({
@@ -613,7 +613,7 @@ export class Session {
 		} finally {
 			if (!isOver()) {
 				this.isFast = false;
-				this.source.setSpeed(speed);
+				void this.source.call('setSpeed', speed);
 				if (!isPlaying || this.isAway) this.setPlaying(false);
 			}
 		}

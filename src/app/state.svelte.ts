@@ -13,7 +13,7 @@ import { readDesk, type Desk, type Pane } from './kept/desk.ts';
 import { Keeper } from './kept/keeper.ts';
 import { recordingOf, rememberTab, stepNamed, worldOfLesson } from './kept/lesson-worlds.ts';
 import { KeptWorlds } from './kept/worlds.ts';
-import { retried } from './late.svelte.ts';
+import { retried } from './retried.ts';
 import { lessons, loadGlossary, type CourseEntry } from './lesson-data.ts';
 import { partsFor } from './lesson/blocks.ts';
 import { KeptProgress } from './lesson/kept-progress.svelte.ts';
@@ -35,7 +35,7 @@ import { parseRoute, type Route } from './route.ts';
 import { Session } from './session.svelte.ts';
 import { formatClock } from './time/clock.ts';
 import { createLiveSource } from './source/live.ts';
-import { startWorker } from './worker/client.ts';
+import { useTool } from './worker/client.ts';
 import { beginSpare } from './worker/spare.ts';
 
 export type { Pane };
@@ -470,15 +470,7 @@ export class AppState extends Look {
 	async saveAsLesson(): Promise<void> {
 		const recording = await this.session?.recording();
 		if (!recording) return;
-		const worker = startWorker(
-			() => {},
-			() => {}
-		);
-		try {
-			download(await worker.api.recordedLesson(recording, this.language), `${this.language}.md`);
-		} finally {
-			worker.close();
-		}
+		download(await useTool('recordedLesson', recording, this.language), `${this.language}.md`);
 	}
 
 	/** After the simulation stopped: the same inputs in a fresh worker, as far as they go. */
@@ -521,7 +513,7 @@ export class AppState extends Look {
 			if (!partOf(route.page).loaded) await requestPart(route);
 			if (turn === this.turn) this.route = route;
 			// Compiling it now would hold up this page.
-			if (route.page === 'start') setTimeout(prepareSandbox, DRAWN_MS);
+			if (route.page !== 'class') setTimeout(prepareWorld, DRAWN_MS);
 			return;
 		}
 		const world = route.world ?? this.sandboxId ?? this.worlds.of('')[0]?.id;
@@ -688,8 +680,8 @@ async function requestPart({ page }: Route): Promise<void> {
 	await Promise.allSettled([part, ...(part === BENCH ? [TERMINAL] : [])].map((one) => one.request()));
 }
 
-/** Loads what comes after choosing machines. */
-function prepareSandbox(): void {
+/** Loads what comes after choosing a lesson or machines. */
+function prepareWorld(): void {
 	beginSpare();
 	TERMINAL.request().catch(() => {});
 }

@@ -5,11 +5,13 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { parseOptions, UsageError, type OptionRow } from '../nodejs/arguments.ts';
+import { answersTable, answerTimes } from './bench/answers.ts';
 import type * as InNode from './bench/in-node.ts';
 import type { ScaleCost } from './bench/scale.ts';
 import type { TimeMachineCost } from './bench/time-machine.ts';
 import { clockError, firstPrompt, interrupts, keyToGlyph, replacing } from './bench/in-browser.ts';
 import { loadTable, pageLoads } from './bench/loads.ts';
+import { otherVersion } from './bench/other-version.ts';
 import { fileSizes, type FileSize } from './bench/sizes.ts';
 import { findLessons, readLesson } from '../nodejs/lessons/load.ts';
 import { launchChromium, serveStatic } from './static-site.ts';
@@ -25,6 +27,8 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'scale', text: 'only measure large clusters' },
 	{ name: 'past', text: 'only measure looking back and branches, in a busy hour' },
 	{ name: 'page', text: 'only measure how the page loads and rests' },
+	{ name: 'answers', text: 'only measure how soon the first lesson answers' },
+	{ name: 'against', value: 'COMMIT', text: 'compare those answers with another commit, or with a built site' },
 	{ name: 'quick', text: 'leave out how the page rests' },
 	{ name: 'only', value: 'NAME', text: 'with --page, only measure the pages whose name contains this' }
 ];
@@ -81,6 +85,16 @@ async function bench(argv: readonly string[]): Promise<void> {
 	const dist = resolve(options.text('dist', 'dist'));
 	if (!existsSync(join(dist, 'index.html')))
 		throw new UsageError(`there's no built site in ${dist}. Run "npm run build" first`);
+	const against = options.text('against', '');
+	const sites = against === '' ? [dist] : [dist, otherVersion(against)];
+	if (options.has('answers')) {
+		const browser = await launchChromium();
+		const answers = await answerTimes(browser, sites, options.count('loads', 5, 1)).finally(() => browser.close());
+		process.stdout.write(
+			options.has('json') ? `${JSON.stringify({ answers }, undefined, '\t')}\n` : answersTable(answers, against)
+		);
+		return;
+	}
 	if (options.has('page')) {
 		const [bareDist, browser] = await Promise.all([buildBare(), launchChromium()]);
 		const times = options.count('loads', 5, 1);
@@ -112,6 +126,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 		const clock = (await clockError(browser, site)) * 100;
 		const replaced = await replacing(browser, site);
 		const loads = await pageLoads(browser, dist, bareDist, options.count('loads', 5, 1), options.has('quick'));
+		const answers = await answerTimes(browser, sites, options.count('loads', 5, 1));
 		const sizes = fileSizes(dist);
 		const asked = new Set(prompt.requested.map((path) => (path === '/' ? 'index.html' : path.slice(1))));
 		const page = sizes.filter((size) => asked.has(size.file)).reduce((sum, { gzip }) => sum + gzip, 0) / 1000;
@@ -185,6 +200,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 				clock,
 				replaced,
 				loads,
+				answers,
 				idle: idling,
 				events,
 				lesson: tested,
@@ -192,7 +208,10 @@ async function bench(argv: readonly string[]): Promise<void> {
 				past
 			};
 			process.stdout.write(`${JSON.stringify(all, undefined, '\t')}\n`);
-		} else process.stdout.write(`${table(sizes, asked, figures)}\n${loadTable(loads)}\n${scaleTable(scale)}`);
+		} else
+			process.stdout.write(
+				`${table(sizes, asked, figures)}\n${loadTable(loads)}\n${answersTable(answers, against)}\n${scaleTable(scale)}`
+			);
 	} finally {
 		await browser.close();
 		site.close();

@@ -1,9 +1,10 @@
+import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
 import { notADuration, parseDuration } from '../core/lesson/duration.ts';
 import { takeSnapshot, type Snapshot } from '../core/lesson/snapshot.ts';
 import { readRecording, RECORDING_VERSION, type Recording as SavedRecording } from '../core/world/recording.ts';
-import { World as SimulatedWorld, type RunResult } from '../core/world/world.ts';
+import { World as SimulatedWorld, type RunResult } from '../core/world/whole-world.ts';
 import { eraNamed } from './arguments.ts';
-import { PATIENCE_MS, runToEnd } from './run-to-end.ts';
+import { runToEnd } from './run-to-end.ts';
 import { formedShape, looseShape, unknownMachine } from './script.ts';
 
 // This file is what `import … from 'swarmlab'` gives people. Its types are the package's own (package/declarations.ts).
@@ -93,7 +94,7 @@ function faceOf(world: SimulatedWorld): World {
 			if (!machines.includes(node)) throw new Error(unknownMachine(node, world.machines));
 			const result = runToEnd(world, node, command);
 			if (!result)
-				throw new Error(`this command is still running after ${PATIENCE_MS / 60_000} virtual minutes: ${command}`);
+				throw new Error(`this command is still running after ${COMMAND_LIMIT_MS / 60_000} virtual minutes: ${command}`);
 			return result;
 		},
 		wait(duration) {

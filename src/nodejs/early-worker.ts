@@ -2,9 +2,6 @@ import type { Plugin } from 'vite';
 
 const SPARE = 'app/worker/spare.ts';
 
-/** For rolldown's `codeSplitting`. */
-export const SPARE_FILE = { name: 'spare', test: (id: string) => id.endsWith(SPARE), priority: 1 };
-
 /**
  * Starts the simulation's worker with a small script that runs before the page's own. A module only runs once all its imports
  * are loaded and compiled; meanwhile, another processor can do the same with the worker's.
@@ -19,9 +16,7 @@ export function earlyWorker(): Plugin {
 		transformIndexHtml: {
 			order: 'post',
 			handler(_html, { bundle }) {
-				const chunk = Object.values(bundle ?? {}).find(
-					(file) => file.type === 'chunk' && file.name === SPARE_FILE.name
-				);
+				const chunk = Object.values(bundle ?? {}).find((file) => file.type === 'chunk' && file.name === 'spare');
 				if (bundle && !chunk) throw new Error(`${SPARE} has become no file of its own`);
 				const src = `${base}${chunk?.fileName ?? SPARE}`;
 				return [{ tag: 'script', attrs: { type: 'module', async: true, src }, injectTo: 'head' }];

@@ -6,10 +6,7 @@ import { MARK, type PreviewData, type PreviewTexts } from '../app/embed/loader/p
 import type { Tree } from '../app/embed/loader/tree.ts';
 import { preview as en, type PreviewMessages } from '../app/i18n/en/embed.ts';
 import { preview as zhCN } from '../app/i18n/zh-CN/embed.ts';
-import { recordingOf } from '../app/kept/lesson-worlds.ts';
-import { sandboxRecording } from '../app/sandbox/start-shape.ts';
 import type { Language, Lesson } from '../core/lesson/lesson-types.ts';
-import { kilobytesAhead } from './worker-files/sizes.ts';
 
 const WORDS: Readonly<Record<Language, PreviewMessages>> = { en, 'zh-CN': zhCN };
 /** Of an embed, in pixels. */
@@ -28,12 +25,10 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 	if (!existsSync(live)) return;
 	const folder = join(site, 'embed');
 	mkdirSync(folder, { recursive: true });
-	const ahead = kilobytesAhead(site);
-	const page = Number(/data-embed="(\d+)"/.exec(readFileSync(live, 'utf8'))?.[1]);
+	const kB = Number(/data-embed="(\d+)"/.exec(readFileSync(live, 'utf8'))?.[1]);
 	const write = (name: string, data: PreviewData): void =>
 		writeFileSync(join(folder, `${name}.js`), `document.currentScript.preview=${JSON.stringify(data)};\n`);
-	const forSandbox = page + ahead(sandboxRecording({ managers: 1, workers: 2, formed: true, era: '28.2', seed: 1 }));
-	const sandbox = { en: textsOf('en', [], forSandbox), 'zh-CN': textsOf('zh-CN', [], forSandbox) };
+	const sandbox = { en: textsOf('en', [], kB), 'zh-CN': textsOf('zh-CN', [], kB) };
 	write('_sandbox', { texts: sandbox, nodes: [] });
 	write('_elsewhere', {
 		texts: { en: elsewhere('en', sandbox.en), 'zh-CN': elsewhere('zh-CN', sandbox['zh-CN']) },
@@ -45,7 +40,6 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 		const own = lessons.filter((lesson) => lesson.id === id);
 		const { cluster } = own[0]!;
 		const nodes = nodesOf(cluster.machines, cluster.formed);
-		const kB = page + ahead(recordingOf(own[0]!));
 		const texts = { en: textsOf('en', nodes, kB, own), 'zh-CN': textsOf('zh-CN', nodes, kB, own) };
 		write(id, { texts, nodes });
 		for (const { language } of own) {

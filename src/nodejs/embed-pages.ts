@@ -18,7 +18,8 @@ const PARTS = [
 	'app/bench/bench.ts',
 	'app/lesson/extras.ts'
 ];
-const WORKER = /^assets\/worker-[^/]*\.js$/;
+/** The worker, with the parts that it loads in the background. */
+const WORKER = /^assets\/sim-(?!software|main|tools)[^/]*\.js$/;
 /** The others only load for rare characters. */
 const FIRST_FONTS = /^assets\/mono-[^/]*\.woff2$/;
 
@@ -52,7 +53,7 @@ export function embedPages(folder: string, address: string | undefined): Plugin 
 	};
 }
 
-/** What a running embed loads, except for its lesson and the worker's files for it. */
+/** What a running embed loads, except for its lesson. */
 function kilobytes(bundle: Bundle): number {
 	const files = new Set(Object.keys(bundle).filter((name) => WORKER.test(name) || FIRST_FONTS.test(name)));
 	for (const part of PARTS) {

@@ -1,13 +1,14 @@
+import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
 import { ERAS } from '../core/era/eras.ts';
 import type { EraId } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
-import { World } from '../core/world/world.ts';
+import { World } from '../core/world/whole-world.ts';
 import { eraNamed, InputError, parseOptions, UsageError, type OptionRow } from './arguments.ts';
 import { recordingIn } from './lessons/record.ts';
 import { readInput } from './read-input.ts';
-import { PATIENCE_MS, runToEnd } from './run-to-end.ts';
+import { runToEnd } from './run-to-end.ts';
 import { formedShape, parseScript, unknownMachine, type ScriptStep } from './script.ts';
 
 export const EXEC_OPTIONS: readonly OptionRow[] = [
@@ -156,7 +157,7 @@ class Script {
 		const { code, stdout, stderr } = result ?? {
 			code: -1,
 			stdout: '',
-			stderr: `swarmlab: still running after ${PATIENCE_MS / 1000} virtual seconds. The next command on ${machine} has to wait for it.\n`
+			stderr: `swarmlab: still running after ${COMMAND_LIMIT_MS / 1000} virtual seconds. The next command on ${machine} has to wait for it.\n`
 		};
 		if (this.options.json) {
 			process.stdout.write(`${JSON.stringify({ machine, command, code, stdout, stderr, t })}\n`);

@@ -5,7 +5,7 @@ import { titlesOf, type Titles } from '../core/lesson/export/titles.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import type { Recording } from '../core/world/recording.ts';
-import { World } from '../core/world/world.ts';
+import { World } from '../core/world/whole-world.ts';
 import { InputError, parseOptions, UsageError, type OptionRow } from './arguments.ts';
 import { solutionRecording } from './export/solution.ts';
 import { findLessons, readLesson } from './lessons/load.ts';

@@ -15,10 +15,6 @@ import type { MachineMark } from '../core/view/machine-mark.ts';
 import type * as FirstScreens from './first-screen.ts';
 import { findLessons, readLesson } from './lessons/load.ts';
 
-/** xterm, and what belongs to it. */
-const TERMINAL = 'app/terminal/live-screens.ts';
-/** The page's own scripts. The one that starts the worker is `async`. */
-const SCRIPTS = /<script type="module"(?! async)[^>]*><\/script>|<link rel="modulepreload"[^>]*>/g;
 const MESSAGES: Readonly<Record<Language, Messages>> = { en, 'zh-CN': zhCN };
 const WITHOUT_SCRIPTS: Readonly<Record<Language, string>> = {
 	en: 'This is the first step of the lesson. It runs on a simulated cluster, which needs JavaScript. Turn it on in your browser settings, then reload this page.',
@@ -35,22 +31,15 @@ export function lessonPages(folder: string, styles: string): Plugin {
 	return {
 		name: 'swarmlab-lesson-pages',
 		apply: 'build',
-		async writeBundle({ dir }, bundle) {
+		async writeBundle({ dir }) {
 			const { firstScreen } = await simulation();
 			const index = readFileSync(join(dir!, 'index.html'), 'utf8');
 			const css = readFileSync(resolve(styles), 'utf8');
 			const { files, course } = findLessons([resolve(folder)]);
 			const ids = [...new Set(files.map(({ id }) => id))];
-			// Browsers request it with the page's first script, which would ask for it later.
-			const terminal = Object.values(bundle).find(
-				(file) => file.type === 'chunk' && file.facadeModuleId?.endsWith(TERMINAL)
-			);
-			if (!terminal) throw new Error(`${TERMINAL} has become no file of its own`);
-			const preload = `<link rel="modulepreload" crossorigin href="./${terminal.fileName}">`;
-			const start = index.replace('</head>', `\t${preload}\n\t</head>`);
 			for (const id of ids) {
 				const lessons = files.filter((file) => file.id === id).map((file) => readLesson(file, course));
-				writeFileSync(join(dir!, `${id}.html`), lessonPage(start, css, lessons, course, firstScreen(lessons[0]!)));
+				writeFileSync(join(dir!, `${id}.html`), lessonPage(index, css, lessons, course, firstScreen(lessons[0]!)));
 			}
 		}
 	};
@@ -103,13 +92,7 @@ export function lessonPage(
 	page = page.replace(/<meta name="sandbox-files"[^>]*>\s*/, '');
 	replace(/<title>[^<]*<\/title>/, head.join('\n\t\t'));
 	replace(/(?=<\/head>)/, `<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}</style>\n\t`);
-	// Compiling them would take the processors from the first layout. app/terminal/early/early-script.ts adds them after it.
-	const scripts = `<template id="scripts">${page.match(SCRIPTS)?.join('') ?? ''}</template>`;
-	replace(SCRIPTS, '');
-	replace(
-		/<div id="app">[^]*<\/div>(?=\s*<(?:script|\/body)>)/,
-		`<div id="app">\n${views.join('\n')}\n</div>\n${scripts}`
-	);
+	replace(/<div id="app">[^]*<\/div>(?=\s*<(?:script|\/body)>)/, `<div id="app">\n${views.join('\n')}\n</div>`);
 	return page;
 }
 

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import type { EraId } from '../core/era/era.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { RECORDING_VERSION } from '../core/world/recording.ts';
-import { World } from '../core/world/world.ts';
+import { World } from '../core/world/whole-world.ts';
 import { eraNamed, InputError, parseOptions, type OptionRow } from './arguments.ts';
 import { readInput } from './read-input.ts';
 import { formedShape, parseScript } from './script.ts';

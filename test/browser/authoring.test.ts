@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { lineOf } from '../../src/core/lesson/lesson-types.ts';
 import { en } from '../../src/app/i18n/en.ts';
 import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';
 import { testLesson } from '../../src/nodejs/lessons/test.ts';
@@ -44,10 +45,10 @@ describe('an author', () => {
 
 		const { files, course } = findLessons([join(folder, 'played')]);
 		const lesson = readLesson(files[0]!, course);
-		expect(lesson.steps.flatMap(({ solutions }) => solutions[0]!.commands.map((command) => command.text))).toEqual([
-			'docker service create --detach --name web --replicas 4 nginx',
+		expect(lesson.steps.flatMap(({ solutions }) => solutions[0]!.actions.map(lineOf))).toEqual([
+			'mgr1$ docker service create --detach --name web --replicas 4 nginx',
 			expect.stringMatching(/^# wait \d+s$/),
-			'docker service scale --detach web=2',
+			'mgr1$ docker service scale --detach web=2',
 			expect.stringMatching(/^# wait \d+s$/),
 			'# fault power off wrk2'
 		]);

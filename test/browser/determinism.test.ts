@@ -6,7 +6,7 @@ import { LessonRunner } from '../../src/core/lesson/runner.ts';
 import { createRng } from '../../src/core/sim/rng.ts';
 import { isNoise, type TracedEvent } from '../../src/core/sim/trace.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/world.ts';
+import { World } from '../../src/core/world/whole-world.ts';
 import { commandLine } from '../../src/harness/fuzz/command-lines.ts';
 import { createStage, type StageEra } from '../../src/harness/fuzz/stage.ts';
 import { LessonPlay } from '../../src/nodejs/lessons/play.ts';
@@ -45,7 +45,7 @@ function playLesson(): Recording {
 		if (!solution) continue;
 		if (index % 2 === 0) play.attempt(solution);
 		else {
-			for (const { node, text } of solution.commands) {
+			for (const { node, text } of solution.actions.filter((action) => action.type === 'command')) {
 				const { world } = play;
 				const ended = (): number =>
 					world.view.commands.filter(({ machine, code }) => machine === node && code !== undefined).length;
@@ -108,7 +108,7 @@ async function liveInChromium(
 ): Promise<Life> {
 	const { hash, told, printed } = await page.evaluate(
 		async ([url, what, given, events, printedBytes]) => {
-			const worker = new Worker(url);
+			const worker = new Worker(url, { type: 'module' });
 			const { port1, port2 } = new MessageChannel();
 			const told: string[] = [];
 			const printed = new Map<string, string>();
@@ -129,7 +129,7 @@ async function liveInChromium(
 			};
 			// Comlink's own messages: https://github.com/GoogleChromeLabs/comlink, src/protocol.ts
 			let calls = 0;
-			const call = (name: string, args: unknown[], transfer: Transferable[] = []): Promise<unknown> =>
+			const send = (name: string, args: unknown[], transfer: Transferable[] = []): Promise<unknown> =>
 				new Promise((resolve) => {
 					const id = `call ${++calls}`;
 					worker.addEventListener('message', function hear({ data }: MessageEvent<{ id: string; value: unknown }>) {
@@ -142,7 +142,8 @@ async function liveInChromium(
 						transfer
 					);
 				});
-			await call('connect', [port2, 'lives of a recording'], [port2]);
+			const call = (name: string, args: unknown[]): Promise<unknown> => send('call', [name, args]);
+			await send('connect', [port2, 'lives of a recording'], [port2]);
 			await call('start', [{ recording: what, ...(given && { lesson: given }), playing: false, speed: 1 }]);
 			await call('pause', []);
 			const hash = (await call('hash', [])) as string;

@@ -113,16 +113,16 @@ const comeBack = (page: Page): Promise<boolean> =>
 	page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 
 describe('after one visit', () => {
-	it("another lesson uses the stored files instead of its extracts, which aren't stored", async () => {
-		const extracts: string[] = [];
-		server.on('request', ({ url = '' }) => url.includes('sim-extract-') && extracts.push(url));
+	it('another lesson uses the stored files of the simulation', async () => {
 		const page = await open('some/path/first-swarm.html');
 		await expect.poll(() => stored(page)).toBe(1);
+		const again: string[] = [];
+		server.on('request', ({ url = '' }) => url.includes('assets/sim-') && again.push(url));
 		await page.goto(`${address}some/path/deep-dive-managers.html`);
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'docker node ls');
 		await shows(page, 'mgr1', 'Leader');
-		expect(extracts.map((url) => url.includes('first-swarm'))).toEqual([true, true]);
+		expect(again).toEqual([]);
 	});
 
 	it('everything works without a network, also what was never opened', async () => {

@@ -1,7 +1,7 @@
 import { chromium, type Browser, type CDPSession, type Frame, type Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
 import type { Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/world.ts';
+import { World } from '../../src/core/world/whole-world.ts';
 import { serveBlog, serveLab, type Served } from './blog/blog.ts';
 import { DIST } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForMachines } from './waits.ts';

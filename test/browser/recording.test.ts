@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { en } from '../../src/app/i18n/en.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/world.ts';
+import { World } from '../../src/core/world/whole-world.ts';
 import { writeProgressFile } from '../../src/app/contents/progress-file.ts';
 import { OLD_ENCODINGS, WAYS } from '../saved-ways.ts';
 import { waitVirtual, pauseClock } from './waits.ts';

@@ -59,12 +59,11 @@ describe('a sandbox', () => {
 
 	it('is the same after a reload if a command was typed while the one before waited for its code', async () => {
 		const page = await site.open('#/sandbox');
-		await startSandbox(page, 1, 1);
 		let arrive = (): void => {};
 		const held = new Promise<void>((resolve) => (arrive = resolve));
-		await page.evaluate(() => window.swarmlab.run('docker node ls'));
-		await page.context().route(/assets\/sim-/, (route) => held.then(() => route.continue()));
-		const requested = page.context().waitForEvent('request', (request) => request.url().includes('assets/sim-'));
+		await page.context().route(/assets\/sim-tree/, (route) => held.then(() => route.continue()));
+		const requested = page.context().waitForEvent('request', (request) => request.url().includes('assets/sim-tree'));
+		await startSandbox(page, 1, 1);
 		await page.evaluate(() => window.swarmlab.type('docker service create -d --name web --limit-memory 64M redis\r'));
 		await requested;
 		await page.evaluate(() => window.swarmlab.type('docker service scale -d web=2\r'));

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { parseLesson } from '../../src/core/lesson/parse.ts';
 import { recordedLesson } from '../../src/core/lesson/record.ts';
-import { LANGUAGES, type Language } from '../../src/core/lesson/lesson-types.ts';
+import { LANGUAGES, lineOf, type Language } from '../../src/core/lesson/lesson-types.ts';
 import { numberedMachines, DEFAULT_NETWORK } from '../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/world.ts';
+import { World } from '../../src/core/world/whole-world.ts';
 import { testLesson } from '../../src/nodejs/lessons/test.ts';
 import { withLesson } from '../../src/nodejs/lessons/new.ts';
 
@@ -28,9 +28,9 @@ const parsed = (language: Language) =>
 
 test('what was played in the sandbox becomes a lesson: its commands in steps, with goals that hold', () => {
 	const lesson = parsed('en');
-	expect(lesson.steps.map((step) => step.solutions[0]!.commands.map(({ text }) => text))).toEqual([
-		['docker service create -d --name web --replicas 2 nginx', '# wait 25s'],
-		['docker node update --availability drain wrk1', '# wait 25s'],
+	expect(lesson.steps.map((step) => step.solutions[0]!.actions.map(lineOf))).toEqual([
+		['mgr1$ docker service create -d --name web --replicas 2 nginx', '# wait 25s'],
+		['mgr1$ docker node update --availability drain wrk1', '# wait 25s'],
 		['# fault power off wrk1']
 	]);
 	const report = testLesson(lesson, { seeds: 1 });

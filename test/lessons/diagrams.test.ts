@@ -1,6 +1,7 @@
 // The diagrams agree with the terminal, after each step of all lessons and in random worlds: what they show of nodes, services,
 // tasks and containers is what Docker prints there. SEEDS=7-7 lives through one world; `PRINT=1` shows what's done there.
 import { afterAll, expect, test } from 'vitest';
+import { lineOf } from '../../src/core/lesson/lesson-types.ts';
 import { isUnnoticed } from '../../src/core/view/machine-mark.ts';
 import { raftView } from '../../src/core/view/raft.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
@@ -140,10 +141,10 @@ test.each(lessons)('$id', (lesson) => {
 	const problems: string[] = [];
 	for (const [index, step] of lesson.steps.entries()) {
 		play.enter(index);
-		for (const command of step.solutions[0]?.commands ?? []) {
-			play.attempt({ ...step.solutions[0]!, commands: [command] });
-			if (!LOOKS.test(command.text))
-				problems.push(...problemsOf(play.world, `step ${index + 1}, ${command.text.split('\n')[0]}`));
+		for (const action of step.solutions[0]?.actions ?? []) {
+			play.attempt({ actions: [action] });
+			if (action.type !== 'command' || !LOOKS.test(action.text))
+				problems.push(...problemsOf(play.world, `step ${index + 1}, ${lineOf(action).split('\n')[0]}`));
 		}
 		play.untilDone();
 		problems.push(...problemsOf(play.world, `step ${index + 1}`));

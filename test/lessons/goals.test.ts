@@ -6,6 +6,7 @@
 import { afterAll, expect, test } from 'vitest';
 import {
 	checksOf,
+	lineOf,
 	type Attempt,
 	type Check,
 	type Lesson,
@@ -36,11 +37,11 @@ class Learner {
 		this.play.enter(index);
 	}
 
-	run({ commands }: Attempt): void {
-		for (const command of commands) {
-			this.typed.push(command);
-			if (process.env['PRINT']) console.log(`${this.play.world.sim.now / 1000} s ${command.node}$ ${command.text}`);
-			this.play.attempt({ commands: [command], line: 0 });
+	run({ actions }: Attempt): void {
+		for (const action of actions) {
+			if (action.type === 'command') this.typed.push(action);
+			if (process.env['PRINT']) console.log(`${this.play.world.sim.now / 1000} s ${lineOf(action)}`);
+			this.play.attempt({ actions: [action] });
 		}
 	}
 
@@ -95,8 +96,8 @@ test.each(lessons)('$id: a learner who mixes up commands', (lesson) => {
 		learner.enter(index);
 		const solution = step.solutions[0];
 		if (!solution) return;
-		const [, ...others] = [...solution.commands].reverse();
-		learner.run({ commands: others, line: 0 });
+		const [, ...others] = [...solution.actions].reverse();
+		learner.run({ actions: others, line: 0 });
 		learner.run(solution);
 		tally.steps++;
 		if (learner.waits()) tally.finished++;

@@ -95,7 +95,7 @@ describe('a learner who goes another way is judged by what happened', () => {
 			play.untilDone();
 		}
 		play.enter(index);
-		play.attempt({ commands: [{ node, text }], line: 1 });
+		play.attempt({ actions: [{ type: 'command', node, text }] });
 		play.world.sim.runUntil(play.world.sim.now + 30_000);
 		return play.runner.state.steps[index]!.verdicts[0]?.came;
 	}

@@ -6,7 +6,7 @@ import type { PreviewData } from '../../src/app/embed/loader/preview.ts';
 import { recordingOf } from '../../src/app/kept/lesson-worlds.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
 import { WORDS } from '../../src/core/view/words/words.ts';
-import { World } from '../../src/core/world/world.ts';
+import { World } from '../../src/core/world/whole-world.ts';
 import { writeEmbedFiles } from '../../src/nodejs/embed-files.ts';
 import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';
 

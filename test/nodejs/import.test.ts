@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../../src/core/api/wire/node.ts';
 import type { ServiceSpec } from '../../src/core/api/wire/service.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/world.ts';
+import { World } from '../../src/core/world/whole-world.ts';
 import { machinesOf } from '../../src/nodejs/import/machines.ts';
 import { hidden, hiddenPair, hiddenWords } from '../../src/nodejs/import/hidden.ts';
 import { runToEnd } from '../../src/nodejs/run-to-end.ts';

@@ -3,7 +3,7 @@
 	import type { encode } from 'uqr';
 	import { copyText } from '../copy-text.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { retried } from '../late.svelte.ts';
+	import { retried } from '../retried.ts';
 	import { useApp } from '../state.svelte.ts';
 	import QrCode from './QrCode.svelte';
 	import { STEP_LINK_WORDS } from './step-link-words.ts';

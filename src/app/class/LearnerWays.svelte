@@ -3,7 +3,7 @@
 	import type { Component } from 'svelte';
 	import Icon from '../icons/Icon.svelte';
 	import { storage } from '../keep.ts';
-	import { retried } from '../late.svelte.ts';
+	import { retried } from '../retried.ts';
 	import { useApp } from '../state.svelte.ts';
 	import { classOf } from './learner.ts';
 	import { LEARNER_WORDS } from './learner-words.ts';

@@ -1,7 +1,7 @@
 <!-- @component What a teacher wants to know about a step: its goals, a solution, the answers to its predictions, and mistakes that learners make. -->
 <script lang="ts">
-	import { checksOf, predictionsOf } from '../../core/lesson/lesson-types.ts';
-	import { retried } from '../late.svelte.ts';
+	import { checksOf, lineOf, predictionsOf, solutionOf, type Action } from '../../core/lesson/lesson-types.ts';
+	import { retried } from '../retried.ts';
 	import { useApp } from '../state.svelte.ts';
 	import { CLASS_WORDS } from './words.ts';
 
@@ -13,7 +13,7 @@
 		return retried(load?.[app.language] ?? load?.en ?? (() => Promise.reject(new Error(`no lesson ${id}`))));
 	});
 
-	const isWait = (text: string): boolean => /^#\s*wait\b/.test(text);
+	const linesOf = (actions: readonly Action[]): string[] => actions.filter(({ type }) => type !== 'wait').map(lineOf);
 </script>
 
 {#await loading then lesson}
@@ -21,7 +21,7 @@
 	{#if step}
 		{@const goals = checksOf(step)}
 		{@const predictions = predictionsOf(step)}
-		{@const solution = step.solutions[0]?.commands.filter(({ text }) => !isWait(text)) ?? []}
+		{@const solution = linesOf(solutionOf(step))}
 		<div class="notes" lang={lesson.language}>
 			{#if goals.length + predictions.length + solution.length === 0}<p>{t.none}</p>{/if}
 			{#if goals.length > 0}
@@ -32,7 +32,7 @@
 			{/if}
 			{#if solution.length > 0}
 				<h4>{t.solution}</h4>
-				<pre>{solution.map(({ node, text }) => (node ? `${node}$ ${text}` : text)).join('\n')}</pre>
+				<pre>{solution.join('\n')}</pre>
 			{/if}
 			{#if predictions.length > 0}
 				<h4>{t.predictions}</h4>
@@ -50,10 +50,7 @@
 			{#if step.wrongs.length > 0}
 				<h4>{t.mistakes}</h4>
 				{#each step.wrongs as { attempt, says }, i (i)}
-					<pre>{attempt.commands
-							.filter(({ text }) => !isWait(text))
-							.map(({ node, text }) => (node ? `${node}$ ${text}` : text))
-							.join('\n')}</pre>
+					<pre>{linesOf(attempt.actions).join('\n')}</pre>
 					<p>{t.says(says)}</p>
 				{/each}
 			{/if}

@@ -1,4 +1,4 @@
-import { retried } from '../late.svelte.ts';
+import { retried } from '../retried.ts';
 import { ReportError, type GivenFile } from './report.ts';
 
 /** A file as the browser hands it over, with the folders it was in. */

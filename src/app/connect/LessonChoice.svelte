@@ -12,7 +12,7 @@
 		app.spoken?.steps.some(
 			({ blocks, solutions }) =>
 				blocks.some(({ type }) => type === 'fault') ||
-				solutions.some(({ commands }) => commands.some(({ text }) => /^#\s*fault\b/.test(text)))
+				solutions.some(({ actions }) => actions.some(({ type }) => type === 'fault'))
 		) ?? false
 	);
 	let hasMissing = $derived(Object.keys(app.missing).length > 0);

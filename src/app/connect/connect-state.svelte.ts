@@ -152,7 +152,7 @@ function withoutFaults(lesson: Lesson, say: (fault: string) => string): Lesson {
 		),
 		solutions: step.solutions.map((solution) => ({
 			...solution,
-			commands: solution.commands.filter(({ text }) => !/^#\s*fault\b/.test(text))
+			actions: solution.actions.filter(({ type }) => type !== 'fault')
 		}))
 	}));
 	return { ...lesson, steps };

@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
 import type { ReplicasViewModel } from '../../core/view/replicas.ts';
-import { retried } from '../late.svelte.ts';
+import { retried } from '../retried.ts';
 import type { DrawnProps } from './diagram-props.ts';
 
 type Grid = Component<DrawnProps<ReplicasViewModel>>;

@@ -4,7 +4,6 @@
  */
 import { hashFrom, isFromElsewhere } from '../from/address.ts';
 import { asked } from './asked.ts';
-import { SCRIPT } from '../worker/files/catalog.ts';
 import { shareWorker } from './one-worker.ts';
 import { setPolicy } from './policy.ts';
 
@@ -75,10 +74,9 @@ function allowWorkers(): void {
 	const Real = window.Worker;
 	const RealShared = window.SharedWorker;
 	const begin = (url: string): string => `
-		self.${SCRIPT} = ${JSON.stringify(url)};
 		const early = [], types = ['message', 'connect'], keep = (event) => early.push(event);
 		for (const type of types) addEventListener(type, keep);
-		import(${SCRIPT}).then(() => {
+		import(${JSON.stringify(url)}).then(() => {
 			for (const type of types) removeEventListener(type, keep);
 			for (const { type, data, ports } of early) dispatchEvent(new MessageEvent(type, { data, ports: [...ports] }));
 		}, reportError);`;

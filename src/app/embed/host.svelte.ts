@@ -193,10 +193,11 @@ async function share({ session }: EmbedState): Promise<string> {
 async function play(app: EmbedState, code: string): Promise<void> {
 	const { session } = app;
 	if (!session) return;
-	const { playCommands } = await LESSON_EXTRAS.request();
+	const { typeActions } = await LESSON_EXTRAS.request();
 	const known = commandsIn(code).map(({ node, text }) => ({
+		type: 'command' as const,
 		node: machineNamed(session.machines, node)?.name ?? session.shown,
 		text
 	}));
-	await session.hurry((stage) => playCommands(known, stage));
+	await typeActions(session, known);
 }

@@ -1,5 +1,5 @@
 import { createLiveSource } from '../source/live.ts';
-import type { Source, SourceListener } from '../source/source.ts';
+import { callOf, passOn, type Source, type SourceListener } from '../source/source.ts';
 import { LOST } from './one-worker.ts';
 
 /**
@@ -42,28 +42,26 @@ export function createSafeSource(onLost: () => void): Source {
 		if (!isStarting) onLost();
 	}
 
-	const forward =
-		(name: keyof Source) =>
-		(...given: unknown[]): unknown => {
-			const answer = (inner[name] as (...given: unknown[]) => unknown)(...given);
-			return answer instanceof Promise ? Promise.race([answer, lost.loss]) : answer;
-		};
-	const names = Object.keys(inner) as (keyof Source)[];
+	async function start(given: readonly unknown[]): Promise<unknown> {
+		isStarting = true;
+		for (;;) {
+			const machines = await Promise.race([passOn(inner, 'start', given), lost.loss.catch(() => undefined)]);
+			if (!machines) continue;
+			isStarting = false;
+			return machines;
+		}
+	}
+
 	return {
-		...(Object.fromEntries(names.map((name) => [name, forward(name)])) as unknown as Source),
 		listen(listener) {
 			listeners.add(listener);
 			return () => listeners.delete(listener);
 		},
-		async start(start) {
-			isStarting = true;
-			for (;;) {
-				const machines = await Promise.race([inner.start(start), lost.loss.catch(() => undefined)]);
-				if (!machines) continue;
-				isStarting = false;
-				return machines;
-			}
-		}
+		call: callOf((name, given) =>
+			name === 'start' ? start(given) : Promise.race([passOn(inner, name, given), lost.loss])
+		),
+		send: (message) => inner.send(message),
+		close: () => inner.close()
 	};
 }
 

@@ -1,7 +1,7 @@
 import { SvelteSet } from 'svelte/reactivity';
 import type { SeenEvent } from '../../core/view/cluster.ts';
-import type { Source, SourceListener } from '../source/source.ts';
-import type { MachineInfo } from '../worker/protocol.ts';
+import { callOf, passOn, type Source, type SourceListener } from '../source/source.ts';
+import type { CallName, MachineInfo, ToWorker } from '../worker/protocol.ts';
 import { takeWorker } from '../worker/spare.ts';
 
 /**
@@ -16,35 +16,14 @@ type Message =
 	/** The machines begin anew. */
 	| { type: 'again' }
 	| { type: 'seen'; from: string; isSeen: boolean }
-	| { type: 'call'; from: string; id: number; name: Forwarded; given: unknown[] }
+	| { type: 'call'; from: string; id: number; name: CallName; given: unknown[] }
+	| { type: 'send'; message: ToWorker }
 	| { type: 'answer'; to: string; id: number; value?: unknown; error?: string };
 
 /** A call of a `SourceListener`. */
 type Told = {
 	[Name in keyof SourceListener]: { name: Name; given: Parameters<SourceListener[Name]> };
 }[keyof SourceListener];
-
-const FORWARDED = [
-	'play',
-	'pause',
-	'setSpeed',
-	'stepEvent',
-	'input',
-	'resize',
-	'run',
-	'browse',
-	'fault',
-	'enterStep',
-	'look',
-	'branch',
-	'beside',
-	'lastAct',
-	'recording',
-	'snapshot',
-	'hash',
-	'moment'
-] as const;
-type Forwarded = (typeof FORWARDED)[number];
 
 /** The other frames that can be seen now. */
 const seen = new SvelteSet<string>();
@@ -106,38 +85,37 @@ export function sharedSource(name: string, source: Source): Source {
 		} else if (data.type === 'seen') {
 			if (data.isSeen) seen.add(data.from);
 			else seen.delete(data.from);
-		} else if (data.type === 'call' && FORWARDED.includes(data.name)) {
+		} else if (data.type === 'send') source.send(data.message);
+		else if (data.type === 'call') {
 			const { from: to, id } = data;
 			try {
-				const value: unknown = await (shared[data.name] as (...given: unknown[]) => unknown)(...data.given);
+				const value = await answer(data.name, data.given);
 				post({ type: 'answer', to, id, value });
 			} catch (error) {
 				post({ type: 'answer', to, id, error: String(error) });
 			}
 		}
 	};
-	const shared: Source = {
-		...source,
-		// The other frames would still have what comes after the branch. So whatever is done in the past is done now, and nothing is
-		// undone.
-		async branch() {
-			const names = (await machines.promise).map(({ name }) => name);
-			return source.look({ at: Infinity, machines: names });
-		},
-		lastAct: () => Promise.resolve(undefined),
-		async start(start) {
-			told = [];
-			if (!isFirst) {
-				machines = createPromise();
-				post({ type: 'again' });
-			}
-			isFirst = false;
-			const started = await source.start(start);
-			machines.resolve(started);
-			return started;
+	async function start(given: readonly unknown[]): Promise<MachineInfo[]> {
+		told = [];
+		if (!isFirst) {
+			machines = createPromise();
+			post({ type: 'again' });
 		}
-	};
-	return shared;
+		isFirst = false;
+		const started = (await passOn(source, 'start', given)) as MachineInfo[];
+		machines.resolve(started);
+		return started;
+	}
+	async function answer(name: CallName, given: readonly unknown[]): Promise<unknown> {
+		if (name === 'start') return start(given);
+		// The other frames would still have what comes after a branch. So whatever is done in the past is done now, and nothing is
+		// undone.
+		if (name === 'lastAct') return undefined;
+		if (name !== 'branch') return passOn(source, name, given);
+		return source.call('look', { at: Infinity, machines: (await machines.promise).map((machine) => machine.name) });
+	}
+	return { ...source, call: callOf(answer) };
 }
 
 export interface JoinedSource extends Source {
@@ -173,25 +151,25 @@ export function joinedSource(name: string): JoinedSource {
 			calls.delete(data.id);
 		}
 	};
-	const forward =
-		(name: Forwarded) =>
-		(...given: unknown[]): Promise<unknown> => {
+	return {
+		call: callOf((name, given) => {
+			if (name === 'start') {
+				post({ type: 'join', from: me });
+				return joined.promise;
+			}
 			const call = createPromise<unknown>();
 			calls.set(++lastCall, call);
 			post({ type: 'call', from: me, id: lastCall, name, given });
 			return call.promise;
-		};
-	return {
-		...(Object.fromEntries(FORWARDED.map((name) => [name, forward(name)])) as unknown as Pick<Source, Forwarded>),
+		}),
+		send(message) {
+			// Time only waits for the terminals of the frame that runs the cluster.
+			if (message.type !== 'ack') post({ type: 'send', message });
+		},
 		listen(listener) {
 			listeners.add(listener);
 			return () => listeners.delete(listener);
 		},
-		start() {
-			post({ type: 'join', from: me });
-			return joined.promise;
-		},
-		acknowledge() {},
 		close: () => channel.close(),
 		tellSeen: (isSeen) => post({ type: 'seen', from: me, isSeen })
 	};

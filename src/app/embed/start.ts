@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { keepFocus } from '../keep-focus.ts';
-import { whenMissing } from '../late.svelte.ts';
+import { whenMissing } from '../retried.ts';
 import { exposePageApi } from '../page-api.ts';
 import { asked } from './asked.ts';
 import { EmbedState } from './embed-state.svelte.ts';

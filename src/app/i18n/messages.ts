@@ -1,5 +1,5 @@
 import { LANGUAGES, type Language } from '../../core/lesson/lesson-types.ts';
-import { retried } from '../late.svelte.ts';
+import { retried } from '../retried.ts';
 import { en, type Messages } from './en.ts';
 
 /** English comes with the page; `loadMessages` adds the others. */

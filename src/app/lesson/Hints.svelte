@@ -27,11 +27,13 @@
 	let { session, step, hints, solution, since, shown, lines, onmore, online }: Props = $props();
 	const app = useApp();
 	let t = $derived(app.t.hint);
-	let commands = $derived(solution?.commands.filter(({ text }) => !/^#\s*wait\b/.test(text)) ?? []);
+	let commands = $derived(solution?.actions.filter((action) => action.type !== 'wait') ?? []);
 
 	let runs = $derived.by(() => {
 		void session.version;
-		return commands.map(({ node, text }) => {
+		return commands.map((action) => {
+			if (action.type !== 'command') return undefined;
+			const { node, text } = action;
 			const run = session.cluster.commands.findLast(
 				(c) => c.at >= since && c.machine === node && isSameCommand(c.line, text)
 			);
@@ -40,7 +42,6 @@
 	});
 	/** A hint that points at a diagram says where to look. */
 	const shows = (html: string): boolean => html.includes('data-points-at');
-	const faultOf = (text: string): string | undefined => /^#\s*fault\s+(.+)$/.exec(text)?.[1];
 	let faults = $derived.by(() => {
 		void session.version;
 		return session.timeline.moments.filter((moment) => moment.kind === 'fault' && moment.t >= since);
@@ -64,11 +65,11 @@
 					{t.solutionLine(Math.min(lines, commands.length), commands.length)}
 					<span><Cell state="assisted" size={14} />{t.assisted}</span>
 				</p>
-				{#each commands.slice(0, lines) as { node, text, typed }, i (i)}
-					{@const fault = faultOf(text)}
-					{#if fault !== undefined}
-						<FaultCommand {session} text={fault} done={faults.findLast((moment) => moment.text === fault)} />
+				{#each commands.slice(0, lines) as action, i (i)}
+					{#if action.type === 'fault'}
+						<FaultCommand {session} text={action.text} done={faults.findLast(({ text }) => text === action.text)} />
 					{:else}
+						{@const { node, text, typed } = action}
 						<Command {session} id={`${step}/solution/${i}`} {node} {text} typedLines={typed} run={runs[i]} />
 					{/if}
 				{/each}

@@ -1,6 +1,6 @@
 export { default as Dialog } from '../Dialog.svelte';
 export { default as Glossary } from './Glossary.svelte';
-export { missingRepairs, playCommands } from './play-step.ts';
+export { missingRepairs } from './left-out.ts';
 export { default as Predict } from './Predict.svelte';
 export { default as TermPopover } from './TermPopover.svelte';
-export { bringEnvironment, finishStep } from './walk.ts';
+export { bringEnvironment, finishStep, typeActions } from './walk.ts';

@@ -26,9 +26,10 @@ export class Measuring {
 		this.client = client;
 		this.state = 'running';
 		for (const run of runsOfExperiment(this.id, parameter)) {
-			const reading = await client.api.measure(this.id, parameter, run);
+			const reading = await client.use('measure', this.id, parameter, run).catch(() => undefined);
 			// Stopped, or begun anew, while that world lived.
 			if (this.client !== client) return;
+			if (!reading) return this.end('failed');
 			this.readings = [...this.readings, reading];
 		}
 		this.end('done');

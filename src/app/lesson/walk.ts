@@ -1,7 +1,9 @@
-import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { solutionOf, type Action, type Lesson } from '../../core/lesson/lesson-types.ts';
+import { playActions, waitForGoals } from '../../core/lesson/player.ts';
 import type { Session } from '../session.svelte.ts';
 import type { LessonNotes } from './notes.svelte.ts';
-import { environmentBefore, missingCommands, missingRepairs, playCommands, waitForGoals } from './play-step.ts';
+import { environmentBefore, missingActions, missingRepairs } from './left-out.ts';
+import { playInTerminals } from './terminal-machines.ts';
 
 /** What it takes to finish a step; a test has no page. */
 export type Walked = Pick<Session, 'lessonState' | 'timeline' | 'cluster' | 'stopped' | 'hurry'> & {
@@ -20,25 +22,33 @@ export async function finishStep(session: Walked, lesson: Lesson, index: number)
 	const { timeline, cluster, notes } = session;
 	const since = timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(index + 1))?.t ?? 0;
 	const faults = timeline.moments.filter(({ kind, t }) => kind === 'fault' && t >= since).map(({ text }) => text);
-	const repairs = missingRepairs(step, faults).map((fault) => ({ node: '', text: `# fault ${fault}` }));
+	const repairs = missingRepairs(step, faults).map((text): Action => ({ type: 'fault', text }));
 	if (isDone()) {
-		if (repairs.length > 0) await session.hurry((stage) => playCommands(repairs, stage));
+		await typeActions(session, repairs);
 		return true;
 	}
 	notes.played[step.id] = true;
 	notes.skipped[step.id] = true;
-	const missing = missingCommands(step, { commands: cluster.commands.filter(({ at }) => at >= since), faults });
-	return session.hurry(async (stage) => {
-		await playCommands(missing.length > 0 ? missing : repairs, stage);
-		if ((await waitForGoals(step, isDone, stage)) || stage.isOver()) return isDone();
-		// A request may have come too early, for example. Otherwise there's only a new start.
-		await playCommands(step.solutions[0]?.commands ?? [], stage);
-		return waitForGoals(step, isDone, stage);
-	});
+	const missing = missingActions(step, { commands: cluster.commands.filter(({ at }) => at >= since), faults });
+	await session.hurry((stage) =>
+		playInTerminals(stage, function* (machines) {
+			yield* playActions(missing.length > 0 ? missing : repairs, machines);
+			if (yield* waitForGoals(step, isDone, machines)) return;
+			// A request may have come too early, for example. Otherwise there's only a new start.
+			yield* playActions(solutionOf(step), machines);
+			yield* waitForGoals(step, isDone, machines);
+		})
+	);
+	return isDone();
 }
 
 /** After a jump, which runs commands beside the terminals: what the learner's own shells must know. */
-export async function bringEnvironment(session: Session, lesson: Lesson, index: number): Promise<void> {
-	const lines = environmentBefore(lesson, index);
-	if (lines.length > 0) await session.hurry((stage) => playCommands(lines, stage));
+export function bringEnvironment(session: Session, lesson: Lesson, index: number): Promise<void> {
+	return typeActions(session, environmentBefore(lesson, index));
+}
+
+/** Does these things for the learner, as fast as it goes. */
+export async function typeActions(session: Pick<Walked, 'hurry'>, actions: readonly Action[]): Promise<void> {
+	if (actions.length > 0)
+		await session.hurry((stage) => playInTerminals(stage, (machines) => playActions(actions, machines)));
 }

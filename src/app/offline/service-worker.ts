@@ -9,8 +9,6 @@ const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
 const CACHES = `swarmlab ${scope} `;
 const HAS_HASH = /^(assets|lessons)\/.*-[\w-]{8}\.\w+$/;
-/** As in worker/files/catalog.ts. This script can't import anything. */
-const EXTRACT = /^assets\/sim-extract-/;
 /** Some networks neither answer nor refuse. */
 const PATIENCE_MS = 5000;
 
@@ -21,7 +19,6 @@ worker.addEventListener('fetch', (event) => {
 	const name = nameOf(request.url);
 	if (request.method !== 'GET' || name === undefined || name === 'files.json') return;
 	if (request.mode === 'navigate') event.respondWith(openPage(event, name));
-	else if (EXTRACT.test(name)) event.respondWith(openExtract(request));
 	else if (HAS_HASH.test(name)) event.respondWith(stored([name]).then((response) => response ?? fetch(request)));
 	else event.respondWith(fetch(request).catch(async () => (await stored([name])) ?? Response.error()));
 });
@@ -46,12 +43,6 @@ async function openPage(event: FetchEvent, name: string): Promise<Response> {
 	const response = await Promise.race([fetched, late]).catch(() => undefined);
 	if (response && response.status < 500) return response;
 	return (await stored(names, 'files.json')) ?? (await stored(names)) ?? fetched;
-}
-
-/** If an extract is empty, the simulation loads the files that it's made from. Those are stored. */
-async function openExtract(request: Request): Promise<Response> {
-	if (!(await stored(['files.json']))) return fetch(request);
-	return new Response('', { headers: { 'content-type': 'text/javascript' } });
 }
 
 /** A stored file, from the latest version that has it. @param mark a file that the version must have, too */

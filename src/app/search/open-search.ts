@@ -1,5 +1,5 @@
 import { flushSync } from 'svelte';
-import { retried } from '../late.svelte.ts';
+import { retried } from '../retried.ts';
 import type { AppState } from '../state.svelte.ts';
 
 /** Loads the search and opens it. What somebody types in the meantime is already part of the query, not a shortcut. */

@@ -6,7 +6,7 @@
 	import Icon from '../icons/Icon.svelte';
 	import { BENCH } from '../parts.ts';
 	import { useApp } from '../state.svelte.ts';
-	import { startWorker } from '../worker/client.ts';
+	import { useTool } from '../worker/client.ts';
 	import { EXPORT_WORDS } from './export-words.ts';
 	import { standaloneSvg } from './standalone-svg.ts';
 
@@ -50,15 +50,7 @@
 		const inView = { ...recording, inputs: recording.inputs.filter((input) => input.t <= end), end };
 		const lesson = session.begun?.lesson;
 		const titles = lesson ? titlesOf(lesson, plain) : { title: 'Swarmlab', summary: '', steps: {} };
-		const worker = startWorker(
-			() => {},
-			() => {}
-		);
-		try {
-			return await worker.api.exported(inView, form, titles);
-		} finally {
-			worker.close();
-		}
+		return useTool('exported', inView, form, titles);
 	}
 
 	async function drawn(): Promise<string> {

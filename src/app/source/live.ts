@@ -1,6 +1,6 @@
 import type { FromWorker } from '../worker/protocol.ts';
 import { startWorker } from '../worker/client.ts';
-import type { Source, SourceListener } from './source.ts';
+import { callOf, passOn, type Source, type SourceListener } from './source.ts';
 
 /** A world that runs now, in a worker of its own. */
 export function createLiveSource(): Source {
@@ -28,39 +28,19 @@ export function createLiveSource(): Source {
 	const client = startWorker(hear, (message) =>
 		tell({ type: 'stopped', stopped: { at: 0, message, recording: undefined } })
 	);
-	const { api } = client;
 	return {
 		listen(listener) {
 			listeners.add(listener);
 			return () => listeners.delete(listener);
 		},
-		start(start) {
-			awaited.push('world');
-			return api.start(start);
-		},
-		play: () => void api.play(),
-		pause: () => void api.pause(),
-		setSpeed: (speed) => void api.setSpeed(speed),
-		stepEvent: () => void api.stepEvent(),
-		input: (machine, text) => client.send({ type: 'input', machine, text }),
-		resize: (machine, columns, rows) => client.send({ type: 'resize', machine, columns, rows }),
-		acknowledge: (machine, length) => client.send({ type: 'ack', machine, length }),
-		run: (machine, command) => api.run(machine, command),
-		browse: (request) => api.browse(request),
-		fault: (text) => api.fault(text),
-		enterStep: (index) => void api.enterStep(index),
-		look: (look) => api.look(look),
-		async branch(at, staying) {
-			const begun = new Promise<void>((resolve) => awaited.push(resolve));
-			const [past] = await Promise.all([api.branch(at, staying), begun]);
-			return past;
-		},
-		beside: (recording, at) => api.beside(recording, at),
-		lastAct: () => api.lastAct(),
-		recording: () => api.recording(),
-		snapshot: () => api.snapshot(),
-		hash: () => api.hash(),
-		moment: () => api.moment(),
+		call: callOf(async (name, given) => {
+			if (name === 'start') awaited.push('world');
+			const begun = name === 'branch' ? new Promise<void>((resolve) => awaited.push(resolve)) : undefined;
+			const answer = await passOn(client, name, given);
+			await begun;
+			return answer;
+		}),
+		send: (message) => client.send(message),
 		close: () => client.close()
 	};
 }

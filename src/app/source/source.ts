@@ -1,44 +1,15 @@
 import type { LessonState } from '../../core/lesson/runner.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
-import type { LastAct } from '../worker/last-act.ts';
-import type {
-	Look,
-	MachineInfo,
-	Moment,
-	Past,
-	PrintedBy,
-	RunResult,
-	Start,
-	Status,
-	Stopped
-} from '../worker/protocol.ts';
-import type { Input, Recording } from '../../core/world/recording.ts';
-import type { PageRequest, PageResult } from '../../core/world/world.ts';
+import type { Input } from '../../core/world/recording.ts';
+import type { Call, CallName, PrintedBy, Status, Stopped, ToWorker } from '../worker/protocol.ts';
 
-/** Where a trace comes from. The page does not know whether a world is running behind it or a recording is read. */
+/** Where a trace comes from. The page does not know whether it's a world in a worker, one in another frame, or a real swarm. */
 export interface Source {
 	listen(listener: SourceListener): () => void;
-	start(start: Start): Promise<MachineInfo[]>;
-	play(): void;
-	pause(): void;
-	setSpeed(speed: number): void;
-	stepEvent(): void;
-	input(machine: string, text: string): void;
-	resize(machine: string, columns: number, rows: number): void;
-	/** The terminal has drawn so many characters. */
-	acknowledge(machine: string, length: number): void;
-	run(machine: string, command: string): Promise<RunResult>;
-	browse(request: PageRequest): Promise<PageResult>;
-	fault(text: string): Promise<{ error?: string }>;
-	enterStep(index: number): void;
-	look(look: Look): Promise<Past>;
-	branch(at: number, staying?: readonly Input[]): Promise<Past>;
-	beside(recording: Recording, at: number): Promise<Past>;
-	lastAct(): Promise<LastAct | undefined>;
-	recording(): Promise<Recording>;
-	snapshot(): Promise<unknown>;
-	hash(): Promise<string>;
-	moment(): Promise<Moment>;
+	/** Calls a method of the driver (worker/driver.ts): `source.call('setSpeed', 10)`. */
+	readonly call: Call;
+	/** For what terminals send, which needs no answer. */
+	send(message: ToWorker): void;
 	close(): void;
 }
 
@@ -54,3 +25,13 @@ export interface SourceListener {
 	recorded(first: number, inputs: readonly Input[]): void;
 	stopped(stopped: Stopped): void;
 }
+
+/** For sources that pass calls on without knowing their types. */
+export const callOf =
+	(answer: (name: CallName, given: unknown[]) => Promise<unknown>): Call =>
+	(name, ...given) =>
+		answer(name, given) as never;
+
+/** The other half of it. */
+export const passOn = ({ call }: Pick<Source, 'call'>, name: CallName, given: readonly unknown[]): Promise<unknown> =>
+	Reflect.apply(call, undefined, [name, ...given]) as Promise<unknown>;

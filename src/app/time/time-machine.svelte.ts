@@ -113,7 +113,7 @@ export class TimeMachine {
 		const { session } = this;
 		const { lookedAt: moment, cluster: before } = session;
 		const { machines } = session.columns;
-		const past = await this.source.look({ at: t, machines, ...(moment && { since: moment.t }) });
+		const past = await this.source.call('look', { at: t, machines, ...(moment && { since: moment.t }) });
 		if (session.lookedAt !== moment || session.phase !== 'live') return;
 		const { events } = session.past;
 		for (const event of past.events ?? []) {
@@ -140,7 +140,7 @@ export class TimeMachine {
 		const { lookedAt: moment, columns } = this.session;
 		const machines = columns.machines.filter((machine) => !this.texts.has(machine));
 		if (!moment || machines.length === 0) return;
-		const past = await this.source.look({ at: moment.t, machines });
+		const past = await this.source.call('look', { at: moment.t, machines });
 		if (this.session.lookedAt?.t === past.t) this.showTexts(past.output);
 	}
 
@@ -157,7 +157,7 @@ export class TimeMachine {
 	private async leave(): Promise<void> {
 		const { session } = this;
 		this.pause();
-		const past = await this.source.look({ at: session.present.now, machines: [...this.texts.keys()] });
+		const past = await this.source.call('look', { at: session.present.now, machines: [...this.texts.keys()] });
 		this.showTexts(past.output);
 		this.texts.clear();
 		session.lookAt(undefined);
@@ -201,13 +201,13 @@ export class TimeMachine {
 			const { session } = this;
 			const { begun } = session;
 			await this.toNow();
-			const act = await this.source.lastAct();
+			const act = await this.source.call('lastAct');
 			if (!act || session.begun !== begun) return false;
 			// It's in view at once; the simulation needs a moment to get there.
 			await this.look(act.t - 1);
 			const left = await this.branchAt(act.t - 1, act.before);
 			this.undone = [...this.undone, left];
-			if (act.typedOn !== undefined) this.source.input(act.typedOn, CLEAR_LINE);
+			if (act.typedOn !== undefined) this.source.send({ type: 'input', machine: act.typedOn, text: CLEAR_LINE });
 			session.noteChange();
 			return true;
 		});
@@ -255,10 +255,10 @@ export class TimeMachine {
 		const { session } = this;
 		this.pause();
 		const present = await this.present();
-		const past = await this.source.branch(t, staying);
+		const past = await this.source.call('branch', t, staying);
 		const left = this.branches.leave(present);
 		this.texts.clear();
-		session.adopt(past, await this.source.recording());
+		session.adopt(past, await this.source.call('recording'));
 		this.branches.begin({ t: past.t, seq: past.seq ?? session.past.events.at(-1)?.seq ?? 0 }, left);
 		return left;
 	}
@@ -266,7 +266,7 @@ export class TimeMachine {
 	/** The branch in view, up to the present. */
 	async present(): Promise<Pick<Branch, 'recording' | 'clicks' | 'moments'>> {
 		const { session } = this;
-		const recording: Recording = await this.source.recording();
+		const recording: Recording = await this.source.call('recording');
 		return {
 			recording,
 			clicks: { ...session.notes.clicks },
@@ -283,8 +283,8 @@ export class TimeMachine {
 	async clusterOf(branch: Branch, at: number): Promise<{ t: number; cluster: ClusterView }> {
 		const isPresent = branch.id === this.branches.current.id;
 		const past = isPresent
-			? await this.source.look({ at, machines: [] })
-			: await this.source.beside(branch.recording, at);
+			? await this.source.call('look', { at, machines: [] })
+			: await this.source.call('beside', branch.recording, at);
 		return { t: past.t, cluster: revived(past.view!) };
 	}
 

@@ -1,11 +1,13 @@
-import { transfer, wrap, type Remote } from 'comlink';
-import type { FromWorker, ToWorker, WorkerApi } from './protocol.ts';
+import { transfer, wrap } from 'comlink';
+import type { Call, Caller, FromWorker, ToWorker, WorkerApi } from './protocol.ts';
 import { Receiver, type UseShortcut } from './shortcut.ts';
 import { takeWorker } from './spare.ts';
+import type { Tools } from './tools.ts';
 
 /** The page's end of one worker. */
 export interface WorkerClient {
-	readonly api: Remote<WorkerApi>;
+	readonly call: Call;
+	readonly use: Caller<Tools>;
 	send(message: ToWorker): void;
 	close(): void;
 }
@@ -31,7 +33,8 @@ export function startWorker(
 	addEventListener('pageshow', comeBack);
 	void api.connect(transfer(port2, [port2]), name);
 	return {
-		api,
+		call: (name, ...given) => api.call(name, given) as never,
+		use: (name, ...given) => api.use(name, given) as never,
 		send: (message) => port1.postMessage(message),
 		close() {
 			removeEventListener('pagehide', leave);
@@ -42,3 +45,16 @@ export function startWorker(
 		}
 	};
 }
+
+/** Uses a tool once, in a worker of its own. */
+export const useTool: Caller<Tools> = (name, ...given) =>
+	new Promise((resolve, reject) => {
+		const worker = startWorker(
+			() => {},
+			(message) => reject(new Error(message))
+		);
+		worker
+			.use(name, ...given)
+			.then(resolve, reject)
+			.finally(() => worker.close());
+	});

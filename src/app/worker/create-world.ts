@@ -6,6 +6,7 @@ import type { WorldFace } from './world-face.ts';
 /** A real world behind the face that the driver knows. */
 export function createWorld(recording: Recording): WorldFace {
 	const world = new World(recording);
+	world.sim.canWait = true;
 	const { network, machines } = recording.cluster;
 	return {
 		sim: world.sim,

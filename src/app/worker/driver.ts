@@ -1,11 +1,11 @@
-import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { solutionOf, type Lesson } from '../../core/lesson/lesson-types.ts';
 import type { LessonState } from '../../core/lesson/runner.ts';
+import { playSteps, WorldMachines } from '../../core/lesson/world-machines.ts';
 import type { PageRequest, PageResult } from '../../core/world/world.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
 import { FRAME_MS, Frames } from './frames.ts';
 import type { History } from './history.ts';
 import type { Host } from './host.ts';
-import { enterStep, playSteps } from './jump.ts';
 import { lastAct, type LastAct } from './last-act.ts';
 import type { Look, MachineInfo, Moment, Past, RunResult, Start, Status, Stopped, ToWorker } from './protocol.ts';
 import { Life } from './life.ts';
@@ -31,6 +31,8 @@ export const SPEEDS = { least: 0.1, most: 100 } as const;
  *
  * The clock moves only in `turn`, in slices short enough for a keypress to get in. An input is handed over only when
  * everything due at the present virtual millisecond has been done, so that a replay sees the same order.
+ *
+ * The page can call each public method by its name (`Source.call`).
  */
 export class Driver {
 	private life: Life | undefined;
@@ -50,6 +52,8 @@ export class Driver {
 	private opening: Promise<unknown> | undefined;
 	private replaying: { done: number; of: number } | undefined;
 	private stopped: Stopped | undefined;
+	/** The world that is standing still for a part, which has been requested. */
+	private waiting: WorldFace | undefined;
 	private cancelTurn = (): void => {};
 	/** Grows with every world, so that what an old one still has to say is not heard. */
 	private generation = 0;
@@ -74,6 +78,7 @@ export class Driver {
 		return this.life?.lesson;
 	}
 
+	/** Replaces the world. Frames that follow are of the new one, from its first event. */
 	async start(start: Start): Promise<MachineInfo[]> {
 		const opening = this.open(start);
 		this.opening = opening;
@@ -94,7 +99,13 @@ export class Driver {
 		this.playing = false;
 		this.leave();
 		this.standby?.drop();
-		const makers = await this.load(start);
+		let makers: Makers;
+		try {
+			makers = await this.load(start);
+		} catch (error) {
+			if (generation === this.generation) this.fail(error, true);
+			return [];
+		}
 		if (generation !== this.generation) return [];
 		this.makers = makers;
 		const opened = this.guard(() => {
@@ -201,7 +212,10 @@ export class Driver {
 			if (!this.makers) throw new Error('no world has been started');
 			const life = new Life(this.makers, this.start_?.lesson, { recording });
 			other = { life, of: recording.end };
-			while (!this.runOn(life, recording.end)) await this.rest();
+			while (!this.runOn(life, recording.end)) {
+				const { awaited } = life.world.sim;
+				await (awaited ? this.makers.load(awaited) : this.rest());
+			}
 		}
 		this.others = [other, ...this.others.filter((one) => one !== other)].slice(0, 2);
 		const { life } = other;
@@ -285,6 +299,7 @@ export class Driver {
 		});
 	}
 
+	/** Resolves at the virtual time when the page is there, or is known not to come. */
 	async browse(request: PageRequest): Promise<PageResult> {
 		while (this.opening) await this.opening;
 		return new Promise((resolve, reject) => {
@@ -303,8 +318,8 @@ export class Driver {
 
 	enterStep(index: number): void {
 		this.act((world) => {
-			const { lesson } = this;
-			if (lesson && this.start_?.lesson) enterStep(index, this.start_.lesson, { world, lesson });
+			const id = this.start_?.lesson?.steps[index]?.id;
+			if (id !== undefined && this.lesson && this.lesson.state.current !== index) world.enterStep(id);
 		});
 	}
 
@@ -316,10 +331,12 @@ export class Driver {
 		return this.theWorld().snapshot();
 	}
 
+	/** Hash over the whole trace: equal hashes, equal runs. */
 	hash(): string {
 		return this.theWorld().sim.trace.hash();
 	}
 
+	/** The recording up to now, with the hash of the trace that it gives. */
 	async moment(): Promise<Moment> {
 		while (this.opening) await this.opening;
 		await this.finishMillisecond();
@@ -330,7 +347,7 @@ export class Driver {
 	private async finishMillisecond(): Promise<void> {
 		for (;;) {
 			const { sim } = this.theWorld();
-			if (this.guard(() => sim.runUntil(sim.now)) !== false) return;
+			if (this.guard(() => sim.runUntil(sim.now)) !== false || this.stopped) return;
 			await this.rest();
 		}
 	}
@@ -360,7 +377,7 @@ export class Driver {
 	private catchUp(): boolean {
 		const world = this.world;
 		if (!world || this.stopped) return true;
-		if (!this.playing || this.frames.isBehind()) {
+		if (!this.playing || this.frames.isBehind() || world.sim.awaited) {
 			this.anchor();
 			return true;
 		}
@@ -415,21 +432,22 @@ export class Driver {
 	private async jump(script: Lesson, step: number, generation: number): Promise<void> {
 		const { world, lesson } = this;
 		if (!world || !lesson) return;
-		await playSteps(script, step, {
-			world,
-			lesson,
-			guard: (run) => this.guard(run),
-			slice: () => {
-				const begun = this.host.clock();
-				return () => this.host.clock() - begun >= REPLAY_SLICE_MS;
-			},
-			rest: () => {
-				this.frames.flush(false);
-				return this.rest();
-			},
-			progress: (done, of) => (this.replaying = { done, of }),
-			isOver: () => this.stopped !== undefined || generation !== this.generation
-		});
+		const machines = new WorldMachines(world);
+		const of = script.steps.slice(0, step).flatMap(solutionOf).length;
+		let done = 0;
+		const play = (function* (onAction: () => void) {
+			yield* playSteps(script, step, machines, lesson, onAction);
+			yield* machines.enter(script.steps[step]!.id);
+		})(() => (this.replaying = { done: done++, of }));
+		const slice = (): boolean => {
+			const begun = this.host.clock();
+			while (this.host.clock() - begun < REPLAY_SLICE_MS) if (play.next().done) return true;
+			return false;
+		};
+		while (generation === this.generation && this.guard(slice) === false) {
+			this.frames.flush(false);
+			await this.rest();
+		}
 	}
 
 	/** The world in view has gone on: so should those that follow it. */
@@ -499,21 +517,33 @@ export class Driver {
 
 	/** Runs our own code; what it throws stops the simulation and is shown with the recording. */
 	private guard<T>(run: () => T): T | undefined {
-		const before = this.host.loadFailure?.();
-		// The simulation may catch it, or take it for an error of its own.
-		const loadFailure = (): Error | undefined => {
-			const failure = this.host.loadFailure?.();
-			return failure === before ? undefined : failure;
-		};
 		try {
 			const result = run();
-			return loadFailure() ? this.fail(loadFailure()) : result;
+			this.loadAwaited();
+			return result;
 		} catch (error) {
-			return this.fail(loadFailure() ?? error);
+			return this.fail(error);
 		}
 	}
 
-	private fail(error: unknown): undefined {
+	/** If the world is standing still for a part, loads it and goes on. Virtual time doesn't make up for the wait. */
+	private loadAwaited(): void {
+		const { world } = this;
+		const part = world?.sim.awaited;
+		if (!part || this.waiting === world) return;
+		this.waiting = world;
+		this.makers!.load(part).then(
+			() => {
+				if (this.world !== world) return;
+				this.waiting = undefined;
+				this.anchor();
+				this.act(() => {});
+			},
+			(error: unknown) => this.world === world && this.fail(error, true)
+		);
+	}
+
+	private fail(error: unknown, isFileMissing = false): undefined {
 		this.playing = false;
 		let recording: Recording | undefined;
 		try {
@@ -522,7 +552,6 @@ export class Driver {
 			recording = this.start_?.recording;
 		}
 		const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-		const isFileMissing = error === this.host.loadFailure?.();
 		this.stopped = { at: this.world?.sim.now ?? 0, message, recording, ...(isFileMissing && { isFileMissing }) };
 		this.frames.flush(true);
 		this.host.post({ type: 'stopped', stopped: this.stopped });

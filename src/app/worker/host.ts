@@ -7,6 +7,10 @@ export interface Host {
 	/** Calls `run` after `ms` real milliseconds, unless the returned function is called before. */
 	after(ms: number, run: () => void): () => void;
 	post(message: FromWorker): void;
-	/** The last error of loading the worker's own code. */
-	loadFailure?(): Error | undefined;
 }
+
+/** A browser's timers. */
+export const later: Host['after'] = (ms, run) => {
+	const timer = setTimeout(run, ms);
+	return () => clearTimeout(timer);
+};

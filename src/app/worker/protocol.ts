@@ -1,12 +1,9 @@
-import type { ExperimentId, Reading, Run } from '../../core/lesson/experiment/experiment.ts';
-import type { ExportForm } from '../../core/lesson/export/export-session.ts';
-import type { Titles } from '../../core/lesson/export/titles.ts';
-import type { Language, Lesson } from '../../core/lesson/lesson-types.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { LessonState } from '../../core/lesson/runner.ts';
 import type { ClusterView, SeenEvent } from '../../core/view/cluster.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
-import type { PageRequest, PageResult } from '../../core/world/world.ts';
-import type { LastAct } from './last-act.ts';
+import type { Driver } from './driver.ts';
+import type { Tools } from './tools.ts';
 
 /** What travels between page and worker: calls through comlink (`WorkerApi`), streams through one MessagePort (see shortcut.ts). */
 
@@ -110,37 +107,23 @@ export interface Start {
 	speed: number;
 }
 
+/** What the page can ask of a running world: each public method of the driver is a call. */
+type Calls = Omit<Driver, 'receive'>;
+export type CallName = keyof Calls;
+
+/** Calls one of these functions by its name, in another thread. */
+export type Caller<Functions extends Record<keyof Functions, (...given: never[]) => unknown>> = <
+	Name extends keyof Functions
+>(
+	name: Name,
+	...given: Parameters<Functions[Name]>
+) => Promise<Awaited<ReturnType<Functions[Name]>>>;
+
+export type Call = Caller<Calls>;
+
 export interface WorkerApi {
 	/** Gives the worker its end of the stream, and the name of the shortcut for output. Call first, once. */
 	connect(port: MessagePort, shortcut: string): void;
-	/** Replaces the world. Frames that follow are of the new one, from its first event. */
-	start(start: Start): Promise<MachineInfo[]>;
-	play(): void;
-	pause(): void;
-	setSpeed(speed: number): void;
-	/** Until one more thing has happened that a learner can see. */
-	stepEvent(): void;
-	run(machine: string, command: string): Promise<RunResult>;
-	/** Resolves at the virtual time the page is there, or is known not to come. */
-	browse(request: PageRequest): Promise<PageResult>;
-	fault(text: string): Promise<{ error?: string }>;
-	enterStep(index: number): void;
-	look(look: Look): Past;
-	/** Makes the past the present: what came after this virtual millisecond hasn't happened, except for `staying`, in the next one. */
-	branch(at: number, staying?: readonly Input[]): Promise<Past>;
-	/** A moment of another recording that begins like this one. */
-	beside(recording: Recording, at: number): Promise<Past>;
-	lastAct(): LastAct | undefined;
-	recording(): Recording;
-	snapshot(): unknown;
-	/** Measures one world of an experiment, beside the one that was started, if any. */
-	measure(id: ExperimentId, parameter: number, run: Run): Promise<Reading>;
-	/** The Markdown of a lesson that a recording could become. */
-	recordedLesson(recording: Recording, language: Language): string;
-	/** What a recording becomes in another form: a script, a transcript or an asciicast. */
-	exported(recording: Recording, form: ExportForm, titles: Titles): string;
-	/** Hash over the whole trace: equal hashes, equal runs. */
-	hash(): string;
-	/** The recording up to now, with the hash of the trace that it gives. */
-	moment(): Promise<Moment>;
+	call(name: CallName, given: readonly unknown[]): unknown;
+	use(name: keyof Tools, given: readonly unknown[]): Promise<unknown>;
 }

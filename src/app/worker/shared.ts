@@ -2,7 +2,10 @@
  * The worker as the labs of one page share it (embed/one-worker.ts). Each lab has a simulation of its own, and they take turns:
  * a driver never simulates for more than a few milliseconds at once. Nothing in `core` is kept between two worlds.
  */
-import { later, simulate } from './simulation.ts';
+import { later, type Host } from './host.ts';
+
+/** Begins a simulation for a lab. @returns closes its ways to the page */
+type Simulate = (endpoint: MessagePort, after: Host['after']) => () => void;
 
 /** Lab → worker. */
 export type ToShared =
@@ -36,15 +39,15 @@ async function sweep(): Promise<void> {
 	for (const lock of labs.keys()) if (!alive.has(lock)) end(lock);
 }
 
-export function shareSimulations(): void {
+export function shareSimulations(simulate: Simulate): void {
 	setInterval(() => void sweep(), SWEEP_MS);
 	addEventListener('connect', (event) => {
 		const [line] = (event as MessageEvent).ports;
-		if (line) greet(line);
+		if (line) greet(line, simulate);
 	});
 }
 
-function greet(line: MessagePort): void {
+function greet(line: MessagePort, simulate: Simulate): void {
 	const post = (message: FromShared): void => line.postMessage(message);
 	const fail = (error: unknown): void => post({ type: 'failed', message: String(error) });
 	let own = '';
@@ -53,14 +56,14 @@ function greet(line: MessagePort): void {
 		else if (data.type === 'end') end(own);
 		else if (endpoint) {
 			own = data.lock;
-			labs.set(own, begin(endpoint, fail));
+			labs.set(own, begin(simulate, endpoint, fail));
 		}
 	};
 	post({ type: 'ready' });
 }
 
 /** @returns ends it: nothing that it had planned happens */
-function begin(endpoint: MessagePort, fail: (error: unknown) => void): () => void {
+function begin(simulate: Simulate, endpoint: MessagePort, fail: (error: unknown) => void): () => void {
 	const planned = new Set<() => void>();
 	let isOver = false;
 	const close = simulate(endpoint, (ms, run) => {

@@ -4,8 +4,15 @@
  */
 import script from './worker.ts?worker&url';
 
-/** The form for choosing machines needs no simulation, and both processors are busy with it at first. */
-let isPutOff = location.hash === '#/sandbox';
+const { dataset } = document.documentElement;
+/** Other pages need no simulation at first, so their own files come before it. */
+const opensWorld =
+	'embed' in dataset ||
+	(!('connect' in dataset) &&
+		(!location.hash.startsWith('#/')
+			? 'lesson' in dataset
+			: /^#\/(lesson|from|session|sandbox\/run)\b/.test(location.hash)));
+let isPutOff = !opensWorld;
 let spare = isPutOff ? undefined : begin();
 
 /** Begins the first worker, unless that has happened. */
@@ -25,8 +32,7 @@ export function takeWorker(onFailure: (message: string) => void): Worker {
 }
 
 function begin(): { worker: Worker; failure?: string } {
-	// Only a classic worker can wait for a file in the middle of a call (files/loader.ts). Vite's own server has modules.
-	const worker = new Worker(script, { type: import.meta.hot ? 'module' : 'classic', name: 'swarmlab' });
+	const worker = new Worker(script, { type: 'module', name: 'swarmlab' });
 	const begun: { worker: Worker; failure?: string } = { worker };
 	worker.onerror = (event) => (begun.failure = messageOf(event));
 	return begun;

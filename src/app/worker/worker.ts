@@ -1,6 +1,8 @@
-/** Entry of the worker. Labs that are embedded in the same page share one: they connect to it, and nobody sends it messages. */
-import { shareSimulations } from './shared.ts';
-import { simulate } from './simulation.ts';
+/**
+ * Entry of the worker. It has nothing that other files import: Safari runs an entry again for those that do, and then two
+ * simulations would respond to every call.
+ */
+import { begin } from './simulation.ts';
 
-if ('onconnect' in globalThis) shareSimulations();
-else simulate();
+// Labs that are embedded in the same page share a worker. They connect to it, and nobody sends it messages.
+begin('onconnect' in globalThis);

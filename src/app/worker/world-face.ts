@@ -1,5 +1,6 @@
 import type { Input, Recording } from '../../core/world/recording.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
+import type { Late } from '../../core/sim/late.ts';
 import type { Sim } from '../../core/sim/sim.ts';
 import type { LessonState } from '../../core/lesson/runner.ts';
 import type { PageRequest, PageResult } from '../../core/world/world.ts';
@@ -54,4 +55,6 @@ export interface Makers {
 	 * @param onChange called when its goals have been checked
 	 */
 	lesson(world: WorldFace, onChange: () => void): LessonFace | undefined;
+	/** Loads a part that a world is waiting for. */
+	load(part: Late): Promise<void>;
 }

@@ -3,7 +3,7 @@ import type { ApiRequest, ApiResponse } from './wire/http.ts';
 /** Hears an answer before it leaves the engine, and gives it on: the same, or one whose stream it listens to. */
 export type Listener = (request: ApiRequest, response: ApiResponse, apiVersion: string) => ApiResponse;
 
-const listening: { by: Listener | undefined } = { by: undefined };
+let listener: Listener | undefined;
 
 /**
  * From now on every answer of every engine is heard. Nobody listens but the tests, which hold all answers against
@@ -11,12 +11,12 @@ const listening: { by: Listener | undefined } = { by: undefined };
  * @returns who has listened so far
  */
 export function overhear(by: Listener | undefined): Listener | undefined {
-	const before = listening.by;
-	listening.by = by;
+	const before = listener;
+	listener = by;
 	return before;
 }
 
 /** @param apiVersion the engine's own */
 export function heard(request: ApiRequest, response: ApiResponse, apiVersion: string): ApiResponse {
-	return listening.by ? listening.by(request, response, apiVersion) : response;
+	return listener ? listener(request, response, apiVersion) : response;
 }

@@ -1,11 +1,10 @@
 import { isOlder } from '../era/api-version.ts';
 import type { Era } from '../era/era.ts';
-import { isIn } from '../era/rows.ts';
 import type { Process } from '../sim/process.ts';
 import type { Program, Sys } from '../sim/sys.ts';
 import type { Command, Flag, Group } from './command.ts';
+import { FIRST_COMMANDS } from './commands/first-commands.ts';
 import { treeOf } from './commands/outline.ts';
-import { COMMAND_TREE, commandNamed } from './commands/tree.ts';
 import { completeWord } from './complete.ts';
 import { engineForHelp, openContext, type DockerOptions } from './connection.ts';
 import type { CommandContext } from './context.ts';
@@ -13,9 +12,9 @@ import { EngineClient } from './engine-client.ts';
 import { CliError } from './errors.ts';
 import { FlagError, parseFlags, type FlagValues, type ParsedArguments } from './flags.ts';
 import { commandHelp, groupHelp, topHelp, type CommandTree } from './help.ts';
+import { allCommands } from './late.ts';
 import { runAs } from './run.ts';
 import { isHiddenBySwarm } from './swarm-needs.ts';
-import { oldDockerProgram } from './v1.12/main.ts';
 import { LOCAL_HOST } from './values/host.ts';
 
 /** Source: logrus ParseLevel. */
@@ -24,29 +23,28 @@ const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'warning', 'error', 'fatal
 /** Without a terminal on standard input help screens are as wide as this. */
 const COLUMNS = 80;
 
-/** The `docker` program of one machine. */
-export function dockerProgram(options: DockerOptions): Program {
+/** The `docker` program of a machine with a client since 1.13. */
+export function clientProgram(options: DockerOptions): Required<Program> {
 	const { era, handler } = options;
-	if (era.commandLine === 'mflag') return oldDockerProgram(options);
 	return {
 		name: 'docker',
 		run: (sys) => runAs(runClient, options, sys),
 		*complete(_machine, words, word) {
-			const tree = treeFor(era, words.slice(1));
+			const tree = yield* treeFor(era, words.slice(1));
 			return yield* completeWord(tree, new EngineClient(handler, era, LOCAL_HOST), words, word);
 		}
 	};
 }
 
-/** A tree with only the command that the words begin with, or else with all that the client knows. */
-function treeFor({ id }: Era, words: readonly string[]): CommandTree {
-	const command = commandNamed(words);
-	return treeOf(command && isIn(id, command) ? [command] : COMMAND_TREE.commands, id);
+/** All that the client knows, or only the first commands if the words begin with one of them. */
+function* treeFor({ id }: Era, [group, verb]: readonly string[]): Process<CommandTree> {
+	const isFirst = FIRST_COMMANDS.some(({ path }) => path === `${group} ${verb}`);
+	return treeOf(isFirst ? FIRST_COMMANDS : (yield* allCommands.load()).COMMAND_TREE.commands, id);
 }
 
 function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 	const { era } = options;
-	const tree = treeFor(era, sys.argv.slice(1));
+	const tree = yield* treeFor(era, sys.argv.slice(1));
 	const columns = sys.terminal(0)?.columns ?? COLUMNS;
 	const globals = parseOrFail(tree.root.flags, sys.argv.slice(1), false, {
 		usage: 'docker [OPTIONS] COMMAND [ARG...]',

@@ -27,7 +27,8 @@ import type { HostLog } from './logs/host-log.ts';
 import { createImageDisk, Images, type ImageDisk } from './images/images.ts';
 import { Ingress } from './networks/ingress.ts';
 import { createNetworkDisk, Networks, type NetworkDisk } from './networks/networks.ts';
-import { createDaemonApi, type DaemonApi } from './daemon/api.ts';
+import type { DaemonApi } from './daemon/api.ts';
+import { daemonApi } from './daemon/late.ts';
 import { daemonId } from './daemon/id.ts';
 import { PublishedPorts } from './networks/published-ports.ts';
 import type { Registry } from './registry/registry.ts';
@@ -332,8 +333,9 @@ export class Engine {
 		host.onRefused = (port, client) => this.tellRefusal(context, executor, port, client);
 		let made: DaemonApi | undefined;
 		const parts = { containers, images, networks, volumes, swarm };
-		const api = (): DaemonApi => (made ??= createDaemonApi(context, id, parts));
+		const api = (): DaemonApi => (made ??= daemonApi.loaded.createDaemonApi(context, id, parts));
 		const handler: ApiHandler = function* (request) {
+			yield* daemonApi.load();
 			return yield* api().handler(request);
 		};
 		const tcp = scope.child('tcp');

@@ -1,5 +1,5 @@
 import { LessonError, unknownWord } from './lesson-error.ts';
-import type { Lesson, LessonCommand, Step } from './lesson-types.ts';
+import type { Action, Lesson, Step } from './lesson-types.ts';
 import { FENCES } from './fences.ts';
 import { lessonMarkdown } from './links.ts';
 import { ShellLines } from './shell-lines.ts';
@@ -143,10 +143,14 @@ export class BodyParser {
 	}
 
 	private complete(step: Step): void {
-		const shown = step.blocks.flatMap((b): LessonCommand[] =>
-			b.type === 'command' ? [b.command] : b.type === 'fault' ? [{ node: '', text: `# fault ${b.text}` }] : []
+		const shown = step.blocks.flatMap((b): Action[] =>
+			b.type === 'command'
+				? [{ type: 'command', ...b.command }]
+				: b.type === 'fault'
+					? [{ type: 'fault', text: b.text }]
+					: []
 		);
-		if (!step.ownSolution && shown.length > 0) step.solutions.unshift({ commands: shown, line: step.line });
+		if (!step.ownSolution && shown.length > 0) step.solutions.unshift({ actions: shown, line: step.line });
 		const checks = step.blocks.filter((b) => b.type === 'check').length;
 		if (checks > 0 && step.solutions.length === 0)
 			this.fail(

@@ -1,8 +1,10 @@
 import { Environment } from '@marcbachmann/cel-js';
-import type { Program } from './plain-check.ts';
+
+/** A compiled expression. It gives undefined if it has no value, for example because a key doesn't exist. */
+export type Program = (scope: Readonly<Record<string, unknown>>) => unknown;
 
 /** The names that a check can use: the fields of the snapshot, and `before`, the snapshot from the start of the step. */
-export const CHECK_NAMES = [
+const CHECK_NAMES = [
 	'time',
 	'machines',
 	'swarm',
@@ -19,13 +21,8 @@ export const CHECK_NAMES = [
 	'before'
 ] as const;
 
-const environment = createEnvironment();
-
-function createEnvironment(): Environment {
-	const created = new Environment({ unlistedVariablesAreDyn: false });
-	for (const name of CHECK_NAMES) created.registerVariable(name, 'dyn');
-	return created;
-}
+const environment = new Environment({ unlistedVariablesAreDyn: false });
+for (const name of CHECK_NAMES) environment.registerVariable(name, 'dyn');
 
 /** @throws Error with a one-line message if there's a mistake in the expression */
 export function compileCheck(expression: string): Program {

@@ -1,20 +1,13 @@
-import { CHECK_NAMES, compileCheck } from './check-language.ts';
+import { compileCheck, type Program } from './check-language.ts';
 import type { Check } from './lesson-types.ts';
-import { compilePlain, valueOf, type Program } from './plain-check.ts';
 import type { Snapshot } from './snapshot.ts';
 
 const compiled = new Map<string, Program>();
 
 function programOf(expression: string): Program {
-	const program = compiled.get(expression) ?? plainProgram(expression) ?? compileCheck(expression);
+	const program = compiled.get(expression) ?? compileCheck(expression);
 	compiled.set(expression, program);
 	return program;
-}
-
-/** undefined if it takes all of CEL, which only few lessons need. */
-function plainProgram(expression: string): Program | undefined {
-	const program = compilePlain(expression, CHECK_NAMES);
-	return program && ((scope) => valueOf(program, scope));
 }
 
 /** Whether the expression is true. If a key doesn't exist, such as a service that hasn't been created, it's false. */

@@ -82,9 +82,12 @@ export interface FigureRow {
 	flow: (string | string[])[];
 }
 
+/** One line of a solution, as in scripts for `swarmlab exec`: a command, `# fault …` or `# wait 30s`. */
+export type Action =
+	({ type: 'command' } & LessonCommand) | { type: 'fault'; text: string } | { type: 'wait'; ms: number };
+
 export interface Attempt {
-	/** Commands, faults ('# fault …') and waits ('# wait 30s'), as in scripts for `swarmlab exec`. */
-	commands: LessonCommand[];
+	actions: Action[];
 	line: number;
 }
 
@@ -147,4 +150,13 @@ export function predictionsOf(step: Step): Prediction[] {
 /** The commands that a step shows, in order. */
 export function commandsOf(step: Step): LessonCommand[] {
 	return step.blocks.flatMap((block) => (block.type === 'command' ? [block.command] : []));
+}
+
+/** What the step's solution does; nothing if it has none. */
+export const solutionOf = (step: Step): readonly Action[] => step.solutions[0]?.actions ?? [];
+
+/** As an author writes it. */
+export function lineOf(action: Action): string {
+	if (action.type === 'command') return `${action.node}$ ${action.text}`;
+	return action.type === 'fault' ? `# fault ${action.text}` : `# wait ${action.ms / 1000}s`;
 }

@@ -1,6 +1,6 @@
 import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
-import type { Language, LessonCommand } from './lesson-types.ts';
+import type { Action, Language } from './lesson-types.ts';
 import { skeleton, type SkeletonStep } from './skeleton.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 import { suggestGoals } from './suggest.ts';
@@ -12,7 +12,7 @@ const PAUSE_MS = { least: 2000, most: 60_000 } as const;
 
 /** A command or fault, with the state of the cluster just before it. */
 interface Moment {
-	command: LessonCommand;
+	action: Action;
 	at: number;
 	endedAt: number;
 	before: Snapshot;
@@ -48,28 +48,30 @@ export function recordedLesson(recording: Recording, world: World, language: Lan
 	sim.trace.listen((event) => {
 		if (event.type === 'fault') {
 			moments.push({
-				command: { node: '', text: `# fault ${event.text}` },
+				action: { type: 'fault', text: event.text },
 				at: sim.now,
 				endedAt: sim.now,
 				before: takeSnapshot(view)
 			});
 		} else if (event.type === 'command' && !event.line.startsWith('fault ')) {
 			moments.push({
-				command: { node: event.where, text: event.line },
+				action: { type: 'command', node: event.where, text: event.line },
 				at: sim.now,
 				endedAt: sim.now,
 				before: takeSnapshot(view)
 			});
 		} else if (event.type === 'command.end') {
-			const ended = moments.findLast(({ command }) => command.node === event.where && command.text === event.line);
+			const ended = moments.findLast(
+				({ action }) => action.type === 'command' && action.node === event.where && action.text === event.line
+			);
 			if (ended) ended.endedAt = sim.now;
 		}
 	});
 	sim.runUntil(recording.end);
 	const words = TEXTS[language];
-	const steps = inSteps(moments, takeSnapshot(view)).map(({ commands, before, after }, i): SkeletonStep => {
+	const steps = inSteps(moments, takeSnapshot(view)).map(({ actions, before, after }, i): SkeletonStep => {
 		const goals = suggestGoals(before, after, language);
-		const step: SkeletonStep = { id: `step-${i + 1}`, title: words.step(i + 1), prose: words.prose, commands };
+		const step: SkeletonStep = { id: `step-${i + 1}`, title: words.step(i + 1), prose: words.prose, actions };
 		if (goals.length === 0) return step;
 		const join = language === 'zh-CN' ? '；' : '; ';
 		return {
@@ -96,21 +98,21 @@ export function recordedLesson(recording: Recording, world: World, language: Lan
 function inSteps(
 	moments: readonly Moment[],
 	end: Snapshot
-): { commands: LessonCommand[]; before: Snapshot; after: Snapshot }[] {
-	const steps: { commands: LessonCommand[]; before: Snapshot; after: Snapshot }[] = [];
-	let open: { commands: LessonCommand[]; before: Snapshot; shown: number } | undefined;
+): { actions: Action[]; before: Snapshot; after: Snapshot }[] {
+	const steps: { actions: Action[]; before: Snapshot; after: Snapshot }[] = [];
+	let open: { actions: Action[]; before: Snapshot; shown: number } | undefined;
 	moments.forEach((moment, i) => {
 		const next = moments[i + 1];
 		const after = next?.before ?? end;
-		open ??= { commands: [], before: moment.before, shown: 0 };
-		open.commands.push(moment.command);
+		open ??= { actions: [], before: moment.before, shown: 0 };
+		open.actions.push(moment.action);
 		open.shown++;
 		const pause = next ? next.at - moment.endedAt : 0;
 		const hasChanged = suggestGoals(open.before, after, 'en').length > 0;
 		if (pause >= PAUSE_MS.least)
-			open.commands.push({ node: '', text: `# wait ${Math.ceil(Math.min(pause, PAUSE_MS.most) / 1000)}s` });
+			open.actions.push({ type: 'wait', ms: Math.ceil(Math.min(pause, PAUSE_MS.most) / 1000) * 1000 });
 		if (hasChanged || open.shown === COMMANDS_PER_STEP || !next) {
-			steps.push({ commands: open.commands, before: open.before, after });
+			steps.push({ actions: open.actions, before: open.before, after });
 			open = undefined;
 		}
 	});

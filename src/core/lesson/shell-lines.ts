@@ -2,7 +2,7 @@ import { parse as parseShell } from 'unbash';
 import { notADuration, parseDuration } from './duration.ts';
 import { blankProblem } from './fill.ts';
 import { unknownWord } from './lesson-error.ts';
-import type { Attempt, Block, LessonCommand } from './lesson-types.ts';
+import type { Action, Attempt, Block, LessonCommand } from './lesson-types.ts';
 import { FAULT_VERBS } from '../world/fault.ts';
 
 /** A prompt: `mgr1$ `, `root@pi6 $ `, or `root@pi1 ` without a dollar sign, as in the Raspberry Pi article. */
@@ -57,29 +57,32 @@ export class ShellLines {
 
 	attempt(written: string[], firstLine: number): Attempt {
 		const content = written.map(withPlainBlanks);
-		const commands: LessonCommand[] = [];
+		const actions: Action[] = [];
 		for (let i = 0; i < content.length; i++) {
 			const raw = content[i]!;
 			const line = firstLine + i;
 			if (!raw.trim()) continue;
 			const directive = /^# (fault|wait) (.*)$/.exec(raw);
 			if (directive) {
-				if (directive[1] === 'fault') this.checkFault(directive[2]!, line);
-				else if (parseDuration(directive[2]!) === undefined) this.fail(line, notADuration(directive[2]!));
-				commands.push({ node: '', text: raw });
+				const [, name, text = ''] = directive;
+				if (name === 'fault') {
+					this.checkFault(text, line);
+					actions.push({ type: 'fault', text });
+				} else actions.push({ type: 'wait', ms: parseDuration(text) ?? this.fail(line, notADuration(text)) });
 				continue;
 			}
-			if (this.typed(raw, line, commands.at(-1))) continue;
+			const last = actions.at(-1);
+			if (this.typed(raw, line, last?.type === 'command' ? last : undefined)) continue;
 			const prompt = PROMPT.exec(raw);
 			if (!prompt) this.fail(line, 'commands must start with a prompt, such as `mgr1$ docker node ls`.');
 			const node = this.machine(prompt[1] ?? prompt[2]!, line);
 			let text = prompt[3]!;
 			while (isIncomplete(text) && i + 1 < content.length) text += `\n${content[++i]!.replace(/^> /, '')}`;
 			this.checkCommand(text, line);
-			commands.push({ node, text });
+			actions.push({ type: 'command', node, text });
 		}
-		if (commands.length === 0) this.fail(firstLine - 1, 'this fence has no commands.');
-		return { commands, line: firstLine - 1 };
+		if (actions.length === 0) this.fail(firstLine - 1, 'this fence has no commands.');
+		return { actions, line: firstLine - 1 };
 	}
 
 	/** If the line is input for the program that `command` started, adds it there and returns true. */

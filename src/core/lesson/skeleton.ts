@@ -1,11 +1,11 @@
-import type { LessonCommand } from './lesson-types.ts';
+import { lineOf, type Action } from './lesson-types.ts';
 
 export interface SkeletonStep {
 	id: string;
 	title: string;
 	prose: string;
-	/** In the order they ran. Faults and waits are written as in a solution (`# fault …`). */
-	commands: readonly LessonCommand[];
+	/** In the order they happened. */
+	actions: readonly Action[];
 	check?: { goal: string; that: string; absent?: string; notThere?: string; notYet: string };
 }
 
@@ -35,13 +35,12 @@ export function skeleton({ steps, ...head }: SkeletonHead & { steps: readonly Sk
 	return `${[lines.join('\n'), ...steps.flatMap(stepParts)].join('\n\n')}\n`;
 }
 
-function stepParts({ id, title, prose, commands, check }: SkeletonStep): string[] {
+function stepParts({ id, title, prose, actions, check }: SkeletonStep): string[] {
 	const parts = [`## ${title} {#${id}}`];
 	if (prose) parts.push(prose);
-	const shown = commands.filter(({ node }) => node !== '');
-	const faults = commands.flatMap(({ node, text }) => (node === '' ? (/^# fault (.*)$/.exec(text)?.[1] ?? []) : []));
-	for (const fault of faults) parts.push(fence('fault', [fault]));
-	if (shown.length > 0) parts.push(fence('console', shown.flatMap(typedLines)));
+	const shown = actions.filter(({ type }) => type === 'command');
+	for (const action of actions) if (action.type === 'fault') parts.push(fence('fault', [action.text]));
+	if (shown.length > 0) parts.push(fence('console', shown.flatMap(linesOf)));
 	if (check) {
 		const { goal, that, absent, notThere, notYet } = check;
 		const reasons = absent ? [`  - when: ${quoted(absent)}`, `    say: ${quoted(notThere ?? notYet)}`] : [];
@@ -56,18 +55,13 @@ function stepParts({ id, title, prose, commands, check }: SkeletonStep): string[
 		);
 	}
 	// The commands shown are the solution, unless there are faults or waits between them.
-	if (check && shown.length !== commands.length)
-		parts.push(
-			fence(
-				'solution',
-				commands.flatMap((command) => (command.node === '' ? [command.text] : typedLines(command)))
-			)
-		);
+	if (check && shown.length !== actions.length) parts.push(fence('solution', actions.flatMap(linesOf)));
 	return parts;
 }
 
-function typedLines({ node, text, typed = [] }: LessonCommand): string[] {
-	return [`${node}$ ${text}`, ...typed.map((line) => `${node}< ${line}`)];
+function linesOf(action: Action): string[] {
+	const typed = action.type === 'command' ? action.typed?.map((line) => `${action.node}< ${line}`) : undefined;
+	return [lineOf(action), ...(typed ?? [])];
 }
 
 function fence(name: string, lines: readonly string[]): string {

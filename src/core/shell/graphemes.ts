@@ -1,12 +1,12 @@
 /** Made when it's needed: the first one takes 20 ms. */
-const made: { segmenter?: Intl.Segmenter } = {};
+let segmenter: Intl.Segmenter | undefined;
 
 /** What a reader takes for one character: 'e' with its accent, a flag, a family. */
 export function graphemes(text: string): string[] {
 	// Plain ASCII is by far the most common, and \r\n cannot be in it.
 	if (/^[\x20-\x7e]*$/.test(text)) return [...text];
-	made.segmenter ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
-	return Array.from(made.segmenter.segment(text), (part) => part.segment);
+	segmenter ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
+	return Array.from(segmenter.segment(text), (part) => part.segment);
 }
 
 /** Ranges of code points that take two cells: East Asian Wide and Fullwidth, and emoji (Unicode 11 as xterm has it). */

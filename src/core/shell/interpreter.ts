@@ -7,7 +7,7 @@ import { openText, releaseDescriptors, shareDescriptors, type Descriptors } from
 import type { History } from './history.ts';
 import { Jobs, type Job } from './jobs.ts';
 import { DEFAULT_PATH } from './lookup.ts';
-import { endOfFileMessage, parsed } from './parse.ts';
+import { endOfFileMessage, parsed, shellParser } from './parse.ts';
 import { DUMPING, processesOf, SIGNAL_TEXT, type ProcessEntry } from './processes.ts';
 import { runNode } from './run.ts';
 import { Jump, ShellError } from './shell-error.ts';
@@ -237,6 +237,7 @@ export class Interpreter {
 		this.lastStatus = lines.length === 0 ? 0 : this.lastStatus;
 		for (let next = 1; next <= lines.length; next++) {
 			let chunk = lines.slice(first, next).join('\n');
+			yield* shellParser.load();
 			let found = parsed(chunk + '\n');
 			if (found.status === 'incomplete') {
 				if (next < lines.length) continue;

@@ -1,5 +1,8 @@
-import { forEachChild, parse, type ParsedScript, type SyntaxNode } from 'unbash';
-import { plainCommands } from './plain-command.ts';
+import type { forEachChild, parse, ParsedScript, SyntaxNode } from 'unbash';
+import { Late } from '../sim/late.ts';
+
+/** A prompt doesn't need it. Whoever is about to run a script or a line loads it first. */
+export const shellParser = new Late<{ parse: typeof parse; forEachChild: typeof forEachChild }>("bash's parser");
 
 export type Parsed =
 	| { status: 'complete'; script: ParsedScript; source: string }
@@ -19,14 +22,9 @@ export type Until =
 
 /** Parses complete commands; says whether more lines are needed, or which token bash would not take. */
 export function parsed(source: string): Parsed {
-	return plainCommands(source) ?? parseCommands(source);
-}
-
-/** Like `parsed`, but always with bash's whole grammar. */
-export function parseCommands(source: string): Parsed {
 	if (/(^|[^\\])(\\\\)*\\\n?$/.test(source) && !endsInSingleQuotesOrComment(source))
 		return { status: 'incomplete', until: { what: 'line' } };
-	const script = parse(source);
+	const script = shellParser.loaded.parse(source);
 	const errors = [...(script.errors ?? [])].sort((a, b) => a.pos - b.pos);
 	const closing = errors.find((error) => error.message.startsWith('unterminated'));
 	const wrong = firstWrong(source, errors, closing?.pos ?? Infinity);
@@ -42,7 +40,7 @@ export function parseCommands(source: string): Parsed {
 
 /** Source that has to be one command list (a word in pieces, an alias): whatever is wrong with it is ignored. */
 export function parseLoosely(source: string): ParsedScript {
-	return parse(source);
+	return shellParser.loaded.parse(source);
 }
 
 interface Mistake {
@@ -145,7 +143,7 @@ function lateError(source: string, script: ParsedScript): Mistake | undefined {
 			found = { message: near(at >= inner.trimEnd().length ? ')' : tokenAt(inner, at)), pos: node.pos };
 			return;
 		}
-		forEachChild(node, visit);
+		shellParser.loaded.forEachChild(node, visit);
 	};
 	if (/[({]\s*[)}]|\$\(/.test(source)) visit(script);
 	return found;
@@ -156,7 +154,7 @@ function openHereDocument(script: ParsedScript): string | undefined {
 	const visit = (node: SyntaxNode): void => {
 		if (word !== undefined) return;
 		if (node.type === 'HereDoc' && node.closing === undefined) word = node.delimiter?.value ?? '';
-		else forEachChild(node, visit);
+		else shellParser.loaded.forEachChild(node, visit);
 	};
 	visit(script);
 	return word;

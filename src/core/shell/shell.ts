@@ -8,7 +8,7 @@ import { expandHistory, History } from './history.ts';
 import { Interpreter, loginEnvironment } from './interpreter.ts';
 import { KeyDecoder } from './keys.ts';
 import { KillRing, LineEditor, type LineResult, type LineSource } from './line.ts';
-import { endOfFileMessage, parsed, type Parsed } from './parse.ts';
+import { endOfFileMessage, parsed, shellParser, type Parsed } from './parse.ts';
 import { processesOf } from './processes.ts';
 import { DEFAULT_PS1, expandPrompt } from './prompt.ts';
 import { Jump } from './shell-error.ts';
@@ -152,6 +152,7 @@ class Session {
 			if (line === undefined) return '';
 			folded = until ? joinForHistory(folded, line, until) : line;
 			text = until?.what === 'line' ? text.replace(/\\\n?$/, '') + line : until ? `${text}\n${line}` : line;
+			yield* shellParser.load();
 			const found = parsed(`${text}\n`);
 			if (found.status === 'incomplete') {
 				until = found.until;

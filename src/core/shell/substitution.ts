@@ -4,7 +4,7 @@ import { joinBytes } from '../sim/utf8.ts';
 import { openPath, openPipe } from './descriptors.ts';
 import { expandText } from './expand.ts';
 import type { Interpreter } from './interpreter.ts';
-import { parseCommands } from './parse.ts';
+import { parsed } from './parse.ts';
 import { Jump, ShellError } from './shell-error.ts';
 
 /** Characters that $(…) may hold: bash ends where its memory does (bash 5.2 under `ulimit -v`), which is far from endless here. */
@@ -23,8 +23,8 @@ export function* commandOutput(shell: Interpreter, script: ParsedScript, source:
 	child.descriptors.get(1)?.release();
 	child.descriptors.set(1, pipe.writeEnd);
 	if (script.errors?.length) {
-		const parsed = parseCommands(`${source.slice(script.pos, script.end)}\n`);
-		if (parsed.status === 'error') throw new ShellError(`command substitution: ${parsed.message}`, 2);
+		const result = parsed(`${source.slice(script.pos, script.end)}\n`);
+		if (result.status === 'error') throw new ShellError(`command substitution: ${result.message}`, 2);
 	}
 	const entry = shell.spawnSubshell(child, shell.group, () => child.runStatements(script.commands), `${shell.name}`);
 	let output = '';

@@ -1,5 +1,6 @@
 import { CallStack } from './call-stack.ts';
 import { InvariantError } from './invariant.ts';
+import type { Late } from './late.ts';
 import type { Scope } from './scope.ts';
 
 /**
@@ -13,6 +14,7 @@ export type Syscall =
 	| { call: 'park'; on: WaitQueue; timeoutMs: number | undefined; isAnswer: boolean }
 	| { call: 'pause' }
 	| { call: 'self' }
+	| { call: 'await'; part: Late }
 	| { call: 'nest'; process: Process<unknown> };
 
 export type SignalName = 'SIGHUP' | 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGPIPE' | 'SIGTERM' | 'SIGXFSZ' | 'SIGWINCH';
@@ -194,12 +196,14 @@ export class Proc {
 		this.stopWaiting = () => timer.cancel();
 	}
 
-	private run(value: unknown): void {
+	/** @param hasStoodStill it goes on where the world stood still, so a signal has to wait for its next call, as it always would */
+	private run(value: unknown, hasStoodStill = false): void {
 		if (this.isOver) return;
 		this.running = true;
 		try {
 			for (;;) {
-				const signal = this.pending.shift();
+				const signal = hasStoodStill ? undefined : this.pending.shift();
+				hasStoodStill = false;
 				if (signal?.signal === 'SIGKILL') {
 					this.running = false;
 					this.finish(this.close(137));
@@ -221,6 +225,9 @@ export class Proc {
 					}
 					if (++this.pauses < PAUSES_PER_MS) continue;
 					this.sleepFor(1, undefined);
+					break;
+				} else if (syscall.call === 'await') {
+					this.scope.sim.standStill(syscall.part, () => this.run(undefined, true));
 					break;
 				} else if (this.pending.length > 0) {
 					continue;

@@ -1,4 +1,5 @@
 import { invariant } from './invariant.ts';
+import type { Late } from './late.ts';
 import type { Observer } from './observer.ts';
 import { createRng, type Rng } from './rng.ts';
 import { Scope } from './scope.ts';
@@ -31,12 +32,16 @@ export class Sim {
 	/** The outermost owner of timers and processes. */
 	readonly root: Scope;
 	observer: Observer | undefined;
+	/** Whoever drives this world loads the parts that it comes to wait for. Otherwise, a missing part is our mistake. */
+	canWait = false;
 	/** Queue items run so far. */
 	steps = 0;
 	private readonly heap: Item[] = [];
 	private inserted = 0;
 	/** The last time stamp: thousands of tasks may ask for the same one. */
 	private stamp = { wallMs: NaN, text: '' };
+	/** The rest of a step that has stopped for a part. Nothing else happens before it. */
+	private standing: { part: Late; cause: number; goOn: () => void } | undefined;
 
 	constructor(
 		readonly seed: number | string,
@@ -87,8 +92,20 @@ export class Sim {
 		return this.at(this.now + Math.max(0, ms), run);
 	}
 
-	/** Time of the next thing to do, or undefined when the queue is empty. */
+	/** The part that the world is standing still for, until it's there. */
+	get awaited(): Late | undefined {
+		return this.standing?.part.isThere ? undefined : this.standing?.part;
+	}
+
+	/** @internal Stops everything in the middle of a step; `goOn` is the rest of it. */
+	standStill(part: Late, goOn: () => void): void {
+		invariant(this.canWait, 'a part that nobody has loaded; import World from world/whole-world.ts', part.name);
+		this.standing = { part, cause: this.trace.cause, goOn };
+	}
+
+	/** Time of the next thing to do, or undefined when the queue is empty or the world stands still. */
 	nextAt(): number | undefined {
+		if (this.standing) return this.awaited ? undefined : this.now;
 		while (this.heap.length > 0 && this.heap[0]!.run === undefined) this.pop();
 		return this.heap[0]?.at;
 	}
@@ -96,6 +113,14 @@ export class Sim {
 	/** Does the next thing. Returns false when there is none. */
 	step(): boolean {
 		if (this.nextAt() === undefined) return false;
+		if (this.standing) {
+			const { cause, goOn } = this.standing;
+			this.standing = undefined;
+			this.trace.cause = cause;
+			goOn();
+			this.trace.cause = 0;
+			return true;
+		}
 		const item = this.pop();
 		this.now = item.at;
 		this.steps++;
@@ -115,6 +140,7 @@ export class Sim {
 	runUntil(time: number, enough?: () => boolean): boolean {
 		let counter = 0;
 		for (;;) {
+			if (this.awaited) return false;
 			const at = this.nextAt();
 			if (at === undefined || at > time) break;
 			this.step();

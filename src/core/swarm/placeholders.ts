@@ -85,7 +85,7 @@ function fill(source: string, context: Context, functions = CONTAINER_FUNCTIONS,
 	const name = 'expansion';
 	try {
 		const templates = parseTemplate(source, name, (known) => functions.has(known));
-		const execution = { source, name, templates, functions, types: () => TYPES, missingKeyFails: true };
+		const execution = { source, name, templates, functions, types: TYPES, missingKeyFails: true };
 		return execute(execution, typed(type, context));
 	} catch (error) {
 		if (error instanceof TemplateSyntaxError || error instanceof TemplateError) {

@@ -23,10 +23,8 @@ export interface Field {
 const INTS = new Set(['int', 'int8', 'int16', 'int32', 'int64']);
 const UINTS = new Set(['uint', 'uint8', 'uint16', 'uint32', 'uint64']);
 
-/** Where a template finds a named type. */
-export type Types = (name: string) => Description;
-
-export interface Description {
+/** The named types that a template knows. */
+export interface Types {
 	/** By name, with a line for each field. */
 	readonly structs: ReadonlyMap<string, readonly string[]>;
 	readonly names: ReadonlyMap<string, string>;
@@ -34,7 +32,7 @@ export interface Description {
 	readonly fields: Map<string, readonly Field[]>;
 }
 
-export function describeTypes(text: string): Description {
+export function describeTypes(text: string): Types {
 	const structs = new Map<string, string[]>();
 	const names = new Map<string, string>();
 	let fields: string[] = [];
@@ -51,21 +49,20 @@ export function describeTypes(text: string): Description {
 }
 
 /** Those of the template that is running. */
-const running: { types: Types } = { types: () => describeTypes('') };
+let known = describeTypes('');
 
 /** Runs a template that knows these types. It can't wait for anything, so there's only one at a time. */
 export function withTypes<Result>(types: Types, run: () => Result): Result {
-	const before = running.types;
-	running.types = types;
+	const before = known;
+	known = types;
 	try {
 		return run();
 	} finally {
-		running.types = before;
+		known = before;
 	}
 }
 
 export function fieldsOf(struct: string): readonly Field[] {
-	const known = running.types(struct);
 	let fields = known.fields.get(struct);
 	if (!fields) known.fields.set(struct, (fields = (known.structs.get(struct) ?? []).map(fieldOf)));
 	return fields;
@@ -91,7 +88,7 @@ export function fieldNamed(struct: string, name: string): Field | undefined {
 
 /** Without the name that it was given: 'string' for 'swarm.NodeRole'. */
 export function underlying(type: string): string {
-	return running.types(type).names.get(type) ?? type;
+	return known.names.get(type) ?? type;
 }
 
 export function kindOf(type: string): Kind {
@@ -141,5 +138,5 @@ export function isAssignable(type: string, to: string): boolean {
 }
 
 function isNamed(type: string): boolean {
-	return running.types(type).names.has(type) || !/^[*[]|^map\[/.test(type);
+	return known.names.has(type) || !/^[*[]|^map\[/.test(type);
 }

@@ -18,23 +18,9 @@ export interface ToolParts {
 	readonly lacks: readonly string[];
 }
 
-const NAMES = ['halt', 'journalctl', 'lsmod', 'modprobe', 'poweroff', 'reboot', 'service', 'shutdown', 'systemctl'];
-
-/** Programs that manage a machine. Most machines never run one, so they're only created then. */
+/** Programs that manage a machine. */
 export function machineTools(parts: ToolParts): Program[] {
-	let tools: ReadonlyMap<string, Program> | undefined;
-	return NAMES.map((name) => ({
-		name,
-		*run(sys) {
-			tools ??= createTools(parts);
-			return yield* tools.get(name)!.run(sys);
-		}
-	}));
-}
-
-function createTools(parts: ToolParts): ReadonlyMap<string, Program> {
 	const { unit, journal, style, power, kernel, lacks } = parts;
 	const units = [serviceProgram(unit), systemctlProgram(unit), journalctlProgram(journal, style)];
-	const programs = [...units, ...powerPrograms(power), ...modulePrograms(kernel, lacks)];
-	return new Map(programs.map((program) => [program.name, program]));
+	return [...units, ...powerPrograms(power), ...modulePrograms(kernel, lacks)];
 }

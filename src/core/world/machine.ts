@@ -6,10 +6,10 @@ import type { ApiResponse } from '../api/wire/http.ts';
 import { parseAddress } from '../api/tcp/address.ts';
 import { dialTcp } from '../api/tcp/client.ts';
 import type { Dialect } from '../classic/dialect.ts';
-import { swarmProgram } from '../classic/program/swarm.ts';
-import { DiscoveryService } from '../classic/services/table.ts';
+import { classicSoftware } from '../classic/late.ts';
+import type { DiscoveryService } from '../classic/services/table.ts';
 import type { DockerOptions } from '../docker/connection.ts';
-import { dockerProgram } from '../docker/main.ts';
+import { dockerProgram } from '../docker/late.ts';
 import { busyboxPrograms, inetutils, packageManagers, shellPrograms } from '../shell/programs/table.ts';
 import { startLoginShell } from '../shell/shell.ts';
 import { UNOPENED_SIZE } from '../shell/terminal-size.ts';
@@ -134,10 +134,10 @@ export class Machine implements MachineFace {
 		if (classic !== undefined)
 			this.programs.set(
 				'swarm',
-				swarmProgram(() => classic)
+				classicSoftware.loaded.swarmProgram(() => classic)
 			);
 		this.services = (shape.services ?? []).map(
-			(name) => new DiscoveryService(name, sim, shape.name, this.rng.fork(name))
+			(name) => new classicSoftware.loaded.DiscoveryService(name, sim, shape.name, this.rng.fork(name))
 		);
 		this.boot();
 	}

@@ -1,4 +1,4 @@
-import { openHub } from '../classic/services/open-hub.ts';
+import { classicSoftware } from '../classic/late.ts';
 import { eraOf } from '../era/eras.ts';
 import { internet } from '../internet/internet.ts';
 import { scriptedImage } from '../engine/programs/scripted-image.ts';
@@ -82,7 +82,7 @@ export class World {
 			name,
 			address: `${from.cluster.network}${host}`
 		}));
-		if (from.cluster.classic !== undefined) openHub(this.sim, this.net);
+		if (from.cluster.classic !== undefined) classicSoftware.loaded.openHub(this.sim, this.net);
 		const fault = faultProgram((text) => this.faultNow(text));
 		const undo = undoProgram(
 			() => this.view.commands.some(({ line }) => line !== 'undo') || this.inputs.some(({ type }) => type === 'fault'),

@@ -3,7 +3,7 @@ import { Trace, type TracedEvent } from '../../core/sim/trace.ts';
 import { ClusterView } from '../../core/view/cluster.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/whole-world.ts';
 import { LessonPlay } from '../../nodejs/lessons/play.ts';
 import { testLesson } from '../../nodejs/lessons/test.ts';
 import { median } from './figures.ts';

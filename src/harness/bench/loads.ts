@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, CDPSession, Page } from 'playwright';
 import { UsageError } from '../../nodejs/arguments.ts';
-import { KEEP_NAMES } from '../static-site.ts';
 import { median } from './figures.ts';
+import { ask, freshPage, until, type Pair } from './fresh-page.ts';
 import { FAST, hostOver, SLOW, type Host } from './slow-host.ts';
-import { showWholeLesson, withoutOffline } from './whole-lesson.ts';
+import { showWholeLesson } from './whole-lesson.ts';
 
 /**
  * What is opened: two lessons, each by its own page and by its address on the start page, a sandbox with five machines, and a
@@ -25,7 +25,6 @@ const GOALS = {
 	/** A third of what it took in the beginning, and 40 % on a slow machine. */
 	usable: { fast: 380, slow: 2240 },
 	bytes: 250_000,
-	whole: 500_000,
 	longest: 50,
 	/** What the best similar site with a terminal had. */
 	blocked: { fast: 196, slow: 867 },
@@ -34,21 +33,10 @@ const GOALS = {
 	idle: 0.01
 } as const;
 
-/** DevTools can slow down a page, but not its worker. So the whole process only runs for a part of the time. */
-const SLOWDOWN = 4;
-const TURN_MS = 4;
-/** A new profile starts processes of its own, which would take the processors from the page. A reader's browser is running already. */
-const SETTLE_MS = 1000;
 /** An idle page rests after 20 seconds (app/worker/frames.ts), and then V8 collects its garbage for the last time. */
 const REST_MS = 32_000;
 /** The system counts each process's time in steps of 10 ms. In a shorter time, these steps would be half of the goal. */
 const IDLE_MS = 40_000;
-
-/** At full speed, and on a slow machine with a slow connection. */
-interface Pair {
-	fast: number;
-	slow: number;
-}
 
 export interface Load {
 	name: string;
@@ -145,18 +133,9 @@ async function load(
 	measuresIdle: boolean
 ): Promise<Result & { idle?: { page: number; browser: number } }> {
 	const { address, command } = opened;
-	const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
-	const page = await context.newPage();
-	await page.addInitScript(KEEP_NAMES);
-	await page.addInitScript(watch);
-	await withoutOffline(page);
-	const system = await browser.newBrowserCDPSession();
-	await sleep(SETTLE_MS);
-	const restore = isSlow ? await slowDown(system) : () => undefined;
-	host.sent();
-	try {
+	return freshPage(browser, isSlow, watch, async ({ page, own, system }) => {
+		host.sent();
 		await page.goto(`${host.origin}/${address}`, { waitUntil: 'commit' });
-		const own = await context.newCDPSession(page);
 		if (address === '#/sandbox') await until(own, START_SANDBOX);
 		const usable = await until(own, 'document.documentElement?.dataset.usable');
 		const bytes = host.sent((await ask(own, 'performance.timeOrigin')) + usable);
@@ -195,11 +174,7 @@ async function load(
 			key,
 			...(idle && { idle })
 		};
-	} finally {
-		restore();
-		await system.detach();
-		await context.close();
-	}
+	});
 }
 
 /** Two workers, besides three managers. */
@@ -211,26 +186,6 @@ const START_SANDBOX = `(() => {
 	setTimeout(() => document.querySelector('.go .button').click());
 	return 1;
 })()`;
-
-/**
- * @param expression a number, or what can be read as one
- * @returns it, or 0. Playwright's own functions would keep a slow page busy for longer than what is measured.
- */
-async function ask(page: CDPSession, expression: string): Promise<number> {
-	const { result } = await page.send('Runtime.evaluate', { expression });
-	return Number(result.value ?? 0);
-}
-
-/** @returns the number as soon as it isn't 0 */
-async function until(page: CDPSession, expression: string): Promise<number> {
-	const begun = performance.now();
-	for (;;) {
-		const value = await ask(page, expression);
-		if (value > 0) return value;
-		if (performance.now() - begun > 120_000) throw new Error(`the page never came to ${expression}`);
-		await sleep(20);
-	}
-}
 
 /**
  * Runs in the page: types a `d` as soon as something takes keys, and notes when it's on the screen, and when `docker node ls`
@@ -356,27 +311,6 @@ function mainThreadSeconds(id: number): number | undefined {
 	}
 }
 
-/** Lets all renderers run for only one of SLOWDOWN turns. @returns ends it */
-async function slowDown(system: CDPSession): Promise<() => void> {
-	const { processInfo } = await system.send('SystemInfo.getProcessInfo');
-	const renderers = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
-	const signal = (name: 'SIGSTOP' | 'SIGCONT'): void => {
-		for (const id of renderers) {
-			try {
-				process.kill(id, name);
-			} catch {
-				// It has ended.
-			}
-		}
-	};
-	let turn = 0;
-	const timer = setInterval(() => signal(turn++ % SLOWDOWN === 0 ? 'SIGCONT' : 'SIGSTOP'), TURN_MS);
-	return () => {
-		clearInterval(timer);
-		signal('SIGCONT');
-	};
-}
-
 /** A `*` marks what misses its goal. */
 export function loadTable(loads: readonly Load[]): string {
 	const line = (first: string, goal: string, ...cells: readonly string[]): string =>
@@ -388,13 +322,13 @@ export function loadTable(loads: readonly Load[]): string {
 	const percent = (share: number): string => (share * 100).toFixed(1);
 	const kilobytes = (bytes: number | undefined, most: number): string =>
 		bytes === undefined ? '' : mark((bytes / 1000).toFixed(0), bytes <= most);
-	const { usable, bytes, whole, longest, blocked, key, idle } = GOALS;
+	const { usable, bytes, longest, blocked, key, idle } = GOALS;
 	return `${[
 		line('fast / slow', 'goal', ...loads.map(({ name }) => name)),
 		line('prompt takes keys, ms', pair(usable), ...loads.map((load) => pair(load.usable, usable))),
 		line('downloaded until then, kB', kilobytes(bytes, bytes), ...loads.map((load) => kilobytes(load.bytes, bytes))),
 		line('until the first swarm, kB', '', ...loads.map((load) => kilobytes(load.firstSwarm, Infinity))),
-		line('a whole lesson, kB', kilobytes(whole, whole), ...loads.map((load) => kilobytes(load.whole, whole))),
+		line('a whole lesson, kB', '', ...loads.map((load) => kilobytes(load.whole, Infinity))),
 		line(
 			'longest task while loading, ms',
 			longest.toFixed(0),

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/whole-world.ts';
 
 /** What a cluster of some size costs. Times are seconds on the processor. */
 export interface ScaleCost {

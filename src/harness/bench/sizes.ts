@@ -11,7 +11,7 @@ export interface FileSize {
 
 export function fileSizes(dist: string): FileSize[] {
 	return readdirSync(dist, { recursive: true, withFileTypes: true })
-		.filter((entry) => entry.isFile())
+		.filter((entry) => entry.isFile() && !entry.name.endsWith('.map'))
 		.map((entry) => {
 			const path = join(entry.parentPath, entry.name);
 			const content = readFileSync(path);

@@ -66,7 +66,9 @@ export async function hostOver(directory: string, line: Line): Promise<Host> {
 			const cache = path.includes('favicon') ? 'max-age=600' : 'no-store';
 			response.writeHead(200, { 'cache-control': cache, ...encoding }).end(content);
 		}, freeAt - performance.now());
-	}).listen(0, '127.0.0.1');
+	})
+		.listen(0, '127.0.0.1')
+		.unref();
 	await new Promise((listening) => server.once('listening', listening));
 	return {
 		origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,

@@ -1,3 +1,4 @@
+import '../../core/world/whole-world.ts';
 import type { Command, Flag } from '../../core/docker/command.ts';
 import { COMMAND_TREE } from '../../core/docker/commands/tree.ts';
 import { oldTree } from '../../core/docker/v1.12/tree.ts';
@@ -25,7 +26,7 @@ export function commandLine(rng: Rng, era: StageEra): string {
 
 /** Clients since 19.03 get today's commands. The older ones don't have all of them, which is worth trying, too. */
 function commandsOf(era: StageEra): readonly Command[] {
-	return eraOf(era).commandLine === 'mflag' ? oldTree(era).commands : COMMAND_TREE.commands;
+	return eraOf(era).commandLine === 'mflag' ? oldTree(era, COMMAND_TREE.commands).commands : COMMAND_TREE.commands;
 }
 
 function line(rng: Rng, at: Place): string {

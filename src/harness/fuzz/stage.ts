@@ -3,7 +3,7 @@ import { createRng, type Rng } from '../../core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { InvariantWatch } from '../../core/world/invariants.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/whole-world.ts';
 import { pick } from './words.ts';
 
 /** A running swarm that has one of everything, for random commands and requests. */

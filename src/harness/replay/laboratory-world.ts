@@ -1,7 +1,7 @@
 import { eraOf } from '../../core/era/eras.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/whole-world.ts';
 import { laboratoryImages, loadImages } from './laboratory.ts';
 
 /** The six recorded machines with their images. If `formed`, they're already a swarm. */

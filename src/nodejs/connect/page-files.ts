@@ -73,7 +73,10 @@ function forMachines(lesson: Lesson, swarm: RealSwarm): Lesson {
 	const steps = lesson.steps.map((step) => ({
 		...step,
 		blocks: step.blocks.map((block) => (block.type === 'command' ? { ...block, command: real(block.command) } : block)),
-		solutions: step.solutions.map((solution) => ({ ...solution, commands: solution.commands.map(real) }))
+		solutions: step.solutions.map((solution) => ({
+			...solution,
+			actions: solution.actions.map((action) => (action.type === 'wait' ? action : real(action)))
+		}))
 	}));
 	return { ...lesson, intro: lesson.intro.replace(SIMULATED, ''), steps };
 }

@@ -1,7 +1,8 @@
-import { fillCommand } from '../../core/lesson/fill.ts';
 import type { Lesson, LessonCommand } from '../../core/lesson/lesson-types.ts';
+import { COMMAND_LIMIT_MS, playNow, resultOf, type Play } from '../../core/lesson/player.ts';
+import { playSteps, WorldMachines } from '../../core/lesson/world-machines.ts';
 import type { Recording } from '../../core/world/recording.ts';
-import { PATIENCE_MS } from '../run-to-end.ts';
+import type { RunResult, World } from '../../core/world/world.ts';
 import { LessonPlay } from '../lessons/play.ts';
 
 /** Between two letters, and before a command is sent. */
@@ -15,45 +16,46 @@ const LINE_MS = 2300;
  * @param isTyped whether its commands are typed into the terminals, as a person would
  */
 export function solutionRecording(lesson: Lesson, isTyped: boolean): Recording {
-	const play = new LessonPlay(lesson);
-	lesson.steps.forEach((step, i) => {
-		play.enter(i);
-		const commands = step.solutions[0]?.commands ?? [];
-		for (const command of commands) {
-			if (isTyped && command.node !== '' && !/^fault\s/.test(command.text)) typeIn(play, command);
-			else play.attempt({ commands: [command], line: step.line });
-		}
-		play.untilDone();
-	});
+	const { world, runner } = new LessonPlay(lesson);
+	const machines = isTyped ? new TypedMachines(world) : new WorldMachines(world);
+	playNow(playSteps(lesson, lesson.steps.length, machines, runner));
 	// So that the last output can be read.
-	play.world.sim.runUntil(play.world.sim.now + 1000);
-	return play.world.recording();
+	playNow(machines.wait(1000));
+	return world.recording();
 }
 
-function typeIn({ world }: LessonPlay, { node, text, typed = [] }: LessonCommand): void {
-	const { sim, view } = world;
-	const terminal = world.terminal(node);
-	const wait = (ms: number): void => {
-		sim.runUntil(sim.now + ms);
-	};
-	const press = (keys: string): void => {
-		for (const key of keys) {
-			terminal.input(key);
-			wait(KEY_MS);
-		}
-	};
-	const commands = (): typeof view.commands => view.commands.filter(({ machine }) => machine === node);
-	const before = commands().length;
-	press(fillCommand(text, node, view).replaceAll('\n', '\r'));
-	wait(ENTER_MS);
-	terminal.input('\r');
-	for (const line of typed) {
-		wait(LINE_MS);
-		if (line === '^C') terminal.input('\x03');
-		else press(`${line}\r`);
+/** A world whose commands are typed letter by letter. What they print stays in the terminals. */
+class TypedMachines extends WorldMachines {
+	constructor(private readonly typedIn: World) {
+		super(typedIn);
 	}
-	const limit = sim.now + PATIENCE_MS;
-	const isDone = (): boolean => commands().length > before && commands().every(({ code }) => code !== undefined);
-	while (!isDone() && (sim.nextAt() ?? Infinity) < limit) sim.step();
-	wait(ENTER_MS);
+
+	override *run(command: LessonCommand): Play<RunResult> {
+		const { node, text, typed = [] } = command;
+		if (/^fault\s/.test(text)) return yield* super.run(command);
+		const { sim, view } = this.typedIn;
+		const terminal = this.typedIn.terminal(node);
+		const commands = (): typeof view.commands => view.commands.filter(({ machine }) => machine === node);
+		const before = commands().length;
+		yield* this.press(node, text.replaceAll('\n', '\r'));
+		yield* this.wait(ENTER_MS);
+		terminal.input('\r');
+		for (const line of typed) {
+			yield* this.wait(LINE_MS);
+			if (line === '^C') terminal.input('\x03');
+			else yield* this.press(node, `${line}\r`);
+		}
+		const limit = sim.now + COMMAND_LIMIT_MS;
+		const isDone = (): boolean => commands().length > before && commands().every(({ code }) => code !== undefined);
+		while (!isDone() && (sim.nextAt() ?? Infinity) < limit) sim.step();
+		yield* this.wait(ENTER_MS);
+		return resultOf(undefined);
+	}
+
+	private *press(machine: string, keys: string): Play {
+		for (const key of keys) {
+			this.typedIn.terminal(machine).input(key);
+			yield* this.wait(KEY_MS);
+		}
+	}
 }

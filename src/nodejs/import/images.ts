@@ -1,5 +1,5 @@
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/whole-world.ts';
 import { formedShape } from '../script.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { shellQuote } from '../../core/lesson/export/shell-quote.ts';

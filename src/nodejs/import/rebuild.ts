@@ -5,7 +5,7 @@ import { shellQuote } from '../../core/lesson/export/shell-quote.ts';
 import { isWanted } from '../../core/view/replicas.ts';
 import { outcomeOf } from '../../core/world/outcome.ts';
 import { RECORDING_VERSION, type Recording } from '../../core/world/recording.ts';
-import { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/whole-world.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { hidden } from './hidden.ts';
 import { pullable } from './images.ts';

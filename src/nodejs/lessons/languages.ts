@@ -15,8 +15,8 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 			...step,
 			title: '',
 			line: 0,
-			solutions: step.solutions.map((s) => s.commands),
-			wrongs: step.wrongs.map((w) => w.attempt.commands),
+			solutions: step.solutions.map((s) => s.actions),
+			wrongs: step.wrongs.map((w) => w.attempt.actions),
 			expects: step.expects.map((e) => ({ command: e.command, pattern: e.pattern })),
 			blocks: step.blocks.map(machinePart)
 		}))

@@ -70,7 +70,9 @@ function tooMuch({ words, fresh }: StepFigures): string[] {
 function hintsOf(step: Step, tally: Tally): string[] {
 	const hints = step.blocks.flatMap((block) => (block.type === 'hint' ? [block.html] : []));
 	tally['CI-11'] += hints.length;
-	const commands = step.solutions.flatMap((attempt) => attempt.commands.map(({ text }) => text));
+	const commands = step.solutions.flatMap(({ actions }) =>
+		actions.flatMap((action) => (action.type === 'command' ? [action.text] : []))
+	);
 	return commands
 		.filter((text) => text.length > 8 && hints.some((html) => plain(html).includes(text)))
 		.map((text) => `a hint gives away the command \`${text}\`. Hints should only point in the right direction.`);
@@ -108,7 +110,9 @@ function promisesOf(step: Step, tally: Tally): string[] {
 				`\`reveal: ${block.reveal + 1}\` points to a check that doesn't exist; the step has ${goals} ${goals === 1 ? 'check' : 'checks'}.`
 			);
 	}
-	const tried = [...step.solutions, ...step.wrongs.map(({ attempt }) => attempt)].flatMap(({ commands }) => commands);
+	const tried = [...step.solutions, ...step.wrongs.map(({ attempt }) => attempt)]
+		.flatMap(({ actions }) => actions)
+		.filter((action) => action.type === 'command');
 	const shown = commandsOf(step);
 	tally['CI-5'] += shown.length;
 	for (const { node, text } of shown) {

@@ -1,7 +1,8 @@
-import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
+import { solutionOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
+import type { Played } from '../../core/lesson/player.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { told } from './lint.ts';
-import { LessonPlay, type Played } from './play.ts';
+import { LessonPlay } from './play.ts';
 import type { LessonReport } from './report.ts';
 
 /** Commands that only show something. A solution may contain them without needing them. */
@@ -28,16 +29,14 @@ export function needlessCommands(
 	mutated: Mutated,
 	report: LessonReport
 ): void {
-	const { commands, line } = step.solutions[0]!;
-	const before = lesson.steps
-		.slice(0, lesson.steps.indexOf(step))
-		.flatMap(({ solutions }) => solutions[0]?.commands ?? []).length;
-	commands.forEach((left, i) => {
-		if (left.node === '' || !mutated(before + i)) return;
+	const { actions, line } = step.solutions[0]!;
+	const before = lesson.steps.slice(0, lesson.steps.indexOf(step)).flatMap(solutionOf).length;
+	actions.forEach((left, i) => {
+		if (left.type !== 'command' || !mutated(before + i)) return;
 		report.mutations++;
 		report.tally['CI-12']++;
 		const copy = new LessonPlay(lesson, entry);
-		copy.attempt({ commands: commands.filter((_, j) => j !== i), line });
+		copy.attempt({ actions: actions.filter((_, j) => j !== i) });
 		if (!copy.untilDone()) return;
 		const harmless = LOOKS.some((look) => look.test(left.text)) || played[i]!.result.code !== 0;
 		const text = told(lesson, line, `step \`${step.id}\` reaches its goals without \`${left.node}$ ${left.text}\`.`);

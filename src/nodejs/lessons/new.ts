@@ -20,7 +20,7 @@ const FIRST: Readonly<Record<Language, { title: string; summary: string; steps: 
 				id: 'first',
 				title: 'The first step',
 				prose: 'Tell the learner in a few sentences what this step is about.',
-				commands: [{ node: 'mgr1', text: 'docker service create --name web --replicas 2 nginx' }],
+				actions: [{ type: 'command', node: 'mgr1', text: 'docker service create --name web --replicas 2 nginx' }],
 				check: {
 					goal: 'Two replicas of `web` are running',
 					that: 'services.web.running == 2',
@@ -39,7 +39,7 @@ const FIRST: Readonly<Record<Language, { title: string; summary: string; steps: 
 				id: 'first',
 				title: '第一步',
 				prose: '用几句话告诉学习者这一步要做什么。',
-				commands: [{ node: 'mgr1', text: 'docker service create --name web --replicas 2 nginx' }],
+				actions: [{ type: 'command', node: 'mgr1', text: 'docker service create --name web --replicas 2 nginx' }],
 				check: {
 					goal: '`web` 有两个副本在运行',
 					that: 'services.web.running == 2',

@@ -8,7 +8,7 @@ import {
 	RECORDING_VERSION,
 	type Recording
 } from '../../core/world/recording.ts';
-import { World } from '../../core/world/world.ts';
+import { World } from '../../core/world/whole-world.ts';
 import { InputError } from '../arguments.ts';
 import { readInput } from '../read-input.ts';
 import { formedShape, parseScript, unknownMachine } from '../script.ts';

@@ -1,8 +1,9 @@
 import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
+import type { Played } from '../../core/lesson/player.ts';
 import { compareLanguages } from './languages.ts';
 import { lintLesson, plain, told } from './lint.ts';
 import { needlessCommands, type Mutated } from './mutate.ts';
-import { LessonPlay, lessonRecording, type Played } from './play.ts';
+import { LessonPlay, lessonRecording } from './play.ts';
 import { newReport, type LessonReport } from './report.ts';
 import { judgedRight, openQuestions } from './verdicts.ts';
 
@@ -232,7 +233,9 @@ function expectations(step: Step, played: readonly Played[], lesson: Lesson, rep
 	for (const expect of step.expects) {
 		report.expects++;
 		const command = shown[expect.command]!;
-		const run = played.find((p) => p.command.text === command.text && p.command.node === command.node);
+		const run = played.find(
+			({ action }) => action.type === 'command' && action.text === command.text && action.node === command.node
+		);
 		if (!run) {
 			report.problems.push(
 				told(

@@ -1,7 +1,7 @@
-import { checksOf, type Lesson } from '../../core/lesson/lesson-types.ts';
+import { checksOf, lineOf, type Lesson } from '../../core/lesson/lesson-types.ts';
 import type { RunResult } from '../../core/world/world.ts';
 import { plain } from '../lessons/lint.ts';
-import { LessonPlay, type Played } from '../lessons/play.ts';
+import { LessonPlay } from '../lessons/play.ts';
 import { beyondApi } from './beyond.ts';
 import { connect, type ConnectOptions } from './connect.ts';
 import type { Endpoint } from './endpoint.ts';
@@ -118,7 +118,7 @@ async function compareStep(
 	comparison.commands += theirs.length;
 	for (const [i, played] of theirs.entries())
 		if (!isSameEnd(played.result, ours[i]!.result))
-			add({ what: typed(played), that: '', real: shown(played.result), simulated: shown(ours[i]!.result) });
+			add({ what: lineOf(played.action), that: '', real: shown(played.result), simulated: shown(ours[i]!.result) });
 	for (const [i, check] of checksOf(step).entries()) {
 		const expected = simulated.runner.state.steps[index]!.checks[i]!;
 		const found = checks[i]!;
@@ -144,10 +144,6 @@ function countBeyond({ steps }: Lesson): Record<string, number> {
 /** Programs may choose other codes for the same failure. */
 function isSameEnd(a: RunResult, b: RunResult): boolean {
 	return (a.code === 0) === (b.code === 0);
-}
-
-function typed({ command: { node, text } }: Played): string {
-	return node === '' ? text : `${node}$ ${text}`;
 }
 
 function shown({ code, stdout, stderr }: RunResult): string {

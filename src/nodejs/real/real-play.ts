@@ -1,11 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseDuration } from '../../core/lesson/duration.ts';
-import { fillCommand } from '../../core/lesson/fill.ts';
+import { awaited, playInRealTime } from '../../app/lesson/real-time.ts';
 import type { Attempt, Lesson, LessonCommand } from '../../core/lesson/lesson-types.ts';
+import {
+	playActions,
+	resultOf,
+	waitForGoals,
+	type Machines,
+	type Play,
+	type Played
+} from '../../core/lesson/player.ts';
 import { LessonRunner, type StepState } from '../../core/lesson/runner.ts';
 import type { RunResult } from '../../core/world/world.ts';
 import { InputError } from '../arguments.ts';
-import type { Played } from '../lessons/play.ts';
 import type { RealSwarm } from './connect.ts';
 import { causeFault, type FaultMaker } from './faults.ts';
 
@@ -13,8 +19,8 @@ import { causeFault, type FaultMaker } from './faults.ts';
 const QUIET_MS = 25_000;
 const LOOK_MS = 1000;
 
-/** Plays a lesson on real machines. */
-export class RealPlay {
+/** A lesson on real machines. */
+export class RealPlay implements Machines {
 	readonly runner: LessonRunner;
 	private changedAt = Date.now();
 
@@ -37,56 +43,61 @@ export class RealPlay {
 		await this.swarm.look();
 	}
 
-	async attempt({ commands }: Attempt): Promise<Played[]> {
-		const played: Played[] = [];
-		for (const command of commands) played.push({ command, result: await this.command(command) });
-		return played;
+	async attempt({ actions }: Attempt): Promise<Played[]> {
+		return (await playInRealTime(playActions(actions, this)))!;
 	}
 
-	/** Waits until all goals of the step are reached, or nothing changes any more. */
 	async untilDone(): Promise<StepState> {
-		const { runner, swarm } = this;
-		const state = runner.state.steps[runner.state.current]!;
-		const limits = runner.step.blocks.map((block) => (block.type === 'check' ? block.check.withinMs : 0));
-		const until = Date.now() + Math.max(0, ...limits);
+		const { step, state } = this.runner;
+		const own = state.steps[state.current]!;
+		await playInRealTime(waitForGoals(step, () => own.done, this));
+		return own;
+	}
+
+	get cluster(): RealSwarm['view'] {
+		return this.swarm.view;
+	}
+
+	*prepare(): Play {
+		yield this.swarm.look();
+	}
+
+	*run({ node, text, typed }: LessonCommand): Play<RunResult> {
+		// Real machines don't have this program.
+		if (text.startsWith('fault ')) return resultOf(yield* this.fault(text.slice('fault '.length)));
+		const result = yield* awaited(this.swarm.run(node, realWords(text, this.words), typed && { typed }));
+		yield this.swarm.look();
+		return result;
+	}
+
+	*fault(text: string): Play<string | undefined> {
+		const problem = causeFault(this.swarm, text, this.faults).then(
+			() => undefined,
+			(error: unknown) => {
+				if (!(error instanceof InputError)) throw error;
+				return error.message;
+			}
+		);
+		return yield* awaited(problem.finally(() => this.swarm.look()));
+	}
+
+	*wait(ms: number): Play {
+		yield sleep(ms);
+	}
+
+	/** Gives up early if nothing changes any more. */
+	*until(isDone: () => boolean, ms: number): Play {
+		const end = Date.now() + ms;
 		this.changedAt = Date.now();
-		while (!state.done && Date.now() < until && (this.isUpdating() || Date.now() - this.changedAt < QUIET_MS)) {
-			await swarm.look();
-			await sleep(LOOK_MS);
+		while (!isDone() && Date.now() < end && (this.isUpdating() || Date.now() - this.changedAt < QUIET_MS)) {
+			yield this.swarm.look();
+			yield sleep(LOOK_MS);
 		}
-		return state;
 	}
 
 	private isUpdating(): boolean {
 		const services = [...(this.swarm.view.bestStore()?.services.values() ?? [])];
 		return services.some(({ updateState }) => updateState === 'updating' || updateState === 'rollback_started');
-	}
-
-	private async command({ node, text, typed }: LessonCommand): Promise<RunResult> {
-		const wait = node === '' ? /^# wait (.*)$/.exec(text) : null;
-		if (wait) {
-			await sleep(parseDuration(wait[1]!) ?? 0);
-			return { code: 0, stdout: '', stderr: '' };
-		}
-		const fault = /^(?:# )?fault (.*)$/.exec(text);
-		if (fault) return this.fault(fault[1]!);
-		await this.swarm.look();
-		const line = realWords(fillCommand(text, node, this.swarm.view), this.words);
-		const result = await this.swarm.run(node, line, typed && { typed });
-		await this.swarm.look();
-		return result;
-	}
-
-	private async fault(text: string): Promise<RunResult> {
-		try {
-			await causeFault(this.swarm, text, this.faults);
-			return { code: 0, stdout: '', stderr: '' };
-		} catch (error) {
-			if (!(error instanceof InputError)) throw error;
-			return { code: 1, stdout: '', stderr: error.message };
-		} finally {
-			await this.swarm.look();
-		}
 	}
 }
 

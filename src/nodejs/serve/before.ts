@@ -1,7 +1,8 @@
+import { COMMAND_LIMIT_MS } from '../../core/lesson/player.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import type { World } from '../../core/world/world.ts';
 import { UsageError } from '../arguments.ts';
-import { PATIENCE_MS, runToEnd } from '../run-to-end.ts';
+import { runToEnd } from '../run-to-end.ts';
 import { unknownMachine, type ScriptStep } from '../script.ts';
 import type { Published } from './served-world.ts';
 
@@ -47,6 +48,7 @@ export function playFirst(world: World, steps: readonly ScriptStep[], name: stri
 function succeed(world: World, machine: string, command: string, fail: (problem: string) => never): void {
 	if (!world.machines.some((known) => known.hostname === machine)) fail(unknownMachine(machine, world.machines));
 	const result = runToEnd(world, machine, command);
-	if (!result) return fail(`this command is still running after ${PATIENCE_MS / 60_000} virtual minutes: ${command}`);
+	if (!result)
+		return fail(`this command is still running after ${COMMAND_LIMIT_MS / 60_000} virtual minutes: ${command}`);
 	if (result.code !== 0) fail(`this command failed with exit code ${result.code}: ${command}`);
 }

@@ -2,7 +2,7 @@ import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 
 /**
  * The page as the package has it: a line with the names and sizes of its files, followed by their contents. They're compressed
- * together, because the worker's extracts repeat its other files.
+ * together.
  */
 export function packed(files: ReadonlyMap<string, Uint8Array>): Buffer {
 	const list = JSON.stringify([...files].map(([name, { length }]) => [name, length]));

@@ -1,6 +1,5 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { EXTRACT } from '../../app/worker/files/catalog.ts';
 import type { Course } from '../../core/lesson/course.ts';
 import { writeEmbedFiles } from '../embed-files.ts';
 import { firstScreen } from '../first-screen.ts';
@@ -22,17 +21,11 @@ export function writeSite(folder: string, lessons: readonly ReadLesson[], course
 	};
 	const { index, shown, files } = lessonFiles(lessons, course);
 	for (const [name, content] of files) write(name, content);
-	const page = builtPage();
-	for (const [name, content] of page) {
-		const extractFor = new RegExp(`^assets/${EXTRACT}-(.+)-.{8}\\.js$`).exec(name)?.[1];
-		if (extractFor !== undefined && !index.lessons.some(({ id }) => id === extractFor)) continue;
+	for (const [name, content] of builtPage()) {
 		const html = name.endsWith('.html') ? Buffer.from(content).toString() : '';
 		write(name, hasIndex(html) ? withIndex(html, index) : content);
 	}
-	// As the plugin in lesson-pages.ts does for the project's own lessons.
-	const terminal = [...page.keys()].find((name) => /^assets\/live-screens-.*\.js$/.test(name))!;
-	const preload = `<link rel="modulepreload" crossorigin href="./${terminal}">`;
-	const main = readFileSync(join(folder, 'index.html'), 'utf8').replace('</head>', `\t${preload}\n\t</head>`);
+	const main = readFileSync(join(folder, 'index.html'), 'utf8');
 	const styles = lessonPageStyles();
 	for (const { id } of index.lessons) {
 		const own = shown.filter((lesson) => lesson.id === id);

@@ -51,9 +51,9 @@ function live(lesson: Lesson, rng: Rng): Moment[] {
 	};
 	for (const [index, { solutions }] of lesson.steps.entries()) {
 		play.enter(index);
-		for (const { node, text } of solutions[0]?.commands ?? []) {
-			const fault = /^# fault (.+)$/.exec(text)?.[1];
-			if (fault !== undefined) world.fault(fault);
+		for (const action of solutions[0]?.actions ?? []) {
+			if (action.type === 'fault') world.fault(action.text);
+			const { node, text } = action.type === 'command' ? action : { node: '', text: '' };
 			if (rng.chance(0.1)) world.terminal(lesson.cluster.machines[0]!.name).resize(60 + rng.int(90), 10 + rng.int(30));
 			if (rng.chance(0.1))
 				world.browse({ url: `http://${lesson.cluster.network}${rng.int(9)}/`, method: 'GET', body: '' }, () => {});

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { playCommands, waitForGoals, type Stage } from '../../../src/app/lesson/play-step.ts';
-import { finishStep, type Walked } from '../../../src/app/lesson/walk.ts';
+import { solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
+import { waitForGoals } from '../../../src/core/lesson/player.ts';
+import { playInTerminals, type Stage } from '../../../src/app/lesson/terminal-machines.ts';
+import { finishStep, typeActions, type Walked } from '../../../src/app/lesson/walk.ts';
 import { Timeline } from '../../../src/app/time/timeline.ts';
 import { findLessons, readLesson } from '../../../src/nodejs/lessons/load.ts';
 import { LessonPlay } from '../../../src/nodejs/lessons/play.ts';
@@ -40,6 +41,7 @@ class Learner {
 				const { error } = world.fault(text);
 				settle();
 				expect(error, text).toBeUndefined();
+				return Promise.resolve({});
 			},
 			until(isTrue, ms) {
 				const end = sim.now + ms;
@@ -64,8 +66,14 @@ class Learner {
 
 	/** Does what the step shows, in the terminals. */
 	async follow(index: number, share = 1): Promise<void> {
-		const commands = this.lesson.steps[index]!.solutions[0]?.commands ?? [];
-		await playCommands(commands.slice(0, Math.ceil(commands.length * share)), this.stage);
+		const actions = solutionOf(this.lesson.steps[index]!);
+		await typeActions(this.session, actions.slice(0, Math.ceil(actions.length * share)));
+	}
+
+	waitsFor(index: number): Promise<boolean | undefined> {
+		return playInTerminals(this.stage, (machines) =>
+			waitForGoals(this.lesson.steps[index]!, () => this.isDone(index), machines)
+		);
 	}
 
 	/** Starts again, as the page does where a step can't be finished any more. */
@@ -74,7 +82,7 @@ class Learner {
 		for (let i = 0; i < index; i++) {
 			other.play.enter(i);
 			await other.follow(i);
-			await waitForGoals(this.lesson.steps[i]!, () => other.isDone(i), other.stage);
+			await other.waitsFor(i);
 		}
 		return other;
 	}
@@ -94,7 +102,7 @@ it.each(lessons)('$id: the step after a skipped one works', async (lesson) => {
 				const where = `${step.id}, the ones before ${begun}`;
 				if (index % 2 !== parity) {
 					await learner.follow(index);
-					expect(await waitForGoals(step, () => learner.isDone(index), learner.stage), where).toBe(true);
+					expect(await learner.waitsFor(index), where).toBe(true);
 					expect(learner.session.notes.skipped, where).not.toHaveProperty(step.id);
 					continue;
 				}

@@ -13,7 +13,7 @@ import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/whole-world.ts';
 import { findLessons, readLesson } from '../../../src/nodejs/lessons/load.ts';
 import { LessonPlay, lessonRecording } from '../../../src/nodejs/lessons/play.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
@@ -120,9 +120,9 @@ describe('a link', () => {
 			hear(world, texts);
 			for (const [index, { solutions }] of lesson.steps.entries()) {
 				play.enter(index);
-				for (const { node, text } of solutions[0]?.commands ?? []) {
-					const fault = /^# fault (.+)$/.exec(text)?.[1];
-					if (fault !== undefined) world.fault(fault);
+				for (const action of solutions[0]?.actions ?? []) {
+					if (action.type === 'fault') world.fault(action.text);
+					const { node, text } = action.type === 'command' ? action : { node: '', text: '' };
 					if (node !== '') typeLine(world, node, fillCommand(text, node, world.view).replace(/\\\n/g, ' '), rng);
 					world.sim.runUntil(world.sim.now + rng.int(9000));
 				}

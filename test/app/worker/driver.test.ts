@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { Late } from '../../../src/core/sim/late.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
 import { Driver } from '../../../src/app/worker/driver.ts';
@@ -8,7 +9,7 @@ import type { Makers } from '../../../src/app/worker/world-face.ts';
 import { createWorld } from '../stand-in/world.ts';
 
 const standInMakers = ({ recording }: Start): Promise<Makers> =>
-	Promise.resolve({ world: () => createWorld(recording), lesson: () => undefined });
+	Promise.resolve({ world: () => createWorld(recording), lesson: () => undefined, load: () => Promise.resolve() });
 
 /** The driver before a real clock that the test moves by hand. */
 class Desk {
@@ -174,25 +175,49 @@ describe('the driver of a world', () => {
 		await expect(desk.driver.run('mgr1', 'ls')).rejects.toThrow('told to throw');
 	});
 
-	it.each(['ls\r', 'throw\r'])(
-		'stops when a file is missing, whatever the simulation makes of it: %j',
-		async (text) => {
-			const posted: FromWorker[] = [];
+	describe('waits for a part of the simulation', () => {
+		/** A world that needs a part after 100 ms. */
+		async function waiting(load: () => Promise<void>, part: Late): Promise<Desk> {
+			const own = new Desk();
 			const world = createWorld(recording);
-			const failure = new Error('Failed to fetch');
-			const driver = new Driver(() => ({ world: () => world, lesson: () => undefined }), {
-				clock: () => 0,
-				after: () => () => undefined,
-				post: (message) => posted.push(message),
-				loadFailure: () => (world.inputs.length > 0 ? failure : undefined)
-			});
-			await driver.start({ recording, playing: false, speed: 1 });
-			driver.receive({ type: 'input', machine: 'mgr1', text });
-			expect(posted.filter(({ type }) => type === 'stopped')).toMatchObject([
-				{ stopped: { message: 'Error: Failed to fetch', recording: { inputs: [{ data: text }] } } }
-			]);
+			world.sim.canWait = true;
+			world.sim.after(100, () => world.sim.standStill(part, () => {}));
+			own.makers = () => ({ world: () => world, lesson: () => undefined, load });
+			await own.driver.start({ recording, playing: true, speed: 1 });
+			own.pass(5000);
+			return own;
 		}
-	);
+
+		it("with the clock held, and doesn't make up for the wait", async () => {
+			const part = new Late('a table');
+			const requests: (() => void)[] = [];
+			const own = await waiting(() => new Promise((resolve) => requests.push(resolve)), part);
+			expect(own.driver.recording().end).toBe(100);
+			expect(own.wakings).toBeLessThan(200);
+			expect(requests).toHaveLength(1);
+			part.provide({});
+			requests[0]!();
+			await new Promise(setImmediate);
+			own.pass(1000);
+			own.driver.pause();
+			expect(own.status.now).toBe(1100);
+		});
+
+		it('and stops with the recording if it stays away', async () => {
+			const own = await waiting(() => Promise.reject(new Error('Failed to fetch')), new Late('a table'));
+			await new Promise(setImmediate);
+			expect(own.posted.filter(({ type }) => type === 'stopped')).toMatchObject([
+				{ stopped: { message: 'Error: Failed to fetch', isFileMissing: true, recording: { end: 100 } } }
+			]);
+		});
+
+		it("and says so if it's missing from the start", async () => {
+			const own = new Desk();
+			own.makers = () => Promise.reject(new Error('Failed to fetch'));
+			expect(await own.driver.start({ recording, playing: true, speed: 1 })).toEqual([]);
+			expect(own.posted.at(-1)).toMatchObject({ stopped: { isFileMissing: true, recording } });
+		});
+	});
 
 	it('makes only the world of the last start, however long the one before takes to fetch', async () => {
 		let arrive = (): void => undefined;

@@ -70,9 +70,9 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 	};
 	for (const [index, { solutions }] of lesson.steps.entries()) {
 		play.enter(index);
-		for (const { node, text } of solutions[0]?.commands ?? []) {
-			const fault = /^# fault (.+)$/.exec(text)?.[1];
-			if (fault !== undefined) world.fault(fault);
+		for (const action of solutions[0]?.actions ?? []) {
+			if (action.type === 'fault') world.fault(action.text);
+			const { node, text } = action.type === 'command' ? action : { node: '', text: '' };
 			for (const key of node === '' ? '' : `${fillCommand(text, node, view).replace(/\\\n/g, ' ')}\r`) {
 				world.terminal(node).input(key);
 				pause(120);

@@ -4,7 +4,7 @@ import { makersOf } from '../../../src/app/worker/makers.ts';
 import { createRng } from '../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/whole-world.ts';
 
 /** Going back in a long session: other worlds follow the one in view, so nothing is lived through from the beginning. */
 const MINUTES = 8;
@@ -38,8 +38,8 @@ it(`goes back to ${BRANCHES} moments of ${MINUTES} minutes, and goes on from the
 	let now = 0;
 	const pending = new Set<NodeJS.Immediate>();
 	const driver = new Driver(
-		(start) => {
-			const makers = makersOf(start);
+		async (start) => {
+			const makers = await makersOf(start);
 			return {
 				...makers,
 				world(other) {

@@ -31,13 +31,11 @@ export async function solve(
 	};
 	// Commands and faults of a step in the order of its text.
 	const buttons = learner.page.locator('#lesson article :is(.command > .body, button:has(> .chip))');
-	for (const command of step.solutions[0]?.commands ?? []) {
-		const { node, text } = command;
-		const wait = /^#\s*wait\s+(\d+(?:\.\d+)?)\s*(ms|s|m)$/.exec(text);
-		const fault = /^#\s*fault\s+(.+)$/.exec(text)?.[1];
-		if (wait) {
-			await learner.wait(Number(wait[1]) * { ms: 1, s: 1000, m: 60_000 }[wait[2] as 'ms' | 's' | 'm']);
-		} else if (fault !== undefined) {
+	for (const command of step.solutions[0]?.actions ?? []) {
+		if (command.type === 'wait') {
+			await learner.wait(command.ms);
+		} else if (command.type === 'fault') {
+			const fault = command.text;
 			const at = take((block) => block.type === 'fault' && block.text === fault);
 			if (at >= 0) {
 				await learner.toLesson();
@@ -48,6 +46,7 @@ export async function solve(
 			}
 			done.faults++;
 		} else {
+			const { node, text } = command;
 			const at = take(
 				(block) =>
 					how === 'pressed' && block.type === 'command' && block.command.node === node && block.command.text === text

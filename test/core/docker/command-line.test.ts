@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import '../../../src/core/world/whole-world.ts';
 import type { ApiHandler, ApiRequest, StreamChunk } from '../../../src/core/api/wire/http.ts';
-import { dockerProgram } from '../../../src/core/docker/main.ts';
+import { dockerProgram } from '../../../src/core/docker/late.ts';
 import { LEFT_OUT } from '../../../src/core/docker/commands/left-out.ts';
 import { COMMAND_TREE } from '../../../src/core/docker/commands/tree.ts';
 import { v1_12_0_rc1 } from '../../../src/core/era/v1.12.0-rc1.ts';

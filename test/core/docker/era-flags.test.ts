@@ -19,7 +19,8 @@ const SECTIONS = readFileSync(new URL('era-flags.txt', import.meta.url), 'utf8')
 const LEFT_OUT = /^((image )?build$|builder |context (create|export|update)$|deploy$|engine |plugin |trust )/;
 
 const rowOf = (era: EraId, path: string): Command | undefined => {
-	if (era !== '19.03') return oldTree(era).commands.find((row) => row.path === path && isIn(era, row));
+	if (era !== '19.03')
+		return oldTree(era, COMMAND_TREE.commands).commands.find((row) => row.path === path && isIn(era, row));
 	return treeOf(COMMAND_TREE.commands, era).commands.find((one) => one.path === path || one.also?.includes(path));
 };
 

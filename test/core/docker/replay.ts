@@ -1,5 +1,6 @@
+import '../../../src/core/world/whole-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, StreamChunk } from '../../../src/core/api/wire/http.ts';
-import { dockerProgram } from '../../../src/core/docker/main.ts';
+import { dockerProgram } from '../../../src/core/docker/late.ts';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import type { Era } from '../../../src/core/era/era.ts';
 import { Files } from '../../../src/core/sim/files.ts';

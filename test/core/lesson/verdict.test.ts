@@ -42,8 +42,7 @@ function verdictAfter(replicas: number): unknown {
 	play.enter(0);
 	expect(play.runner.state.steps[0]!.verdicts).toEqual([undefined]);
 	play.attempt({
-		commands: [{ node: 'mgr1', text: `docker service create --name web --replicas ${replicas} nginx` }],
-		line: 1
+		actions: [{ type: 'command', node: 'mgr1', text: `docker service create --name web --replicas ${replicas} nginx` }]
 	});
 	return play.runner.state.steps[0]!.verdicts[0];
 }
@@ -62,8 +61,7 @@ describe('the verdict on a prediction', () => {
 		const play = new LessonPlay(parse(LESSON));
 		play.enter(0);
 		play.attempt({
-			commands: [{ node: 'mgr1', text: 'docker service create -d --name web --replicas 2 nginx' }],
-			line: 1
+			actions: [{ type: 'command', node: 'mgr1', text: 'docker service create -d --name web --replicas 2 nginx' }]
 		});
 		const state = play.runner.state.steps[0]!;
 		expect([state.done, state.verdicts[0]]).toEqual([true, undefined]);

@@ -8,7 +8,7 @@ import { reasonsOf } from '../../../src/core/view/reasons.ts';
 import type { Language } from '../../../src/core/view/words/language.ts';
 import { DEFAULT_NETWORK, numberedMachines, type ClusterShape } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/whole-world.ts';
 
 addChinese();
 

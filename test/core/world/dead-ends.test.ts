@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { adviceAbout } from '../../../src/core/world/dead-ends.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/whole-world.ts';
 
 /** What people type, what a real machine answers, and what we suggest. */
 const TYPED: [line: string, real: string, advice: string][] = [

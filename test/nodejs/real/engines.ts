@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/world.ts';
+import { World } from '../../../src/core/world/whole-world.ts';
 import { looseShape, formedShape } from '../../../src/nodejs/script.ts';
 import { ServedWorld } from '../../../src/nodejs/serve/served-world.ts';
 import { WallClock } from '../../../src/nodejs/serve/wall-clock.ts';

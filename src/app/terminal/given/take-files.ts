@@ -1,4 +1,4 @@
-import { retried } from '../../late.svelte.ts';
+import { retried } from '../../retried.ts';
 import type { Session } from '../../session.svelte.ts';
 import type { AppState } from '../../state.svelte.ts';
 

@@ -41,10 +41,7 @@ export function* printList<T>(context: CommandContext, options: ListOptions<T>):
 		return;
 	}
 	const configured = options.setting ? context.config.string(options.setting) : '';
-	const isDefault = ['', 'table'].includes(format || configured);
-	const text =
-		(isDefault ? plainTable(context.era, options) : undefined) ?? renderList(context.era, options, configured);
-	yield* context.print(text);
+	yield* context.print(renderList(context.era, options, configured));
 }
 
 /** Fills a template once for each row, and once for the head of a table. */
@@ -69,24 +66,6 @@ export function layOut<T>(era: Era, options: ListOptions<T>, isTable: boolean, f
 
 export function cellsOf<T>(columns: readonly Column<T>[], row: T): Map<string, unknown> {
 	return new Map(columns.map((column) => [column.name, column.value(row)]));
-}
-
-/** A field, or one text or another depending on a field. */
-const SIMPLE = /\{\{\.(\w+)\}\}|\{\{if \.(\w+)\}\}([^{}]*)\{\{else\}\}([^{}]*)\{\{ end \}\}/g;
-
-/** The default table of nearly every list: it only names columns, and they hold text. For any other undefined. */
-function plainTable<T>(era: Era, options: ListOptions<T>): string | undefined {
-	const { table } = options;
-	let isPlain = !table.replace(SIMPLE, '').includes('{{');
-	const fill = (cells: ReadonlyMap<string, unknown>): string =>
-		table.replace(SIMPLE, (_, name?: string, condition = '', yes = '', no = '') => {
-			if (name === undefined) return String(cells.get(String(condition)) ? yes : no);
-			const cell = cells.get(name);
-			isPlain &&= typeof cell === 'string';
-			return String(cell);
-		});
-	const text = layOut(era, options, true, { row: fill, head: fill });
-	return isPlain ? text : undefined;
 }
 
 function inSpacedUnits<T>(column: Column<T>): Column<T> {

@@ -1,8 +1,6 @@
 import type { EraId } from '../../era/era.ts';
 import { isIn, rowsOf } from '../../era/rows.ts';
-import { entryOf } from '../../sim/table.ts';
 import { NO_ARGS, type Command } from '../command.ts';
-import { commandNamed } from '../commands/tree.ts';
 import { helpTexts } from './help-texts.ts';
 import * as node from './node.ts';
 import { ls as nodeLs } from './node-ls.ts';
@@ -19,108 +17,110 @@ export interface OldGroup {
 	readonly commands: readonly Command[];
 }
 
-interface GroupRow {
-	readonly short: string;
-	/** The rows of each command for all clients, in the order of the help screen. A command line only reads the one it names. */
-	readonly verbs: Readonly<Record<string, () => readonly Command[]>>;
-}
-
-/** In alphabetical order. Source for networks and volumes: api/client/{network,volume} of each tag. */
-const GROUPS: Readonly<Record<string, GroupRow>> = {
-	network: {
-		short: 'Manage Docker networks',
-		verbs: {
-			connect: () =>
-				asToday('network connect', 'Connects a container to a network', 'Connect a container to a network'),
-			create: () => asToday('network create', 'Create a network'),
-			disconnect: () =>
-				asToday('network disconnect', 'Disconnects container from a network', 'Disconnect a container from a network'),
-			inspect: () =>
-				asToday(
-					'network inspect',
-					'Displays detailed information on one or more networks',
-					'Display detailed information on one or more networks'
-				),
-			ls: () => asToday('network ls', 'List networks'),
-			rm: () => asToday('network rm', 'Remove a network', 'Remove one or more networks')
-		}
-	},
-	node: {
+/** The groups that have rows of their own. Some commands have one for each client. */
+const SWARM_GROUPS: readonly OldGroup[] = [
+	{
+		path: 'node',
 		short: 'Manage Docker Swarm nodes',
-		verbs: {
-			accept: () => [node.accept],
-			demote: () => node.demote,
-			inspect: () => node.inspect,
-			ls: () => nodeLs,
-			promote: () => node.promote,
-			rm: () => node.rm,
-			tasks: () => [node.tasks],
-			ps: () => [node.ps],
-			update: () => [node.update]
-		}
+		commands: [
+			node.accept,
+			node.demote,
+			node.inspect,
+			nodeLs,
+			node.promote,
+			node.rm,
+			node.tasks,
+			node.ps,
+			node.update
+		].flat()
 	},
-	service: {
+	{
+		path: 'service',
 		short: 'Manage Docker services',
-		verbs: {
-			create: () => [service.create],
-			inspect: () => service.inspect,
-			tasks: () => [service.tasks],
-			ps: () => [service.ps],
-			ls: () => serviceLs,
-			rm: () => service.rm,
-			scale: () => service.scale,
-			update: () => [service.update]
-		}
+		commands: [
+			service.create,
+			service.inspect,
+			service.tasks,
+			service.ps,
+			serviceLs,
+			service.rm,
+			service.scale,
+			service.update
+		].flat()
 	},
-	swarm: {
+	{
+		path: 'swarm',
 		short: 'Manage Docker Swarm',
-		verbs: {
-			init: () => [policies.init, swarm.init],
-			join: () => [policies.join, swarm.join],
-			'join-token': () => [swarm.joinToken],
-			update: () => [policies.update, swarm.update],
-			leave: () => [policies.leave, swarm.leave],
-			inspect: () => [policies.inspect]
-		}
-	},
-	volume: {
-		short: 'Manage Docker volumes',
-		verbs: {
-			create: () => asToday('volume create', 'Create a volume'),
-			inspect: () =>
-				asToday(
-					'volume inspect',
-					'Return low-level information on a volume',
-					'Display detailed information on one or more volumes'
-				),
-			ls: () => asToday('volume ls', 'List volumes'),
-			rm: () => asToday('volume rm', 'Remove a volume', 'Remove one or more volumes')
-		}
+		commands: [
+			policies.init,
+			swarm.init,
+			policies.join,
+			swarm.join,
+			swarm.joinToken,
+			policies.update,
+			swarm.update,
+			policies.leave,
+			swarm.leave,
+			policies.inspect
+		]
 	}
-};
+];
 
-/** Today's row with the sentences of rc1 and of 1.12.3. What these commands print has only changed in the width of tables. */
-function asToday(path: string, rc1: string, final = rc1): Command[] {
-	const row = commandNamed(path.split(' '))!;
+/**
+ * Groups that use today's rows, with the sentences of rc1 and of 1.12.3. What these commands print has only changed in the
+ * width of tables. Source: api/client/{network,volume} of each tag.
+ */
+function groupsAsToday(today: readonly Command[]): OldGroup[] {
+	const asToday = (path: string, rc1: string, final = rc1): Command[] => {
+		const row = today.find((command) => command.path === path)!;
+		return [
+			{ ...row, short: rc1, until: '1.12.0-rc1' },
+			{ ...row, short: final, since: '1.12.3' }
+		];
+	};
+	const network = [
+		asToday('network connect', 'Connects a container to a network', 'Connect a container to a network'),
+		asToday('network create', 'Create a network'),
+		asToday('network disconnect', 'Disconnects container from a network', 'Disconnect a container from a network'),
+		asToday(
+			'network inspect',
+			'Displays detailed information on one or more networks',
+			'Display detailed information on one or more networks'
+		),
+		asToday('network ls', 'List networks'),
+		asToday('network rm', 'Remove a network', 'Remove one or more networks')
+	];
+	const volume = [
+		asToday('volume create', 'Create a volume'),
+		asToday(
+			'volume inspect',
+			'Return low-level information on a volume',
+			'Display detailed information on one or more volumes'
+		),
+		asToday('volume ls', 'List volumes'),
+		asToday('volume rm', 'Remove a volume', 'Remove one or more volumes')
+	];
 	return [
-		{ ...row, short: rc1, until: '1.12.0-rc1' },
-		{ ...row, short: final, since: '1.12.3' }
+		{ path: 'network', short: 'Manage Docker networks', commands: network.flat() },
+		{ path: 'volume', short: 'Manage Docker volumes', commands: volume.flat() }
 	];
 }
 
-/** The group with this name. If `verb` is one of its commands, it only has that one. */
-export function groupNamed(path: string, era: EraId, verb = ''): OldGroup | undefined {
-	const group = entryOf(GROUPS, path);
-	if (!group) return undefined;
-	const known = (rows: readonly Command[]): Command[] =>
-		rows.filter((row) => isIn(era, row)).map((row) => inItsWords(row, era));
-	const named = known(entryOf(group.verbs, verb)?.() ?? []);
-	const commands = named.length > 0 ? named : Object.values(group.verbs).flatMap((read) => known(read()));
-	return { path, short: group.short, commands };
+/** `swarm`, `node` or `service`, which don't wait for today's commands to load. */
+export function swarmGroupNamed(path: string, era: EraId): OldGroup | undefined {
+	const group = SWARM_GROUPS.find((row) => row.path === path);
+	return group && knownIn(era, group);
 }
 
-export function allGroups(era: EraId): OldGroup[] {
-	return Object.keys(GROUPS).map((path) => groupNamed(path, era)!);
+/** In alphabetical order. @param today all commands of today's client */
+export function allGroups(era: EraId, today: readonly Command[]): OldGroup[] {
+	return [...groupsAsToday(today), ...SWARM_GROUPS]
+		.map((group) => knownIn(era, group))
+		.sort((a, b) => (a.path < b.path ? -1 : 1));
+}
+
+function knownIn(era: EraId, group: OldGroup): OldGroup {
+	return { ...group, commands: group.commands.filter((row) => isIn(era, row)).map((row) => inItsWords(row, era)) };
 }
 
 /** With its flags and its usage line as they were. A volume's name was a flag only. */

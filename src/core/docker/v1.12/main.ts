@@ -8,24 +8,30 @@ import { openContext, type DockerOptions } from '../connection.ts';
 import { EngineClient } from '../engine-client.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
+import { allCommands } from '../late.ts';
 import { runAs } from '../run.ts';
 import { LOCAL_HOST } from '../values/host.ts';
-import { groupNamed, type OldGroup } from './groups.ts';
+import { allGroups, swarmGroupNamed, type OldGroup } from './groups.ts';
 import { commandHelp, groupHelp, topHelp, usageLine } from './help.ts';
 import { MFLAG_COMMANDS } from './mflag-commands.ts';
 import { TOP_COMMANDS } from './top-commands.ts';
 import { oldTree, topCommand } from './tree.ts';
 
 /** The `docker` program of a machine with one of the clients of 1.12. */
-export function oldDockerProgram(options: DockerOptions): Program {
+export function clientProgram(options: DockerOptions): Required<Program> {
 	return {
 		name: 'docker',
 		run: (sys) => runAs(runMflagClient, options, sys),
 		*complete(_machine, words, word) {
 			const { era, handler } = options;
-			return yield* completeWord(oldTree(era.id), new EngineClient(handler, era, LOCAL_HOST), words, word);
+			const tree = oldTree(era.id, yield* todaysCommands());
+			return yield* completeWord(tree, new EngineClient(handler, era, LOCAL_HOST), words, word);
 		}
 	};
+}
+
+function* todaysCommands(): Process<readonly Command[]> {
+	return (yield* allCommands.load()).COMMAND_TREE.commands;
 }
 
 /**
@@ -51,7 +57,8 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		return 0;
 	}
 	const [name, ...rest] = isHelp ? [...words.slice(1), '--help'] : words;
-	const group = groupNamed(name!, era.id, rest[0]);
+	const group =
+		swarmGroupNamed(name!, era.id) ?? allGroups(era.id, yield* todaysCommands()).find(({ path }) => path === name);
 	let command: Command | undefined;
 	let args = rest;
 	if (group) {
@@ -60,7 +67,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		if (!command) return yield* printGroup(sys, group, rest, era.capabilities.joinTokens ? 125 : 1);
 		args = rest.slice(1);
 	} else {
-		command = topCommand(name!, era.id);
+		command = topCommand(name!, era.id, yield* todaysCommands());
 	}
 	if (!command) {
 		if (top.some((row) => row.name === name)) throw new CliError(`swarmlab does not simulate docker ${name!}`);

@@ -2,7 +2,6 @@ import type { EraId } from '../../era/era.ts';
 import { isIn } from '../../era/rows.ts';
 import type { Command } from '../command.ts';
 import { OUTLINE } from '../commands/outline.ts';
-import { COMMAND_TREE, commandNamed } from '../commands/tree.ts';
 import type { CommandTree } from '../help.ts';
 import { allGroups, inItsWords } from './groups.ts';
 import { info } from './info.ts';
@@ -10,21 +9,21 @@ import { TOP_COMMANDS } from './top-commands.ts';
 import { version } from './version.ts';
 
 /** A command under `docker` itself, which is usually today's row; without `run` when Swarmlab leaves it out. */
-export function topCommand(name: string, era: EraId): Command | undefined {
+export function topCommand(name: string, era: EraId, today: readonly Command[]): Command | undefined {
 	if (name === 'version') return version;
 	if (name === 'info') return inItsWords(info, era);
 	const text = TOP_COMMANDS.find((row) => row.name === name && isIn(era, row))?.text;
 	if (text === undefined) return undefined;
-	const row = commandNamed([name]) ?? COMMAND_TREE.commands.find(({ path }) => path === name);
+	const row = today.find(({ path, also }) => path === name || also?.includes(name));
 	if (!row) return undefined;
 	const { aliases: _aliases, also: _also, long: _long, ...rest } = row;
 	return inItsWords({ ...rest, path: name, short: text }, era);
 }
 
-/** Everything that the client of an era knew. */
-export function oldTree(era: EraId): CommandTree {
-	const groups = allGroups(era);
-	const top = TOP_COMMANDS.flatMap(({ name }) => topCommand(name, era) ?? []);
+/** Everything that the client of an era knew. @param today all commands of today's client */
+export function oldTree(era: EraId, today: readonly Command[]): CommandTree {
+	const groups = allGroups(era, today);
+	const top = TOP_COMMANDS.flatMap(({ name }) => topCommand(name, era, today) ?? []);
 	return {
 		...OUTLINE,
 		groups: groups.map(({ path, short }) => ({ path, short, section: 'management' })),

@@ -7,9 +7,7 @@ import { standIns, WHITEOUT } from '../images/layer.ts';
 import type { StoredImage } from '../images/images.ts';
 
 /** Kinds of a change, as the API numbers them. */
-const CHANGED = 0;
-const ADDED = 1;
-const DELETED = 2;
+const [CHANGED, ADDED, DELETED] = [0, 1, 2] as const;
 
 /** `docker diff`: what a container has done to its files. */
 export function changesOf(record: ContainerRecord): FilesystemChange[] {

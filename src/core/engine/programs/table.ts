@@ -3,7 +3,6 @@ import { haproxy } from './haproxy.ts';
 import { httpd } from './httpd.ts';
 import { HTTPD_INDEX, NGINX_INDEX } from './index-pages.ts';
 import { nginx, nginxEntrypoint } from './nginx.ts';
-import type { ContainerProgram } from './program.ts';
 import { redisCli, redisEntrypoint, redisServer } from './redis/programs.ts';
 import { tuDemo } from './tu-demo.ts';
 import { rpiWhoami, traefikWhoami } from './whoami.ts';
@@ -44,7 +43,7 @@ export const IMAGES: readonly ImageSource[] = [
 		platforms: PLATFORMS,
 		layers: layers([2.6, 6.8, 'COPY file:http in /http']),
 		config: { cmd: ['/http'], env: ['PORT=8000'], exposedPorts: ['8000/tcp'] },
-		programs: onDemand({ http: () => rpiWhoami }),
+		programs: { http: rpiWhoami },
 		userland: 'none'
 	},
 	{
@@ -58,7 +57,7 @@ export const IMAGES: readonly ImageSource[] = [
 			[2.6, 5.9, 'COPY whoami / # buildkit']
 		),
 		config: { entrypoint: ['/whoami'], env: [PATH], exposedPorts: ['80/tcp'] },
-		programs: onDemand({ whoami: () => traefikWhoami }),
+		programs: { whoami: traefikWhoami },
 		userland: 'none'
 	},
 	...nginxImages(),
@@ -144,7 +143,7 @@ export const IMAGES: readonly ImageSource[] = [
 			user: 'haproxy',
 			workingDir: '/var/lib/haproxy'
 		},
-		programs: onDemand({ 'docker-entrypoint.sh': () => redisEntrypoint, haproxy: () => haproxy }),
+		programs: { 'docker-entrypoint.sh': redisEntrypoint, haproxy },
 		userland: 'debian'
 	},
 	...httpdImages(),
@@ -156,16 +155,10 @@ export const IMAGES: readonly ImageSource[] = [
 		platforms: PLATFORMS,
 		layers: layers([18.2, 44.6, 'ADD rootfs.tar / '], [1.6, 3.7, 'COPY dir:app in /app ']),
 		config: { cmd: ['tu-demo'], env: [PATH], exposedPorts: ['80/tcp'] },
-		programs: onDemand({ 'tu-demo': () => tuDemo(version) }),
+		programs: { 'tu-demo': tuDemo(version) },
 		userland: 'busybox'
 	}))
 ];
-
-/** The programs of an image. Each one is only read when it's looked up, because most images are never run. */
-function onDemand(programs: Readonly<Record<string, () => ContainerProgram>>): ImageSource['programs'] {
-	const getters = Object.entries(programs).map(([name, get]) => [name, { get, enumerable: true }] as const);
-	return Object.defineProperties({}, Object.fromEntries(getters));
-}
 
 function nginxImages(): ImageSource[] {
 	const config = (version: string): ImageSource['config'] => ({
@@ -179,7 +172,7 @@ function nginxImages(): ImageSource[] {
 	const common = {
 		name: 'nginx',
 		platforms: PLATFORMS,
-		programs: onDemand({ 'docker-entrypoint.sh': () => nginxEntrypoint, nginx: () => nginx }),
+		programs: { 'docker-entrypoint.sh': nginxEntrypoint, nginx },
 		accounts: ['nginx:101'],
 		also: ['curl'],
 		files: { '/usr/share/nginx/html/index.html': NGINX_INDEX }
@@ -260,7 +253,7 @@ function httpdImages(): ImageSource[] {
 			workingDir: '/usr/local/apache2',
 			stopSignal: 'SIGWINCH'
 		},
-		programs: onDemand({ 'httpd-foreground': () => httpd, httpd: () => httpd }),
+		programs: { 'httpd-foreground': httpd, httpd },
 		userland,
 		files: { '/usr/local/apache2/htdocs/index.html': HTTPD_INDEX }
 	});

@@ -3,8 +3,9 @@ import type { EraId } from '../../era/era.ts';
 import type { Credentials } from './credentials.ts';
 import { sourceKey } from '../images/layer.ts';
 import { IMAGES } from '../programs/table.ts';
-import { findPublicImage } from '../public-images/catalog.ts';
+import type { findPublicImage } from '../public-images/catalog.ts';
 import type { ContainerProgram } from '../programs/program.ts';
+import { Late } from '../../sim/late.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { mayBePublic } from '../../sim/uplink.ts';
 import { canonicalName, parseReference, stableHex, type ImageReference } from '../images/reference.ts';
@@ -50,6 +51,9 @@ export interface PrivateRegistry {
 	/** It speaks no TLS, or has a certificate that no machine trusts from the beginning. */
 	tls?: 'none' | 'unknown';
 }
+
+/** The public images beyond those that every world has: public-images/catalog.ts. */
+export const publicImages = new Late<{ findPublicImage: typeof findPublicImage }>('public images');
 
 /** What every world has. */
 const ACCOUNTS = { learner: 'swarmlab' };
@@ -231,8 +235,9 @@ export class Registry {
 		const isAsked = 'missing' in found && (found.missing === 'repository' || found.missing === 'tag');
 		const name = canonicalName(reference);
 		if (!isAsked || !this.hasPublicImages || !this.isPublic(reference.domain) || this.isOwn(name)) return found;
+		const catalog = yield* publicImages.load();
 		const known = [...this.sources.values()].filter((source) => nameOf(source) === name);
-		const source = findPublicImage(reference, known, this.nowMs);
+		const source = catalog.findPublicImage(reference, known, this.nowMs);
 		if (typeof source === 'string') return { missing: source };
 		this.put(source);
 		const manifest = this.manifests.get(`${name}:${reference.tag || source.tags[0]}`)!;

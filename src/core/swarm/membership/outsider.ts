@@ -1,8 +1,12 @@
+import { Late } from '../../sim/late.ts';
 import type { Process } from '../../sim/process.ts';
 import type { AttachmentApi, ControlApi, InitRequest, JoinRequest, Swarm, SwarmInfo } from '../swarm.ts';
-import { createSwarm } from './membership.ts';
+import type { createSwarm } from './membership.ts';
 import type { SwarmOptions } from './options.ts';
 import { NO_SWARM, notAvailable } from './texts.ts';
+
+/** Managers, agents and Raft: membership.ts. */
+export const swarmMode = new Late<{ createSwarm: typeof createSwarm }>('swarm mode');
 
 /** Swarm mode of a daemon whose machine may be in no swarm. It only creates a `Membership` when it needs one. */
 export class Outsider implements Swarm {
@@ -73,6 +77,6 @@ export class Outsider implements Swarm {
 	}
 
 	private member(): Swarm {
-		return (this.membership ??= createSwarm(this.options, this.hasTold));
+		return (this.membership ??= swarmMode.loaded.createSwarm(this.options, this.hasTold));
 	}
 }

@@ -1,6 +1,6 @@
 import { DEFAULT_NETWORK, numberedMachines } from '../../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../core/world/recording.ts';
-import { World } from '../../../core/world/world.ts';
+import { World } from '../../../core/world/whole-world.ts';
 import { UNLOCK_KEY, WORKER_TOKEN } from './commands.ts';
 import type { Invariant, Problem } from './invariants.ts';
 import type { Plan } from './plan.ts';

@@ -1,7 +1,7 @@
 import { overhear } from '../../../core/api/overhear.ts';
 import { isNoise, type TracedEvent } from '../../../core/sim/trace.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { World } from '../../../core/world/world.ts';
+import { World } from '../../../core/world/whole-world.ts';
 import { thrown } from '../findings.ts';
 import { AgreedStore } from './agreed-store.ts';
 import { listenToAnswers } from './api-answers.ts';

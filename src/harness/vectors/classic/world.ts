@@ -1,7 +1,7 @@
 import type { Dialect } from '../../../core/classic/dialect.ts';
 import { classicShape, type ClusterShape } from '../../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../core/world/recording.ts';
-import { World, type RunResult } from '../../../core/world/world.ts';
+import { World, type RunResult } from '../../../core/world/whole-world.ts';
 
 /** The output of a command that's still running. */
 const PATIENCE_MS = 180_000;

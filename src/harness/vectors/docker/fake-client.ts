@@ -1,5 +1,6 @@
+import '../../../core/world/whole-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../../core/api/wire/http.ts';
-import { dockerProgram } from '../../../core/docker/main.ts';
+import { dockerProgram } from '../../../core/docker/late.ts';
 import type { Era } from '../../../core/era/era.ts';
 import { v28_2 } from '../../../core/era/v28.2.ts';
 import { Files } from '../../../core/sim/files.ts';

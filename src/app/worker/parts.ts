@@ -1,0 +1,54 @@
+import { classicSoftware } from '../../core/classic/late.ts';
+import { allCommands, dockerClient, oldClient } from '../../core/docker/late.ts';
+import { daemonApi } from '../../core/engine/daemon/late.ts';
+import { publicImages } from '../../core/engine/registry/registry.ts';
+import { eraOf } from '../../core/era/eras.ts';
+import { shellParser } from '../../core/shell/parse.ts';
+import { allPrograms } from '../../core/shell/programs/table.ts';
+import type { Late } from '../../core/sim/late.ts';
+import { swarmMode } from '../../core/swarm/membership/outsider.ts';
+import type { Recording } from '../../core/world/recording.ts';
+import { retried } from '../retried.ts';
+
+type Loader = [Late, () => Promise<unknown>];
+
+const loader = <Part extends object>(part: Late<Part>, load: () => Promise<Part>): Loader => [
+	part,
+	async () => part.provide(await load())
+];
+
+export const FIRST_COMMAND: readonly Late[] = [shellParser, dockerClient, daemonApi, swarmMode];
+
+/** The late parts of the simulation (core/sim/late.ts). Each `import()` is a file of the built page. */
+const LOADERS = new Map([
+	...FIRST_COMMAND.map((part): Loader => [part, () => import('../../core/world/first-command.ts')]),
+	loader(allCommands, () => import('../../core/docker/commands/tree.ts')),
+	loader(allPrograms, () => import('../../core/shell/programs/all-programs.ts')),
+	loader(publicImages, () => import('../../core/engine/public-images/catalog.ts')),
+	loader(oldClient, () => import('../../core/docker/v1.12/main.ts')),
+	loader(classicSoftware, () => import('../../core/classic/software.ts'))
+]);
+
+/** When the world of this recording needs which parts: before it's made, for its first command, and perhaps later. */
+export function partsOf({
+	era,
+	client = era,
+	cluster
+}: Recording): Record<'start' | 'first' | 'rest', readonly Late[]> {
+	const hasClassic = cluster.classic !== undefined || cluster.machines.some(({ services = [] }) => services.length > 0);
+	return {
+		start: [...(hasClassic ? [classicSoftware] : []), ...(cluster.formed ? FIRST_COMMAND : [])],
+		first: [...FIRST_COMMAND, ...(eraOf(client).commandLine === 'mflag' ? [oldClient] : [])],
+		rest: [allCommands, allPrograms, publicImages]
+	};
+}
+
+export async function loadPart(part: Late): Promise<void> {
+	if (!part.isThere) await retried(LOADERS.get(part)!);
+}
+
+export async function loadParts(parts: readonly Late[]): Promise<void> {
+	await Promise.all(parts.map(loadPart));
+}
+
+export const loadAllParts = (): Promise<void> => loadParts([...LOADERS.keys()]);

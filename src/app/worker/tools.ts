@@ -1,0 +1,28 @@
+import { measure } from '../../core/lesson/experiment/measure.ts';
+import { exportSession, type ExportForm } from '../../core/lesson/export/export-session.ts';
+import type { Titles } from '../../core/lesson/export/titles.ts';
+import type { Language } from '../../core/lesson/lesson-types.ts';
+import { recordedLesson } from '../../core/lesson/record.ts';
+import type { Recording } from '../../core/world/recording.ts';
+import { World } from '../../core/world/world.ts';
+import { loadAllParts } from './parts.ts';
+
+/** What a worker can do without a running world. They make worlds of their own, so the page starts another worker for them. */
+const TOOLS = {
+	/** Measures one world of an experiment. */
+	measure,
+	/** The Markdown of a lesson that a recording could become. */
+	recordedLesson: (recording: Recording, language: Language): string =>
+		recordedLesson(recording, new World(recording), language),
+	/** What a recording becomes in another form: a script, a transcript or an asciicast. */
+	exported: (recording: Recording, form: ExportForm, titles: Titles): string =>
+		exportSession(recording, (beginning) => new World(beginning), form, titles)
+};
+
+export type Tools = typeof TOOLS;
+
+/** Their worlds are lived through at once, so they can't wait for a part. */
+export async function loadTools(): Promise<Tools> {
+	await loadAllParts();
+	return TOOLS;
+}

@@ -1,0 +1,29 @@
+import { Late } from '../sim/late.ts';
+import type { Program } from '../sim/sys.ts';
+import type { DockerOptions } from './connection.ts';
+import type { CommandTree } from './help.ts';
+
+interface Client {
+	clientProgram: (options: DockerOptions) => Required<Program>;
+}
+
+/** The client since 1.13, with its first commands: main.ts. */
+export const dockerClient = new Late<Client>('the docker client');
+/** The clients of 1.12: v1.12/main.ts. */
+export const oldClient = new Late<Client>('the docker client of 1.12');
+/** All commands: commands/tree.ts. */
+export const allCommands = new Late<{ COMMAND_TREE: CommandTree }>("docker's commands");
+
+/** The `docker` program of one machine. */
+export function dockerProgram(options: DockerOptions): Program {
+	const client = options.era.commandLine === 'mflag' ? oldClient : dockerClient;
+	return {
+		name: 'docker',
+		*run(sys) {
+			return yield* (yield* client.load()).clientProgram(options).run(sys);
+		},
+		*complete(machine, words, word) {
+			return yield* (yield* client.load()).clientProgram(options).complete(machine, words, word);
+		}
+	};
+}

@@ -1,0 +1,90 @@
+// The page loads parts of the simulation when they're needed. A run mustn't show that they came late.
+import { expect, test, vi } from 'vitest';
+import { partsOf } from '../../../src/app/worker/parts.ts';
+import type { EraId } from '../../../src/core/era/era.ts';
+import { Late } from '../../../src/core/sim/late.ts';
+import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
+import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
+import { World } from '../../../src/core/world/whole-world.ts';
+
+const startOf = (era: EraId): Recording => ({
+	version: RECORDING_VERSION,
+	seed: 5,
+	era,
+	cluster: { machines: numberedMachines(1, 1), formed: false, network: DEFAULT_NETWORK },
+	lesson: '',
+	inputs: [],
+	end: 0
+});
+
+/**
+ * Types lines into a world whose parts only come when it waits for them, and replays its recording with all of them there.
+ * @param meanwhile typed on the other machine whenever the world stands still
+ * @returns names of the parts in the order they were awaited
+ */
+function live(start: Recording, lines: readonly string[], meanwhile = ''): string[] {
+	const { first, rest } = partsOf(start);
+	const missing = new Set([...first, ...rest]);
+	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
+		return !missing.has(this);
+	});
+	const awaited: string[] = [];
+	const world = new World(start);
+	const { sim } = world;
+	sim.canWait = true;
+	try {
+		for (const line of lines) {
+			world.terminal('mgr1').input(`${line}\r`);
+			for (const end = sim.now + 30_000; !sim.runUntil(end);) {
+				const { now, awaited: part } = sim;
+				if (meanwhile) world.terminal('wrk1').input(meanwhile);
+				expect([sim.runUntil(end), sim.step(), sim.now]).toEqual([false, false, now]);
+				awaited.push(part!.name);
+				missing.delete(part!);
+			}
+		}
+	} finally {
+		isThere.mockRestore();
+	}
+	const replayed = new World(world.recording());
+	replayed.sim.runUntil(sim.now);
+	expect(replayed.sim.trace.hash()).toBe(sim.trace.hash());
+	expect(world.view.commands.length).toBeGreaterThanOrEqual(lines.length);
+	for (const { line, code } of world.view.commands) expect(code, line).toBe(0);
+	return awaited;
+}
+
+test.each(['28.2', '19.03', '1.12.3'] as const)(
+	'the first commands with Docker %s wait for none of the rest',
+	(era) => {
+		const start = startOf(era);
+		const awaited = live(start, ['docker swarm init', 'docker node ls', 'docker service ls']);
+		expect(awaited.length).toBeGreaterThan(0);
+		expect(partsOf(start).first.map(({ name }) => name)).toEqual(expect.arrayContaining(awaited));
+	}
+);
+
+test.each(['28.2', '1.12.3'] as const)(
+	'a world with Docker %s is the same if it has to wait while somebody types',
+	(era) => {
+		const start = startOf(era);
+		const lines = [
+			'docker swarm init',
+			"docker node ls | awk '{print $2}' | sort",
+			'docker service create --name db -e POSTGRES_PASSWORD=x postgres:16',
+			'docker network create -d overlay back',
+			'docker ps'
+		];
+		expect(live(start, lines, 'cd\r')).toEqual(expect.arrayContaining(partsOf(start).rest.map(({ name }) => name)));
+	}
+);
+
+test('a world whose driver loads nothing says which part is missing, instead of standing still', () => {
+	const { sim } = new World(startOf('28.2'));
+	const needs = function* () {
+		yield* new Late('a table').load();
+		return 0;
+	};
+	sim.root.spawn(needs(), { name: 'needs' });
+	expect(() => sim.runUntil(10)).toThrow('a table');
+});
