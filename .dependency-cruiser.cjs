@@ -15,22 +15,79 @@ const CORE = {
 	view: [],
 	lesson: ['sim', 'world', 'api', 'view', 'era']
 };
+// These know which languages there are. The views also know what a language has to say, but no text.
+const SPEAKING = {
+	lesson: ['^src/languages/table\\.ts$'],
+	view: ['^src/languages/table\\.ts$', '^src/languages/en/cluster\\.ts$']
+};
 const layerRules = Object.entries(CORE).map(([room, allowed]) => ({
 	name: `core/${room} imports only ${['trace-events', ...allowed].join(', ')}`,
 	severity: 'error',
 	from: { path: `^src/core/${room}/` },
-	to: { path: '^src/', pathNot: [`^src/core/(${[room, ...allowed].join('|')})/`, '^src/core/trace-events\\.ts$'] }
+	to: {
+		path: '^src/',
+		pathNot: [`^src/core/(${[room, ...allowed].join('|')})/`, '^src/core/trace-events\\.ts$', ...(SPEAKING[room] ?? [])]
+	}
+}));
+
+// The floors of src/app, from the ground up (src/app/README.md). A folder only imports from floors below its own.
+const APP = [
+	['icons', 'loading', 'browser', 'routing', 'storage', 'styles'],
+	['widgets', 'worker', 'progress', 'screens'],
+	['source', 'course', 'settings'],
+	['session', 'elsewhere'],
+	['saving', 'links', 'playing'],
+	['state'],
+	['diagrams', 'web', 'search', 'sandbox', 'api', 'explanation', 'faults'],
+	['time', 'terminal', 'lesson'],
+	['class', 'cluster-views', 'offline'],
+	['share', 'contents'],
+	['page'],
+	['embed', 'connect', 'gallery']
+];
+const floorRules = APP.flatMap((rooms, floor) =>
+	rooms.map((room) => ({
+		name: `app/${room} imports only from the floors below it`,
+		severity: 'error',
+		from: { path: `^src/app/${room}/` },
+		to: { path: '^src/app/', pathNot: `^src/app/(${[room, ...APP.slice(0, floor).flat()].join('|')})/` }
+	}))
+);
+
+// What the other folders of src may import, besides themselves.
+const TOP = {
+	core: ['languages'],
+	languages: ['core'],
+	app: ['core', 'languages'],
+	site: ['core', 'languages', 'app'],
+	build: ['core', 'languages', 'app', 'site'],
+	cli: ['core', 'languages', 'app', 'site', 'harness']
+};
+const topRules = Object.entries(TOP).map(([folder, allowed]) => ({
+	name: `${folder} imports only ${allowed.join(', ')}`,
+	severity: 'error',
+	// In a clone, `lesson preview` is Vite with the build's plugins.
+	from: { path: `^src/${folder}/`, pathNot: 'preview-sources\\.ts$' },
+	to: { path: '^src/', pathNot: `^src/(${[folder, ...allowed].join('|')})/` }
 }));
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
 	forbidden: [
 		...layerRules,
+		...floorRules,
+		...topRules,
+		{
+			name: 'everything in app but main.ts is on a floor',
+			severity: 'error',
+			from: {},
+			to: { path: '^src/app/', pathNot: ['^src/app/main\\.ts$', `^src/app/(${APP.flat().join('|')})/`] }
+		},
 		// Inside one room functions may call one another in a circle (an interpreter does); rooms may not.
 		{
 			name: 'no circles between rooms',
 			severity: 'error',
-			from: { path: '^src/(core/[^/]+|[^/]+)/' },
+			from: { path: '^src/(core/[^/]+|app/[^/]+|[^/]+)/' },
 			to: { circular: true, via: { pathNot: '^src/$1/' }, viaOnly: { dependencyTypesNot: ['type-only'] } }
 		},
 		{
@@ -43,31 +100,19 @@ module.exports = {
 			name: 'diagrams draw view models',
 			severity: 'error',
 			from: { path: '^src/app/diagrams/' },
-			to: { path: '^src/core/', pathNot: ['^src/core/view/', '^src/core/trace-events\\.ts$'] }
-		},
-		{
-			name: 'core knows no app',
-			severity: 'error',
-			from: { path: '^src/core/' },
-			to: { path: '^src/(app|nodejs|harness)/' }
+			to: { path: '^src/core/', pathNot: ['^src/core/view/', '^src/core/(trace-events|lesson/lesson-types)\\.ts$'] }
 		},
 		{ name: 'core is plain', severity: 'error', from: { path: '^src/core/' }, to: { dependencyTypes: ['core'] } },
 		{
-			name: 'app knows no node',
-			severity: 'error',
-			from: { path: '^src/app/' },
-			to: { path: '^src/(nodejs|harness)/' }
-		},
-		{
 			name: 'what users run knows no harness',
 			severity: 'error',
-			from: { path: '^src/nodejs/', pathNot: '^src/nodejs/main\\.ts$' },
+			from: { path: '^src/cli/', pathNot: '^src/cli/main\\.ts$' },
 			to: { path: '^src/harness/' }
 		},
 		{
 			name: 'the command line loads the harness on demand',
 			severity: 'error',
-			from: { path: '^src/nodejs/main\\.ts$' },
+			from: { path: '^src/cli/main\\.ts$' },
 			to: { path: '^src/harness/', dynamic: false }
 		}
 	],

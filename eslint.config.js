@@ -89,6 +89,21 @@ export default tseslint.config(
 		settings: { lintAllEsApis: true },
 		rules: { 'compat/compat': 'error' }
 	},
+	{
+		// main.ts chooses which page to start, and the worker has late parts of its own (core/sim/late.ts).
+		files: ['src/app/**/*.{ts,svelte}'],
+		ignores: ['src/app/main.ts', 'src/app/worker/**'],
+		rules: {
+			'no-restricted-syntax': [
+				'error',
+				{
+					selector:
+						'ImportExpression:not(NewExpression[callee.name="Late"] *, CallExpression[callee.name="unprinted"] *)',
+					message: 'Load it as a Late (app/loading/late.svelte.ts), which tries again and says if it fails.'
+				}
+			]
+		}
+	},
 	{ files: ['**/*.mjs', '**/*.js'], extends: [tseslint.configs.disableTypeChecked] },
 	{
 		files: ['src/core/**/*.ts'],

@@ -2,14 +2,15 @@ import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import supportedBrowsers from 'browserslist-to-esbuild';
 import { defineConfig } from 'vitest/config';
-import { compressedCopies } from './src/nodejs/compressed-copies.ts';
-import { earlyScript } from './src/nodejs/early-script.ts';
-import { earlyWorker } from './src/nodejs/early-worker.ts';
-import { embedPages } from './src/nodejs/embed-pages.ts';
-import { lessonPages } from './src/nodejs/lesson-pages.ts';
-import { lessons } from './src/nodejs/lessons/plugin.ts';
-import { sandboxFiles } from './src/nodejs/sandbox-files.ts';
-import { serviceWorker } from './src/nodejs/service-worker.ts';
+import { compressedCopies } from './src/build/compressed-copies.ts';
+import { earlyScript } from './src/build/early-script.ts';
+import { earlyWorker } from './src/build/early-worker.ts';
+import { embedPages } from './src/build/embed-pages.ts';
+import { lessonPages } from './src/build/lesson-pages.ts';
+import { lessons } from './src/build/lessons.ts';
+import { sandboxFiles } from './src/build/sandbox-files.ts';
+import { serviceWorker } from './src/build/service-worker.ts';
+import { startTexts } from './src/build/start-texts.ts';
 import { LongestFirst } from './test/longest-first.ts';
 
 /** Files of a bundle. Each has the modules that match and all that they import, except for what a file before it has. */
@@ -17,19 +18,30 @@ const chunks = (files: Readonly<Record<string, RegExp>>) => ({
 	groups: Object.entries(files).map(([name, test]) => ({ name, test }))
 });
 
+/** All languages have files with the same names, so those begin with the language: texts-zh-CN-page. */
+function languageOf(module: string | null): string {
+	const [, tag] = /\/languages\/([^/]+)\/[^/]+$/.exec(module ?? '') ?? [];
+	return tag === undefined ? '' : `texts-${tag}-`;
+}
+
+/** These are left to `npm run test:full`: they take long or need other programs, or they read ../shared. */
+const LONG = 'test/**/*.long.test.ts';
+const SHARED = 'test/**/*.shared.test.ts';
+
 export default defineConfig({
 	root: 'src',
 	base: './',
 	publicDir: '../public',
 	plugins: [
 		lessons('lessons'),
+		startTexts('src/languages'),
 		earlyWorker(),
 		serviceWorker('src'),
 		svelte({ configFile: false }),
 		earlyScript('src'),
 		sandboxFiles(),
-		lessonPages('lessons', 'src/app/styles/first-step.css'),
-		embedPages('lessons', process.env['SWARMLAB_URL']),
+		embedPages(),
+		lessonPages('lessons', process.env['SWARMLAB_URL']),
 		process.env['SWARMLAB_COMPRESS'] === '1' && compressedCopies()
 	],
 	worker: {
@@ -50,10 +62,11 @@ export default defineConfig({
 		modulePreload: { polyfill: false },
 		rolldownOptions: {
 			output: {
+				chunkFileNames: ({ facadeModuleId }) => `assets/${languageOf(facadeModuleId)}[name]-[hash].js`,
 				codeSplitting: chunks({
-					spare: /worker\/spare\.ts/,
+					spare: /source\/spare\.ts/,
 					index: /app\/main\.ts|copy-text\.ts/,
-					bench: /bench\/bench\.ts/
+					'cluster-views': /cluster-views\/cluster-views\.ts/
 				})
 			}
 		}
@@ -71,9 +84,9 @@ export default defineConfig({
 		sequence: { sequencer: LongestFirst },
 
 		// For programs that were written for the package.
-		alias: { swarmlab: resolve('src/nodejs/create-world.ts') },
+		alias: { swarmlab: resolve('src/cli/create-world.ts') },
 		globalSetup: 'test/api-answers/global.ts',
-		setupFiles: 'test/api-answers/setup.ts',
+		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
 		projects: [
 			// Nothing in the core keeps anything between two worlds: its modules are read once in each process.
 			{
@@ -81,13 +94,20 @@ export default defineConfig({
 				test: {
 					name: 'core',
 					include: ['test/core/**/*.test.ts'],
+					exclude: [LONG, SHARED],
 					isolate: false
 				}
 			},
 			{
 				extends: true,
-				test: { name: 'edges', include: ['test/**/*.test.ts'], exclude: ['test/core/**', 'test/browser/**'] }
-			}
+				test: {
+					name: 'edges',
+					include: ['test/**/*.test.ts'],
+					exclude: ['test/core/**', 'test/browser/**', LONG, SHARED]
+				}
+			},
+			{ extends: true, test: { name: 'long', include: [LONG] } },
+			{ extends: true, test: { name: 'shared', include: [SHARED] } }
 		]
 	}
 });

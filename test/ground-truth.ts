@@ -1,10 +1,14 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { expect } from 'vitest';
 
-/** Folder of the reference material beside the project. Tests that need it fail where it is absent. */
+const SHARED = resolve(import.meta.dirname, '../../shared');
+
+/** A path in the reference material next to the project, which has other projects' test data. */
 export function sharedPath(...parts: string[]): string {
-	const root = resolve(import.meta.dirname, '../../shared');
-	if (!existsSync(root))
-		throw new Error('The folder ../shared with the reference material is missing beside the project.');
-	return resolve(root, ...parts);
+	const file = expect.getState().testPath ?? '';
+	if (!file.endsWith('.shared.test.ts'))
+		throw new Error(`${file} reads ../shared, which most clones don't have. Let its name end in .shared.test.ts.`);
+	if (!existsSync(SHARED)) throw new Error('This test needs the folder ../shared next to the project.');
+	return resolve(SHARED, ...parts);
 }

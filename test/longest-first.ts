@@ -2,12 +2,12 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** What takes longest begins first, so that the processors end together. Seconds, measured alone. */
 const SECONDS: Readonly<Record<string, number>> = {
-	'test/lessons/lessons.test.ts': 150,
-	'test/nodejs/conformance.test.ts': 130,
-	'test/nodejs/serve.test.ts': 23,
-	'test/app/worker/jump.test.ts': 17,
-	'test/replay/replay.test.ts': 16,
-	'test/nodejs/random-clusters.test.ts': 40
+	'test/lessons/seeds.long.test.ts': 150,
+	'test/harness/conformance.long.test.ts': 130,
+	'test/lessons/lessons.test.ts': 70,
+	'test/lessons/goals.long.test.ts': 40,
+	'test/harness/random-clusters.shared.test.ts': 40,
+	'test/core/raft/invariants.test.ts': 15
 };
 
 export class LongestFirst extends BaseSequencer {

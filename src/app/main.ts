@@ -1,15 +1,16 @@
 import { mount } from 'svelte';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
-import App from './App.svelte';
-import { keepFocus } from './keep-focus.ts';
+import App from './page/App.svelte';
+import { keepFocus } from './browser/keep-focus.ts';
 import { keepSiteLater } from './offline/later.ts';
-import { whenMissing } from './retried.ts';
-import { exposePageApi } from './page-api.ts';
-import { replaceOutline } from './outline.ts';
-import { SANDBOX_START, TERMINAL } from './parts.ts';
-import { parseRoute } from './route.ts';
-import { AppState } from './state.svelte.ts';
-import { terminalFont } from './terminal/font.ts';
+import { whenMissing } from './loading/retried.ts';
+import { exposePageApi } from './api/page-api.ts';
+import { replaceOutline } from './page/outline.ts';
+import { SANDBOX_START, VIEWS } from './page/parts.ts';
+import { TERMINAL } from './screens/parts.ts';
+import { parseRoute } from './routing/route.ts';
+import { AppState } from './state/app-state.svelte.ts';
+import { terminalFont } from './screens/font.ts';
 
 const isEmbedded = document.documentElement.hasAttribute('data-embed');
 // In a learning platform, that knows the learner, and is told how far they get.
@@ -47,16 +48,20 @@ function beginSoon(): void {
 
 function begin(): AppState {
 	Reflect.deleteProperty(window, 'swarmlab');
-	const app = new AppState();
+	const app = new AppState(VIEWS);
 	const begun = app.begin(() => {
 		const place = document.getElementById('app')!;
 		replaceOutline(place, app, () => mount(App, { target: place, props: { app } }));
 	});
 	begun.catch((error: unknown) => {
-		app.note ??= { tone: 'bad', title: app.t.notStarted.title, text: app.t.notStarted.text(String(error)) };
+		app.notices.note ??= {
+			tone: 'bad',
+			title: app.settings.t.notStarted.title,
+			text: app.settings.t.notStarted.text(String(error))
+		};
 		throw error;
 	});
-	whenMissing(() => (app.note = { tone: 'bad', ...app.t.fileMissing }));
+	whenMissing(() => (app.notices.note = { tone: 'bad', ...app.settings.t.fileMissing }));
 	keepFocus();
 	exposePageApi(app, begun);
 	begun.then(
@@ -64,9 +69,13 @@ function begin(): AppState {
 		() => {}
 	);
 
-	// What an author saves is shown without a new page (nodejs/lessons/plugin.ts; not in the built page).
-	import.meta.hot?.on('swarmlab:lesson', (lesson: Lesson) => void app.takeEdited(lesson));
-	// The same in the installed package (nodejs/lessons/preview-built.ts).
-	addEventListener('swarmlab:lesson', (event) => void app.takeEdited((event as CustomEvent<Lesson>).detail));
+	const takeEdited = (lesson: Lesson): void => {
+		app.course.takeEdited(lesson);
+		void app.walk.takeEdited(lesson);
+	};
+	// What an author saves is shown without a new page (build/lessons.ts; not in the built page).
+	import.meta.hot?.on('swarmlab:lesson', (lesson: Lesson) => takeEdited(lesson));
+	// The same in the installed package (cli/lessons/preview-built.ts).
+	addEventListener('swarmlab:lesson', (event) => takeEdited((event as CustomEvent<Lesson>).detail));
 	return app;
 }

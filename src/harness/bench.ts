@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
-import { parseOptions, UsageError, type OptionRow } from '../nodejs/arguments.ts';
+import { parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
 import { answersTable, answerTimes } from './bench/answers.ts';
 import type * as InNode from './bench/in-node.ts';
 import type { ScaleCost } from './bench/scale.ts';
@@ -13,7 +13,7 @@ import { clockError, firstPrompt, interrupts, keyToGlyph, replacing } from './be
 import { loadTable, pageLoads } from './bench/loads.ts';
 import { otherVersion } from './bench/other-version.ts';
 import { fileSizes, type FileSize } from './bench/sizes.ts';
-import { findLessons, readLesson } from '../nodejs/lessons/load.ts';
+import { findLessons, readLesson } from '../site/find-lessons.ts';
 import { launchChromium, serveStatic } from './static-site.ts';
 
 /**

@@ -3,13 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { ERAS } from '../core/era/eras.ts';
-import { eraNamed, parseOptions, UsageError, type OptionRow } from '../nodejs/arguments.ts';
+import { eraNamed, parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
 import { describeDifference } from './conformance/describe.ts';
 import { printRecorded, type RecordedCommand } from './conformance/recorded-command.ts';
 import { runScript, type ScriptResult } from './conformance/run-script.ts';
 import { dockerClientVersion } from './install/docker-client.ts';
-import { readInput } from '../nodejs/read-input.ts';
-import { parseScript } from '../nodejs/script.ts';
+import { readInput } from '../cli/read-input.ts';
+import { parseScript } from '../cli/script.ts';
 
 export const CONFORMANCE_OPTIONS: readonly OptionRow[] = [
 	{

@@ -1,4 +1,4 @@
-import { parseOptions, UsageError, type OptionRow, type Options } from '../nodejs/arguments.ts';
+import { parseOptions, UsageError, type OptionRow, type Options } from '../cli/arguments.ts';
 import { fuzzCluster } from './fuzz/cluster/fuzz-cluster.ts';
 import { CommandGame } from './fuzz/command-game.ts';
 import { playGame, type Game } from './fuzz/play.ts';

@@ -4,7 +4,7 @@ import { ROUTES } from '../core/api/all-routes.ts';
 import type { Route } from '../core/api/route.ts';
 import { COMMAND_TREE } from '../core/docker/commands/tree.ts';
 import { descriptionFile, readDescription, type Description } from './api-description/description.ts';
-import { parseOptions, type OptionRow } from '../nodejs/arguments.ts';
+import { parseOptions, type OptionRow } from '../cli/arguments.ts';
 
 export const LEFT_OUT_OPTIONS: readonly OptionRow[] = [
 	{ name: 'dir', value: 'DIR', text: 'folder for left-out.md and api-routes.md (default docs)' },

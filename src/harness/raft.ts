@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { parseOptions, UsageError, type OptionRow } from '../nodejs/arguments.ts';
+import { parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
 import { renderResults, runDirectory } from './raft-scripts/run-directory.ts';
 
 export const RAFT_OPTIONS: readonly OptionRow[] = [{ name: 'json', text: 'print the results as JSON' }];

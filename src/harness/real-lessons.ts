@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { InputError, parseOptions, type OptionRow } from '../nodejs/arguments.ts';
-import type { Comparison } from '../nodejs/real/compare.ts';
+import { parseOptions, type OptionRow } from '../cli/arguments.ts';
+import type { Comparison } from '../cli/real/compare.ts';
+import { InputError } from '../site/input-error.ts';
 import { realLessonsPage } from './real-lessons/page.ts';
 
 export const REAL_LESSONS_OPTIONS: readonly OptionRow[] = [

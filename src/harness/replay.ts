@@ -1,8 +1,9 @@
 import { existsSync, writeFileSync } from 'node:fs';
-import { parseOptions, UsageError, type OptionRow } from '../nodejs/arguments.ts';
+import { parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
 import { compare } from './replay/compare.ts';
 import { play, type Playback, type Scenario } from './replay/play.ts';
 import { reasonFor } from './replay/reasons.ts';
+import { RECORDINGS } from './replay/recording-files.ts';
 import { compareSequences, provenByOthers, recordedCases, sequenceTable } from './replay/sequences.ts';
 import { scenariosIn } from './replay/scenarios.ts';
 import { measureAll, timingTable } from './replay/timings.ts';
@@ -130,7 +131,7 @@ function shown(directory: string, only: string, number: number): string {
 /** `swarmlab replay [DIR]` @returns 0 if at least 97% of all lines are the same and every scenario was complete */
 export function replay(argv: readonly string[]): number {
 	const options = parseOptions(argv, REPLAY_OPTIONS);
-	const directory = options.words[0] ?? '../shared/reference/recordings';
+	const directory = options.words[0] ?? RECORDINGS;
 	if (!existsSync(directory)) throw new UsageError(`can't find the recordings: there's no folder ${directory}`);
 	const only = options.text('only', '');
 	if (options.has('seeds')) {

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { aptInstall } from './install/apt-install.ts';
-import { parseOptions, UsageError, type OptionRow } from '../nodejs/arguments.ts';
+import { parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
 // For the type of window.swarmlab.
-import type {} from '../app/window-swarmlab.ts';
+import type {} from '../app/api/window-swarmlab.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
 
 /**

@@ -1,7 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
+import { descriptionFile } from '../../src/harness/api-description/description.ts';
 import { describedVersion, judgeOf } from '../../src/harness/api-description/judges.ts';
 import type { Answer } from '../../src/harness/api-description/judge.ts';
 
@@ -47,6 +48,10 @@ function judgeAll(dir: string): void {
 		}
 	}
 	if (seen === 0) return;
+	if (!existsSync(descriptionFile('1.50'))) {
+		console.log(`answers of engines: ${seen} given, not held against Docker's description, which is in ../shared`);
+		return;
+	}
 	let held = 0;
 	const operations = new Set<string>();
 	const wrong = new Map<string, string>();

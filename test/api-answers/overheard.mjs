@@ -4,7 +4,7 @@ import { register } from 'tsx/esm/api';
 
 register();
 const { overhear } = await import('../../src/core/api/overhear.ts');
-const { main } = await import('../../src/nodejs/main.ts');
+const { main } = await import('../../src/cli/main.ts');
 const { Listening } = await import('./listening.ts');
 
 const words = process.argv.slice(2);

@@ -10,7 +10,7 @@ it('is the only script that the policy allows inside the page', () => {
 	const policy = /content="(default-src[^"]+)"/.exec(page)![1]!;
 	const hash = createHash('sha256').update(script).digest('base64');
 	expect(policy).toContain(`script-src 'self' 'sha256-${hash}';`);
-	expect(page.match(/<script(?! type="module")/g)).toHaveLength(1);
+	expect(page.match(/<script(?! type="(module|application\/json)")/g)).toHaveLength(1);
 });
 
 it('can be read by old browsers', () => {

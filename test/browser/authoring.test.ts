@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { lineOf } from '../../src/core/lesson/lesson-types.ts';
-import { en } from '../../src/app/i18n/en.ts';
-import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';
-import { testLesson } from '../../src/nodejs/lessons/test.ts';
+import { page as en } from '../../src/languages/en/page.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+import { testLesson } from '../../src/cli/lessons/test.ts';
 import { enterTerminal, prompted, shows, startSandbox, textOf, typeLine, useSite } from './site.ts';
 
 /** An author at the page: what was played becomes a lesson, and a lesson that is written on is shown as it is saved. */
@@ -101,7 +101,7 @@ const LESSON = readFileSync('test/browser/preview-lesson.md', 'utf8');
 
 /** Starts `swarmlab lesson preview`; the first line that it prints is the address. */
 async function preview(lesson: string): Promise<string> {
-	server = spawn(process.execPath, ['src/nodejs/swarmlab.mjs', 'lesson', 'preview', lesson, '--port', '5399'], {
+	server = spawn(process.execPath, ['src/cli/swarmlab.mjs', 'lesson', 'preview', lesson, '--port', '5399'], {
 		stdio: ['ignore', 'pipe', 'inherit']
 	});
 	let printed = '';

@@ -1,14 +1,13 @@
 import type { BrowserContextOptions, Locator, Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { BREAKING_WORDS } from '../../src/app/bench/breaking/words.ts';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { startSandbox, useSite } from './site.ts';
 import { dragFinger } from './touch.ts';
 import { waitForAnimations } from './waits.ts';
 
 /** Everything that can be broken by hand, with mouse, keyboard and finger, and repaired again. */
 const site = useSite();
-const t = BREAKING_WORDS.en;
+const t = en.breaking;
 
 async function raft(options: BrowserContextOptions = {}): Promise<Page> {
 	const page = await site.open('#/sandbox', options);

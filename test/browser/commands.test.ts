@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { pauseClock } from './waits.ts';
 import { enterTerminal, isFocused, prompted, screen, shows, typeLine, useSite } from './site.ts';
 

@@ -1,11 +1,11 @@
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { showSwarm } from '../../src/nodejs/connect/command.ts';
-import { hostEndpoint } from '../../src/nodejs/real/endpoint.ts';
-import { Engines } from '../nodejs/real/engines.ts';
+import { showSwarm } from '../../src/cli/connect/command.ts';
+import { hostEndpoint } from '../../src/cli/real/endpoint.ts';
+import { Engines } from '../cli/real/engines.ts';
 import { axe, useSite } from './site.ts';
 
-/** The page of `swarmlab connect`, here in front of simulated engines. test/nodejs/real/connect-page.ts has real ones. */
+/** The page of `swarmlab connect`, here in front of simulated engines. test/cli/real/connect-page.ts has real ones. */
 const site = useSite();
 const engines = new Engines(['mgr1', 'wrk1', 'wrk2'], 5);
 let shown: Awaited<ReturnType<typeof showSwarm>>;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { waitForAnimations } from './waits.ts';
 import { axe, enterTerminal, textOf, typeLine, useSite, shows } from './site.ts';
 

@@ -9,8 +9,8 @@ import { readRecording, type Recording } from '../../src/core/world/recording.ts
 import { World } from '../../src/core/world/whole-world.ts';
 import { commandLine } from '../../src/harness/fuzz/command-lines.ts';
 import { createStage, type StageEra } from '../../src/harness/fuzz/stage.ts';
-import { LessonPlay } from '../../src/nodejs/lessons/play.ts';
-import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';
+import { LessonPlay } from '../../src/cli/lessons/play.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { useSite } from './site.ts';
 
 /**

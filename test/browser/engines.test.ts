@@ -123,7 +123,7 @@ async function takeMainPath(visitor: Visitor): Promise<void> {
 	await visitor.ask(() =>
 		window.swarmlab.run('docker service create -q --name poll -p 8080:80 example/poll:v1', { node: 'mgr1' })
 	);
-	await visitor.click('[role=tab][data-web]');
+	await visitor.click('[role=tab][data-pane=web]');
 	await answers(visitor, countOf, '.web form .button').toBe(1);
 	await visitor.click('.web form .button');
 	const heading = (): string =>

@@ -1,10 +1,10 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { runsOfExperiment, type ExperimentId, type Reading } from '../../src/core/lesson/experiment/experiment.ts';
 import { measure } from '../../src/core/lesson/experiment/measure.ts';
 import { summarise } from '../../src/core/lesson/experiment/summary.ts';
-import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { Learner } from './lessons/learner.ts';
 import { isFocused, tabTo, useSite } from './site.ts';
 

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { timeMachine } from '../../src/app/i18n/en/time-machine.ts';
+import { timeMachine } from '../../src/languages/en/page/time-machine.ts';
 import { screen, startSandbox, useSite } from './site.ts';
 import { centre, dragFinger, PHONE, TABLET } from './touch.ts';
 import { pauseClock, waitVirtual } from './waits.ts';

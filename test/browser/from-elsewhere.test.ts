@@ -2,7 +2,8 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { BrowserContextOptions, Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { WORDS } from '../../src/app/from/words.ts';
+import { elsewhere as en } from '../../src/languages/en/page/elsewhere.ts';
+import { elsewhere as zhCN } from '../../src/languages/zh-CN/page/elsewhere.ts';
 import { useSite } from './site.ts';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
 
@@ -95,11 +96,11 @@ it('asks before it contacts the other site, and the lesson can only be a lesson'
 	const foreign: string[] = [];
 	const page = await visit('/both/en.md', foreign);
 	const dialog = page.getByRole('dialog');
-	expect(await dialog.getByRole('heading').textContent()).toBe(WORDS.en.ask(new URL(origin).host));
+	expect(await dialog.getByRole('heading').textContent()).toBe(en.ask(new URL(origin).host));
 	expect(await dialog.textContent()).toContain(`${origin}/both/en.md`);
 	await site.picture(page, 'from-elsewhere');
 	expect(asked).toEqual([]);
-	await dialog.getByRole('button', { name: WORDS.en.open }).click();
+	await dialog.getByRole('button', { name: en.open }).click();
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toContain('From far away <b onclick');
 	await page.evaluate(() => window.swarmlab.ready);
 	await page.evaluate(() => window.swarmlab.run('docker service create --detach --name far nginx'));
@@ -121,7 +122,7 @@ it('asks before it contacts the other site, and the lesson can only be a lesson'
 
 it("uses the reader's language if it exists", async () => {
 	const page = await visit('/both/en.md', [], { locale: 'zh-CN' });
-	await page.getByRole('button', { name: WORDS['zh-CN'].open }).click();
+	await page.getByRole('button', { name: zhCN.open }).click();
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toContain('来自远方');
 });
 
@@ -129,7 +130,7 @@ it("contacts nobody if the reader doesn't want to, and says why a lesson can't b
 	const before = asked.length;
 	const foreign: string[] = [];
 	const declined = await visit('/both/en.md', foreign);
-	await declined.getByRole('button', { name: WORDS.en.cancel }).click();
+	await declined.getByRole('button', { name: en.cancel }).click();
 	await declined.waitForURL(/#\/$/);
 	expect(foreign).toEqual([]);
 	expect(asked.length).toBe(before);
@@ -138,7 +139,7 @@ it("contacts nobody if the reader doesn't want to, and says why a lesson can't b
 		['/page/en.md', 'en.md:1: a lesson must start with its settings']
 	] as const) {
 		const page = await visit(path);
-		await page.getByRole('button', { name: WORDS.en.open }).click();
+		await page.getByRole('button', { name: en.open }).click();
 		await expect.poll(() => page.locator('.page > .note').textContent()).toContain(reason);
 	}
 });
@@ -146,7 +147,7 @@ it("contacts nobody if the reader doesn't want to, and says why a lesson can't b
 it('shows the pictures next to a lesson, and follows redirects on the same site', async () => {
 	const foreign: string[] = [];
 	const page = await visit('/old/en.md', foreign);
-	await page.getByRole('button', { name: WORDS.en.open }).click();
+	await page.getByRole('button', { name: en.open }).click();
 	const picture = page.locator('#lesson article img');
 	await expect.poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(40);
 	expect(await picture.getAttribute('alt')).toBe('A box');
@@ -165,11 +166,11 @@ it('asks before it contacts another site that a lesson is redirected to, and nam
 		await dialog.getByRole('heading', { name: question, exact: true }).waitFor();
 		await dialog.getByRole('button', { name: button }).click();
 	};
-	await answer(WORDS.en.ask(new URL(origin).host), WORDS.en.open);
-	await dialog.getByRole('heading', { name: WORDS.en.askOnward(new URL(origin).host) }).waitFor();
+	await answer(en.ask(new URL(origin).host), en.open);
+	await dialog.getByRole('heading', { name: en.askOnward(new URL(origin).host) }).waitFor();
 	expect(other.asked).toEqual([]);
-	await answer(WORDS.en.askOnward(new URL(origin).host), WORDS.en.follow);
-	await answer(WORDS.en.ask(host), WORDS.en.open);
+	await answer(en.askOnward(new URL(origin).host), en.follow);
+	await answer(en.ask(host), en.open);
 	await expect.poll(() => page.locator('#lesson article').textContent()).toContain(`This lesson comes from ${host}.`);
 	await expect.poll(() => page.locator('#lesson article img').count()).toBe(1);
 	expect(other.asked).toContain('/drawn/images/box.svg');

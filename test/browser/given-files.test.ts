@@ -1,7 +1,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
-import { givenFiles } from '../../src/app/i18n/en/given-files.ts';
+import { page as en } from '../../src/languages/en/page.ts';
+import { givenFiles } from '../../src/languages/en/page/given-files.ts';
 import { enterTerminal, prompted, startSandbox, typeLine, useSite } from './site.ts';
 
 /** Files that people drop onto a terminal, or choose. */

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
-import { zhCN } from '../../src/app/i18n/zh-CN.ts';
+import { page as en } from '../../src/languages/en/page.ts';
+import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { axe, isFocused, startSandbox, useSite } from './site.ts';
 import { waitForAnimations, waitVirtual } from './waits.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
-import { zhCN } from '../../src/app/i18n/zh-CN.ts';
+import { page as en } from '../../src/languages/en/page.ts';
+import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { useSite } from './site.ts';
 import { waitForPage } from './waits.ts';
 
@@ -13,11 +13,11 @@ it('loads the Chinese texts only when they are chosen, and says so if they canno
 	page.on('request', (request) => requested.push(new URL(request.url()).pathname));
 	await page.reload();
 	await waitForPage(page);
-	const chinese = (): string[] => requested.filter((path) => path.includes('/chinese-'));
+	const chinese = (): string[] => requested.filter((path) => path.includes('/texts-zh-CN-'));
 	expect(requested.length).toBeGreaterThan(3);
 	expect(chinese()).toEqual([]);
 
-	await page.route('**/chinese-*', (route) => route.fulfill({ contentType: 'text/javascript', body: 'throw 1' }));
+	await page.route('**/texts-zh-CN-*', (route) => route.fulfill({ contentType: 'text/javascript', body: 'throw 1' }));
 	await page.click('[role=radio][lang="zh-CN"]');
 	await expect.poll(() => page.locator('.page > .note').textContent()).toContain(en.languageMissing.text);
 	expect(await page.locator('html').getAttribute('lang')).toBe('en');

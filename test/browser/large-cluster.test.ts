@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { axe, inTerminal, startSandbox, tabTo, useSite } from './site.ts';
 
 /** The largest sandbox with 1,000 tasks: it must agree with the terminal, be usable by keyboard, and only draw what changes. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { checksOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { Learner, type DiagramKey } from './lessons/learner.ts';
 import { solve } from './lessons/solve.ts';
 import { axe, screen, tabTo, useSite } from './site.ts';

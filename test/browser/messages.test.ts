@@ -1,12 +1,12 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { MESSAGES_WORDS } from '../../src/core/view/words/messages.ts';
+import { WORDS } from '../../src/core/view/words/words.ts';
 import { useSite } from './site.ts';
 import { pauseClock } from './waits.ts';
 
 /** The Messages diagram: an election and a split network, as arrows, as sentences and as text. */
 const site = useSite();
-const words = MESSAGES_WORDS.en;
+const words = WORDS.en.messages;
 
 const ARROWS = '.focus [data-mark^="message "]';
 const labels = (page: Page): Promise<string[]> =>

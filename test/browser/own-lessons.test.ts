@@ -2,8 +2,8 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
-import { swarmlab } from '../nodejs/swarmlab.ts';
+import { page as en } from '../../src/languages/en/page.ts';
+import { swarmlab } from '../cli/swarmlab.ts';
 import { prompted, useSite } from './site.ts';
 
 /** A site that an author has made of their own lessons, in a folder of a web server. */

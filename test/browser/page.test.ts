@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { build } from 'vite';
 import { afterAll, describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
-import { zhCN } from '../../src/app/i18n/zh-CN.ts';
+import { page as en } from '../../src/languages/en/page.ts';
+import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { axe, isFocused, screen, shows, useSite } from './site.ts';
 import { waitForPanes, waitForAnimations } from './waits.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { Learner } from './lessons/learner.ts';
 import { axe, isFocused, tabTo, useSite } from './site.ts';
 

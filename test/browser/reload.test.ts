@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from './site.ts';
 import { pauseClock, waitForPage, waitVirtual } from './waits.ts';
 
@@ -25,7 +25,7 @@ describe('a sandbox', () => {
 			.poll(() => page.locator('[role=tab][data-machine=mgr3]').getAttribute('aria-label'))
 			.toBe('mgr3, down');
 		await page.evaluate(() => window.swarmlab.speed(20));
-		await page.locator('[data-web]').click();
+		await page.locator('[data-pane=web]').click();
 		await expect
 			.poll(async () => {
 				await page.locator('.web .bar button').last().click();
@@ -45,7 +45,7 @@ describe('a sandbox', () => {
 		await reload(page);
 		expect(await state()).toEqual(before);
 		expect(await page.locator('[role=tab][data-machine=mgr3]').getAttribute('aria-label')).toBe('mgr3, down');
-		await page.locator('[data-web]').click();
+		await page.locator('[data-pane=web]').click();
 		await expect.poll(() => page.locator('.web iframe').count()).toBe(1);
 
 		// Ctrl+W has closed the tab, and somebody opens the page again.

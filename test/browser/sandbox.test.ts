@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from './site.ts';
 
 /** The sandbox with three managers and two workers: what breaks, what goes on, and what the page says of it. */

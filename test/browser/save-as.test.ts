@@ -3,8 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
-import { exportTexts } from '../../src/app/i18n/en/export.ts';
+import { page as en } from '../../src/languages/en/page.ts';
+import { exportTexts } from '../../src/languages/en/page/export.ts';
 import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSite } from './site.ts';
 
 /** What the Share menu saves besides recordings. */

@@ -14,7 +14,7 @@ import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import type { Page } from 'playwright';
 import { afterAll, expect, it } from 'vitest';
-import { swarmlab } from '../nodejs/swarmlab.ts';
+import { swarmlab } from '../cli/swarmlab.ts';
 import { useSite } from './site.ts';
 import { waitForPage } from './waits.ts';
 

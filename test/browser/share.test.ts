@@ -1,9 +1,9 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
-import { share } from '../../src/app/i18n/en/share.ts';
-import { packSession, unpackSession } from '../../src/app/share/link-data.ts';
-import { readLink, writeLink } from '../../src/app/share/link.ts';
+import { page as en } from '../../src/languages/en/page.ts';
+import { share } from '../../src/languages/en/page/share.ts';
+import { packSession, unpackSession } from '../../src/app/links/link-data.ts';
+import { readLink, writeLink } from '../../src/app/links/link.ts';
 import { hasWebKit } from '../../src/harness/install/firefox-webkit.ts';
 import { startChromium } from './engines/chromium.ts';
 import { startFirefox } from './engines/firefox.ts';

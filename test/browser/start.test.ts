@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
+import { page as en } from '../../src/languages/en/page.ts';
 import { DIST, useSite } from './site.ts';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
 
@@ -115,7 +115,7 @@ it('says that a lesson cannot be loaded, and loads it the next time', async () =
 it('asks again for a part that got lost on its way', async () => {
 	const page = await blankPage();
 	for (const type of ['js', 'css'])
-		await page.route(`**/assets/bench-*.${type}`, (route) => route.abort(), { times: 1 });
+		await page.route(`**/assets/cluster-views-*.${type}`, (route) => route.abort(), { times: 1 });
 	await page.goto(`${site.origin}/${LESSON}`);
 	await page.waitForSelector('#diagram .focus > *');
 	expect(await page.locator('#time').evaluate((time) => getComputedStyle(time).display)).toBe('flex');
@@ -124,7 +124,7 @@ it('asks again for a part that got lost on its way', async () => {
 
 it('goes on without the diagrams if they never arrive, and says so', async () => {
 	const page = await blankPage();
-	await page.route('**/assets/bench-*.js', (route) => route.abort());
+	await page.route('**/assets/cluster-views-*.js', (route) => route.abort());
 	await page.goto(`${site.origin}/${LESSON}`);
 	await expect.poll(() => page.locator('.page > .note').textContent()).toContain(en.fileMissing.title);
 	await page.evaluate(() => window.swarmlab.type('hostname\r'));

@@ -1,9 +1,9 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
-import { en } from '../../src/app/i18n/en.ts';
-import { branches } from '../../src/app/i18n/en/branches.ts';
-import { share } from '../../src/app/i18n/en/share.ts';
-import { timeMachine } from '../../src/app/i18n/en/time-machine.ts';
+import { page as en } from '../../src/languages/en/page.ts';
+import { branches } from '../../src/languages/en/page/branches.ts';
+import { share } from '../../src/languages/en/page/share.ts';
+import { timeMachine } from '../../src/languages/en/page/time-machine.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite } from './site.ts';
 import { pauseClock, waitForPage, waitVirtual } from './waits.ts';
 

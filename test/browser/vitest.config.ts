@@ -1,6 +1,10 @@
 import { defineConfig } from 'vitest/config';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
 
+/** What most visitors do. `npm test` runs these, and `npm run test:full` all others. */
+const MAIN_PATHS = ['home', 'lesson', 'terminal', 'sandbox', 'reload', 'promises'].map(
+	(name) => `test/browser/${name}.test.ts`
+);
 /** It plays on both processors by itself. */
 const ALONE = ['test/browser/lessons/play.test.ts'];
 
@@ -8,6 +12,7 @@ export default defineConfig({
 	test: {
 		root: '.',
 		globalSetup: 'test/browser/chromium.ts',
+		setupFiles: 'test/languages/setup.ts',
 		// Lessons are played side by side, as many as two processors can draw.
 		maxConcurrency: 3,
 		expect: { poll: { timeout: WAIT_TIMEOUT_MS, interval: 50 } },
@@ -16,12 +21,13 @@ export default defineConfig({
 		// Playwright and the lessons are read once in each process.
 		isolate: false,
 		projects: [
+			{ extends: true, test: { name: 'main', include: MAIN_PATHS, maxWorkers: 2, sequence: { groupOrder: 0 } } },
 			{
 				extends: true,
 				test: {
-					name: 'side by side',
+					name: 'others',
 					include: ['test/browser/**/*.test.ts'],
-					exclude: ALONE,
+					exclude: [...MAIN_PATHS, ...ALONE],
 					maxWorkers: 2,
 					sequence: { groupOrder: 0 }
 				}

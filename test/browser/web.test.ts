@@ -20,7 +20,7 @@ const frame = (page: Page) => page.frameLocator('.web iframe');
 describe('the browser', () => {
 	it('opens a published port on every machine, and says who answered', async () => {
 		const page = await swarm();
-		await page.locator('[role=tab][data-web]').click();
+		await page.locator('[role=tab][data-pane=web]').click();
 		await expect.poll(() => page.locator('.web select').nth(1).inputValue()).toBe('8080');
 		await page.locator('.web form .button').click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
@@ -42,7 +42,7 @@ describe('the browser', () => {
 		const page = await swarm();
 		await page.locator('#terminal [role=tab][aria-selected=true]').focus();
 		await page.keyboard.press('ArrowLeft');
-		await expect.poll(() => page.locator('[role=tab][data-web]').getAttribute('aria-selected')).toBe('true');
+		await expect.poll(() => page.locator('[role=tab][data-pane=web]').getAttribute('aria-selected')).toBe('true');
 		// Its code is only loaded now.
 		await page.waitForSelector('.web input');
 		await tabTo(page, page.locator('.web input:focus'), 'Tab', 8);
@@ -100,7 +100,7 @@ describe('the browser', () => {
 		await page.evaluate(() =>
 			window.swarmlab.run('docker service create -q --name poll -p 8080:80 example/poll:v1', { node: 'mgr1' })
 		);
-		await page.locator('[role=tab][data-web]').click();
+		await page.locator('[role=tab][data-pane=web]').click();
 		await page.locator('.web form .button').click();
 		await frame(page).getByRole('button', { name: 'A' }).click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Thank you');
@@ -113,7 +113,7 @@ describe('the browser', () => {
 		const page = await swarm();
 		await page.setViewportSize({ width: 390, height: 780 });
 		await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-		await page.locator('[role=tab][data-web]').click();
+		await page.locator('[role=tab][data-pane=web]').click();
 		await page.locator('.web form button').first().click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
 		expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { parseLesson } from '../../src/core/lesson/parse.ts';
 import { recordedLesson } from '../../src/core/lesson/record.ts';
-import { LANGUAGES, lineOf, type Language } from '../../src/core/lesson/lesson-types.ts';
+import { lineOf } from '../../src/core/lesson/lesson-types.ts';
 import { numberedMachines, DEFAULT_NETWORK } from '../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../src/core/world/recording.ts';
 import { World } from '../../src/core/world/whole-world.ts';
-import { testLesson } from '../../src/nodejs/lessons/test.ts';
-import { withLesson } from '../../src/nodejs/lessons/new.ts';
+import { testLesson } from '../../src/cli/lessons/test.ts';
+import { withLesson } from '../../src/cli/lessons/new.ts';
+import { textsIn } from '../../src/languages/all.ts';
+import { LANGUAGES, type Language } from '../../src/languages/table.ts';
 
 /** What somebody did in a sandbox of one manager and one worker. */
 const PLAYED: Recording = {
@@ -22,7 +24,8 @@ const PLAYED: Recording = {
 	],
 	end: 100_000
 };
-const lessonOf = (language: Language): string => recordedLesson(PLAYED, new World(PLAYED), language);
+const lessonOf = (language: Language): string =>
+	recordedLesson(PLAYED, new World(PLAYED), textsIn(language).authoring.recorded);
 const parsed = (language: Language) =>
 	parseLesson(lessonOf(language), 'recorded', language, 'recorded.md', { chapter: '' });
 

@@ -1,5 +1,5 @@
 import type { Block, Lesson, Prediction } from '../../src/core/lesson/lesson-types.ts';
-import { plain } from '../../src/nodejs/lessons/lint.ts';
+import { plain } from '../../src/cli/lessons/lint.ts';
 
 /** Words that say nothing about an answer. */
 const EMPTY = new Set(

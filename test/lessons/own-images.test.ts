@@ -3,8 +3,8 @@ import { load as loadYaml } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { IMAGE_KEYS } from '../../src/core/lesson/images.ts';
 import { IMAGES } from '../../src/core/engine/programs/table.ts';
-import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';
-import { testLesson } from '../../src/nodejs/lessons/test.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+import { testLesson } from '../../src/cli/lessons/test.ts';
 
 const FOLDER = 'test/lessons/own-images';
 

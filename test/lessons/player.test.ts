@@ -4,10 +4,11 @@ import { Driver } from '../../src/app/worker/driver.ts';
 import { later } from '../../src/app/worker/host.ts';
 import { makersOf } from '../../src/app/worker/makers.ts';
 import type { FromWorker } from '../../src/app/worker/protocol.ts';
+import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
 import { solutionOf } from '../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../src/core/lesson/parse.ts';
-import { solutionRecording } from '../../src/nodejs/export/solution.ts';
-import { LessonPlay, lessonRecording } from '../../src/nodejs/lessons/play.ts';
+import { solutionRecording } from '../../src/cli/export/solution.ts';
+import { LessonPlay } from '../../src/cli/lessons/play.ts';
 
 const lessonWith = (line: string) =>
 	parseLesson(

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { LANGUAGES, predictionsOf, type Lesson, type Prediction } from '../../src/core/lesson/lesson-types.ts';
-import { findLessons, readLesson } from '../../src/nodejs/lessons/load.ts';
-import { plain } from '../../src/nodejs/lessons/lint.ts';
-import { LessonPlay } from '../../src/nodejs/lessons/play.ts';
+import { predictionsOf, type Lesson, type Prediction } from '../../src/core/lesson/lesson-types.ts';
+import { LANGUAGES } from '../../src/languages/table.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+import { plain } from '../../src/cli/lessons/lint.ts';
+import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { leaksOf } from './leaks.ts';
 
 const { files, course } = findLessons(['lessons']);

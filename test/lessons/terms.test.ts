@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Language } from '../../src/core/lesson/lesson-types.ts';
-import { findLessons, loadCourse } from '../../src/nodejs/lessons/load.ts';
+import { LANGUAGES, type Language } from '../../src/languages/table.ts';
+import { findLessons, loadCourse } from '../../src/site/find-lessons.ts';
 
 /**
  * Words that a beginner meets first, by term of the glossary. A lesson that uses one of them in its text links it once.
@@ -60,4 +60,10 @@ test('every term of the glossary is linked to by some lesson, and every common w
 	expect(Object.keys(COMMON).filter((id) => !terms.includes(id))).toEqual([]);
 	console.log(`${terms.length} terms`);
 	expect(terms.length).toBeGreaterThan(0);
+});
+
+test('our own glossary has every term in every language', () => {
+	const { glossary } = loadCourse('lessons');
+	expect(glossary.size).toBeGreaterThan(20);
+	for (const [id, entry] of glossary) expect(Object.keys(entry), id).toEqual(LANGUAGES);
 });

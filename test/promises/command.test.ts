@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { replay } from '../../src/nodejs/create-world.ts';
-import { swarmlab } from '../nodejs/swarmlab.ts';
+import { replay } from '../../src/cli/create-world.ts';
+import { swarmlab } from '../cli/swarmlab.ts';
 import { EXPECTED, fixture, readFixture, summaryOf } from './fixtures.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'swarmlab-promises-'));

@@ -1,16 +1,15 @@
 <!-- @component A link to send or to show: the address, a button that copies it, and its QR code. -->
 <script lang="ts">
 	import type { encode } from 'uqr';
-	import { copyText } from '../copy-text.ts';
+	import { copyText } from '../browser/copy-text.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { retried } from '../retried.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import { QR_CODES } from './parts.ts';
 	import QrCode from './QrCode.svelte';
-	import { STEP_LINK_WORDS } from './step-link-words.ts';
 
 	let { link, label }: { link: string; label: string } = $props();
-	const app = useApp();
-	let t = $derived(STEP_LINK_WORDS[app.language]);
+	const settings = useSettings();
+	let t = $derived(settings.t.stepLink);
 	let isCopied = $state(false);
 	let encoder = $state.raw<typeof encode | undefined>();
 	let hasCode = $state(false);
@@ -25,7 +24,7 @@
 	}
 
 	async function toggleCode(): Promise<void> {
-		encoder ??= (await retried(() => import('uqr'))).encode;
+		encoder ??= (await QR_CODES.request()).encode;
 		hasCode = !hasCode;
 	}
 </script>

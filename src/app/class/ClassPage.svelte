@@ -1,28 +1,27 @@
 <!-- @component For teachers: the class link, a step to teach, and how far everybody is, from files and codes that stay on this page. -->
 <script lang="ts">
-	import { download } from '../download.ts';
+	import { download } from '../browser/download.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { COURSE } from '../parts.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { COURSE_TITLES, headOf } from '../course/site-index.ts';
 	import Cell from '../lesson/StepCell.svelte';
+	import { useSettings } from '../settings/settings.svelte.ts';
 	import ClassTable from './ClassTable.svelte';
 	import { classCsv } from './csv.ts';
 	import { chosenFiles, filesIn, type DroppedFile } from './given-files.ts';
 	import PlanEditor from './PlanEditor.svelte';
 	import { roster } from './roster.svelte.ts';
 	import { newestOf, standingOf, type ClassLesson } from './standing.ts';
-	import { stepIdsOf } from './step-ids.ts';
+	import { stepIdsOf } from '../course/step-ids.ts';
 	import TeachStep from './TeachStep.svelte';
 	import { timeText } from './time-text.ts';
-	import { CLASS_WORDS } from './words.ts';
 
-	const app = useApp();
-	let t = $derived(CLASS_WORDS[app.language]);
-	let course = $derived(COURSE.now?.course ?? []);
+	const settings = useSettings();
+	let t = $derived(settings.t.classes);
+	let course = $derived(COURSE_TITLES.now?.course ?? []);
 	let steps = $derived(stepIdsOf(course));
 	let lessons = $derived<ClassLesson[]>(
 		course.map(({ id, languages }) => {
-			const { title = id, steps = [] } = languages[app.language] ?? languages.en ?? {};
+			const { title, steps } = headOf({ languages }, settings.language);
 			return { id, title, steps };
 		})
 	);
@@ -42,7 +41,10 @@
 		...reports.outdated.map(({ report, newer }) => {
 			const isOther = report.id !== undefined && newer.id !== undefined && report.id !== newer.id;
 			const text = isOther ? t.aside.sameName : t.aside.older;
-			return { source: report.source || t.pasted, why: text(newer.name, timeText(newer.savedAt, app.language, t)) };
+			return {
+				source: report.source || t.pasted,
+				why: text(newer.name, timeText(newer.savedAt, settings.language, t))
+			};
 		})
 	]);
 

@@ -1,11 +1,10 @@
 <!-- @component The class: a row for each learner, with a cell for each step, and what the teacher should notice. -->
 <script lang="ts">
 	import Icon from '../icons/Icon.svelte';
-	import { useApp } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 	import { timeText } from './time-text.ts';
 	import { heldUpAt, type ClassLesson, type Standing } from './standing.ts';
 	import StepCells from './StepCells.svelte';
-	import { CLASS_WORDS } from './words.ts';
 
 	interface Props {
 		standings: readonly Standing[];
@@ -14,10 +13,10 @@
 	}
 
 	let { standings, lessons, name }: Props = $props();
-	const app = useApp();
-	let words = $derived(CLASS_WORDS[app.language]);
+	const settings = useSettings();
+	let words = $derived(settings.t.classes);
 	let t = $derived(words.table);
-	let order = $derived(new Intl.Collator(app.language, { numeric: true }));
+	let order = $derived(new Intl.Collator(settings.language, { numeric: true }));
 
 	type Column = 'learner' | 'solutions' | 'last' | 'check';
 	let sorted = $state<{ by: Column; up: boolean }>({ by: 'learner', up: true });
@@ -122,7 +121,7 @@
 						</td>
 					{/each}
 					<td>{standing.assisted || ''}</td>
-					<td>{standing.lastAt === 0 ? '' : timeText(standing.lastAt, app.language, words)}</td>
+					<td>{standing.lastAt === 0 ? '' : timeText(standing.lastAt, settings.language, words)}</td>
 					<td>
 						{#if report.state === 'edited'}
 							<strong class="edited" title={t.editedWhy}>{t.edited}</strong>

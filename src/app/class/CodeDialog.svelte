@@ -1,20 +1,20 @@
 <!-- @component The learner's progress as a code to copy, and a field for a code from another browser. -->
 <script lang="ts">
-	import { copyText } from '../copy-text.ts';
+	import { copyText } from '../browser/copy-text.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { COURSE } from '../parts.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { CodeError, codesIn, readCode, writeCode } from './code.ts';
-	import { LEARNER_WORDS } from './learner-words.ts';
+	import { COURSE_TITLES } from '../course/site-index.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import { CodeError, codesIn, readCode, writeCode } from '../progress/code.ts';
 	import { signatureOf } from './save-progress.ts';
-	import { stepIdsOf } from './step-ids.ts';
+	import { stepIdsOf } from '../course/step-ids.ts';
 
 	let { onclose }: { onclose: () => void } = $props();
 	const app = useApp();
-	let t = $derived(LEARNER_WORDS[app.language]);
+	const { settings, saving } = app;
+	let t = $derived(settings.t.learner);
 	let dialog: HTMLDialogElement;
-	let steps = $derived(stepIdsOf(COURSE.now?.course ?? []));
-	let progress = $derived(app.keptProgress.all());
+	let steps = $derived(stepIdsOf(COURSE_TITLES.now?.course ?? []));
+	let progress = $derived(saving.allProgress.all());
 	let code = $derived(Object.keys(progress).length > 0 ? writeCode(progress, signatureOf(app), steps) : '');
 	let isCopied = $state(false);
 	let entered = $state('');
@@ -28,7 +28,7 @@
 		if (!found) return void (told = t.noCode);
 		try {
 			const { lessons } = readCode(found, steps);
-			told = t.loaded(app.keptProgress.takeAll(lessons).length);
+			told = t.loaded(saving.allProgress.takeAll(lessons).length);
 			entered = '';
 		} catch (error) {
 			if (!(error instanceof CodeError)) throw error;

@@ -1,28 +1,28 @@
 <!-- @component Who's learning: a class link leads here, and so does "New learner". -->
 <script lang="ts">
 	import Icon from '../icons/Icon.svelte';
-	import { storage } from '../keep.ts';
-	import { COURSE } from '../parts.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { classOf, courseOf } from './learner.ts';
-	import { readPlan } from './plan.ts';
+	import { storage } from '../storage/storage.ts';
+	import { COURSE_TITLES, headOf } from '../course/site-index.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import { classOf, courseOf } from '../progress/learner.ts';
+	import { readPlan } from '../progress/class-plan.ts';
 	import { goOnAs, knownLearners, leaveClass, startAs } from './switch-learner.ts';
-	import { CLASS_WORDS } from './words.ts';
 
 	let { link }: { /** What comes after `#/class/`. */ link: string } = $props();
 	const app = useApp();
-	let t = $derived(CLASS_WORDS[app.language].join);
+	const { settings, course, saving } = app;
+	let t = $derived(settings.t.classes.join);
 	/** `#/class/new` and `#/class/learners` are about this computer, not about a class. */
 	let isSwitch = $derived(link === 'new' || link === 'learners');
 	/** Whoever takes a friend's place in a class is in that class. */
-	let plan = $derived(isSwitch ? classOf(app.learner) : readPlan(link));
+	let plan = $derived(isSwitch ? classOf(course.learner) : readPlan(link));
 	const known = knownLearners();
 	const named = known.filter(({ learner }) => learner);
 	let offered = $derived(link === 'new' ? [] : named);
 	let nameless = $derived(link === 'learners' ? known.find(({ learner }) => !learner) : undefined);
 	/** Somebody has learned here without a name. It may be the one who opens the link now. */
-	let own = $derived(isSwitch || app.learner ? 0 : Object.keys(app.keptProgress.all()).length);
-	let lessons = $derived(plan && plan.lessons.length > 0 ? courseOf(COURSE.now?.course ?? [], plan) : []);
+	let own = $derived(isSwitch || course.learner ? 0 : Object.keys(saving.allProgress.all()).length);
+	let lessons = $derived(plan && plan.lessons.length > 0 ? courseOf(COURSE_TITLES.now?.course ?? [], plan) : []);
 	let name = $state('');
 
 	function start(event: SubmitEvent): void {
@@ -31,7 +31,7 @@
 		const same = named.find(({ learner }) => learner!.name.toLowerCase() === typed.toLowerCase());
 		if (same) return void goOnAs(same, plan, app);
 		const isMine = (event.submitter as HTMLButtonElement | null)?.value === 'mine';
-		const isNew = isSwitch || app.learner !== undefined || storage.learner !== '' || (own > 0 && !isMine);
+		const isNew = isSwitch || course.learner !== undefined || storage.learner !== '' || (own > 0 && !isMine);
 		void startAs(typed, isNew, plan, app);
 	}
 </script>
@@ -81,7 +81,7 @@
 		{:else if lessons.length > 0}
 			<p>{t.lessons(lessons.length)}</p>
 			<ol>
-				{#each lessons as { id, languages } (id)}<li>{(languages[app.language] ?? languages.en)?.title}</li>{/each}
+				{#each lessons as { id, languages } (id)}<li>{headOf({ languages }, settings.language).title}</li>{/each}
 			</ol>
 		{/if}
 	{/if}

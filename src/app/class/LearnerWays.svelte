@@ -2,34 +2,34 @@
 <script lang="ts">
 	import type { Component } from 'svelte';
 	import Icon from '../icons/Icon.svelte';
-	import { storage } from '../keep.ts';
-	import { retried } from '../retried.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { classOf } from './learner.ts';
-	import { LEARNER_WORDS } from './learner-words.ts';
+	import { storage } from '../storage/storage.ts';
+	import { CODE_DIALOG, PROGRESS_FILE } from './parts.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import { classOf } from '../progress/learner.ts';
 
 	const app = useApp();
-	let t = $derived(LEARNER_WORDS[app.language]);
-	let hasProgress = $derived(Object.keys(app.keptProgress.all()).length > 0);
-	let className = $derived(classOf(app.learner)?.name ?? '');
+	const { settings, course, saving } = app;
+	let t = $derived(settings.t.learner);
+	let hasProgress = $derived(Object.keys(saving.allProgress.all()).length > 0);
+	let className = $derived(classOf(course.learner)?.name ?? '');
 	const hasOthers = storage.learners().some((key) => key !== storage.learner);
 	let Dialog = $state.raw<Component<{ onclose: () => void }> | undefined>();
 
 	async function save(): Promise<void> {
-		const { saveProgress } = await retried(() => import('./save-progress.ts'));
+		const { saveProgress } = await PROGRESS_FILE.request();
 		saveProgress(app);
 	}
 
 	async function openCode(): Promise<void> {
-		({ default: Dialog } = await retried(() => import('./CodeDialog.svelte')));
+		({ default: Dialog } = await CODE_DIALOG.request());
 	}
 </script>
 
 <ul>
-	{#if app.learner}<li class="who">{t.as(app.learner.name, className)}</li>{/if}
+	{#if course.learner}<li class="who">{t.as(course.learner.name, className)}</li>{/if}
 	{#if hasProgress}
 		<li>
-			<button onclick={() => void save()}><Icon name="save" />{app.t.contents.saveProgress}</button>
+			<button onclick={() => void save()}><Icon name="save" />{settings.t.contents.saveProgress}</button>
 		</li>
 	{/if}
 	<li>
@@ -38,7 +38,7 @@
 	<li>
 		<a href="#/class/new"><Icon name="add" />{t.newLearner}</a>
 	</li>
-	{#if hasOthers || app.learner}
+	{#if hasOthers || course.learner}
 		<li>
 			<a href="#/class/learners"><Icon name="again" />{t.switch}</a>
 		</li>

@@ -1,29 +1,27 @@
 <!-- @component Makes a class link: name, lessons in their order, language, text size. -->
 <script lang="ts">
-	import { LANGUAGES, type Language } from '../../core/lesson/lesson-types.ts';
+	import { ABOUT, LANGUAGES, type Language } from '../../languages/table.ts';
+	import { headOf, type CourseEntry } from '../course/site-index.ts';
 	import Icon from '../icons/Icon.svelte';
-	import Segmented from '../Segmented.svelte';
-	import { useApp, type AppState } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import Segmented from '../widgets/Segmented.svelte';
 	import ClassLink from './ClassLink.svelte';
-	import { TEXT_SIZES, writePlan } from './plan.ts';
+	import { TEXT_SIZES, writePlan } from '../progress/class-plan.ts';
 	import { roster } from './roster.svelte.ts';
-	import { siteAddress } from './site-address.ts';
-	import { CLASS_WORDS } from './words.ts';
+	import { siteAddress } from '../routing/site-address.ts';
 
-	let { course }: { course: AppState['course'] } = $props();
-	const app = useApp();
-	let t = $derived(CLASS_WORDS[app.language].plan);
+	let { course }: { course: readonly CourseEntry[] } = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.classes.plan);
 	let plan = $derived(roster.plan);
 	let chosen = $derived(plan.lessons.flatMap((id) => course.find((entry) => entry.id === id) ?? []));
 	let others = $derived(course.filter(({ id }) => !plan.lessons.includes(id)));
-	const NAMES = { en: 'English', 'zh-CN': '简体中文' };
 	let languages = $derived([
 		{ value: '' as const, text: t.anyLanguage },
-		...LANGUAGES.map((value) => ({ value, text: NAMES[value], lang: value }))
+		...LANGUAGES.map((value) => ({ value, text: ABOUT[value].name, lang: value }))
 	]);
 
-	const titleOf = ({ languages }: AppState['course'][number]): string =>
-		(languages[app.language] ?? languages.en)?.title ?? '';
+	const titleOf = ({ languages }: CourseEntry): string => headOf({ languages }, settings.language).title;
 
 	function toggle(id: string): void {
 		const lessons = plan.lessons.includes(id) ? plan.lessons.filter((one) => one !== id) : [...plan.lessons, id];

@@ -1,20 +1,18 @@
 <!-- @component Choosing a step to teach: the link that brings everyone there, and what only the teacher should see. -->
 <script lang="ts">
-	import { useApp, type AppState } from '../state.svelte.ts';
+	import { headOf, type CourseEntry } from '../course/site-index.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 	import ClassLink from './ClassLink.svelte';
 	import { roster } from './roster.svelte.ts';
-	import { stepAddress } from './site-address.ts';
+	import { stepAddress } from '../routing/site-address.ts';
 	import TeacherNotes from './TeacherNotes.svelte';
-	import { STEP_LINK_WORDS } from './step-link-words.ts';
-	import { CLASS_WORDS } from './words.ts';
 
-	let { course }: { course: AppState['course'] } = $props();
-	const app = useApp();
-	let t = $derived(CLASS_WORDS[app.language].lead);
-	let words = $derived(STEP_LINK_WORDS[app.language]);
-	const headOf = ({ languages }: AppState['course'][number]) => languages[app.language] ?? languages.en;
+	let { course }: { course: readonly CourseEntry[] } = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.classes.lead);
+	let words = $derived(settings.t.stepLink);
 	let lesson = $derived(course.find(({ id }) => id === roster.taught.lesson) ?? course[0]);
-	let steps = $derived((lesson && headOf(lesson)?.steps) ?? []);
+	let steps = $derived((lesson && headOf(lesson, settings.language).steps) ?? []);
 	let step = $derived(steps.find(({ id }) => id === roster.taught.step) ?? steps[0]);
 </script>
 
@@ -26,7 +24,8 @@
 				value={lesson.id}
 				onchange={({ currentTarget }) => (roster.taught = { lesson: currentTarget.value, step: '' })}
 			>
-				{#each course as entry (entry.id)}<option value={entry.id}>{headOf(entry)?.title}</option>{/each}
+				{#each course as entry (entry.id)}<option value={entry.id}>{headOf(entry, settings.language).title}</option
+					>{/each}
 			</select>
 		</label>
 		<label>
@@ -43,7 +42,7 @@
 	<p>{words.bringLead}</p>
 	<ClassLink link={stepAddress(lesson.id, step.id)} label={words.bring} />
 	<h3>{t.notes}</h3>
-	{#if app.isPresenting}
+	{#if settings.isPresenting}
 		<p>{t.hidden}</p>
 	{:else}
 		<TeacherNotes lesson={lesson.id} step={step.id} />

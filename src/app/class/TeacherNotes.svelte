@@ -1,16 +1,14 @@
 <!-- @component What a teacher wants to know about a step: its goals, a solution, the answers to its predictions, and mistakes that learners make. -->
 <script lang="ts">
 	import { checksOf, lineOf, predictionsOf, solutionOf, type Action } from '../../core/lesson/lesson-types.ts';
-	import { retried } from '../retried.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { CLASS_WORDS } from './words.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 
 	let { lesson: id, step: stepId }: { lesson: string; step: string } = $props();
-	const app = useApp();
-	let t = $derived(CLASS_WORDS[app.language].lead);
+	const { settings, course } = useApp();
+	let t = $derived(settings.t.classes.lead);
 	let loading = $derived.by(() => {
-		const load = app.lessons.find((entry) => entry.id === id)?.load;
-		return retried(load?.[app.language] ?? load?.en ?? (() => Promise.reject(new Error(`no lesson ${id}`))));
+		const entry = course.lessons.find((one) => one.id === id);
+		return entry?.load(settings.language) ?? Promise.reject(new Error(`no lesson ${id}`));
 	});
 
 	const linesOf = (actions: readonly Action[]): string[] => actions.filter(({ type }) => type !== 'wait').map(lineOf);

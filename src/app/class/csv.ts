@@ -1,4 +1,4 @@
-import type { ClassTexts } from '../i18n/en/class.ts';
+import type { ClassTexts } from '../../languages/en/page/class.ts';
 import type { ClassLesson, Standing } from './standing.ts';
 
 type Cell = string | number;

@@ -1,4 +1,4 @@
-import { retried } from '../retried.ts';
+import { ZIP_FILES } from './parts.ts';
 import { ReportError, type GivenFile } from './report.ts';
 
 /** A file as the browser hands it over, with the folders it was in. */
@@ -52,7 +52,7 @@ export async function unpacked({ path, file }: DroppedFile): Promise<GivenFile[]
 			{ path, bytes: isLarge ? new Uint8Array(MOST_BYTES) : new Uint8Array(await file.arrayBuffer()), changedAt }
 		];
 	}
-	const { unzipSync } = await retried(() => import('fflate'));
+	const { unzipSync } = await ZIP_FILES.request();
 	try {
 		const large: GivenFile[] = [];
 		const files = unzipSync(new Uint8Array(await file.arrayBuffer()), {

@@ -1,8 +1,8 @@
 import { EncodingError, fileText } from '../../core/sim/file-text.ts';
-import { progressIn, type Signature } from '../contents/progress-file.ts';
-import type { Progress } from '../lesson/progress.ts';
-import { checksumOf } from './checksum.ts';
-import { CodeError, codesIn, readCode, type Steps } from './code.ts';
+import { progressIn, type Signature } from '../progress/progress-file.ts';
+import type { Progress } from '../progress/progress.ts';
+import { checksumOf } from '../progress/checksum.ts';
+import { CodeError, codesIn, readCode, type Steps } from '../progress/code.ts';
 
 /** The progress of one learner at one moment, from a file or a code. */
 export interface Report {

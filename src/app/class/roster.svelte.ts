@@ -1,7 +1,7 @@
-import { keep, kept } from '../keep.ts';
-import { codesIn, type Steps } from './code.ts';
+import { keep, kept } from '../storage/storage.ts';
+import { codesIn, type Steps } from '../progress/code.ts';
 import { unpacked, type DroppedFile } from './given-files.ts';
-import { readPlan, writePlan, type ClassPlan } from './plan.ts';
+import { readPlan, writePlan, type ClassPlan } from '../progress/class-plan.ts';
 import { readReportCode, readReportFile, ReportError, type Problem, type Report } from './report.ts';
 
 /** A file that can't be counted. */

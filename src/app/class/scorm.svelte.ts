@@ -1,10 +1,10 @@
 import { sha256Hex } from '../../core/sim/sha256.ts';
-import { keep, storage } from '../keep.ts';
-import { KeptProgress } from '../lesson/kept-progress.svelte.ts';
-import { COURSE } from '../parts.ts';
-import type { AppState } from '../state.svelte.ts';
-import { stepIdsOf } from './step-ids.ts';
-import type { Learner } from './learner.ts';
+import { keep, storage } from '../storage/storage.ts';
+import { KeptProgress } from '../progress/kept-progress.svelte.ts';
+import { COURSE_TITLES } from '../course/site-index.ts';
+import type { AppState } from '../state/app-state.svelte.ts';
+import { stepIdsOf } from '../course/step-ids.ts';
+import type { Learner } from '../progress/learner.ts';
 import { readSuspendData, writeSuspendData } from './suspend-data.ts';
 
 /** What a learning platform gives to a SCORM 1.2 package. Every function returns a text. */
@@ -36,7 +36,7 @@ export async function connectScorm(id: string): Promise<(app: AppState) => void>
 	const stored = readSuspendData(
 		data,
 		id,
-		data.startsWith('{') ? new Map() : stepIdsOf((await COURSE.request()).course)
+		data.startsWith('{') ? new Map() : stepIdsOf((await COURSE_TITLES.request()).course)
 	);
 	const known = new KeptProgress([id], () => []);
 	if (stored) known.takeAll({ [id]: stored });
@@ -96,7 +96,7 @@ class ScormReport {
 		});
 	}
 
-	private report({ lesson, progress }: AppState): void {
+	private report({ walk: { lesson }, saving: { progress } }: AppState): void {
 		if (lesson?.id !== this.lesson) return;
 		const ids = lesson.steps.map(({ id }) => id);
 		const done = ids.filter((id) => progress?.done.includes(id));

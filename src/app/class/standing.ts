@@ -1,4 +1,4 @@
-import { withNewNames, type Progress } from '../lesson/progress.ts';
+import { withNewNames, type Progress } from '../progress/progress.ts';
 import type { Report } from './report.ts';
 
 export type StepState = 'done' | 'assisted' | 'skipped' | 'todo';

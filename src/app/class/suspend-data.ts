@@ -1,8 +1,8 @@
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { parsed } from '../keep.ts';
-import { isProgress, type Progress } from '../lesson/progress.ts';
-import { CodeError, readCode, writeCode, type Steps } from './code.ts';
-import type { Learner } from './learner.ts';
+import { parsed } from '../storage/storage.ts';
+import { isProgress, type Progress } from '../progress/progress.ts';
+import { CodeError, readCode, writeCode, type Steps } from '../progress/code.ts';
+import type { Learner } from '../progress/learner.ts';
 
 /** What a learning platform stores for a package at most (SCORM 1.2, cmi.suspend_data). */
 const MOST_CHARACTERS = 4096;

@@ -1,7 +1,7 @@
-import { keep, storage } from '../keep.ts';
-import type { AppState } from '../state.svelte.ts';
-import { currentLearner, learnerIn, type Learner } from './learner.ts';
-import { writePlan, type ClassPlan } from './plan.ts';
+import { keep, storage } from '../storage/storage.ts';
+import type { AppState } from '../state/app-state.svelte.ts';
+import { currentLearner, learnerIn, type Learner } from '../progress/learner.ts';
+import { writePlan, type ClassPlan } from '../progress/class-plan.ts';
 
 /** Somebody who has progress in this browser. */
 export interface KnownLearner {
@@ -35,21 +35,21 @@ export function goOnAs({ key, learner }: KnownLearner, plan: ClassPlan | undefin
 
 /** The learner sees the whole course again. */
 export function leaveClass(app: AppState): Promise<void> {
-	storage.write('learner', JSON.stringify({ ...app.learner, plan: '' }));
+	storage.write('learner', JSON.stringify({ ...app.course.learner, plan: '' }));
 	return enter(storage.learner, undefined, app);
 }
 
 /** Opens the contents for a learner. With another one, the page begins anew, so that nothing of the one before is left in it. */
 async function enter(key: string, plan: ClassPlan | undefined, app: AppState): Promise<void> {
 	const isOther = key !== storage.learner;
-	if (isOther || (plan?.size ?? 100) !== app.textSize) {
+	if (isOther || (plan?.size ?? 100) !== app.settings.textSize) {
 		if (plan?.language) keep('language', plan.language);
 		if (isOther) keep('current', key);
 		history.replaceState(null, '', '#/contents');
 		location.reload();
 		return;
 	}
-	app.learner = currentLearner();
-	if (plan?.language && plan.language !== app.language) await app.setLanguage(plan.language);
+	app.course.learner = currentLearner();
+	if (plan?.language && plan.language !== app.settings.language) await app.setLanguage(plan.language);
 	app.go({ page: 'contents' });
 }

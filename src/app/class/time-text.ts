@@ -1,5 +1,5 @@
-import type { Language } from '../../core/lesson/lesson-types.ts';
-import type { ClassTexts } from '../i18n/en/class.ts';
+import type { ClassTexts } from '../../languages/en/page/class.ts';
+import type { Language } from '../../languages/table.ts';
 
 const DAY_MS = 86_400_000;
 

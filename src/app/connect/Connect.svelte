@@ -1,39 +1,42 @@
 <!-- @component The page that shows a real swarm: diagrams, what happens, terminals, and a lesson beside them if somebody wants one. -->
 <script lang="ts">
-	import { tick } from 'svelte';
-	import { stayAboveKeyboard } from '../above-keyboard.ts';
+	import { LANGUAGES, ABOUT } from '../../languages/table.ts';
+	import { viewsFor } from '../cluster-views/parts.ts';
+	import { stayAboveKeyboard } from '../browser/above-keyboard.ts';
 	import Icon from '../icons/Icon.svelte';
 	import Mark from '../icons/Mark.svelte';
 	import Lesson from '../lesson/Lesson.svelte';
-	import Segmented from '../Segmented.svelte';
-	import Separator from '../Separator.svelte';
-	import { provideApp, type Pane } from '../state.svelte.ts';
+	import Segmented from '../widgets/Segmented.svelte';
+	import Separator from '../widgets/Separator.svelte';
+	import type { Area } from '../saving/desk.ts';
+	import { provideApp } from '../state/app-state.svelte.ts';
 	import TerminalPane from '../terminal/TerminalPane.svelte';
 	import type { ConnectState } from './connect-state.svelte.ts';
 	import LessonChoice from './LessonChoice.svelte';
 	import Swarm from './Swarm.svelte';
 	import { withoutTerms } from './without-terms.ts';
-	import { CONNECT_WORDS } from './words.ts';
 
 	let { app }: { app: ConnectState } = $props();
 	// svelte-ignore state_referenced_locally
 	provideApp(app);
-	let t = $derived(CONNECT_WORDS[app.language]);
+	// svelte-ignore state_referenced_locally
+	const { settings, notices, workspace, walk } = app;
+	let t = $derived(settings.t.connect);
 	let session = $derived(app.session);
-	let bench = $derived(session && app.bench);
-	let isWide = $derived(app.layout === 'wide' || app.layout === 'desk' || app.layout === 'narrow');
-	let panes = $derived<Pane[]>(app.lesson ? ['lesson', 'terminal', 'diagram'] : ['terminal', 'diagram']);
-	let pane = $derived<Pane>(panes.includes(app.pane) ? app.pane : 'terminal');
-	let benchHeight = $state(700);
-	const has = (name: Pane): boolean => (isWide ? name !== 'lesson' || app.lesson !== undefined : pane === name);
-	let hasDiagram = $derived(has('diagram') && !(isWide && app.enlarged === 'terminal'));
-	let hasTerminal = $derived(has('terminal') && !(isWide && app.enlarged === 'diagram'));
+	let views = $derived(viewsFor(session, settings.language));
+	let isWide = $derived(settings.layout === 'wide' || settings.layout === 'desk' || settings.layout === 'narrow');
+	let panes = $derived<Area[]>(walk.lesson ? ['lesson', 'terminal', 'diagram'] : ['terminal', 'diagram']);
+	let pane = $derived<Area>(panes.includes(workspace.area) ? workspace.area : 'terminal');
+	let workspaceHeight = $state(700);
+	const has = (name: Area): boolean => (isWide ? name !== 'lesson' || walk.lesson !== undefined : pane === name);
+	let hasDiagram = $derived(has('diagram') && !(isWide && workspace.enlarged === 'terminal'));
+	let hasTerminal = $derived(has('terminal') && !(isWide && workspace.enlarged === 'diagram'));
 
 	/** Connected machines whose engine is silent. */
 	let silent = $derived.by(() => {
-		void session?.version;
+		void session?.facts.version;
 		return (session?.machines ?? []).flatMap(({ name }) =>
-			session?.cluster.machines.get(name)?.daemon === 'down' ? [name] : []
+			session?.facts.cluster.machines.get(name)?.daemon === 'down' ? [name] : []
 		);
 	});
 
@@ -42,19 +45,9 @@
 	});
 	$effect(stayAboveKeyboard);
 
-	// The browser beside the terminals only knows simulated machines, so it isn't shown, and arrow keys go round past it.
-	$effect(() => {
-		if (!session?.web.shown) return;
-		session.web.shown = false;
-		const names = session.machines.map(({ name }) => name);
-		const next = session.shown === names[0] ? names.at(-1)! : names[0]!;
-		session.show(next);
-		void tick().then(() => document.querySelector<HTMLElement>(`#terminal [data-machine="${next}"]`)?.focus());
-	});
-
 	// A shell begins when its terminal is seen first.
 	$effect(() => {
-		if (session) app.link.send({ type: 'input', machine: session.shown, text: '' });
+		if (session) app.link.send({ type: 'input', machine: session.terminals.shown, text: '' });
 	});
 
 	/** In a row of tabs, arrow keys turn to the next one. */
@@ -62,14 +55,11 @@
 		const way = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
 		if (!way) return;
 		event.preventDefault();
-		app.focus = app.names[(app.names.indexOf(app.focus) + way + app.names.length) % app.names.length]!;
-		(event.currentTarget as HTMLElement).querySelector<HTMLElement>(`[data-name=${app.focus}]`)?.focus();
+		workspace.focus = app.names[(app.names.indexOf(workspace.focus) + way + app.names.length) % app.names.length]!;
+		(event.currentTarget as HTMLElement).querySelector<HTMLElement>(`[data-name=${workspace.focus}]`)?.focus();
 	}
 
-	const languages = [
-		{ value: 'en', text: 'EN', lang: 'en' },
-		{ value: 'zh-CN', text: '中文', lang: 'zh-CN' }
-	] as const;
+	const languages = LANGUAGES.map((value) => ({ value, text: ABOUT[value].short, lang: value }));
 </script>
 
 <div class="connect">
@@ -79,17 +69,17 @@
 		{#if session}<LessonChoice {app} />{/if}
 		<span class="space"></span>
 		<Segmented
-			label={app.t.top.language}
+			label={settings.t.top.language}
 			options={languages}
-			value={app.language}
+			value={settings.language}
 			onchange={(language) => void app.setLanguage(language)}
 		/>
 		<button
 			class="icon-button"
-			aria-label={`${app.t.top.theme.label}: ${app.t.top.theme[app.ground]}`}
-			title={app.t.top.theme.label}
-			onclick={() => app.setTheme(app.ground === 'dark' ? 'light' : 'dark')}
-			><Icon name={app.ground === 'dark' ? 'moon' : 'sun'} /></button
+			aria-label={`${settings.t.top.theme.label}: ${settings.t.top.theme[settings.ground]}`}
+			title={settings.t.top.theme.label}
+			onclick={() => settings.setTheme(settings.ground === 'dark' ? 'light' : 'dark')}
+			><Icon name={settings.ground === 'dark' ? 'moon' : 'sun'} /></button
 		>
 	</header>
 	<p class="real"><Icon name="bolt" size={15} /><span><strong>{t.banner}</strong> {t.bannerText}</span></p>
@@ -114,81 +104,85 @@
 				<p>{t.silent(silent)}</p>
 			</div>
 		{/if}
-		{#if app.note}
-			<div class="note" class:bad={app.note.tone === 'bad'}>
-				<p><strong>{app.note.title}</strong> {app.note.text}</p>
-				<button class="icon-button" aria-label={app.t.recording.dismiss} onclick={() => (app.note = undefined)}
+		{#if notices.note}
+			<div class="note" class:bad={notices.note.tone === 'bad'}>
+				<p><strong>{notices.note.title}</strong> {notices.note.text}</p>
+				<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => (notices.note = undefined)}
 					><Icon name="cross" size={14} /></button
 				>
 			</div>
 		{/if}
 	</div>
-	{#if session && bench}
+	{#if session && views}
 		{#if !isWide}
-			<nav aria-label={app.t.top.more}>
+			<nav aria-label={settings.t.top.more}>
 				{#each panes as name (name)}
-					<button aria-current={pane === name ? 'page' : undefined} onclick={() => (app.pane = name)}
-						>{app.t.pane[name]}</button
+					<button aria-current={pane === name ? 'page' : undefined} onclick={() => (workspace.area = name)}
+						>{settings.t.pane[name]}</button
 					>
 				{/each}
 			</nav>
 		{/if}
 		<main>
-			{#if app.lesson && has('lesson')}
-				<div class="lesson" style:width={isWide ? `${app.sizes.lesson}px` : '100%'}><Lesson {session} /></div>
+			{#if walk.lesson && has('lesson')}
+				<div class="lesson" style:width={isWide ? `${settings.sizes.lesson}px` : '100%'}><Lesson {session} /></div>
 				{#if isWide}
 					<Separator
 						orientation="vertical"
-						value={app.sizes.lesson}
+						value={settings.sizes.lesson}
 						min={320}
 						max={560}
-						label={app.t.pane.lessonWidth}
-						onchange={(lesson) => app.resize({ lesson })}
-						onreset={() => app.resetSize('lesson')}
+						label={settings.t.pane.lessonWidth}
+						onchange={(lesson) => settings.resize({ lesson })}
+						onreset={() => settings.resetSize('lesson')}
 					/>
 				{/if}
 			{/if}
 			{#if hasDiagram || hasTerminal}
-				<div class="bench" bind:clientHeight={benchHeight}>
+				<div class="workspace" bind:clientHeight={workspaceHeight}>
 					{#if hasDiagram}
 						<div class="bar">
-							<div class="tabs" role="tablist" tabindex="-1" aria-label={app.t.pane.diagram} onkeydown={arrows}>
+							<div class="tabs" role="tablist" tabindex="-1" aria-label={settings.t.pane.diagram} onkeydown={arrows}>
 								{#each app.names as name (name)}
 									<button
 										role="tab"
 										data-name={name}
-										aria-selected={name === app.focus}
-										tabindex={name === app.focus ? 0 : -1}
-										onclick={() => (app.focus = name)}>{bench.nameOf(name, app.language, app.touch)}</button
+										aria-selected={name === workspace.focus}
+										tabindex={name === workspace.focus ? 0 : -1}
+										onclick={() => (workspace.focus = name)}
+										>{settings.t.diagramNames[name][settings.touch ? 1 : 0]}</button
 									>
 								{/each}
 							</div>
-							<button class="button ghost small" aria-pressed={app.asText} onclick={() => app.setAsText(!app.asText)}
-								><Icon name="list" />{app.t.diagram.asText}</button
+							<button
+								class="button ghost small"
+								aria-pressed={settings.asText}
+								onclick={() => settings.setAsText(!settings.asText)}
+								><Icon name="list" />{settings.t.diagram.asText}</button
 							>
 						</div>
-						<Swarm {session} {bench} />
+						<Swarm {session} {views} />
 						<div class="line"></div>
-						<div class="happened" use:withoutTerms><bench.Explanation {session} /></div>
+						<div class="happened" use:withoutTerms><views.Explanation {session} /></div>
 					{/if}
 					{#if hasTerminal}
 						{#if hasDiagram}
 							<Separator
 								orientation="horizontal"
-								value={app.sizes.terminal}
+								value={settings.sizes.terminal}
 								min={120}
-								max={benchHeight * 0.7}
+								max={workspaceHeight * 0.7}
 								after
-								label={app.t.pane.terminalHeight}
-								onchange={(terminal) => app.resize({ terminal })}
-								onreset={() => app.resetSize('terminal')}
+								label={settings.t.pane.terminalHeight}
+								onchange={(terminal) => settings.resize({ terminal })}
+								onreset={() => settings.resetSize('terminal')}
 							/>
 						{/if}
 						<div
 							class="terminal"
-							style:height={hasDiagram ? `${Math.min(app.sizes.terminal, benchHeight * 0.7)}px` : '100%'}
+							style:height={hasDiagram ? `${Math.min(settings.sizes.terminal, workspaceHeight * 0.7)}px` : '100%'}
 						>
-							<TerminalPane {session} takesFiles={false} />
+							<TerminalPane {session} panes={[]} takesFiles={false} />
 						</div>
 					{/if}
 				</div>
@@ -198,8 +192,8 @@
 </div>
 
 <div class="visually-hidden" aria-live="polite">
-	{#if session?.spoken.text}
-		{#key session.spoken}<p>{session.spoken.text}</p>{/key}
+	{#if session?.terminals.spoken.text}
+		{#key session.terminals.spoken}<p>{session.terminals.spoken.text}</p>{/key}
 	{/if}
 </div>
 
@@ -289,7 +283,7 @@
 		display: none;
 	}
 
-	.bench {
+	.workspace {
 		display: flex;
 		flex: 1;
 		flex-direction: column;
@@ -356,11 +350,6 @@
 		display: grid;
 		flex: none;
 		min-height: 0;
-	}
-
-	.terminal :global([data-web]),
-	.terminal :global(.tabs > .gap:has(+ [data-web])) {
-		display: none;
 	}
 
 	@media (max-width: 639.98px) {

@@ -1,12 +1,12 @@
 <!-- @component Chooses a lesson to have beside the real swarm, and asks before it may break something. -->
 <script lang="ts">
+	import { headOf } from '../course/site-index.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { LESSON_EXTRAS } from '../parts.ts';
+	import Dialog from '../widgets/Dialog.svelte';
 	import type { ConnectState } from './connect-state.svelte.ts';
-	import { CONNECT_WORDS } from './words.ts';
 
 	let { app }: { app: ConnectState } = $props();
-	let t = $derived(CONNECT_WORDS[app.language]);
+	let t = $derived(app.settings.t.connect);
 	let isAsking = $state(false);
 	let hasFaults = $derived(
 		app.spoken?.steps.some(
@@ -21,11 +21,11 @@
 			string,
 			{ title: string; lessons: { id: string; title: string; missing: readonly string[] }[] }
 		>();
-		for (const { id, chapter, languages } of app.course) {
-			const head = languages[app.language] ?? languages.en;
+		for (const { id, chapter, languages } of app.course.entries) {
+			const head = headOf({ languages }, app.settings.language);
 			if (!head) continue;
 			const key = chapter?.id ?? '';
-			const group = found.get(key) ?? { title: chapter?.title[app.language] ?? t.lesson, lessons: [] };
+			const group = found.get(key) ?? { title: chapter?.title[app.settings.language] ?? t.lesson, lessons: [] };
 			group.lessons.push({ id, title: head.title, missing: app.missing[id] ?? [] });
 			found.set(key, group);
 		}
@@ -36,7 +36,7 @@
 <label title={hasMissing ? t.needsHelp : undefined}>
 	<Icon name="lesson" />
 	<span class="visually-hidden">{t.lesson}</span>
-	<select value={app.lesson?.id ?? ''} onchange={(event) => app.choose(event.currentTarget.value)}>
+	<select value={app.walk.lesson?.id ?? ''} onchange={(event) => app.choose(event.currentTarget.value)}>
 		<option value="">{t.noLesson}</option>
 		{#each chapters as { title, lessons } (title)}
 			<optgroup label={title}>
@@ -57,17 +57,14 @@
 	{/if}
 {/if}
 {#if isAsking}
-	{@const extras = LESSON_EXTRAS.now}
-	{#if extras}
-		<extras.Dialog
-			title={t.allowTitle}
-			text={t.allowText}
-			yes={t.allowYes}
-			no={t.allowNo}
-			onyes={() => app.allowFaults()}
-			onclose={() => (isAsking = false)}
-		/>
-	{/if}
+	<Dialog
+		title={t.allowTitle}
+		text={t.allowText}
+		yes={t.allowYes}
+		no={t.allowNo}
+		onyes={() => app.allowFaults()}
+		onclose={() => (isAsking = false)}
+	/>
 {/if}
 
 <style>

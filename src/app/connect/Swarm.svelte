@@ -1,55 +1,56 @@
 <!-- @component One diagram of the real swarm, or its text. A click on a machine opens its terminal. -->
 <script lang="ts">
-	import type { BENCH } from '../parts.ts';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import type { ClusterViews } from '../cluster-views/parts.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import { withoutTerms } from './without-terms.ts';
 
 	interface Props {
 		session: Session;
-		bench: NonNullable<typeof BENCH.loaded>;
+		views: ClusterViews;
 	}
 
-	let { session, bench }: Props = $props();
+	let { session, views }: Props = $props();
 	const app = useApp();
+	const { settings, workspace } = app;
 	let area: HTMLElement;
 	let height = $state(0);
-	let Diagram = $derived(bench.diagramComponent(app.focus));
+	let Diagram = $derived(views.diagramComponent(workspace.focus));
 	/** Below this height, the small form of a diagram says more than a part of the large one. */
 	const LOW = 240;
 
 	$effect(() => {
-		void [session.version, app.focus, app.asText];
-		bench.ring(area, session.pointed);
+		void [session.facts.version, workspace.focus, settings.asText];
+		views.ring(area, session.selection.pointed);
 	});
 </script>
 
 <!-- A text that scrolls has to be reached by keyboard. -->
 <div
 	class="swarm"
-	class:managers={app.focus === 'raft'}
+	class:managers={workspace.focus === 'raft'}
 	use:withoutTerms
 	id="diagram"
 	role="tabpanel"
-	aria-label={bench.nameOf(app.focus, app.language)}
-	tabindex={app.asText ? 0 : -1}
+	aria-label={settings.t.diagramNames[workspace.focus][0]}
+	tabindex={settings.asText ? 0 : -1}
 	bind:this={area}
 	bind:clientHeight={height}
 >
 	{#if Diagram}
 		<Diagram
-			cluster={session.cluster}
-			version={session.version}
+			cluster={session.facts.cluster}
+			version={session.facts.version}
 			now={session.now}
 			speed={1}
 			playing
-			form={app.asText ? 'text' : height > 0 && height < LOW ? 'low' : 'full'}
-			narrow={app.touch}
-			language={app.language}
+			form={settings.asText ? 'text' : height > 0 && height < LOW ? 'low' : 'full'}
+			narrow={settings.touch}
+			language={settings.language}
 			machines={session.machines}
 			eachBelief={false}
-			watch={(watcher) => session.watch(watcher)}
-			onpick={(seq) => session.glance(seq)}
+			watch={(watcher) => session.facts.watch(watcher)}
+			onpick={(seq) => session.selection.glance(seq)}
 			onmenu={(machine) => {
 				if (session.machines.some(({ name }) => name === machine)) app.openTerminal(machine);
 			}}

@@ -1,20 +1,43 @@
-import type { DiagramName, Language, Lesson } from '../../core/lesson/lesson-types.ts';
+import type { DiagramName, Lesson } from '../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../core/world/recording.ts';
-import { StoryEvents } from '../explanation/story-events.ts';
-import { isLanguage } from '../look.svelte.ts';
-import { preferredLanguage } from '../i18n/messages.ts';
-import { kept } from '../keep.ts';
-import { BENCH, CHINESE_SENTENCES, COURSE, LESSON_EXTRAS, TERMINAL } from '../parts.ts';
-import type { Route } from '../route.ts';
-import type { Session } from '../session.svelte.ts';
-import { AppState } from '../state.svelte.ts';
+import { SOURCE_LANGUAGE, type Language } from '../../languages/table.ts';
+import { CLUSTER_VIEWS } from '../cluster-views/parts.ts';
+import { COURSE_TITLES } from '../course/site-index.ts';
+import { LESSON_EXTRAS } from '../lesson/parts.ts';
+import { VIEWS } from '../page/parts.ts';
+import type { Route } from '../routing/route.ts';
+import { TERMINAL } from '../screens/parts.ts';
+import type { Session } from '../session/session.svelte.ts';
+import { StoryEvents } from '../session/story-events.ts';
+import { wantedLanguage } from '../settings/settings.svelte.ts';
+import { CLUSTER_WORDS, textsOf } from '../settings/texts.ts';
+import { AppState } from '../state/app-state.svelte.ts';
+import { Walk } from '../state/walk.svelte.ts';
 import { Link } from './link.svelte.ts';
 import type { FromServer, Whole } from './protocol.ts';
 import { RealSource, statusAt } from './real-source.ts';
-import { CONNECT_WORDS } from './words.ts';
 
 /** What Docker's API tells enough about. */
 const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networks'];
+
+/** The swarm stays as it is: nobody plays a real one to where a step begins. */
+class RealWalk extends Walk {
+	/** Tells the server. */
+	onTurn: (index: number) => void = () => {};
+
+	override walkTo(index: number): Promise<void> {
+		const step = this.lesson?.steps[index];
+		if (!step) return Promise.resolve();
+		this.step = index;
+		if (step.view && DIAGRAMS.includes(step.view)) this.workspace.focus = step.view;
+		this.onTurn(index);
+		return Promise.resolve();
+	}
+
+	override playTo(index: number): Promise<void> {
+		return this.walkTo(index);
+	}
+}
 
 /** The state of the page that shows a real swarm: one session that never ends, and a lesson beside it if somebody wants one. */
 export class ConnectState extends AppState {
@@ -30,30 +53,34 @@ export class ConnectState extends AppState {
 	private current = 0;
 	private source: RealSource | undefined;
 
+	declare readonly walk: RealWalk;
+
+	constructor() {
+		super(VIEWS, { createWalk: (...usual) => new RealWalk(...usual) });
+		this.walk.onTurn = (index) => this.link.send({ type: 'step', index });
+		this.course.adapt = (lesson, language) => this.adapted(lesson, language);
+	}
+
 	/** Settles when the swarm can be seen. */
 	async open(): Promise<void> {
-		const language = kept('language', isLanguage) ?? preferredLanguage(navigator.languages);
-		if (language !== 'en' && (await this.hasMessages(language))) {
-			await CHINESE_SENTENCES.request().catch(() => {});
-			this.language = language;
-			this.applyLanguage();
-		}
-		this.route = { page: 'sandbox' };
-		this.pane = 'terminal';
-		await Promise.all([BENCH.request(), TERMINAL.request(), COURSE.request()]);
+		await this.speak(wantedLanguage());
+		this.router.route = { page: 'sandbox' };
+		this.workspace.area = 'terminal';
+		const parts = [CLUSTER_VIEWS, CLUSTER_WORDS[this.settings.language], TERMINAL, COURSE_TITLES];
+		await Promise.all(parts.map((part) => part.request()));
 		void this.link.open();
 	}
 
 	private async hear(message: FromServer): Promise<void> {
-		const { lessonSession: session } = this;
+		const { session } = this.walk;
 		if (message.type === 'frame' && message.lesson && message.lesson.current !== this.current) {
 			// Another tab has turned to it.
-			this.step = this.current = message.lesson.current;
+			this.walk.step = this.current = message.lesson.current;
 		}
 		if (message.type === 'whole') await this.take(message);
 		else if (message.type === 'frame' || message.type === 'output') this.source?.hear(message);
 		else if (message.type === 'ended')
-			session?.screens.write(message.machine, `\r\n\x1b[2m${CONNECT_WORDS[this.language].ended}\x1b[m\r\n`);
+			session?.terminals.screens.write(message.machine, `\r\n\x1b[2m${this.settings.t.connect.ended}\x1b[m\r\n`);
 	}
 
 	/** Takes over everything that the server knows. */
@@ -71,7 +98,7 @@ export class ConnectState extends AppState {
 			inputs: [],
 			end: 0
 		};
-		let session = this.lessonSession;
+		let session = this.walk.session;
 		if (!session) {
 			this.source = new RealSource(this.link, machines, recording);
 			session = this.newSession(this.source);
@@ -80,29 +107,29 @@ export class ConnectState extends AppState {
 		this.missing = missing;
 		this.mayBreak = mayBreak;
 		await this.showLesson(session, lesson?.lesson ?? '');
-		session.past = new StoryEvents(events);
+		session.facts.past = new StoryEvents(events);
 		session.adopt({ t: now, view, lesson, output }, recording);
-		session.status = statusAt(now);
+		session.playback.status = statusAt(now);
 		// Both, whether there's a lesson or not: it's the same swarm.
-		this.lessonSession = this.sandboxSession = session;
-		this.step = this.current = lesson?.current ?? 0;
+		this.walk.session = this.sandboxes.session = session;
+		this.walk.step = this.current = lesson?.current ?? 0;
 	}
 
 	private async showLesson(session: Session, id: string): Promise<void> {
-		if (this.lesson?.id !== id) session.notes.clear();
-		const lesson = id === '' ? undefined : await this.loadLesson(id, this.language);
+		if (this.walk.lesson?.id !== id) session.notes.clear();
+		const lesson = id === '' ? undefined : await this.course.load(id, this.settings.language);
 		if (lesson) {
 			await LESSON_EXTRAS.request();
 			// The server's reasons are those of this one.
-			this.spoken = await super.loadLesson(id, 'en');
+			this.spoken = await this.course.loadAsWritten(id, SOURCE_LANGUAGE);
 			session.begun = { ...session.begun!, ...(this.spoken && { lesson: this.spoken }) };
-			if (this.lesson?.id !== id) {
-				this.pane = 'lesson';
-				this.focus = DIAGRAMS.find((name) => lesson.view.includes(name)) ?? this.focus;
+			if (this.walk.lesson?.id !== id) {
+				this.workspace.area = 'lesson';
+				this.workspace.focus = DIAGRAMS.find((name) => lesson.view.includes(name)) ?? this.workspace.focus;
 			}
 		} else this.spoken = undefined;
-		this.lesson = lesson;
-		this.route = lesson ? { page: 'lesson', lesson: id, step: '' } : { page: 'sandbox' };
+		this.walk.lesson = lesson;
+		this.router.route = lesson ? { page: 'lesson', lesson: id, step: '' } : { page: 'sandbox' };
 	}
 
 	/** Opens a lesson beside the swarm in all tabs; '' closes it. */
@@ -114,31 +141,14 @@ export class ConnectState extends AppState {
 		this.link.send({ type: 'allow faults' });
 	}
 
-	/** The swarm stays as it is: nobody plays a real one to where a step begins. */
-	override walkTo(index: number): Promise<void> {
-		const step = this.lesson?.steps[index];
-		if (!step) return Promise.resolve();
-		this.step = index;
-		if (step.view && DIAGRAMS.includes(step.view)) this.focus = step.view;
-		this.link.send({ type: 'step', index });
-		return Promise.resolve();
-	}
-
-	override playTo(index: number): Promise<void> {
-		return this.walkTo(index);
-	}
-
 	/** Links in lessons lead to other lessons. */
 	override go(route: Route): void {
 		if (route.page === 'lesson' && !this.missing[route.lesson]) this.choose(route.lesson);
 	}
 
-	/** Nothing is stored. */
-	override keepProgress(): void {}
-
-	override async loadLesson(id: string, language: Language): Promise<Lesson | undefined> {
-		const lesson = await super.loadLesson(id, language);
-		return lesson && !this.mayBreak ? withoutFaults(lesson, CONNECT_WORDS[language].faultOff) : lesson;
+	/** Until somebody allows them, lessons have no faults. */
+	private adapted(lesson: Lesson, language: Language): Lesson {
+		return this.mayBreak ? lesson : withoutFaults(lesson, textsOf(language).connect.faultOff);
 	}
 }
 

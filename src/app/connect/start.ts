@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
-import { keepFocus } from '../keep-focus.ts';
-import { whenMissing } from '../retried.ts';
+import { keepFocus } from '../browser/keep-focus.ts';
+import { whenMissing } from '../loading/retried.ts';
 import { ConnectState } from './connect-state.svelte.ts';
 import Connect from './Connect.svelte';
 
@@ -8,6 +8,6 @@ import Connect from './Connect.svelte';
 addEventListener('hashchange', (event) => event.stopImmediatePropagation(), true);
 const app = new ConnectState();
 mount(Connect, { target: document.getElementById('app')!, props: { app } });
-whenMissing(() => (app.note = { tone: 'bad', ...app.t.fileMissing }));
+whenMissing(() => (app.notices.note = { tone: 'bad', ...app.settings.t.fileMissing }));
 keepFocus();
 void app.open();

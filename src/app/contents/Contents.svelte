@@ -5,16 +5,17 @@
 	import Mark from '../icons/Mark.svelte';
 	import Glossary from '../lesson/Glossary.svelte';
 	import Cell from '../lesson/StepCell.svelte';
-	import { taskAfter } from '../next-task.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { overview } from './overview.ts';
+	import { taskAfter } from '../browser/next-task.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import { overview } from '../course/overview.ts';
+	import { loadGlossary } from '../course/site-index.ts';
 
-	const app = useApp();
-	let t = $derived(app.t.contents);
-	let states = $derived(app.t.step.state);
-	let kept = $derived(app.keptProgress.all());
-	let last = $derived(app.lastLesson());
-	let chapters = $derived(overview(app.course, app.language, (id) => kept[id], last));
+	const { settings, workspace, course, saving, lessons } = useApp();
+	let t = $derived(settings.t.contents);
+	let states = $derived(settings.t.step.state);
+	let kept = $derived(saving.allProgress.all());
+	let last = $derived(lessons.last());
+	let chapters = $derived(overview(course.entries, settings.language, (id) => kept[id], last));
 	let rows = $derived(chapters.flatMap((chapter) => chapter.rows));
 	let left = $derived.by(() => {
 		const row = rows.find(({ here }) => here);
@@ -46,10 +47,10 @@
 		<p class="lead">{t.lead}</p>
 		{#if left}
 			<div class="card">
-				<p>{app.t.resume.goOn}</p>
+				<p>{settings.t.resume.goOn}</p>
 				<strong>{left.cell.title}</strong>
 				<p>{t.where(left.row.title, left.at + 1, left.row.cells.length)}</p>
-				<button class="button primary" onclick={() => app.resumeLesson(left.row.id)}
+				<button class="button primary" onclick={() => lessons.resume(left.row.id)}
 					>{t.resume}<Icon name="chevron-right" /></button
 				>
 			</div>
@@ -71,8 +72,8 @@
 				>
 			</li>
 			<li>
-				<button class="way" aria-haspopup="dialog" onclick={() => (app.keysOpen = true)}
-					><Icon name="keyboard" />{app.t.top.keys}</button
+				<button class="way" aria-haspopup="dialog" onclick={() => (workspace.keysOpen = true)}
+					><Icon name="keyboard" />{settings.t.top.keys}</button
 				>
 			</li>
 		</ul>
@@ -93,7 +94,7 @@
 					{#each chapter.rows as row (row.id)}
 						<li class:here={row.here}>
 							<a class="title" href={hrefOf(row.id)} title={row.summary}>{row.title}</a>
-							<ol class="cells" aria-label={app.t.step.progress}>
+							<ol class="cells" aria-label={settings.t.step.progress}>
 								{#each row.cells as cell, i (cell.id)}
 									<li>
 										<a
@@ -104,14 +105,14 @@
 									</li>
 								{/each}
 							</ol>
-							<span class="minutes">{app.t.top.minutes(row.minutes)}</span>
+							<span class="minutes">{settings.t.top.minutes(row.minutes)}</span>
 							<span class="do">
 								{#if row.here}
-									<button onclick={() => app.resumeLesson(row.id)}>{t.resume}</button>
+									<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
 								{:else if row.state === 'begun'}
-									<button onclick={() => app.resumeLesson(row.id)}>{t.resume}</button>
+									<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
 								{:else if row.state === 'done'}
-									<button onclick={() => void app.anew(row.id)}>{t.again}</button>
+									<button onclick={() => void lessons.anew(row.id)}>{t.again}</button>
 								{/if}
 							</span>
 						</li>
@@ -123,7 +124,7 @@
 </main>
 
 {#if words}
-	{#await app.glossary() then terms}
+	{#await loadGlossary(settings.language) then terms}
 		<Glossary {terms} title={t.glossary} onclose={() => (words = false)} />
 	{/await}
 {/if}

@@ -1,7 +1,7 @@
 <!-- @component What the request in view shows: the surprising sentence, then each hop with its rule, and steps from hop to hop. -->
 <script lang="ts">
 	import type { Flight } from '../../core/view/ingress.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import Icon from '../icons/Icon.svelte';
 
 	interface Props {

@@ -5,7 +5,7 @@ changed.
 <script lang="ts">
 	import { isUnnoticed } from '../../core/view/machine-mark.ts';
 	import type { NodeColumn } from '../../core/view/replicas.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import Machine from './glyphs/Machine.svelte';
 	import GridTasks from './GridTasks.svelte';
 	import type { Cell } from './layout/grid-cells.ts';

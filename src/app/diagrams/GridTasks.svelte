@@ -1,6 +1,6 @@
 <!-- @component Tasks in rows: those of a node, or those that wait for one. Takes their cells; only draws those anew that have changed. -->
 <script lang="ts">
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import TaskCell from './glyphs/TaskCell.svelte';
 	import type { Cell } from './layout/grid-cells.ts';
 	import { translate } from './motion.ts';

@@ -1,7 +1,7 @@
 <!-- @component The name and state of the mark under the pointer or with the focus, beside it. Takes the element that holds the marks. -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../core/view/replicas.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 
 	interface Props {
 		picture: HTMLElement;

@@ -1,8 +1,8 @@
-<!-- @component Ingress, as the bench shows it: large, small or as text, from the facts of the cluster. -->
+<!-- @component Ingress, as the page shows it: large, small or as text, from the facts of the cluster. -->
 <script lang="ts">
 	import { ingressView } from '../../core/view/ingress.ts';
 	import { ingressTwin } from '../../core/view/twin.ts';
-	import type { DiagramProps } from '../bench/diagram.ts';
+	import type { DiagramProps } from './diagram.ts';
 	import LateIngress from './LateIngress.svelte';
 	import { shapesOf } from './shapes.ts';
 	import Shown from './Shown.svelte';

@@ -1,6 +1,6 @@
 <!-- @component Who asks, at the left of the Ingress diagram: a box with a name; in a peek a dot. -->
 <script lang="ts">
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import { fit, textWidth } from './layout/text.ts';
 	import type { Box } from './layout/raft-places.ts';
 

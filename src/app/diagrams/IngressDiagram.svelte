@@ -6,7 +6,7 @@ others as rows beside it. Takes an `IngressViewModel`.
 	import type { IngressViewModel } from '../../core/view/ingress.ts';
 	import { ingressTwin } from '../../core/view/twin.ts';
 	import { WORDS } from '../../core/view/words/words.ts';
-	import { MESH_DETAILS } from '../parts.ts';
+	import { MESH_DETAILS } from './parts.ts';
 	import type { DrawnProps } from './diagram-props.ts';
 	import Drawing from './Drawing.svelte';
 	import FlightLayer from './FlightLayer.svelte';

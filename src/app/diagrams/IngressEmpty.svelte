@@ -1,8 +1,8 @@
 <!-- @component What stands in place of the routing mesh while there is none. -->
 <script lang="ts">
-	import type { Language } from '../../core/lesson/lesson-types.ts';
 	import type { IngressViewModel } from '../../core/view/ingress.ts';
 	import { WORDS } from '../../core/view/words/words.ts';
+	import type { Language } from '../../languages/table.ts';
 	import Empty from './Empty.svelte';
 
 	let { view, language, peek }: { view: IngressViewModel; language: Language; peek: boolean } = $props();

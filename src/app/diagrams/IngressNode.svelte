@@ -1,7 +1,7 @@
 <!-- @component One node of the Ingress diagram: its published port, its name, its virtual server. -->
 <script lang="ts">
 	import type { IngressRow } from '../../core/view/ingress.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import Machine from './glyphs/Machine.svelte';
 	import type { IngressPlace } from './layout/ingress-places.ts';
 	import { fit } from './layout/text.ts';

@@ -1,7 +1,7 @@
 <!-- @component Beside the mesh: the last requests and who answered, whose turn it is, how many answers each task has given. -->
 <script lang="ts">
 	import type { IngressViewModel } from '../../core/view/ingress.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import { serviceLook } from './glyphs/service-look.ts';
 	import { fewAnswers, fewInTurn } from './layout/ingress-few.ts';
 

@@ -1,7 +1,7 @@
 <!-- @component One task of the service in view, in its node's row: the chosen one of a request has a honey ring. -->
 <script lang="ts">
 	import type { TaskMark } from '../../core/view/replicas.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import type { ServiceLook } from './glyphs/service-look.ts';
 	import StateIcon from './glyphs/StateIcon.svelte';
 	import { taskLook } from './glyphs/task-look.ts';

@@ -1,7 +1,7 @@
 <!-- @component The routing mesh, whose code only loads once there is something to draw. Takes what `IngressDiagram.svelte` takes. -->
 <script lang="ts">
 	import type { ComponentProps } from 'svelte';
-	import { MESH, MESH_DETAILS } from '../parts.ts';
+	import { MESH, MESH_DETAILS } from './parts.ts';
 	import type IngressDiagram from './IngressDiagram.svelte';
 	import IngressEmpty from './IngressEmpty.svelte';
 

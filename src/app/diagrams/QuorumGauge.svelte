@@ -1,7 +1,7 @@
 <!-- @component How many managers are needed and how many there are to reach: a cell each, a thick rule behind the needed number. -->
 <script lang="ts">
 	import type { Quorum } from '../../core/view/raft.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import { hexagon } from '../icons/hexagon.ts';
 	import { wrap } from './layout/text.ts';
 

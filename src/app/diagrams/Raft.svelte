@@ -1,8 +1,8 @@
-<!-- @component Raft, as the bench shows it: large, small or as text, from the facts of the cluster. -->
+<!-- @component Raft, as the page shows it: large, small or as text, from the facts of the cluster. -->
 <script lang="ts">
 	import { raftView } from '../../core/view/raft.ts';
 	import { raftTwin } from '../../core/view/twin.ts';
-	import type { DiagramProps } from '../bench/diagram.ts';
+	import type { DiagramProps } from './diagram.ts';
 	import { shapesOf } from './shapes.ts';
 	import RaftDiagram from './RaftDiagram.svelte';
 	import Shown from './Shown.svelte';

@@ -1,7 +1,7 @@
 <!-- @component What each manager holds for true, a card for each; what differs from the leader is set in bold. Takes `RaftViewModel`. -->
 <script lang="ts">
 	import type { RaftViewModel } from '../../core/view/raft.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import Machine from './glyphs/Machine.svelte';
 
 	let { view, words, now }: { view: RaftViewModel; words: Words; now: number } = $props();

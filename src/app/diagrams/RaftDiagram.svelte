@@ -6,7 +6,7 @@ in a partition the sides, named, with the cut between them and what each manager
 	import type { RaftManager as Manager, RaftViewModel } from '../../core/view/raft.ts';
 	import { raftTwin } from '../../core/view/twin.ts';
 	import { WORDS } from '../../core/view/words/words.ts';
-	import { RAFT_DETAILS } from '../parts.ts';
+	import { RAFT_DETAILS } from './parts.ts';
 	import { wholeSeconds, type DrawnProps } from './diagram-props.ts';
 	import Drawing from './Drawing.svelte';
 	import Empty from './Empty.svelte';

@@ -5,7 +5,7 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 -->
 <script lang="ts">
 	import type { RaftViewModel } from '../../core/view/raft.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import Machine from './glyphs/Machine.svelte';
 	import type { RaftPlaces } from './layout/raft-places.ts';
 	import { fit, textWidth, wrap } from './layout/text.ts';

@@ -1,7 +1,7 @@
 <!-- @component One manager on the ring: its shape, name and term, its election timer, below it its role and what is to say of it. -->
 <script lang="ts">
 	import type { RaftManager } from '../../core/view/raft.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import { hexagon } from '../icons/hexagon.ts';
 	import type { DiagramSize } from './diagram-props.ts';
 	import Machine from './glyphs/Machine.svelte';

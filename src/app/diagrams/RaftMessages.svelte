@@ -5,7 +5,7 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
 	import type { MessageView } from '../../core/view/fold/messages.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import Message from './glyphs/Message.svelte';
 	import { between, messageWay, type RaftPlaces } from './layout/raft-places.ts';
 	import { EASE, TIMES, translate, type Point } from './motion.ts';

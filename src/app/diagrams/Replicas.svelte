@@ -1,8 +1,8 @@
-<!-- @component Replicas, as the bench shows them: large, small or as text, from the facts of the cluster. -->
+<!-- @component Replicas, as the page shows them: large, small or as text, from the facts of the cluster. -->
 <script lang="ts">
 	import { replicasView } from '../../core/view/replicas.ts';
 	import { replicasTwin } from '../../core/view/twin.ts';
-	import type { DiagramProps } from '../bench/diagram.ts';
+	import type { DiagramProps } from './diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
 	import { shapesOf } from './shapes.ts';
 	import Shown from './Shown.svelte';

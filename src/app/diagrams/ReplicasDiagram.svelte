@@ -3,7 +3,7 @@
 	import type { ReplicasViewModel } from '../../core/view/replicas.ts';
 	import type { DrawnProps } from './diagram-props.ts';
 	import { needsGrid } from './layout/needs-grid.ts';
-	import { loadedGrid, loadGrid } from './load-grid.ts';
+	import { GRID } from './parts.ts';
 	import ReplicasColumns from './ReplicasColumns.svelte';
 
 	interface Props extends DrawnProps<ReplicasViewModel> {
@@ -13,15 +13,11 @@
 
 	let { view, now, speed, playing, size, isLow = false, language, onfocus, onmenu }: Props = $props();
 	let isLarge = $derived(needsGrid(view));
-	let Grid = $state.raw(loadedGrid());
+	let Grid = $derived(GRID.loaded?.default);
 	/** Without a connection, columns are better than nothing. */
 	let isMissing = $state(false);
 	$effect(() => {
-		if (!isLarge || Grid) return;
-		loadGrid().then(
-			(loaded) => (Grid = loaded),
-			() => (isMissing = true)
-		);
+		if (isLarge) GRID.request().catch(() => (isMissing = true));
 	});
 </script>
 

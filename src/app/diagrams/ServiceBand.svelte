@@ -4,7 +4,7 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 -->
 <script lang="ts">
 	import type { ServiceBand } from '../../core/view/replicas.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import { serviceLook } from './glyphs/service-look.ts';
 
 	interface Props {

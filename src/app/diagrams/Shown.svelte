@@ -1,9 +1,9 @@
-<!-- @component A diagram as the bench wants it: drawn large, small or for a narrow screen, or as text. -->
+<!-- @component A diagram as the page wants it: drawn large, small or for a narrow screen, or as text. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { TextTwin as Twin } from '../../core/view/twin.ts';
-	import type { DiagramProps } from '../bench/diagram.ts';
-	import { TEXT_TWIN } from '../parts.ts';
+	import type { DiagramProps } from './diagram.ts';
+	import { TEXT_TWIN } from './parts.ts';
 	import type { DiagramSize } from './diagram-props.ts';
 
 	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onpick'> {

@@ -1,7 +1,7 @@
 <!-- @component What the marks of the grid mean: each state with the number of its tasks. A click goes to the next of them. -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../core/view/replicas.ts';
-	import type { Words } from '../../core/view/words/en.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
 	import TaskCell from './glyphs/TaskCell.svelte';
 	import { tallyTasks } from './task-tally.ts';
 

@@ -1,4 +1,4 @@
-import type { Language } from '../../core/view/words/language.ts';
+import type { Language } from '../../languages/table.ts';
 
 /** Large with everything, small at the side, or for a narrow screen. */
 export type DiagramSize = 'focus' | 'peek' | 'phone';

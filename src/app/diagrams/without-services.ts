@@ -1,5 +1,5 @@
 import type { ReplicasViewModel } from '../../core/view/replicas.ts';
-import type { Words } from '../../core/view/words/en.ts';
+import type { Words } from '../../languages/en/cluster.ts';
 
 /** What the Replicas diagram says where it has no services to show. */
 export function titleWithoutServices(view: ReplicasViewModel, t: Words['replicas']): string {

@@ -1,14 +1,17 @@
 <!-- @component An embedded lesson or sandbox in a small frame: the step, a diagram and a terminal, as far as there's room for them. -->
 <script lang="ts">
+	import { viewsFor } from '../cluster-views/parts.ts';
 	import { untrack } from 'svelte';
-	import { stayAboveKeyboard } from '../above-keyboard.ts';
+	import { stayAboveKeyboard } from '../browser/above-keyboard.ts';
 	import Icon from '../icons/Icon.svelte';
 	import Mark from '../icons/Mark.svelte';
 	import Lesson from '../lesson/Lesson.svelte';
-	import { KEYS_PANEL, LESSON_EXTRAS, SMALL_SCREEN } from '../parts.ts';
-	import type { Session } from '../session.svelte.ts';
-	import { shortcuts } from '../shortcuts.ts';
-	import { provideApp } from '../state.svelte.ts';
+	import { KEYS_PANEL } from '../page/parts.ts';
+	import { LESSON_EXTRAS } from '../lesson/parts.ts';
+	import { SMALL_SCREEN } from '../terminal/parts.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { shortcuts } from '../page/shortcuts.ts';
+	import { provideApp } from '../state/app-state.svelte.ts';
 	import TerminalPane from '../terminal/TerminalPane.svelte';
 	import Announcements from './Announcements.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
@@ -17,22 +20,24 @@
 	import { isSeenElsewhere } from './shared-source.svelte.ts';
 	import Steps from './Steps.svelte';
 	import StepStrip from './StepStrip.svelte';
-	import { wordsOf } from './words.ts';
+	import { PLAYING } from '../playing/parts.ts';
 
 	let { app, isSeen }: { app: EmbedState; isSeen: () => boolean } = $props();
 	// svelte-ignore state_referenced_locally
 	provideApp(app);
 	// svelte-ignore state_referenced_locally
+	const { settings, notices, workspace, router, walk } = app;
+	// svelte-ignore state_referenced_locally
 	const onkey = shortcuts(app);
-	let t = $derived(wordsOf(app.language));
+	let t = $derived(settings.t.embed);
 	let session = $derived(app.session);
-	let bench = $derived(session && app.bench);
-	let lesson = $derived(app.route.page === 'lesson' ? app.lesson : undefined);
+	let views = $derived(viewsFor(session, settings.language));
+	let lesson = $derived(router.route.page === 'lesson' ? walk.lesson : undefined);
 	let { view, controls, readonly } = $derived(app.options);
 	let width = $state(innerWidth);
 	let narrow = $derived(width < 640);
-	let hasTerminal = $derived(narrow ? app.pane === 'terminal' : view !== 'diagram');
-	let hasMiddle = $derived(narrow ? app.pane !== 'terminal' : view !== 'terminal');
+	let hasTerminal = $derived(narrow ? workspace.area === 'terminal' : view !== 'diagram');
+	let hasMiddle = $derived(narrow ? workspace.area !== 'terminal' : view !== 'terminal');
 	let parts = $derived([
 		...(lesson ? (['lesson'] as const) : []),
 		...(view === 'terminal' ? [] : (['diagram'] as const)),
@@ -45,15 +50,15 @@
 		if (!session || session.phase !== 'live') return;
 		if (app.tellSeen) return app.tellSeen(isSeen());
 		const isAwake = isSeen() || isSeenElsewhere();
-		if (session.lookedAt) {
+		if (session.facts.lookedAt) {
 			// The past stands still anyway, and whoever comes back finds the same moment.
-			if (!isAwake) session.time?.pause();
+			if (!isAwake) session.time.pause();
 		} else if (!isAwake) {
 			resting = session;
 			session.leave();
 		} else if (resting === session) {
 			resting = undefined;
-			session.comeBack();
+			session.playback.comeBack();
 		}
 	});
 
@@ -64,8 +69,8 @@
 	// The reader may need them next.
 	$effect(() => {
 		if (session?.phase !== 'live') return;
-		if (lesson) LESSON_EXTRAS.request().catch(() => {});
-		if (app.touch) SMALL_SCREEN.request().catch(() => {});
+		if (lesson) for (const part of [LESSON_EXTRAS, PLAYING]) part.request().catch(() => {});
+		if (settings.touch) SMALL_SCREEN.request().catch(() => {});
 	});
 
 	$effect(() => {
@@ -100,24 +105,24 @@
 <svelte:window onkeydown={key} bind:innerWidth={width} />
 
 {#snippet tabs()}
-	<div class="tabs" role="tablist" tabindex="-1" aria-label={app.t.pane.diagram} onkeydown={arrows}>
+	<div class="tabs" role="tablist" tabindex="-1" aria-label={settings.t.pane.diagram} onkeydown={arrows}>
 		{#if lesson}
 			<button
 				role="tab"
 				aria-selected={app.middle === 'lesson'}
 				tabindex={app.middle === 'lesson' ? 0 : -1}
-				onclick={() => app.turnToPart('lesson')}>{app.t.pane.lesson}</button
+				onclick={() => app.turnToPart('lesson')}>{settings.t.pane.lesson}</button
 			>
 		{/if}
-		{#each bench ? app.panels : [] as name (name)}
+		{#each views ? app.panels : [] as name (name)}
 			<button
 				role="tab"
-				aria-selected={app.middle === 'diagram' && app.focus === name}
-				tabindex={app.middle === 'diagram' && app.focus === name ? 0 : -1}
+				aria-selected={app.middle === 'diagram' && workspace.focus === name}
+				tabindex={app.middle === 'diagram' && workspace.focus === name ? 0 : -1}
 				onclick={() => {
-					app.focus = name;
+					workspace.focus = name;
 					app.turnToPart('diagram');
-				}}>{bench?.nameOf(name, app.language, true)}</button
+				}}>{settings.t.diagramNames[name][1]}</button
 			>
 		{/each}
 	</div>
@@ -143,10 +148,10 @@
 			><Icon name="expand" /><span>{t.fullPage}</span></a
 		>
 	</header>
-	{#if app.note}
-		<div class="note" class:bad={app.note.tone === 'bad'} role="alert">
-			<p><strong>{app.note.title}</strong> {app.note.text}</p>
-			<button class="icon-button" aria-label={app.t.recording.dismiss} onclick={() => (app.note = undefined)}
+	{#if notices.note}
+		<div class="note" class:bad={notices.note.tone === 'bad'} role="alert">
+			<p><strong>{notices.note.title}</strong> {notices.note.text}</p>
+			<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => (notices.note = undefined)}
 				><Icon name="cross" size={14} /></button
 			>
 		</div>
@@ -157,13 +162,13 @@
 	{#if lesson && session}<StepStrip {lesson} {session} isReading={hasMiddle && app.middle === 'lesson'} />{/if}
 	{#if session}
 		{#if narrow && parts.length > 1}
-			<div class="parts" role="tablist" tabindex="-1" aria-label={app.t.top.more} onkeydown={arrows}>
+			<div class="parts" role="tablist" tabindex="-1" aria-label={settings.t.top.more} onkeydown={arrows}>
 				{#each parts as part (part)}
 					<button
 						role="tab"
-						aria-selected={app.pane === part}
-						tabindex={app.pane === part ? 0 : -1}
-						onclick={() => app.turnToPart(part)}>{app.t.pane[part]}</button
+						aria-selected={workspace.area === part}
+						tabindex={workspace.area === part ? 0 : -1}
+						onclick={() => app.turnToPart(part)}>{settings.t.pane[part]}</button
 					>
 				{/each}
 			</div>
@@ -172,8 +177,8 @@
 		<div class="middle" class:alone={!hasTerminal} class:high={!lesson || app.middle === 'lesson'} hidden={!hasMiddle}>
 			<!-- It keeps what the reader has done, also while something else is in its place. -->
 			{#if lesson}<div class="text" hidden={app.middle !== 'lesson'}><Lesson {session} /></div>{/if}
-			{#if bench && hasMiddle && app.middle === 'diagram'}
-				<Panel {session} {bench} {narrow} hasMenu={controls.has('faults') && !readonly} />
+			{#if views && hasMiddle && app.middle === 'diagram'}
+				<Panel {session} {views} {narrow} hasMenu={controls.has('faults') && !readonly} />
 			{/if}
 		</div>
 		{#if hasTerminal}
@@ -184,29 +189,29 @@
 	{/if}
 	<footer>
 		{#if controls.has('timeline')}
-			{#if session && bench}<bench.Controls {session} compact />{/if}
+			{#if session && views}<views.Controls {session} compact />{/if}
 		{/if}
 		<span class="space"></span>
-		{#if lesson && app.step > app.range.first}
+		{#if lesson && walk.step > app.range.first}
 			<button
 				class="icon-button"
-				aria-label={app.t.step.back}
-				title={app.t.step.back}
-				onclick={() => void app.walkTo(app.step - 1)}><Icon name="chevron-left" /></button
+				aria-label={settings.t.step.back}
+				title={settings.t.step.back}
+				onclick={() => void walk.walkTo(walk.step - 1)}><Icon name="chevron-left" /></button
 			>
 		{/if}
-		{#if lesson && app.step < app.range.last}
+		{#if lesson && walk.step < app.range.last}
 			<button
 				class="button ghost small next"
-				aria-disabled={app.isSkipping}
-				onclick={() => !app.isSkipping && void app.walkTo(app.step + 1)}
-				><span>{app.isSkipping ? app.t.step.skipping : t.next}</span><Icon name="chevron-right" /></button
+				aria-disabled={walk.isSkipping}
+				onclick={() => !walk.isSkipping && void walk.walkTo(walk.step + 1)}
+				><span>{walk.isSkipping ? settings.t.step.skipping : t.next}</span><Icon name="chevron-right" /></button
 			>
 		{/if}
 	</footer>
 </div>
 
-{#if app.keysOpen}
+{#if workspace.keysOpen}
 	{@const keys = KEYS_PANEL.now}
 	{#if keys}<keys.default />{/if}
 {/if}

@@ -3,12 +3,11 @@
 	import { checksOf, type Block, type Lesson } from '../../core/lesson/lesson-types.ts';
 	import Cell from '../icons/Cell.svelte';
 	import { lookOf } from '../lesson/blocks.ts';
-	import { openBlocks } from '../lesson/open-blocks.ts';
+	import { openBlocks } from '../course/open-blocks.ts';
 	import { runsOf } from '../lesson/step-run.ts';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
-	import { wordsOf } from './words.ts';
 
 	interface Props {
 		lesson: Lesson;
@@ -19,8 +18,9 @@
 
 	let { lesson, session, isReading }: Props = $props();
 	const app = useApp() as EmbedState;
-	let step = $derived(lesson.steps[app.step] ?? lesson.steps[0]!);
-	let progress = $derived(session.lessonState?.steps[app.step]);
+	const { settings, walk } = app;
+	let step = $derived(lesson.steps[walk.step] ?? lesson.steps[0]!);
+	let progress = $derived(session.facts.lessonState?.steps[walk.step]);
 	let isDone = $derived(progress?.done ?? false);
 	let goal = $derived.by(() => {
 		const checks = checksOf(step);
@@ -29,34 +29,36 @@
 	});
 
 	let since = $derived.by(() => {
-		void session.version;
+		void session.facts.version;
 		const isEntry = ({ kind, text }: { kind: string; text: string }): boolean =>
-			kind === 'step' && text === String(app.step + 1);
-		return session.timeline.moments.find(isEntry)?.t ?? Infinity;
+			kind === 'step' && text === String(walk.step + 1);
+		return session.facts.timeline.moments.find(isEntry)?.t ?? Infinity;
 	});
 	let runs = $derived.by(() => {
-		void session.version;
-		return runsOf(step, session.cluster.commands, since, session.notes.clicks);
+		void session.facts.version;
+		return runsOf(step, session.facts.cluster.commands, since, session.notes.clicks);
 	});
 	const isAct = ({ type }: Block): boolean => type === 'command' || type === 'fault';
 	let open = $derived(openBlocks(step, session.notes.answers, isDone));
 	let isAsked = $derived(open.length < step.blocks.length);
 	/** The first command or fault that hasn't been done yet; afterwards the last one. */
 	let act = $derived.by(() => {
-		void session.version;
+		void session.facts.version;
 		const acts = step.blocks.flatMap((block, i) => (isAct(block) && open.includes(block) ? [{ block, i }] : []));
 		const isOver = ({ block, i }: (typeof acts)[number]): boolean =>
 			block.type === 'fault'
-				? session.timeline.moments.some(({ kind, t, text }) => kind === 'fault' && t >= since && text === block.text)
+				? session.facts.timeline.moments.some(
+						({ kind, t, text }) => kind === 'fault' && t >= since && text === block.text
+					)
 				: runs.get(i)?.code === 0;
 		return acts.find((one) => !isOver(one)) ?? (isAsked ? undefined : acts.at(-1));
 	});
 	let wide = $derived(!isReading && act?.block.type === 'command' && act.block.command.text.length > 24);
 </script>
 
-<section class="strip" class:wide aria-label={app.t.step.of(app.step + 1, lesson.steps.length)}>
+<section class="strip" class:wide aria-label={settings.t.step.of(walk.step + 1, lesson.steps.length)}>
 	<div class="what">
-		<h2><span>{app.step + 1}</span> <button onclick={() => app.turnToPart('lesson')}>{step.title}</button></h2>
+		<h2><span>{walk.step + 1}</span> <button onclick={() => app.turnToPart('lesson')}>{step.title}</button></h2>
 		{#if goal}
 			<p class:done={isDone}><Cell state={isDone ? 'reached' : 'goal'} size={18} /><span>{@html goal}</span></p>
 		{/if}
@@ -74,7 +76,7 @@
 			</div>
 		{/if}
 	{:else if isAsked}
-		<button class="button" onclick={() => app.turnToPart('lesson')}>{wordsOf(app.language).answer}</button>
+		<button class="button" onclick={() => app.turnToPart('lesson')}>{settings.t.embed.answer}</button>
 	{/if}
 </section>
 

@@ -2,22 +2,24 @@
 <script lang="ts">
 	import type { Lesson } from '../../core/lesson/lesson-types.ts';
 	import StepCell from '../lesson/StepCell.svelte';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
 
 	let { lesson, session }: { lesson: Lesson; session: Session } = $props();
 	const app = useApp() as EmbedState;
-	let t = $derived(app.t.step);
+	const { settings, walk } = app;
+	let t = $derived(settings.t.step);
 
 	let cells = $derived.by(() => {
-		const { notes, lessonState } = session;
+		const { notes } = session;
+		const { lessonState } = session.facts;
 		const { first, last } = app.range;
 		return lesson.steps.slice(first, last + 1).map(({ id, title, challenge }, i) => {
 			const index = first + i;
 			const isDone = lessonState?.steps[index]?.done && !notes.played[id];
 			const state =
-				index === app.step
+				index === walk.step
 					? ('here' as const)
 					: isDone
 						? notes.isAssisted(id)
@@ -41,7 +43,7 @@
 					aria-label={`${index + 1}. ${title}, ${t.state[state]}`}
 					{title}
 					aria-current={state === 'here' ? 'step' : undefined}
-					onclick={() => void app.walkTo(index)}><StepCell {state} size={17} /></button
+					onclick={() => void walk.walkTo(index)}><StepCell {state} size={17} /></button
 				>
 			</li>
 		{/each}

@@ -1,19 +1,24 @@
 import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
-import { stepNamed } from '../kept/lesson-worlds.ts';
-import type { Layout } from '../layout.ts';
-import { BENCH } from '../parts.ts';
-import { writeRoute } from '../route.ts';
+import { stepNamed } from '../course/step-named.ts';
+import { VIEWS } from '../page/parts.ts';
+import type { Area } from '../saving/desk.ts';
+import { Settings } from '../settings/settings.svelte.ts';
+import type { Layout } from '../settings/layout.ts';
+import { writeRoute } from '../routing/route.ts';
 import { sandboxRecording, SANDBOX_ERAS } from '../sandbox/start-shape.ts';
-import type { Session } from '../session.svelte.ts';
-import { AppState } from '../state.svelte.ts';
+import type { Session } from '../session/session.svelte.ts';
+import { AppState } from '../state/app-state.svelte.ts';
 import { machineNamed } from './machine-names.ts';
 import type { EmbedOptions } from './options.ts';
 import { createSafeSource } from './safe-source.ts';
 import { joinedSource, sharedSource, type Role } from './shared-source.svelte.ts';
-import { wordsOf } from './words.ts';
 
-/** What an embed shows at a time, where it's too narrow for everything. */
-type Part = 'lesson' | 'diagram' | 'terminal';
+/** A frame may be as narrow or low as a phone, but only a phone needs keys of its own below the terminal. */
+class FrameSettings extends Settings {
+	protected override setLayout(layout: Layout): void {
+		super.setLayout(layout === 'phone' && matchMedia('(pointer: coarse)').matches ? 'phone' : 'sheet');
+	}
+}
 
 /** The state of an embedded lesson or sandbox: that of the page, with one lesson, some of its steps, and fewer layouts. */
 export class EmbedState extends AppState {
@@ -21,7 +26,7 @@ export class EmbedState extends AppState {
 	middle = $state<'lesson' | 'diagram'>('diagram');
 	/** Index of the first and the last step to show. */
 	readonly range = $derived.by(() => {
-		const { lesson } = this;
+		const { lesson } = this.walk;
 		if (!lesson) return { first: 0, last: 0 };
 		const { first, last } = this.options.steps;
 		const from = stepNamed(lesson, first).index;
@@ -50,14 +55,14 @@ export class EmbedState extends AppState {
 		readonly options: EmbedOptions,
 		readonly role: Role
 	) {
-		super();
+		super(VIEWS, { settings: new FrameSettings() });
 		this.middle = options.view === 'lesson' ? 'lesson' : 'diagram';
-		this.route = options.state
+		this.router.route = options.state
 			? { page: 'shared', link: options.state }
 			: options.lesson
 				? { page: 'lesson', lesson: options.lesson, step: options.steps.first }
 				: { page: 'sandbox' };
-		this.pane = options.view === 'diagram' ? 'diagram' : options.view === 'lesson' ? 'lesson' : 'terminal';
+		this.workspace.area = options.view === 'diagram' ? 'diagram' : options.view === 'lesson' ? 'lesson' : 'terminal';
 	}
 
 	/** Settles when the machines run. */
@@ -65,18 +70,18 @@ export class EmbedState extends AppState {
 		await this.begin(mount);
 		if (!this.session) await this.openSandbox();
 		const [panel] = this.panels;
-		if (this.options.panels.length > 0 && panel) this.focus = panel;
+		if (this.options.panels.length > 0 && panel) this.workspace.focus = panel;
 		if (this.options.at) await this.lookAt(this.options.at);
 	}
 
 	private async lookAt(at: string): Promise<void> {
-		await BENCH.request();
-		const { session, lesson } = this;
-		const event = session?.past.find(Number(at));
+		const { session } = this;
+		const { lesson } = this.walk;
+		const event = session?.facts.past.find(Number(at));
 		const number = (lesson?.steps.findIndex(({ id }) => id === at) ?? -1) + 1;
-		const entry = session?.timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(number));
+		const entry = session?.facts.timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(number));
 		const t = event?.t ?? entry?.t;
-		if (t !== undefined) await session?.time?.look(t, event?.seq);
+		if (t !== undefined) await session?.time.look(t, event?.seq);
 	}
 
 	/** Shows the first terminal that the page around the frame wants to offer, and says so if there's no such machine. */
@@ -84,37 +89,37 @@ export class EmbedState extends AppState {
 		const { session, offered, options } = this;
 		const machines = session?.machines ?? [];
 		const [first] = offered;
-		if (first && !offered.includes(session!.shown)) session!.show(first);
+		if (first && !offered.includes(session!.terminals.shown)) session!.terminals.show(first);
 		const unknown = options.nodes.filter((name) => !machineNamed(machines, name));
 		if (unknown.length === 0) return;
 		const names = machines.map(({ name }) => name);
-		this.note ??= { tone: 'bad', title: '', text: wordsOf(this.language).noMachine(unknown, names) };
+		this.notices.note ??= { tone: 'bad', title: '', text: this.settings.t.embed.noMachine(unknown, names) };
 	}
 
 	/** The same machines, with nothing done yet. */
 	async reset(): Promise<void> {
-		if (this.route.page === 'lesson') await this.playTo(this.range.first);
+		if (this.router.route.page === 'lesson') await this.walk.playTo(this.range.first);
 		else await this.openSandbox();
 	}
 
 	/** Where all of this can be had on a page of its own. */
 	get fullPage(): string {
-		const step = this.lesson?.steps[this.step]?.id;
-		return `./${writeRoute(this.lesson ? { page: 'lesson', lesson: this.lesson.id, step: step ?? '' } : { page: 'start' })}`;
+		const step = this.walk.lesson?.steps[this.walk.step]?.id;
+		return `./${writeRoute(this.walk.lesson ? { page: 'lesson', lesson: this.walk.lesson.id, step: step ?? '' } : { page: 'start' })}`;
 	}
 
-	turnToPart(part: Part): void {
-		this.pane = part;
+	turnToPart(part: Area): void {
+		this.workspace.area = part;
 		if (part !== 'terminal') this.middle = part;
 	}
 
 	private openSandbox(): Promise<void> {
-		return this.startSandbox(
+		return this.sandboxes.start(
 			sandboxRecording({ ...this.options.cluster, formed: true, era: SANDBOX_ERAS[0]!, seed: 1 })
 		);
 	}
 
-	protected override newSession(): Session {
+	override newSession(): Session {
 		const { sync } = this.options;
 		if (this.role === 'guest') {
 			const source = joinedSource(sync);
@@ -124,10 +129,5 @@ export class EmbedState extends AppState {
 		const source = createSafeSource(() => void session.recover());
 		const session = super.newSession(this.role === 'host' ? sharedSource(sync, source) : source);
 		return session;
-	}
-
-	/** A frame may be as narrow or low as a phone, but only a phone needs keys of its own below the terminal. */
-	protected override setLayout(layout: Layout): void {
-		super.setLayout(layout === 'phone' && matchMedia('(pointer: coarse)').matches ? 'phone' : 'sheet');
 	}
 }

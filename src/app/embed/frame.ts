@@ -1,8 +1,9 @@
 /**
- * Runs in an embedded lesson before anything else of its page does (nodejs/embed-files.ts puts it there). It gives the page
+ * Runs in an embedded lesson before anything else of its page does (site/embed-files.ts puts it there). It gives the page
  * what it expects from a browser, also where the frame is a sandbox without an origin of its own.
  */
-import { hashFrom, isFromElsewhere } from '../from/address.ts';
+import { preferredLanguage } from '../../languages/table.ts';
+import { hashFrom, isFromElsewhere } from '../routing/elsewhere.ts';
 import { asked } from './asked.ts';
 import { shareWorker } from './one-worker.ts';
 import { setPolicy } from './policy.ts';
@@ -57,13 +58,9 @@ function createKept(): Storage {
 
 /** Language and theme are chosen by the page around the frame. The page inside finds them where it keeps the reader's choice. */
 function passOnChoices(storage: Storage): void {
-	for (const [name, key] of [
-		['lang', 'language'],
-		['theme', 'theme']
-	] as const) {
-		const chosen = searchParams.get(name);
-		if (chosen) storage.setItem(`swarmlab.${key}`, JSON.stringify(chosen));
-	}
+	const [lang, theme] = [searchParams.get('lang'), searchParams.get('theme')];
+	if (lang) storage.setItem('swarmlab.language', JSON.stringify(preferredLanguage([lang, ...navigator.languages])));
+	if (theme) storage.setItem('swarmlab.theme', JSON.stringify(theme));
 }
 
 /**
@@ -109,14 +106,15 @@ function explainFailure(): void {
 					`swarmlab: this frame doesn't have the origin ${asked.origin}, so the files there need the header "Access-Control-Allow-Origin: *".`
 				);
 			document.addEventListener('DOMContentLoaded', () => {
-				const texts = {
-					en: "The lab couldn't be loaded. Open it as a full page:",
-					'zh-CN': '无法加载实验。请打开完整页面：'
-				};
+				// build/start-texts.ts has put them there.
+				const texts = JSON.parse(document.getElementById('start-texts')!.textContent) as Record<
+					string,
+					{ lab: string }
+				>;
 				const lesson = searchParams.get('lesson') ?? '';
 				const full = new URL('./', asked);
 				full.hash = isFromElsewhere(lesson) ? hashFrom(lesson, '') : `#/lesson/${lesson}`;
-				for (const [lang, text] of Object.entries(texts)) {
+				for (const [lang, { lab: text }] of Object.entries(texts)) {
 					const line = document.createElement('p');
 					line.lang = lang;
 					const link = document.createElement('a');

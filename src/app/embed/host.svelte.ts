@@ -1,8 +1,9 @@
 import { checksOf } from '../../core/lesson/lesson-types.ts';
-import { isTelling } from '../explanation/story-events.ts';
-import { triesOf } from '../lesson/tries.ts';
-import { BENCH, LESSON_EXTRAS } from '../parts.ts';
-import type { TimeMachine } from '../time/time-machine.svelte.ts';
+import { isTelling } from '../session/story-events.ts';
+import { triesOf } from '../session/tries.ts';
+import { preferredLanguage } from '../../languages/table.ts';
+import { LINK_MAKER } from '../links/parts.ts';
+import { PLAYING } from '../playing/parts.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 import { commandsIn } from './code-block.ts';
 import { machineNamed } from './machine-names.ts';
@@ -18,8 +19,8 @@ export function talkToHost(app: EmbedState, ready: Promise<void>): void {
 	};
 	const readyNews = (): News => ({
 		type: 'ready',
-		lesson: app.lesson?.id ?? '',
-		steps: app.lesson?.steps.slice(app.range.first, app.range.last + 1).map(({ id }) => id) ?? [],
+		lesson: app.walk.lesson?.id ?? '',
+		steps: app.walk.lesson?.steps.slice(app.range.first, app.range.last + 1).map(({ id }) => id) ?? [],
 		machines: app.session?.machines.map(({ name }) => name) ?? []
 	});
 	addEventListener('message', ({ source, data, ports: [port] }: MessageEvent<Partial<Connect> | undefined>) => {
@@ -56,15 +57,15 @@ export function talkToHost(app: EmbedState, ready: Promise<void>): void {
 
 function reportProgress(app: EmbedState, tell: (news: News) => void): void {
 	$effect(() => {
-		const { lesson } = app;
-		const step = lesson?.steps[app.step];
+		const { lesson } = app.walk;
+		const step = lesson?.steps[app.walk.step];
 		if (lesson && step) tell({ type: 'step', lesson: lesson.id, step: step.id });
 	});
 
 	const told = new Set<string>();
 	$effect(() => {
-		const { lesson, session } = app;
-		const state = session?.lessonState;
+		const { lesson, session } = app.walk;
+		const state = session?.facts.lessonState;
 		if (!lesson || state?.lesson !== lesson.id) return;
 		const { first, last } = app.range;
 		for (const [i, step] of lesson.steps.entries()) {
@@ -75,7 +76,7 @@ function reportProgress(app: EmbedState, tell: (news: News) => void): void {
 				const key = `${lesson.id}/${step.id}/${n}`;
 				if (told.has(key)) continue;
 				told.add(key);
-				const tries = triesOf(lesson, session!)[step.id] ?? 0;
+				const tries = triesOf(lesson, session!.facts, session!.notes)[step.id] ?? 0;
 				const assisted = session!.notes.isAssisted(step.id);
 				tell({ type: 'check', lesson: lesson.id, step: step.id, goal: textOf(goal), passed: true, tries, assisted });
 			}
@@ -88,7 +89,7 @@ function reportProgress(app: EmbedState, tell: (news: News) => void): void {
 
 function reportEvents(app: EmbedState, tell: (news: News) => void): void {
 	$effect(() =>
-		app.session?.watch((events) => {
+		app.session?.facts.watch((events) => {
 			for (const event of events) if (isTelling(event)) tell({ type: 'event', event });
 		})
 	);
@@ -153,13 +154,13 @@ function act(app: EmbedState, call: Call): unknown {
 		case 'load':
 			return app.go({ page: 'lesson', lesson: call.lesson, step: call.step ?? '' });
 		case 'setTheme':
-			return app.setTheme(call.theme === 'auto' ? 'system' : call.theme);
+			return app.settings.setTheme(call.theme === 'auto' ? 'system' : call.theme);
 		case 'setLang':
-			return app.setLanguage(/^zh\b/i.test(call.lang) ? 'zh-CN' : 'en');
+			return app.setLanguage(preferredLanguage([call.lang, ...navigator.languages]));
 		case 'share':
 			return swarmlab.ready.then(() => share(app));
 		case 'undo':
-			return swarmlab.ready.then(() => timeMachine(app)).then((time) => time.undo());
+			return swarmlab.ready.then(() => app.session!.time.undo());
 		case 'seek':
 			return swarmlab.ready.then(() => seek(app, call.by));
 		default:
@@ -167,17 +168,12 @@ function act(app: EmbedState, call: Call): unknown {
 	}
 }
 
-async function timeMachine({ session }: EmbedState): Promise<TimeMachine> {
-	await BENCH.request();
-	return session!.time!;
-}
-
 /** From the event in view, or to the present. */
-async function seek(app: EmbedState, by: number): Promise<void> {
-	const time = await timeMachine(app);
-	const { past, lookedAt, latest } = app.session!;
+function seek(app: EmbedState, by: number): Promise<void> {
+	const { time, facts, selection } = app.session!;
+	const { past, lookedAt } = facts;
 	const events = past.events.filter(isTelling);
-	const seq = (lookedAt ? lookedAt.seq : latest?.seq) ?? 0;
+	const seq = (lookedAt ? lookedAt.seq : selection.latest?.seq) ?? 0;
 	const wanted = events.findLastIndex((event) => event.seq <= seq) + Math.trunc(by);
 	const event = events[Math.max(0, wanted)];
 	return by && event ? time.lookAt(event) : time.toNow();
@@ -185,18 +181,18 @@ async function seek(app: EmbedState, by: number): Promise<void> {
 
 /** An address that opens the same session anywhere. */
 async function share({ session }: EmbedState): Promise<string> {
-	const { linkTo } = await import('../share/make-link.ts');
-	return linkTo(session!, await session!.moment(), '');
+	const { linkTo } = await LINK_MAKER.request();
+	return linkTo(session!, await session!.call('moment'), '');
 }
 
 /** Types the commands of a post into the terminals, one after another. */
 async function play(app: EmbedState, code: string): Promise<void> {
 	const { session } = app;
 	if (!session) return;
-	const { typeActions } = await LESSON_EXTRAS.request();
+	const { typeActions } = await PLAYING.request();
 	const known = commandsIn(code).map(({ node, text }) => ({
 		type: 'command' as const,
-		node: machineNamed(session.machines, node)?.name ?? session.shown,
+		node: machineNamed(session.machines, node)?.name ?? session.terminals.shown,
 		text
 	}));
 	await typeActions(session, known);

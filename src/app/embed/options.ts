@@ -1,10 +1,10 @@
-import { lessonFrom } from '../from/address.ts';
+import { lessonFrom } from '../routing/elsewhere.ts';
 import { readCluster } from './cluster.ts';
 
 const VIEWS = ['both', 'diagram', 'terminal', 'lesson'] as const;
 const CONTROLS = ['timeline', 'faults', 'reset', 'share'] as const;
 /** Without any wishes. */
-const USUAL_CONTROLS = CONTROLS.slice(0, 3);
+const USUAL_CONTROLS = /* @__PURE__ */ CONTROLS.slice(0, 3);
 
 /** Names in the address of a frame, and of the attributes of `<swarm-lab>`. */
 export const OPTIONS = [

@@ -2,7 +2,7 @@ import { SvelteSet } from 'svelte/reactivity';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import { callOf, passOn, type Source, type SourceListener } from '../source/source.ts';
 import type { CallName, MachineInfo, ToWorker } from '../worker/protocol.ts';
-import { takeWorker } from '../worker/spare.ts';
+import { takeWorker } from '../source/spare.ts';
 
 /**
  * Lets several frames of one page show the same cluster. The first one runs it and tells the others everything that comes from

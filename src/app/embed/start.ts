@@ -1,7 +1,7 @@
 import { mount } from 'svelte';
-import { keepFocus } from '../keep-focus.ts';
-import { whenMissing } from '../retried.ts';
-import { exposePageApi } from '../page-api.ts';
+import { keepFocus } from '../browser/keep-focus.ts';
+import { whenMissing } from '../loading/retried.ts';
+import { exposePageApi } from '../api/page-api.ts';
 import { asked } from './asked.ts';
 import { EmbedState } from './embed-state.svelte.ts';
 import Embed from './Embed.svelte';
@@ -24,10 +24,14 @@ void roleIn(options.sync).then((role) => {
 		mount(Embed, { target, props: { app, isSeen } });
 	});
 	ready.catch((error: unknown) => {
-		app.note ??= { tone: 'bad', title: app.t.notStarted.title, text: app.t.notStarted.text(String(error)) };
+		app.notices.note ??= {
+			tone: 'bad',
+			title: app.settings.t.notStarted.title,
+			text: app.settings.t.notStarted.text(String(error))
+		};
 		throw error;
 	});
-	whenMissing(() => (app.note = { tone: 'bad', ...app.t.fileMissing }));
+	whenMissing(() => (app.notices.note = { tone: 'bad', ...app.settings.t.fileMissing }));
 	keepFocus();
 	exposePageApi(app, ready);
 	// A command takes virtual time, which stands still in a lab that's out of sight.

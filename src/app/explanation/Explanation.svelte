@@ -2,18 +2,19 @@
 <script lang="ts">
 	import type { SeenEvent } from '../../core/view/cluster.ts';
 	import Icon from '../icons/Icon.svelte';
-	import Popover from '../Popover.svelte';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { formatClock } from '../time/clock.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import Popover from '../widgets/Popover.svelte';
+	import type { Session } from '../session/session.svelte.ts';
+	import { formatClock } from '../widgets/clock.ts';
+	import { storyOf } from './explained.ts';
 
 	let { session }: { session: Session } = $props();
-	const app = useApp();
-	let t = $derived(app.t.explanation);
-	let event = $derived(session.held ?? session.latest);
-	let told = $derived(event && session.story.explain(event, app.language));
+	const settings = useSettings();
+	let t = $derived(settings.t.explanation);
+	let event = $derived(session.selection.held ?? session.selection.latest);
+	let told = $derived(event && storyOf(session.facts.past).explain(event, settings.language));
 	/** A narrow line holds the nearest cause; the chain has the others. */
-	let causes = $derived(told?.causes.slice(0, app.touch || app.layout === 'narrow' ? 1 : 2) ?? []);
+	let causes = $derived(told?.causes.slice(0, settings.touch || settings.layout === 'narrow' ? 1 : 2) ?? []);
 	/** Chinese is set solid; between it and Latin letters stands a space. */
 	const gap = (text: string): string => (/^\p{Script=Han}/u.test(text) ? '' : ' ');
 	/** However long a command is, the machine it ran on stays in sight behind it. */
@@ -39,17 +40,17 @@
 	let hasFocus = $state(false);
 	let isInUse = $derived(isHovered || hasFocus);
 	$effect(() => {
-		session.useLine(isInUse);
-		return () => session.useLine(false);
+		session.selection.useLine(isInUse);
+		return () => session.selection.useLine(false);
 	});
-	let chain = $derived(open && event ? session.story.chain(event, app.language) : []);
+	let chain = $derived(open && event ? storyOf(session.facts.past).chain(event, settings.language) : []);
 </script>
 
 <section
 	class="explanation"
-	class:touch={app.touch}
+	class:touch={settings.touch}
 	id="explanation"
-	aria-label={app.t.pane.explanation}
+	aria-label={settings.t.pane.explanation}
 	tabindex="-1"
 	onpointermove={move}
 	onpointerleave={leave}
@@ -64,19 +65,23 @@
 				<span class="because"
 					>{#each causes as cause, i (cause.event.seq)}{i > 0 ? t.after : t.because}{gap(cause.text)}<button
 							class="jump"
-							onclick={() => session.goTo(cause.event)}
+							onclick={() => session.time.lookAt(cause.event)}
 							>{#each parts(cause) as part, p (p)}<span class:cut={p === 0}>{part}</span>{/each}</button
 						>{/each}</span
 				>
 			{/if}
 		</p>
-		{#if session.held || session.lookedAt}
-			<button class="text" onclick={() => session.followLatest()}>{t.latest}</button>
+		{#if session.selection.held || session.facts.lookedAt}
+			<button
+				class="text"
+				onclick={() => (session.facts.lookedAt ? session.time.toNow() : session.selection.followLatest())}
+				>{t.latest}</button
+			>
 		{/if}
 		{#if told.hasStory}
 			<Popover bind:open label={t.chainTitle} side="above" align="end" role="dialog">
 				{#snippet trigger(opens)}
-					{#if app.touch || app.layout === 'narrow'}
+					{#if settings.touch || settings.layout === 'narrow'}
 						<button class="icon-button" aria-label={t.chain} title={t.chain} {@attach opens}
 							><Icon name="list" /></button
 						>
@@ -97,7 +102,7 @@
 								<button
 									class="row"
 									aria-current={link.event.seq === event?.seq ? 'true' : undefined}
-									onclick={() => session.goTo(link.event)}
+									onclick={() => session.time.lookAt(link.event)}
 									><time>{formatClock(link.event.t)}</time><span>{link.text}</span></button
 								>
 							</li>

@@ -1,10 +1,10 @@
 import { chain, explain, explainCause, isStory } from '../../core/view/explain.ts';
-import type { Language } from '../../core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import { reasonsOf } from '../../core/view/reasons.ts';
-import { StoryEvents } from './story-events.ts';
+import type { Language } from '../../languages/table.ts';
+import { StoryEvents } from '../session/story-events.ts';
 
-export { isTelling, isUrgent } from './story-events.ts';
+export { isTelling, isUrgent } from '../session/story-events.ts';
 
 /** One sentence about one event. */
 export interface Explained {
@@ -42,3 +42,6 @@ export class Story extends StoryEvents {
 		});
 	}
 }
+
+/** Tells these events, also those that are added later. */
+export const storyOf = ({ events }: StoryEvents): Story => new Story(events);

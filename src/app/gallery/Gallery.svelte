@@ -3,16 +3,14 @@ Every case of test/cases in every diagram it is for, at each size, theme and lan
 For those who work on the diagrams; no part of the site.
 -->
 <script lang="ts">
-	import { addChinese } from '../../core/view/chinese.ts';
 	import { CASES, viewOf, type Case } from '../../../test/cases/cases.ts';
 	import { LARGE_CASES } from '../../../test/cases/large.ts';
-	import { diagramComponent } from '../bench/diagram.ts';
-
-	addChinese();
+	import { LANGUAGES, preferredLanguage } from '../../languages/table.ts';
+	import { diagramComponent } from '../diagrams/diagram.ts';
 
 	const query = new URLSearchParams(location.search);
 	type Form = 'full' | 'peek' | 'phone' | 'text';
-	let language = $state<'en' | 'zh-CN'>(query.get('language') === 'zh-CN' ? 'zh-CN' : 'en');
+	let language = $state(preferredLanguage([query.get('language') ?? '']));
 	let theme = $state(query.get('theme') ?? 'light');
 	let form = $state<Form>((query.get('form') as Form | null) ?? 'full');
 	let width = $state(Number(query.get('width') ?? 1050));
@@ -71,7 +69,11 @@ For those who work on the diagrams; no part of the site.
 			></label
 		>
 		<label>Theme <select bind:value={theme}><option>light</option><option>dark</option></select></label>
-		<label>Language <select bind:value={language}><option>en</option><option>zh-CN</option></select></label>
+		<label
+			>Language <select bind:value={language}
+				>{#each LANGUAGES as tag (tag)}<option>{tag}</option>{/each}</select
+			></label
+		>
 		<label>Width <input type="range" min="300" max="1600" bind:value={width} /></label>
 		<label>Height <input type="range" min="160" max="900" bind:value={height} /></label>
 		<label><input type="checkbox" bind:checked={playing} /> time runs</label>

@@ -4,12 +4,12 @@
 	import { keysOf } from '../../core/shell/keys.ts';
 	import type { CommandView } from '../../core/view/cluster.ts';
 	import { markOfMachine } from '../../core/view/machine-mark.ts';
-	import { firstClick } from '../first-click.ts';
+	import { firstClick } from '../browser/first-click.ts';
 	import Icon from '../icons/Icon.svelte';
 	import MachineGlyph from '../icons/MachineGlyph.svelte';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { formatClock } from '../time/clock.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import { formatClock } from '../widgets/clock.ts';
 	import { clickKey } from './step-run.ts';
 
 	interface Props {
@@ -24,21 +24,21 @@
 	}
 
 	let { session, id, node, text, typedLines = [], run }: Props = $props();
-	const app = useApp();
-	let t = $derived(app.t.command);
+	const settings = useSettings();
+	let t = $derived(settings.t.command);
 	let mark = $derived.by(() => {
-		void session.version;
-		return markOfMachine(session.cluster, node, session.shapeOf(node));
+		void session.facts.version;
+		return markOfMachine(session.facts.cluster, node, session.shapeOf(node));
 	});
 	/** What differs from world to world (a token) is filled in as soon as it is there; shown in short, typed in full. */
 	let shown = $derived.by(() => {
-		void session.version;
-		return showCommand(text, node, session.cluster, t.blank);
+		void session.facts.version;
+		return showCommand(text, node, session.facts.cluster, t.blank);
 	});
 	/** Something else has to happen before the command is complete. */
 	let blank = $derived.by(() => {
-		void session.version;
-		return emptyBlank(text, node, session.cluster);
+		void session.facts.version;
+		return emptyBlank(text, node, session.facts.cluster);
 	});
 	/** A line may break before an option, not within one: behind its hyphens a browser would break it. */
 	let pieces = $derived(shown.split(/(\s+)/));
@@ -47,8 +47,8 @@
 	let down = $derived(mark.condition === 'off');
 	/** A program that reads what is typed on the machine, so the command can't run there. */
 	let reader = $derived.by(() => {
-		void session.version;
-		return session.reader(node);
+		void session.facts.version;
+		return session.terminals.reader(node);
 	});
 	let phase = $derived.by(() => {
 		if (reader !== undefined) return run && run.code === undefined ? 'running' : 'held';
@@ -64,8 +64,8 @@
 	 */
 	let tall = $derived.by(() => {
 		if (shown.length > 30 || shown.includes('\n') || phase === 'held') return true;
-		const needed = 46 + node.length * 7.2 + 24 + shown.length * 7.8 + (app.language === 'en' ? 114 : 94);
-		return ruler !== undefined && needed * app.scale > ruler.width;
+		const needed = 46 + node.length * 7.2 + 24 + shown.length * 7.8 + settings.t.command.hintWidth;
+		return ruler !== undefined && needed * settings.scale > ruler.width;
 	});
 	/** The hint in words, for the name of the button: it must hold all that can be read on it. */
 	let said = $derived(
@@ -88,17 +88,17 @@
 
 	/** A program that the command started reads there; each line goes to it at once. */
 	let reading = $derived.by(() => {
-		void session.version;
+		void session.facts.version;
 		// Not just any program: one that the learner has run in the meantime would take the lines for its own.
 		const program = text.split(' ').slice(0, 2).join(' ');
-		return session.running(node)?.line.includes(program) === true;
+		return session.terminals.running(node)?.line.includes(program) === true;
 	});
 
 	function answer(line: string, event: MouseEvent): void {
-		session.show(node);
+		session.terminals.show(node);
 		session.input(node, keysOf(line));
 		// The button is disabled as soon as the program ends, and letters typed after it were meant for the shell.
-		if (event.detail > 0 && !app.touch) session.screens.focus(node);
+		if (event.detail > 0 && !settings.touch) session.terminals.screens.focus(node);
 	}
 
 	function send(): void {
@@ -108,19 +108,19 @@
 			return;
 		}
 		// Whatever stands in the line gives way. While a program runs, there is none.
-		if (!session.running(node)) session.input(node, '\x05\x15');
-		session.screens.type(node, fillCommand(text, node, session.cluster));
+		if (!session.terminals.running(node)) session.input(node, '\x05\x15');
+		session.terminals.screens.type(node, fillCommand(text, node, session.facts.cluster));
 		session.notes.typed = { key: id, machine: node };
-		session.notes.clicks[clickKey(node, session.cluster.commands.length)] = id;
+		session.notes.clicks[clickKey(node, session.facts.cluster.commands.length)] = id;
 	}
 
 	function press(event: MouseEvent): void {
 		const byKeyboard = event.detail === 0;
-		session.show(node);
+		session.terminals.show(node);
 		if (blank && !typed) return;
 		// A program that waits for input only gets the focus.
 		if (reader === undefined) send();
-		if (!byKeyboard && !app.touch) session.screens.focus(node);
+		if (!byKeyboard && !settings.touch) session.terminals.screens.focus(node);
 	}
 </script>
 
@@ -139,7 +139,7 @@
 		<span class="hint">
 			{#if phase === 'typed'}
 				<!-- With a thumb there is a button for it below. -->
-				{#if !app.touch}
+				{#if !settings.touch}
 					<span class="again"
 						>{#each t.again.split(/(↵)/) as part, i (i)}{#if part === '↵'}<span class="key">↵</span
 								>{:else}{part}{/if}{/each}</span
@@ -173,7 +173,7 @@
 			{/each}
 		</ol>
 	{/if}
-	{#if typed && app.touch}
+	{#if typed && settings.touch}
 		<div class="below">
 			<span>{t.typedInto(node)}</span>
 			<button class="button primary" onclick={press}>{t.run} <Icon name="chevron-right" /></button>

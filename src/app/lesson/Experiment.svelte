@@ -3,9 +3,9 @@
 	import { onDestroy, untrack } from 'svelte';
 	import { EXPERIMENTS, runsOfExperiment } from '../../core/lesson/experiment/experiment.ts';
 	import { summarise, type Spread } from '../../core/lesson/experiment/summary.ts';
-	import { firstClick } from '../first-click.ts';
-	import Segmented from '../Segmented.svelte';
-	import { useApp } from '../state.svelte.ts';
+	import { firstClick } from '../browser/first-click.ts';
+	import Segmented from '../widgets/Segmented.svelte';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import type { BlockProps } from './blocks.ts';
 	import ExperimentPlot from './ExperimentPlot.svelte';
 	import { Measuring } from './measuring.svelte.ts';
@@ -13,11 +13,11 @@
 	let { session, step, block }: BlockProps<'experiment'> = $props();
 	let { measure, caption } = $derived(block);
 
-	const app = useApp();
+	const { settings, walk } = useApp();
 	// A block of a step stays what it is.
 	// svelte-ignore state_referenced_locally
-	const key = `${app.lesson?.steps[app.step]?.id ?? ''}/${measure}`;
-	const notes = app.lessonSession?.notes;
+	const key = `${walk.lesson?.steps[walk.step]?.id ?? ''}/${measure}`;
+	const notes = walk.session?.notes;
 	const before = notes?.experiments[key];
 	// svelte-ignore state_referenced_locally
 	let parameter = $state(before?.parameter ?? EXPERIMENTS[measure].parameter.initial);
@@ -29,7 +29,7 @@
 		if (notes && readings.length > 0) untrack(() => notes.keepExperiment(key, { parameter, readings }));
 	});
 
-	let t = $derived(app.t.experiment);
+	let t = $derived(settings.t.experiment);
 	let kind = $derived(t.kinds[measure]);
 	let summary = $derived(summarise(measure, parameter, measuring.readings));
 	let all = $derived(runsOfExperiment(measure, parameter).length);

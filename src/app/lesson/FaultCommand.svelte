@@ -1,12 +1,12 @@
 <!-- @component A fault of the lesson: pressing it makes it happen. -->
 <script lang="ts">
-	import type { Moment } from '../time/timeline.ts';
+	import type { Moment } from '../session/timeline.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { firstClick } from '../first-click.ts';
-	import { faultIcon } from '../bench/faults.ts';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { formatClock } from '../time/clock.ts';
+	import { firstClick } from '../browser/first-click.ts';
+	import { faultIcon } from '../faults/fault-icon.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import { formatClock } from '../widgets/clock.ts';
 
 	interface Props {
 		session: Session;
@@ -16,8 +16,8 @@
 	}
 
 	let { session, text, done }: Props = $props();
-	const app = useApp();
-	let t = $derived(app.t.command);
+	const settings = useSettings();
+	let t = $derived(settings.t.command);
 	let error = $state('');
 
 	/** 'power off leader' twice would switch off the next one, too. */

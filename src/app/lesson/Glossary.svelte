@@ -1,7 +1,7 @@
 <!-- @component All words of the lesson or of the course, each with its sentence and its name in the other language. -->
 <script lang="ts">
 	import type { Term } from '../../core/lesson/lesson-types.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 
 	interface Props {
 		terms: readonly Term[];
@@ -11,8 +11,8 @@
 	}
 
 	let { terms, title, onclose }: Props = $props();
-	const app = useApp();
-	let t = $derived(app.t.term);
+	const settings = useSettings();
+	let t = $derived(settings.t.term);
 	let dialog: HTMLDialogElement;
 
 	$effect(() => dialog.showModal());
@@ -31,7 +31,7 @@
 			</div>
 		{/each}
 	</dl>
-	<button class="button" onclick={() => dialog.close()}>{app.t.keys.close}</button>
+	<button class="button" onclick={() => dialog.close()}>{settings.t.keys.close}</button>
 </dialog>
 
 <style>

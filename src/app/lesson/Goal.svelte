@@ -2,8 +2,8 @@
 <script lang="ts">
 	import type { CheckState } from '../../core/lesson/runner.ts';
 	import Cell from '../icons/Cell.svelte';
-	import { useApp } from '../state.svelte.ts';
-	import { formatClock } from '../time/clock.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import { formatClock } from '../widgets/clock.ts';
 
 	interface Props {
 		/** HTML of one line. */
@@ -16,7 +16,8 @@
 
 	let { goal, check, say, tried }: Props = $props();
 	const app = useApp();
-	let t = $derived(app.t.goals);
+	const { settings } = app;
+	let t = $derived(settings.t.goals);
 	let progress = $derived(check && !check.passed ? check.progress : undefined);
 	let share = $derived(progress && progress.wanted > 0 ? progress.reached / progress.wanted : 0);
 </script>
@@ -26,7 +27,7 @@
 	<span class="visually-hidden">{check?.passed ? t.state.done : share > 0 ? t.state.underWay : t.state.todo}</span>
 	<span class="goal">{@html goal}</span>
 	{#if check?.passed}
-		<button class="at jump" title={t.jump} onclick={() => void app.session?.time?.look(check.at ?? 0)}
+		<button class="at jump" title={t.jump} onclick={() => void app.session?.time.look(check.at ?? 0)}
 			>{formatClock(check.at ?? 0)}</button
 		>
 	{:else if progress && (tried || progress.reached > 0)}

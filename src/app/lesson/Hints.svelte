@@ -1,11 +1,11 @@
 <!-- @component The hint ladder of a step: nudge, where to look, then the solution line by line. -->
 <script lang="ts">
 	import type { Attempt } from '../../core/lesson/lesson-types.ts';
-	import { firstClick } from '../first-click.ts';
+	import { firstClick } from '../browser/first-click.ts';
 	import Icon from '../icons/Icon.svelte';
 	import Cell from '../icons/Cell.svelte';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 	import Command from './Command.svelte';
 	import FaultCommand from './FaultCommand.svelte';
 	import { isSameCommand } from '../../core/lesson/fill.ts';
@@ -25,16 +25,16 @@
 	}
 
 	let { session, step, hints, solution, since, shown, lines, onmore, online }: Props = $props();
-	const app = useApp();
-	let t = $derived(app.t.hint);
+	const settings = useSettings();
+	let t = $derived(settings.t.hint);
 	let commands = $derived(solution?.actions.filter((action) => action.type !== 'wait') ?? []);
 
 	let runs = $derived.by(() => {
-		void session.version;
+		void session.facts.version;
 		return commands.map((action) => {
 			if (action.type !== 'command') return undefined;
 			const { node, text } = action;
-			const run = session.cluster.commands.findLast(
+			const run = session.facts.cluster.commands.findLast(
 				(c) => c.at >= since && c.machine === node && isSameCommand(c.line, text)
 			);
 			return run && { ...run };
@@ -43,8 +43,8 @@
 	/** A hint that points at a diagram says where to look. */
 	const shows = (html: string): boolean => html.includes('data-points-at');
 	let faults = $derived.by(() => {
-		void session.version;
-		return session.timeline.moments.filter((moment) => moment.kind === 'fault' && moment.t >= since);
+		void session.facts.version;
+		return session.facts.timeline.moments.filter((moment) => moment.kind === 'fault' && moment.t >= since);
 	});
 </script>
 

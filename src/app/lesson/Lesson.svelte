@@ -4,9 +4,9 @@
 	import { checksOf, type Step, type Term } from '../../core/lesson/lesson-types.ts';
 	import Cell from '../icons/Cell.svelte';
 	import Icon from '../icons/Icon.svelte';
-	import { BENCH, LESSON_EXTRAS } from '../parts.ts';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { LESSON_EXTRAS } from './parts.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import FaultCommand from './FaultCommand.svelte';
 	import Goal from './Goal.svelte';
 	import Hints from './Hints.svelte';
@@ -15,20 +15,22 @@
 	import StepBlocks from './StepBlocks.svelte';
 	import StepProgress from './StepProgress.svelte';
 	import { answerDueAt } from './answer-due.ts';
-	import { closingOf } from './closing.ts';
-	import { openBlocks } from './open-blocks.ts';
+	import { closingOf } from '../course/closing.ts';
+	import { openBlocks } from '../course/open-blocks.ts';
+	import { thingsOfMark } from '../session/pointing.ts';
+	import { reasonFor } from './reason.ts';
 
 	let { session }: { session: Session } = $props();
-	const app = useApp();
-	let t = $derived(app.t.step);
-	let lesson = $derived(app.lesson!);
-	let step = $derived<Step>(lesson.steps[app.step] ?? lesson.steps[0]!);
-	let progress = $derived(session.lessonState?.steps[app.step]);
-	let next = $derived(lesson.steps[app.step + 1]);
+	const { settings, workspace, walk, saving, lessons } = useApp();
+	let t = $derived(settings.t.step);
+	let lesson = $derived(walk.lesson!);
+	let step = $derived<Step>(lesson.steps[walk.step] ?? lesson.steps[0]!);
+	let progress = $derived(session.facts.lessonState?.steps[walk.step]);
+	let next = $derived(lesson.steps[walk.step + 1]);
 	let done = $derived(progress?.done ?? false);
 	let isRunning = $derived.by(() => {
-		void session.version;
-		return session.cluster.commands.some(({ code }) => code === undefined);
+		void session.facts.version;
+		return session.facts.cluster.commands.some(({ code }) => code === undefined);
 	});
 	let dueAt = $derived(progress ? answerDueAt(step, progress, session.notes.answers, isRunning) : 0);
 	/** The learner has seen how the step ends. */
@@ -41,28 +43,31 @@
 	let openGoals = $derived(open.filter(({ type }) => type === 'check').length);
 	let hints = $derived(step.blocks.flatMap((block) => (block.type === 'hint' ? [block.html] : [])));
 	/** The step's own commands are no secret: they stand in the prose. */
-	let solution = $derived((step.ownSolution || step.challenge) && !app.isPresenting ? step.solutions[0] : undefined);
+	let solution = $derived(
+		(step.ownSolution || step.challenge) && !settings.isPresenting ? step.solutions[0] : undefined
+	);
 	let hintsShown = $derived(session.notes.hints[step.id] ?? 0);
-	let linesShown = $derived(app.isPresenting ? 0 : (session.notes.lines[step.id] ?? 0));
+	let linesShown = $derived(settings.isPresenting ? 0 : (session.notes.lines[step.id] ?? 0));
 	let moreHints = $derived(!asked && hintsShown < hints.length);
 
 	/** Commands count from when the step was entered first in this world. */
 	let since = $derived.by(() => {
-		void session.version;
+		void session.facts.version;
 		return (
-			session.timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(app.step + 1))?.t ?? Infinity
+			session.facts.timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(walk.step + 1))?.t ??
+			Infinity
 		);
 	});
 	// Once something ran on the machine, nothing typed waits there any more.
 	let typedAt = 0;
 	$effect(() => {
-		void session.version;
+		void session.facts.version;
 		const typed = session.notes.typed;
 		if (!typed) {
-			typedAt = session.cluster.commands.length;
+			typedAt = session.facts.cluster.commands.length;
 			return;
 		}
-		if (session.cluster.commands.slice(typedAt).some(({ machine }) => machine === typed.machine))
+		if (session.facts.cluster.commands.slice(typedAt).some(({ machine }) => machine === typed.machine))
 			session.notes.typed = undefined;
 	});
 
@@ -70,8 +75,8 @@
 	let heading: HTMLElement;
 
 	async function turn(index: number, byNext = false): Promise<void> {
-		app.resumeAt = undefined;
-		await app.walkTo(index);
+		lessons.resumeAt = undefined;
+		await walk.walkTo(index);
 		await tick();
 		if (byNext) heading.focus({ preventScroll: true });
 	}
@@ -111,10 +116,10 @@
 
 	/** Something the learner broke in this step, whose repair is further down than the open question. */
 	let repairs = $derived.by(() => {
-		void session.version;
+		void session.facts.version;
 		const extras = asked ? LESSON_EXTRAS.now : undefined;
 		if (!extras) return [];
-		const faults = session.timeline.moments.filter(({ kind, t }) => kind === 'fault' && t >= since);
+		const faults = session.facts.timeline.moments.filter(({ kind, t }) => kind === 'fault' && t >= since);
 		return extras
 			.missingRepairs(
 				step,
@@ -125,8 +130,8 @@
 	let isSkipped = $derived(session.notes.skipped[step.id] ?? false);
 
 	$effect(() => {
-		app.onHint = () => void hintPressed();
-		return () => (app.onHint = undefined);
+		workspace.onHint = () => void hintPressed();
+		return () => (workspace.onHint = undefined);
 	});
 
 	function nextHint(): void {
@@ -141,9 +146,10 @@
 	}
 
 	// What was reached, answered or shown is kept; opening a lesson alone keeps nothing.
-	let reached = $derived(done && checks.length > 0 && session.phase === 'live' && !session.status.replaying);
+	let reached = $derived(done && checks.length > 0 && session.phase === 'live' && !session.playback.status.replaying);
 	$effect(() => {
-		if (reached || Object.keys(session.notes.answers).length > 0 || linesShown > 0) untrack(() => app.keepProgress());
+		if (reached || Object.keys(session.notes.answers).length > 0 || linesShown > 0)
+			untrack(() => saving.keepProgress());
 	});
 
 	let term = $state.raw<{ term: Term; anchor: HTMLElement } | undefined>();
@@ -155,26 +161,24 @@
 		if (!button) return;
 		const found = lesson.terms.find(({ id }) => id === button.dataset['term']);
 		if (found) term = term?.anchor === button ? undefined : { term: found, anchor: button };
-		else if (button.dataset['pointsAt']) void showMark(button.dataset['pointsAt']);
+		else if (button.dataset['pointsAt']) showMark(button.dataset['pointsAt']);
 	}
 
 	/** Brings the diagram into view and rings the marks for a while. */
-	async function showMark(mark: string): Promise<void> {
-		const bench = await BENCH.request().catch(() => undefined);
-		if (!bench) return;
-		const { diagram, things } = bench.thingsOfMark(mark, session.cluster);
-		if (diagram) app.focus = diagram;
-		if (app.enlarged === 'terminal') app.enlarged = undefined;
-		app.lessonAside = false;
-		if (app.layout === 'phone' || app.layout === 'sheet') app.pane = 'diagram';
-		session.pointFor(things);
-		spoken = things.length > 0 ? '' : app.t.hint.nothingThere;
+	function showMark(mark: string): void {
+		const { diagram, things } = thingsOfMark(mark, session.facts.cluster);
+		if (diagram) workspace.focus = diagram;
+		if (workspace.enlarged === 'terminal') workspace.enlarged = undefined;
+		workspace.lessonAside = false;
+		if (settings.layout === 'phone' || settings.layout === 'sheet') workspace.area = 'diagram';
+		session.selection.pointFor(things);
+		spoken = things.length > 0 ? '' : settings.t.hint.nothingThere;
 		nothingThere = things.length === 0;
 	}
 
 	let nothingThere = $state(false);
 	$effect(() => {
-		void [app.step, session.version];
+		void [walk.step, session.facts.version];
 		nothingThere = false;
 	});
 
@@ -190,37 +194,39 @@
 			const key = `${step.id}/${i}/${check.at}`;
 			if (!check.passed || heard.has(key)) return;
 			heard.add(key);
-			spoken = app.t.live.goal((checks[i]?.goal ?? '').replace(/<[^>]+>/g, ''));
+			spoken = settings.t.live.goal((checks[i]?.goal ?? '').replace(/<[^>]+>/g, ''));
 		});
 	});
 </script>
 
-<section class="lesson" id="lesson" aria-label={app.t.pane.lesson} tabindex="-1">
+<section class="lesson" id="lesson" aria-label={settings.t.pane.lesson} tabindex="-1">
 	<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 	<div class="scroll" bind:this={scroller} onclick={pressed} onscroll={scrolled}>
 		<StepProgress {session} {lesson} onturn={(index) => void turn(index)} />
-		{#if lesson.language !== app.language}<p class="note"><Icon name="question" size={18} />{t.notTranslated}</p>{/if}
+		{#if lesson.language !== settings.language}<p class="note">
+				<Icon name="question" size={18} />{t.notTranslated}
+			</p>{/if}
 		{#if step.challenge}<p class="challenge"><Cell state="challenge" size={16} />{t.challenge}</p>{/if}
 		<h1 bind:this={heading} tabindex="-1">{step.title}</h1>
 		{#if isSkipped}<p class="note"><Icon name="chevron-right" size={18} />{t.skipped}</p>{/if}
 		<article lang={lesson.language}>
-			<StepBlocks {session} {step} intro={app.step === 0 ? lesson.intro : ''} {since} {open} without={closing} />
+			<StepBlocks {session} {step} intro={walk.step === 0 ? lesson.intro : ''} {since} {open} without={closing} />
 			{#each repairs as text (text)}<FaultCommand {session} {text} done={undefined} />{/each}
 		</article>
 		{#if openGoals > 0}
-			<ul class="goals" aria-label={app.t.goals.title}>
+			<ul class="goals" aria-label={settings.t.goals.title}>
 				{#each checks.slice(0, openGoals) as check, i (`${step.id}/${i}`)}
 					<Goal
 						goal={check.goal}
 						check={progress?.checks[i]}
-						say={session.say(app.step, i, lesson)}
+						say={reasonFor(session, lesson, walk.step, i)}
 						tried={progress?.tried ?? false}
 					/>
 				{/each}
 			</ul>
 		{/if}
 		{#if over && checks.length > 0}
-			<p class="reached">{next ? app.t.goals.stepDone : app.t.goals.lessonDone}</p>
+			<p class="reached">{next ? settings.t.goals.stepDone : settings.t.goals.lessonDone}</p>
 			<div class="closing" lang={lesson.language}>
 				{#each closing as { html }, i (i)}<Prose {html} />{/each}
 			</div>
@@ -239,7 +245,7 @@
 					online={() => (session.notes.lines[step.id] = linesShown + 1)}
 				/>
 			{/if}
-			{#if nothingThere}<p class="nothing">{app.t.hint.nothingThere}</p>{/if}
+			{#if nothingThere}<p class="nothing">{settings.t.hint.nothingThere}</p>{/if}
 		</div>
 	</div>
 	<LessonFoot

@@ -1,10 +1,10 @@
 <!-- @component At the foot of the lesson: back, a hint, and on to the next step; after the last one to the next lesson. -->
 <script lang="ts">
-	import { classOf, courseOf } from '../class/learner.ts';
-	import { firstClick } from '../first-click.ts';
+	import { classOf, courseOf } from '../progress/learner.ts';
+	import { firstClick } from '../browser/first-click.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { lessons } from '../lesson-data.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { lessons } from '../course/site-index.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 
 	interface Props {
 		done: boolean;
@@ -15,27 +15,28 @@
 
 	let { done, moreHints, onturn, onhint }: Props = $props();
 	const app = useApp();
-	let t = $derived(app.t.step);
-	let next = $derived(app.lesson?.steps[app.step + 1]);
+	const { settings, walk } = app;
+	let t = $derived(settings.t.step);
+	let next = $derived(walk.lesson?.steps[walk.step + 1]);
 	let nextLesson = $derived.by(() => {
-		const titles = lessons.map(({ id, title }) => ({ id, title: title[app.language], chapter: null }));
-		const course = courseOf(titles, classOf(app.learner));
-		return course[course.findIndex(({ id }) => id === app.lesson?.id) + 1];
+		const titles = lessons.map(({ id, title }) => ({ id, title: title[settings.language], chapter: null }));
+		const course = courseOf(titles, classOf(app.course.learner));
+		return course[course.findIndex(({ id }) => id === walk.lesson?.id) + 1];
 	});
 </script>
 
 <footer>
-	<button class="button ghost" disabled={app.step === 0} onclick={() => onturn(app.step - 1, false)}
+	<button class="button ghost" disabled={walk.step === 0} onclick={() => onturn(walk.step - 1, false)}
 		><Icon name="chevron-left" />{t.back}</button
 	>
 	{#if moreHints}<button class="button ghost" onclick={firstClick(onhint)}><Icon name="hint" />{t.hint}</button>{/if}
 	{#if next}
 		<button
 			class="button next"
-			class:primary={done && !app.isSkipping}
-			aria-disabled={app.isSkipping}
-			onclick={firstClick(() => !app.isSkipping && onturn(app.step + 1, true))}
-			><span>{app.isSkipping ? t.skipping : done ? t.next(next.title) : t.nextAnyway}</span><Icon
+			class:primary={done && !walk.isSkipping}
+			aria-disabled={walk.isSkipping}
+			onclick={firstClick(() => !walk.isSkipping && onturn(walk.step + 1, true))}
+			><span>{walk.isSkipping ? t.skipping : done ? t.next(next.title) : t.nextAnyway}</span><Icon
 				name="chevron-right"
 			/></button
 		>
@@ -46,7 +47,7 @@
 		>
 	{/if}
 </footer>
-<p class="visually-hidden" role="status">{app.isSkipping ? t.skipping : ''}</p>
+<p class="visually-hidden" role="status">{walk.isSkipping ? t.skipping : ''}</p>
 
 <style>
 	footer {

@@ -4,24 +4,24 @@
 	import { predictionsOf } from '../../core/lesson/lesson-types.ts';
 	import type { Verdict } from '../../core/lesson/verdict.ts';
 	import Icon from '../icons/Icon.svelte';
-	import Segmented from '../Segmented.svelte';
-	import { useApp } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import Segmented from '../widgets/Segmented.svelte';
 	import type { BlockProps } from './blocks.ts';
-	import type { Answer } from './notes.svelte.ts';
-	import { answerKey } from './progress.ts';
+	import type { Answer } from '../progress/progress.ts';
+	import { answerKey } from '../progress/progress.ts';
 
 	let { session, step, block }: BlockProps<'predict'> = $props();
 	let { ask, choices } = $derived(block);
-	const app = useApp();
+	const settings = useSettings();
 	let key = $derived(answerKey(step, block));
 	let answer = $derived(session.notes.answers[key]);
 	/** The step's commands ran by themselves, and their results can be seen: there's nothing left to predict. */
 	let isTold = $derived(answer === undefined && session.notes.played[step.id] === true);
 	/** How it turned out; undefined as long as it hasn't happened. */
 	let verdict = $derived.by<Verdict | undefined>(() => {
-		void session.version;
+		void session.facts.version;
 		if (!answer && !isTold) return undefined;
-		const state = session.lessonState?.steps.find(({ id }) => id === step.id);
+		const state = session.facts.lessonState?.steps.find(({ id }) => id === step.id);
 		if (block.reveal !== -1) return state?.verdicts[predictionsOf(step).indexOf(block)];
 		const isExperiment = step.blocks.some(({ type }) => type === 'experiment');
 		const isKnown = isExperiment ? session.notes.measured[step.id] : hasRunSince(answer?.at ?? 0);
@@ -29,11 +29,11 @@
 	});
 
 	function hasRunSince(seq: number): boolean {
-		const last = session.past.events.findLast(({ type }) => type === 'command.end' || type === 'fault');
+		const last = session.facts.past.events.findLast(({ type }) => type === 'command.end' || type === 'fault');
 		return (last?.seq ?? -1) > seq;
 	}
 
-	let t = $derived(app.t.predict);
+	let t = $derived(settings.t.predict);
 	let chosen = $state(-1);
 	let sure = $state<Answer['sure']>('fairly');
 	let said = $derived(answer ? choices[answer.choice] : undefined);
@@ -45,7 +45,7 @@
 
 	/** The button that had the focus disappears with the question, so the answer gets it. */
 	async function keep(choice: number): Promise<void> {
-		session.notes.answers[key] = { choice, sure, at: session.past.events.at(-1)?.seq ?? 0 };
+		session.notes.answers[key] = { choice, sure, at: session.facts.past.events.at(-1)?.seq ?? 0 };
 		await tick();
 		box.querySelector<HTMLElement>('.kept')?.focus({ preventScroll: true });
 	}

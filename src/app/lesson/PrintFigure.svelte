@@ -1,10 +1,10 @@
 <!-- @component A diagram on paper as it stood at a step's end, with its sentence. Takes what was `pictured`. -->
 <script lang="ts">
-	import { useApp } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 	import type { Pictured } from './step-ends.ts';
 
 	let { of }: { of: Pictured } = $props();
-	const app = useApp();
+	const settings = useSettings();
 	let { Drawn, twin } = $derived(of.paper);
 </script>
 
@@ -16,12 +16,12 @@
 			speed={1}
 			playing={false}
 			size="focus"
-			language={app.language}
+			language={settings.language}
 			onfocus={() => {}}
 			onmenu={() => {}}
 		/>
 	</div>
-	<figcaption>{twin(of.view, app.language).sentence}</figcaption>
+	<figcaption>{twin(of.view, settings.language).sentence}</figcaption>
 </figure>
 
 <style>

@@ -7,18 +7,18 @@ and what links lead to come last. Takes the lesson and the session it was done i
 	import type { Lesson } from '../../core/lesson/lesson-types.ts';
 	import Cell from '../icons/Cell.svelte';
 	import Mark from '../icons/Mark.svelte';
-	import { useApp } from '../state.svelte.ts';
-	import type { Session } from '../session.svelte.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 	import PrintFigure from './PrintFigure.svelte';
 	import { pageMargins } from './page-margins.ts';
 	import { paperOf } from './paper/papers.ts';
 	import { numberLinks } from './print-links.ts';
-	import type { Pictured } from './step-ends.ts';
+	import { stepEnds } from './step-ends.ts';
 	import { runsOf } from './step-run.ts';
 
 	let { lesson, session }: { lesson: Lesson; session: Session } = $props();
-	const app = useApp();
-	let t = $derived(app.t.print);
+	const settings = useSettings();
+	let t = $derived(settings.t.print);
 	let paper = $derived.by(() => {
 		const targets: string[] = [];
 		const steps = lesson.steps.map((step) => ({
@@ -38,21 +38,21 @@ and what links lead to come last. Takes the lesson and the session it was done i
 
 	/** What the commands of a step printed, by index of the block. */
 	function outputs(index: number): Map<number, string> {
-		void session.version;
-		const since = session.timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(index + 1))?.t;
+		void session.facts.version;
+		const since = session.facts.timeline.moments.find(
+			({ kind, text }) => kind === 'step' && text === String(index + 1)
+		)?.t;
 		if (since === undefined) return new Map();
-		const printed = [...runsOf(lesson.steps[index]!, session.cluster.commands, since, session.notes.clicks)].map(
-			([block, run]) => [block, session.printedBy(run) ?? ''] as const
+		const printed = [...runsOf(lesson.steps[index]!, session.facts.cluster.commands, since, session.notes.clicks)].map(
+			([block, run]) => [block, session.terminals.printedBy(run) ?? ''] as const
 		);
 		return new Map(printed);
 	}
 
-	function figure(index: number): Pictured | undefined {
-		void session.version;
-		return session.stepEnds.isCurrent(index + 1)
-			? session.stepEnds.picture(session, lesson.view)
-			: session.stepEnds.of(index + 1);
-	}
+	let ends = $derived.by(() => {
+		void session.facts.version;
+		return stepEnds(session, lesson.view);
+	});
 </script>
 
 <svelte:head>
@@ -69,7 +69,7 @@ and what links lead to come last. Takes the lesson and the session it was done i
 	<div class="prose">{@html paper.intro}</div>
 	{#each paper.steps as step, i (step.id)}
 		{@const printed = outputs(i)}
-		{@const end = figure(i)}
+		{@const end = ends.get(i + 1)}
 		<section class="step">
 			<h2><span>{i + 1}. {step.title}</span></h2>
 			<div class="body">

@@ -1,7 +1,7 @@
 <!-- @component What stands in a step, in its order. blocks.ts knows how each type of block looks. -->
 <script lang="ts">
 	import type { Block, Step } from '../../core/lesson/lesson-types.ts';
-	import type { Session } from '../session.svelte.ts';
+	import type { Session } from '../session/session.svelte.ts';
 	import { lookOf } from './blocks.ts';
 	import Prose from './Prose.svelte';
 	import { runsOf } from './step-run.ts';
@@ -22,8 +22,8 @@
 	let { session, step, intro, since, open, without }: Props = $props();
 
 	let runs = $derived.by(() => {
-		void session.version;
-		return runsOf(step, session.cluster.commands, since, session.notes.clicks);
+		void session.facts.version;
+		return runsOf(step, session.facts.cluster.commands, since, session.notes.clicks);
 	});
 </script>
 

@@ -1,6 +1,6 @@
 <!-- @component The cell of a step. One that was skipped has an arrow that leads past it. -->
 <script lang="ts">
-	import type { CellView } from '../contents/overview.ts';
+	import type { CellView } from '../course/overview.ts';
 	import Cell from '../icons/Cell.svelte';
 	import { hexagon } from '../icons/hexagon.ts';
 

@@ -1,12 +1,12 @@
 <!-- @component The steps of the lesson as cells, done ones filled: each turns to its step, or asks before it starts the machines anew. -->
 <script lang="ts">
 	import type { Lesson } from '../../core/lesson/lesson-types.ts';
-	import type { CellView } from '../contents/overview.ts';
+	import type { CellView } from '../course/overview.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { LESSON_EXTRAS } from '../parts.ts';
-	import Popover from '../Popover.svelte';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { LESSON_EXTRAS } from './parts.ts';
+	import Popover from '../widgets/Popover.svelte';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import Cell from './StepCell.svelte';
 
 	interface Props {
@@ -16,48 +16,52 @@
 	}
 
 	let { session, lesson, onturn }: Props = $props();
-	const app = useApp();
-	let t = $derived(app.t.step);
+	const { settings, walk, saving } = useApp();
+	let t = $derived(settings.t.step);
 	let open = $state(false);
 	let jump = $state<{ index: number; again: boolean } | undefined>();
 
 	function cellOf(index: number): CellView['state'] {
-		if (index === app.step) return 'here';
+		if (index === walk.step) return 'here';
 		const { id, challenge } = lesson.steps[index]!;
-		const { notes, lessonState } = session;
-		if ((lessonState?.steps[index]?.done && !notes.played[id]) || app.progress?.done.includes(id)) {
-			return notes.isAssisted(id) || app.progress?.assisted.includes(id) ? 'assisted' : 'done';
+		const { notes } = session;
+		const { lessonState } = session.facts;
+		if ((lessonState?.steps[index]?.done && !notes.played[id]) || saving.progress?.done.includes(id)) {
+			return notes.isAssisted(id) || saving.progress?.assisted.includes(id) ? 'assisted' : 'done';
 		}
-		if (notes.skipped[id] || app.progress?.skipped?.includes(id)) return 'skipped';
+		if (notes.skipped[id] || saving.progress?.skipped?.includes(id)) return 'skipped';
 		return challenge ? 'challenge' : 'todo';
 	}
 
 	/** Steps that were seen, and the one after the last of them, are turned to; farther ones need the machines played there. */
 	function reachable(index: number): boolean {
-		const steps = session.lessonState?.steps ?? [];
+		const steps = session.facts.lessonState?.steps ?? [];
 		return (steps[index]?.visited ?? false) || (steps[index - 1]?.visited ?? false);
 	}
 
 	function choose(index: number): void {
 		open = false;
-		if (index === app.step) return;
+		if (index === walk.step) return;
 		if (reachable(index)) onturn(index);
 		else jump = { index, again: false };
 	}
 </script>
 
-<nav class="progress" class:touch={app.touch} aria-label={t.progress}>
-	{#if app.touch}
+<nav class="progress" class:touch={settings.touch} aria-label={t.progress}>
+	{#if settings.touch}
 		<Popover bind:open label={t.list}>
 			{#snippet trigger(opens)}
-				<button class="steps" aria-label={`${t.of(app.step + 1, lesson.steps.length)}. ${t.list}`} {@attach opens}>
+				<button class="steps" aria-label={`${t.of(walk.step + 1, lesson.steps.length)}. ${t.list}`} {@attach opens}>
 					{#each lesson.steps as { id }, i (id)}<Cell state={cellOf(i)} size={15} />{/each}
 					<Icon name="chevron-down" size={14} />
 				</button>
 			{/snippet}
 			{#each lesson.steps as { id, title }, i (id)}
-				<button class="row" role="menuitem" aria-current={i === app.step ? 'step' : undefined} onclick={() => choose(i)}
-					><Cell state={cellOf(i)} size={17} />{title}</button
+				<button
+					class="row"
+					role="menuitem"
+					aria-current={i === walk.step ? 'step' : undefined}
+					onclick={() => choose(i)}><Cell state={cellOf(i)} size={17} />{title}</button
 				>
 			{/each}
 		</Popover>
@@ -69,19 +73,19 @@
 					<button
 						aria-label={`${i + 1}. ${title}, ${t.state[cell]}`}
 						{title}
-						aria-current={i === app.step ? 'step' : undefined}
+						aria-current={i === walk.step ? 'step' : undefined}
 						onclick={() => choose(i)}><Cell state={cell} size={17} /></button
 					>
 				</li>
 			{/each}
 		</ol>
 	{/if}
-	<span>{t.of(app.step + 1, lesson.steps.length)}</span>
+	<span>{t.of(walk.step + 1, lesson.steps.length)}</span>
 	<button
 		class="icon-button again"
 		aria-label={t.again}
 		title={t.again}
-		onclick={() => (jump = { index: app.step, again: true })}><Icon name="again" /></button
+		onclick={() => (jump = { index: walk.step, again: true })}><Icon name="again" /></button
 	>
 </nav>
 {#if jump}
@@ -94,7 +98,7 @@
 			text={t.jumpText}
 			yes={t.jumpYes}
 			no={t.jumpNo}
-			onyes={() => void app.playTo(index)}
+			onyes={() => void walk.playTo(index)}
 			onclose={() => (jump = undefined)}
 		/>
 	{/if}

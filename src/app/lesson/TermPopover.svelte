@@ -1,7 +1,7 @@
 <!-- @component What a word of the lesson means: its name, one sentence, its name in the other language, and the way to all words. Opens at the word, which gets the focus back. -->
 <script lang="ts">
 	import type { Term } from '../../core/lesson/lesson-types.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 
 	interface Props {
 		term: Term;
@@ -12,11 +12,11 @@
 	}
 
 	let { term, anchor, onall, onclose }: Props = $props();
-	const app = useApp();
-	let t = $derived(app.t.term);
+	const settings = useSettings();
+	let t = $derived(settings.t.term);
 	let body: HTMLElement;
 	let height = $state(120);
-	const WIDTH = 280 * app.scale;
+	const WIDTH = 280 * settings.scale;
 
 	/** Below the word, or above it where there is no room; inside the window. */
 	let place = $derived.by(() => {

@@ -1,9 +1,9 @@
 import type { Component } from 'svelte';
 import type { Block, BlockOf, Step } from '../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../core/view/cluster.ts';
-import type { Late } from '../late.svelte.ts';
-import { EXPERIMENT, LESSON_EXTRAS, QUIZ } from '../parts.ts';
-import type { Session } from '../session.svelte.ts';
+import type { Late } from '../loading/late.svelte.ts';
+import { EXPERIMENT, LESSON_EXTRAS, QUIZ } from './parts.ts';
+import type { Session } from '../session/session.svelte.ts';
 import Command from './blocks/Command.svelte';
 import Fault from './blocks/Fault.svelte';
 import Output from './blocks/Output.svelte';

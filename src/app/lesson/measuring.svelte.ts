@@ -1,5 +1,5 @@
 import { runsOfExperiment, type ExperimentId, type Reading } from '../../core/lesson/experiment/experiment.ts';
-import { startWorker, type WorkerClient } from '../worker/client.ts';
+import { startWorker, type WorkerClient } from '../source/client.ts';
 
 /** An experiment that is being done: its worlds live one after another in a worker of their own. */
 export class Measuring {

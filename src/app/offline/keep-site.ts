@@ -1,4 +1,4 @@
-import type { AppState } from '../state.svelte.ts';
+import type { AppState } from '../state/app-state.svelte.ts';
 import { offer } from './offer.svelte.ts';
 
 /** Path → the first 16 hexadecimal digits of the file's SHA-256. The build and `swarmlab site` write it into each site. */

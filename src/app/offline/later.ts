@@ -1,6 +1,10 @@
 import { partsFor } from '../lesson/blocks.ts';
-import { LESSON_EXTRAS, PRINT } from '../parts.ts';
-import type { AppState } from '../state.svelte.ts';
+import { LESSON_EXTRAS, PRINT } from '../lesson/parts.ts';
+import type { AppState } from '../state/app-state.svelte.ts';
+import { Late } from '../loading/late.svelte.ts';
+import { PLAYING } from '../playing/parts.ts';
+
+const KEEPING = new Late(() => import('./keep-site.ts'));
 
 /** By then, the page and its worker have requested what they need next. */
 const LATER_MS = 5000;
@@ -13,7 +17,7 @@ export function keepSiteLater(app: AppState): void {
 	const isGuest = parent !== window || document.documentElement.dataset['scorm'] !== undefined;
 	setTimeout(() => {
 		if (import.meta.env.DEV || isGuest || !('serviceWorker' in navigator)) return loadRest(app);
-		import('./keep-site.ts').then(
+		KEEPING.request().then(
 			({ keepSite }) => keepSite(app, () => loadRest(app)),
 			() => loadRest(app)
 		);
@@ -21,7 +25,8 @@ export function keepSiteLater(app: AppState): void {
 }
 
 /** Paper can't wait for what's printed, and nobody wants to wait for the first popover. By now it's in the browser's storage. */
-function loadRest({ route, lesson }: AppState): void {
-	if (route.page !== 'lesson') return;
-	for (const part of [LESSON_EXTRAS, PRINT, ...partsFor(lesson?.steps ?? [])]) part.request().catch(() => {});
+function loadRest({ router, walk }: AppState): void {
+	if (router.route.page !== 'lesson') return;
+	for (const part of [LESSON_EXTRAS, PLAYING, PRINT, ...partsFor(walk.lesson?.steps ?? [])])
+		part.request().catch(() => {});
 }

@@ -2,8 +2,8 @@
 <script lang="ts">
 	import { hexagon } from '../icons/hexagon.ts';
 	import Icon from '../icons/Icon.svelte';
-	import Segmented from '../Segmented.svelte';
-	import { useApp } from '../state.svelte.ts';
+	import Segmented from '../widgets/Segmented.svelte';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import Sandboxes from './Sandboxes.svelte';
 	import {
 		classicRecording,
@@ -19,8 +19,8 @@
 	} from './start-shape.ts';
 	import { classicShape } from '../../core/world/cluster-shape.ts';
 
-	const app = useApp();
-	let t = $derived(app.t.sandbox);
+	const { settings, sandboxes } = useApp();
+	let t = $derived(settings.t.sandbox);
 	let kind = $state<SwarmKind>('mode');
 	let managers = $state<number>(3);
 	let workersText = $state('3');
@@ -59,7 +59,7 @@
 		// So would removing the form while it has the focus.
 		const main = document.activeElement?.closest('main');
 		if (main) Object.assign(main, { tabIndex: -1 }).focus({ preventScroll: true });
-		void app.startSandbox(
+		void sandboxes.start(
 			kind === 'mode'
 				? sandboxRecording({ managers, workers: workers ?? 0, formed, era, seed })
 				: classicRecording(kind, seed)

@@ -2,25 +2,25 @@
 <script lang="ts">
 	import { tick } from 'svelte';
 	import Icon from '../icons/Icon.svelte';
-	import type { KeptWorld } from '../kept/worlds.ts';
-	import { LESSON_EXTRAS } from '../parts.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { formatClock } from '../time/clock.ts';
+	import type { KeptWorld } from '../storage/worlds.ts';
+	import Dialog from '../widgets/Dialog.svelte';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import { formatClock } from '../widgets/clock.ts';
 
 	const app = useApp();
-	let t = $derived(app.t.sandboxes);
-	let worlds = $state.raw(app.worlds.of(''));
+	const { settings, saving } = app;
+	let t = $derived(settings.t.sandboxes);
+	let worlds = $state.raw(saving.worlds.of(''));
 	/** ID of the one that's getting another name, and what is typed. */
 	let renaming = $state('');
 	let name = $state('');
 	let removing = $state.raw<KeptWorld | undefined>();
 	let list = $state<HTMLElement>();
 	let heading = $state<HTMLElement>();
-	let extras = $derived(worlds.length > 0 ? LESSON_EXTRAS.now : undefined);
 
-	let dates = $derived(new Intl.DateTimeFormat(app.language, { dateStyle: 'medium', timeStyle: 'short' }));
+	let dates = $derived(new Intl.DateTimeFormat(settings.language, { dateStyle: 'medium', timeStyle: 'short' }));
 	const nameOf = (world: KeptWorld): string => world.name || t.unnamed(world.machines);
-	const refresh = (): void => void (worlds = app.worlds.of(''));
+	const refresh = (): void => void (worlds = saving.worlds.of(''));
 
 	async function focus(id: string): Promise<void> {
 		await tick();
@@ -39,7 +39,7 @@
 	function keepName(event?: Event): void {
 		event?.preventDefault();
 		const id = renaming;
-		if (event) app.worlds.rename(id, name.trim());
+		if (event) saving.worlds.rename(id, name.trim());
 		renaming = '';
 		refresh();
 		void focus(id);
@@ -47,7 +47,7 @@
 
 	function remove({ id }: KeptWorld): void {
 		const at = worlds.findIndex((world) => world.id === id);
-		app.removeSandbox(id);
+		app.sandboxes.remove(id);
 		refresh();
 		void focus((worlds[at] ?? worlds[at - 1])?.id ?? '');
 	}
@@ -78,7 +78,9 @@
 						<button class="open" data-world={world.id} onclick={() => app.go({ page: 'sandbox', world: world.id })}>
 							<strong>{nameOf(world)}</strong>
 							<span
-								>{#if world.id === app.sandboxId}{t.running}{:else if world.at > 0}{dates.format(world.at)}{/if}</span
+								>{#if world.id === app.sandboxes.id}{t.running}{:else if world.at > 0}{dates.format(
+										world.at
+									)}{/if}</span
 							>
 							<span>{t.about(world.machines, formatClock(world.end, false))}</span>
 						</button>
@@ -100,13 +102,13 @@
 	</section>
 {/if}
 
-{#if removing && extras}
+{#if removing}
 	{@const world = removing}
-	<extras.Dialog
+	<Dialog
 		title={t.removeTitle(nameOf(world))}
 		text={t.removeText}
 		yes={t.remove}
-		no={app.t.step.jumpNo}
+		no={settings.t.step.jumpNo}
 		onyes={() => remove(world)}
 		onclose={() => (removing = undefined)}
 	/>

@@ -1,6 +1,6 @@
 <!-- @component A dialog that finds steps and terms while one types. Arrow keys walk the results, Enter opens one. -->
 <script module lang="ts">
-	import type { Language } from '../../core/lesson/lesson-types.ts';
+	import type { Language } from '../../languages/table.ts';
 	import type { Search as Finder } from './search.ts';
 
 	/** What has been loaded once is there at once. */
@@ -10,11 +10,11 @@
 <script lang="ts">
 	import { tick } from 'svelte';
 	import Icon from '../icons/Icon.svelte';
-	import { loadSearchIndex } from '../lesson-data.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { loadSearchIndex, headOf } from '../course/site-index.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import MarkedText from './MarkedText.svelte';
 	import { Search } from './search.ts';
-	import type { SearchTerm } from './search-index.ts';
+	import type { SearchTerm } from '../course/search-index.ts';
 
 	interface Props {
 		/** What was typed before the search had loaded. */
@@ -22,12 +22,12 @@
 	}
 
 	let { typed }: Props = $props();
-	const app = useApp();
-	let t = $derived(app.t.search);
+	const { settings, workspace, router, course, walk } = useApp();
+	let t = $derived(settings.t.search);
 	let dialog: HTMLDialogElement;
 	let field = $state<HTMLInputElement>();
 	let failed = $state(false);
-	let finder = $state.raw<Finder | undefined>(loaded.get(app.language));
+	let finder = $state.raw<Finder | undefined>(loaded.get(settings.language));
 	let found = $derived(finder?.find(typed));
 	let isEmpty = $derived(found?.terms.length === 0 && found.steps.length === 0);
 	/** The term that is shown instead of the results. */
@@ -48,7 +48,7 @@
 	});
 
 	async function load(): Promise<void> {
-		const { language } = app;
+		const { language } = settings;
 		try {
 			const now = loaded.get(language) ?? new Search(await loadSearchIndex(language));
 			loaded.set(language, now);
@@ -60,8 +60,8 @@
 
 	function titlesOf(place: string): { step: string; lesson: string } | undefined {
 		const [lesson, id] = place.split('/');
-		const languages = app.course.find((entry) => entry.id === lesson)?.languages;
-		const head = languages?.[app.language] ?? languages?.en;
+		const languages = course.entries.find((entry) => entry.id === lesson)?.languages;
+		const head = languages && headOf({ languages }, settings.language);
 		const step = head?.steps.find((one) => one.id === id);
 		return head && step && { step: step.title, lesson: head.title };
 	}
@@ -76,13 +76,14 @@
 
 	/** The link itself opens the step. A phone has to show the lesson, too, and the focus moves there once it has loaded. */
 	function opened(place: string): void {
-		app.pane = 'lesson';
-		app.lessonAside = true;
-		app.enlarged = undefined;
+		workspace.area = 'lesson';
+		workspace.lessonAside = true;
+		workspace.enlarged = undefined;
 		dialog.close();
 		const stop = $effect.root(() => {
 			$effect(() => {
-				if (app.route.page !== 'lesson' || `${app.lesson?.id}/${app.lesson?.steps[app.step]?.id}` !== place) return;
+				if (router.route.page !== 'lesson' || `${walk.lesson?.id}/${walk.lesson?.steps[walk.step]?.id}` !== place)
+					return;
 				void tick().then(() => document.querySelector<HTMLElement>('#lesson h1')?.focus());
 				stop();
 			});
@@ -107,7 +108,7 @@
 <dialog
 	bind:this={dialog}
 	aria-label={t.title}
-	onclose={() => (app.search = undefined)}
+	onclose={() => (workspace.search = undefined)}
 	onkeydown={key}
 	onclick={(event) => event.target === dialog && dialog.close()}
 >

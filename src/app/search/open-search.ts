@@ -1,10 +1,12 @@
 import { flushSync } from 'svelte';
-import { retried } from '../retried.ts';
-import type { AppState } from '../state.svelte.ts';
+import { Late } from '../loading/late.svelte.ts';
+import type { AppState } from '../state/app-state.svelte.ts';
+
+const SEARCH = new Late(() => import('./Search.svelte'));
 
 /** Loads the search and opens it. What somebody types in the meantime is already part of the query, not a shortcut. */
 export async function openSearch(app: AppState): Promise<void> {
-	if (app.search) return;
+	if (app.workspace.search) return;
 	let typed = '';
 	const collect = (event: KeyboardEvent): void => {
 		if (event.key.length !== 1 || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -14,10 +16,10 @@ export async function openSearch(app: AppState): Promise<void> {
 	};
 	addEventListener('keydown', collect, true);
 	try {
-		const { default: Dialog } = await retried(() => import('./Search.svelte'));
-		flushSync(() => (app.search = { Dialog, typed }));
+		const { default: Dialog } = await SEARCH.request();
+		flushSync(() => (app.workspace.search = { Dialog, typed }));
 	} catch {
-		app.note = { tone: 'bad', title: app.t.search.failed, text: '' };
+		app.notices.note = { tone: 'bad', title: app.settings.t.search.failed, text: '' };
 	} finally {
 		removeEventListener('keydown', collect, true);
 	}

@@ -1,4 +1,4 @@
-import type { SearchIndex, SearchTerm } from './search-index.ts';
+import type { SearchIndex, SearchTerm } from '../course/search-index.ts';
 import { stem, wantedWords, wordsOf, type Word } from './words.ts';
 
 /** A piece of text, with the parts that match. */

@@ -1,21 +1,23 @@
 <!-- @component "Copy link": the session in view, as an address that brings it back anywhere. -->
 <script lang="ts">
-	import { copyText } from '../copy-text.ts';
+	import { formatClock } from '../widgets/clock.ts';
+	import { copyText } from '../browser/copy-text.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { useApp } from '../state.svelte.ts';
-	import { LONGEST_LINK, SHORT_LINK } from './link.ts';
-	import { linkTo } from './make-link.ts';
-	import { SHARE_WORDS } from './words.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import { LONGEST_LINK, SHORT_LINK } from '../links/link.ts';
+	import { linkTo } from '../links/make-link.ts';
+	import { saveRecording } from '../state/recording-files.ts';
 
 	let { close }: { close: () => void } = $props();
 	const app = useApp();
+	const { settings } = app;
 	const session = app.session!;
-	let t = $derived(SHARE_WORDS[app.language]);
-	let number = $derived(new Intl.NumberFormat(app.language));
+	let t = $derived(settings.t.share);
+	let number = $derived(new Intl.NumberFormat(settings.language));
 
 	/** The link leads to the moment in which the menu was opened. */
-	const moment = session.moment();
-	const { lookedAt } = session;
+	const moment = session.call('moment');
+	const { lookedAt } = session.facts;
 	let at = $state(0);
 	let note = $state('');
 	let link = $state('');
@@ -61,14 +63,14 @@
 		data-first
 		onclick={() => {
 			close();
-			void app.saveRecording();
+			void saveRecording(app);
 		}}><Icon name="save" />{t.file}</button
 	>
 	<p>{t.fileHelp}</p>
 {:else}
 	<button class="row" data-first onclick={() => void copy()}>
 		<Icon name="link" />{t.copy}
-		{#if link}<small>{t.about(size, app.clock(at))}</small>{/if}
+		{#if link}<small>{t.about(size, formatClock(at))}</small>{/if}
 	</button>
 	<label>
 		<span>{t.note}</span>
@@ -78,7 +80,7 @@
 	<p role="status">
 		{#if isCopied}<Icon name="check" size={14} />{t.copied(
 				size,
-				app.clock(at)
+				formatClock(at)
 			)}{:else if isCopied === false}{t.notCopied}{/if}
 	</p>
 	{#if isCopied === false}

@@ -2,19 +2,19 @@
 <script lang="ts">
 	import type { ExportForm } from '../../core/lesson/export/export-session.ts';
 	import { titlesOf } from '../../core/lesson/export/titles.ts';
-	import { download } from '../download.ts';
+	import { download } from '../browser/download.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { BENCH } from '../parts.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { useTool } from '../worker/client.ts';
-	import { EXPORT_WORDS } from './export-words.ts';
+	import { viewsFor } from '../cluster-views/parts.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import { useTool } from '../source/client.ts';
 	import { standaloneSvg } from './standalone-svg.ts';
 
 	// The menu stays open, because somebody may want more than one file.
 	let { close: _close }: { close: () => void } = $props();
 	const app = useApp();
+	const { settings, workspace } = app;
 	const session = app.session!;
-	let t = $derived(EXPORT_WORDS[app.language]);
+	let t = $derived(settings.t.saveAs);
 	let isOpen = $state(false);
 	let isWorking = $state(false);
 	let said = $state('');
@@ -24,8 +24,8 @@
 
 	/** What a standalone Swarm did can't be repeated on real machines. */
 	let forms = $derived<ExportForm[]>(session.shape?.classic === undefined ? ['sh', 'md', 'cast'] : ['md', 'cast']);
-	let Diagram = $derived(BENCH.now?.diagramComponent(app.focus));
-	let diagramName = $derived(BENCH.now?.nameOf(app.focus, app.language) ?? '');
+	let Diagram = $derived(viewsFor(app.session, settings.language)?.diagramComponent(workspace.focus));
+	let diagramName = $derived(settings.t.diagramNames[workspace.focus][0]);
 	let fileName = $derived(session.begun?.lesson?.id ?? 'swarmlab');
 
 	async function save(make: () => Promise<string>, name: string, type: string): Promise<void> {
@@ -45,8 +45,8 @@
 
 	/** Lives through the session again, in a worker of its own. */
 	async function written(form: ExportForm): Promise<string> {
-		const recording = session.stopped?.recording ?? (await session.recording());
-		const end = session.lookedAt?.t ?? recording.end;
+		const recording = session.stopped?.recording ?? (await session.call('recording'));
+		const end = session.facts.lookedAt?.t ?? recording.end;
 		const inView = { ...recording, inputs: recording.inputs.filter((input) => input.t <= end), end };
 		const lesson = session.begun?.lesson;
 		const titles = lesson ? titlesOf(lesson, plain) : { title: 'Swarmlab', summary: '', steps: {} };
@@ -85,7 +85,8 @@
 			<button
 				class="row"
 				aria-disabled={isWorking}
-				onclick={() => void save(drawn, `${fileName}-${app.focus}.svg`, 'image/svg+xml')}>{t.svg(diagramName)}</button
+				onclick={() => void save(drawn, `${fileName}-${workspace.focus}.svg`, 'image/svg+xml')}
+				>{t.svg(diagramName)}</button
 			>
 		{/if}
 	</div>
@@ -94,14 +95,14 @@
 {#if isDrawing && Diagram}
 	<div class="picture" bind:this={picture} inert>
 		<Diagram
-			cluster={session.cluster}
-			version={session.version}
+			cluster={session.facts.cluster}
+			version={session.facts.version}
 			now={session.now}
 			speed={1}
 			playing={false}
 			form="full"
 			narrow={false}
-			language={app.language}
+			language={settings.language}
 			machines={session.machines}
 			eachBelief={false}
 			watch={() => () => {}}

@@ -1,25 +1,25 @@
 <!-- @component The button that opens the Share menu. -->
 <script lang="ts">
 	import Icon from '../icons/Icon.svelte';
-	import { SHARE_MENU } from '../parts.ts';
-	import Popover from '../Popover.svelte';
-	import { useApp } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import { SHARE_MENU } from './parts.ts';
+	import Popover from '../widgets/Popover.svelte';
 
 	let { withText = false }: { /** Whether there's room for its name. */ withText?: boolean } = $props();
-	const app = useApp();
+	const settings = useSettings();
 	let open = $state(false);
 	let menu = $derived(SHARE_MENU.loaded);
 </script>
 
-<Popover bind:open label={app.t.top.share} align="end" role="dialog" part={SHARE_MENU}>
+<Popover bind:open label={settings.t.top.share} align="end" role="dialog" part={SHARE_MENU}>
 	{#snippet trigger(opens)}
 		<button
 			class={withText ? 'button' : 'icon-button'}
-			aria-label={withText ? undefined : app.t.top.share}
-			title={withText ? undefined : app.t.top.share}
+			aria-label={withText ? undefined : settings.t.top.share}
+			title={withText ? undefined : settings.t.top.share}
 			{@attach opens}
 		>
-			<Icon name="share" size={app.touch ? 20 : 16} />{#if withText}{app.t.top.share}{/if}
+			<Icon name="share" size={settings.touch ? 20 : 16} />{#if withText}{settings.t.top.share}{/if}
 		</button>
 	{/snippet}
 	{#if menu}<menu.default close={() => (open = false)} />{/if}

@@ -1,6 +1,6 @@
 <!-- @component What the Share menu contains. It's loaded when somebody opens it. -->
 <script lang="ts">
-	import { useApp } from '../state.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import { SHARE_ROWS } from './share-rows.ts';
 
 	let { close }: { close: () => void } = $props();

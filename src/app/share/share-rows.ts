@@ -1,7 +1,7 @@
 import type { Component } from 'svelte';
 import BringHere from '../class/BringHere.svelte';
-import CopyEmbed from '../embed/CopyEmbed.svelte';
-import type { AppState } from '../state.svelte.ts';
+import CopyEmbed from './CopyEmbed.svelte';
+import type { AppState } from '../state/app-state.svelte.ts';
 import CopyLink from './CopyLink.svelte';
 import SaveAs from './SaveAs.svelte';
 
@@ -17,6 +17,6 @@ interface ShareRow {
 export const SHARE_ROWS: readonly ShareRow[] = [
 	{ isOffered: (app) => app.session !== undefined, Row: CopyLink },
 	{ isOffered: (app) => app.session !== undefined, Row: SaveAs },
-	{ isOffered: (app) => app.route.page === 'lesson' && app.lesson !== undefined, Row: BringHere },
+	{ isOffered: (app) => app.router.route.page === 'lesson' && app.walk.lesson !== undefined, Row: BringHere },
 	{ isOffered: () => true, Row: CopyEmbed }
 ];

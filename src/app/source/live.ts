@@ -1,5 +1,5 @@
 import type { FromWorker } from '../worker/protocol.ts';
-import { startWorker } from '../worker/client.ts';
+import { startWorker } from './client.ts';
 import { callOf, passOn, type Source, type SourceListener } from './source.ts';
 
 /** A world that runs now, in a worker of its own. */

@@ -1,13 +1,13 @@
 <!-- @component The prompt of a new sandbox. It takes keys while the machines are starting. Takes the machine's name, and what removes it. -->
 <script lang="ts">
 	import { onMount } from 'svelte';
-	import { useApp } from '../state.svelte.ts';
-	import { EarlyTerminal } from './early/early-terminal.ts';
-	import type { EarlyScreen } from './early/take-over.ts';
+	import { EarlyTerminal } from '../screens/early/early-terminal.ts';
+	import type { EarlyScreen } from '../screens/early/take-over.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 
 	let { machine, onend }: { machine: string; onend: () => void } = $props();
-	const app = useApp();
-	let label = $derived(app.t.terminal.label(machine));
+	const settings = useSettings();
+	let label = $derived(settings.t.terminal.label(machine));
 	let screen: EarlyScreen;
 	onMount(() => {
 		screen.early = new EarlyTerminal(screen, machine, label, onend);

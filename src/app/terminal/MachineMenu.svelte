@@ -3,8 +3,8 @@
 	import type { MachineMark } from '../../core/view/machine-mark.ts';
 	import Icon from '../icons/Icon.svelte';
 	import MachineGlyph from '../icons/MachineGlyph.svelte';
-	import Popover from '../Popover.svelte';
-	import { useApp } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import Popover from '../widgets/Popover.svelte';
 
 	interface Props {
 		machines: readonly { name: string; mark: MachineMark }[];
@@ -16,8 +16,8 @@
 	}
 
 	let { machines, shown, condition, onopen }: Props = $props();
-	const app = useApp();
-	let t = $derived(app.t.terminal);
+	const settings = useSettings();
+	let t = $derived(settings.t.terminal);
 	let open = $state(false);
 
 	function choose(machine: string): void {
@@ -26,7 +26,7 @@
 	}
 </script>
 
-<Popover bind:open label={t.machines} side={app.touch ? 'below' : 'above'} align="end">
+<Popover bind:open label={t.machines} side={settings.touch ? 'below' : 'above'} align="end">
 	{#snippet trigger(opens)}
 		<button
 			class="icon-button"

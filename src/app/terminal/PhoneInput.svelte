@@ -3,11 +3,11 @@
 	import { markOfMachine } from '../../core/view/machine-mark.ts';
 	import Icon from '../icons/Icon.svelte';
 	import MachineGlyph from '../icons/MachineGlyph.svelte';
-	import type { Session } from '../session.svelte.ts';
-	import { openBlocks } from '../lesson/open-blocks.ts';
-	import { useApp } from '../state.svelte.ts';
-	import type { Token } from './carried.ts';
-	import { plainQuotes } from './punctuation.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { openBlocks } from '../course/open-blocks.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import type { Token } from '../screens/carried.ts';
+	import { plainQuotes } from '../screens/punctuation.ts';
 
 	interface Props {
 		session: Session;
@@ -18,17 +18,17 @@
 	}
 
 	let { session, token, insertText }: Props = $props();
-	const app = useApp();
-	let t = $derived(app.t.terminal);
+	const { settings, router, walk } = useApp();
+	let t = $derived(settings.t.terminal);
 	let text = $state('');
 	let field: HTMLInputElement;
 
 	let mark = $derived.by(() => {
-		void session.version;
-		return markOfMachine(session.cluster, session.shown, session.shapeOf(session.shown));
+		void session.facts.version;
+		return markOfMachine(session.facts.cluster, session.terminals.shown, session.shapeOf(session.terminals.shown));
 	});
 	let chips = $derived.by(() => {
-		const step = app.route.page === 'lesson' ? app.lesson?.steps[app.step] : undefined;
+		const step = router.route.page === 'lesson' ? walk.lesson?.steps[walk.step] : undefined;
 		if (!step || step.challenge) return [];
 		return openBlocks(step, session.notes.answers).flatMap((block) =>
 			block.type === 'command' ? [block.command] : []
@@ -51,7 +51,7 @@
 	}
 
 	function send(ending: string): void {
-		session.screens.type(session.shown, text + ending);
+		session.terminals.screens.type(session.terminals.shown, text + ending);
 		text = '';
 	}
 
@@ -68,7 +68,7 @@
 	}
 
 	function take(node: string, command: string): void {
-		session.show(node);
+		session.terminals.show(node);
 		text = command;
 		field.focus();
 	}
@@ -81,7 +81,7 @@
 	}
 </script>
 
-<div class="input" class:low={app.layout === 'landscape'}>
+<div class="input" class:low={settings.layout === 'landscape'}>
 	<div class="above">
 		{#if chips.length > 0 || token}
 			<div class="chips">
@@ -99,7 +99,7 @@
 		</div>
 	</div>
 	<div class="line">
-		<span class="machine"><MachineGlyph {mark} size={15} />{session.shown}</span>
+		<span class="machine"><MachineGlyph {mark} size={15} />{session.terminals.shown}</span>
 		<input
 			bind:this={field}
 			bind:value={text}
@@ -108,7 +108,7 @@
 				// Phones replace straight quotes and two hyphens while one types.
 				if (!(event instanceof InputEvent && event.isComposing)) text = plainQuotes(text);
 			}}
-			aria-label={t.input(session.shown)}
+			aria-label={t.input(session.terminals.shown)}
 			autocapitalize="none"
 			autocomplete="off"
 			autocorrect="off"

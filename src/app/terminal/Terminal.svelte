@@ -1,13 +1,13 @@
 <!-- @component The screen of one machine: an xterm that fits its place in the same frame. Takes the session and the machine's name. -->
 <script lang="ts">
-	import { TERMINAL } from '../parts.ts';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { takeOver } from './early/take-over.ts';
-	import { hasTerminalFont, terminalFont } from './font.ts';
+	import { TERMINAL } from '../screens/parts.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { takeOver } from '../screens/early/take-over.ts';
+	import { hasTerminalFont, terminalFont } from '../screens/font.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 
 	let { session, machine }: { session: Session; machine: string } = $props();
-	const app = useApp();
+	const settings = useSettings();
 	let place: HTMLElement;
 	// With the font already loaded, the terminal can take keys right away.
 	let hasFont = $state(hasTerminalFont());
@@ -18,8 +18,8 @@
 	let isShown = $state(false);
 	$effect(() => {
 		if (!ready) return;
-		const { screens } = session;
-		const label = app.t.terminal.label(machine);
+		const { screens } = session.terminals;
+		const label = settings.t.terminal.label(machine);
 		const show = (): void => {
 			screens.show(machine, place, label);
 			takeOver(machine, screens);
@@ -47,15 +47,15 @@
 			return;
 		}
 		place.style.setProperty('--beyond', `${place.scrollWidth - place.clientWidth - place.scrollLeft}px`);
-		column = place.scrollLeft > 4 ? session.screens.firstColumns(machine) : undefined;
+		column = place.scrollLeft > 4 ? session.terminals.screens.firstColumns(machine) : undefined;
 	}
-	$effect(() => (isShown ? session.screens.onDrawn(machine, keepColumn) : undefined));
+	$effect(() => (isShown ? session.terminals.screens.onDrawn(machine, keepColumn) : undefined));
 
 	$effect(() => {
-		const observer = new ResizeObserver(() => session.screens.fit(machine));
+		const observer = new ResizeObserver(() => session.terminals.screens.fit(machine));
 		observer.observe(place);
 		// A font that comes late has other letters than those that were measured.
-		void document.fonts.ready.then(() => session.screens.fit(machine));
+		void document.fonts.ready.then(() => session.terminals.screens.fit(machine));
 		return () => observer.disconnect();
 	});
 </script>
@@ -65,7 +65,7 @@
 	<div
 		class="kept-column"
 		style:line-height="{column.height}px"
-		style:font-size="{12.5 * app.scale}px"
+		style:font-size="{12.5 * settings.scale}px"
 		aria-hidden="true"
 	>
 		{#each column.rows as row, i (i)}<span class:cell={row !== ''} style:top="{i * column.height}px">{row}</span>{/each}

@@ -4,33 +4,47 @@
 	import { markOfMachine } from '../../core/view/machine-mark.ts';
 	import Icon from '../icons/Icon.svelte';
 	import MachineGlyph from '../icons/MachineGlyph.svelte';
-	import { BENCH, SMALL_SCREEN, TERMINAL, WEB_PANE } from '../parts.ts';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { SMALL_SCREEN } from './parts.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import FirstPrompt from './FirstPrompt.svelte';
 	import MachineMenu from './MachineMenu.svelte';
-	import { tokenFor } from './carried.ts';
-	import { dropEarlyPage } from './early/take-over.ts';
-	import { explainTraps, plainPunctuation } from './punctuation.ts';
+	import { tokenFor } from '../screens/carried.ts';
+	import { dropEarlyPage } from '../screens/early/take-over.ts';
+	import { explainTraps, plainPunctuation } from '../screens/punctuation.ts';
 	import Terminal from './Terminal.svelte';
+	import { PANE_NAMES, type PaneName } from '../session/pane-names.ts';
+	import { chooseFiles, takeDroppedFiles } from './given/take-files.ts';
+	import { PANES } from './panes.ts';
+	import PastNote from './PastNote.svelte';
 
 	/**
 	 * @param aside stands at the end of the bar, in place of the buttons
 	 * @param offered machines that have a tab, even if another one is in view; [] for all
+	 * @param panes what has a tab beside them
 	 * @param takesFiles whether files can be put into a machine's folder
 	 */
 	let {
 		session,
 		aside,
 		offered = [],
+		panes = PANE_NAMES,
 		takesFiles = true
-	}: { session: Session; aside?: Snippet; offered?: readonly string[]; takesFiles?: boolean } = $props();
+	}: {
+		session: Session;
+		aside?: Snippet;
+		offered?: readonly string[];
+		panes?: readonly PaneName[];
+		takesFiles?: boolean;
+	} = $props();
 	const app = useApp();
-	let t = $derived(app.t.terminal);
-	let touch = $derived(app.touch);
+	const { settings, workspace, walk } = app;
+	let t = $derived(settings.t.terminal);
+	let touch = $derived(settings.touch);
+	let terminals = $derived(session.terminals);
 
 	$effect(() => {
-		if (session.stopped || session !== app.lessonSession) dropEarlyPage();
+		if (session.stopped || session !== walk.session) dropEarlyPage();
 	});
 	/**
 	 * What a new sandbox was started from, until its live terminal takes the keys. All of them begin with the same prompt. In
@@ -52,20 +66,20 @@
 
 	/** Side by side where there is room; else the active one. */
 	let columns = $derived(
-		app.touch || app.layout === 'sheet'
-			? session.columns.machines.filter((name) => name === session.shown)
-			: session.columns.machines
+		settings.touch || settings.layout === 'sheet'
+			? terminals.columns.machines.filter((name) => name === terminals.shown)
+			: terminals.columns.machines
 	);
 
 	let tabs = $derived.by(() => {
-		void session.version;
+		void session.facts.version;
 		// While they're starting, it's known which ones there will be.
 		const machines = session.machines.length > 0 ? session.machines : (session.shape?.machines ?? []);
 		return machines
-			.filter(({ name }) => offered.length === 0 || offered.includes(name) || name === session.shown)
-			.map(({ name }) => ({ name, mark: markOfMachine(session.cluster, name, session.shapeOf(name)) }));
+			.filter(({ name }) => offered.length === 0 || offered.includes(name) || name === terminals.shown)
+			.map(({ name }) => ({ name, mark: markOfMachine(session.facts.cluster, name, session.shapeOf(name)) }));
 	});
-	let shown = $derived(session.shown || tabs[0]?.name);
+	let shown = $derived(terminals.shown || tabs[0]?.name);
 	let firstWorker = $derived(tabs.findIndex((tab) => tab.mark.shape === 'worker'));
 
 	/** More tabs than this rarely fit. */
@@ -73,8 +87,8 @@
 	let tabList = $state<HTMLElement>();
 	// A terminal may have been opened from a diagram, while its tab is out of sight.
 	$effect(() => {
-		void app.layout;
-		const tab = tabList?.querySelector(`[data-machine="${session.shown}"]`);
+		void settings.layout;
+		const tab = tabList?.querySelector(`[data-machine="${terminals.shown}"]`);
 		// Scrolling at once would lay out a new page in the task that has made it.
 		const frame = requestAnimationFrame(() => tab && scrollToTab(tab));
 		return () => cancelAnimationFrame(frame);
@@ -103,35 +117,35 @@
 		if (what === 'down') return `, ${t.down}`;
 		if (what === 'off') return `, ${t.noPower}`;
 		if (what === 'paused') return `, ${t.paused}`;
-		return session.unread.has(name) ? `, ${t.newOutput}` : '';
+		return terminals.unread.has(name) ? `, ${t.newOutput}` : '';
 	}
 
 	function open(name: string): void {
-		session.show(name);
-		if (!touch) session.screens.focus(name);
+		terminals.show(name);
+		if (!touch) terminals.screens.focus(name);
 	}
 
 	function arrows(event: KeyboardEvent): void {
 		const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
 		if (!step || tabs.length === 0) return;
 		event.preventDefault();
-		// The browser is the last tab.
-		const at = session.web.shown ? tabs.length : tabs.findIndex((tab) => tab.name === session.shown);
-		const next = tabs[(at + step + tabs.length + 1) % (tabs.length + 1)];
-		if (next) session.show(next.name);
-		else session.web.shown = true;
-		const wanted = next ? `[data-machine="${next.name}"]` : '[data-web]';
+		const all = [...tabs.map(({ name }) => ({ name, pane: undefined })), ...panes.map((pane) => ({ name: '', pane }))];
+		const at = all.findIndex(({ name, pane }) => (terminals.pane ? pane === terminals.pane : name === terminals.shown));
+		const next = all[(at + step + all.length) % all.length]!;
+		if (next.pane) terminals.pane = next.pane;
+		else terminals.show(next.name);
+		const wanted = next.pane ? `[data-pane="${next.pane}"]` : `[data-machine="${next.name}"]`;
 		(event.currentTarget as HTMLElement).querySelector<HTMLElement>(wanted)?.focus();
 	}
 
 	/** What another terminal has printed for this one. */
 	let token = $derived.by(() => {
-		const found = session.web.shown
+		const found = terminals.pane
 			? undefined
-			: tokenFor(session.shown, session.tokens, session.reader(session.shown) !== undefined);
+			: tokenFor(terminals.shown, terminals.tokens, terminals.reader(terminals.shown) !== undefined);
 		const isCommand = found && found.text !== found.token;
 		// A machine that is in a swarm can't join one.
-		return isCommand && tabs.find(({ name }) => name === session.shown)?.mark.state !== 'none' ? undefined : found;
+		return isCommand && tabs.find(({ name }) => name === terminals.shown)?.mark.state !== 'none' ? undefined : found;
 	});
 	let insertText = $derived.by(() => {
 		if (!token) return undefined;
@@ -139,43 +153,46 @@
 		return token.token.startsWith('SWMKEY') ? t.insertKey(token.from) : t.insertToken(token.from);
 	});
 	function insertToken(): void {
-		session.insertToken(session.shown);
-		if (!touch) session.screens.focus(session.shown);
+		terminals.insertToken(terminals.shown);
+		if (!touch) terminals.screens.focus(terminals.shown);
 	}
 
 	let small = $derived(touch ? SMALL_SCREEN.now : undefined);
 	let phoneInput = $state<{ focus: () => void }>();
 	/** What was copied is said for four seconds. */
 	let copied = $derived(
-		session.copied &&
-			(session.copied.lines === undefined
+		terminals.copied &&
+			(terminals.copied.lines === undefined
 				? t.notCopied
-				: session.copied.lines === 0
+				: terminals.copied.lines === 0
 					? t.nothingToCopy
-					: t.copied(session.copied.lines))
+					: t.copied(terminals.copied.lines))
 	);
 	$effect(() => {
-		if (!session.copied) return;
-		const timer = setTimeout(() => (session.copied = undefined), session.copied.lines === undefined ? 12_000 : 4000);
+		if (!terminals.copied) return;
+		const timer = setTimeout(
+			() => (terminals.copied = undefined),
+			terminals.copied.lines === undefined ? 12_000 : 4000
+		);
 		return () => clearTimeout(timer);
 	});
 
 	let pane: HTMLElement;
-	$effect(() => (aside || !takesFiles ? undefined : TERMINAL.loaded?.takeDroppedFiles(pane, session, app)));
+	$effect(() => (aside || !takesFiles ? undefined : takeDroppedFiles(pane, session, app)));
 
-	let traps = $derived(explainTraps(session.pasted?.text ?? ''));
+	let traps = $derived(explainTraps(terminals.pasted?.text ?? ''));
 
 	function fixPasted(): void {
-		const pasted = session.pasted;
+		const pasted = terminals.pasted;
 		if (!pasted) return;
-		session.pasted = undefined;
+		terminals.pasted = undefined;
 		session.input(pasted.machine, '\x05\x15');
-		session.screens.type(pasted.machine, plainPunctuation(pasted.text));
-		session.screens.focus(pasted.machine);
+		terminals.screens.type(pasted.machine, plainPunctuation(pasted.text));
+		terminals.screens.focus(pasted.machine);
 	}
 </script>
 
-<section class="pane" id="terminal" bind:this={pane} aria-label={app.t.pane.terminal}>
+<section class="pane" id="terminal" bind:this={pane} aria-label={settings.t.pane.terminal}>
 	<div class="bar" class:touch>
 		<div class="tabs" role="tablist" bind:this={tabList} tabindex="-1" aria-label={t.machines} onkeydown={arrows}>
 			{#each tabs as { name, mark }, i (name)}
@@ -183,49 +200,49 @@
 				<button
 					role="tab"
 					class="tab"
-					class:beside={!session.web.shown && columns.includes(name)}
+					class:beside={!terminals.pane && columns.includes(name)}
 					class:idle={mark.condition === 'down' || mark.condition === 'off'}
-					aria-selected={!session.web.shown && name === shown}
+					aria-selected={!terminals.pane && name === shown}
 					aria-label={`${name}${condition(name, mark.condition)}`}
-					tabindex={!session.web.shown && name === shown ? 0 : -1}
+					tabindex={!terminals.pane && name === shown ? 0 : -1}
 					data-machine={name}
 					onclick={() => open(name)}
 				>
 					<MachineGlyph {mark} size={15} />
 					<span>{name}</span>
-					{#if session.unread.has(name)}<span class="dot"></span>{/if}
+					{#if terminals.unread.has(name)}<span class="dot"></span>{/if}
 				</button>
 			{/each}
-			{#if tabs.length > 0}
+			{#if tabs.length > 0 && panes.length > 0}
 				<span class="gap" role="presentation"></span>
-				<button
-					role="tab"
-					class="tab"
-					aria-selected={session.web.shown}
-					tabindex={session.web.shown ? 0 : -1}
-					data-web
-					onclick={() => (session.web.shown = true)}><Icon name="web" size={15} /><span>{app.t.web.tab}</span></button
-				>
+				{#each panes as name (name)}
+					<button
+						role="tab"
+						class="tab"
+						aria-selected={terminals.pane === name}
+						tabindex={terminals.pane === name ? 0 : -1}
+						data-pane={name}
+						onclick={() => (terminals.pane = name)}
+						><Icon {name} size={15} /><span>{settings.t.panes[name]}</span></button
+					>
+				{/each}
 			{/if}
 		</div>
 		{#if tabs.length > MOST_TABS}
-			<MachineMenu machines={tabs} shown={session.shown} {condition} onopen={open} />
+			<MachineMenu machines={tabs} shown={terminals.shown} {condition} onopen={open} />
 		{/if}
 		{@render aside?.()}
-		{#if !aside && !session.web.shown && session.phase === 'live'}
+		{#if !aside && !terminals.pane && session.phase === 'live'}
 			{#if takesFiles}
-				<button
-					class="icon-button"
-					aria-label={t.addFiles}
-					title={t.addFiles}
-					onclick={() => TERMINAL.now?.chooseFiles(session, app)}><Icon name="open" /></button
+				<button class="icon-button" aria-label={t.addFiles} title={t.addFiles} onclick={() => chooseFiles(session, app)}
+					><Icon name="open" /></button
 				>
 			{/if}
 			<button
 				class="icon-button"
 				aria-label={t.copy}
 				title={`${t.copy} (Ctrl+Shift+C)`}
-				onclick={() => void session.screens.copy(session.shown)}><Icon name="copy" /></button
+				onclick={() => void terminals.screens.copy(terminals.shown)}><Icon name="copy" /></button
 			>
 		{/if}
 		{#if !touch && !aside}
@@ -236,47 +253,51 @@
 							>{:else}{part}{/if}{/each}</span
 				>
 			</span>
-			{#if app.layout !== 'sheet' && session.machines.length > 1}
+			{#if settings.layout !== 'sheet' && session.machines.length > 1}
 				<button
 					class="icon-button"
-					aria-label={app.t.pane.split}
-					title={session.canSplit ? app.t.pane.split : app.t.pane.splitFull}
-					disabled={!session.canSplit}
+					aria-label={settings.t.pane.split}
+					title={terminals.canSplit ? settings.t.pane.split : settings.t.pane.splitFull}
+					disabled={!terminals.canSplit}
 					onclick={() => {
-						session.split();
-						session.screens.focus(session.shown);
+						terminals.split();
+						terminals.screens.focus(terminals.shown);
 					}}><Icon name="columns" /></button
 				>
 			{/if}
 			<button
 				class="icon-button"
-				aria-label={app.enlarged === 'terminal' ? app.t.pane.shrink : app.t.pane.enlarge}
-				title={`${app.enlarged === 'terminal' ? app.t.pane.shrink : app.t.pane.enlarge} (F)`}
-				aria-pressed={app.enlarged === 'terminal'}
-				onclick={() => (app.enlarged = app.enlarged === 'terminal' ? undefined : 'terminal')}
+				aria-label={workspace.enlarged === 'terminal' ? settings.t.pane.shrink : settings.t.pane.enlarge}
+				title={`${workspace.enlarged === 'terminal' ? settings.t.pane.shrink : settings.t.pane.enlarge} (F)`}
+				aria-pressed={workspace.enlarged === 'terminal'}
+				onclick={() => (workspace.enlarged = workspace.enlarged === 'terminal' ? undefined : 'terminal')}
 			>
-				<Icon name={app.enlarged === 'terminal' ? 'shrink' : 'expand'} />
+				<Icon name={workspace.enlarged === 'terminal' ? 'shrink' : 'expand'} />
 			</button>
 		{/if}
 	</div>
-	{#if session.pasted}
+	{#if terminals.pasted}
 		<div class="note pasted" role="status">
 			<Icon name="question" size={18} />
 			<span>{t.pasted(traps.chinese, traps.needs)}</span>
 			<button class="button small" onclick={fixPasted}>{t.fixPasted}</button>
-			<button class="icon-button" aria-label={app.t.recording.dismiss} onclick={() => (session.pasted = undefined)}>
+			<button
+				class="icon-button"
+				aria-label={settings.t.recording.dismiss}
+				onclick={() => (terminals.pasted = undefined)}
+			>
 				<Icon name="cross" size={14} />
 			</button>
 		</div>
 	{/if}
-	{#if session.lookedAt && BENCH.loaded}<BENCH.loaded.PastNote {session} />{/if}
+	{#if session.facts.lookedAt}<PastNote {session} />{/if}
 	<!-- A tap leads to the field below. -->
 	<!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
 	<div
 		class="screen"
 		role="tabpanel"
 		onclick={() => phoneInput?.focus()}
-		aria-label={session.web.shown ? app.t.web.tab : t.label(session.shown)}
+		aria-label={terminals.pane ? settings.t.panes[terminals.pane] : t.label(terminals.shown)}
 	>
 		{#if session.phase === 'starting'}
 			{#if slow}
@@ -286,33 +307,33 @@
 							<path transform="translate({n * 19 + 1} 0)" class="fill-{n}" d="M9 1 16.8 5.5v9L9 19 1.2 14.5v-9z" />
 						{/each}
 					</svg>
-					{session.status.replaying
-						? t.replaying(session.status.replaying.done, session.status.replaying.of)
-						: t.starting(session.expected)}
+					{session.playback.status.replaying
+						? t.replaying(session.playback.status.replaying.done, session.playback.status.replaying.of)
+						: t.starting(session.shape?.machines.length ?? 0)}
 				</p>
 			{/if}
-		{:else if session.web.shown}
-			{@const web = WEB_PANE.now}
-			{#if web}<web.default {session} />{/if}
+		{:else if terminals.pane}
+			{@const Pane = PANES[terminals.pane].now?.default}
+			{#if Pane}<Pane {session} />{/if}
 		{:else}
 			{#each columns as machine (machine)}
 				{@const mark = tabs.find((tab) => tab.name === machine)?.mark}
 				<div
 					class="column"
-					class:active={machine === session.shown}
+					class:active={machine === terminals.shown}
 					role="group"
 					aria-label={t.label(machine)}
 					data-terminal={machine}
-					onfocusin={() => session.show(machine)}
+					onfocusin={() => terminals.show(machine)}
 				>
 					{#if columns.length > 1 && mark}
 						<p class="head">
 							<MachineGlyph {mark} size={14} /><span>{machine}</span>
 							<button
 								class="icon-button"
-								aria-label={app.t.pane.closeColumn(machine)}
-								title={app.t.pane.closeColumn(machine)}
-								onclick={() => session.closeColumn(machine)}><Icon name="cross" size={13} /></button
+								aria-label={settings.t.pane.closeColumn(machine)}
+								title={settings.t.pane.closeColumn(machine)}
+								onclick={() => terminals.closeColumn(machine)}><Icon name="cross" size={13} /></button
 							>
 						</p>
 					{/if}
@@ -323,7 +344,7 @@
 								<MachineGlyph {mark} size={15} />
 								{machine}{condition(machine, mark.condition)}
 							</p>
-						{:else if !touch && insertText && machine === session.shown}
+						{:else if !touch && insertText && machine === terminals.shown}
 							<button class="button small insert" onclick={insertToken}
 								>{insertText}<span class="key" aria-hidden="true">F2</span></button
 							>
@@ -338,7 +359,7 @@
 		{/if}
 	</div>
 	<p class="copied" role="status">{copied}</p>
-	{#if small && session.phase === 'live' && !session.web.shown}
+	{#if small && session.phase === 'live' && !terminals.pane}
 		<small.PhoneInput {session} {token} {insertText} bind:this={phoneInput} />
 	{/if}
 </section>

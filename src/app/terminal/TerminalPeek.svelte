@@ -3,23 +3,23 @@
 	import { markOfMachine } from '../../core/view/machine-mark.ts';
 	import Icon from '../icons/Icon.svelte';
 	import MachineGlyph from '../icons/MachineGlyph.svelte';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import Terminal from './Terminal.svelte';
 
 	let { session, onclose }: { session: Session; onclose: () => void } = $props();
-	const app = useApp();
-	let t = $derived(app.t.terminal);
+	const { settings, workspace } = useApp();
+	let t = $derived(settings.t.terminal);
 	let mark = $derived.by(() => {
-		void session.version;
-		return markOfMachine(session.cluster, session.shown, session.shapeOf(session.shown));
+		void session.facts.version;
+		return markOfMachine(session.facts.cluster, session.terminals.shown, session.shapeOf(session.terminals.shown));
 	});
 </script>
 
-<section class="peek" aria-label={t.label(session.shown)}>
+<section class="peek" aria-label={t.label(session.terminals.shown)}>
 	<p>
-		<MachineGlyph {mark} size={15} /><span>{session.shown}</span>
-		<button class="icon-button" aria-label={t.open} title={t.open} onclick={() => (app.pane = 'terminal')}
+		<MachineGlyph {mark} size={15} /><span>{session.terminals.shown}</span>
+		<button class="icon-button" aria-label={t.open} title={t.open} onclick={() => (workspace.area = 'terminal')}
 			><Icon name="expand" /></button
 		>
 		<button class="icon-button" aria-label={t.closePeek} title={t.closePeek} onclick={onclose}
@@ -27,7 +27,7 @@
 		>
 	</p>
 	<div class="place">
-		{#key session.shown}<Terminal {session} machine={session.shown} />{/key}
+		{#key session.terminals.shown}<Terminal {session} machine={session.terminals.shown} />{/key}
 	</div>
 </section>
 

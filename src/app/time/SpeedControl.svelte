@@ -1,24 +1,24 @@
 <!-- @component How fast virtual time goes: a button that opens a slider with detents. -->
 <script lang="ts">
 	import Icon from '../icons/Icon.svelte';
-	import Popover from '../Popover.svelte';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import Popover from '../widgets/Popover.svelte';
+	import type { Session } from '../session/session.svelte.ts';
 
 	let { session, compact = false }: { session: Session; compact?: boolean } = $props();
-	const app = useApp();
-	let t = $derived(app.t.time);
+	const settings = useSettings();
+	let t = $derived(settings.t.time);
 	const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 25, 100] as const;
 	let open = $state(false);
 	/** What was chosen, until the worker has long said so: the slider must not jump back between two keys. */
 	let wanted = $state<number | undefined>();
-	let speed = $derived(wanted ?? session.status.speed);
+	let speed = $derived(wanted ?? session.playback.status.speed);
 	let forgetting: ReturnType<typeof setTimeout> | undefined;
 	function choose(value: number): void {
 		wanted = value;
 		clearTimeout(forgetting);
 		forgetting = setTimeout(() => (wanted = undefined), 1000);
-		session.setSpeed(value);
+		session.playback.setSpeed(value);
 	}
 	let at = $derived(
 		SPEEDS.reduce<number>((best, value, i) => (Math.abs(value - speed) < Math.abs(SPEEDS[best]! - speed) ? i : best), 0)

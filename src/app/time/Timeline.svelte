@@ -3,16 +3,16 @@
 	import { untrack } from 'svelte';
 	import { Size } from '../diagrams/size.svelte.ts';
 	import { hexagon } from '../icons/hexagon.ts';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { formatClock } from './clock.ts';
-	import { nearestMoment, spanOf, ticksFor, type Moment } from './timeline.ts';
-	import { TIME_WORDS } from './words.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import { formatClock } from '../widgets/clock.ts';
+	import { nearestMoment, spanOf, ticksFor, type Moment } from '../session/timeline.ts';
+	import { storyOf } from '../explanation/explained.ts';
 
 	let { session, compact = false }: { session: Session; compact?: boolean } = $props();
-	const app = useApp();
-	let t = $derived(app.t.time);
-	let words = $derived(TIME_WORDS[app.language]);
+	const settings = useSettings();
+	let t = $derived(settings.t.time);
+	let words = $derived(settings.t.timeMachine);
 	const size = new Size(600);
 	let width = $derived(size.width);
 	/** The picture changes ten times a second at most: nobody reads faster. */
@@ -26,8 +26,8 @@
 		drawn++;
 	};
 	$effect(() => {
-		void session.version;
-		void session.status;
+		void session.facts.version;
+		void session.playback.status;
 		// Drawn at once, it's part of the frame that all else changes in.
 		if (timer === undefined && performance.now() - drawnAt >= PAUSE_MS) untrack(draw);
 		else timer ??= setTimeout(draw, PAUSE_MS);
@@ -38,7 +38,8 @@
 	let inner = $derived(Math.max(40, width - 2 * INSET));
 	let picture = $derived.by(() => {
 		void drawn;
-		const { timeline, now } = session.present;
+		const { timeline } = session.facts.present;
+		const { now } = session.playback.status;
 		const { from, to } = zoom ?? { from: 0, to: spanOf(now) };
 		const span = to - from;
 		const x = (ms: number): number => INSET + ((ms - from) / span) * inner;
@@ -82,7 +83,7 @@
 	let zoom = $state.raw<{ from: number; to: number } | undefined>();
 	const LEAST_SPAN = 200;
 	function zoomBy(factor: number, at: number): void {
-		const { now } = session.present;
+		const { now } = session.playback.status;
 		const all = spanOf(now);
 		const { from, to } = zoom ?? { from: 0, to: all };
 		const span = Math.max(LEAST_SPAN, (to - from) * factor);
@@ -108,14 +109,14 @@
 			at,
 			((event.pointerType === 'touch' ? REACH.touch : REACH.mouse) / inner) * picture.span
 		);
-		if (mark) void session.time?.lookAt(mark);
-		else void session.time?.look(at);
+		if (mark) void session.time.lookAt(mark);
+		else void session.time.look(at);
 	}
 	function press(event: PointerEvent): void {
 		if (event.button !== 0 || session.phase !== 'live') return;
 		isDragging = true;
 		bar.setPointerCapture(event.pointerId);
-		session.time?.pause();
+		session.time.pause();
 		show(event);
 	}
 	function wheel(event: WheelEvent): void {
@@ -131,7 +132,7 @@
 
 	function key(event: KeyboardEvent): void {
 		const { time } = session;
-		if (!time || event.altKey || event.metaKey || event.ctrlKey) return;
+		if (event.altKey || event.metaKey || event.ctrlKey) return;
 		const far = event.shiftKey ? 10_000 : 1000;
 		const acts: Record<string, () => unknown> = {
 			ArrowLeft: () => time.move(-far),
@@ -155,12 +156,14 @@
 
 	/** What the explanation line says about the moment in view. */
 	let told = $derived(
-		session.lookedAt && session.latest ? session.story.explain(session.latest, app.language).text : ''
+		session.facts.lookedAt && session.selection.latest
+			? storyOf(session.facts.past).explain(session.selection.latest, settings.language).text
+			: ''
 	);
 	let valueText = $derived.by(() => {
 		void drawn;
 		const clock = formatClock(session.now);
-		return session.lookedAt ? words.then(clock, told) : words.now(clock);
+		return session.facts.lookedAt ? words.then(clock, told) : words.now(clock);
 	});
 
 	/** Of marks that would cover one another the weightier stays, of equal ones the later. */
@@ -176,14 +179,15 @@
 
 	let summary = $derived.by(() => {
 		void drawn;
-		const { timeline, now } = session.present;
+		const { timeline } = session.facts.present;
+		const { now } = session.playback.status;
 		const reign = timeline.reign;
 		const leader = timeline.hadLeader ? (reign?.leader ?? '') : undefined;
 		return t.summary(formatClock(now), leader, reign?.term ?? 0, timeline.commands, timeline.faults);
 	});
 </script>
 
-<div class="timeline" class:compact style:zoom={app.scale === 1 ? undefined : app.scale} use:size.observe>
+<div class="timeline" class:compact style:zoom={settings.scale === 1 ? undefined : settings.scale} use:size.observe>
 	<span id="timeline-summary" hidden>{t.timeline}: {summary}</span>
 	<svg
 		{width}
@@ -193,7 +197,7 @@
 		aria-label={words.slider}
 		aria-describedby="timeline-summary"
 		aria-valuemin={0}
-		aria-valuemax={Math.round(session.present.now)}
+		aria-valuemax={Math.round(session.playback.status.now)}
 		aria-valuenow={Math.round(session.now)}
 		aria-valuetext={valueText}
 		bind:this={bar}
@@ -244,7 +248,7 @@
 				{/if}
 			</g>
 		{/each}
-		{#if session.lookedAt}
+		{#if session.facts.lookedAt}
 			<path class="present" d="M{picture.now} {compact ? 2 : 6}V{compact ? 44 : 64}" />
 		{/if}
 		<g class="now" transform="translate({picture.shown} 0)">

@@ -1,28 +1,29 @@
 <!-- @component The story so far as a sentence and a table, newest first: when, what, and because of what. A row leads to its event. -->
 <script lang="ts">
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
-	import { formatClock } from './clock.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
+	import { formatClock } from '../widgets/clock.ts';
 	import { TimelineRows } from './timeline-rows.ts';
+	import { storyOf } from '../explanation/explained.ts';
 
 	let { session }: { session: Session } = $props();
-	const app = useApp();
-	let t = $derived(app.t.time);
+	const settings = useSettings();
+	let t = $derived(settings.t.time);
 	const PAGE = 100;
 	let shown = $state(PAGE);
 	let rows = $derived.by(() => {
 		// Another world has another story.
 		void session.begun;
-		return new TimelineRows(session.story, app.language);
+		return new TimelineRows(storyOf(session.facts.past), settings.language);
 	});
 	let table = $derived.by(() => {
-		void session.version;
+		void session.facts.version;
 		return rows.newest(shown);
 	});
 	/** As often as the story grows, not with every tick of the clock. */
 	let sentence = $derived.by(() => {
-		void session.version;
-		const { timeline, cluster } = session;
+		void session.facts.version;
+		const { timeline, cluster } = session.facts;
 		const reign = timeline.reign;
 		return t.summary(
 			formatClock(cluster.now),
@@ -48,7 +49,7 @@
 			{#each table.rows as row (row.seq)}
 				<tr class={row.kind}>
 					<td><time>{formatClock(row.t)}</time></td>
-					<th scope="row"><button onclick={() => session.hold(row.seq)}>{row.text}</button></th>
+					<th scope="row"><button onclick={() => session.selection.hold(row.seq)}>{row.text}</button></th>
 					<td>{row.because}</td>
 				</tr>
 			{/each}

@@ -1,36 +1,36 @@
 <!-- @component A web browser beside the terminals: any machine's address and port, and the page that answers there. Takes the session. -->
 <script lang="ts">
 	import Icon from '../icons/Icon.svelte';
-	import type { Session } from '../session.svelte.ts';
-	import { useApp } from '../state.svelte.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 	import { frameRights } from './frame-rights.ts';
 	import { frameSource, requestOf } from './page-source.ts';
 
 	let { session }: { session: Session } = $props();
-	const app = useApp();
-	let t = $derived(app.t.web);
+	const settings = useSettings();
+	let t = $derived(settings.t.web);
 	let web = $derived(session.web);
 	let result = $derived(web.result);
 
 	/** Ports that are published on some machine, in order; 80 is always one. */
 	let ports = $derived.by(() => {
-		void session.version;
-		const published = [...session.cluster.machines.values()].flatMap((machine) =>
+		void session.facts.version;
+		const published = [...session.facts.cluster.machines.values()].flatMap((machine) =>
 			machine.ports.map(({ port }) => port)
 		);
 		return [...new Set([...published, web.address.port, 80])].sort((a, b) => a - b);
 	});
 	let firstPort = $derived.by(() => {
-		void session.version;
-		return [...session.cluster.machines.values()].flatMap((machine) => machine.ports)[0]?.port;
+		void session.facts.version;
+		return [...session.facts.cluster.machines.values()].flatMap((machine) => machine.ports)[0]?.port;
 	});
 	let machine = $derived(web.address.machine || (session.machines[0]?.name ?? ''));
 	let port = $derived(web.chosen ? web.address.port : (firstPort ?? web.address.port));
 
 	/** What answered: the last request of the browser. */
 	let answer = $derived.by(() => {
-		void session.version;
-		return session.cluster.requests.findLast(({ client }) => client === 'browser');
+		void session.facts.version;
+		return session.facts.cluster.requests.findLast(({ client }) => client === 'browser');
 	});
 
 	const addressOf = (name: string): string => session.machines.find((known) => known.name === name)?.address ?? name;

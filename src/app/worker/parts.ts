@@ -8,7 +8,7 @@ import { allPrograms } from '../../core/shell/programs/table.ts';
 import type { Late } from '../../core/sim/late.ts';
 import { swarmMode } from '../../core/swarm/membership/outsider.ts';
 import type { Recording } from '../../core/world/recording.ts';
-import { retried } from '../retried.ts';
+import { retried } from '../loading/retried.ts';
 
 type Loader = [Late, () => Promise<unknown>];
 

@@ -1,5 +1,5 @@
 import { expose, type Endpoint } from 'comlink';
-import { retried } from '../retried.ts';
+import { retried } from '../loading/retried.ts';
 import { Driver } from './driver.ts';
 import { later } from './host.ts';
 import { makersOf } from './makers.ts';

@@ -1,10 +1,12 @@
 import { measure } from '../../core/lesson/experiment/measure.ts';
 import { exportSession, type ExportForm } from '../../core/lesson/export/export-session.ts';
 import type { Titles } from '../../core/lesson/export/titles.ts';
-import type { Language } from '../../core/lesson/lesson-types.ts';
 import { recordedLesson } from '../../core/lesson/record.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { World } from '../../core/world/world.ts';
+import type { Authoring } from '../../languages/en/authoring.ts';
+import type { Language } from '../../languages/table.ts';
+import { retried } from '../loading/retried.ts';
 import { loadAllParts } from './parts.ts';
 
 /** What a worker can do without a running world. They make worlds of their own, so the page starts another worker for them. */
@@ -12,8 +14,10 @@ const TOOLS = {
 	/** Measures one world of an experiment. */
 	measure,
 	/** The Markdown of a lesson that a recording could become. */
-	recordedLesson: (recording: Recording, language: Language): string =>
-		recordedLesson(recording, new World(recording), language),
+	async recordedLesson(recording: Recording, language: Language): Promise<string> {
+		const texts = await retried(() => import(`../../languages/${language}/authoring.ts`));
+		return recordedLesson(recording, new World(recording), (texts as { authoring: Authoring }).authoring.recorded);
+	},
 	/** What a recording becomes in another form: a script, a transcript or an asciicast. */
 	exported: (recording: Recording, form: ExportForm, titles: Titles): string =>
 		exportSession(recording, (beginning) => new World(beginning), form, titles)

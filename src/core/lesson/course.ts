@@ -1,8 +1,8 @@
 import { load as loadYaml } from 'js-yaml';
+import type { Language } from '../../languages/table.ts';
 import type { Glossary } from './glossary.ts';
 import { lineOfKey, yamlLine, yamlReason } from './front-matter.ts';
 import { LessonError, unknownKey } from './lesson-error.ts';
-import type { Language } from './lesson-types.ts';
 import type { LessonDefaults } from './parse.ts';
 
 interface Chapter {

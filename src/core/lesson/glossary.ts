@@ -1,14 +1,17 @@
 import { load as loadYaml } from 'js-yaml';
+import { inLanguage, LANGUAGES, type Language } from '../../languages/table.ts';
 import { yamlLine, yamlReason } from './front-matter.ts';
 import { LessonError, unknownKey } from './lesson-error.ts';
-import { LANGUAGES, type Language, type Term } from './lesson-types.ts';
+import type { Term } from './lesson-types.ts';
+
+type Entry = Partial<Record<Language, { name: string; text: string }>>;
 
 /** The terms, by the ID that lessons use in `term:…` links. */
-export type Glossary = ReadonlyMap<string, Readonly<Record<Language, { name: string; text: string }>>>;
+export type Glossary = ReadonlyMap<string, Entry>;
 
 const TERM_KEYS = ['name', 'text'] as const;
 
-/** Reads glossary.yaml: the name and one sentence for each term, in every language. @throws LessonError */
+/** Reads glossary.yaml: the name and one sentence for each term, in at least one language. @throws LessonError */
 export function parseGlossary(text: string, file: string): Glossary {
 	let yaml: unknown;
 	try {
@@ -16,22 +19,22 @@ export function parseGlossary(text: string, file: string): Glossary {
 	} catch (error) {
 		throw new LessonError(file, yamlLine(error), `this isn't valid YAML: ${yamlReason(error)}.`);
 	}
-	const glossary = new Map<string, Record<Language, { name: string; text: string }>>();
+	const glossary = new Map<string, Entry>();
 	for (const [id, languages] of Object.entries((yaml ?? {}) as Record<string, unknown>)) {
 		const line = lineOf(text, id);
-		if (typeof languages !== 'object' || languages === null) {
+		if (typeof languages !== 'object' || languages === null || Object.keys(languages).length === 0) {
 			throw new LessonError(
 				file,
 				line,
-				`the term \`${id}\` needs the keys ${LANGUAGES.join(' and ')}, each with ${TERM_KEYS.join(' and ')}.`
+				`the term \`${id}\` needs one of the keys ${LANGUAGES.join(', ')}, or several, each with ${TERM_KEYS.join(' and ')}.`
 			);
 		}
 		for (const key of Object.keys(languages)) {
 			if (!(LANGUAGES as readonly string[]).includes(key))
 				throw new LessonError(file, line, unknownKey(key, LANGUAGES));
 		}
-		const entry = {} as Record<Language, { name: string; text: string }>;
-		for (const language of LANGUAGES) {
+		const entry: Entry = {};
+		for (const language of LANGUAGES.filter((one) => one in languages)) {
 			const said = (languages as Record<string, unknown>)[language];
 			for (const key of Object.keys(said ?? {})) {
 				if (!(TERM_KEYS as readonly string[]).includes(key))
@@ -57,7 +60,8 @@ export function termIn(glossary: Glossary, id: string, language: Language): Term
 	const entry = glossary.get(id);
 	if (!entry) return undefined;
 	const other = LANGUAGES.find((candidate) => candidate !== language)!;
-	return { id, name: entry[language].name, text: entry[language].text, other: entry[other].name };
+	const { name, text } = inLanguage(entry, language);
+	return { id, name, text, other: entry[other]?.name ?? '' };
 }
 
 function lineOf(text: string, id: string): number {

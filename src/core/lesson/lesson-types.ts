@@ -1,14 +1,12 @@
+// A parsed lesson is plain data, created at build time (parse.ts). Its HTML comes from our own Markdown renderer.
+import type { Language } from '../../languages/table.ts';
 import type { Blocks } from './blocks.ts';
 import type { EraId } from '../era/era.ts';
 import type { ClusterShape } from '../world/cluster-shape.ts';
 
-/** A parsed lesson is plain data, created at build time (parse.ts). Its HTML comes from our own Markdown renderer. */
-export type Language = 'en' | 'zh-CN';
-export const LANGUAGES: readonly Language[] = ['en', 'zh-CN'];
-
 /**
  * The diagrams in the order of their tabs, each with the key that shows it. 4 is kept for messages. Swarm mode and standalone Swarm have different
- * ones. The rest of a diagram is a row in app/bench/diagram-table.ts.
+ * ones. The rest of a diagram is a row in app/diagrams/diagram-table.ts.
  */
 const SWARM_MODE = { replicas: '1', raft: '2', ingress: '3', messages: '4', networks: '5' } as const;
 const CLASSIC = { classic: '1', schedule: '2', discovery: '3' } as const;
@@ -37,7 +35,7 @@ export interface Term {
 	name: string;
 	/** The explanation, in one sentence. */
 	text: string;
-	/** The term in the other language. */
+	/** The term in another language; '' if the glossary has none. */
 	other: string;
 }
 

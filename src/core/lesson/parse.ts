@@ -1,3 +1,4 @@
+import type { Language } from '../../languages/table.ts';
 import type { EraId } from '../era/era.ts';
 import { hasEra, unknownEra } from '../era/eras.ts';
 import { BodyParser } from './body.ts';
@@ -6,7 +7,7 @@ import { checkEmphasis } from './emphasis.ts';
 import { lineOfKey, splitFrontMatter } from './front-matter.ts';
 import type { Glossary } from './glossary.ts';
 import { LessonError, unknownKey, unknownWord } from './lesson-error.ts';
-import { diagramsOf, type DiagramName, type Language, type Lesson } from './lesson-types.ts';
+import { diagramsOf, type DiagramName, type Lesson } from './lesson-types.ts';
 import { readLinks } from './links.ts';
 
 /** Settings from course.yaml, for lessons that don't choose their own. */

@@ -1,9 +1,9 @@
 import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
-import type { Action, Language } from './lesson-types.ts';
+import type { Action } from './lesson-types.ts';
 import { skeleton, type SkeletonStep } from './skeleton.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
-import { suggestGoals } from './suggest.ts';
+import { suggestGoals, type GoalTexts } from './suggest.ts';
 
 /** The most commands to put into one step. */
 const COMMANDS_PER_STEP = 3;
@@ -18,31 +18,24 @@ interface Moment {
 	before: Snapshot;
 }
 
-const TEXTS: Readonly<
-	Record<Language, { title: string; summary: string; step: (n: number) => string; prose: string; notYet: string }>
-> = {
-	en: {
-		title: 'A recorded lesson',
-		summary: 'One sentence for the list of lessons.',
-		step: (n) => `Step ${n}`,
-		prose: 'Tell the learner in a few sentences what this step is about.',
-		notYet: 'Tell the learner what is still missing.'
-	},
-	'zh-CN': {
-		title: '录制的课程',
-		summary: '课程列表里的一句话。',
-		step: (n) => `第 ${n} 步`,
-		prose: '用几句话告诉学习者这一步要做什么。',
-		notYet: '告诉学习者还差什么。'
-	}
-};
+/** What a recorded lesson says until its author has written the text. */
+export interface RecordedTexts {
+	title: string;
+	summary: string;
+	step: (n: number) => string;
+	prose: string;
+	notYet: string;
+	/** Between two goals. */
+	semicolon: string;
+	goals: GoalTexts;
+}
 
 /**
  * Replays a recording and turns it into the Markdown of a lesson. Commands and faults become steps, which end whenever
  * something has changed, and each change becomes a goal. The author writes the text.
  * @param world the recording's world, at the start
  */
-export function recordedLesson(recording: Recording, world: World, language: Language): string {
+export function recordedLesson(recording: Recording, world: World, words: RecordedTexts): string {
 	const { view, sim } = world;
 	const moments: Moment[] = [];
 	sim.trace.listen((event) => {
@@ -68,16 +61,14 @@ export function recordedLesson(recording: Recording, world: World, language: Lan
 		}
 	});
 	sim.runUntil(recording.end);
-	const words = TEXTS[language];
-	const steps = inSteps(moments, takeSnapshot(view)).map(({ actions, before, after }, i): SkeletonStep => {
-		const goals = suggestGoals(before, after, language);
+	const steps = inSteps(moments, takeSnapshot(view), words.goals).map(({ actions, before, after }, i): SkeletonStep => {
+		const goals = suggestGoals(before, after, words.goals);
 		const step: SkeletonStep = { id: `step-${i + 1}`, title: words.step(i + 1), prose: words.prose, actions };
 		if (goals.length === 0) return step;
-		const join = language === 'zh-CN' ? '；' : '; ';
 		return {
 			...step,
 			check: {
-				goal: goals.map(({ goal }) => goal).join(join),
+				goal: goals.map(({ goal }) => goal).join(words.semicolon),
 				that: goals.map(({ that }) => that).join(' && '),
 				notYet: words.notYet
 			}
@@ -97,7 +88,8 @@ export function recordedLesson(recording: Recording, world: World, language: Lan
 
 function inSteps(
 	moments: readonly Moment[],
-	end: Snapshot
+	end: Snapshot,
+	goals: GoalTexts
 ): { actions: Action[]; before: Snapshot; after: Snapshot }[] {
 	const steps: { actions: Action[]; before: Snapshot; after: Snapshot }[] = [];
 	let open: { actions: Action[]; before: Snapshot; shown: number } | undefined;
@@ -108,7 +100,7 @@ function inSteps(
 		open.actions.push(moment.action);
 		open.shown++;
 		const pause = next ? next.at - moment.endedAt : 0;
-		const hasChanged = suggestGoals(open.before, after, 'en').length > 0;
+		const hasChanged = suggestGoals(open.before, after, goals).length > 0;
 		if (pause >= PAUSE_MS.least)
 			open.actions.push({ type: 'wait', ms: Math.ceil(Math.min(pause, PAUSE_MS.most) / 1000) * 1000 });
 		if (hasChanged || open.shown === COMMANDS_PER_STEP || !next) {

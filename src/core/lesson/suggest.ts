@@ -1,4 +1,3 @@
-import type { Language } from './lesson-types.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** A goal for a step: something that has become true between two moments. */
@@ -9,33 +8,30 @@ export interface Suggestion {
 }
 
 /** The text of each kind of goal, for the name of a service, machine or network, and a number or value. */
-const WORDS: Readonly<Record<string, Readonly<Record<Language, (name: string, n: number | string) => string>>>> = {
-	runs: {
-		en: (s, n) => `\`${s}\` has ${n} running ${n === 1 ? 'task' : 'tasks'}`,
-		'zh-CN': (s, n) => `\`${s}\` 有 ${n} 个任务在运行`
-	},
-	image: { en: (s, n) => `\`${s}\` uses the image \`${n}\``, 'zh-CN': (s, n) => `\`${s}\` 使用镜像 \`${n}\`` },
-	gone: { en: (s) => `\`${s}\` has been removed`, 'zh-CN': (s) => `\`${s}\` 已删除` },
-	exists: { en: (s) => `\`${s}\` exists`, 'zh-CN': (s) => `\`${s}\` 已创建` },
-	nodes: { en: (_, n) => `The number of nodes in the swarm is ${n}`, 'zh-CN': (_, n) => `集群有 ${n} 个节点` },
-	managers: {
-		en: (_, n) => `The number of managers in the swarm is ${n}`,
-		'zh-CN': (_, n) => `集群有 ${n} 个管理节点`
-	},
-	availability: { en: (s, n) => `The availability of \`${s}\` is ${n}`, 'zh-CN': (s, n) => `\`${s}\` 的可用性是 ${n}` },
-	state: { en: (s, n) => `The swarm lists \`${s}\` as ${n}`, 'zh-CN': (s, n) => `集群显示 \`${s}\` 的状态是 ${n}` },
-	off: { en: (s) => `Docker isn't running on \`${s}\``, 'zh-CN': (s) => `\`${s}\` 上的 Docker 没有运行` },
-	on: { en: (s) => `Docker is running on \`${s}\``, 'zh-CN': (s) => `\`${s}\` 上的 Docker 正在运行` },
-	leader: { en: () => 'The swarm has a new leader', 'zh-CN': () => '集群换了新的领导者' },
-	lock: { en: () => 'Autolock is on', 'zh-CN': () => '集群已启用自动锁定' },
-	answered: { en: (s) => `\`${s}\` has responded to a request`, 'zh-CN': (s) => `\`${s}\` 响应过请求` }
-};
+export type GoalTexts = Readonly<
+	Record<
+		| 'runs'
+		| 'image'
+		| 'gone'
+		| 'exists'
+		| 'nodes'
+		| 'managers'
+		| 'availability'
+		| 'state'
+		| 'off'
+		| 'on'
+		| 'leader'
+		| 'lock'
+		| 'answered',
+		(name: string, n: number | string) => string
+	>
+>;
 
 /** Suggests goals for getting from one state to the other. Returns none if nothing has changed. */
-export function suggestGoals(before: Snapshot, after: Snapshot, language: Language): Suggestion[] {
+export function suggestGoals(before: Snapshot, after: Snapshot, texts: GoalTexts): Suggestion[] {
 	const goals: Suggestion[] = [];
-	const add = (word: keyof typeof WORDS, that: string, name = '', n: number | string = 0): void => {
-		goals.push({ goal: WORDS[word]![language](name, n), that });
+	const add = (word: keyof GoalTexts, that: string, name = '', n: number | string = 0): void => {
+		goals.push({ goal: texts[word](name, n), that });
 	};
 	for (const [name, service] of Object.entries(after.services)) {
 		const was = before.services[name];

@@ -1,13 +1,14 @@
+import type { Language } from '../../languages/table.ts';
 import type { ClassicViewModel } from './classic-diagram.ts';
 import type { DiscoveryPlace, DiscoveryViewModel } from './classic-discovery.ts';
 import type { DecisionModel, ScheduleViewModel } from './classic-schedule.ts';
 import type { TextTwin, TwinTable } from './twin.ts';
-import { CLASSIC_WORDS, number } from './words/classic.ts';
-import type { Language } from './words/language.ts';
+import { number } from './words/classic.ts';
+import { WORDS } from './words/words.ts';
 
 /** The architecture diagram as text. */
 export function classicTwin(model: ClassicViewModel, language: Language): TextTwin {
-	const words = CLASSIC_WORDS[language];
+	const words = WORDS[language].classic;
 	const running = model.managers.filter(({ isRunning }) => isRunning);
 	const tables: TwinTable[] = [];
 	if (model.managers.length > 0) {
@@ -62,7 +63,7 @@ export function classicTwin(model: ClassicViewModel, language: Language): TextTw
 
 /** The scheduler's way as text. */
 export function scheduleTwin(model: ScheduleViewModel, language: Language): TextTwin {
-	const words = CLASSIC_WORDS[language].schedule;
+	const words = WORDS[language].classic.schedule;
 	const { decision, manager, last } = model;
 	const tables: TwinTable[] = decision ? [decisionTable(decision, language)] : [];
 	if (last.length > 0) {
@@ -80,7 +81,7 @@ export function scheduleTwin(model: ScheduleViewModel, language: Language): Text
 }
 
 function decisionTable(decision: DecisionModel, language: Language): TwinTable {
-	const { schedule: words, colon } = CLASSIC_WORDS[language];
+	const { schedule: words, colon } = WORDS[language].classic;
 	const { filters } = decision;
 	return {
 		caption: `${decision.container || decision.image}${colon}${decision.asks.join(' ') || words.asksNothing}`,
@@ -100,7 +101,7 @@ function decisionTable(decision: DecisionModel, language: Language): TwinTable {
 
 /** What discovery holds as text: three tables for each place. */
 export function discoveryTwin({ places }: DiscoveryViewModel, language: Language): TextTwin {
-	const { discovery: words, comma, colon } = CLASSIC_WORDS[language];
+	const { discovery: words, comma, colon } = WORDS[language].classic;
 	const count = (of: (place: DiscoveryPlace) => readonly unknown[]): number =>
 		places.reduce((sum, place) => sum + of(place).length, 0);
 	const tables = places.flatMap((place): TwinTable[] => {

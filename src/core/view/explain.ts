@@ -1,17 +1,14 @@
+import type { Language } from '../../languages/table.ts';
 import type { TraceEvent } from '../trace-events.ts';
 import type { SeenEvent } from './cluster.ts';
-import { EXPLAIN_EN } from './explain/en.ts';
 import { taskName } from './explain/names.ts';
-import type { Language } from './words/language.ts';
+import { WORDS } from './words/words.ts';
 
 /** A sentence for each type of event. */
 export type Sentences = { [T in TraceEvent['type']]: (event: Extract<TraceEvent, { type: T }>) => string };
 
 type ClassicType = Extract<TraceEvent['type'], `classic.${string}` | 'discovery.key'>;
 export type ClassicSentences = Pick<Sentences, ClassicType>;
-
-/** English is always there; `chinese.ts` adds Chinese. */
-export const SENTENCES: Record<Language, Sentences> = { en: EXPLAIN_EN, 'zh-CN': EXPLAIN_EN };
 
 /**
  * What happened, as a sentence without its full stop. Made from the event alone: a sentence about the past must not depend
@@ -25,28 +22,11 @@ export function explain(event: SeenEvent, language: Language): string {
 const OPENER = /^(?=(?:you|the|a|container|request) )./;
 
 function clause(event: SeenEvent, language: Language): string {
-	return (SENTENCES[language][event.type] as (event: TraceEvent) => string)(event);
+	return (WORDS[language].events[event.type] as (event: TraceEvent) => string)(event);
 }
 
 /** Names that a sentence begins with, and what stands for them in the next. */
 const SUBJECT = /^[\w.-]+(?='s | )/;
-const REFERS: Readonly<Record<Language, { it: string; previous: string; ofIt: RegExp; its: string; program: string }>> =
-	{
-		en: {
-			it: 'it',
-			previous: 'the previous task',
-			ofIt: /\bit's (?=container|heartbeat|request|disk|clock)/,
-			its: 'its ',
-			program: 'the program in its container ended'
-		},
-		'zh-CN': {
-			it: '它',
-			previous: '上一个任务',
-			ofIt: /运行它的容器/,
-			its: '它的容器',
-			program: '容器里的程序结束了'
-		}
-	};
 
 /**
  * The same after "because", behind `effect`: who has been named there is "it", and a term is not said twice.
@@ -55,14 +35,11 @@ const REFERS: Readonly<Record<Language, { it: string; previous: string; ofIt: Re
 export function explainCause(cause: SeenEvent, effect: SeenEvent, language: Language): string {
 	const text = clause(cause, language);
 	if (cause.type === 'command') return text;
-	if (cause.type === 'container' && effect.type === 'task.state') return REFERS[language].program;
+	const words = WORDS[language].refers;
+	if (cause.type === 'container' && effect.type === 'task.state') return words.program;
 	const before = clause(effect, language);
-	const term = /(?:term|任期) (\d+)/.exec(before)?.[1];
-	const short =
-		term === undefined
-			? text
-			: text.replace(new RegExp(` (?:in|for) term ${term}\\b|在任期 ${term} |任期 ${term} 的`), '');
-	const words = REFERS[language];
+	const term = words.term.exec(before)?.[1];
+	const short = term === undefined ? text : text.replace(words.inTerm(term), '');
 	if (
 		cause.type === 'task.state' &&
 		effect.type === 'task.state' &&
@@ -75,7 +52,7 @@ export function explainCause(cause: SeenEvent, effect: SeenEvent, language: Lang
 	return refer(short, subject, words.it).replace(words.ofIt, words.its);
 }
 
-/** Puts a word in the place of a name. In Chinese the spaces around the name go with it. */
+/** Puts a word in the place of a name. In a script without spaces, the ones around the name go with it. */
 function refer(text: string, name: string, word: string): string {
 	const escaped = name.replaceAll('.', '\\.');
 	const space = /^[a-z]/.test(word) ? '' : ' ?';

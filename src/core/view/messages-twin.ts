@@ -1,21 +1,21 @@
+import type { Language } from '../../languages/table.ts';
 import { explain } from './explain.ts';
 import type { MessageMark, MessagesViewModel } from './messages.ts';
 import type { TextTwin } from './twin.ts';
-import { clock, type Language } from './words/language.ts';
-import { MESSAGES_WORDS } from './words/messages.ts';
+import { clock } from './words/common.ts';
 import { WORDS } from './words/words.ts';
 
 const ROWS = 60;
 
 /** The Messages diagram as text. */
 export function messagesTwin(view: MessagesViewModel, language: Language): TextTwin {
-	const words = MESSAGES_WORDS[language];
+	const words = WORDS[language].messages;
 	const { kind, messageKind } = WORDS[language].raft;
-	const stop = language === 'en' ? '.' : '。';
+	const { stop, space } = WORDS[language];
 	if (view.machines.length === 0) return { sentence: `${words.noSwarm.title}${stop}`, tables: [] };
 	if (view.messages.length === 0 && view.filtered > 0)
 		return {
-			sentence: `${words.filtered.title}${stop}${language === 'en' ? ' ' : ''}${words.filtered.text(view.filtered)}`,
+			sentence: `${words.filtered.title}${stop}${space}${words.filtered.text(view.filtered)}`,
 			tables: []
 		};
 	if (view.messages.length === 0) return { sentence: words.none.text, tables: [] };
@@ -39,13 +39,13 @@ export function messagesTwin(view: MessagesViewModel, language: Language): TextT
 /** What there was in the last few seconds, for somebody who can't see the picture. */
 export function lately(view: MessagesViewModel, language: Language): string {
 	const leader = view.machines.find(({ mark }) => mark.leader)?.name ?? '';
-	return MESSAGES_WORDS[language].sentence(view.lately.sent, view.lately.missed, leader, view.seenBy);
+	return WORDS[language].messages.sentence(view.lately.sent, view.lately.missed, leader, view.seenBy);
 }
 
 /** What a message said, and what became of it: "mgr1 sent mgr2 a heartbeat. It took 1 ms." */
 export function tellMessage(message: MessageMark, language: Language): string {
 	const said = explain({ type: 'net.send', ...sentOf(message) }, language);
-	return `${said}${language === 'en' ? '. ' : '。'}${MESSAGES_WORDS[language].fate(message)}`;
+	return `${said}${WORDS[language].stop}${WORDS[language].space}${WORDS[language].messages.fate(message)}`;
 }
 
 function sentOf({ id, from, to, kind, what, latencyMs, reply, seq, sentAt }: MessageMark) {

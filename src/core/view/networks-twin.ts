@@ -1,14 +1,14 @@
+import type { Language } from '../../languages/table.ts';
 import type { Attached, NetworkMark, NetworksViewModel } from './networks.ts';
 import type { TextTwin, TwinTable } from './twin.ts';
-import { alike, type Language } from './words/language.ts';
-import { NETWORKS_WORDS } from './words/networks.ts';
+import { alike } from './words/common.ts';
 import { WORDS } from './words/words.ts';
 
 /** The Networks diagram as text. */
 export function networksTwin(view: NetworksViewModel, language: Language): TextTwin {
-	const words = NETWORKS_WORDS[language];
+	const words = WORDS[language].networks;
 	const { machine, replicas } = WORDS[language];
-	if (!view.inSwarm) return { sentence: `${words.noSwarm.title}${language === 'en' ? '.' : '。'}`, tables: [] };
+	if (!view.inSwarm) return { sentence: `${words.noSwarm.title}${WORDS[language].stop}`, tables: [] };
 	const tables: TwinTable[] = [
 		{
 			...words.networks,
@@ -55,7 +55,7 @@ export function networksTwin(view: NetworksViewModel, language: Language): TextT
 		view.sides.length > 0 ? words.split(view.sides) : '',
 		...alike(view.nodes.map(({ mark }) => mark)).map((marks) => machine.trouble(marks))
 	];
-	return { sentence: sentences.filter((text) => text !== '').join(language === 'en' ? ' ' : ''), tables };
+	return { sentence: sentences.filter((text) => text !== '').join(WORDS[language].space), tables };
 }
 
 /** On all nodes, in their order. */
@@ -65,7 +65,7 @@ export function attachedTo({ attached }: NetworkMark): Attached[] {
 
 /** What `docker network create` was told about it. */
 export function optionsOf(network: NetworkMark, language: Language): string[] {
-	const words = NETWORKS_WORDS[language];
+	const words = WORDS[language].networks;
 	return [
 		network.isIngress ? words.forPorts : '',
 		network.encrypted ? words.encrypted : '',
@@ -77,5 +77,5 @@ export function optionsOf(network: NetworkMark, language: Language): string[] {
 export function stateOf({ task, isRunning }: Attached, language: Language): string {
 	const { state } = WORDS[language].replicas;
 	if (task) return task.lost === 'runs' ? state.running : state[task.state];
-	return isRunning ? state.running : NETWORKS_WORDS[language].notRunning;
+	return isRunning ? state.running : WORDS[language].networks.notRunning;
 }

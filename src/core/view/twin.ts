@@ -1,7 +1,7 @@
+import type { Language } from '../../languages/table.ts';
 import type { IngressViewModel } from './ingress.ts';
 import type { RaftViewModel } from './raft.ts';
 import { isWanted, type ReplicasViewModel, type ServiceBand } from './replicas.ts';
-import type { Language } from './words/language.ts';
 import { WORDS } from './words/words.ts';
 
 /** A diagram as text: one sentence and real tables, made from the very object the picture is drawn from. */

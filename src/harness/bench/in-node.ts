@@ -4,8 +4,8 @@ import { ClusterView } from '../../core/view/cluster.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';
-import { LessonPlay } from '../../nodejs/lessons/play.ts';
-import { testLesson } from '../../nodejs/lessons/test.ts';
+import { LessonPlay } from '../../cli/lessons/play.ts';
+import { testLesson } from '../../cli/lessons/test.ts';
 import { median } from './figures.ts';
 
 export interface Idle {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
-import type { SiteIndex } from '../../app/lesson-data.ts';
-import type {} from '../../app/window-swarmlab.ts';
+import type { SiteIndex } from '../../app/course/site-index.ts';
+import type {} from '../../app/api/window-swarmlab.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 
 /** What the page requests in order to store the whole site. That's not a part of a lesson. */

@@ -2,7 +2,7 @@ import type { EraId } from '../../core/era/era.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';
-import { formedShape, type ScriptStep } from '../../nodejs/script.ts';
+import { formedShape, type ScriptStep } from '../../cli/script.ts';
 import { OurSide } from './our-side.ts';
 import { isPlainDocker, type RecordedCommand } from './recorded-command.ts';
 import { RealSide } from './real-side.ts';

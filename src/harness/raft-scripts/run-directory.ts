@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { InputError } from '../../nodejs/arguments.ts';
+import { InputError } from '../../site/input-error.ts';
 import { ScriptSyntaxError } from './parse.ts';
 import { runScript, type ScriptResult } from './run.ts';
 

@@ -1,4 +1,4 @@
-import type { Difference } from '../../nodejs/real/compare.ts';
+import type { Difference } from '../../cli/real/compare.ts';
 
 interface Reason {
 	title: string;

@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { EraId } from '../../core/era/era.ts';
+import { linesOf } from './recording-files.ts';
 
 /** One line of a recording of a real swarm: a command, or something the recorder did. */
 export interface Line {
@@ -31,8 +30,7 @@ export const CLIENTS: Readonly<Record<string, EraId>> = { '28.2.2': '28.2', '20.
 
 /** The commands and events in a part of a recording, sorted by time. Measurements aren't included. */
 export function readLines(directory: string, file: string, from: number, to: number): Line[] {
-	return readFileSync(join(directory, `${file}.jsonl`), 'utf8')
-		.split('\n')
+	return linesOf(file, directory)
 		.filter((text) => text.includes('"cmd"') || text.includes('"event"'))
 		.map((text) => JSON.parse(text) as Line & { kind?: string; sampled?: boolean })
 		.filter(
@@ -43,7 +41,7 @@ export function readLines(directory: string, file: string, from: number, to: num
 
 /** Whether the recording also contains the states of the tasks. */
 export function hasCases(directory: string, file: string): boolean {
-	return readFileSync(join(directory, `${file}.jsonl`), 'utf8').includes('"what":"case: ');
+	return linesOf(file, directory).some((text) => text.includes('"what":"case: '));
 }
 
 /** A measurement, with its values by name. */
@@ -51,8 +49,7 @@ export type Sample = Readonly<Record<string, unknown>> & { readonly seq: number 
 
 /** Reads a file that only contains measurements. */
 export function readSamples(directory: string, file: string): Sample[] {
-	return readFileSync(join(directory, `${file}.jsonl`), 'utf8')
-		.split('\n')
+	return linesOf(file, directory)
 		.filter((text) => text.includes('"sample"'))
 		.map((text) => JSON.parse(text) as Sample);
 }

@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs';
 import type { Scenario } from './play.ts';
+import { recordingsIn } from './recording-files.ts';
 import { hasCases } from './recording-lines.ts';
 
 const all = (file: string): { file: string; from: number; to: number } => ({ file, from: 1, to: Infinity });
@@ -130,11 +130,7 @@ const SCENARIOS: readonly Scenario[] = [
 
 /** The scenarios in a folder of recordings. Files that aren't listed above name their faults themselves. */
 export function scenariosIn(directory: string): Scenario[] {
-	const files = new Set(
-		readdirSync(directory)
-			.filter((name) => name.endsWith('.jsonl'))
-			.map((name) => name.slice(0, -'.jsonl'.length))
-	);
+	const files = new Set(recordingsIn(directory));
 	const known = SCENARIOS.filter(({ file }) => files.has(file));
 	const others = [...files].filter((file) => !SCENARIOS.some((known) => known.file === file) && !OF_OTHERS.has(file));
 	return [...known, ...others.sort().map((file) => story(directory, file))];

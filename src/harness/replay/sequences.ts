@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { World } from '../../core/world/world.ts';
+import { linesOf } from './recording-files.ts';
 
 /** The states of one task, each with the second in which it was seen (since the scenario began). */
 interface Sequence {
@@ -40,7 +39,7 @@ const BLUR_S = 0.3;
 /** The recorded state changes, by case. */
 export function recordedCases(directory: string, file: string, from: number, to: number): Case[] {
 	const cases: Case[] = [];
-	for (const text of readFileSync(join(directory, `${file}.jsonl`), 'utf8').split('\n')) {
+	for (const text of linesOf(file, directory)) {
 		if (!text.includes('"case: ') && !text.includes('"task:') && !text.includes('"watch-end"')) continue;
 		const line = JSON.parse(text) as {
 			seq: number;

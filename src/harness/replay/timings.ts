@@ -1,9 +1,8 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import type { ApiRequest } from '../../core/api/wire/http.ts';
 import { sleep, type Process } from '../../core/sim/process.ts';
 import type { World } from '../../core/world/world.ts';
 import { laboratoryWorld } from './laboratory-world.ts';
+import { recordingsIn } from './recording-files.ts';
 import { readSamples, type Sample } from './recording-lines.ts';
 
 /**
@@ -309,7 +308,7 @@ const MEASUREMENTS: readonly Measurement[] = [
  * @param most how many samples of each file to repeat; samples that were taken side by side are always repeated together
  */
 export function measureAll(directory: string, only = '', most = Infinity): TimingRow[] {
-	return MEASUREMENTS.filter(({ file }) => file.includes(only) && existsSync(join(directory, `${file}.jsonl`))).flatMap(
+	return MEASUREMENTS.filter(({ file }) => file.includes(only) && recordingsIn(directory).includes(file)).flatMap(
 		(measurement) => {
 			const { file, keys, isSideBySide } = measurement;
 			const samples = readSamples(directory, file);

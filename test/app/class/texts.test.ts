@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { classTexts } from '../../../src/app/i18n/en/class.ts';
-import { learnerTexts } from '../../../src/app/i18n/en/learner.ts';
-import { stepLinkTexts } from '../../../src/app/i18n/en/step-link.ts';
-import { classTexts as chineseClass } from '../../../src/app/i18n/zh-CN/class.ts';
-import { learnerTexts as chineseLearner } from '../../../src/app/i18n/zh-CN/learner.ts';
-import { stepLinkTexts as chineseLink } from '../../../src/app/i18n/zh-CN/step-link.ts';
+import { classTexts } from '../../../src/languages/en/page/class.ts';
+import { learnerTexts } from '../../../src/languages/en/page/learner.ts';
+import { stepLinkTexts } from '../../../src/languages/en/page/step-link.ts';
+import { classTexts as chineseClass } from '../../../src/languages/zh-CN/page/class.ts';
+import { learnerTexts as chineseLearner } from '../../../src/languages/zh-CN/page/learner.ts';
+import { stepLinkTexts as chineseLink } from '../../../src/languages/zh-CN/page/step-link.ts';
 
 /** Every text by its path. Functions are called with a plausible name or number. */
 function texts(value: unknown, path = ''): [string, string][] {

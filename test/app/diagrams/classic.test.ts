@@ -1,6 +1,5 @@
 import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
-import { addChinese } from '../../../src/core/view/chinese.ts';
 import ClassicDiagram from '../../../src/app/diagrams/classic/ClassicDiagram.svelte';
 import DiscoveryPane from '../../../src/app/diagrams/classic/DiscoveryPane.svelte';
 import ScheduleDiagram from '../../../src/app/diagrams/classic/ScheduleDiagram.svelte';
@@ -9,8 +8,6 @@ import { discoveryViewModel } from '../../../src/core/view/classic-discovery.ts'
 import { scheduleViewModel } from '../../../src/core/view/classic-schedule.ts';
 import { classicTwin, discoveryTwin, scheduleTwin } from '../../../src/core/view/classic-twin.ts';
 import { ClassicWorld } from '../../../src/harness/vectors/classic/world.ts';
-
-addChinese();
 
 /** Pictures of classic Swarm against their text twins, mark by mark, while a cluster grows from nothing. */
 

@@ -1,14 +1,11 @@
 import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
-import { addChinese } from '../../../src/core/view/chinese.ts';
 import NetworksDiagram from '../../../src/app/diagrams/networks/NetworksDiagram.svelte';
-import { DIAGRAMS } from '../../../src/app/bench/diagram-table.ts';
 import { diagramOfKey, diagramsOf } from '../../../src/core/lesson/lesson-types.ts';
 import { networksView } from '../../../src/core/view/networks.ts';
 import { attachedTo, networksTwin } from '../../../src/core/view/networks-twin.ts';
+import { textsIn } from '../../../src/languages/all.ts';
 import { Story } from '../../core/view/story.ts';
-
-addChinese();
 
 /** Picture and text are made from one object; here the two are compared, mark by mark. */
 const shop = Story.swarm(1, 2)
@@ -63,8 +60,7 @@ describe('the table of diagrams', () => {
 	});
 
 	it('writes Chinese names with a space beside Latin letters', () => {
-		for (const { name, short } of Object.values(DIAGRAMS))
-			for (const text of [name['zh-CN'], short?.['zh-CN'] ?? ''])
-				expect(text).not.toMatch(/\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u);
+		for (const names of Object.values(textsIn('zh-CN').page.diagramNames))
+			for (const text of names) expect(text).not.toMatch(/\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u);
 	});
 });

@@ -1,19 +1,15 @@
 import { render } from 'svelte/server';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { addChinese } from '../../../src/core/view/chinese.ts';
 import IngressDiagram from '../../../src/app/diagrams/IngressDiagram.svelte';
-import { loadGrid } from '../../../src/app/diagrams/load-grid.ts';
 import RaftDiagram from '../../../src/app/diagrams/RaftDiagram.svelte';
 import ReplicasDiagram from '../../../src/app/diagrams/ReplicasDiagram.svelte';
-import { MESH_DETAILS, RAFT_DETAILS } from '../../../src/app/parts.ts';
+import { GRID, MESH_DETAILS, RAFT_DETAILS } from '../../../src/app/diagrams/parts.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
 import { ingressTwin, raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 import { LARGE_CASES } from '../../cases/large.ts';
-
-addChinese();
 
 /** Picture and text are made from one object; here the two are compared, mark by mark. */
 
@@ -27,7 +23,7 @@ const given = { speed: 1, playing: false, onfocus: () => {}, onmenu: () => {} };
 const cases = (diagram: 'raft' | 'replicas' | 'ingress') => CASES.filter(({ diagrams }) => diagrams.includes(diagram));
 
 beforeAll(async () => {
-	await Promise.all([loadGrid(), RAFT_DETAILS.request(), MESH_DETAILS.request()]);
+	await Promise.all([GRID.request(), RAFT_DETAILS.request(), MESH_DETAILS.request()]);
 });
 
 describe.each(LANGUAGES)('in %s', (language) => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { answerDueAt } from '../../../src/app/lesson/answer-due.ts';
-import { answerKey } from '../../../src/app/lesson/progress.ts';
+import { answerKey } from '../../../src/app/progress/progress.ts';
 import { checksOf, predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
-import { findLessons, readLesson } from '../../../src/nodejs/lessons/load.ts';
+import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 
 test('a step is over once it has said how its questions turned out', () => {
 	const { files, course } = findLessons(['lessons']);

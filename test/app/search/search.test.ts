@@ -1,9 +1,10 @@
 import { describe, expect, it, test } from 'vitest';
 import { Search, type Marked } from '../../../src/app/search/search.ts';
 import { stem } from '../../../src/app/search/words.ts';
-import { LANGUAGES, type Language, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { findLessons, readLesson } from '../../../src/nodejs/lessons/load.ts';
-import { searchIndex } from '../../../src/nodejs/lessons/search-index.ts';
+import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
+import { LANGUAGES, type Language } from '../../../src/languages/table.ts';
+import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
+import { searchIndex } from '../../../src/site/search-index.ts';
 
 const { files, course } = findLessons(['lessons']);
 const lessonsIn = (language: Language): Lesson[] =>

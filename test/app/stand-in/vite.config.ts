@@ -8,7 +8,11 @@ const standIns: Plugin = {
 	name: 'stand-ins',
 	enforce: 'pre',
 	resolveId(id, importer) {
-		if (id === './diagram.ts' && importer?.includes('/app/bench/') && process.env['STAND_IN_DIAGRAMS'])
+		if (
+			id === '../diagrams/diagram.ts' &&
+			importer?.includes('/app/cluster-views/') &&
+			process.env['STAND_IN_DIAGRAMS']
+		)
 			return resolve(here, 'diagram.ts');
 		if (id.endsWith('./create-world.ts')) return resolve(here, 'world.ts');
 		return undefined;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { stackCommand } from '../../../src/app/terminal/given/stack-command.ts';
 import { NotTextError, textIn } from '../../../src/app/terminal/given/text-in.ts';
+import { textsIn } from '../../../src/languages/all.ts';
 
 const STACK = 'services:\n  web:\n    image: nginx\n';
 const UTF16 = (text: string, isBig: boolean): Uint8Array => {
@@ -18,17 +19,22 @@ describe('the text of a file', () => {
 		['UTF-16, big end first', UTF16(text, true)],
 		['Windows-1252', Buffer.from(text.replaceAll('\n', '\r\n'), 'latin1')]
 	])('is the same in %s', (_, bytes) => {
-		expect(textIn(bytes, 'en')).toBe(text);
+		expect(textIn(bytes, textsIn('en').page.givenFiles.encodings)).toBe(text);
 	});
 
 	it('can be in the old Chinese encoding', () => {
-		expect(textIn(Uint8Array.of(0x23, 0xbc, 0xaf, 0xc8, 0xba, 0x0d, 0x0a), 'zh-CN')).toBe('#集群\n');
+		expect(
+			textIn(Uint8Array.of(0x23, 0xbc, 0xaf, 0xc8, 0xba, 0x0d, 0x0a), textsIn('zh-CN').page.givenFiles.encodings)
+		).toBe('#集群\n');
 	});
 
 	it("isn't made up for pictures", () => {
-		expect(() => textIn(Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 13), 'en')).toThrow(
-			NotTextError
-		);
+		expect(() =>
+			textIn(
+				Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 13),
+				textsIn('en').page.givenFiles.encodings
+			)
+		).toThrow(NotTextError);
 	});
 });
 

@@ -1,10 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { addChinese } from '../../../src/core/view/chinese.ts';
 import { Story } from '../../../src/app/explanation/explained.ts';
 import { TimelineRows } from '../../../src/app/time/timeline-rows.ts';
 import { CASES } from '../../cases/cases.ts';
-
-addChinese();
 
 const told = (name: string): Story => {
 	const story = new Story();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Branch } from '../../../src/app/time/branches/branches.svelte.ts';
+import type { Branch } from '../../../src/app/session/branches.svelte.ts';
 import { nameLines, treeOf } from '../../../src/app/time/branches/tree.ts';
-import type { Moment } from '../../../src/app/time/timeline.ts';
+import type { Moment } from '../../../src/app/session/timeline.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
 
 const created: Moment = { t: 100, seq: 10, kind: 'command', text: 'mgr1$ docker service create nginx' };

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it, type TestContext } from 'vitest';
 import { load as loadYaml } from 'js-yaml';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { findLessons, readLesson } from '../../../src/nodejs/lessons/load.ts';
+import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { beside, serveSite } from '../site.ts';
 import { Learner } from './learner.ts';
 import { solve } from './solve.ts';

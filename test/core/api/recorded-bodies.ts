@@ -1,9 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import { capabilitiesOf } from '../../../src/core/era/capabilities.ts';
 import type { Era } from '../../../src/core/era/era.ts';
-
-const FOLDER = '../shared/reference/recordings';
+import { recordingsIn, linesOf } from '../../../src/harness/replay/recording-files.ts';
 
 /** The engine that the recordings were made with. */
 export const recordedEra: Era = {
@@ -26,10 +24,10 @@ export interface Exchange {
 
 /** Every HTTP exchange of the recordings that has a body of its own. */
 export function exchanges(): Exchange[] {
-	if (!existsSync(FOLDER)) throw new Error(`no recordings at ${FOLDER}: run the tests in a checkout beside shared/`);
 	const all: Exchange[] = [];
-	for (const file of readdirSync(FOLDER).filter((name) => name.endsWith('.jsonl'))) {
-		for (const line of readFileSync(`${FOLDER}/${file}`, 'utf8').split('\n')) {
+	for (const name of recordingsIn()) {
+		const file = `${name}.jsonl`;
+		for (const line of linesOf(name)) {
 			if (!line.includes('"http"')) continue;
 			for (const http of JSON.parse(line).http ?? []) {
 				if (typeof http.responseBody !== 'string') continue;

@@ -1,7 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { recordingsIn, linesOf } from '../../../src/harness/replay/recording-files.ts';
 
-/** The recorded commands of a real swarm, read from ../shared beside the checkout. */
+/** The recorded commands of a real swarm. */
 
 export interface Exchange {
 	ms: number;
@@ -37,20 +36,12 @@ export interface RecordedCommand {
 	written: Readonly<Record<string, string>>;
 }
 
-const DIRECTORY = fileURLToPath(new URL('../../../../shared/reference/recordings/', import.meta.url));
-
 export function loadRecordings(files?: readonly string[]): RecordedCommand[] {
-	if (!existsSync(DIRECTORY)) throw new Error(`recordings are missing: ${DIRECTORY}`);
-	const names =
-		files ??
-		readdirSync(DIRECTORY)
-			.filter((name) => name.endsWith('.jsonl'))
-			.sort();
+	const names = files ?? recordingsIn().map((name) => `${name}.jsonl`);
 	const commands: RecordedCommand[] = [];
 	for (const file of names) {
 		let written: Record<string, string> = {};
-		for (const line of readFileSync(DIRECTORY + file, 'utf8').split('\n')) {
-			if (line === '') continue;
+		for (const line of linesOf(file.replace('.jsonl', ''))) {
 			if (line.includes('"what":"file ')) {
 				const { what, content } = JSON.parse(line) as { what: string; content: string };
 				written = { ...written, [what.slice('file '.length)]: content };

@@ -6,7 +6,7 @@ import { sessionLog } from '../../../src/core/lesson/export/session-log.ts';
 import { FAULT_USAGE } from '../../../src/core/world/fault.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
-import { formedShape } from '../../../src/nodejs/script.ts';
+import { formedShape } from '../../../src/cli/script.ts';
 
 function recordingOf(inputs: Input[], end: number): Recording {
 	return { version: 1, seed: 5, era: '28.2', cluster: formedShape('1m1w'), lesson: '', inputs, end };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseGlossary } from '../../../src/core/lesson/glossary.ts';
+import { parseGlossary, termIn } from '../../../src/core/lesson/glossary.ts';
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
 
 const HEAD = `---
@@ -189,8 +189,8 @@ describe('what an author can get wrong is told with file, line and what is allow
 describe('the glossary', () => {
 	test.each([
 		[
-			'a language is missing',
-			'manager:\n  en: { name: manager, text: It decides. }\n',
+			'a language has no name',
+			'manager:\n  en: { name: manager, text: It decides. }\n  zh-CN: { text: 它做决定。 }\n',
 			'lessons/glossary.yaml:1: the term `manager` has no `name` for zh-CN.'
 		],
 		[
@@ -200,6 +200,11 @@ describe('the glossary', () => {
 		]
 	])('%s', (_name, text, message) => {
 		expect(() => parseGlossary(text, 'lessons/glossary.yaml')).toThrow(message);
+	});
+
+	test('a term that has not been translated yet is shown in English', () => {
+		const glossary = parseGlossary('manager:\n  en: { name: manager, text: It decides. }\n', 'glossary.yaml');
+		expect(termIn(glossary, 'manager', 'zh-CN')).toMatchObject({ name: 'manager', text: 'It decides.' });
 	});
 
 	test('a lesson carries the terms it links to, once each, and its links are buttons', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
-import { LessonPlay } from '../../../src/nodejs/lessons/play.ts';
+import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 
 const LESSON = `---
 format: 1

@@ -1,13 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { addChinese } from '../../../src/core/view/chinese.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
 import { raftTwin } from '../../../src/core/view/twin.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
-
-addChinese();
 
 // The learner chooses "Seen by mgr1": the diagrams show what this manager believes, and nothing it has no way to know.
 const facts = (name: string) => viewOf(CASES.find((one) => one.name === name)!.build());

@@ -1,13 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { addChinese } from '../../../src/core/view/chinese.ts';
 import { classicViewModel } from '../../../src/core/view/classic-diagram.ts';
 import { discoveryViewModel } from '../../../src/core/view/classic-discovery.ts';
 import { scheduleViewModel } from '../../../src/core/view/classic-schedule.ts';
 import { classicTwin, discoveryTwin, scheduleTwin } from '../../../src/core/view/classic-twin.ts';
 import { conditionOf } from '../../../src/core/view/machine-mark.ts';
 import { ClassicWorld } from '../../../src/harness/vectors/classic/world.ts';
-
-addChinese();
 
 const ETCD = 'etcd://192.168.0.50:2379/c';
 

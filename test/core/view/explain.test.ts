@@ -1,15 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { addChinese } from '../../../src/core/view/chinese.ts';
 import { chain, explain, isStory } from '../../../src/core/view/explain.ts';
-import { EXPLAIN_EN } from '../../../src/core/view/explain/en.ts';
-import { EXPLAIN_ZH_CN } from '../../../src/core/view/explain/zh-CN.ts';
+import { events as EXPLAIN_EN } from '../../../src/languages/en/cluster/events.ts';
+import { events as EXPLAIN_ZH_CN } from '../../../src/languages/zh-CN/cluster/events.ts';
 import { CASES } from '../../cases/cases.ts';
 import { Story } from '../../cases/story.ts';
 import { ONE_OF_EACH } from './one-of-each.ts';
-
-addChinese();
 
 /** The names of all types, read from the vocabulary itself: one that is forgotten everywhere is found here. */
 const source = readFileSync(resolve(import.meta.dirname, '../../../src/core/trace-events.ts'), 'utf8');

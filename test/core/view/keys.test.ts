@@ -3,8 +3,8 @@ import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
 import { ingressTwin, raftTwin, replicasTwin, type TextTwin } from '../../../src/core/view/twin.ts';
-import { findLessons, readLesson } from '../../../src/nodejs/lessons/load.ts';
-import { LessonPlay } from '../../../src/nodejs/lessons/play.ts';
+import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
+import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 
 /**
  * Diagrams tell their marks apart by keys. Two alike stop a picture from being drawn at all, as when a machine leaves the swarm

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { addChinese } from '../../../src/core/view/chinese.ts';
 import { byName } from '../../../src/core/view/by-name.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
@@ -8,8 +7,6 @@ import { raftTwin, replicasTwin, ingressTwin } from '../../../src/core/view/twin
 import { WORDS } from '../../../src/core/view/words/words.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 import { Story } from '../../cases/story.ts';
-
-addChinese();
 
 const cluster = (name: string) => viewOf(CASES.find((one) => one.name === name)!.build());
 const raft = (name: string) => raftView(cluster(name), () => 'manager');

@@ -1,11 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { addChinese } from '../../../src/core/view/chinese.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { networksView, type NetworkMark, type NetworksViewModel } from '../../../src/core/view/networks.ts';
 import { attachedTo, networksTwin } from '../../../src/core/view/networks-twin.ts';
 import { Story } from './story.ts';
-
-addChinese();
 
 /** What the Networks diagram shows of a real swarm is what Docker prints there. */
 const shapeOf = (): 'worker' => 'worker';

@@ -1,16 +1,13 @@
-import { addChinese } from '../../../src/core/view/chinese.ts';
-import { en } from '../../../src/app/i18n/en.ts';
-import { zhCN } from '../../../src/app/i18n/zh-CN.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import type { Language } from '../../../src/languages/table.ts';
+import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { chain, explain, explainCause } from '../../../src/core/view/explain.ts';
 import { reasonsOf } from '../../../src/core/view/reasons.ts';
-import type { Language } from '../../../src/core/view/words/language.ts';
 import { DEFAULT_NETWORK, numberedMachines, type ClusterShape } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
-
-addChinese();
 
 /** A world that something happens in, told as the explanation line tells it. */
 export class Story {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createWorld } from '../../../src/nodejs/create-world.ts';
+import { createWorld } from '../../../src/cli/create-world.ts';
 
 it.each([
 	['yes', 'stdout'],

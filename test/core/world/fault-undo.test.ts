@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import { brokenNow } from '../../../src/core/view/broken.ts';
-import { brokenText } from '../../../src/core/view/words/faults.ts';
+import { WORDS } from '../../../src/core/view/words/words.ts';
 import { parseFault } from '../../../src/core/world/fault.ts';
 import { Story } from '../view/story.ts';
 
@@ -32,14 +32,14 @@ const plain = (text: string): string => text.replaceAll('\u202f', ' ');
 
 test('each fault can be undone by itself, and the same list says so in Chinese', () => {
 	const { world } = Story.swarm(3, 1);
-	const list = (): string[] => brokenNow(world.view).map((broken) => plain(brokenText(broken, 'en')));
+	const list = (): string[] => brokenNow(world.view).map((broken) => plain(WORDS.en.broken(broken)));
 	const pass = (): void => void world.sim.runUntil(world.sim.now + 4000);
 	for (const [fault, text, undo] of FAULTS) {
 		expect(world.fault(fault), fault).toEqual({});
 		pass();
 		expect(list(), fault).toEqual([text]);
 		const [broken] = brokenNow(world.view);
-		expect(brokenText(broken!, 'zh-CN')).toMatch(/\p{Script=Han}/u);
+		expect(WORDS['zh-CN'].broken(broken!)).toMatch(/\p{Script=Han}/u);
 		expect(broken!.undo).toBe(undo);
 		world.fault(undo);
 		pass();

@@ -1,8 +1,8 @@
-<!-- @component The standalone Swarm, as the bench shows it: large, small or as text, from the facts of the cluster. -->
+<!-- @component The standalone Swarm, as the page shows it: large, small or as text, from the facts of the cluster. -->
 <script lang="ts">
 	import { classicViewModel } from '../../../core/view/classic-diagram.ts';
 	import { classicTwin } from '../../../core/view/classic-twin.ts';
-	import type { DiagramProps } from '../../bench/diagram.ts';
+	import type { DiagramProps } from '../diagram.ts';
 	import { wholeSeconds } from '../diagram-props.ts';
 	import ClassicDiagram from './ClassicDiagram.svelte';
 	import Shown from '../Shown.svelte';

@@ -5,7 +5,7 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 <script lang="ts">
 	import type { ClassicViewModel } from '../../../core/view/classic-diagram.ts';
 	import { classicTwin } from '../../../core/view/classic-twin.ts';
-	import { CLASSIC_WORDS } from '../../../core/view/words/classic.ts';
+	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../Drawing.svelte';
 	import FlightLine from '../FlightLine.svelte';
@@ -31,7 +31,7 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 	const stage = new Stage();
 	const room = sizeOfPart(760, 420);
 	let { width, height } = $derived(room);
-	let words = $derived(CLASSIC_WORDS[language]);
+	let words = $derived(WORDS[language].classic);
 	let peek = $derived(size === 'peek');
 	let moves = $derived(stage.moves(speed));
 	let sentence = $derived(classicTwin(view, language).sentence);

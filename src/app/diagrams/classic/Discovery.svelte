@@ -1,8 +1,8 @@
-<!-- @component What discovery holds, as the bench shows it: large, small or as text, from the facts of the cluster. -->
+<!-- @component What discovery holds, as the page shows it: large, small or as text, from the facts of the cluster. -->
 <script lang="ts">
 	import { discoveryViewModel } from '../../../core/view/classic-discovery.ts';
 	import { discoveryTwin } from '../../../core/view/classic-twin.ts';
-	import type { DiagramProps } from '../../bench/diagram.ts';
+	import type { DiagramProps } from '../diagram.ts';
 	import { wholeSeconds } from '../diagram-props.ts';
 	import DiscoveryPane from './DiscoveryPane.svelte';
 	import Shown from '../Shown.svelte';

@@ -5,8 +5,8 @@ and how. Takes a `DiscoveryViewModel`.
 <script lang="ts">
 	import type { DiscoveryEntry, DiscoveryViewModel } from '../../../core/view/classic-discovery.ts';
 	import { discoveryTwin } from '../../../core/view/classic-twin.ts';
-	import { CLASSIC_WORDS } from '../../../core/view/words/classic.ts';
-	import type { Language } from '../../../core/view/words/language.ts';
+	import { WORDS } from '../../../core/view/words/words.ts';
+	import type { Language } from '../../../languages/table.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Empty from '../Empty.svelte';
 	import { roving } from '../roving.ts';
@@ -19,7 +19,7 @@ and how. Takes a `DiscoveryViewModel`.
 	}
 
 	let { view, size, language, onfocus }: Props = $props();
-	let all = $derived(CLASSIC_WORDS[language]);
+	let all = $derived(WORDS[language].classic);
 	let words = $derived(all.discovery);
 	let peek = $derived(size === 'peek');
 	let sentence = $derived(discoveryTwin(view, language).sentence);
@@ -27,7 +27,7 @@ and how. Takes a `DiscoveryViewModel`.
 </script>
 
 {#if view.places.length === 0}
-	<Empty title={words.empty.title} command={language === 'en' ? 'swarm create' : ''} text={words.empty.text} {peek} />
+	<Empty title={words.empty.title} command={words.empty.command} text={words.empty.text} {peek} />
 {:else if peek}
 	<ul class="peek page-sized">
 		{#each view.places as place (place.key)}

@@ -1,8 +1,8 @@
-<!-- @component How Swarm finds a node, as the bench shows it: large, small or as text, from the facts of the cluster. -->
+<!-- @component How Swarm finds a node, as the page shows it: large, small or as text, from the facts of the cluster. -->
 <script lang="ts">
 	import { scheduleViewModel } from '../../../core/view/classic-schedule.ts';
 	import { scheduleTwin } from '../../../core/view/classic-twin.ts';
-	import type { DiagramProps } from '../../bench/diagram.ts';
+	import type { DiagramProps } from '../diagram.ts';
 	import ScheduleDiagram from './ScheduleDiagram.svelte';
 	import Shown from '../Shown.svelte';
 

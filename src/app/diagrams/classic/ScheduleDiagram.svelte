@@ -5,7 +5,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 <script lang="ts">
 	import type { ScheduleViewModel } from '../../../core/view/classic-schedule.ts';
 	import { scheduleTwin } from '../../../core/view/classic-twin.ts';
-	import { CLASSIC_WORDS } from '../../../core/view/words/classic.ts';
+	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../Drawing.svelte';
 	import Empty from '../Empty.svelte';
@@ -34,7 +34,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 	const stage = new Stage();
 	const room = sizeOfPart(760, 320);
 	let { width, height } = $derived(room);
-	let all = $derived(CLASSIC_WORDS[language]);
+	let all = $derived(WORDS[language].classic);
 	let words = $derived(all.schedule);
 	let peek = $derived(size === 'peek');
 	let moves = $derived(stage.moves(speed));
@@ -52,7 +52,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 {#if !decision || !places}
 	<Empty
 		title={words.empty.title}
-		command={language === 'en' ? 'docker run' : ''}
+		command={words.empty.command}
 		text="{words.empty.text}{view.manager && !peek
 			? ' ' + words.ready(view.manager.strategy, view.manager.filters)
 			: ''}"

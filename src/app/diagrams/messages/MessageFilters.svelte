@@ -1,8 +1,8 @@
 <!-- @component Which messages to show: by what they're about, whether they're answers, and by machine. -->
 <script lang="ts">
-	import type { Language } from '../../../core/lesson/lesson-types.ts';
 	import { MESSAGE_TOPICS, type MessageFilter, type MessageTopic } from '../../../core/view/messages.ts';
-	import { MESSAGES_WORDS } from '../../../core/view/words/messages.ts';
+	import { WORDS } from '../../../core/view/words/words.ts';
+	import type { Language } from '../../../languages/table.ts';
 	import Message from '../glyphs/Message.svelte';
 
 	interface Props {
@@ -13,7 +13,7 @@
 	}
 
 	let { filter, language, machines, onchange }: Props = $props();
-	let words = $derived(MESSAGES_WORDS[language]);
+	let words = $derived(WORDS[language].messages);
 	const KIND = { votes: 'V', entries: 'A', heartbeats: 'H', requests: 'C' } as const;
 
 	function toggle(topic: MessageTopic): void {

@@ -1,8 +1,8 @@
-<!-- @component Messages between the managers, as the bench shows them: as arrows or as text, with a filter above both. -->
+<!-- @component Messages between the managers, as the page shows them: as arrows or as text, with a filter above both. -->
 <script lang="ts">
 	import { messagesTwin } from '../../../core/view/messages-twin.ts';
 	import { ALL_MESSAGES, messagesView, type MessageFilter } from '../../../core/view/messages.ts';
-	import type { DiagramProps } from '../../bench/diagram.ts';
+	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
 	import TextTwin from '../TextTwin.svelte';
 	import MessageFilters from './MessageFilters.svelte';

@@ -7,7 +7,6 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	import { onDestroy, onMount, tick, untrack } from 'svelte';
 	import { exactClock, lately, tellMessage } from '../../../core/view/messages-twin.ts';
 	import { hasMissed, type MessagesViewModel } from '../../../core/view/messages.ts';
-	import { MESSAGES_WORDS } from '../../../core/view/words/messages.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import Icon from '../../icons/Icon.svelte';
 	import MachineGlyph from '../../icons/MachineGlyph.svelte';
@@ -34,7 +33,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	const HEAD = 30;
 
 	let peek = $derived(size === 'peek');
-	let words = $derived(MESSAGES_WORDS[language]);
+	let words = $derived(WORDS[language].messages);
 	let zoom = $state(USUAL_ZOOM);
 	const room = sizeOfPart(600, 300);
 	let { width, height } = $derived(room);
@@ -88,7 +87,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	let told = $derived(picked === undefined ? undefined : arrows.find(({ message }) => message.seq === picked));
 
 	function tell(arrow: Arrow): string {
-		const more = arrow.more > 0 ? `${language === 'en' ? ' ' : ''}${words.alike(arrow.more)}` : '';
+		const more = arrow.more > 0 ? `${WORDS[language].space}${words.alike(arrow.more)}` : '';
 		return `${tellMessage(arrow.message, language)}${more}`;
 	}
 
@@ -446,7 +445,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		line-height: 1.45;
 	}
 
-	/* In the right corner, there are the bench's buttons. */
+	/* In the right corner, there are the page's buttons. */
 	.phone {
 		flex-direction: column;
 		align-items: flex-start;

@@ -1,8 +1,8 @@
-<!-- @component Networks, as the bench shows them: large, small or as text, from the facts of the cluster. -->
+<!-- @component Networks, as the page shows them: large, small or as text, from the facts of the cluster. -->
 <script lang="ts">
 	import { networksTwin } from '../../../core/view/networks-twin.ts';
 	import { networksView } from '../../../core/view/networks.ts';
-	import type { DiagramProps } from '../../bench/diagram.ts';
+	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
 	import Shown from '../Shown.svelte';
 	import NetworksDiagram from './NetworksDiagram.svelte';

@@ -7,7 +7,6 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	import { letterOf, type Attached, type NetworkMark, type NetworksViewModel } from '../../../core/view/networks.ts';
 	import { attachedTo, networksTwin, optionsOf, stateOf } from '../../../core/view/networks-twin.ts';
 	import { isUnnoticed } from '../../../core/view/machine-mark.ts';
-	import { NETWORKS_WORDS } from '../../../core/view/words/networks.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import MachineGlyph from '../../icons/MachineGlyph.svelte';
 	import type { DrawnProps } from '../diagram-props.ts';
@@ -25,7 +24,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	const MOST_TASKS = 6;
 	const MOST_ROWS = 12;
 
-	let words = $derived(NETWORKS_WORDS[language]);
+	let words = $derived(WORDS[language].networks);
 	let machineWords = $derived(WORDS[language].machine);
 	let sentence = $derived(networksTwin(view, language).sentence);
 	let inRows = $derived(size === 'phone' || view.nodes.length > MOST_COLUMNS);

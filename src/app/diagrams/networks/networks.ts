@@ -1,6 +1,6 @@
 import { networksTwin } from '../../../core/view/networks-twin.ts';
 import { networksView, type NetworksViewModel } from '../../../core/view/networks.ts';
-import type { Paper } from '../../bench/diagram-table.ts';
+import type { Paper } from '../diagram-table.ts';
 import NetworksDiagram from './NetworksDiagram.svelte';
 
 export { default as Page } from './Networks.svelte';

@@ -1,4 +1,5 @@
-import type { Language } from '../../../core/lesson/lesson-types.ts';
+import { nearestTag } from '../../../languages/nearest.ts';
+import type { Language } from '../../../languages/table.ts';
 import { readCluster } from '../cluster.ts';
 import { OPTIONS } from '../options.ts';
 import type { Answer, Call, Connect, Hello, News } from '../protocol.ts';
@@ -165,7 +166,7 @@ class SwarmLab extends HTMLElement {
 		return this.hasAttribute('for');
 	}
 
-	get #language(): Language {
+	get #language(): string {
 		return languageAt(this);
 	}
 
@@ -222,7 +223,8 @@ class SwarmLab extends HTMLElement {
 			console.error(`swarm-lab: no lesson "${lesson}"`);
 			return this.#box.replaceChildren(elementOf(['a', { href: page }, `Swarmlab: ${lesson}`]));
 		}
-		const t = data.texts[language];
+		const offered = Object.keys(data.texts) as Language[];
+		const t = data.texts[nearestTag([language, ...navigator.languages], offered) ?? offered[0]!];
 		this.#name = t.frame;
 		if (this.#frame) this.#frame.title = t.frame;
 		// In the meantime, it may have been started, or the page around it translated.

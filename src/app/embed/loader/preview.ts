@@ -1,8 +1,8 @@
-import type { Language } from '../../../core/lesson/lesson-types.ts';
+import type { Language } from '../../../languages/table.ts';
 import { drawNodes, type PreviewNode } from './nodes.ts';
 import type { Tree } from './tree.ts';
 
-/** What a preview says. The texts come from the build (nodejs/embed-files.ts), so that this script stays small. */
+/** What a preview says. The texts come from the build (site/embed-files.ts), so that this script stays small. */
 export interface PreviewTexts {
 	title: string;
 	/** How long it takes. */

@@ -1,14 +1,6 @@
-import type { Language } from '../../../core/lesson/lesson-types.ts';
-
-/** The language of the text around an element, as far as we speak it; else that of the browser. */
-export function languageAt(element: Element): Language {
-	const around = element.closest('[lang]')?.getAttribute('lang') ?? '';
-	for (const tag of [around, ...navigator.languages]) {
-		if (/^zh\b/i.test(tag)) return 'zh-CN';
-		if (/^en\b/i.test(tag)) return 'en';
-	}
-	return 'en';
-}
+/** The language of the text around an element. This script doesn't know which ones we speak, so it doesn't grow with them. */
+export const languageAt = (element: Element): string =>
+	element.closest('[lang]')?.getAttribute('lang') || navigator.language;
 
 /**
  * Whether the page is light or dark where an element stands. Many pages are always light, whatever the system's theme is, so

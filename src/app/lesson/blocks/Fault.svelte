@@ -5,8 +5,8 @@
 
 	let { session, block, since }: BlockProps<'fault'> = $props();
 	let done = $derived.by(() => {
-		void session.version;
-		return session.timeline.moments.findLast(
+		void session.facts.version;
+		return session.facts.timeline.moments.findLast(
 			({ kind, t, text }) => kind === 'fault' && t >= since && text === block.text
 		);
 	});

@@ -2,8 +2,8 @@
 <script lang="ts">
 	import { showCommand } from '../../../core/lesson/fill.ts';
 	import type { BlockOf } from '../../../core/lesson/lesson-types.ts';
-	import type { Session } from '../../session.svelte.ts';
-	import { useApp } from '../../state.svelte.ts';
+	import type { Session } from '../../session/session.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	interface Props {
 		session: Session;
@@ -12,7 +12,7 @@
 	}
 
 	let { session, block, printed }: Props = $props();
-	const app = useApp();
+	const settings = useSettings();
 </script>
 
 {#if block.type === 'fault'}
@@ -21,8 +21,8 @@
 	<pre class="command"><span>{block.command.node}$</span> {showCommand(
 			block.command.text,
 			block.command.node,
-			session.cluster,
-			app.t.command.blank
+			session.facts.cluster,
+			settings.t.command.blank
 		)}{#each block.command.typed ?? [] as line, l (l)}
 			{line}{/each}{#if printed}<samp>{printed}</samp>{/if}</pre>
 {/if}

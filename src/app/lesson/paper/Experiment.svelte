@@ -1,10 +1,10 @@
 <!-- @component Where an experiment stands on paper: it can only be done on the page. -->
 <script lang="ts">
 	import type { BlockOf } from '../../../core/lesson/lesson-types.ts';
-	import { useApp } from '../../state.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	let { block }: { block: BlockOf<'experiment'> } = $props();
-	const app = useApp();
+	const settings = useSettings();
 </script>
 
-<p>{app.t.experiment.onPaper(block.caption)}</p>
+<p>{settings.t.experiment.onPaper(block.caption)}</p>

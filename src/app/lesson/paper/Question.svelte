@@ -1,9 +1,9 @@
 <!-- @component A question on paper with its choices, and a line for the answer. -->
 <script lang="ts">
-	import { useApp } from '../../state.svelte.ts';
+	import { useSettings } from '../../settings/settings.svelte.ts';
 
 	let { block }: { block: { ask: string; choices: readonly { html: string }[] } } = $props();
-	const app = useApp();
+	const settings = useSettings();
 </script>
 
 <div>
@@ -11,7 +11,7 @@
 	<ol>
 		{#each block.choices as choice, c (c)}<li>{@html choice.html}</li>{/each}
 	</ol>
-	<p class="empty">{app.t.print.yourAnswer}</p>
+	<p class="empty">{settings.t.print.yourAnswer}</p>
 </div>
 
 <style>

@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
 import type { Block, BlockOf } from '../../../core/lesson/lesson-types.ts';
-import type { Session } from '../../session.svelte.ts';
+import type { Session } from '../../session/session.svelte.ts';
 import Figure from '../Figure.svelte';
 import Command from './Command.svelte';
 import Experiment from './Experiment.svelte';

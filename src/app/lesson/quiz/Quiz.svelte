@@ -1,14 +1,13 @@
 <!-- @component A question about what was just explained: each choice says at once whether it's right, and why. Never scored. -->
 <script lang="ts">
 	import Icon from '../../icons/Icon.svelte';
-	import { useApp } from '../../state.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { BlockProps } from '../blocks.ts';
-	import { answerKey } from '../progress.ts';
-	import { QUIZ_WORDS } from './words.ts';
+	import { answerKey } from '../../progress/progress.ts';
 
 	let { session, step, block }: BlockProps<'quiz'> = $props();
-	const app = useApp();
-	let t = $derived(QUIZ_WORDS[app.language]);
+	const { settings, saving } = useApp();
+	let t = $derived(settings.t.quiz);
 	let key = $derived(answerKey(step, block));
 	let chosen = $derived(session.notes.answers[key]?.choice);
 	let choice = $derived(chosen === undefined ? undefined : block.choices[chosen]);
@@ -16,7 +15,7 @@
 	function pick(index: number): void {
 		// Stored like an answer to a prediction, which also says how sure somebody was.
 		session.notes.answers[key] = { choice: index, sure: 'fairly', at: 0 };
-		app.keepProgress();
+		saving.keepProgress();
 	}
 
 	function digit(event: KeyboardEvent): void {

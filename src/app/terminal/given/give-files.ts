@@ -1,9 +1,8 @@
 import { shellQuote } from '../../../core/lesson/export/shell-quote.ts';
-import type { Language } from '../../../core/lesson/lesson-types.ts';
-import type { Session } from '../../session.svelte.ts';
+import type { GivenFilesWords } from '../../../languages/en/page/given-files.ts';
+import type { Session } from '../../session/session.svelte.ts';
 import { stackCommand } from './stack-command.ts';
 import { NotTextError, textIn } from './text-in.ts';
-import { FILE_WORDS } from './words.ts';
 
 const MOST_BYTES = 4_000_000;
 /** Where files are until the terminal takes them. */
@@ -23,19 +22,18 @@ export async function giveFiles(
 	session: Session,
 	machine: string,
 	files: readonly File[],
-	language: Language
+	t: GivenFilesWords
 ): Promise<Problem | undefined> {
-	const t = FILE_WORDS[language];
 	const fail = (text: string): Problem => ({ title: t.notAdded(machine), text });
 	if (files.length === 0) return undefined;
-	if (session.running(machine)) return fail(t.busy);
+	if (session.terminals.running(machine)) return fail(t.busy);
 	const given: { name: string; text: string }[] = [];
 	for (const file of files) {
 		if (file.size > MOST_BYTES) return fail(t.large(file.name));
 		try {
 			// Some systems allow line breaks in names.
 			const name = file.name.replace(/[\x00-\x1f\x7f]/g, '_');
-			given.push({ name, text: textIn(new Uint8Array(await file.arrayBuffer()), language) });
+			given.push({ name, text: textIn(new Uint8Array(await file.arrayBuffer()), t.encodings) });
 		} catch (error) {
 			return fail(error instanceof NotTextError ? t.binary(file.name) : t.unreadable(file.name));
 		}
@@ -47,9 +45,9 @@ export async function giveFiles(
 	// Only the terminal's own shell knows in which folder it is.
 	const move = `mv ${given.map(({ name }) => shellQuote(`${FOLDER}/${name}`)).join(' ')} .`;
 	const moved = ended(session, machine, move);
-	session.screens.type(machine, `\x05\x15${move}\r`);
+	session.terminals.screens.type(machine, `\x05\x15${move}\r`);
 	const command = stackCommand(given);
-	if ((await moved) === 0 && command !== undefined) session.screens.type(machine, command);
+	if ((await moved) === 0 && command !== undefined) session.terminals.screens.type(machine, command);
 	return undefined;
 }
 
@@ -64,7 +62,7 @@ function writing(name: string, text: string): string {
 /** Settles with a command's exit code. */
 function ended(session: Session, machine: string, line: string): Promise<number> {
 	return new Promise((settle) => {
-		const stop = session.watch((events) => {
+		const stop = session.facts.watch((events) => {
 			const end = events.find(
 				(event) => event.type === 'command.end' && event.where === machine && event.line === line
 			);

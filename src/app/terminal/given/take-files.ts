@@ -1,6 +1,6 @@
-import { retried } from '../../retried.ts';
-import type { Session } from '../../session.svelte.ts';
-import type { AppState } from '../../state.svelte.ts';
+import type { Session } from '../../session/session.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { GIVEN_FILES } from '../parts.ts';
 
 /**
  * Lets people drop files onto the terminals in an element. Each of them is a `data-terminal` with its machine's name.
@@ -46,7 +46,7 @@ export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppSt
 
 /** For those who can't drag: the browser's own dialog. */
 export function chooseFiles(session: Session, app: AppState): void {
-	const machine = session.shown;
+	const machine = session.terminals.shown;
 	const input = document.createElement('input');
 	input.type = 'file';
 	input.multiple = true;
@@ -64,8 +64,8 @@ export function chooseFiles(session: Session, app: AppState): void {
 async function give(session: Session, app: AppState, machine: string, files: FileList): Promise<void> {
 	// The browser forgets them as soon as the event is over.
 	const all = [...files];
-	const { giveFiles } = await retried(() => import('./give-files.ts'));
-	const problem = await giveFiles(session, machine, all, app.language);
-	app.note = problem && { tone: 'bad', ...problem };
-	if (!app.touch) session.screens.focus(machine);
+	const { giveFiles } = await GIVEN_FILES.request();
+	const problem = await giveFiles(session, machine, all, app.settings.t.givenFiles);
+	app.notices.note = problem && { tone: 'bad', ...problem };
+	if (!app.settings.touch) session.terminals.screens.focus(machine);
 }

@@ -1,4 +1,3 @@
-import type { Language } from '../../../core/lesson/lesson-types.ts';
 import { EncodingError, fileText } from '../../../core/sim/file-text.ts';
 
 /** The file is a picture, a program or the like. */
@@ -8,22 +7,21 @@ export class NotTextError extends Error {
 
 /**
  * The text of a file in any usual encoding, with \n at the end of lines.
- * @param language whose old encoding is more likely
+ * @param encodings what it may be in if it isn't Unicode, the most likely first
  * @throws NotTextError
  */
-export function textIn(bytes: Uint8Array, language: Language): string {
-	const text = decoded(bytes, language);
+export function textIn(bytes: Uint8Array, encodings: readonly string[]): string {
+	const text = decoded(bytes, encodings);
 	if (text.includes('\0')) throw new NotTextError();
 	return text;
 }
 
-function decoded(bytes: Uint8Array, language: Language): string {
+function decoded(bytes: Uint8Array, encodings: readonly string[]): string {
 	try {
 		return fileText(bytes);
 	} catch (error) {
 		if (!(error instanceof EncodingError)) throw error;
 	}
-	const encodings = language === 'zh-CN' ? ['gb18030', 'windows-1252'] : ['windows-1252'];
 	for (const encoding of encodings)
 		try {
 			return new TextDecoder(encoding, { fatal: true }).decode(bytes).replace(/\r+\n|\r/g, '\n');

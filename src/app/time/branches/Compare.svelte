@@ -2,22 +2,21 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import type { ClusterView } from '../../../core/view/cluster.ts';
-	import { diagramComponent } from '../../bench/diagram.ts';
+	import { diagramComponent } from '../../diagrams/diagram.ts';
 	import Icon from '../../icons/Icon.svelte';
-	import Segmented from '../../Segmented.svelte';
-	import type { Session } from '../../session.svelte.ts';
-	import { useApp } from '../../state.svelte.ts';
-	import { formatClock } from '../clock.ts';
-	import type { Branch } from './branches.svelte.ts';
+	import Segmented from '../../widgets/Segmented.svelte';
+	import type { Session } from '../../session/session.svelte.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import { formatClock } from '../../widgets/clock.ts';
+	import type { Branch } from '../../session/branches.svelte.ts';
 	import { compare, inWords } from './comparison.ts';
 	import Tree from './Tree.svelte';
 	import { partedAt, treeOf } from './tree.ts';
-	import { BRANCH_WORDS } from './words.ts';
 
 	let { session, onclose }: { session: Session; onclose: () => void } = $props();
-	const app = useApp();
-	let t = $derived(BRANCH_WORDS[app.language]);
-	let time = $derived(session.time!);
+	const { settings, workspace } = useApp();
+	let t = $derived(settings.t.branches);
+	let time = $derived(session.time);
 	let dialog: HTMLDialogElement;
 
 	let branches = $state.raw<readonly Branch[]>([]);
@@ -83,7 +82,7 @@
 			? compare([shown[0]!.cluster, shown[1]!.cluster], [pair[0]!.line.letter, pair[1]!.line.letter], shapeOf, t)
 			: []
 	);
-	let Diagram = $derived(diagramComponent(app.focus));
+	let Diagram = $derived(diagramComponent(workspace.focus));
 
 	function choose(id: number): void {
 		if (chosen.includes(id)) return;
@@ -105,13 +104,13 @@
 	async function rename(id: number, name: string): Promise<void> {
 		renaming = undefined;
 		time.branches.rename(id, name.trim());
-		session.noteChange();
+		session.changed();
 		await read();
 	}
 
 	async function remove(id: number): Promise<void> {
 		time.branches.remove(id);
-		session.noteChange();
+		session.changed();
 		await read();
 	}
 </script>
@@ -197,7 +196,7 @@
 								playing={false}
 								form="low"
 								narrow={false}
-								language={app.language}
+								language={settings.language}
 								machines={session.machines}
 								eachBelief={false}
 								watch={() => () => {}}

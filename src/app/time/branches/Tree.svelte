@@ -1,8 +1,8 @@
 <!-- @component The branches of a session: time runs down, and each branch is a line that ends in a cell with its letter. -->
 <script lang="ts">
 	import { hexagon } from '../../icons/hexagon.ts';
-	import type { BranchWords } from '../../i18n/en/branches.ts';
-	import { formatClock } from '../clock.ts';
+	import type { BranchWords } from '../../../languages/en/page/branches.ts';
+	import { formatClock } from '../../widgets/clock.ts';
 	import { nameLines, type TreeLine } from './tree.ts';
 
 	interface Props {

@@ -1,6 +1,6 @@
 import { fit, textWidth } from '../../diagrams/layout/text.ts';
-import type { Moment } from '../timeline.ts';
-import { actsOf, isAct, type Branch } from './branches.svelte.ts';
+import type { Moment } from '../../session/timeline.ts';
+import { actsOf, isAct, type Branch } from '../../session/branches.svelte.ts';
 
 /** A branch as a line from top to bottom. Times are virtual milliseconds. */
 export interface TreeLine {

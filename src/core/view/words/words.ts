@@ -1,5 +1,5 @@
-import { en, type Words } from './en.ts';
-import type { Language } from './language.ts';
+import type { Words } from '../../../languages/en/cluster.ts';
+import type { Language } from '../../../languages/table.ts';
 
-/** English is always there. `view/chinese.ts` adds Chinese, so a page in English doesn't have to load it. */
-export const WORDS: Record<Language, Words> = { en, 'zh-CN': en };
+/** What's said about a cluster, in each language that has been loaded: by languages/all.ts, or in the page by app/settings/texts.ts. */
+export const WORDS = {} as Record<Language, Words>;

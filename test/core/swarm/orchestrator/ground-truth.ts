@@ -1,21 +1,20 @@
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { expect } from 'vitest';
+import { linesOf } from '../../../../src/harness/replay/recording-files.ts';
 import { runScenarios, runTopic } from '../../../../src/harness/vectors/files.ts';
+import { sharedPath } from '../../../ground-truth.ts';
 
-const REFERENCE = resolve('../shared/reference');
-const VECTORS = `${REFERENCE}/swarmkit/vectors`;
+const vectors = (): string => sharedPath('reference/swarmkit/vectors');
 
 /** Ids (after the last slash) that go otherwise, each with the reason why that is so. */
 export type Known = Readonly<Record<string, string>>;
 
 /** All vectors of the topic pass, but those known. A known one that passes must be taken off the list. */
 export function expectTopic(topic: string, atLeast: number, known: Known = {}): void {
-	judge(topic, runTopic(VECTORS, topic), atLeast, known);
+	judge(topic, runTopic(vectors(), topic), atLeast, known);
 }
 
 export function expectScenarios(component: string, atLeast: number, known: Known = {}): void {
-	judge(`scenarios/${component}`, runScenarios(VECTORS, component), atLeast, known);
+	judge(`scenarios/${component}`, runScenarios(vectors(), component), atLeast, known);
 }
 
 function judge(
@@ -36,7 +35,7 @@ function judge(
 
 /** The recording's lines. */
 export function readRecording<T>(name: string): T[] {
-	const lines = readFileSync(`${REFERENCE}/recordings/${name}.jsonl`, 'utf8').trim().split('\n');
+	const lines = linesOf(name);
 	expect(lines.length).toBeGreaterThan(0);
 	return lines.map((line) => JSON.parse(line) as T);
 }

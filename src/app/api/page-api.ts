@@ -1,0 +1,79 @@
+import { tick } from 'svelte';
+import { RECORDINGS } from '../saving/parts.ts';
+import type { AppState } from '../state/app-state.svelte.ts';
+import type { Session } from '../session/session.svelte.ts';
+
+export function exposePageApi(app: AppState, ready: Promise<void>): void {
+	const session = (): Session => {
+		if (!app.session) throw new Error('swarmlab: no machines are running yet');
+		return app.session;
+	};
+	const machine = (wanted: string | undefined): string => {
+		const { machines, terminals } = session();
+		if (wanted === undefined) return terminals.shown;
+		if (!machines.some(({ name }) => name === wanted)) {
+			throw new Error(
+				`swarmlab: there's no machine called ${wanted}. Available machines: ${machines.map(({ name }) => name).join(', ')}`
+			);
+		}
+		return wanted;
+	};
+	const isHome = (): boolean => app.router.route.page === 'home';
+	let opening: Promise<void> | undefined;
+	/** An address without a fragment used to open a lesson, and programs in other pages rely on it. */
+	const inWorld = async <T>(act: () => T | Promise<T>): Promise<T> => {
+		await app.router.arrived();
+		if (isHome())
+			opening ??= app.router.follow({ page: 'lesson', lesson: '', step: '' }).finally(() => (opening = undefined));
+		await opening;
+		return act();
+	};
+	/** The same for what gives no answer. */
+	const soon = (act: () => void): void => {
+		if (isHome() || opening) void inWorld(act);
+		else act();
+	};
+	window.swarmlab = {
+		ready,
+		run: (command, options) => inWorld(() => session().run(machine(options?.node), command)),
+		type: (text, options) =>
+			inWorld(async () => {
+				const name = machine(options?.node);
+				session().terminals.show(name);
+				await tick();
+				session().terminals.screens.type(name, text);
+			}),
+		screen: (node) => (isHome() ? '' : session().terminals.screens.text(machine(node))),
+		fault: (text) =>
+			inWorld(async () => {
+				const { error } = await session().fault(text);
+				if (error !== undefined) throw new Error(error);
+			}),
+		pause: () => soon(() => session().playback.pause()),
+		play: () => soon(() => session().playback.play()),
+		speed: (factor) => soon(() => session().playback.setSpeed(factor)),
+		async goto(step) {
+			await inWorld(() => {});
+			const steps = app.walk.lesson?.steps ?? [];
+			const index = typeof step === 'number' ? step - 1 : steps.findIndex(({ id }) => id === step);
+			if (app.router.route.page !== 'lesson' || !steps[index]) {
+				throw new Error(`swarmlab: there's no step ${step}. Available steps: ${steps.map(({ id }) => id).join(', ')}`);
+			}
+			await app.walk.playTo(index);
+		},
+		async reset() {
+			await inWorld(() => {});
+			if (app.router.route.page === 'lesson') await app.walk.playTo(0);
+			else {
+				const begun = session().begun?.recording;
+				if (begun) await session().start((await RECORDINGS.request()).beginningOf(begun));
+			}
+		},
+		snapshot: () => inWorld(() => session().call('snapshot')),
+		recording: () => inWorld(() => session().call('recording')),
+		hash: () => inWorld(() => session().call('hash')),
+		get now() {
+			return isHome() ? 0 : session().now;
+		}
+	};
+}

@@ -1,4 +1,0 @@
-import { Late } from '../../late.svelte.ts';
-
-/** Lists what is broken, cuts the network by a line, and lets people choose values. It's loaded when somebody wants to, or when something is broken. */
-export const BREAKING = new Late(() => import('./breaking.ts'));

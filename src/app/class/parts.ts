@@ -1,0 +1,6 @@
+import { Late } from '../loading/late.svelte.ts';
+
+export const PROGRESS_FILE = new Late(() => import('./save-progress.ts'));
+export const CODE_DIALOG = new Late(() => import('./CodeDialog.svelte'));
+export const QR_CODES = new Late(() => import('uqr'));
+export const ZIP_FILES = new Late(() => import('fflate'));

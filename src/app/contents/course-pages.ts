@@ -1,0 +1,2 @@
+export { default as Contents } from './Contents.svelte';
+export { default as Home } from './Home.svelte';

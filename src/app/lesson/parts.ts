@@ -1,0 +1,14 @@
+import { MESH, MESH_DETAILS, RAFT_DETAILS } from '../diagrams/parts.ts';
+import { Late } from '../loading/late.svelte.ts';
+
+/** What only some steps have, and what opens when the learner asks for it. */
+export const LESSON_EXTRAS = new Late(() => import('./extras.ts'));
+/** Few lessons have one, and only their plots need d3's scales. */
+export const EXPERIMENT = new Late(() => import('./Experiment.svelte'));
+export const QUIZ = new Late(() => import('./quiz/Quiz.svelte'));
+/** The lesson on paper, with everything that its diagrams may need. */
+export const PRINT = new Late(async () => {
+	const diagrams = Promise.all([MESH.request(), MESH_DETAILS.request(), RAFT_DETAILS.request()]);
+	const [{ default: PrintLesson }] = await Promise.all([import('./PrintLesson.svelte'), diagrams]);
+	return { PrintLesson };
+});

@@ -1,0 +1,21 @@
+import { CLUSTER_VIEWS } from '../cluster-views/parts.ts';
+import { COURSE_TITLES } from '../course/site-index.ts';
+import { partsFor } from '../lesson/blocks.ts';
+import { Late } from '../loading/late.svelte.ts';
+import type { Views } from '../state/common.ts';
+
+/** The start page and the contents. */
+export const COURSE_PAGES = new Late(() => import('../contents/course-pages.ts'));
+export const CLASS_PAGES = new Late(() => import('../class/class-pages.ts'));
+export const SANDBOX_START = new Late(() => import('../sandbox/Choose.svelte'));
+export const KEYS_PANEL = new Late(() => import('./KeysPanel.svelte'));
+
+export const VIEWS: Views = {
+	ofPage(page) {
+		if (page === 'home' || page === 'contents') return [COURSE_PAGES, COURSE_TITLES];
+		if (page === 'class') return [CLASS_PAGES, COURSE_TITLES];
+		if (page === 'shared') return [];
+		return [page === 'start' ? SANDBOX_START : CLUSTER_VIEWS];
+	},
+	ofSteps: partsFor
+};

@@ -1,0 +1,195 @@
+import { sha256Hex } from '../../core/sim/sha256.ts';
+import type { Signature } from './progress-file.ts';
+import type { Progress } from './progress.ts';
+
+/** The steps of every lesson in its order; both sides of a code need the same. */
+export type Steps = ReadonlyMap<string, readonly string[]>;
+
+export class CodeError extends Error {
+	override name = 'CodeError';
+	constructor(readonly kind: 'damaged' | 'newer') {
+		super(kind);
+	}
+}
+
+/** Only letters and digits follow: chat programs make something else of other characters. */
+const START = 'swarmlab-1';
+const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
+/** Codes count minutes from here. */
+const EPOCH_MS = Date.UTC(2026, 0);
+const MINUTE_MS = 60_000;
+const CHECK_BYTES = 3;
+
+/**
+ * Progress as a code that fits into a chat message: about 70 characters for three lessons. It has each step's state, but no
+ * answers to predictions.
+ *
+ * `swarmlab-1`, the number of digits that follow (two digits), and then bytes as one number in base 62: ID and name of the
+ * learner, when it was made, each lesson, and a checksum.
+ */
+export function writeCode(lessons: Readonly<Record<string, Progress>>, signature: Signature, steps: Steps): string {
+	const bytes = new Bytes();
+	const saved = minutesAt(Date.parse(signature.saved ?? ''));
+	bytes.putHex((signature.learner?.id ?? '').padStart(6, '0'));
+	bytes.putText(signature.learner?.name ?? '');
+	bytes.putNumber(saved);
+	for (const [id, progress] of Object.entries(lessons)) {
+		const ids = steps.get(id);
+		if (!ids) continue;
+		const { done, assisted, skipped = [], reached = {}, tries = {} } = progress;
+		const own = new Bytes();
+		own.putNumber(ids.indexOf(progress.step) + 1);
+		const last = Math.max(...ids.map((step) => reached[step] ?? 0));
+		own.putNumber(last === 0 ? 0 : Math.max(0, saved - minutesAt(last)) + 1);
+		own.putNumber(tries[progress.step] ?? 0);
+		const flags = ids.flatMap((step) => [done, assisted, skipped].map((list) => list.includes(step)));
+		for (let at = 0; at < flags.length; at += 8)
+			own.put(flags.slice(at, at + 8).reduce((byte, flag, bit) => byte | (Number(flag) << bit), 0));
+		bytes.putHex(signOf(id, ids));
+		bytes.putNumber(own.all.length);
+		bytes.all.push(...own.all);
+	}
+	bytes.putHex(checkOf(bytes.all));
+	const digits = digitsOf(bytes.all);
+	return `${START}${DIGITS[Math.floor(digits.length / 62)]!}${DIGITS[digits.length % 62]!}${digits}`;
+}
+
+/** All codes in a text, such as a copied chat. Lines may have been broken within them. */
+export function codesIn(text: string): string[] {
+	return [...text.matchAll(/\bswarmlab-\d/gi)].map(({ 0: { length }, index }) => {
+		const [rest = ''] =
+			/^[0-9A-Za-z]*/.exec(text.slice(index + length, index + 2 * MOST_DIGITS).replace(/\s/g, '')) ?? [];
+		return text.slice(index, index + length) + rest.slice(0, 2 + lengthIn(rest));
+	});
+}
+
+const MOST_DIGITS = 62 * 62;
+const lengthIn = (digits: string): number => DIGITS.indexOf(digits[0] ?? '') * 62 + DIGITS.indexOf(digits[1] ?? '');
+
+/** @throws CodeError @returns `unknown`: how many of its lessons this page doesn't have, or has with other steps */
+export function readCode(
+	code: string,
+	steps: Steps
+): { lessons: Record<string, Progress>; signature: Signature; unknown: number } {
+	if (code.slice(0, START.length).toLowerCase() !== START) throw new CodeError('newer');
+	const all = bytesIn(code.slice(START.length + 2));
+	const content = all.slice(0, -CHECK_BYTES);
+	if (content.length === 0 || checkOf(content) !== hexOf(all.slice(-CHECK_BYTES))) throw new CodeError('damaged');
+	const bytes = new Bytes(content);
+	const id = bytes.hex(3);
+	const name = bytes.text();
+	const saved = bytes.number();
+	const known = new Map([...steps].map(([lesson, ids]) => [signOf(lesson, ids), lesson]));
+	const lessons: Record<string, Progress> = {};
+	let unknown = 0;
+	while (!bytes.isAtEnd) {
+		const lesson = known.get(bytes.hex(SIGN_BYTES));
+		const length = bytes.number();
+		if (lesson === undefined) {
+			unknown++;
+			bytes.skip(length);
+			continue;
+		}
+		const ids = steps.get(lesson)!;
+		const here = ids[bytes.number() - 1] ?? '';
+		const since = bytes.number();
+		const tries = bytes.number();
+		const flags = Array.from({ length: Math.ceil((ids.length * 3) / 8) }, () => bytes.byte());
+		const having = (which: number): string[] =>
+			ids.filter((_, i) => (flags[(i * 3 + which) >> 3]! >> ((i * 3 + which) & 7)) & 1);
+		const [done, assisted, skipped] = [having(0), having(1), having(2)];
+		const last = done.at(-1);
+		lessons[lesson] = {
+			step: here,
+			done,
+			assisted,
+			...(skipped.length > 0 && { skipped }),
+			answers: {},
+			...(since > 0 && last !== undefined && { reached: { [last]: timeAt(saved - since + 1) } }),
+			...(tries > 0 && { tries: { [here]: tries } })
+		};
+	}
+	const learner = name === '' ? {} : { learner: { id, name } };
+	return { lessons, signature: { ...learner, saved: new Date(timeAt(saved)).toISOString() }, unknown };
+}
+
+const minutesAt = (time: number): number => Math.max(0, Math.floor((time - EPOCH_MS) / MINUTE_MS)) || 0;
+const timeAt = (minutes: number): number => EPOCH_MS + minutes * MINUTE_MS;
+
+const SIGN_BYTES = 3;
+/** Changes with the lesson's steps, whose order the code relies on. */
+const signOf = (lesson: string, steps: readonly string[]): string =>
+	sha256Hex([lesson, ...steps].join(' ')).slice(0, 2 * SIGN_BYTES);
+
+const hexOf = (bytes: readonly number[]): string => bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('');
+const checkOf = (bytes: readonly number[]): string => sha256Hex(hexOf(bytes)).slice(0, 2 * CHECK_BYTES);
+
+/** The first 1 keeps zeros at the beginning. */
+function digitsOf(bytes: readonly number[]): string {
+	let digits = '';
+	for (let rest = BigInt(`0x1${hexOf(bytes)}`); rest > 0n; rest /= 62n) digits = DIGITS[Number(rest % 62n)]! + digits;
+	return digits;
+}
+
+function bytesIn(digits: string): number[] {
+	const number = [...digits].reduce((sum, digit) => sum * 62n + BigInt(DIGITS.indexOf(digit)), 0n);
+	return (number.toString(16).slice(1).match(/../g) ?? []).map((hex) => parseInt(hex, 16));
+}
+
+/** Written from the start to the end, and read likewise. */
+class Bytes {
+	private at = 0;
+
+	constructor(readonly all: number[] = []) {}
+
+	get isAtEnd(): boolean {
+		return this.at >= this.all.length;
+	}
+
+	put(byte: number): void {
+		this.all.push(byte);
+	}
+
+	putHex(hex: string): void {
+		for (const [byte] of hex.matchAll(/../g)) this.put(parseInt(byte, 16));
+	}
+
+	/** Seven bits in each byte; all but the last have the eighth. */
+	putNumber(number: number): void {
+		for (; number > 127; number = Math.floor(number / 128)) this.put((number % 128) | 128);
+		this.put(number);
+	}
+
+	putText(text: string): void {
+		const bytes = new TextEncoder().encode(text);
+		this.putNumber(bytes.length);
+		this.all.push(...bytes);
+	}
+
+	byte(): number {
+		return this.all[this.at++] ?? 0;
+	}
+
+	skip(bytes: number): void {
+		this.at += bytes;
+	}
+
+	hex(bytes: number): string {
+		return hexOf(Array.from({ length: bytes }, () => this.byte()));
+	}
+
+	number(): number {
+		let number = 0;
+		for (let factor = 1; ; factor *= 128) {
+			const byte = this.byte();
+			number += (byte & 127) * factor;
+			if (byte < 128) return number;
+		}
+	}
+
+	text(): string {
+		const length = this.number();
+		const bytes = Uint8Array.from({ length }, () => this.byte());
+		return new TextDecoder().decode(bytes);
+	}
+}

@@ -1,0 +1,67 @@
+import { keep, kept } from '../storage/storage.ts';
+import { isProgress, mergeProgress, withAnswersByPrediction, withNewNames, type Progress } from './progress.ts';
+
+/** The progress of every lesson, as this browser keeps it. */
+export class KeptProgress {
+	/** Grows when a file or another tab has changed what's stored. */
+	private changes = $state(0);
+
+	/**
+	 * @param lessons their IDs; nothing is kept or taken of others
+	 * @param stepsOf the steps of a lesson, with their earlier names, if they're known
+	 */
+	constructor(
+		private readonly lessons: readonly string[],
+		private readonly stepsOf: (lesson: string) => readonly { id: string; was?: readonly string[] }[]
+	) {}
+
+	of(lesson: string): Progress | undefined {
+		const progress = kept(`progress.${lesson}`, isProgress);
+		return progress && withNewNames(withAnswersByPrediction(progress), this.stepsOf(lesson));
+	}
+
+	/** By lesson; lessons that were never begun are not there. */
+	all(): Record<string, Progress> {
+		void this.changes;
+		const entries = this.lessons.map((lesson) => [lesson, this.of(lesson)] as const);
+		return Object.fromEntries(entries.filter((entry): entry is [string, Progress] => entry[1] !== undefined));
+	}
+
+	/** Adds to what's stored, by this tab or another. What's new was reached just now. @returns everything that's known then */
+	keep(lesson: string, progress: Progress): Progress {
+		const before = this.of(lesson);
+		const now = Date.now();
+		const reached = progress.done.filter((step) => !before?.done.includes(step)).map((step) => [step, now]);
+		return this.add(lesson, reached.length > 0 ? { ...progress, reached: Object.fromEntries(reached) } : progress);
+	}
+
+	private add(lesson: string, progress: Progress): Progress {
+		const merged = mergeProgress(this.of(lesson), progress);
+		keep(`progress.${lesson}`, merged);
+		return merged;
+	}
+
+	/** Another tab has stored something. */
+	refresh(): void {
+		this.changes++;
+	}
+
+	/** The learner starts these steps again: their questions are open. */
+	forgetAnswers(lesson: string, steps: readonly string[]): void {
+		const progress = this.of(lesson);
+		if (!progress) return;
+		const answers = Object.entries(progress.answers).filter(([key]) => !steps.includes(key.replace(/\/.*/, '')));
+		keep(`progress.${lesson}`, { ...progress, answers: Object.fromEntries(answers) });
+	}
+
+	/**
+	 * Takes over the progress of another browser; what was reached here stays reached.
+	 * @returns IDs of the lessons that it knows
+	 */
+	takeAll(read: Readonly<Record<string, Progress>>): string[] {
+		const known = Object.entries(read).filter(([lesson]) => this.lessons.includes(lesson));
+		for (const [lesson, progress] of known) this.add(lesson, progress);
+		this.refresh();
+		return known.map(([lesson]) => lesson);
+	}
+}

@@ -1,0 +1,4 @@
+import { Late } from '../loading/late.svelte.ts';
+
+/** Reads recordings: from files, and those that the browser has stored. */
+export const RECORDINGS = new Late(() => import('./recordings.ts'));

@@ -1,0 +1,5 @@
+export { beginningOf, readRecording } from '../../core/world/recording.ts';
+export { readProgressFile } from '../progress/progress-file.ts';
+export { playedSteps, textOfFile, whyUnreadable } from './recording-file.ts';
+export { replayNote } from './replay-note.ts';
+export { isOfLesson, keptRecording } from '../storage/unpack.ts';

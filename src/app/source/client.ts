@@ -1,0 +1,60 @@
+import { transfer, wrap } from 'comlink';
+import type { Call, Caller, FromWorker, ToWorker, WorkerApi } from '../worker/protocol.ts';
+import { Receiver, type UseShortcut } from '../worker/shortcut.ts';
+import { takeWorker } from './spare.ts';
+import type { Tools } from '../worker/tools.ts';
+
+/** The page's end of one worker. */
+export interface WorkerClient {
+	readonly call: Call;
+	readonly use: Caller<Tools>;
+	send(message: ToWorker): void;
+	close(): void;
+}
+
+export function startWorker(
+	onMessage: (message: FromWorker) => void,
+	onFailure: (message: string) => void
+): WorkerClient {
+	const worker = takeWorker(onFailure);
+	const api = wrap<WorkerApi>(worker);
+	const { port1, port2 } = new MessageChannel();
+	const name = `swarmlab ${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
+	const receiver = new Receiver(port1, name, onMessage);
+	const useShortcut = (isOpen: boolean): void => {
+		receiver.use(isOpen);
+		port1.postMessage({ type: 'shortcut', isOpen } satisfies UseShortcut);
+	};
+	const leave = (): void => useShortcut(false);
+	const comeBack = ({ persisted }: PageTransitionEvent): void => {
+		if (persisted) useShortcut(true);
+	};
+	addEventListener('pagehide', leave);
+	addEventListener('pageshow', comeBack);
+	void api.connect(transfer(port2, [port2]), name);
+	return {
+		call: (name, ...given) => api.call(name, given) as never,
+		use: (name, ...given) => api.use(name, given) as never,
+		send: (message) => port1.postMessage(message),
+		close() {
+			removeEventListener('pagehide', leave);
+			removeEventListener('pageshow', comeBack);
+			receiver.use(false);
+			port1.close();
+			worker.terminate();
+		}
+	};
+}
+
+/** Uses a tool once, in a worker of its own. */
+export const useTool: Caller<Tools> = (name, ...given) =>
+	new Promise((resolve, reject) => {
+		const worker = startWorker(
+			() => {},
+			(message) => reject(new Error(message))
+		);
+		worker
+			.use(name, ...given)
+			.then(resolve, reject)
+			.finally(() => worker.close());
+	});

@@ -1,0 +1,43 @@
+/**
+ * The page's first worker, begun before anything else of the page runs: the simulation is read and compiled on
+ * another processor while this one makes the page. A file of its own in the built page (build/early-worker.ts).
+ */
+import script from '../worker/worker.ts?worker&url';
+
+const { dataset } = document.documentElement;
+/** Other pages need no simulation at first, so their own files come before it. */
+const opensWorld =
+	'embed' in dataset ||
+	(!('connect' in dataset) &&
+		(!location.hash.startsWith('#/')
+			? 'lesson' in dataset
+			: /^#\/(lesson|from|session|sandbox\/run)\b/.test(location.hash)));
+let isPutOff = !opensWorld;
+let spare = isPutOff ? undefined : begin();
+
+/** Begins the first worker, unless that has happened. */
+export function beginSpare(): void {
+	if (isPutOff) spare = begin();
+	isPutOff = false;
+}
+
+/** A worker that nobody has spoken to yet. @param onFailure called when it cannot be loaded, or throws */
+export function takeWorker(onFailure: (message: string) => void): Worker {
+	const { worker, failure } = spare ?? begin();
+	spare = undefined;
+	isPutOff = false;
+	worker.onerror = (event) => onFailure(messageOf(event));
+	if (failure !== undefined) queueMicrotask(() => onFailure(failure));
+	return worker;
+}
+
+function begin(): { worker: Worker; failure?: string } {
+	const worker = new Worker(script, { type: 'module', name: 'swarmlab' });
+	const begun: { worker: Worker; failure?: string } = { worker };
+	worker.onerror = (event) => (begun.failure = messageOf(event));
+	return begun;
+}
+
+function messageOf(event: ErrorEvent): string {
+	return event.message || 'the worker could not be loaded';
+}

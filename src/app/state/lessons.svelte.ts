@@ -1,0 +1,184 @@
+import { nearestWord } from '../../core/lesson/lesson-error.ts';
+import { diagramsOf, type Lesson } from '../../core/lesson/lesson-types.ts';
+import type { Recording } from '../../core/world/recording.ts';
+import { stepNamed } from '../course/step-named.ts';
+import { isFromElsewhere } from '../routing/elsewhere.ts';
+import { readDesk } from '../saving/desk.ts';
+import { rememberTab, worldOfLesson } from '../saving/lesson-worlds.ts';
+import { RECORDINGS } from '../saving/parts.ts';
+import type { Session } from '../session/session.svelte.ts';
+import { keep, kept } from '../storage/storage.ts';
+import type { Common } from './common.ts';
+import { replay, type Opening } from './replay.ts';
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+
+/** Opens lessons: anew, where they were left, or as somebody else has played them. */
+export class Lessons {
+	/** Index of the step that was left another day, while it is offered to go on there. */
+	resumeAt = $state<number | undefined>();
+
+	constructor(private readonly app: Common) {}
+
+	/** ID of the lesson that was left last. */
+	last(): string | undefined {
+		return kept('lesson', isText);
+	}
+
+	/** Shows the lesson and the step that an address names, or the nearest ones. */
+	async follow(name: string, stepName: string, isWanted: () => boolean): Promise<void> {
+		const { course, notices, router, saving, settings, views, walk } = this.app;
+		const ids = course.lessons.map(({ id }) => id);
+		const asked = name || (this.last() ?? '');
+		const id =
+			ids.includes(asked) || isFromElsewhere(asked) ? asked : (nearestWord(asked, ids, asked.length / 2) ?? ids[0]);
+		if (id === undefined) return router.follow({ page: 'start' });
+		keep('lesson', id);
+		const known = walk.lesson?.id === id ? walk.lesson : undefined;
+		// It may be continued, which takes a recording.
+		const recordings = !known && saving.worlds.of(id).length > 0 && RECORDINGS.request().catch(() => {});
+		const lesson = known ?? (await course.load(id, settings.language));
+		if (recordings) await recordings;
+		if (!lesson) return;
+		const { index, isNamed } = stepNamed(lesson, stepName);
+		// A question that arrives later would push the text below it away.
+		const parts = known ? [] : views.ofSteps([lesson.steps[index]!]);
+		if (parts.length > 0) await Promise.allSettled(parts.map((part) => part.request()));
+		if (!isWanted()) return;
+		// It was about the lesson before.
+		if (walk.lesson && !known && notices.note?.tone === 'plain') notices.note = undefined;
+		router.route = { page: 'lesson', lesson: id, step: stepName };
+		this.app.leaveSandbox();
+		if (name && id !== name) notices.say(settings.t.step.lessonGone(name, lesson.title));
+		else if (stepName && !isNamed) notices.say(settings.t.step.gone(stepName, lesson.steps[index]!.title));
+		const wanted = stepName === '' ? undefined : index;
+		await (known && walk.session ? this.comeBack(walk.session, wanted) : this.begin(lesson, wanted, isWanted));
+	}
+
+	/** Opens a lesson at the step that was left, with the machines as they are then. */
+	resume(id: string): void {
+		const { router, saving, walk } = this.app;
+		if (walk.lesson?.id === id && saving.lessonKeeper?.isShared) return this.leaveShared();
+		const step = saving.allProgress.of(id)?.step ?? '';
+		// While its machines are still there, they are as they were left.
+		const here = walk.lesson?.id === id ? walk.lesson.steps[walk.step]?.id : undefined;
+		router.go({ page: 'lesson', lesson: id, step: here ?? step });
+	}
+
+	/** Goes on where one left another day: with the machines as they were, or else after playing the steps before. */
+	async takeOffer(): Promise<void> {
+		const { router, saving, walk } = this.app;
+		const at = this.resumeAt;
+		this.resumeAt = undefined;
+		const { lesson } = walk;
+		if (at === undefined || !lesson) return;
+		const isWanted = router.overtake();
+		const world = worldOfLesson(lesson, at, saving.worlds);
+		if (world) await RECORDINGS.request().catch(() => {});
+		if (!isWanted()) return;
+		if (!world || !(await this.continue(lesson, world, isWanted))) await walk.playTo(at);
+		saving.keepProgress();
+	}
+
+	/** Opens a lesson from its beginning. What was reached stays reached. */
+	async anew(id: string): Promise<void> {
+		const { course, router, saving, walk } = this.app;
+		const isOpen = walk.lesson?.id === id && walk.session !== undefined;
+		const steps = course.stepsOf(id).map((step) => step.id);
+		if (!isOpen) {
+			for (const world of saving.worlds.of(id)) saving.worlds.remove(world.id);
+			saving.allProgress.forgetAnswers(id, steps);
+		}
+		router.go({ page: 'lesson', lesson: id, step: steps[0] ?? '' });
+		if (isOpen) await walk.playTo(0);
+	}
+
+	/** Opens a recording of a lesson, at its last step. */
+	async openRecorded(lesson: Lesson, recording: Recording, opening: Opening): Promise<void> {
+		const { router, walk } = this.app;
+		router.overtake();
+		const session = this.open(lesson, opening.isShared);
+		for (const step of opening.played ?? []) session.notes.played[step] = true;
+		const last = recording.inputs.findLast((input) => input.type === 'step');
+		walk.step = last?.type === 'step' ? stepNamed(lesson, last.step).index : 0;
+		router.go({ page: 'lesson', lesson: lesson.id, step: lesson.steps[walk.step]!.id });
+		await replay(session, recording, opening, this.app);
+	}
+
+	/** Goes from somebody else's session of a lesson to the learner's own. */
+	leaveShared(): void {
+		const { notices, router, saving, walk } = this.app;
+		const { lesson } = walk;
+		if (!lesson) return;
+		saving.lessonKeeper?.now();
+		rememberTab(lesson.id, '');
+		walk.lesson = notices.note = undefined;
+		router.go({ page: 'lesson', lesson: lesson.id, step: '' });
+	}
+
+	/** The lesson's machines are still there. */
+	private async comeBack(session: Session, index: number | undefined): Promise<void> {
+		const { walk } = this.app;
+		session.playback.comeBack();
+		if (index === undefined || index === walk.step) return;
+		// Back, Forward and links lead to steps that were seen already as the machines are now.
+		if (!session.facts.lessonState?.steps[index]?.visited) return walk.walkTo(index);
+		walk.wanted = index;
+		walk.place(index);
+	}
+
+	/** Continues the lesson's stored machines, or starts new ones. */
+	private async begin(lesson: Lesson, index: number | undefined, isWanted: () => boolean): Promise<void> {
+		const { saving, walk } = this.app;
+		const session = this.open(lesson);
+		const world = worldOfLesson(lesson, index, saving.worlds);
+		if (world && (await this.continue(lesson, world, isWanted, index))) return;
+		if (walk.lesson !== lesson) return;
+		const left = stepNamed(lesson, saving.progress?.step ?? '').index;
+		this.resumeAt = index === undefined && left > 0 ? left : undefined;
+		session.notes.restore(saving.progress?.answers ?? {});
+		await walk.startAt(lesson, session, index ?? 0);
+	}
+
+	/** Makes a lesson the one that's open. Its machines aren't there yet. */
+	private open(lesson: Lesson, isShared?: boolean): Session {
+		const { saving, walk, workspace } = this.app;
+		saving.lessonKeeper?.now();
+		walk.lesson = lesson;
+		this.resumeAt = undefined;
+		workspace.focus = lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!;
+		saving.readProgress();
+		const session = (walk.session ??= this.app.newSession());
+		// The learner had left the lesson before.
+		session.playback.comeBack();
+		session.notes.clear();
+		saving.keepLesson(lesson, session, undefined, isShared);
+		return session;
+	}
+
+	/** @returns false if it can't be continued, because the lesson has other machines by now */
+	private async continue(lesson: Lesson, world: string, isWanted: () => boolean, index?: number): Promise<boolean> {
+		const { saving, walk, workspace } = this.app;
+		const recordings = RECORDINGS.loaded;
+		const recording = recordings?.keptRecording(saving.worlds, world);
+		const { session } = walk;
+		if (!recording || !session || !recordings?.isOfLesson(recording, lesson)) return false;
+		const desk = readDesk(saving.worlds.desk(world));
+		saving.keepLesson(lesson, session, world);
+		session.notes.takeUp(desk.notes ?? {});
+		walk.step = stepNamed(lesson, desk.step ?? '').index;
+		walk.wanted = index ?? walk.step;
+		if (desk.pane) workspace.area = desk.pane;
+		if (desk.focus) workspace.focus = desk.focus;
+		await session.start(recording, { lesson, desk });
+		if (session.stopped) {
+			// A file that couldn't be loaded is no reason to give up the learner's machines.
+			if (session.stopped.isFileMissing) return true;
+			saving.worlds.remove(world);
+			return false;
+		}
+		if (isWanted()) walk.place(walk.step, 'replace');
+		if (walk.wanted !== walk.step) await walk.walkTo(walk.wanted);
+		return true;
+	}
+}

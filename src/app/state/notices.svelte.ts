@@ -1,0 +1,31 @@
+import type { Settings } from '../settings/settings.svelte.ts';
+import { storage } from '../storage/storage.ts';
+
+export interface Note {
+	tone: 'plain' | 'bad';
+	title: string;
+	text: string;
+	/** What the reader can do about it. */
+	action?: { text: string; run: () => void };
+}
+
+/** The sentence above the page, until it's dismissed. */
+export class Notices {
+	note = $state.raw<Note | undefined>();
+	private isRefusalTold = false;
+
+	constructor(private readonly settings: Pick<Settings, 't'>) {}
+
+	say(title: string): void {
+		this.note = { tone: 'plain', title, text: '' };
+	}
+
+	/** Says once that the browser refuses to store something. */
+	noticeRefusal(): void {
+		const { refusal } = storage;
+		const { t } = this.settings;
+		if (!refusal || this.isRefusalTold) return;
+		this.isRefusalTold = true;
+		this.say(refusal === 'full' ? t.storageFull : t.storageRefused);
+	}
+}

@@ -1,0 +1,114 @@
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { KeptProgress } from '../progress/kept-progress.svelte.ts';
+import type { Progress } from '../progress/progress.ts';
+import { Keeper } from '../saving/keeper.ts';
+import { rememberTab } from '../saving/lesson-worlds.ts';
+import type { Session } from '../session/session.svelte.ts';
+import { triesOf } from '../session/tries.ts';
+import { storage } from '../storage/storage.ts';
+import { KeptWorlds } from '../storage/worlds.ts';
+import type { Course } from './course.svelte.ts';
+import type { Notices } from './notices.svelte.ts';
+import type { Walk } from './walk.svelte.ts';
+import type { Workspace } from './workspace.svelte.ts';
+
+/** Stores what the learner does, so that closing the page costs nothing: their progress, and the machines. */
+export class Saving {
+	/** The simulations that can be continued another day. */
+	readonly worlds = new KeptWorlds(storage);
+	/** Of every lesson of the course. */
+	readonly allProgress: KeptProgress;
+	/** Of the lesson that's open. */
+	progress = $state.raw<Progress | undefined>();
+	lessonKeeper: Keeper | undefined;
+	sandboxKeeper: Keeper | undefined;
+
+	constructor(
+		course: Pick<Course, 'lessons' | 'stepsOf'>,
+		private readonly walk: Pick<Walk, 'lesson' | 'session' | 'step'>,
+		private readonly workspace: Pick<Workspace, 'focus' | 'area'>,
+		private readonly notices: Pick<Notices, 'noticeRefusal'>
+	) {
+		this.allProgress = new KeptProgress(
+			course.lessons.map(({ id }) => id),
+			(id) => (walk.lesson?.id === id ? walk.lesson.steps : course.stepsOf(id))
+		);
+	}
+
+	/** Stores everything before the page is left, and follows what other tabs store. */
+	watchPage(): void {
+		const keepAll = (): void => {
+			this.lessonKeeper?.now();
+			this.sandboxKeeper?.now();
+		};
+		addEventListener('pagehide', keepAll);
+		document.addEventListener('visibilitychange', keepAll);
+		window.addEventListener('storage', ({ key }) => {
+			const own = storage.keyOf(key ?? '');
+			// Another tab has begun as another learner.
+			if (own === 'current') location.reload();
+			if (!own?.startsWith('progress.')) return;
+			this.allProgress.refresh();
+			this.readProgress();
+		});
+	}
+
+	readProgress(): void {
+		if (this.walk.lesson) this.progress = this.allProgress.of(this.walk.lesson.id);
+	}
+
+	/** Keeps where one is in the lesson, and what was reached and answered. Of a real swarm, nothing is kept. */
+	keepProgress(): void {
+		const { session } = this.walk;
+		if (!session || !this.lessonKeeper) return;
+		this.noteProgress();
+		session.changed();
+		this.notices.noticeRefusal();
+	}
+
+	/** @param kept ID of the stored simulation that's continued */
+	keepLesson(lesson: Lesson, session: Session, kept?: string, isShared?: boolean): void {
+		this.lessonKeeper = this.keeperOf(session, kept, isShared, (id) => {
+			rememberTab(lesson.id, id);
+			// Teachers want to know how often a learner has tried a step that isn't finished.
+			if (this.walk.lesson?.id === lesson.id && !isShared) this.noteProgress();
+		});
+	}
+
+	/** @param onKeep told the ID that it's stored under */
+	keeperOf(
+		session: Session,
+		kept: string | undefined,
+		isShared: boolean | undefined,
+		onKeep: (id: string) => void
+	): Keeper {
+		const { walk, workspace } = this;
+		const state = () => {
+			const own = session.kept();
+			const step = session === walk.session ? (walk.lesson?.steps[walk.step]?.id ?? '') : '';
+			return own && { ...own, desk: { ...own.desk, focus: workspace.focus, pane: workspace.area, step } };
+		};
+		const keeper = new Keeper(this.worlds, state, kept, onKeep, isShared);
+		session.onChange = () => keeper.changed();
+		return keeper;
+	}
+
+	private noteProgress(): void {
+		const { lesson, session, step } = this.walk;
+		if (!lesson || !session) return;
+		const { notes, facts } = session;
+		const ids = lesson.steps.map(({ id }) => id);
+		const own = this.lessonKeeper?.isShared ? this.progress : undefined;
+		this.progress = this.allProgress.keep(lesson.id, {
+			step: own?.step ?? ids[step] ?? '',
+			done: ids.filter((id, i) => facts.lessonState?.steps[i]?.done && !notes.played[id]),
+			assisted: ids.filter((id) => notes.isAssisted(id)),
+			skipped: ids.filter((id) => notes.skipped[id]),
+			answers: {
+				...Object.fromEntries(Object.entries(notes.answers).map(([key, { choice, sure }]) => [key, { choice, sure }])),
+				...own?.answers
+			},
+			tries: triesOf(lesson, facts, notes)
+		});
+	}
+}

@@ -1,0 +1,113 @@
+import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { PLAYING } from '../playing/parts.ts';
+import type { Session } from '../session/session.svelte.ts';
+import type { Router } from './router.svelte.ts';
+import type { Workspace } from './workspace.svelte.ts';
+
+/** What else changes when the learner walks. */
+export interface WalkListener {
+	/** They've arrived at the step that they wanted. */
+	arrived(): void;
+	/** These steps can be done again. */
+	reopened(lesson: Lesson, steps: readonly string[]): void;
+	/** A step couldn't be finished, so the machines have started anew. */
+	restarted(): void;
+}
+
+/** The lesson that's open, and the way from one of its steps to another. */
+export class Walk {
+	lesson = $state.raw<Lesson | undefined>();
+	/** Its machines. The next lesson gets the same session. */
+	session = $state.raw<Session | undefined>();
+	/** Step shown, from 0. */
+	step = $state(0);
+	/** The commands of a step are being played, because the learner skips it. */
+	isSkipping = $state(false);
+	/** Index of the step that the learner wants to see. */
+	wanted = 0;
+	private isWalking = false;
+
+	constructor(
+		private readonly router: Pick<Router, 'route' | 'write'>,
+		protected readonly workspace: Pick<Workspace, 'focus'>,
+		private readonly listener: WalkListener
+	) {}
+
+	/**
+	 * Goes to a step as a learner does. The steps on the way there are finished for them, so that the next one works; those
+	 * count as skipped, not as done. The last click wins.
+	 */
+	async walkTo(index: number): Promise<void> {
+		const { lesson, session } = this;
+		if (!lesson?.steps[index] || !session) return;
+		this.wanted = index;
+		if (this.isWalking || session.phase === 'starting') return;
+		this.isWalking = true;
+		const isOpen = (): boolean => this.lesson?.id === lesson.id && this.session === session;
+		try {
+			while (isOpen() && this.step !== this.wanted) {
+				this.isSkipping = this.wanted > this.step && !session.facts.lessonState?.steps[this.step]?.done;
+				if (this.wanted < this.step) {
+					this.place(this.wanted, 'push');
+					continue;
+				}
+				const playing = await PLAYING.request().catch(() => undefined);
+				if (!playing || !isOpen()) return;
+				if (await playing.finishStep(session, lesson, this.step)) this.place(this.step + 1, 'push');
+				else if (isOpen()) {
+					await this.playTo(this.wanted);
+					this.listener.restarted();
+				}
+			}
+		} finally {
+			this.isWalking = this.isSkipping = false;
+		}
+		if (isOpen()) this.listener.arrived();
+	}
+
+	/** Starts the lesson anew and plays the steps before `index`. The steps from there on can be done again. */
+	async playTo(index: number): Promise<void> {
+		const { lesson, session } = this;
+		if (!lesson || !session) return;
+		const again = lesson.steps.slice(index).map(({ id }) => id);
+		for (const step of again) session.notes.forget(step);
+		this.listener.reopened(lesson, again);
+		await this.startAt(lesson, session, index);
+	}
+
+	/** The same for a lesson that has just been opened: its answers stay. */
+	async startAt(lesson: Lesson, session: Session, index: number): Promise<void> {
+		this.step = this.wanted = index;
+		for (const step of lesson.steps.slice(0, index)) session.notes.played[step.id] = true;
+		await session.start(lessonRecording(lesson), { lesson, step: index });
+		if (this.lesson?.id !== lesson.id || session.begun?.recording.lesson !== lesson.id) return;
+		this.place(index, 'replace');
+		if (index > 0) await (await PLAYING.request()).bringEnvironment(session, lesson, index);
+		if (this.wanted !== this.step) await this.walkTo(this.wanted);
+	}
+
+	/** Shows a step as the machines are now. @param entry how it gets into the browser's history, unless it's there already */
+	place(index: number, entry?: 'push' | 'replace'): void {
+		const { lesson, workspace, router } = this;
+		const step = lesson?.steps[index];
+		if (!lesson || !step) return;
+		// Where the step before had brought a diagram into focus, the lesson's own comes back; another is the learner's choice.
+		if (step.view) workspace.focus = step.view;
+		else if (workspace.focus === lesson.steps[this.step]?.view) workspace.focus = lesson.view[0] ?? workspace.focus;
+		this.step = index;
+		this.session?.enterStep(index);
+		// Whoever looks at another page by now stays there.
+		if (entry && router.route.page === 'lesson')
+			router.write({ page: 'lesson', lesson: lesson.id, step: step.id }, entry);
+	}
+
+	/** Its author has saved the lesson while it's open: it begins anew at the step in view. */
+	async takeEdited(lesson: Lesson): Promise<void> {
+		const open = this.lesson;
+		if (open?.id !== lesson.id || open.language !== lesson.language) return;
+		const step = lesson.steps.findIndex(({ id }) => id === open.steps[this.step]?.id);
+		this.lesson = lesson;
+		await this.playTo(Math.max(0, step));
+	}
+}

@@ -1,0 +1,114 @@
+import type { Recording } from '../../core/world/recording.ts';
+import { parsed, type PageStorage } from './storage.ts';
+import { packRecording } from './pack.ts';
+
+/** A simulation that can be continued later. Its recording is stored beside it, under the same ID. */
+export interface KeptWorld {
+	id: string;
+	/** ID of the lesson; '' for a sandbox. */
+	lesson: string;
+	/** The name that the learner gave it, or ''. */
+	name: string;
+	/** When it was last used, in milliseconds since 1970; 0 if that isn't known. */
+	at: number;
+	machines: number;
+	/** Virtual milliseconds. */
+	end: number;
+	/** The page that stored it. */
+	by: string;
+	/** It began with a link from somebody else. */
+	isShared?: boolean;
+}
+
+export const MOST_SANDBOXES = 10;
+/** Several tabs can have the same lesson open. */
+const MOST_PER_LESSON = 3;
+
+/** The simulations of this browser. Each has keys of its own, so that tabs don't overwrite each other's. */
+export class KeptWorlds {
+	constructor(private readonly storage: PageStorage) {}
+
+	/** Those of a lesson, or the sandboxes (''), the last used one first. */
+	of(lesson: string): KeptWorld[] {
+		return this.all().filter((world) => world.lesson === lesson);
+	}
+
+	get(id: string): KeptWorld | undefined {
+		return parsed(this.storage.read(`world.${id}`), isWorld);
+	}
+
+	/** Packed; unpack.ts reads it. */
+	recording(id: string): string | undefined {
+		return this.storage.read(`recording.${id}`);
+	}
+
+	/** What the page showed of it, as JSON. */
+	desk(id: string): string | undefined {
+		return this.storage.read(`desk.${id}`);
+	}
+
+	/** Stores a simulation in the place of its earlier state, and forgets the oldest ones. */
+	keep(
+		{ id, by, at, isShared = false }: Pick<KeptWorld, 'id' | 'by' | 'at' | 'isShared'>,
+		recording: Recording,
+		desk: string
+	): void {
+		const { lesson, cluster, end } = recording;
+		const world: KeptWorld = {
+			id,
+			lesson,
+			name: this.get(id)?.name ?? '',
+			at,
+			machines: cluster.machines.length,
+			end,
+			by,
+			...(isShared && { isShared })
+		};
+		this.write(id, `recording.${id}`, packRecording(recording));
+		this.write(id, `desk.${id}`, desk);
+		this.write(id, `world.${id}`, JSON.stringify(world));
+		const most = lesson === '' ? MOST_SANDBOXES : MOST_PER_LESSON;
+		// Links take no room from what the learner has done.
+		const alike = this.of(lesson).filter((one) => (one.isShared ?? false) === isShared);
+		for (const old of alike.slice(most)) this.remove(old.id);
+	}
+
+	rename(id: string, name: string): void {
+		const world = this.get(id);
+		if (world) this.storage.write(`world.${id}`, JSON.stringify({ ...world, name }));
+	}
+
+	remove(id: string): void {
+		for (const kind of ['world', 'recording', 'desk']) this.storage.remove(`${kind}.${id}`);
+	}
+
+	/** If there's no room, the machines of other lessons make some: their steps can be played again, sandboxes can't. */
+	private write(id: string, key: string, text: string): void {
+		while (!this.storage.write(key, text) && this.storage.refusal === 'full') {
+			const everybody = this.storage.learners().map((learner) => new KeptWorlds(this.storage.of(learner)));
+			const [oldest] = everybody
+				.flatMap((worlds) => worlds.all().map((world) => ({ worlds, world })))
+				.filter(({ world }) => world.lesson !== '' && world.id !== id)
+				.sort((a, b) => a.world.at - b.world.at);
+			if (!oldest) return;
+			oldest.worlds.remove(oldest.world.id);
+		}
+	}
+
+	private all(): KeptWorld[] {
+		// If there was no room for a recording, there's nothing to continue.
+		return this.storage
+			.keys('recording.')
+			.flatMap((key) => this.get(key.slice('recording.'.length)) ?? [])
+			.sort((a, b) => b.at - a.at);
+	}
+}
+
+function isWorld(value: unknown): value is KeptWorld {
+	if (typeof value !== 'object' || value === null) return false;
+	const world = value as Partial<Record<keyof KeptWorld, unknown>>;
+	return (
+		[world.id, world.lesson, world.name, world.by].every((text) => typeof text === 'string') &&
+		[world.at, world.machines, world.end].every((number) => typeof number === 'number')
+	);
+}

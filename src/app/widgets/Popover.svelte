@@ -1,0 +1,138 @@
+<!-- @component A button and what it opens. Focus moves into it, arrows walk its rows, Esc gives focus back. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import type { Attachment } from 'svelte/attachments';
+	import type { Late } from '../loading/late.svelte.ts';
+
+	interface Props {
+		open: boolean;
+		/** Name of what opens. */
+		label: string;
+		side?: 'below' | 'above';
+		align?: 'start' | 'end';
+		role?: 'menu' | 'dialog';
+		/** What has to be loaded first. The focus moves into the popover when it opens, so there must be something in it. */
+		part?: Late<object>;
+		/** Gets what makes its button open the popover. */
+		trigger: Snippet<[Attachment<HTMLElement>]>;
+		children: Snippet;
+	}
+
+	let {
+		open = $bindable(),
+		label,
+		side = 'below',
+		align = 'start',
+		role = 'menu',
+		part,
+		trigger,
+		children
+	}: Props = $props();
+	let frame: HTMLElement;
+	let body = $state<HTMLElement>();
+
+	const stops = (): HTMLElement[] =>
+		[...(body?.querySelectorAll<HTMLElement>('a[href], button:not(:disabled), input:not(:disabled)') ?? [])].filter(
+			(element) => element.getClientRects().length > 0
+		);
+
+	const EDGE = 8;
+	/** As high as there is room for, and not over the window's edge. */
+	function fit(popover: HTMLElement): void {
+		const at = frame.getBoundingClientRect();
+		const room = side === 'above' ? at.top : innerHeight - at.bottom;
+		popover.style.maxHeight = `min(34rem, 70vh, ${Math.round(room) - 6 - EDGE}px)`;
+		const { left, right } = popover.getBoundingClientRect();
+		const over = Math.max(0, EDGE - left) || Math.min(0, innerWidth - EDGE - right);
+		popover.style.transform = over === 0 ? '' : `translateX(${over}px)`;
+	}
+
+	$effect(() => {
+		if (!open || !body) return;
+		fit(body);
+		(body.querySelector<HTMLElement>('[data-first]') ?? stops()[0] ?? body).focus({ preventScroll: true });
+		const outside = (event: Event): void => {
+			if (!frame.contains(event.target as Node)) open = false;
+		};
+		document.addEventListener('pointerdown', outside, true);
+		document.addEventListener('focusin', outside, true);
+		return () => {
+			document.removeEventListener('pointerdown', outside, true);
+			document.removeEventListener('focusin', outside, true);
+		};
+	});
+
+	const opens: Attachment<HTMLElement> = (button) => {
+		button.setAttribute('aria-expanded', String(open));
+		button.setAttribute('aria-haspopup', role);
+		button.onclick = toggle;
+	};
+
+	async function toggle(): Promise<void> {
+		if (open || !part) open = !open;
+		else if (await part.request().catch(() => undefined)) open = true;
+	}
+
+	function close(): void {
+		open = false;
+		frame.querySelector<HTMLElement>('[aria-haspopup]')?.focus();
+	}
+
+	function key(event: KeyboardEvent): void {
+		if (!open) return;
+		if (event.key === 'Escape') {
+			event.preventDefault();
+			event.stopPropagation();
+			close();
+			return;
+		}
+		const target = event.target as HTMLElement;
+		if (role !== 'menu' || target.role === 'radio' || target instanceof HTMLInputElement) return;
+		const way = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
+		if (!way) return;
+		event.preventDefault();
+		const all = stops();
+		all[(all.indexOf(target) + way + all.length) % all.length]?.focus();
+	}
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<span class="frame" bind:this={frame} onkeydown={key}>
+	{@render trigger(opens)}
+	{#if open}
+		<div class="popover {side} {align}" bind:this={body} {role} aria-label={label} tabindex="-1">
+			{@render children()}
+		</div>
+	{/if}
+</span>
+
+<style>
+	.frame {
+		position: relative;
+		display: inline-flex;
+		min-width: 0;
+	}
+
+	.popover {
+		min-width: 12rem;
+		max-width: min(26rem, calc(100vw - 1rem));
+		padding: 0.375rem;
+		overflow: auto;
+	}
+
+	.below {
+		top: calc(100% + 6px);
+	}
+
+	.above {
+		bottom: calc(100% + 6px);
+	}
+
+	.start {
+		left: 0;
+	}
+
+	.end {
+		right: 0;
+	}
+</style>

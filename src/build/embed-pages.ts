@@ -1,0 +1,126 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { build, type Plugin, type Rolldown } from 'vite';
+import { neededFiles } from './needed-files.ts';
+
+type Bundle = Rolldown.OutputBundle;
+type Target = string | string[] | false;
+
+/** Parts of the page that a running embed loads right away. */
+const PARTS = [
+	'app/main.ts',
+	'app/screens/live-screens.ts',
+	'app/source/spare.ts',
+	'app/embed/start.ts',
+	'app/cluster-views/cluster-views.ts',
+	'languages/en/cluster.ts',
+	'app/lesson/extras.ts'
+];
+/** The worker, with the parts that it loads in the background. */
+const WORKER = /^assets\/sim-(?!software|main|tools)[^/]*\.js$/;
+/** The others only load for rare characters. */
+const FIRST_FONTS = /^assets\/mono-[^/]*\.woff2$/;
+
+/**
+ * Lets other pages embed lessons. Next to index.html, it writes embed.js with `<swarm-lab>`, embed.html for plain frames,
+ * and embed-live.html, which both of them open when the reader starts the lab.
+ */
+export function embedPages(): Plugin {
+	let target: Target;
+	return {
+		name: 'swarmlab-embed-pages',
+		apply: 'build',
+		configResolved(config) {
+			target = config.build.target;
+		},
+		async writeBundle({ dir }, bundle) {
+			const write = (name: string, text: string): void => writeFileSync(join(dir!, name), text);
+			const index = readFileSync(join(dir!, 'index.html'), 'utf8');
+			write('embed.js', `${await compile('src/app/embed/loader/element.ts', target)}\n`);
+			write('embed.html', previewPage(await compile('src/app/embed/loader/page.ts', target)));
+			const frame = await compile('src/app/embed/frame.ts', target);
+			write('embed-live.html', livePage(index, frame, kilobytes(bundle)));
+			// For labs that belong to the page around them (loader/inline.ts).
+			write('embed-frame.js', `${frame}\n`);
+			write('embed-inline.js', `${await compile('src/app/embed/loader/inline.ts', target)}\n`);
+		}
+	};
+}
+
+/** What a running embed loads, except for its lesson. */
+function kilobytes(bundle: Bundle): number {
+	const files = new Set(Object.keys(bundle).filter((name) => WORKER.test(name) || FIRST_FONTS.test(name)));
+	for (const part of PARTS) {
+		const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && part in namesOf(file));
+		if (!chunk) throw new Error(`${part} is in no file of its own`);
+		for (const name of neededFiles(bundle, chunk.fileName)) files.add(name);
+	}
+	const sizes = [...files].map((name) => {
+		const file = bundle[name]!;
+		const content = file.type === 'chunk' ? file.code : file.source;
+		return name.endsWith('.woff2') ? content.length : gzipSync(content).length;
+	});
+	return Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1000);
+}
+
+/** The source files in a chunk, from src on. */
+const namesOf = ({ moduleIds }: Rolldown.OutputChunk): Record<string, true> =>
+	Object.fromEntries(moduleIds.map((id) => [id.replace(/^.*\/src\//, ''), true]));
+
+/** A script that runs at once and leaves nothing behind. */
+async function compile(entry: string, target: Target): Promise<string> {
+	const built = await build({
+		configFile: false,
+		logLevel: 'warn',
+		publicDir: false,
+		build: { write: false, target, lib: { entry: resolve(entry), formats: ['iife'], name: 'swarmlab' } }
+	});
+	const [output] = Array.isArray(built) ? built : [built];
+	if (!output || !('output' in output)) throw new Error(`${entry} wasn't compiled`);
+	return output.output[0].code.trim();
+}
+
+const inline = (script: string): string => `<script>${script.replaceAll('</', '<\\/')}</script>`;
+const HEAD = `<meta name="viewport" content="width=device-width, initial-scale=1" />
+<meta name="color-scheme" content="light dark" />
+<meta name="referrer" content="no-referrer" />
+<meta name="robots" content="noindex" />
+<title>Swarmlab</title>`;
+
+function previewPage(script: string): string {
+	return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8" />
+${inline(script)}
+${HEAD}
+<style>:root{color-scheme:light dark}html,body{height:100%;margin:0}swarm-lab{height:100%}</style>
+<script async src="./embed.js"></script>
+</head>
+<body><noscript><a href="./" target="_blank">Swarmlab</a></noscript></body>
+</html>
+`;
+}
+
+/**
+ * The scripts, the styles and the list of lessons of index.html, and nothing else of it.
+ * @param kB what all of it loads: previews say so (embed-files.ts)
+ */
+function livePage(index: string, first: string, kB: number): string {
+	const files = index.match(
+		/<script type="(?:module|application\/json)"[^>]*>[^]*?<\/script>|<link rel="(?:modulepreload|stylesheet)"[^>]*>/g
+	);
+	if (!files) throw new Error('index.html has no scripts');
+	return `<!doctype html>
+<html lang="en" data-embed="${kB}">
+<head>
+<meta charset="utf-8" />
+${inline(first)}
+${HEAD}
+${files.join('\n')}
+</head>
+<body><div id="app"></div></body>
+</html>
+`;
+}

@@ -1,0 +1,74 @@
+import { resolve } from 'node:path';
+import type { HmrContext, Plugin } from 'vite';
+import { LessonError } from '../core/lesson/lesson-error.ts';
+import { writeFileList } from '../site/file-list.ts';
+import { typeOf } from '../site/file-server.ts';
+import { lessonFiles, withIndex, withPictures, type LessonFiles } from '../site/lesson-files.ts';
+import { readLessons } from '../site/read-lessons.ts';
+import { findLessons, readLesson } from '../site/find-lessons.ts';
+
+/**
+ * Puts the lessons into the page that Vite builds or serves, as `swarmlab site` does. If an author has made a mistake, the build
+ * stops with its file and line; during a preview, the message appears on top of the page.
+ */
+export function lessons(folder: string): Plugin {
+	const root = resolve(folder);
+	let known: LessonFiles | undefined;
+	let built = '';
+	const current = (): LessonFiles => {
+		if (known) return known;
+		const { lessons, course } = readLessons([root]);
+		return (known = lessonFiles(lessons, course));
+	};
+	return {
+		name: 'swarmlab-lessons',
+		buildStart() {
+			known = undefined;
+		},
+		transformIndexHtml: (page) => withIndex(page, current().index),
+		generateBundle() {
+			for (const [fileName, source] of current().files) this.emitFile({ type: 'asset', fileName, source });
+		},
+		writeBundle({ dir }) {
+			built = dir!;
+		},
+		closeBundle() {
+			// By now, all other plugins have written their files.
+			if (built) writeFileList(built);
+		},
+		configureServer(server) {
+			server.watcher.add(root);
+			server.middlewares.use((request, response, next) => {
+				const address = decodeURI(request.url ?? '').replace(/^\/|\?.*$/g, '');
+				const content = address.startsWith('lessons/') ? current().files.get(address) : undefined;
+				if (content === undefined) return next();
+				response.setHeader('content-type', typeOf(address)).end(content);
+			});
+		},
+		handleHotUpdate(context) {
+			if (!context.file.startsWith(root)) return undefined;
+			known = undefined;
+			return sendEdited(root, context);
+		}
+	};
+}
+
+/**
+ * Sends a saved lesson to the open page. If the lesson has a mistake, the message appears in the terminal and on top of the
+ * page. Any other file, such as course.yaml, reloads the page.
+ */
+function sendEdited(root: string, { file, server }: HmrContext): [] {
+	// Any update, even an empty one, removes the previous error message from the page.
+	server.ws.send({ type: 'update', updates: [] });
+	try {
+		const { files, course } = findLessons([root]);
+		const edited = files.find(({ path }) => path === file);
+		if (edited) server.ws.send('swarmlab:lesson', withPictures(edited, readLesson(edited, course)));
+		else server.ws.send({ type: 'full-reload' });
+	} catch (error) {
+		if (!(error instanceof LessonError)) throw error;
+		server.config.logger.error(error.message, { timestamp: true });
+		server.ws.send({ type: 'error', err: { message: error.message, stack: '', plugin: 'lessons' } });
+	}
+	return [];
+}

@@ -1,0 +1,38 @@
+import { cpSync, writeFileSync } from 'node:fs';
+import { build } from 'vite';
+import { builtPage } from '../../site/built-page.ts';
+import { packed } from '../../site/packed-page.ts';
+import { declarations } from './declarations.ts';
+
+/**
+ * Builds what the package has in `lib`: the `swarmlab` command and the module for `import … from 'swarmlab'` as plain
+ * JavaScript, with all they need, and the page. The module also works in web pages.
+ */
+await build({
+	configFile: false,
+	publicDir: false,
+	logLevel: 'warn',
+	ssr: { noExternal: true },
+	build: {
+		ssr: true,
+		outDir: 'lib',
+		emptyOutDir: true,
+		minify: true,
+		sourcemap: true,
+		target: 'node20.19',
+		rolldownOptions: {
+			input: { main: 'src/cli/main.ts', swarmlab: 'src/cli/create-world.ts' },
+			// Only used in the project.
+			external: ['vite', /\/harness\/|\/preview-sources\.ts$/],
+			treeshake: { moduleSideEffects: 'no-external' },
+			output: { entryFileNames: '[name].js', chunkFileNames: '[name].js', sourcemapExcludeSources: true }
+		}
+	}
+});
+writeFileSync('lib/swarmlab.d.ts', declarations());
+cpSync('src/app/styles/first-step.css', 'lib/first-step.css');
+
+// $SWARMLAB_DIST names a page that has just been built.
+const dist = process.env['SWARMLAB_DIST'] ?? 'dist';
+if (!process.env['SWARMLAB_DIST']) await build({ logLevel: 'warn' });
+writeFileSync('lib/page.br', packed(builtPage(dist)));

@@ -1,0 +1,81 @@
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { textsIn } from '../../languages/all.ts';
+import { SOURCE_LANGUAGE } from '../../languages/table.ts';
+import { whyNotReal } from '../real/compare.ts';
+import type { RealSwarm } from '../real/connect.ts';
+import { realWords } from '../real/real-play.ts';
+import { builtPage } from '../../site/built-page.ts';
+import { lessonFiles, withIndex } from '../../site/lesson-files.ts';
+import { readLessons } from '../../site/read-lessons.ts';
+
+/** What the page may load, and from where. Nobody can put it into a frame. */
+export const POLICY =
+	"default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self'; connect-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+/**
+ * The built page with the lessons that these machines can play.
+ * @param paths folders of lessons
+ * @throws LessonError, InputError
+ */
+export function pageFiles(
+	swarm: RealSwarm,
+	paths: readonly string[]
+): { files: ReadonlyMap<string, string | Uint8Array>; lessons: Lesson[] } {
+	const { lessons, course } = readLessons(paths);
+	const real = lessons
+		.filter(({ lesson }) => whyNotReal(lesson) === '')
+		.map(({ file, lesson }) => ({ file, lesson: forMachines(lesson, swarm) }));
+	const { index, shown, files } = lessonFiles(real, course);
+	const all = new Map<string, string | Uint8Array>([...builtPage(), ...files]);
+	const html = Buffer.from(all.get('index.html')!).toString();
+	for (const name of all.keys()) if (name.endsWith('.html') || name === 'files.json') all.delete(name);
+	all.set('index.html', connectedPage(withIndex(html, index)));
+	// The runner speaks English if it can, and the page translates.
+	const ids = [...new Set(shown.map(({ id }) => id))];
+	const spoken = ids.map((id) => {
+		const own = shown.filter((lesson) => lesson.id === id);
+		return own.find(({ language }) => language === SOURCE_LANGUAGE) ?? own[0]!;
+	});
+	return { files: all, lessons: spoken };
+}
+
+/** The scripts, the styles and the list of lessons of index.html, and nothing else of it: there's no simulation to prepare. */
+function connectedPage(index: string): string {
+	const files = index.match(
+		/<script type="(?:module" crossorigin|application\/json)[^>]*>[^]*?<\/script>|<link rel="(?:modulepreload|stylesheet|icon)"[^>]*>/g
+	);
+	return `<!doctype html>
+<html lang="en" data-connect>
+<head>
+<meta charset="utf-8" />
+<meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover" />
+<meta name="color-scheme" content="light dark" />
+<meta name="referrer" content="no-referrer" />
+<title>Swarmlab</title>
+${(files ?? []).join('\n')}
+</head>
+<body><div id="app"></div></body>
+</html>
+`;
+}
+
+/** Without sentences about simulated machines, and with the addresses and hostnames that these really have. */
+function forMachines(lesson: Lesson, swarm: RealSwarm): Lesson {
+	const words = new Map<string, string>();
+	for (const { name, host } of lesson.cluster.machines) {
+		if (!swarm.machines.some((machine) => machine.name === name)) continue;
+		const address = swarm.view.machines.get(name)?.address ?? '';
+		if (/^[\d.]+$/.test(address)) words.set(`${lesson.cluster.network}${host}`, address);
+		words.set(name, swarm.hostname(name));
+	}
+	const real = <T extends { text: string }>(command: T): T => ({ ...command, text: realWords(command.text, words) });
+	const steps = lesson.steps.map((step) => ({
+		...step,
+		blocks: step.blocks.map((block) => (block.type === 'command' ? { ...block, command: real(block.command) } : block)),
+		solutions: step.solutions.map((solution) => ({
+			...solution,
+			actions: solution.actions.map((action) => (action.type === 'wait' ? action : real(action)))
+		}))
+	}));
+	return { ...lesson, intro: lesson.intro.replace(textsIn(lesson.language).authoring.simulated, ''), steps };
+}

@@ -1,0 +1,216 @@
+import { toText, type Act, type FromServer, type Whole } from '../../app/connect/protocol.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { LessonRunner } from '../../core/lesson/runner.ts';
+import type { ClusterSummary } from '../../core/trace-events.ts';
+import type { SeenEvent } from '../../core/view/cluster.ts';
+import { InputError } from '../../site/input-error.ts';
+import type { RealSwarm } from '../real/connect.ts';
+import { causeFault, type FaultMaker } from '../real/faults.ts';
+import { masked, unmasked } from './masks.ts';
+import { Terminal } from './terminal.ts';
+
+/** One tab of the page. */
+export interface Tab {
+	/** A line of JSON. */
+	send(line: string): void;
+	close(): void;
+}
+
+/** Browsers allow six connections to a server. Two are left for everything else. */
+const MOST_TABS = 4;
+/** What happened before them isn't told to a new tab. */
+const LAST_EVENTS = 1000;
+/** So many events are kept before the older half is forgotten. */
+const MOST_EVENTS = 20_000;
+/** Events that come together are told together. */
+const GATHERING_MS = 30;
+const TICK_MS = 1000;
+/** Characters of output that a terminal hasn't drawn yet, before its program has to wait. */
+const MOST_UNDRAWN = 400_000;
+
+/** A real swarm as all tabs of the page share it: its facts, a terminal for each machine, and one lesson. */
+export class SharedSwarm {
+	private readonly tabs = new Map<Tab, Map<string, number>>();
+	private readonly terminals: ReadonlyMap<string, Terminal>;
+	private readonly missing: Whole['missing'] = {};
+	private runner: LessonRunner | undefined;
+	private events: SeenEvent[] = [];
+	private gathering: NodeJS.Timeout | undefined;
+	private readonly ticking: NodeJS.Timeout;
+	private mayBreak = false;
+
+	constructor(
+		private readonly swarm: RealSwarm,
+		private readonly lessons: readonly Lesson[],
+		private readonly faults: FaultMaker | undefined
+	) {
+		this.terminals = new Map(
+			swarm.machines.map(({ name }) => [
+				name,
+				new Terminal(name, swarm, {
+					output: (text) => this.print(name, text),
+					ended: () => this.tell({ type: 'ended', machine: name })
+				})
+			])
+		);
+		for (const { id, cluster } of lessons) {
+			const missing = cluster.machines.map(({ name }) => name).filter((name) => !this.terminals.has(name));
+			if (missing.length > 0) this.missing[id] = missing;
+		}
+		swarm.listen((event) => {
+			this.events.push(event);
+			this.gathering ??= setTimeout(() => this.tellEvents(), GATHERING_MS);
+			const { kept } = swarm.sim.trace;
+			if (kept.length > MOST_EVENTS) kept.splice(0, MOST_EVENTS / 2);
+		});
+		this.ticking = setInterval(() => this.tellEvents(), TICK_MS);
+	}
+
+	/** @returns a function for when the tab is closed */
+	join(tab: Tab): () => void {
+		for (const first of [...this.tabs.keys()].slice(0, Math.max(0, this.tabs.size + 1 - MOST_TABS))) {
+			first.send(this.line({ type: 'replaced' }));
+			this.tabs.delete(first);
+			first.close();
+		}
+		// The others are told first, or else they'd miss what the new one knows already.
+		this.tellEvents();
+		const used = [...this.terminals].filter(([, { text }]) => text !== '');
+		const output = Object.fromEntries(used.map(([name, { text }]) => [name, text]));
+		// What terminals show isn't masked.
+		tab.send(`${this.line({ type: 'whole', ...this.whole() }).slice(0, -1)},"output":${toText(output)}}`);
+		for (const [machine, { isOver }] of this.terminals) if (isOver) tab.send(this.line({ type: 'ended', machine }));
+		this.tabs.set(tab, new Map());
+		return () => {
+			this.tabs.delete(tab);
+			for (const machine of this.terminals.keys()) this.holdOrGoOn(machine);
+		};
+	}
+
+	/** @throws InputError if it isn't possible */
+	async act(act: Act, tab: Tab | undefined): Promise<void> {
+		switch (act.type) {
+			case 'input':
+				return this.terminal(act.machine).input(unmasked(act.text, this.secrets));
+			case 'resize':
+				return this.terminal(act.machine).resize(size(act.columns), size(act.rows));
+			case 'ack': {
+				const undrawn = tab && this.tabs.get(tab);
+				undrawn?.set(act.machine, Math.max(0, (undrawn.get(act.machine) ?? 0) - act.length));
+				return this.holdOrGoOn(act.machine);
+			}
+			case 'lesson':
+				return this.open(act.id);
+			case 'step':
+				this.runner?.enter(act.index);
+				return;
+			case 'allow faults':
+				this.mayBreak = true;
+				return this.tellWhole();
+			case 'fault':
+				if (!this.mayBreak) throw new InputError('first confirm that this swarm may be broken');
+				await causeFault(this.swarm, act.text, this.faults);
+				return this.swarm.look();
+			default:
+				throw new InputError("the page and the server don't fit together. Reload the page");
+		}
+	}
+
+	close(): void {
+		clearInterval(this.ticking);
+		clearTimeout(this.gathering);
+		for (const terminal of this.terminals.values()) terminal.close();
+		for (const tab of this.tabs.keys()) tab.close();
+		this.tabs.clear();
+	}
+
+	private get secrets(): ClusterSummary | undefined {
+		return this.swarm.view.bestStore()?.swarm;
+	}
+
+	private terminal(machine: string): Terminal {
+		const terminal = this.terminals.get(machine);
+		if (!terminal) throw new InputError(`there's no connection to a machine called ${machine}`);
+		return terminal;
+	}
+
+	private open(id: string): void {
+		const lesson = this.lessons.find((one) => one.id === id);
+		if (!lesson && id !== '') throw new InputError(`there's no lesson called ${id}`);
+		// The one before goes on listening, but isn't at any step.
+		if (this.runner) this.runner.state.current = -1;
+		this.swarm.sim.observer = undefined;
+		this.runner = lesson && new LessonRunner(this.swarm.sim, lesson, this.swarm.view);
+		// Nobody can play a real swarm to where a step begins, so all of them can be opened as it is.
+		for (const step of this.runner?.state.steps ?? []) step.visited = true;
+		this.runner?.enter(0);
+		this.tellWhole();
+		void this.swarm.look();
+	}
+
+	private whole(): Whole {
+		const { swarm, runner, mayBreak } = this;
+		const { kept } = swarm.sim.trace;
+		const last = kept.length - LAST_EVENTS;
+		return {
+			now: swarm.sim.now,
+			machines: swarm.machines.map(({ name }) => {
+				const address = swarm.view.machines.get(name)?.address ?? '';
+				const isManager = swarm.view.machines.get(name)?.manager === true;
+				return { name, address, role: isManager ? 'manager' : 'worker' };
+			}),
+			view: swarm.view,
+			// The page looks for the beginning of each step.
+			events: kept.filter(
+				(event, i) => i >= last || (event.type === 'lesson.step' && event.lesson === runner?.lesson.id)
+			),
+			lesson: runner?.state,
+			mayBreak,
+			missing: this.missing
+		};
+	}
+
+	private tellWhole(): void {
+		this.tellEvents();
+		this.tell({ type: 'whole', ...this.whole() });
+	}
+
+	private tellEvents(): void {
+		clearTimeout(this.gathering);
+		this.gathering = undefined;
+		const { events, runner, swarm } = this;
+		this.events = [];
+		if (this.tabs.size === 0) return;
+		const now = Math.max(swarm.sim.now, Date.now() - swarm.sim.epochMs);
+		this.tell({ type: 'frame', now, events, ...(runner && { lesson: runner.state }) });
+	}
+
+	private tell(message: FromServer): void {
+		if (this.tabs.size === 0) return;
+		const line = this.line(message);
+		for (const tab of this.tabs.keys()) tab.send(line);
+	}
+
+	private line(message: FromServer): string {
+		return masked(toText(message), this.secrets);
+	}
+
+	/** What programs print is shown as it is: people need tokens that they've asked for. */
+	private print(machine: string, text: string): void {
+		const line = toText({ type: 'output', machine, text } satisfies FromServer);
+		for (const [tab, undrawn] of this.tabs) {
+			undrawn.set(machine, (undrawn.get(machine) ?? 0) + text.length);
+			tab.send(line);
+		}
+		this.holdOrGoOn(machine);
+	}
+
+	/** A program that prints faster than the slowest tab can draw waits for it. */
+	private holdOrGoOn(machine: string): void {
+		const most = Math.max(0, ...[...this.tabs.values()].map((undrawn) => undrawn.get(machine) ?? 0));
+		this.terminals.get(machine)?.hold(most > MOST_UNDRAWN);
+	}
+}
+
+/** Columns or rows that a terminal can have. */
+const size = (given: number): number => Math.min(1000, Math.max(1, Math.round(Number(given)) || 1));

@@ -1,0 +1,210 @@
+import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
+import { ERAS } from '../core/era/eras.ts';
+import type { EraId } from '../core/era/era.ts';
+import { LessonError } from '../core/lesson/lesson-error.ts';
+import type { ClusterShape } from '../core/world/cluster-shape.ts';
+import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
+import { World } from '../core/world/whole-world.ts';
+import { InputError } from '../site/input-error.ts';
+import { eraNamed, parseOptions, UsageError, type OptionRow } from './arguments.ts';
+import { recordingIn } from './lessons/record.ts';
+import { readInput } from './read-input.ts';
+import { runToEnd } from './run-to-end.ts';
+import { formedShape, parseScript, unknownMachine, type ScriptStep } from './script.ts';
+
+export const EXEC_OPTIONS: readonly OptionRow[] = [
+	{ name: 'era', value: 'ERA', text: `Docker version: ${ERAS.map((era) => era.id).join(', ')} (default 28.2)` },
+	{ name: 'client', value: 'ERA', text: 'version of the docker client (default: the same as --era)' },
+	{
+		name: 'cluster',
+		value: 'SIZE',
+		text: 'size of the swarm: 3m2w means three managers and two workers (default 1m0w)'
+	},
+	{ name: 'seed', value: 'N', text: 'seed for the random numbers; the same seed gives the same output (default 1)' },
+	{
+		name: 'from',
+		value: 'FILE',
+		text: 'begin at the end of a recording, such as one from "swarmlab import" or from the page'
+	},
+	{ name: 'trace', text: 'after each command, also print the new events of the simulation' },
+	{ name: 'json', text: 'print one JSON object per command: {machine, command, code, stdout, stderr, t}' }
+];
+
+/**
+ * Runs a script (see script.ts) and prints a transcript.
+ * @returns 0, or 1 if a line of the script couldn't be used; the exit codes of its commands don't count
+ * @throws UsageError if the script asks for an impossible cluster
+ */
+export function exec(argv: readonly string[]): number {
+	const options = parseOptions(argv, EXEC_OPTIONS);
+	const file = options.words[0];
+	const text = readInput(file ?? 0);
+	const era = eraNamed(options.text('era', '28.2'));
+	const name = file ?? 'standard input';
+	const steps = parseScript(text);
+	const impossible = steps.find((step) => step.type === 'problem' && step.isCluster);
+	if (impossible?.type === 'problem') throw new UsageError(`${name}:${impossible.line}: ${impossible.text}`);
+	const from = options.text('from', '');
+	const other = ['era', 'client', 'cluster', 'seed'].find((option) => options.has(option));
+	if (from !== '' && other !== undefined)
+		throw new UsageError(`the recording already says what --${other} does. Use --from without it`);
+	const script = new Script(steps, {
+		name,
+		...(from !== '' && { recording: recordingFrom(from) }),
+		era,
+		client: eraNamed(options.text('client', era)),
+		seed: options.count('seed', 1),
+		shape: formedShape(options.text('cluster', '1m0w')),
+		trace: options.has('trace'),
+		json: options.has('json')
+	});
+	return script.run() ? 0 : 1;
+}
+
+/** @throws InputError */
+function recordingFrom(file: string): Recording {
+	try {
+		return recordingIn(file);
+	} catch (error) {
+		if (!(error instanceof LessonError)) throw error;
+		throw new InputError(error.message);
+	}
+}
+
+interface ScriptOptions {
+	/** Shown before the line number in messages. */
+	name: string;
+	era: EraId;
+	client: EraId;
+	seed: number;
+	shape: ClusterShape;
+	/** It begins at the end of this one. */
+	recording?: Recording;
+	trace: boolean;
+	json: boolean;
+}
+
+class Script {
+	private world: World | undefined;
+	private commands = 0;
+	private traced = 0;
+
+	constructor(
+		private readonly steps: readonly ScriptStep[],
+		private readonly options: ScriptOptions
+	) {
+		const { recording } = options;
+		if (!recording) return;
+		this.world = new World(recording);
+		this.world.sim.runUntil(recording.end);
+		this.traced = this.world.sim.trace.kept.length;
+	}
+
+	run(): boolean {
+		let ok = true;
+		for (const step of this.steps) ok = this.step(step) && ok;
+		if (!this.options.json)
+			process.stdout.write(
+				`# ${this.commands} commands, ${(this.theWorld().sim.now / 1000).toFixed(1)} virtual seconds\n`
+			);
+		return ok;
+	}
+
+	private step(step: ScriptStep): boolean {
+		switch (step.type) {
+			case 'problem':
+				return this.complain(step.line, step.text);
+			case 'warning':
+				this.complain(step.line, `warning: ${step.text}`);
+				return true;
+			case 'cluster':
+				if (this.world)
+					return this.complain(step.line, 'the cluster already exists. Choose it once, before the first command.');
+				this.world = this.build(step.shape);
+				return true;
+			case 'wait': {
+				const { sim } = this.theWorld();
+				sim.runUntil(sim.now + step.ms);
+				this.printTrace();
+				return true;
+			}
+			case 'fault':
+				return this.fault(step.text, step.line);
+			case 'command':
+				return this.command(step.machine, step.command, step.line);
+			default:
+				// Only `swarmlab conformance` uses these; exec has no terminals.
+				return true;
+		}
+	}
+
+	private fault(words: string, line: number): boolean {
+		const world = this.theWorld();
+		const { error } = world.fault(words);
+		if (error !== undefined) return this.complain(line, error);
+		world.sim.runUntil(world.sim.now);
+		if (!this.options.json) process.stdout.write(`# fault ${words}\n`);
+		this.printTrace();
+		return true;
+	}
+
+	private command(machine: string, command: string, line: number): boolean {
+		const world = this.theWorld();
+		if (!world.machines.some((m) => m.hostname === machine))
+			return this.complain(line, unknownMachine(machine, world.machines));
+		const t = world.sim.now;
+		const result = runToEnd(world, machine, command);
+		this.commands++;
+		const { code, stdout, stderr } = result ?? {
+			code: -1,
+			stdout: '',
+			stderr: `swarmlab: still running after ${COMMAND_LIMIT_MS / 1000} virtual seconds. The next command on ${machine} has to wait for it.\n`
+		};
+		if (this.options.json) {
+			process.stdout.write(`${JSON.stringify({ machine, command, code, stdout, stderr, t })}\n`);
+		} else {
+			process.stdout.write(`${machine}$ ${command.replace(/\n/g, '\n> ')}\n${stdout}${stderr}`);
+			if (!/(^|\n)$/.test(stdout + stderr)) process.stdout.write('\n');
+			const advice = adviceOn(world, machine, command, code);
+			if (advice !== undefined) process.stdout.write(`${advice}\n`);
+			if (code !== 0) process.stdout.write(`# exit ${code}\n`);
+		}
+		this.printTrace();
+		return true;
+	}
+
+	private printTrace(): void {
+		if (!this.options.trace) return;
+		const kept = this.theWorld().sim.trace.kept;
+		for (; this.traced < kept.length; this.traced++) {
+			const { t, seq, cause, type, ...rest } = kept[this.traced]!;
+			process.stdout.write(
+				`#   ${String(t).padStart(8)} ${seq}${cause ? `<${cause}` : ''} ${type} ${JSON.stringify(rest)}\n`
+			);
+		}
+	}
+
+	private complain(line: number, problem: string): boolean {
+		process.stderr.write(`${this.options.name}:${line}: ${problem}\n`);
+		return false;
+	}
+
+	private theWorld(): World {
+		this.world ??= this.build(this.options.shape);
+		return this.world;
+	}
+
+	private build(cluster: ClusterShape): World {
+		const { seed, era, client } = this.options;
+		return new World({ version: RECORDING_VERSION, seed, era, client, cluster, lesson: '', inputs: [], end: 0 });
+	}
+}
+
+/** What a terminal would say about a command that can't work here. */
+function adviceOn(world: World, machine: string, command: string, code: number): string | undefined {
+	const face = world.machines.find(({ hostname }) => hostname === machine);
+	return command
+		.split(/[;&|\n]+/)
+		.map((part) => face?.advice(part.trim().split(/\s+/), code))
+		.find((advice) => advice !== undefined);
+}

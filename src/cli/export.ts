@@ -1,0 +1,74 @@
+import { existsSync, statSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { EXPORT_FORMS, exportSession, type ExportForm } from '../core/lesson/export/export-session.ts';
+import { titlesOf, type Titles } from '../core/lesson/export/titles.ts';
+import { LessonError } from '../core/lesson/lesson-error.ts';
+import type { Lesson } from '../core/lesson/lesson-types.ts';
+import type { Recording } from '../core/world/recording.ts';
+import { World } from '../core/world/whole-world.ts';
+import { InputError } from '../site/input-error.ts';
+import { parseOptions, UsageError, type OptionRow } from './arguments.ts';
+import { solutionRecording } from './export/solution.ts';
+import { findLessons, readLesson } from '../site/find-lessons.ts';
+import { plain } from './lessons/lint.ts';
+import { recordingIn } from './lessons/record.ts';
+
+export const EXPORT_OPTIONS: readonly OptionRow[] = [
+	{
+		name: 'as',
+		value: 'FORMAT',
+		text: 'sh: a script for real machines (default); md: commands and output as Markdown; cast: a recording for asciinema'
+	},
+	{ name: 'out', value: 'FILE', text: 'write to this file instead of standard output' }
+];
+
+/** `swarmlab export` @throws UsageError, InputError */
+export function exportLesson(argv: readonly string[]): number {
+	const options = parseOptions(argv, EXPORT_OPTIONS);
+	const [source, ...more] = options.words;
+	if (source === undefined || more.length > 0)
+		throw new UsageError('name one lesson, saved recording or script for "swarmlab exec"');
+	const out = options.text('out', '');
+	const format = options.text('as', /\.(md|cast)$/.exec(out)?.[1] ?? 'sh');
+	if (!isForm(format)) throw new UsageError(`${format} isn't a format. Use ${EXPORT_FORMS.join(', ')}`);
+	const { recording, titles } = sessionIn(source, format);
+	if (format === 'sh' && recording.cluster.classic)
+		throw new InputError(
+			"a script for real machines isn't possible: standalone Swarm needs programs that nobody offers any more"
+		);
+	const text = exportSession(recording, (beginning) => new World(beginning), format, titles);
+	if (out === '') process.stdout.write(text);
+	else writeFileSync(out, text, { mode: format === 'sh' ? 0o755 : 0o644 });
+	return 0;
+}
+
+function isForm(format: string): format is ExportForm {
+	return EXPORT_FORMS.some((known) => known === format);
+}
+
+/** A lesson becomes the session of somebody who knows its solution. @throws InputError */
+function sessionIn(source: string, format: ExportForm): { recording: Recording; titles: Titles } {
+	try {
+		if (!existsSync(source) || !statSync(source).isFile()) {
+			const lesson = lessonIn(source);
+			// Outputs look as in a terminal, but a script needs nobody's typing.
+			return { recording: solutionRecording(lesson, format !== 'sh'), titles: titlesOf(lesson, plain) };
+		}
+		const recording = recordingIn(source);
+		const title = basename(source).replace(/\.\w+$/, '');
+		const folder = `lessons/${recording.lesson}`;
+		if (recording.lesson === '' || !existsSync(folder)) return { recording, titles: { title, summary: '', steps: {} } };
+		return { recording, titles: titlesOf(lessonIn(folder), plain) };
+	} catch (error) {
+		if (!(error instanceof LessonError)) throw error;
+		throw new InputError(error.message);
+	}
+}
+
+/** @throws InputError, LessonError */
+function lessonIn(folder: string): Lesson {
+	const { files, course } = findLessons([folder]);
+	if (files.length === 0 || files.some(({ id }) => id !== files[0]!.id))
+		throw new InputError(`${folder} isn't the folder of one lesson`);
+	return readLesson(files[0]!, course);
+}

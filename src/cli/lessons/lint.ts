@@ -1,0 +1,165 @@
+import { BLOCKS } from '../../core/lesson/blocks.ts';
+import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
+import type { Tally } from './checks.ts';
+
+const WORDS_PER_STEP = 150;
+const COMMANDS_PER_STEP = 3;
+/** How fast people read technical text, and how long a challenge takes: to estimate a lesson's minutes. */
+const PACE = { wordsPerMinute: 150, challengeMinutes: 1 } as const;
+
+/** How much a step asks of its reader. */
+export interface StepFigures {
+	step: string;
+	words: number;
+	/** Commands that no earlier step has shown. */
+	fresh: string[];
+	commands: number;
+	minutes: number;
+}
+
+export interface Lint {
+	steps: StepFigures[];
+	problems: string[];
+}
+
+/** Finds the problems that show without running the lesson. */
+export function lintLesson(lesson: Lesson, tally: Tally): Lint {
+	const seen = new Set<string>();
+	const steps = lesson.steps.map((step) => figuresOf(step, lesson, seen));
+	const problems = lesson.steps.flatMap((step, i) => {
+		const tell = (problem: string): string => told(lesson, step.line, `step \`${step.id}\`: ${problem}`);
+		return [
+			...tooMuch(steps[i]!),
+			...hintsOf(step, tally),
+			...linksOf(step, lesson, tally),
+			...promisesOf(step, tally)
+		].map(tell);
+	});
+	tally['CI-11']++;
+	if (lesson.source === '')
+		problems.push(
+			told(lesson, 1, '`source` is empty. Give the URL of the article or talk that the lesson is based on.')
+		);
+	const minutes = steps.reduce((sum, step) => sum + step.minutes, 0);
+	if (minutes > lesson.minutes)
+		problems.push(
+			told(
+				lesson,
+				1,
+				`the lesson says \`minutes: ${lesson.minutes}\`, but reading it and running its commands takes about ${Math.ceil(minutes)} minutes.`
+			)
+		);
+	return { steps, problems };
+}
+
+/** A problem with its file and line. */
+export function told({ id, language }: Lesson, line: number, problem: string): string {
+	return `${id}/${language}.md:${line}: ${problem}`;
+}
+
+function tooMuch({ words, fresh }: StepFigures): string[] {
+	const problems: string[] = [];
+	if (words > WORDS_PER_STEP) problems.push(`it has ${words} words; the limit is ${WORDS_PER_STEP}.`);
+	if (fresh.length > COMMANDS_PER_STEP)
+		problems.push(
+			`it introduces ${fresh.length} new commands (${fresh.join(', ')}); the limit is ${COMMANDS_PER_STEP}.`
+		);
+	return problems;
+}
+
+function hintsOf(step: Step, tally: Tally): string[] {
+	const hints = step.blocks.flatMap((block) => (block.type === 'hint' ? [block.html] : []));
+	tally['CI-11'] += hints.length;
+	const commands = step.solutions.flatMap(({ actions }) =>
+		actions.flatMap((action) => (action.type === 'command' ? [action.text] : []))
+	);
+	return commands
+		.filter((text) => text.length > 8 && hints.some((html) => plain(html).includes(text)))
+		.map((text) => `a hint gives away the command \`${text}\`. Hints should only point in the right direction.`);
+}
+
+/** Links within a lesson must lead to one of its steps, and images need a description. The parser checks terms and marks. */
+function linksOf(step: Step, lesson: Lesson, tally: Tally): string[] {
+	const html = step.blocks
+		.map((block) => (block.type === 'html' || block.type === 'hint' || block.type === 'note' ? block.html : ''))
+		.join('');
+	const links = [...html.matchAll(/<a [^>]*href="([^"]*)"/g)].map(([, href]) => href!);
+	const pictures = [...html.matchAll(/<img [^>]*>/g)].map(([picture]) => picture);
+	tally['CI-11'] += links.length + pictures.length + [...html.matchAll(/data-(?:term|points-at)=/g)].length;
+	const lost = links.filter(
+		(href) => !/^https?:\/\/[^/]+/.test(href) && !lesson.steps.some(({ id }) => href === `#${id}`)
+	);
+	return [
+		...lost.map(
+			(href) =>
+				`the link ${href} leads nowhere. Use a full URL or one of the steps: ${lesson.steps.map(({ id }) => `#${id}`).join(', ')}.`
+		),
+		...pictures
+			.filter((picture) => !/alt="[^"]+"/.test(picture))
+			.map(() => 'an image has no description. Write it in the brackets: `![what it shows](…)`.')
+	];
+}
+
+/** Checks that the parts of a step fit together. */
+function promisesOf(step: Step, tally: Tally): string[] {
+	const problems: string[] = [];
+	const goals = checksOf(step).length;
+	for (const block of step.blocks) {
+		if (block.type === 'predict' && typeof block.reveal === 'number' && block.reveal >= goals)
+			problems.push(
+				`\`reveal: ${block.reveal + 1}\` points to a check that doesn't exist; the step has ${goals} ${goals === 1 ? 'check' : 'checks'}.`
+			);
+	}
+	const tried = [...step.solutions, ...step.wrongs.map(({ attempt }) => attempt)]
+		.flatMap(({ actions }) => actions)
+		.filter((action) => action.type === 'command');
+	const shown = commandsOf(step);
+	tally['CI-5'] += shown.length;
+	for (const { node, text } of shown) {
+		// It may be part of a longer line: solutions pipe in the password that a learner types.
+		if (!tried.some((one) => one.node === node && one.text.includes(text)))
+			problems.push(`it shows the command \`${text}\`, but no \`solution\` or \`wrong\` block runs it.`);
+	}
+	if (step.blocks.some(({ type }) => type === 'fault') && !step.blocks.some(({ type }) => type === 'predict'))
+		problems.push('it has a `fault` but no `predict`. Ask learners what they expect before something breaks.');
+	return problems;
+}
+
+function figuresOf(step: Step, { language }: Lesson, seen: Set<string>): StepFigures {
+	const words = countWords(step, language);
+	const names = commandsOf(step).map(commandName);
+	const fresh = [...new Set(names)].filter((name) => !seen.has(name));
+	for (const name of fresh) seen.add(name);
+	const doing = step.blocks.reduce((sum, { type }) => sum + BLOCKS[type].minutes, 0);
+	const minutes = words / PACE.wordsPerMinute + doing + (step.challenge ? PACE.challengeMinutes : 0);
+	return { step: step.id, words, fresh, commands: names.length, minutes };
+}
+
+/** What counts as one command for a learner: the program, and the subcommand if it's docker. */
+function commandName({ text }: { text: string }): string {
+	return text
+		.split(/\s+/)
+		.slice(0, text.startsWith('docker ') ? 3 : 1)
+		.filter((word) => !word.startsWith('-'))
+		.join(' ');
+}
+
+function countWords(step: Step, language: string): number {
+	const text = step.blocks
+		.map((block) => (block.type === 'html' || block.type === 'note' ? plain(block.html) : ''))
+		.join(' ');
+	// A Chinese word is about one and a half characters long.
+	const han = (text.match(/\p{Script=Han}/gu) ?? []).length;
+	const words = (text.match(/[\p{Script=Latin}\d][\p{L}\d.'’:/-]*/gu) ?? []).length;
+	return Math.round(han / 1.5) + words;
+}
+
+/** Our own HTML as plain text. */
+export function plain(html: string): string {
+	return html
+		.replace(/<[^>]*>/g, '')
+		.replace(/&quot;/g, '"')
+		.replace(/&lt;/g, '<')
+		.replace(/&gt;/g, '>')
+		.replace(/&amp;/g, '&');
+}

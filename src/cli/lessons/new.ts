@@ -1,0 +1,88 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseCourse } from '../../core/lesson/course.ts';
+import { skeleton, type SkeletonStep } from '../../core/lesson/skeleton.ts';
+import { textsIn } from '../../languages/all.ts';
+import { LANGUAGES, type Language } from '../../languages/table.ts';
+import { readText } from '../../site/find-lessons.ts';
+import { InputError } from '../../site/input-error.ts';
+
+const FOLDER = 'lessons';
+/** Placeholder: authors put the URL of their source here. */
+const SOURCE = 'https://example.org/the-article-it-follows';
+
+/** A new lesson has one working step, so its tests pass before the author changes anything. */
+function firstLesson(language: Language): { title: string; summary: string; steps: SkeletonStep[] } {
+	const { recorded, first } = textsIn(language).authoring;
+	const { title, step, ...says } = first;
+	const steps: SkeletonStep[] = [
+		{
+			id: 'first',
+			title: step,
+			prose: recorded.prose,
+			actions: [{ type: 'command', node: 'mgr1', text: 'docker service create --name web --replicas 2 nginx' }],
+			check: { ...says, that: 'services.web.running == 2', absent: '!has(services.web)' }
+		}
+	];
+	return { title, summary: recorded.summary, steps };
+}
+
+/** Creates a lesson in every language and adds it to the course, if there is one. @returns what to do next */
+export function newLesson(id: string, chapter: string): string {
+	if (!/^[a-z][a-z0-9-]*$/.test(id))
+		throw new InputError(
+			`\`${id}\` can't be a lesson ID. Use lowercase letters, digits and hyphens, and start with a letter.`
+		);
+	const folder = join(FOLDER, id);
+	if (existsSync(folder)) throw new InputError(`${folder} already exists. Choose another ID for the new lesson.`);
+	const course = join(FOLDER, 'course.yaml');
+	const added = existsSync(course) || chapter ? addToCourse(course, id, chapter) : '';
+	mkdirSync(folder, { recursive: true });
+	for (const language of LANGUAGES) {
+		const head = {
+			...firstLesson(language),
+			source: SOURCE,
+			minutes: 10,
+			era: '28.2',
+			cluster: '{ managers: 3, workers: 2 }'
+		};
+		writeFileSync(join(folder, `${language}.md`), skeleton(head));
+	}
+	return (
+		`Created ${LANGUAGES.map((language) => `${folder}/${language}.md`).join(' and ')}${added}.\n\n` +
+		`Edit it with a live preview:  npx swarmlab lesson preview ${id}\n` +
+		`Check it:                     npx swarmlab lesson test --seeds 1 ${folder}\n`
+	);
+}
+
+/** @returns what to say about it */
+function addToCourse(course: string, id: string, chapter: string): string {
+	if (!existsSync(course)) throw new InputError(`there's no ${course}, so there are no chapters. Leave out --chapter.`);
+	const text = readText(course);
+	const { chapters } = parseCourse(text, course);
+	const into = chapter || chapters.at(-1)!.id;
+	if (!chapters.some((known) => known.id === into))
+		throw new InputError(
+			`${course} has no chapter \`${into}\`. Available chapters: ${chapters.map((known) => known.id).join(', ')}.`
+		);
+	const newline = readFileSync(course).includes('\r\n') ? '\r\n' : '\n';
+	writeFileSync(course, withLesson(text, into, id).replaceAll('\n', newline));
+	const others = chapter ? '' : ` (use --chapter to choose another: ${chapters.map((known) => known.id).join(', ')})`;
+	return `, and added the lesson to the chapter ${into} in ${course}${others}`;
+}
+
+/** Adds a lesson to the end of a chapter in course.yaml, and leaves the rest of the file as it is. */
+export function withLesson(text: string, chapter: string, id: string): string {
+	const lines = text.split('\n');
+	const begin = lines.findIndex((line) => line.trim() === `- id: ${chapter}`);
+	const at = lines.findIndex((line, i) => i > begin && /^\s*lessons:/.test(line));
+	const inline = /^(\s*lessons: \[)(.*)\]\s*$/.exec(lines[at]!);
+	if (inline) lines[at] = `${inline[1]!}${inline[2]!.trim() ? `${inline[2]!}, ` : ''}${id}]`;
+	else {
+		let last = at;
+		while (/^\s*- [a-z0-9-]+$/.test(lines[last + 1] ?? '')) last++;
+		const indent = /^\s*/.exec(lines[last]!)![0];
+		lines.splice(last + 1, 0, `${last === at ? `${indent}  ` : indent}- ${id}`);
+	}
+	return lines.join('\n');
+}

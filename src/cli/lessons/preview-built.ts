@@ -1,0 +1,101 @@
+import { mkdtempSync, readFileSync, rmSync, watch } from 'node:fs';
+import type { ServerResponse } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { LessonError } from '../../core/lesson/lesson-error.ts';
+import { serveFolder, typeOf } from '../../site/file-server.ts';
+import { withPictures } from '../../site/lesson-files.ts';
+import { readLessons } from '../../site/read-lessons.ts';
+import { writeSite } from '../../site/write-site.ts';
+import { findLessons, readLesson } from '../../site/find-lessons.ts';
+import type { Preview } from './preview.ts';
+
+/** Editors write a file in several steps. */
+const SETTLING_MS = 50;
+
+/** What the preview adds to the page: it takes edited lessons, and it shows the author's mistakes. */
+const SCRIPT = `const problem = document.createElement('pre');
+problem.setAttribute('role', 'alert');
+problem.style.cssText =
+	'position:fixed;z-index:99;inset:auto 1rem 1rem;padding:1rem;border:2px solid #d55e00;background:Canvas;color:CanvasText;white-space:pre-wrap';
+new EventSource('preview-changes').onmessage = ({ data }) => {
+	const change = JSON.parse(data);
+	problem.remove();
+	if (change.problem) {
+		problem.textContent = change.problem;
+		document.body.append(problem);
+	} else if (change.lesson) dispatchEvent(new CustomEvent('swarmlab:lesson', { detail: change.lesson }));
+	else location.reload();
+};
+`;
+
+/** The preview in the installed package: the built page, which is told what was saved. */
+export async function servePreview(folder: string, port: number): Promise<Preview> {
+	const site = mkdtempSync(join(tmpdir(), 'swarmlab-preview-'));
+	const listening = new Set<ServerResponse>();
+	const pictures = new Map<string, string | Uint8Array>();
+	let isCurrent = false;
+	/** A page as it's now. It's only written when somebody opens it. */
+	const pageText = (path: string): string => {
+		if (!isCurrent) {
+			const { lessons, course } = readLessons([folder]);
+			writeSite(site, lessons, course);
+			isCurrent = true;
+		}
+		return readFileSync(join(site, path), 'utf8').replace(
+			'</head>',
+			'<script type="module" src="preview.js"></script>$&'
+		);
+	};
+	const answer = (path: string, response: ServerResponse): boolean => {
+		if (path === 'preview-changes') {
+			response.writeHead(200, { 'content-type': 'text/event-stream' }).flushHeaders();
+			listening.add(response);
+			response.once('close', () => listening.delete(response));
+			return true;
+		}
+		if (path === 'files.json') {
+			// Without it, browsers don't keep the page for later, which would be an old version of the lesson.
+			response.writeHead(404).end();
+			return true;
+		}
+		const content = path === 'preview.js' ? SCRIPT : path === 'index.html' ? pageText(path) : pictures.get(path);
+		if (content === undefined) return false;
+		response.setHeader('content-type', typeOf(path)).end(content);
+		return true;
+	};
+	/** What the open pages should do about an edited file. */
+	const changed = (path: string): object => {
+		isCurrent = false;
+		try {
+			const { files, course } = findLessons([folder]);
+			const edited = files.find((file) => file.path === path);
+			return { lesson: edited && withPictures(edited, readLesson(edited, course), pictures) };
+		} catch (error) {
+			if (error instanceof LessonError) return { problem: error.message };
+			throw error;
+		}
+	};
+	pageText('index.html');
+	const { address, server } = await serveFolder(site, port, answer);
+	const waiting = new Map<string, NodeJS.Timeout>();
+	const watcher = watch(folder, { recursive: true }, (_, name) => {
+		if (name === null) return;
+		clearTimeout(waiting.get(name));
+		const tell = (): void => {
+			waiting.delete(name);
+			const data = JSON.stringify(changed(resolve(folder, name)));
+			for (const page of listening) page.write(`data: ${data}\n\n`);
+		};
+		waiting.set(name, setTimeout(tell, SETTLING_MS));
+	});
+	return {
+		address,
+		close() {
+			watcher.close();
+			server.closeAllConnections();
+			server.close();
+			rmSync(site, { recursive: true });
+		}
+	};
+}

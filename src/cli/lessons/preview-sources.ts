@@ -1,0 +1,23 @@
+import { createServer, loadConfigFromFile } from 'vite';
+import { lessons } from '../../build/lessons.ts';
+import type { Preview } from './preview.ts';
+
+/** The preview in the project: Vite compiles the page's own sources. */
+export async function servePreview(folder: string, port: number): Promise<Preview> {
+	const config = (await loadConfigFromFile({ command: 'serve', mode: 'development' }))!.config;
+	const server = await createServer({
+		...config,
+		configFile: false,
+		plugins: [lessons(folder), ...(config.plugins ?? []).filter((plugin) => !isLessons(plugin))],
+		// Without this, Vite finds the worker's own imports late and reloads the page.
+		optimizeDeps: { entries: ['index.html', 'app/worker/worker.ts'] },
+		server: { ...config.server, port },
+		clearScreen: false
+	});
+	await server.listen();
+	return { address: server.resolvedUrls?.local[0] ?? `http://127.0.0.1:${port}/`, close: () => server.close() };
+}
+
+function isLessons(plugin: unknown): boolean {
+	return (plugin as { name?: string } | null)?.name === 'swarmlab-lessons';
+}

@@ -1,0 +1,38 @@
+import { basename, dirname, join, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { InputError } from '../../site/input-error.ts';
+import { isInProject } from '../project.ts';
+import { findLessons } from '../../site/find-lessons.ts';
+
+/**
+ * Serves the page with one lesson open and shows every change as it's saved. Runs until Ctrl-C.
+ * @param given ID of a lesson in the course, or the folder of any lesson
+ * @returns the exit code
+ */
+export async function preview(given: string, port: number): Promise<number> {
+	const folder = existsSync(given) ? given : join('lessons', given);
+	const all = dirname(resolve(folder));
+	const id = basename(resolve(folder));
+	const { files } = findLessons([existsSync(all) ? all : 'lessons']);
+	if (!files.some((file) => file.id === id)) {
+		const ids = [...new Set(files.map((file) => file.id))].join(', ');
+		throw new InputError(`there's no lesson called \`${given}\`. Available lessons: ${ids || 'none'}.`);
+	}
+	// The project's own page may have been edited, too.
+	const { servePreview } = isInProject ? await import('./preview-sources.ts') : await import('./preview-built.ts');
+	const { address, close } = await servePreview(all, port);
+	process.stdout.write(
+		`${address}#/lesson/${id}\nThe page updates whenever you save a file in ${folder}. Press Ctrl-C to stop.\n`
+	);
+	await new Promise<void>((stopped) => {
+		for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stopped());
+	});
+	await close();
+	return 0;
+}
+
+/** A page that shows the lessons of a folder as they are saved. */
+export interface Preview {
+	address: string;
+	close(): Promise<void> | void;
+}

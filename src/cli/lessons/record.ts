@@ -1,0 +1,100 @@
+import { recordedLesson } from '../../core/lesson/record.ts';
+import { LessonError } from '../../core/lesson/lesson-error.ts';
+import {
+	DAY_MS,
+	LONGEST_MS,
+	readRecording,
+	RecordingError,
+	RECORDING_VERSION,
+	type Recording
+} from '../../core/world/recording.ts';
+import { World } from '../../core/world/whole-world.ts';
+import { textsIn } from '../../languages/all.ts';
+import { SOURCE_LANGUAGE } from '../../languages/table.ts';
+import { InputError } from '../../site/input-error.ts';
+import { readInput } from '../read-input.ts';
+import { formedShape, parseScript, unknownMachine } from '../script.ts';
+
+const COMMAND_LIMIT_MS = 600_000;
+
+/**
+ * Turns a recording from the page, or a script for `swarmlab exec`, into the Markdown of a first draft.
+ * @throws InputError, LessonError
+ */
+export function recordLesson(file: string): string {
+	const recording = recordingIn(file);
+	return recordedLesson(recording, new World(recording), textsIn(SOURCE_LANGUAGE).authoring.recorded);
+}
+
+/** @throws InputError, LessonError */
+export function recordingIn(file: string): Recording {
+	const text = readInput(file);
+	return text.trimStart().startsWith('{') ? savedRecording(text, file) : scriptRecording(text, file);
+}
+
+function savedRecording(text: string, file: string): Recording {
+	try {
+		return readRecording(text);
+	} catch (error) {
+		if (!(error instanceof RecordingError)) throw error;
+		const { kind, detail } = error;
+		const problems: Record<RecordingError['kind'], string> = {
+			'not json': "isn't valid JSON, so it can't be a recording",
+			'not a recording': 'isn\'t a Swarmlab recording. In the sandbox, "Save recording" creates one',
+			'other version': `is a version ${detail} recording, but this version of Swarmlab only reads version ${RECORDING_VERSION}`,
+			'too long': `ends after ${detail} days, but a recording can't be longer than ${LONGEST_MS / DAY_MS}`,
+			broken: `is a damaged recording; this part can't be read: ${detail}`
+		};
+		throw new InputError(`${file} ${problems[kind]}.`);
+	}
+}
+
+/** Runs a script and returns the recording. @throws LessonError */
+function scriptRecording(text: string, file: string): Recording {
+	const steps = parseScript(text);
+	const shape = steps.find((step) => step.type === 'cluster')?.shape ?? formedShape('3m2w');
+	const world = new World({
+		version: RECORDING_VERSION,
+		seed: 1,
+		era: '28.2',
+		cluster: shape,
+		lesson: '',
+		inputs: [],
+		end: 0
+	});
+	for (const step of steps) {
+		switch (step.type) {
+			case 'cluster':
+				break;
+			case 'warning':
+				process.stderr.write(`${file}:${step.line}: warning: ${step.text}\n`);
+				break;
+			case 'wait':
+				world.sim.runUntil(world.sim.now + step.ms);
+				break;
+			case 'fault': {
+				const { error } = world.fault(step.text);
+				if (error) throw new LessonError(file, step.line, error);
+				world.sim.runUntil(world.sim.now);
+				break;
+			}
+			case 'command': {
+				if (!world.machines.some(({ hostname }) => hostname === step.machine))
+					throw new LessonError(file, step.line, unknownMachine(step.machine, world.machines));
+				let ended = false;
+				world.run(step.machine, step.command, () => (ended = true));
+				const limit = world.sim.now + COMMAND_LIMIT_MS;
+				while (!ended && world.sim.now < limit && world.sim.step());
+				break;
+			}
+			default:
+				throw new LessonError(
+					file,
+					step.line,
+					step.type === 'problem' ? step.text : `a lesson can't contain \`# ${step.type}\`.`
+				);
+		}
+	}
+	world.sim.runUntil(world.sim.now + 1000);
+	return world.recording();
+}

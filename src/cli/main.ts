@@ -1,0 +1,151 @@
+import { loadLanguages } from '../languages/all.ts';
+import { InputError } from '../site/input-error.ts';
+import { UsageError, type OptionRow } from './arguments.ts';
+import { isInProject } from './project.ts';
+
+interface Command {
+	options: readonly OptionRow[];
+	/** What follows the command's name, and what it does, for a command that can do several things. */
+	forms?: readonly (readonly [use: string, text: string])[];
+	run(argv: readonly string[]): Promise<number> | number;
+}
+
+interface CommandRow {
+	use: string;
+	text: string;
+	/** It needs the page's texts. */
+	speaks?: true;
+	/** Each command is only loaded when somebody uses it. That's quicker, and keeps the test harness away from users. */
+	load(): Promise<Command>;
+}
+
+/** What people use Swarmlab for. */
+const COMMANDS: Record<string, CommandRow> = {
+	exec: {
+		use: '[FILE]',
+		text: 'Run command lines on a simulated cluster, from a file or standard input',
+		load: () => import('./exec.ts').then((m) => ({ options: m.EXEC_OPTIONS, run: m.exec }))
+	},
+	serve: {
+		use: '',
+		text: 'Let the real docker client and other Docker tools use a simulated swarm',
+		load: () => import('./serve.ts').then((m) => ({ options: m.SERVE_OPTIONS, run: m.serve }))
+	},
+	connect: {
+		speaks: true,
+		use: '[LESSONS…]',
+		text: 'Show a real swarm in the page, with terminals on its machines and lessons beside them',
+		load: () => import('./connect/command.ts').then((m) => ({ options: m.CONNECT_OPTIONS, run: m.connectCommand }))
+	},
+	lesson: {
+		speaks: true,
+		use: 'COMMAND …',
+		text: 'Write, check and preview lessons',
+		load: () => import('./lesson.ts').then((m) => ({ options: m.LESSON_OPTIONS, forms: m.LESSON_FORMS, run: m.lesson }))
+	},
+	export: {
+		speaks: true,
+		use: 'LESSON|FILE',
+		text: 'Save the commands of a lesson or a recording: as a script for real machines, as Markdown or for asciinema',
+		load: () => import('./export.ts').then((m) => ({ options: m.EXPORT_OPTIONS, run: m.exportLesson }))
+	},
+	import: {
+		use: '',
+		text: 'Copy the state of a real swarm into a sandbox, for the page and for "swarmlab exec --from"',
+		load: () => import('./import.ts').then((m) => ({ options: m.IMPORT_OPTIONS, run: m.importSwarm }))
+	},
+	site: {
+		speaks: true,
+		use: '[LESSONS…]',
+		text: "Write a site that works on any web server, with your own lessons or with Swarmlab's course",
+		load: () => import('./site.ts').then((m) => ({ options: m.SITE_OPTIONS, run: m.site }))
+	}
+};
+
+/** These test Swarmlab itself. They need the project's own files, which the installed package doesn't have. */
+const PROJECT_COMMANDS: Record<string, CommandRow> = {
+	conformance: {
+		use: 'FILE…',
+		text: 'Run scripts with the real docker client and with ours, and compare every byte',
+		load: () =>
+			import('../harness/conformance.ts').then((m) => ({ options: m.CONFORMANCE_OPTIONS, run: m.conformance }))
+	},
+	replay: {
+		use: '[DIR]',
+		text: 'Repeat what was recorded on a real swarm, and compare the output line by line',
+		load: () => import('../harness/replay.ts').then((m) => ({ options: m.REPLAY_OPTIONS, run: m.replay }))
+	},
+	fuzz: {
+		speaks: true,
+		use: 'commands|requests|cluster',
+		text: 'Try random input, or random clusters with faults, and look for crashes, hangs, garbage output and broken promises',
+		load: () =>
+			import('../harness/fuzz.ts').then((m) => ({ options: m.FUZZ_OPTIONS, forms: m.FUZZ_FORMS, run: m.fuzz }))
+	},
+	vectors: {
+		use: 'DIR',
+		text: 'Run the test vectors in a folder',
+		load: () => import('../harness/vectors.ts').then((m) => ({ options: m.VECTORS_OPTIONS, run: m.vectors }))
+	},
+	raft: {
+		use: 'DIR',
+		text: "Run etcd's Raft test scripts in a folder",
+		load: () => import('../harness/raft.ts').then((m) => ({ options: m.RAFT_OPTIONS, run: m.raftScripts }))
+	},
+	'real-lessons': {
+		use: 'FILE…',
+		text: 'Add results of "lesson test --real --json", and regenerate the page that explains the differences',
+		load: () =>
+			import('../harness/real-lessons.ts').then((m) => ({ options: m.REAL_LESSONS_OPTIONS, run: m.realLessons }))
+	},
+	'left-out': {
+		use: '',
+		text: 'Regenerate the pages that list the commands, flags and API routes we leave out',
+		load: () => import('../harness/left-out.ts').then((m) => ({ options: m.LEFT_OUT_OPTIONS, run: m.leftOut }))
+	}
+};
+
+/** The `swarmlab` command. @returns the exit code */
+export async function main(argv: readonly string[]): Promise<number> {
+	const [name = '', ...rest] = argv;
+	if (!isInProject && Object.hasOwn(PROJECT_COMMANDS, name)) {
+		process.stderr.write(`swarmlab ${name}: this command tests Swarmlab itself. Run it in a clone of the project.\n`);
+		return 1;
+	}
+	const row = { ...COMMANDS, ...PROJECT_COMMANDS }[name];
+	if (!row || rest.includes('--help')) {
+		const known = name === '' || name === '--help' || row !== undefined;
+		if (!known) process.stderr.write(`swarmlab: unknown command ${name}\n\n`);
+		(known ? process.stdout : process.stderr).write(row ? help(name, row, await row.load()) : usage());
+		return known ? 0 : 2;
+	}
+	const [{ run }] = await Promise.all([row.load(), row.speaks && loadLanguages()]);
+	try {
+		return await run(rest);
+	} catch (error) {
+		if (!(error instanceof UsageError || error instanceof InputError)) throw error;
+		process.stderr.write(`swarmlab ${name}: ${error.message}\n`);
+		return error instanceof UsageError ? 2 : 1;
+	}
+}
+
+function usage(): string {
+	const list = (commands: Record<string, CommandRow>): string =>
+		columns(Object.entries(commands).map(([name, { use, text }]) => [`${name} ${use}`, text]));
+	const ours = isInProject ? `\nFor working on Swarmlab itself:\n${list(PROJECT_COMMANDS)}` : '';
+	return `Usage: swarmlab COMMAND\n\nCommands:\n${list(COMMANDS)}${ours}\nRun "swarmlab COMMAND --help" to see a command's options.\n`;
+}
+
+function help(name: string, { use, text }: CommandRow, { forms, options }: Command): string {
+	const rows = options.map((o): [string, string] => [
+		`--${o.name}${o.value === undefined ? '' : ` ${o.value}`}`,
+		o.text
+	]);
+	const commands = forms ? `\nCommands:\n${columns(forms)}` : '';
+	return `Usage: ${`swarmlab ${name} ${use}`.trimEnd()}\n\n${text}\n${commands}\nOptions:\n${columns(rows)}`;
+}
+
+function columns(rows: readonly (readonly [string, string])[]): string {
+	const width = Math.max(...rows.map(([left]) => left.length));
+	return rows.map(([left, right]) => `  ${left.padEnd(width)}  ${right}\n`).join('');
+}

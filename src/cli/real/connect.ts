@@ -1,0 +1,485 @@
+import type { ContainerSummary } from '../../core/api/wire/container.ts';
+import type { Network } from '../../core/api/wire/network.ts';
+import type { Node } from '../../core/api/wire/node.ts';
+import type { Swarm, UnlockKeyResponse } from '../../core/api/wire/swarm.ts';
+import type { EventMessage, SystemInfo } from '../../core/api/wire/system.ts';
+import type { Observer } from '../../core/sim/observer.ts';
+import { Sim } from '../../core/sim/sim.ts';
+import type { TraceEvent } from '../../core/trace-events.ts';
+import { ClusterView, type SeenEvent } from '../../core/view/cluster.ts';
+import { InputError } from '../../site/input-error.ts';
+import type { Endpoint } from './endpoint.ts';
+import { ApiError, EngineClient } from './engine-client.ts';
+import { FactTeller } from './facts.ts';
+import { RequestTeller } from './requests.ts';
+import { runLine, shellAt, type Ended, type LineControl, type ShellFor, type ShellProgram } from './shell.ts';
+import { Summaries, type SwarmObjects } from './summaries.ts';
+
+/** A machine whose engine we talk to. */
+export interface RealMachine {
+	readonly name: string;
+	/** As `docker -H` takes it. */
+	readonly host: string;
+}
+
+/** A swarm of real engines, seen as a simulated one is. */
+export interface RealSwarm {
+	readonly machines: readonly RealMachine[];
+	/** Its clock follows the real one, and its trace has the facts. `LessonRunner` works with it. */
+	readonly sim: Sim;
+	/** What's known so far: for diagrams, text versions, and the snapshot that goals read. */
+	readonly view: ClusterView;
+	/** @returns a function that ends it */
+	listen(listener: (event: SeenEvent) => void): () => void;
+	/** Runs a command line in a shell on the machine, as if somebody had typed it. */
+	run(machine: string, line: string, options?: RunOptions): Promise<Ended>;
+	/** The program and the arguments that run a bash script on the machine, for shells of your own. */
+	shell(machine: string, script: string): ReturnType<ShellFor>;
+	/** Somebody has begun a line in such a shell. The returned function is called with its exit code. */
+	began(machine: string, line: string): (code: number) => void;
+	/** Such a shell has started a program. */
+	started(machine: string, program: ShellProgram): void;
+	/** Asks all engines now, instead of within a second. */
+	look(): Promise<void>;
+	/** Tells something that only we know, such as a fault that we've caused. */
+	tell(event: TraceEvent): void;
+	/** A request to the machine's engine. @throws ApiError */
+	request(machine: string, method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown): Promise<string>;
+	/** What the machine calls itself. It may have another name here. */
+	hostname(machine: string): string;
+	/** Ends all connections. */
+	close(): void;
+}
+
+export interface RunOptions {
+	/** Lines for the program that the command starts; `^C` interrupts it. */
+	typed?: readonly string[];
+	/** The command is stopped after this time (default: ten minutes). */
+	patienceMs?: number;
+	/** What the trace says instead of the line, if it contains secrets. */
+	shownAs?: string;
+	/** Lets somebody use the program while it runs, in place of `typed`. */
+	onStart?: (control: LineControl) => void;
+	/** Told about output as it comes. */
+	onOutput?: (text: string) => void;
+}
+
+export interface ConnectOptions {
+	/** How to get a shell on a machine, if it's not through ssh or with a docker client on this computer. */
+	shell?: ShellFor;
+	/** Pause between two looks at the engines (default: one second). */
+	everyMs?: number;
+}
+
+const PING_MS = 3000;
+/** Without a leader, a manager takes up to 20 seconds to say so. */
+const ANSWER_MS = 25_000;
+const COMMAND_MS = 600_000;
+
+/**
+ * Connects to engines and follows what happens in their swarm. It never changes anything by itself.
+ * @throws InputError if an engine doesn't answer, or two machines have the same name
+ */
+export async function connect(endpoints: readonly Endpoint[], options: ConnectOptions = {}): Promise<RealSwarm> {
+	const found = await Promise.all(
+		endpoints.map(async (endpoint) => {
+			const client = new EngineClient(endpoint);
+			try {
+				const info = await client.get<SystemInfo>('/info', ANSWER_MS);
+				return { client, endpoint, info, name: endpoint.name || info.Name };
+			} catch (error) {
+				client.close();
+				return new InputError(`can't reach the Docker engine at ${endpoint.host}: ${(error as Error).message}`);
+			}
+		})
+	);
+	const engines = found.flatMap((one) => (one instanceof InputError ? [] : [one]));
+	const twice = engines.find(({ name }, i) => engines.findIndex((one) => one.name === name) !== i);
+	const problem =
+		found.find((one) => one instanceof InputError) ??
+		(twice &&
+			new InputError(`two machines are called ${twice.name}. Give them names: other-name=${twice.endpoint.host}`));
+	if (problem) {
+		for (const { client } of engines) client.close();
+		throw problem;
+	}
+	const swarm = new Connection(
+		engines.map((one) => ({ ...one, isUp: true, isManager: false, looking: undefined, stop: () => {} })),
+		options
+	);
+	await swarm.look();
+	return swarm;
+}
+
+interface Engine {
+	readonly name: string;
+	/** What it said first. */
+	readonly info: SystemInfo;
+	readonly endpoint: Endpoint;
+	readonly client: EngineClient;
+	isUp: boolean;
+	isManager: boolean;
+	looking: Promise<void> | undefined;
+	/** Ends the stream of its events. */
+	stop(): void;
+}
+
+class Connection implements RealSwarm {
+	readonly sim = new Sim('real', Date.now());
+	readonly view = new ClusterView();
+	readonly machines: readonly RealMachine[];
+	private readonly facts = new FactTeller(this.sim);
+	private readonly summaries = new Summaries(this.sim.epochMs, (id, hostname) => this.machineOf(id, hostname));
+	private readonly requests = new RequestTeller(this.sim, this.view);
+	private readonly nodeNames = new Map<string, string>();
+	private readonly serviceIds = new Map<string, string>();
+	/** Programs that run in containers, by the ID that the engine gave them. */
+	private readonly execs = new Map<string, (code: number) => void>();
+	/** Ports of containers that this observer knows of. */
+	private heard: { by: Observer | undefined; ports: Set<string> } = { by: undefined, ports: new Set() };
+	private commands = 0;
+	private timer: NodeJS.Timeout | undefined;
+	private looking: Promise<void> | undefined;
+	private isClosed = false;
+
+	constructor(
+		private readonly engines: readonly Engine[],
+		private readonly options: ConnectOptions
+	) {
+		this.machines = engines.map(({ name, endpoint }) => ({ name, host: endpoint.host }));
+		this.sim.trace.listen((event) => this.view.apply(event));
+		// In this order, which is their place in every diagram.
+		for (const engine of engines) this.tellEngine(engine, engine.info);
+		for (const engine of engines) this.follow(engine);
+		this.again();
+	}
+
+	listen(listener: (event: SeenEvent) => void): () => void {
+		return this.sim.trace.listen(listener);
+	}
+
+	tell(event: TraceEvent): void {
+		this.now(() => this.sim.trace.emit(event));
+	}
+
+	request(machine: string, method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown): Promise<string> {
+		return this.engine(machine).client.text(method, path, body, COMMAND_MS);
+	}
+
+	hostname(machine: string): string {
+		return this.engine(machine).info.Name;
+	}
+
+	async run(machine: string, line: string, { shownAs, ...options }: RunOptions = {}): Promise<Ended> {
+		this.engine(machine);
+		const end = this.began(machine, shownAs ?? line);
+		const ended = await runLine(machine, line, (name, script) => this.shell(name, script), {
+			patienceMs: COMMAND_MS,
+			...options,
+			onProgram: (program) => this.started(machine, program)
+		});
+		end(ended.code);
+		return ended;
+	}
+
+	shell(machine: string, script: string): ReturnType<ShellFor> {
+		return this.options.shell?.(machine, script) ?? shellAt(this.engine(machine).endpoint, script);
+	}
+
+	began(machine: string, line: string): (code: number) => void {
+		const id = ++this.commands;
+		this.tell({ type: 'command', where: machine, id, line });
+		const { now } = this.sim;
+		return (code) => this.tell({ type: 'command.end', where: machine, id, line, code, ms: this.sim.now - now });
+	}
+
+	started(machine: string, program: ShellProgram): void {
+		this.now(() => {
+			const end = this.sim.observer?.started({ machine, container: '', argv: program.argv, cwd: program.cwd });
+			void program.ended.then(({ code }) => this.now(() => end?.(code)));
+			this.requests.sent(machine, program, (run) => this.now(run));
+		});
+	}
+
+	async look(): Promise<void> {
+		// A look that has already begun may miss what has just happened.
+		await this.looking;
+		this.looking ??= this.lookAround().finally(() => (this.looking = undefined));
+		await this.looking;
+	}
+
+	close(): void {
+		this.isClosed = true;
+		clearTimeout(this.timer);
+		for (const { client, stop } of this.engines) {
+			stop();
+			client.close();
+		}
+	}
+
+	private engine(machine: string): Engine {
+		const engine = this.engines.find(({ name }) => name === machine);
+		if (engine) return engine;
+		const names = this.engines.map(({ name }) => name).join(', ');
+		throw new InputError(`there's no connection to a machine called ${machine}. Connected machines: ${names}`);
+	}
+
+	/** Does something at the present moment, and what follows from it. */
+	private now(run: () => void): void {
+		const { sim, view } = this;
+		sim.runUntil(Math.max(sim.now, Date.now() - sim.epochMs));
+		view.now = sim.now;
+		sim.trace.cause = 0;
+		run();
+		sim.runUntil(sim.now);
+	}
+
+	private again(): void {
+		clearTimeout(this.timer);
+		if (this.isClosed) return;
+		this.timer = setTimeout(() => void this.look().finally(() => this.again()), this.options.everyMs ?? 1000);
+	}
+
+	private async lookAround(): Promise<void> {
+		await Promise.all(this.engines.map((engine) => this.lookAt(engine)));
+		await this.lookAtSwarm();
+		this.now(() => this.listening());
+	}
+
+	/** An engine that takes long to answer doesn't hold up the others. */
+	private async lookAt(engine: Engine): Promise<void> {
+		engine.looking ??= this.askEngine(engine).finally(() => (engine.looking = undefined));
+		await Promise.race([engine.looking, new Promise((resolve) => setTimeout(resolve, PING_MS))]);
+	}
+
+	private async askEngine(engine: Engine): Promise<void> {
+		const { client, name } = engine;
+		try {
+			await client.text('GET', '/_ping', undefined, PING_MS);
+			const [info, containers] = await Promise.all([
+				client.get<SystemInfo>('/info', ANSWER_MS),
+				client.get<ContainerSummary[]>('/containers/json?all=1', ANSWER_MS)
+			]);
+			const isActive = info.Swarm.LocalNodeState === 'active';
+			const ingress = isActive && (await this.ingressOf(engine));
+			if (this.isClosed) return;
+			this.now(() => {
+				engine.isUp = true;
+				this.tellEngine(engine, info);
+				this.tellContainers(name, containers);
+				this.tellPorts(name, containers, ingress || undefined);
+			});
+		} catch (error) {
+			if (!this.isClosed && !(error instanceof ApiError)) this.now(() => this.tellSilence(engine));
+		}
+	}
+
+	private tellSilence(engine: Engine): void {
+		const { name } = engine;
+		const { address = '', logDriver = '', era = '', power = 'on' } = this.view.machines.get(name) ?? {};
+		engine.isUp = false;
+		this.facts.machine(name, { address, power, paused: false, daemon: 'down', logDriver, era });
+	}
+
+	/** What this machine knows of the published ports. An engine may have none of it yet. */
+	private async ingressOf({ client }: Engine): Promise<Network | undefined> {
+		try {
+			return await client.get<Network>('/networks/ingress?verbose=true', ANSWER_MS);
+		} catch (error) {
+			if (error instanceof ApiError) return undefined;
+			throw error;
+		}
+	}
+
+	private tellEngine(engine: Engine, info: SystemInfo): void {
+		const { name } = engine;
+		const { NodeID, NodeAddr, LocalNodeState, ControlAvailable } = info.Swarm;
+		const address = NodeAddr || this.view.machines.get(name)?.address || addressIn(engine.endpoint.host);
+		this.facts.machine(name, {
+			address,
+			power: 'on',
+			paused: false,
+			daemon: 'up',
+			logDriver: info.LoggingDriver,
+			era: info.ServerVersion
+		});
+		this.facts.membership(name, { state: LocalNodeState, nodeId: NodeID, manager: ControlAvailable });
+		engine.isManager = ControlAvailable;
+		if (NodeID) this.nodeNames.set(NodeID, name);
+	}
+
+	private tellContainers(machine: string, containers: readonly ContainerSummary[]): void {
+		const states = { restarting: 'exited', removing: 'exited', dead: 'exited' } as const;
+		this.facts.containersOf(
+			machine,
+			containers.map(({ Id, Names, Image, State, Status, Labels }) => ({
+				id: Id,
+				name: (Names[0] ?? '').replace('/', ''),
+				image: Image,
+				state: State in states ? states[State as keyof typeof states] : (State as 'running'),
+				exitCode: Number(/^Exited \((\d+)\)/.exec(Status)?.[1] ?? 0),
+				taskId: Labels['com.docker.swarm.task.id'] ?? ''
+			}))
+		);
+	}
+
+	private tellPorts(machine: string, containers: readonly ContainerSummary[], ingress: Network | undefined): void {
+		type Port = Parameters<FactTeller['ports']>[1][number];
+		const ports: Port[] = [];
+		for (const [service, { Ports, Tasks }] of Object.entries(ingress?.Services ?? {})) {
+			const serviceId = this.serviceIds.get(service) ?? '';
+			const published = Ports.flatMap((text) => /Publish: (\d+)/.exec(text)?.[1] ?? []).map(Number);
+			for (const port of published) ports.push({ port, protocol: 'tcp', service, serviceId, mode: 'ingress' });
+			if (published.length > 0 && serviceId !== '')
+				this.facts.backends(machine, {
+					service,
+					serviceId,
+					port: published[0]!,
+					tasks: Tasks.map(({ Name }) => Name.replace(/.*\./, '')).sort()
+				});
+		}
+		for (const { Ports, Labels } of containers) {
+			const serviceId = Labels['com.docker.swarm.service.id'];
+			const service = Labels['com.docker.swarm.service.name'] ?? '';
+			if (serviceId === undefined) continue;
+			for (const port of new Set(Ports.flatMap(({ PublicPort }) => PublicPort ?? [])))
+				ports.push({ port, protocol: 'tcp', service, serviceId, mode: 'host' });
+		}
+		this.facts.ports(
+			machine,
+			ports.sort((a, b) => a.port - b.port || (a.serviceId < b.serviceId ? -1 : 1))
+		);
+	}
+
+	/** Asks one manager after another, the leader first. All of them pass questions on to the leader. */
+	private async lookAtSwarm(): Promise<void> {
+		const leader = this.view.leader()?.machine;
+		const managers = this.engines.filter(({ isUp, isManager }) => isUp && isManager);
+		for (const manager of managers.sort((a, b) => Number(b.name === leader) - Number(a.name === leader))) {
+			try {
+				const objects = await this.objectsOf(manager);
+				if (this.isClosed) return;
+				this.now(() => this.tellSwarm(manager, objects));
+				return;
+			} catch {
+				// Without a leader, it says so. The next one may have one.
+			}
+		}
+		if (!this.isClosed) this.now(() => managers.forEach(({ name }) => this.facts.leaderless(name)));
+	}
+
+	private async objectsOf({ client }: Engine): Promise<SwarmObjects> {
+		const get = <T>(path: string): Promise<T> => client.get<T>(path, ANSWER_MS);
+		const nodes = await get<Node[]>('/nodes');
+		const [swarm, services, tasks, networks, secrets, configs] = await Promise.all([
+			get<Swarm>('/swarm'),
+			get<SwarmObjects['services']>('/services'),
+			get<SwarmObjects['tasks']>('/tasks'),
+			get<Network[]>('/networks'),
+			get<SwarmObjects['secrets']>('/secrets'),
+			get<SwarmObjects['configs']>('/configs')
+		]);
+		const isLocked = swarm.Spec.EncryptionConfig?.AutoLockManagers === true;
+		const unlockKey = isLocked ? (await get<UnlockKeyResponse>('/swarm/unlockkey')).UnlockKey : '';
+		return { swarm, unlockKey, nodes, services, tasks, networks, secrets, configs };
+	}
+
+	private tellSwarm(asked: Engine, objects: SwarmObjects): void {
+		const { nodes, services, tasks } = objects;
+		const nameOf = ({ ID, Description }: Node): string => this.machineOf(ID, Description.Hostname ?? '');
+		for (const { ID, Spec } of services) this.serviceIds.set(Spec.Name, ID);
+		for (const node of nodes) if (!this.isConnected(nameOf(node))) this.tellNode(nameOf(node), node, objects);
+		this.facts.managers(nodes, nameOf, (name) => this.view.machines.get(name)?.daemon === 'down');
+		const leader = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader);
+		const index = Math.max(0, ...[...nodes, ...services, ...tasks].map(({ Version }) => Version.Index));
+		this.facts.store(leader ? nameOf(leader) : asked.name, this.summaries.of(objects), index);
+	}
+
+	/** A node whose engine we don't talk to: what the managers say of it. */
+	private tellNode(
+		name: string,
+		{ ID, Status, ManagerStatus, Description }: Node,
+		{ services, tasks }: SwarmObjects
+	): void {
+		if (name === '') return;
+		const isDown = Status.State === 'down';
+		this.facts.machine(name, {
+			address: Status.Addr ?? '',
+			power: 'on',
+			paused: false,
+			daemon: isDown ? 'down' : 'up',
+			era: Description.Engine.EngineVersion ?? ''
+		});
+		this.facts.membership(name, { state: 'active', nodeId: ID, manager: ManagerStatus !== undefined });
+		const own = isDown
+			? []
+			: tasks.filter(({ NodeID, Status }) => NodeID === ID && Status.ContainerStatus?.ContainerID);
+		this.facts.containersOf(
+			name,
+			own.map(({ ID: taskId, ServiceID, Slot, NodeID, Spec, Status }) => ({
+				id: Status.ContainerStatus!.ContainerID,
+				name: `${services.find((one) => one.ID === ServiceID)?.Spec.Name ?? ''}.${Slot || NodeID}.${taskId}`,
+				image: Spec.ContainerSpec?.Image ?? '',
+				state: Status.State === 'running' ? 'running' : 'exited',
+				exitCode: Status.ContainerStatus!.ExitCode,
+				taskId
+			}))
+		);
+	}
+
+	private isConnected(machine: string): boolean {
+		return this.engines.some(({ name }) => name === machine);
+	}
+
+	/** By the node's ID; a machine that has left and come back also has older ones. */
+	private machineOf(nodeId: string, hostname: string): string {
+		return this.nodeNames.get(nodeId) ?? this.engines.find((one) => one.info.Name === hostname)?.name ?? hostname;
+	}
+
+	/** The API doesn't say whether a program listens on its port, so one that's running counts as listening. */
+	private listening(): void {
+		const { observer } = this.sim;
+		const store = this.view.bestStore();
+		if (!observer || !store) return;
+		if (this.heard.by !== observer) this.heard = { by: observer, ports: new Set() };
+		for (const { state, containerId, serviceId } of store.tasks.values())
+			for (const { target } of store.services.get(serviceId)?.ports ?? []) {
+				const port = `${containerId} ${target}`;
+				if (state !== 'running' || this.heard.ports.has(port)) continue;
+				this.heard.ports.add(port);
+				observer.listening(containerId, target);
+			}
+	}
+
+	/** The stream of events says what happens between two looks. It ends with the engine, and begins again with it. */
+	private follow(engine: Engine): void {
+		if (this.isClosed) return;
+		const again = (): void => {
+			// A restart can be over before the next look.
+			if (engine.isUp) this.now(() => this.tellSilence(engine));
+			const timer = setTimeout(() => this.follow(engine), this.options.everyMs ?? 1000);
+			engine.stop = () => clearTimeout(timer);
+		};
+		engine.stop = engine.client.lines<EventMessage>('/events', (event) => this.heardOf(engine, event), again);
+	}
+
+	private heardOf(engine: Engine, { Type, Action, Actor }: EventMessage): void {
+		if (Type !== 'container') return;
+		const { execID = '', exitCode } = Actor.Attributes;
+		const [action, ...words] = Action.split(' ');
+		if (action === 'exec_start:')
+			this.now(() => {
+				const end = this.sim.observer?.started({ machine: engine.name, container: Actor.ID, argv: words, cwd: '/' });
+				if (end) this.execs.set(execID, end);
+			});
+		else if (action === 'exec_die') {
+			this.now(() => this.execs.get(execID)?.(Number(exitCode)));
+			this.execs.delete(execID);
+		} else if (action === 'die' || action === 'start') void this.lookAt(engine);
+	}
+}
+
+/** The machine's address, as far as ours for its engine says it. */
+function addressIn(host: string): string {
+	return host.startsWith('unix://') ? '' : new URL(host).hostname;
+}

@@ -1,0 +1,233 @@
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import type { ClusterShape } from '../../core/world/cluster-shape.ts';
+import type { Fault } from '../../core/world/fault.ts';
+import { InputError } from '../../site/input-error.ts';
+import { hostEndpoint, type Endpoint } from './endpoint.ts';
+import { ran } from './faults.ts';
+import { quoted, type ShellFor } from './shell.ts';
+
+/** The laboratory's machines. Their addresses are 10.0.0.1 to 10.0.0.6. */
+const NODES = ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2', 'wrk3'];
+const REGISTRY = '10.0.0.254';
+
+/** In place of systemd, which the laboratory's machines don't have. */
+const SERVICE = `#!/bin/bash
+[ "\${0##*/}" = systemctl ] && set -- "$2" "$1"
+[ "$1" = docker ] || { echo "$1: unrecognized service" >&2; exit 1; }
+stop() {
+	pid=$(cat /run/docker.pid 2>/dev/null) && kill "$pid" 2>/dev/null || return 0
+	while [ -d "/proc/$pid" ]; do sleep 0.1; done
+}
+start() {
+	curl -s -m 2 --unix-socket /run/docker.sock http://docker/_ping >/dev/null && return
+	rm -f /run/docker.pid
+	SSL_CERT_FILE=/etc/docker/hub-ca.pem setsid dockerd --host unix:///run/docker.sock --storage-driver overlay2 </dev/null >>/run/dockerd.log 2>&1 &
+	for i in $(seq 300); do
+		curl -s -m 2 --unix-socket /run/docker.sock http://docker/_ping >/dev/null && return
+		sleep 0.1
+	done
+	echo "Job for docker.service failed." >&2
+	exit 1
+}
+case $2 in
+	stop | start) $2 ;;
+	restart) stop; start ;;
+	*) echo "Usage: service docker {start|stop|restart}" >&2; exit 1 ;;
+esac
+`;
+
+/**
+ * The laboratory in ../shared/lab: six real engines on this computer, each on a machine of its own, with a network that can be cut.
+ * Its machines take the names and addresses that a lesson expects.
+ */
+export class Lab {
+	private readonly script: string;
+	private readonly folder: string;
+	/** The laboratory's machine behind each machine of the lesson. */
+	private nodes = new Map<string, string>();
+	private shape: ClusterShape = { machines: [], formed: false, network: '10.0.0.' };
+
+	/** @throws InputError if there's no such laboratory */
+	constructor(private readonly name: string) {
+		this.script = resolve(process.env['SWARMLAB_LAB'] ?? '../shared/lab/lab.sh');
+		this.folder = join(process.env['LABDIR'] ?? join(process.env['TMPDIR'] ?? tmpdir(), 'swarm-lab'), name);
+		if (!existsSync(this.script))
+			throw new InputError(`${this.script} is missing. SWARMLAB_LAB can name another lab.sh`);
+		if (!existsSync(this.folder))
+			throw new InputError(
+				`there's no running lab called ${name}. Start it: ${dirname(this.script)}/start ${name} --no-swarm`
+			);
+	}
+
+	readonly shell: ShellFor = (machine, script) => ({
+		argv: [this.script, this.name, 'sh', this.node(machine), `PATH=/run/lab:$PATH exec bash -c ${quoted(script)}`]
+	});
+
+	/** Repairs all machines, lets them leave their swarm, and gives them the lesson's names and addresses. */
+	async prepare(shape: ClusterShape): Promise<Endpoint[]> {
+		this.shape = shape;
+		this.nodes = new Map(
+			shape.machines.map(({ name, host }, i) => [name, NODES[host <= NODES.length ? host - 1 : i] ?? ''])
+		);
+		if ([...this.nodes.values()].includes('')) throw new InputError(`the lab only has ${NODES.length} machines`);
+		await this.openRegistry();
+		await Promise.all(NODES.map((node) => this.refresh(node)));
+		return shape.machines.map(({ name }) =>
+			hostEndpoint(`${name}=unix://${this.folder}/${this.node(name)}/run/docker.sock`)
+		);
+	}
+
+	readonly fault = async (fault: Fault, text: string): Promise<void> => {
+		switch (fault.type) {
+			case 'power off':
+				return this.lab('poweroff', this.node(fault.machine));
+			case 'power on':
+			case 'start':
+				return this.start(this.node(fault.machine));
+			case 'stop':
+				return this.sh(this.node(fault.machine), '/run/lab/service docker stop');
+			case 'kill daemon':
+				return this.lab('dkill', this.node(fault.machine));
+			case 'pause':
+				return this.sh(this.node(fault.machine), 'kill -STOP -1');
+			case 'resume':
+				return this.sh(this.node(fault.machine), 'kill -CONT -1');
+			case 'partition':
+				return this.partition(fault.sides);
+			case 'block': {
+				const [chain, to] = fault.port === 443 ? ['LAB-OUT', `-d ${REGISTRY}`] : ['LAB-IN', ''];
+				const rule = (protocol: string): string =>
+					`iptables -A ${chain} ${to} -p ${protocol} --dport ${fault.port} -j DROP`;
+				return this.sh(this.node(fault.machine), `${rule('tcp')}; ${rule('udp')}`);
+			}
+			case 'internet':
+				return this.everywhere(`iptables ${fault.isUp ? '-D' : '-A'} LAB-OUT -d ${REGISTRY} -j DROP`);
+			case 'drop':
+				if (fault.what !== 'raft') break;
+				return this.everywhere(
+					`iptables -A LAB-IN -p tcp --dport 2377 -m statistic --mode random --probability ${fault.loss} -j DROP`
+				);
+			case 'heal':
+				return this.everywhere('iptables -F LAB-IN; iptables -F LAB-OUT');
+			default:
+		}
+		throw new InputError(`the lab can't do this: ${text}`);
+	};
+
+	private node(machine: string): string {
+		const node = this.nodes.get(machine);
+		if (!node) throw new InputError(`the lab has no machine for ${machine}`);
+		return node;
+	}
+
+	private async partition(sides: readonly (readonly string[])[]): Promise<void> {
+		const all = [...this.nodes.keys()];
+		const rest = all.filter((machine) => !sides.flat().includes(machine));
+		const parts = rest.length > 0 ? [...sides, rest] : sides;
+		await this.everywhere('iptables -F LAB-IN; iptables -F LAB-OUT');
+		await Promise.all(
+			all.map((machine) => {
+				const far = parts.filter((part) => !part.includes(machine)).flat();
+				const rules = far.flatMap((other) =>
+					this.addresses(other).flatMap((address) => [
+						`iptables -A LAB-IN -s ${address} -j DROP`,
+						`iptables -A LAB-OUT -d ${address} -j DROP`
+					])
+				);
+				return this.sh(this.node(machine), rules.join('; ') || 'true');
+			})
+		);
+	}
+
+	/** Its own, and the one that the lesson expects. */
+	private addresses(machine: string): string[] {
+		const { host } = this.shape.machines.find(({ name }) => name === machine)!;
+		return [...new Set([`10.0.0.${NODES.indexOf(this.node(machine)) + 1}`, `${this.shape.network}${host}`])];
+	}
+
+	private isOn(node: string): boolean {
+		return existsSync(`/proc/${readFileSync(join(this.folder, node, 'init.pid'), 'utf8').trim()}`);
+	}
+
+	/** Docker's network agent may still hold its port after a machine has left its swarm, so the daemon restarts. */
+	private async refresh(node: string): Promise<void> {
+		if (this.isOn(node)) await this.sh(node, 'kill -CONT -1; rm -rf /root/* /etc/docker/daemon.json');
+		await this.start(node);
+		await this.sh(
+			node,
+			'iptables -F LAB-IN; iptables -F LAB-OUT; docker swarm leave --force >/dev/null 2>&1; docker ps -aq | xargs -r docker rm -f >/dev/null; docker system prune -f --volumes >/dev/null; /run/lab/service docker restart'
+		);
+	}
+
+	/** Switches a machine on, if necessary, and starts its Docker daemon. */
+	private async start(node: string): Promise<void> {
+		if (!this.isOn(node)) await this.lab('boot', node);
+		const programs = join(this.folder, node, 'run/lab');
+		mkdirSync(programs, { recursive: true });
+		for (const name of ['service', 'systemctl']) writeFileSync(join(programs, name), SERVICE, { mode: 0o755 });
+		const machine = [...this.nodes].find(([, own]) => own === node)?.[0];
+		const own = machine === undefined ? [] : this.addresses(machine);
+		const hosts = this.shape.machines.map(({ name, host }) => `${this.shape.network}${host} ${name}`);
+		writeFileSync(
+			join(this.folder, node, 'hosts'),
+			['127.0.0.1 localhost', `${REGISTRY} registry-1.docker.io`, ...hosts, ''].join('\n')
+		);
+		const chains = [
+			['LAB-IN', 'INPUT'],
+			['LAB-OUT', 'OUTPUT']
+		].map(([chain, from]) => `iptables -N ${chain} 2>/dev/null && iptables -I ${from} -j ${chain}`);
+		await this.sh(
+			node,
+			[
+				`hostname ${machine ?? node}`,
+				...own.map((address) => `ip addr replace ${address}/24 dev eth0`),
+				// Those of the lesson before.
+				`for old in $(ip -4 -o addr show eth0 | awk '{ print $4 }'); do case ' ${own.map((address) => `${address}/24`).join(' ')} ' in '  ' | *" $old "*) ;; *) ip addr del "$old" dev eth0 ;; esac; done`,
+				...chains,
+				'/run/lab/service docker start'
+			].join('; ')
+		);
+	}
+
+	/** Docker Hub's place. It has the lab's images, and two more names for one of them. */
+	private async openRegistry(): Promise<void> {
+		const log = join(this.folder, 'registry.log');
+		if (existsSync(log) && readFileSync(log, 'utf8').includes('httpd 2.4.16')) return;
+		const bundle = join(dirname(this.folder), 'bundle.tar');
+		await this.start('mgr1');
+		const file = join(this.folder, 'mgr1/run/bundle.tar');
+		const lines = [
+			'docker tag httpd:2.2.32 httpd:latest',
+			// An image of its own, or else machines that have the other one don't pull it.
+			'id=$(docker create httpd:2.2.32)',
+			'docker commit --change "ENV HTTPD_VERSION=2.4.16" $id httpd:2.4.16',
+			'docker rm $id',
+			"docker save -o /run/bundle.tar $(docker images --format '{{.Repository}}:{{.Tag}}')",
+			'docker rmi httpd:latest httpd:2.4.16'
+		];
+		await this.sh('mgr1', lines.join('; '));
+		rmSync(bundle, { force: true });
+		symlinkSync(file, bundle);
+		if (existsSync(join(this.folder, 'registry.pid'))) await ran(this.script, [this.name, 'regdown']);
+		await this.lab('regup');
+		writeFileSync(log, 'httpd 2.4.16\n', { flag: 'a' });
+	}
+
+	private everywhere(line: string): Promise<void> {
+		return Promise.all(
+			[...this.nodes.values()].filter((node) => this.isOn(node)).map((node) => this.sh(node, line))
+		).then(() => {});
+	}
+
+	private async sh(node: string, line: string): Promise<void> {
+		const { code, said } = await ran(this.script, [this.name, 'sh', node, line]);
+		if (code !== 0 && said.trim() !== '') throw new InputError(`${node}$ ${line}: ${said.trim()}`);
+	}
+
+	private async lab(...argv: string[]): Promise<void> {
+		const { code, said } = await ran(this.script, [this.name, ...argv]);
+		if (code !== 0) throw new InputError(`lab.sh ${argv.join(' ')} ended with exit code ${code}: ${said.trim()}`);
+	}
+}

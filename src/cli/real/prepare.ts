@@ -1,0 +1,78 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ClusterShape } from '../../core/world/cluster-shape.ts';
+import type { Swarm } from '../../core/api/wire/swarm.ts';
+import { InputError } from '../../site/input-error.ts';
+import type { RealSwarm } from './connect.ts';
+import type { Endpoint } from './endpoint.ts';
+import { provideImages } from './images.ts';
+
+const REST_MS = 5000;
+
+/**
+ * Gives each machine of a lesson an engine: the one with its name, or else the next one.
+ * @throws InputError if there aren't enough
+ */
+export function assign(endpoints: readonly Endpoint[], { machines }: ClusterShape): Endpoint[] {
+	const left = endpoints.filter(({ name }) => !machines.some((machine) => machine.name === name));
+	return machines.map(({ name }) => {
+		const endpoint = endpoints.find((one) => one.name === name) ?? left.shift();
+		if (!endpoint)
+			throw new InputError(
+				`this lesson needs ${machines.length} machines (${machines.map((one) => one.name).join(', ')}), but there's none for ${name}. Add --host ${name}=ssh://…`
+			);
+		return { ...endpoint, name };
+	});
+}
+
+/**
+ * Brings the machines into the state in which the lesson begins: in a new swarm, or in none.
+ * @param reset whether the machines may be cleared. Without it, they have to be empty
+ * @throws InputError if they aren't
+ */
+export async function prepare(swarm: RealSwarm, shape: ClusterShape, reset: boolean): Promise<void> {
+	const names = swarm.machines.map(({ name }) => name);
+	let hasLeft = false;
+	for (const name of names) {
+		const { swarm: state = 'inactive', containers } = swarm.view.machines.get(name) ?? {};
+		const has = state !== 'inactive' ? 'is in a swarm' : containers?.size ? 'has containers' : '';
+		if (has === '') continue;
+		if (!reset)
+			throw new InputError(
+				`${name} ${has}. A lesson needs empty machines. --reset makes all given machines leave their swarm and removes all their containers`
+			);
+		if (state !== 'inactive') await swarm.request(name, 'POST', '/swarm/leave?force=1');
+		hasLeft ||= state !== 'inactive';
+		for (const id of containers?.keys() ?? [])
+			// The swarm's own containers end with it.
+			await swarm.request(name, 'DELETE', `/containers/${id}?force=1&v=1`).catch(() => {});
+	}
+	// Docker's network agent gives back its port a little later. If it's too late for the next one, that one has no overlay networks.
+	if (hasLeft) await sleep(REST_MS);
+	await swarm.look();
+	await provideImages(swarm, shape.images ?? []);
+	if (shape.formed) await form(swarm, shape);
+	await swarm.look();
+}
+
+async function form(swarm: RealSwarm, { machines }: ClusterShape): Promise<void> {
+	const [first, ...others] = [...machines].sort((a, b) => Number(b.role === 'manager') - Number(a.role === 'manager'));
+	const address = await addressOf(swarm, first!.name);
+	const ListenAddr = '0.0.0.0:2377';
+	await swarm.request(first!.name, 'POST', '/swarm/init', { ListenAddr, AdvertiseAddr: address });
+	const { JoinTokens } = JSON.parse(await swarm.request(first!.name, 'GET', '/swarm')) as Swarm;
+	for (const { name, role } of others)
+		await swarm.request(name, 'POST', '/swarm/join', {
+			ListenAddr,
+			AdvertiseAddr: await addressOf(swarm, name),
+			RemoteAddrs: [`${address}:2377`],
+			JoinToken: role === 'manager' ? JoinTokens?.Manager : JoinTokens?.Worker
+		});
+}
+
+/** Outside a swarm, only the machine itself knows its address. */
+export async function addressOf(swarm: RealSwarm, machine: string): Promise<string> {
+	const known = swarm.view.machines.get(machine)?.address ?? '';
+	if (/^[\d.]+$|:/.test(known)) return known;
+	const { stdout } = await swarm.run(machine, 'hostname -I');
+	return stdout.trim().split(/\s+/)[0] ?? '';
+}

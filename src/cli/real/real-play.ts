@@ -1,0 +1,115 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { awaited, playInRealTime } from '../../app/playing/real-time.ts';
+import type { Attempt, Lesson, LessonCommand } from '../../core/lesson/lesson-types.ts';
+import {
+	playActions,
+	resultOf,
+	waitForGoals,
+	type Machines,
+	type Play,
+	type Played
+} from '../../core/lesson/player.ts';
+import { LessonRunner, type StepState } from '../../core/lesson/runner.ts';
+import type { RunResult } from '../../core/world/world.ts';
+import { InputError } from '../../site/input-error.ts';
+import type { RealSwarm } from './connect.ts';
+import { causeFault, type FaultMaker } from './faults.ts';
+
+/** If nothing has changed for so long, nothing will, unless an update is pausing between two tasks. */
+const QUIET_MS = 25_000;
+const LOOK_MS = 1000;
+
+/** A lesson on real machines. */
+export class RealPlay implements Machines {
+	readonly runner: LessonRunner;
+	private changedAt = Date.now();
+
+	constructor(
+		readonly lesson: Lesson,
+		readonly swarm: RealSwarm,
+		/** The lesson's names and addresses of machines, and those that they really have. */
+		private readonly words: ReadonlyMap<string, string>,
+		private readonly faults: FaultMaker | undefined
+	) {
+		this.runner = new LessonRunner(swarm.sim, lesson, swarm.view);
+		swarm.listen(({ type }) => {
+			if (type !== 'check.pass' && type !== 'lesson.step') this.changedAt = Date.now();
+		});
+	}
+
+	async enter(index: number): Promise<void> {
+		await this.swarm.look();
+		this.runner.enter(index);
+		await this.swarm.look();
+	}
+
+	async attempt({ actions }: Attempt): Promise<Played[]> {
+		return (await playInRealTime(playActions(actions, this)))!;
+	}
+
+	async untilDone(): Promise<StepState> {
+		const { step, state } = this.runner;
+		const own = state.steps[state.current]!;
+		await playInRealTime(waitForGoals(step, () => own.done, this));
+		return own;
+	}
+
+	get cluster(): RealSwarm['view'] {
+		return this.swarm.view;
+	}
+
+	*prepare(): Play {
+		yield this.swarm.look();
+	}
+
+	*run({ node, text, typed }: LessonCommand): Play<RunResult> {
+		// Real machines don't have this program.
+		if (text.startsWith('fault ')) return resultOf(yield* this.fault(text.slice('fault '.length)));
+		const result = yield* awaited(this.swarm.run(node, realWords(text, this.words), typed && { typed }));
+		yield this.swarm.look();
+		return result;
+	}
+
+	*fault(text: string): Play<string | undefined> {
+		const problem = causeFault(this.swarm, text, this.faults).then(
+			() => undefined,
+			(error: unknown) => {
+				if (!(error instanceof InputError)) throw error;
+				return error.message;
+			}
+		);
+		return yield* awaited(problem.finally(() => this.swarm.look()));
+	}
+
+	*wait(ms: number): Play {
+		yield sleep(ms);
+	}
+
+	/** Gives up early if nothing changes any more. */
+	*until(isDone: () => boolean, ms: number): Play {
+		const end = Date.now() + ms;
+		this.changedAt = Date.now();
+		while (!isDone() && Date.now() < end && (this.isUpdating() || Date.now() - this.changedAt < QUIET_MS)) {
+			yield this.swarm.look();
+			yield sleep(LOOK_MS);
+		}
+	}
+
+	private isUpdating(): boolean {
+		const services = [...(this.swarm.view.bestStore()?.services.values() ?? [])];
+		return services.some(({ updateState }) => updateState === 'updating' || updateState === 'rollback_started');
+	}
+}
+
+/** The command with the real names and addresses of the machines. Words such as `manager` only count where a node is meant. */
+export function realWords(text: string, words: ReadonlyMap<string, string>): string {
+	let line = text;
+	for (const [word, real] of words) {
+		if (word === real) continue;
+		const plain = word.replace(/\./g, '\\.');
+		const isDistinct = /\d/.test(word);
+		const where = isDistinct ? '(?<![\\w.-])' : '(?<=node\\.hostname *[=!]= *|://|docker node .* )(?<!--role[ =])';
+		line = line.replace(new RegExp(`${where}${plain}(?![\\w-]|\\.\\w)`, 'g'), real);
+	}
+	return line;
+}

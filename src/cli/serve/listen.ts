@@ -1,0 +1,68 @@
+import { lstatSync, rmSync } from 'node:fs';
+import { connect, type Server } from 'node:net';
+import { InputError } from '../../site/input-error.ts';
+
+/** The longest path of a socket, in bytes. If it's longer, some versions of Node create the socket under a shorter name. */
+const LONGEST_PATH = process.platform === 'linux' ? 107 : 103;
+
+/**
+ * Starts listening on a socket's path, or on a port of 127.0.0.1. Replaces a socket that a dead server has left behind, but never
+ * one that's in use.
+ *
+ * @throws InputError that says what's in the way, and what to do
+ */
+export async function listen(server: Server, where: string | number): Promise<void> {
+	if (typeof where === 'string' && Buffer.byteLength(where) > LONGEST_PATH)
+		throw new InputError(
+			`the path of a socket can't be longer than ${LONGEST_PATH} bytes, but ${where} has ${Buffer.byteLength(where)}. Choose a shorter folder with --dir.`
+		);
+	try {
+		await attempt(server, where);
+	} catch (error) {
+		if (codeOf(error) !== 'EADDRINUSE' || typeof where === 'number' || !(await isLeftBehind(where)))
+			throw new InputError(reason(codeOf(error), where, error));
+		rmSync(where, { force: true });
+		await attempt(server, where).catch((again: unknown) => {
+			throw new InputError(reason(codeOf(again), where, again));
+		});
+	}
+}
+
+function attempt(server: Server, where: string | number): Promise<void> {
+	return new Promise((resolve, reject) => {
+		server.once('error', reject);
+		const done = (): void => {
+			server.off('error', reject);
+			resolve();
+		};
+		if (typeof where === 'string') server.listen(where, done);
+		else server.listen(where, '127.0.0.1', done);
+	});
+}
+
+/** Whether it's a socket on which nobody listens. */
+async function isLeftBehind(path: string): Promise<boolean> {
+	if (!lstatSync(path, { throwIfNoEntry: false })?.isSocket()) return false;
+	return new Promise((resolve) => {
+		const client = connect(path);
+		client.on('connect', () => {
+			client.destroy();
+			resolve(false);
+		});
+		client.on('error', (error) => resolve(codeOf(error) === 'ECONNREFUSED'));
+	});
+}
+
+const codeOf = (error: unknown): string | undefined => (error as NodeJS.ErrnoException).code;
+
+function reason(code: string | undefined, where: string | number, error: unknown): string {
+	if (typeof where === 'string') {
+		if (code !== 'EADDRINUSE') return `can't create the socket ${where}: ${(error as Error).message}`;
+		return lstatSync(where, { throwIfNoEntry: false })?.isSocket()
+			? `another server is already using ${where}. Stop it, or choose another folder with --dir.`
+			: `can't create the socket ${where}, because there's already a file with this name. Choose another folder with --dir.`;
+	}
+	if (code === 'EADDRINUSE') return `port ${where} on 127.0.0.1 is already in use. Choose another one.`;
+	if (code === 'EACCES') return `you aren't allowed to use port ${where} on 127.0.0.1. Choose one above 1023.`;
+	return `can't use port ${where} on 127.0.0.1: ${(error as Error).message}`;
+}

@@ -1,0 +1,102 @@
+import { createHash } from 'node:crypto';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { LessonError } from '../core/lesson/lesson-error.ts';
+import { LESSON_FILES } from '../site/find-lessons.ts';
+import { InputError } from '../site/input-error.ts';
+import { parseOptions, UsageError, type OptionRow } from './arguments.ts';
+import { writeScormPackage } from './scorm.ts';
+import { COURSE } from '../site/built-page.ts';
+import { serveFolder, untilStopped } from '../site/file-server.ts';
+import { readLessons } from '../site/read-lessons.ts';
+import { writeSite } from '../site/write-site.ts';
+
+export const SITE_OPTIONS: readonly OptionRow[] = [
+	{ name: 'out', value: 'DIR', text: 'folder for the site; files of the same name are replaced' },
+	{ name: 'course', text: "also include Swarmlab's own course, after your lessons" },
+	{
+		name: 'scorm',
+		value: 'LESSON',
+		text: 'write one lesson as a SCORM 1.2 package for Moodle and the like, to --out FILE'
+	},
+	{ name: 'url', value: 'URL', text: "the site's address, for editors that turn links into embedded lessons (oEmbed)" },
+	{ name: 'serve', text: 'show the site right away, on 127.0.0.1, until you press Ctrl-C' },
+	{ name: 'port', value: 'N', text: 'serve: port of the site (default 8000)' }
+];
+
+/**
+ * Writes a site that works on any web server: `swarmlab site my-lessons --out public`.
+ * @returns 0, or 1 if a lesson has a mistake
+ */
+export async function site(argv: readonly string[]): Promise<number> {
+	const options = parseOptions(argv, SITE_OPTIONS);
+	const out = options.has('out') ? options.text('out', '') : undefined;
+	if (options.has('scorm')) return scorm(options.text('scorm', ''), out);
+	if (out === undefined && !options.has('serve'))
+		throw new UsageError('where should the site go? Use --out DIR to write it, or --serve to look at it');
+	if (out !== undefined && existsSync(out) && !statSync(out).isDirectory())
+		throw new InputError(`can't write the site to ${out}: there's a file with this name`);
+	const url = options.has('url') ? options.text('url', '') : undefined;
+	if (url !== undefined && !/^https?:\/\/[^/]/.test(url))
+		throw new UsageError(`--url needs the whole address, such as https://example.org/docker, not ${url}`);
+	const port = options.count('port', 8000);
+	const own = options.words;
+	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-site-'));
+	try {
+		const paths = own.length === 0 || options.has('course') ? [...own, COURSE] : own;
+		const { lessons, course } = readLessons(paths);
+		if (lessons.length === 0)
+			throw new InputError(
+				`no lessons found in ${own.join(', ')}. A lesson is a folder with ${LESSON_FILES.join(' or ')}.`
+			);
+		writeSite(folder, lessons, course, url);
+		const count = new Set(lessons.map(({ lesson }) => lesson.id)).size;
+		if (out !== undefined) {
+			cpSync(folder, out, { recursive: true });
+			process.stdout.write(`Wrote a site with ${count} ${count === 1 ? 'lesson' : 'lessons'} to ${out}.\n`);
+			if (url !== undefined)
+				process.stdout.write(`To embed its lessons, as long as you don't change it:\n${pinned(out, url)}\n`);
+		}
+		if (!options.has('serve')) {
+			process.stdout.write(
+				`Any web server can serve it. To look at it: npx swarmlab site ${[...argv, '--serve'].join(' ')}\n`
+			);
+			return 0;
+		}
+		const { address, server } = await serveFolder(folder, port);
+		process.stdout.write(`${address}\nPress Ctrl-C to stop.\n`);
+		await untilStopped();
+		server.closeAllConnections();
+		server.close();
+		return 0;
+	} catch (error) {
+		if (!(error instanceof LessonError)) throw error;
+		process.stderr.write(`${error.message}\n`);
+		return 1;
+	} finally {
+		rmSync(folder, { recursive: true });
+	}
+}
+
+/** The script for other pages. Browsers only run it as it is now. */
+function pinned(site: string, url: string): string {
+	const hash = createHash('sha384')
+		.update(readFileSync(join(site, 'embed.js')))
+		.digest('base64');
+	return `<script async src="${url.replace(/\/*$/, '/')}embed.js" integrity="sha384-${hash}" crossorigin></script>`;
+}
+
+/** `swarmlab site --scorm first-swarm --out first-swarm.zip` */
+function scorm(lesson: string, out: string | undefined): number {
+	if (out === undefined) throw new UsageError('where should the package go? Use --out FILE.zip');
+	try {
+		writeScormPackage(lesson, out);
+	} catch (error) {
+		if (!(error instanceof LessonError)) throw error;
+		process.stderr.write(`${error.message}\n`);
+		return 1;
+	}
+	process.stdout.write(`Wrote a SCORM package to ${out}.\n`);
+	return 0;
+}

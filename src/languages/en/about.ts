@@ -1,0 +1,1 @@
+export const about = { name: 'English', short: 'EN', lessons: 'Lessons' };

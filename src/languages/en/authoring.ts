@@ -1,0 +1,42 @@
+import type { RecordedTexts } from '../../core/lesson/record.ts';
+
+const recorded: RecordedTexts = {
+	title: 'A recorded lesson',
+	summary: 'One sentence for the list of lessons.',
+	step: (n) => `Step ${n}`,
+	prose: 'Tell the learner in a few sentences what this step is about.',
+	notYet: 'Tell the learner what is still missing.',
+	semicolon: '; ',
+	goals: {
+		runs: (s, n) => `\`${s}\` has ${n} running ${n === 1 ? 'task' : 'tasks'}`,
+		image: (s, n) => `\`${s}\` uses the image \`${n}\``,
+		gone: (s) => `\`${s}\` has been removed`,
+		exists: (s) => `\`${s}\` exists`,
+		nodes: (_, n) => `The number of nodes in the swarm is ${n}`,
+		managers: (_, n) => `The number of managers in the swarm is ${n}`,
+		availability: (s, n) => `The availability of \`${s}\` is ${n}`,
+		state: (s, n) => `The swarm lists \`${s}\` as ${n}`,
+		off: (s) => `Docker isn't running on \`${s}\``,
+		on: (s) => `Docker is running on \`${s}\``,
+		leader: () => 'The swarm has a new leader',
+		lock: () => 'Autolock is on',
+		answered: (s) => `\`${s}\` has responded to a request`
+	}
+};
+
+/** What our tools write into lessons, or take out of them. */
+export const authoring = {
+	recorded,
+	/** For `swarmlab lesson new`. */
+	first: {
+		title: 'A new lesson',
+		step: 'The first step',
+		goal: 'Two replicas of `web` are running',
+		notThere: 'There is no service called `web` yet.',
+		notYet: '`web` is still starting.'
+	},
+	/** Finds sentences that are only true in a simulation: "They're simulated, so you can't break anything." */
+	simulated: /[^.<>]*\bsimulated\b[^.<>]*\./g
+};
+
+export type Authoring = typeof authoring;

@@ -1,0 +1,42 @@
+import { clock } from '../../core/view/words/common.ts';
+import { brokenText } from './cluster/broken.ts';
+import { classic } from './cluster/classic.ts';
+import { events } from './cluster/events.ts';
+import { ingress } from './cluster/ingress.ts';
+import { machine } from './cluster/machine.ts';
+import { messages } from './cluster/messages.ts';
+import { networks } from './cluster/networks.ts';
+import { raft } from './cluster/raft.ts';
+import { replicas } from './cluster/replicas.ts';
+
+/** What diagrams, their text versions and the explanation line say. State words that Docker prints aren't translated. */
+export const cluster = {
+	clock,
+	comma: ', ',
+	stop: '.',
+	/** Between two sentences. */
+	space: ' ',
+	machine,
+	raft,
+	replicas,
+	ingress,
+	messages,
+	networks,
+	classic,
+	broken: brokenText,
+	events,
+	/** How a cause refers to what its effect has just named (core/view/explain.ts). */
+	refers: {
+		it: 'it',
+		previous: 'the previous task',
+		ofIt: /\bit's (?=container|heartbeat|request|disk|clock)/,
+		its: 'its ',
+		program: 'the program in its container ended',
+		/** Finds the number of a Raft term in a sentence. */
+		term: /term (\d+)/,
+		/** What a sentence can do without if the term has been named. */
+		inTerm: (term: string): RegExp => new RegExp(` (?:in|for) term ${term}\\b`)
+	}
+};
+
+export type Words = typeof cluster;

@@ -1,0 +1,55 @@
+import type { Sentences } from '../../../core/view/explain.ts';
+import { THIN } from '../../../core/view/words/common.ts';
+import { clockError, clockShift, machinesOf } from '../../../core/view/explain/fault-words.ts';
+
+/** What the learner did, for the faults of a single link, a disk, a clock and the registries; undefined for others. */
+export function smallFault([verb, first = '', second = '']: readonly string[]): string | undefined {
+	switch (verb) {
+		case 'cut':
+			return `you cut the connection between ${machinesOf(first).join(' and ')}`;
+		case 'heal':
+			if (first === 'partition') return 'you reconnected the parts of the network';
+			return first === '' ? undefined : `you repaired the connection between ${machinesOf(first).join(' and ')}`;
+		case 'fill':
+			return `you filled ${second}'s disk`;
+		case 'empty':
+			return `you freed up ${second}'s disk`;
+		case 'clock': {
+			const ms = clockShift(second);
+			if (ms === 0) return `you corrected ${first}'s clock`;
+			return `you set ${first}'s clock ${ms < 0 ? 'back' : 'forward'} by ${length(ms)}`;
+		}
+		case 'registry':
+			if (second !== '') return `you made image downloads take ${Number.parseInt(second)} times as long`;
+			return {
+				slow: 'you slowed down the image registries',
+				off: 'you stopped the image registries from answering',
+				on: 'you brought the image registries back'
+			}[first];
+		case 'repair':
+			return 'you repaired everything';
+		default:
+			return undefined;
+	}
+}
+
+function length(ms: number): string {
+	const { n, unit } = clockError(ms);
+	return unit === 'd' ? `${n} ${n === 1 ? 'day' : 'days'}` : `${n}${THIN}${unit}`;
+}
+
+const REGISTRIES = {
+	up: 'the image registries are working normally again',
+	slow: 'the image registries are answering slowly',
+	down: "the image registries aren't answering"
+} as const;
+
+export const faultEvents: Pick<Sentences, 'machine.disk' | 'machine.clock' | 'net.registry'> = {
+	'machine.disk': ({ where, isFull }) => (isFull ? `${where}'s disk is full` : `${where}'s disk has free space again`),
+	'machine.clock': ({ where, aheadMs }) =>
+		aheadMs === 0
+			? `${where}'s clock is correct again`
+			: `${where}'s clock is ${length(aheadMs)} ${aheadMs < 0 ? 'behind' : 'ahead'}`,
+	'net.registry': ({ state, slowness }) =>
+		slowness === undefined ? REGISTRIES[state] : `image downloads take ${slowness} times as long`
+};

@@ -1,0 +1,56 @@
+import { isUnnoticed, type MachineMark } from '../../../core/view/machine-mark.ts';
+import { stateOf } from '../../../core/view/words/common.ts';
+import { listSome } from './phrases.ts';
+
+export const machine = {
+	kind: { manager: 'manager', worker: 'worker' },
+	notInSwarm: 'not in a swarm',
+	condition: { up: '', down: 'down', off: 'no power', paused: 'paused', locked: 'locked' },
+	away: { '': '', left: 'has left', cut: 'cut off', other: 'in another swarm', alone: 'in a swarm without managers' },
+	/** At a node whose state in the list isn't true any more. */
+	unnoticed: 'not noticed yet',
+	/** By faults, although the machine is running. */
+	broken: { disk: 'disk full', clock: 'clock skewed', port: 'port blocked' },
+	/** Under the name in a column's head, which is narrow. */
+	head(mark: MachineMark): string {
+		return [machine.state(mark), ...(mark.troubles ?? []).map((trouble) => machine.broken[trouble])].join(', ');
+	},
+	state(mark: MachineMark): string {
+		const problem = machine.condition[mark.condition] || machine.away[mark.away];
+		if (mark.state === 'none') return problem || machine.notInSwarm;
+		// What the swarm has not noticed yet is said as it is, and as it is listed.
+		if (isUnnoticed(mark)) return `${stateOf(mark)}, but ${problem}`;
+		const words = [stateOf(mark)];
+		if (mark.manager !== '') words.push(mark.manager);
+		if (mark.availability !== 'active') words.push(mark.availability === 'drain' ? 'Drain' : 'Pause');
+		return words.join(', ');
+	},
+	label(mark: MachineMark): string {
+		const condition = mark.state === 'down' && mark.condition !== 'down' ? machine.condition[mark.condition] : '';
+		const rest = isUnnoticed(mark) ? machine.unnoticed : condition;
+		return `${mark.machine}, ${machine.kind[mark.shape]}, ${machine.head(mark)}${rest && `, ${rest}`}`;
+	},
+	/** What is not as it should be with machines that are in the same state, as a sentence; '' for nothing. */
+	trouble(marks: readonly MachineMark[]): string {
+		const names = listSome(marks.map(({ machine }) => machine));
+		const { state, condition, availability, away, isFormer } = marks[0]!;
+		const is = marks.length === 1 ? 'is' : 'are';
+		if (isFormer && state === 'down')
+			return `The swarm still lists the old ${marks.length === 1 ? 'node' : 'nodes'} of ${names} as Down.`;
+		if (away === 'left')
+			return `${names} ${marks.length === 1 ? 'has' : 'have'} left the swarm, but the swarm hasn't noticed yet.`;
+		if (away === 'cut') return `${names} can't reach the leader, but the swarm hasn't noticed yet.`;
+		if (condition !== 'up') {
+			const what = {
+				down: `Docker isn't running on ${names}`,
+				off: `${names} ${marks.length === 1 ? 'has' : 'have'} lost power`,
+				paused: `${names} ${is} paused`,
+				locked: `${names} ${is} locked and ${marks.length === 1 ? 'needs' : 'need'} the unlock key`
+			}[condition];
+			return state === 'ready' ? `${what}, but the swarm hasn't noticed yet.` : `${what}.`;
+		}
+		if (state !== 'ready') return `${names} ${is} marked ${stateOf(marks[0]!)}.`;
+		if (availability === 'drain') return `${names} ${is} drained, so no tasks run there.`;
+		return availability === 'pause' ? `${names} ${is} paused, so no new tasks start there.` : '';
+	}
+};

@@ -1,0 +1,46 @@
+import { letterOf } from '../../../core/view/networks.ts';
+import { MOST_NODES, type NetworksWords } from '../../../core/view/words/networks.ts';
+import { count, list } from './phrases.ts';
+
+const listSome = (names: readonly string[]): string =>
+	names.length > MOST_NODES ? count(names.length, 'machine') : list(names);
+
+export const networks: NetworksWords = {
+	name: 'Networks diagram',
+	comma: ', ',
+	noSwarm: { title: 'No swarm yet', text: 'creates one, and its first overlay network.' },
+	more: 'creates a network for your own services.',
+	forPorts: 'for published ports',
+	encrypted: 'encrypted',
+	attachable: 'attachable',
+	internal: 'internal',
+	empty: 'No services are using this network.',
+	vip: 'virtual IP',
+	noVip: 'no virtual IP',
+	dns: 'DNS names',
+	noDns: 'no DNS names on this network',
+	unknown: "can't be resolved while no tasks are running",
+	container: 'container',
+	notRunning: 'not running',
+	connected: (n) => (n === 0 ? 'not in use' : count(n, 'container')),
+	moreTasks: (n) => `and ${n} more`,
+	moreNodes: (n) => `and ${count(n, 'more node')}`,
+	split: (sides) =>
+		`The network is split. ${sides.map((names, i) => `Side ${letterOf(i)}: ${listSome(names)}. `).join('')}Containers on different sides can't reach each other, even if they're on the same overlay network.`,
+	side: (letter) => `side ${letter}`,
+	total(networks, seenBy) {
+		const has = `the swarm has ${count(networks, 'overlay network')}.`;
+		return seenBy === '' ? `T${has.slice(1)}` : `As far as ${seenBy} knows, ${has}`;
+	},
+	network({ name }, containers, nodes) {
+		if (containers === 0) return `No containers are connected to ${name}.`;
+		const where = nodes.length > MOST_NODES ? count(nodes.length, 'node') : list(nodes);
+		return `${count(containers, 'container')} on ${where} ${containers === 1 ? 'is' : 'are'} connected to ${name}.`;
+	},
+	service: ({ name, vip, names }, isIngress) =>
+		`${name}, ${vip === '' ? 'no virtual IP' : `virtual IP ${vip}`}, ${isIngress ? 'no DNS names' : `DNS names ${list(names)}`}`,
+	label: ({ name, address, node }, network, state) => `${name} on ${node}, ${address} on ${network}, ${state}`,
+	networks: { caption: 'Overlay networks', head: ['Network', 'Subnet', 'Options', 'Services'] },
+	services: { caption: 'Services', head: ['Service', 'Network', 'Virtual IP', 'DNS names'] },
+	addresses: { caption: 'Tasks and containers', head: ['Name', 'Network', 'Address', 'Node', 'State'] }
+};

@@ -1,0 +1,19 @@
+import { MOST_NAMES, span, THIN } from '../../../core/view/words/common.ts';
+
+export const count = (n: number, one: string, many = `${one}s`): string => `${n} ${n === 1 ? one : many}`;
+export const lasting = (ms: number): string => {
+	const { n, unit } = span(ms);
+	return `${n}${THIN}${unit}`;
+};
+export const list = (names: readonly string[]): string =>
+	names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+/** The first of many. */
+export const listSome = (names: readonly string[]): string =>
+	names.length <= MOST_NAMES ? list(names) : list([...names.slice(0, 4), `${names.length - 4} more`]);
+export const batch = (n: number): string =>
+	n === 0 ? 'all tasks at once' : n === 1 ? 'one task at a time' : `${n} tasks at a time`;
+
+/** As it is spoken: an agent, an uber-svc, a util, a web. */
+export function article(name: string): string {
+	return /^([aeio]|u(?!ni|se|ti))/i.test(name) ? 'an' : 'a';
+}

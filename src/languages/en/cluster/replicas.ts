@@ -1,0 +1,198 @@
+import { errorText } from '../../../core/view/explain/trace-texts.ts';
+import type { MachineMark } from '../../../core/view/machine-mark.ts';
+import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas.ts';
+import { alike, STATES } from '../../../core/view/words/common.ts';
+import { machine } from './machine.ts';
+import { batch, count, lasting, list } from './phrases.ts';
+
+export const replicas = {
+	name: 'Replicas diagram',
+	noServices: {
+		title: 'No services yet',
+		text: 'Create one, and its tasks will show up here, with a column for each node.'
+	},
+	noSwarm: "These machines aren't in a swarm.",
+	/** A swarm whose last manager has left. */
+	abandoned(nodes: ReplicasViewModel['abandoned']): string {
+		const where = nodes.map(({ machine, running }) =>
+			running > 0 ? `${machine} is still running ${count(running, 'container')}.` : `${machine} is still a member.`
+		);
+		return ['The last manager has left the swarm.', ...where].join(' ');
+	},
+	old: "There's no leader, so this is the last state that the managers stored.",
+	run({ mode, running, wanted, slots }: ServiceBand): string {
+		if (mode !== 'replicated-job') return `${running} of ${wanted} running`;
+		return `${running} running, ${slots.filter(({ state }) => state === 'complete').length} of ${wanted} finished`;
+	},
+	/** Behind it, where the managers haven't noticed yet. */
+	listed: ({ listed, wanted }: ServiceBand): string => `The managers still list ${listed} of ${wanted} as running.`,
+	ports: (band: ServiceBand): string =>
+		band.ports
+			.map(
+				(port) =>
+					`${port.mode === 'host' ? 'host' : '*'}:${port.published} → ${port.target}${port.protocol === 'tcp' ? '' : `/${port.protocol}`}`
+			)
+			.join(', '),
+	desired: 'Desired',
+	actual: 'Actual',
+	/** Beside the service's name. */
+	updating(update: UpdateProgress): string {
+		const [name, to] = {
+			updating: ['updating', 'to'],
+			paused: ['update paused', 'on the way to'],
+			rollback_started: ['rolling back', 'to'],
+			rollback_paused: ['rollback paused', 'on the way to']
+		}[update.state] ?? [update.state, ''];
+		const parts = [update.image === '' ? name : `${name} ${to} ${update.image}`];
+		if (update.config) {
+			const { parallelism, delayMs, order } = update.config;
+			parts.push(batch(parallelism));
+			if (delayMs > 0) parts.push(`${lasting(delayMs)} apart`);
+			parts.push(order === 'stop-first' ? 'old task stops first' : 'new task starts first');
+		}
+		return parts.join(', ');
+	},
+	progress: (update: UpdateProgress, wanted: number): string =>
+		`${update.updated} of ${wanted} updated${update.underWay > 0 ? `, ${update.underWay} in progress` : ''}`,
+	earlier: (n: number): string => count(n, 'older task'),
+	showHistory: 'Show history',
+	hideHistory: 'Hide history',
+	earlierTasks: (n: number): string => count(n, 'older task'),
+	waiting: 'Waiting for a node',
+	/** In tables: as `docker service ps` prints it. */
+	state: { ...STATES, lost: 'Unknown', missing: 'Missing' },
+	/** Under a task's name: its state and for how long, or why not. */
+	line(task: TaskMark, now: number, isNew: boolean): string {
+		const age = now - task.since;
+		const ago = age < 1000 ? 'just now' : `${lasting(age)} ago`;
+		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
+		switch (task.state) {
+			case 'missing':
+				return 'missing';
+			case 'lost':
+				return { runs: 'still running', unnoticed: 'not running', down: `node down ${lasting(age)}` }[
+					task.lost || 'down'
+				];
+			case 'pending':
+				return task.err || 'needs a node';
+			case 'running':
+				if (task.stopping) return 'stopping';
+				return `${isNew ? 'new, ' : ''}started ${ago}`;
+			case 'ready':
+				if (task.startsAt > now) return `starts in ${lasting(task.startsAt - now + 999)}`;
+				return task.waits ? 'ready, waiting' : 'ready';
+			case 'failed':
+				if (code !== undefined) return `exit ${code}, ${ago}`;
+				return task.err ? errorText(task.err) : `failed ${ago}`;
+			case 'rejected':
+				return task.err || 'rejected';
+			case 'complete':
+				return `finished ${ago}`;
+			case 'shutdown':
+			case 'remove':
+				return `stopped ${ago}`;
+			case 'orphaned':
+				return `orphaned ${ago}`;
+			default:
+				return task.stopping ? 'stopping' : task.state;
+		}
+	},
+	label(task: TaskMark, now: number): string {
+		const where = task.node === '' ? '' : ` on ${task.node}`;
+		return `${task.name}${task.version ? ` ${task.version}` : ''}${where}, ${replicas.line(task, now, false)}`;
+	},
+	/** The same without its age. */
+	brief(task: TaskMark): string {
+		const where = task.node === '' ? '' : ` on ${task.node}`;
+		return `${task.name}${where}, ${replicas.tally(task)}`;
+	},
+	/** A state in the legend; while a service is updated, the version too. */
+	tally: (task: TaskMark): string =>
+		`${task.stopping ? 'stopping' : replicas.state[task.state]}${task.version && ` ${task.version}`}`,
+	legend: 'Tasks by state',
+	findNext: 'Go to the next of these tasks',
+	tasks: (n: number): string => count(n, 'task'),
+	olderAsText: (n: number): string => `The text version also lists ${count(n, 'older task')}.`,
+	why(task: TaskMark): string {
+		if (task.lost === 'runs') return 'its container is still running, but no manager can tell';
+		if (task.lost === 'down') return 'its node is down, so this is the last thing that the managers heard';
+		if (task.lost === 'unnoticed') return "its container isn't running, but the managers haven't noticed yet";
+		if (task.err !== '') return errorText(task.err);
+		const { replaces } = task;
+		if (!replaces) return '';
+		const where = replaces.node === '' ? '' : ` on ${replaces.node}`;
+		if (replaces.state === 'failed') return `replaces the task that failed${where}`;
+		return replaces.state === 'rejected'
+			? `replaces the task that was rejected${replaces.node === '' ? '' : ` by ${replaces.node}`}`
+			: `replaces the task${where || ' before it'}`;
+	},
+	/** How an update goes; '' for none. */
+	updateSentence({ name, wanted, update }: ServiceBand): string {
+		if (!update) return '';
+		const { state, image, config, updated, underWay } = update;
+		const isRollback = state.startsWith('rollback');
+		const done = isRollback ? 'rolled back' : 'updated';
+		const more = underWay > 0 ? `, and ${underWay} ${underWay === 1 ? 'is' : 'are'} in progress` : '';
+		const progress =
+			updated === wanted
+				? `${wanted === 1 ? `The only ${name} task has` : `${wanted === 2 ? 'Both' : `All ${wanted}`} ${name} tasks have`} been ${done}.`
+				: wanted === 1
+					? `The only ${name} task hasn't been ${done} yet.`
+					: `So far, ${updated === 0 ? 'none' : updated} of the ${wanted} ${name} tasks ${updated === 1 ? 'has' : 'have'} been ${done}${more}.`;
+		const what =
+			state === 'updating' || state === 'rollback_started'
+				? `${name} is being ${done}${image && ` to ${image}`}${config ? `, ${batch(config.parallelism)}` : ''}`
+				: `The ${isRollback ? 'rollback' : 'update'} of ${name}${image && ` to ${image}`} is paused`;
+		return `${what}. ${progress}`;
+	},
+	serviceSentence(band: ServiceBand, used: readonly string[], nodes: number): string {
+		const { name, wanted, running, mode } = band;
+		const finished = band.slots.filter(({ state }) => state === 'complete').length;
+		const where =
+			used.length <= 3
+				? list(used)
+				: used.length === nodes
+					? `all ${nodes} nodes`
+					: `${used.length} of the ${nodes} nodes`;
+		if (mode.startsWith('global'))
+			return running === 0 ? `${name} isn't running on any node.` : `${name} is running on ${where}.`;
+		if (wanted === 0) return `${name} is scaled to zero.`;
+		const done = finished === 0 ? '' : ` ${finished} ${name} ${finished === 1 ? 'task has' : 'tasks have'} finished.`;
+		if (wanted === 1) {
+			if (running > 0) return `The only replica of ${name} is running on ${where}.`;
+			return finished > 0 ? `The only task of ${name} has finished.` : `The only replica of ${name} isn't running.`;
+		}
+		if (running === 0)
+			return `${wanted === 2 ? `Neither replica of ${name} is` : `None of the ${wanted} replicas of ${name} are`} running.${done}`;
+		const who =
+			running >= wanted
+				? `${wanted === 2 ? 'Both' : `All ${wanted}`} replicas of ${name} are`
+				: `${running} of the ${wanted} replicas of ${name} ${running === 1 ? 'is' : 'are'}`;
+		return `${who} running${used.length > 3 ? ', spread over' : ' on'} ${where}.${done}`;
+	},
+	/** @param used names of the nodes that run a service's tasks */
+	sentence(
+		{ services: bands, inSwarm, abandoned, isOld }: ReplicasViewModel,
+		used: (band: ServiceBand) => readonly string[],
+		nodes: readonly MachineMark[]
+	): string {
+		if (abandoned.length > 0) return replicas.abandoned(abandoned);
+		if (!inSwarm) return "There's no swarm yet. Run docker swarm init to create a swarm.";
+		const trouble = alike(nodes).map((marks) => machine.trouble(marks));
+		const services =
+			bands.length === 0
+				? [`The swarm has ${count(nodes.length, 'node')}, but no services yet.`]
+				: bands.flatMap((band) => [
+						replicas.serviceSentence(band, used(band), nodes.length),
+						band.isUnnoticed ? replicas.listed(band) : '',
+						replicas.updateSentence(band)
+					]);
+		return [isOld ? replicas.old : '', ...services, ...trouble].filter((text) => text !== '').join(' ');
+	},
+	table: {
+		caption: 'Tasks',
+		head: ['Task', 'Node', 'State', 'Desired state', 'Since', 'Details'],
+		nodes: 'Nodes',
+		nodeHead: ['Node', 'Status', 'Address']
+	}
+};

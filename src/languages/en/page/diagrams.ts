@@ -1,0 +1,88 @@
+import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
+import { units } from './phrases.ts';
+
+export const diagrams = {
+	/** The tabs of the diagrams: a name, and a short one for phones. */
+	diagramNames: {
+		replicas: ['Replicas', 'Replicas'],
+		raft: ['Raft', 'Raft'],
+		ingress: ['Ingress', 'Ingress'],
+		messages: ['Messages', 'Messages'],
+		networks: ['Networks', 'Networks'],
+		classic: ['Swarm', 'Swarm'],
+		schedule: ['Scheduling', 'Scheduling'],
+		discovery: ['Discovery', 'Discovery']
+	} satisfies Record<DiagramName, [string, string]>,
+	diagram: {
+		asText: 'Show as text',
+		focus: (name: string): string => `Switch to ${name}`,
+		term: (n: number): string => `term ${n}`,
+		request: (n: number): string => `request ${n}`
+	},
+	seenBy: {
+		label: 'Point of view',
+		by: (name: string): string => `As seen by: ${name}`,
+		swarm: 'you',
+		swarmText: "What's really going on, even if no manager knows it yet",
+		each: 'each manager',
+		eachText: 'Adds a card for each manager that shows what it knows',
+		as: (machine: string): string => `This is how ${machine} sees the cluster.`,
+		asText: (machine: string): string =>
+			`The diagrams only show what ${machine} has stored itself or heard from other nodes.`,
+		asDown: (machine: string): string => `${machine} is down, so the diagrams show the last state it knew about.`,
+		back: 'Show everything'
+	},
+	explanation: {
+		because: 'because',
+		after: ' after',
+		chain: 'Show how it happened',
+		chainTitle: 'How it happened',
+		nothing: 'This line explains what happens in the cluster.',
+		latest: 'Back to live',
+		close: 'Close'
+	},
+	fault: {
+		title: 'Break something',
+		mend: 'Fix it',
+		role: { manager: 'manager', worker: 'worker', machine: 'machine' },
+		terminal: 'Open terminal',
+		/** Of a task. */
+		container: 'Container ID',
+		task: 'Task ID',
+		image: 'Image',
+		killTask: 'Kill its container',
+		stop: 'Stop the Docker daemon',
+		start: 'Start the Docker daemon',
+		powerOff: 'Cut the power',
+		powerOn: 'Restore the power',
+		pause: 'Pause the machine',
+		unpause: 'Resume the machine',
+		partition: 'Disconnect from the network',
+		heal: 'Repair the network',
+		offline: 'Cut the internet connection',
+		online: 'Restore the internet connection',
+		menu: (machine: string): string => `Actions for ${machine}`,
+		cutTool: 'Cut the network with a line',
+		comma: ', '
+	},
+	time: {
+		virtual: 'simulated time',
+		play: 'Play',
+		pause: 'Pause',
+		step: 'Next event',
+		speed: 'Speed',
+		speedOf: (speed: string): string => `Speed: ${speed}`,
+		collapsed: "At 10× and above, the diagrams aren't animated.",
+		timeline: 'Timeline',
+		/** Of its text twin. */
+		head: ['Time', 'What happened', 'Why'],
+		older: 'Show earlier events',
+		/** @param leader '' if there's none now, undefined if there has never been one */
+		summary: (clock: string, leader: string | undefined, term: number, commands: number, faults: number): string =>
+			`${leader === undefined ? `It's ${clock}` : `At ${clock}, ${leader === '' ? "there's no leader" : `${leader} is the leader in term ${term}`}`}. So far, there have been ${units(commands, 'command')} and ${units(faults, 'fault')}.`,
+		term: (n: number): string => `term ${n}`,
+		nobody: 'no leader',
+		paused: 'paused',
+		waiting: 'waiting for terminal'
+	}
+};

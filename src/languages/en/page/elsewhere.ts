@@ -1,0 +1,43 @@
+/** What the page says about lessons from other sites. */
+export interface ElsewhereTexts {
+	ask: (host: string) => string;
+	/** Below the question. */
+	about: (address: string) => string;
+	open: string;
+	cancel: string;
+	/** The site redirects to another one. Browsers don't tell which before they've contacted it. */
+	askOnward: (host: string) => string;
+	aboutOnward: (host: string) => string;
+	follow: string;
+	/** Below the question about the site that has answered instead. */
+	answered: (host: string, address: string) => string;
+	/** At the beginning of the lesson. */
+	source: (link: string) => string;
+	failed: string;
+	unreachable: (host: string) => string;
+	missing: (host: string, status: number) => string;
+	tooLarge: string;
+	broken: (problem: string) => string;
+}
+
+const host = (address: string): string => new URL(address).host;
+
+export const elsewhere: ElsewhereTexts = {
+	ask: (host) => `Open a lesson from ${host}?`,
+	about: (address) =>
+		`This lesson isn't part of this site. To show it, your browser has to load ${address}, so ${host(address)} will see your IP address. The lesson can't run scripts. It can only load its own pictures, from the same site.`,
+	open: 'Load the lesson',
+	cancel: 'Cancel',
+	askOnward: (host) => `${host} sends you to another site. Continue?`,
+	aboutOnward: (host) =>
+		`The lesson isn't on ${host} itself. Your browser only says where it is once it has contacted that site, which will see your IP address.`,
+	follow: 'Continue',
+	answered: (host, address) => `${host} has sent you to ${address}. The lesson comes from there.`,
+	source: (link) => `<p>This lesson comes from ${link}.</p>`,
+	failed: "The lesson couldn't be opened.",
+	unreachable: (host) =>
+		`There's no connection to ${host}, or it doesn't allow other sites to load its files (CORS). If it's your server, send the header “Access-Control-Allow-Origin: *”.`,
+	missing: (host, status) => `${host} doesn't have this file (status ${status}). Check the address.`,
+	tooLarge: 'The file is too large to be a lesson.',
+	broken: (problem) => `The file isn't a lesson that this version of Swarmlab can read. ${problem}`
+};

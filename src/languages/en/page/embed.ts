@@ -1,0 +1,55 @@
+import { units } from './phrases.ts';
+
+/** What an embedded lesson says besides what the page says, too. */
+export const embed = {
+	reset: 'Reset',
+	resetWhat: 'Restart the machines and begin again',
+	share: 'Share',
+	shareWhat: 'Copy a link that opens this session',
+	fullPage: 'Full page',
+	fullPageWhat: 'Open this lesson on its own page',
+	next: 'Next step',
+	lastStep: 'Continue on the full page',
+	answer: 'Answer the question',
+	sandbox: 'Docker Swarm sandbox',
+	stopped: 'The simulation has stopped because of an error. Reset it to begin again.',
+	/** The page around the lab has named terminals that it should offer. */
+	noMachine: (unknown: readonly string[], machines: readonly string[]): string =>
+		`There's no machine called ${unknown.join(' or ')}. This lab has ${machines.join(', ')}.`
+};
+
+/** In the Share menu. */
+export const copyEmbed = {
+	copy: 'Copy embed code',
+	help: 'Paste it into a blog post or any other web page.',
+	copied: 'Embed code copied.',
+	notCopied: "Your browser didn't copy it. Copy it from this field:"
+};
+
+/** What the preview of an embedded lesson says, before it's started. */
+export const preview = {
+	comma: ', ',
+	steps: (n: number): string => units(n, 'step'),
+	minutes: (n: number): string => units(n, 'minute'),
+	machines: (managers: number, workers: number): string =>
+		workers === 0 ? units(managers, 'manager') : `${units(managers, 'manager')}, ${units(workers, 'worker')}`,
+	sandbox: 'Docker Swarm sandbox',
+	/** A lesson from another site, which isn't known yet. */
+	elsewhere: 'Docker Swarm lesson',
+	machinesLater: "You'll see its machines when you start it.",
+	head: 'A Docker Swarm cluster, right on this page',
+	headOf: (machines: number): string => `A Docker Swarm cluster with ${units(machines, 'machine')}, right on this page`,
+	text: 'It runs entirely in your browser. Nothing to install, nothing uploaded.',
+	start: 'Start the lab',
+	loads: (kB: number): string => `Loads ${kB} kB.`,
+	open: 'Open as a full page',
+	run: 'Run these commands',
+	badge: 'Open in Swarmlab',
+	/** In pixels. */
+	badgeWidth: 150,
+	frame: (title: string): string => `Docker Swarm lab: ${title}`
+};
+
+export type EmbedMessages = typeof embed;
+export type CopyEmbedMessages = typeof copyEmbed;
+export type PreviewMessages = typeof preview;

@@ -1,0 +1,20 @@
+export const predictions = {
+	quiz: { title: 'Quick question', right: "That's right.", other: 'Not quite.', again: 'Pick another answer.' },
+	predict: {
+		before: 'What do you think will happen?',
+		sure: 'How sure are you?',
+		levels: { guess: 'Just guessing', fairly: 'Fairly sure', certain: 'Certain' },
+		keep: 'Save my answer',
+		skip: 'Skip',
+		notScored: "You'll find out when you run it. This isn't scored.",
+		kept: 'Your prediction',
+		asItHappened: 'you got it',
+		otherWay: 'it turned out differently',
+		notJudged:
+			"What happened in your run doesn't match the question, so your answer can't be checked. To find out, restart this step.",
+		youSaid: 'You said',
+		happened: 'Result',
+		why: 'Why',
+		skipped: 'You skipped this question.'
+	}
+};

@@ -1,0 +1,35 @@
+import type { Authoring } from '../en/authoring.ts';
+
+export const authoring: Authoring = {
+	recorded: {
+		title: '录制的课程',
+		summary: '课程列表里的一句话。',
+		step: (n) => `第 ${n} 步`,
+		prose: '用几句话告诉学习者这一步要做什么。',
+		notYet: '告诉学习者还差什么。',
+		semicolon: '；',
+		goals: {
+			runs: (s, n) => `\`${s}\` 有 ${n} 个任务在运行`,
+			image: (s, n) => `\`${s}\` 使用镜像 \`${n}\``,
+			gone: (s) => `\`${s}\` 已删除`,
+			exists: (s) => `\`${s}\` 已创建`,
+			nodes: (_, n) => `集群有 ${n} 个节点`,
+			managers: (_, n) => `集群有 ${n} 个管理节点`,
+			availability: (s, n) => `\`${s}\` 的可用性是 ${n}`,
+			state: (s, n) => `集群显示 \`${s}\` 的状态是 ${n}`,
+			off: (s) => `\`${s}\` 上的 Docker 没有运行`,
+			on: (s) => `\`${s}\` 上的 Docker 正在运行`,
+			leader: () => '集群换了新的领导者',
+			lock: () => '集群已启用自动锁定',
+			answered: (s) => `\`${s}\` 响应过请求`
+		}
+	},
+	first: {
+		title: '新课程',
+		step: '第一步',
+		goal: '`web` 有两个副本在运行',
+		notThere: '还没有名为 `web` 的服务。',
+		notYet: '`web` 正在启动。'
+	},
+	simulated: /[^。<>]*模拟[^。<>]*。/g
+};

@@ -1,0 +1,37 @@
+import { clock } from '../../core/view/words/common.ts';
+import type { Words } from '../en/cluster.ts';
+import { brokenText } from './cluster/broken.ts';
+import { classic } from './cluster/classic.ts';
+import { events } from './cluster/events.ts';
+import { ingress } from './cluster/ingress.ts';
+import { machine } from './cluster/machine.ts';
+import { messages } from './cluster/messages.ts';
+import { networks } from './cluster/networks.ts';
+import { raft } from './cluster/raft.ts';
+import { replicas } from './cluster/replicas.ts';
+
+/** Written anew, with Docker's words as they are printed. */
+export const cluster: Words = {
+	clock,
+	comma: '，',
+	stop: '。',
+	space: '',
+	machine,
+	raft,
+	replicas,
+	ingress,
+	messages,
+	networks,
+	classic,
+	broken: brokenText,
+	events,
+	refers: {
+		it: '它',
+		previous: '上一个任务',
+		ofIt: /运行它的容器/,
+		its: '它的容器',
+		program: '容器里的程序结束了',
+		term: /任期 (\d+)/,
+		inTerm: (term) => new RegExp(`在任期 ${term} |任期 ${term} 的`)
+	}
+};

@@ -1,0 +1,183 @@
+import { errorText } from '../../../core/view/explain/trace-texts.ts';
+import type { MachineMark } from '../../../core/view/machine-mark.ts';
+import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas.ts';
+import type { Words } from '../../en/cluster.ts';
+import { alike, STATES } from '../../../core/view/words/common.ts';
+import { machine } from './machine.ts';
+import { batch, lasting, list, pad } from './phrases.ts';
+
+export const replicas: Words['replicas'] = {
+	name: '副本图',
+	noServices: { title: '还没有服务', text: '创建服务后，它的任务会显示在这里，每个节点一列。' },
+	noSwarm: '这些机器不在集群中。',
+	abandoned(nodes: ReplicasViewModel['abandoned']): string {
+		const where = nodes.map(({ machine, running }) =>
+			running > 0 ? `${machine} 上还有 ${running} 个容器在运行。` : `${machine} 仍是它的成员。`
+		);
+		return ['最后一个管理节点已离开集群。', ...where].join('');
+	},
+	old: '目前没有领导者，这里显示的是管理节点最后保存的状态。',
+	run({ mode, running, wanted, slots }: ServiceBand): string {
+		if (mode !== 'replicated-job') return `${running}/${wanted} 运行中`;
+		return `${running} 个运行中，${slots.filter(({ state }) => state === 'complete').length}/${wanted} 已完成`;
+	},
+	listed: ({ listed, wanted }: ServiceBand): string => `管理节点仍显示 ${listed}/${wanted} 运行中。`,
+	ports: (band: ServiceBand): string =>
+		band.ports
+			.map(
+				(port) =>
+					`${port.mode === 'host' ? 'host' : '*'}:${port.published} → ${port.target}${port.protocol === 'tcp' ? '' : `/${port.protocol}`}`
+			)
+			.join('，'),
+	desired: '期望',
+	actual: '实际',
+	updating(update: UpdateProgress): string {
+		const [name, to] = {
+			updating: ['正在更新', '到'],
+			paused: ['更新已暂停', '，目标是'],
+			rollback_started: ['正在回滚', '到'],
+			rollback_paused: ['回滚已暂停', '，目标是']
+		}[update.state] ?? [update.state, ''];
+		const parts = [update.image === '' ? name : `${name}${to} ${update.image}`];
+		if (update.config) {
+			const { parallelism, delayMs, order } = update.config;
+			parts.push(batch(parallelism, update.state.startsWith('rollback') ? '回滚' : '更新'));
+			if (delayMs > 0) parts.push(`间隔 ${lasting(delayMs)}`);
+			parts.push(order === 'stop-first' ? '先停旧任务' : '先启动新任务');
+		}
+		return parts.join('，');
+	},
+	progress: (update: UpdateProgress, wanted: number): string =>
+		`已更新 ${update.updated}/${wanted}${update.underWay > 0 ? `，${update.underWay} 个正在更新` : ''}`,
+	earlier: (n: number): string => `另有 ${n} 个旧任务`,
+	showHistory: '显示历史',
+	hideHistory: '隐藏历史',
+	earlierTasks: (n: number): string => `${n} 个旧任务`,
+	waiting: '等待分配节点',
+	state: { ...STATES, lost: '未知', missing: '缺失' },
+	line(task: TaskMark, now: number, isNew: boolean): string {
+		const age = now - task.since;
+		const ago = age < 1000 ? '刚刚' : `${lasting(age)}前`;
+		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
+		switch (task.state) {
+			case 'missing':
+				return '缺失';
+			case 'lost':
+				return { runs: '仍在运行', unnoticed: '没有运行', down: `节点失联 ${lasting(age)}` }[task.lost || 'down'];
+			case 'pending':
+				return task.err || '等待分配节点';
+			case 'running':
+				if (task.stopping) return '正在停止';
+				return `${isNew ? '新任务，' : ''}${ago}启动`;
+			case 'ready':
+				if (task.startsAt > now) return `${lasting(task.startsAt - now + 999)}后启动`;
+				return task.waits ? '就绪，等待启动' : '就绪';
+			case 'failed':
+				if (code !== undefined) return `退出码 ${code}，${ago}`;
+				return task.err ? errorText(task.err) : `${ago}失败`;
+			case 'rejected':
+				return task.err || '被拒绝';
+			case 'complete':
+				return `${ago}运行完毕`;
+			case 'shutdown':
+			case 'remove':
+				return `${ago}停止`;
+			case 'orphaned':
+				return `${ago}失联`;
+			case 'new':
+				return '刚刚创建';
+			default:
+				return task.stopping
+					? '正在停止'
+					: { assigned: '已分配', accepted: '已接受', preparing: '准备中', starting: '启动中' }[task.state];
+		}
+	},
+	label(task: TaskMark, now: number): string {
+		const where = task.node === '' ? '' : `，在 ${task.node} 上`;
+		return `${task.name}${task.version ? ` ${task.version}` : ''}${where}，${replicas.line(task, now, false)}`;
+	},
+	brief(task: TaskMark): string {
+		const where = task.node === '' ? '' : `，在 ${task.node} 上`;
+		return `${task.name}${where}，${replicas.tally(task)}`;
+	},
+	tally: (task: TaskMark): string =>
+		`${task.stopping ? '正在停止' : replicas.state[task.state]}${task.version && ` ${task.version}`}`,
+	legend: '各状态的任务数',
+	findNext: '跳到下一个这样的任务',
+	tasks: (n: number): string => `${n} 个任务`,
+	olderAsText: (n: number): string => `文字版还列出了 ${n} 个旧任务。`,
+	why(task: TaskMark): string {
+		if (task.lost === 'runs') return '容器仍在运行，但管理节点无从得知';
+		if (task.lost === 'down') return '节点已经离线，这是管理节点最后得知的状态';
+		if (task.lost === 'unnoticed') return '容器没有在运行，但管理节点还没有发现';
+		if (task.err !== '') return errorText(task.err);
+		const { replaces } = task;
+		if (!replaces) return '';
+		const { node, state } = replaces;
+		if (state === 'rejected') return node === '' ? '接替被拒绝的任务' : `接替被 ${node} 拒绝的任务`;
+		if (state === 'failed') return node === '' ? '接替失败的任务' : `接替在 ${node} 上失败的任务`;
+		return node === '' ? '接替之前的任务' : `接替 ${node} 上的任务`;
+	},
+	updateSentence({ name, wanted, update }: ServiceBand): string {
+		if (!update) return '';
+		const { state, image, config, updated, underWay } = update;
+		const doing = state.startsWith('rollback') ? '回滚' : '更新';
+		const more = underWay > 0 ? `，${underWay} 个正在${doing}` : '';
+		const progress =
+			updated === wanted
+				? `${name} 的 ${wanted} 个任务都已${doing}。`
+				: updated === 0
+					? `${name} 的 ${wanted} 个任务都还没有完成${doing}${more}。`
+					: `${name} 的 ${wanted} 个任务中，${updated} 个已${doing}${more}。`;
+		const what =
+			state === 'updating' || state === 'rollback_started'
+				? `服务 ${name} 正在${doing}${image && `到 ${image}`}${config ? `，${batch(config.parallelism, doing)}` : ''}`
+				: `服务 ${name} 的${doing}已暂停${image && `，目标是 ${image}`}`;
+		return `${what}。${progress}`;
+	},
+	serviceSentence(band: ServiceBand, used: readonly string[], nodes: number): string {
+		const { name, wanted, running, mode } = band;
+		const finished = band.slots.filter(({ state }) => state === 'complete').length;
+		const where =
+			used.length <= 3
+				? list(used)
+				: used.length === nodes
+					? `全部 ${nodes} 个节点`
+					: `${nodes} 个节点中的 ${used.length} 个`;
+		if (mode.startsWith('global'))
+			return running === 0 ? `服务 ${name} 没有在任何节点上运行。` : `服务 ${name} 运行在${pad(where)}上。`;
+		if (wanted === 0) return `服务 ${name} 的副本数为 0。`;
+		const done = finished === 0 ? '' : `有 ${finished} 个任务已运行完毕。`;
+		if (wanted === 1) {
+			if (running > 0) return `服务 ${name} 唯一的副本运行在${pad(where)}上。`;
+			return finished > 0 ? `服务 ${name} 唯一的任务已运行完毕。` : `服务 ${name} 唯一的副本没有运行。`;
+		}
+		if (running === 0) return `服务 ${name} 的 ${wanted} 个副本都没有运行。${done}`;
+		const who = `服务 ${name} 的 ${wanted} 个副本${running >= wanted ? '都' : `中有 ${running} 个`}`;
+		return used.length === 1 ? `${who}在 ${where} 上运行。${done}` : `${who}在运行，分布在${pad(where)}上。${done}`;
+	},
+	sentence(
+		{ services: bands, inSwarm, abandoned, isOld }: ReplicasViewModel,
+		used: (band: ServiceBand) => readonly string[],
+		nodes: readonly MachineMark[]
+	): string {
+		if (abandoned.length > 0) return replicas.abandoned(abandoned);
+		if (!inSwarm) return '还没有集群。执行 docker swarm init 可以创建集群。';
+		const services =
+			bands.length === 0
+				? [`集群有 ${nodes.length} 个节点，但还没有服务。`]
+				: bands.flatMap((band) => [
+						replicas.serviceSentence(band, used(band), nodes.length),
+						band.isUnnoticed ? replicas.listed(band) : '',
+						replicas.updateSentence(band)
+					]);
+		const trouble = alike(nodes).map((marks) => machine.trouble(marks));
+		return [isOld ? replicas.old : '', ...services, ...trouble].join('');
+	},
+	table: {
+		caption: '任务',
+		head: ['任务', '节点', '状态', '期望状态', '开始时间', '说明'],
+		nodes: '节点',
+		nodeHead: ['节点', '状态', '地址']
+	}
+};

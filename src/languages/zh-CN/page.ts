@@ -1,0 +1,47 @@
+import type { PageTexts } from '../en/page.ts';
+import { branches } from './page/branches.ts';
+import { breaking } from './page/breaking.ts';
+import { classTexts } from './page/class.ts';
+import { connect } from './page/connect.ts';
+import { contents } from './page/contents.ts';
+import { diagrams } from './page/diagrams.ts';
+import { elsewhere } from './page/elsewhere.ts';
+import { copyEmbed, embed, preview } from './page/embed.ts';
+import { exportTexts } from './page/export.ts';
+import { frame } from './page/frame.ts';
+import { givenFiles } from './page/given-files.ts';
+import { learnerTexts } from './page/learner.ts';
+import { lesson } from './page/lesson.ts';
+import { offline } from './page/offline.ts';
+import { predictions } from './page/predictions.ts';
+import { sandbox } from './page/sandbox.ts';
+import { share } from './page/share.ts';
+import { stepLinkTexts } from './page/step-link.ts';
+import { terminal } from './page/terminal.ts';
+import { timeMachine } from './page/time-machine.ts';
+
+/** 页面上的全部中文。命令输出里的词（Ready、Leader、Running）保持 Docker 原文。 */
+export const page: PageTexts = {
+	...frame,
+	...lesson,
+	...predictions,
+	...diagrams,
+	...terminal,
+	...sandbox,
+	...contents,
+	branches,
+	breaking,
+	classes: classTexts,
+	connect,
+	elsewhere,
+	embed,
+	copyEmbed,
+	preview,
+	saveAs: exportTexts,
+	givenFiles,
+	learner: learnerTexts,
+	offline,
+	share,
+	stepLink: stepLinkTexts,
+	timeMachine
+};

@@ -1,0 +1,63 @@
+import type { PageTexts } from '../../en/page.ts';
+
+export const contents: Pick<PageTexts, 'contents' | 'home' | 'search' | 'resume'> = {
+	contents: {
+		title: '在故障中学会 Docker Swarm',
+		lead: '这个页面模拟了一个完整的 Docker Swarm 集群。你可以运行真实的命令，拔掉某台机器的电源，看看会发生什么，又是为什么。',
+		first: '从这里开始',
+		nextLesson: '下一课',
+		begin: '开始学习',
+		resume: '继续',
+		again: '重新学习',
+		where: (lesson, step, of) => `${lesson}，第 ${step} 步，共 ${of} 步`,
+		sandbox: '打开沙盒',
+		saveProgress: '把进度保存为文件',
+		progressFile: 'swarmlab-progress.json',
+		progressRead: (n) => `已导入 ${n} 节课的学习进度。`,
+		glossary: '术语表',
+		only: '学习进度只保存在这个浏览器里。无需注册，也不会跟踪你的行为。',
+		legend: '图例',
+		cells: {
+			done: '已完成',
+			assisted: '看过答案',
+			here: '当前步骤',
+			todo: '未完成',
+			skipped: '已跳过',
+			challenge: '挑战'
+		}
+	},
+	home: {
+		title: '首页',
+		anew: '第一次接触 Docker Swarm？',
+		begin: '开始',
+		againFirst: '再学一遍',
+		courses: '系列课程',
+		coursesLead: '每个系列对应一篇介绍 Docker Swarm 的文章。',
+		size: (lessons, minutes) =>
+			`${lessons} 课，${minutes < 60 ? `${minutes} 分钟` : `约 ${Math.round(minutes / 30) / 2} 小时`}`,
+		done: (done, of) => `已完成 ${done}/${of} 课`,
+		all: '全部课程',
+		sandbox: '沙盒',
+		sandboxFor: '已经熟悉 Docker Swarm？',
+		sandboxLead: '自己选择机器，想试什么就试什么，没有课程步骤。',
+		sandboxOpen: '选择机器',
+		sandboxResume: '继续上次的沙盒'
+	},
+	search: {
+		title: '搜索',
+		field: '搜索课程和术语',
+		try: '输入一个词，例如“令牌”“回滚”，或者命令的一部分。',
+		terms: '术语',
+		steps: '课程',
+		count: (terms, steps) => `找到 ${terms} 个术语、${steps} 个步骤`,
+		none: (typed) => `没有找到“${typed}”，换个词试试。`,
+		explained: '用到这个术语的步骤',
+		back: '返回搜索结果',
+		failed: '无法加载搜索功能。检查网络连接后再试一次。',
+		close: '关闭搜索'
+	},
+	resume: {
+		left: (title) => `你上次学到“${title}”。`,
+		goOn: '从上次的地方继续'
+	}
+};

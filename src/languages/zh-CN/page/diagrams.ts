@@ -1,0 +1,82 @@
+import type { PageTexts } from '../../en/page.ts';
+
+export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'seenBy' | 'explanation' | 'fault' | 'time'> = {
+	diagramNames: {
+		replicas: ['副本', '副本'],
+		raft: ['Raft', 'Raft'],
+		ingress: ['路由网格', '路由'],
+		messages: ['消息', '消息'],
+		networks: ['网络', '网络'],
+		classic: ['Swarm 架构', '架构'],
+		schedule: ['调度', '调度'],
+		discovery: ['发现服务', '发现']
+	},
+	diagram: {
+		asText: '文字版',
+		focus: (name) => `切换到：${name}`,
+		term: (n) => `任期 ${n}`,
+		request: (n) => `请求 ${n}`
+	},
+	seenBy: {
+		label: '视角',
+		by: (name) => `视角：${name}`,
+		swarm: '全局',
+		swarmText: '集群的真实情况，包括管理节点还不知道的',
+		each: '各管理节点',
+		eachText: '用卡片列出每个管理节点了解到的情况',
+		as: (machine) => `这是 ${machine} 眼中的集群。`,
+		asText: (machine) => `图示只显示 ${machine} 自己保存的数据，以及它从其他节点得知的情况。`,
+		asDown: (machine) => `${machine} 没有运行，图示显示的是它停止前了解到的情况。`,
+		back: '回到全局视角'
+	},
+	explanation: {
+		because: '因为',
+		after: '，起因是',
+		chain: '查看来龙去脉',
+		chainTitle: '来龙去脉',
+		nothing: '这里会解释集群里发生的事情。',
+		latest: '回到实时',
+		close: '关闭'
+	},
+	fault: {
+		title: '制造故障',
+		mend: '排除故障',
+		role: { manager: '管理节点', worker: '工作节点', machine: '机器' },
+		terminal: '打开终端',
+		container: '容器 ID',
+		task: '任务 ID',
+		image: '镜像',
+		killTask: '强制终止容器',
+		stop: '停止 Docker 守护进程',
+		start: '启动 Docker 守护进程',
+		powerOff: '切断电源',
+		powerOn: '恢复供电',
+		pause: '暂停机器',
+		unpause: '恢复运行',
+		partition: '断开网络',
+		heal: '修复网络',
+		offline: '切断外网连接',
+		online: '恢复外网连接',
+		menu: (machine) => `${machine} 的操作菜单`,
+		cutTool: '画线切断网络',
+		comma: '，'
+	},
+	time: {
+		virtual: '模拟时间',
+		play: '播放',
+		pause: '暂停',
+		step: '下一个事件',
+		speed: '速度',
+		speedOf: (speed) => `速度：${speed}`,
+		collapsed: '速度达到 10× 及以上时，图示不再播放动画。',
+		timeline: '时间线',
+		head: ['时间', '事件', '原因'],
+		older: '显示更早的事件',
+		summary: (clock, leader, term, commands, faults) =>
+			`${leader === undefined ? `现在是 ${clock}` : `${clock} 时，${leader === '' ? '集群没有领导者' : `领导者是 ${leader}（任期 ${term}）`}`}。到目前为止，共运行了 ${commands} 条命令，发生了 ${faults} 次故障。`,
+		term: (n) => `任期 ${n}`,
+		nobody: '没有领导者',
+		paused: '已暂停',
+		waiting: '等待终端'
+	}
+};

@@ -1,0 +1,44 @@
+import type { CopyEmbedMessages, EmbedMessages, PreviewMessages } from '../../en/page/embed.ts';
+
+export const embed: EmbedMessages = {
+	reset: '重置',
+	resetWhat: '重启所有机器，从头开始',
+	share: '分享',
+	shareWhat: '复制链接，打开就能看到当前的操作',
+	fullPage: '完整页面',
+	fullPageWhat: '在单独的页面中打开本课',
+	next: '下一步',
+	lastStep: '到完整页面继续学习',
+	answer: '回答问题',
+	sandbox: 'Docker Swarm 沙盒',
+	stopped: '模拟出错，已经停止。点击“重置”可以重新开始。',
+	noMachine: (unknown, machines) => `没有名为 ${unknown.join('、')} 的机器。本实验的机器有：${machines.join('、')}。`
+};
+
+export const copyEmbed: CopyEmbedMessages = {
+	copy: '复制嵌入代码',
+	help: '粘贴到博客文章或其他网页里即可。',
+	copied: '嵌入代码已复制。',
+	notCopied: '浏览器没有完成复制，可以从这里手动复制：'
+};
+
+export const preview: PreviewMessages = {
+	comma: '，',
+	steps: (n) => `${n} 步`,
+	minutes: (n) => `${n} 分钟`,
+	machines: (managers, workers) =>
+		workers === 0 ? `${managers} 个管理节点` : `${managers} 个管理节点，${workers} 个工作节点`,
+	sandbox: 'Docker Swarm 沙盒',
+	elsewhere: 'Docker Swarm 课程',
+	machinesLater: '启动后就能看到课程里的机器。',
+	head: '就在本页运行一个 Docker Swarm 集群',
+	headOf: (machines) => `就在本页运行一个有 ${machines} 台机器的 Docker Swarm 集群`,
+	text: '完全在你的浏览器里运行，无需安装，也不会上传任何内容。',
+	start: '启动实验',
+	loads: (kB) => `需要加载 ${kB} kB。`,
+	open: '打开完整页面',
+	run: '运行这些命令',
+	badge: '在 Swarmlab 中打开',
+	badgeWidth: 164,
+	frame: (title) => `Docker Swarm 实验：${title}`
+};

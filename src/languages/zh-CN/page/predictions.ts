@@ -1,0 +1,21 @@
+import type { PageTexts } from '../../en/page.ts';
+
+export const predictions: Pick<PageTexts, 'predict' | 'quiz'> = {
+	quiz: { title: '小测验', right: '答对了。', other: '不是这个。', again: '可以再选一个。' },
+	predict: {
+		before: '你觉得会发生什么？',
+		sure: '有多大把握？',
+		levels: { guess: '瞎猜的', fairly: '比较确定', certain: '很确定' },
+		keep: '提交答案',
+		skip: '跳过',
+		notScored: '运行后就会揭晓，不计分。',
+		kept: '你的预测',
+		asItHappened: '猜对了',
+		otherWay: '结果不一样',
+		notJudged: '你的操作和题目描述的不一样，所以没法判断答案是否正确。想知道结果，可以重新开始这一步。',
+		youSaid: '你的答案',
+		happened: '实际结果',
+		why: '原因',
+		skipped: '你跳过了这个问题。'
+	}
+};

@@ -1,0 +1,72 @@
+import type { PageTexts } from '../../en/page.ts';
+
+export const sandbox: Pick<PageTexts, 'sandbox' | 'sandboxes' | 'recording' | 'stopped'> = {
+	sandbox: {
+		title: '选择机器',
+		lead: '可以直接从一个运行中的集群开始，也可以用几台独立的 Docker 主机自己搭建。',
+		anew: '新建沙盒',
+		kind: 'Swarm',
+		kinds: { mode: 'Swarm 模式', rc1: '经典版 2014', '1.2.5': '经典版 2016' },
+		clientOnly: '没有 Docker',
+		managers: '管理节点',
+		survives: ['不能容忍故障', '可容忍 1 个故障', '可容忍 2 个故障', '可容忍 3 个故障'],
+		workers: '工作节点',
+		otherNumber: '或输入其他数量',
+		upTo: (most) => `最多 ${most} 个`,
+		workersError: (most) => `输入 0 到 ${most} 之间的整数。`,
+		start: '初始状态',
+		formed: '已组成集群',
+		apart: '独立主机',
+		docker: 'Docker',
+		seed: '种子',
+		seedText: '使用相同的种子，模拟过程也会完全相同。',
+		seedError: '输入 0 到 4294967295 之间的整数。',
+		go: '启动沙盒',
+		orPress: '或按',
+		gone: '这个浏览器里已经没有这个沙盒了。',
+		needed: (needed, of) => `法定人数：${needed}/${of}`,
+		preview: (managers, workers) => `${managers} 个管理节点，${workers} 个工作节点`
+	},
+	sandboxes: {
+		title: '最近的沙盒',
+		unnamed: (machines) => `${machines} 台机器的沙盒`,
+		running: '正在使用',
+		about: (machines, clock) => `${machines} 台机器，运行了 ${clock}`,
+		name: '沙盒名称',
+		keepName: '保存名称',
+		rename: '重命名',
+		renameOne: (name) => `重命名“${name}”`,
+		remove: '删除',
+		removeOne: (name) => `删除“${name}”`,
+		removeTitle: (name) => `删除“${name}”？`,
+		removeText: '删除后无法恢复。如果想留一份，可以先打开这个沙盒并保存录制。'
+	},
+	recording: {
+		unreadable: (file) => `无法打开 ${file}。`,
+		unchanged: '当前会话不受影响。',
+		why: {
+			json: '这个文件不是有效的 JSON，或者内容不完整。',
+			encoding: '这个文件不是以 UTF-8 编码保存的文本。',
+			other: '这个文件不是 Swarmlab 的录制文件或进度文件。',
+			shape: (field) => `字段“${field}”缺失或无效。`,
+			version: (found, known) => `录制文件的格式版本是 ${found}，但本页面只能读取版本 ${known}。`,
+			era: (era) => `这个录制文件需要 Docker ${era}，但这里没有这个版本。`,
+			long: (days, most) => `这个录制文件长达 ${days} 天（虚拟时间），最长只能是 ${most} 天。`,
+			size: '文件太大。录制文件不能超过 4 MB。'
+		},
+		differs: {
+			title: '这次回放的结果和当时不同。',
+			text: (version, changes) => `录制文件由 Swarmlab ${version} 保存。不同之处：${changes.join('；')}。`,
+			change: ({ what, was = '不存在', is = '不存在' }) => `${what} 当时是 ${was}，现在是 ${is}`
+		},
+		fileName: 'swarmlab-recording.json',
+		dismiss: '知道了'
+	},
+	stopped: {
+		title: (clock) => `模拟在 ${clock} 停止了，你的内容都还在。`,
+		text: '你可以回放到这一刻，也可以保存录制文件，在报告问题时附上。',
+		replay: '回放到这一刻',
+		save: '保存录制',
+		loading: '模拟加载失败，重新加载页面试试。'
+	}
+};

@@ -1,0 +1,32 @@
+import type { ShareWords } from '../../en/page/share.ts';
+
+export const share: ShareWords = {
+	note: '留言（可选）',
+	copy: '复制链接',
+	about: (size, clock) => `${size}，打开后位于 ${clock}`,
+	copied: (size, clock) => `链接已复制（${size}），打开后位于 ${clock}。`,
+	notCopied: '浏览器不允许本页面复制内容，可以手动复制这个链接：',
+	long: (most) => `有些聊天软件（例如 Discord）一条消息最多 ${most} 个字符。`,
+	tooLong: (size, most) =>
+		`操作太多，放不进链接：链接会有 ${size} 个字符，而很多聊天软件一条消息最多 ${most} 个字符。可以改为发送文件。`,
+	failed: '现在无法生成链接。可以改为发送文件。',
+	file: '保存录制',
+	fileHelp: '对方点击页面顶部的“打开文件”就能打开它。',
+
+	says: '分享者的留言：',
+	yours: '这是别人分享的内容。你自己在这一课的操作还在。',
+	back: '回到我的操作',
+	unreadable: '无法打开这个链接。',
+	damaged: '链接不完整，或者被改动过。重新复制完整的链接，或者让对方再发一次。',
+	newer: (version) =>
+		`它由更新版本的 Swarmlab 生成（链接格式 ${version}）。刷新页面可以获取新版本，也可以到生成链接的网站打开。`,
+	lessonGone: (lesson) => `它属于课程“${lesson}”，而本站没有这一课。`,
+	lessonChanged: '链接生成之后，这一课的机器已经改变。',
+	differs: {
+		title: '重放的结果和生成链接时不一样。',
+		text: (was, is) =>
+			was === is
+				? '节点和服务相同，但细节可能不同。'
+				: `节点和服务相同，但细节可能不同。链接由 Swarmlab ${was} 生成，而这里是 ${is}。`
+	}
+};

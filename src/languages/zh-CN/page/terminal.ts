@@ -1,0 +1,61 @@
+import type { PageTexts } from '../../en/page.ts';
+import { list } from './phrases.ts';
+
+export const terminal: Pick<PageTexts, 'terminal' | 'panes' | 'web'> = {
+	terminal: {
+		label: (machine) => `${machine} 的终端`,
+		leave: '按两次 Esc 再按 Tab 离开',
+		newOutput: '有新输出',
+		down: 'Docker 已停止',
+		noPower: '已断电',
+		paused: '已暂停',
+		machines: '机器',
+		allMachines: (machines) => `全部 ${machines} 台机器`,
+		fromStep: '本步命令',
+		input: (machine) => `要在 ${machine} 上运行的命令`,
+		send: '运行',
+		pasted: (chinese, needs) =>
+			needs.length === 0
+				? '这一行含有命令行无法识别的字符。'
+				: `这一行含有${chinese ? '中文标点' : '特殊的引号或破折号'}，命令行需要 ${list(needs)}。`,
+		fixPasted: '改正',
+		readAloud: '朗读终端输出',
+		more: (lines) => `终端里还有 ${lines} 行。`,
+		addFiles: '添加文件',
+		copy: '复制输出',
+		copied: (lines) => `已复制 ${lines} 行。`,
+		nothingToCopy: '还没有可复制的内容。执行一条命令后就可以复制了。',
+		notCopied: '浏览器不允许本页面复制文本。选中文本后，可以用浏览器菜单里的“复制”。',
+		insertCommand: (machine, isForManagers) => `插入 ${machine} 显示的${isForManagers ? '管理节点' : ''}加入命令`,
+		insertKey: (machine) => `插入 ${machine} 显示的解锁密钥`,
+		insertToken: (machine) => `插入 ${machine} 显示的令牌`,
+		open: '打开终端',
+		closePeek: '关闭终端',
+		starting: (machines) => `正在启动 ${machines} 台机器…`,
+		replaying: (done, commands) => `正在重放命令（${done}/${commands}）`
+	},
+	panes: { web: '浏览器' },
+	web: {
+		machine: '机器',
+		port: '端口',
+		path: '路径',
+		go: '打开',
+		reload: '重新加载',
+		loading: '正在等待响应…',
+		empty: '这个浏览器和你的机器在同一个网络里。选择机器和端口，然后点击“打开”。',
+		noPage: '无法打开这个页面。',
+		pageOf: (host) => `来自 ${host} 的页面`,
+		answered: (n, task, node) => `请求 ${n}，由 ${node} 上的 ${task} 响应`,
+		took: (ms) => (ms < 1000 ? `${ms} 毫秒` : `${(ms / 1000).toFixed(1)} 秒`),
+		failures: {
+			refused: (host) => `${host} 拒绝了连接。`,
+			timeout: (host) => `${host} 响应超时。`,
+			unreachable: (host) => `这个网络里没有地址为 ${host} 的机器。`,
+			reset: (host) => `${host} 意外断开了连接。`,
+			empty: (host) => `${host} 返回的响应无效。`,
+			'unknown host': (host) => `这个网络里没有名为 ${host} 的机器。`,
+			'no address': (url) => `这个浏览器打不开 ${url}，它只支持 http:// 地址。`,
+			redirects: (host) => `${host} 重定向的次数过多。`
+		}
+	}
+};

@@ -1,0 +1,174 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { drawNodes, nodesOf, type PreviewNode } from '../app/embed/loader/nodes.ts';
+import { MARK, type PreviewData, type PreviewTexts } from '../app/embed/loader/preview.ts';
+import type { Tree } from '../app/embed/loader/tree.ts';
+import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { textsIn } from '../languages/all.ts';
+import { byLanguage, SOURCE_LANGUAGE, LANGUAGES, type Language } from '../languages/table.ts';
+
+/** Of an embed, in pixels. */
+const SIZE = { width: 720, height: 520 };
+
+/**
+ * Writes what other pages show of each lesson before it's started, to the folder `embed` of a site: ID.js for `<swarm-lab>`,
+ * and ID.svg (ID.LANGUAGE.svg for translations) for places that only take images. badge.svg is a small one for any link to the site.
+ * @param site the folder with index.html and embed-live.html
+ * @param lessons in all their languages
+ * @param address of the site, if it's known. Then there's also ID.json, the oEmbed answer for links to the lesson's own page.
+ */
+export function writeEmbedFiles(site: string, lessons: readonly Lesson[], address?: string): void {
+	const live = join(site, 'embed-live.html');
+	// The page was built before lessons could be embedded.
+	if (!existsSync(live)) return;
+	const folder = join(site, 'embed');
+	mkdirSync(folder, { recursive: true });
+	const kB = Number(/data-embed="(\d+)"/.exec(readFileSync(live, 'utf8'))?.[1]);
+	const write = (name: string, data: PreviewData): void =>
+		writeFileSync(join(folder, `${name}.js`), `document.currentScript.preview=${JSON.stringify(data)};\n`);
+	const sandbox = byLanguage((language) => textsOf(language, [], kB));
+	write('_sandbox', { texts: sandbox, nodes: [] });
+	write('_elsewhere', {
+		texts: byLanguage((language) => elsewhere(language, sandbox[language])),
+		nodes: []
+	});
+	const draw = (name: string, language: Language, image: string): void =>
+		writeFileSync(join(folder, `${language === SOURCE_LANGUAGE ? name : `${name}.${language}`}.svg`), image);
+	for (const language of LANGUAGES) {
+		const t = textsIn(language).page.preview;
+		draw('badge', language, badge(t.badge, t.badgeWidth));
+	}
+	for (const id of new Set(lessons.map((lesson) => lesson.id))) {
+		const own = lessons.filter((lesson) => lesson.id === id);
+		const { cluster } = own[0]!;
+		const nodes = nodesOf(cluster.machines, cluster.formed);
+		const texts = byLanguage((language) => textsOf(language, nodes, kB, own));
+		write(id, { texts, nodes });
+		for (const { language } of own) draw(id, language, previewImage(texts[language], nodes));
+		if (address !== undefined) writeOembed(site, own[0]!, address);
+	}
+}
+
+/** @param kB what an embed loads besides its lesson */
+function textsOf(
+	language: Language,
+	nodes: readonly PreviewNode[],
+	kB: number,
+	lessons: readonly Lesson[] = []
+): PreviewTexts {
+	const t = textsIn(language).page.preview;
+	const lesson = lessons.find((one) => one.language === language) ?? lessons[0];
+	const title = lesson?.title ?? t.sandbox;
+	const managers = nodes.filter(({ isManager }) => isManager).length;
+	const own = lesson ? gzipSync(JSON.stringify(lesson)).length / 1000 : 0;
+	return {
+		title,
+		aside: lesson ? `${t.steps(lesson.steps.length)}${t.comma}${t.minutes(lesson.minutes)}` : '',
+		machines: lesson ? t.machines(managers, nodes.length - managers) : '',
+		head: lesson ? t.headOf(nodes.length) : t.head,
+		text: t.text,
+		start: t.start,
+		run: t.run,
+		loads: t.loads(Math.round(kB + own)),
+		open: t.open,
+		frame: t.frame(title)
+	};
+}
+
+/** Of a lesson from another site. Nothing is known about it until the reader starts it. */
+function elsewhere(language: Language, sandbox: PreviewTexts): PreviewTexts {
+	const t = textsIn(language).page.preview;
+	return { ...sandbox, title: t.elsewhere, machines: t.machinesLater, frame: t.frame(t.elsewhere) };
+}
+
+/** Light or dark as the reader's system is: an image doesn't know the page around it. */
+const IMAGE_STYLES = `:root{color-scheme:light dark;--paper:#f2f5f5;--panel:#fff;--line:#d5dcdd;--line-2:#7b888e;--ink:#12181b;--ink-2:#3f4c52;--honey:#e69f00}
+@media(prefers-color-scheme:dark){:root{--paper:#0c1113;--panel:#13191c;--line:#283237;--line-2:#6f7e85;--ink:#e7edef;--ink-2:#b2bec3;--honey:#efae2b}}
+text{fill:var(--ink-2);font:500 13px system-ui,sans-serif}
+.title{fill:var(--ink);font-weight:600}.end,.state{text-anchor:end}.middle{fill:var(--panel);font-weight:600;text-anchor:middle}
+.name{fill:var(--ink);font:600 13px ui-monospace,Menlo,Consolas,monospace}.state{font-size:12px}
+.sheet,.node{fill:var(--panel);stroke:var(--line-2)}.paper{fill:var(--paper)}.rule{fill:var(--line)}.button{fill:var(--ink)}
+.apart{fill:none;stroke-dasharray:4 4}
+.glyph,.mark path{fill:none;stroke:var(--ink);stroke-width:1.6;stroke-linejoin:round}.mark .full{fill:var(--ink)}
+.leader,.mark .leader{fill:var(--honey)}`;
+
+function previewImage(t: PreviewTexts, nodes: readonly PreviewNode[]): string {
+	const { width } = SIZE;
+	const height = 260;
+	const [tag, attributes, ...columns] = drawNodes(nodes, width - 20, 104);
+	const image: Tree = [
+		'svg',
+		{
+			xmlns: 'http://www.w3.org/2000/svg',
+			width,
+			height,
+			viewBox: `0 0 ${width} ${height}`,
+			role: 'img',
+			'aria-label': t.frame
+		},
+		['style', {}, IMAGE_STYLES],
+		['rect', { class: 'sheet', x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: 8 }],
+		['svg', { x: 12, y: 9, width: 20, height: 20, viewBox: '0 0 24 24' }, ['g', { class: 'mark' }, ...MARK]],
+		['text', { class: 'title', x: 42, y: 24 }, t.title],
+		['text', { class: 'end', x: width - 14, y: 24 }, t.aside],
+		['rect', { class: 'paper', x: 1, y: 38, width: width - 2, height: 160 }],
+		['text', { x: 14, y: 64 }, t.machines],
+		[tag, { ...attributes, x: 10, y: 76, width: width - 20 }, ...columns],
+		['rect', { class: 'rule', x: 1, y: 38, width: width - 2, height: 1 }],
+		['rect', { class: 'rule', x: 1, y: 198, width: width - 2, height: 1 }],
+		['rect', { class: 'button', x: width / 2 - 80, y: 211, width: 160, height: 36, rx: 6 }],
+		['text', { class: 'middle', x: width / 2, y: 233.5 }, t.start]
+	];
+	return `${serialize(image)}\n`;
+}
+
+function badge(text: string, width: number): string {
+	const image: Tree = [
+		'svg',
+		{ xmlns: 'http://www.w3.org/2000/svg', width, height: 28, role: 'img', 'aria-label': text },
+		['style', {}, IMAGE_STYLES],
+		['rect', { class: 'sheet', x: 0.5, y: 0.5, width: width - 1, height: 27, rx: 6 }],
+		['svg', { x: 7, y: 5, width: 18, height: 18, viewBox: '0 0 24 24' }, ['g', { class: 'mark' }, ...MARK]],
+		['text', { class: 'title', x: 31, y: 18.5 }, text]
+	];
+	return `${serialize(image)}\n`;
+}
+
+function serialize([tag, attributes, ...content]: Tree): string {
+	const given = Object.entries(attributes).map(([name, value]) => ` ${name}="${escaped(String(value))}"`);
+	const inside = content.map((part) => (typeof part === 'string' ? escaped(part) : serialize(part)));
+	return `<${tag}${given.join('')}>${inside.join('')}</${tag}>`;
+}
+
+/** https://oembed.com: some editors turn a link into what this says, if the page behind the link names it. */
+function writeOembed(site: string, { id, title, language }: Lesson, address: string): void {
+	const base = address.replace(/\/*$/, '/');
+	const frame = `<iframe src="${escaped(`${base}embed.html?lesson=${encodeURIComponent(id)}`)}" title="${escaped(textsIn(language).page.preview.frame(title))}" width="${SIZE.width}" height="${SIZE.height}" loading="lazy" referrerpolicy="no-referrer" style="border:0;max-width:100%"></iframe>`;
+	const answer = {
+		version: '1.0',
+		type: 'rich',
+		provider_name: 'Swarmlab',
+		provider_url: base,
+		title,
+		...SIZE,
+		html: frame
+	};
+	writeFileSync(join(site, 'embed', `${id}.json`), `${JSON.stringify(answer, undefined, '\t')}\n`);
+	const page = join(site, `${id}.html`);
+	if (!existsSync(page)) return;
+	const link = `<link rel="alternate" type="application/json+oembed" href="${escaped(`${base}embed/${id}.json`)}" title="${escaped(title)}" />`;
+	const html = readFileSync(page, 'utf8').replace(
+		/<link rel="alternate" type="application\/json\+oembed"[^>]*>\s*/,
+		''
+	);
+	writeFileSync(
+		page,
+		html.replace('</head>', () => `${link}\n</head>`)
+	);
+}
+
+const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+function escaped(text: string): string {
+	return text.replace(/[&<>"]/g, (character) => ESCAPES[character]!);
+}

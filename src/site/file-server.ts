@@ -1,0 +1,76 @@
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { createServer, type Server, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { extname, join, normalize } from 'node:path';
+import { InputError } from './input-error.ts';
+
+const TYPES: Readonly<Record<string, string>> = {
+	'.avif': 'image/avif',
+	'.css': 'text/css',
+	'.gif': 'image/gif',
+	'.html': 'text/html; charset=utf-8',
+	'.jpeg': 'image/jpeg',
+	'.jpg': 'image/jpeg',
+	'.js': 'text/javascript',
+	'.json': 'application/json',
+	'.png': 'image/png',
+	'.svg': 'image/svg+xml',
+	'.webp': 'image/webp',
+	'.woff2': 'font/woff2'
+};
+
+export function typeOf(path: string): string {
+	return TYPES[extname(path).toLowerCase()] ?? 'application/octet-stream';
+}
+
+/**
+ * Serves a folder on 127.0.0.1.
+ * @param answer can answer a request itself; the path has no leading slash
+ * @throws InputError if the port is in use
+ */
+export async function serveFolder(
+	folder: string,
+	port: number,
+	answer: (path: string, response: ServerResponse) => boolean = () => false
+): Promise<{ address: string; server: Server }> {
+	const server = createServer((request, response) => {
+		const path = normalize(decoded(request.url ?? '/').replace(/\/$/, '/index.html')).replace(/^[\\/]+/, '');
+		// Whoever edits the site wants to see it as it is now.
+		response.setHeader('cache-control', 'no-cache');
+		try {
+			if (answer(path, response)) return;
+		} catch (error) {
+			return void response.writeHead(500, { 'content-type': 'text/plain; charset=utf-8' }).end(String(error));
+		}
+		const file = join(folder, path);
+		const isThere = !path.startsWith('..') && existsSync(file) && statSync(file).isFile();
+		if (!isThere) return void response.writeHead(404).end();
+		response.setHeader('content-type', typeOf(path)).end(readFileSync(file));
+	}).listen(port, '127.0.0.1');
+	await new Promise<void>((resolve, reject) => {
+		server.once('listening', resolve);
+		server.once('error', (error: NodeJS.ErrnoException) =>
+			reject(
+				error.code === 'EADDRINUSE'
+					? new InputError(`port ${port} is already in use. Choose another one with --port.`)
+					: error
+			)
+		);
+	});
+	return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, server };
+}
+
+function decoded(url: string): string {
+	try {
+		return decodeURIComponent(url.replace(/[?#].*/, ''));
+	} catch {
+		return '';
+	}
+}
+
+/** Waits for Ctrl-C. */
+export function untilStopped(): Promise<void> {
+	return new Promise((resolve) => {
+		for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
+	});
+}

@@ -1,0 +1,118 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { parseCourse, type Course } from '../core/lesson/course.ts';
+import type { ScriptedImage } from '../core/engine/programs/scripted-image.ts';
+import { LessonError } from '../core/lesson/lesson-error.ts';
+import { parseGlossary } from '../core/lesson/glossary.ts';
+import { parseImages } from '../core/lesson/images.ts';
+import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { parseLesson, type LessonDefaults } from '../core/lesson/parse.ts';
+import { EncodingError, fileText } from '../core/sim/file-text.ts';
+import { LANGUAGES, type Language } from '../languages/table.ts';
+import { InputError } from './input-error.ts';
+
+/** The names that a lesson's files can have. */
+export const LESSON_FILES = LANGUAGES.map((language) => `${language}.md`);
+
+export interface LessonFile {
+	id: string;
+	language: Language;
+	/** Absolute path. */
+	path: string;
+	/** Path for messages, relative to the current folder. */
+	shown: string;
+}
+
+const NO_COURSE: LessonDefaults = { chapter: '' };
+
+/** Reads course.yaml and glossary.yaml in a folder of lessons; both may be missing. @throws LessonError */
+export function loadCourse(folder: string): Course {
+	const file = join(folder, 'course.yaml');
+	const course = existsSync(file) ? parseCourse(readText(file), shown(file)) : noCourse();
+	const terms = join(folder, 'glossary.yaml');
+	return existsSync(terms) ? { ...course, glossary: parseGlossary(readText(terms), shown(terms)) } : course;
+}
+
+function noCourse(): Course {
+	return { chapters: [], defaults: new Map(), glossary: new Map() };
+}
+
+/**
+ * Finds lesson files. Each path is a folder of lessons or the folder of a single lesson. If two lessons have the same ID, the
+ * first one counts.
+ */
+export function findLessons(paths: readonly string[]): { files: LessonFile[]; course: Course } {
+	const files: LessonFile[] = [];
+	let course = noCourse();
+	for (const given of paths) {
+		const path = resolve(given);
+		if (!existsSync(path)) throw new InputError(`no such folder: ${given}`);
+		const folders = hasLesson(path)
+			? [path]
+			: readdirSync(path)
+					.map((name) => join(path, name))
+					.filter((child) => statSync(child).isDirectory() && hasLesson(child))
+					.sort();
+		course = joined(course, loadCourse(hasLesson(path) ? dirname(path) : path));
+		const known = new Set(files.map(({ id }) => id));
+		for (const folder of folders.filter((one) => !known.has(basename(one)))) {
+			for (const language of LANGUAGES) {
+				const file = join(folder, `${language}.md`);
+				if (existsSync(file)) files.push({ id: basename(folder), language, path: file, shown: shown(file) });
+			}
+		}
+	}
+	return { files, course };
+}
+
+/** Both courses, one after the other. Where they have the same chapters, lessons or terms, the first one counts. */
+function joined(first: Course, second: Course): Course {
+	const taken = new Set(first.defaults.keys());
+	const chapters = first.chapters.map((chapter) => ({ ...chapter }));
+	for (const chapter of second.chapters) {
+		const lessons = chapter.lessons.filter((id) => !taken.has(id));
+		const same = chapters.find(({ id }) => id === chapter.id);
+		if (same) same.lessons = [...same.lessons, ...lessons];
+		else chapters.push({ ...chapter, lessons });
+	}
+	return {
+		chapters,
+		defaults: new Map([...second.defaults, ...first.defaults]),
+		glossary: new Map([...second.glossary, ...first.glossary])
+	};
+}
+
+/** @throws LessonError */
+export function readLesson(file: LessonFile, course: Course): Lesson {
+	const defaults = course.defaults.get(file.id) ?? NO_COURSE;
+	const text = readText(file.path);
+	const lesson = parseLesson(text, file.id, file.language, file.shown, defaults, course.glossary);
+	const folder = dirname(file.path);
+	const images = [dirname(folder), folder]
+		.flatMap((place) => readImages(join(place, 'images.yaml')))
+		.filter(({ name }) => text.includes(name));
+	return images.length === 0 ? lesson : { ...lesson, cluster: { ...lesson.cluster, images } };
+}
+
+function readImages(file: string): ScriptedImage[] {
+	return existsSync(file) ? parseImages(readText(file), shown(file)) : [];
+}
+
+/** Whether it's the folder of a single lesson. */
+export function hasLesson(folder: string): boolean {
+	return LANGUAGES.some((language) => existsSync(join(folder, `${language}.md`)));
+}
+
+/** The text of a lesson or of one of the YAML files, in any form that editors save it in. @throws LessonError */
+export function readText(path: string): string {
+	try {
+		return fileText(readFileSync(path));
+	} catch (error) {
+		if (!(error instanceof EncodingError)) throw error;
+		throw new LessonError(shown(path), error.line, error.message);
+	}
+}
+
+function shown(path: string): string {
+	return relative(process.cwd(), path) || path;
+}

@@ -1,0 +1,26 @@
+import { lessonRecording } from '../core/lesson/lesson-recording.ts';
+import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { markOfMachine, type MachineMark } from '../core/view/machine-mark.ts';
+import { World } from '../core/world/whole-world.ts';
+
+/** What a lesson's terminals show when it opens. */
+export interface FirstScreen {
+	machines: { name: string; mark: MachineMark }[];
+	/** Of the first machine: `root@mgr1 $`. */
+	prompt: string;
+}
+
+/** Starts a lesson's world, which is the same one each time. @returns undefined if its first screen isn't just a prompt */
+export function firstScreen(lesson: Lesson): FirstScreen | undefined {
+	const world = new World(lessonRecording(lesson));
+	const { machines } = lesson.cluster;
+	let printed = '';
+	world.terminal(machines[0]!.name).onOutput((text) => (printed += text));
+	world.sim.runUntil(0);
+	const prompt = /^\x1b\[\?2004h\x1b\[1;32m([^\x1b]+)\x1b\[0m $/.exec(printed)?.[1];
+	if (prompt === undefined) return undefined;
+	return {
+		machines: machines.map(({ name, role }) => ({ name, mark: markOfMachine(world.view, name, role) })),
+		prompt
+	};
+}

@@ -1,0 +1,178 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, extname, join } from 'node:path';
+import type { CourseEntry, SiteIndex } from '../app/course/site-index.ts';
+import type { Course } from '../core/lesson/course.ts';
+import { termIn } from '../core/lesson/glossary.ts';
+import { LessonError } from '../core/lesson/lesson-error.ts';
+import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { SOURCE_LANGUAGE, byLanguage, LANGUAGES, inLanguage, type Language } from '../languages/table.ts';
+import { readText, type LessonFile } from './find-lessons.ts';
+import { searchIndex } from './search-index.ts';
+
+/** A lesson in one of its languages, as its author wrote it and as the page gets it. */
+export interface ReadLesson {
+	file: LessonFile;
+	lesson: Lesson;
+}
+
+export interface LessonFiles {
+	index: SiteIndex;
+	/** The lessons as the page gets them: their pictures have addresses in the site. */
+	shown: Lesson[];
+	/** Data and pictures by their address, relative to the page. */
+	files: Map<string, string | Uint8Array>;
+}
+
+/**
+ * Turns lessons into the files that a site needs for them. Their names contain a hash, so browsers can keep them forever.
+ * @throws LessonError if a lesson shows a picture that doesn't exist
+ */
+export function lessonFiles(lessons: readonly ReadLesson[], course: Course): LessonFiles {
+	const files: LessonFiles['files'] = new Map();
+	const add = (name: string, content: unknown): string => {
+		const text = JSON.stringify(content);
+		const address = `lessons/${name}-${hashOf(text)}.json`;
+		files.set(address, text);
+		return address;
+	};
+	const shown = lessons.map(({ file, lesson }) => withPictures(file, lesson, files));
+	const ids = inOrder(
+		course,
+		lessons.map(({ lesson }) => lesson.id)
+	);
+	const index: SiteIndex = {
+		chapters: course.chapters.map(({ id, title }) => inAll(title, id)),
+		lessons: ids.map((id) => {
+			const chapter = course.chapters.findIndex((one) => one.lessons.includes(id));
+			const own = shown.filter((lesson) => lesson.id === id);
+			const data = own.map((lesson) => [lesson.language, add(`${id}/${lesson.language}`, withoutTests(lesson))]);
+			return {
+				id,
+				title: byLanguage((language) => lessonIn(own, id, language)!.title),
+				...(chapter >= 0 && { chapter }),
+				files: Object.fromEntries(data) as Partial<Record<Language, string>>
+			};
+		}),
+		course: add('course', courseEntries(ids, shown, course)),
+		glossary: byLanguage((language) =>
+			add(
+				`glossary-${language}`,
+				[...course.glossary.keys()].map((term) => termIn(course.glossary, term, language))
+			)
+		),
+		search: byLanguage((language) => {
+			const found = ids.flatMap((id) => lessonIn(shown, id, language) ?? []);
+			return add(`search-${language}`, searchIndex(found, course.glossary, language));
+		})
+	};
+	return { index, shown, files };
+}
+
+const INDEX = /<script type="application\/json" id="site-index">[^]*?<\/script>/;
+
+/** Whether a page shows lessons. */
+export const hasIndex = (page: string): boolean => INDEX.test(page);
+
+/** Puts the index into a page of the site, in place of any other. It comes before the scripts, because they use it. */
+export function withIndex(page: string, index: SiteIndex): string {
+	const text = JSON.stringify(index).replaceAll('<', '\\u003c');
+	const data = `<script type="application/json" id="site-index">${text}</script>`;
+	return hasIndex(page) ? page.replace(INDEX, () => data) : page.replace(/(?=<script)/, () => `${data}\n\t\t`);
+}
+
+/** The page has no use for what only `swarmlab lesson` reads. */
+const withoutTests = (lesson: Lesson): Lesson => ({
+	...lesson,
+	steps: lesson.steps.map((step) => ({ ...step, expects: [], covers: [] }))
+});
+
+/** The IDs of the lessons that are there: first those in the chapters, then any others. */
+export function inOrder(course: Course, ids: readonly string[]): string[] {
+	const listed = course.chapters.flatMap((chapter) => chapter.lessons).filter((id) => ids.includes(id));
+	return [...new Set([...listed, ...ids])];
+}
+
+/** A lesson in a language, or in English if it isn't translated. */
+function lessonIn(lessons: readonly Lesson[], id: string, language: Language): Lesson | undefined {
+	const own = lessons.filter((lesson) => lesson.id === id);
+	return (
+		own.find((lesson) => lesson.language === language) ??
+		own.find((lesson) => lesson.language === SOURCE_LANGUAGE) ??
+		own[0]
+	);
+}
+
+/** The titles of all lessons and of their steps. */
+function courseEntries(ids: readonly string[], lessons: readonly Lesson[], course: Course): CourseEntry[] {
+	return ids.map((id) => {
+		const own = lessons.filter((lesson) => lesson.id === id);
+		const chapter = course.chapters.find((one) => one.lessons.includes(id));
+		const heads = own.map(({ language, title, summary, minutes, steps }) => [
+			language,
+			{
+				title,
+				summary,
+				minutes,
+				steps: steps.map((step) => ({
+					id: step.id,
+					title: step.title,
+					challenge: step.challenge,
+					...(step.was.length > 0 && { was: step.was })
+				}))
+			}
+		]);
+		return {
+			id,
+			chapter: chapter
+				? {
+						id: chapter.id,
+						title: inAll(chapter.title, chapter.id),
+						...(chapter.summary && { summary: inAll(chapter.summary, '') })
+					}
+				: null,
+			era: own[0]!.era,
+			languages: Object.fromEntries(heads) as CourseEntry['languages']
+		};
+	});
+}
+
+/** Authors may write a chapter's texts in only one language, or as plain text. */
+function inAll(
+	text: Partial<Record<Language, string>> | string | undefined,
+	otherwise: string
+): Record<Language, string> {
+	const texts: Partial<Record<Language, string | undefined>> =
+		typeof text === 'object' ? text : { [SOURCE_LANGUAGE]: text };
+	return byLanguage((language) => inLanguage(texts, language) ?? otherwise);
+}
+
+/**
+ * Gives the pictures next to a lesson's file an address in the site.
+ * @param files gets the pictures
+ * @throws LessonError
+ */
+export function withPictures(file: LessonFile, lesson: Lesson, files: LessonFiles['files'] = new Map()): Lesson {
+	const text = JSON.stringify(lesson);
+	if (!text.includes('<img src=\\"')) return lesson;
+	const linked = text.replace(/<img src=\\"([^"\\]+)\\"/g, (_, source: string) => {
+		const name = decodeURI(source);
+		const path = join(dirname(file.path), name);
+		if (!existsSync(path)) {
+			const line = readText(file.path)
+				.split('\n')
+				.findIndex((one) => one.includes(source) || one.includes(name));
+			throw new LessonError(file.shown, line + 1, `the picture \`${name}\` doesn't exist. Save it next to the lesson.`);
+		}
+		const bytes = readFileSync(path);
+		const extension = extname(name);
+		const address = `lessons/${lesson.id}/${name.slice(0, -extension.length)}-${hashOf(bytes)}${extension}`;
+		files.set(address, bytes);
+		return `<img src=\\"${encodeURI(address)}\\"`;
+	});
+	return JSON.parse(linked) as Lesson;
+}
+
+function hashOf(content: string | Uint8Array): string {
+	return createHash('sha256').update(content).digest('hex').slice(0, 8);
+}

@@ -1,0 +1,204 @@
+import { hexagon } from '../app/icons/hexagon.ts';
+import { ICONS } from '../app/icons/icons.ts';
+import { closingOf } from '../app/course/closing.ts';
+import { openBlocks } from '../app/course/open-blocks.ts';
+import { PANE_NAMES } from '../app/session/pane-names.ts';
+import type { Course } from '../core/lesson/course.ts';
+import { showCommand } from '../core/lesson/fill.ts';
+import { checksOf, type Block, type Lesson } from '../core/lesson/lesson-types.ts';
+import { ClusterView } from '../core/view/cluster.ts';
+import type { MachineMark } from '../core/view/machine-mark.ts';
+import { textsIn } from '../languages/all.ts';
+import { SOURCE_LANGUAGE, ABOUT, LANGUAGES, type Language } from '../languages/table.ts';
+import type { FirstScreen } from './first-screen.ts';
+
+/** Shows the reader's language. Without JavaScript, that's the source language, unless a link has chosen another one. */
+const ONE_LANGUAGE = `${LANGUAGES.map(
+	(one) => `:root:lang(${one}) .first:not(:lang(${one})${one === SOURCE_LANGUAGE ? ',:target' : ''}),`
+).join('')}.first:target~.first{display:none}`;
+
+/**
+ * A lesson's own page. It's the same as index.html, but it comes with the lesson's first step, so that people can read it before
+ * the scripts have loaded. It looks like the live page, which then takes over (app/page/outline.ts).
+ * @param index the built index.html
+ * @param lessons the same lesson in each of its languages
+ * @param screen what its terminals show; they're left empty without it
+ */
+export function lessonPage(
+	index: string,
+	css: string,
+	lessons: readonly Lesson[],
+	course: Course,
+	screen?: FirstScreen
+): string {
+	const main = lessons.find(({ language }) => language === SOURCE_LANGUAGE) ?? lessons[0]!;
+	const title = escaped(`${main.title} · Swarmlab`);
+	const summary = escaped(main.summary);
+	const head = [
+		`<title>${title}</title>`,
+		`<meta name="description" content="${summary}" />`,
+		`<meta property="og:type" content="article" />`,
+		`<meta property="og:site_name" content="Swarmlab" />`,
+		`<meta property="og:title" content="${escaped(main.title)}" />`,
+		`<meta property="og:description" content="${summary}" />`
+	];
+	// Without scripts, a link to a translation shows it and hides those after it.
+	const views = LANGUAGES.toReversed().map((language) =>
+		firstView(lessons.find((lesson) => lesson.language === language) ?? main, language, course, screen)
+	);
+	let page = index;
+	const replace = (part: RegExp, by: string): void => {
+		if (!part.test(page)) throw new Error(`index.html has no ${String(part)}`);
+		page = page.replace(part, () => by);
+	};
+	replace(
+		/<html lang="en">/,
+		`<html lang="en" data-lesson="${escaped(main.id)}" data-step="${escaped(main.steps[0]!.id)}">`
+	);
+	replace(/<meta\s+name="description"[^>]*>\s*/, '');
+	page = page.replace(/<meta name="sandbox-files"[^>]*>\s*/, '');
+	replace(/<title>[^<]*<\/title>/, head.join('\n\t\t'));
+	replace(
+		/(?=<\/head>)/,
+		`<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}${ONE_LANGUAGE}</style>\n\t`
+	);
+	replace(/<div id="app">[^]*<\/div>(?=\s*<(?:script|\/body)>)/, `<div id="app">\n${views.join('\n')}\n</div>`);
+	return page;
+}
+
+/** The page as it looks when the lesson opens. What depends on the machines is left empty. */
+function firstView(lesson: Lesson, language: Language, course: Course, screen: FirstScreen | undefined): string {
+	const t = textsIn(language).page;
+	const step = lesson.steps[0]!;
+	const chapter = course.chapters.find(({ id }) => id === lesson.chapter)?.title[language];
+	const open = openBlocks(step, {});
+	const closing: readonly Block[] = closingOf(step);
+	const blocks = open.filter((block) => !closing.includes(block)).map((block) => blockHtml(block, lesson, language));
+	const goals = checksOf(step).slice(0, open.filter(({ type }) => type === 'check').length);
+	const cells = lesson.steps.map(({ challenge }, i) => cell(i === 0 ? 'here' : challenge ? 'challenge' : ''));
+	const other = LANGUAGES.filter((one) => one !== language)
+		.map((one) => `<a href="#${one}" lang="${one}">${ABOUT[one].name}</a>`)
+		.join(' ');
+	return `<div class="first" lang="${language}" id="${language}">
+<header class="first-bar outline-bar">${MARK}<span class="outline-word">swarmlab</span><p>${
+		chapter ? `<span>${escaped(chapter)}</span><i>/</i>` : ''
+	}<strong>${escaped(lesson.title)}</strong></p></header>
+<div class="first-page">
+<main class="first-lesson">
+<div class="first-text">
+<p class="first-steps"><span>${cells.join('')}</span>${t.step.of(1, lesson.steps.length)}</p>
+<noscript><p class="note"><span>${t.step.withoutScripts} ${other}</span></p></noscript>
+${lesson.language === language ? '' : `<p class="note">${t.step.notTranslated}</p>`}<h1>${escaped(step.title)}</h1>
+<article lang="${lesson.language}">
+${[prose(lesson.intro), ...blocks].filter(Boolean).join('\n')}
+</article>
+${goals.length > 0 ? `<ul>${goals.map(({ goal }) => `<li>${cell('')}<span>${still(goal)}</span></li>`).join('')}</ul>` : ''}
+</div>
+<div class="first-foot"></div>
+</main>
+<div class="first-workspace"><div></div><div></div><div class="first-time"></div><div class="first-terminal">${screen ? terminalHtml(screen, language) : ''}</div></div>
+</div>
+</div>`;
+}
+
+/** As app/terminal/TerminalPane.svelte and xterm draw it. app/screens/early takes the keys. */
+function terminalHtml({ machines, prompt }: FirstScreen, language: Language): string {
+	const t = textsIn(language).page;
+	const [first] = machines;
+	const firstWorker = machines.findIndex(({ mark }) => mark.shape === 'worker');
+	const tabs = machines.map(
+		({ name, mark }, i) => `${i > 0 && i === firstWorker ? '<i></i>' : ''}<b>${glyph(mark)}${escaped(name)}</b>`
+	);
+	const leave = t.terminal.leave.replace(/Esc|Tab/g, '<kbd class="key">$&</kbd>');
+	const split = machines.length > 1 ? icon('columns', 16) : '';
+	return `<div class="first-tabs" aria-hidden="true"><p>${tabs.join('')}<i></i>${PANE_NAMES.map((pane) => `<b>${icon(pane, 15)}${t.panes[pane]}</b>`).join('')}</p>${icon('copy', 16)}<small>${leave}</small>${split}${icon('expand', 16)}</div>
+<div class="first-screen" role="group" data-machine="${escaped(first!.name)}" aria-label="${escaped(t.terminal.label(first!.name))}"><p aria-hidden="true"><b>${escaped(prompt)}</b> <span></span><i> </i><span></span></p></div>`;
+}
+
+/** A block without anything to press. What the live page loads later is left out. */
+function blockHtml(block: Block, lesson: Lesson, language: Language): string {
+	const t = textsIn(language).page;
+	switch (block.type) {
+		case 'html':
+			return prose(block.html);
+		case 'note':
+			return `<div class="note">${icon('question', 18)}${prose(block.html, 'prose small')}</div>`;
+		case 'command': {
+			const { node, text } = block.command;
+			const shown = showCommand(text, node, new ClusterView(), t.command.blank);
+			return commandHtml(node, machine(lesson, node), shown, t.command.click, language);
+		}
+		case 'fault':
+			return commandHtml(t.command.fault, icon('bolt', 16), block.text, t.command.act, language);
+		case 'output':
+			return `<pre>${escaped(block.text)}</pre>`;
+		case 'predict':
+			return `<section><p>${icon('flag', 16)}${t.predict.before}</p><h2>${still(block.ask)}</h2></section>`;
+		case 'figure': {
+			const box = (text: string): string => `<b>${escaped(text)}</b>`;
+			const ways = block.rows.map(({ label, flow }) => {
+				const parts = flow.map((part) =>
+					typeof part === 'string' ? box(part) : `<span>${part.map(box).join('')}</span>`
+				);
+				return `<div><p>${escaped(label)}</p><div>${parts.join(ARROW)}</div></div>`;
+			});
+			return `<figure>${ways.join('')}<figcaption>${escaped(block.caption)}</figcaption></figure>`;
+		}
+		default:
+			return '';
+	}
+}
+
+/**
+ * Machine, command and hint are in one row if they fit, as in app/lesson/Command.svelte. There, a script measures the width;
+ * here, it takes a rule for each command.
+ */
+function commandHtml(name: string, glyph: string, shown: string, hint: string, language: Language): string {
+	const needed = Math.ceil(70 + name.length * 7.2 + shown.length * 7.8 + textsIn(language).page.command.hintWidth);
+	const isTall = shown.length > 30 || shown.includes('\n');
+	const rule = isTall ? '' : `<style>@container (width<${needed}px){.needs-${needed}{${TALL}}}</style>`;
+	// A line may break before an option, but not within one.
+	const pieces = shown
+		.split(/(\s+)/)
+		.map((piece) => (piece.startsWith('-') ? `<i>${escaped(piece)}</i>` : escaped(piece)));
+	return `${rule}<div class="first-command needs-${needed}"${isTall ? ` style="${escaped(TALL)}"` : ''}><span>${glyph}${escaped(name)}</span><code>${pieces.join('')}</code><small>${hint}</small></div>`;
+}
+
+const TALL =
+	"--form:'node hint' 'code code'/1fr auto;--node-line:0 0 1px;--hint-line:0 0 1px;--hint-ground:var(--sunk);--node-height:1.8125rem";
+
+const cell = (state: string): string =>
+	`<svg viewBox="-9 -9 18 18" aria-hidden="true"${state && ` class="${state}"`}><path d="M${hexagon(7.6)}z"/></svg>`;
+const icon = (name: keyof typeof ICONS, size: number): string =>
+	`<svg class="first-icon" width="${size / 16}rem" height="${size / 16}rem" viewBox="0 0 16 16" aria-hidden="true"><path d="${ICONS[name]}"/></svg>`;
+function machine({ cluster }: Lesson, name: string): string {
+	const role = cluster.machines.find((one) => one.name === name)?.role ?? 'worker';
+	return glyph({ shape: role, leader: false });
+}
+/** As in app/icons/MachineGlyph.svelte. */
+function glyph({ shape, leader }: Pick<MachineMark, 'shape' | 'leader'>): string {
+	const drawn =
+		shape === 'manager'
+			? `<path d="M${hexagon(6)}z"/>`
+			: '<rect x="-5.25" y="-5.25" width="10.5" height="10.5" rx="2.25"/>';
+	return `<svg class="first-icon${leader ? ' first-leader' : ''}" width=".9375rem" height=".9375rem" viewBox="-8 -8 16 16" aria-hidden="true">${drawn}</svg>`;
+}
+const ARROW =
+	'<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"><path d="M1 6h15M12 2l4 4-4 4"/></svg>';
+/** As in app/icons/Mark.svelte. */
+const MARK =
+	'<svg class="first-mark" viewBox="0 0 24 24" aria-hidden="true"><path d="M12 1.05 16.76 3.8v5.5L12 12.05 7.24 9.3V3.8z"/><path d="M6.71 10.45 11.47 13.2v5.5l-4.76 2.75L1.95 18.7v-5.5z"/><path d="M17.29 10.45 22.05 13.2v5.5l-4.76 2.75L12.53 18.7v-5.5z"/></svg>';
+
+const prose = (html: string, name = 'prose'): string => html && `<div class="${name}">${still(html)}</div>`;
+
+/** HTML from a lesson's Markdown, which is safe already, with its buttons as plain text. */
+function still(html: string): string {
+	return html
+		.replace(/<button [^>]*class="(term|jump)"[^>]*>/g, '<span class="$1">')
+		.replaceAll('</button>', '</span>');
+}
+
+const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+function escaped(text: string): string {
+	return text.replace(/[&<>"]/g, (character) => ESCAPES[character]!);
+}

@@ -1,0 +1,31 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Course } from '../core/lesson/course.ts';
+import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { writeEmbedFiles } from './embed-files.ts';
+import { firstScreen } from './first-screen.ts';
+import { lessonPage } from './lesson-page.ts';
+
+// For the build, which has a copy of this module.
+export { loadLanguages } from '../languages/all.ts';
+
+/**
+ * Writes a page for each lesson next to a site's index.html, and the previews for embedding it. The languages must
+ * have been loaded.
+ * @param styles what only these pages need
+ * @param address of the site, if it's known (embed-files.ts)
+ */
+export function writeLessonPages(
+	site: string,
+	lessons: readonly Lesson[],
+	course: Course,
+	styles: string,
+	address: string | undefined
+): void {
+	const index = readFileSync(join(site, 'index.html'), 'utf8');
+	for (const id of new Set(lessons.map((lesson) => lesson.id))) {
+		const own = lessons.filter((lesson) => lesson.id === id);
+		writeFileSync(join(site, `${id}.html`), lessonPage(index, styles, own, course, firstScreen(own[0]!)));
+	}
+	writeEmbedFiles(site, lessons, address);
+}

@@ -1,0 +1,45 @@
+import { relative, resolve } from 'node:path';
+import type { Course } from '../core/lesson/course.ts';
+import { LessonError } from '../core/lesson/lesson-error.ts';
+import { byLanguage, ABOUT } from '../languages/table.ts';
+import { findLessons, hasLesson, loadCourse, readLesson, readText, LESSON_FILES } from './find-lessons.ts';
+import type { ReadLesson } from './lesson-files.ts';
+
+/**
+ * Reads all lessons in these folders. Each of them can also be the folder of a single lesson.
+ * @throws LessonError if a lesson has a mistake, or if a course lists one that has no files
+ */
+export function readLessons(paths: readonly string[]): { lessons: ReadLesson[]; course: Course } {
+	const { files, course } = findLessons(paths);
+	for (const path of paths.map((given) => resolve(given))) {
+		if (hasLesson(path)) continue;
+		const listed = loadCourse(path).chapters.flatMap(({ lessons }) => lessons);
+		const missing = listed.find((id) => !files.some((file) => file.id === id));
+		if (missing !== undefined) throw missingLesson(path, missing);
+	}
+	const ids = [...new Set(files.map(({ id }) => id))];
+	// With several folders, the last one is usually somebody else's course.
+	const withChapter = inChapters(course, ids, paths.length > 1);
+	return { lessons: files.map((file) => ({ file, lesson: readLesson(file, withChapter) })), course: withChapter };
+}
+
+/** Puts lessons that no course lists into a chapter of their own, unless there's nothing else. */
+function inChapters(course: Course, ids: readonly string[], isFirst: boolean): Course {
+	const lessons = ids.filter((id) => !course.defaults.has(id));
+	if (lessons.length === 0 || ids.length < 2) return course;
+	const chapter = { id: 'lessons', title: byLanguage((language) => ABOUT[language].lessons), lessons };
+	const chapters = isFirst ? [chapter, ...course.chapters] : [...course.chapters, chapter];
+	const defaults = lessons.map((id) => [id, { chapter: chapter.id }] as const);
+	return { ...course, chapters, defaults: new Map([...course.defaults, ...defaults]) };
+}
+
+function missingLesson(folder: string, id: string): LessonError {
+	const file = resolve(folder, 'course.yaml');
+	const lines = readText(file).split('\n');
+	const line = lines.findIndex((text) => text.split(/[^a-z0-9-]+/).includes(id)) + 1;
+	return new LessonError(
+		relative(process.cwd(), file),
+		line,
+		`the course lists the lesson \`${id}\`, but its folder has no ${LESSON_FILES.join(' or ')}.`
+	);
+}

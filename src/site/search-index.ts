@@ -1,0 +1,75 @@
+import type { SearchIndex } from '../app/course/search-index.ts';
+import type { Glossary } from '../core/lesson/glossary.ts';
+import { termIn } from '../core/lesson/glossary.ts';
+import type { Block, Lesson, Step } from '../core/lesson/lesson-types.ts';
+import type { Language } from '../languages/table.ts';
+
+/** How many steps a term leads to. */
+const MOST_STEPS = 5;
+
+/**
+ * Collects what the page's search looks through: the text and commands of all steps, and the glossary. Answers to questions,
+ * goals, hints and solutions are left out, so that nobody reads them before their time.
+ *
+ * @param lessons in the course's order, all in the same language
+ */
+export function searchIndex(lessons: readonly Lesson[], glossary: Glossary, language: Language): SearchIndex {
+	const links = new Map<string, string[]>();
+	for (const lesson of lessons) {
+		for (const [i, step] of lesson.steps.entries()) {
+			for (const term of termsOf(htmlOf(lesson, step, i).join(''))) {
+				const steps = links.get(term) ?? [];
+				links.set(term, steps);
+				steps.push(`${lesson.id}/${step.id}`);
+			}
+		}
+	}
+	return {
+		lessons: lessons.map((lesson) => ({
+			id: lesson.id,
+			title: lesson.title,
+			summary: lesson.summary,
+			steps: lesson.steps.map((step, i) => ({ id: step.id, title: step.title, text: textOf(lesson, step, i) }))
+		})),
+		terms: [...glossary.keys()].map((id) => {
+			const { name, other, text } = termIn(glossary, id, language)!;
+			return { id, name, other, text, steps: (links.get(id) ?? []).slice(0, MOST_STEPS) };
+		})
+	};
+}
+
+function textOf(lesson: Lesson, step: Step, index: number): string {
+	const intro = index === 0 ? plainText(lesson.intro) : [];
+	return [...intro, ...step.blocks.flatMap(linesOf)].join('\n');
+}
+
+function linesOf(block: Block): string[] {
+	if (block.type === 'html' || block.type === 'note') return plainText(block.html);
+	if (block.type !== 'command') return [];
+	// A placeholder such as {{worker-token}} stands for something that nobody would type.
+	const line = block.command.text.replace(/\\\n\s*/g, '').replace(/\{\{[^}]*\}\}/g, '…');
+	return line.split('\n').map((one) => `$ ${one}`);
+}
+
+function htmlOf(lesson: Lesson, step: Step, index: number): string[] {
+	const html = step.blocks.flatMap((block) => (block.type === 'html' || block.type === 'note' ? [block.html] : []));
+	return index === 0 ? [lesson.intro, ...html] : html;
+}
+
+function termsOf(html: string): Set<string> {
+	return new Set([...html.matchAll(/data-term="([^"]+)"/g)].map(([, term]) => term!));
+}
+
+const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };
+
+/** The paragraphs, list items and table rows of a piece of HTML. */
+function plainText(html: string): string[] {
+	return html
+		.replace(/<\/t[dh]>/g, ' ')
+		.replace(/<\/(p|li|tr|h\d)>/g, '\u0000')
+		.replace(/<[^>]+>/g, '')
+		.replace(/&(\w+|#39);/g, (whole, name: string) => ENTITIES[name] ?? whole)
+		.split('\u0000')
+		.map((line) => line.replace(/\s+/g, ' ').trim())
+		.filter((line) => line !== '');
+}

@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest';
+import { courseOf } from '../../../src/app/progress/learner.ts';
+import { readPlan, writePlan, type ClassPlan } from '../../../src/app/progress/class-plan.ts';
+import { readSuspendData, writeSuspendData } from '../../../src/app/class/suspend-data.ts';
+import { withDeck } from '../../../src/app/settings/deck.ts';
+import type { Progress } from '../../../src/app/progress/progress.ts';
+import { triesOf } from '../../../src/app/session/tries.ts';
+import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
+
+it('a class link has everything that was chosen, whatever the class is called', () => {
+	const plans: ClassPlan[] = [
+		{ name: 'Networks, Friday group (3/4) & more = #1 50%+', lessons: ['b', 'a-1'], language: 'zh-CN', size: 150 },
+		{ name: '计算机网络 三班', lessons: [], size: 100 }
+	];
+	for (const plan of plans) {
+		const link = writePlan(plan);
+		expect(link).toMatch(/^[\w%+.=&*-]+$/);
+		expect(readPlan(link)).toEqual(plan);
+	}
+	expect(readPlan('name=A&size=900&lang=fr&lessons=a..a&new=1')).toEqual({ name: 'A', lessons: ['a'], size: 100 });
+	for (const broken of ['', 'learners', 'name=', 'lessons=a']) expect(readPlan(broken)).toBeUndefined();
+});
+
+it('a class has its lessons in its order, and chapters stay together where they follow one another', () => {
+	const course = ['a1', 'a2', 'b1', 'b2'].map((id) => ({ id, chapter: { id: id.charAt(0) } }));
+	const plan = (...lessons: string[]): ClassPlan => ({ name: 'A', lessons, size: 100 });
+	const chapters = (...lessons: string[]) =>
+		courseOf(course, plan(...lessons)).map(({ id, chapter }) => `${chapter.id}/${id}`);
+	expect(chapters('b1', 'a2', 'gone', 'a1', 'b2')).toEqual(['b/b1', 'a/a2', 'a/a1', 'b-2/b2']);
+	expect(courseOf(course, undefined)).toBe(course);
+	expect(courseOf(course, plan('gone'))).toBe(course);
+});
+
+it('large type is in the address, next to whatever else is there', () => {
+	expect([
+		withDeck('', true),
+		withDeck('?deck=150&a=b', false),
+		withDeck('?a=b', true),
+		withDeck('?deck', true)
+	]).toEqual(['?deck', '?a=b', '?a=b&deck', '?deck']);
+});
+
+it('a learning platform gets the whole progress, or of a lesson with many steps what fits', () => {
+	const learner = { id: '00af31', name: 'Ana', plan: '' };
+	for (const count of [5, 1000]) {
+		const ids = Array.from({ length: count }, (_, i) => `step-${i}`);
+		const lesson = { id: 'one', steps: ids.map((id) => ({ id })) } as Lesson;
+		const progress: Progress = { step: ids.at(-1)!, done: ids.slice(0, -2), assisted: [ids[1]!], answers: {} };
+		const data = writeSuspendData(progress, lesson, learner);
+		expect(data.length).toBeLessThanOrEqual(4096);
+		expect(readSuspendData(data, 'one', new Map([['one', ids]]))).toEqual(progress);
+	}
+	expect(readSuspendData('', 'one', new Map())).toBeUndefined();
+	expect(readSuspendData('swarmlab-1xx', 'one', new Map())).toBeUndefined();
+});
+
+it('commands count until the goals of a step are reached, unless they ran by themselves', () => {
+	const state = (done: boolean, at?: number) => ({ done, checks: [{ at }] });
+	const played = {
+		timeline: { moments: [0, 10, 20].map((t, i) => ({ kind: 'step', t, text: String(i + 1) })) },
+		cluster: { commands: [1, 2, 5, 11, 12, 21].map((at) => ({ at })) },
+		lessonState: { steps: [state(true, 3), state(false), state(true, 22)] }
+	} as unknown as Parameters<typeof triesOf>[1];
+	const steps = ['a', 'b', 'c'].map((id) => ({ id })) as Lesson['steps'];
+	expect(triesOf({ steps }, played, { played: { c: true } })).toEqual({ a: 2, b: 2 });
+});

@@ -1,0 +1,71 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { page as en } from '../../src/languages/en/page.ts';
+import { useSite } from './site.ts';
+
+/** A copy of the project gets a third language, as src/languages/README.md describes it: English in ⟦brackets⟧. */
+const TAG = 'en-XA';
+const project = mkdtempSync(join(tmpdir(), 'swarmlab-language-'));
+afterAll(() => rmSync(project, { recursive: true }));
+
+const MARKED = `export function marked(value) {
+	if (typeof value === 'string') return value && '⟦' + value + '⟧';
+	if (typeof value === 'function') return (...given) => marked(value(...given));
+	if (Array.isArray(value)) return value.map(marked);
+	if (value?.constructor !== Object) return value;
+	return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, marked(one)]));
+}`;
+
+function addLanguage(languages: string): void {
+	const write = (name: string, text: string): void => writeFileSync(join(languages, TAG, name), text);
+	const read = (name: string): string => readFileSync(join(languages, name), 'utf8');
+	mkdirSync(join(languages, TAG));
+	write('marked.js', MARKED);
+	for (const name of ['about', 'page', 'cluster', 'authoring']) {
+		const imports = `import { ${name} as en } from '../en/${name}.ts'; import { marked } from './marked.js';`;
+		write(`${name}.ts`, `${imports} export const ${name} = marked(en);`);
+	}
+	write('start.json', read('en/start.json').replace(/: "(.*)"/g, ': "⟦$1⟧"'));
+	const row = read('table.ts').replace(/(const ROWS = \{[^}]*)\}/, `$1, '${TAG}': pseudo }`);
+	writeFileSync(join(languages, 'table.ts'), `import { about as pseudo } from './${TAG}/about.ts';\n${row}`);
+}
+
+const site = useSite(() => {
+	for (const name of ['src', 'lessons', 'public', 'package.json', 'vite.config.ts', 'test/longest-first.ts'])
+		cpSync(name, join(project, name), { recursive: true });
+	for (const name of ['node_modules', 'tsconfig.base.json']) symlinkSync(resolve(name), join(project, name));
+	addLanguage(join(project, 'src/languages'));
+	execFileSync('npx', ['vite', 'build', '--logLevel', 'error'], {
+		cwd: project,
+		env: { ...process.env, NODE_ENV: 'production' }
+	});
+	return join(project, 'dist');
+});
+
+it('a browser in the new language gets it everywhere, with English lessons until they are translated', async () => {
+	const page = await site.open('#/lesson/first-swarm', { locale: TAG });
+	expect(await page.locator('html').getAttribute('lang')).toBe(TAG);
+	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
+	expect(await page.locator('#lesson h1').textContent()).toMatch(/^[^⟦]+$/);
+	await page.evaluate(() => window.swarmlab.run('docker swarm init'));
+	await expect.poll(() => page.locator('#explanation strong').textContent()).toContain('⟦');
+	expect(await page.locator('[role=tab][data-name=replicas]').textContent()).toContain(
+		`⟦${en.diagramNames.replicas[0]}⟧`
+	);
+	expect(await page.locator('[data-pane=web]').textContent()).toBe(`⟦${en.panes.web}⟧`);
+	await page.goto(`${site.origin}/#/contents`);
+	await expect.poll(() => page.locator('h1').first().textContent()).toContain('⟦');
+	expect(readFileSync(join(project, 'dist/index.html'), 'utf8')).toContain('⟦Your browser is too old');
+});
+
+it('the top bar offers it, and a reload keeps it', async () => {
+	const page = await site.open('#/lesson/first-swarm');
+	expect(await page.locator('[role=radio][lang]').count()).toBe(3);
+	await page.click(`[role=radio][lang="${TAG}"]`);
+	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
+	await page.reload();
+	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
+});

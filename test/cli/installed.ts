@@ -1,0 +1,131 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { request } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { launchChromium, serveStatic } from '../../src/harness/static-site.ts';
+
+/**
+ * Installs Swarmlab in an empty folder and uses everything that it offers there: `tsx test/cli/installed.ts PACKAGE`, where
+ * the package can be a file from `npm pack` or `git+file://…`.
+ */
+const project = resolve('.');
+const folder = mkdtempSync(join(tmpdir(), 'swarmlab-installed-'));
+const started = performance.now();
+
+function check(what: string, isTrue: unknown): void {
+	if (!isTrue) throw new Error(`not true: ${what}`);
+	console.log(`${((performance.now() - started) / 1000).toFixed(1).padStart(6)}s  ${what}`);
+}
+
+const run = (program: string, args: readonly string[], input = ''): string =>
+	execFileSync(program, args, { cwd: folder, input, encoding: 'utf8', stdio: ['pipe', 'pipe', 'inherit'] });
+const swarmlab = (args: string, input?: string): string => run('npx', ['swarmlab', ...args.split(' ')], input);
+/** The first example in one of the project's pages. */
+const example = (page: string, start: RegExp): string => {
+	const found = [...readFileSync(join(project, page), 'utf8').matchAll(/^```\w*\n([^]*?)^```$/gm)];
+	return found.map(([, text]) => text!).find((text) => start.test(text))!;
+};
+
+try {
+	writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
+	run('npm', ['install', '--no-audit', '--no-fund', process.argv[2]!]);
+	const packages = readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'));
+	check('the package has no dependencies', packages.join() === 'swarmlab');
+	const files = readdirSync(join(folder, 'node_modules/swarmlab'), { recursive: true, withFileTypes: true });
+	const names = files.filter((file) => file.isFile()).map(({ parentPath, name }) => join(parentPath, name));
+	const bytes = names.reduce((sum, name) => sum + readFileSync(name).length, 0);
+	check(`it has ${(bytes / 1e6).toFixed(1)} MB, which is less than 5`, bytes < 5e6);
+	check('it has no TypeScript sources and no tests', !names.some((name) => /(?<!\.d)\.ts$|\.test\./.test(name)));
+
+	const printf = /printf '(.*)' \|/.exec(readFileSync(join(project, 'README.md'), 'utf8'))![1]!;
+	const transcript = swarmlab('exec', printf.replaceAll('\\n', '\n'));
+	check("the README's example runs", /mgr2\$ docker node ls\n[^]* Unreachable [^]* Leader /.test(transcript));
+
+	writeFileSync(join(folder, 'example.js'), example('docs/developers.md', /^import/));
+	check("the developers' example runs", run('node', ['example.js']).endsWith('The replay is the same.\n'));
+	writeFileSync(
+		join(folder, 'example.ts'),
+		`import { createWorld, replay, type Snapshot, type World } from 'swarmlab';
+const world: World = createWorld({ cluster: ['a', 'b'], seed: 2 });
+const snapshot: Snapshot = replay(world.recording()).snapshot();
+export const running: number | undefined = snapshot.services['web']?.running;
+// @ts-expect-error -- There's no such option.
+createWorld({ size: 3 });
+`
+	);
+	writeFileSync(join(folder, 'example.html'), example('docs/developers.md', /^<script/));
+	check('it also runs in a web page', (await textOfPage('example.html')).includes('Server Version: 28.2'));
+
+	const compilerOptions = {
+		strict: true,
+		noUncheckedIndexedAccess: true,
+		exactOptionalPropertyTypes: true,
+		skipLibCheck: false,
+		noEmit: true,
+		target: 'es2022',
+		module: 'nodenext',
+		types: []
+	};
+	writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['example.ts'] }));
+	run(process.execPath, [join(project, 'node_modules/typescript/bin/tsc'), '-p', '.']);
+	check('its types compile in a strict project', true);
+
+	swarmlab('lesson new hello');
+	check('a new lesson passes its tests', swarmlab('lesson test --seeds 1').includes('0 problems found'));
+
+	swarmlab('site lessons --course --out public/deep/down');
+	const site = join(folder, 'public/deep/down');
+	const hashes = Object.entries(JSON.parse(readFileSync(join(site, 'files.json'), 'utf8')) as Record<string, string>);
+	const hashOf = (name: string): string =>
+		createHash('sha256')
+			.update(readFileSync(join(site, name)))
+			.digest('hex');
+	check(
+		`the site has all ${hashes.length} files`,
+		['index.html', 'hello.html', 'first-swarm.html'].every((name) => hashes.some(([one]) => one === name)) &&
+			hashes.every(([name, hash]) => hashOf(name).startsWith(hash))
+	);
+
+	check('a docker client can connect to `swarmlab serve`', (await ping()) === 'OK');
+} finally {
+	rmSync(folder, { recursive: true });
+}
+
+/** What a page in the folder says once its scripts have run. */
+async function textOfPage(name: string): Promise<string> {
+	const served = await serveStatic(folder);
+	const browser = await launchChromium();
+	try {
+		const page = await browser.newPage();
+		await page.goto(`${served.origin}/${name}`);
+		return await page.locator('body').innerText();
+	} finally {
+		await browser.close();
+		served.close();
+	}
+}
+
+/** Starts `swarmlab serve`, asks the first engine whether it's there, and stops it with Ctrl-C. */
+async function ping(): Promise<string> {
+	const server = spawn('node_modules/.bin/swarmlab', ['serve', '--json', '--cluster', '1m', '--dir', 'sockets'], {
+		cwd: folder,
+		stdio: ['ignore', 'pipe', 'inherit']
+	});
+	const ended = new Promise((end) => server.once('exit', end));
+	const printed = await new Promise<string>((line) =>
+		server.stdout.once('data', (data: Buffer) => line(data.toString()))
+	);
+	const [socketPath] = (JSON.parse(printed) as Record<string, string[]>)['mgr1']!;
+	const answer = await new Promise<string>((text, fail) => {
+		request({ socketPath: socketPath!, path: '/_ping' }, (response) => {
+			response.once('data', (data: Buffer) => text(data.toString()));
+		})
+			.once('error', fail)
+			.end();
+	});
+	server.kill('SIGINT');
+	check('`swarmlab serve` stops on Ctrl-C', (await ended) === 0);
+	return answer;
+}

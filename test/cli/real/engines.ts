@@ -1,0 +1,61 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
+import { World } from '../../../src/core/world/whole-world.ts';
+import { looseShape, formedShape } from '../../../src/cli/script.ts';
+import { ServedWorld } from '../../../src/cli/serve/served-world.ts';
+import { WallClock } from '../../../src/cli/serve/wall-clock.ts';
+
+/** Simulated engines that answer on sockets like real ones, next to what the simulation knows of itself. */
+export class Engines {
+	readonly dir = mkdtempSync(join(tmpdir(), 'swl-real-'));
+	readonly world: World;
+	private readonly clock: WallClock;
+	private readonly served: ServedWorld;
+
+	/** @param shape '3m2w', or the names of machines that aren't in a swarm */
+	constructor(shape: string | readonly string[], speed = 10) {
+		const cluster = typeof shape === 'string' ? formedShape(shape) : looseShape(shape);
+		this.world = new World({
+			version: RECORDING_VERSION,
+			seed: 1,
+			era: '28.2',
+			cluster,
+			lesson: '',
+			inputs: [],
+			end: 0
+		});
+		this.world.sim.runUntil(5000);
+		this.clock = new WallClock(this.world, speed);
+		this.served = new ServedWorld(this.world, this.clock, this.dir);
+	}
+
+	async open(): Promise<void> {
+		await this.served.open();
+		this.clock.catchUp();
+	}
+
+	/** As `--host` takes it. */
+	host(machine: string): string {
+		return `unix://${join(this.dir, `${machine}.sock`)}`;
+	}
+
+	/** Does something to the machines. */
+	enter(run: (world: World) => void): void {
+		this.clock.enter(() => run(this.world));
+	}
+
+	/** As a program that causes faults. */
+	fault(words: string): Promise<{ code: number; stdout: string }> {
+		let error: string | undefined;
+		this.enter((world) => ({ error } = world.fault(words)));
+		return Promise.resolve({ code: error === undefined ? 0 : 1, stdout: error ?? '' });
+	}
+
+	close(): void {
+		this.clock.stop();
+		this.served.close();
+		rmSync(this.dir, { recursive: true, force: true });
+	}
+}

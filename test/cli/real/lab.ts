@@ -1,0 +1,56 @@
+// Plays lessons on six real Docker engines:
+//   tsx test/cli/real/lab.ts [LESSON…]
+// … or runs another program there. It gets the lab's name as its first argument:
+//   tsx test/cli/real/lab.ts PROGRAM.ts [ARGUMENT…]
+// They run on this computer, in network namespaces (../shared/lab). That takes root, and Debian's docker.io, which the lab installs.
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+
+const folder = resolve(process.env['SWARMLAB_LAB'] ?? '../shared/lab/lab.sh', '..');
+const words = process.argv.slice(2);
+const program = words[0]?.endsWith('.ts') ? words.shift() : undefined;
+/** Its own, in case there's another one. */
+const name = `t${process.pid}`;
+
+const works = (program: string, ...argv: string[]): boolean =>
+	spawnSync(program, argv, { stdio: 'ignore' }).status === 0;
+
+function whyNot(): string {
+	if (!existsSync(join(folder, 'start'))) return `${folder}/start is missing`;
+	if (process.getuid?.() !== 0) return 'only root can start the lab';
+	if (!works('unshare', '--mount', '--net', '--pid', '--fork', 'true'))
+		return 'this computer has no namespaces for the lab';
+	if (!works('sh', '-c', 'command -v dockerd || apt-get install --simulate docker.io'))
+		return "Debian's package docker.io isn't available";
+	return '';
+}
+
+const notTested = (why: string): void =>
+	console.log(`\n${'!'.repeat(80)}\nNOT TESTED ON REAL DOCKER: ${why}.\n${'!'.repeat(80)}\n`);
+
+const problem = whyNot();
+if (problem !== '') {
+	notTested(problem);
+	process.exit(0);
+}
+const home = mkdtempSync(join(tmpdir(), 'swarmlab-lab-'));
+const env = { ...process.env, LABDIR: home };
+const run = (program: string, ...argv: string[]): number =>
+	spawnSync(program, argv, { stdio: 'inherit', env }).status ?? 1;
+// Ctrl-C and `timeout` end the children; the lab still has to be taken down.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
+const lessons = words.length > 0 ? words : ['lessons/first-swarm'];
+const argv = program
+	? ['--import', 'tsx', program, name, ...words]
+	: ['src/cli/swarmlab.mjs', 'lesson', 'test', '--real', '--lab', name, ...lessons];
+let code = 0;
+try {
+	if (run(join(folder, 'start'), name, '--no-swarm') === 0) code = run(process.execPath, ...argv);
+	else notTested("the lab's engines didn't start on this computer");
+} finally {
+	run(join(folder, 'lab.sh'), name, 'down');
+	rmSync(home, { recursive: true, force: true });
+}
+process.exit(code);

@@ -1,0 +1,19 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { LANGUAGES, SOURCE_LANGUAGE } from '../../src/languages/table.ts';
+
+const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
+	.map((path) => path.replaceAll('\\', '/'))
+	.filter((path) => /\.(ts|svelte)$/.test(path) && !path.startsWith('languages/'))
+	.map((path) => ({ path, text: readFileSync(`src/${path}`, 'utf8') }));
+const where = (pattern: RegExp): string[] => sources.filter(({ text }) => pattern.test(text)).map(({ path }) => path);
+
+it(`none of the ${sources.length} files outside src/languages names a translation`, () => {
+	expect(sources.length).toBeGreaterThan(1000);
+	expect(where(new RegExp(`\\b(${LANGUAGES.filter((tag) => tag !== SOURCE_LANGUAGE).join('|')})\\b`))).toEqual([]);
+});
+
+it('nothing that users run asks whether a language is a certain one', () => {
+	const asking = where(new RegExp(`[lL]ang(uage)? [!=]== '(${LANGUAGES.join('|')})'`));
+	expect(asking.filter((path) => !path.startsWith('harness/'))).toEqual([]);
+});

@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest';
+import { page as en } from '../../src/languages/en/page.ts';
+import { preferredLanguage } from '../../src/languages/table.ts';
+import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
+
+/** Where numbers are no plausible arguments. */
+const ARGUMENTS: Readonly<Record<string, unknown[]>> = {
+	'.terminal.pasted': [true, ['--', '"']],
+	'.classes.solutions': [['1', '2'], 2],
+	'.embed.noMachine': [['1'], ['2', '3']],
+	'.connect.needs': [['1', '2']],
+	'.connect.silent': [['1', '2']],
+	'.recording.differs.text': ['0.2.0', ['web: 2/3']],
+	'.recording.differs.change': [{ what: 'web', was: '3/3', is: '2/3' }]
+};
+const argumentsFor = (path: string): unknown[] =>
+	ARGUMENTS[path] ?? (path.startsWith('.elsewhere.') ? ['https://example.org/a', 404] : [2, 3, '28.2', 7, 1]);
+
+/** Every string of a language by its path; functions are called with plausible arguments. */
+function strings(value: unknown, path = ''): Map<string, string> {
+	const found = new Map<string, string>();
+	const walk = (node: unknown, at: string): void => {
+		// Those are names for TextDecoder.
+		if (at === '.givenFiles.encodings') return;
+		if (typeof node === 'string') found.set(at, node);
+		else if (typeof node === 'function')
+			found.set(at, String((node as (...args: unknown[]) => string)(...argumentsFor(at))));
+		else for (const [key, child] of Object.entries(node as object)) walk(child, `${at}.${key}`);
+	};
+	walk(value, path);
+	return found;
+}
+
+const english = strings(en);
+const chinese = strings(zhCN);
+/** May be the same in both, or empty where a language needs no such word. */
+const SAME =
+	/^\.(product|diagramNames\.raft\.\d|sandbox\.(docker|kind)|recording\.fileName|contents\.progressFile|keys\.rows\.\d+\.0)$/;
+
+it(`says the same ${english.size} things in both languages`, () => {
+	expect(english.size).toBeGreaterThan(150);
+	expect([...chinese.keys()]).toEqual([...english.keys()]);
+	const untranslated = [...english].filter(
+		([path, text]) => !SAME.test(path) && /[a-z]{3}/i.test(text) && chinese.get(path) === text
+	);
+	expect(untranslated).toEqual([]);
+});
+
+it('never scolds, praises or exclaims', () => {
+	for (const [path, text] of english)
+		expect.soft(text, path).not.toMatch(/\b(wrong|oops|simply|just(?! guessing)|please|great)\b|!/i);
+	for (const [path, text] of chinese) expect.soft(text, path).not.toMatch(/[！!您]|错误答案|请(?!求)/);
+});
+
+it('writes Chinese with a space beside Latin letters and digits, and with full-width signs', () => {
+	for (const [path, text] of chinese) {
+		if (path.startsWith('.keys.rows') || path === '.top.cluster' || path === '.top.machines') continue;
+		expect.soft(text, path).not.toMatch(/\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u);
+		expect.soft(text, path).not.toMatch(/\p{Script=Han}[,:;?]/u);
+	}
+});
+
+it('takes the first of the browser’s languages that it speaks', () => {
+	expect(preferredLanguage(['fr', 'zh-TW', 'en'])).toBe('zh-CN');
+	expect(preferredLanguage(['de-DE', 'en-GB'])).toBe('en');
+	expect(preferredLanguage([])).toBe('en');
+});

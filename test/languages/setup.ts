@@ -1,0 +1,3 @@
+import { loadLanguages } from '../../src/languages/all.ts';
+
+await loadLanguages();

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { newReport } from '../../src/cli/lessons/report.ts';
+import { playSeed } from '../../src/cli/lessons/test.ts';
+import { SOURCE_LANGUAGE } from '../../src/languages/table.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+
+/** Half of what `lesson test` plays, for CI's time. lessons.test.ts plays seed 1 and the lesson's own. */
+const SEEDS = Number(process.env['SEEDS'] ?? 16);
+
+const { files, course } = findLessons(['lessons']);
+const lessons = files
+	.filter(({ language }) => language === SOURCE_LANGUAGE)
+	.map((file) => readLesson(file, course))
+	.filter(({ seedFixed }) => !seedFixed);
+
+test(`there are ${lessons.length} lessons for any seed`, () => expect(lessons.length).toBeGreaterThan(0));
+
+test.for(lessons)(`$id can be solved with the seeds up to ${SEEDS}`, (lesson) => {
+	const report = newReport(lesson);
+	for (let seed = 2; seed <= SEEDS; seed++) if (seed !== lesson.seed) playSeed(lesson, seed, report);
+	expect(report.problems).toEqual([]);
+	expect(report.commands).toBeGreaterThan(0);
+});
