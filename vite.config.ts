@@ -65,7 +65,9 @@ export default defineConfig({
 				chunkFileNames: ({ facadeModuleId }) => `assets/${languageOf(facadeModuleId)}[name]-[hash].js`,
 				codeSplitting: chunks({
 					spare: /source\/spare\.ts/,
-					index: /app\/main\.ts|copy-text\.ts/,
+					index: /app\/main\.ts|copy-text\.ts|widgets\/Dialog\.svelte/,
+					// What all languages say their sentences with. Their files mustn't wait for the diagrams.
+					phrases: /core\/view\/(words\/|explain\/|networks\.ts)/,
 					'cluster-views': /cluster-views\/cluster-views\.ts/
 				})
 			}

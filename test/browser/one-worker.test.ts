@@ -186,7 +186,7 @@ it('lives through three recordings at the same time, with the same traces as alo
 		([url, recordings]) =>
 			Promise.all(
 				recordings.map(async (recording, i) => {
-					const { port: line } = new SharedWorker(url, { name: 'three recordings' });
+					const { port: line } = new SharedWorker(url, { name: 'three recordings', type: 'module' });
 					const { port1, port2 } = new MessageChannel();
 					await new Promise((there) => (line.onmessage = there));
 					const lock = `recording ${i}`;
@@ -195,13 +195,14 @@ it('lives through three recordings at the same time, with the same traces as alo
 					});
 					line.postMessage({ type: 'lab', lock }, [port2]);
 					// Comlink's own messages: https://github.com/GoogleChromeLabs/comlink, src/protocol.ts
-					const call = (name: string, value: unknown): Promise<unknown> =>
+					const call = (name: string, ...given: unknown[]): Promise<unknown> =>
 						new Promise((resolve) => {
 							port1.onmessage = ({ data }: MessageEvent<{ value: unknown }>) => resolve(data.value);
-							port1.postMessage({ id: name, type: 'APPLY', path: [name], argumentList: [{ type: 'RAW', value }] });
+							const argumentList = [name, given].map((value) => ({ type: 'RAW', value }));
+							port1.postMessage({ id: name, type: 'APPLY', path: ['call'], argumentList });
 						});
 					await call('start', { recording, playing: false, speed: 1 });
-					return call('hash', undefined);
+					return call('hash');
 				})
 			),
 		[new URL(worker, lab.origin).href, recordings] as const
