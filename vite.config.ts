@@ -27,6 +27,7 @@ function languageOf(module: string | null): string {
 /** These are left to `npm run test:full`: they take long or need other programs, or they read ../shared. */
 const LONG = 'test/**/*.long.test.ts';
 const SHARED = 'test/**/*.shared.test.ts';
+const FULL = [LONG, SHARED];
 
 export default defineConfig({
 	root: 'src',
@@ -90,24 +91,18 @@ export default defineConfig({
 		globalSetup: 'test/api-answers/global.ts',
 		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
 		projects: [
-			// Nothing in the core keeps anything between two worlds: its modules are read once in each process.
-			{
-				extends: true,
-				test: {
-					name: 'core',
-					include: ['test/core/**/*.test.ts'],
-					exclude: [LONG, SHARED],
-					isolate: false
-				}
-			},
+			// Nothing in the core keeps anything between two worlds, so its modules are only read once in each process.
+			{ extends: true, test: { name: 'core', include: ['test/core/**/*.test.ts'], exclude: FULL, isolate: false } },
 			{
 				extends: true,
 				test: {
 					name: 'edges',
 					include: ['test/**/*.test.ts'],
-					exclude: ['test/core/**', 'test/browser/**', LONG, SHARED]
+					exclude: ['test/{core,app,browser}/**', ...FULL],
+					isolate: false
 				}
 			},
+			{ extends: true, test: { name: 'app', include: ['test/app/**/*.test.ts'], exclude: FULL } },
 			{ extends: true, test: { name: 'long', include: [LONG] } },
 			{ extends: true, test: { name: 'shared', include: [SHARED] } }
 		]

@@ -2,9 +2,7 @@ import { defineConfig } from 'vitest/config';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
 
 /** What most visitors do. `npm test` runs these, and `npm run test:full` all others. */
-const MAIN_PATHS = ['home', 'lesson', 'terminal', 'sandbox', 'reload', 'promises'].map(
-	(name) => `test/browser/${name}.test.ts`
-);
+const MAIN_PATHS = ['home', 'lesson', 'terminal', 'reload'].map((name) => `test/browser/${name}.test.ts`);
 /** It plays on both processors by itself. */
 const ALONE = ['test/browser/lessons/play.test.ts'];
 
