@@ -62,6 +62,8 @@ export default defineConfig({
 		// All of these browsers know it.
 		modulePreload: { polyfill: false },
 		rolldownOptions: {
+			// Svelte and the worker are plugins, so they always take most of the time.
+			checks: { pluginTimings: false },
 			output: {
 				chunkFileNames: ({ facadeModuleId }) => `assets/${languageOf(facadeModuleId)}[name]-[hash].js`,
 				codeSplitting: chunks({
