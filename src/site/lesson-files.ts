@@ -6,7 +6,7 @@ import type { Course } from '../core/lesson/course.ts';
 import { termIn } from '../core/lesson/glossary.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
-import { SOURCE_LANGUAGE, byLanguage, LANGUAGES, inLanguage, type Language } from '../languages/table.ts';
+import { SOURCE_LANGUAGE, byLanguage, inLanguage, type Language } from '../languages/table.ts';
 import { readText, type LessonFile } from './find-lessons.ts';
 import { searchIndex } from './search-index.ts';
 

@@ -12,6 +12,9 @@ import { textsIn } from '../languages/all.ts';
 import { SOURCE_LANGUAGE, ABOUT, LANGUAGES, type Language } from '../languages/table.ts';
 import type { FirstScreen } from './first-screen.ts';
 
+/** The page's own scripts. The one that starts the worker is `async`. */
+const SCRIPTS = /<script type="module"(?! async)[^>]*><\/script>|<link rel="modulepreload"[^>]*>/g;
+
 /** Shows the reader's language. Without JavaScript, that's the source language, unless a link has chosen another one. */
 const ONE_LANGUAGE = `${LANGUAGES.map(
 	(one) => `:root:lang(${one}) .first:not(:lang(${one})${one === SOURCE_LANGUAGE ? ',:target' : ''}),`
@@ -62,7 +65,13 @@ export function lessonPage(
 		/(?=<\/head>)/,
 		`<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}${ONE_LANGUAGE}</style>\n\t`
 	);
-	replace(/<div id="app">[^]*<\/div>(?=\s*<(?:script|\/body)>)/, `<div id="app">\n${views.join('\n')}\n</div>`);
+	// Compiling them would take the processors from the first layout. app/screens/early/early-script.ts adds them after it.
+	const scripts = `<template id="scripts">${page.match(SCRIPTS)?.join('') ?? ''}</template>`;
+	replace(SCRIPTS, '');
+	replace(
+		/<div id="app">[^]*<\/div>(?=\s*<(?:script|\/body)>)/,
+		`<div id="app">\n${views.join('\n')}\n</div>\n${scripts}`
+	);
 	return page;
 }
 

@@ -55,7 +55,7 @@ it('lays out the first step before its scripts take the processors', async () =>
 	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	const scripts: string[] = [];
 	page.on('request', (request) =>
-		scripts.push(...(/(index|svelte|live-screens)-.*\.js$/.exec(request.url())?.slice(1) ?? []))
+		scripts.push(...(/(index|live-screens)-.*\.js$/.exec(request.url())?.slice(1) ?? []))
 	);
 	// Nothing is laid out without the styles. The worker needs a script of its own, so it's the last to be requested.
 	const worker = page.waitForEvent('worker');
@@ -68,5 +68,5 @@ it('lays out the first step before its scripts take the processors', async () =>
 	await page.goto(`${site.origin}/first-swarm.html`);
 	expect(await page.evaluate(() => 'swarmlab' in window), 'there when the page has loaded').toBe(true);
 	expect(early).toEqual([]);
-	expect(scripts.toSorted()).toEqual(['index', 'live-screens', 'svelte']);
+	expect(scripts.toSorted()).toEqual(['index', 'live-screens']);
 });

@@ -1,7 +1,7 @@
 <!-- @component Mark, where one is, what runs, and the things that belong to the whole page: sandbox, recordings, language, theme, keys. -->
 <script lang="ts">
 	import { markOfMachine } from '../../core/view/machine-mark.ts';
-	import { ABOUT, LANGUAGES, type Language } from '../../languages/table.ts';
+	import { ABOUT, LANGUAGES } from '../../languages/table.ts';
 	import { headOf } from '../course/site-index.ts';
 	import Icon from '../icons/Icon.svelte';
 	import Mark from '../icons/Mark.svelte';

@@ -26,8 +26,11 @@ export const textsOf = (language: Language): source.PageTexts => (PAGE_TEXTS[lan
 export async function loadTexts(language: Language): Promise<void> {
 	// If there are diagrams, they would be gone until their words are there.
 	const hasDiagrams = Object.values(CLUSTER_WORDS).some(({ loaded }) => loaded);
-	await Promise.all([
-		language !== SOURCE_LANGUAGE && PAGE_TEXTS[language].request(),
-		hasDiagrams && CLUSTER_WORDS[language].request()
-	]);
+	const requests = [
+		...(language === SOURCE_LANGUAGE ? [] : [PAGE_TEXTS[language].request()]),
+		...(hasDiagrams ? [CLUSTER_WORDS[language].request()] : [])
+	];
+	// Each part that stays away says so. Whoever wanted the language has the last word.
+	await Promise.allSettled(requests);
+	await Promise.all(requests);
 }

@@ -497,7 +497,9 @@ export class Driver {
 	/** A key may start something that never ends. So while time runs, it's held back until its millisecond is over. */
 	private inputsFrom(first: number): Input[] {
 		const inputs = this.world?.inputs.slice(first) ?? [];
-		const open = inputs.findIndex(({ type, t }) => this.playing && type === 'key' && t === this.world?.sim.nextAt());
+		const sim = this.world?.sim;
+		const unfinished = sim?.awaited ? sim.now : sim?.nextAt();
+		const open = inputs.findIndex(({ type, t }) => this.playing && type === 'key' && t === unfinished);
 		return open < 0 ? inputs : inputs.slice(0, open);
 	}
 

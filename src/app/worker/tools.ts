@@ -15,7 +15,7 @@ const TOOLS = {
 	measure,
 	/** The Markdown of a lesson that a recording could become. */
 	async recordedLesson(recording: Recording, language: Language): Promise<string> {
-		const texts = await retried(() => import(`../../languages/${language}/authoring.ts`));
+		const texts: unknown = await retried(() => import(`../../languages/${language}/authoring.ts`));
 		return recordedLesson(recording, new World(recording), (texts as { authoring: Authoring }).authoring.recorded);
 	},
 	/** What a recording becomes in another form: a script, a transcript or an asciicast. */

@@ -18,14 +18,13 @@ await build({
 		outDir: 'lib',
 		emptyOutDir: true,
 		minify: true,
-		sourcemap: true,
 		target: 'node20.19',
 		rolldownOptions: {
 			input: { main: 'src/cli/main.ts', swarmlab: 'src/cli/create-world.ts' },
 			// Only used in the project.
 			external: ['vite', /\/harness\/|\/preview-sources\.ts$/],
 			treeshake: { moduleSideEffects: 'no-external' },
-			output: { entryFileNames: '[name].js', chunkFileNames: '[name].js', sourcemapExcludeSources: true }
+			output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' }
 		}
 	}
 });

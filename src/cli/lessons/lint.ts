@@ -25,7 +25,7 @@ export interface Lint {
 /** Finds the problems that show without running the lesson. */
 export function lintLesson(lesson: Lesson, tally: Tally): Lint {
 	const seen = new Set<string>();
-	const steps = lesson.steps.map((step) => figuresOf(step, lesson, seen));
+	const steps = lesson.steps.map((step) => figuresOf(step, seen));
 	const problems = lesson.steps.flatMap((step, i) => {
 		const tell = (problem: string): string => told(lesson, step.line, `step \`${step.id}\`: ${problem}`);
 		return [
@@ -125,8 +125,8 @@ function promisesOf(step: Step, tally: Tally): string[] {
 	return problems;
 }
 
-function figuresOf(step: Step, { language }: Lesson, seen: Set<string>): StepFigures {
-	const words = countWords(step, language);
+function figuresOf(step: Step, seen: Set<string>): StepFigures {
+	const words = countWords(step);
 	const names = commandsOf(step).map(commandName);
 	const fresh = [...new Set(names)].filter((name) => !seen.has(name));
 	for (const name of fresh) seen.add(name);
@@ -144,7 +144,7 @@ function commandName({ text }: { text: string }): string {
 		.join(' ');
 }
 
-function countWords(step: Step, language: string): number {
+function countWords(step: Step): number {
 	const text = step.blocks
 		.map((block) => (block.type === 'html' || block.type === 'note' ? plain(block.html) : ''))
 		.join(' ');

@@ -188,6 +188,33 @@ describe('the driver of a world', () => {
 			return own;
 		}
 
+		it('and holds back the key that needs it, which may start something that never ends', async () => {
+			const part = new Late('a table');
+			const own = new Desk();
+			const world = createWorld(recording);
+			let arrive = (): void => {};
+			world.sim.canWait = true;
+			own.makers = () => ({
+				world: () => world,
+				lesson: () => undefined,
+				load: () => new Promise((there) => (arrive = there))
+			});
+			await own.driver.start({ recording, playing: true, speed: 1 });
+			own.pass(100);
+			const keys = (): unknown[] =>
+				own.posted.flatMap((message) => (message.type === 'recorded' ? message.inputs : []));
+			world.terminal('mgr1').onOutput(() => part.isThere || world.sim.awaited || world.sim.standStill(part, () => {}));
+			own.driver.receive({ type: 'input', machine: 'mgr1', text: '\r' });
+			own.pass(1000);
+			expect(world.sim.awaited).toBe(part);
+			expect(keys()).toEqual([]);
+			part.provide({});
+			arrive();
+			await new Promise(setImmediate);
+			own.pass(1000);
+			expect(keys()).toMatchObject([{ type: 'key', data: '\r' }]);
+		});
+
 		it("with the clock held, and doesn't make up for the wait", async () => {
 			const part = new Late('a table');
 			const requests: (() => void)[] = [];

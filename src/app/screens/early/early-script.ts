@@ -39,5 +39,8 @@ async function showLesson(requested: Promise<Response>): Promise<void> {
 }
 
 takeKeys();
+// That has laid out the first step, so a lesson's page can now load the rest.
+const scripts = document.querySelector<HTMLTemplateElement>('template#scripts');
+if (scripts) document.head.append(document.importNode(scripts.content, true));
 // Without it, the live page shows the lesson a little later.
 if (root.lessonPage) showLesson(root.lessonPage).catch(() => {});

@@ -46,6 +46,7 @@ export async function buildBuggySimulation(): Promise<BuggySimulation> {
 		if (missing.length > 0)
 			throw new Error(`Seeded bugs in files that the simulation doesn't have: ${missing.join(', ')}`);
 		const simulation = (await import(pathToFileURL(join(outDir, 'simulation.js')).href)) as Simulation;
+		await simulation.loadLanguages();
 		return {
 			...simulation,
 			switchOn: (bug) => Object.assign(globalThis, { swarmlabSeededBug: bug?.name })
