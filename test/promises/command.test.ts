@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 // What was written for the command and the package of 0.2.0 keeps working. browser/promises.test.ts has the page's part.
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -112,4 +113,9 @@ describe('a lesson of format 1', () => {
 		const manifest = strFromU8(unzipSync(readFileSync(zip))['imsmanifest.xml']!);
 		expect(manifest).toContain('<schemaversion>1.2</schemaversion>');
 	});
+});
+
+it('the command still runs from the path that npx remembers in a clone', () => {
+	const printed = execFileSync(process.execPath, ['src/nodejs/swarmlab.mjs', '--help'], { encoding: 'utf8' });
+	expect(printed).toContain('Usage: swarmlab COMMAND');
 });
