@@ -68,8 +68,9 @@ export default defineConfig({
 				chunkFileNames: ({ facadeModuleId }) => `assets/${languageOf(facadeModuleId)}[name]-[hash].js`,
 				codeSplitting: chunks({
 					spare: /source\/spare\.ts/,
+					// With two small modules that many parts use, which would each cost a request.
 					index: /app\/main\.ts|copy-text\.ts|widgets\/Dialog\.svelte/,
-					// What all languages say their sentences with. Their files mustn't wait for the diagrams.
+					// Helpers that all languages use. In the diagrams' file, one failed request could keep the texts from ever loading.
 					phrases: /core\/view\/(words\/|explain\/|networks\.ts)/,
 					'cluster-views': /cluster-views\/cluster-views\.ts/
 				})

@@ -84,8 +84,8 @@ function bodyOf({ responseHeaders }: Exchange, text: string): unknown {
 
 function* recordedExchanges(): Generator<{ name: string; seq: number; exchange: Exchange }> {
 	const texts = new Set<string>();
-	for (const name of recordingsIn().map((name) => `${name}.jsonl`)) {
-		for (const line of linesOf(name.replace('.jsonl', ''))) {
+	for (const name of recordingsIn()) {
+		for (const line of linesOf(name)) {
 			if (!line.includes('"http":[{')) continue;
 			const { seq, http } = JSON.parse(line) as { seq: number; http: Exchange[] };
 			for (const exchange of http) {
@@ -95,7 +95,7 @@ function* recordedExchanges(): Generator<{ name: string; seq: number; exchange: 
 				const text = `${method} ${path} ${status} ${responseBody}`;
 				if (texts.has(text)) continue;
 				texts.add(text);
-				yield { name, seq, exchange };
+				yield { name: `${name}.jsonl`, seq, exchange };
 			}
 		}
 	}

@@ -11,7 +11,7 @@ export interface Pictured {
 }
 
 /**
- * What paper shows at the end of each step: how the diagrams stood when it was left, and for the step in hand how they stand.
+ * What paper shows at the end of each step: how the diagrams stood when it was left, and for the current step how they are now.
  * @param diagrams those of the lesson, the first one first
  * @returns by number of the step, from 1
  */

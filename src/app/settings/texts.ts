@@ -30,7 +30,7 @@ export async function loadTexts(language: Language): Promise<void> {
 		...(language === SOURCE_LANGUAGE ? [] : [PAGE_TEXTS[language].request()]),
 		...(hasDiagrams ? [CLUSTER_WORDS[language].request()] : [])
 	];
-	// Each part that stays away says so. Whoever wanted the language has the last word.
+	// Each failed request shows a general note. Wait for all of them, so that the caller's note about the language stays.
 	await Promise.allSettled(requests);
 	await Promise.all(requests);
 }

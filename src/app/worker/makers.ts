@@ -13,7 +13,7 @@ export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<
 	// A replay would come to wait for one part after the other.
 	const hasPast = step > 0 || recording.inputs.length > 0;
 	const needed = loadParts(hasPast ? [...start, ...first, ...rest] : start);
-	// Whoever needs a part that has stayed away asks for it again.
+	// If a part fails to load, the command that needs it requests it again.
 	const coming = loadParts(first).catch(() => {});
 	await needed;
 	return {

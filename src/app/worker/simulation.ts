@@ -9,7 +9,7 @@ import { shareSimulations } from './shared.ts';
 import { Sender, type UseShortcut } from './shortcut.ts';
 
 export function begin(isShared: boolean): void {
-	// Every world needs these soon. Whoever needs one that has stayed away asks for it again.
+	// Every world needs these soon. If one fails to load, the command that needs it requests it again.
 	loadParts(FIRST_COMMAND).catch(() => {});
 	if (isShared) shareSimulations(simulate);
 	else simulate();

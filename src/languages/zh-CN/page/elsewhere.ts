@@ -16,7 +16,7 @@ export const elsewhere: ElsewhereTexts = {
 	source: (link) => `<p>本课程来自 ${link}。</p>`,
 	failed: '无法打开课程。',
 	unreachable: (host) =>
-		`无法连接 ${host}，或者它不允许其他网站加载它的文件（CORS）。如果这是你的服务器，在响应中加上“Access-Control-Allow-Origin: *”。`,
+		`无法连接 ${host}，或者它不允许其他网站加载它的文件（CORS）。如果这是你的服务器，可以在响应中加上“Access-Control-Allow-Origin: *”。`,
 	missing: (host, status) => `${host} 上没有这个文件（状态码 ${status}）。检查地址是否正确。`,
 	tooLarge: '文件太大，不可能是课程。',
 	broken: (problem) => `这个文件不是当前版本的 Swarmlab 能读取的课程。${problem}`
