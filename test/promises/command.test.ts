@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
 // What was written for the command and the package of 0.2.0 keeps working. browser/promises.test.ts has the page's part.
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
