@@ -1,7 +1,7 @@
 import { serveHttp } from '../engine/programs/http-server.ts';
 import type { Connection } from '../sim/net.ts';
 import type { Process } from '../sim/process.ts';
-import { answerTls, type Certificate } from '../sim/tls.ts';
+import { answerTls, PUBLIC_ISSUER, type Certificate } from '../sim/tls.ts';
 import type { Internet } from '../sim/uplink.ts';
 import { addressesOf, distanceOf, nameOf } from './addresses.ts';
 import { respond } from './web-sites.ts';
@@ -45,8 +45,9 @@ function certificateFor(host: string, nowMs: number): Certificate {
 	const midnight = nowMs - (nowMs % DAY_MS);
 	return {
 		subject: `CN=${host}`,
-		issuer: 'O=Swarmlab; CN=Simulated Internet',
+		issuer: PUBLIC_ISSUER,
 		names: [host],
+		addresses: [host],
 		from: midnight - 30 * DAY_MS,
 		until: midnight + 60 * DAY_MS
 	};

@@ -1,6 +1,6 @@
 import type { Command, Redirection, Word } from 'unbash';
 import { needMemory, WORD_SIZE } from '../sim/limits.ts';
-import { spend, type Process } from '../sim/process.ts';
+import { nested, self, spend, type Proc, type Process } from '../sim/process.ts';
 import { assign, assignElements, traceAssignments, valueOf } from './assignment.ts';
 import { builtins } from './builtins/table.ts';
 import { shareDescriptors } from './descriptors.ts';
@@ -13,6 +13,7 @@ import type { RunOptions } from './run.ts';
 import { runNode } from './run.ts';
 import { Jump } from './shell-error.ts';
 import { ProgramSys, runProgram, tellFullDisk } from './sys.ts';
+import { dropHandlers, untilSignal } from './traps.ts';
 
 type Assigned = readonly [name: string, value: string];
 
@@ -49,14 +50,13 @@ export function* runCommand(shell: Interpreter, node: Command, options: RunOptio
 		yield* shell.write(2, lines.map((line) => `${shell.variables.get('PS4') ?? '+ '}${line}\n`).join(''));
 	}
 	const undo = yield* redirected(shell, redirects);
-	if (!undo) return 1;
+	if (!undo) return shell.dialect === 'dash' ? 2 : 1;
 	try {
-		const status = yield* dispatch(shell, name, args, assigned, shell.textOf(node), options);
+		const isFinal = node === shell.lastCommand && shell.traps.size === 0;
+		const replaces = isFinal && shell.becomesLast && (shell.dialect === 'ash' || redirects.length === 0);
+		const status = yield* dispatch(shell, name, args, assigned, shell.textOf(node), { ...options, replaces });
 		for (const [variable, elements] of arrays) yield* assignElements(shell, variable, elements, false);
-		if (shell.descriptors.get(2)?.terminal) {
-			const advice = shell.machine.advice?.(words, status);
-			if (advice !== undefined) yield* shell.write(2, `\x1b[2m${advice}\x1b[22m\n`);
-		}
+		shell.machine.advise?.(words, status);
 		return status;
 	} finally {
 		undo();
@@ -78,7 +78,9 @@ export function* dispatch(
 		return yield* runFound(shell, find(shell, name, assigned), [name, ...args], assigned, text, options);
 	if (assigned.length > 0) shell.variables.push(assigned);
 	try {
-		return defined ? yield* runFunction(shell, name, args) : yield* builtin!(shell, args, name);
+		if (defined) return yield* runFunction(shell, name, args);
+		const running = builtin!(shell, args, name);
+		return yield* name === 'wait' || name === 'read' ? untilSignal(shell, running) : running;
 	} catch (error) {
 		if (defined) throw error;
 		// Busybox's shell doesn't say which builtin it was.
@@ -140,10 +142,9 @@ function* runFound(
 	options: RunOptions
 ): Process<number> {
 	if (found.kind === 'failure') {
-		// Busybox's shell has words of its own. Source: testdata/engine/lives, a health check that names no program.
-		if (found.code === 127 && shell.machine.hasBusybox && shell.syntaxPrefix !== '')
-			yield* shell.write(2, `${shell.name}: ${argv[0]}: not found\n`);
-		else yield* shell.complain(`${argv[0]}: ${found.text}`);
+		const isBash = shell.dialect === 'bash';
+		const name = isBash && /[\x00-\x1f]/.test(argv[0]!) ? quoteForShell(argv[0]!) : argv[0];
+		yield* shell.complain(`${name}: ${isBash ? found.text : found.code === 127 ? 'not found' : 'Permission denied'}`);
 		return found.code;
 	}
 	const environment = shell.variables.environment();
@@ -153,11 +154,24 @@ function* runFound(
 		yield* shell.complain(`${found.path}: Argument list too long`);
 		return 126;
 	}
+	if (options.replaces && mayReplace(yield* self())) {
+		dropHandlers(shell, yield* self(), argv);
+		return yield* nested(runHere(shell, found, argv, environment));
+	}
 	if (options.isLast) return yield* runHere(shell, found, argv, environment);
 	const group = shell.jobGroup();
 	const child = shell.fork();
 	const entry = shell.spawnSubshell(child, group, () => runHere(child, found, argv, environment), argv.join(' '));
 	return yield* shell.waitForeground([entry], group, text);
+}
+
+/** Each program stays in memory behind the one that replaces it, so a script that runs itself for ever gets processes instead. */
+const REPLACEMENTS_MAX = 100;
+const replacements = new WeakMap<Proc, number>();
+
+function mayReplace(proc: Proc): boolean {
+	replacements.set(proc, (replacements.get(proc) ?? 0) + 1);
+	return replacements.get(proc)! <= REPLACEMENTS_MAX;
 }
 
 /** Linux's limits on the arguments and the environment of a program, in all and for each. Source: execve(2). */
@@ -188,13 +202,19 @@ function* runHere(
 	if (found.kind === 'program') {
 		return yield* runProgram(found.program, new ProgramSys(shell, argv, environment));
 	}
+	const path = argv[0]!.includes('/') ? argv[0]! : found.path;
+	if (found.interpreter) {
+		const { program, words } = found.interpreter;
+		return yield* runProgram(program, new ProgramSys(shell, [...words, path, ...argv.slice(1)], environment));
+	}
 	const script = new Interpreter({
 		machine: shell.machine,
 		scope: shell.scope,
 		descriptors: shareDescriptors(shell.descriptors),
 		environment,
 		cwd: shell.cwd,
-		name: argv[0]!.includes('/') ? argv[0]! : found.path,
+		name: path,
+		dialect: shell.dialect,
 		positional: argv.slice(1),
 		style: 'line',
 		group: shell.group,
@@ -217,7 +237,9 @@ function* runExec(shell: Interpreter, args: readonly string[], redirects: readon
 		if (shell.hasJobControl) return found.code;
 		throw new Jump('exit', found.code);
 	}
-	const status = yield* runFound(shell, found, args, [], args.join(' '), {});
+	// It only matters for the first process of a container, which gets the signals.
+	const replaces = shell.isProcess && shell.ownPid === 1;
+	const status = yield* runFound(shell, found, args, [], args.join(' '), { replaces });
 	throw new Jump('exit', status);
 }
 

@@ -71,9 +71,21 @@ export function testUnary(shell: Interpreter, operator: string, operand: string)
 			return shell.descriptors.get(Number(operand))?.terminal !== undefined;
 		default: {
 			const stat = statOf(shell, operand, operator !== '-h' && operator !== '-L');
-			return stat !== undefined && testFile(operator, stat);
+			return stat !== undefined && (testRights(shell, operator, operand, stat) ?? testFile(operator, stat));
 		}
 	}
+}
+
+/** Undefined for the operators that don't depend on the user. */
+function testRights({ machine, cwd }: Interpreter, operator: string, operand: string, stat: Stat): boolean | undefined {
+	const { files, hasBusybox = false } = machine;
+	const path = joinPath(cwd, operand);
+	if (operator === '-r') return files.may(path, 'read');
+	// Busybox doesn't ask the kernel, so it doesn't know what's mounted read-only.
+	if (operator === '-w') return files.may(path, 'write') || (hasBusybox && files.user.uid === 0);
+	if (operator === '-x') return files.may(path, 'execute');
+	if (operator === '-O') return stat.uid === files.user.uid;
+	return operator === '-G' ? stat.gid === files.user.gid : undefined;
 }
 
 function testFile(operator: string, stat: Stat): boolean {
@@ -89,8 +101,8 @@ function testFile(operator: string, stat: Stat): boolean {
 			return stat.kind === 'device';
 		case '-s':
 			return stat.size > 0;
-		case '-x':
-			return stat.kind === 'directory' || (stat.mode & 0o111) !== 0;
+		case '-S':
+			return stat.kind === 'socket';
 		case '-u':
 			return (stat.mode & 0o4000) !== 0;
 		case '-g':
@@ -99,12 +111,11 @@ function testFile(operator: string, stat: Stat): boolean {
 			return (stat.mode & 0o1000) !== 0;
 		case '-b':
 		case '-p':
-		case '-S':
 		case '-N':
 		case '-R':
 			return false;
 		default:
-			// -a -e -r -w -O -G: it is there, and root may do anything.
+			// -a and -e
 			return true;
 	}
 }

@@ -1,4 +1,5 @@
-import { FileError, joinPath, type FileInode, type Files } from '../sim/files.ts';
+import { FileError, joinPath, type Files } from '../sim/files.ts';
+import type { FileInode } from '../sim/filesystem.ts';
 import { LIMITS } from '../sim/limits.ts';
 import { CHARACTERS_PER_STEP, Pipe, type ReadEnd, type WriteEnd } from '../sim/stream.ts';
 import { joinBytes } from '../sim/utf8.ts';
@@ -206,7 +207,7 @@ class Turns {
 export class Bottomless implements WriteEnd {
 	private readonly turns = new Turns();
 
-	constructor(private readonly behind?: WriteEnd) {}
+	constructor(readonly behind?: WriteEnd) {}
 
 	*write(text: string): Process<void> {
 		yield* this.turns.after(text);
@@ -233,7 +234,7 @@ class FileWriter implements WriteEnd {
 		const { content } = this.inode;
 		// As with `ulimit -f`.
 		if (content.length + text.length > LIMITS.file) throw new Signal('SIGXFSZ');
-		if (!this.files.hasRoom(text.length)) throw new FileError('ENOSPC', 'write error');
+		if (!this.inode.filesystem.hasRoom(text.length)) throw new FileError('ENOSPC', 'write error');
 		if (this.isAppend || this.position === content.length) {
 			this.files.setContent(this.inode, joinAtEnd(content, text));
 			this.position = this.inode.content.length;

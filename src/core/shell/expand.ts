@@ -10,7 +10,7 @@ import type { Interpreter } from './interpreter.ts';
 import { parseLoosely } from './parse.ts';
 import { isPattern, matches, patternSource, quotePattern, withoutMatch } from './pattern.ts';
 import { ShellError } from './shell-error.ts';
-import { commandOutput } from './substitution.ts';
+import { commandOutput, substituteProcess } from './substitution.ts';
 import { isName } from './variables.ts';
 
 interface Piece {
@@ -337,7 +337,7 @@ function* expandPart(shell: Interpreter, part: WordPart, fields: Fields, place: 
 			fields.add('}', false);
 			return;
 		case 'ProcessSubstitution':
-			throw new ShellError('swarmlab does not simulate process substitution');
+			return fields.add(substituteProcess(shell, part.script ?? EMPTY_SCRIPT, part.operator), true);
 	}
 }
 

@@ -13,11 +13,15 @@ import { endOfFileMessage, mayEnd, parsed, shellParser, type Until } from './par
 import { DUMPING, processesOf, SIGNAL_TEXT, type ProcessEntry } from './processes.ts';
 import { runNode } from './run.ts';
 import { Jump, ShellError } from './shell-error.ts';
+import { installHandlers, runsExitTrapOn } from './traps.ts';
 import { Tty } from './tty.ts';
 import { ReadonlyError, Variables } from './variables.ts';
 
 /** How messages begin: `bash: `, `bash: line 3: `, `./x.sh: line 3: `. */
 export type MessageStyle = 'interactive' | 'line';
+
+/** Whose words and habits it has. The language is always bash's. */
+export type Dialect = 'bash' | 'dash' | 'ash';
 
 export interface InterpreterOptions {
 	machine: MachineFace;
@@ -31,6 +35,8 @@ export interface InterpreterOptions {
 	name?: string;
 	positional?: readonly string[];
 	style?: MessageStyle;
+	/** By default that of `sh` if this is its name, and otherwise bash. */
+	dialect?: Dialect;
 	/** Where its own processes belong; a shell with job control makes one for each job. */
 	group?: ProcGroup | undefined;
 	/** Set for a shell with job control. */
@@ -79,6 +85,19 @@ export class Interpreter {
 	options = new Set<string>();
 	/** What `trap` has set: SIGINT, EXIT … → commands. */
 	traps = new Map<string, string>();
+	/** Signals whose traps run after the present command (traps.ts). */
+	pendingSignals = new Set<SignalName>();
+	/** While a trap runs: what `exit` ends with, unless it's given a number. */
+	statusBeforeTrap: number | undefined;
+	/** In `wait` or `read`. */
+	isWaiting = false;
+	/** Its process ends with it: it's a script or a subshell. */
+	isProcess = false;
+	/** With -c, it becomes its last command instead of starting it. */
+	becomesLast = false;
+	/** That command, once it has been read. */
+	lastCommand: object | undefined;
+	readonly dialect: Dialect;
 	umask = 0o022;
 	/** The text that positions of the syntax tree point into. */
 	source = '';
@@ -89,6 +108,8 @@ export class Interpreter {
 	style: MessageStyle;
 	/** Before a message in place of `name`: bash writes `bash: -c: line 1:` for syntax errors of -c. */
 	syntaxPrefix = '';
+	/** The file that `source` is running. */
+	sourcedFile: string | undefined;
 	loopDepth = 0;
 	/** Functions and sourced files that are running. */
 	returnDepth = 0;
@@ -112,6 +133,7 @@ export class Interpreter {
 		this.name = options.name ?? 'bash';
 		this.positional = [...(options.positional ?? [])];
 		this.style = options.style ?? 'line';
+		this.dialect = options.dialect ?? dialectOf(this.machine, this.name);
 		this.group = options.group;
 		this.tty = options.tty;
 		this.hasJobControl = options.tty !== undefined;
@@ -150,8 +172,8 @@ export class Interpreter {
 			variables.set(name, value);
 		}
 		for (const [name, value] of [
-			['UID', '0'],
-			['EUID', '0'],
+			['UID', String(this.machine.files.user.uid)],
+			['EUID', String(this.machine.files.user.uid)],
 			['PPID', String(this.parentPid)]
 		] as const) {
 			variables.set(name, value);
@@ -183,6 +205,9 @@ export class Interpreter {
 			jobs: new Jobs(),
 			options: new Set(this.options),
 			traps: new Map(),
+			pendingSignals: new Set(),
+			statusBeforeTrap: undefined,
+			becomesLast: false,
 			hasJobControl: false,
 			isTraced: false,
 			ownPid: processesOf(this.machine).reserve()
@@ -199,6 +224,7 @@ export class Interpreter {
 	/** Letters of $-. */
 	optionLetters(): string {
 		const letters: [string, string][] = [
+			['allexport', 'a'],
 			['errexit', 'e'],
 			['noglob', 'f'],
 			['nounset', 'u'],
@@ -219,7 +245,10 @@ export class Interpreter {
 	}
 
 	prefix(): string {
-		if (this.style === 'interactive') return `${this.name.replace(/^-/, '')}: `;
+		if (this.dialect === 'dash') return `${this.name}: ${this.line()}: `;
+		if (this.style === 'interactive' || (this.dialect === 'ash' && this.syntaxPrefix !== ''))
+			return `${this.name.replace(/^-/, '')}: `;
+		if (this.sourcedFile !== undefined) return `${this.sourcedFile}: line ${this.line()}: `;
 		// In a function of `bash -c` bash takes 'environment' for the name of its file.
 		return `${this.functionDepth > 0 && this.syntaxPrefix !== '' ? 'environment' : this.name}: line ${this.line()}: `;
 	}
@@ -272,6 +301,8 @@ export class Interpreter {
 				yield* this.syntaxError(found.message, line, lines[line - 1]);
 				if (this.style === 'line') return this.lastStatus;
 			} else if (found.status === 'complete') {
+				if (this.becomesLast && this.nesting === 0 && next === lines.length)
+					this.lastCommand = lastCommandOf(found.script);
 				const goesOn = yield* this.runParsed(found.script, found.source);
 				if (!goesOn && this.style === 'line') return this.lastStatus;
 			}
@@ -332,8 +363,8 @@ export class Interpreter {
 	*runStatements(statements: readonly Statement[]): Process<number> {
 		for (const statement of statements) {
 			spend(STEPS_OF_STATEMENT);
-			yield* pause();
 			try {
+				yield* pause();
 				if (statement.background) yield* this.runInBackground(statement);
 				else this.lastStatus = yield* runNode(this, statement.command);
 			} catch (error) {
@@ -349,7 +380,13 @@ export class Interpreter {
 		if (commands === undefined) return false;
 		if (name === 'EXIT') this.traps.delete(name);
 		const status = this.lastStatus;
-		yield* this.evaluate(commands);
+		const outer = this.statusBeforeTrap;
+		this.statusBeforeTrap = status;
+		try {
+			yield* this.evaluate(commands);
+		} finally {
+			this.statusBeforeTrap = outer;
+		}
 		this.lastStatus = status;
 		return true;
 	}
@@ -379,15 +416,19 @@ export class Interpreter {
 
 	/** As the last act of a process: maps exit and errors to a status, runs the EXIT trap, releases descriptors. */
 	*asProcess(run: () => Process<number>): Process<number> {
+		this.isProcess = true;
+		let ending: Signal | undefined;
 		try {
 			try {
+				if (this.ownPid === 1) yield* installHandlers(this);
 				this.lastStatus = yield* this.withinLimits(run);
 			} catch (error) {
 				if (error instanceof Jump) this.lastStatus = error.status;
 				else if (error instanceof ShellError || error instanceof ReadonlyError) {
 					yield* this.complain(error.message);
 					this.lastStatus = error instanceof ShellError ? error.status : 1;
-				} else throw error;
+				} else if (error instanceof Signal && runsExitTrapOn(this, error.signal)) ending = error;
+				else throw error;
 			}
 			try {
 				yield* this.withinLimits(() => this.exitTrap());
@@ -395,6 +436,7 @@ export class Interpreter {
 				if (!(error instanceof Jump)) throw error;
 				this.lastStatus = error.status;
 			}
+			if (ending) throw ending;
 			return this.lastStatus;
 		} finally {
 			releaseDescriptors(this.descriptors);
@@ -472,7 +514,7 @@ export class Interpreter {
 
 	private *reportSignal(process: ProcessEntry, signal: SignalName, command: string): Process<void> {
 		const text = SIGNAL_TEXT[signal] + (DUMPING.has(signal) ? ' (core dumped)' : '');
-		if (this.style === 'interactive') yield* this.write(2, `${text}\n`);
+		if (this.style === 'interactive' || this.dialect !== 'bash') yield* this.write(2, `${text}\n`);
 		else yield* this.write(2, `${this.prefix()}${String(process.pid).padStart(5)} ${text.padEnd(24)}${command}\n`);
 	}
 
@@ -490,6 +532,9 @@ export class Interpreter {
 		if (this.hasJobControl) yield* this.write(2, `[${job.id}] ${entry.pid}\n`);
 		this.lastStatus = 0;
 	}
+
+	/** The descriptors of `<(…)` and `>(…)` in the commands that are running. */
+	substitutedFds: readonly number[] = [];
 
 	/** Status of the last $(…) of the command being expanded: what a bare assignment returns. */
 	substitutionStatus: number | undefined;
@@ -514,6 +559,18 @@ export class Interpreter {
 	private isNews(job: Job): boolean {
 		return !job.isReported && job.processes.every((process) => process.proc.isOver);
 	}
+}
+
+/** @param program 'sh', '/bin/bash' */
+export function dialectOf(machine: MachineFace, program: string): Dialect {
+	if (!/(^|\/)(a|da)?sh$/.test(program)) return 'bash';
+	return machine.hasBusybox ? 'ash' : 'dash';
+}
+
+function lastCommandOf({ commands }: ParsedScript): object | undefined {
+	const { command, background } = commands.at(-1) ?? {};
+	if (background) return undefined;
+	return command?.type === 'AndOr' ? command.commands.at(-1) : command;
 }
 
 function* nothing(): Process<void> {}

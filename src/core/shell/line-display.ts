@@ -64,6 +64,16 @@ export class LineDisplay {
 		this.start(prompt);
 	}
 
+	/** Puts whole lines above the prompt's last line, and draws the rest again as it was. */
+	showAbove(lines: string): void {
+		const { shown, cursor } = this;
+		this.moveTo({ row: 0, column: 0 });
+		this.show(`\x1b[J${lines}`);
+		this.start(this.prompt);
+		this.refresh(shown.characters.join(''), 0);
+		this.moveTo(cursor);
+	}
+
 	/** Leaves the line as it is and goes to the row below it. */
 	finish(): void {
 		this.moveTo(this.shown.end);

@@ -71,6 +71,9 @@ export class LineEditor {
 		const stopListening = this.tty.onResize(() => {
 			if (!this.search) this.display.resized(this.text, this.cursor);
 		});
+		const { announcer } = this.tty;
+		announcer.flush();
+		announcer.abovePrompt = (text) => this.display.showAbove(text);
 		this.tty.show(BRACKETED_PASTE_ON);
 		this.display.start(this.prompt);
 		try {
@@ -85,6 +88,7 @@ export class LineEditor {
 			}
 		} finally {
 			stopListening();
+			announcer.abovePrompt = undefined;
 			this.tty.show(BRACKETED_PASTE_OFF);
 			restore();
 			// Typed ahead while nothing was echoed: it waits for who reads next.

@@ -1,5 +1,6 @@
 import { joinPath } from '../sim/files.ts';
 import { programInFile } from '../sim/installed-program.ts';
+import { shebangOf } from '../sim/shebang.ts';
 import type { MachineFace, Program } from '../sim/sys.ts';
 
 /** Where the programs of the table are: a path in one of these names them. */
@@ -9,31 +10,36 @@ export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/
 
 export type Found =
 	| { kind: 'program'; program: Program; path: string }
-	| { kind: 'script'; path: string; content: string }
+	| { kind: 'script'; path: string; content: string; interpreter?: { program: Program; words: string[] } }
 	| { kind: 'failure'; code: 126 | 127; text: string };
 
 /** Finds what a command word names, as execvp(3) would along PATH. */
 export function findCommand(machine: MachineFace, name: string, cwd: string, path: string | undefined): Found {
-	if (name.includes('/')) return atPath(machine, joinPath(cwd, name), path);
+	if (name.includes('/')) return atPath(machine, joinPath(cwd, name));
 	let refused: Found | undefined;
+	let program: Program | undefined;
 	for (const directory of (path ?? '').split(':')) {
-		if (PROGRAM_DIRECTORIES.includes(directory.replace(/(?<=.)\/+$/, ''))) {
-			const program = machine.program(name);
-			if (program) return { kind: 'program', program, path: `${HOME_DIRECTORY}/${name}` };
-		}
+		const hasPrograms = PROGRAM_DIRECTORIES.includes(directory.replace(/(?<=.)\/+$/, ''));
+		// A file in any of those directories comes first, since it may have replaced the program.
+		if (program && !hasPrograms) break;
+		if (hasPrograms) program ??= machine.program(name);
 		const file = joinPath(cwd, `${directory || '.'}/${name}`);
 		if (kindOf(machine, file) !== 'file') continue;
-		const found = atPath(machine, file, path);
+		const found = atPath(machine, file);
 		if (found.kind !== 'failure') return { ...found, path: `${directory || '.'}/${name}` };
 		refused = found;
 	}
+	if (program) return { kind: 'program', program, path: `${HOME_DIRECTORY}/${name}` };
 	return refused ?? { kind: 'failure', code: 127, text: 'command not found' };
 }
 
-function atPath(machine: MachineFace, file: string, path: string | undefined): Found {
+/** @param isInterpreter of a script; that it's a script itself isn't simulated */
+function atPath(machine: MachineFace, file: string, isInterpreter = false): Found {
 	const slash = file.lastIndexOf('/');
 	const kind = kindOf(machine, file);
-	if (kind === undefined || (kind === 'file' && machine.files.read(file) === '')) {
+	// Whether the user can read a script is its interpreter's problem.
+	const content = kind === 'file' ? machine.files.as({ uid: 0, gid: 0 }).read(file) : '';
+	if (kind !== 'directory' && content === '') {
 		const program = PROGRAM_DIRECTORIES.includes(file.slice(0, slash))
 			? machine.program(file.slice(slash + 1))
 			: undefined;
@@ -41,18 +47,19 @@ function atPath(machine: MachineFace, file: string, path: string | undefined): F
 	}
 	if (kind === undefined) return { kind: 'failure', code: 127, text: 'No such file or directory' };
 	if (kind === 'directory') return { kind: 'failure', code: 126, text: 'Is a directory' };
-	if ((machine.files.stat(file).mode & 0o111) === 0) return { kind: 'failure', code: 126, text: 'Permission denied' };
-	const content = machine.files.read(file);
+	if (!machine.files.may(file, 'execute')) return { kind: 'failure', code: 126, text: 'Permission denied' };
 	const installed = machine.program(programInFile(content) ?? '');
 	if (installed) return { kind: 'program', program: installed, path: file };
-	const shebang = /^#!\s*(\S+)[^\S\n]*(.*)/.exec(content);
-	if (shebang) {
-		const interpreter = /\/env$/.test(shebang[1]!) ? (shebang[2] ?? '').trim().split(/\s+/)[0]! : shebang[1]!;
-		const found = findCommand(machine, interpreter, '/', path);
-		if (found.kind !== 'program')
-			return { kind: 'failure', code: 126, text: `${interpreter}: bad interpreter: No such file or directory` };
-	}
-	return { kind: 'script', path: file, content };
+	const shebang = isInterpreter ? undefined : shebangOf(content);
+	if (!shebang) return { kind: 'script', path: file, content };
+	const { interpreter, argument } = shebang;
+	// env becomes the program that it's given.
+	const named = interpreter.endsWith('/env') && argument !== undefined ? machine.program(argument) : undefined;
+	if (named) return { kind: 'script', path: file, content, interpreter: { program: named, words: [argument!] } };
+	const found = atPath(machine, joinPath('/', interpreter), true);
+	if (found.kind !== 'program') return { kind: 'failure', code: 127, text: 'cannot execute: required file not found' };
+	const words = argument === undefined ? [interpreter] : [interpreter, argument];
+	return { kind: 'script', path: file, content, interpreter: { program: found.program, words } };
 }
 
 function kindOf(machine: MachineFace, path: string): 'file' | 'directory' | undefined {

@@ -1,4 +1,4 @@
-import type { Proc, ProcGroup, Process, SignalName } from '../sim/process.ts';
+import { isFatal, SIGNAL_NUMBER, type Proc, type ProcGroup, type Process, type SignalName } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { MachineFace } from '../sim/sys.ts';
 
@@ -70,41 +70,56 @@ export const SIGNAL_TEXT: Readonly<Record<SignalName, string>> = {
 	SIGHUP: 'Hangup',
 	SIGINT: 'Interrupt',
 	SIGQUIT: 'Quit',
+	SIGILL: 'Illegal instruction',
+	SIGTRAP: 'Trace/breakpoint trap',
+	SIGABRT: 'Aborted',
+	SIGBUS: 'Bus error',
+	SIGFPE: 'Floating point exception',
 	SIGKILL: 'Killed',
+	SIGUSR1: 'User defined signal 1',
+	SIGSEGV: 'Segmentation fault',
+	SIGUSR2: 'User defined signal 2',
 	SIGPIPE: 'Broken pipe',
+	SIGALRM: 'Alarm clock',
 	SIGTERM: 'Terminated',
+	SIGSTKFLT: 'Stack fault',
+	SIGCHLD: 'Child exited',
+	SIGCONT: 'Continued',
+	SIGSTOP: 'Stopped (signal)',
+	SIGTSTP: 'Stopped',
+	SIGTTIN: 'Stopped (tty input)',
+	SIGTTOU: 'Stopped (tty output)',
+	SIGURG: 'Urgent I/O condition',
+	SIGXCPU: 'CPU time limit exceeded',
 	SIGXFSZ: 'File size limit exceeded',
-	SIGWINCH: 'Window changed'
+	SIGVTALRM: 'Virtual timer expired',
+	SIGPROF: 'Profiling timer expired',
+	SIGWINCH: 'Window changed',
+	SIGIO: 'I/O possible',
+	SIGPWR: 'Power failure',
+	SIGSYS: 'Bad system call'
 };
 
 /** Those whose death leaves a core (signal(7)). */
-export const DUMPING: ReadonlySet<SignalName> = new Set<SignalName>(['SIGQUIT', 'SIGXFSZ']);
+// prettier-ignore
+export const DUMPING: ReadonlySet<SignalName> = new Set<SignalName>([
+	'SIGQUIT', 'SIGILL', 'SIGTRAP', 'SIGABRT', 'SIGBUS', 'SIGFPE', 'SIGSEGV', 'SIGXCPU', 'SIGXFSZ', 'SIGSYS'
+]);
 
-const SIGNALS: readonly SignalName[] = [
-	'SIGHUP',
-	'SIGINT',
-	'SIGQUIT',
-	'SIGKILL',
-	'SIGPIPE',
-	'SIGTERM',
-	'SIGXFSZ',
-	'SIGWINCH'
-];
-const NUMBERS: Readonly<Record<string, SignalName>> = {
-	1: 'SIGHUP',
-	2: 'SIGINT',
-	3: 'SIGQUIT',
-	9: 'SIGKILL',
-	13: 'SIGPIPE',
-	15: 'SIGTERM',
-	25: 'SIGXFSZ',
-	28: 'SIGWINCH'
-};
+/** In the order of their numbers. */
+export const SIGNALS = Object.keys(SIGNAL_NUMBER) as readonly SignalName[];
 
 /** 'TERM', 'sigterm' or '15' → 'SIGTERM'; 0 asks only whether the process is there. */
 export function parseSignal(text: string): SignalName | 0 | undefined {
 	if (text === '0') return 0;
-	if (/^\d+$/.test(text)) return NUMBERS[text];
+	if (/^\d+$/.test(text)) return SIGNALS[Number(text) - 1];
 	const name = text.toUpperCase().replace(/^(?!SIG)/, 'SIG');
 	return SIGNALS.find((signal) => signal === name);
+}
+
+/** As kill(2). A signal that doesn't end a process only reaches a trap. */
+export function sendSignal(proc: Proc, signal: SignalName): void {
+	if (isFatal(signal)) proc.kill(signal);
+	else if (/STOP|TSTP|TTIN|TTOU/.test(signal)) proc.scope.sim.notes.ignored(`stopping a process with ${signal}`);
+	else proc.intercept?.(signal);
 }

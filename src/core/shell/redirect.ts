@@ -99,12 +99,23 @@ function* applyOne(shell: Interpreter, redirect: Redirection, put: Put): Process
 			shell.descriptors
 		);
 	} catch (error) {
-		if (error instanceof FileError) return `${target}: ${error.text}`;
+		if (error instanceof FileError) return openFailure(shell, target, operator === '<', error);
 		throw error;
 	}
 	put(given ?? (operator.startsWith('<') ? 0 : 1), file);
 	if (isBoth) put(2, file.retain());
 	return undefined;
+}
+
+function openFailure({ dialect }: Interpreter, path: string, isReading: boolean, error: FileError): string {
+	if (dialect === 'bash') return `${path}: ${error.text}`;
+	const words =
+		dialect === 'ash'
+			? { cannot: "can't", noFile: 'no such file', noDirectory: 'nonexistent directory' }
+			: { cannot: 'cannot', noFile: 'No such file', noDirectory: 'Directory nonexistent' };
+	const isMissing = error.code === 'ENOENT' || error.code === 'ENOTDIR';
+	const why = !isMissing ? error.text : isReading ? words.noFile : words.noDirectory;
+	return `${words.cannot} ${isReading ? 'open' : 'create'} ${path}: ${why}`;
 }
 
 function duplicate(shell: Interpreter, word: Word, target: string, fd: number, put: Put): string | undefined {

@@ -4,16 +4,27 @@ import { runCommand } from './command.ts';
 import { runCompound } from './compound.ts';
 import type { Interpreter } from './interpreter.ts';
 import { Jump } from './shell-error.ts';
+import { runPendingTraps } from './traps.ts';
+import { closeSubstituted } from './substitution.ts';
 
 export interface RunOptions {
 	/** The process has nothing else to do: a program may run in it instead of in one of its own. */
 	isLast?: boolean;
+	/** A program takes the shell's place, as with `exec`. */
+	replaces?: boolean;
 }
 
 /** Runs one node of the syntax tree and returns its status. */
 export function* runNode(shell: Interpreter, node: PipelineNode | AndOr, options: RunOptions = {}): Process<number> {
-	const status = yield* runAny(shell, node, options);
+	const outer = shell.substitutedFds;
+	let status: number;
+	try {
+		status = yield* runAny(shell, node, options);
+	} finally {
+		if (shell.substitutedFds !== outer) closeSubstituted(shell, outer);
+	}
 	shell.lastStatus = status;
+	if (shell.pendingSignals.size > 0) yield* runPendingTraps(shell);
 	if (status !== 0 && shell.conditionDepth === 0 && shell.options.has('errexit') && endsOnError(node))
 		throw new Jump('exit', status);
 	return status;

@@ -31,6 +31,14 @@ export interface SessionOptions {
 	prompt?: string;
 	/** Emit 'command' and 'command.end' for what is typed. */
 	isTraced?: boolean;
+	/** Told when the shell begins. */
+	onShell?: (shell: ShellState) => void;
+}
+
+/** Where a shell is, and what it passes on to programs. */
+export interface ShellState {
+	readonly cwd: string;
+	readonly variables: { environment(): Map<string, string> };
 }
 
 /**
@@ -100,6 +108,7 @@ class Session {
 		this.shell.variables.set('PS2', '> ');
 		this.shell.variables.computed.set('COLUMNS', () => String(this.tty.columns));
 		this.shell.variables.computed.set('LINES', () => String(this.tty.rows));
+		options.onShell?.(this.shell);
 	}
 
 	*run(): Process<number> {

@@ -40,6 +40,35 @@ export function* commandOutput(shell: Interpreter, script: ParsedScript, source:
 	return output.replaceAll('\0', '');
 }
 
+/** Where bash begins to look for a free descriptor, downwards. */
+const SUBSTITUTED_FD = 63;
+
+/** <(…) and >(…): starts a subshell at one end of a pipe. @returns the path of the other end, which is open until the command is over */
+export function substituteProcess(shell: Interpreter, script: ParsedScript, operator: '<' | '>'): string {
+	const child = shell.fork();
+	child.source = script.source ?? shell.source;
+	const { readEnd, writeEnd } = openPipe();
+	const childFd = operator === '<' ? 1 : 0;
+	child.descriptors.get(childFd)?.release();
+	child.descriptors.set(childFd, operator === '<' ? writeEnd : readEnd);
+	let fd = SUBSTITUTED_FD;
+	while (shell.descriptors.has(fd)) fd = fd > 3 && fd <= SUBSTITUTED_FD ? fd - 1 : Math.max(fd, SUBSTITUTED_FD) + 1;
+	shell.descriptors.set(fd, operator === '<' ? readEnd : writeEnd);
+	shell.substitutedFds = [...shell.substitutedFds, fd];
+	const entry = shell.spawnSubshell(child, shell.group, () => child.runStatements(script.commands), shell.name);
+	shell.lastBackgroundPid = entry.pid;
+	return `/dev/fd/${fd}`;
+}
+
+/** Closes the pipes of process substitutions, except for those of the commands around this one. */
+export function closeSubstituted(shell: Interpreter, outer: readonly number[]): void {
+	for (const fd of shell.substitutedFds.slice(outer.length)) {
+		shell.descriptors.get(fd)?.release();
+		shell.descriptors.delete(fd);
+	}
+	shell.substitutedFds = outer;
+}
+
 /** $(< file) */
 function* fileOf(shell: Interpreter, command: Extract<CommandNode, { type: 'Command' }>): Process<string | undefined> {
 	const redirect = command.redirects[0]!;

@@ -60,6 +60,10 @@ export class ProgramSys implements Sys {
 		return this.shell.descriptors.get(fd)?.terminal;
 	}
 
+	descriptor(fd: number): OpenFile | undefined {
+		return this.shell.descriptors.get(fd);
+	}
+
 	spawn(commandLine: string, io: { stdin?: ReadEnd; stdout?: WriteEnd; stderr?: WriteEnd }, group?: ProcGroup): Proc {
 		needProcess();
 		const { shell } = this;

@@ -3,6 +3,7 @@ import type { Scope } from '../sim/scope.ts';
 import type { ReadEnd, WriteEnd } from '../sim/stream.ts';
 import type { TerminalControl } from '../sim/sys.ts';
 import { joinBytes } from '../sim/utf8.ts';
+import { Announcer } from './announcer.ts';
 import { cellWidth, graphemes, visibleEcho } from './graphemes.ts';
 
 /** The switches of termios(3) that matter here. */
@@ -39,6 +40,7 @@ export class Tty implements TerminalControl {
 	rows: number;
 	/** The job that ^C goes to. */
 	foreground: ProcGroup | undefined;
+	readonly announcer: Announcer;
 	private mode: TtyMode = COOKED;
 	/** The line being typed in canonical mode. */
 	private line = '';
@@ -67,6 +69,7 @@ export class Tty implements TerminalControl {
 		/** Takes what the terminal should show: text with ANSI sequences. */
 		public onOutput: (text: string) => void
 	) {
+		this.announcer = new Announcer(scope, { show: (text) => this.show(text), isCanonical: () => this.mode.canonical });
 		this.columns = size.columns;
 		this.rows = size.rows;
 	}
@@ -145,7 +148,7 @@ export class Tty implements TerminalControl {
 		const whole = joinBytes(this.begun + text);
 		// The first bytes of a character wait for the others, as in any terminal.
 		this.begun = /[\udcc2-\udcf4][\udc80-\udcbf]{0,2}$/u.exec(whole.slice(-4))?.[0] ?? '';
-		const shown = whole.slice(0, whole.length - this.begun.length);
+		const shown = this.announcer.pass(whole.slice(0, whole.length - this.begun.length));
 		this.outgoing += this.mode.outputNewline ? shown.replace(/\r?\n/g, '\r\n') : shown;
 		this.deliver();
 	}

@@ -25,6 +25,8 @@ export class Variables {
 	private readonly scopes: Map<string, Variable>[];
 	/** What the values take, or more: it's only counted again when it reaches the limit. */
 	private memory = 0;
+	/** `set -a` */
+	exportsAll = false;
 	/** Computed at each reading: RANDOM, SECONDS … */
 	readonly computed = new Map<string, () => string>();
 
@@ -43,6 +45,7 @@ export class Variables {
 			)
 		);
 		for (const [name, compute] of this.computed) copy.computed.set(name, compute);
+		copy.exportsAll = this.exportsAll;
 		copy.memory = this.count();
 		spend(copy.memory / CHARACTERS_PER_STEP);
 		return copy;
@@ -68,6 +71,7 @@ export class Variables {
 		const variable = this.writable(name);
 		if (variable.elements) variable.elements.set(0, value);
 		else variable.value = value;
+		variable.isExported ||= this.exportsAll;
 		this.grow(value.length + WORD_SIZE);
 	}
 
@@ -130,7 +134,8 @@ export class Variables {
 			if (value !== undefined) this.set(name, value);
 			return;
 		}
-		scope.set(name, { value, isExported: this.find(name)?.isExported ?? false, isReadonly: false });
+		const isExported = (this.exportsAll && value !== undefined) || (this.find(name)?.isExported ?? false);
+		scope.set(name, { value, isExported, isReadonly: false });
 		this.grow(value?.length ?? 0);
 	}
 

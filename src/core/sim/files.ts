@@ -1,6 +1,17 @@
-import { invariant } from './invariant.ts';
-import { LIMITS } from './limits.ts';
-import { spend, WaitQueue } from './process.ts';
+import {
+	Filesystem,
+	INODE_SIZE,
+	snapshotOf,
+	type DirectoryInode,
+	type FileInode,
+	type FilesSnapshot,
+	type Inode,
+	type InodeHead,
+	type Owner,
+	type Space
+} from './filesystem.ts';
+import { isAllowed, isInGroup, isReadOnly, MountTree, type Credentials, type Mount } from './mounts.ts';
+import { spend, type WaitQueue } from './process.ts';
 
 /** What can go wrong with a path. The texts are those of strerror(3). */
 const FILE_ERROR_TEXT = {
@@ -14,7 +25,14 @@ const FILE_ERROR_TEXT = {
 	ELOOP: 'Too many levels of symbolic links',
 	EBUSY: 'Device or resource busy',
 	ENAMETOOLONG: 'File name too long',
-	ENOSPC: 'No space left on device'
+	ENOSPC: 'No space left on device',
+	EROFS: 'Read-only file system',
+	EPERM: 'Operation not permitted',
+	EXDEV: 'Invalid cross-device link',
+	ENXIO: 'No such device or address',
+	ECONNREFUSED: 'Connection refused',
+	EIO: 'Input/output error',
+	ESTALE: 'Stale file handle'
 } as const;
 
 export type FileErrorCode = keyof typeof FILE_ERROR_TEXT;
@@ -44,37 +62,12 @@ export interface FileSpec {
 	/** Makes it a symbolic link. */
 	target?: string;
 	device?: boolean;
+	socket?: boolean;
+	owner?: Owner;
 }
 
-interface Inode {
-	readonly number: number;
-	/** Permission bits. */
-	mode: number;
-	/** Milliseconds since 1970. */
-	mtimeMs: number;
-}
-export interface FileInode extends Inode {
-	readonly kind: 'file';
-	content: string;
-	/** Told when the file is deleted or replaced. */
-	onRemoved?: () => void;
-}
-export interface DirectoryInode extends Inode {
-	readonly kind: 'directory';
-	readonly entries: Map<string, AnyInode>;
-}
-interface LinkInode extends Inode {
-	readonly kind: 'symlink';
-	readonly target: string;
-}
-/** The shell gives devices their meaning; the disk only knows that they are there. */
-interface DeviceInode extends Inode {
-	readonly kind: 'device';
-}
-type AnyInode = FileInode | DirectoryInode | LinkInode | DeviceInode;
-
-export interface Stat {
-	kind: AnyInode['kind'];
+export interface Stat extends Owner {
+	kind: Inode['kind'];
 	/** Stays the same when the file is renamed. */
 	inode: number;
 	mode: number;
@@ -87,205 +80,182 @@ export interface Stat {
 	target?: string;
 }
 
-/** JSON form of a disk. */
-export type FilesSnapshot = [
-	kind: AnyInode['kind'],
-	mode: number,
-	mtimeMs: number,
-	content: string | [string, FilesSnapshot][]
-];
-
-interface CopyTimes {
-	madeAt: number | undefined;
-	copiedAt: number;
+/** One step on the way to a file. */
+interface Step {
+	inode: Inode | undefined;
+	/** What it's in, or would be in. */
+	mount: Mount;
+	/** What's mounted here and below. */
+	mounts: MountTree | undefined;
 }
 
-/**
- * A directory of a copied tree. Its entries are made when somebody looks into it: there's a copy for each container, and
- * hardly any directory of it is ever opened.
- */
-class CopiedDirectory implements DirectoryInode {
-	readonly kind = 'directory';
-	private made: Map<string, AnyInode> | undefined;
-
-	constructor(
-		readonly number: number,
-		public mode: number,
-		public mtimeMs: number,
-		private readonly content: readonly [string, FilesSnapshot][],
-		private readonly times: CopyTimes
-	) {}
-
-	get entries(): Map<string, AnyInode> {
-		if (!this.made) {
-			this.made = new Map();
-			let number = this.number + 1;
-			for (const [name, child] of this.content) {
-				this.made.set(name, copyOf(child, number, this.times));
-				number += inodesIn(child);
-			}
-		}
-		return this.made;
-	}
-}
-
-/** @param number of the inode; those of its entries follow */
-function copyOf([kind, mode, changedAt, content]: FilesSnapshot, number: number, times: CopyTimes): AnyInode {
-	const mtimeMs = changedAt === times.madeAt ? times.copiedAt : changedAt;
-	if (kind === 'directory') {
-		invariant(Array.isArray(content), 'a directory without entries in a snapshot');
-		return new CopiedDirectory(number, mode, mtimeMs, content, times);
-	}
-	invariant(typeof content === 'string', 'a file without content in a snapshot');
-	if (kind === 'symlink') return { number, mode, mtimeMs, kind, target: content };
-	return kind === 'file' ? { number, mode, mtimeMs, kind, content } : { number, mode, mtimeMs, kind };
-}
-
-const inodeCounts = new WeakMap<FilesSnapshot, number>();
-
-function inodesIn(snapshot: FilesSnapshot): number {
-	const [kind, , , content] = snapshot;
-	if (kind !== 'directory' || typeof content === 'string') return 1;
-	let count = inodeCounts.get(snapshot);
-	if (count === undefined) {
-		count = content.reduce((sum, [, child]) => sum + inodesIn(child), 1);
-		inodeCounts.set(snapshot, count);
-	}
-	return count;
+/** Where a path leads. */
+interface Place extends Step {
+	/** From the root, without links. */
+	names: string[];
+	parent: Step & { inode: DirectoryInode };
 }
 
 const LINKS_MAX = 40;
 /** Linux's PATH_MAX and NAME_MAX. */
 const PATH_MAX = 4096;
 const NAME_MAX = 255;
-/** What a file or directory takes besides its content: a block of ext4. */
-const INODE_SIZE = 4096;
-
-/** Room on one disk. All trees on it share this object. */
-export interface Space {
-	/** For the trace: the event that filled the disk; undefined while there's room. */
-	filledBy: number | undefined;
-}
+const STICKY = 0o1000;
+const SET_GROUP = 0o2000;
+const ROOT: Credentials = { uid: 0, gid: 0 };
 
 /**
- * The disk of one machine: a POSIX tree in memory. Everything belongs to root. Paths are absolute ('/etc/hosts');
- * `absolutePath` makes them so. All methods throw FileError.
+ * The files of a machine or a container, as one user sees them: a POSIX tree in memory, with mounts. Paths are absolute
+ * ('/etc/hosts'); `absolutePath` makes them so. All methods throw FileError.
  *
- * Not modelled: owners and groups, hard links, real sizes of disks. Whoever writes for a user asks `hasRoom` first.
+ * Not modelled: hard links, real sizes of disks. Whoever writes for a user calls `save`, or `needRoom` first.
  */
 export class Files {
-	/** Notified on every change of any content or name: `tail -f` waits for it. */
-	readonly changed = new WaitQueue();
-	space: Space = { filledBy: undefined };
-	private root: DirectoryInode;
-	private inodes = 1;
-	/** What the files took when they were last counted, and what has been added since. */
-	private used = 0;
-	private countedAt = NaN;
+	readonly filesystem: Filesystem;
+	readonly user: Credentials = ROOT;
+	private readonly mounts = new MountTree();
 
-	constructor(
-		/** Virtual wall clock, for modification times. */
-		private readonly clock: { readonly wallMs: number } = { wallMs: 0 },
-		tree: FileTree = {}
-	) {
-		this.root = this.newDirectory(0o755);
+	/** @param clock the virtual wall clock, for modification times */
+	constructor(clock: { readonly wallMs: number } = { wallMs: 0 }, tree: FileTree = {}) {
+		this.filesystem = new Filesystem(clock);
+		this.mounts.mount = { root: this.filesystem.root, isReadOnly: false, device: '/dev/vda1', type: 'ext4' };
 		for (const [path, given] of Object.entries(tree)) {
 			const spec = typeof given === 'string' ? { content: given } : given;
-			if (path.endsWith('/')) {
-				this.mkdir(path, { parents: true });
-				if (spec.mode !== undefined) this.chmod(path, spec.mode);
-				continue;
-			}
-			this.mkdir(parentPath(path), { parents: true });
+			this.mkdir(path.endsWith('/') ? path : parentPath(path), { parents: true });
 			if (spec.target !== undefined) this.symlink(spec.target, path);
-			else if (spec.device) this.put(path, { ...this.newInode(spec.mode ?? 0o666), kind: 'device' });
-			else this.write(path, spec.content ?? '', spec.mode ?? 0o644);
+			else if (spec.device || spec.socket) this.makeSpecial(path, spec.device ? 'device' : 'socket', 0o666);
+			else if (!path.endsWith('/')) this.write(path, spec.content ?? '');
+			if (spec.mode !== undefined) this.chmod(path, spec.mode);
+			if (spec.owner) this.chown(path, spec.owner);
 		}
 	}
 
 	/** @param madeAt what was changed at this time is as new as the copy */
 	static fromSnapshot(snapshot: FilesSnapshot, clock: { readonly wallMs: number }, madeAt?: number): Files {
 		const files = new Files(clock);
-		const root = copyOf(snapshot, files.inodes + 1, { madeAt, copiedAt: clock.wallMs });
-		invariant(root.kind === 'directory', 'the root of a snapshot is no directory');
-		files.root = root;
-		files.inodes += inodesIn(snapshot);
+		files.filesystem.restore(snapshot, madeAt);
+		files.mounts.mount = { ...files.mounts.mount!, root: files.filesystem.root };
 		return files;
 	}
 
+	/** Without what's mounted. */
 	snapshot(): FilesSnapshot {
-		const freeze = (inode: AnyInode): FilesSnapshot => [
-			inode.kind,
-			inode.mode,
-			inode.mtimeMs,
-			inode.kind === 'directory'
-				? [...inode.entries].map(([name, child]): [string, FilesSnapshot] => [name, freeze(child)])
-				: inode.kind === 'file'
-					? inode.content
-					: inode.kind === 'symlink'
-						? inode.target
-						: ''
-		];
-		return freeze(this.root);
+		return snapshotOf(this.filesystem.root);
 	}
 
-	/** False also when the way there does not exist. */
+	/** Notified on every change that's made through this tree or to its own files. */
+	get changed(): WaitQueue {
+		return this.filesystem.changed;
+	}
+
+	get space(): Space {
+		return this.filesystem.space;
+	}
+
+	set space(space: Space) {
+		this.filesystem.space = space;
+	}
+
+	/** The same files and mounts, with the rights of another user. */
+	as(user: Credentials): Files {
+		return Object.assign(Object.create(this) as Files, { user });
+	}
+
+	/** The same files without anything mounted. What's mounted in the result is only seen there. */
+	unshare(root: Partial<Omit<Mount, 'root'>> = {}): Files {
+		const mounts = new MountTree();
+		mounts.mount = { ...this.mounts.mount!, ...root };
+		return Object.assign(Object.create(this) as Files, { mounts });
+	}
+
+	/**
+	 * Makes a file or directory of another tree appear in the place of one here, with all that's mounted below it. Both see
+	 * every change.
+	 */
+	mount(path: string, source: Files, sourcePath = '/', options: Partial<Omit<Mount, 'root'>> = {}): void {
+		const from = source.find(sourcePath, true);
+		const { inode, names } = this.find(path, true);
+		if ((inode.kind === 'directory') !== (from.inode.kind === 'directory')) throw new FileError('ENOTDIR', path);
+		const below = [...(from.mounts?.all() ?? [])].filter(([inside]) => inside !== '');
+		const rights = { isReadOnly: from.mount.isReadOnly || options.isReadOnly === true };
+		this.mounts.set(names, { ...from.mount, ...options, ...rights, root: from.inode });
+		for (const [inside, mount] of below) this.mounts.set([...names, ...segments(inside)], mount);
+	}
+
+	/** @param path as `mountTable` has it */
+	unmount(path: string): void {
+		if (segments(path).length === 0) throw new FileError('EBUSY', path);
+		this.mounts.set(segments(path), undefined);
+	}
+
+	/** Nothing can be written to the root's own files from now on. What's mounted stays as it is. */
+	makeRootReadOnly(): void {
+		this.mounts.mount = { ...this.mounts.mount!, isReadOnly: true };
+	}
+
+	/** Parents first. */
+	mountTable(): [path: string, mount: Mount][] {
+		return [...this.mounts.all()].map(([path, mount]) => [path || '/', mount]);
+	}
+
+	/** The mount that a file is in. */
+	mountOf(path: string): Mount {
+		return this.find(path, true).mount;
+	}
+
+	/** False also when the way there does not exist, or the user may not take it. */
 	exists(path: string): boolean {
-		return this.kindOf(path) !== undefined;
+		return this.ask(path)?.inode !== undefined;
 	}
 
 	isDirectory(path: string): boolean {
-		return this.kindOf(path) === 'directory';
+		return this.ask(path)?.inode?.kind === 'directory';
 	}
 
-	private kindOf(path: string): AnyInode['kind'] | undefined {
-		try {
-			return this.walk(path, true, true).inode?.kind;
-		} catch (error) {
-			if (error instanceof FileError) return undefined;
-			throw error;
-		}
+	/** As access(2). */
+	may(path: string, access: 'read' | 'write' | 'execute'): boolean {
+		const place = this.ask(path);
+		if (!place?.inode) return false;
+		const { inode, mount } = place;
+		if (access === 'write' && isReadOnly(mount) && !isSpecial(inode)) return false;
+		if (access === 'execute' && mount.isNoExec && inode.kind === 'file') return false;
+		return isAllowed(this.userIn(mount), inode, access);
+	}
+
+	/** Whether two paths lead to one file. */
+	isSame(path: string, other: string): boolean {
+		const inode = this.ask(path)?.inode;
+		return inode !== undefined && inode === this.ask(other)?.inode;
 	}
 
 	/** Of what the path leads to; with `follow: false` of the symbolic link itself. */
 	stat(path: string, options: { follow?: boolean } = {}): Stat {
-		const inode = this.find(path, options.follow ?? true);
-		const entries = inode.kind === 'directory' ? [...inode.entries.values()] : [];
-		return {
-			kind: inode.kind,
-			inode: inode.number,
-			mode: inode.mode,
-			mtimeMs: inode.mtimeMs,
-			size:
-				inode.kind === 'file'
-					? byteLength(inode.content)
-					: inode.kind === 'symlink'
-						? byteLength(inode.target)
-						: inode.kind === 'directory'
-							? 4096
-							: 0,
-			links: inode.kind === 'directory' ? 2 + entries.filter((entry) => entry.kind === 'directory').length : 1,
-			...(inode.kind === 'symlink' ? { target: inode.target } : {})
-		};
+		const { inode } = this.find(path, options.follow ?? true);
+		const { kind, mode, mtimeMs, uid, gid } = inode;
+		const stat = { kind, inode: inode.number, mode, mtimeMs, uid, gid, size: 0, links: 1 };
+		if (inode.kind === 'file') return { ...stat, size: byteLength(inode.content) };
+		if (inode.kind === 'symlink') return { ...stat, size: byteLength(inode.target), target: inode.target };
+		if (inode.kind !== 'directory') return stat;
+		const subdirectories = [...inode.entries.values()].filter((entry) => entry.kind === 'directory');
+		return { ...stat, size: 4096, links: 2 + subdirectories.length };
 	}
 
 	/** Names in a directory, sorted by code unit, without . and .. */
 	list(path: string): string[] {
-		const inode = this.find(path, true);
-		if (inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
-		return [...inode.entries.keys()].sort(byCodeUnit);
+		const place = this.find(path, true);
+		if (place.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
+		this.need(place, 'read', path);
+		return [...place.inode.entries.keys()].sort(byCodeUnit);
 	}
 
 	read(path: string): string {
-		const inode = this.find(path, true);
-		if (inode.kind === 'directory') throw new FileError('EISDIR', path);
-		return inode.kind === 'file' ? inode.content : '';
+		return this.open(path).content;
 	}
 
 	/** Creates or replaces. */
 	write(path: string, content: string, mode?: number): void {
 		const file = this.open(path, { create: true });
-		if (mode !== undefined) file.mode = mode;
+		if (mode !== undefined && [0, file.uid].includes(this.user.uid)) file.mode = mode;
 		this.setContent(file, content);
 	}
 
@@ -297,40 +267,28 @@ export class Files {
 
 	/** @throws FileError if the disk is full */
 	needRoom(path: string, content: string): void {
-		if (content !== '' && !this.hasRoom(content.length)) throw new FileError('ENOSPC', path);
+		const { filesystem } = this.ask(path)?.mount.root ?? this;
+		if (content !== '' && !filesystem.hasRoom(content.length)) throw new FileError('ENOSPC', path);
 	}
 
-	hasRoom(characters: number): boolean {
-		return this.space.filledBy === undefined && this.fits(characters);
-	}
-
-	/** Whether LIMITS.disk allows it. Files can also be removed through another tree that they're grafted into, so it counts again before it says no. */
-	fits(characters = INODE_SIZE): boolean {
-		if (this.used + characters <= LIMITS.disk) return true;
-		if (this.countedAt !== this.clock.wallMs) {
-			this.countedAt = this.clock.wallMs;
-			this.used = 0;
-			// A set also visits what's added to it meanwhile.
-			const inodes = new Set<AnyInode>([this.root]);
-			for (const inode of inodes) {
-				this.used += INODE_SIZE + (inode.kind === 'file' ? inode.content.length : 0);
-				if (inode.kind === 'directory') for (const child of inode.entries.values()) inodes.add(child);
-			}
-			spend(inodes.size / 4);
-		}
-		return this.used + characters <= LIMITS.disk;
+	/** Whether LIMITS.disk allows one more file at this path. */
+	fits(path: string): boolean {
+		return (this.ask(path)?.mount.root ?? this).filesystem.fits(INODE_SIZE);
 	}
 
 	/**
 	 * A file whose content is made when it is read, as those in /proc are; until somebody writes to it. Its size is that of
 	 * the moment, too. Copies of it are ordinary files.
+	 * @param onWrite takes what's written, and the file stays as it is
 	 */
-	writeLive(path: string, content: () => string, mode: number): FileInode {
+	writeLive(path: string, content: () => string, mode: number, onWrite?: (content: string) => void): FileInode {
 		const file = this.open(path, { create: true, mode });
 		file.mode = mode;
 		Object.defineProperty(file, 'content', {
 			get: content,
-			set: (value: string) => Object.defineProperty(file, 'content', { value, writable: true, enumerable: true }),
+			set:
+				onWrite ??
+				((value: string) => Object.defineProperty(file, 'content', { value, writable: true, enumerable: true })),
 			configurable: true,
 			enumerable: true
 		});
@@ -343,148 +301,216 @@ export class Files {
 		this.setContent(file, file.content + text);
 	}
 
-	/** The file itself, which goes on to exist for its holder after `unlink` or `rename`. */
+	/**
+	 * The file itself, which goes on to exist for its holder after `unlink` or `rename`. A device is like /dev/null here.
+	 * @param options with `create`, it's opened for writing, and otherwise for reading
+	 */
 	open(path: string, options: { create?: boolean; mode?: number } = {}): FileInode {
-		const { inode: found, names, parent } = this.walk(path, true);
-		let inode = found;
+		const place = this.walk(path, true);
+		const { inode } = place;
 		if (!inode) {
 			if (!options.create) throw new FileError('ENOENT', path);
 			// A trailing slash promises a directory that is not there.
 			if (path.endsWith('/')) throw new FileError('EISDIR', path);
-			inode = { ...this.newInode(options.mode ?? 0o644), kind: 'file', content: '' };
-			parent.entries.set(names.at(-1)!, inode);
-			this.touchInode(parent);
+			const head = this.newInode(place, options.mode ?? 0o644, path);
+			return this.put(place, { ...head, kind: 'file', content: '' });
 		}
 		if (inode.kind === 'directory') throw new FileError('EISDIR', path);
-		if (inode.kind !== 'file') throw new FileError('EINVAL', path);
-		return inode;
+		if (options.create && inode.kind === 'file') needWritable(place, path);
+		this.need(place, options.create ? 'write' : 'read', path);
+		if (inode.kind === 'socket') throw new FileError('ENXIO', path);
+		if (inode.kind === 'file') return inode;
+		return { ...inode, filesystem: new Filesystem(this.filesystem.clock), kind: 'file', content: '' };
 	}
 
 	setContent(file: FileInode, content: string): void {
-		this.used += content.length - file.content.length;
+		const added = content.length - file.content.length;
 		file.content = content;
 		this.touchInode(file);
+		file.filesystem.grow(added);
 	}
 
 	mkdir(path: string, options: { parents?: boolean; mode?: number } = {}): void {
 		if (path.length >= PATH_MAX) throw new FileError('ENAMETOOLONG', path);
-		if (options.parents) {
-			let made = '';
-			for (const name of segments(normalPath(path))) {
-				made += `/${name}`;
-				const inode = this.lookup(made);
-				if (!inode) this.put(made, this.newDirectory(options.mode ?? 0o755));
-				else if (inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
-			}
-			return;
+		const make = (place: Place, at: string): void => {
+			const inherited = place.parent.inode.mode & SET_GROUP;
+			const head = this.newInode(place, (options.mode ?? 0o755) | inherited, at);
+			this.put(place, { ...head, kind: 'directory', entries: new Map<string, Inode>() });
+		};
+		if (!options.parents) return make(this.vacant(path), path);
+		let made = '';
+		for (const name of segments(normalPath(path))) {
+			made += `/${name}`;
+			const place = this.walk(made, true);
+			if (!place.inode) make(place, made);
+			else if (place.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
 		}
-		if (this.lookup(path, false)) throw new FileError('EEXIST', path);
-		this.put(path, this.newDirectory(options.mode ?? 0o755));
 	}
 
 	rmdir(path: string): void {
-		const inode = this.find(path, false);
-		if (inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
-		if (inode === this.root) throw new FileError('EBUSY', path);
-		if (inode.entries.size > 0) throw new FileError('ENOTEMPTY', path);
-		this.remove(path);
+		const place = this.find(path, false);
+		if (place.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
+		this.needRemovable(place, path);
+		if (place.inode.entries.size > 0) throw new FileError('ENOTEMPTY', path);
+		this.remove(place);
 	}
 
 	unlink(path: string): void {
-		const inode = this.find(path, false);
-		if (inode.kind === 'directory') throw new FileError('EISDIR', path);
-		this.remove(path);
+		const place = this.find(path, false);
+		if (place.inode.kind === 'directory') throw new FileError('EISDIR', path);
+		this.needRemovable(place, path);
+		this.remove(place);
 	}
 
-	/** As rename(2): replaces a file, or an empty directory by a directory. */
+	/** A file, or a directory with all that's in it. */
+	removeTree(path: string): void {
+		if (this.find(path, false).inode.kind !== 'directory') return this.unlink(path);
+		for (const name of this.list(path)) this.removeTree(`${path}/${name}`);
+		this.rmdir(path);
+	}
+
+	/** As rename(2): replaces a file, or an empty directory by a directory, within one mount. */
 	rename(from: string, to: string): void {
-		const inode = this.find(from, false);
-		const there = this.lookup(to, false);
+		const source = this.find(from, false);
+		const target = this.walk(to, to.endsWith('/'));
+		const { inode } = source;
+		const there = target.inode;
 		if (there === inode) return;
+		if (source.parent.mount !== target.parent.mount) throw new FileError('EXDEV', to);
 		if (inode.kind === 'directory' && `${normalPath(to)}/`.startsWith(`${normalPath(from)}/`))
 			throw new FileError('EINVAL', to);
+		this.needRemovable(source, from);
 		if (there) {
 			if (there.kind === 'directory') {
 				if (inode.kind !== 'directory') throw new FileError('EISDIR', to);
 				if (there.entries.size > 0) throw new FileError('ENOTEMPTY', to);
 			} else if (inode.kind === 'directory') throw new FileError('ENOTDIR', to);
-		}
-		this.put(to, inode);
-		this.remove(from);
+			this.needRemovable({ ...target, inode: there }, to);
+		} else this.need(target.parent, 'write', to);
+		this.put(target, inode);
+		this.remove(source);
 	}
 
 	symlink(target: string, path: string): void {
-		if (this.lookup(path, false)) throw new FileError('EEXIST', path);
-		this.put(path, { ...this.newInode(0o777), kind: 'symlink', target });
+		const place = this.vacant(path);
+		this.put(place, { ...this.newInode(place, 0o777, path), kind: 'symlink', target });
 	}
 
-	/** Makes a file, directory or device of another tree appear here as well, as a bind mount does: both see every change. */
-	graft(path: string, source: Files, sourcePath = '/'): void {
-		this.put(path, source.find(sourcePath, true));
+	makeSpecial(path: string, kind: 'device' | 'socket', mode: number): void {
+		const place = this.vacant(path);
+		this.put(place, { ...this.newInode(place, mode, path), kind });
+	}
+
+	/** What stands for the socket at this path, wherever it's mounted, if the user may connect to it. */
+	socketAt(path: string): object {
+		const place = this.find(path, true);
+		this.need(place, 'write', path);
+		if (place.inode.kind !== 'socket') throw new FileError('ECONNREFUSED', path);
+		return place.inode;
 	}
 
 	chmod(path: string, mode: number): void {
-		this.find(path, true).mode = mode & 0o7777;
+		const place = this.find(path, true);
+		this.needOwnership(place, path);
+		place.inode.mode = mode & 0o7777;
+	}
+
+	/** What isn't given stays. Only root can give a file away. */
+	chown(path: string, owner: Partial<Owner>, options: { follow?: boolean } = {}): void {
+		const place = this.find(path, options.follow ?? true);
+		this.needOwnership(place, path);
+		const { inode, mount } = place;
+		const { uid = inode.uid, gid = inode.gid } = owner;
+		const user = this.userIn(mount);
+		if (user.uid !== 0 && (uid !== inode.uid || (gid !== inode.gid && !isInGroup(user, gid))))
+			throw new FileError('EPERM', path);
+		Object.assign(inode, { uid, gid });
 	}
 
 	/** Sets the modification time (default: now). */
 	touch(path: string, mtimeMs?: number): void {
-		this.touchInode(this.find(path, true), mtimeMs);
+		const place = this.find(path, true);
+		if (!isSpecial(place.inode)) needWritable(place, path);
+		if (this.userIn(place.mount).uid !== place.inode.uid) this.need(place, 'write', path);
+		this.touchInode(place.inode, mtimeMs);
 	}
 
 	/** The path without symbolic links, as `pwd -P` has it. */
 	realPath(path: string): string {
-		this.find(path, true);
-		return this.throughLinks(path);
+		return `/${this.find(path, true).names.join('/')}`;
 	}
 
-	private newInode(mode: number): { number: number; mode: number; mtimeMs: number } {
-		this.used += INODE_SIZE;
-		return { number: ++this.inodes, mode, mtimeMs: this.clock.wallMs };
+	private userIn({ remote }: Mount): Credentials {
+		return remote ? remote.userFor(this.user) : this.user;
 	}
 
-	private newDirectory(mode: number): DirectoryInode {
-		return { ...this.newInode(mode), kind: 'directory', entries: new Map() };
+	private need({ inode, mount }: Step, access: 'read' | 'write' | 'execute', path: string): void {
+		if (inode && !isAllowed(this.userIn(mount), inode, access)) throw new FileError('EACCES', path);
 	}
 
-	private touchInode(inode: AnyInode, mtimeMs = this.clock.wallMs): void {
+	private needOwnership(place: Step & { inode: Inode }, path: string): void {
+		needWritable(place, path);
+		if (![0, place.inode.uid].includes(this.userIn(place.mount).uid)) throw new FileError('EPERM', path);
+	}
+
+	private needRemovable({ inode, parent, mounts }: Place & { inode: Inode }, path: string): void {
+		needWritable(parent, path);
+		this.need(parent, 'write', path);
+		const { uid } = this.userIn(parent.mount);
+		if (parent.inode.mode & STICKY && ![0, inode.uid, parent.inode.uid].includes(uid))
+			throw new FileError('EPERM', path);
+		if (mounts) throw new FileError('EBUSY', path);
+	}
+
+	/** For a place where nothing is yet. */
+	private newInode({ parent }: Place, mode: number, path: string): InodeHead {
+		needWritable(parent, path);
+		this.need(parent, 'write', path);
+		const { uid, gid } = this.userIn(parent.mount);
+		const { inode } = parent;
+		return inode.filesystem.newInode(mode, { uid, gid: inode.mode & SET_GROUP ? inode.gid : gid });
+	}
+
+	private touchInode(inode: Inode, mtimeMs = this.filesystem.clock.wallMs): void {
 		inode.mtimeMs = mtimeMs;
 		this.changed.notifyAll();
+		inode.filesystem.changed.notifyAll();
 	}
 
-	private find(path: string, follow: boolean): AnyInode {
-		const inode = this.lookup(path, follow);
-		if (!inode) throw new FileError('ENOENT', path);
-		return inode;
+	private find(path: string, follow: boolean): Place & { inode: Inode } {
+		const place = this.walk(path, follow || path.endsWith('/'));
+		if (!place.inode) throw new FileError('ENOENT', path);
+		return place as Place & { inode: Inode };
 	}
 
-	/** Undefined when the name is not there; throws for everything else. */
-	private lookup(path: string, follow = true): AnyInode | undefined {
-		return this.walk(path, follow || path.endsWith('/')).inode;
+	private vacant(path: string): Place {
+		const place = this.walk(path, path.endsWith('/'));
+		if (place.inode) throw new FileError('EEXIST', path);
+		return place;
 	}
 
-	/** Where a name is or would be, links followed. */
-	private throughLinks(path: string): string {
-		return `/${this.walk(path, true).names.join('/')}`;
+	/** Undefined instead of any error. */
+	private ask(path: string): Place | undefined {
+		try {
+			return this.walk(path, true, true);
+		} catch (error) {
+			if (error instanceof FileError) return undefined;
+			throw error;
+		}
 	}
 
-	/**
-	 * @param isAsking whether a missing directory on the way is an answer instead of an error, which takes much longer
-	 * @returns what is there, the names that lead to it from the root, and the directory of the last one
-	 */
-	private walk(
-		path: string,
-		follow: boolean,
-		isAsking = false
-	): { inode: AnyInode | undefined; names: string[]; parent: DirectoryInode } {
+	/** @param isAsking whether a missing directory on the way is an answer instead of an error, which takes much longer */
+	private walk(path: string, follow: boolean, isAsking = false): Place {
 		if (path.length >= PATH_MAX) throw new FileError('ENAMETOOLONG', path);
 		spend(1 + path.length / 16);
+		const top = this.mounts.mount!;
+		const root = { inode: top.root as DirectoryInode, mount: top, mounts: this.mounts };
 		let links = 0;
 		let ahead = segments(path);
 		/** The next one of `ahead`. */
 		let next = 0;
 		let names: string[] = [];
-		let directories: DirectoryInode[] = [this.root];
+		let directories: Place['parent'][] = [root];
 		while (next < ahead.length) {
 			const name = ahead[next++]!;
 			const isLast = next === ahead.length;
@@ -494,51 +520,51 @@ export class Files {
 			}
 			if (name.length > NAME_MAX) throw new FileError('ENAMETOOLONG', path);
 			const parent = directories.at(-1)!;
-			const child = parent.entries.get(name);
-			if (child?.kind === 'symlink' && (follow || !isLast)) {
+			this.need(parent, 'execute', path);
+			const mounts = parent.mounts?.child(name);
+			const mount = mounts?.mount ?? parent.mount;
+			const inode = mounts?.mount?.root ?? parent.inode.entries.get(name);
+			mounts?.mount?.remote?.reach(path);
+			if (inode?.kind === 'symlink' && (follow || !isLast)) {
 				if (++links > LINKS_MAX) throw new FileError('ELOOP', path);
-				if (child.target.startsWith('/')) {
+				if (inode.target.startsWith('/')) {
 					names = [];
-					directories = [this.root];
+					directories = [root];
 				}
-				ahead = [...segments(child.target), ...ahead.slice(next)];
+				ahead = [...segments(inode.target), ...ahead.slice(next)];
 				next = 0;
 				continue;
 			}
 			names.push(name);
-			if (isLast) {
-				if (path.endsWith('/') && child && child.kind !== 'directory') throw new FileError('ENOTDIR', path);
-				return { inode: child, names, parent };
-			}
-			if (!child && isAsking) return { inode: child, names, parent };
-			if (!child) throw new FileError('ENOENT', path);
-			if (child.kind !== 'directory') throw new FileError('ENOTDIR', path);
-			directories.push(child);
+			if (isLast && path.endsWith('/') && inode && inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
+			if (isLast || (!inode && isAsking)) return { inode, mount, mounts, names, parent };
+			if (!inode) throw new FileError('ENOENT', path);
+			if (inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
+			directories.push({ inode, mount, mounts });
 		}
-		return { inode: directories.at(-1)!, names, parent: directories.at(-2) ?? this.root };
+		return { ...directories.at(-1)!, names, parent: directories.at(-2) ?? root };
 	}
 
-	private parentOf(path: string): DirectoryInode {
-		const parent = this.lookup(parentPath(path));
-		if (!parent) throw new FileError('ENOENT', path);
-		if (parent.kind !== 'directory') throw new FileError('ENOTDIR', path);
-		return parent;
+	private put<T extends Inode>({ parent, names }: Place, inode: T): T {
+		parent.inode.entries.set(names.at(-1)!, inode);
+		this.touchInode(parent.inode);
+		return inode;
 	}
 
-	private put(path: string, inode: AnyInode): void {
-		const parent = this.parentOf(path);
-		parent.entries.set(baseName(path), inode);
-		this.touchInode(parent);
-	}
-
-	private remove(path: string): void {
-		const parent = this.parentOf(path);
-		const inode = parent.entries.get(baseName(path));
-		parent.entries.delete(baseName(path));
-		this.countedAt = NaN;
-		this.touchInode(parent);
+	private remove({ inode, parent, names }: Place): void {
+		parent.inode.entries.delete(names.at(-1)!);
+		parent.inode.filesystem.forgetCount();
+		this.touchInode(parent.inode);
 		if (inode?.kind === 'file') inode.onRemoved?.();
 	}
+}
+
+function needWritable({ mount }: Step, path: string): void {
+	if (isReadOnly(mount)) throw new FileError('EROFS', path);
+}
+
+function isSpecial({ kind }: Inode): boolean {
+	return kind === 'device' || kind === 'socket';
 }
 
 /** '/a/../b' from '/c' and '../b': absolute, without '.', '..' (taken lexically, as `cd` does) and doubled slashes. */
@@ -564,11 +590,7 @@ function segments(path: string): string[] {
 	return path.split('/').filter((name) => name !== '' && name !== '.');
 }
 
-function baseName(path: string): string {
-	return segments(path).at(-1) ?? '';
-}
-
-function parentPath(path: string): string {
+export function parentPath(path: string): string {
 	const trimmed = path.replace(/\/+$/, '');
 	return trimmed.slice(0, trimmed.lastIndexOf('/') + 1) || '/';
 }

@@ -1,3 +1,5 @@
+import { runningProc, Signal } from './process.ts';
+
 /** How far the simulation goes. docs/limits.md explains each of these. */
 export const LIMITS = {
 	/** Characters that one process can hold. */
@@ -78,9 +80,16 @@ export function limitIn(error: unknown): LimitError | undefined {
 	return isTooLarge.test(error.message) ? new LimitError('memory') : undefined;
 }
 
-/** Call it before a process makes something of this size. @throws LimitError */
+/** Less than this is part of what any process takes. */
+const NOTICEABLE = 1 << 20;
+
+/** Call it before a process makes something of this size. In a container, it counts for --memory. @throws LimitError */
 export function needMemory(characters: number): void {
-	if (characters > LIMITS.memory) throw new LimitError('memory');
+	if (characters < NOTICEABLE) return;
+	const proc = runningProc();
+	proc?.scope.supervisor?.needs(proc, characters);
+	if (characters <= LIMITS.memory) return;
+	throw proc?.scope.supervisor?.outgrows(proc) ? new Signal('SIGKILL') : new LimitError('memory');
 }
 
 /** `text + more`, for text that can grow without end. @throws LimitError */

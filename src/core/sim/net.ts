@@ -53,6 +53,9 @@ export interface Passage {
 	isCheck?: boolean;
 }
 
+/** How long a kernel asks for an address of its own network that nobody has (ARP), before it says "No route to host". */
+export const NO_ROUTE_MS = 3070;
+
 /** The network card of one machine. */
 export class Host {
 	/** Power and cable: false means silence, as after a power cut. */
@@ -63,6 +66,7 @@ export class Host {
 		string,
 		{ scope: Scope; handler: ConnectionHandler | { open: Opening } }
 	>();
+	/** @internal */ readonly listenersBehind = new Map<string, { scope: Scope; handler: ConnectionHandler }>();
 	/** For the trace: the events because of which this machine last fell silent, and was last heard again. */
 	silencedBy = 0;
 	heardBy = 0;
@@ -98,6 +102,11 @@ export class Host {
 		return register(this.listeners, port, scope, { open });
 	}
 
+	/** As `listen`, for a port that a published one can take over, because NAT rules come first. */
+	listenBehind(port: string, scope: Scope, handler: ConnectionHandler): void {
+		register(this.listenersBehind, port, scope, handler);
+	}
+
 	isListening(port: string): boolean {
 		return this.listeners.has(port);
 	}
@@ -122,8 +131,10 @@ function register<T>(
 function portOf(protocol: string): number {
 	if (protocol.startsWith('tcp/')) return Number(protocol.slice(4));
 	if (protocol === 'gossip') return 7946;
-	return protocol.startsWith('vxlan/') ? 4789 : 2377;
+	return isVxlan(protocol) ? 4789 : 2377;
 }
+
+const isVxlan = (protocol: string): boolean => protocol.startsWith('vxlan/');
 
 interface LinkFault {
 	delayMs: number;
@@ -347,6 +358,14 @@ export class Net {
 		return this.blocked.size > 0 && this.blocked.has(`${host}:${portOf(protocol)}`);
 	}
 
+	/**
+	 * Whether no firewall is in the way of a connection. VXLAN is UDP, and its answers go to port 4789, too, so they don't pass
+	 * as answers.
+	 */
+	private isOpen(from: string, to: string, port: string): boolean {
+		return from === to || !(this.isBlocked(to, port) || (isVxlan(port) && this.isBlocked(from, port)));
+	}
+
 	/** For the trace: the event in which that port was blocked; undefined if it's open. */
 	whyBlocked(host: string, protocol: string): number | undefined {
 		return this.blocked.get(`${host}:${portOf(protocol)}`);
@@ -377,7 +396,7 @@ export class Net {
 	canConnect(from: string, to: string, port: string): boolean {
 		const listener = this.hosts.get(to)?.listeners.get(port);
 		if (!listener || listener.scope.isFrozen) return false;
-		return this.canReach(from, to) && (from === to || !this.isBlocked(to, port));
+		return this.canReach(from, to) && this.isOpen(from, to, port);
 	}
 
 	/**
@@ -465,8 +484,8 @@ export class Net {
 		this.persist(from, to, () => {
 			const host = this.hosts.get(to)!;
 			// Firewalls of the machines also keep what goes out to a blocked port.
-			if (from !== to && this.isBlocked(host.distant ? from : to, port)) return;
-			const entry = host.listeners.get(port);
+			if (host.distant ? this.isBlocked(from, port) : !this.isOpen(from, to, port)) return;
+			const entry = host.listeners.get(port) ?? host.listenersBehind.get(port);
 			const refuse = (): void => this.persist(to, from, () => done.resolve('refused'));
 			if (!entry) {
 				if (host.distant) return;
@@ -476,7 +495,7 @@ export class Net {
 			}
 			const { scope, handler } = entry;
 			const accept = (serve: ConnectionHandler): void => {
-				const [near, far] = this.wire(from, to, passage.seenAs ?? from);
+				const [near, far] = this.wire(from, to, passage.seenAs ?? from, isVxlan(port) ? port : undefined);
 				scope.spawn(serve(far), { name: `connection ${port}`, onExit: () => far.close() });
 				this.persist(to, from, () => done.resolve(near));
 			};
@@ -510,20 +529,23 @@ export class Net {
 	/**
 	 * ICMP echo: round trip in milliseconds, undefined when no answer came within the limit, 'nobody' at once when no
 	 * card on the sender's own network has that address (its ARP requests will stay without an answer).
+	 * @param key as in Host.listen, if it goes to a container
 	 */
-	*ping(from: string, to: string, timeoutMs: number): Process<number | 'nobody' | undefined> {
+	*ping(from: string, to: string, timeoutMs: number, key = ''): Process<number | 'nobody' | undefined> {
 		this.discover(to);
 		const start = this.sim.now;
 		const exact = this.latency(from, to) + this.latency(to, from);
 		const isDistant = this.hosts.get(to)?.distant !== undefined;
 		const done = new Deferred<true>();
-		this.quietly(from, to, () => this.quietly(to, from, () => done.resolve(true)));
+		if (!isVxlan(key) || this.isOpen(from, to, key))
+			this.quietly(from, to, () => this.quietly(to, from, () => done.resolve(true)));
 		const answered = yield* done.wait(timeoutMs);
 		if (!answered) return undefined;
 		return isDistant ? exact : Math.max(this.sim.now - start > 50 ? this.sim.now - start : 0, exact);
 	}
 
-	private wire(from: string, to: string, seenAs: string): [Connection, Connection] {
+	/** @param tunnel the connection's key, if it travels in VXLAN: a firewall then stops it although it stands */
+	private wire(from: string, to: string, seenAs: string, tunnel: string | undefined): [Connection, Connection] {
 		const net = this;
 		const there = new Pipe();
 		const back = new Pipe();
@@ -536,14 +558,14 @@ export class Net {
 				poll: () => incoming.reader.poll(),
 				*write(text) {
 					if (closed) throw new Signal('SIGPIPE');
-					net.persist(local, remote, () => outgoing.push(text));
+					net.persist(local, remote, () => outgoing.push(text), tunnel);
 					// Bandwidth of a LAN: about 100 characters per microsecond would cost nothing here; a flood must cost time.
 					if (text.length > 4096) yield* park(new WaitQueue(), Math.ceil(text.length / 65536));
 				},
 				close() {
 					if (closed) return;
 					closed = true;
-					net.persist(local, remote, () => outgoing.writer.close());
+					net.persist(local, remote, () => outgoing.writer.close(), tunnel);
 				}
 			};
 		};
@@ -551,14 +573,16 @@ export class Net {
 	}
 
 	/** Delivers in the end if the wire is mended, as TCP does. */
-	private persist(from: string, to: string, deliver: () => void, attempt = 0): void {
-		if (this.canReach(from, to)) {
+	private persist(from: string, to: string, deliver: () => void, tunnel?: string, attempt = 0): void {
+		if (this.canReach(from, to) && (tunnel === undefined || this.isOpen(from, to, tunnel))) {
 			this.sim.at(this.arrival(from, to), () => {
 				if (this.canReach(from, to)) deliver();
-				else this.persist(from, to, deliver, attempt + 1);
+				else this.persist(from, to, deliver, tunnel, attempt + 1);
 			});
 		} else if (attempt < 64) {
-			this.sim.after(RETRANSMIT_MS * Math.min(8, attempt + 1), () => this.persist(from, to, deliver, attempt + 1));
+			this.sim.after(RETRANSMIT_MS * Math.min(8, attempt + 1), () =>
+				this.persist(from, to, deliver, tunnel, attempt + 1)
+			);
 		}
 	}
 

@@ -18,17 +18,20 @@ export type Syscall =
 	| { call: 'await'; part: Late }
 	| { call: 'nest'; process: Process<unknown> };
 
-export type SignalName = 'SIGHUP' | 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGPIPE' | 'SIGTERM' | 'SIGXFSZ' | 'SIGWINCH';
-export const SIGNAL_NUMBER: Record<SignalName, number> = {
-	SIGHUP: 1,
-	SIGINT: 2,
-	SIGQUIT: 3,
-	SIGKILL: 9,
-	SIGPIPE: 13,
-	SIGTERM: 15,
-	SIGXFSZ: 25,
-	SIGWINCH: 28
-};
+/** Source: signal(7), on x86 and ARM. */
+// prettier-ignore
+export const SIGNAL_NUMBER = {
+	SIGHUP: 1, SIGINT: 2, SIGQUIT: 3, SIGILL: 4, SIGTRAP: 5, SIGABRT: 6, SIGBUS: 7, SIGFPE: 8,
+	SIGKILL: 9, SIGUSR1: 10, SIGSEGV: 11, SIGUSR2: 12, SIGPIPE: 13, SIGALRM: 14, SIGTERM: 15, SIGSTKFLT: 16,
+	SIGCHLD: 17, SIGCONT: 18, SIGSTOP: 19, SIGTSTP: 20, SIGTTIN: 21, SIGTTOU: 22, SIGURG: 23, SIGXCPU: 24,
+	SIGXFSZ: 25, SIGVTALRM: 26, SIGPROF: 27, SIGWINCH: 28, SIGIO: 29, SIGPWR: 30, SIGSYS: 31
+} as const;
+export type SignalName = keyof typeof SIGNAL_NUMBER;
+
+/** Whether it ends a process that has no handler for it. The others are ignored, or stop it. */
+export function isFatal(signal: SignalName): boolean {
+	return !/^SIG(CHLD|CONT|URG|WINCH|STOP|TSTP|TTIN|TTOU)$/.test(signal);
+}
 
 /** Thrown into a process by `kill`. Uncaught, the process ends with 128 + number. */
 export class Signal extends Error {
@@ -42,6 +45,12 @@ export class Signal extends Error {
 const PAUSES_PER_MS = 100;
 /** The same for steps (budget.ts). */
 const STEPS_PER_MS = 20_000;
+
+/** How often a process that hangs looks whether it can go on. */
+const STALLED_LOOK_MS = 1_000;
+
+/** The call stack takes care of the others. */
+type Call = Exclude<Syscall, { call: 'nest' }>;
 
 const PAUSE: Syscall = { call: 'pause' };
 const SELF: Syscall = { call: 'self' };
@@ -138,11 +147,17 @@ export class Proc {
 	readonly group: ProcGroup | undefined;
 	/** Only people's own programs have one. A shell takes a new one for each line. */
 	budget: Budget | undefined;
+	/** Asked before a signal is thrown into it. With true, it has taken care of the signal without being interrupted. */
+	intercept: ((signal: SignalName) => boolean) | undefined;
 	private readonly stack: CallStack;
 	private readonly exitListeners: ((code: number) => void)[] = [];
 	private stopWaiting: (() => void) | undefined;
 	private running = false;
 	private pending: Signal[] = [];
+	/** It got SIGKILL in its own turn. */
+	private isKilled = false;
+	/** While it hangs in the kernel: whether it can go on, and how far it has got. */
+	private stalled: { isOver: () => boolean; result?: IteratorResult<Call, number> } | undefined;
 	private pauseMs = -1;
 	private pauses = 0;
 	private steps = 0;
@@ -180,31 +195,52 @@ export class Proc {
 			this.pauseMs = this.scope.sim.now;
 			this.pauses = this.steps = 0;
 		}
+		if (this.isKilled || this.stalled) return true;
 		if (!this.budget) return false;
 		this.budget.take(steps);
 		this.steps += steps;
 		return this.steps >= STEPS_PER_MS || this.budget.isSpent;
 	}
 
-	onExit(listener: (code: number) => void): void {
+	/** @returns takes the listener away again */
+	onExit(listener: (code: number) => void): () => void {
 		if (this.code !== undefined) listener(this.code);
 		else this.exitListeners.push(listener);
+		return () => {
+			const index = this.exitListeners.indexOf(listener);
+			if (index >= 0) this.exitListeners.splice(index, 1);
+		};
 	}
 
 	/** Interrupts whatever it waits for; SIGKILL cannot be caught. */
 	kill(signal: SignalName): void {
 		if (this.isOver) return;
 		if (signal === 'SIGKILL') {
-			if (this.running) this.pending.push(new Signal(signal));
+			if (this.running) this.isKilled = true;
 			else this.finish(this.close(137));
 			return;
 		}
+		if (this.intercept?.(signal)) return;
 		this.pending.push(new Signal(signal));
 		if (!this.running && this.stopWaiting) {
 			this.stopWaiting();
 			this.stopWaiting = undefined;
 			this.sleepFor(0, undefined);
 		}
+	}
+
+	/** Ends it as a signal does that it has no handler for. */
+	terminate(signal: SignalName): void {
+		if (this.running) return this.kill(signal);
+		if (this.isOver) return;
+		const code = this.close(128 + SIGNAL_NUMBER[signal]);
+		this.signal = signal;
+		this.finish(code);
+	}
+
+	/** For code that can't wait itself: the process hangs at its next call, or before its end, until `isOver` or a signal. */
+	stall(isOver: () => boolean): void {
+		this.stalled ??= { isOver };
 	}
 
 	/** The scope has ended: no more turns, `finally` blocks run but may not wait. */
@@ -252,7 +288,18 @@ export class Proc {
 					this.finish(this.close(137));
 					return;
 				}
-				const result = signal ? this.stack.resume('throw', signal) : this.stack.resume('next', value);
+				const result = this.resume(signal, value);
+				if (this.isKilled) {
+					this.running = false;
+					this.finish(this.close(137));
+					return;
+				}
+				if (this.stalled && !this.stalled.isOver()) {
+					this.stalled.result = result;
+					this.sleepFor(STALLED_LOOK_MS, undefined);
+					break;
+				}
+				this.stalled = undefined;
 				if (result.done) {
 					this.finish(result.value);
 					return;
@@ -283,6 +330,8 @@ export class Proc {
 			if (error instanceof Signal) {
 				this.signal = error.signal;
 				this.finish(128 + SIGNAL_NUMBER[error.signal]);
+			} else if (this.scope.supervisor?.forgives(error)) {
+				this.finish(1);
 			} else {
 				this.finish(70);
 				if (error instanceof InvariantError) throw error;
@@ -292,6 +341,14 @@ export class Proc {
 			this.running = false;
 			running = outer;
 		}
+	}
+
+	private resume(signal: Signal | undefined, value: unknown): IteratorResult<Call, number> {
+		const held = this.stalled?.result;
+		if (!signal) return held ?? this.stack.resume('next', value);
+		this.stalled = undefined;
+		if (held?.done) throw signal;
+		return this.stack.resume('throw', signal);
 	}
 
 	private wait(on: WaitQueue, timeoutMs: number | undefined, isAnswer: boolean): void {

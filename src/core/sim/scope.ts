@@ -1,11 +1,23 @@
 import type { Sim, Timer } from './sim.ts';
 import { Proc, type Process, type SpawnOptions } from './process.ts';
 
+/** Looks after the processes of a container. */
+export interface Supervisor {
+	/** The running process needs at least so many bytes. */
+	needs(proc: Proc, bytes: number): void;
+	/** The running process needs more than Swarmlab can hold. @returns whether it's killed for its container's limit instead */
+	outgrows(proc: Proc): boolean;
+	/** @returns whether this uncaught error is the end of one process only, instead of a bug */
+	forgives(error: unknown): boolean;
+}
+
 /**
  * Owns the timers and processes of one machine, one daemon or one term of leadership. Ending a scope is what a crash
  * is: nothing of it runs again. What should survive (disk) must be held elsewhere.
  */
 export class Scope {
+	/** Scopes below this one have the same. */
+	supervisor: Supervisor | undefined;
 	private readonly timers = new Set<Timer>();
 	private readonly procs = new Set<Proc>();
 	private readonly children = new Set<Scope>();
@@ -27,6 +39,7 @@ export class Scope {
 	/** A scope that ends with this one, or before. @param sim for a machine that has a clock of its own */
 	child(name: string, sim = this.sim): Scope {
 		const scope = new Scope(sim, `${this.name}/${name}`, this);
+		scope.supervisor = this.supervisor;
 		this.children.add(scope);
 		return scope;
 	}

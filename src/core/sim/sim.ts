@@ -1,6 +1,8 @@
 import { Budget } from './budget.ts';
 import { invariant } from './invariant.ts';
+import type { Journey } from './journey.ts';
 import type { Late } from './late.ts';
+import { Notes } from './notes.ts';
 import type { Observer } from './observer.ts';
 import { createRng, type Rng } from './rng.ts';
 import { Scope } from './scope.ts';
@@ -19,6 +21,7 @@ interface Item {
 	seq: number;
 	run: (() => void) | undefined;
 	cause: number;
+	journey: Journey | undefined;
 }
 
 /**
@@ -34,6 +37,7 @@ export class Sim {
 	readonly root: Scope;
 	/** What all containers can take on top of their own budgets. */
 	readonly budget: Budget;
+	readonly notes = new Notes();
 	observer: Observer | undefined;
 	/** Whoever drives this world loads the parts that it comes to wait for. Otherwise, a missing part is our mistake. */
 	canWait = false;
@@ -44,7 +48,7 @@ export class Sim {
 	/** The last time stamp: thousands of tasks may ask for the same one. */
 	private stamp = { wallMs: NaN, text: '' };
 	/** The rest of a step that has stopped for a part. Nothing else happens before it. */
-	private standing: { part: Late; cause: number; goOn: () => void } | undefined;
+	private standing: { part: Late; cause: number; journey: Journey | undefined; goOn: () => void } | undefined;
 
 	constructor(
 		readonly seed: number | string,
@@ -82,7 +86,8 @@ export class Sim {
 
 	private insert(time: number, late: boolean, run: () => void): Timer {
 		invariant(time >= this.now, 'a timer in the past', time, this.now);
-		const item: Item = { at: Math.ceil(time), late, seq: ++this.inserted, run, cause: this.trace.cause };
+		const { cause, journey } = this.trace;
+		const item: Item = { at: Math.ceil(time), late, seq: ++this.inserted, run, cause, journey };
 		this.push(item);
 		return {
 			at: item.at,
@@ -104,7 +109,7 @@ export class Sim {
 	/** @internal Stops everything in the middle of a step; `goOn` is the rest of it. */
 	standStill(part: Late, goOn: () => void): void {
 		invariant(this.canWait, 'a part that nobody has loaded; import World from world/whole-world.ts', part.name);
-		this.standing = { part, cause: this.trace.cause, goOn };
+		this.standing = { part, cause: this.trace.cause, journey: this.trace.journey, goOn };
 	}
 
 	/** Time of the next thing to do, or undefined when the queue is empty or the world stands still. */
@@ -118,22 +123,27 @@ export class Sim {
 	step(): boolean {
 		if (this.nextAt() === undefined) return false;
 		if (this.standing) {
-			const { cause, goOn } = this.standing;
+			const { cause, journey, goOn } = this.standing;
 			this.standing = undefined;
-			this.trace.cause = cause;
-			goOn();
-			this.trace.cause = 0;
+			this.turn(goOn, cause, journey);
 			return true;
 		}
 		const item = this.pop();
 		this.now = item.at;
 		this.steps++;
-		this.trace.cause = item.cause;
 		const run = item.run!;
 		item.run = undefined;
-		run();
-		this.trace.cause = 0;
+		this.turn(run, item.cause, item.journey);
 		return true;
+	}
+
+	private turn(run: () => void, cause: number, journey: Journey | undefined): void {
+		const { trace } = this;
+		trace.cause = cause;
+		trace.journey = journey;
+		run();
+		trace.cause = 0;
+		trace.journey = undefined;
 	}
 
 	/**

@@ -1,5 +1,5 @@
 import type { Files } from './files.ts';
-import type { Net } from './net.ts';
+import type { Connection, Net } from './net.ts';
 import type { Proc, ProcGroup, Process, SignalName } from './process.ts';
 import type { Rng } from './rng.ts';
 import type { Sim } from './sim.ts';
@@ -28,16 +28,55 @@ export interface NetworkInterface {
 	mtu: number;
 	/** '' where it is not the way out. */
 	gateway: string;
+	/** One end of a virtual cable, as containers have, unless it's given. */
+	kind?: 'card' | 'bridge';
+	/** A bridge that nothing is connected to. */
+	isDown?: boolean;
+}
+
+/** A port that's open on all addresses. */
+export interface Socket {
+	protocol: 'tcp' | 'udp';
+	family: 4 | 6 | 'both';
+	port: number;
+	owner?: { name: string; pid: number; fd: number };
+}
+
+/** In bytes. */
+export interface Usage {
+	size: number;
+	used: number;
+}
+
+/** What a program can ask the kernel. A container has a network of its own, and the machine's memory and disk. */
+export interface Kernel {
+	readonly cpus: number;
+	/** Besides loopback. */
+	interfaces(): Process<NetworkInterface[]>;
+	sockets(): Process<Socket[]>;
+	memory(): Usage;
+	disk(): Process<Usage>;
+	/** Opens a TCP port. @returns how to close it, or why it can't be opened */
+	listen(port: number, program: string, serve: (connection: Connection) => Process<number>): (() => void) | string;
 }
 
 /** Who a process runs as. */
 export interface User {
 	uid: number;
 	gid: number;
+	/** Besides `gid`. */
+	groups?: readonly number[];
 	/** Missing where the machine only knows the number. */
 	name?: string;
 	group?: string;
 	home: string;
+}
+
+/** A process of a container, for `ps`. */
+export interface ListedProcess {
+	pid: number;
+	user: User;
+	command: string;
 }
 
 /** What a machine offers to every program on it. */
@@ -53,19 +92,24 @@ export interface MachineFace {
 	program(name: string): Program | undefined;
 	/** All program names on PATH, sorted. */
 	programNames(): string[];
-	/** One line about a command that can't work here, such as an editor that isn't installed. */
-	advice?(words: readonly string[], code: number): string | undefined;
+	readonly kernel?: Kernel | undefined;
+	/** Told of each command that has ended, in case there's something to say about it. */
+	advise?(words: readonly string[], code: number): void;
 	/** Tells the observer (observer.ts) that a program starts here. The returned function takes its exit code. */
 	started?(argv: readonly string[], cwd: string): ((code: number) => void) | undefined;
 	/** In a container: who its programs run as, unless it's root. */
 	readonly user?: User;
 	/** In a container: its processes, and its interfaces besides loopback. */
-	processes?(): { pid: number; command: string }[];
+	processes?(): ListedProcess[];
 	interfaces?(): NetworkInterface[];
 	/** In a container: its shell and its tools are busybox's. */
 	readonly hasBusybox?: boolean;
 	/** In a container: signals its first process, which the kernel spares what it has no handler for. */
 	signalFirst?(signal: SignalName): void;
+	/** In a container: whether this is its first process. */
+	isFirst?(proc: Proc): boolean;
+	/** In a container: `proc` has become another program (exec(2)), which has no handlers yet. */
+	replaced?(proc: Proc, argv: readonly string[]): void;
 	/** In a container: `proc` has a handler for a signal now, or none any more. */
 	handles?(proc: Proc, signal: SignalName, isHandled: boolean): void;
 }
@@ -82,6 +126,8 @@ export interface Sys {
 	readonly stderr: WriteEnd;
 	/** Set when the file descriptor is a terminal. */
 	terminal(fd: 0 | 1 | 2): TerminalControl | undefined;
+	/** One of its other descriptors, such as that of `<(…)`. */
+	descriptor?(fd: number): { reader: ReadEnd | undefined; writer: WriteEnd | undefined } | undefined;
 	/** Runs another program with these descriptors (`watch`, `xargs`); given text is a command line for the shell. */
 	spawn(commandLine: string, io: { stdin?: ReadEnd; stdout?: WriteEnd; stderr?: WriteEnd }, group?: ProcGroup): Proc;
 }

@@ -1,4 +1,5 @@
 import { byteLength, FileError, type Files } from './files.ts';
+import type { Owner } from './filesystem.ts';
 import { bytesOf, textOf } from './utf8.ts';
 
 /** One file of an archive. */
@@ -11,9 +12,19 @@ export interface TarEntry {
 	content: string;
 	/** Of a symbolic link. */
 	target: string;
+	/** Root unless given. */
+	uid?: number;
+	gid?: number;
+}
+
+/** An owner as entries have it. */
+export function ownerOf({ uid, gid }: Owner): Partial<Owner> {
+	return uid === 0 && gid === 0 ? {} : { uid, gid };
 }
 
 const BLOCK = 512;
+/** Seven octal digits. */
+const ID_LIMIT = 8 ** 7;
 const KINDS: Record<string, TarEntry['kind']> = { '0': 'file', '\0': 'file', '5': 'directory', '2': 'symlink' };
 const FLAGS = { file: '0', directory: '5', symlink: '2' } as const;
 
@@ -37,16 +48,16 @@ function writeEntry(entry: TarEntry, flag: string = FLAGS[entry.kind]): string {
 	const before =
 		field(entry.name, 100) +
 		octal(entry.mode, 8) +
-		octal(0, 8) +
-		octal(0, 8) +
+		octal((entry.uid ?? 0) % ID_LIMIT, 8) +
+		octal((entry.gid ?? 0) % ID_LIMIT, 8) +
 		octal(size, 12) +
 		octal(Math.trunc(entry.mtimeMs / 1000), 12);
 	const after =
 		flag +
 		field(entry.target, 100) +
 		'ustar\x0000' +
-		field('root', 32) +
-		field('root', 32) +
+		field(entry.uid ? '' : 'root', 32) +
+		field(entry.gid ? '' : 'root', 32) +
 		octal(0, 8) +
 		octal(0, 8) +
 		field('', 167);
@@ -81,7 +92,8 @@ export function readTar(text: string): TarEntry[] | undefined {
 				mode: parseInt(field(at + 100, 8).trim() || '0', 8) & 0o7777,
 				mtimeMs: parseInt(field(at + 136, 12).trim() || '0', 8) * 1000,
 				content: kind === 'file' ? textOf(body) : '',
-				target: field(at + 157, 100)
+				target: field(at + 157, 100),
+				...ownerOf({ uid: parseInt(field(at + 108, 8), 8) || 0, gid: parseInt(field(at + 116, 8), 8) || 0 })
 			});
 		}
 		at += BLOCK + Math.ceil(size / BLOCK) * BLOCK;
@@ -92,26 +104,32 @@ export function readTar(text: string): TarEntry[] | undefined {
 /** A file, or a directory with all that is in it, under another name. @throws FileError */
 export function packTree(files: Files, path: string, name: string): TarEntry[] {
 	const stat = files.stat(path, { follow: false });
-	const { mode, mtimeMs } = stat;
-	if (stat.kind === 'symlink')
-		return [{ name, kind: 'symlink', mode, mtimeMs, content: '', target: stat.target ?? '' }];
+	const head = { mode: stat.mode, mtimeMs: stat.mtimeMs, ...ownerOf(stat) };
+	if (stat.kind === 'socket') return [];
+	if (stat.kind === 'symlink') return [{ name, kind: 'symlink', ...head, content: '', target: stat.target ?? '' }];
 	if (stat.kind !== 'directory') {
 		const content = stat.kind === 'file' ? files.read(path) : '';
-		return [{ name, kind: 'file', mode, mtimeMs, content, target: '' }];
+		return [{ name, kind: 'file', ...head, content, target: '' }];
 	}
 	const inside = files
 		.list(path)
 		.flatMap((child) => packTree(files, path === '/' ? `/${child}` : `${path}/${child}`, `${name}/${child}`));
-	return [{ name: `${name}/`, kind: 'directory', mode, mtimeMs, content: '', target: '' }, ...inside];
+	return [{ name: `${name}/`, kind: 'directory', ...head, content: '', target: '' }, ...inside];
 }
 
-/** Puts the files of an archive into a directory. @throws FileError */
-export function unpackTree(files: Files, directory: string, entries: readonly TarEntry[]): void {
-	for (const { name, kind, mode, mtimeMs, content, target } of entries) {
+/**
+ * Puts the files of an archive into a directory.
+ * @param keepsOwners as tar does for root; otherwise they belong to whoever unpacks them
+ * @throws FileError
+ */
+export function unpackTree(files: Files, directory: string, entries: readonly TarEntry[], keepsOwners = false): void {
+	for (const { name, kind, mode, mtimeMs, content, target, uid = 0, gid = 0 } of entries) {
 		const path = `${directory === '/' ? '' : directory}/${name.replace(/^(\.?\/)+/, '').replace(/\/+$/, '')}`;
 		if (kind === 'directory') {
 			if (files.exists(path) && !files.isDirectory(path)) throw new FileError('ENOTDIR', path);
 			files.mkdir(path, { parents: true, mode });
+			if (keepsOwners) files.chown(path, { uid, gid });
+			if (keepsOwners) files.chmod(path, mode);
 			continue;
 		}
 		files.mkdir(path.replace(/\/[^/]*$/, '') || '/', { parents: true });
@@ -123,5 +141,6 @@ export function unpackTree(files: Files, directory: string, entries: readonly Ta
 			files.write(path, content, mode);
 			files.touch(path, mtimeMs);
 		}
+		if (keepsOwners) files.chown(path, { uid, gid }, { follow: false });
 	}
 }

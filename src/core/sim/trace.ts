@@ -1,10 +1,12 @@
 import type { TraceEvent, Stamp } from '../trace-events.ts';
+import type { Journey } from './journey.ts';
 
 export type TracedEvent = TraceEvent & Stamp;
 export type TraceListener = (event: TracedEvent) => void;
 
-/** Events that come with every heartbeat: they are hashed and shown live, but neither kept nor a cause of anything. */
+/** Events that come with every heartbeat, or with every visitor who is served: they are hashed and shown live, but neither kept nor a cause of anything. */
 export function isNoise(event: TraceEvent): boolean {
+	if (event.type === 'visit') return !event.failure && !event.isNews;
 	return (
 		event.type === 'raft.timer' || event.type === 'net.recv' || (event.type === 'net.send' && event.noise === true)
 	);
@@ -45,8 +47,12 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'dispatcher.register',
 	'engine.swarm',
 	'api.response',
+	'health',
+	'volume',
+	'volume.empty',
 	'ingress.ports',
 	'ingress.backends',
+	'visit',
 	'classic.answer'
 ]);
 
@@ -60,6 +66,8 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 export class Trace {
 	/** Number of the event that the code now running was started by; 0 for none. */
 	cause = 0;
+	/** The visitor's request that the code now running is working on. */
+	journey: Journey | undefined;
 	/**
 	 * By the ID of an object, sometimes with a word for one side of it: the event that last changed it. What's done because
 	 * of the object has this cause.

@@ -35,6 +35,13 @@ export function joinBytes(text: string): string {
 	return text.replace(/[\udc80-\udcff]{2,}/gu, (bytes) => textOf(bytesOf(bytes)));
 }
 
+/** The opposite: the same bytes with one character for each, so that the text can be cut anywhere. */
+export function splitBytes(text: string): string {
+	return text.replace(/[^\0-\x7f\udc80-\udcff]/gu, (character) =>
+		String.fromCharCode(...bytesOf(character).map((byte) => 0xdc00 + byte))
+	);
+}
+
 /** Bytes of the character that begins there; 0 when none does. */
 function lengthOf(bytes: ArrayLike<number>, at: number): number {
 	const first = bytes[at]!;

@@ -1,23 +1,31 @@
 import { FileError } from './files.ts';
 import { LimitError, limitIn, LIMITS } from './limits.ts';
-import { runningProc, Signal, spend, type Process } from './process.ts';
+import { runningProc, Signal, spend, work, type Process } from './process.ts';
 
-/** Runs somebody's program. If it reaches a limit, it says which one and ends. */
+/** Runs somebody's program. If it reaches a limit, or a file error that it doesn't expect, it says so and ends. */
 export function* withinLimits(program: Process<number>, tell: (text: string) => Process<void>): Process<number> {
 	try {
 		return yield* program;
 	} catch (error) {
 		const limit = limitIn(error);
-		if (!limit) throw error;
+		const line = limit?.message ?? fileErrorLine(error);
+		if (line === undefined) throw error;
 		try {
-			yield* tell(`${limit.message}\n`);
+			// A process that has been killed in the meantime ends here, and whoever killed it has said why.
+			yield* work(0);
+			yield* tell(`${line}\n`);
 		} catch (again) {
 			// Its messages go to a full disk.
 			if (!(again instanceof FileError)) throw again;
 		}
-		if (limit.kills) throw new Signal('SIGKILL');
-		return limit.exitCode;
+		if (limit?.kills) throw new Signal('SIGKILL');
+		return limit?.exitCode ?? 1;
 	}
+}
+
+/** We don't know what the real program would say, so Swarmlab says it. */
+export function fileErrorLine(error: unknown): string | undefined {
+	return error instanceof FileError ? `swarmlab: this program can't go on: ${error.message}` : undefined;
 }
 
 /** What it costs to start a process. */

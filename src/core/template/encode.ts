@@ -1,5 +1,5 @@
 import { goJson } from '../sim/go-json.ts';
-import { elementOf, fieldsOf, kindOf } from './types.ts';
+import { elementOf, fieldsOf, isAddress, kindOf } from './types.ts';
 import { fieldValues, isInvalid, JsonNumber, Row, type Value } from './value.ts';
 
 /** A row as `{{json .}}` shows it: its plain cells by name. */
@@ -63,6 +63,7 @@ function structObject(value: Value): Record<string, unknown> {
 /** What omitempty leaves out: never a structure. */
 function isEmpty({ type, v }: Value): boolean {
 	if (type === '' || v === null || v === undefined) return true;
+	if (isAddress(type)) return v === '';
 	switch (kindOf(type)) {
 		case 'struct':
 		case 'pointer':

@@ -25,6 +25,8 @@ import {
 /** Source: Go text/template/exec.go, whose rules and error texts these are. */
 export class TemplateError extends Error {
 	override name = 'TemplateError';
+	/** What the template had written before it failed. */
+	written = '';
 }
 
 export interface Execution {
@@ -62,6 +64,7 @@ export function execute(execution: Execution, data: Value, out = { text: '' }): 
 	} catch (error) {
 		// Templates that call themselves reach the end of this machine's stack before Go's limit.
 		if (error instanceof RangeError) run.tooDeep();
+		if (error instanceof TemplateError) error.written = out.text;
 		throw error;
 	}
 	return out.text;

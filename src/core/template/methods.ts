@@ -14,6 +14,10 @@ export function stringerText({ type, v }: Value): string | undefined {
 			return goTimeString(String(v));
 		case 'time.Duration':
 			return formatDuration(Number(v));
+		case 'netip.Addr':
+			return String(v) || 'invalid IP';
+		case 'netip.Prefix':
+			return String(v) || 'invalid Prefix';
 		case 'swarm.Version':
 			return String((v as { Index?: number } | null)?.Index ?? 0);
 		case '*container.Ulimit': {

@@ -114,6 +114,11 @@ export function keyOf(mapType: string): string {
 	return /^map\[([^\]]*)\]/.exec(underlying(mapType))?.[1] ?? 'string';
 }
 
+/** Go's addresses and subnets are structures, which JSON has as text. */
+export function isAddress(type: string): boolean {
+	return type === 'netip.Addr' || type === 'netip.Prefix';
+}
+
 export function zeroOf(type: string): unknown {
 	switch (kindOf(type)) {
 		case 'bool':
@@ -125,6 +130,7 @@ export function zeroOf(type: string): unknown {
 		case 'string':
 			return '';
 		case 'struct':
+			if (isAddress(type)) return '';
 			return type === 'time.Time' ? '0001-01-01T00:00:00Z' : {};
 		default:
 			return null;

@@ -19,6 +19,18 @@ export class JsonNumber {
 	}
 }
 
+/** A structure with a String method: templates print its text, and JSON has its fields. */
+export class Described {
+	constructor(
+		readonly text: string,
+		private readonly fields: object
+	) {}
+
+	toJSON(): object {
+		return this.fields;
+	}
+}
+
 /** A Go value: a JSON value with its type. No type: what reflect calls an invalid value (an untyped nil). */
 export interface Value {
 	readonly type: string;
@@ -43,6 +55,7 @@ export function dynamic(v: unknown): Value {
 	if (typeof v === 'boolean') return { type: 'bool', v };
 	if (typeof v === 'number') return { type: Number.isInteger(v) ? 'int' : 'float64', v };
 	if (v instanceof JsonNumber) return { type: 'json.Number', v: v.text };
+	if (v instanceof Described) return { type: 'string', v: v.text };
 	if (v instanceof Row) return { type: v.typeName || '*formatter.SubContext', v };
 	return { type: Array.isArray(v) ? '[]interface {}' : 'map[string]interface {}', v };
 }

@@ -130,7 +130,7 @@ test('curl fails in curl’s words', () => {
 		['curl foo://x', 1, 'curl: (1) Protocol "foo" not supported or disabled in libcurl\n'],
 		['curl http://', 3, 'curl: (3) URL using bad/illegal format or missing URL\n'],
 		['curl http://pi1:99999', 3, 'curl: (3) URL using bad/illegal format or missing URL\n'],
-		['curl --compressed pi1', 2, 'curl: swarmlab does not simulate --compressed\n']
+		['curl --digest pi1', 2, 'curl: swarmlab does not simulate --digest\n']
 	];
 	for (const [line, code, stderr] of cases) {
 		const outcome = run(line);
@@ -159,7 +159,7 @@ test('curl with headers, heads, redirects, data and files', () => {
 	expect(run('curl -sL http://pi1/moved').stdout).toBe("I'm 0123456789ab /x\n");
 	run(`curl -s -X PUT -H 'X-A: b' -H 'Accept:' -d '{"a":1}' http://pi1/p`);
 	expect(requests.at(-1)).toBe(
-		'PUT /p HTTP/1.1\r\nHost: pi1\r\nUser-Agent: curl/7.88.1\r\nContent-Length: 7\r\nContent-Type: application/x-www-form-urlencoded\r\nX-A: b\r\n\r\n{"a":1}'
+		'PUT /p HTTP/1.1\r\nHost: pi1\r\nUser-Agent: curl/7.88.1\r\nX-A: b\r\nContent-Length: 7\r\nContent-Type: application/x-www-form-urlencoded\r\n\r\n{"a":1}'
 	);
 	run('curl -s -d a=1 -d b=2 pi1');
 	expect(requests.at(-1)).toMatch(/^POST \/ .*a=1&b=2$/s);

@@ -1,5 +1,7 @@
+import { descriptorAt } from '../../sim/descriptor-path.ts';
 import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
+import { readAll } from '../../sim/stream.ts';
 import { Jump } from '../shell-error.ts';
 import type { Builtin } from './table.ts';
 
@@ -44,7 +46,7 @@ export const exit: Builtin = function* (shell, args, name) {
 		yield* shell.complain(`${name}: too many arguments`);
 		return 1;
 	}
-	throw new Jump('exit', status === undefined ? shell.lastStatus : Number(status) & 255);
+	throw new Jump('exit', status === undefined ? (shell.statusBeforeTrap ?? shell.lastStatus) : Number(status) & 255);
 };
 
 export const returnFrom: Builtin = function* (shell, args) {
@@ -75,13 +77,15 @@ export const source: Builtin = function* (shell, args, name) {
 	}
 	let text: string;
 	try {
-		text = shell.machine.files.read(joinPath(shell.cwd, path));
+		const pipe = shell.descriptors.get(descriptorAt(path) ?? -1)?.reader;
+		text = pipe ? yield* readAll(pipe) : shell.machine.files.read(joinPath(shell.cwd, path));
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
 		yield* shell.complain(error.code === 'EISDIR' ? `${name}: ${path}: is a directory` : `${path}: ${error.text}`);
 		return 1;
 	}
-	const outer = { positional: shell.positional };
+	const outer = { positional: shell.positional, sourcedFile: shell.sourcedFile };
+	shell.sourcedFile = path;
 	if (rest.length > 0) shell.positional = rest;
 	shell.returnDepth++;
 	try {

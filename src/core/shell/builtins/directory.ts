@@ -34,12 +34,18 @@ export const cd: Builtin = function* (shell, args) {
 	if (target === '') return 0;
 	const path = absolutePath(shell.cwd, target);
 	try {
-		if (!shell.machine.files.isDirectory(path))
-			throw new FileError(shell.machine.files.exists(path) ? 'ENOTDIR' : 'ENOENT', path);
+		if (shell.machine.files.stat(path).kind !== 'directory') throw new FileError('ENOTDIR', path);
+		if (!shell.machine.files.may(path, 'execute')) throw new FileError('EACCES', path);
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
-		yield* shell.complain(`cd: ${target}: ${error.text}`);
-		return 1;
+		const refusal = `can't cd to ${target}`;
+		if (shell.dialect === 'ash')
+			yield* shell.write(
+				2,
+				`${shell.name}: cd: ${shell.hasJobControl ? '' : `line ${shell.line() - (shell.syntaxPrefix ? 1 : 0)}: `}${refusal}: ${error.text}\n`
+			);
+		else yield* shell.complain(shell.dialect === 'dash' ? `cd: ${refusal}` : `cd: ${target}: ${error.text}`);
+		return shell.dialect === 'bash' ? 1 : 2;
 	}
 	shell.variables.set('OLDPWD', shell.cwd);
 	shell.cwd = args.includes('-P') ? shell.machine.files.realPath(path) : path;

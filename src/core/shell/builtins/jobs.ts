@@ -1,7 +1,7 @@
-import { park, Signal, type Process, type SignalName } from '../../sim/process.ts';
+import { isFatal, park, runningProc, Signal, SIGNAL_NUMBER, type Process, type SignalName } from '../../sim/process.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { isOver, statusOf, type Job } from '../jobs.ts';
-import { parseSignal, processesOf } from '../processes.ts';
+import { parseSignal, processesOf, sendSignal, SIGNALS } from '../processes.ts';
 import type { Builtin } from './table.ts';
 
 export const jobs: Builtin = function* (shell, args) {
@@ -109,8 +109,7 @@ export const kill: Builtin = function* (shell, args) {
 		return 2;
 	}
 	if (first === '-l' || first === '-L') {
-		yield* shell.write(1, ' 1) SIGHUP\t 2) SIGINT\t 3) SIGQUIT\t 9) SIGKILL\t13) SIGPIPE\n15) SIGTERM\t28) SIGWINCH\n');
-		return 0;
+		return yield* listSignals(shell, rest.slice(1));
 	}
 	if (first.startsWith('-') && first !== '--') {
 		rest.shift();
@@ -136,19 +135,36 @@ export const kill: Builtin = function* (shell, args) {
 	return status;
 };
 
+/** `kill -l`: all of them, or the name of a number or an exit code, or the number of a name. */
+function* listSignals(shell: Interpreter, asked: readonly string[]): Process<number> {
+	const cells = SIGNALS.map((name, i) => `${String(i + 1).padStart(2)}) ${name}${i % 5 === 4 ? '\n' : '\t'}`);
+	if (asked.length === 0) yield* shell.write(1, `${cells.join('')}\n`);
+	for (const text of asked) {
+		const isNumber = /^\d+$/.test(text);
+		const signal = parseSignal(isNumber ? String(Number(text) % 128) : text);
+		if (!signal) {
+			yield* shell.complain(`kill: ${text}: invalid signal specification`);
+			return 1;
+		}
+		yield* shell.write(1, `${isNumber ? signal.slice(3) : SIGNAL_NUMBER[signal]}\n`);
+	}
+	return 0;
+}
+
 /** @returns what went wrong. */
 function killOne(shell: Interpreter, target: string, signal: SignalName | 0): string | undefined {
 	if (target.startsWith('%')) {
 		const job = shell.jobs.find(target);
 		if (!job) return `${target}: no such job`;
-		if (signal !== 0) job.group.kill(signal);
+		if (signal !== 0) for (const proc of [...job.group.members]) sendSignal(proc, signal);
 		return undefined;
 	}
 	if (!/^-?\d+$/.test(target)) return `${target}: arguments must be process or job IDs`;
 	const pid = Math.abs(Number(target));
 	// An interactive shell ignores SIGTERM and survives its own SIGINT.
-	if (pid === shell.ownPid) {
+	if (pid === shell.ownPid && pid !== 1) {
 		if (signal === 0 || (shell.hasJobControl && signal === 'SIGTERM')) return undefined;
+		if (runningProc()?.intercept?.(signal) || !(isFatal(signal) || shell.traps.has(signal))) return undefined;
 		throw new Signal(signal);
 	}
 	if (pid === 1 && shell.machine.signalFirst) {
@@ -159,7 +175,8 @@ function killOne(shell: Interpreter, target: string, signal: SignalName | 0): st
 	if (!entry) return `(${target}) - No such process`;
 	if (signal === 0) return undefined;
 	// A job's processes belong together: the subshell and what it runs.
-	if (entry.proc.group && shell.jobs.all().some((job) => job.group === entry.proc.group)) entry.proc.group.kill(signal);
-	else entry.proc.kill(signal);
+	const { proc } = entry;
+	const group = shell.jobs.all().find((job) => job.group === proc.group)?.group;
+	for (const member of group && !proc.intercept ? [...group.members] : [proc]) sendSignal(member, signal);
 	return undefined;
 }

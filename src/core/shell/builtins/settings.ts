@@ -1,6 +1,6 @@
-import { self } from '../../sim/process.ts';
 import { quoteForShell } from '../expand.ts';
 import { parseSignal } from '../processes.ts';
+import { installHandlers } from '../traps.ts';
 import type { Builtin } from './table.ts';
 
 /** Letter of `set` → long name. Those that change nothing here are remembered all the same. */
@@ -37,6 +37,10 @@ const LONG = [
 	'vi'
 ].sort();
 const SIMULATED = new Set([
+	'allexport',
+	// These two only matter for traps that are refused.
+	'errtrace',
+	'functrace',
 	'errexit',
 	'noglob',
 	'nounset',
@@ -102,6 +106,7 @@ export const set: Builtin = function* (shell, args) {
 			if (turnsOn && !SIMULATED.has(name)) yield* shell.complain(`set: swarmlab does not simulate ${name}`);
 			if (turnsOn) shell.options.add(name);
 			else shell.options.delete(name);
+			shell.variables.exportsAll = shell.options.has('allexport');
 		}
 	}
 	return 0;
@@ -183,8 +188,8 @@ export const trap: Builtin = function* (shell, args) {
 		}
 		if (isReset) shell.traps.delete(signal);
 		else shell.traps.set(signal, commands);
-		if (signal !== 'EXIT') shell.machine.handles?.(yield* self(), signal, !isReset);
 	}
+	yield* installHandlers(shell);
 	return status;
 };
 

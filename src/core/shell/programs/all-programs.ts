@@ -1,10 +1,10 @@
 import { awk, mawk } from './awk/awk.ts';
 import { bash, sh } from './bash.ts';
-import { ip as busyboxIp } from './busybox/ip.ts';
 import { ps as busyboxPs } from './busybox/ps.ts';
 import { wget as busyboxWget } from './busybox/wget.ts';
 import { cat } from './cat.ts';
 import { chmod } from './chmod.ts';
+import { chgrp, chown } from './chown.ts';
 import { cp, mv } from './cp.ts';
 import { curl } from './curl.ts';
 import { cut } from './cut.ts';
@@ -19,6 +19,7 @@ import { head } from './head.ts';
 import { nl, rev, shuf, tac } from './lines.ts';
 import { ln, readlink, realpath } from './links.ts';
 import { ls } from './ls.ts';
+import { mount } from './mount.ts';
 import { nano } from './nano/nano.ts';
 import { busyboxNc, nc } from './nc.ts';
 import { nslookup as busyboxNslookup } from './nslookup.ts';
@@ -47,6 +48,7 @@ import {
 } from './simple.ts';
 import { sleep } from './sleep.ts';
 import { sort } from './sort.ts';
+import { stat } from './stat.ts';
 import type { ProgramTable } from './table.ts';
 import { tail } from './tail.ts';
 import { tar } from './tar.ts';
@@ -69,7 +71,9 @@ export const PROGRAMS: ProgramTable = {
 		basename,
 		bash,
 		cat,
+		chgrp,
 		chmod,
+		chown,
 		clear,
 		cp,
 		curl,
@@ -93,6 +97,7 @@ export const PROGRAMS: ProgramTable = {
 		ls,
 		mawk,
 		mkdir,
+		mount,
 		mv,
 		nano,
 		nc,
@@ -116,6 +121,7 @@ export const PROGRAMS: ProgramTable = {
 		shuf,
 		sleep,
 		sort,
+		stat,
 		stty,
 		sudo,
 		tac,
@@ -139,7 +145,6 @@ export const PROGRAMS: ProgramTable = {
 		yes
 	},
 	busybox: {
-		ip: busyboxIp,
 		nc: busyboxNc,
 		nslookup: busyboxNslookup,
 		ping: busyboxPing,

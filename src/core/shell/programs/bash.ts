@@ -1,12 +1,13 @@
-import { FileError, joinPath } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
 import { self, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { OpenFile, shareDescriptors } from '../descriptors.ts';
-import { Interpreter } from '../interpreter.ts';
+import { dialectOf, Interpreter } from '../interpreter.ts';
 import { runSession } from '../shell.ts';
 import { ProgramSys } from '../sys.ts';
 import { Tty } from '../tty.ts';
 import { readAll } from '../../sim/stream.ts';
+import { openInput } from './input.ts';
 
 /** `bash` and `sh` as programs: -c text, a file, standard input, or an interactive shell. */
 function shellProgram(name: string): Program {
@@ -33,12 +34,9 @@ function shellProgram(name: string): Program {
 					yield* sys.stdout.write('GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)\n');
 					return 0;
 				}
-				if (first === '-o') {
-					options.push(args.shift() ?? '');
-					continue;
-				}
 				for (const letter of first.slice(1)) {
 					if (letter === 'c') command = '';
+					else if (letter === 'o') options.push(args.shift() ?? '');
 					else if (letter === 's') readsInput = true;
 					else if (letter === 'i') isInteractive = true;
 					else if (LETTERS[letter]) options.push(LETTERS[letter]);
@@ -68,6 +66,8 @@ const CONTAINER_BASH = '\\u@\\h:\\w\\$ ';
 const CONTAINER_SH = '\\w \\$ ';
 
 const LETTERS: Readonly<Record<string, string>> = {
+	a: 'allexport',
+	E: 'errtrace',
 	e: 'errexit',
 	u: 'nounset',
 	x: 'xtrace',
@@ -101,7 +101,8 @@ function* firstShell(sys: Sys, name: string): Process<Interpreter> {
 		cwd: sys.cwd,
 		name,
 		style: 'line',
-		group: proc.group
+		group: proc.group,
+		...(sys.machine.isFirst?.(proc) && { pid: 1, parentPid: 0 })
 	});
 }
 
@@ -121,28 +122,35 @@ function* start(
 			cwd: sys.cwd,
 			name: zero,
 			positional,
+			dialect: dialectOf(sys.machine, name),
 			style: 'line',
 			group: outer.group,
 			pid: outer.ownPid,
 			parentPid: outer.parentPid
 		});
 		for (const option of options) shell.options.add(option);
+		shell.variables.exportsAll = shell.options.has('allexport');
 		return shell;
 	};
 	if (command !== undefined) {
 		const shell = make(args[0] ?? sys.argv[0] ?? name, args.slice(1));
 		shell.syntaxPrefix = '-c: ';
+		// Debian's sh stays, so the command of a container in shell form gets no signals there.
+		shell.becomesLast = shell.pid === 1 && shell.dialect !== 'dash';
 		return yield* shell.asProcess(() => shell.runText(command));
 	}
 	const [path, ...rest] = args;
 	if (path !== undefined && !readsInput) {
 		let text: string;
 		try {
-			text = sys.machine.files.read(joinPath(sys.cwd, path));
+			text = yield* readAll(openInput(sys, path));
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			yield* sys.stderr.write(`${name}: ${path}: ${error.text}\n`);
-			return error.code === 'ENOENT' ? 127 : 126;
+			const dialect = dialectOf(sys.machine, name);
+			const why = dialect === 'dash' && error.code === 'ENOENT' ? 'No such file' : error.text;
+			const subject = { bash: path, ash: `can't open '${path}'`, dash: `0: cannot open ${path}` }[dialect];
+			yield* sys.stderr.write(`${sys.argv[0] ?? name}: ${subject}: ${why}\n`);
+			return dialect !== 'bash' ? 2 : error.code === 'ENOENT' ? 127 : 126;
 		}
 		const shell = make(path, rest);
 		return yield* shell.asProcess(() => shell.runText(text));

@@ -1,3 +1,4 @@
+import { FileError } from '../../sim/files.ts';
 import { complainOf, LineReader, openInput } from './input.ts';
 import { gnuProgram } from './options.ts';
 
@@ -37,7 +38,11 @@ export const cat = gnuProgram(
 					yield* sys.stdout.write((isNumbered ? `${String(++number).padStart(6)}\t` : '') + show(line, flags));
 				}
 			} catch (error) {
-				yield* complainOf(sys, path, error);
+				if (sys.machine.hasBusybox && error instanceof FileError && error.path !== 'write error')
+					yield* sys.stderr.write(
+						`cat: ${error.code === 'EISDIR' ? 'read error' : `can't open '${path}'`}: ${error.text}\n`
+					);
+				else yield* complainOf(sys, path, error);
 				code = 1;
 			}
 		}

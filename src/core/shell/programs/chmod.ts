@@ -1,7 +1,8 @@
 import { FileError } from '../../sim/files.ts';
+import { work, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, shown, type Options } from './options.ts';
 
 /** Applies '755', 'u+x', 'go-w,a+r', '+x' to permission bits; undefined when it is no mode. */
 export function changeMode(mode: number, change: string, umask: number): number | undefined {
@@ -45,24 +46,42 @@ export const chmod = gnuProgram(
 			throw new Failure(`missing operand after ‘${mode}’\nTry 'chmod --help' for more information.`, 1);
 		if (changeMode(0, mode, 0o022) === undefined)
 			throw new Failure(`invalid mode: ‘${mode}’\nTry 'chmod --help' for more information.`, 1);
-		let code = 0;
-		for (const name of names) {
-			try {
-				change(sys, absolute(sys, name), mode, options.has('R'));
-			} catch (error) {
-				if (!(error instanceof FileError)) throw error;
-				if (!options.has('f')) yield* sys.stderr.write(`chmod: cannot access ${shown(name)}: ${error.text}\n`);
-				code = 1;
-			}
-		}
-		return code;
+		const { files } = sys.machine;
+		return yield* changeEach(sys, options, { name: 'chmod', what: 'permissions', names }, (path, isInside) => {
+			if (isInside && files.stat(path, { follow: false }).kind === 'symlink') return;
+			files.chmod(path, changeMode(files.stat(path).mode, mode, 0o022)!);
+		});
 	}
 );
 
-function change(sys: Sys, path: string, mode: string, isRecursive: boolean): void {
-	const { files } = sys.machine;
-	const stat = files.stat(path);
-	files.chmod(path, changeMode(stat.mode, mode, 0o022)!);
-	if (isRecursive && stat.kind === 'directory')
-		for (const child of files.list(path)) change(sys, `${path}/${child}`, mode, true);
+/** What chmod and chown share: -R, -f and the words for a failure. */
+export function* changeEach(
+	sys: Sys,
+	options: Options,
+	{ name, what, names }: { name: string; what: string; names: readonly string[] },
+	change: (path: string, isInside: boolean) => void
+): Process<number> {
+	const { files, hasBusybox } = sys.machine;
+	const ahead = names.map((file) => ({ file, isInside: false })).reverse();
+	let code = 0;
+	for (let next = ahead.pop(); next; next = ahead.pop()) {
+		const { file, isInside } = next;
+		let doing = 'cannot access';
+		try {
+			const path = absolute(sys, file);
+			const isDirectory = files.stat(path, { follow: !isInside && files.exists(path) }).kind === 'directory';
+			doing = 'cannot read directory';
+			for (const child of isDirectory && options.has('R') ? files.list(path).reverse() : [])
+				ahead.push({ file: `${file.replace(/\/$/, '')}/${child}`, isInside: true });
+			doing = `changing ${what} of`;
+			change(path, isInside);
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			const subject = hasBusybox ? file : `${doing} ${shown(file)}`;
+			if (!options.has('f')) yield* sys.stderr.write(`${name}: ${subject}: ${error.text}\n`);
+			code = 1;
+		}
+		yield* work(0);
+	}
+	return code;
 }

@@ -1,4 +1,4 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError, parentPath, type Files, type Stat } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { absolute } from './input.ts';
@@ -75,13 +75,14 @@ export const cp = gnuProgram(
 		const isRecursive = ['r', 'R', 'a'].some((letter) => options.has(letter));
 		return yield* eachTarget(sys, options, (from, to) => {
 			const source = statOf(sys, from);
-			if (typeof source === 'string') return `cannot stat ${shown(from)}: ${source}`;
+			if (typeof source === 'string') return `${cannot(sys)} stat ${shown(from)}: ${source}`;
 			if (source.kind === 'directory' && !isRecursive) return `-r not specified; omitting directory ${shown(from)}`;
 			if (to.endsWith('/') && source.kind !== 'directory')
 				return `cannot create regular file ${shown(to)}: Not a directory`;
 			const there = statOf(sys, to);
 			if (typeof there !== 'string') {
-				if (there.inode === source.inode) return `${shown(from)} and ${shown(to)} are the same file`;
+				if (sys.machine.files.isSame(absolute(sys, from), absolute(sys, to)))
+					return `${shown(from)} and ${shown(to)} are the same file`;
 				if (options.has('n')) return '';
 				if (there.kind === 'directory' && source.kind !== 'directory')
 					return `cannot overwrite directory ${shown(to)} with non-directory ${shown(from)}`;
@@ -95,27 +96,64 @@ export const cp = gnuProgram(
 				) {
 					return `cannot copy a directory, ${shown(from)}, into itself, ${shown(to)}`;
 				}
-				copyTree(sys, absolute(sys, from), absolute(sys, to), options.has('a') || options.has('p'));
-				return undefined;
+				return copyTree(sys, from, to, { keeps: options.has('a') || options.has('p'), follows: true });
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				if (error.code === 'ENOSPC') return `error writing ${shown(to)}: ${error.text}`;
-				const kind = source.kind === 'directory' ? 'directory' : 'regular file';
-				return `cannot create ${kind} ${shown(to)}: ${error.text}`;
+				return `cannot create regular file ${shown(to)}: ${error.text}`;
 			}
 		});
-		function copyTree(at: Sys, from: string, to: string, keepsTime: boolean): void {
-			const { files } = at.machine;
-			const stat = files.stat(from);
-			if (!files.fits()) throw new FileError('ENOSPC', to);
-			if (stat.kind === 'directory') {
-				if (!files.exists(to)) files.mkdir(to, { mode: stat.mode });
-				for (const child of files.list(from)) copyTree(at, `${from}/${child}`, `${to}/${child}`, keepsTime);
-			} else files.save(to, files.read(from), files.exists(to) ? undefined : stat.mode);
-			if (keepsTime) files.touch(to, stat.mtimeMs);
-		}
 	}
 );
+
+/**
+ * @param how `keeps` times, modes and owners; `follows` symbolic links instead of copying them
+ * @returns what went wrong first
+ */
+function copyTree(sys: Sys, from: string, to: string, how: { keeps: boolean; follows: boolean }): string | undefined {
+	const { files, hasBusybox } = sys.machine;
+	let failure = `${cannot(sys)} stat ${shown(from)}`;
+	try {
+		const [source, target] = [absolute(sys, from), absolute(sys, to)];
+		const stat = files.stat(source, { follow: how.follows });
+		if (!files.fits(target)) throw new FileError('ENOSPC', to);
+		if (stat.kind === 'directory') {
+			failure = `${cannot(sys)} create directory ${shown(to)}`;
+			if (!files.exists(target)) files.mkdir(target, { mode: stat.mode });
+			failure = `${hasBusybox ? "can't open" : 'cannot access'} ${shown(from)}`;
+			const inside = { ...how, follows: false };
+			const problems = files.list(source).map((child) => copyTree(sys, `${from}/${child}`, `${to}/${child}`, inside));
+			if (problems.some(Boolean)) return problems.find(Boolean);
+		} else if (stat.target !== undefined) {
+			failure = `${cannot(sys)} create ${hasBusybox ? 'symlink' : 'symbolic link'} ${shown(to)}`;
+			if (files.exists(target)) files.unlink(target);
+			files.symlink(stat.target, target);
+			return undefined;
+		} else {
+			failure = hasBusybox ? `can't open ${shown(from)}` : `cannot open ${shown(from)} for reading`;
+			const content = files.read(source);
+			failure = `${cannot(sys)} create ${hasBusybox ? '' : 'regular file '}${shown(to)}`;
+			files.save(target, content, files.exists(target) ? undefined : stat.mode);
+		}
+		if (how.keeps) keepAttributes(files, target, stat);
+		return undefined;
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return `${error.code === 'ENOSPC' ? `error writing ${shown(to)}` : failure}: ${error.text}`;
+	}
+}
+
+/** As far as the user may. */
+function keepAttributes(files: Files, path: string, stat: Stat): void {
+	try {
+		files.touch(path, stat.mtimeMs);
+		files.chmod(path, stat.mode);
+		files.chown(path, { uid: stat.uid, gid: stat.gid });
+	} catch (error) {
+		if (!(error instanceof FileError) || error.code !== 'EPERM') throw error;
+	}
+}
+
+const cannot = ({ machine }: Sys): string => (machine.hasBusybox ? "can't" : 'cannot');
 
 export const mv = gnuProgram(
 	{
@@ -128,10 +166,11 @@ export const mv = gnuProgram(
 	function* (sys, options) {
 		return yield* eachTarget(sys, options, (from, to) => {
 			const source = statOf(sys, from, false);
-			if (typeof source === 'string') return `cannot stat ${shown(from)}: ${source}`;
+			if (typeof source === 'string') return `${cannot(sys)} stat ${shown(from)}: ${source}`;
 			const there = statOf(sys, to, false);
 			if (typeof there !== 'string') {
-				if (there.inode === source.inode) return `${shown(from)} and ${shown(to)} are the same file`;
+				if (there.inode === source.inode && sys.machine.files.isSame(absolute(sys, from), absolute(sys, to)))
+					return `${shown(from)} and ${shown(to)} are the same file`;
 				if (options.has('n')) return '';
 				if (there.kind === 'directory' && source.kind !== 'directory')
 					return `cannot overwrite directory ${shown(to)} with non-directory ${shown(from)}`;
@@ -144,13 +183,30 @@ export const mv = gnuProgram(
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				if (error.code === 'EINVAL') return `cannot move ${shown(from)} to a subdirectory of itself, ${shown(to)}`;
+				if (error.code === 'EXDEV') return moveAcross(sys, from, to);
+				if (sys.machine.hasBusybox) return `can't rename ${shown(from)}: ${error.text}`;
 				return `cannot move ${shown(from)} to ${shown(to)}: ${error.text}`;
 			}
 		});
 	}
 );
 
-function statOf(sys: Sys, path: string, follow = true): ReturnType<Sys['machine']['files']['stat']> | string {
+/** From one mount to another, it copies and removes. */
+function moveAcross(sys: Sys, from: string, to: string): string | undefined {
+	const { files, hasBusybox } = sys.machine;
+	if (!hasBusybox && files.mountOf(parentPath(absolute(sys, to))).isReadOnly)
+		return `inter-device move failed: ${shown(from)} to ${shown(to)}; unable to remove target: Read-only file system`;
+	try {
+		const problem = copyTree(sys, from, to, { keeps: true, follows: false });
+		if (problem === undefined) files.removeTree(absolute(sys, from));
+		return problem;
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return `${cannot(sys)} remove ${shown(from)}: ${error.text}`;
+	}
+}
+
+function statOf(sys: Sys, path: string, follow = true): Stat | string {
 	try {
 		return sys.machine.files.stat(absolute(sys, path), { follow });
 	} catch (error) {

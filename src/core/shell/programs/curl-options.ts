@@ -1,6 +1,7 @@
-import { FileError, joinPath } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';
+import { dataOf, fileText, formPart, type DataKind } from './curl-data.ts';
 
 /** Ends a transfer or the program with curl's exit code. */
 export class CurlError extends Error {
@@ -25,220 +26,199 @@ export interface CurlOptions {
 	/** For each URL: undefined = standard output, '' = named after the URL (-O). */
 	outputs: (string | undefined)[];
 	method: string;
-	hasExplicitMethod: boolean;
 	body: string | undefined;
+	/** Of the body. */
+	contentType: string | undefined;
 	/** Value undefined: the header is left out (-H 'Accept:'). */
 	headers: [string, string | undefined][];
-	isSilent: boolean;
-	showsError: boolean;
-	failsOnError: boolean;
-	includesHead: boolean;
-	isVerbose: boolean;
-	isUnbuffered: boolean;
-	followsRedirects: boolean;
-	/** --http1.1 */
-	avoidsHttp2: boolean;
 	maxTimeMs: number | undefined;
 	connectTimeoutMs: number | undefined;
-	writeOut: string | undefined;
 	warnings: string[];
+	has(name: OptionName): boolean;
+	/** The one that was given last. */
+	value(name: OptionName): string | undefined;
+	values(name: OptionName): string[];
 }
 
-const LONG: Readonly<Record<string, string>> = {
-	silent: 's',
-	'show-error': 'S',
+/** Each option with its letter, if it has one. A colon means that it takes a value, and # that this is a number. */
+const OPTIONS = {
+	basic: '',
+	cacert: ':',
+	compressed: '',
+	'connect-timeout': '#',
+	'connect-to': ':',
+	cookie: 'b:',
+	'cookie-jar': 'c:',
+	'create-dirs': '',
+	data: 'd:',
+	'data-ascii': ':',
+	'data-binary': ':',
+	'data-raw': ':',
+	'data-urlencode': ':',
+	disable: 'q',
+	'dump-header': 'D:',
 	fail: 'f',
-	include: 'i',
-	head: 'I',
-	verbose: 'v',
-	output: 'o',
-	'remote-name': 'O',
-	'write-out': 'w',
-	'max-time': 'm',
-	request: 'X',
-	header: 'H',
-	data: 'd',
-	'data-raw': 'd',
-	'data-ascii': 'd',
-	location: 'L',
+	'fail-with-body': '',
+	form: 'F:',
+	'form-string': ':',
 	get: 'G',
-	url: 'u',
-	'connect-timeout': 'c',
-	'http1.1': '1',
-	insecure: 'k',
-	'user-agent': 'A',
-	'no-buffer': 'N',
 	globoff: 'g',
+	head: 'I',
+	header: 'H:',
+	help: 'h',
+	'http1.1': '',
+	include: 'i',
+	insecure: 'k',
 	ipv4: '4',
-	json: 'j',
-	'no-progress-meter': 'p'
-};
-const VALUED = new Set('owmXHducAj');
+	json: ':',
+	location: 'L',
+	'max-redirs': '#',
+	'max-time': 'm#',
+	'no-buffer': 'N',
+	'no-keepalive': '',
+	'no-progress-meter': '',
+	noproxy: ':',
+	output: 'o:',
+	'path-as-is': '',
+	referer: 'e:',
+	'remote-name': 'O',
+	request: 'X:',
+	resolve: ':',
+	retry: '#',
+	'retry-all-errors': '',
+	'retry-connrefused': '',
+	'retry-delay': '#',
+	'retry-max-time': '#',
+	'show-error': 'S',
+	silent: 's',
+	'tlsv1.2': '',
+	'tlsv1.3': '',
+	'unix-socket': ':',
+	'upload-file': 'T:',
+	url: ':',
+	user: 'u:',
+	'user-agent': 'A:',
+	verbose: 'v',
+	version: 'V',
+	'write-out': 'w:'
+} as const;
+type OptionName = keyof typeof OPTIONS;
+const NAMES = Object.keys(OPTIONS) as OptionName[];
+const DATA: readonly string[] = [
+	'data',
+	'data-ascii',
+	'data-raw',
+	'data-binary',
+	'data-urlencode',
+	'json'
+] satisfies DataKind[];
+
 /** Known to curl, unknown here. */
 const UNSIMULATED =
-	/^(--(compressed|cookie|cookie-jar|user|proxy|form|upload-file|cacert|cert|key|resolve|retry|retry-delay|parallel|unix-socket|range|referer|limit-rate|data-binary|data-urlencode|dump-header|interface|http2|fail-with-body|tlsv1\.2|noproxy)|-[bcuxFTEerDKCnqRtyYzZ])$/;
+	/^(--(anyauth|capath|cert(-\w+)?|ciphers|config|continue-at|digest|dns-\w+|fail-early|http(0\.9|1\.0|2|2-prior-knowledge|3)|interface|ipv6|keepalive-time|key|limit-rate|local-port|location-trusted|max-filesize|netrc(-\w+)?|next|ntlm|oauth2-bearer|output-dir|parallel(-\w+)?|post30[123]|progress-bar|proto(-\w+)?|proxy(-[\w-]+)?|range|raw|remote-(header-name|name-all|time)|socks\w+|speed-\w+|stderr|tls-max|tlsv1(\.[01])?|trace(-\w+)?|url-query)|-[xErKCnRtyYzZJU016#:])$/;
 
 /** @throws CurlError */
-export function parseCurlOptions(sys: Sys): CurlOptions {
+export function* parseCurlOptions(sys: Sys): Process<CurlOptions> {
+	const given = givenOptions(sys.argv.slice(1));
+	const values = (name: OptionName): string[] => given.flatMap(([other, value]) => (other === name ? [value] : []));
+	const value = (name: OptionName): string | undefined => values(name).at(-1);
+	const has = (name: OptionName): boolean => value(name) !== undefined;
+	const ms = (name: OptionName): number | undefined => Math.round(Number(value(name)) * 1000) || undefined;
 	const options: CurlOptions = {
-		urls: [],
-		outputs: [],
+		urls: values('url').flatMap((url) => (has('globoff') ? [url] : expandGlob(url))),
+		outputs: given.flatMap(([name, file]) => (name === 'output' || name === 'remote-name' ? [file] : [])),
 		method: 'GET',
-		hasExplicitMethod: false,
 		body: undefined,
-		headers: [],
-		isSilent: false,
-		showsError: false,
-		failsOnError: false,
-		includesHead: false,
-		isVerbose: false,
-		isUnbuffered: false,
-		followsRedirects: false,
-		avoidsHttp2: false,
-		maxTimeMs: undefined,
-		connectTimeoutMs: undefined,
-		writeOut: undefined,
-		warnings: []
+		contentType: undefined,
+		headers: has('json')
+			? [
+					['Content-Type', 'application/json'],
+					['Accept', 'application/json']
+				]
+			: [],
+		maxTimeMs: ms('max-time'),
+		connectTimeoutMs: ms('connect-timeout'),
+		warnings: [],
+		has,
+		value,
+		values
 	};
-	let method: string | undefined;
-	let isHead = false;
-	let isGet = false;
-	const args = sys.argv.slice(1);
-	for (let i = 0; i < args.length; i++) {
-		const arg = args[i]!;
-		if (arg === '--' || !/^-./.test(arg)) {
-			if (arg !== '--') options.urls.push(arg);
-			continue;
-		}
-		const isLong = arg.startsWith('--');
-		const long = isLong ? arg.slice(2) : undefined;
-		if (isLong && long === 'help') throw new CurlError(0, 'Usage: curl [options...] <url>', { isPlain: true });
-		if (isLong && entryOf(LONG, long!) === undefined)
-			throw new CurlError(
-				2,
-				UNSIMULATED.test(arg) ? `swarmlab does not simulate ${arg}` : `option ${arg}: is unknown`,
-				{ isPlain: UNSIMULATED.test(arg) }
-			);
-		const letters = isLong ? [LONG[long!]!] : [...arg.slice(1)];
-		for (let j = 0; j < letters.length; j++) {
-			const letter = letters[j]!;
-			let value = '';
-			if (!isLong && UNSIMULATED.test(`-${letter}`))
-				throw new CurlError(2, `swarmlab does not simulate -${letter}`, { isPlain: true });
-			if (!isLong && !'sSfiIvoOwmXHdLGkANg4'.includes(letter)) throw new CurlError(2, `option ${arg}: is unknown`);
-			if (VALUED.has(letter)) {
-				const rest = isLong ? '' : arg.slice(j + 2);
-				const next = rest !== '' ? rest : args[++i];
-				if (next === undefined) throw new CurlError(2, `option ${arg}: requires parameter`);
-				value = next;
-				j = letters.length;
-			}
-			switch (letter) {
-				case 's':
-					options.isSilent = true;
-					break;
-				case 'p':
-					options.isSilent = true;
-					options.showsError = true;
-					break;
-				case 'S':
-					options.showsError = true;
-					break;
-				case 'f':
-					options.failsOnError = true;
-					break;
-				case 'i':
-					options.includesHead = true;
-					break;
-				case 'I':
-					isHead = true;
-					break;
-				case 'v':
-					options.isVerbose = true;
-					break;
-				case 'N':
-					options.isUnbuffered = true;
-					break;
-				case 'o':
-					options.outputs.push(value);
-					break;
-				case 'O':
-					options.outputs.push('');
-					break;
-				case 'w':
-					options.writeOut = value;
-					break;
-				case 'm':
-				case 'c': {
-					if (!/^\d*\.?\d+$/.test(value))
-						throw new CurlError(2, `option ${isLong ? arg : '-m'}: expected a proper numerical parameter`);
-					const ms = Math.round(Number(value) * 1000);
-					if (letter === 'm') options.maxTimeMs = ms || undefined;
-					else options.connectTimeoutMs = ms || undefined;
-					break;
-				}
-				case 'X':
-					method = value;
-					break;
-				case 'H': {
-					const colon = value.indexOf(':');
-					if (colon > 0) options.headers.push([value.slice(0, colon), value.slice(colon + 1).trim() || undefined]);
-					else if (value.endsWith(';')) options.headers.push([value.slice(0, -1), '']);
-					break;
-				}
-				case 'j':
-					options.headers.push(['Content-Type', 'application/json'], ['Accept', 'application/json']);
-					options.body = (options.body ?? '') + value;
-					break;
-				case 'd':
-					options.body =
-						(options.body === undefined ? '' : `${options.body}&`) + dataOf(sys, value, long === 'data-raw', options);
-					break;
-				case '1':
-					options.avoidsHttp2 = true;
-					break;
-				case 'L':
-					options.followsRedirects = true;
-					break;
-				case 'G':
-					isGet = true;
-					break;
-				case 'u':
-					options.urls.push(value);
-					break;
-				case 'A':
-					options.headers.push(['User-Agent', value || undefined]);
-					break;
-			}
-		}
-	}
+	if (has('help') || has('version')) return options;
 	if (options.urls.length === 0)
 		throw new CurlError(
 			2,
 			sys.argv.length === 1 ? "try 'curl --help' or 'curl --manual' for more information" : 'no URL specified!',
 			{ isPlain: sys.argv.length === 1 }
 		);
-	if (isGet && options.body !== undefined) {
+	for (const header of values('header')) {
+		const text = header.startsWith('@') ? ((yield* fileText(sys, header.slice(1))) ?? '') : header;
+		for (const line of text.split(/\r?\n/)) {
+			const colon = line.indexOf(':');
+			if (colon > 0) options.headers.push([line.slice(0, colon), line.slice(colon + 1).trim() || undefined]);
+			else if (line.endsWith(';')) options.headers.push([line.slice(0, -1), '']);
+		}
+	}
+	yield* readBody(sys, given, options);
+	if (has('get') && options.body !== undefined) {
 		const query = options.body;
 		options.urls = options.urls.map((url) => url + (url.includes('?') ? '&' : '?') + query);
 		options.body = undefined;
 	}
-	options.includesHead ||= isHead;
-	options.method = method ?? (isHead ? 'HEAD' : options.body !== undefined ? 'POST' : 'GET');
-	options.hasExplicitMethod = method !== undefined;
-	options.urls = options.urls.flatMap(expandGlob);
+	const usual = has('head') ? 'HEAD' : has('upload-file') ? 'PUT' : options.body !== undefined ? 'POST' : 'GET';
+	options.method = value('request') ?? usual;
 	return options;
 }
 
-function dataOf(sys: Sys, value: string, isRaw: boolean, options: CurlOptions): string {
-	if (!value.startsWith('@') || isRaw) return value;
-	try {
-		return sys.machine.files.read(joinPath(sys.cwd, value.slice(1))).replace(/[\r\n]/g, '');
-	} catch (error) {
-		if (!(error instanceof FileError)) throw error;
-		options.warnings.push(`Couldn't read data from file "${value.slice(1)}", this makes an empty POST.`);
-		return '';
+type Given = [name: OptionName, value: string];
+
+function givenOptions(args: readonly string[]): Given[] {
+	const given: Given[] = [];
+	for (let i = 0; i < args.length; i++) {
+		const arg = args[i]!;
+		if (!/^-./.test(arg)) given.push(['url', arg]);
+		if (!/^-./.test(arg) || arg === '--') continue;
+		const isLong = arg.startsWith('--');
+		for (let j = 1; j < arg.length; j++) {
+			const flag = isLong ? arg : `-${arg[j]}`;
+			if (UNSIMULATED.test(flag)) throw new CurlError(2, `swarmlab does not simulate ${flag}`, { isPlain: true });
+			const name = isLong ? (arg.slice(2) as OptionName) : NAMES.find((each) => OPTIONS[each][0] === arg[j]);
+			const form = name && entryOf<string>(OPTIONS, name);
+			if (!name || form === undefined) throw new CurlError(2, `option ${arg}: is unknown`);
+			const takesValue = /[:#]/.test(form);
+			const value = !takesValue ? '' : (!isLong && arg.slice(j + 1)) || args[++i];
+			if (value === undefined) throw new CurlError(2, `option ${arg}: requires parameter`);
+			if (form.includes('#') && !/^\d*\.?\d+$/.test(value) && !(name === 'max-redirs' && value === '-1'))
+				throw new CurlError(2, `option ${flag}: expected a proper numerical parameter`);
+			given.push([name, value]);
+			if (takesValue || isLong) break;
+		}
 	}
+	return given;
+}
+
+function* readBody(sys: Sys, given: readonly Given[], options: CurlOptions): Process<void> {
+	const unreadable = new CurlError(26, '(26) Failed to open/read local data from file/application');
+	const parts: string[] = [];
+	for (const [name, value] of given) {
+		if (DATA.includes(name)) {
+			const before = options.body === undefined ? '' : options.body + (name === 'json' ? '' : '&');
+			options.body = before + (yield* dataOf(sys, name as DataKind, value, options.warnings));
+			options.contentType = 'application/x-www-form-urlencoded';
+		} else if (name === 'form' || name === 'form-string') {
+			if (!value.includes('=')) throw new CurlError(2, 'option -F: is badly used here');
+			const part = yield* formPart(sys, value, name === 'form-string');
+			if (part === undefined) throw unreadable;
+			parts.push(part);
+		} else if (name === 'upload-file') {
+			options.body = yield* fileText(sys, value);
+			if (options.body === undefined) throw unreadable;
+			options.urls = options.urls.map((url) => (url.endsWith('/') ? url + value.replace(/.*\//, '') : url));
+		}
+	}
+	if (parts.length === 0) return;
+	const boundary = '-'.repeat(24) + sys.machine.rng.hex(16);
+	options.body = `${parts.map((part) => `--${boundary}\r\n${part}\r\n`).join('')}--${boundary}--\r\n`;
+	options.contentType = `multipart/form-data; boundary=${boundary}`;
 }
 
 /** curl's own globbing: http://x/[1-3], http://x/{a,b}. */

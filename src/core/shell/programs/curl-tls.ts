@@ -1,14 +1,23 @@
-import { SHORT_MONTHS } from '../../sim/calendar.ts';
+import { isIpAddress } from '../../sim/ip-address.ts';
 import type { Connection } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
-import { startTls, type Certificate } from '../../sim/tls.ts';
-import { CurlError } from './curl-options.ts';
+import type { Sys } from '../../sim/sys.ts';
+import { commonNameOf, distrustOf, matchingName, startTls, type Certificate } from '../../sim/tls.ts';
+import { CurlError, type CurlOptions } from './curl-options.ts';
+import { authoritiesIn, opensslDate, SYSTEM_BUNDLE, VERIFY_ERRORS } from './trust.ts';
 import type { Url } from './url.ts';
 
 /** A line of -v; `{` and `}` stand before what nobody can read. */
 type Tell = (mark: '*' | '{' | '}', text: string) => Process<void>;
 
 const WRONG_VERSION = 'OpenSSL/3.0.16: error:0A00010B:SSL routines::wrong version number';
+
+const MORE_DETAILS = `
+More details here: https://curl.se/docs/sslcerts.html
+
+curl failed to verify the legitimacy of the server and therefore could not
+establish a secure connection to it. To learn more about this situation and
+how to fix it, please visit the web page mentioned above.`;
 
 /** The messages of TLS 1.3 with their sizes on the wire. Source: curl 7.88.1 with -v. */
 const HANDSHAKE: readonly (readonly ['IN' | 'OUT', string, number])[] = [
@@ -23,56 +32,78 @@ const HANDSHAKE: readonly (readonly ['IN' | 'OUT', string, number])[] = [
 
 /** Says hello to an https server, and tells what curl tells of it. @returns whether they speak HTTP/2 */
 export function* greet(
+	sys: Sys,
+	options: CurlOptions,
 	connection: Connection,
 	url: Url,
-	protocols: readonly string[],
 	tell: Tell,
 	showsBytes: boolean
 ): Process<boolean> {
 	const bytes = function* (way: 'IN' | 'OUT', count: number): Process<void> {
 		if (showsBytes) yield* tell(way === 'IN' ? '{' : '}', `[${count} bytes data]`);
 	};
+	const fail = function* (code: number, text: string): Process<never> {
+		connection.close();
+		yield* tell('*', text);
+		yield* tell('*', 'Closing connection 0');
+		throw new CurlError(code, code === 60 ? text + MORE_DETAILS : text);
+	};
+	const isChecked = !options.has('insecure');
+	const protocols = options.has('http1.1') ? ['http/1.1'] : ['h2', 'http/1.1'];
+	const file =
+		options.value('cacert') ?? sys.env.get('CURL_CA_BUNDLE') ?? sys.env.get('SSL_CERT_FILE') ?? SYSTEM_BUNDLE;
+	const authorities = yield* authoritiesIn(sys, file);
+	if (isChecked && file !== SYSTEM_BUNDLE && authorities.length === 0)
+		yield* fail(77, `error setting certificate file: ${file}`);
 	yield* tell('*', `ALPN: offers ${protocols.join(',')}`);
 	yield* bytes('OUT', 5);
 	yield* tell('*', 'TLSv1.3 (OUT), TLS handshake, Client hello (1):');
 	yield* bytes('OUT', 512);
-	yield* tell('*', ' CAfile: /etc/ssl/certs/ca-certificates.crt');
-	yield* tell('*', ' CApath: /etc/ssl/certs');
+	for (const line of isChecked ? [` CAfile: ${file}`, ' CApath: /etc/ssl/certs'] : []) yield* tell('*', line);
 	const session = yield* startTls(connection, url.host, protocols);
 	yield* bytes('IN', 5);
-	if (!session) {
-		connection.close();
-		yield* tell('*', WRONG_VERSION);
-		yield* tell('*', 'Closing connection 0');
-		throw new CurlError(35, WRONG_VERSION);
-	}
+	if (!session) return yield* fail(35, WRONG_VERSION);
+	const { certificate } = session;
+	const distrust = distrustOf(certificate, sys.machine.sim.wallMs, authorities);
+	const problem = distrust && VERIFY_ERRORS[distrust];
 	for (const [way, what, count] of HANDSHAKE) {
 		yield* tell('*', `TLSv1.3 (${way}), ${what}:`);
 		yield* bytes(way, count);
+		if (!isChecked || !problem || !what.includes('Certificate')) continue;
+		yield* tell('*', `TLSv1.3 (OUT), TLS alert, ${problem.alert}:`);
+		yield* bytes('OUT', 2);
+		yield* fail(60, `SSL certificate problem: ${problem.text}`);
 	}
 	yield* tell('*', 'SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384');
 	yield* tell('*', `ALPN: server accepted ${session.protocol}`);
-	for (const line of describe(session.certificate, url.host)) yield* tell('*', line);
+	yield* tell('*', 'Server certificate:');
+	yield* tell('*', ` subject: ${certificate.subject}`);
+	yield* tell('*', ` start date: ${opensslDate(certificate.from)}`);
+	yield* tell('*', ` expire date: ${opensslDate(certificate.until)}`);
+	if (isChecked) {
+		const { line, error } = checkName(certificate, url.host);
+		if (line !== undefined) yield* tell('*', line);
+		if (error !== undefined) yield* fail(60, `SSL: ${error} target host name '${url.host}'`);
+	}
+	yield* tell('*', ` issuer: ${certificate.issuer}`);
+	yield* tell(
+		'*',
+		` SSL certificate verify ${problem ? `result: ${problem.text} (${problem.code}), continuing anyway` : 'ok'}.`
+	);
 	const isHttp2 = session.protocol === 'h2';
 	yield* tell('*', isHttp2 ? 'using HTTP/2' : 'using HTTP/1.1');
 	return isHttp2;
 }
 
-function describe({ subject, issuer, names, from, until }: Certificate, host: string): string[] {
-	return [
-		'Server certificate:',
-		` subject: ${subject}`,
-		` start date: ${date(from)}`,
-		` expire date: ${date(until)}`,
-		` subjectAltName: host "${host}" matched cert's "${names[0] ?? ''}"`,
-		` issuer: ${issuer}`,
-		' SSL certificate verify ok.'
-	];
-}
-
-/** 'Dec  3 19:18:23 2026 GMT' */
-function date(ms: number): string {
-	const at = new Date(ms);
-	const time = at.toISOString().slice(11, 19);
-	return `${SHORT_MONTHS[at.getUTCMonth()]} ${String(at.getUTCDate()).padStart(2)} ${time} ${at.getUTCFullYear()} GMT`;
+function checkName(certificate: Certificate, host: string): { line?: string; error?: string } {
+	const name = matchingName(certificate, host);
+	if (certificate.names.length + (certificate.addresses?.length ?? 0) === 0) {
+		if (name !== undefined) return { line: ` common name: ${name} (matched)` };
+		return { error: `certificate subject name '${commonNameOf(certificate)}' does not match` };
+	}
+	if (name !== undefined)
+		return {
+			line: ` subjectAltName: host "${host}" matched cert's ${isIpAddress(host) ? 'IP address!' : `"${name}"`}`
+		};
+	return { line: ` subjectAltName does not match ${host}`, error: 'no alternative certificate subject name matches' };
 }

@@ -1,21 +1,31 @@
+import { base64 } from '../../sim/base64.ts';
 import { byteLength, FileError, joinPath } from '../../sim/files.ts';
-import { NetError, type Connection } from '../../sim/net.ts';
+import { headerOf, parseHeader, type Header } from '../../sim/http-client.ts';
+import { isIpAddress } from '../../sim/ip-address.ts';
+import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
 import { park, Signal, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
+import { entryOf } from '../../sim/table.ts';
+import { connectToSocket } from '../../sim/unix-socket.ts';
+import { CookieJar } from './cookies.ts';
+import { fileText } from './curl-data.ts';
 import { CurlError, parseCurlOptions, type CurlOptions } from './curl-options.ts';
 import { ProgressMeter } from './curl-progress.ts';
-import { readResponse, type HttpResponse } from './http-response.ts';
+import { readResponse, type HttpResponse } from '../../sim/http-response.ts';
 import { greet } from './curl-tls.ts';
+import { openOutput } from './input.ts';
 import { resolve, type Destination } from './resolve.ts';
-import { parseUrl, type Url } from './url.ts';
+import { followed, parseUrl, type Url } from './url.ts';
 
 /** Without -m a connection attempt gives up when the kernel does. */
 const KERNEL_CONNECT_MS = 130_000;
-/** An address that nobody has: no answer to ARP. */
-const NO_ROUTE_MS = 3070;
 const REDIRECTS_MAX = 50;
 /** Size of a block of standard output. */
 const BLOCK = 4096;
+const VERSION =
+	'curl 7.88.1 (x86_64-pc-linux-gnu) libcurl/7.88.1 OpenSSL/3.0.16\nRelease-Date: 2023-02-20\nProtocols: http https\n';
+/** The statuses that --retry tries again. */
+const PASSING = [408, 429, 500, 502, 503, 504];
 const BAD_URL = 'URL using bad/illegal format or missing URL';
 
 /** HTTP over the simulated wires. Texts and exit codes of curl 7.88.1. */
@@ -24,7 +34,7 @@ export const curl: Program = {
 	*run(sys) {
 		let options: CurlOptions;
 		try {
-			options = parseCurlOptions(sys);
+			options = yield* parseCurlOptions(sys);
 		} catch (error) {
 			if (!(error instanceof CurlError)) throw error;
 			yield* sys.stderr.write(
@@ -32,13 +42,60 @@ export const curl: Program = {
 			);
 			return error.code;
 		}
-		for (const warning of options.warnings) yield* sys.stderr.write(`Warning: ${warning}\n`);
+		if (options.has('help') || options.has('version')) {
+			yield* sys.stdout.write(options.has('help') ? 'Usage: curl [options...] <url>\n' : VERSION);
+			return 0;
+		}
+		for (const warning of options.warnings) yield* warn(sys, options, warning);
+		const cookieFiles = options.values('cookie').filter((value) => !value.includes('='));
+		const jarFile = options.value('cookie-jar');
+		const jar = cookieFiles.length > 0 || jarFile !== undefined ? new CookieJar(sys.machine.sim) : undefined;
+		for (const path of cookieFiles) jar!.load((yield* fileText(sys, path)) ?? '');
 		let code = 0;
 		for (const [i, url] of options.urls.entries())
-			code = yield* new Transfer(sys, options, url, options.outputs[i]).run();
+			code = yield* withRetries(sys, options, () => new Transfer(sys, options, url, options.outputs[i], jar));
+		if (jarFile !== undefined) yield* save(sys, jarFile, jar!.text(), 'write');
 		return code;
 	}
 };
+
+/** Its lines are broken at 79 characters. */
+function* warn(sys: Sys, options: CurlOptions, text: string): Process<void> {
+	if (options.has('silent')) return;
+	for (const line of text.match(/.{1,70}$|.{1,69} |.{70}/g) ?? []) yield* sys.stderr.write(`Warning: ${line}\n`);
+}
+
+/** @returns whether it could be written */
+function* save(sys: Sys, path: string, text: string, mode: 'write' | 'append'): Process<boolean> {
+	try {
+		yield* (path === '-' ? sys.stdout : openOutput(sys, path, mode)).write(text);
+		return true;
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return false;
+	}
+}
+
+function* withRetries(sys: Sys, options: CurlOptions, begin: () => Transfer): Process<number> {
+	const { sim } = sys.machine;
+	const fixedSeconds = Number(options.value('retry-delay') ?? 0);
+	const lastAt = sim.now + 1000 * (Number(options.value('retry-max-time')) || Infinity);
+	for (let left = Number(options.value('retry') ?? 0), seconds = 1; ; left--, seconds = Math.min(600, 2 * seconds)) {
+		const transfer = begin();
+		const code = yield* transfer.run();
+		const problem = transfer.passingProblem(code);
+		if (problem === undefined || left < 1 || sim.now >= lastAt) {
+			yield* transfer.writeOut(code);
+			return code;
+		}
+		yield* warn(
+			sys,
+			options,
+			`Problem ${problem}. Will retry in ${fixedSeconds || seconds} seconds. ${left} retries left.`
+		);
+		yield* sleep(1000 * (fixedSeconds || seconds));
+	}
+}
 
 /** One URL, redirects included. */
 class Transfer {
@@ -58,19 +115,24 @@ class Transfer {
 	private isFileStarted = false;
 	/** Output that still waits for its block to be full. */
 	private held = '';
+	private isRefused = false;
+	/** Its credentials and its Host header aren't for other hosts. */
+	private first: Url | undefined;
 
 	constructor(
 		private readonly sys: Sys,
 		private readonly options: CurlOptions,
 		private readonly given: string,
-		private readonly output: string | undefined
+		private readonly output: string | undefined,
+		private readonly jar: CookieJar | undefined
 	) {
 		const { sim } = sys.machine;
 		this.startedAt = sim.now;
 		this.deadline = options.maxTimeMs === undefined ? undefined : sim.now + options.maxTimeMs;
 		this.effectiveUrl = given;
 		const goesToScreen = output === undefined || output === '-';
-		this.meter = new ProgressMeter(sys, !options.isSilent && !(goesToScreen && sys.terminal(1)));
+		const isQuiet = options.has('silent') || options.has('no-progress-meter');
+		this.meter = new ProgressMeter(sys, !isQuiet && !(goesToScreen && sys.terminal(1)));
 	}
 
 	*run(): Process<number> {
@@ -78,18 +140,26 @@ class Transfer {
 		try {
 			const url = this.urlOf(this.given);
 			this.effectiveUrl = url.text;
+			this.first = url;
 			this.file = this.fileFor(url);
 			yield* this.fetch(url);
 		} catch (error) {
 			if (!(error instanceof CurlError)) throw error;
 			code = error.code;
 			yield* this.meter.end(error.endsLine);
-			if (!this.options.isSilent || this.options.showsError)
+			if (!this.options.has('silent') || this.options.has('show-error'))
 				yield* this.sys.stderr.write(`curl: ${error.isPlain ? '' : `(${code}) `}${error.message}\n`);
 		}
 		yield* this.flush();
-		if (this.options.writeOut !== undefined) yield* this.sys.stdout.write(this.writeOut(this.options.writeOut, code));
 		return code;
+	}
+
+	/** Why it's worth another try, in curl's words. */
+	passingProblem(code: number): string | undefined {
+		if (code === 28 || code === 6) return ': timeout';
+		if (this.isRefused && this.options.has('retry-connrefused')) return ': connection refused';
+		if ((code === 0 || code === 22) && PASSING.includes(this.response?.status ?? 0)) return ': HTTP error';
+		return code !== 0 && this.options.has('retry-all-errors') ? '(retrying all errors)' : undefined;
 	}
 
 	private urlOf(text: string): Url {
@@ -117,30 +187,27 @@ class Transfer {
 		let body = this.options.body;
 		for (;;) {
 			yield* this.meter.start();
-			const connection = yield* this.connect(url);
+			const connection = yield* this.connect(this.diverted(url));
 			yield* this.secure(connection, url);
 			const response = yield* this.exchange(connection, url, method, body);
 			const { location } = response;
 			const follows =
-				this.options.followsRedirects && location !== undefined && response.status >= 300 && response.status < 400;
+				this.options.has('location') && location !== undefined && response.status >= 300 && response.status < 400;
 			if (!follows) return yield* this.meter.end(true);
-			if (++this.redirects > REDIRECTS_MAX) throw new CurlError(47, `Maximum (${REDIRECTS_MAX}) redirects followed`);
+			const most = Number(this.options.value('max-redirs') ?? REDIRECTS_MAX);
+			if (this.redirects === most) throw new CurlError(47, `Maximum (${most}) redirects followed`);
+			this.redirects++;
 			yield* this.meter.end(true);
 			yield* this.tell('*', `Connection #0 to host ${url.host} left intact`);
-			url = this.urlOf(
-				new RegExp('^\\w+:').test(location)
-					? location
-					: location.startsWith('/')
-						? `${url.origin}${location}`
-						: `${url.origin}${url.path.replace(/[^/]*$/, '')}${location}`
-			);
+			url = this.urlOf(followed(url, location)?.text ?? '');
 			yield* this.tell('*', `Issue another request to this URL: '${url.text}'`);
 			this.effectiveUrl = url.text;
 			if (
 				response.status === 303 ||
-				((response.status === 301 || response.status === 302) && method === 'POST' && !this.options.hasExplicitMethod)
+				((response.status === 301 || response.status === 302) && !this.options.has('upload-file'))
 			) {
-				method = method === 'HEAD' ? 'HEAD' : 'GET';
+				// The word of -X stays, even though the body goes.
+				method = this.options.value('request') ?? (method === 'HEAD' ? 'HEAD' : 'GET');
 				body = undefined;
 			}
 		}
@@ -148,13 +215,14 @@ class Transfer {
 
 	/** A line of -v. */
 	private *tell(mark: '*' | '>' | '<' | '{' | '}', text: string): Process<void> {
-		if (this.options.isVerbose) yield* this.sys.stderr.write(`${mark} ${text}\n`);
+		if (this.options.has('verbose')) yield* this.sys.stderr.write(`${mark} ${text}\n`);
 	}
 
 	private *resolve(url: Url): Process<Destination> {
 		const { sim } = this.sys.machine;
 		const begun = sim.now;
-		const destination = yield* this.ticking(resolve(this.sys, url.host, Math.min(...this.limits())));
+		const name = (yield* this.givenAddress(url)) ?? (url.host.endsWith('.localhost') ? 'localhost' : url.host);
+		const destination = yield* this.ticking(resolve(this.sys, name, Math.min(...this.limits())));
 		if (typeof destination !== 'string') {
 			this.times.lookup = sim.now - this.startedAt;
 			return destination;
@@ -168,6 +236,29 @@ class Transfer {
 		throw new CurlError(isLate ? 28 : 6, text, { endsLine: isLate });
 	}
 
+	/** What --resolve says. */
+	private *givenAddress({ host, port }: Url): Process<string | undefined> {
+		let found: string | undefined;
+		for (const entry of this.options.values('resolve')) {
+			const [, name = '', number, address = ''] = /^\+?([^:]+):(\d+):([^,]+)/.exec(entry) ?? [];
+			if (!isIpAddress(address)) throw new CurlError(49, `Couldn't parse CURLOPT_RESOLVE entry '${entry}'`);
+			if (this.redirects === 0) yield* this.tell('*', `Added ${entry} to DNS cache`);
+			if (Number(number) === port && (name.toLowerCase() === host || (name === '*' && !found))) found = address;
+		}
+		if (found !== undefined) yield* this.tell('*', `Hostname ${host} was found in DNS cache`);
+		return found;
+	}
+
+	/** Where --connect-to sends it. */
+	private diverted(url: Url): Url {
+		for (const entry of this.options.values('connect-to')) {
+			const [host, port, toHost, toPort] = entry.split(':');
+			if ((!host || host.toLowerCase() === url.host) && (!port || Number(port) === url.port))
+				return { ...url, host: toHost || url.host, port: Number(toPort) || url.port };
+		}
+		return url;
+	}
+
 	/** How much longer it may take to connect, as far as options say so. */
 	private limits(): number[] {
 		const left = this.deadline === undefined ? undefined : this.deadline - this.sys.machine.sim.now;
@@ -177,14 +268,31 @@ class Transfer {
 	private *secure(connection: Connection, url: Url): Process<void> {
 		this.isHttp2 = false;
 		if (url.scheme !== 'https') return;
-		const protocols = this.options.avoidsHttp2 ? ['http/1.1'] : ['h2', 'http/1.1'];
 		const showsBytes = this.file !== undefined || !this.sys.terminal(1);
 		const tell = (mark: '*' | '{' | '}', text: string): Process<void> => this.tell(mark, text);
-		this.isHttp2 = yield* this.ticking(greet(connection, url, protocols, tell, showsBytes));
+		this.isHttp2 = yield* this.ticking(greet(this.sys, this.options, connection, url, tell, showsBytes));
 		this.times.secure = this.sys.machine.sim.now - this.startedAt;
 	}
 
+	private *connectToSocket(url: Url, path: string): Process<Connection> {
+		yield* this.tell('*', `  Trying ${path}:0...`);
+		try {
+			const connection = yield* connectToSocket(this.sys.machine.files, joinPath(this.sys.cwd, path));
+			yield* this.tell('*', `Connected to ${url.host} (${path}) port ${url.port} (#0)`);
+			return connection;
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			this.isRefused = error.code === 'ECONNREFUSED';
+			const text = `Failed to connect to ${url.host} port ${url.port} after 0 ms: Couldn't connect to server`;
+			for (const line of [`Immediate connect fail for ${path}: ${error.text}`, text, 'Closing connection 0'])
+				yield* this.tell('*', line);
+			throw new CurlError(7, text);
+		}
+	}
+
 	private *connect(url: Url): Process<Connection> {
+		const socket = this.options.value('unix-socket');
+		if (socket !== undefined) return yield* this.connectToSocket(url, socket);
 		const { net, sim, hostname } = this.sys.machine;
 		const destination = yield* this.resolve(url);
 		this.remoteAddress = destination.address;
@@ -219,6 +327,7 @@ class Transfer {
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
 			const ms = sim.now - begun;
+			this.isRefused = error.kind === 'refused';
 			if (error.kind === 'timeout' && ownLimit) {
 				const byConnect = this.options.connectTimeoutMs === limit;
 				throw new CurlError(
@@ -264,11 +373,11 @@ class Transfer {
 			const response = yield* readResponse({
 				read: () => this.receive(connection),
 				hasBody: method !== 'HEAD',
-				onHead: (head) => this.takeHead(head),
+				onHead: (head) => this.takeHead(head, url),
 				onBody: (text, head) => this.takeBody(text, head)
 			});
 			this.response = response;
-			if (options.failsOnError && response.status >= 400) {
+			if ((options.has('fail') || options.has('fail-with-body')) && response.status >= 400) {
 				yield* this.tell('*', `The requested URL returned error: ${response.status}`);
 				throw new CurlError(22, `The requested URL returned error: ${response.status}`);
 			}
@@ -280,8 +389,8 @@ class Transfer {
 			if (response.problem === 'garbage') throw new CurlError(1, 'Received HTTP/0.9 when not allowed');
 			if (response.problem === 'short')
 				throw new CurlError(18, `transfer closed with ${response.missing} bytes remaining to read`);
-			if (this.file !== undefined && !this.isFileStarted) this.writeFile('');
-			if (!(options.followsRedirects && response.location !== undefined))
+			if (this.file !== undefined && !this.isFileStarted) yield* this.writeFile('');
+			if (!(options.has('location') && response.location !== undefined))
 				yield* this.tell('*', `Connection #0 to host ${url.host} left intact`);
 			return response;
 		} catch (error) {
@@ -295,20 +404,7 @@ class Transfer {
 	}
 
 	private *send(connection: Connection, url: Url, method: string, body: string | undefined): Process<void> {
-		const { options } = this;
-		const headers: [string, string][] = [
-			['Host', url.hostHeader],
-			['User-Agent', 'curl/7.88.1'],
-			['Accept', '*/*']
-		];
-		if (body !== undefined)
-			headers.push(['Content-Length', String(byteLength(body))], ['Content-Type', 'application/x-www-form-urlencoded']);
-		for (const [name, value] of options.headers) {
-			const at = headers.findIndex(([known]) => known.toLowerCase() === name.toLowerCase());
-			if (at >= 0 && value === undefined) headers.splice(at, 1);
-			else if (at >= 0) headers[at] = [name, value!];
-			else if (value !== undefined) headers.push([name, value]);
-		}
+		const headers = yield* this.headersFor(url, body);
 		const head = [`${method} ${url.path} HTTP/1.1`, ...headers.map(([name, value]) => `${name}: ${value}`)];
 		for (const line of this.isHttp2 ? yield* this.http2Head(method, url, headers) : head) yield* this.tell('>', line);
 		yield* this.tell('>', '');
@@ -316,12 +412,44 @@ class Transfer {
 		this.meter.uploaded(body === undefined ? 0 : byteLength(body));
 	}
 
+	private *headersFor(url: Url, body: string | undefined): Process<Header[]> {
+		const { options } = this;
+		const isFirstHost = url.origin === this.first?.origin;
+		const user = isFirstHost ? (options.value('user') ?? this.first?.user) : undefined;
+		if (user !== undefined) yield* this.tell('*', `Server auth using Basic with user '${user.split(':')[0]}'`);
+		const typed = url.host === this.first?.host ? options.values('cookie').filter((value) => value.includes('=')) : [];
+		const given = options.headers.filter(([name]) =>
+			/^host$/i.test(name) ? url.host === this.first?.host : isFirstHost || !/^(authorization|cookie)$/i.test(name)
+		);
+		const isHost = ([name]: (typeof given)[number]): boolean => name.toLowerCase() === 'host';
+		const own = (...headers: typeof given): typeof given =>
+			headers.filter(([name]) => !given.some(([other]) => other.toLowerCase() === name.toLowerCase()));
+		const all = [
+			...given.filter(isHost).slice(0, 1),
+			...own(
+				['Host', url.hostHeader],
+				['Authorization', user && `Basic ${base64(user.includes(':') ? user : `${user}:`)}`],
+				['User-Agent', (options.value('user-agent') ?? 'curl/7.88.1') || undefined],
+				['Accept', '*/*'],
+				['Referer', options.value('referer')],
+				['Cookie', [...(this.jar?.pairsFor(this.cookieUrl(url)) ?? []), ...typed].join('; ') || undefined]
+			),
+			...given.filter((header) => !isHost(header)),
+			...(body === undefined
+				? []
+				: own(['Content-Length', String(byteLength(body))], ['Content-Type', options.contentType]))
+		];
+		return all.filter((header): header is [string, string] => header[1] !== undefined);
+	}
+
+	/** Cookies belong to the name in the Host header. */
+	private cookieUrl(url: Url): Url {
+		const named = this.options.headers.find(([name]) => name.toLowerCase() === 'host')?.[1];
+		return named && url.host === this.first?.host ? { ...url, host: named.replace(/:\d+$/, '').toLowerCase() } : url;
+	}
+
 	/** What -v shows of a request over HTTP/2. */
-	private *http2Head(
-		method: string,
-		url: Url,
-		headers: readonly (readonly [name: string, value: string])[]
-	): Process<string[]> {
+	private *http2Head(method: string, url: Url, headers: readonly Header[]): Process<string[]> {
 		const [, ...rest] = headers.map(([name, value]) => [name.toLowerCase(), value] as const);
 		const pseudo = [
 			[':method', method],
@@ -355,7 +483,7 @@ class Transfer {
 		}
 	}
 
-	private *takeHead(given: HttpResponse): Process<void> {
+	private *takeHead(given: HttpResponse, url: Url): Process<void> {
 		const { options, sys } = this;
 		const head = this.isHttp2 ? { ...given, lines: http2Lines(given) } : given;
 		this.response = head;
@@ -363,14 +491,20 @@ class Transfer {
 		for (const line of head.lines) yield* this.tell('<', line);
 		yield* this.tell('<', '');
 		this.meter.expect(head.length);
-		if (options.failsOnError && head.status >= 400) return;
-		if (options.includesHead) yield* this.put(`${head.lines.map((line) => `${line}\r\n`).join('')}\r\n`);
+		for (const [name, value] of head.lines.slice(1).map(parseHeader))
+			if (name.toLowerCase() === 'set-cookie') this.jar?.take(value, this.cookieUrl(url));
+		const text = `${head.lines.map((line) => `${line}\r\n`).join('')}\r\n`;
+		const dump = options.value('dump-header');
+		if (dump !== undefined && !(yield* save(sys, dump, text, this.redirects > 0 ? 'append' : 'write')))
+			throw new CurlError(23, 'Failed writing received data to disk/application');
+		if (options.has('fail') && head.status >= 400) return;
+		if (options.has('include') || options.has('head')) yield* this.put(text);
 	}
 
 	private *takeBody(text: string, head: HttpResponse): Process<void> {
 		const { options } = this;
-		if (options.failsOnError && head.status >= 400) return;
-		if (options.followsRedirects && head.location !== undefined && head.status >= 300 && head.status < 400) return;
+		if (options.has('fail') && head.status >= 400) return;
+		if (options.has('location') && head.location !== undefined && head.status >= 300 && head.status < 400) return;
 		const bytes = byteLength(text);
 		if (this.file !== undefined || !this.sys.terminal(1)) yield* this.tell('{', `[${bytes} bytes data]`);
 		this.received += bytes;
@@ -379,10 +513,10 @@ class Transfer {
 	}
 
 	private *put(text: string): Process<void> {
-		if (this.file !== undefined) return this.writeFile(text);
+		if (this.file !== undefined) return yield* this.writeFile(text);
 		this.held += text;
 		// The C library writes to a pipe in blocks, so what is short comes after the meter.
-		if (this.sys.terminal(1) || this.options.isUnbuffered || this.held.length >= BLOCK) yield* this.flush();
+		if (this.sys.terminal(1) || this.options.has('no-buffer') || this.held.length >= BLOCK) yield* this.flush();
 	}
 
 	private *flush(): Process<void> {
@@ -391,22 +525,24 @@ class Transfer {
 		yield* this.sys.stdout.write(text);
 	}
 
-	private writeFile(text: string): void {
-		const path = joinPath(this.sys.cwd, this.file!);
-		if (path.startsWith('/dev/null')) return;
-		try {
-			const { files } = this.sys.machine;
-			files.needRoom(path, text);
-			if (this.isFileStarted) files.append(path, text);
-			else files.write(path, text);
-			this.isFileStarted = true;
-		} catch (error) {
-			if (!(error instanceof FileError)) throw error;
+	private *writeFile(text: string): Process<void> {
+		const { sys } = this;
+		const path = joinPath(sys.cwd, this.file!);
+		if (path === '/dev/null') return;
+		if (this.options.has('create-dirs')) makeParents(sys, path);
+		if (!(yield* save(sys, path, text, this.isFileStarted ? 'append' : 'write')))
 			throw new CurlError(23, 'Failure writing output to destination');
-		}
+		this.isFileStarted = true;
 	}
 
-	private writeOut(format: string, code: number): string {
+	*writeOut(code: number): Process<void> {
+		const given = this.options.value('write-out');
+		if (given === undefined) return;
+		const format = given.startsWith('@')
+			? ((yield* fileText(this.sys, given.slice(1))) ?? '').replace(/\r?\n/g, '')
+			: given;
+		const location = this.response?.location;
+		const url = parseUrl(this.effectiveUrl);
 		const seconds = (ms: number): string => (ms / 1000).toFixed(6);
 		const total = this.sys.machine.sim.now - this.startedAt;
 		const values: Record<string, string> = {
@@ -426,13 +562,30 @@ class Transfer {
 			time_starttransfer: seconds(this.times.firstByte),
 			time_namelookup: seconds(this.times.lookup),
 			time_appconnect: seconds(this.times.secure),
+			time_pretransfer: seconds(Math.max(this.times.connect, this.times.secure)),
+			redirect_url: (url && location !== undefined && followed(url, location)?.text) || '',
+			remote_port: String(url?.port ?? 0),
 			method: this.options.method
 		};
-		return format
+		const headers = this.response?.lines.slice(1).map(parseHeader) ?? [];
+		const text = format
 			.replace(/\\([nrt\\])/g, (_, c: string) => ({ n: '\n', r: '\r', t: '\t', '\\': '\\' })[c]!)
-			.replace(/%(?:%|\{(\w+)\})/g, (whole, name: string | undefined) =>
-				name === undefined ? '%' : (values[name] ?? whole)
-			);
+			.replace(/%(?:%|(header)?\{([\w-]+)\})/g, (whole, header: string | undefined, name: string | undefined) => {
+				if (name === undefined) return '%';
+				const value = header ? (headerOf(headers, name.toLowerCase()) ?? '') : entryOf(values, name);
+				if (value === undefined) this.sys.machine.sim.notes.ignored(`curl's variable ${whole}`);
+				return value ?? '';
+			});
+		yield* this.sys.stdout.write(text);
+	}
+}
+
+function makeParents({ machine }: Sys, path: string): void {
+	try {
+		machine.files.mkdir(path.replace(/[^/]*$/, ''), { parents: true });
+	} catch (error) {
+		// Writing the file fails, too.
+		if (!(error instanceof FileError)) throw error;
 	}
 }
 

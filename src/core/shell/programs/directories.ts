@@ -30,7 +30,13 @@ export const mkdir = gnuProgram(
 				if (options.has('v')) yield* sys.stdout.write(`mkdir: created directory ${shown(name)}\n`);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				yield* sys.stderr.write(`mkdir: cannot create directory ${quoted(name)}: ${error.text}\n`);
+				// With -p, it names the first directory that it can't make.
+				const isParent = options.has('p') && name.startsWith(`${error.path}/`) && error.path !== '';
+				const failed = isParent ? error.path : name;
+				const subject = sys.machine.hasBusybox
+					? `can't create directory '${failed}${isParent ? '/' : ''}'`
+					: `cannot create directory ${quoted(failed)}`;
+				yield* sys.stderr.write(`mkdir: ${subject}: ${error.text}\n`);
 				code = 1;
 			}
 		}
@@ -60,7 +66,9 @@ export const rmdir = gnuProgram(
 				}
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				yield* sys.stderr.write(`rmdir: failed to remove ${shown(path)}: ${error.text}\n`);
+				yield* sys.stderr.write(
+					`rmdir: ${sys.machine.hasBusybox ? '' : 'failed to remove '}${shown(path)}: ${error.text}\n`
+				);
 				code = 1;
 			}
 		}

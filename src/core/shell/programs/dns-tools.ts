@@ -5,7 +5,7 @@ import type { Program, Sys } from '../../sim/sys.ts';
 import { byteLength } from '../../sim/files.ts';
 import type { Lookup } from '../../sim/uplink.ts';
 import { formatDate } from '../date-format.ts';
-import { nameOf, reverseName } from './nslookup.ts';
+import { nameAsked, nameOf, noteOtherServer, reverseName } from './nslookup.ts';
 
 const TIMEOUT_MS = 5000;
 const VERSION = '9.18.33-1~deb12u2-Debian';
@@ -52,6 +52,10 @@ export const dig: Program = {
 		const words = sys.argv.slice(1);
 		const flags = words.filter((word) => word.startsWith('+'));
 		const given = words.filter((word) => !/^[+@]/.test(word) && word !== '-x');
+		noteOtherServer(sys, words.find((word) => word.startsWith('@'))?.slice(1));
+		for (const flag of flags)
+			if (!/^\+(short|noall|answer|time=\d+|tries=\d+)$/.test(flag))
+				sys.machine.sim.notes.ignored(`dig's option ${flag}`);
 		const isReverse = words.includes('-x');
 		const type = isReverse
 			? 'PTR'
@@ -132,7 +136,7 @@ function column(text: string, width: number): string {
 export const host: Program = {
 	name: 'host',
 	*run(sys) {
-		const name = sys.argv.slice(1).find((word) => !word.startsWith('-'));
+		const name = nameAsked(sys);
 		if (name === undefined) {
 			yield* sys.stderr.write('Usage: host [-aCdilrTvVw] [-t type] [-W time] [-R number] hostname [server]\n');
 			return 1;
@@ -160,7 +164,7 @@ export const host: Program = {
 export const bindNslookup: Program = {
 	name: 'nslookup',
 	*run(sys) {
-		const name = sys.argv.slice(1).find((word) => !word.startsWith('-'));
+		const name = nameAsked(sys);
 		// Without a name it would start a shell of its own.
 		if (name === undefined) return 0;
 		const isReverse = isIpAddress(name);

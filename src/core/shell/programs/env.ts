@@ -1,7 +1,9 @@
-import { waitFor } from '../../sim/process.ts';
-import type { Program } from '../../sim/sys.ts';
-import { findCommand } from '../lookup.ts';
+import { waitFor, type Process } from '../../sim/process.ts';
+import type { Program, Sys } from '../../sim/sys.ts';
+import { loginEnvironment } from '../interpreter.ts';
+import { findCommand, type Found } from '../lookup.ts';
 import { ProgramSys, runProgram } from '../sys.ts';
+import { isName } from '../variables.ts';
 import { quoteArguments } from './quote.ts';
 import { Failure, gnuProgram } from './options.ts';
 
@@ -18,15 +20,9 @@ export const env = gnuProgram(
 	function* (sys, options) {
 		const environment = new Map(options.has('i') ? [] : sys.env);
 		for (const name of options.values('u')) environment.delete(name);
-		const operands = [...options.operands];
-		if (operands[0] === '-') {
-			environment.clear();
-			operands.shift();
-		}
-		while (operands[0]?.includes('=')) {
-			const [assignment] = operands.splice(0, 1) as [string];
-			environment.set(assignment.slice(0, assignment.indexOf('=')), assignment.slice(assignment.indexOf('=') + 1));
-		}
+		const isCleared = options.operands[0] === '-';
+		if (isCleared) environment.clear();
+		const operands = withoutAssignments(options.operands.slice(isCleared ? 1 : 0), environment);
 		if (operands.length === 0) {
 			for (const [name, value] of environment)
 				yield* sys.stdout.write(`${name}=${value}${options.has('0') ? '\0' : '\n'}`);
@@ -39,9 +35,7 @@ export const env = gnuProgram(
 				found.code
 			);
 		}
-		if (found.kind === 'program' && sys instanceof ProgramSys)
-			return yield* runProgram(found.program, new ProgramSys(sys.shell, operands, environment));
-		return yield* waitFor(sys.spawn(quoteArguments(operands), {}));
+		return yield* runWith(sys, found, operands, environment);
 	}
 );
 
@@ -60,26 +54,65 @@ export const printenv: Program = {
 	}
 };
 
-/** The user is root already: only the command counts. */
-export const sudo: Program = {
-	name: 'sudo',
-	*run(sys) {
-		const args = sys.argv.slice(1);
-		while (/^-[EHnSk]+$/.test(args[0] ?? '')) args.shift();
-		if (args[0] === '-u') args.splice(0, 2);
+/** What sudo passes on of the caller's environment. Source: sudoers(5), env_reset, with Debian's defaults. */
+const KEPT = /^(TERM|LANG|LANGUAGE|LC_\w+|TZ|COLORS|COLORTERM|DISPLAY|HOSTNAME|LS_COLORS|PS1|PS2)$/;
+
+/** The user is root already, so what it changes is the environment. */
+export const sudo = gnuProgram(
+	{
+		name: 'sudo',
+		short: 'E?HnSku:is',
+		long: {
+			'preserve-env': 'E',
+			'set-home': 'H',
+			'non-interactive': 'n',
+			stdin: 'S',
+			user: 'u',
+			login: 'i',
+			shell: 's'
+		},
+		unsimulated: 'A b B C D e g h K l p P R T U v V group list edit validate version background',
+		stopsAtOperand: true,
+		help: 'usage: sudo [-EHis] [-u user] [VAR=value] [command [arg ...]]'
+	},
+	function* (sys, options) {
+		if (!['root', '#0'].includes(options.value('u') ?? 'root')) sys.machine.sim.notes.ignored("sudo's option -u");
+		const lists = options.values('E');
+		const named = lists.flatMap((list) => list.split(','));
+		const keepsAll = lists.some((list) => /^[HnS]*$/.test(list));
+		const kept = [...sys.env].filter(([name]) => keepsAll || named.includes(name) || KEPT.test(name));
+		const environment = new Map([...loginEnvironment(), ...kept]);
+		const args = withoutAssignments(options.operands, environment);
+		if (args.length === 0 && (options.has('i') || options.has('s'))) args.push('bash');
 		if (args.length === 0) {
 			yield* sys.stderr.write(
 				'usage: sudo -h | -K | -k | -V\nusage: sudo [-ABbEHnPS] [-g group] [-u user] [command [arg ...]]\n'
 			);
 			return 1;
 		}
+		environment.set('SUDO_COMMAND', args.join(' ')).set('SUDO_USER', 'root').set('SUDO_UID', '0').set('SUDO_GID', '0');
 		const found = findCommand(sys.machine, args[0]!, sys.cwd, sys.env.get('PATH'));
-		if (found.kind === 'failure') {
-			yield* sys.stderr.write(`sudo: ${args[0]}: command not found\n`);
-			return 1;
-		}
-		if (found.kind === 'program' && sys instanceof ProgramSys)
-			return yield* runProgram(found.program, new ProgramSys(sys.shell, args, sys.env));
-		return yield* waitFor(sys.spawn(quoteArguments(args), {}));
+		if (found.kind === 'failure') throw new Failure(`${args[0]}: command not found`, 1);
+		return yield* runWith(sys, found, args, environment);
 	}
-};
+);
+
+/** Moves the NAME=VALUE at the beginning into the environment. */
+function withoutAssignments(words: readonly string[], environment: Map<string, string>): string[] {
+	const end = words.findIndex((word) => !word.includes('='));
+	for (const word of end < 0 ? words : words.slice(0, end))
+		environment.set(word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1));
+	return end < 0 ? [] : words.slice(end);
+}
+
+function* runWith(sys: Sys, found: Found, argv: string[], environment: Map<string, string>): Process<number> {
+	if (found.kind === 'program' && sys instanceof ProgramSys)
+		return yield* runProgram(found.program, new ProgramSys(sys.shell, argv, environment));
+	const removed = [...sys.env.keys()].filter((name) => isName(name) && !environment.has(name) && name !== 'PATH');
+	const changed = [...environment].filter(([name, value]) => isName(name) && sys.env.get(name) !== value);
+	const lines = [
+		...removed.map((name) => `unset ${name}`),
+		...changed.map((pair) => `export ${quoteArguments([pair.join('=')])}`)
+	];
+	return yield* waitFor(sys.spawn([...lines, quoteArguments(argv)].join('; '), {}));
+}

@@ -2,7 +2,8 @@ import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { regexIfValid, type Regex } from '../../sim/regex/regex.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import { complainOf, LineReader, openInput } from './input.ts';
+import { complainOf, LineReader, openInput, readFiles } from './input.ts';
+import { isSymlink } from './links.ts';
 import { Failure, gnuProgram, type Options } from './options.ts';
 import { posixRegex } from '../posix-regex.ts';
 
@@ -10,7 +11,7 @@ function grepLike(name: string, preset: 'E' | 'F' | ''): Program {
 	return gnuProgram(
 		{
 			name,
-			short: 'EFGPivcnoqrRlLwxhHse:f:m:A:B:C:a',
+			short: 'EFGPivcnoqrRlLwxhHse:f:m:A:B:C:a%?',
 			long: {
 				'extended-regexp': 'E',
 				'fixed-strings': 'F',
@@ -32,15 +33,17 @@ function grepLike(name: string, preset: 'E' | 'F' | ''): Program {
 				'with-filename': 'H',
 				'no-messages': 's',
 				regexp: 'e',
+				file: 'f',
+				'line-buffered': '_',
 				'max-count': 'm',
 				'after-context': 'A',
 				'before-context': 'B',
 				context: 'C',
-				color: 'k',
-				colour: 'k',
+				color: '%',
+				colour: '%',
 				text: 'a'
 			},
-			unsimulated: 'b d D f T U z Z file include exclude exclude-dir byte-offset null line-buffered',
+			unsimulated: 'b d D T U z Z include exclude exclude-dir byte-offset null',
 			usageCode: 2,
 			usage: `Usage: ${name} [OPTION]... PATTERNS [FILE]...`,
 			help: `Usage: ${name} [OPTION]... PATTERNS [FILE]...`
@@ -56,8 +59,12 @@ export const fgrep = grepLike('fgrep', 'F');
 function* runGrep(sys: Sys, options: Options, preset: string): Process<number> {
 	const operands = [...options.operands];
 	const patterns = options.values('e');
-	if (options.has('f')) throw new Failure('swarmlab does not simulate -f', 2);
-	if (patterns.length === 0) {
+	for (const path of options.values('f')) {
+		const { text, code } = yield* readFiles(sys, [path]);
+		if (code !== 0) return 2;
+		patterns.push(...(text === '' ? [] : [text.replace(/\n$/, '')]));
+	}
+	if (patterns.length === 0 && !options.has('f')) {
 		const pattern = operands.shift();
 		if (pattern === undefined) {
 			yield* sys.stderr.write(
@@ -67,6 +74,7 @@ function* runGrep(sys: Sys, options: Options, preset: string): Process<number> {
 		}
 		patterns.push(pattern);
 	}
+	if (options.value('%') === 'always') sys.machine.sim.notes.ignored("grep's option --color");
 	for (const letter of 'mABC') {
 		const value = options.value(letter);
 		if (value !== undefined && !/^\d+$/.test(value))
@@ -86,7 +94,7 @@ function* runGrep(sys: Sys, options: Options, preset: string): Process<number> {
 		options.has('H') || (!options.has('h') && (given.length > 1 || isRecursive))
 	);
 	for (const path of given) {
-		for (const file of isRecursive ? filesUnder(sys, path) : [path]) {
+		for (const file of isRecursive ? filesUnder(sys, path, options.has('R')) : [path]) {
 			yield* search.file(operands.length === 0 && isRecursive ? file.replace(/^\.\//, '') : file);
 			if (search.found && options.has('q')) return 0;
 		}
@@ -107,19 +115,22 @@ function compile(patterns: readonly string[], options: Options, preset: string):
 						: posixRegex(pattern, kind === 'E');
 			return options.has('x') ? `^(?:${one})$` : options.has('w') ? `(?<!\\w)(?:${one})(?!\\w)` : one;
 		})
+		.concat(patterns.length === 0 ? ['(?!)'] : [])
 		.join('|');
 	const regex = regexIfValid(source, options.has('i') ? 'i' : '');
 	if (!regex) throw new Failure('Invalid regular expression', 2);
 	return regex;
 }
 
-function filesUnder(sys: Sys, path: string): string[] {
+function filesUnder(sys: Sys, path: string, followsLinks: boolean): string[] {
 	const { files } = sys.machine;
 	try {
 		if (!files.isDirectory(joinPath(sys.cwd, path))) return [path];
 		return files
 			.list(joinPath(sys.cwd, path))
-			.flatMap((child) => filesUnder(sys, `${path.replace(/(?<=.)\/$/, '')}/${child}`));
+			.map((child) => `${path.replace(/(?<=.)\/$/, '')}/${child}`)
+			.filter((child) => followsLinks || !isSymlink(files, joinPath(sys.cwd, child)))
+			.flatMap((child) => filesUnder(sys, child, followsLinks));
 	} catch {
 		return [path];
 	}

@@ -2,7 +2,7 @@ import { byteLength, FileError } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll, type ReadEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { takeBytes } from '../bytes.ts';
+import { joinBytes, splitBytes } from '../../sim/utf8.ts';
 import { LineReader, openInput, wholeLinesOf } from './input.ts';
 import { Failure, gnuProgram, shown } from './options.ts';
 
@@ -45,7 +45,7 @@ export const head = gnuProgram(
 
 /** Negative: all but the last so many. */
 function countOf(text: string, unit: string): number {
-	const match = /^([-+]?)(\d+)(b|kB?|K(?:iB)?|MB?|MiB|GB?|GiB)?$/.exec(text);
+	const match = /^([-+]?)(\d+)(b|kB?|K(?:iB)?|m|MB?|MiB|GB?|GiB)?$/.exec(text);
 	if (!match)
 		throw new Failure(`invalid number of ${unit === 'n' ? 'lines' : 'bytes'}: ‘${text.replace(/^[-+]/, '')}’`, 1);
 	const factor =
@@ -56,6 +56,7 @@ function countOf(text: string, unit: string): number {
 			K: 1024,
 			KiB: 1024,
 			MB: 1e6,
+			m: 1048576,
 			M: 1048576,
 			MiB: 1048576,
 			G: 1073741824,
@@ -68,7 +69,8 @@ function countOf(text: string, unit: string): number {
 function* copyHead(sys: Sys, input: ReadEnd, unit: string, count: number): Process<void> {
 	if (count < 0 || Object.is(count, -0)) {
 		const text = yield* readAll(input);
-		if (unit === 'c') yield* sys.stdout.write(takeBytes(text, Math.max(0, byteLength(text) + count)));
+		if (unit === 'c')
+			yield* sys.stdout.write(joinBytes(splitBytes(text).slice(0, Math.max(0, byteLength(text) + count))));
 		else {
 			const lines = wholeLinesOf(text);
 			yield* sys.stdout.write(lines.slice(0, Math.max(0, lines.length + count)).join(''));
@@ -79,9 +81,9 @@ function* copyHead(sys: Sys, input: ReadEnd, unit: string, count: number): Proce
 		for (let left = count; left > 0;) {
 			const chunk = yield* input.read();
 			if (chunk === undefined) return;
-			const part = takeBytes(chunk, left);
-			left -= byteLength(part);
-			yield* sys.stdout.write(part);
+			const part = splitBytes(chunk).slice(0, left);
+			left -= part.length;
+			yield* sys.stdout.write(joinBytes(part));
 		}
 		return;
 	}

@@ -1,13 +1,16 @@
-import { NetError, type Connection } from '../../sim/net.ts';
+import { base64 } from '../../sim/base64.ts';
+import { byteLength } from '../../sim/files.ts';
+import { grown } from '../../sim/limits.ts';
+import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
+import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { startTls } from '../../sim/tls.ts';
-import { readResponse, type HttpResponse } from './http-response.ts';
+import { startTls, type Certificate } from '../../sim/tls.ts';
+import { readResponse, type HttpResponse } from '../../sim/http-response.ts';
+import { openInput } from './input.ts';
+import type { Options } from './options.ts';
 import type { Destination } from './resolve.ts';
 import type { Url } from './url.ts';
-
-/** An address that nobody has: no answer to ARP. */
-const NO_ROUTE_MS = 3070;
 
 /** What the kernel says when a connection fails (strerror(3)). */
 export const CONNECT_ERRORS: Readonly<Record<NetError['kind'], string>> = {
@@ -21,7 +24,7 @@ export const CONNECT_ERRORS: Readonly<Record<NetError['kind'], string>> = {
 
 /** @throws NetError */
 export function* openConnection(
-	sys: Sys,
+	sys: Pick<Sys, 'machine'>,
 	url: Pick<Url, 'port'>,
 	to: Destination,
 	timeoutMs: number
@@ -42,32 +45,81 @@ export class NoTlsError extends Error {
 	override name = 'NoTlsError';
 }
 
-/** What https does before the first request. @throws NoTlsError */
-export function* secure(connection: Connection, url: Url): Process<void> {
-	if (url.scheme !== 'https') return;
-	if (yield* startTls(connection, url.host, ['http/1.1'])) return;
+/** What https does before the first request. @returns the server's certificate @throws NoTlsError */
+export function* secure(connection: Connection, url: Url): Process<Certificate | undefined> {
+	if (url.scheme !== 'https') return undefined;
+	const session = yield* startTls(connection, url.host, ['http/1.1']);
+	if (session) return session.certificate;
 	connection.close();
 	throw new NoTlsError();
+}
+
+/** What both wgets send. */
+export interface WgetRequest {
+	method: string;
+	/** Whole lines. A later one replaces an earlier one of the same name. */
+	headers: readonly string[];
+	body: string | undefined;
+}
+
+/** The request that --spider, --header, --post-data and --post-file make. @throws FileError */
+export function* wgetRequest(sys: Sys, options: Options, usual: readonly string[]): Process<WgetRequest> {
+	const file = options.value('<');
+	const body = file === undefined ? options.value('>') : yield* readAll(openInput(sys, file));
+	const method = options.has('#') ? 'HEAD' : body === undefined ? 'GET' : 'POST';
+	const agent = options.values('U').map((name) => `User-Agent: ${name}`);
+	return { method, headers: [...usual, ...agent, ...options.values('=')], body };
+}
+
+/** The long options for wgetRequest, and those about certificates. */
+export const WGET_OPTIONS = {
+	spider: '#',
+	header: '=',
+	'post-data': '>',
+	'post-file': '<',
+	'user-agent': 'U',
+	'no-check-certificate': '!',
+	quiet: 'q',
+	'output-document': 'O',
+	'directory-prefix': 'P',
+	timeout: 'T',
+	tries: 't',
+	'server-response': 'S'
+};
+
+/** What a redirect leaves of a request. */
+export function redirected(request: WgetRequest, status: number): WgetRequest {
+	return request.method === 'HEAD' || status >= 307 ? request : { ...request, method: 'GET', body: undefined };
 }
 
 /** One request over an open connection. @throws NetError */
 export function* httpGet(
 	connection: Connection,
 	url: Url,
-	headers: readonly string[],
-	onHead: (head: HttpResponse) => Process<void>,
-	method: 'GET' | 'HEAD' = 'GET'
+	{ method, headers, body: sent }: WgetRequest,
+	onHead: (head: HttpResponse) => Process<void>
 ): Process<{ response: HttpResponse; body: string }> {
 	let body = '';
 	try {
-		const lines = [`${method} ${url.path} HTTP/1.1`, `Host: ${url.hostHeader}`, ...headers, 'Connection: close'];
-		yield* connection.write(`${lines.join('\r\n')}\r\n\r\n`);
+		const all = [
+			`Host: ${url.hostHeader}`,
+			...headers.filter((line) => !/^content-type:/i.test(line)),
+			'Connection: close',
+			...(url.user === undefined ? [] : [`Authorization: Basic ${base64(url.user)}`]),
+			...(sent === undefined
+				? []
+				: ['Content-Type: application/x-www-form-urlencoded', `Content-Length: ${byteLength(sent)}`]),
+			...headers.filter((line) => /^content-type:/i.test(line))
+		];
+		const byName = new Map(all.map((line) => [line.split(':')[0]!.toLowerCase(), line]));
+		const lines = [`${method} ${url.path} HTTP/1.1`, ...byName.values()];
+		yield* connection.write(`${lines.join('\r\n')}\r\n\r\n${sent ?? ''}`);
 		const response = yield* readResponse({
 			read: () => connection.read(),
-			hasBody: method === 'GET',
+			hasBody: method !== 'HEAD',
 			onHead,
 			*onBody(text) {
-				body += text;
+				body = grown(body, text);
 			}
 		});
 		return { response, body };

@@ -1,16 +1,35 @@
+import { descriptorAt, readerAt } from '../../sim/descriptor-path.ts';
 import { FileError, joinPath } from '../../sim/files.ts';
 import { grown, ITEM_SIZE, LIMITS, needMemory } from '../../sim/limits.ts';
 import { spend, work, type Process } from '../../sim/process.ts';
-import { inLines, readAll, type ReadEnd } from '../../sim/stream.ts';
+import { inLines, readAll, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { joinBytes } from '../../sim/utf8.ts';
 import { openPath } from '../descriptors.ts';
-import { shownIfOdd } from './options.ts';
+import { Failure, shownIfOdd } from './options.ts';
 
 /** Opens a file for reading; '-' and /dev/stdin are the standard input. @throws FileError */
 export function openInput(sys: Sys, path: string): ReadEnd {
-	if (path === '-' || path === '/dev/stdin') return sys.stdin;
-	return openPath(sys.machine, sys.cwd, path, 'read', 0, new Map()).reader!;
+	if (path === '-') return sys.stdin;
+	return readerAt(sys, path) ?? openPath(sys.machine, sys.cwd, path, 'read', 0, new Map()).reader!;
+}
+
+/** As `openInput`, for a program that can't go on without it. @throws Failure */
+export function openOperand(sys: Sys, path: string, code = 1): ReadEnd {
+	try {
+		return openInput(sys, path);
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		throw new Failure(`${shownIfOdd(path)}: ${error.text}`, code);
+	}
+}
+
+/** Opens a file for writing, or a descriptor such as /dev/stderr. @throws FileError */
+export function openOutput(sys: Sys, path: string, mode: 'write' | 'append' = 'write', fileMode = 0o644): WriteEnd {
+	const fd = descriptorAt(path);
+	const open =
+		fd === 1 ? sys.stdout : fd === 2 ? sys.stderr : fd === undefined ? undefined : sys.descriptor?.(fd)?.writer;
+	return open ?? openPath(sys.machine, sys.cwd, path, mode, fileMode, new Map()).writer!;
 }
 
 /** `cat: x: No such file or directory` */

@@ -1,4 +1,4 @@
-import { absolutePath, FileError } from '../../sim/files.ts';
+import { absolutePath, FileError, type Files } from '../../sim/files.ts';
 import { absolute } from './input.ts';
 import { Failure, gnuProgram, shown } from './options.ts';
 
@@ -16,19 +16,31 @@ export const ln = gnuProgram(
 		if (!options.has('s')) throw new Failure('swarmlab does not simulate hard links', 1);
 		let name = given ?? target.replace(/^.*\//, '');
 		try {
-			if (sys.machine.files.exists(absolute(sys, name)) && sys.machine.files.isDirectory(absolute(sys, name)))
-				name += `/${target.replace(/^.*\//, '')}`;
-			if (options.has('f') && sys.machine.files.exists(absolute(sys, name)))
-				sys.machine.files.unlink(absolute(sys, name));
-			sys.machine.files.symlink(target, absolute(sys, name));
+			const { files } = sys.machine;
+			const isLink = (): boolean => isSymlink(files, absolute(sys, name));
+			if (files.isDirectory(absolute(sys, name)) && !(options.has('n') && isLink()))
+				name = `${name.replace(/\/$/, '')}/${target.replace(/^.*\//, '')}`;
+			if (options.has('f') && (files.exists(absolute(sys, name)) || isLink())) files.unlink(absolute(sys, name));
+			files.symlink(target, absolute(sys, name));
+			if (options.has('v')) yield* sys.stdout.write(`${shown(name)} -> ${shown(target)}\n`);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			yield* sys.stderr.write(`ln: failed to create symbolic link ${shown(name)}: ${error.text}\n`);
+			const subject = sys.machine.hasBusybox ? name : `failed to create symbolic link ${shown(name)}`;
+			yield* sys.stderr.write(`ln: ${subject}: ${error.text}\n`);
 			return 1;
 		}
 		return 0;
 	}
 );
+
+export function isSymlink(files: Files, path: string): boolean {
+	try {
+		return files.stat(path, { follow: false }).kind === 'symlink';
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return false;
+	}
+}
 
 export const readlink = gnuProgram(
 	{

@@ -1,5 +1,6 @@
+import { accountNames, type AccountKind } from '../../sim/accounts.ts';
 import { FileError, joinPath, type Stat } from '../../sim/files.ts';
-import type { Process } from '../../sim/process.ts';
+import { work, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { formatDate } from '../date-format.ts';
 import { cellWidth } from '../graphemes.ts';
@@ -14,7 +15,7 @@ interface Entry {
 export const ls = gnuProgram(
 	{
 		name: 'ls',
-		short: 'alA1hdrtSRFCpi',
+		short: 'alA1hdrtSRFCpin',
 		long: {
 			all: 'a',
 			'almost-all': 'A',
@@ -24,14 +25,16 @@ export const ls = gnuProgram(
 			recursive: 'R',
 			classify: 'F',
 			color: 'k',
-			inode: 'i'
+			inode: 'i',
+			'numeric-uid-gid': 'n'
 		},
 		unsimulated:
-			'b c f g k m n o q s u v w x B D G H I L N Q T U X Z author block-size dired full-time group-directories-first hide hyperlink quoting-style sort time time-style width zero',
+			'b c f g k m o q s u v w x B D G H I L N Q T U X Z author block-size dired full-time group-directories-first hide hyperlink quoting-style sort time time-style width zero',
 		usageCode: 2,
 		help: 'Usage: ls [OPTION]... [FILE]...'
 	},
 	function* (sys, options) {
+		if (options.has('n')) options.given.push({ letter: 'l', value: '' });
 		const files: Entry[] = [];
 		const directories: Entry[] = [];
 		let code = 0;
@@ -41,39 +44,57 @@ export const ls = gnuProgram(
 				(stat.kind === 'directory' && !options.has('d') ? directories : files).push({ name, stat });
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				yield* sys.stderr.write(`ls: cannot access ${shown(name)}: ${error.text}\n`);
-				code = 2;
+				code = yield* complain(sys, sys.machine.hasBusybox ? name : `cannot access ${shown(name)}`, error);
 			}
 		}
+		// A mount whose server is gone holds it up here.
+		yield* work(0);
 		if (files.length > 0) yield* sys.stdout.write(listing(sys, ordered(files, options), options));
 		const hasHeads = directories.length + files.length > 1 || options.has('R') || code !== 0;
 		let isFirst = files.length === 0;
 		for (const directory of ordered(directories, options)) {
-			yield* listDirectory(sys, directory.name, options, hasHeads, isFirst);
+			code = (yield* listDirectory(sys, directory.name, options, hasHeads, isFirst)) || code;
 			isFirst = false;
 		}
 		return code;
 	}
 );
 
-function* listDirectory(sys: Sys, name: string, options: Options, hasHead: boolean, isFirst: boolean): Process<void> {
+/** @returns the exit code */
+function* complain(sys: Sys, subject: string, error: FileError): Process<number> {
+	yield* sys.stderr.write(`ls: ${subject}: ${error.text}\n`);
+	return sys.machine.hasBusybox ? 1 : 2;
+}
+
+function* listDirectory(sys: Sys, name: string, options: Options, hasHead: boolean, isFirst: boolean): Process<number> {
 	const { files } = sys.machine;
 	const path = joinPath(sys.cwd, name);
-	const names = files.list(path).filter((child) => options.has('a') || options.has('A') || !child.startsWith('.'));
-	if (options.has('a')) names.unshift('.', '..');
-	const entries = ordered(
-		names.map((child) => ({ name: child, stat: files.stat(`${path}/${child}`, { follow: false }) })),
-		options
-	);
+	let entries: Entry[];
+	try {
+		const names = files.list(path).filter((child) => options.has('a') || options.has('A') || !child.startsWith('.'));
+		if (options.has('a')) names.unshift('.', '..');
+		entries = ordered(
+			names.map((child) => ({ name: child, stat: files.stat(`${path}/${child}`, { follow: false }) })),
+			options
+		);
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return yield* complain(
+			sys,
+			`${sys.machine.hasBusybox ? "can't open" : 'cannot open directory'} ${shown(name)}`,
+			error
+		);
+	}
 	if (hasHead) yield* sys.stdout.write(`${isFirst ? '' : '\n'}${name}:\n`);
 	if (options.has('l')) yield* sys.stdout.write(`total ${totalOf(entries, options)}\n`);
 	yield* sys.stdout.write(listing(sys, entries, options));
-	if (!options.has('R')) return;
-	for (const entry of entries) {
+	let code = 0;
+	for (const entry of options.has('R') ? entries : []) {
 		if (entry.stat.kind === 'directory' && entry.name !== '.' && entry.name !== '..') {
-			yield* listDirectory(sys, `${name.replace(/\/$/, '')}/${entry.name}`, options, true, false);
+			code = (yield* listDirectory(sys, `${name.replace(/\/$/, '')}/${entry.name}`, options, true, false)) || code;
 		}
 	}
+	return code;
 }
 
 /** Disk blocks of 4096 bytes, counted in units of 1024. */
@@ -122,22 +143,44 @@ function listing(sys: Sys, entries: readonly Entry[], options: Options): string 
 }
 
 function longListing(sys: Sys, entries: readonly Entry[], options: Options, label: (entry: Entry) => string): string {
+	const { files, hasBusybox, sim } = sys.machine;
+	/** Busybox has fixed widths. GNU makes a column as wide as it needs, with names on the left and numbers on the right. */
+	const column = (texts: readonly string[], busybox: (text: string) => string): string[] => {
+		const width = texts.reduce((most, text) => Math.max(most, text.length), 0);
+		return texts.map((text) =>
+			hasBusybox ? busybox(text) : /^\d/.test(text) ? text.padStart(width) : text.padEnd(width)
+		);
+	};
+	const owners = (kind: AccountKind, field: 'uid' | 'gid'): string[] => {
+		const nameOf = accountNames(files, kind);
+		const names = entries.map(
+			({ stat }) => (options.has('n') ? undefined : nameOf(stat[field])) ?? String(stat[field])
+		);
+		return column(names, (name) => name.slice(0, 8).padEnd(8));
+	};
+	const links = entries.map(({ stat }) => String(stat.links));
 	const sizes = entries.map(({ stat }) => (options.has('h') ? humanSize(stat.size) : String(stat.size)));
-	const sizeWidth = Math.max(...sizes.map((size) => size.length));
-	const linkWidth = Math.max(...entries.map(({ stat }) => String(stat.links).length));
+	const middle = [
+		column(links, (text) => text.padStart(4)),
+		owners('passwd', 'uid'),
+		owners('group', 'gid'),
+		column(sizes, (text) => text.padStart(9))
+	];
 	return entries
 		.map((entry, i) => {
 			const { stat } = entry;
-			const target = stat.target === undefined ? '' : ` -> ${stat.target}`;
-			return `${modeText(stat)} ${String(stat.links).padStart(linkWidth)} root root ${sizes[i]!.padStart(sizeWidth)} ${fileDate(stat.mtimeMs, sys.machine.sim.wallMs)} ${label(entry)}${target}\n`;
+			const name = label(entry) + (stat.target === undefined ? '' : ` -> ${stat.target}`);
+			return `${[modeText(stat), ...middle.map((texts) => texts[i]), fileDate(stat.mtimeMs, sim.wallMs), name].join(' ')}\n`;
 		})
 		.join('');
 }
 
 /** '-rw-r--r--' */
 export function modeText(stat: { kind: Stat['kind']; mode: number }): string {
-	const kind = { file: '-', directory: 'd', symlink: 'l', device: 'c' }[stat.kind];
+	const kind = { file: '-', directory: 'd', symlink: 'l', device: 'c', socket: 's' }[stat.kind];
 	const bits = Array.from('rwxrwxrwx', (letter, i) => ((stat.mode >> (8 - i)) & 1 ? letter : '-'));
+	if (stat.mode & 0o4000) bits[2] = bits[2] === 'x' ? 's' : 'S';
+	if (stat.mode & 0o2000) bits[5] = bits[5] === 'x' ? 's' : 'S';
 	if (stat.mode & 0o1000) bits[8] = bits[8] === 'x' ? 't' : 'T';
 	return kind + bits.join('');
 }

@@ -1,8 +1,10 @@
 import { NetError, type Connection } from '../../sim/net.ts';
-import { sleep, type Process } from '../../sim/process.ts';
+import { Deferred, park, sleep, waitFor, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { CONNECT_ERRORS, openConnection } from './http-get.ts';
 import { Failure, gnuProgram, type Options } from './options.ts';
+import { kernelOf } from './kernel.ts';
+import { quoteArguments } from './quote.ts';
 import { resolve, RESOLVER_ERRORS } from './resolve.ts';
 
 const KERNEL_CONNECT_MS = 130_000;
@@ -16,34 +18,42 @@ interface Dialect {
 	failed(host: string, address: string, port: string, why: string): string;
 	/** Whether failures are told without -v. */
 	alwaysTells: boolean;
+	listening(port: string): string;
+	/** -e, and what else only the original nc has. */
+	hasExec: boolean;
 }
 
 const OPENBSD: Dialect = {
 	unknown: (host, port, why) => `getaddrinfo for host "${host}" port ${port}: ${why}`,
 	open: (host, address, port) => `Connection to ${host} (${address}) ${port} port [tcp/*] succeeded!`,
 	failed: (host, address, port, why) => `connect to ${host} (${address}) port ${port} (tcp) failed: ${why}`,
-	alwaysTells: false
+	alwaysTells: false,
+	listening: (port) => `Listening on 0.0.0.0 ${port}`,
+	hasExec: false
 };
 const BUSYBOX: Dialect = {
 	unknown: (host) => `bad address '${host}'`,
 	open: (host, address, port) => `${host} (${address}:${port}) open`,
 	failed: (host, address, port, why) => `${host} (${address}:${port}): ${why}`,
-	alwaysTells: true
+	alwaysTells: true,
+	listening: (port) => `listening on [::]:${port} ...`,
+	hasExec: true
 };
 
-/** Whether a port is open (-z), or a connection between it and the standard streams. */
+/** Whether a port is open (-z), or a connection between it and the standard streams. With -l, it waits for one. */
 export const nc: Program = ncOf(OPENBSD);
 export const busyboxNc: Program = ncOf(BUSYBOX);
 
 function ncOf(dialect: Dialect): Program {
-	return gnuProgram(
+	const program = gnuProgram(
 		{
 			name: 'nc',
-			short: 'zvnNw:q:',
-			unsimulated: 'l u k p s e x X U 4 6 i',
+			short: `zvnNw:q:lkp:4${dialect.hasExec ? 'e:' : ''}`,
+			unsimulated: 'u s x X U 6 i',
 			help: 'usage: nc [-Nnvz] [-q seconds] [-w timeout] destination port'
 		},
 		function* (sys, options) {
+			if (options.has('l')) return yield* listen(sys, options, dialect);
 			const [host, ports] = options.operands;
 			if (host === undefined || ports === undefined)
 				throw new Failure('usage: nc [-Nnvz] [-q seconds] [-w timeout] destination port', 1);
@@ -56,11 +66,67 @@ function ncOf(dialect: Dialect): Program {
 				if (!connection) continue;
 				code = 0;
 				if (options.has('z')) connection.close();
-				else return yield* carry(sys, connection, options);
+				else if (options.has('e')) return yield* runWith(sys, connection, options.value('e')!);
+				else return yield* carry(sys, connection, options, true);
 			}
 			return code;
 		}
 	);
+	return {
+		name: 'nc',
+		run(sys) {
+			// All that follows -e is the command.
+			const at = dialect.hasExec ? sys.argv.indexOf('-e') + 1 : 0;
+			if (at === 0 || at === sys.argv.length) return program.run(sys);
+			const argv = [...sys.argv.slice(0, at), quoteArguments(sys.argv.slice(at))];
+			return program.run(Object.assign(Object.create(sys) as Sys, { argv }));
+		}
+	};
+}
+
+/** One connection, or one after the other with -k or -ll. */
+function* listen(sys: Sys, options: Options, dialect: Dialect): Process<number> {
+	const given = options.value('p') ?? options.operands.at(-1) ?? '';
+	if (!/^\d+$/.test(given) || Number(given) > 65535) throw new Failure(`port number invalid: ${given}`, 1);
+	const staysOpen = options.has('k') || options.values('l').length > 1;
+	const command = options.value('e');
+	const waiting: { connection: Connection; done: Deferred<true> }[] = [];
+	const arrived = new WaitQueue();
+	const close = kernelOf(sys).listen(Number(given), 'nc', function* (connection) {
+		if (staysOpen && command !== undefined) return yield* runWith(sys, connection, command);
+		const done = new Deferred<true>();
+		waiting.push({ connection, done });
+		arrived.notifyAll();
+		yield* done.wait();
+		return 0;
+	});
+	if (typeof close === 'string') throw new Failure(dialect.hasExec ? `bind: ${close}` : close, 1);
+	try {
+		if (options.has('v')) yield* sys.stderr.write(`${dialect.listening(given)}\n`);
+		const patienceMs = dialect.hasExec && options.has('w') ? 1000 * Number(options.value('w')) : undefined;
+		do {
+			while (waiting.length === 0) if (!(yield* park(arrived, patienceMs))) throw new Failure('timeout', 1);
+			if (!staysOpen) close();
+			const { connection, done } = waiting[0]!;
+			if (command !== undefined) return yield* runWith(sys, connection, command);
+			yield* carry(sys, connection, options, dialect.hasExec || options.has('N') || options.has('q'));
+			done.resolve(true);
+			waiting.shift();
+		} while (staysOpen);
+		return 0;
+	} finally {
+		close();
+		for (const { done } of waiting) done.resolve(true);
+	}
+}
+
+/** -e: the connection is a command's standard input and output. */
+function* runWith(sys: Sys, connection: Connection, command: string): Process<number> {
+	try {
+		return yield* waitFor(sys.spawn(command, { stdin: connection, stdout: connection }));
+	} finally {
+		connection.close();
+	}
 }
 
 function* connect(
@@ -87,18 +153,24 @@ function* connect(
 }
 
 /** Both ways, until the far end has finished. With -w it also ends after so many silent seconds. */
-function* carry(sys: Sys, connection: Connection, options: Options): Process<number> {
+function* carry(sys: Sys, connection: Connection, options: Options, passesEndOn: boolean): Process<number> {
 	const { sim } = sys.machine;
 	const patienceMs = options.has('w') ? 1000 * Number(options.value('w')) : Infinity;
 	let isOpen = true;
 	let lastAt = sim.now;
 	for (;;) {
-		const heard = connection.poll();
-		if (heard === undefined) return 0;
+		// A loop around `nc -l` has to open the port again before the next client comes.
+		const heard = !isOpen && options.has('l') && patienceMs === Infinity ? yield* connection.read() : connection.poll();
+		if (heard === undefined) {
+			// What was piped in is still sent.
+			const rest = isOpen ? sys.stdin.poll() : '';
+			if (rest) yield* connection.write(rest);
+			return 0;
+		}
 		if (heard !== '') yield* sys.stdout.write(heard);
 		const typed = isOpen ? sys.stdin.poll() : '';
 		if (typed === undefined) {
-			connection.close();
+			if (passesEndOn) connection.close();
 			isOpen = false;
 		} else if (typed !== '') yield* connection.write(typed);
 		if (heard !== '' || (typed ?? '') !== '') lastAt = sim.now;
@@ -106,6 +178,6 @@ function* carry(sys: Sys, connection: Connection, options: Options): Process<num
 			connection.close();
 			return 0;
 		}
-		yield* sleep(LOOK_MS);
+		if (isOpen || !options.has('l') || patienceMs !== Infinity) yield* sleep(LOOK_MS);
 	}
 }

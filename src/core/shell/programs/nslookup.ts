@@ -5,6 +5,7 @@ import type { Program, Sys } from '../../sim/sys.ts';
 import type { Lookup } from '../../sim/uplink.ts';
 
 const TIMEOUT_MS = 5000;
+const ONLY_A = /^-(type|q|query|querytype)=a$/i;
 
 /**
  * What the name server answers: busybox's form. It asks for addresses of both families, and there are no IPv6 ones, so
@@ -13,12 +14,13 @@ const TIMEOUT_MS = 5000;
 export const nslookup: Program = {
 	name: 'nslookup',
 	*run(sys) {
-		const [name, ...more] = sys.argv.slice(1).filter((word) => !word.startsWith('-'));
-		if (name === undefined || more.length > 0) {
-			yield* sys.stderr.write('Usage: nslookup HOST\n');
+		const name = nameAsked(sys);
+		if (name === undefined) {
+			yield* sys.stderr.write('Usage: nslookup [-type=QUERY_TYPE] HOST [DNS_SERVER]\n');
 			return 1;
 		}
 		const server = nameServerOf(sys.machine.files) ?? '127.0.0.11';
+		const isOnlyA = sys.argv.some((word) => ONLY_A.test(word));
 		const isAddress = isIpAddress(name);
 		const asked = isAddress ? reverseName(name) : name;
 		const found = isAddress ? yield* nameOf(sys, name) : yield* sys.machine.net.lookup(name, sys.machine.hostname);
@@ -30,7 +32,7 @@ export const nslookup: Program = {
 		yield* sys.stdout.write(`Server:\t\t${server}\nAddress:\t${server}:53\n\n`);
 		if (found === 'failure' || found.length === 0) {
 			const why = found === 'failure' ? 'SERVFAIL' : 'NXDOMAIN';
-			yield* sys.stdout.write(`** server can't find ${asked}: ${why}\n\n`.repeat(isAddress ? 1 : 2));
+			yield* sys.stdout.write(`** server can't find ${asked}: ${why}\n\n`.repeat(isAddress || isOnlyA ? 1 : 2));
 			return 1;
 		}
 		if (isAddress) {
@@ -38,10 +40,28 @@ export const nslookup: Program = {
 			return 0;
 		}
 		const rows = found.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('');
-		yield* sys.stdout.write(`Non-authoritative answer:\n${rows}\nNon-authoritative answer:\n\n`);
+		yield* sys.stdout.write(`Non-authoritative answer:\n${rows}\n${isOnlyA ? '' : 'Non-authoritative answer:\n\n'}`);
 		return 0;
 	}
 };
+
+/** The name that nslookup or host is to look up. They only ask for addresses, and only the usual name server. */
+export function nameAsked(sys: Sys): string | undefined {
+	const [program, ...words] = sys.argv.join('\0').replace('\0-t\0', '\0-type=').split('\0');
+	const [name, server] = words.filter((word) => !word.startsWith('-'));
+	for (const word of words)
+		if (word.startsWith('-') && !ONLY_A.test(word)) sys.machine.sim.notes.ignored(`the option ${word} of ${program}`);
+	noteOtherServer(sys, server);
+	return name;
+}
+
+export function noteOtherServer({ machine }: Sys, server: string | undefined): void {
+	const usual = nameServerOf(machine.files);
+	if (server !== undefined && server !== usual)
+		machine.sim.notes.tell(
+			'Swarmlab only simulates the name server in /etc/resolv.conf, so the answer comes from there and not from the one you named.'
+		);
+}
 
 /** '8.8.8.8.in-addr.arpa' */
 export function reverseName(address: string): string {

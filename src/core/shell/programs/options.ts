@@ -8,6 +8,8 @@ export interface Cli {
 	short?: string;
 	/** Long name → letter. */
 	long?: Readonly<Record<string, string>>;
+	/** Letters of `long` that take a value and aren't short options. */
+	valued?: string;
 	/** Letters and long names that GNU has and we leave out: told as such. */
 	unsimulated?: string;
 	/** Exit code of a wrong option: 1, but 2 for ls, grep and sort. */
@@ -60,20 +62,28 @@ export class Failure extends Error {
 	}
 }
 
-/** Makes a program with GNU's handling of options; a Failure or FileError that reaches it is told and becomes its exit code. */
+/** Makes a program with GNU's handling of options. */
 export function gnuProgram(cli: Cli, main: (sys: Sys, options: Options) => Process<number>): Program {
+	return plainProgram(cli.name, function* (sys) {
+		const args = sys.argv.slice(1);
+		const firstOperand = cli.stopsAtOperand ? args.findIndex((arg) => !arg.startsWith('-')) : -1;
+		if (!(firstOperand < 0 ? args : args.slice(0, firstOperand)).includes('--help'))
+			return yield* main(sys, parseOptions(cli, args));
+		yield* sys.stdout.write(`${cli.help}\n`);
+		return 0;
+	});
+}
+
+/** A Failure or FileError that reaches this program is told, and becomes its exit code. */
+export function plainProgram(name: string, main: (sys: Sys) => Process<number>): Program {
 	return {
-		name: cli.name,
+		name,
 		*run(sys) {
 			try {
-				if (sys.argv.slice(1).includes('--help')) {
-					yield* sys.stdout.write(`${cli.help}\n`);
-					return 0;
-				}
-				return yield* main(sys, parseOptions(cli, sys.argv.slice(1)));
+				return yield* main(sys);
 			} catch (error) {
 				if (error instanceof Signal || !(error instanceof Failure || error instanceof FileError)) throw error;
-				yield* sys.stderr.write(`${cli.name}: ${error.message}\n`);
+				yield* sys.stderr.write(`${name}: ${error.message}\n`);
 				return error instanceof Failure ? error.code : 1;
 			}
 		}
@@ -87,7 +97,8 @@ export function parseOptions(cli: Cli, args: readonly string[]): Options {
 	const hint = cli.wholeUsage
 		? `\n${cli.wholeUsage}`
 		: `${cli.usage === undefined ? '' : `\n${cli.usage}`}\nTry '${cli.name} --help' for more information.`;
-	const takesValue = (letter: string): boolean => new RegExp(`${letter.replace(/\W/, '\\$&')}:`).test(cli.short ?? '');
+	const takesValue = (letter: string): boolean =>
+		new RegExp(`${letter.replace(/\W/, '\\$&')}:`).test(cli.short ?? '') || (cli.valued ?? '').includes(letter);
 	const mayTakeValue = (letter: string): boolean => (cli.short ?? '').includes(`${letter}?`);
 	const unsimulated = (cli.unsimulated ?? '').split(' ');
 	for (let i = 0; i < args.length; i++) {

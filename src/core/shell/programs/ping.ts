@@ -58,6 +58,7 @@ function* main(sys: Sys, dialect: PingDialect): Process<number> {
 	const waitMs = (number('W', 0) ?? LINGER_MS / 1000) * 1000;
 	const deadlineMs = number('w', 0);
 	const size = number('s', 0) ?? 56;
+	if (options.has('O')) sys.machine.sim.notes.ignored("ping's option -O");
 	const [name] = options.operands;
 	if (name === undefined) throw new Failure('usage error: Destination address required', 1);
 	const found = yield* resolve(sys, name);

@@ -1,6 +1,6 @@
 import { formatDate } from '../date-format.ts';
 import type { Program } from '../../sim/sys.ts';
-import { parseSignal, processesOf, type ProcessEntry } from '../processes.ts';
+import { parseSignal, processesOf, sendSignal, type ProcessEntry } from '../processes.ts';
 import { ProgramSys } from '../sys.ts';
 
 /** Shows what shells have started; daemons of the machine have no row. */
@@ -8,7 +8,7 @@ export const ps: Program = {
 	name: 'ps',
 	*run(sys) {
 		const flags = sys.argv.slice(1).join('');
-		const wrong = /[^-aAefuxwl]/.exec(flags);
+		const wrong = /[^-aAefuxw]/.exec(flags);
 		if (wrong) {
 			yield* sys.stderr.write(`ps: swarmlab does not simulate ${wrong[0]}\n`);
 			return 1;
@@ -51,7 +51,7 @@ export const kill: Program = {
 			args.shift();
 			const parsed = parseSignal(text);
 			if (parsed === undefined) {
-				yield* sys.stderr.write(`kill: unknown signal ${text}; valid signals: HUP INT QUIT KILL PIPE TERM WINCH\n`);
+				yield* sys.stderr.write(`kill: unknown signal ${text}\n`);
 				return 1;
 			}
 			signal = parsed;
@@ -61,7 +61,7 @@ export const kill: Program = {
 			const entry = processesOf(sys.machine).find(Number(text));
 			if (Number(text) === 1 && sys.machine.signalFirst) {
 				if (signal !== 0) sys.machine.signalFirst(signal);
-			} else if (entry && signal !== 0) entry.proc.kill(signal);
+			} else if (entry && signal !== 0) sendSignal(entry.proc, signal);
 			else if (!entry) {
 				yield* sys.stderr.write(`kill: (${text}): No such process\n`);
 				code = 1;

@@ -28,7 +28,11 @@ const TIMEOUT_MS = 5000;
  * Addresses as they are; names by the net, then by /etc/hosts, then by the internet.
  * @param limitMs a program's own patience
  */
-export function* resolve(sys: Sys, name: string, limitMs = Infinity): Process<Destination | Unresolved> {
+export function* resolve(
+	sys: Pick<Sys, 'machine'>,
+	name: string,
+	limitMs = Infinity
+): Process<Destination | Unresolved> {
 	const { net, hostname, hasBusybox = false } = sys.machine;
 	const timeoutMs = hasBusybox ? TIMEOUT_MS / 2 : TIMEOUT_MS;
 	let leftMs = limitMs;
@@ -57,7 +61,7 @@ export function* resolve(sys: Sys, name: string, limitMs = Infinity): Process<De
 	return 'temporary failure';
 }
 
-function addressInHosts({ machine: { files } }: Sys, name: string): string | undefined {
+function addressInHosts({ machine: { files } }: Pick<Sys, 'machine'>, name: string): string | undefined {
 	if (!files.exists('/etc/hosts')) return undefined;
 	for (const line of files.read('/etc/hosts').split('\n')) {
 		const [address, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);

@@ -1,7 +1,7 @@
 import { FileError } from '../../sim/files.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, shown, type Options } from './options.ts';
 
 export const rm = gnuProgram(
 	{
@@ -17,14 +17,11 @@ export const rm = gnuProgram(
 			throw new Failure("missing operand\nTry 'rm --help' for more information.", 1);
 		let code = 0;
 		for (const name of options.operands) {
-			const problem = removeOne(sys, name, {
-				isRecursive: options.has('r') || options.has('R'),
-				takesEmpty: options.has('d')
-			});
-			if (problem === undefined) {
-				if (options.has('v')) yield* sys.stdout.write(`removed ${shown(name)}\n`);
-			} else if (!(options.has('f') && problem.isAbsent)) {
-				yield* sys.stderr.write(problem.text.replace(/^/gm, 'rm: ') + '\n');
+			const problems = removeOne(sys, name, options);
+			if (problems.length === 0 && options.has('v')) yield* sys.stdout.write(`removed ${shown(name)}\n`);
+			for (const { text, isAbsent } of problems) {
+				if (options.has('f') && isAbsent) continue;
+				yield* sys.stderr.write(text.replace(/^/gm, 'rm: ') + '\n');
 				code = 1;
 			}
 		}
@@ -32,42 +29,41 @@ export const rm = gnuProgram(
 	}
 );
 
-function removeOne(
-	sys: Sys,
-	name: string,
-	how: { isRecursive: boolean; takesEmpty: boolean }
-): { text: string; isAbsent?: boolean } | undefined {
-	const { files } = sys.machine;
-	try {
-		if (how.isRecursive && /(^|\/)\.\.?\/*$/.test(name)) {
-			return { text: `refusing to remove '.' or '..' directory: skipping ${shown(name)}` };
-		}
-		const path = absolute(sys, name);
-		const isDirectory = files.stat(path, { follow: false }).kind === 'directory';
-		if (isDirectory && !how.isRecursive) {
-			if (!how.takesEmpty) return { text: `cannot remove ${shown(name)}: Is a directory` };
-			files.rmdir(path);
-			return undefined;
-		}
-		if (/^\/+$/.test(path)) {
-			return {
-				text: "it is dangerous to operate recursively on '/'\nuse --no-preserve-root to override this failsafe"
-			};
-		}
-		removeTree(sys, path);
-		return undefined;
-	} catch (error) {
-		if (!(error instanceof FileError)) throw error;
-		return {
-			text: `cannot remove ${shown(name)}: ${error.text}`,
-			isAbsent: error.code === 'ENOENT' || error.code === 'ENOTDIR'
-		};
-	}
+interface Problem {
+	text: string;
+	isAbsent?: boolean;
 }
 
-function removeTree(sys: Sys, path: string): void {
-	const { files } = sys.machine;
-	if (files.stat(path, { follow: false }).kind !== 'directory') return files.unlink(path);
-	for (const child of files.list(path)) removeTree(sys, `${path}/${child}`);
-	files.rmdir(path);
+function removeOne(sys: Sys, name: string, options: Options): Problem[] {
+	const { files, hasBusybox } = sys.machine;
+	const isRecursive = options.has('r') || options.has('R');
+	if (isRecursive && /(^|\/)\.\.?\/*$/.test(name))
+		return [{ text: `refusing to remove '.' or '..' directory: skipping ${shown(name)}` }];
+	if (isRecursive && /^\/+$/.test(name))
+		return [
+			{ text: "it is dangerous to operate recursively on '/'\nuse --no-preserve-root to override this failsafe" }
+		];
+	const problems: Problem[] = [];
+	const ahead = [{ name, isEmptied: false, problemsBefore: 0 }];
+	for (let next = ahead.pop(); next; next = ahead.pop()) {
+		try {
+			const path = absolute(sys, next.name);
+			if (files.stat(path, { follow: false }).kind !== 'directory') files.unlink(path);
+			else if (!isRecursive && !options.has('d')) throw new FileError('EISDIR', path);
+			else if (isRecursive && !next.isEmptied) {
+				const children = files.list(path).reverse();
+				ahead.push({ ...next, isEmptied: true, problemsBefore: problems.length });
+				for (const child of children)
+					ahead.push({ name: `${next.name.replace(/\/+$/, '')}/${child}`, isEmptied: false, problemsBefore: 0 });
+			} else if (problems.length === next.problemsBefore) files.rmdir(path);
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			const subject = `${hasBusybox ? "can't" : 'cannot'} remove ${shown(next.name)}`;
+			problems.push({
+				text: hasBusybox && error.code === 'EISDIR' ? `${shown(name)} is a directory` : `${subject}: ${error.text}`,
+				isAbsent: error.code === 'ENOENT' || error.code === 'ENOTDIR'
+			});
+		}
+	}
+	return problems;
 }

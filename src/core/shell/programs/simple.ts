@@ -1,3 +1,4 @@
+import { accountNames } from '../../sim/accounts.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys, User } from '../../sim/sys.ts';
 import { findCommand } from '../lookup.ts';
@@ -85,13 +86,18 @@ export const id = gnuProgram(
 			throw new Failure(`‘${asked}’: no such user`, 1);
 		const one = options.last('ugG');
 		const named = (number: number, text?: string): string => (text === undefined ? `${number}` : `${number}(${text})`);
+		const groupName = accountNames(sys.machine.files, 'group');
+		const others = (user.groups ?? []).filter((other) => other !== gid);
+		const groups = [[gid, group] as const, ...others.map((other) => [other, groupName(other)] as const)];
 		if (one === undefined) {
-			const groups = named(gid, group);
-			yield* sys.stdout.write(`uid=${named(uid, name)} gid=${groups} groups=${groups}\n`);
+			const all = groups.map(([number, text]) => named(number, text)).join(',');
+			yield* sys.stdout.write(`uid=${named(uid, name)} gid=${named(gid, group)} groups=${all}\n`);
 			return 0;
 		}
-		const [number, text] = one === 'u' ? [uid, name] : [gid, group];
-		yield* sys.stdout.write(`${options.has('n') ? (text ?? number) : number}\n`);
+		const shown = one === 'u' ? [[uid, name] as const] : groups.slice(0, one === 'g' ? 1 : undefined);
+		yield* sys.stdout.write(
+			`${shown.map(([number, text]) => (options.has('n') ? (text ?? number) : number)).join(' ')}\n`
+		);
 		return 0;
 	}
 );
@@ -148,7 +154,7 @@ export const nproc = gnuProgram(
 	{ name: 'nproc', long: { all: 'a' }, short: 'a', help: 'Usage: nproc [OPTION]...' },
 	function* (sys, options) {
 		rejectOperands('nproc', options.operands);
-		yield* sys.stdout.write('4\n');
+		yield* sys.stdout.write(`${sys.machine.kernel?.cpus ?? 4}\n`);
 		return 0;
 	}
 );

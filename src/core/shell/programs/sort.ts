@@ -1,3 +1,4 @@
+import { SHORT_MONTHS } from '../../sim/calendar.ts';
 import { FileError, joinPath } from '../../sim/files.ts';
 import { grown } from '../../sim/limits.ts';
 import { readAll } from '../../sim/stream.ts';
@@ -19,7 +20,7 @@ interface Key {
 export const sort = gnuProgram(
 	{
 		name: 'sort',
-		short: 'nrufbhVgdiMk:t:o:csz',
+		short: 'nrufbhVgdiMk:t:o:cs',
 		long: {
 			'numeric-sort': 'n',
 			reverse: 'r',
@@ -35,8 +36,7 @@ export const sort = gnuProgram(
 			check: 'c',
 			stable: 's'
 		},
-		unsimulated:
-			'd i M m R S T C z batch-size compress-program debug files0-from merge month-sort random-sort parallel',
+		unsimulated: 'm R S T C z batch-size compress-program debug files0-from merge month-sort random-sort parallel',
 		usageCode: 2,
 		help: 'Usage: sort [OPTION]... [FILE]...'
 	},
@@ -104,7 +104,7 @@ function comparison(
 ): { keyed: Compare; full: Compare } {
 	const global = options.given
 		.map(({ letter }) => letter)
-		.filter((letter) => 'nrfbhVg'.includes(letter))
+		.filter((letter) => 'nrfbhVgdiM'.includes(letter))
 		.join('');
 	const used: Key[] =
 		keys.length > 0 ? [...keys] : [{ startField: 1, startCharacter: 1, endField: 0, endCharacter: 0, letters: '' }];
@@ -133,12 +133,19 @@ function cut(line: string, key: Key, separator: string | undefined): string {
 	return line.slice(start, Math.max(start, end));
 }
 
+function monthOf(text: string): number {
+	return SHORT_MONTHS.findIndex((month) => month.toUpperCase() === text.trimStart().slice(0, 3).toUpperCase());
+}
+
 function compareBy(letters: string, left: string, right: string): number {
 	let [a, b] = letters.includes('b') ? [left.trimStart(), right.trimStart()] : [left, right];
 	if (letters.includes('n')) return leadingNumber(a) - leadingNumber(b);
 	if (letters.includes('g')) return (parseFloat(a) || 0) - (parseFloat(b) || 0);
 	if (letters.includes('h')) return humanNumber(a) - humanNumber(b);
 	if (letters.includes('V')) return compareVersions(a, b);
+	if (letters.includes('M')) return monthOf(a) - monthOf(b);
+	if (letters.includes('d')) [a, b] = [a.replace(/[^A-Za-z\d \t]/g, ''), b.replace(/[^A-Za-z\d \t]/g, '')];
+	if (letters.includes('i')) [a, b] = [a.replace(/[^ -~]/g, ''), b.replace(/[^ -~]/g, '')];
 	if (letters.includes('f')) [a, b] = [a.toUpperCase(), b.toUpperCase()];
 	return byCodeUnit(a, b);
 }

@@ -1,33 +1,57 @@
 import { Late } from '../../sim/late.ts';
 import type { Program } from '../../sim/sys.ts';
+import { jqCode } from './jq/late.ts';
+import { moreTools } from './tools/late.ts';
 
 /** A machine only needs the names until a program is run. Their code is in all-programs.ts. */
 const NAMES = {
 	// prettier-ignore
 	usual: [
-		'awk', 'basename', 'bash', 'cat', 'chmod', 'clear', 'cp', 'curl', 'cut', 'date', 'dig', 'dirname',
+		'awk', 'basename', 'bash', 'cat', 'chgrp', 'chmod', 'chown', 'clear', 'cp', 'curl', 'cut', 'date', 'dig', 'dirname',
 		'echo', 'egrep', 'env', 'false', 'fgrep', 'getent', 'grep', 'head', 'host', 'hostname', 'id', 'kill',
-		'ln', 'ls', 'mawk', 'mkdir', 'mv', 'nano', 'nc', 'nl', 'nproc', 'nslookup', 'ping', 'pkill',
+		'ln', 'ls', 'mawk', 'mkdir', 'mount', 'mv', 'nano', 'nc', 'nl', 'nproc', 'nslookup', 'ping', 'pkill',
 		'printenv', 'printf', 'ps', 'pwd', 'readlink', 'realpath', 'rev', 'rm', 'rmdir', 'sed', 'seq', 'sh',
-		'shuf', 'sleep', 'sort', 'stty', 'sudo', 'tac', 'tail', 'tar', 'tee', 'telnet', 'timeout', 'touch',
+		'shuf', 'sleep', 'sort', 'stat', 'stty', 'sudo', 'tac', 'tail', 'tar', 'tee', 'telnet', 'timeout', 'touch',
 		'tput', 'tr', 'true', 'uname', 'uniq', 'watch', 'wc', 'wget', 'which', 'whoami', 'xargs', 'yes'
 	],
-	busybox: ['ip', 'nc', 'nslookup', 'ping', 'ps', 'wget'],
+	busybox: ['nc', 'nslookup', 'ping', 'ps', 'wget'],
 	inetutils: ['ping'],
 	packageManagers: ['apk', 'apt', 'apt-get', 'dnf', 'microdnf', 'yum']
 } as const;
+
+/** Those that few lessons need. Their code is in tools/more-tools.ts. */
+const TOOL_NAMES = {
+	// prettier-ignore
+	usual: [
+		'base64', 'cmp', 'column', 'dd', 'df', 'diff', 'dos2unix', 'du', 'envsubst', 'expr', 'find', 'fold', 'free',
+		'hexdump', 'htpasswd', 'ip', 'md5sum', 'mktemp', 'netstat', 'od', 'openssl', 'paste', 'scp', 'sha1sum', 'sha256sum', 'sha512sum',
+		'ss', 'ssh', 'update-ca-certificates', 'xxd'
+	],
+	busybox: ['addgroup', 'adduser', 'httpd', 'ip', 'top'],
+	debian: ['addgroup', 'adduser', 'groupadd', 'useradd']
+} as const;
+
+type ToolKind = keyof typeof TOOL_NAMES;
+export type ToolTable = { readonly [K in ToolKind]: Readonly<Record<(typeof TOOL_NAMES)[K][number], Program>> };
 
 type Kind = keyof typeof NAMES;
 export type ProgramTable = { readonly [K in Kind]: Readonly<Record<(typeof NAMES)[K][number], Program>> };
 
 export const allPrograms = new Late<{ PROGRAMS: ProgramTable }>('programs');
 
+const jq: Program = {
+	name: 'jq',
+	*run(sys) {
+		return yield* (yield* jqCode.load()).jq.run(sys);
+	}
+};
+
 /** What every machine has. */
-export const shellPrograms = programs('usual');
+export const shellPrograms = [...programs('usual'), ...tools('usual'), jq];
 /** Commands of images with busybox (alpine, busybox) that differ from Debian's. */
-export const busyboxPrograms = programs('busybox');
+export const busyboxPrograms = [...programs('busybox'), ...tools('busybox')];
 /** Commands of slim Debian images that differ from those of machines. */
-export const inetutils = programs('inetutils');
+export const inetutils = [...programs('inetutils'), ...tools('debian')];
 /** Each of them only exists in some systems. */
 export const packageManagers = programs('packageManagers');
 
@@ -36,6 +60,16 @@ function programs(kind: Kind): readonly Program[] {
 		name,
 		*run(sys) {
 			const byName: Readonly<Record<string, Program>> = (yield* allPrograms.load()).PROGRAMS[kind];
+			return yield* byName[name]!.run(sys);
+		}
+	}));
+}
+
+function tools(kind: ToolKind): readonly Program[] {
+	return TOOL_NAMES[kind].map((name) => ({
+		name,
+		*run(sys) {
+			const byName: Readonly<Record<string, Program>> = (yield* moreTools.load()).TOOLS[kind];
 			return yield* byName[name]!.run(sys);
 		}
 	}));

@@ -1,8 +1,10 @@
-import { byteLength, FileError, type FileInode } from '../../sim/files.ts';
-import { park, type Process } from '../../sim/process.ts';
-import { readAll } from '../../sim/stream.ts';
+import { byteLength, FileError } from '../../sim/files.ts';
+import type { FileInode } from '../../sim/filesystem.ts';
+import { grown } from '../../sim/limits.ts';
+import { park, self, sleep, type Process } from '../../sim/process.ts';
+import { readAll, type ReadEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { takeBytes } from '../bytes.ts';
+import { joinBytes, splitBytes } from '../../sim/utf8.ts';
 import { absolute, openInput, wholeLinesOf } from './input.ts';
 import { Failure, gnuProgram, shown, type Options } from './options.ts';
 
@@ -41,25 +43,58 @@ export const tail = gnuProgram(
 					yield* followInput(sys, unit, given);
 					continue;
 				}
-				const text = yield* readAll(openInput(sys, path));
+				if (absolute(sys, path) === '/dev/zero' && unit === 'n') yield* collectForever();
+				const { text, length } = yield* readEnd(openInput(sys, path), unit, given);
 				if (hasHeads)
 					yield* sys.stdout.write(`${isFirst ? '' : '\n'}==> ${path === '-' ? 'standard input' : path} <==\n`);
 				isFirst = false;
 				yield* sys.stdout.write(lastOf(text, unit, given));
-				if (follows) followed.push({ path, file: fileAt(sys, path), position: text.length });
+				if (follows) followed.push({ path, file: fileAt(sys, path), position: length });
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				const how = error.code === 'EISDIR' ? `error reading ${shown(path)}` : `cannot open ${shown(path)} for reading`;
-				yield* sys.stderr.write(`tail: ${how}: ${error.text}\n`);
+				const isBusybox = sys.machine.hasBusybox === true && error.code !== 'EISDIR';
+				yield* sys.stderr.write(`tail: ${isBusybox ? `can't open '${path}'` : how}: ${error.text}\n`);
 				if (options.has('F')) followed.push({ path, file: undefined, position: 0 });
 				code = 1;
 			}
 		}
+		if (sys.machine.hasBusybox && isFirst && code !== 0 && followed.length === 0) throw new Failure('no files', 1);
 		if (!follows || (options.operands.length === 0 && followed.length === 0)) return code;
 		if (followed.length === 0) throw new Failure('no files remaining', 1);
 		return yield* follow(sys, options, followed, hasHeads);
 	}
 );
+
+/** How much it reads before it drops what can't be among the last lines or bytes. */
+const KEPT_MIN = 1 << 18;
+
+/** @returns at least what's to be shown, and how many characters it has read */
+function* readEnd(input: ReadEnd, unit: string, given: string): Process<{ text: string; length: number }> {
+	let [text, length, dropsAt] = ['', 0, KEPT_MIN];
+	for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) {
+		text = grown(text, chunk);
+		length += chunk.length;
+		if (text.length < dropsAt || given.startsWith('+')) continue;
+		text = lastOf(text, unit, given);
+		dropsAt = Math.max(KEPT_MIN, 2 * text.length);
+	}
+	return { text: joinBytes(text), length };
+}
+
+/** About how fast the real one fills memory. */
+const BYTES_PER_MS = 1 << 20;
+const GROWTH_MS = 10;
+
+/** /dev/zero is one line without an end. In a container, the zeros are only counted, until the kernel steps in. */
+function* collectForever(): Process<void> {
+	const proc = yield* self();
+	const { supervisor } = proc.scope;
+	for (let ms = GROWTH_MS; supervisor; ms += GROWTH_MS) {
+		yield* sleep(GROWTH_MS);
+		supervisor.needs(proc, ms * BYTES_PER_MS);
+	}
+}
 
 function lastOf(text: string, unit: string, given: string): string {
 	const count = Math.abs(Number(given));
@@ -67,7 +102,7 @@ function lastOf(text: string, unit: string, given: string): string {
 	if (unit === 'c') {
 		const bytes = byteLength(text);
 		const skipped = fromStart ? Math.max(0, count - 1) : Math.max(0, bytes - count);
-		return text.slice(takeBytes(text, skipped).length);
+		return joinBytes(splitBytes(text).slice(skipped));
 	}
 	const lines = wholeLinesOf(text);
 	return (fromStart ? lines.slice(Math.max(0, count - 1)) : count === 0 ? [] : lines.slice(-count)).join('');

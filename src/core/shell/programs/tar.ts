@@ -1,8 +1,10 @@
-import { FileError } from '../../sim/files.ts';
+import { accountNames, type AccountKind } from '../../sim/accounts.ts';
+import { byteLength, FileError } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { packTree, readTar, unpackTree, writeTar, type TarEntry } from '../../sim/tar.ts';
+import { formatDate } from '../date-format.ts';
 import { absolute } from './input.ts';
 import { Failure, gnuProgram, type Options } from './options.ts';
 
@@ -105,12 +107,34 @@ function* unpack(sys: Sys, options: Options, base: string): Process<number> {
 	const wanted = options.operands.map((operand) => operand.replace(/\/+$/, ''));
 	for (const member of members) {
 		const { name } = member;
-		if (wanted.length > 0 && !wanted.some((prefix) => name === prefix || name.startsWith(`${prefix}/`))) continue;
+		if (wanted.length > 0 && !wanted.some((prefix) => isWithin(name, prefix))) continue;
 		if (options.has('O')) yield* sys.stdout.write(member.content);
-		else if (options.has('x')) unpackTree(files, base, [member]);
-		if (options.has('v') || options.has('t')) yield* (options.has('O') ? sys.stderr : sys.stdout).write(`${name}\n`);
+		else if (options.has('x')) unpackTree(files, base, [member], (sys.machine.user?.uid ?? 0) === 0);
+		const line = options.has('v') && options.has('t') ? longLine(sys, member) : name;
+		if (options.has('v') || options.has('t')) yield* (options.has('O') ? sys.stderr : sys.stdout).write(`${line}\n`);
 	}
-	return 0;
+	const missing = wanted.filter((prefix) => !members.some(({ name }) => isWithin(name, prefix)));
+	if (missing.length === 0) return 0;
+	const lines = missing.map((name) => `${name}: Not found in archive\ntar: `);
+	throw new Failure(`${lines.join('')}Exiting with failure status due to previous errors`, 2);
+}
+
+function isWithin(name: string, prefix: string): boolean {
+	return name === prefix || name.startsWith(`${prefix}/`);
+}
+
+/** What -tv shows. */
+function longLine(
+	{ machine }: Sys,
+	{ name, kind, mode, mtimeMs, content, target, uid = 0, gid = 0 }: TarEntry
+): string {
+	const rights = [...'rwxrwxrwx'].map((letter, i) => (mode & (0o400 >> i) ? letter : '-')).join('');
+	const named = (kind: AccountKind, id: number): string =>
+		accountNames(machine.files, kind)(id) ?? (id === 0 ? 'root' : String(id));
+	const owner = `${named('passwd', uid)}/${named('group', gid)}`;
+	const size = String(byteLength(content)).padStart(machine.hasBusybox ? 9 : 18 - owner.length);
+	const time = formatDate(mtimeMs, machine.hasBusybox ? '%F %T' : '%F %H:%M');
+	return `${{ file: '-', directory: 'd', symlink: 'l' }[kind]}${rights} ${owner} ${size} ${time} ${name}${kind === 'symlink' ? ` -> ${target}` : ''}`;
 }
 
 function* readArchive(sys: Sys, file: string): Process<string> {

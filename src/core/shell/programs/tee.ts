@@ -1,6 +1,6 @@
 import { FileError } from '../../sim/files.ts';
 import type { WriteEnd } from '../../sim/stream.ts';
-import { openPath } from '../descriptors.ts';
+import { openOutput } from './input.ts';
 import { gnuProgram } from './options.ts';
 
 export const tee = gnuProgram(
@@ -16,9 +16,7 @@ export const tee = gnuProgram(
 		let code = 0;
 		for (const path of options.operands) {
 			try {
-				outputs.push(
-					openPath(sys.machine, sys.cwd, path, options.has('a') ? 'append' : 'write', 0o644, new Map()).writer!
-				);
+				outputs.push(openOutput(sys, path, options.has('a') ? 'append' : 'write'));
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				yield* sys.stderr.write(`tee: ${path}: ${error.text}\n`);

@@ -1,4 +1,4 @@
-import { park, ProcGroup, Signal } from '../../sim/process.ts';
+import { Deferred, park, ProcGroup, Signal, waitFor, type Process, type SignalName } from '../../sim/process.ts';
 import { findCommand } from '../lookup.ts';
 import { parseSignal } from '../processes.ts';
 import { Failure, gnuProgram } from './options.ts';
@@ -20,10 +20,8 @@ export const timeout = gnuProgram(
 			yield* sys.stderr.write("Try 'timeout --help' for more information.\n");
 			return 125;
 		}
-		const match = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(duration);
-		if (!match)
-			throw new Failure(`invalid time interval ‘${duration}’\nTry 'timeout --help' for more information.`, 125);
-		const ms = Number(match[1]) * { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[(match[2] || 's') as 's'];
+		const ms = millisecondsOf(duration);
+		const graceMs = millisecondsOf(options.value('k') ?? '0');
 		const signal = parseSignal(options.value('s') ?? 'TERM');
 		if (!signal)
 			throw new Failure(`${options.value('s')}: invalid signal\nTry 'timeout --help' for more information.`, 125);
@@ -35,14 +33,23 @@ export const timeout = gnuProgram(
 			);
 		const group = new ProcGroup();
 		const proc = sys.spawn(quoteArguments(command), {}, group);
-		const deadline = sys.machine.sim.now + Math.round(ms);
+		const send = function* (name: SignalName): Process<void> {
+			if (options.has('v'))
+				yield* sys.stderr.write(`timeout: sending signal ${name.slice(3)} to command ‘${command[0]}’\n`);
+			group.kill(name);
+		};
+		const deadline = sys.machine.sim.now + ms;
 		try {
 			while (!proc.isOver) {
 				const left = deadline - sys.machine.sim.now;
 				if (ms > 0 && left <= 0) {
-					group.kill(signal);
-					while (!proc.isOver) yield* park(proc.exited);
-					return signal === 'SIGKILL' ? 137 : 124;
+					yield* send(signal);
+					if (graceMs > 0 && !(yield* endsWithin(group, graceMs))) {
+						yield* send('SIGKILL');
+						return 137;
+					}
+					const code = yield* waitFor(proc);
+					return options.has('p') || proc.signal === 'SIGKILL' ? code : 124;
 				}
 				yield* park(proc.exited, ms > 0 ? left : undefined);
 			}
@@ -53,3 +60,22 @@ export const timeout = gnuProgram(
 		return proc.code ?? 0;
 	}
 );
+
+function* endsWithin(group: ProcGroup, ms: number): Process<boolean> {
+	const ended = new Deferred<true>();
+	const check = (): void => {
+		const [member] = group.members;
+		if (member) member.onExit(check);
+		else ended.resolve(true);
+	};
+	check();
+	return (yield* ended.wait(ms)) ?? false;
+}
+
+function millisecondsOf(duration: string): number {
+	const match = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(duration);
+	if (!match) throw new Failure(`invalid time interval ‘${duration}’\nTry 'timeout --help' for more information.`, 125);
+	return Math.ceil(
+		Number(match[1]) * { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[(match[2] || 's') as 's'] - 1e-6
+	);
+}

@@ -25,10 +25,12 @@ export const touch = gnuProgram(
 					if (options.has('c')) continue;
 					sys.machine.files.open(path, { create: true });
 				}
-				sys.machine.files.touch(path, ms);
+				// -a alone is about the time of the last access, which files don't have here.
+				if (!options.has('a') || options.has('m')) sys.machine.files.touch(path, ms);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				yield* sys.stderr.write(`touch: cannot touch ${shown(name)}: ${error.text}\n`);
+				const subject = sys.machine.hasBusybox ? name : `cannot touch ${shown(name)}`;
+				yield* sys.stderr.write(`touch: ${subject}: ${error.text}\n`);
 				code = 1;
 			}
 		}

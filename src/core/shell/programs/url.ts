@@ -10,9 +10,11 @@ export interface Url {
 	path: string;
 	/** What goes into the Host header. */
 	hostHeader: string;
+	/** 'name:password', if it has them. */
+	user?: string;
 }
 
-/** 'pi6', 'http://10.0.0.1:8080/x?y' …; undefined when it is none. Fragments are cut off, user names ignored. */
+/** 'pi6', 'http://10.0.0.1:8080/x?y' …; undefined when it is none. Fragments are cut off. */
 export function parseUrl(text: string): Url | undefined {
 	const match = /^(?:([A-Za-z][A-Za-z0-9+.-]*):\/\/)?(?:[^@/?#]*@)?([^:/?#\s]+)(?::(\d*))?([/?][^#\s]*)?(?:#.*)?$/.exec(
 		text
@@ -26,7 +28,19 @@ export function parseUrl(text: string): Url | undefined {
 	const path = (match[4] ?? '/').replace(/^\?/, '/?');
 	const hostHeader = port === usual ? host : `${host}:${port}`;
 	const origin = `${scheme}://${hostHeader}`;
-	return { text: `${origin}${path}`, scheme, host, port, origin, path, hostHeader };
+	const user = /^(?:[^:/]+:\/\/)?([^@/?#]+)@/
+		.exec(text)?.[1]
+		?.replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+	return {
+		text: `${origin}${path}`,
+		scheme,
+		host,
+		port,
+		origin,
+		path,
+		hostHeader,
+		...(user !== undefined && { user })
+	};
 }
 
 /** Where a Location header or a link on a page leads. */

@@ -1,16 +1,32 @@
-import { byteLength, joinPath } from '../../sim/files.ts';
+import { byteLength } from '../../sim/files.ts';
 import { NetError } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
+import { distrustOf, matchingName, type Certificate } from '../../sim/tls.ts';
 import { formatDate } from '../date-format.ts';
-import { CONNECT_ERRORS, fileNameOf, httpGet, NoTlsError, openConnection, secure } from './http-get.ts';
+import {
+	CONNECT_ERRORS,
+	fileNameOf,
+	httpGet,
+	NoTlsError,
+	openConnection,
+	redirected,
+	secure,
+	WGET_OPTIONS,
+	wgetRequest,
+	type WgetRequest
+} from './http-get.ts';
+import { absolute, openOutput } from './input.ts';
 import { gnuProgram, Failure, type Options } from './options.ts';
-import type { HttpResponse } from './http-response.ts';
+import type { HttpResponse } from '../../sim/http-response.ts';
 import { resolve, RESOLVER_ERRORS } from './resolve.ts';
+import { authoritiesIn, SYSTEM_BUNDLE } from './trust.ts';
 import { followed, parseUrl, type Url } from './url.ts';
 
 /** Exit codes of wget(1). */
 const NETWORK_FAILURE = 4;
+const BAD_CERTIFICATE = 5;
+const WRONG_PASSWORD = 6;
 const SERVER_ERROR = 8;
 const KERNEL_CONNECT_MS = 130_000;
 const TRIES = 20;
@@ -20,10 +36,12 @@ const REDIRECTS_MAX = 20;
 export const wget = gnuProgram(
 	{
 		name: 'wget',
-		short: 'qO:T:t:S',
-		long: { quiet: 'q', 'output-document': 'O', timeout: 'T', tries: 't', 'server-response': 'S', spider: '#' },
+		short: 'qO:T:t:SU:P:n:4',
+		valued: '=><@',
+		long: { ...WGET_OPTIONS, 'no-verbose': '_', 'ca-certificate': '@', 'inet4-only': '4' },
 		unsimulated:
-			'r c i o a d v nv b N P U user-agent header post-data no-check-certificate recursive continue method body-data',
+			'r c i o a d v b N recursive continue method body-data user password http-user http-password load-cookies ' +
+			'save-cookies keep-session-cookies max-redirect retry-connrefused waitretry mirror content-on-error no-clobber',
 		usageCode: 2,
 		help: 'GNU Wget, a non-interactive network retriever.\nUsage: wget [OPTION]... [URL]...'
 	},
@@ -34,6 +52,8 @@ export const wget = gnuProgram(
 			);
 			return 1;
 		}
+		const other = options.values('n').find((letter) => letter !== 'v');
+		if (other !== undefined) throw new Failure(`swarmlab does not simulate -n${other}`, 2);
 		let code = 0;
 		for (const text of options.operands) code = Math.max(code, yield* retrieve(sys, options, text));
 		return code;
@@ -47,16 +67,21 @@ function* retrieve(sys: Sys, options: Options, text: string): Process<number> {
 	const timeoutMs = options.has('T') ? 1000 * Number(options.value('T')) : KERNEL_CONNECT_MS;
 	const tries = Number(options.value('t') ?? TRIES) || TRIES;
 	const say = function* (words: string): Process<void> {
-		if (!options.has('q')) yield* sys.stderr.write(words);
+		if (!options.has('q') && !isBrief(options)) yield* sys.stderr.write(words);
 	};
-	const fileName = fileNameOf(url);
+	const fileName = [...options.values('P').slice(-1), fileNameOf(url)].join('/');
+	let question = yield* wgetRequest(sys, options, [
+		'User-Agent: Wget/1.21.3',
+		'Accept: */*',
+		'Accept-Encoding: identity'
+	]);
 	for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
 		if (options.has('#')) yield* say('Spider mode enabled. Check if remote file exists.\n');
 		let outcome: Outcome = 'timed out';
 		for (let attempt = 1; outcome === 'timed out'; attempt++) {
 			const again = attempt === 1 ? '' : `(try:${String(attempt).padStart(2)})  `;
 			yield* say(`--${now(sys)}--  ${again}${url.text}\n`);
-			outcome = yield* attemptOnce({ sys, options, url, fileName, timeoutMs, say });
+			outcome = yield* attemptOnce({ sys, options, url, question, fileName, timeoutMs, say });
 			if (outcome !== 'timed out') break;
 			if (attempt >= tries) {
 				yield* say('Giving up.\n\n');
@@ -65,19 +90,26 @@ function* retrieve(sys: Sys, options: Options, text: string): Process<number> {
 			yield* say('Retrying.\n\n');
 		}
 		if (typeof outcome !== 'object') return Number(outcome);
-		url = outcome;
+		url = outcome.url;
+		question = redirected(question, outcome.status);
 	}
 	yield* say(`${REDIRECTS_MAX} redirections exceeded.\n`);
 	return SERVER_ERROR;
 }
 
 /** An exit code, or where to go on. */
-type Outcome = number | Url | 'timed out';
+type Outcome = number | { url: Url; status: number } | 'timed out';
+
+/** -nv */
+function isBrief(options: Options): boolean {
+	return (options.has('n') || options.has('_')) && !options.has('q');
+}
 
 function* attemptOnce({
 	sys,
 	options,
 	url,
+	question,
 	fileName,
 	timeoutMs,
 	say
@@ -85,56 +117,72 @@ function* attemptOnce({
 	sys: Sys;
 	options: Options;
 	url: Url;
+	question: WgetRequest;
 	fileName: string;
 	timeoutMs: number;
 	say: (words: string) => Process<void>;
 }): Process<Outcome> {
 	const isSpider = options.has('#');
+	const sayBriefly = function* (words: string): Process<void> {
+		if (isBrief(options)) yield* sys.stderr.write(words);
+	};
 	const isName = !/^\d{1,3}(\.\d{1,3}){3}$/.test(url.host);
 	if (isName) yield* say(`Resolving ${url.host} (${url.host})... `);
 	const to = yield* resolve(sys, url.host, options.has('T') ? timeoutMs : undefined);
 	const isUnknown = typeof to === 'string';
 	if (isName) yield* say(isUnknown ? `failed: ${RESOLVER_ERRORS[to]}.\n` : `${to.addresses.join(', ')}\n`);
 	if (isUnknown) {
-		yield* say(`wget: unable to resolve host address ‘${url.host}’\n`);
+		if (!options.has('q')) yield* sys.stderr.write(`wget: unable to resolve host address ‘${url.host}’\n`);
 		return NETWORK_FAILURE;
 	}
 	yield* say(`Connecting to ${url.host}${isName ? ` (${url.host})|${to.address}|` : ''}:${url.port}... `);
 	try {
 		const connection = yield* openConnection(sys, url, to, timeoutMs);
 		yield* say('connected.\n');
-		yield* secure(connection, url);
+		const certificate = yield* secure(connection, url);
+		const complaints = certificate ? yield* complaintsAbout(sys, options, certificate, url.host) : '';
+		if (!options.has('q')) yield* sys.stderr.write(complaints);
+		if (complaints !== '' && !options.has('!')) {
+			connection.close();
+			return BAD_CERTIFICATE;
+		}
 		yield* say('HTTP request sent, awaiting response... ');
-		const { response, body } = yield* httpGet(
-			connection,
-			url,
-			['User-Agent: Wget/1.21.3', 'Accept: */*', 'Accept-Encoding: identity'],
-			function* (head) {
-				const status = (head.lines[0] ?? '').replace(/^\S+ /, '');
-				yield* say(options.has('S') ? `\n${head.lines.map((line) => `  ${line}\n`).join('')}` : `${status}\n`);
-			},
-			isSpider ? 'HEAD' : 'GET'
-		);
+		const { response, body } = yield* httpGet(connection, url, question, function* (head) {
+			const status = (head.lines[0] ?? '').replace(/^\S+ /, '');
+			yield* say(options.has('S') ? '\n' : `${status}\n`);
+			if (options.has('S')) yield* sys.stderr.write(head.lines.map((line) => `  ${line}\n`).join(''));
+		});
 		if (response.problem === 'empty') {
 			yield* say('No data received.\n');
 			return 'timed out';
 		}
+		if (response.status === 401) {
+			yield* say('\nUsername/Password Authentication Failed.\n');
+			return WRONG_PASSWORD;
+		}
 		if (response.status >= 400) {
 			if (isSpider) {
+				yield* sayBriefly(`${url.text}:\nRemote file does not exist -- broken link!!!\n`);
 				yield* say('Remote file does not exist -- broken link!!!\n\n');
 				return SERVER_ERROR;
 			}
 			const reason = (response.lines[0] ?? '').replace(/^\S+ \d+ ?/, '');
+			yield* sayBriefly(`${url.text}:\n${now(sys)} ERROR ${response.status}: ${reason}.\n`);
 			yield* say(`${now(sys)} ERROR ${response.status}: ${reason}.\n\n`);
 			return SERVER_ERROR;
 		}
 		const next = response.location === undefined ? undefined : followed(url, response.location);
 		if (next && response.status >= 300) {
 			yield* say(`Location: ${response.location} [following]\n`);
-			return next;
+			return { url: next, status: response.status };
 		}
 		if (isSpider) yield* say(spiderReport(response));
 		else yield* save(sys, options, fileName, body, response.contentType, say);
+		const bytes = byteLength(body);
+		const saved = `${url.text} [${bytes}/${bytes}] -> "${options.value('O') ?? fileName}" [1]`;
+		yield* sayBriefly(
+			`${now(sys)} URL:${isSpider ? ` ${url.text} ${response.lines[0]!.replace(/^\S+ /, '')}` : saved}\n`
+		);
 		return 0;
 	} catch (error) {
 		if (error instanceof NoTlsError) {
@@ -142,9 +190,27 @@ function* attemptOnce({
 			return NETWORK_FAILURE;
 		}
 		if (!(error instanceof NetError)) throw error;
+		yield* sayBriefly(`failed: ${CONNECT_ERRORS[error.kind]}.\n`);
 		yield* say(`failed: ${CONNECT_ERRORS[error.kind]}.\n`);
 		return error.kind === 'timeout' ? 'timed out' : NETWORK_FAILURE;
 	}
+}
+
+/** In the words of wget with GnuTLS. */
+function* complaintsAbout(sys: Sys, options: Options, certificate: Certificate, host: string): Process<string> {
+	const { wallMs } = sys.machine.sim;
+	const authorities = yield* authoritiesIn(sys, options.value('@') ?? SYSTEM_BUNDLE);
+	const distrust = distrustOf(certificate, wallMs, authorities);
+	const said = (what: string): string =>
+		`${options.has('!') ? 'WARNING' : 'ERROR'}: The certificate of ‘${host}’ ${what}.\n`;
+	const lines = distrust ? [said('is not trusted')] : [];
+	if (distrust && distrust !== 'expired' && distrust !== 'not yet valid')
+		lines.push(said("doesn't have a known issuer"));
+	if (wallMs < certificate.from)
+		lines.push(said('is not yet activated'), 'The certificate has not yet been activated\n');
+	if (wallMs > certificate.until) lines.push(said('has expired'), 'The certificate has expired\n');
+	if (!matchingName(certificate, host)) lines.push(`The certificate's owner does not match hostname ‘${host}’\n`);
+	return lines.join('');
 }
 
 function spiderReport({ length, contentType = '' }: HttpResponse): string {
@@ -169,7 +235,10 @@ function* save(
 		`Length: ${bytes}${type === undefined ? '' : ` [${type.replace(/;.*/, '')}]`}\nSaving to: ‘${name === '-' ? 'STDOUT' : name}’\n`
 	);
 	if (name === '-') yield* sys.stdout.write(body);
-	else sys.machine.files.write(joinPath(sys.cwd, name), body);
+	else {
+		for (const folder of options.values('P')) sys.machine.files.mkdir(absolute(sys, folder), { parents: true });
+		yield* openOutput(sys, name).write(body);
+	}
 	const size = bytes === 0 ? '' : `[${bytes}/${bytes}]`;
 	yield* say(`\n     0K                                                       100% 4.61M=0s\n\n`);
 	yield* say(`${now(sys)} (4.61 MB/s) - ${name === '-' ? 'written to stdout' : `‘${name}’ saved`} ${size}\n\n`);

@@ -106,7 +106,7 @@ function split(text: string, delimiter: string | undefined): string[] {
 			item = (item ?? '') + text.slice(i + 1, close);
 			i = close;
 		} else if (c === '\\') item = (item ?? '') + (text[++i] ?? '');
-		else if (/\s/.test(c)) {
+		else if (/[ \t\n]/.test(c) || (item === undefined && /[\r\f\v]/.test(c))) {
 			if (item !== undefined) items.push(item);
 			item = undefined;
 		} else item = (item ?? '') + c;

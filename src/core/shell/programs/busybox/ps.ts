@@ -10,9 +10,12 @@ export const ps: Program = {
 		const last = Math.max(0, ...known.map(({ pid }) => pid));
 		const started = processesOf(machine)
 			.all()
-			.map(({ command }, i) => ({ pid: last + 1 + i, command }));
+			.map(({ command }, i) => ({ pid: last + 1 + i, user: machine.user, command }));
 		const rows = [...known, ...started].map(
-			({ pid, command }) => `${String(pid).padStart(5)} ${'root'.padEnd(8)} ${command}\n`
+			({ pid, user, command }) =>
+				`${String(pid).padStart(5)} ${String(user?.name ?? user?.uid ?? 'root')
+					.slice(0, 8)
+					.padEnd(8)} ${command}\n`
 		);
 		yield* sys.stdout.write(`PID   USER     COMMAND\n${rows.join('')}`);
 		return 0;

@@ -4,7 +4,7 @@ import { entryOf } from '../../../sim/table.ts';
 import { ALPINE_ALIASES, ALPINE_PACKAGES } from './alpine-packages.ts';
 import { contact, download } from './mirror.ts';
 import { withDependencies, type Package } from './package-table.ts';
-import { removePrograms, unpack } from './provided.ts';
+import { dryRunOption, refusePackages, removePrograms, unpack, whyLocked } from './provided.ts';
 
 const MIRROR = 'dl-cdn.alpinelinux.org';
 const REPOSITORIES = [`https://${MIRROR}/alpine/v3.22/main`, `https://${MIRROR}/alpine/v3.22/community`];
@@ -39,6 +39,17 @@ class Apk {
 
 	*run(): Process<number> {
 		const { sys } = this;
+		const locked = /^(add|del|update|upgrade)$/.test(this.command) ? whyLocked(sys.machine) : undefined;
+		if (locked !== undefined) {
+			yield* sys.stderr.write(
+				`ERROR: Unable to lock database: ${locked}\nERROR: Failed to open apk database: ${locked}\n`
+			);
+			return 99;
+		}
+		if (dryRunOption(sys)) {
+			yield* sys.stderr.write(`apk: swarmlab does not simulate ${dryRunOption(sys)}\n`);
+			return 1;
+		}
 		switch (this.command) {
 			case 'add':
 				return yield* this.add();
@@ -111,6 +122,10 @@ class Apk {
 		const isInstalled = (name: string): boolean => installed.some((entry) => entry.name === name);
 		const wanted = this.names.map((name) => entryOf(ALPINE_ALIASES, name) ?? name.replace(/[<>=~].*/, ''));
 		const unknown = wanted.filter((name) => !isInstalled(name) && (isOffline || !ALPINE_PACKAGES.has(name))).sort();
+		if (unknown.length > 0 && !isOffline) {
+			yield* refusePackages(this.sys, unknown);
+			return unknown.length;
+		}
 		if (unknown.length > 0) {
 			const by =
 				this.group === undefined ? (name: string) => `world[${name}]` : (name: string) => `${this.group}[${name}]`;

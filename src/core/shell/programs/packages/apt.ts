@@ -4,7 +4,7 @@ import { entryOf } from '../../../sim/table.ts';
 import { DEBIAN_BASE, DEBIAN_PACKAGES } from './debian-packages.ts';
 import { contact, download } from './mirror.ts';
 import { withDependencies, type Package } from './package-table.ts';
-import { isBuiltIn, removePrograms, unpack } from './provided.ts';
+import { isBuiltIn, dryRunOption, refusePackages, removePrograms, unpack, whyLocked } from './provided.ts';
 
 const MIRROR = 'deb.debian.org';
 const LISTS = '/var/lib/apt/lists';
@@ -54,6 +54,19 @@ class Apt {
 		const isApt = sys.argv[0]!.endsWith('apt');
 		if (isApt && !sys.terminal(1) && this.command !== '')
 			yield* sys.stderr.write('\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n');
+		const locked = whyLocked(sys.machine);
+		const why = `(${locked === 'Permission denied' ? 13 : 30}: ${locked})`;
+		if (locked !== undefined && this.command === 'update')
+			return yield* this.fail(`List directory /var/lib/apt/lists/partial is missing. - Acquire ${why}`);
+		if (locked !== undefined && /install|remove|purge|upgrade/.test(this.command))
+			return yield* this.fail(
+				`Could not open lock file /var/lib/dpkg/lock-frontend - open ${why}`,
+				'Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), are you root?'
+			);
+		if (dryRunOption(sys)) {
+			yield* sys.stderr.write(`apt: swarmlab does not simulate ${dryRunOption(sys)}\n`);
+			return FAILED;
+		}
 		switch (this.command) {
 			case 'update':
 				return yield* this.update();
@@ -168,12 +181,14 @@ class Apt {
 				);
 				return yield* this.fail(`Package '${name}' has no installation candidate`);
 			}
-			if (!hasLists || !DEBIAN_PACKAGES.has(name))
-				return yield* this.fail(
-					...this.names
-						.filter((each) => !hasLists || !DEBIAN_PACKAGES.has(each))
-						.map((each) => `Unable to locate package ${each}`)
-				);
+			const wanted = this.names.filter((each) => !DEBIAN_BASE.has(each));
+			if (!hasLists) return yield* this.fail(...wanted.map((each) => `Unable to locate package ${each}`));
+			if (DEBIAN_PACKAGES.has(name)) continue;
+			yield* refusePackages(
+				sys,
+				wanted.filter((each) => !DEBIAN_PACKAGES.has(each))
+			);
+			return 100;
 		}
 		for (const name of this.names) {
 			const version =

@@ -4,7 +4,7 @@ import { entryOf } from '../../../sim/table.ts';
 import { formatDate } from '../../date-format.ts';
 import { contact, download } from './mirror.ts';
 import { packageTable, withDependencies, type Package } from './package-table.ts';
-import { isBuiltIn, removePrograms, unpack } from './provided.ts';
+import { isBuiltIn, refusePackages, removePrograms, unpack } from './provided.ts';
 
 const MIRROR = 'mirrors.rockylinux.org';
 const DATABASE = '/var/lib/rpm/installed';
@@ -15,10 +15,17 @@ const RULE = '='.repeat(80);
 const PACKAGES = packageTable(`
 bind-libs|32:9.16.23-29.el9|x86_64|1300000|3600|0||
 bind-utils|32:9.16.23-29.el9|x86_64|205000|660|0|bind-libs|
+gettext|0.21-8.el9|x86_64|1100000|5200|0||
+httpd-tools|2.4.62-4.el9|x86_64|78000|200|0||
+iproute|6.11.0-1.el9|x86_64|820000|2800|0||
 iputils|20210202-11.el9|x86_64|171000|560|0||
+jq|1.6-17.el9|x86_64|186000|410|0||
 libpsl|0.21.1-5.el9|x86_64|64000|76|0||
 nano|5.6.1-7.el9|x86_64|691000|2700|0||
+net-tools|2.0-0.64.20160912git.el9|x86_64|294000|910|0||
 nmap-ncat|3:7.92-3.el9|x86_64|222000|480|0||
+openssh-clients|8.7p1-45.el9|x86_64|713000|2100|0||
+openssl|1:3.2.2-6.el9|x86_64|1300000|1900|0||
 procps-ng|3.3.17-14.el9|x86_64|349000|1000|0||
 sudo|1.9.5p2-10.el9|x86_64|1050000|4300|0||
 telnet|1:0.17-85.el9|x86_64|63000|120|0||
@@ -95,8 +102,7 @@ class Dnf {
 		const names = this.names.map((name) => entryOf(ALIASES, name) ?? name);
 		const unknown = names.filter((name) => !PACKAGES.has(name) && !isBuiltIn(sys.machine, name));
 		if (unknown.length > 0) {
-			for (const name of unknown) yield* sys.stdout.write(`No match for argument: ${name}\n`);
-			yield* sys.stderr.write(`Error: Unable to find a match: ${unknown.join(' ')}\n`);
+			yield* refusePackages(sys, unknown);
 			return 1;
 		}
 		const isHere = (name: string): boolean => this.installed().includes(name) || isBuiltIn(sys.machine, name);

@@ -1,7 +1,12 @@
+import { joinBytes } from '../../../sim/utf8.ts';
 import { regexIfValid, type Regex } from '../../../sim/regex/regex.ts';
 import { Failure } from '../options.ts';
 import { posixRegex } from '../../posix-regex.ts';
 import type { Address, Command, RangeEnd, ReplacementPart, Substitution } from './script.ts';
+
+/** Escapes for one character, besides \n and \t. */
+const CHARACTERS = /\\(?:[rfva]|x[\da-fA-F]{1,2}|d\d{1,3}|o[0-7]{1,3})/g;
+const CHARACTER = new RegExp(`^${CHARACTERS.source}`);
 
 /** Which addresses a command may have (sed.info, Commands). */
 const WITHOUT_ADDRESS = ':#';
@@ -218,8 +223,12 @@ class Parser {
 			const c = this.peek();
 			if (c === '\\') {
 				const next = this.source[++this.at] ?? '';
+				const escape = CHARACTER.exec(this.source.slice(this.at - 1, this.at + 4))?.[0];
 				if (next === delimiter) text += next;
-				else if (next === 'n' && isRegex) text += '\n';
+				else if (escape !== undefined) {
+					text += characterOf(escape).replace(isRegex ? /\\/ : /[\\&]/, '\\$&');
+					this.at += escape.length - 2;
+				} else if (next === 'n' && isRegex) text += '\n';
 				else if (next === 't' && isRegex) text += '\t';
 				else text += `\\${next}`;
 				continue;
@@ -236,7 +245,7 @@ class Parser {
 					this.at = this.source.length;
 					return undefined;
 				}
-				text += whole.replaceAll('\\n', '\n').replaceAll('\\t', '\t');
+				text += whole.replaceAll('\\n', '\n').replaceAll('\\t', '\t').replace(CHARACTERS, characterOf);
 				this.at += whole.length - 1;
 				continue;
 			}
@@ -249,7 +258,7 @@ class Parser {
 		if (pattern === '') return undefined;
 		let source: string;
 		try {
-			source = posixRegex(pattern, this.isExtended, { isStrict: true });
+			source = posixRegex(joinBytes(pattern), this.isExtended, { isStrict: true });
 		} catch (error) {
 			if (!(error instanceof Failure)) throw error;
 			this.fail(error.message);
@@ -355,6 +364,13 @@ class Parser {
 		}
 		return continued && this.at >= this.source.length && text === '' ? '' : `${text}\n`;
 	}
+}
+
+function characterOf(escape: string): string {
+	const base = { x: 16, d: 10, o: 8 }[escape[1]!];
+	if (base === undefined) return { r: '\r', f: '\f', v: '\v' }[escape[1]!] ?? '\x07';
+	const byte = Number.parseInt(escape.slice(2), base) & 0xff;
+	return String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte);
 }
 
 function replacementParts(text: string): ReplacementPart[] {

@@ -109,6 +109,8 @@ function* inPlace(
 				close() {}
 			};
 			const { code, hasQuit } = yield* new Run(sys, commands, settings, { paths: [path], output }).run();
+			// `q` leaves the rest of the file as it is.
+			const temporary = writeBeside(sys, path, after);
 			if (suffix !== '') {
 				const name = path.replace(/^.*\//, '');
 				const backup = suffix.includes('*') ? suffix.replaceAll('*', name) : name + suffix;
@@ -117,8 +119,7 @@ function* inPlace(
 					before
 				);
 			}
-			// `q` leaves the rest of the file as it is.
-			files.write(absolute(sys, path), after);
+			replace(sys, temporary, path);
 			if (hasQuit) return code;
 			last = Math.max(last, code);
 		} catch (error) {
@@ -128,4 +129,36 @@ function* inPlace(
 		}
 	}
 	return last;
+}
+
+/** -i makes a new file, so it needs the right to write to the directory. @returns its path. @throws Failure */
+function writeBeside(sys: Sys, path: string, content: string): string {
+	const { files, hasBusybox } = sys.machine;
+	const { mode, uid, gid, inode } = files.stat(absolute(sys, path));
+	const letters = ((inode * 2_654_435_761) % 36 ** 6).toString(36).padStart(6, 'X');
+	const temporary = hasBusybox
+		? path + letters
+		: `${path.includes('/') ? path.replace(/[^/]*$/, '') : './'}sed${letters}`;
+	try {
+		files.write(absolute(sys, temporary), content, mode);
+		if (files.stat(absolute(sys, temporary)).uid === 0) files.chown(absolute(sys, temporary), { uid, gid });
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		if (hasBusybox) throw new Failure(`can't create temp file '${temporary}': ${error.text}`, 1);
+		throw new Failure(`couldn't open temporary file ${temporary}: ${error.text}`, 4);
+	}
+	return temporary;
+}
+
+/** A file that's mounted can't be replaced. @throws Failure */
+function replace(sys: Sys, temporary: string, path: string): void {
+	const { files, hasBusybox } = sys.machine;
+	try {
+		files.rename(absolute(sys, temporary), absolute(sys, path));
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		files.unlink(absolute(sys, temporary));
+		if (hasBusybox) throw new Failure(`can't move '${temporary}' to '${path}': ${error.text}`, 1);
+		throw new Failure(`cannot rename ${temporary}: ${error.text}`, 4);
+	}
 }

@@ -1,6 +1,6 @@
-import { byteLength } from '../../sim/files.ts';
-import type { Process } from '../../sim/process.ts';
-import { takeBytes } from '../bytes.ts';
+import { byteLength } from './files.ts';
+import type { Process } from './process.ts';
+import { takeBytes } from './take-bytes.ts';
 
 export interface HttpResponse {
 	status: number;
@@ -28,8 +28,9 @@ interface Reading {
 /** Reads one HTTP/1.1 response: a body of known length, in chunks, or until the connection ends (RFC 9112, 6.3). */
 export function* readResponse({ read, hasBody, onHead, onBody }: Reading): Process<HttpResponse> {
 	let buffer = '';
-	let end = -1;
-	while ((end = buffer.indexOf('\r\n\r\n')) < 0) {
+	let end: RegExpExecArray | null;
+	// Scripts often leave out the carriage returns, and clients put up with that.
+	while (!(end = /\r?\n\r?\n/.exec(buffer))) {
 		const piece = yield* read();
 		if (piece === undefined) {
 			return {
@@ -53,7 +54,7 @@ export function* readResponse({ read, hasBody, onHead, onBody }: Reading): Proce
 			};
 		}
 	}
-	const lines = buffer.slice(0, end).split('\r\n');
+	const lines = buffer.slice(0, end.index).split(/\r?\n/);
 	const header = (name: string): string | undefined => {
 		const line = lines.slice(1).find((candidate) => candidate.toLowerCase().startsWith(`${name}:`));
 		return line?.slice(name.length + 1).trim();
@@ -69,7 +70,7 @@ export function* readResponse({ read, hasBody, onHead, onBody }: Reading): Proce
 		location: header('location'),
 		contentType: header('content-type')
 	};
-	buffer = buffer.slice(end + 4);
+	buffer = buffer.slice(end.index + end[0].length);
 	if (status >= 100 && status < 200 && status !== 101) {
 		const rest = buffer;
 		let isFirst = true;

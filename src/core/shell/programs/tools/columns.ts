@@ -1,0 +1,15 @@
+/** Lines of cells, with one blank between the columns. @param isRight which columns are aligned to the right */
+export function columns(
+	rows: readonly (readonly string[])[],
+	isRight: (column: number) => boolean,
+	least: readonly number[] = []
+): string {
+	const widths = rows[0]!.map((_, i) => rows.reduce((most, row) => Math.max(most, row[i]!.length), least[i] ?? 0));
+	const line = (row: readonly string[]): string =>
+		row
+			.map((cell, i) =>
+				isRight(i) ? cell.padStart(widths[i]!) : i === row.length - 1 ? cell : cell.padEnd(widths[i]!)
+			)
+			.join(' ');
+	return rows.map((row) => `${line(row)}\n`).join('');
+}

@@ -1,0 +1,30 @@
+import { SALT_LETTERS } from '../../../sim/password-hash.ts';
+import type { Process } from '../../../sim/process.ts';
+import type { Sys } from '../../../sim/sys.ts';
+import { LineReader } from '../input.ts';
+
+/** One line of the standard input; undefined at the end. */
+export function* askLine(sys: Sys, prompt: string): Process<string | undefined> {
+	yield* sys.stderr.write(prompt);
+	const lines = readers.get(sys) ?? new LineReader(sys.stdin);
+	readers.set(sys, lines);
+	return (yield* lines.next())?.replace(/\r?\n$/, '');
+}
+
+/** A pipe brings the answers to several questions at once. */
+const readers = new WeakMap<Sys, LineReader>();
+
+export function* askPassword(sys: Sys, prompt: string): Process<string> {
+	const restore = sys.terminal(0)?.setNoEcho();
+	try {
+		const password = yield* askLine(sys, prompt);
+		if (restore) yield* sys.stderr.write('\n');
+		return password ?? '';
+	} finally {
+		restore?.();
+	}
+}
+
+export function randomSalt({ machine }: Sys, length: number): string {
+	return Array.from({ length }, () => SALT_LETTERS[machine.rng.int(SALT_LETTERS.length)]).join('');
+}

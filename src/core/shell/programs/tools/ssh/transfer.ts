@@ -1,0 +1,92 @@
+import { FileError, joinPath, type Files } from '../../../../sim/files.ts';
+import { needMemory, nest } from '../../../../sim/limits.ts';
+import { isPattern, matches } from '../../../pattern.ts';
+
+/** The two ends of scp, which are the same on both machines. */
+export interface Item {
+	/** As it was given. */
+	source: string;
+	/** Below the source: '' or '/sub/file'. */
+	path: string;
+	/** Missing for a directory. */
+	content?: string;
+	mode: number;
+	mtimeMs: number;
+}
+
+export interface Problem {
+	kind: 'missing' | 'directory' | 'no folder' | 'unwritable';
+	source: string;
+	/** Where it should have gone. */
+	path: string;
+	text: string;
+}
+
+/** @param hasPatterns no shell has looked at the path yet */
+export function collect(
+	files: Files,
+	cwd: string,
+	given: string,
+	isRecursive: boolean,
+	hasPatterns: boolean
+): { items: Item[]; problems: Problem[] } {
+	const items: Item[] = [];
+	const problems: Problem[] = [];
+	let size = 0;
+	const add = (source: string, path: string): void => {
+		const place = placeOf(cwd, source) + path;
+		try {
+			const { kind, mode, mtimeMs } = files.stat(place);
+			if (kind === 'directory' && !isRecursive) return void problems.push({ kind, source, path, text: '' });
+			const content = kind === 'directory' ? undefined : files.read(place);
+			needMemory((size += 200 + 4 * (content?.length ?? 0)));
+			items.push({ source, path, mode, mtimeMs, ...(content !== undefined && { content }) });
+			if (content === undefined) for (const name of files.list(place)) nest(() => add(source, `${path}/${name}`));
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			problems.push({ kind: 'missing', source: source + path, path, text: error.text });
+		}
+	};
+	const [, folder = '', name = ''] = /^(.*\/)?(.*)$/s.exec(given)!;
+	const found =
+		hasPatterns && isPattern(name) && files.isDirectory(placeOf(cwd, folder))
+			? files
+					.list(placeOf(cwd, folder))
+					.filter((other) => matches(other, name) && (name.startsWith('.') || !other.startsWith('.')))
+			: [];
+	for (const source of found.length > 0 ? found.map((other) => folder + other) : [given]) add(source, '');
+	return { items, problems };
+}
+
+export function store(
+	files: Files,
+	cwd: string,
+	target: string,
+	items: readonly Item[],
+	keepsTimes: boolean
+): Problem[] {
+	const problems: Problem[] = [];
+	const isMany = items.filter(({ path }) => path === '').length > 1;
+	const isFolder = files.isDirectory(placeOf(cwd, target));
+	if (isMany && !isFolder) return [{ kind: 'no folder', source: '', path: target, text: '' }];
+	for (const { source, path: below, content, mode, mtimeMs } of items) {
+		if (problems.some((problem) => problem.source === source)) continue;
+		const path =
+			(isFolder ? `${(target || '.').replace(/\/$/, '')}/${source.split('/').findLast(Boolean) ?? '.'}` : target) +
+			below;
+		const place = placeOf(cwd, path);
+		try {
+			if (content !== undefined) files.save(place, content, files.exists(place) && !keepsTimes ? undefined : mode);
+			else if (!files.isDirectory(place)) files.mkdir(place, { mode });
+			if (keepsTimes) files.touch(place, mtimeMs);
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			problems.push({ kind: 'unwritable', source, path, text: error.text });
+		}
+	}
+	return problems;
+}
+
+function placeOf(cwd: string, path: string): string {
+	return joinPath(cwd, path.replace(/^~(?=\/|$)/, '/root') || '.');
+}

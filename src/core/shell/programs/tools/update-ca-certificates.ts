@@ -1,0 +1,31 @@
+import { readCertificates } from '../../../sim/certificate.ts';
+import { plainProgram } from '../options.ts';
+import { authoritiesIn, SYSTEM_BUNDLE } from '../trust.ts';
+import { walk } from './walk.ts';
+
+const OWN = '/usr/local/share/ca-certificates';
+
+/** Makes curl and wget trust the authorities that somebody has put into that folder. */
+export const updateCaCertificates = plainProgram('update-ca-certificates', function* (sys) {
+	const { files, hasBusybox } = sys.machine;
+	const before = (yield* authoritiesIn(sys, SYSTEM_BUNDLE)).map(({ pem }) => pem!);
+	const after: string[] = [];
+	yield* walk(sys, OWN, {
+		*enter({ path, stat }) {
+			if (stat.kind === 'file' && (hasBusybox || path.endsWith('.crt')))
+				after.push(...readCertificates(files.read(path)).map(({ pem }) => pem!));
+			return true;
+		},
+		*fail() {}
+	});
+	files.mkdir('/etc/ssl/certs', { parents: true });
+	files.save(SYSTEM_BUNDLE, after.join(''));
+	const added = after.filter((pem) => !before.includes(pem)).length;
+	const removed = before.filter((pem) => !after.includes(pem)).length;
+	if (!hasBusybox)
+		yield* sys.stdout.write(
+			`Updating certificates in /etc/ssl/certs...\n${added} added, ${removed} removed; done.\n` +
+				'Running hooks in /etc/ca-certificates/update.d...\ndone.\n'
+		);
+	return 0;
+});

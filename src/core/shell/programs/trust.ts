@@ -1,0 +1,37 @@
+import { SHORT_MONTHS } from '../../sim/calendar.ts';
+import { readCertificates } from '../../sim/certificate.ts';
+import { FileError } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import { readAll } from '../../sim/stream.ts';
+import type { Sys } from '../../sim/sys.ts';
+import type { Certificate, Distrust } from '../../sim/tls.ts';
+import { openInput } from './input.ts';
+
+/** Only has what people have added: everybody trusts the simulated internet's authority (sim/tls.ts). */
+export const SYSTEM_BUNDLE = '/etc/ssl/certs/ca-certificates.crt';
+
+/** The authorities in a file; none if it can't be read. */
+export function* authoritiesIn(sys: Sys, path: string): Process<Certificate[]> {
+	try {
+		return readCertificates(yield* readAll(openInput(sys, path)));
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return [];
+	}
+}
+
+/** OpenSSL's numbers and words, and the alert that it sends to the server. */
+export const VERIFY_ERRORS: Readonly<Record<Distrust, { code: number; text: string; alert: string }>> = {
+	'not yet valid': { code: 9, text: 'certificate is not yet valid', alert: 'bad certificate (554)' },
+	expired: { code: 10, text: 'certificate has expired', alert: 'certificate expired (557)' },
+	'self-signed': { code: 18, text: 'self-signed certificate', alert: 'unknown CA (560)' },
+	'self-signed in chain': { code: 19, text: 'self-signed certificate in certificate chain', alert: 'unknown CA (560)' },
+	'unknown issuer': { code: 20, text: 'unable to get local issuer certificate', alert: 'unknown CA (560)' }
+};
+
+/** 'Dec  3 19:18:23 2026 GMT' */
+export function opensslDate(ms: number): string {
+	const at = new Date(ms);
+	const time = at.toISOString().slice(11, 19);
+	return `${SHORT_MONTHS[at.getUTCMonth()]} ${String(at.getUTCDate()).padStart(2)} ${time} ${at.getUTCFullYear()} GMT`;
+}

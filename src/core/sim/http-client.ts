@@ -1,0 +1,76 @@
+import { byteLength } from './files.ts';
+import { readResponse } from './http-response.ts';
+import { grown } from './limits.ts';
+import { NetError, type Connection } from './net.ts';
+import type { Process } from './process.ts';
+import type { MachineFace } from './sys.ts';
+
+export type Header = readonly [name: string, value: string];
+
+export interface HttpQuestion {
+	method: string;
+	/** '/index.html?x=1' */
+	target: string;
+	/** With Host. Content-Length is added for a body. */
+	headers: readonly Header[];
+	body?: string;
+	/** 'HTTP/1.1' unless given. */
+	version?: string;
+}
+
+export interface HttpAnswer {
+	status: number;
+	/** As they came. */
+	headers: readonly Header[];
+	body: string;
+}
+
+/** Connects to a name or an address, as a program does that takes the first address it's given. @throws NetError */
+export function* dial(
+	{ net, hostname }: Pick<MachineFace, 'net' | 'hostname'>,
+	host: string,
+	port: number,
+	timeoutMs?: number
+): Process<Connection> {
+	const found = net.find(host, hostname);
+	if (!found) throw new NetError('unknown host');
+	return yield* net.connect(hostname, found.name, `tcp/${port}`, timeoutMs);
+}
+
+/**
+ * One request and its whole response. The connection stays open.
+ * @returns instead of a response: nothing came, no HTTP came, or the body ended early
+ * @throws NetError
+ */
+export function* askHttp(
+	connection: Pick<Connection, 'read' | 'write'>,
+	{ method, target, headers, body = '', version = 'HTTP/1.1' }: HttpQuestion
+): Process<HttpAnswer | 'empty' | 'garbage' | 'short'> {
+	const hasLength = body !== '' || method === 'POST' || method === 'PUT';
+	const lines = [
+		`${method} ${target} ${version}`,
+		...headers.filter(([name]) => name.toLowerCase() !== 'content-length').map(([name, value]) => `${name}: ${value}`),
+		...(hasLength ? [`Content-Length: ${byteLength(body)}`] : [])
+	];
+	yield* connection.write(`${lines.join('\r\n')}\r\n\r\n${body}`);
+	let text = '';
+	const response = yield* readResponse({
+		read: () => connection.read(),
+		hasBody: method !== 'HEAD',
+		*onHead() {},
+		*onBody(piece) {
+			text = grown(text, piece);
+		}
+	});
+	return response.problem ?? { status: response.status, headers: response.lines.slice(1).map(parseHeader), body: text };
+}
+
+export function parseHeader(line: string): Header {
+	const colon = line.indexOf(':');
+	return colon < 0 ? [line, ''] : [line.slice(0, colon), line.slice(colon + 1).trim()];
+}
+
+/** @param name in lower case */
+export function headerOf(headers: readonly Header[], name: string): string | undefined {
+	return headers.find(([other]) => other.toLowerCase() === name)?.[1];
+}

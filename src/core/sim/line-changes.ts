@@ -1,0 +1,38 @@
+import { needMemory } from './limits.ts';
+import { work, type Process } from './process.ts';
+
+/** Lines of the first file that give way to lines of the second, counted from 0 and without the ends. */
+export interface Change {
+	from: [start: number, end: number];
+	to: [start: number, end: number];
+}
+
+/** By the longest common subsequence of what's between the equal beginnings and ends. */
+export function* changesBetween(a: readonly string[], b: readonly string[]): Process<Change[]> {
+	let start = 0;
+	while (start < a.length && a[start] === b[start]) start++;
+	let [endA, endB] = [a.length, b.length];
+	while (endA > start && endB > start && a[endA - 1] === b[endB - 1]) [endA, endB] = [endA - 1, endB - 1];
+	const width = endB - start + 1;
+	needMemory(4 * width * (endA - start + 1));
+	const common = new Uint32Array(width * (endA - start + 1));
+	const cell = (i: number, j: number): number => (i - start) * width + j - start;
+	for (let i = endA - 1; i >= start; i--) {
+		yield* work(width / 64);
+		for (let j = endB - 1; j >= start; j--)
+			common[cell(i, j)] =
+				a[i] === b[j] ? common[cell(i + 1, j + 1)]! + 1 : Math.max(common[cell(i + 1, j)]!, common[cell(i, j + 1)]!);
+	}
+	const changes: Change[] = [];
+	for (let i = start, j = start; i < endA || j < endB;) {
+		if (i < endA && j < endB && a[i] === b[j]) {
+			[i, j] = [i + 1, j + 1];
+			continue;
+		}
+		if (changes.at(-1)?.from[1] !== i || changes.at(-1)?.to[1] !== j) changes.push({ from: [i, i], to: [j, j] });
+		const { from, to } = changes.at(-1)!;
+		if (j === endB || (i < endA && common[cell(i + 1, j)]! >= common[cell(i, j + 1)]!)) from[1] = ++i;
+		else to[1] = ++j;
+	}
+	return changes;
+}

@@ -1,0 +1,53 @@
+import { FileError, type Files } from './files.ts';
+import type { Connection } from './net.ts';
+import { self, type Process } from './process.ts';
+import type { Scope } from './scope.ts';
+import { Pipe } from './stream.ts';
+
+interface Listener {
+	scope: Scope;
+	serve: (connection: Connection) => Process<number>;
+}
+
+/** By the socket's inode, so that it can be reached wherever it's mounted. */
+const listeners = new WeakMap<object, Listener>();
+
+/** Takes connections on a socket until the scope ends. It takes the place of anything else at this path. @throws FileError */
+export function listenOnSocket(files: Files, path: string, scope: Scope, serve: Listener['serve']): void {
+	if (files.exists(path) && files.stat(path).kind !== 'socket') files.removeTree(path);
+	if (!files.exists(path)) files.makeSpecial(path, 'socket', 0o660);
+	listeners.set(files.socketAt(path), { scope, serve });
+}
+
+/** Who listens on a socket. @throws FileError ENOENT, EACCES or ECONNREFUSED */
+export function reachSocket(files: Files, path: string): Listener {
+	const listener = listeners.get(files.socketAt(path));
+	if (!listener || listener.scope.isEnded) throw new FileError('ECONNREFUSED', path);
+	return listener;
+}
+
+/** The connection is closed when the calling process ends, if not before. @throws FileError as `reachSocket` */
+export function* connectToSocket(files: Files, path: string): Process<Connection> {
+	const { scope, serve } = reachSocket(files, path);
+	const [there, back] = [new Pipe(), new Pipe()];
+	const far = endOf(there, back);
+	const near = endOf(back, there);
+	const server = scope.spawn(serve(far), { name: `connection ${path}`, onExit: () => far.close() });
+	const forget = (yield* self()).onExit(() => {
+		near.close();
+		back.reader.close();
+	});
+	server.onExit(forget);
+	return near;
+}
+
+function endOf(incoming: Pipe, outgoing: Pipe): Connection {
+	return {
+		local: '@',
+		remote: '@',
+		read: () => incoming.reader.read(),
+		poll: () => incoming.reader.poll(),
+		write: (text) => outgoing.writer.write(text),
+		close: () => outgoing.writer.close()
+	};
+}
