@@ -1,3 +1,4 @@
+import type { Owner } from '../../sim/filesystem.ts';
 import type { ImageSource } from './source.ts';
 
 /** 'name:uid:gid:home', of the distributions' own base files. */
@@ -13,6 +14,44 @@ const GROUPS = {
 	busybox: 'adm:4 tty:5 disk:6 wheel:10 utmp:43 staff:50 users:100 nogroup:65534',
 	debian: 'adm:4 tty:5 disk:6 kmem:15 sudo:27 audio:29 shadow:42 utmp:43 video:44 staff:50 users:100 nogroup:65534'
 };
+
+/** Servers that start as root and then become this user, with the mode of their data directories. Source: their Dockerfiles. */
+const SERVERS = new Map([
+	['redis', 0o755],
+	['mongodb', 0o755],
+	['postgres', 0o1777],
+	['mysql', 0o1777],
+	['rabbitmq', 0o1777]
+]);
+
+/** Who an image runs as, unless it's root. */
+export function imageOwner(source: ImageSource): Owner | undefined {
+	const [user = '', group = ''] = (source.config.user ?? '').split(':');
+	const row = passwdRow(source, user);
+	const uid = Number(row?.[2] ?? user);
+	return uid > 0 ? { uid, gid: Number(/^\d+$/.test(group) ? group : (row?.[3] ?? 0)) } : undefined;
+}
+
+/** The directories of a public image that belong to the user of its program. */
+export function ownedDirectories(source: ImageSource): { path: string; mode: number; owner: Owner }[] {
+	const { volumes = [], workingDir = '' } = source.config;
+	const owner = imageOwner(source);
+	if (owner)
+		return [...volumes, workingDir]
+			.filter((path) => !/^\/?$|^\/tmp$/.test(path))
+			.map((path) => ({ path, mode: source.volumeMode ?? 0o755, owner }));
+	const name = source.accounts?.[0]?.split(':')[0] ?? '';
+	const mode = source.volumeMode ?? SERVERS.get(name);
+	const row = mode === undefined ? undefined : passwdRow(source, name);
+	if (mode === undefined || !row) return [];
+	return volumes.map((path) => ({ path, mode, owner: { uid: Number(row[2]), gid: Number(row[3]) } }));
+}
+
+function passwdRow(source: ImageSource, user: string): string[] | undefined {
+	if (user === '') return undefined;
+	const rows = (accountFiles(source)['/etc/passwd'] ?? '').split('\n').map((line) => line.split(':'));
+	return rows.find(([name, , uid]) => name === user || uid === user);
+}
 
 /** /etc/passwd and /etc/group of an image: those of its distribution, and its own users. */
 export function accountFiles({

@@ -1,7 +1,7 @@
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import { compareBytes } from '../../api/compact.ts';
 import { sha256Hex } from '../../sim/sha256.ts';
-import { writeTar } from '../../sim/tar.ts';
+import { writeTar, type TarEntry } from '../../sim/tar.ts';
 import { layerEntries } from './layer.ts';
 import type { ImageHistory, ImageSource, Platform } from './source.ts';
 
@@ -27,12 +27,22 @@ export function contentOf(source: ImageSource, platform: Pick<Platform, 'archite
 	KNOWN.set(source, known);
 	let content = known.get(`${architecture}/${variant}`);
 	if (!content) {
-		const diffIds = source.layers.map((_, i) => `sha256:${sha256Hex(layerArchive(source, i))}`);
+		const diffIds = source.layers.map((_, i) => diffIdOf(layerEntries(source, i)));
 		const json = source.making?.json ?? configJson(configOf(source, platform, diffIds));
 		content = { id: `sha256:${sha256Hex(json)}`, json, diffIds };
 		known.set(`${architecture}/${variant}`, content);
 	}
 	return content;
+}
+
+/** Each step of a build makes an image with all the layers of the one before. */
+const DIFF_IDS = new WeakMap<readonly TarEntry[], string>();
+
+/** 'sha256:…' of a layer's archive. */
+export function diffIdOf(layer: readonly TarEntry[]): string {
+	const diffId = DIFF_IDS.get(layer) ?? `sha256:${sha256Hex(writeTar(layer))}`;
+	DIFF_IDS.set(layer, diffId);
+	return diffId;
 }
 
 /** 'sha256:…': by this a machine knows which layers it has. */

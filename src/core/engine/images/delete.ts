@@ -1,9 +1,10 @@
 import { ApiError } from '../../api/error.ts';
 import type { ImageDeleteItem, ImagePruneResponse } from '../../api/wire/image.ts';
+import { namesOf } from './containerd-store.ts';
 import { diffIdsOf } from './content.ts';
 import { familiarText } from './reference.ts';
 import type { ImageDisk, Images, StoredImage } from './images.ts';
-import { canonicalName, parseReference } from './reference.ts';
+import { canonicalName, familiarReference, parseReference } from './reference.ts';
 
 /** What stands in the way of deleting an image; `hard`: --force does not help. */
 interface Conflict {
@@ -39,9 +40,12 @@ export function removeImage(
 	}
 	const user = images.usedBy(image.id)[0];
 	if (!force && isSingleReference(image) && user) {
+		const what = images.era.capabilities.containerdStore
+			? `delete ${familiarReference(parseReference(name, images.era.id))} (must be forced)`
+			: `remove repository reference "${name}" (must force)`;
 		throw new ApiError(
 			'conflict',
-			`conflict: unable to remove repository reference "${name}" (must force) - container ${user.id.slice(0, 12)} is using its referenced image ${shortId(image)}`
+			`conflict: unable to ${what} - container ${user.id.slice(0, 12)} is using its referenced image ${shortId(image)}`
 		);
 	}
 	const reference = parseReference(name, images.era.id);
@@ -71,7 +75,7 @@ export function pruneImages(
 	let reclaimed = 0;
 	for (const image of [...disk.images.values()]) {
 		if (!disk.images.has(image.id) || images.usedBy(image.id).length > 0) continue;
-		if (images.children(image.id).length > 0 || !isMeant(image) || (isDangling && image.tags.length > 0)) continue;
+		if (images.children(image.id).length > 0 || !isMeant(image) || (isDangling && namesOf(image).length > 0)) continue;
 		const before = images.layersSize();
 		deletion.untag(image, references(image));
 		deletion.delete(image, false, true, true);
@@ -90,9 +94,13 @@ class Deletion {
 	) {}
 
 	untag(image: StoredImage, names: readonly string[], isTold = true): void {
+		const isMeant = (name: string): boolean => names.includes(name.replace(/:[^:/]*@/, '@'));
+		// containerd's store only has the names that an image was pulled by.
+		const shown = this.images.era.capabilities.containerdStore ? namesOf(image).filter(isMeant) : names;
+		if (image.pinned) image.pinned = image.pinned.filter((name) => !isMeant(name));
 		image.tags = image.tags.filter((tag) => !names.includes(tag));
 		image.digests = image.digests.filter((digest) => !names.includes(digest));
-		for (const name of names) {
+		for (const name of shown) {
 			this.items.push({ Untagged: familiarText(name) });
 			if (isTold) this.images.tell(image, 'untag');
 		}
@@ -112,7 +120,8 @@ class Deletion {
 		this.items.push({ Deleted: image.id });
 		const kept = new Set([...this.disk.images.values()].flatMap(({ source }) => diffIdsOf(source)));
 		for (const layer of [...diffIdsOf(image.source)].reverse()) {
-			if (!kept.has(layer) && this.disk.layers.delete(layer)) this.items.push({ Deleted: layer });
+			const isDeleted = !kept.has(layer) && this.disk.layers.delete(layer);
+			if (isDeleted && !this.images.era.capabilities.containerdStore) this.items.push({ Deleted: layer });
 		}
 		const parent = image.parent === undefined ? undefined : this.disk.images.get(image.parent);
 		if (prune && parent) this.delete(parent, false, true, true);

@@ -5,9 +5,11 @@ import { sortKeys } from '../../api/compact.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
 import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
+import { absolutePath } from '../../sim/files.ts';
+import { expand, jsonList, variablesOf, wordsOf, type Variables } from './dockerfile-words.ts';
 
 /**
- * `--change` of `docker commit` and `docker import`: instructions of a Dockerfile that only change the configuration.
+ * An instruction of a Dockerfile that only changes the configuration: in a build, or as `--change` of `docker commit` and `docker import`.
  * Source: moby builder/dockerfile (BuildFromConfig, dispatchers.go), buildkit's instructions and parser; a real Docker 20.10.24.
  */
 interface Change {
@@ -16,6 +18,7 @@ interface Change {
 	/** In capitals. */
 	name: string;
 	rest: string;
+	variables: Variables;
 	/** A CMD before it: ENTRYPOINT leaves it alone then. */
 	cmdIsSet: boolean;
 }
@@ -24,10 +27,10 @@ const SHELL = ['/bin/sh', '-c'];
 
 const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 	CMD({ config, rest }) {
-		config.Cmd = commandOf(rest);
+		config.Cmd = commandOf(config, rest);
 	},
 	ENTRYPOINT({ config, rest, cmdIsSet }) {
-		config.Entrypoint = commandOf(rest);
+		config.Entrypoint = commandOf(config, rest);
 		if (!cmdIsSet) config.Cmd = null;
 	},
 	ENV(change) {
@@ -42,8 +45,8 @@ const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 	LABEL(change) {
 		change.config.Labels = sortKeys({ ...change.config.Labels, ...Object.fromEntries(pairsOf(change)) });
 	},
-	EXPOSE({ config, rest, era }) {
-		const words = wordsOf(rest).map((word) => expand(word, config.Env));
+	EXPOSE({ config, rest, era, variables }) {
+		const words = wordsOf(rest).flatMap((word) => wordsOf(expand(word, variables)));
 		if (words.length === 0) throw refused('EXPOSE requires at least one argument');
 		const ports = words
 			.flatMap((word) => portsOf(word, era))
@@ -54,17 +57,12 @@ const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 		change.config.User = oneArgument(change);
 	},
 	WORKDIR(change) {
-		const path = oneArgument(change);
-		const base = path.startsWith('/') ? '' : change.config.WorkingDir;
-		change.config.WorkingDir = `/${`${base}/${path}`
-			.split('/')
-			.filter((part) => part !== '' && part !== '.')
-			.join('/')}`;
+		change.config.WorkingDir = absolutePath(change.config.WorkingDir || '/', oneArgument(change));
 	},
-	VOLUME({ config, rest }) {
+	VOLUME({ config, rest, variables }) {
 		const paths = jsonList(rest) ?? wordsOf(rest);
 		if (paths.length === 0) throw refused('VOLUME requires at least one argument');
-		const volumes = paths.map((path): [string, Record<string, never>] => [expand(path, config.Env), {}]);
+		const volumes = paths.map((path): [string, Record<string, never>] => [expand(path, variables), {}]);
 		config.Volumes = sortKeys({ ...config.Volumes, ...Object.fromEntries(volumes) });
 	},
 	STOPSIGNAL(change) {
@@ -81,6 +79,11 @@ const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 		config.OnBuild = [...(config.OnBuild ?? []), rest];
 	}
 };
+
+/** Replaces fields of the configuration. @throws ApiError (400) */
+export function applyChange(change: Change): void {
+	INSTRUCTIONS[change.name]!(change);
+}
 
 /** @returns a changed copy. @throws ApiError (400) */
 export function changeConfig(config: ContainerConfig, changes: readonly string[], era: EraId): ContainerConfig {
@@ -104,7 +107,7 @@ export function changeConfig(config: ContainerConfig, changes: readonly string[]
 	const changed = structuredCopy(config);
 	let cmdIsSet = false;
 	for (const { name, rest } of parsed) {
-		INSTRUCTIONS[name]!({ config: changed, era, name, rest, cmdIsSet });
+		applyChange({ config: changed, era, name, rest, variables: variablesOf(changed.Env), cmdIsSet });
 		if (name === 'CMD' && rest !== '') cmdIsSet = true;
 	}
 	return changed;
@@ -138,30 +141,17 @@ function structuredCopy(config: ContainerConfig): ContainerConfig {
 }
 
 /** '["nginx","-g"]' as it stands, other text by the shell. */
-function commandOf(rest: string): string[] {
+function commandOf({ Shell = SHELL }: ContainerConfig, rest: string): string[] {
 	if (rest === '') return [];
-	return [...(jsonList(rest) ?? [...SHELL, rest])];
+	return [...(jsonList(rest) ?? [...Shell, rest])];
 }
 
-function jsonList(text: string): readonly string[] | undefined {
-	if (!text.startsWith('[')) return undefined;
-	let parsed: unknown;
-	try {
-		parsed = JSON.parse(text) as unknown;
-	} catch {
-		return undefined;
-	}
-	if (!Array.isArray(parsed)) return undefined;
-	const items: readonly unknown[] = parsed;
-	return items.every((item) => typeof item === 'string') ? items : undefined;
-}
-
-/** Words as a Dockerfile has them: quotes and backslashes keep spaces in them. */
-function wordsOf(text: string): string[] {
-	return text.match(/(?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^\s\\'"])+/gs) ?? [];
-}
-
-function pairsOf({ config, name, rest }: Change): [key: string, value: string][] {
+/** Of ENV and LABEL. */
+export function pairsOf({
+	name,
+	rest,
+	variables
+}: Pick<Change, 'name' | 'rest' | 'variables'>): [key: string, value: string][] {
 	const words = wordsOf(rest);
 	if (words.length === 0) throw refused(`${name} requires at least one argument`);
 	let pairs: [string, string][];
@@ -178,51 +168,22 @@ function pairsOf({ config, name, rest }: Change): [key: string, value: string][]
 			return [word.slice(0, at), word.slice(at + 1)];
 		});
 	}
-	const env = config.Env;
 	return pairs.map(([key, value]) => {
-		const shown = expand(key, env);
+		const shown = expand(key, variables);
 		if (shown === '') throw refused(`${name} names can not be blank`);
-		return [shown, expand(value, env)];
+		return [shown, expand(value, variables)];
 	});
 }
 
-/** Takes quotes and backslashes away and puts in what $NAME and ${NAME} are. Source: buildkit shell/lex.go. */
-function expand(text: string, env: readonly string[] | null): string {
-	const valueOf = (name: string): string => {
-		const found = (env ?? []).find((entry) => entry.startsWith(`${name}=`));
-		return found === undefined ? '' : found.slice(name.length + 1);
-	};
-	return text.replace(
-		/'([^']*)'|\\(.)|(")|\$\{(\w+)(?::([-+])([^}]*))?\}|\$(\w+)/gs,
-		(
-			_,
-			single?: string,
-			escaped?: string,
-			quote?: string,
-			name?: string,
-			sign?: string,
-			word?: string,
-			plain?: string
-		) => {
-			if (single !== undefined) return single;
-			if (escaped !== undefined) return escaped;
-			if (quote !== undefined) return '';
-			if (plain !== undefined) return valueOf(plain);
-			const value = valueOf(name!);
-			if (sign === '-') return value === '' ? (word ?? '') : value;
-			return sign === '+' ? (value === '' ? '' : (word ?? '')) : value;
-		}
-	);
-}
-
-function oneArgument({ config, name, rest }: Change): string {
+function oneArgument({ name, rest, variables }: Change): string {
 	if (rest === '') throw refused(`${name} requires exactly one argument`);
-	return expand(rest, config.Env);
+	return expand(rest, variables);
 }
 
 /** '90-92/udp' → ['90/udp', …]. Source: go-connections nat. */
 function portsOf(text: string, era: EraId): string[] {
-	const [range = '', protocol = 'tcp'] = text.split('/');
+	// A port of the machine before it means nothing here.
+	const [range = '', protocol = 'tcp'] = text.replace(/^.*:/, '').split('/');
 	const [first = '', last = first] = range.split('-');
 	const isPort = (port: string): boolean => /^\d+$/.test(port) && Number(port) <= 65535;
 	if (!isPort(first) || !isPort(last) || Number(last) < Number(first))

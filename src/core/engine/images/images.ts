@@ -1,7 +1,8 @@
-import type { ImageBackend } from '../../api/backend.ts';
+import type { ImageBackend, ImageListOptions } from '../../api/backend.ts';
 import { ChunkStream } from '../../api/chunk-stream.ts';
 import { ApiError } from '../../api/error.ts';
 import { acceptFilters, truthOf } from '../../api/filters.ts';
+import type { BuildCacheRecord, BuildPruneResponse } from '../../api/wire/build.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import type {
@@ -10,14 +11,17 @@ import type {
 	ImageHistoryItem,
 	ImageInspect,
 	ImagePruneResponse,
-	ImageSummary
+	ImageSummary,
+	JsonMessage
 } from '../../api/wire/image.ts';
 import type { Era } from '../../era/era.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { credentialsOf, type Credentials } from '../registry/credentials.ts';
 import { refuseFullDisk } from '../daemon/disk-space.ts';
 import type { EngineContext } from '../engine-context.ts';
+import { buildCacheRecords, pruneBuildCache, type CachedStep } from './build-cache.ts';
 import { contentOf, diffIdsOf, imageConfig, type ImageContent } from './content.ts';
+import { contentOnDisk } from './containerd-store.ts';
 import { pruneImages, removeImage } from './delete.ts';
 import {
 	canonicalName,
@@ -26,6 +30,7 @@ import {
 	parseAnyReference,
 	parseReference,
 	parseTagged,
+	pushedDigest,
 	type ImageReference
 } from './reference.ts';
 import { pruneFilter } from '../prune-filter.ts';
@@ -39,13 +44,15 @@ import { pushImage } from './push.ts';
 
 /** An image on the disk of one machine. */
 export interface StoredImage {
-	/** 'sha256:…' */
+	/** 'sha256:…' of its configuration; in containerd's store, of its manifest. */
 	id: string;
 	source: ImageSource;
 	/** Canonical names with tag ('docker.io/library/nginx:latest'), in the order they came. */
 	tags: string[];
 	/** Canonical names with digest, from pulls. */
 	digests: string[];
+	/** Only in containerd's store: the same names as they were pulled, with the tag if they had one. */
+	pinned?: string[];
 	/** Milliseconds since 1970 */
 	pulledMs: number;
 	/** The image it was committed on, as long as that is here. */
@@ -59,10 +66,12 @@ export interface ImageDisk {
 	readonly images: Map<string, StoredImage>;
 	/** 'sha256:…' of their archives. */
 	readonly layers: Set<string>;
+	/** By all that a step's result depends on. */
+	readonly buildCache: Map<string, CachedStep>;
 }
 
 export function createImageDisk(): ImageDisk {
-	return { images: new Map(), layers: new Set() };
+	return { images: new Map(), layers: new Set(), buildCache: new Map() };
 }
 
 /** Images of one engine: pull, list, remove. */
@@ -70,6 +79,8 @@ export class Images implements ImageBackend {
 	/** Containers that use an image; set by the composition. */
 	usedBy: (imageId: string) => { id: string; running: boolean }[] = () => [];
 	private made: ImagePulls | undefined;
+	/** What the steps of builds are running in. They aren't listed. */
+	private readonly lent = new Map<string, StoredImage>();
 
 	constructor(
 		private readonly context: EngineContext,
@@ -92,7 +103,7 @@ export class Images implements ImageBackend {
 	find(name: string): StoredImage | undefined {
 		const id = name.replace(/^sha256:/, '');
 		if (/^[0-9a-f]{64}$/.test(id)) {
-			const exact = this.disk.images.get(`sha256:${id}`);
+			const exact = this.disk.images.get(`sha256:${id}`) ?? this.lent.get(`sha256:${id}`);
 			if (exact) return exact;
 		}
 		let reference: string | ImageReference = '';
@@ -136,8 +147,12 @@ export class Images implements ImageBackend {
 	 * What a task's prepare does: asks the registry, fetches what is missing. One download per image at a time.
 	 * @throws ApiError as `docker pull` shows it
 	 */
-	ensure(name: string, credentials?: Credentials): Process<'new' | 'up to date'> {
-		return this.pulls.ensure(name, undefined, credentials);
+	ensure(
+		name: string,
+		credentials?: Credentials,
+		tell?: (message: JsonMessage) => void
+	): Process<'new' | 'up to date'> {
+		return this.pulls.ensure(name, tell, credentials);
 	}
 
 	pull(name: string, tag: string, auth?: string, platform?: string): Process<ApiStream> {
@@ -180,7 +195,7 @@ export class Images implements ImageBackend {
 		return stream;
 	}
 
-	*list(options: { all: boolean; digests: boolean; filters: Filters }): Process<ImageSummary[]> {
+	*list(options: ImageListOptions): Process<ImageSummary[]> {
 		return listImages(this, options);
 	}
 
@@ -195,7 +210,7 @@ export class Images implements ImageBackend {
 		try {
 			return this.get(name);
 		} catch (error) {
-			if (!(error instanceof ApiError)) throw error;
+			if (!(error instanceof ApiError) || this.era.capabilities.containerdStore) throw error;
 			throw new ApiError(error.kind, `no such image: ${name}: ${error.message}`);
 		}
 	}
@@ -232,7 +247,7 @@ export class Images implements ImageBackend {
 
 	/** A name given by hand. Source: moby daemon/images/image_tag.go, TagImageWithReference. */
 	name(image: StoredImage, reference: ImageReference): void {
-		this.give(image, reference);
+		this.giveOwn(image, reference);
 		image.taggedMs = this.context.sim.wallMs;
 		this.context.events.emit('image', 'tag', image.id, { name: familiarReference(reference) });
 	}
@@ -252,6 +267,32 @@ export class Images implements ImageBackend {
 		return pruneImages(this, this.disk, isDangling, (image) =>
 			isMeant(imageConfig(image.source).Labels, image.source.createdMs)
 		);
+	}
+
+	*pruneBuildCache(all: boolean, filters: Filters): Process<BuildPruneResponse> {
+		return pruneBuildCache(this.context, this.disk, all, filters);
+	}
+
+	buildCacheRecords(): BuildCacheRecord[] {
+		return buildCacheRecords(this.disk);
+	}
+
+	get buildCache(): ReadonlyMap<string, CachedStep> {
+		return this.disk.buildCache;
+	}
+
+	cacheStep(key: string, result: Pick<CachedStep, 'description' | 'layer' | 'diffId' | 'bytes'>): CachedStep {
+		const { rng, sim } = this.context;
+		const step = { ...result, id: rng.hex(25), createdMs: sim.wallMs, usedMs: sim.wallMs, uses: 0 };
+		this.disk.buildCache.set(key, step);
+		return step;
+	}
+
+	/** Lets a container be made of an image that isn't on the disk. */
+	lend(source: ImageSource): { id: string; takeBack: () => void } {
+		const id = `sha256:${this.context.rng.hex(64)}`;
+		this.lent.set(id, { id, source, tags: [], digests: [], pulledMs: this.context.sim.wallMs });
+		return { id, takeBack: () => void this.lent.delete(id) };
 	}
 
 	all(): StoredImage[] {
@@ -277,34 +318,65 @@ export class Images implements ImageBackend {
 		const seen = new Map<string, number>();
 		for (const { source } of this.disk.images.values())
 			diffIdsOf(source).forEach((diffId, i) => seen.set(diffId, source.layers[i]!.unpacked));
-		return [...seen.values()].reduce((sum, size) => sum + size, 0);
+		const packed = this.era.capabilities.containerdStore ? contentOnDisk(this.all()) : 0;
+		return [...seen.values()].reduce((sum, size) => sum + size, packed);
 	}
 
 	/** @param isFromRegistry what was loaded from an archive has no digest */
 	store(reference: ImageReference, manifest: Manifest, isFromRegistry = true): void {
 		const name = canonicalName(reference);
-		const image = this.put(manifest.source);
+		const image = this.keep(manifest.source, this.idOf(manifest));
 		// A pinned reference gives no tag: `docker images` shows <none> for it.
 		if (reference.tag !== '' && reference.digest === '') this.give(image, reference);
 		const digest = `${name}@${manifest.digest}`;
 		if (isFromRegistry && !image.digests.includes(digest)) image.digests.push(digest);
+		if (reference.digest === '' || !this.era.capabilities.containerdStore) return;
+		const pinned = `${name}${reference.tag === '' ? '' : `:${reference.tag}`}@${manifest.digest}`;
+		image.pinned = [...new Set([...(image.pinned ?? []), pinned])];
 	}
 
 	/** Puts an image on the disk, without a name. */
 	put(source: ImageSource, parent?: string): StoredImage {
-		const { id, diffIds } = this.contentOf(source);
-		for (const diffId of diffIds) this.disk.layers.add(diffId);
+		const { id } = this.contentOf(source);
+		if (!this.era.capabilities.containerdStore) return this.keep(source, id, parent);
+		const same = this.all().find((image) => this.contentOf(image.source).id === id);
+		return same ?? this.keep(source, pushedDigest(id), parent);
+	}
+
+	/** The ID that an image gets when it's pulled. */
+	idOf({ source, digest }: Manifest): string {
+		return this.era.capabilities.containerdStore ? digest : this.contentOf(source).id;
+	}
+
+	/** Whether it's on this disk, for the same platform. */
+	holds(manifest: Manifest): boolean {
+		const image = this.disk.images.get(this.idOf(manifest));
+		return image !== undefined && this.contentOf(image.source).id === this.contentOf(manifest.source).id;
+	}
+
+	private keep(source: ImageSource, id: string, parent?: string): StoredImage {
+		for (const diffId of this.contentOf(source).diffIds) this.disk.layers.add(diffId);
 		let image = this.disk.images.get(id);
 		if (!image) {
 			image = { id, source, tags: [], digests: [], pulledMs: this.context.sim.wallMs };
 			if (parent !== undefined) image.parent = parent;
 			this.disk.images.set(id, image);
 		}
+		// All platforms of an image have the same ID there, and we only keep the last one.
+		if (this.era.capabilities.containerdStore) image.source = source;
 		return image;
 	}
 
-	/** A name moves to an image. @returns ID of the one that had it, if it was another */
-	give(image: StoredImage, reference: ImageReference): string | undefined {
+	/** Gives a name that doesn't come from a registry. @returns ID of the image that had it, if it was another */
+	giveOwn(image: StoredImage, reference: ImageReference): string | undefined {
+		this.context.registry.noteMade(
+			reference,
+			(source) => this.contentOf(source).id === this.contentOf(image.source).id
+		);
+		return this.give(image, reference);
+	}
+
+	private give(image: StoredImage, reference: ImageReference): string | undefined {
 		const full = `${canonicalName(reference)}:${reference.tag}`;
 		if (image.tags.includes(full)) return undefined;
 		const other = [...this.disk.images.values()].find(({ tags }) => tags.includes(full));

@@ -1,7 +1,8 @@
 import { byteLength, FileError, type Files } from '../../sim/files.ts';
 import type { TarEntry } from '../../sim/tar.ts';
 import type { ContainerProgram } from '../programs/program.ts';
-import { accountFiles } from './accounts.ts';
+import { accountFiles, ownedDirectories } from './accounts.ts';
+import { releaseFiles } from './release.ts';
 import type { ImageLayer, ImageSource } from './source.ts';
 import type { Registry } from '../registry/registry.ts';
 
@@ -10,13 +11,18 @@ import type { Registry } from '../registry/registry.ts';
  * the bytes of all that nobody looks at. They are in archives alone (`save`, `export`), so that an archive is an image
  * wherever it is loaded, and small.
  */
-const STAND_IN = /^#!swarmlab (userland|command|program|content) (\S*) (\d+)\n$/;
+const STAND_IN = /^#!swarmlab (userland|command|program|content|missing) (\S*) (\d+)\n$/;
 
-type StandIn = { kind: 'userland' | 'command' | 'program' | 'content'; what: string; bytes: number };
+type StandIn = { kind: 'userland' | 'command' | 'program' | 'content' | 'missing'; what: string; bytes: number };
 
 function standIn(name: string, { kind, what, bytes }: StandIn): TarEntry {
 	const content = `#!swarmlab ${kind} ${what} ${bytes}\n`;
 	return { name, kind: 'file', mode: 0o755, mtimeMs: 0, content, target: '' };
+}
+
+/** Marks an image as unfinished (unfinished.ts). */
+export function missingEntry(programs: readonly string[]): TarEntry {
+	return standIn('.missing', { kind: 'missing', what: [...new Set(programs)].join(','), bytes: 0 });
 }
 
 function readStandIn(entry: TarEntry): StandIn | undefined {
@@ -65,6 +71,8 @@ function* ownFiles(source: ImageSource): Iterable<TarEntry> {
 		if (name.endsWith('/')) yield directoryEntry(name);
 		else yield { name, kind: 'file', mode: 0o644, mtimeMs: 0, content, target: '' };
 	}
+	for (const { path, mode, owner } of ownedDirectories(source))
+		yield { ...directoryEntry(`${path.replace(/^\/|\/$/g, '')}/`), mode, ...owner };
 }
 
 function* programsOf(
@@ -97,15 +105,20 @@ export function unpackedBytes(entries: readonly TarEntry[]): number {
 	return entries.reduce((sum, entry) => sum + (readStandIn(entry)?.bytes ?? byteLength(entry.content)), 0);
 }
 
-export type Userland = Pick<ImageSource, 'programs' | 'userland' | 'isRedHat' | 'also'>;
+export type Userland = Pick<
+	ImageSource,
+	'programs' | 'anyProgram' | 'anyTool' | 'userland' | 'isRedHat' | 'also' | 'baseName' | 'releaseFiles' | 'missing'
+>;
 
 /** What can be run in an image of these layers. */
 export function userlandOf(layers: readonly (readonly TarEntry[])[], registry: Registry): Userland {
 	const programs: Record<string, ContainerProgram> = {};
 	const also = new Set<string>();
 	let userland: ImageSource['userland'] = 'none';
+	let missing: string[] | undefined;
 	for (const entry of layers.flat()) {
 		const found = readStandIn(entry);
+		if (found?.kind === 'missing') missing = found.what.split(',').filter((name) => name !== '');
 		if (found?.kind === 'userland') userland = found.what === 'busybox' ? 'busybox' : 'debian';
 		if (found?.kind === 'command') also.add(found.what);
 		if (found?.kind === 'program') {
@@ -119,7 +132,7 @@ export function userlandOf(layers: readonly (readonly TarEntry[])[], registry: R
 		if (/^(usr\/)?bin\/busybox$/.test(path)) userland = 'busybox';
 		else if (/^(usr\/)?bin\/(ba|da)?sh$/.test(path) && entry.kind === 'file') userland = 'debian';
 	}
-	return { programs, userland, ...(also.size > 0 && { also: [...also].sort() }) };
+	return { programs, userland, ...(also.size > 0 && { also: [...also].sort() }), ...(missing && { missing }) };
 }
 
 /** The stand-ins of all layers: what an export needs beside the files of a container. */
@@ -136,6 +149,8 @@ export const WHITEOUT = '.wh.';
 
 /** The file system of an image: what its layers bring, one above the other. */
 export function applyLayers(files: Files, source: ImageSource): void {
+	for (const [path, content] of Object.entries(releaseFiles(source)))
+		if (!files.exists(path)) files.write(path, content);
 	for (const { entries } of source.layers) if (entries) applyLayer(files, entries);
 }
 
@@ -158,6 +173,9 @@ function applyLayer(files: Files, entries: NonNullable<ImageLayer['entries']>): 
 			files.write(path, entry.content, entry.mode);
 			files.touch(path, entry.mtimeMs);
 		}
+		files.chown(path, { uid: entry.uid ?? 0, gid: entry.gid ?? 0 }, { follow: false });
+		// The directories that `directoryEntry` makes up say nothing about their modes.
+		if (entry.kind === 'directory' && (entry.mtimeMs !== 0 || entry.mode !== 0o755)) files.chmod(path, entry.mode);
 	}
 }
 
@@ -171,9 +189,5 @@ function kindOf(files: Files, path: string): string {
 }
 
 function removeTree(files: Files, path: string): void {
-	const kind = kindOf(files, path);
-	if (kind === '') return;
-	if (kind !== 'directory') return files.unlink(path);
-	for (const name of files.list(path)) removeTree(files, `${path}/${name}`);
-	files.rmdir(path);
+	if (kindOf(files, path) !== '') files.removeTree(path);
 }

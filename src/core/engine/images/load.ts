@@ -73,7 +73,7 @@ export function loadArchive(
 		names = 0;
 		for (const name of item.RepoTags ?? []) {
 			const reference = parseReference(name, era.id);
-			const former = images.give(image, reference);
+			const former = images.giveOwn(image, reference);
 			const shown = familiarReference(reference);
 			if (former !== undefined) {
 				tell({

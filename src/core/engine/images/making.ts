@@ -1,13 +1,14 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
-import { readTar, writeTar, type TarEntry } from '../../sim/tar.ts';
+import { readTar, type TarEntry } from '../../sim/tar.ts';
 import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
-import { completeConfig, configJson, diffIdsOf, historyOf } from './content.ts';
+import { completeConfig, configJson, diffIdOf, diffIdsOf, historyOf } from './content.ts';
 import { layerEntries, unpackedBytes, userlandOf, type Userland } from './layer.ts';
+import { releaseFiles } from './release.ts';
 import type { ImageHistory, ImageLayer, ImageMaking, ImageSource, Platform } from './source.ts';
+import { withStandIns } from './unfinished.ts';
 import type { Registry } from '../registry/registry.ts';
 
 /** A new image: an older one, a layer above it, and what is said of it. */
@@ -20,6 +21,8 @@ export interface Recipe {
 	createdMs: number;
 	/** The command that wrote the layer. */
 	createdBy: string;
+	/** It only has another configuration, which its history doesn't mention. */
+	isSilent?: true;
 	author: string;
 	comment: string;
 	dockerVersion: string;
@@ -41,9 +44,9 @@ export function makeImage(recipe: Recipe, registry: Registry): ImageSource {
 		...(comment !== '' && { comment }),
 		...(isEmpty && { empty_layer: true })
 	};
-	const history = [...(base ? historyOf(base) : []), step];
+	const history = [...(base ? historyOf(base) : []), ...(recipe.isSilent ? [] : [step])];
 	const below = base ? diffIdsOf(base) : [];
-	const diffIds = isEmpty ? below : [...below, `sha256:${sha256Hex(writeTar(recipe.layer))}`];
+	const diffIds = isEmpty ? below : [...below, diffIdOf(recipe.layer)];
 	const json = configJson({
 		architecture: platform.architecture,
 		...(author !== '' && { author }),
@@ -140,7 +143,7 @@ function sourceOf(
 		layers,
 		config: {},
 		making,
-		...userland
+		...withStandIns(userland, making.config)
 	};
 }
 
@@ -151,11 +154,22 @@ function userlandAbove(base: ImageSource | undefined, layers: readonly ImageLaye
 			layers.map(({ entries = [] }) => entries),
 			registry
 		);
-	const { programs, userland, also = [], isRedHat } = base;
-	// Packages that were installed before a container was committed.
-	const installed = userlandOf([layers.at(-1)?.entries ?? []], registry).also ?? [];
-	const commands = [...new Set([...also, ...installed])];
-	return { programs, userland, ...(isRedHat && { isRedHat }), ...(commands.length > 0 && { also: commands }) };
+	const { anyProgram, anyTool, isRedHat, name, baseName = name } = base;
+	// Packages that were installed, and programs that were copied from another image.
+	const added = userlandOf([layers.at(-1)?.entries ?? []], registry);
+	const also = [...new Set([...(base.also ?? []), ...(added.also ?? [])])];
+	const missing = added.missing ?? base.missing;
+	return {
+		programs: { ...base.programs, ...added.programs },
+		userland: base.userland === 'none' ? added.userland : base.userland,
+		baseName,
+		releaseFiles: releaseFiles(base),
+		...(anyProgram && { anyProgram }),
+		...(anyTool && { anyTool }),
+		...(isRedHat && { isRedHat }),
+		...(also.length > 0 && { also }),
+		...(missing && { missing })
+	};
 }
 
 /** The files of an archive. @throws ApiError as the engine says it */

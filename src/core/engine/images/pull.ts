@@ -6,6 +6,8 @@ import { Deferred, sleep, type Process } from '../../sim/process.ts';
 import { credentialsOf, type Credentials } from '../registry/credentials.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { refuseFullDisk } from '../daemon/disk-space.ts';
+import { findImage, sessionWith } from '../registry/find.ts';
+import { inResolverWords, notInRegistry } from './containerd-store.ts';
 import { pullLayers, pullSpeed } from './download.ts';
 import {
 	canonicalName,
@@ -22,14 +24,15 @@ import {
 	NO_CREDENTIALS,
 	timeoutOf,
 	UNKNOWN_ACCOUNT,
-	type Lookup,
-	type Manifest
+	type Manifest,
+	type Miss
 } from '../registry/registry.ts';
-import type { Platform } from './source.ts';
+import type { ImageSource, Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { ImageDisk, Images, StoredImage } from './images.ts';
 
-type Missing = Extract<Lookup, { missing: string }>['missing'];
+/** A download from another machine takes this part of the time. */
+const NEARBY = 0.25;
 
 /** What one engine asks of registries: images for `docker pull` and for tasks, and what is known of an image there. */
 export class ImagePulls {
@@ -54,18 +57,19 @@ export class ImagePulls {
 		const { context } = this;
 		const reference = parseReference(name, context.era.id);
 		yield* sleep(draw(context.rng, TIMING.manifest));
-		const lookup = yield* context.registry.find(reference, context.registryClient, credentials);
+		const lookup = yield* findImage(context, reference, credentials);
 		if (!('manifest' in lookup)) {
 			const { trace } = context.sim;
-			if (context.registry.state === 'down') trace.cause = context.registry.stateBecause;
-			else trace.cause = context.net.whyBlocked(context.where, 'tcp/443') ?? trace.cause;
+			const { registry, net } = context;
+			const because = registry.state === 'down' ? registry.stateBecause : net.whyBlocked(context.where, 'tcp/443');
+			if (lookup.fault === undefined) trace.cause = because ?? trace.cause;
 			context.sim.trace.emit({
 				type: 'image',
 				where: context.where,
 				image: familiarReference(reference),
 				state: 'missing'
 			});
-			throw this.pullError(reference, lookup.missing);
+			throw this.pullError(reference, lookup);
 		}
 		const manifest = this.variant(lookup.manifest, platform);
 		tell({
@@ -74,13 +78,14 @@ export class ImagePulls {
 		});
 		const known = this.images.find(familiarReference(reference));
 		const before = known?.id;
-		const { id } = this.images.contentOf(manifest.source);
+		const id = this.images.idOf(manifest);
 		// What is there under another name needs no layers.
-		if (!this.disk.images.has(id)) yield* this.download(manifest, tell);
+		if (!this.images.holds(manifest)) yield* this.download(reference, manifest, tell);
 		tell({ status: `Digest: ${manifest.digest}` });
 		const isKnown = before === id && known!.digests.includes(`${canonicalName(reference)}@${manifest.digest}`);
 		if (!isKnown) refuseFullDisk(context, 'write', 'image/overlay2/.tmp-repositories.json#');
 		this.images.store(reference, manifest);
+		noteStandIn(context, reference, manifest.source);
 		return before === id ? 'up to date' : 'new';
 	}
 
@@ -91,16 +96,12 @@ export class ImagePulls {
 		const credentials = credentialsOf(auth);
 		// Without a tag all of them are meant.
 		const isAll = tag === '' && !name.includes('@');
-		const tags = isAll ? this.context.registry.tagsOf(reference) : [];
+		const tags = isAll ? yield* this.tagsOf(reference, credentials) : [];
 		const names = tags.length > 0 ? tags.map((each) => `${name}:${each}`) : [full];
-		const first = yield* this.context.registry.find(
-			parseReference(names[0]!, this.context.era.id),
-			this.context.registryClient,
-			credentials
-		);
+		const first = yield* findImage(this.context, parseReference(names[0]!, this.context.era.id), credentials);
 		if (!('manifest' in first)) {
 			yield* sleep(draw(this.context.rng, TIMING.manifest));
-			throw this.pullError(reference, first.missing, isAll);
+			throw this.pullError(reference, first, isAll);
 		}
 		const stream = new ChunkStream();
 		const { context } = this;
@@ -137,9 +138,9 @@ export class ImagePulls {
 		const reference = parseAnyReference(name, this.context.era.id);
 		if (typeof reference === 'string') throw new ApiError('system', 'no manifest found for full image ID');
 		yield* sleep(draw(this.context.rng, TIMING.manifest));
-		const lookup = yield* this.context.registry.find(reference, this.context.registryClient, credentialsOf(auth));
+		const lookup = yield* findImage(this.context, reference, credentialsOf(auth));
 		if ('missing' in lookup) {
-			if (lookup.missing !== 'repository' && lookup.missing !== 'tag') throw this.pullError(reference, lookup.missing);
+			if (lookup.missing !== 'repository' && lookup.missing !== 'tag') throw this.pullError(reference, lookup);
 			throw lookup.missing === 'repository' && reference.domain === 'docker.io'
 				? new ApiError('forbidden', 'denied')
 				: new ApiError('notFound', 'manifest unknown');
@@ -159,8 +160,20 @@ export class ImagePulls {
 		};
 	}
 
+	/** @throws ApiError */
+	private *tagsOf(reference: ImageReference, credentials: Credentials | undefined): Process<string[]> {
+		const session = yield* sessionWith(this.context, reference.domain, credentials);
+		const tags = session ? yield* session.tags(reference) : this.context.registry.tagsOf(reference);
+		if (!tags) throw this.pullError(reference, { missing: 'repository' }, true);
+		return tags;
+	}
+
 	/** In a process of the daemon's own: whoever asked for it may go away meanwhile. */
-	private *download(manifest: Manifest, tell: (message: JsonMessage) => void): Process<void> {
+	private *download(
+		reference: ImageReference,
+		manifest: Manifest,
+		tell: (message: JsonMessage) => void
+	): Process<void> {
 		const { context, disk, pulling } = this;
 		const { id } = this.images.contentOf(manifest.source);
 		const running = pulling.get(id);
@@ -172,8 +185,12 @@ export class ImagePulls {
 		const done = new Deferred<void>();
 		const listeners = [tell];
 		pulling.set(id, { done, listeners });
-		const { registry: domain = 'docker.io' } = manifest.source;
-		const name = `${manifest.source.name}:${manifest.source.tags[0] ?? 'latest'}`;
+		const { domain } = reference;
+		const { source } = manifest;
+		const isPushed = source.making !== undefined || (source.registry ?? 'docker.io') !== domain;
+		const name = isPushed
+			? familiarReference({ ...reference, digest: '' })
+			: `${source.name}:${source.tags[0] ?? 'latest'}`;
 		const { trace } = context.sim;
 		let pulled = 0;
 		const fetch = function* (): Process {
@@ -183,10 +200,12 @@ export class ImagePulls {
 			const { registry, registryClient } = context;
 			const slowness = (): number => {
 				refuseFullDisk(context, 'write', 'tmp/GetImageBlob#');
+				if (manifest.fetch) return NEARBY;
 				return timeoutOf(registry.obstacle(domain, registryClient, undefined)) > 0 ? Infinity : registry.slowness;
 			};
 			try {
-				yield* pullLayers(manifest.source, speed, disk.layers, hear, slowness);
+				if (manifest.fetch) yield* manifest.fetch((diffId) => disk.layers.has(diffId));
+				yield* pullLayers(source, speed, disk.layers, hear, slowness);
 			} catch (error) {
 				if (!(error instanceof ApiError)) throw error;
 				pulling.delete(id);
@@ -216,17 +235,29 @@ export class ImagePulls {
 	}
 
 	/** What `docker pull` shows. Source: moby distribution/errors.go (TranslatePullError). */
-	private pullError(reference: ImageReference, missing: Missing, isAll = false): ApiError {
+	private pullError(reference: ImageReference, miss: Miss, isAll = false): ApiError {
 		const { era } = this.context;
+		const { missing, scheme = 'https' } = miss;
 		const name = familiarName(reference);
 		const isHub = reference.domain === 'docker.io';
+		if (era.capabilities.containerdStore && !isAll && (missing === 'repository' || missing === 'tag'))
+			return notInRegistry(reference, missing === 'repository' && isHub);
 		if (missing !== 'repository' && missing !== 'tag') {
-			const fault = connectionFault(reference.domain, missing, era.id, this.context.registryClient);
+			const fault = miss.fault ?? connectionFault(reference.domain, missing, era.id, this.context.registryClient);
+			if (era.capabilities.containerdStore && !isAll && (fault !== undefined || missing === 'credentials')) {
+				const full =
+					canonicalName(reference) + (reference.digest === '' ? `:${reference.tag}` : `@${reference.digest}`);
+				const why = inResolverWords(
+					fault ?? NO_CREDENTIALS,
+					`${reference.path}/manifests/${reference.digest || reference.tag}`
+				);
+				return new ApiError('system', `failed to resolve reference "${full}": ${why}`);
+			}
 			if (fault !== undefined) return new ApiError('system', fault);
 			const what = isAll ? 'tags/list' : `manifests/${reference.digest || reference.tag}`;
 			const method = isAll || reference.digest !== '' ? 'Get' : 'Head';
 			const why = missing === 'credentials' ? NO_CREDENTIALS : UNKNOWN_ACCOUNT;
-			return new ApiError('system', `${method} "https://${reference.domain}/v2/${reference.path}/${what}": ${why}`);
+			return new ApiError('system', `${method} "${scheme}://${reference.domain}/v2/${reference.path}/${what}": ${why}`);
 		}
 		if (!era.capabilities.explainsPulls) return new ApiError('notFound', `image ${name}:${reference.tag} not found`);
 		if (missing === 'repository' && isHub) {
@@ -246,4 +277,17 @@ export class ImagePulls {
 			`manifest for ${familiarReference({ ...reference, ...(reference.digest !== '' && { tag: '' }) })} not found: manifest unknown: manifest unknown`
 		);
 	}
+}
+
+/** A build has said so already about what it has made. */
+export function noteStandIn(
+	{ sim }: EngineContext,
+	reference: ImageReference,
+	{ anyProgram, making }: ImageSource
+): void {
+	if (!anyProgram || making) return;
+	const name = familiarReference({ ...reference, digest: '' });
+	sim.notes.tell(
+		`Swarmlab doesn't know the image ${name} and can't run its program, so you get a stand-in. It has a shell and the usual commands, ignores its settings, and answers HTTP requests on its published ports with one line.`
+	);
 }

@@ -2,21 +2,39 @@ import type { JsonMessage } from '../../api/wire/image.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Credentials } from '../registry/credentials.ts';
 import type { EngineContext } from '../engine-context.ts';
-import { diffIdsOf } from './content.ts';
+import { contentOf, diffIdsOf } from './content.ts';
+import { inResolverWords } from './containerd-store.ts';
 import { progress } from './download.ts';
 import type { StoredImage } from './images.ts';
 import { canonicalName, familiarName, familiarReference, type ImageReference } from './reference.ts';
-import { connectionFault, NO_CREDENTIALS, timeoutOf, UNKNOWN_ACCOUNT } from '../registry/registry.ts';
-import type { Platform } from './source.ts';
+import { sessionWith } from '../registry/find.ts';
+import {
+	connectionFault,
+	NO_CREDENTIALS,
+	RegistryError,
+	timeoutOf,
+	UNKNOWN_ACCOUNT,
+	type Manifest
+} from '../registry/registry.ts';
+import type { ImageSource, Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 
-/** How fast a machine sends, bytes per virtual millisecond. */
+/** How fast a machine sends to the internet and to another machine, bytes per virtual millisecond. */
 const UPLOAD = 6_000;
+const NEARBY_UPLOAD = 40_000;
 
 export interface PushedTag {
 	tag: string;
 	image: StoredImage;
 	platform: Platform;
+}
+
+/** The repository that a push goes to. Each function @throws RegistryError */
+export interface Destination {
+	/** Which repository of the registry has a layer already. */
+	holder(diffId: string): Process<string | undefined>;
+	sendLayer(source: ImageSource, index: number, diffId: string): Process<void>;
+	sendManifest(source: ImageSource, tag: string): Process<Pick<Manifest, 'digest' | 'size'>>;
 }
 
 /**
@@ -30,48 +48,85 @@ export function* pushImage(
 	credentials: Credentials | undefined,
 	tell: (message: JsonMessage) => void
 ): Process<string | undefined> {
-	const { registry, registryClient, era } = context;
-	const { domain } = reference;
 	tell({ status: `The push refers to repository [${canonicalName(reference)}]` });
 	// Other tags of the repository are here.
 	if (tags.length === 0 && hasOtherTags) return `tag does not exist: ${familiarReference(reference)}`;
 	if (tags.length === 0) return `An image does not exist locally with the tag: ${familiarName(reference)}`;
+	try {
+		const session = yield* sessionWith(context, reference.domain, credentials);
+		if (session) yield* session.ping();
+		const destination = session?.destination(reference) ?? (yield* outside(context, reference, credentials));
+		for (const pushed of tags)
+			yield* pushTag(context, reference, pushed, { destination, speed: session ? NEARBY_UPLOAD : UPLOAD, tell });
+		return undefined;
+	} catch (error) {
+		if (!(error instanceof RegistryError)) throw error;
+		if (!context.era.capabilities.containerdStore) return error.message;
+		return inResolverWords(error.message, `${reference.path}/blobs/${diffIdsOf(tags[0]!.image.source)[0] ?? ''}`);
+	}
+}
+
+function* pushTag(
+	context: EngineContext,
+	reference: ImageReference,
+	{ tag, image, platform }: PushedTag,
+	{ destination, speed, tell }: { destination: Destination; speed: number; tell: (message: JsonMessage) => void }
+): Process<void> {
+	// One variant is here, and goes there.
+	const source = { ...image.source, platforms: [platform] };
+	const layers = diffIdsOf(image.source).map((diffId, index) => ({ diffId, index, id: diffId.slice(7, 19) }));
+	for (const { id } of layers) tell({ status: 'Preparing', progressDetail: {}, id });
+	yield* sleep(draw(context.rng, TIMING.manifest));
+	for (const { diffId, index, id } of layers) {
+		const there = yield* destination.holder(diffId);
+		if (there === undefined) {
+			yield* progress('Pushing', id, source.layers[index]!.unpacked, speed, tell);
+			yield* destination.sendLayer(source, index, diffId);
+		}
+		const status =
+			there === undefined ? 'Pushed' : there === reference.path ? 'Layer already exists' : `Mounted from ${there}`;
+		tell({ status, progressDetail: {}, id });
+	}
+	const { digest, size } = yield* destination.sendManifest(source, tag);
+	const pinned = `${canonicalName(reference)}@${digest}`;
+	if (!image.digests.includes(pinned)) image.digests.push(pinned);
+	tell({ status: `${tag}: digest: ${digest} size: ${size}` });
+	tell({ progressDetail: {}, aux: { Tag: tag, Digest: digest, Size: size } });
+}
+
+/** A registry that isn't on a machine. @throws RegistryError if it can't be reached */
+function* outside(
+	context: EngineContext,
+	reference: ImageReference,
+	credentials: Credentials | undefined
+): Process<Destination> {
+	const { registry, registryClient, era, sim } = context;
+	const { domain } = reference;
 	const obstacle = registry.obstacle(domain, registryClient, credentials);
 	const fault = obstacle && connectionFault(domain, obstacle, era.id, registryClient);
 	if (fault !== undefined) {
 		yield* sleep(timeoutOf(obstacle) || draw(context.rng, TIMING.manifest));
-		return fault;
+		throw new RegistryError(fault);
 	}
-	for (const { tag, image, platform } of tags) {
-		const layers = image.source.layers.map((layer, i) => ({
-			id: diffIdsOf(image.source)[i]!.slice(7, 19),
-			size: layer.unpacked
-		}));
-		for (const { id } of layers) tell({ status: 'Preparing', progressDetail: {}, id });
-		yield* sleep(draw(context.rng, TIMING.manifest));
-		if (registry.isPublic(domain)) return 'denied: requested access to the resource is denied';
-		if (obstacle) return obstacle === 'credentials' ? NO_CREDENTIALS : UNKNOWN_ACCOUNT;
-		for (const { id, size } of layers) {
-			const there = registry.repositoryOf(reference, id);
-			if (there !== undefined) {
-				const status = there === reference.path ? 'Layer already exists' : `Mounted from ${there}`;
-				tell({ status, progressDetail: {}, id });
-				continue;
-			}
-			yield* progress('Pushing', id, size, UPLOAD, tell);
-			tell({ status: 'Pushed', progressDetail: {}, id });
+	const refuseStrangers = (): void => {
+		if (registry.isPublic(domain)) {
+			sim.notes.tell(
+				'Swarmlab has no accounts on Docker Hub or other public registries. Push to registry:5004, which is open to everyone, or run your own with the image registry:3.'
+			);
+			throw new RegistryError('denied: requested access to the resource is denied');
 		}
-		const { digest, size } = registry.push(
-			{ ...reference, tag },
-			// One variant is here, and goes there.
-			{ ...image.source, platforms: [platform] },
-			image.id,
-			layers.map(({ id }) => id)
-		);
-		const pinned = `${canonicalName(reference)}@${digest}`;
-		if (!image.digests.includes(pinned)) image.digests.push(pinned);
-		tell({ status: `${tag}: digest: ${digest} size: ${size}` });
-		tell({ progressDetail: {}, aux: { Tag: tag, Digest: digest, Size: size } });
-	}
-	return undefined;
+		if (obstacle) throw new RegistryError(obstacle === 'credentials' ? NO_CREDENTIALS : UNKNOWN_ACCOUNT);
+	};
+	return {
+		*holder(diffId) {
+			refuseStrangers();
+			return registry.repositoryOf(reference, diffId);
+		},
+		*sendLayer() {},
+		*sendManifest(source, tag) {
+			refuseStrangers();
+			registry.noteLayers(reference, diffIdsOf(source));
+			return registry.push({ ...reference, tag }, source, contentOf(source, source.platforms[0]!).id);
+		}
+	};
 }

@@ -71,7 +71,7 @@ export function parseAnyReference(text: string, era: EraId): string | ImageRefer
 }
 
 /** 'docker.io/library/nginx' */
-export function canonicalName(reference: ImageReference): string {
+export function canonicalName(reference: Pick<ImageReference, 'domain' | 'path'>): string {
 	return `${reference.domain}/${reference.path}`;
 }
 
@@ -96,4 +96,9 @@ export function stableHex(text: string): string {
 /** 'docker.io/library/nginx:latest' → 'nginx:latest' */
 export function familiarText(full: string): string {
 	return full.replace(/^docker\.io\/(library\/)?/, '');
+}
+
+/** The digest that an image has once a machine has pushed it. @param configId 'sha256:…' of its configuration */
+export function pushedDigest(configId: string): string {
+	return `sha256:${stableHex(`manifest of ${configId}`)}`;
 }

@@ -56,8 +56,8 @@ export interface ImageSource {
 	content: string;
 	/** Milliseconds since 1970 */
 	createdMs: number;
-	/** What `latest` is in a world that begins before `untilMs`, if the difference matters. */
-	formerLatest?: { untilMs: number; content: string; config: Partial<ImageSource['config']> };
+	/** What `latest` is in a world that begins before `untilMs`, if the difference matters. The oldest comes first. */
+	formerLatest?: readonly { untilMs: number; content: string; config: Partial<ImageSource['config']> }[];
 	platforms: readonly Platform[];
 	layers: readonly ImageLayer[];
 	config: {
@@ -82,6 +82,8 @@ export interface ImageSource {
 	userland: 'none' | 'busybox' | 'debian';
 	/** Users beyond those of its userland and `config.user`: 'postgres:999' */
 	accounts?: readonly string[];
+	/** Of its volumes' directories, where `accounts.ts` doesn't know it. */
+	volumeMode?: number;
 	/** Its userland is Red Hat's, which installs packages differently. */
 	isRedHat?: boolean;
 	/** Usual commands beyond those of its userland ('curl'). */
@@ -92,6 +94,12 @@ export interface ImageSource {
 	files?: Readonly<Record<string, string>>;
 	/** Made in this world. */
 	making?: ImageMaking;
+	/** Of one that was made in this world: the name of the registry's image at its bottom. */
+	baseName?: string;
+	/** Of one that was made in this world: those of its base (release.ts). */
+	releaseFiles?: Readonly<Record<string, string>>;
+	/** It's unfinished (unfinished.ts), and these programs would probably have been installed. */
+	missing?: readonly string[];
 }
 
 /** What an image runs by this name. Anybody may type it: what every object has is none of its programs. */

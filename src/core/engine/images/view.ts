@@ -1,10 +1,12 @@
+import type { ImageListOptions } from '../../api/backend.ts';
 import { ApiError } from '../../api/error.ts';
 import { acceptFilters, matchLabels, truthOf } from '../../api/filters.ts';
-import type { Filters } from '../../api/wire/filters.ts';
 import type { ImageHistoryItem, ImageInspect, ImageSummary } from '../../api/wire/image.ts';
 import type { Era } from '../../era/era.ts';
-import { regexOf, type Regex } from '../../sim/regex/regex.ts';
+import { pathPattern } from '../../sim/go-path.ts';
+import type { Regex } from '../../sim/regex/regex.ts';
 import { timestampOf } from '../containers/record.ts';
+import { namesOf, storedInspect, storedSummary } from './containerd-store.ts';
 import { completeConfig, diffIdsOf, historyOf, imageConfig } from './content.ts';
 import { imageDirectories } from './layer-directories.ts';
 import { familiarText } from './reference.ts';
@@ -15,10 +17,7 @@ import { imageSize } from './source.ts';
 const FILTER_KEYS = ['dangling', 'label', 'before', 'since', 'reference', 'until'];
 
 /** `docker images`, newest first. */
-export function listImages(
-	images: Images,
-	options: { all: boolean; digests: boolean; filters: Filters }
-): ImageSummary[] {
+export function listImages(images: Images, options: ImageListOptions): ImageSummary[] {
 	const { era } = images;
 	acceptFilters(era, options.filters, FILTER_KEYS);
 	const wanted = options.filters['reference']?.map(referencePattern);
@@ -31,7 +30,7 @@ export function listImages(
 		images
 			.newestFirst()
 			.filter((image) => matchLabels(options.filters, 'label', imageConfig(image.source).Labels ?? {}))
-			.filter((image) => dangling === undefined || dangling === (image.tags.length === 0))
+			.filter((image) => dangling === undefined || dangling === (namesOf(image).length === 0))
 			// What others were committed on is shown by its name, or not at all (moby daemon/images/images.go).
 			.filter(
 				({ id, tags, digests }) =>
@@ -39,22 +38,29 @@ export function listImages(
 			)
 			.filter((image) => before === undefined || image.source.createdMs < images.get(before).source.createdMs)
 			.filter((image) => since === undefined || image.source.createdMs > images.get(since).source.createdMs)
-			.map((image) => imageSummary(image))
+			.map((image) => imageSummary(images, image, options.manifests))
 			.filter((summary) => {
 				if (wanted === undefined) return true;
 				summary.RepoTags = (summary.RepoTags ?? []).filter((tag) =>
-					wanted.some((pattern) => pattern.test(tag) || pattern.test(tag.replace(/:[^:/]*$/, '')))
+					wanted.some((pattern) => pattern.test(tag) || pattern.test(tag.replace(/(:[^:/@]*)?(@.*)?$/, '')))
 				);
 				return summary.RepoTags.length > 0;
 			})
 	);
 }
 
-/** @param containers how many use it; -1 when nobody has counted */
-export function imageSummary(image: StoredImage, containers = -1): ImageSummary {
+export function imageSummary(images: Images, image: StoredImage, withManifests = false): ImageSummary {
+	const { era } = images;
+	if (!era.capabilities.containerdStore) return plainSummary(image);
+	const users = images.usedBy(image.id).map(({ id }) => id);
+	return storedSummary(plainSummary(image), image, { era, users, withManifests });
+}
+
+/** -1 stands for what nobody has counted. */
+function plainSummary(image: StoredImage): ImageSummary {
 	const size = imageSize(image.source);
 	return {
-		Containers: containers,
+		Containers: -1,
 		Created: Math.trunc(image.source.createdMs / 1000),
 		Id: image.id,
 		Labels: imageConfig(image.source).Labels,
@@ -68,6 +74,11 @@ export function imageSummary(image: StoredImage, containers = -1): ImageSummary 
 }
 
 export function inspectImage(image: StoredImage, era: Era): ImageInspect {
+	const inspected = plainInspect(image, era);
+	return era.capabilities.containerdStore ? storedInspect(inspected, image, era) : inspected;
+}
+
+function plainInspect(image: StoredImage, era: Era): ImageInspect {
 	const { source } = image;
 	const { making } = source;
 	const size = imageSize(source);
@@ -120,13 +131,7 @@ export function imageHistory(image: StoredImage, find: (id: string) => StoredIma
 
 /** A pattern as Go's path.Match has it. @throws ApiError (500) for one that ends too early */
 function referencePattern(text: string): Regex {
-	let source = '';
-	for (const [part] of text.matchAll(/\[\^?(?:\\.|[^\\\]])+\]|\\.|./gs)) {
-		if (part === '*') source += '[^/]*';
-		else if (part === '?') source += '[^/]';
-		else if (part.length > 1) source += part;
-		else if (/[[\\]/.test(part)) throw new ApiError('system', 'syntax error in pattern');
-		else source += part.replace(/[.+^${}()|\]]/, '\\$&');
-	}
-	return regexOf(`^${source}$`);
+	const pattern = pathPattern(text);
+	if (!pattern) throw new ApiError('system', 'syntax error in pattern');
+	return pattern;
 }

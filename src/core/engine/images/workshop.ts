@@ -1,11 +1,13 @@
 import type { ImageMakingBackend } from '../../api/backend.ts';
 import { ChunkStream } from '../../api/chunk-stream.ts';
 import { ApiError } from '../../api/error.ts';
+import type { BuildOptions } from '../../api/wire/build.ts';
 import type { ImageWork } from '../../api/wire/image.ts';
 import { goArchitecture } from '../../api/wire/platform-names.ts';
 import { writeTar } from '../../sim/tar.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import { sleep, type Process } from '../../sim/process.ts';
+import { builder } from '../build/late.ts';
 import { changedLayer, exportedFiles } from '../containers/changes.ts';
 import type { Containers } from '../containers/containers.ts';
 import { changeConfig, mergeImageConfig } from './dockerfile-change.ts';
@@ -22,13 +24,18 @@ import { noSuchHost } from '../registry/registry.ts';
 import type { Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 
-/** Images and archives made on one machine: commit, export, import, save, load. */
+/** Images and archives made on one machine: build, commit, export, import, save, load. */
 export class ImageWorkshop implements ImageMakingBackend {
 	constructor(
 		private readonly context: EngineContext,
 		private readonly containers: Containers,
 		private readonly images: Images
 	) {}
+
+	*build(archive: string, options: BuildOptions): Process<ApiStream> {
+		const { context, containers, images } = this;
+		return (yield* builder.load()).startBuild({ context, containers, images }, archive, options);
+	}
 
 	/** Source: moby daemon/commit.go. */
 	*commit(container: string, work: ImageWork & { author: string; pause: boolean }): Process<string> {

@@ -1,14 +1,15 @@
+import { ApiError, type ApiErrorKind } from '../../api/error.ts';
 import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
 import type { Credentials } from './credentials.ts';
 import { sourceKey } from '../images/layer.ts';
 import { IMAGES } from '../programs/table.ts';
-import type { findPublicImage } from '../public-images/catalog.ts';
+import type * as Catalog from '../public-images/catalog.ts';
 import type { ContainerProgram } from '../programs/program.ts';
 import { Late } from '../../sim/late.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { mayBePublic } from '../../sim/uplink.ts';
-import { canonicalName, parseReference, stableHex, type ImageReference } from '../images/reference.ts';
+import { canonicalName, parseReference, pushedDigest, stableHex, type ImageReference } from '../images/reference.ts';
 import { programOf, type ImageSource, type Platform } from '../images/source.ts';
 
 /** What a registry answers for one manifest. */
@@ -19,16 +20,31 @@ export interface Manifest {
 	platforms: readonly Platform[];
 	/** Bytes of the manifest itself. */
 	size: number;
+	/** Of a registry on a machine: asks it for the layers that aren't there yet. @throws RegistryError */
+	fetch?(isThere: (diffId: string) => boolean): Process<void>;
 }
 
-export type Lookup = { manifest: Manifest } | { missing: Obstacle | 'repository' | 'tag' };
+export type Lookup = { manifest: Manifest } | Miss;
+
+export interface Miss {
+	missing: Obstacle | 'repository' | 'tag';
+	/** Of a registry on a machine: why it can't be spoken to, and how it was tried. */
+	fault?: string;
+	scheme?: 'http' | 'https';
+}
+
+/** A registry can't be reached, or has refused something. */
+export class RegistryError extends ApiError {
+	constructor(message: string, kind: ApiErrorKind = 'system') {
+		super(kind, message);
+	}
+}
 
 /**
  * What stands between a machine and a registry: no connection to the internet, a firewall that swallows everything, no such
  * name, nobody at the port, no TLS, a certificate of unknown origin, nobody who asks, somebody who is not known.
  */
-export type Obstacle =
-	'internet' | 'firewall' | 'registry' | 'port' | 'plain' | 'certificate' | 'credentials' | 'account';
+type Obstacle = 'internet' | 'firewall' | 'registry' | 'port' | 'plain' | 'certificate' | 'credentials' | 'account';
 
 /** Who asks a registry. */
 export interface Client {
@@ -53,7 +69,7 @@ export interface PrivateRegistry {
 }
 
 /** The public images beyond those that every world has: public-images/catalog.ts. */
-export const publicImages = new Late<{ findPublicImage: typeof findPublicImage }>('public images');
+export const publicImages = new Late<typeof Catalog>('public images');
 
 /** What every world has. */
 const ACCOUNTS = { learner: 'swarmlab' };
@@ -68,6 +84,8 @@ const PRIVATE_REGISTRIES: readonly PrivateRegistry[] = [
 /** To who does not say who he is, and to whom it does not know. Source: docker/distribution; the engine 20.10.24. */
 export const NO_CREDENTIALS = 'no basic auth credentials';
 export const UNKNOWN_ACCOUNT = 'unauthorized: authentication required';
+export const TIMED_OUT =
+	'net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)';
 /**
  * How long an engine waits for an answer that never comes: from its name server, or from a registry
  * behind a firewall that drops what is sent to port 443. Measured with Docker 20.10.24.
@@ -104,7 +122,13 @@ export class Registry {
 	private readonly repositories = new Set<string>();
 	/** Repositories that hold what was pushed in this world, and nothing else. */
 	private readonly closed = new Set<string>();
-	/** Of pushed images: 'registry:5000/web 9b3977197b4f' */
+	/** What was taken from the table of public images when somebody first named it. */
+	private readonly taken = new Set<ImageSource>();
+	/** Names that images were given on machines, with their tags: 'docker.io/someone/thing' → '1.0' */
+	private readonly madeNames = new Map<string, Set<string>>();
+	/** What was pushed to registries on machines, by the checksum of its configuration. Their files can't hold programs. */
+	readonly pushed = new Map<string, ImageSource>();
+	/** Of pushed images: 'registry:5000/web sha256:9b39…' */
 	private readonly layers = new Set<string>();
 	/** Asked with the name of the machine. */
 	isReachable: (machine: string) => boolean = () => true;
@@ -127,8 +151,8 @@ export class Registry {
 		for (const source of sources) {
 			const aged = nowMs === 0 ? source : madeBefore(source, nowMs);
 			this.put(aged);
-			const former = source.formerLatest;
-			if (former && nowMs > 0 && nowMs < former.untilMs)
+			const former = source.formerLatest?.find(({ untilMs }) => nowMs > 0 && nowMs < untilMs);
+			if (former)
 				this.put({ ...aged, tags: ['latest'], content: former.content, config: { ...aged.config, ...former.config } });
 		}
 	}
@@ -172,24 +196,42 @@ export class Registry {
 		this.closed.add(repository);
 	}
 
+	/**
+	 * Somebody has given an image this name on a machine. So it's their own, and no stand-in is made up for it.
+	 * @param isSame whether that image is the one that a registry has
+	 */
+	noteMade(reference: ImageReference, isSame: (source: ImageSource) => boolean): void {
+		const name = canonicalName(reference);
+		const key = `${name}:${reference.tag}`;
+		const source = this.manifests.get(key)?.source;
+		if (source && (!source.anyProgram || !this.taken.has(source) || isSame(source))) return;
+		this.madeNames.set(name, (this.madeNames.get(name) ?? new Set<string>()).add(reference.tag));
+		// A stand-in was a guess, and a wrong one. Services that are pinned to its digest still find it.
+		this.manifests.delete(key);
+	}
+
 	/** Pushes an image of a machine's disk. @returns its manifest there */
-	push(reference: ImageReference, source: ImageSource, imageId: string, layers: readonly string[]): Manifest {
+	push(reference: ImageReference, source: ImageSource, imageId: string): Manifest {
 		const name = canonicalName(reference);
 		const manifest: Manifest = {
 			source,
-			digest: `sha256:${stableHex(`manifest of ${imageId}`)}`,
+			digest: pushedDigest(imageId),
 			platforms: source.platforms.slice(0, 1),
 			size: 527 + 210 * (source.layers.length - 1)
 		};
-		for (const layer of layers) this.layers.add(`${name} ${layer}`);
 		this.repositories.add(name);
 		this.manifests.set(`${name}:${reference.tag}`, manifest);
 		this.manifests.set(`${name}@${manifest.digest}`, manifest);
 		return manifest;
 	}
 
+	/** These layers have been pushed to a repository. */
+	noteLayers(repository: Pick<ImageReference, 'domain' | 'path'>, diffIds: readonly string[]): void {
+		for (const diffId of diffIds) this.layers.add(`${canonicalName(repository)} ${diffId}`);
+	}
+
 	/** Which repository of its registry has a layer: the reference's own, if it has. */
-	repositoryOf(reference: ImageReference, layer: string): string | undefined {
+	repositoryOf(reference: Pick<ImageReference, 'domain' | 'path'>, layer: string): string | undefined {
 		const own = canonicalName(reference);
 		if (this.layers.has(`${own} ${layer}`)) return reference.path;
 		const found = [...this.layers].find((key) => key.startsWith(`${reference.domain}/`) && key.endsWith(` ${layer}`));
@@ -242,9 +284,18 @@ export class Registry {
 		const name = canonicalName(reference);
 		if (!isAsked || !this.hasPublicImages || !this.isPublic(reference.domain) || this.isOwn(name)) return found;
 		const catalog = yield* publicImages.load();
-		const known = [...this.sources.values()].filter((source) => nameOf(source) === name);
-		const source = catalog.findPublicImage(reference, known, this.nowMs);
-		if (typeof source === 'string') return { missing: source };
+		const made = this.madeNames.get(name);
+		if (made) {
+			const isRepository = catalog.isKnownRepository(reference) || this.tagsOf(reference).length > 0;
+			if (!isRepository) return { missing: 'repository' };
+			if (made.has(reference.tag) && !catalog.isKnownTag(reference)) return { missing: 'tag' };
+		}
+		const known = [...this.sources.values()].filter((source) => nameOf(source) === name && !this.taken.has(source));
+		const image = catalog.findPublicImage(reference, known, this.nowMs);
+		if (typeof image === 'string') return { missing: image };
+		// Its other tags, such as latest, stay where they are if they mean something already.
+		const source = { ...image, tags: image.tags.filter((tag, i) => i === 0 || !this.manifests.has(`${name}:${tag}`)) };
+		this.taken.add(source);
 		this.put(source);
 		const manifest = this.manifests.get(`${name}:${reference.tag || source.tags[0]}`)!;
 		if (reference.digest === '') return { manifest };
@@ -305,7 +356,7 @@ export function connectionFault(domain: string, obstacle: Obstacle, era: EraId, 
 		case 'internet':
 			return noNameServer(domain, client);
 		case 'firewall':
-			return `Get "https://${hostOf(domain)}/v2/": net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)`;
+			return `Get "https://${hostOf(domain)}/v2/": ${TIMED_OUT}`;
 		case 'registry':
 			return noSuchHost(domain);
 		case 'port':

@@ -1,0 +1,84 @@
+import { ADDED_DOCKERFILE } from '../../api/wire/build.ts';
+import { absolutePath, FileError, type Files } from '../../sim/files.ts';
+import { pathPattern } from '../../sim/go-path.ts';
+import { spend } from '../../sim/process.ts';
+import type { Regex } from '../../sim/regex/regex.ts';
+import { packTree, type TarEntry } from '../../sim/tar.ts';
+import { CliError } from '../errors.ts';
+
+/** What the engine gets. */
+export interface BuildContext {
+	entries: readonly TarEntry[];
+	/** The name of the Dockerfile among them. */
+	dockerfile: string;
+}
+
+interface Rule {
+	pattern: Regex;
+	/** It begins with `!`. */
+	keeps: boolean;
+}
+
+/**
+ * A directory without what its .dockerignore excludes.
+ * @param dockerfile its absolute path
+ * @throws CliError
+ */
+export function packDirectory(files: Files, directory: string, dockerfile: string, isBuildKit: boolean): BuildContext {
+	const candidates = [...(isBuildKit ? [`${dockerfile}.dockerignore`] : []), absolutePath(directory, '.dockerignore')];
+	const isFile = (path: string): boolean => files.exists(path) && !files.isDirectory(path);
+	try {
+		const ignoreFile = candidates.find(isFile);
+		const rules = ignoreFile === undefined ? [] : rulesOf(files.read(ignoreFile));
+		const entries = withoutIgnored(packTree(files, files.realPath(directory), '').slice(1), rules);
+		const name = dockerfile.slice(directory.replace(/\/$/, '').length + 1);
+		const isAmong = absolutePath(directory, name) === dockerfile && entries.some((entry) => entry.name === name);
+		if (isAmong || !isFile(dockerfile)) return { entries, dockerfile: isAmong ? name : added(dockerfile) };
+		return withDockerfile(entries, files.read(dockerfile), dockerfile);
+	} catch (error) {
+		throw error instanceof FileError ? new CliError(`error checking context: ${error.message}`) : error;
+	}
+}
+
+/** For a Dockerfile that isn't part of the context. */
+export function withDockerfile(entries: readonly TarEntry[], content: string, path = 'Dockerfile'): BuildContext {
+	const name = added(path);
+	return {
+		entries: [...entries, { name, kind: 'file', mode: 0o600, mtimeMs: 0, content, target: '' }],
+		dockerfile: name
+	};
+}
+
+function added(path: string): string {
+	return ADDED_DOCKERFILE + path.slice(path.lastIndexOf('/') + 1);
+}
+
+/** Source: moby/patternmatcher and its ignorefile. */
+function rulesOf(text: string): Rule[] {
+	const lines = text.replace(/^\ufeff/, '').split('\n');
+	return lines
+		.filter((line) => !line.startsWith('#') && line.trim() !== '')
+		.map((line) => {
+			const keeps = line.trim().startsWith('!');
+			const written = line.trim().slice(Number(keeps)).trim();
+			if (written === '') throw new CliError('illegal exclusion pattern: "!"');
+			const pattern = pathPattern(absolutePath('/', written).slice(1), true);
+			if (!pattern) throw new CliError('error checking context: syntax error in pattern');
+			return { pattern, keeps };
+		});
+}
+
+/** The last rule decides that matches a path or a directory above it. */
+function withoutIgnored(entries: readonly TarEntry[], rules: readonly Rule[]): TarEntry[] {
+	const kept = new Set<string>();
+	for (const { name } of entries) {
+		const parts = name.split('/').filter((part) => part !== '');
+		const paths = parts.map((_, i) => parts.slice(0, i + 1).join('/'));
+		spend(paths.length * rules.length);
+		const rule = rules.findLast(({ pattern }) => paths.some((path) => pattern.test(path)));
+		if (!rule || rule.keeps) for (const path of paths) kept.add(path);
+	}
+	return entries
+		.map((entry) => ({ ...entry, name: entry.name.slice(1) }))
+		.filter(({ name }) => kept.has(name.replace(/\/$/, '')));
+}

@@ -1,0 +1,110 @@
+import { ChunkStream } from '../../api/chunk-stream.ts';
+import { ApiError } from '../../api/error.ts';
+import { ADDED_DOCKERFILE, type BuildOptions } from '../../api/wire/build.ts';
+import type { ApiStream } from '../../api/wire/http.ts';
+import { Budget } from '../../sim/budget.ts';
+import { absolutePath, byteLength, FileError, Files } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import { unpackTree } from '../../sim/tar.ts';
+import { withinLimits } from '../../sim/within-limits.ts';
+import { refuseFullDisk } from '../daemon/disk-space.ts';
+import { untar } from '../images/making.ts';
+import { parseReference } from '../images/reference.ts';
+import type { Build } from './build.ts';
+import { BuildKit } from './buildkit.ts';
+import { ClassicBuilder } from './classic.ts';
+import { BuildError, parseDockerfile } from './dockerfile.ts';
+import { tellEvent, transfer } from './steps.ts';
+import { warningsOf } from './warnings.ts';
+
+export { runStandIn } from './stand-in.ts';
+
+/**
+ * POST /build. The build ends when its client goes away.
+ * @returns lines of BuildMessage
+ * @throws ApiError for what is wrong before the first line
+ */
+export function startBuild(
+	parts: Pick<Build, 'context' | 'containers' | 'images'>,
+	archive: string,
+	options: BuildOptions
+): ApiStream {
+	const { context } = parts;
+	for (const tag of options.tags) parseReference(tag, context.era.id);
+	refuseFullDisk(context, 'mkdir', 'tmp/docker-builder#');
+	const files = new Files(context.sim, {});
+	try {
+		unpackTree(files, '/', untar(archive, context.era.id));
+	} catch (error) {
+		throw error instanceof FileError ? new ApiError('system', `Error processing tar file: ${error.message}`) : error;
+	}
+	const path = absolutePath('/', options.dockerfile);
+	const text = files.exists(path) && !files.isDirectory(path) ? files.read(path) : undefined;
+	if (text !== undefined && options.dockerfile.startsWith(ADDED_DOCKERFILE)) files.unlink(path);
+	const dialect = { isBuildKit: options.isBuildKit, isNew: context.era.capabilities.buildx };
+	const scope = context.scope.child('build');
+	const stream = new ChunkStream({ onClose: () => scope.end() });
+	scope.onEnd(() => stream.end());
+	const build: Build = {
+		...parts,
+		options,
+		dialect,
+		files,
+		scope,
+		written: 0,
+		tell: (message) => void stream.pushJson(message)
+	};
+	try {
+		const work = options.isBuildKit ? withBuildKit(build, text) : classicBuilder(build, text).run();
+		const limited = withinLimits(tellingErrors(build, work), function* (line) {
+			tellError(build, new BuildError(line.trimEnd()));
+		});
+		scope.spawn(limited, { name: 'build', budget: new Budget(context.sim), onExit: () => scope.end() });
+	} catch (error) {
+		scope.end();
+		throw error;
+	}
+	return stream;
+}
+
+function classicBuilder(build: Build, text: string | undefined): ClassicBuilder {
+	const name = build.options.dockerfile;
+	if (text === undefined) throw new ApiError('system', `Cannot locate specified Dockerfile: ${name}`);
+	if (text === '') throw new ApiError('invalid', `the Dockerfile (${name}) cannot be empty`);
+	return new ClassicBuilder(build, parseDockerfile(text, build.dialect));
+}
+
+function* withBuildKit(build: Build, text: string | undefined): Process<void> {
+	const name = build.options.dockerfile.replace(ADDED_DOCKERFILE, '').replace(/^.*\//, '');
+	const load = (warnings: readonly string[] = []): Process<void> =>
+		transfer(build, `load build definition from ${name}`, 'dockerfile', byteLength(text ?? '') + 2, warnings);
+	let dockerfile;
+	try {
+		if (text === undefined) throw new BuildError(`failed to read dockerfile: open ${name}: no such file or directory`);
+		if (text === '') throw new BuildError('the Dockerfile cannot be empty');
+		dockerfile = parseDockerfile(text, build.dialect);
+	} catch (error) {
+		yield* load();
+		throw error;
+	}
+	yield* load(build.dialect.isNew ? warningsOf(dockerfile.stages) : []);
+	yield* new BuildKit(build, dockerfile).run();
+}
+
+function* tellingErrors(build: Build, work: Process<void>): Process {
+	try {
+		yield* work;
+	} catch (error) {
+		if (!(error instanceof ApiError) && !(error instanceof FileError)) throw error;
+		tellError(build, error instanceof BuildError ? error : new BuildError(error.message));
+	}
+	return 0;
+}
+
+function tellError(build: Build, { message, details: { at, code, prefix = '' } }: BuildError): void {
+	if (at?.lines && build.dialect.isBuildKit) tellEvent(build, { kind: 'lines', first: at.lines[0], last: at.lines[1] });
+	build.tell({
+		errorDetail: { ...(code !== undefined && { code }), message: prefix + message },
+		error: prefix + message
+	});
+}

@@ -1,0 +1,229 @@
+import { DockerfileParser, Run, Copy, type Instruction as Parsed } from 'dockerfile-ast';
+import { ApiError } from '../../api/error.ts';
+import { entryOf } from '../../sim/table.ts';
+import { jsonList, wordsOf } from '../images/dockerfile-words.ts';
+
+export interface Instruction {
+	/** In capitals. */
+	name: string;
+	/** As it was written, on one line. */
+	text: string;
+	/** `--from=x` and the like. */
+	flags: readonly (readonly [name: string, value: string])[];
+	/** What follows the name and the flags. */
+	rest: string;
+	documents: readonly HereDocument[];
+	/** From 1. Missing for what isn't in the file, such as the ONBUILD of a base image. */
+	lines?: readonly [first: number, last: number];
+}
+
+interface HereDocument {
+	name: string;
+	content: string;
+	/** Its name isn't in quotes. */
+	expands: boolean;
+}
+
+export interface Stage {
+	index: number;
+	/** In lower case; '' without AS. */
+	name: string;
+	/** With its variables. */
+	base: string;
+	from: Instruction;
+	instructions: readonly Instruction[];
+}
+
+export interface Dockerfile {
+	/** The ARGs before the first FROM. */
+	args: readonly Instruction[];
+	stages: readonly Stage[];
+}
+
+/** A build ends with this. */
+export class BuildError extends ApiError {
+	constructor(
+		message: string,
+		readonly details: {
+			at?: Instruction;
+			/** Of a command. */
+			code?: number;
+			/** What BuildKit puts before the message in its last line. */
+			prefix?: string;
+		} = {}
+	) {
+		super('invalid', message);
+	}
+}
+
+export interface Dialect {
+	isBuildKit: boolean;
+	/** The wording since Docker 23. */
+	isNew: boolean;
+}
+
+/** The flags of each instruction. HEALTHCHECK reads its own. */
+const FLAGS: Readonly<Record<string, readonly string[]>> = {
+	ADD: ['chown', 'chmod', 'link', 'checksum', 'keep-git-dir', 'exclude', 'unpack'],
+	ARG: [],
+	CMD: [],
+	COPY: ['from', 'chown', 'chmod', 'link', 'parents', 'exclude'],
+	ENTRYPOINT: [],
+	ENV: [],
+	EXPOSE: [],
+	FROM: ['platform'],
+	HEALTHCHECK: [],
+	LABEL: [],
+	MAINTAINER: [],
+	ONBUILD: [],
+	RUN: ['mount', 'network', 'security'],
+	SHELL: [],
+	STOPSIGNAL: [],
+	USER: [],
+	VOLUME: [],
+	WORKDIR: []
+};
+
+/** Source of the rules and texts: buildkit frontend/dockerfile/{parser,instructions}. @throws BuildError */
+export function parseDockerfile(text: string, dialect: Dialect): Dockerfile {
+	const instructions = parseInstructions(text, dialect);
+	if (instructions.length === 0)
+		throw new BuildError(`${dialect.isBuildKit ? '' : 'failed to parse Dockerfile: '}file with no instructions`);
+	const args: Instruction[] = [];
+	const stages: (Stage & { instructions: Instruction[] })[] = [];
+	for (const instruction of instructions) {
+		const stage = stages.at(-1);
+		if (instruction.name === 'FROM') {
+			const [base = '', , name = ''] = instruction.rest.split(/\s+/);
+			stages.push({ index: stages.length, name: name.toLowerCase(), base, from: instruction, instructions: [] });
+		} else if (stage) stage.instructions.push(instruction);
+		else if (instruction.name === 'ARG') args.push(instruction);
+		else throw new BuildError('no build stage in current context', { at: instruction });
+	}
+	if (stages.length === 0)
+		throw new BuildError(
+			dialect.isBuildKit
+				? 'dockerfile contains no stages to build'
+				: 'No image was generated. Is your Dockerfile empty?'
+		);
+	return { args, stages };
+}
+
+/** Instructions that come from elsewhere than the Dockerfile. @throws BuildError */
+export function parseTriggers(lines: readonly string[], dialect: Dialect): Instruction[] {
+	return parseInstructions(lines.join('\n'), dialect).map(({ lines: _, ...instruction }) => instruction);
+}
+
+function parseInstructions(source: string, dialect: Dialect): Instruction[] {
+	const clean = source.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
+	const parsed = DockerfileParser.parse(clean);
+	const lines = clean.split('\n');
+	return parsed.getInstructions().map((each) => {
+		const instruction = instructionOf(each, lines, parsed.getEscapeCharacter());
+		const problem = problemOf(instruction, dialect);
+		if (problem === undefined) return instruction;
+		throw new BuildError(problem, { at: instruction });
+	});
+}
+
+/** dockerfile-ast finds where instructions and their here-documents begin and end. */
+function instructionOf(parsed: Parsed, lines: readonly string[], escape: string): Instruction {
+	const { start, end } = parsed.getRange();
+	let text = '';
+	let next = start.line;
+	for (let goesOn = true; goesOn && next <= end.line; next++) {
+		const line = lines[next]!;
+		if (/^\s*(#|$)/.test(line)) continue;
+		goesOn = line.trimEnd().endsWith(escape);
+		text += goesOn ? line.trimEnd().slice(0, -1) : line;
+	}
+	text = text.trim();
+	const word = /^\S*/.exec(text)![0];
+	const name = word.toUpperCase();
+	let rest = text.slice(word.length).trimStart();
+	const flags: [string, string][] = [];
+	while (name !== 'HEALTHCHECK' && /^--\S/.test(rest)) {
+		const flag = wordsOf(rest)[0]!;
+		const [key = '', ...value] = flag.slice(2).split('=');
+		flags.push([key, value.join('=')]);
+		rest = rest.slice(flag.length).trimStart();
+	}
+	const instruction = { name, text, flags, rest, lines: [start.line + 1, end.line + 1] as const };
+	const heredocs = parsed instanceof Run || parsed instanceof Copy ? parsed.getHeredocs() : [];
+	const documents = heredocs.map((heredoc) => {
+		const last = heredoc.getDelimiterRange()?.start.line;
+		if (last === undefined) throw new BuildError('unterminated heredoc', { at: { ...instruction, documents: [] } });
+		const { line, character } = heredoc.getStartRange().start;
+		const [, dash, quote] = /^<<(-?)(["']?)/.exec(lines[line]!.slice(character)) ?? [];
+		const content = lines.slice(next, last).map((each) => `${dash ? each.replace(/^\t+/, '') : each}\n`);
+		next = last + 1;
+		return { name: heredoc.getName(), content: content.join(''), expands: !quote };
+	});
+	return { ...instruction, documents };
+}
+
+function problemOf(instruction: Instruction, dialect: Dialect): string | undefined {
+	const { name, rest, documents, lines } = instruction;
+	const { isBuildKit, isNew } = dialect;
+	if ((name === 'ENV' || name === 'LABEL') && /^[^\s=]+$/.test(rest))
+		return `${isBuildKit ? '' : 'failed to parse Dockerfile: '}${name} must have two arguments`;
+	if (documents.length > 0 && !isBuildKit)
+		return 'swarmlab does not simulate here-documents in the classic builder. They need BuildKit.';
+	const mistake = mistakeIn(instruction, dialect);
+	return mistake && `dockerfile parse error ${isNew ? 'on ' : ''}line ${lines?.[0] ?? 0}: ${mistake}`;
+}
+
+function mistakeIn({ name, text, flags, rest }: Instruction, { isNew }: Dialect): string | undefined {
+	const known = entryOf(FLAGS, name);
+	if (!known && !isNew) return `unknown instruction: ${name}`;
+	if (!known) return `unknown instruction: ${/^\S*/.exec(text)![0]}${suggestion(name, Object.keys(FLAGS))}`;
+	const flag = flags.find(([key]) => !known.includes(key))?.[0];
+	if (flag !== undefined) return isNew ? `unknown flag: --${flag}${suggestion(flag, known)}` : `Unknown flag: ${flag}`;
+	const words = jsonList(rest) ?? rest.split(/\s+/).filter((word) => word !== '');
+	switch (name) {
+		case 'FROM':
+			if (words.length === 1) return undefined;
+			if (words.length !== 3 || words[1]!.toUpperCase() !== 'AS') return 'FROM requires either one or three arguments';
+			if (/^[a-z][\w.-]*$/i.test(words[2]!)) return undefined;
+			return `invalid name for build stage: "${words[2]!}", name can't start with a number or contain symbols`;
+		case 'ADD':
+		case 'COPY':
+			if (words.length >= 2) return undefined;
+			return `${name} requires at least two arguments, but only one was provided. Destination could not be determined`;
+		case 'SHELL':
+			return jsonList(rest)?.length ? undefined : 'SHELL requires the arguments to be in JSON form';
+		case 'CMD':
+		case 'ENTRYPOINT':
+		case 'RUN':
+			return undefined;
+		default: {
+			const takesOne = ['MAINTAINER', 'STOPSIGNAL', 'USER', 'WORKDIR'].includes(name);
+			return rest === '' ? `${name} requires ${takesOne ? 'exactly' : 'at least'} one argument` : undefined;
+		}
+	}
+}
+
+/** ' (did you mean RUN?)' for a word that is at most two letters off. Source: buildkit util/suggest. */
+export function suggestion(word: string, candidates: readonly string[]): string {
+	const [best] = candidates
+		.filter((candidate) => Math.abs(candidate.length - word.length) < 3 && candidate.length < 100)
+		.map((candidate) => ({ candidate, distance: distanceOf(word, candidate) }))
+		.sort((a, b) => a.distance - b.distance);
+	return best && best.distance < 3 ? ` (did you mean ${best.candidate}?)` : '';
+}
+
+/** Levenshtein's. */
+function distanceOf(a: string, b: string): number {
+	let above = Array.from({ length: b.length + 1 }, (_, j) => j);
+	for (let i = 0; i < a.length; i++) {
+		const row = [i + 1];
+		for (let j = 0; j < b.length; j++)
+			row.push(Math.min(row[j]! + 1, above[j + 1]! + 1, above[j]! + Number(a[i] !== b[j])));
+		above = row;
+	}
+	return above.at(-1)!;
+}
+
+export function flagOf({ flags }: Instruction, name: string): string | undefined {
+	return flags.find(([key]) => key === name)?.[1];
+}

@@ -1,0 +1,140 @@
+import { absolutePath, type Files } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import type { Program } from '../../sim/sys.ts';
+import { unpackTree, type TarEntry } from '../../sim/tar.ts';
+import type { CommandTable } from '../engine-context.ts';
+import { programOf, type ImageSource } from '../images/source.ts';
+import { LANGUAGE_TOOLS, STAND_IN_COMMAND } from '../images/unfinished.ts';
+import type { ContainerProgram, ContainerWorld } from '../programs/program.ts';
+import { serveStandIn } from '../public-images/stand-in.ts';
+import { hasCommand } from '../runtime/userland.ts';
+import { newDirectories } from './build.ts';
+
+/** Images that come with a language. In others, `npm` really isn't there. */
+const LANGUAGE_IMAGES =
+	/node|bun|deno|python|pypy|golang|rust|gcc|maven|gradle|jdk|temurin|corretto|dotnet|php|composer|wordpress|ruby|perl/;
+const PACKAGE_MANAGERS = ['apk', 'apt', 'apt-get', 'dnf', 'microdnf', 'yum'];
+const UNKNOWN_PACKAGE = /^swarmlab does not simulate the package (\S+)$/gm;
+const VERSION = /^(--?version|-[vV])$/;
+/** So much of a step's last output is kept to find out why it has failed. */
+const TAIL = 2000;
+
+/** What one RUN needed and didn't get. */
+export class Omissions {
+	/** For the note: 'npm install' */
+	readonly commands: string[] = [];
+	/** Programs that they would probably have installed. */
+	readonly programs: string[] = [];
+	private tail = '';
+	private wasRefused = false;
+
+	constructor(
+		private readonly image: ImageSource,
+		private readonly usual: CommandTable
+	) {}
+
+	/** We don't know all that such an image has. */
+	private get hasLanguage(): boolean {
+		const { anyProgram, name, baseName = name } = this.image;
+		return anyProgram !== undefined || LANGUAGE_IMAGES.test(baseName);
+	}
+
+	/** The image of the step's container. What we can't run says so and succeeds, so that the rest of the line is run. */
+	imageFor(files: Files): ImageSource {
+		const { image, usual } = this;
+		const programs = { ...image.programs };
+		const tools = this.hasLanguage ? [STAND_IN_COMMAND, ...LANGUAGE_TOOLS, ...(image.missing ?? [])] : [];
+		for (const name of tools) programs[name] = programNamed(name, (world) => this.skip(name, world));
+		for (const name of PACKAGE_MANAGERS) {
+			const manager = hasCommand(image, files, name) && usual.program(name, 'installed');
+			if (manager) programs[name] = programNamed(name, (world) => this.install(manager, world));
+		}
+		const anyProgram = programNamed('', (world) => this.skip(world.argv[0] ?? '', world));
+		return { ...image, programs, ...(image.anyProgram && { anyProgram }) };
+	}
+
+	/** Takes the step's output. */
+	hear(text: string): void {
+		this.tail = (this.tail + text).slice(-TAIL);
+		this.wasRefused ||= /swarmlab does not simulate/.test(text);
+	}
+
+	/** Whether the step has lacked something because of us. Then the build goes on, whatever its exit code was. */
+	excuses(command: string, code: number): boolean {
+		const lacksProgram = this.hasLanguage && / not found$/m.test(this.tail);
+		const lacksFile = this.image.anyProgram !== undefined && /no such file/i.test(this.tail);
+		const isOurs = this.commands.length > 0 || this.wasRefused || (code !== 0 && (lacksProgram || lacksFile));
+		if (isOurs && this.commands.length === 0) this.commands.push(`a part of "${command}"`);
+		return isOurs;
+	}
+
+	private *skip(name: string, world: ContainerWorld): Process<number> {
+		const words = world.argv.slice(1);
+		const own = this.image.missing ? undefined : programOf(this.image, name);
+		if (own && words.length === 1 && VERSION.test(words[0]!)) return yield* own.main(world);
+		const operands = words.filter((word) => !word.startsWith('-'));
+		const command = [...(name === STAND_IN_COMMAND ? [] : [name]), ...operands.slice(0, 1)].join(' ');
+		this.commands.push(command);
+		if (['install', 'add', 'i'].includes(operands[0] ?? '')) this.expect(operands.slice(1));
+		const output = words.includes('-o') ? words[words.indexOf('-o') + 1] : undefined;
+		if (output !== undefined && ['go', 'gcc', 'g++', 'cc', 'rustc'].includes(name)) {
+			const { files, sim } = world.machine;
+			unpackTree(files, '/', placeholder(files, absolutePath(world.cwd, output), sim.wallMs));
+		}
+		yield* world.stderr.write(`swarmlab does not simulate ${command}\n`);
+		return 0;
+	}
+
+	/** Installs the packages that we have, also if there are others on the line. */
+	private *install(manager: Program, world: ContainerWorld): Process<number> {
+		let complaints = '';
+		const stderr = {
+			close: () => {},
+			*write(text: string): Process<void> {
+				complaints += text;
+				yield* world.stderr.write(text);
+			}
+		};
+		const code = yield* manager.run(Object.assign(Object.create(world) as ContainerWorld, { stderr }));
+		const unknown = [...complaints.matchAll(UNKNOWN_PACKAGE)].map((match) => match[1]!);
+		if (code === 0 || unknown.length === 0) return code;
+		this.commands.push(...unknown.map((name) => `the package ${name}`));
+		this.expect(unknown);
+		const argv = world.argv.filter((word) => !unknown.includes(word) && !unknown.includes(word.split('=', 1)[0]!));
+		return yield* manager.run(Object.assign(Object.create(world) as ContainerWorld, { argv }));
+	}
+
+	private expect(packages: readonly string[]): void {
+		const names = packages.map((word) => word.split(/[=@<>]/, 1)[0]!).filter((name) => /^[a-z][\w-]*$/.test(name));
+		this.programs.push(
+			...names.filter((name) => !this.usual.program(name, 'installed') && !programOf(this.image, name))
+		);
+	}
+}
+
+function programNamed(name: string, main: ContainerProgram['main']): ContainerProgram {
+	return { name, handles: [], main };
+}
+
+/** A script in the place of a program that would have been compiled. Nothing for what is probably a directory. */
+export function placeholder(files: Files, path: string, mtimeMs: number): TarEntry[] {
+	if (files.exists(path) || /\/(dist|build|public|static|node_modules|vendor|\.\w+)$|[*?]/.test(path)) return [];
+	const content = `#!/bin/sh\nexec ${STAND_IN_COMMAND} "$0" "$@"\n`;
+	return [
+		...newDirectories(files, absolutePath(path, '..'), mtimeMs),
+		{ name: path.slice(1), kind: 'file', mode: 0o755, mtimeMs, content, target: '' }
+	];
+}
+
+/** What an unfinished image runs in the place of its own program. @param exposed its TCP ports */
+export function* runStandIn(world: ContainerWorld, exposed: readonly number[]): Process<number> {
+	// Without a shell in the image, this is the interpreter of a placeholder.
+	const words = [STAND_IN_COMMAND, '/bin/sh'].includes(world.argv[0]!) ? world.argv.slice(1) : world.argv;
+	const command = words.slice(0, 2).join(' ');
+	if (world.memory.has(STAND_IN_COMMAND) || VERSION.test(words[1] ?? '')) {
+		yield* world.stderr.write(`swarmlab does not simulate ${command}\n`);
+		return 1;
+	}
+	world.memory.set(STAND_IN_COMMAND, true);
+	return yield* serveStandIn(world, command, [...new Set([...exposed, ...world.published])]);
+}

@@ -1,0 +1,43 @@
+import { ApiError } from '../../api/error.ts';
+import type { BuildEvent } from '../../api/wire/build.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import { draw, TIMING } from '../timings.ts';
+import type { Build } from './build.ts';
+
+export function tellEvent(build: Build, event: BuildEvent): void {
+	build.tell({ id: 'swarmlab.build', aux: event });
+}
+
+/** One of BuildKit's numbered steps. @param work returns whether it came from the cache. @throws ApiError */
+export function* inStep(build: Build, name: string, work: () => Process<boolean>): Process<void> {
+	tellEvent(build, { kind: 'begin', name });
+	try {
+		const isCached = yield* work();
+		tellEvent(build, { kind: 'end', ...(isCached && { isCached }) });
+	} catch (error) {
+		if (error instanceof ApiError) tellEvent(build, { kind: 'end', error: error.message });
+		throw error;
+	}
+}
+
+/** A step that only takes files from the client. */
+export function transfer(
+	build: Build,
+	name: string,
+	what: string,
+	bytes: number,
+	warnings: readonly string[] = []
+): Process<void> {
+	return inStep(build, `[internal] ${name}`, function* () {
+		yield* sleep(draw(build.context.rng, TIMING.pause));
+		tellEvent(build, { kind: 'part', name: `transferring ${what}:`, amount: amountOf(bytes), ms: 0 });
+		for (const text of warnings) tellEvent(build, { kind: 'warning', text });
+		return false;
+	});
+}
+
+/** '257B', '3.60MB' */
+export function amountOf(bytes: number): string {
+	const power = Math.min(3, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
+	return power === 0 ? `${bytes}B` : `${(bytes / 1000 ** power).toFixed(2)}${' kMG'[power]!}B`;
+}

@@ -1,0 +1,56 @@
+import { acceptFilters } from '../../api/filters.ts';
+import type { BuildCacheRecord, BuildPruneResponse } from '../../api/wire/build.ts';
+import type { Filters } from '../../api/wire/filters.ts';
+import { rfc3339Nano } from '../../sim/sim.ts';
+import type { TarEntry } from '../../sim/tar.ts';
+import type { EngineContext } from '../engine-context.ts';
+import { pruneFilter } from '../prune-filter.ts';
+import type { ImageDisk } from './images.ts';
+
+/** The result of one of BuildKit's steps, or a layer that it has pulled. The classic builder's cache is its images. */
+export interface CachedStep {
+	id: string;
+	description: string;
+	layer: readonly TarEntry[];
+	diffId: string;
+	bytes: number;
+	createdMs: number;
+	usedMs: number;
+	uses: number;
+}
+
+/** For `docker system df`. */
+export function buildCacheRecords({ buildCache, layers }: ImageDisk): BuildCacheRecord[] {
+	return [...buildCache.values()].map((step) => ({
+		ID: step.id,
+		Type: 'regular',
+		Description: step.description,
+		InUse: false,
+		Shared: layers.has(step.diffId),
+		Size: step.bytes,
+		CreatedAt: rfc3339Nano(step.createdMs),
+		LastUsedAt: rfc3339Nano(step.usedMs),
+		UsageCount: step.uses
+	}));
+}
+
+/** Without `all`, what an image shares stays. Source: buildkit cache/manager.go, prune. */
+export function pruneBuildCache(
+	{ era, sim }: EngineContext,
+	{ buildCache, layers }: ImageDisk,
+	all: boolean,
+	filters: Filters
+): BuildPruneResponse {
+	const { until, 'unused-for': unusedFor, ...others } = filters;
+	acceptFilters(era, others, ['label', 'label!', 'id', 'parent', 'type', 'description', 'inuse', 'shared', 'private']);
+	const unknown = Object.keys(others).find((name) => !name.startsWith('label'));
+	if (unknown !== undefined) sim.notes.ignored(`the build cache's filter ${unknown}`);
+	const age = until ?? unusedFor;
+	const isMeant = pruneFilter(era, age ? { until: age } : {}, sim.wallMs);
+	const pruned = [...buildCache].filter(([, step]) => (all || !layers.has(step.diffId)) && isMeant(null, step.usedMs));
+	for (const [key] of pruned) buildCache.delete(key);
+	return {
+		CachesDeleted: pruned.length > 0 ? pruned.map(([, { id }]) => id) : null,
+		SpaceReclaimed: pruned.reduce((sum, [, { bytes }]) => sum + bytes, 0)
+	};
+}

@@ -1,0 +1,2 @@
+export { RegistrySession } from '../../registry/session.ts';
+export { runRegistry } from './server.ts';

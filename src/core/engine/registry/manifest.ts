@@ -1,0 +1,30 @@
+import { byteLength } from '../../sim/files.ts';
+import type { ImageContent } from '../images/content.ts';
+import type { ImageSource } from '../images/source.ts';
+
+export const MANIFEST_TYPE = 'application/vnd.docker.distribution.manifest.v2+json';
+
+interface Blob {
+	mediaType: string;
+	size: number;
+	digest: string;
+}
+
+/** What an engine sends to a registry of your own when all blobs are there. */
+export interface PushedManifest {
+	schemaVersion: 2;
+	mediaType: string;
+	config: Blob;
+	layers: Blob[];
+}
+
+/** Nothing is really compressed, so a layer's digest is its diff ID. */
+export function manifestOf({ layers }: ImageSource, { id, json, diffIds }: ImageContent): PushedManifest {
+	const mediaType = 'application/vnd.docker.image.rootfs.diff.tar.gzip';
+	return {
+		schemaVersion: 2,
+		mediaType: MANIFEST_TYPE,
+		config: { mediaType: 'application/vnd.docker.container.image.v1+json', size: byteLength(json), digest: id },
+		layers: layers.map(({ compressed }, i) => ({ mediaType, size: compressed, digest: diffIds[i]! }))
+	};
+}

@@ -1,0 +1,229 @@
+import { base64 } from '../../sim/base64.ts';
+import { readCertificates } from '../../sim/certificate.ts';
+import { byteLength } from '../../sim/files.ts';
+import { askHttp, dial, headerOf, type Header, type HttpAnswer } from '../../sim/http-client.ts';
+import { jsonFault } from '../../sim/json-syntax.ts';
+import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import { goCertificateError, startTls, type Certificate } from '../../sim/tls.ts';
+import { isIpAddress } from '../../sim/ip-address.ts';
+import type { EngineContext } from '../engine-context.ts';
+import { contentOf, layerArchive } from '../images/content.ts';
+import type { Destination } from '../images/push.ts';
+import type { ImageReference } from '../images/reference.ts';
+import type { ImageSource } from '../images/source.ts';
+import { isInSubnet } from '../networks/ip-address.ts';
+import { reason } from '../programs/http-server.ts';
+import type { Credentials } from './credentials.ts';
+import { MANIFEST_TYPE, manifestOf, type PushedManifest } from './manifest.ts';
+import { NO_CREDENTIALS, RegistryError, TIMED_OUT, type Lookup, type Manifest } from './registry.ts';
+
+/** How long an engine waits for a connection. */
+const CONNECT_MS = 15_000;
+
+/**
+ * An engine's requests to a registry that runs on one of the machines. Like the real one, it opens a connection for each, so the
+ * routing mesh may hand them to different replicas. Source: moby registry and distribution; recorded in test/testdata/registry.
+ */
+export class RegistrySession {
+	scheme: 'https' | 'http' = 'https';
+	private asksPassword = false;
+	private readonly host: string;
+
+	constructor(
+		private readonly context: EngineContext,
+		private readonly domain: string,
+		private readonly address: string,
+		private readonly credentials: Credentials | undefined
+	) {
+		this.host = domain.replace(/:\d+$/, '');
+	}
+
+	/** Finds out whether it speaks TLS, and whether it wants a password. @throws RegistryError */
+	*ping(): Process<void> {
+		let answer: HttpAnswer;
+		try {
+			answer = yield* this.send('GET', '/v2/');
+		} catch (error) {
+			if (!(error instanceof RegistryError) || !this.isInsecure) throw error;
+			this.scheme = 'http';
+			answer = yield* this.send('GET', '/v2/');
+		}
+		this.asksPassword = answer.status === 401;
+	}
+
+	/** @throws RegistryError */
+	*login(): Process<void> {
+		yield* this.ping();
+		const { status } = yield* this.send('GET', '/v2/');
+		if (status === 200) return;
+		const problem = `login attempt to ${this.scheme}://${this.domain}/v2/ failed with status: ${status} ${reason(status)}`;
+		throw new RegistryError(problem, status === 401 ? 'unauthorized' : 'system');
+	}
+
+	/** Undefined if there's no such repository. @throws RegistryError */
+	*tags({ path }: ImageReference): Process<string[] | undefined> {
+		yield* this.ping();
+		const answer = yield* this.request('GET', `/v2/${path}/tags/list`, [200, 404]);
+		const { tags } = parsed<{ tags?: unknown }>(answer);
+		return Array.isArray(tags) && tags.length > 0 ? tags.map(String) : undefined;
+	}
+
+	*find({ path, tag, digest }: ImageReference): Process<Lookup> {
+		try {
+			yield* this.ping();
+			if (this.asksPassword && !this.credentials) return { missing: 'credentials', scheme: this.scheme };
+			const answer = yield* this.request('GET', `/v2/${path}/manifests/${digest || tag}`, [200, 401, 404]);
+			if (answer.status === 401) return { missing: 'account', scheme: this.scheme };
+			if (answer.status === 404) return { missing: 'tag' };
+			const { config, layers = [] } = parsed<PushedManifest>(answer);
+			const source = this.context.registry.pushed.get(config?.digest ?? '');
+			const found = headerOf(answer.headers, 'docker-content-digest');
+			if (!source || found === undefined)
+				throw new RegistryError(
+					`swarmlab does not simulate pulling from ${this.domain} what docker push hasn't put there`
+				);
+			const fetch = (isThere: (diffId: string) => boolean): Process<void> =>
+				this.fetch(
+					path,
+					layers.map((layer) => layer.digest).filter((each) => !isThere(each))
+				);
+			return { manifest: { source, digest: found, platforms: source.platforms, size: byteLength(answer.body), fetch } };
+		} catch (error) {
+			if (!(error instanceof RegistryError)) throw error;
+			return { missing: 'port', fault: error.message };
+		}
+	}
+
+	private *fetch(path: string, digests: readonly string[]): Process<void> {
+		for (const digest of digests) {
+			const { status } = yield* this.request('GET', `/v2/${path}/blobs/${digest}`, [200, 404]);
+			if (status === 404) throw new RegistryError('unknown blob');
+		}
+	}
+
+	/** For a push, after `ping`. */
+	destination({ path }: ImageReference): Destination {
+		return {
+			holder: (diffId) => this.holder(path, diffId),
+			sendLayer: (source, index, diffId) => this.upload(path, diffId, layerArchive(source, index)),
+			sendManifest: (source, tag) => this.sendManifest(path, source, tag)
+		};
+	}
+
+	/** If another repository has the layer, the registry takes it from there. */
+	private *holder(path: string, diffId: string): Process<string | undefined> {
+		if (this.asksPassword && !this.credentials) throw new RegistryError(NO_CREDENTIALS);
+		if (yield* this.has(path, diffId)) return path;
+		const other = this.context.registry.repositoryOf({ domain: this.domain, path }, diffId);
+		if (other === undefined || other === path) return undefined;
+		const { status } = yield* this.request(
+			'POST',
+			`/v2/${path}/blobs/uploads/?from=${other}&mount=${diffId}`,
+			[201, 202]
+		);
+		return status === 201 ? other : undefined;
+	}
+
+	private *has(path: string, digest: string): Process<boolean> {
+		return (yield* this.request('HEAD', `/v2/${path}/blobs/${digest}`, [200, 404])).status === 200;
+	}
+
+	private *upload(path: string, digest: string, content: string): Process<void> {
+		const { headers } = yield* this.request('POST', `/v2/${path}/blobs/uploads/`, [202]);
+		const target = (headerOf(headers, 'location') ?? '').replace(/^https?:\/\/[^/]*/, '');
+		yield* this.request('PUT', `${target}&digest=${digest}`, [201], content);
+	}
+
+	private *sendManifest(path: string, source: ImageSource, tag: string): Process<Pick<Manifest, 'digest' | 'size'>> {
+		const content = contentOf(source, source.platforms[0]!);
+		if (!(yield* this.has(path, content.id))) yield* this.upload(path, content.id, content.json);
+		const text = JSON.stringify(manifestOf(source, content), undefined, 3);
+		const { headers } = yield* this.request('PUT', `/v2/${path}/manifests/${tag}`, [201], text);
+		this.context.registry.pushed.set(content.id, source);
+		this.context.registry.noteLayers({ domain: this.domain, path }, content.diffIds);
+		return { digest: headerOf(headers, 'docker-content-digest') ?? '', size: byteLength(text) };
+	}
+
+	/** @throws RegistryError also for another status than those expected */
+	private *request(method: string, target: string, expected: readonly number[], body = ''): Process<HttpAnswer> {
+		const answer = yield* this.send(method, target, body);
+		const { status } = answer;
+		if (expected.includes(status)) return answer;
+		if (status === 401) throw new RegistryError('unauthorized: authentication required');
+		const [, code, message = ''] = /^\{"errors":\[\{"code":"(\w+)","message":"([^"]*)/.exec(answer.body) ?? [];
+		if (code === undefined || status >= 500)
+			throw new RegistryError(`received unexpected HTTP status: ${status} ${reason(status)}`);
+		throw new RegistryError(`${code.toLowerCase().replaceAll('_', ' ')}: ${message}`);
+	}
+
+	private *send(method: string, target: string, body = ''): Process<HttpAnswer> {
+		const { context, credentials, domain } = this;
+		const headers: Header[] = [
+			['Host', domain],
+			['User-Agent', `docker/${context.era.engine.version} os/linux`],
+			[
+				body === '' ? 'Accept' : 'Content-Type',
+				target.includes('/manifests/') ? MANIFEST_TYPE : 'application/octet-stream'
+			],
+			['Connection', 'close']
+		];
+		if (this.asksPassword && credentials)
+			headers.push(['Authorization', `Basic ${base64(`${credentials.username}:${credentials.password}`)}`]);
+		const failed = (why: string): RegistryError =>
+			new RegistryError(`${method[0]!}${method.slice(1).toLowerCase()} "${this.scheme}://${domain}${target}": ${why}`);
+		const port = Number(/:(\d+)$/.exec(domain)?.[1] ?? (this.scheme === 'https' ? 443 : 80));
+		let connection: Connection | undefined;
+		try {
+			connection = yield* dial({ net: context.net, hostname: context.where }, this.address, port, CONNECT_MS);
+			const problem = this.scheme === 'https' ? yield* this.secure(connection) : undefined;
+			if (problem !== undefined) throw failed(problem);
+			const answer = yield* askHttp(connection, { method, target, headers, body });
+			if (typeof answer === 'string') throw failed(answer === 'garbage' ? 'malformed HTTP response' : 'EOF');
+			return answer;
+		} catch (error) {
+			if (!(error instanceof NetError)) throw error;
+			if (error.kind === 'unknown host') yield* sleep(NO_ROUTE_MS);
+			if (error.kind === 'timeout') throw failed(TIMED_OUT);
+			if (error.kind === 'reset') throw failed('read: connection reset by peer');
+			throw failed(
+				`dial tcp ${this.address}:${port}: connect: ${error.kind === 'refused' ? 'connection refused' : 'no route to host'}`
+			);
+		} finally {
+			connection?.close();
+		}
+	}
+
+	/** @returns what is wrong with the server */
+	private *secure(connection: Connection): Process<string | undefined> {
+		const { era, sim } = this.context;
+		const session = yield* startTls(connection, this.host, ['http/1.1']);
+		if (!session) return 'http: server gave HTTP response to HTTPS client';
+		const problem = this.isInsecure
+			? undefined
+			: goCertificateError(session.certificate, this.host, sim.wallMs, this.authorities());
+		return problem && era.capabilities.tlsErrors ? `tls: failed to verify certificate: ${problem}` : problem;
+	}
+
+	/** The registry's own, and those of the machine. */
+	private authorities(): Certificate[] {
+		const { files } = this.context;
+		const directory = `/etc/docker/certs.d/${this.domain}`;
+		const own = files.isDirectory(directory) ? files.list(directory).filter((name) => name.endsWith('.crt')) : [];
+		return [...own.map((name) => `${directory}/${name}`), '/etc/ssl/certs/ca-certificates.crt']
+			.filter((path) => files.exists(path) && !files.isDirectory(path))
+			.flatMap((path) => readCertificates(files.read(path)));
+	}
+
+	/** Loopback always is. daemon.json can name others, or their networks. */
+	private get isInsecure(): boolean {
+		return ['127.0.0.0/8', ...this.context.config.insecureRegistries].some((entry) => {
+			if (!/\/\d+$/.test(entry) || !isIpAddress(entry.split('/')[0]!)) return entry === this.domain;
+			return isInSubnet(this.address, entry);
+		});
+	}
+}
+
+function parsed<T>({ body }: HttpAnswer): Partial<T> {
+	return (jsonFault(body) === undefined ? (JSON.parse(body) as Partial<T> | null) : null) ?? {};
+}
