@@ -23,16 +23,42 @@ export interface HttpResponse {
 	status: number;
 	headers: readonly (readonly [name: string, value: string])[];
 	body: string;
+	/** The words after the status, if they aren't the usual ones. */
+	reason?: string;
+	/** The connection is closed instead. The response only goes to the log. */
+	isDropped?: boolean;
 }
+
+const NOT_HTTP: HttpResponse = { status: 400, headers: [['Connection', 'close']], body: '' };
 
 const REASONS: Readonly<Record<number, string>> = {
 	200: 'OK',
+	201: 'Created',
+	202: 'Accepted',
+	204: 'No Content',
+	206: 'Partial Content',
 	301: 'Moved Permanently',
+	302: 'Found',
+	303: 'See Other',
+	304: 'Not Modified',
+	307: 'Temporary Redirect',
+	308: 'Permanent Redirect',
 	400: 'Bad Request',
+	401: 'Unauthorized',
 	403: 'Forbidden',
 	404: 'Not Found',
 	405: 'Method Not Allowed',
-	500: 'Internal Server Error'
+	408: 'Request Timeout',
+	409: 'Conflict',
+	410: 'Gone',
+	413: 'Request Entity Too Large',
+	418: "I'm a teapot",
+	429: 'Too Many Requests',
+	500: 'Internal Server Error',
+	501: 'Not Implemented',
+	502: 'Bad Gateway',
+	503: 'Service Unavailable',
+	504: 'Gateway Timeout'
 };
 
 export function reason(status: number): string {
@@ -41,11 +67,12 @@ export function reason(status: number): string {
 
 /**
  * Serves one connection: HTTP/1.1 with keep-alive, as text. Ends when the client closes.
+ * @param respond may take its time, as a process
  * @param log called after each answer: the access log
  */
 export function* serveHttp(
 	connection: Connection,
-	respond: (request: HttpRequest) => HttpResponse,
+	respond: (request: HttpRequest) => HttpResponse | Process<HttpResponse>,
 	log?: (request: HttpRequest, response: HttpResponse) => Process<void>
 ): Process {
 	let buffer = '';
@@ -83,22 +110,38 @@ export function* serveHttp(
 			body: buffer.slice(0, length)
 		};
 		buffer = buffer.slice(length);
-		const response: HttpResponse = isHttp
-			? respond(request)
-			: { status: 400, headers: [['Connection', 'close']], body: '' };
+		const given = isHttp ? respond(request) : NOT_HTTP;
+		const response = 'status' in given ? given : yield* given;
 		const closes = !isHttp || headers.get('connection')?.toLowerCase() === 'close' || version === 'HTTP/1.0';
-		const lines = [
-			`HTTP/1.1 ${response.status} ${reason(response.status)}`,
-			...response.headers.map(([name, value]) => `${name}: ${value}`),
-			`Content-Length: ${byteLength(response.body)}`,
-			...(closes && isHttp ? ['Connection: close'] : []),
-			'',
-			''
-		];
-		yield* connection.write(lines.join('\r\n') + (method === 'HEAD' ? '' : response.body));
+		if (!response.isDropped) yield* connection.write(responseText(response, method, closes && isHttp));
 		if (log) yield* log(request, response);
-		if (closes) return 0;
+		if (closes || response.isDropped) return 0;
 	}
+}
+
+function responseText(response: HttpResponse, method: string, isLast: boolean): string {
+	const { status, headers, body } = response;
+	const isEmpty = status === 204 || status === 304;
+	// A proxy passes on the length that it was told for HEAD.
+	const hasLength = isEmpty || headers.some(([name]) => name.toLowerCase() === 'content-length');
+	const lines = [
+		`HTTP/1.1 ${status} ${response.reason ?? reason(status)}`,
+		...headers.map(([name, value]) => `${name}: ${value}`),
+		...(hasLength ? [] : [`Content-Length: ${byteLength(body)}`]),
+		...(isLast ? ['Connection: close'] : [])
+	];
+	return `${lines.join('\r\n')}\r\n\r\n${method === 'HEAD' || isEmpty ? '' : body}`;
+}
+
+/** '/a?b=1' → ['/a', 'b=1'] */
+export function splitTarget(target: string): [path: string, query: string] {
+	const at = target.indexOf('?');
+	return at < 0 ? [target, ''] : [target.slice(0, at), target.slice(at + 1)];
+}
+
+/** 'x-real-ip' → 'X-Real-Ip', as Go writes the names of headers. */
+export function canonicalHeader(name: string): string {
+	return name.toLowerCase().replace(/(^|-)[a-z]/g, (start) => start.toUpperCase());
 }
 
 export function twoDigits(n: number): string {

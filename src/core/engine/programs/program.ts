@@ -22,12 +22,21 @@ export interface ContainerWorld extends Sys {
 	/** The container's TCP ports that are published, also through the routing mesh. */
 	readonly published: readonly number[];
 	readonly isPrivileged: boolean;
-	/** Takes connections until the process ends. @throws ListenError */
-	listen(port: number, handler: (connection: Connection) => Process<number>): void;
+	/**
+	 * Takes connections until the container ends.
+	 * @returns closes the port; connections that are open go on
+	 * @throws ListenError
+	 */
+	listen(port: number, handler: (connection: Connection) => Process<number>): () => void;
 	/** Waits for a signal that the program handles. */
 	signal(): Process<SignalName>;
 	/** Becomes another program, as exec(2) does. 127 when there is none of that name. */
 	exec(argv: readonly string[]): Process<number>;
+	/**
+	 * How many bytes this process holds from now on. When the container then needs more than its limit, or the machine more
+	 * than it has, the kernel kills the largest process. If that's the caller, it ends at its next `yield*`.
+	 */
+	useMemory(bytes: number): void;
 	/** What this program holds in memory, for the other processes of the container (redis-cli). */
 	readonly memory: Map<string, unknown>;
 }

@@ -1,12 +1,13 @@
 import type { HealthConfig } from '../../api/wire/service.ts';
-import { sleep, type Process } from '../../sim/process.ts';
+import type { SignalName } from '../../sim/process.ts';
 import type { ImageLayer, ImageSource } from '../images/source.ts';
-import { httpDate, serveHttp } from './http-server.ts';
-import { ListenError, type ContainerProgram, type ContainerWorld } from './program.ts';
+import { lateProgram } from './late-program.ts';
+import { scriptedCode } from './scripted/late.ts';
 
 /**
  * An image as a lesson's table describes it (lessons/README.md): what it answers, says and does, without code. Plain
- * data, so that it travels in recordings. Texts may hold `{container}`, `{version}` and `{path}`.
+ * data, so that it travels in recordings. Texts may hold `{container}`, `{version}`, `{path}` and the names of its settings,
+ * files and calls. The image's ID is made from this data, so a new field must be missing where the author hasn't used it.
  */
 export interface ScriptedImage {
 	/** As it is pulled: 'example/web', 'registry.example.com/team/web' */
@@ -22,7 +23,7 @@ export interface ScriptedImage {
 	/** Lines on standard output at the start; the last one of a server that takes its time, once it listens. */
 	log: string[];
 	/** Path → what is answered; '*' for any other path. */
-	replies: Record<string, { status: number; type: string; body: string }>;
+	replies: Record<string, ScriptedReply>;
 	/** A line on standard output after each request, '' for none. */
 	access: string;
 	/** Names that must resolve when the program starts; else it says `says` on standard error and ends with `code`. */
@@ -32,6 +33,58 @@ export interface ScriptedImage {
 	/** Exit code on SIGTERM. */
 	stops: number;
 	health?: HealthConfig;
+	settings?: ScriptedSetting[];
+	files?: ScriptedFile[];
+	calls?: ScriptedCall[];
+	memory?: { startMb: number; minuteMb: number; requestMb: number };
+	/** Without it, SIGTERM and SIGINT end it at once. */
+	stopping?: { signals: SignalName[]; takesMs: number; finishesRequests: boolean; says: string };
+}
+
+export interface ScriptedReply {
+	status: number;
+	type: string;
+	body: string;
+	takesMs?: number;
+}
+
+/** Something that the program reads or asks for, and whose value its texts can use as `{name}`. */
+export interface ScriptedInput {
+	name: string;
+	/** The value if there's none. Without a default, it's required. */
+	default?: string;
+	/** On standard error if it's required and missing. Can hold `{name}` and `{error}`. */
+	says: string;
+	/** The exit code if that happens at the start. */
+	code: number;
+}
+
+/** An environment variable. */
+export interface ScriptedSetting extends ScriptedInput {
+	/** NAME_FILE can name a file with the value. */
+	hasFileForm: boolean;
+}
+
+/** An input that's either got once at the start, or again for each request. */
+export interface RepeatableInput extends ScriptedInput {
+	when: 'start' | 'request';
+	/** Only for requests with these keys of `replies`. */
+	paths?: string[];
+	/** The reply if it's required and missing. */
+	fails: ScriptedReply;
+}
+
+export interface ScriptedFile extends RepeatableInput {
+	path: string;
+}
+
+export interface ScriptedCall extends RepeatableInput {
+	/** 'http://api:8080/prices', or 'db:5432' for a connection without a request. */
+	to: string;
+	timeoutMs: number;
+	/** 0: it never gives up. */
+	tries: number;
+	everyMs: number;
 }
 
 const PLATFORMS: ImageSource['platforms'] = [
@@ -45,6 +98,11 @@ const PROGRAM = 'app';
 /** The image for the registry. */
 export function scriptedImage(image: ScriptedImage, createdMs: number): ImageSource {
 	const unpacked = Math.round(image.sizeMb * 1_000_000);
+	const program = lateProgram(
+		{ name: PROGRAM, handles: image.stopping?.signals ?? ['SIGTERM', 'SIGINT'] },
+		scriptedCode,
+		(code, world) => code.runScripted(image, world)
+	);
 	return {
 		name: image.name,
 		tags: image.tags,
@@ -58,7 +116,7 @@ export function scriptedImage(image: ScriptedImage, createdMs: number): ImageSou
 			...(image.port > 0 ? { exposedPorts: [`${image.port}/tcp`] } : {}),
 			...(image.health ? { healthcheck: image.health } : {})
 		},
-		programs: { [PROGRAM]: scriptedProgram(image) },
+		programs: { [PROGRAM]: program },
 		userland: 'busybox',
 		// What a health check is written with.
 		also: ['curl']
@@ -73,77 +131,4 @@ function layersOf(unpacked: number): ImageLayer[] {
 	const own = hasBase ? unpacked - BASE.unpacked : unpacked;
 	const app = { compressed: Math.round(own * 0.4), unpacked: own, createdBy: 'COPY app /app # buildkit' };
 	return hasBase ? [BASE, app] : [app];
-}
-
-function scriptedProgram(image: ScriptedImage): ContainerProgram {
-	return {
-		name: PROGRAM,
-		handles: ['SIGTERM', 'SIGINT'],
-		*main(world) {
-			const fill = (text: string, path = ''): string =>
-				text
-					.replaceAll('{container}', world.hostname)
-					.replaceAll('{version}', image.tags[0] ?? 'latest')
-					.replaceAll('{path}', path);
-			const missing = image.needs?.names.find((name) => world.machine.net.find(name) === undefined);
-			if (image.needs && missing !== undefined) {
-				yield* world.stderr.write(`${fill(image.needs.says).replaceAll('{name}', missing)}\n`);
-				return image.needs.code;
-			}
-			const say = function* (lines: readonly string[]): Process<void> {
-				for (const line of lines) yield* world.stdout.write(`${fill(line)}\n`);
-			};
-			const atOnce = image.port > 0 && image.startsMs > 0 ? Math.max(0, image.log.length - 1) : image.log.length;
-			yield* say(image.log.slice(0, atOnce));
-			if (image.startsMs > 0) yield* sleep(image.startsMs);
-			if (image.port > 0 && !(yield* listen(world, image, fill))) return 1;
-			yield* say(image.log.slice(atOnce));
-			if (image.ends) {
-				yield* sleep(image.ends.afterMs);
-				if (image.ends.says) yield* world.stderr.write(`${fill(image.ends.says)}\n`);
-				return image.ends.code;
-			}
-			yield* world.signal();
-			return image.stops;
-		}
-	};
-}
-
-function* listen(
-	world: ContainerWorld,
-	image: ScriptedImage,
-	fill: (text: string, path?: string) => string
-): Process<boolean> {
-	try {
-		world.listen(image.port, (connection) =>
-			serveHttp(
-				connection,
-				({ target }) => {
-					const reply = image.replies[target] ?? image.replies['*'];
-					return {
-						status: reply?.status ?? 404,
-						headers: [
-							['Date', httpDate(world.machine.sim.wallMs)],
-							['Content-Type', reply?.type ?? 'text/plain']
-						],
-						body: reply ? fill(reply.body, target) : `no ${target} here\n`
-					};
-				},
-				function* ({ method, target }, { status }) {
-					if (image.access !== '')
-						yield* world.stdout.write(
-							`${fill(image.access, target)
-								.replaceAll('{client}', connection.remote)
-								.replaceAll('{method}', method)
-								.replaceAll('{status}', String(status))}\n`
-						);
-				}
-			)
-		);
-		return true;
-	} catch (error) {
-		if (!(error instanceof ListenError)) throw error;
-		yield* world.stderr.write(`port ${image.port}: ${error.text}\n`);
-		return false;
-	}
 }

@@ -1,8 +1,7 @@
 import type { ImageSource, Platform } from '../images/source.ts';
-import { haproxy } from './haproxy.ts';
-import { httpd } from './httpd.ts';
-import { HTTPD_INDEX, NGINX_INDEX } from './index-pages.ts';
-import { nginx, nginxEntrypoint } from './nginx.ts';
+import { HAPROXY_PROGRAMS } from './haproxy/image.ts';
+import { httpd, HTTPD_FILES } from './httpd.ts';
+import { NGINX_FILES, NGINX_PROGRAMS } from './nginx/image.ts';
 import { redisCli, redisEntrypoint, redisServer } from './redis/programs.ts';
 import { tuDemo } from './tu-demo.ts';
 import { rpiWhoami, traefikWhoami } from './whoami.ts';
@@ -63,9 +62,15 @@ export const IMAGES: readonly ImageSource[] = [
 	...nginxImages(),
 	{
 		name: 'redis',
-		tags: ['latest', '8', '8.0', '8.0.2', '7'],
+		tags: ['latest', '8', '8.0', '8.0.2'],
 		content: '8.0.2',
 		createdMs: Date.UTC(2025, 4, 28, 1, 19, 4),
+		// Its log has the version next to the date.
+		formerLatest: [
+			{ untilMs: Date.UTC(2016, 6, 1), content: '3.2.0', config: redisConfig('3.2.0') },
+			{ untilMs: Date.UTC(2017, 0, 1), content: '3.2.5', config: redisConfig('3.2.5') },
+			{ untilMs: Date.UTC(2020, 10, 1), content: '6.0.8', config: redisConfig('6.0.8') }
+		],
 		platforms: PLATFORMS,
 		layers: layers(
 			[...DEBIAN],
@@ -79,7 +84,7 @@ export const IMAGES: readonly ImageSource[] = [
 	},
 	{
 		name: 'redis',
-		tags: ['alpine', '8-alpine', '7-alpine'],
+		tags: ['alpine', '8-alpine'],
 		content: '8.0.2-alpine',
 		createdMs: Date.UTC(2025, 4, 28, 1, 20, 37),
 		platforms: PLATFORMS,
@@ -120,7 +125,7 @@ export const IMAGES: readonly ImageSource[] = [
 	},
 	{
 		name: 'alpine',
-		tags: ['latest', '3', '3.22', '3.22.0', '3.21'],
+		tags: ['latest', '3', '3.22', '3.22.0'],
 		content: '3.22.0',
 		createdMs: Date.UTC(2025, 4, 30, 16, 37, 53),
 		platforms: PLATFORMS,
@@ -135,11 +140,13 @@ export const IMAGES: readonly ImageSource[] = [
 		content: '3.1.7',
 		createdMs: Date.UTC(2025, 3, 22, 1, 40, 12),
 		// It ran as root until 2.4 came out. Source: docker-library/haproxy#160.
-		formerLatest: {
-			untilMs: Date.UTC(2021, 4, 14),
-			content: '2.2.4',
-			config: { env: [PATH, 'HAPROXY_VERSION=2.2.4'], user: '', workingDir: '' }
-		},
+		formerLatest: [
+			{
+				untilMs: Date.UTC(2021, 4, 14),
+				content: '2.2.4',
+				config: { env: [PATH, 'HAPROXY_VERSION=2.2.4'], user: '', workingDir: '' }
+			}
+		],
 		platforms: PLATFORMS,
 		layers: layers([...DEBIAN], [13.6, 34.2, 'RUN /bin/sh -c build haproxy # buildkit']),
 		config: {
@@ -147,9 +154,10 @@ export const IMAGES: readonly ImageSource[] = [
 			cmd: ['haproxy', '-f', '/usr/local/etc/haproxy/haproxy.cfg'],
 			env: [PATH, 'HAPROXY_VERSION=3.1.7'],
 			user: 'haproxy',
+			stopSignal: 'SIGUSR1',
 			workingDir: '/var/lib/haproxy'
 		},
-		programs: { 'docker-entrypoint.sh': redisEntrypoint, haproxy },
+		programs: HAPROXY_PROGRAMS,
 		userland: 'debian'
 	},
 	...httpdImages(),
@@ -178,10 +186,10 @@ function nginxImages(): ImageSource[] {
 	const common = {
 		name: 'nginx',
 		platforms: PLATFORMS,
-		programs: { 'docker-entrypoint.sh': nginxEntrypoint, nginx },
+		programs: NGINX_PROGRAMS,
 		accounts: ['nginx:101'],
-		also: ['curl'],
-		files: { '/usr/share/nginx/html/index.html': NGINX_INDEX }
+		also: ['curl', 'envsubst'],
+		files: NGINX_FILES
 	};
 	return [
 		{
@@ -259,9 +267,9 @@ function httpdImages(): ImageSource[] {
 			workingDir: '/usr/local/apache2',
 			stopSignal: 'SIGWINCH'
 		},
-		programs: { 'httpd-foreground': httpd, httpd },
+		programs: { 'httpd-foreground': httpd, httpd, apachectl: httpd },
 		userland,
-		files: { '/usr/local/apache2/htdocs/index.html': HTTPD_INDEX }
+		files: HTTPD_FILES
 	});
 	return [
 		image('2.4.63', ['latest', '2', '2.4', '2.4.63'], Date.UTC(2025, 0, 23, 23, 31, 2), 'debian'),

@@ -23,14 +23,13 @@ export function findPage(files: Files, root: string, target: string): Found {
 		const { mtimeMs } = files.stat(file);
 		const content = files.read(file);
 		const type = TYPES[/\.(\w+)$/.exec(file)?.[1] ?? ''] ?? 'application/octet-stream';
-		return {
-			content,
-			type,
-			mtimeMs,
-			etag: `"${Math.trunc(mtimeMs / 1000).toString(16)}-${byteLength(content).toString(16)}"`
-		};
+		return { content, type, mtimeMs, etag: etagOf(mtimeMs, content) };
 	} catch (error) {
 		if (error instanceof FileError) return error.code === 'EACCES' ? 403 : 404;
 		throw error;
 	}
+}
+
+export function etagOf(mtimeMs: number, content: string): string {
+	return `"${Math.trunc(mtimeMs / 1000).toString(16)}-${byteLength(content).toString(16)}"`;
 }

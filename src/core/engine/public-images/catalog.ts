@@ -1,6 +1,7 @@
 import { isOlder } from '../../era/api-version.ts';
 import type { ImageSource } from '../images/source.ts';
 import { familiarName, stableHex, type ImageReference } from '../images/reference.ts';
+import { withApplication } from './applications.ts';
 import { FACTS } from './facts.ts';
 import { factualImage } from './factual-image.ts';
 import { likeRedis, relativeFacts } from './relatives.ts';
@@ -42,7 +43,9 @@ export function findPublicImage(
 		const content = versions.get(tag) ?? tag;
 		const same = [...versions].flatMap(([other, version]) => (version === content && other !== tag ? [other] : []));
 		const pushed = { tags: [tag, ...same], content, createdMs: Math.trunc(createdMs(content)) };
-		return known.length > 0 ? otherVersion(known, pushed) : factualImage(facts, reference, pushed);
+		return known.length > 0
+			? otherVersion(known, pushed)
+			: withApplication(name, factualImage(facts, reference, pushed));
 	}
 	if (known.length > 0) return 'tag';
 	const isOfficial = reference.domain === 'docker.io' && !name.includes('/');
@@ -50,7 +53,21 @@ export function findPublicImage(
 	const relative = relativeFacts(name, tag, (other) => BY_NAME.get(other));
 	const pushed = { tags: [tag], content: tag, createdMs: Math.trunc(createdMs(tag)) };
 	if (relative) return factualImage(relative.facts, reference, pushed, relative.version);
-	return likeRedis(reference, pushed) ?? standIn(reference, pushed);
+	const redis = likeRedis(reference, pushed);
+	return redis ? otherVersion([redis], pushed) : withApplication(name, standIn(reference, pushed));
+}
+
+/** Whether we know that a repository exists, instead of only assuming it. */
+export function isKnownRepository(reference: ImageReference): boolean {
+	const name = familiarName(reference);
+	return BY_NAME.has(name) || OFFICIAL.has(name);
+}
+
+/** Whether a tag is one that the repository's authors have, as opposed to one that somebody may have made up. */
+export function isKnownTag(reference: ImageReference): boolean {
+	const facts = BY_NAME.get(familiarName(reference));
+	if (!facts) return isKnownRepository(reference) && reference.tag === 'latest';
+	return versionsOf(facts.tags).has(reference.tag) || /^v?\d+(\.\d+)*(-(alpine|slim))?$/.test(reference.tag);
 }
 
 /** 'latest=18.1 18.1' → both tags with 18.1 */

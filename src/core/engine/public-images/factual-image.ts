@@ -8,6 +8,7 @@ import { interpreter, interpreterNames, isInterpreter } from './interpreter.ts';
 import { isLauncher, launcher } from './launcher.ts';
 import { server, type Service } from './server.ts';
 import { databasePrograms } from './databases/programs.ts';
+import { databaseServers, numberOf } from './databases/server-program.ts';
 import { TOOLS } from './tools.ts';
 
 const SECOND_NS = 1_000_000_000;
@@ -15,6 +16,13 @@ const SECOND_NS = 1_000_000_000;
 const USUAL_MB = { none: 20, busybox: 25, alpine: 80, debian: 350, redhat: 400 } as const;
 /** How much smaller images become when they travel; 2.4 to 3.2 where both sizes are known. */
 const COMPRESSION = 2.8;
+/** The facts have the size of the default tag. For languages, that has compilers which these tags don't: about so many MB travel. */
+const SMALL_TAGS_MB: Readonly<Record<string, { alpine: number; slim?: number }>> = {
+	golang: { alpine: 75 },
+	node: { alpine: 55, slim: 80 },
+	python: { alpine: 18, slim: 45 },
+	ruby: { alpine: 45, slim: 75 }
+};
 const SHELLS = ['sh', 'bash'];
 
 /** Users that images have besides those of their distribution; most are called like the program. */
@@ -91,11 +99,11 @@ function programsOf(
 	const name = baseName(main).replace(/^(docker-)?entrypoint(\.sh)?$/, baseName(facts.name));
 	const service: Service = { name, facts, running, tag, version };
 	const programs: Record<string, ContainerProgram> = {
-		...databasePrograms(facts, running, /\d+(\.\d+)*/.exec(version)?.[0] ?? version)
+		...databasePrograms(facts, running, numberOf(service))
 	};
 	if (isInterpreter(name, running) && !SHELLS.includes(name)) {
 		for (const each of interpreterNames(name)) programs[each] = interpreter({ ...service, name: each });
-	} else if (!SHELLS.includes(name)) programs[name] = server(service);
+	} else if (!SHELLS.includes(name)) Object.assign(programs, databaseServers(service) ?? { [name]: server(service) });
 	for (const word of launchers) programs[baseName(word)] = launcher(baseName(word), name);
 	// An image's own health check is a question to its own server.
 	const probe = baseName(running.healthcheck?.test.split(' ')[0] ?? '');
@@ -116,9 +124,14 @@ function healthOf(check: NonNullable<Running['healthcheck']>): HealthConfig {
 
 function layersOf(facts: ImageFacts, tag: string, isAlpine: boolean, content: string): readonly ImageLayer[] {
 	const usual = USUAL_MB[isAlpine ? 'alpine' : facts.userland];
-	const given = facts.unpackedMbByTag?.[tag] ?? facts.unpackedMb;
+	const small = isAlpine
+		? SMALL_TAGS_MB[facts.name]?.alpine
+		: /slim/.test(tag)
+			? SMALL_TAGS_MB[facts.name]?.slim
+			: undefined;
+	const given = facts.unpackedMbByTag?.[tag] ?? (small === undefined ? facts.unpackedMb : small * COMPRESSION);
 	const unpacked = given ?? (facts.compressedMb === undefined ? usual : facts.compressedMb * COMPRESSION);
-	const compressed = facts.compressedMb ?? unpacked / COMPRESSION;
+	const compressed = small ?? facts.compressedMb ?? unpacked / COMPRESSION;
 	// Of the distributions themselves, nothing is beneath.
 	const isBase = SHELLS.includes(baseName(facts.cmd?.[0] ?? ''));
 	const base = isAlpine || facts.userland === 'alpine' ? ALPINE : facts.userland === 'debian' ? DEBIAN : undefined;

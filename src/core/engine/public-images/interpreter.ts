@@ -49,7 +49,12 @@ export function interpreter({ name, version, running }: Service): ContainerProgr
 			const script = words.find((word) => !word.startsWith('-'));
 			if (script === undefined || !known) return yield* prompt(world, name, running.endsWith ?? 0);
 			const path = joinPath(world.cwd, script);
-			if (world.machine.files.exists(path)) return yield* serveStandIn(world, `${name} ${script}`, world.published);
+			if (world.machine.files.exists(path)) {
+				world.machine.sim.notes.tell(
+					`Swarmlab can't run \`${name} ${script}\`. A stand-in answers on the published ports instead.`
+				);
+				return yield* serveStandIn(world, `${name} ${script}`, world.published);
+			}
 			yield* world.stderr.write(`${known[0](path)}\n`);
 			return known[1];
 		}

@@ -1,5 +1,7 @@
 import type { ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
+import type { ContainerProgram } from '../programs/program.ts';
+import { noteVariables } from '../programs/redis/config.ts';
 import { redisCli, redisServer } from '../programs/redis/programs.ts';
 import { IMAGES } from '../programs/table.ts';
 import type { ImageFacts } from './facts.ts';
@@ -68,11 +70,18 @@ export function likeRedis({ domain, path }: ImageReference, pushed: Pushed): Ima
 	if (domain !== 'docker.io' || !LIKE_REDIS.test(path)) return undefined;
 	const redis = IMAGES.find(({ name, userland }) => name === 'redis' && userland === 'debian')!;
 	const isValkey = path.includes('valkey');
+	const server: ContainerProgram = {
+		...redisServer,
+		main(world) {
+			noteVariables(world);
+			return redisServer.main(world);
+		}
+	};
 	return {
 		...redis,
 		...pushed,
 		name: path,
 		config: { ...redis.config, ...(isValkey ? { cmd: ['valkey-server'] } : {}) },
-		programs: { ...redis.programs, 'valkey-cli': redisCli, 'valkey-server': redisServer }
+		programs: { ...redis.programs, 'valkey-cli': redisCli, 'redis-server': server, 'valkey-server': server }
 	};
 }

@@ -3,7 +3,8 @@ import { Signal, sleep, type Process } from '../../sim/process.ts';
 import { ListenError, type ContainerProgram, type ContainerWorld } from '../programs/program.ts';
 import { serveHttp } from '../programs/http-server.ts';
 import type { ImageFacts, Running } from './facts.ts';
-import { startDatabase } from './databases/start.ts';
+import { refusalOfOurs } from './databases/startup.ts';
+import { noteLeftOut, questionOf } from './left-out.ts';
 import { unmetNeed } from './needs.ts';
 import { respondTo } from './pages.ts';
 import { findOthers } from './waits-for.ts';
@@ -57,16 +58,19 @@ export function server(service: Service): ContainerProgram {
 		handles: running.exitOnSigterm === 137 ? [] : ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGWINCH'],
 		*main(world) {
 			const first = world.memory.get(SERVER) as { isReady: boolean } | undefined;
-			if (first) return first.isReady ? 0 : 1;
+			const question = questionOf(service, world);
+			if (first && question !== 'version' && question !== 'help') return probe(service, world, first.isReady);
+			if (question !== undefined) return yield* answerQuestion(service, world, question);
 			const problem = unmetNeed(service, world);
 			if (problem) {
-				yield* world.stderr.write(`${service.name}: ${problem.text}\n`);
+				yield* world.stderr.write(refusalOfOurs(`${service.facts.name} can't start. ${problem.text}`).message);
 				return problem.exit;
 			}
 			if (running.endsByItself && !world.argv.includes('server')) {
 				yield* world.stdout.write(LAST_WORDS[service.facts.name] ?? '');
 				return running.endsWith ?? 0;
 			}
+			noteLeftOut(service, world);
 			const state = { isReady: false };
 			world.memory.set(SERVER, state);
 			try {
@@ -80,18 +84,37 @@ export function server(service: Service): ContainerProgram {
 	};
 }
 
+/** An image's own health check needs no note. */
+function probe({ running, facts }: Service, world: ContainerWorld, isReady: boolean): number {
+	const command = world.argv.slice(0, 2).join(' ');
+	if (!running.healthcheck?.test.includes(command))
+		world.machine.sim.notes.tell(`Swarmlab doesn't simulate \`${command}\`. It succeeds whenever ${facts.name} is up.`);
+	return isReady ? 0 : 1;
+}
+
+function* answerQuestion({ name, version }: Service, world: ContainerWorld, question: string): Process<number> {
+	const command = [name, ...world.argv.slice(1)].join(' ');
+	if (question !== 'version') {
+		yield* world.stderr.write(`swarmlab does not simulate ${command}\n`);
+		return 1;
+	}
+	world.machine.sim.notes.tell(
+		`Swarmlab only prints the image's version for \`${command}\`, not the program's own text.`
+	);
+	yield* world.stdout.write(`${name} ${version}\n`);
+	return 0;
+}
+
 function* run(service: Service, world: ContainerWorld, state: { isReady: boolean }): Process<number> {
 	const { running, facts } = service;
 	const problem = yield* findOthers(service, world);
 	if (problem !== undefined) {
-		yield* world.stderr.write(`${service.name}: ${problem}\n`);
+		yield* world.stderr.write(refusalOfOurs(`${facts.name} can't start. ${problem}`).message);
 		return 1;
 	}
 	yield* sleep((running.startsSeconds ?? 1) * 1000);
 	const ports = [...ownPorts(running, world), ...(CONFIGURED.includes(facts.name) ? world.published : [])];
-	const database = startDatabase(service, world);
-	for (const line of database?.log ?? []) yield* world.stdout.write(`${line}\n`);
-	const handler = database?.handler ?? (running.speaks === 'http' ? web(service, world) : quiet);
+	const handler = running.speaks === 'http' ? web(service, world) : quiet;
 	if (!(yield* listen(world, [...new Set(ports)], handler))) return 1;
 	state.isReady = true;
 	yield* readyLine(service, world, ports);
@@ -145,12 +168,7 @@ function* quiet(connection: Connection): Process<number> {
 function* readyLine({ name, running }: Service, world: ContainerWorld, ports: readonly number[]): Process<void> {
 	const at = new Date(world.machine.sim.wallMs).toISOString();
 	const port = running.mainPort ?? ports[0];
-	if (running.speaks === 'postgres') {
-		const time = at.replace('T', ' ').replace('Z', ' UTC');
-		yield* world.stderr.write(`${time} [1] LOG:  database system is ready to accept connections\n`);
-	} else if (running.speaks === 'mysql') {
-		yield* world.stderr.write(`${at} 0 [System] [Server] ${name}: ready for connections. port: ${port}\n`);
-	} else if (port === undefined) yield* world.stdout.write(`${at} ${name} is running\n`);
+	if (port === undefined) yield* world.stdout.write(`${at} ${name} is running\n`);
 	else yield* world.stdout.write(`${at} ${name} is listening on port ${[...new Set(ports)].join(', ')}\n`);
 }
 

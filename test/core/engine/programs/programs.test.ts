@@ -129,7 +129,8 @@ describe('redis commands', () => {
 		startedMs: 0,
 		config: new Map(),
 		lastSaveMs: () => 0,
-		save: () => {},
+		save: () => true,
+		onSet: () => {},
 		shutDown: () => {}
 	});
 	const session = { database: 0, isKnown: true };

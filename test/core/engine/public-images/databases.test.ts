@@ -49,6 +49,8 @@ const SERVERS: Readonly<Record<string, readonly [options: string, ...before: str
 		'-e MARIADB_ROOT_PASSWORD=secret -e MARIADB_USER=app -e MARIADB_PASSWORD=app -e MARIADB_DATABASE=app mariadb:10.11',
 		"mariadb -uroot -psecret -e 'create database secretdb'"
 	],
+	'mysql-accounts': ['-e MYSQL_ROOT_PASSWORD=secret mysql:9.6'],
+	'mariadb-accounts': ['-e MARIADB_ROOT_PASSWORD=secret mariadb:10.11'],
 	mongo: ['mongo:8'],
 	'mongo-old': ['mongo:4.2'],
 	rabbitmq: ['--hostname localhost rabbitmq'],
@@ -154,7 +156,7 @@ test('what is not simulated fails, in one line from Swarmlab', () => {
 	shell('docker run -d --name re redis', 40);
 	const beyond = [
 		'pg psql -U postgres -c "create index i on t (a)"',
-		'pg psql -U postgres -c "select a, count(*) from t group by a"',
+		'pg psql -U postgres -c "select a, count(*) from t group by a having count(*) > 1"',
 		'pg psql -U postgres -c "\\timing"',
 		'pg sh -c "echo \'vacuum;\' | psql -U postgres"',
 		'pg pg_dump -U postgres postgres',

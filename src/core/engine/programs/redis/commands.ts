@@ -34,7 +34,10 @@ export interface ServerFacts {
 	/** As CONFIG GET tells them. */
 	config: Map<string, string>;
 	lastSaveMs: () => number;
-	save: () => void;
+	/** @returns whether it could */
+	save: () => boolean;
+	/** After CONFIG SET. */
+	onSet: (name: string, value: string) => void;
 	shutDown: (isSaving: boolean) => void;
 }
 
@@ -63,13 +66,14 @@ const ARITY: Readonly<Record<string, readonly [number, number]>> = {
 	DEL: [1, Infinity], UNLINK: [1, Infinity], EXISTS: [1, Infinity], KEYS: [1, 1], TYPE: [1, 1], RENAME: [2, 2],
 	EXPIRE: [2, 2], PERSIST: [1, 1], TTL: [1, 1], PTTL: [1, 1], DBSIZE: [0, 0], FLUSHALL: [0, 1], FLUSHDB: [0, 1],
 	LPUSH: [2, Infinity], RPUSH: [2, Infinity], LPOP: [1, 1], RPOP: [1, 1], LLEN: [1, 1], LRANGE: [3, 3],
+	LMOVE: [4, 4], BLMOVE: [5, 5],
 	HSET: [3, Infinity], HGET: [2, 2], HGETALL: [1, 1], HDEL: [2, Infinity], HLEN: [1, 1], HKEYS: [1, 1], HEXISTS: [2, 2],
 	SADD: [2, Infinity], SREM: [2, Infinity], SMEMBERS: [1, 1], SCARD: [1, 1], SISMEMBER: [2, 2],
 	INFO: [0, Infinity], ROLE: [0, 0], PUBLISH: [2, 2], SCAN: [1, Infinity], TIME: [0, 0], CONFIG: [1, Infinity], SAVE: [0, 0], BGSAVE: [0, 1], LASTSAVE: [0, 0], SHUTDOWN: [0, 1]
 }; // prettier-ignore
 /** Commands that the real one has and this one doesn't. */
 const OTHERS =
-	/^(ACL|ASKING|BGREWRITEAOF|BIT\w+|BL?R?Z?M?(POP\w*|MOVE)|BRPOPLPUSH|CLUSTER|COPY|DEBUG|DISCARD|DUMP|EVAL\w*|EXEC|EXPIREAT|EXPIRETIME|FAILOVER|FCALL\w*|FUNCTION|GEO\w+|GETBIT|GETEX|GETRANGE|H\w+|INCRBYFLOAT|LATENCY|LCS|LINDEX|LINSERT|LMOVE|LMPOP|LOLWUT|LPOS|LPUSHX|LREM|LSET|LTRIM|MEMORY|MIGRATE|MODULE|MONITOR|MOVE|MSETNX|MULTI|OBJECT|PEXPIRE\w*|PF\w+|PSETEX|PSUBSCRIBE|PSYNC|PUBSUB|PUNSUBSCRIBE|RANDOMKEY|READONLY|READWRITE|RENAMENX|REPLICAOF|RESET|RESTORE|RPOPLPUSH|RPUSHX|S(CRIPT|DIFF\w*|ETBIT|ETRANGE|INTER\w*|LAVEOF|LOWLOG|MISMEMBER|MOVE|ORT\w*|POP|PUBLISH|RANDMEMBER|SCAN|SUBSCRIBE|UBSCRIBE|UBSTR|UNION\w*|UNSUBSCRIBE|WAPDB|YNC)|TOUCH|UNSUBSCRIBE|UNWATCH|WAIT\w*|WATCH|X[A-Z]+|Z[A-Z]+)$/;
+	/^(ACL|ASKING|BGREWRITEAOF|BIT\w+|BL?R?Z?M?(POP\w*|MOVE)|BRPOPLPUSH|CLUSTER|COPY|DEBUG|DISCARD|DUMP|EVAL\w*|EXEC|EXPIREAT|EXPIRETIME|FAILOVER|FCALL\w*|FUNCTION|GEO\w+|GETBIT|GETEX|GETRANGE|H\w+|INCRBYFLOAT|LATENCY|LCS|LINDEX|LINSERT|LMPOP|LOLWUT|LPOS|LPUSHX|LREM|LSET|LTRIM|MEMORY|MIGRATE|MODULE|MONITOR|MOVE|MSETNX|MULTI|OBJECT|PEXPIRE\w*|PF\w+|PSETEX|PSUBSCRIBE|PSYNC|PUBSUB|PUNSUBSCRIBE|RANDOMKEY|READONLY|READWRITE|RENAMENX|REPLICAOF|RESET|RESTORE|RPOPLPUSH|RPUSHX|S(CRIPT|DIFF\w*|ETBIT|ETRANGE|INTER\w*|LAVEOF|LOWLOG|MISMEMBER|MOVE|ORT\w*|POP|PUBLISH|RANDMEMBER|SCAN|SUBSCRIBE|UBSCRIBE|UBSTR|UNION\w*|UNSUBSCRIBE|WAPDB|YNC)|TOUCH|UNSUBSCRIBE|UNWATCH|WAIT\w*|WATCH|X[A-Z]+|Z[A-Z]+)$/;
 /** These never change anything. */
 const READING =
 	/^(PING|ECHO|AUTH|SELECT|HELLO|CLIENT|COMMAND|GET|MGET|STRLEN|EXISTS|KEYS|TYPE|P?TTL|DBSIZE|LLEN|LRANGE|HGET|HGETALL|HLEN|HKEYS|HEXISTS|SMEMBERS|SCARD|SISMEMBER|INFO|ROLE|PUBLISH|SCAN|TIME|CONFIG|SAVE|BGSAVE|LASTSAVE|SHUTDOWN)$/;
@@ -102,7 +106,8 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 				throw new Refusal(`ERR wrong number of arguments for '${name.toLowerCase()}' command`);
 			if (!session.isKnown && !['AUTH', 'HELLO'].includes(name)) throw new Refusal('NOAUTH Authentication required.');
 			const reply = execute(name, args, session);
-			if (!READING.test(name)) database.changes++;
+			const isEmptyHanded = /POP$|MOVE$/.test(name) && reply.type === 'bulk' && reply.text === undefined;
+			if (!READING.test(name) && !isEmptyHanded) database.changes++;
 			return reply;
 		} catch (error) {
 			if (error instanceof Refusal) return { type: 'error', text: error.message };
@@ -267,6 +272,20 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 				if (item !== undefined) put('list', rest);
 				return bulk(item);
 			}
+			// The server repeats BLMOVE for as long as it waits.
+			case 'BLMOVE':
+			case 'LMOVE': {
+				const [from, to] = args.slice(2, 4).map((side) => side.toUpperCase());
+				if (![from, to].every((side) => side === 'LEFT' || side === 'RIGHT')) throw new Refusal(SYNTAX);
+				if (name === 'BLMOVE' && !/^\d{1,9}(\.\d+)?$/.test(args[4]!))
+					throw new Refusal('ERR timeout is not a float or out of range');
+				// Fails before anything has changed if the other key is no list.
+				get('list', second);
+				const taken = execute(from === 'LEFT' ? 'LPOP' : 'RPOP', [first], session);
+				if (taken.type === 'bulk' && taken.text !== undefined)
+					execute(to === 'LEFT' ? 'LPUSH' : 'RPUSH', [second, taken.text], session);
+				return taken;
+			}
 			case 'LLEN':
 				return integer(items('list').length);
 			case 'LRANGE': {
@@ -323,7 +342,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 				return configure(args);
 			case 'SAVE':
 			case 'BGSAVE':
-				server.save();
+				if (!server.save() && name === 'SAVE') throw new Refusal('ERR');
 				return name === 'SAVE' ? OK : { type: 'status', text: 'Background saving started' };
 			case 'LASTSAVE':
 				return integer(Math.trunc(server.lastSaveMs() / 1000));
@@ -387,6 +406,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 		const [, amount, unit] = /^(\d+)(kb|mb|gb)$/i.exec(value) ?? [];
 		const bytes = amount && Number(amount) * 1024 ** (['kb', 'mb', 'gb'].indexOf(unit!.toLowerCase()) + 1);
 		server.config.set(name.toLowerCase(), String(bytes ?? value));
+		server.onSet(name.toLowerCase(), value);
 		return OK;
 	}
 

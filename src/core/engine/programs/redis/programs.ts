@@ -1,7 +1,7 @@
 import type { Program } from '../../../sim/sys.ts';
 import type { ContainerProgram } from '../program.ts';
 import { runRedisCli } from './client.ts';
-import { runRedis } from './server.ts';
+import { runRedis, switchToAccount } from './server.ts';
 
 /** Keeps strings, lists, hashes and sets, and speaks RESP. */
 export const redisServer: ContainerProgram = {
@@ -26,6 +26,8 @@ export const redisEntrypoint: ContainerProgram = {
 	*main(world) {
 		const argv = world.argv.slice(1);
 		const isArgument = argv[0]?.startsWith('-') || argv[0]?.endsWith('.conf');
-		return yield* world.exec(isArgument ? ['redis-server', ...argv] : argv);
+		const command = isArgument ? ['redis-server', ...argv] : argv;
+		if (command[0] === 'redis-server') switchToAccount(world);
+		return yield* world.exec(command);
 	}
 };

@@ -1,5 +1,21 @@
+import { isOlder } from '../../../era/api-version.ts';
 import { joinPath, type Files } from '../../../sim/files.ts';
 import type { Keys } from './commands.ts';
+
+/** The first version that writes each format of the snapshot, newest first. Valkey 8 has that of Redis 7.2. */
+const FORMATS: readonly (readonly [version: string, format: number])[] = [
+	['8.8', 14],
+	['8.6', 13],
+	['7.4', 12],
+	['7.2', 11],
+	['7.0', 10],
+	['5.0', 9],
+	['4.0', 8]
+];
+
+export function formatOf(version: string): number {
+	return FORMATS.find(([since]) => !isOlder(version, since))?.[1] ?? 7;
+}
 
 /**
  * What survives a container: the snapshot that is written now and then and at the end, and with `appendonly yes` a file
@@ -8,7 +24,8 @@ import type { Keys } from './commands.ts';
 export class Snapshot {
 	constructor(
 		private readonly files: Files,
-		private readonly config: ReadonlyMap<string, string>
+		private readonly config: ReadonlyMap<string, string>,
+		private readonly format: number
 	) {}
 
 	get hasLog(): boolean {
@@ -19,12 +36,17 @@ export class Snapshot {
 		return this.config.get('save') !== '';
 	}
 
-	/** As the real one, it ignores the snapshot where it keeps the other file. */
-	load(): Keys | undefined {
+	/**
+	 * As the real one, it ignores the snapshot where it keeps the other file.
+	 * @returns the number of the file's format if that's too new
+	 */
+	load(): Keys | number | undefined {
 		const path = this.hasLog ? this.logPath : this.path;
 		if (!this.files.exists(path)) return undefined;
 		try {
-			return JSON.parse(this.files.read(path).replace(/^REDIS\n/, '')) as Keys;
+			const text = this.files.read(path);
+			const format = Number(/^REDIS(\d*)/.exec(text)?.[1]);
+			return format > this.format ? format : (JSON.parse(text.replace(/^REDIS\d*\n/, '')) as Keys);
 		} catch {
 			return undefined;
 		}
@@ -57,6 +79,6 @@ export class Snapshot {
 
 	private write(path: string, keys: Keys): void {
 		this.files.mkdir(path.slice(0, path.lastIndexOf('/')), { parents: true });
-		this.files.write(path, `REDIS\n${JSON.stringify(keys)}\n`);
+		this.files.write(path, `REDIS${String(this.format).padStart(4, '0')}\n${JSON.stringify(keys)}\n`);
 	}
 }

@@ -1,6 +1,4 @@
-import type { Files } from '../../../sim/files.ts';
-import { joinPath } from '../../../sim/files.ts';
-import type { ContainerWorld } from '../../programs/program.ts';
+import { FileError, joinPath, type Files } from '../../../sim/files.ts';
 
 /**
  * What a simulated database remembers: a JSON file among those that the real one keeps in its volume. It's written with
@@ -20,24 +18,17 @@ export class Store<Data extends object> {
 		return this.files.exists(this.path);
 	}
 
+	/** @throws FileError also if somebody has damaged it */
 	read(): Data {
-		return JSON.parse(this.files.read(this.path)) as Data;
+		const text = this.files.read(this.path);
+		try {
+			return JSON.parse(text) as Data;
+		} catch {
+			throw new FileError('EIO', this.path);
+		}
 	}
 
 	write(data: Data): void {
-		this.files.write(this.path, `${JSON.stringify(data)}\n`);
+		this.files.write(this.path, `${JSON.stringify(data)}\n`, 0o600);
 	}
-}
-
-/** A setting, or what its _FILE has: POSTGRES_PASSWORD, POSTGRES_PASSWORD_FILE */
-export function settingOf(
-	{ env, machine: { files } }: ContainerWorld,
-	...names: readonly string[]
-): string | undefined {
-	for (const name of names) {
-		const path = env.get(`${name}_FILE`);
-		const value = env.get(name) || (path && files.exists(path) ? files.read(path).replace(/\n+$/, '') : '');
-		if (value) return value;
-	}
-	return undefined;
 }

@@ -1,3 +1,4 @@
+import { FileError } from '../../../sim/files.ts';
 import { NetError, type Connection } from '../../../sim/net.ts';
 import type { Process } from '../../../sim/process.ts';
 import { inLines } from '../../../sim/stream.ts';
@@ -7,9 +8,10 @@ const CONNECT_MS = 10_000;
 
 /**
  * How our clients and servers of databases talk: a question is a line of JSON, and so is its answer. Whoever sends
- * something else is hung up on.
+ * something else is hung up on, and so is everybody while the server can't use its files.
  */
 export function answering(
+	world: ContainerWorld,
 	answer: (question: unknown, remote: string) => unknown
 ): (connection: Connection) => Process<number> {
 	return function* (connection) {
@@ -26,7 +28,13 @@ export function answering(
 			const question = parseLine(rest.slice(0, end));
 			rest = rest.slice(end + 1);
 			if (typeof question !== 'object' || question === null) return 0;
-			yield* connection.write(`${JSON.stringify(answer(question, connection.remote))}\n`);
+			try {
+				yield* connection.write(`${JSON.stringify(answer(question, connection.remote))}\n`);
+			} catch (error) {
+				if (!(error instanceof FileError)) throw error;
+				yield* world.stderr.write(`swarmlab: the database can't use ${error.path}: ${error.text}\n`);
+				return 0;
+			}
 		}
 	};
 }
@@ -37,6 +45,13 @@ function parseLine(line: string): unknown {
 	} catch {
 		return undefined;
 	}
+}
+
+/** In a container's memory: the port of its server, which stands for the server's socket. */
+export const SOCKET_PORT = 'socket';
+
+export function socketPort({ memory }: ContainerWorld, usual: number): number {
+	return (memory.get(SOCKET_PORT) as number | undefined) ?? usual;
 }
 
 /** Why there's no connection. */
@@ -51,12 +66,13 @@ export class Link {
 	static *open(
 		{ machine: { net, hostname } }: Pick<ContainerWorld, 'machine'>,
 		host: string,
-		port: number
+		port: number,
+		timeoutMs = CONNECT_MS
 	): Process<Link | Failure> {
 		const to = net.find(host, hostname)?.name;
 		if (to === undefined) return 'unknown host';
 		try {
-			return new Link(yield* net.connect(hostname, to, `tcp/${port}`, CONNECT_MS));
+			return new Link(yield* net.connect(hostname, to, `tcp/${port}`, timeoutMs));
 		} catch (error) {
 			if (error instanceof NetError) return error.kind;
 			throw error;
@@ -77,6 +93,11 @@ export class Link {
 			if (chunk === undefined) return undefined;
 			this.rest += chunk;
 		}
+	}
+
+	/** Waits until the other side hangs up. Nobody may ask in the meantime. */
+	*closed(): Process<void> {
+		while ((yield* this.connection.read()) !== undefined);
 	}
 
 	close(): void {

@@ -1,12 +1,16 @@
+import { isOlder } from '../../../era/api-version.ts';
+import type { Files } from '../../../sim/files.ts';
 import type { ContainerWorld } from '../../programs/program.ts';
-import type { StartedDatabase } from '../databases/start.ts';
-import { settingOf, Store } from '../databases/store.ts';
+import type { OpenDatabase } from '../databases/startup.ts';
+import { Store } from '../databases/store.ts';
 import { answering } from '../databases/wire.ts';
 import { matches, update } from './document.ts';
 import { isSame, show, type Value } from './value.ts';
 
 type Document = Record<string, Value>;
 interface Cluster {
+	/** Its featureCompatibilityVersion. A newer server leaves it alone until somebody sets it. */
+	version: string;
 	/** Without one, everybody may do everything. */
 	root?: { user: string; password: string };
 	/** Database → collection → documents. */
@@ -31,12 +35,17 @@ export interface Question {
 		| 'update'
 		| 'delete'
 		| 'drop'
-		| 'dropDatabase';
+		| 'dropDatabase'
+		| 'getParameter'
+		| 'setFeatureCompatibilityVersion';
 	filter?: Document;
 	documents?: Document[];
 	/** { $set: … } */
 	change?: Document;
 	isOne?: boolean;
+	/** A new featureCompatibilityVersion. */
+	version?: string;
+	isConfirmed?: boolean;
 }
 
 export interface Reply {
@@ -58,20 +67,47 @@ const OPEN_TO_ALL = ['ping', 'hello', 'login'];
 /** A file for the documents and one for the index, once they are written to disk. */
 const KIB_PER_COLLECTION = 40;
 
-export function startMongo(world: ContainerWorld, directory: string): StartedDatabase {
-	const store = new Store<Cluster>(world.machine.files, directory);
-	if (!store.exists) {
-		const user = settingOf(world, 'MONGO_INITDB_ROOT_USERNAME');
-		const password = settingOf(world, 'MONGO_INITDB_ROOT_PASSWORD');
-		store.write({
-			databases: {},
-			...(user === undefined || password === undefined ? {} : { root: { user, password } })
-		});
-	}
-	return { handler: answering((question) => answer(question as Question, store, world)), log: [] };
+/** The releases with long-term support, and the last one before each that isn't. */
+const RELEASES = ['3.0', '3.2', '3.4', '3.6', '4.0', '4.2', '4.4', '5.0', '6.0', '7.0', '8.0', '9.0'];
+const LAST_RAPID: Readonly<Record<string, string>> = { '5.0': '4.9', '6.0': '5.3', '7.0': '6.3', '8.0': '7.3', '8.2': '8.1', '8.3': '8.2', '9.0': '8.3' }; // prettier-ignore
+
+interface MongoSettings {
+	/** As the server's account sees them. */
+	files: Files;
+	directory: string;
+	version: string;
+	/** Only counts for an empty volume. */
+	root: Cluster['root'];
 }
 
-function answer(question: Question, store: Store<Cluster>, { machine }: ContainerWorld): Reply {
+export function startMongo(
+	world: ContainerWorld,
+	{ files, directory, version, root }: MongoSettings
+): OpenDatabase['handler'] {
+	const store = new Store<Cluster>(files, directory);
+	if (!store.exists) {
+		files.write(`${directory}/WiredTiger`, 'WiredTiger\n', 0o600);
+		store.write({ version: compatibleVersions(version).at(-1)!, databases: {}, ...(root && { root }) });
+	}
+	return answering(world, (question) => answer(question as Question, store, world, version));
+}
+
+/** Undefined for an empty volume. */
+export function dataVersion(files: Files, directory: string): string | undefined {
+	const store = new Store<Cluster>(files, directory);
+	return store.exists ? store.read().version : undefined;
+}
+
+/** The versions of data that a server opens, from the oldest to its own. */
+export function compatibleVersions(version: string): string[] {
+	const [major, minor = '0'] = version.split('.');
+	const own = `${major}.${minor}`;
+	return [RELEASES.findLast((release) => isOlder(release, own)), LAST_RAPID[own], own].filter(
+		(each) => each !== undefined
+	);
+}
+
+function answer(question: Question, store: Store<Cluster>, { machine }: ContainerWorld, version: string): Reply {
 	const cluster = store.read();
 	const { root, databases } = cluster;
 	const { user, password, command, database, collection = '' } = question;
@@ -92,6 +128,18 @@ function answer(question: Question, store: Store<Cluster>, { machine }: Containe
 			return { value: { ok: 1 } };
 		case 'hello':
 			return { value: { isWritablePrimary: true, ismaster: true, ok: 1 } };
+		case 'getParameter':
+			return { value: { featureCompatibilityVersion: { version: cluster.version }, ok: 1 } };
+		case 'setFeatureCompatibilityVersion': {
+			const wanted = question.version ?? '';
+			if (!compatibleVersions(version).includes(wanted)) return { gap: `the version ${wanted} on MongoDB ${version}` };
+			if (!question.isConfirmed && !isOlder(version, '7.0'))
+				return {
+					error: `Once you have upgraded to ${wanted}, you will not be able to downgrade FCV and binary version without support assistance. Please re-run this command with 'confirm: true' to acknowledge this and continue with the FCV upgrade.`
+				};
+			store.write({ ...cluster, version: wanted });
+			return { value: { ok: 1 } };
+		}
 		case 'listDatabases': {
 			const sizes = Object.entries(databases).map(([name, collections]): [string, number] => [
 				name,

@@ -169,6 +169,13 @@ export class MongoShell {
 				const name = typeof first === 'string' ? first : (Object.keys((first ?? {}) as Document)[0] ?? '');
 				if (/^(ping|hello|isMaster|ismaster)$/.test(name))
 					return value(yield* this.ask({ database, command: name === 'ping' ? 'ping' : 'hello' }));
+				const fields = isDocument(first ?? null) ? (first as Document) : {};
+				if (name === 'getParameter' && 'featureCompatibilityVersion' in fields)
+					return value(yield* this.ask({ database, command: name }));
+				if (name === 'setFeatureCompatibilityVersion') {
+					const change = { version: String(fields[name]), isConfirmed: fields['confirm'] === true };
+					return value(yield* this.ask({ database, command: name, ...change }));
+				}
 				throw /^[a-z]+([A-Z]\w*)?$/.test(name) && KNOWN_COMMANDS.test(name)
 					? ours(`the command ${name}`)
 					: new ShellError(`MongoServerError: no such command: '${name}'`);

@@ -1,7 +1,8 @@
 import type { Process } from '../../../sim/process.ts';
+import { noteIgnored } from '../../programs/ignored.ts';
 import type { ContainerWorld } from '../../programs/program.ts';
 import type { Options } from '../databases/options.ts';
-import { Link } from '../databases/wire.ts';
+import { Link, socketPort } from '../databases/wire.ts';
 import type { Question, Reply } from './server.ts';
 
 const PORT = 3306;
@@ -47,10 +48,17 @@ export class MysqlLink {
 		isMaria: boolean
 	): Process<MysqlLink | NoConnection> {
 		const host = options.value('h') ?? (isMaria ? undefined : world.env.get('MYSQL_HOST')) ?? 'localhost';
-		const port = Number(options.value('P') ?? world.env.get('MYSQL_TCP_PORT') ?? PORT);
 		const usual = isMaria ? SOCKET : `/var${SOCKET}`;
 		const socket = options.value('S') ?? world.env.get('MYSQL_UNIX_PORT') ?? usual;
 		const isSocket = host === 'localhost' && options.value('Z')?.toLowerCase() !== 'tcp';
+		const port = isSocket
+			? socketPort(world, PORT)
+			: Number(options.value('P') ?? world.env.get('MYSQL_TCP_PORT') ?? PORT);
+		noteIgnored(
+			world,
+			"the MySQL client's option",
+			world.argv.flatMap((word) => /^--defaults-(extra-)?file/.exec(word)?.[0] ?? [])
+		);
 		const password = yield* passwordOf(world, options);
 		const link =
 			isSocket && !socket.endsWith(SOCKET) ? 'refused' : yield* Link.open(world, isSocket ? 'localhost' : host, port);
@@ -111,6 +119,7 @@ export class MysqlLink {
 			...(this.database === undefined ? {} : { database: this.database }),
 			query
 		});
+		if (reply?.password !== undefined) this.who.password = reply.password;
 		if (reply?.answer?.use !== undefined) this.database = reply.answer.use || undefined;
 		return reply;
 	}
@@ -121,7 +130,7 @@ export class MysqlLink {
 }
 
 /** The container's address in the network that the other one is in. */
-function addressTowards({ machine: { net, hostname }, addresses }: ContainerWorld, host: string): string {
+export function addressTowards({ machine: { net, hostname }, addresses }: ContainerWorld, host: string): string {
 	const network = net.resolve(host, hostname)[0]?.replace(/\d+$/, '') ?? host.replace(/\d+$/, '');
 	const own = addresses();
 	return own.find((address) => address.startsWith(network)) ?? own[0] ?? host;

@@ -1,24 +1,20 @@
+import type { Files } from '../../../sim/files.ts';
 import { limitIn } from '../../../sim/limits.ts';
 import type { ContainerWorld } from '../../programs/program.ts';
-import type { StartedDatabase } from '../databases/start.ts';
 import { runInitScripts } from '../databases/init-scripts.ts';
-import { settingOf, Store } from '../databases/store.ts';
+import type { OpenDatabase } from '../databases/startup.ts';
+import { Store } from '../databases/store.ts';
 import { answering } from '../databases/wire.ts';
-import { execute, type Answer, type Client, type Databases } from '../sql/database.ts';
+import { execute, isReading, type Answer, type Client, type Databases } from '../sql/database.ts';
 import { SqlError } from '../sql/error.ts';
 import { parse } from '../sql/parse.ts';
 import type { Statement } from '../sql/statement.ts';
+import { accountFor, ALL, changeAccounts, isAboutAccounts, LOCAL, nameOf, type Account } from './accounts.ts';
 import { describeProblem, type Complaint } from './words.ts';
 
 interface Cluster {
-	users: Record<string, Account>;
+	accounts: Account[];
 	databases: Databases;
-}
-
-interface Account {
-	password: string;
-	/** All that it may use; root may use everything. */
-	database?: string;
 }
 
 export interface Question {
@@ -36,74 +32,79 @@ export interface Reply {
 	/** Without a query: it wasn't let in. */
 	error?: Complaint;
 	version?: string;
+	/** Every question comes with the password, so a connection has to learn that its own has changed. */
+	password?: string;
 }
 
 export interface MysqlSettings {
+	/** As the server's account sees them. */
+	files: Files;
 	directory: string;
 	version: string;
 	isMaria: boolean;
 }
 
-const LOCAL = 'localhost';
+/** What the image's variables say. It only counts for an empty volume. */
+export interface FirstAccounts {
+	rootPassword: string;
+	/** Where root may come from, besides its own container. */
+	rootHost: string;
+	database: string | undefined;
+	user: string | undefined;
+	password: string | undefined;
+}
 
-/** Makes accounts and a database in an empty volume, then answers the clients. */
-export function startMysql(world: ContainerWorld, settings: MysqlSettings): StartedDatabase {
-	const store = new Store<Cluster>(world.machine.files, settings.directory);
-	const log: string[] = [];
+/** Makes accounts and a database in an empty volume, then answers the clients. @returns also lines for its log */
+export function startMysql(
+	world: ContainerWorld,
+	settings: MysqlSettings,
+	{ rootPassword, rootHost, database, user, password }: FirstAccounts
+): { handler: OpenDatabase['handler']; log: string[] } {
+	const store = new Store<Cluster>(settings.files, settings.directory);
 	const answer = (question: Question): Reply => answerOne(question, store, world, settings);
-	if (!store.exists) {
-		const database = settingOf(world, 'MARIADB_DATABASE', 'MYSQL_DATABASE');
-		const user = settingOf(world, 'MARIADB_USER', 'MYSQL_USER');
-		let password = settingOf(world, 'MARIADB_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD');
-		if (
-			password === undefined &&
-			settingOf(world, 'MARIADB_RANDOM_ROOT_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD') !== undefined
-		) {
-			password = world.machine.rng.hex(32);
-			log.push(`GENERATED ROOT PASSWORD: ${password}`);
-		}
-		const own = settingOf(world, 'MARIADB_PASSWORD', 'MYSQL_PASSWORD') ?? '';
-		store.write({
-			users: {
-				root: { password: password ?? '' },
-				...(user === undefined ? {} : { [user]: { password: own, database: database ?? '' } })
-			},
-			databases: database === undefined ? {} : { [database]: {} }
+	const handler = answering(world, (question) => answer(question as Question));
+	if (store.exists) return { handler, log: [] };
+	const accounts = [...new Set([LOCAL, rootHost])].map((host) => ({
+		user: 'root',
+		host,
+		password: rootPassword,
+		databases: [ALL]
+	}));
+	const own = database === undefined ? [] : [database];
+	if (user !== undefined && password !== undefined) accounts.push({ user, host: '%', password, databases: own });
+	store.write({ accounts, databases: Object.fromEntries(own.map((name) => [name, {}])) });
+	let chosen = database;
+	const log = runInitScripts(world, 'mysql', (query) => {
+		const reply = answer({
+			user: 'root',
+			password: rootPassword,
+			from: LOCAL,
+			query,
+			...(chosen && { database: chosen })
 		});
-		log.push(
-			...runInitScripts(world.machine.files, 'mysql', (query) =>
-				failure(
-					answer({
-						user: 'root',
-						password: password ?? '',
-						from: LOCAL,
-						query,
-						...(database === undefined ? {} : { database })
-					})
-				)
-			)
-		);
-	}
-	return { handler: answering((question) => answer(question as Question)), log };
+		chosen = reply.answer?.use ?? chosen;
+		return reply.error && complaintText(reply.error);
+	});
+	return { handler, log };
 }
 
 function answerOne(question: Question, store: Store<Cluster>, world: ContainerWorld, settings: MysqlSettings): Reply {
 	const cluster = store.read();
 	const { user, password, database, query, from } = question;
-	const account = Object.hasOwn(cluster.users, user) ? cluster.users[user] : undefined;
+	const account = accountFor(cluster.accounts, user, from);
 	if (!account || account.password !== (password ?? '')) {
 		const text = `Access denied for user '${user}'@'${from}' (using password: ${password ? 'YES' : 'NO'})`;
 		return { error: { code: 1045, state: '28000', message: text } };
 	}
-	// Only root has an account of its own for connections from inside.
-	const grantee = `'${user}'@'${user === 'root' && from === LOCAL ? LOCAL : '%'}'`;
+	const grantee = nameOf(account);
+	const mayUseAll = account.databases.includes(ALL);
 	const denied = (name: string): Complaint => ({
 		code: 1044,
 		state: '42000',
 		message: `Access denied for user ${grantee} to database '${name}'`
 	});
 	const mayUse = (name: string): boolean =>
-		account.database === undefined || account.database === name || name === 'information_schema';
+		mayUseAll || account.databases.includes(name) || name === 'information_schema';
 	if (database !== undefined && !mayUse(database)) return { error: denied(database) };
 	if (
 		database !== undefined &&
@@ -127,17 +128,23 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerWo
 		}
 	};
 	try {
+		if (isAboutAccounts(query)) {
+			const error = changeAccounts(query, cluster.accounts, account, settings);
+			if (error) return { error };
+			store.write(cluster);
+			return { answer: { tag: '' }, password: account.password };
+		}
 		const [statement] = parse(query, 'mysql');
 		if (!statement) return {};
 		const refusal = refuse(statement, { ...question, denied, mayUse }, settings);
 		if (refusal) return { error: refusal };
 		const answer = execute(statement, client);
 		if (settings.isMaria && statement.kind === 'describe') answer.rows = answer.rows!.map(mariaColumn);
-		if (statement.kind === 'show' && statement.what === 'databases' && account.database !== undefined)
+		if (statement.kind === 'show' && statement.what === 'databases' && !mayUseAll)
 			answer.rows = answer.rows!.filter(
 				([name]) => mayUse(name!) || (name === 'performance_schema' && !settings.isMaria)
 			);
-		store.write(cluster);
+		if (!isReading(statement)) store.write(cluster);
 		const isLeft = statement.kind === 'drop database' && statement.name === database;
 		return { answer: isLeft ? { ...answer, use: '' } : answer };
 	} catch (error) {
@@ -172,11 +179,6 @@ function refuse(
 		state: '42000',
 		message: `${command} command denied to user '${user}'@'${from}' for table ${settings.isMaria ? `\`${other.database}\`.\`${other.name}\`` : `'${other.name}'`}`
 	};
-}
-
-/** What the log says if a statement of an initial script fails. */
-function failure({ error }: Reply): string | undefined {
-	return error && complaintText(error);
 }
 
 /** 'ERROR 1049 (42000): Unknown database' @param place ' at line 1' */

@@ -1,5 +1,7 @@
 import type { ContainerProgram } from '../../programs/program.ts';
 import { Options, type OptionTable } from '../databases/options.ts';
+import { socketPort } from '../databases/wire.ts';
+import { quoted } from '../sql/tokens.ts';
 import { answers } from '../waits-for.ts';
 import { warnOfPassword, type ClientFacts } from './client.ts';
 import { CONNECTION_LONG, CONNECTION_SHORT, MysqlLink } from './connection.ts';
@@ -9,11 +11,15 @@ const OPTIONS: OptionTable = { short: `${CONNECTION_SHORT}w?i:`, long: { ...CONN
 const ACCESS_DENIED = 1045;
 const PORT = 3306;
 const CONNECT_MS = 3_000;
+const PLAIN_TEXT =
+	'Warning: Since password will be sent to server in plain text, use ssl connection to ensure password safety.\n';
+const NO_SUPER =
+	"Can't turn off logging; error: 'Access denied; you need (at least one of) the SUPER privilege(s) for this operation'";
 /** Commands that the program has and we don't. */
 const OTHER_COMMANDS =
-	/^(debug|extended-status|flush-\w+|kill|password|processlist|reload|refresh|shutdown|start-\w+|status|stop-\w+|variables)$/;
+	/^(debug|extended-status|flush-\w+|kill|processlist|reload|refresh|shutdown|start-\w+|status|stop-\w+|variables)$/;
 
-/** `mysqladmin` and `mariadb-admin`: ping, create, drop, version. A server that refuses the password is alive, too. */
+/** `mysqladmin` and `mariadb-admin`: ping, create, drop, password, version. A server that refuses the password is alive, too. */
 export const mysqlAdmin = (facts: ClientFacts): ContainerProgram => ({
 	name: 'mysqladmin',
 	handles: [],
@@ -50,6 +56,15 @@ export const mysqlAdmin = (facts: ClientFacts): ContainerProgram => ({
 		if (command === 'version') {
 			yield* world.stdout.write(`Server version\t\t${link.version}\n`);
 			return 0;
+		}
+		if (command === 'password') {
+			if (names[0] === undefined)
+				return yield* fail(`swarmlab does not simulate ${program} password without the new password`);
+			if (!facts.isMaria) yield* world.stderr.write(PLAIN_TEXT);
+			// MariaDB's tool turns the query log off first, which takes the same rights here as this statement.
+			else if ((yield* link.query('flush privileges'))?.error) return yield* fail(`${bell}: ${NO_SUPER}`);
+			const reply = yield* link.query(`set password = ${quoted(names[0], 'mysql')}`);
+			return reply?.answer ? 0 : yield* fail(`${bell}: unable to change password; error: '${reply?.error?.message}'`);
 		}
 		if (command === 'create' || command === 'drop') {
 			const reply = yield* link.query(`${command} database \`${names[0] ?? ''}\``);
@@ -104,6 +119,6 @@ export const healthcheck: ContainerProgram = {
 	name: 'healthcheck.sh',
 	handles: [],
 	*main(world) {
-		return (yield* answers(world, 'localhost', PORT, CONNECT_MS)) ? 0 : 1;
+		return (yield* answers(world, 'localhost', socketPort(world, PORT), CONNECT_MS)) ? 0 : 1;
 	}
 };

@@ -104,6 +104,10 @@ export class PostgresLink {
 		return yield* this.link.ask<Reply>({ user, database, isLocal: this.isLocal, password, ...question });
 	}
 
+	closed(): Process<void> {
+		return this.link.closed();
+	}
+
 	close(): void {
 		this.link.close();
 	}

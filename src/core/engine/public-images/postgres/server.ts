@@ -1,13 +1,15 @@
+import type { Files } from '../../../sim/files.ts';
 import { limitIn } from '../../../sim/limits.ts';
 import type { Connection } from '../../../sim/net.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { ContainerWorld } from '../../programs/program.ts';
 import { answering } from '../databases/wire.ts';
 import { runInitScripts } from '../databases/init-scripts.ts';
-import { settingOf, Store } from '../databases/store.ts';
-import { execute, type Answer, type Client, type Databases } from '../sql/database.ts';
+import { Store } from '../databases/store.ts';
+import { execute, isReading, type Answer, type Client, type Databases } from '../sql/database.ts';
 import { SqlError } from '../sql/error.ts';
 import { parse } from '../sql/parse.ts';
+import { tokensOf } from '../sql/tokens.ts';
 import { describeProblem, type Complaint } from './words.ts';
 
 interface Cluster {
@@ -47,12 +49,19 @@ export interface Reply {
 
 /** What the server runs with. */
 export interface PostgresSettings {
+	/** As the server's account sees them. */
+	files: Files;
 	/** PGDATA */
 	directory: string;
 	version: string;
 	/** LANG */
 	locale: string;
 	isAlpine: boolean;
+	/** These only count for an empty volume. */
+	owner: string;
+	password: string;
+	database: string;
+	isTrusting: boolean;
 }
 
 /** Makes the first databases in an empty volume, then answers psql. @returns what its log says about scripts for new databases */
@@ -60,25 +69,15 @@ export function startPostgres(
 	world: ContainerWorld,
 	settings: PostgresSettings
 ): { handler: (connection: Connection) => Process<number>; log: string[] } {
-	const store = new Store<Cluster>(world.machine.files, settings.directory);
+	const { owner, password, database, isTrusting } = settings;
+	const store = new Store<Cluster>(settings.files, settings.directory);
 	const isNew = !store.exists;
-	const owner = settingOf(world, 'POSTGRES_USER', 'POSTGRESQL_USERNAME') ?? 'postgres';
-	const database = settingOf(world, 'POSTGRES_DB', 'POSTGRESQL_DATABASE') ?? owner;
-	if (isNew) {
-		const isTrusting = world.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust';
-		store.write({
-			roles: { [owner]: settingOf(world, 'POSTGRES_PASSWORD', 'POSTGRESQL_PASSWORD') ?? '' },
-			databases: { postgres: {}, [database]: {} },
-			isTrusting
-		});
-	}
+	if (isNew) store.write({ roles: { [owner]: password }, databases: { postgres: {}, [database]: {} }, isTrusting });
 	const answer = (question: Question): Reply => answerOne(question, store, world, settings);
 	const log = isNew
-		? runInitScripts(world.machine.files, 'postgres', (query) =>
-				failure(answer({ user: owner, database, isLocal: true, query }))
-			)
+		? runInitScripts(world, 'postgres', (query) => failure(answer({ user: owner, database, isLocal: true, query })))
 		: [];
-	return { handler: answering((question) => answer(question as Question)), log };
+	return { handler: answering(world, (question) => answer(question as Question)), log };
 }
 
 function answerOne(
@@ -122,6 +121,13 @@ function answerOne(
 	};
 	const answers: Answer[] = [];
 	try {
+		const change = newPassword(query);
+		if (change) {
+			if (!Object.hasOwn(cluster.roles, change.role))
+				return { answers, error: { message: `role "${change.role}" does not exist` } };
+			store.write({ ...cluster, roles: { ...cluster.roles, [change.role]: change.password } });
+			return { answers: [{ tag: 'ALTER ROLE' }] };
+		}
 		const statements = parse(query, 'postgres');
 		const outside = statements.find(({ kind }) => /database/.test(kind));
 		if (outside && statements.length > 1) {
@@ -133,6 +139,7 @@ function answerOne(
 				return { answers, error: { message: 'cannot drop the currently open database' } };
 			answers.push(execute(statement, client));
 		}
+		if (!statements.every(isReading)) store.write(cluster);
 	} catch (error) {
 		const limit = limitIn(error);
 		if (limit) return { answers, error: { message: limit.message, isOurs: true } };
@@ -147,8 +154,16 @@ function answerOne(
 			error: { ...describeProblem(error.problem), ...(error.at === undefined ? {} : { at: error.at }) }
 		};
 	}
-	store.write(cluster);
 	return { answers };
+}
+
+/** ALTER USER app WITH PASSWORD 'new' */
+function newPassword(query: string): { role: string; password: string } | undefined {
+	if (!/^\s*alter\s+(user|role)\s/i.test(query)) return undefined;
+	const [role, ...rest] = tokensOf(query, 'postgres').slice(2, -1);
+	const shape = rest.map(({ kind, text }) => (kind === 'string' ? '?' : text)).join(' ');
+	if (!role || !/^(with )?(encrypted )?password \?( ;)?$/.test(shape)) return undefined;
+	return { role: role.text, password: rest.find(({ kind }) => kind === 'string')!.text };
 }
 
 function refuse(

@@ -1,7 +1,7 @@
 import type { Process } from '../../../sim/process.ts';
 import type { ContainerProgram, ContainerWorld } from '../../programs/program.ts';
 import { Options } from '../databases/options.ts';
-import { settingOf, Store } from '../databases/store.ts';
+import { Store } from '../databases/store.ts';
 import { answers } from '../waits-for.ts';
 
 const PORT = 5672;
@@ -120,9 +120,9 @@ const COMMANDS =
 
 /** What the image makes of its settings. */
 function firstBroker(world: ContainerWorld): Broker {
-	const user = settingOf(world, 'RABBITMQ_DEFAULT_USER') ?? 'guest';
-	const host = settingOf(world, 'RABBITMQ_DEFAULT_VHOST') ?? '/';
-	const password = settingOf(world, 'RABBITMQ_DEFAULT_PASS') ?? 'guest';
+	const user = world.env.get('RABBITMQ_DEFAULT_USER') || 'guest';
+	const host = world.env.get('RABBITMQ_DEFAULT_VHOST') || '/';
+	const password = world.env.get('RABBITMQ_DEFAULT_PASS') || 'guest';
 	return {
 		users: { [user]: { password, tags: ['administrator'], permissions: { [host]: ['.*', '.*', '.*'] } } },
 		hosts: [host]

@@ -38,6 +38,10 @@ export interface Client {
 /** Databases that nobody sees the inside of. */
 const SYSTEM = ['information_schema', 'mysql', 'performance_schema', 'sys', 'template0', 'template1'];
 
+export function isReading({ kind }: Statement): boolean {
+	return ['select', 'show', 'describe', 'use'].includes(kind);
+}
+
 /** Executes one statement. @throws SqlError */
 export function execute(statement: Statement, client: Client): Answer {
 	switch (statement.kind) {
@@ -182,25 +186,32 @@ function select(statement: Statement & { kind: 'select' }, client: Client): Answ
 		kind: kindOf(expression, inItems),
 		isRequired: isRequired(expression, inItems)
 	}));
-	let rows: readonly Value[][] = (table?.rows ?? [[]]).filter(
+	const rows = (table?.rows ?? [[]]).filter(
 		(row) => !statement.where || isTrue(valueOf(statement.where, [row], { ...inItems, clause: 'where clause' }))
 	);
-	const aggregates = items.filter(({ expression }) => isAggregate(expression));
-	if (aggregates.length > 0) {
-		if (aggregates.length < items.length || statement.order.length > 0)
-			throw new SqlError({ kind: 'unsimulated', what: statement.text });
-		return answer([items.map(({ expression }) => valueOf(expression, rows, inItems))]);
-	}
+	// A number names a column of the answer.
+	const meant = (by: Expression): Expression =>
+		(by.kind === 'value' && typeof by.value === 'number' ? items[by.value - 1]?.expression : undefined) ??
+		(by.kind === 'column' ? items.find(({ alias }) => alias === by.name)?.expression : undefined) ??
+		by;
+	const keys = statement.groups.map(meant);
+	const isGrouped = keys.length > 0 || items.some(({ expression }) => isAggregate(expression));
+	const isKey = (expression: Expression): boolean =>
+		expression.kind === 'column' && keys.some((key) => key.kind === 'column' && key.name === expression.name);
+	const used = [...items.map(({ expression }) => expression), ...statement.order.map(({ by }) => meant(by))];
+	if (isGrouped && !used.every((expression) => isAggregate(expression) || isKey(expression)))
+		throw new SqlError({ kind: 'unsimulated', what: statement.text });
+	/** The rows behind each row of the answer. */
+	let groups = isGrouped ? grouped(rows, keys, inItems) : rows.map((row) => [row]);
 	for (const { by, isDescending } of [...statement.order].reverse()) {
-		// A number names a column of the answer.
-		const isPlace = by.kind === 'value' && typeof by.value === 'number';
-		const key = isPlace ? items[(by.value as number) - 1]?.expression : by;
-		const aliased = by.kind === 'column' ? items.find(({ alias }) => alias === by.name)?.expression : undefined;
-		const value = (row: Value[]): Value => valueOf(aliased ?? key ?? by, [row], { ...inItems, clause: 'order clause' });
-		rows = [...rows].sort((a, b) => compareKeys(value(a), value(b), client) * (isDescending ? -1 : 1));
+		const value = (group: Value[][]): Value => valueOf(meant(by), group, { ...inItems, clause: 'order clause' });
+		groups = [...groups].sort((a, b) => compareKeys(value(a), value(b), client) * (isDescending ? -1 : 1));
 	}
-	rows = rows.slice(statement.offset, statement.limit === undefined ? undefined : statement.offset + statement.limit);
-	return answer(rows.map((row) => items.map(({ expression }) => valueOf(expression, [row], inItems))));
+	groups = groups.slice(
+		statement.offset,
+		statement.limit === undefined ? undefined : statement.offset + statement.limit
+	);
+	return answer(groups.map((group) => items.map(({ expression }) => valueOf(expression, group, inItems))));
 
 	function answer(values: readonly (readonly Value[])[]): Answer {
 		return {
@@ -209,6 +220,19 @@ function select(statement: Statement & { kind: 'select' }, client: Client): Answ
 			tag: `SELECT ${values.length}`
 		};
 	}
+}
+
+/** In the order in which they first appear. Without keys, there's one group, even if it's empty. */
+function grouped(rows: Value[][], keys: readonly Expression[], scope: Scope): Value[][][] {
+	if (keys.length === 0) return [rows];
+	const groups = new Map<string, Value[][]>();
+	for (const row of rows) {
+		const text = JSON.stringify(keys.map((key) => valueOf(key, [row], scope)));
+		const id = scope.dialect === 'mysql' ? text.toLowerCase() : text;
+		if (groups.has(id)) groups.get(id)!.push(row);
+		else groups.set(id, [row]);
+	}
+	return [...groups.values()];
 }
 
 /** PostgreSQL has rows without a value at the end, MySQL at the beginning. */

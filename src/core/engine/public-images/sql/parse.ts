@@ -114,7 +114,15 @@ class Parser {
 		for (const verb of ['create', 'drop'] as const) {
 			if (!this.take(verb, 'database') && !(this.dialect === 'mysql' && this.take(verb, 'schema'))) continue;
 			const isOptional = verb === 'create' ? this.take('if', 'not', 'exists') : this.take('if', 'exists');
-			return { kind: `${verb} database`, isOptional, name: this.name().name };
+			const { name } = this.name();
+			// All text is UTF-8 here.
+			if (verb === 'create' && this.dialect === 'mysql') {
+				this.take('default');
+				if ((this.take('character', 'set') || this.take('charset')) && !/^utf8/i.test(this.next().text))
+					throw this.unsimulated();
+				if (this.take('collate') && !/_ci$/i.test(this.next().text)) throw this.unsimulated();
+			}
+			return { kind: `${verb} database`, isOptional, name };
 		}
 		if (this.dialect === 'mysql') {
 			if (this.take('show', 'databases') || this.take('show', 'schemas')) return { kind: 'show', what: 'databases' };
@@ -130,6 +138,7 @@ class Parser {
 		const items = this.isAtEnd() || this.token.text === ';' ? [] : this.list(() => this.item());
 		const from = this.take('from') ? { table: this.table() } : {};
 		const where = this.where();
+		const groups = this.take('group', 'by') ? this.list(() => this.expression()) : [];
 		const order = this.take('order', 'by') ? this.list(() => this.order()) : [];
 		const limit = this.take('limit') ? { limit: this.number() } : {};
 		return {
@@ -137,6 +146,7 @@ class Parser {
 			items,
 			...from,
 			...where,
+			groups,
 			order,
 			...limit,
 			offset: this.take('offset') ? this.number() : 0

@@ -5,6 +5,7 @@ export type Statement = (
 			items: Item[];
 			table?: TableName;
 			where?: Expression;
+			groups: Expression[];
 			order: Order[];
 			limit?: number;
 			offset: number;

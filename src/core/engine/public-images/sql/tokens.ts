@@ -29,7 +29,7 @@ export function tokensOf(text: string, dialect: Dialect): Token[] {
 		if (at >= text.length) break;
 		const quote = text[at]!;
 		if (quote === "'" || quote === '"' || (quote === '`' && dialect === 'mysql')) {
-			const { value, end } = quoted(text, at, dialect);
+			const { value, end } = unquoted(text, at, dialect);
 			const isName = quote === '`' || (quote === '"' && dialect === 'postgres');
 			tokens.push({ kind: isName ? 'name' : 'string', text: value, at, end });
 			at = end;
@@ -50,7 +50,12 @@ function foldCase(word: string, dialect: Dialect): string {
 	return dialect === 'postgres' ? word.toLowerCase() : word;
 }
 
-function quoted(text: string, from: number, dialect: Dialect): { value: string; end: number } {
+/** A text as a value in a statement. */
+export function quoted(text: string, dialect: Dialect): string {
+	return `'${(dialect === 'mysql' ? text.replaceAll('\\', '\\\\') : text).replaceAll("'", "''")}'`;
+}
+
+function unquoted(text: string, from: number, dialect: Dialect): { value: string; end: number } {
 	const quote = text[from]!;
 	let value = '';
 	for (let at = from + 1; at < text.length; at++) {

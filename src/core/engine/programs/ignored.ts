@@ -1,0 +1,38 @@
+import type { Sys } from '../../sim/sys.ts';
+
+/** A longer list ends with "and 3 more". */
+const NAMES_MAX = 8;
+
+/**
+ * One note for all that a program goes on without.
+ * @param what in the singular: "Redis' setting"
+ */
+export function noteIgnored({ machine }: Pick<Sys, 'machine'>, what: string, given: readonly string[]): void {
+	const names = [...new Set(given)];
+	if (names.length === 1) machine.sim.notes.ignored(`${what} ${names[0]}`);
+	else if (names.length > 1)
+		machine.sim.notes.tell(`Swarmlab doesn't simulate ${what}s ${listOf(names)}, so they have no effect here.`);
+}
+
+/** 'a, b and c' */
+export function listOf(names: readonly string[]): string {
+	const shown = names.length > NAMES_MAX ? [...names.slice(0, NAMES_MAX), `${names.length - NAMES_MAX} more`] : names;
+	return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+}
+
+/** The names of the variables that are set, begin like a program's own, and aren't known. */
+export function unknownVariables({ env }: Pick<Sys, 'env'>, own: RegExp, known: RegExp): string[] {
+	return [...env.keys()].filter((name) => env.get(name) !== '' && own.test(name) && !known.test(name));
+}
+
+/** For a container with `--read-only`: we don't keep a server's sockets and temporary files, but the real one has to. */
+export function noteReadOnly({ machine }: Pick<Sys, 'machine'>, program: string, needed: readonly string[]): void {
+	const table = machine.files.mountTable();
+	if (!table[0]?.[1].isReadOnly) return;
+	const writable = table.flatMap(([path, mount]) => (mount.isReadOnly ? [] : [path.replace(/^\/var\/run/, '/run')]));
+	const missing = needed.filter((path) => !writable.some((mount) => `${path}/`.startsWith(`${mount}/`)));
+	if (missing.length > 0)
+		machine.sim.notes.tell(
+			`Swarmlab starts ${program} in a read-only container, but the real one also has to write to ${listOf(missing)}.`
+		);
+}

@@ -1,0 +1,27 @@
+import { fromBase64 } from '../../../sim/base64.ts';
+import type { Notes } from '../../../sim/notes.ts';
+import { matchesHash } from '../../../sim/password-hash.ts';
+
+const KEPT_MAX = 256;
+/** Hashing is slow on purpose, and visitors send the same password again and again. */
+const checked = new Map<string, boolean | undefined>();
+
+/** @param header the value of Authorization */
+export function basicCredentials(header: string | undefined): { user: string; password: string } | undefined {
+	const encoded = /^basic +([\w+/=]+)$/i.exec(header ?? '')?.[1];
+	const [, user, password = ''] = /^([^:]*):(.*)$/s.exec(fromBase64(encoded ?? '')) ?? [];
+	return user === undefined ? undefined : { user, password };
+}
+
+/** @param hash as htpasswd writes it */
+export function isPassword(password: string, hash: string, notes: Notes): boolean {
+	const key = `${hash}:${password}`;
+	if (checked.size >= KEPT_MAX) checked.clear();
+	if (!checked.has(key)) checked.set(key, matchesHash(password, hash));
+	const isRight = checked.get(key);
+	if (isRight === undefined && /^\$\w+\$/.test(hash))
+		notes.tell(
+			`Swarmlab can't check passwords whose hash begins with ${hash.slice(0, 7)}, so nobody can log in with them.`
+		);
+	return isRight === true;
+}

@@ -1,0 +1,22 @@
+import { bytesOf, textOf } from '../../../sim/utf8.ts';
+
+/** Turns %41 into A. */
+export function unescapeUrl(text: string): string {
+	return text.replace(/(%[\da-f]{2})+/gi, (escaped) =>
+		textOf(
+			escaped
+				.split('%')
+				.slice(1)
+				.map((hex) => parseInt(hex, 16))
+		)
+	);
+}
+
+/** Escapes what can't be in the path of a URL. */
+export function escapeUrl(path: string): string {
+	return path.replace(/[^!-~]+|[#%?]/gu, (text) =>
+		bytesOf(text)
+			.map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`)
+			.join('')
+	);
+}

@@ -1,0 +1,3 @@
+export { runResult } from './result.ts';
+export { runVote } from './vote.ts';
+export { runWorker } from './worker.ts';

@@ -1,0 +1,20 @@
+import { Deferred, self, type Process } from '../../sim/process.ts';
+
+/** Runs a process with a time limit. @returns undefined if it took longer; it's ended then */
+export function* within<Result>(timeoutMs: number, process: Process<Result>): Process<Result | undefined> {
+	const done = new Deferred<Result>();
+	function* run(): Process {
+		try {
+			done.resolve(yield* process);
+		} catch (error) {
+			done.reject(error);
+		}
+		return 0;
+	}
+	const child = (yield* self()).scope.spawn(run(), { name: 'time limit' });
+	try {
+		return yield* done.wait(timeoutMs);
+	} finally {
+		child.kill('SIGKILL');
+	}
+}

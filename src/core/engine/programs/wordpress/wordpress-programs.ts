@@ -1,0 +1,2 @@
+export { runApache, runFpm } from './apache.ts';
+export { runEntrypoint } from './entrypoint.ts';
