@@ -55,6 +55,18 @@ const ERRORS: readonly Message[] = [
 		today: /rpc error: code = (\w+)/,
 		then: (whole, code) => (code in CODES ? `rpc error: code = ${CODES[code]}` : whole)
 	},
+	{
+		since: '29',
+		today: /\buser specified (IP address is supported on user) defined/,
+		then: 'user-specified $1-defined'
+	},
+	{ since: '29', today: /\buser specified configurations/, then: 'user-specified configurations' },
+	{
+		since: '29',
+		today: /network-scoped alias is supported only for containers in user defined networks/,
+		then: 'network-scoped aliases are only supported for user-defined networks'
+	},
+	{ since: '29', today: /^Bad parameters: you must/, then: 'You must' },
 	// Ports were published in one way only.
 	{ until: '1.12.3', today: /port published with ingress mode can't be used/, then: "ports can't be used" },
 	{
@@ -89,6 +101,7 @@ function adjust(
 }
 
 const api = (before: ApiVersion) => (audience: Audience) => isOlder(audience.version, before);
+const apiFrom = (first: ApiVersion) => (audience: Audience) => !isOlder(audience.version, first);
 /** Service create and update go by the client's own header, which only some clients send. */
 const clientApi = (before: ApiVersion) => (audience: Audience) =>
 	audience.clientVersion !== '' && isOlder(audience.clientVersion, before);
@@ -125,6 +138,11 @@ const REQUESTS: readonly Adjustment[] = [
 		resource: 'serviceSpec',
 		when: clientApi('1.46'),
 		change: (spec) => drop(at(spec, 'TaskTemplate', 'ContainerSpec'), 'OomScoreAdj')
+	},
+	{
+		resource: 'serviceSpec',
+		when: api('1.52'),
+		change: (spec) => drop(at(spec, 'TaskTemplate', 'Resources'), 'SwapBytes', 'MemorySwappiness')
 	}
 ];
 
@@ -154,6 +172,16 @@ const ANSWERS: readonly Adjustment[] = [
 	{ resource: 'info', since: '1.12.3', change: (info) => drop(at(info, 'Swarm'), 'CACertHash') },
 	// Until 1.44, a container's ID and hostname were among its aliases.
 	{ resource: 'container', since: '28.2', when: api('1.45'), change: allAliases },
+	{ resource: 'container', since: '29', change: leanContainer },
+	{ resource: 'container', when: api('1.48'), change: (container) => drop(container, 'ImageManifestDescriptor') },
+	{ resource: 'containerSummary', since: '29', change: (container) => endpointsOf(container).forEach(macAfterAddress) },
+	{
+		resource: 'containerSummary',
+		when: api('1.48'),
+		change: (container) => drop(container, 'ImageManifestDescriptor')
+	},
+	{ resource: 'containerSummary', when: api('1.52'), change: (container) => drop(container, 'Health') },
+	{ resource: 'network', since: '29', change: (network) => reorder(network, ['Containers', 'Services', 'Status']) },
 	// EnableIPv4 came with API 1.48.
 	{ resource: 'network', until: '20.10', change: (network) => drop(network, 'EnableIPv4') },
 	// Source: engine-api of docker/docker v1.12.3, types.Volume; daemon/config.go, whose list of labels stays nil.
@@ -180,10 +208,10 @@ const ANSWERS: readonly Adjustment[] = [
 			network['Containers'] ??= {};
 		}
 	},
-	{ resource: 'image', when: (audience) => !api('1.44')(audience), change: (image) => drop(image, 'VirtualSize') },
+	{ resource: 'image', when: apiFrom('1.44'), change: (image) => drop(image, 'VirtualSize') },
 	{
 		resource: 'image',
-		when: (audience) => !api('1.45')(audience),
+		when: apiFrom('1.45'),
 		change: (image) => drop(image, 'Container', 'ContainerConfig')
 	},
 	// An image without a name was given one until 1.42, and has an empty list of names from 1.43 on.
@@ -198,7 +226,7 @@ const ANSWERS: readonly Adjustment[] = [
 	},
 	{
 		resource: 'imageSummary',
-		when: (audience) => !api('1.43')(audience),
+		when: apiFrom('1.43'),
 		change: (image) => {
 			image['RepoTags'] ??= [];
 			image['RepoDigests'] ??= [];
@@ -206,14 +234,24 @@ const ANSWERS: readonly Adjustment[] = [
 	},
 	{
 		resource: 'imageSummary',
-		when: (audience) => !api('1.44')(audience),
+		when: apiFrom('1.44'),
 		change: (image) => drop(image, 'VirtualSize')
 	},
+	{ resource: 'imageSummary', when: api('1.48'), change: (image) => drop(image, 'Descriptor') },
+	{ resource: 'image', when: api('1.48'), change: (image) => drop(image, 'Descriptor') },
+	{ resource: 'image', when: apiFrom('1.52'), change: leanImage },
+	{ resource: 'info', when: api('1.46'), change: (info) => drop(info, 'Containerd') },
+	{ resource: 'info', when: api('1.49'), change: (info) => drop(info, 'FirewallBackend') },
+	{
+		resource: 'version',
+		since: '29',
+		change: (version) => reorder(version, ['Components', 'GitCommit', 'GoVersion', 'KernelVersion', 'BuildTime'])
+	},
 	// From 1.50 on an image's config has what an OCI image has, and only what is set.
-	{ resource: 'image', when: (audience) => !api('1.50')(audience), change: (image) => ociConfig(at(image, 'Config')) },
+	{ resource: 'image', when: apiFrom('1.50'), change: (image) => ociConfig(at(image, 'Config')) },
 	{
 		resource: 'info',
-		when: (audience) => !api('1.50')(audience),
+		when: apiFrom('1.50'),
 		change: (info) => {
 			drop(info, 'BridgeNfIptables', 'BridgeNfIp6tables');
 			drop(
@@ -226,15 +264,19 @@ const ANSWERS: readonly Adjustment[] = [
 	},
 	{
 		resource: 'diskUsage',
-		when: (audience) => !api('1.42')(audience),
+		when: apiFrom('1.42'),
 		change: (usage) => {
 			drop(usage, 'BuilderSize');
-			usage['BuildCache'] ??= [];
+			// A verbose response from 1.52 on has none of these lists.
+			if (usage['BuildCache'] === null) usage['BuildCache'] = [];
 		}
 	},
 	{
 		resource: 'diskUsage',
-		change: (usage, audience) => void adjustAnswer('imageSummary', usage['Images'], audience)
+		change: (usage, audience) => {
+			adjustAnswer('imageSummary', usage['Images'] ?? at(usage, 'ImageUsage')['Items'], audience);
+			adjustAnswer('containerSummary', usage['Containers'] ?? at(usage, 'ContainerUsage')['Items'], audience);
+		}
 	},
 	// Generated without omitempty from 25.0 on.
 	{ resource: 'serviceCreated', since: '28.2', change: (created) => void (created['Warnings'] ??= null) }
@@ -245,6 +287,46 @@ function ociConfig(config: Json): void {
 	drop(config, 'Hostname', 'Domainname', 'AttachStdin', 'AttachStdout', 'AttachStderr', 'Tty', 'OpenStdin');
 	drop(config, 'StdinOnce', 'Image');
 	for (const [key, value] of Object.entries(config)) if (value === null || value === '') delete config[key];
+}
+
+/** Source: moby daemon/server/router/image/image_routes.go, getImagesByName. */
+function leanImage(image: Json): void {
+	drop(image, 'GraphDriver');
+	for (const key of ['Parent', 'Comment', 'DockerVersion', 'Author']) if (image[key] === '') drop(image, key);
+}
+
+/**
+ * Only older clients still get the default bridge's address next to the networks, and only if the container is on it.
+ * Source: moby daemon/server/router/container/inspect.go.
+ */
+function leanContainer(container: Json, { version }: Audience): void {
+	const settings = at(container, 'NetworkSettings');
+	drop(settings, 'Bridge', 'HairpinMode', 'LinkLocalIPv6Address', 'LinkLocalIPv6PrefixLen');
+	drop(settings, 'SecondaryIPAddresses', 'SecondaryIPv6Addresses');
+	dropIfEmpty(at(container, 'Config'), 'OnBuild');
+	endpointsOf(container).forEach(macAfterAddress);
+	const isOlderClient = isOlder(version, '1.52');
+	if (!isOlderClient || !Object.hasOwn(at(settings, 'Networks'), 'bridge')) {
+		drop(settings, 'EndpointID', 'Gateway', 'GlobalIPv6Address', 'GlobalIPv6PrefixLen');
+		drop(settings, 'IPAddress', 'IPPrefixLen', 'IPv6Gateway', 'MacAddress');
+	}
+	drop(container, isOlderClient ? 'Storage' : 'GraphDriver');
+	if (!isOlderClient) drop(at(container, 'Config'), 'MacAddress');
+}
+
+function endpointsOf(container: Json): Json[] {
+	return Object.values(at(container, 'NetworkSettings', 'Networks')).filter(isObject);
+}
+
+function macAfterAddress(endpoint: Json): void {
+	reorder(endpoint, [
+		'MacAddress',
+		'IPPrefixLen',
+		'IPv6Gateway',
+		'GlobalIPv6Address',
+		'GlobalIPv6PrefixLen',
+		'DNSNames'
+	]);
 }
 
 /** Source: moby api/server/router/container/inspect.go. */

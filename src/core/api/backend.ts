@@ -5,6 +5,7 @@ import type * as network from './wire/network.ts';
 import type * as system from './wire/system.ts';
 import type * as volume from './wire/volume.ts';
 import type { Config, ConfigSpec } from './wire/config.ts';
+import type { BuildOptions, BuildPruneResponse } from './wire/build.ts';
 import type { Filters } from './wire/filters.ts';
 import type { ApiStream } from './wire/http.ts';
 import type { Node, NodeSpec } from './wire/node.ts';
@@ -37,7 +38,8 @@ export interface SystemBackend {
 	info(): Process<Omit<system.SystemInfo, 'Swarm'>>;
 	version(): Process<system.VersionResponse>;
 	/** A stream of EventMessage as lines of JSON. Ends at `until`; without it never. Times: seconds since 1970, fractions allowed. */
-	events(options: { since?: number; until?: number; filters: Filters }): Process<ApiStream>;
+	/** @param options `isLean`: without `status`, `id` and `from` */
+	events(options: { since?: number; until?: number; filters: Filters; isLean?: boolean }): Process<ApiStream>;
 	diskUsage(): Process<system.DiskUsage>;
 	/** {username, password, serveraddress}. @throws ApiError */
 	login(auth: Record<string, string>): Process<{ Status: string; IdentityToken: string }>;
@@ -125,8 +127,16 @@ export interface ContainerBackend {
 	execResize(execId: string, size: { height: number; width: number }): Process<void>;
 }
 
+export interface ImageListOptions {
+	all: boolean;
+	digests: boolean;
+	filters: Filters;
+	/** With the platforms of each image, if the store keeps them apart. */
+	manifests?: boolean;
+}
+
 export interface ImageBackend {
-	list(options: { all: boolean; digests: boolean; filters: Filters }): Process<image.ImageSummary[]>;
+	list(options: ImageListOptions): Process<image.ImageSummary[]>;
 	/** @param platform as JSON, '' for any */
 	inspect(name: string, platform: string): Process<image.ImageInspect>;
 	history(name: string, platform: string): Process<image.ImageHistoryItem[]>;
@@ -143,12 +153,15 @@ export interface ImageBackend {
 		options: { force: boolean; noprune: boolean; platform: string }
 	): Process<image.ImageDeleteItem[]>;
 	prune(filters: Filters): Process<image.ImagePruneResponse>;
+	pruneBuildCache(all: boolean, filters: Filters): Process<BuildPruneResponse>;
 	/** Asks the registry. */
 	distribution(name: string, registryAuth: string): Process<image.DistributionInspect>;
 }
 
 /** Images that are made of containers and archives; archives are text streams (sim/stream.ts). */
 export interface ImageMakingBackend {
+	/** @param archive the build context. @returns lines of BuildMessage */
+	build(archive: string, options: BuildOptions): Process<ApiStream>;
 	/** @returns the image's ID */
 	commit(container: string, work: image.ImageWork & { author: string; pause: boolean }): Process<string>;
 	export(container: string): Process<string>;
@@ -254,6 +267,8 @@ export interface SwarmBackend {
 	networks(): Process<network.Network[]>;
 	/** Full ID, exact name, ID prefix. */
 	network(id: string): Process<network.Network>;
+	/** What the swarm has given to services, tasks and nodes on a network; undefined where this node can't tell. */
+	addressesOn(networkId: string): Process<string[] | undefined>;
 	createNetwork(request: network.NetworkCreateRequest): Process<string>;
 	removeNetwork(id: string): Process<void>;
 }

@@ -52,6 +52,7 @@ export type Resource =
 	| 'swarmInit'
 	| 'info'
 	| 'container'
+	| 'containerSummary'
 	| 'network'
 	| 'image'
 	| 'imageSummary'

@@ -4,7 +4,7 @@ import type { Host, Net } from '../sim/net.ts';
 import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Sim } from '../sim/sim.ts';
-import type { Program } from '../sim/sys.ts';
+import type { Kernel, Program } from '../sim/sys.ts';
 import type { DaemonConfig } from './daemon/config.ts';
 import type { Events } from './daemon/events.ts';
 import type { HostLog } from './logs/host-log.ts';
@@ -16,8 +16,10 @@ import type { CreateTerminal } from './runtime/terminal.ts';
  * an ordinary Sys, in the scope of the container.
  */
 export interface CommandTable {
-	/** In the form that a userland has it: `ping` of busybox words things its own way. Packages have GNU's form. */
-	program(name: string, userland: 'busybox' | 'debian' | 'installed'): Program | undefined;
+	/** In the form that a userland has it: `ping` of busybox words things its own way. Packages have GNU's form. A missing one says so. */
+	program(name: string, userland: 'busybox' | 'debian' | 'installed' | 'missing'): Program | undefined;
+	/** The machine's. */
+	kernel?: Kernel;
 	/** All names, sorted. */
 	names(): readonly string[];
 	/** Terminals for `run -t` and `exec -t`; a plain one of the engine's own unless given. */

@@ -1,9 +1,9 @@
 import type { Backend } from '../api/backend.ts';
 import { ApiError } from '../api/error.ts';
-import { serveTcp } from '../api/tcp/server.ts';
+import { serveSocket, serveTcp } from '../api/tcp/server.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../api/wire/http.ts';
 import type { Era } from '../era/era.ts';
-import type { Files } from '../sim/files.ts';
+import { FileError, type Files } from '../sim/files.ts';
 import { nameServerOf } from '../sim/name-server.ts';
 import { Deferred, sleep, type Process } from '../sim/process.ts';
 import type { Host, Net } from '../sim/net.ts';
@@ -34,6 +34,7 @@ import { PublishedPorts } from './networks/published-ports.ts';
 import type { Registry } from './registry/registry.ts';
 import { RequestFlow } from './networks/request-flow.ts';
 import { Routing } from './networks/routing.ts';
+import { MachineMemory } from './runtime/memory.ts';
 import { Runtime } from './runtime/runtime.ts';
 import { createVolumeDisk, Volumes, type VolumeDisk } from './volumes/volumes.ts';
 import { restoreContainers, stopContainers } from './containers/restore.ts';
@@ -89,9 +90,6 @@ export interface EngineOptions {
 /** Stopping takes so long besides the containers' own time. Measured: about 2 s in all from SIGTERM to the end. */
 const SHUTDOWN_MS: readonly [number, number] = [1_400, 1_800];
 
-/** The words of 20.10. */
-const LIVE_RESTORE = '--live-restore daemon configuration is incompatible with swarm mode';
-
 const NO_LOG: HostLog = { write: () => {} };
 
 /** One run of the daemon. */
@@ -105,7 +103,7 @@ interface Daemon {
 	readonly handler: ApiHandler;
 	/** What's behind it, made for the first request. */
 	readonly api: () => DaemonApi;
-	/** Whoever is connected from elsewhere. */
+	/** Whoever is connected from elsewhere, or from a container. */
 	readonly tcp: Scope;
 	/** What the last run left is taken care of. */
 	readonly ready: Deferred<true>;
@@ -120,14 +118,15 @@ interface Daemon {
 export class Engine {
 	/** What a command line sees: nobody listens while the daemon is down. */
 	readonly handler: ApiHandler;
-	private readonly runtime: Runtime;
+	readonly runtime: Runtime;
 	private kernelScope: Scope;
 	private daemon: Daemon | undefined;
 	private runs = 0;
 
 	constructor(private readonly options: EngineOptions) {
 		const { sim, scope, net, host, commands, rng } = options;
-		this.runtime = new Runtime(sim, scope, net, host, commands, rng.fork(`containers at ${sim.now}`));
+		const memory = new MachineMemory(options.era.hardware.memoryBytes);
+		this.runtime = new Runtime(sim, scope, net, host, commands, rng.fork(`containers at ${sim.now}`), memory);
 		this.kernelScope = scope.child('kernel');
 		this.handler = (request) => this.answer(request);
 	}
@@ -166,15 +165,16 @@ export class Engine {
 		let config: DaemonConfig;
 		try {
 			config = this.readConfig();
-			if (config.liveRestore && this.options.isInSwarm?.())
+			if (config.swarmFault !== undefined && this.options.isInSwarm?.())
 				// The words of 20.10, in the form of the daemon's own log.
 				throw new DaemonConfigError(
-					`time="${this.options.sim.timestamp()}" level=fatal msg="Error starting cluster component: ${LIVE_RESTORE}"`
+					`time="${this.options.sim.timestamp()}" level=fatal msg="Error starting cluster component: ${config.swarmFault}"`
 				);
 		} catch (error) {
 			if (error instanceof DaemonConfigError) return error.message;
 			throw error;
 		}
+		for (const key of config.unread) this.options.sim.notes.ignored(`the setting ${key} in daemon.json`);
 		this.kernelScope.end();
 		this.kernelScope = this.options.scope.child('kernel');
 		const daemon = this.compose(config);
@@ -339,6 +339,7 @@ export class Engine {
 			return yield* api().handler(request);
 		};
 		const tcp = scope.child('tcp');
+		this.openSocket(tcp);
 		if (tcpPort !== undefined) serveTcp(host, tcpPort, tcp, () => handler);
 		return {
 			context,
@@ -355,6 +356,17 @@ export class Engine {
 		};
 	}
 
+	/** For containers and curl. The machine's own client doesn't depend on the file. */
+	private openSocket(scope: Scope): void {
+		const { files } = this.options;
+		try {
+			files.mkdir('/var/run', { parents: true });
+			serveSocket(files, '/var/run/docker.sock', scope, this.handler);
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+		}
+	}
+
 	/** A client of the mesh asked for a port that nothing publishes. */
 	private tellRefusal(context: EngineContext, executor: EngineExecutor, key: string, client: string): void {
 		const port = /^tcp\/(\d+)$/.exec(key)?.[1];
@@ -367,18 +379,18 @@ export class Engine {
 
 /** Leaving a swarm takes its containers and networks from the machine. */
 function leavingCleanly(swarm: Swarm, executor: EngineExecutor, config: DaemonConfig): Swarm {
-	const refuseLiveRestore = (): void => {
-		if (config.liveRestore) throw new ApiError('system', LIVE_RESTORE);
+	const refuseSettings = (): void => {
+		if (config.swarmFault !== undefined) throw new ApiError('system', config.swarmFault);
 	};
 	return {
 		local: () => swarm.local(),
 		info: () => swarm.info(),
 		*init(request) {
-			refuseLiveRestore();
+			refuseSettings();
 			return yield* swarm.init(request);
 		},
 		*join(request) {
-			refuseLiveRestore();
+			refuseSettings();
 			return yield* swarm.join(request);
 		},
 		*leave(force) {

@@ -1,5 +1,6 @@
 import { base64, fromBase64 } from '../sim/base64.ts';
-import type { FileInode, Files } from '../sim/files.ts';
+import type { Files } from '../sim/files.ts';
+import type { FileInode } from '../sim/filesystem.ts';
 import { createSwarmDisk, type SwarmDisk } from './disk.ts';
 
 const ROOT = '/var/lib/docker/swarm';

@@ -209,7 +209,12 @@ export interface TaskSpec {
 	attachment?: { containerId: string };
 	/** A runtime of somebody else's: kept, and refused by every engine here. */
 	generic?: { kind: string };
-	resources?: { limits?: Resources & { pids?: number }; reservations?: Resources };
+	resources?: {
+		limits?: Resources & { pids?: number };
+		reservations?: Resources;
+		swapBytes?: number;
+		memorySwappiness?: number;
+	};
 	restart?: RestartPolicy;
 	placement?: Placement;
 	logDriver?: { name: string; options?: Record<string, string> };

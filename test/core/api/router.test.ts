@@ -66,9 +66,9 @@ describe('version and path', () => {
 	});
 
 	test('what is not simulated says so', () => {
-		expect(bench().call('POST /build')).toMatchObject({
+		expect(bench().call('POST /session')).toMatchObject({
 			status: 501,
-			body: { message: 'POST /build is not modelled' }
+			body: { message: 'POST /session is not modelled' }
 		});
 	});
 

@@ -16,7 +16,7 @@ import type { Program } from '../../../src/core/sim/sys.ts';
 import type { Executor, NodeAssignment } from '../../../src/core/swarm/agent/controller.ts';
 import type { Network, Task } from '../../../src/core/swarm/objects.ts';
 import { SwarmError, type Swarm } from '../../../src/core/swarm/swarm.ts';
-import type { ApiResponse } from '../../../src/core/api/wire/http.ts';
+import type { ApiRequest, ApiResponse } from '../../../src/core/api/wire/http.ts';
 import type { TraceEvent } from '../../../src/core/trace-events.ts';
 
 /** Runs a process to its end in virtual time and gives its result; throws what it throws. */
@@ -265,7 +265,7 @@ export class Lab {
 	}
 
 	/** A request to the engine's API, with the newest version. */
-	api(machine: TestMachine, method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown): ApiResponse {
+	api(machine: TestMachine, method: ApiRequest['method'], path: string, body?: unknown): ApiResponse {
 		return this.do(machine.engine.handler({ method, path: `/v1.50${path}`, ...(body === undefined ? {} : { body }) }));
 	}
 

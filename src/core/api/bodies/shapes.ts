@@ -25,7 +25,7 @@ ConfigReference: File *FileTarget, ConfigID string, ConfigName string
 FileTarget: Name string, UID string, GID string, Mode uint32
 Ulimit: Name string, Soft int64, Hard int64
 NetworkAttachmentSpec: ContainerID string
-ResourceRequirements: Limits *Limit, Reservations *Resources
+ResourceRequirements: Limits *Limit, Reservations *Resources, SwapBytes int64, MemorySwappiness int64
 Limit: NanoCPUs int64, MemoryBytes int64, Pids int64
 Resources: NanoCPUs int64, MemoryBytes int64, GenericResources []*GenericResource
 GenericResource: NamedResourceSpec *NamedGenericResource, DiscreteResourceSpec *DiscreteGenericResource

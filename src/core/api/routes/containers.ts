@@ -14,6 +14,7 @@ export const containerRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/containers/json',
+		answers: 'containerSummary',
 		*handler({ backend, query }) {
 			const limit = query.integer('limit');
 			return json(

@@ -3,18 +3,22 @@ import type { Query } from '../query.ts';
 import { empty, json, streaming, type Route } from '../route.ts';
 import { isOlder, type ApiVersion } from '../../era/api-version.ts';
 import type { ImageWork } from '../wire/image.ts';
+import { buildRoutes } from './build.ts';
 
 const ARCHIVE = { 'Content-Type': 'application/x-tar' };
 
 /** Source: moby api/server/router/image. */
 export const imageRoutes: readonly Route[] = [
+	...buildRoutes,
 	{
 		method: 'GET',
 		path: '/images/json',
 		answers: 'imageSummary',
-		*handler({ backend, query }) {
-			const options = { all: query.flag('all'), digests: query.flag('digests'), filters: query.filters() };
-			return json(200, yield* backend.images.list(options));
+		*handler({ backend, query, version }) {
+			const manifests = !isOlder(version, '1.47') && query.flag('manifests');
+			const options = { all: query.flag('all'), digests: query.flag('digests'), filters: query.filters(), manifests };
+			const images = yield* backend.images.list(options);
+			return json(200, isOlder(version, '1.51') ? images.map((image) => ({ ...image, Containers: -1 })) : images);
 		}
 	},
 	{

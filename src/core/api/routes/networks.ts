@@ -1,11 +1,12 @@
 import type { Era } from '../../era/era.ts';
 import type { Process } from '../../sim/process.ts';
+import { addressUse } from '../address-use.ts';
 import { ApiError } from '../error.ts';
 import { acceptFilters, matchExact, matchLabels } from '../filters.ts';
 import { empty, json, type Call, type Route } from '../route.ts';
 import { isOlder } from '../../era/api-version.ts';
 import type { Filters } from '../wire/filters.ts';
-import type { EndpointSettings, Network, NetworkCreateRequest } from '../wire/network.ts';
+import type { EndpointSettings, Network, NetworkCreateRequest, NetworkStatus } from '../wire/network.ts';
 import { isPredefinedNetwork } from '../wire/predefined-networks.ts';
 
 const ACCEPTED = ['dangling', 'driver', 'id', 'label', 'name', 'scope', 'type'];
@@ -26,7 +27,11 @@ export const networkRoutes: readonly Route[] = [
 			checkValues(filters);
 			const listed = yield* allNetworks(backend, (network) => isAskedFor(network, filters, era));
 			const networks = listed.filter((network) => matches(network, filters));
-			if (!isOlder(version, '1.28')) return json(200, networks.map(inList));
+			if (!isOlder(version, '1.28'))
+				return json(
+					200,
+					networks.map((network) => inList(network, era))
+				);
 			const whole: Network[] = [];
 			for (const { Id } of networks) whole.push(yield* findNetwork(backend, Id, ''));
 			return json(200, whole);
@@ -36,11 +41,12 @@ export const networkRoutes: readonly Route[] = [
 		method: 'GET',
 		path: '/networks/:id*',
 		answers: 'network',
-		*handler({ backend, params, query }) {
+		*handler({ backend, params, query, version }) {
 			const isVerbose = query.strictFlag('verbose', true);
 			const network = yield* findNetwork(backend, params['id']!, query.get('scope'));
-			if (!isVerbose || !network.Peers) return json(200, network);
-			return json(200, { ...network, Services: yield* backend.networks.services(network.Id) });
+			const services = isVerbose && network.Peers ? { Services: yield* backend.networks.services(network.Id) } : {};
+			const status = isOlder(version, '1.52') ? {} : { Status: yield* statusOf(backend, network) };
+			return json(200, { ...network, ...services, ...status });
 		}
 	},
 	{
@@ -139,10 +145,16 @@ function isAskedFor(network: Network, { name = [], id = [] }: Filters, { capabil
 }
 
 /** Since API 1.28 lists do not say which containers are attached (docs/api/version-history.md). */
-function inList(network: Network): Network {
-	const { Peers: peers, ...rest } = network;
-	void peers;
-	return { ...rest, Containers: network.Containers === null ? null : {} };
+function inList(network: Network, era: Era): Partial<Network> {
+	const { Peers: _peers, ...rest } = network;
+	const { Containers: containers, ...summary } = rest;
+	return era.capabilities.leanNetworks ? summary : { ...rest, Containers: containers === null ? null : {} };
+}
+
+/** A manager counts the addresses of the whole swarm, and any other engine only its own. */
+function* statusOf(backend: Backend, { Id, Scope, IPAM, Containers }: Network): Process<NetworkStatus> {
+	const ofSwarm = Scope === 'swarm' ? yield* backend.swarm.addressesOn(Id) : undefined;
+	return addressUse(IPAM.Config ?? [], ofSwarm ?? Object.values(Containers ?? {}).map((each) => each.IPv4Address));
 }
 
 /**

@@ -1,6 +1,8 @@
+import { isOlder } from '../../era/api-version.ts';
 import { ApiError } from '../error.ts';
 import { json, streaming, type Route } from '../route.ts';
-import type { SystemInfo } from '../wire/system.ts';
+import { usageByKind } from '../wire/disk-usage.ts';
+import type { SystemInfo, UsageOfKind } from '../wire/system.ts';
 
 const PING_TYPE = 'text/plain; charset=utf-8';
 const NOT_CACHED = { 'Cache-Control': 'no-cache, no-store, must-revalidate', Pragma: 'no-cache' };
@@ -28,7 +30,8 @@ export const systemRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/events',
-		*handler({ backend, query }) {
+		*handler({ backend, query, version }) {
+			const isLean = !isOlder(version, '1.52');
 			const since = query.seconds('since');
 			const until = query.seconds('until');
 			if (since !== undefined && until !== undefined && since > until) {
@@ -39,10 +42,11 @@ export const systemRoutes: readonly Route[] = [
 			}
 			const stream = yield* backend.system.events({
 				filters: query.filters(),
+				isLean,
 				...(since !== undefined && { since }),
 				...(until !== undefined && { until })
 			});
-			return streaming(stream, { 'Content-Type': 'application/json' });
+			return streaming(stream, { 'Content-Type': isLean ? 'application/jsonl' : 'application/json' });
 		}
 	},
 	{
@@ -50,8 +54,13 @@ export const systemRoutes: readonly Route[] = [
 		path: '/system/df',
 		since: '1.25',
 		answers: 'diskUsage',
-		*handler({ backend }) {
-			return json(200, yield* backend.system.diskUsage());
+		*handler({ backend, query, version }) {
+			const usage = yield* backend.system.diskUsage();
+			if (isOlder(version, '1.52')) return json(200, usage);
+			const isVerbose = query.flag('verbose');
+			const kinds = Object.entries<UsageOfKind<unknown>>({ ...usageByKind(usage) });
+			const shown = kinds.map(([name, kind]) => [name, withoutZeros(kind, isVerbose)] as const);
+			return json(200, { ...(isVerbose ? {} : usage), ...Object.fromEntries(shown) });
 		}
 	},
 	{
@@ -68,6 +77,11 @@ function* ping({ backend, era }: Parameters<Route['handler']>[0]): ReturnType<Ro
 	if (!era.capabilities.versionHeaders) return { status: 200, headers: { 'Content-Type': PING_TYPE }, body: 'OK' };
 	const recent = era.capabilities.swarmHeader ? { 'Builder-Version': '2', Swarm: yield* backend.swarm.status() } : {};
 	return { status: 200, headers: { 'Content-Type': PING_TYPE, ...NOT_CACHED, ...recent }, body: 'OK' };
+}
+
+function withoutZeros(kind: UsageOfKind<unknown>, withItems: boolean): Partial<UsageOfKind<unknown>> {
+	const hasItems = withItems && kind.Items.length > 0;
+	return Object.fromEntries(Object.entries(kind).filter(([key, value]) => (key === 'Items' ? hasItems : value !== 0)));
 }
 
 /** `Swarm` stands behind the runtimes, where Go's struct has it. */

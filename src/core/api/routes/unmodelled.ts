@@ -19,7 +19,6 @@ const EXPERIMENTAL: readonly [Route['method'], string][] = [
 
 /** Parts of Docker's API that exist but are not simulated: they say so instead of answering 'page not found'. */
 const PATHS: readonly [Route['method'], string][] = [
-	['POST', '/build'],
 	['POST', '/build/cancel'],
 	['POST', '/session'],
 	['POST', '/grpc'],
@@ -31,15 +30,6 @@ const PATHS: readonly [Route['method'], string][] = [
 ];
 
 export const unmodelledRoutes: readonly Route[] = [
-	// No engine here builds: there is nothing to prune.
-	{
-		method: 'POST',
-		path: '/build/prune',
-		since: '1.31',
-		*handler() {
-			return json(200, { CachesDeleted: null, SpaceReclaimed: 0 });
-		}
-	},
 	{
 		method: 'GET',
 		path: '/plugins',

@@ -1,7 +1,8 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength, FileError, type Files } from '../../sim/files.ts';
 import { NetError, type Connection, type Net } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
+import { connectToSocket } from '../../sim/unix-socket.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, ApiStream, StreamChunk } from '../wire/http.ts';
 import type { TcpAddress } from './address.ts';
 import { FrameReader } from './frame.ts';
@@ -57,7 +58,7 @@ export function dialTcp(options: DialOptions): ApiHandler {
 	function* exchange(connection: Connection, request: ApiRequest): Process<ApiResponse | undefined> {
 		let isOpen = false;
 		try {
-			yield* connection.write(requestText(request, address, keepIn !== undefined));
+			yield* connection.write(requestText(request, `${address.host}:${address.port}`, keepIn !== undefined));
 			const response = yield* answer(request, new MessageReader(connection), connection);
 			isOpen = response?.stream !== undefined || (response !== undefined && idle.keep(connection));
 			return response;
@@ -65,6 +66,37 @@ export function dialTcp(options: DialOptions): ApiHandler {
 			if (!isOpen) connection.close();
 		}
 	}
+}
+
+/**
+ * The API behind a Unix socket, for whoever has these files. Status 0 when there is no answer; then the body says why in
+ * Go's words. Each request has its own connection.
+ */
+export function dialSocket(files: Files, path: string): ApiHandler {
+	return dialThrough(function* () {
+		try {
+			return yield* connectToSocket(files, path);
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			return `dial unix ${path}: connect: ${error.text.toLowerCase()}`;
+		}
+	});
+}
+
+/** The API at the other end of whatever `open` gives for a request: a connection, or why there's none. */
+export function dialThrough(open: (request: ApiRequest) => Process<Connection | string>): ApiHandler {
+	return function* (request) {
+		const connection = yield* open(request);
+		if (typeof connection === 'string') return { status: 0, headers: {}, body: connection };
+		let response: ApiResponse | undefined;
+		try {
+			yield* connection.write(requestText(request, 'api.moby.localhost', false));
+			response = yield* answer(request, new MessageReader(connection), connection);
+			return response ?? NO_ANSWER;
+		} finally {
+			if (!response?.stream) connection.close();
+		}
+	};
 }
 
 /** Connections that wait for the next request. */
@@ -96,13 +128,13 @@ class IdleConnections {
 	}
 }
 
-function requestText(request: ApiRequest, { host, port }: TcpAddress, isKept: boolean): string {
+function requestText(request: ApiRequest, host: string, isKept: boolean): string {
 	const { body, headers, method, path } = request;
 	const text = body === undefined ? '' : typeof body === 'string' ? body : JSON.stringify(body);
 	const hijacks = headers !== undefined && headerOf(headers, 'upgrade') !== undefined;
 	return (
 		headText(`${method} ${path} HTTP/1.1`, {
-			Host: `${host}:${port}`,
+			Host: host,
 			...headers,
 			...(hijacks || isKept ? {} : { Connection: 'close' }),
 			...(text === '' && method === 'GET' ? {} : { 'Content-Length': String(byteLength(text)) })

@@ -1,7 +1,8 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength, type Files } from '../../sim/files.ts';
 import type { Connection, Host } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
+import { listenOnSocket } from '../../sim/unix-socket.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, ApiStream } from '../wire/http.ts';
 import { frame } from './frame.ts';
 import { chunkOf, headerOf, headText, MessageReader, REASONS, type Head } from './message.ts';
@@ -14,6 +15,11 @@ import { chunkOf, headerOf, headText, MessageReader, REASONS, type Head } from '
  */
 export function serveTcp(host: Host, port: number, scope: Scope, handlerFor: (from: string) => ApiHandler): () => void {
 	return host.listen(`tcp/${port}`, scope, (connection) => converse(connection, scope, handlerFor(connection.remote)));
+}
+
+/** The same on a Unix socket. @throws FileError */
+export function serveSocket(files: Files, path: string, scope: Scope, handler: ApiHandler): void {
+	listenOnSocket(files, path, scope, (connection) => converse(connection, scope, handler));
 }
 
 /** Answers one client. */

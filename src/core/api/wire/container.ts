@@ -1,3 +1,4 @@
+import type { Descriptor } from './image.ts';
 import type { Labels } from './meta.ts';
 import type { EndpointSettings } from './network.ts';
 import type { HealthConfig, Mount } from './service.ts';
@@ -28,6 +29,7 @@ export interface ContainerSummary {
 	Names: string[];
 	Image: string;
 	ImageID: string;
+	ImageManifestDescriptor?: Descriptor;
 	Command: string;
 	/** Seconds since 1970 */
 	Created: number;
@@ -39,6 +41,8 @@ export interface ContainerSummary {
 	/** 'Up 6 minutes', 'Exited (0) 3 seconds ago' */
 	Status: string;
 	HostConfig: { NetworkMode?: string };
+	/** From API 1.52. */
+	Health?: { Status: string; FailingStreak: number };
 	NetworkSettings: { Networks: Record<string, EndpointSettings> };
 	Mounts: MountPoint[];
 }
@@ -157,6 +161,9 @@ export interface ContainerInspect {
 	ExecIDs: string[] | null;
 	HostConfig: HostConfig;
 	GraphDriver: { Data: Record<string, string> | null; Name: string };
+	/** With containerd's store, this takes the place of `GraphDriver` from API 1.52. */
+	Storage?: { RootFS: { Snapshot: { Name: string } } };
+	ImageManifestDescriptor?: Descriptor;
 	SizeRw?: number;
 	SizeRootFs?: number;
 	Mounts: MountPoint[];

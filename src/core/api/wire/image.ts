@@ -14,6 +14,9 @@ export interface ImageSummary {
 	SharedSize: number;
 	/** Bytes */
 	Size: number;
+	/** Only from containerd's store, and the manifests only if they were asked for. */
+	Descriptor?: Descriptor;
+	Manifests?: ManifestSummary[];
 	/** Until API 1.43. */
 	VirtualSize?: number;
 }
@@ -39,6 +42,8 @@ export interface ImageInspect {
 	GraphDriver: { Data: Record<string, string> | null; Name: string };
 	RootFS: { Type: string; Layers?: string[] };
 	Metadata: { LastTagTime?: string };
+	/** Only from containerd's store. */
+	Descriptor?: Descriptor;
 }
 
 export interface ImageHistoryItem {
@@ -89,4 +94,27 @@ export interface JsonMessage {
 export interface ImagePruneResponse {
 	ImagesDeleted: ImageDeleteItem[] | null;
 	SpaceReclaimed: number;
+}
+
+/** Something in a registry or in containerd's store, by its content. */
+export interface Descriptor {
+	mediaType: string;
+	digest: string;
+	size: number;
+	platform?: { architecture: string; os: string; variant?: string };
+}
+
+/** One platform of an image. */
+export interface ManifestSummary {
+	ID: string;
+	Descriptor: Descriptor;
+	Available: boolean;
+	/** Bytes: as they were downloaded, and together with the unpacked layers. */
+	Size: { Content: number; Total: number };
+	Kind: 'image' | 'attestation' | 'unknown';
+	ImageData?: {
+		Platform: NonNullable<Descriptor['platform']>;
+		Containers: string[] | null;
+		Size: { Unpacked: number };
+	};
 }

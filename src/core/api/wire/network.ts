@@ -54,6 +54,12 @@ export interface Network {
 	Peers?: { Name: string; IP: string }[];
 	/** Only with ?verbose=true */
 	Services?: Record<string, NetworkService>;
+	/** From API 1.52, and not in lists. */
+	Status?: NetworkStatus;
+}
+
+export interface NetworkStatus {
+	IPAM: { Subnets?: Record<string, { IPsInUse: number; DynamicIPsAvailable: number }> };
 }
 
 export interface NetworkCreateRequest {

@@ -54,6 +54,9 @@ export interface TaskSpec {
 	Resources?: {
 		Limits?: { NanoCPUs?: number; MemoryBytes?: number; Pids?: number };
 		Reservations?: { NanoCPUs?: number; MemoryBytes?: number; GenericResources?: GenericResource[] };
+		/** From API 1.52. Swap comes on top of the memory limit; -1 is unlimited. */
+		SwapBytes?: number;
+		MemorySwappiness?: number;
 	};
 	RestartPolicy?: RestartPolicy;
 	Placement?: Placement;

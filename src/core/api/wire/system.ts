@@ -1,3 +1,4 @@
+import type { BuildCacheRecord } from './build.ts';
 import type { ContainerSummary } from './container.ts';
 import type { ImageSummary } from './image.ts';
 import type { GenericResource } from './service.ts';
@@ -81,6 +82,22 @@ export interface DiskUsage {
 	Images: ImageSummary[] | null;
 	Containers: ContainerSummary[] | null;
 	Volumes: Volume[] | null;
-	BuildCache: Record<string, unknown>[] | null;
+	BuildCache: BuildCacheRecord[] | null;
 	BuilderSize?: number;
+}
+
+export interface UsageOfKind<Item> {
+	ActiveCount: number;
+	Items: Item[];
+	Reclaimable: number;
+	TotalCount: number;
+	TotalSize: number;
+}
+
+/** GET /system/df from API 1.52. Responses leave out what is zero, and the items unless they're verbose. */
+export interface UsageByKind {
+	ImageUsage: UsageOfKind<ImageSummary>;
+	ContainerUsage: UsageOfKind<ContainerSummary>;
+	VolumeUsage: UsageOfKind<Volume>;
+	BuildCacheUsage: UsageOfKind<BuildCacheRecord>;
 }

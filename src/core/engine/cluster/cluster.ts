@@ -75,6 +75,7 @@ export function createCluster(options: ClusterOptions): SwarmBackend {
 
 		networks: () => networks.listNetworks(options),
 		network: (id) => networks.inspectNetwork(options, id),
+		addressesOn: (id) => networks.addressesOn(options, id),
 		createNetwork: (request) => networks.createNetwork(options, request),
 		removeNetwork: (id) => networks.removeNetwork(options, id)
 	});

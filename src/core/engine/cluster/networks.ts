@@ -3,6 +3,7 @@ import type { Network, NetworkCreateRequest } from '../../api/wire/network.ts';
 import { isPredefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import type { Process } from '../../sim/process.ts';
 import { SwarmError } from '../../swarm/swarm.ts';
+import { isAtMost } from '../../swarm/task-state.ts';
 import { networkSpecFromApi, networkToApi } from './convert/network.ts';
 import type { ClusterOptions } from './cluster.ts';
 import { checkIpam } from '../networks/ipam-config.ts';
@@ -25,6 +26,27 @@ export function* listNetworks(options: ClusterOptions): Process<Network[]> {
 
 export function* inspectNetwork(options: ClusterOptions, term: string): Process<Network> {
 	return networkToApi(yield* lookUp(options.swarm.control(), 'network', term));
+}
+
+/** Tasks give their addresses back when they end. */
+export function* addressesOn(options: ClusterOptions, networkId: string): Process<string[] | undefined> {
+	try {
+		const control = options.swarm.control();
+		const virtual = (yield* control.list('service')).flatMap(({ endpoint }) => endpoint?.virtualIps ?? []);
+		const tasks = (yield* control.list('task')).filter(({ status }) => isAtMost(status.state, 'RUNNING'));
+		const nodes = yield* control.list('node');
+		const attached = [
+			...tasks.flatMap((task) => task.networks ?? []),
+			...nodes.flatMap((node) => node.attachments ?? [])
+		];
+		return [
+			...virtual.filter((each) => each.networkId === networkId).map(({ addr }) => addr),
+			...attached.filter((each) => each.networkId === networkId).flatMap(({ addresses }) => addresses)
+		];
+	} catch (error) {
+		if (error instanceof SwarmError) return undefined;
+		throw error;
+	}
 }
 
 export function* createNetwork(options: ClusterOptions, request: NetworkCreateRequest): Process<string> {

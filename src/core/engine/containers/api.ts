@@ -20,6 +20,8 @@ import { Execs } from './exec.ts';
 import { imageSize } from '../images/source.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { checkResources, updatedResources } from './resources.ts';
+import { mountForCopy } from './running-files.ts';
+import { FileError, type Files } from '../../sim/files.ts';
 import { checkRestartPolicy } from './restart-policy.ts';
 import { checkSignal } from '../runtime/signals.ts';
 import { draw, TIMING } from '../timings.ts';
@@ -124,6 +126,7 @@ export class ContainerApi implements ContainerBackend {
 		yield* sleep(draw(rng, TIMING.record));
 		record.hostConfig = updatedResources(record.id, record.hostConfig, request);
 		this.containers.event(record, 'update');
+		this.containers.life(record)?.memoryGroup.setLimit(record.hostConfig.Memory ?? 0);
 		return { Warnings: null };
 	}
 
@@ -237,20 +240,36 @@ export class ContainerApi implements ContainerBackend {
 	}
 
 	*archiveStat(id: string, path: string): Process<wire.PathStat> {
-		return archiveStat(this.containers.get(id), id, path);
+		return yield* this.withFiles(this.containers.get(id), (files) => archiveStat(files, id, path));
 	}
 
 	*readArchive(id: string, path: string): Process<{ stat: wire.PathStat; archive: string }> {
 		const record = this.containers.get(id);
-		const archive = readArchive(record, id, path);
+		const read = yield* this.withFiles(record, (files) => ({
+			archive: readArchive(files, id, path),
+			stat: archiveStat(files, id, path)
+		}));
 		this.containers.event(record, 'archive-path');
-		return { stat: archiveStat(record, id, path), archive };
+		return read;
 	}
 
 	*writeArchive(id: string, path: string, archive: string, options: { noOverwriteDirNonDir: boolean }): Process<void> {
 		const record = this.containers.get(id);
-		writeArchive(record, id, path, archive, options);
+		yield* this.withFiles(record, (files) => writeArchive(files, id, path, archive, options));
 		this.containers.event(record, 'extract-to-dir');
+	}
+
+	private *withFiles<T>(record: ContainerRecord, use: (files: Files) => T): Process<T> {
+		const { files, release } = yield* mountForCopy(this.containers, record);
+		try {
+			return use(files);
+		} catch (error) {
+			throw error instanceof FileError
+				? new ApiError('system', `open ${error.path}: ${error.text.toLowerCase()}`)
+				: error;
+		} finally {
+			release();
+		}
 	}
 
 	*resize(id: string, size: { height: number; width: number }): Process<void> {

@@ -3,14 +3,13 @@ import type { PathStat } from '../../api/wire/container.ts';
 import { absolutePath, FileError, type Files, type Stat } from '../../sim/files.ts';
 import { packTree, readTar, unpackTree, writeTar } from '../../sim/tar.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
-import type { ContainerRecord } from './record.ts';
 
 /** Go's bits of a file's kind (os.FileMode). */
-const KIND_BITS = { file: 0, directory: 2 ** 31, symlink: 2 ** 27, device: 2 ** 26 } as const;
+const KIND_BITS = { file: 0, directory: 2 ** 31, symlink: 2 ** 27, device: 2 ** 26, socket: 2 ** 24 } as const;
 
 /** `docker cp`'s end at the engine. Source of the texts: moby daemon/archive.go. */
-export function archiveStat(record: ContainerRecord, name: string, path: string): PathStat {
-	const stat = statOf(record, name, path);
+export function archiveStat(files: Files, name: string, path: string): PathStat {
+	const stat = statOf(files, name, path);
 	return {
 		name: absolutePath('/', path).replace(/^.*\//, '') || '/',
 		size: stat.size,
@@ -21,25 +20,28 @@ export function archiveStat(record: ContainerRecord, name: string, path: string)
 }
 
 /** @returns a tar archive with the file, or the directory and all in it, under its own name ('.' for `/dir/.`) */
-export function readArchive(record: ContainerRecord, container: string, path: string): string {
-	statOf(record, container, path);
+export function readArchive(files: Files, container: string, path: string): string {
+	statOf(files, container, path);
 	const at = absolutePath('/', path);
 	const name = /\/\.$/.test(path) || at === '/' ? '.' : at.replace(/^.*\//, '');
-	return writeTar(packTree(record.files, at, name));
+	return writeTar(packTree(files, at, name));
 }
 
 export function writeArchive(
-	record: ContainerRecord,
+	files: Files,
 	container: string,
 	path: string,
 	archive: string,
 	options: { noOverwriteDirNonDir: boolean }
 ): void {
-	const { files } = record;
-	statOf(record, container, path);
+	statOf(files, container, path);
 	const at = absolutePath('/', path);
 	if (!files.isDirectory(at)) throw new ApiError('invalid', 'extraction point is not a directory');
-	if (record.hostConfig.ReadonlyRootfs) throw new ApiError('forbidden', 'container rootfs is marked read-only');
+	const mount = files.mountOf(at);
+	if (mount.isReadOnly) {
+		const what = mount === files.mountOf('/') ? 'container rootfs' : 'mounted volume';
+		throw new ApiError('forbidden', `${what} is marked read-only`);
+	}
 	const entries = archive === '' ? [] : readTar(archive);
 	if (!entries)
 		throw new ApiError('system', 'Error processing tar file(exit status 1): archive/tar: invalid tar header');
@@ -50,12 +52,19 @@ export function writeArchive(
 		const [what, by] = kind === 'directory' ? ['non-directory', 'directory'] : ['directory', 'non-directory'];
 		throw new ApiError('system', `cannot overwrite ${what} "${target}" with ${by} "${name.replace(/\/$/, '')}"`);
 	}
-	unpackTree(files, at, entries);
+	try {
+		unpackTree(files, at, entries, true);
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		throw new ApiError(
+			'system',
+			`Error processing tar file(exit status 1): open ${error.path}: ${error.text.toLowerCase()}`
+		);
+	}
 }
 
 /** @param name as the user wrote it */
-function statOf(record: ContainerRecord, name: string, path: string): Stat {
-	const files: Files = record.files;
+function statOf(files: Files, name: string, path: string): Stat {
 	try {
 		return files.stat(absolutePath('/', path), { follow: /\/\.?$/.test(path) });
 	} catch (error) {

@@ -1,34 +1,30 @@
 import type { FilesystemChange } from '../../api/wire/container.ts';
 import { compareBytes } from '../../api/compact.ts';
-import type { TarEntry } from '../../sim/tar.ts';
+import { byteLength, type Files } from '../../sim/files.ts';
+import { packTree, type TarEntry } from '../../sim/tar.ts';
 import type { ContainerRecord } from './record.ts';
-import { allFiles, ENGINES_OWN } from './view.ts';
 import { standIns, WHITEOUT } from '../images/layer.ts';
 import type { StoredImage } from '../images/images.ts';
 
 /** Kinds of a change, as the API numbers them. */
 const [CHANGED, ADDED, DELETED] = [0, 1, 2] as const;
+const COMPARED = ['kind', 'content', 'target', 'mode', 'uid', 'gid'] as const;
 
-/** `docker diff`: what a container has done to its files. */
+/** Written by the engine beside the container's own layer. */
+export const ENGINES_OWN: readonly string[] = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf'];
+
+/** `docker diff`: what a container has done to its own files. The places for mounts count, once runc has made them. */
 export function changesOf(record: ContainerRecord): FilesystemChange[] {
-	const now = allFiles(record.files, '/', record.mounts);
-	// The engine's own files and what is mounted are no changes of the container's; the places for mounts are, once runc
-	// has made them for the first start.
-	const wasStarted = record.startedMs > 0;
-	const ignored = (path: string): boolean =>
-		ENGINES_OWN.includes(path) || isInside(record, path) || (!wasStarted && leadsToMount(record, path));
+	const [before, now] = [entriesOf(record.baseline()), entriesOf(record.files)];
 	const changed = new Map<string, 0 | 1 | 2>();
-	for (const [path, content] of now) {
-		const before = record.baseline().get(path);
-		if (before === undefined) changed.set(path, ADDED);
-		else if (before !== content) changed.set(path, CHANGED);
+	for (const [path, entry] of now) {
+		const old = before.get(path);
+		if (!old) changed.set(path, ADDED);
+		else if (COMPARED.some((field) => old[field] !== entry[field])) changed.set(path, CHANGED);
 	}
-	for (const path of record.baseline().keys()) if (!now.has(path)) changed.set(path, DELETED);
+	for (const path of before.keys()) if (!now.has(path)) changed.set(path, DELETED);
+	for (const path of ENGINES_OWN) changed.delete(path);
 	for (const path of [...changed.keys()]) {
-		if (ignored(path)) {
-			changed.delete(path);
-			continue;
-		}
 		for (let parent = path.replace(/\/[^/]*$/, ''); parent !== ''; parent = parent.replace(/\/[^/]*$/, '')) {
 			if (!changed.has(parent)) changed.set(parent, CHANGED);
 		}
@@ -36,13 +32,19 @@ export function changesOf(record: ContainerRecord): FilesystemChange[] {
 	return [...changed].sort(([a], [b]) => compareBytes(a, b)).map(([Path, Kind]) => ({ Path, Kind }));
 }
 
+/** `docker ps --size` */
+export function writtenBytes(record: ContainerRecord): number {
+	return changedLayer(record).reduce((sum, { content }) => sum + byteLength(content), 0);
+}
+
 /** The layer that a container has written on its image, as an archive: empty where nothing was written. */
 export function changedLayer(record: ContainerRecord): TarEntry[] {
 	const changes = changesOf(record);
+	const entries = entriesOf(record.files);
 	const deleted = new Set(changes.filter(({ Kind }) => Kind === DELETED).map(({ Path }) => Path));
 	return changes.flatMap(({ Path: path, Kind: kind }) => {
 		const parent = path.replace(/\/[^/]*$/, '');
-		if (kind !== DELETED) return [entryAt(record, path)];
+		if (kind !== DELETED) return [entries.get(path)!];
 		// What is in a deleted directory goes with it.
 		if (deleted.has(parent)) return [];
 		const name = `${parent.slice(1)}${parent === '' ? '' : '/'}${WHITEOUT}${path.slice(parent.length + 1)}`;
@@ -59,27 +61,15 @@ export function exportedFiles(record: ContainerRecord, image: StoredImage | unde
 	const put = (entry: TarEntry): void => void entries.set(entry.name, entry);
 	if (image) for (const entry of standIns(image.source)) put(entry);
 	put({ name: '.dockerenv', kind: 'file', mode: 0o755, mtimeMs: record.createdMs, content: '', target: '' });
-	for (const path of allFiles(record.files, '/', record.mounts).keys()) {
-		const entry = entryAt(record, path);
+	for (const [path, entry] of entriesOf(record.files)) {
 		if (ENGINES_OWN.includes(path)) put({ ...entry, mode: 0o755, content: '' });
 		else put(entry);
 	}
 	return [...entries.values()].sort((a, b) => compareBytes(a.name, b.name));
 }
 
-function entryAt({ files, mounts }: ContainerRecord, path: string): TarEntry {
-	const { kind, mode, mtimeMs, target = '' } = files.stat(path, { follow: false });
-	const name = path.slice(1);
-	const isFile = kind === 'file' && !mounts.some(({ Destination }) => Destination === path);
-	if (kind === 'directory') return { name: `${name}/`, kind, mode, mtimeMs, content: '', target: '' };
-	if (kind === 'symlink') return { name, kind, mode, mtimeMs, content: '', target };
-	return { name, kind: 'file', mode, mtimeMs, content: isFile ? files.read(path) : '', target: '' };
-}
-
-function leadsToMount({ mounts, baseline }: ContainerRecord, path: string): boolean {
-	return !baseline().has(path) && mounts.some(({ Destination }) => `${Destination}/`.startsWith(`${path}/`));
-}
-
-function isInside({ mounts }: ContainerRecord, path: string): boolean {
-	return mounts.some(({ Destination }) => path.startsWith(`${Destination}/`));
+/** By their absolute paths. */
+function entriesOf(files: Files): Map<string, TarEntry> {
+	const entries = files.list('/').flatMap((name) => packTree(files, `/${name}`, name));
+	return new Map(entries.map((entry) => [`/${entry.name.replace(/\/$/, '')}`, entry]));
 }

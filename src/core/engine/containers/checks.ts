@@ -40,7 +40,7 @@ export function checkContainer(request: ContainerCreateRequest, around: Surround
 	checkConfig(request);
 	const warnings = checkHostConfig(request, around);
 	checkEndpoints(request, around.era);
-	checkMounts(request, around.exists);
+	checkMounts(request, around.exists, around.era);
 	return warnings;
 }
 

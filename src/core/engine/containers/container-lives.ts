@@ -1,9 +1,12 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import { Deferred, park, sleep, SIGNAL_NUMBER, WaitQueue, type Process, type SignalName } from '../../sim/process.ts';
+import type { Files } from '../../sim/files.ts';
 import type { User } from '../../sim/sys.ts';
+import type { VolumeMount } from '../../trace-events.ts';
 import { environment, firstOpenPort } from './config.ts';
 import { writeHosts } from './files.ts';
+import { mountRequestAt } from './mount-points.ts';
 import { isValidName } from './name.ts';
 import type { Containers } from './containers.ts';
 import type { ContainerNetworking } from './networking.ts';
@@ -16,13 +19,21 @@ import { canReadLogs } from '../logs/of-container.ts';
 import { openLog } from '../logs/open.ts';
 import { restartDelay } from './restart-policy.ts';
 import { checkSignal, isLinuxSignal, parseSignal } from '../runtime/signals.ts';
-import { NoExecutableError, type Life, type Output } from '../runtime/life.ts';
+import { NoExecutableError } from '../runtime/executable.ts';
+import type { Life, Output } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 import { newContainer, type TaskExtras } from './create.ts';
-import { findUser } from './user.ts';
+import { removeContainerDirectory, writeContainerDirectory } from './directory.ts';
+import { noteIgnoredOptions } from './ignored-options.ts';
+import { populateVolumes } from './populate.ts';
+import { mountForRun, RuncMountError, type MountedFiles } from './running-files.ts';
+import { addedGroups, findUser } from './user.ts';
 
 /** Grace between SIGTERM and SIGKILL unless the container says otherwise. */
 const STOP_TIMEOUT_S = 10;
+
+const WRONG_KIND =
+	': Are you trying to mount a directory onto a file (or vice-versa)? Check if the specified host path exists and is the expected type';
 
 /** One run of a container as the daemon follows it. */
 interface Run {
@@ -82,6 +93,14 @@ export class ContainerLives {
 		);
 		if (extras) this.extras.set(record.id, extras);
 		this.containers.disk.containers.add(record);
+		try {
+			yield* populateVolumes(this.containers, record, image.source);
+		} catch (error) {
+			this.containers.disk.containers.delete(record);
+			this.extras.delete(record.id);
+			throw error;
+		}
+		noteIgnoredOptions(context.sim.notes, record.hostConfig);
 		this.event(record, 'create');
 		this.trace(record, 'created');
 		return record;
@@ -104,7 +123,7 @@ export class ContainerLives {
 		record.restartCount = 0;
 		try {
 			yield* this.networking.askSwarmForAll(record);
-			this.launch(record, 0);
+			yield* this.launch(record, 0);
 		} catch (error) {
 			this.networking.detachAll(record);
 			if (error instanceof ApiError && record.status === 'created') record.exitCode ||= 128;
@@ -274,7 +293,22 @@ export class ContainerLives {
 	}
 
 	/** @internal */
-	launch(record: ContainerRecord, lastDelayMs: number): void {
+	*launch(record: ContainerRecord, lastDelayMs: number): Process<void> {
+		writeContainerDirectory(this.context.files, record);
+		let mounted: MountedFiles | undefined;
+		try {
+			mounted = yield* mountForRun(this.containers, record);
+			// Mounting from another machine takes time.
+			if (record.isRemoved) throw new ApiError('notFound', `No such container: ${record.id}`);
+			if (this.containers.runtime.lives.get(record.id)?.isOver === false) return mounted.release();
+			this.run(record, mounted, lastDelayMs);
+		} catch (error) {
+			mounted?.release();
+			throw runcFailure(record, error);
+		}
+	}
+
+	private run(record: ContainerRecord, mounted: MountedFiles, lastDelayMs: number): void {
 		const { context } = this;
 		const image = this.containers.images.find(record.imageId);
 		if (!image) throw new ApiError('notFound', `No such image: ${record.imageId}`);
@@ -282,47 +316,45 @@ export class ContainerLives {
 		this.networking.refuseTakenPorts(record);
 		record.log.open(openLog(context, record), canReadLogs(record, context.era));
 		refuseMissingDevices(record.hostConfig, context.files);
-		const user = this.userOf(record);
+		const user = this.userOf(record, mounted.files);
 		const hostNetwork = planned.some(({ network }) => network.driver === 'host');
 		const watchers = this.watchersOf(record.id);
 		const { sim, scope } = context;
-		let life: Life;
-		try {
-			life = this.containers.runtime.start(
-				{
-					id: record.id,
-					hostname: record.config.Hostname,
-					argv: [record.path, ...record.args],
-					env: environment(record, user),
-					cwd: record.config.WorkingDir || '/',
-					files: record.files,
-					image: image.source,
-					tty: record.config.Tty,
-					openStdin: record.config.OpenStdin,
-					init: record.hostConfig.Init === true,
-					hostNetwork,
-					published: publishedPorts(record),
-					isPrivileged: record.hostConfig.Privileged === true,
-					firstOpenPort: firstOpenPort(record.hostConfig, hostNetwork, context.era),
-					user,
-					...(record.hostConfig.ConsoleSize?.[1]
-						? { size: { rows: record.hostConfig.ConsoleSize[0], columns: record.hostConfig.ConsoleSize[1] } }
-						: {})
-				},
-				this.containers.routesOf(record),
-				function* (stream, text) {
-					// Without its daemon a container writes into the void.
-					if (scope.isEnded) return;
-					record.log.append(stream, text, sim.wallMs);
-					for (const watch of [...watchers]) yield* watch(stream, text);
-				}
-			);
-		} catch (error) {
-			if (!(error instanceof NoExecutableError)) throw error;
-			record.exitCode = error.exitCode;
-			record.error = `failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${error.message}: unknown`;
-			throw new ApiError('invalid', record.error);
-		}
+		const isAskedFor = (target: string): boolean => mountRequestAt(record.hostConfig, target) !== undefined;
+		const mounts = this.containers.volumes.watch.mounted(record.mounts, mounted.files, isAskedFor);
+		const life = this.containers.runtime.start(
+			{
+				id: record.id,
+				hostname: record.config.Hostname,
+				argv: [record.path, ...record.args],
+				env: environment(record, user),
+				cwd: record.config.WorkingDir || '/',
+				files: mounted.files,
+				image: image.source,
+				tty: record.config.Tty,
+				openStdin: record.config.OpenStdin,
+				init: record.hostConfig.Init === true,
+				hostNetwork,
+				published: publishedPorts(record),
+				isPrivileged: record.hostConfig.Privileged === true,
+				firstOpenPort: firstOpenPort(record.hostConfig, hostNetwork, context.era),
+				user,
+				refusedCode: context.era.capabilities.refusedExecCode,
+				memoryLimit: record.hostConfig.Memory ?? 0,
+				...(record.hostConfig.ConsoleSize?.[1]
+					? { size: { rows: record.hostConfig.ConsoleSize[0], columns: record.hostConfig.ConsoleSize[1] } }
+					: {})
+			},
+			this.containers.routesOf(record),
+			function* (stream, text) {
+				// Without its daemon a container writes into the void.
+				if (scope.isEnded) return;
+				record.log.append(stream, text, sim.wallMs);
+				for (const watch of [...watchers]) yield* watch(stream, text);
+			}
+		);
+		life.scope.onEnd(mounted.release);
+		for (const filesystem of mounted.tmpfs) life.memoryGroup.addTmpfs(filesystem);
 		const run: Run = { life, released: new Deferred<void>(), isStopping: false, lastDelayMs };
 		this.runs.set(record.id, run);
 		this.launched.notifyAll();
@@ -331,10 +363,11 @@ export class ContainerLives {
 		this.networking.publishPorts(record, life);
 		record.error = '';
 		record.exitCode = 0;
+		record.isOomKilled = false;
 		record.pid = life.pid;
 		record.startedMs = sim.wallMs;
 		writeHosts(record, hostAddresses(record, life), context.era);
-		this.trace(record, 'running');
+		this.trace(record, 'running', mounts);
 		this.setStatus(record, 'running');
 		this.event(record, 'start');
 		this.health.begin(record, life);
@@ -342,10 +375,10 @@ export class ContainerLives {
 	}
 
 	/** @throws ApiError unable to find user x: the container keeps it as its error */
-	private userOf(record: ContainerRecord): User {
+	private userOf(record: ContainerRecord, files: Files): User {
 		try {
 			const isAnyone = this.containers.images.find(record.imageId)?.source.anyProgram !== undefined;
-			return findUser(record.config.User, record.files, isAnyone);
+			return findUser(record.config.User, files, isAnyone, addedGroups(record.hostConfig));
 		} catch (error) {
 			if (!(error instanceof ApiError)) throw error;
 			record.exitCode = 128;
@@ -357,6 +390,10 @@ export class ContainerLives {
 	/** Waits for the end of a run and does what the daemon does then. */
 	private follow(record: ContainerRecord, run: Run): void {
 		const ended = this.ended.bind(this);
+		run.life.memoryGroup.onOutOfMemory = () => {
+			record.isOomKilled = true;
+			if (!this.context.scope.isEnded) this.event(record, 'oom');
+		};
 		run.life.onExit = (code) => {
 			this.context.scope.spawn(ended(record, run, code), { name: `end of ${record.name}` });
 		};
@@ -388,7 +425,7 @@ export class ContainerLives {
 			if (record.status !== 'restarting') return 0;
 			try {
 				yield* this.networking.askSwarmForAll(record);
-				this.launch(record, delay);
+				yield* this.launch(record, delay);
 			} catch (error) {
 				if (!(error instanceof ApiError)) throw error;
 				this.settle(record, 'exited');
@@ -432,6 +469,7 @@ export class ContainerLives {
 	private forget(record: ContainerRecord, withVolumes: boolean): void {
 		this.containers.disk.containers.delete(record);
 		this.containers.runtime.lives.delete(record.id);
+		removeContainerDirectory(this.context.files, record.id);
 		this.extras.delete(record.id);
 		this.watchers.delete(record.id);
 		record.isRemoved = true;
@@ -468,13 +506,38 @@ export class ContainerLives {
 		);
 	}
 
-	private trace(record: ContainerRecord, state: 'created' | 'running' | 'paused' | 'exited' | 'removed'): void {
+	private trace(
+		record: ContainerRecord,
+		state: 'created' | 'running' | 'paused' | 'exited' | 'removed',
+		mounts: VolumeMount[] = []
+	): void {
 		const { trace } = this.context.sim;
 		const taskId = taskOf(record);
 		const { id, name, image, exitCode } = record;
-		trace.emit({ type: 'container', where: this.context.where, id, name, image, state, exitCode, taskId });
+		trace.emit({
+			type: 'container',
+			where: this.context.where,
+			id,
+			name,
+			image,
+			state,
+			exitCode,
+			taskId,
+			...(mounts.length > 0 && { mounts })
+		});
 		if (taskId !== '') trace.latest.set(`${taskId} container`, trace.cause);
 	}
+}
+
+/** What runc has refused, in the daemon's words. The container keeps it as its error. Other errors stay as they are. */
+function runcFailure(record: ContainerRecord, error: unknown): unknown {
+	if (!(error instanceof NoExecutableError || error instanceof RuncMountError)) return error;
+	const isMount = error instanceof RuncMountError;
+	const isWrongKind = isMount && error.message.endsWith('not a directory');
+	const why = `${isMount ? 'error during container init: ' : ''}${error.message}: unknown${isWrongKind ? WRONG_KIND : ''}`;
+	record.exitCode = isMount ? (isWrongKind ? 127 : 128) : error.exitCode;
+	record.error = `failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${why}`;
+	return new ApiError('invalid', record.error);
 }
 
 /** What /etc/hosts tells of its own name: not the way out by the gateway bridge. */

@@ -178,8 +178,8 @@ export class Containers {
 	}
 
 	/** @internal */
-	launch(record: ContainerRecord, lastDelayMs: number): void {
-		this.lives.launch(record, lastDelayMs);
+	launch(record: ContainerRecord, lastDelayMs: number): Process<void> {
+		return this.lives.launch(record, lastDelayMs);
 	}
 
 	/** @internal Follows a container that another daemon has started. @returns settled when it has ended */

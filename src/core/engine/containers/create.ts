@@ -1,12 +1,13 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
+import { FileError, type Files } from '../../sim/files.ts';
 import { WaitQueue } from '../../sim/process.ts';
 import { mergeConfig, wishesOf, withOwnAlias } from './config.ts';
-import { mountAll, rootFiles } from './files.ts';
+import { rootFiles } from './files.ts';
+import { mountPoints } from './mount-points.ts';
 import { newContainerName } from './name.ts';
 import { ContainerLog } from '../logs/container-log.ts';
 import type { ContainerRecord, NetworkWish } from './record.ts';
-import { allFiles } from './view.ts';
 import type { HostConfig } from '../../api/wire/container.ts';
 import { completeHostConfig } from './host-config.ts';
 import type { StoredImage } from '../images/images.ts';
@@ -52,9 +53,15 @@ export function newContainer(
 	if (argv.length === 0) throw new ApiError('invalid', 'No command specified');
 	const hostConfig = completeHostConfig(request.HostConfig ?? {}, context.era, logConfigOf(request, context.config));
 	checkLinks(containers, hostConfig);
-	const files = rootFiles(context.sim, image, config);
+	let files: Files;
+	try {
+		files = rootFiles(context.sim, image, config, hostConfig);
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		throw new ApiError('system', `swarmlab can't make a container of this image: ${error.message}`);
+	}
 	files.space = context.files.space;
-	let baseline: ReadonlyMap<string, string> | undefined;
+	let baseline: Files | undefined;
 	return {
 		id,
 		name: chosen,
@@ -76,10 +83,10 @@ export function newContainer(
 		stoppedByHand: false,
 		networks: withOwnAlias(id, extras?.networks ?? wishesOf(request)),
 		bindings: {},
-		mounts: mountAll({ machine: context.files, volumes: containers.volumes }, request, image, files),
+		mounts: mountPoints(containers, request, image),
 		files,
 		log: new ContainerLog(),
-		baseline: () => (baseline ??= allFiles(rootFiles(context.sim, image, config))),
+		baseline: () => (baseline ??= rootFiles(context.sim, image, config, hostConfig)),
 		isRemoved: false,
 		exits: 0,
 		changed: new WaitQueue(),

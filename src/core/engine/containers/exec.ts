@@ -8,8 +8,9 @@ import type { User } from '../../sim/sys.ts';
 import { isRunning, type ContainerRecord } from './record.ts';
 import { environment } from './config.ts';
 import type { Containers } from './containers.ts';
-import { findUser } from './user.ts';
-import { NoExecutableError, type ExecProcess, type Life } from '../runtime/life.ts';
+import { addedGroups, findUser } from './user.ts';
+import { NoExecutableError } from '../runtime/executable.ts';
+import type { ExecProcess, Life } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 
 interface Exec {
@@ -147,7 +148,7 @@ export class Execs {
 	private userOf({ record, request }: Exec, { spec }: Life): User | ApiError {
 		if (!request.User) return spec.user;
 		try {
-			return findUser(request.User, record.files, spec.image.anyProgram !== undefined);
+			return findUser(request.User, spec.files, spec.image.anyProgram !== undefined, addedGroups(record.hostConfig));
 		} catch (error) {
 			if (error instanceof ApiError) return error;
 			throw error;

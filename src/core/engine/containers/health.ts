@@ -1,9 +1,11 @@
 import type { HealthState } from '../../api/wire/container.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
 import { Deferred, sleep, type Proc, type Process } from '../../sim/process.ts';
-import { timestampOf, type ContainerRecord } from './record.ts';
+import type { Health } from '../../trace-events.ts';
+import { taskOf, timestampOf, type ContainerRecord } from './record.ts';
 import type { EngineContext } from '../engine-context.ts';
-import { NoExecutableError, type Life } from '../runtime/life.ts';
+import { NoExecutableError } from '../runtime/executable.ts';
+import type { Life } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 
 const NS_PER_MS = 1_000_000;
@@ -31,6 +33,7 @@ export class HealthMonitor {
 		this.end(record);
 		if (!probeOf(record.config.Healthcheck)) return;
 		record.health = { Status: 'starting', FailingStreak: 0, Log: record.health?.Log ?? [] };
+		traceHealth(this.context, record, 'starting');
 		this.goOn(record, life);
 	}
 
@@ -98,11 +101,16 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 		}
 		record.health = health;
 		if (health.Status !== before) {
+			traceHealth(context, record, health.Status === 'healthy' ? 'healthy' : 'unhealthy');
 			context.events.emit('container', `health_status: ${health.Status}`, record.id, eventAttributes(record));
 			record.changed.notifyAll();
 		}
 	}
 	return 0;
+}
+
+function traceHealth({ sim, where }: EngineContext, record: ContainerRecord, status: Health): void {
+	sim.trace.emit({ type: 'health', where, id: record.id, name: record.name, taskId: taskOf(record), status });
 }
 
 /** Attributes of every event of a container. */

@@ -1,6 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import type { Mount } from '../../api/wire/service.ts';
+import type { Era } from '../../era/era.ts';
 
 /** Options of a bind, each kind at most once. Source: moby volume/mounts/linux_parser.go, linuxValidMountMode. */
 const MODES = [
@@ -48,10 +49,10 @@ export function isMode(text: string): boolean {
  * @param exists whether the machine has a path
  * @throws ApiError
  */
-export function checkMounts(request: ContainerCreateRequest, exists: (path: string) => boolean): void {
+export function checkMounts(request: ContainerCreateRequest, exists: (path: string) => boolean, era: Era): void {
 	const { Mounts, Binds, Tmpfs } = request.HostConfig ?? {};
 	for (const mount of Mounts ?? []) {
-		const fault = mountFault(mount, exists);
+		const fault = mountFault(mount, exists, era);
 		if (fault !== undefined)
 			throw new ApiError('invalid', `invalid mount config for type "${mount.Type ?? ''}": ${fault}`);
 	}
@@ -80,7 +81,7 @@ export function checkMounts(request: ContainerCreateRequest, exists: (path: stri
 	for (const target of Object.keys((Tmpfs as Record<string, string> | null | undefined) ?? {})) take(target);
 }
 
-function mountFault(mount: Mount, exists: (path: string) => boolean): string | undefined {
+function mountFault(mount: Mount, exists: (path: string) => boolean, era: Era): string | undefined {
 	const { Type: type, Source: source = '', Target: target = '' } = mount;
 	const given = mount as unknown as Record<string, unknown>;
 	const has = (field: string): boolean => given[field] !== undefined && given[field] !== null;
@@ -102,7 +103,9 @@ function mountFault(mount: Mount, exists: (path: string) => boolean): string | u
 		}
 		case 'volume':
 			if (has('BindOptions')) return unwanted('BindOptions');
-			return source === '' && mount.ReadOnly ? 'must not set ReadOnly mode when using anonymous volumes' : undefined;
+			return source === '' && mount.ReadOnly && !era.capabilities.readOnlyAnonymous
+				? 'must not set ReadOnly mode when using anonymous volumes'
+				: undefined;
 		case 'tmpfs':
 			return unwanted('BindOptions') ?? (source === '' ? undefined : 'field Source must not be specified');
 		default:

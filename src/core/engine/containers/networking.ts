@@ -9,9 +9,10 @@ import type { EngineContext } from '../engine-context.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
 import { isInSubnet } from '../networks/ip-address.ts';
 import { isIpv6, joined } from '../networks/ipam-config.ts';
+import { mtuOf, NO_UDP } from '../networks/network-options.ts';
 import { GATEWAY_BRIDGE, type EngineNetwork, type Networks } from '../networks/networks.ts';
 import type { PublishedPorts } from '../networks/published-ports.ts';
-import type { Life } from '../runtime/life.ts';
+import type { Attachment, Life } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 
 /** What this file asks of the containers. */
@@ -165,12 +166,7 @@ export class ContainerNetworking {
 	attach(record: ContainerRecord, life: Life, wish: NetworkWish, network: EngineNetwork): void {
 		wish.endpoint = this.networks.join(network, record.id, record.name, wish.attachment?.address ?? wish.address);
 		wish.networkId = network.id;
-		if (wish.endpoint.address !== '')
-			life.addAddress(wish.endpoint.address, {
-				wire: network.driver === 'overlay' ? 'vxlan' : 'bridge',
-				subnet: network.subnet,
-				gateway: network.gateway
-			});
+		if (wish.endpoint.address !== '') life.addAddress(wish.endpoint.address, attachmentTo(network));
 		this.context.events.emit('network', 'connect', network.id, {
 			container: record.id,
 			name: network.name,
@@ -181,9 +177,10 @@ export class ContainerNetworking {
 	/** Containers on overlays leave the machine, and are reached in host mode, through docker_gwbridge. */
 	attachGateway(record: ContainerRecord, life: Life): void {
 		const network = this.networks.named(GATEWAY_BRIDGE);
-		if (!network) return;
+		// Source: libnetwork default_gateway.go, needDefaultGW.
+		if (!network || record.networks.every((wish) => this.networkOf(wish)?.internal)) return;
 		const { address } = this.networks.join(network, record.id, `gateway_${record.id.slice(0, 12)}`);
-		life.addAddress(address, { wire: 'bridge', subnet: network.subnet, gateway: network.gateway });
+		life.addAddress(address, attachmentTo(network));
 	}
 
 	private detach(record: ContainerRecord, wish: NetworkWish): void {
@@ -236,22 +233,28 @@ export class ContainerNetworking {
 	}
 
 	publishPorts(record: ContainerRecord, life: Life): void {
+		const { notes } = this.context.sim;
+		if (record.hostConfig.NetworkMode?.startsWith('container:')) notes.ignored("sharing another container's network");
 		const onBridge = record.networks.find(
 			(wish) => wish.endpoint && this.networkOf(wish)?.driver === 'bridge'
 		)?.endpoint;
 		const bridge = onBridge ?? this.networks.named(GATEWAY_BRIDGE)?.endpoints.get(record.id);
 		const service = this.containers.serviceOf(record);
-		const wanted: [string, string][] = Object.entries(record.hostConfig.PortBindings ?? {}).flatMap(
-			([port, bindings]) => (bindings ?? []).map(({ HostPort }): [string, string] => [port, HostPort])
+		const wanted: [target: string, port: string, address: string][] = Object.entries(
+			record.hostConfig.PortBindings ?? {}
+		).flatMap(([port, bindings]) =>
+			(bindings ?? []).map(({ HostPort, HostIp }): [string, string, string] => [port, HostPort, HostIp])
 		);
 		if (record.hostConfig.PublishAllPorts) {
 			for (const port of Object.keys(record.config.ExposedPorts ?? {}))
-				if (!wanted.some(([known]) => known === port)) wanted.push([port, '']);
+				if (!wanted.some(([known]) => known === port)) wanted.push([port, '', '']);
 		}
-		for (const [target, given] of wanted) {
+		for (const [target, given, address] of wanted) {
 			const port = given === '' || given === '0' ? this.freePort() : Number(given);
-			const addresses = this.context.era.capabilities.ipv6Ports ? ['0.0.0.0', '::'] : ['0.0.0.0'];
+			const everywhere = this.context.era.capabilities.ipv6Ports ? ['0.0.0.0', '::'] : ['0.0.0.0'];
+			const addresses = address ? [address] : everywhere;
 			record.bindings[target] = addresses.map((HostIp) => ({ HostIp, HostPort: String(port) }));
+			if (!target.endsWith('/tcp')) notes.tell(NO_UDP);
 			if (!bridge || !target.endsWith('/tcp')) continue;
 			this.ports.publish(
 				{
@@ -260,7 +263,8 @@ export class ContainerNetworking {
 					name: record.name,
 					service: service ?? record.name,
 					taskId: taskOf(record),
-					rule: service === undefined ? 'container' : 'host'
+					rule: service === undefined ? 'container' : 'host',
+					isLocal: /^(127\.|::1$)/.test(address)
 				},
 				life.scope
 			);
@@ -271,6 +275,11 @@ export class ContainerNetworking {
 	private freePort(): number {
 		for (let port = 32768; ; port++) if (!this.context.host.isListening(`tcp/${port}`)) return port;
 	}
+}
+
+function attachmentTo(network: EngineNetwork): Attachment & { mtu: number } {
+	const { driver, subnet, gateway } = network;
+	return { wire: driver === 'overlay' ? 'vxlan' : 'bridge', subnet, gateway, mtu: mtuOf(network) };
 }
 
 /**

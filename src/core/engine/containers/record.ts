@@ -11,6 +11,7 @@ import type { Files } from '../../sim/files.ts';
 import type { WaitQueue } from '../../sim/process.ts';
 import type { ContainerLog } from '../logs/container-log.ts';
 import type { NetworkEndpoint } from '../networks/endpoints.ts';
+import type { TaskFile } from '../tasks/files.ts';
 
 /** What the swarm's leader gave a container of the user's own on an overlay. */
 export interface SwarmAttachment {
@@ -57,6 +58,8 @@ export interface ContainerRecord {
 	status: ContainerStateName;
 	pid: number;
 	exitCode: number;
+	/** In its last run, the kernel killed one of its processes for lack of memory. */
+	isOomKilled?: boolean;
 	error: string;
 	/** Milliseconds since 1970; 0 for never. */
 	startedMs: number;
@@ -70,11 +73,11 @@ export interface ContainerRecord {
 	/** Ports open on the machine while it runs. */
 	bindings: Record<string, PortBinding[] | null>;
 	mounts: MountPoint[];
-	/** Directory of the volumes behind the mounts, by destination. */
+	/** Its own layer on the image, without what's mounted. While it runs, its processes see `Life.spec.files`. */
 	readonly files: Files;
 	readonly log: ContainerLog;
 	/** Files as they were at the beginning. Only `docker diff` and sizes need them. */
-	readonly baseline: () => ReadonlyMap<string, string>;
+	readonly baseline: () => Files;
 	/**
 	 * Until it runs again: the daemon ended it as it started ('stopped'), or found that it had ended ('lost'). There are no
 	 * networks yet then, so that its ports are not taken away; and one that was lost is counted as running until the daemon
@@ -89,6 +92,8 @@ export interface ContainerRecord {
 	readonly changed: WaitQueue;
 	/** Running execs, as inspect tells them. */
 	execIds: string[];
+	/** Of a task: its secrets and configs, which are only mounted while it runs. */
+	taskFiles?: readonly TaskFile[];
 	/** Of a task: TCP ports of the container that its service publishes. */
 	readonly published?: readonly number[];
 }

@@ -62,7 +62,7 @@ function spawnStart(containers: Containers, record: ContainerRecord): Deferred<v
 		try {
 			record.restartCount = 0;
 			yield* networking.askSwarmForAll(record);
-			containers.launch(record, 0);
+			yield* containers.launch(record, 0);
 		} catch (error) {
 			if (!(error instanceof ApiError)) throw error;
 		}

@@ -3,9 +3,10 @@ import type { ContainerStats, CpuStats } from '../../api/wire/container.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { timestampOf, type ContainerRecord } from './record.ts';
+import type { Life } from '../runtime/life.ts';
 import type { Containers } from './containers.ts';
 
-/** Bytes that an idle process of this world takes. Load is not modelled: containers are as idle as they look. */
+/** Bytes that a process takes unless it says otherwise. Load is not modelled: containers are as idle as they look. */
 const BYTES_PER_PROCESS = 3_100_000;
 /** Processor time of a process that waits, ns per second. */
 const IDLE_NS_PER_S = 250_000;
@@ -34,6 +35,10 @@ export function containerStats(
 	};
 	scope.spawn(body(), { name: `stats ${record.name}`, onExit: () => stream.end() });
 	return stream;
+}
+
+function memoryOf({ memoryGroup, processes }: Life): number {
+	return memoryGroup.used + BYTES_PER_PROCESS * Math.max(0, processes.length - memoryGroup.holders);
 }
 
 function sample(containers: Containers, record: ContainerRecord, nowMs: number): ContainerStats {
@@ -67,7 +72,7 @@ function sample(containers: Containers, record: ContainerRecord, nowMs: number):
 		storage_stats: {},
 		cpu_stats: life ? cpu : none,
 		precpu_stats: none,
-		memory_stats: life ? { usage: BYTES_PER_PROCESS * count, limit, stats: { inactive_file: 0 } } : {},
+		memory_stats: life ? { usage: Math.min(limit, memoryOf(life)), limit, stats: { inactive_file: 0 } } : {},
 		...(life
 			? {
 					networks: {

@@ -9,8 +9,9 @@ type Column = readonly [title: string, value: (row: Row, nowMs: number) => strin
 
 /** What `ps -o` can be asked for: the title, and a process's value. Source: man 1 ps (procps). */
 const COLUMNS: Readonly<Record<string, Column>> = {
-	uid: ['UID', () => '0'],
-	user: ['USER', () => 'root'],
+	uid: ['UID', ({ user }) => String(user.uid)],
+	// ps runs on the machine, which doesn't know the container's names.
+	user: ['USER', ({ user: { uid } }) => ({ 0: 'root', 65534: 'nobody' })[uid] ?? String(uid)],
 	pid: ['PID', ({ pid }) => String(pid)],
 	ppid: ['PPID', ({ parent }) => String(parent)],
 	c: ['C', () => '0'],

@@ -1,5 +1,7 @@
 import { ApiError } from '../../api/error.ts';
+import type { HostConfig } from '../../api/wire/container.ts';
 import type { Files } from '../../sim/files.ts';
+import { accountRows } from '../../sim/accounts.ts';
 import type { User } from '../../sim/sys.ts';
 
 const MAX_ID = 2 ** 31 - 1;
@@ -8,16 +10,17 @@ const MAX_ID = 2 ** 31 - 1;
  * Who a process runs as: 'node', '1000', 'www-data:www-data', looked up in the container's own files.
  * Source of the rules: moby/sys/user, GetExecUser; words recorded with Docker 20.10.
  * @param isAnyone nobody knows who is in the image
+ * @param added `--group-add`
  * @throws ApiError unable to find user x
  */
-export function findUser(text: string, files: Files, isAnyone: boolean): User {
+export function findUser(text: string, files: Files, isAnyone: boolean, added: readonly string[] = []): User {
 	const [user = '', group = ''] = text.split(':');
-	const users = rows(files, '/etc/passwd');
+	const users = accountRows(files, 'passwd');
 	const found = users.find(([name, , uid]) => name === (user || 'root') || uid === user);
 	const id = numberOf(user);
 	if (!found && id === undefined && user !== '' && !isAnyone)
 		throw new ApiError('system', `unable to find user ${user}: no matching entries in passwd file`);
-	const groups = rows(files, '/etc/group');
+	const groups = accountRows(files, 'group');
 	const wanted = group || (found?.[3] ?? '0');
 	const foundGroup = groups.find(([name, , gid]) => name === wanted || gid === wanted);
 	const groupId = numberOf(wanted);
@@ -28,24 +31,29 @@ export function findUser(text: string, files: Files, isAnyone: boolean): User {
 	if (uid > MAX_ID || uid < 0 || gid > MAX_ID || gid < 0)
 		throw new ApiError('system', `uids and gids must be in range 0-${MAX_ID}`);
 	const name = found?.[0] ?? (id === undefined ? user || 'root' : undefined);
+	// With a group of its own choice, a user isn't in those that list it.
+	const listing = group === '' ? groups.filter(([, , , members]) => members?.split(',').includes(name ?? '?')) : [];
+	const more = [...listing.map(([, , number]) => Number(number)), ...added.map((text) => addedGroup(text, groups))];
 	return {
 		uid,
 		gid,
+		...(more.length === 0 ? {} : { groups: more }),
 		...(name === undefined ? {} : { name }),
 		...(foundGroup ? { group: foundGroup[0]! } : {}),
 		home: found?.[5] ?? '/'
 	};
 }
 
-function numberOf(text: string): number | undefined {
-	return /^-?\d+$/.test(text) ? Number(text) : undefined;
+export function addedGroups(hostConfig: HostConfig): readonly string[] {
+	return (hostConfig['GroupAdd'] ?? []) as string[];
 }
 
-function rows(files: Files, path: string): string[][] {
-	if (!files.exists(path) || files.isDirectory(path)) return [];
-	return files
-		.read(path)
-		.split('\n')
-		.filter((line) => line !== '')
-		.map((line) => line.split(':'));
+function addedGroup(text: string, groups: readonly string[][]): number {
+	const id = numberOf(groups.find(([name]) => name === text)?.[2] ?? text);
+	if (id === undefined) throw new ApiError('system', `Unable to find group ${text}: no matching entries in group file`);
+	return id;
+}
+
+function numberOf(text: string): number | undefined {
+	return /^-?\d+$/.test(text) ? Number(text) : undefined;
 }

@@ -2,7 +2,8 @@ import type { ContainerInspect, ContainerSummary, PortBinding, PortSummary } fro
 import type { EndpointSettings } from '../../api/wire/network.ts';
 import { isUserDefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import type { Era } from '../../era/era.ts';
-import { byteLength } from '../../sim/files.ts';
+import { writtenBytes } from './changes.ts';
+import { platformManifest } from '../images/containerd-store.ts';
 import { stableHex } from '../images/reference.ts';
 import { containerDirectories } from '../images/layer-directories.ts';
 import { isRunning, timestampOf, type ContainerRecord, type NetworkWish } from './record.ts';
@@ -95,6 +96,7 @@ export function summarise(
 		Names: [`/${record.name}`],
 		Image: record.image,
 		ImageID: record.imageId,
+		...manifestOf(record, era),
 		// Source: moby daemon/list.go: words with blanks stand in quotes.
 		Command: [record.path, ...record.args.map((word) => (word.includes(' ') ? `'${word}'` : word))].join(' '),
 		Created: Math.trunc(record.createdMs / 1000),
@@ -104,6 +106,9 @@ export function summarise(
 		State: record.status,
 		Status: statusText(record, nowMs, era),
 		HostConfig: { NetworkMode: record.hostConfig.NetworkMode ?? 'default' },
+		...(era.capabilities.listsHealth && {
+			Health: { Status: record.health?.Status ?? 'none', FailingStreak: record.health?.FailingStreak ?? 0 }
+		}),
 		NetworkSettings: { Networks: networkSettings(record, networks, false, era) },
 		Mounts: record.mounts.map((mount) => ({ ...mount }))
 	};
@@ -135,7 +140,7 @@ export function inspect(
 			Running: runs,
 			Paused: record.status === 'paused',
 			Restarting: record.status === 'restarting',
-			OOMKilled: false,
+			OOMKilled: record.isOomKilled === true,
 			Dead: record.status === 'dead',
 			Pid: record.pid,
 			ExitCode: record.exitCode,
@@ -151,14 +156,14 @@ export function inspect(
 		LogPath: place(`${id}-json.log`),
 		Name: `/${record.name}`,
 		RestartCount: record.restartCount,
-		Driver: 'overlay2',
+		Driver: era.capabilities.containerdStore ? era.storage.driver : 'overlay2',
 		Platform: 'linux',
 		MountLabel: '',
 		ProcessLabel: '',
 		AppArmorProfile: '',
 		ExecIDs: record.execIds.length > 0 ? [...record.execIds] : null,
 		HostConfig: { ...record.hostConfig },
-		GraphDriver: { Data: containerDirectories(id, record.imageId), Name: 'overlay2' },
+		...storageOf(record, era),
 		...(size ? { SizeRw: written, SizeRootFs: imageBytes + written } : {}),
 		Mounts: record.mounts.map((mount) => ({ ...mount })),
 		Config: { ...record.config, Labels: { ...record.config.Labels } },
@@ -177,8 +182,21 @@ export function inspect(
 			IPv6Gateway: '',
 			MacAddress: bridge?.MacAddress ?? '',
 			Networks: settings
-		}
+		},
+		...manifestOf(record, era)
 	};
+}
+
+/** containerd doesn't tell where a container's layers are. */
+function storageOf({ id, imageId }: ContainerRecord, era: Era): Pick<ContainerInspect, 'GraphDriver' | 'Storage'> {
+	if (!era.capabilities.containerdStore)
+		return { GraphDriver: { Data: containerDirectories(id, imageId), Name: 'overlay2' } };
+	const Name = era.storage.driver;
+	return { GraphDriver: { Data: null, Name }, Storage: { RootFS: { Snapshot: { Name } } } };
+}
+
+function manifestOf({ imageId }: ContainerRecord, era: Era): Pick<ContainerSummary, 'ImageManifestDescriptor'> {
+	return era.capabilities.containerdStore ? { ImageManifestDescriptor: platformManifest(imageId, era) } : {};
 }
 
 /** The order of moby's struct; Docker 25 moved the key and the ports up. */
@@ -218,38 +236,4 @@ function portSummaries(record: ContainerRecord): PortSummary[] {
 
 function byPort(a: string, b: string): number {
 	return parseInt(a, 10) - parseInt(b, 10) || (a < b ? -1 : 1);
-}
-
-/**
- * All files of a container below '/', by path.
- * @param mounted what is mounted is not gone into: a whole machine may lie there, and it is not the container's
- */
-export function allFiles(
-	files: ContainerRecord['files'],
-	directory = '/',
-	mounted: ContainerRecord['mounts'] = []
-): Map<string, string> {
-	const found = new Map<string, string>();
-	for (const name of files.list(directory)) {
-		const path = directory === '/' ? `/${name}` : `${directory}/${name}`;
-		const { kind } = files.stat(path, { follow: false });
-		if (kind === 'directory') {
-			found.set(path, '');
-			if (mounted.some(({ Destination }) => Destination === path)) continue;
-			for (const [child, content] of allFiles(files, path, mounted)) found.set(child, content);
-		} else found.set(path, kind === 'file' ? files.read(path) : kind);
-	}
-	return found;
-}
-
-/** Written by the engine beside the container's own layer. */
-export const ENGINES_OWN: readonly string[] = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf'];
-
-function writtenBytes(record: ContainerRecord): number {
-	let bytes = 0;
-	for (const [path, content] of allFiles(record.files, '/', record.mounts)) {
-		if (ENGINES_OWN.includes(path) || record.mounts.some(({ Destination }) => Destination === path)) continue;
-		if (record.baseline().get(path) !== content) bytes += byteLength(content);
-	}
-	return bytes;
 }

@@ -11,7 +11,7 @@ import type { Images } from '../images/images.ts';
 import { ImageWorkshop } from '../images/workshop.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { Volumes } from '../volumes/volumes.ts';
-import { createSystem } from './system.ts';
+import { configuredEra, createSystem } from './system.ts';
 
 /** What one run of the daemon offers to its clients. */
 export interface DaemonApi {
@@ -48,5 +48,5 @@ export function createDaemonApi(
 			localNetworks: (term) => networks.find(term)
 		})
 	};
-	return { backend, handler: createApi({ backend, era, sim, where, scope }) };
+	return { backend, handler: createApi({ backend, era: configuredEra(context), sim, where, scope }) };
 }

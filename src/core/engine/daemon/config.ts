@@ -1,3 +1,4 @@
+import { isOlder } from '../../era/api-version.ts';
 import type { Era } from '../../era/era.ts';
 import { firstJson } from '../../sim/json-syntax.ts';
 import { parseResources, ResourceTextError } from '../../swarm/generic-resource-text.ts';
@@ -5,8 +6,11 @@ import type { GenericResource } from '../../swarm/objects.ts';
 import { LogOptionError, refuseLogOptions } from '../logs/options.ts';
 import { refusePools, type AddressPool } from './address-pools.ts';
 import { isFlat, isOption, KEY_OF_FLAG, OPTION_TYPES } from './options.ts';
+import { unreadSettings } from './unread-settings.ts';
 
 export const CONFIG_FILE = '/etc/docker/daemon.json';
+
+const OLDEST_API = '1.24';
 
 /** How a daemon is set up, by its command line and its file. */
 export interface DaemonConfig {
@@ -19,6 +23,12 @@ export interface DaemonConfig {
 	readonly addressPools: readonly AddressPool[];
 	readonly insecureRegistries: readonly string[];
 	readonly registryMirrors: readonly string[];
+	/** The oldest API version that the daemon answers. */
+	readonly minApiVersion: string;
+	/** Why the daemon can't be part of a swarm, if it can't. */
+	readonly swarmFault: string | undefined;
+	/** Keys of the file that have no effect here, although they would on a real machine. */
+	readonly unread: readonly string[];
 }
 
 /** Why a daemon does not start: the line that it ends with. */
@@ -37,7 +47,8 @@ type Json = Readonly<Record<string, unknown>>;
  * @throws DaemonConfigError
  */
 export function daemonConfig(text: string | undefined, flags: DaemonFlags, era: Era): DaemonConfig {
-	const file = text === undefined ? {} : readFile(text, flags, era);
+	const written = text === undefined ? {} : readFile(text, flags, era);
+	const file = decode(written);
 	const list = (key: string): string[] => (file[key] as string[] | undefined) ?? [];
 	const labels = [...(flags.get('label') ?? []), ...list('labels')];
 	const { resources } = validated(labels, list('node-generic-resources'), era);
@@ -61,8 +72,28 @@ export function daemonConfig(text: string | undefined, flags: DaemonFlags, era: 
 		debug: file['debug'] === true,
 		addressPools,
 		insecureRegistries: list('insecure-registries').map((registry) => registry.replace(/^https?:\/\//, '')),
-		registryMirrors: list('registry-mirrors').map((mirror) => `${mirror.replace(/\/$/, '')}/`)
+		registryMirrors: list('registry-mirrors').map((mirror) => `${mirror.replace(/\/$/, '')}/`),
+		minApiVersion: minApiVersionOf(file, era),
+		swarmFault: swarmFaultOf(file),
+		unread: unreadSettings(written, era)
 	};
+}
+
+/** Docker 29 can be told to answer older clients again. Source: moby daemon/server/middleware/version.go. */
+function minApiVersionOf(file: Json, { engine }: Era): string {
+	const asked = file['min-api-version'] as string | undefined;
+	if (asked === undefined) return engine.minApiVersion;
+	if (/^\d+\.\d+$/.test(asked) && !isOlder(asked, OLDEST_API) && !isOlder(engine.apiVersion, asked)) return asked;
+	throw new DaemonConfigError(
+		`failed to start API server: invalid minimum API version (${asked}): must be between ${OLDEST_API} and ${engine.apiVersion}`
+	);
+}
+
+/** Source: moby daemon/config/config_linux.go, IsSwarmCompatible. */
+function swarmFaultOf(file: Json): string | undefined {
+	if (file['live-restore'] === true) return '--live-restore daemon configuration is incompatible with swarm mode';
+	const usesNftables = file['firewall-backend'] === 'nftables' && file['iptables'] !== false;
+	return usesNftables ? '--firewall-backend=nftables is incompatible with swarm mode' : undefined;
 }
 
 /** Faults of the file itself. */
@@ -84,8 +115,8 @@ function readFile(text: string, flags: DaemonFlags, era: Era): Json {
 	if (file === null) return {};
 	if (typeof file !== 'object' || Array.isArray(file))
 		throw badFile(`json: cannot unmarshal ${kindOf(file)} into Go value of type map[string]interface {}`);
-	refuseUnknown(flatten(file as Json), flags);
-	return decode(file as Json);
+	refuseUnknown(flatten(file as Json), flags, era);
+	return file as Json;
 }
 
 /** Options may be grouped in objects of any name. */
@@ -100,8 +131,8 @@ function flatten(file: Json): Map<string, unknown> {
 }
 
 /** Go walks through its maps as it likes; here by the alphabet. */
-function refuseUnknown(file: ReadonlyMap<string, unknown>, flags: DaemonFlags): void {
-	const unknown = [...file.keys()].filter((key) => !isOption(key)).sort();
+function refuseUnknown(file: ReadonlyMap<string, unknown>, flags: DaemonFlags, era: Era): void {
+	const unknown = [...file.keys()].filter((key) => !isOption(key, era.id)).sort();
 	if (unknown.length > 0)
 		throw badFile(`the following directives don't match any configuration option: ${unknown.join(', ')}`);
 	const conflicts = [...flags.keys()]

@@ -66,13 +66,15 @@ export class Events {
 	 * Past events from `since` on, then new ones; ends at `until`. Times are seconds since 1970.
 	 * @param scope what the stream lives in: the daemon's
 	 */
-	stream(scope: Scope, options: { since?: number; until?: number; filters: Filters }): ApiStream {
+	stream(scope: Scope, options: { since?: number; until?: number; filters: Filters; isLean?: boolean }): ApiStream {
 		acceptFilters(this.era, options.filters, FILTER_KEYS);
 		const stream = new ChunkStream({ onClose: () => this.readers.delete(read) });
 		const nowSeconds = this.sim.wallMs / 1000;
 		const until = options.until;
 		const read = (event: EventMessage): void => {
-			if (matches(event, options.filters)) stream.pushJson(withSortedAttributes(event));
+			if (!matches(event, options.filters)) return;
+			const { status: _status, id: _id, from: _from, ...lean } = event;
+			stream.pushJson(withSortedAttributes(options.isLean ? lean : event));
 		};
 		if (options.since !== undefined) {
 			for (const event of this.past) {

@@ -30,6 +30,22 @@ export function builtInPlugins(era: Era): { Volume: string[]; Network: string[];
 	};
 }
 
+/** Source: moby docker-v29.5.2 daemon/info.go, daemon/libnetwork/controller_linux.go. */
+const HOST_PARTS = {
+	FirewallBackend: {
+		Driver: 'iptables',
+		Info: [
+			['EnableUserlandProxy', 'true'],
+			['UserlandProxyPath', '/usr/bin/docker-proxy']
+		]
+	},
+	CDISpecDirs: ['/etc/cdi', '/var/run/cdi'],
+	Containerd: {
+		Address: '/run/containerd/containerd.sock',
+		Namespaces: { Containers: 'moby', Plugins: 'plugins.moby' }
+	}
+};
+
 interface Counts {
 	running: number;
 	paused: number;
@@ -115,16 +131,18 @@ export function systemInfo(
 		RuncCommit: { ID: components.runc.commit, Expected: components.runc.commit },
 		InitCommit: { ID: components.init.commit, Expected: components.init.commit },
 		SecurityOptions: era.securityOptions && [...era.securityOptions],
+		...(era.capabilities.namesFirewall && HOST_PARTS),
 		Warnings: null
 	};
 }
 
 /** What `docker info` tells of how the daemon is set up. Source: GET /info of a real Docker 20.10.24 with a daemon.json. */
-export function configInfo(config: DaemonConfig): Partial<SystemInfo> {
+export function configInfo(config: DaemonConfig, era: Era): Partial<SystemInfo> {
 	const { insecureRegistries, registryMirrors, addressPools, genericResources } = config;
 	const isRange = (text: string): boolean => /\/\d+$/.test(text);
 	const own = insecureRegistries.filter((name) => !isRange(name));
 	const mirrors = [...registryMirrors];
+	const loopback = era.capabilities.insecureIpv6 ? ['::1/128', '127.0.0.0/8'] : ['127.0.0.0/8'];
 	return {
 		Debug: config.debug,
 		LoggingDriver: config.logDriver,
@@ -134,7 +152,7 @@ export function configInfo(config: DaemonConfig): Partial<SystemInfo> {
 		RegistryConfig: {
 			AllowNondistributableArtifactsCIDRs: [],
 			AllowNondistributableArtifactsHostnames: [],
-			InsecureRegistryCIDRs: [...insecureRegistries.filter(isRange), '127.0.0.0/8'],
+			InsecureRegistryCIDRs: [...insecureRegistries.filter(isRange), ...loopback],
 			IndexConfigs: {
 				'docker.io': { Name: 'docker.io', Mirrors: mirrors, Secure: true, Official: true },
 				...Object.fromEntries(own.map((Name) => [Name, { Name, Mirrors: [], Secure: false, Official: false }]))
@@ -179,6 +197,7 @@ export function versionInfo(era: Era): VersionResponse {
 					GoVersion: engine.goVersion,
 					KernelVersion: hardware.kernel,
 					MinAPIVersion: engine.minApiVersion,
+					...(era.capabilities.namesFirewall && { Module: 'github.com/moby/moby/v2', ModuleVersion: 'v2.0.0+unknown' }),
 					Os: engine.os
 				}
 			},

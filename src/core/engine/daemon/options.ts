@@ -1,3 +1,6 @@
+import type { EraId } from '../../era/era.ts';
+import { isIn, type Dates } from '../../era/rows.ts';
+
 /**
  * What may stand in daemon.json, with the type that the engine reads it into. Named options have another name there than
  * their flag (`labels` and `--label`): a flag's own name is let pass and read by nobody, as in the real one.
@@ -34,6 +37,17 @@ storage-driver string, swarm-default-advertise-addr string, tls bool, tlscacert 
 tlsverify bool, userland-proxy bool, userland-proxy-path string, userns-remap string
 `;
 
+/** Source: moby v28.2.2 and docker-v29.5.2, the flags of dockerd and `skipValidateOptions`. */
+const LATER: readonly (Dates & { keys: string })[] = [
+	{
+		since: '28.2',
+		keys: `allow-direct-routing bool, bip6 string, cdi-spec-dirs []string, default-network-opts map,
+			host-gateway-ips []string, http-proxy string, https-proxy string, ip-forward-no-drop bool, log-format string,
+			no-proxy string`
+	},
+	{ since: '29', keys: 'firewall-backend string, min-api-version string, nri-opts map' }
+];
+
 /** Keys that are no flags and are not asked for one. */
 const WITHOUT_FLAG = ['features', 'builder', 'deprecated-key-path'];
 
@@ -45,19 +59,23 @@ const FLAT = [
 	'default-ulimits',
 	'features',
 	'builder',
-	'default-network-opts'
+	'default-network-opts',
+	'nri-opts'
 ];
 
 const named = NAMED.trim()
 	.split('\n')
 	.map((line) => line.split(' ') as [string, string, string]);
-const plain = PLAIN.trim()
-	.split(/,\s+/)
-	.map((pair) => pair.split(' ') as [string, string]);
+const pairsOf = (text: string): [string, string][] =>
+	text
+		.trim()
+		.split(/,\s+/)
+		.map((pair) => pair.split(' ') as [string, string]);
+const datesOfKey = new Map(LATER.flatMap((row) => pairsOf(row.keys).map(([key]) => [key, row] as const)));
 
 /** Key of the file → type. */
 export const OPTION_TYPES: ReadonlyMap<string, string> = new Map([
-	...plain,
+	...[PLAIN, ...LATER.map(({ keys }) => keys)].flatMap(pairsOf),
 	...named.map(([, key, type]) => [key, type] as const)
 ]);
 
@@ -66,5 +84,5 @@ export const KEY_OF_FLAG: ReadonlyMap<string, string> = new Map(named.map(([flag
 
 export const isFlat = (key: string): boolean => FLAT.includes(key);
 
-export const isOption = (key: string): boolean =>
-	OPTION_TYPES.has(key) || KEY_OF_FLAG.has(key) || WITHOUT_FLAG.includes(key);
+export const isOption = (key: string, era: EraId): boolean =>
+	(OPTION_TYPES.has(key) && isIn(era, datesOfKey.get(key) ?? {})) || KEY_OF_FLAG.has(key) || WITHOUT_FLAG.includes(key);

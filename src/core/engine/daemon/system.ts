@@ -2,8 +2,10 @@ import { isRunning } from '../containers/record.ts';
 import type { SystemBackend } from '../../api/backend.ts';
 import { ApiError } from '../../api/error.ts';
 import type { DiskUsage } from '../../api/wire/system.ts';
+import type { Era } from '../../era/era.ts';
 import type { Containers } from '../containers/containers.ts';
 import type { ContainerApi } from '../containers/api.ts';
+import { sessionWith } from '../registry/find.ts';
 import { connectionFault, timeoutOf } from '../registry/registry.ts';
 import { draw, TIMING } from '../timings.ts';
 import { sleep, type Process } from '../../sim/process.ts';
@@ -12,6 +14,11 @@ import type { Images } from '../images/images.ts';
 import { imageSummary } from '../images/view.ts';
 import { configInfo, systemInfo, versionInfo } from './info.ts';
 import { view, type Volumes } from '../volumes/volumes.ts';
+
+/** The daemon's version, with the oldest API that daemon.json asks for. */
+export function configuredEra({ era, config }: EngineContext): Era {
+	return { ...era, engine: { ...era.engine, minApiVersion: config.minApiVersion } };
+}
 
 /** docker info, version, events and system df of one engine. */
 export function createSystem(
@@ -31,10 +38,10 @@ export function createSystem(
 				stopped: all.length - running - paused,
 				images: images.newestFirst().length
 			});
-			return { ...info, ...configInfo(context.config) };
+			return { ...info, ...configInfo(context.config, context.era) };
 		},
 		*version() {
-			return versionInfo(context.era);
+			return versionInfo(configuredEra(context));
 		},
 		*events(options) {
 			return context.events.stream(context.scope, options);
@@ -44,7 +51,8 @@ export function createSystem(
 			return {
 				LayersSize: images.layersSize(),
 				Images: images.newestFirst().map((image) => ({
-					...imageSummary(image, containers.imageUsers(image.id).length),
+					...imageSummary(images, image),
+					Containers: containers.imageUsers(image.id).length,
 					SharedSize: images.sharedSize(image)
 				})),
 				Containers: containers.all().map((record) => shown.summary(record, true)),
@@ -52,8 +60,8 @@ export function createSystem(
 					...view(volume),
 					UsageData: { RefCount: containers.volumeUsers(volume.name).length, Size: 0 }
 				})),
-				BuildCache: null,
-				BuilderSize: 0
+				BuildCache: images.buildCache.size > 0 ? images.buildCacheRecords() : null,
+				BuilderSize: images.buildCacheRecords().reduce((sum, { Size }) => sum + Size, 0)
 			};
 		},
 		*login(auth) {
@@ -61,6 +69,11 @@ export function createSystem(
 			const server = auth['serveraddress'] ?? '';
 			const isHub = server === '' || server.includes('docker.io') || context.registry.isPublic(server);
 			const credentials = { username: auth['username'] ?? '', password: auth['password'] ?? '' };
+			const session = yield* sessionWith(context, server.replace(/^https?:\/\/|\/.*/g, ''), credentials);
+			if (session) {
+				yield* session.login();
+				return { Status: 'Login Succeeded', IdentityToken: '' };
+			}
 			const obstacle = context.registry.obstacle(isHub ? 'docker.io' : server, context.registryClient, credentials);
 			const missing = isHub && timeoutOf(obstacle) === 0 ? 'hub' : obstacle;
 			const timeout = timeoutOf(missing);

@@ -2,6 +2,7 @@ import { ChunkStream } from '../../api/chunk-stream.ts';
 import type { LogOptions } from '../../api/backend.ts';
 import { park, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
+import { rfc3339Nano } from '../../sim/sim.ts';
 import type { OpenLog } from './open.ts';
 
 export interface LogLine {
@@ -32,6 +33,7 @@ export class ContainerLog {
 	private keeps = true;
 	/** Of the files of json-file: bytes in the one that is written, and numbers of the first lines of all. */
 	private fileSize = 0;
+	private json: string | undefined;
 	private fileStarts: number[] = [0];
 
 	/** The container starts. @param keeps whether its lines can be read later */
@@ -67,6 +69,20 @@ export class ContainerLog {
 	/** Bytes on disk, about: what `docker system df` and the like count. */
 	get size(): number {
 		return this.lines.reduce((sum, line) => sum + line.text.length + 80, 0);
+	}
+
+	/** As the file of json-file has them. */
+	asJsonLines(): string {
+		const first = Math.max(0, this.fileStarts.at(-1)! - this.first);
+		const lineOf = ({ text, stream, ms }: LogLine): string =>
+			`${JSON.stringify({ log: text, stream, time: rfc3339Nano(ms) })}\n`;
+		this.json ??= this.lines.slice(first).map(lineOf).join('');
+		return this.json;
+	}
+
+	/** Somebody has emptied that file. */
+	clear(): void {
+		this.drop(this.lines.length);
 	}
 
 	/**
@@ -125,6 +141,7 @@ export class ContainerLog {
 		if (!this.keeps) return;
 		this.rotate(line);
 		this.lines.push(line);
+		this.json = undefined;
 		if (this.lines.length > LINES_KEPT * 1.25) this.drop(this.lines.length - LINES_KEPT);
 		this.changed.notifyAll();
 	}
@@ -146,5 +163,6 @@ export class ContainerLog {
 		if (count <= 0) return;
 		this.lines = this.lines.slice(count);
 		this.first += count;
+		this.json = undefined;
 	}
 }

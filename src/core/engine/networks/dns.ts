@@ -1,47 +1,82 @@
 import type { Net } from '../../sim/net.ts';
 import type { Rng } from '../../sim/rng.ts';
-import type { ContainerRecord } from '../containers/record.ts';
+import type { ContainerRecord, NetworkWish } from '../containers/record.ts';
 import type { Containers } from '../containers/containers.ts';
 import type { Gossip } from './gossip.ts';
-import type { Networks } from './networks.ts';
+import type { EngineNetwork, Networks } from './networks.ts';
+
+/** What an engine's name server knows. */
+export interface NameSources {
+	rng: Rng;
+	net: Net;
+	networks: Networks;
+	containers: Containers;
+	gossip: Gossip;
+}
 
 /**
  * What 127.0.0.11 answers a container: services and tasks of the networks it is on, containers on its own bridges, and
  * for all else what the machine knows. Empty means NXDOMAIN.
  *
- * `service` is its virtual address, or without one all its tasks; `tasks.service` always all its tasks; both shuffled.
- * Only active tasks count. No names on ingress, none on the default bridge.
- * Source: moby daemon/libnetwork/service_common.go, resolver.go.
+ * `service` is its virtual address, or without one all its tasks; `tasks.service` always all its tasks. A name that several
+ * services or containers have stands for all of them, shuffled. `name.network` only looks on that network, and case doesn't
+ * matter. Only active tasks count. No names on ingress, none on the default bridge.
+ * Source: moby daemon/libnetwork/service_common.go, resolver.go; a real Docker 20.10.24.
  */
-export function resolveName(
-	name: string,
-	record: ContainerRecord,
-	world: { rng: Rng; net: Net; networks: Networks; containers: Containers; gossip: Gossip }
-): string[] {
-	if (name === record.config.Hostname) return addressesOf(record);
+export function resolveName(asked: string, record: ContainerRecord, sources: NameSources): string[] {
+	if (asked === record.config.Hostname) return addressesOf(record);
 	for (const entry of record.hostConfig.ExtraHosts ?? []) {
-		if (entry.startsWith(`${name}:`)) return [entry.slice(name.length + 1)];
+		if (entry.startsWith(`${asked}:`)) return [entry.slice(asked.length + 1)];
 	}
-	for (const wish of record.networks) {
-		const network = wish.networkId === undefined ? undefined : world.networks.lookup(wish.networkId);
-		if (!network || network.ingress) continue;
+	const name = asked.toLowerCase().replace(/\.$/, '');
+	for (const { wish, network } of networksOf(record, sources)) {
 		// The default bridge knows no names but those of the old links.
 		const isOld = network.name === 'bridge';
-		const wanted = linkedName(name, isOld ? record.hostConfig.Links : wish.links);
-		if (isOld && wanted === undefined) continue;
-		if (network.driver === 'overlay') {
-			const found = onOverlay(wanted ?? name, network.id, world.gossip);
-			if (found.length > 0) return world.rng.shuffle(found);
-		}
-		for (const other of world.containers.all()) {
-			const there = other.networks.find((candidate) => candidate.networkId === network.id && candidate.endpoint);
-			if (!there?.endpoint) continue;
-			const names = [other.name, other.id.slice(0, 12), ...(there.aliases ?? [])];
-			if (names.includes(wanted ?? name)) return [there.endpoint.address];
+		const linked = linkedName(asked, isOld ? record.hostConfig.Links : wish.links)?.toLowerCase();
+		if (isOld && linked === undefined) continue;
+		const suffix = `.${network.name.toLowerCase()}`;
+		const names =
+			linked === undefined ? [name, ...(name.endsWith(suffix) ? [name.slice(0, -suffix.length)] : [])] : [linked];
+		for (const wanted of names) {
+			const ofSwarm = network.driver === 'overlay' ? onOverlay(wanted, network.id, sources.gossip) : [];
+			const found = ofSwarm.length > 0 ? ofSwarm : onThisMachine(wanted, network.id, sources.containers);
+			if (found.length > 0) return sources.rng.shuffle(found);
 		}
 	}
-	const machine = world.net.find(name);
+	const machine = sources.net.find(name);
 	return machine ? [machine.address] : [];
+}
+
+/** The other direction: 'web.1.2tf7yhmx9haol7e2b7xib2emj.backend' */
+export function nameOfAddress(address: string, record: ContainerRecord, sources: NameSources): string | undefined {
+	for (const { network } of networksOf(record, sources)) {
+		if (network.name === 'bridge') continue;
+		const task = sources.gossip
+			.known()
+			.find(({ networks }) => networks.some((one) => one.id === network.id && one.address === address));
+		const name = task?.taskName ?? containerAt(address, network.id, sources.containers)?.name;
+		if (name !== undefined) return `${name}.${network.name}`;
+	}
+	return undefined;
+}
+
+/** The container on this machine that has an address. */
+export function containerAt(address: string, networkId: string, containers: Containers): ContainerRecord | undefined {
+	return containers
+		.all()
+		.find(({ networks }) =>
+			networks.some((wish) => wish.networkId === networkId && wish.endpoint?.address === address)
+		);
+}
+
+function networksOf(
+	record: ContainerRecord,
+	{ networks }: NameSources
+): { wish: NetworkWish; network: EngineNetwork }[] {
+	return record.networks.flatMap((wish) => {
+		const network = wish.networkId === undefined ? undefined : networks.lookup(wish.networkId);
+		return network && !network.ingress ? [{ wish, network }] : [];
+	});
 }
 
 /** `--link container:alias` is a name for a name. Source: moby daemon/container_operations.go, buildCreateEndpointOptions. */
@@ -53,20 +88,30 @@ function linkedName(name: string, links: readonly string[] | null | undefined): 
 	return undefined;
 }
 
+/** @param name in lower case */
+const isAmong = (name: string, names: readonly string[]): boolean => names.some((one) => one.toLowerCase() === name);
+
 function onOverlay(name: string, networkId: string, gossip: Gossip): string[] {
 	const allTasks = name.startsWith('tasks.');
 	const service = allTasks ? name.slice('tasks.'.length) : name;
-	const found: string[] = [];
-	for (const endpoint of gossip.known()) {
-		if (!endpoint.isActive) continue;
-		const attachment = endpoint.networks.find(({ id }) => id === networkId);
+	const found = new Set<string>();
+	for (const { isActive, networks, taskName, serviceName, containerNames = [] } of gossip.known()) {
+		const attachment = isActive && networks.find(({ id }) => id === networkId);
 		if (!attachment) continue;
-		if (!allTasks && endpoint.taskName === name) return [attachment.address];
-		if (endpoint.serviceName !== service && !attachment.aliases.includes(service)) continue;
-		if (!allTasks && attachment.vip !== '') return [attachment.vip];
-		found.push(attachment.address);
+		if (isAmong(name, [taskName, ...containerNames])) found.add(attachment.address);
+		if (isAmong(service, [serviceName, ...attachment.aliases]))
+			found.add(allTasks || attachment.vip === '' ? attachment.address : attachment.vip);
 	}
-	return found;
+	return [...found];
+}
+
+function onThisMachine(name: string, networkId: string, containers: Containers): string[] {
+	return containers.all().flatMap((other) => {
+		const there = other.networks.find((candidate) => candidate.networkId === networkId && candidate.endpoint);
+		if (!there?.endpoint) return [];
+		const names = [other.name, other.id.slice(0, 12), other.config.Hostname, ...(there.aliases ?? [])];
+		return isAmong(name, names) ? [there.endpoint.address] : [];
+	});
 }
 
 function addressesOf(record: ContainerRecord): string[] {

@@ -7,6 +7,8 @@ export interface EndpointRecord {
 	taskId: string;
 	/** 'web.1.2tf7yhmx9haol7e2b7xib2emj' */
 	taskName: string;
+	/** Its container's short ID and hostname, which lead to it like its name. */
+	containerNames?: readonly string[];
 	serviceId: string;
 	serviceName: string;
 	/** Names beside the service's, on each network. */

@@ -1,9 +1,11 @@
+import { journeyOf, travel, type Destination } from '../../sim/journey.ts';
 import { NetError, type Connection } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Gossip, KnownEndpoint } from './gossip.ts';
+import { NO_UDP } from './network-options.ts';
 import type { PublishedPorts } from './published-ports.ts';
 import { relay, RequestFlow } from './request-flow.ts';
 
@@ -15,6 +17,16 @@ export interface Backend {
 	address: string;
 	/** Port inside the container; 0 where the caller's port is kept. */
 	target: number;
+}
+
+/** The story names a task as the swarm's events do: 'web.1', without the ID that Docker's own name ends in. */
+export function destinationOf({
+	taskId,
+	taskName,
+	machine
+}: Pick<Backend, 'taskId' | 'taskName' | 'machine'>): Destination {
+	const name = taskName.endsWith(`.${taskId}`) ? taskName.slice(0, -taskId.length - 1) : taskName;
+	return { taskId, name, machine };
 }
 
 /**
@@ -114,7 +126,10 @@ export class Ingress {
 		const wanted = new Map<string, { port: number; serviceId: string; service: string; backends: Backend[] }>();
 		for (const endpoint of endpoints) {
 			for (const { port, target, protocol } of endpoint.ingressPorts) {
-				if (protocol !== 'tcp') continue;
+				if (protocol !== 'tcp') {
+					this.context.sim.notes.tell(NO_UDP);
+					continue;
+				}
 				const key = `${port} ${endpoint.serviceId}`;
 				const server = wanted.get(key) ?? {
 					port,
@@ -175,24 +190,21 @@ export class Ingress {
 			if (!choice) {
 				// A virtual server without a real one answers with port unreachable.
 				flow.fail('no task');
+				journeyOf(sim.trace)?.legs.push({ kind: 'no task', service: server.service });
 				return 'refused';
 			}
 			const { backend, index } = choice;
-			// The story names a task as the swarm's events do: 'web.1', without the ID that Docker's own name ends in.
-			const name = backend.taskName.slice(0, -backend.taskId.length - 1);
+			const destination = destinationOf(backend);
+			const { name } = destination;
 			const task = { id: backend.taskId, name, machine: backend.machine };
 			flow.balance(server.service, order, index, task);
 			flow.forward(backend.machine, backend.taskId);
 			let far: Connection;
 			try {
-				far = yield* net.connect(
-					where,
-					backend.machine,
-					`vxlan/${backend.address}:${backend.target}`,
-					CONNECT_TIMEOUT_MS,
-					// Answers have to come back through this virtual server, so the task doesn't see the client.
-					{ seenAs: ownAddress() }
-				);
+				const key = `vxlan/${backend.address}:${backend.target}`;
+				// Answers have to come back through this virtual server, so the task doesn't see the client.
+				const connecting = net.connect(where, backend.machine, key, CONNECT_TIMEOUT_MS, { seenAs: ownAddress() });
+				far = yield* travel(sim.trace, { ...destination, from: where, key }, connecting);
 			} catch (error) {
 				const isRefused = error instanceof NetError && error.kind === 'refused';
 				if (isRefused) flow.refusedBy(name, backend.target);

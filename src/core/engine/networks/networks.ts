@@ -21,6 +21,7 @@ import type { EngineContext } from '../engine-context.ts';
 import { Endpoints, type NetworkEndpoint } from './endpoints.ts';
 import { checkAuxiliary, checkBeforePool, checkIpam, givenAway } from './ipam-config.ts';
 import { macOf, parseSubnet, toAddress, toNumber } from './ip-address.ts';
+import { noteLeftOut } from './network-options.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { draw, TIMING } from '../timings.ts';
 
@@ -163,6 +164,7 @@ export class Networks implements NetworkBackend {
 			endpoints: new Endpoints()
 		};
 		this.overlays.set(overlay.id, overlay);
+		noteLeftOut(overlay, this.context.sim.notes);
 		return overlay;
 	}
 
@@ -239,11 +241,14 @@ export class Networks implements NetworkBackend {
 				})
 			: yield* this.createBridge(request);
 		this.tell(network, 'create');
+		noteLeftOut({ ...network, ipv6: request.EnableIPv6 ?? false }, this.context.sim.notes);
 		return { Id: network.id, Warning: same ? `Network with name ${name} (id : ${same.id}) already exists` : '' };
 	}
 
 	private *createBridge(request: NetworkCreateRequest): Process<EngineNetwork> {
 		const driver = request.Driver === undefined || request.Driver === '' ? 'bridge' : request.Driver;
+		if (driver === 'macvlan' || driver === 'ipvlan')
+			throw new ApiError('invalid', `swarmlab does not simulate the network driver ${driver}`);
 		if (!['bridge', 'host', 'null'].includes(driver)) yield* pluginNotFound(driver);
 		if (request.Ingress) throw new ApiError('forbidden', 'Ingress network can only be global scope network');
 		if (driver === 'host' || driver === 'null') {

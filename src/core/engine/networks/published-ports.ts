@@ -1,7 +1,9 @@
+import { travel } from '../../sim/journey.ts';
 import { NetError, type Connection } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { EngineContext } from '../engine-context.ts';
+import { destinationOf } from './ingress.ts';
 import { relay, RequestFlow } from './request-flow.ts';
 
 /** A port of the machine that leads to one container on it. */
@@ -15,6 +17,8 @@ export interface PublishedPort {
 	service: string;
 	taskId: string;
 	rule: 'host' | 'container';
+	/** Published on 127.0.0.1, where other machines can't reach it. */
+	isLocal: boolean;
 }
 
 /** How long a NAT rule waits for a container that does not answer: as long as a client's TCP. */
@@ -41,15 +45,18 @@ export class PublishedPorts {
 		const { host, sim, net, where } = this.context;
 		this.open.set(published.port, published);
 		const { name, taskId, target, rule, port } = published;
+		const destination = destinationOf({ taskId, taskName: name, machine: where });
 		const nextRequest = this.context.nextRequest;
 		host.listenVia(`tcp/${port}`, scope, function* (client, isCheck) {
+			if (published.isLocal && client !== where) return 'refused';
 			const at = { client, machine: where, address: host.address, port, isCheck };
 			const flow = new RequestFlow(sim, scope, nextRequest, at);
 			flow.accept(published.service, rule);
 			flow.forward(where, taskId);
 			let far: Connection;
 			try {
-				far = yield* net.connect(where, where, target, CONNECT_TIMEOUT_MS, { seenAs: client });
+				const connecting = net.connect(where, where, target, CONNECT_TIMEOUT_MS, { seenAs: client });
+				far = yield* travel(sim.trace, { ...destination, from: where, key: target }, connecting);
 			} catch (error) {
 				const isRefused = error instanceof NetError && error.kind === 'refused';
 				if (isRefused) flow.refusedBy(name, Number(/\d+$/.exec(target)));

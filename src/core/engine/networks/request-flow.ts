@@ -1,3 +1,4 @@
+import { journeyOf } from '../../sim/journey.ts';
 import type { Connection } from '../../sim/net.ts';
 import { Signal, waitFor, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
@@ -30,12 +31,12 @@ export class RequestFlow {
 		private readonly nextRequest: () => number,
 		private readonly at: { client: string; machine: string; address: string; port: number; isCheck: boolean }
 	) {
-		// Nobody has asked for anything.
-		this.isOver = at.isCheck;
+		// A check asks for nothing, and visitors tell of their own requests.
+		this.isOver = at.isCheck || journeyOf(sim.trace) !== undefined;
 		this.startedMs = sim.now;
 		const { client, machine: to, address, port } = at;
 		this.untold.push((n) => ({ type: 'ingress.request', n, client, to, address, port }));
-		scope.after(SILENT_MS, () => this.tell());
+		if (!this.isOver) scope.after(SILENT_MS, () => this.tell());
 	}
 
 	/** The client has said something. */

@@ -1,12 +1,14 @@
 import type { ContainerRoutes, Route } from '../runtime/container-net.ts';
-import type { ContainerRecord } from '../containers/record.ts';
+import type { Destination } from '../../sim/journey.ts';
+import { taskOf, type ContainerRecord } from '../containers/record.ts';
 import type { Containers } from '../containers/containers.ts';
-import { resolveName } from './dns.ts';
+import { containerAt, nameOfAddress, resolveName } from './dns.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Gossip, KnownEndpoint } from './gossip.ts';
-import { RoundRobin } from './ingress.ts';
+import { destinationOf, RoundRobin } from './ingress.ts';
 import type { NetworkService } from '../../api/wire/network.ts';
 import { remoteEndpointId } from '../tasks/attachment.ts';
+import { separatesContainers } from './network-options.ts';
 import { isInSubnet } from './ip-address.ts';
 import type { EngineNetwork, Networks } from './networks.ts';
 import { stableHex } from '../images/reference.ts';
@@ -32,15 +34,11 @@ export class Routing {
 	) {}
 
 	of(record: ContainerRecord): ContainerRoutes {
+		const { networks, containers, gossip } = this;
+		const sources = { rng: this.context.rng, net: this.context.net, networks, containers, gossip };
 		return {
-			resolve: (name) =>
-				resolveName(name, record, {
-					rng: this.context.rng,
-					net: this.context.net,
-					networks: this.networks,
-					containers: this.containers,
-					gossip: this.gossip
-				}),
+			resolve: (name) => resolveName(name, record, sources),
+			nameOf: (address) => nameOfAddress(address, record, sources),
 			passesOn: () => this.passesOn(record),
 			route: (address, port) => this.route(record, address, port)
 		};
@@ -131,13 +129,20 @@ export class Routing {
 			const source = wish.endpoint?.address;
 			if (network.driver === 'overlay') return this.overlayRoute(network, address, plainPort, source);
 			if (address === network.gateway) return { kind: 'host', machine: where, port, source };
-			return host.isListening(`bridge/${address}:icmp`)
-				? { kind: 'host', machine: where, port: `bridge/${address}:${plainPort}`, source }
-				: { kind: 'silence' };
+			if (!host.isListening(`bridge/${address}:icmp`)) return { kind: 'nobody' };
+			if (separatesContainers(network)) return { kind: 'silence' };
+			const container = this.localDestination(address, network);
+			return { kind: 'host', machine: where, port: `bridge/${address}:${plainPort}`, source, container };
 		}
 		if (!this.hasWayOut(record)) return { kind: 'no network' };
 		const machine = net.leadsOut(address) ? address : net.find(address, where)?.name;
 		return machine === undefined ? { kind: 'silence' } : { kind: 'host', machine, port };
+	}
+
+	/** Only looked for while a visitor's request is followed. */
+	private localDestination(address: string, network: EngineNetwork): Destination | undefined {
+		const record = this.context.sim.trace.journey && containerAt(address, network.id, this.containers);
+		return record && destinationOf({ taskId: taskOf(record), taskName: record.name, machine: this.context.where });
 	}
 
 	/**
@@ -156,23 +161,31 @@ export class Routing {
 	private overlayRoute(network: EngineNetwork, address: string, port: string, source: string | undefined): Route {
 		const { where, host } = this.context;
 		// The address of a single container on this machine is known to nobody else.
+		const key = `vxlan/${address}:${port}`;
 		if (host.isListening(`vxlan/${address}:icmp`))
-			return { kind: 'host', machine: where, port: `vxlan/${address}:${port}`, source };
+			return { kind: 'host', machine: where, port: key, source, container: this.localDestination(address, network) };
 		const here = this.gossip
 			.known()
 			.flatMap((endpoint) =>
 				endpoint.networks.filter(({ id }) => id === network.id).map((attachment) => ({ endpoint, attachment }))
 			);
 		const task = here.find(({ attachment }) => attachment.address === address);
-		if (task) return { kind: 'host', machine: task.endpoint.machine, port: `vxlan/${address}:${port}`, source };
+		if (task)
+			return {
+				kind: 'host',
+				machine: task.endpoint.machine,
+				port: key,
+				source,
+				container: destinationOf(task.endpoint)
+			};
 		const behind = here.filter(({ attachment }) => attachment.vip === address);
-		if (behind.length === 0) return { kind: port === 'icmp' ? 'nobody' : 'silence' };
+		if (behind.length === 0) return { kind: 'nobody' };
 		// Without the module no virtual server stands between a container and its network.
 		if (!this.context.hasIpvs) return { kind: 'silence' };
 		if (port === 'icmp') return this.virtualAddressPinged(behind.map(({ endpoint }) => endpoint));
-		const key = `${network.id} ${address}`;
-		const server = this.virtualServers.get(key) ?? new RoundRobin(this.context.rng.fork(`order of ${key}`));
-		this.virtualServers.set(key, server);
+		const name = `${network.id} ${address}`;
+		const server = this.virtualServers.get(name) ?? new RoundRobin(this.context.rng.fork(`order of ${name}`));
+		this.virtualServers.set(name, server);
 		server.update(
 			behind
 				.filter(({ endpoint }) => endpoint.isActive)
@@ -185,7 +198,7 @@ export class Routing {
 				}))
 		);
 		const choice = server.choose();
-		if (!choice) return { kind: 'refused' };
+		if (!choice) return { kind: 'refused', service: behind[0]!.endpoint.serviceName };
 		// Since 18.09, the machine has one virtual server for all of its containers. Before, each container had its own.
 		// Source: moby libnetwork/service_linux.go, addLBBackend.
 		const balancer = network.endpoints.get(`lb-${network.name}`)?.address;
@@ -193,7 +206,8 @@ export class Routing {
 			kind: 'host',
 			machine: choice.backend.machine,
 			port: `vxlan/${choice.backend.address}:${port}`,
-			source: balancer ?? source
+			source: balancer ?? source,
+			container: destinationOf(choice.backend)
 		};
 	}
 }

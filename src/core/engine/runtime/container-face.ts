@@ -3,8 +3,9 @@ import type { Net } from '../../sim/net.ts';
 import type { Proc, SignalName } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Sim } from '../../sim/sim.ts';
-import type { MachineFace, NetworkInterface, Program } from '../../sim/sys.ts';
+import type { Kernel, ListedProcess, MachineFace, NetworkInterface, Program, Socket } from '../../sim/sys.ts';
 import { programOf } from '../images/source.ts';
+import { ListenError } from '../programs/program.ts';
 import type { Life } from './life.ts';
 
 /** A container as the machine that its programs believe to be on. */
@@ -34,7 +35,7 @@ export class ContainerFace implements MachineFace {
 
 	program(name: string): Program | undefined {
 		const own = programOf(this.life.spec.image, name);
-		if (own) return { name, run: (sys) => own.main(this.life.extend(sys, false)) };
+		if (own) return { name, run: (sys) => this.life.run(own, sys) };
 		return this.life.commonProgram(name);
 	}
 
@@ -43,7 +44,7 @@ export class ContainerFace implements MachineFace {
 		return this.sim.observer?.started({ machine: runtime.host.name, container: spec.id, argv, cwd });
 	}
 
-	processes(): { pid: number; command: string }[] {
+	processes(): ListedProcess[] {
 		return this.life.processList();
 	}
 
@@ -51,8 +52,50 @@ export class ContainerFace implements MachineFace {
 		return this.life.interfaces();
 	}
 
+	get kernel(): Kernel | undefined {
+		const { life, user } = this as ContainerFace & Pick<MachineFace, 'user'>;
+		const outer = life.runtime.commands.kernel;
+		return (
+			outer && {
+				cpus: outer.cpus,
+				*interfaces() {
+					return life.spec.hostNetwork ? yield* outer.interfaces() : life.interfaces();
+				},
+				*sockets() {
+					// It can't see whose the machine's ports are.
+					if (life.spec.hostNetwork) return (yield* outer.sockets()).map(({ owner: _owner, ...socket }) => socket);
+					return [...life.portOwners].map(([port, name], i): Socket => ({
+						protocol: 'tcp',
+						family: 4,
+						port,
+						owner: { name, pid: 1, fd: 3 + i }
+					}));
+				},
+				memory: () => outer.memory(),
+				disk: () => outer.disk(),
+				listen(port, program, serve) {
+					try {
+						return life.listen(port, serve, user, program);
+					} catch (error) {
+						if (error instanceof ListenError) return error.message;
+						throw error;
+					}
+				}
+			}
+		);
+	}
+
 	signalFirst(signal: SignalName): void {
-		this.life.kill(signal);
+		// From inside, the first process can't even be killed.
+		if (signal !== 'SIGKILL' || this.life.spec.init) this.life.kill(signal);
+	}
+
+	isFirst(proc: Proc): boolean {
+		return proc === this.life.main;
+	}
+
+	replaced(proc: Proc, argv: readonly string[]): void {
+		this.life.replaced(proc, argv);
 	}
 
 	handles(proc: Proc, signal: SignalName, isHandled: boolean): void {

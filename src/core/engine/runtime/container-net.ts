@@ -1,13 +1,16 @@
 import { isOwnAddress } from '../../sim/ip-address.ts';
-import { Host, Net, NetError, type Connection, type Passage } from '../../sim/net.ts';
+import { journeyOf, travel, type Destination } from '../../sim/journey.ts';
+import { Host, Net, NetError, NO_ROUTE_MS, type Connection, type Passage } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import type { Sim } from '../../sim/sim.ts';
+import type { Scope } from '../../sim/scope.ts';
 import { mayBePublic, type Lookup } from '../../sim/uplink.ts';
 
 /** What a container can reach, and how (networks/routing.ts). */
 export interface ContainerRoutes {
 	/** Addresses of a name, as the embedded DNS server or a hosts file answers; empty for NXDOMAIN. */
 	resolve(name: string): string[];
+	/** The name that the embedded DNS server has for an address. */
+	nameOf?(address: string): string | undefined;
 	/** Whether names that no network knows are passed on to the machine's name server, or what happens instead. */
 	passesOn(): true | 'failure' | 'no answer';
 	/** Where a packet to that address goes from here. */
@@ -22,30 +25,36 @@ export type Route =
 			port: string;
 			/** The sender's address on the way, unless it's the machine's. */
 			source?: string | undefined;
+			/** If it's another container. */
+			container?: Destination | undefined;
 	  }
 	/** Nothing answers there. */
 	| { kind: 'silence' }
-	/** No card on that network has the address: the sender's own kernel says so to a ping. */
+	/** No card on that network has the address: the sender's own kernel says so. */
 	| { kind: 'nobody' }
 	/** None of the container's networks leads there. */
 	| { kind: 'no network' }
 	/** The local virtual server has no task behind it. */
-	| { kind: 'refused' };
+	| { kind: 'refused'; service: string };
 
 /**
  * The wires as a container sees them: its own name and loopback, the names that its networks know, addresses behind
  * bridges and overlays. Programs use it as they use the machine's net.
  */
 export class ContainerNet extends Net {
+	private readonly open = new Set<Connection>();
+
+	/** @param scope when it ends, the kernel closes what the container's programs have left open */
 	constructor(
-		sim: Sim,
+		scope: Scope,
 		private readonly outside: Net,
 		/** The machine it runs on. */
 		private readonly machine: string,
 		private readonly hostname: string,
 		private readonly routes: ContainerRoutes
 	) {
-		super(sim);
+		super(scope.sim);
+		scope.onEnd(() => this.open.forEach((connection) => connection.close()));
 	}
 
 	override all(): Host[] {
@@ -60,7 +69,9 @@ export class ContainerNet extends Net {
 			return new Host(name, name, false, distant && { ...distant, hops: distant.hops + 1 });
 		}
 		const address = this.routes.resolve(name)[0];
-		return address === undefined ? undefined : new Host(address, address);
+		if (address !== undefined) return new Host(address, address);
+		journeyOf(this.sim.trace)?.legs.push({ kind: 'unknown name', name });
+		return undefined;
 	}
 
 	override resolve(name: string): string[] {
@@ -69,13 +80,14 @@ export class ContainerNet extends Net {
 
 	override *lookup(name: string): Process<Lookup> {
 		const known = this.routes.resolve(name);
+		if (known.length === 0) journeyOf(this.sim.trace)?.legs.push({ kind: 'unknown name', name });
 		if (known.length > 0 || !mayBePublic(name)) return known;
 		const passesOn = this.routes.passesOn();
 		return passesOn === true ? yield* this.outside.lookup(name, this.machine) : passesOn;
 	}
 
 	override *nameOf(address: string): Process<string | undefined | 'no answer'> {
-		return yield* this.outside.nameOf(address);
+		return this.routes.nameOf?.(address) ?? (yield* this.outside.nameOf(address));
 	}
 
 	override *connect(
@@ -88,15 +100,32 @@ export class ContainerNet extends Net {
 		const host = this.find(to);
 		if (!host) throw new NetError('unknown host');
 		const route = this.routes.route(host.address, port);
-		if (route.kind === 'refused' || route.kind === 'no network') throw new NetError(route.kind);
-		if (route.kind !== 'host') {
-			yield* sleep(timeoutMs);
-			throw new NetError('timeout');
+		const { trace } = this.sim;
+		if (route.kind === 'host') {
+			const { machine: from } = this;
+			const connecting = this.outside.connect(from, route.machine, route.port, timeoutMs, {
+				...passage,
+				seenAs: route.source
+			});
+			const connection = yield* route.container
+				? travel(trace, { ...route.container, from, key: route.port }, connecting)
+				: connecting;
+			this.open.add(connection);
+			const close = (): void => {
+				this.open.delete(connection);
+				connection.close();
+			};
+			return { ...connection, close };
 		}
-		return yield* this.outside.connect(this.machine, route.machine, route.port, timeoutMs, {
-			...passage,
-			seenAs: route.source
-		});
+		journeyOf(trace)?.legs.push(
+			route.kind === 'refused'
+				? { kind: 'no task', service: route.service }
+				: { kind: 'no route', address: host.address }
+		);
+		if (route.kind === 'refused' || route.kind === 'no network') throw new NetError(route.kind);
+		const isTold = route.kind === 'nobody' && timeoutMs >= NO_ROUTE_MS;
+		yield* sleep(isTold ? NO_ROUTE_MS : timeoutMs);
+		throw new NetError(isTold ? 'unreachable' : 'timeout');
 	}
 
 	override *ping(_from: string, to: string, timeoutMs: number): Process<number | 'nobody' | undefined> {
@@ -108,6 +137,6 @@ export class ContainerNet extends Net {
 			yield* sleep(timeoutMs);
 			return undefined;
 		}
-		return yield* this.outside.ping(this.machine, route.machine, timeoutMs);
+		return yield* this.outside.ping(this.machine, route.machine, timeoutMs, route.port);
 	}
 }

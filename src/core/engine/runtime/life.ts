@@ -1,25 +1,30 @@
 import { Budget } from '../../sim/budget.ts';
 import type { Files } from '../../sim/files.ts';
+import { LIMITS } from '../../sim/limits.ts';
 import type { Connection, Net } from '../../sim/net.ts';
 import {
+	isFatal,
 	park,
-	pause,
 	ProcGroup,
+	self,
 	Signal,
-	spend,
 	WaitQueue,
 	type Proc,
 	type Process,
 	type SignalName
 } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { Pipe, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';
-import type { MachineFace, NetworkInterface, Program, Sys, User } from '../../sim/sys.ts';
-import { needProcess, withinLimits } from '../../sim/within-limits.ts';
+import { Pipe, type ReadEnd } from '../../sim/stream.ts';
+import type { ListedProcess, MachineFace, NetworkInterface, Program, Sys, User } from '../../sim/sys.ts';
+import { fileErrorLine, needProcess, withinLimits } from '../../sim/within-limits.ts';
+import { fewAtOnce } from './few-at-once.ts';
 import { ContainerNet, type ContainerRoutes } from './container-net.ts';
 import { macOf, parseSubnet, toAddress } from '../networks/ip-address.ts';
-import { ListenError, type ContainerProgram, type ContainerWorld } from '../programs/program.ts';
+import { ListenError, type ContainerWorld } from '../programs/program.ts';
+import { baseName, findExecutable, NoExecutableError, type Executable, type Runnable } from './executable.ts';
+import { MemoryGroup } from './memory.ts';
 import { Pty } from './pty.ts';
+import { emptyInput, FirstProcess, Printing, whenShown, writeEnd } from './stdio.ts';
 import type { ContainerTerminal } from './terminal.ts';
 import { programOf, type ImageSource } from '../images/source.ts';
 import { ContainerFace } from './container-face.ts';
@@ -47,6 +52,10 @@ export interface LifeSpec {
 	/** From here on, users other than root can open ports. */
 	firstOpenPort: number;
 	user: User;
+	/** Bytes; 0 for none. */
+	memoryLimit: number;
+	/** What runc ends with when the kernel refuses to run a file. */
+	refusedCode: number;
 	size?: { columns: number; rows: number };
 }
 
@@ -80,23 +89,11 @@ export interface Attachment {
 	wire: 'vxlan' | 'bridge';
 	subnet: string;
 	gateway: string;
+	mtu: number;
 }
 
-/** What runc says when there is no such file. */
-export class NoExecutableError extends Error {
-	override name = 'NoExecutableError';
-	/** Of a container that cannot be started. */
-	readonly exitCode: number;
-	/** @param files of the container. Source of the words: Go, os/exec/lp_unix.go. */
-	constructor(executable: string, files: Files) {
-		const isFound = executable.includes('/') && files.exists(executable);
-		const isMissing = executable.includes('/') && !isFound;
-		const why = isFound ? 'permission denied' : 'executable file not found in $PATH';
-		super(`exec: "${executable}": ${isMissing ? `stat ${executable}: no such file or directory` : why}`);
-		this.exitCode = isFound ? 126 : 127;
-	}
-}
-
+/** runc's own threads take the numbers before it. */
+const AFTER_INIT = 7;
 const ROOT = '0:0';
 /** Beyond these, a container's program takes its steps from the budget that all containers share. */
 const OWN_STEPS = 20_000;
@@ -109,6 +106,7 @@ export class Life {
 	/** Told once, unless the power goes first. */
 	onExit: ((code: number) => void) | undefined;
 	readonly memory = new Map<string, unknown>();
+	readonly memoryGroup: MemoryGroup;
 	/** Processes of the container for `top`: the first one first. */
 	readonly processes: {
 		pid: number;
@@ -116,10 +114,13 @@ export class Life {
 		argv: readonly string[];
 		/** Number in the container's own namespace. */
 		inside: number;
+		user: User;
 		script?: string;
 		startedMs: number;
 		tty: boolean;
 	}[] = [];
+	/** The names of the programs that listen. */
+	readonly portOwners = new Map<number, string>();
 	private lastInside = 1;
 	readonly terminal: ContainerTerminal | undefined;
 	private readonly printing = new Printing();
@@ -133,7 +134,8 @@ export class Life {
 	/** By the numbers of user and group. */
 	private readonly faces = new Map<string, MachineFace>();
 	private handles: readonly SignalName[] = [];
-	private main: Proc | undefined;
+	/** @internal */
+	main: Proc | undefined;
 
 	constructor(
 		readonly runtime: Runtime,
@@ -145,9 +147,16 @@ export class Life {
 	) {
 		this.pid = runtime.pid();
 		this.startedMs = runtime.sim.wallMs;
+		this.memoryGroup = new MemoryGroup(runtime.memory, spec.memoryLimit, () => this.main);
+		scope.onEnd(() => this.memoryGroup.end());
+		scope.supervisor = {
+			needs: (proc, bytes) => this.memoryGroup.holdAtLeast(proc, bytes),
+			outgrows: (proc) => this.outgrows(proc),
+			forgives: (error) => this.tellFileError(error)
+		};
 		const net = spec.hostNetwork
 			? runtime.net
-			: new ContainerNet(runtime.sim, runtime.net, runtime.host.name, spec.hostname, routes);
+			: new ContainerNet(scope, runtime.net, runtime.host.name, spec.hostname, routes);
 		this.faces.set(ROOT, new ContainerFace(this, net));
 		if (spec.tty) {
 			this.terminal = this.createTerminal(spec.size, (text) => this.output('stdout', text), this.printing);
@@ -162,9 +171,6 @@ export class Life {
 	/** @internal */
 	begin(): void {
 		const { spec } = this;
-		const run = this.lookup(spec.argv[0] ?? '') ?? spec.image.anyProgram;
-		if (!run) throw new NoExecutableError(spec.argv[0] ?? '', this.spec.files);
-		this.handles = run.handles;
 		const stdin = this.terminal?.reader ?? this.stdin?.reader ?? emptyInput();
 		const world = this.world({
 			argv: spec.argv,
@@ -173,29 +179,36 @@ export class Life {
 			stdin,
 			output: (stream, text) => this.output(stream, text),
 			terminal: this.terminal,
-			user: spec.user,
-			isFirst: true
+			user: spec.user
 		});
-		this.main = this.scope.spawn(limited(run.main(world), world), {
+		const { program: run, argv } = this.find(world, spec.image.anyProgram);
+		this.handles = run.handles;
+		this.main = this.scope.spawn(limited(this.run(run, derive(world, { argv })), world), {
 			name: spec.argv[0] ?? '',
 			budget: this.newBudget(),
 			onExit: (code) => whenShown(this.terminal, this.printing, () => this.ended(code))
 		});
-		this.processes.push({
+		const first = {
 			pid: this.pid,
 			parent: this.pid - 1,
-			argv: spec.argv,
 			inside: 1,
-			...(run.script === undefined ? {} : { script: run.script }),
+			user: spec.user,
 			startedMs: this.startedMs,
 			tty: spec.tty
-		});
+		};
+		const script = run.script === undefined ? {} : { script: run.script };
+		if (spec.init) {
+			this.lastInside = AFTER_INIT;
+			this.processes.push({ ...first, argv: ['/sbin/docker-init', '--', ...spec.argv] });
+			this.processes.push({ ...first, pid: this.runtime.pid(), parent: this.pid, inside: AFTER_INIT, argv, ...script });
+		} else this.processes.push({ ...first, argv, ...script });
 		for (const command of run.children ?? []) {
 			this.processes.push({
 				pid: this.runtime.pid(),
 				parent: this.pid,
 				argv: command.split(' '),
 				inside: ++this.lastInside,
+				user: spec.user,
 				startedMs: this.startedMs,
 				tty: spec.tty
 			});
@@ -211,8 +224,16 @@ export class Life {
 		}
 		// A shell at a terminal has a handler for ^C of its own.
 		const isShell = ['sh', 'ash', 'bash'].includes(baseName(this.spec.argv[0] ?? ''));
-		if (this.handles.includes(signal) || (this.spec.init && signal !== 'SIGWINCH') || (fromTerminal && isShell))
-			this.main.kill(signal);
+		if (signal === 'SIGSTOP') this.runtime.sim.notes.ignored('stopping a process with SIGSTOP');
+		else if (this.handles.includes(signal) || (fromTerminal && isShell)) this.main.kill(signal);
+		else if (this.spec.init && isFatal(signal)) this.main.terminate(signal);
+	}
+
+	/** A shell has run `exec`. */
+	replaced(proc: Proc, argv: readonly string[]): void {
+		if (proc !== this.main) return;
+		this.handles = [];
+		this.processes[this.spec.init ? 1 : 0]!.argv = argv;
 	}
 
 	/** What a shell's `trap` sets. */
@@ -224,8 +245,8 @@ export class Life {
 
 	/** @throws NoExecutableError */
 	exec(spec: ExecSpec): ExecProcess {
-		const run = this.lookup(spec.argv[0] ?? '') ?? this.spec.image.anyTool;
-		if (!run) throw new NoExecutableError(spec.argv[0] ?? '', this.spec.files);
+		if (!this.spec.files.isDirectory(spec.cwd) && !this.spec.image.anyTool)
+			throw new NoExecutableError(`chdir to cwd ("${spec.cwd}") set in config.json failed: no such file or directory`);
 		const printing = new Printing();
 		const terminal = spec.tty
 			? this.createTerminal(spec.size, (text) => spec.output('stdout', text), printing)
@@ -238,13 +259,13 @@ export class Life {
 			stdin: terminal?.reader ?? pipe?.reader ?? emptyInput(),
 			output: spec.output,
 			terminal,
-			user: spec.user,
-			isFirst: false
+			user: spec.user
 		});
+		const { program, argv } = this.find(world, this.spec.image.anyTool);
 		const group = new ProcGroup();
 		if (terminal) terminal.foreground = group;
 		const ended = world.machine.started?.(spec.argv, spec.cwd);
-		const proc = this.scope.spawn(limited(run.main(world), world), {
+		const proc = this.scope.spawn(limited(this.run(program, derive(world, { argv })), world), {
 			name: spec.argv[0] ?? '',
 			group,
 			budget: this.newBudget()
@@ -255,6 +276,7 @@ export class Life {
 			parent: this.pid,
 			argv: spec.argv,
 			inside: ++this.lastInside,
+			user: spec.user,
 			startedMs: this.runtime.sim.wallMs,
 			tty: spec.tty
 		};
@@ -296,8 +318,12 @@ export class Life {
 	removeAddress(address: string): void {
 		const wire = this.addresses.get(address)?.wire;
 		this.addresses.delete(address);
+		this.unregister((key) => key.startsWith(`${wire}/${address}:`));
+	}
+
+	private unregister(isMeant: (key: string) => boolean): void {
 		for (const [key, remove] of [...this.registrations]) {
-			if (!key.startsWith(`${wire}/${address}:`)) continue;
+			if (!isMeant(key)) continue;
 			remove();
 			this.registrations.delete(key);
 		}
@@ -311,7 +337,7 @@ export class Life {
 	interfaces(): NetworkInterface[] {
 		const all = [...this.addresses];
 		const wayOut = all.findLast(([, { wire }]) => wire === 'bridge')?.[0];
-		return all.map(([address, { subnet, gateway, wire }], i) => {
+		return all.map(([address, { subnet, gateway, mtu }], i) => {
 			const { prefix, last } = parseSubnet(subnet);
 			return {
 				index: 4 * this.pid + 2 * i,
@@ -321,16 +347,17 @@ export class Life {
 				subnet,
 				broadcast: toAddress(last),
 				mac: macOf(address),
-				mtu: wire === 'vxlan' ? 1450 : 1500,
+				mtu,
 				gateway: address === wayOut ? gateway : ''
 			};
 		});
 	}
 
 	/** As `ps` in the container lists them. */
-	processList(): { pid: number; command: string }[] {
-		return this.processes.map(({ argv, script, inside }) => ({
+	processList(): ListedProcess[] {
+		return this.processes.map(({ argv, script, inside, user }) => ({
 			pid: inside,
+			user,
 			command: script === undefined ? argv.join(' ') : `{${baseName(argv[0] ?? '')}} /bin/sh ${script}`
 		}));
 	}
@@ -338,6 +365,32 @@ export class Life {
 	/** How the container reaches one of its own ports. */
 	loopback(port: string): string {
 		return `lo/${this.spec.id}:${port.replace('tcp/', '')}`;
+	}
+
+	private outgrows(proc: Proc): boolean {
+		const { memoryGroup } = this;
+		if (memoryGroup.limit === 0) return false;
+		// Otherwise, the kernel has just killed it.
+		if (memoryGroup.limit > LIMITS.memory) {
+			this.runtime.sim.notes.tell(
+				`Swarmlab can only give a process ${LIMITS.memory >> 20} MB, so it assumes that this one would have outgrown its container's memory limit.`
+			);
+			memoryGroup.hold(proc, memoryGroup.limit + 1);
+		}
+		return true;
+	}
+
+	/** @returns whether it was one */
+	private tellFileError(error: unknown): boolean {
+		const line = fileErrorLine(error);
+		if (line === undefined) return false;
+		const { output } = this;
+		const print = function* (): Process {
+			yield* output('stderr', `${line}\n`);
+			return 0;
+		};
+		this.scope.spawn(print(), { name: 'file error' });
+		return true;
 	}
 
 	private newBudget(): Budget {
@@ -359,31 +412,60 @@ export class Life {
 		this.registrations.set(key, this.runtime.host.listen(key, listener.scope, listener.handler));
 	}
 
-	private listen(port: number, handler: (connection: Connection) => Process<number>, user: User | undefined): void {
+	/** @internal @throws ListenError */
+	listen(
+		port: number,
+		handler: (connection: Connection) => Process<number>,
+		user: User | undefined,
+		program: string
+	): () => void {
+		const close = this.open(port, handler, user);
+		this.portOwners.set(port, baseName(program));
+		let isOpen = true;
+		return () => {
+			if (isOpen) this.portOwners.delete(port);
+			isOpen = false;
+			close();
+		};
+	}
+
+	private open(port: number, handler: (connection: Connection) => Process<number>, user: User | undefined): () => void {
 		const { host, net } = this.runtime;
 		const isRoot = (user?.uid ?? 0) === 0;
 		if (!isRoot && port < this.spec.firstOpenPort) throw new ListenError('Permission denied');
 		if (this.listeners.has(port)) throw new ListenError('Address already in use');
-		const serve = (connection: Connection): Process<number> =>
-			withinLimits(handler(withAddress(connection, net)), (text) => this.output('stderr', text));
+		const serve = fewAtOnce(this.runtime.sim.notes, (connection) =>
+			withinLimits(handler(withAddress(connection, net)), (text) => this.output('stderr', text))
+		);
 		if (this.spec.hostNetwork) {
 			if (host.isListening(`tcp/${port}`)) throw new ListenError('Address already in use');
-			host.listen(`tcp/${port}`, this.scope, serve);
-			return;
+			return host.listen(`tcp/${port}`, this.scope, serve);
 		}
-		this.listeners.set(port, { scope: this.scope, handler: serve });
+		const listener = { scope: this.scope, handler: serve };
+		this.listeners.set(port, listener);
 		this.runtime.sim.observer?.listening(this.spec.id, port);
-		host.listen(this.loopback(`tcp/${port}`), this.scope, serve);
+		const closeLoopback = host.listen(this.loopback(`tcp/${port}`), this.scope, serve);
 		for (const [address, { wire }] of this.addresses) this.register(address, wire, port);
+		return () => {
+			if (this.listeners.get(port) !== listener) return;
+			this.listeners.delete(port);
+			closeLoopback();
+			this.unregister((key) => key.endsWith(`:${port}`));
+		};
 	}
 
-	/** A command of the image, or one of the usual ones. */
-	private lookup(argv0: string): Pick<ContainerProgram, 'handles' | 'main' | 'script' | 'children'> | undefined {
-		const name = baseName(argv0);
-		const own = programOf(this.spec.image, name);
-		if (own) return own;
-		const common = this.commonProgram(name);
-		return common && { handles: [], main: (world) => common.run(world) };
+	/** @throws NoExecutableError */
+	private find({ argv, env, cwd, machine }: Sys, standIn: Runnable | undefined): Executable {
+		const program = (name: string): Runnable | undefined => {
+			const own = programOf(this.spec.image, name);
+			const common = own || name === '' ? undefined : this.commonProgram(name);
+			return own ?? (common && { handles: [], main: (world) => common.run(world) });
+		};
+		const { refusedCode } = this.spec;
+		return findExecutable(
+			{ files: machine.files, cwd, path: env.get('PATH') ?? '', program, standIn, refusedCode },
+			argv
+		);
 	}
 
 	/** @internal */
@@ -391,7 +473,7 @@ export class Life {
 		const { image, files } = this.spec;
 		const origin = hasCommand(image, files, name);
 		if (!origin) return undefined;
-		const form = origin === 'installed' ? 'installed' : image.userland === 'busybox' ? 'busybox' : 'debian';
+		const form = origin !== 'from the image' ? origin : image.userland === 'busybox' ? 'busybox' : 'debian';
 		return this.runtime.commands.program(name, form);
 	}
 
@@ -403,8 +485,7 @@ export class Life {
 		output: Output;
 		terminal: ContainerTerminal | undefined;
 		user: User;
-		isFirst: boolean;
-	}): ContainerWorld {
+	}): Sys {
 		const { output, terminal } = given;
 		const sys: Sys = {
 			machine: this.faceOf(given.user),
@@ -417,15 +498,15 @@ export class Life {
 			terminal: () => terminal,
 			spawn: (commandLine, io, group) => this.spawnLine(sys, commandLine, io, group)
 		};
-		return this.extend(sys, given.isFirst);
+		return sys;
 	}
 
 	/** The container as one of its users sees it. */
 	private faceOf(user: User): MachineFace {
-		const key = `${user.uid}:${user.gid}`;
+		const key = [user.uid, user.gid, ...(user.groups ?? [])].join(':');
 		const known = this.faces.get(key);
 		if (known) return known;
-		const face = derive(this.faces.get(ROOT)!, { user });
+		const face = derive(this.faces.get(ROOT)!, { user, files: this.spec.files.as(user) });
 		this.faces.set(key, face);
 		return face;
 	}
@@ -449,29 +530,36 @@ export class Life {
 		});
 	}
 
-	/** @internal Adds what a container's program has beyond an ordinary one. */
-	extend(sys: Sys, isFirst: boolean): ContainerWorld {
-		return derive(sys, {
+	/** @internal Runs a program in the calling process, with what a container's program has beyond an ordinary one. */
+	*run(program: Runnable, sys: Sys): Process<number> {
+		const proc = yield* self();
+		if (proc === this.main) this.handles = program.handles;
+		const world: ContainerWorld = derive(sys, {
 			hostname: this.spec.hostname,
 			memory: this.memory,
 			published: this.spec.published,
 			isPrivileged: this.spec.isPrivileged,
 			addresses: () => this.addressList(),
 			listen: (port: number, handler: (connection: Connection) => Process<number>) =>
-				this.listen(port, handler, sys.machine.user),
+				this.listen(port, handler, sys.machine.user, sys.argv[0] ?? ''),
 			signal: waitForSignal,
-			exec: (argv: readonly string[]) => this.become(sys, argv, isFirst)
+			useMemory: (bytes: number) => this.memoryGroup.hold(proc, bytes),
+			exec: (argv: readonly string[]) => this.become(sys, argv)
 		});
+		return yield* program.main(world);
 	}
 
-	private *become(sys: Sys, argv: readonly string[], isFirst: boolean): Process<number> {
-		const run = this.lookup(argv[0] ?? '');
-		if (!run) {
-			yield* sys.stderr.write(`${sys.argv[0] ?? ''}: exec: ${argv[0] ?? ''}: not found\n`);
-			return 127;
+	private *become(sys: Sys, argv: readonly string[]): Process<number> {
+		let found: Executable;
+		try {
+			found = this.find(derive(sys, { argv }), undefined);
+		} catch (error) {
+			if (!(error instanceof NoExecutableError)) throw error;
+			const why = error.exitCode === 127 ? 'not found' : 'Permission denied';
+			yield* sys.stderr.write(`${sys.argv[0] ?? ''}: exec: ${argv[0] ?? ''}: ${why}\n`);
+			return error.exitCode;
 		}
-		if (isFirst) this.handles = run.handles;
-		return yield* run.main(this.extend(derive(sys, { argv }), isFirst));
+		return yield* this.run(found.program, derive(sys, { argv: found.argv }));
 	}
 
 	private createTerminal(
@@ -491,45 +579,6 @@ export class Life {
 	}
 }
 
-/** What a program printed last, such as the end of the line "exit", is still shown after the program has ended. */
-function whenShown(terminal: ContainerTerminal | undefined, printing: Printing, run: () => void): void {
-	if (terminal) terminal.whenShown(() => printing.whenDone(run));
-	else run();
-}
-
-/** What a terminal has still to hand on: it goes on when its program has ended. */
-class Printing {
-	private count = 0;
-	private waiting: (() => void)[] = [];
-
-	begin(): void {
-		this.count++;
-	}
-
-	end(): void {
-		if (--this.count > 0) return;
-		const waiting = this.waiting;
-		this.waiting = [];
-		for (const run of waiting) run();
-	}
-
-	whenDone(run: () => void): void {
-		if (this.count === 0) run();
-		else this.waiting.push(run);
-	}
-}
-
-/** ^C at a container's terminal: the kernel may spare the first process. */
-class FirstProcess extends ProcGroup {
-	constructor(private readonly signal: (signal: SignalName) => void) {
-		super();
-	}
-
-	override kill(signal: SignalName): void {
-		this.signal(signal);
-	}
-}
-
 const limited = (program: Process<number>, { stderr }: Sys): Process<number> =>
 	withinLimits(program, (text) => stderr.write(text));
 
@@ -542,31 +591,9 @@ function* waitForSignal(): Process<SignalName> {
 	}
 }
 
-function writeEnd(write: (text: string) => Process<void>): WriteEnd {
-	return {
-		*write(text) {
-			// A flood must let others have their turn.
-			spend(text.length / 8);
-			yield* pause();
-			yield* write(text);
-		},
-		close: () => {}
-	};
-}
-
 /** The same with other fields; what is not given stays the original's, live. */
 function derive<T extends object, E extends object>(original: T, fields: E): T & E {
 	return Object.assign(Object.create(original) as T, fields);
-}
-
-function emptyInput(): ReadEnd {
-	return {
-		*read() {
-			return undefined;
-		},
-		poll: () => undefined,
-		close: () => {}
-	};
 }
 
 function* refuseAll(connection: Connection): Process {
@@ -578,8 +605,4 @@ function* refuseAll(connection: Connection): Process {
 function withAddress(connection: Connection, net: Net): Connection {
 	const remote = net.find(connection.remote)?.address ?? connection.remote;
 	return { ...connection, remote };
-}
-
-function baseName(path: string): string {
-	return path.slice(path.lastIndexOf('/') + 1);
 }

@@ -5,6 +5,7 @@ import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { ContainerRoutes } from './container-net.ts';
 import type { CommandTable } from '../engine-context.ts';
+import type { MachineMemory } from './memory.ts';
 import { Life, type LifeSpec, type Output } from './life.ts';
 
 /**
@@ -22,7 +23,8 @@ export class Runtime {
 		readonly net: Net,
 		readonly host: Host,
 		readonly commands: CommandTable,
-		readonly rng: Rng
+		readonly rng: Rng,
+		readonly memory: MachineMemory
 	) {
 		this.scope = machineScope.child('containers');
 	}
@@ -36,6 +38,7 @@ export class Runtime {
 			life.begin();
 		} catch (error) {
 			this.lives.delete(spec.id);
+			life.scope.end();
 			throw error;
 		}
 		return life;

@@ -1,28 +1,42 @@
 import type { Files } from '../../sim/files.ts';
 import { programInFile } from '../../sim/installed-program.ts';
+import { entryOf } from '../../sim/table.ts';
 import type { ImageSource } from '../images/source.ts';
 
-/** Not in busybox, and not in a slim Debian. */
-const ABSENT: Readonly<Record<'busybox' | 'debian', readonly string[]>> = {
-	busybox: ['bash', 'curl', 'dig', 'docker', 'host', 'nano', 'redis-cli', 'sudo', 'tput'],
-	debian: [
-		'curl',
-		'dig',
-		'docker',
-		'host',
-		'ip',
-		'nano',
-		'nc',
-		'nslookup',
-		'ping',
-		'pkill',
-		'ps',
-		'redis-cli',
-		'sudo',
-		'telnet',
-		'watch',
-		'wget'
-	]
+const names = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
+
+const NEVER_THERE = `column curl dig docker envsubst host htpasswd jq nano openssl redis-cli scp ss ssh sudo update-ca-certificates`;
+
+/** Of the commands that we simulate, those that aren't in busybox, and those that aren't in a slim Debian. */
+const ABSENT = {
+	busybox: names(`${NEVER_THERE} bash tput`),
+	debian: names(
+		`${NEVER_THERE} dos2unix free hexdump httpd ip nc netstat nslookup ping pkill ps telnet top watch wget xxd`
+	)
+};
+
+/** What both really have, and we don't simulate. */
+const MISSING_IN_BOTH = `chpasswd chroot cksum comm dmesg expand factor fallocate flock getopt groups gunzip gzip install logger mkfifo
+	mknod more mountpoint nice nohup nsenter passwd pidof renice setsid shred split su sync truncate tty umount unlink unshare who zcat`;
+const MISSING = {
+	busybox:
+		names(`${MISSING_IN_BOTH} arp arping bc brctl bunzip2 bzip2 cal crond crontab dc delgroup deluser fuser ifconfig iostat ipcalc
+		killall less lsof mkpasswd pgrep pstree route strings sysctl traceroute tree unix2dos unzip uptime usleep vi whois`),
+	debian:
+		names(`${MISSING_IN_BOTH} apt-cache apt-mark b2sum base32 csplit dpkg findmnt fmt iconv join ldconfig ldd locale lsblk lscpu
+		numfmt perl runuser script userdel usermod`)
+};
+
+/** What comes with a program in the official images, by the name of that program. */
+const COMPANIONS: Readonly<Record<string, { both?: string[]; debian?: string[] }>> = {
+	curl: { debian: ['openssl', 'update-ca-certificates'] },
+	docker: { both: ['scp', 'ssh', 'update-ca-certificates'] },
+	'httpd-foreground': { both: ['htpasswd'], debian: ['openssl'] },
+	mariadbd: { debian: ['openssl'] },
+	mongod: { debian: ['jq', 'openssl'] },
+	mysqld: { debian: ['openssl'] },
+	nginx: { both: ['envsubst'], debian: ['openssl'] },
+	postgres: { debian: ['openssl'] }
 };
 
 /** What installs packages, and in which systems. */
@@ -44,15 +58,32 @@ function distributionOf({ userland, layers, isRedHat = false }: ImageSource): Di
 	return layers[0]?.createdBy.includes('alpine') ? 'alpine' : undefined;
 }
 
-/** Whether a container has one of the usual commands: from its image, or because somebody has installed it there. */
-export function hasCommand(image: ImageSource, files: Files, name: string): 'from the image' | 'installed' | false {
+/**
+ * Whether a container has one of the usual commands: from its image, or because somebody has installed it there. It's missing
+ * if the real image has it, and we don't.
+ */
+export function hasCommand(
+	image: ImageSource,
+	files: Files,
+	name: string
+): 'from the image' | 'installed' | 'missing' | false {
 	const path = `/usr/bin/${name}`;
 	if (!name.includes('/') && name !== '' && files.exists(path) && !files.isDirectory(path)) {
 		if (programInFile(files.read(path)) === name) return 'installed';
 	}
-	const manager = MANAGERS[name];
+	const manager = entryOf(MANAGERS, name);
 	if (manager !== undefined) return distributionOf(image) === manager && 'from the image';
-	const { userland, also } = image;
-	const isThere = also?.includes(name) || (userland !== 'none' && !ABSENT[userland].includes(name));
-	return isThere && 'from the image';
+	const { userland, also = [], programs, anyTool } = image;
+	if (also.includes(name)) return 'from the image';
+	if (userland === 'none') return false;
+	// A stand-in has its own words for what it can't run.
+	if (MISSING[userland].has(name)) return !anyTool && 'missing';
+	// Alpine has moved it to busybox-extras.
+	if (name === 'httpd' && distributionOf(image) === 'alpine') return false;
+	if (!ABSENT[userland].has(name)) return 'from the image';
+	const comesAlong = [...also, ...Object.keys(programs)].some((program) => {
+		const { both = [], debian = [] } = entryOf(COMPANIONS, program) ?? {};
+		return both.includes(name) || (userland === 'debian' && debian.includes(name));
+	});
+	return comesAlong && 'from the image';
 }

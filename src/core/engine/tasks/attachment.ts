@@ -97,6 +97,7 @@ export class AttachmentController implements Controller {
 		if (!attachment || address === undefined) throw new TaskError('no address');
 		const record = executor.containers.find(containerId);
 		executor.gossip.put({
+			...(record && { containerNames: [record.id.slice(0, 12), record.config.Hostname] }),
 			taskId: task.id,
 			taskName: record?.name ?? containerId,
 			serviceId: '',

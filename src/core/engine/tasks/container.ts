@@ -68,9 +68,10 @@ export function containerRequest(task: Task, spec: ContainerSpec, nodeId: string
 		const key = `${target}/${protocol}`;
 		bindings[key] = [...(bindings[key] ?? []), { HostIp: '', HostPort: port === 0 ? '' : String(port) }];
 	}
-	const limits = task.spec.resources?.limits;
+	const { limits, swapBytes, memorySwappiness } = task.spec.resources ?? {};
 	const logDriver = task.spec.logDriver ?? task.logDriver;
-	const sysctls = spec.passed?.['Sysctls'] as Record<string, string> | undefined;
+	const { passed = {}, dnsConfig: dns } = spec;
+	const sysctls = passed['Sysctls'] as Record<string, string> | undefined;
 	return {
 		Image: fullImageName(spec.image),
 		...(spec.hostname === undefined ? {} : { Hostname: spec.hostname }),
@@ -99,10 +100,18 @@ export function containerRequest(task: Task, spec: ContainerSpec, nodeId: string
 			Isolation: spec.passed?.['Isolation'] ?? 'default',
 			...(spec.hosts === undefined ? {} : { ExtraHosts: spec.hosts.map(hostsEntry) }),
 			...(limits?.memoryBytes === undefined ? {} : { Memory: limits.memoryBytes }),
+			...(swapBytes !== undefined && { MemorySwap: swapBytes === -1 ? -1 : (limits?.memoryBytes ?? 0) + swapBytes }),
+			...(memorySwappiness !== undefined && { MemorySwappiness: memorySwappiness }),
 			...(limits?.nanoCpus === undefined ? {} : { NanoCpus: limits.nanoCpus }),
 			...(logDriver === undefined ? {} : { LogConfig: { Type: logDriver.name, Config: logDriver.options ?? {} } }),
 			ReadonlyRootfs: spec.readOnly ?? false,
-			...(sysctls && { Sysctls: sysctls })
+			...(sysctls && { Sysctls: sysctls }),
+			...(spec.groups && { GroupAdd: spec.groups }),
+			...(passed['CapabilityAdd'] !== undefined && { CapAdd: passed['CapabilityAdd'] as string[] }),
+			...(passed['CapabilityDrop'] !== undefined && { CapDrop: passed['CapabilityDrop'] as string[] }),
+			...(passed['Ulimits'] !== undefined && { Ulimits: passed['Ulimits'] }),
+			...(limits?.pids !== undefined && { PidsLimit: limits.pids }),
+			...(dns && { Dns: dns.nameservers ?? null, DnsSearch: dns.search ?? null, DnsOptions: dns.options ?? null })
 		}
 	};
 }

@@ -8,6 +8,7 @@ import { expandContainerSpec, hasPlaceholders, PlaceholderError } from '../../sw
 import { AttachmentController } from './attachment.ts';
 import { isRunning, type ContainerRecord } from '../containers/record.ts';
 import { credentialsOf } from '../registry/credentials.ts';
+import { checkResources } from '../containers/resources.ts';
 import { probeOf } from '../containers/health.ts';
 import { canReadLogs } from '../logs/of-container.ts';
 import { taskFiles } from './files.ts';
@@ -83,7 +84,10 @@ class TaskController implements Controller {
 		executor.ensureNetworks(task);
 		const extras = taskExtras(task, executor.assignment);
 		try {
-			yield* containers.create(taskName(task), containerRequest(task, spec, executor.assignment.nodeId), extras);
+			const request = containerRequest(task, spec, executor.assignment.nodeId);
+			const { era } = executor.context;
+			if (era.capabilities.checksContainers) checkResources(request.HostConfig ?? {}, era, false);
+			yield* containers.create(taskName(task), request, extras);
 		} catch (error) {
 			if (fault > 0) trace.cause = fault;
 			throw asTaskError(error);
@@ -96,11 +100,11 @@ class TaskController implements Controller {
 	*start(): Process<void> {
 		const record = this.required();
 		try {
-			this.placeFiles(record);
-			yield* this.executor.containers.start(record);
+			const { assignment, containers } = this.executor;
+			record.taskFiles = taskFiles(this.task, this.spec, assignment, this.executor.describe());
+			yield* containers.start(record);
 		} catch (error) {
-			if (error instanceof ApiError || error instanceof TaskError)
-				throw new TaskError(`starting container failed: ${error.message}`);
+			if (error instanceof ApiError) throw new TaskError(`starting container failed: ${error.message}`);
 			throw error;
 		}
 		if (!probeOf(record.config.Healthcheck)) {
@@ -185,15 +189,6 @@ class TaskController implements Controller {
 		return { containerId: record.id, pid: record.pid, exitCode: record.exitCode, ports: this.openPorts(record) };
 	}
 
-	/** Secrets and configs come into the container when it starts. */
-	private placeFiles({ files }: ContainerRecord): void {
-		const { executor, task, spec } = this;
-		for (const { path, content, mode } of taskFiles(task, spec, executor.assignment, executor.describe())) {
-			files.mkdir(path.slice(0, path.lastIndexOf('/')) || '/', { parents: true });
-			files.write(path, content, mode);
-		}
-	}
-
 	/** Leaves load balancing, waits until everybody knows, stops. */
 	private *stop(record: ContainerRecord): Process<void> {
 		const { gossip, containers } = this.executor;
@@ -210,7 +205,8 @@ class TaskController implements Controller {
 	private activate(): void {
 		const { gossip, assignment } = this.executor;
 		if ((this.task.networks?.length ?? 0) === 0 && hostPorts(this.task).length === 0) return;
-		gossip.put(endpointOf(this.task, assignment, true));
+		const { id, config } = this.required();
+		gossip.put({ ...endpointOf(this.task, assignment, true), containerNames: [id.slice(0, 12), config.Hostname] });
 	}
 
 	private record(): ContainerRecord | undefined {

@@ -1,12 +1,17 @@
-import { TaskError, type NodeAssignment } from '../../swarm/agent/controller.ts';
+import { ApiError } from '../../api/error.ts';
+import type { Owner } from '../../sim/filesystem.ts';
+import type { NodeAssignment } from '../../swarm/agent/controller.ts';
 import type { Config, ContainerSpec, FileReference, Secret, Task } from '../../swarm/objects.ts';
 import { fromBase64 } from '../../sim/base64.ts';
 import { expandPayload, PlaceholderError, type Payloads, type PlaceholderNode } from '../../swarm/placeholders.ts';
 
 export interface TaskFile {
+	/** Of the secret or config. */
+	id: string;
 	path: string;
 	content: string;
 	mode: number;
+	owner: Owner;
 }
 
 interface Part {
@@ -22,7 +27,7 @@ interface Part {
  * own. Those made with `--template-driver golang` are filled in for this task.
  *
  * Source: moby daemon/container_operations_unix.go, setupSecretDir; swarmkit template/getter.go.
- * @throws TaskError `unable to get secret from secret store: secret … not found`
+ * @throws ApiError `unable to get secret from secret store: secret … not found`
  */
 export function taskFiles(
 	task: Task,
@@ -44,8 +49,22 @@ export function taskFiles(
 	return [...secrets, ...configs].map((part) => {
 		const { file } = part.reference;
 		const content = contentOf(part, (text) => expandPayload(text, task, node, payloads));
-		return { path: file.name.startsWith('/') ? file.name : part.folder + file.name, content, mode: file.mode };
+		const path = file.name.startsWith('/') ? file.name : part.folder + file.name;
+		return {
+			id: part.reference.id,
+			path,
+			content,
+			mode: file.mode,
+			owner: { uid: idOf(file.uid), gid: idOf(file.gid) }
+		};
 	});
+}
+
+/** Names aren't looked up. */
+function idOf(text: string): number {
+	if (!/^\d*$/.test(text))
+		throw new ApiError('system', `strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
+	return Number(text);
 }
 
 function partsOf(
@@ -61,7 +80,7 @@ function partsOf(
 
 function contentOf({ kind, reference: { id }, object }: Part, expand: (text: string) => string): string {
 	const fail = (why: string): never => {
-		throw new TaskError(`unable to get ${kind} from ${kind} store: ${why}`);
+		throw new ApiError('system', `unable to get ${kind} from ${kind} store: ${why}`);
 	};
 	if (!object) return fail(`${kind} ${id} not found`);
 	const text = fromBase64(object.spec.data ?? '');

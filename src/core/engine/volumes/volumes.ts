@@ -4,13 +4,15 @@ import { sortKeys } from '../../api/compact.ts';
 import { acceptFilters, matchLabels } from '../../api/filters.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { Volume, VolumeCreateRequest, VolumeListResponse, VolumePruneResponse } from '../../api/wire/volume.ts';
-import { Files } from '../../sim/files.ts';
+import { FileError, parentPath } from '../../sim/files.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { isValidName } from '../containers/name.ts';
 import { refuseFullDisk } from '../daemon/disk-space.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { pruneFilter } from '../prune-filter.ts';
+import { checkDriverOptions, mountDevice } from './local-driver.ts';
 import { draw, TIMING } from '../timings.ts';
+import { VolumeWatch } from './volume-watch.ts';
 
 export interface StoredVolume {
 	name: string;
@@ -20,11 +22,18 @@ export interface StoredVolume {
 	options: Record<string, string> | null;
 	/** Made for a container that named none: goes with `docker rm -v`. */
 	anonymous: boolean;
-	files: Files;
+	/** Of one with options: how many use its device, which is mounted meanwhile. */
+	users: number;
+}
+
+/** Where a volume's files are on its machine. */
+export function dataPath(name: string): string {
+	return `/var/lib/docker/volumes/${name}/_data`;
 }
 
 export interface VolumeDisk {
 	readonly volumes: Map<string, StoredVolume>;
+	volumeWatch?: VolumeWatch;
 }
 
 export function createVolumeDisk(): VolumeDisk {
@@ -41,7 +50,12 @@ export class Volumes implements VolumeBackend {
 		private readonly disk: VolumeDisk
 	) {}
 
-	/** The volume of that name, made if it is not there. */
+	get watch(): VolumeWatch {
+		const { sim, where, files } = this.context;
+		return (this.disk.volumeWatch ??= new VolumeWatch(sim, where, files));
+	}
+
+	/** The volume of that name, made if it is not there. One that's there keeps its options, whatever is given. */
 	ensure(
 		name: string,
 		given: { labels?: Record<string, string> | null; options?: Record<string, string> | null; anonymous?: boolean } = {}
@@ -50,19 +64,51 @@ export class Volumes implements VolumeBackend {
 		if (known) return known;
 		const path = `volumes/${name}`;
 		const before = `create ${name}: error while creating volume root path '/var/lib/docker/${path}': `;
+		checkDriverOptions(name, given.options ?? {});
 		refuseFullDisk(this.context, 'mkdir', path, before);
+		try {
+			this.context.files.mkdir(dataPath(name), { parents: true });
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			throw new ApiError('system', `${before}mkdir ${error.path}: ${error.text.toLowerCase()}`);
+		}
 		const volume: StoredVolume = {
 			name,
 			created: `${this.context.sim.timestamp().slice(0, 19)}Z`,
 			labels: given.labels ?? null,
 			options: given.options ?? null,
 			anonymous: given.anonymous ?? false,
-			files: new Files(this.context.sim)
+			users: 0
 		};
-		volume.files.space = this.context.files.space;
 		this.disk.volumes.set(name, volume);
 		this.tell(volume, 'create');
+		// What's on a device is only known once it's mounted.
+		if (this.isPlain(name)) this.watch.created(name, dataPath(name), volume.anonymous);
 		return volume;
+	}
+
+	/** Whether it's just a directory of the machine. */
+	isPlain(name: string): boolean {
+		return Object.keys(this.disk.volumes.get(name)?.options ?? {}).length === 0;
+	}
+
+	/**
+	 * Makes sure that a volume's files are at its `dataPath`.
+	 * @returns to be called when they aren't needed any more
+	 * @throws ApiError
+	 */
+	*mount(name: string): Process<() => void> {
+		const { files } = this.context;
+		const volume = this.required(name);
+		const path = dataPath(name);
+		if (volume.users === 0 && !files.exists(path))
+			throw new ApiError('system', `lstat ${path}: no such file or directory`);
+		if (this.isPlain(name)) return () => {};
+		if (volume.users === 0) yield* mountDevice(this.context, path, volume.options!);
+		volume.users++;
+		return () => {
+			if (--volume.users === 0) files.unmount(path);
+		};
 	}
 
 	newName(): string {
@@ -135,6 +181,13 @@ export class Volumes implements VolumeBackend {
 	private delete(name: string): void {
 		const volume = this.disk.volumes.get(name);
 		this.disk.volumes.delete(name);
+		try {
+			// What's on its device stays there.
+			if (volume?.users === 0) this.context.files.removeTree(parentPath(dataPath(name)));
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+		}
+		this.watch.removed(name);
 		if (volume) this.tell(volume, 'destroy');
 	}
 
@@ -159,11 +212,16 @@ export function view(volume: StoredVolume): Volume {
 		CreatedAt: volume.created,
 		Driver: 'local',
 		Labels: volume.labels && sortKeys(volume.labels),
-		Mountpoint: `/var/lib/docker/volumes/${volume.name}/_data`,
+		Mountpoint: dataPath(volume.name),
 		Name: volume.name,
 		Options: volume.options && sortKeys(volume.options),
 		Scope: 'local'
 	};
+}
+
+/** An error of `Volumes.mount`, as a container's start has it. */
+export function mountFailure(name: string, error: ApiError): ApiError {
+	return new ApiError('system', `error while mounting volume '${dataPath(name)}': ${error.message}`);
 }
 
 /** There are no plugins. @throws ApiError (404) */

@@ -7,6 +7,7 @@ import { changeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import { newId } from '../identity.ts';
 import type { NodeDescription, NodeState, SwarmNode, TaskStatus } from '../objects.ts';
+import { shortNames } from '../orchestrator/task.ts';
 import type { Change, WriteTx } from '../store/store.ts';
 import type { SubscriptionMessage } from '../logbroker/protocol.ts';
 import { SwarmError } from '../swarm.ts';
@@ -506,7 +507,7 @@ function reportLabel(updates: readonly [string, { report: StateReport }][], stor
 	const [first] = updates;
 	if (updates.length !== 1 || !first) return `${updates.length} states`;
 	const task = store.get('task', first[0]);
-	return `.${task?.slot ?? 0} ${first[1].report.status.state.toLowerCase()}`;
+	return `${task ? shortNames([task]) : 'task'} ${first[1].report.status.state.toLowerCase()}`;
 }
 
 function pushNote(push: AgentPush): MessageNote {

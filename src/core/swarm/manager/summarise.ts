@@ -64,9 +64,11 @@ export function serviceMode(service: Service): ServiceSummary['mode'] {
 
 export function summariseService(service: Service, facts: SummaryFacts): ServiceSummary {
 	const { spec } = service;
+	const stack = spec.annotations.labels?.['com.docker.stack.namespace'];
 	return {
 		id: service.id,
 		name: spec.annotations.name,
+		...(stack ? { stack } : {}),
 		image: spec.task.container?.image ?? '',
 		mode: serviceMode(service),
 		replicas: spec.replicated?.replicas ?? spec.replicatedJob?.totalCompletions ?? 0,

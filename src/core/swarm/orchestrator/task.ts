@@ -58,11 +58,12 @@ export function taskName(task: Task): string {
 	return task.slot !== 0 || !task.nodeId || task.jobIteration ? `${service}.${task.slot}` : `${service}.${task.nodeId}`;
 }
 
-/** For labels of transactions: '.5', or '3 tasks'. */
+/** For labels of transactions: 'web.5', or '3 tasks'. */
 export function shortNames(tasks: readonly Task[]): string {
 	const only = tasks.length === 1 ? tasks[0] : undefined;
 	if (!only) return `${tasks.length} tasks`;
-	return only.slot !== 0 ? `.${only.slot}` : only.serviceAnnotations.name || 'task';
+	const service = only.serviceAnnotations.name || 'task';
+	return only.slot !== 0 ? `${service}.${only.slot}` : service;
 }
 
 /** A policy that is there says what it says; a missing one means any. */

@@ -8,7 +8,7 @@ export type Change = {
 
 /** What goes through Raft: every manager applies it unchanged. */
 export interface Transaction {
-	/** In Swarm's words, short: 'scale=6', 'task .5', 'node up'. Shown in the diagram's log. */
+	/** In Swarm's words, short: 'scale=6', 'task web.5', 'node up'. Shown in the diagram's log. */
 	label: string;
 	changes: { op: 'create' | 'update' | 'delete'; kind: Kind; id: string; object: Tables[Kind] | undefined }[];
 	/** For the trace: number of the event that led to this transaction. */

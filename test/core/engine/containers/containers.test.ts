@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { writeTar } from '../../../../src/core/sim/tar.ts';
 import type { ContainerInspect, ContainerSummary } from '../../../../src/core/api/wire/container.ts';
 import type { Process } from '../../../../src/core/sim/process.ts';
 import type { ApiStream } from '../../../../src/core/api/wire/http.ts';
@@ -476,12 +477,13 @@ describe('what outlives what', () => {
 		const { lab, machine } = setup();
 		run(lab, machine, 'one', { Image: 'nginx', HostConfig: { Binds: ['v1:/data'] } });
 		run(lab, machine, 'two', { Image: 'nginx', HostConfig: { Binds: ['v1:/data'] } });
-		machine.disk.containers.get(inspect(lab, machine, 'one').Id)!.files.write('/data/note', 'hello');
-		expect(machine.disk.containers.get(inspect(lab, machine, 'two').Id)!.files.read('/data/note')).toBe('hello');
+		const note = { name: 'note', kind: 'file', mode: 0o644, mtimeMs: 0, content: 'hello', target: '' } as const;
+		lab.api(machine, 'PUT', '/containers/one/archive?path=/data', writeTar([note]));
+		expect(lab.api(machine, 'HEAD', '/containers/two/archive?path=/data/note').status).toBe(200);
 		expect(message(lab.api(machine, 'DELETE', '/volumes/v1'))).toMatch(/^remove v1: volume is in use - \[/);
 		lab.api(machine, 'DELETE', '/containers/one?force=1');
 		lab.api(machine, 'DELETE', '/containers/two?force=1');
-		expect(machine.disk.volumes.get('v1')!.files.read('/note')).toBe('hello');
+		expect(machine.files.read('/var/lib/docker/volumes/v1/_data/note')).toBe('hello');
 		expect(lab.api(machine, 'DELETE', '/volumes/v1').status).toBe(204);
 	});
 });

@@ -74,12 +74,16 @@ function resourcesToApi(resources: NonNullable<TaskSpec['resources']>): ApiResou
 				NanoCPUs: nonZero(reservations.nanoCpus),
 				MemoryBytes: nonZero(reservations.memoryBytes),
 				GenericResources: listOrNone(reservations.generic?.map(genericToApi))
-			})
+			}),
+		SwapBytes: resources.swapBytes,
+		MemorySwappiness: resources.memorySwappiness
 	});
 }
 
 function resourcesFromApi(resources: ApiResources): NonNullable<TaskSpec['resources']> {
 	const { Limits: limits, Reservations: reservations } = resources;
+	if (resources.SwapBytes !== undefined && !limits?.MemoryBytes)
+		throw new ApiError('invalid', 'memory swap provided, but no memory-limit was set');
 	return compact<NonNullable<TaskSpec['resources']>>({
 		limits: limits
 			? compact<Resources & { pids?: number }>({
@@ -94,7 +98,9 @@ function resourcesFromApi(resources: ApiResources): NonNullable<TaskSpec['resour
 					memoryBytes: nonZero(reservations.MemoryBytes),
 					generic: listOrNone(reservations.GenericResources?.map(genericFromApi))
 				})
-			: undefined
+			: undefined,
+		swapBytes: resources.SwapBytes ?? undefined,
+		memorySwappiness: resources.MemorySwappiness ?? undefined
 	});
 }
 

@@ -1,0 +1,37 @@
+import { FileError, type Files } from '../../sim/files.ts';
+import type { ContainerRecord } from './record.ts';
+
+export function containerDirectory(id: string): string {
+	return `/var/lib/docker/containers/${id}`;
+}
+
+/** The files on the machine that `docker inspect` names, such as LogPath. */
+export function writeContainerDirectory(machine: Files, { id, files, hostConfig, log }: ContainerRecord): void {
+	const directory = containerDirectory(id);
+	if (machine.exists(`${directory}/hosts`)) return;
+	unlessInTheWay(() => {
+		machine.mkdir(directory, { parents: true, mode: 0o710 });
+		for (const name of ['hostname', 'hosts', 'resolv.conf'])
+			machine.writeLive(
+				`${directory}/${name}`,
+				() => (files.exists(`/etc/${name}`) ? files.read(`/etc/${name}`) : ''),
+				0o644
+			);
+		if (hostConfig.LogConfig?.Type !== 'json-file') return;
+		const empty = (content: string): void => (content === '' ? log.clear() : undefined);
+		machine.writeLive(`${directory}/${id}-json.log`, () => log.asJsonLines(), 0o640, empty);
+	});
+}
+
+export function removeContainerDirectory(machine: Files, id: string): void {
+	unlessInTheWay(() => machine.removeTree(containerDirectory(id)));
+}
+
+/** Whatever somebody has done to /var/lib/docker, the containers don't need these files. */
+function unlessInTheWay(act: () => void): void {
+	try {
+		act();
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+	}
+}

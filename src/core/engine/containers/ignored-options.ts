@@ -1,0 +1,50 @@
+import type { HostConfig } from '../../api/wire/container.ts';
+import type { Notes } from '../../sim/notes.ts';
+
+type Check = (value: unknown, host: HostConfig) => boolean;
+
+const isGiven: Check = (value) => (Array.isArray(value) ? value.length > 0 : Boolean(value));
+const isPositive: Check = (value) => typeof value === 'number' && value > 0;
+const except =
+	(...usual: string[]): Check =>
+	(value) =>
+		typeof value === 'string' && value !== '' && !usual.includes(value);
+
+/**
+ * Options that are stored and shown, but don't change what a container does here. Those that only allow more, or share
+ * out what nothing uses here, aren't listed: nobody could tell the difference.
+ */
+const IGNORED: readonly (readonly [field: string, what: string, applies: Check])[] = [
+	['NanoCpus', 'a CPU limit', isPositive],
+	['CpuQuota', 'a CPU limit', isPositive],
+	['PidsLimit', 'a limit on the number of processes', isPositive],
+	['CapDrop', 'dropping capabilities', isGiven],
+	['Ulimits', '--ulimit', isGiven],
+	['Devices', '--device', isGiven],
+	['OomKillDisable', '--oom-kill-disable', isGiven],
+	['PidMode', 'sharing processes with --pid', except()],
+	['IpcMode', 'sharing memory with --ipc', except('private', 'shareable', 'none')],
+	['UTSMode', 'sharing the host name with --uts', except()],
+	['Dns', '--dns', isGiven],
+	['DnsSearch', '--dns-search', isGiven],
+	['BlkioDeviceReadBps', 'a limit on disk speed', isGiven],
+	['BlkioDeviceWriteBps', 'a limit on disk speed', isGiven],
+	['BlkioDeviceReadIOps', 'a limit on disk speed', isGiven],
+	['BlkioDeviceWriteIOps', 'a limit on disk speed', isGiven],
+	['SecurityOpt', 'a seccomp or AppArmor profile', (value) => ((value ?? []) as string[]).some(isOwnProfile)],
+	[
+		'MemorySwap',
+		'swap (--memory-swap)',
+		(value, { Memory = 0 }) => Memory > 0 && value !== Memory && value !== 2 * Memory
+	]
+];
+
+export function noteIgnoredOptions(notes: Notes, host: HostConfig): void {
+	for (const [field, what, applies] of IGNORED) if (applies(host[field], host)) notes.ignored(what);
+	for (const name of Object.keys(host.Sysctls ?? {}))
+		if (name !== 'net.ipv4.ip_unprivileged_port_start') notes.ignored(`the sysctl ${name}`);
+}
+
+function isOwnProfile(option: string): boolean {
+	return /^(seccomp|apparmor)[=:](?!unconfined|builtin|docker-default)/.test(option);
+}

@@ -1,0 +1,73 @@
+import { ApiError } from '../../api/error.ts';
+import type { MountPoint } from '../../api/wire/container.ts';
+import { absolutePath, FileError, type Files } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import { packTree, unpackTree } from '../../sim/tar.ts';
+import { imageOwner } from '../images/accounts.ts';
+import type { ImageSource } from '../images/source.ts';
+import { mountFailure } from '../volumes/volumes.ts';
+import type { Containers } from './containers.ts';
+import { mountRequestAt, type VolumeOptions } from './mount-points.ts';
+import type { ContainerRecord } from './record.ts';
+
+/**
+ * An empty volume takes over what the image has at its place, with the directory's owner and mode.
+ * Source: moby daemon/create_unix.go, populateVolumes.
+ * @throws ApiError
+ */
+export function* populateVolumes(containers: Containers, record: ContainerRecord, image: ImageSource): Process<void> {
+	const { volumes, context } = containers;
+	const isWrapped = context.era.capabilities.namesPopulating;
+	for (const point of record.mounts) {
+		if (point.Name === undefined || !copies(record, point)) continue;
+		const place = absolutePath('/', point.Destination);
+		if (!record.files.isDirectory(place)) {
+			if (volumes.isPlain(point.Name)) giveToImageUser(context.files, point.Source, image);
+			continue;
+		}
+		let release: () => void;
+		try {
+			release = yield* volumes.mount(point.Name);
+		} catch (error) {
+			if (!(error instanceof ApiError) || !isWrapped) throw error;
+			throw new ApiError('system', `failed to populate volume: ${mountFailure(point.Name, error).message}`);
+		}
+		try {
+			if (copyInto(context.files, point.Source, record.files, place)) volumes.watch.populated(point.Source);
+		} finally {
+			release();
+		}
+	}
+}
+
+function copies({ hostConfig }: ContainerRecord, { Destination, Mode }: MountPoint): boolean {
+	const options: VolumeOptions = mountRequestAt(hostConfig, Destination)?.VolumeOptions ?? {};
+	return !options.NoCopy && !options.Subpath && !Mode.split(',').includes('nocopy');
+}
+
+/** We don't know all directories of a public image. If it doesn't run as root, those for its data belong to its user. */
+function giveToImageUser(machine: Files, path: string, image: ImageSource): void {
+	const owner = image.making ? undefined : imageOwner(image);
+	if (owner && machine.isDirectory(path) && machine.list(path).length === 0) machine.chown(path, owner);
+}
+
+/** Source of the words: containerd/continuity, fs/copy.go. @returns false if the volume wasn't empty */
+function copyInto(machine: Files, path: string, image: Files, place: string): boolean {
+	const { mode, uid, gid } = image.stat(place);
+	const attempt = (call: string, before: string, act: () => void): void => {
+		try {
+			act();
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			throw new ApiError('system', `${before}${call} ${error.path}: ${error.text.toLowerCase()}`);
+		}
+	};
+	let isEmpty = false;
+	attempt('open', '', () => (isEmpty = machine.list(path).length === 0));
+	if (!isEmpty) return false;
+	attempt('chmod', `failed to chmod on ${path}: `, () => machine.chmod(path, mode));
+	const before = `failed to copy file info for ${path}: failed to chown ${path}: `;
+	attempt('lchown', before, () => machine.chown(path, { uid, gid }));
+	attempt('open', '', () => unpackTree(machine, path, packTree(image, image.realPath(place), '.').slice(1), true));
+	return true;
+}

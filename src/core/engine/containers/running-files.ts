@@ -1,0 +1,232 @@
+import { ApiError } from '../../api/error.ts';
+import type { MountPoint } from '../../api/wire/container.ts';
+import { absolutePath, FileError, Files, parentPath } from '../../sim/files.ts';
+import type { Filesystem } from '../../sim/filesystem.ts';
+import type { Mount } from '../../sim/mounts.ts';
+import type { Process } from '../../sim/process.ts';
+import { createTmpfs } from '../../sim/tmpfs.ts';
+import { stableHex } from '../images/reference.ts';
+import { mountFailure } from '../volumes/volumes.ts';
+import { ENGINES_OWN } from './changes.ts';
+import type { Containers } from './containers.ts';
+import { containerDirectory } from './directory.ts';
+import { createsSource, missingSource, mountRequestAt, tmpfsOf, type VolumeOptions } from './mount-points.ts';
+import type { ContainerRecord } from './record.ts';
+
+/** A container's own files with what's mounted on them. */
+export interface MountedFiles {
+	files: Files;
+	/** What they hold counts as the container's memory. */
+	tmpfs: Filesystem[];
+	/** Lets go of volumes and secrets. */
+	release: () => void;
+}
+
+/** What runc says when it can't mount something. */
+export class RuncMountError extends Error {
+	override name = 'RuncMountError';
+}
+
+interface Wish {
+	target: string;
+	/** Undefined for a tmpfs. */
+	source?: { files: Files; path: string };
+	/** Of a tmpfs. */
+	data?: string;
+	options: Partial<Omit<Mount, 'root'>>;
+}
+
+const DEVICES = new Files(undefined, {
+	...Object.fromEntries(['full', 'null', 'random', 'tty', 'urandom', 'zero'].map((n) => [`/${n}`, { device: true }])),
+	'/shm/': {}
+}).snapshot();
+const SHM_BYTES = 64 * 1024 * 1024;
+
+/**
+ * The files as the container's processes see them. Nothing that's mounted is part of the container's own layer, so none of
+ * it gets into `docker commit` or `docker export`; only the empty places for it do.
+ * Source: moby daemon/oci_linux.go, WithMounts; runc libcontainer/rootfs_linux.go.
+ * @throws ApiError, RuncMountError
+ */
+export function mountForRun(containers: Containers, record: ContainerRecord): Process<MountedFiles> {
+	const { sim, files: machine } = containers.context;
+	const { hostConfig } = record;
+	return mountAll(containers, record, (releases) => [
+		{
+			target: '/dev',
+			source: { files: Files.fromSnapshot(DEVICES, sim, 0), path: '/' },
+			options: { device: 'tmpfs', type: 'tmpfs' }
+		},
+		{
+			target: '/dev/shm',
+			data: `size=${Number(hostConfig['ShmSize'] ?? 0) || SHM_BYTES},mode=1777`,
+			options: { device: 'shm', isNoExec: true }
+		},
+		...Object.entries(tmpfsOf(hostConfig)).map(([target, data]) => tmpfsWish(target, data)),
+		...record.mounts.filter(({ Type }) => Type === 'tmpfs').map((point) => tmpfsPointWish(record, point)),
+		...ENGINES_OWN.map((path) => ({
+			target: path,
+			source: { files: record.files, path },
+			options: { isReadOnly: hostConfig.ReadonlyRootfs === true }
+		})),
+		...taskFileWishes(machine, record, releases)
+	]);
+}
+
+/** For `docker cp`, which only sees volumes and bind mounts: no tmpfs, no secrets and no configs. @throws ApiError */
+export function* mountForCopy(containers: Containers, record: ContainerRecord): Process<MountedFiles> {
+	try {
+		return yield* mountAll(containers, record, () => []);
+	} catch (error) {
+		throw error instanceof RuncMountError ? new ApiError('system', error.message) : error;
+	}
+}
+
+function* mountAll(
+	containers: Containers,
+	record: ContainerRecord,
+	more: (releases: (() => void)[]) => Wish[]
+): Process<MountedFiles> {
+	const releases: (() => void)[] = [];
+	const mounted: MountedFiles = {
+		files: record.files.unshare({ device: 'overlay', type: 'overlay' }),
+		tmpfs: [],
+		release: () => releases.splice(0).forEach((release) => release())
+	};
+	let isDone = false;
+	try {
+		const wishes: Wish[] = [];
+		for (const point of record.mounts) {
+			if (point.Type === 'tmpfs') continue;
+			const path = yield* sourceOf(containers, record, point, releases);
+			const source = { files: containers.context.files, path };
+			wishes.push({ target: point.Destination, source, options: { isReadOnly: !point.RW } });
+		}
+		const depth = ({ target }: Wish): number => absolutePath('/', target).split('/').length;
+		const own = more(releases).filter((wish) => !wishes.some(({ target }) => target === wish.target));
+		for (const wish of [...own, ...wishes].sort((a, b) => depth(a) - depth(b))) mountOne(mounted, wish, record.id);
+		if (record.hostConfig.ReadonlyRootfs) mounted.files.makeRootReadOnly();
+		isDone = true;
+		return mounted;
+	} finally {
+		if (!isDone) mounted.release();
+	}
+}
+
+/** @returns the path on the machine */
+function* sourceOf(
+	{ context: { files }, volumes }: Containers,
+	{ hostConfig }: ContainerRecord,
+	{ Name: name, Source: source, Destination: target }: MountPoint,
+	releases: (() => void)[]
+): Process<string> {
+	if (name === undefined) {
+		if (files.exists(source)) return source;
+		if (!createsSource(hostConfig, target)) throw missingSource(source);
+		try {
+			files.mkdir(source, { parents: true });
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			// runc finds that out.
+			if (error.code === 'ENOTDIR') return source;
+			const why = `mkdir ${error.path}: ${error.text.toLowerCase()}`;
+			throw new ApiError('system', `error while creating mount source path '${source}': ${why}`);
+		}
+		return source;
+	}
+	try {
+		releases.push(yield* volumes.mount(name));
+	} catch (error) {
+		throw error instanceof ApiError ? mountFailure(name, error) : error;
+	}
+	const { Subpath: subpath }: VolumeOptions = mountRequestAt(hostConfig, target)?.VolumeOptions ?? {};
+	if (!subpath) return source;
+	const path = source + absolutePath('/', subpath);
+	if (files.exists(path)) return path;
+	throw new ApiError('notFound', `cannot access path ${path}: lstat ${path}: no such file or directory`);
+}
+
+function tmpfsWish(target: string, data: string): Wish {
+	const options = data.split(',');
+	return { target, data, options: { isReadOnly: options.includes('ro'), isNoExec: !options.includes('exec') } };
+}
+
+function tmpfsPointWish({ hostConfig }: ContainerRecord, { Destination, RW }: MountPoint): Wish {
+	const given: { SizeBytes?: number; Mode?: number; Options?: string[][] | null } =
+		mountRequestAt(hostConfig, Destination)?.TmpfsOptions ?? {};
+	const data = [
+		RW ? 'rw' : 'ro',
+		...(given.SizeBytes ? [`size=${given.SizeBytes}`] : []),
+		...(given.Mode ? [`mode=${given.Mode.toString(8)}`] : []),
+		...(given.Options ?? []).map((option) => option.join('='))
+	];
+	return tmpfsWish(Destination, data.join(','));
+}
+
+/** Secrets and configs are in a tmpfs of the machine while the task runs. Source: moby daemon/container_operations_unix.go. */
+function taskFileWishes(
+	machine: Files,
+	{ id: container, taskFiles = [] }: ContainerRecord,
+	releases: (() => void)[]
+): Wish[] {
+	if (taskFiles.length === 0) return [];
+	const tmpfs = createTmpfs(machine.filesystem.clock, 'mode=700')!;
+	for (const { id, content, mode, owner } of taskFiles) {
+		tmpfs.write(`/${id}`, content, mode);
+		tmpfs.chown(`/${id}`, owner);
+	}
+	const directory = `${containerDirectory(container)}/mounts/secrets`;
+	try {
+		machine.mkdir(directory, { parents: true, mode: 0o700 });
+		machine.mount(directory, tmpfs, '/', { isReadOnly: true });
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		throw new ApiError('system', `could not create secret mount dir: mkdir ${error.path}: ${error.text.toLowerCase()}`);
+	}
+	releases.push(() => machine.unmount(directory));
+	return taskFiles.map(({ id, path }) => ({
+		target: path,
+		source: { files: machine, path: `${directory}/${id}` },
+		options: { isReadOnly: true }
+	}));
+}
+
+/** The words are those of runc 1.1. */
+function mountOne({ files, tmpfs }: MountedFiles, { target, source, data = '', options }: Wish, id: string): void {
+	// Engines before 19.03 don't check the target, so it can be relative, or the root itself.
+	const place = absolutePath('/', target);
+	if (place === '/') return;
+	const shown = source?.path ?? 'tmpfs';
+	const failure = (why: string): RuncMountError =>
+		new RuncMountError(`error mounting "${shown}" to rootfs at "${place}": ${why}`);
+	const call = `mount ${shown}:${place} (via /proc/self/fd/6), flags:`;
+	const attempt = <T>(words: (error: FileError) => string, act: () => T): T => {
+		try {
+			return act();
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			throw failure(`${words(error)}: ${error.text.toLowerCase()}`);
+		}
+	};
+	const isDirectory = attempt(
+		() => `stat ${shown}`,
+		() => !source || source.files.stat(source.path).kind === 'directory'
+	);
+	const oldMode = files.isDirectory(place) ? `mode=${files.stat(place).mode.toString(8)},` : '';
+	attempt(
+		({ path }) =>
+			`${isDirectory || path !== place ? 'mkdir' : 'open'} /var/lib/docker/overlay2/${stableHex(`layer ${id}`)}/merged${path}`,
+		() => {
+			if (files.exists(place)) return;
+			files.mkdir(isDirectory ? place : parentPath(place), { parents: true });
+			if (!isDirectory) files.write(place, '', 0o755);
+		}
+	);
+	const from = source?.files ?? createTmpfs(files.filesystem.clock, oldMode + data);
+	if (!from) throw failure(`${call} 0xe, data: ${data}: invalid argument`);
+	if (!source) tmpfs.push(from.filesystem);
+	attempt(
+		() => `${call} 0x5000`,
+		() => files.mount(place, from, source?.path ?? '/', options)
+	);
+}

@@ -1,0 +1,57 @@
+import type { Notes } from '../../sim/notes.ts';
+import type { EngineNetwork } from './networks.ts';
+
+type Settings = Pick<EngineNetwork, 'driver' | 'options' | 'ipv6'>;
+
+const MTU = 'com.docker.network.driver.mtu';
+const BRIDGE = 'com.docker.network.bridge';
+const FALSE = /^(0|f|false)$/i;
+/** Of the machines' own network. */
+const USUAL_MTU = 1500;
+/** Bytes that VXLAN adds to a packet, and IPsec on top of it. */
+const OVERHEAD = { vxlan: 50, encrypted: 26 } as const;
+
+export const NO_UDP =
+	'Swarmlab only simulates TCP. Ports for UDP and SCTP are listed, but nothing travels through them.';
+
+/** Of a container's interface on a network. Source: libnetwork drivers/overlay, maxMTU; a real Docker 20.10.24. */
+export function mtuOf({ driver, options }: Settings): number {
+	const given = Number(options[MTU]) || USUAL_MTU;
+	if (driver !== 'overlay') return given;
+	if (!('encrypted' in options)) return given - OVERHEAD.vxlan;
+	const left = given - OVERHEAD.vxlan - OVERHEAD.encrypted;
+	return left - (left % 4);
+}
+
+/** Whether containers on a bridge are kept from reaching each other. */
+export function separatesContainers({ options }: Settings): boolean {
+	return FALSE.test(options[`${BRIDGE}.enable_icc`] ?? '');
+}
+
+/** Options of bridges that change where packets go, by the values that don't. */
+const LEFT_OUT: readonly (readonly [name: string, usual: RegExp])[] = [
+	[`${BRIDGE}.enable_ip_masquerade`, /^(1|t|true)$/i],
+	[`${BRIDGE}.host_binding_ipv4`, /^0\.0\.0\.0$/],
+	[`${BRIDGE}.gateway_mode_ipv4`, /^nat$/],
+	[`${BRIDGE}.inhibit_ipv4`, FALSE],
+	['com.docker.network.container_iface_prefix', /^eth$/],
+	['com.docker.network.host_ipv4', /^$/]
+];
+
+/** Says which of a network's settings have no effect here. */
+export function noteLeftOut({ driver, options, ipv6 }: Settings, notes: Notes): void {
+	if (ipv6) notes.ignored('IPv6 on networks');
+	if (driver !== 'overlay') {
+		for (const [name, usual] of LEFT_OUT)
+			if (name in options && !usual.test(options[name]!)) notes.ignored(`the network option ${name}`);
+		return;
+	}
+	const mtu = options[MTU];
+	if (mtu === undefined) return;
+	if (!/^\d+$/.test(mtu))
+		notes.tell(`Swarmlab ignores the MTU ${mtu}. On a real swarm, no container could join this network.`);
+	else if (Number(mtu) > USUAL_MTU)
+		notes.tell(
+			`Swarmlab doesn't simulate the size of packets. Between real machines with an MTU of ${USUAL_MTU}, large packets would get lost on this network.`
+		);
+}

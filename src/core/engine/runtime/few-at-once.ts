@@ -1,0 +1,28 @@
+import type { Connection } from '../../sim/net.ts';
+import type { Notes } from '../../sim/notes.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+
+type Handler = (connection: Connection) => Process<number>;
+
+/** About as many as nginx passes on with its usual 1,024 worker connections. */
+const CONNECTIONS_MAX = 500;
+
+/** Closes connections beyond the limit. A proxy that passes requests to itself would otherwise never let time pass. */
+export function fewAtOnce(notes: Notes, handler: Handler): Handler {
+	let open = 0;
+	return function* (connection) {
+		if (open >= CONNECTIONS_MAX) {
+			notes.tell(
+				`Swarmlab's containers take ${CONNECTIONS_MAX} connections at once on a port, and close further ones. Is a proxy passing requests to itself?`
+			);
+			yield* sleep(1);
+			return 0;
+		}
+		open++;
+		try {
+			return yield* handler(connection);
+		} finally {
+			open--;
+		}
+	};
+}

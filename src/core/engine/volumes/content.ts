@@ -1,0 +1,86 @@
+import type { FileInode, Inode } from '../../sim/filesystem.ts';
+import type { VolumeContent } from '../../trace-events.ts';
+
+/** Databases write these before they have any data. */
+const FIRST_FILES = new Map<string, VolumeContent['unit']>([
+	['PG_VERSION', 'tables'],
+	['ibdata1', 'tables'],
+	['WiredTiger', 'documents']
+]);
+
+/** What each file had in it when it was copied from an image. */
+const copied = new WeakMap<FileInode, string>();
+/** Of the files of databases, so that they're only parsed again when they've changed. */
+const parsed = new WeakMap<FileInode, { text: string; content: VolumeContent | undefined }>();
+
+/** Notes that the files in a directory have just been copied from an image. */
+export function markAsCopied(directory: Inode): void {
+	for (const [, file] of filesIn(directory)) copied.set(file, file.content);
+}
+
+/** What somebody would miss if the directory were gone. Looking at it takes no virtual time. */
+export function contentOf(directory: Inode | undefined): VolumeContent {
+	const files = directory ? filesIn(directory) : [];
+	// Redis ignores its snapshot where it has a log.
+	const database = ['swarmlab.json', '.aof', '.rdb']
+		.flatMap((ending) => files.filter(([name]) => name.endsWith(ending)))
+		.map(([, file]) => databaseIn(file))
+		.find((content) => content !== undefined);
+	if (database) return database;
+	const settingUp = files.map(([name]) => FIRST_FILES.get(name)).find((unit) => unit !== undefined);
+	if (settingUp) return { unit: settingUp, count: 0, ...(settingUp === 'tables' && { rows: 0 }) };
+	const isOfImage = files.length > 0 && files.every(([, file]) => copied.get(file) === file.content);
+	return { unit: 'files', count: files.length, ...(isOfImage && { isOfImage }) };
+}
+
+function filesIn(directory: Inode): [name: string, file: FileInode][] {
+	const files: [string, FileInode][] = [];
+	// A set also visits what's added to it meanwhile.
+	const inodes = new Set([directory]);
+	for (const inode of inodes) {
+		if (inode.kind !== 'directory') continue;
+		for (const [name, child] of inode.entries) {
+			if (child.kind === 'file') files.push([name, child]);
+			else inodes.add(child);
+		}
+	}
+	return files;
+}
+
+function databaseIn(file: FileInode): VolumeContent | undefined {
+	const text = file.content;
+	if (parsed.get(file)?.text !== text) parsed.set(file, { text, content: readDatabase(text) });
+	return parsed.get(file)!.content;
+}
+
+/** The formats are those of public-images/databases/store.ts and programs/redis/snapshot.ts. Learners can damage the files. */
+function readDatabase(text: string): VolumeContent | undefined {
+	const [header = ''] = /^REDIS\d*\n/.exec(text) ?? [];
+	let data: unknown;
+	try {
+		data = JSON.parse(text.slice(header.length));
+	} catch {
+		return undefined;
+	}
+	if (header !== '') return { unit: 'keys', count: entriesOf(data).flatMap(([, keys]) => entriesOf(keys)).length };
+	const databases = fieldOf(data, 'databases');
+	if (databases === undefined) return undefined;
+	const tables = entriesOf(databases).flatMap(([, database]) => entriesOf(database));
+	// Only MongoDB notes its version there. Its collections are plain lists.
+	if (fieldOf(data, 'version') !== undefined)
+		return { unit: 'documents', count: tables.flatMap(([, documents]) => listOf(documents)).length };
+	const rows = tables.reduce((sum, [, table]) => sum + listOf(fieldOf(table, 'rows')).length, 0);
+	const posts = tables.reduce((sum, [, table]) => sum + postsIn(table), 0);
+	return posts > 0 ? { unit: 'posts', count: posts } : { unit: 'tables', count: tables.length, rows };
+}
+
+/** WordPress keeps posts and pages in one table, whatever its prefix. */
+function postsIn(table: unknown): number {
+	const type = listOf(fieldOf(table, 'columns')).findIndex((column) => fieldOf(column, 'name') === 'post_type');
+	return type < 0 ? 0 : listOf(fieldOf(table, 'rows')).filter((row) => listOf(row)[type] === 'post').length;
+}
+
+const entriesOf = (value: unknown): [string, unknown][] =>
+	typeof value === 'object' && value !== null ? Object.entries(value) : [];
+const fieldOf = (value: unknown, name: string): unknown => entriesOf(value).find(([key]) => key === name)?.[1];
+const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);

@@ -1,0 +1,114 @@
+import { FileError, type Files } from '../../sim/files.ts';
+import type { Credentials, Remote } from '../../sim/mounts.ts';
+import { NetError, type Host, type Net } from '../../sim/net.ts';
+import { runningProc, sleep, type Process } from '../../sim/process.ts';
+
+/** Why mount(2) has failed. */
+export class MountError extends Error {
+	override name = 'MountError';
+	/** @param text as strerror(3) says it */
+	constructor(readonly text: string) {
+		super(text);
+	}
+}
+
+/** A directory, as one client may use it. */
+export interface Share {
+	files: Files;
+	path: string;
+	isReadOnly: boolean;
+	userFor(user: Credentials): Credentials;
+}
+
+/** What a machine exports (world/nfs). */
+export interface NfsServer {
+	/** Undefined if this client can't have that path. */
+	share(path: string, client: Host, version: number): Share | undefined;
+}
+
+export const NFS_PORT = 2049;
+export const nfsServers = new WeakMap<Host, NfsServer>();
+
+interface Client {
+	net: Net;
+	host: Host;
+}
+
+export interface NfsRequest {
+	address: string;
+	/** 'server:/path', or ':/path' */
+	device: string;
+	type: string;
+	/** As in nfs(5). */
+	options: readonly string[];
+}
+
+/** The kernel refuses all others, such as those that only mount(8) and /etc/fstab know. Source: Linux, fs/nfs/fs_context.c. */
+const OPTIONS =
+	/^(ro|hard|soft|softerr|bg|fg|tcp|udp|sloppy|v[234](\.[012])?|(no)?(ac|acl|cto|fsc|intr|lock|posix|rdirplus|resvport|sharecache|softreval|migration)|(addr|clientaddr|mountaddr|mounthost|vers|nfsvers|minorversion|mountvers|proto|mountproto|port|mountport|rsize|wsize|bsize|timeo|retrans|retry|actimeo|ac(reg|dir)(min|max)|namlen|nconnect|sec|lookupcache|local_lock)=.+)$/;
+/** A card that doesn't answer ARP requests is given up after this time. */
+const ARP_MS = 3_000;
+/** How long the kernel repeats the first packet of a connection. */
+const SYN_MS = 127_000;
+
+/** @throws MountError, FileError */
+export function* mountNfs(client: Client & { files: Files }, request: NfsRequest, place: string): Process<void> {
+	const { address, device, type, options } = request;
+	const valueOf = (pattern: RegExp): string | undefined => options.map((o) => pattern.exec(o)?.[1]).findLast(Boolean);
+	const version = valueOf(/^(?:nfsvers=|vers=|v(?=\d))(.+)$/) ?? (type === 'nfs4' ? '4' : '3');
+	if (!options.every((option) => OPTIONS.test(option)) || !/^(3|4(\.[012])?)$/.test(version))
+		throw new MountError('Invalid argument');
+	const server = yield* reachPort(client, address, Number(valueOf(/^port=(\d+)$/) ?? 0) || NFS_PORT);
+	const find = (): Share | undefined =>
+		nfsServers.get(server)?.share(device.slice(device.indexOf(':') + 1), client.host, parseInt(version));
+	const share = find();
+	// Version 4 only shows a client what it may use.
+	if (!share) throw new MountError(version === '3' ? 'Permission denied' : 'No such file or directory');
+	// In tenths of a second. Source: nfs(5).
+	const patienceMs = 100 * Number(valueOf(/^timeo=(\d+)$/) ?? 600) * (Number(valueOf(/^retrans=(\d+)$/) ?? 2) + 1);
+	const isThere = (): boolean => client.net.canConnect(client.host.name, server.name, `tcp/${NFS_PORT}`);
+	let current = share;
+	const remote: Remote = {
+		reach(path) {
+			if (!isThere()) return awaitServer(client, isThere, options.includes('soft') ? patienceMs : undefined, path);
+			const now = find();
+			if (!now) throw new FileError('ESTALE', path);
+			current = now;
+		},
+		userFor: (user) => current.userFor(user),
+		isReadOnly: () => current.isReadOnly
+	};
+	const isReadOnly = options.includes('ro');
+	client.files.mount(place, share.files, share.path, {
+		device,
+		type: version === '3' ? 'nfs' : 'nfs4',
+		isReadOnly,
+		remote
+	});
+}
+
+/** With a hard mount, a program hangs until the server is back. With a soft one, it gets an error in the end. */
+function awaitServer({ net }: Client, isThere: () => boolean, patienceMs: number | undefined, path: string): void {
+	const until = net.sim.now + (patienceMs ?? Infinity);
+	runningProc()?.stall(() => isThere() || net.sim.now >= until);
+	if (patienceMs !== undefined) throw new FileError('EIO', path);
+}
+
+/** @returns the server, if something listens there. @throws MountError */
+export function* reachPort({ net, host }: Client, address: string, port: number): Process<Host> {
+	const server = net.find(address, host.name);
+	const networkOf = (text: string): string => text.replace(/\d+$/, '');
+	if (!server?.isUp && networkOf(address) === networkOf(host.address)) {
+		yield* sleep(ARP_MS);
+		throw new MountError('No route to host');
+	}
+	try {
+		if (!server) yield* sleep(SYN_MS);
+		else (yield* net.connect(host.name, server.name, `tcp/${port}`, SYN_MS)).close();
+	} catch (error) {
+		if (!(error instanceof NetError)) throw error;
+		throw new MountError(error.kind === 'refused' ? 'Connection refused' : 'Connection timed out');
+	}
+	if (!server) throw new MountError('Connection timed out');
+	return server;
+}

@@ -1,0 +1,122 @@
+import type { MountPoint } from '../../api/wire/container.ts';
+import { absolutePath, type Files } from '../../sim/files.ts';
+import type { Filesystem, Inode } from '../../sim/filesystem.ts';
+import type { Sim } from '../../sim/sim.ts';
+import type { VolumeKind, VolumeMount } from '../../trace-events.ts';
+import { contentOf, markAsCopied } from './content.ts';
+
+/** Changes within this time are told together. */
+const TOGETHER_MS = 200;
+/** Containers mount these to look at the machine, not to keep their data. */
+const SYSTEM = /^\/(?:$|(?:bin|boot|dev|etc|lib|proc|run|sbin|sys|usr|var\/(?:lib\/docker|log|run))(?:\/|$))/;
+
+interface Watched {
+	kind: VolumeKind;
+	directory: () => Inode | undefined;
+	/** Images declare volumes for all sorts of files. Those are only worth telling once a database is in them. */
+	isWorthTelling: boolean;
+	/** What was told last, as JSON. */
+	told: string;
+}
+
+/**
+ * Tells the trace what's in the volumes of a machine, and in the directories that its containers mount. Like the disk, it
+ * outlives the daemon. It reads inodes and not paths, because finding a path takes a process's time and can wait for NFS.
+ */
+export class VolumeWatch {
+	/** By the volume's name or the directory's path. */
+	private readonly watched = new Map<string, Watched>();
+	private readonly filesystems = new Set<Filesystem>();
+	private isPlanned = false;
+
+	constructor(
+		private readonly sim: Sim,
+		private readonly where: string,
+		private readonly files: Files
+	) {}
+
+	/** A volume that's just a directory of the machine has been created. */
+	created(name: string, path: string, isAnonymous: boolean): void {
+		this.add(name, isAnonymous ? 'anonymous' : 'named', () => this.at(path));
+		this.plan();
+	}
+
+	removed(name: string): void {
+		const watched = this.watched.get(name);
+		this.watched.delete(name);
+		if (watched?.told) this.sim.trace.emit({ type: 'volume', where: this.where, name, kind: watched.kind });
+	}
+
+	/** An image's files have been copied into a new volume. */
+	populated(path: string): void {
+		const directory = this.at(path);
+		if (directory) markAsCopied(directory);
+	}
+
+	/**
+	 * A container is about to run. What it finds in its volumes is told at once.
+	 * @param view its files, with everything mounted
+	 * @param isAskedFor whether the mount at this place wasn't only declared by the image
+	 */
+	mounted(points: readonly MountPoint[], view: Files, isAskedFor: (target: string) => boolean): VolumeMount[] {
+		if (points.length === 0) return [];
+		const table = new Map(view.mountTable());
+		return points.flatMap(({ Type, Name, Source, Destination }) => {
+			const target = absolutePath('/', Destination);
+			const mount = table.get(target);
+			const name = Name ?? absolutePath('/', Source);
+			if (Type === 'tmpfs' || mount?.root.kind !== 'directory' || mount.type === 'tmpfs' || SYSTEM.test(name))
+				return [];
+			const known = this.watched.get(name);
+			const isPlain = known !== undefined && Name !== undefined && known.kind !== 'shared';
+			const kind = mount.remote ? 'shared' : Name === undefined ? 'bind' : 'named';
+			// Somebody may replace a directory by a new one. With links or mounts on its way, it can't be looked up again.
+			const directory = this.at(name) === mount.root ? () => this.at(name) : () => mount.root;
+			const watched = isPlain ? known : this.add(name, kind, directory);
+			watched.isWorthTelling ||= isAskedFor(Destination);
+			this.follow(mount.root.filesystem);
+			this.tell(name, watched);
+			return [{ name, target }];
+		});
+	}
+
+	private add(name: string, kind: VolumeKind, directory: Watched['directory']): Watched {
+		const before = this.watched.get(name);
+		const told = before?.kind === kind ? before.told : '';
+		const watched = { kind, directory, isWorthTelling: kind !== 'anonymous', told };
+		this.watched.set(name, watched);
+		this.follow(this.files.filesystem);
+		return watched;
+	}
+
+	private follow(filesystem: Filesystem): void {
+		if (this.filesystems.has(filesystem)) return;
+		this.filesystems.add(filesystem);
+		filesystem.changed.add(() => this.plan());
+	}
+
+	private plan(): void {
+		if (this.isPlanned || this.watched.size === 0) return;
+		this.isPlanned = true;
+		this.sim.after(TOGETHER_MS, () => {
+			this.isPlanned = false;
+			for (const [name, watched] of this.watched) this.tell(name, watched);
+		});
+	}
+
+	private tell(name: string, watched: Watched): void {
+		const content = contentOf(watched.directory());
+		watched.isWorthTelling ||= content.unit !== 'files';
+		const text = JSON.stringify(content);
+		if (!watched.isWorthTelling || text === watched.told) return;
+		watched.told = text;
+		this.sim.trace.emit({ type: 'volume', where: this.where, name, kind: watched.kind, content });
+	}
+
+	private at(path: string): Inode | undefined {
+		let inode: Inode | undefined = this.files.filesystem.root;
+		for (const name of path.split('/').filter((part) => part !== ''))
+			inode = inode?.kind === 'directory' ? inode.entries.get(name) : undefined;
+		return inode;
+	}
+}
