@@ -271,7 +271,7 @@ async function timeMachineCost(): Promise<TimeMachineCost> {
 
 function pastFigures({ commands, look, branch, memory, link }: TimeMachineCost): Figure[] {
 	return [
-		{ what: `show any moment of an hour with ${commands} commands`, value: look.median, unit: 'ms' },
+		{ what: `show any moment of an hour with ${commands} commands and visitors`, value: look.median, unit: 'ms' },
 		{ what: 'the same, p99', value: look.p99, unit: 'ms', ...atMost(50, look.p99) },
 		{ what: 'begin a branch at any moment', value: branch.median, unit: 'ms', ...atMost(300, branch.median) },
 		{ what: 'the same, at most', value: branch.most, unit: 'ms', ...atMost(300, branch.most) },

@@ -1,17 +1,19 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
+import { DEFAULT_ERA } from '../core/era/era.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { eraNamed, parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
 import { describeDifference } from './conformance/describe.ts';
 import { printRecorded, type RecordedCommand } from './conformance/recorded-command.ts';
 import { runScript, type ScriptResult } from './conformance/run-script.ts';
-import { dockerClientVersion } from './install/docker-client.ts';
+import { dockerClient } from './install/docker-client.ts';
 import { readInput } from '../cli/read-input.ts';
 import { parseScript } from '../cli/script.ts';
 
 export const CONFORMANCE_OPTIONS: readonly OptionRow[] = [
+	{ name: 'docker', value: 'PATH', text: 'the real client (default: docker on your PATH)' },
 	{
 		name: 'era',
 		value: 'ERA',
@@ -40,17 +42,15 @@ export async function conformance(argv: readonly string[]): Promise<number> {
 	const files = options.words;
 	if (files.length === 0)
 		throw new UsageError('which scripts? Name at least one file, such as test/conformance/services.txt');
-	const clientVersion = dockerClientVersion();
-	if (clientVersion === undefined)
-		throw new UsageError(
-			"can't find a docker client on your PATH to compare with. On Debian, install docker-cli or docker.io."
-		);
+	const client = realClient(options.text('docker', ''));
+	const clientVersion = client.version;
 	const era = eraNamed(options.text('era', eraOfClient(clientVersion)));
 	const engines = eraNamed(options.text('engines', era));
 	const jobs = Math.min(options.count('jobs', availableParallelism(), 1), files.length);
 	const settings = {
-		client: execFileSync('sh', ['-c', 'command -v docker'], { encoding: 'utf8' }).trim(),
+		client: client.path,
 		clientVersion,
+		clientCommit: client.commit,
 		era,
 		engines,
 		seed: options.count('seed', 1)
@@ -77,8 +77,25 @@ export async function conformance(argv: readonly string[]): Promise<number> {
 	return isClean && commands > 0 ? 0 : 1;
 }
 
-export function eraOfClient(version: string): string {
-	return ERAS.find((row) => version === row.client.version || version.startsWith(`${row.id}.`))?.id ?? '28.2';
+/** @param given '' for the one on the PATH. @throws UsageError */
+function realClient(given: string): { path: string; version: string; commit: string } {
+	if (given !== '') {
+		// Scripts find it by its name.
+		const client = basename(given) === 'docker' ? dockerClient(resolve(given)) : undefined;
+		if (!client)
+			throw new UsageError(`--docker needs the path of a docker client whose name is docker, not \`${given}\``);
+		return { ...client, path: resolve(given) };
+	}
+	const client = dockerClient();
+	if (!client)
+		throw new UsageError(
+			"can't find a docker client on your PATH to compare with. On Debian, install docker-cli or docker.io."
+		);
+	return { ...client, path: execFileSync('sh', ['-c', 'command -v docker'], { encoding: 'utf8' }).trim() };
+}
+
+function eraOfClient(version: string): string {
+	return ERAS.find((row) => version === row.client.version || version.startsWith(`${row.id}.`))?.id ?? DEFAULT_ERA;
 }
 
 function report(results: readonly FileResult[], against: string): void {
@@ -117,7 +134,7 @@ async function inParallel(files: readonly string[], jobs: number, argv: readonly
 /** Runs this program again in a process of its own, for some of the files. */
 function inProcess(argv: readonly string[]): Promise<FileResult[]> {
 	const command = process.argv[1]!;
-	return new Promise((resolve, reject) => {
+	return new Promise((done, reject) => {
 		execFile(
 			process.execPath,
 			[command, 'conformance', ...argv],
@@ -125,7 +142,7 @@ function inProcess(argv: readonly string[]): Promise<FileResult[]> {
 			(error, stdout, stderr) => {
 				if (stdout === '') reject(new Error(stderr || String(error)));
 				else
-					resolve(
+					done(
 						stdout
 							.trimEnd()
 							.split('\n')

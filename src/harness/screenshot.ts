@@ -8,7 +8,7 @@ import type {} from '../app/api/window-swarmlab.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
 
 /**
- * Takes the pictures for the README: the Raspberry Pi lesson with five running replicas, in both themes. The lesson, seed and
+ * Takes the pictures for the README: the first lesson with six running replicas, in both themes. The lesson, seed and
  * keystrokes are always the same, so a picture only changes if the page does.
  */
 const OPTIONS: readonly OptionRow[] = [
@@ -32,23 +32,19 @@ async function screenshot(argv: readonly string[]): Promise<void> {
 			const context = await browser.newContext({ viewport: SIZE, locale: 'en-US', colorScheme, deviceScaleFactor: 2 });
 			await context.addInitScript(KEEP_NAMES);
 			const page = await context.newPage();
-			await page.goto(`${site.origin}/#/lesson/pi-swarm-mode/scale`);
+			await page.goto(`${site.origin}/#/lesson/first-swarm/scale`);
 			await page.waitForFunction(() => 'swarmlab' in window);
 			await page.evaluate(() => window.swarmlab.ready);
 			await page.evaluate(() => window.swarmlab.speed(5));
-			for (const line of ['docker service scale whoami=5', 'docker service ls']) {
-				await page.evaluate((text) => window.swarmlab.type(`${text}\r`, { node: 'pi6' }), line);
-				await page.waitForFunction(() => window.swarmlab.screen('pi6').endsWith('$'));
+			for (const line of ['docker service scale web=6', 'docker service ps web']) {
+				await page.evaluate((text) => window.swarmlab.type(`${text}\r`, { node: 'mgr1' }), line);
+				await page.waitForFunction((text) => window.swarmlab.screen('mgr1').split(text)[1]?.endsWith('$'), line);
 			}
 			await page.waitForFunction(
-				() => document.querySelectorAll('.focus [data-task][data-state=running]').length === 5
+				() => document.querySelectorAll('.focus [data-task][data-state=running]').length === 6
 			);
-			await page.evaluate(() =>
-				window.swarmlab.type('for i in {1..5}; do curl -s http://pi6; done\r', { node: 'pi6' })
-			);
-			await page.waitForFunction(() => (window.swarmlab.screen('pi6').match(/I'm /g) ?? []).length === 5);
-			await page.waitForFunction(() => window.swarmlab.screen('pi6').endsWith('$'));
-			await page.evaluate(() => window.swarmlab.pause());
+			await page.waitForFunction(() => /web\.6 .*\n.*\$$/.test(window.swarmlab.screen('mgr1')));
+			await page.evaluate(() => window.swarmlab.speed(1));
 			// Wait until nothing moves: animations take up to 600 ms, and a new task keeps its ring for 2.4 s.
 			await page.waitForTimeout(3000);
 			const path = join(out, `screenshot-${colorScheme}.png`);

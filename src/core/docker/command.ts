@@ -1,5 +1,6 @@
 import type { Dated } from '../era/rows.ts';
 import type { Process } from '../sim/process.ts';
+import type { Described } from '../template/value.ts';
 import type { CommandContext } from './context.ts';
 
 /**
@@ -23,7 +24,9 @@ export type FlagType =
 	| 'float'
 	| 'gpu-request'
 	| 'int'
+	| 'ip'
 	| 'ipNetSlice'
+	| 'ipSlice'
 	| 'list'
 	| 'map'
 	| 'mount'
@@ -33,6 +36,7 @@ export type FlagType =
 	| 'port'
 	| 'pref'
 	| 'secret'
+	| 'strict-mount'
 	| 'string'
 	| 'stringToString'
 	| 'strings'
@@ -56,7 +60,9 @@ export interface Flag extends Dated<Flag> {
 	/** The flag it only renames: what is given is found under that name. */
 	readonly as?: string;
 	/** How its type is called on help screens, where not as it is called here. */
-	readonly shownType?: 'list' | 'bytes' | 'value' | 'string';
+	readonly shownType?: 'list' | 'bytes' | 'mount' | 'value' | 'string' | 'stringArray' | 'scale';
+	/** The error for giving it a second time; '' or absent if that's allowed. */
+	readonly once?: string;
 	/** Not on the help screen. */
 	readonly hidden?: boolean;
 	/** What to use instead: said whenever it is given. */
@@ -130,5 +136,7 @@ export interface Column<T> extends Dated<Column<T>> {
 	readonly name: string;
 	/** Absent: it has none, and a table's head says so. */
 	readonly header?: string;
-	readonly value: (row: T) => string | boolean | null | ((argument: string) => string);
+	readonly value: (
+		row: T
+	) => string | Described | number | boolean | null | readonly object[] | ((argument: string) => string);
 }

@@ -94,6 +94,11 @@ export class ConfigFile {
 		return found ? { ...found, serveraddress: server } : { serveraddress: server };
 	}
 
+	/** By their registries. */
+	get logins(): Readonly<Record<string, AuthConfig>> {
+		return this.auths;
+	}
+
 	/** @returns false when exactly this is kept already */
 	keep(server: string, auth: AuthConfig): boolean {
 		const kept = this.auths[server];

@@ -1,5 +1,6 @@
 import type { ApiHandler } from '../api/wire/http.ts';
 import type { Era } from '../era/era.ts';
+import { absolutePath } from '../sim/files.ts';
 import type { Process } from '../sim/process.ts';
 import type { MachineFace, Sys } from '../sim/sys.ts';
 import type { Command } from './command.ts';
@@ -62,7 +63,18 @@ export function engineForHelp(options: DockerOptions, sys: Sys, globals: FlagVal
 
 function engineAt({ handler, host }: Endpoint, era: Era, sys: Sys, config: ConfigFile): EngineClient {
 	const version = (sys.env.get('DOCKER_API_VERSION') ?? '').replace(/^v/, '');
-	return new EngineClient(handler, era, host, config.headers, version);
+	const fault = era.capabilities.checksValues ? versionFault(version) : undefined;
+	if (fault === undefined) return new EngineClient(handler, era, host, config.headers, version);
+	const error = new EndpointError(`Failed to initialize: invalid API version (${version}): ${fault}`);
+	return new EngineClient(failing(error), era, host);
+}
+
+/** Source: moby client/utils.go, parseMajorMinor. */
+function versionFault(version: string): string | undefined {
+	if (/^(\d+\.\d+)?$/.test(version)) return undefined;
+	const form = 'must be formatted <major>.<minor>';
+	if (!version.includes('.')) return form;
+	return `invalid ${/^\d+\./.test(version) ? 'minor' : 'major'} version: ${form}`;
 }
 
 function configDirectory(sys: Sys, globals: FlagValues): string {
@@ -122,7 +134,10 @@ function handlerFor(options: DockerOptions, sys: Sys, host: string): ApiHandler 
 	const address = host.replace(/^tcp:\/\//, '').replace(/\/.*$/, '');
 	// On the machine itself nobody listens; elsewhere, there is no way to get there.
 	const isHere = !host.startsWith('tcp:') || /^(localhost|127\.|\[::1\])/.test(address);
-	const body = isHere ? {} : { body: `dial tcp ${address}: connect: no route to host` };
+	let body: { body?: string } = isHere ? {} : { body: `dial tcp ${address}: connect: no route to host` };
+	const socket = /^unix:\/\/(.*)/.exec(host)?.[1];
+	if (socket !== undefined && !sys.machine.files.exists(absolutePath(sys.cwd, socket)))
+		body = { body: `dial unix ${socket}: connect: no such file or directory` };
 	return function* () {
 		return { status: 0, headers: {}, ...body };
 	};

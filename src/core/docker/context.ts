@@ -1,4 +1,5 @@
 import type { Era } from '../era/era.ts';
+import { reworded } from '../era/rows.ts';
 import type { Process } from '../sim/process.ts';
 import type { Sys } from '../sim/sys.ts';
 import type { Command } from './command.ts';
@@ -8,6 +9,7 @@ import { isOlder } from '../era/api-version.ts';
 import type { EngineClient } from './engine-client.ts';
 import { CliError, EngineError } from './errors.ts';
 import type { FlagValues } from './flags.ts';
+import { MESSAGES } from './messages.ts';
 import { Patience } from './patience.ts';
 import { parseHost } from './values/host.ts';
 
@@ -108,7 +110,7 @@ export class CommandContext implements CommandParts {
 				errors.push(error);
 			}
 		}
-		for (const error of errors) yield* this.warn(error.message);
+		for (const error of errors) yield* this.warn(reworded(this.era.id, error.message, MESSAGES));
 		return errors.length > 0 ? 1 : 0;
 	}
 }

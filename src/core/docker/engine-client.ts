@@ -61,8 +61,11 @@ export class EngineClient {
 			return;
 		}
 		this.ping = response.headers;
-		if (this.fixedVersion !== '') return;
+		// Since 29, a version that was asked for is only the newest one to use.
+		if (this.fixedVersion !== '' && !this.era.capabilities.checksValues) return;
 		const engine = headerOf(response.headers, 'Api-Version') || '1.24';
+		// A client that can't go back that far keeps its own version, and the engine refuses each request.
+		if (isOlder(engine, this.era.client.minApiVersion)) return;
 		if (isOlder(engine, this.apiVersion)) this.apiVersion = engine;
 	}
 
@@ -130,16 +133,36 @@ export class EngineClient {
 	private noConnection(request: ApiRequest, response: ApiResponse): ConnectionError {
 		const reason = typeof response.body === 'string' ? response.body : undefined;
 		if (this.host.startsWith('tcp://') && reason !== undefined) {
-			const url = `http://${this.host.slice('tcp://'.length)}${request.path}`;
-			const method = request.method[0]! + request.method.slice(1).toLowerCase();
-			return new ConnectionError(`error during connect: ${method} "${url}": ${reason}`);
+			return new ConnectionError(
+				`error during connect: ${failedRequest(request, this.host.slice('tcp://'.length), reason)}`
+			);
 		}
-		if (reason !== undefined) return new ConnectionError(reason);
+		const unreached = reason === undefined ? undefined : this.socketFault(request, reason);
+		if (unreached !== undefined) return new ConnectionError(unreached);
 		if (this.era.commandLine === 'mflag') {
 			return new ConnectionError('Cannot connect to the Docker daemon. Is the docker daemon running on this host?');
 		}
 		return new ConnectionError(`Cannot connect to the Docker daemon at ${this.host}. Is the docker daemon running?`);
 	}
+
+	/** @returns undefined if the client only asks whether the daemon is running. Source: moby client/request.go. */
+	private socketFault(request: ApiRequest, reason: string): string | undefined {
+		const { host, era } = this;
+		const { namesApi, saysPlease } = era.capabilities;
+		if (!reason.startsWith('dial unix ')) return reason;
+		if (reason.endsWith('permission denied')) {
+			if (namesApi) return `permission denied while trying to connect to the docker API at ${host}`;
+			const failed = failedRequest(request, encodeURIComponent(host.slice('unix://'.length)), reason);
+			return `${saysPlease ? 'Got ' : ''}permission denied while trying to connect to the Docker daemon socket at ${host}: ${failed}`;
+		}
+		if (!namesApi || !reason.endsWith('no such file or directory')) return undefined;
+		return `failed to connect to the docker API at ${host}; check if the path is correct and if the daemon is running: ${reason}`;
+	}
+}
+
+/** As Go's HTTP client words it. */
+function failedRequest({ method, path }: ApiRequest, address: string, reason: string): string {
+	return `${method[0]! + method.slice(1).toLowerCase()} "http://${address}${path}": ${reason}`;
 }
 
 /** Names without the space around them. Source: docker/docker v28 client/utils.go, trimID. @throws CliError for none */

@@ -1,15 +1,24 @@
-import { absolutePath, FileError } from '../sim/files.ts';
+import { readerAt } from '../sim/descriptor-path.ts';
+import { absolutePath, FileError, type Files } from '../sim/files.ts';
 import { grown } from '../sim/limits.ts';
 import type { Process } from '../sim/process.ts';
 import { pause, Signal } from '../sim/process.ts';
+import type { ReadEnd } from '../sim/stream.ts';
 import type { CommandContext } from './context.ts';
 import { CliError } from './errors.ts';
 
 /** A file of the machine the client runs on. @throws CliError with Go's text: 'open x: no such file or directory' */
 export function* readTextFile(context: CommandContext, path: string): Process<string> {
 	yield* pause();
+	const pipe = readerAt(context.sys, path);
+	if (pipe) return yield* readToEnd(context, pipe);
+	return textOnDisk(context.sys.machine.files, context.sys.cwd, path);
+}
+
+/** The same for a file that's no pipe. */
+export function textOnDisk(files: Files, cwd: string, path: string): string {
 	try {
-		return context.sys.machine.files.read(absolutePath(context.sys.cwd, path));
+		return files.read(absolutePath(cwd, path));
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
 		const verb = error.code === 'EISDIR' ? 'read' : 'open';
@@ -19,10 +28,13 @@ export function* readTextFile(context: CommandContext, path: string): Process<st
 
 /** A file, or standard input for '-'. */
 export function* readFileOrStdin(context: CommandContext, path: string): Process<string> {
-	if (path !== '-') return yield* readTextFile(context, path);
+	return yield* path === '-' ? readToEnd(context, context.sys.stdin) : readTextFile(context, path);
+}
+
+function* readToEnd(context: CommandContext, from: ReadEnd): Process<string> {
 	let text = '';
 	for (;;) {
-		const chunk = yield* context.patience.through(() => context.sys.stdin.read());
+		const chunk = yield* context.patience.through(() => from.read());
 		if (chunk === undefined) break;
 		text = grown(text, chunk);
 	}

@@ -8,7 +8,8 @@ import { splitCsv } from './values/csv.ts';
 import { parseGpus } from './values/device.ts';
 import { parseExternalCa } from './values/external-ca.ts';
 import { parseFileReference } from './values/file-reference.ts';
-import { parseMount } from './values/mount.ts';
+import { parseIp, parseIps } from './values/ip.ts';
+import { parseMount, parseStrictMount } from './values/mount.ts';
 import { parseNetworkAttachment } from './values/network-attachment.ts';
 import { parsePlacementPreference } from './values/placement-preference.ts';
 import { parsePortFlag } from './values/port.ts';
@@ -28,7 +29,7 @@ const asIs = (text: string): unknown => text;
 const one = (parse: (text: string) => unknown): FlagKind => ({ repeats: false, parse });
 const many = (parse: (text: string) => unknown): FlagKind => ({ repeats: true, parse });
 
-/** How each flag type reads its value. Texts: usage errors of the client 28.2.2. */
+/** How each flag type reads its value. Texts: usage errors of the clients 28.2.2 and 29.5.2. */
 export const FLAG_KINDS: Readonly<Record<FlagType, FlagKind>> = {
 	bool: one(parseBool),
 	bytes: one(parseBytes),
@@ -42,7 +43,9 @@ export const FLAG_KINDS: Readonly<Record<FlagType, FlagKind>> = {
 	float: one(parseFloatText),
 	'gpu-request': many(parseGpus),
 	int: one((text) => parseIntText(text, 'ParseInt')),
+	ip: one(parseIp),
 	ipNetSlice: many((text) => text.split(',').map(parseCidr)),
+	ipSlice: many(parseIps),
 	list: many(asIs),
 	map: many(parsePair),
 	mount: many(parseMount),
@@ -52,6 +55,7 @@ export const FLAG_KINDS: Readonly<Record<FlagType, FlagKind>> = {
 	port: many(parsePortFlag),
 	pref: many(parsePlacementPreference),
 	secret: many((text) => parseFileReference(text, 'secret')),
+	'strict-mount': many(parseStrictMount),
 	string: one(asIs),
 	stringToString: many(parsePairs),
 	strings: many((text) => splitCsv(text)),

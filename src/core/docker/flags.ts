@@ -30,6 +30,7 @@ export class FlagValues {
 	set(flag: Flag, text: string): void {
 		const kind = FLAG_KINDS[flag.type];
 		const name = flag.as ?? flag.name;
+		if (flag.once && this.changed(name)) throw new ValueError(flag.once);
 		const value = kind.parse(text);
 		flag.check?.(text);
 		const values = kind.repeats ? (this.values.get(name) ?? []) : [];

@@ -6,6 +6,7 @@ import type { Command, Flag, Group } from './command.ts';
 import { FIRST_COMMANDS } from './commands/first-commands.ts';
 import { treeOf } from './commands/outline.ts';
 import { completeWord } from './complete.ts';
+import { composePlugin } from './compose-plugin/late.ts';
 import { engineForHelp, openContext, type DockerOptions } from './connection.ts';
 import type { CommandContext } from './context.ts';
 import { EngineClient } from './engine-client.ts';
@@ -72,6 +73,11 @@ function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 		yield* sys.stderr.write(yield* topScreen(tree, era, options, sys, globals.values, columns));
 		return 0;
 	}
+	const [first, ...others] = words[0] === 'help' ? [...words.slice(1), '--help'] : words;
+	if (first === 'compose' && era.capabilities.composePlugin) {
+		const { runCompose } = yield* composePlugin.load();
+		return yield* runCompose(options, sys, globals.values, globals.help ? [...others, '--help'] : others);
+	}
 	if (words[0] === 'help') {
 		if (words.length === 1) {
 			yield* sys.stdout.write(yield* topScreen(tree, era, options, sys, globals.values, columns));
@@ -80,7 +86,9 @@ function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 		const engine = engineForHelp(options, sys, globals.values);
 		return yield* printHelpTopic(sys, tree, era, engine, words.slice(1), columns);
 	}
-	const found = findCommand(tree, words);
+	const isBuildx = words[0] === 'buildx';
+	const found = isBuildx && !era.capabilities.buildx ? undefined : findCommand(tree, words);
+	if (!found && isBuildx && era.capabilities.buildx) throw notSimulated(words.slice(0, 2).join(' '));
 	if (!found) throw unknownCommand(era, words[0]!);
 	if ('group' in found) {
 		const engine = engineForHelp(options, sys, globals.values);
@@ -249,7 +257,8 @@ type Found = { command: Command; path: string; rest: string[] } | { group: Group
 /** The longest row that the words begin with. */
 function findCommand(tree: CommandTree, words: readonly string[]): Found | undefined {
 	const group = tree.groups.find((row) => row.path === words[0]);
-	if (group && words[1] !== undefined) {
+	// Buildx is a plugin, so it isn't among the groups.
+	if ((group || words[0] === 'buildx') && words[1] !== undefined) {
 		const path = `${words[0]!} ${words[1]}`;
 		const found = commandAt(tree, path);
 		if (found) return { ...found, rest: words.slice(2) };

@@ -1,10 +1,43 @@
 import type { Message } from '../era/rows.ts';
 
 /**
- * What older clients say of a mistake, where today's say something else. Source: the clients 20.10.24, 19.03.13 and 1.12.3,
- * with the same command lines (test/conformance/eras).
+ * What other clients say of a mistake, where 28.2 says something else. Source: the clients 29.5.2, 20.10.24, 19.03.13 and
+ * 1.12.3, with the same command lines (test/conformance).
  */
 export const MESSAGES: readonly Message[] = [
+	{
+		since: '29',
+		today:
+			/(?<!from daemon: )(?<=^|: )(?:Specify a Compose file|Unknown mode|Compose file contains|Invalid (?:option|--security-opt)|Error (?:reading content|parsing reference)|Error saving credentials|When using secret driver|No CA information|Cannot supply extra|Cannot perform an interactive)/,
+		then: (found) => found[0]!.toLowerCase() + found.slice(1)
+	},
+	{ since: '29', today: /^Error: This node/, then: 'error: this node' },
+	{ since: '29', today: /^Error: (?=swarm is not locked|cannot perform)/, then: 'error: ' },
+	{ since: '29', today: /from a non TTY device/, then: 'from a non-TTY device' },
+	{ since: '29', today: /^Error: No such object/, then: 'error: no such object' },
+	{ since: '29', today: /^Error: (?=no such (?:service|network)|failed to start containers)/, then: '' },
+	{ since: '29', today: /^Error: No public port/, then: 'no public port' },
+	{ since: '29', today: /^Error: Non-null Username Required/, then: 'error: username is required' },
+	{ since: '29', today: /^Error: Password Required/, then: 'error: password is required' },
+	{ since: '29', today: /^You cannot attach/, then: 'cannot attach' },
+	{
+		since: '29',
+		today: /^the input device is not a TTY/,
+		then: 'cannot attach stdin to a TTY-enabled container because stdin is not a terminal'
+	},
+	{ since: '29', today: /\bunexpected key (?='[^']*' in ')/, then: 'unknown option ' },
+	{ since: '29', today: /\*formatter\.stackContext/, then: '*stack.stackContext' },
+	{ since: '29', today: /^Error: invalid port \((.*)\): .*: /, then: "invalid port '$1': " },
+	{ since: '29', today: /(?<=--expose: ).*, error: invalid range specified for port/, then: 'invalid port range' },
+	{
+		since: '29',
+		today: /(?<=--expose: )(.*), error: strconv.*/,
+		then: (found, range) => {
+			const [, port = '', why = ''] = /parsing "(.*)": (.*)/.exec(found) ?? [];
+			return `invalid ${range.split('-')[0] === port ? 'start' : 'end'} port '${port}': ${why}`;
+		}
+	},
+	{ since: '29', today: /\bSRun '/, then: "Run '" },
 	{ until: '20.10', today: /: invalid (containerPort|hostPort): /, then: ': Invalid $1: ' },
 	{
 		until: '20.10',

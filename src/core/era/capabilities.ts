@@ -57,6 +57,11 @@ const CAPABILITIES = {
 	/** How `network ls --filter name=` finds a swarm's network that isn't on the machine itself (`api/routes/networks`). */
 	swarmNetworkNames: valued<'part' | 'whole' | 'start'>('start', { '20.10': 'whole', '1.12.3': 'part' }),
 
+	// Builds
+
+	/** `docker build` is buildx's and uses BuildKit unless you turn it off, and Dockerfile errors have new words (23.0). */
+	buildx: { since: '28.2' },
+
 	// Containers
 
 	/** What a new container asks for is checked. 1.12 does it, too, in words that we don't know. */
@@ -67,6 +72,12 @@ const CAPABILITIES = {
 	dnsNames: { since: '28.2' },
 	/** All users in a container can open ports below 1024 (20.10). Before, only root could. */
 	lowPorts: { since: '20.10' },
+	/** What a container ends with when the kernel refuses to run its command (runc 1.2). */
+	refusedExecCode: valued(255, { '20.10': 1 }),
+	/** An error about a volume's device says that the volume was being filled, and hides the password (25.0). */
+	namesPopulating: { since: '28.2' },
+	/** A volume without a name can be read-only. */
+	readOnlyAnonymous: { since: '29' },
 	/** Published ports are open on IPv6, too (20.10). */
 	ipv6Ports: { since: '20.10' },
 	/** The network settings of a container begin with its sandbox. */
@@ -79,6 +90,8 @@ const CAPABILITIES = {
 	kernelMemory: { until: '20.10' },
 	/** The event `die` says how long the container was running. */
 	execDuration: { since: '28.2' },
+	/** Lists of containers have their health (29.0). */
+	listsHealth: { since: '29' },
 	/** Logs can be read from a cache when the driver can't (20.10). */
 	cachedLogs: { since: '20.10' },
 
@@ -98,6 +111,8 @@ const CAPABILITIES = {
 	newImageEvents: { since: '28.2' },
 	/** An image can't be tagged with a name that has a digest, not even when the tag is given separately. */
 	strictTags: { since: '28.2' },
+	/** New installations keep images in containerd's store (29.0, `engine/images/containerd-store.ts`). */
+	containerdStore: { since: '29' },
 	/** Errors of certificates begin with `tls:` (Go 1.20). */
 	tlsErrors: { since: '28.2' },
 
@@ -105,6 +120,8 @@ const CAPABILITIES = {
 
 	/** A new network is checked as a whole before anything is done, and its name must be new (25.0). */
 	strictNetworks: { since: '28.2' },
+	/** Lists of networks have no field for their containers (29.0). */
+	leanNetworks: { since: '29' },
 	/** Networks get an IPv6 subnet without asking for one. */
 	ipv6Pools: { since: '28.2' },
 
@@ -118,6 +135,10 @@ const CAPABILITIES = {
 	cgroups: valued<1 | 2>(2, { '20.10': 1 }),
 	/** The engine can send logs to Logentries. */
 	logentries: { until: '20.10' },
+	/** `docker info` lists IPv6's loopback address among the insecure registries. */
+	insecureIpv6: { since: '29' },
+	/** `docker info` names the firewall, containerd's socket and the directories for devices; `docker version` the module. */
+	namesFirewall: { since: '29' },
 	/** `docker info` and `docker version` name the parts of the engine and its host in detail. 1.12 doesn't. */
 	detailedInfo: { since: '19.03' },
 
@@ -127,6 +148,8 @@ const CAPABILITIES = {
 	progress: { since: '19.03' },
 	/** The client asks the registry for the image's digest and pins it (1.13; by itself from 17.06). */
 	pinsDigests: { since: '19.03' },
+	/** `service update --image` pins it, too. 29 doesn't ask the registry there, at least up to 29.7. */
+	pinsUpdates: { since: '19.03', until: '28.2' },
 	/**
 	 * Compose files need no version, and stack deploy checks the names of images itself (25.0); `newest`: the last 3.x that
 	 * the client knows.
@@ -139,8 +162,12 @@ const CAPABILITIES = {
 			'1.12.3': { newest: 0, versionless: false }
 		}
 	),
+	/** Docker's packages come with Compose as a plugin, `docker compose` (20.10.13). */
+	composePlugin: { since: '20.10' },
 	/** Stacks can run on Kubernetes, too (18.05 to 20.10). */
 	kubernetes: { since: '19.03', until: '20.10' },
+	/** The client can sign images and check their signatures (until 28). */
+	contentTrust: { until: '28.2' },
 	/** Ctrl-C cancels what the client does; where that can't be canceled, the third one ends the client (28.0). */
 	cancels: { since: '28.2' },
 	/** Requests have fields and parameters that nobody gave (until 20.10). */
@@ -157,6 +184,16 @@ const CAPABILITIES = {
 	forgivingForce: { since: '20.10' },
 	/** The client counts the tasks of a service that should run. Before, it shows the number of replicas. */
 	countsTasks: { since: '20.10' },
+	/** The client shows how many tasks are running when the engine is too old to say so (until 28). */
+	addsStatus: { until: '28.2' },
+	/** The client reads addresses, ports, platforms, keys and `DOCKER_API_VERSION` itself before it sends them (29). */
+	checksValues: { since: '29' },
+	/** A stack's `restart` is checked like a container's, and its ports are sorted by all their fields (29). */
+	strictStacks: { since: '29' },
+	/** `docker stats` writes each line once, prints nothing for no containers, and ends quietly with Ctrl-C (29). */
+	quietStats: { since: '29' },
+	/** Only the layers that no other image has count as reclaimable (29). */
+	reclaimsOwnLayers: { since: '29' },
 	/** The client's privileges of a service include `NoNewPrivileges`. */
 	noNewPrivileges: { since: '28.2' },
 	/** `docker stats` follows containers as they come and go. */
@@ -206,8 +243,22 @@ const CAPABILITIES = {
 	tableWidth: valued<10 | 20>(10, { '19.03': 20 }),
 	/** Sizes have a blank before their unit ('4.3 MB'), and a second is '1 seconds' (until 1.12). */
 	spacedUnits: { until: '1.12.3' },
-	/** Says some things as client 29 does. No era of ours; docker/cli's own test material is of that version. */
-	words29: valued<boolean>(false)
+	/** `docker images` shows disk usage and content size by name, and hides images without one (29.0). */
+	imagesByName: { since: '29' },
+	/** What comes before the hint for `docker images ls` and the like; undefined: there's no hint. */
+	verbHint: valued<string | undefined>('', { '28.2': '\n', '20.10': undefined }),
+	/** The client's events have no `status`, `id` and `from` (29.0). */
+	leanEvents: { since: '29' },
+	/** Errors tell a missing socket from a stopped daemon, and call it "the docker API" (29.0). */
+	namesApi: { since: '29' },
+	/** `docker cp` says how much it copied, and not only how much it sent (29). */
+	tellsContentSize: { since: '29' },
+	/** `docker rename` fails with one line, which has the engine's error in it (29). */
+	wrapsRename: { since: '29' },
+	/** `service inspect --pretty` has the names of networks. 29 shows their IDs, at least up to 29.7. */
+	namesNetworks: { until: '28.2' },
+	/** Services, nodes and volumes are inspected as the engine sent them, so templates can use the JSON's names (29). */
+	rawInspect: { since: '29' }
 } satisfies Readonly<Record<string, Capability>>;
 
 type Rows = typeof CAPABILITIES;

@@ -2,10 +2,13 @@ import type { ApiVersion } from './api-version.ts';
 import type { Capabilities } from './capabilities.ts';
 
 /** A version of Docker. */
-export type EraId = '1.12.0-rc1' | '1.12.3' | '19.03' | '20.10' | '28.2';
+export type EraId = '1.12.0-rc1' | '1.12.3' | '19.03' | '20.10' | '28.2' | '29';
 
 /** Oldest first: the order `since` and `until` are compared in. */
-export const ERA_IDS: readonly EraId[] = ['1.12.0-rc1', '1.12.3', '19.03', '20.10', '28.2'];
+export const ERA_IDS: readonly EraId[] = ['1.12.0-rc1', '1.12.3', '19.03', '20.10', '28.2', '29'];
+
+/** The version of lessons, scripts and worlds that don't name one. Changing it would change what they print. */
+export const DEFAULT_ERA: EraId = '28.2';
 
 /** The newest API version that clients and engines of an era know. */
 export const API_VERSIONS: Readonly<Record<EraId, ApiVersion>> = {
@@ -13,13 +16,14 @@ export const API_VERSIONS: Readonly<Record<EraId, ApiVersion>> = {
 	'1.12.3': '1.24',
 	'19.03': '1.40',
 	'20.10': '1.41',
-	'28.2': '1.50'
+	'28.2': '1.50',
+	'29': '1.54'
 };
 
 export interface Build {
 	version: string;
 	apiVersion: string;
-	/** Oldest API version the engine answers; '' before there was such a thing. */
+	/** Oldest API version that an engine answers, or that a client falls back to; '' before there was such a thing. */
 	minApiVersion: string;
 	goVersion: string;
 	gitCommit: string;

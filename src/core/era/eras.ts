@@ -5,9 +5,10 @@ import { v1_12_3 } from './v1.12.3.ts';
 import { v19_03 } from './v19.03.ts';
 import { v20_10 } from './v20.10.ts';
 import { v28_2 } from './v28.2.ts';
+import { v29 } from './v29.ts';
 
 /** Versions of Docker that a world can be made of, oldest first. */
-export const ERAS: readonly Era[] = [v1_12_0_rc1, v1_12_3, v19_03, v20_10, v28_2];
+export const ERAS: readonly Era[] = [v1_12_0_rc1, v1_12_3, v19_03, v20_10, v28_2, v29];
 
 export function eraOf(id: EraId): Era {
 	const era = ERAS.find((candidate) => candidate.id === id);

@@ -36,7 +36,7 @@ export function rowsOf<Row extends Dated<Row>>(era: EraId, rows: readonly Row[])
 	return rows.map((row) => asOf(era, row)).filter((row) => row !== undefined);
 }
 
-/** What today's versions say in an error, and what older ones said. */
+/** What the default version says in an error (`today`), and what the versions of this row say instead. */
 export interface Message extends Dates {
 	readonly today: RegExp;
 	readonly then: string | ((found: string, group: string) => string);

@@ -239,6 +239,7 @@ async function sandbox(browser: Browser, site: StaticSite, managers: number, wor
 	await context.addInitScript(KEEP_NAMES);
 	const page = await context.newPage();
 	await page.goto(`${site.origin}/#/sandbox`);
+	await page.click('#sandbox-settings summary');
 	await page.locator(`input[name=managers][value="${managers}"]`).check({ force: true });
 	await page.locator('#workers').fill(String(workers));
 	await page.locator('.go .button').click();

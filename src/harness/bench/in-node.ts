@@ -1,3 +1,4 @@
+import { DEFAULT_ERA } from '../../core/era/era.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { Trace, type TracedEvent } from '../../core/sim/trace.ts';
 import { ClusterView } from '../../core/view/cluster.ts';
@@ -23,7 +24,7 @@ function idleWorld(): World {
 	return new World({
 		version: RECORDING_VERSION,
 		seed: 1,
-		era: '28.2',
+		era: DEFAULT_ERA,
 		cluster: { machines: numberedMachines(3, 3), formed: true, network: DEFAULT_NETWORK },
 		lesson: '',
 		inputs: [],

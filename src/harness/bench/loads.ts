@@ -177,13 +177,11 @@ async function load(
 	});
 }
 
-/** Two workers, besides three managers. */
+/** Three managers and two workers. */
 const START_SANDBOX = `(() => {
-	const workers = document.querySelector('#workers');
-	if (!workers) return 0;
-	workers.value = '2';
-	workers.dispatchEvent(new Event('input', { bubbles: true }));
-	setTimeout(() => document.querySelector('.go .button').click());
+	const start = document.querySelector('.go .button');
+	if (!start) return 0;
+	setTimeout(() => start.click());
 	return 1;
 })()`;
 

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';
@@ -28,7 +29,7 @@ function scaleCost(nodes: number, tasks: number): ScaleCost {
 	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
-		era: '28.2',
+		era: DEFAULT_ERA,
 		cluster: { machines: numberedMachines(MANAGERS, nodes - MANAGERS), formed: true, network: DEFAULT_NETWORK },
 		lesson: '',
 		inputs: [],

@@ -4,6 +4,7 @@ import { Driver } from '../../app/worker/driver.ts';
 import { makersOf } from '../../app/worker/makers.ts';
 import { packSession } from '../../app/links/link-data.ts';
 import { writeLink } from '../../app/links/link.ts';
+import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { createRng } from '../../core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Input, type Recording } from '../../core/world/recording.ts';
@@ -39,9 +40,9 @@ const COMMANDS = [
 	'docker service rm web'
 ];
 
-/** Somebody runs a command every 20 seconds, and a machine fails every ten minutes. */
+/** Somebody runs a command every 20 seconds, a machine fails every ten minutes, and two visitors come each second. */
 function busyHour(): Recording {
-	const inputs: Input[] = [];
+	const inputs: Input[] = [{ t: 4000, type: 'run', machine: 'mgr2', command: 'visitors 8080', n: 1 }];
 	for (let t = 5000, n = 0; t < HOUR_MS; t += EVERY_MS, n++) {
 		inputs.push({ t, type: 'key', machine: 'mgr1', data: `${COMMANDS[n % COMMANDS.length]!}\r` });
 		if (n % 30 === 29)
@@ -53,7 +54,7 @@ function busyHour(): Recording {
 	return {
 		version: RECORDING_VERSION,
 		seed: 1,
-		era: '28.2',
+		era: DEFAULT_ERA,
 		cluster: { machines: numberedMachines(3, 3), formed: true, network: DEFAULT_NETWORK },
 		lesson: '',
 		inputs,

@@ -1,4 +1,5 @@
 import type { EraId } from '../../core/era/era.ts';
+import { eraOf } from '../../core/era/eras.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';
@@ -30,6 +31,7 @@ export interface ConformanceOptions {
 	/** Path of the real client. */
 	client: string;
 	clientVersion: string;
+	clientCommit: string;
 	/** Version of our client. */
 	era: EraId;
 	engines: EraId;
@@ -38,12 +40,15 @@ export interface ConformanceOptions {
 	onRecorded?: (command: RecordedCommand) => void;
 }
 
+/** Source: docker/cli cli/version/version.go. */
+const UNKNOWN_BUILD = { gitCommit: 'unknown-commit', built: 'unknown-buildtime', platform: '' };
+
 /** Runs one script with both clients. */
 export async function runScript(steps: readonly ScriptStep[], options: ConformanceOptions): Promise<ScriptResult> {
 	const result: ScriptResult = { commands: 0, skipped: 0, equal: 0, differences: [], problems: [] };
 	let sides: [RealSide, Side] | undefined;
 	const theSides = (shape: ClusterShape = formedShape('1m0w')): [RealSide, Side] =>
-		(sides ??= [new RealSide(createWorld(shape, options), options.client), new OurSide(createWorld(shape, options))]);
+		(sides ??= [new RealSide(createWorld(shape, options), options.client), new OurSide(ourWorld(shape, options))]);
 	let next: Pick<Line, 'tty' | 'keys' | 'interruptMs'> = { tty: false, keys: [] };
 	let isSkipping = false;
 	try {
@@ -129,6 +134,16 @@ function differences(real: Outcome, ours: Outcome): Omit<Difference, 'line' | 'c
 	return found;
 }
 
+/** Some builds of the client, such as conda-forge's, don't know who built them, when, and from what. Then ours doesn't either. */
+function ourWorld(cluster: ClusterShape, options: ConformanceOptions): World {
+	const world = createWorld(cluster, options);
+	if (options.clientCommit !== UNKNOWN_BUILD.gitCommit) return world;
+	const era = eraOf(options.era);
+	for (const { name } of cluster.machines)
+		world.machine(name).useClient({ ...era, client: { ...era.client, ...UNKNOWN_BUILD } });
+	return world;
+}
+
 function createWorld(cluster: ClusterShape, { era, engines, seed }: ConformanceOptions): World {
 	const client = engines === era ? {} : { client: era };
 	return new World({
@@ -152,7 +167,7 @@ const TASKS = new RegExp(`(?:${TASK})+`, 'g');
 const ONE_TASK = new RegExp(TASK, 'g');
 
 /** Rows of `docker images` for one image under several names. */
-const SAME_IMAGE = /^\S+ +\S+ +([0-9a-f]{12}) .*\n(?:\S+ +\S+ +\1 .*\n)+/gm;
+const SAME_IMAGE = /^\S+ +\S+ +([0-9a-f]{12}|sha256:\w+) .*\n(?:\S+ +\S+ +\1 .*\n)+/gm;
 
 /**
  * The real client iterates over a Go map, so the tasks of one refresh come in random order and can end up on any line.

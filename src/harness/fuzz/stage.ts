@@ -15,7 +15,7 @@ export interface Stage {
 }
 
 /** Each act uses the next of these Docker versions. */
-const STAGE_ERAS = ['28.2', '20.10', '1.12.3', '28.2', '19.03', '28.2', '1.12.0-rc1'] as const;
+const STAGE_ERAS = ['28.2', '20.10', '1.12.3', '29', '19.03', '28.2', '1.12.0-rc1'] as const;
 
 export type StageEra = (typeof STAGE_ERAS)[number];
 

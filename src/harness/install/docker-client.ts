@@ -13,11 +13,15 @@ function hasPython(): boolean {
 	}
 }
 
-/** @returns version of the docker client on the PATH, such as '28.2.2' */
-export function dockerClientVersion(): string | undefined {
+/**
+ * @param program its path, or its name on the PATH
+ * @returns what a docker client says about itself, such as '28.2.2' and 'e6534b4'; undefined if there is none
+ */
+export function dockerClient(program = 'docker'): { version: string; commit: string } | undefined {
 	try {
-		const text = execFileSync('docker', ['--version'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
-		return /version ([^,\s]+)/.exec(text)?.[1];
+		const text = execFileSync(program, ['--version'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
+		const [, version, commit = ''] = /version ([^,\s]+)(?:, build (\S+))?/.exec(text) ?? [];
+		return version === undefined ? undefined : { version, commit };
 	} catch {
 		return undefined;
 	}
@@ -25,8 +29,8 @@ export function dockerClientVersion(): string | undefined {
 
 if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
 	// Debian 13 has a package for the client. In Debian 12, it's part of the engine's package, which we don't start.
-	if (!dockerClientVersion()) aptInstall('docker client', ['docker-cli', 'docker.io']);
-	const version = dockerClientVersion();
+	if (!dockerClient()) aptInstall('docker client', ['docker-cli', 'docker.io']);
+	const version = dockerClient()?.version;
 	if (!version) {
 		console.error(
 			'The tests need a real docker client to compare with. Install one (on Debian: apt-get install docker-cli, or docker.io).'

@@ -1,3 +1,4 @@
+import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { eraOf } from '../../core/era/eras.ts';
 import type { RunResult, World } from '../../core/world/world.ts';
 import { laboratoryWorld } from './laboratory-world.ts';
@@ -176,7 +177,7 @@ function beside(
 	compareWith: (result: RunResult) => void
 ): () => void {
 	const file = `/tmp/beside-${line.seq}`;
-	world.machine(machine).useClient(eraOf(CLIENTS[line.client] ?? '28.2'));
+	world.machine(machine).useClient(eraOf(CLIENTS[line.client] ?? DEFAULT_ERA));
 	const until = world.sim.now + line.stoppedByRecorderAfterMs!;
 	run(
 		world,
@@ -198,7 +199,7 @@ function lines(command: string, { code, stdout, stderr }: RunResult): string[] {
 }
 
 function runLine(world: World, machine: string, line: Line, command: string, ids: IdMap): RunResult {
-	world.machine(machine).useClient(eraOf(CLIENTS[line.client] ?? '28.2'));
+	world.machine(machine).useClient(eraOf(CLIENTS[line.client] ?? DEFAULT_ERA));
 	const limit = line.stoppedByRecorderAfterMs ?? line.typed?.find(([, keys]) => keys === '\x03')?.[0];
 	const signal = line.stoppedByRecorderAfterMs === undefined ? 'INT' : 'TERM';
 	const timed = limit === undefined ? command : `timeout -s ${signal} ${limit / 1000} ${command}`;

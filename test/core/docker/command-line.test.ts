@@ -3,10 +3,11 @@ import '../../../src/core/world/whole-world.ts';
 import type { ApiHandler, ApiRequest, StreamChunk } from '../../../src/core/api/wire/http.ts';
 import { dockerProgram } from '../../../src/core/docker/late.ts';
 import { LEFT_OUT } from '../../../src/core/docker/commands/left-out.ts';
+import { treeOf } from '../../../src/core/docker/commands/outline.ts';
 import { COMMAND_TREE } from '../../../src/core/docker/commands/tree.ts';
 import { v1_12_0_rc1 } from '../../../src/core/era/v1.12.0-rc1.ts';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
-import type { Era } from '../../../src/core/era/era.ts';
+import { ERA_IDS, type Era } from '../../../src/core/era/era.ts';
 import { sleep } from '../../../src/core/sim/process.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import type { MachineFace } from '../../../src/core/sim/sys.ts';
@@ -61,7 +62,7 @@ function docker(line: string, extra: Partial<Parameters<typeof runDocker>[0]> = 
 
 describe('the docker command line', () => {
 	test('what Swarmlab leaves out says so', () => {
-		expect(docker('build -t x .')).toMatchObject({ stderr: 'swarmlab does not simulate docker build\n', code: 1 });
+		expect(docker('search nginx')).toMatchObject({ stderr: 'swarmlab does not simulate docker search\n', code: 1 });
 		expect(docker('plugin ls')).toMatchObject({ stderr: 'swarmlab does not simulate docker plugin ls\n', code: 1 });
 		expect(docker('run --use-api-socket nginx')).toMatchObject({
 			stderr: 'swarmlab does not simulate --use-api-socket of docker run\n',
@@ -74,7 +75,7 @@ describe('the docker command line', () => {
 	test('every row is well formed: one path, flags once, shorts once', () => {
 		const paths = COMMAND_TREE.commands.flatMap((row) => [row.path, ...(row.also ?? [])]);
 		expect(new Set(paths).size).toBe(paths.length);
-		for (const row of COMMAND_TREE.commands) {
+		for (const row of ERA_IDS.flatMap((era) => treeOf(COMMAND_TREE.commands, era).commands)) {
 			const names = row.flags.map((flag) => flag.name);
 			const shorts = row.flags.flatMap((flag) => flag.short ?? []);
 			expect([row.path, new Set(names).size]).toEqual([row.path, names.length]);

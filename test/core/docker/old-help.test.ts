@@ -22,7 +22,8 @@ const DIFFERENT: Readonly<Record<EraId, readonly (readonly [commands: RegExp, wh
 		[/^docker (image )?build --help/, "left out as a whole; today's client hands it to a plugin"]
 	],
 	'20.10': [],
-	'28.2': []
+	'28.2': [],
+	'29': []
 };
 
 interface Screen {

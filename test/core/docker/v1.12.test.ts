@@ -266,6 +266,6 @@ describe('docker 1.12.0-rc1', () => {
 			stderr: "unknown flag: --advertise-addr\nSee 'docker swarm init --help'.\n",
 			code: 1
 		});
-		expect(docker('build .')).toMatchObject({ stderr: 'swarmlab does not simulate docker build\n', code: 1 });
+		expect(docker('search nginx')).toMatchObject({ stderr: 'swarmlab does not simulate docker search\n', code: 1 });
 	});
 });

@@ -12,15 +12,15 @@ test('a row is there from its first version to its last, and no earlier than its
 	const having = (row: Omit<Row, 'text'>): string[] => ERA_IDS.filter((era) => isIn(era, row));
 	expect(having({})).toEqual(ERA_IDS);
 	expect(having({ since: '19.03', until: '20.10' })).toEqual(['19.03', '20.10']);
-	expect(having({ api: '1.41' })).toEqual(['20.10', '28.2']);
-	expect(having({ api: '1.25', since: '28.2' })).toEqual(['28.2']);
+	expect(having({ api: '1.41' })).toEqual(['20.10', '28.2', '29']);
+	expect(having({ api: '1.25', since: '28.2' })).toEqual(['28.2', '29']);
 });
 
 test('a row has what its era had, and older eras add to it', () => {
 	const row: Row = { text: 'new', short: 'n', was: { '20.10': { text: 'old' }, '1.12.3': { short: '' } } };
 	const found = ERA_IDS.map((era) => asOf(era, row));
-	expect(found.map((one) => one?.text)).toEqual(['old', 'old', 'old', 'old', 'new']);
-	expect(found.map((one) => one?.short)).toEqual(['', '', 'n', 'n', 'n']);
+	expect(found.map((one) => one?.text)).toEqual(['old', 'old', 'old', 'old', 'new', 'new']);
+	expect(found.map((one) => one?.short)).toEqual(['', '', 'n', 'n', 'n', 'n']);
 	expect(rowsOf('20.10', [row, { text: 'later', since: '28.2' }]).map(({ text }) => text)).toEqual(['old']);
 });
 
@@ -35,7 +35,14 @@ test('older messages are made of newer ones', () => {
 });
 
 test('a capability is a value or an answer', () => {
-	expect(ERA_IDS.map((era) => capabilitiesOf(era).tableWidth)).toEqual([20, 20, 20, 10, 10]);
-	expect(ERA_IDS.map((era) => capabilitiesOf(era).serialSubnets)).toEqual([false, false, true, true, false]);
-	expect(ERA_IDS.map((era) => capabilitiesOf(era).experimental)).toEqual([false, false, false, true, undefined]);
+	expect(ERA_IDS.map((era) => capabilitiesOf(era).tableWidth)).toEqual([20, 20, 20, 10, 10, 10]);
+	expect(ERA_IDS.map((era) => capabilitiesOf(era).serialSubnets)).toEqual([false, false, true, true, false, false]);
+	expect(ERA_IDS.map((era) => capabilitiesOf(era).experimental)).toEqual([
+		false,
+		false,
+		false,
+		true,
+		undefined,
+		undefined
+	]);
 });

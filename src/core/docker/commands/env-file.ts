@@ -19,17 +19,22 @@ export function* readPairFiles(
 	valueOf: (key: string) => string | undefined
 ): Process<string[]> {
 	const variables: string[] = [];
-	for (const path of paths) {
-		const text = yield* readPairs(context, path);
-		for (const raw of text.split('\n')) {
-			const line = raw.replace(/\r$/, '').replace(/^[\s\ufeff]+/, '');
-			if (line === '' || line.startsWith('#')) continue;
-			const { key, value } = cutPair(line);
-			if (key === '') throw new CliError(`invalid env file (${path}): no variable name on line '${line}'`);
-			if (/[ \t]/.test(key)) throw new CliError(`invalid env file (${path}): variable '${key}' contains whitespaces`);
-			const found = value === undefined ? valueOf(key) : value;
-			if (found !== undefined) variables.push(`${key}=${found}`);
-		}
+	for (const path of paths)
+		for (const pair of pairsIn(yield* readPairs(context, path), path, valueOf)) variables.push(pair);
+	return variables;
+}
+
+/** Those in the text of one file. @throws CliError */
+export function pairsIn(text: string, path: string, valueOf: (key: string) => string | undefined): string[] {
+	const variables: string[] = [];
+	for (const raw of text.split('\n')) {
+		const line = raw.replace(/\r$/, '').replace(/^[\s\ufeff]+/, '');
+		if (line === '' || line.startsWith('#')) continue;
+		const { key, value } = cutPair(line);
+		if (key === '') throw new CliError(`invalid env file (${path}): no variable name on line '${line}'`);
+		if (/[ \t]/.test(key)) throw new CliError(`invalid env file (${path}): variable '${key}' contains whitespaces`);
+		const found = value === undefined ? valueOf(key) : value;
+		if (found !== undefined) variables.push(`${key}=${found}`);
 	}
 	return variables;
 }

@@ -1,11 +1,9 @@
-import { ANY_ARGS, type Command, type Flag } from '../command.ts';
+import { ANY_ARGS, type Command } from '../command.ts';
 
 /**
  * Commands that Docker has and Swarmlab does not simulate: they are listed, have their help screens where those are
  * recorded, and say so when they are run.
  */
-const NO_FLAGS: readonly Flag[] = [];
-
 export const LEFT_OUT: readonly Command[] = [
 	{
 		path: 'search',
@@ -39,20 +37,5 @@ export const LEFT_OUT: readonly Command[] = [
 		short: 'Import a context from a tar or zip file',
 		flags: [],
 		args: ANY_ARGS
-	},
-	...listed({
-		build: 'Build an image from a Dockerfile',
-		'image build': 'Build an image from a Dockerfile'
-	})
+	}
 ];
-
-function listed(rows: Record<string, string>): Command[] {
-	return Object.entries(rows).map(([path, short]) => ({
-		path,
-		use: '[OPTIONS]',
-		short,
-		flags: NO_FLAGS,
-		args: ANY_ARGS,
-		interspersed: false
-	}));
-}

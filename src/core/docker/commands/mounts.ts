@@ -1,6 +1,14 @@
 import type { Mount } from '../../api/wire/service.ts';
 import { absolutePath } from '../../sim/files.ts';
+import type { Flag } from '../command.ts';
 import type { FlagValues } from '../flags.ts';
+
+/** The type of `--mount` and `--mount-add`. */
+export const MOUNT_TYPE: Pick<Flag, 'type' | 'shownType' | 'was'> = {
+	type: 'strict-mount',
+	shownType: 'mount',
+	was: { '28.2': { type: 'mount' } }
+};
 
 /** Sources that begin with a dot are seen from where the command is typed. Source: docker/cli opts/mount.go. */
 export function mountsOf(flags: FlagValues, flag: string, cwd: string): Mount[] {

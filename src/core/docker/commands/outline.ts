@@ -9,7 +9,7 @@ import { KUBECONFIG, ORCHESTRATOR } from './stack/kubernetes-flags.ts';
 export const OUTLINE: Omit<CommandTree, 'commands'> = {
 	root: ROOT,
 	groups: [
-		{ path: 'builder', short: 'Manage builds', section: 'management', leftOut: true },
+		{ path: 'builder', short: 'Manage builds', section: 'management' },
 		{ path: 'container', short: 'Manage containers', section: 'management' },
 		{ path: 'context', short: 'Manage contexts', section: 'management' },
 		{ path: 'engine', short: 'Manage the docker engine', section: 'management', leftOut: true, until: '19.03' },
@@ -24,7 +24,7 @@ export const OUTLINE: Omit<CommandTree, 'commands'> = {
 		{ path: 'network', short: 'Manage networks', section: 'management' },
 		{ path: 'plugin', short: 'Manage plugins', section: 'management', leftOut: true },
 		{ path: 'system', short: 'Manage Docker', section: 'management' },
-		{ path: 'trust', short: 'Manage trust on Docker images', section: 'management', leftOut: true },
+		{ path: 'trust', short: 'Manage trust on Docker images', section: 'management', leftOut: true, until: '28.2' },
 		{ path: 'volume', short: 'Manage volumes', section: 'management' },
 		{
 			path: 'config',

@@ -17,7 +17,9 @@ export const ROOT: CommandTree['root'] = {
 			short: 'H',
 			type: 'list',
 			text: 'Daemon socket to connect to',
-			was: { '20.10': { text: 'Daemon socket(s) to connect to' } }
+			shownType: 'string',
+			once: 'specify only one -H',
+			was: { '28.2': { shownType: 'list', once: '' }, '20.10': { text: 'Daemon socket(s) to connect to' } }
 		},
 		{
 			name: 'log-level',

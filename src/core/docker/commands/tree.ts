@@ -36,6 +36,7 @@ import { show as contextShow } from './context/show.ts';
 import { update as contextUpdate } from './context/update.ts';
 import { use as contextUse } from './context/use.ts';
 import { FIRST_COMMANDS } from './first-commands.ts';
+import { BUILD_COMMANDS } from './image/build.ts';
 import { history as imageHistory } from './image/history.ts';
 import { importImage } from './image/import.ts';
 import { inspect as imageInspect } from './image/inspect.ts';
@@ -202,6 +203,7 @@ export const COMMAND_TREE: CommandTree = {
 		volumePrune,
 		volumeRm,
 		volumeUpdate,
+		...BUILD_COMMANDS,
 		...LEFT_OUT
 	]
 };

@@ -1,3 +1,4 @@
+import type { Capabilities } from '../../era/capabilities.ts';
 import { CliError, ValueError } from '../errors.ts';
 import { parseDecimal } from '../format/go-values.ts';
 import type {
@@ -16,6 +17,7 @@ import type {
 } from '../../api/wire/service.ts';
 import { effectiveCapabilities } from '../values/capabilities.ts';
 import { mountsOf } from './mounts.ts';
+import { at } from './place.ts';
 import type { StackName } from './stack-name.ts';
 import type {
 	ComposeFile,
@@ -38,16 +40,17 @@ export function serviceSpec(
 	service: ServiceConfig,
 	file: ComposeFile,
 	secrets: readonly SecretReference[],
-	configs: readonly ConfigReference[]
+	configs: readonly ConfigReference[],
+	{ strictStacks }: Capabilities
 ): ServiceSpec {
 	const deploy = service.deploy ?? {};
-	const endpoint = endpointSpec(deploy.endpoint_mode, service.ports ?? []);
-	const mode = serviceMode(deploy);
+	const endpoint = endpointSpec(deploy.endpoint_mode, service.ports ?? [], strictStacks);
+	const mode = at(['deploy', 'mode'], () => serviceMode(deploy));
 	const mounts = mountsOf(service.volumes ?? [], file.volumes, stack);
-	const resources = resourcesOf(deploy.resources ?? {});
-	const restart = restartPolicy(service.restart ?? '', deploy.restart_policy);
-	const health = healthConfig(service.healthcheck);
-	const networks = networkAttachments(name, service, file, stack);
+	const resources = at(['deploy', 'resources'], () => resourcesOf(deploy.resources ?? {}));
+	const restart = at(['restart'], () => restartPolicy(service.restart ?? '', deploy.restart_policy, strictStacks));
+	const health = at(['healthcheck', 'disable'], () => healthConfig(service.healthcheck));
+	const networks = at(['networks'], () => networkAttachments(name, service, file, stack));
 	const privileges = {
 		CredentialSpec: credentialSpec(stack, service.credential_spec, configs),
 		SELinuxContext: null,
@@ -130,14 +133,19 @@ function serviceMode({ mode = '', replicas }: DeployConfig): ServiceMode {
 	}
 }
 
-function endpointSpec(mode: string | undefined, ports: readonly ServicePortConfig[]): EndpointSpec {
+function compareRest(a: PortConfig, b: PortConfig): number {
+	const words = (port: PortConfig): string => `${port.Protocol ?? ''} ${port.PublishMode ?? ''}`;
+	return (a.TargetPort ?? 0) - (b.TargetPort ?? 0) || (words(a) < words(b) ? -1 : 1);
+}
+
+function endpointSpec(mode: string | undefined, ports: readonly ServicePortConfig[], isStrict: boolean): EndpointSpec {
 	const configs = ports.map((port): PortConfig => ({
 		...(port.protocol === undefined ? {} : { Protocol: port.protocol as 'tcp' }),
 		...(port.target === undefined ? {} : { TargetPort: port.target }),
 		...(port.published === undefined ? {} : { PublishedPort: port.published }),
 		...(port.mode === undefined ? {} : { PublishMode: port.mode as 'ingress' })
 	}));
-	configs.sort((a, b) => (a.PublishedPort ?? 0) - (b.PublishedPort ?? 0));
+	configs.sort((a, b) => (a.PublishedPort ?? 0) - (b.PublishedPort ?? 0) || (isStrict ? compareRest(a, b) : 0));
 	return { ...text('Mode', mode?.toLowerCase()), ...list('Ports', configs) };
 }
 
@@ -168,7 +176,11 @@ function nanoCpus(value: string | undefined): number {
 	}
 }
 
-function restartPolicy(restart: string, policy: DeployConfig['restart_policy']): RestartPolicy | undefined {
+function restartPolicy(
+	restart: string,
+	policy: DeployConfig['restart_policy'],
+	isStrict: boolean
+): RestartPolicy | undefined {
 	if (policy) {
 		return {
 			...(policy.condition === undefined ? {} : { Condition: policy.condition }),
@@ -184,9 +196,18 @@ function restartPolicy(restart: string, policy: DeployConfig['restart_policy']):
 	if (count !== '' && !/^[-+]?\d+$/.test(count)) {
 		throw new CliError('invalid restart policy format: maximum retry count must be an integer');
 	}
+	if (isStrict && Number(count) < 0)
+		throw new CliError('invalid restart policy: maximum retry count cannot be negative');
 	if (name === '' || name === 'no') return undefined;
-	if (name === 'always' || name === 'unless-stopped') return { Condition: 'any' };
-	if (name === 'on-failure') return { Condition: 'on-failure', MaxAttempts: Number(count) };
+	const hasAttempts = isStrict ? Number(count) > 0 : name === 'on-failure';
+	const attempts = hasAttempts ? { MaxAttempts: Number(count) } : {};
+	if (name === 'always' || name === 'unless-stopped') return { Condition: 'any', ...attempts };
+	if (name === 'on-failure') return { Condition: 'on-failure', ...attempts };
+	if (isStrict) {
+		throw new CliError(
+			`invalid restart policy: unknown policy '${name}' (must be one of 'no', 'always', 'on-failure', or 'unless-stopped')`
+		);
+	}
 	throw new CliError(`unknown restart policy: ${restart}`);
 }
 

@@ -1,5 +1,6 @@
 import { CliError, ValueError } from '../errors.ts';
 import { parseBytes, parseDurationNs } from '../format/go-values.ts';
+import { placed } from './place.ts';
 import type { Field, ScalarKind, Shape } from './shapes.ts';
 import { SPECIALS } from './specials.ts';
 import { goString, goTypeName, type Decoded } from './values.ts';
@@ -16,13 +17,16 @@ export function decode(shape: Shape, value: Yaml, warn?: (text: string) => void)
 	const decoded = decoder.value(shape, value, '');
 	for (const text of decoder.warnings) warn?.(text);
 	if (decoder.faults.length > 0) {
-		throw new CliError(`decoding failed due to the following error(s):\n\n${decoder.faults.join('\n')}`);
+		const message = `decoding failed due to the following error(s):\n\n${decoder.faults.join('\n')}`;
+		throw placed(decoder.place, new CliError(message));
 	}
 	return decoded;
 }
 
 export class Decoder {
 	readonly faults: string[] = [];
+	/** Of the first fault. */
+	readonly place: string[] = [];
 	/** What Docker logs on the side while it reads. */
 	readonly warnings: string[] = [];
 
@@ -49,6 +53,14 @@ export class Decoder {
 		}
 	}
 
+	/** `value`, for what's under a key or an index. */
+	private entry(key: string, shape: Shape, value: Yaml, name: string): Decoded {
+		const isFirst = this.faults.length === 0;
+		const decoded = this.value(shape, value, name);
+		if (isFirst && this.faults.length > 0) this.place.unshift(key);
+		return decoded;
+	}
+
 	/** Faults of a conversion name the place. */
 	private guarded(name: string, convert: () => Decoded): Decoded {
 		try {
@@ -65,7 +77,7 @@ export class Decoder {
 			this.faults.push(`'${name}': source data must be an array or slice, got ${goKind(value)}`);
 			return undefined;
 		}
-		return value.map((item, i) => this.value(of, item, `${name}[${i}]`) ?? zeroOf(of));
+		return value.map((item, i) => this.entry(`${i}`, of, item, `${name}[${i}]`) ?? zeroOf(of));
 	}
 
 	map(of: Shape, value: Yaml, name: string): Decoded {
@@ -75,7 +87,7 @@ export class Decoder {
 		}
 		const result = new Map<string, Decoded>();
 		for (const key of Object.keys(value).sort()) {
-			result.set(key, this.value(of, value[key]!, `${name}[${key}]`) ?? zeroOf(of));
+			result.set(key, this.entry(key, of, value[key]!, `${name}[${key}]`) ?? zeroOf(of));
 		}
 		return result;
 	}
@@ -90,7 +102,7 @@ export class Decoder {
 			const given = valueOf(value, field.key);
 			if (given === undefined) continue;
 			const path = name === '' ? goName(field) : `${name}.${goName(field)}`;
-			const decoded = this.value(field.shape, given, path);
+			const decoded = this.entry(field.key, field.shape, given, path);
 			if (decoded === undefined || decoded === null) continue;
 			if (!isPointer(field.shape) && isZero(decoded)) continue;
 			result[field.key] = decoded;

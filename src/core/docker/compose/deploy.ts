@@ -1,6 +1,7 @@
 import { isUserDefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import { IMAGE_LABEL, serviceSpec } from './convert.ts';
-import { forbiddenText, ForbiddenOptions, loadCompose, optionsIn } from './load.ts';
+import { DEPRECATED, UNSUPPORTED } from './ignored.ts';
+import { checkImage, forbiddenText, ForbiddenOptions, loadCompose, optionsIn } from './load.ts';
 import { configsOf, networksOf, secretsOf, serviceConfigs, serviceSecrets } from './objects.ts';
 import { composeSources } from './sources.ts';
 import { StackName } from './stack-name.ts';
@@ -9,7 +10,6 @@ import { isNotFound, type CommandContext } from '../context.ts';
 import { encodeFilters } from '../engine-client.ts';
 import { CliError } from '../errors.ts';
 import { goQuote } from '../../sim/go-quote.ts';
-import { imageFault } from '../format/image-name.ts';
 import { pinImage, registryAuth, tagImage } from '../commands/service/image-pin.ts';
 import { CANCELED, waitForServices } from '../commands/service/progress.ts';
 import { removeServices } from '../commands/stack/rm.ts';
@@ -49,30 +49,6 @@ export function* deploy(context: CommandContext): Process<number> {
 	return 0;
 }
 
-/** Options that Compose has and stacks pass over. Source: docker/cli cli/compose/types. */
-const UNSUPPORTED = [
-	'build',
-	'cgroupns_mode',
-	'cgroup_parent',
-	'devices',
-	'domainname',
-	'external_links',
-	'ipc',
-	'links',
-	'mac_address',
-	'network_mode',
-	'pid',
-	'privileged',
-	'restart',
-	'security_opt',
-	'shm_size',
-	'userns_mode'
-];
-const DEPRECATED: Record<string, string> = {
-	container_name: 'Setting the container name is not supported.',
-	expose: "Exposing ports is unnecessary - services on the same network can access each other's containers on any port."
-};
-
 function* loadFile(context: CommandContext): Process<ComposeFile> {
 	const sources = yield* composeSources(context);
 	const contents = sources.files.map(({ content }) => content);
@@ -90,11 +66,7 @@ function* loadFile(context: CommandContext): Process<ComposeFile> {
 		const lines = deprecated.map((option) => `${option}: ${DEPRECATED[option]!}`);
 		yield* context.warn(`Ignoring deprecated options:\n\n${lines.join('\n\n')}\n`);
 	}
-	if (!sources.dialect.versionless) return file;
-	for (const [name, service] of file.services) {
-		const fault = service.image === undefined ? 'no image specified' : imageFault(service.image);
-		if (fault !== undefined) throw new CliError(`invalid image reference for service ${name}: ${fault}`);
-	}
+	if (sources.dialect.versionless) for (const [name, service] of file.services) checkImage(name, service);
 	return file;
 }
 
@@ -182,7 +154,7 @@ function* specsOf(context: CommandContext, file: ComposeFile, stack: StackName):
 		const spec = function* (): Process<ServiceSpec> {
 			const secrets = yield* serviceSecrets(context, service, file, stack);
 			const configs = yield* serviceConfigs(context, service, file, stack);
-			return serviceSpec(stack, name, service, file, secrets, configs);
+			return serviceSpec(stack, name, service, file, secrets, configs, context.era.capabilities);
 		};
 		specs.push(yield* explained(`service ${name}`, spec()));
 	}

@@ -1,22 +1,29 @@
 import { CliError } from '../errors.ts';
 import { goQuote } from '../../sim/go-quote.ts';
+import { at, type Place } from './place.ts';
 import { substitute, TemplateFault, type Lookup } from './template.ts';
 import { Float } from './yaml/scalar.ts';
 import { emptyMap, isMap, type Yaml, type YamlMap } from './yaml/read.ts';
 
 /** Replaces variables in every text of a file. @throws CliError that names the place */
 export function interpolate(file: YamlMap, lookup: Lookup): YamlMap {
-	const result = emptyMap();
-	for (const key of Object.keys(file).sort()) result[key] = inside(file[key]!, [key], lookup);
-	return result;
+	return mapTexts(file, (value, path, place) => at(place, () => text(value, path, lookup)));
 }
 
-function inside(value: Yaml, path: readonly string[], lookup: Lookup): Yaml {
-	if (typeof value === 'string') return text(value, path, lookup);
-	if (Array.isArray(value)) return value.map((item) => inside(item, [...path, '[]'], lookup));
+type Change = (text: string, path: readonly string[], place: Place) => Yaml;
+
+/** A copy of a file in which every text is changed. In paths, `[]` stands for an item of a list, and places have its index. */
+export function mapTexts(file: YamlMap, change: Change): YamlMap {
+	return inside(file, [], [], change) as YamlMap;
+}
+
+function inside(value: Yaml, path: readonly string[], place: Place, change: Change): Yaml {
+	if (typeof value === 'string') return change(value, path, place);
+	if (Array.isArray(value)) return value.map((item, i) => inside(item, [...path, '[]'], [...place, `${i}`], change));
 	if (!isMap(value)) return value;
 	const result = emptyMap();
-	for (const key of Object.keys(value).sort()) result[key] = inside(value[key]!, [...path, key], lookup);
+	for (const key of Object.keys(value).sort())
+		result[key] = inside(value[key]!, [...path, key], [...place, key], change);
 	return result;
 }
 
@@ -32,9 +39,13 @@ function text(value: string, path: readonly string[], lookup: Lookup): Yaml {
 	}
 	if (replaced === value) return value;
 	const cast = CASTS.find(([pattern]) => matches(pattern.split('.'), path))?.[1];
-	if (!cast) return replaced;
+	return cast ? castAt(path, cast, replaced) : replaced;
+}
+
+/** @throws CliError that names the place */
+export function castAt(path: readonly string[], cast: Cast, text: string): Yaml {
 	try {
-		return cast(replaced);
+		return cast(text);
 	} catch (error) {
 		if (!(error instanceof CliError)) throw error;
 		throw new CliError(
@@ -49,9 +60,9 @@ function matches(pattern: readonly string[], path: readonly string[]): boolean {
 	return pattern.length === parts.length && pattern.every((part, i) => part === '*' || part === parts[i]);
 }
 
-type Cast = (text: string) => Yaml;
+export type Cast = (text: string) => Yaml;
 
-const toInt: Cast = (value) => {
+export const toInt: Cast = (value) => {
 	if (!/^[-+]?\d+$/.test(value)) throw new CliError(`strconv.Atoi: parsing ${goQuote(value)}: invalid syntax`);
 	if (Math.abs(Number(value)) > 2 ** 63) {
 		throw new CliError(`strconv.Atoi: parsing ${goQuote(value)}: value out of range`);
@@ -59,14 +70,14 @@ const toInt: Cast = (value) => {
 	return Number(value);
 };
 
-const toFloat: Cast = (value) => {
+export const toFloat: Cast = (value) => {
 	if (!/^[-+]?(\.\d+|\d+(\.\d*)?)([eE][-+]?\d+)?$/.test(value)) {
 		throw new CliError(`strconv.ParseFloat: parsing ${goQuote(value)}: invalid syntax`);
 	}
 	return new Float(Number(value));
 };
 
-const toBoolean: Cast = (value) => {
+export const toBoolean: Cast = (value) => {
 	if (['y', 'yes', 'true', 'on'].includes(value.toLowerCase())) return true;
 	if (['n', 'no', 'false', 'off'].includes(value.toLowerCase())) return false;
 	throw new CliError(`invalid boolean: ${value}`);

@@ -1,9 +1,11 @@
 import type { Era } from '../../era/era.ts';
 import { CliError } from '../errors.ts';
+import { imageFault } from '../format/image-name.ts';
 import type { Process } from '../../sim/process.ts';
 import { decode } from './decode.ts';
 import { interpolate } from './interpolate.ts';
 import { mergeFiles } from './merge.ts';
+import { at, placed, runAt } from './place.ts';
 import { composeSchema } from './schema.ts';
 import { FILE_OBJECT, NETWORK, SERVICE, VOLUME } from './shapes.ts';
 import type { ComposeFile, External, FileObjectConfig, NetworkConfig, ServiceConfig, VolumeConfig } from './types.ts';
@@ -35,13 +37,29 @@ export class ForbiddenOptions extends CliError {
 	}
 }
 
+/** A file isn't YAML. */
+export class SyntaxFault extends CliError {
+	override name = 'SyntaxFault';
+	constructor(
+		message: string,
+		readonly line: number
+	) {
+		super(message);
+	}
+}
+
+/** A file has something that its version doesn't allow. */
+export class SchemaError extends CliError {
+	override name = 'SchemaError';
+}
+
 /** @throws CliError */
 export function parseCompose(text: string, { versionless }: ComposeDialect): YamlMap {
 	let value: Yaml;
 	try {
 		value = readYaml(text);
 	} catch (error) {
-		if (error instanceof YamlError) throw new CliError(error.message);
+		if (error instanceof YamlError) throw new SyntaxFault(error.message, error.line);
 		throw error;
 	}
 	if (!isMap(value)) throw new CliError(`${versionless ? 'top' : 'Top'}-level object must be a mapping`);
@@ -63,6 +81,13 @@ export function* loadCompose(sources: ComposeSources, skipInterpolation = false)
 		files.push({ name, content: yield* loadFile(filled, version, sources) });
 	}
 	return mergeFiles(files);
+}
+
+/** What clients since 25.0 check before they deploy. @throws CliError */
+export function checkImage(name: string, { image }: ServiceConfig): void {
+	const fault = image === undefined ? 'no image specified' : imageFault(image);
+	if (fault === undefined) return;
+	throw placed(['services', name, 'image'], new CliError(`invalid image reference for service ${name}: ${fault}`));
 }
 
 /** Which of some options the services of the files have, sorted. */
@@ -108,10 +133,10 @@ function versionOf(file: YamlMap, { newest, versionless }: ComposeDialect): stri
 function checkSchema(file: YamlMap, version: string, { newest }: ComposeDialect, isRaw: boolean): void {
 	const minor = /^3\.(\d|1\d)$/.exec(version)?.[1];
 	if (minor === undefined || Number(minor) > newest) {
-		throw new CliError(`unsupported Compose file version: ${version}`);
+		throw placed(['version'], new CliError(`unsupported Compose file version: ${version}`));
 	}
 	const fault = violation(composeSchema(Number(minor)), asJson(file, isRaw));
-	if (fault !== undefined) throw new CliError(fault);
+	if (fault !== undefined) throw placed(fault.place, new SchemaError(fault.text));
 }
 
 /** As JSON sees it: moments are texts; an empty list that no interpolation has made anew is null (a nil slice in Go). */
@@ -128,9 +153,10 @@ function asJson(value: Yaml, isRaw: boolean): unknown {
 		}
 		return value.value;
 	}
-	if (Array.isArray(value)) return value.length === 0 && isRaw ? null : value.map((item) => asJson(item, isRaw));
+	if (Array.isArray(value))
+		return value.length === 0 && isRaw ? null : value.map((item, i) => at([`${i}`], () => asJson(item, isRaw)));
 	if (!isMap(value)) return value;
-	return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, asJson(item, isRaw)]));
+	return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, at([key], () => asJson(item, isRaw))]));
 }
 
 function section(file: YamlMap, key: string): YamlMap {
@@ -141,15 +167,15 @@ function section(file: YamlMap, key: string): YamlMap {
 function* loadFile(file: YamlMap, version: string, sources: ComposeSources): Process<ComposeFile> {
 	const services = new Map<string, ServiceConfig>();
 	for (const [name, value] of sortedEntries(section(file, 'services'))) {
-		services.set(name, yield* loadService(value as YamlMap, sources));
+		services.set(name, yield* runAt(['services', name], loadService(value as YamlMap, sources)));
 	}
 	return {
 		version,
 		services,
-		networks: yield* loadNetworks(section(file, 'networks'), version, sources),
-		volumes: yield* loadVolumes(section(file, 'volumes'), version, sources),
-		secrets: yield* loadFileObjects(section(file, 'secrets'), 'secret', version, sources),
-		configs: yield* loadFileObjects(section(file, 'configs'), 'config', version, sources),
+		networks: yield* runAt(['networks'], loadNetworks(section(file, 'networks'), version, sources)),
+		volumes: yield* runAt(['volumes'], loadVolumes(section(file, 'volumes'), version, sources)),
+		secrets: yield* runAt(['secrets'], loadFileObjects(section(file, 'secrets'), 'secret', version, sources)),
+		configs: yield* runAt(['configs'], loadFileObjects(section(file, 'configs'), 'config', version, sources)),
 		extras: extrasOf(file) ?? new Map<string, unknown>()
 	};
 }
@@ -163,20 +189,24 @@ function* loadService(value: YamlMap, sources: ComposeSources): Process<ServiceC
 	const service = decode(SERVICE, value, (text) => warnings.push(text)) as ServiceConfig;
 	for (const text of warnings) yield* sources.warn(text);
 	const environment = new Map<string, string | null>();
-	for (const path of service.env_file ?? []) {
+	for (const [i, path] of (service.env_file ?? []).entries()) {
 		const fromFile = new Map<string, string | null>();
-		for (const line of yield* sources.envFile(absolute(sources.workingDirectory, path))) {
-			const at = line.indexOf('=');
-			if (at < 0) fromFile.set(line, null);
-			else fromFile.set(line.slice(0, at), line.slice(at + 1));
+		for (const line of yield* runAt(['env_file', `${i}`], sources.envFile(absolute(sources.workingDirectory, path)))) {
+			const sign = line.indexOf('=');
+			if (sign < 0) fromFile.set(line, null);
+			else fromFile.set(line.slice(0, sign), line.slice(sign + 1));
 		}
 		setVariables(environment, fromFile, sources.environment);
 	}
 	setVariables(environment, service.environment ?? new Map<string, string | null>(), sources.environment);
 	if (environment.size > 0) service.environment = environment;
-	for (const volume of service.volumes ?? []) {
+	for (const [i, volume] of (service.volumes ?? []).entries()) {
 		if (volume.type !== 'bind') continue;
-		if (!volume.source) throw new CliError('invalid mount config for type "bind": field Source must not be empty');
+		if (!volume.source)
+			throw placed(
+				['volumes', `${i}`],
+				new CliError('invalid mount config for type "bind": field Source must not be empty')
+			);
 		let source = volume.source;
 		if (source.startsWith('~')) {
 			const home = sources.environment.get('HOME');
@@ -221,7 +251,10 @@ function* loadVolumes(volumes: YamlMap, version: string, sources: ComposeSources
 		if (!volume.external?.external) continue;
 		for (const key of ['driver', 'driver_opts', 'labels'] as const) {
 			if (volume[key] === undefined) continue;
-			throw new CliError(`conflicting parameters "external" and "${key}" specified for volume "${name}"`);
+			throw placed(
+				[name, key],
+				new CliError(`conflicting parameters "external" and "${key}" specified for volume "${name}"`)
+			);
 		}
 		yield* nameExternal('volume', name, volume, minorOf(version) >= 4, sources);
 		addExtras(volume, volumes[name]);
@@ -240,7 +273,10 @@ function* loadFileObjects(
 		if (object.external?.external) yield* nameExternal(kind, name, object, minorOf(version) >= 5, sources);
 		else if (object.driver !== undefined) {
 			if (object.file !== undefined) {
-				throw new CliError(`${kind} ${name}: ${kind}.driver and ${kind}.file conflict; only use ${kind}.driver`);
+				throw placed(
+					[name, 'file'],
+					new CliError(`${kind} ${name}: ${kind}.driver and ${kind}.file conflict; only use ${kind}.driver`)
+				);
 			}
 		} else object.file = absolute(sources.workingDirectory, object.file ?? '');
 		addExtras(object, objects[name]);
@@ -259,7 +295,10 @@ function* nameExternal(
 	const oldName = object.external?.name;
 	if (oldName) {
 		if (object.name !== undefined) {
-			throw new CliError(`${kind} ${name}: ${kind}.external.name and ${kind}.name conflict; only use ${kind}.name`);
+			throw placed(
+				[name, 'external'],
+				new CliError(`${kind} ${name}: ${kind}.external.name and ${kind}.name conflict; only use ${kind}.name`)
+			);
 		}
 		if (isDeprecated) {
 			yield* sources.warn(

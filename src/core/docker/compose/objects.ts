@@ -10,6 +10,7 @@ import type { SecretSpec } from '../../api/wire/secret.ts';
 import type { ConfigReference, SecretReference } from '../../api/wire/service.ts';
 import type { FileReference } from '../values/file-reference.ts';
 import type { Process } from '../../sim/process.ts';
+import { at } from './place.ts';
 import type { StackName } from './stack-name.ts';
 import type { ComposeFile, FileObjectConfig, FileReferenceConfig, ServiceConfig } from './types.ts';
 
@@ -106,6 +107,13 @@ export function* serviceConfigs(
 	const runtimeNames = runtime === undefined ? [] : [nameOf('config', runtime, file.configs, stack)];
 	const found = yield* configReferences(context, wanted, runtimeNames);
 	return found.sort((a, b) => compare(a.ConfigName, b.ConfigName));
+}
+
+/** @throws CliError if a service has a secret or a config that the file doesn't define */
+export function checkReferences(service: ServiceConfig, file: ComposeFile, stack: StackName): void {
+	for (const kind of ['secret', 'config'] as const)
+		for (const [i, reference] of (service[`${kind}s`] ?? []).entries())
+			at([`${kind}s`, `${i}`], () => fileReference(kind, reference, file[`${kind}s`], stack));
 }
 
 function fileReference(

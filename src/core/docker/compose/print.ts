@@ -69,7 +69,7 @@ function addExtras(target: Map<string, YamlOut>, extras: ReadonlyMap<string, unk
 }
 
 /** A value of an extension, as it stood in the file. */
-function plainOut(value: unknown): YamlOut {
+export function plainOut(value: unknown): YamlOut {
 	if (value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
 		return value;
 	if (value instanceof Float) return value.value;

@@ -1,6 +1,7 @@
 import { ValueError } from '../errors.ts';
 import { parseDurationNs } from '../format/go-values.ts';
 import { parsePortMapping } from '../values/port.ts';
+import type { Place } from './place.ts';
 import type { JsonType, Schema } from './schema.ts';
 
 /**
@@ -8,9 +9,9 @@ import type { JsonType, Schema } from './schema.ts';
  * Source: xeipuuv/gojsonschema (order of checks, scores, texts), docker/cli cli/compose/schema (which one is told).
  * Where Docker goes through a Go map in any order, names are taken in alphabetical order.
  * @param value plain JSON: objects, lists, strings, numbers, booleans, null
- * @returns the sentence, undefined for a valid value
+ * @returns the sentence and what it's about, undefined for a valid value
  */
-export function violation(schema: Schema, value: unknown): string | undefined {
+export function violation(schema: Schema, value: unknown): { text: string; place: Place } | undefined {
 	const { errors } = check(schema, value, []);
 	if (errors.length === 0) return undefined;
 	let most = 0;
@@ -22,11 +23,12 @@ export function violation(schema: Schema, value: unknown): string | undefined {
 	const error = errors[most]!;
 	const child = error.isOneOf ? errors[most + 1] : undefined;
 	const text = error.expected ? `must be a ${humanType(error.expected)}` : (child ?? error).text;
-	return `${error.field} ${text}`;
+	return { text: `${error.field} ${text}`, place: (child ?? error).place };
 }
 
 interface Violation {
 	readonly field: string;
+	readonly place: Place;
 	readonly depth: number;
 	readonly text: string;
 	/** Of a value of the wrong type. */
@@ -63,10 +65,10 @@ function addError(
 	result: Result,
 	path: readonly string[],
 	text: string,
-	more: Pick<Violation, 'expected' | 'isOneOf'> = {}
+	more: Partial<Pick<Violation, 'expected' | 'isOneOf' | 'place'>> = {}
 ): void {
 	const field = path.length === 0 ? '(root)' : path.join('.');
-	result.errors.push({ field, depth: field.split('.').length, text, ...more });
+	result.errors.push({ field, place: path, depth: field.split('.').length, text, ...more });
 	result.score -= 2;
 }
 
@@ -99,7 +101,8 @@ function checkList(schema: Schema, value: readonly unknown[], path: readonly str
 		for (const [j, item] of value.entries()) {
 			const text = JSON.stringify(sorted(item));
 			const i = seen.get(text);
-			if (i !== undefined) addError(result, path, `array items[${i},${j}] must be unique`);
+			if (i !== undefined)
+				addError(result, path, `array items[${i},${j}] must be unique`, { place: [...path, `${j}`] });
 			seen.set(text, j);
 		}
 	}
@@ -122,7 +125,7 @@ function checkObject(
 		for (const [, pattern] of matching) merge(result, check(pattern, value[name], [...path, name]));
 		if (matching.length > 0) result.score++;
 		else if (!schema.properties?.[name] && schema.closed) {
-			addError(result, path, `Additional property ${name} is not allowed`);
+			addError(result, path, `Additional property ${name} is not allowed`, { place: [...path, name] });
 		}
 	}
 	result.score += 2;
@@ -157,14 +160,14 @@ function hasFormat(format: 'ports' | 'duration', value: string | number): boolea
 	}
 }
 
-function typeOf(value: unknown): JsonType {
+export function typeOf(value: unknown): JsonType {
 	if (value === null || value === undefined) return 'null';
 	if (Array.isArray(value)) return 'array';
 	if (typeof value === 'number') return Number.isInteger(value) ? 'integer' : 'number';
 	return typeof value as 'object' | 'string' | 'boolean';
 }
 
-function accepts(types: readonly JsonType[], given: JsonType): boolean {
+export function accepts(types: readonly JsonType[], given: JsonType): boolean {
 	return types.includes(given) || (given === 'integer' && types.includes('number'));
 }
 

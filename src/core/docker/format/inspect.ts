@@ -1,8 +1,10 @@
 import type { CommandContext } from '../context.ts';
 import { CliError } from '../errors.ts';
+import { MESSAGES } from '../messages.ts';
 import { templateFault } from './list.ts';
 import { Template, TemplateError } from './template.ts';
 import type { EraId } from '../../era/era.ts';
+import { reworded } from '../../era/rows.ts';
 import type { Process } from '../../sim/process.ts';
 import { goJson } from '../../sim/go-json.ts';
 
@@ -11,7 +13,7 @@ interface InspectOptions {
 	/** The Go type that today's client keeps what it found in. */
 	type?: string | ((found: unknown) => string | undefined);
 	/** Where the typed value has no such field the engine's own JSON is looked at. */
-	falls?: true;
+	falls?: boolean;
 	/** Some commands print JSON with <, > and & escaped. */
 	escapesHtml?: boolean;
 	/** Old clients print this command's errors inside their own. */
@@ -41,7 +43,7 @@ export function* inspectAll(
 			else found.push(object);
 		} catch (error) {
 			if (!(error instanceof CliError)) throw error;
-			errors.push(error.message);
+			errors.push(reworded(context.era.id, error.message, MESSAGES));
 		}
 	}
 	if (asJson) text = goJson(found, options.escapesHtml ?? false, isWord ? undefined : '    ');

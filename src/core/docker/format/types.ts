@@ -1,5 +1,5 @@
 import { isIn, type Dates } from '../../era/rows.ts';
-import { ERA_IDS, type EraId } from '../../era/era.ts';
+import { DEFAULT_ERA, type EraId } from '../../era/era.ts';
 import { describeTypes, type Types } from '../../template/types.ts';
 import { CONTAINER_TYPES } from './structs/container.ts';
 import { OBJECT_TYPES } from './structs/objects.ts';
@@ -26,7 +26,7 @@ const LINE = /^(.*?)(?: was (\S+))?((?: (?:since|until) \S+)*)$/;
 
 const OF_ERA = new Map<EraId, ClientTypes>();
 
-export function clientTypes(era: EraId = ERA_IDS.at(-1)!): ClientTypes {
+export function clientTypes(era: EraId = DEFAULT_ERA): ClientTypes {
 	let types = OF_ERA.get(era);
 	if (!types) OF_ERA.set(era, (types = typesIn(era)));
 	return types;

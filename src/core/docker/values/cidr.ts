@@ -1,7 +1,9 @@
 import { ValueError } from '../errors.ts';
+import { prefixFault } from './ip.ts';
 
-/** '10.10.0.0/16' with its host bits cleared. @throws ValueError */
+/** '10.10.0.0/16' with its host bits cleared; an IPv6 subnet stays as it is. @throws ValueError */
 export function parseCidr(text: string): string {
+	if (text.includes(':') && prefixFault(text.trim()) === undefined) return text.trim();
 	const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})\/(\d{1,2})$/.exec(text.trim());
 	const parts = match?.slice(1).map(Number);
 	if (!parts || parts[4]! > 32 || parts.slice(0, 4).some((part) => part > 255)) {

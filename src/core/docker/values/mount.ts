@@ -1,4 +1,5 @@
 import type { Mount } from '../../api/wire/service.ts';
+import { goQuote } from '../../sim/go-quote.ts';
 import { ValueError } from '../errors.ts';
 import { parseBytes } from '../format/go-values.ts';
 import { cutPair, splitCsv } from './csv.ts';
@@ -13,6 +14,7 @@ interface Draft {
 	BindOptions?: {
 		Propagation?: string;
 		NonRecursive?: boolean;
+		CreateMountpoint?: boolean;
 		ReadOnlyNonRecursive?: boolean;
 		ReadOnlyForceRecursive?: boolean;
 	};
@@ -44,6 +46,46 @@ export function parseMount(text: string): Mount {
 	}
 	if (mount.Type === '') throw new ValueError('type is required');
 	if (mount.Target === undefined || mount.Target === '') throw new ValueError('target is required');
+	return checked(mount);
+}
+
+/** Options that are true or false, and true if they have no value. */
+const SWITCHES = ['readonly', 'ro', 'volume-nocopy', 'bind-create-src'];
+
+/** The same for the client 29, which refuses blanks and empty values, and leaves the target to the engine. @throws ValueError */
+export function parseStrictMount(text: string): Mount {
+	if (text.trim() === '') throw new ValueError('value is empty');
+	const mount: Draft = { Type: 'volume' };
+	for (const field of splitCsv(text.trim())) {
+		const { key: typed, value } = cutPair(field);
+		if (typed !== typed.trim())
+			throw new ValueError(`invalid option '${typed.trim()}' in '${field}': option should not have whitespace`);
+		if (value?.trim() === '') throw new ValueError(`invalid value for '${typed}': value is empty`);
+		if (value !== value?.trim())
+			throw new ValueError(`invalid value for '${typed}' in '${field}': value should not have whitespace`);
+		const key = typed.toLowerCase();
+		if (key === 'bind-nonrecursive')
+			throw new ValueError('bind-nonrecursive is deprecated, use bind-recursive=disabled instead');
+		if (SWITCHES.includes(key)) setSwitch(mount, key, value ?? 'true');
+		else if (value === undefined) throw new ValueError(`invalid field '${field}' must be a key=value pair`);
+		else setField(mount, key, value, field);
+	}
+	const options = mount.VolumeOptions;
+	if (options?.DriverConfig && Object.keys(options.DriverConfig).length === 0) delete options.DriverConfig;
+	return checked(mount);
+}
+
+function setSwitch(mount: Draft, key: string, value: string): void {
+	if (!['1', 'true', '0', 'false'].includes(value)) {
+		throw new ValueError(
+			`invalid value for '${key}': invalid boolean value (${goQuote(value)}): must be one of "true", "1", "false", or "0" (default "true")`
+		);
+	}
+	if (key === 'bind-create-src') (mount.BindOptions ??= {}).CreateMountpoint = boolValue(key, value);
+	else setField(mount, key, value, key);
+}
+
+function checked(mount: Draft): Mount {
 	if (mount.VolumeOptions && mount.Type !== 'volume') {
 		throw new ValueError(`cannot mix 'volume-*' options with mount type '${mount.Type}'`);
 	}

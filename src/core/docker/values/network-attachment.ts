@@ -1,5 +1,6 @@
 import { ValueError } from '../errors.ts';
 import { cutPair, splitCsv } from './csv.ts';
+import { addressFault } from './ip.ts';
 
 export interface NetworkAttachment {
 	Target: string;
@@ -57,4 +58,13 @@ export function parseNetworkAttachment(text: string): NetworkAttachment {
 	}
 	if (attachment.Target === '') throw new ValueError('network name/id is not specified');
 	return attachment;
+}
+
+/** The client 29 reads the addresses, too. @throws ValueError */
+export function checkAttachmentAddresses(text: string): void {
+	const { IPv4Address, IPv6Address, LinkLocalIPs = [] } = parseNetworkAttachment(text);
+	for (const address of [IPv4Address, IPv6Address, ...LinkLocalIPs]) {
+		const fault = address === undefined ? undefined : addressFault(address);
+		if (fault !== undefined) throw new ValueError(fault);
+	}
 }

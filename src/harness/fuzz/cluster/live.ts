@@ -1,3 +1,4 @@
+import { DEFAULT_ERA } from '../../../core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/whole-world.ts';
@@ -32,7 +33,15 @@ export interface Life {
  */
 export function live({ seed, managers, workers, deeds }: Plan, onFormed = (): void => {}): Life {
 	const cluster = { machines: numberedMachines(managers, workers), formed: true, network: DEFAULT_NETWORK };
-	const world = new World({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
+	const world = new World({
+		version: RECORDING_VERSION,
+		seed,
+		era: DEFAULT_ERA,
+		cluster,
+		lesson: '',
+		inputs: [],
+		end: 0
+	});
 	onFormed();
 	const { findings, commits } = watched(world, (look) => {
 		for (const deed of deeds) {

@@ -34,6 +34,12 @@ export const cliErrors = each<ErrorVector>((vector) => {
 		files: filesOf(vector)
 	});
 	if (vector.expected === 'no error') return ['no error', code === 0 ? 'no error' : stderr];
+	// The upstream test sees the command's error. The real client's main function drops it, and ends quietly.
+	if (vector.expected.endsWith('has been cancelled'))
+		return [
+			{ code: 0, stderr: '' },
+			{ code, stderr }
+		];
 	// The upstream test has no daemon, so its errors don't say where they come from. Ours do.
 	const isTold = stderr.replaceAll('Error response from daemon: ', '').includes(vector.expected);
 	return [

@@ -2,13 +2,13 @@ import '../../../core/world/whole-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../../core/api/wire/http.ts';
 import { dockerProgram } from '../../../core/docker/late.ts';
 import type { Era } from '../../../core/era/era.ts';
-import { v28_2 } from '../../../core/era/v28.2.ts';
+import { v29 } from '../../../core/era/v29.ts';
 import { Files } from '../../../core/sim/files.ts';
 import { park, WaitQueue, type Process } from '../../../core/sim/process.ts';
 import { Sim } from '../../../core/sim/sim.ts';
 import type { Sys } from '../../../core/sim/sys.ts';
 
-/** Runs docker/cli's tests with our client. A fake engine gives the same responses as the fake client in those tests. */
+/** Runs the tests of docker/cli 29 with our client. A fake engine gives the same responses as the fake client in those tests. */
 
 /** A call to the client library, and what the fake client returned: a value and an error. */
 export interface Call {
@@ -17,8 +17,8 @@ export interface Call {
 	args?: unknown[];
 }
 
-/** The tests are from docker/cli 29, which words some messages differently from 28. */
-export const CLIENT_29: Era = { ...v28_2, capabilities: { ...v28_2.capabilities, words29: true } };
+/** The tests' fake client hides a bug of the real one, which shows the IDs of a service's networks instead of their names. */
+const TESTED_CLIENT: Era = { ...v29, capabilities: { ...v29.capabilities, namesNetworks: true } };
 
 /** The method of the client library for each request. The first match counts. */
 const METHODS: readonly (readonly [RegExp, string])[] = [
@@ -137,7 +137,7 @@ export function runDocker(run: ClientRun): { code: number; stdout: string; stder
 			throw new Error('no programs here');
 		}
 	};
-	const proc = sim.root.spawn(dockerProgram({ handler: run.handler, era: CLIENT_29 }).run(sys), { name: 'docker' });
+	const proc = sim.root.spawn(dockerProgram({ handler: run.handler, era: TESTED_CLIENT }).run(sys), { name: 'docker' });
 	if (run.interrupted) sim.after(1_000, () => proc.kill('SIGINT'));
 	sim.runUntil(60_000, () => proc.isOver);
 	return { code: proc.code ?? -1, ...out };

@@ -9,7 +9,7 @@ import type { Task } from '../../../core/api/wire/task.ts';
 import type { Volume } from '../../../core/api/wire/volume.ts';
 import type { Column } from '../../../core/docker/command.ts';
 import { configColumns } from '../../../core/docker/commands/config/ls.ts';
-import { v28_2 } from '../../../core/era/v28.2.ts';
+import { v29 } from '../../../core/era/v29.ts';
 import { containerColumns } from '../../../core/docker/commands/container/ls.ts';
 import { networkColumns } from '../../../core/docker/commands/network/ls.ts';
 import { nodeColumns } from '../../../core/docker/commands/node/ls.ts';
@@ -19,7 +19,6 @@ import { taskColumns } from '../../../core/docker/commands/service/task-table.ts
 import { volumeColumns } from '../../../core/docker/commands/volume/ls.ts';
 import { CliError } from '../../../core/docker/errors.ts';
 import { renderList } from '../../../core/docker/format/list.ts';
-import { CLIENT_29 } from './fake-client.ts';
 import { clockOf, inspectObjects, type InspectInputs } from './golden-objects.ts';
 
 /** Runs the tests of docker/cli's formatters. Each case has objects, a template and the expected output. */
@@ -81,7 +80,7 @@ export function formatCase(formatter: string, one: FormatCase): Outcome {
 				((inputs['containers'] as ContainerSummary[] | null) ?? []).map((container) => ({
 					container,
 					truncate,
-					era: v28_2,
+					era: v29,
 					nowMs
 				}))
 			);
@@ -113,7 +112,7 @@ export function formatCase(formatter: string, one: FormatCase): Outcome {
 function list<T>(format: string, columns: readonly Column<T>[], typeName: string, rows: readonly T[]): Outcome {
 	try {
 		const options = { format, columns, typeName, rows, table: '' };
-		return { output: renderList(CLIENT_29, options), error: '' };
+		return { output: renderList(v29, options), error: '' };
 	} catch (error) {
 		if (error instanceof CliError) return { output: '', error: error.message };
 		throw error;

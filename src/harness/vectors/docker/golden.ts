@@ -4,7 +4,8 @@ import { Template } from '../../../core/docker/format/template.ts';
 import { describeClient, type ClientInfo } from '../../../core/docker/commands/system/info.ts';
 import { describeInfo, serverWarnings } from '../../../core/docker/commands/system/info-text.ts';
 import type { SystemInfo } from '../../../core/api/wire/system.ts';
-import { CLIENT_29, fakeEngine, runDocker, type Call } from './fake-client.ts';
+import { v29 } from '../../../core/era/v29.ts';
+import { fakeEngine, runDocker, type Call } from './fake-client.ts';
 import { formatCase, type FormatFile } from './golden-formats.ts';
 import {
 	clockOf,
@@ -91,7 +92,7 @@ function printedBy(golden: Golden): string {
 		const client = direct.info['ClientInfo'] as ClientInfo | undefined;
 		if (client) client.Plugins ??= [];
 		const source = direct.format === 'json' ? '{{json .}}' : direct.format;
-		return `${new Template(source).execute(direct.info, 'system.dockerInfo29')}\n`;
+		return `${new Template(source).execute(direct.info, 'system.dockerInfo', v29.id)}\n`;
 	}
 	if (direct?.kind === 'service inspect objects') {
 		return inspectObjects('service', direct.format, direct.inputs, nowMs).output;
@@ -131,7 +132,7 @@ function info(whole: Record<string, unknown>): { stdout: string; stderr: string 
 	const { ServerErrors = [], ClientErrors = [] } = whole as { ServerErrors?: string[]; ClientErrors?: string[] };
 	const client = whole['ClientInfo'] as ClientInfo | undefined;
 	const isAnswered = whole['ID'] !== undefined;
-	const server = isAnswered ? `${describeInfo(whole as unknown as SystemInfo, CLIENT_29)}\n` : '';
+	const server = isAnswered ? `${describeInfo(whole as unknown as SystemInfo, v29)}\n` : '';
 	const warnings = (client?.Plugins ?? []).flatMap(({ Err, Path }) =>
 		Err ? [`WARNING: Plugin "${Path}" is not valid: ${Err}`] : []
 	);
@@ -142,7 +143,7 @@ function info(whole: Record<string, unknown>): { stdout: string; stderr: string 
 		...ServerErrors.map((text) => `ERROR: ${text}`)
 	];
 	return {
-		stdout: `${describeClient(client, CLIENT_29)}\nServer:\n${server}`,
+		stdout: `${describeClient(client, v29)}\nServer:\n${server}`,
 		stderr: errors.map((text) => `${text}\n`).join('')
 	};
 }

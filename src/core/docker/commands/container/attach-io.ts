@@ -97,3 +97,11 @@ function* pumpInput(
 export function* copyOutput(context: CommandContext, stream: ApiStream): Process<void> {
 	yield* exchange(context, stream, { input: false, tty: false });
 }
+
+/** Older clients fall back to the default keys instead. @throws CliError */
+export function checkDetachKeys({ flags, config, era }: CommandContext): void {
+	const text = flags.string('detach-keys') || config.string('detachKeys');
+	if (!era.capabilities.checksValues || detachKeys(text) !== undefined) return;
+	const unknown = text.split(',').find((name) => name === '' || detachKeys(name) === undefined)!;
+	throw new CliError(`invalid detach keys (${text}): Unknown character: '${unknown}'`);
+}

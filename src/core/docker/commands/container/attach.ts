@@ -1,7 +1,7 @@
 import { exactArgs, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import type { Process } from '../../../sim/process.ts';
-import { exchange } from './attach-io.ts';
+import { checkDetachKeys, exchange } from './attach-io.ts';
 import { resize } from './run.ts';
 import { waitForExit } from './wait-request.ts';
 import { inspectContainer } from '../../inspect-container.ts';
@@ -20,6 +20,7 @@ export const attach: Command = {
 	args: exactArgs(1),
 	completes: 'container',
 	*run(context) {
+		checkDetachKeys(context);
 		const { flags, engine } = context;
 		const container = yield* inspectContainer(engine, context.args[0]!);
 		if (!container.State.Running) throw new CliError('You cannot attach to a stopped container, start it first');

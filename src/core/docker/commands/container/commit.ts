@@ -1,6 +1,8 @@
-import { type Command } from '../../command.ts';
+import type { Command, Flag } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import { parseReference } from '../../format/image-name.ts';
+
+const PAUSE: Flag = { name: 'pause', short: 'p', type: 'bool', def: 'true', text: 'Pause container during commit' };
 
 /** Source: docker/cli cli/command/container/commit.go; docker/docker client/container_commit.go. */
 export const commit: Command = {
@@ -18,12 +20,21 @@ export const commit: Command = {
 		},
 		{ name: 'change', short: 'c', type: 'list', text: 'Apply Dockerfile instruction to the created image' },
 		{ name: 'message', short: 'm', type: 'string', text: 'Commit message' },
-		{ name: 'pause', short: 'p', type: 'bool', def: 'true', text: 'Pause container during commit' }
+		{ name: 'no-pause', type: 'bool', since: '29', text: 'Disable pausing container during commit' },
+		{ ...PAUSE, until: '28.2' },
+		{
+			...PAUSE,
+			since: '29',
+			hidden: true,
+			deprecated: 'and enabled by default. Use --no-pause to disable pausing during commit.'
+		}
 	],
 	args: { min: 1, max: 2 },
 	completes: 'container',
 	*run(context) {
 		const { flags, args, engine } = context;
+		if (flags.changed('pause') && flags.changed('no-pause'))
+			throw new CliError('conflicting options: --no-pause and --pause cannot be used together');
 		const reference = args[1] === undefined || args[1] === '' ? undefined : parseReference(args[1]);
 		if (reference?.digest !== undefined) throw new CliError('refusing to create a tag with a digest reference');
 		const { Id } = yield* engine.post<{ Id: string }>('/commit', {
@@ -33,7 +44,7 @@ export const commit: Command = {
 			comment: flags.string('message'),
 			author: flags.string('author'),
 			changes: flags.list('change'),
-			pause: flags.bool('pause') ? undefined : '0'
+			pause: flags.bool('pause') && !flags.bool('no-pause') ? undefined : '0'
 		});
 		yield* context.printLine(Id);
 		return 0;

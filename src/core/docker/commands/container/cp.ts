@@ -30,7 +30,13 @@ Use '-' as the destination to stream a tar archive of a
 container source to stdout.`,
 	flags: [
 		{ name: 'archive', short: 'a', type: 'bool', since: '19.03', text: 'Archive mode (copy all uid/gid information)' },
-		{ name: 'follow-link', short: 'L', type: 'bool', text: 'Always follow symbol link in SRC_PATH' },
+		{
+			name: 'follow-link',
+			short: 'L',
+			type: 'bool',
+			text: 'Always follow symlinks in SRC_PATH',
+			was: { '28.2': { text: 'Always follow symbol link in SRC_PATH' } }
+		},
 		{
 			name: 'quiet',
 			short: 'q',
@@ -102,7 +108,7 @@ function* copyOut(context: CommandContext, from: ContainerPath, target: string):
 	const root = entries[0]?.name.replace(/\/+$/, '') ?? '';
 	const renamed = entries.map((entry) => ({ ...entry, name: name + entry.name.slice(root.length) }));
 	unpackTree(files, into, renamed);
-	yield* tellSize(context, archive, local);
+	yield* tellSize(context, archive, local, !isDirectory);
 }
 
 function* copyIn(context: CommandContext, source: string, to: ContainerPath, target: string): Process<void> {
@@ -142,7 +148,7 @@ function* copyIn(context: CommandContext, source: string, to: ContainerPath, tar
 		...(archive === '' ? {} : { body: archive }),
 		headers: { 'Content-Type': 'application/x-tar' }
 	});
-	yield* tellSize(context, archive, target);
+	yield* tellSize(context, archive, target, source !== '-');
 }
 
 function archivePath({ container }: ContainerPath): string {
@@ -173,8 +179,13 @@ function localStat(context: CommandContext, path: string, follow: boolean): stri
 	}
 }
 
-/** At a terminal alone. */
-function* tellSize(context: CommandContext, archive: string, target: string): Process<void> {
+/** At a terminal alone. @param knowsFiles whether the client has looked at the sizes of the files */
+function* tellSize(context: CommandContext, archive: string, target: string, knowsFiles: boolean): Process<void> {
 	if (context.flags.bool('quiet') || !context.sys.terminal(2)) return;
-	yield* context.warn(`Successfully copied ${humanSize(byteLength(archive), 3)} to ${target}`);
+	let size = humanSize(byteLength(archive), 3);
+	if (knowsFiles && context.era.capabilities.tellsContentSize) {
+		const bytes = (readTar(archive) ?? []).reduce((sum, { content = '' }) => sum + byteLength(content), 0);
+		size = `${humanSize(bytes, 3)} (transferred ${size})`;
+	}
+	yield* context.warn(`Successfully copied ${size} to ${target}`);
 }

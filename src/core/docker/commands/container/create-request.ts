@@ -97,6 +97,7 @@ function* requestOf(context: CommandContext): Process<ContainerCreateRequest> {
 		...(flags.changed('stop-timeout') ? { StopTimeout: flags.number('stop-timeout') } : {}),
 		HostConfig: {
 			...plainHostFields(flags),
+			...(context.era.capabilities.checksValues && !flags.changed('dns') ? { Dns: null } : {}),
 			Binds: binds.length > 0 ? binds : null,
 			ContainerIDFile: flags.string('cidfile'),
 			LogConfig,

@@ -2,7 +2,7 @@ import { minArgs, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import type { ExecCreateRequest, ExecInspect } from '../../../api/wire/container.ts';
 import { readEnvFiles } from '../env-file.ts';
-import { exchange } from './attach-io.ts';
+import { checkDetachKeys, exchange } from './attach-io.ts';
 import { consoleSize } from './create-request.ts';
 import { resize } from './run.ts';
 import { inspectContainer } from '../../inspect-container.ts';
@@ -35,6 +35,7 @@ export const exec: Command = {
 	interspersed: false,
 	completes: 'container',
 	*run(context) {
+		checkDetachKeys(context);
 		const { flags, args, engine } = context;
 		const container = args[0]!;
 		const detached = flags.bool('detach');

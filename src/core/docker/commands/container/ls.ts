@@ -14,6 +14,7 @@ import { CliError } from '../../errors.ts';
 import { goQuote } from '../../../sim/go-quote.ts';
 import type { ContainerSummary, PortSummary } from '../../../api/wire/container.ts';
 import { filtersOf } from '../list-filters.ts';
+import { Described } from '../../../template/value.ts';
 
 export interface ContainerRow {
 	container: ContainerSummary;
@@ -79,7 +80,8 @@ export const containerColumns: Column<ContainerRow>[] = [
 			)
 	},
 	// Only engines with several platforms per image fill it in.
-	{ name: 'Platform', header: 'PLATFORM', since: '28.2', value: () => null },
+	{ name: 'Platform', header: 'PLATFORM', since: '28.2', value: ({ container }) => platformOf(container) },
+	{ name: 'HealthStatus', header: 'HEALTH STATUS', since: '29', value: ({ container }) => healthOf(container) },
 	{
 		name: 'Networks',
 		header: 'NETWORKS',
@@ -89,6 +91,17 @@ export const containerColumns: Column<ContainerRow>[] = [
 				.join(',')
 	}
 ];
+
+function platformOf({ ImageManifestDescriptor: manifest }: ContainerSummary): Described | null {
+	if (!manifest?.platform) return null;
+	const { os, architecture, variant } = manifest.platform;
+	return new Described([os, architecture, variant].filter(Boolean).join('/'), manifest.platform);
+}
+
+/** Engines before API 1.52 only tell it in the status. */
+function healthOf({ Health, Status }: ContainerSummary): string {
+	return Health?.Status ?? /\((?:health: )?(healthy|unhealthy|starting)\)$/.exec(Status)?.[1] ?? '';
+}
 
 export const CONTAINER_TABLE =
 	'{{.ID}}\t{{.Image}}\t{{.Command}}\t{{.RunningFor}}\t{{.Status}}\t{{.Ports}}\t{{.Names}}';

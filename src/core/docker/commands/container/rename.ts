@@ -12,10 +12,13 @@ export const rename: Command = {
 	completes: 'container',
 	*run(context) {
 		const [from, to] = context.args.map((name) => name.trim());
-		if (from === '' || to === '') throw new CliError('Error: Neither old nor new names may be empty');
+		const { wrapsRename } = context.era.capabilities;
+		if (wrapsRename && to === '') throw new CliError('failed to rename container: new name cannot be blank');
+		if (!wrapsRename && (from === '' || to === '')) throw new CliError('Error: Neither old nor new names may be empty');
 		try {
 			yield* context.engine.post(`/containers/${from!}/rename`, { name: to });
 		} catch (error) {
+			if (wrapsRename && error instanceof CliError) throw new CliError(`failed to rename container: ${error.message}`);
 			if (!(error instanceof EngineError)) throw error;
 			yield* context.warn(error.message);
 			throw new CliError(`Error: failed to rename container named ${from!}`);

@@ -10,6 +10,9 @@ import {
 	checkSysctl,
 	checkVariable
 } from '../../values/checks.ts';
+import { checkAttachmentAddresses } from '../../values/network-attachment.ts';
+import { MOUNT_TYPE } from '../mounts.ts';
+import { NO_CONTENT_TRUST, NO_KERNEL_MEMORY } from '../removed-flags.ts';
 
 /** Flags for Windows, which later clients only show there. */
 const WINDOWS = { until: '1.12.3', leftOut: true } as const;
@@ -103,7 +106,8 @@ export const CREATE_FLAGS: readonly Flag[] = [
 		def: '[]',
 		text: 'Limit write rate (IO per second) to a device'
 	},
-	{ name: 'disable-content-trust', type: 'bool', def: 'true', text: 'Skip image verification' },
+	{ name: 'disable-content-trust', type: 'bool', def: 'true', until: '28.2', text: 'Skip image verification' },
+	NO_CONTENT_TRUST,
 	{ name: 'dns', type: 'list', check: checkIpAddress, text: 'Set custom DNS servers' },
 	{
 		name: 'dns-option',
@@ -151,11 +155,12 @@ export const CREATE_FLAGS: readonly Flag[] = [
 		text: 'Maximum IO bandwidth limit for the system drive (Windows only)'
 	},
 	{ name: 'io-maxiops', type: 'uint', ...WINDOWS, text: 'Maximum IOps limit for the system drive (Windows only)' },
-	{ name: 'ip', type: 'string', text: 'IPv4 address (e.g., 172.30.100.104)' },
-	{ name: 'ip6', type: 'string', text: 'IPv6 address (e.g., 2001:db8::33)' },
+	{ name: 'ip', type: 'ip', was: { '28.2': { type: 'string' } }, text: 'IPv4 address (e.g., 172.30.100.104)' },
+	{ name: 'ip6', type: 'ip', was: { '28.2': { type: 'string' } }, text: 'IPv6 address (e.g., 2001:db8::33)' },
 	{ name: 'ipc', type: 'string', text: 'IPC mode to use' },
 	{ name: 'isolation', type: 'string', text: 'Container isolation technology' },
-	{ name: 'kernel-memory', type: 'bytes', text: 'Kernel memory limit' },
+	{ name: 'kernel-memory', type: 'bytes', until: '28.2', text: 'Kernel memory limit' },
+	NO_KERNEL_MEMORY,
 	{ name: 'label', short: 'l', type: 'list', check: checkLabel, text: 'Set meta data on a container' },
 	{ name: 'label-file', type: 'list', text: 'Read in a line delimited file of labels' },
 	{ name: 'link', type: 'list', check: checkLink, text: 'Add link to another container' },
@@ -177,15 +182,16 @@ export const CREATE_FLAGS: readonly Flag[] = [
 		def: '-1',
 		text: 'Tune container memory swappiness (0 to 100)'
 	},
-	{ name: 'mount', type: 'mount', since: '19.03', text: 'Attach a filesystem mount to the container' },
+	{ name: 'mount', ...MOUNT_TYPE, since: '19.03', text: 'Attach a filesystem mount to the container' },
 	{ name: 'name', type: 'string', text: 'Assign a name to the container' },
 	// Later clients take the old name, too, without listing it.
 	{ name: 'net', type: 'network', since: '1.12.3', text: 'Connect a container to a network', hidden: true },
 	{
 		name: 'network',
 		type: 'network',
+		check: checkAttachmentAddresses,
 		text: 'Connect a container to a network',
-		was: { '1.12.0-rc1': { name: 'net', as: 'network' } }
+		was: { '28.2': { check: () => {} }, '1.12.0-rc1': { name: 'net', as: 'network' } }
 	},
 	{
 		name: 'network-alias',

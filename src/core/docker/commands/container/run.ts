@@ -7,7 +7,7 @@ import { absolutePath } from '../../../sim/files.ts';
 import type { Process } from '../../../sim/process.ts';
 import { platformQuery, refuseContentTrust } from '../image/platform.ts';
 import { pullImage } from '../image/pull.ts';
-import { Detached, exchange } from './attach-io.ts';
+import { checkDetachKeys, Detached, exchange } from './attach-io.ts';
 import { createRequestOf } from './create-request.ts';
 import { refusal } from './refusal.ts';
 import { RUN_FLAGS } from './run-flags.ts';
@@ -34,6 +34,7 @@ export const run: Command = {
 			throw new CliError('conflicting options: cannot specify both --attach and --detach');
 		if (!detached && request.AttachStdin && request.Tty && !context.sys.terminal(0))
 			throw new CliError('the input device is not a TTY');
+		checkDetachKeys(context);
 		if (removes) delete request.HostConfig?.['AutoRemove'];
 		const created = yield* guarded(context, createContainer(context, request));
 		for (const warning of created.Warnings ?? []) yield* context.warn(`WARNING: ${warning}`);
@@ -81,7 +82,10 @@ export function* createContainer(
 /** 'linux/amd64'. @throws CliError */
 function createPlatform(context: CommandContext): string | undefined {
 	refuseContentTrust(context);
-	const json = platformQuery(context, 'error parsing specified platform: ');
+	const json = platformQuery(
+		context,
+		context.era.capabilities.checksValues ? '' : 'error parsing specified platform: '
+	);
 	if (json === undefined) return undefined;
 	const { os, architecture, variant } = JSON.parse(json) as Record<string, string>;
 	return [os, architecture, ...(variant === undefined ? [] : [variant])].join('/');

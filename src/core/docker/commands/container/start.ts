@@ -2,7 +2,7 @@ import { minArgs, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import type { Process } from '../../../sim/process.ts';
-import { Detached, exchange } from './attach-io.ts';
+import { checkDetachKeys, Detached, exchange } from './attach-io.ts';
 import { resize } from './run.ts';
 import { watchExit } from './wait-request.ts';
 import { inspectContainer } from '../../inspect-container.ts';
@@ -26,6 +26,7 @@ export const start: Command = {
 	args: minArgs(1),
 	completes: 'container',
 	*run(context) {
+		checkDetachKeys(context);
 		const { flags, engine } = context;
 		if (flags.bool('attach') || flags.bool('interactive')) {
 			if (context.args.length > 1) throw new CliError('you cannot start and attach multiple containers at once');

@@ -6,6 +6,7 @@ import { inBackground, type Background } from '../../background.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import { shortId } from '../../format/units.ts';
+import { isTermination } from '../../patience.ts';
 import { jsonLines } from '../json-lines.ts';
 
 /** A container whose numbers are shown. */
@@ -29,12 +30,13 @@ interface Follower extends Watched {
 
 /**
  * Draws the numbers of containers again and again over what stands there; without names of all that run.
- * Source: docker/cli v28 container/stats.go, RunStats and collect.
+ * Source: docker/cli v28 and v29, container/stats.go, RunStats and collect.
  */
 export function* watchStats(context: CommandContext, render: (watched: readonly Watched[]) => string): Process<number> {
 	const watched: Follower[] = [];
 	const background: Background<void>[] = [];
 	const names = context.args;
+	const { quietStats } = context.era.capabilities;
 	const add = function* (container: string): Process<void> {
 		if (watched.some((one) => one.container === container)) return;
 		const one: Follower = { container, isValid: false, first: new Deferred<void>() };
@@ -53,7 +55,14 @@ export function* watchStats(context: CommandContext, render: (watched: readonly 
 		const faults = names.length === 0 ? [] : watched.flatMap((one) => one.fault?.message ?? []);
 		if (faults.length > 0) throw new CliError(faults.join('\n'));
 		for (let next = context.nowMs + REFRESH_MS; ; next += REFRESH_MS) {
-			yield* context.patience.through(() => sleep(Math.max(0, next - context.nowMs)));
+			const pause = (): Process<void> => sleep(Math.max(0, next - context.nowMs));
+			if (quietStats) {
+				yield* pause();
+				const lines = render(watched).split('\n');
+				yield* context.print(`\x1b[H${lines.map((line) => `${line}\x1b[K\n`).join('')}\x1b[J`);
+				continue;
+			}
+			yield* context.patience.through(pause);
 			if (context.patience.isTried) for (const one of watched) one.isValid = false;
 			const frame = `\x1b[H${render(watched)}`;
 			// The client puts the erasing copy behind the plain one: each line is written twice.
@@ -62,6 +71,9 @@ export function* watchStats(context: CommandContext, render: (watched: readonly 
 			// The stream of events ends with the first Ctrl-C; with names there is none that could.
 			if (context.patience.isTried && names.length === 0) return 130;
 		}
+	} catch (error) {
+		if (quietStats && isTermination(error)) return 0;
+		throw error;
 	} finally {
 		for (const work of [...background, ...watched.flatMap((one) => one.reading ?? [])]) work.stop();
 	}

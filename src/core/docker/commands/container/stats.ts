@@ -79,6 +79,7 @@ export const stats: Command = {
 		if (once || !context.era.capabilities.followsStats)
 			for (;;) {
 				const rows = yield* collect(context);
+				if (rows.length === 0 && context.era.capabilities.quietStats) return 0;
 				if (!once) yield* context.print('\x1b[H\x1b[2J');
 				yield* printList(context, list(rows));
 				if (once) return 0;

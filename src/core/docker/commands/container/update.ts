@@ -2,6 +2,7 @@ import { minArgs, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import type { HostConfig } from '../../../api/wire/container.ts';
 import { restartPolicyOf } from './host-flags.ts';
+import { NO_KERNEL_MEMORY } from '../removed-flags.ts';
 
 export const update: Command = {
 	path: 'container update',
@@ -25,6 +26,7 @@ export const update: Command = {
 		{ name: 'cpuset-cpus', type: 'string', text: 'CPUs in which to allow execution (0-3, 0,1)' },
 		{ name: 'cpuset-mems', type: 'string', text: 'MEMs in which to allow execution (0-3, 0,1)' },
 		{ name: 'kernel-memory', type: 'bytes', until: '20.10', text: 'Kernel memory limit', leftOut: true },
+		NO_KERNEL_MEMORY,
 		{ name: 'memory', short: 'm', type: 'bytes', text: 'Memory limit' },
 		{ name: 'memory-reservation', type: 'bytes', text: 'Memory soft limit' },
 		{

@@ -4,7 +4,8 @@ import { checkContextName, DEFAULT_CONTEXT } from '../../context-store.ts';
 export const use: Command = {
 	path: 'context use',
 	use: 'CONTEXT',
-	short: 'Set the current docker context',
+	short: 'Set the default docker context',
+	was: { '28.2': { short: 'Set the current docker context' } },
 	flags: [],
 	args: { min: 1, max: 1, plain: true },
 	*run(context) {

@@ -2,6 +2,7 @@ import { type Command } from '../../command.ts';
 import { parseReference } from '../../format/image-name.ts';
 import { readAll } from '../../../sim/stream.ts';
 import { readArchiveFile } from './archive-file.ts';
+import { platformQuery } from './platform.ts';
 import { showProgress } from './progress-stream.ts';
 
 /** Source: docker/cli cli/command/image/import.go. */
@@ -31,6 +32,7 @@ export const importImage: Command = {
 				`/images/create?fromSrc=-${name === '' ? '' : `&repo=${encodeURIComponent(name)}`}`
 			);
 		if (name !== '') parseReference(name);
+		if (context.era.capabilities.checksValues) platformQuery(context, '');
 		const filled = (text: string): string | undefined => (text === '' ? undefined : text);
 		const response = yield* engine.request('POST', '/images/create', {
 			query: {

@@ -2,7 +2,7 @@ import { NO_ARGS, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import { readAll } from '../../../sim/stream.ts';
 import { readArchiveFile } from './archive-file.ts';
-import { PLATFORM_FORM, platformQuery } from './platform.ts';
+import { platformFlag, platformQuery } from './platform.ts';
 import { showProgress } from './progress-stream.ts';
 
 /** Source: docker/cli cli/command/image/load.go. */
@@ -14,7 +14,7 @@ export const load: Command = {
 	short: 'Load an image from a tar archive or STDIN',
 	flags: [
 		{ name: 'input', short: 'i', type: 'string', text: 'Read from tar archive file, instead of STDIN' },
-		{ name: 'platform', type: 'string', api: '1.48', text: `Load only the given platform variant. ${PLATFORM_FORM}` },
+		platformFlag('Load', '.'),
 		{ name: 'quiet', short: 'q', type: 'bool', text: 'Suppress the load output' }
 	],
 	args: NO_ARGS,

@@ -1,5 +1,7 @@
 import { listFormat } from '../format-flag.ts';
 import { type Column, type Command } from '../../command.ts';
+import type { CommandContext } from '../../context.ts';
+import type { Process } from '../../../sim/process.ts';
 import { encodeFilters } from '../../engine-client.ts';
 import { parseImage } from '../../format/image-name.ts';
 import { printList } from '../../format/print-list.ts';
@@ -36,7 +38,7 @@ export const imageColumns: Column<ImageRow>[] = [
 	{ name: 'Size', header: 'SIZE', value: ({ image }) => humanSize(image.Size, 3) },
 	// Counted by `docker system df` alone; -1 where nobody counted.
 	{ name: 'Containers', header: 'CONTAINERS', value: ({ image }) => counted(image.Containers, String) },
-	{ name: 'VirtualSize', header: 'SIZE', value: ({ image }) => humanSize(image.Size) },
+	{ name: 'VirtualSize', header: 'SIZE', until: '28.2', value: ({ image }) => humanSize(image.Size) },
 	{ name: 'SharedSize', header: 'SHARED SIZE', value: ({ image }) => counted(image.SharedSize, humanSize) },
 	{
 		name: 'UniqueSize',
@@ -57,7 +59,13 @@ export const ls: Command = {
 	short: 'List images',
 	was: { '19.03': { aliases: ['image ls', 'image images', 'image list'] } },
 	flags: [
-		{ name: 'all', short: 'a', type: 'bool', text: 'Show all images (default hides intermediate images)' },
+		{
+			name: 'all',
+			short: 'a',
+			type: 'bool',
+			text: 'Show all images (default hides intermediate and dangling images)',
+			was: { '28.2': { text: 'Show all images (default hides intermediate images)' } }
+		},
 		{ name: 'digests', type: 'bool', text: 'Show digests' },
 		{ name: 'filter', short: 'f', type: 'filter', text: 'Filter output based on conditions provided' },
 		listFormat('images'),
@@ -77,16 +85,21 @@ export const ls: Command = {
 		const { flags, args } = context;
 		const filters = filtersOf(flags);
 		if (args[0] !== undefined) (filters.reference ??= []).push(args[0]);
+		const { imagesByName } = context.era.capabilities;
 		const isTree = flags.bool('tree');
 		if (isTree) refuseBesideTree(flags);
-		const images = yield* context.engine.get<ImageSummary[]>('/images/json', {
+		const isByName = imagesByName && besideTree(flags) === undefined;
+		const listed = yield* context.engine.get<ImageSummary[]>('/images/json', {
 			all: flags.bool('all') ? '1' : undefined,
 			filters: encodeFilters(filters),
-			manifests: isTree ? '1' : undefined
+			manifests: isTree || isByName ? '1' : undefined
 		});
-		if (isTree) {
-			const isShown = ({ RepoTags }: ImageSummary): boolean => flags.bool('all') || (RepoTags ?? []).length > 0;
-			yield* printTree(context, images.filter(isShown));
+		const asksForUntagged = filters.dangling !== undefined && !filters.dangling.includes('false');
+		const hidesUntagged = !flags.bool('all') && (imagesByName ? !asksForUntagged : isTree);
+		const images = hidesUntagged ? listed.filter(hasName) : listed;
+		if (isTree || (isByName && context.config.string('imagesFormat') === '')) {
+			yield* printTree(context, images, isTree);
+			yield* hintAtVerb(context, images);
 			return 0;
 		}
 		const truncate = !flags.bool('no-trunc');
@@ -106,16 +119,36 @@ export const ls: Command = {
 			typeName: '*formatter.imageContext',
 			quiet: flags.bool('quiet') ? ({ image }) => (truncate ? shortId(image.Id) : image.Id) : undefined
 		});
+		yield* hintAtVerb(context, images);
 		return 0;
 	}
 };
 
-/** Source: docker/cli cli/command/image/list.go. @throws CliError */
-function refuseBesideTree(flags: FlagValues): void {
+function hasName({ RepoTags }: ImageSummary): boolean {
+	return (RepoTags ?? []).some((name) => name !== `${NONE}:${NONE}`);
+}
+
+/** The first flag that only the old table has, as errors call it. Source: docker/cli cli/command/image/list.go. */
+function besideTree(flags: FlagValues): string | undefined {
 	const others = { quiet: 'quiet', 'no-trunc': 'no-trunc', digests: 'show-digest' };
-	for (const [name, shown] of Object.entries(others))
-		if (flags.bool(name)) throw new CliError(`--${shown} is not yet supported with --tree`);
-	if (flags.string('format') !== '') throw new CliError('--format is not yet supported with --tree');
+	const given = Object.entries(others).find(([name]) => flags.bool(name));
+	return given?.[1] ?? (flags.string('format') === '' ? undefined : 'format');
+}
+
+/** @throws CliError */
+function refuseBesideTree(flags: FlagValues): void {
+	const other = besideTree(flags);
+	if (other !== undefined) throw new CliError(`--${other} is not yet supported with --tree`);
+}
+
+const VERBS = 'build history import inspect list load ls prune pull push rm save tag'.split(' ');
+
+/** For `docker images ls`. */
+function* hintAtVerb(context: CommandContext, images: readonly ImageSummary[]): Process<void> {
+	const [word = ''] = context.args;
+	const { verbHint } = context.era.capabilities;
+	if (verbHint === undefined || images.length > 0 || context.path !== 'images' || !VERBS.includes(word)) return;
+	yield* context.warn(`${verbHint}No images found matching "${word}": did you mean "docker image ${word}"?`);
 }
 
 /**

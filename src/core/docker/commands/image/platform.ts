@@ -1,15 +1,30 @@
+import type { Flag } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError, ValueError } from '../../errors.ts';
 import { architectureOf, isKnownArchitecture, isKnownSystem } from '../../../api/wire/platform-names.ts';
 
 export const PLATFORM_FORM = 'Formatted as "os[/arch[/variant]]" (e.g., "linux/amd64")';
 
+/** `--platform` of `docker save` and `docker load`, which takes a list since 29. @param end of its text in 29 */
+export function platformFlag(verb: 'Save' | 'Load', end = ''): Flag {
+	return {
+		name: 'platform',
+		type: 'strings',
+		api: '1.48',
+		text: `${verb} only the given platform(s). Formatted as a comma-separated list of "os[/arch[/variant]]" (e.g., "linux/amd64,linux/arm64/v8")${end}`,
+		was: {
+			'28.2': { type: 'string', text: `${verb} only the given platform variant. ${PLATFORM_FORM}` }
+		}
+	};
+}
+
 /**
  * `--platform` as newer routes take it: JSON. Source: containerd/platforms, Parse.
  * @returns undefined without one. @throws CliError
  */
 export function platformQuery(context: CommandContext, prefix = 'invalid platform: '): string | undefined {
-	const text = context.flags.string('platform');
+	const [text = '', ...others] = context.flags.all<string | string[]>('platform').flat();
+	if (others.length > 0) throw new CliError(`swarmlab does not simulate several platforms in docker ${context.path}`);
 	return text === '' ? undefined : platformJson(text, prefix);
 }
 
@@ -26,7 +41,7 @@ export function platformJson(text: string, prefix = ''): string {
 /** Signed images are not modelled; that nothing is to be checked can be said. */
 export function refuseContentTrust(context: CommandContext): void {
 	const { flags, path } = context;
-	if (flags.bool('disable-content-trust')) return;
+	if (flags.bool('disable-content-trust') || !context.era.capabilities.contentTrust) return;
 	throw new CliError(`swarmlab does not simulate --disable-content-trust=false of docker ${path}`);
 }
 

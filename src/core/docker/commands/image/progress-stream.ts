@@ -17,12 +17,16 @@ export function* showProgress(
 		const error = message.errorDetail?.message ?? message.error;
 		if (error !== undefined) throw new CliError(error);
 		if (message.stream !== undefined && !options.quiet) yield* context.sys[options.to].write(message.stream);
-		if (options.quiet || message.status === undefined) return;
-		const { current, total } = message.progressDetail ?? {};
-		yield* display.show({
-			status: message.status,
-			...(message.id === undefined ? {} : { id: message.id }),
-			...(message.progressDetail ? { bar: { current: current ?? 0, total: total ?? 0 } } : {})
-		});
+		if (!options.quiet) yield* showMessage(display, message);
+	});
+}
+
+export function* showMessage(display: ProgressDisplay, message: Omit<JsonMessage, 'aux'>): Process<void> {
+	if (message.status === undefined) return;
+	const { current, total } = message.progressDetail ?? {};
+	yield* display.show({
+		status: message.status,
+		...(message.id === undefined ? {} : { id: message.id }),
+		...(message.progressDetail ? { bar: { current: current ?? 0, total: total ?? 0 } } : {})
 	});
 }

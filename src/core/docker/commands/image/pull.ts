@@ -4,7 +4,8 @@ import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import { parseReference } from '../../format/image-name.ts';
 import type { Process } from '../../../sim/process.ts';
-import { refuseContentTrust } from './platform.ts';
+import { NO_CONTENT_TRUST } from '../removed-flags.ts';
+import { platformQuery, refuseContentTrust } from './platform.ts';
 import { showProgress } from './progress-stream.ts';
 
 export const pull: Command = {
@@ -16,7 +17,8 @@ export const pull: Command = {
 	was: { '20.10': { short: 'Pull an image or a repository from a registry' } },
 	flags: [
 		{ name: 'all-tags', short: 'a', type: 'bool', text: 'Download all tagged images in the repository' },
-		{ name: 'disable-content-trust', type: 'bool', def: 'true', text: 'Skip image verification' },
+		{ name: 'disable-content-trust', type: 'bool', def: 'true', until: '28.2', text: 'Skip image verification' },
+		NO_CONTENT_TRUST,
 		{ name: 'platform', type: 'string', api: '1.32', text: 'Set platform if server is multi-platform capable' },
 		{ name: 'quiet', short: 'q', type: 'bool', since: '19.03', text: 'Suppress verbose output' }
 	],
@@ -31,6 +33,7 @@ export const pull: Command = {
 		if (all && !isTagless) throw new CliError("tag can't be used with --all-tags/-a");
 		if (isTagless && !all && !quiet) yield* context.printLine('Using default tag: latest');
 		refuseContentTrust(context);
+		if (context.era.capabilities.checksValues) platformQuery(context, '');
 		yield* pullImage(context, context.args[0]!, { to: 'stdout', quiet, all });
 		const suffix = all ? '' : image.digest === undefined ? `:${image.tag ?? 'latest'}` : `@${image.digest}`;
 		if (context.era.commandLine === 'cobra') yield* context.printLine(image.full + suffix);

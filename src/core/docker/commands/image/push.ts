@@ -4,7 +4,10 @@ import { CliError } from '../../errors.ts';
 import { parseReference } from '../../format/image-name.ts';
 import type { CommandContext } from '../../context.ts';
 import type { Process } from '../../../sim/process.ts';
+import type { JsonMessage } from '../../../api/wire/image.ts';
+import { jsonLines } from '../json-lines.ts';
 import { note } from '../note.ts';
+import { NO_CONTENT_TRUST } from '../removed-flags.ts';
 import { platformJson, refuseContentTrust } from './platform.ts';
 import { showProgress } from './progress-stream.ts';
 
@@ -25,7 +28,8 @@ export const push: Command = {
 			text: 'Push all tags of an image to the repository',
 			was: { '20.10': { text: 'Push all tagged images in the repository' } }
 		},
-		{ name: 'disable-content-trust', type: 'bool', def: 'true', text: 'Skip image signing' },
+		{ name: 'disable-content-trust', type: 'bool', def: 'true', until: '28.2', text: 'Skip image signing' },
+		NO_CONTENT_TRUST,
 		{
 			name: 'platform',
 			type: 'string',
@@ -60,6 +64,25 @@ Image index won't be pushed, meaning that other manifests, including attestation
 		return 0;
 	}
 };
+
+/** Pushes one tag for another command, which shows the progress in its own way. @throws CliError */
+export function* pushImage(
+	{ engine, config }: Pick<CommandContext, 'engine' | 'config'>,
+	name: string,
+	hear: (message: JsonMessage) => Process<void>
+): Process<void> {
+	const image = parseReference(name);
+	const { stream } = yield* engine.request('POST', `/images/${image.full}/push`, {
+		query: { tag: image.tag ?? 'latest' },
+		headers: { 'X-Registry-Auth': encodeAuth(config.authOf(registryOf(image.domain))) }
+	});
+	if (!stream) return;
+	yield* jsonLines<JsonMessage>(stream, function* (message) {
+		const error = message.errorDetail?.message ?? message.error;
+		if (error !== undefined) throw new CliError(error);
+		yield* hear(message);
+	});
+}
 
 const ONE_PLATFORM = `Using --platform pushes only the specified platform manifest of a multi-platform image index.
 Other components, like attestations, will not be included.

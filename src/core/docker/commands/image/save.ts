@@ -1,6 +1,6 @@
 import { minArgs, type Command } from '../../command.ts';
 import { archiveOutput } from './archive-file.ts';
-import { PLATFORM_FORM, platformQuery } from './platform.ts';
+import { platformFlag, platformQuery } from './platform.ts';
 
 /** Source: docker/cli cli/command/image/save.go. */
 export const save: Command = {
@@ -11,7 +11,7 @@ export const save: Command = {
 	short: 'Save one or more images to a tar archive (streamed to STDOUT by default)',
 	flags: [
 		{ name: 'output', short: 'o', type: 'string', text: 'Write to a file, instead of STDOUT' },
-		{ name: 'platform', type: 'string', api: '1.48', text: `Save only the given platform variant. ${PLATFORM_FORM}` }
+		platformFlag('Save')
 	],
 	args: minArgs(1),
 	completes: 'image',

@@ -1,6 +1,7 @@
 import { exactArgs, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import { EMPTY_ENDPOINT } from '../container/network-flags.ts';
+import { parsedSince29 } from './address-flags.ts';
 
 export const connect: Command = {
 	path: 'network connect',
@@ -17,18 +18,18 @@ export const connect: Command = {
 		},
 		{
 			name: 'ip',
-			type: 'string',
+			type: 'ip',
 			text: 'IPv4 address (e.g., "172.30.100.104")',
-			was: { '20.10': { text: 'IPv4 address (e.g., 172.30.100.104)' } }
+			was: { '28.2': { type: 'string' }, '20.10': { text: 'IPv4 address (e.g., 172.30.100.104)' } }
 		},
 		{
 			name: 'ip6',
-			type: 'string',
+			type: 'ip',
 			text: 'IPv6 address (e.g., "2001:db8::33")',
-			was: { '20.10': { text: 'IPv6 address (e.g., 2001:db8::33)' } }
+			was: { '28.2': { type: 'string' }, '20.10': { text: 'IPv6 address (e.g., 2001:db8::33)' } }
 		},
 		{ name: 'link', type: 'list', text: 'Add link to another container' },
-		{ name: 'link-local-ip', type: 'strings', text: 'Add a link-local address for the container' }
+		...parsedSince29('link-local-ip', 'ipSlice', 'Add a link-local address for the container')
 	],
 	args: exactArgs(2),
 	completes: 'network',

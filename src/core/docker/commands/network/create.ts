@@ -6,6 +6,8 @@ import type { FlagValues } from '../../flags.ts';
 import { pairs } from '../service/spec-from-flags.ts';
 import type { IpamConfig, NetworkCreateRequest, NetworkCreateResponse } from '../../../api/wire/network.ts';
 import { checkLabel } from '../../values/checks.ts';
+import { addressFault, prefixFault } from '../../values/ip.ts';
+import { parsedSince29 } from './address-flags.ts';
 
 export const create: Command = {
 	path: 'network create',
@@ -23,10 +25,10 @@ export const create: Command = {
 		},
 		{ name: 'config-only', type: 'bool', api: '1.30', text: 'Create a configuration only network' },
 		{ name: 'driver', short: 'd', type: 'string', def: 'bridge', text: 'Driver to manage the Network' },
-		{ name: 'gateway', type: 'strings', text: 'IPv4 or IPv6 Gateway for the master subnet' },
+		...parsedSince29('gateway', 'ipSlice', 'IPv4 or IPv6 Gateway for the master subnet'),
 		{ name: 'ingress', type: 'bool', api: '1.29', text: 'Create swarm routing-mesh network' },
 		{ name: 'internal', type: 'bool', text: 'Restrict external access to the network' },
-		{ name: 'ip-range', type: 'strings', text: 'Allocate container ip from a sub-range' },
+		...parsedSince29('ip-range', 'ipNetSlice', 'Allocate container ip from a sub-range'),
 		{ name: 'ipam-driver', type: 'string', def: 'default', text: 'IP Address Management Driver' },
 		{ name: 'ipam-opt', type: 'map', def: 'map[]', text: 'Set IPAM driver specific options' },
 		{ name: 'ipv4', type: 'bool', def: 'true', since: '28.2', text: 'Enable or disable IPv4 address assignment' },
@@ -83,14 +85,19 @@ function ipamConfigs(flags: FlagValues, era: Era): IpamConfig[] {
 	if (subnets.length < ranges.length || subnets.length < gateways.length) {
 		throw new CliError('every ip-range or gateway must have a corresponding subnet');
 	}
-	const holds = (network: string, address: string): boolean => isInside(network, address, era);
+	const refuse = (fault: string | undefined): void => {
+		if (fault !== undefined && era.capabilities.checksValues) throw new CliError(fault);
+	};
 	const configs: IpamConfig[] = subnets.map((Subnet) => ({ Subnet }));
 	for (const [i, subnet] of subnets.entries()) {
-		const other = subnets.findIndex((candidate, k) => k < i && (holds(candidate, subnet) || holds(subnet, candidate)));
+		const other = subnets.findIndex(
+			(candidate, k) => k < i && (isInside(candidate, subnet) || isInside(subnet, candidate))
+		);
 		if (other >= 0) throw new CliError('multiple overlapping subnet configuration is not supported');
+		refuse(prefixFault(subnet));
 	}
 	const place = (address: string, key: 'IPRange' | 'Gateway', words: [string, string]): void => {
-		const config = configs.find((candidate) => holds(candidate.Subnet!, address));
+		const config = configs.find((candidate) => isInside(candidate.Subnet!, address));
 		if (!config) throw new CliError(`no matching subnet for ${words[0]} ${address}`);
 		if (config[key] !== undefined)
 			throw new CliError(
@@ -104,7 +111,8 @@ function ipamConfigs(flags: FlagValues, era: Era): IpamConfig[] {
 	}
 	for (const gateway of gateways) place(gateway, 'Gateway', ['gateway', 'gateways']);
 	for (const { key, value } of flags.all<{ key: string; value: string }>('aux-address')) {
-		const config = configs.find((candidate) => holds(candidate.Subnet!, value));
+		refuse(addressFault(value));
+		const config = configs.find((candidate) => isInside(candidate.Subnet!, value));
 		if (!config) throw new CliError(`no matching subnet for aux-address ${value}`);
 		(config.AuxiliaryAddresses ??= {})[key] = value;
 	}
@@ -114,14 +122,13 @@ function ipamConfigs(flags: FlagValues, era: Era): IpamConfig[] {
 const CIDR = /^([\d.]+|[\da-fA-F:.]*:[\da-fA-F:.]*)\/\d+$/;
 
 /** Whether an IPv4 address or network lies in a network. @throws CliError when the network is none */
-function isInside(network: string, address: string, era: Era): boolean {
+function isInside(network: string, address: string): boolean {
 	for (const [text, what] of [
 		[network, 'invalid subnet: '],
 		[address, '']
 	] as const) {
 		if (what === '' && !text.includes('/')) continue;
 		if (CIDR.test(text) && isAddress(text)) continue;
-		if (era.capabilities.words29 && !text.includes('/')) throw new CliError(`netip.ParsePrefix("${text}"): no '/'`);
 		throw new CliError(`${what}invalid CIDR address: ${text}`);
 	}
 	const [base, bits] = network.split('/');

@@ -23,11 +23,18 @@ export const inspect: Command = {
 		const format = context.flags.bool('pretty') ? 'pretty' : context.flags.string('format');
 		if (format.startsWith('pretty') && format !== 'pretty')
 			throw new CliError('cannot supply extra formatting options to the pretty template');
+		const { rawInspect } = context.era.capabilities;
 		const fetch = function* (name: string): Process<Node> {
-			return decoded(yield* context.engine.get<Node>(`/nodes/${yield* resolveSelf(context, name)}`));
+			const node = yield* context.engine.get<Node>(`/nodes/${yield* resolveSelf(context, name)}`);
+			return rawInspect ? node : decoded(node);
 		};
 		if (format === 'pretty') return yield* printPretty(context, fetch);
-		return yield* inspectAll(context, context.args, fetch, { format, type: 'swarm.Node', nested: true });
+		return yield* inspectAll(context, context.args, fetch, {
+			format,
+			type: 'swarm.Node',
+			falls: rawInspect,
+			nested: true
+		});
 	}
 };
 

@@ -8,6 +8,7 @@ import {
 	checkVariable
 } from '../../values/checks.ts';
 import type { ServiceCreateResponse } from '../../../api/wire/service.ts';
+import { MOUNT_TYPE } from '../mounts.ts';
 import { pinImage, registryAuth, tagImage } from './image-pin.ts';
 import { waitForService } from './progress.ts';
 import { sharedFlags } from './shared-flags.ts';
@@ -47,7 +48,7 @@ export const create: Command = {
 				'19.03': { text: 'Service mode (replicated or global)' }
 			}
 		},
-		{ name: 'mount', type: 'mount', text: 'Attach a filesystem mount to the service' },
+		{ name: 'mount', ...MOUNT_TYPE, text: 'Attach a filesystem mount to the service' },
 		{ name: 'name', type: 'string', text: 'Service name' },
 		{ name: 'network', type: 'network', text: 'Network attachments' },
 		{ name: 'placement-pref', type: 'pref', api: '1.28', text: 'Add a placement preference' },

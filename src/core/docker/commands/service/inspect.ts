@@ -24,16 +24,23 @@ export const inspect: Command = {
 		const format = pretty ? 'pretty' : given;
 		if (format.startsWith('pretty') && format !== 'pretty')
 			throw new CliError('Cannot supply extra formatting options to the pretty template');
+		const { rawInspect } = context.era.capabilities;
 		const fetch = function* (name: string): Process<Service> {
 			try {
-				return decoded(yield* fetchService(context, name, true));
+				const service = yield* fetchService(context, name, true);
+				return rawInspect ? service : decoded(service);
 			} catch (error) {
 				if (isNotFound(error)) throw new CliError(`Error: no such service: ${name}`);
 				throw error;
 			}
 		};
 		if (format === 'pretty') return yield* printPretty(context, fetch);
-		return yield* inspectAll(context, context.args, fetch, { format, type: 'swarm.Service', nested: true });
+		return yield* inspectAll(context, context.args, fetch, {
+			format,
+			type: 'swarm.Service',
+			falls: rawInspect,
+			nested: true
+		});
 	}
 };
 
@@ -51,7 +58,8 @@ function* printPretty(context: CommandContext, fetch: (name: string) => Process<
 function* networkNames(context: CommandContext, service: Service): Process<string[]> {
 	const names: string[] = [];
 	for (const { Target: id } of service.Spec.TaskTemplate.Networks ?? service.Spec.Networks ?? []) {
-		names.push((yield* context.engine.get<Network>(`/networks/${id}`, { scope: 'swarm' })).Name);
+		const { Name } = yield* context.engine.get<Network>(`/networks/${id}`, { scope: 'swarm' });
+		names.push(context.era.capabilities.namesNetworks ? Name : id!);
 	}
 	return names;
 }

@@ -66,6 +66,14 @@ export function sharedFlags(of: 'create' | 'update'): Flag[] {
 		{ name: 'isolation', type: 'string', api: '1.35', text: 'Service container isolation mode' },
 		{ name: 'limit-cpu', type: 'decimal', text: 'Limit CPUs' },
 		{ name: 'limit-memory', type: 'bytes', text: 'Limit Memory' },
+		{ name: 'memory-swap', type: 'bytes', api: '1.52', text: 'Swap Bytes (-1 for unlimited)' },
+		{
+			name: 'memory-swappiness',
+			type: 'int',
+			def: '-1',
+			api: '1.52',
+			text: 'Tune memory swappiness (0-100), -1 to reset to default'
+		},
 		{ name: 'limit-pids', type: 'int', api: '1.41', text: 'Limit maximum number of processes (default 0 = unlimited)' },
 		{ name: 'log-driver', type: 'string', text: 'Logging driver for service' },
 		{ name: 'log-opt', type: 'list', check: checkVariable, text: 'Logging driver options' },

@@ -212,7 +212,12 @@ function resources(flags: FlagValues): NonNullable<TaskSpec['Resources']> {
 		...(flags.number('reserve-memory') ? { MemoryBytes: flags.number('reserve-memory') } : {}),
 		...(flags.changed('generic-resource') ? { GenericResources: genericResources(flags.list('generic-resource')) } : {})
 	};
-	return { Limits: limits, Reservations: reservations };
+	return {
+		Limits: limits,
+		Reservations: reservations,
+		...(flags.changed('memory-swap') ? { SwapBytes: flags.number('memory-swap') } : {}),
+		...(flags.changed('memory-swappiness') ? { MemorySwappiness: flags.number('memory-swappiness') } : {})
+	};
 }
 
 function placement(flags: FlagValues): Placement {

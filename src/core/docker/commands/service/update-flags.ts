@@ -7,6 +7,7 @@ import {
 	checkLabel,
 	checkVariable
 } from '../../values/checks.ts';
+import { MOUNT_TYPE } from '../mounts.ts';
 
 /** Flags that only `service update` has. What they do to the service is in spec-update.ts. */
 export const UPDATE_FLAGS: readonly Flag[] = [
@@ -59,7 +60,7 @@ export const UPDATE_FLAGS: readonly Flag[] = [
 	{ name: 'image', type: 'string', text: 'Service image tag' },
 	{ name: 'label-add', type: 'list', check: checkLabel, text: 'Add or update a service label' },
 	{ name: 'label-rm', type: 'list', text: 'Remove a label by its key' },
-	{ name: 'mount-add', type: 'mount', text: 'Add or update a mount on a service' },
+	{ name: 'mount-add', ...MOUNT_TYPE, text: 'Add or update a mount on a service' },
 	{ name: 'mount-rm', type: 'list', text: 'Remove a mount by its target path' },
 	{ name: 'network-add', type: 'network', api: '1.29', text: 'Add a network' },
 	{ name: 'network-rm', type: 'list', api: '1.29', text: 'Remove a network' },

@@ -29,7 +29,7 @@ export const update: Command = {
 		yield* changeSpec(context, service.Spec);
 		const auth = registryAuth(context, service.Spec);
 		const warning =
-			flags.changed('image') && !flags.bool('no-resolve-image') && context.era.capabilities.pinsDigests
+			flags.changed('image') && !flags.bool('no-resolve-image') && context.era.capabilities.pinsUpdates
 				? yield* pinImage(context, service.Spec, auth)
 				: undefined;
 		if (context.era.capabilities.pinsDigests) tagImage(service.Spec);

@@ -6,46 +6,50 @@ import { rowOf, templateFault } from '../../format/list.ts';
 import { printList } from '../../format/print-list.ts';
 import { rowObject } from '../../../template/encode.ts';
 import { Row, Template, TemplateError } from '../../format/template.ts';
-import { humanSize } from '../../format/units.ts';
-import type { DiskUsage } from '../../../api/wire/system.ts';
+import { humanDuration, humanSize } from '../../format/units.ts';
+import type { BuildCacheRecord } from '../../../api/wire/build.ts';
+import { usageByKind } from '../../../api/wire/disk-usage.ts';
+import type { DiskUsage, UsageByKind, UsageOfKind } from '../../../api/wire/system.ts';
+import { isOlder } from '../../../era/api-version.ts';
+import { rowsOf } from '../../../era/rows.ts';
 import type { Process } from '../../../sim/process.ts';
 import { containerColumns, type ContainerRow } from '../container/ls.ts';
 import { listFormat } from '../format-flag.ts';
 import { imageColumns, type ImageRow } from '../image/ls.ts';
 import { volumeColumns } from '../volume/ls.ts';
 
-interface UsageRow {
+interface UsageRow extends UsageOfKind<unknown> {
 	type: string;
-	total: number;
-	active: number;
-	size: number;
-	reclaimable: number;
 	/** Whether the share of the whole is shown. */
 	withShare: boolean;
 }
 
 const usageColumns: Column<UsageRow>[] = [
 	{ name: 'Type', header: 'TYPE', value: ({ type }) => type },
-	{ name: 'TotalCount', header: 'TOTAL', value: ({ total }) => String(total) },
-	{ name: 'Active', header: 'ACTIVE', value: ({ active }) => String(active) },
-	{ name: 'Size', header: 'SIZE', value: ({ size }) => humanSize(size) },
+	{ name: 'TotalCount', header: 'TOTAL', value: ({ TotalCount }) => String(TotalCount) },
+	{ name: 'Active', header: 'ACTIVE', value: ({ ActiveCount }) => String(ActiveCount) },
+	{ name: 'Size', header: 'SIZE', value: ({ TotalSize }) => humanSize(TotalSize) },
 	{
 		name: 'Reclaimable',
 		header: 'RECLAIMABLE',
-		value: ({ reclaimable, size, withShare }) =>
+		value: ({ Reclaimable: reclaimable, TotalSize: size, withShare }) =>
 			humanSize(reclaimable) + (withShare && size > 0 ? ` (${Math.trunc((reclaimable * 100) / size)}%)` : '')
 	}
 ];
 
-const cacheColumns: Column<never>[] = [
-	['ID', 'CACHE ID'],
-	['CacheType', 'CACHE TYPE'],
-	['Size', 'SIZE'],
-	['CreatedSince', 'CREATED'],
-	['LastUsedSince', 'LAST USED'],
-	['UsageCount', 'USAGE'],
-	['Shared', 'SHARED']
-].map(([name, header]) => ({ name: name!, header: header!, value: () => '' }));
+type CacheRow = BuildCacheRecord & { nowMs: number };
+
+const ago = (time: string, nowMs: number): string => `${humanDuration(nowMs - Date.parse(time))} ago`;
+
+const cacheColumns: Column<CacheRow>[] = [
+	{ name: 'ID', header: 'CACHE ID', value: ({ ID }) => ID.slice(0, 12) },
+	{ name: 'CacheType', header: 'CACHE TYPE', value: ({ Type }) => Type },
+	{ name: 'Size', header: 'SIZE', value: ({ Size }) => humanSize(Size) },
+	{ name: 'CreatedSince', header: 'CREATED', value: ({ CreatedAt, nowMs }) => ago(CreatedAt, nowMs) },
+	{ name: 'LastUsedSince', header: 'LAST USED', value: ({ LastUsedAt, nowMs }) => ago(LastUsedAt, nowMs) },
+	{ name: 'UsageCount', header: 'USAGE', value: ({ UsageCount }) => String(UsageCount) },
+	{ name: 'Shared', header: 'SHARED', value: ({ Shared }) => String(Shared) }
+];
 
 const CONTAINER_TABLE =
 	'{{.ID}}\t{{.Image}}\t{{.Command}}\t{{.LocalVolumes}}\t{{.Size}}\t{{.RunningFor}}\t{{.Status}}\t{{.Names}}';
@@ -65,7 +69,7 @@ export const df: Command = {
 	],
 	args: NO_ARGS,
 	*run(context) {
-		const usage = yield* context.engine.get<DiskUsage>('/system/df');
+		const usage = yield* readUsage(context);
 		const format = context.flags.string('format');
 		if (!context.flags.bool('verbose')) yield* printSummary(context, usage, format);
 		else if (format === '' || format === 'table') yield* printDetails(context, usage);
@@ -74,46 +78,32 @@ export const df: Command = {
 	}
 };
 
+function* readUsage(context: CommandContext): Process<DiskUsage> {
+	const { engine, flags, era } = context;
+	const verbose = flags.bool('verbose') && !isOlder(era.client.apiVersion, '1.52') ? '1' : undefined;
+	const usage = yield* engine.get<Partial<DiskUsage & UsageByKind>>('/system/df', { verbose });
+	return {
+		LayersSize: usage.LayersSize ?? 0,
+		Images: usage.Images ?? usage.ImageUsage?.Items ?? [],
+		Containers: usage.Containers ?? usage.ContainerUsage?.Items ?? [],
+		Volumes: usage.Volumes ?? usage.VolumeUsage?.Items ?? [],
+		BuildCache: usage.BuildCache ?? usage.BuildCacheUsage?.Items ?? []
+	};
+}
+
 function* printSummary(context: CommandContext, usage: DiskUsage, format: string): Process<void> {
-	const images = usage.Images ?? [];
-	const containers = usage.Containers ?? [];
-	const volumes = usage.Volumes ?? [];
-	const sum = (amounts: readonly number[]): number => amounts.reduce((all, amount) => all + amount, 0);
-	const isActive = (state: string): boolean => ['running', 'paused', 'restarting'].includes(state);
-	const used = sum(
-		images
-			.filter((image) => image.Containers !== 0 && image.Size !== -1 && image.SharedSize !== -1)
-			.map((image) => image.Size - image.SharedSize)
-	);
+	const { ImageUsage, ContainerUsage, VolumeUsage, BuildCacheUsage } = usageByKind(usage);
+	const used = ImageUsage.Items.filter(
+		(image) => image.Containers !== 0 && image.Size !== -1 && image.SharedSize !== -1
+	)
+		.map((image) => image.Size - image.SharedSize)
+		.reduce((sum, size) => sum + size, 0);
+	const Reclaimable = context.era.capabilities.reclaimsOwnLayers ? ImageUsage.Reclaimable : usage.LayersSize - used;
 	const rows: UsageRow[] = [
-		{
-			type: 'Images',
-			total: images.length,
-			active: images.filter((image) => image.Containers > 0).length,
-			size: usage.LayersSize,
-			reclaimable: usage.LayersSize - used,
-			withShare: true
-		},
-		{
-			type: 'Containers',
-			total: containers.length,
-			active: containers.filter(({ State }) => isActive(State)).length,
-			size: sum(containers.map(({ SizeRw }) => SizeRw ?? 0)),
-			reclaimable: sum(containers.filter(({ State }) => !isActive(State)).map(({ SizeRw }) => SizeRw ?? 0)),
-			withShare: true
-		},
-		{
-			type: 'Local Volumes',
-			total: volumes.length,
-			active: volumes.filter(({ UsageData }) => (UsageData?.RefCount ?? 0) > 0).length,
-			size: sum(volumes.map(({ UsageData }) => Math.max(0, UsageData?.Size ?? 0))),
-			reclaimable: sum(
-				volumes.filter(({ UsageData }) => UsageData?.RefCount === 0).map(({ UsageData }) => UsageData?.Size ?? 0)
-			),
-			withShare: true
-		},
-		// No engine here builds.
-		{ type: 'Build Cache', total: 0, active: 0, size: 0, reclaimable: 0, withShare: false }
+		{ type: 'Images', ...ImageUsage, Reclaimable, withShare: true },
+		{ type: 'Containers', ...ContainerUsage, withShare: true },
+		{ type: 'Local Volumes', ...VolumeUsage, withShare: true },
+		{ type: 'Build Cache', ...BuildCacheUsage, withShare: false }
 	];
 	yield* printList(context, {
 		format,
@@ -147,18 +137,20 @@ function* printDetails(context: CommandContext, usage: DiskUsage): Process<void>
 		columns: volumeColumns,
 		rows: usage.Volumes ?? []
 	});
-	yield* context.print('\nBuild cache usage: 0B\n\n');
-	yield* printList(context, { ...common, table: CACHE_TABLE, columns: cacheColumns, rows: [] });
+	yield* context.print(`\nBuild cache usage: ${humanSize(cacheSize(usage))}\n\n`);
+	yield* printList(context, { ...common, table: CACHE_TABLE, columns: cacheColumns, rows: cacheRows(context, usage) });
 }
 
 function* printByTemplate(context: CommandContext, usage: DiskUsage, format: string): Process<void> {
 	const whole = {
-		Images: imageRows(context, usage, false).map((row) => rowOf('*formatter.imageContext', imageColumns, row)),
+		Images: imageRows(context, usage, false).map((row) =>
+			rowOf('*formatter.imageContext', rowsOf(context.era.id, imageColumns), row)
+		),
 		Containers: containerRows(context, usage, false).map((row) =>
-			rowOf('*formatter.ContainerContext', containerColumns, row)
+			rowOf('*formatter.ContainerContext', rowsOf(context.era.id, containerColumns), row)
 		),
 		Volumes: (usage.Volumes ?? []).map((row) => rowOf('*formatter.volumeContext', volumeColumns, row)),
-		BuildCache: []
+		BuildCache: cacheRows(context, usage).map((row) => rowOf('*formatter.buildCacheContext', cacheColumns, row))
 	};
 	const source = format
 		.replace(/^table/, '')
@@ -197,4 +189,13 @@ function containerRows(context: CommandContext, usage: DiskUsage, truncate: bool
 		era: context.era,
 		nowMs: context.nowMs
 	}));
+}
+
+function cacheRows({ nowMs }: CommandContext, usage: DiskUsage): CacheRow[] {
+	return (usage.BuildCache ?? []).map((record) => ({ ...record, nowMs }));
+}
+
+/** Without what images have, too. */
+function cacheSize(usage: DiskUsage): number {
+	return (usage.BuildCache ?? []).reduce((sum, { Shared, Size }) => sum + (Shared ? 0 : Size), 0);
 }

@@ -6,10 +6,13 @@ import { parseMoment } from '../../format/moment.ts';
 import { sortedEntries } from '../../format/text.ts';
 import { Template, TemplateError, TemplateSyntaxError } from '../../format/template.ts';
 import type { EventMessage } from '../../../api/wire/system.ts';
+import type { EraId } from '../../../era/era.ts';
 import { filtersOf } from '../list-filters.ts';
 import { jsonLines } from '../json-lines.ts';
 
 const SHAPE = '*events.Message';
+/** What older engines send before the type. */
+const OLD_FIELDS = /^\{"status":.*?,(?="Type":)/;
 
 export const events: Command = {
 	path: 'system events',
@@ -29,7 +32,7 @@ export const events: Command = {
 		const moment = (flag: string): string | undefined =>
 			flags.string(flag) === '' ? undefined : parseMoment(flags.string(flag), context.nowMs);
 		const format = flags.string('format');
-		const template = templateOf(format);
+		const template = templateOf(format, context.era.id);
 		const response = yield* context.engine.request('GET', '/events', {
 			query: { since: moment('since'), until: moment('until'), filters: encodeFilters(filtersOf(flags)) }
 		});
@@ -37,7 +40,8 @@ export const events: Command = {
 		yield* jsonLines<EventMessage>(response.stream, function* (event, line) {
 			// 19 digits: JavaScript's numbers would lose the last ones.
 			const nanoseconds = /"timeNano":\s*(\d+)/.exec(line)?.[1] ?? String(event.timeNano);
-			if (format === 'json' || format === '{{json .}}') yield* context.printLine(line);
+			if (format === 'json' || format === '{{json .}}')
+				yield* context.printLine(context.era.capabilities.leanEvents ? line.replace(OLD_FIELDS, '{') : line);
 			else if (template)
 				yield* context.printLine(
 					template.execute(
@@ -50,7 +54,8 @@ export const events: Command = {
 							TimeNano: Number(nanoseconds),
 							Scope: event.scope ?? ''
 						},
-						SHAPE
+						SHAPE,
+						context.era.id
 					)
 				);
 			else yield* context.printLine(describe(event, nanoseconds));
@@ -59,12 +64,12 @@ export const events: Command = {
 	}
 };
 
-function templateOf(format: string): Template | undefined {
+function templateOf(format: string, era: EraId): Template | undefined {
 	try {
 		if (format === '' || format === 'json') return undefined;
 		const template = new Template(format);
 		// It is tried before the engine is asked.
-		template.execute({ Actor: { ID: '', Attributes: {} } }, SHAPE);
+		template.execute({ Actor: { ID: '', Attributes: {} } }, SHAPE, era);
 		return template;
 	} catch (error) {
 		if (!(error instanceof TemplateError) && !(error instanceof TemplateSyntaxError)) throw error;

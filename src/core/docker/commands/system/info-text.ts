@@ -131,8 +131,8 @@ function networkLines(info: SystemInfo, era: Era): string[] {
 	type Pairs = { Driver?: string; Info?: [string, string][] | null } | null | undefined;
 	const pairs = (of: Pairs): string[] => (of?.Info ?? []).map(([name, value]) => `  ${name}: ${value}`);
 	const pools = (info['DefaultAddressPools'] as { Base: string; Size: number }[] | null | undefined) ?? [];
-	const firewall = info['FirewallBackend'] as Pairs;
-	const nri = era.capabilities.words29 ? (info['NRI'] as Pairs) : undefined;
+	const firewall = era.capabilities.namesFirewall ? (info['FirewallBackend'] as Pairs) : undefined;
+	const nri = era.capabilities.namesFirewall ? (info['NRI'] as Pairs) : undefined;
 	return [
 		...(pools.length > 0
 			? [' Default Address Pools:', ...pools.map(({ Base, Size }) => `   Base: ${Base}, Size: ${Size}`)]

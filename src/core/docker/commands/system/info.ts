@@ -74,7 +74,7 @@ export const info: Command = {
 			return 0;
 		}
 		const { isDebug, contextName, era } = context;
-		const client = { Debug: isDebug, Context: contextName, Version: era.client.version };
+		const client = { Debug: isDebug, Context: contextName, Version: era.client.version, ...builderOf(era) };
 		yield* context.print(`${describeClient(client, era)}\nServer:\n`);
 		if (fault && context.era.capabilities.terseInfo) throw fault;
 		if (fault) {
@@ -86,6 +86,11 @@ export const info: Command = {
 		return 0;
 	}
 };
+
+/** Who built the client. */
+function builderOf({ client, capabilities }: Era): Pick<ClientInfo, 'Platform'> {
+	return capabilities.terseInfo && client.platform !== '' ? { Platform: { Name: client.platform } } : {};
+}
 
 function* askServer(context: CommandContext): Process<{ found?: SystemInfo; fault?: CliError }> {
 	try {
@@ -112,6 +117,7 @@ function* printTemplate(
 		...(fault ? { ServerErrors: [fault.message] } : {}),
 		ClientInfo: {
 			Debug: context.isDebug,
+			...builderOf(context.era),
 			Version: client.version,
 			DefaultAPIVersion: client.apiVersion,
 			GitCommit: client.gitCommit,
@@ -124,13 +130,14 @@ function* printTemplate(
 			Warnings: null
 		}
 	});
-	if (format === 'json' && capabilities.jsonFormat) {
+	const isJson = format === 'json' && capabilities.jsonFormat;
+	if (isJson && !capabilities.namesFirewall) {
 		yield* context.printLine(goJson(withClient(known(found))));
 		return;
 	}
 	try {
-		const type = capabilities.words29 ? 'system.dockerInfo29' : 'system.dockerInfo';
-		yield* context.printLine(new Template(format).execute(withClient({ ...found }), type, id));
+		const template = new Template(isJson ? '{{json .}}' : format);
+		yield* context.printLine(template.execute(withClient({ ...found }), 'system.dockerInfo', id));
 	} catch (error) {
 		if (!(error instanceof TemplateError)) throw templateFault(error, 64);
 		yield* context.print('\n');

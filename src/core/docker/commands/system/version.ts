@@ -4,7 +4,6 @@ import type { CommandContext } from '../../context.ts';
 import { CliError, EndpointError } from '../../errors.ts';
 import { templateFault } from '../../format/list.ts';
 import { Template, TemplateError } from '../../format/template.ts';
-import { goJson } from '../../../sim/go-json.ts';
 import { ansic } from '../../../sim/go-time.ts';
 import type { Era } from '../../../era/era.ts';
 import type { VersionResponse } from '../../../api/wire/system.ts';
@@ -40,10 +39,9 @@ export const version: Command = {
 		const client = clientVersion(context);
 		if (format === '') {
 			yield* context.print(describe(context.era, client, server));
-		} else if (format === 'json' && context.era.capabilities.jsonFormat) {
-			yield* context.printLine(goJson({ Client: client, Server: server ?? null }));
 		} else {
-			yield* printTemplate(context, format, client, server);
+			const isJson = format === 'json' && context.era.capabilities.jsonFormat;
+			yield* printTemplate(context, isJson ? '{{json .}}' : format, client, { server, fault });
 		}
 		if (fault) throw fault;
 		return 0;
@@ -54,7 +52,7 @@ function* printTemplate(
 	context: CommandContext,
 	format: string,
 	client: ClientVersion,
-	server: VersionResponse | undefined
+	{ server, fault }: { server: VersionResponse | undefined; fault: CliError | undefined }
 ): Process<void> {
 	try {
 		const template = new Template(format, 'version');
@@ -66,8 +64,8 @@ function* printTemplate(
 		);
 	} catch (error) {
 		if (error instanceof TemplateError) {
-			yield* context.print('\n');
-			throw new CliError(error.message);
+			yield* context.printLine(error.written);
+			throw fault ?? new CliError(error.message);
 		}
 		throw templateFault(error, 64);
 	}
@@ -90,7 +88,7 @@ function clientVersion(context: CommandContext): ClientVersion {
 	const { client, capabilities } = context.era;
 	const { experimental } = capabilities;
 	return {
-		...(experimental === undefined ? {} : { Platform: { Name: client.platform } }),
+		...(experimental === undefined && client.platform === '' ? {} : { Platform: { Name: client.platform } }),
 		Version: client.version,
 		ApiVersion: context.engine.shownVersion,
 		DefaultAPIVersion: client.apiVersion,

@@ -12,7 +12,8 @@ export const inspect: Command = {
 	*run(context) {
 		return yield* inspectAll(context, context.args, (name) => context.engine.get(`/volumes/${name}`), {
 			format: context.flags.string('format'),
-			type: 'volume.Volume'
+			type: 'volume.Volume',
+			falls: context.era.capabilities.rawInspect
 		});
 	}
 };

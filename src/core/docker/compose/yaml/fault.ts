@@ -6,11 +6,11 @@ import { Scanner, YamlFault, type Token, type TokenKind } from './scan.ts';
  * Source: gopkg.in/yaml.v3 parserc.go, decode.go (fail: lines of the grammar are counted from 0, so they are one less).
  * @throws LimitError
  */
-export function firstDocument(text: string): { fault: string } | { lines: number } {
+export function firstDocument(text: string): { fault: YamlFault } | { lines: number } {
 	try {
 		return { lines: new Grammar(text).document() };
 	} catch (error) {
-		if (error instanceof YamlFault) return { fault: error.message };
+		if (error instanceof YamlFault) return { fault: error };
 		// Docker's parser goes deeper than ours, and may have something to say further on.
 		const fault = error instanceof LimitError ? scannerFault(text) : undefined;
 		if (fault === undefined) throw error;
@@ -18,13 +18,13 @@ export function firstDocument(text: string): { fault: string } | { lines: number
 	}
 }
 
-function scannerFault(text: string): string | undefined {
+function scannerFault(text: string): YamlFault | undefined {
 	const scanner = new Scanner(text);
 	try {
 		while (scanner.next().kind !== 'stream end');
 		return undefined;
 	} catch (error) {
-		if (error instanceof YamlFault) return error.message;
+		if (error instanceof YamlFault) return error;
 		throw error;
 	}
 }
@@ -62,8 +62,9 @@ class Grammar {
 	}
 
 	private fail(problemAt: Token, problem: string, context?: Token): never {
+		const isUnclosed = context?.kind === '[' || context?.kind === '{';
 		const line = context && context.line !== 0 ? context.line : problemAt.line;
-		throw new YamlFault(`${line === 0 ? '' : `line ${line}: `}${problem}`);
+		throw new YamlFault(`${line === 0 ? '' : `line ${line}: `}${problem}`, (isUnclosed ? context : problemAt).line + 1);
 	}
 
 	private node(block: boolean, indentless: boolean): void {
@@ -73,7 +74,8 @@ class Grammar {
 	private content(block: boolean, indentless: boolean): void {
 		const start = this.peek();
 		if (start.kind === 'alias') {
-			if (!this.anchors.has(start.name!)) throw new YamlFault(`unknown anchor '${start.name!}' referenced`);
+			if (!this.anchors.has(start.name!))
+				throw new YamlFault(`unknown anchor '${start.name!}' referenced`, start.line + 1);
 			this.scanner.next();
 			return;
 		}

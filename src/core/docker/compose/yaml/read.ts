@@ -12,23 +12,32 @@ export interface YamlMap {
 
 /** A mapping with a key that is no string. */
 export class ForeignMap {
-	readonly isForeign = true;
+	/** @param key the first of them */
+	constructor(readonly key: Scalar) {}
 }
+
+type TagListener = (tag: string, path: readonly string[]) => void;
 
 /** A text that cannot be read; the message has Go's words. */
 export class YamlError extends Error {
 	override name = 'YamlError';
+	/** @param line where the mistake most likely is, from 1 */
+	constructor(
+		message: string,
+		readonly line = Number(/line (\d+)/.exec(message)?.[1] ?? 1)
+	) {
+		super(message);
+	}
 }
 
 /**
  * The first document of a text, as gopkg.in/yaml.v3 reads it. js-yaml parses; values, duplicates, merge keys and the
  * words of errors are those of Docker's parser.
+ * @param onTag hears of each value in a mapping that has a tag, such as `!reset`, with the keys that lead to it
  * @throws YamlError, LimitError
  */
-export function readYaml(text: string): Yaml {
-	const found = firstDocument(text);
-	if ('fault' in found) throw new YamlError(`yaml: ${found.fault}`);
-	const document = text.split('\n').slice(0, found.lines).join('\n');
+export function readYaml(text: string, onTag?: TagListener): Yaml {
+	const document = documentIn(text);
 	let events: Event[];
 	try {
 		events = parseEvents(document, { maxDepth: 2 * LIMITS.nesting });
@@ -37,12 +46,19 @@ export function readYaml(text: string): Yaml {
 		const line = (error.mark?.line ?? -1) + 1;
 		throw new YamlError(`yaml: ${line > 1 ? `line ${line}: ` : ''}${error.reason}`);
 	}
-	const composer = new Composer(document, events);
+	const composer = new Composer(document, events, onTag);
 	const value = composer.document();
 	if (composer.duplicates.length > 0) {
 		throw new YamlError(['yaml: unmarshal errors:', ...composer.duplicates.map((line) => `  ${line}`)].join('\n'));
 	}
 	return value;
+}
+
+/** The lines of a text's first document. @throws YamlError, LimitError */
+export function documentIn(text: string): string {
+	const found = firstDocument(text);
+	if ('fault' in found) throw new YamlError(`yaml: ${found.fault.message}`, found.fault.line);
+	return text.split('\n').slice(0, found.lines).join('\n');
 }
 
 export function emptyMap(): YamlMap {
@@ -55,12 +71,15 @@ class Composer {
 	/** undefined while its value is being read. */
 	private readonly anchors = new Map<string, { value: Yaml; extent: Extent } | undefined>();
 	private readonly aliasing = new Aliasing();
+	/** The keys that lead to the value that is being read. */
+	private readonly path: string[] = [];
 	/** The last place whose line was asked for. */
 	private counted = { at: 0, line: 1 };
 
 	constructor(
 		private readonly text: string,
-		private readonly events: readonly Event[]
+		private readonly events: readonly Event[],
+		private readonly onTag: TagListener | undefined
 	) {}
 
 	document(): Yaml {
@@ -125,13 +144,13 @@ class Composer {
 		const merged: YamlMap[] = [];
 		const doubles: string[] = [];
 		const before = this.duplicates.length;
-		let isForeign = false;
+		let foreign: ForeignMap | undefined;
 		while (this.events[this.at]!.type !== EVENT_ID.POP) {
 			const event = this.events[this.at]!;
 			const line = this.lineOf(event);
 			const key = this.node();
 			const isMerge = key === '<<' && event.type === EVENT_ID.SCALAR && event.style === SCALAR_STYLE.PLAIN;
-			const value = this.node();
+			const value = this.valueOf(key);
 			if (isMerge) {
 				merged.push(...this.mergeSources(value));
 				continue;
@@ -144,8 +163,8 @@ class Composer {
 				lines.set(key, line);
 				result[key] = value;
 			} else if (typeof key === 'object' && key !== null && !(key instanceof Timestamp) && !(key instanceof Float)) {
-				throw new YamlError(`yaml: invalid map key: ${goSyntax(key)}`);
-			} else isForeign = true;
+				throw new YamlError(`yaml: invalid map key: ${goSyntax(key)}`, line);
+			} else foreign ??= new ForeignMap(key);
 		}
 		this.at++;
 		// What is inside a mapping with doubles is not looked at any more.
@@ -153,7 +172,18 @@ class Composer {
 		for (const source of merged) {
 			for (const key of Object.keys(source)) if (!(key in result)) result[key] = source[key]!;
 		}
-		return isForeign ? new ForeignMap() : result;
+		return foreign ?? result;
+	}
+
+	private valueOf(key: Yaml): Yaml {
+		const event = this.events[this.at]!;
+		this.path.push(typeof key === 'string' ? key : '');
+		if ('tagStart' in event && event.tagStart >= 0) {
+			this.onTag?.(this.text.slice(event.tagStart, event.tagEnd), [...this.path]);
+		}
+		const value = this.node();
+		this.path.pop();
+		return value;
 	}
 
 	private mergeSources(value: Yaml): YamlMap[] {

@@ -35,6 +35,13 @@ export interface Token {
 /** A fault with the line Docker names; 0: none. */
 export class YamlFault extends Error {
 	override name = 'YamlFault';
+	/** @param line where the mistake most likely is, from 1; Docker often names an earlier one */
+	constructor(
+		message: string,
+		readonly line: number
+	) {
+		super(message);
+	}
 }
 
 interface Mark {
@@ -86,7 +93,10 @@ export class Scanner {
 	/** A fault is told at its context's line, else where it was found; first lines are not counted. */
 	private fail(context: Mark, problem: string): never {
 		const line = context.line !== 0 ? context.line + 1 : this.line !== 0 ? this.line + 1 : 0;
-		throw new YamlFault(`${line === 0 ? '' : `line ${line}: `}${problem}`);
+		throw new YamlFault(
+			`${line === 0 ? '' : `line ${line}: `}${problem}`,
+			(/tab character|escape/.test(problem) ? this.line : context.line) + 1
+		);
 	}
 
 	private checkDepth(depth: number): void {

@@ -1,54 +1,79 @@
 import { formatG } from './numbers.ts';
-import { isPlainString } from './scalar.ts';
+import { isPlainString, resolveScalar } from './scalar.ts';
 
 /** What can be written: ordered mappings, lists, scalars. Map rather than object: keys may look like numbers. */
 export type YamlOut = null | boolean | number | string | YamlOut[] | Map<string, YamlOut>;
 
+/** Compose has v4, which folds long texts, and puts single quotes around what only YAML 1.1 would misread, such as `yes`. */
+type Library = 'v3' | 'v4';
+
 /** A document as gopkg.in/yaml.v3 writes it with an indent of two. Source: emitterc.go, encode.go. */
-export function writeYaml(root: Map<string, YamlOut>): string {
-	return root.size === 0 ? '{}\n' : mapping(root, 0).trimStart();
+export function writeYaml(root: Map<string, YamlOut>, library: Library = 'v3'): string {
+	return root.size === 0 ? '{}\n' : mapping(root, 0, library).trimStart();
 }
 
-/** Everything after the colon or the dash, up to and with the line's end. */
-function value(item: YamlOut, indent: number, inList: boolean): string {
+/** Everything after the colon or the dash, which ends at `column`, up to and with the line's end. */
+function value(item: YamlOut, indent: number, column: number, library: Library): string {
+	const inList = column < indent;
 	if (item instanceof Map) {
 		if (item.size === 0) return ' {}\n';
-		return inList ? ` ${mapping(item, indent).slice(indent)}` : `\n${mapping(item, indent)}`;
+		return inList ? ` ${mapping(item, indent, library).slice(indent)}` : `\n${mapping(item, indent, library)}`;
 	}
 	if (Array.isArray(item)) {
 		if (item.length === 0) return ' []\n';
-		return inList ? ` ${sequence(item, indent).slice(indent)}` : `\n${sequence(item, indent)}`;
+		return inList ? ` ${sequence(item, indent, library).slice(indent)}` : `\n${sequence(item, indent, library)}`;
 	}
-	return ` ${scalar(item, indent)}\n`;
+	const text = scalar(item, indent, library);
+	return ` ${library === 'v4' && !text.startsWith('|') ? folded(text, column + 1, indent) : text}\n`;
 }
 
-function mapping(items: Map<string, YamlOut>, indent: number): string {
+const LINE_WIDTH = 80;
+
+/** Goes on in the next line at the first single space beyond the width. In double quotes, any space will do. */
+function folded(text: string, start: number, indent: number): string {
+	const chars = [...text];
+	const margin = /^["']/.test(text) ? 1 : 0;
+	let column = start;
+	const pieces = chars.map((char, i) => {
+		const isInside = i > margin && i < chars.length - 1 - margin;
+		const isBeforeSpace = chars[i + 1] === ' ';
+		const canBreak = char === ' ' && isInside && chars[i - 1] !== ' ' && (!isBeforeSpace || text[0] === '"');
+		if (column++ <= LINE_WIDTH || !canBreak) return char;
+		column = indent + (isBeforeSpace ? 1 : 0);
+		return `\n${' '.repeat(indent)}${isBeforeSpace ? '\\' : ''}`;
+	});
+	return pieces.join('');
+}
+
+function mapping(items: Map<string, YamlOut>, indent: number, library: Library): string {
 	let text = '';
 	for (const [key, item] of items) {
-		const name = keyText(key);
+		const name = keyText(key, library);
 		// What is too long for a simple key gets a mark of its own.
 		if (key.length > 128 || key.includes('\n')) text += `${' '.repeat(indent)}? ${name}\n${' '.repeat(indent)}:`;
 		else text += `${' '.repeat(indent)}${name}:`;
-		text += value(item, indent + 2, false);
+		text += value(item, indent + 2, indent + name.length + 1, library);
 	}
 	return text;
 }
 
-function sequence(items: readonly YamlOut[], indent: number): string {
-	return items.map((item) => `${' '.repeat(indent)}-${value(item, indent + 2, true)}`).join('');
+function sequence(items: readonly YamlOut[], indent: number, library: Library): string {
+	return items.map((item) => `${' '.repeat(indent)}-${value(item, indent + 2, indent + 1, library)}`).join('');
 }
 
-function keyText(key: string): string {
+function keyText(key: string, library: Library): string {
 	if (key === '') return '""';
-	return key.includes('\n') ? doubleQuoted(key) : scalar(key, 0);
+	return key.includes('\n') ? doubleQuoted(key) : scalar(key, 0, library);
 }
 
-function scalar(item: null | boolean | number | string, indent: number): string {
+function scalar(item: null | boolean | number | string, indent: number, library: Library): string {
 	if (typeof item === 'number') return numberText(item);
 	if (typeof item !== 'string') return String(item);
 	const facts = analyse(item);
 	if (item.includes('\n')) return facts.blockAllowed ? literal(item, indent) : doubleQuoted(item);
-	if (!isPlainString(item)) return doubleQuoted(item);
+	if (!isPlainString(item)) {
+		return library === 'v4' && typeof resolveScalar(item) === 'string' ? `'${item}'` : doubleQuoted(item);
+	}
 	if (facts.plainAllowed) return item;
 	return facts.singleQuotedAllowed ? `'${item.replaceAll("'", "''")}'` : doubleQuoted(item);
 }

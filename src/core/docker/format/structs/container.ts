@@ -48,7 +48,9 @@ container.ContainerJSONBase was types.ContainerJSONBase until 20.10
   AppArmorProfile string
   ExecIDs []string
   HostConfig *container.HostConfig
-  GraphDriver storage.DriverData
+  GraphDriver storage.DriverData until 28.2
+  GraphDriver *storage.DriverData ? since 29
+  Storage *storage.Storage ? since 29
   SizeRw *int64 ?
   SizeRootFs *int64 ?
 types.ContainerNode
@@ -85,6 +87,12 @@ storage.DriverData was types.GraphDriverData until 20.10
   Name string until 1.12.3
   Data map[string]string
   Name string since 19.03
+storage.Storage
+  RootFS *storage.RootFSStorage ?
+storage.RootFSStorage
+  Snapshot *storage.RootFSStorageSnapshot ?
+storage.RootFSStorageSnapshot
+  Name string ?
 container.MountPoint was types.MountPoint until 20.10
   Type mount.Type ? since 19.03
   Name string ?
@@ -114,8 +122,9 @@ container.Config
   WorkingDir string
   Entrypoint strslice.StrSlice
   NetworkDisabled bool ?
-  MacAddress string ?
-  OnBuild []string
+  MacAddress string ? until 28.2
+  OnBuild []string until 28.2
+  OnBuild []string ? since 29
   Labels map[string]string
   StopSignal string ?
   StopTimeout *int ?
@@ -215,8 +224,8 @@ container.Resources
   DeviceRequests []container.DeviceRequest since 19.03
   KernelMemory int64 until 20.10
   KernelMemoryTCP int64 since 19.03 until 20.10
-  KernelMemory int64 ? since 28.2
-  KernelMemoryTCP int64 ? since 28.2
+  KernelMemory int64 ? since 28.2 until 28.2
+  KernelMemoryTCP int64 ? since 28.2 until 28.2
   MemoryReservation int64
   MemorySwap int64
   MemorySwappiness *int64
@@ -235,8 +244,11 @@ blkiodev.ThrottleDevice
   Path string
   Rate uint64
 container.NetworkSettings was types.NetworkSettings until 20.10
-  + container.NetworkSettingsBase
-  + container.DefaultNetworkSettings
+  + container.NetworkSettingsBase until 28.2
+  + container.DefaultNetworkSettings until 28.2
+  SandboxID string since 29
+  SandboxKey string since 29
+  Ports nat.PortMap since 29
   Networks map[string]*network.EndpointSettings
 container.NetworkSettingsBase was types.NetworkSettingsBase until 20.10
   Bridge string

@@ -7,23 +7,30 @@ network.EndpointSettings
   IPAMConfig *network.EndpointIPAMConfig
   Links []string
   Aliases []string
-  MacAddress string since 28.2
+  MacAddress string since 28.2 until 28.2
   DriverOpts map[string]string since 28.2
   GwPriority int since 28.2
   NetworkID string
   EndpointID string
-  Gateway string
-  IPAddress string
+  Gateway string until 28.2
+  Gateway netip.Addr since 29
+  IPAddress string until 28.2
+  IPAddress netip.Addr since 29
+  MacAddress string since 29
   IPPrefixLen int
-  IPv6Gateway string
-  GlobalIPv6Address string
+  IPv6Gateway string until 28.2
+  IPv6Gateway netip.Addr since 29
+  GlobalIPv6Address string until 28.2
+  GlobalIPv6Address netip.Addr since 29
   GlobalIPv6PrefixLen int
   MacAddress string until 20.10
   DriverOpts map[string]string since 19.03 until 20.10
   DNSNames []string since 28.2
 network.EndpointIPAMConfig
-  IPv4Address string ?
-  IPv6Address string ?
+  IPv4Address string ? until 28.2
+  IPv4Address netip.Addr ? since 29
+  IPv6Address string ? until 28.2
+  IPv6Address netip.Addr ? since 29
   LinkLocalIPs []string ?
 network.Inspect was types.NetworkResource until 20.10
   Name string
@@ -39,19 +46,31 @@ network.Inspect was types.NetworkResource until 20.10
   Ingress bool since 19.03
   ConfigFrom network.ConfigReference since 19.03
   ConfigOnly bool since 19.03
-  Containers map[string]network.EndpointResource
+  Containers map[string]network.EndpointResource until 28.2
   Options map[string]string
   Labels map[string]string
   Peers []network.PeerInfo ? since 19.03
+  Containers map[string]network.EndpointResource since 29
   Services map[string]network.ServiceInfo ? since 19.03
+  Status *network.Status ? since 29
+network.Status
+  IPAM network.IPAMStatus
+network.IPAMStatus
+  Subnets map[string]network.SubnetStatus ?
+network.SubnetStatus
+  IPsInUse uint64
+  DynamicIPsAvailable uint64
 network.IPAM
   Driver string
   Options map[string]string
   Config []network.IPAMConfig
 network.IPAMConfig
-  Subnet string ?
-  IPRange string ?
-  Gateway string ?
+  Subnet string ? until 28.2
+  Subnet netip.Prefix ? since 29
+  IPRange string ? until 28.2
+  IPRange netip.Prefix ? since 29
+  Gateway string ? until 28.2
+  Gateway netip.Addr ? since 29
   AuxAddress map[string]string ? @AuxiliaryAddresses
 network.ConfigReference
   Network string
@@ -59,8 +78,10 @@ network.EndpointResource was types.EndpointResource until 20.10
   Name string
   EndpointID string
   MacAddress string
-  IPv4Address string
-  IPv6Address string
+  IPv4Address string until 28.2
+  IPv4Address netip.Prefix since 29
+  IPv6Address string until 28.2
+  IPv6Address netip.Prefix since 29
 network.PeerInfo
   Name string
   IP string
@@ -141,16 +162,18 @@ image.InspectResponse was types.ImageInspect until 20.10
   ID string @Id
   RepoTags []string
   RepoDigests []string
-  Parent string
-  Comment string
+  Parent string until 28.2
+  Comment string until 28.2
+  Comment string ? since 29
   Created string until 20.10
   Container string until 20.10
   ContainerConfig *container.Config until 20.10
   Created string ? since 28.2
-  Container string ? since 28.2
-  ContainerConfig *container.Config ? since 28.2
-  DockerVersion string
-  Author string
+  Container string ? since 28.2 until 28.2
+  ContainerConfig *container.Config ? since 28.2 until 28.2
+  DockerVersion string until 28.2
+  Author string until 28.2
+  Author string ? since 29
   Config *container.Config until 20.10
   Config *v1.DockerOCIImageConfig since 28.2
   Architecture string
@@ -159,8 +182,9 @@ image.InspectResponse was types.ImageInspect until 20.10
   OsVersion string ? since 19.03
   Size int64
   VirtualSize int64 until 20.10
-  VirtualSize int64 ? since 28.2
-  GraphDriver storage.DriverData
+  VirtualSize int64 ? since 28.2 until 28.2
+  GraphDriver storage.DriverData until 28.2
+  GraphDriver *storage.DriverData ? since 29
   RootFS image.RootFS
   Metadata image.Metadata since 19.03
   Descriptor *v1.Descriptor ? since 28.2
@@ -214,9 +238,9 @@ image.ManifestSummary
 = events.Action string
 = events.Type string
 events.Message
-  Status string ? @status
-  ID string ? @id
-  From string ? @from
+  Status string ? @status until 28.2
+  ID string ? @id until 28.2
+  From string ? @from until 28.2
   Type events.Type
   Action events.Action
   Actor events.Actor

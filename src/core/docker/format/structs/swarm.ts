@@ -103,7 +103,7 @@ swarm.ServiceSpec
   Mode swarm.ServiceMode ?
   UpdateConfig *swarm.UpdateConfig ?
   RollbackConfig *swarm.UpdateConfig ? since 19.03
-  Networks []swarm.NetworkAttachmentConfig ?
+  Networks []swarm.NetworkAttachmentConfig ? until 28.2
   EndpointSpec *swarm.EndpointSpec ?
 swarm.ServiceMode
   Replicated *swarm.ReplicatedService ?
@@ -234,6 +234,8 @@ swarm.ResourceRequirements
   Limits *swarm.Resources ? until 19.03
   Limits *swarm.Limit ? since 20.10
   Reservations *swarm.Resources ?
+  SwapBytes *int64 ? since 29
+  MemorySwappiness *int64 ? since 29
 swarm.Limit
   NanoCPUs int64 ?
   MemoryBytes int64 ?
@@ -271,7 +273,8 @@ swarm.Endpoint
   VirtualIPs []swarm.EndpointVirtualIP ?
 swarm.EndpointVirtualIP
   NetworkID string ?
-  Addr string ?
+  Addr string ? until 28.2
+  Addr netip.Prefix ? since 29
 swarm.UpdateStatus
   State swarm.UpdateState ?
   StartedAt time.Time ? until 1.12.3

@@ -1,5 +1,5 @@
 /** Source: moby api/types/{system,registry}, docker/cli cli/command/{system,context}. The grammar is in ../types.ts. */
-const TYPES = `
+export const SYSTEM_TYPES = `
 = time.Duration int64
 = json.Number string
 = command.Orchestrator string
@@ -24,8 +24,8 @@ system.Info was types.Info until 20.10
   SwapLimit bool
   KernelMemory bool until 20.10
   KernelMemoryTCP bool since 19.03 until 20.10
-  KernelMemory bool ? since 28.2
-  KernelMemoryTCP bool ? since 28.2
+  KernelMemory bool ? since 28.2 until 28.2
+  KernelMemoryTCP bool ? since 28.2 until 28.2
   CPUCfsPeriod bool @CpuCfsPeriod
   CPUCfsQuota bool @CpuCfsQuota
   CPUShares bool
@@ -82,7 +82,7 @@ system.Info was types.Info until 20.10
   FirewallBackend *system.FirewallInfo ? since 28.2
   CDISpecDirs []string since 28.2
   DiscoveredDevices []system.DeviceInfo ? since 28.2
-  NRI *system.NRIInfo ? since 28.2
+  NRI *system.NRIInfo ? since 29
   Containerd *system.ContainerdInfo ? since 28.2
   Warnings []string since 19.03
 system.PluginsInfo was types.PluginsInfo until 20.10
@@ -94,16 +94,19 @@ registry.ServiceConfig
   AllowNondistributableArtifactsCIDRs []string since 19.03 until 20.10
   AllowNondistributableArtifactsHostnames []string since 19.03 until 20.10
   InsecureRegistryCIDRs []string until 20.10
+  InsecureRegistryCIDRs []string since 29
   IndexConfigs map[string]*registry.IndexInfo
-  InsecureRegistryCIDRs []string since 28.2
+  InsecureRegistryCIDRs []string since 28.2 until 28.2
   Mirrors []string
 registry.IndexInfo
   Name string until 20.10
+  Name string since 29
   Mirrors []string
   Secure bool until 20.10
-  Name string since 28.2
+  Secure bool since 29
+  Name string since 28.2 until 28.2
   Official bool
-  Secure bool since 28.2
+  Secure bool since 28.2 until 28.2
 system.RuntimeWithStatus was types.Runtime until 20.10
   Path string @path until 20.10
   Args []string ? @runtimeArgs until 20.10
@@ -121,7 +124,7 @@ system.Runtime
 system.Commit was types.Commit until 20.10
   ID string
   Expected string until 20.10
-  Expected string ? since 28.2
+  Expected string ? since 28.2 until 28.2
 system.NetworkAddressPool was types.NetworkAddressPool until 20.10
   Base string
   Size int
@@ -182,14 +185,17 @@ system.clientVersion
   Experimental bool ? since 20.10 until 20.10
 types.Version
   Platform types.Platform ? since 19.03
-  Components []types.ComponentVersion ? since 19.03
+  Components []types.ComponentVersion ? since 19.03 until 28.2
   Version string
   APIVersion string @ApiVersion
   MinAPIVersion string ? since 19.03
-  GitCommit string
-  GoVersion string
+  GitCommit string until 28.2
+  GoVersion string until 28.2
   Os string
   Arch string
+  Components []types.ComponentVersion ? since 29
+  GitCommit string ? since 29
+  GoVersion string ? since 29
   KernelVersion string ?
   Experimental bool ?
   BuildTime string ?
@@ -219,29 +225,3 @@ context.StorageInfo
   MetadataPath string
   TLSPath string
 `;
-
-/**
- * Client 28 has written its registries in the order of the alphabet, 29 writes them in that of the structure (the golden
- * outputs of docker/cli).
- */
-const ORDER_29 = `
-registry.ServiceConfig29
-  InsecureRegistryCIDRs []string
-  IndexConfigs map[string]*registry.IndexInfo29
-  Mirrors []string
-registry.IndexInfo29
-  Name string
-  Mirrors []string
-  Secure bool
-  Official bool
-system.dockerInfo29
-${fieldsOf('system.dockerInfo').replace('*system.Info', '*system.Info29')}
-system.Info29
-${fieldsOf('system.Info').replace('*registry.ServiceConfig', '*registry.ServiceConfig29')}
-`;
-
-function fieldsOf(type: string): string {
-	return new RegExp(`^${type}(?: was .*)?\\n((?:  .*\\n)+)`, 'm').exec(TYPES)![1]!.trimEnd();
-}
-
-export const SYSTEM_TYPES = TYPES + ORDER_29;

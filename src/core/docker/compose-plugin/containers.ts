@@ -1,0 +1,124 @@
+import type { ContainerSummary } from '../../api/wire/container.ts';
+import type { Labels } from '../../api/wire/meta.ts';
+import type { Process } from '../../sim/process.ts';
+import { emptyMap } from '../compose/yaml/read.ts';
+import { encodeFilters, type EngineClient } from '../engine-client.ts';
+import type { Dependency, Project, Service, Volume } from './project/project.ts';
+
+/** Compose keeps no state of its own. It knows what it has made by these labels. */
+export const LABEL = {
+	project: 'com.docker.compose.project',
+	service: 'com.docker.compose.service',
+	network: 'com.docker.compose.network',
+	volume: 'com.docker.compose.volume',
+	number: 'com.docker.compose.container-number',
+	hash: 'com.docker.compose.config-hash',
+	image: 'com.docker.compose.image',
+	dependencies: 'com.docker.compose.depends_on',
+	oneOff: 'com.docker.compose.oneoff',
+	replaces: 'com.docker.compose.replace',
+	files: 'com.docker.compose.project.config_files',
+	directory: 'com.docker.compose.project.working_dir',
+	version: 'com.docker.compose.version'
+} as const;
+
+/** The version of Compose whose words we use. */
+export const VERSION = '5.5.1';
+
+/** A container of a project. */
+export interface Container {
+	readonly id: string;
+	readonly name: string;
+	readonly service: string;
+	/** Among those of its service, from 1. */
+	readonly number: number;
+	readonly summary: ContainerSummary;
+}
+
+export function ofProject(name: string, ...labels: string[]): string | undefined {
+	return encodeFilters({ label: [`${LABEL.project}=${name}`, ...labels] });
+}
+
+/** Stopped ones, too, sorted by their names. */
+export function* containersOf(engine: EngineClient, project: string): Process<Container[]> {
+	const all = yield* engine.get<ContainerSummary[]>('/containers/json', {
+		all: '1',
+		filters: ofProject(project, LABEL.hash)
+	});
+	const containers = all.map((summary) => ({
+		id: summary.Id,
+		name: (summary.Names.find((name) => name.lastIndexOf('/') === 0) ?? '').slice(1),
+		service: summary.Labels[LABEL.service] ?? '',
+		number: Number(summary.Labels[LABEL.number]) || 0,
+		summary
+	}));
+	return containers.sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+export function ofService(containers: readonly Container[], service: string): Container[] {
+	return containers.filter((container) => container.service === service);
+}
+
+/** Those whose service isn't in the files any more. */
+export function orphansIn(containers: readonly Container[], { services, disabled }: Project): Container[] {
+	return containers.filter(({ service }) => !services.has(service) && !disabled.has(service));
+}
+
+export function containerName(project: Project, service: string, number: number): string {
+	return project.services.get(service)!.container_name || `${project.name}-${service}-${number}`;
+}
+
+/** As logs name it: without the project, unless somebody has chosen the name. */
+export function shortName(name: string, labels: Labels): string {
+	const short = `${labels[LABEL.service]}-${labels[LABEL.number]}`;
+	return name === `${labels[LABEL.project]}-${short}` ? short : name;
+}
+
+/** A network or a volume as the engine lists it. */
+export interface Listed {
+	readonly Name: string;
+	readonly Labels: Labels | null;
+}
+
+export function* listed(engine: EngineClient, kind: 'network' | 'volume', filters?: string): Process<Listed[]> {
+	if (kind === 'network') return yield* engine.get<Listed[]>('/networks', { filters });
+	return (yield* engine.get<{ Volumes: Listed[] | null }>('/volumes', { filters })).Volumes ?? [];
+}
+
+/** What the engine knows of a project, for when there's no file. */
+export function* projectFromLabels(engine: EngineClient, given: string): Process<Project> {
+	const name = given.toLowerCase();
+	const services = new Map<string, Service>();
+	for (const { service, summary } of yield* containersOf(engine, name)) {
+		const dependencies = (summary.Labels[LABEL.dependencies] ?? '').split(',').map((text): [string, Dependency] => {
+			const [other = '', condition = '', restart] = text.split(':');
+			return [other, { condition, restart: restart === 'true', required: true }];
+		});
+		// Containers of different ages could make a circle.
+		const known = dependencies.filter(([other]) => other !== service && !dependsOn(services, other, service));
+		services.set(service, { image: summary.Image, depends_on: Object.fromEntries(known) });
+	}
+	const resources = function* (kind: 'network' | 'volume'): Process<Map<string, Volume>> {
+		const all = yield* listed(engine, kind, ofProject(name));
+		return new Map(all.map(({ Name, Labels }) => [Labels?.[LABEL[kind]] ?? Name, { name: Name }]));
+	};
+	return {
+		name,
+		directory: '',
+		files: [],
+		environment: new Map(),
+		services,
+		disabled: new Map(),
+		networks: yield* resources('network'),
+		volumes: yield* resources('volume'),
+		secrets: new Map(),
+		configs: new Map(),
+		extensions: emptyMap()
+	};
+}
+
+function dependsOn(services: ReadonlyMap<string, Service>, service: string, dependency: string): boolean {
+	const reached = new Set([service]);
+	for (const name of reached) for (const other of Object.keys(services.get(name)?.depends_on ?? {})) reached.add(other);
+	return reached.has(dependency);
+}

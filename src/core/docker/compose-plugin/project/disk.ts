@@ -1,0 +1,39 @@
+import { absolutePath, FileError, type Files } from '../../../sim/files.ts';
+import { needMemory } from '../../../sim/limits.ts';
+import { spend } from '../../../sim/process.ts';
+import { CliError } from '../../errors.ts';
+
+/** What a file takes besides its text. It ends files that include each other again and again. */
+const FILE_SIZE = 1 << 16;
+
+/** The files that a project is read from, by their absolute paths. */
+export class Disk {
+	private size = 0;
+
+	constructor(
+		private readonly files: Files,
+		/** What came through pipes, which can only be read once: `-` and `<(…)`. */
+		private readonly piped: ReadonlyMap<string, string>
+	) {}
+
+	has(path: string): boolean {
+		return this.piped.has(path) || (this.files.exists(path) && !this.files.isDirectory(path));
+	}
+
+	/** @throws CliError with Go's text */
+	read(path: string): string {
+		try {
+			const text = this.piped.get(path) ?? this.files.read(path);
+			needMemory((this.size += text.length + FILE_SIZE));
+			spend(text.length >> 6);
+			return text;
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			throw new CliError(`${error.code === 'EISDIR' ? 'read' : 'open'} ${path}: ${error.text.toLowerCase()}`);
+		}
+	}
+}
+
+export function directoryOf(path: string): string {
+	return absolutePath(path, '..');
+}

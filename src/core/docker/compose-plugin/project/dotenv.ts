@@ -1,0 +1,91 @@
+import { goQuote } from '../../../sim/go-quote.ts';
+import { needMemory } from '../../../sim/limits.ts';
+import { TemplateFault } from '../../compose/template.ts';
+import { CliError } from '../../errors.ts';
+import { fillIn, type Variables } from './variables.ts';
+
+/**
+ * Reads `.env` or an `env_file` into `found`. Unlike `docker run` and `docker stack`, Compose takes quotes and comments off
+ * the values, and fills in variables. Source: compose-go dotenv.
+ * @param outer what counts before the file's own variables
+ * @throws CliError
+ */
+export function readDotenv(path: string, text: string, found: Map<string, string>, outer: Variables): void {
+	const variables: Variables = { ...outer, lookup: (name) => outer.lookup(name) ?? found.get(name) };
+	try {
+		new Dotenv(text.replace(/^\ufeff/, ''), variables).readInto(found);
+	} catch (error) {
+		if (error instanceof TemplateFault) throw new CliError(`failed to read ${path}: ${error.message}`);
+		throw error;
+	}
+}
+
+const ESCAPES: Record<string, string> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v', $: '$$' };
+
+class Dotenv {
+	private at = 0;
+
+	constructor(
+		private readonly text: string,
+		private readonly variables: Variables
+	) {}
+
+	readInto(found: Map<string, string>): void {
+		let size = 0;
+		for (this.skipComments(); this.at < this.text.length; this.skipComments()) {
+			const name = this.name();
+			// A name alone takes the value that it has outside.
+			const value = this.take(/[=:]/y) === '' ? this.variables.lookup(name) : this.value();
+			if (value === undefined) continue;
+			needMemory((size += value.length));
+			found.set(name, value);
+		}
+	}
+
+	private skipComments(): void {
+		while (this.take(/\s+|#[^\n]*/y) !== '');
+	}
+
+	private name(): string {
+		this.take(/export[ \t]+/y);
+		const start = this.at;
+		const name = this.take(/[\p{L}\p{N}_.\-[\] \t\r]*/uy).trimEnd();
+		const next = this.text[this.at] ?? '\n';
+		if (!'=:\n'.includes(next)) {
+			const line = this.text.slice(start).split('\n', 1)[0]!;
+			throw this.fault(`unexpected character ${goQuote(next)} in variable name ${goQuote(line)}`);
+		}
+		if (name.includes(' ')) throw this.fault('key cannot contain a space');
+		return name;
+	}
+
+	private value(): string {
+		this.take(/[ \t\r]*/y);
+		const quote = this.text[this.at];
+		if (quote !== '"' && quote !== "'") {
+			const [bare = ''] = this.take(/[^\n]*/y).split(' #', 1);
+			return fillIn(bare.trimEnd(), this.variables);
+		}
+		const start = this.at++;
+		while (this.at < this.text.length && this.text[this.at] !== quote) this.at += this.text[this.at] === '\\' ? 2 : 1;
+		if (this.at >= this.text.length) {
+			throw this.fault(`unterminated quoted value ${this.text.slice(start).split('\n', 1)[0]!}`);
+		}
+		const inside = this.text.slice(start + 1, this.at++);
+		if (quote === "'") return inside.replaceAll("\\'", "'");
+		const unescaped = inside.replace(/\\([abfnrtv$"\\])/g, (_, letter: string) => ESCAPES[letter] ?? letter);
+		return fillIn(unescaped, this.variables);
+	}
+
+	/** @param pattern a sticky one */
+	private take(pattern: RegExp): string {
+		pattern.lastIndex = this.at;
+		const taken = pattern.exec(this.text)?.[0] ?? '';
+		this.at += taken.length;
+		return taken;
+	}
+
+	private fault(text: string): TemplateFault {
+		return new TemplateFault(`line ${this.text.slice(0, this.at).split('\n').length}: ${text}`);
+	}
+}

@@ -1,0 +1,44 @@
+import { emptyMap, isMap, type Yaml } from '../../compose/yaml/read.ts';
+import { mapOf } from './long-forms.ts';
+import { shapeAt, type Place, type Shape } from './shape.ts';
+
+/** A checked value with everything in it in its long form. @throws CliError */
+export function inLongForm(shape: Shape, value: Yaml, place: Place): Yaml {
+	const long = shape.read ? shape.read(value, place) : value;
+	const below = (key: string): Place => ({ ...place, path: [...place.path, key] });
+	if (Array.isArray(long)) {
+		const items = long.map((item, i) => inLongForm(shape.items ?? {}, item, below(`[${i}]`)));
+		return withoutDoubles(shape, items);
+	}
+	if (!isMap(long)) return long;
+	const result = emptyMap();
+	for (const [key, item] of Object.entries(long)) result[key] = inLongForm(shapeAt(shape, key) ?? {}, item, below(key));
+	return result;
+}
+
+/**
+ * A later file's value over an earlier one's, both in their long forms. These rules aren't those of `docker stack`
+ * (compose/merge.ts), which replaces whole networks and ignores `false`. Source: compose-go override.
+ */
+export function merged(shape: Shape, before: Yaml | undefined, after: Yaml): Yaml {
+	if (before === undefined || shape.isReplaced?.(before, after)) return after;
+	if (after === null && isMap(before)) return before;
+	if (Array.isArray(before) && Array.isArray(after)) return withoutDoubles(shape, [...before, ...after]);
+	if (!isMap(before) || !isMap(after)) return after;
+	const result = mapOf(before);
+	for (const [key, item] of Object.entries(after)) result[key] = merged(shapeAt(shape, key) ?? {}, before[key], item);
+	return result;
+}
+
+function withoutDoubles({ keyOf }: Shape, items: Yaml[]): Yaml[] {
+	return keyOf ? [...new Map(items.map((item) => [keyOf(item), item])).values()] : items;
+}
+
+/** A copy without what the keys lead to. */
+export function without(value: Yaml, [key, ...rest]: readonly string[]): Yaml {
+	if (!isMap(value) || key === undefined || !(key in value)) return value;
+	const result = mapOf(value);
+	if (rest.length === 0) delete result[key];
+	else result[key] = without(value[key]!, rest);
+	return result;
+}

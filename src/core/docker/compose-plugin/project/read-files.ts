@@ -1,0 +1,132 @@
+import { absolutePath } from '../../../sim/files.ts';
+import { goQuote } from '../../../sim/go-quote.ts';
+import { nest } from '../../../sim/limits.ts';
+import { emptyMap, ForeignMap, isMap, readYaml, YamlError, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';
+import { goString } from '../../compose/values.ts';
+import { CliError } from '../../errors.ts';
+import { checkFile } from './check.ts';
+import { directoryOf, type Disk } from './disk.ts';
+import { readDotenv } from './dotenv.ts';
+import { mapOf } from './long-forms.ts';
+import { inLongForm, merged, without } from './merge.ts';
+import { FILE, SERVICE } from './shapes.ts';
+import { withVariables, type Variables } from './variables.ts';
+
+/** What Compose files are read with. */
+export interface Reading extends Variables {
+	readonly disk: Disk;
+	/** What relative paths start from. */
+	readonly directory: string;
+}
+
+/**
+ * Several Compose files as one, with what they include and extend. Source: compose-go loader.
+ * @param including the files that have led here
+ * @throws CliError
+ */
+export function readFiles(paths: readonly string[], reading: Reading, including: readonly string[] = []): YamlMap {
+	let all: Yaml = emptyMap();
+	for (const path of paths) {
+		const file = readFile(path, reading);
+		const { include = [], version, ...own } = file.content;
+		if (version !== undefined) {
+			reading.warn(
+				`${path}: the attribute \`version\` is obsolete, it will be ignored, please remove it to avoid potential confusion`
+			);
+		}
+		for (const entry of include as Include[]) all = merged(FILE, all, included(entry, reading, [...including, path]));
+		for (const keys of file.replaced) all = without(all, keys);
+		const services = Object.keys(servicesOf(file)).map((name) => [name, extended(file, name, reading, [])] as const);
+		if (services.length > 0) own['services'] = mapOf(Object.fromEntries(services));
+		all = merged(FILE, all, mapOf(own));
+	}
+	for (const service of Object.values((all as YamlMap)['services'] ?? {}) as YamlMap[]) {
+		if (isMap(service['build'])) service['build'] = mapOf({ context: reading.directory, ...service['build'] });
+	}
+	return all as YamlMap;
+}
+
+interface ComposeFile {
+	readonly path: string;
+	readonly content: YamlMap;
+	/** The keys of what has the tag `!reset` or `!override`. */
+	readonly replaced: readonly (readonly string[])[];
+	/** Its services together with what they extend, as far as they've been asked for. */
+	readonly whole: Map<string, Yaml>;
+}
+
+function readFile(path: string, reading: Reading): ComposeFile {
+	const tagged: { tag: string; keys: readonly string[] }[] = [];
+	let written: Yaml = parseFile(path, reading.disk, (tag, keys) => tagged.push({ tag, keys }));
+	for (const { tag, keys } of tagged) if (tag === '!reset') written = without(written, keys);
+	const filled = withVariables(written as YamlMap, reading);
+	checkFile(path, filled);
+	const place = { path: [], directory: reading.directory, home: reading.lookup('HOME') ?? '', warn: reading.warn };
+	return {
+		path,
+		content: inLongForm(FILE, filled, place) as YamlMap,
+		replaced: tagged.filter(({ tag }) => tag === '!reset' || tag === '!override').map(({ keys }) => keys),
+		whole: new Map()
+	};
+}
+
+/** A file as it's written. @throws CliError */
+export function parseFile(path: string, disk: Disk, onTag?: Parameters<typeof readYaml>[1]): YamlMap {
+	try {
+		const value = readYaml(disk.read(path), onTag) ?? emptyMap();
+		if (value instanceof ForeignMap) throw new CliError(`non-string key at top level: ${goString(value.key)}`);
+		if (!isMap(value)) throw new CliError('top-level object must be a mapping');
+		return value;
+	} catch (error) {
+		if (error instanceof YamlError) throw new CliError(`failed to parse ${path}: ${error.message}`);
+		throw error;
+	}
+}
+
+function servicesOf({ content }: ComposeFile): YamlMap {
+	return (content['services'] as YamlMap | undefined) ?? emptyMap();
+}
+
+/** @param extending the services that have led here */
+function extended(file: ComposeFile, name: string, reading: Reading, extending: readonly string[]): Yaml {
+	const service = servicesOf(file)[name] as YamlMap;
+	const base = service['extends'] as { service: string; file?: string } | undefined;
+	if (!base) return service;
+	const known = file.whole.get(name);
+	if (known) return known;
+	const step = `${name} in ${file.path}`;
+	if (extending.includes(step))
+		throw new CliError(`Circular reference:\n  ${[...extending, step].join('\n  extends ')}`);
+	const other = base.file === undefined ? file : readFile(base.file, { ...reading, directory: directoryOf(base.file) });
+	if (!(base.service in servicesOf(other))) {
+		const where = base.file === undefined ? '' : ` in ${base.file}`;
+		throw new CliError(
+			`cannot extend service "${name}" in ${file.path}: service ${goQuote(base.service)} not found${where}`
+		);
+	}
+	let inherited = nest(() => extended(other, base.service, reading, [...extending, step]));
+	for (const [section, owner, ...keys] of file.replaced) {
+		if (section === 'services' && owner === name) inherited = without(inherited, keys);
+	}
+	const whole = merged(SERVICE, inherited, without(service, ['extends']));
+	file.whole.set(name, whole);
+	return whole;
+}
+
+type Include = { path?: string[]; env_file?: string[]; project_directory?: string };
+
+/** An included project has its own directory and its own `.env`. */
+function included(entry: Include, outer: Reading, including: readonly string[]): Yaml {
+	const { path: paths = [] } = entry;
+	const [first] = paths;
+	if (first === undefined) return emptyMap();
+	if (including.includes(first))
+		throw new CliError(`include cycle detected:\n${[...including, first].join('\n include ')}`);
+	const directory = entry.project_directory ?? directoryOf(first);
+	const own = new Map<string, string>();
+	for (const path of entry.env_file ?? [absolutePath(directory, '.env')].filter((path) => outer.disk.has(path))) {
+		readDotenv(path, outer.disk.read(path), own, outer);
+	}
+	const reading: Reading = { ...outer, directory, lookup: (name) => outer.lookup(name) ?? own.get(name) };
+	return nest(() => readFiles(paths, reading, including));
+}

@@ -1,0 +1,79 @@
+import { goQuote } from '../../../sim/go-quote.ts';
+import { grown, nest } from '../../../sim/limits.ts';
+import { mapTexts } from '../../compose/interpolate.ts';
+import { TemplateFault, type Lookup } from '../../compose/template.ts';
+import type { YamlMap } from '../../compose/yaml/read.ts';
+import { CliError } from '../../errors.ts';
+
+/**
+ * Variables as Compose fills them in. Unlike `docker stack` (compose/template.ts), it knows `${NAME:+text}` and variables
+ * inside of others, lets a lone `$` pass, and warns of what isn't set. Source: compose-go template.
+ */
+export interface Variables {
+	readonly lookup: Lookup;
+	warn(text: string): void;
+}
+
+class InvalidTemplate extends TemplateFault {}
+
+/** @throws CliError that names the place */
+export function withVariables(file: YamlMap, variables: Variables): YamlMap {
+	return mapTexts(file, (text, path) => {
+		try {
+			return fillIn(text, variables);
+		} catch (error) {
+			if (!(error instanceof TemplateFault)) throw error;
+			const place = path.join('.');
+			throw new CliError(
+				error instanceof InvalidTemplate
+					? `invalid interpolation format for ${place}.\nYou may need to escape any $ with another $.\n${text}`
+					: `error while interpolating ${place}: ${error.message}`
+			);
+		}
+	});
+}
+
+/** @throws TemplateFault */
+export function fillIn(template: string, variables: Variables): string {
+	const start = /\$(?:\$|\{|[_a-z]\w*)/gi;
+	let text = '';
+	let at = 0;
+	for (let found; (found = start.exec(template)); at = start.lastIndex) {
+		let value = '$';
+		if (found[0] === '${') {
+			const end = closingBrace(template, start.lastIndex);
+			const parts = /^([_a-z]\w*)(?:(:?)([-+?])(.*))?$/i.exec(template.slice(start.lastIndex, end));
+			if (end < 0 || !parts) throw new InvalidTemplate(`Invalid template: ${goQuote(template)}`);
+			value = nest(() => evaluate(parts, variables));
+			start.lastIndex = end + 1;
+		} else if (found[0] !== '$$') value = valueOf(found[0].slice(1), variables);
+		text = grown(text, template.slice(at, found.index) + value);
+	}
+	return text + template.slice(at);
+}
+
+/** @returns -1 if there is none */
+function closingBrace(text: string, from: number): number {
+	for (let i = from, open = 1; i < text.length; i++) {
+		if (text[i] === '{') open++;
+		else if (text[i] === '}' && --open === 0) return i;
+	}
+	return -1;
+}
+
+function evaluate([, name = '', colon, operator, rest = '']: RegExpExecArray, variables: Variables): string {
+	if (operator === undefined) return valueOf(name, variables);
+	const value = variables.lookup(name);
+	const isThere = value !== undefined && (colon === '' || value !== '');
+	if (operator === '+') return isThere ? fillIn(rest, variables) : '';
+	if (isThere) return value;
+	const other = fillIn(rest, variables);
+	if (operator === '-') return other;
+	throw new TemplateFault(`required variable ${name} is missing a value${other === '' ? '' : `: ${other}`}`);
+}
+
+function valueOf(name: string, variables: Variables): string {
+	const value = variables.lookup(name);
+	if (value === undefined) variables.warn(`The "${name}" variable is not set. Defaulting to a blank string.`);
+	return value ?? '';
+}

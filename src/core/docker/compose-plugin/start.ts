@@ -1,0 +1,137 @@
+import type { ContainerInspect } from '../../api/wire/container.ts';
+import { formatDuration } from '../../sim/go-duration.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import { CliError } from '../errors.ts';
+import { containersOf, ofService, type Container } from './containers.ts';
+import { copyFiles } from './mounts.ts';
+import { inOrder, inParallel } from './parallel.ts';
+import type { Step } from './progress-table.ts';
+import { dependenciesOf, dependentsOf, scaleOf, type Dependency, type Project } from './project/project.ts';
+import type { Session } from './session.ts';
+
+const POLL_MS = 500;
+const COMPLETED = 'service_completed_successfully';
+/** What --wait waits for. */
+const READY = 'running_or_healthy';
+
+/**
+ * Starts each service when what it depends on is ready, and with --wait, waits for all of them. A swarm knows no such order.
+ * Source: docker/compose pkg/compose/start.go, convergence.go.
+ * @throws CliError
+ */
+export function* startProject(session: Session, project: Project): Process<void> {
+	const { engine, flags, progress } = session;
+	const containers = yield* containersOf(engine, project.name);
+	const waiter = new Waiter(session, project, containers);
+	yield* inOrder(project, 'dependencies', function* (name) {
+		if (scaleOf(project.services.get(name)!) === 0) return;
+		yield* waiter.waitFor(name, dependenciesOf(project, name), 'timeout waiting for dependencies');
+		if (containers.length === 0) throw new CliError(`service "${name}" has no container to start`);
+		for (const container of ofService(containers, name)) {
+			if (container.summary.State === 'running') continue;
+			yield* copyFiles(session, project, container);
+			const request = engine.post(`/containers/${container.id}/start`);
+			yield* progress.step(`Container ${container.name}`, ['Starting', 'Started'], request);
+		}
+	});
+	if (!flags.bool('wait')) return;
+	const all = [...project.services.keys()].map((name): [string, Dependency] => {
+		const shouldEnd = dependentsOf(project, name).some(([, { condition }]) => condition === COMPLETED);
+		return [name, { condition: shouldEnd ? COMPLETED : READY, required: true }];
+	});
+	yield* waiter.waitFor(
+		project.name,
+		all,
+		`application not healthy after ${formatDuration(flags.number('wait-timeout') * 1e9)}`
+	);
+}
+
+/** Why a dependency will never be ready. */
+class NotReady extends CliError {}
+
+/** Looks at the containers of dependencies until they meet their conditions. */
+export class Waiter {
+	constructor(
+		private readonly session: Session,
+		private readonly project: Project,
+		private readonly containers: readonly Container[]
+	) {}
+
+	/** @param late the error when --wait-timeout is over @throws CliError */
+	*waitFor(dependent: string, dependencies: readonly [string, Dependency][], late = ''): Process<void> {
+		const { context, flags, progress } = this.session;
+		const deadline = context.nowMs + (flags.number('wait-timeout') * 1000 || Infinity);
+		const awaited = dependencies.filter(
+			([name, { condition }]) => condition !== 'service_started' && scaleOf(this.project.services.get(name)!) > 0
+		);
+		const waiter = this;
+		yield* inParallel(awaited, function* ([name, dependency]) {
+			if (ofService(waiter.containers, name).length === 0) {
+				const missing = `${dependent} is missing dependency ${name}`;
+				if (dependency.required) throw new CliError(missing);
+				return yield* progress.warn(missing);
+			}
+			yield* waiter.tell(name, { state: 'working', text: 'Waiting' });
+			do {
+				if (context.nowMs >= deadline) throw new CliError(late);
+				yield* sleep(POLL_MS);
+			} while (!(yield* waiter.isSettled(name, dependency)));
+		});
+	}
+
+	private *isSettled(name: string, { condition, required }: Dependency): Process<boolean> {
+		try {
+			const isMet =
+				condition === COMPLETED ? yield* this.hasEnded(name) : yield* this.isHealthy(name, condition === READY);
+			if (isMet) yield* this.tell(name, { state: 'done', text: condition === COMPLETED ? 'Exited' : 'Healthy' });
+			return isMet;
+		} catch (error) {
+			if (!(error instanceof NotReady) || condition === READY) throw error;
+			const { message } = error;
+			if (!required) {
+				const reason = `optional dependency ${condition === COMPLETED ? message : `"${name}" failed to start`}`;
+				yield* this.tell(name, { state: 'warning', text: `Skipped: ${reason}` });
+				yield* this.session.progress.warn(condition === COMPLETED ? reason : `${reason}: ${message}`);
+				return true;
+			}
+			const details = condition === COMPLETED ? `service ${message}` : `dependency ${name} failed to start`;
+			yield* this.tell(name, { state: 'error', text: 'Error', details });
+			throw new CliError(condition === COMPLETED ? details : `dependency failed to start: ${message}`);
+		}
+	}
+
+	/** @throws NotReady */
+	private *hasEnded(service: string): Process<boolean> {
+		for (const container of ofService(this.containers, service)) {
+			const { Status, ExitCode } = yield* this.stateOf(container);
+			if (Status !== 'exited') continue;
+			if (ExitCode !== 0) throw new NotReady(`"${service}" didn't complete successfully: exit ${ExitCode}`);
+			return true;
+		}
+		return false;
+	}
+
+	/** @param mayJustRun whether running is enough for a container without a health check @throws NotReady */
+	private *isHealthy(service: string, mayJustRun: boolean): Process<boolean> {
+		for (const container of ofService(this.containers, service)) {
+			const { Status, ExitCode, Health } = yield* this.stateOf(container);
+			const fault = (text: string): NotReady => new NotReady(`container ${container.name} ${text}`);
+			if (Status === 'exited') throw fault(`exited (${ExitCode})`);
+			if (!Health && mayJustRun) return Status === 'running';
+			if (!Health) throw fault('has no healthcheck configured');
+			if (Health.Status === 'unhealthy') throw fault('is unhealthy');
+			if (Health.Status !== 'healthy') return false;
+		}
+		return true;
+	}
+
+	private *stateOf({ id }: Container): Process<ContainerInspect['State']> {
+		return (yield* this.session.engine.get<ContainerInspect>(`/containers/${id}/json`)).State;
+	}
+
+	private *tell(service: string, step: Omit<Step, 'id'>): Process<void> {
+		for (const { name } of ofService(this.containers, service)) {
+			yield* this.session.progress.tell({ id: `Container ${name}`, ...step });
+		}
+	}
+}

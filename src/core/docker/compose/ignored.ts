@@ -1,0 +1,70 @@
+import type { Place } from './place.ts';
+import { isMap, type Yaml, type YamlMap } from './yaml/read.ts';
+
+/** Options that Compose has and stacks pass over. Source: docker/cli cli/compose/types. */
+export const UNSUPPORTED = [
+	'build',
+	'cgroupns_mode',
+	'cgroup_parent',
+	'devices',
+	'domainname',
+	'external_links',
+	'ipc',
+	'links',
+	'mac_address',
+	'network_mode',
+	'pid',
+	'privileged',
+	'restart',
+	'security_opt',
+	'shm_size',
+	'userns_mode'
+];
+export const DEPRECATED: Record<string, string> = {
+	container_name: 'Setting the container name is not supported.',
+	expose: "Exposing ports is unnecessary - services on the same network can access each other's containers on any port."
+};
+/** The schema allows these, and then they're left out of the service without a word. Source: docker/cli cli/compose/convert. */
+const SILENT = ['depends_on', 'tmpfs'];
+const SILENT_IN_NETWORKS = ['ipv4_address', 'ipv6_address'];
+
+const IGNORED = [...UNSUPPORTED, ...Object.keys(DEPRECATED), ...SILENT];
+
+/** Whether Swarm ignores the key at this place. */
+export function isIgnored(place: Place): boolean {
+	const [top, , key = '', , option = ''] = place;
+	if (top !== 'services') return false;
+	if (place.length === 3) return IGNORED.includes(key);
+	return place.length === 5 && key === 'networks' && SILENT_IN_NETWORKS.includes(option);
+}
+
+export interface IgnoredKey {
+	place: Place;
+	/** `docker stack deploy` doesn't mention it. */
+	isSilent: boolean;
+	/** `restart: on-failure` becomes the restart policy if there's no other, although Docker says that it ignores the key. */
+	isUsed: boolean;
+}
+
+/** The keys of a file that Swarm ignores. */
+export function ignoredKeys(file: YamlMap): IgnoredKey[] {
+	return entriesOf(file['services']).flatMap(([name, service]) => {
+		const options = new Map(entriesOf(service));
+		const inNetworks = entriesOf(options.get('networks')).flatMap(([network, settings]) =>
+			entriesOf(settings).map(([key]) => ['networks', network, key])
+		);
+		const restart = options.get('restart');
+		const hasPolicy = entriesOf(options.get('deploy')).some(([key]) => key === 'restart_policy');
+		const isRestartUsed = typeof restart === 'string' && restart.startsWith('on-failure') && !hasPolicy;
+		return [...[...options.keys()].map((key) => [key]), ...inNetworks]
+			.map((keys) => ['services', name, ...keys])
+			.filter(isIgnored)
+			.map((place) => ({
+				place,
+				isSilent: [...SILENT, ...SILENT_IN_NETWORKS].includes(place.at(-1)!),
+				isUsed: place[2] === 'restart' && isRestartUsed
+			}));
+	});
+}
+
+const entriesOf = (value: Yaml | undefined): [string, Yaml][] => (isMap(value) ? Object.entries(value) : []);

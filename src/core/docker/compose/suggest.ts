@@ -1,0 +1,158 @@
+import { isIgnored } from './ignored.ts';
+import { composeSchema, type Schema } from './schema.ts';
+
+/** What could be typed at a place of a stack file. */
+export interface Suggestions {
+	/** Where the word begins that they replace. */
+	from: number;
+	options: Suggestion[];
+}
+
+export interface Suggestion {
+	word: string;
+	/** `value` is no key. The others are keys, and say what follows: a text on the same line, or a block below it. */
+	kind: 'value' | 'text' | 'mapping' | 'list';
+	isIgnored: boolean;
+}
+
+/** Stands for an item of a list in a place. */
+const ITEM = '[]';
+
+/** Words that the schema leaves open, and that the client or the swarm checks later. By the end of their place. */
+const WORDS: readonly (readonly [RegExp, readonly string[]])[] = [
+	[/ deploy mode$/, ['replicated', 'global', 'replicated-job', 'global-job']],
+	[/ deploy endpoint_mode$/, ['vip', 'dnsrr']],
+	[/ update_config failure_action$/, ['pause', 'continue', 'rollback']],
+	[/ rollback_config failure_action$/, ['pause', 'continue']],
+	[/ restart_policy condition$/, ['any', 'on-failure', 'none']],
+	[/ ports \[] mode$/, ['ingress', 'host']],
+	[/ ports \[] protocol$/, ['tcp', 'udp', 'sctp']],
+	[/ volumes \[] type$/, ['volume', 'bind', 'tmpfs']],
+	[/ constraints \[]$/, ['node.role == manager', 'node.role == worker', 'node.hostname == ', 'node.labels.']],
+	[/^networks \S+ driver$/, ['overlay']],
+	[/^volumes \S+ driver$/, ['local']]
+];
+
+const KEY = /^( *(?:- +)*)["']?([\w.-]+)["']?:(?=\s|$)/;
+
+/**
+ * Keys and values from the schema that `docker stack deploy` uses. A file is rarely valid YAML while somebody is typing, so it goes by
+ * indentation.
+ * @param newest the last version 3.x that the client knows
+ */
+export function suggestions(text: string, offset: number, newest: number): Suggestions | undefined {
+	const lines = text.split('\n');
+	const before = text.slice(0, offset).split('\n');
+	const row = before.length - 1;
+	const typed = before[row]!;
+	const minor = Math.min(newest, Number(/^version: *["']?3\.(\d+)/m.exec(text)?.[1] ?? newest));
+	const [, lead, key, flow, word] = /^( *(?:- +)*)(?:([\w.-]+): +(\[(?:[^\]]*,)? *)?)?([\w.-]*)$/.exec(typed) ?? [];
+	if (lead === undefined || word === undefined) return undefined;
+	const place = [...placeAt(lines, row, lead), ...(key === undefined ? [] : [key]), ...(flow ? [ITEM] : [])];
+	const schemas = schemasAt(composeSchema(minor), place);
+	const options: Suggestion[] = [];
+	if (key !== undefined || place.at(-1) === ITEM) {
+		const isList = key === undefined || flow !== undefined;
+		const takesValue = !isList || flow !== undefined || lead.includes('-');
+		for (const value of takesValue && schemas.length > 0 ? valuesAt(place, schemas, lines) : [])
+			options.push({ word: value, kind: 'value', isIgnored: false });
+	}
+	if (key === undefined) {
+		const present = keysBeside(lines, row, lead);
+		for (const [name, schema] of schemas.flatMap(({ properties = {} }) => Object.entries(properties)))
+			if (!present.has(name))
+				options.push({ word: name, kind: kindOf(schema), isIgnored: isIgnored([...place, name]) });
+	}
+	return options.length > 0 ? { from: offset - word.length, options } : undefined;
+}
+
+const isBlank = (line: string): boolean => /^\s*(#|$)/.test(line);
+const leadOf = (line: string): string => /^ *(?:- +)*/.exec(line)![0];
+
+/** The keys and list items that a line is in. @param lead its spaces and dashes */
+function placeAt(lines: readonly string[], row: number, lead: string): string[] {
+	const place: string[] = [];
+	/** What it's in begins before this column. */
+	let column = lead.length;
+	const takeDashes = (start: string): void => {
+		for (
+			let dash = start.lastIndexOf('-', column - 1);
+			column > 0 && dash >= 0;
+			dash = start.lastIndexOf('-', dash - 2)
+		) {
+			place.unshift(ITEM);
+			// A list's dashes may stand right below its key.
+			column = dash + 0.5;
+			if (dash < 2) break;
+		}
+	};
+	takeDashes(lead);
+	for (const line of lines.slice(0, row).reverse()) {
+		if (isBlank(line)) continue;
+		const start = leadOf(line);
+		const key = KEY.exec(line)?.[2];
+		if (key !== undefined && start.length < column) {
+			place.unshift(key);
+			column = start.length;
+		}
+		takeDashes(start);
+	}
+	return place;
+}
+
+/** The other keys of the mapping that a line is in. */
+function keysBeside(lines: readonly string[], row: number, lead: string): Set<string> {
+	const keys = new Set<string>();
+	const take = (line: string): void => {
+		const [, start, key] = KEY.exec(line) ?? [];
+		if (start?.length === lead.length) keys.add(key!);
+	};
+	const isOutside = (line: string): boolean => !isBlank(line) && line.search(/\S/) < lead.length;
+	for (const line of lead.includes('-') ? [] : lines.slice(0, row).reverse()) {
+		take(line);
+		if (isOutside(line)) break;
+	}
+	for (const line of lines.slice(row + 1)) {
+		if (isOutside(line)) break;
+		take(line);
+	}
+	return keys;
+}
+
+const alternativesOf = (schema: Schema): Schema[] => schema.oneOf?.flatMap(alternativesOf) ?? [schema];
+
+function schemasAt(root: Schema, place: readonly string[]): Schema[] {
+	let schemas = [root];
+	for (const key of place) {
+		schemas = schemas
+			.flatMap(({ items, properties = {}, patterns = [] }) => {
+				if (key === ITEM) return items ?? [];
+				if (Object.hasOwn(properties, key)) return properties[key]!;
+				return patterns.filter(([pattern]) => pattern.test(key)).map(([, schema]) => schema);
+			})
+			.flatMap(alternativesOf);
+	}
+	return schemas;
+}
+
+function kindOf(schema: Schema): Suggestion['kind'] {
+	const [type] = alternativesOf(schema)[0]!.types ?? [];
+	return type === 'object' ? 'mapping' : type === 'array' ? 'list' : 'text';
+}
+
+function valuesAt(place: readonly string[], schemas: readonly Schema[], lines: readonly string[]): string[] {
+	const joined = place.join(' ');
+	const section = /^services \S+ (networks|volumes|secrets|configs) \[](?: source)?$/.exec(joined)?.[1];
+	return [
+		...schemas.flatMap((schema) => schema.enum ?? (schema.types?.includes('boolean') ? ['true', 'false'] : [])),
+		...(WORDS.find(([end]) => end.test(joined))?.[1] ?? []),
+		...(section === undefined ? [] : namesIn(lines, section))
+	];
+}
+
+/** What a file defines at its top level: its volumes, for example. */
+function namesIn(lines: readonly string[], section: string): string[] {
+	const row = lines.findIndex((line) => line.startsWith(`${section}:`));
+	const first = row < 0 ? undefined : lines.slice(row + 1).find((line) => !isBlank(line));
+	return first?.startsWith(' ') ? [...keysBeside(lines.slice(row), 0, leadOf(first))] : [];
+}

@@ -1,0 +1,57 @@
+import { goQuote } from '../../sim/go-quote.ts';
+import { isIpAddress } from '../../sim/ip-address.ts';
+import { ValueError } from '../errors.ts';
+import { splitCsv } from './csv.ts';
+
+/** Source: spf13/pflag ip.go. @throws ValueError */
+export function parseIp(text: string): string {
+	if (text !== '' && !isIpAddress(text.trim())) throw new ValueError(`failed to parse IP: ${goQuote(text)}`);
+	return text.trim();
+}
+
+/** '10.0.0.1,10.0.1.1'. Source: spf13/pflag ip_slice.go. @throws ValueError */
+export function parseIps(text: string): string[] {
+	if (text === '') return [];
+	return splitCsv(text.replace(/["'`]/g, '')).map((address) => {
+		if (!isIpAddress(address.trim())) throw new ValueError(`invalid string being converted to IP address: ${address}`);
+		return address.trim();
+	});
+}
+
+/** What Go's netip.ParseAddr says about a text; undefined for an address. Mistakes in IPv6 aren't told apart. */
+export function addressFault(text: string): string | undefined {
+	if (isIpAddress(text)) return undefined;
+	const isIpv4 = /[.:]/.exec(text)?.[0] === '.';
+	return `ParseAddr(${goQuote(text)}): ${isIpv4 ? ipv4Fault(text) : 'unable to parse IP'}`;
+}
+
+function ipv4Fault(text: string): string {
+	let fields = 1;
+	let digits = '';
+	for (const [i, char] of [...text].entries()) {
+		if (/\d/.test(char)) {
+			if (digits === '0') return 'IPv4 field has octet with leading zero';
+			digits += char;
+			if (Number(digits) > 255) return 'IPv4 field has value >255';
+			continue;
+		}
+		const at = `(at ${goQuote(text.slice(i))})`;
+		if (char !== '.') return `unexpected character ${at}`;
+		if (digits === '' || i === text.length - 1) return `IPv4 field must have at least one digit ${at}`;
+		if (++fields > 4) return 'IPv4 address too long';
+		digits = '';
+	}
+	return 'IPv4 address too short';
+}
+
+/** The same for netip.ParsePrefix and '10.0.0.0/24'. */
+export function prefixFault(text: string): string | undefined {
+	const fault = (why: string): string => `netip.ParsePrefix(${goQuote(text)}): ${why}`;
+	const slash = text.lastIndexOf('/');
+	if (slash < 0) return fault("no '/'");
+	const [address, bits] = [text.slice(0, slash), text.slice(slash + 1)];
+	const ofAddress = addressFault(address);
+	if (ofAddress !== undefined) return fault(ofAddress);
+	if (!/^(0|[1-9]\d*)$/.test(bits)) return fault(`bad bits after slash: ${goQuote(bits)}`);
+	return Number(bits) > (address.includes(':') ? 128 : 32) ? fault('prefix length out of range') : undefined;
+}

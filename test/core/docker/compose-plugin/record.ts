@@ -1,0 +1,22 @@
+// Runs the cases of recordings with the real Compose, and writes down what it prints:
+//   DOCKER_HOST=unix://… tsx test/core/docker/compose-plugin/record.ts test/testdata/compose/*.txt
+// It needs a docker client with the plugin on the PATH, and an engine of the lab that has alpine and nginx.
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, rmSync } from 'node:fs';
+import { runDataFile } from '../../../datadriven.ts';
+import { DIRECTORY, masked, ON_TERMINAL, screenOf } from './recording.ts';
+
+process.env['REWRITE'] = '1';
+const options = { cwd: DIRECTORY, encoding: 'utf8', input: '', env: { ...process.env, LC_ALL: 'C' } } as const;
+
+function run(input: string): string {
+	if (!input.startsWith(ON_TERMINAL)) return spawnSync('bash', ['-c', `exec 2>&1\n${input}`], options).stdout;
+	const command = `stty cols 80 rows 24; ${input.slice(ON_TERMINAL.length)}`;
+	return screenOf(spawnSync('script', ['-qec', command, '/dev/null'], options).stdout);
+}
+
+for (const file of process.argv.slice(2)) {
+	rmSync(DIRECTORY, { recursive: true, force: true });
+	mkdirSync(DIRECTORY, { recursive: true });
+	runDataFile(file, (input) => masked(run(input)));
+}

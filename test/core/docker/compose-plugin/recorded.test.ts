@@ -1,0 +1,23 @@
+// `docker compose` prints what the real one printed for the same commands (record.ts), with and without a terminal.
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readCases } from '../../../datadriven.ts';
+import { DIRECTORY, masked, ON_TERMINAL, screenOf } from './recording.ts';
+import { startProjectMachine } from './machine.ts';
+
+const FOLDER = 'test/testdata/compose';
+
+test.each(readdirSync(FOLDER))('%s', (name) => {
+	// The recordings were made with the client 29 and an engine 20.10, which config.txt doesn't need.
+	const machine = startProjectMachine(name === 'config.txt' ? '29' : '20.10', DIRECTORY);
+	if (name === 'neighbours.txt') machine.run('docker run -d -p 18500:5000 registry:2');
+	const cases = readCases(`${FOLDER}/${name}`).filter(({ input }) => input !== '');
+	for (const { input, expected, line } of cases) {
+		const output = input.startsWith(ON_TERMINAL)
+			? screenOf(machine.type(input.slice(ON_TERMINAL.length)))
+			: machine.run(`(\n${input}\n) 2>&1 </dev/null`);
+		expect.soft(masked(output).replace(/\n$/, ''), `${name}:${line}`).toBe(expected);
+	}
+	console.log(`${name}: ${cases.length} cases`);
+	expect(cases.length).toBeGreaterThan(0);
+});
