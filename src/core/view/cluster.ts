@@ -8,6 +8,8 @@ import { foldMessage, type MessageView } from './fold/messages.ts';
 import { foldRaft, stopRaft, type RaftState } from './fold/rafts.ts';
 import { foldRequest, giveUp, type RequestView } from './fold/requests.ts';
 import { foldChange, storeOf, type StoreView } from './fold/stores.ts';
+import { foldVisit, type VisitorsView } from './fold/visitors.ts';
+import { foldVolume, noteUser } from './fold/volumes.ts';
 
 export type SeenEvent = TraceEvent & Stamp;
 
@@ -39,10 +41,14 @@ export class ClusterView {
 	requestCount = 0;
 	/** Since when a service exists, by its ID. */
 	readonly createdAt = new Map<string, number>();
+	/** When a service was created or last changed, by its ID. */
+	readonly changedAt = new Map<string, number>();
 	/** IDs of the tasks that its last change only moves to other nodes, by the service's ID. */
 	readonly toMove = new Map<string, readonly string[]>();
 	/** Requests that reached a port of each service, by its name. */
 	readonly received = new Map<string, number>();
+	/** By site. */
+	readonly visitors = new Map<string, VisitorsView>();
 	readonly commands: CommandView[] = [];
 	/** The standalone Swarm, where there is one. */
 	readonly classic = new ClassicView();
@@ -120,6 +126,10 @@ export class ClusterView {
 				this.requestCount = Math.max(this.requestCount, event.n);
 				this.requests = foldRequest(this.requests, event, this.machines);
 				return;
+			case 'visitors':
+			case 'visit':
+				foldVisit(this.visitors, event);
+				return;
 			case 'net.partition':
 				this.partition = event.sides;
 				this.partitionAt = event.t;
@@ -156,14 +166,24 @@ export class ClusterView {
 				return;
 			}
 			case 'container': {
-				const containers = this.machine(event.where).containers;
-				if (event.state === 'removed') containers.delete(event.id);
+				const machine = this.machine(event.where);
+				if (event.state === 'removed') machine.containers.delete(event.id);
 				else {
-					const { id, name, image, state, exitCode, taskId } = event;
-					containers.set(event.id, { id, name, image, state, exitCode, taskId });
+					const { id, name, image, state, exitCode, taskId, mounts } = event;
+					const facts = { id, name, image, state, exitCode, taskId, ...(mounts && { mounts }) };
+					machine.containers.set(id, { ...machine.containers.get(id), ...facts });
+					if (mounts) noteUser(machine, facts);
 				}
 				return;
 			}
+			case 'health': {
+				const container = this.machine(event.where).containers.get(event.id);
+				if (container) container.health = event.status;
+				return;
+			}
+			case 'volume':
+				foldVolume(this.machine(event.where), event);
+				return;
 			case 'store.reset':
 				this.stores.delete(event.where);
 				return;
@@ -183,6 +203,7 @@ export class ClusterView {
 				if (event.delayMs > 0) this.startsAt.set(event.replacement, event.t + event.delayMs);
 				return;
 			case 'service.change':
+				this.changedAt.set(event.service.id, event.t);
 				this.toMove.set(event.service.id, event.toMove ?? []);
 				if (event.what === 'removed') this.received.delete(event.service.name);
 				else if (event.what === 'created') this.createdAt.set(event.service.id, event.t);

@@ -1,5 +1,5 @@
 import type { ClusterView } from './cluster.ts';
-import type { ShapeOf } from './machine-mark.ts';
+import { conditionOf, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { raftView } from './raft.ts';
 import { replicasView } from './replicas.ts';
 
@@ -11,8 +11,10 @@ export interface ClusterFacts {
 	managers: { reachable: number; of: number };
 	/** Whether enough managers can hear each other. */
 	canChange: boolean;
-	/** Nodes that aren't ready, by name, with their states. */
-	troubled: { name: string; state: string }[];
+	/** Nodes that aren't ready, or whose machines aren't working although no manager may have noticed. */
+	troubled: { name: string; state: string; condition: MachineMark['condition'] }[];
+	/** The machines on each side of a split network; empty if it's whole. */
+	sides: string[][];
 	services: { name: string; running: number; wanted: number; image: string }[];
 	/** Published ports of all services, ascending. */
 	ports: number[];
@@ -31,10 +33,30 @@ export function factsOf(view: ClusterView, shapeOf: ShapeOf): ClusterFacts {
 		term: raft.term,
 		managers: { reachable: raft.quorum.reachable, of: raft.quorum.of },
 		canChange: raft.quorum.holds && raft.leader !== '',
-		troubled: nodes.flatMap(({ hostname, state }) => (state === 'ready' ? [] : [{ name: hostname, state }])),
+		troubled: nodes
+			.map(({ hostname, state }) => ({ name: hostname, state, condition: conditionOf(view, hostname) }))
+			.filter(({ state, condition }) => state !== 'ready' || condition !== 'up'),
+		sides: raft.partition?.sides.map(({ machines }) => machines) ?? [],
 		services: services.map(({ name, running, wanted, image }) => ({ name, running, wanted, image })),
 		ports: [...new Set(services.flatMap(({ ports }) => ports.map(({ published }) => published)))].sort((a, b) => a - b),
 		committed: Math.max(0, ...raft.managers.map(({ commit }) => commit)),
 		lastCommand: view.commands.findLast(({ line }) => line !== 'undo')?.line.replace(/\s*\\\s+/g, ' ') ?? ''
 	};
+}
+
+/** How much two clusters differ in what their users would notice; 0 if only in details. */
+export function distance(one: ClusterFacts, other: ClusterFacts): number {
+	const differs = (part: (facts: ClusterFacts) => unknown): number =>
+		Number(JSON.stringify(part(one)) !== JSON.stringify(part(other)));
+	const running = ({ services }: ClusterFacts): number => services.reduce((sum, { running }) => sum + running, 0);
+	const gap = Math.abs(running(one) - running(other)) / Math.max(1, running(one), running(other));
+	return (
+		4 * differs(({ canChange }) => canChange) +
+		differs(({ services }) => services) +
+		differs(({ troubled }) => troubled) +
+		differs(({ sides }) => sides) +
+		differs(({ leader }) => leader) +
+		differs(({ ports }) => ports) +
+		gap
+	);
 }

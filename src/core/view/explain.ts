@@ -19,7 +19,7 @@ export function explain(event: SeenEvent, language: Language): string {
 }
 
 /** Words of ours that a clause may begin with; names keep their small letter. */
-const OPENER = /^(?=(?:you|the|a|container|request) )./;
+const OPENER = /^(?=(?:you|the|an?|container|request|visitors) )./;
 
 function clause(event: SeenEvent, language: Language): string {
 	return (WORDS[language].events[event.type] as (event: TraceEvent) => string)(event);
@@ -86,6 +86,8 @@ const STORY: ReadonlySet<TraceEvent['type']> = new Set([
 	'restart',
 	'engine.swarm',
 	'container',
+	'health',
+	'volume.empty',
 	'image',
 	'ingress.request',
 	'ingress.accept',
@@ -93,6 +95,8 @@ const STORY: ReadonlySet<TraceEvent['type']> = new Set([
 	'ingress.forward',
 	'ingress.reply',
 	'ingress.fail',
+	'visitors',
+	'visit',
 	'classic.agent',
 	'classic.manager',
 	'classic.engine',

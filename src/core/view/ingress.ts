@@ -3,7 +3,8 @@ import type { ClusterView } from './cluster.ts';
 import { runsTaskOf } from './fold/machines.ts';
 import type { RequestView } from './fold/requests.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
-import { isWanted, replicasView, type TaskMark } from './replicas.ts';
+import { replicasView, type TaskMark } from './replicas.ts';
+import { isWanted } from './task-states.ts';
 
 /** What the Ingress diagram shows; its text twin is made from the same object. Times are virtual milliseconds. */
 export interface IngressViewModel {

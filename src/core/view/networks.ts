@@ -4,7 +4,8 @@ import { shortId } from './explain/names.ts';
 import type { StoreView } from './fold/stores.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
 import { sidesOf } from './raft.ts';
-import { isEnded, replicasView, type NodeColumn, type TaskMark } from './replicas.ts';
+import { replicasView, type NodeColumn, type TaskMark } from './replicas.ts';
+import { isEnded } from './task-states.ts';
 import { runningContainers } from './running.ts';
 import type { NetworkSummary, ServiceSummary, TaskSummary } from '../trace-events.ts';
 

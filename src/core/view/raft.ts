@@ -5,7 +5,7 @@ import type { MessageView } from './fold/messages.ts';
 import type { RaftState } from './fold/rafts.ts';
 import type { StoreView } from './fold/stores.ts';
 import { conditionOf, markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
-import { isWanted } from './replicas.ts';
+import { isWanted } from './task-states.ts';
 
 /** What the Raft diagram shows; its text twin is made from the same object. Times are virtual milliseconds. */
 export interface RaftViewModel {

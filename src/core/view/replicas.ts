@@ -1,4 +1,4 @@
-import type { ServiceSummary, TaskStateName, TaskSummary, UpdatePace } from '../trace-events.ts';
+import type { Health, ServiceSummary, TaskStateName, TaskSummary, UpdatePace } from '../trace-events.ts';
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
 import { shortId } from './explain/names.ts';
@@ -6,7 +6,11 @@ import type { StoreView } from './fold/stores.ts';
 import { groupBy } from './group-by.ts';
 import { conditionOf, isUnnoticed, markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { isRunning, runningContainers, runningTasks } from './running.ts';
+import { shortNames } from './stacks.ts';
+import { isEnded, isWanted } from './task-states.ts';
 import { isUpdating, shortImage, Versions } from './versions.ts';
+import { visitorsStrips, type VisitorsStrip } from './visitors.ts';
+import { volumesOn, type VolumeMark } from './volumes.ts';
 
 /** What the Replicas diagram shows; its text twin is made from the same object. Times are virtual milliseconds. */
 export interface ReplicasViewModel {
@@ -25,12 +29,17 @@ export interface ReplicasViewModel {
 	waiting: TaskMark[];
 	/** Tasks in the folded history of all columns. */
 	earlier: number;
+	visitors: VisitorsStrip[];
 }
 
 export interface ServiceBand {
 	id: string;
 	name: string;
-	/** From 0: gives hue, pattern and letter. */
+	/** '' for none. */
+	stack: string;
+	/** Without its stack's name, unless another service would then have the same. */
+	shortName: string;
+	/** From 0: gives hue and pattern. */
 	order: number;
 	image: string;
 	ports: ServiceSummary['ports'];
@@ -80,14 +89,17 @@ export interface NodeColumn {
 	tasks: TaskMark[];
 	/** Ended tasks, newest first, folded. */
 	history: TaskMark[];
+	volumes: VolumeMark[];
 }
 
 export interface TaskMark {
 	id: string;
 	/** Short: web.3; for a global service its name. */
 	name: string;
+	/** With the short name of its service. */
+	shortName: string;
 	service: string;
-	/** From 0: gives hue, pattern and letter. */
+	/** From 0: gives hue and pattern. */
 	order: number;
 	slot: number;
 	/** 'lost': no manager knows how it is. */
@@ -97,6 +109,8 @@ export interface TaskMark {
 	/** Of a lost one: its node is down, and its container with it or not; or the managers haven't noticed yet that it has stopped. */
 	lost: '' | 'down' | 'runs' | 'unnoticed';
 	desired: TaskStateName;
+	/** What its health check says; '' without one, and once it has ended, unless the check was the reason. */
+	health: Health | '';
 	/** Since when it is in its state. */
 	since: number;
 	createdAt: number;
@@ -120,17 +134,6 @@ export interface TaskMark {
 	replacedBy: { id: string; node: string } | undefined;
 	node: string;
 	seq: number | undefined;
-}
-
-const ENDED: ReadonlySet<TaskStateName> = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
-
-export function isEnded(state: TaskStateName | 'lost' | 'missing'): boolean {
-	return ENDED.has(state as TaskStateName);
-}
-
-/** The orchestrator wants it to live: a job's task is wanted until it is complete. */
-export function isWanted(task: Pick<TaskSummary, 'desired'>): boolean {
-	return task.desired === 'complete' || !ENDED.has(task.desired);
 }
 
 /** At most so many ended tasks that failed stay unfolded in a column, where no current task has taken their place. */
@@ -158,11 +161,11 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 	const marks = tasks.map((task) => markTask(view, store, task, index));
 	const done = doneForGood(services, tasks);
 	const bands = services.map((service) => bandOf(view, service, index, marks, done));
-	const columns = columnsOf(view, store, marks, shapeOf, done);
+	const columns = columnsOf(view, store, services, marks, shapeOf, done);
 	const waiting = marks.filter((mark) => mark.node === '' && !isEnded(mark.state) && !hasNode(store, mark.id));
 	for (const band of bands) {
 		for (const cell of band.slots) {
-			if (cell.state === 'missing') waiting.push(ghost(band, cell));
+			if (cell.state === 'missing') waiting.push(ghost(band, cell, view.changedAt.get(band.id) ?? 0));
 		}
 	}
 	return {
@@ -173,7 +176,8 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 		services: bands,
 		columns,
 		waiting: waiting.sort((a, b) => byName(a.name, b.name)),
-		earlier: columns.reduce((sum, column) => sum + column.history.length, 0)
+		earlier: columns.reduce((sum, column) => sum + column.history.length, 0),
+		visitors: visitorsStrips(view)
 	};
 }
 
@@ -189,6 +193,8 @@ function abandonedIn(view: ClusterView): ReplicasViewModel['abandoned'] {
 /** What is looked up for each task. It's made once for all of them, because a service may have thousands. */
 interface TaskIndex {
 	services: ReadonlyMap<string, ServiceSummary>;
+	/** By the ID of their service. */
+	shortNames: ReadonlyMap<string, string>;
 	/** By the ID of their service. */
 	tasks: ReadonlyMap<string, TaskSummary[]>;
 	/** By the ID of their service. */
@@ -215,6 +221,7 @@ function indexOf(
 	const nodeIds = new Set([...(store?.nodes.keys() ?? []), ...tasks.map(({ nodeId }) => nodeId)]);
 	return {
 		services: new Map(services.map((service) => [service.id, service])),
+		shortNames: shortNames(services),
 		tasks: byService,
 		versions: new Map(
 			services.map((service) => [
@@ -261,6 +268,7 @@ function isNewer(task: TaskSummary, other: TaskSummary): boolean {
 function columnsOf(
 	view: ClusterView,
 	store: StoreView | undefined,
+	services: ServiceSummary[],
 	marks: TaskMark[],
 	shapeOf: ShapeOf,
 	done: ReadonlySet<string>
@@ -274,13 +282,15 @@ function columnsOf(
 	const running = new Set(marks.filter((mark) => mark.state === 'running' && isWanted(mark)).map(slotKey));
 	const marksOf = groupBy(marks, ({ id }) => store?.tasks.get(id)?.nodeId ?? '');
 	for (const node of nodes) {
+		const mark = markMachine(view, node.hostname || node.id.slice(0, 8), node, shapeOf);
 		columns.push({
 			key: node.id,
-			mark: markMachine(view, node.hostname || node.id.slice(0, 8), node, shapeOf),
+			mark,
+			volumes: mark.isFormer ? [] : volumesOn(view, mark.machine, services),
 			...fold(
 				marksOf.get(node.id) ?? [],
 				done,
-				(mark) => running.has(slotKey(mark)) && view.now - mark.since > REPLACED_SHOWN_MS
+				(task) => running.has(slotKey(task)) && view.now - task.since > REPLACED_SHOWN_MS
 			)
 		});
 	}
@@ -288,7 +298,7 @@ function columnsOf(
 	for (const name of places.keys()) {
 		if (known.has(name)) continue;
 		const mark = markMachine(view, name, undefined, shapeOf);
-		columns.push({ key: `machine ${name}`, mark, tasks: [], history: [] });
+		columns.push({ key: `machine ${name}`, mark, tasks: [], history: [], volumes: volumesOn(view, name, services) });
 	}
 	return columns.sort((a, b) => rank(a.mark.machine) - rank(b.mark.machine));
 }
@@ -309,7 +319,7 @@ function fold(
 	const history: TaskMark[] = [];
 	for (const mark of ended) {
 		const key = slotKey(mark);
-		const isFailure = mark.state === 'failed' || mark.state === 'rejected' || mark.state === 'orphaned';
+		const isFailure = ['failed', 'rejected', 'orphaned'].includes(mark.state) || mark.health === 'unhealthy';
 		if (isFailure && !taken.has(key) && !isSettled(mark) && shown.length < FAILURES_SHOWN) {
 			shown.push(mark);
 			taken.add(key);
@@ -332,9 +342,11 @@ function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSum
 	const successor = index.successors.get(task.id);
 	const lost = lostOf(task, node?.state === 'down', index);
 	const versions = index.versions.get(task.serviceId);
+	const name = task.slot > 0 ? task.name : (service?.name ?? task.name);
 	return {
 		id: task.id,
-		name: task.slot > 0 ? task.name : (service?.name ?? task.name),
+		name,
+		shortName: service ? name.replace(service.name, index.shortNames.get(service.id)!) : name,
 		service: service?.name ?? task.name.replace(/\.[^.]*$/, ''),
 		order: service?.order ?? 5,
 		slot: task.slot,
@@ -342,6 +354,7 @@ function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSum
 		listed: task.state,
 		lost,
 		desired: task.desired,
+		health: lost === '' ? healthOf(view, task, index) : '',
 		since: lost === 'down' || lost === 'runs' ? (view.nodeStateAt.get(task.nodeId) ?? task.stateAt) : task.stateAt,
 		createdAt: task.createdAt,
 		stopping: !isEnded(task.state) && !isWanted(task),
@@ -361,6 +374,14 @@ function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSum
 		node: index.machines.get(task.nodeId) ?? '',
 		seq: view.seqOf(`task ${task.id}`)
 	};
+}
+
+function healthOf(view: ClusterView, task: TaskSummary, { machines }: TaskIndex): TaskMark['health'] {
+	if (task.err.includes('unhealthy container')) return 'unhealthy';
+	// Managers only see that a task is still starting, or that it has ended.
+	if (view.seenBy !== '') return '';
+	const health = view.machines.get(machines.get(task.nodeId) ?? '')?.containers.get(task.containerId)?.health ?? '';
+	return isEnded(task.state) && health !== 'unhealthy' ? '' : health;
 }
 
 function isOnDownNode({ lost }: TaskMark): boolean {
@@ -416,6 +437,8 @@ function bandOf(
 	return {
 		id: service.id,
 		name: service.name,
+		stack: service.stack ?? '',
+		shortName: index.shortNames.get(service.id)!,
 		order: service.order,
 		image: shortImage(service.image),
 		ports: service.ports,
@@ -441,10 +464,12 @@ function bandOf(
 	};
 }
 
-function ghost(band: ServiceBand, cell: SlotCell): TaskMark {
+/** @param since when its service was last changed */
+function ghost(band: ServiceBand, cell: SlotCell, since: number): TaskMark {
 	return {
 		id: `ghost ${band.id} ${cell.key}`,
 		name: `${band.name}.${cell.slot}`,
+		shortName: `${band.shortName}.${cell.slot}`,
 		service: band.name,
 		order: band.order,
 		slot: cell.slot,
@@ -452,8 +477,9 @@ function ghost(band: ServiceBand, cell: SlotCell): TaskMark {
 		listed: 'missing',
 		lost: '',
 		desired: 'running',
-		since: 0,
-		createdAt: 0,
+		health: '',
+		since,
+		createdAt: since,
 		stopping: false,
 		waits: false,
 		startsAt: 0,

@@ -1,7 +1,9 @@
 import type { Language } from '../../languages/table.ts';
 import type { IngressViewModel } from './ingress.ts';
 import type { RaftViewModel } from './raft.ts';
-import { isWanted, type ReplicasViewModel, type ServiceBand } from './replicas.ts';
+import type { ReplicasViewModel, ServiceBand } from './replicas.ts';
+import { isWanted } from './task-states.ts';
+import { applicationSentences, stackTables, visitorTables, volumeTables } from './application-twin.ts';
 import { WORDS } from './words/words.ts';
 
 /** A diagram as text: one sentence and real tables, made from the very object the picture is drawn from. */
@@ -119,7 +121,7 @@ export function replicasTwin(view: ReplicasViewModel, language: Language): TextT
 				cells: [
 					`${task.name}${task.version ? ` ${task.version}` : ''}`,
 					task.node,
-					words.replicas.state[task.listed],
+					`${words.replicas.state[task.listed]}${task.health && ` (${words.replicas.health[task.health]})`}`,
 					words.replicas.state[task.desired],
 					task.state === 'missing' ? '' : words.clock(task.since),
 					words.replicas.why(task)
@@ -137,8 +139,11 @@ export function replicasTwin(view: ReplicasViewModel, language: Language): TextT
 			seq: mark.seq
 		}))
 	});
+	const volumes = view.columns.flatMap((column) => column.volumes);
+	tables.push(...stackTables(view, words), ...volumeTables(volumes, words), ...visitorTables(view, words));
 	const marks = nodes.map(({ mark }) => mark);
-	return { sentence: words.replicas.sentence(view, used, marks), tables };
+	const sentences = [words.replicas.sentence(view, used, marks), ...applicationSentences(view, volumes, words)];
+	return { sentence: sentences.join(words.space), tables };
 }
 
 export function ingressTwin(view: IngressViewModel, language: Language): TextTwin {

@@ -18,6 +18,16 @@ export interface ClusterShape {
 	images?: ScriptedImage[];
 	/** The standalone Swarm: which of its versions the program `swarm` is. Docker's hub is reachable then, too. */
 	classic?: 'rc1' | '1.2.5';
+	/** What's on the machines' disks from the start. */
+	files?: StartFile[];
+}
+
+export interface StartFile {
+	machine: string;
+	/** Absolute. */
+	path: string;
+	text: string;
+	executable?: true;
 }
 
 export interface MachineShape {

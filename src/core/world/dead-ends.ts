@@ -1,57 +1,80 @@
+import type { Era } from '../era/era.ts';
+
 interface DeadEnd {
 	/** What the command begins with. */
 	begins: RegExp;
 	advice: string;
 }
 
+/** What Debian has, or what guides for servers install, and we don't simulate. shell/programs/missing.ts takes their place. */
+export const MISSING_ON_MACHINES: ReadonlySet<string> = new Set(
+	`ab adduser ansible ansible-playbook apt-cache apt-key arp at b2sum base32 bc blkid brctl bridge btop bunzip2 bzip2 cal certbot chattr
+	chpasswd chronyc chroot cksum comm conntrack containerd crontab csplit ctr dmesg dockerd dpkg ed emacs ethtool expand
+	factor fallocate fdisk file findmnt firewall-cmd flock fmt fuser gcc getopt git gpg groupadd groups gunzip gzip hey hostnamectl htop
+	iconv ifconfig install iostat iperf iperf3 ip6tables iptables iptables-save ipvsadm join killall last ldd less locale logger logrotate
+	lsb_release lsblk lscpu lsns lsof make man mkcert mkfifo mkfs mkfs.ext4 mknod mkswap more mountpoint mtr ncat nft nice nmap
+	nohup nsenter numfmt passwd patch perl pgrep pidof pip pip3 pr pstree pwgen python python3 renice route rsync runc screen script
+	setsid sftp shred socat split ssh-add ssh-agent ssh-copy-id ssh-keygen ssh-keyscan strace strings stress stress-ng su
+	swapoff swapon sync sysctl tc tcpdump timedatectl tmux top tracepath traceroute tree truncate tty ufw unlink unshare unzip
+	uptime useradd userdel usermod uuidgen vi vim vmstat w whereis who wrk xz yq zcat zip`.split(/\s+/)
+);
+
 const COMPOSE = /^docker(-| )compose\b/;
 
 /** What people type although it isn't here, and what they can use instead. */
 const DEAD_ENDS: readonly DeadEnd[] = [
 	{
-		begins: COMPOSE,
+		begins: /^(kubectl|helm|k9s|k3s|minikube|kubeadm|oc)( |$)/,
+		advice: "Swarmlab's cluster runs Docker Swarm, not Kubernetes. Try: docker node ls, docker service ls"
+	},
+	{
+		begins: /^(vim?|nvim|emacs|pico|joe|micro|mcedit|ed|code|gedit)( |$)/,
+		advice: 'Swarmlab has two editors. In the terminal, use: nano FILE. On the page, open the Files tab.'
+	},
+	{ begins: /^(less|more|most|bat|batcat)( |$)/, advice: 'Swarmlab has no pager. To read a file, use: cat FILE' },
+	{ begins: /^(top|htop|btop)( |$)/, advice: "Swarmlab can show you what's running with: ps aux, docker stats" },
+	{
+		begins: /^(man|info)( |$)/,
+		advice: 'Swarmlab has no manual pages. Add --help to a command instead, for example: docker service --help'
+	},
+	{
+		begins: /^(ufw|ip6?tables|nft|firewall-cmd)( |$)/,
+		advice: "Swarmlab's machines start with every port open. To close one, use: fault block NODE PORT"
+	},
+	{
+		begins: /^(ssh-(add|agent|copy-id|keygen|keyscan)|docker-machine)( |$)/,
+		advice: "Swarmlab's machines already have each other's keys. Try: ssh MACHINE"
+	},
+	{
+		begins: /^(aptitude|dpkg|zypper|pacman|brew|snap|pip3?|npm)( |$)/,
 		advice:
-			"Swarmlab doesn't have Docker Compose. To run a Compose file on the swarm, use: docker stack deploy -c FILE NAME"
-	},
-	{
-		begins: /^(kubectl|helm|k9s|k3s|minikube|kubeadm|oc)\b/,
-		advice: 'This cluster runs Docker Swarm, not Kubernetes. Try: docker node ls, docker service ls'
-	},
-	{
-		begins: /^(vim?|nvim|emacs|pico|joe|micro|mcedit|ed|code|gedit)\b/,
-		advice: 'To edit a file in Swarmlab, use: nano FILE'
-	},
-	{ begins: /^(less|more|most|bat|batcat)\b/, advice: 'To read a file in Swarmlab, use: cat FILE' },
-	{ begins: /^(top|htop|btop)\b/, advice: 'To see what is running in Swarmlab, use: ps aux, docker stats' },
-	{
-		begins: /^(man|info)\b/,
-		advice: 'To read about a command in Swarmlab, add --help to it, for example: docker service --help'
-	},
-	{
-		begins: /^(ssh|scp|docker-machine)\b/,
-		advice: 'Every machine in Swarmlab has its own terminal, so you can type there directly.'
-	},
-	{
-		begins: /^(apt|apt-get|aptitude|dpkg|yum|dnf|zypper|apk|pacman|brew|snap|pip3?|npm)\b/,
-		advice:
-			"Swarmlab can only install programs that it simulates. On the machines, they're already there: curl, nano, watch and many others."
-	},
-	{
-		begins: /^help$/,
-		advice: 'In Swarmlab, docker --help lists the docker commands, and fault lists what you can break.'
+			"Swarmlab can only install programs that it simulates. On the machines, they're already there: curl, jq, openssl and many others."
 	}
 ];
 
+const HELP =
+	'Swarmlab has more: docker --help lists the docker commands, fault lists what you can break, and visitors sends requests to a port.';
+
 /**
- * What to use instead of a command that can't work here.
+ * What to use instead of a command that can't work here, as a note (sim/notes.ts).
  * @param code its exit code; nobody needs advice about a command that worked, except `help`
- * @param hasStacks whether the docker client knows stacks
+ * @param capabilities of the docker client
  */
-export function adviceAbout(words: readonly string[], code: number, hasStacks: boolean): string | undefined {
-	const line = words[0] === 'sudo' ? words.slice(1).join(' ') : words.join(' ');
-	if (code === 0 && line !== 'help') return undefined;
-	const found = DEAD_ENDS.find(({ begins }) => begins.test(line));
-	if (found?.begins === COMPOSE && !hasStacks)
-		return "Swarmlab doesn't have Docker Compose. To run an image on the swarm, use: docker service create IMAGE";
-	return found?.advice;
+export function adviceAbout(
+	words: readonly string[],
+	code: number,
+	capabilities: Era['capabilities']
+): string | undefined {
+	if (code === 0) return words.length === 1 && words[0] === 'help' ? HELP : undefined;
+	const line = words.slice(words[0] === 'sudo' ? 1 : 0).join(' ');
+	if (!COMPOSE.test(line)) return DEAD_ENDS.find(({ begins }) => begins.test(line))?.advice;
+	if (capabilities.composePlugin)
+		return line.startsWith('docker-')
+			? 'Swarmlab has Compose as a plugin of docker. Leave out the hyphen: docker compose'
+			: undefined;
+	const instead =
+		capabilities.compose.newest > 0
+			? 'To run a Compose file on the swarm, use: docker stack deploy -c FILE NAME'
+			: 'To run an image on the swarm, use: docker service create IMAGE';
+	return `Swarmlab doesn't have Compose in this version of Docker. ${instead}`;
 }

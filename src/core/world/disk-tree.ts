@@ -2,6 +2,9 @@ import type { Era } from '../era/era.ts';
 import type { FileTree } from '../sim/files.ts';
 import { routerAddress } from './cluster-shape.ts';
 
+/** Its members may use the engine's socket. The number differs between real machines. */
+const DOCKER_GROUP = 996;
+
 /** What is on a machine's disk when it is new. */
 export function diskTree(
 	hostname: string,
@@ -32,12 +35,16 @@ export function diskTree(
 		'/etc/hosts': hosts.map((host) => `${host.address.padEnd(width)}${host.name}\n`).join(''),
 		'/etc/resolv.conf': `nameserver ${routerAddress(network, addresses)}\n`,
 		'/etc/os-release': osRelease(operatingSystem),
-		'/etc/passwd': 'root:x:0:0:root:/root:/bin/bash\n',
+		'/etc/passwd': 'root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n',
+		'/etc/group': `root:x:0:\ndocker:x:${DOCKER_GROUP}:\nnogroup:x:65534:\n`,
+		'/etc/exports': '# Folders that this machine shares over NFS. See exports(5).\n',
+		'/mnt/': {},
+		'/srv/': {},
 		// What uname(1) reads.
 		'/proc/sys/kernel/osrelease': `${era.hardware.kernel}\n`,
 		'/proc/sys/kernel/arch': `${era.hardware.architecture}\n`,
 		'/dev/null': { device: true },
-		'/run/docker.sock': { device: true, mode: 0o660 },
+		'/run/docker.sock': { socket: true, mode: 0o660, owner: { uid: 0, gid: DOCKER_GROUP } },
 		'/var/run': { target: '/run' }
 	};
 }

@@ -3,6 +3,7 @@ import type { DockerUnit } from './docker-unit.ts';
 import type { Journal } from './journal.ts';
 import { journalctlProgram } from './journalctl.ts';
 import { modulePrograms } from './kernel-modules.ts';
+import type { MachineNfs } from './nfs/machine-nfs.ts';
 import { powerPrograms, type PowerFace } from './power-programs.ts';
 import { serviceProgram, systemctlProgram } from './service-program.ts';
 import type { SystemdStyle } from './systemd-style.ts';
@@ -10,6 +11,7 @@ import type { SystemdStyle } from './systemd-style.ts';
 /** What the programs of one machine work on. */
 export interface ToolParts {
 	readonly unit: DockerUnit;
+	readonly nfs: MachineNfs;
 	readonly journal: Journal;
 	readonly style: SystemdStyle;
 	readonly power: PowerFace;
@@ -20,7 +22,7 @@ export interface ToolParts {
 
 /** Programs that manage a machine. */
 export function machineTools(parts: ToolParts): Program[] {
-	const { unit, journal, style, power, kernel, lacks } = parts;
-	const units = [serviceProgram(unit), systemctlProgram(unit), journalctlProgram(journal, style)];
-	return [...units, ...powerPrograms(power), ...modulePrograms(kernel, lacks)];
+	const { unit, nfs, journal, style, power, kernel, lacks } = parts;
+	const units = [serviceProgram(unit, nfs), systemctlProgram(unit, nfs), journalctlProgram(journal, style)];
+	return [...units, ...nfs.programs, ...powerPrograms(power), ...modulePrograms(kernel, lacks)];
 }

@@ -2,16 +2,16 @@ import type { Era } from '../era/era.ts';
 import { createEngineDisk, Engine } from '../engine/engine.ts';
 import { redisCliProgram } from '../engine/programs/redis/programs.ts';
 import type { Registry } from '../engine/registry/registry.ts';
-import type { ApiResponse } from '../api/wire/http.ts';
 import { parseAddress } from '../api/tcp/address.ts';
-import { dialTcp } from '../api/tcp/client.ts';
+import { dialSocket, dialTcp } from '../api/tcp/client.ts';
 import type { Dialect } from '../classic/dialect.ts';
 import { classicSoftware } from '../classic/late.ts';
 import type { DiscoveryService } from '../classic/services/table.ts';
 import type { DockerOptions } from '../docker/connection.ts';
 import { dockerProgram } from '../docker/late.ts';
+import { MissingProgram } from '../shell/programs/missing.ts';
 import { busyboxPrograms, inetutils, packageManagers, shellPrograms } from '../shell/programs/table.ts';
-import { startLoginShell } from '../shell/shell.ts';
+import { startLoginShell, type ShellState } from '../shell/shell.ts';
 import { UNOPENED_SIZE } from '../shell/terminal-size.ts';
 import { Tty } from '../shell/tty.ts';
 import { withClock, type Clock } from '../sim/clock.ts';
@@ -21,19 +21,23 @@ import type { Host, Net } from '../sim/net.ts';
 import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Sim } from '../sim/sim.ts';
-import { sleep, type Process } from '../sim/process.ts';
+import { sleep } from '../sim/process.ts';
 import type { MachineFace, Program } from '../sim/sys.ts';
 import { DiskFiles } from '../swarm/disk-files.ts';
 import { createSwarmDisk } from '../swarm/disk.ts';
 import { Outsider } from '../swarm/membership/outsider.ts';
-import { adviceAbout } from './dead-ends.ts';
+import { adviceAbout, MISSING_ON_MACHINES } from './dead-ends.ts';
 import { diskTree } from './disk-tree.ts';
-import type { MachineShape } from './cluster-shape.ts';
+import type { MachineShape, StartFile } from './cluster-shape.ts';
 import { SYSTEMS, type System } from './systems.ts';
 import { DockerUnit, type DaemonFace } from './docker-unit.ts';
 import { Journal } from './journal.ts';
+import { MachineKernel } from './kernel.ts';
+import { saveFile } from './machine-files.ts';
 import { machineTools } from './machine-tools.ts';
+import { MachineNfs } from './nfs/machine-nfs.ts';
 import type { PowerFace } from './power-programs.ts';
+import { dialSsh, listenForSsh } from './ssh.ts';
 import { systemdStyle } from './systemd-style.ts';
 
 export interface MachineOptions {
@@ -43,6 +47,8 @@ export interface MachineOptions {
 	era: Era;
 	clientEra?: Era | undefined;
 	shape: MachineShape;
+	/** Those of this machine. */
+	files: readonly StartFile[];
 	address: string;
 	/** Name → address of all machines, for /etc/hosts. */
 	neighbours: readonly { name: string; address: string }[];
@@ -77,8 +83,11 @@ export class Machine implements MachineFace {
 	readonly rng: Rng;
 	readonly era: Era;
 	readonly host: Host;
+	readonly kernel = new MachineKernel(this);
 	engine!: Engine;
 	tty!: Tty;
+	/** Of the shell in its terminal; undefined until that has started. */
+	shell: ShellState | undefined;
 	private docker!: DockerOptions;
 	private scope!: Scope;
 	private power: 'on' | 'off' = 'on';
@@ -87,6 +96,7 @@ export class Machine implements MachineFace {
 	private readonly clock: Clock = { aheadMs: 0 };
 	private isStopping = false;
 	private readonly unit: DockerUnit;
+	private readonly nfs = new MachineNfs(this);
 	/** Docker was asked to start while it was still stopping: it does when it has stopped, as under systemd. */
 	private startsAgain = false;
 	private size = UNOPENED_SIZE;
@@ -115,6 +125,8 @@ export class Machine implements MachineFace {
 		this.rng = sim.rng.fork(shape.name);
 		this.host = net.attach(shape.name, address);
 		this.files = new Files(sim, diskTree(shape.name, this.era, options.neighbours));
+		for (const { path, text, executable } of options.files)
+			if (!saveFile(this, path, text) && executable) this.files.chmod(path, 0o755);
 		this.swarmFiles = new DiskFiles(this.files, this.swarmDisk, () => {
 			// A manager that's running goes on with what it has in memory.
 			if (!this.isOn || !this.engine.isUp)
@@ -127,7 +139,7 @@ export class Machine implements MachineFace {
 		const managers = packageManagers.filter(({ name }) => installerOf(this.era.hardware.operatingSystem).test(name));
 		const { unit, lacks } = this;
 		const { kernel } = this.era.hardware;
-		const tools = machineTools({ unit, journal, style, power: this.powerFace(), kernel, lacks });
+		const tools = machineTools({ unit, nfs: this.nfs, journal, style, power: this.powerFace(), kernel, lacks });
 		for (const program of [redisCliProgram, ...managers, ...tools]) this.programs.set(program.name, program);
 		this.useClient(options.clientEra ?? era);
 		const { classic } = options;
@@ -149,6 +161,8 @@ export class Machine implements MachineFace {
 			takesTimeFrom: this.options.commandsTakeTimeFrom,
 			handler: (request) => this.engine.handler(request),
 			dial: (machine, text) => {
+				if (text.startsWith('unix:///')) return dialSocket(machine.files, text.slice('unix://'.length));
+				if (text.startsWith('ssh://')) return dialSsh(machine, text);
 				const address = text.startsWith('tcp://') ? parseAddress(text) : undefined;
 				const nameServer = (): string | undefined => nameServerOf(machine.files);
 				return address && dialTcp({ net: machine.net, from: machine.hostname, address, nameServer });
@@ -160,25 +174,28 @@ export class Machine implements MachineFace {
 	/** The client in a container: it reaches this machine's engine when the socket is mounted there. */
 	private readonly dockerInside: Program = {
 		name: 'docker',
-		run: (sys) =>
-			dockerProgram(sys.machine.files.exists(SOCKET) ? this.docker : { ...this.docker, handler: noEngine }).run(sys)
+		run: (sys) => dockerProgram({ ...this.docker, handler: dialSocket(sys.machine.files, SOCKET) }).run(sys)
 	};
 
 	program(name: string): Program | undefined {
-		return this.programs.get(name);
+		return this.programs.get(name) ?? (MISSING_ON_MACHINES.has(name) ? new MissingProgram(name) : undefined);
 	}
 
 	started(argv: readonly string[], cwd: string): ((code: number) => void) | undefined {
 		return this.sim.observer?.started({ machine: this.hostname, container: '', argv, cwd });
 	}
 
-	advice(words: readonly string[], code: number): string | undefined {
-		const { compose } = (this.options.clientEra ?? this.options.era).capabilities;
-		return adviceAbout(words, code, compose.newest > 0);
+	advise(words: readonly string[], code: number): void {
+		const advice = adviceAbout(words, code, (this.options.clientEra ?? this.options.era).capabilities);
+		if (advice !== undefined) this.sim.notes.tell(advice);
 	}
 
 	programNames(): string[] {
 		return [...this.programs.keys()].sort();
+	}
+
+	get clientEra(): Era {
+		return this.docker.era;
 	}
 
 	get isOn(): boolean {
@@ -399,8 +416,13 @@ export class Machine implements MachineFace {
 			...(this.options.shape.tcp === undefined ? {} : { tcpPort: this.options.shape.tcp }),
 			disk: this.engineDisk,
 			commands: {
-				program: (name, userland) =>
-					name === 'docker' ? this.dockerInside : (variants[userland]?.get(name) ?? table.get(name)),
+				program: (name, userland) => {
+					if (name === 'docker') return this.dockerInside;
+					const program = variants[userland]?.get(name) ?? table.get(name);
+					if (userland === 'missing') return program ?? new MissingProgram(name);
+					return program ?? (userland === 'installed' ? variants['busybox']!.get(name) : undefined);
+				},
+				kernel: this.kernel,
 				names: () => [...new Set([...table.keys(), ...busyboxPrograms.map(({ name }) => name)])].sort(),
 				createTerminal: (...args) => new Tty(...args)
 			},
@@ -422,8 +444,10 @@ export class Machine implements MachineFace {
 					rng: this.rng.fork(`swarm ${sim.now}`)
 				})
 		});
+		listenForSsh(this, this.host, scope);
 		this.tty = new Tty(scope, this.size, this.options.onOutput);
-		startLoginShell({ machine: this, scope, tty: this.tty });
+		startLoginShell({ machine: this, scope, tty: this.tty, onShell: (shell) => (this.shell = shell) });
+		this.nfs.boot();
 		if (this.options.shape.docker !== false) this.unit.start();
 		for (const service of this.services) service.listen(this.host, scope);
 		if (this.options.shape.docker === false) this.tell();
@@ -447,9 +471,4 @@ export class Machine implements MachineFace {
 /** Names of what installs packages in an operating system. */
 function installerOf(system: string): RegExp {
 	return /^(Debian|Ubuntu|Raspbian)/.test(system) ? /^apt/ : /^CentOS/.test(system) ? /^yum$/ : /^$/;
-}
-
-/** Nobody listens at the socket. */
-function* noEngine(): Process<ApiResponse> {
-	return { status: 0, headers: {}, body: undefined };
 }

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../view/cluster.ts';
-import { isWanted } from '../view/replicas.ts';
+import { isWanted } from '../view/task-states.ts';
 
 /** How a session ended, so that a later version of Swarmlab can tell whether a replay still ends the same way. */
 export interface Outcome {

@@ -1,12 +1,14 @@
 import type { EraId } from '../era/era.ts';
 import { ERAS, hasEra } from '../era/eras.ts';
 import type { ScriptedImage } from '../engine/programs/scripted-image.ts';
-import { MANAGERS_MAX, readMachineExtras, WORKERS_MAX, type ClusterShape } from './cluster-shape.ts';
+import { MANAGERS_MAX, readMachineExtras, WORKERS_MAX, type ClusterShape, type StartFile } from './cluster-shape.ts';
+import { isFileInput } from './file-inputs.ts';
 import type { Outcome } from './outcome.ts';
 
 /** Everything that is needed to live through a session again, to the byte. */
 export interface Recording {
-	version: typeof RECORDING_VERSION;
+	/** What `versionOf` says. */
+	version: typeof RECORDING_VERSION | typeof FILES_VERSION;
 	/** Version of Swarmlab that saved it; 0.1.0 didn't say. */
 	madeBy?: string;
 	/**
@@ -50,6 +52,10 @@ export type InputAction =
 	  }
 	/** The browser's address bar, a link or a form on its page; n counts from 1. */
 	| { type: 'browse'; url: string; method: 'GET' | 'POST'; body: string; n: number }
+	/** A file is saved. The path is absolute. */
+	| { type: 'file'; machine: string; path: string; text: string }
+	/** The same, as a change to the text that the file was last given (file-inputs.ts). */
+	| { type: 'edit'; machine: string; path: string; at: number; remove: number; insert: string }
 	/** The learner goes to a step of the lesson. */
 	| { type: 'step'; step: string };
 
@@ -60,9 +66,16 @@ export const RECORDING_VERSION = 1;
  * `readRecording` reads it.
  */
 export const BRANCHED_VERSION = 2;
+/** Of one in which files are saved, or machines begin with files. It may have `branches`. */
+export const FILES_VERSION = 3;
+
+/** The oldest version that has everything in a recording, so that older pages can open what they understand. */
+export function versionOf({ cluster, inputs }: Pick<Recording, 'cluster' | 'inputs'>): Recording['version'] {
+	return cluster.files?.length || inputs.some(isFileInput) ? FILES_VERSION : RECORDING_VERSION;
+}
 
 /** The version in package.json. Raise it when recordings may turn out differently. */
-export const SWARMLAB_VERSION = '0.2.0';
+export const SWARMLAB_VERSION = '0.3.0';
 
 export const DAY_MS = 86_400_000;
 /**
@@ -96,7 +109,7 @@ export function readRecording(text: string): Recording {
 	}
 	const record = object(value, 'file');
 	if (!('version' in record) || !('inputs' in record)) throw new RecordingError('not a recording', 'version, inputs');
-	if (record['version'] !== RECORDING_VERSION && record['version'] !== BRANCHED_VERSION)
+	if (![RECORDING_VERSION, BRANCHED_VERSION, FILES_VERSION].some((version) => version === record['version']))
 		throw new RecordingError('other version', String(record['version']));
 	const cluster = object(record['cluster'], 'cluster');
 	const era = eraId(record['era'], 'era');
@@ -164,6 +177,24 @@ export function readRecording(text: string): Recording {
 					body: string(input['body'], `${at}.body`),
 					n: number(input['n'], `${at}.n`)
 				};
+			case 'file':
+				return {
+					t,
+					type: 'file',
+					machine: machine(),
+					path: path(input['path'], `${at}.path`),
+					text: string(input['text'], `${at}.text`)
+				};
+			case 'edit':
+				return {
+					t,
+					type: 'edit',
+					machine: machine(),
+					path: path(input['path'], `${at}.path`),
+					at: number(input['at'], `${at}.at`),
+					remove: number(input['remove'], `${at}.remove`),
+					insert: string(input['insert'], `${at}.insert`)
+				};
 			case 'step':
 				return { t, type: 'step', step: string(input['step'], `${at}.step`) };
 			default:
@@ -173,20 +204,22 @@ export function readRecording(text: string): Recording {
 	const end = number(record['end'], 'end');
 	if (end < last) throw new RecordingError('broken', `end: ${end} < ${last}`);
 	if (end > LONGEST_MS) throw new RecordingError('too long', String(Math.round(end / DAY_MS)));
+	const shape: ClusterShape = {
+		machines,
+		formed: cluster['formed'] === true,
+		network,
+		...(classic === undefined ? {} : { classic }),
+		...(cluster['images'] === undefined ? {} : { images: readImages(cluster['images']) }),
+		...(cluster['files'] === undefined ? {} : { files: readFiles(cluster['files'], names) })
+	};
 	return {
-		version: RECORDING_VERSION,
+		version: versionOf({ cluster: shape, inputs }),
 		...(record['madeBy'] === undefined ? {} : { madeBy: string(record['madeBy'], 'madeBy') }),
 		...commandTime(record, end),
 		seed: number(record['seed'], 'seed'),
 		era,
 		...client,
-		cluster: {
-			machines,
-			formed: cluster['formed'] === true,
-			network,
-			...(classic === undefined ? {} : { classic }),
-			...(cluster['images'] === undefined ? {} : { images: readImages(cluster['images']) })
-		},
+		cluster: shape,
 		lesson: typeof record['lesson'] === 'string' ? record['lesson'] : '',
 		inputs,
 		end,
@@ -195,7 +228,8 @@ export function readRecording(text: string): Recording {
 }
 
 /** The same machines and the same seed, with nothing done yet. */
-export function beginningOf({ version, seed, era, client, cluster, lesson }: Recording): Recording {
+export function beginningOf({ seed, era, client, cluster, lesson }: Recording): Recording {
+	const version = versionOf({ cluster, inputs: [] });
 	return { version, seed, era, ...(client && { client }), cluster, lesson, inputs: [], end: 0 };
 }
 
@@ -228,6 +262,27 @@ function readImages(value: unknown): ScriptedImage[] {
 		object(image['replies'], `cluster.images[${i}].replies`);
 		return image as unknown as ScriptedImage;
 	});
+}
+
+function readFiles(value: unknown, machines: ReadonlySet<string>): StartFile[] {
+	return list(value, 'cluster.files').map((raw, i) => {
+		const at = `cluster.files[${i}]`;
+		const file = object(raw, at);
+		const machine = string(file['machine'], `${at}.machine`);
+		if (!machines.has(machine)) throw new RecordingError('broken', `${at}.machine: ${machine}`);
+		return {
+			machine,
+			path: path(file['path'], `${at}.path`),
+			text: string(file['text'], `${at}.text`),
+			...(file['executable'] === true && { executable: true })
+		};
+	});
+}
+
+function path(value: unknown, at: string): string {
+	const text = string(value, at);
+	if (!text.startsWith('/')) throw new RecordingError('broken', at);
+	return text;
 }
 
 function eraId(value: unknown, at: string): EraId {

@@ -2,6 +2,7 @@ import { sleep, type Process } from '../sim/process.ts';
 import type { Program, Sys } from '../sim/sys.ts';
 import { DESCRIPTION, UNIT, type DockerUnit } from './docker-unit.ts';
 import { dayTime } from './journalctl.ts';
+import type { MachineNfs } from './nfs/machine-nfs.ts';
 
 const VERBS = ['start', 'stop', 'restart', 'status', 'is-active', 'reset-failed'] as const;
 type Verb = (typeof VERBS)[number];
@@ -11,7 +12,7 @@ const LOOK_MS = 20;
 const READY_LIMIT_MS = 20_000;
 
 /** `service docker restart`: on a machine with systemd the same as `systemctl restart docker`. Both wait until it is done. */
-export function serviceProgram(unit: DockerUnit): Program {
+export function serviceProgram(unit: DockerUnit, nfs: MachineNfs): Program {
 	return {
 		name: 'service',
 		*run(sys): Process<number> {
@@ -22,6 +23,7 @@ export function serviceProgram(unit: DockerUnit): Program {
 				);
 				return 1;
 			}
+			if (isForNfs(name, verb)) return yield* nfs.control(sys, verb!);
 			if (name !== 'docker') {
 				const does = verb === undefined || verb === 'status' ? '' : `Failed to ${verb} ${name}.service: `;
 				yield* sys.stderr.write(`${does}Unit ${name}.service ${does ? 'not found' : 'could not be found'}.\n`);
@@ -44,7 +46,7 @@ export function serviceProgram(unit: DockerUnit): Program {
 }
 
 /** `systemctl stop docker`. */
-export function systemctlProgram(unit: DockerUnit): Program {
+export function systemctlProgram(unit: DockerUnit, nfs: MachineNfs): Program {
 	return {
 		name: 'systemctl',
 		*run(sys): Process<number> {
@@ -53,6 +55,7 @@ export function systemctlProgram(unit: DockerUnit): Program {
 			if (verb === 'daemon-reload') return 0;
 			const power = /^(poweroff|halt|reboot)$/.test(verb ?? '') ? sys.machine.program(verb!) : undefined;
 			if (power) return yield* power.run(sys);
+			if (units.length === 1 && isForNfs(units[0]!, verb)) return yield* nfs.control(sys, verb!);
 			if (!isVerb(verb)) {
 				yield* sys.stderr.write(
 					verb === undefined
@@ -81,6 +84,11 @@ export function systemctlProgram(unit: DockerUnit): Program {
 			return words.length === 1 ? [...VERBS] : ['docker'];
 		}
 	};
+}
+
+function isForNfs(unit: string, verb: string | undefined): boolean {
+	const isKnown = isVerb(verb) || /^(reload|enable|disable|is-enabled)$/.test(verb ?? '');
+	return isKnown && /^nfs(-kernel)?-server(\.service)?$/.test(unit);
 }
 
 function isVerb(word: string | undefined): word is Verb {

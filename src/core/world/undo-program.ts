@@ -1,7 +1,7 @@
 import type { Process } from '../sim/process.ts';
 import type { Program } from '../sim/sys.ts';
 
-const USAGE = `undo: goes back to just before the last command or fault. Everything that came after it is kept as a branch.
+const USAGE = `undo: goes back to just before the last command, fault or edit. Everything that came after it is kept as a branch.
 `;
 
 /** `undo` as a command on every machine. A simulation can't go back by itself: whoever drives it hears of the wish. */

@@ -6,19 +6,27 @@ import { Registry } from '../engine/registry/registry.ts';
 import type { ImageSource } from '../engine/images/source.ts';
 import { invariant } from '../sim/invariant.ts';
 import { Net } from '../sim/net.ts';
+import type { Process } from '../sim/process.ts';
 import { Sim, type Timer } from '../sim/sim.ts';
+import type { Program } from '../sim/sys.ts';
 import { Uplink } from '../sim/uplink.ts';
 import { ClusterView } from '../view/cluster.ts';
-import { Browser, type PageRequest, type PageResult } from './browser.ts';
 import { formSwarm } from './form-swarm.ts';
 import { FaultError, parseFault, type Fault } from './fault.ts';
 import { USUAL_SLOWNESS } from './fault-limits.ts';
 import { faultProgram } from './fault-program.ts';
+import { fullPath, GivenTexts, isFileInput } from './file-inputs.ts';
+import { saveFile, seeFile, type Refusal } from './machine-files.ts';
 import { RunQueue, type RunResult } from './run-queue.ts';
+import { watchForDataLeftBehind } from './left-behind.ts';
 import { Machine } from './machine.ts';
+import { outsideCode } from './outside/late.ts';
+import type { Outside } from './outside/outside.ts';
+import type { PageRequest, PageResult } from './outside/page.ts';
+import type { Order } from './outside/visitors-order.ts';
 import { undoProgram } from './undo-program.ts';
 import { outcomeOf } from './outcome.ts';
-import { RECORDING_VERSION, SWARMLAB_VERSION, type Input, type InputAction, type Recording } from './recording.ts';
+import { SWARMLAB_VERSION, versionOf, type Input, type InputAction, type Recording } from './recording.ts';
 
 export type { PageRequest, PageResult, RunResult };
 
@@ -43,14 +51,16 @@ export class World {
 	/** What has come in from outside. */
 	readonly inputs: Input[] = [];
 	/** Recorded inputs that are still to come. */
-	private readonly planned = new Set<Timer>();
+	private readonly planned = new Map<Timer, Input>();
+	private readonly givenTexts: GivenTexts;
+	private readonly saves = new WeakMap<Input, (refusal: Refusal | undefined) => void>();
 	private readonly outputs = new Map<string, Set<(text: string) => void>>();
 	/** What terminals printed while the swarm was formed, when nobody could listen yet: the first prompt. */
 	private readonly early = new Map<string, string>();
 	private isMade = false;
 	private readonly stepListeners: ((step: string) => void)[] = [];
 	private readonly runs = new Map<number, (result: RunResult) => void>();
-	private browser: Browser | undefined;
+	private outside: Outside | undefined;
 	private readonly pages = new Map<number, (result: PageResult) => void>();
 	private pageCount = 0;
 	private readonly shells = new Map<string, RunQueue>();
@@ -69,7 +79,9 @@ export class World {
 		const era = eraOf(from.era);
 		this.sim = new Sim(from.seed, era.epochMs);
 		this.sim.trace.listen((event) => this.view.apply(event));
+		watchForDataLeftBehind(this.sim, this.view);
 		this.net = new Net(this.sim);
+		this.givenTexts = new GivenTexts(from.cluster);
 		// Other images than Docker Hub's are all there are, and then nothing else of the internet is there either.
 		if (!images) this.net.uplink = new Uplink(internet);
 		const registry = new Registry(images, undefined, images === undefined, era.epochMs);
@@ -85,7 +97,9 @@ export class World {
 		if (from.cluster.classic !== undefined) classicSoftware.loaded.openHub(this.sim, this.net);
 		const fault = faultProgram((text) => this.faultNow(text));
 		const undo = undoProgram(
-			() => this.view.commands.some(({ line }) => line !== 'undo') || this.inputs.some(({ type }) => type === 'fault'),
+			() =>
+				this.view.commands.some(({ line }) => line !== 'undo') ||
+				this.inputs.some((input) => input.type === 'fault' || isFileInput(input)),
 			(where) => this.sim.trace.emit({ type: 'undo', where })
 		);
 		this.machines = from.cluster.machines.map((shape, i) => {
@@ -98,10 +112,11 @@ export class World {
 				era,
 				clientEra: from.client && eraOf(from.client),
 				shape,
+				files: from.cluster.files?.filter(({ machine }) => machine === shape.name) ?? [],
 				address: neighbours[i]!.address,
 				neighbours,
 				registry,
-				programs: [fault, undo],
+				programs: [fault, undo, this.visitorsProgram()],
 				classic: from.cluster.classic,
 				commandsTakeTimeFrom: from.commandsTakeTimeFrom ?? 0,
 				nextRequest: () => ++this.requests,
@@ -113,6 +128,7 @@ export class World {
 			this.byName.set(shape.name, machine);
 			return machine;
 		});
+		this.sim.notes.listen((text) => this.showNote(text));
 		if (from.cluster.formed) formSwarm(this.sim, this.machines);
 		for (const input of from.inputs) this.plan(input);
 		this.isMade = true;
@@ -158,11 +174,39 @@ export class World {
 		this.input({ type: 'run', machine, command, ...(typed.length > 0 ? { typed: [...typed] } : {}), n });
 	}
 
+	/**
+	 * Saves a file, at the end of the present millisecond like every input.
+	 * @param path absolute, or from the home folder
+	 */
+	writeFile(machine: string, path: string, text: string, done?: (refusal: Refusal | undefined) => void): void {
+		this.machine(machine);
+		const place = { machine, path: fullPath(path) };
+		// A change can only refer to a text that has come in.
+		const isQueued = [...this.planned.values()].some(isFileInput);
+		const action = isQueued ? { type: 'file' as const, ...place, text } : this.givenTexts.inputFor(place, text);
+		const input = { t: this.sim.now, ...action };
+		if (done) this.saves.set(input, done);
+		this.plan(input);
+	}
+
+	/** The text of a file; undefined if there's no such text file. Reading is no input, and changes nothing. */
+	readFile(machine: string, path: string): string | undefined {
+		const file = seeFile(this.machine(machine).files, fullPath(path));
+		return file.kind === 'text' ? file.text : undefined;
+	}
+
 	/** Asks for a page from the learner's own browser, beside the cluster. */
 	browse(request: PageRequest, done: (result: PageResult) => void): void {
 		const n = this.pageCount + 1;
 		this.pages.set(n, done);
 		this.input({ type: 'browse', ...request, n });
+	}
+
+	/** For the steps of a lesson, which are inputs themselves. Everybody else runs the command `visitors`. */
+	sendVisitors(order: Order): void {
+		this.fromOutside('visitors', function* ({ visitors }) {
+			visitors.follow(order);
+		});
 	}
 
 	/** A fault by button. @returns what is wrong with the words; then nothing happens */
@@ -190,7 +234,7 @@ export class World {
 	recording(): Recording {
 		const { seed, era, client, cluster, lesson, commandsTakeTimeFrom } = this.from;
 		return {
-			version: RECORDING_VERSION,
+			version: versionOf({ cluster, inputs: this.inputs }),
 			madeBy: SWARMLAB_VERSION,
 			...(commandsTakeTimeFrom && { commandsTakeTimeFrom }),
 			seed,
@@ -220,12 +264,12 @@ export class World {
 			this.inputs.push(input);
 			this.apply(input);
 		});
-		this.planned.add(timer);
+		this.planned.set(timer, input);
 	}
 
 	/** After `t`, it's another run: what the recording has for later never happens. */
 	dropPlanned(t: number): void {
-		for (const timer of this.planned) {
+		for (const timer of this.planned.keys()) {
 			if (timer.at <= t) continue;
 			timer.cancel();
 			this.planned.delete(timer);
@@ -252,8 +296,15 @@ export class World {
 			case 'browse': {
 				const done = this.pages.get(input.n) ?? (() => {});
 				this.pages.delete(input.n);
-				this.browser ??= new Browser(this.sim, this.net, this.from.cluster.network);
-				this.browser.open(input, done);
+				this.fromOutside('browser', function* ({ browser }) {
+					done(yield* browser.open(input));
+				});
+				return;
+			}
+			case 'file':
+			case 'edit': {
+				const refusal = saveFile(this.machine(input.machine), input.path, this.givenTexts.take(input));
+				this.saves.get(input)?.(refusal);
 				return;
 			}
 			case 'step':
@@ -262,6 +313,38 @@ export class World {
 			default:
 				input satisfies never;
 		}
+	}
+
+	private *loadOutside(): Process<Outside> {
+		const code = yield* outsideCode.load();
+		return (this.outside ??= new code.Outside(this.net, this.from.cluster.network, this.view));
+	}
+
+	private fromOutside(name: string, act: (outside: Outside) => Process<void>): void {
+		const loading = this.loadOutside();
+		const run = function* (): Process {
+			yield* act(yield* loading);
+			return 0;
+		};
+		this.sim.root.spawn(run(), { name });
+	}
+
+	private visitorsProgram(): Program {
+		const world = this;
+		return {
+			name: 'visitors',
+			*run(sys) {
+				const { visitors } = yield* world.loadOutside();
+				return yield* outsideCode.loaded.visitorsCommand(sys, visitors);
+			}
+		};
+	}
+
+	/** The learner is looking at the machine where the last command began. */
+	private showNote(text: string): void {
+		const last = this.byName.get(this.view.commands.at(-1)?.machine ?? '');
+		const machine = last?.isOn ? last : this.machines.find(({ isOn }) => isOn);
+		machine?.tty.announcer.announce(text);
 	}
 
 	private shellOf(name: string): RunQueue {

@@ -126,7 +126,7 @@ export const MEMORY: readonly Case[] = [
 		/exit 0$/
 	],
 	['ln -s . a; ln -s . b; ln -s . c; echo ' + '*/'.repeat(30) + 'x', /swarmlab: /],
-	['docker run -q --rm alpine tail /dev/zero', KILLED],
+	['docker run -q --rm alpine tail /dev/zero', prints('', 137)],
 	[`docker run -q --rm alpine sh -c 'a=x; while :; do a=$a$a; done'`, KILLED],
 	['docker secret create s - < /dev/zero', KILLED],
 	['docker config create c /dev/zero', /exit (1|137)$/],
@@ -314,11 +314,30 @@ export const NAMES: readonly Case[] = [
 	['getent hasOwnProperty web', /^Unknown database: hasOwnProperty\n[^]*exit 1$/],
 	["umask ''", prints("bash: umask: `\\0': invalid symbolic mode operator", 1)],
 	['curl --constructor localhost', /^curl: option --constructor: is unknown\n/],
-	['docker run -q --rm alpine apk add constructor', /constructor \(no such package\)/],
+	['docker run -q --rm alpine apk add constructor', /does not simulate the package constructor/],
 	[
 		"docker run -q --rm debian sh -c 'apt-get update; apt-get install -y constructor'",
-		/Unable to locate package constructor\n/
+		/does not simulate the package constructor/
 	]
 ];
 
-export const CASES = { PATTERNS, MEMORY, NESTING, LOOPS, NUMBERS, NAMES };
+export const TOOLS: readonly Case[] = [
+	["jq -n 'def f: f; f'", /Max depth exceeded\nexit 5$/],
+	["jq -n '[range(1e9)] | length'", ENDLESS],
+	[`jq -n '"a" * 1e10 | length'`, KILLED],
+	[`jq -n '"${A}-" | test("(a+)+$")'`, prints('false')],
+	["jq -n '.[999999999] = 1 | length'", /exit (5|137)$/],
+	['yes [ | head -100000 | jq .', TOO_DEEP],
+	['openssl rand -hex 99999999999', KILLED],
+	['openssl genrsa 999999', /does not simulate keys with more than 16384 bits/],
+	['dd if=/dev/zero of=big bs=1G count=100', /File size limit exceeded[^]*exit 153$/],
+	['htpasswd -nbB -C 17 a b', /does not simulate a cost above 12/],
+	["echo 'ssh mgr1 bash r' > r; bash r", /Connection closed by [^]*exit 255$/],
+	["(echo FROM alpine; yes 'ENV A=x$A$A' | head -40) | docker build -q -", /swarmlab[^]*exit 1$/],
+	[
+		"echo 'include /l.conf;' > l; docker run -q --rm -v $PWD/l:/l.conf nginx nginx -t -c /l.conf",
+		/swarmlab: this is nested too deeply/
+	]
+];
+
+export const CASES = { PATTERNS, MEMORY, NESTING, LOOPS, NUMBERS, NAMES, TOOLS };

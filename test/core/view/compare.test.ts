@@ -7,3 +7,8 @@ test('the last command of a branch stands in one line, and is not the "undo" wit
 	expect(world.view.commands.at(-1)?.line).toBe('undo');
 	expect(factsOf(world.view, () => 'manager').lastCommand).toBe('docker service create -d --name web nginx');
 });
+
+test("a node without power isn't ready, even if no manager is left to notice", () => {
+	const { world } = Story.swarm(1, 1).do('fault power off mgr1', 30);
+	expect(factsOf(world.view, () => 'manager').troubled).toEqual([{ name: 'mgr1', state: 'ready', condition: 'off' }]);
+});

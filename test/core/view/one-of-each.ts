@@ -227,6 +227,25 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		exitCode: 0,
 		taskId: 't1'
 	})),
+	...(['starting', 'healthy', 'unhealthy'] as const).map((status): TraceEvent => ({
+		type: 'health',
+		where: 'wrk1',
+		id: 'c1',
+		name: 'web.1.t1',
+		taskId: 't1',
+		status
+	})),
+	{ type: 'volume', where: 'wrk1', name: 'data', kind: 'named', content: { unit: 'tables', count: 1, rows: 3 } },
+	{ type: 'volume', where: 'wrk1', name: '/srv/site', kind: 'bind', content: { unit: 'files', count: 0 } },
+	{ type: 'volume', where: 'wrk1', name: 'a'.repeat(64), kind: 'anonymous' },
+	...(['named', 'anonymous', 'bind'] as const).map((kind): TraceEvent => ({
+		type: 'volume.empty',
+		where: 'wrk2',
+		name: kind === 'bind' ? '/srv/data' : 'data',
+		kind,
+		task: 'db.1',
+		left: { where: 'wrk1', content: { unit: 'posts', count: 3 } }
+	})),
 	...(['pulling', 'pulled', 'missing'] as const).map((state): TraceEvent => ({
 		type: 'image',
 		where: 'wrk1',
@@ -268,6 +287,33 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		where: 'wrk1',
 		port: 8080,
 		why
+	})),
+	{ type: 'visitors', site: 'blog.test', everyMs: 500 },
+	{ type: 'visitors', site: '8080', everyMs: 0 },
+	...(
+		[
+			undefined,
+			{ why: 'closed', port: 80 },
+			{ why: 'no task', service: 'web' },
+			{ why: 'unreachable', machine: 'wrk1' },
+			{ why: 'not listening', who: 'web.1', port: 80 },
+			{ why: 'unknown name', who: 'web.1', to: 'db' },
+			{ why: 'no route', who: 'web.1', to: '10.0.1.5' },
+			{ why: 'status', who: 'web.1', status: 500 },
+			{ why: 'content', who: 'web.1', text: 'Hello' },
+			{ why: 'ended', who: 'web.1' },
+			{ why: 'slow', who: 'web.1' },
+			{ why: 'no page', who: 'web.1' }
+		] as const
+	).map((failure): TraceEvent => ({
+		type: 'visit',
+		site: 'blog.test',
+		via: 'wrk1',
+		status: 0,
+		ms: 3,
+		...(failure && { failure }),
+		isNews: true,
+		tally: { served: 10, failed: 1, isFailing: failure !== undefined, since: 0 }
 	})),
 	...(['created', 'refreshed', 'deleted', 'expired'] as const).map((op): TraceEvent => ({
 		type: 'discovery.key',

@@ -44,7 +44,7 @@ test('tasks on a node that is cut off go on running, and the diagram shows it', 
 	const there = replicas(story).columns.find(({ mark }) => mark.machine === 'wrk1')!;
 	const all = [...there.tasks, ...there.history];
 	expect(all.map(({ lost }) => lost)).toContain('runs');
-	expect(all.map((task) => WORDS.en.replicas.line(task, story.world.view.now, false))).toContain('still running');
+	expect(all.map((task) => WORDS.en.replicas.line(task, story.world.view.now))).toContain('still running');
 });
 
 test('a manager is a manager whatever address it advertises, and there is no swarm once its files are deleted', () => {
@@ -79,7 +79,7 @@ test('a task that waits out the restart delay says when it starts', () => {
 	const story = Story.swarm(1, 0).do('docker service create -d --name web --restart-delay 20s nginx');
 	story.do('fault kill task web.1', 5);
 	const task = replicas(story).columns[0]!.tasks.find(({ state }) => state === 'ready');
-	expect(WORDS.en.replicas.line(task!, story.world.view.now, false)).toMatch(/^starts in (1\d|20)\u202fs$/);
+	expect(WORDS.en.replicas.line(task!, story.world.view.now)).toMatch(/^starts in (1\d|20)\u202fs$/);
 });
 
 test('a job says how many of its tasks have finished', () => {

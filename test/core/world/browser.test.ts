@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { followed } from '../../../src/core/shell/programs/url.ts';
-import type { PageRequest, PageResult } from '../../../src/core/world/browser.ts';
+import type { PageRequest, PageResult } from '../../../src/core/world/outside/page.ts';
 import { parseUrl } from '../../../src/core/shell/programs/url.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
@@ -67,9 +67,37 @@ describe('the browser beside the cluster', () => {
 			ms: 3070
 		});
 		expect(browse(world, 'http://nobody/')).toMatchObject({ failure: 'unknown host' });
-		expect(browse(world, 'https://mgr1/')).toMatchObject({ failure: 'no address' });
+		expect(browse(world, 'ftp://mgr1/')).toMatchObject({ failure: 'no address' });
 		world.fault('power off wrk1');
 		expect(browse(world, 'http://wrk1/').failure).toBe('timeout');
+	});
+
+	it('follows a proxy to HTTPS under a name of its own, and keeps cookies', () => {
+		const world = newWorld();
+		const config = `server { listen 80; server_name blog.test; return 301 https://$host$request_uri; }
+			server { listen 443 ssl; ssl_certificate /tls/cert; ssl_certificate_key /tls/key;
+				location = /in { add_header Set-Cookie "user=ada; Path=/"; return 302 /; }
+				location = /out { add_header Set-Cookie "user=; Max-Age=0"; return 302 /; }
+				location / { return 200 "[$http_cookie]"; } }`;
+		run(
+			world,
+			'mkdir /tls; openssl req -x509 -newkey rsa:2048 -nodes -keyout /tls/key -out /tls/cert -subj /CN=blog.test'
+		);
+		run(world, `echo '${config}' > /site.conf`);
+		run(
+			world,
+			'docker run -d -p 80:80 -p 443:443 -v /tls:/tls -v /site.conf:/etc/nginx/conf.d/default.conf nginx; sleep 2'
+		);
+		expect(browse(world, 'blog.test/a')).toMatchObject({
+			url: 'https://blog.test/a',
+			body: '[]',
+			distrust: 'self-signed'
+		});
+		expect(browse(world, 'https://blog.test/in').body).toBe('[user=ada]');
+		expect(browse(world, 'https://shop.test/').body).toBe('[]');
+		expect(browse(world, 'https://blog.test/out').body).toBe('[]');
+		expect(browse(world, 'https://blog.test:80/')).toMatchObject({ failure: 'no tls' });
+		expect(browse(world, 'http://nginx.org/')).toMatchObject({ failure: 'unknown host' });
 	});
 
 	it('is not cut off by a partition, nor named as one of its sides', () => {

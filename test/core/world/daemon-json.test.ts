@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
+import { startMachines } from './started-machines.ts';
 
 /** One manager, and what its command lines print, errors included. */
 function manager(era: EraId): (command: string) => string {
@@ -114,5 +115,26 @@ test('json-file drops its oldest file when max-size and max-file are reached', (
 	expect(lines.length).toBeLessThan(30);
 	expect(run('docker run --rm --log-opt max-file=0 alpine true')).toContain(
 		'failed to initialize logging driver: max-file cannot be less than 1'
+	);
+});
+
+test('settings that would change something, but have no effect here, are told once', () => {
+	const { run, notes } = startMachines('28.2');
+	const settings = {
+		mtu: 1400,
+		iptables: true,
+		'log-level': 'warn',
+		'storage-driver': 'overlay2',
+		labels: ['a=b'],
+		dns: [],
+		proxies: { 'http-proxy': 'http://proxy.example.com:3128' },
+		features: { buildkit: true, 'containerd-snapshotter': true }
+	};
+	run(`echo '${JSON.stringify(settings)}' > /etc/docker/daemon.json`);
+	expect(run('systemctl restart docker; systemctl restart docker')).toBe('');
+	expect(notes()).toEqual(
+		['mtu', 'proxies', 'features.containerd-snapshotter'].map(
+			(key) => `Swarmlab doesn't simulate the setting ${key} in daemon.json, so it has no effect here.`
+		)
 	);
 });

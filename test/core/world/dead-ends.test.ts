@@ -4,19 +4,24 @@ import { adviceAbout } from '../../../src/core/world/dead-ends.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
 
-/** What people type, what a real machine answers, and what we suggest. */
-const TYPED: [line: string, real: string, advice: string][] = [
-	[
-		'docker compose up -d',
-		"docker: unknown command: docker compose\r\n\r\nRun 'docker --help' for more information",
-		'docker stack deploy'
-	],
-	['docker-compose up', 'bash: docker-compose: command not found', 'docker stack deploy'],
+/** What people type, what the shell answers, and Swarmlab's note. */
+const TYPED: [line: string, answer: string, note: string | undefined][] = [
+	['docker-compose up', 'bash: docker-compose: command not found', 'Leave out the hyphen'],
 	['kubectl get pods', 'bash: kubectl: command not found', 'docker node ls'],
-	['vim stack.yml', 'bash: vim: command not found', 'nano FILE'],
-	['sudo vi stack.yml', 'sudo: vi: command not found', 'nano FILE'],
+	['kubectl get nodes', 'bash: kubectl: command not found', undefined],
+	['sudo vi stack.yml', 'vi: swarmlab does not simulate this command', 'nano FILE'],
 	['help', 'These shell commands are defined internally.', 'docker --help'],
-	['less x', 'bash: less: command not found', 'cat FILE']
+	['less x', 'less: swarmlab does not simulate this command', 'cat FILE'],
+	['echo x | gzip | wc -c', 'gzip: swarmlab does not simulate this command', undefined],
+	['sh -c "rsync a b" 2> /dev/null; echo "[$?]"', '[127]', "Swarmlab doesn't have rsync"],
+	['dokcer ps', 'bash: dokcer: command not found', undefined],
+	[
+		'mkdir -p /usr/local/bin; echo "echo mine" > /usr/local/bin/git; chmod +x /usr/local/bin/git; git | tr e E',
+		'minE',
+		undefined
+	],
+	['docker run -d --health-cmd "pgrep sleep" --health-interval 1s alpine sleep 60', '', "Swarmlab doesn't have pgrep"],
+	['docker run --rm alpine sh -c "rsync; ss"', 'ss: not found', undefined]
 ];
 
 const recording: Recording = {
@@ -29,29 +34,26 @@ const recording: Recording = {
 	end: 0
 };
 
-test('a dead end has the real message, and then one dim line', () => {
+test('a command that we lack says so, and advice is given once', () => {
 	const world = new World(recording);
 	let printed = '';
 	const terminal = world.terminal('mgr1');
 	terminal.onOutput((text) => (printed += text));
-	const type = (line: string): string => {
+	world.sim.runUntil(5000);
+	for (const [line, answer, note] of TYPED) {
+		const before = world.sim.notes.all().length;
 		printed = '';
 		terminal.input(`${line}\r`);
-		world.sim.runUntil(world.sim.now + 2000);
-		return printed;
-	};
-	world.sim.runUntil(5000);
-	for (const [line, real, advice] of TYPED) {
-		const out = type(line);
-		expect(out).toContain(real);
-		const dim = [...out.matchAll(/\x1b\[2m([^\x1b]*)\x1b\[22m\r\n/g)].map(([, text]) => text);
-		expect(dim, line).toEqual([expect.stringContaining(advice)]);
-		expect(out.indexOf(dim[0]!)).toBeGreaterThan(out.indexOf(real));
+		world.sim.runUntil(world.sim.now + 10_000);
+		expect(printed).toContain(answer);
+		expect(world.sim.notes.all().slice(before), line).toEqual(
+			note === undefined ? [] : [expect.stringContaining(note)]
+		);
 	}
-	expect(type('nope; docker node ls; kubectl 2> /dev/null')).not.toContain('\x1b[2m');
 	console.log(`${TYPED.length} dead ends`);
 });
 
 test('docker 1.12 has no stacks to suggest', () => {
-	expect(adviceAbout(['docker-compose', 'up'], 127, false)).toContain('docker service create');
+	const { capabilities } = new World({ ...recording, era: '1.12.3' }).machine('mgr1').era;
+	expect(adviceAbout(['docker-compose', 'up'], 127, capabilities)).toContain('docker service create');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseProxyConfig } from '../../../src/core/engine/programs/haproxy-config.ts';
+import { parseProxyConfig } from '../../../src/core/engine/programs/haproxy/config.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
 
@@ -90,13 +90,18 @@ test('without any server that is up HAProxy says 503; with a mistake in its file
 });
 
 test('mistakes in a file are told by line', () => {
-	const told = (text: string): string[] => parseProxyConfig(text, 'f').errors;
+	const told = (text: string): string[] => {
+		const config = parseProxyConfig(`${text}\n`, 'f');
+		return [...config.errors, ...config.brokenReferences()];
+	};
 	expect(told(CONFIG)).toEqual([]);
-	expect(told('bind *:80')).toEqual(["parsing [f:1] : unknown keyword 'bind' out of section."]);
-	expect(told('listen a\n  bind *:80\n  server x nowhere')).toEqual([
-		"parsing [f:3] : 'server x' : invalid address: 'nowhere'"
+	expect(told('bind *:80')).toEqual(["parsing [f:1]: unknown keyword 'bind' out of section."]);
+	expect(told('listen a\n  bind *:80\n  server x 10.0.0.1:http')).toEqual([
+		"[f:3] : 'server a/x' : invalid address: '10.0.0.1:http'"
 	]);
-	expect(told('backend a\n  balance fair')).toEqual(["parsing [f:2] : unknown balancing algorithm 'fair'."]);
+	expect(told('backend a\n  balance fair')).toEqual([
+		expect.stringContaining("parsing [f:2] : balance only supports 'roundrobin'")
+	]);
 	expect(told('frontend a\n  bind *:80\n  default_backend b')).toEqual([
 		"Proxy 'a': unable to find required default_backend: 'b'."
 	]);

@@ -2,6 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { partsOf } from '../../../src/app/worker/parts.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
+import { WorldMachines } from '../../../src/core/lesson/world-machines.ts';
 import { Late } from '../../../src/core/sim/late.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
@@ -87,4 +88,26 @@ test('a world whose driver loads nothing says which part is missing, instead of 
 	};
 	sim.root.spawn(needs(), { name: 'needs' });
 	expect(() => sim.runUntil(10)).toThrow('a table');
+});
+
+test("a solution's command runs to its end, although its parts come late", () => {
+	const start = startOf('28.2');
+	const { first, rest } = partsOf(start);
+	const missing = new Set([...first, ...rest]);
+	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
+		return !missing.has(this);
+	});
+	const world = new World(start);
+	world.sim.canWait = true;
+	const machines = new WorldMachines(world);
+	try {
+		for (const text of ['docker swarm init', 'docker service create nginx']) {
+			const play = machines.run({ node: 'mgr1', text });
+			let next = play.next();
+			for (; !next.done; next = play.next()) missing.delete(world.sim.awaited!);
+			expect(next.value).toMatchObject({ code: 0 });
+		}
+	} finally {
+		isThere.mockRestore();
+	}
 });

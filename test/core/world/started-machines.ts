@@ -7,17 +7,25 @@ export interface StartedMachines {
 	/** Runs a command to its end. @returns what it prints, on both streams */
 	run(command: string, machine?: string): string;
 	wait(seconds: number): void;
+	/** What Swarmlab has said in its own voice. */
+	notes(): string[];
 }
 
 /** Managers mgr1, mgr2 … and workers wrk1, wrk2 …, as one swarm unless `formed` is false. */
 export function startMachines(
 	era: EraId,
-	{ managers = 1, workers = 0, formed = true }: { managers?: number; workers?: number; formed?: boolean } = {}
+	{
+		managers = 1,
+		workers = 0,
+		formed = true,
+		client
+	}: { managers?: number; workers?: number; formed?: boolean; client?: EraId } = {}
 ): StartedMachines {
 	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
 		era,
+		...(client && { client }),
 		cluster: { machines: numberedMachines(managers, workers), formed, network: DEFAULT_NETWORK },
 		lesson: '',
 		inputs: [],
@@ -30,6 +38,7 @@ export function startMachines(
 			while (output === undefined) world.sim.step();
 			return output;
 		},
+		notes: () => world.sim.notes.all(),
 		wait: (seconds) => void world.sim.runUntil(world.sim.now + seconds * 1000)
 	};
 }

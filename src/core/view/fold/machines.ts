@@ -1,3 +1,6 @@
+import type { Health, VolumeMount } from '../../trace-events.ts';
+import type { VolumeView } from './volumes.ts';
+
 export interface MachineView {
 	name: string;
 	address: string;
@@ -12,6 +15,8 @@ export interface MachineView {
 	nodeId: string;
 	manager: boolean;
 	containers: Map<string, ContainerView>;
+	/** By name or path. */
+	volumes: Map<string, VolumeView>;
 	ports: { port: number; protocol: string; service: string; serviceId: string; mode: 'ingress' | 'host' }[];
 	/** Turn order of each virtual server on this machine, by service ID. */
 	backends: Map<string, { service: string; port: number; tasks: string[] }>;
@@ -24,6 +29,9 @@ export interface ContainerView {
 	state: 'created' | 'running' | 'paused' | 'exited';
 	exitCode: number;
 	taskId: string;
+	mounts?: readonly VolumeMount[];
+	/** What its health check last said; left out if it has none. */
+	health?: Health;
 }
 
 /** Machines by name, in order of appearance. */
@@ -40,6 +48,7 @@ export function newMachine(
 		nodeId: '',
 		manager: false,
 		containers: new Map(),
+		volumes: new Map(),
 		ports: [],
 		backends: new Map()
 	};

@@ -1,7 +1,8 @@
 import type { SeenEvent } from '../cluster.ts';
 
 /** What explains a mark: the number of the last event that changed it. */
-export type MarkKey = `${'machine' | 'raft' | 'commit' | 'node' | 'service' | 'task'} ${string}` | 'partition';
+export type MarkKey =
+	`${'machine' | 'raft' | 'commit' | 'node' | 'service' | 'task' | 'empty'} ${string}` | 'partition';
 
 /** The mark that an event changes. */
 export function markOf(event: SeenEvent): MarkKey | undefined {
@@ -24,6 +25,8 @@ export function markOf(event: SeenEvent): MarkKey | undefined {
 			return `task ${event.task.id}`;
 		case 'scheduler.wait':
 			return `task ${event.taskId}`;
+		case 'volume.empty':
+			return `empty ${event.where} ${event.name}`;
 		case 'net.partition':
 			return 'partition';
 		default:

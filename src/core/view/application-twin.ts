@@ -1,0 +1,74 @@
+import type { Words } from '../../languages/en/cluster.ts';
+import type { ReplicasViewModel } from './replicas.ts';
+import { byStack } from './stacks.ts';
+import type { TwinTable } from './twin.ts';
+import type { VolumeMark } from './volumes.ts';
+
+/** More volumes than this are only counted. */
+const MOST_VOLUMES = 4;
+
+/** What the text version of Replicas says about stacks, health, volumes and visitors. */
+export function applicationSentences(view: ReplicasViewModel, volumes: readonly VolumeMark[], words: Words): string[] {
+	const stacks = byStack(view.services).filter(({ stack }) => stack !== '');
+	const unhealthy = view.columns.flatMap(({ tasks }) => tasks.filter(({ health }) => health === 'unhealthy'));
+	return [
+		...stacks.map(({ stack, services }) =>
+			words.replicas.stackSentence(
+				stack,
+				services.map(({ name }) => name)
+			)
+		),
+		...(unhealthy.length > 0
+			? [words.replicas.unhealthySentence([...new Set(unhealthy.map(({ name }) => name))])]
+			: []),
+		...(volumes.length > MOST_VOLUMES
+			? [words.volumes.many(volumes.length, volumes.filter(({ hasData }) => hasData).length)]
+			: volumes.map(words.volumes.label)),
+		...view.visitors.map(words.visitors.sentence)
+	];
+}
+
+export function stackTables({ services }: ReplicasViewModel, { replicas }: Words): TwinTable[] {
+	if (services.every(({ stack }) => stack === '')) return [];
+	const rows = byStack(services)
+		.flatMap((group) => group.services)
+		.map((band) => ({
+			key: band.id,
+			cells: [band.name, band.stack, replicas.run(band), band.image, replicas.ports(band)],
+			seq: band.seq
+		}));
+	return [{ caption: replicas.table.services, head: replicas.table.serviceHead, rows }];
+}
+
+export function volumeTables(volumes: readonly VolumeMark[], { volumes: t }: Words): TwinTable[] {
+	const rows = volumes.map((volume) => ({
+		key: `${volume.machine} ${volume.name}`,
+		cells: [
+			volume.kind === 'anonymous' ? volume.name.slice(0, 12) : volume.name,
+			volume.machine,
+			t.kind[volume.kind],
+			t.content(volume.content),
+			t.use(volume)
+		],
+		seq: volume.seq
+	}));
+	return rows.length > 0 ? [{ ...t.table, rows }] : [];
+}
+
+/** A row for each stretch of the strip, newest first. */
+export function visitorTables({ visitors }: ReplicasViewModel, { visitors: t, clock }: Words): TwinTable[] {
+	return visitors.map(({ site, stretches }) => ({
+		caption: t.table.caption(site),
+		head: t.table.head,
+		rows: [...stretches].reverse().map(({ from, to, served, failed, failure }) => ({
+			key: String(from),
+			cells: [
+				`${clock(from, false)}–${clock(to, false)}`,
+				String(served),
+				String(failed),
+				failure ? t.reason(failure.failure) : ''
+			],
+			seq: failure?.seq
+		}))
+	}));
+}

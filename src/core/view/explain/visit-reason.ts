@@ -1,0 +1,29 @@
+import type { VisitFailure } from '../../trace-events.ts';
+
+/** Why a visitor failed, in English, which terminals speak in every language. */
+export function visitReason(failure: VisitFailure): string {
+	switch (failure.why) {
+		case 'closed':
+			return `port ${failure.port} was closed`;
+		case 'no task':
+			return `${failure.service} had no running task`;
+		case 'unreachable':
+			return `${failure.machine} couldn't be reached`;
+		case 'not listening':
+			return `${failure.who} wasn't listening on port ${failure.port}`;
+		case 'unknown name':
+			return `${failure.who} couldn't resolve ${failure.to}`;
+		case 'no route':
+			return `${failure.who} couldn't reach ${failure.to}`;
+		case 'status':
+			return `${failure.who} answered with status ${failure.status}`;
+		case 'content':
+			return `the page from ${failure.who} didn't contain "${failure.text}"`;
+		case 'ended':
+			return `${failure.who} had stopped`;
+		case 'slow':
+			return `${failure.who} didn't answer in time`;
+		case 'no page':
+			return `${failure.who} didn't send a page`;
+	}
+}

@@ -1,0 +1,71 @@
+import type { VisitFailure, VisitTally } from '../../trace-events.ts';
+import type { SeenEvent } from '../cluster.ts';
+
+/** The visitors of one site. */
+export interface VisitorsView {
+	site: string;
+	/** 0: they've stopped coming. */
+	everyMs: number;
+	tally: VisitTally;
+	lastFailure?: { t: number; seq: number; failure: VisitFailure };
+	/** How much time a tick stands for. */
+	tickMs: number;
+	/** The last `MOST_TICKS` at most, oldest first. Those without visitors are left out. */
+	ticks: Tick[];
+	/** When something was last told of them. */
+	toldAt: number;
+}
+
+/** The visitors who were served or gave up in one stretch of time. */
+export interface Tick {
+	/** Virtual time divided by `tickMs`. */
+	n: number;
+	served: number;
+	failed: number;
+	/** The last one who failed. */
+	failure?: VisitorsView['lastFailure'];
+}
+
+export const MOST_TICKS = 90;
+const SHORTEST_TICK_MS = 1000;
+
+/** @param sites by name */
+export function foldVisit(
+	sites: Map<string, VisitorsView>,
+	event: Extract<SeenEvent, { type: 'visitors' | 'visit' }>
+): void {
+	const { site, t, seq } = event;
+	const known = sites.get(site);
+	if (event.type === 'visitors' && event.everyMs > 0) {
+		const { everyMs } = event;
+		const tally = { served: 0, failed: 0, isFailing: false, since: t };
+		sites.set(site, { site, everyMs, tally, tickMs: Math.max(SHORTEST_TICK_MS, everyMs), ticks: [], toldAt: t });
+	} else if (known && event.type === 'visitors') {
+		known.everyMs = 0;
+		known.toldAt = t;
+	} else if (known && event.type === 'visit') {
+		addUntold(known, event.tally.served - known.tally.served - (event.failure ? 0 : 1), t);
+		const tick = tickAt(known, t);
+		if (event.failure) {
+			tick.failed++;
+			tick.failure = known.lastFailure = { t, seq, failure: event.failure };
+		} else tick.served++;
+		known.tally = event.tally;
+		known.toldAt = t;
+	}
+}
+
+/** At high speed, not every visitor who's served is told. They came at even intervals since the last one who was. */
+function addUntold(visitors: VisitorsView, count: number, until: number): void {
+	const { toldAt, tickMs } = visitors;
+	const apart = (until - toldAt) / (count + 1);
+	const inView = Math.min(count, Math.ceil((MOST_TICKS * tickMs) / apart));
+	for (let before = inView; before > 0; before--) tickAt(visitors, until - before * apart).served++;
+}
+
+function tickAt({ ticks, tickMs }: VisitorsView, t: number): Tick {
+	const n = Math.floor(t / tickMs);
+	if (ticks.at(-1)?.n !== n) ticks.push({ n, served: 0, failed: 0 });
+	if (ticks.length > MOST_TICKS) ticks.shift();
+	return ticks.at(-1)!;
+}

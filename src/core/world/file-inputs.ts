@@ -1,0 +1,74 @@
+import { absolutePath } from '../sim/files.ts';
+import type { ClusterShape } from './cluster-shape.ts';
+import type { Input, InputAction } from './recording.ts';
+
+export const HOME = '/root';
+/** Characters of the largest file that the page reads. */
+export const LARGEST_FILE = 1_000_000;
+
+/** A file on a machine. The path is absolute. */
+export interface FilePlace {
+	machine: string;
+	path: string;
+}
+
+export type FileAction = Extract<InputAction, { type: 'file' | 'edit' }>;
+
+export const isFileInput = <Action extends InputAction>(input: Action): input is Action & FileAction =>
+	input.type === 'file' || input.type === 'edit';
+
+export const isSamePlace = (a: FilePlace, b: FilePlace): boolean => a.machine === b.machine && a.path === b.path;
+
+export const placeKey = ({ machine, path }: FilePlace): string => `${machine}:${path}`;
+
+/** 'compose.yaml' and '~/compose.yaml' → '/root/compose.yaml' */
+export const fullPath = (path: string, folder = HOME): string => absolutePath(folder, path.replace(/^~(?=\/|$)/, HOME));
+
+/** What's between the beginning and the end that two texts have in common. */
+export function changeBetween(before: string, after: string): { at: number; remove: number; insert: string } {
+	const shorter = Math.min(before.length, after.length);
+	let at = 0;
+	while (at < shorter && before[at] === after[at]) at++;
+	let end = 0;
+	while (end < shorter - at && before[before.length - 1 - end] === after[after.length - 1 - end]) end++;
+	return { at, remove: before.length - at - end, insert: after.slice(at, after.length - end) };
+}
+
+/**
+ * The text that each file was last given from outside. An `edit` refers to that, whatever the machine has done to the file since,
+ * so the inputs alone tell what was saved.
+ */
+export class GivenTexts {
+	private readonly texts = new Map<string, string>();
+
+	constructor({ files = [] }: ClusterShape) {
+		for (const file of files) this.texts.set(placeKey(file), file.text);
+	}
+
+	/** @returns the whole text that the input saves */
+	take(input: FileAction): string {
+		const before = this.texts.get(placeKey(input)) ?? '';
+		const text =
+			input.type === 'file'
+				? input.text
+				: before.slice(0, input.at) + input.insert + before.slice(input.at + input.remove);
+		this.texts.set(placeKey(input), text);
+		return text;
+	}
+
+	/** The shortest input that saves this text next. */
+	inputFor({ machine, path }: FilePlace, text: string): FileAction {
+		const change = changeBetween(this.texts.get(placeKey({ machine, path })) ?? '', text);
+		return change.insert === text ? { type: 'file', machine, path, text } : { type: 'edit', machine, path, ...change };
+	}
+}
+
+/** The same inputs, but each `edit` is a `file` with the whole text. */
+export function withWholeFiles(inputs: readonly Input[], cluster: ClusterShape): Exclude<Input, { type: 'edit' }>[] {
+	const texts = new GivenTexts(cluster);
+	return inputs.map((input) =>
+		isFileInput(input)
+			? { t: input.t, type: 'file', machine: input.machine, path: input.path, text: texts.take(input) }
+			: input
+	);
+}

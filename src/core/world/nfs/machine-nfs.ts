@@ -1,0 +1,60 @@
+import type { Host } from '../../sim/net.ts';
+import type { Process } from '../../sim/process.ts';
+import type { Scope } from '../../sim/scope.ts';
+import type { MachineFace, Program, Sys } from '../../sim/sys.ts';
+import { nfsCode } from './late.ts';
+import type { NfsService } from './service.ts';
+
+export interface NfsMachine extends MachineFace {
+	readonly host: Host;
+	/** Ends with its power. */
+	readonly runningScope: Scope;
+}
+
+const PROGRAMS = ['exportfs', 'mount', 'showmount', 'umount'] as const;
+export type NfsProgramName = (typeof PROGRAMS)[number];
+
+export const EXPORTS_FILE = '/etc/exports';
+export const FSTAB = '/etc/fstab';
+
+/** What a machine has of NFS and of mounting, before any of that code is loaded. */
+export class MachineNfs {
+	readonly programs: readonly Program[];
+	private service: NfsService | undefined;
+
+	constructor(private readonly machine: NfsMachine) {
+		this.programs = PROGRAMS.map((name) => ({
+			name,
+			run: (sys) => this.run(name, sys)
+		}));
+	}
+
+	/** `systemctl VERB nfs-server` */
+	*control(sys: Sys, verb: string): Process<number> {
+		return yield* (yield* this.load()).control(sys, verb);
+	}
+
+	/** Exports and mounts what the files in /etc say. */
+	boot(): void {
+		const { files, runningScope } = this.machine;
+		const hasEntries = (path: string): boolean =>
+			files.exists(path) && !files.isDirectory(path) && /^[ \t]*[^#\s]/m.test(files.read(path));
+		if (hasEntries(EXPORTS_FILE) || hasEntries(FSTAB)) runningScope.spawn(this.start(), { name: 'nfs' });
+	}
+
+	private *start(): Process<number> {
+		(yield* this.load()).boot();
+		yield* nfsCode.loaded.mountAtBoot(this.machine);
+		return 0;
+	}
+
+	private *run(name: NfsProgramName, sys: Sys): Process<number> {
+		const service = yield* this.load();
+		return yield* nfsCode.loaded.nfsPrograms(this.machine, service)[name].run(sys);
+	}
+
+	private *load(): Process<NfsService> {
+		const code = yield* nfsCode.load();
+		return (this.service ??= new code.NfsService(this.machine));
+	}
+}

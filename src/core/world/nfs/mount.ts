@@ -1,0 +1,179 @@
+import { MountError, mountNfs } from '../../engine/volumes/nfs-client.ts';
+import { mountList } from '../../shell/programs/mount.ts';
+import { Failure, gnuProgram } from '../../shell/programs/options.ts';
+import { absolutePath, FileError } from '../../sim/files.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import type { Program } from '../../sim/sys.ts';
+import { createTmpfs, MOUNT_FLAGS } from '../../sim/tmpfs.ts';
+import { FSTAB, type NfsMachine } from './machine-nfs.ts';
+
+/** As a line of /etc/fstab has it. */
+interface Entry {
+	device: string;
+	place: string;
+	type: string;
+	options: readonly string[];
+}
+
+/** Where Docker and the system keep their own files. */
+const SYSTEM_PLACES = /^\/(var(\/lib)?|(etc|run|proc|dev|var\/log|var\/lib\/docker)(\/.*)?)?$/;
+/** What mount(8) ends with when a mount has failed. */
+const FAILED = 32;
+/** These mean something to mount(8) or systemd, and the kernel never sees them. */
+const OWN_OPTIONS = /^(_netdev|nofail|(no)?auto|(no)?users?|owner|x-.*|comment=.*)$/;
+/** mount.nfs tries again for so many minutes, unless the server has said no. Source: nfs(5), retry. */
+const RETRY_MINUTES = 2;
+const RETRY_MS = 10_000;
+
+/** `mount` on a machine: NFS, tmpfs and bind mounts. The words are those of util-linux 2.38 and nfs-utils 2.6.2. */
+export function mountProgram(machine: NfsMachine): Program {
+	return gnuProgram(
+		{
+			name: 'mount',
+			short: 'at:o:Blrwv',
+			long: { all: 'a', types: 't', options: 'o', bind: 'B', 'read-only': 'r', verbose: 'v' },
+			unsimulated: 'f L M R U move rbind make-shared make-rshared make-private',
+			help: 'Usage: mount [-t TYPE] [-o OPTIONS] SOURCE DIRECTORY'
+		},
+		function* (sys, options) {
+			const [first, second] = options.operands;
+			if (first === undefined && !options.has('a')) {
+				yield* sys.stdout.write(mountList(machine.files, options.value('t')));
+				return 0;
+			}
+			const given = options.values('o').flatMap((list) => list.split(','));
+			if (given.includes('remount')) throw new Failure('swarmlab does not simulate -o remount', 1);
+			const all = [...given, ...(options.has('B') ? ['bind'] : []), ...(options.has('r') ? ['ro'] : [])];
+			let entries = pendingEntries(machine);
+			if (first !== undefined && second !== undefined) {
+				const device = all.includes('bind') ? absolutePath(sys.cwd, first) : first;
+				entries = [{ device, place: absolutePath(sys.cwd, second), type: options.value('t') ?? 'auto', options: all }];
+			} else if (first !== undefined) {
+				entries = readFstab(machine).filter(
+					({ device, place }) => device === first || place === absolutePath(sys.cwd, first)
+				);
+				if (entries.length === 0) throw new Failure(`${first}: can't find in ${FSTAB}.`, 1);
+			}
+			let code = 0;
+			for (const entry of entries) {
+				const problem = yield* mount(machine, entry);
+				if (problem === undefined) continue;
+				yield* sys.stderr.write(`${problem}\n`);
+				code = FAILED;
+			}
+			return code;
+		}
+	);
+}
+
+export function umountProgram({ files }: NfsMachine): Program {
+	return gnuProgram(
+		{
+			name: 'umount',
+			short: 'flv',
+			long: { force: 'f', lazy: 'l' },
+			unsimulated: 'a R t all',
+			help: 'Usage: umount DIRECTORY'
+		},
+		function* (sys, options) {
+			if (options.operands.length === 0) throw new Failure("bad usage\nTry 'umount --help' for more information.", 1);
+			for (const name of options.operands) {
+				const asked = absolutePath(sys.cwd, name);
+				const [place] = files.mountTable().findLast(([path, { device }]) => path === asked || device === name) ?? [];
+				if (place === undefined)
+					throw new Failure(`${name}: ${files.exists(asked) ? 'not mounted' : 'no mount point specified'}.`, FAILED);
+				if (place === '/' || (!options.has('l') && `${sys.cwd}/`.startsWith(`${place}/`)))
+					throw new Failure(`${place}: target is busy.`, FAILED);
+				files.unmount(place);
+			}
+			return 0;
+		}
+	);
+}
+
+export function* mountAtBoot(machine: NfsMachine): Process<void> {
+	for (const entry of pendingEntries(machine)) yield* mount(machine, entry);
+}
+
+/** What `mount -a` mounts. */
+function pendingEntries(machine: NfsMachine): Entry[] {
+	const mounted = machine.files.mountTable().map(([path]) => path);
+	const isWanted = ({ place, type, options }: Entry): boolean =>
+		type !== 'swap' && !options.includes('noauto') && !mounted.includes(place);
+	return readFstab(machine).filter(isWanted);
+}
+
+function readFstab({ files }: NfsMachine): Entry[] {
+	const lines = files.exists(FSTAB) && !files.isDirectory(FSTAB) ? files.read(FSTAB).split('\n') : [];
+	return lines.flatMap((line) => {
+		const [device = '#', place, type = 'auto', options = 'defaults'] = line.match(/\S+/g) ?? [];
+		if (device.startsWith('#') || place === undefined) return [];
+		return [{ device, place: absolutePath('/', place), type, options: options.split(',') }];
+	});
+}
+
+/** It stays until the machine loses its power. @returns what went wrong */
+function* mount(machine: NfsMachine, entry: Entry): Process<string | undefined> {
+	const { files, runningScope } = machine;
+	const { device, place, type } = entry;
+	const options = entry.options.filter((option) => !OWN_OPTIONS.test(option));
+	const isNfs = /^nfs4?$/.test(type) || (type === 'auto' && device.includes(':'));
+	const helper = `mount.${type === 'nfs4' ? type : 'nfs'}`;
+	if (!files.exists(place))
+		return isNfs ? `${helper}: mount point ${place} does not exist` : `mount: ${place}: mount point does not exist.`;
+	const realPlace = files.realPath(place);
+	if (SYSTEM_PLACES.test(realPlace)) return `mount: swarmlab does not simulate mounting on ${realPlace}`;
+	const problem = isNfs
+		? yield* mountRemote(machine, { ...entry, options })
+		: mountLocal(machine, { ...entry, options });
+	if (problem !== undefined) return isNfs ? `${helper}: ${problem}` : `mount: ${place}: ${problem}`;
+	runningScope.onEnd(() => files.unmount(realPlace));
+	return undefined;
+}
+
+function mountLocal({ files, sim }: NfsMachine, { device, place, type, options }: Entry): string | undefined {
+	const isBind = options.includes('bind');
+	if (!isBind && type !== 'tmpfs') return 'swarmlab only simulates NFS, tmpfs and bind mounts';
+	const source = isBind ? files : createTmpfs(sim, options.join(','));
+	if (!source)
+		return `wrong fs type, bad option, bad superblock on ${device}, missing codepage or helper program, or other error.`;
+	try {
+		files.mount(place, source, isBind ? device : '/', { isReadOnly: options.includes('ro') });
+		return undefined;
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return error.code === 'ENOENT' ? `special device ${device} does not exist.` : 'mount point is not a directory.';
+	}
+}
+
+/** As mount.nfs: without a version, it tries 4 and then 3. */
+function* mountRemote(machine: NfsMachine, { device, place, type, options }: Entry): Process<string | undefined> {
+	const { net, hostname, sim } = machine;
+	if (!device.includes(':')) return "remote share not in 'host:dir' format";
+	const name = device.slice(0, device.indexOf(':'));
+	const address = /^[\d.]+$/.test(name) ? name : net.find(name, hostname)?.address;
+	if (address === undefined) return `Failed to resolve server ${name}: Name or service not known`;
+	const data = options.filter((option) => option === 'ro' || !MOUNT_FLAGS.has(option));
+	const hasVersion = type === 'nfs4' || data.some((option) => /^((nfs)?vers=|v\d)/.test(option));
+	const minutes = Number(data.find((option) => /^retry=\d+$/.test(option))?.slice(6) ?? RETRY_MINUTES);
+	const until = sim.now + minutes * 60_000;
+	const attempt = function* (version: string): Process<string | undefined> {
+		try {
+			yield* mountNfs(machine, { address, device, type: version, options: data }, place);
+			return undefined;
+		} catch (error) {
+			if (!(error instanceof MountError || error instanceof FileError)) throw error;
+			return error.text;
+		}
+	};
+	for (;;) {
+		let why = yield* attempt(hasVersion ? type : 'nfs4');
+		if (!hasVersion && why === 'No such file or directory') why = yield* attempt('nfs');
+		if (why === 'Permission denied') return `access denied by server while mounting ${device}`;
+		if (why === 'Invalid argument') return 'an incorrect mount option was specified';
+		if (why === 'Not a directory') return `mount spec ${device} or point ${place} is not a directory`;
+		if (why === 'No such file or directory') return `mounting ${device} failed, reason given by server: ${why}`;
+		if (why === undefined || sim.now >= until) return why;
+		yield* sleep(RETRY_MS);
+	}
+}

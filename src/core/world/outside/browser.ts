@@ -1,0 +1,35 @@
+import { CookieJar } from '../../shell/programs/cookies.ts';
+import { parseUrl } from '../../shell/programs/url.ts';
+import type { Net } from '../../sim/net.ts';
+import type { Process } from '../../sim/process.ts';
+import { Computer, noPage } from './computer.ts';
+import type { PageRequest, PageResult } from './page.ts';
+
+/** Names that nobody on the internet can have (RFC 2606, 6761 and 8375), and those that people use at home. */
+const OWN_NAMES = /\.(test|example|localhost|local|lan|internal|home\.arpa)$|(^|\.)example\.(com|net|org)$/;
+
+/**
+ * The learner's own web browser. Names such as `blog.test` lead to the cluster, as if they were in the computer's hosts file.
+ *
+ * Not modelled: scripts, caches, images, and asking for a password. A page is one request.
+ */
+export class Browser {
+	private readonly computer: Computer;
+	private readonly cookies: CookieJar;
+
+	constructor(net: Net, network: string) {
+		this.cookies = new CookieJar(net.sim);
+		// As the diagrams call it.
+		this.computer = new Computer(net, network, 'browser');
+	}
+
+	*open({ url: text, method, body }: PageRequest): Process<PageResult> {
+		const { computer, cookies } = this;
+		const url = parseUrl(text.trim());
+		if (!url) return noPage(text, 'no address', 0);
+		return yield* computer.load(url, method === 'POST' ? body : undefined, {
+			cookies,
+			machineOf: ({ host, port }) => (OWN_NAMES.test(host) ? computer.entrance(port, 0) : undefined)
+		});
+	}
+}

@@ -1,0 +1,126 @@
+import type { CookieJar } from '../../shell/programs/cookies.ts';
+import { followed, type Url } from '../../shell/programs/url.ts';
+import { askHttp, headerOf, type Header, type HttpAnswer } from '../../sim/http-client.ts';
+import { invariant } from '../../sim/invariant.ts';
+import { isIpAddress } from '../../sim/ip-address.ts';
+import { NetError, NO_ROUTE_MS, type Connection, type Host, type Net } from '../../sim/net.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import { judgeCertificate, startTls } from '../../sim/tls.ts';
+import { routerAddress } from '../cluster-shape.ts';
+import type { PageFailure, PageResult } from './page.ts';
+
+/** As many as Chromium follows. */
+const REDIRECTS_MAX = 20;
+const AGENT = 'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/137.0.0.0 Safari/537.36';
+
+/** What differs between those who open pages. */
+export interface Habits {
+	cookies: CookieJar;
+	/** Where a name leads that's no machine's. */
+	machineOf: (url: Url) => Host | undefined;
+}
+
+/**
+ * A computer beside the cluster, on the same network, that no fault touches and no partition cuts off. It has the network's
+ * highest address that nobody has.
+ */
+export class Computer {
+	constructor(
+		private readonly net: Net,
+		network: string,
+		readonly name: string
+	) {
+		const others = net.all().map((host) => host.address);
+		const taken = new Set([...others, routerAddress(network, others)]);
+		let host = 254;
+		while (taken.has(`${network}${host}`)) host--;
+		invariant(host > 0, 'no address is left beside the cluster', network);
+		net.attach(name, `${network}${host}`, { isOutside: true });
+	}
+
+	/**
+	 * The machine that a load balancer in front of the cluster would choose: in turn, those that are on and have the port open.
+	 * @param turn counts the requests
+	 */
+	entrance(port: number, turn: number): Host {
+		const machines = this.net.all().filter(({ isOutside }) => !isOutside);
+		const open = machines.filter(({ name }) => this.net.canConnect(this.name, name, `tcp/${port}`));
+		return open[turn % open.length] ?? machines.find(({ isUp }) => isUp) ?? machines[0]!;
+	}
+
+	/** Opens a page and follows its redirects. @param form as application/x-www-form-urlencoded; with it, the request is a POST */
+	*load(first: Url, form: string | undefined, habits: Habits): Process<PageResult> {
+		const { sim } = this.net;
+		const begun = sim.now;
+		let [url, body] = [first, form];
+		const failed = (failure: PageFailure): PageResult => noPage(url.text, failure, sim.now - begun);
+		for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
+			const answer = yield* this.exchange(url, body, habits);
+			if (typeof answer === 'string') return failed(answer);
+			const { status, headers, distrust } = answer;
+			for (const [name, value] of headers) if (name.toLowerCase() === 'set-cookie') habits.cookies.take(value, url);
+			const location = status >= 300 && status < 400 ? headerOf(headers, 'location') : undefined;
+			const next: Url | undefined = location === undefined ? undefined : followed(url, location);
+			if (!next) {
+				const contentType = headerOf(headers, 'content-type') ?? 'text/html';
+				return {
+					url: url.text,
+					status,
+					contentType,
+					body: answer.body,
+					ms: sim.now - begun,
+					...(distrust && { distrust })
+				};
+			}
+			if (status !== 307 && status !== 308) body = undefined;
+			url = next;
+		}
+		return failed('redirects');
+	}
+
+	private *exchange(
+		url: Url,
+		form: string | undefined,
+		{ cookies, machineOf }: Habits
+	): Process<(HttpAnswer & Pick<PageResult, 'distrust'>) | PageFailure> {
+		const { net } = this;
+		if (url.scheme !== 'http' && url.scheme !== 'https') return 'no address';
+		const machine = net.find(url.host, this.name) ?? (isIpAddress(url.host) ? undefined : machineOf(url));
+		if (!machine) {
+			if (!isIpAddress(url.host)) return 'unknown host';
+			yield* sleep(NO_ROUTE_MS);
+			return 'unreachable';
+		}
+		let connection: Connection | undefined;
+		try {
+			connection = yield* net.connect(this.name, machine.name, `tcp/${url.port}`);
+			let trust: ReturnType<typeof judgeCertificate> = 'trusted';
+			if (url.scheme === 'https') {
+				const session = yield* startTls(connection, url.host, ['http/1.1']);
+				if (!session) return 'no tls';
+				trust = judgeCertificate(session.certificate, url.host, net.sim.wallMs);
+			}
+			const pairs = cookies.pairsFor(url);
+			const headers: Header[] = [
+				['Host', url.hostHeader],
+				['User-Agent', AGENT],
+				['Accept', 'text/html,*/*;q=0.8'],
+				...(pairs.length === 0 ? [] : [['Cookie', pairs.join('; ')] as const]),
+				...(form === undefined ? [] : [['Content-Type', 'application/x-www-form-urlencoded'] as const])
+			];
+			const method = form === undefined ? 'GET' : 'POST';
+			const answer = yield* askHttp(connection, { method, target: url.path, headers, body: form ?? '' });
+			if (typeof answer === 'string') return answer === 'short' ? 'reset' : 'empty';
+			return trust === 'trusted' ? answer : { ...answer, distrust: trust };
+		} catch (error) {
+			if (!(error instanceof NetError)) throw error;
+			return error.kind === 'no network' ? 'unreachable' : error.kind;
+		} finally {
+			connection?.close();
+		}
+	}
+}
+
+export function noPage(url: string, failure: PageFailure, ms: number): PageResult {
+	return { url, status: 0, contentType: '', body: '', ms, failure };
+}

@@ -1,0 +1,184 @@
+import { parseUrl } from '../../shell/programs/url.ts';
+import type { ContainerLeg, Journey, Leg } from '../../sim/journey.ts';
+import type { Net } from '../../sim/net.ts';
+import type { ServiceSummary, TaskSummary, VisitFailure } from '../../trace-events.ts';
+import type { ClusterView } from '../../view/cluster.ts';
+import { isRunning, runningTasks } from '../../view/running.ts';
+import type { PageResult } from './page.ts';
+
+/** A visit that has failed. */
+export interface Visit {
+	net: Net;
+	view: ClusterView;
+	journey: Journey;
+	page: PageResult;
+	/** The machine that took the request. */
+	via: string;
+	expect: string;
+	/** IDs of the services that the site needed when it last worked. */
+	services: readonly string[];
+}
+
+interface Finding {
+	failure: VisitFailure;
+	/** The event that brought it about; 0 if nothing has ever been there. */
+	cause: number;
+}
+
+const ENDED: readonly TaskSummary['state'][] = ['complete', 'shutdown', 'failed', 'rejected', 'orphaned'];
+
+/** IDs of the services that a request came through. */
+export function servicesOn({ legs }: Journey, view: ClusterView): string[] {
+	const tasks = view.bestStore()?.tasks;
+	return legs.flatMap((leg) => (leg.kind === 'container' ? (tasks?.get(leg.taskId)?.serviceId ?? []) : []));
+}
+
+/** Finds where a request got stuck. What's furthest behind the proxies comes first: a 502 is only the symptom. */
+export function diagnose(visit: Visit): Finding {
+	const { legs } = visit.journey;
+	const containers = legs.filter((leg) => leg.kind === 'container');
+	for (const [i, leg] of [...legs.entries()].reverse()) {
+		const sender = legs
+			.slice(0, i)
+			.findLast((one): one is ContainerLeg => one.kind === 'container' && isConnected(one));
+		const found = obstacleOn(leg, sender, visit);
+		if (found) return found;
+	}
+	return missingService(visit) ?? (containers.length === 0 ? atEntrance(visit) : wrongAnswer(containers, visit));
+}
+
+const isConnected = ({ state }: ContainerLeg): boolean => state === 'connected' || state === 'answered';
+
+/** @param sender the container that the request had got to */
+function obstacleOn(leg: Leg, sender: ContainerLeg | undefined, visit: Visit): Finding | undefined {
+	if (leg.kind === 'container') return obstacleAt(leg, visit);
+	const services = servicesOf(visit.view);
+	const { who, cause } = { who: sender?.name ?? visit.via, cause: sender ? lastChange(sender, visit) : 0 };
+	if (leg.kind === 'no task') {
+		const service = services.find(({ name }) => name === leg.service);
+		return {
+			failure: { why: 'no task', service: leg.service },
+			cause: service ? whyWithoutTasks(service.id, visit) : cause
+		};
+	}
+	const to = leg.kind === 'no route' ? leg.address : leg.name;
+	const meant = services.filter(
+		({ name, networks = [] }) => name === to || networks.some(({ vip, aliases }) => vip === to || aliases.includes(to))
+	);
+	const empty = meant.find(({ id }) => !hasRunningTask(id, visit.view));
+	if (empty) return { failure: { why: 'no task', service: empty.name }, cause: whyWithoutTasks(empty.id, visit) };
+	// A proxy may still have the address of a task that's gone.
+	const former = tasksOf(visit.view).findLast(({ networks = [] }) => networks.some(({ address }) => address === to));
+	const found = former && whatBecameOf(former, visit);
+	// Either side may have been put on the wrong network.
+	const changes = [former?.serviceId, ...meant.map(({ id }) => id)].map((id) => visit.view.seqOf(`service ${id}`) ?? 0);
+	return found ?? missingService(visit) ?? { failure: { why: leg.kind, who, to }, cause: Math.max(cause, ...changes) };
+}
+
+function obstacleAt(leg: ContainerLeg, visit: Visit): Finding | undefined {
+	if (leg.state === 'answered' && visit.page.failure === undefined) return undefined;
+	const { net, view } = visit;
+	const { name: who, machine, from, key } = leg;
+	const blocked = from === machine ? undefined : (net.whyBlocked(machine, key) ?? net.whyBlocked(from, key));
+	if (blocked !== undefined || isAway(machine, from, visit))
+		return { failure: { why: 'unreachable', machine }, cause: blocked ?? whyAway(machine, from, visit) };
+	const cause = lastChange(leg, visit);
+	const container = [...view.machine(machine).containers.values()].find(({ taskId, name }) =>
+		leg.taskId === '' ? name === who : taskId === leg.taskId
+	);
+	if (container?.state !== 'running' && container?.state !== 'paused') return { failure: { why: 'ended', who }, cause };
+	if (leg.state === 'refused') return { failure: { why: 'not listening', who, port: Number(/\d+$/.exec(key)) }, cause };
+	const isLate = visit.page.failure === 'timeout' || visit.page.status === 504;
+	return isLate && leg.state !== 'answered' ? { failure: { why: 'slow', who }, cause } : undefined;
+}
+
+/** A proxy that has forgotten a service doesn't try to reach it, and neither does the routing mesh. */
+function missingService(visit: Visit): Finding | undefined {
+	const { view } = visit;
+	const id = visit.services.findLast((one) => !hasRunningTask(one, view));
+	if (id === undefined) return undefined;
+	const task = tasksOf(view).find(({ serviceId }) => serviceId === id);
+	const service = view.bestStore()?.services.get(id)?.name ?? task?.name.replace(/\.[^.]*$/, '') ?? id;
+	// One with the same name has taken its place.
+	if (servicesOf(view).some((other) => other.name === service && other.id !== id)) return undefined;
+	return { failure: { why: 'no task', service }, cause: whyWithoutTasks(id, visit) };
+}
+
+/** The request has reached no container. */
+function atEntrance(visit: Visit): Finding {
+	const { view, via, page } = visit;
+	const { port, host } = parseUrl(page.url)!;
+	if (isAway(via, via, visit))
+		return { failure: { why: 'unreachable', machine: via }, cause: whyAway(via, via, visit) };
+	if (page.failure === 'unreachable') return { failure: { why: 'unreachable', machine: host }, cause: 0 };
+	const service = servicesOf(view).find(({ ports }) => ports.some(({ published }) => published === port));
+	if (service && !hasRunningTask(service.id, view))
+		return { failure: { why: 'no task', service: service.name }, cause: whyWithoutTasks(service.id, visit) };
+	const changes = [service?.id, ...visit.services].map((id) => view.seqOf(`service ${id}`) ?? 0);
+	return { failure: { why: 'closed', port }, cause: Math.max(...changes) };
+}
+
+/** Everybody on the way is running. What one of them says is likely due to the one that started last. */
+function wrongAnswer(legs: readonly ContainerLeg[], visit: Visit): Finding {
+	const { status, failure } = visit.page;
+	const emptied = legs.map(({ taskId }) => visit.net.sim.trace.latest.get(`${taskId} volume`) ?? 0);
+	const cause = Math.max(...legs.map((leg) => lastChange(leg, visit)), ...emptied);
+	if (failure !== undefined) {
+		const who = (legs.findLast((leg) => leg.status === 0) ?? legs.at(-1)!).name;
+		return { failure: { why: failure === 'timeout' ? 'slow' : 'no page', who }, cause };
+	}
+	const who = (legs.findLast((leg) => leg.status === status) ?? legs[0]!).name;
+	return {
+		failure: status >= 400 ? { why: 'status', who, status } : { why: 'content', who, text: visit.expect },
+		cause
+	};
+}
+
+function whatBecameOf(task: TaskSummary, visit: Visit): Finding | undefined {
+	const machine = visit.view.machineOfNode(task.nodeId);
+	if (isAway(machine, visit.via, visit))
+		return { failure: { why: 'unreachable', machine }, cause: whyAway(machine, visit.via, visit) };
+	if (runningTasks(visit.view).has(task.id)) return undefined;
+	return { failure: { why: 'ended', who: task.name }, cause: lastChange({ taskId: task.id }, visit) };
+}
+
+/** The end of its last task, or else the last change to the service. */
+function whyWithoutTasks(serviceId: string, visit: Visit): number {
+	const { view } = visit;
+	const causes = [...(view.bestStore()?.tasks.values() ?? [])]
+		.filter((task) => task.serviceId === serviceId)
+		.map((task) => {
+			if (ENDED.includes(task.state)) return view.seqOf(`task ${task.id}`) ?? 0;
+			return task.state === 'running' ? (whatBecameOf(task, visit)?.cause ?? 0) : 0;
+		});
+	return causes.reduce((a, b) => Math.max(a, b), view.seqOf(`service ${serviceId}`) ?? 0);
+}
+
+/** The event in which a task's container started or ended. */
+function lastChange({ taskId }: Pick<ContainerLeg, 'taskId'>, { net }: Visit): number {
+	return net.sim.trace.latest.get(`${taskId} container`) ?? 0;
+}
+
+function isAway(machine: string, from: string, { net, view }: Visit): boolean {
+	return view.machines.has(machine) && (!net.canReach(from, machine) || view.machine(machine).paused);
+}
+
+function whyAway(machine: string, from: string, { net }: Visit): number {
+	const host = net.find(machine)!;
+	return machine === from || !host.isUp ? host.silencedBy : net.whySilent(from, machine);
+}
+
+function hasRunningTask(serviceId: string, view: ClusterView): boolean {
+	const running = runningTasks(view);
+	for (const task of view.bestStore()?.tasks.values() ?? [])
+		if (task.serviceId === serviceId && task.desired === 'running' && isRunning(task, running)) return true;
+	return false;
+}
+
+const servicesOf = (view: ClusterView): ServiceSummary[] => [...(view.bestStore()?.services.values() ?? [])];
+
+/** The removed ones first. */
+const tasksOf = (view: ClusterView): TaskSummary[] => [
+	...view.gone.values(),
+	...(view.bestStore()?.tasks.values() ?? [])
+];

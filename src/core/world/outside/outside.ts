@@ -1,0 +1,24 @@
+import type { Net } from '../../sim/net.ts';
+import type { ClusterView } from '../../view/cluster.ts';
+import { Browser } from './browser.ts';
+import { Visitors } from './visitors.ts';
+
+export { visitorsCommand } from './visitors-command.ts';
+
+/** Those who use the cluster from outside. Each only gets a computer on the network when it's first needed. */
+export class Outside {
+	private ownBrowser: Browser | undefined;
+	readonly visitors: Visitors;
+
+	constructor(
+		private readonly net: Net,
+		private readonly network: string,
+		view: ClusterView
+	) {
+		this.visitors = new Visitors(net, network, view);
+	}
+
+	get browser(): Browser {
+		return (this.ownBrowser ??= new Browser(this.net, this.network));
+	}
+}

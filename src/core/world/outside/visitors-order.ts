@@ -1,0 +1,84 @@
+import { parseUrl, type Url } from '../../shell/programs/url.ts';
+import { DurationFault, parseGoDuration } from '../../sim/go-duration.ts';
+
+/** A stream of visitors. */
+export interface Stream {
+	/** As it was written, which is also its name: '8080', 'blog.test/shop'. */
+	site: string;
+	/** Its host is `ANY_MACHINE` if the site has none. */
+	url: Url;
+	everyMs: number;
+	/** How long a visitor waits for the page. */
+	timeoutMs: number;
+	/** Text that the page must have; '' for any. */
+	expect: string;
+}
+
+/** What the words after `visitors` ask for. Without a site, 'off' is for all of them. */
+export type Order = ({ type: 'on' } & Stream) | { type: 'off'; site: string | undefined };
+
+export const ANY_MACHINE = '*';
+export const STREAMS_MAX = 10;
+const TIMES = {
+	'--every': { usual: 500, least: 100, most: 3_600_000, range: '100ms to 1h' },
+	'--timeout': { usual: 10_000, least: 100, most: 120_000, range: '100ms to 2m' }
+} as const;
+
+/** The message is for whoever wrote the words. */
+export class OrderError extends Error {
+	override name = 'OrderError';
+}
+
+/** @throws OrderError */
+export function parseOrder(words: readonly string[]): Order {
+	const options = new Map<string, string>();
+	const operands: string[] = [];
+	for (let i = 0; i < words.length; i++) {
+		const word = words[i]!;
+		if (!word.startsWith('-')) {
+			operands.push(word);
+			continue;
+		}
+		const [name = '', ...attached] = word.split('=');
+		if (!['--every', '--timeout', '--expect'].includes(name))
+			throw new OrderError(`unknown option ${name}. Allowed: --every, --timeout, --expect`);
+		const value = attached.length > 0 ? attached.join('=') : words[++i];
+		if (value === undefined) throw new OrderError(`${name} needs a value`);
+		options.set(name, value);
+	}
+	const isOff = operands[0] === 'off';
+	const [site, unexpected] = operands.slice(isOff || operands[0] === 'on' ? 1 : 0);
+	if (unexpected !== undefined) throw new OrderError(`unexpected word: ${unexpected}`);
+	if (isOff) return { type: 'off', site };
+	const time = (name: keyof typeof TIMES): number => timeOf(name, options.get(name));
+	const url = urlOf(site ?? '');
+	return {
+		type: 'on',
+		site: site!,
+		url,
+		everyMs: time('--every'),
+		timeoutMs: time('--timeout'),
+		expect: options.get('--expect') ?? ''
+	};
+}
+
+function urlOf(site: string): Url {
+	const hasNoHost = /^(:?\d+(\/|$)|\/)/.test(site);
+	const url = parseUrl(hasNoHost ? ANY_MACHINE + site.replace(/^(?=\d)/, ':') : site);
+	if (!url || url.port === 0 || !['http', 'https'].includes(url.scheme))
+		throw new OrderError('name a port, a host or a path, for example: 8080, blog.test, 8080/shop or https://blog.test');
+	// Whoever types localhost means the cluster, and not the visitors' own computers.
+	return /^(localhost|127\.[\d.]+)$/.test(url.host) ? parseUrl(url.text.replace(url.host, ANY_MACHINE))! : url;
+}
+
+function timeOf(name: keyof typeof TIMES, text: string | undefined): number {
+	const { usual, least, most, range } = TIMES[name];
+	if (text === undefined) return usual;
+	try {
+		const ms = Math.round(parseGoDuration(text) / 1e6);
+		if (ms >= least && ms <= most) return ms;
+	} catch (error) {
+		if (!(error instanceof DurationFault)) throw error;
+	}
+	throw new OrderError(`${name} takes a time from ${range}, for example: ${name} 2s`);
+}

@@ -1,0 +1,147 @@
+import { CookieJar } from '../../shell/programs/cookies.ts';
+import { parseUrl } from '../../shell/programs/url.ts';
+import { Journey } from '../../sim/journey.ts';
+import type { Net } from '../../sim/net.ts';
+import type { Process } from '../../sim/process.ts';
+import type { Scope } from '../../sim/scope.ts';
+import type { VisitTally } from '../../trace-events.ts';
+import type { ClusterView } from '../../view/cluster.ts';
+import { Computer, noPage } from './computer.ts';
+import { diagnose, servicesOn } from './diagnose.ts';
+import type { PageResult } from './page.ts';
+import { ANY_MACHINE, STREAMS_MAX, type Order, type Stream } from './visitors-order.ts';
+
+/** With one broken replica of several, visitors fail in turns. That's one outage. */
+const SERVED_TO_RECOVER = 10;
+
+interface Running extends Stream {
+	readonly scope: Scope;
+	/** The event with which it began. */
+	readonly begun: number;
+	turn: number;
+	tally: VisitTally;
+	servedInARow: number;
+	lastFailureMs: number;
+	/** IDs of the services that the last visitor who got the page came through. */
+	services: string[];
+}
+
+/** Simulated users who open a page again and again, each with a new connection and without cookies. */
+export class Visitors {
+	private readonly streams = new Map<string, Running>();
+	private computer: Computer | undefined;
+
+	constructor(
+		private readonly net: Net,
+		private readonly network: string,
+		readonly view: ClusterView
+	) {}
+
+	/** @returns why it can't be done, if it can't */
+	follow(order: Order): string | undefined {
+		const sites = [...this.streams.keys()];
+		if (order.type === 'on') {
+			if (!sites.includes(order.site) && sites.length >= STREAMS_MAX)
+				return `up to ${STREAMS_MAX} sites can have visitors at the same time`;
+			this.start(order);
+			return undefined;
+		}
+		if (order.site !== undefined && !sites.includes(order.site))
+			return `nobody is visiting ${order.site}. Sites with visitors: ${sites.join(', ') || 'none'}`;
+		for (const site of order.site === undefined ? sites : [order.site]) {
+			this.streams.get(site)!.scope.end();
+			this.streams.delete(site);
+			this.net.sim.trace.emit({ type: 'visitors', site, everyMs: 0 });
+		}
+		return undefined;
+	}
+
+	private start(stream: Stream): void {
+		const { sim } = this.net;
+		const { site, everyMs } = stream;
+		this.streams.get(site)?.scope.end();
+		const running: Running = {
+			...stream,
+			scope: sim.root.child(`visitors of ${site}`),
+			begun: sim.trace.emit({ type: 'visitors', site, everyMs }),
+			turn: 0,
+			tally: { served: 0, failed: 0, isFailing: false, since: sim.now },
+			servedInARow: 0,
+			lastFailureMs: 0,
+			services: []
+		};
+		this.streams.set(site, running);
+		const computer = (this.computer ??= new Computer(this.net, this.network, 'visitors'));
+		running.scope.every(everyMs, () => this.visit(computer, running), 0);
+	}
+
+	private visit(computer: Computer, stream: Running): void {
+		const { net } = this;
+		const { trace } = net.sim;
+		const { scope, timeoutMs } = stream;
+		const turn = stream.turn++;
+		const via = net.find(stream.url.host) ?? computer.entrance(stream.url.port, turn);
+		const url = parseUrl(stream.url.text.replace(`//${ANY_MACHINE}`, `//${via.address}`))!;
+		const journey = new Journey();
+		const end = (page: PageResult): void => {
+			journey.isOver = true;
+			patience.cancel();
+			this.count(stream, page, journey, via.name);
+		};
+		const load = function* (): Process {
+			const habits = {
+				cookies: new CookieJar(net.sim),
+				machineOf: ({ port }: { port: number }) => computer.entrance(port, turn)
+			};
+			end(yield* computer.load(url, undefined, habits));
+			return 0;
+		};
+		trace.journey = journey;
+		const loading = scope.spawn(load(), { name: 'visitor' });
+		trace.journey = undefined;
+		const patience = scope.after(timeoutMs, () => {
+			end(noPage(url.text, 'timeout', timeoutMs));
+			loading.kill('SIGTERM');
+		});
+	}
+
+	private count(stream: Running, page: PageResult, journey: Journey, via: string): void {
+		const { net, view } = this;
+		const { trace, now } = net.sim;
+		const { site, expect, tally: before } = stream;
+		const isServed = !page.failure && page.status < 400 && page.body.includes(expect);
+		if (isServed) {
+			stream.services = servicesOn(journey, view);
+			stream.servedInARow++;
+			const recovers = before.isFailing && stream.servedInARow >= SERVED_TO_RECOVER;
+			stream.tally = {
+				...before,
+				served: before.served + 1,
+				...(recovers && { isFailing: false, since: stream.lastFailureMs })
+			};
+		} else {
+			stream.servedInARow = 0;
+			stream.lastFailureMs = now;
+			stream.tally = {
+				...before,
+				failed: before.failed + 1,
+				...(!before.isFailing && { isFailing: true, since: now - page.ms })
+			};
+		}
+		const { tally } = stream;
+		const isNews = tally.isFailing !== before.isFailing || before.served + before.failed === 0;
+		const found = isServed ? undefined : diagnose({ net, view, journey, page, via, expect, services: stream.services });
+		trace.because(found ? found.cause || stream.begun : 0, () =>
+			trace.emit({
+				type: 'visit',
+				site,
+				via,
+				status: page.status,
+				ms: page.ms,
+				...(found && { failure: found.failure }),
+				...(isNews && { isNews }),
+				tally
+			})
+		);
+	}
+}
