@@ -50,7 +50,16 @@ export default defineConfig({
 		rolldownOptions: {
 			output: {
 				chunkFileNames: 'assets/sim-[name]-[hash].js',
-				codeSplitting: chunks({ base: /worker\/simulation\.ts/, 'first-command': /world\/first-command\.ts/ })
+				codeSplitting: chunks({
+					base: /worker\/simulation\.ts/,
+					'first-command': /world\/first-command\.ts/,
+					// These come in the background. What applications share with them then costs no request of its own.
+					'all-programs': /programs\/all-programs\.ts/,
+					catalog: /public-images\/catalog\.ts/,
+					// The client of 1.12 only needs these.
+					services: /docker\/commands\/(service|node)\//,
+					tree: /docker\/commands\/tree\.ts/
+				})
 			}
 		}
 	},
@@ -68,8 +77,8 @@ export default defineConfig({
 				chunkFileNames: ({ facadeModuleId }) => `assets/${languageOf(facadeModuleId)}[name]-[hash].js`,
 				codeSplitting: chunks({
 					spare: /source\/spare\.ts/,
-					// With two small modules that many parts use, which would each cost a request.
-					index: /app\/main\.ts|copy-text\.ts|widgets\/Dialog\.svelte/,
+					// With small modules that several parts use, which would each cost a request.
+					index: /app\/main\.ts|copy-text\.ts|widgets\/Dialog\.svelte|sandbox\/(example-names|open-stack)\.ts/,
 					// Helpers that all languages use. In the diagrams' file, one failed request could keep the texts from ever loading.
 					phrases: /core\/view\/(words\/|explain\/|networks\.ts)/,
 					'cluster-views': /cluster-views\/cluster-views\.ts/

@@ -18,7 +18,7 @@ const PARTS = [
 	'app/lesson/extras.ts'
 ];
 /** The worker, with the parts that it loads in the background. */
-const WORKER = /^assets\/sim-(?!software|main|tools)[^/]*\.js$/;
+const WORKER = /^assets\/sim-(base|first-command|tree|services|all-programs|catalog)-[^/]*\.js$/;
 /** The others only load for rare characters. */
 const FIRST_FONTS = /^assets\/mono-[^/]*\.woff2$/;
 

@@ -1,11 +1,12 @@
-import { resolve } from 'node:path';
-import type { HmrContext, Plugin } from 'vite';
+import { resolve, sep } from 'node:path';
+import type { Plugin, ViteDevServer } from 'vite';
+import { FILES_FOLDER } from '../core/lesson/files/start-files.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { writeFileList } from '../site/file-list.ts';
 import { typeOf } from '../site/file-server.ts';
 import { lessonFiles, withIndex, withPictures, type LessonFiles } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
-import { findLessons, readLesson } from '../site/find-lessons.ts';
+import { findLessons, lessonsWith, readLesson } from '../site/find-lessons.ts';
 
 /**
  * Puts the lessons into the page that Vite builds or serves, as `swarmlab site` does. If an author has made a mistake, the build
@@ -38,6 +39,13 @@ export function lessons(folder: string): Plugin {
 		},
 		configureServer(server) {
 			server.watcher.add(root);
+			// Vite only calls `handleHotUpdate` for files that have changed.
+			const addedOrRemoved = (file: string): void => {
+				if (!file.startsWith(root) || !file.includes(`${sep}${FILES_FOLDER}${sep}`)) return;
+				known = undefined;
+				sendEdited(root, file, server);
+			};
+			server.watcher.on('add', addedOrRemoved).on('unlink', addedOrRemoved);
 			server.middlewares.use((request, response, next) => {
 				const address = decodeURI(request.url ?? '').replace(/^\/|\?.*$/g, '');
 				const content = address.startsWith('lessons/') ? current().files.get(address) : undefined;
@@ -45,26 +53,26 @@ export function lessons(folder: string): Plugin {
 				response.setHeader('content-type', typeOf(address)).end(content);
 			});
 		},
-		handleHotUpdate(context) {
-			if (!context.file.startsWith(root)) return undefined;
+		handleHotUpdate({ file, server }) {
+			if (!file.startsWith(root)) return undefined;
 			known = undefined;
-			return sendEdited(root, context);
+			return sendEdited(root, file, server);
 		}
 	};
 }
 
 /**
- * Sends a saved lesson to the open page. If the lesson has a mistake, the message appears in the terminal and on top of the
+ * Sends a lesson to the open page when it or one of its files is saved. If the lesson has a mistake, the message appears in the terminal and on top of the
  * page. Any other file, such as course.yaml, reloads the page.
  */
-function sendEdited(root: string, { file, server }: HmrContext): [] {
+function sendEdited(root: string, file: string, server: ViteDevServer): [] {
 	// Any update, even an empty one, removes the previous error message from the page.
 	server.ws.send({ type: 'update', updates: [] });
 	try {
 		const { files, course } = findLessons([root]);
-		const edited = files.find(({ path }) => path === file);
-		if (edited) server.ws.send('swarmlab:lesson', withPictures(edited, readLesson(edited, course)));
-		else server.ws.send({ type: 'full-reload' });
+		const edited = lessonsWith(file, files);
+		for (const one of edited) server.ws.send('swarmlab:lesson', withPictures(one, readLesson(one, course)));
+		if (edited.length === 0) server.ws.send({ type: 'full-reload' });
 	} catch (error) {
 		if (!(error instanceof LessonError)) throw error;
 		server.config.logger.error(error.message, { timestamp: true });

@@ -1,6 +1,8 @@
+import { DEFAULT_ERA } from '../core/era/era.ts';
 import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
 import { notADuration, parseDuration } from '../core/lesson/duration.ts';
 import { takeSnapshot, type Snapshot } from '../core/lesson/snapshot.ts';
+import { quoteArguments } from '../core/shell/programs/quote.ts';
 import { readRecording, RECORDING_VERSION, type Recording as SavedRecording } from '../core/world/recording.ts';
 import { World as SimulatedWorld, type RunResult } from '../core/world/whole-world.ts';
 import { eraNamed } from './arguments.ts';
@@ -48,6 +50,16 @@ export interface World {
 	wait(duration: string | number): void;
 	/** Causes a fault, as the `fault` command does: `stop leader`, `power off wrk1`, `partition mgr1 | mgr2 mgr3`, `heal` … */
 	fault(text: string): void;
+	/**
+	 * Sends simulated users to a site while time passes, as the `visitors` command does: `8080`, `8080/shop`, `https://blog.test`.
+	 * `off` stops them. `snapshot().visitors` says how many were served.
+	 * @param options.every the time between two visitors; default: `500ms`
+	 * @param options.timeout how long a visitor waits; default: `10s`
+	 * @param options.expect text that must be on the page
+	 */
+	visitors(site: string | number, options?: { every?: string; timeout?: string; expect?: string }): void;
+	/** What Swarmlab has said so far about settings that it doesn't simulate. */
+	notes(): string[];
 	/** The state of the cluster, as the goals of lessons see it. */
 	snapshot(): Snapshot;
 	/** A hash of everything that has happened so far. Runs with the same hash are the same. */
@@ -58,7 +70,7 @@ export interface World {
 
 /** Creates a cluster. */
 export function createWorld(options: WorldOptions = {}): World {
-	const { cluster = '1m0w', era = '28.2', seed = 1 } = options;
+	const { cluster = '1m0w', era = DEFAULT_ERA, seed = 1 } = options;
 	if (!Number.isInteger(seed) || seed < 0)
 		throw new Error(`${seed} isn't a valid seed. Use a whole number, 0 or higher.`);
 	return faceOf(
@@ -85,7 +97,7 @@ export function replay(recording: Recording): World {
 function faceOf(world: SimulatedWorld): World {
 	const { sim } = world;
 	const machines = world.machines.map(({ hostname }) => hostname);
-	return {
+	const face: World = {
 		machines,
 		get now() {
 			return sim.now;
@@ -107,8 +119,17 @@ function faceOf(world: SimulatedWorld): World {
 			if (error !== undefined) throw new Error(error);
 			sim.runUntil(sim.now);
 		},
+		visitors(site, options = {}) {
+			const given = Object.entries(options).filter(([, value]) => value !== undefined);
+			const words = [String(site), ...given.map(([name, value]) => `--${name}=${value}`)];
+			const node = world.machines.find(({ isOn }) => isOn)?.hostname ?? machines[0]!;
+			const { code, stderr } = face.run(quoteArguments(['visitors', ...words]), { node });
+			if (code !== 0) throw new Error(stderr.trim());
+		},
+		notes: () => sim.notes.all(),
 		snapshot: () => takeSnapshot(world.view),
 		hash: () => sim.trace.hash(),
 		recording: () => world.recording()
 	};
+	return face;
 }

@@ -1,6 +1,6 @@
 import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
 import { ERAS } from '../core/era/eras.ts';
-import type { EraId } from '../core/era/era.ts';
+import { DEFAULT_ERA, type EraId } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
@@ -15,7 +15,11 @@ import { runToEnd } from './run-to-end.ts';
 import { formedShape, parseScript, unknownMachine, type ScriptStep } from './script.ts';
 
 export const EXEC_OPTIONS: readonly OptionRow[] = [
-	{ name: 'era', value: 'ERA', text: `Docker version: ${ERAS.map((era) => era.id).join(', ')} (default 28.2)` },
+	{
+		name: 'era',
+		value: 'ERA',
+		text: `Docker version: ${ERAS.map((era) => era.id).join(', ')} (default ${DEFAULT_ERA})`
+	},
 	{ name: 'client', value: 'ERA', text: 'version of the docker client (default: the same as --era)' },
 	{
 		name: 'cluster',
@@ -41,7 +45,7 @@ export function exec(argv: readonly string[]): number {
 	const options = parseOptions(argv, EXEC_OPTIONS);
 	const file = options.words[0];
 	const text = readInput(file ?? 0);
-	const era = eraNamed(options.text('era', '28.2'));
+	const era = eraNamed(options.text('era', DEFAULT_ERA));
 	const name = file ?? 'standard input';
 	const steps = parseScript(text);
 	const impossible = steps.find((step) => step.type === 'problem' && step.isCluster);
@@ -89,6 +93,7 @@ interface ScriptOptions {
 class Script {
 	private world: World | undefined;
 	private commands = 0;
+	private noted = 0;
 	private traced = 0;
 
 	constructor(
@@ -134,6 +139,7 @@ class Script {
 			case 'wait': {
 				const { sim } = this.theWorld();
 				sim.runUntil(sim.now + step.ms);
+				this.printNotes();
 				this.printTrace();
 				return true;
 			}
@@ -153,6 +159,7 @@ class Script {
 		if (error !== undefined) return this.complain(line, error);
 		world.sim.runUntil(world.sim.now);
 		if (!this.options.json) process.stdout.write(`# fault ${words}\n`);
+		this.printNotes();
 		this.printTrace();
 		return true;
 	}
@@ -174,12 +181,19 @@ class Script {
 		} else {
 			process.stdout.write(`${machine}$ ${command.replace(/\n/g, '\n> ')}\n${stdout}${stderr}`);
 			if (!/(^|\n)$/.test(stdout + stderr)) process.stdout.write('\n');
-			const advice = adviceOn(world, machine, command, code);
-			if (advice !== undefined) process.stdout.write(`${advice}\n`);
 			if (code !== 0) process.stdout.write(`# exit ${code}\n`);
 		}
+		this.printNotes();
 		this.printTrace();
 		return true;
+	}
+
+	private printNotes(): void {
+		const notes = this.theWorld().sim.notes.all();
+		// With --json, standard output only has commands.
+		for (const note of notes.slice(this.noted))
+			(this.options.json ? process.stderr : process.stdout).write(`${note}\n`);
+		this.noted = notes.length;
 	}
 
 	private printTrace(): void {
@@ -207,13 +221,4 @@ class Script {
 		const { seed, era, client } = this.options;
 		return new World({ version: RECORDING_VERSION, seed, era, client, cluster, lesson: '', inputs: [], end: 0 });
 	}
-}
-
-/** What a terminal would say about a command that can't work here. */
-function adviceOn(world: World, machine: string, command: string, code: number): string | undefined {
-	const face = world.machines.find(({ hostname }) => hostname === machine);
-	return command
-		.split(/[;&|\n]+/)
-		.map((part) => face?.advice(part.trim().split(/\s+/), code))
-		.find((advice) => advice !== undefined);
 }

@@ -106,6 +106,7 @@ async function tryLessons(verb: 'test' | 'lint', paths: readonly string[], optio
 	// Reports name a file by its lesson; here it gets its path, so that editors and terminals can open it.
 	const located = (text: string): string => text.replace(/^[^:\s]+(?=:\d+: )/, (file) => shown.get(file) ?? file);
 	for (const { needless } of reports) for (const text of needless) process.stdout.write(`Note: ${located(text)}\n`);
+	for (const { warnings } of reports) for (const text of warnings) process.stdout.write(`Warning: ${located(text)}\n`);
 	for (const problem of problems) process.stdout.write(`${located(problem)}\n`);
 	process.stdout.write(
 		`Checked ${counted(ids.length, 'lesson')} in ${counted(lessons.length, 'file')}: ${counted(problems.length, 'problem')} found.\n`

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import type { EraId } from '../core/era/era.ts';
+import { DEFAULT_ERA, type EraId } from '../core/era/era.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { RECORDING_VERSION } from '../core/world/recording.ts';
 import { World } from '../core/world/whole-world.ts';
@@ -20,7 +20,7 @@ export const SERVE_OPTIONS: readonly OptionRow[] = [
 		text: 'size of the swarm: 3m2w means three managers and two workers (default 3m2w)'
 	},
 	{ name: 'dir', value: 'DIR', text: 'folder for the sockets (default: a new temporary folder)' },
-	{ name: 'era', value: 'ERA', text: `Docker version: ${ERAS.map((e) => e.id).join(', ')} (default 28.2)` },
+	{ name: 'era', value: 'ERA', text: `Docker version: ${ERAS.map((e) => e.id).join(', ')} (default ${DEFAULT_ERA})` },
 	{ name: 'seed', value: 'N', text: 'seed for the random numbers (default 1)' },
 	{ name: 'speed', value: 'N', text: 'simulated seconds per real second (default 1)' },
 	{
@@ -75,7 +75,7 @@ export async function serve(argv: readonly string[]): Promise<number> {
 /** @returns once every node is listening */
 export async function startServing(argv: readonly string[]): Promise<Serving> {
 	const options = parseOptions(argv, SERVE_OPTIONS);
-	const era = eraNamed(options.text('era', '28.2'));
+	const era = eraNamed(options.text('era', DEFAULT_ERA));
 	const script = options.text('script', '');
 	const steps = options.has('script') ? parseScript(readInput(script)) : [];
 	const cluster = shapeIn(steps) ?? formedShape(options.text('cluster', '3m2w'));

@@ -53,6 +53,8 @@ export interface PortSummary {
 export interface ServiceSummary {
 	id: string;
 	name: string;
+	/** The stack that it was deployed with; left out for none. */
+	stack?: string;
 	image: string;
 	mode: 'replicated' | 'global' | 'replicated-job' | 'global-job';
 	/** Wanted replicas; 0 for global. */
@@ -62,7 +64,7 @@ export interface ServiceSummary {
 	specVersion: number;
 	/** What its tasks are like: an update replaces those with another number. If it's left out, only the image tells. */
 	template?: number;
-	/** Order of creation in this swarm, from 0: gives hue, pattern and letter. */
+	/** Order of creation in this swarm, from 0: gives hue and pattern. */
 	order: number;
 	updateState: string;
 	updateMessage: string;
@@ -157,6 +159,49 @@ export type StoreChange =
 			kind: 'node' | 'service' | 'task' | 'network' | 'cluster' | 'secret' | 'config' | 'volume';
 			id: string;
 	  };
+
+/** Why a visitor didn't get the page. `who` is a task or a container. */
+export type VisitFailure =
+	| { why: 'closed'; port: number }
+	| { why: 'no task'; service: string }
+	| { why: 'unreachable'; machine: string }
+	| { why: 'not listening'; who: string; port: number }
+	| { why: 'unknown name' | 'no route'; who: string; to: string }
+	| { why: 'status'; who: string; status: number }
+	| { why: 'content'; who: string; text: string }
+	| { why: 'ended' | 'slow' | 'no page'; who: string };
+
+/** How a site's visitors have fared since they began to come. */
+export interface VisitTally {
+	served: number;
+	failed: number;
+	/** An outage begins with a failure, and ends when ten visitors in a row have been served. */
+	isFailing: boolean;
+	/** When the outage began; otherwise, since when nobody has failed. */
+	since: number;
+}
+
+export type Health = 'starting' | 'healthy' | 'unhealthy';
+
+/** 'bind': a directory of the machine that a container has mounted. 'shared': a volume or such a directory on an NFS server. */
+export type VolumeKind = 'named' | 'anonymous' | 'bind' | 'shared';
+
+/** What's in a volume, counted in what people would miss. */
+export interface VolumeContent {
+	unit: 'files' | 'tables' | 'posts' | 'keys' | 'documents';
+	count: number;
+	/** In all tables together. */
+	rows?: number;
+	/** All its files are as they were copied from an image. */
+	isOfImage?: true;
+}
+
+export interface VolumeMount {
+	/** Of the volume; of a directory, its path. */
+	name: string;
+	/** Where it is in the container. */
+	target: string;
+}
 
 export type TraceEvent =
 	// ── the world ──────────────────────────────────────────────────────────────────────────────────────────────────
@@ -345,6 +390,21 @@ export type TraceEvent =
 			state: 'created' | 'running' | 'paused' | 'exited' | 'removed';
 			exitCode: number;
 			taskId: string;
+			/** Only when it's started, and left out for none. */
+			mounts?: VolumeMount[];
+	  }
+	/** A container with a health check has been started, or its checks have come to another result. */
+	| { type: 'health'; where: string; id: string; name: string; taskId: string; status: Health }
+	/** A volume is there, or what's in it has changed. Without `content`, it has been removed. */
+	| { type: 'volume'; where: string; name: string; kind: VolumeKind; content?: VolumeContent }
+	/** A task has started on a volume without data, while the data that it had or would have had is `left` elsewhere. */
+	| {
+			type: 'volume.empty';
+			where: string;
+			name: string;
+			kind: VolumeKind;
+			task: string;
+			left: { where: string; content: VolumeContent };
 	  }
 	| { type: 'image'; where: string; image: string; state: 'pulling' | 'pulled' | 'missing' }
 	// ── ingress ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -399,6 +459,24 @@ export type TraceEvent =
 			why: 'refused' | 'timeout' | 'no task' | 'unreachable';
 			/** The container that was reached and refused, and the port in it. */
 			by?: { task: string; port: number };
+	  }
+	// ── visitors ───────────────────────────────────────────────────────────────────────────────────────────────────
+	/** Visitors begin to come to a site, such as '8080' or 'blog.test/shop'. With 0, they stop. */
+	| { type: 'visitors'; site: string; everyMs: number }
+	/** A visitor has got the page, or has given up. The cause of a failure is what went wrong on the way. */
+	| {
+			type: 'visit';
+			site: string;
+			/** The machine that took the request. */
+			via: string;
+			/** 0 if no response came. */
+			status: number;
+			ms: number;
+			failure?: VisitFailure;
+			/** It's the first visit, or an outage begins or ends with it. */
+			isNews?: true;
+			/** With this visit. */
+			tally: VisitTally;
 	  }
 	// ── classic: the standalone Swarm ──────────────────────────────────────────────────────────────────────────────
 	/** A key of a discovery service; `where` is its machine, 'hub' for Docker's own. ttlMs 0: it does not end. */

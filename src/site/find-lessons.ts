@@ -1,7 +1,9 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { parseCourse, type Course } from '../core/lesson/course.ts';
 import type { ScriptedImage } from '../core/engine/programs/scripted-image.ts';
+import { FILES_FOLDER, withStartFiles } from '../core/lesson/files/start-files.ts';
+import { lineOfKey } from '../core/lesson/front-matter.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { parseGlossary } from '../core/lesson/glossary.ts';
 import { parseImages } from '../core/lesson/images.ts';
@@ -10,6 +12,7 @@ import { parseLesson, type LessonDefaults } from '../core/lesson/parse.ts';
 import { EncodingError, fileText } from '../core/sim/file-text.ts';
 import { LANGUAGES, type Language } from '../languages/table.ts';
 import { InputError } from './input-error.ts';
+import { savedFiles } from './lesson-folder.ts';
 
 /** The names that a lesson's files can have. */
 export const LESSON_FILES = LANGUAGES.map((language) => `${language}.md`);
@@ -86,12 +89,27 @@ function joined(first: Course, second: Course): Course {
 export function readLesson(file: LessonFile, course: Course): Lesson {
 	const defaults = course.defaults.get(file.id) ?? NO_COURSE;
 	const text = readText(file.path);
-	const lesson = parseLesson(text, file.id, file.language, file.shown, defaults, course.glossary);
+	const parsed = parseLesson(text, file.id, file.language, file.shown, defaults, course.glossary);
 	const folder = dirname(file.path);
+	const saved = savedFiles(folder, shown);
+	const names = saved.map(({ name }) => name).join(', ');
+	if (parsed.listedFiles && parsed.listedFiles.join(', ') !== names)
+		throw new LessonError(
+			file.shown,
+			lineOfKey(text, 'files'),
+			`this isn't what the folder ${FILES_FOLDER} has. Write \`files: [${names}]\`, or remove the list.`
+		);
+	const lesson = withStartFiles(parsed, saved);
+	const texts = [text, ...(lesson.cluster.files ?? []).map((one) => one.text)];
 	const images = [dirname(folder), folder]
 		.flatMap((place) => readImages(join(place, 'images.yaml')))
-		.filter(({ name }) => text.includes(name));
+		.filter(({ name }) => texts.some((one) => one.includes(name)));
 	return images.length === 0 ? lesson : { ...lesson, cluster: { ...lesson.cluster, images } };
+}
+
+/** The lessons that have changed with this file: the one that it is, or all languages of the one whose machines get it. */
+export function lessonsWith(path: string, files: readonly LessonFile[]): LessonFile[] {
+	return files.filter((file) => file.path === path || path.startsWith(join(dirname(file.path), FILES_FOLDER, sep)));
 }
 
 function readImages(file: string): ScriptedImage[] {

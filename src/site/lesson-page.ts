@@ -1,11 +1,13 @@
 import { hexagon } from '../app/icons/hexagon.ts';
 import { ICONS } from '../app/icons/icons.ts';
 import { closingOf } from '../app/course/closing.ts';
-import { openBlocks } from '../app/course/open-blocks.ts';
+import { holdOf, openBlocks, openGoals } from '../app/course/open-blocks.ts';
 import { PANE_NAMES } from '../app/session/pane-names.ts';
+import { diagramAtStart } from '../app/settings/layout.ts';
 import type { Course } from '../core/lesson/course.ts';
+import { shortPath } from '../core/lesson/files/file-names.ts';
 import { showCommand } from '../core/lesson/fill.ts';
-import { checksOf, type Block, type Lesson } from '../core/lesson/lesson-types.ts';
+import { checksOf, diagramsOf, type Block, type Lesson } from '../core/lesson/lesson-types.ts';
 import { ClusterView } from '../core/view/cluster.ts';
 import type { MachineMark } from '../core/view/machine-mark.ts';
 import { textsIn } from '../languages/all.ts';
@@ -82,8 +84,11 @@ function firstView(lesson: Lesson, language: Language, course: Course, screen: F
 	const chapter = course.chapters.find(({ id }) => id === lesson.chapter)?.title[language];
 	const open = openBlocks(step, {});
 	const closing: readonly Block[] = closingOf(step);
-	const blocks = open.filter((block) => !closing.includes(block)).map((block) => blockHtml(block, lesson, language));
-	const goals = checksOf(step).slice(0, open.filter(({ type }) => type === 'check').length);
+	const isShown = (block: Block): boolean => open.includes(block) && !closing.includes(block);
+	const html = (blocks: readonly Block[]): string[] => blocks.map((block) => blockHtml(block, lesson, language));
+	// Without scripts, nothing happens that would bring up the rest of the step.
+	const later = html(step.blocks.filter((block) => !isShown(block))).join('');
+	const diagram = diagramAtStart(step.view ?? lesson.view[0] ?? diagramsOf(lesson.cluster)[0], lesson.cluster);
 	const cells = lesson.steps.map(({ challenge }, i) => cell(i === 0 ? 'here' : challenge ? 'challenge' : ''));
 	const other = LANGUAGES.filter((one) => one !== language)
 		.map((one) => `<a href="#${one}" lang="${one}">${ABOUT[one].name}</a>`)
@@ -99,28 +104,37 @@ function firstView(lesson: Lesson, language: Language, course: Course, screen: F
 <noscript><p class="note"><span>${t.step.withoutScripts} ${other}</span></p></noscript>
 ${lesson.language === language ? '' : `<p class="note">${t.step.notTranslated}</p>`}<h1>${escaped(step.title)}</h1>
 <article lang="${lesson.language}">
-${[prose(lesson.intro), ...blocks].filter(Boolean).join('\n')}
+${[prose(lesson.intro), ...html(step.blocks.filter(isShown)), later && `<noscript>${later}</noscript>`].filter(Boolean).join('\n')}
 </article>
-${goals.length > 0 ? `<ul>${goals.map(({ goal }) => `<li>${cell('')}<span>${still(goal)}</span></li>`).join('')}</ul>` : ''}
 </div>
+${goalsHtml(lesson, language)}
 <div class="first-foot"></div>
 </main>
-<div class="first-workspace"><div></div><div></div><div class="first-time"></div><div class="first-terminal">${screen ? terminalHtml(screen, language) : ''}</div></div>
+<div class="first-workspace"><div class="first-diagram" style="--diagram:${diagram}px"></div><div class="first-line"></div>${step.show?.includes('timeline') ? '<div class="first-time"></div>' : ''}<div class="first-terminal">${screen ? terminalHtml(screen, language) : ''}</div></div>
 </div>
 </div>`;
+}
+
+/** As app/lesson/Goals.svelte draws them. */
+function goalsHtml(lesson: Lesson, language: Language): string {
+	const step = lesson.steps[0]!;
+	const checks = checksOf(step);
+	const hold = holdOf(step, {}, false, () => false);
+	const rows = openGoals(step, hold, []).map((i) => `<li>${cell('')}<span>${still(checks[i]!.goal)}</span></li>`);
+	if (hold && !('awaited' in hold))
+		rows.push(
+			`<li class="first-todo">${icon('flag', 18)}<span>${textsIn(language).page.goals.todo.question}</span></li>`
+		);
+	return rows.length > 0 ? `<ul class="first-goals">${rows.join('')}</ul>` : '';
 }
 
 /** As app/terminal/TerminalPane.svelte and xterm draw it. app/screens/early takes the keys. */
 function terminalHtml({ machines, prompt }: FirstScreen, language: Language): string {
 	const t = textsIn(language).page;
 	const [first] = machines;
-	const firstWorker = machines.findIndex(({ mark }) => mark.shape === 'worker');
-	const tabs = machines.map(
-		({ name, mark }, i) => `${i > 0 && i === firstWorker ? '<i></i>' : ''}<b>${glyph(mark)}${escaped(name)}</b>`
-	);
-	const leave = t.terminal.leave.replace(/Esc|Tab/g, '<kbd class="key">$&</kbd>');
-	const split = machines.length > 1 ? icon('columns', 16) : '';
-	return `<div class="first-tabs" aria-hidden="true"><p>${tabs.join('')}<i></i>${PANE_NAMES.map((pane) => `<b>${icon(pane, 15)}${t.panes[pane]}</b>`).join('')}</p>${icon('copy', 16)}<small>${leave}</small>${split}${icon('expand', 16)}</div>
+	const tabs = machines.map(({ name, mark }) => `<b>${glyph(mark)}${escaped(name)}</b>`);
+	const others = [...PANE_NAMES.map((pane) => t.panes[pane]), t.editor.tab].map((name) => `<span>${name}</span>`);
+	return `<div class="first-tabs" aria-hidden="true"><p>${[...tabs, ...others].join('')}</p>${icon('more', 16)}</div>
 <div class="first-screen" role="group" data-machine="${escaped(first!.name)}" aria-label="${escaped(t.terminal.label(first!.name))}"><p aria-hidden="true"><b>${escaped(prompt)}</b> <span></span><i> </i><span></span></p></div>`;
 }
 
@@ -141,6 +155,11 @@ function blockHtml(block: Block, lesson: Lesson, language: Language): string {
 			return commandHtml(t.command.fault, icon('bolt', 16), block.text, t.command.act, language);
 		case 'output':
 			return `<pre>${escaped(block.text)}</pre>`;
+		case 'file':
+		case 'change': {
+			const { machine, path, lines } = block.type === 'file' ? block.file : block.change;
+			return `<pre>${escaped([`${shortPath(path)} (${machine})`, ...lines].join('\n'))}</pre>`;
+		}
 		case 'predict':
 			return `<section><p>${icon('flag', 16)}${t.predict.before}</p><h2>${still(block.ask)}</h2></section>`;
 		case 'figure': {

@@ -8,7 +8,7 @@ import type { Language } from '../languages/table.ts';
 const MOST_STEPS = 5;
 
 /**
- * Collects what the page's search looks through: the text and commands of all steps, and the glossary. Answers to questions,
+ * Collects what the page's search looks through: the text, commands and files of all steps, and the glossary. Answers to questions,
  * goals, hints and solutions are left out, so that nobody reads them before their time.
  *
  * @param lessons in the course's order, all in the same language
@@ -45,6 +45,8 @@ function textOf(lesson: Lesson, step: Step, index: number): string {
 
 function linesOf(block: Block): string[] {
 	if (block.type === 'html' || block.type === 'note') return plainText(block.html);
+	if (block.type === 'file') return block.file.lines.map((line) => line.trim()).filter(Boolean);
+	if (block.type === 'change') return block.change.lines.flatMap((line) => /^\+\s*(\S.*)/.exec(line)?.[1] ?? []);
 	if (block.type !== 'command') return [];
 	// A placeholder such as {{worker-token}} stands for something that nobody would type.
 	const line = block.command.text.replace(/\\\n\s*/g, '').replace(/\{\{[^}]*\}\}/g, '…');

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { sharedPath } from '../ground-truth.ts';
 import { swarmlab } from './swarmlab.ts';
 
-const SCRIPTS = [sharedPath('field'), 'test/testdata/field'].flatMap((folder) =>
+const SCRIPTS = [sharedPath('field'), sharedPath('field/apps'), 'test/testdata/field'].flatMap((folder) =>
 	readdirSync(folder)
 		.filter((name) => name.endsWith('.txt') && existsSync(join(folder, name.replace('.txt', '.expect'))))
 		.map((name) => ({ name, path: join(folder, name) }))
@@ -26,5 +26,5 @@ test.for(SCRIPTS)('$name', async ({ path }) => {
 
 test('there are two inputs of each kind', () => {
 	console.log(`${SCRIPTS.length} scripts`);
-	expect(SCRIPTS.length).toBeGreaterThanOrEqual(18);
+	expect(SCRIPTS.length).toBeGreaterThanOrEqual(60);
 });

@@ -1,8 +1,16 @@
 import { cpSync, writeFileSync } from 'node:fs';
-import { build } from 'vite';
+import { build, type Plugin } from 'vite';
 import { builtPage } from '../../site/built-page.ts';
 import { packed } from '../../site/packed-page.ts';
 import { declarations } from './declarations.ts';
+
+/** bcryptjs only takes salts from Node's crypto, and we bring our own. It's left out, as its `browser` field says. */
+const withoutCrypto: Plugin = {
+	name: 'swarmlab-without-crypto',
+	enforce: 'pre',
+	resolveId: (id, importer) => (id === 'crypto' && importer?.includes('bcryptjs') ? '\0no-crypto' : undefined),
+	load: (id) => (id === '\0no-crypto' ? 'export default {};' : undefined)
+};
 
 /**
  * Builds what the package has in `lib`: the `swarmlab` command and the module for `import … from 'swarmlab'` as plain
@@ -12,6 +20,7 @@ await build({
 	configFile: false,
 	publicDir: false,
 	logLevel: 'warn',
+	plugins: [withoutCrypto],
 	ssr: { noExternal: true },
 	build: {
 		ssr: true,

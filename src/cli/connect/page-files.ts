@@ -1,3 +1,4 @@
+import { usesFiles } from '../../core/lesson/files/start-files.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { textsIn } from '../../languages/all.ts';
 import { SOURCE_LANGUAGE } from '../../languages/table.ts';
@@ -23,7 +24,8 @@ export function pageFiles(
 ): { files: ReadonlyMap<string, string | Uint8Array>; lessons: Lesson[] } {
 	const { lessons, course } = readLessons(paths);
 	const real = lessons
-		.filter(({ lesson }) => whyNotReal(lesson) === '')
+		// This page has no editor, and doesn't put files on anybody's machines.
+		.filter(({ lesson }) => whyNotReal(lesson) === '' && !usesFiles(lesson))
 		.map(({ file, lesson }) => ({ file, lesson: forMachines(lesson, swarm) }));
 	const { index, shown, files } = lessonFiles(real, course);
 	const all = new Map<string, string | Uint8Array>([...builtPage(), ...files]);
@@ -74,7 +76,7 @@ function forMachines(lesson: Lesson, swarm: RealSwarm): Lesson {
 		blocks: step.blocks.map((block) => (block.type === 'command' ? { ...block, command: real(block.command) } : block)),
 		solutions: step.solutions.map((solution) => ({
 			...solution,
-			actions: solution.actions.map((action) => (action.type === 'wait' ? action : real(action)))
+			actions: solution.actions.map((action) => ('text' in action ? real(action) : action))
 		}))
 	}));
 	return { ...lesson, intro: lesson.intro.replace(textsIn(lesson.language).authoring.simulated, ''), steps };

@@ -1,3 +1,4 @@
+import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';
 import { formedShape } from '../script.ts';
@@ -9,7 +10,7 @@ export function pullable(images: readonly string[]): { names: Map<string, string
 	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
-		era: '28.2',
+		era: DEFAULT_ERA,
 		cluster: formedShape('1m0w'),
 		lesson: '',
 		inputs: [],

@@ -120,7 +120,8 @@ function addressesOf(nodes: readonly Node[]): { network: string; hosts: number[]
 function eraFor(versions: readonly string[]): EraId {
 	const series = (version: string): number => {
 		const [major = 0, minor = 0] = version.split('.').map(Number);
-		return major * 100 + minor;
+		// Since 23, the first number alone names a release.
+		return major * 100 + (major < 23 ? minor : 0);
 	};
 	const newest = Math.max(...versions.map(series));
 	const fitting = ERAS.filter(({ id }) => series(id) >= newest);

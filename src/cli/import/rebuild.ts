@@ -2,7 +2,7 @@ import type { Config } from '../../core/api/wire/config.ts';
 import type { Network } from '../../core/api/wire/network.ts';
 import type { Service } from '../../core/api/wire/service.ts';
 import { shellQuote } from '../../core/lesson/export/shell-quote.ts';
-import { isWanted } from '../../core/view/replicas.ts';
+import { isWanted } from '../../core/view/task-states.ts';
 import { outcomeOf } from '../../core/world/outcome.ts';
 import { RECORDING_VERSION, type Recording } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { parseCourse } from '../../core/lesson/course.ts';
 import { skeleton, type SkeletonStep } from '../../core/lesson/skeleton.ts';
 import { textsIn } from '../../languages/all.ts';
@@ -43,7 +44,7 @@ export function newLesson(id: string, chapter: string): string {
 			...firstLesson(language),
 			source: SOURCE,
 			minutes: 10,
-			era: '28.2',
+			era: DEFAULT_ERA,
 			cluster: '{ managers: 3, workers: 2 }'
 		};
 		writeFileSync(join(folder, `${language}.md`), skeleton(head));

@@ -1,3 +1,4 @@
+import { watchFiles } from '../../core/lesson/files/file-watch.ts';
 import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import type { Attempt, Lesson } from '../../core/lesson/lesson-types.ts';
 import { playActions, playNow, waitForGoals, type Played } from '../../core/lesson/player.ts';
@@ -18,7 +19,14 @@ export class LessonPlay {
 	) {
 		this.world = new World(recording);
 		this.machines = new WorldMachines(this.world);
-		this.runner = new LessonRunner(this.world.sim, lesson, this.world.view);
+		this.runner = new LessonRunner(
+			this.world.sim,
+			lesson,
+			this.world.view,
+			undefined,
+			(order) => this.world.sendVisitors(order),
+			watchFiles(lesson, this.world, (machine) => this.world.machine(machine).files)
+		);
 		this.world.onStep((id) => this.runner.enter(lesson.steps.findIndex((step) => step.id === id)));
 		this.world.sim.runUntil(recording.end);
 		if (recording.inputs.length === 0) playNow(this.machines.wait(0));

@@ -7,7 +7,7 @@ import { serveFolder, typeOf } from '../../site/file-server.ts';
 import { withPictures } from '../../site/lesson-files.ts';
 import { readLessons } from '../../site/read-lessons.ts';
 import { writeSite } from '../../site/write-site.ts';
-import { findLessons, readLesson } from '../../site/find-lessons.ts';
+import { findLessons, lessonsWith, readLesson } from '../../site/find-lessons.ts';
 import type { Preview } from './preview.ts';
 
 /** Editors write a file in several steps. */
@@ -24,8 +24,8 @@ new EventSource('preview-changes').onmessage = ({ data }) => {
 	if (change.problem) {
 		problem.textContent = change.problem;
 		document.body.append(problem);
-	} else if (change.lesson) dispatchEvent(new CustomEvent('swarmlab:lesson', { detail: change.lesson }));
-	else location.reload();
+	} else if (change.lessons.length === 0) location.reload();
+	else for (const detail of change.lessons) dispatchEvent(new CustomEvent('swarmlab:lesson', { detail }));
 };
 `;
 
@@ -69,8 +69,7 @@ export async function servePreview(folder: string, port: number): Promise<Previe
 		isCurrent = false;
 		try {
 			const { files, course } = findLessons([folder]);
-			const edited = files.find((file) => file.path === path);
-			return { lesson: edited && withPictures(edited, readLesson(edited, course), pictures) };
+			return { lessons: lessonsWith(path, files).map((one) => withPictures(one, readLesson(one, course), pictures)) };
 		} catch (error) {
 			if (error instanceof LessonError) return { problem: error.message };
 			throw error;

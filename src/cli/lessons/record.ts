@@ -1,8 +1,9 @@
+import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { recordedLesson } from '../../core/lesson/record.ts';
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import {
-	BRANCHED_VERSION,
 	DAY_MS,
+	FILES_VERSION,
 	LONGEST_MS,
 	readRecording,
 	RecordingError,
@@ -41,7 +42,7 @@ function savedRecording(text: string, file: string): Recording {
 		const problems: Record<RecordingError['kind'], string> = {
 			'not json': "isn't valid JSON, so it can't be a recording",
 			'not a recording': 'isn\'t a Swarmlab recording. In the sandbox, "Save recording" creates one',
-			'other version': `is a version ${detail} recording, but this version of Swarmlab only reads versions up to ${BRANCHED_VERSION}`,
+			'other version': `is a version ${detail} recording, but this version of Swarmlab only reads versions up to ${FILES_VERSION}`,
 			'too long': `ends after ${detail} days, but a recording can't be longer than ${LONGEST_MS / DAY_MS}`,
 			broken: `is a damaged recording; this part can't be read: ${detail}`
 		};
@@ -56,7 +57,7 @@ function scriptRecording(text: string, file: string): Recording {
 	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
-		era: '28.2',
+		era: DEFAULT_ERA,
 		cluster: shape,
 		lesson: '',
 		inputs: [],

@@ -21,6 +21,8 @@ export interface LessonReport {
 	covers: string[];
 	/** Each with its file and line. */
 	problems: string[];
+	/** What may mislead learners, each with its file and line. The lesson passes anyway. */
+	warnings: string[];
 	/** Commands that only show something, and that the solution could do without. That's fine, but may be unintended. */
 	needless: string[];
 	figures: StepFigures[];
@@ -45,6 +47,7 @@ export function newReport(lesson: Lesson): LessonReport {
 		mutations: 0,
 		covers: [...new Set(lesson.steps.flatMap((s) => s.covers))],
 		problems: [],
+		warnings: [],
 		needless: [],
 		figures: [],
 		tally: emptyTally()

@@ -1,6 +1,7 @@
 import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { Played } from '../../core/lesson/player.ts';
+import { changesFit, shownLines, unusedChanges } from './files.ts';
 import { compareLanguages } from './languages.ts';
 import { lintLesson, plain, told } from './lint.ts';
 import { needlessCommands, type Mutated } from './mutate.ts';
@@ -8,6 +9,7 @@ import { regexOf } from '../../core/sim/regex/regex.ts';
 import { LessonPlay } from './play.ts';
 import { newReport, type LessonReport } from './report.ts';
 import { judgedRight, openQuestions } from './verdicts.ts';
+import { warningsOf } from './warnings.ts';
 
 export interface LessonTestOptions {
 	/** How many seeds to run the solutions with. */
@@ -93,7 +95,8 @@ function read(lesson: Lesson, report: LessonReport): void {
 	const { steps, problems } = lintLesson(lesson, report.tally);
 	report.figures = steps;
 	report.words = steps.reduce((sum, { words }) => sum + words, 0);
-	report.problems.push(...problems);
+	report.problems.push(...problems, ...unusedChanges(lesson));
+	report.warnings.push(...warningsOf(lesson));
 }
 
 /**
@@ -124,7 +127,9 @@ function playThrough(lesson: Lesson, report: LessonReport, { twins = [], mutate 
 			report.alternatives++;
 			report.tally['CI-3']++;
 			const copy = jump();
-			report.commands += copy.attempt(alternative).length;
+			const played = copy.attempt(alternative);
+			report.commands += played.length;
+			report.problems.push(...changesFit(lesson, alternative, played));
 			if (!copy.untilDone())
 				report.problems.push(
 					told(lesson, alternative.line, `this alternative solution leaves a goal open: ${open(copy, step)}`)
@@ -132,9 +137,10 @@ function playThrough(lesson: Lesson, report: LessonReport, { twins = [], mutate 
 		}
 		// Also test the jump to the last step, if no attempt there has done so.
 		if (index === lesson.steps.length - 1 && step.wrongs.length + step.solutions.length <= 1) jump();
-		const solution = step.solutions[0];
-		if (!solution) return;
-		const played = solve(play, index, report);
+		const missing = shownLines(play, step);
+		const played = step.solutions[0] && solve(play, index, report);
+		report.problems.push(...missing());
+		if (!played) return;
 		expectations(step, played, lesson, report);
 		if (mutate) needlessCommands({ lesson, step, entry, played }, mutate, report);
 	});
@@ -146,6 +152,7 @@ function solve(play: LessonPlay, index: number, report: LessonReport): Played[] 
 	const step = lesson.steps[index]!;
 	const played = play.attempt(step.solutions[0]!);
 	report.commands += played.length;
+	report.problems.push(...changesFit(lesson, step.solutions[0]!, played));
 	report.tally['CI-2'] += checksOf(step).length;
 	report.tally['CI-7']++;
 	if (!play.untilDone())
@@ -188,6 +195,7 @@ function wrongAttempt(
 	copy.world.sim.runUntil(copy.world.sim.now + 1000);
 	const { checks, done } = copy.runner.state.steps[index]!;
 	report.commands += printed.length;
+	report.problems.push(...changesFit(lesson, wrong.attempt, printed));
 	if (done)
 		report.problems.push(
 			told(lesson, wrong.attempt.line, 'this `wrong` attempt reaches the goals, so the check is too weak.')

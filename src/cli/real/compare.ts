@@ -1,13 +1,16 @@
+import { usesFiles } from '../../core/lesson/files/start-files.ts';
 import { checksOf, lineOf, type Lesson } from '../../core/lesson/lesson-types.ts';
 import type { RunResult } from '../../core/world/world.ts';
 import { plain } from '../lessons/lint.ts';
 import { LessonPlay } from '../lessons/play.ts';
+import { InputError } from '../../site/input-error.ts';
+import { parseAddress } from './address.ts';
 import { beyondApi } from './beyond.ts';
 import { connect, type ConnectOptions } from './connect.ts';
 import type { Endpoint } from './endpoint.ts';
 import type { FaultMaker } from './faults.ts';
 import { addressOf, assign, prepare } from './prepare.ts';
-import { RealPlay } from './real-play.ts';
+import { RealPlay, realWords } from './real-play.ts';
 
 /** The machines to play on, and what may be done to them. */
 export interface RealMachines {
@@ -71,8 +74,15 @@ export async function compareLesson(
 		problem: ''
 	};
 	const began = Date.now();
+	const engines = assign(await endpoints(lesson), lesson.cluster);
+	// Otherwise, commands run on this computer, and the files would end up here.
+	const here = options.shell ? undefined : engines.find(({ host }) => parseAddress(host).scheme !== 'ssh');
+	if (here && usesFiles(lesson))
+		throw new InputError(
+			`${lesson.id} has files, so it needs a shell on each machine. Use --host ${here.name}=ssh://…`
+		);
 	// While a command runs, there's nothing to decide.
-	const swarm = await connect(assign(await endpoints(lesson), lesson.cluster), { everyMs: 3000, ...options });
+	const swarm = await connect(engines, { everyMs: 3000, ...options });
 	try {
 		await prepare(swarm, lesson.cluster, reset);
 		const words = new Map<string, string>();
@@ -81,6 +91,7 @@ export async function compareLesson(
 			words.set(name, swarm.hostname(name));
 		}
 		const real = new RealPlay(lesson, swarm, words, faults);
+		await real.files.prepare(reset, (text) => realWords(text, words));
 		const simulated = new LessonPlay(lesson);
 		for (const index of lesson.steps.keys()) {
 			onStep(lesson.steps[index]!.id);

@@ -18,7 +18,7 @@ export const REAL_OPTIONS: readonly OptionRow[] = [
 	{ name: 'faults', value: 'PROGRAM', text: 'test --real: causes faults; gets their words, such as power off wrk1' },
 	{
 		name: 'reset',
-		text: 'test --real: before each lesson, leave the swarm and remove ALL containers on these machines'
+		text: 'test --real: before each lesson, leave the swarm and remove ALL containers on these machines, and rename files that are in the way'
 	},
 	...(isInProject
 		? [{ name: 'lab', value: 'NAME', text: 'test --real: use the lab with this name (../shared/lab)' }]

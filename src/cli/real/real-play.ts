@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { awaited, playInRealTime } from '../../app/playing/real-time.ts';
+import { FileWatch } from '../../core/lesson/files/file-watch.ts';
 import type { Attempt, Lesson, LessonCommand } from '../../core/lesson/lesson-types.ts';
 import {
 	playActions,
@@ -14,6 +15,7 @@ import type { RunResult } from '../../core/world/world.ts';
 import { InputError } from '../../site/input-error.ts';
 import type { RealSwarm } from './connect.ts';
 import { causeFault, type FaultMaker } from './faults.ts';
+import { RealFiles } from './files.ts';
 
 /** If nothing has changed for so long, nothing will, unless an update is pausing between two tasks. */
 const QUIET_MS = 25_000;
@@ -22,6 +24,7 @@ const LOOK_MS = 1000;
 /** A lesson on real machines. */
 export class RealPlay implements Machines {
 	readonly runner: LessonRunner;
+	readonly files: RealFiles;
 	private changedAt = Date.now();
 
 	constructor(
@@ -31,20 +34,31 @@ export class RealPlay implements Machines {
 		private readonly words: ReadonlyMap<string, string>,
 		private readonly faults: FaultMaker | undefined
 	) {
-		this.runner = new LessonRunner(swarm.sim, lesson, swarm.view);
+		this.files = new RealFiles(swarm, lesson);
+		this.runner = new LessonRunner(
+			swarm.sim,
+			lesson,
+			swarm.view,
+			undefined,
+			() => process.stderr.write("Visitors only exist in the simulation, so goals about them can't be reached here.\n"),
+			new FileWatch(swarm.sim, lesson, this.files)
+		);
 		swarm.listen(({ type }) => {
 			if (type !== 'check.pass' && type !== 'lesson.step') this.changedAt = Date.now();
 		});
 	}
 
 	async enter(index: number): Promise<void> {
-		await this.swarm.look();
+		await this.look();
 		this.runner.enter(index);
 		await this.swarm.look();
 	}
 
 	async attempt({ actions }: Attempt): Promise<Played[]> {
-		return (await playInRealTime(playActions(actions, this)))!;
+		const real = actions.map((action) =>
+			action.type === 'change' ? { ...action, lines: action.lines.map((line) => realWords(line, this.words)) } : action
+		);
+		return (await playInRealTime(playActions(real, this)))!;
 	}
 
 	async untilDone(): Promise<StepState> {
@@ -66,7 +80,7 @@ export class RealPlay implements Machines {
 		// Real machines don't have this program.
 		if (text.startsWith('fault ')) return resultOf(yield* this.fault(text.slice('fault '.length)));
 		const result = yield* awaited(this.swarm.run(node, realWords(text, this.words), typed && { typed }));
-		yield this.swarm.look();
+		yield this.look();
 		return result;
 	}
 
@@ -81,6 +95,14 @@ export class RealPlay implements Machines {
 		return yield* awaited(problem.finally(() => this.swarm.look()));
 	}
 
+	*readFile(machine: string, path: string): Play<string | undefined> {
+		return yield* awaited(this.files.read({ machine, path }));
+	}
+
+	*writeFile(machine: string, path: string, text: string): Play<string | undefined> {
+		return yield* awaited(this.files.write({ machine, path }, text).finally(() => this.look()));
+	}
+
 	*wait(ms: number): Play {
 		yield sleep(ms);
 	}
@@ -90,9 +112,14 @@ export class RealPlay implements Machines {
 		const end = Date.now() + ms;
 		this.changedAt = Date.now();
 		while (!isDone() && Date.now() < end && (this.isUpdating() || Date.now() - this.changedAt < QUIET_MS)) {
-			yield this.swarm.look();
+			yield this.look();
 			yield sleep(LOOK_MS);
 		}
+	}
+
+	private async look(): Promise<void> {
+		await this.files.look();
+		await this.swarm.look();
 	}
 
 	private isUpdating(): boolean {

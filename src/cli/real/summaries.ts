@@ -88,9 +88,11 @@ export class Summaries {
 		const { Mode, TaskTemplate, UpdateConfig, RollbackConfig } = Spec;
 		if (!this.orders.has(ID)) this.orders.set(ID, this.orders.size);
 		const image = TaskTemplate.ContainerSpec?.Image ?? '';
+		const stack = Spec.Labels?.['com.docker.stack.namespace'];
 		return {
 			id: ID,
 			name: Spec.Name,
+			...(stack ? { stack } : {}),
 			image,
 			mode: Mode.Global
 				? 'global'

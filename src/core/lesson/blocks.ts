@@ -1,5 +1,6 @@
 import type { ExperimentId } from './experiment/experiment.ts';
 import type { Fence } from './fence.ts';
+import type { FileChange, FilePart } from './files/change.ts';
 import type { Block, Check, Choice, FigureRow, LessonCommand } from './lesson-types.ts';
 import { readQuiz, type Quiz } from './quiz.ts';
 
@@ -31,6 +32,10 @@ export interface Blocks {
 	/** A plot that fills up as the learner runs simulated swarms. */
 	experiment: { measure: ExperimentId; caption: string };
 	quiz: Quiz;
+	/** Lines of a file, which a click opens. */
+	file: { file: FilePart; line: number };
+	/** A change to a file, which a click makes. */
+	change: { change: FileChange; line: number };
 }
 
 /** What the parser and the linter have to know about a type of block. */
@@ -92,6 +97,8 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 		machine: ({ measure }) => ({ measure }),
 		minutes: 0
 	},
+	file: { read: undefined, machine: ({ file }) => ({ file }), minutes: 0.3 },
+	change: { read: undefined, machine: ({ change }) => ({ change }), minutes: 0.3 },
 	quiz: {
 		read: readQuiz,
 		machine: ({ id, choices }) => ({ id, choices: choices.map(({ right }) => right) }),

@@ -1,6 +1,8 @@
 import { LessonError, unknownWord } from './lesson-error.ts';
-import type { Action, Lesson, Step } from './lesson-types.ts';
+import { SHOWABLE, type Action, type Lesson, type Showable, type Step } from './lesson-types.ts';
 import { FENCES } from './fences.ts';
+import { isFileFence, readFileFence } from './files/file-fences.ts';
+import { gateProblem } from './gates.ts';
 import { lessonMarkdown } from './links.ts';
 import { ShellLines } from './shell-lines.ts';
 import { YamlFences } from './yaml-fences.ts';
@@ -67,17 +69,18 @@ export class BodyParser {
 		if (!id) this.fail(line, 'this step has no ID. Add one to the heading: `## Title {#my-step}`.');
 		if (this.ids.has(id)) this.fail(line, `another step already has the ID \`${id}\`.`);
 		this.ids.add(id);
-		const rest = attributes.replace(/#[a-z0-9-]+|\.challenge\b|(?:covers|view|was)="[^"]*"/g, '').trim();
+		const rest = attributes.replace(/#[a-z0-9-]+|\.challenge\b|(?:covers|show|view|was)="[^"]*"/g, '').trim();
 		if (rest)
 			this.fail(
 				line,
-				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, covers="…", view="…", was="…".`
+				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, covers="…", show="…", view="…", was="…".`
 			);
 		const view = /view="([^"]*)"/.exec(attributes)?.[1];
 		const named = this.lesson.view.find((name) => name === view);
 		if (view !== undefined && !named) {
 			this.fail(line, `this lesson has no diagram called \`${view}\`. Allowed: ${this.lesson.view.join(', ')}.`);
 		}
+		const show = this.shownBy(attributes, line);
 		this.step = {
 			id,
 			was: this.formerIdsOf(attributes, line),
@@ -85,6 +88,7 @@ export class BodyParser {
 			title: title.replaceAll('`', ''),
 			challenge: /\.challenge\b/.test(attributes),
 			view: named,
+			...(show.length > 0 && { show }),
 			covers: (/covers="([^"]*)"/.exec(attributes)?.[1] ?? '').split(/\s+/).filter(Boolean),
 			blocks: [],
 			solutions: [],
@@ -94,6 +98,15 @@ export class BodyParser {
 			line
 		};
 		this.lesson.steps.push(this.step);
+	}
+
+	private shownBy(attributes: string, line: number): Showable[] {
+		const words = (/show="([^"]*)"/.exec(attributes)?.[1] ?? '').split(/\s+/).filter(Boolean);
+		return words.map(
+			(word) =>
+				SHOWABLE.find((name) => name === word) ??
+				this.fail(line, unknownWord(`a step can't show \`${word}\``, word, SHOWABLE))
+		);
 	}
 
 	private formerIdsOf(attributes: string, line: number): string[] {
@@ -125,7 +138,7 @@ export class BodyParser {
 
 	private readFence(info: string, content: string[], line: number): void {
 		const [name = '', ...words] = info.split(/\s+/);
-		if (!Object.hasOwn(FENCES, name))
+		if (!Object.hasOwn(FENCES, name) && !isFileFence(info))
 			this.fail(
 				line,
 				unknownWord(name ? `unknown fence \`${name}\`` : 'this fence has no type', name, Object.keys(FENCES))
@@ -138,17 +151,17 @@ export class BodyParser {
 			);
 		const { markdown, shell, yaml } = this;
 		const fail = (at: number, problem: string): never => this.fail(at, problem);
-		FENCES[name]!({ step, words, content, text: content.join('\n'), line, markdown, shell, yaml, fail });
+		const fence = { step, words, content, text: content.join('\n'), line, markdown, shell, yaml, fail };
+		if (isFileFence(info)) readFileFence(info, fence);
+		else FENCES[name]!(fence);
 	}
 
 	private complete(step: Step): void {
-		const shown = step.blocks.flatMap((b): Action[] =>
-			b.type === 'command'
-				? [{ type: 'command', ...b.command }]
-				: b.type === 'fault'
-					? [{ type: 'fault', text: b.text }]
-					: []
-		);
+		const shown = step.blocks.flatMap((block): Action[] => {
+			if (block.type === 'command') return [{ type: 'command', ...block.command }];
+			if (block.type === 'change') return [{ type: 'change', ...block.change }];
+			return block.type === 'fault' ? [{ type: 'fault', text: block.text }] : [];
+		});
 		if (!step.ownSolution && shown.length > 0) step.solutions.unshift({ actions: shown, line: step.line });
 		const checks = step.blocks.filter((b) => b.type === 'check').length;
 		if (checks > 0 && step.solutions.length === 0)
@@ -156,6 +169,8 @@ export class BodyParser {
 				step.line,
 				`step \`${step.id}\` has a \`check\`, but no commands that reach it. Add a \`console\` or \`solution\` fence.`
 			);
+		const problem = gateProblem(step, checks);
+		if (problem) this.fail(step.line, `step \`${step.id}\` ${problem}.`);
 		if (step.challenge && !step.ownSolution)
 			this.fail(step.line, `the challenge \`${step.id}\` needs a \`solution\` fence, so that it can be tested.`);
 	}

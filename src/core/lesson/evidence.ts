@@ -1,6 +1,7 @@
 import type { Observer } from '../sim/observer.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { ClusterView } from '../view/cluster.ts';
+import type { FileWatch } from './files/file-watch.ts';
 import { programFacts, type ProgramFacts } from './programs.ts';
 import { isUp } from './snapshot.ts';
 
@@ -21,19 +22,24 @@ export class Evidence {
 	private readonly visits = new Map<number, { from: number; to: number }[]>();
 	/** The fewest running tasks of each service since a step began, by step and service. */
 	private readonly lows = new Map<number, Map<string, number>>();
+	/** Visitors, by step and site. */
+	private readonly visitors = new Map<string, { served: number; failed: number }>();
 	private step = -1;
 
 	/** @param onEnd is called whenever a program has ended */
 	constructor(
 		private readonly sim: Sim,
 		view: ClusterView,
-		onEnd: () => void
+		onEnd: () => void,
+		readonly files?: FileWatch
 	) {
 		for (const machine of view.machines.values()) this.changes.set(machine.name, { isUp: isUp(machine), at: 0 });
 		const observer: Observer = {
 			started: (program) => {
 				const facts = { ...programFacts(view, program), seq: sim.trace.count + 1 };
+				const tellFiles = files?.started(program);
 				return (code) => {
+					tellFiles?.(code);
 					this.ended.push({ ...facts, code, ended: sim.now / 1000 });
 					if (this.ended.length > PROGRAMS_KEPT) this.ended.shift();
 					onEnd();
@@ -46,6 +52,7 @@ export class Evidence {
 		};
 		sim.observer = observer;
 		sim.trace.listen((event) => {
+			if (event.type === 'visit') this.visitsTo(event.site)[event.failure ? 'failed' : 'served']++;
 			if (event.type !== 'machine') return;
 			const isNowUp = isUp(event);
 			if (this.changes.get(event.where)?.isUp !== isNowUp)
@@ -83,6 +90,14 @@ export class Evidence {
 		for (const name of new Set([...lows.keys(), ...running.keys()]))
 			lows.set(name, Math.min(lows.get(name) ?? (isFirst ? Infinity : 0), running.get(name) ?? 0));
 		return lows;
+	}
+
+	/** How many visitors of a site got the page in this step, and how many didn't. */
+	visitsTo(site: string): { served: number; failed: number } {
+		const key = `${this.step} ${site}`;
+		const counts = this.visitors.get(key) ?? { served: 0, failed: 0 };
+		this.visitors.set(key, counts);
+		return counts;
 	}
 
 	/** Virtual seconds when Docker last started or stopped on a machine. */

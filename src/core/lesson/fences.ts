@@ -1,10 +1,15 @@
+import { OrderError, parseOrder } from '../world/outside/visitors-order.ts';
 import { BLOCKS } from './blocks.ts';
 import type { Fence } from './fence.ts';
+import { readGate } from './gates.ts';
 import type { Block } from './lesson-types.ts';
 
 const sample = ({ step, text }: Fence): void => {
 	step.blocks.push({ type: 'output', text });
 };
+
+/** As in a shell, quotes keep blanks in a word. */
+const WORD = /(?:"[^"]*"|'[^']*'|\S)+/g;
 
 /** The fences that are blocks of their own. */
 const blocks = Object.entries(BLOCKS).flatMap(([type, { read }]) => {
@@ -20,7 +25,7 @@ export const FENCES: Readonly<Record<string, (fence: Fence) => void>> = {
 	},
 	...Object.fromEntries(blocks),
 	solution({ step, content, words, line, shell, fail }) {
-		const attempt = shell.attempt(content, line + 1);
+		const attempt = shell.attempt(content, line + 1, step);
 		if (words[0] === 'alt') {
 			step.solutions.push(attempt);
 			return;
@@ -33,7 +38,7 @@ export const FENCES: Readonly<Record<string, (fence: Fence) => void>> = {
 		const says = content.flatMap((l) => /^# => (.*)$/.exec(l)?.[1] ?? []).join('\n');
 		if (!says) fail(line, 'a `wrong` fence must end with the message that the learner sees: `# => No such service`.');
 		const commands = content.filter((l) => !l.startsWith('# =>'));
-		step.wrongs.push({ attempt: shell.attempt(commands, line + 1), says });
+		step.wrongs.push({ attempt: shell.attempt(commands, line + 1, step), says });
 	},
 	expect({ step, text, line, fail }) {
 		const commands = step.blocks.filter((b) => b.type === 'command').length;
@@ -41,6 +46,19 @@ export const FENCES: Readonly<Record<string, (fence: Fence) => void>> = {
 			fail(line, 'put `expect` after the command whose output it describes; there is no command before it.');
 		step.expects.push({ command: commands - 1, pattern: text.trim(), line: line + 1 });
 	},
+	visitors({ step, content, line, fail }) {
+		for (const [i, text] of content.entries()) {
+			const words = [...text.matchAll(WORD)].map(([word]) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'));
+			try {
+				if (words.length > 0) (step.visitors ??= []).push(parseOrder(words));
+			} catch (error) {
+				if (!(error instanceof OrderError)) throw error;
+				fail(line + 1 + i, `${error.message}.`);
+			}
+		}
+	},
+	after: readGate,
+	diff: ({ line, fail }) => fail(line, 'say which file this changes: `diff file=compose.yaml`.'),
 	text: sample,
 	bash: sample,
 	yaml: sample,

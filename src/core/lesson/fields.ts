@@ -1,5 +1,5 @@
 import { unknownWord } from './lesson-error.ts';
-import type { ServiceFacts, Snapshot } from './snapshot.ts';
+import type { FileFacts, ServiceFacts, Snapshot } from './snapshot.ts';
 
 type Fields<T> = Readonly<Record<keyof T, true>>;
 type Each<K extends 'machines' | 'nodes' | 'networks'> = Snapshot[K][string];
@@ -55,6 +55,7 @@ const SERVICES: Fields<ServiceFacts> = {
 	rollbackParallelism: true,
 	logDriver: true,
 	publish: true,
+	networks: true,
 	id: true
 };
 const TASKS: Fields<Item<'tasks'>> = {
@@ -96,6 +97,7 @@ const PROGRAMS: Fields<Item<'programs'>> = {
 	docker: true
 };
 const COMMANDS: Fields<Item<'commands'>> = { machine: true, line: true, code: true, docker: true };
+const FILES: Fields<FileFacts> = { text: true, data: true, valid: true, since: true, deployed: true };
 
 const MAPS: Readonly<Record<string, object>> = { machines: MACHINES, nodes: NODES, services: SERVICES };
 const LISTS: Readonly<Record<string, object>> = {
@@ -113,10 +115,16 @@ export function unknownField(expression: string): string | undefined {
 	const source = expression.replace(/'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"/g, "''");
 	const used: [where: string, fields: object, name: string][] = [];
 	for (const [, name] of source.matchAll(/(?<![\w.])(?:before\.)?swarm\.(\w+)/g)) used.push(['swarm', SWARM, name!]);
-	for (const [, map, name] of source.matchAll(/\b(machines|nodes|services)(?:\.\w+|\[[^\]]*\])\.(\w+)/g))
+	for (const [, name] of source.matchAll(/(?<![\w.])(?:before\.)?files\[[^\]]*\]\.(\w+)/g))
+		used.push(['files', FILES, name!]);
+	for (const [, map, name] of source.matchAll(
+		/(?<![\w.])(?:before\.)?(machines|nodes|services)(?:\.\w+|\[[^\]]*\])\.(\w+)/g
+	))
 		used.push([map!, MAPS[map!]!, name!]);
 	const items = new Set<string>();
-	for (const [, list, item] of source.matchAll(/\b(tasks|requests|programs|commands)\.\w+\((\w+),/g)) {
+	for (const [, list, item] of source.matchAll(
+		/(?<![\w.])(?:before\.)?(tasks|requests|programs|commands)\.\w+\((\w+),/g
+	)) {
 		if (items.has(item!)) continue;
 		items.add(item!);
 		if (clashes(source, item!)) continue;

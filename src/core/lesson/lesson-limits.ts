@@ -10,7 +10,12 @@ export const LESSON_LIMITS = {
 	/** Items and characters that an expression goes through each time it's checked. */
 	expressionSteps: 5_000_000,
 	commandLines: 1000,
-	commandCharacters: 100_000
+	commandCharacters: 100_000,
+	/** On all machines together. Each recording and link has them. */
+	files: 100,
+	fileCharacters: 200_000,
+	/** Lines of a fence that shows or changes a file. */
+	changeLines: 300
 } as const;
 
 /** The end of a message for the author. */

@@ -3,5 +3,6 @@ import type { Lesson } from './lesson-types.ts';
 
 /** What a lesson's world is started from. */
 export function lessonRecording({ id, era, cluster, seed: own }: Lesson, seed = own): Recording {
-	return { version: 1, seed, era, cluster, lesson: id, inputs: [], end: 0 };
+	// As `versionOf` has it, which would make the page's first file larger.
+	return { version: cluster.files ? 3 : 1, seed, era, cluster, lesson: id, inputs: [], end: 0 };
 }

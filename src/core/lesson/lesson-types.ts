@@ -1,9 +1,13 @@
 // A parsed lesson is plain data, created at build time (parse.ts). Its HTML comes from our own Markdown renderer.
 import type { Language } from '../../languages/table.ts';
 import type { Blocks } from './blocks.ts';
+import type { FileChange } from './files/change.ts';
 import type { LessonFormat } from './format.ts';
+import type { Gate } from './gates.ts';
 import type { EraId } from '../era/era.ts';
 import type { ClusterShape } from '../world/cluster-shape.ts';
+import type { FilePlace } from '../world/file-inputs.ts';
+import type { Order } from '../world/outside/visitors-order.ts';
 
 /**
  * The diagrams in the order of their tabs, each with the key that shows it. 4 is kept for messages. Swarm mode and standalone Swarm have different
@@ -81,14 +85,21 @@ export interface FigureRow {
 	flow: (string | string[])[];
 }
 
-/** One line of a solution, as in scripts for `swarmlab exec`: a command, `# fault …` or `# wait 30s`. */
+/** One line of a solution, as in scripts for `swarmlab exec`: a command, `# fault …` or `# wait 30s`; or a change to a file. */
 export type Action =
-	({ type: 'command' } & LessonCommand) | { type: 'fault'; text: string } | { type: 'wait'; ms: number };
+	| ({ type: 'command' } & LessonCommand)
+	| { type: 'fault'; text: string }
+	| { type: 'wait'; ms: number }
+	| ({ type: 'change' } & FileChange);
 
 export interface Attempt {
 	actions: Action[];
 	line: number;
 }
+
+/** What a step can ask the page to show. `diagram` means that the learner should watch the diagram. */
+export const SHOWABLE = ['log', 'beliefs', 'timeline', 'peeks', 'diagram'] as const;
+export type Showable = (typeof SHOWABLE)[number];
 
 export interface Step {
 	id: string;
@@ -98,9 +109,15 @@ export interface Step {
 	challenge: boolean;
 	/** The diagram to show when this step begins. */
 	view: DiagramName | undefined;
+	/** What the step asks the page to show. */
+	show?: Showable[];
 	/** The facts from the lesson's article that this step teaches, by their numbers, such as D17. */
 	covers: string[];
+	/** Visitors who start or stop coming when the step first begins. */
+	visitors?: Order[];
 	blocks: Block[];
+	/** What parts of the step wait for, in order. */
+	gates?: Gate[];
 	/** The solution comes first, followed by the alternatives. Without a `solution` fence, it's the commands shown in the step. */
 	solutions: Attempt[];
 	/** Whether the step has a `solution` fence. */
@@ -133,6 +150,10 @@ export interface Lesson {
 	steps: Step[];
 	/** The glossary terms that the text links to, in order of appearance. */
 	terms: Term[];
+	/** The files that goals read, with the names that they use for them. */
+	goalFiles?: [name: string, place: FilePlace][];
+	/** What the author says is in the folder `files`. A web server can't tell. */
+	listedFiles?: string[];
 	/** ID of the chapter in course.yaml. */
 	chapter: string;
 }
@@ -158,5 +179,6 @@ export const solutionOf = (step: Step): readonly Action[] => step.solutions[0]?.
 /** As an author writes it. */
 export function lineOf(action: Action): string {
 	if (action.type === 'command') return `${action.node}$ ${action.text}`;
+	if (action.type === 'change') return `# ${action.isNew ? 'create' : 'change'} ${action.machine}:${action.path}`;
 	return action.type === 'fault' ? `# fault ${action.text}` : `# wait ${action.ms / 1000}s`;
 }

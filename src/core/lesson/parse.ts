@@ -1,9 +1,11 @@
 import type { Language } from '../../languages/table.ts';
-import type { EraId } from '../era/era.ts';
+import { DEFAULT_ERA, type EraId } from '../era/era.ts';
 import { hasEra, unknownEra } from '../era/eras.ts';
 import { BodyParser } from './body.ts';
 import { CLUSTER_KEYS, clusterShape } from './cluster-yaml.ts';
 import { checkEmphasis } from './emphasis.ts';
+import { filesOfGoals } from './files/goal-files.ts';
+import { readListed } from './files/start-files.ts';
 import { readFormat } from './format.ts';
 import { lineOfKey, splitFrontMatter } from './front-matter.ts';
 import type { Glossary } from './glossary.ts';
@@ -19,7 +21,18 @@ export interface LessonDefaults {
 	chapter: string;
 }
 
-const FRONT_KEYS = ['format', 'title', 'summary', 'source', 'minutes', 'era', 'cluster', 'seed', 'view'] as const;
+const FRONT_KEYS = [
+	'format',
+	'title',
+	'summary',
+	'source',
+	'minutes',
+	'era',
+	'cluster',
+	'seed',
+	'view',
+	'files'
+] as const;
 
 /**
  * Parses the Markdown of a lesson.
@@ -52,7 +65,7 @@ export function parseLesson(
 			return fail(lineOfKey(text, key), `\`${key}\` is missing at the top of the file.`);
 		return value;
 	};
-	const era = String(front['era'] ?? defaults.era ?? '28.2');
+	const era = String(front['era'] ?? defaults.era ?? DEFAULT_ERA);
 	if (!hasEra(era)) fail(lineOfKey(text, 'era'), unknownEra(era));
 	const clusterYaml = (front['cluster'] ?? defaults.cluster ?? { managers: 3, workers: 2 }) as Record<string, unknown>;
 	for (const key of Object.keys(clusterYaml)) {
@@ -90,5 +103,9 @@ export function parseLesson(
 	new BodyParser(lesson, file, bodyLine, machines).parse(body);
 	if (lesson.steps.length === 0)
 		fail(bodyLine, 'this lesson has no steps. Start one with a heading: `## Title {#my-step}`.');
+	const goalFiles = [...filesOfGoals(lesson, fail)];
+	if (goalFiles.length > 0) lesson.goalFiles = goalFiles;
+	if (front['files'] !== undefined)
+		lesson.listedFiles = readListed(front['files'], (problem) => fail(lineOfKey(text, 'files'), problem));
 	return lesson;
 }

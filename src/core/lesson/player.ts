@@ -1,5 +1,7 @@
 import type { ClusterView } from '../view/cluster.ts';
 import type { RunResult } from '../world/run-queue.ts';
+import { applyChange } from './files/apply-change.ts';
+import { misfitText, type FileChange } from './files/change.ts';
 import { fillCommand } from './fill.ts';
 import { checksOf, type Action, type LessonCommand, type Step } from './lesson-types.ts';
 
@@ -19,6 +21,10 @@ export interface Machines {
 	run(command: LessonCommand): Play<RunResult>;
 	/** @returns what's wrong with it, if anything */
 	fault(text: string): Play<string | undefined>;
+	/** @returns undefined if there's no such text file */
+	readFile(machine: string, path: string): Play<string | undefined>;
+	/** @returns why it can't be saved, if it can't */
+	writeFile(machine: string, path: string, text: string): Play<string | undefined>;
 	wait(ms: number): Play;
 	/** Lets time pass until the goals are reached, but for no more than `ms`. */
 	until(isDone: () => boolean, ms: number): Play;
@@ -49,7 +55,18 @@ function* playAction(action: Action, machines: Machines): Play<RunResult> {
 		case 'wait':
 			yield* machines.wait(action.ms);
 			return resultOf(undefined);
+		case 'change':
+			return resultOf(yield* changeFile(action, machines));
 	}
+}
+
+/** Nothing happens if the change is already there. @returns why it can't be made, if it can't */
+function* changeFile(change: FileChange, machines: Machines): Play<string | undefined> {
+	const { machine, path } = change;
+	const applied = applyChange(change, yield* machines.readFile(machine, path));
+	if (applied.is !== 'new') return applied.is === 'there' ? undefined : misfitText(change, applied.is);
+	const problem = yield* machines.writeFile(machine, path, applied.text);
+	return problem && `can't save ${machine}:${path}: ${problem}`;
 }
 
 /** For what prints nothing but an error. */

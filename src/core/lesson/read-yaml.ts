@@ -1,4 +1,4 @@
-import { EVENT_ID, load, parseEvents, type YAMLException } from 'js-yaml';
+import { EVENT_ID, load, parseEvents, type LoadOptions, type YAMLException } from 'js-yaml';
 import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
 
 /**
@@ -9,9 +9,10 @@ import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
 export function readYaml(
 	text: string,
 	fail: (line: number, problem: string) => never,
-	invalid = "this isn't valid YAML"
+	invalid = "this isn't valid YAML",
+	schema?: LoadOptions['schema']
 ): unknown {
-	const options = { maxDepth: LESSON_LIMITS.yamlNesting };
+	const options = { maxDepth: LESSON_LIMITS.yamlNesting, ...(schema && { schema }) };
 	let value: unknown;
 	try {
 		value = load(text, options);

@@ -1,5 +1,9 @@
+import { isSamePlace, withWholeFiles } from '../world/file-inputs.ts';
 import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
+import { shellQuote } from './export/shell-quote.ts';
+import { changeOf, type Edit } from './files/describe-edit.ts';
+import { followEditor } from './files/edits.ts';
 import type { Action } from './lesson-types.ts';
 import { skeleton, type SkeletonStep } from './skeleton.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
@@ -10,12 +14,13 @@ const COMMANDS_PER_STEP = 3;
 /** Ignore shorter pauses, which are just typing, and cut longer ones, which are coffee breaks. */
 const PAUSE_MS = { least: 2000, most: 60_000 } as const;
 
-/** A command or fault, with the state of the cluster just before it. */
+/** A command, a fault or a saved file, with the state of the cluster just before it. */
 interface Moment {
 	action: Action;
 	at: number;
 	endedAt: number;
 	before: Snapshot;
+	edit?: Edit;
 }
 
 /** What a recorded lesson says until its author has written the text. */
@@ -38,28 +43,42 @@ export interface RecordedTexts {
 export function recordedLesson(recording: Recording, world: World, words: RecordedTexts): string {
 	const { view, sim } = world;
 	const moments: Moment[] = [];
+	const momentOf = (action: Action): Moment => ({ action, at: sim.now, endedAt: sim.now, before: takeSnapshot(view) });
+	// A draft is a single file, so its first step creates the files that the machines began with.
+	for (const { executable, ...file } of recording.cluster.files ?? []) {
+		moments.push(momentOf(actionOf({ ...file, before: undefined })));
+		if (executable)
+			moments.push(momentOf({ type: 'command', node: file.machine, text: `chmod +x ${shellQuote(file.path)}` }));
+	}
+	const editors = new Map<Moment, ReturnType<typeof followEditor>>();
 	sim.trace.listen((event) => {
 		if (event.type === 'fault') {
-			moments.push({
-				action: { type: 'fault', text: event.text },
-				at: sim.now,
-				endedAt: sim.now,
-				before: takeSnapshot(view)
-			});
+			moments.push(momentOf({ type: 'fault', text: event.text }));
 		} else if (event.type === 'command' && !event.line.startsWith('fault ')) {
-			moments.push({
-				action: { type: 'command', node: event.where, text: event.line },
-				at: sim.now,
-				endedAt: sim.now,
-				before: takeSnapshot(view)
-			});
+			moments.push(momentOf({ type: 'command', node: event.where, text: event.line }));
+			editors.set(moments.at(-1)!, followEditor(world, event.where, event.line));
 		} else if (event.type === 'command.end') {
 			const ended = moments.findLast(
 				({ action }) => action.type === 'command' && action.node === event.where && action.text === event.line
 			);
-			if (ended) ended.endedAt = sim.now;
+			if (!ended) return;
+			ended.endedAt = sim.now;
+			editors.get(ended)?.((edit) => {
+				if (edit) ended.action = actionOf(edit);
+			});
 		}
 	});
+	for (const input of withWholeFiles(recording.inputs, recording.cluster)) {
+		if (input.type !== 'file') continue;
+		const { machine, path, text } = input;
+		if (input.t > sim.now) sim.runUntil(input.t - 1);
+		if (!world.machine(machine).isOn) continue;
+		// The editor saves every second or so. Only the last time before something else counts.
+		const last = moments.at(-1)?.edit;
+		const earlier = last && isSamePlace(last, input) ? moments.pop() : undefined;
+		const edit = { machine, path, text, before: earlier ? last?.before : world.readFile(machine, path) };
+		if (edit.text !== edit.before) moments.push({ ...momentOf(actionOf(edit)), at: earlier?.at ?? sim.now, edit });
+	}
 	sim.runUntil(recording.end);
 	const steps = inSteps(moments, takeSnapshot(view), words.goals).map(({ actions, before, after }, i): SkeletonStep => {
 		const goals = suggestGoals(before, after, words.goals);
@@ -84,6 +103,16 @@ export function recordedLesson(recording: Recording, world: World, words: Record
 		cluster: shapeYaml(recording),
 		steps
 	});
+}
+
+/** A change that a step can show, or else a command that writes the whole file. */
+function actionOf(edit: Edit): Action {
+	const change = changeOf(edit);
+	if (change) return { type: 'change', ...change };
+	const text = edit.text.replace(/(?<=[^\n])$/, '\n');
+	let end = 'EOF';
+	while (text.includes(end)) end += '_';
+	return { type: 'command', node: edit.machine, text: `cat > ${shellQuote(edit.path)} <<'${end}'\n${text}${end}` };
 }
 
 function inSteps(

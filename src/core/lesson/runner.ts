@@ -1,8 +1,10 @@
 import type { ClusterView, SeenEvent } from '../view/cluster.ts';
 import type { Sim } from '../sim/sim.ts';
+import type { Order } from '../world/outside/visitors-order.ts';
 import { evaluateCheck, type CheckResult } from './check.ts';
 import { snapshotAtStart } from './earlier-steps.ts';
 import { Evidence } from './evidence.ts';
+import type { FileWatch } from './files/file-watch.ts';
 import { checksOf, predictionsOf, type Lesson, type Step } from './lesson-types.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 import { isJudged, isKnown, judge, type Verdict } from './verdict.ts';
@@ -10,6 +12,10 @@ import { isJudged, isKnown, judge, type Verdict } from './verdict.ts';
 export interface CheckState extends CheckResult {
 	/** Virtual time at which the goal was reached. It stays reached. */
 	at: number | undefined;
+	/** `progress` has changed since the step began. Until then, it doesn't tell what the learner has achieved. */
+	hasMoved?: true;
+	/** Since when a goal isn't true any more that was true when the step was done. `say` has the reason. */
+	lostAt?: number;
 }
 
 export interface StepState {
@@ -21,7 +27,7 @@ export interface StepState {
 	verdicts: (Verdict | undefined)[];
 	/** All goals are reached; a step without goals is done once it has been visited. */
 	done: boolean;
-	/** A command has finished since the step began. Before that, there's no point in saying what's missing. */
+	/** A command has finished, or a file has changed, since the step began. Before that, there's no point in saying what's missing. */
 	tried: boolean;
 	enteredAt: number;
 }
@@ -48,6 +54,8 @@ const WAKING: ReadonlySet<SeenEvent['type']> = new Set([
 	'ingress.ports',
 	'ingress.reply',
 	'ingress.fail',
+	'visitors',
+	'visit',
 	'net.partition',
 	'net.heal',
 	'raft.members',
@@ -67,6 +75,8 @@ export class LessonRunner {
 	/** What each step has seen, and how everything was when it began for the first time. */
 	private readonly evidence: Evidence;
 	private readonly befores = new Map<number, Snapshot>();
+	/** The indexes of the goals that were true when a step was done, by step. Others only had to be true for a while. */
+	private readonly lasting = new Map<StepState, number[]>();
 	private woken = false;
 	/** When the answer to a prediction can be seen, by step and number. */
 	private readonly judgeAt: Record<string, number> = {};
@@ -75,10 +85,17 @@ export class LessonRunner {
 		private readonly sim: Sim,
 		readonly lesson: Lesson,
 		readonly view: ClusterView,
-		private readonly onChange: () => void = () => {}
+		private readonly onChange: () => void = () => {},
+		/** Real machines have no visitors. */
+		private readonly sendVisitors: (order: Order) => void = () => {},
+		/** Only needed if goals read files. */
+		files?: FileWatch
 	) {
-		this.evidence = new Evidence(sim, view, () => {
-			if (this.state.current >= 0) this.wake();
+		this.evidence = new Evidence(sim, view, () => this.state.current >= 0 && this.wake(), files);
+		files?.follow(() => {
+			if (this.state.current < 0) return;
+			this.current.tried = true;
+			this.wake();
 		});
 		this.state = {
 			lesson: lesson.id,
@@ -119,7 +136,10 @@ export class LessonRunner {
 		if (step.checks.length === 0) step.done = true;
 		this.sim.trace.emit({ type: 'lesson.step', lesson: this.lesson.id, step: step.id, number: index + 1 });
 		this.evidence.enter(index);
-		if (!this.befores.has(index)) this.befores.set(index, snapshotAtStart(this.view, this.evidence));
+		if (!this.befores.has(index)) {
+			this.befores.set(index, snapshotAtStart(this.view, this.evidence));
+			for (const order of this.step.visitors ?? []) this.sendVisitors(order);
+		}
 		this.wake();
 	}
 
@@ -130,7 +150,9 @@ export class LessonRunner {
 		const checks = checksOf(this.step);
 		const predictions = predictionsOf(this.step);
 		const isAsked = predictions.some((one, i) => !step.verdicts[i] && isJudged(one));
-		if (step.checks.every((check) => check.passed) && !isAsked) return this.onChange();
+		// Later steps are free to change what this one has achieved.
+		const isLeft = this.state.steps[this.state.current + 1]?.visited ?? true;
+		if (step.done && (isLeft || checks.length === 0) && !isAsked) return this.onChange();
 		const now = takeSnapshot(this.view, this.evidence);
 		const before = this.befores.get(this.state.current)!;
 		checks.forEach((check, index) => {
@@ -138,15 +160,30 @@ export class LessonRunner {
 			if (state.passed) return;
 			const result = evaluateCheck(check, now, before);
 			step.checks[index] = { ...result, at: result.passed ? this.sim.now : undefined };
+			if (state.hasMoved || (state.progress && state.progress.reached !== result.progress?.reached))
+				step.checks[index].hasMoved = true;
 			if (result.passed) this.sim.trace.emit({ type: 'check.pass', step: step.id, index });
 		});
 		const passed = step.checks.map((check) => check.passed);
 		step.done = passed.every(Boolean);
+		if (step.done && !isLeft) this.noteLosses(now, before);
 		predictions.forEach((one, i) => {
 			if (!step.verdicts[i] && isKnown(one, passed, now, before) && this.hasWaited(`${step.id}/${i}`, one.afterMs))
 				step.verdicts[i] = judge(one, now, before);
 		});
 		this.onChange();
+	}
+
+	private noteLosses(now: Snapshot, before: Snapshot): void {
+		const step = this.current;
+		const results = checksOf(this.step).map((check) => evaluateCheck(check, now, before));
+		const lasting = this.lasting.get(step) ?? results.flatMap(({ passed }, index) => (passed ? [index] : []));
+		this.lasting.set(step, lasting);
+		for (const index of lasting) {
+			const { lostAt = this.sim.now, ...state } = step.checks[index]!;
+			const { passed, say } = results[index]!;
+			step.checks[index] = { ...state, say, ...(!passed && { lostAt }) };
+		}
 	}
 
 	/** Whether this much time has passed since the first call with this key. When it has, the goals are checked again. */

@@ -1,11 +1,15 @@
 import { parse as parseShell } from 'unbash';
 import { notADuration, parseDuration } from './duration.ts';
+import type { FileChange } from './files/change.ts';
+import { isDiffLine, readDiff } from './files/file-fences.ts';
+import { placeOf } from './files/file-names.ts';
 import { blankProblem } from './fill.ts';
 import { unknownWord } from './lesson-error.ts';
 import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
-import type { Action, Attempt, Block, LessonCommand } from './lesson-types.ts';
+import type { Action, Attempt, Block, LessonCommand, Step } from './lesson-types.ts';
 import { LIMITS } from '../sim/limits.ts';
 import { FAULT_VERBS } from '../world/fault.ts';
+import { isSamePlace, type FilePlace } from '../world/file-inputs.ts';
 
 /** A prompt: `mgr1$ `, `root@pi6 $ `, or `root@pi1 ` without a dollar sign, as in the Raspberry Pi article. */
 const PROMPT = /^(?:root@([a-z][a-z0-9-]*) ?\$? |([a-z][a-z0-9-]*)\$ )(.*)$/;
@@ -56,7 +60,8 @@ export class ShellLines {
 		return blocks;
 	}
 
-	attempt(written: string[], firstLine: number): Attempt {
+	/** @param step as it is above the fence */
+	attempt(written: string[], firstLine: number, step: Step): Attempt {
 		const content = written.map(withPlainBlanks);
 		const actions: Action[] = [];
 		for (let i = 0; i < content.length; i++) {
@@ -72,6 +77,20 @@ export class ShellLines {
 				} else actions.push({ type: 'wait', ms: parseDuration(text) ?? this.fail(line, notADuration(text)) });
 				continue;
 			}
+			const [, verb, name] = /^# (change|create) (.*)$/.exec(raw) ?? [];
+			if (name !== undefined) {
+				const diff = content.slice(i + 1);
+				const end = diff.findIndex((text) => !isDiffLine(text));
+				if (end >= 0) diff.length = end;
+				i += diff.length;
+				const place = this.place(name.trim(), line);
+				const change =
+					diff.join('') === '' ? this.shown(place, line, step, actions) : readDiff(place, diff, line, this.fail);
+				if (verb === 'create' && change.lines.some((text) => !text.startsWith('+')))
+					this.fail(line, 'each line of a new file must begin with `+`.');
+				actions.push({ type: 'change', ...change, ...(verb === 'create' && { isNew: true }) });
+				continue;
+			}
 			const last = actions.at(-1);
 			if (this.typed(raw, line, last?.type === 'command' ? last : undefined)) continue;
 			const prompt = PROMPT.exec(raw);
@@ -83,6 +102,20 @@ export class ShellLines {
 		}
 		if (actions.length === 0) this.fail(firstLine - 1, 'this fence has no commands.');
 		return { actions, line: firstLine - 1 };
+	}
+
+	place(name: string, line: number): FilePlace {
+		return placeOf(name, [...this.machines], (problem) => this.fail(line, problem));
+	}
+
+	/** The next change to a file that the step shows, and that isn't among the actions yet. */
+	private shown(place: FilePlace, line: number, { blocks }: Step, actions: readonly Action[]): FileChange {
+		const isUsed = ({ lines }: FileChange): boolean => actions.some((one) => 'lines' in one && one.lines === lines);
+		const changes = blocks.flatMap((block) => (block.type === 'change' ? [block.change] : []));
+		return (
+			changes.find((change) => isSamePlace(change, place) && !isUsed(change)) ??
+			this.fail(line, "the step shows no more changes to this file above. Write the change's lines below this one.")
+		);
 	}
 
 	/** Reads the command that begins in `content[first]`. `last` is the index of its last line. */

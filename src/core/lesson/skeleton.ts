@@ -1,3 +1,5 @@
+import type { FileChange } from './files/change.ts';
+import { languageOf, shortPath } from './files/file-names.ts';
 import { LATEST_FORMAT } from './format.ts';
 import { lineOf, type Action } from './lesson-types.ts';
 
@@ -39,9 +41,17 @@ export function skeleton({ steps, ...head }: SkeletonHead & { steps: readonly Sk
 function stepParts({ id, title, prose, actions, check }: SkeletonStep): string[] {
 	const parts = [`## ${title} {#${id}}`];
 	if (prose) parts.push(prose);
-	const shown = actions.filter(({ type }) => type === 'command');
+	const shown = actions.filter(({ type }) => type === 'command' || type === 'change');
 	for (const action of actions) if (action.type === 'fault') parts.push(fence('fault', [action.text]));
-	if (shown.length > 0) parts.push(fence('console', shown.flatMap(linesOf)));
+	let commands: string[] = [];
+	for (const action of [...shown, undefined]) {
+		if (action?.type === 'command') commands.push(...linesOf(action));
+		else if (commands.length > 0) {
+			parts.push(fence('console', commands));
+			commands = [];
+		}
+		if (action?.type === 'change') parts.push(changeFence(action));
+	}
 	if (check) {
 		const { goal, that, absent, notThere, notYet } = check;
 		const reasons = absent ? [`  - when: ${quoted(absent)}`, `    say: ${quoted(notThere ?? notYet)}`] : [];
@@ -60,13 +70,22 @@ function stepParts({ id, title, prose, actions, check }: SkeletonStep): string[]
 	return parts;
 }
 
+function changeFence({ machine, path, lines, isNew }: FileChange): string {
+	const name = `${machine}:${shortPath(path)}`;
+	const file = `file=${name.includes(' ') ? `"${name}"` : name}`;
+	if (!isNew) return fence(`diff ${file}`, lines);
+	const text = lines.map((line) => line.slice(1));
+	return fence(`${languageOf(path)} ${file} new`, text);
+}
+
 function linesOf(action: Action): string[] {
 	const typed = action.type === 'command' ? action.typed?.map((line) => `${action.node}< ${line}`) : undefined;
 	return [lineOf(action), ...(typed ?? [])];
 }
 
 function fence(name: string, lines: readonly string[]): string {
-	return ['```' + name, ...lines, '```'].join('\n');
+	const ticks = '`'.repeat(Math.max(2, ...lines.map((line) => /^\s*(`*)/.exec(line)![1]!.length)) + 1);
+	return [ticks + name, ...lines, ticks].join('\n');
 }
 
 /** Text as a YAML string that is always safe. */

@@ -5,9 +5,10 @@ import { isRunning, runningContainers, runningTasks } from '../view/running.ts';
 import type { Evidence } from './evidence.ts';
 import { openPorts } from './open-ports.ts';
 import type { ProgramFacts } from './programs.ts';
+import { visitorFacts, type VisitorFacts } from './visitor-facts.ts';
 
 /**
- * What checks can see. Everything here could also be read through Docker's API, apart from the learner's own commands and
+ * What checks can see. Everything here could also be read through Docker's API, apart from files and the learner's own commands and
  * requests, so the same checks could run on a real swarm. The keys of maps are names that learners know.
  */
 export interface Snapshot {
@@ -68,6 +69,8 @@ export interface Snapshot {
 	networks: Record<string, { subnet: string }>;
 	secrets: string[];
 	configs: string[];
+	/** The files that the lesson's expressions name, if they exist. */
+	files: Record<string, FileFacts>;
 	tasks: {
 		id: string;
 		name: string;
@@ -100,6 +103,8 @@ export interface Snapshot {
 		/** Virtual seconds. */
 		time: number;
 	}[];
+	/** All simulated visitors together. `at` has those of each site, by the name it was given, such as `8080`. */
+	visitors: VisitorFacts & { at: Record<string, VisitorFacts> };
 	/** Standalone Swarm. */
 	classic: {
 		/** Number of cluster tokens issued by Docker Hub's discovery service. */
@@ -125,6 +130,17 @@ export interface Snapshot {
 	programs: ProgramFacts[];
 	/** Command lines that were typed and have ended in this step, oldest first. `docker` says whether the machine's Docker daemon was running when the command started. */
 	commands: { machine: string; line: string; code: number; docker: boolean }[];
+}
+
+export interface FileFacts {
+	text: string;
+	/** The text as YAML or JSON; null if it's neither. */
+	data: unknown;
+	valid: boolean;
+	/** Virtual seconds at which it got this text. */
+	since: number;
+	/** It hasn't changed since `docker stack deploy` last used it. */
+	deployed: boolean;
 }
 
 export interface ServiceFacts {
@@ -153,6 +169,8 @@ export interface ServiceFacts {
 	logDriver: string;
 	/** How the ports are published: 'ingress' or 'host'. */
 	publish: string[];
+	/** Names of the overlay networks that it's connected to, without `ingress`. */
+	networks: string[];
 }
 
 const ENDED = new Set(['complete', 'shutdown', 'failed', 'rejected', 'orphaned', 'remove']);
@@ -206,7 +224,10 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 			delay: (service.updateConfig?.delayMs ?? 0) / 1000,
 			rollbackParallelism: service.rollbackConfig?.parallelism ?? 1,
 			logDriver: service.logDriver ?? '',
-			publish: [...new Set(service.ports.map((port) => port.mode))].sort()
+			publish: [...new Set(service.ports.map((port) => port.mode))].sort(),
+			networks: (service.networks ?? [])
+				.flatMap(({ id }) => store!.networks.get(id)?.name ?? [])
+				.filter((name) => name !== 'ingress')
 		};
 	}
 	const lows = evidence?.fewest(new Map(Object.entries(services).map(([name, service]) => [name, service.running])));
@@ -253,6 +274,7 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 		networks: Object.fromEntries([...(store?.networks.values() ?? [])].map(({ name, subnet }) => [name, { subnet }])),
 		secrets: [...(store?.secrets.values() ?? [])].sort(),
 		configs: [...(store?.configs.values() ?? [])].sort(),
+		files: evidence?.files?.facts() ?? {},
 		tasks: [...(store?.tasks.values() ?? [])].map((task) => ({
 			id: task.id,
 			name: task.name,
@@ -282,6 +304,7 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 				text: r.text,
 				time: r.at / 1000
 			})),
+		visitors: visitorFacts(view, evidence),
 		classic: classicFacts(view.classic, isOfStep),
 		programs: evidence?.programs() ?? [],
 		commands: view.commands.flatMap((c) =>

@@ -10,7 +10,9 @@ const STEPS_AT_ONCE = 64;
 
 /** A simulated world, whose commands run beside the terminals. Its time only moves while something is played. */
 export class WorldMachines implements Machines {
-	constructor(private readonly world: Pick<World, 'sim' | 'view' | 'run' | 'fault' | 'enterStep'>) {}
+	constructor(
+		private readonly world: Pick<World, 'sim' | 'view' | 'run' | 'fault' | 'enterStep' | 'readFile' | 'writeFile'>
+	) {}
 
 	get cluster(): World['view'] {
 		return this.world.view;
@@ -34,9 +36,9 @@ export class WorldMachines implements Machines {
 		this.world.run(node, text, (ended) => (result = ended), typed);
 		const limit = sim.now + COMMAND_LIMIT_MS;
 		// Step by step, so that the clock stops when the command ends.
-		while (!result && (sim.nextAt() ?? Infinity) <= limit) {
-			sim.step();
-			if (sim.steps % STEPS_AT_ONCE === 0) yield;
+		while (!result && (sim.awaited || (sim.nextAt() ?? Infinity) <= limit)) {
+			// No step can be made while a part of the simulation is being loaded.
+			if (!sim.step() || sim.steps % STEPS_AT_ONCE === 0) yield;
 		}
 		yield* this.wait(0);
 		return result;
@@ -46,6 +48,17 @@ export class WorldMachines implements Machines {
 		const { error } = this.world.fault(text);
 		yield* this.wait(0);
 		return error;
+	}
+
+	*readFile(machine: string, path: string): Play<string | undefined> {
+		return this.world.readFile(machine, path);
+	}
+
+	*writeFile(machine: string, path: string, text: string): Play<string | undefined> {
+		let problem: string | undefined;
+		this.world.writeFile(machine, path, text, (refusal) => (problem = refusal?.text));
+		yield* this.wait(0);
+		return problem;
 	}
 
 	/** Also finishes the last millisecond, at whose end inputs take effect and goals are checked. */

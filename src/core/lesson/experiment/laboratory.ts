@@ -1,3 +1,4 @@
+import { DEFAULT_ERA } from '../../era/era.ts';
 import { numberedMachines, DEFAULT_NETWORK } from '../../world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../world/recording.ts';
 import { World } from '../../world/world.ts';
@@ -17,7 +18,7 @@ export class Laboratory {
 		this.world = new World({
 			version: RECORDING_VERSION,
 			seed,
-			era: '28.2',
+			era: DEFAULT_ERA,
 			cluster: { machines: numberedMachines(managers.length, 0), formed: true, network: DEFAULT_NETWORK },
 			lesson: '',
 			inputs: [],

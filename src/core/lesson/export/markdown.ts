@@ -1,4 +1,6 @@
-import type { Entry, SessionLog } from './session-log.ts';
+import { changeOf, type Edit } from '../files/describe-edit.ts';
+import { languageOf, shortPath } from '../files/file-names.ts';
+import type { CommandEntry, FaultEntry, SessionLog } from './session-log.ts';
 import type { Titles } from './titles.ts';
 
 /** The commands with everything they printed, as a page. */
@@ -10,11 +12,15 @@ export function markdownOf({ entries }: SessionLog, { title, summary, steps }: T
 		lines = [];
 	};
 	entries.forEach((entry, i) => {
-		if (entry.type !== 'step') {
+		if (entry.type === 'command' || entry.type === 'fault') {
 			lines.push(shown(entry));
 			return;
 		}
 		close();
+		if (entry.type === 'file') {
+			blocks.push(...savedFile(entry.edit));
+			return;
+		}
 		// Somebody has only passed through steps in which nothing was done.
 		if ((entries[i + 1]?.type ?? 'step') === 'step') return;
 		const step = steps[entry.step];
@@ -25,7 +31,14 @@ export function markdownOf({ entries }: SessionLog, { title, summary, steps }: T
 	return `${blocks.join('\n\n')}\n`;
 }
 
-function shown(entry: Exclude<Entry, { type: 'step' }>): string {
+/** The first time, the whole file, and later what has changed. */
+function savedFile(edit: Edit): string[] {
+	const change = edit.before ? changeOf(edit) : undefined;
+	const name = textOf(`\`${shortPath(edit.path)}\` on ${edit.machine}:`);
+	return [name, change ? fenced(change.lines.join('\n'), 'diff') : fenced(edit.text.trimEnd(), languageOf(edit.path))];
+}
+
+function shown(entry: CommandEntry | FaultEntry): string {
 	if (entry.type === 'fault') return `# fault ${entry.text}`;
 	const { machine, line, output, code } = entry;
 	const end = code === undefined ? ['…'] : code === 0 ? [] : [`# exit ${code}`];
@@ -33,10 +46,10 @@ function shown(entry: Exclude<Entry, { type: 'step' }>): string {
 }
 
 /** The fence is longer than any in the text. */
-function fenced(text: string): string {
+function fenced(text: string, language = 'console'): string {
 	const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
 	const fence = '`'.repeat(longest + 1);
-	return `${fence}console\n${text}\n${fence}`;
+	return `${fence}${language}\n${text}\n${fence}`;
 }
 
 /** Text that stays text in Markdown. Titles of lessons have code between backticks, which Markdown knows, too. */

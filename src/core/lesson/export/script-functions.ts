@@ -28,6 +28,19 @@ run() {
 }`
 	],
 	[
+		'save_file',
+		String.raw`# save_file MACHINE PATH TEXT. The text goes in pieces, because a command can't have any length.
+save_file() {
+	local path piece
+	path=$(printf %q "$2")
+	printf '\n# Saving %s on %s\n' "$2" "$1"
+	on "$1" "mkdir -p -- $(printf %q "$(dirname -- "$2")") && : > $path" || stop "Can't save $2 on $1."
+	for piece in $(printf %s "$3" | base64 | tr -d '\n' | fold -w 40000); do
+		on "$1" "echo $piece | base64 -d >> $path" || stop "Can't save $2 on $1."
+	done
+}`
+	],
+	[
 		'step',
 		String.raw`# After two seconds, the swarm knows what the last command has changed.
 step() {

@@ -1,12 +1,17 @@
 import type { ClusterView } from '../../view/cluster.ts';
+import { isSamePlace, withWholeFiles } from '../../world/file-inputs.ts';
 import type { Recording } from '../../world/recording.ts';
 import type { World } from '../../world/world.ts';
+import { changeOf, type Edit } from '../files/describe-edit.ts';
+import { followEditor } from '../files/edits.ts';
+import { shortPath } from '../files/file-names.ts';
 import { withRealValues, type RealPart } from './real-values.ts';
+import { commentText } from './shell-quote.ts';
 import { situationOf, type Situation } from './situation.ts';
 import { screenText } from './screen-text.ts';
 
 /** Something that the user did, and what came of it. */
-export type Entry = CommandEntry | FaultEntry | StepEntry;
+export type Entry = CommandEntry | FaultEntry | FileEntry | StepEntry;
 
 export interface CommandEntry {
 	type: 'command';
@@ -31,6 +36,17 @@ export interface FaultEntry {
 	text: string;
 	/** The machine that the word `leader` meant. */
 	leader: string;
+	at: number;
+	before: Situation;
+}
+
+/** A file was saved, or a machine had it from the start. */
+export interface FileEntry {
+	type: 'file';
+	edit: Edit;
+	/** Its text with what's different on real machines. */
+	parts: RealPart[];
+	executable?: true;
 	at: number;
 	before: Situation;
 }
@@ -102,6 +118,17 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 			before: situationOf(view)
 		};
 	};
+	const saved = (edit: Edit): FileEntry => {
+		noteSecrets(log, view);
+		const parts = withRealValues(edit.text, edit.machine, view, recording.cluster);
+		return { type: 'file', edit, parts, at: sim.now, before: situationOf(view) };
+	};
+	for (const { executable, ...file } of recording.cluster.files ?? [])
+		log.entries.push({ ...saved({ ...file, before: undefined }), ...(executable && { executable }) });
+	/** What has to be done when a command such as `nano` ends, by its number. */
+	const editors = new Map<number, ReturnType<typeof followEditor>>();
+	/** Files that were saved in the page's editor. */
+	const inEditor = new Set<Entry>();
 	const inTerminal = (machine: string): CommandEntry | undefined =>
 		[...running.values()].findLast((entry) => entry.machine === machine);
 
@@ -126,6 +153,7 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 			if (isBeside || isFault(event.line)) return;
 			const entry = begin(event.where, event.line);
 			running.set(event.id, entry);
+			editors.set(event.id, followEditor(world, event.where, event.line));
 			log.entries.push(entry);
 		} else if (event.type === 'command.end') {
 			const entry = running.get(event.id);
@@ -133,10 +161,13 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 			entry.code = event.code;
 			entry.ms = event.ms;
 			running.delete(event.id);
+			editors.get(event.id)?.((edit) => {
+				if (edit) log.entries[log.entries.indexOf(entry)] = { ...saved(edit), before: entry.before };
+			});
 		}
 	});
 
-	for (const input of recording.inputs) {
+	for (const input of withWholeFiles(recording.inputs, recording.cluster)) {
 		sim.runUntil(input.t);
 		switch (input.type) {
 			case 'key': {
@@ -181,6 +212,22 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 			case 'browse':
 				world.browse({ url: input.url, method: input.method, body: input.body }, () => {});
 				break;
+			case 'file': {
+				const { machine, path, text } = input;
+				const before = world.readFile(machine, path);
+				world.writeFile(machine, path, text, (refusal) => {
+					if (refusal) return;
+					// The editor saves every second or so. Only the last time before something else counts.
+					const last = log.entries.at(-1);
+					const earlier =
+						last?.type === 'file' && inEditor.has(last) && isSamePlace(last.edit, input) ? last : undefined;
+					if (earlier) log.entries.pop();
+					const entry = saved({ machine, path, text, before: earlier ? earlier.edit.before : before });
+					inEditor.add(entry);
+					log.entries.push(entry);
+				});
+				break;
+			}
 			case 'step':
 				log.entries.push({ type: 'step', step: input.step, at: input.t });
 				world.enterStep(input.step);
@@ -190,10 +237,19 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 		}
 	}
 	sim.runUntil(recording.end);
+	for (const entry of log.entries) if (entry.type === 'file' && inEditor.has(entry)) showSaved(log.screens, entry);
 	for (const [entry, text] of raw) entry.output = screenText(text);
 	noteSecrets(log, view);
 	log.after = situationOf(view);
 	return log;
+}
+
+/** The editor isn't part of a terminal's recording, so the terminal says what has changed. */
+function showSaved(screens: ScreenEvent[], { edit, at }: FileEntry): void {
+	const text = (changeOf(edit)?.lines.join('\n') ?? edit.text).replace(/[^\P{Cc}\n\t]/gu, '');
+	const line = `# saved ${commentText(shortPath(edit.path))}`;
+	const later = screens.findIndex((event) => event.at >= at);
+	screens.splice(later < 0 ? screens.length : later, 0, { type: 'beside', at, machine: edit.machine, line, text });
 }
 
 /** A fault that was typed as a command is written down when it happens. */

@@ -1,5 +1,6 @@
+import { shortPath } from '../files/file-names.ts';
 import type { RealPart } from './real-values.ts';
-import type { CommandEntry, FaultEntry, SessionLog } from './session-log.ts';
+import type { CommandEntry, FaultEntry, FileEntry, SessionLog } from './session-log.ts';
 import { faultByHand } from './fault-by-hand.ts';
 import { functionsFor } from './script-functions.ts';
 import { commentText, shellQuote } from './shell-quote.ts';
@@ -45,7 +46,7 @@ class Script {
 		const count = { worker: 0, manager: 0, unlock: 0 };
 		const used = new Set(
 			log.entries.flatMap((entry) =>
-				entry.type === 'command' ? entry.parts.map((part) => (isSecret(part) ? part.value : '')) : []
+				'parts' in entry ? entry.parts.map((part) => (isSecret(part) ? part.value : '')) : []
 			)
 		);
 		for (const { kind, value } of log.secrets) {
@@ -72,6 +73,7 @@ class Script {
 			({ before } = entry);
 			this.takeSecrets(i);
 			if (entry.type === 'command') this.command(entry);
+			else if (entry.type === 'file') this.save(entry);
 			else this.fault(entry);
 		});
 		this.lines.push('');
@@ -143,6 +145,13 @@ class Script {
 		this.lines.push(`run ${machine} ${command}`);
 		const isKept = KEPT_BY_SHELL.test(entry.line) && !CHANGES_SOMETHING.test(entry.line) && !entry.line.includes('\n');
 		if (isKept && code === 0) this.kept.set(machine, [...kept, ...entry.parts, '\n']);
+	}
+
+	/** Commands start in the home folder, whoever's it is. */
+	private save({ edit: { machine, path }, parts, executable }: FileEntry): void {
+		const name = shellQuote(shortPath(path));
+		this.lines.push(`save_file ${machine} ${name} ${this.quoted(parts)}`);
+		if (executable) this.lines.push(`on ${machine} ${shellQuote(`chmod +x -- ${name}`)}`);
 	}
 
 	private fault({ text, leader }: FaultEntry): void {

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../view/cluster.ts';
-import { isWanted } from '../../view/replicas.ts';
+import { isWanted } from '../../view/task-states.ts';
 import { outcomeOf, type Outcome } from '../../world/outcome.ts';
 
 /** What a script can wait for on a real swarm. */

@@ -1,0 +1,50 @@
+// What `swarmlab lesson test` checks about the files that steps show and change.
+import { numbersOf } from '../../core/lesson/files/find-lines.ts';
+import type { Attempt, Lesson, Step } from '../../core/lesson/lesson-types.ts';
+import type { Played } from '../../core/lesson/player.ts';
+import { told } from './lint.ts';
+import type { LessonPlay } from './play.ts';
+
+/** Changes that are shown, but that no test would make. */
+export function unusedChanges(lesson: Lesson): string[] {
+	return lesson.steps.flatMap(({ blocks, solutions, wrongs }) => {
+		const tried = [...solutions, ...wrongs.map(({ attempt }) => attempt)].flatMap(({ actions }) => actions);
+		return blocks.flatMap((block) => {
+			if (block.type !== 'change') return [];
+			const made = JSON.stringify({ type: 'change', ...block.change });
+			if (tried.some((action) => JSON.stringify(action) === made)) return [];
+			const line = `# change ${block.change.machine}:${block.change.path}`;
+			return [
+				told(lesson, block.line, `no \`solution\` or \`wrong\` block makes this change. Add the line \`${line}\`.`)
+			];
+		});
+	});
+}
+
+/** Changes of an attempt that couldn't be made. */
+export function changesFit(lesson: Lesson, { line }: Attempt, played: readonly Played[]): string[] {
+	return played
+		.filter(({ action, result }) => action.type === 'change' && result.code !== 0)
+		.map(({ result }) => told(lesson, line, `${result.stderr}.`));
+}
+
+/**
+ * The lines that a step shows have to be in their file when the step begins, or after its solution.
+ * @returns tells the problems, after the solution
+ */
+export function shownLines({ lesson, world }: LessonPlay, { blocks }: Step): () => string[] {
+	const problems = (): Map<number, string> =>
+		new Map(
+			blocks.flatMap((block) => {
+				if (block.type !== 'file') return [];
+				const { machine, path, lines } = block.file;
+				const text = world.readFile(machine, path);
+				if (text === undefined)
+					return [[block.line, `there's no file ${machine}:${path}. For a file that learners create, add \`new\`.`]];
+				if (lines.join('') === '' || numbersOf(lines, text).length > 0) return [];
+				return [[block.line, `these lines aren't in ${machine}:${path}, or they're there more than once.`]];
+			})
+		);
+	const before = problems();
+	return () => [...problems()].flatMap(([line, problem]) => (before.has(line) ? [told(lesson, line, problem)] : []));
+}

@@ -1,0 +1,178 @@
+import { placesOf, type Applied, type FileChange, type Misfit } from './change.ts';
+import { byMeaning, byWords, findLines, keyOf, lineOf, type Line, type Wanted } from './find-lines.ts';
+
+interface Row {
+	mark: string;
+	line: Line;
+	/** As the author wrote it. */
+	written: string;
+}
+
+/** A row that's in the file. */
+type Placed = Row & { at: number; indent: number };
+
+/**
+ * Makes a change in a text that the learner may have edited. It makes all of it or nothing, and leaves every other line
+ * as it is.
+ * @param text undefined if there's no such file
+ */
+export function applyChange(change: FileChange, text: string | undefined): Applied {
+	if (change.isNew) return created(change, text);
+	if (text === undefined) return { is: 'no file' };
+	const places = placesOf(change).map((place) =>
+		place.map((row): Row => ({ mark: row.charAt(0), line: lineOf(row.slice(1)), written: row.slice(1) }))
+	);
+	const newline = text.includes('\r\n') ? '\r\n' : '\n';
+	const before = text === '' ? [] : text.replace(/\r?\n$/, '').split(newline);
+	let lines = before;
+	for (const rows of places) {
+		const next = changed(lines, rows);
+		if (typeof next === 'string') return { is: next };
+		lines = next;
+	}
+	const file = lines.map(lineOf);
+	const numbers = places.flatMap((rows) => changedLines(file, rows));
+	if (lines === before) return { is: 'there', lines: numbers };
+	return { is: 'new', text: lines.map((line) => line + newline).join(''), lines: numbers };
+}
+
+function created({ lines }: FileChange, text: string | undefined): Applied {
+	const wanted = lines.map((line) => `${line.slice(1)}\n`).join('');
+	if (text === undefined || text.trim() === '') return { is: 'new', text: wanted, lines: [] };
+	const [own, shown] = [text, wanted].map((one) =>
+		one
+			.split('\n')
+			.map(lineOf)
+			.filter(({ isLoose }) => !isLoose)
+	) as [Line[], Line[]];
+	const same = shown.map((line) => ({ line, by: byMeaning }));
+	const isThere = text === wanted || (own.length === shown.length && findLines(own, same).length > 0);
+	return isThere ? { is: 'there', lines: [] } : { is: 'exists' };
+}
+
+/** The rows that a file has before the change (without `+`) or after it (without `-`). */
+const without = (rows: readonly Row[], mark: string): Row[] =>
+	rows.filter((row) => row.mark !== mark && row.line.text !== '');
+
+/** A comment that the learner has added to a line mustn't be removed with it. */
+const wantedOf = (rows: readonly Row[]): Wanted[] =>
+	rows.map(({ mark, line }) => ({ line, by: mark === '-' ? byWords : byMeaning }));
+
+/** @returns the same array if the change is already there */
+function changed(lines: string[], rows: readonly Row[]): string[] | Misfit {
+	const file = lines.map(lineOf);
+	const old = without(rows, '+');
+	const before = findLines(file, wantedOf(old));
+	const after = findLines(file, wantedOf(without(rows, '-')));
+	const adds = rows.some(({ mark, line }) => mark === '+' && line.text !== '');
+	const removes = old.some(({ mark }) => mark === '-');
+	if (before.length > 1) return 'ambiguous';
+	if (adds && after.length > 0 && (!removes || before.length === 0)) return lines;
+	if (before[0] || old.length === 0) return rewritten(lines, rows, before[0] ?? []);
+	if (adds || (after.length === 0 && old.some(({ mark }) => mark === ' '))) return 'differs';
+	// What should go is either gone, or it has another value.
+	const byKey = old.map(({ line }) => ({ line, by: (one: Line) => keyOf(one) ?? byMeaning(one) }));
+	return findLines(file, byKey).length > 0 ? 'differs' : lines;
+}
+
+/** @param found where the rows without `+` are. Without any, the new lines go to the end */
+function rewritten(lines: readonly string[], rows: readonly Row[], found: readonly number[]): string[] | Misfit {
+	const file = lines.map(lineOf);
+	const known = without(rows, '+').map((row, i): Placed => ({
+		...row,
+		at: found[i]!,
+		indent: file[found[i]!]!.indent
+	}));
+	const blank = lines.some((line) => line.startsWith('\t')) && !lines.some((line) => line.startsWith(' ')) ? '\t' : ' ';
+	const result: string[] = [];
+	const added: number[] = [];
+	const seen: Placed[] = [];
+	/** The first line of the file that isn't in the result yet. */
+	let next = 0;
+	let count = 0;
+	const copyUpTo = (end: number): void => {
+		result.push(...lines.slice(next, end));
+		next = Math.max(next, end);
+	};
+	copyUpTo(found[0] ?? lines.length);
+	for (const [i, row] of rows.entries()) {
+		if (row.mark === '+') {
+			const first = rows.slice(i).find(({ mark, line }) => mark === '+' && line.text !== '') ?? row;
+			const indent = indentOf(first, seen, known, file);
+			// It comes after everything that belongs to the line above.
+			if (seen.at(-1)?.mark === ' ')
+				copyUpTo(endOfDeeper(file, next, indent + (first.line.level % 1), found[count] ?? file.length));
+			added.push(result.length);
+			const hasOwnTabs = row.written.startsWith('\t');
+			result.push(row.line.text === '' ? '' : hasOwnTabs ? row.written : blank.repeat(indent) + row.line.text);
+			if (row.line.text !== '') seen.push({ ...row, at: -1, indent });
+		} else if (row.line.text !== '') {
+			const placed = known[count++]!;
+			copyUpTo(placed.at + (row.mark === '-' ? 0 : 1));
+			next = placed.at + 1;
+			seen.push(placed);
+			if (row.mark === '-' && leavesOrphans(file, placed, rows.slice(i + 1), found)) return 'differs';
+		} else if (row.mark === '-' && file[next]?.text === '') next++;
+	}
+	copyUpTo(lines.length);
+	const all = result.map(lineOf);
+	return added.some((at) => hasTwin(all, at, added)) ? 'differs' : result;
+}
+
+/** How far a new line is indented: like its siblings in the file, or else as much deeper than its parent as in the diff. */
+function indentOf({ line }: Row, seen: readonly Placed[], known: readonly Placed[], file: readonly Line[]): number {
+	const above = seen.findLast((row) => !row.line.isLoose && row.line.level <= line.level);
+	if (!above) {
+		const like = known.find((row) => row.line.level === line.level) ?? known[0];
+		return line.indent === 0 && like?.line.indent !== 0
+			? 0
+			: Math.max(0, line.indent + (like ? like.indent - like.line.indent : 0));
+	}
+	if (above.line.level < line.level && above.at >= 0) {
+		const at = file.findIndex(({ isLoose }, i) => i > above.at && !isLoose);
+		const isReplaced = known.some((row) => row.at === at && row.line.level !== line.level);
+		if (file[at] && file[at].level > file[above.at]!.level && !isReplaced) return file[at].indent;
+	}
+	return above.indent + line.indent - above.line.indent;
+}
+
+/** The index after the lines from `start` on that are deeper than `level`, but no more than `most`. */
+function endOfDeeper(file: readonly Line[], start: number, level: number, most: number): number {
+	let end = start;
+	for (let at = start; at < most && (file[at]!.isLoose || file[at]!.level > level); at++)
+		if (!file[at]!.isLoose) end = at + 1;
+	return end;
+}
+
+/** Whether a line that's removed without a replacement has lines in its block that the change doesn't know. */
+function leavesOrphans(
+	file: readonly Line[],
+	removed: Placed,
+	rest: readonly Row[],
+	found: readonly number[]
+): boolean {
+	if (removed.line.isLoose || rest.some(({ mark, line }) => mark === '+' && line.level === removed.line.level))
+		return false;
+	const end = endOfDeeper(file, removed.at + 1, file[removed.at]!.level, file.length);
+	return file.some(({ isLoose }, at) => at > removed.at && at < end && !isLoose && !found.includes(at));
+}
+
+/** Whether the block of a new line already has its key. */
+function hasTwin(file: readonly Line[], at: number, added: readonly number[]): boolean {
+	const line = file[at]!;
+	const key = keyOf(line);
+	if (key === undefined) return false;
+	return [-1, 1].some((way) => {
+		for (let i = at + way; file[i] && (file[i]!.isLoose || file[i]!.level >= line.level); i += way)
+			if (file[i]!.level === line.level && keyOf(file[i]!) === key && !added.includes(i)) return true;
+		return false;
+	});
+}
+
+/** The numbers of the new lines, or of the lines around those that were removed. */
+function changedLines(file: readonly Line[], rows: readonly Row[]): number[] {
+	const kept = without(rows, '-');
+	const found = findLines(file, wantedOf(kept)).at(-1) ?? [];
+	const isChanged = (i: number): boolean => kept[i]!.mark === '+' || kept.every(({ mark }) => mark === ' ');
+	return found.flatMap((at, i) => (isChanged(i) ? [at + 1] : []));
+}

@@ -1,0 +1,57 @@
+import { changesBetween } from '../../sim/line-changes.ts';
+import type { FilePlace } from '../../world/file-inputs.ts';
+import { LESSON_LIMITS } from '../lesson-limits.ts';
+import { playNow } from '../player.ts';
+import { applyChange } from './apply-change.ts';
+import { BETWEEN_PLACES, type FileChange } from './change.ts';
+import { lineOf } from './find-lines.ts';
+
+/** Somebody has saved a file. */
+export interface Edit extends FilePlace {
+	/** undefined if it's new. */
+	before: string | undefined;
+	text: string;
+}
+
+/** Comparing takes the product of both lengths. */
+const MOST_LINES = 2000;
+
+const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
+
+/** An edit as a lesson would show it. @returns undefined if no change in a lesson would give the same text */
+export function changeOf({ machine, path, before, text }: Edit): FileChange | undefined {
+	const [old, lines] = [linesOf(before ?? ''), linesOf(text)];
+	if (Math.max(old.length, lines.length) > MOST_LINES) return undefined;
+	const change: FileChange =
+		old.length === 0
+			? { machine, path, lines: lines.map((line) => `+${line}`), isNew: true }
+			: { machine, path, lines: diffOf(old, lines) };
+	if (change.lines.length === 0 || change.lines.length > LESSON_LIMITS.changeLines) return undefined;
+	const applied = applyChange(change, before);
+	const bare = (one: string): string => one.replace(/\n\s*\n/g, '\n').trimEnd();
+	return applied.is === 'new' && bare(applied.text) === bare(text) ? change : undefined;
+}
+
+function diffOf(old: readonly string[], lines: readonly string[]): string[] {
+	const places = playNow(changesBetween(old, lines)).flatMap(({ from, to }) => {
+		const rows = [...old.slice(...from).map((line) => `-${line}`), ...lines.slice(...to).map((line) => `+${line}`)];
+		const first = rows.find((row) => row.slice(1).trim() !== '');
+		if (first === undefined) return [];
+		const above = wayTo(lines.slice(0, to[0]), lineOf(first.slice(1)).level, from[0] === from[1]);
+		return [[...above.map((line) => ` ${line}`), ...rows]];
+	});
+	return places.flatMap((rows, i) => (i === 0 ? rows : [BETWEEN_PLACES, ...rows]));
+}
+
+/** The lines whose blocks contain a line at this level. @param withSibling also the one before it in its block */
+function wayTo(above: readonly string[], level: number, withSibling: boolean): string[] {
+	const way: string[] = [];
+	let inside = level;
+	for (const text of above.toReversed()) {
+		const line = lineOf(text);
+		if (line.isLoose || line.level > inside || (line.level === inside && (way.length > 0 || !withSibling))) continue;
+		way.unshift(text);
+		inside = line.level;
+	}
+	return way;
+}

@@ -1,0 +1,57 @@
+import type { Fence } from '../fence.ts';
+import { unknownWord } from '../lesson-error.ts';
+import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
+import type { Fail } from '../yaml-block.ts';
+import { BETWEEN_PLACES, placesOf, type FileChange } from './change.ts';
+import type { FilePlace } from '../../world/file-inputs.ts';
+
+const FILE = /(?:^|\s)file=(?:"([^"]*)"|'([^']*)'|(\S*))/;
+
+/** @param info what follows the three backticks */
+export const isFileFence = (info: string): boolean => FILE.test(info);
+
+/** A fence such as ```` ```yaml file=compose.yaml ```` shows lines of a file, or with `new` a file to create. `diff` is a change. */
+export function readFileFence(info: string, { step, content, line, shell, fail }: Fence): void {
+	const [, double, single, bare] = FILE.exec(info)!;
+	const place = shell.place(double ?? single ?? bare!, line);
+	const [language, ...words] = info.replace(FILE, '').split(/\s+/);
+	const allowed = language === 'diff' ? [] : ['new'];
+	// Other Markdown tools have options here, such as `title="…"` or `{2,3}`.
+	for (const word of words.filter((one) => /^[a-z]+$/.test(one) && !allowed.includes(one)))
+		fail(line, unknownWord(`unknown word \`${word}\` after the backticks`, word, ['file=NAME', ...allowed]));
+	if (content.length > LESSON_LIMITS.changeLines)
+		fail(line, `this fence is too long. ${limitIs('changeLines', 'lines')}`);
+	const lines = content.map((one) => one.replaceAll('\u00a0', ' '));
+	if (language === 'diff') step.blocks.push({ type: 'change', change: readDiff(place, lines, line, fail), line });
+	else if (words.includes('new')) {
+		if (lines.length === 0) fail(line, 'this new file is empty. Write its text into the fence.');
+		step.blocks.push({ type: 'change', change: { ...place, lines: lines.map((one) => `+${one}`), isNew: true }, line });
+	} else step.blocks.push({ type: 'file', file: { ...place, lines }, line });
+}
+
+/** Whether a line can be part of a diff. */
+export const isDiffLine = (line: string): boolean => /^([ +-]|@@|$)/.test(line);
+
+/** @param line the line above the diff. What `git diff` prints can be pasted; its line numbers aren't needed */
+export function readDiff(place: FilePlace, content: readonly string[], line: number, fail: Fail): FileChange {
+	const firstPlace = content.findIndex((text) => text.startsWith('@@'));
+	const hasHead = content[firstPlace - 1]?.startsWith('+++ ') === true;
+	const lines: string[] = [];
+	for (const [i, text] of content.entries()) {
+		if ((hasHead && i < firstPlace) || text.startsWith('\\ ')) continue;
+		if (!isDiffLine(text))
+			fail(
+				line + 1 + i,
+				'each line of a change must begin with `+` (new), `-` (removed), a blank (unchanged) or `@@` (another place).'
+			);
+		if (!text.startsWith('@@')) lines.push(text || ' ');
+		else if (lines.length > 0) lines.push(BETWEEN_PLACES);
+	}
+	while (lines.at(-1)?.trim() === '') lines.pop();
+	if (lines.length > LESSON_LIMITS.changeLines)
+		fail(line, `this change is too long. ${limitIs('changeLines', 'lines')}`);
+	const change = { ...place, lines };
+	if (placesOf(change).some((rows) => !rows.some((row) => /^[+-]\s*\S/.test(row))))
+		fail(line, 'this change has a part that changes nothing. Begin new lines with `+`, and removed ones with `-`.');
+	return change;
+}

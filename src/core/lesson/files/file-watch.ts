@@ -1,0 +1,150 @@
+import { CORE_SCHEMA, mergeTag } from 'js-yaml';
+import { absolutePath, type Files } from '../../sim/files.ts';
+import type { StartedProgram } from '../../sim/observer.ts';
+import type { Sim } from '../../sim/sim.ts';
+import type { Lesson } from '../lesson-types.ts';
+import { dockerCommand } from '../programs.ts';
+import { readYaml } from '../read-yaml.ts';
+import type { FileFacts } from '../snapshot.ts';
+import type { FilePlace } from '../../world/file-inputs.ts';
+
+/** The files of a world, or of real machines. */
+export interface Disks {
+	readFile(machine: string, path: string): string | undefined;
+	/** Calls the listener whenever a file on the machine may have changed. */
+	onFileChange(machine: string, listener: () => void): void;
+	/** Where a file really is, if the home folder isn't /root. */
+	pathOn?(place: FilePlace): string;
+}
+
+type Content = Omit<FileFacts, 'deployed'>;
+
+interface Watched extends FilePlace {
+	/** undefined if the file doesn't exist. */
+	content: Content | undefined;
+	deployed: Content | undefined;
+}
+
+/** As in stack files, `<<` merges maps. */
+const SCHEMA = CORE_SCHEMA.withTags(mergeTag);
+/** The exit code after Ctrl-C. By then, `docker stack deploy` is only waiting for tasks. */
+const INTERRUPTED = 130;
+
+/** Follows the files that a lesson's goals read. Each version of a file is parsed once. */
+export class FileWatch {
+	private readonly files: ReadonlyMap<string, Watched>;
+	private isLooking = false;
+
+	constructor(
+		private readonly sim: Sim,
+		{ goalFiles = [] }: Lesson,
+		private readonly disks: Disks
+	) {
+		this.files = new Map(
+			goalFiles.map(([name, place]) => [name, { ...place, content: undefined, deployed: undefined }])
+		);
+	}
+
+	/** @param onChange is called in the millisecond in which one of the files has changed */
+	follow(onChange: () => void): void {
+		const lookSoon = (): void => {
+			if (this.isLooking) return;
+			this.isLooking = true;
+			this.sim.after(0, () => {
+				this.isLooking = false;
+				if (this.look()) onChange();
+			});
+		};
+		this.look();
+		for (const machine of new Set([...this.files.values()].map((file) => file.machine)))
+			this.disks.onFileChange(machine, lookSoon);
+	}
+
+	facts(): Record<string, FileFacts> {
+		return Object.fromEntries(
+			[...this.files].flatMap(([name, { content, deployed }]) =>
+				content ? [[name, { ...content, deployed: deployed !== undefined && meansTheSame(content, deployed) }]] : []
+			)
+		);
+	}
+
+	/** A program has started. @returns what wants to know its exit code */
+	started({ machine, container, argv, cwd }: StartedProgram): ((code: number) => void) | undefined {
+		if (container !== '' || !/(^|\/)docker$/.test(argv[0] ?? '')) return undefined;
+		const { name, args } = dockerCommand(argv.slice(1));
+		if (name !== 'docker stack deploy' && name !== 'docker stack up') return undefined;
+		const given = stackFilesIn(args).map((path) => (path === '-' ? path : absolutePath(cwd, path)));
+		// A stack file has to be named, or piped in. Other files may be read because a stack file names them.
+		const isRead = ({ content, ...place }: Watched): boolean =>
+			[this.disks.pathOn?.(place) ?? place.path, '-'].some((path) => given.includes(path)) ||
+			!isMap(content?.data) ||
+			!('services' in content.data);
+		let read: [Watched, Content | undefined][] = [];
+		// Reading files now would count as the program's own work.
+		this.sim.after(0, () => {
+			this.look();
+			read = [...this.files.values()].flatMap((file) =>
+				file.machine === machine && isRead(file) ? [[file, file.content]] : []
+			);
+		});
+		return (code) => {
+			if (code === 0 || code === INTERRUPTED) for (const [file, content] of read) file.deployed = content;
+		};
+	}
+
+	/** @returns whether anything has changed */
+	private look(): boolean {
+		let hasChanged = false;
+		for (const file of this.files.values()) {
+			const text = this.disks.readFile(file.machine, file.path);
+			if (text === file.content?.text) continue;
+			file.content = text === undefined ? undefined : { text, ...parsed(text), since: this.sim.now / 1000 };
+			hasChanged = true;
+		}
+		return hasChanged;
+	}
+}
+
+/** For a simulated world. @returns undefined if no goal reads a file */
+export function watchFiles(
+	lesson: Lesson,
+	world: Pick<Disks, 'readFile'> & { sim: Sim },
+	filesOf: (machine: string) => Files
+): FileWatch | undefined {
+	const disks: Disks = {
+		readFile: (machine, path) => world.readFile(machine, path),
+		onFileChange: (machine, listener) => void filesOf(machine).changed.add(listener)
+	};
+	return lesson.goalFiles && new FileWatch(world.sim, lesson, disks);
+}
+
+class InvalidYaml extends Error {}
+
+function parsed(text: string): Pick<FileFacts, 'data' | 'valid'> {
+	const fail = (): never => {
+		throw new InvalidYaml();
+	};
+	try {
+		return { data: readYaml(text, fail, '', SCHEMA) ?? null, valid: true };
+	} catch (error) {
+		if (error instanceof InvalidYaml) return { data: null, valid: false };
+		throw error;
+	}
+}
+
+function isMap(value: unknown): value is object {
+	return typeof value === 'object' && value !== null;
+}
+
+/** Comments and layout don't make a stack file another one. */
+function meansTheSame(a: Content, b: Content): boolean {
+	return a.text === b.text || (isMap(a.data) && JSON.stringify(a.data) === JSON.stringify(b.data));
+}
+
+/** The values of `-c` and `--compose-file`. */
+function stackFilesIn(args: readonly string[]): string[] {
+	return args.flatMap((word, i) => {
+		const [, value] = /^(?:-[dq]*c=?|--compose-file(?:=|$))(.*)$/.exec(word) ?? [];
+		return value === undefined ? [] : (value || (args[i + 1] ?? '')).split(',');
+	});
+}

@@ -1,0 +1,37 @@
+// Goals name the files that they read, so only those have to be watched.
+import type { FilePlace } from '../../world/file-inputs.ts';
+import { checksOf, predictionsOf, type Lesson } from '../lesson-types.ts';
+import type { Fail } from '../yaml-block.ts';
+import { placeOf } from './file-names.ts';
+
+const TEXT = String.raw`'([^'\\]*)'|"([^"\\]*)"`;
+const FILES = String.raw`(?<![\w.])(?:before\.)?files\b`;
+/** `files['name']`, `'name' in files`, any other text, or any other use of `files`. */
+const USE = new RegExp(
+	String.raw`${FILES}\[\s*(?:${TEXT})\s*\]|(?:${TEXT})\s+in\s+${FILES}(?!\[)|'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|(${FILES})`,
+	'g'
+);
+
+/** The files that the lesson's expressions read, by the names that they use. */
+export function filesOfGoals({ steps, cluster }: Lesson, fail: Fail): Map<string, FilePlace> {
+	const machines = cluster.machines.map(({ name }) => name);
+	const places = new Map<string, FilePlace>();
+	const read = (line: number, expressions: readonly unknown[]): void => {
+		for (const use of expressions.flatMap((one) => (typeof one === 'string' ? [...one.matchAll(USE)] : []))) {
+			if (use[5]) fail(line, "write the name of the file out: `files['compose.yaml']` or `'compose.yaml' in files`.");
+			const name = use[1] ?? use[2] ?? use[3] ?? use[4];
+			if (name === undefined) continue;
+			places.set(
+				name,
+				placeOf(name, machines, (problem) => fail(line, problem))
+			);
+		}
+	};
+	for (const step of steps) {
+		for (const { line, that, progress, else: reasons } of checksOf(step))
+			read(line, [that, progress?.reached, progress?.wanted, ...reasons.map(({ when }) => when)]);
+		for (const { reveal, choices } of predictionsOf(step))
+			read(step.line, [reveal, ...choices.map(({ that }) => that)]);
+	}
+	return places;
+}

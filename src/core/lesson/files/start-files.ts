@@ -1,0 +1,92 @@
+import type { StartFile } from '../../world/cluster-shape.ts';
+import { isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
+import { EncodingError, fileText } from '../../sim/file-text.ts';
+import { LessonError, unknownWord } from '../lesson-error.ts';
+import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
+import type { Block, Lesson } from '../lesson-types.ts';
+import { placeOf, shortPath } from './file-names.ts';
+
+/** The folder of a lesson that has its files. */
+export const FILES_FOLDER = 'files';
+/** In place of a machine's name. */
+const ALL = 'all';
+
+/** A file in that folder. */
+export interface SavedFile {
+	/** Such as `mgr1/compose.yaml`, or `mgr1/@srv/shop/compose.yaml` for /srv/shop/compose.yaml. */
+	name: string;
+	/** For messages. */
+	shown: string;
+	bytes: Uint8Array;
+}
+
+/** Where in that folder the file for this place is. */
+export function savedName({ machine, path }: FilePlace): string {
+	return `${machine}/${shortPath(path).replace(/^\//, '@')}`;
+}
+
+/** Whether a lesson brings, shows, changes or reads files. */
+export function usesFiles({ cluster, goalFiles, steps }: Lesson): boolean {
+	const parts = steps.flatMap(({ blocks, solutions }) => [...blocks, ...solutions.flatMap(({ actions }) => actions)]);
+	return Boolean(cluster.files ?? goalFiles) || parts.some(({ type }) => type === 'file' || type === 'change');
+}
+
+/** Other Markdown tools also write `yaml file=NAME`. In a lesson that has no files, such a fence is sample text. */
+function withSamples(lesson: Lesson): Lesson {
+	const sampleOf = (block: Block): Block =>
+		block.type === 'file' ? { type: 'output', text: block.file.lines.join('\n') } : block;
+	return { ...lesson, steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(sampleOf) })) };
+}
+
+/** The lesson with these files on its machines. @throws LessonError */
+export function withStartFiles(lesson: Lesson, saved: readonly SavedFile[]): Lesson {
+	const machines = lesson.cluster.machines.map(({ name }) => name);
+	const isForAll = ({ name }: SavedFile): boolean => name.startsWith(`${ALL}/`) && !machines.includes(ALL);
+	const isOnMachine = ({ name }: SavedFile): boolean => [...machines, ALL].some((one) => name.startsWith(`${one}/`));
+	// A lesson can also have a folder of this name for its pictures.
+	if (!saved.some(isOnMachine) && !usesFiles(withSamples(lesson))) return withSamples(lesson);
+	const files: StartFile[] = [];
+	// A machine's own file wins over the one for all.
+	for (const file of [...saved.filter((one) => !isForAll(one)), ...saved.filter(isForAll)]) {
+		const fail = (problem: string, line = 1): never => {
+			throw new LessonError(file.shown, line, problem);
+		};
+		const [folder = '', ...rest] = file.name.split('/');
+		if (rest.length === 0)
+			fail(`this file is on no machine. Move it into a machine's folder: ${FILES_FOLDER}/${machines[0]!}/${folder}.`);
+		if (!isForAll(file) && !machines.includes(folder))
+			fail(unknownWord(`there's no machine \`${folder}\` in this lesson`, folder, [...machines, ALL]));
+		const text = textOf(file.bytes, fail);
+		for (const machine of isForAll(file) ? machines : [folder]) {
+			const place = placeOf(`${machine}:${rest.join('/').replace(/^@/, '/')}`, machines, fail);
+			if (!files.some((one) => isSamePlace(one, place)))
+				files.push({ ...place, text, ...(text.startsWith('#!') && { executable: true }) });
+		}
+		if (files.length > LESSON_LIMITS.files) fail(`this lesson has too many files. ${limitIs('files', 'files')}`);
+		if (files.reduce((sum, one) => sum + one.text.length, 0) > LESSON_LIMITS.fileCharacters)
+			fail(`with this file, the lesson's files are too large. ${limitIs('fileCharacters', 'characters in all')}`);
+	}
+	return files.length === 0 ? lesson : { ...lesson, cluster: { ...lesson.cluster, files } };
+}
+
+function textOf(bytes: Uint8Array, fail: (problem: string, line?: number) => never): string {
+	try {
+		const text = fileText(bytes);
+		return text.includes('\0') ? fail("this isn't a text file. Lessons can only bring text files.") : text;
+	} catch (error) {
+		if (error instanceof EncodingError) fail(error.message, error.line);
+		throw error;
+	}
+}
+
+/** The `files` at the top of a lesson. */
+export function readListed(value: unknown, fail: (problem: string) => never): string[] {
+	const isName = (name: unknown): name is string =>
+		typeof name === 'string' && name.split('/').every((part) => /^(?!\.\.?$)[^\\]+$/.test(part));
+	if (!Array.isArray(value) || !value.every(isName))
+		return fail(
+			`\`files\` must list what's in the folder ${FILES_FOLDER}, such as \`[mgr1/compose.yaml, mgr1/.env]\`.`
+		);
+	if (value.length > LESSON_LIMITS.files) fail(`this lesson has too many files. ${limitIs('files', 'files')}`);
+	return value.toSorted();
+}

@@ -1,0 +1,51 @@
+import type { Fence } from './fence.ts';
+import type { Step } from './lesson-types.ts';
+
+/** What has to happen before the rest of a step is shown. */
+export type Awaited =
+	/** The goal with this index is reached. */
+	| { type: 'goal'; index: number }
+	| { type: 'goals' }
+	/** The command or fault in the block with this index has run. */
+	| { type: 'command'; block: number }
+	/** The page has said how the prediction in this block turned out. */
+	| { type: 'prediction'; block: number }
+	/** The learner has gone back in time, and started a branch there. */
+	| { type: 'branch' };
+
+/** An `after` fence: the blocks from `from` on wait for something. */
+export interface Gate {
+	from: number;
+	awaited: Awaited;
+}
+
+const ALLOWED = '`goals`, `goal 1`, `command`, `prediction` or `branch`';
+
+export function readGate(fence: Fence): void {
+	const { step } = fence;
+	(step.gates ??= []).push({ from: step.blocks.length, awaited: awaitedIn(fence) });
+}
+
+function awaitedIn({ step, words, text, line, fail }: Fence): Awaited {
+	const said = [...words, text].join(' ').trim();
+	const above = (what: string, ...types: string[]): number => {
+		const block = step.blocks.findLastIndex(({ type }) => types.includes(type));
+		return block < 0 ? fail(line, `this \`after\` waits for ${what} above it, but the step has none there.`) : block;
+	};
+	if (said === 'goals' || said === 'branch') return { type: said };
+	if (said === 'command') return { type: said, block: above('the command or fault', 'command', 'fault') };
+	if (said === 'prediction') return { type: said, block: above('the prediction', 'predict') };
+	const number = /^goal\s+([1-9]\d*)$/.exec(said)?.[1];
+	if (!number) return fail(line, `\`after\` has to say what the rest of the step waits for: ${ALLOWED}.`);
+	return { type: 'goal', index: Number(number) - 1 };
+}
+
+/** Goals can stand below the `after` that waits for them, so this is checked at the step's end. */
+export function gateProblem(step: Step, goals: number): string | undefined {
+	for (const { awaited } of step.gates ?? []) {
+		if (awaited.type === 'goals' && goals === 0) return 'waits for its goals with `after`, but has no `check`';
+		if (awaited.type === 'goal' && awaited.index >= goals)
+			return `waits for goal ${awaited.index + 1} with \`after\`, but has ${goals === 1 ? '1 goal' : `${goals} goals`}`;
+	}
+	return undefined;
+}

@@ -1,0 +1,12 @@
+/** Commands that only show something. A solution may contain them without needing them. */
+const LOOKS: readonly RegExp[] = [
+	/^docker$/,
+	/^docker(?: -\S+ \S+)*(?: \w+)? (?:ls|ps|inspect|info|version|images|logs|events|port|top)\b/,
+	// Later steps use the variable.
+	/^export /,
+	/^tar -?t/,
+	/^docker swarm (?:join-token|unlock-key)\b(?!.*--rotate)/,
+	/^(?:curl|wget|ls|cat|ping|dig|nslookup|lsmod|swarm list|sleep \d+(?:; docker (?:-\S+ \S+ )*(?:\w+ )?(?:ps|info|ls)\b.*)?$)/
+];
+
+export const onlyLooks = (line: string): boolean => LOOKS.some((look) => look.test(line));

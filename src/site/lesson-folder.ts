@@ -1,0 +1,27 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { FILES_FOLDER, type SavedFile } from '../core/lesson/files/start-files.ts';
+
+/** What systems and editors leave in a folder. */
+const LITTER = /^(\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git|\.gitkeep|.*~|\..*\.sw[a-p]|\.#.*|#.*#)$/;
+
+/**
+ * What a lesson's folder has for its machines, sorted by name.
+ * @param shown turns a path into one for messages
+ */
+export function savedFiles(lessonFolder: string, shown: (path: string) => string): SavedFile[] {
+	const root = join(lessonFolder, FILES_FOLDER);
+	const below = (prefix: string): SavedFile[] =>
+		readdirSync(join(root, prefix))
+			.filter((entry) => !LITTER.test(entry))
+			.flatMap((entry) => {
+				const path = join(root, prefix, entry);
+				// macOS may write é as two characters.
+				const name = (prefix + entry).normalize();
+				const stat = statSync(path, { throwIfNoEntry: false });
+				if (stat?.isDirectory()) return below(`${prefix}${entry}/`);
+				return stat?.isFile() ? [{ name, shown: shown(path), bytes: readFileSync(path) }] : [];
+			});
+	const hasFolder = existsSync(root) && statSync(root).isDirectory();
+	return hasFolder ? below('').sort((a, b) => (a.name < b.name ? -1 : 1)) : [];
+}
