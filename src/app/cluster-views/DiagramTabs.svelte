@@ -1,12 +1,20 @@
 <!-- @component A tab for each diagram: which one is in focus. Arrow keys go round. -->
 <script lang="ts">
 	import type { DiagramName } from '../../core/lesson/lesson-types.ts';
-	import Icon from '../icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
-	import { DIAGRAMS } from '../diagrams/diagram-table.ts';
 
 	let { names }: { names: readonly DiagramName[] } = $props();
 	const { settings, workspace } = useApp();
+
+	let list: HTMLElement;
+	// On a small phone, the tabs scroll. Scrolling at once would lay out the page in the task that has changed it.
+	$effect(() => {
+		const tab = list.querySelector<HTMLElement>(`[data-name=${workspace.focus}]`);
+		const frame = requestAnimationFrame(() => {
+			if (tab) list.scrollLeft = tab.offsetLeft + tab.offsetWidth - list.offsetWidth;
+		});
+		return () => cancelAnimationFrame(frame);
+	});
 
 	function arrows(event: KeyboardEvent): void {
 		const way = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
@@ -17,38 +25,35 @@
 	}
 </script>
 
-<div class="tabs" role="tablist" tabindex="-1" aria-label={settings.t.pane.diagram} onkeydown={arrows}>
+<div bind:this={list} class="tabs" role="tablist" tabindex="-1" aria-label={settings.t.pane.diagram} onkeydown={arrows}>
 	{#each names as name (name)}
 		<button
 			role="tab"
 			data-name={name}
 			aria-selected={name === workspace.focus}
 			tabindex={name === workspace.focus ? 0 : -1}
-			title={settings.t.diagramNames[name][0]}
-			onclick={() => (workspace.focus = name)}
-			><Icon path={DIAGRAMS[name].icon} /><span>{settings.t.diagramNames[name][0]}</span></button
+			onclick={() => (workspace.focus = name)}>{settings.t.diagramNames[name][settings.touch ? 1 : 0]}</button
 		>
 	{/each}
 </div>
 
 <style>
 	.tabs {
+		position: relative;
 		display: flex;
-		flex: 1;
-		gap: 0.25rem;
 		min-width: 0;
 		overflow-x: auto;
 		scrollbar-width: none;
-		container-type: inline-size;
 	}
 
 	.tabs button {
 		position: relative;
 		display: inline-flex;
 		align-items: center;
-		gap: 0.5rem;
+		justify-content: center;
 		flex: none;
-		padding: 0 0.75rem;
+		min-width: var(--hit);
+		padding: 0 0.875rem;
 		color: var(--ink-2);
 	}
 
@@ -75,15 +80,9 @@
 		outline-offset: -3px;
 	}
 
-	/* Where five names don't fit, the icons tell which diagrams there are; only screen readers get the other names. */
-	@container (max-width: 32.5rem) {
-		.tabs [aria-selected='false'] span {
-			position: absolute;
-			width: 1px;
-			height: 1px;
-			overflow: hidden;
-			clip-path: inset(50%);
-			white-space: nowrap;
+	@container (max-width: 26rem) {
+		.tabs button {
+			padding: 0 0.4375rem;
 		}
 	}
 </style>

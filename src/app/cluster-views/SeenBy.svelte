@@ -1,35 +1,20 @@
-<!-- @component Whose view of the cluster the diagrams show: the swarm's, each manager's, or that of one. Nothing to choose with one manager. -->
+<!-- @component Rows of a menu that choose whose view of the cluster the diagrams show: the whole truth, or one manager's. -->
 <script lang="ts">
 	import { markOfMachine } from '../../core/view/machine-mark.ts';
 	import { raftView } from '../../core/view/raft.ts';
 	import { WORDS } from '../../core/view/words/words.ts';
 	import Icon from '../icons/Icon.svelte';
 	import MachineGlyph from '../icons/MachineGlyph.svelte';
-	import Popover from '../widgets/Popover.svelte';
+	import { viewerOf } from '../session/seen-by.ts';
 	import type { Session } from '../session/session.svelte.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
-	import type { SeenBy } from '../session/seen-by.ts';
+	import { useSettings } from '../settings/settings.svelte.ts';
 
-	interface Props {
-		session: Session;
-		seenBy: SeenBy;
-	}
-
-	let { session, seenBy }: Props = $props();
-	const { settings, workspace } = useApp();
+	let { session }: { session: Session } = $props();
+	const settings = useSettings();
 	let t = $derived(settings.t.seenBy);
-	let open = $state(false);
-	/** Cards are Raft's: the other diagrams show what is so. */
-	let name = $derived(
-		seenBy.kind === 'manager' ? seenBy.machine : seenBy.kind === 'each' && workspace.focus === 'raft' ? t.each : t.swarm
-	);
-	let managers = $derived.by(() => {
-		void session.facts.version;
-		return session.facts.cluster.managers().length > 1 ? session.facts.cluster.managers() : [];
-	});
+	let viewer = $derived(viewerOf(session.selection.seenBy, session.facts.cluster));
 	let rows = $derived.by(() => {
 		void session.facts.version;
-		if (!open) return [];
 		const words = WORDS[settings.language].raft.belief;
 		const { beliefs } = raftView(session.facts.cluster, (machine) => session.shapeOf(machine));
 		return beliefs.map((belief) => ({
@@ -38,63 +23,39 @@
 			believes: words.head(belief)
 		}));
 	});
-
-	function choose(chosen: SeenBy): void {
-		session.selection.seenBy = chosen;
-		if (chosen.kind === 'each') workspace.focus = 'raft';
-		open = false;
-	}
 </script>
 
-{#if managers.length > 0}
-	<Popover bind:open label={t.label} align="end">
-		{#snippet trigger(opens)}
-			<button
-				class="button ghost small seen"
-				class:on={seenBy.kind === 'manager'}
-				title={t.by(name)}
-				aria-label={t.by(name)}
-				{@attach opens}><Icon name="eye" /><span>{t.by(name)}</span><Icon name="chevron-down" size={14} /></button
-			>
-		{/snippet}
-		{#each [{ kind: 'swarm', title: t.swarm, text: t.swarmText }, { kind: 'each', title: t.each, text: t.eachText }] as const as row (row.kind)}
-			<button
-				class="row two"
-				role="menuitemradio"
-				aria-checked={seenBy.kind === row.kind}
-				data-first={seenBy.kind === row.kind ? '' : undefined}
-				onclick={() => choose({ kind: row.kind })}
-			>
-				<span class="what"><strong>{row.title}</strong><span>{row.text}</span></span>
-				{#if seenBy.kind === row.kind}<Icon name="check" size={14} />{/if}
-			</button>
-		{/each}
-		<hr />
-		{#each rows as { machine, mark, believes } (machine)}
-			{@const here = seenBy.kind === 'manager' && seenBy.machine === machine}
-			<button
-				class="row two"
-				role="menuitemradio"
-				aria-checked={here}
-				data-first={here ? '' : undefined}
-				onclick={() => choose({ kind: 'manager', machine })}
-			>
-				<MachineGlyph {mark} />
-				<span class="what"><code>{machine}</code><span>{believes}</span></span>
-				{#if here}<Icon name="check" size={14} />{/if}
-			</button>
-		{/each}
-	</Popover>
-{/if}
+<div role="group" aria-label={t.label}>
+	<p aria-hidden="true">{t.label}</p>
+	<button
+		class="row two"
+		role="menuitemradio"
+		aria-checked={viewer === undefined}
+		onclick={() => (session.selection.seenBy = { kind: 'swarm' })}
+	>
+		<Icon name="eye" />
+		<span class="what"><strong>{t.swarm}</strong><span>{t.swarmText}</span></span>
+		{#if viewer === undefined}<Icon name="check" size={14} />{/if}
+	</button>
+	{#each rows as { machine, mark, believes } (machine)}
+		<button
+			class="row two"
+			role="menuitemradio"
+			aria-checked={viewer === machine}
+			onclick={() => (session.selection.seenBy = { kind: 'manager', machine })}
+		>
+			<MachineGlyph {mark} />
+			<span class="what"><code>{machine}</code><span>{believes}</span></span>
+			{#if viewer === machine}<Icon name="check" size={14} />{/if}
+		</button>
+	{/each}
+</div>
 
 <style>
-	.seen {
-		white-space: nowrap;
-	}
-
-	.seen.on {
-		background: var(--honey-soft);
-		color: var(--ink);
+	p {
+		padding: 0.125rem 0.625rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
 	}
 
 	.two {
@@ -128,11 +89,5 @@
 		padding: 0;
 		background: none;
 		color: inherit;
-	}
-
-	hr {
-		margin: 0.375rem 0;
-		border: 0;
-		border-top: 1px solid var(--line);
 	}
 </style>

@@ -8,45 +8,28 @@
 	}: { title: string; text: string; command?: string; peek?: boolean } = $props();
 </script>
 
-<div class="empty" class:peek>
-	<div class="page-sized">
-		<strong>{title}</strong>
-		{#if !peek}<p>
-				{#if command}<code>{command}</code>{' '}{/if}{text}
-			</p>{/if}
-	</div>
-</div>
+<p class="empty page-sized" class:peek>
+	<strong>{title}</strong>
+	{#if !peek}<span
+			>{#if command}<code>{command}</code>{' '}{/if}{text}</span
+		>{/if}
+</p>
 
 <style>
 	.empty {
-		display: grid;
-		place-items: center;
-		height: 100%;
-		min-height: 6rem;
-		padding: 1rem;
+		padding: 0.875rem 1rem;
+		color: var(--ink-2);
+		line-height: 1.5;
 	}
 
-	.empty > div {
-		max-width: 25rem;
-		padding: 1.125rem 1.5rem;
-		border: 1px dashed var(--line-2);
-		border-radius: 6px;
-		background: var(--paper);
-		text-align: center;
-		text-wrap: balance;
-	}
-
-	.peek > div {
+	.peek {
 		padding: 0.5rem 0.75rem;
 	}
 
 	strong {
+		margin-right: 0.375rem;
+		color: var(--ink);
 		font-weight: 600;
-	}
-
-	p {
-		margin-top: 0.125rem;
-		color: var(--ink-2);
 	}
 
 	code {

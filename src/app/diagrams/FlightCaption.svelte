@@ -7,23 +7,22 @@
 	interface Props {
 		flight: Flight;
 		hops: number;
+		/** There's only room for the last of those hops. */
+		isBrief: boolean;
 		words: Words;
 		onhops: (hops: number) => void;
 	}
 
-	let { flight, hops, words, onhops }: Props = $props();
+	let { flight, hops, isBrief, words, onhops }: Props = $props();
 	let t = $derived(words.ingress);
-	let shown = $derived(flight.hops.slice(0, hops));
+	let shown = $derived(flight.hops.slice(isBrief ? Math.max(0, hops - 1) : 0, hops));
 	let space = $derived(words.comma === ', ' ? ' ' : '');
 </script>
 
 <div class="caption page-sized">
-	<svg width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true">
-		<circle r="10" class:failed={flight.stage === 'failed'} />
-		<text y="4" class:long={flight.n > 99}>{flight.n}</text>
-	</svg>
+	<span class="number" class:failed={flight.stage === 'failed'} aria-hidden="true">{flight.n}</span>
 	<p>
-		<strong>{t.headline(flight)}</strong>{#each shown as hop (hop)}{' '}<b>{hop}</b>{' '}{t.hopText(
+		<strong>{t.headline(flight)}</strong>{#each shown as hop (hop)}{' '}<b>{hop}</b>&nbsp;{t.hopText(
 				flight,
 				hop
 			)}{space}{/each}
@@ -58,9 +57,9 @@
 	.caption {
 		display: flex;
 		align-items: center;
-		gap: 1rem;
-		min-height: 3.5rem;
-		padding: 0.5rem 1rem;
+		gap: 0.75rem;
+		min-height: 3rem;
+		padding: 0.3125rem 0.5rem 0.3125rem 1rem;
 		border-top: 1px solid var(--line);
 		background: var(--panel);
 	}
@@ -68,8 +67,8 @@
 	p {
 		flex: 1;
 		color: var(--ink-2);
-		font-size: 0.84375rem;
-		line-height: 1.5;
+		font-size: 0.8125rem;
+		line-height: 1.125rem;
 	}
 
 	strong,
@@ -78,26 +77,19 @@
 		font-weight: 600;
 	}
 
-	circle {
-		fill: var(--req);
+	.number {
+		min-width: 1.375rem;
+		padding: 0 0.25rem;
+		border-radius: 0.6875rem;
+		background: var(--req);
+		color: var(--on-req);
+		font: 600 0.75rem/1.375rem var(--sans);
+		text-align: center;
 	}
 
-	circle.failed {
-		fill: var(--bad-ink);
-	}
-
-	text {
-		fill: var(--on-req);
-		font: 600 12px/1 var(--sans);
-		text-anchor: middle;
-	}
-
-	text.long {
-		font-size: 9.5px;
-	}
-
-	.failed + text {
-		fill: var(--panel);
+	.failed {
+		background: var(--bad-ink);
+		color: var(--panel);
 	}
 
 	.steps {
@@ -147,7 +139,7 @@
 	@media (max-width: 639.98px) {
 		.caption {
 			flex-wrap: wrap;
-			gap: 0.5rem 0.75rem;
+			gap: 0 0.75rem;
 		}
 
 		p {

@@ -4,7 +4,8 @@ One request through the mesh, hop by hop; crossed where it failed. Takes a `Flig
 <script lang="ts">
 	import type { Flight } from '../../core/view/ingress.ts';
 	import FlightLine from './FlightLine.svelte';
-	import { failureAt, flightWays, lostWay, type IngressPlaces } from './layout/ingress-places.ts';
+	import type { IngressPlaces } from './layout/ingress-places.ts';
+	import { failureAt, flightWays, lostWay } from './layout/ingress-ways.ts';
 	import { translate } from './motion.ts';
 
 	interface Props {

@@ -4,7 +4,7 @@ way back. While time runs each piece is drawn once, one after the other.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { along, type FlightWay } from './layout/flight-ways.ts';
+	import { along, letteredWays, type FlightWay } from './layout/flight-ways.ts';
 	import { appear, draw, EASE, TIMES, translate, type Point } from './motion.ts';
 	import { tween } from './tween.ts';
 
@@ -16,6 +16,8 @@ way back. While time runs each piece is drawn once, one after the other.
 		failed?: boolean;
 		/** The number is not shown: something else stands at its end. */
 		ended?: boolean;
+		/** Only its line is drawn, because a newer request is on its way, too. */
+		isPlain?: boolean;
 		moves: boolean;
 		reduced: boolean;
 		peek: boolean;
@@ -34,6 +36,7 @@ way back. While time runs each piece is drawn once, one after the other.
 		number,
 		failed = false,
 		ended = false,
+		isPlain = false,
 		moves,
 		reduced,
 		peek,
@@ -44,6 +47,10 @@ way back. While time runs each piece is drawn once, one after the other.
 		end
 	}: Props = $props();
 	let last = $derived(ways.at(-1));
+	let lettered = $derived(peek || isPlain ? [] : letteredWays(ways));
+	/** Half the height of the number's ball, which gets wider for more than two digits. */
+	let r = $derived(peek ? 8.5 : 11);
+	let reach = $derived(failed ? r : Math.max(r, String(number).length * 4 + 2));
 	/** Until when the pieces before are being drawn: those that come later wait for their turn. */
 	let busyUntil = 0;
 
@@ -156,7 +163,7 @@ way back. While time runs each piece is drawn once, one after the other.
 				marker-end={peek ? undefined : `url(#${uid}-arrow)`}
 			/>
 			{#if reduced}<circle class="end" cx={way.points[0]!.x} cy={way.points[0]!.y} r="2.5" />{/if}
-			{#if !peek}
+			{#if lettered.includes(way)}
 				<g class="hop" transform={translate(way.letterAt)}>
 					<circle r="8" />
 					<text y="3.7">{way.letter}</text>
@@ -166,7 +173,7 @@ way back. While time runs each piece is drawn once, one after the other.
 	{/each}
 	{#if ended}
 		{@render end?.()}
-	{:else if last}
+	{:else if last && !isPlain}
 		<g
 			class="ball"
 			class:hollow={last.isBack}
@@ -174,10 +181,8 @@ way back. While time runs each piece is drawn once, one after the other.
 			use:ride={{ ways, moves }}
 			transform={translate(last.ballAt)}
 		>
-			<circle r={peek ? 8.5 : 11} />
-			{#if failed}<path class="cross" d="M-4-4l8 8M4-4l-8 8" />{:else}<text y="4" class:long={number > 99}
-					>{number}</text
-				>{/if}
+			<rect x={-reach} y={-r} width={2 * reach} height={2 * r} rx={r} />
+			{#if failed}<path class="cross" d="M-4-4l8 8M4-4l-8 8" />{:else}<text y="4">{number}</text>{/if}
 		</g>
 	{/if}
 </g>
@@ -230,7 +235,7 @@ way back. While time runs each piece is drawn once, one after the other.
 		text-anchor: middle;
 	}
 
-	.ball circle {
+	.ball rect {
 		fill: var(--req);
 		stroke: var(--paper);
 		stroke-width: 1.4;
@@ -246,11 +251,7 @@ way back. While time runs each piece is drawn once, one after the other.
 		font-size: 11px;
 	}
 
-	.ball text.long {
-		font-size: 9.5px;
-	}
-
-	.ball.hollow circle {
+	.ball.hollow rect {
 		fill: var(--panel);
 		stroke: var(--req);
 		stroke-width: 2;
@@ -260,7 +261,7 @@ way back. While time runs each piece is drawn once, one after the other.
 		fill: var(--ink);
 	}
 
-	.ball.failed circle {
+	.ball.failed rect {
 		fill: var(--panel);
 		stroke: var(--bad-ink);
 	}
@@ -276,7 +277,7 @@ way back. While time runs each piece is drawn once, one after the other.
 		fill: var(--ink-2);
 	}
 
-	.flight:focus-visible .ball circle {
+	.flight:focus-visible .ball rect {
 		stroke: var(--focus);
 		stroke-width: 3;
 	}

@@ -6,11 +6,13 @@ changed.
 	import { isUnnoticed } from '../../core/view/machine-mark.ts';
 	import type { NodeColumn } from '../../core/view/replicas.ts';
 	import type { Words } from '../../languages/en/cluster.ts';
+	import Cylinder from './glyphs/Cylinder.svelte';
 	import Machine from './glyphs/Machine.svelte';
 	import GridTasks from './GridTasks.svelte';
 	import type { Cell } from './layout/grid-cells.ts';
-	import { fit, textWidth } from './layout/text.ts';
+	import { textWidth } from './layout/text.ts';
 	import { outlineChange } from './motion.ts';
+	import { nodeLabel } from './task-tally.ts';
 
 	interface Props {
 		column: NodeColumn;
@@ -50,7 +52,7 @@ changed.
 	data-machine={mark.machine}
 	data-seq={mark.seq}
 	role="graphics-symbol"
-	aria-label="{words.machine.label(mark)}{words.comma}{words.replicas.tasks(column.tasks.length)}"
+	aria-label={nodeLabel(column, words)}
 	use:outlineChange={{
 		key: `${mark.state} ${mark.manager} ${mark.availability} ${mark.condition}${mark.away}`,
 		reduced
@@ -59,9 +61,11 @@ changed.
 	<rect class="sheet" {width} {height} rx={head ? 5 : 2} />
 	{#if head}
 		<g transform="translate(13 {head / 2 + 2})"><Machine {mark} r={mark.leader ? 5.2 : 6} /></g>
-		<text class="name" x="24" y={head / 2 + 6}>{fit(mark.machine, width - 26 - (sign ? 16 : 4), 11.5, 'mono')}</text>
-		{#if sign}
+		<text class="name" x="24" y={head / 2 + 6}>{nameWidth + 26 <= width ? mark.machine : ''}</text>
+		{#if sign && nameWidth + 42 <= width}
 			<path class="sign" transform="translate({width - 17} {head / 2 - 4}) scale(.78)" d={sign} />
+		{:else if column.volumes[0] && nameWidth + 42 <= width}
+			<g transform="translate({width - 11} {head / 2 + 2}) scale(.8)"><Cylinder volume={column.volumes[0]} /></g>
 		{:else if hasCount}
 			<text class="count" x={width - 8} y={head / 2 + 6}>{count}</text>
 		{/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../core/view/replicas.ts';
 	import type { Words } from '../../languages/en/cluster.ts';
+	import { nodeLabel } from './task-tally.ts';
 
 	interface Props {
 		picture: HTMLElement;
@@ -17,9 +18,7 @@
 		const [kind, key] = at.key.split(/ (.*)/s);
 		if (kind === 'node') {
 			const column = view.columns.find((one) => one.key === key);
-			return column
-				? `${words.machine.label(column.mark)}${words.comma}${words.replicas.tasks(column.tasks.length)}`
-				: '';
+			return column ? nodeLabel(column, words) : '';
 		}
 		const tasks = [...view.columns.flatMap((column) => column.tasks), ...view.waiting];
 		const task = tasks.find(({ id }) => id === key);

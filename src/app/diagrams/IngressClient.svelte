@@ -1,8 +1,8 @@
 <!-- @component Who asks, at the left of the Ingress diagram: a box with a name; in a peek a dot. -->
 <script lang="ts">
 	import type { Words } from '../../languages/en/cluster.ts';
-	import { fit, textWidth } from './layout/text.ts';
-	import type { Box } from './layout/raft-places.ts';
+	import { textWidth, wrapName } from './layout/text.ts';
+	import type { Box } from './layout/boxes.ts';
 
 	interface Props {
 		box: Box;
@@ -13,7 +13,10 @@
 
 	let { box, name, peek, words }: Props = $props();
 	/** Smaller where the whole name has room only so. */
-	let size = $derived(textWidth(name, 13, 'mono') <= box.width - 6 ? 13 : 11.5);
+	let size = $derived(textWidth(name, 13, 'mono') <= box.width - 6 ? 13 : 11);
+	let lines = $derived(wrapName(name, box.width - 4, size));
+	let height = $derived(Math.max(box.height, lines.length * 13 + 8));
+	let middle = $derived(box.y + box.height / 2);
 </script>
 
 {#if peek}
@@ -21,10 +24,12 @@
 	<text class="peek-client" x={box.x} y={box.y + box.height / 2 + 21}>{words.peekClient}</text>
 {:else}
 	<g class="client">
-		<rect x={box.x} y={box.y} width={box.width} height={box.height} rx="6" />
-		<text x={box.x + box.width / 2} y={box.y + box.height / 2 + 4.5} style:font-size="{size}px"
-			>{fit(name, box.width - 6, size, 'mono')}</text
-		>
+		<rect x={box.x} y={middle - height / 2} width={box.width} {height} rx="6" />
+		{#each lines as line, i (i)}
+			<text x={box.x + box.width / 2} y={middle + 4.5 + 13 * (i - (lines.length - 1) / 2)} style:font-size="{size}px"
+				>{line}</text
+			>
+		{/each}
 	</g>
 {/if}
 

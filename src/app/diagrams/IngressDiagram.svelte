@@ -16,11 +16,10 @@ others as rows beside it. Takes an `IngressViewModel`.
 	import IngressEmpty from './IngressEmpty.svelte';
 	import IngressNode from './IngressNode.svelte';
 	import IngressTask from './IngressTask.svelte';
-	import { fewRows, fewTasks } from './layout/ingress-few.ts';
-	import { ingressPlaces, overlayNameAt } from './layout/ingress-places.ts';
-	import { fit } from './layout/text.ts';
+	import { fewRows } from './layout/ingress-few.ts';
+	import { HEAD_Y, ingressHeads, ingressPlaces, taskBoxes } from './layout/ingress-places.ts';
 	import { appear } from './motion.ts';
-	import { sizeOfPart } from './size.svelte.ts';
+	import { sizeOfWhole } from './size.svelte.ts';
 	import { Stage } from './stage.svelte.ts';
 
 	interface Props extends DrawnProps<IngressViewModel> {
@@ -31,7 +30,8 @@ others as rows beside it. Takes an `IngressViewModel`.
 	let { view, now, speed, playing, size, language, onfocus, onmenu, onshow = () => {} }: Props = $props();
 	const uid = $props.id();
 	const stage = new Stage();
-	const room = sizeOfPart(720, 480);
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1040, 400);
 	let { width, height } = $derived(room);
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.ingress);
@@ -42,12 +42,16 @@ others as rows beside it. Takes an `IngressViewModel`.
 	/** Of a large cluster, all nodes were asked for. */
 	let all = $state(false);
 	let rows = $derived(all && !peek ? view.rows : fewRows(view, peek));
+	/** 0: the lists are below the picture. */
+	let sideWidth = $derived(peek || width < 720 ? 0 : width < 900 ? 232 : 272);
+	/** The caption only tells one hop at a time. */
+	let isBrief = $derived(width < 900 || height < 320);
+	/** The caption's room is kept free from the start, so that the rows stay where they are when a request comes. */
+	let mostHeight = $derived(peek || width < 640 ? height : height - (isBrief && width >= 900 ? 50 : isBrief ? 66 : 84));
 	let places = $derived(
-		ingressPlaces({ ...view, rows }, size, {
-			width: Math.max(peek ? 120 : 300, width),
-			height: Math.max(peek ? 60 : 200, height)
-		})
+		ingressPlaces({ rows }, size, { width: Math.max(peek ? 120 : 300, width - sideWidth), height: mostHeight })
 	);
+	let { heads, hasOverlayName } = $derived(ingressHeads(places, t));
 	let flight = $derived(view.flight);
 	/** Only told, not drawn, once its task is gone. */
 	let drawn = $derived(flight?.isGone ? undefined : flight);
@@ -58,8 +62,6 @@ others as rows beside it. Takes an `IngressViewModel`.
 	let hops = $derived(
 		flight ? (stepped?.n === flight.n ? Math.min(stepped.hops, flight.hops.length) : flight.hops.length) : 0
 	);
-	let overlayName = $derived(drawn?.overlay && !peek && hops >= 3 ? overlayNameAt(places, drawn) : undefined);
-	let narrow = $derived(width < 430);
 	let look = $derived(serviceLook(view.service?.order ?? 0));
 	let client = $derived(
 		flight && ![...places.rows.keys()].includes(flight.client) ? flight.client : flight?.program || t.peekClient
@@ -69,179 +71,151 @@ others as rows beside it. Takes an `IngressViewModel`.
 {#if view.rows.length === 0 || !view.service}
 	<IngressEmpty {view} {language} {peek} />
 {:else}
-	<div class="ingress {size}" use:stage.observe>
-		<div class="mesh">
-			<div class="picture" use:room.observe>
-				<Drawing
-					name={t.name}
-					{sentence}
-					width={places.width}
-					height={places.height}
-					{peek}
-					service={look}
-					{onfocus}
-					{onmenu}
-				>
-					<Patterns id={uid} />
-					{#if !peek}
-						{#each ['client', 'port', 'server', 'task'] as const as head (head)}
-							<text class="head" x={places.heads[head]} y={places.headY}
-								>{narrow ? t.columnsShort[head] : t.columns[head]}</text
-							>
-						{/each}
-					{/if}
-					{#if places.overlay && !peek && drawn?.overlay && hops >= drawn.hops.indexOf('c') + 1 && drawn.hops.includes('c')}
-						<path
-							class="overlay"
-							d="M{places.overlay.x} {places.overlay.y1}V{places.overlay.y2}"
-							use:appear={{ moves }}
+	<div class="ingress {size}" class:wide={sideWidth > 0} use:room.observe use:stage.observe>
+		<div class="picture">
+			<Drawing
+				name={t.name}
+				{sentence}
+				width={places.width}
+				height={places.height}
+				{peek}
+				service={look}
+				{onfocus}
+				{onmenu}
+			>
+				<Patterns id={uid} />
+				{#if !peek}
+					{#each heads as { text, x } (x)}<text class="head" {x} y={HEAD_Y}>{text}</text>{/each}
+				{/if}
+				{#if places.overlay && !peek && drawn?.overlay && hops >= drawn.hops.indexOf('c') + 1 && drawn.hops.includes('c')}
+					<path
+						class="overlay"
+						d="M{places.overlay.x} {places.overlay.y1}V{places.overlay.y2}"
+						use:appear={{ moves }}
+					/>
+					{#if hasOverlayName}<text class="vxlan" x={places.overlay.x} y={HEAD_Y}>VXLAN</text>{/if}
+				{/if}
+				<IngressClient box={places.client} name={client} {peek} words={t} />
+				{#each rows as row (row.machine)}
+					{@const place = places.rows.get(row.machine)!}
+					{@const inUse = drawn?.to === row.machine && hops >= 2 && drawn.hops.includes('b') && !counts}
+					<IngressNode {row} {place} {inUse} {peek} {words} {moves} />
+					{@const few = taskBoxes(row.tasks, drawn?.taskId, place.task, peek)}
+					{#each few.boxes as { task, x, y, width, height } (task.id)}
+						{@const chosen =
+							drawn?.taskId === task.id &&
+							!drawn.isLost &&
+							hops >= drawn.hops.indexOf('c') + 1 &&
+							drawn.hops.includes('c') &&
+							!counts}
+						<IngressTask
+							{task}
+							machine={row.machine}
+							{x}
+							{y}
+							{width}
+							{height}
+							{chosen}
+							{look}
+							pattern={`${uid}-${look.pattern}`}
+							{peek}
+							{words}
+							{moves}
 						/>
-					{/if}
-					<IngressClient box={places.client} name={client} {peek} words={t} />
-					{#each rows as row (row.machine)}
-						{@const place = places.rows.get(row.machine)!}
-						{@const inUse = drawn?.to === row.machine && hops >= 2 && drawn.hops.includes('b') && !counts}
-						<IngressNode {row} {place} {inUse} hasAddress={places.hasAddress} {peek} {words} {moves} />
-						{@const few = fewTasks(row.tasks, drawn?.taskId, peek)}
-						{@const many = few.shown.length + (few.more > 0 ? 1 : 0)}
-						{@const w = (place.task.width - (many - 1) * 4) / Math.max(1, many)}
-						{#each few.shown as task, i (task.id)}
-							{@const chosen =
-								drawn?.taskId === task.id &&
-								!drawn.isLost &&
-								hops >= drawn.hops.indexOf('c') + 1 &&
-								drawn.hops.includes('c') &&
-								!counts}
-							<IngressTask
-								{task}
-								machine={row.machine}
-								x={place.task.x + i * (w + 4)}
-								y={place.task.y}
-								width={w}
-								height={place.task.height}
-								{chosen}
-								{look}
-								pattern={`${uid}-${look.pattern}`}
-								{peek}
-								{words}
-								{moves}
-							/>
-						{:else}
-							<!-- Small, only where the last request went. -->
-							{#if !peek || drawn?.node === row.machine}
-								<g class="no-task">
-									<rect x={place.task.x} y={place.task.y} width={place.task.width} height={place.task.height} rx="4" />
-									{#if !peek}
-										<text x={place.task.x + place.task.width / 2} y={place.y + 4}
-											>{fit(t.noTask, place.task.width - 8, 12)}</text
-										>
-									{/if}
-								</g>
-							{/if}
-						{/each}
-						{#if few.more > 0}
-							<text x={place.task.x + place.task.width - w / 2} y={place.y + 4}>+{few.more}</text>
-						{/if}
-						{#if places.overlay && !peek}
-							<path class="wire" d="M{place.server.x + place.server.width} {place.y}H{place.task.x}" />
-							{#if drawn?.overlay}<circle class="stop" cx={places.overlay.x} cy={place.y} r="4" />{/if}
+					{:else}
+						<!-- Small, only where the last request went. -->
+						{#if !peek || drawn?.node === row.machine}
+							<g class="no-task">
+								<rect x={place.task.x} y={place.task.y} width={place.task.width} height={place.task.height} rx="4" />
+								{#if !peek}
+									<text x={place.task.x + place.task.width / 2} y={place.y + 4}>{t.noTask}</text>
+								{/if}
+							</g>
 						{/if}
 					{/each}
-					{#if overlayName && !counts}
-						<text class="vxlan" x={overlayName.x} y={overlayName.y + 4}>VXLAN</text>
+					{#if few.more > 0 && place.node.height >= 11}
+						<text class="more" x={place.task.x + place.task.width} y={place.y + 4}>+{few.more}</text>
 					{/if}
-					{#if drawn && !counts}
-						{#key drawn.n}
-							<FlightLayer
-								flight={drawn}
-								{places}
-								{hops}
-								moves={moves && playing}
-								reduced={stage.reduced}
-								{peek}
-								{uid}
-								label="{t.request(drawn.n)}{words.comma}{t.headline(drawn)}"
-							/>
-						{/key}
+					{#if places.overlay && !peek}
+						<path class="wire" d="M{place.server.x + place.server.width} {place.y}H{place.task.x}" />
+						{#if drawn?.overlay}<circle class="stop" cx={places.overlay.x} cy={place.y} r="4" />{/if}
 					{/if}
-				</Drawing>
-				{#if (all || rows.length < view.rows.length) && !peek}
-					<button class="button small page-sized" onclick={() => (all = !all)}
-						>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
-					>
+				{/each}
+				{#if drawn && !counts}
+					{#key drawn.n}
+						<FlightLayer
+							flight={drawn}
+							{places}
+							{hops}
+							moves={moves && playing}
+							reduced={stage.reduced}
+							{peek}
+							{uid}
+							label="{t.request(drawn.n)}{words.comma}{t.headline(drawn)}"
+						/>
+					{/key}
 				{/if}
-			</div>
-			{#if details}<details.IngressSide
-					{view}
-					shown={counts ? 0 : (flight?.n ?? 0)}
-					{words}
-					{onfocus}
-					onshow={(n) => onshow(n === view.last[0]?.n ? undefined : n)}
-				/>{/if}
+			</Drawing>
+			{#if (all || rows.length < view.rows.length) && !peek}
+				<button class="button small page-sized" onclick={() => (all = !all)}
+					>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
+				>
+			{/if}
 		</div>
 		{#if !peek}
 			{#if counts}
 				<p class="counts">{t.rate(view.perSecond)}</p>
 			{:else if flight && details}
-				<details.FlightCaption {flight} {hops} {words} onhops={(hops) => (stepped = { n: flight.n, hops })} />
+				<details.FlightCaption {flight} {hops} {isBrief} {words} onhops={(hops) => (stepped = { n: flight.n, hops })} />
 			{/if}
+		{/if}
+		{#if details}
+			<div
+				class="side"
+				style:width={sideWidth > 0 ? `${sideWidth}px` : undefined}
+				style:max-height={sideWidth > 0 ? `${Math.max(places.height, mostHeight)}px` : undefined}
+			>
+				<details.IngressSide
+					{view}
+					shown={counts ? 0 : (flight?.n ?? 0)}
+					width={sideWidth || width}
+					{words}
+					{onfocus}
+					onshow={(n) => onshow(n === view.last[0]?.n ? undefined : n)}
+				/>
+			</div>
 		{/if}
 	</div>
 {/if}
 
 <style>
-	.ingress {
-		display: flex;
-		flex-direction: column;
-		height: 100%;
-		min-height: 0;
-		container-type: size;
-	}
-
-	.mesh {
+	.wide {
 		display: grid;
-		grid-template-columns: minmax(0, 1fr) minmax(13.5rem, 17rem);
-		flex: 1;
-		min-height: 0;
+		grid-template-columns: minmax(0, 1fr) auto;
 	}
 
-	.peek .mesh {
-		grid-template-columns: 1fr;
+	.wide > :global(:is(.caption, .counts)) {
+		grid-column: 1 / -1;
 	}
 
 	.picture {
-		min-width: 0;
-		min-height: 0;
-		overflow-y: auto;
+		overflow: auto hidden;
 	}
 
 	.button {
 		margin: 0.25rem 1rem 0.75rem;
 	}
 
-	.mesh > :global(.beside) {
+	.side {
+		display: flex;
+		flex-direction: column;
+		border-top: 1px solid var(--line);
+	}
+
+	.wide .side {
+		grid-area: 1 / 2;
+		border-top: 0;
 		border-left: 1px solid var(--line);
-	}
-
-	@container (max-width: 43rem) {
-		.ingress:not(.peek) .mesh,
-		.mesh {
-			grid-template-columns: 1fr;
-			grid-auto-rows: max-content;
-			overflow-y: auto;
-		}
-
-		.mesh > :global(.beside) {
-			border-top: 1px solid var(--line);
-			border-left: 0;
-		}
-	}
-
-	/* As high as its place: nothing there scrolls. */
-	.ingress.peek .mesh {
-		grid-template-rows: minmax(0, 1fr);
-		grid-auto-rows: auto;
-		overflow: hidden;
 	}
 
 	text {
@@ -274,11 +248,11 @@ others as rows beside it. Takes an `IngressViewModel`.
 	}
 
 	.vxlan {
-		text-anchor: start;
 		font-size: 11px;
-		paint-order: stroke;
-		stroke: var(--paper);
-		stroke-width: 4px;
+	}
+
+	.more {
+		text-anchor: end;
 	}
 
 	.no-task rect {

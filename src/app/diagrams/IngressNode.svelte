@@ -4,7 +4,7 @@
 	import type { Words } from '../../languages/en/cluster.ts';
 	import Machine from './glyphs/Machine.svelte';
 	import type { IngressPlace } from './layout/ingress-places.ts';
-	import { fit } from './layout/text.ts';
+	import { firstThatFits, textWidth } from './layout/text.ts';
 	import { leave } from './motion.ts';
 
 	interface Props {
@@ -12,14 +12,12 @@
 		place: IngressPlace;
 		/** A request went through its virtual server. */
 		inUse: boolean;
-		/** There is room for addresses. */
-		hasAddress: boolean;
 		peek: boolean;
 		words: Words;
 		moves: boolean;
 	}
 
-	let { row, place, inUse, hasAddress, peek, words, moves }: Props = $props();
+	let { row, place, inUse, peek, words, moves }: Props = $props();
 	let open = $derived(row.port.state === 'open' || row.port.state === 'host');
 </script>
 
@@ -53,20 +51,26 @@
 		rx="2"
 	/>
 	{#if peek}
-		<text class="peek-name" x={place.node.x + 5} y={place.y + 3.8}
-			>{fit(row.machine, place.node.width - 8, 11, 'mono')}</text
-		>
+		{#if place.node.height >= 11}
+			<text class="peek-name" x={place.nameX} y={place.y + 3.8}
+				>{firstThatFits([row.machine], place.node.width - 7, 11, 'mono')}</text
+			>
+		{/if}
 	{:else}
 		<text class="port {row.port.state}" x={place.tab.x + place.tab.width / 2} y={place.y + 4}
 			>{open || row.port.state === 'host-elsewhere' ? row.port.number : ''}</text
 		>
-		<g transform="translate({place.node.x + 21} {place.nameY - 4})"
-			><Machine mark={row.mark} r={place.height < 40 ? 6 : row.mark.leader ? 7.5 : 8} /></g
+		<g transform="translate({(place.node.x + place.nameX) / 2} {place.y})"
+			><Machine mark={row.mark} r={place.nameX - place.node.x < 30 || place.node.height < 30 ? 6 : 7.5} /></g
 		>
-		<text class="name" x={place.node.x + 37} y={place.nameY}
-			>{fit(row.machine, place.server.x - place.node.x - 44, 13, 'mono')}</text
-		>
-		{#if hasAddress}<text class="address" x={place.node.x + 12} y={place.y + 18.5}>{row.mark.address}</text>{/if}
+		<text class="name" x={place.nameX} y={place.y + (place.address === 'below' ? -2.5 : 4.2)}>{row.machine}</text>
+		{#if place.address === 'below'}
+			<text class="address" x={place.nameX} y={place.y + 11.5}>{row.mark.address}</text>
+		{:else if place.address === 'beside'}
+			<text class="address" x={place.nameEnd - 5 - textWidth(row.mark.address, 11, 'mono')} y={place.y + 4.2}
+				>{row.mark.address}</text
+			>
+		{/if}
 		{#if row.hasVirtualServer}
 			<g class="server" class:in-use={inUse}>
 				<rect x={place.server.x} y={place.server.y} width={place.server.width} height={place.server.height} rx="4" />
@@ -144,11 +148,11 @@
 
 	.name {
 		fill: var(--ink);
-		font: 600 13px/1 var(--mono);
+		font: 600 12px/1 var(--mono);
 	}
 
 	.address {
-		font: 400 11.5px/1 var(--mono);
+		font: 400 11px/1 var(--mono);
 	}
 
 	.peek-name {

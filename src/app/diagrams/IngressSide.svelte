@@ -1,25 +1,35 @@
 <!-- @component Beside the mesh: the last requests and who answered, whose turn it is, how many answers each task has given. -->
 <script lang="ts">
-	import type { IngressViewModel } from '../../core/view/ingress.ts';
+	import type { IngressViewModel, RequestRow } from '../../core/view/ingress.ts';
 	import type { Words } from '../../languages/en/cluster.ts';
 	import { serviceLook } from './glyphs/service-look.ts';
 	import { fewAnswers, fewInTurn } from './layout/ingress-few.ts';
+	import { firstThatFits, textWidth } from './layout/text.ts';
 
 	interface Props {
 		view: IngressViewModel;
 		/** Number of the request in view. */
 		shown: number;
+		width: number;
 		words: Words;
 		onshow: (n: number) => void;
 		onfocus: (seq: number | undefined) => void;
 	}
 
-	let { view, shown, words, onshow, onfocus }: Props = $props();
+	let { view, shown, width, words, onshow, onfocus }: Props = $props();
 	let t = $derived(words.ingress);
 	let look = $derived(serviceLook(view.service?.order ?? 0));
 	let turn = $derived(fewInTurn(view.turn?.tasks ?? []));
 	let answers = $derived(fewAnswers(view.answers));
 	let most = $derived(Math.max(1, ...view.answers.map(({ count }) => count)));
+
+	/** The task with its node, if both fit behind the request's number and address. */
+	function answerOf(row: RequestRow): string {
+		const answer = t.answerOf({ ...row, node: '' });
+		if (row.failure !== '' || row.task === '' || row.node === '') return answer;
+		const room = width - 78 - textWidth(`${row.to}:${row.port}`, 12, 'mono');
+		return firstThatFits([`${answer}${words.comma}${row.node}`], room, 12, 'mono') || answer;
+	}
 </script>
 
 <div class="beside page-sized" style:--service={look.fill} style:--soft={look.soft}>
@@ -40,11 +50,7 @@
 						>
 							<b class:failed={row.failure !== ''}>{row.n}</b>
 							<code>{row.to}:{row.port}</code>
-							<code class="by" class:failed={row.failure !== ''}
-								><span>{t.answerOf({ ...row, node: '' })}</span
-								>{#if row.failure === '' && row.task !== '' && row.node !== ''}<span>{words.comma}{row.node}</span
-									>{/if}</code
-							>
+							<code class="by" class:failed={row.failure !== ''}>{answerOf(row)}</code>
 						</button>
 					</li>
 				{/each}
@@ -57,11 +63,11 @@
 			<ol class="turn">
 				{#each turn as task (task.id)}
 					<li class:here={task.here}>
-						<svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true"
-							>{#if task.here}<path d="M1.5 1.5 10.5 6l-9 4.5z" />{/if}</svg
-						>
+						{#if task.here}<svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true"
+								><path d="M1.5 1.5 10.5 6l-9 4.5z" /></svg
+							>{/if}
 						<code>{task.name}</code>
-						{#if task.here}<strong>{t.here}</strong>{:else if task.next}<span>{t.next}</span>{/if}
+						{#if task.here}<span class="visually-hidden">{t.here}</span>{:else if task.next}<span>{t.next}</span>{/if}
 					</li>
 				{/each}
 			</ol>
@@ -77,10 +83,10 @@
 				{#each answers as answer (answer.taskId)}
 					<li data-answers={answer.count}>
 						<span class="visually-hidden">{answer.name}: {answer.count}</span>
-						<i style:height="{answer.count === 0 ? 2 : 20 + (answer.count / most) * 16}px" aria-hidden="true"
+						<i style:height="{answer.count === 0 ? 2 : 15 + (answer.count / most) * 9}px" aria-hidden="true"
 							>{answer.count || ''}</i
 						>
-						<code aria-hidden="true">{answer.slot > 0 ? `.${answer.slot}` : answer.name.replace(/^.*, /, '')}</code>
+						<code aria-hidden="true">{answer.slot > 0 ? `#${answer.slot}` : answer.name.replace(/^.*, /, '')}</code>
 					</li>
 				{/each}
 			</ol>
@@ -93,18 +99,20 @@
 	.beside {
 		display: flex;
 		flex-direction: column;
-		gap: 1.125rem;
+		gap: 0.5rem;
 		min-width: 0;
-		padding: 0.875rem 0.625rem;
+		min-height: 0;
+		padding: 0.3125rem 0.5rem;
 		overflow-y: auto;
 	}
 
 	h2 {
 		display: flex;
 		justify-content: space-between;
-		margin: 0 0 0.375rem;
+		gap: 0.5rem;
+		margin: 0 0 0.1875rem;
 		padding: 0 0.375rem;
-		font-size: 0.78125rem;
+		font-size: 0.75rem;
 		font-weight: 600;
 	}
 
@@ -122,8 +130,15 @@
 		color: var(--ink-2);
 	}
 
+	/* If there's little room, it's the list of requests that scrolls. */
+	.requests:has(ol) {
+		display: flex;
+		flex-direction: column;
+		min-height: 2.875rem;
+	}
+
 	.requests ol {
-		max-height: 15rem;
+		max-height: 9.75rem;
 		overflow-y: auto;
 	}
 
@@ -132,10 +147,9 @@
 		align-items: center;
 		gap: 0.5rem;
 		width: 100%;
-		min-height: 1.875rem;
+		min-height: 1.625rem;
 		padding: 0 0.375rem;
 		border-radius: 3px;
-		white-space: nowrap;
 	}
 
 	button:hover {
@@ -182,21 +196,10 @@
 		font-size: 0.75rem;
 	}
 
-	/* Where both have no room the node gives way whole: on a second line, which is not shown. */
 	.by {
-		display: flex;
 		flex: 1;
-		flex-wrap: wrap;
-		justify-content: flex-end;
-		min-width: 0;
-		height: 1lh;
-		overflow: hidden;
-	}
-
-	.by span {
-		overflow: hidden;
-		text-overflow: ellipsis;
-		white-space: pre;
+		overflow-wrap: anywhere;
+		text-align: right;
 	}
 
 	.by.failed {
@@ -204,12 +207,17 @@
 		font-family: var(--sans);
 	}
 
+	.turn,
 	.turn li {
 		display: flex;
 		align-items: center;
-		gap: 0.375rem;
-		min-height: 1.6875rem;
-		padding: 0 0.25rem;
+		gap: 0.1875rem;
+	}
+
+	.turn {
+		flex-wrap: wrap;
+		column-gap: 0.375rem;
+		padding: 0 0.375rem;
 	}
 
 	.turn path {
@@ -220,8 +228,8 @@
 	}
 
 	.turn code {
-		min-width: 6rem;
-		padding: 0.0625rem 0.625rem;
+		padding: 0 0.25rem;
+		overflow-wrap: anywhere;
 		border: 1px solid var(--ink);
 		border-left: 5px solid var(--service);
 		border-radius: 4px;
@@ -234,11 +242,6 @@
 		font-weight: 600;
 	}
 
-	.turn strong {
-		font-size: 0.75rem;
-		font-weight: 600;
-	}
-
 	.turn span {
 		color: var(--ink-2);
 		font-size: 0.75rem;
@@ -248,14 +251,13 @@
 		display: flex;
 		flex-wrap: wrap;
 		align-items: flex-end;
-		gap: 0.5rem 0.75rem;
+		gap: 0.25rem 0.5rem;
 		padding: 0 0.375rem;
 	}
 
 	.answers li {
 		display: grid;
 		justify-items: center;
-		gap: 0.25rem;
 		min-width: 1.875rem;
 	}
 

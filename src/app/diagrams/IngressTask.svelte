@@ -5,8 +5,9 @@
 	import type { ServiceLook } from './glyphs/service-look.ts';
 	import StateIcon from './glyphs/StateIcon.svelte';
 	import { taskLook } from './glyphs/task-look.ts';
-	import { fit, textWidth } from './layout/text.ts';
-	import { appear, leave } from './motion.ts';
+	import { taskLines } from './layout/ingress-places.ts';
+	import { textWidth } from './layout/text.ts';
+	import { appear } from './motion.ts';
 
 	interface Props {
 		task: TaskMark;
@@ -25,11 +26,8 @@
 	}
 
 	let { task, machine, x, y, width, height, chosen, look, pattern, peek, words, moves }: Props = $props();
-	/** Where its name has no room: the number that tells it from its fellows, if it has one. */
-	let slot = $derived.by(() => {
-		if (task.slot === 0 || textWidth(task.name, 12, 'mono') <= width - 14) return '';
-		return textWidth(`.${task.slot}`, 12, 'mono') <= width - 10 ? `.${task.slot}` : String(task.slot);
-	});
+	let lines = $derived(taskLines(task, { width, height }));
+	let hasSign = $derived(lines.every((line) => textWidth(line, 12, 'mono') <= width - 32));
 </script>
 
 <g
@@ -42,24 +40,22 @@
 	role="graphics-symbol"
 	aria-label="{task.name}{words.comma}{machine}{words.comma}{words.replicas.state[task.state]}"
 	use:appear={{ moves }}
-	out:leave={{ moves }}
 >
 	{#if chosen && !peek}
-		<rect class="chosen-outline" x="-5" y="-5" width={width + 10} height={height + 10} rx="7.5" />
-		<rect class="chosen" x="-3.5" y="-3.5" width={width + 7} height={height + 7} rx="6.5" />
+		<rect class="chosen-outline" x="-3.8" y="-3.8" width={width + 7.6} height={height + 7.6} rx="7" />
+		<rect class="chosen" x="-2.2" y="-2.2" width={width + 4.4} height={height + 4.4} rx="5.5" />
 	{/if}
 	<rect class="box" {width} {height} rx={peek ? 2.5 : 4} />
 	<path class="bar" d="M3 .7H{peek ? 4 : 7}V{height - 0.7}H3a2.3 2.3 0 0 1-2.3-2.3V3A2.3 2.3 0 0 1 3 .7z" />
 	{#if !peek}
 		{#if look.pattern}<rect fill="url(#{pattern})" x=".7" y=".7" width="6.3" height={height - 1.4} />{/if}
-		{#if textWidth(task.name, 12, 'mono') <= width - 32}
-			<g class="sign" transform="translate(18 {height / 2}) scale(.9)"><StateIcon state={task.state} /></g>
-			<text class="task-name" x="28" y={height / 2 + 4.3}>{fit(task.name, width - 32, 12, 'mono')}</text>
-		{:else}
-			<text class="task-name" class:slot={slot !== ''} x={slot ? (width + 7) / 2 : 10} y={height / 2 + 4.3}
-				>{slot || fit(task.name, width - 12, 12, 'mono')}</text
-			>
-		{/if}
+		{#if hasSign}<g class="sign" transform="translate(18 {height / 2}) scale(.9)"><StateIcon state={task.state} /></g
+			>{/if}
+		{#each lines as line, i (i)}<text
+				class="task-name"
+				x={hasSign ? 28 : 10}
+				y={height / 2 + 4.3 + 12 * (i - (lines.length - 1) / 2)}>{line}</text
+			>{/each}
 	{/if}
 	<rect class="ring" x="-3.5" y="-3.5" width={width + 7} height={height + 7} rx="6" />
 </g>
@@ -116,10 +112,6 @@
 		text-anchor: start;
 		fill: var(--ink);
 		font: 600 12px/1 var(--mono);
-	}
-
-	.task-name.slot {
-		text-anchor: middle;
 	}
 
 	.chosen {

@@ -1,23 +1,21 @@
 <!-- @component How many managers are needed and how many there are to reach: a cell each, a thick rule behind the needed number. -->
 <script lang="ts">
 	import type { Quorum } from '../../core/view/raft.ts';
-	import type { Words } from '../../languages/en/cluster.ts';
 	import { hexagon } from '../icons/hexagon.ts';
-	import { wrap } from './layout/text.ts';
+	import type { GaugePlace } from './layout/raft-places.ts';
+	import { translate } from './motion.ts';
 
-	let { quorum, words, room }: { quorum: Quorum; words: Words; /** Pixels from its left edge. */ room: number } =
-		$props();
+	let { quorum, place }: { quorum: Quorum; place: GaugePlace } = $props();
 	const R = 8.5;
 	const STEP = 19;
 	/** Those that can be reached come first: the rule stands behind the needed number. */
 	let marks = $derived([...quorum.marks].sort((a, b) => Number(b.reachable) - Number(a.reachable)));
 	let ruleX = $derived(quorum.needed * STEP + 1);
 	let x = (i: number): number => R + i * STEP + (i >= quorum.needed ? 9 : 0);
-	let width = $derived(x(marks.length - 1) + R + 14);
-	let first = $derived(wrap(words.raft.gauge(quorum), room - width, 14, 2));
+	let lines = $derived([...place.lines, ...place.notes]);
 </script>
 
-<g class="gauge" class:lost={!quorum.holds}>
+<g class="gauge" class:lost={!quorum.holds} transform={translate(place)}>
 	{#each marks as mark, i (mark.machine)}
 		<polygon
 			class="cell"
@@ -28,9 +26,11 @@
 		/>
 	{/each}
 	<rect class="rule" x={ruleX} y="-15" width="3.6" height="30" />
-	{#each first as line, i (i)}<text class="tolerance" x={width} y={first.length > 1 ? -11 + 15 * i : -3}>{line}</text
-		>{/each}
-	<text x={width} y={first.length > 1 ? 19 : 13}>{words.raft.tolerate(quorum)}</text>
+	{#each lines as line, i (i)}
+		<text class:tolerance={i < place.lines.length} x={place.textX} y={4.5 + 16 * (i - (lines.length - 1) / 2)}
+			>{line}</text
+		>
+	{/each}
 </g>
 
 <style>

@@ -17,7 +17,8 @@
 		narrow,
 		language,
 		machines,
-		eachBelief,
+		log = false,
+		beliefs = false,
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
@@ -41,7 +42,8 @@
 			{playing}
 			{size}
 			{language}
-			{eachBelief}
+			{log}
+			{beliefs}
 			onlog={(wanted) => (to = wanted)}
 			onfocus={onpick}
 			{onmenu}

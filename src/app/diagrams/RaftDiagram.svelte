@@ -1,9 +1,9 @@
 <!-- @component
-The managers on a ring with role, term and timer, messages on their links, the log of each, the quorum gauge, workers as stubs;
-in a partition the sides, named, with the cut between them and what each manager believes. Takes a `RaftViewModel`.
+The managers on a ring with role, term and timer, messages on their links, the quorum gauge, workers as stubs; in a partition the
+sides, named, with the cut between them. On request also the log of each manager, and what it believes. Takes a `RaftViewModel`.
 -->
 <script lang="ts">
-	import type { RaftManager as Manager, RaftViewModel } from '../../core/view/raft.ts';
+	import type { RaftViewModel } from '../../core/view/raft.ts';
 	import { raftTwin } from '../../core/view/twin.ts';
 	import { WORDS } from '../../core/view/words/words.ts';
 	import { RAFT_DETAILS } from './parts.ts';
@@ -12,58 +12,71 @@ in a partition the sides, named, with the cut between them and what each manager
 	import Empty from './Empty.svelte';
 	import Machine from './glyphs/Machine.svelte';
 	import Patterns from './glyphs/Patterns.svelte';
-	import { messageWay, raftPlaces } from './layout/raft-places.ts';
-	import { fit, textWidth, wrap } from './layout/text.ts';
+	import { raftLinks } from './layout/raft-links.ts';
+	import { raftPlaces } from './layout/raft-places.ts';
+	import { firstThatFits, textWidth } from './layout/text.ts';
 	import { appear, drawDown, glide, leave, translate } from './motion.ts';
+	import QuorumGauge from './QuorumGauge.svelte';
 	import RaftLink from './RaftLink.svelte';
 	import RaftManager from './RaftManager.svelte';
 	import RaftMessages from './RaftMessages.svelte';
+	import RaftTrouble from './RaftTrouble.svelte';
 	import { sizeOfWhole } from './size.svelte.ts';
 	import { Stage } from './stage.svelte.ts';
 
 	interface Props extends DrawnProps<RaftViewModel> {
-		/** What each manager believes is wanted, whether the network is cut or not. */
-		eachBelief?: boolean;
+		log?: boolean;
+		beliefs?: boolean;
 		/** Another part of the log is wanted, up to this index; undefined: the newest. */
 		onlog?: (to: number | undefined) => void;
 	}
 
-	let { view, now, speed, playing, size, language, eachBelief = false, onlog, onfocus, onmenu }: Props = $props();
-	const FAR: ReadonlySet<Manager['role']> = new Set(['stopped', 'unknown']);
+	let {
+		view,
+		now,
+		speed,
+		playing,
+		size,
+		language,
+		log = false,
+		beliefs = false,
+		onlog,
+		onfocus,
+		onmenu
+	}: Props = $props();
+	/** Height of a row in the table of beliefs. */
+	const BELIEF = 25;
 	const uid = $props.id();
 	const stage = new Stage();
 	// svelte-ignore state_referenced_locally
-	const room = sizeOfWhole(size, 1050, 470);
+	const room = sizeOfWhole(size, 1050, 350);
 	let { width, height } = $derived(room);
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.raft);
 	let moves = $derived(stage.moves(speed));
 	let peek = $derived(size === 'peek');
-	let details = $derived(peek ? undefined : RAFT_DETAILS.now);
+	let details = $derived(!peek && (log || beliefs) ? RAFT_DETAILS.now : undefined);
 	let sentence = $derived(raftTwin(view, language).sentence);
-	let hasBeliefs = $derived(!peek && eachBelief && view.managers.length > 0 && view.seenBy === '');
+	let hasBeliefs = $derived(!peek && beliefs && view.managers.length > 0 && view.seenBy === '');
 	let places = $derived(
 		raftPlaces(view, size, {
 			width: Math.max(peek ? 120 : 300, width),
-			height: Math.max(peek ? 100 : 320, hasBeliefs ? Math.max(320, height - 190) : height - 2)
+			height: hasBeliefs ? height - (view.beliefs.length + 1) * BELIEF : height,
+			words,
+			hasLog: log
 		})
 	);
 	/** No finer than 30 times a second: the eye needs no more, and an attribute is cheap but not free. */
 	let grain = $derived(33 * Math.max(speed, 0.1));
 	let timerNow = $derived(Math.floor(now / grain) * grain);
 	let textNow = $derived(wholeSeconds(now, speed));
-	let links = $derived(
-		view.managers.flatMap((a, i) => {
-			return view.managers.slice(i + 1).map((b) => ({
-				key: `${a.machine} ${b.machine}`,
-				machine: a.machine,
-				...messageWay(places.managers.get(a.machine)!, places.managers.get(b.machine)!, places.radius, 0),
-				broken: a.side !== b.side || FAR.has(a.role) || FAR.has(b.role),
-				trouble: view.troubles.find((link) => [link.a, link.b].sort().join() === [a.machine, b.machine].sort().join())
-			}));
-		})
-	);
+	let { links, taken } = $derived(raftLinks(view, places, peek));
 	let leader = $derived(view.managers.find(({ role }) => role === 'leader'));
+	let footWordings = $derived.by(() => {
+		if (!leader) return view.quorum.holds ? [t.nobody] : [t.cannot, t.nobody];
+		const leads = `${leader.machine} ${t.role.leader}`;
+		return [t.sub(leader) ? `${leads}${words.comma}${t.sub(leader)}` : leads, leads, leader.machine];
+	});
 	let cutTag = $derived(view.partition ? t.cut(view.partition.at) : '');
 	/** Its menu can heal the network. */
 	let cutOff = $derived(view.partition?.sides.find((side) => !side.isMajority)?.machines[0] ?? '');
@@ -75,28 +88,25 @@ in a partition the sides, named, with the cut between them and what each manager
 	<div class="raft" use:room.observe use:stage.observe>
 		<Drawing name={t.name} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
 			<Patterns id={uid} />
-			{#each places.sides as { side, x, y, width, height } (side.letter)}
+			{#each places.sides as { side, x, y, width, height, tag, lines } (side.letter)}
 				<g class="side" class:minority={!side.isMajority} data-side={side.letter} use:appear={{ moves }}>
 					<rect {x} {y} {width} {height} rx="6" fill={side.isMajority ? 'none' : `url(#${uid}-hatch)`} />
 					{#if peek}
-						<text class="letter" x={x + 6} y={y + 12}>{side.letter}</text>
+						<text class="letter" x={x + 6} y={y + 13}>{tag}</text>
 					{:else}
-						{@const tag = t.side(side)}
-						{@const lines = wrap(t.sideText(side, view.quorum.of), width - 16, 12, 2)}
-						{@const tagWidth = Math.min(width - 20, textWidth(tag, 12.5, 'sans', 600) + 20)}
 						{#each lines as line, i (i)}
-							<rect class="ground" x={x + 8} y={y + 37 + i * 16} width={textWidth(line, 12) + 8} height="17" />
-							<text class="side-text" x={x + 12} y={y + 50 + i * 16}>{line}</text>
+							<rect class="ground" x={line.x - 4} y={line.y - 12} width={textWidth(line.text, 12) + 8} height="16" />
+							<text class="side-text" x={line.x} y={line.y}>{line.text}</text>
 						{/each}
-						<g class="tag" transform="translate({x + 12} {y + 11})">
-							<rect width={tagWidth} height="22" rx="3" />
-							<text x="9" y="15">{fit(tag, tagWidth - 14, 12.5, 'sans', 600)}</text>
+						<g class="tag" transform="translate({x + 6} {y + 6})">
+							<rect width={textWidth(tag, 12.5, 'sans', 600) + 16} height="22" rx="3" />
+							<text x="8" y="15">{tag}</text>
 						</g>
 					{/if}
 				</g>
 			{/each}
-			{#each links as { key, machine, from, to, broken, trouble } (key)}
-				<RaftLink name={key} {from} {to} {broken} {trouble} {peek} onmenu={(mark) => onmenu(machine, mark)} />
+			{#each links as link (link.name)}
+				<RaftLink {link} {peek} onmenu={(mark) => onmenu(link.machine, mark)} />
 			{/each}
 			{#each places.cuts as cut (cut.x)}
 				<path class="cut-outline" d="M{cut.x} {cut.y1}V{cut.y2}" />
@@ -125,8 +135,7 @@ in a partition the sides, named, with the cut between them and what each manager
 						now={timerNow}
 						reduced={stage.reduced}
 						hatch="url(#{uid}-hatch)"
-						labelWidth={places.labelWidths.get(manager.machine) ?? 150}
-						isCrowded={view.managers.length > 5}
+						label={{ y: place.label.y - place.y, width: place.label.width }}
 					/>
 				</g>
 			{/each}
@@ -143,11 +152,9 @@ in a partition the sides, named, with the cut between them and what each manager
 						aria-label={words.machine.label(mark)}
 						use:glide={{ ...place, moves }}
 					>
-						<Machine {mark} r={places.hasWorkerNames ? 8.5 : 6.5} ring />
-						{#if places.hasWorkerNames}
-							<text class="stub" class:far={mark.condition !== 'up'} x="14" y="4.5"
-								>{fit(mark.machine, 60, 12, 'mono')}</text
-							>
+						<Machine {mark} r={place.hasName ? 8.5 : 6.5} ring />
+						{#if place.hasName}
+							<text class="stub" class:far={mark.condition !== 'up'} x="14" y="4.5">{mark.machine}</text>
 						{/if}
 					</g>
 				{/if}
@@ -155,6 +162,7 @@ in a partition the sides, named, with the cut between them and what each manager
 			<RaftMessages
 				messages={view.messages}
 				{places}
+				{taken}
 				{now}
 				{speed}
 				{playing}
@@ -163,12 +171,15 @@ in a partition the sides, named, with the cut between them and what each manager
 				{peek}
 				{words}
 			/>
+			{#each links as { name, trouble } (name)}
+				{#if trouble}<RaftTrouble {trouble} {peek} />{/if}
+			{/each}
 			{#if view.partition && !peek}
 				{@const tagWidth = textWidth(cutTag, 12.5, 'sans', 600) + 20}
 				{#each places.cuts.slice(0, 1) as cut (cut.x)}
 					<g
 						class="cut-tag"
-						transform="translate({cut.x - tagWidth / 2} {cut.y2 - 24})"
+						transform="translate({cut.x - tagWidth / 2} {cut.y2 - 22})"
 						data-mark="cut"
 						data-seq={view.partition.seq}
 						data-machine={cutOff}
@@ -176,37 +187,19 @@ in a partition the sides, named, with the cut between them and what each manager
 						aria-label="{cutTag}, {t.heal}"
 						tabindex="-1"
 					>
-						<rect width={tagWidth} height="25" rx="4" />
-						<text x={tagWidth / 2} y="17">{cutTag}</text>
-						<rect class="ring" x="-3.5" y="-3.5" width={tagWidth + 7} height="32" rx="7" />
+						<rect width={tagWidth} height="22" rx="4" />
+						<text x={tagWidth / 2} y="15.5">{cutTag}</text>
+						<rect class="ring" x="-3.5" y="-3.5" width={tagWidth + 7} height="29" rx="7" />
 					</g>
 				{/each}
 			{/if}
-			{#if details && places.gauge}
-				<g transform={translate(places.gauge)}
-					><details.QuorumGauge
-						quorum={view.quorum}
-						{words}
-						room={(places.log && places.log.x > 100 ? places.log.x : places.width) - places.gauge.x - 12}
-					/></g
-				>
-			{/if}
+			{#if places.gauge}<QuorumGauge quorum={view.quorum} place={places.gauge} />{/if}
 			{#if details && places.log}
-				<details.RaftLog
-					{view}
-					place={places.log}
-					{moves}
-					{words}
-					divider={places.log.x > 100}
-					touch={size === 'phone'}
-					{onlog}
-				/>
+				<details.RaftLog {view} place={places.log} {moves} {words} touch={size === 'phone'} {onlog} />
 			{/if}
 			{#if places.foot}
-				<text class="leads" x={places.foot.x} y={places.foot.y}
-					>{#if leader}{leader.machine}<tspan dx="6">{t.role.leader}</tspan><tspan class="votes" dx="6"
-							>{fit(t.sub(leader), places.width - 110, 11)}</tspan
-						>{:else}<tspan class="nobody">{view.quorum.holds ? t.nobody : t.cannot}</tspan>{/if}</text
+				<text class="leads" class:nobody={!leader} x={places.foot.x} y={places.foot.y}
+					>{firstThatFits(footWordings, places.width - 8, 11.5, 'sans', 600)}</text
 				>
 			{/if}
 		</Drawing>
@@ -215,10 +208,6 @@ in a partition the sides, named, with the cut between them and what each manager
 {/if}
 
 <style>
-	.raft {
-		height: 100%;
-	}
-
 	.place {
 		outline: none;
 		cursor: pointer;
@@ -326,12 +315,6 @@ in a partition the sides, named, with the cut between them and what each manager
 		fill: var(--ink);
 		font: 600 11.5px/1 var(--sans);
 		text-anchor: middle;
-	}
-
-	.votes {
-		fill: var(--ink-2);
-		font-weight: 500;
-		font-size: 11px;
 	}
 
 	.nobody {

@@ -7,24 +7,23 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 	import type { RaftViewModel } from '../../core/view/raft.ts';
 	import type { Words } from '../../languages/en/cluster.ts';
 	import Machine from './glyphs/Machine.svelte';
-	import type { RaftPlaces } from './layout/raft-places.ts';
-	import { fit, textWidth, wrap } from './layout/text.ts';
+	import { entryLines, LOG_HEAD, type LogPlace } from './layout/raft-log.ts';
+	import { firstThatFits, textWidth, wrapName } from './layout/text.ts';
 	import { LogScroll } from './log-scroll.ts';
-	import { appear, glide, leave, translate } from './motion.ts';
+	import { appear, glide, translate } from './motion.ts';
 
 	interface Props {
 		view: RaftViewModel;
-		place: NonNullable<RaftPlaces['log']>;
+		place: LogPlace;
 		moves: boolean;
 		words: Words;
-		divider: boolean;
 		/** Room for a thumb. */
 		touch: boolean;
 		/** Another part of the log is wanted, up to this index; undefined: the newest. Without it the log stands still. */
 		onlog?: ((to: number | undefined) => void) | undefined;
 	}
 
-	let { view, place, moves, words, divider, touch, onlog }: Props = $props();
+	let { view, place, moves, words, touch, onlog }: Props = $props();
 	let log = $derived.by(() => {
 		const indices = view.log.indices.slice(-place.shown);
 		const from = indices[0] ?? 1;
@@ -51,42 +50,16 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 	let buttons = $derived(touch ? { width: 44, height: 40, y: -22 } : { width: 26, height: 24, y: -15 });
 	let partWidth = $derived(textWidth(part, 12) + 16);
 	let navWidth = $derived(isWhole || !onlog ? 0 : partWidth + 2 * buttons.width);
-	/** Whole or not at all. */
-	let legend = $derived(textWidth(words.raft.logLegend, 12) <= place.width - 80 - navWidth ? words.raft.logLegend : '');
-	const y = (row: number): number => place.y + 34 + row * place.rowPitch;
-
-	let notes = $derived.by(() => {
-		const leader = view.managers.find(({ machine }) => machine === view.leader);
-		const said = [words.raft.logRule];
-		if (view.seenBy !== '') said.push(words.raft.logOnly(view.seenBy));
-		if (leader) {
-			const others = (view.seenBy === '' ? view.managers : []).filter(
-				({ machine, role }) => machine !== leader.machine && role !== 'stopped'
-			);
-			const learns = others.filter((m) => m.reachable && m.lastIndex >= leader.commit && m.commit < leader.commit);
-			if (learns.length > 0)
-				said.push(
-					words.raft.logLearns(
-						learns.map(({ machine }) => machine),
-						leader.machine,
-						leader.commit
-					)
-				);
-			for (const one of view.seenBy === '' ? view.managers : []) {
-				if (one.lastIndex < leader.lastIndex && !one.reachable) {
-					said.push(words.raft.logBehind(one.machine, leader.lastIndex - one.lastIndex, one.role === 'stopped'));
-				}
-			}
-		}
-		return wrap(said.join(words.comma === ', ' ? ' ' : ''), place.width - 30, 12, 3);
-	});
+	let legend = $derived(firstThatFits([words.raft.logLegend], place.width - 50 - navWidth, 12));
+	/** The upper edge of a row's cells. */
+	const y = (row: number): number => place.y + LOG_HEAD + row * place.rowPitch;
 </script>
 
 <g class="log">
-	{#if divider}<path class="divider" d="M{place.x - 12} {place.y}V{place.y + place.height - 4}" />{/if}
+	{#if place.isBeside}<path class="divider" d="M{place.x - 12} {place.y}V{place.y + place.height - 8}" />{/if}
 	<text class="title" x={place.x} y={place.y + 14}>{words.raft.log}<tspan class="legend" dx="14">{legend}</tspan></text>
 	{#if navWidth > 0}
-		<g class="nav" transform="translate({place.x + place.width - navWidth - 16} {place.y + 14})">
+		<g class="nav" transform="translate({place.x + place.width - navWidth} {place.y + 14})">
 			{#each [{ way: -1, name: 'older', text: words.raft.logOlder, x: 0, off: first <= view.log.first }, { way: 1, name: 'newer', text: words.raft.logNewer, x: buttons.width + partWidth, off: last >= view.log.last }] as one (one.way)}
 				<g
 					class="button"
@@ -131,67 +104,66 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 			class="ground"
 			x={place.x}
 			y={place.y + 22}
-			width={place.width - 12}
-			height={24 + log.rows.length * place.rowPitch}
+			width={place.width}
+			height={LOG_HEAD - 22 + log.rows.length * place.rowPitch}
 		/>
 		{#each log.indices as index (index)}
-			<text class="index" x={x(index) + cell.width / 2} y={place.y + 34}>{index}</text>
+			<text class="index" x={x(index) + cell.width / 2} y={y(0) - 5}>{index}</text>
 		{/each}
 		{#each log.rows as row, i (row.machine)}
 			{@const manager = view.managers.find(({ machine }) => machine === row.machine)!}
-			<g transform="translate({place.x + 8} {y(i) + 8 + cell.height / 2})">
-				<g transform="translate(0 0)">
-					<Machine mark={{ ...manager.mark, shape: 'manager', leader: manager.role === 'leader' }} r={7} />
-				</g>
-				<text class="name" x="14" y="4.5">{fit(row.machine, place.names - 26, 12, 'mono')}</text>
+			{@const name = wrapName(row.machine, place.names - 30, 12)}
+			<g transform="translate({place.x + 8} {y(i) + cell.height / 2})">
+				<Machine mark={{ ...manager.mark, shape: 'manager', leader: manager.role === 'leader' }} r={7} />
+				{#each name.length <= 3 ? name : [] as line, n (n)}
+					<text class="name" x="14" y={4.5 + 12 * (n - (name.length - 1) / 2)}>{line}</text>
+				{/each}
 			</g>
 			{#if row.snapshotTo >= first && log.indices.length > 0}
-				<g transform={translate({ x: x(first), y: y(i) + 8 })} class="snapshot">
-					<rect
-						width={(Math.min(row.snapshotTo, log.indices.at(-1)!) - first + 1) * place.pitch - 6}
-						height={cell.height}
-						rx="3"
-					/>
-					<text class="label" x="6" y={cell.height / 2 + 4}
-						>{fit(words.raft.snapshotTo(row.snapshotTo), (row.snapshotTo - first + 1) * place.pitch - 14, 11.5)}</text
-					>
+				{@const width = (Math.min(row.snapshotTo, last) - first + 1) * place.pitch - 6}
+				{@const wordings = [words.raft.snapshotTo(row.snapshotTo), words.raft.kind.S]}
+				<g transform={translate({ x: x(first), y: y(i) })} class="snapshot">
+					<rect {width} height={cell.height} rx="3" />
+					<text x="6" y={cell.height / 2 + 4}>{firstThatFits(wordings, width - 12, 12)}</text>
 				</g>
 			{/if}
 			{#each row.cells as entry (`${entry.index} ${entry.term} ${entry.state === 'overwritten'}`)}
+				{@const [upper, lower] = entryLines(entry, cell.width - 10)}
 				<g
 					class="entry {entry.state}"
-					transform={translate({ x: x(entry.index), y: y(i) + 8 })}
+					transform={translate({ x: x(entry.index), y: y(i) })}
 					data-mark="entry {row.machine} {entry.index} {entry.state}"
 					data-seq={row.seq}
 					role="graphics-symbol"
 					aria-label={words.raft.cell(row.machine, entry.index, entry.term, entry.label, entry.state)}
 					use:appear={{ moves }}
-					out:leave={{ moves }}
 				>
 					<rect width={cell.width} height={cell.height} rx="3" />
-					<text class="of-term" x="6" y="14.5">t{entry.term}</text>
-					<text class="label" x="6" y="30">{fit(entry.label, cell.width - 9, 11.5, 'mono')}</text>
-					{#if entry.state === 'overwritten'}<path class="strike" d="M5 26.5H{cell.width - 5}" />{/if}
+					<text class="of-term" x="5" y="13.5"
+						>t{entry.term}{#if upper}<tspan class="label">{` ${upper}`}</tspan>{/if}</text
+					>
+					<text class="label" x="5" y="27">{lower}</text>
+					{#if entry.state === 'overwritten'}<path class="strike" d="M4 23.5H{cell.width - 4}" />{/if}
 					<rect class="ring" x="-3.5" y="-3.5" width={cell.width + 7} height={cell.height + 7} rx="6" />
 				</g>
 			{/each}
 			{#if row.cells.length === 0 && row.lastIndex < first && log.indices.length > 0}
-				<text class="ends" x={x(first) + 8} y={y(i) + 12 + cell.height / 2}>{words.raft.logEnds(row.lastIndex)}</text>
+				<text class="ends" x={x(first) + 8} y={y(i) + 4 + cell.height / 2}>{words.raft.logEnds(row.lastIndex)}</text>
 			{/if}
 			{#if log.indices.length > 0 && row.commit >= first - 1 && row.commit <= last}
 				{@const at = Math.max(first - 1, Math.min(row.commit, last))}
 				<g
 					class="commit"
-					transform={translate({ x: x(at) + place.pitch - 3, y: y(i) + 4 })}
-					use:glide={{ x: x(at) + place.pitch - 3, y: y(i) + 4, moves, ms: 240 }}
+					transform={translate({ x: x(at) + place.pitch - 3, y: y(i) - 1 })}
+					use:glide={{ x: x(at) + place.pitch - 3, y: y(i) - 1, moves, ms: 240 }}
 				>
-					<rect x="-2" width="4" height={cell.height + 8} />
+					<rect x="-2" width="4" height={cell.height + 2} />
 				</g>
 			{/if}
 		{/each}
 	</g>
-	{#each notes as line, i (i)}
-		<text class="note" x={place.x} y={y(log.rows.length) + 18 + i * 17}>{line}</text>
+	{#each place.notes as line, i (i)}
+		<text class="note" x={place.x} y={y(log.rows.length) + 13 + i * 16}>{line}</text>
 	{/each}
 </g>
 
@@ -260,7 +232,8 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 	}
 
 	.label {
-		font: 400 11.5px/1 var(--mono);
+		fill: var(--ink);
+		font: 400 11px/1 var(--mono);
 	}
 
 	.snapshot rect {

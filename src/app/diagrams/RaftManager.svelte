@@ -1,11 +1,11 @@
-<!-- @component One manager on the ring: its shape, name and term, its election timer, below it its role and what is to say of it. -->
+<!-- @component One manager on the ring: its shape, name and term, its election timer, and a line about its role. -->
 <script lang="ts">
 	import type { RaftManager } from '../../core/view/raft.ts';
 	import type { Words } from '../../languages/en/cluster.ts';
 	import { hexagon } from '../icons/hexagon.ts';
 	import type { DiagramSize } from './diagram-props.ts';
 	import Machine from './glyphs/Machine.svelte';
-	import { fit, textWidth } from './layout/text.ts';
+	import { textWidth } from './layout/text.ts';
 	import { outlineChange } from './motion.ts';
 
 	interface Props {
@@ -17,14 +17,13 @@
 		now: number;
 		reduced: boolean;
 		hatch: string;
-		labelWidth: number;
-		/** There are so many managers that only those say their role which aren't followers. */
-		isCrowded?: boolean;
+		/** Room for the line about its role, measured from its middle. */
+		label: { y: number; width: number };
 	}
 
-	let { manager, radius: r, size, words, now, reduced, hatch, labelWidth, isCrowded = false }: Props = $props();
+	let { manager, radius: r, size, words, now, reduced, hatch, label }: Props = $props();
 	let peek = $derived(size === 'peek');
-	let far = $derived(manager.role === 'stopped' && manager.mark.condition !== 'paused');
+	let far = $derived(manager.role === 'stopped');
 	let left = $derived(manager.timer ? Math.max(0, manager.timer.from + manager.timer.ms - now) : 0);
 	let share = $derived(manager.timer ? Math.round((left / manager.timer.ms) * 1000) / 10 : 0);
 	/** Of the shape without its colour: what a change of role is seen by. */
@@ -35,17 +34,18 @@
 		const rest = words.raft.remaining(Math.ceil(left / 500) * 500);
 		return text ? `${text}, ${rest}` : rest;
 	});
-	/** Between the upright sides of the hexagon. */
-	let nameWidth = $derived(1.62 * r);
-	/** A small picture of many managers has no room for names; the leader's is below it. */
-	let hasName = $derived(!peek || r >= 18);
-	/** The largest in which the whole name has room; 11 is the least. */
+	/** The largest in which the whole name fits between the upright sides of the hexagon. */
 	let nameSize = $derived(
-		[14, 12.5, 12, 11].find(
-			(px) =>
-				px <= (peek ? 12 : r > 40 ? 14 : r > 34 ? 12.5 : 11) && textWidth(manager.machine, px, 'mono') <= nameWidth
-		) ?? 11
+		(peek ? [12, 11] : [14, 13, 12, 11]).find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * r - 4)
 	);
+	/** A strong part and a plain one. A name that doesn't fit into the shape comes first. */
+	let line = $derived.by(() => {
+		const role = words.raft.roleOf(manager);
+		const [strong, plain] = nameSize ? [role, sub] : [manager.machine, role];
+		const width = textWidth(strong, 12.5, 'sans', 600);
+		if (peek || width > label.width) return undefined;
+		return { strong, plain: width + textWidth(` ${plain}`, 12) + 2 <= label.width ? plain : '' };
+	});
 </script>
 
 <g
@@ -67,25 +67,16 @@
 		hatch={manager.role === 'unknown' || (manager.isMinority && manager.role !== 'leader' && !far) ? hatch : undefined}
 		ring
 	/>
-	{#if !hasName}
-		<!-- Its shape says what it is. -->
-	{:else if far}
-		<text class="name" y={peek ? r * 0.62 : r * 0.42} style:font-size="{nameSize}px"
-			>{fit(manager.machine, nameWidth, nameSize, 'mono')}</text
-		>
-	{:else if peek}
-		<text class="name" y="4.4" style:font-size="{nameSize}px">{fit(manager.machine, nameWidth, nameSize, 'mono')}</text>
-	{:else}
-		<text class="name" y={manager.mark.condition === 'paused' ? 6 : -1} style:font-size="{nameSize}px"
-			>{fit(manager.machine, nameWidth, nameSize, 'mono')}</text
-		>
-		<text class="of-term" y={manager.mark.condition === 'paused' ? 20 : r > 34 ? 16 : 12}
-			>{manager.role === 'unknown' ? '' : words.raft.term(manager.term)}</text
-		>
+	{#if nameSize}
+		<text class="name" y={far ? r * 0.44 : peek ? 4.4 : -1} style:font-size="{nameSize}px">{manager.machine}</text>
 	{/if}
-	{#if !peek && !(isCrowded && manager.role === 'follower' && manager.mark.condition === 'up')}
-		<text class="role" y={r + 23}>{words.raft.roleOf(manager)}</text>
-		<text class="sub" y={r + 38}>{fit(sub, labelWidth, 12)}</text>
+	{#if !far && !peek && manager.role !== 'unknown'}
+		<text class="of-term" y={nameSize ? 13 : 4}>{words.raft.term(manager.term)}</text>
+	{/if}
+	{#if line}
+		<text class="role" y={label.y + 13}
+			>{line.strong}{#if line.plain}<tspan class="sub" dx="2">{` ${line.plain}`}</tspan>{/if}</text
+		>
 	{/if}
 </g>
 
@@ -101,16 +92,12 @@
 	}
 
 	.of-term {
-		font: 400 11.5px/1 var(--mono);
+		font: 400 11px/1 var(--mono);
 	}
 
 	.role {
-		font: 600 13px/1 var(--sans);
-	}
-
-	/* Legible on hatching. */
-	.role,
-	.sub {
+		font: 600 12.5px/1 var(--sans);
+		/* Legible on hatching. */
 		paint-order: stroke;
 		stroke: var(--paper);
 		stroke-width: 4px;

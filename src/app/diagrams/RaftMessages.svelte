@@ -7,13 +7,18 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 	import type { MessageView } from '../../core/view/fold/messages.ts';
 	import type { Words } from '../../languages/en/cluster.ts';
 	import Message from './glyphs/Message.svelte';
-	import { between, messageWay, type RaftPlaces } from './layout/raft-places.ts';
+	import type { Box } from './layout/boxes.ts';
+	import { between } from './layout/flight-ways.ts';
+	import { messageWay, restingPlace } from './layout/raft-links.ts';
+	import type { RaftPlaces } from './layout/raft-places.ts';
 	import { EASE, TIMES, translate, type Point } from './motion.ts';
 	import { tween } from './tween.ts';
 
 	interface Props {
 		messages: MessageView[];
 		places: RaftPlaces;
+		/** No message comes to rest here. */
+		taken: readonly Box[];
 		now: number;
 		speed: number;
 		playing: boolean;
@@ -23,7 +28,7 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 		words: Words;
 	}
 
-	let { messages, places, now, speed, playing, moves, reduced, peek, words }: Props = $props();
+	let { messages, places, taken, now, speed, playing, moves, reduced, peek, words }: Props = $props();
 	const LOST_MS = 400;
 	/** When more appends than these come at once, each would be gone before it can be seen. Only the newest ones travel. */
 	const MOST_APPENDS = 48;
@@ -54,9 +59,17 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 				})
 	);
 	let travelling = $derived(playing && moves ? planned(ways.filter(({ message }) => !finished.has(message.id))) : []);
-	let standing = $derived(
-		playing && moves ? [] : ways.filter(({ message }) => message.state !== 'arrived' || (reduced && playing))
-	);
+	let standing = $derived.by(() => {
+		if (playing && moves) return [];
+		const crowd = [...taken];
+		return ways
+			.filter(({ message }) => message.state !== 'arrived' || (reduced && playing))
+			.map((way) => {
+				const share = way.message.state === 'lost' ? lossAt(way.message, way) : shareOf(way.message);
+				const free = restingPlace(way, share, crowd);
+				return { ...way, place: free ?? between(way.from, way.to, share), hasRoom: free !== undefined };
+			});
+	});
 
 	/** At the cut, if there is one between; else halfway. */
 	function lossAt(message: MessageView, { from, to }: { from: Point; to: Point }): number {
@@ -127,8 +140,9 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 		return Math.min(0.82, Math.max(0.18, (now - message.sentAt) / Math.max(1, message.latencyMs)));
 	}
 
-	/** As long as it is delayed, in px. */
-	const tail = (message: MessageView): number => (message.latencyMs < 60 ? 0 : Math.min(44, message.latencyMs / 6));
+	/** As long as it is delayed, in px, but no longer than the way it has come. */
+	const tailOf = ({ latencyMs }: MessageView, come: number): number =>
+		latencyMs < 60 ? 0 : Math.min(44, latencyMs / 6, come);
 	const label = (message: MessageView): string =>
 		words.raft.message(
 			message.from,
@@ -145,10 +159,10 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 			<Message message={way.message} lost={crossed.has(way.message.id)} r={peek ? 8.5 : 9.5} />
 		</g>
 	{/each}
-	{#each standing as { message, from, to, end } (message.id)}
+	{#each standing as { message, from, to, place, hasRoom } (message.id)}
 		{@const lost = message.state === 'lost'}
-		{@const place = lost ? end : between(from, to, shareOf(message))}
 		{@const length = Math.hypot(to.x - from.x, to.y - from.y) || 1}
+		{@const tail = tailOf(message, Math.hypot(place.x - from.x, place.y - from.y))}
 		<g data-message={message.id}>
 			{#if lost || (reduced && playing)}
 				<path class="way {message.kind}" d="M{from.x} {from.y}L{place.x} {place.y}" />
@@ -159,11 +173,10 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 						cy={to.y}
 						r="2"
 					/>{/if}
-			{:else if tail(message) > 0}
+			{:else if tail > 0}
 				<path
 					class="tail {message.kind}"
-					d="M{place.x} {place.y}l{((from.x - to.x) / length) * tail(message)} {((from.y - to.y) / length) *
-						tail(message)}"
+					d="M{place.x} {place.y}l{((from.x - to.x) / length) * tail} {((from.y - to.y) / length) * tail}"
 				/>
 			{/if}
 			<g
@@ -173,7 +186,10 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 				role="graphics-symbol"
 				aria-label={label(message)}
 			>
-				<Message {message} {lost} r={peek ? 8.5 : 9.5} />
+				{#if hasRoom}<Message {message} {lost} r={peek ? 8.5 : 9.5} />{:else}<circle
+						class="dot {message.kind}"
+						r="3"
+					/>{/if}
 				<circle class="ring" r="13" />
 			</g>
 		</g>
@@ -216,6 +232,10 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 
 	.T {
 		--kind: var(--d6);
+	}
+
+	.dot {
+		fill: var(--kind);
 	}
 
 	.end {

@@ -9,8 +9,14 @@
 
 	let { cluster, version, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps =
 		$props();
-	let view = $derived.by(() => {
+	/** Visitors who are served aren't news, so `version` stays. Their strip moves on once per real second. */
+	let second = $derived.by(() => {
 		void version;
+		if (cluster.visitors.size === 0) return 0;
+		return playing ? Math.floor(now / (1000 * Math.max(1, speed))) : now;
+	});
+	let view = $derived.by(() => {
+		void [version, second];
 		return replicasView(cluster, shapesOf(machines));
 	});
 </script>

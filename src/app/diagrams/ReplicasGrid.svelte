@@ -19,18 +19,18 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	import { gridCells } from './layout/grid-cells.ts';
 	import { nodeGrid, oldestFirst, placeInGrid, type TaskPlaces } from './layout/node-grid.ts';
 	import { translate } from './motion.ts';
-	import ServiceBand from './ServiceBand.svelte';
+	import ReplicasServices from './ReplicasServices.svelte';
+	import ReplicasVisitors from './ReplicasVisitors.svelte';
 	import { sizeOfPart, sizeOfWhole } from './size.svelte.ts';
 	import { Stage } from './stage.svelte.ts';
 	import { tallyKey } from './task-tally.ts';
 	import TaskTally from './TaskTally.svelte';
-	import { titleWithoutServices } from './without-services.ts';
 
 	let { view, now, speed, size, language, onfocus, onmenu }: DrawnProps<ReplicasViewModel> = $props();
 	const uid = $props.id();
 	const stage = new Stage();
 	// svelte-ignore state_referenced_locally
-	const room = sizeOfWhole(size, 1050, 500);
+	const room = sizeOfWhole(size, 1050, 340);
 	let { width, height } = $derived(room);
 	const bands = sizeOfPart(0, 60);
 	let picture = $state<HTMLElement>();
@@ -81,25 +81,17 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 </script>
 
 <div class="replicas {size}" use:room.observe use:stage.observe>
-	<div class="bands" use:bands.observe>
-		<div class="list">
-			{#each peek ? shown.services.slice(0, 1) : shown.services as band (band.id)}
-				<ServiceBand
-					{band}
-					{words}
-					patterns={uid}
-					lettered={shown.services.length > 1}
-					small={size === 'phone'}
-					brief={shown.services.length > 2}
-					{peek}
-				/>
-			{:else}
-				<p>
-					<strong>{titleWithoutServices(shown, t)}</strong>
-				</p>
-			{/each}
+	<div use:bands.observe>
+		{#if !peek}<ReplicasVisitors {view} room={width} {words} {onfocus} {onmenu} />{/if}
+		<div class="bands">
+			<ReplicasServices
+				view={shown}
+				{words}
+				patterns={uid}
+				detail={peek ? 'least' : size === 'phone' ? 'less' : 'most'}
+			/>
+			{#if !peek}<TaskTally {shown} {words} patterns={uid} onfind={findNext} />{/if}
 		</div>
-		{#if !peek}<TaskTally {shown} {words} patterns={uid} onfind={findNext} />{/if}
 	</div>
 	<div class="picture" bind:this={picture}>
 		<Drawing name={t.name} {sentence} width={grid.width} height={grid.height} {peek} {onfocus} {onmenu}>
@@ -136,26 +128,12 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 </div>
 
 <style>
-	.replicas {
-		height: 100%;
-	}
-
 	.bands {
 		padding: 0.375rem 0.875rem 0.25rem;
 	}
 
 	.peek .bands {
 		padding: 0 0.5rem 0.125rem;
-	}
-
-	.list {
-		display: flex;
-		flex-wrap: wrap;
-		gap: 0 1.25rem;
-	}
-
-	strong {
-		font-weight: 600;
 	}
 
 	.picture {

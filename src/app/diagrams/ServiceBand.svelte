@@ -1,5 +1,5 @@
 <!-- @component
-A service above the columns: its swatch, a cell for each slot it wants, filled when it runs; during an update the wanted versions,
+A service above the columns: its swatch, a cell for each slot it wants, filled when it runs; during an update the wanted version,
 the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 -->
 <script lang="ts">
@@ -9,26 +9,26 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 
 	interface Props {
 		band: ServiceBand;
+		/** Under its stack's name, it doesn't repeat that. */
+		name: string;
 		words: Words;
 		/** Of the picture's patterns. */
 		patterns: string;
-		/** More than one service: each shows its letter. */
-		lettered: boolean;
-		small?: boolean;
 		/** One of many: its name and how many of its tasks are running. */
-		brief?: boolean;
-		peek?: boolean;
+		brief: boolean;
+		peek: boolean;
 	}
 
 	/** More slots than this are a bar instead of cells; more versions than this are only counted. */
 	const MOST_CELLS = 60;
 	const MOST_VERSIONS = 24;
 
-	let { band, words, patterns, lettered, small = false, brief = false, peek = false }: Props = $props();
+	let { band, name, words, patterns, brief, peek }: Props = $props();
 	let look = $derived(serviceLook(band.order));
 	let t = $derived(words.replicas);
-	let cell = $derived(peek ? 7 : band.slots.length > 24 ? 8 : 11);
-	let pitch = $derived(cell + (peek ? 2 : 2.5));
+	let cell = $derived(band.slots.length > 24 ? 8 : 11);
+	let pitch = $derived(cell + 2.5);
+	let cellsWidth = $derived(Math.max(1, band.slots.length * pitch));
 	let versioned = $derived(
 		band.update !== undefined &&
 			band.slots.length <= MOST_VERSIONS &&
@@ -38,45 +38,33 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 	);
 	/** How many of a hundred slots are as they should be. */
 	let done = $derived(((band.update ? band.update.updated : band.running) / Math.max(1, band.wanted)) * 100);
-	/** Runs of cells whose version is being changed, as [first, last]. */
-	let brackets = $derived.by(() => {
-		const runs: [number, number][] = [];
-		band.slots.forEach(({ underWay }, i) => {
-			if (!underWay) return;
-			if (runs.at(-1)?.[1] === i - 1) runs.at(-1)![1] = i;
-			else runs.push([i, i]);
-		});
-		return runs;
+	let facts = $derived.by(() => {
+		const { update, wanted } = band;
+		if (update && versioned) return [t.updating(update)];
+		if (peek) return [t.count(band)];
+		const progress = update && (brief || band.slots.length > MOST_VERSIONS) ? t.progress(update, wanted) : '';
+		if (brief) return [t.count(band), progress];
+		return [t.run(band), band.image, t.ports(band), update ? t.updating(update) : '', progress];
 	});
-	const TAG = 33;
+	let tagWidth = $derived(
+		9 + 7 * Math.max(2, ...band.slots.flatMap(({ version, wantedVersion }) => [version.length, wantedVersion.length]))
+	);
 </script>
+
+{#snippet tag(version: string)}
+	<rect x=".6" y="4.5" width={tagWidth - 1.2} height="16" rx="3" /><text x={tagWidth / 2} y="16.4">{version}</text>
+{/snippet}
 
 <div class="band page-sized" class:peek style:--service={look.fill} style:--soft={look.soft} data-service={band.name}>
 	<div class="line">
-		<svg class="swatch" width={lettered ? 28 : 16} height="16" aria-hidden="true">
-			{#if lettered}
-				<rect class="sheet" x=".7" y=".7" width="26.6" height="14.6" rx="3" />
-				<path class="fill" d="M4 .7H9v14.6H4a3 3 0 0 1-3.3-3V3.7A3 3 0 0 1 4 .7z" />
-				{#if look.pattern}<path
-						fill="url(#{patterns}-{look.pattern})"
-						d="M4 .7H9v14.6H4a3 3 0 0 1-3.3-3V3.7A3 3 0 0 1 4 .7z"
-					/>{/if}
-				<rect class="edge" x=".7" y=".7" width="26.6" height="14.6" rx="3" />
-				<text x="18" y="12">{look.letter}</text>
-			{:else}
-				<rect class="fill" x=".8" y=".8" width="14.4" height="14.4" rx="2.5" />
-				{#if look.pattern}<rect
-						fill="url(#{patterns}-{look.pattern})"
-						x=".8"
-						y=".8"
-						width="14.4"
-						height="14.4"
-						rx="2.5"
-					/>{/if}
-				<rect class="edge" x=".8" y=".8" width="14.4" height="14.4" rx="2.5" />
+		<svg class="swatch" width="14" height="14" aria-hidden="true">
+			<rect class="fill" x=".8" y=".8" width="12.4" height="12.4" rx="2.5" />
+			{#if look.pattern && patterns}
+				<rect fill="url(#{patterns}-{look.pattern})" x=".8" y=".8" width="12.4" height="12.4" rx="2.5" />
 			{/if}
+			<rect class="edge" x=".8" y=".8" width="12.4" height="12.4" rx="2.5" />
 		</svg>
-		<strong>{band.name}</strong>
+		<strong>{name}</strong>
 		{#if !versioned && band.slots.length > MOST_CELLS}
 			{#if !peek}
 				<svg width="102" height="12" aria-hidden="true">
@@ -85,8 +73,8 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 					<rect class="edge" x=".7" y=".7" width="100.6" height="10.6" rx="2" />
 				</svg>
 			{/if}
-		{:else if !versioned && !brief}
-			<svg width={Math.max(1, band.slots.length * pitch)} height={cell + 2} aria-hidden="true">
+		{:else if !versioned && !brief && !peek}
+			<svg width={cellsWidth} height={cell + 2} viewBox="0 0 {cellsWidth} {cell + 2}" aria-hidden="true">
 				{#each band.slots as slot, i (slot.key)}
 					<rect
 						class="slot {slot.running ? 'runs' : 'waits'}"
@@ -100,53 +88,36 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 				{/each}
 			</svg>
 		{/if}
-		{#if versioned && band.update}
-			<span class="what">{t.updating(band.update)}</span>
-		{:else}
-			<span class="what"
-				>{t.run(
-					band
-				)}{#if !peek && !brief}{words.comma}{band.image}{#if band.ports.length > 0 && !small}{words.comma}{t.ports(
-							band
-						)}{/if}{#if band.update}{words.comma}{t.updating(
-							band.update
-						)}{/if}{/if}{#if band.update && !peek && (brief || band.slots.length > MOST_VERSIONS)}{words.comma}{t.progress(
-						band.update,
-						band.wanted
-					)}{/if}</span
-			>
-		{/if}
+		<span class="what" class:long={band.update && !brief && !peek}
+			>{facts.filter((fact) => fact !== '').join(words.comma)}</span
+		>
 		{#if band.isUnnoticed && !peek}<span>{t.listed(band)}</span>{/if}
 	</div>
 	{#if versioned && band.update}
 		<div class="line">
 			<div class="group">
 				<span class="head">{t.desired}</span>
-				<svg width={band.slots.length * TAG} height="19" aria-hidden="true">
-					{#each band.slots as slot, i (slot.key)}
-						<g class="tag newest" transform="translate({i * TAG} 1)"
-							><rect width="28" height="17" rx="3" /><text x="14" y="12.5">{slot.wantedVersion}</text></g
-						>
-					{/each}
-				</svg>
+				<span class="what">{band.wanted} ×</span>
+				<svg class="tag newest" width={tagWidth} height="26" aria-hidden="true"
+					>{@render tag(band.slots[0]!.wantedVersion)}</svg
+				>
 			</div>
 			<div class="group">
 				<span class="head">{t.actual}</span>
-				<svg width={band.slots.length * TAG} height="28" aria-hidden="true" class="versions">
-					{#each band.slots as slot, i (slot.key)}
-						<g
-							class="tag"
-							class:newest={slot.version === slot.wantedVersion && slot.state === 'running'}
-							class:coming={slot.state !== 'running' || slot.version === ''}
-							data-slot={slot.key}
-							transform="translate({i * TAG} 5)"
-							><rect x=".6" width="26.8" height="17" rx="3" /><text x="14" y="12.5">{slot.version || '–'}</text></g
-						>
-					{/each}
-					{#each brackets as [from, to] (from)}
-						<path class="bracket" d="M{from * TAG - 1} 24v3.2h{(to - from) * TAG + 30}V24" />
-					{/each}
-				</svg>
+				{#each band.slots as slot (slot.key)}
+					<svg
+						class="tag"
+						class:newest={slot.version === slot.wantedVersion && slot.state === 'running'}
+						class:coming={slot.state !== 'running' || slot.version === ''}
+						data-slot={slot.key}
+						width={tagWidth}
+						height="26"
+						aria-hidden="true"
+					>
+						{@render tag(slot.version || '–')}
+						{#if slot.underWay}<path class="bracket" d="M.7 22.5v2.5h{tagWidth - 1.4}v-2.5" />{/if}
+					</svg>
+				{/each}
 			</div>
 			<span class="what progress">{t.progress(band.update, band.wanted)}</span>
 		</div>
@@ -154,20 +125,36 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 </div>
 
 <style>
+	.band {
+		min-width: 0;
+	}
+
+	svg {
+		flex: none;
+		max-width: 100%;
+	}
+
 	.line {
 		display: flex;
 		flex-wrap: wrap;
 		align-items: center;
-		gap: 0.25rem 0.625rem;
-		min-height: 1.75rem;
+		gap: 0 0.5rem;
+		min-height: 1.625rem;
 	}
 
 	strong {
-		font: 600 0.84375rem/1 var(--mono);
+		font: 600 0.84375rem/1.25 var(--mono);
+		overflow-wrap: anywhere;
 	}
 
 	.what {
+		overflow-wrap: anywhere;
 		color: var(--ink-2);
+	}
+
+	.long {
+		flex: 1 1 12rem;
+		line-height: 1.35;
 	}
 
 	.progress {
@@ -176,6 +163,7 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 	}
 
 	.head {
+		margin-right: 0.25rem;
 		font-size: 0.78125rem;
 		font-weight: 600;
 	}
@@ -183,8 +171,9 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 	/* A row of versions stays with its word. */
 	.group {
 		display: flex;
+		flex-wrap: wrap;
 		align-items: center;
-		gap: 0.625rem;
+		gap: 0 0.1875rem;
 		margin-right: 0.75rem;
 	}
 
@@ -200,12 +189,6 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 
 	.sheet {
 		fill: var(--panel);
-	}
-
-	.swatch text {
-		fill: var(--ink);
-		font: 600 11px/1 var(--mono);
-		text-anchor: middle;
 	}
 
 	.slot {

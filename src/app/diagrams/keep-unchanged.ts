@@ -24,6 +24,7 @@ function keepColumn(before: NodeColumn | undefined, column: NodeColumn, tasks: T
 		before?.mark === mark &&
 		before.tasks.length === tasks.length &&
 		before.history.length === column.history.length &&
+		isEqual(before.volumes, column.volumes) &&
 		tasks.every((task, i) => task === before.tasks[i]);
 	return isSame ? before : { ...column, mark, tasks };
 }

@@ -4,7 +4,7 @@ import { Late } from '../loading/late.svelte.ts';
 export const MESH = new Late(() => import('./IngressDiagram.svelte'));
 /** What only the large one has beside and below it. */
 export const MESH_DETAILS = new Late(() => import('./mesh-details.ts'));
-/** What only the large Raft diagram has: the quorum, the logs, and what each manager believes. */
+/** What the Raft diagram only shows on request: the logs, and what each manager believes. */
 export const RAFT_DETAILS = new Late(() => import('./raft-details.ts'));
 /** The form of the Replicas diagram for large clusters. */
 export const GRID = new Late(() => import('./ReplicasGrid.svelte'));

@@ -7,7 +7,8 @@ interface Given {
 
 /**
  * Makes a diagram one tab stop: the marks in it, `[data-mark]`, are reached by arrow keys, each to the nearest in that
- * direction. `data-seq` is what explains a mark, `data-machine` whose menu it has.
+ * direction. `data-seq` is what explains a mark, `data-machine` whose menu it has. Tasks (`data-task`) and marks with
+ * `data-menu` have a menu of their own, also without a machine.
  */
 export function roving(root: HTMLElement | SVGElement, given: Given) {
 	let { onfocus, onmenu } = given;
@@ -48,9 +49,9 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 		const mark = markOf(event.target);
 		if (key === 'Enter' || key === ' ' || key === 'ContextMenu' || (key === 'F10' && shiftKey)) {
 			// Enter on a fold or a button of the diagram is that button's.
-			if (!mark || key === ' ') return;
-			const machine = mark.dataset['machine'];
-			if (!machine) return;
+			if (!mark || (key === ' ' && mark.role !== 'button')) return;
+			const machine = machineOf(mark);
+			if (machine === undefined) return;
 			event.preventDefault();
 			onmenu(machine, mark);
 			return;
@@ -67,8 +68,8 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 
 	function click(event: Event): void {
 		const mark = markOf(event.target);
-		const machine = mark?.dataset['machine'];
-		if (!mark || !machine || (event.target as Element).closest('button')) return;
+		const machine = mark ? machineOf(mark) : undefined;
+		if (!mark || machine === undefined || (event.target as Element).closest('button')) return;
 		event.preventDefault();
 		onmenu(machine, mark);
 	}
@@ -122,6 +123,11 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 const REST_MS = 6000;
 
 type Marked = (HTMLElement | SVGElement) & { dataset: DOMStringMap };
+
+/** '' for a mark that has a menu but no machine; undefined for one without a menu. */
+function machineOf({ dataset }: Marked): string | undefined {
+	return dataset['machine'] || ('task' in dataset || 'menu' in dataset ? '' : undefined);
+}
 
 const WAYS: Readonly<Record<string, readonly [number, number]>> = {
 	ArrowLeft: [-1, 0],

@@ -68,8 +68,26 @@ export function sizeOfPart(width: number, height: number): Size {
 	return new Size(width, height, !hasPlace());
 }
 
-/** The same for a diagram that fills its place. That is usually known, so the diagram needn't be drawn twice. */
-export function sizeOfWhole(size: DiagramSize, width: number, height: number): Size {
+/** The room that a whole diagram has. */
+export interface Room {
+	readonly width: number;
+	/** The most that it may take. It should only take what its content needs. */
+	readonly height: number;
+	/** For `use:`, on the diagram's root. It only measures the width. */
+	observe: Size['observe'];
+}
+
+/** Its place is usually known, so the diagram needn't be drawn twice. Without a place, the height stays the guess. */
+export function sizeOfWhole(size: DiagramSize, width: number, height: number): Room {
 	const place = getContext<Places | undefined>(PLACES)?.(size);
-	return place?.width ? new Size(place.width, place.height) : sizeOfPart(width, height);
+	const root = sizeOfPart(0, 0);
+	return {
+		get width() {
+			return root.width || place?.width || width;
+		},
+		get height() {
+			return place?.height || height;
+		},
+		observe: root.observe
+	};
 }

@@ -1,4 +1,5 @@
-import type { ReplicasViewModel, TaskMark } from '../../core/view/replicas.ts';
+import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../core/view/replicas.ts';
+import type { Words } from '../../languages/en/cluster.ts';
 
 /** How many tasks are in a state: a part of the grid's legend. */
 export interface Tally {
@@ -40,6 +41,14 @@ export function tallyTasks({ columns, waiting }: Pick<ReplicasViewModel, 'column
 }
 
 /** Tasks with the same key look the same, apart from their service. */
-export function tallyKey({ state, stopping, version }: TaskMark): string {
-	return `${stopping ? 'stopping' : state}${version && ` ${version}`}`;
+export function tallyKey({ state, stopping, version, health }: TaskMark): string {
+	return `${stopping ? 'stopping' : state}${version && ` ${version}`}${health && ` ${health}`}`;
+}
+
+/** A node of the grid in words, with the number of its tasks and its first volumes. */
+export function nodeLabel({ mark, tasks, volumes }: NodeColumn, words: Words): string {
+	const node = `${words.machine.label(mark)}${words.comma}${words.replicas.tasks(tasks.length)}`;
+	return volumes.length === 0
+		? node
+		: [node + words.stop, ...volumes.slice(0, 3).map(words.volumes.label)].join(words.space);
 }

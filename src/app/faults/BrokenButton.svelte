@@ -18,7 +18,7 @@
 </script>
 
 {#if count > 0}
-	<Popover bind:open label={t.broken} side={settings.touch ? 'above' : 'below'} align="end" role="dialog">
+	<Popover bind:open label={t.broken} align="end" role="dialog">
 		{#snippet trigger(opens)}
 			<button
 				class="button ghost small alarm"

@@ -1,11 +1,12 @@
-<!-- @component The menu of a machine, which loads when somebody opens one. Takes what `NodeMenu.svelte` takes. -->
+<!-- @component The menu of a mark in a diagram, which loads when somebody opens one. -->
 <script lang="ts">
-	import type { ComponentProps } from 'svelte';
-	import { NODE_MENU } from './parts.ts';
-	import type NodeMenu from './NodeMenu.svelte';
+	import type { MenuProps } from './menu-props.ts';
+	import { MARK_MENU } from './parts.ts';
 
-	let { session, machine, mark, onclose }: ComponentProps<typeof NodeMenu> = $props();
-	let menu = $derived(NODE_MENU.now);
+	type Props = Omit<MenuProps, 'canBreak'> & Partial<MenuProps>;
+
+	let { session, machine, mark, canBreak = true, onclose }: Props = $props();
+	let menu = $derived(MARK_MENU.now);
 </script>
 
-{#if menu}<menu.default {session} {machine} {mark} {onclose} />{/if}
+{#if menu}<menu.default {session} {machine} {mark} {canBreak} {onclose} />{/if}

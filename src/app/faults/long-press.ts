@@ -6,7 +6,8 @@ const LONG_PRESS_MS = 500;
 const STRAY_PX = 6;
 
 /**
- * With a finger: a tap on a mark (`data-machine`) lets it speak, a long press or a second tap opens its menu. On the element
+ * With a finger: a tap on a mark (`data-machine`) lets it speak, a long press or a second tap opens its menu. A task's menu
+ * says the same and more, so the first tap opens it. On the element
  * that holds the marks: what happens there it sees before they do. Takes what opens the menu.
  */
 export const longPress: Action<HTMLElement, (machine: string, mark: Element) => void> = (node, open) => {
@@ -38,7 +39,7 @@ export const longPress: Action<HTMLElement, (machine: string, mark: Element) => 
 
 	function onclick(event: MouseEvent): void {
 		if (!press) return;
-		if (!swallow && (press.spoke || (event.target as Element).closest('button, [role=button]'))) return;
+		if (!swallow && (press.spoke || (event.target as Element).closest('button, [role=button], [data-task]'))) return;
 		event.stopPropagation();
 		event.preventDefault();
 		if (!swallow) press.mark.focus();

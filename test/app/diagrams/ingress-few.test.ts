@@ -44,10 +44,10 @@ it('of 100 tasks it shows those around the request, and those with answers', () 
 it('of many tasks on one node it shows two, among them the one that a request went to, and counts the others', () => {
 	const row = largeMesh(1, 2).rows[0]!;
 	const last = row.tasks.at(-1)!;
-	const { shown, more } = fewTasks(row.tasks, last.id);
+	const { shown, more } = fewTasks(row.tasks, last.id, 3);
 	expect(shown).toEqual([row.tasks[0], last]);
 	expect(more).toBe(row.tasks.length - 2);
-	expect(fewTasks(row.tasks.slice(0, 3), undefined)).toEqual({ shown: row.tasks.slice(0, 3), more: 0 });
+	expect(fewTasks(row.tasks.slice(0, 3), undefined, 3)).toEqual({ shown: row.tasks.slice(0, 3), more: 0 });
 });
 
 it('leaves nothing out of a cluster with twelve nodes', () => {

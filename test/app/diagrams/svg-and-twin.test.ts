@@ -31,9 +31,12 @@ describe.each(LANGUAGES)('in %s', (language) => {
 		let marks = 0;
 		for (const one of cases('raft')) {
 			const cluster = viewOf(one.build());
-			const view = raftView(cluster, () => 'manager');
+			// There's always room for three entries.
+			const view = raftView(cluster, () => 'manager', { count: 3 });
 			const twin = raftTwin(view, language);
-			const { body } = render(RaftDiagram, { props: { ...given, view, now: cluster.now, size: 'focus', language } });
+			const { body } = render(RaftDiagram, {
+				props: { ...given, view, now: cluster.now, size: 'focus', language, log: true }
+			});
 			if (view.managers.length === 0) {
 				expect(body).not.toContain('<svg');
 				continue;

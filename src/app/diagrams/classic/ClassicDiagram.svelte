@@ -11,9 +11,9 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 	import FlightLine from '../FlightLine.svelte';
 	import Machine from '../glyphs/Machine.svelte';
 	import { classicPlaces, legWays } from '../layout/classic-places.ts';
-	import { fit } from '../layout/text.ts';
+	import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
-	import { sizeOfPart } from '../size.svelte.ts';
+	import { sizeOfWhole } from '../size.svelte.ts';
 	import { Stage } from '../stage.svelte.ts';
 	import ClassicNode from './ClassicNode.svelte';
 
@@ -29,102 +29,114 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 	}: DrawnProps<ClassicViewModel> = $props();
 	const uid = $props.id();
 	const stage = new Stage();
-	const room = sizeOfPart(760, 420);
+	/** The line about the last request. Its room is kept free from the start. */
+	const LAST = 38;
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1040, 400);
 	let { width, height } = $derived(room);
 	let words = $derived(WORDS[language].classic);
 	let peek = $derived(size === 'peek');
 	let moves = $derived(stage.moves(speed));
 	let sentence = $derived(classicTwin(view, language).sentence);
 	let places = $derived(
-		classicPlaces(view, size, { width: Math.max(peek ? 120 : 300, width), height: Math.max(peek ? 60 : 200, height) })
+		classicPlaces(view, size, { width: Math.max(peek ? 120 : 300, width), height: peek ? height : height - LAST })
 	);
-	let noManagerWidth = $derived(size === 'phone' ? 132 : 168);
+	let noManagerWidth = $derived(size === 'phone' ? 128 : 180);
+	let noManagerLines = $derived(wrap(words.noManager.text, noManagerWidth - 8, 11.5));
 	const shortOf = (address: string): string => (size === 'phone' ? (address.split(':')[0] ?? address) : address);
 </script>
 
-<div class="classic {size}" use:stage.observe>
-	<div class="picture" use:room.observe>
-		<Drawing name={words.name.classic} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
-			{#if !peek}
-				<text class="head" x={places.heads.client} y={places.headY}>{words.columns.client}</text>
-				<text class="head" x={places.heads.swarm} y={places.headY}>{words.columns.swarm}</text>
-				<text class="head" x={places.heads.nodes} y={places.headY}>{words.columns.nodes}</text>
-			{/if}
-			{#each view.clients as name (name)}
-				{@const box = places.clients.get(name)!}
-				<g
-					class="client"
-					data-mark={peek ? undefined : `client ${name}`}
-					data-machine={name}
-					role="graphics-symbol"
-					aria-label="{words.columns.client} {name}"
-				>
-					<rect class="body" x={box.x} y={box.y} width={box.width} height={box.height} rx={peek ? 11 : 6} />
-					{#if !peek}<text x={box.x + box.width / 2} y={box.y + box.height / 2 + 4.5}
-							>{fit(name, box.width - 8, 13, 'mono')}</text
-						>{/if}
-					<rect class="ring" x={box.x - 3.5} y={box.y - 3.5} width={box.width + 7} height={box.height + 7} rx="9" />
+<div class="classic {size}" use:room.observe use:stage.observe>
+	<Drawing name={words.name.classic} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
+		{#if !peek}
+			<text class="head" x={places.heads.client} y={places.headY}>{words.columns.client}</text>
+			<text class="head" x={places.heads.swarm} y={places.headY}>{words.columns.swarm}</text>
+			<text class="head" x={places.heads.nodes} y={places.headY}>{words.columns.nodes}</text>
+		{/if}
+		{#each view.clients as name (name)}
+			{@const box = places.clients.get(name)!}
+			<g
+				class="client"
+				data-mark={peek ? undefined : `client ${name}`}
+				data-machine={name}
+				role="graphics-symbol"
+				aria-label="{words.columns.client} {name}"
+			>
+				<rect class="body" x={box.x} y={box.y} width={box.width} height={box.height} rx={peek ? 11 : 6} />
+				{#if !peek}<text x={box.x + box.width / 2} y={box.y + box.height / 2 + 4.5}
+						>{firstThatFits([name], box.width - 6, 13, 'mono')}</text
+					>{/if}
+				<rect class="ring" x={box.x - 3.5} y={box.y - 3.5} width={box.width + 7} height={box.height + 7} rx="9" />
+			</g>
+		{/each}
+		{#each view.managers as manager (manager.address)}
+			{@const at = places.managers.get(manager.address)!}
+			{@const leads = manager.isRunning && manager.role === 'primary'}
+			{@const nameSize = [13, 11].find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * places.r - 4)}
+			<g
+				class="manager"
+				class:stopped={!manager.isRunning}
+				transform="translate({at.x} {at.y})"
+				data-mark={peek ? undefined : `manager ${manager.address}`}
+				data-machine={manager.machine}
+				data-seq={manager.seq}
+				data-role={words.role(manager)}
+				role="graphics-symbol"
+				aria-label={words.managerLabel(manager)}
+				use:appear={{ moves }}
+				out:leave={{ moves }}
+			>
+				<g use:outlineChange={{ key: `${manager.isRunning} ${manager.role}`, reduced: stage.reduced }}>
+					<Machine
+						mark={{ shape: 'manager', leader: leads, condition: manager.isRunning ? 'up' : 'down' }}
+						r={places.r}
+						ring
+					/>
 				</g>
-			{/each}
-			{#each view.managers as manager (manager.address)}
-				{@const at = places.managers.get(manager.address)!}
-				{@const leads = manager.isRunning && manager.role === 'primary'}
-				<g
-					class="manager"
-					class:stopped={!manager.isRunning}
-					transform="translate({at.x} {at.y})"
-					data-mark={peek ? undefined : `manager ${manager.address}`}
-					data-machine={manager.machine}
-					data-seq={manager.seq}
-					data-role={words.role(manager)}
-					role="graphics-symbol"
-					aria-label={words.managerLabel(manager)}
-					use:appear={{ moves }}
-					out:leave={{ moves }}
-				>
-					<g use:outlineChange={{ key: `${manager.isRunning} ${manager.role}`, reduced: stage.reduced }}>
-						<Machine
-							mark={{ shape: 'manager', leader: leads, condition: manager.isRunning ? 'up' : 'down' }}
-							r={places.r}
-							ring
-						/>
-					</g>
-					{#if !peek}
-						{#if manager.isRunning}<text class="inside" class:leads y="-1">{manager.machine}</text>
-							<text class="inside small" class:leads y="13">{words.role(manager)}</text>{/if}
-						<text class="under" y={places.r + 22}>{shortOf(manager.address)}</text>
-						<text class="under" y={places.r + 38}
-							>{manager.isRunning ? manager.strategy : `${manager.machine}${words.comma}${words.stopped}`}</text
-						>
-					{/if}
-				</g>
-			{:else}
 				{#if !peek}
-					<g class="none" transform="translate({places.heads.swarm} {places.height / 2})">
-						<rect x={-noManagerWidth / 2} y="-26" width={noManagerWidth} height="52" rx="6" />
-						<text class="strong" y="-4">{words.noManager.title}</text>
-						<text y="14">{fit(words.noManager.text, noManagerWidth - 6, 11.5)}</text>
-					</g>
+					{#if manager.isRunning}{#if nameSize}<text class="inside" class:leads y="-2" style:font-size="{nameSize}px"
+								>{manager.machine}</text
+							>{/if}
+						<text class="inside small" class:leads y="11">{words.role(manager)}</text>{/if}
+					<text class="under" y={places.r + 19}>{shortOf(manager.address)}</text>
+					<text class="under" y={places.r + 33}
+						>{manager.isRunning ? manager.strategy : `${manager.machine}${words.comma}${words.stopped}`}</text
+					>
 				{/if}
-			{/each}
-			{#each view.nodes as node (node.address)}
-				<ClassicNode {node} place={places.nodes.get(node.address)!} {size} {words} {moves} reduced={stage.reduced} />
-			{/each}
-			{#each view.flights as flight, order (flight.n)}
-				<FlightLine
-					ways={legWays(flight, places, view, order)}
-					number={flight.number}
-					failed={flight.status >= 400}
-					{moves}
-					reduced={stage.reduced}
-					{peek}
-					uid="{uid}-{flight.n}"
-					label="{flight.label}{words.comma}{words.request(flight)}"
-					marks={{ flight: flight.number, status: flight.status, seq: flight.n }}
-				/>
-			{/each}
-		</Drawing>
-	</div>
+			</g>
+		{:else}
+			{#if !peek}
+				<g class="none" transform="translate({places.heads.swarm} {places.height / 2 + 6})">
+					<rect
+						x={-noManagerWidth / 2}
+						y="-26"
+						width={noManagerWidth}
+						height={38 + 14 * noManagerLines.length}
+						rx="6"
+					/>
+					<text class="strong" y="-4">{words.noManager.title}</text>
+					{#each noManagerLines as line, i (i)}<text y={14 + 14 * i}>{line}</text>{/each}
+				</g>
+			{/if}
+		{/each}
+		{#each view.nodes as node (node.address)}
+			<ClassicNode {node} place={places.nodes.get(node.address)!} {size} {words} {moves} reduced={stage.reduced} />
+		{/each}
+		{#each view.flights as flight, order (flight.n)}
+			<FlightLine
+				ways={legWays(flight, places, view, order)}
+				number={flight.number}
+				failed={flight.status >= 400}
+				isPlain={order < view.flights.length - 1}
+				{moves}
+				reduced={stage.reduced}
+				{peek}
+				uid="{uid}-{flight.n}"
+				label="{flight.label}{words.comma}{words.request(flight)}"
+				marks={{ flight: flight.number, status: flight.status, seq: flight.n }}
+			/>
+		{/each}
+	</Drawing>
 	{#if !peek && view.last}
 		<p class="last page-sized" data-request={view.last.number}>
 			<span class="count">{view.last.number}</span><code>{view.last.label}</code><span>{words.request(view.last)}</span>
@@ -133,19 +145,6 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 </div>
 
 <style>
-	.classic {
-		display: flex;
-		flex-direction: column;
-		height: 100%;
-		min-height: 0;
-	}
-
-	.picture {
-		flex: 1;
-		min-height: 0;
-		overflow-y: auto;
-	}
-
 	text {
 		fill: var(--ink-2);
 		font: 500 12px/1 var(--sans);
@@ -184,10 +183,6 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 
 	.inside.small {
 		font-weight: 500;
-		font-size: 11px;
-	}
-
-	.phone .inside {
 		font-size: 11px;
 	}
 
@@ -232,7 +227,6 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 		flex-wrap: wrap;
 		align-items: center;
 		gap: 0.125rem 0.625rem;
-		flex: none;
 		min-height: 2.25rem;
 		padding: 0.375rem 1rem;
 		border-top: 1px solid var(--line);

@@ -4,8 +4,8 @@
 	import type { ClassicWords } from '../../../core/view/words/classic.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Machine from '../glyphs/Machine.svelte';
-	import type { Box } from '../layout/classic-places.ts';
-	import { fit, textWidth } from '../layout/text.ts';
+	import type { Box } from '../layout/boxes.ts';
+	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
 
 	interface Props {
@@ -19,15 +19,22 @@
 
 	let { node, place, size, words, moves, reduced }: Props = $props();
 	let peek = $derived(size === 'peek');
+	let shown = $derived(node.name || words.unnamed);
+	let nameWidth = $derived(textWidth(shown, 13, 'mono'));
+	/** The address has a line of its own. In a lower row, it's behind the name if there's room. */
+	let isHigh = $derived(place.height > 58);
+	let isAddressBeside = $derived(!isHigh && size === 'focus' && place.width >= 440);
 	/** Where the containers' bars begin. */
-	let head = $derived(size === 'phone' ? place.width : Math.min(place.width, 168));
+	let head = $derived(
+		size === 'phone' ? place.width : Math.min(place.width, Math.max(124, nameWidth + (isAddressBeside ? 136 : 0)) + 44)
+	);
 	let bars = $derived.by(() => {
-		const room = place.width - head - 12;
+		const room = place.width - head - 22;
 		const shown: { name: string; isRunning: boolean; x: number; width: number }[] = [];
-		if (size !== 'focus' || room < 60) return { shown, left: 0 };
+		if (size !== 'focus' || room < 30) return { shown, left: 0 };
 		let x = 0;
 		for (const { name, isRunning } of node.containers) {
-			const width = Math.min(110, textWidth(name, 12, 'mono') + 20);
+			const width = textWidth(name, 12, 'mono') + 14;
 			if (x + width > room - (shown.length + 1 < node.containers.length ? 30 : 0)) break;
 			shown.push({ name, isRunning, x, width });
 			x += width + 6;
@@ -36,7 +43,8 @@
 	});
 	let middle = $derived(place.y + place.height / 2);
 	let barsEnd = $derived(bars.shown.reduce((end, { x, width }) => Math.max(end, x + width + 6), 0));
-	let shown = $derived(node.name || words.unnamed);
+	/** On a phone, containers are only counted. */
+	let count = $derived(size === 'phone' && node.containers.length > 0 ? `${node.containers.length} ▪` : '');
 </script>
 
 <g
@@ -55,29 +63,39 @@
 		<rect class="sheet" x={place.x} y={place.y} width={place.width} height={place.height} rx={peek ? 3 : 6} />
 		<rect class="change" x={place.x - 2} y={place.y - 2} width={place.width + 4} height={place.height + 4} rx="8" />
 	</g>
-	<g transform="translate({place.x + (peek ? 12 : 20)} {peek ? middle : place.y + 18})"
+	<g transform="translate({place.x + (peek ? 12 : 20)} {peek ? middle : place.y + 15})"
 		><Machine mark={{ shape: 'worker', leader: false, condition: node.condition }} r={peek ? 6 : 8} /></g
 	>
 	{#if peek}
-		<text class="peek-name" x={place.x + 24} y={middle + 4}>{fit(shown, place.width - 28, 11, 'mono')}</text>
+		<text class="peek-name" x={place.x + 24} y={middle + 4}>{firstThatFits([shown], place.width - 28, 11, 'mono')}</text
+		>
 	{:else}
-		<text class="name" x={place.x + 36} y={place.y + 22.5}>{fit(shown, head - 42, 13, 'mono')}</text>
-		<text class="state" x={place.x + 12} y={place.y + 40}>{fit(words.nodeState(node), head - 20, 12)}</text>
-		{#if place.height > 56}<text class="address" x={place.x + 12} y={place.y + 56.5}
-				>{fit(node.address, head - 20, 11.5, 'mono')}</text
-			>{/if}
+		<text class="name" x={place.x + 36} y={place.y + 19.5}>{firstThatFits([shown], head - 42, 13, 'mono')}</text>
+		<text class="state" x={place.x + 12} y={place.y + 37}
+			>{firstThatFits([words.nodeState(node), node.state], head - 16, 12)}</text
+		>
+		{#if isHigh}
+			<text class="address" x={place.x + 12} y={place.y + 53}
+				>{firstThatFits([node.address], head - 16, 11.5, 'mono')}</text
+			>
+		{:else if isAddressBeside}
+			<text class="address" x={place.x + 46 + nameWidth} y={place.y + 19.5}
+				>{firstThatFits([node.address], head - nameWidth - 50, 11.5, 'mono')}</text
+			>
+		{/if}
 		{#if node.hasAgent}
 			<!-- A flag: somebody registers this address. -->
 			<path class="agent" d="M{place.x + place.width - 18} {place.y + 16}v-10h8l-2.5 3 2.5 3h-8" />
 		{/if}
-		{#if size === 'phone' && node.containers.length > 0}
-			<text class="count" x={place.x + place.width - 10} y={place.y + place.height - 9}>{node.containers.length} ▪</text
+		{#if count}
+			<text class="count" x={place.x + place.width - 22} y={place.y + 19.5}
+				>{firstThatFits([count], place.width - nameWidth - 62, 12)}</text
 			>
 		{/if}
 		{#each bars.shown as bar (bar.name)}
 			<g class="bar" class:over={!bar.isRunning} transform="translate({place.x + head + bar.x} {middle - 13})">
 				<rect width={bar.width} height="26" rx="4" />
-				<text x={bar.width / 2} y="17">{fit(bar.name, bar.width - 8, 12, 'mono')}</text>
+				<text x={bar.width / 2} y="17">{bar.name}</text>
 			</g>
 		{/each}
 		{#if bars.left > 0}<text class="more" x={place.x + head + barsEnd} y={middle + 4}>{words.more(bars.left)}</text

@@ -10,6 +10,7 @@ and how. Takes a `DiscoveryViewModel`.
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Empty from '../Empty.svelte';
 	import { roving } from '../roving.ts';
+	import SmallList from '../SmallList.svelte';
 
 	interface Props {
 		view: DiscoveryViewModel;
@@ -29,11 +30,10 @@ and how. Takes a `DiscoveryViewModel`.
 {#if view.places.length === 0}
 	<Empty title={words.empty.title} command={words.empty.command} text={words.empty.text} {peek} />
 {:else if peek}
-	<ul class="peek page-sized">
-		{#each view.places as place (place.key)}
-			<li><strong>{words.place[place.kind]}</strong><span>{words.summary(place)}</span></li>
-		{/each}
-	</ul>
+	<SmallList items={view.places} itemHeight={38} label={sentence}>
+		{#snippet item(place)}<strong>{words.place[place.kind]}</strong><span class="summary">{words.summary(place)}</span
+			>{/snippet}
+	</SmallList>
 {:else}
 	<div
 		class="discovery page-sized {size}"
@@ -59,7 +59,7 @@ and how. Takes a `DiscoveryViewModel`.
 								: ''}{words.left(entry)}"
 						>
 							<code class="entry">{nameOf(entry)}</code>
-							{#if entry.key !== ''}<code class="value">{entry.value}</code>{/if}
+							{#if !nameOf(entry).endsWith(entry.value)}<code class="value">{entry.value}</code>{/if}
 							{#if entry.isLock}<span class="tag">{words.lock}</span>{/if}
 							<span class="life">
 								{#if entry.share !== undefined}<span class="bar" aria-hidden="true"
@@ -100,13 +100,12 @@ and how. Takes a `DiscoveryViewModel`.
 <style>
 	.discovery {
 		display: grid;
-		gap: 0.75rem;
-		align-content: start;
-		padding: 0.75rem 1rem 1.25rem;
+		gap: 0.5rem;
+		padding: 0.5rem 1rem 0.75rem;
+		container-type: inline-size;
 	}
 
 	.sentence {
-		max-width: 46rem;
 		line-height: 1.5;
 	}
 
@@ -117,7 +116,7 @@ and how. Takes a `DiscoveryViewModel`.
 	}
 
 	h2 {
-		padding: 0.4375rem 0.75rem;
+		padding: 0.25rem 0.75rem;
 		border-bottom: 1px solid var(--line);
 		font-size: 0.8125rem;
 		font-weight: 600;
@@ -138,8 +137,8 @@ and how. Takes a `DiscoveryViewModel`.
 		flex-wrap: wrap;
 		align-items: center;
 		gap: 0.125rem 0.875rem;
-		min-height: 2rem;
-		padding: 0.25rem 0.75rem;
+		min-height: 1.75rem;
+		padding: 0.125rem 0.75rem;
 	}
 
 	.entries li + li {
@@ -157,7 +156,7 @@ and how. Takes a `DiscoveryViewModel`.
 	}
 
 	.value {
-		flex: 0 1 11rem;
+		flex: 0 1 auto;
 		color: var(--ink-2);
 	}
 
@@ -171,7 +170,7 @@ and how. Takes a `DiscoveryViewModel`.
 
 	.life {
 		display: flex;
-		flex: 0 0 9rem;
+		flex: 0 0 7rem;
 		align-items: center;
 		justify-content: flex-end;
 		gap: 0.5rem;
@@ -220,8 +219,8 @@ and how. Takes a `DiscoveryViewModel`.
 	}
 
 	.people p {
-		padding: 0.125rem 0;
-		line-height: 1.4;
+		font-size: 0.78125rem;
+		line-height: 1.45;
 	}
 
 	.none {
@@ -233,22 +232,40 @@ and how. Takes a `DiscoveryViewModel`.
 		outline-offset: -2px;
 	}
 
-	.peek {
-		padding: 0.25rem 0.75rem;
-		font-size: 0.75rem;
+	/* Who writes and who reads goes beside the entries. */
+	@container (min-width: 54rem) {
+		section {
+			display: grid;
+			grid-template: auto 1fr / minmax(0, 1fr) 24rem;
+		}
+
+		.people {
+			grid-area: 1 / 2 / 3;
+			align-content: start;
+			gap: 0.25rem;
+			padding-block: 0.375rem;
+			border-top: 0;
+			border-left: 1px solid var(--line-2);
+			border-radius: 0 5px 5px 0;
+		}
+
+		.people div {
+			display: grid;
+			grid-template-columns: 4.75rem 1fr;
+			align-items: baseline;
+		}
+
+		.people p {
+			grid-column: 2;
+		}
 	}
 
-	.peek li {
-		padding: 0.1875rem 0;
-		line-height: 1.35;
-	}
-
-	.peek strong {
-		display: block;
+	strong {
 		font-weight: 600;
 	}
 
-	.peek span {
+	.summary {
+		width: 100%;
 		color: var(--ink-2);
 	}
 </style>

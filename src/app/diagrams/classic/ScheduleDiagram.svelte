@@ -10,8 +10,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 	import Drawing from '../Drawing.svelte';
 	import Empty from '../Empty.svelte';
 	import { schedulePlaces } from '../layout/schedule-places.ts';
-	import { fit } from '../layout/text.ts';
-	import { sizeOfPart } from '../size.svelte.ts';
+	import { sizeOfWhole } from '../size.svelte.ts';
 	import { Stage } from '../stage.svelte.ts';
 	import ScheduleRow from './ScheduleRow.svelte';
 
@@ -32,7 +31,10 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 		onshow = () => {}
 	}: Props = $props();
 	const stage = new Stage();
-	const room = sizeOfPart(760, 320);
+	/** The lines above and below the picture. */
+	const AROUND = 92;
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1040, 400);
 	let { width, height } = $derived(room);
 	let all = $derived(WORDS[language].classic);
 	let words = $derived(all.schedule);
@@ -40,11 +42,13 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 	let moves = $derived(stage.moves(speed));
 	let sentence = $derived(scheduleTwin(view, language).sentence);
 	let decision = $derived(view.decision);
+	/** 0: the list of decisions is below the picture. */
+	let listWidth = $derived(peek || width < 760 ? 0 : 200);
 	let places = $derived(
 		decision &&
 			schedulePlaces(decision, size, {
-				width: Math.max(peek ? 120 : 300, width),
-				height: Math.max(peek ? 40 : 140, height)
+				width: Math.max(peek ? 120 : 300, width - listWidth),
+				height: peek ? height : height - AROUND
 			})
 	);
 </script>
@@ -59,120 +63,96 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 		{peek}
 	/>
 {:else}
-	<div class="schedule {size}" use:stage.observe>
-		<div class="both">
-			<div class="main">
-				{#if !peek}
-					<p class="asks page-sized">
-						<strong>{decision.container || decision.image}</strong>
-						{#each decision.asks as ask (ask)}<code>{ask}</code>{:else}<span>{words.asksNothing}</span>{/each}
-						{#if decision.isMove}<span>{words.moves}</span>{/if}
-						{#if decision.isSecondPass}<span>{words.softGivenUp}</span>{/if}
-					</p>
-				{/if}
-				<div class="picture" use:room.observe>
-					<Drawing name={all.name.schedule} {sentence} width={places.width} height={places.height} {peek} {onfocus}>
-						{#each decision.filters as filter, i (filter)}
-							{@const x = places.filters[i]!}
-							<rect
-								class="column"
-								x={x - places.column / 2 + 3}
-								y={places.headY + 6}
-								width={Math.max(1, places.column - 6)}
-								height={places.bottom - places.headY - 6}
-								rx="4"
-							/>
-							{#if !peek}
-								<text
-									class="head"
-									class:slanted={places.slanted}
-									transform={places.slanted
-										? `translate(${x - 2} ${places.headY}) rotate(-52)`
-										: `translate(${x} ${places.headY})`}>{filter}</text
-								>
-							{/if}
-						{/each}
-						{#if !peek}
-							<text class="head" x={places.score.x + places.score.width / 2} y={places.headY}
-								>{fit(decision.strategy, places.score.width + 14, 12)}</text
-							>
-							<text class="head" x={places.node.x + places.node.width / 2} y={places.headY}>{words.node}</text>
-						{/if}
-						{#if places.request}
-							{@const box = places.request}
-							<g class="request">
-								<rect x={box.x} y={box.y} width={box.width} height={box.height} rx="6" />
-								<text class="name" x={box.x + box.width / 2} y={box.y + 23}
-									>{fit(decision.container || words.request, box.width - 10, 13, 'mono')}</text
-								>
-								<text x={box.x + box.width / 2} y={box.y + 41}>{fit(decision.image, box.width - 10, 12, 'mono')}</text>
-							</g>
-						{/if}
-						{#each decision.rows as row (row.node)}
-							<ScheduleRow
-								{row}
-								{places}
-								filters={decision.filters}
-								label={words.rowLabel(decision, row)}
-								seq={decision.seq}
-								{moves}
-								{peek}
-							/>
-						{/each}
-					</Drawing>
-				</div>
-				{#if !peek}<p class="caption page-sized" class:refused={decision.chosen === ''}>
-						{words.caption(decision)}
-					</p>{/if}
-			</div>
-			{#if !peek && view.last.length > 1}
-				<div class="list page-sized">
-					<p>{words.last}</p>
-					<ul>
-						{#each view.last as one (one.seq)}
-							<li>
-								<button
-									aria-pressed={one.seq === decision.seq}
-									data-decision={one.number}
-									onclick={() => onshow(one.seq)}
-									><span class="n">{one.number}</span><span class="what">{one.container}</span><span
-										class:refused={one.node === ''}>{one.node || words.none}</span
-									></button
-								>
-							</li>
-						{/each}
-					</ul>
-				</div>
+	<div
+		class="schedule {size}"
+		class:wide={listWidth > 0}
+		style:--list="{listWidth}px"
+		use:room.observe
+		use:stage.observe
+	>
+		<div>
+			{#if !peek}
+				<p class="asks page-sized">
+					<strong>{decision.container || decision.image}</strong>
+					{#each decision.asks as ask (ask)}<code>{ask}</code>{:else}<span>{words.asksNothing}</span>{/each}
+					{#if decision.isMove}<span>{words.moves}</span>{/if}
+					{#if decision.isSecondPass}<span>{words.softGivenUp}</span>{/if}
+				</p>
 			{/if}
+			<Drawing name={all.name.schedule} {sentence} width={places.width} height={places.height} {peek} {onfocus}>
+				{#each decision.filters as filter, i (filter)}
+					{@const x = places.filters[i]!}
+					<rect
+						class="column"
+						x={x - places.column / 2 + 3}
+						y={places.headY + 6}
+						width={Math.max(1, places.column - 6)}
+						height={places.bottom - places.headY - 6}
+						rx="4"
+					/>
+					{#if !peek}
+						{@const isRaised = places.heads === 'staggered' && (decision.filters.length - i) % 2 === 1}
+						<text
+							class="head"
+							class:upright={places.heads === 'upright'}
+							transform={places.heads === 'upright'
+								? `translate(${x + 4} ${places.headY + 2}) rotate(-90)`
+								: `translate(${x} ${places.headY - (isRaised ? 15 : 0)})`}>{filter}</text
+						>
+					{/if}
+				{/each}
+				{#if !peek}
+					<text class="head" x={places.score.x + places.score.width / 2} y={places.headY}>{decision.strategy}</text>
+					<text class="head" x={places.node.x + places.node.width / 2} y={places.headY}>{words.node}</text>
+				{/if}
+				{#if places.request}
+					{@const box = places.request}
+					<g class="request">
+						<rect x={box.x} y={box.y} width={box.width} height={box.height} rx="6" />
+						{#each [...box.name, ...box.image] as line, i (i)}
+							<text class:name={i < box.name.length} x={box.x + box.width / 2} y={box.y + 19 + 15 * i}>{line}</text>
+						{/each}
+					</g>
+				{/if}
+				{#each decision.rows as row (row.node)}
+					<ScheduleRow
+						{row}
+						{places}
+						filters={decision.filters}
+						label={words.rowLabel(decision, row)}
+						seq={decision.seq}
+						{moves}
+						{peek}
+					/>
+				{/each}
+			</Drawing>
+			{#if !peek}<p class="caption page-sized" class:refused={decision.chosen === ''}>
+					{words.caption(decision)}
+				</p>{/if}
 		</div>
+		{#if !peek}
+			<div class="list page-sized">
+				<p>{words.last}</p>
+				<ul>
+					{#each view.last as one (one.seq)}
+						<li>
+							<button aria-pressed={one.seq === decision.seq} data-decision={one.number} onclick={() => onshow(one.seq)}
+								><span class="n">{one.number}</span><span class="what">{one.container}</span><span
+									class:refused={one.node === ''}>{one.node || words.none}</span
+								></button
+							>
+						</li>
+					{/each}
+				</ul>
+			</div>
+		{/if}
 	</div>
 {/if}
 
 <style>
-	.schedule {
-		height: 100%;
-		min-height: 0;
-		container-type: size;
-	}
-
-	.both {
+	.wide {
 		display: grid;
-		grid-template-columns: minmax(0, 1fr) auto;
-		height: 100%;
-		min-height: 0;
-	}
-
-	.main {
-		display: flex;
-		flex-direction: column;
-		min-width: 0;
-		min-height: 0;
-	}
-
-	.picture {
-		flex: 1;
-		min-height: 0;
-		overflow-y: auto;
+		grid-template-columns: minmax(0, 1fr) var(--list);
 	}
 
 	.asks,
@@ -181,8 +161,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 		flex-wrap: wrap;
 		align-items: center;
 		gap: 0.25rem 0.5rem;
-		flex: none;
-		padding: 0.5rem 1rem;
+		padding: 0.375rem 1rem;
 		line-height: 1.45;
 	}
 
@@ -219,12 +198,17 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 	}
 
 	.list {
-		width: 12.5rem;
-		min-height: 0;
-		overflow-y: auto;
 		padding: 0.5rem 0;
-		border-left: 1px solid var(--line);
+		border-top: 1px solid var(--line);
 		background: var(--panel);
+	}
+
+	/* As high as the picture, however many decisions there are. */
+	.wide .list {
+		contain: size;
+		overflow-y: auto;
+		border-top: 0;
+		border-left: 1px solid var(--line);
 	}
 
 	.list p {
@@ -269,33 +253,17 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 	.list .what {
 		flex: 1;
 		min-width: 0;
-		overflow: hidden;
 		font-family: var(--mono);
 		font-size: 0.78125rem;
-		text-overflow: ellipsis;
-		white-space: nowrap;
+		overflow-wrap: anywhere;
 	}
 
 	.list .refused {
 		color: var(--bad-ink);
 	}
 
-	@container (max-width: 40rem) {
-		.both {
-			grid-template-columns: minmax(0, 1fr);
-			grid-template-rows: minmax(min-content, 1fr) auto;
-			overflow-y: auto;
-		}
-
-		.list {
-			width: auto;
-			border-top: 1px solid var(--line);
-			border-left: 0;
-		}
-
-		.list button {
-			min-height: var(--hit, 2.75rem);
-		}
+	.phone .list button {
+		min-height: var(--hit);
 	}
 
 	text {
@@ -308,7 +276,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 		font-weight: 600;
 	}
 
-	.head.slanted {
+	.head.upright {
 		text-anchor: start;
 	}
 
@@ -325,7 +293,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 
 	.request .name {
 		fill: var(--ink);
-		font: 600 13px/1 var(--mono);
+		font: 600 12px/1 var(--mono);
 	}
 
 	.request text {

@@ -3,7 +3,7 @@
 	import type { DecisionRow } from '../../../core/view/classic-schedule.ts';
 	import { number } from '../../../core/view/words/classic.ts';
 	import type { SchedulePlaces } from '../layout/schedule-places.ts';
-	import { fit } from '../layout/text.ts';
+	import { firstThatFits } from '../layout/text.ts';
 	import { draw, TIMES } from '../motion.ts';
 
 	interface Props {
@@ -30,6 +30,7 @@
 	let r = $derived(peek ? 4.5 : 8);
 	let begin = $derived(places.request ? places.request.x + places.request.width + 2 : places.start - 4);
 	let from = $derived(places.request ? places.request.y + places.request.height / 2 : y);
+	let score = $derived(number(row.weight ?? 0));
 	let boxHeight = $derived(Math.max(12, places.rowHeight));
 </script>
 
@@ -64,7 +65,7 @@
 		{#if weighed && !peek}
 			<rect class="score" x={places.score.x} y={y - 12} width={places.score.width} height="24" rx="4" />
 			<text class="weight" x={places.score.x + places.score.width / 2} y={y + 4.3}
-				>{number(row.weight ?? 0)} · #{row.rank}</text
+				>{firstThatFits([`${score} · #${row.rank}`, score, `#${row.rank}`], places.score.width - 4, 12)}</text
 			>
 		{:else if !weighed}
 			<g class="stopped" transform="translate({places.score.x + places.score.width / 2} {y})"
@@ -100,7 +101,7 @@
 		rx={peek ? 3 : 5}
 	/>
 	<text class="name" class:small={peek} x={places.node.x + places.node.width / 2} y={y + 4.3}
-		>{fit(row.node, places.node.width - 8, peek ? 11 : 12.5, 'mono')}</text
+		>{firstThatFits([row.node], places.node.width - 6, peek ? 11 : 12.5, 'mono')}</text
 	>
 	<rect
 		class="ring"

@@ -1,4 +1,5 @@
-<!-- @component The state of a task in 12 px: how full the circle is tells how far it has come; a cross, a square, a check how it ended. -->
+<!-- @component The state of a task in 12 px: how full the circle is tells how far it has come; a cross, a square, a check how it ended.
+With a health check, it's a heart: hollow until the check has passed, then filled. A warning sign means that it has failed. -->
 <script lang="ts" module>
 	const RADIUS = 3.6;
 	/** A share of a full circle, clockwise from its top. */
@@ -7,17 +8,22 @@
 		const end = `${RADIUS * Math.sin(angle)} ${-RADIUS * Math.cos(angle)}`;
 		return `M0 0V${-RADIUS}A${RADIUS} ${RADIUS} 0 ${share > 0.5 ? 1 : 0} 1 ${end}Z`;
 	}
+	const HEART = 'M0 5.2-4.8.3a3.1 3.1 0 0 1 4.8-3.9A3.1 3.1 0 0 1 4.8.3z';
 	const SHARE: Readonly<Record<string, number>> = { preparing: 0.25, ready: 0.5, starting: 0.75 };
 </script>
 
 <script lang="ts">
 	import type { TaskMark } from '../../../core/view/replicas.ts';
 
-	let { state }: { state: TaskMark['state'] } = $props();
+	let { state, health = '' }: { state: TaskMark['state']; health?: TaskMark['health'] } = $props();
 </script>
 
 <g class="icon {state}">
-	{#if state === 'running'}
+	{#if health === 'unhealthy'}
+		<path d="M0-5.6 6 5H-6zM0-1.6v3M0 3.2v.1" />
+	{:else if health !== ''}
+		<path d={HEART} class:solid={health === 'healthy'} class="heart" />
+	{:else if state === 'running'}
 		<circle r="5" class="solid" />
 	{:else if state in SHARE}
 		<circle r="5" />
@@ -54,7 +60,8 @@
 		stroke: none;
 	}
 
-	circle.solid {
+	circle.solid,
+	.heart.solid {
 		stroke: currentColor;
 	}
 

@@ -1,85 +1,77 @@
 <!-- @component
-A task: service bar with its pattern, state icon, name, one line of state and age, its container's ID where there is room, and its
-version while versions matter. Stands with its top left corner at 0,0 of an SVG. Takes a `TaskMark`.
+A task: its service's bar and pattern, its state as an icon, its name, its version while versions matter, and its state in words
+where there's room. Its top left corner is at 0,0 of an SVG. Takes a `PlacedTask`.
 -->
 <script lang="ts">
-	import type { TaskMark } from '../../../core/view/replicas.ts';
-	import { fit, fitTask, textWidth } from '../layout/text.ts';
+	import { BOX, tagWidth, type PlacedTask } from '../layout/task-boxes.ts';
+	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { serviceLook } from './service-look.ts';
 	import StateIcon from './StateIcon.svelte';
 	import { taskLook } from './task-look.ts';
 
 	interface Props {
-		task: TaskMark;
-		width: number;
-		/** 62 with its ID, 48, 40 or 26 compact. */
-		height: number;
-		line: string;
-		isNew?: boolean;
+		place: PlacedTask;
+		/** Its state in words, from the longest wording to the shortest. */
+		states: readonly string[];
+		isNew: boolean;
 		/** Of the picture's patterns. */
 		patterns: string;
 	}
 
-	let { task, width, height, line, isNew = false, patterns }: Props = $props();
+	const BASELINE = 17.2;
+
+	let { place, states, isNew, patterns }: Props = $props();
+	let { task, width, height, name } = $derived(place);
 	let look = $derived(taskLook(task));
 	let service = $derived(serviceLook(task.order));
-	let hasBar = $derived(look === 'running' || look === 'coming');
-	let bar = $derived(width < 90 ? 5 : 7);
-	let left = $derived(hasBar ? bar + 6 : 10);
-	let nameX = $derived(left + 15);
-	let nameY = $derived(height <= 26 ? height / 2 + 4.4 : height <= 40 ? 16.5 : height <= 48 ? 19 : 18.5);
-	let lineY = $derived(height <= 40 ? 31.5 : height <= 48 ? 37 : 35.5);
-	let tagWidth = $derived(task.version === '' ? 0 : Math.max(22, textWidth(task.version, 11, 'mono') + 9));
-	let name = $derived(fitTask(task.name, width - nameX - 6 - (tagWidth ? tagWidth + 4 : 0), 12.5));
+	let bar = $derived(`M4 .6H6V${height - 0.6}H4a3.4 3.4 0 0 1-3.4-3.4V4A3.4 3.4 0 0 1 4 .6z`);
+	let nameEnd = $derived(BOX.name + Math.max(...name.map((line) => textWidth(line, BOX.namePx, 'mono'))));
+	let isBelow = $derived(place.state === 'below');
+	/** Where version and state begin. */
+	let at = $derived(isBelow ? { x: BOX.inset, y: height - 7.5 } : { x: nameEnd + BOX.space, y: BASELINE });
+	let tag = $derived(tagWidth(task));
+	let stateFrom = $derived(at.x + (tag && tag + BOX.space));
+	let state = $derived(firstThatFits(states, width - BOX.end - stateFrom, BOX.statePx));
 </script>
 
 <g class="task {look}" style:--service={service.fill} style:--soft={service.soft}>
 	{#if isNew}
-		<rect class="new-outline" x="-5.4" y="-5.4" width={width + 10.8} height={height + 10.8} rx="8" />
-		<rect class="new" x="-3.6" y="-3.6" width={width + 7.2} height={height + 7.2} rx="6.6" />
+		<rect class="new-outline" x="-3.8" y="-3.8" width={width + 7.6} height={height + 7.6} rx="7.4" />
+		<rect class="new" x="-2" y="-2" width={width + 4} height={height + 4} rx="5.8" />
 	{/if}
 	<rect class="box" {width} {height} rx="4" />
-	{#if hasBar}
-		<path class="bar" d="M4 .7H{bar}V{height - 0.7}H4a3.3 3.3 0 0 1-3.3-3.3V4A3.3 3.3 0 0 1 4 .7z" />
-		{#if service.pattern}
-			<path
-				class="pattern"
-				fill="url(#{patterns}-{service.pattern})"
-				d="M4 .7H{bar}V{height - 0.7}H4a3.3 3.3 0 0 1-3.3-3.3V4A3.3 3.3 0 0 1 4 .7z"
-			/>
-		{/if}
+	{#if look === 'running' || look === 'coming'}
+		<path class="bar" d={bar} />
+		{#if service.pattern}<path class="pattern" fill="url(#{patterns}-{service.pattern})" d={bar} />{/if}
 	{/if}
 	<rect class="edge" {width} {height} rx="4" />
-	{#if look === 'ghost'}
-		<text class="name" x={width / 2} y={nameY} text-anchor="middle">{fitTask(task.name, width - 12, 12.5)}</text>
-		{#if height > 26}<text class="line" x={width / 2} y={lineY} text-anchor="middle">{fit(line, width - 10, 11.5)}</text
-			>{/if}
-	{:else}
-		<g class="sign" transform="translate({left + 6} {nameY - 4.3})"><StateIcon state={task.state} /></g>
-		<text class="name" x={nameX} y={nameY}>{name}</text>
-		{#if height > 26}<text class="line" x={left} y={lineY}>{fit(line, width - left - 5, 11.5)}</text>{/if}
-		{#if height >= 62}<text class="id" x={left} y="52">{fit(task.container, width - left - 5, 11, 'mono')}</text>{/if}
-		{#if task.version}
-			<g class="tag" class:newest={task.isNewVersion} transform="translate({width - tagWidth - 5} {nameY - 13})">
-				<rect width={tagWidth} height="17" rx="3" />
-				<text x={tagWidth / 2} y="12.4" text-anchor="middle">{task.version}</text>
-			</g>
-		{/if}
+	<g class="sign" transform="translate(16 13) scale(.9)"><StateIcon state={task.state} health={task.health} /></g>
+	{#each name as line, i (i)}
+		<text class="name" x={BOX.name} y={BASELINE + i * BOX.line}>{line}</text>
+	{/each}
+	{#if task.version}
+		<g class="tag" class:newest={task.isNewVersion} transform="translate({at.x} {at.y - 11.2})">
+			<rect width={tag} height="14" rx="3" />
+			<text x={tag / 2} y="10.9" text-anchor="middle">{task.version}</text>
+		</g>
 	{/if}
-	<rect class="ring" x="-3.5" y="-3.5" width={width + 7} height={height + 7} rx="7" />
+	{#if isBelow}
+		<text class="line" x={stateFrom} y={at.y}>{state}</text>
+	{:else}
+		<text class="line" x={width - BOX.end} y={BASELINE} text-anchor="end">{state}</text>
+	{/if}
 </g>
 
 <style>
 	.box {
-		fill: none;
-		stroke: none;
+		fill: transparent;
 		transition: fill var(--t-mark) var(--e-out);
 	}
 
 	.edge {
 		fill: none;
 		stroke: var(--ink);
-		stroke-width: 1.4;
+		stroke-width: 1.2;
 	}
 
 	.running .box {
@@ -129,17 +121,12 @@ version while versions matter. Stands with its top left corner at 0,0 of an SVG.
 
 	.name {
 		fill: var(--ink);
-		font: 600 12.5px/1 var(--mono);
+		font: 600 12px/1 var(--mono);
 	}
 
 	.line {
 		fill: var(--ink-2);
 		font: 500 11.5px/1 var(--sans);
-	}
-
-	.id {
-		fill: var(--ink-2);
-		font: 400 11px/1 var(--mono);
 	}
 
 	.over .name,
@@ -164,8 +151,7 @@ version while versions matter. Stands with its top left corner at 0,0 of an SVG.
 		color: var(--bad-ink);
 	}
 
-	.failed .line,
-	.failed .id {
+	.failed .line {
 		fill: var(--bad-ink);
 	}
 
@@ -198,16 +184,5 @@ version while versions matter. Stands with its top left corner at 0,0 of an SVG.
 		fill: none;
 		stroke: var(--outline);
 		stroke-width: 0.6;
-	}
-
-	.ring {
-		display: none;
-		fill: none;
-		stroke: var(--focus);
-		stroke-width: 2;
-	}
-
-	:global([data-mark]:focus-visible) > .task .ring {
-		display: inline;
 	}
 </style>

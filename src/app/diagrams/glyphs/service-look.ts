@@ -1,6 +1,5 @@
-/** Hue, pattern and letter of a service, by order of creation: five of each, then the same patterns in grey. */
+/** Hue and pattern of a service, by order of creation: five of each, then the same patterns in grey. */
 export interface ServiceLook {
-	letter: string;
 	/** CSS colour of its bar, and the soft one of its running tasks. */
 	fill: string;
 	soft: string;
@@ -20,7 +19,6 @@ export function serviceLook(order: number): ServiceLook {
 				? 'var(--d2-soft)'
 				: `color-mix(in srgb, var(${hue}) 15%, var(--panel))`;
 	return {
-		letter: order < 26 ? String.fromCharCode(65 + order) : String(order + 1),
 		fill: `var(${hue})`,
 		soft,
 		pattern: PATTERNS[place]!

@@ -1,10 +1,10 @@
 import type { TaskMark } from '../../../core/view/replicas.ts';
 import type { TaskPlaces } from '../layout/node-grid.ts';
-import { fitTask } from '../layout/text.ts';
+import { firstThatFits } from '../layout/text.ts';
 import { serviceLook } from './service-look.ts';
 import { taskLook, type TaskLook } from './task-look.ts';
 
-type Shown = Pick<TaskMark, 'state' | 'lost' | 'stopping' | 'version' | 'isNewVersion'>;
+type Shown = Pick<TaskMark, 'state' | 'lost' | 'health' | 'stopping' | 'version' | 'isNewVersion'>;
 
 /** 'old': it's running, but the update of its service is going to replace it. 'stopping': it has been told to stop. */
 export type CellLook = TaskLook | 'old' | 'stopping';
@@ -35,6 +35,7 @@ export function cellShape(task: TaskMark, { kind, width, height }: Omit<TaskPlac
 	const hasLabel = kind !== 'cell';
 	const scale = hasLabel ? 0.75 : height / 12;
 	const radius = height > 8 ? 2.5 : 1;
+	const names = kind === 'name' ? [task.name, task.shortName] : [];
 	return {
 		look,
 		isEmpty: share === 0,
@@ -45,8 +46,7 @@ export function cellShape(task: TaskMark, { kind, width, height }: Omit<TaskPlac
 		pattern: service.pattern,
 		sign: look === 'old' ? FRAME : signOf(task),
 		signTransform: `translate(${hasLabel ? 1 : 0} ${(height - 12 * scale) / 2}) scale(${scale})`,
-		label:
-			kind === 'name' ? fitTask(task.name, width - BAR - 9, 11.5) : kind === 'number' ? String(task.slot || '') : ''
+		label: kind === 'cell' ? '' : firstThatFits([...names, String(task.slot || '')], width - BAR - 6, 11, 'mono')
 	};
 }
 
@@ -85,10 +85,12 @@ const CHECK = 'M3 6.3 5.2 8.5 9.2 3.8';
 const CROSS = 'M3.4 3.4l5.2 5.2M8.6 3.4 3.4 8.6';
 const SLASH = 'M3 9 9 3';
 const QUESTION = 'M4.2 4.6a1.9 1.9 0 1 1 2.8 1.6C6.2 6.6 6 7 6 7.5M6 9.3v.1';
+const WARNING = 'M6 2.8v3.8M6 9.2v.1';
 const SQUARE = 'M3.8 3.8h4.4v4.4H3.8z';
 const FRAME = 'M2 2h8v8H2z';
 
-function signOf({ state, stopping }: Shown): string {
+function signOf({ state, stopping, health }: Shown): string {
+	if (health === 'unhealthy') return WARNING;
 	if (state === 'complete') return CHECK;
 	if (state === 'failed') return CROSS;
 	if (state === 'rejected') return SLASH;

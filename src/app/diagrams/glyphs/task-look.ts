@@ -1,12 +1,17 @@
-import { isEnded, type TaskMark } from '../../../core/view/replicas.ts';
+import type { TaskMark } from '../../../core/view/replicas.ts';
+import { isEnded } from '../../../core/view/task-states.ts';
 
 /** How a task's box is drawn: outline and fill by what it has come to. */
 export type TaskLook = 'coming' | 'running' | 'over' | 'failed' | 'ghost';
 
-export function taskLook({ state, lost }: Pick<TaskMark, 'state' | 'lost'>): TaskLook {
+export function taskLook({
+	state,
+	lost,
+	health
+}: Pick<TaskMark, 'state' | 'lost'> & Partial<Pick<TaskMark, 'health'>>): TaskLook {
 	if (lost === 'runs') return 'running';
 	if (state === 'missing') return 'ghost';
-	if (state === 'failed' || state === 'rejected') return 'failed';
+	if (state === 'failed' || state === 'rejected' || health === 'unhealthy') return 'failed';
 	if (state === 'lost' || isEnded(state)) return 'over';
 	return state === 'running' ? 'running' : 'coming';
 }

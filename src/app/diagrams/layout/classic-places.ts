@@ -2,12 +2,9 @@ import { scalePoint } from 'd3';
 import type { ClassicFlight, ClassicViewModel } from '../../../core/view/classic-diagram.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';
-import { curvePoints, type FlightWay } from './flight-ways.ts';
-
-export interface Box extends Point {
-	width: number;
-	height: number;
-}
+import type { Box, Extent } from './boxes.ts';
+import { along, curvePoints, type FlightWay } from './flight-ways.ts';
+import { textWidth } from './text.ts';
 
 export interface ClassicPlaces {
 	width: number;
@@ -24,46 +21,58 @@ export interface ClassicPlaces {
 }
 
 const ROW = {
-	focus: { least: 56, most: 84, gap: 12 },
-	phone: { least: 58, most: 72, gap: 10 },
-	peek: { least: 18, most: 34, gap: 5 }
+	focus: { least: 52, most: 72, gap: 8 },
+	phone: { least: 52, most: 68, gap: 6 },
+	peek: { least: 18, most: 30, gap: 5 }
 };
 
-/** Client, Swarm, nodes: three columns; nodes as rows, in the order of their machines. */
+/** Two lines of words below a manager. */
+const UNDER = 40;
+
+/**
+ * Client, Swarm, nodes: three columns; nodes as rows, in the order of their machines.
+ * @param room its height is the most that the picture should take
+ */
 export function classicPlaces(
 	view: Pick<ClassicViewModel, 'clients' | 'managers' | 'nodes'>,
 	size: DiagramSize,
-	room: { width: number; height: number }
+	room: Extent
 ): ClassicPlaces {
 	const peek = size === 'peek';
 	const { width } = room;
-	const top = peek ? 6 : 36;
+	const top = peek ? 6 : 28;
 	const count = Math.max(1, view.nodes.length);
 	const { least, most, gap } = ROW[size];
-	const pitch = Math.min(most, Math.max(least, (room.height - top - 8) / count));
+	const pitch = Math.min(most, Math.max(least, Math.floor((room.height - top) / count)));
 	const managers = view.managers.length;
-	const r = peek ? 13 : size === 'phone' ? 25 : 34;
-	const height = Math.max(room.height, top + pitch * count + 8, top + managers * (r * 2 + (peek ? 6 : 54)));
-	const middle = top + (height - top) / 2;
-	const clientWidth = peek ? 22 : size === 'phone' ? 62 : 104;
+	const isRoomy = size === 'focus' && top + managers * (2 * 34 + UNDER + 6) <= room.height;
+	const r = peek ? 13 : isRoomy ? 34 : 29;
+	const managerPitch = 2 * r + (peek ? 8 : UNDER + 6);
+	const clientHeight = peek ? 22 : 36;
+	const clientPitch = clientHeight + (peek ? 4 : 10);
+	const height = top + Math.max(pitch * count, managerPitch * managers, clientPitch * view.clients.length);
+	const middle = (top + height - gap) / 2;
+	const longest = Math.max(0, ...view.clients.map((name) => textWidth(name, 13, 'mono')));
+	const clientWidth = peek ? 22 : size === 'phone' ? 58 : Math.min(width / 6, Math.max(96, longest + 12));
 	const left = peek ? 6 : size === 'phone' ? 8 : 20;
-	const nodeX = width * (peek ? 0.52 : size === 'phone' ? 0.55 : 0.5);
+	const nodeX = width * (peek ? 0.52 : size === 'phone' ? 0.56 : 0.46);
 	const swarmX = (left + clientWidth + nodeX) / 2;
 	const nodeWidth = width - nodeX - (peek ? 6 : size === 'phone' ? 8 : 20);
-	const nodeTop = Math.max(top, middle - (pitch * count) / 2);
+	const nodeTop = Math.max(top, middle - (pitch * count - gap) / 2);
 	const spread = (names: readonly string[], step: number): ((name: string) => number) => {
 		const half = ((names.length - 1) * step) / 2;
 		const scale = scalePoint(names, [middle - half, middle + half]);
 		return (name) => scale(name) ?? middle;
 	};
-	const clientHeight = peek ? 22 : 36;
 	const clientY = spread(view.clients, Math.min(clientHeight + 26, (height - top) / Math.max(1, view.clients.length)));
 	const addresses = view.managers.map(({ address }) => address);
-	const managerY = spread(addresses, Math.min(r * 2 + (peek ? 8 : 76), (height - top) / Math.max(1, managers)));
+	const managerY = spread(addresses, managerPitch);
+	// With their words, several managers fill the column. A single one is level with the client.
+	const lift = peek || (managers === 1 && middle + r + UNDER <= height) ? 0 : UNDER / 2 - 6;
 	return {
 		width,
 		height,
-		headY: 20,
+		headY: 18,
 		heads: { client: left + clientWidth / 2, swarm: swarmX, nodes: nodeX + nodeWidth / 2 },
 		clients: new Map(
 			view.clients.map((name) => [
@@ -71,7 +80,7 @@ export function classicPlaces(
 				{ x: left, y: clientY(name) - clientHeight / 2, width: clientWidth, height: clientHeight }
 			])
 		),
-		managers: new Map(addresses.map((address) => [address, { x: swarmX, y: managerY(address) - (peek ? 0 : 8) }])),
+		managers: new Map(addresses.map((address) => [address, { x: swarmX, y: managerY(address) - lift }])),
 		r,
 		nodes: new Map(
 			view.nodes.map(({ address }, i) => [
@@ -100,15 +109,19 @@ export function legWays(
 		if (!line) continue;
 		const [from, end] = line;
 		const bend = (end.x - from.x) / 2;
+		const points = curvePoints(from, end);
+		// The number stops short of the mark that it goes to, so that it doesn't cover its name.
+		const length = Math.max(1, Math.hypot(end.x - from.x, end.y - from.y));
+		const rest = along(points, Math.max(0.5, 1 - 24 / length));
 		ways.push({
 			key: `${leg} ${to}`,
 			letter: String.fromCharCode(97 + i),
-			points: curvePoints(from, end),
-			ballAt: end,
+			points,
+			ballAt: rest,
 			isBack: leg === 'answer',
 			tunnel: false,
 			path: `M${r(from.x)} ${r(from.y)}C${r(from.x + bend)} ${r(from.y)} ${r(end.x - bend)} ${r(end.y)} ${r(end.x)} ${r(end.y)}`,
-			letterAt: { x: (from.x + end.x) / 2, y: (from.y + end.y) / 2 }
+			letterAt: along(points, leg === 'answer' ? 0.25 : 0.5)
 		});
 	}
 	return ways;

@@ -1,205 +1,182 @@
-import { isUnnoticed } from '../../../core/view/machine-mark.ts';
-import type { NodeColumn, ReplicasViewModel } from '../../../core/view/replicas.ts';
-import type { DiagramSize } from '../diagram-props.ts';
-import { sideBySide } from './side-by-side.ts';
+import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../core/view/replicas.ts';
+import { errorText } from '../../../core/view/explain/trace-texts.ts';
+import { groupBy } from '../../../core/view/group-by.ts';
+import type { Words } from '../../../languages/en/cluster.ts';
+import { HEAD, headsOf, headWidth, waitingHead, type Head } from './column-heads.ts';
+import { tasksWanted } from './needs-grid.ts';
+import { arrangements, BOX, leastTaskWidth, placeTasks, type Arrangement, type PlacedTask } from './task-boxes.ts';
+import { textWidth } from './text.ts';
+import { volumeRows, type PlacedVolume } from './volume-rows.ts';
 
-export interface PlacedTask {
+/** Nodes side by side, as rows on a narrow screen, or side by side where there's hardly any height. */
+export type ColumnForm = 'columns' | 'rows' | 'low';
+
+export interface Box {
 	x: number;
 	y: number;
 	width: number;
 	height: number;
 }
 
-export interface PlacedColumn {
-	x: number;
-	y: number;
-	width: number;
-	height: number;
-	/** Of each task shown, by ID. */
-	tasks: Map<string, PlacedTask>;
-	/** Where "2 earlier" stands; undefined without history. */
-	fold: { x: number; y: number } | undefined;
+/** A node with what's on it, or the tasks that wait for a node. */
+export interface PlacedColumn extends Box {
+	head: Head;
+	/** The tasks that are shown. */
+	tasks: PlacedTask[];
+	/** Where "2 older tasks" is; undefined without history. */
+	fold: (Box & { text: string }) | undefined;
+	foot: Box & { rows: PlacedVolume[] };
 }
 
 export interface ColumnPlaces {
 	width: number;
 	height: number;
 	/** By key of the column. */
-	columns: Map<string, PlacedColumn>;
-	/** Strip for tasks without a node; undefined when there are none. */
-	waiting: (PlacedTask & { tasks: Map<string, PlacedTask> }) | undefined;
-	/** 62 with its container's ID, 48, 40, 26. */
-	taskHeight: number;
-	head: number;
+	columns: ReadonlyMap<string, PlacedColumn>;
+	/** By their reason. */
+	waiting: ReadonlyMap<string, PlacedColumn>;
 }
 
-const LEAST_COLUMN = 116;
-const WIDEST_COLUMN = 380;
-const HEAD = 54;
-const FOOT = 26;
-const FOLD = 24;
-const GAP = 7;
+interface Given {
+	form: ColumnForm;
+	width: number;
+	/** The most that it should take. */
+	height: number;
+	/** Keys of the columns whose history is unfolded. */
+	open: ReadonlySet<string>;
+	words: Words;
+}
 
-/** @param open keys of the columns whose history is unfolded */
-export function columnPlaces(
-	view: ReplicasViewModel,
-	size: DiagramSize,
-	given: { width: number; height: number },
-	open: ReadonlySet<string>
-): ColumnPlaces {
-	if (size === 'peek') return peekPlaces(view, given);
-	if (size === 'phone') return rowPlaces(view, given, open);
-	const n = Math.max(1, view.columns.length);
-	const margin = 14;
-	const width = Math.max(given.width, 2 * margin + n * (LEAST_COLUMN + GAP) - GAP);
-	const keys = view.columns.map(({ key }) => key);
-	const bands = sideBySide(keys, [margin, width - margin], n > 1 ? GAP / ((width - 2 * margin + GAP) / n) : 0);
-	// A column for one or two nodes need not be as wide as the pane.
-	const columnWidth = Math.min(bands.width, WIDEST_COLUMN);
-	const waitingHeight = view.waiting.length > 0 ? 48 + 34 : 0;
-	const body = given.height - 12 - waitingHeight - HEAD - FOOT - 8;
-	// While versions matter the ID would only be in the way.
-	const versioned = view.services.some(({ update }) => update !== undefined);
-	const taskHeight =
-		(versioned ? [48, 40, 26] : [62, 48, 40, 26]).find((height) => tallest(view.columns, open, height) <= body) ?? 26;
-	const high = Math.max(HEAD + FOOT + 8 + tallest(view.columns, open, taskHeight), given.height - 12 - waitingHeight);
+const MARGIN = 12;
+const GAP = 8;
+const PAD = 7;
+const FOLD = 22;
+const COLUMN = { least: 104, wrapsFrom: 250 };
+const ROW_HEAD = { least: 108, share: 0.42 };
+
+/** Places everything in the most telling way that fits into the height. If none does, it takes the lowest. */
+export function columnPlaces(view: ReplicasViewModel, given: Given): ColumnPlaces {
+	const shown = view.columns.flatMap((column) => [...column.tasks, ...unfolded(column, given)]);
+	const frame = given.form === 'rows' ? rowFrame(view, given) : columnFrame(view, shown, given);
+	const most = Math.max(evenShare(view), ...view.columns.map(({ tasks }) => tasks.length));
+	const options = arrangements(shown, frame.body.width, most).map((way) => place(view, frame, way, given));
+	const lowest = options.reduce((best, option) => (option.height < best.height ? option : best));
+	return options.find(({ height }) => height <= given.height) ?? lowest;
+}
+
+/** What all nodes have in common. */
+interface Frame {
+	perLine: number;
+	width: number;
+	/** By key of the column. */
+	heads: ReadonlyMap<string, Head>;
+	/** Where its tasks are, from the node's left edge. */
+	body: { x: number; width: number };
+}
+
+/** As many side by side as leaves room for every name. */
+function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], { form, width, words }: Given): Frame {
+	const room = width - 2 * MARGIN + GAP;
+	const names = Math.max(headWidth(columns), leastTaskWidth(shown) + 2 * PAD);
+	const least = Math.min(COLUMN.wrapsFrom, Math.max(form === 'low' ? 0 : COLUMN.least, names));
+	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(room / (least + GAP))));
+	const perLine = Math.ceil(columns.length / lines);
+	const each = Math.floor(room / perLine) - GAP;
+	return { perLine, width: each, heads: headsOf(columns, each, form, words), body: { x: PAD, width: each - 2 * PAD } };
+}
+
+function rowFrame({ columns }: ReplicasViewModel, { width, words }: Given): Frame {
+	const each = width - 2 * MARGIN;
+	const head = Math.min(each * ROW_HEAD.share, Math.max(ROW_HEAD.least, headWidth(columns)));
+	const heads = headsOf(columns, head, 'rows', words);
+	return { perLine: 1, width: each, heads, body: { x: head, width: each - head - PAD } };
+}
+
+/** How many tasks each node has if they're spread evenly. There's room for them before they arrive. */
+function evenShare({ columns, services, waiting }: ReplicasViewModel): number {
+	const stuck = waiting.filter(({ err }) => err !== '').length;
+	const nodes = columns.filter(({ mark }) => mark.state !== 'none').length;
+	return Math.ceil(Math.max(0, tasksWanted({ services }) - stuck) / Math.max(1, nodes));
+}
+
+const unfolded = ({ key, history }: NodeColumn, { open }: Given): TaskMark[] => (open.has(key) ? history : []);
+
+function place(view: ReplicasViewModel, frame: Frame, way: Arrangement, given: Given): ColumnPlaces {
 	const columns = new Map<string, PlacedColumn>();
-	view.columns.forEach((column, i) => {
-		const left = columnWidth < bands.width ? margin + i * (columnWidth + GAP) : (bands.at.get(column.key) ?? margin);
-		const placed: PlacedColumn = { x: left, y: 2, width: columnWidth, height: high, tasks: new Map(), fold: undefined };
-		let y = 2 + HEAD + 8;
-		const put = (id: string, height: number): void => {
-			placed.tasks.set(id, { x: left + 7, y, width: columnWidth - 14, height });
-			y += height + GAP;
-		};
-		for (const task of column.tasks) put(task.id, taskHeight);
-		if (column.history.length > 0) {
-			placed.fold = { x: left + 7, y };
-			y += FOLD;
-			if (open.has(column.key)) for (const task of column.history) put(task.id, Math.min(48, taskHeight));
-		}
-		columns.set(column.key, placed);
-	});
-	const strip = {
-		x: margin,
-		y: high + 10,
-		width: width - 2 * margin,
-		height: 48 + 22,
-		tasks: new Map<string, PlacedTask>()
-	};
-	const each = Math.max(LEAST_COLUMN, Math.min(236, (strip.width - 12) / Math.max(1, view.waiting.length) - GAP));
-	view.waiting.forEach((task, i) =>
-		strip.tasks.set(task.id, { x: strip.x + i * (each + GAP), y: strip.y + 20, width: each, height: 48 })
-	);
-	return {
-		width: Math.max(width, view.waiting.length > 0 ? 2 * margin + view.waiting.length * (each + GAP) : 0),
-		height: high + waitingHeight + 10,
-		columns,
-		waiting: view.waiting.length > 0 ? strip : undefined,
-		taskHeight,
-		head: HEAD
-	};
-}
-
-function tallest(columns: NodeColumn[], open: ReadonlySet<string>, height: number): number {
-	return Math.max(
-		0,
-		...columns.map(({ key, tasks, history }) => {
-			const fold = history.length > 0 ? FOLD : 0;
-			const unfolded = open.has(key) ? history.length * (Math.min(48, height) + GAP) : 0;
-			return tasks.length * (height + GAP) + fold + unfolded;
-		})
-	);
-}
-
-/** On a narrow screen a node is a row: its head at the left, its tasks beside it. */
-function rowPlaces(
-	view: ReplicasViewModel,
-	given: { width: number; height: number },
-	open: ReadonlySet<string>
-): ColumnPlaces {
-	const margin = 12;
-	const head = 132;
-	const width = given.width;
-	const room = width - 2 * margin - head - 18;
-	const taskWidth = Math.max(LEAST_COLUMN, Math.min(150, room));
-	const perLine = Math.max(1, Math.floor((room + GAP) / (taskWidth + GAP)));
-	const columns = new Map<string, PlacedColumn>();
-	let y = 4;
-	const place = (ids: string[], left: number, top: number, tasks: Map<string, PlacedTask>): number => {
-		ids.forEach((id, i) => {
-			tasks.set(id, {
-				x: left + (i % perLine) * (taskWidth + GAP),
-				y: top + Math.floor(i / perLine) * (48 + GAP),
-				width: taskWidth,
-				height: 48
-			});
+	const isRows = given.form === 'rows';
+	const reserved = isRows ? 0 : Math.ceil(evenShare(view) / way.perRow) * (way.height + BOX.gap);
+	let y = 2;
+	for (let from = 0; from < view.columns.length; from += frame.perLine) {
+		const line = view.columns.slice(from, from + frame.perLine);
+		const heads = Math.max(...line.map(({ key }) => frame.heads.get(key)!.height));
+		const topOf = (key: string): number => (isRows ? PAD : frame.heads.get(key)!.height);
+		const least = reserved && Math.min(...line.map(({ key }) => topOf(key))) + reserved + PAD - BOX.gap;
+		const placed = line.map((column, i) => {
+			const corner = { x: MARGIN + i * (frame.width + GAP), y };
+			return placeColumn(column, corner, topOf(column.key), frame, way, given);
 		});
-		return Math.ceil(ids.length / perLine) * (48 + GAP);
-	};
-	for (const column of view.columns) {
-		const tasks = new Map<string, PlacedTask>();
-		const left = margin + head + 9;
-		let high =
-			8 +
-			place(
-				column.tasks.map(({ id }) => id),
-				left,
-				y + 8,
-				tasks
-			);
-		let fold: PlacedColumn['fold'];
-		if (column.history.length > 0) {
-			fold = { x: left, y: y + high };
-			high += FOLD;
-			if (open.has(column.key))
-				high += place(
-					column.history.map(({ id }) => id),
-					left,
-					y + high,
-					tasks
-				);
-		}
-		const height = Math.max(isUnnoticed(column.mark) ? 76 : 64, high + 1);
-		columns.set(column.key, { x: margin, y, width: width - 2 * margin, height, tasks, fold });
-		y += height + 9;
+		const height = Math.max(heads, least, ...placed.map((one) => one.height));
+		line.forEach(({ key }, i) => {
+			const { foot, ...column } = placed[i]!;
+			columns.set(key, { ...column, height, foot: { ...foot, y: y + height - BOX.gap - foot.height } });
+		});
+		y += height + (isRows ? BOX.gap + 1 : GAP);
 	}
-	const strip = { x: margin, y, width: width - 2 * margin, height: 0, tasks: new Map<string, PlacedTask>() };
-	if (view.waiting.length > 0)
-		strip.height =
-			22 +
-			place(
-				view.waiting.map(({ id }) => id),
-				margin,
-				y + 20,
-				strip.tasks
-			);
+	const waiting = new Map<string, PlacedColumn>();
+	for (const [reason, tasks] of groupBy(view.waiting, ({ err }) => errorText(err))) {
+		const placed = placeWaiting(tasks, reason, y, given);
+		waiting.set(reason, placed);
+		y += placed.height + GAP;
+	}
+	return { width: given.width, height: y + (given.form === 'low' ? -2 : 2), columns, waiting };
+}
+
+/** @param top where its tasks begin, from its upper edge */
+function placeColumn(
+	column: NodeColumn,
+	corner: { x: number; y: number },
+	top: number,
+	frame: Frame,
+	way: Arrangement,
+	given: Given
+): PlacedColumn {
+	const x = corner.x + frame.body.x;
+	const current = placeTasks(column.tasks, way, { x, y: corner.y + top });
+	let { bottom } = current;
+	let fold: PlacedColumn['fold'];
+	if (column.history.length > 0 && given.form !== 'low') {
+		const text = given.words.replicas.earlier(column.history.length);
+		const fits = textWidth(text, 12) + 20 <= frame.body.width;
+		const said = fits ? text : `+${column.history.length}`;
+		fold = { x, y: bottom - 1, width: textWidth(said, 12) + 22, height: FOLD - 2, text: said };
+		bottom += FOLD;
+	}
+	const older = placeTasks(unfolded(column, given), way, { x, y: bottom });
+	const rows = volumeRows(column.volumes, frame.body.width, given.form === 'low', given.words);
+	const foot = {
+		x,
+		y: older.bottom,
+		width: frame.body.width,
+		height: rows.reduce((sum, { height }) => sum + height, 0),
+		rows
+	};
+	const filled = older.bottom + foot.height - corner.y;
 	return {
-		width,
-		height: y + strip.height + 8,
-		columns,
-		waiting: view.waiting.length > 0 ? strip : undefined,
-		taskHeight: 48,
-		head
+		...corner,
+		width: frame.width,
+		height: filled === top ? 0 : filled + (rows.length > 0 ? BOX.gap : PAD - BOX.gap),
+		head: frame.heads.get(column.key)!,
+		tasks: [...current.placed, ...older.placed],
+		fold,
+		foot
 	};
 }
 
-/** Small: a head and a bar for each task, no texts but names where they fit. */
-function peekPlaces(view: ReplicasViewModel, given: { width: number; height: number }): ColumnPlaces {
-	const keys = view.columns.map(({ key }) => key);
-	const bands = sideBySide(keys, [8, given.width - 8], 0.12);
-	const width = Math.min(64, bands.width);
-	const head = 34;
-	const most = Math.max(1, ...view.columns.map(({ tasks }) => tasks.length));
-	const step = Math.max(7, Math.min(16, (given.height - head - 12) / most));
-	const columns = new Map<string, PlacedColumn>();
-	view.columns.forEach((column, i) => {
-		const left = width < bands.width ? 8 + i * (width + 5) : (bands.at.get(column.key) ?? 8);
-		const tasks = new Map<string, PlacedTask>();
-		column.tasks.forEach((task, row) =>
-			tasks.set(task.id, { x: left + 4, y: head + 4 + row * step, width: width - 8, height: step - 4 })
-		);
-		columns.set(column.key, { x: left, y: 1, width, height: given.height - 8, tasks, fold: undefined });
-	});
-	return { width: given.width, height: given.height, columns, waiting: undefined, taskHeight: step - 4, head };
+function placeWaiting(tasks: TaskMark[], reason: string, y: number, given: Given): PlacedColumn {
+	const width = given.width - 2 * MARGIN;
+	const head = waitingHead(given.words.replicas.waiting, reason, width);
+	const way = arrangements(tasks, width - 2 * PAD, Infinity)[0]!;
+	const { placed, bottom } = placeTasks(tasks, way, { x: MARGIN + PAD, y: y + Math.max(HEAD.height, head.height) });
+	const box = { x: MARGIN, y, width, height: bottom - y + PAD - BOX.gap };
+	return { ...box, head, tasks: placed, fold: undefined, foot: { ...box, rows: [] } };
 }

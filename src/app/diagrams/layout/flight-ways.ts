@@ -1,5 +1,5 @@
 import type { Point } from '../motion.ts';
-import { between } from './raft-places.ts';
+import { boxAround, takeSpot } from './boxes.ts';
 
 /** One piece of a request's way as drawn: its path, points along it, and where its letter and the number stand. */
 export interface FlightWay {
@@ -13,6 +13,16 @@ export interface FlightWay {
 	isBack: boolean;
 	/** Through the overlay between hosts. */
 	tunnel: boolean;
+}
+
+export function between(from: Point, to: Point, share: number): Point {
+	return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+}
+
+/** The ways whose letters can be read: those that aren't under the request's number, or under another letter. */
+export function letteredWays(ways: readonly FlightWay[]): FlightWay[] {
+	const taken = ways.slice(-1).map(({ ballAt }) => boxAround(ballAt, { width: 20, height: 20 }));
+	return ways.filter(({ letterAt }) => takeSpot([letterAt], { width: 15, height: 15 }, taken));
 }
 
 /** The point at a share of the length of a line. */

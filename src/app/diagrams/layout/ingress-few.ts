@@ -34,18 +34,17 @@ export function fewAnswers(answers: IngressViewModel['answers']): IngressViewMod
 	return answers.filter((answer) => kept.has(answer));
 }
 
-/** Side by side there's room for so many tasks of a node: with their names, or as plain boxes in a small diagram. */
-const TASKS_SHOWN = { named: 3, small: 6 };
-
-/** The tasks to draw in a node's row, the one that a request went to among them, and how many others there are. */
+/**
+ * The tasks to draw in a node's row, the one that a request went to among them, and how many others there are.
+ * @param most so many fit side by side
+ */
 export function fewTasks(
 	tasks: readonly TaskMark[],
 	chosen: string | undefined,
-	isSmall = false
+	most: number
 ): { shown: TaskMark[]; more: number } {
-	const most = isSmall ? TASKS_SHOWN.small : TASKS_SHOWN.named;
 	if (tasks.length <= most) return { shown: [...tasks], more: 0 };
-	const shown = tasks.slice(0, most - 1);
+	const shown = tasks.slice(0, Math.max(1, most - 1));
 	const target = tasks.find(({ id }) => id === chosen);
 	if (target && !shown.includes(target)) shown[shown.length - 1] = target;
 	return { shown, more: tasks.length - shown.length };

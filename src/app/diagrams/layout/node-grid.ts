@@ -37,6 +37,8 @@ type TaskKind = Omit<TaskPlaces, 'perRow'>;
 
 const NAME = { kind: 'name', width: 70, height: 22, gap: 5 } as const;
 const WIDEST_NAME = 132;
+/** What a task's name needs beside it: the bar or sign, and a margin. */
+const BESIDE_TASK = 16;
 const NUMBER = { kind: 'number', height: 18, gap: 4 } as const;
 /** Side lengths of a cell, from the best to the least that a pointer can hit. */
 const CELLS: Readonly<Record<DiagramSize, readonly number[]>> = {
@@ -91,7 +93,9 @@ interface Shape {
 
 /** The most telling kind of tasks that fits into the pane; the smallest if none does, because then it scrolls. */
 function chooseShape(view: Sized, size: DiagramSize, given: { width: number; height: number }): Shape {
-	const shapes = kindsOf(view, size).map((kind) => lowestShape(view, size, given.width, kind));
+	const widest = given.width - 2 * (MARGINS[size].side + MARGINS[size].pad);
+	const kinds = kindsOf(view, size).filter(({ kind, width }) => kind === 'cell' || width <= widest);
+	const shapes = kinds.map((kind) => lowestShape(view, size, given.width, kind));
 	// There's always room for a line of waiting tasks: the nodes mustn't change when the first of them appears.
 	const room = given.height - (size === 'peek' ? 0 : WAITING.line);
 	return shapes.find(({ height }) => height <= room) ?? shapes.at(-1)!;
@@ -106,7 +110,12 @@ function kindsOf({ services }: Sized, size: DiagramSize): TaskKind[] {
 	}));
 	if (size === 'peek') return cells;
 	const highestSlot = Math.max(0, ...services.map(({ slots }) => slots.at(-1)?.slot ?? 0));
-	return [NAME, { ...NUMBER, width: 13 + Math.ceil(textWidth(String(highestSlot), 11, 'mono')) }, ...cells];
+	const longest = Math.max(0, ...services.map(({ shortName }) => textWidth(`${shortName}.${highestSlot}`, 11, 'mono')));
+	return [
+		{ ...NAME, width: Math.max(NAME.width, Math.ceil(longest) + BESIDE_TASK) },
+		{ ...NUMBER, width: 13 + Math.ceil(textWidth(String(highestSlot), 11, 'mono')) },
+		...cells
+	];
 }
 
 /** As many nodes side by side as makes the grid lowest. */
@@ -122,7 +131,10 @@ function lowestShape(view: Sized, size: DiagramSize, width: number, kind: TaskKi
 		const nodeWidth = Math.floor((room - gap * i) / perLine);
 		const inner = nodeWidth - 2 * pad + kind.gap;
 		const perRow = Math.max(1, Math.floor(inner / (kind.width + kind.gap)));
-		const wide = kind.kind === 'name' ? Math.min(WIDEST_NAME, Math.floor(inner / perRow) - kind.gap) : kind.width;
+		const wide =
+			kind.kind === 'name'
+				? Math.min(Math.max(WIDEST_NAME, kind.width), Math.floor(inner / perRow) - kind.gap)
+				: kind.width;
 		const task = { ...kind, width: wide, perRow };
 		const height = Math.ceil(nodes / perLine) * (nodeHeight(even, task, size) + gap);
 		return { perLine, nodeWidth, task, even, height };

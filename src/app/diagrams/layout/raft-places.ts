@@ -1,303 +1,238 @@
 import type { RaftViewModel, Side } from '../../../core/view/raft.ts';
+import type { Words } from '../../../languages/en/cluster.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';
-import { sideBySide } from './side-by-side.ts';
-
-export interface Box extends Point {
-	width: number;
-	height: number;
-}
+import type { Box, Extent } from './boxes.ts';
+import { logPlace, logWidthBeside, type LogPlace } from './raft-log.ts';
+import { placeRing, type ManagerPlace, type RingSize } from './raft-ring.ts';
+import { firstThatFits, textWidth, wrap } from './text.ts';
 
 /** Where everything of the Raft diagram lies. */
-export interface RaftPlaces {
-	width: number;
-	height: number;
+export interface RaftPlaces extends Extent {
 	/** Circumradius of a manager. */
 	radius: number;
-	managers: Map<string, Point>;
+	managers: Map<string, ManagerPlace>;
 	/** Those there's room for. */
-	workers: Map<string, Point>;
-	/** There's room for the names of the workers. */
-	hasWorkerNames: boolean;
-	sides: (Box & { side: Side })[];
+	workers: Map<string, Point & { hasName: boolean }>;
+	sides: SidePlace[];
 	/** Upright cut lines between the sides. */
 	cuts: { x: number; y1: number; y2: number }[];
-	gauge: Point | undefined;
-	log:
-		| (Box & {
-				pitch: number;
-				rowPitch: number;
-				names: number;
-				/** So many indices. */ shown: number;
-				cell: { width: number; height: number };
-		  })
-		| undefined;
-	/** Room for texts under each manager. */
-	labelWidths: Map<string, number>;
+	gauge: GaugePlace | undefined;
+	log: LogPlace | undefined;
 	/** Where the words of a small diagram stand. */
 	foot: Point | undefined;
 }
 
-/** Radius of the ring for so many managers, and of each. */
-const RING = (n: number): number => (n <= 1 ? 0 : n <= 3 ? 128 : n <= 5 ? 150 : 170);
-const RADIUS = (n: number): number => (n <= 3 ? 46 : n <= 5 ? 40 : 32);
+interface SidePlace extends Box {
+	side: Side;
+	tag: string;
+	/** What the side can do: beside its tag, or below it. */
+	lines: (Point & { text: string })[];
+}
 
-/** Workers below the managers: from this distance on their names fit between them; without names they stand closer. */
-const NAMED_STUB = 62;
-const STUB = { pitch: 17, rows: 2 };
+/** Its point is the middle of its left edge. */
+export interface GaugePlace extends Point {
+	/** From its left edge. */
+	textX: number;
+	lines: string[];
+	/** How many managers you can lose. */
+	notes: string[];
+}
 
-const GAUGE = 58;
-/** What so many managers and the quorum below them need, while the network is whole. */
-export const leastHeight = (n: number): number => GAUGE + (n <= 1 ? 220 : n <= 3 ? 300 : n <= 5 ? 380 : 335);
+interface Given extends Extent {
+	words: Words;
+	hasLog: boolean;
+}
 
-const LOG_NAMES = 66;
-const HEAD = 44;
+/** From the largest to the smallest: the first one that fits is used. */
+const SIZES: readonly RingSize[] = [
+	{ radius: 36, depth: 76, air: 26 },
+	{ radius: 32, depth: 56, air: 22 },
+	{ radius: 29, depth: 42, air: 8 }
+];
+const ENLARGED = { from: 560, size: { radius: 46, depth: 170, air: 60 } };
+const SMALL_SIZES: readonly RingSize[] = [30, 26, 22, 18, 14, 10, 7].map((radius) => ({
+	radius,
+	depth: radius * 1.6,
+	air: radius / 3
+}));
 
-export function raftPlaces(
-	view: RaftViewModel,
-	size: DiagramSize,
-	given: { width: number; height: number }
-): RaftPlaces {
+const MARGIN = 8;
+const LINE = 16;
+/** Wide enough for the longest sentence about the quorum, so that workers beside it stay where they are. */
+const GAUGE_WIDTH = 580;
+/** On a side that's this wide, its sentence fits beside its tag. */
+const ONE_LINE_SIDE = 410;
+const WORKER = { row: 24, mostRows: 3, namelessPitch: 17 };
+
+/** @param given its height is the most that the picture should take */
+export function raftPlaces(view: RaftViewModel, size: DiagramSize, given: Given): RaftPlaces {
 	const isPeek = size === 'peek';
-	const n = view.managers.length;
-	const cut = view.partition !== undefined;
-	const rows = Math.max(1, n);
-	const rowPitch = n <= 3 ? 54 : n <= 5 ? 46 : 40;
-	const logHeight = HEAD + rows * rowPitch + 64;
-	const narrow = given.width < 480;
-	const leftLeast = cut || n > 3 ? 430 : 320;
-	const logOf = (entries: number, pitch: number): number => LOG_NAMES + entries * pitch + 22;
-	// An entry less where that lets the log stand beside the sides of a cut network: what they believe follows below.
-	const beside = given.width - logOf(5, 66) < leftLeast && given.width - logOf(4, 66) >= leftLeast;
-	const shown = narrow ? 3 : cut && n <= 3 && beside ? 4 : 5;
-	const pitch = narrow ? (given.width - LOG_NAMES - 34) / shown : given.width >= 980 ? 76 : 66;
-	const logWidth = logOf(shown, pitch);
-	const columns = size === 'focus' && given.width - logWidth >= leftLeast;
-	const left = columns ? given.width - logWidth : given.width;
-	const gaugeHeight = isPeek ? 0 : GAUGE;
-	const hasWorkers = view.workers.length > 0 && !isPeek;
-	// Of many managers, followers don't say their role, so there's less to write.
-	const labels = isPeek ? 0 : n > 5 ? 22 : 40;
-	const least = isPeek
-		? 120
-		: view.partition
-			? Math.max(left < 430 ? 420 : columns ? 262 : 330, sidesHeight(view.partition.sides, left, labels))
-			: leastHeight(n) - GAUGE;
-	// Beside a log that lies below, the ring takes what it needs and no more.
-	const wanted = columns || isPeek ? given.height : Math.min(given.height, 440);
-	const top = Math.max(least + gaugeHeight, wanted, columns ? logHeight : 0);
-	const area: Box = { x: 0, y: 0, width: left, height: top - gaugeHeight - (isPeek && !cut ? 16 : 0) };
+	const hasLog = given.hasLog && !isPeek;
+	const beside = hasLog ? logWidthBeside(view, given.width) : 0;
+	let places!: RaftPlaces;
+	for (const ring of isPeek ? SMALL_SIZES : sizesFor(view, given.width - beside, given.height)) {
+		places = placeMachines(view, ring, isPeek, { ...given, width: given.width - beside });
+		if (places.height <= given.height) break;
+	}
+	if (view.partition && places.height > given.height && heightOfSides(places) <= given.height) {
+		// The sides tell about the quorum, too.
+		places = { ...places, gauge: undefined, height: heightOfSides(places) };
+	}
+	if (!hasLog) return places;
+	const at = beside > 0 ? { x: places.width + 12, y: MARGIN } : { x: 12, y: places.height + MARGIN };
+	const log = logPlace(view, { ...at, width: (beside || given.width) - 24 }, beside > 0, given.words);
+	return { ...places, log, width: places.width + beside, height: Math.max(places.height, log.y + log.height) };
+}
+
+const heightOfSides = ({ cuts, height }: RaftPlaces): number => (cuts[0] ? cuts[0].y2 + 2 : height);
+
+function sizesFor(view: RaftViewModel, width: number, height: number): readonly RingSize[] {
+	if (width < 480) return SIZES.slice(view.partition ? 2 : 1);
+	return height >= ENLARGED.from ? [ENLARGED.size, ...SIZES] : SIZES;
+}
+
+function placeMachines(view: RaftViewModel, ring: RingSize, isPeek: boolean, given: Given): RaftPlaces {
 	const places: RaftPlaces = {
 		width: given.width,
-		height: columns || isPeek ? top : top + logHeight + 12,
-		// One that stands alone has room for a longer name.
-		radius: isPeek ? (n <= 1 ? 33 : Math.min(27, RADIUS(n))) : RADIUS(n),
+		height: isPeek ? 4 : MARGIN,
+		radius: ring.radius,
 		managers: new Map(),
 		workers: new Map(),
-		hasWorkerNames: true,
 		sides: [],
 		cuts: [],
-		gauge: isPeek ? undefined : { x: 16, y: top - gaugeHeight / 2 - 4 },
-		log: isPeek
-			? undefined
-			: {
-					x: columns ? left : 12,
-					y: columns ? 12 : top + 8,
-					width: Math.min(logWidth, given.width),
-					height: logHeight,
-					names: LOG_NAMES,
-					shown,
-					pitch,
-					rowPitch,
-					cell: { width: pitch - 6, height: Math.min(38, rowPitch - 4) }
-				},
-		labelWidths: new Map(),
-		foot: isPeek && !view.partition ? { x: given.width / 2, y: top - 7 } : undefined
+		gauge: undefined,
+		log: undefined,
+		foot: undefined
 	};
-	if (view.partition) placeSides(places, view, area, view.partition.sides, labels);
-	else
-		placeRing(
-			places,
-			view.managers.map(({ machine }) => machine),
-			area,
-			labels,
-			hasWorkers ? view.workers.map(({ mark }) => mark.machine) : []
-		);
+	if (view.partition) addSides(places, view, view.partition.sides, ring, isPeek, given.words);
+	else {
+		const names = view.managers.map(({ machine }) => machine);
+		places.height += addRing(places, names, { x: 0, y: places.height, width: given.width }, ring, isPeek);
+	}
+	if (!isPeek) addFoot(places, view, given);
+	else if (!view.partition) {
+		places.height += 22;
+		places.foot = { x: given.width / 2, y: places.height - 6 };
+	}
 	return places;
 }
 
-/** Managers on a ring in `area`, the first at the top, clockwise; workers as stubs in a row below. */
-function placeRing(places: RaftPlaces, names: string[], area: Box, labels: number, workers: string[]): void {
-	const n = names.length;
-	const foot = workers.length > 0 ? 40 : 0;
-	const inner = { ...area, height: area.height - foot };
-	const reach = fitRing(n, inner, labels, places.radius);
-	places.radius = reach.radius;
-	const angles = sideBySide(names, [0, n > 1 ? (2 * Math.PI * (n - 1)) / n : 0], 1).at;
-	// Above the centre the ring reaches further than below when n is odd: the middle of its box is not its centre.
-	const below = n > 1 && n % 2 === 1 ? reach.ring * Math.cos(Math.PI / n) : reach.ring;
-	const centre = { x: area.x + area.width / 2, y: area.y + (inner.height - labels - (below - reach.ring)) / 2 };
-	// There's more room across than down, and many managers need it.
-	const stretch = n > 5 && labels > 0 ? Math.max(1, Math.min(1.5, (area.width / 2 - 58) / reach.ring)) : 1;
-	for (const name of names) {
-		const x = centre.x + reach.ring * Math.sin(angles.get(name) ?? 0) * stretch;
-		places.managers.set(name, { x, y: centre.y - reach.ring * Math.cos(angles.get(name) ?? 0) });
-		places.labelWidths.set(name, n <= 2 ? area.width - 12 : Math.min(170, 2 * reach.ring * Math.sin(Math.PI / n) - 8));
+/** @returns its height */
+function addRing(
+	places: RaftPlaces,
+	names: readonly string[],
+	area: Omit<Box, 'height'>,
+	ring: RingSize,
+	isPeek: boolean
+): number {
+	const { managers, height } = placeRing(names.length, area, ring, !isPeek);
+	names.forEach((name, i) => places.managers.set(name, managers[i]!));
+	return height;
+}
+
+/** The quorum, and the workers beside it or below it. In a partition, they're on their sides. */
+function addFoot(places: RaftPlaces, view: RaftViewModel, { width, words, hasLog }: Given): void {
+	const workers = view.partition ? [] : view.workers.map(({ mark }) => mark.machine);
+	const workersWidth = workers.reduce((sum, name) => sum + workerWidth(name), 0);
+	const isShared = GAUGE_WIDTH + workersWidth <= width;
+	const textX = view.quorum.of * 19 + 21;
+	const room = (isShared ? width - workersWidth : width) - textX - 24;
+	const lines = wrap(words.raft.gauge(view.quorum), room, 13, 'sans', 600);
+	const notes = hasLog ? wrap(words.raft.tolerate(view.quorum), room, 12) : [];
+	const height = Math.max(2, lines.length + notes.length) * LINE + MARGIN;
+	const y = places.height + height / 2;
+	places.gauge = { x: 16, y, textX, lines, notes };
+	places.height += height;
+	if (isShared)
+		addWorkers(places, workers, { x: width - workersWidth - 8, y: y - WORKER.row / 2, width: workersWidth });
+	else places.height += addWorkers(places, workers, { x: MARGIN, y: places.height, width: width - 2 * MARGIN });
+}
+
+const workerWidth = (name: string): number => Math.ceil(textWidth(name, 12, 'mono')) + 36;
+
+/** In rows. Many workers have no names, and those that there's still no room for are left out. Returns their height. */
+function addWorkers(places: RaftPlaces, names: readonly string[], area: Omit<Box, 'height'>): number {
+	const widths = names.map(workerWidth);
+	const isOneRow = widths.reduce((sum, width) => sum + width, 0) <= area.width;
+	const named = Math.max(...widths);
+	const hasName = isOneRow || Math.floor(area.width / named) * WORKER.mostRows >= names.length;
+	const pitch = hasName ? named : WORKER.namelessPitch;
+	const columns = isOneRow ? names.length : Math.max(1, Math.floor(area.width / pitch));
+	let height = 0;
+	for (let from = 0; from < Math.min(names.length, columns * WORKER.mostRows); from += columns) {
+		const row = names.slice(from, from + columns);
+		const steps = isOneRow ? widths : row.map(() => pitch);
+		let x = area.x + (area.width - steps.reduce((sum, step) => sum + step, 0)) / 2;
+		for (const [i, name] of row.entries()) {
+			places.workers.set(name, { x: x + (hasName ? 15 : pitch / 2), y: area.y + height + WORKER.row / 2, hasName });
+			x += steps[i]!;
+		}
+		height += WORKER.row;
 	}
-	placeStubs(places, workers, { ...area, y: area.y + area.height - foot, height: foot });
+	return height;
 }
 
-function fitRing(n: number, box: Box, labels: number, radius: number): { ring: number; radius: number } {
-	const down = n <= 1 ? 0 : n % 2 === 1 ? Math.cos(Math.PI / n) : 1;
-	// Small pictures of many managers leave out their names.
-	const least = labels === 0 && n > 5 ? 10 : 18;
-	for (let r = radius; ; r -= 2) {
-		const rim = r + 10;
-		const high = (box.height - 2 * rim - labels - 8) / (1 + down);
-		const wide = (box.width - 2 * Math.max(rim, labels ? 58 : rim)) / 2 / (n === 2 ? 0.2 : 1);
-		const ring = n <= 1 ? 0 : Math.min(RING(n), high, n <= 3 ? wide / (n === 2 ? 1 : 0.87) : wide);
-		// Neighbours must not touch.
-		const apart = 2 * ring * Math.sin(Math.PI / Math.max(2, n));
-		// Of three the first one's words stand above and between the other two.
-		const fitsWords =
-			n !== 3 || labels === 0 || r <= 28 || 1.5 * ring - 2 * r - 10 >= labels || 0.87 * (ring - r) >= 70;
-		const isApart = apart >= 2 * rim + (labels === 0 ? 4 : n === 2 ? labels : 6);
-		const isLow = n > 1 || 2 * rim + labels <= box.height;
-		if (r <= least || (isLow && (n <= 1 || (isApart && fitsWords))))
-			return { ring: Math.max(0, ring), radius: Math.max(least, r) };
-	}
-}
-
-function placeStubs(places: RaftPlaces, workers: string[], box: Box): void {
-	if (workers.length === 0 || box.height < 20) return;
-	const step = Math.min(92, (box.width - 24) / workers.length);
-	if (step < NAMED_STUB) {
-		placeNameless(places, workers, box);
-		return;
-	}
-	const middle = box.x + box.width / 2;
-	const reach = ((workers.length - 1) * step) / 2;
-	const x = sideBySide(workers, [middle - reach, middle + reach], 1).at;
-	for (const name of workers) places.workers.set(name, { x: (x.get(name) ?? 0) - 16, y: box.y + box.height / 2 });
-}
-
-/** Many workers in rows; those that there's no room for are left out. */
-function placeNameless(places: RaftPlaces, workers: string[], box: Box): void {
-	places.hasWorkerNames = false;
-	const perRow = Math.max(1, Math.floor((box.width - 24) / STUB.pitch));
-	const rows = Math.min(STUB.rows, Math.ceil(workers.length / perRow));
-	const inRow = Math.min(perRow, Math.ceil(workers.length / rows));
-	const left = box.x + (box.width - (inRow - 1) * STUB.pitch) / 2;
-	const top = box.y + (box.height - (rows - 1) * STUB.pitch) / 2;
-	workers.slice(0, inRow * rows).forEach((name, i) =>
-		places.workers.set(name, {
-			x: left + (i % inRow) * STUB.pitch,
-			y: top + Math.floor(i / inRow) * STUB.pitch
-		})
-	);
-}
-
-/** Each side of a cut network in an area of its own, left to right. */
-/** The sides of a cut network: their frames, and the managers in them. */
-const MARGIN = 14;
-const GAP = 26;
-/** Below the sides, for the tag of the cut. */
-const CUT_TAG = 24;
-/** The words above the managers need two lines on a narrow side. */
-const sideHead = (widths: readonly number[]): number => (Math.min(...widths) < 230 ? 74 : 58);
-const WORKERS = 40;
-/** A manager on its side: its words need this width, and its mark at least this radius. */
-const CELL = { width: 96, radius: 26 };
-
-/** Rows and columns for so many managers on a side. */
-function gridOf(n: number, width: number): { rows: number; columns: number } {
-	const columns = Math.max(1, Math.min(Math.ceil(Math.sqrt(n)), Math.floor(width / CELL.width)));
-	return { rows: Math.max(1, Math.ceil(n / columns)), columns };
-}
-
-function sideWidths(sides: readonly Side[], width: number, isPeek: boolean): number[] {
-	const weight = (side: Side): number => Math.max(1, Math.min(3, side.managers.length));
-	const all = sides.reduce((sum, side) => sum + weight(side), 0);
-	const room = width - 2 * (isPeek ? 6 : MARGIN) - (isPeek ? 12 : GAP) * (sides.length - 1);
-	const widths = sides.map((side) => Math.max(isPeek ? 40 : 150, (room * weight(side)) / all));
-	const over = widths.reduce((sum, one) => sum + one, 0) - room;
-	if (over > 0) widths[widths.indexOf(Math.max(...widths))]! -= over;
-	return widths;
-}
-
-/** What the largest side needs. */
-function sidesHeight(sides: readonly Side[], width: number, labels: number): number {
-	const widths = sideWidths(sides, width, false);
-	const rows = Math.max(...sides.map(({ managers }, i) => gridOf(managers.length, widths[i]!).rows));
-	return MARGIN + sideHead(widths) + rows * (2 * CELL.radius + labels + 10) + WORKERS + CUT_TAG;
-}
-
-function placeSides(places: RaftPlaces, view: RaftViewModel, area: Box, sides: Side[], labels: number): void {
-	const isPeek = labels === 0;
-	const margin = isPeek ? 6 : MARGIN;
-	const gap = isPeek ? 12 : GAP;
-	const height = area.height - margin - (isPeek ? margin : CUT_TAG);
+/** Each side of a cut network has a frame of its own, from left to right. */
+function addSides(
+	places: RaftPlaces,
+	view: RaftViewModel,
+	sides: readonly Side[],
+	ring: RingSize,
+	isPeek: boolean,
+	words: Words
+): void {
+	const margin = isPeek ? 4 : MARGIN;
+	const gap = isPeek || places.width < 600 ? 12 : 26;
+	const widths = sideWidths(sides, places.width - 2 * margin - gap * (sides.length - 1), isPeek ? 24 : 130);
 	let x = margin;
-	const widths = sideWidths(sides, area.width, isPeek);
-	const head = isPeek ? 14 : sideHead(widths);
-	let radius = places.radius;
-	const rings = sides.map((side, i) => {
-		const box: Box = { x, y: margin, width: widths[i]!, height };
-		places.sides.push({ ...box, side });
+	for (const [i, side] of sides.entries()) {
+		const box = { x, y: margin, width: widths[i]!, height: 0 };
+		places.sides.push({ ...box, side, ...headOf(side, box, view, isPeek, words) });
 		x += box.width + gap;
-		const workers = isPeek
-			? []
-			: view.workers.filter(({ mark }) => side.machines.includes(mark.machine)).map(({ mark }) => mark.machine);
-		return { side, box, workers };
-	});
-	places.sides.slice(1).forEach((box) => {
-		const middle = box.x - gap / 2;
-		places.cuts.push({ x: middle, y1: isPeek ? 2 : 4, y2: area.height - (isPeek ? 2 : 4) });
-	});
-	for (const { side, box, workers } of rings) {
-		const inner: Box = { ...box, y: box.y + head, height: box.height - head };
-		const own: RaftPlaces = { ...places, radius: places.radius };
-		if (isPeek && side.managers.length !== 2) placeRing(own, side.managers, inner, labels, workers);
-		else placeGrid(own, side.managers, inner, labels, workers);
-		radius = Math.min(radius, own.radius);
-		places.hasWorkerNames &&= own.hasWorkerNames;
 	}
-	places.radius = radius;
-}
-
-/** In rows, each manager with its words below it. */
-function placeGrid(places: RaftPlaces, names: string[], box: Box, labels: number, workers: string[]): void {
-	const foot = workers.length > 0 ? WORKERS : 0;
-	const { rows, columns } = labels === 0 ? { rows: 1, columns: names.length } : gridOf(names.length, box.width);
-	// Lines between managers stay short.
-	const width = Math.min(box.width / columns, 200);
-	const height = (box.height - foot) / rows;
-	places.radius = Math.max(18, Math.min(places.radius, (height - labels) / 2 - 5, width / 2 - 8));
-	names.forEach((name, i) => {
-		const row = Math.floor(i / columns);
-		const inRow = Math.min(columns, names.length - row * columns);
-		places.managers.set(name, {
-			x: box.x + box.width / 2 + ((i % columns) - (inRow - 1) / 2) * width,
-			y: box.y + row * height + (height - labels) / 2
-		});
-		places.labelWidths.set(name, width - 3);
+	const top = Math.max(
+		margin + (isPeek ? 18 : 32),
+		...places.sides.flatMap(({ lines }) => lines.map(({ y }) => y + 6))
+	);
+	const rings = places.sides.map(({ side, x, width }) =>
+		addRing(places, side.managers, { x, y: top, width }, ring, isPeek)
+	);
+	const below = top + Math.max(...rings);
+	const rows = places.sides.map(({ side, x, width }) => {
+		const workers = view.workers.map(({ mark }) => mark.machine).filter((name) => side.machines.includes(name));
+		return isPeek ? 0 : addWorkers(places, workers, { x, y: below, width });
 	});
-	placeStubs(places, workers, { ...box, y: box.y + box.height - foot, height: foot });
+	const bottom = below + Math.max(...rows) + (isPeek ? 4 : 6);
+	for (const side of places.sides) side.height = bottom - side.y;
+	// The tag of the cut hangs from the frames' lower edge.
+	places.height = bottom + (isPeek ? margin : 18);
+	places.width = Math.max(places.width, Math.floor(x - gap + margin));
+	places.cuts = places.sides.slice(1).map((side) => ({ x: side.x - gap / 2, y1: 2, y2: places.height - 2 }));
 }
 
-/** A message's way between two managers: beside the line, so that the two directions stand 12 px apart. */
-export function messageWay(from: Point, to: Point, radius: number, aside = 6): { from: Point; to: Point } {
-	const dx = to.x - from.x;
-	const dy = to.y - from.y;
-	const length = Math.hypot(dx, dy) || 1;
-	const [ux, uy] = [dx / length, dy / length];
-	const off = { x: -uy * aside, y: ux * aside };
-	return {
-		from: { x: from.x + ux * radius + off.x, y: from.y + uy * radius + off.y },
-		to: { x: to.x - ux * radius + off.x, y: to.y - uy * radius + off.y }
-	};
+/** Each side gets the least width, and the rest goes to those with more managers. */
+function sideWidths(sides: readonly Side[], room: number, least: number): number[] {
+	const weights = sides.map(({ managers }) => Math.max(0.5, managers.length - 0.5));
+	const all = weights.reduce((sum, weight) => sum + weight, 0);
+	const share = room / sides.length;
+	const wanted = share >= ONE_LINE_SIDE ? ONE_LINE_SIDE : Math.min(least, share);
+	const even = Math.max(wanted, 0.8 * least, 0.6 * share);
+	return weights.map((weight) => even + (Math.max(0, room - even * sides.length) * weight) / all);
 }
 
-export function between(from: Point, to: Point, share: number): Point {
-	return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+function headOf(
+	side: Side,
+	{ x, y, width }: Box,
+	view: RaftViewModel,
+	isPeek: boolean,
+	{ raft }: Words
+): Pick<SidePlace, 'tag' | 'lines'> {
+	const wordings = [raft.side(side), raft.sideShort(side), side.letter];
+	if (isPeek) return { tag: firstThatFits(wordings, width - 10, 11, 'sans', 600), lines: [] };
+	const tag = firstThatFits(wordings, width - 28, 12.5, 'sans', 600);
+	const text = raft.sideText(side, view.quorum.of);
+	const besideTag = textWidth(tag, 12.5, 'sans', 600) + 32;
+	if (besideTag + textWidth(text, 12) + 8 <= width) return { tag, lines: [{ text, x: x + besideTag, y: y + 21 }] };
+	return { tag, lines: wrap(text, width - 18, 12).map((text, i) => ({ text, x: x + 9, y: y + 44 + i * LINE })) };
 }

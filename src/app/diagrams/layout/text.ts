@@ -1,5 +1,8 @@
 /** Widths of text before it is drawn: measured where there is a page, estimated where there is none. */
 
+type Face = 'mono' | 'sans';
+type Weight = 500 | 600;
+
 const WIDE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/;
 const NARROW = /[ijltfr.,:;'|()[\]!\u202f]/;
 const CACHED = 4000;
@@ -9,7 +12,7 @@ const families = new Map<string, string>();
 const measured = new Map<string, number>();
 
 /** How wide `text` is at `px`. A cell of the typewriter face is 0.6 em, whether it has been loaded or not. */
-export function textWidth(text: string, px: number, face: 'mono' | 'sans' = 'sans', weight: 500 | 600 = 500): number {
+export function textWidth(text: string, px: number, face: Face = 'sans', weight: Weight = 500): number {
 	if (face === 'sans' && typeof document !== 'undefined') return measure(text, px, weight);
 	let ems = 0;
 	for (const sign of text) {
@@ -43,40 +46,40 @@ function sansFamily(): string {
 	return family;
 }
 
-/** `text`, shortened with … where it is wider than `width`. */
-export function fit(
-	text: string,
+/** A label is whole or absent: the first of `wordings` that fits into `width`, or '' if none does. */
+export function firstThatFits(
+	wordings: readonly string[],
 	width: number,
 	px: number,
-	face: 'mono' | 'sans' = 'sans',
-	weight: 500 | 600 = 500
+	face: Face = 'sans',
+	weight: Weight = 500
 ): string {
-	if (textWidth(text, px, face, weight) <= width) return text;
-	let short = text;
-	while (short.length > 1 && textWidth(`${short}…`, px, face, weight) > width) short = short.slice(0, -1);
-	return `${short.trimEnd()}…`;
+	return wordings.find((wording) => textWidth(wording, px, face, weight) <= width) ?? '';
 }
 
-/** Name of a task: what tells it from its fellows, its slot, stays when its service gives way: web-….12, or .12 alone. */
-export function fitTask(name: string, width: number, px: number): string {
-	const [, service, slot] = /^(.+)(\.\d+)$/.exec(name) ?? [];
-	if (service === undefined || slot === undefined || textWidth(name, px, 'mono') <= width)
-		return fit(name, width, px, 'mono');
-	const head = fit(service, width - textWidth(slot, px, 'mono'), px, 'mono');
-	return head.length > 2 ? `${head}${slot}` : fit(slot, width, px, 'mono');
+/** Breaks a sentence into lines of `width`: after a clause if that takes no more lines, else between any words. */
+export function wrap(text: string, width: number, px: number, face: Face = 'sans', weight: Weight = 500): string[] {
+	const words = text.match(/(?:[^\s\u2e80-\uffef]+|（?[\u2e80-\uffef])[，。：；、）]*\s*/g) ?? [];
+	const lines = fillLines(words, width, px, face, weight);
+	const clauses = text.split(/(?<=[，：；。]|[,:.] )/);
+	if (clauses.some((clause) => textWidth(clause.trimEnd(), px, face, weight) > width)) return lines;
+	const byClause = fillLines(clauses, width, px, face, weight);
+	return byClause.length <= lines.length ? byClause : lines;
 }
 
-/** `text` broken into at most `lines` lines of `width`; between Chinese characters anywhere. */
-export function wrap(text: string, width: number, px: number, lines = 3): string[] {
-	const words = text.match(/[^\s\u2e80-\uffef]+\s*|[\u2e80-\uffef]\s*|\s+/g) ?? [];
-	const result: string[] = [''];
-	for (const word of words) {
-		const last = result.at(-1)!;
-		if (last !== '' && textWidth((last + word).trimEnd(), px) > width && !/^[，。：；、）]/.test(word))
-			result.push(word);
-		else result[result.length - 1] = last + word;
+/** Breaks a name into lines of `width`, after one of `_-./:` if possible. No character is left out. */
+export function wrapName(name: string, width: number, px: number, face: Face = 'mono', weight: Weight = 500): string[] {
+	return fillLines(name.split(/(?<=[-_./: ])/), width, px, face, weight);
+}
+
+/** Puts as many pieces on each line as fit. A piece that's wider than a line is broken anywhere. */
+function fillLines(pieces: readonly string[], width: number, px: number, face: Face, weight: Weight): string[] {
+	const fits = (text: string): boolean => textWidth(text.trimEnd(), px, face, weight) <= width;
+	const lines: string[] = [];
+	for (const piece of pieces.flatMap((whole) => (fits(whole) ? [whole] : Array.from(whole)))) {
+		const last = lines.at(-1);
+		if (last !== undefined && fits(last + piece)) lines[lines.length - 1] = last + piece;
+		else lines.push(piece);
 	}
-	const shown = result.slice(0, lines).map((line) => line.trimEnd());
-	if (result.length > lines) shown[lines - 1] = fit(`${shown[lines - 1]!} …`, width, px);
-	return shown;
+	return lines.map((line) => line.trimEnd());
 }

@@ -47,12 +47,11 @@
 	.messages {
 		display: flex;
 		flex-direction: column;
-		height: 100%;
-		min-height: 0;
+		max-height: 100%;
 	}
 
 	/* The table is longer than its place. */
 	.text {
-		height: auto;
+		max-height: none;
 	}
 </style>

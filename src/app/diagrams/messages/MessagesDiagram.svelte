@@ -14,7 +14,8 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Empty from '../Empty.svelte';
 	import { same } from '../keep-unchanged.ts';
-	import { fit } from '../layout/text.ts';
+	import { firstThatFits, textWidth } from '../layout/text.ts';
+	import { overlap, type Box } from '../layout/boxes.ts';
 	import Message from '../glyphs/Message.svelte';
 	import { translate } from '../motion.ts';
 	import { roving } from '../roving.ts';
@@ -67,6 +68,21 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	let to = $derived(from + height + 2 * SPARE);
 	const isSeen = (y: number, end = y): boolean => end >= from && y <= to;
 
+	/** The term of each leader, where its line gets thick. */
+	let terms = $derived.by(() => {
+		const placed: (Box & { text: string })[] = [];
+		if (size !== 'focus') return placed;
+		for (const machine of view.machines) {
+			for (const { state, term, begins } of linesOf(machine)) {
+				const text = state === 'leader' && isSeen(begins) ? firstThatFits([words.term(term)], lane - 12, 11) : '';
+				const label = { text, x: xOf(machine.name) + 8, y: begins - 15, width: textWidth(text, 11), height: 13 };
+				const fits = label.x + label.width <= width && label.y >= 0;
+				if (text !== '' && fits && !placed.some((other) => overlap(other, label))) placed.push(label);
+			}
+		}
+		return placed;
+	});
+
 	/** Number of the message with the focus: it stays in the page when it's scrolled away. */
 	let focused = $state<number | undefined>();
 	/** The one that had it, until the next one has it. */
@@ -78,7 +94,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		const near = arrows.filter(
 			({ from, to, message: { id } }) => isSeen(from.y, to.y) || id === focused || id === left
 		);
-		const next = withLetters(near).map((arrow) => same(last.get(arrow.message.id), arrow));
+		const next = withLetters(near, terms).map((arrow) => same(last.get(arrow.message.id), arrow));
 		last = new Map(next.map((arrow) => [arrow.message.id, arrow]));
 		return next;
 	});
@@ -232,11 +248,8 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 			{/each}
 			{#each view.machines as machine (machine.name)}
 				{@const x = xOf(machine.name)}
-				{#each linesOf(machine) as { key, state, y1, y2, term, begins } (key)}
+				{#each linesOf(machine) as { key, state, y1, y2 } (key)}
 					<path class={state} d="M{x} {y1.toFixed(1)}V{y2.toFixed(1)}" />
-					{#if state === 'leader' && !peek && size !== 'phone' && isSeen(begins)}
-						<text class="term" x={x + 8} y={begins - 5}>{fit(words.term(term), lane - 12, 11)}</text>
-					{/if}
 				{/each}
 			{/each}
 			{#each ticks as { y, t } (y)}
@@ -245,6 +258,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 			{#each shown as arrow (arrow.message.id)}
 				<MessageArrow {arrow} {peek} label={peek ? '' : tell(arrow)} />
 			{/each}
+			{#each terms as { text, x, y }, i (i)}<text class="term" {x} y={y + 10}>{text}</text>{/each}
 			<g class="letters" aria-hidden="true">
 				{#each shown as { letter, message } (message.id)}
 					{@const missed = hasMissed(message)}
@@ -264,6 +278,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 {:else}
 	<div
 		class="picture"
+		class:filled={view.messages.length > 0 && scale.height > 130}
 		role="group"
 		aria-label={words.name}
 		aria-describedby="{uid}-sentence {uid}-keys"
@@ -284,19 +299,18 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 					role="group"
 					aria-label={WORDS[language].machine.label(mark)}
 				>
-					<MachineGlyph {mark} size={15} />{fit(name, lane - 26, 13, 'mono')}
+					<MachineGlyph {mark} size={15} />{name}
 				</div>
 			{/each}
 		</div>
-		<div class="over">
+		{#if view.messages.length === 0}
+			{@const said =
+				view.filtered > 0 ? { title: words.filtered.title, text: words.filtered.text(view.filtered) } : words.none}
+			<Empty title={said.title} text={said.text} />
+		{/if}
+		<div class="over" style:--all="{view.messages.length > 0 ? scale.height : 0}px">
 			<div class="scroller" bind:this={scroller} use:room.observe onscroll={scrolled} use:zooms>
-				{#if view.messages.length > 0}
-					{@render picture()}
-				{:else if view.filtered > 0}
-					<Empty title={words.filtered.title} text={words.filtered.text(view.filtered)} peek={false} />
-				{:else}
-					<Empty title={words.none.title} text={words.none.text} peek={false} />
-				{/if}
+				{#if view.messages.length > 0}{@render picture()}{/if}
 			</div>
 			{#if !follows && view.messages.length > 0}
 				<button class="button small latest page-sized" onclick={toLatest}
@@ -333,9 +347,12 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 <style>
 	.picture {
 		display: flex;
-		flex: 1;
 		flex-direction: column;
 		min-height: 0;
+	}
+
+	.filled {
+		min-height: 10rem;
 	}
 
 	.picture:focus-visible {
@@ -354,11 +371,13 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		flex: 1 1 0;
 		align-items: center;
 		justify-content: center;
-		gap: 5px;
+		gap: 0 5px;
+		flex-wrap: wrap;
+		align-content: center;
 		min-width: 0;
-		height: 30px;
-		font: 600 13px/1 var(--mono);
-		white-space: nowrap;
+		min-height: 30px;
+		font: 600 13px/1.1 var(--mono);
+		overflow-wrap: anywhere;
 		cursor: pointer;
 	}
 
@@ -366,11 +385,12 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		background: var(--hover);
 	}
 
+	/* As high as all messages, or as high as the place allows. */
 	.over {
 		position: relative;
 		display: flex;
-		flex: 1;
-		min-height: 120px;
+		height: var(--all);
+		min-height: 0;
 	}
 
 	.scroller {

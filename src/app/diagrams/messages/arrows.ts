@@ -1,4 +1,6 @@
 import type { MessageMark } from '../../../core/view/messages.ts';
+import { takeSpot, type Box } from '../layout/boxes.ts';
+import { between } from '../layout/flight-ways.ts';
 import type { Point } from '../motion.ts';
 import type { TimeScale } from './time-scale.ts';
 
@@ -59,21 +61,19 @@ function draw(message: MessageMark, scale: TimeScale, xOf: (machine: string) => 
 	return { message, more: 0, from, to, letter: undefined };
 }
 
-/** The arrows with their letters, as far as there's room for them. */
-export function withLetters(arrows: readonly Arrow[]): Arrow[] {
-	const taken: Point[] = [];
+/**
+ * The arrows with their letters, as far as there's room for them.
+ * @param labels no letter covers these
+ */
+export function withLetters(arrows: readonly Arrow[], labels: readonly Box[] = []): Arrow[] {
+	let taken = [...labels];
 	return arrows.map((arrow) => {
 		const { from, to, message } = arrow;
 		// A cross stands where the message got lost, or at the machine that refused it.
 		const places = message.fate === 'lost' ? [1] : message.fate === 'refused' ? [0.9] : PLACES;
-		const isFree = ({ x, y }: Point): boolean =>
-			!taken.slice(-40).some((other) => Math.abs(other.y - y) < LETTER && Math.abs(other.x - x) < LETTER);
-		const letter = places.map((share) => between(from, to, share)).find(isFree);
-		if (letter) taken.push(letter);
-		return { ...arrow, letter };
+		// The arrows go from the top down, so whatever is above this one is out of the way for good.
+		taken = taken.filter(({ y, height }) => y + height > from.y - LETTER);
+		const spots = places.map((share) => between(from, to, share));
+		return { ...arrow, letter: takeSpot(spots, { width: LETTER, height: LETTER }, taken) };
 	});
-}
-
-function between(from: Point, to: Point, share: number): Point {
-	return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }

@@ -13,6 +13,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	import Empty from '../Empty.svelte';
 	import { serviceLook } from '../glyphs/service-look.ts';
 	import { roving } from '../roving.ts';
+	import SmallList from '../SmallList.svelte';
 	import { lineOf } from './wires.ts';
 
 	let { view, size, language, onfocus, onmenu }: DrawnProps<NetworksViewModel> = $props();
@@ -75,19 +76,17 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 {#if !view.inSwarm}
 	<Empty title={words.noSwarm.title} command="docker swarm init" text={words.noSwarm.text} peek={size === 'peek'} />
 {:else if size === 'peek'}
-	<ul class="small page-sized" aria-label={sentence}>
-		{#each view.networks as network (network.id)}
-			<li>
-				<strong>{network.name}</strong>
-				<span>{words.connected(attachedTo(network).filter(({ isRunning }) => isRunning).length)}</span>
-				<div class="nodes" aria-hidden="true">
-					{#each view.nodes as { key } (key)}
-						<i class:uses={(network.attached[key] ?? []).some(({ isRunning }) => isRunning)}></i>
-					{/each}
-				</div>
-			</li>
-		{/each}
-	</ul>
+	<SmallList items={view.networks} itemHeight={36} label={sentence}>
+		{#snippet item(network)}
+			<strong class="network">{network.name}</strong>
+			<span class="connected">{words.connected(attachedTo(network).filter(({ isRunning }) => isRunning).length)}</span>
+			<div class="nodes" aria-hidden="true">
+				{#each view.nodes as { key } (key)}
+					<i class:uses={(network.attached[key] ?? []).some(({ isRunning }) => isRunning)}></i>
+				{/each}
+			</div>
+		{/snippet}
+	</SmallList>
 {:else}
 	<div
 		class="networks page-sized {size}"
@@ -128,32 +127,32 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 					<h2>{network.name}</h2>
 					<code>{network.subnet}</code>
 					{#each optionsOf(network, language) as option (option)}<span class="option">{option}</span>{/each}
+					{#each network.services as service (service.id)}
+						<p
+							class="service cell"
+							style:--service={serviceLook(service.order).fill}
+							data-mark="service {network.id} {service.id}"
+							data-seq={service.seq}
+							tabindex="-1"
+							role="group"
+							aria-label={words.service(service, network.isIngress)}
+						>
+							<strong>{service.name}</strong>
+							{#if service.vip}<span>{words.vip} <code>{service.vip}</code></span>{:else}<span>{words.noVip}</span>{/if}
+							{#if network.isIngress}
+								<span>{words.noDns}</span>
+							{:else}
+								<span
+									>{words.dns}
+									{#each service.names as name, i (i)}{i > 0 ? words.comma : ''}<code>{name}</code>{/each}</span
+								>
+								{#if !service.isRunning}<span>{words.unknown}</span>{/if}
+							{/if}
+						</p>
+					{:else}
+						{#if attachedTo(network).length === 0}<p class="none">{words.empty}</p>{/if}
+					{/each}
 				</div>
-				{#each network.services as service (service.id)}
-					<p
-						class="service cell"
-						style:--service={serviceLook(service.order).fill}
-						data-mark="service {network.id} {service.id}"
-						data-seq={service.seq}
-						tabindex="-1"
-						role="group"
-						aria-label={words.service(service, network.isIngress)}
-					>
-						<strong>{service.name}</strong>
-						{#if service.vip}<span>{words.vip} <code>{service.vip}</code></span>{:else}<span>{words.noVip}</span>{/if}
-						{#if network.isIngress}
-							<span>{words.noDns}</span>
-						{:else}
-							<span
-								>{words.dns}
-								{#each service.names as name, i (i)}{i > 0 ? words.comma : ''}<code>{name}</code>{/each}</span
-							>
-							{#if !service.isRunning}<span>{words.unknown}</span>{/if}
-						{/if}
-					</p>
-				{:else}
-					{#if attachedTo(network).length === 0}<p class="none">{words.empty}</p>{/if}
-				{/each}
 				{#if used.length > 0 && attachedTo(network).length > 0}
 					<div class="columns">
 						{#each inRows ? used.slice(0, MOST_ROWS) : used as { key, mark } (key)}
@@ -182,7 +181,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 <style>
 	.networks {
 		min-width: calc(var(--nodes) * 7.25rem + 2rem);
-		padding: 0.625rem 1rem 1.25rem;
+		padding: 0.25rem 1rem 0.375rem;
 	}
 
 	.networks.rows {
@@ -199,17 +198,20 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	}
 
 	.notice {
-		max-width: 46rem;
-		margin-bottom: 0.5rem;
+		margin-bottom: 0.25rem;
 		line-height: 1.5;
 	}
 
 	section + .notice {
-		margin-top: 0.75rem;
+		margin-top: 0.25rem;
 		color: var(--ink-2);
 	}
 
 	.node {
+		display: flex;
+		flex-wrap: wrap;
+		align-content: start;
+		gap: 0 0.5rem;
 		padding: 0.25rem 0.375rem;
 		border-radius: 4px;
 		cursor: pointer;
@@ -228,6 +230,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	.name strong {
 		color: var(--ink);
 		font: 600 0.8125rem/1.4 var(--mono);
+		overflow-wrap: anywhere;
 	}
 
 	.far strong {
@@ -241,7 +244,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	}
 
 	section {
-		padding: 0.5rem 0 0.75rem;
+		padding: 0.3125rem 0;
 		border-top: 1px solid var(--line-2);
 	}
 
@@ -272,8 +275,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	}
 
 	.service {
-		margin-top: 0.125rem;
-		padding: 0.125rem 0.375rem 0.125rem 0.5rem;
+		padding: 0 0.375rem 0 0.5rem;
 		border-left: 5px solid var(--service);
 		color: var(--ink-2);
 		font-size: 0.78125rem;
@@ -298,7 +300,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	.wires {
 		display: grid;
 		gap: 4px;
-		margin: 0.5rem 0 0.375rem;
+		margin: 0.375rem 0 0.3125rem;
 	}
 
 	/* The line goes through every node; only nodes with containers on the network have a stop. */
@@ -327,9 +329,11 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 
 	.attached {
 		display: flex;
-		flex-direction: column;
-		margin: 0 0.375rem 0.375rem 0;
-		padding: 0.1875rem 0.375rem 0.1875rem 0.5rem;
+		flex-wrap: wrap;
+		align-items: baseline;
+		gap: 0 0.5rem;
+		margin: 0 0.375rem 0.1875rem 0;
+		padding: 0.0625rem 0.25rem 0.0625rem 0.5rem;
 		border: 1.4px solid var(--ink);
 		border-radius: 4px;
 		background: var(--panel);
@@ -384,24 +388,12 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 		padding-left: 1.375rem;
 	}
 
-	.small {
-		padding: 0 0.75rem;
-		font-size: 0.75rem;
+	.network {
+		font-family: var(--mono);
+		font-weight: 600;
 	}
 
-	.small li {
-		display: flex;
-		flex-wrap: wrap;
-		justify-content: space-between;
-		gap: 0 0.5rem;
-		margin-bottom: 0.5rem;
-	}
-
-	.small strong {
-		font: 600 0.75rem/1.5 var(--mono);
-	}
-
-	.small span {
+	.connected {
 		color: var(--ink-2);
 	}
 

@@ -1,0 +1,55 @@
+<!-- @component One diagram, connected to a session. -->
+<script lang="ts">
+	import type { DiagramName } from '../../core/lesson/lesson-types.ts';
+	import { diagramComponent, type DiagramProps } from '../diagrams/diagram.ts';
+	import type { Session } from '../session/session.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import type { Drawn } from './drawn.ts';
+
+	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onmenu'> {
+		session: Session;
+		name: DiagramName;
+		drawn: Drawn;
+	}
+
+	let { session, name, form, narrow, drawn, onmenu }: Props = $props();
+	const { settings, workspace } = useApp();
+	let Diagram = $derived(diagramComponent(name));
+	// Each apart, so that a frame or a heartbeat only redraws what shows it.
+	let cluster = $derived(drawn.cluster);
+	let version = $derived(name === 'raft' || name === 'messages' ? drawn.version + drawn.beats : drawn.version);
+	let speed = $derived(session.playback.pace);
+	let playing = $derived(session.playback.status.playing);
+	let log = $derived(workspace.isOpen('log'));
+	let beliefs = $derived(workspace.isOpen('beliefs'));
+
+	const watch: DiagramProps['watch'] = (watcher) => session.facts.watch(watcher);
+
+	let hold: ReturnType<typeof setTimeout> | undefined;
+	function onpick(seq: number | undefined): void {
+		clearTimeout(hold);
+		// Passing over marks must not make the line flicker.
+		if (seq === undefined) hold = setTimeout(() => session.selection.glance(undefined), 120);
+		else session.selection.glance(seq);
+	}
+</script>
+
+{#if Diagram}
+	<!-- One by one, not spread: with a spread object every change of one would draw all of them anew. -->
+	<Diagram
+		{cluster}
+		{version}
+		now={session.now}
+		{speed}
+		{playing}
+		{form}
+		{narrow}
+		language={settings.language}
+		machines={session.machines}
+		{log}
+		{beliefs}
+		{watch}
+		{onpick}
+		{onmenu}
+	/>
+{/if}

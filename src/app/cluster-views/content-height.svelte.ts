@@ -1,0 +1,54 @@
+/** Sizes that only last for a moment, such as that of a diagram's first guess, don't count. */
+const SETTLES_MS = 60;
+
+/** How high the content of a scrolling element is, and whether some of it is below the edge. */
+export class ContentHeight {
+	hasMore = $state(false);
+	private scroller: HTMLElement | undefined;
+	private timer: ReturnType<typeof setTimeout> | undefined;
+
+	/** @param onheight gets pixels of the page, whatever the element's zoom is */
+	constructor(private readonly onheight: (height: number) => void) {}
+
+	/** For `use:`, on the element. */
+	observe = (scroller: HTMLElement) => {
+		this.scroller = scroller;
+		const sizes = new ResizeObserver(this.measureSoon);
+		const follow = (): void => {
+			sizes.disconnect();
+			for (const element of [scroller, ...scroller.children]) sizes.observe(element);
+		};
+		const children = new MutationObserver(follow);
+		children.observe(scroller, { childList: true });
+		scroller.addEventListener('scroll', this.measureSoon);
+		follow();
+		return {
+			destroy: () => {
+				sizes.disconnect();
+				children.disconnect();
+				clearTimeout(this.timer);
+			}
+		};
+	};
+
+	measureSoon = (): void => {
+		this.timer ??= setTimeout(() => {
+			this.timer = undefined;
+			this.measure();
+		}, SETTLES_MS);
+	};
+
+	private measure(): void {
+		const { scroller } = this;
+		// A diagram that's still loading has no height yet.
+		if (!scroller?.firstElementChild || scroller.offsetHeight === 0) return;
+		const box = scroller.getBoundingClientRect();
+		const zoom = box.height / scroller.offsetHeight;
+		const bottoms = [...scroller.children].map(
+			(child) => child.getBoundingClientRect().bottom + parseFloat(getComputedStyle(child).marginBottom) * zoom
+		);
+		const bottom = Math.max(...bottoms);
+		this.hasMore = bottom > box.bottom + 12;
+		this.onheight(bottom - box.top + scroller.scrollTop * zoom);
+	}
+}

@@ -1,0 +1,29 @@
+<!-- @component The menu that a mark in a diagram has. -->
+<script lang="ts">
+	import type { MenuProps } from './menu-props.ts';
+	import NodeMenu from './NodeMenu.svelte';
+	import TaskMenu from './TaskMenu.svelte';
+	import VisitMenu from './VisitMenu.svelte';
+	import VolumeMenu from './VolumeMenu.svelte';
+
+	let { session, machine, mark, canBreak, onclose }: MenuProps = $props();
+	let kind = $derived(mark.hasAttribute('data-task') ? 'task' : mark.getAttribute('data-menu'));
+
+	function close(isBack: boolean): void {
+		const back = mark;
+		onclose(isBack);
+		if (isBack && (back instanceof HTMLElement || back instanceof SVGElement)) back.focus();
+	}
+</script>
+
+{#key mark}
+	{#if kind === 'task'}
+		<TaskMenu {session} {mark} {canBreak} onclose={close} />
+	{:else if kind === 'volume'}
+		<VolumeMenu {session} {mark} onclose={close} />
+	{:else if kind === 'visit'}
+		<VisitMenu {session} {mark} onclose={close} />
+	{:else if canBreak}
+		<NodeMenu {session} {machine} {mark} onclose={close} />
+	{/if}
+{/key}
