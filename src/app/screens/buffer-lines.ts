@@ -16,13 +16,13 @@ export function cursorRow({ buffer: { active } }: Terminal): number {
 	return active.baseY + active.cursorY;
 }
 
-/** Lines from a row on, up to and with the one that has the cursor. */
-export function linesFrom(terminal: Terminal, from: number): PrintedLine[] {
+/** Lines from a row on, up to and with `last`, which is usually the one that has the cursor. */
+export function linesFrom(terminal: Terminal, from: number, last = cursorRow(terminal)): PrintedLine[] {
 	const buffer = terminal.buffer.active;
 	const lines: PrintedLine[] = [];
 	let first = Math.max(0, from);
 	while (first > 0 && buffer.getLine(first)?.isWrapped) first--;
-	for (let row = first; row <= cursorRow(terminal); row++) {
+	for (let row = first; row <= last; row++) {
 		const line = buffer.getLine(row);
 		if (!line) break;
 		const text = line.translateToString(!buffer.getLine(row + 1)?.isWrapped);

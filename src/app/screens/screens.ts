@@ -2,8 +2,10 @@ import '@xterm/xterm/css/xterm.css';
 import { TERMINAL } from './parts.ts';
 import type { Token } from './carried.ts';
 import type { Typed } from './early/early-terminal.ts';
+import type { EditedLine } from './edited-line.ts';
 import type { LiveScreens } from './live-screens.ts';
 import type { Mention, Thing } from './mention.ts';
+import type { Sight, Way } from './sight.ts';
 
 export interface ScreenListener {
 	input(machine: string, text: string): void;
@@ -12,6 +14,8 @@ export interface ScreenListener {
 	drawn(machine: string, length: number): void;
 	/** Text that was pasted, before it is sent. */
 	pasted(machine: string, text: string): void;
+	/** What stands at the prompt now; undefined: there's no prompt. */
+	edits(machine: string, line: EditedLine | undefined): void;
 	/** Names in a line that have a mark in a diagram. */
 	mentions(text: string): Mention[];
 	/** The pointer is over such a name; undefined: over none. */
@@ -39,22 +43,16 @@ export interface ScreenLook {
 /** The terminals of one world: `LiveScreens`, which has xterm, and until that has loaded, what it has to do then. */
 export class Screens {
 	private live: LiveScreens | undefined;
-	private shown: ScreenLook;
 	private readonly waiting: ((live: LiveScreens) => void)[] = [];
 
 	constructor(
 		private readonly listener: ScreenListener,
-		private readonly look: ScreenLook
-	) {
-		this.shown = { ...look };
-	}
+		private look: ScreenLook
+	) {}
 
-	setLook({ ground, scale, reader }: ScreenLook): void {
-		const before = this.shown;
-		this.shown = { ground, scale, reader };
-		if (ground !== before.ground) this.do((live) => live.setGround(ground));
-		if (scale !== before.scale) this.do((live) => live.setScale(scale));
-		if (reader !== before.reader) this.do((live) => live.setReader(reader));
+	setLook(look: ScreenLook): void {
+		this.look = look;
+		this.live?.setLook(look);
 	}
 
 	write(machine: string, text: string): void {
@@ -62,11 +60,12 @@ export class Screens {
 	}
 
 	rewrite(machine: string, text: string, before?: string): void {
-		this.do((live) => live.rewrite(machine, text, before));
+		this.do((live) => live.of(machine).rewrite(text, before));
 	}
 
+	/** What's printed next won't be scrolled past its beginning, or past what the lesson quotes from it. */
 	showFrom(machine: string, quotes: readonly string[]): void {
-		this.do((live) => live.showFrom(machine, quotes));
+		this.do((live) => live.of(machine).showFrom(quotes));
 	}
 
 	/** Whether the machine's terminal has been shown before. */
@@ -87,11 +86,11 @@ export class Screens {
 	}
 
 	async copy(machine: string): Promise<void> {
-		await this.ready?.copy(machine);
+		await this.ready?.of(machine).copy();
 	}
 
 	line(machine: string): string {
-		return this.ready?.line(machine) ?? '';
+		return this.ready?.of(machine).line ?? '';
 	}
 
 	focus(machine: string): void {
@@ -99,23 +98,36 @@ export class Screens {
 	}
 
 	type(machine: string, text: string): void {
-		this.do((live) => live.type(machine, text));
+		this.do((live) => live.of(machine).type(text));
 	}
 
-	receive(machine: string, typed: Typed): void {
-		this.do((live) => live.receive(machine, typed));
+	/** Takes what was typed before the terminal was there. */
+	receive(machine: string, { text, pasted }: Typed): void {
+		if (pasted !== undefined) this.listener.pasted(machine, pasted);
+		this.do((live) => live.of(machine).send(text));
 	}
 
-	firstColumns(machine: string): { rows: string[]; height: number } {
-		return this.ready?.firstColumns(machine) ?? { rows: [], height: 0 };
+	scroll(machine: string, way: Way): void {
+		this.ready?.of(machine).viewport.scroll(way);
 	}
 
+	showCursor(machine: string): void {
+		this.ready?.of(machine).viewport.showCursor();
+	}
+
+	/** Tells what's in view of the terminal in `place`. @returns how to stop */
+	watch(machine: string, place: HTMLElement, watcher: (sight: Sight) => void): () => void {
+		return this.ready?.of(machine).viewport.watch(place, watcher) ?? (() => {});
+	}
+
+	/** Told whenever the screen has changed. @returns how to stop */
 	onDrawn(machine: string, listener: () => void): () => void {
-		return this.ready?.onDrawn(machine, listener) ?? (() => {});
+		const drawn = this.ready?.of(machine).terminal.onRender(listener);
+		return () => drawn?.dispose();
 	}
 
 	text(machine: string): string {
-		return this.ready?.text(machine) ?? '';
+		return this.ready?.of(machine).text ?? '';
 	}
 
 	clear(): void {

@@ -21,7 +21,10 @@ export function rowToShow(lines: readonly PrintedLine[], rows: number, quotes: r
 	const end = lines.at(-1)!.row;
 	const command = lines.slice(0, -1).findLast(isPrompt);
 	if (!command || end - command.row < rows) return undefined;
-	const quoted = lines.find(({ text, row }) => row > command.row && quotes.some((quote) => text.includes(quote)));
+	// The last line is the next prompt, which has the machine's name in it.
+	const quoted = lines
+		.slice(0, -1)
+		.find(({ text, row }) => row > command.row && quotes.some((quote) => text.includes(quote)));
 	if (!quoted || quoted.row < command.row + rows - 1) return command.row;
 	return Math.min(quoted.row - 2, end - rows + 1);
 }

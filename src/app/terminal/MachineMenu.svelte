@@ -7,15 +7,13 @@
 	import Popover from '../widgets/Popover.svelte';
 
 	interface Props {
-		machines: readonly { name: string; mark: MachineMark }[];
+		machines: readonly { name: string; mark: MachineMark; label: string }[];
 		/** Whose terminal is shown. */
 		shown: string;
-		/** What a tab says beyond its name, such as ", down". */
-		condition: (name: string, what: string) => string;
 		onopen: (machine: string) => void;
 	}
 
-	let { machines, shown, condition, onopen }: Props = $props();
+	let { machines, shown, onopen }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.terminal);
 	let open = $state(false);
@@ -26,7 +24,7 @@
 	}
 </script>
 
-<Popover bind:open label={t.machines} side={settings.touch ? 'below' : 'above'} align="end">
+<Popover bind:open label={t.machines} align="end">
 	{#snippet trigger(opens)}
 		<button
 			class="icon-button"
@@ -36,14 +34,14 @@
 		>
 	{/snippet}
 	<div class="machines">
-		{#each machines as { name, mark } (name)}
+		{#each machines as { name, mark, label } (name)}
 			<button
 				class="row"
 				role="menuitem"
 				aria-current={name === shown}
 				data-first={name === shown || undefined}
 				data-menu-machine={name}
-				aria-label={`${name}${condition(name, mark.condition)}`}
+				aria-label={label}
 				onclick={() => choose(name)}
 			>
 				<MachineGlyph {mark} size={15} /><span>{name}</span>

@@ -1,121 +1,147 @@
 <!-- @component Under a phone's terminal: the step's commands as chips, the keys a phone lacks, and an input row of our own (IME-safe). -->
 <script lang="ts">
-	import { markOfMachine } from '../../core/view/machine-mark.ts';
+	import { untrack } from 'svelte';
+	import { emptyBlank, fillCommand, showCommand } from '../../core/lesson/fill.ts';
 	import Icon from '../icons/Icon.svelte';
 	import MachineGlyph from '../icons/MachineGlyph.svelte';
 	import type { Session } from '../session/session.svelte.ts';
-	import { openBlocks } from '../course/open-blocks.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
-	import type { Token } from '../screens/carried.ts';
 	import { plainQuotes } from '../screens/punctuation.ts';
+	import { InputLine, inOneLine } from './input-line.svelte.ts';
+	import { markOf } from './marks.ts';
+	import { tokenOffer } from './token-offer.ts';
 
-	interface Props {
-		session: Session;
-		/** What another terminal has printed for this one. */
-		token: Token | undefined;
-		/** What the button says that inserts it. */
-		insertText: string | undefined;
-	}
-
-	let { session, token, insertText }: Props = $props();
+	let { session }: { session: Session } = $props();
 	const { settings, router, walk } = useApp();
 	let t = $derived(settings.t.terminal);
-	let text = $state('');
+	let terminals = $derived(session.terminals);
+	let machine = $derived(terminals.shown);
+	let offer = $derived(tokenOffer(session, machine, t));
 	let field: HTMLInputElement;
 
-	let mark = $derived.by(() => {
-		void session.facts.version;
-		return markOfMachine(session.facts.cluster, session.terminals.shown, session.shapeOf(session.terminals.shown));
+	const line = new InputLine((keys) => terminals.screens.type(machine, keys));
+	let atPrompt = $derived(terminals.lineOf(machine));
+	$effect(() => {
+		const text = atPrompt?.text;
+		untrack(() => line.follow(text));
+		// The end is what has changed.
+		requestAnimationFrame(() => field && (field.scrollLeft = field.scrollWidth));
 	});
+	// "Fix it" also replaces what hasn't been sent yet.
+	$effect(() => {
+		terminals.onReplace = () => line.drop();
+		return () => (terminals.onReplace = undefined);
+	});
+
 	let chips = $derived.by(() => {
 		const step = router.route.page === 'lesson' ? walk.lesson?.steps[walk.step] : undefined;
 		if (!step || step.challenge) return [];
-		return openBlocks(step, session.notes.answers).flatMap((block) =>
-			block.type === 'command' ? [block.command] : []
-		);
+		void session.facts.version;
+		const { cluster } = session.facts;
+		return walk.guide.open
+			.flatMap((block) => (block.type === 'command' ? [block.command] : []))
+			.filter(({ node, text }) => !emptyBlank(text, node, cluster))
+			.map(({ node, text }) => ({
+				node,
+				command: inOneLine(fillCommand(text, node, cluster)),
+				shown: inOneLine(showCommand(text, node, cluster))
+			}));
 	});
 
-	/** Keys that act on the shell's line get what stands in the field first. */
-	const KEYS = [
-		{ label: 'Tab', send: '\t' },
-		{ label: '↑', send: '\x1b[A' },
-		{ label: '|', put: '|' },
-		{ label: '-', put: '-' },
-		{ label: '=', put: '=' },
-		{ label: '/', put: '/' },
-		{ label: '^C', send: '\x03' }
-	] as const;
+	const UP = '\x1b[A';
+	const DOWN = '\x1b[B';
+	let keys = $derived<{ label: string; name?: string; press: () => void }[]>([
+		{ label: 'Tab', press: () => line.edit('\t') },
+		{ label: '↑', name: t.earlier, press: () => line.edit(UP) },
+		{ label: '↓', name: t.later, press: () => line.edit(DOWN) },
+		...['|', '-', '=', '/'].map((sign) => ({ label: sign, press: () => put(sign) })),
+		{ label: '^C', press: () => line.end('\x03') }
+	]);
 
 	export function focus(): void {
 		field.focus();
 	}
 
-	function send(ending: string): void {
-		session.terminals.screens.type(session.terminals.shown, text + ending);
-		text = '';
-	}
-
 	function put(sign: string): void {
+		const { text } = line;
 		const at = field.selectionStart ?? text.length;
-		text = text.slice(0, at) + sign + text.slice(field.selectionEnd ?? at);
+		line.text = text.slice(0, at) + sign + text.slice(field.selectionEnd ?? at);
 		field.focus();
 		requestAnimationFrame(() => field.setSelectionRange(at + 1, at + 1));
 	}
 
 	function insertToken(): void {
-		if (token) text = text === '' ? token.text : text + token.token;
+		if (offer) line.text = line.text === '' ? offer.token.text : line.text + offer.token.token;
 		field.focus();
 	}
 
 	function take(node: string, command: string): void {
-		session.terminals.show(node);
-		text = command;
+		terminals.show(node);
+		line.text = command;
 		field.focus();
 	}
 
-	function key(event: KeyboardEvent): void {
-		// While an IME composes, Enter ends the composition.
-		if (event.key !== 'Enter' || event.isComposing) return;
-		event.preventDefault();
-		send('\r');
+	function typed(isComposing: boolean): void {
+		terminals.screens.showCursor(machine);
+		if (isComposing) return;
+		// Phones replace straight quotes and two hyphens while one types.
+		line.text = plainQuotes(field.value);
+		terminals.checkPunctuation(machine, line.text);
 	}
+
+	function key(event: KeyboardEvent): void {
+		// While an IME composes, these keys are for its list.
+		if (event.isComposing) return;
+		if (event.key === 'Enter') line.end('\r');
+		else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') line.edit(event.key === 'ArrowUp' ? UP : DOWN);
+		else return;
+		event.preventDefault();
+	}
+
+	/** The on-screen keyboard stays open. */
+	const keepFocus = (event: MouseEvent): void => event.preventDefault();
 </script>
 
 <div class="input" class:low={settings.layout === 'landscape'}>
 	<div class="above">
-		{#if chips.length > 0 || token}
+		{#if chips.length > 0 || offer}
 			<div class="chips">
-				{#if token}<button class="chip" onclick={insertToken}>{insertText}</button>{/if}
+				{#if offer}<button class="chip token" onclick={insertToken}>{offer.label}</button>{/if}
 				{#if chips.length > 0}<span>{t.fromStep}</span>{/if}
-				{#each chips as { node, text: command }, i (i)}
-					<button class="chip" class:taken={text === command} onclick={() => take(node, command)}>{command}</button>
+				{#each chips as { node, command, shown }, i (i)}
+					<button
+						class="chip"
+						class:taken={node === machine && line.text === command}
+						onclick={() => take(node, command)}
+						>{#if node !== machine}<b>{node}$ </b>{/if}{shown}</button
+					>
 				{/each}
 			</div>
 		{/if}
 		<div class="keys">
-			{#each KEYS as item (item.label)}
-				<button class="cap" onclick={() => ('send' in item ? send(item.send) : put(item.put))}>{item.label}</button>
+			{#each keys as { label, name, press } (label)}
+				<button class="cap" aria-label={name} onmousedown={keepFocus} onclick={press}>{label}</button>
 			{/each}
 		</div>
 	</div>
 	<div class="line">
-		<span class="machine"><MachineGlyph {mark} size={15} />{session.terminals.shown}</span>
+		<span class="machine"><MachineGlyph mark={markOf(session, machine)} size={15} />{machine}</span>
 		<input
 			bind:this={field}
-			bind:value={text}
+			bind:value={line.text}
 			onkeydown={key}
-			oninput={(event) => {
-				// Phones replace straight quotes and two hyphens while one types.
-				if (!(event instanceof InputEvent && event.isComposing)) text = plainQuotes(text);
-			}}
-			aria-label={t.input(session.terminals.shown)}
+			oninput={(event) => typed(event instanceof InputEvent && event.isComposing)}
+			oncompositionend={() => typed(false)}
+			aria-label={t.input(machine)}
 			autocapitalize="none"
 			autocomplete="off"
 			autocorrect="off"
 			spellcheck="false"
 			enterkeyhint="send"
 		/>
-		<button class="button primary" aria-label={t.send} onclick={() => send('\r')}><Icon name="chevron-right" /></button>
+		<button class="button primary" aria-label={t.send} onclick={() => line.end('\r')}
+			><Icon name="chevron-right" /></button
+		>
 	</div>
 </div>
 
@@ -124,8 +150,7 @@
 		display: grid;
 		gap: 0.5rem;
 		flex: none;
-		padding: 0.5rem 0.75rem;
-		border-top: 1px solid var(--line);
+		padding: 0 0.75rem 0.5rem;
 		background: var(--panel);
 	}
 
@@ -138,6 +163,7 @@
 	/* One row of what is above the field, scrolled sideways: a low screen has no room for two. */
 	.low {
 		padding: 0.25rem 0.5rem;
+		border-top: 1px solid var(--line);
 		gap: 0.25rem;
 	}
 
@@ -152,6 +178,7 @@
 		flex: none;
 		margin: 0;
 		padding: 0;
+		border: 0;
 		overflow: visible;
 	}
 
@@ -160,8 +187,9 @@
 	}
 
 	.low .keys {
-		display: flex;
 		flex: none;
+		margin: 0;
+		border: 0;
 	}
 
 	.low .cap {
@@ -173,7 +201,8 @@
 		align-items: center;
 		gap: 0.5rem;
 		margin: 0 -0.75rem;
-		padding: 0 0.75rem;
+		padding: 0.5rem 0.75rem 0;
+		border-top: 1px solid var(--line);
 		overflow-x: auto;
 		scrollbar-width: none;
 	}
@@ -201,35 +230,27 @@
 		box-shadow: inset 4px 0 0 var(--honey);
 	}
 
+	/* From edge to edge, so that each of the eight keys is as wide as a thumb. */
 	.keys {
 		display: grid;
-		grid-template-columns: repeat(6, 1fr) 0.25rem 1fr;
-		gap: 0.375rem;
+		grid-auto-columns: 1fr;
+		grid-auto-flow: column;
+		margin: 0 -0.75rem;
+		border-block: 1px solid var(--line);
 	}
 
 	.cap {
 		min-height: 2.75rem;
-		border: 1px solid var(--line-2);
-		border-radius: 6px;
-		background: var(--panel);
-		font: 400 0.8125rem/1 var(--mono);
+		font: 400 0.875rem/1 var(--mono);
 		text-align: center;
 	}
 
-	.cap:last-child {
-		grid-column: 8;
+	.cap + .cap {
+		box-shadow: inset 1px 0 var(--line);
 	}
 
-	/* Seven keys of 44 leave no room for more than a hair between them. */
-	@media (max-width: 389.98px) {
-		.keys {
-			grid-template-columns: repeat(7, 1fr);
-			gap: 0.1875rem;
-		}
-
-		.cap:last-child {
-			grid-column: auto;
-		}
+	.cap:focus-visible {
+		outline-offset: -3px;
 	}
 
 	.cap:active,

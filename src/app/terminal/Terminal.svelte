@@ -1,12 +1,15 @@
-<!-- @component The screen of one machine: an xterm that fits its place in the same frame. Takes the session and the machine's name. -->
+<!-- @component The screen of one machine: an xterm that fits its place in the same frame. Its children are notes, which float over it. -->
 <script lang="ts">
+	import type { Snippet } from 'svelte';
 	import { TERMINAL } from '../screens/parts.ts';
 	import type { Session } from '../session/session.svelte.ts';
 	import { takeOver } from '../screens/early/take-over.ts';
 	import { hasTerminalFont, terminalFont } from '../screens/font.ts';
+	import type { Sight } from '../screens/sight.ts';
 	import { useSettings } from '../settings/settings.svelte.ts';
+	import { BEYOND } from './parts.ts';
 
-	let { session, machine }: { session: Session; machine: string } = $props();
+	let { session, machine, children }: { session: Session; machine: string; children: Snippet } = $props();
 	const settings = useSettings();
 	let place: HTMLElement;
 	// With the font already loaded, the terminal can take keys right away.
@@ -39,17 +42,27 @@
 		return () => clearTimeout(timer);
 	});
 
-	/** First columns of tables, while the screen is scrolled sideways. */
-	let column = $state.raw<{ rows: string[]; height: number } | undefined>();
-	function keepColumn(): void {
-		if (!(place.firstElementChild as HTMLElement | null)?.style.width) {
-			column = undefined;
-			return;
-		}
-		place.style.setProperty('--beyond', `${place.scrollWidth - place.clientWidth - place.scrollLeft}px`);
-		column = place.scrollLeft > 4 ? session.terminals.screens.firstColumns(machine) : undefined;
-	}
-	$effect(() => (isShown ? session.terminals.screens.onDrawn(machine, keepColumn) : undefined));
+	let sight = $state.raw<Sight | undefined>();
+	$effect(() => {
+		if (!isShown) return;
+		let before = '';
+		return session.terminals.screens.watch(machine, place, (now) => {
+			// Most letters change none of it.
+			const described = JSON.stringify(now);
+			if (described !== before) sight = now;
+			before = described;
+		});
+	});
+
+	let hasFocus = $state(false);
+	let box = $state.raw<DOMRectReadOnly | undefined>();
+	let notesBox = $state.raw<DOMRectReadOnly | undefined>();
+	let reminderBox = $state.raw<DOMRectReadOnly | undefined>();
+	let hasReminder = $derived(hasFocus && !settings.touch);
+	/** Pixels from the first row to where nothing is printed. The buttons of `Beyond` have the next rows. */
+	let freeFrom = $derived(sight ? (sight.used + 1.5) * sight.rowHeight : 0);
+	/** Notes lie below the output, or else over its oldest rows. */
+	let hasRoomBelow = $derived(!sight || freeFrom + (notesBox?.height ?? 0) <= sight.rows * sight.rowHeight);
 
 	$effect(() => {
 		const observer = new ResizeObserver(() => session.terminals.screens.fit(machine));
@@ -60,25 +73,49 @@
 	});
 </script>
 
-<div class="terminal" bind:this={place} onscroll={keepColumn}></div>
-{#if column?.rows.some((row) => row !== '')}
+<div class="place" bind:contentRect={box}>
 	<div
-		class="kept-column"
-		style:line-height="{column.height}px"
-		style:font-size="{12.5 * settings.scale}px"
-		aria-hidden="true"
-	>
-		{#each column.rows as row, i (i)}<span class:cell={row !== ''} style:top="{i * column.height}px">{row}</span>{/each}
+		class="terminal"
+		style:--beyond="{sight?.beyond ?? 0}px"
+		bind:this={place}
+		onfocusin={() => (hasFocus = true)}
+		onfocusout={() => queueMicrotask(() => (hasFocus = place?.contains(document.activeElement)))}
+	></div>
+	{#if hasReminder}
+		<p class="leave" aria-hidden="true" bind:contentRect={reminderBox}>
+			{#each settings.t.terminal.leave.split(/(Esc|Tab)/) as part, i (i)}{#if i % 2}<kbd>{part}</kbd
+					>{:else}{part}{/if}{/each}
+		</p>
+	{/if}
+	{#if sight && box && BEYOND.now}
+		<BEYOND.now.default
+			{sight}
+			room={box.width - (hasReminder ? (reminderBox?.width ?? 0) + 24 : 0)}
+			{hasFocus}
+			onscroll={(way) => session.terminals.screens.scroll(machine, way)}
+		/>
+	{/if}
+	<div class="notes" class:over={!hasRoomBelow} style:--free="{freeFrom}px" bind:contentRect={notesBox}>
+		{@render children()}
 	</div>
-{/if}
+</div>
 
 <style>
+	.place {
+		--head: 0.5rem;
+		--foot: 1.625rem;
+		position: relative;
+		flex: 1;
+		min-height: 0;
+	}
+
+	/* The buttons of `Beyond` stand in for its scroll bar. */
 	.terminal {
 		position: absolute;
-		inset: 0.5rem 0 0 0.75rem;
+		inset: var(--head) 0 0 0.75rem;
 		overflow: auto hidden;
-		scrollbar-color: var(--line-2) transparent;
-		scrollbar-width: thin;
+		overscroll-behavior-x: contain;
+		scrollbar-width: none;
 	}
 
 	/* Up and down: touch-scroll.ts. */
@@ -87,39 +124,73 @@
 		touch-action: pan-x;
 	}
 
-	.kept-column {
+	.leave {
 		position: absolute;
-		top: 0.5rem;
-		left: 0;
-		height: calc(100% - 0.875rem);
-		overflow: hidden;
-		width: 100%;
+		bottom: 0;
+		left: 0.75rem;
+		color: var(--ink-3);
+		font-size: 0.71875rem;
+		line-height: var(--foot);
+		white-space: nowrap;
 		pointer-events: none;
-		color: var(--term-fg);
-		font-family: var(--mono);
-		white-space: pre;
 	}
 
-	.kept-column span {
+	kbd {
+		color: var(--ink-2);
+		font-family: inherit;
+		font-weight: 600;
+	}
+
+	/* They take no room, so the terminal keeps its size. */
+	.notes {
 		position: absolute;
+		z-index: 3;
+		inset: calc(var(--head) + var(--free)) 0.75rem auto;
+		max-width: 48rem;
+		display: flex;
+		flex-direction: column;
+		pointer-events: none;
 	}
 
-	.kept-column .cell {
-		padding-left: 0.75rem;
-		border-right: 1px solid var(--line-2);
-		background: var(--term-bg);
+	/* It would move with every moment that somebody looks at. */
+	.notes:has(:global(.past)):not(.over) {
+		inset-block: auto var(--foot);
 	}
 
-	/* At its foot there's room for the bar that scrolls a wide table sideways. */
+	.over {
+		top: 0.25rem;
+	}
+
+	.over :global(.note) {
+		font-size: 0.78125rem;
+		line-height: 1.35;
+	}
+
+	/* At the right, they cover less of the output. */
+	.over > :global(:is(button, p)) {
+		margin-left: auto;
+	}
+
+	.notes :global(:is(.note, button)) {
+		pointer-events: auto;
+	}
+
+	.notes :global(.note) {
+		align-items: center;
+		margin: 0.125rem 0;
+		padding: 0.375rem 0.5rem 0.375rem 0.75rem;
+		border: 1px solid var(--line-2);
+	}
+
 	.terminal :global(.xterm) {
 		height: 100%;
-		padding-bottom: 0.75rem;
+		padding-bottom: var(--foot);
 		box-sizing: border-box;
 	}
 
 	/* Of a wide terminal, the bar that scrolls up and down stays at the edge of the view. */
 	.terminal :global(.xterm .scrollbar.vertical) {
-		translate: calc(-1 * var(--beyond, 0px));
+		translate: calc(-1 * var(--beyond));
 	}
 
 	/* A blinking cursor is drawn 60 times a second, so it rests ten seconds after the last change, as in other terminals. */

@@ -1,42 +1,40 @@
 <!-- @component On a phone, the terminal in which a command of the lesson runs, below the lesson. Takes the session. -->
 <script lang="ts">
-	import { markOfMachine } from '../../core/view/machine-mark.ts';
 	import Icon from '../icons/Icon.svelte';
 	import MachineGlyph from '../icons/MachineGlyph.svelte';
 	import type { Session } from '../session/session.svelte.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
+	import { markOf } from './marks.ts';
 	import Terminal from './Terminal.svelte';
+	import TerminalNotes from './TerminalNotes.svelte';
 
 	let { session, onclose }: { session: Session; onclose: () => void } = $props();
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.terminal);
-	let mark = $derived.by(() => {
-		void session.facts.version;
-		return markOfMachine(session.facts.cluster, session.terminals.shown, session.shapeOf(session.terminals.shown));
-	});
+	let machine = $derived(session.terminals.shown);
+
+	function enlarge(): void {
+		session.terminals.show(machine);
+		workspace.area = 'terminal';
+	}
 </script>
 
-<section class="peek" aria-label={t.label(session.terminals.shown)}>
+<section class="peek" aria-label={t.label(machine)}>
 	<p>
-		<MachineGlyph {mark} size={15} /><span>{session.terminals.shown}</span>
-		<button class="icon-button" aria-label={t.open} title={t.open} onclick={() => (workspace.area = 'terminal')}
-			><Icon name="expand" /></button
-		>
+		<MachineGlyph mark={markOf(session, machine)} size={15} /><span>{machine}</span>
+		<button class="icon-button" aria-label={t.open} title={t.open} onclick={enlarge}><Icon name="expand" /></button>
 		<button class="icon-button" aria-label={t.closePeek} title={t.closePeek} onclick={onclose}
 			><Icon name="cross" size={14} /></button
 		>
 	</p>
-	<div class="place">
-		{#key session.terminals.shown}<Terminal {session} machine={session.terminals.shown} />{/key}
-	</div>
+	{#key machine}<Terminal {session} {machine}><TerminalNotes {session} {machine} /></Terminal>{/key}
 </section>
 
 <style>
 	.peek {
 		display: flex;
-		flex: none;
 		flex-direction: column;
-		height: 38%;
+		height: 100%;
 		border-top: 1px solid var(--line-2);
 		background: var(--term-bg);
 	}
@@ -54,11 +52,5 @@
 
 	span {
 		flex: 1;
-	}
-
-	.place {
-		position: relative;
-		flex: 1;
-		min-height: 0;
 	}
 </style>

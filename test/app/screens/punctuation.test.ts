@@ -38,6 +38,9 @@ const TRAPS: readonly (readonly [name: string, pasted: string, meant: string])[]
 	['full-width parentheses', 'docker rm $（docker ps -q）', 'docker rm $(docker ps -q)'],
 	['full-width letters and digits', 'ｄｏｃｋｅｒ ps -ｎ ２', 'docker ps -n 2'],
 	['a full-width equals sign', 'docker service scale web＝5', 'docker service scale web=5'],
+	['a small equals sign', 'docker service scale web﹦5', 'docker service scale web=5'],
+	['full-width forms in quotes', "--constraint 'node.role＝＝manager'", "--constraint 'node.role==manager'"],
+	['a half-width full stop', 'curl 10｡0.0.1', 'curl 10.0.0.1'],
 	['a full-width bar', 'docker ps ｜ wc -l', 'docker ps | wc -l'],
 	['a yuan sign', 'echo ￥HOME', 'echo $HOME'],
 	['a no-break space', 'docker\u00a0service ls', 'docker service ls'],
@@ -59,24 +62,32 @@ test.each(TRAPS)('%s is recognised when pasted, and put right', (_name, pasted, 
 
 test('each trap is explained in both languages', () => {
 	const told = (pasted: string): string[] => {
-		const { chinese, needs } = explainTraps(pasted);
-		return [en, zhCN].map((messages) => messages.terminal.pasted(chinese, needs));
+		const { chinese, found, needs } = explainTraps(pasted);
+		return [en, zhCN].map((messages) => messages.terminal.punctuation(chinese, found, needs));
 	};
 	expect(told('docker service create ——name web “nginx”')).toEqual([
-		'This line contains Chinese punctuation. The shell needs -- and ".',
-		'这一行含有中文标点，命令行需要 -- 和 "。'
+		'This line contains Chinese punctuation. The shell needs -- and " instead of ——, “ and ” here.',
+		'这一行含有中文标点，需要把 ——、“ 和 ” 换成 -- 和 " 才能执行。'
 	]);
 	expect(told('docker service update –publish-add 80:80 web')).toEqual([
-		'This line contains smart quotes or dashes. The shell needs --.',
-		'这一行含有特殊的引号或破折号，命令行需要 --。'
+		'This line contains smart quotes or dashes. The shell needs -- instead of – here.',
+		'这一行含有特殊的引号或破折号，需要把 – 换成 -- 才能执行。'
 	]);
-	for (const unseen of ['docker\u00a0ps\u200b', 'ｄｏｃｋｅｒ ps'])
-		expect(told(unseen)).toEqual([en, zhCN].map((messages) => messages.terminal.pasted(false, [])));
+	expect(told('docker service scale web＝5')[1]).toBe('这一行含有中文标点，需要把 ＝ 换成 = 才能执行。');
+	expect(told('docker\u00a0ps\u200b')[0]).toBe("This line contains characters that the shell can't read.");
+	for (const wide of ['docker\u3000ps', 'ｄｏｃｋｅｒ ps']) expect(told(wide)[1]).toContain('全角');
 	console.log(`${TRAPS.length} traps`);
+});
+
+test('every full-width form of ASCII is recognised', () => {
+	const plain = Array.from({ length: 94 }, (_, i) => String.fromCharCode(0x21 + i));
+	for (const sign of plain) expect(plainPunctuation(String.fromCharCode(sign.charCodeAt(0) + 0xfee0))).toBe(sign);
+	console.log(`${plain.length} full-width forms`);
 });
 
 test('what stands in plain quotes is meant', () => {
 	expect(findTraps('echo "你好，世界。" \'（—）\'')).toEqual([]);
+	expect(findTraps('echo "Swarm 很好，真的！"')).toEqual([]);
 	expect(findTraps('echo 你好')).toEqual([]);
 });
 

@@ -21,3 +21,7 @@ it('shows what the step quotes', () => {
 	expect(rowToShow(printed(...numbers(1, 14), 'Swarm: active', ...numbers(16, 60)), 12, ['Swarm: active'])).toBe(13);
 	expect(rowToShow(printed(...numbers(1, 30)), 12, ['line 30'])).toBe(20);
 });
+
+it("doesn't take the next prompt for a quote of the machine's name", () => {
+	expect(rowToShow(printed(...numbers(1, 30)), 12, ['mgr1'])).toBe(0);
+});

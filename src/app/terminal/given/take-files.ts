@@ -1,6 +1,7 @@
+import { GIVEN_FILES } from '../../given/parts.ts';
+import { pickFiles } from '../../given/pick-files.ts';
 import type { Session } from '../../session/session.svelte.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
-import { GIVEN_FILES } from '../parts.ts';
 
 /**
  * Lets people drop files onto the terminals in an element. Each of them is a `data-terminal` with its machine's name.
@@ -39,7 +40,7 @@ export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppSt
 	on('drop', (event, place) => {
 		event.preventDefault();
 		markUnder();
-		void give(session, app, place.dataset['terminal']!, event.dataTransfer!.files);
+		void give(session, app, place.dataset['terminal']!, [...event.dataTransfer!.files]);
 	});
 	return () => stop.abort();
 }
@@ -47,25 +48,13 @@ export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppSt
 /** For those who can't drag: the browser's own dialog. */
 export function chooseFiles(session: Session, app: AppState): void {
 	const machine = session.terminals.shown;
-	const input = document.createElement('input');
-	input.type = 'file';
-	input.multiple = true;
-	input.hidden = true;
-	input.onchange = () => {
-		void give(session, app, machine, input.files!);
-		input.remove();
-	};
-	input.oncancel = () => input.remove();
-	// Some browsers forget it while the dialog is open unless it's in the page.
-	document.body.append(input);
-	input.click();
+	void pickFiles().then((files) => give(session, app, machine, files));
 }
 
-async function give(session: Session, app: AppState, machine: string, files: FileList): Promise<void> {
-	// The browser forgets them as soon as the event is over.
-	const all = [...files];
+async function give(session: Session, app: AppState, machine: string, files: readonly File[]): Promise<void> {
+	if (files.length === 0) return;
 	const { giveFiles } = await GIVEN_FILES.request();
-	const problem = await giveFiles(session, machine, all, app.settings.t.givenFiles);
+	const problem = await giveFiles(session, machine, files, app.settings.t.givenFiles);
 	app.notices.note = problem && { tone: 'bad', ...problem };
 	if (!app.settings.touch) session.terminals.screens.focus(machine);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { stackCommand } from '../../../src/app/terminal/given/stack-command.ts';
-import { NotTextError, textIn } from '../../../src/app/terminal/given/text-in.ts';
+import { stackCommand } from '../../../src/app/given/stack-command.ts';
+import { NotTextError, textIn } from '../../../src/app/given/text-in.ts';
 import { textsIn } from '../../../src/languages/all.ts';
 
 const STACK = 'services:\n  web:\n    image: nginx\n';
@@ -22,10 +22,11 @@ describe('the text of a file', () => {
 		expect(textIn(bytes, textsIn('en').page.givenFiles.encodings)).toBe(text);
 	});
 
-	it('can be in the old Chinese encoding', () => {
-		expect(
-			textIn(Uint8Array.of(0x23, 0xbc, 0xaf, 0xc8, 0xba, 0x0d, 0x0a), textsIn('zh-CN').page.givenFiles.encodings)
-		).toBe('#集群\n');
+	it.each(['en', 'zh-CN'] as const)('can be in an old Chinese or Western encoding, on a page in %s', (language) => {
+		const { encodings } = textsIn(language).page.givenFiles;
+		expect(textIn(Uint8Array.of(0x23, 0xbc, 0xaf, 0xc8, 0xba, 0x0d, 0x0a), encodings)).toBe('#集群\n');
+		for (const western of ['# Grüße\n', '# réseau\n', '# configuração\n'])
+			expect(textIn(Buffer.from(western, 'latin1'), encodings)).toBe(western);
 	});
 
 	it("isn't made up for pictures", () => {

@@ -1,0 +1,26 @@
+export type FileKind = 'yaml' | 'json' | 'dockerfile' | 'shell' | 'nginx' | 'toml' | 'settings' | 'text';
+
+/** By path; the first that matches counts. */
+const KINDS: readonly (readonly [RegExp, FileKind])[] = [
+	[/\.ya?ml$/i, 'yaml'],
+	[/\.json$/i, 'json'],
+	[/\.toml$/i, 'toml'],
+	[/\.(ba)?sh$|\/\.(bashrc|bash_profile|profile)$/i, 'shell'],
+	[/\/(docker|container)file(\.[^/]*)?$|\.dockerfile$/i, 'dockerfile'],
+	[/\.(env|ini|cnf|properties|service)$|\/\.env\.[^/]*$/i, 'settings'],
+	[/nginx.*\.conf$|\/default\.conf$/i, 'nginx']
+];
+
+export function kindOf(path: string, text: string): FileKind {
+	const kind = KINDS.find(([pattern]) => pattern.test(path))?.[1];
+	if (kind) return kind;
+	if (/^#!.*sh\b/.test(text)) return 'shell';
+	if (!/\.(conf|cfg)$/i.test(path)) return 'text';
+	return /^[ \t]*(server|http|upstream|location)\b.*\{/m.test(text) ? 'nginx' : 'settings';
+}
+
+/** Whether a file is meant for `docker stack deploy`, as far as its name or its text tells. */
+export function isStackFile(path: string, text: string): boolean {
+	if (kindOf(path, text) !== 'yaml') return false;
+	return /\/(docker[-_])?(compose|stack)\b[^/]*$/i.test(path) || /^["']?services["']?\s*:/m.test(text);
+}

@@ -1,0 +1,31 @@
+import { json } from '@codemirror/lang-json';
+import { yaml } from '@codemirror/lang-yaml';
+import { indentService, StreamLanguage } from '@codemirror/language';
+import { dockerFile } from '@codemirror/legacy-modes/mode/dockerfile';
+import { nginx } from '@codemirror/legacy-modes/mode/nginx';
+import { properties } from '@codemirror/legacy-modes/mode/properties';
+import { shell } from '@codemirror/legacy-modes/mode/shell';
+import { toml } from '@codemirror/legacy-modes/mode/toml';
+import type { Extension } from '@codemirror/state';
+import type { FileKind } from './file-kind.ts';
+
+/** A new line of YAML begins below the one above, or further in if that has opened a block. Parsers can't tell from half a file. */
+const yamlIndentation = indentService.of((context, position) => {
+	const { from, text } = context.lineAt(position, -1);
+	if (context.simulatedBreak === null) return null;
+	const above = text.slice(0, position - from);
+	const opensBlock = /:( +[|>][-+]?)?\s*$/.test(above);
+	const isMapping = /^ *- +[\w.-]+:(\s|$)/.test(above);
+	return (opensBlock || isMapping ? /^ *(- +)?/ : /^ */).exec(above)![0].length + (opensBlock ? context.unit : 0);
+});
+
+export const LANGUAGES: Readonly<Record<FileKind, Extension>> = {
+	yaml: [yaml(), yamlIndentation],
+	json: json(),
+	dockerfile: StreamLanguage.define(dockerFile),
+	shell: StreamLanguage.define(shell),
+	nginx: StreamLanguage.define(nginx),
+	toml: StreamLanguage.define(toml),
+	settings: StreamLanguage.define(properties),
+	text: []
+};

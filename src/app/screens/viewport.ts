@@ -1,0 +1,161 @@
+import type { Terminal } from '@xterm/xterm';
+import { cursorRow, PROMPT } from './buffer-lines.ts';
+import type { Sight, Way } from './sight.ts';
+import { WideRows } from './wide-rows.ts';
+
+/** Pixels; xterm takes it from the ruler's width, which the bar shares. */
+export const SCROLLBAR = 10;
+/** Rows above the cursor, or above the visible ones, in which tables and prompts are looked for. */
+export const LOOK_BACK = 200;
+/** Characters that take two cells. */
+const WIDE = /[\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60]/g;
+/** No place is ever scrolled this far. */
+const NOT_FOLLOWED = -1;
+
+/** The part of a terminal that's in view. xterm scrolls up and down, and the element around it sideways. */
+export class Viewport {
+	/** How far it was scrolled sideways to show the cursor; undefined: it's about to be. */
+	private followed: number | undefined;
+	private readonly watchers = new Set<(sight: Sight) => void>();
+
+	constructor(private readonly terminal: Terminal) {
+		terminal.onRender(() => {
+			this.followCursor();
+			this.tell();
+		});
+	}
+
+	/** Once the terminal is in the page. */
+	open(element: HTMLElement): void {
+		element.addEventListener(
+			'wheel',
+			(event) => {
+				const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
+				// xterm would keep it from the browser, which scrolls the place.
+				if (isSideways && this.widePlace) event.stopPropagation();
+			},
+			{ capture: true, passive: true }
+		);
+	}
+
+	/** Makes it as wide as so many columns; undefined: as its place. */
+	setWidth(columns: number | undefined): void {
+		const { style } = this.terminal.element!;
+		const wanted = columns === undefined ? '' : `${Math.ceil(this.cell.width * columns) + SCROLLBAR}px`;
+		if (style.width !== wanted) style.width = wanted;
+	}
+
+	/** Somebody types: the cursor is shown, and followed until they scroll. */
+	showCursor(): void {
+		this.followed = undefined;
+		this.terminal.scrollToBottom();
+		this.followCursor();
+	}
+
+	/** Moves by a page, or to the next column. @returns false if nothing is ever hidden that way */
+	scroll(way: Way): boolean {
+		const { terminal, widePlace } = this;
+		if (way === 'down') terminal.scrollPages(1);
+		else if (way === 'up') terminal.scrollLines(-Math.min(this.above, terminal.rows - 1));
+		else if (widePlace) {
+			const { next, previous } = this.wideRows(widePlace);
+			widePlace.scrollLeft = Math.round((way === 'right' ? next : previous) * this.cell.width);
+			this.followed = NOT_FOLLOWED;
+		} else return false;
+		return true;
+	}
+
+	/** Told now, and whenever something is drawn or scrolled. @returns how to stop */
+	watch(place: HTMLElement, watcher: (sight: Sight) => void): () => void {
+		const tell = (): void => this.tell();
+		place.addEventListener('scroll', tell);
+		this.watchers.add(watcher);
+		tell();
+		return () => {
+			place.removeEventListener('scroll', tell);
+			this.watchers.delete(watcher);
+		};
+	}
+
+	tell(): void {
+		if (this.watchers.size === 0 || !this.terminal.element) return;
+		const { sight } = this;
+		for (const watcher of this.watchers) watcher(sight);
+	}
+
+	private get sight(): Sight {
+		const { terminal, widePlace: place } = this;
+		const { viewportY } = terminal.buffer.active;
+		const wide = place && this.wideRows(place);
+		const toCursor = cursorRow(terminal) - viewportY + 1;
+		let used = terminal.rows;
+		while (used > toCursor && this.row(viewportY + used - 1) === '') used--;
+		return {
+			rowHeight: this.cell.height,
+			rows: terminal.rows,
+			used,
+			above: this.above,
+			below: Math.max(0, toCursor - terminal.rows),
+			cut: wide?.cut ?? [],
+			hidden: wide?.hidden.map(({ name }) => name) ?? [],
+			beyond: place ? place.scrollWidth - place.clientWidth - place.scrollLeft : 0,
+			isScrolled: (place?.scrollLeft ?? 0) > 4,
+			kept: wide?.kept ?? []
+		};
+	}
+
+	/** Rows of the last command's output above the view, as long as the view is at the end of it. */
+	private get above(): number {
+		const { viewportY, baseY } = this.terminal.buffer.active;
+		if (viewportY < baseY) return 0;
+		const command = this.promptAbove(cursorRow(this.terminal));
+		return command === undefined ? 0 : Math.max(0, viewportY - command - 1);
+	}
+
+	private promptAbove(row: number): number | undefined {
+		for (let y = row - 1; y >= Math.max(0, row - LOOK_BACK); y--) if (PROMPT.test(this.row(y, 64))) return y;
+		return undefined;
+	}
+
+	private wideRows(place: HTMLElement): WideRows {
+		const { rows, buffer } = this.terminal;
+		const top = buffer.active.viewportY;
+		const lines: string[] = [];
+		for (let y = this.promptAbove(top) ?? Math.max(0, top - LOOK_BACK); y < top + rows; y++) {
+			// With a filler for the second cell, each character stands where it does on the screen.
+			lines.push(this.row(y).replace(WIDE, '$&\u200b'));
+		}
+		const { width } = this.cell;
+		return new WideRows(lines, rows, {
+			left: place.scrollLeft / width,
+			width: (place.clientWidth - SCROLLBAR) / width
+		});
+	}
+
+	private row(y: number, cells?: number): string {
+		return this.terminal.buffer.active.getLine(y)?.translateToString(true, 0, cells) ?? '';
+	}
+
+	/** Pixels. xterm has written them down, so nothing has to be laid out. */
+	private get cell(): { width: number; height: number } {
+		const { element, cols, rows } = this.terminal;
+		const { style } = element!.querySelector<HTMLElement>('.xterm-screen')!;
+		return { width: parseFloat(style.width) / cols, height: parseFloat(style.height) / rows };
+	}
+
+	/** The element around the terminal, if the terminal is wider. Only then does it have a width of its own. */
+	private get widePlace(): HTMLElement | undefined {
+		const { element } = this.terminal;
+		return (element?.style.width && element.parentElement) || undefined;
+	}
+
+	private followCursor(): void {
+		const { terminal, followed, widePlace: place } = this;
+		if (!place || (followed !== undefined && followed !== place.scrollLeft)) return;
+		const at = (terminal.buffer.active.cursorX + 3) * this.cell.width;
+		if (at < place.clientWidth) place.scrollLeft = 0;
+		else if (at > place.scrollLeft + place.clientWidth || at < place.scrollLeft)
+			place.scrollLeft = at - place.clientWidth / 2;
+		this.followed = place.scrollLeft;
+	}
+}
