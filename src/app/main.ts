@@ -3,7 +3,7 @@ import type { Lesson } from '../core/lesson/lesson-types.ts';
 import App from './page/App.svelte';
 import { keepFocus } from './browser/keep-focus.ts';
 import { keepSiteLater } from './offline/later.ts';
-import { whenMissing } from './loading/retried.ts';
+import { noteWhatIsMissing } from './offline/missing.ts';
 import { exposePageApi } from './api/page-api.ts';
 import { replaceOutline } from './page/outline.ts';
 import { SANDBOX_START, VIEWS } from './page/parts.ts';
@@ -61,7 +61,7 @@ function begin(): AppState {
 		};
 		throw error;
 	});
-	whenMissing(() => (app.notices.note = { tone: 'bad', ...app.settings.t.fileMissing }));
+	noteWhatIsMissing(app);
 	keepFocus();
 	exposePageApi(app, begun);
 	begun.then(

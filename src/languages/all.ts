@@ -1,22 +1,24 @@
 import { WORDS } from '../core/view/words/words.ts';
 import type * as Authoring from './en/authoring.ts';
 import type * as Cluster from './en/cluster.ts';
+import type * as Editor from './en/editor.ts';
 import type * as Page from './en/page.ts';
 import { LANGUAGES, type Language } from './table.ts';
 
-type Texts = typeof Page & typeof Authoring;
+type Texts = typeof Page & typeof Authoring & typeof Editor;
 
 const loaded = new Map<Language, Texts>();
 
 /** For Node, which has no reason to do without any language. The page loads only what it shows (app/settings/texts.ts). */
 export async function loadLanguages(): Promise<void> {
 	for (const language of LANGUAGES) {
-		const [{ page }, { authoring }, { cluster }] = (await Promise.all([
+		const [{ page }, { authoring }, { cluster }, { editor }] = (await Promise.all([
 			import(`./${language}/page.ts`),
 			import(`./${language}/authoring.ts`),
-			import(`./${language}/cluster.ts`)
-		])) as [typeof Page, typeof Authoring, typeof Cluster];
-		loaded.set(language, { page, authoring });
+			import(`./${language}/cluster.ts`),
+			import(`./${language}/editor.ts`)
+		])) as [typeof Page, typeof Authoring, typeof Cluster, typeof Editor];
+		loaded.set(language, { page, authoring, editor });
 		WORDS[language] = cluster;
 	}
 }

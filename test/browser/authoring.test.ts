@@ -8,6 +8,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';
 import { enterTerminal, prompted, shows, startSandbox, textOf, typeLine, useSite } from './site.ts';
+import { fromMenu } from './workspace.ts';
 
 /** An author at the page: what was played becomes a lesson, and a lesson that is written on is shown as it is saved. */
 const site = useSite();
@@ -34,10 +35,7 @@ describe('an author', () => {
 		await shows(page, 'mgr1', 'wrk2');
 		await expect.poll(() => page.locator('[role=tab][data-machine=wrk2]').getAttribute('aria-label')).not.toBe('wrk2');
 		await page.evaluate(() => window.swarmlab.pause());
-		const [download] = await Promise.all([
-			page.waitForEvent('download'),
-			page.getByRole('button', { name: en.top.asLesson }).click()
-		]);
+		const [download] = await Promise.all([page.waitForEvent('download'), fromMenu(page, en.top.asLesson)]);
 		expect(download.suggestedFilename()).toBe('en.md');
 		const text = await textOf(download);
 		mkdirSync(join(folder, 'played'));
@@ -91,6 +89,15 @@ describe('an author', () => {
 		write('goal: The last wording');
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('The last wording');
 		expect(await overlay.count()).toBe(0);
+
+		// A file for a machine, when it's new and when it's saved again.
+		mkdirSync(join(folder, 'mine/files/mgr1'), { recursive: true });
+		const read = (): Promise<string> =>
+			page.evaluate(() => window.swarmlab.run('cat note.txt').then(({ stdout }) => stdout, String));
+		for (const text of ['first\n', 'second\n']) {
+			writeFileSync(join(folder, 'mine/files/mgr1/note.txt'), text);
+			await expect.poll(read, { interval: 500 }).toBe(text);
+		}
 		expect(await page.evaluate(() => 'sameAsBefore' in window)).toBe(true);
 		await prompted(page, 'mgr1');
 		await context.close();

@@ -4,6 +4,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { startSandbox, useSite } from './site.ts';
 import { dragFinger } from './touch.ts';
 import { waitForAnimations } from './waits.ts';
+import { chooseDiagram, fromMore } from './workspace.ts';
 
 /** Everything that can be broken by hand, with mouse, keyboard and finger, and repaired again. */
 const site = useSite();
@@ -14,7 +15,7 @@ async function raft(options: BrowserContextOptions = {}): Promise<Page> {
 	await startSandbox(page, 3, 2);
 	if (options.hasTouch) {
 		await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
-		await page.getByRole('radio', { name: 'Raft' }).tap();
+		await chooseDiagram(page, 'raft');
 	} else await page.locator('[role=tab][data-name=raft]').click();
 	await page.waitForSelector('.focus [data-role=leader]');
 	await waitForAnimations(page);
@@ -72,7 +73,7 @@ describe('the network', () => {
 		// Not there after all.
 		await page.keyboard.press('Escape');
 		await dialog.waitFor({ state: 'detached' });
-		await page.getByRole('button', { name: en.fault.cutTool }).click();
+		await fromMore(page, en.fault.cutTool);
 		await page.getByText(t.cutHint).waitFor();
 		await page.mouse.move(from.x, from.y);
 		await page.mouse.down();
@@ -110,7 +111,7 @@ describe('the network', () => {
 
 	it('is cut by a line drawn with a finger', async () => {
 		const page = await raft({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-		await page.getByRole('button', { name: en.fault.cutTool }).tap();
+		await fromMore(page, en.fault.cutTool);
 		await page.getByText(t.cutHint).waitFor();
 		const [from, to] = await lineBelowFirst(page);
 		await dragFinger(page, from, { x: (from.x + to.x) / 2, y: from.y }, to);

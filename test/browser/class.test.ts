@@ -13,6 +13,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import type { Progress } from '../../src/app/progress/progress.ts';
 import { axe, textOf, useSite } from './site.ts';
 import { waitForAnimations, waitForPage } from './waits.ts';
+import { fromMenu } from './workspace.ts';
 
 /** Classes: the teacher's page, the class link, and several learners on one computer. */
 const site = useSite();
@@ -297,16 +298,17 @@ it('two learners on one computer have their own progress, answers and machines',
 describe('presenting', () => {
 	it('makes everything larger with a button, and keeps solutions and teacher notes off the screen', async () => {
 		const page = await site.open('#/lesson/access-mesh/close');
-		const hints = page.locator('.hints');
-		while ((await hints.getByRole('button', { name: en.hint.showSolution }).count()) === 0)
-			await page.locator('#lesson footer').getByRole('button', { name: en.step.hint }).click();
-		await hints.getByRole('button', { name: en.hint.showSolution }).click();
+		const stuck = page.locator('#lesson .stuck');
+		const solution = page.getByRole('menuitem', { name: en.step.stuck.solution });
+		await stuck.click();
+		await solution.click();
 		await page.waitForSelector('.solution');
-		const large = page.getByRole('button', { name: en.top.largeType });
-		await large.click();
+		await fromMenu(page, en.top.largeType);
 		await expect.poll(() => page.locator('html').evaluate((root) => root.style.fontSize)).toBe('125%');
 		expect(await page.locator('.solution').count()).toBe(0);
-		expect(await hints.getByRole('button', { name: en.hint.showSolution }).count()).toBe(0);
+		await stuck.click();
+		expect(await solution.isDisabled()).toBe(true);
+		await page.keyboard.press('Escape');
 		expect(page.url()).toContain('?deck#/lesson/access-mesh');
 		await site.picture(page, 'presenting');
 
@@ -314,7 +316,7 @@ describe('presenting', () => {
 		await page.getByRole('button', { name: t.lead.title }).click();
 		expect(await page.locator('.panel').textContent()).toContain(t.lead.hidden);
 		expect(await page.locator('.panel .notes').count()).toBe(0);
-		await large.click();
+		await fromMenu(page, en.top.largeType);
 		await expect.poll(() => page.locator('.panel .notes').count()).toBe(1);
 		expect(page.url()).not.toContain('deck');
 	});

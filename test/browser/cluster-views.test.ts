@@ -35,13 +35,17 @@ const rings = (page: Page): Promise<string[]> =>
 describe('terminals', () => {
 	it('stand side by side, up to three; a click in one makes it the active one; each can be closed', async () => {
 		const page = await sandbox();
-		const split = page.getByRole('button', { name: en.pane.split });
+		const menu = page.getByRole('button', { name: en.terminal.menu });
+		const split = page.getByRole('menuitem', { name: en.pane.split });
+		await menu.click();
 		await split.click();
 		await inTerminal(page);
 		await page.keyboard.type('echo second\n');
 		await expect.poll(() => screen(page, 'mgr2')).toContain('\nsecond');
+		await menu.click();
 		await split.click();
 		await expect.poll(() => page.locator('#terminal .column').count()).toBe(3);
+		await menu.click();
 		expect(await split.isDisabled()).toBe(true);
 		await page.locator('#terminal .column .xterm').first().click();
 		await expect.poll(() => page.locator('[role=tab][data-machine=mgr1]').getAttribute('aria-selected')).toBe('true');
@@ -82,20 +86,6 @@ describe('terminals', () => {
 		await expect.poll(() => page.locator('.explanation strong').textContent()).toMatch(/^web\.2 is running on /);
 		await page.mouse.move(700, 200);
 		await expect.poll(() => rings(page)).toEqual([]);
-	});
-
-	it('keep the first column of a table in view when a phone scrolls it sideways', async () => {
-		const page = await sandbox({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-		await page.evaluate(() => window.swarmlab.type('docker node ls\r', { node: 'mgr1' }));
-		await expect.poll(() => screen(page, 'mgr1')).toMatch(/wrk3[^]*\$$/);
-		expect(await page.locator('.kept-column').count()).toBe(0);
-		await page.locator('.place > .terminal').evaluate((element) => (element.scrollLeft = 180));
-		const column = page.locator('.kept-column .cell');
-		await expect.poll(() => column.count()).toBe(7);
-		expect(await column.first().textContent()).toMatch(/^ID +$/);
-		const box = (await column.nth(1).boundingBox())!;
-		expect(box.x).toBe(0);
-		expect(Math.round(box.height)).toBeLessThan(22);
 	});
 });
 
@@ -153,16 +143,13 @@ describe('a phone', () => {
 		expect(counted).toBeGreaterThan(60);
 	});
 
-	it('on its side shows diagram and terminal, and the lesson when asked', async () => {
+	it('on its side shows the lesson, and beside it the terminal or the diagram', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/init', { ...phone, viewport: { width: 844, height: 390 } });
-		const [diagram, terminal] = [
-			await page.locator('#diagram').boundingBox(),
-			await page.locator('#terminal').boundingBox()
-		];
-		expect(diagram!.x + diagram!.width).toBeLessThanOrEqual(terminal!.x);
-		expect(await page.locator('#lesson').count()).toBe(0);
-		await page.getByRole('button', { name: 'Lesson', exact: true }).tap();
+		const lesson = (await page.locator('#lesson').boundingBox())!;
 		expect(await page.locator('#lesson h1').textContent()).toBe('Create a swarm');
+		expect(lesson.x + lesson.width).toBeLessThanOrEqual((await page.locator('#diagram').boundingBox())!.x);
+		await page.getByRole('radio', { name: en.pane.terminal }).tap();
+		expect(lesson.x + lesson.width).toBeLessThanOrEqual((await page.locator('#terminal').boundingBox())!.x);
 		expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(844);
 	});
 });
@@ -211,7 +198,7 @@ describe('the lesson', () => {
 			'Create a swarm',
 			'Add the second machine'
 		]) {
-			await page.locator('footer .next').click();
+			await page.keyboard.press(']');
 			await expect.poll(() => page.locator('h1').textContent()).toBe(title);
 		}
 		await page.goto('about:blank');

@@ -55,7 +55,8 @@ describe('a command of the lesson', () => {
 	it('is complete in a terminal that nobody had opened, after its step was skipped', async () => {
 		const page = await site.open('#/lesson/first-swarm/join');
 		await prompted(page, 'mgr1');
-		await page.locator('#lesson').getByRole('button', { name: en.step.nextAnyway }).click();
+		await page.locator('#lesson .stuck').click();
+		await page.getByRole('menuitem', { name: en.step.nextAnyway }).click();
 		await expect.poll(() => page.locator('#lesson h1').textContent()).not.toBe('Add two machines');
 		const { stdout } = await page.evaluate(() => window.swarmlab.run('docker swarm join-token -q worker'));
 		await page.locator('[role=tab][data-machine=wrk1]').click();
@@ -63,24 +64,43 @@ describe('a command of the lesson', () => {
 		await expect.poll(shown).toContain(`docker swarm join --token ${stdout.trim()} 10.0.0.1:2377This node joined`);
 	});
 
-	it('says which program is waiting for input, instead of being typed into it', async () => {
+	it('says which program is waiting for input, offers to quit it, and is typed then', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		const command = page.locator('.command .body').first();
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'cat');
 		await expect.poll(() => command.textContent()).toContain(en.command.held('cat'));
-		await command.click({ force: true });
-		await page.keyboard.press('Control+c');
-		await expect.poll(() => command.textContent()).toContain(en.command.click);
 		await command.click();
+		await page
+			.locator('#lesson')
+			.getByRole('button', { name: en.command.quit('cat') })
+			.click();
 		await shows(page, 'pi6', /docker version$/);
 		expect(await screen(page, 'pi6')).toMatch(/cat\n+\^C/);
+	});
+
+	it("isn't typed later if the learner has taken over the busy terminal", async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		const command = page.locator('.command .body').first();
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'ping pi1');
+		await shows(page, 'pi6', '64 bytes');
+		await command.click();
+		await page.locator('#lesson').getByText(en.command.queued.trim()).waitFor();
+		await page.keyboard.press('Control+C');
+		await shows(page, 'pi6', /root@pi6 \$$/);
+		await typeLine(page, 'hostname');
+		await shows(page, 'pi6', /\$ hostname\npi6\nroot@pi6 \$$/);
 	});
 
 	it('says how it failed where it fails, and that is no error of the page', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/info');
 		await page.getByRole('button', { name: 'Skip', exact: true }).click();
 		const command = page.locator('.command .body').filter({ hasText: 'docker node ls' });
+		// It only appears after the commands before it.
+		expect(await command.count()).toBe(0);
+		for (const node of ['pi6', 'pi1'])
+			await page.evaluate((on) => window.swarmlab.run('docker info', { node: on }), node);
 		await command.click();
 		await command.click();
 		await expect.poll(() => command.textContent()).toContain('exit 1');
@@ -95,6 +115,70 @@ describe('a command of the lesson', () => {
 		await command.click();
 		await expect.poll(async () => (await screen(page, 'pi6')).match(/^I'm [0-9a-f]{12}$/gm) ?? []).toHaveLength(5);
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
+	});
+});
+
+describe('a learner who has misspelt an image', () => {
+	it('is told why the command hangs, and gets on without losing anything', async () => {
+		const page = await site.open('#/lesson/first-swarm/service');
+		const next = page.locator('#lesson footer .next');
+		const goals = page.locator('#lesson .goals');
+		const news = page.locator('#lesson-news');
+		const title = await page.locator('#lesson h1').textContent();
+		const place = await next.boundingBox();
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'docker service create --name web ngnix');
+		const note = page.locator('#terminal .hanging');
+		await expect.poll(() => note.textContent()).toContain("can't pull the image ngnix:latest");
+		await expect.poll(() => news.textContent()).toContain(en.goals.notYet);
+		await next.click({ force: true });
+		await page.getByRole('status').getByText(en.step.notOver).waitFor();
+		await note.getByRole('button', { name: en.command.stop }).click();
+		await shows(page, 'mgr1', /root@mgr1 \$$/);
+
+		await page.locator('#lesson .stuck').click();
+		await page.getByRole('menuitem', { name: en.step.again }).click();
+		await page.getByRole('button', { name: en.step.kept.back }).click();
+		await shows(page, 'mgr1', 'ngnix');
+		await page.locator('#lesson .stuck').click();
+		await page.getByRole('menuitem', { name: en.step.stuck.undo }).click();
+		await expect.poll(() => screen(page, 'mgr1')).not.toContain('ngnix');
+
+		const command = page.locator('.command .body').first();
+		await command.click();
+		await command.click();
+		await page.locator('.skip-wait').waitFor();
+		// At this speed, the test would give up long before the command has ended by itself.
+		await page.evaluate(() => window.swarmlab.speed(0.1));
+		const skip = async (): Promise<string | null> => {
+			await page.evaluate(() => document.querySelector<HTMLElement>('.skip-wait')?.click());
+			return next.getAttribute('aria-disabled');
+		};
+		await expect.poll(skip).toBe('false');
+		expect(await goals.textContent()).toContain(en.goals.stepDone);
+		await expect.poll(() => news.textContent()).toContain(en.goals.stepDone);
+		expect(await next.boundingBox()).toEqual(place);
+		expect(await page.locator('#lesson h1').textContent()).toBe(title);
+	});
+});
+
+describe('Next', () => {
+	it('only passes one step at a double tap, also if the next one is done already', async () => {
+		const page = await site.open('#/lesson/first-swarm/service');
+		for (const step of [2, 1]) {
+			await page.locator('#lesson .back').click();
+			await page.getByText(en.step.of(step, 6)).waitFor();
+		}
+		const next = page.locator('#lesson footer .next');
+		await next.click({ trial: true });
+		// Both taps in the page, so that a slow test can't stretch the time between them.
+		await next.evaluate(async (button: HTMLElement) => {
+			button.click();
+			await new Promise((resolve) => setTimeout(resolve, 250));
+			button.click();
+		});
+		await next.click({ trial: true });
+		expect(await page.locator('#lesson .progress').textContent()).toContain(en.step.of(2, 6));
 	});
 });
 

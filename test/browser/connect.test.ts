@@ -49,7 +49,7 @@ describe('a real swarm in the page', () => {
 		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Create a swarm');
 		expect(await page.locator('#lesson').textContent()).not.toContain('simulated');
 		await run(page, 'docker swarm init');
-		await expect.poll(() => page.locator('#lesson .scroll > .reached').count()).toBe(1);
+		await expect.poll(() => page.locator('#lesson p.reached').count()).toBe(1);
 		await page.locator('#lesson footer .next').click();
 		for (const machine of ['wrk1', 'wrk2']) {
 			const join = page.locator('#lesson .command .body', { hasText: machine });
@@ -58,7 +58,7 @@ describe('a real swarm in the page', () => {
 			await expect.poll(() => join.textContent()).toContain('again');
 			await join.click();
 		}
-		await expect.poll(() => page.locator('#lesson .scroll > .reached').count()).toBe(1);
+		await expect.poll(() => page.locator('#lesson p.reached').count()).toBe(1);
 		expect(engines.world.view.bestStore()!.nodes.size).toBe(3);
 		await site.picture(page, 'connect-lesson');
 		for (const colorScheme of ['light', 'dark'] as const) {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { waitForAnimations } from './waits.ts';
 import { axe, enterTerminal, textOf, typeLine, useSite, shows } from './site.ts';
+import { chooseLanguage, clusterChip } from './workspace.ts';
 
 /** The course's contents: how far one is, the way back, and progress as a file. */
 const site = useSite();
@@ -59,7 +60,7 @@ describe('the contents', () => {
 		await enterTerminal(page, 'moby');
 		await typeLine(page, 'hostname');
 		await shows(page, 'moby', /^moby$/m);
-		expect(await page.locator('header .chip').textContent()).toMatch(/^3 machines.*1\.12\.3/);
+		expect(await clusterChip(page)).toMatch(/^3 machines.*1\.12\.3/);
 	});
 
 	it('save the progress as a file, which another browser takes over', async () => {
@@ -89,7 +90,7 @@ describe('the contents', () => {
 			['en', 'Glossary'],
 			['zh-CN', '术语表']
 		] as const) {
-			await page.locator(`[role=radio][lang="${language}"]`).click();
+			if (language !== 'en') await chooseLanguage(page, language);
 			await page.getByRole('button', { name }).click();
 			await expect.poll(() => page.locator('dialog dt').count()).toBeGreaterThan(12);
 			await page.keyboard.press('Escape');

@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
 import { enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from './site.ts';
+import { fromMenu } from './workspace.ts';
 
 /** Public images, databases and Redis aren't part of the first load: the page fetches them when somebody needs them. */
 const site = useSite();
 
 it('a built page loads public images and the clients of their databases', async () => {
 	const page = await site.open('#/lesson/pi-swarm-mode/before');
-	await page.getByRole('button', { name: 'Sandbox' }).click();
+	await fromMenu(page, 'Sandbox');
 	await startSandbox(page, 1, 0);
 	await page.evaluate(() => window.swarmlab.speed(20));
 	const loaded = (): Promise<string[]> =>

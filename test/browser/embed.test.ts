@@ -187,7 +187,7 @@ describe('a running lesson', () => {
 		expect(await page.evaluate(() => (window as unknown as { shifts: number[] }).shifts)).toEqual([]);
 
 		// The step, a diagram and a terminal are there, and nothing is cut off at the sides.
-		for (const part of ['.strip', '#diagram', '#terminal'])
+		for (const part of ['#lesson .prose >> nth=0', '#lesson .goals', '#diagram', '#terminal'])
 			expect(await frame.locator(part).isVisible(), part).toBe(true);
 		expect(await frame.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 
@@ -234,6 +234,52 @@ describe('a running lesson', () => {
 		await page.screenshot({ path: join(OUTPUT, `embed ${name}.png`) });
 		expect(await axe(page)).toEqual([]);
 		expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
+	});
+
+	it("shows the author's words and the goals at every size, and a question with all its answers", async () => {
+		const context = await browser.newContext({ viewport: { width: 720, height: 520 }, locale: 'en-US' });
+		page = await context.newPage();
+		await page.goto(`${lab.origin}/embed-live.html?lesson=first-swarm`);
+		await waitForMachines(page.mainFrame());
+		const sizes = [
+			{ width: 720, height: 520 },
+			{ width: 480, height: 520 },
+			{ width: 390, height: 520 },
+			{ width: 720, height: 300 }
+		];
+		/** Whether nothing covers the element or cuts it off. */
+		const isWhole = (selector: string): Promise<boolean> =>
+			page
+				.locator(selector)
+				.first()
+				.evaluate((element) => {
+					const { left, top, bottom } = element.getBoundingClientRect();
+					return [top + 3, bottom - 3].every((y) => element.contains(document.elementFromPoint(left + 12, y)));
+				});
+		const atEachSize = async (parts: string[], prepare?: () => Promise<void>): Promise<void> => {
+			for (const size of sizes) {
+				await page.setViewportSize(size);
+				for (const part of parts)
+					await expect
+						.poll(async () => (await prepare?.(), isWhole(part)), {
+							message: `${part} at ${size.width} × ${size.height}`
+						})
+						.toBe(true);
+			}
+		};
+		await atEachSize(['#lesson h1', '#lesson .prose p', '#lesson .goals', '#lesson footer']);
+
+		// A command's output appears below the text.
+		await page.setViewportSize(sizes[2]!);
+		await page.locator('#lesson .command .body').first().click();
+		await expect.poll(() => page.locator('.peek .xterm-rows').textContent()).toContain('docker swarm init');
+		expect(await isWhole('#lesson .goals')).toBe(true);
+
+		await page.evaluate(() => window.swarmlab.goto(5));
+		await atEachSize(['[data-question] h2', '[data-answers]'], () =>
+			page.locator('[data-question]').evaluate((question) => question.scrollIntoView())
+		);
+		console.log(`${sizes.length} sizes of an embed`);
 	});
 
 	it('asks before Reset wipes the lab, and shows the word in a narrow frame, too', async () => {
@@ -428,7 +474,7 @@ describe('a running lesson', () => {
 				{ node: 'manager' }
 			)
 		);
-		await frame.locator('.strip .done').waitFor();
+		await frame.locator('#lesson p.reached').waitFor();
 		expect(await news()).toEqual([]);
 	});
 
@@ -483,9 +529,10 @@ describe('a running lesson', () => {
 		const services = (frame: Frame) =>
 			frame.evaluate(async () => (await window.swarmlab.run('docker service ls -q', { node: 'manager' })).stdout);
 		await expect.poll(() => services(lesson)).not.toBe('');
-		expect(await lesson.locator('.strip h2').textContent()).toMatch(/^2 /);
+		const here = () => lesson.locator('header [aria-current=step]').getAttribute('aria-label');
+		expect(await here()).toMatch(/^2\. /);
 		expect(await lesson.locator('header li').count()).toBe(2);
-		expect(await lesson.locator('#diagram, footer .controls').count()).toBe(0);
+		expect(await lesson.locator('#diagram, .small-time-bar, [data-files]').count()).toBe(0);
 		expect(await lesson.locator('header button', { hasText: 'Reset' }).count()).toBe(1);
 		await lesson.locator('.xterm-screen').first().click();
 		await page.keyboard.type('exit\n');
@@ -493,7 +540,9 @@ describe('a running lesson', () => {
 		expect(await lesson.evaluate(() => window.swarmlab.screen())).not.toContain('exit');
 		type Methods = Lab & Record<'fault' | 'goto' | 'snapshot' | 'reset', (given?: string) => Promise<unknown>>;
 		await page.evaluate(() => (document.querySelector('swarm-lab') as Methods).goto('again'));
-		await expect.poll(() => lesson.locator('.strip h2').textContent()).toMatch(/^3 /);
+		await expect.poll(here).toMatch(/^3\. /);
+		// Its steps end here.
+		expect(await lesson.locator('#lesson footer .next').getAttribute('href')).toBe('./#/lesson/access-mesh/again');
 
 		await page.evaluate(() => document.querySelectorAll('swarm-lab')[1]!.scrollIntoView({ block: 'center' }));
 		const sandbox = await frameOf(1);
@@ -552,7 +601,7 @@ describe('a running lesson', () => {
 		// The post can make it as high as its content, with the script in docs/bloggers.md.
 		const docs = readFileSync('docs/bloggers.md', 'utf8');
 		await page.evaluate(/<script>\n([^]*?)<\/script>/.exec(docs)![1]!);
-		await frame.getByRole('tab', { name: 'Lesson' }).click();
+		await frame.evaluate(() => window.swarmlab.goto(2));
 		await expect.poll(() => page.locator('iframe').evaluate((element) => element.clientHeight)).toBeGreaterThan(560);
 	});
 });

@@ -107,9 +107,9 @@ async function takeMainPath(visitor: Visitor): Promise<void> {
 	await answers(visitor, isReady).toBe(true);
 	expect(await visitor.ask(() => location.hash)).toBe('#/lesson/quick-start-swarm/init');
 
-	await visitor.click('[role=radio][lang="zh-CN"]');
+	await visitor.click('header button[lang="zh-CN"]');
 	await answers(visitor, textOf, '#lesson h1').toMatch(/\p{Script=Han}/u);
-	await visitor.click('[role=radio][lang="en"]');
+	await visitor.click('header button[lang="en"]');
 	await answers(visitor, textOf, '#lesson h1').toBe('Create a swarm');
 
 	await visitor.ask((url) => void (location.href = url), '#/sandbox');

@@ -328,16 +328,17 @@ describe('on any screen', () => {
 		const page = await site.open(`${query}#/lesson/deep-dive-managers`, { viewport: { width, height } });
 		await page.locator('[role=tab][data-name=raft]').click();
 		await page.waitForSelector('.focus [data-role]');
-		const hidden = await page.evaluate(() => {
-			const frame = document.querySelector('.diagrams .focus')!.getBoundingClientRect();
-			return [...document.querySelectorAll('.focus [data-role], .focus .gauge')]
-				.filter((mark) => {
-					const { top, bottom, left, right } = mark.getBoundingClientRect();
-					return top < frame.top - 1 || bottom > frame.bottom + 1 || left < frame.left - 1 || right > frame.right + 1;
-				})
-				.map((mark) => mark.getAttribute('data-machine') ?? 'quorum');
-		});
-		expect(hidden, name).toEqual([]);
+		const hidden = () =>
+			page.evaluate(() => {
+				const frame = document.querySelector('#diagram .place')!.getBoundingClientRect();
+				return [...document.querySelectorAll('.focus [data-role], .focus .gauge')]
+					.filter((mark) => {
+						const { top, bottom, left, right } = mark.getBoundingClientRect();
+						return top < frame.top - 1 || bottom > frame.bottom + 1 || left < frame.left - 1 || right > frame.right + 1;
+					})
+					.map((mark) => mark.getAttribute('data-machine') ?? 'quorum');
+			});
+		await expect.poll(hidden, { message: name }).toEqual([]);
 		expect(await page.locator('.focus [data-role]').count()).toBeGreaterThanOrEqual(3);
 		expect(await page.locator('#lesson h1').isVisible()).toBe(true);
 		await site.picture(page, `everyone-${name.replace(/[^\w]+/g, '-')}`);

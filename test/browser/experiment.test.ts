@@ -4,6 +4,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { runsOfExperiment, type ExperimentId, type Reading } from '../../src/core/lesson/experiment/experiment.ts';
 import { measure } from '../../src/core/lesson/experiment/measure.ts';
 import { summarise } from '../../src/core/lesson/experiment/summary.ts';
+import '../../src/core/world/whole-world.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { Learner } from './lessons/learner.ts';
 import { isFocused, tabTo, useSite } from './site.ts';
@@ -60,16 +61,23 @@ function stepWith(experiment: ExperimentId): string {
 	return `#/lesson/${lesson.id}/${step!.id}`;
 }
 
-/** Answers the questions that come before the experiment, then moves the focus to the step. */
+/** Gets past what comes before the experiment, then moves the focus to the step. */
 async function reach(page: Page): Promise<void> {
 	const learner = new Learner(page, expect);
-	const question = page.locator('#lesson .choices');
-	for (;;) {
-		// The plot's code is loaded when a step needs it.
-		await figure(page).or(question).first().waitFor();
-		if ((await figure(page).count()) > 0) break;
-		await learner.predict(1);
+	const heading = page.locator('#lesson h1');
+	const title = await heading.textContent();
+	const { blocks, gates = [] } = lesson.steps.find((step) => step.title === title)!;
+	await page.locator('#lesson .choices').waitFor();
+	await learner.predictAll();
+	if (gates.some(({ from }) => from <= blocks.findIndex(({ type }) => type === 'experiment'))) {
+		// A step that has been skipped shows everything.
+		await page.keyboard.press(']');
+		await expect.poll(() => heading.textContent()).not.toBe(title);
+		await page.keyboard.press('[');
+		await expect.poll(() => heading.textContent()).toBe(title);
 	}
+	// The plot's code is loaded when a step needs it.
+	await figure(page).waitFor();
 	await learner.toLesson();
 }
 

@@ -24,6 +24,12 @@ async function raft(): Promise<Page> {
 	return page;
 }
 
+async function hurry(page: Page, ms: number): Promise<void> {
+	await page.evaluate(() => window.swarmlab.speed(25));
+	await waitVirtual(page, ms);
+	await page.evaluate(() => window.swarmlab.speed(1));
+}
+
 const faults = (page: Page): Promise<string[]> =>
 	page.evaluate(async () =>
 		(await window.swarmlab.recording()).inputs.flatMap((input) => (input.type === 'fault' ? [input.text] : []))
@@ -101,15 +107,53 @@ describe('with the keyboard alone', () => {
 		expect(await faults(page)).toHaveLength(2 * ways.length);
 	});
 
-	it("a task's menu kills its container, and the swarm replaces it", async () => {
+	it("a task's menu types the command for its logs, and has its faults behind that, also by their letters", async () => {
 		const page = await sandbox();
-		await page.evaluate(() => window.swarmlab.run('docker service create --detach --name web nginx', { node: 'mgr1' }));
+		await page.evaluate(() =>
+			window.swarmlab.run('docker service create --detach --name web --constraint node.hostname==mgr1 nginx', {
+				node: 'mgr1'
+			})
+		);
 		const running = page.locator('#diagram [data-task][aria-label*="web.1"]').first();
 		await running.waitFor();
-		await waitVirtual(page, 10_000);
-		await chooseByKeys(page, running, ['ArrowUp'], [en.fault.killTask]);
+		await hurry(page, 10_000);
+		await chooseByKeys(page, running, ['ArrowDown'], [t.look.rows.logs]);
+		await expect
+			.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1')))
+			.toMatch(/docker service logs[^]*web\.1\.\w+@/);
+		await chooseByKeys(page, running, ['ArrowDown'], [t.breakIt, en.fault.killTask]);
 		await expect.poll(() => faults(page)).toEqual(['kill task web.1']);
+		await running.click();
+		await page.waitForSelector('[role=menuitem]:focus');
+		await page.keyboard.press('z');
+		await expect.poll(() => faults(page)).toEqual(['kill task web.1', 'pause mgr1']);
 	});
+});
+
+it('with a finger, a failed request leads to its cause, and a waiting task to its error', async () => {
+	const page = await sandbox(PHONE);
+	const run = (command: string, node = 'mgr1'): Promise<unknown> =>
+		page.evaluate(([line, on]) => window.swarmlab.run(line!, { node: on! }), [command, node]);
+	await run(
+		'docker service create -d --name web -p 80:80 --mount src=site,dst=/usr/share/nginx/html --constraint node.hostname==wrk1 nginx'
+	);
+	await hurry(page, 20_000);
+	await run('echo mine > /var/lib/docker/volumes/site/_data/index.html', 'wrk1');
+	await run('visitors 80 --every 2s --expect mine');
+	await run('docker service update -d --constraint-rm node.hostname==wrk1 --constraint-add node.hostname==mgr2 web');
+	await hurry(page, 30_000);
+	await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
+	// The task has started and visitors have failed since, and neither has taken the line.
+	await expect.poll(() => page.locator('#explanation').textContent()).toContain('web.1 left its data on wrk1');
+	await page.locator('.focus [data-mark^=visit]').last().tap();
+	await expect.poll(() => page.getByRole('menuitem').first().textContent()).toContain('docker service update');
+	await page.getByRole('menuitem', { name: 'left its data' }).waitFor();
+	await page.keyboard.press('Escape');
+
+	await run('docker service create -d --name stuck --constraint node.labels.db==yes nginx');
+	await page.locator('.focus [data-task][data-state=pending]').tap();
+	await page.getByRole('menuitem', { name: t.look.rows.error }).tap();
+	await expect.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1'))).toContain('no suitable node');
 });
 
 it('the network is cut with a finger by picking the sides', async () => {

@@ -4,6 +4,7 @@ import { timeMachine } from '../../src/languages/en/page/time-machine.ts';
 import { screen, startSandbox, useSite } from './site.ts';
 import { centre, dragFinger, PHONE, TABLET } from './touch.ts';
 import { pauseClock, waitVirtual } from './waits.ts';
+import { openExtra } from './workspace.ts';
 
 /** Looking back with a finger, on phones and tablets. */
 const site = useSite();
@@ -17,6 +18,7 @@ const isPast = (page: Page, wanted: boolean) =>
 /** A sandbox in which a service was created and a worker lost its power. */
 async function busySandbox(page: Page): Promise<void> {
 	await startSandbox(page, 3, 2);
+	await openExtra(page, 'timeline');
 	await page.evaluate(() => window.swarmlab.speed(20));
 	await page.evaluate(() =>
 		window.swarmlab.run('docker service create --detach --name web --replicas 3 nginx', { node: 'mgr1' })
@@ -36,7 +38,7 @@ describe.each([
 		await busySandbox(page);
 		const end = await now(page);
 		const box = (await bar(page).boundingBox())!;
-		expect(box.width).toBeGreaterThan(300);
+		expect(box.width).toBeGreaterThan(240);
 		const y = box.y + box.height / 2;
 		const at = (share: number) => ({ x: box.x + box.width * share, y });
 		await dragFinger(page, at(0.3), at(0.2), at(0.1), at(0.04));

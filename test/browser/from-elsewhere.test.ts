@@ -42,7 +42,11 @@ const FILES: Readonly<Record<string, string>> = {
 	'/both/zh-CN.md': lesson('来自远方'),
 	'/page/en.md': '<!doctype html><title>Log in</title>',
 	'/drawn/en.md': lesson('Drawn').replace('<script>', '![A box](images/box.svg) ![A gap](gone.png) <script>'),
-	'/drawn/images/box.svg': DRAWING
+	'/drawn/images/box.svg': DRAWING,
+	'/named/en.md': `${lesson('Named')}\n\`\`\`yaml file=/srv/a.yaml\n\`\`\`\n`,
+	'/named/files/mgr1/@srv/a.yaml': '\ufeffa: 1\r\n',
+	'/named/zh-CN.md': lesson('清单').replace('cluster:', 'files: [all/.b]\ncluster:'),
+	'/named/files/all/.b': 'listed\n'
 };
 /** Where these send the browser. */
 const REDIRECTS: Readonly<Record<string, string>> = {
@@ -125,6 +129,17 @@ it('asks before it contacts the other site, and the lesson can only be a lesson'
 	const progress = await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('progress')));
 	expect(progress).toEqual([`swarmlab.progress.${origin}/both/en.md`]);
 	expect(await dialog.count()).toBe(0);
+});
+
+it.each([
+	['en-US', en.open, 'a: 1\n'],
+	['zh-CN', zhCN.open, 'listed\n']
+])('brings the files that it names or lists: %s', async (locale, name, text) => {
+	const page = await visit('/named/en.md', [], { locale });
+	await page.getByRole('button', { name }).click();
+	await page.waitForSelector('#lesson h1');
+	await page.evaluate(() => window.swarmlab.ready);
+	expect((await page.evaluate(() => window.swarmlab.run('cat /srv/a.yaml .b'))).stdout).toBe(text);
 });
 
 it("uses the reader's language if it exists", async () => {

@@ -40,7 +40,8 @@ describe('files', () => {
 		await startSandbox(page, 1, 0);
 		await enterTerminal(page, 'mgr1');
 		const choose = async (name: string, content: Buffer): Promise<void> => {
-			const button = page.getByRole('button', { name: en.terminal.addFiles });
+			await page.getByRole('button', { name: en.terminal.menu }).press('Enter');
+			const button = page.getByRole('menuitem', { name: en.terminal.addFiles });
 			const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button.press('Enter')]);
 			await chooser.setFiles([{ name, mimeType: '', buffer: content }]);
 		};

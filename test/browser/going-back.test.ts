@@ -49,19 +49,11 @@ it('a rolling update is undone and repeated in larger groups, and both branches 
 	await page.getByRole('button', { name: timeMachine.open(2) }).click();
 	const dialog = page.getByRole('dialog', { name: branches.title });
 	const row = dialog.getByRole('row', { name: /^uber-svc/ });
-	await expect.poll(() => row.innerText()).toMatch(/\t12 of 12[^\t]*\t[^\t]*$/);
-	// From where they parted, forward to a moment at which six replicas are missing in the new branch.
-	const slider = dialog.getByRole('slider', { name: branches.slider });
-	await slider.press('Home');
-	await expect
-		.poll(async () => {
-			const text = await row.innerText();
-			const isAtEnd = (await slider.inputValue()) === (await slider.getAttribute('max'));
-			await slider.press(isAtEnd ? 'Home' : 'ArrowRight');
-			return text;
-		})
-		.toMatch(/\t1[12] of 12[^\t]*\t6 of 12/);
+	// It opens at a moment at which six replicas are missing in the new branch.
+	await expect.poll(() => row.innerText()).toMatch(/\t1[12] of 12[^\t]*\t6 of 12/);
 	await site.picture(page, 'going-back-updates');
+	await dialog.getByRole('slider', { name: branches.slider }).press('Home');
+	await expect.poll(() => row.innerText()).toMatch(/\t12 of 12[^\t]*\t12 of 12/);
 	await dialog.getByRole('radio', { name: branches.ends }).click();
 	await expect.poll(() => row.innerText()).toMatch(/\t12 of 12[^\t]*\t[^\t]*$/);
 });
@@ -76,7 +68,7 @@ it('a network is split again in another way, and this time the swarm can be chan
 	const splits = (all: readonly string[]): number => all.filter((act) => act.startsWith('partition')).length;
 	let left = await acts();
 	expect(splits(left)).toBe(1);
-	// As the lesson says: "until you're there".
+	// As the lesson says: "until you've taken it back".
 	while (splits(left) > 0) {
 		await page.getByRole('button', { name: timeMachine.undo }).click();
 		left = left.slice(0, -1);
@@ -91,9 +83,16 @@ it('a network is split again in another way, and this time the swarm can be chan
 		return Object.values(nodes).some(({ state }) => state !== 'ready');
 	};
 	await expect.poll(() => page.evaluate(isNoticed)).toBe(true);
-	await runCommand(page, 'scale web=4');
+	await runCommand(page, 'scale web=7');
 	await expect.poll(() => reached(page)).toBe(1);
 	await page.locator('#lesson button', { hasText: /heal/ }).click();
 	await expect.poll(() => reached(page)).toBe(2);
+	await page.locator('#lesson').getByText('the old one is kept').waitFor();
+	// Both splits have been repaired, so the comparison has to look back.
+	await page.getByRole('button', { name: timeMachine.open(2) }).click();
+	const dialog = page.getByRole('dialog', { name: branches.title });
+	const cells = (label: string): Promise<string[]> =>
+		dialog.getByRole('row', { name: label }).getByRole('cell').allInnerTexts();
+	await expect.poll(() => cells(branches.canChange)).toEqual([branches.no, branches.yes, branches.differs]);
 	await site.picture(page, 'going-back-managers');
 });

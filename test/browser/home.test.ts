@@ -4,6 +4,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { axe, isFocused, startSandbox, useSite } from './site.ts';
 import { waitForAnimations, waitVirtual } from './waits.ts';
+import { clusterChip, openExtra } from './workspace.ts';
 
 /** The start page and the search. */
 const site = useSite();
@@ -18,14 +19,14 @@ describe('the start page', () => {
 		expect(await page.locator('.courses a').count()).toBe(5);
 		expect(await page.getByRole('button', { name: en.contents.resume }).count()).toBe(0);
 		await page.getByRole('link', { name: en.home.sandboxOpen }).click();
-		await page.waitForSelector('#seed');
+		await page.waitForSelector('.go .button');
 		await page.goBack();
 		await page.locator('.courses a').first().click();
 		await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('Deep dive');
 		await page.locator('header .mark').click();
 		await page.getByRole('link', { name: en.home.begin, exact: true }).click();
 		await heading(page).toBe('Create a swarm');
-		expect(await page.locator('header .chip').textContent()).toContain('Docker 28.2');
+		expect(await clusterChip(page)).toContain('Docker 28.2');
 	});
 
 	it('takes returning visitors back to their step, and to their sandbox', async () => {
@@ -56,6 +57,7 @@ describe('the start page', () => {
 		await page.waitForSelector('.courses');
 		await page.evaluate(() => (location.hash = '#/lesson/access-mesh'));
 		await heading(page).toBe('Keep containers off the manager');
+		await openExtra(page, 'timeline');
 		await expect.poll(() => page.locator('#time').getAttribute('data-playing')).toBe('true');
 		await waitVirtual(page, 500);
 	});
@@ -65,7 +67,7 @@ describe('the start page', () => {
 		for (const [hash, there] of [
 			['#/lesson/pi-swarm-mode/scale', '#lesson'],
 			['#/contents', '.legend'],
-			['#/sandbox', '#seed'],
+			['#/sandbox', '.go .button'],
 			['#/lesson', '#lesson'],
 			['#/anything', '#lesson'],
 			['#/', '.courses']

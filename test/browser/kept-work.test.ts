@@ -4,6 +4,7 @@ import { writePlan } from '../../src/app/progress/class-plan.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { serveBlog } from './blog/blog.ts';
 import { prompted, shows, startSandbox, textOf, useSite } from './site.ts';
+import { fromMenu } from './workspace.ts';
 import { waitForMachines, waitForPage } from './waits.ts';
 
 /** Nothing is lost between two tabs, or on the way into a link, a file or another page. */
@@ -63,7 +64,7 @@ it('puts all branches of a sandbox into its link, its recording and its embed co
 		return page.evaluate(() => navigator.clipboard.readText());
 	};
 	const download = page.waitForEvent('download');
-	await page.getByRole('button', { name: en.top.save }).click();
+	await fromMenu(page, en.top.save);
 	const buffer = Buffer.from(await textOf(await download));
 	await page.getByRole('button', { name: en.top.share }).click();
 	const link = await copied(en.share.copy, 'Link copied');

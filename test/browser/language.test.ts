@@ -3,6 +3,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { useSite } from './site.ts';
 import { waitForPage } from './waits.ts';
+import { chooseLanguage } from './workspace.ts';
 
 /** English comes with the page, Chinese when somebody wants it. */
 const site = useSite();
@@ -18,7 +19,7 @@ it('loads the Chinese texts only when they are chosen, and says so if they canno
 	expect(chinese()).toEqual([]);
 
 	await page.route('**/texts-zh-CN-*', (route) => route.fulfill({ contentType: 'text/javascript', body: 'throw 1' }));
-	await page.click('[role=radio][lang="zh-CN"]');
+	await chooseLanguage(page, 'zh-CN');
 	await expect.poll(() => page.locator('.page > .note').textContent()).toContain(en.languageMissing.text);
 	expect(await page.locator('html').getAttribute('lang')).toBe('en');
 	expect(chinese().length).toBeGreaterThan(0);
@@ -27,7 +28,7 @@ it('loads the Chinese texts only when they are chosen, and says so if they canno
 it('opens in Chinese for a Chinese browser, with window.swarmlab there at once', async () => {
 	const page = await site.open('#/lesson/pi-swarm-mode/version', { locale: 'zh-CN' });
 	expect(await page.locator('html').getAttribute('lang')).toBe('zh-CN');
-	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain(zhCN.step.nextAnyway);
+	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain(zhCN.step.onward);
 	await page.addInitScript(() =>
 		addEventListener('load', () => (document.documentElement.dataset['api'] = String('swarmlab' in window)))
 	);

@@ -35,6 +35,7 @@ const sorted = (counts: Map<string, number>) => [...counts].sort(([a], [b]) => (
 
 it('says which numbers of workers are possible, and starts nothing else', async () => {
 	const page = await site.open('#/sandbox');
+	await page.click('#sandbox-settings summary');
 	const field = page.locator('#workers');
 	const start = page.locator('.go .button');
 	for (const impossible of ['26', '-1', 'ten', '']) {
@@ -99,7 +100,7 @@ it('shows 1,000 tasks on 32 nodes as the terminal lists them, and only draws tho
 		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
 		.toBe(REPLICAS);
 
-	// By keyboard: into the picture, to a task, its name, its machine's menu, and back.
+	// By keyboard: into the picture, to a task, its name, its menu, and back.
 	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
 	await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 12);
 	await page.keyboard.press('ArrowDown');

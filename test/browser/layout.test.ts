@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { waitForPage } from './waits.ts';
 import { axe, enterTerminal, isFocused, screen, startSandbox, tabTo, useSite } from './site.ts';
+import { chooseLanguage, fromMenu, fromMore, openExtra } from './workspace.ts';
 
 /** Every width, both grounds, both languages: nothing out of reach, with or without a mouse. */
 const site = useSite();
@@ -38,11 +39,10 @@ function sticksOut(page: Page): Promise<string[]> {
 
 describe('every width', () => {
 	it('a long step scrolls in its panel, and never the whole page', async () => {
-		const page = await site.open('#/lesson/quick-start-pitfalls/module', { viewport: { width: 1440, height: 600 } });
-		await page.getByRole('button', { name: 'Skip', exact: true }).first().click();
+		const page = await site.open('#/lesson/first-swarm', { viewport: { width: 1440, height: 270 } });
 		const scroller = page.locator('#lesson .scroll');
 		await expect.poll(() => scroller.evaluate((panel) => panel.scrollHeight - panel.clientHeight)).toBeGreaterThan(200);
-		expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(600);
+		expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(270);
 	});
 
 	it.each(WIDTHS)('%i px: no sideways scroll, every pane can be reached, both languages', async (width) => {
@@ -66,15 +66,8 @@ describe('every width', () => {
 					expect(await sticksOut(page), `${pane} at ${width}`).toEqual([]);
 					await site.picture(page, `width-${width}-${language}-${pane}`);
 				}
-			} else if (width < 1024) {
-				for (const [index, holds] of ['#diagram svg', '.xterm-rows'].entries()) {
-					await page.locator('.switch [role=tab]').nth(index).click();
-					await expect.poll(() => page.locator(holds).first().isVisible()).toBe(true);
-					await expect.poll(() => page.locator('#lesson h1').isVisible()).toBe(true);
-					await site.picture(page, `width-${width}-${language}-${index}`);
-				}
 			} else {
-				for (const holds of ['#lesson h1', '#diagram svg', '.xterm-rows', '#time .timeline', '#explanation']) {
+				for (const holds of ['#lesson h1', '#diagram svg', '.xterm-rows', '.time-tools', '#explanation']) {
 					await expect.poll(() => page.locator(holds).first().isVisible(), { message: holds }).toBe(true);
 				}
 				await site.picture(page, `width-${width}-${language}`);
@@ -82,11 +75,7 @@ describe('every width', () => {
 			expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
 			expect(await sticksOut(page)).toEqual([]);
 			if (language === 'en') {
-				if (phone) {
-					await page.getByRole('button', { name: 'Menu' }).click();
-					await page.locator('[role=radio][lang="zh-CN"]').click();
-					await page.keyboard.press('Escape');
-				} else await page.locator('[role=radio][lang="zh-CN"]').click();
+				await chooseLanguage(page, 'zh-CN');
 				await expect.poll(() => page.locator('#lesson h1').textContent()).toMatch(/\p{Script=Han}/u);
 			}
 		}
@@ -125,8 +114,10 @@ describe('both grounds', () => {
 								found.push(...(await axe(page)).map((what) => `${name} ${colorScheme}: ${what}`));
 								looks++;
 							}
-							await page.locator('.seen').click();
-							await page.getByRole('menuitemradio', { name: /mgr2/ }).click();
+							for (const extra of ['log', 'beliefs', 'peeks', 'timeline'] as const) await openExtra(page, extra);
+							await fromMore(page, /^\s*mgr2/);
+							found.push(...(await axe(page)).map((what) => `everything open ${colorScheme}: ${what}`));
+							looks++;
 							expect(await page.locator('.believes').textContent()).toContain(en.seenBy.as('mgr2'));
 							await page.getByRole('button', { name: en.diagram.asText }).click();
 							found.push(...(await axe(page)).map((what) => `as text ${colorScheme}: ${what}`));
@@ -145,8 +136,7 @@ describe('both grounds', () => {
 		const page = await site.open(AT, { colorScheme: 'light' });
 		const ground = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
 		const light = await ground();
-		await page.getByRole('button', { name: /^Theme/ }).click();
-		await page.getByRole('menuitemradio', { name: 'Dark' }).click();
+		await fromMenu(page, en.top.theme.dark);
 		await expect.poll(ground).not.toBe(light);
 		const dark = await ground();
 		await page.reload();
@@ -158,7 +148,12 @@ describe('both grounds', () => {
 describe('without a mouse', () => {
 	it('Tab goes lesson, diagram, explanation, time, terminal, separators, and comes out again', async () => {
 		const page = await site.open(AT);
-		await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+		await openExtra(page, 'peeks');
+		await openExtra(page, 'timeline');
+		// They're still open after a reload, where Tab begins at the top.
+		await page.reload();
+		await waitForPage(page);
+		await page.waitForSelector('#time[data-playing]');
 		const seen: string[] = [];
 		for (let i = 0; i < 80; i++) {
 			await page.keyboard.press('Tab');
@@ -272,7 +267,7 @@ describe('without a mouse', () => {
 		await page.locator('[role=tab][data-name=raft]').click();
 		await page.waitForSelector('.focus [data-role]');
 		await page.keyboard.press('Tab');
-		await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 6);
+		await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 8);
 		const first = await page.evaluate(() => document.activeElement?.getAttribute('data-mark'));
 		await page.keyboard.press('ArrowDown');
 		const second = await page.evaluate(() => document.activeElement?.getAttribute('data-mark'));
@@ -295,11 +290,11 @@ describe('without a mouse', () => {
 		await scale(3);
 		expect(await isFocused(cause)).toBe(true);
 		expect(await line.locator('strong').textContent()).toBe(said);
-		await page.locator('#time').focus();
+		await page.locator('#diagram').focus();
 		await expect.poll(() => line.locator('strong').textContent()).not.toBe(said);
 		await cause.focus();
 		await page.keyboard.press('Enter');
-		await expect.poll(() => line.locator('> button.text').count()).toBe(1);
+		await expect.poll(() => line.getByRole('button', { name: en.timeMachine.toNow }).count()).toBe(1);
 		expect(await page.evaluate(() => document.activeElement?.closest('#explanation') != null)).toBe(true);
 	});
 

@@ -36,12 +36,16 @@ it('stays in view until the lesson takes over, at the place where one is reading
 	const top = await text.evaluate((element) => (element.scrollTop = 60));
 	expect(top).toBe(60);
 	const title = await page.locator('h1:visible').textContent();
+	const tops = (...selectors: string[]) =>
+		Promise.all(selectors.map(async (one) => Math.round((await page.locator(`${one}:visible`).boundingBox())!.y)));
+	const before = await tops('.first-foot', '.first-tabs');
 	deliver();
 	await page.waitForSelector('#lesson h1');
 	expect(await page.locator('.first').count()).toBe(0);
 	expect(await page.locator('#lesson h1').textContent()).toBe(title);
 	await waitForPage(page);
 	await expect.poll(() => page.locator('#lesson .scroll').evaluate((element) => element.scrollTop)).toBe(60);
+	await expect.poll(() => tops('#lesson footer', '#terminal')).toEqual(before);
 	expect(await page.evaluate(() => location.hash)).toMatch(/^#\/lesson\/quick-start-swarm\/./);
 	// Other addresses lead to the same places as on index.html.
 	await page.evaluate(() => void (location.hash = '#/lesson/deep-dive-scale'));

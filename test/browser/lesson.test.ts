@@ -94,7 +94,7 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 	},
 	async ps(learner) {
 		const listed = async (node: string): Promise<number> =>
-			((await learner.answer(node)).match(/hypriot\/rpi-whoami/g) ?? []).length;
+			((await learner.answer(node)).match(/\bwhoami\.\d\./g) ?? []).length;
 		learner.beforeLeave = await learner.running();
 		const boxes = (node: string): number =>
 			[...learner.beforeLeave.values()].filter((machine) => machine === node).length;
@@ -112,7 +112,7 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		expect(await learner.text('replicas')).toMatch(/pi1 .*Down/);
 	},
 	async after(learner) {
-		expect((await learner.answer('pi6')).match(/hypriot\/rpi-whoami/g)).toHaveLength(5);
+		expect((await learner.answer('pi6')).match(/\bwhoami\.\d\./g)).toHaveLength(5);
 	},
 	async back(learner) {
 		await learner.look('replicas');
@@ -141,8 +141,8 @@ async function switchLanguages(learner: PiLearner): Promise<void> {
 		['中文', 'zh-CN', /\p{Script=Han}/u],
 		['EN', 'en', /^[^\p{Script=Han}]+$/u]
 	] as const) {
-		await tabTo(page, page.locator('header [role=radiogroup] [role=radio][tabindex="0"]'), 'Shift+Tab');
-		await page.keyboard.press('ArrowRight');
+		await tabTo(page, page.locator(`header .tools > button[lang=${lang}]`), 'Shift+Tab');
+		await page.keyboard.press('Enter');
 		await expect.poll(() => page.locator('html').getAttribute('lang'), { message: language }).toBe(lang);
 		await expect.poll(() => page.locator('#lesson h1').textContent()).toMatch(script);
 		await expect.poll(() => page.locator('.goals li').first().textContent()).toMatch(script);
@@ -171,9 +171,9 @@ describe('the Pi lesson, by keyboard alone', () => {
 					await learner.predict(1 + (index % 2));
 				}
 				const reached = async (): Promise<boolean[]> => (await learner.goals()).map((goal) => goal.reached);
-				expect(await reached(), `${step.id}: nothing is reached before it was done`).toEqual(
-					checksOf(step).map(() => false)
-				);
+				const before = await reached();
+				expect(before, `${step.id}: nothing is reached before it was done`).not.toContain(true);
+				expect(before.length > 0, `${step.id}: a goal is shown`).toBe(checksOf(step).length > 0);
 				commands += (await solve(learner, lesson, step, 'typed')).typed;
 				await learner.resume();
 				await expect.poll(reached, { message: step.id }).toEqual(checksOf(step).map(() => true));

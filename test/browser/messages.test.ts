@@ -1,8 +1,10 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { WORDS } from '../../src/core/view/words/words.ts';
+import { labelFaults } from './readable.ts';
 import { useSite } from './site.ts';
 import { pauseClock } from './waits.ts';
+import { chooseLanguage } from './workspace.ts';
 
 /** The Messages diagram: an election and a split network, as arrows, as sentences and as text. */
 const site = useSite();
@@ -38,6 +40,7 @@ it('shows an election, an arrow for each message, and the same as text', async (
 	const lost = page.locator(`${ARROWS}[data-fate=lost]`);
 	expect(await lost.last().getAttribute('aria-label')).toContain('It got lost because the other machine');
 	expect(await lost.last().locator('.head').count()).toBe(0);
+	expect(await labelFaults(page)).toEqual([]);
 	await site.picture(page, 'messages-election');
 
 	// Walk from one to the next: each says its sentence, and the explanation line speaks of it.
@@ -100,11 +103,12 @@ it('fits narrow windows, speaks Chinese, and only draws what can be seen', async
 	await pauseClock(page);
 	expect(await page.locator(ARROWS).count()).toBeLessThan(200);
 	await site.picture(page, 'messages-1024-dark');
-	await page.getByRole('radio', { name: '中文' }).click();
+	await chooseLanguage(page, 'zh-CN');
 	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/ 向 mgr\d 发送了心跳。用时 /));
 	await page.setViewportSize({ width: 390, height: 844 });
 	await page.locator('.bottom button').last().click();
 	await page.waitForSelector(ARROWS);
+	await expect.poll(() => labelFaults(page)).toEqual([]);
 	await site.picture(page, 'messages-phone');
 	expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });

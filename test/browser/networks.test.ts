@@ -27,8 +27,15 @@ it('shows the overlay networks with the key 5: as a picture, with the arrow keys
 it('says of each answer to a quiz whether it is right and why, and keeps the answer', async () => {
 	const page = await site.open('#/lesson/access-discovery/ingress');
 	const quiz = page.locator('#lesson section', { has: page.locator('.options') });
-	expect(await quiz.count()).toBe(0);
+	const run = (line: string, node: string) =>
+		page.evaluate((given) => window.swarmlab.run(given.line, { node: given.node }), { line, node });
+	await page.evaluate(() => window.swarmlab.speed(25));
+	await run('docker service create --name stranger -p 8080:80 --constraint node.hostname==docker2 httpd', 'manager');
+	await run('docker service update --publish-add 9000:9000 util', 'manager');
 	await page.locator('#lesson .keep .ghost').click();
+	// It only appears after the experiment.
+	expect(await quiz.count()).toBe(0);
+	await run('docker exec $(docker ps -q -f name=util) nslookup stranger', 'docker1');
 	await quiz.locator('button').first().click();
 	await expect.poll(() => quiz.locator('[aria-live]').textContent()).toContain('Not quite.');
 	await page.keyboard.press('2');

@@ -24,7 +24,7 @@ function addLanguage(languages: string): void {
 	const read = (name: string): string => readFileSync(join(languages, name), 'utf8');
 	mkdirSync(join(languages, TAG));
 	write('marked.js', MARKED);
-	for (const name of ['about', 'page', 'cluster', 'authoring']) {
+	for (const name of ['about', 'page', 'cluster', 'editor', 'authoring']) {
 		const imports = `import { ${name} as en } from '../en/${name}.ts'; import { marked } from './marked.js';`;
 		write(`${name}.ts`, `${imports} export const ${name} = marked(en);`);
 	}
@@ -63,8 +63,8 @@ it('a browser in the new language gets it everywhere, with English lessons until
 
 it('the top bar offers it, and a reload keeps it', async () => {
 	const page = await site.open('#/lesson/first-swarm');
-	expect(await page.locator('[role=radio][lang]').count()).toBe(3);
-	await page.click(`[role=radio][lang="${TAG}"]`);
+	expect(await page.locator('header button[lang]').count()).toBe(2);
+	await page.click(`header button[lang="${TAG}"]`);
 	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
 	await page.reload();
 	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');

@@ -15,6 +15,7 @@ import type { Visitor } from './engines/visitor.ts';
 import { startWebKit } from './engines/webkit.ts';
 import { DIST, enterTerminal, OUTPUT, prompted, shows, typeLine } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from './waits.ts';
+import { chooseLanguage, fromMenu } from './workspace.ts';
 
 /** What browsers store of the site: everything works without a network, and updates wait until somebody wants them. */
 const NOTE = '.page > .note';
@@ -122,6 +123,18 @@ const isNext = (page: Page): Promise<boolean> =>
 const comeBack = (page: Page): Promise<boolean> =>
 	page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 
+it("doesn't suggest a reload before the site is stored, unless its server answers", async () => {
+	await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
+	const page = await open('some/path/first-swarm.html');
+	disconnect();
+	await page.evaluate(() => (location.hash = '#/lesson/deep-dive-managers'));
+	await expect.poll(() => page.locator(NOTE).textContent()).toContain(en.fileMissing.offline);
+	await connect();
+	await page.route('**/lessons/*/en-*.json', (route) => route.abort());
+	await page.evaluate(() => (location.hash = '#/lesson/deep-dive-scale'));
+	await expect.poll(() => page.locator(NOTE).textContent()).toContain(en.fileMissing.text);
+});
+
 describe('after one visit', () => {
 	it('another lesson uses the stored files of the simulation', async () => {
 		const page = await open('some/path/first-swarm.html');
@@ -154,7 +167,7 @@ describe('after one visit', () => {
 		await page.reload();
 		await waitForPage(page);
 		await shows(page, 'mgr1', 'node mgr1');
-		await page.getByRole('radio', { name: '中文' }).click();
+		await chooseLanguage(page, 'zh-CN');
 		await expect.poll(() => page.locator('#lesson h1').textContent()).toMatch(/\p{Script=Han}/u);
 		await page.getByRole('button', { name: zhCN.search.title }).click();
 		await page.keyboard.type('token');
@@ -162,7 +175,7 @@ describe('after one visit', () => {
 		await page.close();
 
 		const lesson = await open('some/path/first-swarm.html');
-		await lesson.getByRole('radio', { name: 'EN' }).click();
+		await chooseLanguage(lesson, 'en');
 		await expect.poll(() => lesson.locator('#lesson h1').count()).toBe(1);
 		await prompted(lesson, (await lesson.locator('[role=tab][data-machine]').first().getAttribute('data-machine'))!);
 		expect(requested.filter((url) => !url.startsWith(address) && !/^(data|blob):/.test(url))).toEqual([]);
@@ -217,7 +230,7 @@ describe('an update', () => {
 		await page.screenshot({ path: join(OUTPUT, 'offline-update.png') });
 		expect(await page.locator(NOTE).getAttribute('role')).toBe('status');
 		// This part of the old version hasn't been loaded yet, and the server doesn't have it any more.
-		await page.getByRole('button', { name: en.top.keys }).click();
+		await fromMenu(page, en.top.keys);
 		await expect.poll(() => page.getByRole('heading', { name: en.keys.title }).count()).toBe(1);
 		await page.keyboard.press('Escape');
 

@@ -38,6 +38,7 @@ const site = useSite(async () => {
 	writeFileSync(join(lessons, 'shop/en.md'), lesson('Open a shop', 'A zebra keeps it: ![A small icon](icon.png)'));
 	cpSync('public/favicon-32.png', join(lessons, 'shop/icon.png'));
 	writeFileSync(join(lessons, 'tavern/zh-CN.md'), lesson('开一家酒馆', '还没有英文版。'));
+	cpSync('test/testdata/lessons/with-files', join(lessons, 'with-files'), { recursive: true });
 	const { code, stderr } = await swarmlab('site', lessons, '--out', join(root, 'public/deep/down'));
 	expect(stderr).toBe('');
 	expect(code).toBe(0);
@@ -56,6 +57,34 @@ it('shows the lessons and their pictures, also under a path', async () => {
 	const requested = site.served.requested.filter((path) => /\/(lessons|assets)\//.test(path));
 	expect(requested[0]).toMatch(/^\/deep\/down\/lessons\/shop\/en-\w+\.json$/);
 	await site.picture(page, 'own-lesson');
+});
+
+it("applies a step's change to a file, unless the learner's own lines are in the way", async () => {
+	const page = await site.open('deep/down/index.html#/lesson/with-files/scale');
+	await prompted(page, 'mgr1');
+	const run = (line: string): Promise<string> =>
+		page.evaluate((command) => window.swarmlab.run(command).then(({ stdout }) => stdout), line);
+	const card = page.locator('.file-card');
+	const own = await run("sed -i 's/replicas: 2/replicas: 7/; s/^ */&&/' compose.yaml; cat compose.yaml");
+	const head = card.getByRole('button', { name: 'compose.yaml' });
+	await head.click();
+	await expect.poll(() => card.innerText()).toContain(en.stepFiles.misfit.differs('compose.yaml'));
+	expect(await run('cat compose.yaml')).toBe(own);
+
+	await run("sed -i 's/replicas: 7/replicas: 2/' compose.yaml");
+	await head.click();
+	await expect.poll(() => head.innerText()).toContain(en.stepFiles.applied);
+	await expect.poll(() => page.locator('#editor .cm-content').innerText()).toMatch(/\n {12}replicas: 3/);
+	await expect.poll(() => page.locator('.goals').innerText()).toContain("you haven't deployed it yet");
+	await site.picture(page, 'own-lesson-file');
+
+	// Skipping makes the changes that the learner has left out.
+	for (const step of ['second', 'one']) {
+		await page.locator('#lesson .stuck').click();
+		await page.getByRole('menuitem').last().click();
+		await page.waitForURL(`**/${step}`);
+	}
+	expect(await run("cat extra/ports.yaml; docker service ls --format '{{.Ports}}'")).toMatch(/6379:6379[^]*6379->6379/);
 });
 
 it('has a start page, contents, a search and a page for each lesson', async () => {

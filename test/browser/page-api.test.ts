@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { pauseClock } from './waits.ts';
 import { shows, startSandbox, useSite } from './site.ts';
+import { openExtra } from './workspace.ts';
 
 /** window.swarmlab: every documented call, on the real simulation. */
 const site = useSite();
@@ -141,6 +142,7 @@ describe('window.swarmlab', () => {
 			return seen;
 		});
 		expect(before).toEqual([0, '']);
+		await openExtra(page, 'timeline');
 		await page.waitForSelector('#time[data-playing=false]');
 		await expect.poll(() => page.locator('.controls .speed').textContent()).toContain('5×');
 	});

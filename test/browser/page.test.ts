@@ -8,6 +8,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { axe, isFocused, screen, shows, useSite } from './site.ts';
 import { waitForPanes, waitForAnimations } from './waits.ts';
+import { chooseLanguage, fromMenu } from './workspace.ts';
 
 // The built page with a simple replacement for the simulation (test/app/stand-in/world.ts), so any failure here is the page's fault.
 const out = mkdtempSync(join(tmpdir(), 'swarmlab-page-'));
@@ -22,7 +23,7 @@ const site = useSite(async () => {
 	return out;
 });
 
-/** Starts the sandbox with its default settings: three managers and three workers. */
+/** Starts the sandbox with its default settings: three managers and two workers. */
 async function startSandbox(page: Page): Promise<void> {
 	await page.click('.go .button');
 	await page.waitForSelector('.xterm-rows');
@@ -57,7 +58,7 @@ describe('the lesson', () => {
 		await page.locator('.command .body').first().click();
 		await shows(page, 'pi6', /docker version$/);
 		const before = await screen(page, 'pi6');
-		await page.click('[role=radio][lang="zh-CN"]');
+		await chooseLanguage(page, 'zh-CN');
 		await expect.poll(() => page.locator('h1').textContent()).toMatch(/\p{Script=Han}/u);
 		expect(await page.locator('html').getAttribute('lang')).toBe('zh-CN');
 		expect(await screen(page, 'pi6')).toBe(before);
@@ -80,17 +81,18 @@ describe('the lesson', () => {
 });
 
 describe('the sandbox', () => {
-	it('is one click from the lesson, starts with Enter, and leaves the lesson as it was', async () => {
+	it('is in the lesson’s menu, starts with Enter, and leaves the lesson as it was', async () => {
 		const page = await site.open();
-		await page.getByRole('button', { name: 'Sandbox' }).click();
-		await page.locator('#seed').press('Enter');
-		await page.waitForSelector('[role=tab][data-machine=wrk3]');
-		await page.getByRole('button', { name: en.top.backToLesson }).click();
+		await fromMenu(page, en.top.sandbox);
+		await page.locator('.go .button').press('Enter');
+		await page.waitForSelector('[role=tab][data-machine=wrk2]');
+		await fromMenu(page, en.top.backToLesson);
 		await expect.poll(() => page.locator('h1').textContent()).toBe('Replace the proxy');
 	});
 
 	it('refuses what is no seed, and says what is one', async () => {
 		const page = await site.open('#/sandbox');
+		await page.click('#sandbox-settings summary');
 		await page.fill('#seed', '1e9');
 		expect(await page.locator('#seed-text').textContent()).toBe(en.sandbox.seedError);
 		expect(await page.locator('.go .button').isDisabled()).toBe(true);
@@ -177,24 +179,27 @@ describe('the page', () => {
 	it('pauses with Space, and steps with a full stop', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page);
-		await page.focus('#time');
+		await page.focus('#diagram');
 		await page.keyboard.press(' ');
-		await expect.poll(() => page.locator('.clock span').textContent()).toBe('paused');
+		await expect.poll(() => page.locator('.time-tools .state').textContent()).toBe('paused');
 		const now = await page.evaluate(() => window.swarmlab.now);
 		await page.keyboard.press('.');
 		await expect.poll(() => page.evaluate(() => window.swarmlab.now)).toBeGreaterThanOrEqual(now);
 	});
 
-	it('moves the terminal’s edge with arrow keys and refits it', async () => {
+	it('moves the terminal’s edge with arrow keys and refits it, until a double click', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		const edge = page.locator('[role=separator][aria-orientation=horizontal]');
 		const rows = () => page.locator('.xterm-rows > div').count();
 		await page.waitForSelector('.xterm-rows > div');
 		const before = await rows();
+		const height = Number(await edge.getAttribute('aria-valuenow'));
 		await edge.focus();
-		for (let i = 0; i < 6; i++) await page.keyboard.press('ArrowUp');
-		expect(await edge.getAttribute('aria-valuenow')).toBe(String(294 + 6 * 16));
-		await expect.poll(rows).toBeGreaterThan(before);
+		for (let i = 0; i < 6; i++) await page.keyboard.press('ArrowDown');
+		expect(await edge.getAttribute('aria-valuenow')).toBe(String(height - 6 * 16));
+		await expect.poll(rows).toBeLessThan(before);
+		await edge.dblclick();
+		await expect.poll(rows).toBe(before);
 	});
 
 	const widths = [320, 390, 640, 800, 1024, 1200, 1440, 1700];
@@ -234,7 +239,7 @@ describe('the page', () => {
 		});
 		await page.goto(site.origin);
 		await page.evaluate(() => window.swarmlab.ready);
-		await page.click('[role=radio][lang="zh-CN"]');
+		await chooseLanguage(page, 'zh-CN');
 		await expect.poll(() => page.locator('.page > .note').textContent()).toContain(zhCN.storageRefused);
 		await context.close();
 	});

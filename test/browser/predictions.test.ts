@@ -12,6 +12,10 @@ it('an answer keeps the focus where it was, and the verdict is announced when it
 	await learner.toLesson();
 	const steps = await page.locator('#lesson article').textContent();
 	expect(steps).not.toContain(en.predict.happened);
+	// Elsewhere, a digit chooses a diagram, so the answers don't show one.
+	expect(await page.locator('.choices .key:visible').count()).toBe(0);
+	await tabTo(page, page.locator('.choices [role=radio]').first());
+	expect(await page.locator('.choices .key:visible').count()).toBe(3);
 	// By keyboard: the second answer, "the manager with the lowest number".
 	await learner.predict(2);
 	const kept = page.locator('#lesson .kept');
@@ -21,6 +25,10 @@ it('an answer keeps the focus where it was, and the verdict is announced when it
 	const region = await kept.locator('[aria-live=polite]').elementHandle();
 	await tabTo(page, page.locator('#lesson button:has(> .chip)'));
 	await page.keyboard.press('Enter');
+	await expect
+		.poll(() => page.locator('#lesson-news').textContent())
+		.toContain(en.command.caused(false, 'power off leader'));
+	await page.evaluate(() => window.swarmlab.speed(25));
 	await expect.poll(() => kept.locator('dl').count()).toBe(1);
 	expect(await region.textContent()).toContain(en.predict.why);
 	expect(await axe(page)).toEqual([]);

@@ -7,6 +7,7 @@ import { writeProgressFile } from '../../src/app/progress/progress-file.ts';
 import { OLD_ENCODINGS, WAYS } from '../saved-ways.ts';
 import { waitVirtual, pauseClock } from './waits.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, textOf, typeLine, useSite } from './site.ts';
+import { fromMenu } from './workspace.ts';
 
 /** Recordings as files: what was saved lives again to the byte, and a bad file changes nothing. */
 const site = useSite();
@@ -40,10 +41,7 @@ describe('a saved recording', () => {
 		await typeLine(page, 'docker no');
 		await waitVirtual(page, 2500);
 		const { recording, hash } = await moment(page);
-		const [download] = await Promise.all([
-			page.waitForEvent('download'),
-			page.getByRole('button', { name: 'Save recording' }).click()
-		]);
+		const [download] = await Promise.all([page.waitForEvent('download'), fromMenu(page, en.top.save)]);
 		const text = await textOf(download);
 		expect(JSON.parse(text)).toEqual(recording);
 		console.log(
@@ -85,7 +83,7 @@ describe('a saved recording', () => {
 		await openFile(other, 'saved.json', JSON.stringify(recording));
 		await paused;
 		await other.waitForTimeout(1000);
-		expect(await other.locator('#time').getAttribute('data-playing')).toBe('false');
+		expect(await other.locator('#time, .time-tools').first().getAttribute('data-playing')).toBe('false');
 	});
 
 	it('of a lesson comes back with its step and its goals', async () => {

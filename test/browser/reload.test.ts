@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from './site.ts';
 import { pauseClock, waitForPage, waitVirtual } from './waits.ts';
+import { fromMenu } from './workspace.ts';
 
 /** Nobody loses work: whatever was on the page is there again after a reload, and in a page that's opened later. */
 const site = useSite();
@@ -81,7 +82,7 @@ describe('a sandbox', () => {
 	it('has a name, and can be opened, renamed and deleted with the keyboard', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 1, 0);
-		await page.getByRole('button', { name: en.sandbox.anew }).click();
+		await fromMenu(page, en.sandbox.anew);
 		await startSandbox(page, 1, 1);
 		await page.goBack();
 		const list = page.locator('section[aria-labelledby=sandboxes]');
@@ -107,15 +108,17 @@ describe('a sandbox', () => {
 describe('a lesson', () => {
 	it('keeps the shell that its steps rely on, after a link to a later step and after a reload', async () => {
 		const page = await site.open('#/lesson/classic-swarm/run');
+		// So low that the step has to be scrolled.
+		await page.setViewportSize({ width: 1440, height: 620 });
 		await enterTerminal(page, 'laptop');
 		await shows(page, 'laptop', /export DOCKER_HOST[^]*root@laptop \$$/);
 		await typeLine(page, 'docker info | grep Nodes');
 		await shows(page, 'laptop', 'Nodes: 3');
-		await page.locator('#lesson .scroll').evaluate((place) => (place.scrollTop = 60));
+		await page.locator('#lesson .scroll').evaluate((place) => (place.scrollTop = 30));
 		await page.waitForTimeout(300);
 		await reload(page);
 		await shows(page, 'laptop', 'Nodes: 3');
-		await expect.poll(() => page.locator('#lesson .scroll').evaluate((place) => place.scrollTop)).toBe(60);
+		await expect.poll(() => page.locator('#lesson .scroll').evaluate((place) => place.scrollTop)).toBe(30);
 		await enterTerminal(page, 'laptop');
 		await typeLine(page, 'env | grep DOCKER');
 		await shows(page, 'laptop', /^DOCKER_HOST=tcp/m);
@@ -131,7 +134,8 @@ describe('a lesson', () => {
 		await page.locator('footer .next').click();
 		await expect.poll(() => title(page)).not.toBe(first);
 		const second = await title(page);
-		await page.locator('footer .next').click();
+		await page.locator('#lesson .stuck').click();
+		await page.getByRole('menuitem', { name: en.step.nextAnyway }).click();
 		await expect.poll(() => title(page)).not.toBe(second);
 		expect((await cells())[1]).toMatch(/, skipped$/);
 		expect((await page.locator('.command code').allTextContents()).join()).not.toContain('{{');
@@ -153,7 +157,7 @@ describe('a lesson', () => {
 		await page.evaluate(() => {
 			location.hash = '#/sandbox';
 		});
-		await page.waitForSelector('input[name=managers]');
+		await page.waitForSelector('.go .button');
 		await page.waitForTimeout(3000);
 		expect(page.url()).toMatch(/#\/sandbox$/);
 		await page.evaluate(() => (location.hash = '#/lesson/pi-swarm-mode/versoin'));

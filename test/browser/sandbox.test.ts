@@ -1,14 +1,16 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from './site.ts';
+import { clusterChip, fromMenu, openExtra } from './workspace.ts';
 
 /** The sandbox with three managers and two workers: what breaks, what goes on, and what the page says of it. */
 const site = useSite();
 
 async function swarm(speed = 5): Promise<Page> {
 	const page = await site.open('#/lesson/pi-swarm-mode/before');
-	await page.getByRole('button', { name: 'Sandbox' }).click();
+	await fromMenu(page, en.top.sandbox);
 	await startSandbox(page, 3, 2);
 	await page.evaluate((factor) => window.swarmlab.speed(factor), speed);
 	return page;
@@ -84,6 +86,40 @@ async function saysThatTheQuorumIsLost(page: Page, node: string): Promise<void> 
 	await shows(page, node, wrapped(noLeader));
 }
 
+describe('a new sandbox', () => {
+	const editor = (page: Page): Promise<string> => page.locator('#editor .cm-content').innerText();
+
+	it('starts five machines with one click, and suggests stacks, whose command it only types', async () => {
+		const page = await site.open('#/sandbox');
+		await page.getByRole('button', { name: en.sandbox.go }).click();
+		await prompted(page, 'mgr1');
+		expect(await page.locator('[role=tab][data-machine]').count()).toBe(5);
+		expect(await page.locator('#suggestions').innerText()).toContain('nano');
+		await page.locator('#suggestions [data-example=website]').click();
+		await shows(page, 'mgr1', wrapped('docker stack deploy -c website.yaml website'));
+		await expect.poll(() => editor(page)).toContain('nginx:alpine');
+		expect(await page.locator('#suggestions').count()).toBe(0);
+		expect(await screen(page, 'mgr1')).not.toContain('Creating');
+		await page.keyboard.press('Enter');
+		await shows(page, 'mgr1', 'Creating service website_web');
+	});
+
+	it("starts with the learner's own file however it was saved, but not with one that isn't text", async () => {
+		const page = await site.open('#/sandbox');
+		const choose = async (name: string, buffer: Buffer): Promise<void> => {
+			const dialog = page.waitForEvent('filechooser');
+			await page.getByRole('button', { name: en.sandbox.own }).click();
+			await (await dialog).setFiles({ name, mimeType: 'text/plain', buffer });
+		};
+		await choose('logo.png', readFileSync('public/favicon-32.png'));
+		await page.getByText(en.givenFiles.binary('logo.png')).waitFor();
+		await choose('tea.yml', Buffer.from('\ufeffservices:\r\n  pot:\r\n    image: httpd\r\n', 'utf16le'));
+		await page.waitForSelector('#editor');
+		await shows(page, 'mgr1', wrapped('docker stack deploy -c tea.yml tea'));
+		await expect.poll(() => editor(page)).toContain('image: httpd');
+	});
+});
+
 describe('three managers and two workers', () => {
 	it('are one click from the lesson and answer as Docker does', async () => {
 		const page = await swarm(1);
@@ -129,6 +165,7 @@ describe('three managers and two workers', () => {
 		expect(await withRole(page, 'stopped')).toEqual(['mgr1']);
 		expect(await twin(page)).toContain(`${next} is the leader in term ${nextTerm}`);
 		// The band of terms in the time bar, and the sentence that says why.
+		await openExtra(page, 'timeline');
 		await expect
 			.poll(() => page.locator('.timeline .reign title').allTextContents())
 			.toEqual([`term ${term}, mgr1`, `term ${nextTerm}, ${next}`]);
@@ -282,7 +319,7 @@ function wrapped(text: string): RegExp {
 describe('the top bar', () => {
 	it('counts the managers and workers that there are now', async () => {
 		const page = await swarm();
-		const chip = expect.poll(() => page.locator('header .chip').textContent());
+		const chip = expect.poll(() => clusterChip(page));
 		await chip.toMatch(/^3 managers, 2 workers /);
 		await page.evaluate(() => window.swarmlab.run('docker node promote wrk1', { node: 'mgr1' }));
 		await chip.toMatch(/^4 managers, 1 worker /);

@@ -3,9 +3,11 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
+import type { DiagramName } from '../../src/core/lesson/lesson-types.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { exportTexts } from '../../src/languages/en/page/export.ts';
 import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSite } from './site.ts';
+import { chooseDiagram } from './workspace.ts';
 
 /** What the Share menu saves besides recordings. */
 const site = useSite();
@@ -19,9 +21,10 @@ async function saved(page: Page, name: string): Promise<string> {
 }
 
 /** Saves a diagram, and looks at it as other programs do. */
-async function drawing(page: Page, diagram: string): Promise<string> {
+async function drawing(page: Page, name: DiagramName): Promise<string> {
 	mkdirSync(OUTPUT, { recursive: true });
-	await page.getByRole('tab', { name: diagram, exact: true }).click();
+	const [diagram] = en.diagramNames[name];
+	await chooseDiagram(page, name);
 	await page.getByRole('button', { name: en.top.share }).click();
 	await page.getByRole('button', { name: exportTexts.saveAs }).click();
 	const svg = await saved(page, exportTexts.svg(diagram));
@@ -37,7 +40,8 @@ async function drawing(page: Page, diagram: string): Promise<string> {
 		return { width: image.width, height: image.height };
 	}, svg);
 	expect(size.width, diagram).toBeGreaterThan(300);
-	expect(size.height, diagram).toBeGreaterThan(100);
+	// A row of machines with one task each is the lowest that there is.
+	expect(size.height, diagram).toBeGreaterThan(80);
 	await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
 	await other.close();
 	await page.keyboard.press('Escape');
@@ -64,15 +68,15 @@ describe('"Save as"', () => {
 		expect(JSON.parse(cast.split('\n')[0]!)).toMatchObject({ version: 2 });
 
 		await page.keyboard.press('Escape');
-		for (const diagram of ['Replicas', 'Raft', 'Ingress', 'Messages'])
+		for (const diagram of ['replicas', 'raft', 'ingress', 'messages'] as const)
 			expect(await drawing(page, diagram), diagram).toContain('mgr1</text>');
-		const networks = await drawing(page, 'Networks');
+		const networks = await drawing(page, 'networks');
 		for (const text of ['mgr1', 'ingress', '10.0.0.0/24', 'web.3']) expect(networks).toContain(`>${text}</text>`);
 	});
 
 	it("saves the diagrams of 2014's Swarm", async () => {
 		const page = await site.open('#/lesson/classic-swarm/filters');
-		for (const diagram of ['Swarm', 'Scheduling', 'Discovery'])
+		for (const diagram of ['classic', 'schedule', 'discovery'] as const)
 			expect(await drawing(page, diagram), diagram).toMatch(/<text[^>]*>[^<]*(node-1|192\.168)/);
 	});
 });

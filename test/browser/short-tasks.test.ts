@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { startSandbox, useSite } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForAnimations, waitForPage } from './waits.ts';
+import { chooseDiagram } from './workspace.ts';
 
 /** What keeps the page's tasks short, and its start early. How long they take is measured by `npm run bench`. */
 const site = useSite();
@@ -14,7 +15,7 @@ interface Reads {
 it.each([
 	['deep-dive-updates', ['raft', 'ingress', 'messages', 'replicas']],
 	['classic-swarm', ['schedule', 'discovery', 'classic']]
-])('the diagrams of %s are only measured when the browser has laid them out', async (lesson, names) => {
+] as const)('the diagrams of %s are only measured when the browser has laid them out', async (lesson, names) => {
 	const page = await site.open(`#/lesson/${lesson}`);
 	await page.addInitScript(() => {
 		const counts: Reads = { laidOut: 0, forced: [] };
@@ -44,7 +45,7 @@ it.each([
 	await waitForPage(page);
 	await page.evaluate(() => window.swarmlab.goto(4));
 	for (const name of names) {
-		await page.click(`[role=tab][data-name=${name}]`);
+		await chooseDiagram(page, name);
 		await page.waitForSelector('.focus > *');
 		await waitForAnimations(page);
 	}
@@ -79,7 +80,7 @@ it("the sandbox's form needs three files of its own, and its worker starts after
 		window.Worker = class extends Worker {
 			constructor(url: string | URL, options?: WorkerOptions) {
 				super(url, options);
-				hadForm.push(document.querySelector('#workers') !== null);
+				hadForm.push(document.querySelector('.go .button') !== null);
 			}
 		};
 		Object.assign(window, { hadForm });

@@ -175,6 +175,7 @@ export async function typeLine(page: Page, line: string): Promise<void> {
 
 /** Starts a sandbox through its page, with the keyboard and mouse as a visitor does. */
 export async function startSandbox(page: Page, managers: 1 | 3 | 5 | 7, workers: number): Promise<void> {
+	await page.locator('#sandbox-settings').evaluate((settings: HTMLDetailsElement) => (settings.open = true));
 	await page.locator(`input[name=managers][value="${managers}"]`).check({ force: true });
 	if (workers <= 5) {
 		await page

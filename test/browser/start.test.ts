@@ -118,7 +118,7 @@ it('asks again for a part that got lost on its way', async () => {
 		await page.route(`**/assets/cluster-views-*.${type}`, (route) => route.abort(), { times: 1 });
 	await page.goto(`${site.origin}/${LESSON}`);
 	await page.waitForSelector('#diagram .focus > *');
-	expect(await page.locator('#time').evaluate((time) => getComputedStyle(time).display)).toBe('flex');
+	expect(await page.locator('.time-tools').evaluate((tools) => getComputedStyle(tools).display)).toBe('flex');
 	expect(await page.locator('.page > .note').count()).toBe(0);
 });
 

@@ -8,6 +8,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { BUGS, faultySite } from './faulty-site.ts';
 import { axe, prompted, shows, startSandbox, textOf, useSite } from './site.ts';
 import { waitForMachines, waitForPage } from './waits.ts';
+import { openMenu } from './workspace.ts';
 
 /** A worker that hangs or crashes never locks the page, and never costs any work. */
 const site = useSite(faultySite());
@@ -114,7 +115,7 @@ it('finds the input at which a link hangs', async () => {
 	await waitForOffer(page);
 	expect(await saved(page, offer(page))).toContain('echo later');
 	await goOnBefore(page, BUGS.hangs);
-	expect(await saved(page, page.getByRole('banner'))).toContain('echo later');
+	expect(await saved(page, await openMenu(page))).toContain('echo later');
 });
 
 it('finds the input at which the worker of a recording crashes', async () => {

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
+import { page as en } from '../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, typeLine, useSite } from './site.ts';
 
 /** The terminal as fingers know it: interrupts, pastes, completion, history, wide characters. */
@@ -144,9 +145,76 @@ describe('typing', () => {
 		await shows(page, 'pi6', /^root@pi6 \$ echo 蜂群$/m);
 	});
 
+	it('explains a full-width sign from an input method, and replaces it in the whole line', async () => {
+		const page = await atPrompt();
+		const note = page.locator('#terminal .punctuation');
+		await page.keyboard.type('echo web');
+		await page.keyboard.insertText('＝');
+		await expect.poll(() => note.textContent()).toContain('needs = instead of ＝');
+		await page.keyboard.press('Backspace');
+		await note.waitFor({ state: 'detached' });
+		await page.keyboard.insertText('＝');
+		await page.keyboard.type('5');
+		await shows(page, 'pi6', /web＝5$/);
+		await page.keyboard.press('Enter');
+		await prompted(page, 'pi6');
+		await note.getByRole('button', { name: en.terminal.fixPunctuation }).click();
+		await shows(page, 'pi6', /\$ echo web=5$/);
+
+		// The list of shortcuts begins at its top, also where it doesn't fit.
+		await page.setViewportSize({ width: 700, height: 500 });
+		await page.locator('#lesson').press('?');
+		await page.getByRole('dialog').getByText('Shift+← →').waitFor();
+		const scrolling = await page
+			.getByRole('dialog')
+			.evaluate((it) => [it.scrollTop, it.scrollHeight > it.clientHeight]);
+		expect(scrolling).toEqual([0, true]);
+	});
+
 	it('reads what a pipe, a redirection and a loop make of it', async () => {
 		const page = await atPrompt();
 		await typeLine(page, 'for i in {1..3}; do echo "$i pi"; done > list; sort -r list | head -2');
 		await shows(page, 'pi6', /3 pi\n2 pi\nroot@pi6 \$$/);
 	});
+});
+
+it("a phone's input box gets the shell's history and completion, where they can be changed", async () => {
+	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+	const page = await site.open('#/lesson/pi-swarm-mode/before', phone);
+	await page.locator('nav.bottom button').nth(1).tap();
+	const field = page.locator('.line input');
+	const press = (name: string) => page.locator('#terminal').getByRole('button', { name, exact: true }).tap();
+	const holds = (text: string) => expect.poll(() => field.inputValue()).toBe(text);
+	await prompted(page, 'pi6');
+	await field.fill('hostna');
+	await press('Tab');
+	await holds('hostname ');
+	await press(en.terminal.send);
+	await shows(page, 'pi6', /^pi6$/m);
+	await field.fill('echo web＝5');
+	await press(en.terminal.fixPunctuation);
+	await holds('echo web=5');
+	await press(en.terminal.send);
+	await shows(page, 'pi6', /^web=5\nroot@pi6 \$$/m);
+
+	await press(en.terminal.earlier);
+	await holds('echo web=5');
+	await press(en.terminal.earlier);
+	await holds('hostname ');
+	await press(en.terminal.later);
+	await holds('echo web=5');
+	await field.fill('echo web=6');
+	await press(en.terminal.send);
+	await shows(page, 'pi6', /\$ echo web=6\nweb=6\nroot@pi6 \$$/);
+	await holds('');
+});
+
+it("a phone offers the step's commands with their machine, and with the token filled in", async () => {
+	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+	const page = await site.open('#/lesson/first-swarm/join', phone);
+	await page.locator('nav.bottom button').nth(1).tap();
+	await prompted(page, 'mgr1');
+	await page.locator('.chips .chip').getByText('wrk1$').tap();
+	await page.locator('#terminal').getByRole('button', { name: en.terminal.send, exact: true }).tap();
+	await shows(page, 'wrk1', /This node joined/);
 });

@@ -6,6 +6,7 @@ import { share } from '../../src/languages/en/page/share.ts';
 import { timeMachine } from '../../src/languages/en/page/time-machine.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite } from './site.ts';
 import { pauseClock, waitForPage, waitVirtual } from './waits.ts';
+import { openExtra } from './workspace.ts';
 
 /** Looking back, undoing, and branches: in the sandbox and in lessons. */
 const site = useSite();
@@ -14,13 +15,14 @@ const bar = (page: Page) => page.getByRole('slider', { name: timeMachine.slider 
 const value = (page: Page): Promise<string | null> => bar(page).getAttribute('aria-valuetext');
 const now = (page: Page): Promise<number> => page.evaluate(() => window.swarmlab.now);
 const isPast = (page: Page, wanted: boolean) =>
-	expect.poll(() => page.locator('.clock.past').count()).toBe(wanted ? 1 : 0);
+	expect.poll(() => page.locator('.clock.past, .time-tools .past').count()).toBe(wanted ? 1 : 0);
 const replicas = (page: Page): Promise<string> => page.locator('#diagram [role=tabpanel]').innerText();
 
 /** A swarm with a service, after a fault: enough to look back at. */
 async function busySandbox(): Promise<Page> {
 	const page = await site.open('#/sandbox', { permissions: ['clipboard-read', 'clipboard-write'] });
 	await startSandbox(page, 3, 2);
+	await openExtra(page, 'timeline');
 	await enterTerminal(page, 'mgr1');
 	await page.evaluate(() => window.swarmlab.speed(20));
 	await typeLine(page, 'docker service create --detach --name web --replicas 3 nginx');
@@ -123,6 +125,7 @@ describe('looking back', () => {
 
 	it('shows the goals of that moment in a lesson, and goes to the moment of a goal', async () => {
 		const page = await site.open('#/lesson/first-swarm/service');
+		await openExtra(page, 'timeline');
 		await page.evaluate(() => window.swarmlab.run('docker service create --detach --name web nginx', { node: 'mgr1' }));
 		const goal = page.locator('#lesson li .at').first();
 		await goal.waitFor();

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { waitVirtual, pauseClock } from './waits.ts';
 import { enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from './site.ts';
+import { openExtra } from './workspace.ts';
 
 /** The time bar: the one clock that can be stopped, stepped and made faster, and the story it shows. */
 const site = useSite();
@@ -12,6 +13,7 @@ const now = (page: Page): Promise<number> => page.evaluate(() => window.swarmlab
 async function sandbox(): Promise<Page> {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 3, 2);
+	await openExtra(page, 'timeline');
 	return page;
 }
 
@@ -100,6 +102,7 @@ describe('the timeline', () => {
 
 	it('numbers the steps of a lesson', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/before');
+		await openExtra(page, 'timeline');
 		await waitVirtual(page, 1500);
 		await page.getByRole('button', { name: /^Next: / }).click();
 		await expect.poll(() => page.locator('.timeline .step text').allTextContents()).toContain('2');
@@ -114,14 +117,14 @@ describe('the explanation line', () => {
 		const line = page.locator('#explanation');
 		await expect.poll(() => line.locator('.because').count()).toBeGreaterThan(0);
 		// The line doesn't change while the pointer is over it.
-		await line.hover();
+		await line.locator('.sentence').hover();
 		const jump = line.locator('.because .jump').first();
 		const cause = (await jump.textContent())!;
 		await jump.click();
 		await expect
 			.poll(async () => (await line.locator('strong').first().textContent())?.toLowerCase())
 			.toContain(cause.slice(0, 12).toLowerCase());
-		await line.getByRole('button', { name: en.explanation.latest }).click();
+		await page.getByRole('button', { name: en.timeMachine.toNow }).click();
 		await line.getByRole('button', { name: en.explanation.chain }).click();
 		const chain = await page.locator('.chain li').allInnerTexts();
 		console.log(`chain: ${chain.map((link) => link.replace(/\s+/g, ' ')).join(' → ')}`);

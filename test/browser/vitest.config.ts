@@ -3,8 +3,8 @@ import { WAIT_TIMEOUT_MS } from './waits.ts';
 
 /** What most visitors do. `npm test` runs these, and `npm run test:full` all others. */
 const MAIN_PATHS = ['home', 'lesson', 'terminal', 'reload'].map((name) => `test/browser/${name}.test.ts`);
-/** It plays on both processors by itself. */
-const ALONE = ['test/browser/lessons/play.test.ts'];
+/** Each of these uses both processors by itself. */
+const ALONE = ['play', 'every-step'].map((name) => `test/browser/lessons/${name}.test.ts`);
 
 export default defineConfig({
 	test: {

@@ -6,7 +6,7 @@ import type { Frame, Page } from 'playwright';
  */
 
 /** The longest that tests wait for anything. It's no performance goal, only a way to end a test that hangs. */
-export const WAIT_TIMEOUT_MS = 90_000;
+export const WAIT_TIMEOUT_MS = Number(process.env['WAIT_MS'] ?? 90_000);
 
 /** Waits until a page or an embedded lab has its machines. */
 export async function waitForMachines(page: Page | Frame): Promise<void> {
@@ -64,7 +64,7 @@ export async function waitForAnimations(page: Page): Promise<void> {
 /** Pauses virtual time, and waits until the page shows the time at which it stopped. */
 export async function pauseClock(page: Page): Promise<void> {
 	await page.evaluate(() => window.swarmlab.pause());
-	await page.waitForSelector('#time[data-playing=false]');
+	await page.waitForSelector(':is(#time, .time-tools)[data-playing=false]');
 }
 
 /** Waits until some virtual time has passed. */

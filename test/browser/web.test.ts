@@ -1,6 +1,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { axe, startSandbox, tabTo, useSite } from './site.ts';
+import { chooseLanguage } from './workspace.ts';
 
 /** The browser pane: pages of services on any node's address, and why there is none. */
 const site = useSite();
@@ -21,13 +22,13 @@ describe('the browser', () => {
 	it('opens a published port on every machine, and says who answered', async () => {
 		const page = await swarm();
 		await page.locator('[role=tab][data-pane=web]').click();
-		await expect.poll(() => page.locator('.web select').nth(1).inputValue()).toBe('8080');
+		await expect.poll(() => page.locator('.web select').nth(2).inputValue()).toBe('8080');
 		await page.locator('.web form .button').click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
 		await expect
 			.poll(() => page.locator('.web .foot').textContent())
-			.toMatch(/^200\s*request 1, answered by web\.[12] on \w+\s*\d+ ms$/);
-		await page.locator('.web select').first().selectOption('wrk2');
+			.toMatch(/^200\s*request 1, answered by web\.[12] on \w+\s*\d+ ms\s*Send visitors$/);
+		await page.locator('.web select').nth(1).selectOption('wrk2');
 		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('request 2');
 		await page.locator('[role=tab][data-name=ingress]').click();
 		await expect.poll(() => page.locator('.ingress.focus').textContent()).toContain('browser');
@@ -38,9 +39,31 @@ describe('the browser', () => {
 		}
 	});
 
+	it('opens a host name, and sends visitors there', async () => {
+		const page = await swarm();
+		await page.locator('[role=tab][data-pane=web]').click();
+		await page.getByLabel('Machine', { exact: true }).selectOption({ label: 'Host name…' });
+		await page.locator('.web .host:focus').fill('blog.test');
+		await page.keyboard.press('Enter');
+		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
+		await page.getByRole('button', { name: 'Send visitors' }).click();
+		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/[1-9]\d* served, 0 failed/);
+		await page.evaluate(() => window.swarmlab.run('docker service scale -d web=0'));
+		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/served, [1-9]\d* failed/);
+		expect(await axe(page)).toEqual([]);
+		await page.getByRole('button', { name: 'Stop visitors' }).click();
+		await expect.poll(() => page.locator('.web .foot').textContent()).not.toContain('served');
+		await page.getByLabel('Path').fill('https://10.0.0.2/x');
+		await page.keyboard.press('Enter');
+		await expect.poll(() => page.locator('.web .failed').textContent()).toContain('10.0.0.2 refused the connection');
+		expect(await page.getByLabel('Machine', { exact: true }).inputValue()).toBe('mgr2');
+	});
+
 	it('is opened by keyboard, and says why there is no page', async () => {
 		const page = await swarm();
 		await page.locator('#terminal [role=tab][aria-selected=true]').focus();
+		// The last tab is the editor's.
+		await page.keyboard.press('ArrowLeft');
 		await page.keyboard.press('ArrowLeft');
 		await expect.poll(() => page.locator('[role=tab][data-pane=web]').getAttribute('aria-selected')).toBe('true');
 		// Its code is only loaded now.
@@ -50,9 +73,9 @@ describe('the browser', () => {
 		await page.keyboard.type('/missing');
 		await page.keyboard.press('Enter');
 		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('404');
-		await page.locator('.web select').nth(1).selectOption('80');
+		await page.locator('.web select').nth(2).selectOption('80');
 		await expect.poll(() => page.locator('.web .failed').textContent()).toMatch(/10\.0\.0\.1 refused the connection/);
-		await page.locator('[role=radio][lang="zh-CN"]').click();
+		await chooseLanguage(page, 'zh-CN');
 		await expect.poll(() => page.locator('.web .failed').textContent()).toContain('拒绝了连接');
 		await site.picture(page, 'web-refused-zh');
 	});

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { prompted, shows, startSandbox, textOf, useSite } from './site.ts';
+import { chooseLanguage } from './workspace.ts';
 
 const site = useSite();
 const FILES = /assets\/sim-(?!base)/;
@@ -40,7 +41,7 @@ describe("the worker's parts", () => {
 					.map((path) => /sim-(.*)-.{8}\.js/.exec(path)![1])
 					.sort()
 			)
-			.toEqual(['all-programs', 'catalog', 'first-command', 'tree', 'update']);
+			.toEqual(['all-programs', 'catalog', 'first-command', 'rolldown-runtime', 'services', 'tree']);
 		expect(requestedFiles()).toEqual([...new Set(requestedFiles())]);
 	});
 
@@ -57,9 +58,9 @@ describe("the worker's parts", () => {
 		const page = await openSandbox((route) => route.abort());
 		await type(page, "echo 20 | awk '{ print $1 * 21 }'");
 		await page.getByText(en.fileMissing.text).waitFor();
-		await page.getByRole('radio', { name: '中文' }).click();
+		await chooseLanguage(page, 'zh-CN');
 		await page.getByText(zhCN.fileMissing.text).waitFor();
-		await page.getByRole('radio', { name: 'EN' }).click();
+		await chooseLanguage(page, 'en');
 		const download = page.waitForEvent('download');
 		await page.getByRole('alert').getByRole('button', { name: en.stopped.save }).click();
 		expect(await textOf(await download)).toContain('awk');

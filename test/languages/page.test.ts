@@ -1,17 +1,23 @@
 import { expect, it } from 'vitest';
+import { editor as editorEn } from '../../src/languages/en/editor.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { preferredLanguage } from '../../src/languages/table.ts';
+import { editor as editorZhCN } from '../../src/languages/zh-CN/editor.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 
 /** Where numbers are no plausible arguments. */
 const ARGUMENTS: Readonly<Record<string, unknown[]>> = {
-	'.terminal.pasted': [true, ['--', '"']],
+	'.breaking.look.obstacle': [{ why: 'down', machine: 'wrk1' }],
+	'.inEditor.odd': ['1.', true],
+	'.inEditor.at': ['', 2],
 	'.classes.solutions': [['1', '2'], 2],
 	'.classes.join.unknown': [['1', '2']],
 	'.embed.noMachine': [['1'], ['2', '3']],
 	'.connect.needs': [['1', '2']],
 	'.connect.silent': [['1', '2']],
 	'.connect.gapsText': [['1', '2']],
+	'.terminal.beyond.right': [['ERROR', 'PORTS']],
+	'.terminal.punctuation': [true, ['＝'], ['=']],
 	'.recording.differs.text': ['0.2.0', ['web: 2/3']],
 	'.recording.differs.change': [{ what: 'web', was: '3/3', is: '2/3' }]
 };
@@ -33,11 +39,12 @@ function strings(value: unknown, path = ''): Map<string, string> {
 	return found;
 }
 
-const english = strings(en);
-const chinese = strings(zhCN);
+// CodeMirror has its own English phrases.
+const english = strings({ ...en, inEditor: { ...editorEn, phrases: {} } });
+const chinese = strings({ ...zhCN, inEditor: { ...editorZhCN, phrases: {} } });
 /** May be the same in both, or empty where a language needs no such word. */
 const SAME =
-	/^\.(product|diagramNames\.raft\.\d|sandbox\.(docker|kind)|recording\.fileName|contents\.progressFile|keys\.rows\.\d+\.0)$/;
+	/^\.(product|diagramNames\.raft\.\d|sandbox\.(docker|kind)|recording\.fileName|contents\.progressFile|(keys\.groups\.\d+\.rows|editor\.keys)\.\d+\.0|sandbox\.examples\.(wordpress|traefik)\.title)$/;
 
 it(`says the same ${english.size} things in both languages`, () => {
 	expect(english.size).toBeGreaterThan(150);
@@ -56,7 +63,7 @@ it('never scolds, praises or exclaims', () => {
 
 it('writes Chinese with a space beside Latin letters and digits, and with full-width signs', () => {
 	for (const [path, text] of chinese) {
-		if (path.startsWith('.keys.rows') || path === '.top.cluster' || path === '.top.machines') continue;
+		if (path.startsWith('.keys.groups') || path === '.top.cluster' || path === '.top.machines') continue;
 		expect.soft(text, path).not.toMatch(/\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u);
 		expect.soft(text, path).not.toMatch(/\p{Script=Han}[,:;?]/u);
 	}

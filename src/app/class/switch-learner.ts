@@ -1,3 +1,4 @@
+import { canReload } from '../loading/can-reload.ts';
 import { keep, storage } from '../storage/storage.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { currentLearner, learnerIn, type Learner } from '../progress/learner.ts';
@@ -43,6 +44,11 @@ export function leaveClass(app: AppState): Promise<void> {
 async function enter(key: string, plan: ClassPlan | undefined, app: AppState): Promise<void> {
 	const isOther = key !== storage.learner;
 	if (isOther || (plan?.size ?? 100) !== app.settings.textSize) {
+		if (!(await canReload())) {
+			const { title, offline } = app.settings.t.fileMissing;
+			app.notices.note = { tone: 'bad', title, text: offline };
+			return;
+		}
 		if (plan?.language) keep('language', plan.language);
 		if (isOther) keep('current', key);
 		history.replaceState(null, '', '#/contents');

@@ -6,6 +6,10 @@
 	import Icon from '../icons/Icon.svelte';
 	import Mark from '../icons/Mark.svelte';
 	import Lesson from '../lesson/Lesson.svelte';
+	import Bench from '../page/layouts/Bench.svelte';
+	import { followLearner } from '../page/layouts/follow-learner.svelte.ts';
+	import LessonWithPeek from '../page/layouts/LessonWithPeek.svelte';
+	import { isDesk } from '../settings/layout.ts';
 	import Segmented from '../widgets/Segmented.svelte';
 	import Separator from '../widgets/Separator.svelte';
 	import type { Area } from '../saving/desk.ts';
@@ -21,16 +25,14 @@
 	provideApp(app);
 	// svelte-ignore state_referenced_locally
 	const { settings, notices, workspace, walk } = app;
+	// svelte-ignore state_referenced_locally
+	followLearner(app);
 	let t = $derived(settings.t.connect);
 	let session = $derived(app.session);
 	let views = $derived(viewsFor(session, settings.language));
-	let isWide = $derived(settings.layout === 'wide' || settings.layout === 'desk' || settings.layout === 'narrow');
+	let isWide = $derived(isDesk(settings.layout));
 	let panes = $derived<Area[]>(walk.lesson ? ['lesson', 'terminal', 'diagram'] : ['terminal', 'diagram']);
 	let pane = $derived<Area>(panes.includes(workspace.area) ? workspace.area : 'terminal');
-	let workspaceHeight = $state(700);
-	const has = (name: Area): boolean => (isWide ? name !== 'lesson' || walk.lesson !== undefined : pane === name);
-	let hasDiagram = $derived(has('diagram') && !(isWide && workspace.enlarged === 'terminal'));
-	let hasTerminal = $derived(has('terminal') && !(isWide && workspace.enlarged === 'diagram'));
 
 	/** Connected machines whose engine is silent. */
 	let silent = $derived.by(() => {
@@ -50,17 +52,24 @@
 		if (session) app.link.send({ type: 'input', machine: session.terminals.shown, text: '' });
 	});
 
-	/** In a row of tabs, arrow keys turn to the next one. */
-	function arrows(event: KeyboardEvent): void {
-		const way = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-		if (!way) return;
-		event.preventDefault();
-		workspace.focus = app.names[(app.names.indexOf(workspace.focus) + way + app.names.length) % app.names.length]!;
-		(event.currentTarget as HTMLElement).querySelector<HTMLElement>(`[data-name=${workspace.focus}]`)?.focus();
-	}
-
 	const languages = LANGUAGES.map((value) => ({ value, text: ABOUT[value].short, lang: value }));
 </script>
+
+{#snippet lesson()}
+	{#if session}<Lesson {session} />{/if}
+{/snippet}
+
+{#snippet diagram(room: number | undefined)}
+	{#if session && views}<Swarm {app} {session} {views} {room} />{/if}
+{/snippet}
+
+{#snippet explanation()}
+	{#if session && views}<div class="happened" use:withoutTerms><views.Explanation {session} /></div>{/if}
+{/snippet}
+
+{#snippet terminal()}
+	{#if session}<TerminalPane {session} panes={[]} hasFiles={false} />{/if}
+{/snippet}
 
 <div class="connect">
 	<header>
@@ -121,7 +130,7 @@
 	</div>
 	{#if session && views}
 		{#if !isWide}
-			<nav aria-label={settings.t.top.more}>
+			<nav aria-label={settings.t.pane.views}>
 				{#each panes as name (name)}
 					<button aria-current={pane === name ? 'page' : undefined} onclick={() => (workspace.area = name)}
 						>{settings.t.pane[name]}</button
@@ -130,9 +139,9 @@
 			</nav>
 		{/if}
 		<main>
-			{#if walk.lesson && has('lesson')}
-				<div class="lesson" style:width={isWide ? `${settings.sizes.lesson}px` : '100%'}><Lesson {session} /></div>
-				{#if isWide}
+			{#if isWide}
+				{#if walk.lesson}
+					<div class="lesson" style:width="{settings.sizes.lesson}px">{@render lesson()}</div>
 					<Separator
 						orientation="vertical"
 						value={settings.sizes.lesson}
@@ -143,55 +152,14 @@
 						onreset={() => settings.resetSize('lesson')}
 					/>
 				{/if}
-			{/if}
-			{#if hasDiagram || hasTerminal}
-				<div class="workspace" bind:clientHeight={workspaceHeight}>
-					{#if hasDiagram}
-						<div class="bar">
-							<div class="tabs" role="tablist" tabindex="-1" aria-label={settings.t.pane.diagram} onkeydown={arrows}>
-								{#each app.names as name (name)}
-									<button
-										role="tab"
-										data-name={name}
-										aria-selected={name === workspace.focus}
-										tabindex={name === workspace.focus ? 0 : -1}
-										onclick={() => (workspace.focus = name)}
-										>{settings.t.diagramNames[name][settings.touch ? 1 : 0]}</button
-									>
-								{/each}
-							</div>
-							<button
-								class="button ghost small"
-								aria-pressed={settings.asText}
-								onclick={() => settings.setAsText(!settings.asText)}
-								><Icon name="list" />{settings.t.diagram.asText}</button
-							>
-						</div>
-						<Swarm {session} {views} />
-						<div class="line"></div>
-						<div class="happened" use:withoutTerms><views.Explanation {session} /></div>
-					{/if}
-					{#if hasTerminal}
-						{#if hasDiagram}
-							<Separator
-								orientation="horizontal"
-								value={settings.sizes.terminal}
-								min={120}
-								max={workspaceHeight * 0.7}
-								after
-								label={settings.t.pane.terminalHeight}
-								onchange={(terminal) => settings.resize({ terminal })}
-								onreset={() => settings.resetSize('terminal')}
-							/>
-						{/if}
-						<div
-							class="terminal"
-							style:height={hasDiagram ? `${Math.min(settings.sizes.terminal, workspaceHeight * 0.7)}px` : '100%'}
-						>
-							<TerminalPane {session} panes={[]} takesFiles={false} />
-						</div>
-					{/if}
-				</div>
+				<Bench {session} {views} real={{ diagram, explanation, terminal }} />
+			{:else if pane === 'lesson'}
+				<!-- Only the terminal peeks in: the page's diagrams would show what a real swarm doesn't tell. -->
+				<LessonWithPeek {session} {lesson} views={undefined} />
+			{:else if pane === 'terminal'}
+				{@render terminal()}
+			{:else}
+				<div class="whole">{@render diagram(undefined)}{@render explanation()}</div>
 			{/if}
 		</main>
 	{/if}
@@ -285,60 +253,19 @@
 	}
 
 	/* Its steps can be turned to in any order, and nothing is started anew: the foot does that. */
-	.lesson :global(.progress .again) {
+	main :global(.progress .again) {
 		display: none;
 	}
 
-	.workspace {
-		display: flex;
+	main > :global(:is(.pane, .both)),
+	.whole {
 		flex: 1;
+		min-width: 0;
+	}
+
+	.whole {
+		display: flex;
 		flex-direction: column;
-		min-width: 0;
-		min-height: 0;
-	}
-
-	.bar {
-		display: flex;
-		align-items: stretch;
-		flex: none;
-		height: 2.5rem;
-		padding: 0 0.75rem;
-		border-bottom: 1px solid var(--line);
-		background: var(--panel);
-	}
-
-	.tabs {
-		display: flex;
-		flex: 1;
-		min-width: 0;
-		overflow-x: auto;
-		scrollbar-width: none;
-	}
-
-	.tabs button {
-		flex: none;
-		padding: 0 0.75rem;
-		color: var(--ink-2);
-	}
-
-	.tabs button:hover {
-		background: var(--hover);
-		color: var(--ink);
-	}
-
-	.tabs button:focus-visible {
-		outline-offset: -3px;
-	}
-
-	.tabs [aria-selected='true'] {
-		box-shadow: inset 0 -4px 0 var(--honey);
-		color: var(--ink);
-		font-weight: 600;
-	}
-
-	.bar .button {
-		flex: none;
-		align-self: center;
 	}
 
 	.happened {
@@ -346,16 +273,8 @@
 		flex: none;
 	}
 
-	.line {
-		flex: none;
-		height: 1px;
-		background: var(--line);
-	}
-
-	.terminal {
-		display: grid;
-		flex: none;
-		min-height: 0;
+	.whole .happened {
+		border-top: 1px solid var(--line);
 	}
 
 	@media (max-width: 639.98px) {

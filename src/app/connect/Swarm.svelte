@@ -1,69 +1,65 @@
-<!-- @component One diagram of the real swarm, or its text. A click on a machine opens its terminal. -->
+<!-- @component One diagram of the real swarm, or its text, below their tabs. A click on a machine opens its terminal. -->
 <script lang="ts">
+	import DiagramTabs from '../cluster-views/DiagramTabs.svelte';
 	import type { ClusterViews } from '../cluster-views/parts.ts';
+	import { offerTerminals } from '../faults/offered-terminals.ts';
 	import type { Session } from '../session/session.svelte.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import type { ConnectState } from './connect-state.svelte.ts';
 	import { withoutTerms } from './without-terms.ts';
 
 	interface Props {
+		app: ConnectState;
 		session: Session;
 		views: ClusterViews;
+		/** The most pixels that it may take. Without it, it fills its parent. */
+		room: number | undefined;
 	}
 
-	let { session, views }: Props = $props();
-	const app = useApp();
-	const { settings, workspace } = app;
-	let area: HTMLElement;
-	let height = $state(0);
-	let Diagram = $derived(views.diagramComponent(workspace.focus));
-	/** Below this height, the small form of a diagram says more than a part of the large one. */
-	const LOW = 240;
+	let { app, session, views, room }: Props = $props();
+	let { settings, workspace } = $derived(app);
+	// Nobody knows what's running in a real shell, so a task's menu types nothing.
+	offerTerminals(() => []);
+	/** Pixels. */
+	const BAR = 40;
 
-	$effect(() => {
-		void [session.facts.version, workspace.focus, settings.asText];
-		views.ring(area, session.selection.pointed);
-	});
+	function openTerminal(machine: string): void {
+		if (session.machines.some(({ name }) => name === machine)) app.openTerminal(machine);
+	}
 </script>
 
-<!-- A text that scrolls has to be reached by keyboard. -->
-<div
-	class="swarm"
-	class:managers={workspace.focus === 'raft'}
-	use:withoutTerms
-	id="diagram"
-	role="tabpanel"
-	aria-label={settings.t.diagramNames[workspace.focus][0]}
-	tabindex={settings.asText ? 0 : -1}
-	bind:this={area}
-	bind:clientHeight={height}
->
-	{#if Diagram}
-		<Diagram
-			cluster={session.facts.cluster}
-			version={session.facts.version}
-			now={session.now}
-			speed={1}
-			playing
-			form={settings.asText ? 'text' : height > 0 && height < LOW ? 'low' : 'full'}
-			narrow={settings.touch}
-			language={settings.language}
-			machines={session.machines}
-			eachBelief={false}
-			watch={(watcher) => session.facts.watch(watcher)}
-			onpick={(seq) => session.selection.glance(seq)}
-			onmenu={(machine) => {
-				if (session.machines.some(({ name }) => name === machine)) app.openTerminal(machine);
-			}}
-		/>
-	{/if}
+<div class="bar">
+	<DiagramTabs names={app.names} />
+	<button class="button ghost small" aria-pressed={settings.asText} onclick={() => settings.setAsText(!settings.asText)}
+		>{settings.t.diagram.asText}</button
+	>
+</div>
+<div class="swarm" class:managers={workspace.focus === 'raft'} use:withoutTerms>
+	<views.Diagrams {session} room={room && room - BAR * settings.scale} hasBar={false} onmachine={openTerminal} />
 </div>
 
 <style>
+	.bar {
+		display: flex;
+		justify-content: space-between;
+		flex: none;
+		min-height: 2.5rem;
+		padding: 0 0.5rem;
+		border-bottom: 1px solid var(--line);
+		background: var(--panel);
+	}
+
+	.button {
+		flex: none;
+		align-self: center;
+	}
+
+	.button[aria-pressed='true'] {
+		background: var(--sunk);
+		color: var(--ink);
+	}
+
 	.swarm {
-		flex: 1;
-		min-height: 0;
-		background: var(--paper);
-		overflow: auto;
+		display: contents;
 	}
 
 	/* Docker's API doesn't tell the managers' logs, terms and votes, nor who has answered a request. */

@@ -1,3 +1,4 @@
+import { DEFAULT_ERA } from '../../core/era/era.ts';
 import type { DiagramName, Lesson } from '../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { SOURCE_LANGUAGE, type Language } from '../../languages/table.ts';
@@ -22,6 +23,7 @@ const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networ
 
 /** The swarm stays as it is: nobody plays a real one to where a step begins. */
 class RealWalk extends Walk {
+	override readonly isSimulated = false;
 	/** Tells the server. */
 	onTurn: (index: number) => void = () => {};
 
@@ -59,6 +61,7 @@ export class ConnectState extends AppState {
 
 	constructor() {
 		super(VIEWS, { createWalk: (...usual) => new RealWalk(...usual) });
+		this.workspace.hasExtras = false;
 		this.walk.onTurn = (index) => this.link.send({ type: 'step', index });
 		this.course.adapt = (lesson, language) => this.adapted(lesson, language);
 	}
@@ -91,7 +94,7 @@ export class ConnectState extends AppState {
 		const recording: Recording = {
 			version: 1,
 			seed: 0,
-			era: '28.2',
+			era: DEFAULT_ERA,
 			cluster: {
 				machines: machines.map(({ name, role }, i) => ({ name, role, host: i + 1 })),
 				formed: true,

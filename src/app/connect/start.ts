@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { keepFocus } from '../browser/keep-focus.ts';
-import { whenMissing } from '../loading/retried.ts';
+import { noteWhatIsMissing } from '../offline/missing.ts';
 import { ConnectState } from './connect-state.svelte.ts';
 import Connect from './Connect.svelte';
 
@@ -8,6 +8,6 @@ import Connect from './Connect.svelte';
 addEventListener('hashchange', (event) => event.stopImmediatePropagation(), true);
 const app = new ConnectState();
 mount(Connect, { target: document.getElementById('app')!, props: { app } });
-whenMissing(() => (app.notices.note = { tone: 'bad', ...app.settings.t.fileMissing }));
+noteWhatIsMissing(app);
 keepFocus();
 void app.open();

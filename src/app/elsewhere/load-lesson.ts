@@ -7,12 +7,13 @@ import { EncodingError, fileText } from '../../core/sim/file-text.ts';
 import type { ElsewhereTexts } from '../../languages/en/page/elsewhere.ts';
 import { ABOUT, SOURCE_LANGUAGE, byLanguage, LANGUAGES, type Language } from '../../languages/table.ts';
 import { translationAt } from '../routing/elsewhere.ts';
-import { textsOf } from '../settings/texts.ts';
+import { loadTexts, textsOf } from '../settings/texts.ts';
 import Dialog from '../widgets/Dialog.svelte';
 import { keep, kept } from '../storage/storage.ts';
 import { loadGlossary } from '../course/site-index.ts';
 import { fetchElsewhere, type Answer } from './fetch-elsewhere.ts';
 import { withPictures } from './pictures.ts';
+import { withFilesFrom } from './start-files.ts';
 
 /** Lessons are a hundred times smaller. */
 const LARGEST_BYTES = 2_000_000;
@@ -55,6 +56,8 @@ function loadOnce(lesson: string, language: Language): Promise<Lesson> {
 }
 
 async function load(lesson: string, language: Language): Promise<Lesson> {
+	// At the start, they're loaded at the same time as the lesson. If that fails, the question is in English.
+	await loadTexts(language).catch(() => {});
 	const t = textsOf(language).elsewhere;
 	const { host } = new URL(lesson);
 	if (!(await isAgreed(lesson, t.ask(host), t.about(lesson), t))) throw new FromError('');
@@ -68,7 +71,7 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
 		try {
 			const text = fileText(new Uint8Array(answer.bytes));
 			const read = parseLesson(text, lesson, one ?? languageOf(text), address, { chapter: '' }, await glossary());
-			const shown = await withPictures(read, answer.address);
+			const shown = await withFilesFrom(await withPictures(read, answer.address), answer.address);
 			return { ...shown, intro: t.source(linkTo(answer.address)) + shown.intro };
 		} catch (error) {
 			if (error instanceof EncodingError) throw new FromError(t.broken(`${error.line}: ${error.message}`));

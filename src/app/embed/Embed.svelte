@@ -1,77 +1,66 @@
-<!-- @component An embedded lesson or sandbox in a small frame: the step, a diagram and a terminal, as far as there's room for them. -->
+<!-- @component An embedded lesson or sandbox in a small frame. The step's text is always there: beside the cluster, or above a peek at it. -->
 <script lang="ts">
-	import { viewsFor } from '../cluster-views/parts.ts';
 	import { untrack } from 'svelte';
 	import { stayAboveKeyboard } from '../browser/above-keyboard.ts';
+	import { viewsFor } from '../cluster-views/parts.ts';
+	import { offerTerminals } from '../faults/offered-terminals.ts';
 	import Icon from '../icons/Icon.svelte';
-	import Mark from '../icons/Mark.svelte';
 	import Lesson from '../lesson/Lesson.svelte';
-	import { KEYS_PANEL } from '../page/parts.ts';
 	import { LESSON_EXTRAS } from '../lesson/parts.ts';
-	import { SMALL_SCREEN } from '../terminal/parts.ts';
-	import type { Session } from '../session/session.svelte.ts';
+	import { followLearner } from '../page/layouts/follow-learner.svelte.ts';
+	import LessonWithPeek from '../page/layouts/LessonWithPeek.svelte';
+	import { KEYS_PANEL } from '../page/parts.ts';
 	import { shortcuts } from '../page/shortcuts.ts';
-	import { provideApp } from '../state/app-state.svelte.ts';
-	import TerminalPane from '../terminal/TerminalPane.svelte';
-	import Announcements from './Announcements.svelte';
-	import type { EmbedState } from './embed-state.svelte.ts';
-	import Panel from './Panel.svelte';
-	import ResetButton from './ResetButton.svelte';
-	import ShareButton from './ShareButton.svelte';
-	import { isSeenElsewhere } from './shared-source.svelte.ts';
-	import Steps from './Steps.svelte';
-	import StepStrip from './StepStrip.svelte';
 	import { PLAYING } from '../playing/parts.ts';
+	import type { Area } from '../saving/desk.ts';
+	import { provideApp } from '../state/app-state.svelte.ts';
+	import { SMALL_SCREEN } from '../terminal/parts.ts';
+	import Announcements from './Announcements.svelte';
+	import { arrange } from './arrange.ts';
+	import Cluster from './Cluster.svelte';
+	import type { EmbedState } from './embed-state.svelte.ts';
+	import { followOptions, restUnseen } from './follow-host.svelte.ts';
+	import Header from './Header.svelte';
+	import Parts from './Parts.svelte';
+	import TextColumn from './TextColumn.svelte';
 
 	let { app, isSeen }: { app: EmbedState; isSeen: () => boolean } = $props();
 	// svelte-ignore state_referenced_locally
-	provideApp(app);
-	// svelte-ignore state_referenced_locally
-	const { settings, notices, workspace, router, walk } = app;
+	const { settings, notices, workspace } = app;
+	untrack(() => {
+		provideApp(app);
+		offerTerminals(() => app.typedInto);
+		followLearner(app);
+		followOptions(app);
+		restUnseen(app, isSeen);
+	});
 	// svelte-ignore state_referenced_locally
 	const onkey = shortcuts(app);
 	let t = $derived(settings.t.embed);
-	let session = $derived(app.session);
+	let { session, lesson, options } = $derived(app);
 	let views = $derived(viewsFor(session, settings.language));
-	let lesson = $derived(router.route.page === 'lesson' ? walk.lesson : undefined);
-	let { view, controls, readonly } = $derived(app.options);
 	let width = $state(innerWidth);
-	let narrow = $derived(width < 640);
-	let hasTerminal = $derived(narrow ? workspace.area === 'terminal' : view !== 'diagram');
-	let hasMiddle = $derived(narrow ? workspace.area !== 'terminal' : view !== 'terminal');
-	let parts = $derived([
-		...(lesson ? (['lesson'] as const) : []),
-		...(view === 'terminal' ? [] : (['diagram'] as const)),
-		...(view === 'diagram' ? [] : (['terminal'] as const))
-	]);
+	let height = $state(innerHeight);
+	let { isNarrow, parts, shown, hasTimeBar } = $derived(
+		arrange({ width, height, hasLesson: lesson !== undefined }, options, workspace)
+	);
 
-	// Nobody looks at it, so nothing moves, and the processor is left to the page around it.
-	let resting: Session | undefined;
-	$effect(() => {
-		if (!session || session.phase !== 'live') return;
-		if (app.tellSeen) return app.tellSeen(isSeen());
-		const isAwake = isSeen() || isSeenElsewhere();
-		if (session.facts.lookedAt) {
-			// The past stands still anyway, and whoever comes back finds the same moment.
-			if (!isAwake) session.time.pause();
-		} else if (!isAwake) {
-			resting = session;
-			session.leave();
-		} else if (resting === session) {
-			resting = undefined;
-			session.playback.comeBack();
+	let column = $state<{ giveWay: () => void }>();
+	function choose(part: Area): void {
+		column?.giveWay();
+		if (isNarrow || !lesson) workspace.area = part;
+		else if (part !== 'lesson') {
+			// If the frame gets narrow now, the text stays in view.
+			workspace.showLesson();
+			workspace.companion = part;
 		}
-	});
-
-	$effect(() => {
-		if (session?.phase === 'live') untrack(() => app.showOffered());
-	});
+	}
 
 	// The reader may need them next.
 	$effect(() => {
 		if (session?.phase !== 'live') return;
 		if (lesson) for (const part of [LESSON_EXTRAS, PLAYING]) part.request().catch(() => {});
-		if (settings.touch) SMALL_SCREEN.request().catch(() => {});
+		if (settings.touch || (isNarrow && lesson)) SMALL_SCREEN.request().catch(() => {});
 	});
 
 	$effect(() => {
@@ -85,17 +74,6 @@
 		if (event.key !== '/') onkey(event);
 	}
 
-	/** In a row of tabs, arrow keys turn to the next one. */
-	function arrows(event: KeyboardEvent): void {
-		const way = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-		const tabs = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('[role=tab]')];
-		const next = tabs[(tabs.indexOf(event.target as HTMLElement) + way + tabs.length) % tabs.length];
-		if (!way || !next) return;
-		event.preventDefault();
-		next.click();
-		next.focus();
-	}
-
 	/** Links in the lesson lead out of the frame: it has no address bar and no way back. */
 	function follow(event: MouseEvent): void {
 		const link = (event.target as Element).closest('a');
@@ -103,51 +81,37 @@
 	}
 </script>
 
-<svelte:window onkeydown={key} bind:innerWidth={width} />
+<svelte:window onkeydown={key} bind:innerWidth={width} bind:innerHeight={height} />
 
-{#snippet tabs()}
-	<div class="tabs" role="tablist" tabindex="-1" aria-label={settings.t.pane.diagram} onkeydown={arrows}>
-		{#if lesson}
-			<button
-				role="tab"
-				aria-selected={app.middle === 'lesson'}
-				tabindex={app.middle === 'lesson' ? 0 : -1}
-				onclick={() => app.turnToPart('lesson')}>{settings.t.pane.lesson}</button
-			>
-		{/if}
-		{#each views ? app.panels : [] as name (name)}
-			<button
-				role="tab"
-				aria-selected={app.middle === 'diagram' && workspace.focus === name}
-				tabindex={app.middle === 'diagram' && workspace.focus === name ? 0 : -1}
-				onclick={() => {
-					workspace.focus = name;
-					app.turnToPart('diagram');
-				}}>{settings.t.diagramNames[name][1]}</button
-			>
-		{/each}
-	</div>
+{#snippet onward()}
+	<a class="button next" href={app.fullPage} target="_blank" title={t.fullPageWhat}
+		>{t.fullPage}<Icon name="expand" size={14} /></a
+	>
 {/snippet}
 
-{#snippet noTabs()}{/snippet}
+{#snippet text()}
+	{#if session}<Lesson {session} frame={{ ...app.range, isWatched: options.readonly, onward }} />{/if}
+{/snippet}
+
+{#snippet tabs()}
+	{#if parts.length > 1 && shown !== 'both'}<Parts {parts} {shown} onchoose={choose} />{/if}
+{/snippet}
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-<div class="embed" class:narrow class:readonly onclick={follow}>
+<div class="embed" class:readonly={options.readonly} onclick={follow}>
 	<Announcements />
-	<header>
-		<Mark size={20} />
-		<h1>{lesson?.title ?? t.sandbox}</h1>
-		{#if lesson && session}<Steps {lesson} {session} />{/if}
-		<span class="space"></span>
-		{#if controls.has('reset') && app.role !== 'guest'}<ResetButton />{/if}
-		{#if controls.has('share')}<ShareButton />{/if}
-		<a class="button ghost small" href={app.fullPage} target="_blank" title={t.fullPageWhat}
-			><Icon name="expand" /><span>{t.fullPage}</span></a
-		>
-	</header>
+	<Header {app}>
+		{#if session && views && !hasTimeBar}<views.SkipWait {session} />
+			{#if session.facts.lookedAt}
+				<button class="button small" onclick={() => void session.time.toNow()}>{settings.t.timeMachine.toNow}</button>
+			{/if}{/if}
+		{#if !isNarrow}{@render tabs()}{/if}
+	</Header>
 	{#if notices.note}
-		<div class="note" class:bad={notices.note.tone === 'bad'} role="alert">
-			<p><strong>{notices.note.title}</strong> {notices.note.text}</p>
+		{@const { tone, title, text, action } = notices.note}
+		<div class="note" class:bad={tone === 'bad'} role={action ? 'status' : 'alert'}>
+			<p><strong>{title}</strong> {text}</p>
+			{#if action}<button class="button small" onclick={action.run}>{action.text}</button>{/if}
 			<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => (notices.note = undefined)}
 				><Icon name="cross" size={14} /></button
 			>
@@ -157,56 +121,17 @@
 	{#if session?.stopped && app.role === 'guest'}
 		<div class="note bad" role="alert"><p>{t.stopped}</p></div>
 	{/if}
-	{#if lesson && session}<StepStrip {lesson} {session} isReading={hasMiddle && app.middle === 'lesson'} />{/if}
-	{#if session}
-		{#if narrow && parts.length > 1}
-			<div class="parts" role="tablist" tabindex="-1" aria-label={settings.t.top.more} onkeydown={arrows}>
-				{#each parts as part (part)}
-					<button
-						role="tab"
-						aria-selected={workspace.area === part}
-						tabindex={workspace.area === part ? 0 : -1}
-						onclick={() => app.turnToPart(part)}>{settings.t.pane[part]}</button
-					>
-				{/each}
-			</div>
+	<main>
+		{#if session && shown === 'lesson'}
+			<!-- The diagram has its explanation above it. -->
+			{@const share = workspace.companion === 'diagram' ? 0.38 : 0.45}
+			<LessonWithPeek {session} lesson={text} {views} {share} onmachine={app.onmachine} />
+		{:else if session && shown !== 'lesson'}
+			{#if lesson && !isNarrow}<TextColumn bind:this={column}>{@render text()}</TextColumn>{/if}
+			<Cluster {app} {session} {views} {shown} {hasTimeBar} />
 		{/if}
-		{#if hasMiddle && narrow && app.middle === 'diagram'}<div class="bar">{@render tabs()}</div>{/if}
-		<div class="middle" class:alone={!hasTerminal} class:high={!lesson || app.middle === 'lesson'} hidden={!hasMiddle}>
-			<!-- It keeps what the reader has done, also while something else is in its place. -->
-			{#if lesson}<div class="text" hidden={app.middle !== 'lesson'}><Lesson {session} /></div>{/if}
-			{#if views && hasMiddle && app.middle === 'diagram'}
-				<Panel {session} {views} {narrow} hasMenu={controls.has('faults') && !readonly} />
-			{/if}
-		</div>
-		{#if hasTerminal}
-			<TerminalPane {session} aside={narrow || view === 'terminal' ? noTabs : tabs} offered={app.offered} />
-		{:else if !narrow}
-			<div class="bar">{@render tabs()}</div>
-		{/if}
-	{/if}
-	<footer>
-		{#if controls.has('timeline')}
-			{#if session && views}<views.Controls {session} compact />{/if}
-		{/if}
-		<span class="space"></span>
-		{#if lesson && walk.step > app.range.first}
-			<button
-				class="icon-button"
-				aria-label={settings.t.step.back}
-				title={settings.t.step.back}
-				onclick={() => void walk.walkTo(walk.step - 1)}><Icon name="chevron-left" /></button
-			>
-		{/if}
-		{#if lesson && walk.step < app.range.last}
-			<button
-				class="button ghost small next"
-				aria-disabled={walk.isSkipping}
-				onclick={() => !walk.isSkipping && void walk.walkTo(walk.step + 1)}
-				><span>{walk.isSkipping ? settings.t.step.skipping : t.next}</span><Icon name="chevron-right" /></button
-			>
-		{/if}
-	</footer>
+	</main>
+	{#if isNarrow}<nav aria-label={settings.t.pane.views}>{@render tabs()}</nav>{/if}
 </div>
 
 {#if workspace.keysOpen}
@@ -235,36 +160,6 @@
 		overflow: hidden;
 	}
 
-	header {
-		display: flex;
-		align-items: center;
-		gap: 0.5rem;
-		flex: none;
-		height: 2.375rem;
-		padding: 0 0.5rem 0 0.75rem;
-		border-bottom: 1px solid var(--line);
-	}
-
-	h1 {
-		min-width: 0;
-		margin: 0 0.25rem;
-		overflow: hidden;
-		font-size: 0.8125rem;
-		font-weight: 600;
-		text-overflow: ellipsis;
-		white-space: nowrap;
-	}
-
-	.space {
-		flex: 1;
-	}
-
-	header :global(.button),
-	footer .button {
-		flex: none;
-		white-space: nowrap;
-	}
-
 	.note {
 		align-items: center;
 		flex: none;
@@ -276,156 +171,72 @@
 		flex: 1;
 	}
 
-	.middle {
-		--least: 9.5rem;
-		flex: 0 0 calc(var(--least) + max(0px, 100dvh - 520px) * 0.5);
-		min-height: 0;
-		border-bottom: 1px solid var(--line);
-	}
-
-	.high {
-		--least: 14rem;
-	}
-
-	.alone,
-	.narrow .middle {
+	main {
+		display: flex;
 		flex: 1;
+		min-height: 0;
 	}
 
-	.text,
-	.text > :global(.lesson) {
-		height: 100%;
+	main > :global(*) {
+		min-width: 0;
 	}
 
-	/* The frame has its own for these. */
-	.text :global(.progress),
-	.text :global(footer),
-	.text :global(h1) {
-		display: none;
+	nav {
+		flex: none;
 	}
 
-	.text :global(.scroll) {
-		padding: 0.75rem 1rem 1rem;
+	nav:has(:global(.parts)) {
+		border-top: 1px solid var(--line);
 	}
 
-	:global(:root:not([data-used])) .embed :global(:is(.panel, .scroll)) {
+	/* The page's lesson, a size smaller. */
+	main :global(.lesson .scroll) {
+		padding: 0.75rem 0.875rem 1rem;
+	}
+
+	main :global(.lesson h1) {
+		margin-bottom: 0.5rem;
+		font-size: 1rem;
+	}
+
+	main :global(.lesson .prose) {
+		font-size: 0.875rem;
+		line-height: 1.55;
+	}
+
+	main :global([data-question] h2) {
+		font-size: 0.9375rem;
+	}
+
+	main :global(.lesson footer) {
+		min-height: calc(2.875rem + 1px);
+		padding: 0 0.375rem;
+	}
+
+	:global(:root:not([data-used])) main :global(:is(.focus, .scroll)) {
 		overflow: hidden;
 	}
 
-	.embed > :global(.pane) {
-		flex: 1;
+	.embed :global(.pane) {
+		--tab-padding: 0.5625rem;
 	}
 
-	.embed :global(.pane .tab) {
-		padding: 0 0.75rem;
-	}
-
-	/* The step's command is in view anyway. */
-	.embed :global(.pane .chips),
+	/* Above an on-screen keyboard there's only room for the terminal. */
+	:global([data-keyboard]) nav,
 	.readonly :global(.pane .input) {
 		display: none;
 	}
 
-	.bar {
-		display: flex;
-		flex: none;
-		height: 2.125rem;
-		border-bottom: 1px solid var(--line);
-		background: var(--sunk);
-	}
-
-	.tabs {
-		display: flex;
-		flex: none;
-		margin-left: auto;
-	}
-
-	.narrow .tabs {
-		margin: 0;
-	}
-
-	.tabs button,
-	.parts button {
-		position: relative;
-		padding: 0 0.5rem;
-		color: var(--ink-2);
-		font-size: 0.78125rem;
-	}
-
-	.tabs button:hover,
-	.parts button:hover {
-		background: var(--hover);
-		color: var(--ink);
-	}
-
-	.tabs [aria-selected='true'],
-	.parts [aria-selected='true'] {
-		color: var(--ink);
-		font-weight: 600;
-	}
-
-	.tabs [aria-selected='true']::before,
-	.parts [aria-selected='true']::before {
-		content: '';
-		position: absolute;
-		inset: -1px 0 auto;
-		height: 4px;
-		border: 0.75px solid var(--outline);
-		background: var(--honey);
-	}
-
-	.tabs button:focus-visible,
-	.parts button:focus-visible {
-		outline-offset: -3px;
-	}
-
-	.parts {
-		display: flex;
-		flex: none;
-		height: max(2.125rem, var(--hit));
-		border-bottom: 1px solid var(--line);
-		background: var(--sunk);
-	}
-
-	.parts button {
-		flex: 1;
-		text-align: center;
-	}
-
-	footer {
-		display: flex;
-		align-items: center;
-		flex: none;
-		min-height: 2.5rem;
-		padding-right: 0.5rem;
-		border-top: 1px solid var(--line);
-	}
-
-	footer :global(.controls) {
-		flex: 1 1 60%;
-		height: 2.875rem;
-	}
-
-	footer .space {
-		flex: 0 1 1rem;
-	}
-
-	/* Lower than this, there's only room for one thing, and the link to the full page. */
-	@media (max-height: 299.98px) {
-		footer,
-		.middle,
-		.embed > :global(.strip) {
+	/* The question says so itself, and its answers need the room. */
+	@media (max-height: 459.98px) {
+		main :global(.lesson:has([data-question]) .goals) {
 			display: none;
 		}
 	}
 
-	@media (max-width: 479.98px) {
-		header :global(.button span) {
-			display: none;
-		}
-
-		/* The timeline needs its place, and there's also the button for the next event. */
-		footer :global(.speed) {
+	/* The terminal needs the room. */
+	@media (max-height: 639.98px) {
+		.embed :global(.pane .chips:not(:has(.token))) {
 			display: none;
 		}
 	}

@@ -1,11 +1,11 @@
+import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
 import { stepNamed } from '../course/step-named.ts';
 import { VIEWS } from '../page/parts.ts';
-import type { Area } from '../saving/desk.ts';
 import { Settings } from '../settings/settings.svelte.ts';
 import type { Layout } from '../settings/layout.ts';
 import { writeRoute } from '../routing/route.ts';
-import { sandboxRecording, SANDBOX_ERAS } from '../sandbox/start-shape.ts';
+import { sandboxRecording } from '../sandbox/start-shape.ts';
 import type { Session } from '../session/session.svelte.ts';
 import { createLiveSource } from '../source/live.ts';
 import { AppState } from '../state/app-state.svelte.ts';
@@ -22,8 +22,8 @@ class FrameSettings extends Settings {
 
 /** The state of an embedded lesson or sandbox: that of the page, with one lesson, some of its steps, and fewer layouts. */
 export class EmbedState extends AppState {
-	/** Between the step and the terminal, there's a diagram or the step's text. */
-	middle = $state<'lesson' | 'diagram'>('diagram');
+	/** undefined in a sandbox. */
+	readonly lesson = $derived(this.router.route.page === 'lesson' ? this.walk.lesson : undefined);
 	/** Index of the first and the last step to show. */
 	readonly range = $derived.by(() => {
 		const { lesson } = this.walk;
@@ -32,17 +32,23 @@ export class EmbedState extends AppState {
 		const from = stepNamed(lesson, first).index;
 		return { first: from, last: last === '' ? lesson.steps.length - 1 : Math.max(from, stepNamed(lesson, last).index) };
 	});
-	/** Diagrams that have a tab. */
+	/** Diagrams that have a tab. A step may show another one. */
 	readonly panels = $derived.by<readonly DiagramName[]>(() => {
 		const all = diagramsOf(this.session?.shape);
 		const chosen = this.options.panels.flatMap((name) => all.filter((diagram) => diagram === name));
-		return chosen.length > 0 ? [...new Set(chosen)] : this.diagrams.slice(0, 3);
+		return [...new Set([...(chosen.length > 0 ? chosen : this.diagrams.slice(0, 3)), this.workspace.focus])];
 	});
 
 	/** Machines whose terminals have tabs; [] for all. */
 	readonly offered = $derived.by(() => {
 		const machines = this.session?.machines ?? [];
 		return this.options.nodes.flatMap((name) => machineNamed(machines, name)?.name ?? []);
+	});
+
+	/** Machines into whose terminals the diagrams' menus may type. */
+	readonly typedInto = $derived.by(() => {
+		if (this.options.readonly || this.options.view === 'diagram') return [];
+		return this.offered.length > 0 ? this.offered : (this.session?.machines.map(({ name }) => name) ?? []);
 	});
 
 	/** Told the link that the reader has copied. */
@@ -56,13 +62,11 @@ export class EmbedState extends AppState {
 		readonly role: Role
 	) {
 		super(VIEWS, { settings: new FrameSettings() });
-		this.middle = options.view === 'lesson' ? 'lesson' : 'diagram';
 		this.router.route = options.state
 			? { page: 'shared', link: options.state }
 			: options.lesson
 				? { page: 'lesson', lesson: options.lesson, step: options.steps.first }
 				: { page: 'sandbox' };
-		this.workspace.area = options.view === 'diagram' ? 'diagram' : options.view === 'lesson' ? 'lesson' : 'terminal';
 	}
 
 	/** Settles when the machines run. */
@@ -71,6 +75,8 @@ export class EmbedState extends AppState {
 		if (!this.session) await this.openSandbox();
 		const [panel] = this.panels;
 		if (this.options.panels.length > 0 && panel) this.workspace.focus = panel;
+		// A sandbox begins at its terminal, but a frame with room for one part shows what its author has chosen.
+		if (this.options.panels.length > 0 && this.options.view === 'both' && !this.lesson) this.workspace.area = 'diagram';
 		if (this.options.at) await this.lookAt(this.options.at);
 	}
 
@@ -109,9 +115,10 @@ export class EmbedState extends AppState {
 		return `./${writeRoute(this.walk.lesson ? { page: 'lesson', lesson: this.walk.lesson.id, step: step ?? '' } : { page: 'start' })}`;
 	}
 
-	turnToPart(part: Area): void {
-		this.workspace.area = part;
-		if (part !== 'terminal') this.middle = part;
+	/** What a click on a machine does if the reader mustn't break it; undefined: it opens the usual menu. */
+	get onmachine(): ((machine: string) => void) | undefined {
+		const { controls, readonly } = this.options;
+		return controls.has('faults') && !readonly ? undefined : () => {};
 	}
 
 	private async reopen(): Promise<void> {
@@ -122,9 +129,7 @@ export class EmbedState extends AppState {
 	}
 
 	private openSandbox(): Promise<void> {
-		return this.sandboxes.start(
-			sandboxRecording({ ...this.options.cluster, formed: true, era: SANDBOX_ERAS[0]!, seed: 1 })
-		);
+		return this.sandboxes.start(sandboxRecording({ ...this.options.cluster, formed: true, era: DEFAULT_ERA, seed: 1 }));
 	}
 
 	override newSession(): Session {

@@ -108,7 +108,7 @@ const textOf = (html: string): string => new DOMParser().parseFromString(html, '
 function reportHeight(report: (height: number) => void): void {
 	let last = 0;
 	const measure = (): void => {
-		const [tallest = 0] = [...document.querySelectorAll('.embed .panel, .embed .scroll')]
+		const [tallest = 0] = [...document.querySelectorAll('.embed .focus, .embed .scroll')]
 			.map(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)
 			.sort((a, b) => b - a);
 		const wanted = innerHeight + tallest;

@@ -17,11 +17,11 @@ export function passWheelOn(): void {
 	follow();
 }
 
-/** Readers only watch: their keys don't reach a terminal, and the lesson's commands can't be clicked. */
+/** Readers only watch: their keys don't reach a terminal, and the lesson's commands and files can't be clicked. */
 export function refuseTyping(): void {
 	const refuse = (event: Event): void => {
 		const isTab = event instanceof KeyboardEvent && event.key === 'Tab';
-		if (!(event.target as Element).closest(event.type === 'click' ? '.command' : '.xterm')) return;
+		if (!(event.target as Element).closest(event.type === 'click' ? '.command, .file-card' : '.xterm')) return;
 		event.stopImmediatePropagation();
 		if (!isTab) event.preventDefault();
 	};

@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { keepFocus } from '../browser/keep-focus.ts';
-import { whenMissing } from '../loading/retried.ts';
+import { noteWhatIsMissing } from '../offline/missing.ts';
 import { exposePageApi } from '../api/page-api.ts';
 import Stopped from '../page/Stopped.svelte';
 import { asked } from './asked.ts';
@@ -34,7 +34,7 @@ void roleIn(options.sync).then((role) => {
 		};
 		throw error;
 	});
-	whenMissing(() => (app.notices.note = { tone: 'bad', ...app.settings.t.fileMissing }));
+	noteWhatIsMissing(app);
 	keepFocus();
 	exposePageApi(app, ready);
 	// A command takes virtual time, which stands still in a lab that's out of sight.

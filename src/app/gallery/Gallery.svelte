@@ -14,8 +14,10 @@ For those who work on the diagrams; no part of the site.
 	let theme = $state(query.get('theme') ?? 'light');
 	let form = $state<Form>((query.get('form') as Form | null) ?? 'full');
 	let width = $state(Number(query.get('width') ?? 1050));
-	let height = $state(Number(query.get('height') ?? 520));
+	let height = $state(Number(query.get('height') ?? 400));
 	let playing = $state(query.has('playing'));
+	let log = $state(query.has('log'));
+	let beliefs = $state(query.has('beliefs'));
 	let said = $state('');
 	/** How many events have happened in a replay; undefined: all. */
 	let upTo = $state<number | undefined>();
@@ -56,8 +58,7 @@ For those who work on the diagrams; no part of the site.
 			address,
 			role: managers.includes(name) ? ('manager' as const) : ('worker' as const)
 		}));
-		const eachBelief = cluster.partition.length > 0;
-		return { cluster, version: seen.length, now: time, speed: 1, machines, eachBelief, watch: () => () => {} };
+		return { cluster, version: seen.length, now: time, speed: 1, machines, watch: () => () => {} };
 	}
 </script>
 
@@ -77,6 +78,8 @@ For those who work on the diagrams; no part of the site.
 		<label>Width <input type="range" min="300" max="1600" bind:value={width} /></label>
 		<label>Height <input type="range" min="160" max="900" bind:value={height} /></label>
 		<label><input type="checkbox" bind:checked={playing} /> time runs</label>
+		<label><input type="checkbox" bind:checked={log} /> log</label>
+		<label><input type="checkbox" bind:checked={beliefs} /> beliefs</label>
 		<button class="button small" onclick={replay}>Replay</button>
 		<output>{said}</output>
 	</header>
@@ -97,6 +100,8 @@ For those who work on the diagrams; no part of the site.
 					<Diagram
 						{...given(one)}
 						{playing}
+						{log}
+						{beliefs}
 						{language}
 						form={form === 'phone' ? 'full' : form}
 						narrow={form === 'phone'}

@@ -1,5 +1,6 @@
 <!-- @component A command of the lesson: a click types it into its machine's terminal, the next one (or Enter) runs it. -->
 <script lang="ts">
+	import { untrack } from 'svelte';
 	import { emptyBlank, fillCommand, showCommand } from '../../core/lesson/fill.ts';
 	import { keysOf } from '../../core/shell/keys.ts';
 	import type { CommandView } from '../../core/view/cluster.ts';
@@ -10,7 +11,8 @@
 	import type { Session } from '../session/session.svelte.ts';
 	import { useSettings } from '../settings/settings.svelte.ts';
 	import { formatClock } from '../widgets/clock.ts';
-	import { clickKey } from './step-run.ts';
+	import { LESSON_EXTRAS } from './parts.ts';
+	import { clickKey } from '../course/step-run.ts';
 
 	interface Props {
 		session: Session;
@@ -40,7 +42,7 @@
 		void session.facts.version;
 		return emptyBlank(text, node, session.facts.cluster);
 	});
-	/** A line may break before an option, not within one: behind its hyphens a browser would break it. */
+	/** A browser would break a line behind the hyphens of an option or a name. */
 	let pieces = $derived(shown.split(/(\s+)/));
 	let typed = $derived(session.notes.typed?.key === id);
 	/** While only Docker is stopped, commands still run: one of them may start it again. */
@@ -50,6 +52,18 @@
 		void session.facts.version;
 		return session.terminals.reader(node);
 	});
+	/** The line that has the machine's terminal. */
+	let running = $derived.by(() => {
+		void session.facts.version;
+		return session.terminals.running(node)?.line;
+	});
+	let isOwnRun = $derived(run !== undefined && run.code === undefined);
+	let isQueued = $derived(session.notes.queued[node] === id);
+	/** It was clicked while the terminal was busy. */
+	let isEarly = $state(false);
+	/** After a restart, the machines need a moment. */
+	let isFree = $derived(running === undefined && session.phase === 'live');
+	let ready = $derived(settings.touch ? t.tap : t.click);
 	let phase = $derived.by(() => {
 		if (reader !== undefined) return run && run.code === undefined ? 'running' : 'held';
 		if (typed) return 'typed';
@@ -80,7 +94,7 @@
 						: phase === 'blank' && blank
 							? t.blankNeeds(blank.name, blank.argument, node)
 							: phase === 'ready'
-								? t.click
+								? ready
 								: run?.code
 									? t.exit(run.code)
 									: formatClock(run?.endedAt ?? 0, false)
@@ -107,19 +121,38 @@
 			session.input(node, '\r');
 			return;
 		}
-		// Whatever stands in the line gives way. While a program runs, there is none.
-		if (!session.terminals.running(node)) session.input(node, '\x05\x15');
+		// Whatever stands in the line gives way, and so does a command that's missing its closing quote.
+		session.input(node, session.terminals.screens.line(node).startsWith('>') ? '\x03' : '\x05\x15');
 		session.terminals.screens.type(node, fillCommand(text, node, session.facts.cluster));
-		session.notes.typed = { key: id, machine: node };
-		session.notes.clicks[clickKey(node, session.facts.cluster.commands.length)] = id;
+		const after = session.facts.cluster.commands.length;
+		session.notes.typed = { key: id, machine: node, after };
+		session.notes.clicks[clickKey(node, after)] = id;
 	}
+
+	// A command that was clicked too early is typed as soon as the terminal is free.
+	$effect(() => {
+		if (!isFree) return;
+		isEarly = false;
+		if (!isQueued) return;
+		delete session.notes.queued[node];
+		if (!untrack(() => session.facts.lookedAt)) untrack(send);
+	});
+
+	// Once something has run on the machine, nothing typed waits there any more.
+	$effect(() => {
+		if (!typed) return;
+		void session.facts.version;
+		const later = session.facts.cluster.commands.slice(session.notes.typed?.after);
+		if (later.some(({ machine }) => machine === node)) session.notes.typed = undefined;
+	});
 
 	function press(event: MouseEvent): void {
 		const byKeyboard = event.detail === 0;
 		session.terminals.show(node);
 		if (blank && !typed) return;
-		// A program that waits for input only gets the focus.
-		if (reader === undefined) send();
+		isEarly = !isFree;
+		if (isFree) send();
+		else if (!isOwnRun) session.notes.queued[node] ??= id;
 		if (!byKeyboard && !settings.touch) session.terminals.screens.focus(node);
 	}
 </script>
@@ -129,12 +162,12 @@
 	<button
 		class="body"
 		aria-label={`${t.label(node, shown)}. ${said}`}
-		aria-disabled={down || blank !== undefined || reader !== undefined}
+		aria-disabled={down || blank !== undefined}
 		onclick={press}
 	>
 		<span class="node"><MachineGlyph {mark} size={15} />{node}</span>
 		<code
-			>{#each pieces as piece, i (i)}{#if piece.startsWith('-')}<span>{piece}</span>{:else}{piece}{/if}{/each}</code
+			>{#each pieces as piece, i (i)}{#if piece.includes('-')}<span>{piece}</span>{:else}{piece}{/if}{/each}</code
 		>
 		<span class="hint">
 			{#if phase === 'typed'}
@@ -155,6 +188,12 @@
 			{/if}
 		</span>
 	</button>
+	<div role="status">
+		{#if isEarly && running !== undefined}
+			{@const extras = LESSON_EXTRAS.now}
+			{#if extras}<extras.Busy {session} machine={node} line={running} isSame={isOwnRun} {isQueued} />{/if}
+		{/if}
+	</div>
 	{#if typedLines.length > 0}
 		<ol class="lines" aria-label={t.inside}>
 			{#each typedLines as line, i (i)}
@@ -254,6 +293,7 @@
 
 	.again:lang(zh) {
 		width: 4.5rem;
+		word-break: keep-all;
 	}
 
 	.tall .again {
@@ -325,6 +365,7 @@
 	.line .words {
 		padding-right: 0.75rem;
 		font-size: 0.75rem;
+		white-space: nowrap;
 	}
 
 	.typed .body,
@@ -363,8 +404,14 @@
 		color: var(--ink-3);
 	}
 
+	.below .button {
+		flex: none;
+		white-space: nowrap;
+	}
+
 	.below {
 		display: flex;
+		gap: 0.5rem;
 		align-items: center;
 		justify-content: space-between;
 		padding-top: 0.375rem;

@@ -1,5 +1,6 @@
 <!-- @component A fault of the lesson: pressing it makes it happen. -->
 <script lang="ts">
+	import { isRepair } from '../../core/view/explain/fault-words.ts';
 	import type { Moment } from '../session/timeline.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { firstClick } from '../browser/first-click.ts';
@@ -18,6 +19,7 @@
 	let { session, text, done }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.command);
+	let kind = $derived(isRepair(text) ? t.repair : t.fault);
 	let error = $state('');
 
 	/** 'power off leader' twice would switch off the next one, too. */
@@ -28,9 +30,9 @@
 
 <button
 	onclick={firstClick(() => void press())}
-	aria-label={`${t.fault}: ${text}. ${done ? formatClock(done.t, false) : t.act}`}
+	aria-label={`${kind}: ${text}. ${done ? formatClock(done.t, false) : t.act}`}
 >
-	<span class="chip"><Icon name={faultIcon(text)} />{t.fault}</span>
+	<span class="chip" class:repair={isRepair(text)}><Icon name={faultIcon(text)} />{kind}</span>
 	<code>{text}</code>
 	<span class="hint">
 		{#if done}<span class="check"><Icon name="check" size={13} />{formatClock(done.t, false)}</span>
@@ -64,6 +66,11 @@
 		background: var(--sunk);
 		color: var(--bad-ink);
 		font: 400 0.75rem/1 var(--mono);
+		white-space: nowrap;
+	}
+
+	.repair {
+		color: var(--ink-2);
 	}
 
 	code {
@@ -79,6 +86,7 @@
 		padding: 0 0.75rem 0 0.25rem;
 		color: var(--ink-2);
 		font-size: 0.75rem;
+		white-space: nowrap;
 	}
 
 	.check {

@@ -9,39 +9,42 @@
 		/** HTML of one line. */
 		goal: string;
 		check: CheckState | undefined;
+		isReached: boolean;
 		/** HTML: why not yet. */
 		say: string;
-		tried: boolean;
+		hidden: boolean;
 	}
 
-	let { goal, check, say, tried }: Props = $props();
+	let { goal, check, isReached, say, hidden }: Props = $props();
 	const app = useApp();
 	const { settings } = app;
 	let t = $derived(settings.t.goals);
-	let progress = $derived(check && !check.passed ? check.progress : undefined);
-	let share = $derived(progress && progress.wanted > 0 ? progress.reached / progress.wanted : 0);
+	let progress = $derived(check?.hasMoved && !check.passed ? check.progress : undefined);
+	/** The count may be complete while something else is missing. The goal mustn't look reached then. */
+	let count = $derived(progress && progress.reached < progress.wanted ? progress : undefined);
+	let share = $derived(progress?.wanted ? Math.min(progress.reached, progress.wanted - 1) / progress.wanted : 0);
 </script>
 
-<li>
-	<span class="cell"><Cell state={check?.passed ? 'reached' : 'goal'} {share} size={20} /></span>
-	<span class="visually-hidden">{check?.passed ? t.state.done : share > 0 ? t.state.underWay : t.state.todo}</span>
+<li {hidden}>
+	<span class="cell"><Cell state={isReached ? 'reached' : 'goal'} {share} size={20} /></span>
+	<span class="visually-hidden">{isReached ? t.state.done : share > 0 ? t.state.underWay : t.state.todo}</span>
 	<span class="goal">{@html goal}</span>
-	{#if check?.passed}
+	{#if check && isReached}
 		<button class="at jump" title={t.jump} onclick={() => void app.session?.time.look(check.at ?? 0)}
 			>{formatClock(check.at ?? 0)}</button
 		>
-	{:else if progress && (tried || progress.reached > 0)}
-		<span class="count">{t.progress(progress.reached, progress.wanted)}</span>
+	{:else if count}
+		<span class="count">{t.progress(count.reached, count.wanted)}</span>
 	{/if}
-	{#if !check?.passed && tried && say !== ''}
+	{#if say !== ''}
 		<p class="say"><span>{t.notYet}</span>{@html say}</p>
 	{/if}
 </li>
 
 <style>
-	li {
+	li:not([hidden]) {
 		display: grid;
-		grid-template-columns: 20px 1fr auto;
+		grid-template-columns: 20px minmax(0, 1fr) auto;
 		gap: 0.125rem 0.625rem;
 		align-items: start;
 		font-size: 0.875rem;
@@ -79,12 +82,12 @@
 
 	.say {
 		grid-column: 2 / -1;
-		margin: 0.375rem 0 0.125rem;
-		padding: 0.125rem 0 0.125rem 0.75rem;
+		margin-top: 0.125rem;
+		padding-left: 0.625rem;
 		border-left: 2px solid var(--line-2);
 		color: var(--ink-2);
 		font-size: 0.8125rem;
-		line-height: 1.5;
+		line-height: 1.45;
 	}
 
 	.say > span {

@@ -8,6 +8,7 @@
 	import { useSettings } from '../settings/settings.svelte.ts';
 	import Command from './Command.svelte';
 	import FaultCommand from './FaultCommand.svelte';
+	import { FILE_CARDS } from './parts.ts';
 	import { isSameCommand } from '../../core/lesson/fill.ts';
 
 	interface Props {
@@ -16,6 +17,8 @@
 		/** HTML of each hint. */
 		hints: readonly string[];
 		solution: Attempt | undefined;
+		/** The solution isn't just the step's own commands, so the last hint offers it. */
+		isSecret: boolean;
 		/** When the step was entered. */
 		since: number;
 		shown: number;
@@ -24,7 +27,7 @@
 		online: () => void;
 	}
 
-	let { session, step, hints, solution, since, shown, lines, onmore, online }: Props = $props();
+	let { session, step, hints, solution, isSecret, since, shown, lines, onmore, online }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.hint);
 	let commands = $derived(solution?.actions.filter((action) => action.type !== 'wait') ?? []);
@@ -48,50 +51,53 @@
 	});
 </script>
 
-{#if shown > 0 || lines > 0}
-	<div class="ladder">
-		{#each hints.slice(0, shown) as html, i (i)}
-			<div class="note hint">
-				<Icon name={shows(html) ? 'eye' : 'hint'} size={18} />
-				<div>
-					<strong>{shows(html) ? t.where(i + 1) : t.title(i + 1)}</strong>
-					<div class="text">{@html html}</div>
-				</div>
+<div class="ladder">
+	{#each hints.slice(0, shown) as html, i (i)}
+		<div class="note hint">
+			<Icon name={shows(html) ? 'eye' : 'hint'} size={18} />
+			<div>
+				<strong>{shows(html) ? t.where(i + 1) : t.title(i + 1)}</strong>
+				<div class="text">{@html html}</div>
 			</div>
-		{/each}
-		{#if lines > 0}
-			<div class="solution">
-				<p class="head">
-					{t.solutionLine(Math.min(lines, commands.length), commands.length)}
-					<span><Cell state="assisted" size={14} />{t.assisted}</span>
-				</p>
-				{#each commands.slice(0, lines) as action, i (i)}
+		</div>
+	{/each}
+	{#if lines > 0}
+		<div class="solution">
+			<p class="head">
+				{t.solutionLine(Math.min(lines, commands.length), commands.length)}
+				<span><Cell state="assisted" size={14} />{t.assisted}</span>
+			</p>
+			{#each commands.slice(0, lines) as action, i (i)}
+				<div class="line">
 					{#if action.type === 'fault'}
 						<FaultCommand {session} text={action.text} done={faults.findLast(({ text }) => text === action.text)} />
-					{:else}
+					{:else if action.type === 'command'}
 						{@const { node, text, typed } = action}
 						<Command {session} id={`${step}/solution/${i}`} {node} {text} typedLines={typed} run={runs[i]} />
+					{:else}
+						{@const cards = FILE_CARDS.now}
+						{#if cards}<cards.FileChangeCard {session} change={action} />{/if}
 					{/if}
-				{/each}
-				{#if lines < commands.length}<button class="button small" onclick={firstClick(online)}>{t.nextLine}</button
-					>{/if}
-			</div>
-		{:else if shown < hints.length}
-			<button class="button small more" onclick={firstClick(onmore)}>{t.more}</button>
-		{:else if commands.length > 0}
-			<div class="ask">
-				<button class="button small" onclick={firstClick(online)}>{t.showSolution}</button>
-				<span>{t.assistedBefore}</span>
-			</div>
-		{/if}
-	</div>
-{/if}
+				</div>
+			{/each}
+			{#if lines < commands.length}<button class="button small" onclick={firstClick(online)}>{t.nextLine}</button>{/if}
+		</div>
+	{:else if shown < hints.length}
+		<button class="button small more" onclick={firstClick(onmore)}>{t.more}</button>
+	{:else if isSecret && commands.length > 0}
+		<div class="ask">
+			<button class="button small" onclick={firstClick(online)}>{t.showSolution}</button>
+			<span>{t.assistedBefore}</span>
+		</div>
+	{/if}
+</div>
 
 <style>
 	.ladder {
 		display: grid;
 		gap: 0.5rem;
-		justify-items: stretch;
+		grid-template-columns: minmax(0, 1fr);
+		margin-top: 1rem;
 	}
 
 	.text {
@@ -112,8 +118,7 @@
 		border-radius: 6px;
 	}
 
-	.solution > :global(.command),
-	.solution > :global(button:not(.button)) {
+	.line {
 		width: 100%;
 	}
 

@@ -1,83 +1,171 @@
-<!-- @component At the foot of the lesson: back, a hint, and on to the next step; after the last one to the next lesson. -->
+<!-- @component At the foot of the lesson: back, a hint, help, and on to the next step; after the last one to the next lesson. -->
 <script lang="ts">
 	import { classOf, courseOf } from '../progress/learner.ts';
 	import { firstClick } from '../browser/first-click.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { lessons } from '../course/site-index.ts';
+	import type { Session } from '../session/session.svelte.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
+	import Popover from '../widgets/Popover.svelte';
+	import type { Frame } from './frame.ts';
+	import { LESSON_EXTRAS } from './parts.ts';
 
 	interface Props {
-		done: boolean;
-		moreHints: boolean;
-		onturn: (index: number, byNext: boolean) => void;
+		session: Session;
+		frame: Frame | undefined;
+		onturn: (index: number, isForward: boolean) => void;
 		onhint: () => void;
+		/** undefined if the step has none to show. */
+		onsolution: (() => void) | undefined;
 	}
 
-	let { done, moreHints, onturn, onhint }: Props = $props();
+	let { session, frame, onturn, onhint, onsolution }: Props = $props();
 	const app = useApp();
 	const { settings, walk } = app;
+	const { guide } = walk;
 	let t = $derived(settings.t.step);
-	let next = $derived(walk.lesson?.steps[walk.step + 1]);
+	let first = $derived(frame?.first ?? 0);
+	let next = $derived(walk.step === frame?.last ? undefined : walk.lesson?.steps[walk.step + 1]);
 	let nextLesson = $derived.by(() => {
 		const titles = lessons.map(({ id, title }) => ({ id, title: title[settings.language], chapter: null }));
 		const course = courseOf(titles, classOf(app.course.learner));
 		return course[course.findIndex(({ id }) => id === walk.lesson?.id) + 1];
 	});
+	let hasHints = $derived(guide.step.blocks.some(({ type }) => type === 'hint'));
+	let isStuckOpen = $state(false);
+
+	/** Milliseconds for which Next rests after it was pressed. Not every browser counts the taps of a double tap. */
+	const RESTS_MS = 700;
+	let isResting = $state(false);
+	let isBusy = $derived(isResting || walk.isSkipping || session.time.isChanging);
+	let isReady = $derived((guide.isOver || frame?.isWatched === true) && !isBusy);
+	/** The step in which Next was pressed too early. */
+	let refusedIn = $state<string>();
+	let isRefused = $derived(refusedIn === guide.step.id && !guide.isOver && !walk.isSkipping);
+	const REFUSAL_MS = 6000;
+	let refusal: ReturnType<typeof setTimeout> | undefined;
+
+	function goOn(): void {
+		if (isBusy) return;
+		if (!isReady) {
+			refusedIn = guide.step.id;
+			clearTimeout(refusal);
+			refusal = setTimeout(() => (refusedIn = undefined), REFUSAL_MS);
+			return;
+		}
+		isResting = true;
+		setTimeout(() => (isResting = false), RESTS_MS);
+		if (next) onturn(walk.step + 1, true);
+		else if (nextLesson) app.go({ page: 'lesson', lesson: nextLesson.id, step: '' });
+	}
+	let why = $derived(next ? t.notOver : t.notOverLast);
 </script>
 
+<div role="status">
+	{#if walk.isSkipping || isRefused}<p class="why">{walk.isSkipping ? t.skipping : why}</p>{/if}
+</div>
 <footer>
-	<button class="button ghost" disabled={walk.step === 0} onclick={() => onturn(walk.step - 1, false)}
-		><Icon name="chevron-left" />{t.back}</button
+	<button class="button ghost back" disabled={walk.step <= first} onclick={() => onturn(walk.step - 1, false)}
+		><Icon name="chevron-left" /><span>{t.back}</span></button
 	>
-	{#if moreHints}<button class="button ghost" onclick={firstClick(onhint)}><Icon name="hint" />{t.hint}</button>{/if}
-	{#if next}
+	{#if !frame?.isWatched}
+		{#if hasHints}
+			<button class="button ghost" disabled={guide.isAsked} onclick={firstClick(onhint)}>{t.hint}</button>
+		{/if}
+		<Popover bind:open={isStuckOpen} label={t.stuck.title} side="above" part={LESSON_EXTRAS}>
+			{#snippet trigger(opens)}
+				<button class="button ghost stuck" {@attach opens}>{t.stuck.title}<Icon name="chevron-down" size={14} /></button
+				>
+			{/snippet}
+			{@const extras = LESSON_EXTRAS.loaded}
+			{#if extras}
+				<extras.Stuck
+					{session}
+					{first}
+					{onsolution}
+					onskip={next && (() => onturn(walk.step + 1, true))}
+					onchoose={() => (isStuckOpen = false)}
+				/>
+			{/if}
+		</Popover>
+	{/if}
+	{#if frame && !next}
+		<span class="onward">{@render frame.onward()}</span>
+	{:else if next ?? nextLesson}
+		{@const name = next ? t.next(next.title) : t.nextLesson(nextLesson!.title)}
 		<button
 			class="button next"
-			class:primary={done && !walk.isSkipping}
-			aria-disabled={walk.isSkipping}
-			onclick={firstClick(() => !walk.isSkipping && onturn(walk.step + 1, true))}
-			><span>{walk.isSkipping ? t.skipping : done ? t.next(next.title) : t.nextAnyway}</span><Icon
-				name="chevron-right"
-			/></button
+			class:primary={isReady}
+			aria-label={name}
+			aria-disabled={!isReady}
+			aria-describedby={guide.isOver ? undefined : 'next-why'}
+			title={guide.isOver ? name : why}
+			onclick={firstClick(goOn)}>{next ? t.onward : t.onwardLesson}<Icon name="chevron-right" /></button
 		>
-	{:else if nextLesson && done}
-		{@const { id, title } = nextLesson}
-		<button class="button primary next" onclick={firstClick(() => app.go({ page: 'lesson', lesson: id, step: '' }))}
-			><span>{t.nextLesson(title)}</span><Icon name="chevron-right" /></button
-		>
+		<span id="next-why" hidden>{why}</span>
 	{/if}
 </footer>
-<p class="visually-hidden" role="status">{walk.isSkipping ? t.skipping : ''}</p>
 
 <style>
 	footer {
+		container-type: inline-size;
 		display: flex;
 		align-items: center;
-		gap: 0.25rem;
 		flex: none;
 		min-height: 3.5rem;
-		padding: 0.5rem 0.875rem;
+		padding: 0.375rem 0.75rem 0.375rem 0.625rem;
 		border-top: 1px solid var(--line);
 	}
 
-	/* Only the title of what comes next gives way. */
-	.button:not(.next) {
+	.button {
 		flex: none;
+		gap: 0.25rem;
 		white-space: nowrap;
 	}
 
-	.next {
+	.ghost {
+		padding-inline: 0.625rem;
+	}
+
+	/* A dashed outline would draw the eye to what can't be used. */
+	.ghost:disabled {
+		border-color: transparent;
+	}
+
+	.next,
+	.onward {
 		margin-left: auto;
+	}
+
+	.next {
+		padding-right: 0.5rem;
+		font-weight: 600;
+	}
+
+	.onward {
 		min-width: 0;
 	}
 
-	.next span {
-		overflow: hidden;
-		text-overflow: ellipsis;
-		text-wrap: balance;
-		display: -webkit-box;
-		-webkit-box-orient: vertical;
-		-webkit-line-clamp: 2;
-		line-clamp: 2;
+	.why {
+		padding: 0.5rem 1.125rem;
+		border-top: 1px solid var(--line);
+		color: var(--ink-2);
+	}
+
+	@container (width < 21.5rem) {
+		.ghost {
+			padding-inline: 0.5rem;
+		}
+
+		.back {
+			min-width: var(--hit);
+		}
+
+		.back span {
+			position: absolute;
+			width: 1px;
+			overflow: hidden;
+			clip-path: inset(50%);
+		}
 	}
 </style>

@@ -1,11 +1,13 @@
 <!-- @component A question before the surprise; afterwards what was said, what happened and why. Never scored. -->
 <script lang="ts">
 	import { tick } from 'svelte';
-	import { predictionsOf } from '../../core/lesson/lesson-types.ts';
-	import type { Verdict } from '../../core/lesson/verdict.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { useSettings } from '../settings/settings.svelte.ts';
+	import { isGivenAway, verdictOf } from '../state/happened.ts';
 	import Segmented from '../widgets/Segmented.svelte';
+	import { answerOfKey } from './answer-keys.ts';
+	import AnswerMark from './AnswerMark.svelte';
+	import { bringIntoView } from './scrolling.ts';
 	import type { BlockProps } from './blocks.ts';
 	import type { Answer } from '../progress/progress.ts';
 	import { answerKey } from '../progress/progress.ts';
@@ -15,23 +17,12 @@
 	const settings = useSettings();
 	let key = $derived(answerKey(step, block));
 	let answer = $derived(session.notes.answers[key]);
-	/** The step's commands ran by themselves, and their results can be seen: there's nothing left to predict. */
-	let isTold = $derived(answer === undefined && session.notes.played[step.id] === true);
+	let isTold = $derived(answer === undefined && isGivenAway(session, step, block));
 	/** How it turned out; undefined as long as it hasn't happened. */
-	let verdict = $derived.by<Verdict | undefined>(() => {
+	let verdict = $derived.by(() => {
 		void session.facts.version;
-		if (!answer && !isTold) return undefined;
-		const state = session.facts.lessonState?.steps.find(({ id }) => id === step.id);
-		if (block.reveal !== -1) return state?.verdicts[predictionsOf(step).indexOf(block)];
-		const isExperiment = step.blocks.some(({ type }) => type === 'experiment');
-		const isKnown = isExperiment ? session.notes.measured[step.id] : hasRunSince(answer?.at ?? 0);
-		return isKnown ? { came: [choices.findIndex(({ right }) => right)] } : undefined;
+		return verdictOf(session, step, block);
 	});
-
-	function hasRunSince(seq: number): boolean {
-		const last = session.facts.past.events.findLast(({ type }) => type === 'command.end' || type === 'fault');
-		return (last?.seq ?? -1) > seq;
-	}
 
 	let t = $derived(settings.t.predict);
 	let chosen = $state(-1);
@@ -41,6 +32,7 @@
 	/** Several answers can be true at once: the one the lesson expects says it best. */
 	let outcome = $derived(came.find(({ right }) => right) ?? came[0]);
 	let isRight = $derived(said !== undefined && came.includes(said));
+	let title = $derived(said ? t.kept : t.question);
 	let box: HTMLElement;
 
 	/** The button that had the focus disappears with the question, so the answer gets it. */
@@ -50,30 +42,50 @@
 		box.querySelector<HTMLElement>('.kept')?.focus({ preventScroll: true });
 	}
 
-	function digit(event: KeyboardEvent): void {
-		const number = Number(event.key);
-		if (!Number.isInteger(number) || number < 1 || number > choices.length) return;
-		event.preventDefault();
-		event.stopPropagation();
-		chosen = number - 1;
-		(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('[role=radio]')[number - 1]?.focus();
+	function choose(index: number): void {
+		chosen = index;
+		box.querySelectorAll<HTMLElement>('[role=radio]')[index]?.focus();
+		// So that the button that saves it is in view, too.
+		const button = box.querySelector('.keep');
+		if (button) bringIntoView(button);
 	}
+
+	function digit(event: KeyboardEvent): void {
+		const index = answerOfKey(event, choices.length);
+		if (index !== undefined) choose(index);
+	}
+
+	function arrow(event: KeyboardEvent): void {
+		const way = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+		if (way === undefined) return;
+		event.preventDefault();
+		choose((Math.max(0, chosen) + way + choices.length) % choices.length);
+	}
+
+	// The verdict often comes when the question has long been scrolled away.
+	let isAwaited = false;
+	$effect(() => {
+		const isJudged = verdict !== undefined;
+		if (isJudged && isAwaited) bringIntoView(box);
+		isAwaited = !isJudged && answer !== undefined && session.phase === 'live';
+	});
 </script>
 
 <div bind:this={box}>
 	{#if !answer && !isTold}
-		<section class="ask" aria-label={t.before}>
+		<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+		<section class="ask" aria-label={t.before} data-question onkeydown={digit}>
 			<p class="head"><Icon name="flag" />{t.before}</p>
 			<h2>{@html ask}</h2>
-			<div class="choices" role="radiogroup" tabindex="-1" aria-label={t.before} onkeydown={digit}>
+			<div class="choices" role="radiogroup" tabindex="-1" aria-label={t.before} data-answers onkeydown={arrow}>
 				{#each choices as choice, i (i)}
 					<button
 						role="radio"
 						aria-checked={chosen === i}
 						tabindex={chosen === i || (chosen < 0 && i === 0) ? 0 : -1}
-						onclick={() => (chosen = i)}
+						onclick={() => choose(i)}
 					>
-						<span class="key" aria-hidden="true">{i + 1}</span><span>{@html choice.html}</span>
+						<AnswerMark index={i} isChosen={chosen === i} /><span>{@html choice.html}</span>
 					</button>
 				{/each}
 			</div>
@@ -95,13 +107,14 @@
 			<p class="small">{t.notScored}</p>
 		</section>
 	{:else}
-		<section class="kept" tabindex="-1" aria-label={t.kept}>
+		<section class="kept" tabindex="-1" aria-label={title}>
 			<div aria-live="polite">
 				<p class="head">
-					<Icon name="flag" />{t.kept}
+					<Icon name="flag" />{title}
 					{#if said && outcome}<span class="how" class:same={isRight}>{isRight ? t.asItHappened : t.otherWay}</span
 						>{/if}
 				</p>
+				{#if !said}<p class="line">{@html ask}</p>{/if}
 				{#if outcome}
 					<dl>
 						{#if said && said !== outcome}
@@ -180,6 +193,10 @@
 		gap: 0.625rem;
 		margin-top: 0.75rem;
 		color: var(--ink-2);
+	}
+
+	.keep .button {
+		white-space: nowrap;
 	}
 
 	.small {

@@ -33,10 +33,8 @@
 	/* Drawn as wide as on a screen, and made as small as the column is wide. */
 	.picture {
 		width: 60rem;
-		height: 22rem;
 		zoom: 0.56;
 		border: 1px solid var(--line-2);
-		overflow: hidden;
 		print-color-adjust: exact;
 	}
 

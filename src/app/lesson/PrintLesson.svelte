@@ -14,7 +14,7 @@ and what links lead to come last. Takes the lesson and the session it was done i
 	import { paperOf } from './paper/papers.ts';
 	import { numberLinks } from './print-links.ts';
 	import { stepEnds } from './step-ends.ts';
-	import { runsOf } from './step-run.ts';
+	import { runsOf } from '../course/step-run.ts';
 
 	let { lesson, session }: { lesson: Lesson; session: Session } = $props();
 	const settings = useSettings();

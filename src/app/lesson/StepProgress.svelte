@@ -16,10 +16,12 @@
 	}
 
 	let { session, lesson, onturn }: Props = $props();
-	const { settings, walk, saving } = useApp();
+	const app = useApp();
+	const { settings, walk, saving } = app;
 	let t = $derived(settings.t.step);
 	let open = $state(false);
-	let jump = $state<{ index: number; again: boolean } | undefined>();
+	/** Index of a step that needs new machines, while the learner is asked about it. */
+	let jump = $state<number | undefined>();
 
 	function cellOf(index: number): CellView['state'] {
 		if (index === walk.step) return 'here';
@@ -43,11 +45,11 @@
 		open = false;
 		if (index === walk.step) return;
 		if (reachable(index)) onturn(index);
-		else jump = { index, again: false };
+		else jump = index;
 	}
 </script>
 
-<nav class="progress" class:touch={settings.touch} aria-label={t.progress}>
+<nav class="progress" aria-label={t.progress}>
 	{#if settings.touch}
 		<Popover bind:open label={t.list}>
 			{#snippet trigger(opens)}
@@ -81,24 +83,17 @@
 		</ol>
 	{/if}
 	<span>{t.of(walk.step + 1, lesson.steps.length)}</span>
-	<button
-		class="icon-button again"
-		aria-label={t.again}
-		title={t.again}
-		onclick={() => (jump = { index: walk.step, again: true })}><Icon name="again" /></button
-	>
 </nav>
-{#if jump}
-	{@const { index, again } = jump}
-	{@const title = lesson.steps[index]!.title}
+{#if jump !== undefined}
+	{@const index = jump}
 	{@const extras = LESSON_EXTRAS.now}
 	{#if extras}
 		<extras.Dialog
-			title={again ? t.againTitle(title) : t.jumpTitle(title)}
+			title={t.jumpTitle(lesson.steps[index]!.title)}
 			text={t.jumpText}
 			yes={t.jumpYes}
 			no={t.jumpNo}
-			onyes={() => void walk.playTo(index)}
+			onyes={() => void extras.restartAt(app, index)}
 			onclose={() => (jump = undefined)}
 		/>
 	{/if}
@@ -113,7 +108,6 @@
 		gap: 0 0.625rem;
 		min-height: 2rem;
 		margin: -0.25rem 0 0.375rem;
-		padding-right: 1.5rem;
 		color: var(--ink-3);
 		font-size: 0.8125rem;
 	}
@@ -126,14 +120,6 @@
 
 	span {
 		white-space: nowrap;
-	}
-
-	.again {
-		position: absolute;
-		top: 0;
-		right: -0.5rem;
-		width: 1.75rem;
-		height: 1.75rem;
 	}
 
 	li button {
@@ -161,13 +147,6 @@
 
 	.steps > :global(:last-child) {
 		margin-left: 0.5rem;
-	}
-
-	.touch .again {
-		top: 0;
-		right: -0.75rem;
-		width: 2.75rem;
-		height: 2.75rem;
 	}
 
 	@media (max-width: 639.98px) {

@@ -2,7 +2,7 @@ import type { Component } from 'svelte';
 import type { Block, BlockOf, Step } from '../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../core/view/cluster.ts';
 import type { Late } from '../loading/late.svelte.ts';
-import { EXPERIMENT, LESSON_EXTRAS, QUIZ } from './parts.ts';
+import { EXPERIMENT, FILE_CARDS, LESSON_EXTRAS, QUIZ } from './parts.ts';
 import type { Session } from '../session/session.svelte.ts';
 import Command from './blocks/Command.svelte';
 import Fault from './blocks/Fault.svelte';
@@ -45,7 +45,9 @@ const LOOKS: { readonly [Type in Block['type']]: Look<Type> | LateLook<Type> | u
 	note: Text,
 	figure: Figure,
 	experiment: { part: EXPERIMENT, late: () => EXPERIMENT.now?.default },
-	quiz: { part: QUIZ, late: () => QUIZ.now?.default }
+	quiz: { part: QUIZ, late: () => QUIZ.now?.default },
+	file: { part: FILE_CARDS, late: () => FILE_CARDS.now?.File },
+	change: { part: FILE_CARDS, late: () => FILE_CARDS.now?.File }
 };
 
 /** The component that shows a block in its step. undefined: none does, or it's still being loaded. */

@@ -5,6 +5,7 @@ import { Late } from '../loading/late.svelte.ts';
 export const LESSON_EXTRAS = new Late(() => import('./extras.ts'));
 /** Few lessons have one, and only their plots need d3's scales. */
 export const EXPERIMENT = new Late(() => import('./Experiment.svelte'));
+export const FILE_CARDS = new Late(() => import('./blocks/file-cards.ts'));
 export const QUIZ = new Late(() => import('./quiz/Quiz.svelte'));
 /** The lesson on paper, with everything that its diagrams may need. */
 export const PRINT = new Late(async () => {

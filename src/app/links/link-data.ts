@@ -1,3 +1,4 @@
+import { isFileInput, isSamePlace, type FilePlace } from '../../core/world/file-inputs.ts';
 import type { Outcome } from '../../core/world/outcome.ts';
 import { readRecording, RecordingError, type Input, type Recording } from '../../core/world/recording.ts';
 import {
@@ -5,7 +6,8 @@ import {
 	MANAGERS_MAX,
 	numberedMachines,
 	WORKERS_MAX,
-	type ClusterShape
+	type ClusterShape,
+	type StartFile
 } from '../../core/world/cluster-shape.ts';
 import { readBranches, type Branched } from '../session/branched.ts';
 import type { KeptBranch, KeptBranches } from '../session/branches.svelte.ts';
@@ -35,14 +37,18 @@ type PackedCluster = [managers: number, workers: number, formed: 0 | 1] | Cluste
 
 /**
  * A key is `[ms since the input before, index of its machine, text]`, and `[…, ms until Enter]` if that follows. A terminal's
- * size is `[ms, machine, columns, rows]`, and a lesson's step `[ms, ID]`. Everything else is `[ms, input]`.
+ * size is `[ms, machine, columns, rows]`, and a lesson's step `[ms, ID]`. A change to the file that was saved last is
+ * `[ms, [at, remove, insert]]`. Everything else is `[ms, input]`.
  */
 type PackedInput =
 	| [number, number, string]
 	| [number, number, string, number]
 	| [number, number, number, number]
 	| [number, string]
+	| [number, PackedEdit]
 	| [number, Omit<Input, 't'>];
+
+type PackedEdit = [at: number, remove: number, insert: string];
 
 /** A branch that isn't in view. Its first input counts its milliseconds from the beginning. */
 type PackedBranch = Omit<KeptBranch, 'inputs' | 'moments'> & {
@@ -64,6 +70,8 @@ interface LinkData {
 	l?: string;
 	/** What `startSum` returns for the lesson's machines. */
 	m?: string;
+	/** The lesson's files as they were, since version 3. Its author may change them. */
+	f?: StartFile[];
 	seed?: number;
 	era?: string;
 	client?: string;
@@ -107,7 +115,7 @@ export function packSession(session: SharedSession, isLessons: boolean): string 
 	const { seed, era, client, cluster, lesson, commandsTakeTimeFrom, inputs, end, outcome } = recording;
 	const names = cluster.machines.map(({ name }) => name);
 	const start = isLessons
-		? { l: lesson, m: startSum(recording) }
+		? { l: lesson, m: startSum(recording), ...(cluster.files && { f: cluster.files }) }
 		: { seed, era, ...(client && { client }), cluster: packCluster(cluster) };
 	const data: LinkData = {
 		v: recording.madeBy ?? '',
@@ -133,11 +141,11 @@ export async function unpackSession(
 	text: string,
 	lessonStart: (lesson: string) => Promise<Recording | undefined>
 ): Promise<SharedSession> {
-	const { v, l, m, c, i, e, h, o, t, n, a, b, cluster, ...start } = JSON.parse(text) as LinkData;
+	const { v, l, m, f, c, i, e, h, o, t, n, a, b, cluster, ...start } = JSON.parse(text) as LinkData;
 	const lesson = l === undefined ? undefined : await lessonStart(l);
 	if (l !== undefined && !lesson) throw new LessonMissingError(l);
 	if (lesson && startSum(lesson) !== m) throw new LessonChangedError();
-	const shape = lesson?.cluster ?? unpackCluster(cluster!);
+	const shape = lesson ? { ...lesson.cluster, files: f } : unpackCluster(cluster!);
 	const names = shape.machines.map(({ name }) => name);
 	const inputs = unpackInputs(i, names);
 	const recording = readRecording(
@@ -186,16 +194,20 @@ function unpackBranches([current, ...packed]: NonNullable<LinkData['b']>, record
 function packInputs(inputs: readonly Input[], names: readonly string[]): PackedInput[] {
 	const packed: PackedInput[] = [];
 	let last = 0;
+	let file: FilePlace | undefined;
 	for (const { t, ...input } of inputs) {
 		const since = t - last;
 		last = t;
 		const before = packed.at(-1);
 		if (input.type === 'step') packed.push([since, input.step]);
 		else if (input.type === 'size') packed.push([since, names.indexOf(input.machine), input.columns, input.rows]);
+		else if (input.type === 'edit' && file && isSamePlace(file, input))
+			packed.push([since, [input.at, input.remove, input.insert]]);
 		else if (input.type !== 'key') packed.push([since, input]);
 		else if (input.data === '\r' && before?.length === 3 && names[before[1]] === input.machine)
 			packed.splice(-1, 1, [...before, since]);
 		else packed.push([since, names.indexOf(input.machine), input.data]);
+		if (isFileInput(input)) file = input;
 	}
 	return packed;
 }
@@ -203,11 +215,16 @@ function packInputs(inputs: readonly Input[], names: readonly string[]): PackedI
 /** Nobody has checked yet whether they're inputs at all: `readRecording` does. */
 function unpackInputs(packed: readonly PackedInput[], names: readonly string[]): Input[] {
 	let t = 0;
+	let file: FilePlace | undefined;
 	return packed.flatMap((input): Input[] => {
 		t += input[0];
 		if (input.length === 2) {
 			const [, what] = input;
-			return [typeof what === 'string' ? { t, type: 'step', step: what } : ({ ...what, t } as Input)];
+			if (typeof what === 'string') return [{ t, type: 'step', step: what }];
+			if (Array.isArray(what)) return [{ t, type: 'edit', ...file!, at: what[0], remove: what[1], insert: what[2] }];
+			const other = { ...what, t } as Input;
+			if (isFileInput(other)) file = { machine: other.machine, path: other.path };
+			return [other];
 		}
 		const machine = names[input[1]]!;
 		const [, , data, after] = input;
@@ -233,9 +250,9 @@ function unpackCluster(cluster: PackedCluster): ClusterShape {
 	return { machines: numberedMachines(managers, workers), formed: formed === 1, network: DEFAULT_NETWORK };
 }
 
-/** Tells whether two sessions start the same way, in a few letters. */
+/** Tells whether two sessions start the same way apart from their files, in a few letters. */
 export function startSum({ seed, era, client, cluster }: Recording): string {
-	return shortSum(sortedJson([seed, era, client, cluster]));
+	return shortSum(sortedJson([seed, era, client, { ...cluster, files: undefined }]));
 }
 
 const sameJson = (a: unknown, b: unknown): boolean => sortedJson(a) === sortedJson(b);

@@ -1,8 +1,8 @@
 /**
  * Of the links' form. Raise it if older pages would misunderstand a new link, or lose a part of its session. Version 2 is version 1
- * with the other branches, so links without any are still written as version 1.
+ * with the other branches, and version 3 has files. Links have the oldest version that will do (`fileVersionOf`).
  */
-export const LINK_VERSION = 2;
+export const LINK_VERSION = 3;
 
 /**
  * The longest link that the page offers. Browsers take more than 64,000 characters, but Slack only takes messages of up to
@@ -27,7 +27,7 @@ export class LinkError extends Error {
 }
 
 /** What comes after `#/session/`. */
-export async function writeLink(data: string, version: 1 | 2 = 1): Promise<string> {
+export async function writeLink(data: string, version = 1): Promise<string> {
 	for (let padding = ''; ; padding += ' ') {
 		const link = `${version}/${toBase64(await compress(data + padding))}`;
 		// Some programs don't take a sign at the end of an address for a part of it.

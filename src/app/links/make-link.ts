@@ -1,10 +1,12 @@
 import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import { siteAddress } from '../routing/site-address.ts';
+import { fileVersionOf } from '../session/branched.ts';
 import type { Session } from '../session/session.svelte.ts';
 import type { Moment } from '../worker/protocol.ts';
+import { withFewerSaves } from './fewer-saves.ts';
 import { packSession, startSum, type SharedMoment } from './link-data.ts';
 import { LONGEST_LINK, writeLink } from './link.ts';
-import { promptsOf } from './prompts.ts';
+import { promptsOf, quietTimesOf } from './prompts.ts';
 import { shortBranch } from './short-branches.ts';
 import { withWholeLines } from './typed-lines.ts';
 
@@ -41,9 +43,16 @@ async function addressOf(
 	const { terminals } = session;
 	const lesson = session.begun?.lesson;
 	const isAtPrompt = promptsOf(session.facts.present.cluster);
-	const inputs = { typed: recording.inputs, whole: withWholeLines(recording.inputs, isAtPrompt) };
+	const isQuiet = quietTimesOf(session.facts.present.cluster, session.facts.past.events);
+	const inputs = {
+		typed: recording.inputs,
+		whole: withFewerSaves(withWholeLines(recording.inputs, isAtPrompt), isQuiet)
+	};
 	const kept = hasBranches ? session.time.branches.kept(recording) : undefined;
-	const branches = kept && { ...kept, others: kept.others.map((branch) => shortBranch(branch, inputs, isAtPrompt)) };
+	const branches = kept && {
+		...kept,
+		others: kept.others.map((branch) => shortBranch(branch, inputs, isAtPrompt, isQuiet))
+	};
 	const data = packSession(
 		{
 			recording: { ...recording, inputs: inputs.whole },
@@ -55,5 +64,5 @@ async function addressOf(
 		},
 		lesson !== undefined && startSum(lessonRecording(lesson)) === startSum(recording)
 	);
-	return `${siteAddress()}#/session/${await writeLink(data, branches ? 2 : 1)}`;
+	return `${siteAddress()}#/session/${await writeLink(data, fileVersionOf({ recording, branches }))}`;
 }

@@ -1,10 +1,12 @@
+import { canReload } from './can-reload.ts';
+
 /** Pauses before something is asked for again, in milliseconds. */
 const PAUSES_MS = [300, 2000];
 
-let tellMissing = (): void => {};
+let tellMissing: (canReload: boolean) => void = () => {};
 
 /** @param listener told when something can't be loaded, although it was asked for again */
-export function whenMissing(listener: () => void): void {
+export function whenMissing(listener: (canReload: boolean) => void): void {
 	tellMissing = listener;
 }
 
@@ -20,7 +22,7 @@ export async function retried<T>(load: () => Promise<T>): Promise<T> {
 			missingStyle = /preload CSS for (\S+)/.exec(String(error))?.[1] ?? missingStyle;
 			const pause = PAUSES_MS[attempt];
 			if (pause === undefined) {
-				tellMissing();
+				void canReload().then(tellMissing);
 				throw error;
 			}
 			await new Promise((resolve) => setTimeout(resolve, pause));

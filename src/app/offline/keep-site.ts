@@ -1,11 +1,9 @@
+import { hasCopy, LIST, SITE } from '../loading/can-reload.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { storage } from '../storage/storage.ts';
 import { isHarmlessChange, WrongFileError, type FileList } from './changed-files.ts';
 import { offer } from './offer.svelte.ts';
 
-/** The folder that the site is in. This file is in its `assets`. */
-const SITE = import.meta.url.replace(/[^/]*\/[^/]*$/, '');
-const LIST = `${SITE}files.json`;
 const CACHES = `swarmlab ${SITE} `;
 /** An entry in a version's cache: tabs that have this version open would rather keep it for now (service-worker.ts). */
 const IN_USE = `${SITE}in-use`;
@@ -70,15 +68,6 @@ async function download(url: string, cache: RequestCache): Promise<{ response: R
 		return { response, content: await response.arrayBuffer() };
 	} catch (cause) {
 		throw new InterruptedError(`${url} can't be loaded`, { cause });
-	}
-}
-
-/** Whether any version is complete. */
-async function hasCopy(): Promise<boolean> {
-	try {
-		return (await caches.match(LIST)) !== undefined;
-	} catch {
-		return false;
 	}
 }
 

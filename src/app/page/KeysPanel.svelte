@@ -1,23 +1,36 @@
 <!-- @component All keys of the page, and the switch for single letters. -->
 <script lang="ts">
+	import Icon from '../icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
 
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.keys);
+	let groups = $derived([...t.groups, { title: settings.t.editor.name, rows: settings.t.editor.keys }]);
 	let dialog: HTMLDialogElement;
 
 	$effect(() => dialog.showModal());
 </script>
 
 <dialog bind:this={dialog} aria-labelledby="keys-title" onclose={() => (workspace.keysOpen = false)}>
-	<h2 id="keys-title">{t.title}</h2>
-	<table>
-		<tbody>
-			{#each t.rows as [keys, does] (keys)}
-				<tr><th scope="row"><kbd>{keys}</kbd></th><td>{does}</td></tr>
-			{/each}
-		</tbody>
-	</table>
+	<!-- The first button gets the focus, and the browser scrolls to it. -->
+	<header>
+		<h2 id="keys-title">{t.title}</h2>
+		<button class="icon-button" aria-label={t.close} title={t.close} onclick={() => dialog.close()}
+			><Icon name="cross" size={14} /></button
+		>
+	</header>
+	<div class="groups">
+		{#each groups as { title, rows } (title)}
+			<table>
+				<caption>{title}</caption>
+				<tbody>
+					{#each rows as [keys, does] (keys)}
+						<tr><th scope="row"><kbd>{keys}</kbd></th><td>{does}</td></tr>
+					{/each}
+				</tbody>
+			</table>
+		{/each}
+	</div>
 	<label>
 		<input
 			type="checkbox"
@@ -35,33 +48,51 @@
 		/>
 		{settings.t.terminal.readAloud}
 	</label>
-	<button class="button" onclick={() => dialog.close()}>{t.close}</button>
 </dialog>
 
 <style>
 	dialog {
-		width: 30rem;
+		width: 60rem;
+	}
+
+	header {
+		display: flex;
+		align-items: center;
+		justify-content: space-between;
+	}
+
+	.groups {
+		margin: 0.5rem 0;
+		columns: 2 22rem;
+		column-gap: 2rem;
+	}
+
+	caption {
+		padding-bottom: 0.125rem;
+		color: var(--ink-2);
+		font-weight: 600;
+		text-align: left;
 	}
 
 	table {
 		width: 100%;
-		margin: 0.75rem 0;
+		margin-bottom: 1rem;
+		break-inside: avoid;
 		border-collapse: collapse;
 	}
 
 	th,
 	td {
-		padding: 0.3125rem 0;
+		padding: 0.1875rem 0;
 		border-bottom: 1px solid var(--line);
 		text-align: left;
 		vertical-align: top;
 	}
 
 	th {
-		width: 1%;
-		padding-right: 1.5rem;
+		width: 35%;
+		padding-right: 0.75rem;
 		font-weight: 500;
-		white-space: nowrap;
 	}
 
 	kbd {

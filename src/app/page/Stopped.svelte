@@ -1,5 +1,6 @@
 <!-- @component The simulation has stopped, by a fault of ours: where, the ways to go on, and its recording. -->
 <script lang="ts">
+	import { canReload } from '../loading/can-reload.ts';
 	import { formatClock } from '../widgets/clock.ts';
 	import type { AppState } from '../state/app-state.svelte.ts';
 	import { saveRecording } from '../state/recording-files.ts';
@@ -31,7 +32,10 @@
 				<strong>{t.stopped.title(formatClock(stopped.at))}</strong>
 			{/if}
 			{#if cause === 'file'}
-				<p>{t.fileMissing.title} {t.fileMissing.text}</p>
+				<p>
+					{t.fileMissing.title}
+					{#await canReload() then can}{can ? t.fileMissing.text : t.fileMissing.offline}{/await}
+				</p>
 			{:else if cause === 'hang' || cause === 'crash'}
 				<p>{t.stopped[cause]}</p>
 			{:else}

@@ -1,4 +1,4 @@
-import { tick } from 'svelte';
+import { flushSync, tick } from 'svelte';
 import { diagramOfKey } from '../../core/lesson/lesson-types.ts';
 import { CLUSTER_VIEWS, viewsFor } from '../cluster-views/parts.ts';
 import { openSearch } from '../search/open-search.ts';
@@ -6,14 +6,28 @@ import type { AppState } from '../state/app-state.svelte.ts';
 
 const ids = { L: 'lesson', D: 'diagram', M: 'time', E: 'explanation' } as const;
 
-/** Moves the focus to a pane, as soon as it's there. */
-export function goTo(app: AppState, pane: (typeof ids)[keyof typeof ids]): void {
+type Pane = (typeof ids)[keyof typeof ids];
+
+/** Opens a pane if it's closed, and moves the focus there as soon as it's drawn. */
+export function goTo(app: AppState, pane: Pane): void {
+	if (!document.getElementById(pane)) open(app, pane);
+	flushSync();
 	const focus = (): void => document.getElementById(pane)?.focus();
 	if (pane === 'lesson' || viewsFor(app.session, app.settings.language)) focus();
 	else
 		void CLUSTER_VIEWS.request()
 			.then(tick)
 			.then(focus, () => {});
+}
+
+function open({ workspace, session }: AppState, pane: Pane): void {
+	if (!session) return;
+	if (pane === 'time') workspace.setOpen('timeline', true);
+	else if (pane === 'lesson') workspace.showLesson();
+	else {
+		workspace.showDiagram();
+		workspace.area = 'diagram';
+	}
 }
 
 /** Single keys of the whole page. They act only where nothing is being written. */
@@ -88,13 +102,20 @@ export function shortcuts(app: AppState): (event: KeyboardEvent) => void {
 						? 'terminal'
 						: 'diagram';
 				return true;
+			case 'O':
+				if (!session) return false;
+				app.workspace.showTerminal();
+				session.files.show();
+				return true;
 			case 'T':
 				terminalNext = true;
 				return true;
 			case 'H':
+				if (!app.workspace.onHint && app.workspace.step()) flushSync(() => open(app, 'lesson'));
 				app.workspace.onHint?.();
 				return app.workspace.onHint !== undefined;
 			case 'B': {
+				if (!document.getElementById('diagram')) flushSync(() => open(app, 'diagram'));
 				const broken = document.querySelector<HTMLElement>('[data-key=B]');
 				broken?.click();
 				return broken !== null;
@@ -103,7 +124,6 @@ export function shortcuts(app: AppState): (event: KeyboardEvent) => void {
 			case 'D':
 			case 'M':
 			case 'E':
-				if (key === 'L' || key === 'D') app.workspace.area = key === 'L' ? 'lesson' : 'diagram';
 				goTo(app, ids[key]);
 				return true;
 			case '/':
@@ -114,7 +134,7 @@ export function shortcuts(app: AppState): (event: KeyboardEvent) => void {
 				return true;
 			default: {
 				const diagram = diagramOfKey(session?.shape, key);
-				if (diagram) app.workspace.focus = diagram;
+				if (diagram) app.workspace.showDiagram(diagram);
 				return diagram !== undefined;
 			}
 		}

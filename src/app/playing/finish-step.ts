@@ -3,6 +3,7 @@ import { playActions, waitForGoals } from '../../core/lesson/player.ts';
 import type { Session } from '../session/session.svelte.ts';
 import type { LessonNotes } from '../session/notes.svelte.ts';
 import { environmentBefore, missingActions, missingRepairs } from './left-out.ts';
+import { leftOver } from './left-over.ts';
 import { playInTerminals } from './terminal-machines.ts';
 
 /** What it takes to finish a step; a test has no page. */
@@ -18,7 +19,8 @@ export type Walked = Pick<Session, 'stopped' | 'hurry'> & {
  */
 export async function finishStep(session: Walked, lesson: Lesson, index: number): Promise<boolean> {
 	const step = lesson.steps[index];
-	const isDone = (): boolean => session.facts.lessonState?.steps[index]?.done ?? false;
+	const left = () => leftOver(lesson, index, session.facts);
+	const isDone = (): boolean => (session.facts.lessonState?.steps[index]?.done ?? false) && left().undone.length === 0;
 	if (!step || session.stopped) return false;
 	const { notes } = session;
 	const { timeline, cluster } = session.facts;
@@ -26,7 +28,7 @@ export async function finishStep(session: Walked, lesson: Lesson, index: number)
 	const faults = timeline.moments.filter(({ kind, t }) => kind === 'fault' && t >= since).map(({ text }) => text);
 	const repairs = missingRepairs(step, faults).map((text): Action => ({ type: 'fault', text }));
 	if (isDone()) {
-		await typeActions(session, repairs);
+		await typeActions(session, left().actions);
 		return true;
 	}
 	notes.played[step.id] = true;
@@ -41,7 +43,9 @@ export async function finishStep(session: Walked, lesson: Lesson, index: number)
 			yield* waitForGoals(step, isDone, machines);
 		})
 	);
-	return isDone();
+	if (!isDone()) return false;
+	await typeActions(session, left().actions);
+	return true;
 }
 
 /** After a jump, which runs commands beside the terminals: what the learner's own shells must know. */

@@ -11,15 +11,19 @@ export interface Evidence {
 }
 
 /** Lines that only change the shell they're typed into. */
-const ENVIRONMENT = /^\s*(?:export|cd|unset|alias|source)\b/;
+export const ENVIRONMENT = /^\s*(?:export|cd|unset|alias|source)\b/;
 
-/** The rest of the step's solution, from the first command or fault that the learner left out. */
+/**
+ * The rest of the step's solution, from the first command or fault that the learner left out. A change to a file is always part of
+ * it: it does nothing if it's there already, and the commands after it may have run before it was.
+ */
 export function missingActions(step: Step, { commands, faults }: Evidence): readonly Action[] {
 	const solution = solutionOf(step);
 	const ran = commands.filter(({ code }) => code === 0 || code === undefined);
 	const pressed = [...faults];
 	const first = solution.findIndex((action) => {
 		if (action.type === 'wait') return false;
+		if (action.type === 'change') return true;
 		const at =
 			action.type === 'command'
 				? ran.findIndex(({ machine, line }) => machine === action.node && isSameCommand(line, action.text))

@@ -65,6 +65,14 @@ class TerminalMachines implements Machines {
 		return (yield* awaited(this.stage.fault(text))).error;
 	}
 
+	*readFile(machine: string, path: string): Play<string | undefined> {
+		return yield* awaited(this.stage.files.read(machine, path));
+	}
+
+	*writeFile(machine: string, path: string, text: string): Play<string | undefined> {
+		return (yield* awaited(this.stage.files.write(machine, path, text)))?.text;
+	}
+
 	*wait(ms: number): Play {
 		yield this.stage.until(() => false, ms);
 	}

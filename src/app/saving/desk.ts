@@ -8,7 +8,6 @@ export type Area = 'lesson' | 'terminal' | 'diagram';
 export interface Desk extends SessionDesk {
 	/** Diagram in the middle. */
 	focus: DiagramName;
-	pane: Area;
 	/** ID of the step in view; '' in a sandbox. */
 	step: string;
 }

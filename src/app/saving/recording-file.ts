@@ -1,5 +1,5 @@
 import { EncodingError, fileText } from '../../core/sim/file-text.ts';
-import { BRANCHED_VERSION, DAY_MS, LONGEST_MS, RecordingError, type Recording } from '../../core/world/recording.ts';
+import { DAY_MS, FILES_VERSION, LONGEST_MS, RecordingError, type Recording } from '../../core/world/recording.ts';
 import type { PageTexts } from '../../languages/en/page.ts';
 import { MOST_BRANCHES, MOST_INPUTS } from '../session/branched.ts';
 
@@ -18,7 +18,7 @@ export function whyUnreadable(error: unknown, why: PageTexts['recording']['why']
 	if (error.detail === 'size') return why.size;
 	if (error.detail === 'many branches') return why.branches(MOST_BRANCHES, MOST_INPUTS);
 	if (error.kind === 'too long') return why.long(Number(error.detail), LONGEST_MS / DAY_MS);
-	if (error.kind === 'other version') return why.version(Number(error.detail), BRANCHED_VERSION);
+	if (error.kind === 'other version') return why.version(Number(error.detail), FILES_VERSION);
 	if (error.kind === 'not a recording') return why.other;
 	const era = /^era (\S+)/.exec(error.detail)?.[1];
 	return era === undefined ? why.shape(error.detail.replace(/:.*/, '')) : why.era(era);

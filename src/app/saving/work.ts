@@ -17,6 +17,8 @@ export function workOf({ inputs }: Recording, { branches, notes }: Partial<Sessi
 function whatWasDone(input: Input): string[] {
 	if (input.type === 'key') return [input.machine, input.data];
 	if (input.type === 'run') return [input.machine, input.command];
+	if (input.type === 'file') return [input.machine, input.path, input.text];
+	if (input.type === 'edit') return [input.machine, input.path, `${input.at} ${input.remove}`, input.insert];
 	if (input.type === 'fault') return [input.text];
 	return input.type === 'browse' ? [input.url, input.body] : [];
 }

@@ -76,9 +76,7 @@
 
 	/** The link itself opens the step. A phone has to show the lesson, too, and the focus moves there once it has loaded. */
 	function opened(place: string): void {
-		workspace.area = 'lesson';
-		workspace.lessonAside = true;
-		workspace.enlarged = undefined;
+		workspace.showLesson();
 		dialog.close();
 		const stop = $effect.root(() => {
 			$effect(() => {

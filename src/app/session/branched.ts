@@ -1,4 +1,11 @@
-import { BRANCHED_VERSION, readRecording, RecordingError, type Recording } from '../../core/world/recording.ts';
+import {
+	BRANCHED_VERSION,
+	FILES_VERSION,
+	readRecording,
+	RecordingError,
+	versionOf,
+	type Recording
+} from '../../core/world/recording.ts';
 import type { Branch, KeptBranch, KeptBranches } from './branches.svelte.ts';
 import type { Moment } from './timeline.ts';
 
@@ -11,14 +18,21 @@ export const MOST_INPUTS = 20_000_000;
 export interface Branched {
 	/** Of the branch in view. */
 	recording: Recording;
-	branches?: KeptBranches;
+	branches?: KeptBranches | undefined;
+}
+
+/** The oldest version of recording files and links that has everything in a session. */
+export function fileVersionOf({ recording, branches }: Branched): number {
+	const inputs = [recording, ...(branches?.others ?? [])].flatMap((branch) => branch.inputs);
+	return Math.max(versionOf({ ...recording, inputs }), branches ? BRANCHED_VERSION : 0);
 }
 
 /** @throws RecordingError */
 export function readRecordingFile(text: string): Branched {
 	const recording = readRecording(text);
 	const { version, branches } = JSON.parse(text) as { version: number; branches: unknown };
-	return version === BRANCHED_VERSION ? { recording, branches: readBranches(branches, recording) } : { recording };
+	const hasBranches = version === BRANCHED_VERSION || (version === FILES_VERSION && branches !== undefined);
+	return hasBranches ? { recording, branches: readBranches(branches, recording) } : { recording };
 }
 
 /** Checks every field. @param recording of the branch in view @throws RecordingError */
@@ -46,7 +60,7 @@ function readBranch(value: unknown, { inputs: shown, seed, era, cluster, version
 	const { same, inputs: given, end: givenEnd, moments, clicks, stopsAt } = fields(value);
 	check(isCount(same) && same <= shown.length && Array.isArray(moments));
 	check(stopsAt === undefined || isCount(stopsAt));
-	const { images: _, ...machines } = cluster;
+	const { images: _, files: __, ...machines } = cluster;
 	const { inputs, end } = readRecording(
 		JSON.stringify({ version, seed, era, cluster: machines, inputs: given ?? null, end: givenEnd })
 	);

@@ -1,3 +1,4 @@
+import { isFileInput } from '../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
 import type { Moment } from './timeline.ts';
 
@@ -18,7 +19,7 @@ export interface Branch {
 	/** The branch that it parted from, and when. */
 	from: (Parting & { id: number }) | undefined;
 	recording: Recording;
-	/** Which commands of the lesson were clicked (lesson/step-run.ts). */
+	/** Which commands of the lesson were clicked (course/step-run.ts). */
 	clicks: Record<string, string>;
 	/** Index of an input that has stopped the simulation. Comparisons end before it. */
 	stopsAt?: number;
@@ -116,7 +117,13 @@ export class Branches {
 }
 
 /** What's left without anything done in it is a part of the branch that it parted from. */
-const isWorthKeeping = (branch: Branch): boolean => !branch.from || actsOf(branch).length > 0;
+const isWorthKeeping = (branch: Branch): boolean =>
+	!branch.from || actsOf(branch).length > 0 || editedIn(branch) !== '';
+
+/** The first file that was saved after a branch parted from another one; '' if there's none. */
+export function editedIn({ recording, from }: Pick<Branch, 'recording' | 'from'>): string {
+	return recording.inputs.filter(isFileInput).find(({ t }) => t >= (from?.t ?? 0))?.path ?? '';
+}
 
 /** `undo` only leads to another branch. */
 export const isAct = ({ kind, text }: Moment): boolean => kind !== 'step' && !/^\S+\$ undo$/.test(text);

@@ -1,5 +1,6 @@
 import type { KeptBranches } from './branches.svelte.ts';
 import type { Columns } from './columns.ts';
+import type { KeptFiles } from './files.svelte.ts';
 import type { KeptNotes } from './notes.svelte.ts';
 import { PANE_NAMES, type PaneName } from './pane-names.ts';
 import type { Session } from './session.svelte.ts';
@@ -15,18 +16,20 @@ export interface SessionDesk extends KeptPanes {
 	playing: boolean;
 	speed: number;
 	notes: KeptNotes;
+	files: KeptFiles;
 	/** Other courses that the session has taken. */
 	branches?: KeptBranches;
 }
 
-export function deskOf({ terminals, web, notes, playback }: Session): SessionDesk {
+export function deskOf({ terminals, web, notes, playback, files }: Session): SessionDesk {
 	const { columns, pane } = terminals;
 	const desk: SessionDesk = {
 		columns,
 		web: web.kept(),
 		playing: playback.isWanted,
 		speed: playback.speed,
-		notes: notes.kept()
+		notes: notes.kept(),
+		files: files.kept()
 	};
 	return pane ? { ...desk, [pane]: { ...desk[pane], shown: true } } : desk;
 }

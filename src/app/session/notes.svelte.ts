@@ -35,8 +35,10 @@ export class LessonNotes {
 	lines = $state<Record<string, number>>({});
 	/** Commands of the lesson that were clicked (step-run.ts). */
 	clicks = $state<Record<string, string>>({});
-	/** Command that was typed into a terminal and waits for Enter. */
-	typed = $state<{ key: string; machine: string } | undefined>();
+	/** Command that was typed into a terminal and waits for Enter, after so many commands on all machines. */
+	typed = $state<{ key: string; machine: string; after: number } | undefined>();
+	/** By machine: the command that was clicked first while its terminal was busy, and is typed when it's free. */
+	queued = $state<Record<string, string>>({});
 	/** Virtual time at which each step was entered first, by step ID. */
 	entered = $state<Record<string, number>>({});
 	/** Steps whose commands were played for the learner, so that reaching their goals is no merit. By step ID. */
@@ -74,6 +76,7 @@ export class LessonNotes {
 	clear(): void {
 		for (const key of KEPT) Object.assign(this, { [key]: {} });
 		this.typed = undefined;
+		this.queued = {};
 		this.scroll = 0;
 	}
 

@@ -17,6 +17,8 @@ export class Playback {
 	status = $state.raw<Status>(IDLE);
 	/** How fast time really passes. While something is played for the learner, that isn't the speed they've chosen. */
 	pace = $state(1);
+	/** Whether a lesson's step needs nothing but time. */
+	isStepWaiting = $state.raw<() => boolean>(() => false);
 	/** What the learner has chosen. */
 	speed = 1;
 	/** What was asked for last. The simulation says so a little later. */
@@ -46,6 +48,17 @@ export class Playback {
 	get isWanted(): boolean {
 		return this.isAway ? this.resumes : this.isPlaying;
 	}
+
+	/** Whether there's a wait to skip: a command or the swarm is busy, or a goal only needs time. */
+	get isAwaiting(): boolean {
+		const { waits } = this.status;
+		return waits !== undefined && !this.past() && !this.isFast && (waits.isUnderWay || this.isStepWaiting());
+	}
+
+	/** Runs time forward until something happens. */
+	skipWait = async (): Promise<void> => {
+		if (!this.past()) await this.call('skipWait');
+	};
 
 	play = (): void => {
 		const past = this.past();
@@ -117,14 +130,14 @@ export class Playback {
 	}
 
 	take(status: Status): void {
-		this.pace = status.replaying ? FAST : status.speed;
+		this.pace = status.replaying || status.skipping ? FAST : status.speed;
 		// How fast a replay goes isn't what the learner has chosen.
 		this.status = this.isFast ? { ...status, speed: this.speed } : status;
 	}
 
 	/** The simulation has stopped, and may not be able to say so. */
 	halt(): void {
-		const { replaying: _, ...status } = this.status;
+		const { replaying: _, waits: __, ...status } = this.status;
 		this.status = { ...status, playing: false };
 		this.tick();
 	}

@@ -1,4 +1,4 @@
-import { SWARMLAB_VERSION, type Input, type Recording } from '../../core/world/recording.ts';
+import { SWARMLAB_VERSION, versionOf, type Input, type Recording } from '../../core/world/recording.ts';
 
 /**
  * The page's copy of a running simulation's recording. When the page is being closed or the worker has stopped answering, it's
@@ -46,7 +46,8 @@ export class RecordingCopy {
 		const { outcome: _, ...whole } = this.whole;
 		const inputs = this.inputs.length > whole.inputs.length ? [...this.inputs] : whole.inputs;
 		// Without a version, it would be taken for a recording of 0.1.0.
-		return { madeBy: SWARMLAB_VERSION, ...whole, inputs, end: Math.max(whole.end, now, inputs.at(-1)?.t ?? 0) };
+		const end = Math.max(whole.end, now, inputs.at(-1)?.t ?? 0);
+		return { madeBy: SWARMLAB_VERSION, ...whole, version: versionOf({ ...whole, inputs }), inputs, end };
 	}
 
 	/** The same with the keys that are still on their way. */

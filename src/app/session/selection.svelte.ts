@@ -4,7 +4,7 @@ import type { Mention, Thing } from '../screens/mention.ts';
 import type { Facts } from './facts.svelte.ts';
 import { mentionsIn, pointedAt, seqOfThing, ThingNames, type Pointed } from './pointing.ts';
 import type { SeenBy } from './seen-by.ts';
-import { isTelling, isUrgent } from './story-events.ts';
+import { endsWhatLasts, headlineAt, isLasting, isTelling, isUrgent } from './story-events.ts';
 
 /** How long what a hint shows has its ring. */
 const POINTED_MS = 4000;
@@ -21,9 +21,11 @@ export class Selection {
 	/** Marks that have a ring in the diagrams: what a terminal's pointer or a hint speaks of. */
 	pointed = $state.raw<Pointed | undefined>();
 	private newest: SeenEvent | undefined;
+	/** Routine events don't replace the newest one. */
+	private lasts = false;
 	private isLineInUse = false;
 	/** Held only because the pointer is over its mark. */
-	private isGlance = false;
+	isGlance = $state(false);
 	/** For what an effect does when it ends: there, `facts.lookedAt` would be the one before. */
 	private isLookingBack = false;
 	private pointing: ReturnType<typeof setTimeout> | undefined;
@@ -91,7 +93,9 @@ export class Selection {
 	take(events: readonly SeenEvent[]): void {
 		for (const event of events) {
 			if (isNoise(event)) continue;
-			if (isTelling(event) || this.isStoppedByHand(event)) this.newest = event;
+			if (endsWhatLasts(event)) this.lasts = false;
+			if (!this.lasts && (isTelling(event) || this.isStoppedByHand(event))) this.newest = event;
+			this.lasts ||= isLasting(event);
 			if (this.isGlance && isUrgent(event)) this.hold(undefined);
 		}
 		if (!this.isLookingBack && (!this.isLineInUse || !this.latest)) this.latest = this.newest;
@@ -99,10 +103,12 @@ export class Selection {
 
 	/** The facts are those of a new branch. */
 	adopt(): void {
-		this.newest = this.facts.past.events.findLast(isTelling);
+		this.newest = headlineAt(this.facts.past.events);
+		this.lasts = this.newest !== undefined && isLasting(this.newest);
 	}
 
 	forget(): void {
+		this.lasts = false;
 		this.newest = this.pointed = this.seenBy = undefined;
 		this.followLatest();
 	}

@@ -1,6 +1,9 @@
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { isNoise } from '../../core/sim/trace.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
+import { isFileInput, type FilePlace } from '../../core/world/file-inputs.ts';
+import type { Refusal } from '../../core/world/machine-files.ts';
 import { outcomeOf } from '../../core/world/outcome.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import type { ScreenLook } from '../screens/screens.ts';
@@ -9,6 +12,7 @@ import type { Pulse } from '../source/watchdog.ts';
 import type { Call, MachineInfo, Moment, Past, RunResult, Stopped } from '../worker/protocol.ts';
 import { deskOf, paneOf, type SessionDesk } from './desk.ts';
 import { Facts } from './facts.svelte.ts';
+import { OpenFiles } from './files.svelte.ts';
 import { LessonNotes } from './notes.svelte.ts';
 import { Playback } from './playback.svelte.ts';
 import { RecordingCopy } from './recording-copy.ts';
@@ -56,6 +60,7 @@ export interface Stage {
 	/** Types into a machine's terminal. */
 	input(machine: string, keys: string): void;
 	fault(text: string): Promise<{ error?: string }>;
+	readonly files: Pick<OpenFiles, 'read' | 'write'>;
 	/** Lets virtual time pass until it's true, or for `ms`. @returns whether it's true */
 	until(isTrue: () => boolean, ms: number): Promise<boolean>;
 	/** Another simulation has taken its place, or it has stopped. */
@@ -71,6 +76,8 @@ export class Session {
 	readonly time: TimeMachine;
 	/** The browser beside the terminals. */
 	readonly web = new WebPage((request) => this.act(() => this.call('browse', request)));
+	/** The machines' files, and those that are open in the editor. */
+	readonly files = new OpenFiles(this, (place, text) => this.writeFile(place, text));
 	/** What the learner answered, opened and typed. */
 	readonly notes = new LessonNotes();
 	/** For calls that only read. What changes the world goes through this class, so that it's stored. */
@@ -111,7 +118,11 @@ export class Session {
 		this.terminals = new Terminals(
 			facts,
 			{
-				input: (machine, text) => this.input(machine, text),
+				input: (machine, text) => {
+					// Whoever types has taken over, and a queued command would land in the middle of their line.
+					if (text !== '\r') delete this.notes.queued[machine];
+					this.input(machine, text);
+				},
 				resized: (machine, columns, rows) => this.resize(machine, columns, rows),
 				drawn: (machine, length) => source.send({ type: 'ack', machine, length }),
 				mentions: (text) => selection.mentionsIn(text),
@@ -124,9 +135,13 @@ export class Session {
 		this.notes.onKeep = () => this.changed();
 		this.stopListening = source.listen({
 			frame: (...frame) => this.take(...frame),
-			output: (machine, text) => this.terminals.write(machine, text, this.phase === 'live'),
+			output: (machine, text) => {
+				this.terminals.write(machine, text, this.phase === 'live');
+				this.files.mayHaveChanged();
+			},
 			recorded: (first, inputs) => {
 				this.recorded?.add(first, inputs);
+				if (inputs.some(isFileInput)) this.files.hasSaved = true;
 				if (this.phase === 'live') this.onChange();
 				this.onRisk();
 			},
@@ -188,6 +203,7 @@ export class Session {
 			terminals.pane = paneOf(desk);
 		}
 		this.phase = 'live';
+		this.files.takeUp(desk?.files);
 		terminals.screens.announce();
 		playback.goLive(isPlaying, isReplay);
 		await this.copyRecording(recorded);
@@ -220,6 +236,7 @@ export class Session {
 
 	/** Everything that has come in so far, also after the simulation has stopped. */
 	async recording(): Promise<Recording> {
+		if (!this.time.isInPast) await this.files.save();
 		return this.stopped?.recording ?? this.call('recording');
 	}
 
@@ -248,6 +265,7 @@ export class Session {
 		this.selection.followLatest();
 		if (this.hasOtherSizes) this.terminals.screens.announce();
 		this.hasOtherSizes = false;
+		this.files.mayHaveChanged();
 		this.playback.backInPresent();
 	}
 
@@ -259,6 +277,7 @@ export class Session {
 		this.begun = { ...this.begun!, recording };
 		this.recorded = new RecordingCopy(recording);
 		this.recorded.take(recording);
+		this.files.hasSaved = recording.inputs.some(isFileInput);
 		facts.adopt(past);
 		this.selection.adopt();
 		playback.status = { ...playback.status, now: past.t };
@@ -282,12 +301,19 @@ export class Session {
 	}
 
 	input(machine: string, text: string): void {
+		// A command must find the files as the editor shows them.
+		const saving = this.files.save();
+		if (saving) void saving.then(() => this.type(machine, text));
+		else this.type(machine, text);
+	}
+
+	private type(machine: string, text: string): void {
 		// Until the machines are where the learner left them, nobody can type.
 		if (this.phase === 'starting' || this.stopped) return;
 		if (this.time.isInPast) {
 			// If it can't begin a branch, the simulation has stopped, and the page says so.
 			this.time.here().then(
-				() => this.input(machine, text),
+				() => this.type(machine, text),
 				() => {}
 			);
 			return;
@@ -302,6 +328,16 @@ export class Session {
 
 	run(machine: string, command: string): Promise<RunResult> {
 		return this.act(() => this.call('run', machine, command));
+	}
+
+	private writeFile({ machine, path }: FilePlace, text: string): Promise<Refusal | undefined> {
+		return this.actNow(async () => {
+			const { recorded } = this;
+			const refusal = await this.call('writeFile', machine, path, text);
+			// The editor forgets its draft next, so the recording must have it.
+			await this.copyRecording(recorded);
+			return refusal;
+		});
 	}
 
 	fault(text: string): Promise<{ error?: string }> {
@@ -330,6 +366,7 @@ export class Session {
 			cluster: this.facts.cluster,
 			input: (machine, keys) => this.input(machine, keys),
 			fault: (text) => this.fault(text),
+			files: this.files,
 			until: (isTrue, ms) => playback.until(isTrue, ms, isOver),
 			isOver
 		};
@@ -350,8 +387,12 @@ export class Session {
 
 	/** What the learner or a program in the page did. Once it's done, the page shows what came of it. */
 	private act<T>(what: () => Promise<T>): Promise<T> {
+		return this.files.save()?.then(() => this.actNow(what)) ?? this.actNow(what);
+	}
+
+	private actNow<T>(what: () => Promise<T>): Promise<T> {
 		if (this.stopped) return Promise.reject(new Error(this.stopped.message));
-		if (this.time.isInPast) return this.time.here().then(() => this.act(what));
+		if (this.time.isInPast) return this.time.here().then(() => this.actNow(what));
 		this.time.forgetUndone();
 		const input = what();
 		this.changed();
@@ -408,6 +449,7 @@ export class Session {
 		const isNew = this.phase === 'live' && !status.replaying;
 		for (const { type } of events) if (isNew && type === 'undo') void this.time.undo();
 		if (events.length > 0) this.facts.tell(events);
+		if (!events.every(isNoise)) this.files.mayHaveChanged();
 		this.playback.tick();
 		// Only a lesson is printed.
 		if (this.begun?.lesson) for (const one of printed) void this.terminals.keepPrinted(one);
@@ -418,7 +460,7 @@ export class Session {
 		this.phase = 'starting';
 		if (this.pulse === 'stuck') this.pulse = 'answering';
 		this.stopped = this.step = this.notes.typed = undefined;
-		for (const part of [this.time, this.facts, this.selection, this.terminals, this.web]) part.forget();
+		for (const part of [this.time, this.facts, this.selection, this.terminals, this.web, this.files]) part.forget();
 		return ++this.life;
 	}
 }

@@ -1,3 +1,4 @@
+import { isFileInput } from '../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
 
 /** The input that has most likely stopped a simulation. */
@@ -7,7 +8,7 @@ export interface Suspect {
 	t: number;
 	/** '' if it wasn't given to a machine. */
 	machine: string;
-	/** The command, the fault or the address; '' if the keys alone don't tell. */
+	/** The command, the fault, the address or the file; '' if the keys alone don't tell. */
 	text: string;
 }
 
@@ -44,6 +45,7 @@ function textAt(inputs: readonly Input[], index: number): string {
 	if (input.type === 'run') return input.command;
 	if (input.type === 'fault') return `fault ${input.text}`;
 	if (input.type === 'browse') return input.url;
+	if (isFileInput(input)) return input.path;
 	if (input.type !== 'key') return '';
 	const keysOf = (one: Input): string => (one.type === 'key' && one.machine === input.machine ? one.data : '');
 	const from = inputs.slice(0, index).findLastIndex((one) => /[\r\n]/.test(keysOf(one))) + 1;

@@ -1,5 +1,6 @@
 import type { CommandView } from '../../core/view/cluster.ts';
 import { textToInsert, tokenFor, type Token, type Tokens } from '../screens/carried.ts';
+import type { EditedLine } from '../screens/edited-line.ts';
 import { plainText } from '../screens/plain.ts';
 import { findTraps } from '../screens/punctuation.ts';
 import { Screens, type ScreenListener, type ScreenLook } from '../screens/screens.ts';
@@ -8,6 +9,9 @@ import { closeColumn, nextColumn, showIn, split, type Columns } from './columns.
 import type { Facts } from './facts.svelte.ts';
 import type { PaneName } from './pane-names.ts';
 import { programName } from './program-name.ts';
+
+/** Ctrl+E and Ctrl+U. */
+export const CLEAR_LINE = '\x05\x15';
 
 /** What happens in the terminals that concerns others. */
 export interface TerminalsListener extends Pick<
@@ -25,16 +29,22 @@ export class Terminals {
 	columns = $state.raw<Columns>({ machines: [], active: '' });
 	/** The pane that's in view in their place. */
 	pane = $state<PaneName | undefined>();
+	/** The editor was asked for last. Where there's no room for both, it's in view in their place. */
+	isBehindEditor = $state(false);
 	/** Machines that have printed something while they were not shown. */
 	unread = $state.raw<ReadonlySet<string>>(new Set());
-	/** Punctuation was pasted that a shell doesn't understand: what, and where. */
-	pasted = $state.raw<{ machine: string; text: string } | undefined>();
+	/** A command with punctuation that a shell doesn't understand. It stays after it has run, until the next one is begun. */
+	trapped = $state.raw<{ machine: string; text: string } | undefined>();
 	/** What a screen reader reads out: the output of terminals that are shown. */
 	spoken = $state.raw<{ machine: string; text: string; more: number }>({ machine: '', text: '', more: 0 });
 	/** What was copied from a terminal last: so many lines, or nothing because the browser refused. */
 	copied = $state.raw<{ lines: number | undefined } | undefined>();
 	/** Tokens that terminals have shown, to carry them to another machine. */
 	tokens = $state.raw<Tokens>({});
+	/** Told before the line at the prompt is replaced. */
+	onReplace: (() => void) | undefined;
+	/** What stands at each machine's prompt. */
+	private lines = $state.raw<Readonly<Record<string, EditedLine | undefined>>>({});
 	private machines = $state.raw<readonly string[]>([]);
 	/** Machines where a program waits for input. */
 	private read = $state.raw<readonly string[]>([]);
@@ -50,9 +60,8 @@ export class Terminals {
 		this.screens = new Screens(
 			{
 				...listener,
-				pasted: (machine, text) => {
-					if (findTraps(text).length > 0) this.pasted = { machine, text };
-				},
+				pasted: (machine, text) => this.checkPunctuation(machine, text),
+				edits: (machine, line) => this.noteLine(machine, line),
 				say: (machine, text, more) => (this.spoken = { machine, text, more }),
 				copied: (lines) => (this.copied = { lines }),
 				token: (machine, token) => this.noteToken(machine, token),
@@ -84,9 +93,15 @@ export class Terminals {
 	show(machine: string): void {
 		if (!this.machines.includes(machine)) return;
 		this.pane = undefined;
+		this.isBehindEditor = false;
 		this.columns = showIn(this.columns, machine);
 		if (this.unread.has(machine)) this.unread = new Set([...this.unread].filter((name) => name !== machine));
 		this.listener.shown();
+	}
+
+	showPane(pane: PaneName): void {
+		this.pane = pane;
+		this.isBehindEditor = false;
 	}
 
 	/** One terminal more beside the active one. */
@@ -121,6 +136,25 @@ export class Terminals {
 		return token !== undefined;
 	}
 
+	/** What has been typed at a machine's prompt and hasn't been run yet; undefined while there's no prompt. */
+	lineOf(machine: string): EditedLine | undefined {
+		return this.lines[machine];
+	}
+
+	/** Puts another command at a machine's prompt. */
+	replaceLine(machine: string, text: string): void {
+		this.trapped = undefined;
+		this.onReplace?.();
+		this.screens.type(machine, CLEAR_LINE);
+		this.screens.type(machine, text);
+	}
+
+	/** Somebody is entering this command. */
+	checkPunctuation(machine: string, text: string): void {
+		if (findTraps(text).length > 0) this.trapped = { machine, text };
+		else if (text !== '' && this.trapped?.machine === machine) this.trapped = undefined;
+	}
+
 	/** The command that holds a machine's terminal, if one runs. */
 	running(machine: string): CommandView | undefined {
 		return this.facts.cluster.commands.findLast((command) => command.machine === machine && command.code === undefined);
@@ -150,11 +184,18 @@ export class Terminals {
 
 	forget(): void {
 		this.printed = {};
-		this.pasted = this.copied = undefined;
+		this.trapped = this.copied = undefined;
+		this.lines = {};
 		this.tokens = {};
 		this.read = [];
 		this.screens.clear();
 		this.greeted.clear();
+	}
+
+	private noteLine(machine: string, line: EditedLine | undefined): void {
+		const before = this.lines[machine];
+		if (line || before) this.lines = { ...this.lines, [machine]: line };
+		if (line?.isCommand && line.text !== before?.text) this.checkPunctuation(machine, line.text);
 	}
 
 	private noteToken(machine: string, token: Token): void {

@@ -2,7 +2,7 @@ import { isNoise } from '../../core/sim/trace.ts';
 import { revived } from '../../core/view/revive.ts';
 import type { ClusterView, SeenEvent } from '../../core/view/cluster.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
-import { isTelling } from './story-events.ts';
+import { headlineAt, isTelling } from './story-events.ts';
 import { recordingBefore, type Suspect } from './suspect.ts';
 import { timelineAt, type Moment } from './timeline.ts';
 import type { Session } from './session.svelte.ts';
@@ -27,7 +27,7 @@ export class TimeMachine {
 	private wanted: { t: number; seq?: number } | undefined;
 	private showing: Promise<void> | undefined;
 	/** Settles when the past has been changed as it was asked for last. */
-	private changing: Promise<unknown> | undefined;
+	private changing = $state.raw<Promise<unknown> | undefined>();
 	/** What terminals show of the past, by machine. */
 	private readonly texts = new Map<string, string>();
 	/** Branches that were left by undoing something, the last one at the end. */
@@ -113,7 +113,7 @@ export class TimeMachine {
 			before.apply(event);
 			if (!isNoise(event)) moment?.timeline.apply(event);
 		}
-		const told = (seq === undefined ? undefined : session.facts.past.find(seq)) ?? lastTelling(events, past.t);
+		const told = (seq === undefined ? undefined : session.facts.past.find(seq)) ?? headlineAt(events, past.t);
 		this.showTexts(past.output);
 		session.facts.lookAt({
 			t: past.t,
@@ -163,6 +163,11 @@ export class TimeMachine {
 	/** The past is in view, or is being changed: what's done now has to wait for `here`. */
 	get isInPast(): boolean {
 		return this.session.facts.lookedAt !== undefined || this.changing !== undefined;
+	}
+
+	/** Something is being undone or redone, so the present is about to become another one. */
+	get isChanging(): boolean {
+		return this.changing !== undefined;
 	}
 
 	/** Changes the past once it has been changed as it was asked for before: keys can be pressed faster. */
@@ -307,8 +312,4 @@ export class TimeMachine {
 		this.forgetUndone();
 		this.branches.clear();
 	}
-}
-
-function lastTelling(events: readonly SeenEvent[], t: number): SeenEvent | undefined {
-	return events.findLast((event) => event.t <= t && isTelling(event));
 }

@@ -40,6 +40,8 @@ export function weightOf(event: SeenEvent): number {
 		case 'ingress.fail':
 		case 'container':
 			return 6;
+		case 'visit':
+			return event.failure ? 6 : 0;
 		case 'store.apply':
 			return event.leader ? 4 : 0;
 		case 'api.request':

@@ -4,6 +4,9 @@ import type { PageRequest, PageResult } from '../../core/world/world.ts';
 export interface Address {
 	/** Name of a machine. */
 	machine: string;
+	/** A name such as blog.test, which is used instead of the machine. */
+	host?: string;
+	isSecure?: boolean;
 	port: number;
 	/** Path and query, with its slash. */
 	path: string;
@@ -25,10 +28,11 @@ export class WebPage {
 
 	constructor(private readonly browse: (request: PageRequest) => Promise<PageResult>) {}
 
-	/** @param host address of the machine: what a browser on the same network is told */
+	/** @param host a host name or the address of the machine: what a browser on the same network is told */
 	async open(host: string, method: PageRequest['method'] = 'GET', body = ''): Promise<void> {
-		const { port, path } = this.address;
-		await this.load({ url: `http://${host}${port === 80 ? '' : `:${port}`}${path}`, method, body });
+		const { port, path, isSecure } = this.address;
+		const origin = `http${isSecure ? 's' : ''}://${host}${port === (isSecure ? 443 : 80) ? '' : `:${port}`}`;
+		await this.load({ url: origin + path, method, body });
 	}
 
 	/** A link or a form on the page. */

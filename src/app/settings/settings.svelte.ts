@@ -11,6 +11,7 @@ type ThemeChoice = 'system' | 'light' | 'dark';
 
 const isTheme = (value: unknown): value is ThemeChoice => value === 'system' || value === 'light' || value === 'dark';
 const isBoolean = (value: unknown): value is boolean => typeof value === 'boolean';
+const isNumber = (value: unknown): value is number => Number.isFinite(value);
 
 /** The language that the reader has chosen, or else their browser's. */
 export const wantedLanguage = (): Language => kept('language', isLanguage) ?? preferredLanguage(navigator.languages);
@@ -32,6 +33,8 @@ export class Settings {
 	scale = $state(deckScale(location.search, innerWidth, this.textSize / 100));
 	layout = $state<Layout>(layoutFor(innerWidth / this.scale, innerHeight / this.scale));
 	sizes = $state.raw<Sizes>(defaultSizes('desk', 1));
+	/** The terminal's height, if the learner has chosen one. */
+	terminalHeight = $state<number | undefined>();
 	/** Something has changed that terminals have to follow, or that was stored. */
 	onChange: () => void = () => {};
 
@@ -113,9 +116,17 @@ export class Settings {
 		this.resize({ [which]: defaultSizes(this.layout, this.scale)[which] });
 	}
 
+	/** @param height undefined: what the diagram leaves */
+	setTerminalHeight(height: number | undefined): void {
+		this.terminalHeight = height;
+		keep(`${this.sizesKey}.terminal`, height ?? 0);
+	}
+
 	protected setLayout(layout: Layout): void {
 		this.layout = layout;
 		this.sizes = kept(this.sizesKey, isSizes) ?? defaultSizes(layout, this.scale);
+		// Older pages stored a height with the other sizes, whether somebody had chosen it or not. That one is ignored.
+		this.terminalHeight = kept(`${this.sizesKey}.terminal`, isNumber) || undefined;
 	}
 
 	private get sizesKey(): string {

@@ -104,7 +104,7 @@
 			narrow={false}
 			language={settings.language}
 			machines={session.machines}
-			eachBelief={false}
+			log={workspace.isOpen('log')}
 			watch={() => () => {}}
 			onpick={() => {}}
 			onmenu={() => {}}

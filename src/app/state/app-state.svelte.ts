@@ -20,7 +20,7 @@ import { Router } from './router.svelte.ts';
 import { Sandboxes } from './sandboxes.svelte.ts';
 import { Saving } from './saving.svelte.ts';
 import { Walk } from './walk.svelte.ts';
-import { Workspace } from './workspace.svelte.ts';
+import { Workspace, type ShownStep } from './workspace.svelte.ts';
 
 const LINKS = new Late(() => import('./open-link.ts'));
 
@@ -37,7 +37,7 @@ interface Variant {
 export class AppState implements Common {
 	readonly settings: Settings;
 	readonly notices: Notices;
-	readonly workspace = new Workspace();
+	readonly workspace: Workspace = new Workspace(() => this.shownStep);
 	readonly router = new Router(new Address(), (route, isWanted) => this.show(route, isWanted));
 	readonly course: Course;
 	readonly walk: Walk;
@@ -50,6 +50,12 @@ export class AppState implements Common {
 	readonly session = $derived.by<Session | undefined>(() => {
 		const { page } = this.router.route;
 		return page === 'lesson' ? this.walk.session : page === 'sandbox' ? this.sandboxes.session : undefined;
+	});
+	private readonly shownStep = $derived.by<ShownStep | undefined>(() => {
+		const { lesson, step: index } = this.walk;
+		const step = lesson?.steps[index];
+		if (!lesson || !step || this.router.route.page !== 'lesson') return undefined;
+		return { key: `${lesson.id}/${step.id}`, show: step.show ?? [] };
 	});
 	/** Diagrams in the order the lesson wants them. */
 	readonly diagrams = $derived.by<DiagramName[]>(() => {
@@ -73,9 +79,10 @@ export class AppState implements Common {
 			if (this.walk.lesson?.id !== id) this.go({ page: 'home' });
 		});
 		this.walk = createWalk(this.router, this.workspace, {
+			leaves: () => this.notices.leaveStep(),
 			arrived: () => this.saving.keepProgress(),
 			reopened: ({ id }, steps) => this.saving.allProgress.forgetAnswers(id, steps),
-			restarted: () => this.notices.say(settings.t.step.restarted)
+			restarted: () => this.notices.say(settings.t.step.restarted, true)
 		});
 		this.saving = new Saving(this.course, this.walk, this.workspace, this.notices);
 		this.saving.onLessonKept = () => this.lessons.offerTwin();
@@ -128,8 +135,7 @@ export class AppState implements Common {
 		const { session, workspace } = this;
 		if (!session) return;
 		session.terminals.show(machine);
-		workspace.area = 'terminal';
-		if (workspace.enlarged === 'diagram') workspace.enlarged = undefined;
+		workspace.showTerminal();
 		// Don't wait for the next frame: until the terminal has the focus, typed letters work as single-key shortcuts.
 		void tick().then(() => session.terminals.screens.focus(machine));
 	}

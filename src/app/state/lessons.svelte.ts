@@ -188,7 +188,6 @@ export class Lessons {
 		session.notes.takeUp(desk.notes ?? {});
 		walk.step = stepNamed(lesson, desk.step ?? '').index;
 		walk.wanted = index ?? walk.step;
-		if (desk.pane) workspace.area = desk.pane;
 		if (desk.focus) workspace.focus = desk.focus;
 		await session.start(recording, { lesson, desk, crashedAfter: saving.worlds.risk(world) });
 		this.offerTwin();

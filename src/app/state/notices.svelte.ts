@@ -5,6 +5,8 @@ export interface Note {
 	tone: 'plain' | 'bad';
 	title: string;
 	text: string;
+	/** It disappears when the learner leaves the step. */
+	isAboutStep?: boolean;
 	/** What the reader can do about it. */
 	action?: { text: string; run: () => void };
 }
@@ -16,8 +18,12 @@ export class Notices {
 
 	constructor(private readonly settings: Pick<Settings, 't'>) {}
 
-	say(title: string): void {
-		this.note = { tone: 'plain', title, text: '' };
+	say(title: string, isAboutStep = false): void {
+		this.note = { tone: 'plain', title, text: '', isAboutStep };
+	}
+
+	leaveStep(): void {
+		if (this.note?.isAboutStep) this.note = undefined;
 	}
 
 	/** Says once that the browser refuses to store something. */

@@ -30,7 +30,7 @@ export class Saving {
 	constructor(
 		course: Pick<Course, 'lessons' | 'stepsOf'>,
 		private readonly walk: Pick<Walk, 'lesson' | 'session' | 'step'>,
-		private readonly workspace: Pick<Workspace, 'focus' | 'area'>,
+		private readonly workspace: Pick<Workspace, 'focus'>,
 		private readonly notices: Pick<Notices, 'noticeRefusal'>
 	) {
 		this.allProgress = new KeptProgress(
@@ -100,7 +100,7 @@ export class Saving {
 		const state = () => {
 			const own = session.kept();
 			const step = session === walk.session ? (walk.lesson?.steps[walk.step]?.id ?? '') : '';
-			return own && { ...own, desk: { ...own.desk, focus: workspace.focus, pane: workspace.area, step } };
+			return own && { ...own, desk: { ...own.desk, focus: workspace.focus, step } };
 		};
 		const keeper = new Keeper(this.worlds, state, kept, onKeep, isShared);
 		session.onChange = () => keeper.changed();

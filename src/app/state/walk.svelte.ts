@@ -2,11 +2,14 @@ import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { PLAYING } from '../playing/parts.ts';
 import type { Session } from '../session/session.svelte.ts';
+import { Guide } from './guide.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { Workspace } from './workspace.svelte.ts';
 
 /** What else changes when the learner walks. */
 export interface WalkListener {
+	/** They've asked for another step. */
+	leaves(): void;
 	/** They've arrived at the step that they wanted. */
 	arrived(): void;
 	/** These steps can be done again. */
@@ -26,6 +29,10 @@ export class Walk {
 	isSkipping = $state(false);
 	/** Index of the step that the learner wants to see. */
 	wanted = 0;
+	/** How far the learner has got in the step. */
+	readonly guide = new Guide(this);
+	/** Real machines can't go back, and nothing is played on them. */
+	readonly isSimulated: boolean = true;
 	private isWalking = false;
 
 	constructor(
@@ -44,10 +51,15 @@ export class Walk {
 		this.wanted = index;
 		if (this.isWalking || session.phase === 'starting') return;
 		this.isWalking = true;
+		if (index !== this.step) this.listener.leaves();
 		const isOpen = (): boolean => this.lesson?.id === lesson.id && this.session === session;
 		try {
+			// The step is finished in the present, and as it is after an Undo that's still under way.
+			if (session.time.isChanging) await session.time.here();
+			if (session.facts.lookedAt) await session.time.toNow();
 			while (isOpen() && this.step !== this.wanted) {
-				this.isSkipping = this.wanted > this.step && !session.facts.lessonState?.steps[this.step]?.done;
+				const { isDone, undone, todo } = this.guide;
+				this.isSkipping = this.wanted > this.step && (!isDone || undone.length > 0 || todo?.kind === 'run');
 				if (this.wanted < this.step) {
 					this.place(this.wanted, 'push');
 					continue;
@@ -56,7 +68,7 @@ export class Walk {
 				if (!playing || !isOpen()) return;
 				if (await playing.finishStep(session, lesson, this.step)) this.place(this.step + 1, 'push');
 				else if (isOpen()) {
-					await this.playTo(this.wanted);
+					await this.restart(this.wanted);
 					this.listener.restarted();
 				}
 			}
@@ -76,7 +88,36 @@ export class Walk {
 		await this.startAt(lesson, session, index);
 	}
 
-	/** The same for a lesson that has just been opened: its answers stay. */
+	/** The same, but what the learner has done so far is kept as a branch. @returns what takes them back there */
+	async restart(index: number): Promise<(() => Promise<void>) | undefined> {
+		const { lesson, session, step } = this;
+		if (!lesson || !session) return undefined;
+		const { time, notes } = session;
+		const { branches } = time;
+		// All branches have the same beginning, and somebody else's session may have had another one.
+		const isKept = this.isSimulated && session.isTouched && session.begun?.recording.seed === lesson.seed;
+		const present = isKept ? await time.present() : undefined;
+		const { current, others } = branches;
+		const keptNotes = notes.kept();
+		const playing = this.playTo(index);
+		if (present) {
+			// The new machines have begun without branches.
+			Object.assign(branches, { current, others });
+			branches.begin({ t: 0, seq: 0 }, branches.leave(present));
+		}
+		await playing;
+		const left = present && branches.others.find(({ id }) => id === current.id);
+		if (!left) return undefined;
+		return async () => {
+			if (!branches.others.includes(left)) return;
+			await time.switchTo(left);
+			notes.takeUp(keptNotes);
+			this.wanted = step;
+			this.place(step, 'replace');
+		};
+	}
+
+	/** Like `playTo`, for a lesson that has just been opened: its answers stay. */
 	async startAt(lesson: Lesson, session: Session, index: number): Promise<void> {
 		this.step = this.wanted = index;
 		for (const step of lesson.steps.slice(0, index)) session.notes.played[step.id] = true;
@@ -96,6 +137,7 @@ export class Walk {
 		if (step.view) workspace.focus = step.view;
 		else if (workspace.focus === lesson.steps[this.step]?.view) workspace.focus = lesson.view[0] ?? workspace.focus;
 		this.step = index;
+		this.guide.enter();
 		this.session?.enterStep(index);
 		// Whoever looks at another page by now stays there.
 		if (entry && router.route.page === 'lesson')

@@ -27,8 +27,9 @@ export function unpackRecording(text: string): Recording {
 	return readRecording(JSON.stringify({ ...rest, inputs: whole }));
 }
 
-/** Whether a recording is of the lesson's machines; its author may have changed them. */
+/** Whether a recording is of the lesson's machines; its author may have changed them. It keeps its own files. */
 export function isOfLesson(recording: Recording, lesson: Lesson): boolean {
-	const start = ({ seed, era, cluster }: Recording): string => JSON.stringify([seed, era, cluster]);
+	const start = ({ seed, era, cluster }: Recording): string =>
+		JSON.stringify([seed, era, { ...cluster, files: undefined }]);
 	return start(recording) === start(readRecording(JSON.stringify(lessonRecording(lesson))));
 }

@@ -4,12 +4,23 @@
 	import type { Session } from '../session/session.svelte.ts';
 	import { useSettings } from '../settings/settings.svelte.ts';
 	import { formatClock } from '../widgets/clock.ts';
+	import BackToPresent from './BackToPresent.svelte';
+	import SkipWait from './SkipWait.svelte';
 	import SpeedControl from './SpeedControl.svelte';
 	import { TIMELINE_TEXT } from './parts.ts';
 	import Timeline from './Timeline.svelte';
 	import UndoButtons from './UndoButtons.svelte';
 
-	let { session, compact = false }: { session: Session; compact?: boolean } = $props();
+	interface Props {
+		session: Session;
+		compact?: boolean;
+		/** A compact bar has "Skip the wait", unless the line above it has. */
+		hasSkip?: boolean;
+		/** For a bar that has taken the place of the button that opens it. */
+		onclose?: () => void;
+	}
+
+	let { session, compact = false, hasSkip = true, onclose }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.time);
 	let words = $derived(settings.t.timeMachine);
@@ -21,6 +32,7 @@
 <section
 	class="controls"
 	class:compact
+	class:closable={onclose}
 	class:as-text={settings.asText && !compact}
 	id="time"
 	data-playing={playing}
@@ -72,18 +84,22 @@
 		{#if text}<text.default {session} />{/if}
 	{:else}<Timeline {session} {compact} />{/if}
 	{#if isPast}
-		<button
-			class="button small"
-			aria-label={words.toNow}
-			title={`${words.toNow} (End)`}
-			onclick={() => void session.time.toNow()}>{words.present}</button
+		<BackToPresent {session} />
+	{:else if compact}
+		{#if hasSkip}<SkipWait {session} />{/if}
+		<SpeedControl {session} compact />
+	{/if}
+	{#if onclose}
+		<button class="icon-button close" aria-label={t.closeTimeline} title={t.closeTimeline} onclick={onclose}
+			><Icon name="cross" size={14} /></button
 		>
-	{:else if compact}<SpeedControl {session} compact />{/if}
+	{/if}
 </section>
 
 <style>
 	.controls {
 		display: flex;
+		flex: none;
 		align-items: center;
 		gap: 0.75rem;
 		min-width: 0;
@@ -133,9 +149,8 @@
 		padding: 0;
 	}
 
-	.button.small {
+	.close {
 		flex: none;
-		font-size: 0.8125rem;
 	}
 
 	.line {
@@ -154,8 +169,37 @@
 		font-size: 0.9375rem;
 	}
 
+	/* Beside the buttons, there's no room for a timeline that fingers can use. */
+	@container (max-width: 40rem) {
+		.closable {
+			flex-wrap: wrap;
+			align-content: center;
+			gap: 0 0.25rem;
+			height: 6rem;
+		}
+
+		.closable .small {
+			order: -3;
+			width: 4.25rem;
+		}
+
+		.closable > :global(.timeline) {
+			order: -2;
+			flex: 1 0 calc(100% - 8rem);
+		}
+
+		.close {
+			order: -1;
+		}
+
+		.closable .buttons {
+			flex: 1;
+			gap: 0;
+		}
+	}
+
 	@media (max-width: 359.98px) {
-		.small {
+		.controls:not(.closable) .small {
 			display: none;
 		}
 	}

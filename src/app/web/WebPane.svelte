@@ -1,16 +1,20 @@
-<!-- @component A web browser beside the terminals: any machine's address and port, and the page that answers there. Takes the session. -->
+<!-- @component A web browser beside the terminals: any machine's address or a host name, a port, and the page that answers there. Takes the session. -->
 <script lang="ts">
+	import { tick } from 'svelte';
 	import Icon from '../icons/Icon.svelte';
 	import type { Session } from '../session/session.svelte.ts';
 	import { useSettings } from '../settings/settings.svelte.ts';
+	import { addressIn } from './address.ts';
 	import { frameRights } from './frame-rights.ts';
 	import { frameSource, requestOf } from './page-source.ts';
+	import VisitorsSwitch from './VisitorsSwitch.svelte';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.web);
 	let web = $derived(session.web);
 	let result = $derived(web.result);
+	let hostField = $state<HTMLInputElement>();
 
 	/** Ports that are published on some machine, in order; 80 is always one. */
 	let ports = $derived.by(() => {
@@ -37,10 +41,33 @@
 
 	function go(event?: Event): void {
 		event?.preventDefault();
-		const path = web.address.path.startsWith('/') ? web.address.path : `/${web.address.path}`;
-		web.address = { machine, port, path };
+		const { host, path } = web.address;
+		if (host?.trim() === '') return;
+		// People paste whole addresses into either field.
+		const pasted = [host ?? '', path].map((text) => addressIn(text.trim(), session.machines, machine)).find(Boolean);
+		web.address = pasted ?? { ...web.address, machine, port, path: path.startsWith('/') ? path : `/${path}` };
 		web.chosen = true;
-		void web.open(addressOf(machine));
+		void web.open(web.address.host?.trim() ?? addressOf(web.address.machine)).then(showAddress);
+	}
+
+	/** Where redirects have led. */
+	function showAddress(): void {
+		if (web.loading || !web.result || web.result.failure) return;
+		web.address = addressIn(web.result.url, session.machines, machine) ?? web.address;
+	}
+
+	function choose(name: string): void {
+		const { host: _, ...address } = web.address;
+		web.address = name === '' ? { ...address, host: '' } : { ...address, machine: name };
+		if (name === '') void tick().then(() => hostField?.focus());
+		else go();
+	}
+
+	function chooseScheme(isSecure: boolean): void {
+		const isUsual = port === (isSecure ? 80 : 443);
+		web.address = { ...web.address, isSecure, port: isUsual ? (isSecure ? 443 : 80) : port };
+		web.chosen = true;
+		go();
 	}
 
 	/** Follows links and forms inside the frame, where no script of the page runs, as requests of the simulated network. */
@@ -56,14 +83,8 @@
 				// An address that is none: a browser does nothing either.
 			}
 			if (!request) return;
-			const url = new URL(request.url);
-			const known = session.machines.find(({ name, address }) => [name, address].includes(url.hostname));
-			web.address = {
-				machine: known?.name ?? machine,
-				port: Number(url.port || 80),
-				path: `${url.pathname}${url.search}`
-			};
-			void web.load(request);
+			web.address = addressIn(request.url, session.machines, machine) ?? web.address;
+			void web.load(request).then(showAddress);
 		};
 		page.addEventListener('click', (event) => {
 			const link = (event.target as Element).closest('a');
@@ -86,6 +107,9 @@
 			return url;
 		}
 	};
+	/** Visitors come through all machines, whichever one this browser has used. */
+	const siteOf = (url: string): string =>
+		web.address.host === undefined && !web.address.isSecure ? `${port}${web.address.path.replace(/^\/$/, '')}` : url;
 	let sentence = $derived(
 		result?.failure ? t.failures[result.failure](result.failure === 'no address' ? result.url : hostOf(result.url)) : ''
 	);
@@ -97,21 +121,42 @@
 			><Icon name="again" /></button
 		>
 		<span class="address">
-			<span aria-hidden="true">http://</span>
+			<select
+				class="scheme"
+				aria-label={t.scheme}
+				value={web.address.isSecure ? 'https' : 'http'}
+				onchange={(event) => chooseScheme(event.currentTarget.value === 'https')}
+			>
+				<option value="http">http://</option>
+				<option value="https">https://</option>
+			</select>
+			{#if web.address.host !== undefined}
+				<input
+					bind:this={hostField}
+					class="host"
+					aria-label={t.host}
+					placeholder="blog.test"
+					spellcheck="false"
+					autocomplete="off"
+					autocapitalize="off"
+					value={web.address.host}
+					oninput={(event) => (web.address = { ...web.address, host: event.currentTarget.value })}
+				/>
+			{/if}
 			<select
 				aria-label={t.machine}
-				value={machine}
-				onchange={(event) => {
-					web.address = { ...web.address, machine: event.currentTarget.value };
-					go();
-				}}
+				class:folded={web.address.host !== undefined}
+				value={web.address.host === undefined ? machine : ''}
+				onchange={(event) => choose(event.currentTarget.value)}
 			>
 				{#each session.machines as { name, address } (name)}<option value={name} label="{address} {name}"
 						>{address} {name}</option
 					>{/each}
+				<option value="">{t.otherHost}</option>
 			</select>
 			<span aria-hidden="true">:</span>
 			<select
+				class="port"
 				aria-label={t.port}
 				value={port}
 				onchange={(event) => {
@@ -156,6 +201,8 @@
 			{#if result.status > 0}<code>{result.status}</code>{/if}
 			{#if answer?.task && !result.failure}<span>{t.answered(answer.n, answer.task, answer.node)}</span>{/if}
 			<span>{t.took(result.ms)}</span>
+			{#if result.distrust}<span>{t.distrust[result.distrust]}</span>{/if}
+			<VisitorsSwitch {session} site={siteOf(result.url)} />
 		</p>
 	{/if}
 </div>
@@ -190,7 +237,7 @@
 		align-items: center;
 		min-width: 0;
 		height: 2rem;
-		padding-left: 0.625rem;
+		padding-left: 0.25rem;
 		border: 1px solid var(--line-2);
 		border-radius: 6px;
 		background: var(--panel);
@@ -200,6 +247,7 @@
 
 	select,
 	input {
+		min-width: 0;
 		height: 100%;
 		border: 0;
 		background: none;
@@ -220,9 +268,26 @@
 		cursor: text;
 	}
 
+	.scheme,
+	.port {
+		flex: none;
+	}
+
+	.host {
+		flex: 0 1 12rem;
+	}
+
+	/* Only its arrow is left, which leads back to the machines. */
+	.folded {
+		flex: none;
+		width: 1.5rem;
+		text-indent: 1.5rem;
+	}
+
 	.page {
 		display: grid;
 		flex: 1;
+		grid-template-rows: minmax(0, 1fr);
 		min-height: 0;
 		padding: 0.5rem;
 		background: var(--sunk);
@@ -231,6 +296,7 @@
 	iframe {
 		width: 100%;
 		height: 100%;
+		min-height: 0;
 		border: 1px solid var(--line-2);
 		background: #fff;
 	}
@@ -261,7 +327,9 @@
 	.foot {
 		display: flex;
 		flex: none;
-		gap: 0.75rem;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.125rem 0.75rem;
 		padding: 0.25rem 0.75rem;
 		border-top: 1px solid var(--line);
 		color: var(--ink-2);
@@ -275,6 +343,10 @@
 
 		.button {
 			display: none;
+		}
+
+		.scheme {
+			appearance: none;
 		}
 
 		input,

@@ -13,6 +13,8 @@
 		role?: 'menu' | 'dialog';
 		/** What has to be loaded first. The focus moves into the popover when it opens, so there must be something in it. */
 		part?: Late<object>;
+		/** Pressing one of its rows closes it. */
+		closesOnChoice?: boolean;
 		/** Gets what makes its button open the popover. */
 		trigger: Snippet<[Attachment<HTMLElement>]>;
 		children: Snippet;
@@ -25,6 +27,7 @@
 		align = 'start',
 		role = 'menu',
 		part,
+		closesOnChoice = false,
 		trigger,
 		children
 	}: Props = $props();
@@ -78,6 +81,13 @@
 		frame.querySelector<HTMLElement>('[aria-haspopup]')?.focus();
 	}
 
+	/** Comes after the row's own handler. If that has moved the focus elsewhere, it stays there. */
+	function chosen(event: MouseEvent): void {
+		if (!closesOnChoice || !(event.target as Element).closest('.row')) return;
+		if (frame.contains(document.activeElement)) close();
+		else open = false;
+	}
+
 	function key(event: KeyboardEvent): void {
 		if (!open) return;
 		if (event.key === 'Escape') {
@@ -97,7 +107,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_static_element_interactions -->
-<span class="frame" bind:this={frame} onkeydown={key}>
+<span class="frame" bind:this={frame} onkeydown={key} onclick={chosen}>
 	{@render trigger(opens)}
 	{#if open}
 		<div class="popover {side} {align}" bind:this={body} {role} aria-label={label} tabindex="-1">
@@ -118,6 +128,12 @@
 		max-width: min(26rem, calc(100vw - 1rem));
 		padding: 0.375rem;
 		overflow: auto;
+	}
+
+	.popover :global(hr) {
+		margin: 0.375rem 0;
+		border: 0;
+		border-top: 1px solid var(--line);
 	}
 
 	.below {

@@ -2,7 +2,7 @@ import { isNoise } from '../../core/sim/trace.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 
 /**
- * Which events the page is told at high speed: no heartbeats, and of the timers only the last of each manager.
+ * Which events the page is told at high speed: no heartbeats, and of the timers and the served visitors only the last of each manager and site.
  * A message whose sending was told is also told to have arrived, so that none flies for ever.
  */
 export class Collapse {
@@ -16,15 +16,14 @@ export class Collapse {
 	}
 
 	few(events: readonly SeenEvent[]): SeenEvent[] {
-		const timers = new Map<string, SeenEvent>();
-		for (const event of events) if (event.type === 'raft.timer') timers.set(event.where, event);
+		const last = new Map<string, SeenEvent>();
+		for (const event of events) {
+			if (event.type === 'raft.timer') last.set(event.where, event);
+			else if (event.type === 'visit') last.set(`visit ${event.site}`, event);
+		}
+		const latest = new Set(last.values());
 		return events.filter((event) => {
-			const isTold =
-				event.type === 'raft.timer'
-					? timers.get(event.where) === event
-					: event.type === 'net.recv'
-						? this.flying.has(event.id)
-						: !isNoise(event);
+			const isTold = event.type === 'net.recv' ? this.flying.has(event.id) : latest.has(event) || !isNoise(event);
 			if (isTold) this.follow(event);
 			return isTold;
 		});

@@ -1,6 +1,7 @@
 import { takeSnapshot } from '../../core/lesson/snapshot.ts';
 import { sizeMark, withoutSizeMarks } from '../../core/shell/size-mark.ts';
 import type { Timer } from '../../core/sim/sim.ts';
+import { diskOf } from '../../core/world/machine-files.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
 import { World } from '../../core/world/world.ts';
 import type { WorldFace } from './world-face.ts';
@@ -43,6 +44,10 @@ export function createWorld(recording: Recording): WorldFace {
 		terminal: (machine) => withSizeMarks(world, machine),
 		run: (machine, command, done, typed) => world.run(machine, command, done, typed),
 		browse: (request, done) => world.browse(request, done),
+		writeFile: (machine, path, text, done) => world.writeFile(machine, path, text, done),
+		readFile: (machine, path) => world.readFile(machine, path),
+		disk: (machine) => diskOf(world.machine(machine)),
+		sendVisitors: (order) => world.sendVisitors(order),
 		fault: (text) => world.fault(text),
 		enterStep: (step) => world.enterStep(step),
 		onStep: (listener) => world.onStep(listener),

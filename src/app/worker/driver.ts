@@ -1,8 +1,12 @@
+import type { Finding } from '../../core/docker/compose/check.ts';
 import { solutionOf, type Lesson } from '../../core/lesson/lesson-types.ts';
 import type { LessonState } from '../../core/lesson/runner.ts';
 import { playSteps, WorldMachines } from '../../core/lesson/world-machines.ts';
 import type { PageRequest, PageResult } from '../../core/world/world.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
+import { HOME, type FilePlace } from '../../core/world/file-inputs.ts';
+import { filesIn, seeFile, type Refusal, type SeenFile } from '../../core/world/machine-files.ts';
+import { retried } from '../loading/retried.ts';
 import { FRAME_MS, Frames } from './frames.ts';
 import type { History } from './history.ts';
 import type { Host } from './host.ts';
@@ -11,6 +15,7 @@ import type { Look, MachineInfo, Moment, Past, RunResult, Start, Status, Stopped
 import { Life } from './life.ts';
 import { Stall } from './stall.ts';
 import { Standby } from './standby.ts';
+import { Skip, waitsIn, type Waits } from './waiting.ts';
 import type { LessonFace, Makers, WorldFace } from './world-face.ts';
 
 /** Real milliseconds after which a slice of simulation lets messages in. */
@@ -25,6 +30,10 @@ const RESTING_MS = 500;
 const MANY_EVENTS = 4000;
 /** The page can go on from the moment that it shows, instead of getting all of the next one, if it's so many events away. */
 const MOST_STEPS = 2000;
+/** Virtual milliseconds between two looks at whether a skipped wait is over. */
+const SKIP_STEP_MS = 50;
+/** The same for looks at what the learner may be waiting for, while nothing happens. */
+const WAITS_MS = 500;
 export const SPEEDS = { least: 0.1, most: 100 } as const;
 
 /**
@@ -56,6 +65,9 @@ export class Driver {
 	private readonly stall = new Stall();
 	/** The world that is standing still for a part, which has been requested. */
 	private waiting: WorldFace | undefined;
+	private skip: Skip | undefined;
+	/** What was found last, and for which moment. */
+	private waits: { key: string; found: Waits } | undefined;
 	private cancelTurn = (): void => {};
 	/** Grows with every world, so that what an old one still has to say is not heard. */
 	private generation = 0;
@@ -129,7 +141,7 @@ export class Driver {
 	/** Nobody hears any more of the world that was there. */
 	private leave(): void {
 		this.life?.tell(undefined);
-		this.life = undefined;
+		this.life = this.skip = this.waits = undefined;
 		this.others = [];
 	}
 
@@ -229,7 +241,7 @@ export class Driver {
 		return world.sim.runUntil(end, () => this.host.clock() - begun >= REPLAY_SLICE_MS);
 	}
 
-	/** When the last command or fault came. */
+	/** When the last command, fault or edit came. */
 	lastAct(): LastAct | undefined {
 		return lastAct(this.recording(), this.theWorld().view.commands);
 	}
@@ -261,6 +273,7 @@ export class Driver {
 
 	pause(): void {
 		this.catchUp();
+		this.skip = undefined;
 		this.playing = false;
 		this.frames.flush(true);
 	}
@@ -288,6 +301,33 @@ export class Driver {
 		this.frames.flush(true);
 	}
 
+	/**
+	 * Lets time pass at once until something happens that a learner would notice; then it goes on, or stands still, as before.
+	 * That's no input: the world lives through the same as if they had waited.
+	 */
+	async skipWait(): Promise<void> {
+		if (this.opening || this.skip || this.stopped) return;
+		const world = this.theWorld();
+		const skip = (this.skip = new Skip(world, this.lesson?.state));
+		/** @returns whether the wait is over */
+		const slice = (): boolean => {
+			const begun = this.host.clock();
+			const enough = (): boolean => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong();
+			while (!this.frames.isBehind() && !enough() && world.sim.runUntil(world.sim.now + SKIP_STEP_MS, enough))
+				if (skip.isOver()) return true;
+			return skip.isOver();
+		};
+		while (this.skip === skip) {
+			const isOver = this.guard(slice) !== false;
+			this.anchor();
+			this.frames.flush(isOver);
+			if (isOver) this.skip = undefined;
+			else await this.rest();
+		}
+		this.frames.flush(true);
+		this.turn();
+	}
+
 	async run(machine: string, command: string): Promise<RunResult> {
 		while (this.opening) await this.opening;
 		return new Promise((resolve, reject) => {
@@ -309,6 +349,64 @@ export class Driver {
 			});
 			if (!done) reject(new Error(this.stopped?.message ?? 'the simulation has stopped'));
 		});
+	}
+
+	/** @returns why the file couldn't be saved */
+	async writeFile(machine: string, path: string, text: string): Promise<Refusal | undefined> {
+		while (this.opening) await this.opening;
+		return new Promise((resolve, reject) => {
+			const done = this.act((world) => {
+				// The editor tries again and again, and the recording needn't have all that.
+				const refusal = world.disk(machine).refusal(path, text);
+				if (refusal) resolve(refusal);
+				else world.writeFile(machine, path, text, resolve);
+				return true;
+			});
+			if (!done) reject(new Error(this.stopped?.message ?? 'the simulation has stopped'));
+		});
+	}
+
+	/**
+	 * @param at a moment of the past; by default, the present
+	 * @param draft the text that `refusal` is about
+	 */
+	async readFile(
+		{ machine, path }: FilePlace,
+		at?: number,
+		draft = '\n'
+	): Promise<{ file: SeenFile; refusal: Refusal | undefined }> {
+		const disk = (await this.worldAt(at)).disk(machine);
+		return { file: seeFile(disk.files, path), refusal: disk.refusal(path, draft) };
+	}
+
+	/** The folder that a machine's terminal is in, and the files there and at home. */
+	async listFiles(machine: string, at?: number): Promise<{ folder: string; paths: string[] }> {
+		const { files, folder } = (await this.worldAt(at)).disk(machine);
+		return { folder, paths: [...new Set([...filesIn(files, folder), ...filesIn(files, HOME)])] };
+	}
+
+	/** Whether a machine's terminal is waiting for a command. Those that run beside it don't count. */
+	isAtPrompt(machine: string): boolean {
+		return this.theWorld().disk(machine).isAtPrompt;
+	}
+
+	/** What `docker stack deploy` would make of a text in this place; undefined if the machine's client has no stacks. */
+	async checkStack({ machine, path }: FilePlace, text: string, at?: number): Promise<Finding[] | undefined> {
+		const { checkStack } = await retried(() => import('../../core/docker/compose/check.ts'));
+		const disk = (await this.worldAt(at)).disk(machine);
+		return disk.era.capabilities.compose.newest > 0 ? checkStack(text, path, disk) : undefined;
+	}
+
+	/** The history has no disks. For those, one of the worlds that follow at a distance goes to the moment. */
+	private async worldAt(at = Infinity): Promise<WorldFace> {
+		for (;;) {
+			while (this.opening) await this.opening;
+			const world = this.theWorld();
+			if (at >= world.sim.now || this.replaying) return world;
+			const there = this.theStandby().visit(at);
+			if (there) return there.world;
+			await this.rest();
+		}
 	}
 
 	async fault(text: string): Promise<{ error?: string }> {
@@ -492,8 +590,15 @@ export class Driver {
 			speed: this.speed,
 			waiting: this.frames.isBehind(),
 			read: this.world?.machines.map(({ name }) => name).filter((name) => this.world?.terminal(name).isRead()) ?? [],
-			...(this.replaying && { replaying: this.replaying })
+			...(this.replaying ? { replaying: this.replaying } : this.world && { waits: this.waitsIn(this.world) }),
+			...(this.skip && { skipping: true })
 		};
+	}
+
+	private waitsIn(world: WorldFace): Waits {
+		const key = `${world.sim.trace.kept.length} ${Math.floor(world.sim.now / WAITS_MS)}`;
+		if (this.waits?.key !== key) this.waits = { key, found: waitsIn(world) };
+		return this.waits.found;
 	}
 
 	/** The lesson's state, unless what was started has failed. */

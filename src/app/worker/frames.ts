@@ -137,7 +137,8 @@ export class Frames {
 		this.last = wall;
 		this.lastPosted = key;
 		this.lastNow = now;
-		const events = status.speed >= COLLAPSE_SPEED ? this.collapse.few(this.events) : this.collapse.all(this.events);
+		const isFast = status.speed >= COLLAPSE_SPEED || status.skipping;
+		const events = isFast ? this.collapse.few(this.events) : this.collapse.all(this.events);
 		this.events = [];
 		const printed = this.printed.take();
 		this.host.post({

@@ -1,4 +1,5 @@
 import type { CommandView } from '../../core/view/cluster.ts';
+import { isFileInput, isSamePlace } from '../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
 
 /** Something that can be undone. */
@@ -11,16 +12,16 @@ export interface LastAct {
 	typedOn?: string;
 }
 
-/** The last command or fault. @param commands those that have begun */
+/** The last command or fault, or all changes to a file since then. @param commands those that have begun */
 export function lastAct({ inputs }: Recording, commands: readonly CommandView[]): LastAct | undefined {
 	const command = commands.findLast(({ line }) => line !== 'undo');
 	const isAct = (input: Input): boolean => {
-		if (input.type === 'fault') return true;
+		if (input.type === 'fault' || isFileInput(input)) return true;
 		if (!command || input.t > command.at) return false;
 		if (input.type === 'run') return input.machine === command.machine;
 		return input.type === 'key' && input.machine === command.machine && /[\r\n]/.test(input.data);
 	};
-	const place = inputs.findLastIndex(isAct);
+	const place = firstOfChanges(inputs, inputs.findLastIndex(isAct));
 	const act = inputs[place];
 	if (!act) return undefined;
 	const before = inputs.slice(0, place).filter(({ t }) => t === act.t);
@@ -29,4 +30,13 @@ export function lastAct({ inputs }: Recording, commands: readonly CommandView[])
 	const isTypedThere = (input: Input): boolean => input.type === 'key' && input.machine === act.machine;
 	const typedFrom = before.findLastIndex((input) => !isTypedThere(input) && input.type !== 'size') + 1;
 	return { t: act.t, before: before.slice(0, typedFrom), typedOn: act.machine };
+}
+
+/** The editor saves whenever somebody pauses, so the saves of a file count as one act until something else is done. */
+function firstOfChanges(inputs: readonly Input[], place: number): number {
+	const last = inputs[place];
+	if (!last || !isFileInput(last)) return place;
+	const isPart = (input: Input): boolean => (isFileInput(input) ? isSamePlace(input, last) : input.type === 'size');
+	const from = inputs.slice(0, place).findLastIndex((input) => !isPart(input)) + 1;
+	return inputs.findIndex((input, i) => i >= from && isFileInput(input));
 }

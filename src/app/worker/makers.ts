@@ -1,4 +1,5 @@
 import { LessonRunner } from '../../core/lesson/runner.ts';
+import { retried } from '../loading/retried.ts';
 import { createWorld } from './create-world.ts';
 import { loadPart, loadParts, partsOf } from './parts.ts';
 import type { Start } from './protocol.ts';
@@ -15,6 +16,7 @@ export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<
 	const needed = loadParts(hasPast ? [...start, ...first, ...rest] : start);
 	// If a part fails to load, the command that needs it requests it again.
 	const coming = loadParts(first).catch(() => {});
+	const watch = lesson?.goalFiles && (await retried(() => import('../../core/lesson/files/file-watch.ts')));
 	await needed;
 	return {
 		world(other = recording) {
@@ -25,7 +27,16 @@ export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<
 					.catch(() => {});
 			return world;
 		},
-		lesson: (world, onChange) => lesson && new LessonRunner(world.sim, lesson, world.view, onChange),
+		lesson: (world, onChange) =>
+			lesson &&
+			new LessonRunner(
+				world.sim,
+				lesson,
+				world.view,
+				onChange,
+				(order) => world.sendVisitors(order),
+				watch?.watchFiles(lesson, world, (machine) => world.disk(machine).files)
+			),
 		load: loadPart
 	};
 }

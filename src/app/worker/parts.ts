@@ -2,6 +2,20 @@ import { classicSoftware } from '../../core/classic/late.ts';
 import { allCommands, dockerClient, oldClient } from '../../core/docker/late.ts';
 import { daemonApi } from '../../core/engine/daemon/late.ts';
 import { publicImages } from '../../core/engine/registry/registry.ts';
+import { nginxCode } from '../../core/engine/programs/nginx/late.ts';
+import { haproxyCode } from '../../core/engine/programs/haproxy/late.ts';
+import { traefikCode } from '../../core/engine/programs/traefik/late.ts';
+import { registryCode } from '../../core/engine/programs/registry/late.ts';
+import { wordpressCode } from '../../core/engine/programs/wordpress/late.ts';
+import { votingCode } from '../../core/engine/programs/voting/late.ts';
+import { builder } from '../../core/engine/build/late.ts';
+import { composePlugin } from '../../core/docker/compose-plugin/late.ts';
+import { moreTools } from '../../core/shell/programs/tools/late.ts';
+import { jqCode } from '../../core/shell/programs/jq/late.ts';
+import { nfsCode } from '../../core/world/nfs/late.ts';
+import { scriptedCode } from '../../core/engine/programs/scripted/late.ts';
+import { buildPlugin } from '../../core/docker/build-plugin/late.ts';
+import { outsideCode } from '../../core/world/outside/late.ts';
 import { eraOf } from '../../core/era/eras.ts';
 import { shellParser } from '../../core/shell/parse.ts';
 import { allPrograms } from '../../core/shell/programs/table.ts';
@@ -26,7 +40,21 @@ const LOADERS = new Map([
 	loader(allPrograms, () => import('../../core/shell/programs/all-programs.ts')),
 	loader(publicImages, () => import('../../core/engine/public-images/catalog.ts')),
 	loader(oldClient, () => import('../../core/docker/v1.12/main.ts')),
-	loader(classicSoftware, () => import('../../core/classic/software.ts'))
+	loader(classicSoftware, () => import('../../core/classic/software.ts')),
+	loader(nginxCode, () => import('../../core/engine/programs/nginx/nginx-programs.ts')),
+	loader(haproxyCode, () => import('../../core/engine/programs/haproxy/haproxy-programs.ts')),
+	loader(traefikCode, () => import('../../core/engine/programs/traefik/traefik-programs.ts')),
+	loader(registryCode, () => import('../../core/engine/programs/registry/registry-programs.ts')),
+	loader(wordpressCode, () => import('../../core/engine/programs/wordpress/wordpress-programs.ts')),
+	loader(votingCode, () => import('../../core/engine/programs/voting/voting-programs.ts')),
+	loader(builder, () => import('../../core/engine/build/builder.ts')),
+	loader(composePlugin, () => import('../../core/docker/compose-plugin/compose.ts')),
+	loader(moreTools, () => import('../../core/shell/programs/tools/more-tools.ts')),
+	loader(jqCode, () => import('../../core/shell/programs/jq/jq.ts')),
+	loader(nfsCode, () => import('../../core/world/nfs/nfs-programs.ts')),
+	loader(scriptedCode, () => import('../../core/engine/programs/scripted/scripted-program.ts')),
+	loader(buildPlugin, () => import('../../core/docker/build-plugin/build-command.ts')),
+	loader(outsideCode, () => import('../../core/world/outside/outside.ts'))
 ]);
 
 /** When the world of this recording needs which parts: before it's made, for its first command, and perhaps later. */

@@ -4,6 +4,7 @@ import type { ClusterView, SeenEvent } from '../../core/view/cluster.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
 import type { Driver } from './driver.ts';
 import type { Tools } from './tools.ts';
+import type { Waits } from './waiting.ts';
 
 /** What travels between page and worker: calls through comlink (`WorkerApi`), streams through one MessagePort (see shortcut.ts). */
 
@@ -51,6 +52,10 @@ export interface Status {
 	waiting: boolean;
 	/** Machines where the shell or another program waits for input. */
 	read: readonly string[];
+	/** Only a simulation knows this. */
+	waits?: Waits;
+	/** A wait is being skipped. */
+	skipping?: true;
 	/** Replaying inputs to get somewhere: how many of how many. */
 	replaying?: { done: number; of: number };
 }

@@ -67,6 +67,18 @@ export class Standby {
 		return this.live(this.before(t) ?? this.add(), t, () => this.host.clock() - begun >= ms);
 	}
 
+	/**
+	 * Lives on for a slice, towards the moment that's looked at by now.
+	 * @param asked counts if none is
+	 * @returns the world that's there, once there is one. It stays a follower
+	 */
+	visit(asked: number): Life | undefined {
+		const t = this.goal ?? asked;
+		// Somebody who drags the time backwards would need another world for each moment on the way.
+		if (this.goal !== undefined && this.cancel && !this.before(t)) return undefined;
+		return this.advance(t, SLICE_MS) ? this.before(t)?.life : undefined;
+	}
+
 	/** The world that's at `t`. The others go on as its followers. */
 	take(t: number): Life | undefined {
 		this.stop();

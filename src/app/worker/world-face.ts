@@ -3,7 +3,9 @@ import type { ClusterView } from '../../core/view/cluster.ts';
 import type { Late } from '../../core/sim/late.ts';
 import type { Sim } from '../../core/sim/sim.ts';
 import type { LessonState } from '../../core/lesson/runner.ts';
+import type { Order } from '../../core/world/outside/visitors-order.ts';
 import type { PageRequest, PageResult } from '../../core/world/world.ts';
+import type { Disk, Refusal } from '../../core/world/machine-files.ts';
 import type { RunResult } from './protocol.ts';
 
 /** What the worker needs of a simulated world (core/world). */
@@ -22,6 +24,11 @@ export interface WorldFace {
 	run(machine: string, command: string, done: (result: RunResult) => void, typed?: readonly string[]): void;
 	/** Asks for a page from the learner's browser. */
 	browse(request: PageRequest, done: (result: PageResult) => void): void;
+	writeFile(machine: string, path: string, text: string, done?: (refusal: Refusal | undefined) => void): void;
+	readFile(machine: string, path: string): string | undefined;
+	/** Only for reading. */
+	disk(machine: string): Disk;
+	sendVisitors(order: Order): void;
 	fault(text: string): { error?: string };
 	/** The learner turns to a step: an input, which `onStep` hears of when it takes effect (also in a replay). */
 	enterStep(step: string): void;

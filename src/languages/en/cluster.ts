@@ -8,6 +8,8 @@ import { messages } from './cluster/messages.ts';
 import { networks } from './cluster/networks.ts';
 import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
+import { visitors } from './cluster/visitors.ts';
+import { volumes } from './cluster/volumes.ts';
 
 /** What diagrams, their text versions and the explanation line say. State words that Docker prints aren't translated. */
 export const cluster = {
@@ -19,6 +21,8 @@ export const cluster = {
 	machine,
 	raft,
 	replicas,
+	volumes,
+	visitors,
 	ingress,
 	messages,
 	networks,

@@ -4,17 +4,20 @@ import { classTexts } from './page/class.ts';
 import { connect } from './page/connect.ts';
 import { contents } from './page/contents.ts';
 import { diagrams } from './page/diagrams.ts';
+import { editor } from './page/editor.ts';
 import { elsewhere } from './page/elsewhere.ts';
 import { copyEmbed, embed, preview } from './page/embed.ts';
 import { exportTexts } from './page/export.ts';
 import { frame } from './page/frame.ts';
 import { givenFiles } from './page/given-files.ts';
+import { keys } from './page/keys.ts';
 import { learnerTexts } from './page/learner.ts';
 import { lesson } from './page/lesson.ts';
 import { offline } from './page/offline.ts';
 import { predictions } from './page/predictions.ts';
 import { sandbox } from './page/sandbox.ts';
 import { share } from './page/share.ts';
+import { stepFiles } from './page/step-files.ts';
 import { stepLinkTexts } from './page/step-link.ts';
 import { terminal } from './page/terminal.ts';
 import { timeMachine } from './page/time-machine.ts';
@@ -32,15 +35,18 @@ export const page = {
 	breaking,
 	classes: classTexts,
 	connect,
+	editor,
 	elsewhere,
 	embed,
 	copyEmbed,
 	preview,
 	saveAs: exportTexts,
 	givenFiles,
+	keys,
 	learner: learnerTexts,
 	offline,
 	share,
+	stepFiles,
 	stepLink: stepLinkTexts,
 	timeMachine
 };

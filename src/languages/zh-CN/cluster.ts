@@ -9,6 +9,8 @@ import { messages } from './cluster/messages.ts';
 import { networks } from './cluster/networks.ts';
 import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
+import { visitors } from './cluster/visitors.ts';
+import { volumes } from './cluster/volumes.ts';
 
 /** Written anew, with Docker's words as they are printed. */
 export const cluster: Words = {
@@ -19,6 +21,8 @@ export const cluster: Words = {
 	machine,
 	raft,
 	replicas,
+	volumes,
+	visitors,
 	ingress,
 	messages,
 	networks,

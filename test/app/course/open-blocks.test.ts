@@ -7,6 +7,8 @@ import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 const { files, course } = findLessons(['lessons']);
 const steps: Step[] = files.flatMap((file) => readLesson(file, course).steps);
 
+/** What `after` waits for is tested in state/guide.test.ts. */
+const happened = (): boolean => true;
 const isRepair = (block: Block): boolean => block.type === 'fault' && /^(heal|power on)/.test(block.text);
 
 it('what follows a prediction is shown once every prediction before it was answered or skipped', () => {
@@ -14,14 +16,14 @@ it('what follows a prediction is shown once every prediction before it was answe
 	for (const step of steps) {
 		const answers: Record<string, unknown> = {};
 		for (const prediction of predictionsOf(step)) {
-			const open = openBlocks(step, answers);
+			const open = openBlocks(step, answers, false, happened);
 			const behind = open.slice(open.indexOf(prediction) + 1);
 			expect(open).toContain(prediction);
 			expect(behind.filter((block) => !isRepair(block))).toEqual([]);
 			held += step.blocks.length - open.length;
 			answers[answerKey(step, prediction)] = { choice: -1 };
 		}
-		expect(openBlocks(step, answers)).toBe(step.blocks);
+		expect(openBlocks(step, answers, false, happened)).toBe(step.blocks);
 	}
 	console.log(`${steps.length} steps hold ${held} blocks back`);
 	expect(held).toBeGreaterThan(0);
@@ -33,7 +35,7 @@ it('a step that is done shows everything, but one without goals is never done', 
 	console.log(`${asking.length} steps ask something, ${without.length} of them have no goals`);
 	expect(without.length).toBeGreaterThan(0);
 	for (const step of asking) {
-		const open = openBlocks(step, {}, true);
+		const open = openBlocks(step, {}, true, happened);
 		if (without.includes(step)) expect(open, step.id).not.toBe(step.blocks);
 		else expect(open, step.id).toBe(step.blocks);
 	}
@@ -47,7 +49,7 @@ it('a repair never waits for an answer: what is broken when the question comes u
 			return next && isRepair(next) ? [{ step, next }] : [];
 		})
 	);
-	for (const { step, next } of waiting) expect(openBlocks(step, {}), step.id).toContain(next);
+	for (const { step, next } of waiting) expect(openBlocks(step, {}, false, happened), step.id).toContain(next);
 	console.log(`${waiting.length} repairs are shown beside an open question`);
 	expect(waiting.length).toBeGreaterThan(0);
 });

@@ -151,7 +151,7 @@ describe('a link', () => {
 		expect(link.length).toBeLessThan(LONGEST_LINK);
 		for (const bad of ['', '1/', link.slice(0, -3), link.replace('1/', '1/e'), '1/AAAA', 'x/AAAA'])
 			await expect(readLink(bad), bad).rejects.toMatchObject({ name: LinkError.name, kind: 'damaged' });
-		await expect(readLink(link.replace('1/', '3/'))).rejects.toMatchObject({ kind: 'newer', version: 3 });
+		await expect(readLink(link.replace('1/', '4/'))).rejects.toMatchObject({ kind: 'newer', version: 4 });
 		// A later version may add something, and programs add what comes after an address.
 		const more = await writeLink(JSON.stringify({ ...JSON.parse(data), at: 12 }));
 		expect(await unpackSession(await readLink(`${more}).`), lessonStart)).toMatchObject({ terminals: ['pi6'] });

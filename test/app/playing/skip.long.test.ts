@@ -13,10 +13,12 @@ import { LessonPlay } from '../../../src/cli/lessons/play.ts';
  * lesson, and the others in the next. They're left untouched, or in the middle of their commands.
  */
 const { files, course } = findLessons(['lessons']);
+const withFiles = findLessons(['test/testdata/lessons/with-files']);
 const wanted = process.env['LESSON']?.split(',');
-const lessons = files
-	.map((file) => readLesson(file, course))
-	.filter(({ language, id }) => language === 'en' && (!wanted || wanted.includes(id)));
+const lessons = [
+	...files.map((file) => readLesson(file, course)),
+	...withFiles.files.map((file) => readLesson(file, withFiles.course))
+].filter(({ language, id }) => language === 'en' && (!wanted || wanted.includes(id)));
 
 class Learner {
 	readonly play: LessonPlay;
@@ -43,6 +45,14 @@ class Learner {
 				settle();
 				expect(error, text).toBeUndefined();
 				return Promise.resolve({});
+			},
+			files: {
+				read: (machine, path) => Promise.resolve(world.readFile(machine, path)),
+				write: (machine, path, text) =>
+					new Promise((resolve) => {
+						world.writeFile(machine, path, text, resolve);
+						settle();
+					})
 			},
 			until(isTrue, ms) {
 				const end = sim.now + ms;

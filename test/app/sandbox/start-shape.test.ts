@@ -35,7 +35,7 @@ it('every choice of the start page is a recording that can be saved and opened a
 			}
 		}
 	}
-	expect(counted).toBe(112);
+	expect(counted).toBe(168);
 });
 
 it('an address leads back to where it was written', () => {

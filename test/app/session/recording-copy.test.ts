@@ -3,7 +3,9 @@ import { RecordingCopy } from '../../../src/app/session/recording-copy.ts';
 import { sandboxRecording } from '../../../src/app/sandbox/start-shape.ts';
 import { Driver } from '../../../src/app/worker/driver.ts';
 import { makersOf } from '../../../src/app/worker/makers.ts';
+import { loadPart } from '../../../src/app/worker/parts.ts';
 import type { FromWorker } from '../../../src/app/worker/protocol.ts';
+import { outsideCode } from '../../../src/core/world/outside/late.ts';
 import { readRecording, type Input, type Recording } from '../../../src/core/world/recording.ts';
 
 const EMPTY = sandboxRecording({ managers: 1, workers: 1, formed: true, era: '28.2', seed: 7 });
@@ -28,6 +30,8 @@ async function listening(recording: Recording) {
 }
 
 it('has every kind of input as soon as the simulation has taken it', async () => {
+	// Otherwise, the world stands still at the first page until the browser's code is there.
+	await loadPart(outsideCode);
 	const { driver, page } = await listening({ ...EMPTY, inputs: [key(20_000, 'echo before\r')], end: 21_000 });
 	const acts = [
 		() => driver.receive({ type: 'input', machine: 'mgr1', text: 'hostname\r' }),

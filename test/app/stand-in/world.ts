@@ -1,5 +1,6 @@
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import { ClusterView } from '../../../src/core/view/cluster.ts';
+import { Files } from '../../../src/core/sim/files.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
 import type { MachineInfo, RunResult } from '../../../src/app/worker/protocol.ts';
@@ -106,6 +107,17 @@ export function createWorld(recording: Recording): WorldFace {
 			record({ t: sim.now, type: 'step', step });
 			for (const hear of steps) hear(step);
 		},
+		writeFile: (_machine, _path, _text, done) => done?.({ code: 'EROFS', text: 'Read-only file system' }),
+		readFile: () => undefined,
+		disk: () => ({
+			files: new Files(),
+			folder: '/root',
+			environment: new Map(),
+			isAtPrompt: true,
+			era: v28_2,
+			refusal: () => undefined
+		}),
+		sendVisitors() {},
 		onStep: (listener) => void steps.push(listener),
 		onInput: (listener) => (announce = listener),
 		terminal(name) {

@@ -10,7 +10,7 @@ const branch = (id: number, from: Branch['from'], ...moments: Moment[]): Branch 
 	name: '',
 	from,
 	moments: [created, ...moments],
-	recording: { end: 900 } as Recording,
+	recording: { end: 900, inputs: [] as Recording['inputs'] } as Recording,
 	clicks: {}
 });
 
@@ -30,11 +30,17 @@ it('names branches that part within a millisecond after what only they have, and
 	]);
 });
 
+it('names a branch in which only a file was edited after that file', () => {
+	const edited = branch(2, { id: 1, t: 100, seq: 19 });
+	edited.recording.inputs.push({ t: 200, type: 'file', machine: 'mgr1', path: '/root/stack.yml', text: '' });
+	expect(treeOf([branch(1, undefined), edited]).at(-1)?.name).toBe('stack.yml');
+});
+
 it.each([
 	['stop mgr1', ['stop mgr1']],
 	['power off wrk1', ['power off', 'wrk1']],
-	['service update --image nginx:alpine web', ['service', 'update --ima…']],
-	['第一个分支还没有做任何事情', ['第一个分支还没…']]
+	['service update --image nginx:alpine web', ['service', 'update --', 'image nginx:', 'alpine web']],
+	['第一个分支还没有做任何事情', ['第一个分支还没', '有做任何事情']]
 ])('fits "%s" below its branch', (name, lines) => {
 	expect(nameLines(name, 86, 11)).toEqual(lines);
 });

@@ -29,6 +29,8 @@ export interface Twin {
 
 /** Somebody before the page who has a keyboard and no mouse, in either language. */
 export class Learner {
+	private answers = 0;
+
 	constructor(
 		readonly page: Page,
 		/** The test's own: where tests run side by side there is no other. */
@@ -49,8 +51,16 @@ export class Learner {
 		for (const key of ['Escape', 'Escape', 'Shift+Tab']) await this.page.keyboard.press(key);
 	}
 
+	/** M opens it, and puts the focus there. */
+	private async toTimeBar(): Promise<void> {
+		await this.outOfTerminal();
+		await this.page.keyboard.press('m');
+		await this.page.waitForFunction(() => document.activeElement?.id === 'time');
+	}
+
 	/** Lets time go on or stand, by Space. */
 	private async setPlaying(playing: boolean): Promise<void> {
+		if ((await this.page.locator('#time').count()) === 0) await this.toTimeBar();
 		if ((await this.page.locator('.controls').getAttribute('data-playing')) === String(playing)) return;
 		await this.toLesson();
 		await this.page.keyboard.press(' ');
@@ -163,14 +173,30 @@ export class Learner {
 
 	/** Does the step's experiment to its end. */
 	async measure(): Promise<void> {
-		await this.toLesson();
 		const experiment = this.page.locator('#lesson figure', { has: this.page.locator('.run button') });
+		await this.waitFor(experiment);
+		await this.toLesson();
 		await tabTo(this.page, experiment.locator('.run button'));
 		await this.page.keyboard.press('Enter');
 		await experiment.locator('.run[data-state=done]').waitFor();
 	}
 
+	/** Answers the questions that are open, each with one of its first two answers. */
+	async predictAll(): Promise<void> {
+		while ((await this.page.locator('#lesson .choices').count()) > 0) await this.predict(1 + (this.answers++ % 2));
+	}
+
+	/** Some of a step only appears after a result. Until then, lets time pass and answers questions. */
+	async waitFor(part: Locator): Promise<void> {
+		await this.predictAll();
+		while ((await part.count()) === 0) {
+			await this.until(() => part.or(this.page.locator('#lesson .choices')).first().waitFor());
+			await this.predictAll();
+		}
+	}
+
 	async next(): Promise<void> {
+		await this.waitFor(this.page.locator('#lesson footer .next[aria-disabled=false]'));
 		await this.toLesson();
 		await tabTo(this.page, this.page.locator('#lesson footer .next'));
 		await this.page.keyboard.press('Enter');
@@ -232,8 +258,7 @@ export class Learner {
 
 	/** Chooses another speed with its slider, from the slowest (0) to the fastest (8). */
 	async hurry(notch: number, name: string): Promise<void> {
-		await this.outOfTerminal();
-		await this.page.keyboard.press('m');
+		await this.toTimeBar();
 		await tabTo(this.page, this.page.locator('.controls .speed'));
 		await this.page.keyboard.press('Enter');
 		await this.page.keyboard.press('Home');

@@ -5,6 +5,7 @@ import { load as loadYaml } from 'js-yaml';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { beside, serveSite } from '../site.ts';
+import { isChosen } from './chosen.ts';
 import { Learner } from './learner.ts';
 import { solve } from './solve.ts';
 import { diagramsTell, inLanguage, type Claims } from './told.ts';
@@ -17,11 +18,9 @@ import { diagramsTell, inLanguage, type Claims } from './told.ts';
 const site = serveSite();
 const { files, course } = findLessons(['lessons']);
 const ids = [...new Set(files.map(({ id }) => id))];
-/** LESSON=id,id plays these alone; LANGUAGE=zh-CN plays in this language what is otherwise played in another. */
-const named = process.env['LESSON']?.split(',');
-/** THIRD=N plays every third lesson, from the Nth on. CI has no time for more; lessons.test.ts plays all of them in Node. */
-const third = process.env['THIRD'];
-const only = named ?? (third === undefined ? undefined : ids.filter((_, i) => i % 3 === Number(third) % 3));
+/** undefined: all of them. */
+const only = ids.every(isChosen) ? undefined : ids.filter(isChosen);
+/** LANGUAGE=zh-CN plays in this language what is otherwise played in another. */
 const language = process.env['LANGUAGE'];
 const IN_BOTH = 'deep-dive-scale';
 const IN_CHINESE = new Set([
@@ -98,19 +97,19 @@ async function play(lesson: Lesson, context: TestContext): Promise<void> {
 		const checks = checksOf(step);
 		const reached = async (): Promise<boolean[]> => (await learner.goals()).map((goal) => goal.reached);
 		const questions = step.blocks.filter((block) => block.type === 'predict');
-		for (const [i, { choices }] of questions.entries()) await learner.predict(1 + ((index + i) % choices.length));
-
 		const done = await solve(learner, lesson, step);
 		if (step.blocks.some(({ type }) => type === 'experiment')) {
 			await learner.measure();
 			counts.experiments++;
 		}
 		const all = checks.map(() => true);
-		if ((await reached()).includes(false)) {
+		await learner.predictAll();
+		if ((await reached()).filter(Boolean).length < checks.length) {
 			await learner.until(() => expect.poll(reached, { message: step.id }).toEqual(all));
 		}
 		expect(await reached()).toEqual(all);
 		// Some answers take time: that nothing happens can't be seen at once.
+		await learner.predictAll();
 		const told = (): Promise<number> => page.locator('#lesson .kept dl').count();
 		if ((await told()) < questions.length) {
 			await learner.until(() => expect.poll(told, { message: `${step.id}: answers are told` }).toBe(questions.length));

@@ -32,12 +32,15 @@ export async function solve(
 	// Commands and faults of a step in the order of its text.
 	const buttons = learner.page.locator('#lesson article :is(.command > .body, button:has(> .chip))');
 	for (const command of step.solutions[0]?.actions ?? []) {
+		await learner.predictAll();
+		if (command.type === 'change') throw new Error(`${step.id}: this learner can't edit files`);
 		if (command.type === 'wait') {
 			await learner.wait(command.ms);
 		} else if (command.type === 'fault') {
 			const fault = command.text;
 			const at = take((block) => block.type === 'fault' && block.text === fault);
 			if (at >= 0) {
+				await learner.waitFor(buttons.nth(at));
 				await learner.toLesson();
 				await tabTo(learner.page, buttons.nth(at));
 				await learner.page.keyboard.press('Enter');
@@ -52,6 +55,7 @@ export async function solve(
 					how === 'pressed' && block.type === 'command' && block.command.node === node && block.command.text === text
 			);
 			if (at >= 0) {
+				await learner.waitFor(buttons.nth(at));
 				await learner.press(buttons.nth(at), node, command.typed);
 				done.pressed++;
 			} else {

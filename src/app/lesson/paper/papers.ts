@@ -4,6 +4,7 @@ import type { Session } from '../../session/session.svelte.ts';
 import Figure from '../Figure.svelte';
 import Command from './Command.svelte';
 import Experiment from './Experiment.svelte';
+import File from './File.svelte';
 import Question from './Question.svelte';
 import Text from './Text.svelte';
 
@@ -27,7 +28,9 @@ const PAPERS: { readonly [Type in Block['type']]: Component<PaperProps<Type>> | 
 	note: Text,
 	figure: Figure,
 	experiment: Experiment,
-	quiz: Question
+	quiz: Question,
+	file: File,
+	change: File
 };
 
 export function paperOf({ type }: Block): Component<PaperProps<Block['type']>> | undefined {

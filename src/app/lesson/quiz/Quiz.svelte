@@ -1,7 +1,11 @@
 <!-- @component A question about what was just explained: each choice says at once whether it's right, and why. Never scored. -->
 <script lang="ts">
+	import { tick } from 'svelte';
 	import Icon from '../../icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
+	import { answerOfKey } from '../answer-keys.ts';
+	import AnswerMark from '../AnswerMark.svelte';
+	import { bringIntoView } from '../scrolling.ts';
 	import type { BlockProps } from '../blocks.ts';
 	import { answerKey } from '../../progress/progress.ts';
 
@@ -12,34 +16,35 @@
 	let chosen = $derived(session.notes.answers[key]?.choice);
 	let choice = $derived(chosen === undefined ? undefined : block.choices[chosen]);
 
+	let reply: HTMLElement;
+
 	function pick(index: number): void {
 		// Stored like an answer to a prediction, which also says how sure somebody was.
 		session.notes.answers[key] = { choice: index, sure: 'fairly', at: 0 };
 		saving.keepProgress();
+		void tick().then(() => bringIntoView(reply));
 	}
 
 	function digit(event: KeyboardEvent): void {
-		const index = Number(event.key) - 1;
+		const index = answerOfKey(event, block.choices.length);
 		const buttons = (event.currentTarget as HTMLElement).parentElement?.children;
-		if (!block.choices[index]) return;
-		event.preventDefault();
-		event.stopPropagation();
+		if (index === undefined) return;
 		pick(index);
 		(buttons?.[index] as HTMLElement).focus();
 	}
 </script>
 
-<section aria-label={t.title}>
+<section aria-label={t.title} data-question={choice ? undefined : ''}>
 	<p class="head"><Icon name="question" />{t.title}</p>
 	<h2>{@html block.ask}</h2>
-	<div class="options" role="group" aria-label={t.title}>
+	<div class="options" role="group" aria-label={t.title} data-answers>
 		{#each block.choices as { html }, i (i)}
 			<button aria-pressed={chosen === i} onclick={() => pick(i)} onkeydown={digit}>
-				<span class="key" aria-hidden="true">{i + 1}</span><span>{@html html}</span>
+				<AnswerMark index={i} isChosen={chosen === i} /><span>{@html html}</span>
 			</button>
 		{/each}
 	</div>
-	<div aria-live="polite">
+	<div aria-live="polite" bind:this={reply}>
 		{#if choice}
 			<p class="reason">
 				{#if choice.right}<strong class="right"><Icon name="check" size={14} />{t.right}</strong>

@@ -2,6 +2,7 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import type { ClusterView } from '../../../core/view/cluster.ts';
+	import { factsOf } from '../../../core/view/compare.ts';
 	import { diagramComponent } from '../../diagrams/diagram.ts';
 	import Icon from '../../icons/Icon.svelte';
 	import Segmented from '../../widgets/Segmented.svelte';
@@ -10,6 +11,7 @@
 	import { formatClock } from '../../widgets/clock.ts';
 	import type { Branch } from '../../session/branches.svelte.ts';
 	import { compare, inWords } from './comparison.ts';
+	import { tellingMoment } from './telling-moment.ts';
 	import Tree from './Tree.svelte';
 	import { partedAt, treeOf } from './tree.ts';
 
@@ -34,8 +36,10 @@
 	/** The last moment that both have. */
 	let common = $derived(Math.min(...pair.map(({ branch }) => branch.recording.end)));
 	let parted = $derived(pair.length === 2 ? partedAt(pair[0]!.branch, pair[1]!.branch, branches) : 0);
-	/** What's chosen with the slider; at first the last one. */
+	/** What's chosen with the slider; at first where the two differ most. */
 	let moment = $derived(common);
+	/** The pair for which that moment has been found. */
+	let searched = $state.raw<typeof pair>();
 	/** Virtual milliseconds from one position of the slider to the next. */
 	const STEP_MS = 500;
 	let steps = $derived(Math.max(0, Math.ceil((common - parted) / STEP_MS)));
@@ -45,7 +49,9 @@
 	async function read(): Promise<void> {
 		branches = await time.allBranches();
 		const known = chosen.filter((id) => branches.some((branch) => branch.id === id));
-		const others = branches.map(({ id }) => id).filter((id) => !known.includes(id));
+		// The one in view, then the one that was left last.
+		const [present, ...left] = branches.map(({ id }) => id);
+		const others = [present!, ...left.toReversed()].filter((id) => !known.includes(id));
 		chosen = [...known, ...others].slice(0, 2).sort((a, b) => a - b);
 	}
 
@@ -54,15 +60,29 @@
 		untrack(() => void read());
 	});
 
-	$effect(() => {
-		void pair;
-		shown = [];
-	});
-
 	/** One after the other: they share a processor. Moments that the slider has left in the meantime are skipped. */
 	let showing = Promise.resolve();
 	$effect(() => {
 		const wanted = pair;
+		shown = [];
+		const search = async (): Promise<void> => {
+			const [one, other] = wanted;
+			if (one && other && wanted === pair && dialog?.open) {
+				const factsAt = async (branch: Branch, at: number) =>
+					factsOf((await time.clusterOf(branch, at)).cluster, shapeOf);
+				const found = await tellingMoment([one.branch, other.branch], parted, factsAt);
+				if (wanted !== pair) return;
+				atEnd = found === Infinity;
+				moment = Math.min(found, common);
+			}
+			searched = wanted;
+		};
+		showing = showing.then(search, search);
+	});
+
+	$effect(() => {
+		const wanted = pair;
+		if (searched !== wanted) return;
 		const at = atEnd ? Infinity : moment;
 		let isOver = false;
 		const show = async (): Promise<void> => {
@@ -93,6 +113,8 @@
 
 	function close(): void {
 		time.stopComparing();
+		// What's still being replayed stops the clock again.
+		void showing.finally(() => time.stopComparing());
 		onclose();
 	}
 
@@ -198,7 +220,6 @@
 								narrow={false}
 								language={settings.language}
 								machines={session.machines}
-								eachBelief={false}
 								watch={() => () => {}}
 								onpick={() => {}}
 								onmenu={() => {}}
@@ -364,8 +385,7 @@
 	}
 
 	.diagram {
-		height: 14rem;
-		overflow: hidden;
+		min-height: 8rem;
 	}
 
 	.loading {

@@ -53,7 +53,7 @@
 </script>
 
 <div class="tree">
-	<svg {width} height={HEIGHT + TOP + 70} role="group" aria-label={words.title}>
+	<svg {width} height={HEIGHT + TOP + 100} role="group" aria-label={words.title}>
 		{#each lines.toReversed() as line (line.id)}
 			<path class="line" class:chosen={chosen.includes(line.id)} d={path(line)} />
 		{/each}

@@ -27,21 +27,29 @@ export function compare(
 	const add = (label: string, cell: (facts: ClusterFacts) => string, say?: (facts: ClusterFacts) => string): void => {
 		const cells: [string, string] = [cell(facts[0]), cell(facts[1])];
 		const isSame = cells[0] === cells[1];
+		const [there, here] = facts.map((one) => say?.(one) ?? '') as [string, string];
 		rows.push({
 			label,
 			cells,
 			isSame,
-			sentence: isSame || !say ? '' : words.differ(letters[0], say(facts[0]), letters[1], say(facts[1]))
+			sentence: there === here ? '' : words.differ(letters[0], there, letters[1], here)
 		});
 	};
+	add(
+		words.canChange,
+		(one) => (one.canChange ? words.yes : words.no),
+		(one) => words.changes(one.canChange)
+	);
 	add(
 		words.leader,
 		(one) => words.leaderOf(one.leader, one.term),
 		(one) => words.leads(one.leader)
 	);
 	add(words.managers, ({ managers }) => words.ofAll(managers.reachable, managers.of));
-	add(words.canChange, (one) => (one.canChange ? words.yes : words.no));
-	add(words.nodes, ({ troubled }) => troubled.map(({ name, state }) => `${name} (${state})`).join(', ') || words.none);
+	add(words.network, ({ sides }) => sides.map((machines) => machines.join(' ')).join(' | ') || words.whole);
+	const nodeOf = ({ name, state, condition }: ClusterFacts['troubled'][number]): string =>
+		`${name} (${condition === 'up' ? state : words.conditions[condition]})`;
+	add(words.nodes, ({ troubled }) => troubled.map(nodeOf).join(', ') || words.none);
 	for (const name of new Set(facts.flatMap(({ services }) => services.map((service) => service.name)))) {
 		const of = ({ services }: ClusterFacts) => services.find((service) => service.name === name);
 		add(

@@ -1,12 +1,15 @@
-import { fit, textWidth } from '../../diagrams/layout/text.ts';
+import { wrapName } from '../../diagrams/layout/text.ts';
 import type { Moment } from '../../session/timeline.ts';
-import { actsOf, isAct, type Branch } from '../../session/branches.svelte.ts';
+import { actsOf, editedIn, isAct, type Branch } from '../../session/branches.svelte.ts';
+
+/** Of a branch's name in the tree. */
+const MOST_LINES = 4;
 
 /** A branch as a line from top to bottom. Times are virtual milliseconds. */
 export interface TreeLine {
 	id: number;
 	letter: string;
-	/** What the learner calls it, or the first thing that was done in it; '' for the first branch if nothing was. */
+	/** What the learner calls it, or the first thing that was done in it, or the file that was edited; '' for the first branch if nothing was. */
 	name: string;
 	/** Its place from left to right, from 0. */
 	column: number;
@@ -27,7 +30,7 @@ export function treeOf(branches: readonly Branch[]): TreeLine[] {
 		lines.push({
 			id: branch.id,
 			letter: letterOf(lines.length),
-			name: branch.name || shortened(ownAct(branch, branches)),
+			name: branch.name || shortened(ownAct(branch, branches)) || editedIn(branch).replace(/.*\//, ''),
 			column: lines.length,
 			from,
 			to: Math.max(from, branch.recording.end),
@@ -53,14 +56,10 @@ function ownAct(branch: Branch, all: readonly Branch[]): string {
 /** 'service scale web=5' out of 'mgr1$ docker service scale web=5'. A command of several lines becomes one. */
 const shortened = (act: string): string => act.replace(/^\S+\$ (?:docker )?/, '').replace(/\s*\\\s+/g, ' ');
 
-/** A branch's name in one or two lines of the typewriter face. What tells names apart often comes last: `power off wrk1`. */
+/** A branch's name in a few lines of the typewriter face. The end of a very long one is only in its heading. */
 export function nameLines(name: string, width: number, px: number): string[] {
-	const words = name.split(' ');
-	const tooMany = words.findIndex((_, i) => textWidth(words.slice(0, i + 1).join(' '), px, 'mono') > width);
-	const count = tooMany < 0 ? words.length : Math.max(1, tooMany);
-	return [words.slice(0, count), words.slice(count)].flatMap((line) =>
-		line.length > 0 ? fit(line.join(' '), width, px, 'mono') : []
-	);
+	const lines = wrapName(name, width, px);
+	return lines.length <= MOST_LINES ? lines : [...lines.slice(0, MOST_LINES - 1), '…'];
 }
 
 /** When two branches have parted. */

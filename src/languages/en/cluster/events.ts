@@ -3,6 +3,8 @@ import { messageText } from './message-events.ts';
 import { THIN } from '../../../core/view/words/common.ts';
 import { classicEvents } from './classic-events.ts';
 import { faultEvents, smallFault } from './fault-events.ts';
+import { visitEvents } from './visit-events.ts';
+import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
 import {
 	choice,
@@ -427,5 +429,12 @@ export const events: Sentences = {
 		return `request ${n} failed because ${reason}`;
 	},
 	...faultEvents,
+	...visitEvents,
+	...volumeEvents,
+	health(event) {
+		const who = `${taskOfContainer(event) || `container ${event.name}`} on ${event.where}`;
+		if (event.status === 'starting') return `${who} has started, but hasn't passed its health check yet`;
+		return event.status === 'healthy' ? `${who} passed its health check` : `${who} became unhealthy`;
+	},
 	...classicEvents
 };

@@ -83,6 +83,7 @@ export const raft = {
 	cut: (at: number): string => `split ${clock(at, false)}`,
 	heal: 'Repair the network',
 	side: (side: Side): string => `Side ${side.letter}, ${side.isMajority ? 'majority' : 'minority'}`,
+	sideShort: (side: Side): string => `${side.letter}, ${side.isMajority ? 'majority' : 'minority'}`,
 	sideText(side: Side, of: number): string {
 		if (side.managers.length === 0) return 'no managers';
 		return `${side.running} of ${count(of, 'manager')}, ${side.isMajority ? 'can' : "can't"} make changes`;
@@ -97,7 +98,6 @@ export const raft = {
 	seenBy: 'As seen by each manager',
 	nobody: 'no leader yet',
 	cannot: "the swarm can't be changed",
-	minority: 'minority',
 	belief: {
 		head(belief: Belief): string {
 			if (belief.role === 'stopped') return 'is down';
@@ -106,7 +106,7 @@ export const raft = {
 				? `thinks there's no leader in term ${belief.term}`
 				: `thinks ${belief.leader} is the leader in term ${belief.term}`;
 		},
-		rows: { leader: 'leader', nodes: 'nodes', change: 'can make changes' },
+		columns: { manager: 'As seen by', leader: 'Leader', nodes: 'Nodes', change: 'Can make changes' },
 		leader(belief: Belief, now: number): [string, string] {
 			if (belief.role === 'leader') return ['itself', `since ${clock(belief.since)}`];
 			if (belief.leader === '') return ['none', belief.role === 'candidate' ? 'seeking votes' : 'waiting for one'];

@@ -1,15 +1,16 @@
 import { errorText } from '../../../core/view/explain/trace-texts.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas.ts';
+import { isEnded } from '../../../core/view/task-states.ts';
 import { alike, STATES } from '../../../core/view/words/common.ts';
 import { machine } from './machine.ts';
-import { batch, count, lasting, list } from './phrases.ts';
+import { batch, count, lasting, list, listSome } from './phrases.ts';
 
 export const replicas = {
 	name: 'Replicas diagram',
 	noServices: {
 		title: 'No services yet',
-		text: 'Create one, and its tasks will show up here, with a column for each node.'
+		text: 'Create one, and its tasks will show up here.'
 	},
 	noSwarm: "These machines aren't in a swarm.",
 	/** A swarm whose last manager has left. */
@@ -24,6 +25,12 @@ export const replicas = {
 		if (mode !== 'replicated-job') return `${running} of ${wanted} running`;
 		return `${running} running, ${slots.filter(({ state }) => state === 'complete').length} of ${wanted} finished`;
 	},
+	/** The same for one of many. */
+	count: (band: ServiceBand): string =>
+		band.mode === 'replicated-job' ? replicas.run(band) : `${band.running} of ${band.wanted}`,
+	/** In front of a stack's name. */
+	stack: 'Stack',
+	ofStack: (name: string): string => `Services of the stack ${name}`,
 	/** Behind it, where the managers haven't noticed yet. */
 	listed: ({ listed, wanted }: ServiceBand): string => `The managers still list ${listed} of ${wanted} as running.`,
 	ports: (band: ServiceBand): string =>
@@ -57,12 +64,42 @@ export const replicas = {
 	earlier: (n: number): string => count(n, 'older task'),
 	showHistory: 'Show history',
 	hideHistory: 'Hide history',
-	earlierTasks: (n: number): string => count(n, 'older task'),
 	waiting: 'Waiting for a node',
 	/** In tables: as `docker service ps` prints it. */
 	state: { ...STATES, lost: 'Unknown', missing: 'Missing' },
-	/** Under a task's name: its state and for how long, or why not. */
-	line(task: TaskMark, now: number, isNew: boolean): string {
+	/** As `docker ps` prints it. */
+	health: { starting: 'health: starting', healthy: 'healthy', unhealthy: 'unhealthy' },
+	/** Beside a task's name: the first of these that fits. */
+	states(task: TaskMark, now: number, isNew: boolean): string[] {
+		const line = replicas.line(task, now);
+		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
+		if (task.health === 'unhealthy') return [isEnded(task.state) ? 'stopped, unhealthy' : 'unhealthy', 'unhealthy'];
+		if (task.stopping && task.state !== 'lost') return ['stopping'];
+		if (task.health === 'starting') return ['starting, not healthy yet', 'not healthy yet', 'starting'];
+		if (task.health === 'healthy') return ['healthy'];
+		switch (task.state) {
+			case 'running':
+				return isNew ? ['new, running', 'running'] : ['running'];
+			case 'pending':
+				return ['pending'];
+			case 'lost':
+				return [line, { runs: 'running', unnoticed: 'stopped', down: 'node down' }[task.lost || 'down']];
+			case 'ready':
+				return [line, task.waits ? 'waiting' : 'ready'];
+			case 'failed':
+			case 'rejected':
+				return [line, code === undefined ? task.state : `exit ${code}`];
+			case 'complete':
+				return [line, 'finished'];
+			case 'shutdown':
+			case 'remove':
+				return [line, 'stopped'];
+			default:
+				return [line, task.state];
+		}
+	},
+	/** A task's state and for how long, or why not. */
+	line(task: TaskMark, now: number): string {
 		const age = now - task.since;
 		const ago = age < 1000 ? 'just now' : `${lasting(age)} ago`;
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
@@ -77,7 +114,7 @@ export const replicas = {
 				return task.err || 'needs a node';
 			case 'running':
 				if (task.stopping) return 'stopping';
-				return `${isNew ? 'new, ' : ''}started ${ago}`;
+				return `started ${ago}`;
 			case 'ready':
 				if (task.startsAt > now) return `starts in ${lasting(task.startsAt - now + 999)}`;
 				return task.waits ? 'ready, waiting' : 'ready';
@@ -85,7 +122,7 @@ export const replicas = {
 				if (code !== undefined) return `exit ${code}, ${ago}`;
 				return task.err ? errorText(task.err) : `failed ${ago}`;
 			case 'rejected':
-				return task.err || 'rejected';
+				return errorText(task.err) || 'rejected';
 			case 'complete':
 				return `finished ${ago}`;
 			case 'shutdown':
@@ -98,8 +135,9 @@ export const replicas = {
 		}
 	},
 	label(task: TaskMark, now: number): string {
+		const health = task.health && `, ${replicas.health[task.health]}`;
 		const where = task.node === '' ? '' : ` on ${task.node}`;
-		return `${task.name}${task.version ? ` ${task.version}` : ''}${where}, ${replicas.line(task, now, false)}`;
+		return `${task.name}${task.version ? ` ${task.version}` : ''}${where}, ${replicas.line(task, now)}${health}`;
 	},
 	/** The same without its age. */
 	brief(task: TaskMark): string {
@@ -108,7 +146,13 @@ export const replicas = {
 	},
 	/** A state in the legend; while a service is updated, the version too. */
 	tally: (task: TaskMark): string =>
-		`${task.stopping ? 'stopping' : replicas.state[task.state]}${task.version && ` ${task.version}`}`,
+		`${task.stopping ? 'stopping' : replicas.state[task.state]}${task.version && ` ${task.version}`}${task.health && ` (${replicas.health[task.health]})`}`,
+	/** At the top of its menu. */
+	status(task: TaskMark, now: number): string {
+		const age = lasting(now - task.since);
+		if (task.state === 'missing' || task.stopping) return replicas.tally(task);
+		return `${replicas.tally(task)} ${isEnded(task.state) ? `${age} ago` : `for ${age}`}`;
+	},
 	legend: 'Tasks by state',
 	findNext: 'Go to the next of these tasks',
 	tasks: (n: number): string => count(n, 'task'),
@@ -170,6 +214,10 @@ export const replicas = {
 				: `${running} of the ${wanted} replicas of ${name} ${running === 1 ? 'is' : 'are'}`;
 		return `${who} running${used.length > 3 ? ', spread over' : ' on'} ${where}.${done}`;
 	},
+	stackSentence: (stack: string, services: readonly string[]): string =>
+		`The ${stack} stack has the ${services.length === 1 ? 'service' : 'services'} ${list(services)}.`,
+	unhealthySentence: (tasks: readonly string[]): string =>
+		`${listSome(tasks)} failed ${tasks.length === 1 ? 'its health check' : 'their health checks'}.`,
 	/** @param used names of the nodes that run a service's tasks */
 	sentence(
 		{ services: bands, inSwarm, abandoned, isOld }: ReplicasViewModel,
@@ -192,6 +240,8 @@ export const replicas = {
 	table: {
 		caption: 'Tasks',
 		head: ['Task', 'Node', 'State', 'Desired state', 'Since', 'Details'],
+		services: 'Services',
+		serviceHead: ['Service', 'Stack', 'Replicas', 'Image', 'Ports'],
 		nodes: 'Nodes',
 		nodeHead: ['Node', 'Status', 'Address']
 	}

@@ -32,6 +32,10 @@ export const branches = {
 	managers: 'Managers reachable',
 	ofAll: (n: number, all: number): string => `${n} of ${all}`,
 	canChange: 'The swarm can be changed',
+	changes: (can: boolean): string => (can ? 'the swarm can be changed' : "the swarm can't be changed"),
+	network: 'Network',
+	whole: 'not split',
+	conditions: { off: 'no power', down: 'Docker is stopped', paused: 'frozen', locked: 'locked' },
 	yes: 'yes',
 	no: 'no',
 	none: 'none',
@@ -49,7 +53,7 @@ export const branches = {
 	differ: (one: string, there: string, other: string, here: string): string =>
 		`In ${one}, ${there}; in ${other}, ${here}.`,
 	same: "Both branches are the same in everything that's listed here.",
-	onlyDetails: 'The services and the leader are the same. Only details differ.',
+	onlyDetails: 'The services and the leader are the same. The table shows what differs.',
 	gap: ' '
 };
 

@@ -1,6 +1,34 @@
-/** What the menus for breaking things say. */
+/** Why a command can't be typed for the learner. */
+export type Obstacle = { why: 'no manager' | 'never started' } | { why: 'down' | 'busy'; machine: string };
+
+/** What the menus of the marks in diagrams say. */
 export const breaking = {
 	back: 'Back',
+	breakIt: 'Break it',
+	look: {
+		node: 'Node',
+		noNode: 'none yet',
+		rows: {
+			error: 'Show its error',
+			state: 'Show its state',
+			logs: 'Show its logs',
+			files: 'List its files',
+			inspect: 'Inspect it'
+		},
+		types: 'Each of these types a command for you',
+		obstacle(obstacle: Obstacle): string {
+			switch (obstacle.why) {
+				case 'no manager':
+					return 'Only managers know this, and they can only answer while they have a leader.';
+				case 'never started':
+					return "This task has no container, so it doesn't have any logs.";
+				case 'down':
+					return `This is stored on ${obstacle.machine}, which can't answer right now.`;
+				case 'busy':
+					return `A command is still running on ${obstacle.machine}. Wait for it, or press Ctrl-C in its terminal.`;
+			}
+		}
+	},
 	split: 'Partition the network…',
 	links: 'Connections: delay, loss…',
 	more: 'Ports, disk, clock, registry',

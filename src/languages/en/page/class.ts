@@ -52,7 +52,7 @@ export const classTexts = {
 			`There's a newer file from ${name} (${time}), made in another browser. If they're two people, ask one of them to add something to the name.`,
 		json: "This isn't a progress file, or it's damaged. Ask for a new one.",
 		other: 'This is a different kind of file. To create a progress file, use "Save progress to a file".',
-		newer: 'This was made with a newer version of Swarmlab. Reload this page to update it.',
+		newer: "This was made with a newer version of Swarmlab. To update it, reload this page while you're online.",
 		encoding: "The page can't read this file because it isn't plain text. Ask for a new one.",
 		size: "This file is larger than 1 MB, which is Swarmlab's limit for a progress file.",
 		empty: 'There are no lessons in this file.',

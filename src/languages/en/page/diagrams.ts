@@ -15,17 +15,19 @@ export const diagrams = {
 	} satisfies Record<DiagramName, [string, string]>,
 	diagram: {
 		asText: 'Show as text',
+		more: 'More',
+		moreTitle: 'More diagrams and tools',
+		extras: { peeks: 'Small diagrams at the side', log: "Raft's log", beliefs: 'What each manager knows' },
+		open: 'Open the diagram',
+		close: 'Close the diagram',
 		focus: (name: string): string => `Switch to ${name}`,
 		term: (n: number): string => `term ${n}`,
 		request: (n: number): string => `request ${n}`
 	},
 	seenBy: {
 		label: 'Point of view',
-		by: (name: string): string => `As seen by: ${name}`,
-		swarm: 'you',
+		swarm: 'Everything',
 		swarmText: "What's really going on, even if no manager knows it yet",
-		each: 'each manager',
-		eachText: 'Adds a card for each manager that shows what it knows',
 		as: (machine: string): string => `This is how ${machine} sees the cluster.`,
 		asText: (machine: string): string =>
 			`The diagrams only show what ${machine} has stored itself or heard from other nodes.`,
@@ -38,7 +40,7 @@ export const diagrams = {
 		chain: 'Show how it happened',
 		chainTitle: 'How it happened',
 		nothing: 'This line explains what happens in the cluster.',
-		latest: 'Back to live',
+		latest: 'Show the latest event',
 		close: 'Close'
 	},
 	fault: {
@@ -74,6 +76,10 @@ export const diagrams = {
 		speedOf: (speed: string): string => `Speed: ${speed}`,
 		collapsed: "At 10× and above, the diagrams aren't animated.",
 		timeline: 'Timeline',
+		closeTimeline: 'Close the timeline',
+		skipWait: 'Skip the wait',
+		skipWaitText: 'Run time forward until something happens',
+		normalSpeed: 'Go back to normal speed',
 		/** Of its text twin. */
 		head: ['Time', 'What happened', 'Why'],
 		older: 'Show earlier events',

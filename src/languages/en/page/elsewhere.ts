@@ -25,7 +25,7 @@ const host = (address: string): string => new URL(address).host;
 export const elsewhere: ElsewhereTexts = {
 	ask: (host) => `Open a lesson from ${host}?`,
 	about: (address) =>
-		`This lesson isn't part of this site. To show it, your browser has to load ${address}, so ${host(address)} will see your IP address. The lesson can't run scripts. It can only load its own pictures, from the same site.`,
+		`This lesson isn't part of this site. To show it, your browser has to load ${address}, so ${host(address)} will see your IP address. The lesson can't run scripts. It can only load its own pictures and files, from the same site.`,
 	open: 'Load the lesson',
 	cancel: 'Cancel',
 	askOnward: (host) => `${host} sends you to another site. Continue?`,

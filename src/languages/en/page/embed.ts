@@ -11,9 +11,6 @@ export const embed = {
 	shareWhat: 'Copy a link that opens this session',
 	fullPage: 'Full page',
 	fullPageWhat: 'Open this lesson on its own page',
-	next: 'Next step',
-	lastStep: 'Continue on the full page',
-	answer: 'Answer the question',
 	sandbox: 'Docker Swarm sandbox',
 	stopped: 'The simulation has stopped because of an error. Reset it to begin again.',
 	/** In a learning platform. */

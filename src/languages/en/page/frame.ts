@@ -1,4 +1,3 @@
-import { DIAGRAM_KEYS } from '../../../core/lesson/lesson-types.ts';
 import { units } from './phrases.ts';
 
 export const frame = {
@@ -10,6 +9,7 @@ export const frame = {
 		lesson: 'Lesson',
 		class: 'Class',
 		backToLesson: 'Back to lesson',
+		search: 'Search',
 		share: 'Share',
 		save: 'Save recording',
 		asLesson: 'Save as lesson draft',
@@ -41,6 +41,7 @@ export const frame = {
 		closeColumn: (machine: string): string => `Close the ${machine} terminal`,
 		enlarge: 'Maximize',
 		shrink: 'Restore',
+		views: 'What to show',
 		fold: 'Collapse lesson',
 		unfold: 'Expand lesson'
 	},
@@ -50,11 +51,15 @@ export const frame = {
 	},
 	fileMissing: {
 		title: "Part of the page couldn't be loaded.",
-		text: 'Check your internet connection and try again. If that fails, reload the page: Swarmlab may have been updated.'
+		text: 'Check your internet connection and try again. If that fails, reload the page: Swarmlab may have been updated.',
+		/** In its place, if a reload would end on the browser's error page. */
+		offline:
+			"You seem to be offline, and your browser hasn't stored all of Swarmlab yet. Keep this page open, and try again when you're back online."
 	},
 	notStarted: {
 		title: "The page couldn't start.",
-		text: (error: string): string => `Reload it. If that doesn't help, try another browser. The error was: ${error}`
+		text: (error: string): string =>
+			`If you're online, reload it. If that doesn't help, try another browser. The error was: ${error}`
 	},
 	storageRefused:
 		"Your browser doesn't allow this page to save anything. Save your progress to a file before you leave.",
@@ -64,34 +69,5 @@ export const frame = {
 		noLeader: "The swarm has no leader, so it can't be changed right now.",
 		goal: (goal: string): string => `Goal reached: ${goal}`,
 		ended: (machine: string, code: number): string => `The command on ${machine} finished with exit code ${code}.`
-	},
-	keys: {
-		title: 'Keyboard shortcuts',
-		single: "Single-letter shortcuts don't work while you're typing in a text field or a terminal.",
-		enabled: 'Single-letter shortcuts',
-		rows: [
-			['Space', 'Play or pause'],
-			[',', 'Go to the previous event'],
-			['.', 'Go to the next event'],
-			['Ctrl+Z', 'Undo the last command or fault; with Shift, redo it'],
-			['End or Esc', 'Go back from the past to the present'],
-			['[ ]', 'Previous or next step'],
-			[DIAGRAM_KEYS, 'Switch to another diagram'],
-			['X', 'Show diagrams as text'],
-			['F', 'Maximize the diagram or terminal, Esc to restore'],
-			['T, then 1–9', "Open a machine's terminal"],
-			['L D M E', 'Go to the lesson, diagram, time controls or explanation'],
-			['Enter', 'On a command: type it, then run it'],
-			['H', 'Show the next hint'],
-			['B', "Show what's broken"],
-			['Esc Esc, then Tab', 'Leave the terminal'],
-			['Ctrl+Shift+C', 'Copy what you selected, or the last output'],
-			['Ctrl+V', 'Paste into the terminal'],
-			['Shift+↑ ↓', 'Select lines in the terminal'],
-			['F2', 'Insert a token or join command from another terminal'],
-			['/', 'Search lessons and the glossary'],
-			['?', 'Show keyboard shortcuts']
-		],
-		close: 'Close'
 	}
 };

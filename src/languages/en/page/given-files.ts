@@ -3,7 +3,7 @@ export const givenFiles = {
 	/** What a file that isn't Unicode may have been saved in, the most likely first. */
 	encodings: ['windows-1252'],
 	notAdded: (machine: string): string => `The files aren't on ${machine}`,
-	busy: 'A program is still running in this terminal. End it first, for example with Ctrl+C, and then add the files again.',
+	off: (machine: string): string => `${machine} has no power. Switch it on, and then add the files again.`,
 	large: (file: string): string => `${file} is larger than 4 MB, which is Swarmlab's limit.`,
 	binary: (file: string): string => `${file} isn't a text file.`,
 	unreadable: (file: string): string => `${file} can't be read. If it's a folder, choose the files in it.`,

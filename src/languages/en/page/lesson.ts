@@ -3,6 +3,7 @@ export const lesson = {
 		/** Pixels that the longest hint beside a command takes. */
 		hintWidth: 114,
 		click: 'click to type',
+		tap: 'tap to type',
 		/** ↵ is drawn as a key. */
 		again: 'click again or press ↵ to run',
 		running: 'running…',
@@ -25,7 +26,42 @@ export const lesson = {
 		typedInto: (machine: string): string => `Typed into ${machine}.`,
 		label: (machine: string, command: string): string => `${machine}: ${command}`,
 		fault: 'fault',
-		act: 'click to run'
+		repair: 'repair',
+		/** Said by screen readers when it has happened. */
+		caused: (isRepair: boolean, words: string): string => `${isRepair ? 'Repair' : 'Fault'}: ${words}.`,
+		act: 'click to run',
+		/** From here on, commands and names stand between backticks. */
+		busy: (machine: string, program: string): string => `\`${program}\` is still running on ${machine}.`,
+		/** One of these follows. */
+		queued: ' This command will be typed as soon as that one has ended.',
+		notQueued: ' Try this command again when the terminal is free.',
+		stillRunning: 'This command is still running.',
+		stop: 'Stop it with Ctrl-C',
+		quit: (program: string): string => `Quit ${program}`,
+		/** Why a command doesn't end. */
+		hang: {
+			image: (service: string, image: string): string =>
+				`\`${service}\` can't start, because the nodes can't pull the image \`${image}\`. Check its name and tag.`,
+			registry: (service: string, image: string): string =>
+				`\`${service}\` can't start, because the nodes can't reach the registry to pull \`${image}\`.`,
+			placement: (service: string, error: string): string => `No node can run a task of \`${service}\`: \`${error}\`.`,
+			failing: (service: string, error: string): string => `The tasks of \`${service}\` keep failing: \`${error}\`.`,
+			ending: (service: string): string =>
+				`The containers of \`${service}\` exit soon after they've started, so the swarm keeps replacing them.`,
+			/** Follows the five above. */
+			stays: ' Ctrl-C ends the wait, but the service stays until you update or remove it.',
+			leader: (program: string, machine: string): string =>
+				`\`${program}\` is waiting, because ${machine} can't reach a leader that has a majority of the managers behind it.`,
+			frozen: (program: string, machine: string): string =>
+				`${machine} is frozen, so \`${program}\` can't go on until you resume the machine.`,
+			endless: (program: string, _machine: string): string => `\`${program}\` keeps running until you stop it.`,
+			attached: (program: string, _machine: string): string =>
+				`\`${program}\` keeps the terminal for as long as the container is running. With \`-d\`, containers run in the background.`,
+			input: (program: string, _machine: string): string =>
+				`\`${program}\` is reading what you type. Press Ctrl-D to end the input.`,
+			slow: (program: string, _machine: string): string => `\`${program}\` is still waiting for an answer.`,
+			close: 'Hide this note'
+		}
 	},
 	goals: {
 		jump: 'Show this moment',
@@ -34,6 +70,15 @@ export const lesson = {
 		state: { todo: 'To do:', underWay: 'In progress:', done: 'Goal reached:' },
 		notYet: 'Not yet:',
 		progress: (reached: number, wanted: number): string => `${reached} of ${wanted}`,
+		/** What's left besides the goals. Commands stand between backticks. */
+		todo: {
+			question: 'Answer the question, or skip it.',
+			experiment: 'Run the experiment, and wait for its result.',
+			result: 'Wait for the result.',
+			command: (command: string, machine: string): string => `Before you go on, run \`${command}\` on ${machine}.`,
+			fault: (words: string): string => `Before you go on, run \`${words}\`.`,
+			running: (program: string, machine: string): string => `\`${program}\` is still running on ${machine}.`
+		},
 		stepDone: 'Step complete.',
 		lessonDone: "You've finished this lesson. The machines are still running, so feel free to keep experimenting."
 	},
@@ -44,6 +89,30 @@ export const lesson = {
 		back: 'Back',
 		hint: 'Hint',
 		next: (title: string): string => `Next: ${title}`,
+		/** On the button. `next` and `nextLesson` begin with these words. */
+		onward: 'Next',
+		onwardLesson: 'Next lesson',
+		notOver: 'Finish this step first, or skip it under "Stuck?".',
+		notOverLast: 'Finish this step first. If you need help, see "Stuck?".',
+		unfold: 'Show the rest of this step now',
+		below: { text: 'More below', answers: 'More answers below' },
+		stuck: {
+			title: 'Stuck?',
+			undo: 'Undo the last command',
+			nothingDone: "You haven't run anything in this step",
+			kept: 'Your work is kept as a branch',
+			lesson: 'Restart the lesson',
+			solution: 'Show the solution',
+			assisted: 'Marks this step as assisted',
+			noSolution: "There's nothing to show",
+			played: 'Runs its commands for you',
+			last: 'This is the last step'
+		},
+		kept: {
+			title: 'The machines have restarted.',
+			text: 'What you did before is kept as a branch.',
+			back: 'Go back to it'
+		},
 		nextAnyway: 'Skip this step',
 		nextLesson: (title: string): string => `Next lesson: ${title}`,
 		challenge: 'Challenge',
@@ -66,9 +135,8 @@ export const lesson = {
 			`There's no lesson called "${name}". The closest match is "${title}".`,
 		progress: 'Steps in this lesson',
 		jumpTitle: (title: string): string => `Go to "${title}"?`,
-		againTitle: (title: string): string => `Restart "${title}"?`,
 		jumpText:
-			"The machines will restart, and the commands from the earlier steps will run automatically. You'll lose any other changes you've made.",
+			"The machines will restart, and the commands from the earlier steps will run automatically. What you've done so far is kept as a branch.",
 		jumpYes: 'Restart machines',
 		jumpNo: 'Cancel',
 		list: 'All steps',
@@ -98,7 +166,7 @@ export const lesson = {
 		progress: (done: number, of: number): string => `${done} of ${of} simulations finished`,
 		done: (of: number): string => `All ${of} simulations have finished.`,
 		stopped: (done: number, of: number): string => `The experiment stopped after ${done} of ${of} simulations.`,
-		failed: 'The experiment failed. Try reloading the page.',
+		failed: 'The experiment failed. Check your internet connection, and then run it again.',
 		idle: "The experiment runs in separate simulations, so it doesn't affect your swarm.",
 		asTable: 'Show as table',
 		worlds: 'Simulations',

@@ -8,6 +8,8 @@ export const predictions = {
 		skip: 'Skip',
 		notScored: "You'll find out when you run it. This isn't scored.",
 		kept: 'Your prediction',
+		/** In its place, if there's no answer. */
+		question: 'The question',
 		asItHappened: 'you got it',
 		otherWay: 'it turned out differently',
 		notJudged:

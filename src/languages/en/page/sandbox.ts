@@ -3,8 +3,23 @@ import { units } from './phrases.ts';
 
 export const sandbox = {
 	sandbox: {
-		title: 'Choose your machines',
-		lead: "Start with a swarm that's already running, or build your own from separate Docker hosts.",
+		title: 'Sandbox',
+		lead: 'Start your own swarm and try whatever you like.',
+		settings: 'Change the machines',
+		withStack: 'Or start with an application',
+		examples: {
+			website: { title: 'Website', text: 'Three nginx replicas with a health check.' },
+			wordpress: { title: 'WordPress', text: 'A blog and its database, with a secret and a volume.' },
+			voting: { title: 'Voting app', text: "Docker's sample app: five services on two networks." },
+			traefik: { title: 'Traefik', text: 'One proxy that routes requests to two sites.' }
+		},
+		own: 'Open your own compose file',
+		ownStays: 'It stays in your browser.',
+		notOpened: "The file couldn't be opened.",
+		suggestions: 'Suggestions',
+		tryOne: 'Try a stack:',
+		howToEdit: (tab: string): string => `To edit a file, open the ${tab} tab, or run`,
+		hide: 'Hide the suggestions',
 		anew: 'New sandbox',
 		kind: 'Swarm',
 		kinds: { mode: 'Swarm mode', rc1: 'Classic 2014', '1.2.5': 'Classic 2016' },
@@ -23,7 +38,6 @@ export const sandbox = {
 		seedText: 'The same seed always gives you the same simulation.',
 		seedError: 'Enter a whole number from 0 to 4294967295.',
 		go: 'Start sandbox',
-		orPress: 'or press',
 		gone: "This sandbox isn't stored in this browser any more.",
 		needed: (needed: number, of: number): string => `Quorum: ${needed} of ${of} managers`,
 		preview: (managers: number, workers: number): string =>
@@ -89,6 +103,6 @@ export const sandbox = {
 		before: 'Go on from before that input',
 		replay: 'Try again',
 		save: 'Save recording',
-		loading: "The simulation couldn't be loaded. Try reloading the page."
+		loading: "The simulation couldn't be loaded. Check your internet connection, and then try again."
 	}
 };

@@ -25,7 +25,7 @@ export const share = {
 	damaged: 'Part of it is missing or was changed. Ask for it again, or copy the whole link.',
 	large: (megabytes: number): string => `It unpacks to more than ${megabytes} MB, which is Swarmlab's limit.`,
 	newer: (version: string): string =>
-		`It was made with a newer version of Swarmlab (link format ${version}). Reload the page to get that version, or open the link where it was made.`,
+		`It was made with a newer version of Swarmlab (link format ${version}). To get that version, reload the page while you're online, or open the link where it was made.`,
 	lessonGone: (lesson: string): string => `It belongs to the lesson "${lesson}", which isn't part of the course here.`,
 	lessonChanged: 'The machines in this lesson have changed since the link was created.',
 	differs: {

@@ -3,7 +3,7 @@ import { units, list } from './phrases.ts';
 export const terminal = {
 	terminal: {
 		label: (machine: string): string => `${machine} terminal`,
-		/** Esc and Tab are drawn as keys. */
+		/** Esc and Tab are highlighted. */
 		leave: 'Esc Esc, then Tab to leave',
 		newOutput: 'new output',
 		down: 'down',
@@ -14,11 +14,27 @@ export const terminal = {
 		fromStep: 'From this step',
 		input: (machine: string): string => `Command for ${machine}`,
 		send: 'Run',
-		pasted: (chinese: boolean, needs: readonly string[]): string =>
-			needs.length === 0
-				? "This line contains characters that the shell can't read."
-				: `This line contains ${chinese ? 'Chinese punctuation' : 'smart quotes or dashes'}. The shell needs ${list(needs)}.`,
-		fixPasted: 'Fix it',
+		earlier: 'Previous command',
+		later: 'Next command',
+		menu: 'Terminal menu',
+		editorWidth: 'Editor width',
+		/** Buttons that scroll to what's out of view. */
+		beyond: {
+			more: 'More',
+			right: (columns: readonly string[]): string =>
+				columns.length === 0 ? 'More on the right' : `More on the right: ${columns.join(', ')}`,
+			left: 'Scroll left',
+			below: (lines: number): string => units(lines, 'more line'),
+			above: (lines: number): string => `${units(lines, 'line')} above`
+		},
+		punctuation: (chinese: boolean, found: readonly string[], needs: readonly string[]): string => {
+			if (needs.length > 0)
+				return `This line contains ${chinese ? 'Chinese punctuation' : 'smart quotes or dashes'}. The shell needs ${list(needs)} instead of ${list(found)} here.`;
+			return chinese
+				? 'This line contains full-width spaces, letters or digits. The shell needs ordinary ones.'
+				: "This line contains characters that the shell can't read.";
+		},
+		fixPunctuation: 'Fix it',
 		readAloud: 'Read terminal output aloud',
 		/** After output that was read out. */
 		more: (lines: number): string => `${units(lines, 'more line')} in the terminal.`,
@@ -39,7 +55,10 @@ export const terminal = {
 	/** The tabs beside the terminals. */
 	panes: { web: 'Browser' },
 	web: {
+		scheme: 'Protocol',
 		machine: 'Machine',
+		host: 'Host name',
+		otherHost: 'Host name…',
 		port: 'Port',
 		path: 'Path',
 		go: 'Open',
@@ -50,14 +69,30 @@ export const terminal = {
 		pageOf: (host: string): string => `Page from ${host}`,
 		answered: (n: number, task: string, node: string): string => `request ${n}, answered by ${task} on ${node}`,
 		took: (ms: number): string => (ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`),
+		distrust: {
+			'self-signed': 'A real browser would warn you: the certificate is self-signed.',
+			'self-signed in chain': "A real browser would warn you: it doesn't know the certificate's issuer.",
+			'unknown issuer': "A real browser would warn you: it doesn't know the certificate's issuer.",
+			expired: 'A real browser would warn you: the certificate has expired.',
+			'not yet valid': "A real browser would warn you: the certificate isn't valid yet.",
+			'wrong name': 'A real browser would warn you: the certificate is for another name.'
+		},
+		visitors: {
+			send: 'Send visitors',
+			stop: 'Stop visitors',
+			count: (served: number, failed: number): string => `${served} served, ${failed} failed`
+		},
 		failures: {
 			refused: (host: string): string => `${host} refused the connection.`,
 			timeout: (host: string): string => `${host} took too long to respond.`,
 			unreachable: (host: string): string => `There's no machine with the address ${host} on this network.`,
 			reset: (host: string): string => `${host} closed the connection unexpectedly.`,
 			empty: (host: string): string => `${host} didn't send a valid response.`,
-			'unknown host': (host: string): string => `There's no machine called ${host} on this network.`,
-			'no address': (url: string): string => `This browser can't open ${url}. It only supports http:// addresses.`,
+			'unknown host': (host: string): string =>
+				`There's no machine called ${host} on this network. Names that end in .test, .localhost or example.com lead to your cluster.`,
+			'no address': (url: string): string =>
+				`This browser can't open ${url}. It only supports http:// and https:// addresses.`,
+			'no tls': (host: string): string => `${host} doesn't use HTTPS on this port. Try http://.`,
 			redirects: (host: string): string => `${host} redirected the browser too many times.`
 		}
 	}

@@ -1,12 +1,12 @@
 export const timeMachine = {
 	back: 'Previous event',
 	past: 'in the past',
-	undo: 'Undo the last command or fault',
+	undo: 'Undo the last command, fault or edit',
+	/** The same on its button. */
+	undoShort: 'Undo',
 	redo: 'Redo',
 	nothingToUndo: "There's nothing to undo yet.",
 	toNow: 'Back to the present',
-	/** The same where there's little room. */
-	present: 'Now',
 	goOn: 'Go on from here',
 	looking: (then: string): string => `You're looking at ${then}.`,
 	branches: 'Change anything here and you start a new branch; this one is kept.',

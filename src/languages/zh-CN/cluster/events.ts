@@ -2,6 +2,8 @@ import type { Sentences } from '../../../core/view/explain.ts';
 import { messageText } from './message-events.ts';
 import { classicEvents } from './classic-events.ts';
 import { faultEvents, smallFault } from './fault-events.ts';
+import { visitEvents } from './visit-events.ts';
+import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
 import {
 	choice,
@@ -398,7 +400,7 @@ export const events: Sentences = {
 		`${where} 在 ${port} 端口接受了请求 ${n}，${rule === 'ingress' ? `路由网格会把它转发给服务 ${service}` : rule === 'host' ? `这个端口属于它自己的 ${service} 任务` : '这个端口属于一个容器'}`,
 	'ingress.balance': ({ where, task, service, order }) =>
 		order.length === 1
-			? `服务 ${service} 只有 ${withoutId(task)} 能响应请求`
+			? `${withoutId(task)} 是 ${service} 唯一可用的任务`
 			: `在 ${where} 的轮转顺序中轮到了 ${withoutId(task)}`,
 	'ingress.forward': ({ n, from, to, overlay }) =>
 		overlay ? `请求 ${n} 经 ingress 网络从 ${from} 转到了 ${to}` : `${to} 把请求 ${n} 交给了自己的容器`,
@@ -414,5 +416,12 @@ export const events: Sentences = {
 		return `请求 ${n} 失败了，因为${reason}`;
 	},
 	...faultEvents,
+	...visitEvents,
+	...volumeEvents,
+	health(event) {
+		const who = `${event.where} 上的${event.taskId === '' ? `容器 ${event.name}` : ` ${taskOfContainer(event)}`}`;
+		if (event.status === 'starting') return `${who} 已启动，但还没有通过健康检查`;
+		return event.status === 'healthy' ? `${who} 通过了健康检查` : `${who} 多次健康检查失败，被判定为不健康`;
+	},
 	...classicEvents
 };

@@ -76,6 +76,7 @@ export const raft: Words['raft'] = {
 	cut: (at: number): string => `${clock(at, false)} 断开`,
 	heal: '修复网络',
 	side: (side: Side): string => `${side.letter} 侧，${side.isMajority ? '多数派' : '少数派'}`,
+	sideShort: (side: Side): string => `${side.letter}，${side.isMajority ? '多数派' : '少数派'}`,
 	sideText(side: Side, of: number): string {
 		if (side.managers.length === 0) return '没有管理节点';
 		const part = `${side.running}/${of} 个管理节点`;
@@ -91,7 +92,6 @@ export const raft: Words['raft'] = {
 	seenBy: '各管理节点的视角',
 	nobody: '还没有领导者',
 	cannot: '无法修改集群',
-	minority: '少数派',
 	belief: {
 		head(belief: Belief): string {
 			if (belief.role === 'stopped') return '已停止';
@@ -100,7 +100,7 @@ export const raft: Words['raft'] = {
 				? `认为任期 ${belief.term} 还没有领导者`
 				: `认为任期 ${belief.term} 的领导者是 ${belief.leader}`;
 		},
-		rows: { leader: '领导者', nodes: '节点', change: '能否修改集群' },
+		columns: { manager: '视角', leader: '领导者', nodes: '节点', change: '能否修改集群' },
 		leader(belief: Belief, now: number): [string, string] {
 			if (belief.role === 'leader') return ['自己', `从 ${clock(belief.since)} 开始`];
 			if (belief.leader === '') return ['没有', belief.role === 'candidate' ? '正在请求投票' : '正在等待选举'];

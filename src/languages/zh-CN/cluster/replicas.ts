@@ -1,14 +1,15 @@
 import { errorText } from '../../../core/view/explain/trace-texts.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas.ts';
+import { isEnded } from '../../../core/view/task-states.ts';
 import type { Words } from '../../en/cluster.ts';
-import { alike, STATES } from '../../../core/view/words/common.ts';
+import { alike, MOST_NAMES, STATES } from '../../../core/view/words/common.ts';
 import { machine } from './machine.ts';
 import { batch, lasting, list, pad } from './phrases.ts';
 
 export const replicas: Words['replicas'] = {
 	name: '副本图',
-	noServices: { title: '还没有服务', text: '创建服务后，它的任务会显示在这里，每个节点一列。' },
+	noServices: { title: '还没有服务', text: '创建服务后，它的任务会显示在这里。' },
 	noSwarm: '这些机器不在集群中。',
 	abandoned(nodes: ReplicasViewModel['abandoned']): string {
 		const where = nodes.map(({ machine, running }) =>
@@ -21,6 +22,10 @@ export const replicas: Words['replicas'] = {
 		if (mode !== 'replicated-job') return `${running}/${wanted} 运行中`;
 		return `${running} 个运行中，${slots.filter(({ state }) => state === 'complete').length}/${wanted} 已完成`;
 	},
+	count: (band: ServiceBand): string =>
+		band.mode === 'replicated-job' ? replicas.run(band) : `${band.running}/${band.wanted}`,
+	stack: '服务栈',
+	ofStack: (name: string): string => `服务栈 ${name} 的服务`,
 	listed: ({ listed, wanted }: ServiceBand): string => `管理节点仍显示 ${listed}/${wanted} 运行中。`,
 	ports: (band: ServiceBand): string =>
 		band.ports
@@ -49,13 +54,44 @@ export const replicas: Words['replicas'] = {
 	},
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`已更新 ${update.updated}/${wanted}${update.underWay > 0 ? `，${update.underWay} 个正在更新` : ''}`,
-	earlier: (n: number): string => `另有 ${n} 个旧任务`,
+	earlier: (n: number): string => `${n} 个旧任务`,
 	showHistory: '显示历史',
 	hideHistory: '隐藏历史',
-	earlierTasks: (n: number): string => `${n} 个旧任务`,
 	waiting: '等待分配节点',
 	state: { ...STATES, lost: '未知', missing: '缺失' },
-	line(task: TaskMark, now: number, isNew: boolean): string {
+	health: { starting: '等待健康检查', healthy: '健康', unhealthy: '不健康' },
+	states(task: TaskMark, now: number, isNew: boolean): string[] {
+		const line = replicas.line(task, now);
+		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
+		if (task.health === 'unhealthy') return [isEnded(task.state) ? '不健康，已停止' : '不健康', '不健康'];
+		if (task.stopping && task.state !== 'lost') return ['正在停止'];
+		if (task.health === 'starting') return ['等待健康检查', '启动中'];
+		if (task.health === 'healthy') return ['健康'];
+		switch (task.state) {
+			case 'running':
+				return isNew ? ['新任务，运行中', '运行中'] : ['运行中'];
+			case 'pending':
+				return ['等待中'];
+			case 'lost':
+				return task.lost === 'down' ? [line, '节点失联'] : [line];
+			case 'ready':
+				return [line, task.waits ? '等待启动' : '就绪'];
+			case 'failed':
+				return code === undefined ? [line, '失败'] : [line, `退出码 ${code}`, '失败'];
+			case 'rejected':
+				return [line, '被拒绝'];
+			case 'complete':
+				return [line, '已完成'];
+			case 'shutdown':
+			case 'remove':
+				return [line, '已停止'];
+			case 'orphaned':
+				return [line, '失联'];
+			default:
+				return [line];
+		}
+	},
+	line(task: TaskMark, now: number): string {
 		const age = now - task.since;
 		const ago = age < 1000 ? '刚刚' : `${lasting(age)}前`;
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
@@ -68,7 +104,7 @@ export const replicas: Words['replicas'] = {
 				return task.err || '等待分配节点';
 			case 'running':
 				if (task.stopping) return '正在停止';
-				return `${isNew ? '新任务，' : ''}${ago}启动`;
+				return `${ago}启动`;
 			case 'ready':
 				if (task.startsAt > now) return `${lasting(task.startsAt - now + 999)}后启动`;
 				return task.waits ? '就绪，等待启动' : '就绪';
@@ -76,7 +112,7 @@ export const replicas: Words['replicas'] = {
 				if (code !== undefined) return `退出码 ${code}，${ago}`;
 				return task.err ? errorText(task.err) : `${ago}失败`;
 			case 'rejected':
-				return task.err || '被拒绝';
+				return errorText(task.err) || '被拒绝';
 			case 'complete':
 				return `${ago}运行完毕`;
 			case 'shutdown':
@@ -93,15 +129,21 @@ export const replicas: Words['replicas'] = {
 		}
 	},
 	label(task: TaskMark, now: number): string {
+		const health = task.health && `，${replicas.health[task.health]}`;
 		const where = task.node === '' ? '' : `，在 ${task.node} 上`;
-		return `${task.name}${task.version ? ` ${task.version}` : ''}${where}，${replicas.line(task, now, false)}`;
+		return `${task.name}${task.version ? ` ${task.version}` : ''}${where}，${replicas.line(task, now)}${health}`;
 	},
 	brief(task: TaskMark): string {
 		const where = task.node === '' ? '' : `，在 ${task.node} 上`;
 		return `${task.name}${where}，${replicas.tally(task)}`;
 	},
 	tally: (task: TaskMark): string =>
-		`${task.stopping ? '正在停止' : replicas.state[task.state]}${task.version && ` ${task.version}`}`,
+		`${task.stopping ? '正在停止' : replicas.state[task.state]}${task.version && ` ${task.version}`}${task.health && `（${replicas.health[task.health]}）`}`,
+	status(task: TaskMark, now: number): string {
+		const age = lasting(now - task.since);
+		if (task.state === 'missing' || task.stopping) return replicas.tally(task);
+		return `${replicas.tally(task)}，${isEnded(task.state) ? `${age}前` : `已持续 ${age}`}`;
+	},
 	legend: '各状态的任务数',
 	findNext: '跳到下一个这样的任务',
 	tasks: (n: number): string => `${n} 个任务`,
@@ -156,6 +198,9 @@ export const replicas: Words['replicas'] = {
 		const who = `服务 ${name} 的 ${wanted} 个副本${running >= wanted ? '都' : `中有 ${running} 个`}`;
 		return used.length === 1 ? `${who}在 ${where} 上运行。${done}` : `${who}在运行，分布在${pad(where)}上。${done}`;
 	},
+	stackSentence: (stack: string, services: readonly string[]): string => `服务栈 ${stack} 包含服务 ${list(services)}。`,
+	unhealthySentence: (tasks: readonly string[]): string =>
+		`${tasks.length <= MOST_NAMES ? `${list(tasks)} ` : `有 ${tasks.length} 个任务`}没有通过健康检查。`,
 	sentence(
 		{ services: bands, inSwarm, abandoned, isOld }: ReplicasViewModel,
 		used: (band: ServiceBand) => readonly string[],
@@ -177,6 +222,8 @@ export const replicas: Words['replicas'] = {
 	table: {
 		caption: '任务',
 		head: ['任务', '节点', '状态', '期望状态', '开始时间', '说明'],
+		services: '服务',
+		serviceHead: ['服务', '服务栈', '副本', '镜像', '端口'],
 		nodes: '节点',
 		nodeHead: ['节点', '状态', '地址']
 	}

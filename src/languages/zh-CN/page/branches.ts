@@ -28,6 +28,10 @@ export const branches: BranchWords = {
 	managers: '能联系上的管理节点',
 	ofAll: (n, all) => `${n}/${all}`,
 	canChange: '能否修改集群',
+	changes: (can) => (can ? '集群可以修改' : '集群无法修改'),
+	network: '网络',
+	whole: '没有分区',
+	conditions: { off: '已断电', down: 'Docker 已停止', paused: '已冻结', locked: '已锁定' },
 	yes: '能',
 	no: '不能',
 	none: '无',
@@ -43,6 +47,6 @@ export const branches: BranchWords = {
 	inWords: '一句话',
 	differ: (one, there, other, here) => `在 ${one} 里，${there}；在 ${other} 里，${here}。`,
 	same: '这里列出的各项，两个分支完全相同。',
-	onlyDetails: '服务和领导者都相同，只有细节不同。',
+	onlyDetails: '服务和领导者都相同，其他差别见上表。',
 	gap: ''
 };

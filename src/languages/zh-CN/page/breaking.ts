@@ -2,6 +2,25 @@ import type { BreakingTexts } from '../../en/page/breaking.ts';
 
 export const breaking: BreakingTexts = {
 	back: '返回',
+	breakIt: '制造故障',
+	look: {
+		node: '节点',
+		noNode: '还没有分配',
+		rows: { error: '查看错误', state: '查看状态', logs: '查看日志', files: '列出文件', inspect: '查看详情' },
+		types: '点击后会替你输入命令',
+		obstacle(obstacle) {
+			switch (obstacle.why) {
+				case 'no manager':
+					return '只有管理节点知道这些信息，而它们要有领导者才能回答。';
+				case 'never started':
+					return '这个任务没有容器，所以也没有日志。';
+				case 'down':
+					return `这些内容保存在 ${obstacle.machine} 上，但它现在无法响应。`;
+				case 'busy':
+					return `${obstacle.machine} 上还有命令在运行。等它结束，或者在它的终端里按 Ctrl-C。`;
+			}
+		}
+	},
 	split: '把网络分成几部分…',
 	links: '连接：延迟、丢包…',
 	more: '端口、磁盘、时钟、镜像仓库',

@@ -13,17 +13,19 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'seenBy' | '
 	},
 	diagram: {
 		asText: '文字版',
+		more: '更多',
+		moreTitle: '更多图示和工具',
+		extras: { peeks: '侧边小图', log: 'Raft 日志', beliefs: '各管理节点的视角' },
+		open: '打开图示',
+		close: '关闭图示',
 		focus: (name) => `切换到：${name}`,
 		term: (n) => `任期 ${n}`,
 		request: (n) => `请求 ${n}`
 	},
 	seenBy: {
 		label: '视角',
-		by: (name) => `视角：${name}`,
 		swarm: '全局',
 		swarmText: '集群的真实情况，包括管理节点还不知道的',
-		each: '各管理节点',
-		eachText: '用卡片列出每个管理节点了解到的情况',
 		as: (machine) => `这是 ${machine} 眼中的集群。`,
 		asText: (machine) => `图示只显示 ${machine} 自己保存的数据，以及它从其他节点得知的情况。`,
 		asDown: (machine) => `${machine} 没有运行，图示显示的是它停止前了解到的情况。`,
@@ -35,7 +37,7 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'seenBy' | '
 		chain: '查看来龙去脉',
 		chainTitle: '来龙去脉',
 		nothing: '这里会解释集群里发生的事情。',
-		latest: '回到实时',
+		latest: '显示最新事件',
 		close: '关闭'
 	},
 	fault: {
@@ -70,6 +72,10 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'seenBy' | '
 		speedOf: (speed) => `速度：${speed}`,
 		collapsed: '速度达到 10× 及以上时，图示不再播放动画。',
 		timeline: '时间线',
+		closeTimeline: '收起时间线',
+		skipWait: '跳过等待',
+		skipWaitText: '让时间快进，直到有事情发生',
+		normalSpeed: '恢复正常速度',
 		head: ['时间', '事件', '原因'],
 		older: '显示更早的事件',
 		summary: (clock, leader, term, commands, faults) =>

@@ -3,7 +3,7 @@ import type { GivenFilesWords } from '../../en/page/given-files.ts';
 export const givenFiles: GivenFilesWords = {
 	encodings: ['gb18030', 'windows-1252'],
 	notAdded: (machine) => `文件没有放到 ${machine} 上`,
-	busy: '这个终端里还有程序在运行。先结束它（例如按 Ctrl+C），再重新添加文件。',
+	off: (machine) => `${machine} 已断电。先给它通电，再重新添加文件。`,
 	large: (file) => `${file} 超过了 Swarmlab 的上限 4 MB。`,
 	binary: (file) => `${file} 不是文本文件。`,
 	unreadable: (file) => `无法读取 ${file}。如果它是文件夹，就选择里面的文件。`,

@@ -10,6 +10,7 @@ export const predictions: Pick<PageTexts, 'predict' | 'quiz'> = {
 		skip: '跳过',
 		notScored: '运行后就会揭晓，不计分。',
 		kept: '你的预测',
+		question: '问题',
 		asItHappened: '猜对了',
 		otherWay: '结果不一样',
 		notJudged: '你的操作和题目描述的不一样，所以没法判断答案是否正确。想知道结果，可以重新开始这一步。',

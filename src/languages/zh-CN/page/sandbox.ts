@@ -2,8 +2,23 @@ import type { PageTexts } from '../../en/page.ts';
 
 export const sandbox: Pick<PageTexts, 'sandbox' | 'sandboxes' | 'recording' | 'otherTab' | 'stopped'> = {
 	sandbox: {
-		title: '选择机器',
-		lead: '可以直接从一个运行中的集群开始，也可以用几台独立的 Docker 主机自己搭建。',
+		title: '沙盒',
+		lead: '启动一个属于你自己的集群，想试什么都可以。',
+		settings: '调整机器配置',
+		withStack: '或者从一个应用开始',
+		examples: {
+			website: { title: '网站', text: '3 个 nginx 副本，带健康检查。' },
+			wordpress: { title: 'WordPress', text: '博客和它的数据库，用到了 secret 和数据卷。' },
+			voting: { title: '投票应用', text: 'Docker 的示例应用：5 个服务，2 个网络。' },
+			traefik: { title: 'Traefik', text: '一个代理，把请求转发给两个网站。' }
+		},
+		own: '打开自己的 Compose 文件',
+		ownStays: '文件只会留在你的浏览器里。',
+		notOpened: '无法打开这个文件。',
+		suggestions: '建议',
+		tryOne: '试试这些 stack：',
+		howToEdit: (tab) => `要编辑文件，可以打开“${tab}”标签页，或者执行`,
+		hide: '隐藏建议',
 		anew: '新建沙盒',
 		kind: 'Swarm',
 		kinds: { mode: 'Swarm 模式', rc1: '经典版 2014', '1.2.5': '经典版 2016' },
@@ -22,7 +37,6 @@ export const sandbox: Pick<PageTexts, 'sandbox' | 'sandboxes' | 'recording' | 'o
 		seedText: '使用相同的种子，模拟过程也会完全相同。',
 		seedError: '输入 0 到 4294967295 之间的整数。',
 		go: '启动沙盒',
-		orPress: '或按',
 		gone: '这个浏览器里已经没有这个沙盒了。',
 		needed: (needed, of) => `法定人数：${needed}/${of}`,
 		preview: (managers, workers) => `${managers} 个管理节点，${workers} 个工作节点`
@@ -84,6 +98,6 @@ export const sandbox: Pick<PageTexts, 'sandbox' | 'sandboxes' | 'recording' | 'o
 		before: '从这次输入之前继续',
 		replay: '重试',
 		save: '保存录制',
-		loading: '模拟加载失败，重新加载页面试试。'
+		loading: '模拟加载失败。检查网络连接，然后重试。'
 	}
 };

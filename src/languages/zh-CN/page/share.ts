@@ -25,7 +25,7 @@ export const share: ShareWords = {
 	damaged: '链接不完整，或者被改动过。重新复制完整的链接，或者让对方再发一次。',
 	large: (megabytes) => `链接解压后超过了 Swarmlab 的上限 ${megabytes} MB。`,
 	newer: (version) =>
-		`它由更新版本的 Swarmlab 生成（链接格式 ${version}）。刷新页面可以获取新版本，也可以到生成链接的网站打开。`,
+		`它由更新版本的 Swarmlab 生成（链接格式 ${version}）。联网时刷新页面可以获取新版本，也可以到生成链接的网站打开。`,
 	lessonGone: (lesson) => `它属于课程“${lesson}”，而本站没有这一课。`,
 	lessonChanged: '链接生成之后，这一课的机器已经改变。',
 	differs: {

@@ -14,11 +14,25 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes' | 'web'> = {
 		fromStep: '本步命令',
 		input: (machine) => `要在 ${machine} 上运行的命令`,
 		send: '运行',
-		pasted: (chinese, needs) =>
-			needs.length === 0
-				? '这一行含有命令行无法识别的字符。'
-				: `这一行含有${chinese ? '中文标点' : '特殊的引号或破折号'}，命令行需要 ${list(needs)}。`,
-		fixPasted: '改正',
+		earlier: '上一条命令',
+		later: '下一条命令',
+		menu: '终端菜单',
+		editorWidth: '编辑器宽度',
+		beyond: {
+			more: '右侧还有内容',
+			right: (columns) => (columns.length === 0 ? '右侧还有内容' : `右侧还有内容：${columns.join('、')}`),
+			left: '向左滚动',
+			below: (lines) => `下面还有 ${lines} 行`,
+			above: (lines) => `上面还有 ${lines} 行`
+		},
+		punctuation: (chinese, found, needs) => {
+			if (needs.length > 0)
+				return `这一行含有${chinese ? '中文标点' : '特殊的引号或破折号'}，需要把 ${list(found)} 换成 ${list(needs)} 才能执行。`;
+			return chinese
+				? '这一行含有全角的空格、字母或数字，命令行只能识别半角字符。'
+				: '这一行含有命令行无法识别的字符。';
+		},
+		fixPunctuation: '改正',
 		readAloud: '朗读终端输出',
 		more: (lines) => `终端里还有 ${lines} 行。`,
 		addFiles: '添加文件',
@@ -36,7 +50,10 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes' | 'web'> = {
 	},
 	panes: { web: '浏览器' },
 	web: {
+		scheme: '协议',
 		machine: '机器',
+		host: '域名',
+		otherHost: '域名…',
 		port: '端口',
 		path: '路径',
 		go: '打开',
@@ -47,14 +64,29 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes' | 'web'> = {
 		pageOf: (host) => `来自 ${host} 的页面`,
 		answered: (n, task, node) => `请求 ${n}，由 ${node} 上的 ${task} 响应`,
 		took: (ms) => (ms < 1000 ? `${ms} 毫秒` : `${(ms / 1000).toFixed(1)} 秒`),
+		distrust: {
+			'self-signed': '真实的浏览器会发出警告：证书是自签名的。',
+			'self-signed in chain': '真实的浏览器会发出警告：证书的颁发者不受信任。',
+			'unknown issuer': '真实的浏览器会发出警告：证书的颁发者不受信任。',
+			expired: '真实的浏览器会发出警告：证书已过期。',
+			'not yet valid': '真实的浏览器会发出警告：证书尚未生效。',
+			'wrong name': '真实的浏览器会发出警告：证书与域名不符。'
+		},
+		visitors: {
+			send: '模拟访客',
+			stop: '停止访客',
+			count: (served, failed) => `成功 ${served} 次，失败 ${failed} 次`
+		},
 		failures: {
 			refused: (host) => `${host} 拒绝了连接。`,
 			timeout: (host) => `${host} 响应超时。`,
 			unreachable: (host) => `这个网络里没有地址为 ${host} 的机器。`,
 			reset: (host) => `${host} 意外断开了连接。`,
 			empty: (host) => `${host} 返回的响应无效。`,
-			'unknown host': (host) => `这个网络里没有名为 ${host} 的机器。`,
-			'no address': (url) => `这个浏览器打不开 ${url}，它只支持 http:// 地址。`,
+			'unknown host': (host) =>
+				`这个网络里没有名为 ${host} 的机器。以 .test、.localhost 或 example.com 结尾的域名会指向你的集群。`,
+			'no address': (url) => `这个浏览器打不开 ${url}，它只支持 http:// 和 https:// 地址。`,
+			'no tls': (host) => `${host} 的这个端口没有启用 HTTPS，可以改用 http://。`,
 			redirects: (host) => `${host} 重定向的次数过多。`
 		}
 	}

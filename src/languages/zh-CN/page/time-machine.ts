@@ -3,11 +3,11 @@ import type { TimeMachineWords } from '../../en/page/time-machine.ts';
 export const timeMachine: TimeMachineWords = {
 	back: '上一个事件',
 	past: '正在回看',
-	undo: '撤销上一条命令或故障',
+	undo: '撤销上一条命令、故障或编辑',
+	undoShort: '撤销',
 	redo: '重做',
 	nothingToUndo: '还没有可以撤销的操作。',
 	toNow: '回到现在',
-	present: '现在',
 	goOn: '从这里继续',
 	looking: (then) => `你正在查看 ${then}。`,
 	branches: '在这里做任何修改都会开出新分支，原分支会保留。',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { answerDueAt } from '../../../src/app/lesson/answer-due.ts';
+import { answerDueAt } from '../../../src/app/course/answer-due.ts';
 import { answerKey } from '../../../src/app/progress/progress.ts';
 import { checksOf, predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Step } from '../../../src/core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../src/core/view/cluster.ts';
 import { isSameCommand } from '../../../src/core/lesson/fill.ts';
-import { clickKey, runsOf } from '../../../src/app/lesson/step-run.ts';
+import { clickKey, runsOf } from '../../../src/app/course/step-run.ts';
 
 const step = (...commands: [string, string][]): Step =>
 	({

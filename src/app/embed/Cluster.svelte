@@ -1,0 +1,71 @@
+<!-- @component The cluster in an embed: the diagram, the terminal, or one above the other, and the time bar. -->
+<script lang="ts">
+	import DiagramTabs from '../cluster-views/DiagramTabs.svelte';
+	import type { Panes } from '../page/layouts/panes.ts';
+	import SmallTimeBar from '../page/layouts/SmallTimeBar.svelte';
+	import { fitsEditor } from '../terminal/editor-room.ts';
+	import TerminalPane from '../terminal/TerminalPane.svelte';
+	import type { EmbedState } from './embed-state.svelte.ts';
+
+	interface Props extends Omit<Panes, 'lesson'> {
+		app: EmbedState;
+		shown: 'both' | 'diagram' | 'terminal';
+		hasTimeBar: boolean;
+	}
+
+	let { app, session, views, shown, hasTimeBar }: Props = $props();
+	let box = $state.raw<DOMRectReadOnly>();
+
+	/** Where the editor takes the terminal's place, it needs the diagram's, too. */
+	let isEditing = $derived(session.files.isOpen && session.terminals.isBehindEditor && !fitsEditor(box?.width ?? 0));
+
+	/** Pixels of the diagram's tabs, and of a terminal with eight rows, or with four while the step is about the diagram. */
+	const TABS = 34;
+	const TERMINAL = { usual: 214, low: 142 };
+	const MOST_SHARE = 0.66;
+	let room = $derived.by(() => {
+		if (shown !== 'both') return undefined;
+		const shared = (box?.height ?? 0) - TABS;
+		const isAsked = app.workspace.step()?.show.includes('diagram') || app.workspace.companion === 'diagram';
+		return Math.max(0, Math.round(Math.min(shared * MOST_SHARE, shared - TERMINAL[isAsked ? 'low' : 'usual'])));
+	});
+</script>
+
+<div class="cluster">
+	<div class="both" bind:contentRect={box}>
+		{#if shown === 'diagram' || (shown === 'both' && !isEditing)}
+			<div class="bar"><DiagramTabs names={app.panels} /></div>
+			{#if views && box}<views.Diagrams {session} {room} hasBar={false} onmachine={app.onmachine} />{/if}
+		{/if}
+		{#if shown !== 'diagram'}
+			<TerminalPane {session} isEmbedded offered={app.offered} hasFiles={!app.options.readonly} />
+		{/if}
+	</div>
+	{#if hasTimeBar}<SmallTimeBar {session} {views} />{/if}
+</div>
+
+<style>
+	.cluster,
+	.both {
+		display: flex;
+		flex: 1;
+		flex-direction: column;
+		min-width: 0;
+		min-height: 0;
+	}
+
+	.bar {
+		display: flex;
+		flex: none;
+		height: max(2.125rem, var(--hit));
+		border-bottom: 1px solid var(--line);
+	}
+
+	.both > :global(.pane) {
+		flex: 1;
+	}
+
+	.both > :global(.diagrams + .pane) {
+		border-top: 1px solid var(--line);
+	}
+</style>

@@ -1,0 +1,65 @@
+<!-- @component The head of an embed: its title, its steps, and its buttons. Its children come before those. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import Icon from '../icons/Icon.svelte';
+	import Mark from '../icons/Mark.svelte';
+	import type { EmbedState } from './embed-state.svelte.ts';
+	import ResetButton from './ResetButton.svelte';
+	import ShareButton from './ShareButton.svelte';
+	import Steps from './Steps.svelte';
+
+	let { app, children }: { app: EmbedState; children: Snippet } = $props();
+	let t = $derived(app.settings.t.embed);
+	let { lesson, session } = $derived(app);
+	let controls = $derived(app.options.controls);
+</script>
+
+<header>
+	<Mark size={20} />
+	<h1>{lesson?.title ?? t.sandbox}</h1>
+	{#if lesson && session}<Steps {lesson} {session} />{/if}
+	<span class="space"></span>
+	{@render children()}
+	{#if controls.has('reset') && app.role !== 'guest'}<ResetButton />{/if}
+	{#if controls.has('share')}<ShareButton />{/if}
+	<a class="button ghost small" href={app.fullPage} target="_blank" title={t.fullPageWhat}
+		><Icon name="expand" /><span>{t.fullPage}</span></a
+	>
+</header>
+
+<style>
+	header {
+		display: flex;
+		align-items: center;
+		gap: 0.25rem;
+		flex: none;
+		min-height: 2.375rem;
+		padding: 0 0.25rem 0 0.75rem;
+		border-bottom: 1px solid var(--line);
+	}
+
+	h1 {
+		min-width: 0;
+		margin: 0 0.5rem;
+		overflow: hidden;
+		font-size: 0.8125rem;
+		font-weight: 600;
+		text-overflow: ellipsis;
+		white-space: nowrap;
+	}
+
+	.space {
+		flex: 1;
+	}
+
+	header :global(.button) {
+		flex: none;
+		white-space: nowrap;
+	}
+
+	@media (max-width: 559.98px) {
+		header :global(.ghost span) {
+			display: none;
+		}
+	}
+</style>

@@ -1,0 +1,68 @@
+<!-- @component The lesson beside the cluster. It gets wider while a question doesn't fit, and in a low frame it takes the whole width. -->
+<script lang="ts">
+	import { tick, type Snippet } from 'svelte';
+	import { watchQuestions } from '../page/layouts/questions.ts';
+
+	let { children }: { children: Snippet } = $props();
+	let column = $state<HTMLElement>();
+	let width = $state<'usual' | 'wide' | 'whole'>('usual');
+	/** The reader wants to see the cluster before they answer. */
+	let isClusterWanted = false;
+
+	export function giveWay(): void {
+		if (width !== 'whole') return;
+		width = 'wide';
+		isClusterWanted = true;
+	}
+
+	/** Whether the question can be seen together with all its answers. What comes after them may have to be scrolled to. */
+	function answersFit(): boolean {
+		const [question, answers, view] = ['[data-question]', '[data-question] [data-answers]', '.scroll'].map((part) =>
+			column?.querySelector(part)?.getBoundingClientRect()
+		);
+		return !question || !answers || !view || answers.bottom - question.top <= view.height;
+	}
+
+	async function makeRoom(): Promise<void> {
+		if (width === 'usual' && !answersFit()) width = 'wide';
+		await tick();
+		if (!isClusterWanted && !answersFit()) width = 'whole';
+	}
+
+	function answered(): void {
+		width = 'usual';
+		isClusterWanted = false;
+	}
+</script>
+
+<div class="text {width}" bind:this={column} use:watchQuestions={{ makeRoom: () => void makeRoom(), answered }}>
+	{@render children()}
+</div>
+
+<style>
+	.text {
+		display: grid;
+		flex: none;
+		grid-template: 100% / 100%;
+		width: clamp(18.5rem, 40%, 26rem);
+		border-right: 1px solid var(--line);
+	}
+
+	.wide {
+		width: clamp(18.5rem, 58%, 36rem);
+	}
+
+	.whole {
+		width: 100%;
+		border: 0;
+	}
+
+	.whole + :global(.cluster) {
+		display: none;
+	}
+
+	.whole :global([data-answers]) {
+		display: grid;
+		grid-template-columns: repeat(auto-fit, minmax(10rem, 1fr));
+	}
+</style>

@@ -1,0 +1,2 @@
+export { default as File } from './File.svelte';
+export { default as FileChangeCard } from './FileChangeCard.svelte';

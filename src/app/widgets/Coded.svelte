@@ -1,0 +1,14 @@
+<!-- @component A sentence of the page in which commands and names stand between backticks. -->
+<script lang="ts">
+	let { text }: { text: string } = $props();
+</script>
+
+{#each text.split('`') as piece, i (i)}{#if i % 2 === 1}<code>{piece}</code>{:else}{piece}{/if}{/each}
+
+<style>
+	code {
+		font-size: 0.93em;
+		font-weight: 600;
+		overflow-wrap: anywhere;
+	}
+</style>

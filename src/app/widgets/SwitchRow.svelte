@@ -1,0 +1,36 @@
+<!-- @component A row of a menu that switches something on and off. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import Icon from '../icons/Icon.svelte';
+
+	interface Props {
+		name: string;
+		isOn: boolean;
+		onchange: (on: boolean) => void;
+		children: Snippet;
+	}
+
+	let { name, isOn, onchange, children }: Props = $props();
+</script>
+
+<button class="row" role="menuitemcheckbox" aria-checked={isOn} data-switch={name} onclick={() => onchange(!isOn)}>
+	<span
+		>{#if isOn}<Icon name="check" size={12} />{/if}</span
+	>{@render children()}
+</button>
+
+<style>
+	button {
+		white-space: nowrap;
+	}
+
+	span {
+		display: grid;
+		flex: none;
+		place-content: center;
+		width: 1rem;
+		height: 1rem;
+		border: 1.5px solid;
+		border-radius: 3px;
+	}
+</style>

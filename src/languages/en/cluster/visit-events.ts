@@ -1,0 +1,10 @@
+import type { Sentences } from '../../../core/view/explain.ts';
+import { visitReason } from '../../../core/view/explain/visit-reason.ts';
+
+export const visitEvents: Pick<Sentences, 'visitors' | 'visit'> = {
+	visitors: ({ site, everyMs }) => `visitors ${everyMs > 0 ? 'started' : 'stopped'} coming to ${site}`,
+	visit({ site, failure, tally }) {
+		if (failure) return `a visitor couldn't open ${site} because ${visitReason(failure)}`;
+		return `visitors can open ${site}${tally.failed > 0 ? ' again' : ''}`;
+	}
+};

@@ -1,0 +1,55 @@
+import type { VolumeContent, VolumeKind } from '../../../core/trace-events.ts';
+import type { Sentences } from '../../../core/view/explain.ts';
+import type { VolumeMark } from '../../../core/view/volumes.ts';
+import { count, list } from './phrases.ts';
+
+const UNITS = { files: 'file', tables: 'table', posts: 'post', keys: 'key', documents: 'document' };
+
+/** '3 posts', '2 tables with 5 rows', 'no tables' */
+function content({ unit, count: n, rows, isOfImage }: VolumeContent): string {
+	if (n === 0) return `no ${unit}`;
+	const more = rows === undefined ? '' : ` with ${rows === 0 ? 'no rows' : count(rows, 'row')}`;
+	return `${count(n, UNITS[unit])}${isOfImage ? ' from the image' : more}`;
+}
+
+function called(name: string, kind: VolumeKind): string {
+	if (kind === 'anonymous') return 'an anonymous volume';
+	return name.startsWith('/') ? `the directory ${name}` : `the ${name} volume`;
+}
+
+export const volumes = {
+	/** In place of its long ID. */
+	anonymous: 'anonymous',
+	kind: { named: 'volume', anonymous: 'anonymous volume', bind: 'bind mount', shared: 'shared over NFS' },
+	content,
+	/** Beside its name: what's in it, and what else there is to know. */
+	facts(volume: VolumeMark): string {
+		const isNew = volume.isNew && volume.kind !== 'bind' && volume.kind !== 'shared';
+		const facts = [volume.kind === 'shared' && 'NFS', isNew && 'new', content(volume.content)];
+		return [...facts, volume.users.length === 0 && 'not in use'].filter((fact) => fact !== false).join(', ');
+	},
+	use: ({ users, lastUser }: VolumeMark): string =>
+		users.length > 0 ? `used by ${list(users)}` : `not in use${lastUser && `, last used by ${lastUser}`}`,
+	more: (n: number): string => `${n} more`,
+	label(volume: VolumeMark): string {
+		const { name, kind, machine } = volume;
+		const what = `${called(name, kind)} on ${machine}${kind === 'shared' ? ', which is shared over NFS,' : ''}`;
+		const use = volume.users.length > 0 ? `is used by ${list(volume.users)}` : "isn't in use";
+		return `${what.charAt(0).toUpperCase()}${what.slice(1)} has ${content(volume.content)}, and ${use}.`;
+	},
+	/** In place of a sentence for each. */
+	many: (all: number, withData: number): string =>
+		`There are ${all} volumes, and ${withData === 0 ? 'none' : withData} of them ${withData === 1 ? 'has' : 'have'} data.`,
+	table: { caption: 'Volumes', head: ['Volume', 'Node', 'Kind', 'Contents', 'Use'] }
+};
+
+export const volumeEvents: Pick<Sentences, 'volume' | 'volume.empty'> = {
+	volume: ({ where, name, kind, content: inIt }) =>
+		`${called(name, kind)} on ${where} ${inIt ? `has ${content(inIt)}` : 'was removed'}`,
+	'volume.empty'({ task, where, name, kind, left }) {
+		const what =
+			kind === 'bind' ? 'an empty directory' : kind === 'anonymous' ? 'a new, empty volume' : 'an empty volume';
+		const there = left.where === where || kind === 'anonymous' ? `in the old one on ${left.where}` : `on ${left.where}`;
+		return `${task} left its data ${there} and started with ${what}${kind === 'bind' ? `, ${name},` : ''} on ${where}`;
+	}
+};

@@ -1,0 +1,97 @@
+/** What to do without a key that Swarm ignores. */
+const instead: Readonly<Record<string, string>> = {
+	build: 'Build and push the image first, and name it under image.',
+	depends_on: 'All services start at once, so each has to retry until the others are ready.',
+	restart: 'Use deploy.restart_policy. By default, Swarm replaces every task that exits.',
+	container_name: 'Services reach each other by their service names.',
+	links: 'Services on the same network reach each other by name.',
+	external_links: 'Put both services on an external network.',
+	expose: 'Services on the same network can already reach all ports.',
+	network_mode: 'Use networks, or publish a port with mode: host.',
+	privileged: 'Grant single capabilities with cap_add.',
+	tmpfs: 'Add an entry with type: tmpfs under volumes.',
+	shm_size: 'Mount a volume with type: tmpfs at /dev/shm.',
+	ipv4_address: "Tasks can't have fixed addresses, so use the service's name.",
+	ipv6_address: "Tasks can't have fixed addresses, so use the service's name."
+};
+
+/** CodeMirror's own texts, by their English wording. */
+const phrases: Record<string, string> = {};
+
+/** What the editor says. It's loaded with it. */
+export const editor = {
+	close: 'Close the editor',
+	openFiles: 'Open files',
+	another: 'Open another file',
+	closeFile: (name: string): string => `Close ${name}`,
+	download: (name: string): string => `Download ${name}`,
+	textOf: (path: string, machine: string): string => `${path} on ${machine}`,
+	placeholder: 'Type or paste here.',
+	leave: 'To leave the editor, press Esc and then Tab.',
+	phoneKeys: {
+		name: 'Editing keys',
+		outdent: 'Outdent',
+		indent: 'Indent',
+		suggest: 'Suggest keys and values',
+		undo: 'Undo typing',
+		redo: 'Redo typing'
+	},
+	choose: {
+		title: 'Open a file',
+		machine: 'Machine',
+		filesOn: (machine: string): string => `Files on ${machine}`,
+		none: 'There are no files here yet.',
+		path: 'Name or path of a file',
+		open: 'Open or create',
+		own: 'Add your own files…',
+		drop: 'You can also drop them here.'
+	},
+
+	saved: (machine: string): string => `saved on ${machine}`,
+	savedShort: 'saved',
+	isNewShort: 'new',
+	saving: 'saving…',
+	notSaved: 'not saved',
+	isNew: (machine: string): string => `new file on ${machine}`,
+	asItWas: 'as it was then',
+	notThereYet: "didn't exist then",
+	off: (machine: string): string => `${machine} has no power. What you type is kept, and saved when it's back on.`,
+	refused: (machine: string, why: string, isFull: boolean): string =>
+		`${machine} can't save this file: ${why}. ${isFull ? "What you type is kept, and saved when there's room." : 'You can still download it.'}`,
+	discard: 'Discard changes',
+	dismiss: 'OK',
+	tooLong: "That's too much text. The editor takes files of up to a million characters.",
+	unreadable: (path: string, why: string): string => `${path} can't be read: ${why}`,
+	cannotShow: {
+		folder: (path: string): string => `${path} is a folder. Open one of the files in it.`,
+		binary: (path: string): string => `${path} isn't a UTF-8 text file, so the editor can't show it.`,
+		large: (path: string): string =>
+			`${path} has more than a million characters, which is too many for the editor. You can still use it in the terminal.`
+	},
+
+	problems: 'Problems',
+	levels: { error: 'Error', note: 'Note' },
+	at: (level: string, line: number): string => `${level}, line ${line}:`,
+	spoken: (first: string, more: number): string => (more > 0 ? `${first} (${more} more in the list below)` : first),
+	noProblems: 'No problems found in this stack file.',
+	earlierLine: '(Docker names an earlier line, but this is where it stops reading.)',
+	ignored: (key: string, advice: string): string => `Swarm ignores ${key}. ${advice}`.trim(),
+	ignoredShort: 'Swarm ignores this',
+	instead,
+	restartUsed:
+		"Docker says that it ignores restart, but on-failure does become the restart policy. It's clearer to use deploy.restart_policy.",
+	unset: (variable: string, machine: string): string =>
+		`${variable} isn't exported in ${machine}'s terminal, so it becomes empty. docker stack deploy doesn't read .env files.`,
+	causes: {
+		space: 'This line has a non-breaking or wide space instead of a normal one.',
+		invisible: 'This line has an invisible character.',
+		tab: 'This line is indented with a tab, but YAML needs spaces.',
+		quote: "This line has curly quotes, which don't count as quotes.",
+		punctuation: 'This line has a full-width sign or a long dash instead of the plain one.'
+	},
+	odd: (cause: string, isInOthers: boolean): string => (isInOthers ? `${cause} There are more below.` : cause),
+	replace: 'Fix all',
+	phrases
+};
+
+export type EditorWords = typeof editor;

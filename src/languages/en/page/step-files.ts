@@ -1,0 +1,23 @@
+/** Files and changes to them in a step. */
+export const stepFiles = {
+	show: 'show in the editor',
+	open: 'Open the file',
+	apply: 'click to apply',
+	create: 'click to create',
+	applied: 'applied',
+	created: 'created',
+	/** For screen readers, after a click. */
+	saved: (file: string, machine: string): string => `${file} is saved on ${machine}.`,
+	misfit: {
+		'no file': (file: string, machine: string): string => `There's no file ${file} on ${machine}.`,
+		exists: (file: string): string =>
+			`You already have a different ${file}, so nothing was changed. You can edit it yourself.`,
+		differs: (file: string): string =>
+			`Your ${file} looks different in this place, so nothing was changed. You can make the change yourself.`,
+		ambiguous: (file: string): string =>
+			`These lines appear more than once in your ${file}, so nothing was changed. You can make the change yourself.`
+	},
+	off: (machine: string): string => `${machine} has no power, so the file can't be saved.`,
+	refused: (why: string): string => `The file can't be saved: ${why}.`,
+	newFile: 'new file'
+};

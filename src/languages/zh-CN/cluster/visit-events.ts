@@ -1,0 +1,37 @@
+import type { VisitFailure } from '../../../core/trace-events.ts';
+import type { Sentences } from '../../../core/view/explain.ts';
+
+export function reason(failure: VisitFailure): string {
+	switch (failure.why) {
+		case 'closed':
+			return `${failure.port} 端口没有开放`;
+		case 'no task':
+			return `${failure.service} 没有正在运行的任务`;
+		case 'unreachable':
+			return `${failure.machine} 无法连接`;
+		case 'not listening':
+			return `${failure.who} 没有监听 ${failure.port} 端口`;
+		case 'unknown name':
+			return `${failure.who} 无法解析 ${failure.to}`;
+		case 'no route':
+			return `${failure.who} 连不上 ${failure.to}`;
+		case 'status':
+			return `${failure.who} 返回了状态码 ${failure.status}`;
+		case 'content':
+			return `${failure.who} 返回的页面里没有“${failure.text}”`;
+		case 'ended':
+			return `${failure.who} 已经停止`;
+		case 'slow':
+			return `${failure.who} 响应超时`;
+		case 'no page':
+			return `${failure.who} 没有返回页面`;
+	}
+}
+
+export const visitEvents: Pick<Sentences, 'visitors' | 'visit'> = {
+	visitors: ({ site, everyMs }) => `访客${everyMs > 0 ? '开始' : '不再'}访问 ${site}`,
+	visit({ site, failure, tally }) {
+		if (failure) return `有访客打不开 ${site}，因为 ${reason(failure)}`;
+		return `访客${tally.failed > 0 ? '又' : ''}能正常打开 ${site}${tally.failed > 0 ? ' 了' : ''}`;
+	}
+};

@@ -1,0 +1,61 @@
+import type { VolumeContent, VolumeKind } from '../../../core/trace-events.ts';
+import type { Sentences } from '../../../core/view/explain.ts';
+import type { VolumeMark } from '../../../core/view/volumes.ts';
+import type { Words } from '../../en/cluster.ts';
+import { list } from './phrases.ts';
+
+/** Each with its measure word. */
+const UNITS = {
+	files: ['个', '文件'],
+	tables: ['张', '表'],
+	posts: ['篇', '文章'],
+	keys: ['个', '键'],
+	documents: ['个', '文档']
+};
+
+function content({ unit, count, rows, isOfImage }: VolumeContent): string {
+	const [measure, noun] = UNITS[unit];
+	if (count === 0) return `没有${noun}`;
+	return `${count} ${measure}${isOfImage ? '镜像自带的' : ''}${noun}${rows === undefined ? '' : `、${rows} 行数据`}`;
+}
+
+/** '数据卷 data 里有 3 篇文章' */
+function holds(name: string, kind: VolumeKind, inIt: VolumeContent): string {
+	return `${called(name, kind)}里${inIt.count === 0 ? '' : '有 '}${content(inIt)}`;
+}
+
+/** Before a Chinese word. */
+function called(name: string, kind: VolumeKind): string {
+	if (kind === 'anonymous') return '一个匿名卷';
+	return `${kind === 'shared' ? ' NFS 共享' : ''}${name.startsWith('/') ? '目录' : '数据卷'} ${name} `;
+}
+
+export const volumes: Words['volumes'] = {
+	anonymous: '匿名卷',
+	kind: { named: '数据卷', anonymous: '匿名卷', bind: '绑定挂载', shared: 'NFS 共享' },
+	content,
+	facts(volume: VolumeMark): string {
+		const isNew = volume.isNew && volume.kind !== 'bind' && volume.kind !== 'shared';
+		const facts = [volume.kind === 'shared' && 'NFS', isNew && '新建', content(volume.content)];
+		return [...facts, volume.users.length === 0 && '未使用'].filter((fact) => fact !== false).join('，');
+	},
+	use: ({ users, lastUser }: VolumeMark): string =>
+		users.length > 0 ? `${list(users)} 正在使用` : `未使用${lastUser && `，上次由 ${lastUser} 使用`}`,
+	more: (n: number): string => `另有 ${n} 个`,
+	label({ name, kind, machine, users, content: inIt }: VolumeMark): string {
+		return `${machine} 上的${holds(name, kind, inIt)}，${users.length > 0 ? `${list(users)} 正在使用` : '目前没有容器使用'}。`;
+	},
+	many: (all: number, withData: number): string =>
+		`共有 ${all} 个数据卷，${withData === 0 ? '都没有数据' : `其中 ${withData} 个有数据`}。`,
+	table: { caption: '数据卷', head: ['数据卷', '节点', '类型', '内容', '使用情况'] }
+};
+
+export const volumeEvents: Pick<Sentences, 'volume' | 'volume.empty'> = {
+	volume: ({ where, name, kind, content: inIt }) =>
+		`${where} 上的${inIt ? holds(name, kind, inIt) : `${called(name, kind)}已删除`}`,
+	'volume.empty'({ task, where, name, kind, left }) {
+		const what = kind === 'bind' ? `空目录 ${name} ` : '一个空的数据卷';
+		const there = left.where === where || kind === 'anonymous' ? '的旧卷里' : '上';
+		return `${task} 的数据留在了 ${left.where} ${there}，它在 ${where} 上用${what}启动了`;
+	}
+};

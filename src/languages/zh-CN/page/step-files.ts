@@ -1,0 +1,20 @@
+import type { PageTexts } from '../../en/page.ts';
+
+export const stepFiles: PageTexts['stepFiles'] = {
+	show: '在编辑器中查看',
+	open: '打开文件',
+	apply: '点击应用修改',
+	create: '点击创建',
+	applied: '已应用',
+	created: '已创建',
+	saved: (file, machine) => `${file} 已保存到 ${machine}。`,
+	misfit: {
+		'no file': (file, machine) => `${machine} 上没有文件 ${file}。`,
+		exists: (file) => `你已经有一个内容不同的 ${file}，所以没有覆盖它。你可以自己编辑。`,
+		differs: (file) => `你的 ${file} 在这个位置的内容不一样，所以没有改动。你可以自己修改。`,
+		ambiguous: (file) => `这几行在你的 ${file} 里出现了不止一次，所以没有改动。你可以自己修改。`
+	},
+	off: (machine) => `${machine} 已断电，无法保存文件。`,
+	refused: (why) => `无法保存文件：${why}。`,
+	newFile: '新文件'
+};

@@ -1,0 +1,178 @@
+import type { Page } from 'playwright';
+import { afterAll, describe, it, type TestContext } from 'vitest';
+import { checksOf, type DiagramName, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
+import type { Language } from '../../../src/languages/table.ts';
+import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
+import { labelsIn } from '../readable.ts';
+import { beside, serveSite } from '../site.ts';
+import { waitForPanes } from '../waits.ts';
+import { chooseDiagram, chooseLanguage } from '../workspace.ts';
+import { isChosen } from './chosen.ts';
+
+/**
+ * Visits every step in three sizes and both languages. No label in a diagram may be cut off or overlap another, the goals
+ * must be in view, and the terminal must have its rows. A diagram is also looked at as its step has left it.
+ */
+const site = serveSite();
+
+interface Screen {
+	width: number;
+	height: number;
+	/** Of the terminal, at least. */
+	rows: number;
+}
+
+const PHONE: Screen = { width: 390, height: 844, rows: 18 };
+const SCREENS: readonly Screen[] = [
+	PHONE,
+	{ width: 1366, height: 768, rows: 14 },
+	{ width: 1440, height: 900, rows: 18 }
+];
+
+const { files, course } = findLessons(['lessons']);
+const english = files.filter(({ language }) => language === 'en');
+// In CI, these are other lessons than those that play.test.ts plays.
+const chosen = english.filter(({ id }, i) => isChosen(id, i + 1)).map(({ id }) => id);
+const inLanguages = files.filter(({ id }) => chosen.includes(id)).map((file) => readLesson(file, course));
+const lessons = inLanguages.filter(({ language }) => language === 'en');
+const counts = { lessons: 0, steps: 0, visits: 0, labels: 0, goals: 0, questions: 0, faults: 0 };
+const fewestRows = new Map<Screen, number>();
+
+describe.concurrent('every step can be read in every size', () => {
+	for (const lesson of lessons) it(lesson.id, { timeout: 900_000 }, (context) => visit(lesson, context));
+});
+
+afterAll(() => {
+	const counted = Object.entries(counts).map(([what, count]) => `${count} ${what}`);
+	const rows = [...fewestRows].map(([{ width, height }, fewest]) => `${fewest} at ${width} × ${height}`);
+	console.log(`every step: ${counted.join(', ')}; fewest rows: ${rows.join(', ')}`);
+	const others = english.filter(({ id }) => !chosen.includes(id));
+	if (others.length > 0) console.log(`not visited this time: ${others.map(({ id }) => id).join(', ')}`);
+});
+
+async function visit(lesson: Lesson, context: TestContext): Promise<void> {
+	const page = await beside(site, context, `#/lesson/${lesson.id}`, { viewport: PHONE, reducedMotion: 'reduce' });
+	const devtools = await page.context().newCDPSession(page);
+	const faults: string[] = [];
+	const before = counts.labels;
+	let language: Language = 'en';
+	let diagramBefore: DiagramName | undefined;
+
+	async function lookAt(step: Step, screen: Screen): Promise<void> {
+		await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: screen === PHONE });
+		await page.setViewportSize(screen);
+		await page.waitForSelector('nav.bottom', { state: screen === PHONE ? 'attached' : 'detached' });
+		const diagrams = new Set([diagramBefore, step.view ?? lesson.view[0]].filter((name) => name !== undefined));
+		for (const fault of await faultsOf(page, step, screen, [...diagrams]))
+			faults.push(`${step.id}, ${screen.width} px, ${language}: ${fault}`);
+		counts.visits++;
+	}
+
+	for (const [index, step] of lesson.steps.entries()) {
+		await goTo(page, lesson, index);
+		for (const fault of await skipQuestions(page)) faults.push(`${step.id}, ${language}: ${fault}`);
+		// There and back, so that the size and the language change as seldom as possible.
+		for (const screen of SCREENS) await lookAt(step, screen);
+		language = language === 'en' ? 'zh-CN' : 'en';
+		await chooseLanguage(page, language);
+		await page.waitForSelector(`#lesson article[lang=${language}]`);
+		for (const screen of SCREENS.toReversed()) await lookAt(step, screen);
+		diagramBefore = step.view ?? lesson.view[0];
+		counts.steps++;
+	}
+	counts.lessons++;
+	counts.faults += faults.length;
+	context.expect(faults).toEqual([]);
+	context.expect(counts.labels).toBeGreaterThan(before);
+}
+
+/** Skips the step before, so that its commands are in the terminals. Time stands afterwards. */
+async function goTo(page: Page, lesson: Lesson, index: number): Promise<void> {
+	const { id } = lesson.steps[index]!;
+	if (index > 0) await page.evaluate((hash) => (location.hash = hash), `#/lesson/${lesson.id}/${id}`);
+	const titles = inLanguages.filter((other) => other.id === lesson.id).map(({ steps }) => steps[index]!.title);
+	await page.waitForFunction((all) => all.includes(document.querySelector('#lesson h1')?.textContent ?? ''), titles);
+	await page.evaluate(() => window.swarmlab.pause());
+}
+
+/** Goals only come after the predictions. @returns those that don't fit into the lesson's pane with all their answers */
+async function skipQuestions(page: Page): Promise<string[]> {
+	const faults: string[] = [];
+	await settled(page);
+	const open = page.locator('#lesson .ask');
+	while ((await open.count()) > 0) {
+		const tooHigh = await open.first().evaluate((question) => {
+			const [ask, answers] = [question, question.querySelector('.choices')!].map((part) =>
+				part.getBoundingClientRect()
+			);
+			return answers!.bottom - ask!.top > question.closest('.scroll')!.clientHeight;
+		});
+		if (tooHigh) faults.push("a question doesn't fit with its answers");
+		const kept = await page.locator('#lesson .kept').count();
+		await open.first().locator('.keep .ghost').click();
+		await page.locator('#lesson .kept').nth(kept).waitFor({ state: 'attached' });
+		counts.questions++;
+	}
+	return faults;
+}
+
+async function faultsOf(page: Page, step: Step, screen: Screen, diagrams: readonly DiagramName[]): Promise<string[]> {
+	const faults: string[] = [];
+	const show = async (area: 'lesson' | 'terminal' | 'diagram'): Promise<void> => {
+		const place = ['lesson', 'terminal', 'diagram'].indexOf(area);
+		if (screen === PHONE) await page.locator('nav.bottom button').nth(place).dispatchEvent('click');
+		await page.waitForSelector(`#${area}`, { state: 'attached' });
+		await settled(page);
+	};
+	const readLabels = async (): Promise<void> => {
+		const labels = await labelsIn(page);
+		counts.labels += labels.count;
+		faults.push(...labels.faults);
+	};
+
+	await show('diagram');
+	for (const name of diagrams) {
+		if (diagrams.length > 1) await chooseDiagram(page, name).then(() => settled(page));
+		await readLabels();
+	}
+
+	if (screen === PHONE) await show('terminal');
+	const rows = await page.locator('#terminal .xterm-rows:visible > div').count();
+	fewestRows.set(screen, Math.min(rows, fewestRows.get(screen) ?? rows));
+	if (rows < screen.rows) faults.push(`the terminal has ${rows} rows`);
+
+	if (screen === PHONE) await show('lesson').then(readLabels);
+	const goals = await goalsIn(page);
+	counts.goals += goals.filter(({ isInView }) => isInView).length;
+	if (checksOf(step).length > 0 && goals.length === 0) faults.push('there are no goals');
+	for (const { text, isInView } of goals) if (!isInView) faults.push(`not in view: ${text}`);
+	return faults;
+}
+
+/** The goals, and the line that says what else is left to do. On a phone, only the next one is shown. */
+function goalsIn(page: Page): Promise<{ text: string; isInView: boolean }[]> {
+	return page.locator('#lesson .goals :is(li, .todo, .reached):visible').evaluateAll((goals) =>
+		goals.map((goal) => {
+			const { left, top, bottom, width } = goal.getBoundingClientRect();
+			const isInView = [top + 2, bottom - 2].every((y) =>
+				goal.contains(document.elementFromPoint(left + width / 2, y))
+			);
+			return { text: goal.textContent.trim(), isInView };
+		})
+	);
+}
+
+/** Waits until the diagram and the terminal have stayed the same for three frames. */
+async function settled(page: Page): Promise<void> {
+	await waitForPanes(page);
+	await page.evaluate(async () => {
+		const look = (): string =>
+			[document.querySelector('#diagram')?.innerHTML, document.querySelectorAll('.xterm-rows > div').length].join();
+		for (let same = 0, last = ''; same < 3;) {
+			await new Promise((next) => requestAnimationFrame(() => setTimeout(next)));
+			const now = look();
+			same = now === last ? same + 1 : 0;
+			last = now;
+		}
+	});
+}

@@ -1,0 +1,103 @@
+import type { Page } from 'playwright';
+
+/** What was found in the diagrams that are on the screen. */
+export interface Labels {
+	count: number;
+	/** Labels that are cut off, or that overlap another one. */
+	faults: string[];
+}
+
+export async function labelFaults(page: Page): Promise<string[]> {
+	return (await labelsIn(page)).faults;
+}
+
+/** Measures each piece of text in the diagrams. What the learner can scroll to isn't cut off. */
+export function labelsIn(page: Page): Promise<Labels> {
+	return page.evaluate(() => {
+		interface Box {
+			left: number;
+			right: number;
+			top: number;
+			bottom: number;
+		}
+		/** Pixels by which rounding can be off. */
+		const SLACK = 1;
+		/** A line's box is higher than its letters: this share of it is empty, above and below. */
+		const LEADING = 0.2;
+		const pictures = [...document.querySelectorAll('#diagram :is(.focus, .small-picture)')];
+		const faults = new Set<string>();
+		const labels: { text: string; owner: Element; picture: Element; box: Box }[] = [];
+
+		const sticksOut = (inner: Box, outer: Box): { x: boolean; y: boolean } => ({
+			x: inner.left < outer.left - SLACK || inner.right > outer.right + SLACK,
+			y: inner.top < outer.top - SLACK || inner.bottom > outer.bottom + SLACK
+		});
+		const shared = (a: Box, b: Box): Box => ({
+			left: Math.max(a.left, b.left),
+			right: Math.min(a.right, b.right),
+			top: Math.max(a.top, b.top),
+			bottom: Math.min(a.bottom, b.bottom)
+		});
+		const isEmpty = ({ left, right, top, bottom }: Box): boolean => right - left <= SLACK || bottom - top <= SLACK;
+
+		/** The part of a label that isn't scrolled out of a part of its picture. */
+		function visiblePart(text: string, box: Box, owner: Element, picture: Element): Box {
+			const scrolls = { x: false, y: false };
+			for (let around: Element | null = owner; around; around = around.parentElement) {
+				if (around instanceof HTMLElement || around instanceof SVGSVGElement) {
+					const { overflowX, overflowY, display } = getComputedStyle(around);
+					const edges = around.getBoundingClientRect();
+					const out = sticksOut(box, edges);
+					for (const [axis, overflow] of [['x', overflowX] as const, ['y', overflowY] as const]) {
+						if (overflow === 'auto' || overflow === 'scroll') scrolls[axis] = true;
+						else if (overflow !== 'visible' && display !== 'contents' && out[axis] && !scrolls[axis])
+							faults.add(`cut off: ${text}`);
+					}
+					if (around !== picture && overflowX !== 'visible') box = shared(box, edges);
+				}
+				if (around === picture) break;
+			}
+			return box;
+		}
+
+		/** In a drawing, nothing clips a label that's too long for the box in which it begins. */
+		function leavesItsBox(box: Box, owner: Element): boolean {
+			const boxes = [...(owner.closest('[data-mark]')?.querySelectorAll(':scope > rect:not(.ring)') ?? [])];
+			return boxes.some((rect) => {
+				const edges = rect.getBoundingClientRect();
+				const isAround = !sticksOut(box, edges).y && edges.width > (box.right - box.left) / 2;
+				return isAround && !isEmpty(shared(box, edges)) && sticksOut(box, edges).x;
+			});
+		}
+
+		for (const picture of pictures) {
+			const texts = document.createTreeWalker(picture, NodeFilter.SHOW_TEXT);
+			while (texts.nextNode()) {
+				const text = texts.currentNode.textContent?.trim() ?? '';
+				const parent = texts.currentNode.parentElement!;
+				const isHidden =
+					parent.closest('title, desc, defs, style, .visually-hidden') !== null ||
+					!parent.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+				if (text === '' || isHidden) continue;
+				if (/\S…|…\S|\w\.\.\./.test(text)) faults.add(`shortened: ${text}`);
+				const owner = parent.closest('text') ?? parent;
+				const range = document.createRange();
+				range.selectNode(texts.currentNode);
+				for (const { left, right, top, bottom, height } of range.getClientRects()) {
+					const line = { left, right, top: top + height * LEADING, bottom: bottom - height * LEADING };
+					if (isEmpty(line)) continue;
+					if (owner instanceof SVGElement && leavesItsBox(line, owner)) faults.add(`wider than its box: ${text}`);
+					labels.push({ text, owner, picture, box: visiblePart(text, line, owner, picture) });
+				}
+			}
+		}
+
+		for (const [i, a] of labels.entries()) {
+			for (const b of labels.slice(i + 1)) {
+				if (a.owner !== b.owner && a.picture === b.picture && !isEmpty(shared(a.box, b.box)))
+					faults.add(`overlap: ${a.text} | ${b.text}`);
+			}
+		}
+		return { count: labels.length, faults: [...faults] };
+	});
+}
