@@ -1,4 +1,4 @@
-import type { Block, Lesson, Prediction } from '../../src/core/lesson/lesson-types.ts';
+import type { Block, Lesson, Prediction, Step } from '../../src/core/lesson/lesson-types.ts';
 import { plain } from '../../src/cli/lessons/lint.ts';
 
 /** Words that say nothing about an answer. */
@@ -81,14 +81,22 @@ function textOf(block: Block): string {
 	}
 }
 
-/**
- * What learners can read before they answer: the titles, the step before, and this step up to the question.
- * @param hides whether the page hides what comes after the question, as it does
- */
-function visibleBefore(lesson: Lesson, index: number, prediction: Prediction, hides: boolean): string[] {
-	const { blocks } = lesson.steps[index]!;
+/** When learners read: before they answer, between their answer and the experiment, or when the step is over. */
+type Moment = 'asked' | 'answered' | 'over';
+
+function shownAt({ blocks, gates = [] }: Step, prediction: Prediction, moment: Moment): Block[] {
+	if (moment === 'over') return blocks;
+	const asked = blocks.indexOf(prediction);
+	if (moment === 'asked') return blocks.slice(0, asked);
+	const end = gates.find(({ from }) => from > asked)?.from ?? blocks.length;
+	// Goals are in view wherever they stand.
+	return blocks.filter(({ type }, i) => i < end || type === 'check');
+}
+
+/** What learners can read at that moment: the titles, the step before, and a part of this step. */
+function visibleAt(lesson: Lesson, index: number, prediction: Prediction, moment: Moment): string[] {
 	const earlier = lesson.steps[index - 1]?.blocks ?? [];
-	const shown = [...earlier, ...(hides ? blocks.slice(0, blocks.indexOf(prediction)) : blocks)];
+	const shown = [...earlier, ...shownAt(lesson.steps[index]!, prediction, moment)];
 	return [
 		lesson.title,
 		lesson.summary,
@@ -109,7 +117,7 @@ export interface Leak {
  * Visible sentences that give the answer away: they're about the question and say what only the right answer says, or they
  * say almost everything that the reason says.
  */
-export function leaksOf(lesson: Lesson, index: number, prediction: Prediction, hides = true): Leak[] {
+export function leaksOf(lesson: Lesson, index: number, prediction: Prediction, moment: Moment = 'asked'): Leak[] {
 	const { language } = lesson;
 	const asked = words(plain(prediction.ask), language);
 	const right = prediction.choices.find((choice) => choice.right)!;
@@ -120,7 +128,7 @@ export function leaksOf(lesson: Lesson, index: number, prediction: Prediction, h
 		[...words(text, language)].filter((word) => !known.has(word));
 	const answer = without(plain(right.html), new Set([...asked, ...wrong]));
 	const reasons = sentences(plain(right.because)).map((one) => without(one, asked));
-	return visibleBefore(lesson, index, prediction, hides).flatMap((sentence): Leak[] => {
+	return visibleAt(lesson, index, prediction, moment).flatMap((sentence): Leak[] => {
 		const said = words(sentence, language);
 		const inCommon = (keys: readonly string[]): string[] => keys.filter((word) => said.has(word));
 		// A single word can turn up anywhere, so the sentence must be about the same thing.

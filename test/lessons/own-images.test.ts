@@ -35,7 +35,7 @@ test('the README of the programs has a row for each image of the registry: ports
 			images
 				.replace(/\([^)]*\)/g, '')
 				.split(/,\s*/)
-				.some((image) => image.trim() === name)
+				.some((image) => image.replace(/[[\]]/g, '').trim() === name)
 		);
 	const names = [...new Set(IMAGES.map(({ name }) => name))];
 	const missing = names.filter((name) => rowOf(name)?.every((cell) => cell !== '') !== true);

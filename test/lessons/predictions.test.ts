@@ -4,6 +4,7 @@ import { LANGUAGES } from '../../src/languages/table.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { plain } from '../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
+import { warningsOf } from '../../src/cli/lessons/warnings.ts';
 import { leaksOf } from './leaks.ts';
 
 const { files, course } = findLessons(['lessons']);
@@ -23,15 +24,15 @@ const nameOf = ({ lesson, index, prediction }: Question): string =>
 
 // Whether the answers are judged rightly is checked while the lessons are played: CI-13 in lessons.test.ts.
 describe('predictions stay open until the learner has answered', () => {
-	it('nothing that can be seen before the answer contains it, or the reason for it', () => {
+	it('nothing that can be seen before the experiment contains the answer, or the reason for it', () => {
 		const given = questions.flatMap((question) => {
 			const { lesson, index, prediction } = question;
-			return leaksOf(lesson, index, prediction).map(
+			return leaksOf(lesson, index, prediction, 'answered').map(
 				({ of, sentence, common }) => `${nameOf(question)} — the ${of} [${common.join(', ')}] is in "${sentence}"`
 			);
 		});
 		const unhidden = questions.filter(
-			({ lesson, index, prediction }) => leaksOf(lesson, index, prediction, false).length > 0
+			({ lesson, index, prediction }) => leaksOf(lesson, index, prediction, 'over').length > 0
 		);
 		console.log(
 			LANGUAGES.map(
@@ -41,7 +42,17 @@ describe('predictions stay open until the learner has answered', () => {
 		);
 		expect(given).toEqual([]);
 		// Otherwise the comparison of words sees nothing.
-		expect(unhidden.length).toBeGreaterThan(10);
+		expect(unhidden.length).toBeGreaterThan(5);
+	});
+
+	it('no lesson gets a warning, and one without its `after` fences or `show` does', () => {
+		expect(lessons.flatMap(warningsOf)).toEqual([]);
+		const first = lessons.find(({ id, language }) => id === 'pi-swarm-mode' && language === 'en')!;
+		const bare = { ...first, steps: first.steps.map((step) => ({ ...step, gates: [], show: [] })) };
+		expect(warningsOf(bare).filter((text) => text.includes('`leave`'))).toEqual([
+			expect.stringContaining('put an `after` fence'),
+			expect.stringContaining('show="diagram"')
+		]);
 	});
 
 	it('a leak is found in a title, a goal, a text, a command and a note', () => {

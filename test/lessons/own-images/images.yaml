@@ -22,3 +22,9 @@ example/front:v1:
   log: 'found the shop'
 example/job:v1:
   ends: { after: 3s, says: 'out of luck', code: 4 }
+example/till:v1:
+  settings: { CURRENCY: EUR }
+  files: { host: /etc/hostname }
+  calls: { bank: { to: 'bank:443', default: closed } }
+  memory: 48
+  log: '{CURRENCY}, bank {bank}, in {host}'
