@@ -4,15 +4,28 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+/** The slowest files, in three groups that take about as long. With THIRD=n, as in CI, only one group runs. */
+const SLOWEST = [
+	['browser/offline', 'browser/time-machine', 'browser/class', 'app/playing/skip.long'],
+	['browser/embed', 'browser/layout', 'browser/authoring', 'browser/one-worker', 'lessons/goals.long'],
+	['core/limits/oversized.long', 'browser/everyone', 'browser/large-cluster', 'harness/random-clusters.shared']
+].map((names) => names.map((name) => `test/${name}.test.ts`));
+const { THIRD } = process.env;
+const leftOut = THIRD === undefined ? [] : SLOWEST.filter((_, i) => i !== Number(THIRD) % SLOWEST.length).flat();
+
 /** What didn't pass, and what didn't run. */
 const failed: string[] = [];
 const missing: string[] = [];
+/** What the running suite has written to standard error. The end of it is repeated if it fails: that's all one sees of a long log. */
+let errors = '';
+const REPEATED_LINES = 50;
 
 /** @param log takes what it prints, which otherwise is shown at once */
 function run(line: readonly string[], log?: string[]): Promise<boolean> {
 	const [program = '', ...words] = line;
-	const child = spawn(program, words, { stdio: log ? ['ignore', 'pipe', 'pipe'] : 'inherit' });
-	for (const stream of [child.stdout, child.stderr]) stream?.on('data', (data) => log?.push(String(data)));
+	const child = spawn(program, words, { stdio: ['ignore', log ? 'pipe' : 'inherit', 'pipe'] });
+	if (log) for (const stream of [child.stdout, child.stderr]) stream?.on('data', (data) => log.push(String(data)));
+	else child.stderr?.on('data', (data) => (errors += String(data))).pipe(process.stderr, { end: false });
 	return new Promise((resolve) => {
 		child.on('error', () => resolve(false));
 		child.on('close', (code) => resolve(code === 0));
@@ -21,7 +34,11 @@ function run(line: readonly string[], log?: string[]): Promise<boolean> {
 
 async function suite(name: string, test: () => Promise<boolean>): Promise<void> {
 	console.log(`\n== ${name} (at ${Math.round(process.uptime())} s)`);
-	if (!(await test())) failed.push(name);
+	errors = '';
+	if (await test()) return;
+	const lines = errors.trim().split('\n');
+	const named = lines.slice(0, -REPEATED_LINES).filter((line) => line.includes('FAIL'));
+	failed.push([name, ...named, ...lines.slice(-REPEATED_LINES)].map((line) => line.slice(0, 200)).join('\n  '));
 }
 
 function needs(isThere: boolean, otherwise: string): boolean {
@@ -31,13 +48,22 @@ function needs(isThere: boolean, otherwise: string): boolean {
 
 const install = (what: string): Promise<boolean> => run(['npx', 'tsx', `src/harness/install/${what}.ts`]);
 const vitest = (projects: readonly string[], ...more: string[]): Promise<boolean> =>
-	run(['npx', 'vitest', 'run', ...projects.map((name) => `--project=${name}`), ...more]);
+	run([
+		'npx',
+		'vitest',
+		'run',
+		...projects.map((name) => `--project=${name}`),
+		...leftOut.map((file) => `--exclude=${file}`),
+		...more
+	]);
 
 const hasShared = needs(
 	existsSync('../shared'),
 	"the folder ../shared, with other projects' test data and the lab: *.shared.test.ts and the lesson on real Docker"
 );
 const hasClient = needs(await install('docker-client'), 'the docker client and python3: *.long.test.ts');
+if (hasClient)
+	needs(await install('docker-29'), 'micromamba, which installs the client of Docker 29: the comparison with it');
 const hasBrowsers = needs(
 	(await install('chromium')) && (await install('firefox-webkit')),
 	'Chromium, Firefox and WebKitGTK: the tests in browsers'
@@ -76,6 +102,7 @@ await suite('the package, from the repository', () => installed(`git+file://${pr
 if (lab) await suite('a lesson on six real Docker engines', () => lab.finally(() => console.log(labLog.join(''))));
 
 console.log();
+if (leftOut.length > 0) console.log(`Left to other values of THIRD: ${leftOut.join(', ')}`);
 tellMissing();
 for (const name of failed) console.log(`Failed: ${name}`);
 if (failed.length + missing.length > 0) process.exitCode = 1;

@@ -47,6 +47,18 @@ it('a recording of version 2 has both branches, and export says which one it tak
 	expect(stderr).toContain('several branches');
 });
 
+it('a recording and a session link of version 3 have the files that were there, and those that were saved', async () => {
+	const data = await readLink(read('files-link.txt').trim().replace('#/session/', ''));
+	const sessions = [readRecordingFile(read('files.json')), await unpackSession(data, () => Promise.resolve(undefined))];
+	for (const { recording } of sessions) {
+		const world = replay(recording);
+		expect(summaryOf(world.snapshot())).toMatchObject({ services: { app_web: 'nginx 3/3' } });
+		expect(world.run('/srv/hello; cat notes/说明.txt; grep -o nginx:.* compose.yaml').stdout).toBe(
+			'hello\n三个副本\nnginx:alpine\n'
+		);
+	}
+});
+
 it("a class link of version 2 has the class's name, lessons, language and text size", () => {
 	const link = LINKS.class.replace('#/class/', '');
 	const lessons = ['deep-dive-scale', 'first-swarm'];

@@ -18,7 +18,7 @@ const SWARM_MODE: readonly Row[] = [
 			'mgr1$ echo x | docker secret create key -; echo x | docker config create settings -',
 			'mgr1$ docker service create --name web --replicas 2 -p 80:80 --update-parallelism 2 --update-delay 3s --rollback-parallelism 4 --log-driver local nginx:alpine',
 			'mgr1$ docker service create --name each --mode global -p mode=host,published=81,target=80 nginx:alpine',
-			'mgr1$ docker service create -d --name waiting --constraint node.hostname==none nginx:alpine',
+			'mgr1$ docker service create -d --name waiting --network back --constraint node.hostname==none nginx:alpine',
 			'mgr1$ docker service create -d --name broken --restart-condition none alpine false',
 			'# wait 10s',
 			'mgr1$ curl -s wrk1',
@@ -44,6 +44,7 @@ const SWARM_MODE: readonly Row[] = [
 			"services.web.ports == [80] && services.web.publish == ['ingress'] && services.each.publish == ['host']",
 			'services.web.parallelism == 2 && services.web.delay == 3 && services.web.rollbackParallelism == 4',
 			"services.web.logDriver == 'local' && services.each.logDriver == ''",
+			"services.web.networks == [] && services.waiting.networks == ['back']",
 			"services.each.mode == 'global' && services.each.desired == 2",
 			"services.waiting.pending == 1 && services.waiting.on == {'mgr1': 0, 'wrk1': 0} && services.broken.failed == 1",
 			"networks.back.subnet == '10.9.0.0/24' && 'ingress' in networks",
@@ -88,6 +89,38 @@ const SWARM_MODE: readonly Row[] = [
 			"nodes.wrk1.state == 'down' && nodes.wrk1.availability == 'drain' && nodes.wrk1.since > before.time",
 			'services.web.running == 2 && services.web.fewest == 1 && requests.size() == 0',
 			'before.requests.size() == 3'
+		]
+	],
+	[
+		'visitors',
+		['mgr1$ visitors 80 --every 1s; visitors 99 --every 2s', '# wait 4500ms'],
+		[
+			"visitors.on && !before.visitors.on && visitors.served == 5 && visitors.failed == 3 && visitors.why == 'closed'",
+			'visitors.failing && visitors.since >= before.time && visitors.since < before.time + 1.0 && requests.size() == 0',
+			"!visitors.at['80'].failing && visitors.at['80'].why == '' && visitors.at['99'].failed == 3"
+		]
+	],
+	[
+		'visitors-of-this-step',
+		['mgr1$ visitors off 99', '# wait 2s'],
+		["visitors.served == 2 && visitors.failed == 0 && !visitors.failing && !visitors.at['99'].on"]
+	],
+	[
+		'files',
+		[
+			'# create a.yaml',
+			'+services:',
+			'+  a: { image: nginx }',
+			'# change a.yaml',
+			'-  a: { image: nginx }',
+			'+  a: { image: "nginx:alpine" }',
+			'mgr1$ docker stack deploy -d -c a.yaml a',
+			"mgr1$ echo '[' > /tmp/b"
+		],
+		[
+			"files['a.yaml'].data.services.a.image == 'nginx:alpine' && files['a.yaml'].valid && files['a.yaml'].deployed",
+			"files['mgr1:/root/a.yaml'].text.startsWith('services:') && !('a.yaml' in before.files) && !('wrk1:a.yaml' in files)",
+			"!files['/tmp/b'].valid && files['/tmp/b'].data == null && !files['/tmp/b'].deployed && files['/tmp/b'].since > before.time"
 		]
 	]
 ];
@@ -145,7 +178,7 @@ function stepOf([id, solution, statements]: Row, machine: string): string {
 /** The names of all fields, without the names of machines, services and so on. */
 function fieldsOf(value: unknown, isMap = false): string[] {
 	if (typeof value !== 'object' || value === null) return [];
-	const maps = ['machines', 'nodes', 'services', 'networks', 'managers', 'on'];
+	const maps = ['machines', 'nodes', 'services', 'networks', 'managers', 'on', 'at'];
 	return Object.entries(value).flatMap(([name, inner]) =>
 		isMap || Array.isArray(value) ? fieldsOf(inner) : [name, ...fieldsOf(inner, maps.includes(name))]
 	);
