@@ -4,7 +4,7 @@ import ts from 'typescript';
 /** The interfaces from other files that the package's functions mention. */
 const MENTIONED: Readonly<Record<string, readonly string[]>> = {
 	'src/core/world/run-queue.ts': ['RunResult'],
-	'src/core/lesson/snapshot.ts': ['Snapshot', 'ServiceFacts'],
+	'src/core/lesson/snapshot.ts': ['Snapshot', 'ServiceFacts', 'FileFacts'],
 	'src/core/lesson/visitor-facts.ts': ['VisitorFacts'],
 	'src/core/lesson/programs.ts': ['ProgramFacts']
 };
