@@ -40,7 +40,11 @@ describe('the editor', () => {
 		for (const key of ['Backspace', 'Backspace', 'Backspace', '2']) await keyboard.press(key);
 		expect(await printed(page, 'cat compose.yaml')).toBe(STACK);
 		await page.getByText(en.saved('mgr1')).waitFor();
+
+		// Esc and Tab leave it, also if Esc has something else to do, and however long the next key takes.
+		await keyboard.press('Shift+ArrowLeft');
 		await keyboard.press('Escape');
+		await page.waitForTimeout(2100);
 		await keyboard.press('Tab');
 		expect(await page.locator('#editor .cm-content:focus').count()).toBe(0);
 

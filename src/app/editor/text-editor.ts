@@ -41,6 +41,12 @@ export interface EditorSettings {
 /** Of changes that come from the machine. */
 const fromOutside = Annotation.define<true>();
 const settings = new Compartment();
+/** After Esc, Tab leaves the editor. CodeMirror by itself waits two seconds, and not at all if Esc has closed a list. */
+const WAY_OUT = EditorView.domEventObservers({
+	keyup(event, view) {
+		if (event.key === 'Escape') view.setTabFocusMode(60_000);
+	}
+});
 
 const BASICS: Extension = [
 	lineNumbers(),
@@ -55,6 +61,7 @@ const BASICS: Extension = [
 	EditorState.lineSeparator.of('\n'),
 	EditorView.clipboardInputFilter.of((text) => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')),
 	tooltips({ position: 'fixed' }),
+	WAY_OUT,
 	LOOK
 ];
 
