@@ -1,4 +1,5 @@
 import { resolve, sep } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Plugin, ViteDevServer } from 'vite';
 import { FILES_FOLDER } from '../core/lesson/files/start-files.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
@@ -6,7 +7,7 @@ import { writeFileList } from '../site/file-list.ts';
 import { typeOf } from '../site/file-server.ts';
 import { lessonFiles, withIndex, withPictures, type LessonFiles } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
-import { findLessons, lessonsWith, readLesson } from '../site/find-lessons.ts';
+import { findLessons, lessonsWith, readLesson, SETTLING_MS } from '../site/find-lessons.ts';
 
 /**
  * Puts the lessons into the page that Vite builds or serves, as `swarmlab site` does. If an author has made a mistake, the build
@@ -53,8 +54,9 @@ export function lessons(folder: string): Plugin {
 				response.setHeader('content-type', typeOf(address)).end(content);
 			});
 		},
-		handleHotUpdate({ file, server }) {
+		async handleHotUpdate({ file, server }) {
 			if (!file.startsWith(root)) return undefined;
+			await sleep(SETTLING_MS);
 			known = undefined;
 			return sendEdited(root, file, server);
 		}

@@ -134,3 +134,6 @@ export function readText(path: string): string {
 function shown(path: string): string {
 	return relative(process.cwd(), path) || path;
 }
+
+/** How long a preview waits before it reads a saved file. Editors write in several steps, and Vite only reports one in 50 ms. */
+export const SETTLING_MS = 80;

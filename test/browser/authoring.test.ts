@@ -2,6 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import { lineOf } from '../../src/core/lesson/lesson-types.ts';
 import { page as en } from '../../src/languages/en/page.ts';
@@ -79,12 +80,14 @@ describe('an author', () => {
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('A better wording');
 		expect(await page.locator('.goals li').textContent()).not.toContain('reached');
 
+		// Editors empty a file before they write it.
+		writeFileSync(file, '');
+		await sleep(30);
 		write('gaol: A slip');
 		const overlay = page.locator('vite-error-overlay');
-		await expect.poll(() => overlay.count()).toBe(1);
-		expect(await overlay.evaluate((element) => element.shadowRoot!.textContent)).toMatch(
-			/mine\/en\.md:\d+: unknown key `gaol`\. Did you mean `goal`\?/
-		);
+		await expect
+			.poll(() => overlay.locator('.message-body').allTextContents())
+			.toEqual([expect.stringMatching(/mine\/en\.md:\d+: unknown key `gaol`\. Did you mean `goal`\?/)]);
 
 		write('goal: The last wording');
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('The last wording');

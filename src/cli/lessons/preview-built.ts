@@ -7,11 +7,8 @@ import { serveFolder, typeOf } from '../../site/file-server.ts';
 import { withPictures } from '../../site/lesson-files.ts';
 import { readLessons } from '../../site/read-lessons.ts';
 import { writeSite } from '../../site/write-site.ts';
-import { findLessons, lessonsWith, readLesson } from '../../site/find-lessons.ts';
+import { findLessons, lessonsWith, readLesson, SETTLING_MS } from '../../site/find-lessons.ts';
 import type { Preview } from './preview.ts';
-
-/** Editors write a file in several steps. */
-const SETTLING_MS = 50;
 
 /** What the preview adds to the page: it takes edited lessons, and it shows the author's mistakes. */
 const SCRIPT = `const problem = document.createElement('pre');
