@@ -65,6 +65,8 @@ export class WebDriver implements Visitor {
 	}
 
 	async picture(): Promise<Buffer> {
+		// WebKitGTK takes it when it next paints, which is never if nothing moves.
+		await this.ask(() => void document.body.animate({ opacity: [1, 0.99] }, { duration: 1000, iterations: Infinity }));
 		return Buffer.from((await this.connection.send('TakeScreenshot')) as string, 'base64');
 	}
 
