@@ -1,7 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { aptInstall } from './install/apt-install.ts';
+import { installChineseFont } from './install/chromium.ts';
 import { parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
 // For the type of window.swarmlab.
 import type {} from '../app/api/window-swarmlab.ts';
@@ -25,7 +24,7 @@ async function screenshot(argv: readonly string[]): Promise<void> {
 		throw new UsageError(`there's no built site in ${dist}. Run "npm run build" first`);
 	mkdirSync(out, { recursive: true });
 	// For the language button.
-	if (execFileSync('fc-list', [':lang=zh']).length === 0) aptInstall('a Chinese font', ['fonts-noto-cjk']);
+	installChineseFont();
 	const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
 	try {
 		for (const colorScheme of ['light', 'dark'] as const) {

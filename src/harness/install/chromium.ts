@@ -1,5 +1,6 @@
 // Finds Chromium for the browser tests. When run as a program, installs Debian's if it's missing
 // and we're root.
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { aptInstall } from './apt-install.ts';
@@ -46,6 +47,11 @@ function isDebian(): boolean {
 	}
 }
 
+/** Without one, Chinese is drawn as boxes that are narrower than its characters. */
+export function installChineseFont(): void {
+	if (spawnSync('fc-list', [':lang=zh']).stdout?.length === 0) aptInstall('a Chinese font', ['fonts-noto-cjk']);
+}
+
 if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
 	const isShellMissing = isDebian() && !process.env.CHROMIUM && !isProgram(SHELL);
 	if (!findChromium() || isShellMissing) aptInstall('Chromium', [['chromium', 'chromium-headless-shell'], 'chromium']);
@@ -56,5 +62,6 @@ if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) 
 		);
 		process.exit(1);
 	}
+	installChineseFont();
 	console.log(`Chromium: ${path}`);
 }
