@@ -63,6 +63,8 @@ export class Timeline {
 	faults = 0;
 	/** There has been a leader, so that "nobody leads" says something. */
 	hadLeader = false;
+	/** Leaders of other swarms and their terms, such as a machine on which `swarm init` ran by mistake. */
+	private readonly others = new Map<string, number>();
 
 	get reign(): Reign | undefined {
 		const last = this.reigns.at(-1);
@@ -89,13 +91,13 @@ export class Timeline {
 				return;
 			case 'raft.role':
 				if (event.role === 'leader') this.crown(event.where, event.term, event.t);
-				else if (this.reign?.leader === event.where) this.end(event.t);
+				else this.stepDown(event.where, event.t);
 				return;
 			case 'raft.stop':
-				if (this.reign?.leader === event.where) this.end(event.t);
+				this.stepDown(event.where, event.t);
 				return;
 			case 'machine':
-				if ((event.power === 'off' || event.daemon === 'down') && this.reign?.leader === event.where) this.end(event.t);
+				if (event.power === 'off' || event.daemon === 'down') this.stepDown(event.where, event.t);
 				return;
 			default:
 				return;
@@ -106,9 +108,20 @@ export class Timeline {
 		const present = this.reign;
 		// A leader cut off with the minority keeps an older term for a while: the newer one counts.
 		if (present && present.term > term) return;
+		// In one swarm, a term has one leader.
+		if (present?.term === term && present.leader !== leader) return void this.others.set(leader, term);
+		this.others.delete(leader);
 		this.end(t);
 		this.hadLeader = true;
 		this.reigns.push({ term, leader, from: t, to: undefined });
+	}
+
+	private stepDown(machine: string, t: number): void {
+		this.others.delete(machine);
+		if (this.reign?.leader !== machine) return;
+		this.end(t);
+		const [other] = this.others;
+		if (other) this.crown(...other, t);
 	}
 
 	private end(t: number): void {

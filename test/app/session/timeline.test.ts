@@ -57,6 +57,15 @@ describe('the timeline', () => {
 		expect(timeline.reigns).toHaveLength(2);
 	});
 
+	it('still has a leader when one of two swarms ends', () => {
+		const both = [role(100, 'mgr1', 'leader', 2), role(900, 'wrk1', 'leader', 2)];
+		const firstEnds = role(2000, 'mgr1', 'follower', 2);
+		const secondEnds = role(1500, 'wrk1', 'follower', 2);
+		expect(timelineOf(...both, secondEnds).reigns).toEqual([{ term: 2, leader: 'mgr1', from: 100, to: undefined }]);
+		expect(timelineOf(...both, firstEnds).reign).toMatchObject({ leader: 'wrk1', from: 2000 });
+		expect(timelineOf(...both, secondEnds, firstEnds).reign).toBeUndefined();
+	});
+
 	it('merges ticks that would be closer than 2 px, and makes the merged one taller but never over 14', () => {
 		const timeline = new Timeline();
 		for (let t = 0; t < 60_000; t += 100) {
