@@ -109,7 +109,7 @@ export const lesson = {
 			last: 'This is the last step'
 		},
 		kept: {
-			title: 'The machines have restarted.',
+			title: 'The machines have been reset.',
 			text: 'What you did before is kept as a branch.',
 			back: 'Go back to it'
 		},

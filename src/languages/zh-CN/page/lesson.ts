@@ -97,7 +97,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 			played: '自动执行这一步的命令',
 			last: '这已经是最后一步'
 		},
-		kept: { title: '机器已重新启动。', text: '之前的操作保留在一个分支里。', back: '回到那个分支' },
+		kept: { title: '机器已重置。', text: '之前的操作保留在一个分支里。', back: '回到那个分支' },
 		nextAnyway: '跳过这一步',
 		nextLesson: (title) => `下一课：${title}`,
 		challenge: '挑战',
