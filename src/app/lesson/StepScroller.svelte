@@ -64,13 +64,18 @@
 		const hasMore = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight > PADDING;
 		below = hasMore ? (cutQuestion(scroller) ? 'answers' : 'text') : undefined;
 	}
+	let hasPressed = false;
+	function pressed(event: MouseEvent): void {
+		hasPressed = true;
+		onclick(event);
+	}
 	function watchSize(content: HTMLElement): () => void {
 		let height = 0;
 		const observer = new ResizeObserver(() => {
 			if (!scroller) return;
 			// A reason that appears at a goal mustn't cover the command that has just been pressed.
 			const lost = height - scroller.clientHeight;
-			if (lost > 0 && lost < REASON && scroller.scrollTop > 0 && !below) scroller.scrollTop += lost;
+			if (hasPressed && lost > 0 && lost < REASON && scroller.scrollTop > 0 && !below) scroller.scrollTop += lost;
 			height = scroller.clientHeight;
 			lookBelow();
 		});
@@ -88,7 +93,7 @@
 
 <div class="scroller">
 	<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-	<div class="scroll" bind:this={scroller} {onclick} onscroll={scrolled}>
+	<div class="scroll" bind:this={scroller} onclick={pressed} onscroll={scrolled}>
 		<div {@attach watchSize}>{@render children()}</div>
 	</div>
 	<!-- Only for the eye: the keyboard and screen readers go through all of the text anyway. -->
