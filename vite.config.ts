@@ -1,7 +1,6 @@
-import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import supportedBrowsers from 'browserslist-to-esbuild';
-import { defineConfig } from 'vitest/config';
+import { defineConfig } from 'vite';
 import { compressedCopies } from './src/build/compressed-copies.ts';
 import { earlyScript } from './src/build/early-script.ts';
 import { earlyWorker } from './src/build/early-worker.ts';
@@ -11,7 +10,6 @@ import { lessons } from './src/build/lessons.ts';
 import { sandboxFiles } from './src/build/sandbox-files.ts';
 import { serviceWorker } from './src/build/service-worker.ts';
 import { startTexts } from './src/build/start-texts.ts';
-import { LEFT_OUT, LongestFirst } from './test/slowest.ts';
 
 /** Files of a bundle. Each has the modules that match and all that they import, except for what a file before it has. */
 const chunks = (files: Readonly<Record<string, RegExp>>) => ({
@@ -23,11 +21,6 @@ function languageOf(module: string | null): string {
 	const [, tag] = /\/languages\/([^/]+)\/[^/]+$/.exec(module ?? '') ?? [];
 	return tag === undefined ? '' : `texts-${tag}-`;
 }
-
-/** These are left to `npm run test:full`: they take long or need other programs, or they read ../shared. */
-const LONG = 'test/**/*.long.test.ts';
-const SHARED = 'test/**/*.shared.test.ts';
-const FULL = [LONG, SHARED];
 
 export default defineConfig({
 	root: 'src',
@@ -89,36 +82,5 @@ export default defineConfig({
 		}
 	},
 	server: { host: '127.0.0.1', fs: { allow: ['..'] } },
-	preview: { host: '127.0.0.1' },
-	test: {
-		root: '.',
-		// Only ends tests that hang: a busy machine can be many times slower.
-		testTimeout: 600_000,
-		// What the page comes to show is waited for, however busy the processors are.
-		expect: { poll: { timeout: 90_000, interval: 50 } },
-		// Vitest would leave one processor to itself, of two.
-		maxWorkers: '100%',
-		sequence: { sequencer: LongestFirst },
-
-		// For programs that were written for the package.
-		alias: { swarmlab: resolve('src/cli/create-world.ts') },
-		globalSetup: 'test/api-answers/global.ts',
-		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
-		projects: [
-			// Nothing in the core keeps anything between two worlds, so its modules are only read once in each process.
-			{ extends: true, test: { name: 'core', include: ['test/core/**/*.test.ts'], exclude: FULL, isolate: false } },
-			{
-				extends: true,
-				test: {
-					name: 'edges',
-					include: ['test/**/*.test.ts'],
-					exclude: ['test/{core,app,browser}/**', ...FULL],
-					isolate: false
-				}
-			},
-			{ extends: true, test: { name: 'app', include: ['test/app/**/*.test.ts'], exclude: FULL } },
-			{ extends: true, test: { name: 'long', include: [LONG], exclude: LEFT_OUT } },
-			{ extends: true, test: { name: 'shared', include: [SHARED], exclude: LEFT_OUT } }
-		]
-	}
+	preview: { host: '127.0.0.1' }
 });

@@ -35,7 +35,7 @@ function addLanguage(languages: string): void {
 }
 
 const site = useSite(() => {
-	for (const name of ['src', 'lessons', 'public', 'package.json', 'vite.config.ts', 'test/slowest.ts'])
+	for (const name of ['src', 'lessons', 'public', 'package.json', 'vite.config.ts'])
 		cpSync(name, join(project, name), { recursive: true });
 	for (const name of ['node_modules', 'tsconfig.base.json']) symlinkSync(resolve(name), join(project, name));
 	addLanguage(join(project, 'src/languages'));

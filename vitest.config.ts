@@ -1,0 +1,44 @@
+// Apart from vite.config.ts, whose plugins import most of the simulation: every run of a test would have to bundle it first.
+import { resolve } from 'node:path';
+import { svelte } from '@sveltejs/vite-plugin-svelte';
+import { defineConfig } from 'vitest/config';
+import { LEFT_OUT, LongestFirst } from './test/slowest.ts';
+
+/** These are left to `npm run test:full`: they take long or need other programs, or they read ../shared. */
+const LONG = 'test/**/*.long.test.ts';
+const SHARED = 'test/**/*.shared.test.ts';
+const FULL = [LONG, SHARED];
+
+export default defineConfig({
+	plugins: [svelte({ configFile: false })],
+	test: {
+		// Only ends tests that hang: a busy machine can be many times slower.
+		testTimeout: 600_000,
+		// What the page comes to show is waited for, however busy the processors are.
+		expect: { poll: { timeout: 90_000, interval: 50 } },
+		// Vitest would leave one processor to itself, of two.
+		maxWorkers: '100%',
+		sequence: { sequencer: LongestFirst },
+
+		// For programs that were written for the package.
+		alias: { swarmlab: resolve('src/cli/create-world.ts') },
+		globalSetup: 'test/api-answers/global.ts',
+		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
+		projects: [
+			// Nothing in the core keeps anything between two worlds, so its modules are only read once in each process.
+			{ extends: true, test: { name: 'core', include: ['test/core/**/*.test.ts'], exclude: FULL, isolate: false } },
+			{
+				extends: true,
+				test: {
+					name: 'edges',
+					include: ['test/**/*.test.ts'],
+					exclude: ['test/{core,app,browser}/**', ...FULL],
+					isolate: false
+				}
+			},
+			{ extends: true, test: { name: 'app', include: ['test/app/**/*.test.ts'], exclude: FULL } },
+			{ extends: true, test: { name: 'long', include: [LONG], exclude: LEFT_OUT } },
+			{ extends: true, test: { name: 'shared', include: [SHARED], exclude: LEFT_OUT } }
+		]
+	}
+});
