@@ -20,7 +20,8 @@ interface ProgressFile extends Signature {
 
 /** Whose progress it is. Files have this since there are classes. */
 export interface Signature {
-	learner?: { id: string; name: string };
+	/** `number`: their student number, if they've given one. */
+	learner?: { id: string; name: string; number?: string };
 	/** Its name. */
 	class?: string;
 	/** The part of its link after `#/class/`, if the file is handed in for one. */
@@ -82,12 +83,14 @@ function fromVersion1(lesson: string, progress: Progress): Progress {
 export function signatureIn(file: Readonly<Record<string, unknown>>): Signature {
 	const text = (value: unknown): string | undefined =>
 		typeof value === 'string' && value.trim() !== '' ? value.trim() : undefined;
-	const { id, name } = (file['learner'] ?? {}) as Record<string, unknown>;
+	const { id, name, number } = (file['learner'] ?? {}) as Record<string, unknown>;
 	const [className, assignment, open, saved, checksum] = ['class', 'assignment', 'open', 'saved', 'checksum'].map(
 		(key) => text(file[key])
 	);
 	return {
-		...(text(name) && { learner: { id: text(id) ?? '', name: text(name)! } }),
+		...(text(name) && {
+			learner: { id: text(id) ?? '', name: text(name)!, ...(text(number) && { number: text(number)! }) }
+		}),
 		...(className && { class: className }),
 		...(assignment && { assignment }),
 		...(open && { open }),
