@@ -1,27 +1,21 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { classCsv, dateOf } from '../app/class/csv.ts';
-import { commonAssignment, markAll, replaysOf, type Replay } from '../app/class/marking.ts';
-import type { Report } from '../app/class/report.ts';
+import { commonAssignment, markAll, replaysOf } from '../app/class/marking.ts';
 import { newestOf } from '../app/class/standing.ts';
 import { cutOf } from '../app/class/cut-link.ts';
 import { assignmentOf, readPlan } from '../app/progress/class-plan.ts';
-import { unpackAttempts } from '../app/storage/attempts.ts';
 import type { Assignment } from '../core/grading/assignment.ts';
-import { REPLAY_SECONDS, type Replayed } from '../core/grading/attempt.ts';
-import { replayAttempts } from '../core/grading/replay.ts';
-import { LessonError } from '../core/lesson/lesson-error.ts';
-import type { Lesson } from '../core/lesson/lesson-types.ts';
-import type { Recording } from '../core/world/recording.ts';
-import { World } from '../core/world/whole-world.ts';
+import { REPLAY_SECONDS } from '../core/grading/attempt.ts';
 import { classTexts } from '../languages/en/class.ts';
 import { COURSE } from '../site/built-page.ts';
-import { findLessons, readLesson } from '../site/find-lessons.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, UsageError, type OptionRow } from './arguments.ts';
+import { Course } from './grade/course.ts';
 import { gradescopeResults, uploadersIn, withUploader } from './grade/gradescope.ts';
 import { readHandedIn } from './grade/handed-in.ts';
 import { marksText, printable } from './grade/marks-text.ts';
+import { replayAll } from './grade/replays.ts';
 import { fileError } from './read-input.ts';
 
 export const GRADE_OPTIONS: readonly OptionRow[] = [
@@ -86,55 +80,6 @@ function heading({ class: name, title, due, lessons }: Assignment, isOwn: boolea
 	const line = `${[name, title].filter(Boolean).join(': ')}, due ${dateOf(due)} (${lessons.join(', ')})`;
 	const doubt = "That's what the files say. To grade by your own link, use --assignment.\n";
 	return `${printable(line)}\n${isOwn ? '' : doubt}\n`;
-}
-
-/** The teacher's lessons. Each is read when it's first needed. */
-class Course {
-	readonly ids: readonly string[];
-	private readonly found: ReturnType<typeof findLessons>;
-	private readonly read = new Map<string, Lesson>();
-
-	constructor(folders: readonly string[]) {
-		this.found = asInput(() => findLessons(folders));
-		this.ids = [...new Set(this.found.files.map(({ id }) => id))];
-	}
-
-	/** @throws InputError */
-	lesson(id: string): Lesson {
-		const file = this.found.files.find((one) => one.id === id);
-		if (!file) throw new InputError(`there's no lesson ${printable(id)}. If it's one of your own, use --lessons DIR`);
-		const lesson = this.read.get(id) ?? asInput(() => readLesson(file, this.found.course));
-		this.read.set(id, lesson);
-		return lesson;
-	}
-
-	steps(): Map<string, string[]> {
-		return new Map(this.ids.map((id) => [id, this.lesson(id).steps.map((step) => step.id)]));
-	}
-}
-
-function asInput<T>(read: () => T): T {
-	try {
-		return read();
-	} catch (error) {
-		throw error instanceof LessonError ? new InputError(error.message) : error;
-	}
-}
-
-function replayAll(replays: readonly Replay[], course: Course, seconds: number): Map<Report, Record<string, Replayed>> {
-	const results = new Map<Report, Record<string, Replayed>>();
-	const show = (text: string): unknown => process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`);
-	const createWorld = (beginning: Recording): World => new World(beginning);
-	for (const [i, { report, lesson, seed, attempts }] of replays.entries()) {
-		show(`Replaying ${i + 1} of ${replays.length}`);
-		const written = course.lesson(lesson);
-		const limit = performance.now() + seconds * 1000;
-		const isOverdue = (): boolean => performance.now() > limit;
-		const replayed = replayAttempts(written, seed, unpackAttempts(attempts), { createWorld, isOverdue });
-		results.set(report, { ...results.get(report), [lesson]: replayed });
-	}
-	show('');
-	return results;
 }
 
 /** @throws InputError */

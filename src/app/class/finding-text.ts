@@ -14,6 +14,8 @@ export function findingText(finding: Finding, lessons: readonly ClassLesson[], {
 		case 'unreadable':
 		case 'machines':
 		case 'inputs':
+		case 'edition':
+		case 'simulation':
 		case 'slow':
 			return t[finding.kind](title);
 		case 'missed':

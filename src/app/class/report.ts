@@ -13,6 +13,8 @@ export interface Report {
 	/** undefined: files of older versions don't say whose they are. */
 	id: string | undefined;
 	name: string;
+	/** The student number, if the learner has given one. */
+	number?: string;
 	/** Name of the class, or ''. */
 	class: string;
 	/** When it was saved, in milliseconds since 1970; 0 if that isn't known. */
@@ -113,6 +115,7 @@ function headOf(
 		source,
 		id: learner?.id,
 		name: learner?.name ?? nameFrom(source),
+		...(learner?.number && { number: learner.number }),
 		class: className ?? '',
 		savedAt: Number.isNaN(savedAt) ? changedAt : savedAt,
 		checksum: checksum ?? '',

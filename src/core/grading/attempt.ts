@@ -21,6 +21,10 @@ export type Doubt =
 	| { kind: 'inputs' }
 	/** The replay doesn't reach so many of the steps that it should, or not without help. */
 	| { kind: 'missed'; steps: number }
+	/** The lesson as it was isn't available, and today's doesn't confirm the recording. */
+	| { kind: 'edition' }
+	/** It was made with another version of the simulation, and this one doesn't confirm it. */
+	| { kind: 'simulation' }
 	| { kind: 'slow' }
 	/** Our own code has thrown. */
 	| { kind: 'failed'; message: string };
@@ -31,6 +35,8 @@ export interface Replayed {
 	done: string[];
 	/** Those of them whose recording shows that the solution was seen first. */
 	assisted: string[];
+	/** IDs of all steps of the edition that was graded. They share the lesson's points. */
+	steps?: string[];
 	doubts: Doubt[];
 	/** What `rhythmOf` returns. */
 	rhythm: string[];

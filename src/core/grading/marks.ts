@@ -55,6 +55,8 @@ const VERDICT_OF: Readonly<Record<Finding['kind'], Verdict>> = {
 	assignment: 'unverified',
 	machines: 'mismatch',
 	missed: 'mismatch',
+	edition: 'partly',
+	simulation: 'partly',
 	slow: 'partly',
 	failed: 'partly',
 	unrecorded: 'partly',
@@ -188,9 +190,10 @@ function twinsIn(submissions: readonly Submission[]): Map<number, string>[] {
 }
 
 function lessonMark({ id, steps }: GradedLesson, { lessons, replayed }: Submission, counts: boolean): LessonMark {
-	const done = steps.map((step) => step.id).filter((step) => replayed[id]?.done.includes(step));
+	const all = replayed[id]?.steps ?? steps.map((step) => step.id);
+	const done = all.filter((step) => replayed[id]?.done.includes(step));
 	const assisted = done.filter((step) => [lessons[id], replayed[id]].some((one) => one?.assisted.includes(step)));
-	const share = counts && steps.length > 0 ? (done.length - assisted.length) / steps.length : 0;
+	const share = counts && all.length > 0 ? (done.length - assisted.length) / all.length : 0;
 	return { done, assisted, points: rounded(share * LESSON_POINTS) };
 }
 

@@ -44,14 +44,13 @@ export function replayAttempts(
 	};
 	const { done, doubts } = result;
 	try {
-		const lesson = seededLesson(written, seed);
 		const claimed = new Set<string>();
 		for (const attempt of attempts) {
 			const { recording } = attempt;
-			if (recording.seed !== lesson.seed) {
+			// Whether another seed means a copy only shows next to the rest of the class.
+			if (recording.seed !== (written.seedFixed ? written.seed : seed))
 				doubts.push({ kind: 'seed', seed: recording.seed });
-				continue;
-			}
+			const lesson = seededLesson(written, recording.seed);
 			if (!hasSameStart(recording, lesson)) doubts.push({ kind: 'machines' });
 			// What the learner's page hasn't counted may have been played in a way that leaves no trace in the inputs.
 			const wanted = attempt.done.map((step) => stepId(lesson, step)).filter((step) => !done.includes(step));
@@ -66,7 +65,7 @@ export function replayAttempts(
 			);
 			while (!play.next().done && !replayer.isOverdue());
 		}
-		const steps = lesson.steps.filter(({ id }) => claimed.has(id) && !done.includes(id)).length;
+		const steps = written.steps.filter(({ id }) => claimed.has(id) && !done.includes(id)).length;
 		if (steps > 0) doubts.push(replayer.isOverdue() ? { kind: 'slow' } : { kind: 'missed', steps });
 	} catch (error) {
 		doubts.push({ kind: 'failed', message: String(error) });

@@ -58,9 +58,9 @@ describe('a lesson', () => {
 		});
 	});
 
-	it("isn't replayed with somebody else's seed", () => {
+	it("is replayed with its own seed, and noted if that isn't the learner's", () => {
 		const { kept } = new Typist(LESSON, PLAN, 'Ben').solve();
-		expect(replayed([kept])).toMatchObject({ done: [], doubts: [{ kind: 'seed', seed: kept.recording.seed }] });
+		expect(replayed([kept])).toMatchObject({ done: kept.done, doubts: [{ kind: 'seed', seed: kept.recording.seed }] });
 	});
 
 	it('keeps its own seed if its author has fixed it', () => {

@@ -36,6 +36,10 @@ export const markTexts = {
 			`In "${title}", the replay doesn't confirm ${units(steps, 'step')} that the file claims. Either it was forged, or the lesson or Swarmlab has changed. Only confirmed steps count.`,
 		unrecorded: (title: string, steps: number): string =>
 			`In "${title}", ${steps === 1 ? "one step has a tick but no recording, so it doesn't" : `${steps} steps have a tick but no recording, so they don't`} count.`,
+		edition: (title: string): string =>
+			`"${title}" has changed since this was recorded, and the version that the learner had isn't available here. Only steps that today's version confirms are counted. Grade the file with the learner's version, or set the points yourself.`,
+		simulation: (title: string): string =>
+			`Swarmlab's simulation has changed since "${title}" was recorded, and can't replay all of it. Only confirmed steps are counted. Grade the file with the learner's version of Swarmlab, or set the points yourself.`,
 		slow: (title: string): string =>
 			`Replaying "${title}" took too long and was stopped. Only the steps up to then count. To give it more time, use "swarmlab grade --seconds".`,
 		failed: (title: string, message: string): string =>

@@ -31,6 +31,10 @@ export const markTexts: MarkTexts = {
 		missed: (title, steps) =>
 			`在“${title}”里，有 ${steps} 步文件说已完成，重放却没能确认。可能是伪造的，也可能是课程或 Swarmlab 后来改过。只有确认过的步骤才计分。`,
 		unrecorded: (title, steps) => `在“${title}”里，有 ${steps} 步打了勾，但没有录制，不计分。`,
+		edition: (title) =>
+			`录制之后“${title}”改过，这里没有学员当时用的版本，只计入了现在的版本能确认的步骤。可以用学员当时的版本批改，也可以自己给分。`,
+		simulation: (title) =>
+			`录制“${title}”之后，Swarmlab 的模拟有了变化，无法完整重放，只计入了已确认的步骤。可以用学员当时的 Swarmlab 版本批改，也可以自己给分。`,
 		slow: (title) => `重放“${title}”用时太长，已经中止，只计入此前的步骤。可以用“swarmlab grade --seconds”延长时限。`,
 		failed: (title, message) => `Swarmlab 重放“${title}”时出错，可能漏掉了一些步骤。这不是学员的问题。（${message}）`,
 		loaded: (names) => `部分进度是从别人那里载入的：${names.join('、')}。`,

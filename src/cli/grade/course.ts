@@ -1,0 +1,38 @@
+import { LessonError } from '../../core/lesson/lesson-error.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { findLessons, readLesson } from '../../site/find-lessons.ts';
+import { InputError } from '../../site/input-error.ts';
+import { printable } from './marks-text.ts';
+
+/** The teacher's lessons. Each is read when it's first needed. */
+export class Course {
+	readonly ids: readonly string[];
+	private readonly found: ReturnType<typeof findLessons>;
+	private readonly read = new Map<string, Lesson>();
+
+	constructor(folders: readonly string[]) {
+		this.found = asInput(() => findLessons(folders));
+		this.ids = [...new Set(this.found.files.map(({ id }) => id))];
+	}
+
+	/** @throws InputError */
+	lesson(id: string): Lesson {
+		const file = this.found.files.find((one) => one.id === id);
+		if (!file) throw new InputError(`there's no lesson ${printable(id)}. If it's one of your own, use --lessons DIR`);
+		const lesson = this.read.get(id) ?? asInput(() => readLesson(file, this.found.course));
+		this.read.set(id, lesson);
+		return lesson;
+	}
+
+	steps(): Map<string, string[]> {
+		return new Map(this.ids.map((id) => [id, this.lesson(id).steps.map((step) => step.id)]));
+	}
+}
+
+function asInput<T>(read: () => T): T {
+	try {
+		return read();
+	} catch (error) {
+		throw error instanceof LessonError ? new InputError(error.message) : error;
+	}
+}
