@@ -120,7 +120,9 @@ async function tryLessons(verb: 'test' | 'lint', paths: readonly string[], optio
 	for (const problem of problems) process.stdout.write(`${located(problem)}\n`);
 	for (const { id, language, path, shown } of files)
 		if (!path.endsWith(`${language}.md`) && !lessons.some((one) => one.id === id))
-			process.stdout.write(`If it's a blog post, turn it into a lesson first: npx swarmlab lesson from ${shown}\n`);
+			process.stdout.write(
+				`If it's a blog post, turn it into a lesson first: npx --no-install swarmlab lesson from ${shown}\n`
+			);
 	process.stdout.write(
 		`Checked ${counted(new Set(files.map(({ id }) => id)).size, 'lesson')} in ${counted(files.length, 'file')}: ${counted(count, 'problem')} found.\n`
 	);

@@ -78,7 +78,7 @@ export async function site(argv: readonly string[]): Promise<number> {
 		}
 		if (!options.has('serve')) {
 			process.stdout.write(
-				`Any web server can serve it. To look at it: npx swarmlab site ${[...argv, '--serve'].join(' ')}\n`
+				`Any web server can serve it. To look at it: npx --no-install swarmlab site ${[...argv, '--serve'].join(' ')}\n`
 			);
 			return 0;
 		}

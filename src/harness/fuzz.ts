@@ -43,7 +43,7 @@ export async function fuzz(argv: readonly string[]): Promise<number> {
 			runs: options.count('runs', 1000, 1),
 			mostFailures: options.count('failures', 20, 1)
 		},
-		(text) => console.log(`Failed. To repeat it, run: npx swarmlab fuzz ${what} ${text}\n`)
+		(text) => console.log(`Failed. To repeat it, run: npx --no-install swarmlab fuzz ${what} ${text}\n`)
 	);
 	const seconds = (performance.now() - started) / 1000;
 	console.log(`Sent ${runs} ${what} in ${seconds.toFixed(1)} s: ${failures} failed.\n${summary}`);
@@ -55,7 +55,7 @@ function cluster(options: Options): number {
 	const seed = options.count('seed', 1) + options.count('from', 0);
 	const runs = options.count('runs', 300, 1);
 	console.log(
-		`Seeds ${seed} to ${seed + runs - 1}. To repeat this, run: npx swarmlab fuzz cluster --seed ${seed} --runs ${runs}`
+		`Seeds ${seed} to ${seed + runs - 1}. To repeat this, run: npx --no-install swarmlab fuzz cluster --seed ${seed} --runs ${runs}`
 	);
 	const started = performance.now();
 	const tally = fuzzCluster(seed, runs, {

@@ -27,7 +27,7 @@ const site = useSite(async () => {
 	const commands = MANUAL.match(/(?<=^\$ ).*/gm)!;
 	expect(commands).toHaveLength(3);
 	for (const command of commands) {
-		const words = command.replace('npx swarmlab ', '').split(' ');
+		const words = command.replace('npx --no-install swarmlab ', '').split(' ');
 		await promisify(execFile)(process.execPath, [COMMAND, ...words], { cwd: root });
 	}
 	return join(root, 'public');

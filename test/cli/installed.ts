@@ -31,7 +31,8 @@ function check(what: string, isTrue: unknown): void {
 
 const run = (program: string, args: readonly string[], input = ''): string =>
 	execFileSync(program, args, { cwd: folder, input, encoding: 'utf8', stdio: ['pipe', 'pipe', 'inherit'] });
-const swarmlab = (args: string, input?: string): string => run('npx', ['swarmlab', ...args.split(' ')], input);
+const swarmlab = (args: string, input?: string): string =>
+	run('npx', ['--no-install', 'swarmlab', ...args.split(' ')], input);
 /** The first example in one of the project's pages. */
 const example = (page: string, start: RegExp): string => {
 	const found = [...readFileSync(join(project, page), 'utf8').matchAll(/^```\w*\n([^]*?)^```$/gm)];
@@ -132,7 +133,10 @@ createWorld({ size: 3 });
 		join(folder, 'compose.yaml'),
 		'services:\n  web:\n    image: nginx:1.28-alpine\n    ports: ["80:80"]\n'
 	);
-	const drill = spawnSync('npx', ['swarmlab', 'drill', '--json', 'compose.yaml'], { cwd: folder, encoding: 'utf8' });
+	const drill = spawnSync('npx', ['--no-install', 'swarmlab', 'drill', '--json', 'compose.yaml'], {
+		cwd: folder,
+		encoding: 'utf8'
+	});
 	const { findings } = JSON.parse(drill.stdout) as { findings: { service: string }[] };
 	check(
 		'the fire drill finds fault with a single replica',

@@ -1,5 +1,5 @@
 // Random clusters from 300 seeds: commands, faults and repairs, while the invariants of src/harness/fuzz/cluster are checked. A
-// recording, played again, gives the same trace. SEEDS=7-7 tries one seed; `npx swarmlab fuzz cluster` also makes failures shorter.
+// recording, played again, gives the same trace. SEEDS=7-7 tries one seed; `npx --no-install swarmlab fuzz cluster` also makes failures shorter.
 //
 // Do the invariants notice mistakes? Each of the bugs in src/harness/fuzz/cluster/seeded-bugs is one line of the simulation, and has
 // to be found with 200 seeds. The seed that found it last is tried first. Everything here uses the build with these bugs, in which
@@ -88,7 +88,7 @@ describe('seeded bugs', () => {
 		simulation.switchOn(undefined);
 		rmSync(folder, { recursive: true });
 		expect(failures).toBe(1);
-		expect(said.join('\n')).toContain(`npx swarmlab fuzz cluster --seed ${seed} --runs 1\n`);
+		expect(said.join('\n')).toContain(`npx --no-install swarmlab fuzz cluster --seed ${seed} --runs 1\n`);
 		expect(problems.map(({ invariant }) => invariant)).toContain('tasks go to nodes that their constraints allow');
 		expect(recording.inputs.filter(({ type }) => type === 'run').length).toBeLessThan(5);
 		expect(simulation.watchedRecording(recording).problems).toEqual([]);

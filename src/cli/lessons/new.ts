@@ -51,8 +51,8 @@ export function newLesson(id: string, chapter: string): string {
 	}
 	return (
 		`Created ${LANGUAGES.map((language) => `${folder}/${language}.md`).join(' and ')}${added}.\n\n` +
-		`Edit it with a live preview:  npx swarmlab lesson preview ${id}\n` +
-		`Check it:                     npx swarmlab lesson test --seeds 1 ${folder}\n`
+		`Edit it with a live preview:  npx --no-install swarmlab lesson preview ${id}\n` +
+		`Check it:                     npx --no-install swarmlab lesson test --seeds 1 ${folder}\n`
 	);
 }
 

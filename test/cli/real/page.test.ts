@@ -5,7 +5,7 @@ import type { Comparison } from '../../../src/cli/real/compare.ts';
 
 const text = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 
-test('docs/real-docker.md explains every difference in the results (npx swarmlab real-lessons writes it)', () => {
+test('docs/real-docker.md explains every difference in the results (npx --no-install swarmlab real-lessons writes it)', () => {
 	const results = JSON.parse(text('src/harness/real-lessons/results.json')) as Comparison[];
 	const page = text('docs/real-docker.md');
 	expect(page).toBe(realLessonsPage(results));

@@ -13,7 +13,7 @@ import { shellWords } from './shell-words.ts';
 /**
  * Goal: the clients of 1.12.0-rc1, 1.12.3, 19.03 and 20.10 print what the real ones printed. Method: the scripts in
  * test/conformance/eras were run by the real clients against engines of their day; ours is told what they were told.
- * `PATH=/with/docker-19.03:$PATH npx swarmlab conformance --era 19.03 --record test/conformance/eras/19.03 FILE…` asks them again.
+ * `PATH=/with/docker-19.03:$PATH npx --no-install swarmlab conformance --era 19.03 --record test/conformance/eras/19.03 FILE…` asks them again.
  */
 const CORPUS = new URL('../../conformance/eras/', import.meta.url);
 

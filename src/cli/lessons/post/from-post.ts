@@ -71,9 +71,9 @@ export function lessonFromPost(post: string, out: string, seeds: number): string
 	return (
 		`${listed && `${listed}\n`}Wrote ${path} with ${counted(steps.length, 'step')}, ${counted(steps.flatMap(commandsOf).length, 'command')} ` +
 		`and ${counted(goals, 'goal')}, on ${cluster.machines.map(({ name }) => name).join(', ')}.\n\n` +
-		`Edit it with a live preview:  npx swarmlab lesson preview ${shellQuote(folder)}\n` +
-		`Check it:                     npx swarmlab lesson test ${shellQuote(folder)}\n` +
-		`Write a site with it:         npx swarmlab site ${shellQuote(folder)} --out public\n`
+		`Edit it with a live preview:  npx --no-install swarmlab lesson preview ${shellQuote(folder)}\n` +
+		`Check it:                     npx --no-install swarmlab lesson test ${shellQuote(folder)}\n` +
+		`Write a site with it:         npx --no-install swarmlab site ${shellQuote(folder)} --out public\n`
 	);
 }
 

@@ -70,7 +70,7 @@ export function fuzzCluster(
 		if (life.problems.length === 0) continue;
 		const problems = life.problems.slice(0, 5).map(problemText);
 		say(
-			`Seed ${at} failed. To repeat it, run: npx swarmlab fuzz cluster --seed ${at} --runs 1\n  ${problems.join('\n  ')}`
+			`Seed ${at} failed. To repeat it, run: npx --no-install swarmlab fuzz cluster --seed ${at} --runs 1\n  ${problems.join('\n  ')}`
 		);
 		const short = shortened(plan, life);
 		const file = join(folder, `swarmlab-cluster-${at}.json`);

@@ -8,7 +8,7 @@ export const connect = {
 	noLesson: 'No lesson',
 	needs: (machines: readonly string[]): string => `needs ${machines.join(', ')}`,
 	needsHelp:
-		'Lessons need machines with certain names. Give yours these names: npx swarmlab connect --host mgr1=ssh://root@10.0.0.1',
+		'Lessons need machines with certain names. Give yours these names: npx --no-install swarmlab connect --host mgr1=ssh://root@10.0.0.1',
 	allow: 'Allow faults…',
 	allowed: 'Faults allowed',
 	allowTitle: 'May this lesson break your swarm?',

@@ -9,7 +9,7 @@ export const connect: ConnectTexts = {
 	noLesson: '不打开课程',
 	needs: (machines) => `需要 ${machines.join('、')}`,
 	needsHelp:
-		'课程要求机器使用特定的名称。连接时可以给机器起这些名称：npx swarmlab connect --host mgr1=ssh://root@10.0.0.1',
+		'课程要求机器使用特定的名称。连接时可以给机器起这些名称：npx --no-install swarmlab connect --host mgr1=ssh://root@10.0.0.1',
 	allow: '允许制造故障…',
 	allowed: '已允许制造故障',
 	allowTitle: '课程可以破坏这个集群吗？',
