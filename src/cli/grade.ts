@@ -2,17 +2,17 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { classCsv, dateOf } from '../app/class/csv.ts';
 import { commonAssignment, markAll, replaysOf } from '../app/class/marking.ts';
-import { newestOf } from '../app/class/standing.ts';
+import { rowsOf } from '../app/class/rows.ts';
 import { cutOf } from '../app/class/cut-link.ts';
 import { assignmentOf, readPlan } from '../app/progress/class-plan.ts';
-import type { Assignment } from '../core/grading/assignment.ts';
+import { plainName, type Assignment } from '../core/grading/assignment.ts';
 import { REPLAY_SECONDS } from '../core/grading/attempt.ts';
 import { classTexts } from '../languages/en/class.ts';
 import { COURSE } from '../site/built-page.ts';
 import { InputError } from '../site/input-error.ts';
-import { parseOptions, UsageError, type OptionRow } from './arguments.ts';
+import { parseOptions, UsageError, type OptionRow, type Options } from './arguments.ts';
 import { Course } from './grade/course.ts';
-import { gradescopeResults, uploadersIn, withUploader } from './grade/gradescope.ts';
+import { gradescopeFailure, gradescopeResults, uploaderIn } from './grade/gradescope.ts';
 import { readHandedIn } from './grade/handed-in.ts';
 import { marksText, printable } from './grade/marks-text.ts';
 import { replayAll } from './grade/replays.ts';
@@ -34,35 +34,52 @@ export const GRADE_OPTIONS: readonly OptionRow[] = [
 /** `swarmlab grade` @returns 0, whatever the verdicts are @throws UsageError, InputError */
 export function grade(argv: readonly string[]): number {
 	const options = parseOptions(argv, GRADE_OPTIONS);
+	if (!options.has('gradescope')) return gradeWith(options);
+	const results = options.text('gradescope', '');
+	// It stays if the process is killed.
+	write(results, gradescopeFailure('Grading was stopped before it had finished.'));
+	try {
+		return gradeWith(options);
+	} catch (error) {
+		write(results, gradescopeFailure(error instanceof Error ? error.message : String(error)));
+		throw error;
+	}
+}
+
+function gradeWith(options: Options): number {
 	if (options.words.length === 0) throw new UsageError('name the files, folders or zip files that were handed in');
 	const seconds = options.count('seconds', REPLAY_SECONDS, 1);
 	const own = options.has('assignment') ? assignmentIn(options.text('assignment', '')) : undefined;
 	if (options.has('gradescope') && !own)
 		throw new UsageError("--gradescope needs --assignment, or else each learner's file would say what's graded");
-	const uploaders = options.has('metadata') ? uploadersIn(options.text('metadata', '')) : [];
+	const withUploader = options.has('metadata') ? uploaderIn(options.text('metadata', '')) : undefined;
 	const course = new Course([...options.all('lessons'), COURSE]);
 	const { reports, refused } = readHandedIn(options.words, () => course.steps());
 	const assignment = own ?? commonAssignment(reports);
-	const { newest, outdated } = newestOf(
-		reports.map((report) => withUploader(report, uploaders)),
+	const isForOne = options.has('gradescope');
+	const { rows } = rowsOf(
+		{ reports: withUploader ? reports.map(withUploader) : reports, refused: isForOne ? [] : refused },
 		assignment
 	);
-	if (options.has('gradescope') && newest.length > 1)
-		throw new InputError(`Gradescope's results are for one learner, and these files are from ${newest.length}`);
+	const { size: people } = new Set(rows.map(({ name, account }) => account?.id ?? plainName(name)));
+	if (isForOne && people > 1)
+		throw new InputError(`Gradescope's results are for one learner, and these files are from ${people}`);
+	const newest = rows.map(({ report }) => report);
 	const begun = course.ids.filter((id) => newest.some((report) => report.lessons[id]));
 	const lessons = (assignment?.lessons ?? begun).map((id) => course.lesson(id));
 	const replayed = replayAll(assignment ? replaysOf(assignment, lessons, newest) : [], course, seconds);
-	const marked = markAll(assignment, lessons, newest, (report) => replayed.get(report) ?? {});
+	const marked = markAll(assignment, lessons, rows, (report) => replayed.get(report) ?? {});
 
 	if (assignment) process.stdout.write(heading(assignment, own !== undefined));
-	process.stdout.write(marksText({ marked, lessons, refused, outdated, hasPoints: assignment !== undefined }));
+	process.stdout.write(marksText({ marked, lessons, refused, hasPoints: assignment !== undefined }));
 	if (options.has('csv'))
 		write(
 			options.text('csv', ''),
 			classCsv(marked, lessons, assignment?.class ?? '', classTexts, assignment !== undefined)
 		);
-	if (options.has('gradescope'))
-		write(options.text('gradescope', ''), gradescopeResults(marked[0]?.mark, lessons, refused));
+	// Without the metadata, one learner's files from two browsers are two rows.
+	const [best] = marked.toSorted((a, b) => b.mark.points - a.mark.points);
+	if (isForOne) write(options.text('gradescope', ''), gradescopeResults(best?.mark, lessons, refused));
 	else if (marked.length === 0) throw new InputError('there is no progress file or code in what you named');
 	return 0;
 }

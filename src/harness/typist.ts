@@ -22,10 +22,13 @@ const LINE_MS = 2300;
 export class Typist extends LessonPlay {
 	private readonly hands: Hands;
 
-	/** @param written the lesson as the teacher has it */
-	constructor(written: Lesson, plan: ClassPlan, name: string) {
+	/**
+	 * @param written the lesson as the teacher has it
+	 * @param person gives namesakes different rhythms
+	 */
+	constructor(written: Lesson, plan: ClassPlan, name: string, person = name) {
 		super(seededLesson(written, assignedSeed(assignmentOf(plan)!, name, written.id)));
-		this.hands = new Hands(this.world, createRng(name));
+		this.hands = new Hands(this.world, createRng(person));
 	}
 
 	type(actions: readonly Action[]): this {
@@ -87,7 +90,7 @@ export function handedIn(
 	plan: ClassPlan,
 	name: string,
 	attempts: readonly Attempt[],
-	{ saved = plan.due! - 1000, ...more }: Partial<Progress> & { saved?: number } = {}
+	{ saved = plan.due! - 1000, id = '00af31', ...more }: Partial<Progress> & { saved?: number; id?: string } = {}
 ): string {
 	const ids = [...new Set(attempts.map(({ recording }) => recording.lesson))];
 	const byLesson = <T>(make: (own: Attempt[]) => T): Record<string, T> =>
@@ -95,7 +98,7 @@ export function handedIn(
 	return signedFile(
 		byLesson((own) => ({ step: '', done: own.flatMap(({ done }) => done), assisted: [], answers: {}, ...more })),
 		{
-			learner: { id: '00af31', name },
+			learner: { id, name },
 			class: plan.name,
 			assignment: writePlan(plan),
 			saved: new Date(saved).toISOString()

@@ -1,7 +1,7 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { unpacked } from '../../src/app/class/given-files.ts';
+import { readDropped } from '../../src/app/class/given-files.ts';
 import { unpackSession } from '../../src/app/links/link-data.ts';
 import { readLink, writeLink } from '../../src/app/links/link.ts';
 import { codesIn, readCode } from '../../src/app/progress/code.ts';
@@ -54,7 +54,8 @@ it('refuses a progress code whose name would have billions of letters, and finds
 
 it('refuses a zip file that unpacks to too much, also if its sizes are wrong', async () => {
 	const many = Object.fromEntries(Array.from({ length: 60 }, (_, i) => [`${i}.json`, new Uint8Array(900_000)]));
-	await expect(unpacked(zipOf(zipSync(many, { level: 0 })))).rejects.toMatchObject({ kind: 'largeZip' });
+	const refusal = { reports: [], refused: [{ why: 'largeZip' }] };
+	expect(await readDropped([zipOf(zipSync(many, { level: 0 }))], new Map())).toMatchObject(refusal);
 
 	// It's stored as it is, and then both headers are made to say that it's 1,000 deflated bytes.
 	const zip = Buffer.from(zipSync({ 'a.json': gigabyte() }, { level: 0 }));
@@ -62,5 +63,5 @@ it('refuses a zip file that unpacks to too much, also if its sizes are wrong', a
 		zip.writeUInt16LE(8, method);
 		zip.writeUInt32LE(1000, method + 14);
 	}
-	await expect(unpacked(zipOf(zip))).rejects.toMatchObject({ kind: 'largeZip' });
+	expect(await readDropped([zipOf(zip)], new Map())).toMatchObject(refusal);
 });

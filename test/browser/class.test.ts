@@ -255,6 +255,22 @@ describe('a class link', () => {
 		await learner.waitForSelector('#lesson h1');
 	});
 
+	it('takes a whole chapter at once, and says how long it is', async () => {
+		const page = await site.open('#/class');
+		const chapter = page.getByRole('group', { name: 'Ship your app' });
+		await chapter.getByRole('checkbox').first().click();
+		const [size, ...minutes] = await chapter.locator('small').allTextContents();
+		expect(size).toBe(
+			en.home.size(
+				minutes.length,
+				minutes.reduce((sum, text) => sum + parseInt(text), 0)
+			)
+		);
+		expect(await page.locator('fieldset ol li').count()).toBe(minutes.length);
+		await page.getByText(t.plan.chosen(size!)).waitFor();
+		expect(await axe(page)).toEqual([]);
+	});
+
 	it('that was cut off says so', async () => {
 		const page = await site.open('#/class/na');
 		await expect.poll(() => page.locator('main').textContent()).toContain(t.join.broken);

@@ -152,11 +152,31 @@ describe("Gradescope's results", () => {
 		});
 	});
 
-	it("give nothing for a classmate's file or for another kind of file, and say why", async () => {
+	it('keep the points if only the name differs, and ask about it', async () => {
 		expect(await results(bens, 'Cleo')).toMatchObject({
-			score: 0,
-			output: `Copied\n${t.findings.sender('Cleo', 'Ben')}`
+			score: STEP,
+			output: `Verified\n${t.findings.otherName('Cleo', 'Ben')}`
 		});
+	});
+
+	it('are also written if grading fails', async () => {
+		const path = folder({ 'ana.json': anas, 'ben.json': bens });
+		const cases: [string[], number, string][] = [
+			[[path, '--assignment', LINK], 1, 'for one learner'],
+			[[join(path, 'gone'), '--assignment', LINK], 1, 'no such file'],
+			[[path], 2, 'needs --assignment']
+		];
+		for (const [argv, code, text] of cases) {
+			const out = join(folder({}), 'results.json');
+			expect((await swarmlab('grade', ...argv, '--gradescope', out)).code).toBe(code);
+			expect(JSON.parse(readFileSync(out, 'utf8'))).toMatchObject({
+				score: 0,
+				output: expect.stringContaining(text) as string
+			});
+		}
+	});
+
+	it('give nothing for another kind of file, and say why', async () => {
 		expect(await results('{}', 'Cleo')).toMatchObject({
 			score: 0,
 			output: expect.stringContaining('a different kind of file') as string

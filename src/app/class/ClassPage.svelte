@@ -19,13 +19,16 @@
 	import { LIVE, liveClass } from './live/parts.ts';
 	import { NAME_EDITOR } from './parts.ts';
 	import PlanEditor from './PlanEditor.svelte';
+	import { reportKey } from './report-keys.ts';
 	import { MOST_BYTES } from './report.ts';
 	import { roster } from './roster.svelte.ts';
 	import { commonAssignment, markAll, replaysOf } from './marking.ts';
-	import { nameOf, newestOf, type ClassLesson, type Marked } from './standing.ts';
+	import NotCounted from './NotCounted.svelte';
+	import { rowsOf } from './rows.ts';
+	import type { ClassLesson, Marked } from './standing.ts';
 	import { stepIdsOf } from '../course/step-ids.ts';
 	import TeachStep from './TeachStep.svelte';
-	import { dueText, timeText } from './time-text.ts';
+	import { dueText } from './time-text.ts';
 	import { useWords } from './words.ts';
 
 	const { settings, notices } = useApp();
@@ -48,9 +51,21 @@
 	let assignment = $derived(!own || (isOther && roster.isByFiles) ? named : own);
 	let live = $derived(LIVE.loaded);
 	let isTeaching = $derived(Boolean(live?.teaching.secret));
-	let reports = $derived(newestOf([...roster.reports, ...(live?.teaching.reports ?? [])], assignment));
+	let { rows, removed } = $derived(
+		rowsOf(
+			{ reports: [...roster.reports, ...(live?.teaching.reports ?? [])], refused: roster.refused },
+			assignment,
+			roster.decisions
+		)
+	);
+	/** Those that count. */
+	let reports = $derived(rows.map(({ report }) => report));
+	/** Live learners go on answering after they've handed in. */
+	let answers = $derived(
+		rows.map(({ name, report, others }) => ({ ...(others.find((one) => one.seat && !one.assignment) ?? report), name }))
+	);
 	/** As one text, so that the roster is only compared again when somebody joins. */
-	let present = $derived(JSON.stringify(reports.newest.map(nameOf).sort()));
+	let present = $derived(JSON.stringify(rows.map(({ name }) => name).sort()));
 	let attendance = $derived(attendanceOf(roster.names, JSON.parse(present) as string[]));
 	/** Those of the class, or all that somebody has begun. */
 	let shown = $derived.by(() => {
@@ -59,17 +74,17 @@
 		);
 		return chosen.length > 0
 			? chosen
-			: lessons.filter(({ id }) => reports.newest.some((one) => one.lessons[id] || one.at?.lesson === id));
+			: lessons.filter(({ id }) => reports.some((one) => one.lessons[id] || one.at?.lesson === id));
 	});
 	let missing = $derived(assignment?.lessons.filter((id) => !lessons.some((lesson) => lesson.id === id)) ?? []);
-	let replays = $derived(assignment ? replaysOf(assignment, shown, reports.newest) : []);
+	let replays = $derived(assignment ? replaysOf(assignment, shown, reports) : []);
 	/** Those whose recordings have been replayed. */
 	let standings = $derived.by(() => {
 		const { results } = roster.replays;
 		const waiting = new Set(
 			replays.filter(({ report, lesson }) => !results.get(report)?.[lesson]).map(({ report }) => report)
 		);
-		const ready = reports.newest.filter((report) => !waiting.has(report));
+		const ready = rows.filter(({ report }) => !waiting.has(report));
 		return markAll(assignment, shown, ready, (report) => results.get(report) ?? {}).map(asBefore);
 	});
 	$effect(() => {
@@ -78,22 +93,6 @@
 		untrack(() => roster.replays.want(wanted, (id) => entries.find((entry) => entry.id === id)!.load(language)));
 	});
 	let name = $derived(assignment?.class.trim() || roster.plan.name.trim() || commonClass() || t.unnamed);
-	let aside = $derived([
-		...roster.refused.map(({ source, why }) => ({ source, why: t.aside[why] })),
-		...reports.newest
-			.filter(({ unknown }) => unknown > 0)
-			.map((report) => ({ source: report.name || t.pasted, why: t.aside.lessons(report.unknown) })),
-		...reports.outdated
-			.filter(({ report }) => !report.seat)
-			.map(({ report, newer }) => {
-				const isOther = report.id !== undefined && newer.id !== undefined && report.id !== newer.id;
-				const text = isOther ? t.aside.sameName : t.aside.older;
-				return {
-					source: report.source || t.pasted,
-					why: text(newer.name, timeText(newer.savedAt, settings.language, t))
-				};
-			})
-	]);
 
 	const PANELS = ['link', 'step', 'names'] as const;
 	let titles = $derived({ link: t.plan.title, step: t.lead.title, names: t.names.title });
@@ -107,17 +106,22 @@
 	let fileButton: HTMLInputElement;
 	let folderButton: HTMLInputElement;
 
-	const drawn = new WeakMap<Marked['report'], { row: Marked; text: string }>();
+	const drawn = new WeakMap<Marked['report'], { marked: Marked; text: string }>();
 
 	/** While more marks come in, rows that haven't changed aren't drawn again. */
-	function asBefore(row: Marked): Marked {
-		const text = JSON.stringify({ ...row, report: undefined });
-		if (drawn.get(row.report)?.text !== text) drawn.set(row.report, { row, text });
-		return drawn.get(row.report)!.row;
+	function asBefore(marked: Marked): Marked {
+		const { report, row } = marked;
+		const text = JSON.stringify({
+			...marked,
+			report: 0,
+			row: { ...row, report: 0, others: row.others.map(reportKey) }
+		});
+		if (drawn.get(report)?.text !== text) drawn.set(report, { marked, text });
+		return drawn.get(report)!.marked;
 	}
 
 	function commonClass(): string {
-		const names = new Set(reports.newest.map((report) => report.class).filter(Boolean));
+		const names = new Set(reports.map((report) => report.class).filter(Boolean));
 		return names.size === 1 ? [...names][0]! : '';
 	}
 
@@ -198,11 +202,7 @@
 		<div>
 			<h1>{name}</h1>
 			<p>
-				{isTeaching
-					? t.live.count(reports.newest.length)
-					: reports.newest.length > 0
-						? t.count(reports.newest.length)
-						: t.empty}
+				{isTeaching ? t.live.count(reports.length) : reports.length > 0 ? t.count(reports.length) : t.empty}
 			</p>
 		</div>
 		<div class="acts">
@@ -253,7 +253,7 @@
 		</div>
 	{/if}
 
-	{#if isTeaching}<ClassAnswers reports={reports.newest} {lessons} />{/if}
+	{#if isTeaching}<ClassAnswers reports={answers} {lessons} />{/if}
 
 	<section class="drop" class:over={isOver} aria-label={t.addFiles}>
 		<p><Icon name="lesson" size={18} />{standings.length > 0 ? t.dropMore : t.drop}</p>
@@ -272,11 +272,14 @@
 		</p>
 	</section>
 
-	{#if roster.isUnkept && roster.reports.length + roster.names.length > 0}<p class="note bad" role="alert">
+	{#if roster.isUnkept && roster.reports.length + roster.names.length + roster.decisions.size > 0}<p
+			class="note bad"
+			role="alert"
+		>
 			{t.notKept}
 		</p>{/if}
 
-	{#if assignment && roster.reports.length > 0}
+	{#if assignment && (roster.reports.length > 0 || replays.length > 0)}
 		<section class="assignment" aria-labelledby="graded">
 			<h2 id="graded">{assignment.title || t.plan.assignment}</h2>
 			<p>
@@ -298,14 +301,7 @@
 		</section>
 	{/if}
 
-	{#if aside.length > 0}
-		<details open={roster.refused.length > 0}>
-			<summary>{t.aside.title(aside.length)}</summary>
-			<ul>
-				{#each aside as { source, why }, i (i)}<li><strong>{source}</strong> {why}</li>{/each}
-			</ul>
-		</details>
-	{/if}
+	<NotCounted {rows} {removed} />
 
 	{#if standings.length > 0}
 		<ul class="legend">
@@ -313,15 +309,15 @@
 				<li><Cell {state} size={15} />{t.legend[state]}</li>
 			{/each}
 		</ul>
-		<ClassTable {standings} lessons={shown} {name} hasPoints={assignment !== undefined} />
-		{#if !isTeaching}<ClassAnswers reports={reports.newest} {lessons} />{/if}
+		<ClassTable {standings} lessons={shown} {name} {assignment} />
+		{#if !isTeaching}<ClassAnswers reports={answers} {lessons} />{/if}
 	{/if}
 
 	<input
 		bind:this={fileButton}
 		type="file"
 		multiple
-		accept=".json,.zip,.txt,application/json,application/zip,text/plain"
+		accept=".json,.zip,.tar,.gz,.tgz,.txt,application/json,application/zip,text/plain"
 		class="visually-hidden"
 		tabindex="-1"
 		aria-label={t.addFiles}
@@ -473,30 +469,7 @@
 		accent-color: var(--solid);
 	}
 
-	details {
-		margin-bottom: 1rem;
-		padding: 0.5rem 1rem;
-		border-radius: 6px;
-		background: var(--sunk);
-	}
-
-	summary {
-		font-weight: 600;
-		cursor: pointer;
-	}
-
-	details ul {
-		display: grid;
-		gap: 0.25rem;
-		max-height: 12rem;
-		padding: 0.5rem 0;
-		overflow: auto;
-		overflow-wrap: anywhere;
-		color: var(--ink-2);
-	}
-
-	#attendance strong,
-	details strong {
+	#attendance strong {
 		color: var(--ink);
 		font-weight: 600;
 	}

@@ -1,12 +1,14 @@
 <!-- @component The class: a row for each learner, with a cell for each step, and what the teacher should notice. -->
 <script lang="ts">
+	import type { Assignment } from '../../core/grading/assignment.ts';
 	import { isRejected, VERDICTS } from '../../core/grading/marks.ts';
+	import { isQuestion } from '../../core/grading/submission.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { useSettings } from '../settings/settings.svelte.ts';
 	import { timeText } from './time-text.ts';
 	import MarkDialog from './MarkDialog.svelte';
-	import type { Report } from './report.ts';
-	import { heldUpAt, nameOf, type ClassLesson, type Marked, type Standing } from './standing.ts';
+	import { labelOf } from './rows.ts';
+	import { heldUpAt, type ClassLesson, type Marked, type Standing } from './standing.ts';
 	import StepCells from './StepCells.svelte';
 	import Verdict from './Verdict.svelte';
 	import { useWords } from './words.ts';
@@ -15,11 +17,11 @@
 		standings: readonly Marked[];
 		lessons: readonly ClassLesson[];
 		name: string;
-		/** It's about an assignment. */
-		hasPoints: boolean;
+		assignment: Assignment | undefined;
 	}
 
-	let { standings, lessons, name, hasPoints }: Props = $props();
+	let { standings, lessons, name, assignment }: Props = $props();
+	let hasPoints = $derived(assignment !== undefined);
 	const settings = useSettings();
 	const texts = useWords();
 	let words = $derived(texts());
@@ -37,7 +39,7 @@
 	};
 	let rows = $derived.by(() => {
 		const way = sorted.up ? 1 : -1;
-		const byName = (a: Standing, b: Standing): number => order.compare(nameOf(a.report), nameOf(b.report));
+		const byName = (a: Marked, b: Marked): number => order.compare(labelOf(a.row), labelOf(b.row));
 		return standings.toSorted((a, b) =>
 			sorted.by === 'learner' ? way * byName(a, b) : way * COMPARE[sorted.by](a, b) || byName(a, b)
 		);
@@ -54,16 +56,24 @@
 			.map((verdict) => ({ verdict, count: standings.filter(({ mark }) => mark.verdict === verdict).length }))
 			.filter(({ count }) => count > 0)
 	);
-	/** A row of a live class stays the same row with each new report. */
-	const rowOf = (report: Report): Report | string => report.seat ?? report;
 	/** Whose mark is open. */
-	let opened = $state.raw<Report | string | undefined>();
-	let shown = $derived(standings.find(({ report }) => rowOf(report) === opened));
+	let opened = $state<string | undefined>();
+	let shown = $derived(standings.find(({ row }) => row.key === opened));
+
+	/** A correction answers the questions about one file, and a split says that they're two people. */
+	const needsLook = ({ row, mark }: Marked): boolean =>
+		row.correction
+			? row.correction.of !== row.key
+			: mark.findings.some((one) => isQuestion(one) && !(one.kind === 'namesake' && row.made === 'split'));
+	let questions = $derived(standings.filter(needsLook).length);
 
 	/** What the verdict alone doesn't say. */
-	function remarksOn({ report, mark }: Marked): string {
+	function remarksOn(marked: Marked): string {
+		const { report, row, mark } = marked;
 		const has = (kind: string): boolean => mark.findings.some((finding) => finding.kind === kind);
 		const remarks = [
+			needsLook(marked) && words.marks.question,
+			(row.correction || row.made) && words.marks.decided,
 			report.state === 'edited' && t.edited,
 			report.state === 'no checksum' && t.none,
 			has('loaded') && t.loaded,
@@ -79,7 +89,7 @@
 	}
 
 	function whereIs({ at, hasBegun, report }: Standing): string {
-		if (report.state === 'damaged') return '';
+		if (report.state === 'damaged' || report.state === 'missing') return '';
 		if (!hasBegun) return t.notStarted;
 		return at ? t.where(lessons[at.lesson]!.title, at.step + 1) : t.finished;
 	}
@@ -103,6 +113,7 @@
 			{#each verdicts as { verdict, count } (verdict)}<li><Verdict {verdict} /> {count}</li>{/each}
 		</ul>
 	{/if}
+	{#if questions > 0}<p><Icon name="question" />{words.marks.questions(questions)}</p>{/if}
 	{#if heldUp}
 		{@const lesson = lessons[heldUp.lesson]!}
 		<p id="held-up">
@@ -121,7 +132,7 @@
 			<Icon name="eye" />
 			<span
 				>{words.solutions(
-					helped.slice(0, MOST_NAMES).map(({ report, assisted }) => `${nameOf(report)} (${assisted})`),
+					helped.slice(0, MOST_NAMES).map(({ row, assisted }) => `${row.name} (${assisted})`),
 					Math.max(0, helped.length - MOST_NAMES)
 				)}</span
 			>
@@ -144,10 +155,13 @@
 			</tr>
 		</thead>
 		<tbody>
-			{#each rows as standing (rowOf(standing.report))}
-				{@const { report, mark } = standing}
+			{#each rows as standing (standing.row.key)}
+				{@const { row, mark } = standing}
 				<tr>
-					<th scope="row"><span class="name">{nameOf(report)}</span> <small>{whereIs(standing)}</small></th>
+					<th scope="row"
+						><span class="name">{row.name}</span><span class="id">{labelOf(row).slice(row.name.length)}</span>
+						<small>{whereIs(standing)}</small></th
+					>
 					{#each lessons as { id }, i (id)}
 						{@const states = standing.lessons[i]}
 						<td>
@@ -165,7 +179,7 @@
 					<td>{standing.lastAt === 0 ? '' : timeText(standing.lastAt, settings.language, words)}</td>
 					{#if hasPoints}<td class="points">{words.marks.outOf(mark.points, mark.outOf)}</td>{/if}
 					<td>
-						<button class="verdict" aria-haspopup="dialog" onclick={() => (opened = rowOf(report))}>
+						<button class="verdict" aria-haspopup="dialog" onclick={() => (opened = row.key)}>
 							<Verdict verdict={mark.verdict} />
 							<span class="remarks">{remarksOn(standing)}</span>
 							<Icon name="chevron-right" size={14} />
@@ -189,7 +203,13 @@
 		</tfoot>
 	</table>
 </div>
-{#if shown}<MarkDialog marked={shown} {lessons} {hasPoints} onclose={() => (opened = undefined)} />{/if}
+{#if shown}<MarkDialog
+		marked={shown}
+		rows={rows.map(({ row }) => row)}
+		{lessons}
+		{assignment}
+		onclose={() => (opened = undefined)}
+	/>{/if}
 
 <style>
 	.frame {
@@ -268,6 +288,10 @@
 
 	small {
 		display: block;
+	}
+
+	small,
+	.id {
 		color: var(--ink-2);
 		font-size: 0.75rem;
 		font-weight: 500;

@@ -1,12 +1,15 @@
 <!-- @component One learner's mark: why they got this verdict, their points in each lesson, and their attempts to watch. -->
 <script lang="ts">
+	import type { Assignment } from '../../core/grading/assignment.ts';
 	import type { Attempt } from '../../core/grading/attempt.ts';
 	import { LESSON_POINTS } from '../../core/grading/marks.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import { unpackAttempts } from '../storage/attempts.ts';
-	import { findingText } from './finding-text.ts';
-	import { nameOf, sourceOf, type ClassLesson, type Marked } from './standing.ts';
+	import { changeTexts, findingText } from './finding-text.ts';
+	import MarkEditor from './MarkEditor.svelte';
+	import { labelOf, type Row } from './rows.ts';
+	import { sourceOf, type ClassLesson, type Marked } from './standing.ts';
 	import { timeText } from './time-text.ts';
 	import Verdict from './Verdict.svelte';
 	import { watch } from './watch.ts';
@@ -15,15 +18,17 @@
 	interface Props {
 		marked: Marked;
 		lessons: readonly ClassLesson[];
-		hasPoints: boolean;
+		/** All of the table. */
+		rows: readonly Row[];
+		assignment: Assignment | undefined;
 		onclose: () => void;
 	}
 
-	let { marked, lessons, hasPoints, onclose }: Props = $props();
+	let { marked, lessons, rows, assignment, onclose }: Props = $props();
 	const app = useApp();
 	const texts = useWords();
 	let t = $derived(texts().marks);
-	let { report, mark } = $derived(marked);
+	let { report, row, mark } = $derived(marked);
 	let attempts = $derived(lessons.map(({ id }) => unpackAttempts(report.attempts?.[id]) ?? []));
 	let hasFailed = $state(false);
 	let dialog: HTMLDialogElement;
@@ -31,30 +36,35 @@
 	$effect(() => dialog.showModal());
 
 	function open(lesson: string, attempt: Attempt): void {
-		watch(app, lesson, attempt, nameOf(report), t.watch).catch(() => (hasFailed = true));
+		watch(app, lesson, attempt, row.name, t.watch).catch(() => (hasFailed = true));
 	}
 </script>
 
 <dialog bind:this={dialog} aria-labelledby="mark-title" {onclose}>
-	<h2 id="mark-title" tabindex="-1" autofocus>{nameOf(report) || texts().pasted}</h2>
-	<p>{t.source(sourceOf(report, texts()), timeText(report.savedAt, app.settings.language, texts()))}</p>
+	<h2 id="mark-title" tabindex="-1" autofocus>{labelOf(row) || texts().pasted}</h2>
+	<p>
+		{report.savedAt === 0
+			? report.source
+			: t.source(sourceOf(report, texts()), timeText(report.savedAt, app.settings.language, texts()))}
+	</p>
 	<div class="verdict">
 		<Verdict verdict={mark.verdict} />
-		{#if hasPoints}<strong>{t.total(mark.points, mark.outOf)}</strong>{/if}
+		{#if assignment}<strong>{t.total(mark.points, mark.outOf)}</strong>{/if}
 	</div>
 	<ul class="findings">
 		{#each mark.findings as finding, i (i)}<li>{findingText(finding, lessons, t)}</li>{:else}<li>
 				{t.allConfirmed}
 			</li>{/each}
+		{#each changeTexts(marked, t) as text, i (i)}<li><strong>{text}</strong></li>{/each}
 	</ul>
-	{#if hasPoints && report.attempts}
+	{#if assignment && report.attempts}
 		<ul class="lessons">
-			{#each lessons as { id, title, steps }, i (id)}
-				{@const { done, assisted, points } = mark.lessons[i]!}
+			{#each lessons as { id, title }, i (id)}
+				{@const { done, assisted, steps, points } = mark.lessons[i]!}
 				{@const own = attempts[i]!}
 				<li>
 					<h3>{title}</h3>
-					<p>{t.total(points, LESSON_POINTS)} · {t.steps(done.length, steps.length, assisted.length)}</p>
+					<p>{t.total(points, LESSON_POINTS)} · {t.steps(done.length, steps, assisted.length)}</p>
 					{#each own as attempt, n (n)}
 						{@const text = own.length > 1 ? t.watch.nth(n + 1) : t.watch.one}
 						<button class="button small" aria-label="{text}: {title}" onclick={() => open(id, attempt)}
@@ -66,6 +76,10 @@
 		</ul>
 	{/if}
 	{#if hasFailed}<p role="alert">{texts().lead.failed}</p>{/if}
+	<details>
+		<summary>{t.edit.title}</summary>
+		<MarkEditor {marked} {rows} {assignment} ondone={() => dialog.close()} />
+	</details>
 	<button class="button" onclick={() => dialog.close()}>{texts().code.close}</button>
 </dialog>
 
@@ -109,6 +123,17 @@
 	.lessons li {
 		padding: 0.75rem 0;
 		border-top: 1px solid var(--line);
+	}
+
+	details {
+		margin-bottom: 0.75rem;
+		border-top: 1px solid var(--line);
+	}
+
+	summary {
+		padding: 0.75rem 0 0.25rem;
+		font-weight: 600;
+		cursor: pointer;
 	}
 
 	.lessons button {

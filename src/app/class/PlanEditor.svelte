@@ -1,5 +1,6 @@
 <!-- @component Makes a class link: name, lessons in their order, language, text size. -->
 <script lang="ts">
+	import { groups, sum } from 'd3';
 	import { ABOUT, LANGUAGES, type Language } from '../../languages/table.ts';
 	import { headOf, type CourseEntry } from '../course/site-index.ts';
 	import Icon from '../icons/Icon.svelte';
@@ -18,7 +19,7 @@
 	let t = $derived(texts().plan);
 	let plan = $derived(roster.plan);
 	let chosen = $derived(plan.lessons.flatMap((id) => course.find((entry) => entry.id === id) ?? []));
-	let others = $derived(course.filter(({ id }) => !plan.lessons.includes(id)));
+	let chapters = $derived(groups(course, ({ chapter }) => chapter?.id ?? ''));
 	let languages = $derived([
 		{ value: '' as const, text: t.anyLanguage },
 		...LANGUAGES.map((value) => ({ value, text: ABOUT[value].name, lang: value }))
@@ -26,8 +27,17 @@
 
 	const titleOf = ({ languages }: CourseEntry): string => headOf({ languages }, settings.language).title;
 
-	function toggle(id: string): void {
-		const lessons = plan.lessons.includes(id) ? plan.lessons.filter((one) => one !== id) : [...plan.lessons, id];
+	const minutesOf = ({ languages }: CourseEntry): number => headOf({ languages }, settings.language).minutes;
+	const sizeOf = (entries: readonly CourseEntry[]): string =>
+		settings.t.home.size(entries.length, sum(entries, minutesOf));
+	const isChosen = ({ id }: CourseEntry): boolean => plan.lessons.includes(id);
+
+	/** Adds those that are missing, or removes all if none is. */
+	function toggle(entries: readonly CourseEntry[]): void {
+		const ids = entries.map(({ id }) => id);
+		const lessons = entries.every(isChosen)
+			? plan.lessons.filter((id) => !ids.includes(id))
+			: [...new Set([...plan.lessons, ...ids])];
 		roster.change({ lessons });
 	}
 
@@ -66,11 +76,42 @@
 
 <fieldset>
 	<legend>{t.lessons}</legend>
-	{#if chosen.length === 0}<p>{t.lessonsLead}</p>{/if}
+	<div class="chapters">
+		{#each chapters as [id, entries] (id)}
+			{@const title = entries[0]!.chapter?.title[settings.language] ?? t.lessons}
+			{@const isWhole = entries.every(isChosen)}
+			<div role="group" aria-label={title}>
+				<div class="chapter">
+					<label
+						><input
+							type="checkbox"
+							checked={isWhole}
+							indeterminate={!isWhole && entries.some(isChosen)}
+							onchange={() => toggle(entries)}
+						/>{title}</label
+					>
+					<small>{sizeOf(entries)}</small>
+				</div>
+				<ul>
+					{#each entries as entry (entry.id)}
+						<li>
+							<label
+								><input type="checkbox" checked={isChosen(entry)} onchange={() => toggle([entry])} />{titleOf(
+									entry
+								)}</label
+							>
+							<small>{settings.t.top.minutes(minutesOf(entry))}</small>
+						</li>
+					{/each}
+				</ul>
+			</div>
+		{/each}
+	</div>
+	<p role="status">{chosen.length === 0 ? t.lessonsLead : t.chosen(sizeOf(chosen))}</p>
 	<ol>
 		{#each chosen as entry, i (entry.id)}
 			<li>
-				<label><input type="checkbox" checked onchange={() => toggle(entry.id)} />{i + 1}. {titleOf(entry)}</label>
+				<label><input type="checkbox" checked onchange={() => toggle([entry])} />{i + 1}. {titleOf(entry)}</label>
 				<button
 					class="icon-button"
 					disabled={i === 0}
@@ -88,13 +129,6 @@
 			</li>
 		{/each}
 	</ol>
-	<ul>
-		{#each others as entry (entry.id)}
-			<li>
-				<label><input type="checkbox" checked={false} onchange={() => toggle(entry.id)} />{titleOf(entry)}</label>
-			</li>
-		{/each}
-	</ul>
 </fieldset>
 
 <fieldset class="assignment">
@@ -188,9 +222,29 @@
 		width: 15rem;
 	}
 
-	ul {
-		display: grid;
-		grid-template-columns: repeat(auto-fill, minmax(min(17rem, 100%), 1fr));
+	.chapters {
+		columns: 21rem;
+		column-gap: 2.5rem;
+	}
+
+	.chapters ul {
+		margin: 0 0 0.75rem 0.75rem;
+	}
+
+	.chapters > div {
+		break-inside: avoid;
+	}
+
+	.chapter {
+		border-bottom: 1px solid var(--line);
+		font-weight: 600;
+	}
+
+	small {
+		margin-left: 0.5rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		font-weight: 400;
 	}
 
 	ol {
@@ -202,11 +256,13 @@
 		border-block: 1px solid var(--line);
 	}
 
+	.chapter,
 	li {
 		display: flex;
 		align-items: center;
 	}
 
+	.chapter label,
 	li label {
 		display: flex;
 		flex: 1;
@@ -215,6 +271,7 @@
 		min-height: var(--hit);
 	}
 
+	.chapter input,
 	li input {
 		flex: none;
 		width: 1rem;

@@ -1,7 +1,6 @@
 import type { Choice, Lesson } from '../../core/lesson/lesson-types.ts';
 import { answerKey, withAnswersByPrediction, withNewNames } from '../progress/progress.ts';
 import type { Report } from './report.ts';
-import { nameOf } from './standing.ts';
 
 /** How a class has answered one question. */
 export interface Tally {
@@ -19,7 +18,7 @@ export interface Tally {
 export function talliesOf({ id, steps }: Pick<Lesson, 'id' | 'steps'>, reports: readonly Report[]): Tally[] {
 	const learners = reports.flatMap((report) => {
 		const own = report.lessons[id];
-		return own ? { ...withNewNames(withAnswersByPrediction(own), steps), name: nameOf(report) } : [];
+		return own ? { ...withNewNames(withAnswersByPrediction(own), steps), name: report.name } : [];
 	});
 	return steps.flatMap((step, index) =>
 		step.blocks.flatMap((block) => {

@@ -1,16 +1,8 @@
 import { plainName } from '../../core/grading/assignment.ts';
-import { isSamePerson } from '../../core/grading/marks.ts';
+import { isSamePerson, wordsOf } from '../../core/grading/names.ts';
 
 /** The same for a name in another order, or without its accents. */
-const looseName = (name: string): string =>
-	(
-		plainName(name)
-			.normalize('NFD')
-			.replace(/[\p{M}'’]/gu, '')
-			.match(/\p{sc=Han}|[^\p{sc=Han}\P{L}]+|\d+/gu) ?? [name]
-	)
-		.sort()
-		.join(' ');
+const looseName = (name: string): string => wordsOf(name).sort().join(' ') || name;
 
 const hanIn = (name: string): string => name.replace(/\P{sc=Han}/gu, '');
 

@@ -1,6 +1,6 @@
 import type { ClassTexts } from '../../languages/en/class.ts';
-import { findingText } from './finding-text.ts';
-import { nameOf, sourceOf, type ClassLesson, type Marked } from './standing.ts';
+import { changeTexts, findingText } from './finding-text.ts';
+import { sourceOf, type ClassLesson, type Marked } from './standing.ts';
 
 type Cell = string | number;
 
@@ -15,6 +15,12 @@ export function classCsv(
 	t: ClassTexts,
 	hasPoints = false
 ): string {
+	// These come last, and only if they're needed, so that all other columns stay where spreadsheets expect them.
+	const extras = [
+		{ title: t.marks.csv.id, cells: standings.map(({ row }) => identifier(row.account?.id)) },
+		{ title: t.marks.csv.number, cells: standings.map(({ row }) => identifier(row.number)) },
+		{ title: t.marks.csv.changes, cells: standings.map((one) => typed(changeTexts(one, t.marks).join(' '))) }
+	].filter(({ cells }) => cells.some(Boolean));
 	const head: Cell[] = [
 		t.table.learner,
 		t.csv.class,
@@ -37,13 +43,14 @@ export function classCsv(
 					t.marks.csv.outOf,
 					...lessons.map(({ title }) => t.marks.csv.pointsIn(title))
 				]
-			: [])
+			: []),
+		...extras.map(({ title }) => title)
 	];
-	const rows = standings.map((standing): Cell[] => {
+	const rows = standings.map((standing, i): Cell[] => {
 		const { report, at, mark } = standing;
 		const lesson = at && lessons[at.lesson];
 		return [
-			typed(nameOf(report)),
+			typed(standing.row.name),
 			typed(report.class || className),
 			standing.lastAt === 0 ? '' : dateOf(standing.lastAt),
 			lesson?.title ?? '',
@@ -52,7 +59,7 @@ export function classCsv(
 			standing.assisted,
 			standing.skipped,
 			standing.tries,
-			{ intact: t.csv.no, edited: t.csv.yes, 'no checksum': t.csv.unknown, damaged: t.csv.unknown }[report.state],
+			report.state === 'intact' ? t.csv.no : report.state === 'edited' ? t.csv.yes : t.csv.unknown,
 			typed(sourceOf(report, t)),
 			...standing.lessons.map(
 				(steps) => (steps ?? []).filter((state) => state === 'done' || state === 'assisted').length
@@ -66,7 +73,8 @@ export function classCsv(
 						mark.outOf,
 						...mark.lessons.map(({ points }) => points)
 					]
-				: [])
+				: []),
+			...extras.map(({ cells }) => cells[i]!)
 		];
 	});
 	return writeCsv([head, ...rows]);
@@ -74,10 +82,18 @@ export function classCsv(
 
 /** With a byte order mark, without which Excel takes UTF-8 for an older encoding (RFC 4180 for the rest). */
 export function writeCsv(rows: readonly (readonly Cell[])[]): string {
-	const quoted = (cell: Cell): string =>
-		/[",\r\n]/.test(String(cell)) ? `"${String(cell).replaceAll('"', '""')}"` : String(cell);
+	const quoted = (cell: Cell): string => {
+		const text = oneLine(String(cell));
+		return /[",]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+	};
 	return `\ufeff${rows.map((row) => `${row.map(quoted).join(',')}\r\n`).join('')}`;
 }
+
+/** Without control characters, and without those that change the direction of the text after them. */
+const oneLine = (text: string): string => text.replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]+/gu, ' ').trim();
+
+/** Platforms wouldn't recognise an ID with an apostrophe, so it only gets one if a spreadsheet would change it. */
+const identifier = (id = ''): string => (/^(0|[1-9]\d{0,10})$/.test(id) ? id : typed(id));
 
 /** As spreadsheets read it in any country. */
 export function dateOf(time: number): string {
@@ -91,6 +107,6 @@ export function dateOf(time: number): string {
  * (OWASP, "CSV Injection")
  */
 function typed(text: string): string {
-	const line = text.replace(/[\t\r\n]+/g, ' ').trim();
+	const line = oneLine(text);
 	return /^[=+\-@＝＋－＠']/.test(line) || /^[\d\s.,:/%e+-]+$/i.test(line) ? `'${line}` : line;
 }

@@ -1,12 +1,13 @@
-import type { Finding } from '../../core/grading/marks.ts';
+import type { Finding } from '../../core/grading/submission.ts';
 import type { MarkTexts } from '../../languages/en/class/marks.ts';
-import type { ClassLesson } from './standing.ts';
+import type { ClassLesson, Marked } from './standing.ts';
 
 /** A finding as a sentence or two for the teacher. */
 export function findingText(finding: Finding, lessons: readonly ClassLesson[], { findings: t }: MarkTexts): string {
 	const title = 'lesson' in finding ? (lessons.find(({ id }) => id === finding.lesson)?.title ?? finding.lesson) : '';
 	switch (finding.kind) {
 		case 'cut':
+		case 'missing':
 		case 'edited':
 		case 'plain':
 		case 'late':
@@ -16,25 +17,46 @@ export function findingText(finding: Finding, lessons: readonly ClassLesson[], {
 		case 'inputs':
 		case 'edition':
 		case 'simulation':
+		case 'seed':
 		case 'slow':
 			return t[finding.kind](title);
 		case 'missed':
 		case 'unrecorded':
 			return t[finding.kind](title, finding.steps);
 		case 'twin':
+		case 'owner':
+		case 'overlap':
 		case 'lent':
 			return t[finding.kind](title, finding.name);
-		case 'seed':
-			return finding.owner ? t.owner(title, finding.owner) : t.seed(title);
+		case 'namesake':
+			return t.namesake(finding.name);
 		case 'failed':
 			return t.failed(title, finding.message);
 		case 'assignment':
 			return t.assignment(finding.title);
 		case 'sender':
-			return t.sender(finding.sender, finding.name);
+		case 'otherName':
+			return t[finding.kind](finding.sender, finding.name);
 		case 'loaded': {
 			const names = finding.names.filter(Boolean);
 			return names.length > 0 ? t.loaded(names) : t.loadedEdited;
 		}
 	}
+}
+
+/** What the teacher has changed in a row, as sentences. */
+export function changeTexts({ row, mark, calculated }: Marked, { changes: t, verdicts }: MarkTexts): string[] {
+	const { made, correction, key } = row;
+	const changes = [
+		mark.verdict !== calculated.verdict && t.verdict(verdicts[calculated.verdict]),
+		mark.points !== calculated.points && t.points(calculated.points)
+	];
+	const all = [
+		made && t[made],
+		...changes,
+		correction && !changes.some(Boolean) && t.confirmed,
+		correction && correction.of !== key && t.newFile,
+		correction?.note
+	];
+	return all.flatMap((text) => text || []);
 }

@@ -1,7 +1,8 @@
-import { ZIP_FILES } from './parts.ts';
+import type { Steps } from '../progress/code.ts';
+import { HEAD_BYTES, isOurs, sizeProblem } from './file-kinds.ts';
+import { UPLOADS } from './parts.ts';
 import { pauses } from './pauses.ts';
-import { MOST_BYTES, ReportError, type GivenFile } from './report.ts';
-import { filesInZip, isOurs, isZip, TOO_LARGE, ZIP_MOST } from './zip-files.ts';
+import { ReportError, type Refused, type Report } from './report.ts';
 
 /** A file as the browser hands it over, with the folders it was in. */
 export interface DroppedFile {
@@ -37,16 +38,29 @@ async function filesOf(entry: FileSystemEntry): Promise<DroppedFile[]> {
 	}
 }
 
-/** The file itself, or what a zip file contains. @throws ReportError */
-export async function unpacked({ path, file }: DroppedFile): Promise<GivenFile[]> {
-	const changedAt = file.lastModified;
-	const read = async (): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer());
-	if (!isZip(new Uint8Array(await file.slice(0, 4).arrayBuffer())))
-		return [{ path, bytes: file.size > MOST_BYTES ? TOO_LARGE : await read(), changedAt }];
-	if (file.size > ZIP_MOST.bytes) throw new ReportError('largeZip');
-	const unpacking = filesInZip(await read(), changedAt, await ZIP_FILES.request());
-	for (const pause = pauses(); ; await pause()) {
-		const next = unpacking.next();
-		if (next.done) return next.value;
+/** @param onNext is told how many of the files have been read */
+export async function readDropped(
+	files: readonly DroppedFile[],
+	steps: Steps,
+	onNext?: (done: number) => void
+): Promise<{ reports: Report[]; refused: Refused[] }> {
+	const uploads = new (await UPLOADS.request()).Uploads(steps);
+	const pause = pauses();
+	for (const [done, { path, file }] of files.entries()) {
+		onNext?.(done);
+		try {
+			const problem = sizeProblem(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()), file.size);
+			if (problem) throw new ReportError(problem);
+			const reading = uploads.add({
+				path,
+				bytes: new Uint8Array(await file.arrayBuffer()),
+				changedAt: file.lastModified
+			});
+			while (!reading.next().done) await pause();
+		} catch (error) {
+			// What the browser itself can't read may have been moved or deleted since it was dropped.
+			uploads.refuse(path, error);
+		}
 	}
+	return uploads.all;
 }

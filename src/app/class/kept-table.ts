@@ -1,5 +1,6 @@
 // The teacher's table in IndexedDB. Recordings wouldn't fit into localStorage, or would crowd out the teacher's own work.
 import type { Replayed } from '../../core/grading/attempt.ts';
+import type { Decision } from './decisions.ts';
 import type { Refused, Report } from './report.ts';
 
 /** Raise it when a report gets another form, and migrate in `onupgradeneeded`. */
@@ -10,6 +11,7 @@ const STORE = 'table';
 export type Entry = { key: string } & (
 	| { report: Report }
 	| { refused: Refused }
+	| { decision: Decision; /** The report's key. */ of: string }
 	| {
 			replayed: Replayed;
 			lesson: string;

@@ -1,9 +1,12 @@
 // From reports to marks, for the class page and for `swarmlab grade`.
 import { assignedSeed, keyOf, type Assignment } from '../../core/grading/assignment.ts';
 import type { Replayed } from '../../core/grading/attempt.ts';
-import { isFor, marksOf, type Mark } from '../../core/grading/marks.ts';
+import { isFor, marksOf, withVerdict, type Mark } from '../../core/grading/marks.ts';
 import { withNewNames, type Progress } from '../progress/progress.ts';
+import { accountKey } from './accounts.ts';
+import { hashesOf } from './report-keys.ts';
 import type { Report } from './report.ts';
+import type { Row } from './rows.ts';
 import { standingOf, type ClassLesson, type Marked } from './standing.ts';
 
 /** One learner's recordings of one lesson. */
@@ -24,7 +27,8 @@ export function commonAssignment(reports: readonly Report[]): Assignment | undef
 		for (const one of all) groups.set(textOf(one), [...(groups.get(textOf(one)) ?? []), one]);
 		return [...groups.values()].sort((a, b) => b.length - a.length)[0] ?? [];
 	};
-	const named = reports.flatMap(({ assignment }) => assignment ?? []);
+	const intact = reports.filter(({ state, assignment }) => assignment && state === 'intact');
+	const named = (intact.length > 0 ? intact : reports).flatMap(({ assignment }) => assignment ?? []);
 	return commonest(commonest(named, keyOf), JSON.stringify)[0];
 }
 
@@ -49,19 +53,26 @@ export function replaysOf(
 export function markAll(
 	assignment: Assignment | undefined,
 	lessons: readonly ClassLesson[],
-	reports: readonly Report[],
+	rows: readonly Row[],
 	replayed: (report: Report) => Readonly<Record<string, Replayed>>
 ): Marked[] {
 	const graded = assignment ?? NO_ASSIGNMENT;
-	const submissions = reports.map((report) => ({
+	const submissions = rows.map(({ report, name, account, number }) => ({
 		...report,
+		learner: name,
+		number,
+		account: account && { id: accountKey(account), name: account.isAnonymous ? '' : account.name },
+		hashes: hashesOf(report),
 		lessons: withTodaysSteps(report, lessons),
 		replayed: replayed(report)
 	}));
-	return marksOf(graded, lessons, submissions).map((mark, i) => {
-		const report = reports[i]!;
+	return marksOf(graded, lessons, submissions).map((calculated, i) => {
+		const row = rows[i]!;
+		const { report, correction } = row;
+		const judged = correction ? withVerdict(calculated, correction.verdict) : calculated;
+		const mark = { ...judged, points: correction?.points ?? judged.points };
 		const shown = isFor(graded, report) ? confirmed(submissions[i]!.lessons, lessons, mark) : report.lessons;
-		return { ...standingOf({ ...report, lessons: shown }, lessons), report, mark };
+		return { ...standingOf({ ...report, lessons: shown }, lessons), report, row, mark, calculated };
 	});
 }
 

@@ -14,11 +14,13 @@ export interface NameList {
 	columns: number[];
 }
 
-// Headings in small letters, without spaces and punctuation. A spreadsheet needn't be in the page's language.
+// Headings in small letters, without accents, spaces and punctuation. A spreadsheet needn't be in the page's language.
 const WHOLE =
-	/^((full|display|students?|learner|participant)?names?|(student|learner|participant)s?|(学生|学员)?姓名|学生|学员|名字|nom|nombre)$/;
-const GIVEN = /^((student)?(first|given|fore)(names?)?|名|vorname|prénom)$/;
-const FAMILY = /^((student)?(last|family|sur)(name)?|姓氏?|nachname|apellidos?)$/;
+	/^((full|display|students?|learner|participant)?names?|(student|learner|participant)s?|(学生|学员)?姓名|学生|学员|名字|nom(complet|e?t?prenom)?|prenome?t?nom|(nombre|nome)(completo)?|vollstandigername|naam|氏名|фио)$/;
+const GIVEN =
+	/^((student)?(first|given|fore)(names?)?|名|vorname|prenoms?|nombres|voornaam|imie|fornamn|fornavn|etunimi|имя)$/;
+const FAMILY =
+	/^((student)?(last|family|sur)(name)?|姓氏?|nachname|familienname|nom(defamille|dusage|usuel|denaissance|patronymique)|apellidos?|sobrenome|apelido|cognome|achternaam|nazwisko|efternamn|e[ft]ternavn|sukunimi|фамилия)$/;
 /** Canvas has these among its students. */
 const NOBODY = /^(points possible|student, test)$/i;
 
@@ -96,7 +98,7 @@ function rowsIn(given: string): string[][] {
 }
 
 function namedColumns(row: readonly string[]): number[] {
-	const words = row.map((cell) => cell.toLowerCase().replace(/\P{L}/gu, ''));
+	const words = row.map((cell) => cell.toLowerCase().normalize('NFD').replace(/\P{L}/gu, ''));
 	const [whole = -1, given = -1, family = -1] = [WHOLE, GIVEN, FAMILY].map((heading) =>
 		words.findIndex((word, i) => heading.test(word) && !/[\d#]/.test(row[i]!))
 	);

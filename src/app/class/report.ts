@@ -1,10 +1,12 @@
 import type { Assignment } from '../../core/grading/assignment.ts';
+import type { Submission } from '../../core/grading/submission.ts';
 import { EncodingError, fileText } from '../../core/sim/file-text.ts';
 import { assignmentOf, readPlan } from '../progress/class-plan.ts';
 import { attemptsIn, PROGRESS_VERSION, progressIn, signatureIn } from '../progress/progress-file.ts';
 import type { Progress } from '../progress/progress.ts';
-import { stateOf } from '../progress/checksum.ts';
+import { isTooDeep, stateOf } from '../progress/checksum.ts';
 import { CodeError, codesIn, readCode, type Steps } from '../progress/code.ts';
+import { candidatesIn, type Account } from './accounts.ts';
 
 /** The progress of one learner at one moment, from a file or a code. */
 export interface Report {
@@ -25,7 +27,7 @@ export interface Report {
 	/** Who has sent it, in a live class. */
 	seat?: string;
 	/** A code that was changed can't be read at all, so those that can are intact. */
-	state: 'intact' | 'edited' | 'no checksum' | 'damaged';
+	state: Submission['state'];
 	/** '' without one. */
 	checksum: string;
 	/** Lessons of a code whose steps are different here. */
@@ -34,8 +36,8 @@ export interface Report {
 	assignment?: Assignment;
 	/** By lesson; they're checked when they're replayed. */
 	attempts?: Readonly<Record<string, unknown>>;
-	/** Who has uploaded it, if a learning platform says so. */
-	sender?: string | undefined;
+	/** Who has uploaded it, if Gradescope's metadata says so. Other platforms say it in `source`. */
+	account?: Account;
 }
 
 export type Problem =
@@ -45,6 +47,7 @@ export type Problem =
 export interface Refused {
 	source: string;
 	why: Problem;
+	account?: Account;
 }
 
 export class ReportError extends Error {
@@ -66,8 +69,16 @@ export interface GivenFile {
 	changedAt: number;
 }
 
-/** @param steps only asked for if there's a code @throws ReportError */
-export function readReportFile({ path, bytes, changedAt }: GivenFile, steps: Steps | (() => Steps)): Report[] {
+/**
+ * @param steps only asked for if there's a code
+ * @param onBadCode with it, a code that can't be read doesn't stop the others in a chat
+ * @throws ReportError
+ */
+export function readReportFile(
+	{ path, bytes, changedAt }: GivenFile,
+	steps: Steps | (() => Steps),
+	onBadCode?: (error: unknown) => void
+): Report[] {
 	if (bytes.length > MOST_BYTES) throw new ReportError('size');
 	let text: string;
 	try {
@@ -85,7 +96,15 @@ export function readReportFile({ path, bytes, changedAt }: GivenFile, steps: Ste
 	// Somebody may have saved a chat. In a progress file, a code is something that was typed into a terminal.
 	const codes = progressIn(file) ? [] : codesIn(text);
 	if (codes.length > 0)
-		return codes.map((code) => readReportCode(code, typeof steps === 'function' ? steps() : steps, path));
+		return codes.flatMap((code) => {
+			try {
+				return readReportCode(code, typeof steps === 'function' ? steps() : steps, path);
+			} catch (error) {
+				if (!onBadCode) throw error;
+				onBadCode(error);
+				return [];
+			}
+		});
 	if (file === undefined) throw new ReportError('json');
 	return [reportOf(file, path, changedAt)];
 }
@@ -97,6 +116,8 @@ function reportOf(file: unknown, source: string, changedAt: number): Report {
 	const lessons = progressIn(given);
 	if (!lessons) throw new ReportError('json');
 	const head = headOf(given, source, changedAt);
+	// No browser has saved this, so it isn't put into the row of one.
+	if (isTooDeep(given)) return { ...head, id: undefined, lessons: {}, state: 'damaged' };
 	if (Object.keys(lessons).length === 0 && !head.assignment) throw new ReportError('empty');
 	return { ...head, lessons, state: stateOf(given), ...(head.assignment && { attempts: attemptsIn(given) }) };
 }
@@ -110,18 +131,17 @@ function headOf(
 	const { learner, class: className, assignment: link, open, saved, checksum } = signatureIn(file);
 	const savedAt = Date.parse(saved ?? '');
 	const assignment = assignmentOf(readPlan(link ?? ''));
-	const sender = senderIn(source);
 	return {
 		source,
 		id: learner?.id,
 		name: learner?.name ?? nameFrom(source),
 		...(learner?.number && { number: learner.number }),
 		class: className ?? '',
-		savedAt: Number.isNaN(savedAt) ? changedAt : savedAt,
+		savedAt: savedAt >= 0 && savedAt < Date.UTC(9999) ? savedAt : changedAt,
 		checksum: checksum ?? '',
 		unknown: 0,
 		...(open && { at: { lesson: open } }),
-		...(assignment && { assignment, sender })
+		...(assignment && { assignment })
 	};
 }
 
@@ -159,17 +179,10 @@ export function readReportCode(code: string, steps: Steps, source = ''): Report 
 	}
 }
 
-/** Moodle puts each learner's file into a folder such as `Amara Okafor_4711_assignsubmission_file`. */
-const senderIn = (path: string): string | undefined =>
-	path
-		.split('/')
-		.map((part) => /^(.+?)_\d+_assignsubmission/.exec(part)?.[1])
-		.find(Boolean);
-
 /** What a file's name says about whose it is. */
 export function nameFrom(path: string): string {
 	const parts = path.split('/');
-	const submitted = senderIn(path);
+	const submitted = candidatesIn(path).find(({ isCertain }) => isCertain)?.name;
 	if (submitted) return submitted;
 	const own = (parts.at(-1) ?? '')
 		.replace(/\.\w+$/, '')

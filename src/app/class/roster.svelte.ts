@@ -2,20 +2,17 @@ import { sha256Hex } from '../../core/sim/sha256.ts';
 import { isTexts } from '../progress/progress.ts';
 import { keep, kept, storage } from '../storage/storage.ts';
 import { codesIn, type Steps } from '../progress/code.ts';
-import { unpacked, type DroppedFile } from './given-files.ts';
+import type { Change, Decisions } from './decisions.ts';
+import { readDropped, type DroppedFile } from './given-files.ts';
 import { readPlan, writePlan, type ClassPlan } from '../progress/class-plan.ts';
 import { forgetEntries, keepEntries, keptEntries } from './kept-table.ts';
 import { LIVE } from './live/parts.ts';
-import { pauses } from './pauses.ts';
 import { Replays } from './replays.svelte.ts';
-import { readReportCode, readReportFile, ReportError, type Refused, type Report } from './report.ts';
+import { reportKey } from './report-keys.ts';
+import { readReportCode, ReportError, type Refused, type Report } from './report.ts';
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 const NO_CLASS: ClassPlan = { name: '', lessons: [], size: 100 };
-
-/** An edited copy has the same checksum as its original, but another state. */
-const keyOf = ({ name, sender, savedAt, lessons, state, assignment, checksum }: Report): string =>
-	JSON.stringify([name, savedAt, lessons, assignment && [sender, state, checksum]]);
 
 /** Changes with Swarmlab and with the lessons, whose files have hashes in their names. */
 const SITE = sha256Hex(import.meta.url + document.getElementById('site-index')?.textContent);
@@ -24,6 +21,7 @@ const SITE = sha256Hex(import.meta.url + document.getElementById('site-index')?.
 class Roster {
 	reports = $state.raw<readonly Report[]>([]);
 	refused = $state.raw<readonly Refused[]>([]);
+	decisions = $state.raw<Decisions>(new Map());
 	/** While files are being read. */
 	reading = $state.raw<{ done: number; of: number } | undefined>();
 	/** The class as its link describes it. This browser keeps it. */
@@ -39,7 +37,7 @@ class Roster {
 	readonly replays = new Replays(({ report, lesson }, replayed) => {
 		// These may go better next time.
 		if (replayed.doubts.some(({ kind }) => kind === 'slow' || kind === 'failed')) return;
-		const of = keyOf(report);
+		const of = reportKey(report);
 		this.watch(keepEntries([{ key: `replayed ${lesson} ${of}`, of, lesson, replayed, site: SITE }]));
 	});
 	/** The teacher wants to grade the assignment that the files name, and not the one of the class link. */
@@ -71,27 +69,14 @@ class Roster {
 		LIVE.loaded?.teaching.setPlan(writePlan(this.plan));
 	}
 
-	/** A file that can't be read doesn't stop the others. */
+	decide(change: Change): void {
+		const fresh = change(this.decisions);
+		this.decisions = new Map([...this.decisions, ...fresh]);
+		this.watch(keepEntries(fresh.map(([of, decision]) => ({ key: `decision ${of}`, of, decision }))));
+	}
+
 	async addFiles(files: readonly DroppedFile[], steps: Steps): Promise<void> {
-		const reports: Report[] = [];
-		const refused: Refused[] = [];
-		const pause = pauses();
-		const attempt = async (source: string, read: () => Promise<void> | void): Promise<void> => {
-			await pause();
-			try {
-				await read();
-			} catch (error) {
-				// What the browser itself can't read may have been moved or deleted since it was dropped.
-				refused.push({ source, why: error instanceof ReportError ? error.kind : 'json' });
-			}
-		};
-		for (const [done, dropped] of files.entries()) {
-			this.reading = { done, of: files.length };
-			await attempt(dropped.path, async () => {
-				for (const file of await unpacked(dropped))
-					await attempt(file.path, () => void reports.push(...readReportFile(file, steps)));
-			});
-		}
+		const { reports, refused } = await readDropped(files, steps, (done) => (this.reading = { done, of: files.length }));
 		this.reading = undefined;
 		this.add(reports, refused);
 	}
@@ -116,6 +101,7 @@ class Roster {
 	clear(): void {
 		this.reports = [];
 		this.refused = [];
+		this.decisions = new Map();
 		this.gradeByFiles(false);
 		this.replays.clear();
 		this.isUnkept = false;
@@ -128,11 +114,14 @@ class Roster {
 
 	private async readKept(): Promise<void> {
 		const entries = await keptEntries().catch(() => []);
+		this.decisions = new Map(
+			entries.flatMap((entry) => ('decision' in entry ? [[entry.of, entry.decision] as const] : []))
+		);
 		this.show(
 			entries.flatMap((entry) => ('report' in entry ? entry.report : [])),
 			entries.flatMap((entry) => ('refused' in entry ? entry.refused : []))
 		);
-		const reports = new Map(this.reports.map((report) => [keyOf(report), report]));
+		const reports = new Map(this.reports.map((report) => [reportKey(report), report]));
 		for (const entry of entries)
 			if ('replayed' in entry && entry.site === SITE && reports.has(entry.of))
 				this.replays.know(reports.get(entry.of)!, entry.lesson, entry.replayed);
@@ -140,15 +129,15 @@ class Roster {
 	}
 
 	private add(reports: readonly Report[], refused: readonly Refused[]): void {
-		const fresh = this.show(reports, refused).map((report) => ({ key: keyOf(report), report }));
+		const fresh = this.show(reports, refused).map((report) => ({ key: reportKey(report), report }));
 		this.watch(keepEntries([...fresh, ...refused.map((one) => ({ key: `refused ${one.source}`, refused: one }))]));
 	}
 
 	/** The same file may be dropped again, alone or with its folder. @returns the new reports */
 	private show(reports: readonly Report[], refused: readonly Refused[]): Report[] {
-		const known = new Set(this.reports.map(keyOf));
+		const known = new Set(this.reports.map(reportKey));
 		const fresh = reports.filter((report) => {
-			const key = keyOf(report);
+			const key = reportKey(report);
 			return !known.has(key) && known.add(key);
 		});
 		this.reports = [...this.reports, ...fresh];

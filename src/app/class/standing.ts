@@ -1,8 +1,8 @@
-import { plainName, type Assignment } from '../../core/grading/assignment.ts';
-import { isFor, isSamePerson, type Mark } from '../../core/grading/marks.ts';
+import type { Mark } from '../../core/grading/marks.ts';
 import type { ClassTexts } from '../../languages/en/class.ts';
 import { withNewNames, type Progress } from '../progress/progress.ts';
 import type { Report } from './report.ts';
+import type { Row } from './rows.ts';
 
 export type StepState = 'done' | 'assisted' | 'skipped' | 'todo';
 
@@ -41,53 +41,14 @@ export interface Standing {
 
 /** The same, once the recordings have been replayed. */
 export interface Marked extends Standing {
+	row: Row;
 	mark: Mark;
+	/** The mark without the teacher's correction. */
+	calculated: Mark;
 }
-
-/** Whoever uploads a classmate's file gets a row of their own. */
-export const nameOf = ({ name, sender }: Report): string => (sender && !isSamePerson(sender, name) ? sender : name);
 
 export const sourceOf = ({ source, seat }: Report, t: ClassTexts): string =>
 	source || (seat ? t.live.source : t.pasted);
-
-function isSameLearner(one: Report, other: Report, names: ReadonlyMap<Report, string>): boolean {
-	// Typing somebody's name in a live class mustn't replace their row.
-	if (one.seat || other.seat) return !(one.seat && other.seat) && one.id === other.id && one.name === other.name;
-	// In an assignment, the name decides. A renamed copy still has the ID of its original.
-	if (one.id && one.id === other.id && !one.assignment && !other.assignment) return true;
-	// The platform knows that they're two people.
-	if (one.sender && other.sender && one.sender !== other.sender) return false;
-	// Codes and old files don't say which class they're from.
-	const mayShareClass = one.class === '' || other.class === '' || one.class === other.class;
-	return mayShareClass && one.name !== '' && names.get(one) === names.get(other);
-}
-
-/** An older report of somebody who has a newer one. */
-export interface Outdated {
-	report: Report;
-	newer: Report;
-}
-
-/**
- * Each learner's newest report. The same name in a class is the same learner, and so is the same ID with another name.
- * @param assignment an intact file for it isn't replaced by a newer one that proves less
- */
-export function newestOf(
-	reports: readonly Report[],
-	assignment?: Assignment
-): { newest: Report[]; outdated: Outdated[] } {
-	const worth = (report: Report): number =>
-		assignment && isFor(assignment, report) ? 1 + Number(report.state === 'intact') : 0;
-	const names = new Map(reports.map((report) => [report, plainName(nameOf(report))]));
-	const newest: Report[] = [];
-	const outdated: Outdated[] = [];
-	for (const report of reports.toSorted((a, b) => worth(b) - worth(a) || b.savedAt - a.savedAt)) {
-		const newer = newest.find((one) => isSameLearner(one, report, names));
-		if (newer) outdated.push({ report, newer });
-		else newest.push(report);
-	}
-	return { newest, outdated };
-}
 
 export function standingOf(report: Report, lessons: readonly ClassLesson[]): Standing {
 	const progress = lessons.map(({ id, steps }) => report.lessons[id] && withNewNames(report.lessons[id], steps));

@@ -28,9 +28,16 @@ export function signedFile(
 /** Whether a progress file is as it was saved. */
 export function stateOf(file: Readonly<Record<string, unknown>>): 'intact' | 'edited' | 'no checksum' {
 	const { checksum, ...signature } = signatureIn(file);
+	if (isTooDeep(file)) return 'edited';
 	if (checksum !== undefined) return checksumOf(file) === checksum ? 'intact' : 'edited';
 	// Whoever takes the checksum out of a file has edited it, too.
 	return signature.saved || signature.learner || signature.assignment ? 'edited' : 'no checksum';
+}
+
+/** Our files have about ten levels. Thousands would overflow the stack of whatever copies or stores them. */
+export function isTooDeep(value: unknown, levels = 100): boolean {
+	if (typeof value !== 'object' || value === null) return false;
+	return levels === 0 || Object.values(value).some((child) => isTooDeep(child, levels - 1));
 }
 
 /** JSON with all keys in alphabetical order. */

@@ -1,28 +1,32 @@
 // Gradescope's formats: https://gradescope-autograders.readthedocs.io/en/latest/specs/
+import { gradescopeAccount } from '../../app/class/accounts.ts';
 import { findingText } from '../../app/class/finding-text.ts';
 import type { Refused, Report } from '../../app/class/report.ts';
 import type { ClassLesson } from '../../app/class/standing.ts';
-import { isSamePerson, LESSON_POINTS, type Mark } from '../../core/grading/marks.ts';
+import { LESSON_POINTS, type Mark } from '../../core/grading/marks.ts';
 import { markTexts as t } from '../../languages/en/class/marks.ts';
 import { InputError } from '../../site/input-error.ts';
 import { readInput } from '../read-input.ts';
 import { refusalText } from './marks-text.ts';
 
-/** The names in submission_metadata.json; a group has several. @throws InputError */
-export function uploadersIn(path: string): string[] {
+/** Reads submission_metadata.json. @returns what adds the uploader's account to a report @throws InputError */
+export function uploaderIn(path: string): (report: Report) => Report {
 	const text = readInput(path);
 	try {
-		const names = (JSON.parse(text) as { users: { name: string }[] }).users.map(({ name }) => name.trim());
-		if (names.length > 0) return names;
+		const { users } = JSON.parse(text) as { users: unknown };
+		const first = gradescopeAccount(users);
+		// A group has one submission, whichever of them has made a file.
+		if (first) return (report) => ({ ...report, account: { ...gradescopeAccount(users, report.name)!, id: first.id } });
 	} catch {
 		// It's said below.
 	}
 	throw new InputError(`${path} isn't Gradescope's submission_metadata.json: it has no users with names`);
 }
 
-export function withUploader(report: Report, uploaders: readonly string[]): Report {
-	const sender = uploaders.find((name) => isSamePerson(name, report.name)) ?? uploaders[0];
-	return sender === undefined ? report : { ...report, sender };
+/** The text of results.json if grading itself has failed. Without one, Gradescope can't tell the learner anything. */
+export function gradescopeFailure(reason: string): string {
+	const output = `Swarmlab couldn't grade this submission, so this isn't your mark. Show this message to your teacher.\n${reason}`;
+	return `${JSON.stringify({ score: 0, output, output_format: 'text', extra_data: { verdict: 'error' }, tests: [] }, null, '\t')}\n`;
 }
 
 /**
@@ -38,13 +42,13 @@ export function gradescopeResults(
 		? [t.verdicts[mark.verdict], ...mark.findings.map((finding) => findingText(finding, lessons, t))]
 		: ['No progress file could be read.', ...refused.map(refusalText)];
 	const tests = lessons.map(({ title, steps }, i) => {
-		const { done = [], assisted = [], points = 0 } = mark?.lessons[i] ?? {};
+		const { done = [], assisted = [], steps: of = steps.length, points = 0 } = mark?.lessons[i] ?? {};
 		return {
 			name: title,
 			number: String(i + 1),
 			score: points,
 			max_score: LESSON_POINTS,
-			output: t.steps(done.length, steps.length, assisted.length)
+			output: t.steps(done.length, of, assisted.length)
 		};
 	});
 	const results = {

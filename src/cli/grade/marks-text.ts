@@ -1,6 +1,8 @@
+import { group } from 'd3';
 import { findingText } from '../../app/class/finding-text.ts';
 import type { Problem, Refused } from '../../app/class/report.ts';
-import { nameOf, type ClassLesson, type Marked, type Outdated } from '../../app/class/standing.ts';
+import { labelOf } from '../../app/class/rows.ts';
+import type { ClassLesson, Marked } from '../../app/class/standing.ts';
 import { VERDICTS } from '../../core/grading/marks.ts';
 import { classTexts } from '../../languages/en/class.ts';
 
@@ -8,7 +10,6 @@ interface Graded {
 	marked: readonly Marked[];
 	lessons: readonly ClassLesson[];
 	refused: readonly Refused[];
-	outdated: readonly Outdated[];
 	hasPoints: boolean;
 }
 
@@ -28,23 +29,29 @@ export const refusalText = ({ source, why }: Refused): string => `${source}: ${R
 export const printable = (text: string): string => text.replace(/[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, '?');
 
 /** A line for each learner with its findings below it, the files that weren't counted, and how many got which verdict. */
-export function marksText({ marked, lessons, refused, outdated, hasPoints }: Graded): string {
+export function marksText({ marked, lessons, refused, hasPoints }: Graded): string {
 	const width = Math.max(...Object.values(t.verdicts).map(({ length }) => length));
+	const namesakes = group(marked, ({ row }) => row.name);
 	const rows = marked
-		.toSorted((a, b) => nameOf(a.report).localeCompare(nameOf(b.report), 'en', { numeric: true }))
-		.flatMap(({ report, mark, done }) => {
+		.toSorted((a, b) => labelOf(a.row).localeCompare(labelOf(b.row), 'en', { numeric: true }))
+		.flatMap(({ report, row, mark, done }) => {
+			const name = namesakes.get(row.name)!.length > 1 ? labelOf(row) : row.name;
 			const result = hasPoints ? t.outOf(mark.points, mark.outOf) : `${done} ticked`;
 			return [
-				`${t.verdicts[mark.verdict].padEnd(width)}  ${result.padStart(12)}  ${nameOf(report) || report.source}`,
+				`${t.verdicts[mark.verdict].padEnd(width)}  ${result.padStart(12)}  ${name || report.source}`,
 				...mark.findings.map((finding) => `    ${findingText(finding, lessons, t)}`)
 			];
 		});
 	const aside = [
 		...refused.map(refusalText),
-		...outdated.map(({ report, newer }) => {
-			const isSame = report.checksum !== '' && report.checksum === newer.checksum && report.state === newer.state;
-			return `${report.source}: ${isSame ? 'This is the same as' : `For ${nameOf(newer)}, what counts is`} ${newer.source}.`;
-		})
+		...marked.flatMap(({ row: { name, report: newer, others } }) =>
+			others
+				.filter(({ state }) => state !== 'missing')
+				.map((report) => {
+					const isSame = report.checksum !== '' && report.checksum === newer.checksum && report.state === newer.state;
+					return `${report.source}: ${isSame ? 'This is the same as' : `For ${name}, what counts is`} ${newer.source}.`;
+				})
+		)
 	];
 	const counts = VERDICTS.toReversed().flatMap((verdict) => {
 		const { length } = marked.filter(({ mark }) => mark.verdict === verdict);

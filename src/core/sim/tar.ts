@@ -78,7 +78,7 @@ export function readTar(text: string): TarEntry[] | undefined {
 	let longName = '';
 	for (let at = 0; at + BLOCK <= bytes.length && bytes[at] !== 0;) {
 		const size = parseInt(field(at + 124, 12).trim() || '0', 8);
-		if (!/^ustar/.test(field(at + 257, 6)) || Number.isNaN(size)) return undefined;
+		if (!/^ustar/.test(field(at + 257, 6)) || !(size >= 0)) return undefined;
 		const flag = String.fromCharCode(bytes[at + 156]!);
 		const body = bytes.slice(at + BLOCK, at + BLOCK + size);
 		const prefix = field(at + 345, 155);

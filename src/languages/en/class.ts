@@ -80,8 +80,7 @@ export const classTexts = {
 	aside: {
 		title: (n: number): string => `${units(n, 'file')} not counted`,
 		older: (name: string, time: string): string => `There's a newer file from ${name} (${time}).`,
-		sameName: (name: string, time: string): string =>
-			`There's a newer file from ${name} (${time}), made in another browser. If they're two people, ask one of them to add something to the name.`,
+		another: (name: string, time: string): string => `Another file from ${name} counts instead (${time}).`,
 		json: "This isn't a progress file, or it's damaged. Ask for a new one.",
 		other: 'This is a different kind of file. To create a progress file, use "Save progress to a file".',
 		newer: "This was made with a newer version of Swarmlab. To update it, reload this page while you're online.",
@@ -119,6 +118,7 @@ export const classTexts = {
 		name: 'Name of the class',
 		lessons: 'Lessons',
 		lessonsLead: "If you don't choose any lessons, the class gets the whole course.",
+		chosen: (text: string): string => `You've chosen ${text}, in this order:`,
 		up: (title: string): string => `Move "${title}" up`,
 		down: (title: string): string => `Move "${title}" down`,
 		language: 'Language',

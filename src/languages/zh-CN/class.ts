@@ -74,8 +74,7 @@ export const classTexts: ClassTexts = {
 	aside: {
 		title: (n) => `${n} 个文件没有计入`,
 		older: (name, time) => `“${name}”有更新的文件（${time}）。`,
-		sameName: (name, time) =>
-			`“${name}”有更新的文件（${time}），来自另一个浏览器。如果是两个同名的人，让其中一位在名字后面加点内容。`,
+		another: (name, time) => `计入的是“${name}”的另一个文件（${time}）。`,
 		json: '这不是进度文件，或者文件已损坏。让学员重新保存一份。',
 		other: '这是另一种文件。进度文件要用“把进度保存为文件”来保存。',
 		newer: '它由更新版本的 Swarmlab 生成。联网时刷新本页面即可更新。',
@@ -112,6 +111,7 @@ export const classTexts: ClassTexts = {
 		name: '班级名称',
 		lessons: '课程',
 		lessonsLead: '不选择时，学员会看到全部课程。',
+		chosen: (text) => `已选（${text}），顺序如下：`,
 		up: (title) => `把“${title}”上移`,
 		down: (title) => `把“${title}”下移`,
 		language: '语言',

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { talliesOf } from '../../../src/app/class/answers.ts';
 import { readReportFile, type Report } from '../../../src/app/class/report.ts';
-import { heldUpAt, newestOf, standingOf } from '../../../src/app/class/standing.ts';
+import { rowsOf } from '../../../src/app/class/rows.ts';
+import { heldUpAt, standingOf } from '../../../src/app/class/standing.ts';
 import { signedFile } from '../../../src/app/progress/checksum.ts';
 import { writeCode } from '../../../src/app/progress/code.ts';
 import { KeptProgress } from '../../../src/app/progress/kept-progress.svelte.ts';
@@ -43,9 +44,10 @@ it('a time that is no date is ignored', () => {
 it("a live learner's row replaces their own file, but never a namesake's row", () => {
 	const file = read(signedFile({ one: progress('a') }, SIGNATURE));
 	const live = { ...file, seat: 'a', savedAt: 1 };
-	expect(newestOf([file, live]).newest).toEqual([live]);
-	expect(newestOf([live, { ...live, seat: 'b' }]).newest).toHaveLength(2);
-	expect(newestOf([file, { ...live, id: 'other' }]).newest).toHaveLength(2);
+	const counted = (reports: Report[]): Report[] => rowsOf({ reports }).rows.map(({ report }) => report);
+	expect(counted([file, live])).toEqual([live]);
+	expect(counted([live, { ...live, seat: 'b' }])).toHaveLength(2);
+	expect(counted([file, { ...live, id: 'other' }])).toHaveLength(2);
 });
 
 it('the first answer to a quiz counts, also after more tries and a restart', () => {

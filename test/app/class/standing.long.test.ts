@@ -4,7 +4,8 @@ import { signedFile } from '../../../src/app/progress/checksum.ts';
 import { classCsv } from '../../../src/app/class/csv.ts';
 import { markAll } from '../../../src/app/class/marking.ts';
 import { nameFrom, readReportFile, type Report } from '../../../src/app/class/report.ts';
-import { heldUpAt, newestOf, standingOf, type ClassLesson } from '../../../src/app/class/standing.ts';
+import { rowsOf } from '../../../src/app/class/rows.ts';
+import { heldUpAt, standingOf, type ClassLesson } from '../../../src/app/class/standing.ts';
 import type { Progress } from '../../../src/app/progress/progress.ts';
 import { classTexts } from '../../../src/languages/en/class.ts';
 import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
@@ -72,14 +73,12 @@ it('the same learner counts once, with the newest file', () => {
 	const renamed = report('Li Na B.', {}, { id: 'x', savedAt: 3 });
 	const other = report(' li  na ', {}, { id: 'y', savedAt: 2 });
 	const ben = report('Ben', {}, { savedAt: 9 });
-	expect(newestOf([one, renamed, ben])).toEqual({
-		newest: [ben, renamed],
-		outdated: [{ report: one, newer: renamed }]
-	});
+	const rows = (...reports: Report[]): Report[][] => rowsOf({ reports }).rows.map((row) => [row.report, ...row.others]);
+	expect(rows(one, renamed, ben)).toEqual([[renamed, one], [ben]]);
 	const elsewhere = report('Li Na', {}, { id: 'z', class: 'Friday' });
 	const here = report('Li Na', {}, { id: 'y', class: 'Monday' });
-	expect(newestOf([elsewhere, here]).newest).toHaveLength(2);
-	expect(newestOf([one, other])).toEqual({ newest: [other], outdated: [{ report: one, newer: other }] });
+	expect(rows(elsewhere, here)).toHaveLength(2);
+	expect(rows(one, other)).toEqual([[one], [other]]);
 });
 
 describe('a file', () => {
@@ -142,7 +141,11 @@ it.each([
 		markAll(
 			undefined,
 			LESSONS,
-			names.map((name) => report(name, { one: progress('b', ['a'], { reached: { a: Date.UTC(2026, 11, 24, 10) } }) })),
+			rowsOf({
+				reports: names.map((name) =>
+					report(name, { one: progress('b', ['a'], { reached: { a: Date.UTC(2026, 11, 24, 10) } }) })
+				)
+			}).rows,
 			() => ({})
 		),
 		LESSONS,

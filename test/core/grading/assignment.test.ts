@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { assignedSeed, type Assignment } from '../../../src/core/grading/assignment.ts';
-import { isSamePerson } from '../../../src/core/grading/marks.ts';
+import { isSamePerson } from '../../../src/core/grading/names.ts';
 import { rhythmOf } from '../../../src/core/grading/rhythm.ts';
 import { createRng } from '../../../src/core/sim/rng.ts';
 import type { Input } from '../../../src/core/world/recording.ts';
@@ -33,6 +33,9 @@ it.each([
 	['Ana Lima', 'LIMA, Ana', true],
 	['Zoë Müller', 'Zoe Marie Muller', true],
 	['Ana', 'Ana Lima', true],
+	['Ana Lima', 'limaana', true],
+	['Søren Weiß', 'Soren Weiss', true],
+	['Ana Lima', 'limaanabel', false],
 	['李娜', '娜 李', true],
 	['Ana Lima', 'Ana Silva', false],
 	['李娜', '李明', false],

@@ -16,6 +16,13 @@ export const markTexts = {
 	},
 	findings: {
 		cut: 'The file is cut off or garbled. Ask for a new one.',
+		missing: 'This upload has no progress file that Swarmlab can read. Ask for a new one.',
+		otherName: (sender: string, name: string): string =>
+			`${sender} handed in a file with the name "${name}". Is that the same person? The name doesn't affect the points.`,
+		namesake: (name: string): string =>
+			`Another row (${name}) has the same name or student number. Is that the same person? If so, merge the rows on the class page.`,
+		overlap: (title: string, name: string): string =>
+			`Another row (${name}) has the same name in its file, and some of the same keystrokes in "${title}". Is it one person, a mix-up on a shared computer, or a copy? Both rows keep their points until you decide.`,
 		edited: "The file was changed after it was saved: its checksum doesn't match.",
 		plain: "There are no recordings, so the ticks can't be checked. Only files for an assignment have recordings.",
 		late: "The file was saved after the due date, according to the learner's clock.",
@@ -23,7 +30,7 @@ export const markTexts = {
 		sender: (sender: string, name: string): string => `${sender} handed in a file that was made by ${name}.`,
 		owner: (title: string, name: string): string => `The recording of "${title}" was made by ${name}.`,
 		seed: (title: string): string =>
-			`The recording of "${title}" was made under another name, or for another assignment.`,
+			`The recording of "${title}" wasn't made under the name in this file, or not for this assignment. It doesn't fit anybody else in the class, so ask the learner where it's from.`,
 		twin: (title: string, name: string): string =>
 			`In "${title}", keys were pressed at the same intervals as in the file of ${name}, to the millisecond. One is a copy of the other.`,
 		lent: (title: string, name: string): string => `${name} handed in a copy of this recording of "${title}".`,
@@ -65,7 +72,37 @@ export const markTexts = {
 		text: 'Go back to return to the class.',
 		play: 'Play from the start'
 	},
+	question: 'question for you',
+	questions: (n: number): string =>
+		`${n === 1 ? 'One row has' : `${n} rows have`} a question for you. Choose the verdict to read it.`,
+	decided: 'your decision',
+	edit: {
+		title: 'Change or confirm this row',
+		note: 'Note (optional)',
+		save: 'Save the mark',
+		reset: "Use Swarmlab's mark",
+		sameAs: 'Same person as',
+		choose: 'Choose a row',
+		merge: 'Merge the rows',
+		mergeLead: 'In a merged row, the newest intact file counts.',
+		notCounted: (text: string): string => `Not counted: ${text}`,
+		split: 'Give it its own row',
+		remove: 'Remove this row',
+		removed: "You've removed this row.",
+		restore: 'Put it back'
+	},
+	changes: {
+		verdict: (text: string): string => `The verdict was changed from "${text}".`,
+		points: (before: number): string => `The points were changed from ${before}.`,
+		confirmed: 'The mark was confirmed.',
+		newFile: 'That was decided for another file than the one that counts now. Does it still hold?',
+		merged: 'This row was merged with another.',
+		split: 'This row was split from another.'
+	},
 	csv: {
+		id: 'Platform ID',
+		number: 'Student number',
+		changes: 'Changed by the teacher',
 		findings: 'Findings',
 		saved: 'Saved',
 		outOf: 'Out of',

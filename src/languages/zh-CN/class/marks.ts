@@ -15,13 +15,19 @@ export const markTexts: MarkTexts = {
 	},
 	findings: {
 		cut: '文件不完整，或者内容已损坏。让学员重新提交。',
+		missing: '这次提交里没有 Swarmlab 能读取的进度文件。让学员重新提交。',
+		otherName: (sender, name) => `“${sender}”提交的文件里写的名字是“${name}”。是同一个人吗？名字不同不影响得分。`,
+		namesake: (name) => `另一行（${name}）的名字或学号和这一行相同。是同一个人吗？如果是，可以在班级页面合并。`,
+		overlap: (title, name) =>
+			`另一行（${name}）的文件里写着同一个名字，“${title}”的按键记录也有相同的部分。是同一个人、共用电脑时弄混了，还是抄袭？在你决定之前，两行都照常计分。`,
 		edited: '文件保存之后被修改过：校验码不符。',
 		plain: '没有录制，无法核验完成情况。只有为作业保存的文件才带录制。',
 		late: '按学员电脑上的时间，文件是在截止时间之后保存的。',
 		assignment: (title) => `这个文件属于另一份作业“${title}”。`,
 		sender: (sender, name) => `“${sender}”提交的是“${name}”的文件。`,
 		owner: (title, name) => `“${title}”的录制是“${name}”的。`,
-		seed: (title) => `“${title}”的录制出自另一个名字，或者另一份作业。`,
+		seed: (title) =>
+			`“${title}”不是用文件里的名字录制的，或者不属于这份作业，和班里其他人也对不上。问问学员它是从哪里来的。`,
 		twin: (title, name) => `在“${title}”里，按键间隔和“${name}”的文件完全相同，精确到毫秒。其中一份是复制的。`,
 		lent: (title, name) => `“${name}”提交了这份“${title}”录制的副本。`,
 		unreadable: (title) => `无法读取“${title}”的录制。让学员重新提交。`,
@@ -56,7 +62,36 @@ export const markTexts: MarkTexts = {
 		text: '后退即可回到班级页面。',
 		play: '从头播放'
 	},
+	question: '待你确认',
+	questions: (n) => `有 ${n} 行需要你确认。点击核验结果查看原因。`,
+	decided: '已由你决定',
+	edit: {
+		title: '修改或确认这一行',
+		note: '备注（可不填）',
+		save: '保存成绩',
+		reset: '恢复自动评分',
+		sameAs: '和哪一行是同一个人',
+		choose: '选择一行',
+		merge: '合并两行',
+		mergeLead: '合并后，以最新的完好文件为准。',
+		notCounted: (text) => `未计入：${text}`,
+		split: '拆成单独的一行',
+		remove: '移除这一行',
+		removed: '你移除了这一行。',
+		restore: '恢复'
+	},
+	changes: {
+		verdict: (text) => `核验结果已修改，原为“${text}”。`,
+		points: (before) => `得分已修改，原为 ${before} 分。`,
+		confirmed: '成绩已确认。',
+		newFile: '当时看的不是现在计分的这个文件。这个决定还适用吗？',
+		merged: '这一行是合并而来的。',
+		split: '这一行是拆分出来的。'
+	},
 	csv: {
+		id: '平台 ID',
+		number: '学号',
+		changes: '教师的修改',
 		findings: '说明',
 		saved: '保存时间',
 		outOf: '满分',

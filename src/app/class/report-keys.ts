@@ -1,0 +1,32 @@
+import { sha256Hex } from '../../core/sim/sha256.ts';
+import { accountKey, candidatesIn } from './accounts.ts';
+import type { Report } from './report.ts';
+
+function remembered<T>(make: (report: Report) => T): (report: Report) => T {
+	const known = new WeakMap<Report, T>();
+	return (report) => known.get(report) ?? known.set(report, make(report)).get(report)!;
+}
+
+/**
+ * It's the same if a file is dropped again, but not if somebody else has uploaded it. The teacher's decisions are stored under it,
+ * so the result must stay the same.
+ */
+export const reportKey = remembered((report): string => {
+	const { seat, source, name, savedAt, lessons, state, assignment, checksum } = report;
+	if (seat && !assignment) return `seat ${seat}`;
+	const uploader = [seat, report.account?.id, ...candidatesIn(source).map(accountKey)];
+	// An edited copy has the same checksum as its original, but another state.
+	const content = state === 'missing' ? source : [name, savedAt, lessons, state, checksum];
+	return sha256Hex(JSON.stringify([uploader, content])).slice(0, 20);
+});
+
+/** A hash of each recording's inputs, by lesson. */
+export const hashesOf = remembered(({ attempts = {} }): Record<string, string[]> => {
+	const hashOf = (attempt: { recording?: { inputs?: unknown } } | null): string | [] => {
+		const inputs = attempt?.recording?.inputs;
+		return Array.isArray(inputs) && inputs.length > 0 ? sha256Hex(JSON.stringify(inputs)) : [];
+	};
+	return Object.fromEntries(
+		Object.entries(attempts).map(([lesson, own]) => [lesson, Array.isArray(own) ? own.flatMap(hashOf) : []])
+	);
+});
