@@ -18,6 +18,8 @@ export default defineConfig({
 		expect: { poll: { timeout: 90_000, interval: 50 } },
 		// Vitest would leave one processor to itself, of two.
 		maxWorkers: '100%',
+		// Most of a short run would go into compiling the simulation again.
+		experimental: { fsModuleCache: true },
 		sequence: { sequencer: LongestFirst },
 
 		// For programs that were written for the package.

@@ -19,6 +19,7 @@ export default defineConfig({
 		hookTimeout: 120_000,
 		// Playwright and the lessons are read once in each process.
 		isolate: false,
+		experimental: { fsModuleCache: true },
 		projects: [
 			{ extends: true, test: { name: 'main', include: MAIN_PATHS, maxWorkers: 2, sequence: { groupOrder: 0 } } },
 			{

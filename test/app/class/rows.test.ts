@@ -104,7 +104,7 @@ it('rows can be merged, split, removed and put back', () => {
 	decide(setRemoved(now().removed[0]!, false));
 	expect(shown()).toEqual([`Ana: ${apart}`, `Nana: ${apart}`]);
 	// Stored decisions rely on it.
-	expect(reportKey(ana)).toMatchInlineSnapshot();
+	expect(reportKey(ana)).toMatchInlineSnapshot(`"809a0c823e62fdc18985"`);
 });
 
 it('no control character reaches the CSV, or hides a formula', () => {
