@@ -1,3 +1,4 @@
+import { parseArgs } from 'node:util';
 import type { EraId } from '../core/era/era.ts';
 import { hasEra, unknownEra } from '../core/era/eras.ts';
 
@@ -14,6 +15,7 @@ export interface OptionRow {
 }
 
 export interface Options {
+	/** Whether an option is given, or a switch is on. */
 	has(name: string): boolean;
 	text(name: string, otherwise: string): string;
 	/** All values of an option that can be given several times. */
@@ -23,29 +25,45 @@ export interface Options {
 	words: string[];
 }
 
-/** Splits a command's arguments into options (`--name value` or `--name=value`) and plain words. @throws UsageError */
+/** Docker's spellings, and those of YAML, in which pipelines are written. @throws UsageError */
+function isOn(name: string, value = 'true'): boolean {
+	if (/^(true|t|1|yes|y|on)$/i.test(value)) return true;
+	if (/^(false|f|0|no|n|off)$/i.test(value)) return false;
+	throw new UsageError(`"${value}" isn't a valid value for --${name}. Use --${name}=true or --${name}=false`);
+}
+
+/**
+ * Splits a command's arguments into options (`--name value` or `--name=value`), switches (`--name` or `--name=false`) and plain words.
+ * @throws UsageError
+ */
 export function parseOptions(argv: readonly string[], rows: readonly OptionRow[]): Options {
+	const { tokens } = parseArgs({
+		// There are no short options, so `-a` is a plain word. The tokens' indexes lead back to it.
+		args: argv.map((word) => (word.startsWith('--') ? word : 'word')),
+		options: Object.fromEntries(
+			rows.map(({ name, value }) => [name, { type: value === undefined ? 'boolean' : 'string' } as const])
+		),
+		// Otherwise, it refuses `--switch=false`, and values that begin with a dash.
+		strict: false,
+		tokens: true
+	});
 	const values = new Map<string, string[]>();
 	const words: string[] = [];
-	for (let i = 0; i < argv.length; i++) {
-		const word = argv[i]!;
-		if (!word.startsWith('--')) {
-			words.push(word);
-			continue;
-		}
-		const [name, ...rest] = word.slice(2).split('=');
+	for (const token of tokens) {
+		if (token.kind === 'positional') words.push(argv[token.index]!);
+		if (token.kind !== 'option') continue;
+		const { name, inlineValue } = token;
+		const next = argv[token.index + 1];
 		const row = rows.find((r) => r.name === name);
 		if (!row)
-			throw new UsageError(
-				`unknown option --${name!}. Available options: ${rows.map((r) => `--${r.name}`).join(', ')}`
-			);
-		if (row.value === undefined) {
-			values.set(row.name, ['true']);
-		} else {
-			const value = rest.length > 0 ? rest.join('=') : argv[++i];
-			if (value === undefined) throw new UsageError(`--${row.name} needs a value: --${row.name} ${row.value}`);
-			values.set(row.name, [...(values.get(row.name) ?? []), value]);
-		}
+			throw new UsageError(`unknown option --${name}. Available options: ${rows.map((r) => `--${r.name}`).join(', ')}`);
+		if (row.value !== undefined) {
+			const value = inlineValue ? token.value : next;
+			if (value === undefined) throw new UsageError(`--${name} needs a value: --${name} ${row.value}`);
+			values.set(name, [...(values.get(name) ?? []), value]);
+		} else if (!inlineValue && next === 'false') throw new UsageError(`to turn --${name} off, write --${name}=false`);
+		else if (isOn(name, token.value)) values.set(name, ['true']);
+		else values.delete(name);
 	}
 	const warned = new Set<string>();
 	/** Scripts override their defaults by repeating an option, so that's no error. */

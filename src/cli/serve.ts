@@ -57,7 +57,7 @@ export async function serve(argv: readonly string[]): Promise<number> {
 		process.once('SIGINT', end);
 		process.once('SIGTERM', end);
 	});
-	if (argv.includes('--json')) {
+	if (parseOptions(argv, SERVE_OPTIONS).has('json')) {
 		const found: Record<string, string[]> = {};
 		for (const { name, address } of nodes) (found[name] ??= []).push(address);
 		process.stdout.write(`${JSON.stringify(found)}\n`);

@@ -1,15 +1,26 @@
 #!/usr/bin/env node
 // The `swarmlab` command. The package comes with plain JavaScript. In the project, tsx compiles the sources on the way in.
-import { existsSync } from 'node:fs';
-import module from 'node:module';
+// Node.js 12 has to be able to read this file, to say that it's too old: no `?.`, `??` or top-level `await`.
+async function run() {
+	const { existsSync } = await import('node:fs');
+	const { enableCompileCache } = await import('node:module');
+	const isInProject = existsSync(new URL('main.ts', import.meta.url));
+	if (isInProject) (await import('tsx/esm/api')).register();
+	// Newer versions of Node can keep what they've compiled, for the next time.
+	else if (enableCompileCache) enableCompileCache();
+	// After `swarmlab exec | head`, nobody wants the rest.
+	process.stdout.on('error', (error) => {
+		if (error.code !== 'EPIPE') throw error;
+	});
+	const { main } = await import(isInProject ? './main.ts' : '../../lib/main.js');
+	process.exitCode = await main(process.argv.slice(2));
+}
 
-const isInProject = existsSync(new URL('main.ts', import.meta.url));
-if (isInProject) (await import('tsx/esm/api')).register();
-// Newer versions of Node can keep what they've compiled, for the next time.
-else module.enableCompileCache?.();
-// After `swarmlab exec | head`, nobody wants the rest.
-process.stdout.on('error', (error) => {
-	if (error.code !== 'EPIPE') throw error;
-});
-const { main } = await import(isInProject ? './main.ts' : '../../lib/main.js');
-process.exitCode = await main(process.argv.slice(2));
+// Until the command has come to its end.
+process.exitCode = 1;
+const [major, minor] = process.versions.node.split('.').map(Number);
+if (major > 20 || (major === 20 && minor >= 19)) void run();
+else
+	console.error(
+		`Swarmlab needs Node.js 20.19 or newer, but this is ${process.versions.node}. You can get it from https://nodejs.org.`
+	);

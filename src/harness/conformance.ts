@@ -117,7 +117,7 @@ function report(results: readonly FileResult[], against: string): void {
 
 /** Splits the files between processes, by size. @returns the results in the order of the files */
 async function inParallel(files: readonly string[], jobs: number, argv: readonly string[]): Promise<FileResult[]> {
-	const others = argv.filter((word) => !files.includes(word) && word !== '--json');
+	const others = argv.filter((word) => !files.includes(word) && !/^--json(=|$)/.test(word));
 	const shares = Array.from({ length: jobs }, () => ({ bytes: 0, files: [] as string[] }));
 	const sized = files.map((file) => ({ file, bytes: readInput(file).length }));
 	for (const { file, bytes } of sized.sort((a, b) => b.bytes - a.bytes)) {
