@@ -34,6 +34,38 @@ it('drills an opened file, points to the line and the lesson, and plays a run', 
 	await page.locator('.cm-line', { hasText: 'mariadb:11' }).waitFor();
 });
 
+it('hides a password from .env, and warns before its run is shared, also after a reload', async () => {
+	const page = await site.open('#/drill');
+	const choosing = page.waitForEvent('filechooser');
+	await page.getByRole('button', { name: t.open }).click();
+	const files = {
+		'compose.yaml': 'services:\n  a: {image: alpine, command: ["login ${WORD}"]}\n',
+		'.env': 'WORD=hunter2\n'
+	};
+	await (
+		await choosing
+	).setFiles(
+		Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) }))
+	);
+	await page.locator('.cm-line', { hasText: 'alpine' }).waitFor();
+	await page.getByRole('button', { name: t.run }).click();
+	const row = page.locator('[data-test^="deploy"]');
+	expect(await row.textContent()).toContain('login ${WORD}');
+	expect(await page.content()).not.toContain('hunter2');
+
+	await row.getByRole('button', { name: t.watch }).click();
+	await page.waitForURL(/#\/sandbox\/run\//);
+	const warns = async (): Promise<void> => {
+		await prompted(page, 'mgr1');
+		await page.getByRole('button', { name: en.top.share, exact: true }).click();
+		await page.getByRole('alert').getByText(en.share.ownValues('WORD')).waitFor();
+	};
+	await warns();
+	expect(await axe(page)).toEqual([]);
+	await page.reload();
+	await warns();
+});
+
 it('is found by the search, shows its progress, and can be stopped', async () => {
 	const page = await site.open('#/sandbox');
 	await page.getByRole('link', { name: en.top.drill }).waitFor();

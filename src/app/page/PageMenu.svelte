@@ -4,6 +4,7 @@
 	import { ABOUT, LANGUAGES } from '../../languages/table.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
+	import OwnValues from '../share/OwnValues.svelte';
 	import { saveAsLesson, saveRecording } from '../state/recording-files.ts';
 	import Segmented from '../widgets/Segmented.svelte';
 	import LessonRows from './LessonRows.svelte';
@@ -58,6 +59,7 @@
 	<hr />
 	<button class="row" title={t.openWhat} onclick={onopen}><Icon name="open" />{t.open}</button>
 	{#if app.session}
+		<OwnValues />
 		<button class="row" onclick={() => void saveRecording(app)}><Icon name="save" />{t.save}</button>
 	{/if}
 	{#if page === 'sandbox'}

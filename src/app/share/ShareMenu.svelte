@@ -1,6 +1,7 @@
 <!-- @component What the Share menu contains. It's loaded when somebody opens it. -->
 <script lang="ts">
 	import { useApp } from '../state/app-state.svelte.ts';
+	import OwnValues from './OwnValues.svelte';
 	import { SHARE_ROWS } from './share-rows.ts';
 
 	let { close }: { close: () => void } = $props();
@@ -8,6 +9,7 @@
 </script>
 
 <div class="share">
+	<OwnValues />
 	{#each SHARE_ROWS as { isOffered, Row } (Row)}
 		{#if isOffered(app)}<section><Row {close} /></section>{/if}
 	{/each}

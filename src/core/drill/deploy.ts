@@ -15,7 +15,6 @@ import { MADE_UP, type StackFile } from './stack-file.ts';
 const STEADY_MS = 8000;
 /** Traefik asks for the services every 15 seconds. */
 const ANSWER_MS = 20_000;
-const LONGEST_DETAIL = 240;
 
 /** The first test: deploys the stack, waits for it, and finds out where visitors get a page. */
 export class Deployment {
@@ -187,11 +186,9 @@ export function* outputOf(copy: Copy, task: TaskSummary, isUnhealthy: boolean): 
 	return code === 0 ? stdout : '';
 }
 
-const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');
-const shortened = (line = ''): string =>
-	line.length > LONGEST_DETAIL ? `${line.slice(0, LONGEST_DETAIL).trim()}…` : line.trim();
-const lastLine = (text: string): string => shortened(linesOf(text).at(-1));
+const linesOf = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
+const lastLine = (text: string): string => linesOf(text).at(-1) ?? '';
 
 /** The line of a log that most likely says what's wrong. */
 const telling = (log: string): string =>
-	shortened(linesOf(log).find((line) => /error|fatal|emerg|alert|can't/i.test(line)) ?? linesOf(log).at(-1));
+	linesOf(log).find((line) => /error|fatal|emerg|alert|can't/i.test(line)) ?? lastLine(log);

@@ -1,6 +1,7 @@
 import { eraOf } from '../era/eras.ts';
 import { Copy, type Steps } from './copy.ts';
 import { Deployment } from './deploy.ts';
+import { Hiding } from './hiding.ts';
 import { CannotDrill, type Order } from './order.ts';
 import { nodesToCut, powerCut, stopLeader } from './outages.ts';
 import { brokenRelease, update } from './releases.ts';
@@ -31,16 +32,27 @@ export function* drill(order: Order): Generator<Progress, Report, void> {
 		test: { type: 'deploy', service: '' },
 		total: 1
 	};
-	const steps = runTests(order, progress);
-	while (!steps.next().done) yield progress;
-	return progress.report;
+	const hiding = new Hiding(order.text);
+	const steps = runTests(order, progress, hiding);
+	try {
+		for (;;) {
+			const { done } = steps.next();
+			hiding.clean(progress.report);
+			if (done) return progress.report;
+			yield progress;
+		}
+	} catch (error) {
+		// The message of a bug is printed, too.
+		if (error instanceof Error) error.message = hiding.hide(error.message);
+		throw error;
+	}
 }
 
-function* runTests(order: Order, progress: Progress): Steps<void> {
+function* runTests(order: Order, progress: Progress, hiding: Hiding): Steps<void> {
 	const { report } = progress;
 	const era = eraOf(order.swarm.client ?? order.swarm.era);
 	if (era.commandLine === 'mflag') throw new CannotDrill('swarm');
-	const { file, findings } = readStackFile(order, era);
+	const { file, findings } = readStackFile(order, era, hiding);
 	report.fileFindings.push(...findings);
 	if (!file) return;
 	const all = servicesOf(file);

@@ -9,6 +9,7 @@ import type { MachineShape, ScriptedImage } from '../world/cluster-shape.ts';
 import { HOME } from '../world/file-inputs.ts';
 import type { Recording } from '../world/recording.ts';
 import type { Order } from './order.ts';
+import { OWN_VALUES } from './own-values.ts';
 import { placementOf } from './placement.ts';
 import { assumption, finding, type Assumption, type Facts, type Finding } from './report.ts';
 import { isSharedPath, isSharedVolume, isSystemPath, looksLikeFile, mapAt, type Service } from './services.ts';
@@ -74,6 +75,8 @@ export class Setup {
 		const written = new Map([...file.files, [`${HOME}/${own}`, order.text]]);
 		if (isChanged) written.set(`${HOME}/${ADAPTED}`, writeYaml(forWriting(this.adapted) as Map<string, YamlOut>));
 		for (const [path, text] of written) this.files.push({ machine: '', path, text });
+		const sources = [...file.hiding.sources].join(', ');
+		if (sources !== '') this.files.unshift({ machine: '', path: OWN_VALUES, text: `${sources}\n` });
 		const variables = [...file.variables.values].map(([name, value]) => `${shellQuote(`${name}=${value}`)} `).join('');
 		this.deploy = `${variables && `env ${variables}`}docker stack deploy -d -c ${isChanged ? ADAPTED : own} ${shellQuote(this.stack)}`;
 		const { cluster } = order.swarm;
@@ -173,6 +176,7 @@ export class Setup {
 			lines.set(path, `[ -e ${quoted} ] || ${make}`);
 			if (text === undefined) return;
 			texts.push(text);
+			this.file.hiding.settings(name, text);
 			for (const machine of this.nodes) this.files.push({ machine, path, text });
 		};
 		for (const { name, config, written, data } of this.services)

@@ -10,6 +10,7 @@ import type { Era } from '../era/era.ts';
 import { absolutePath, FileError, Files, parentPath } from '../sim/files.ts';
 import { limitIn } from '../sim/limits.ts';
 import { HOME } from '../world/file-inputs.ts';
+import type { Hiding } from './hiding.ts';
 import { DRILL_LIMITS } from './limits.ts';
 import { CannotDrill, type Order } from './order.ts';
 import { assumption, finding, hasErrors, type Assumption, type Finding } from './report.ts';
@@ -25,6 +26,8 @@ export interface StackFile {
 	filled: YamlMap;
 	loaded: ComposeFile;
 	variables: Variables;
+	/** It has to be told about everything that's read beside the stack file. */
+	hiding: Hiding;
 	/** The texts of the files that it names, by their paths on the manager. */
 	files: Map<string, string>;
 	/** Paths of those that are made up. */
@@ -39,15 +42,16 @@ export interface StackFile {
  * @returns no file if Docker would refuse it
  * @throws CannotDrill
  */
-export function readStackFile(order: Order, era: Era): { file?: StackFile; findings: Finding[] } {
+export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: StackFile; findings: Finding[] } {
 	const { text } = order;
 	if (text.length > DRILL_LIMITS.characters) throw new CannotDrill('characters');
 	const dialect = era.capabilities.compose;
 	const content = orEmpty(() => parseCompose(text, dialect));
 	const variables = variablesOf(content, order);
+	for (const [name, value] of variables.values) if (!variables.madeUp.has(name)) hiding.variable(name, value);
 	const environment = new Map([['HOME', HOME], ...variables.values]);
 	const filled = orEmpty(() => interpolate(content, (name) => environment.get(name)));
-	const { files, madeUp, assumptions } = filesOf(filled, order);
+	const { files, madeUp, assumptions } = filesOf(filled, order, hiding);
 	const findings = checkStack(text, `${HOME}/stack`, { era, files: diskWith(files), environment }).flatMap(
 		({ line, service, ...found }): Finding[] => {
 			if (found.kind === 'error') return [finding('invalid', 'error', line, { service, detail: found.message })];
@@ -79,6 +83,7 @@ export function readStackFile(order: Order, era: Era): { file?: StackFile; findi
 		filled,
 		loaded,
 		variables,
+		hiding,
 		files,
 		madeUp,
 		lineOf: (service, keys = '', word) => lines.lineOf(['services', service, ...keys.split('.')], word),
@@ -100,25 +105,25 @@ function orEmpty(read: () => YamlMap): YamlMap {
 export const entriesOf = (value: Yaml | undefined): [string, YamlMap][] =>
 	isMap(value) ? Object.entries(value).filter((entry): entry is [string, YamlMap] => isMap(entry[1])) : [];
 
-function filesOf(filled: YamlMap, order: Order): Pick<StackFile, 'files' | 'madeUp' | 'assumptions'> {
+function filesOf(filled: YamlMap, order: Order, hiding: Hiding): Pick<StackFile, 'files' | 'madeUp' | 'assumptions'> {
 	const files = new Map<string, string>();
 	const madeUp = new Set<string>();
 	const assumptions: Assumption[] = [];
-	const take = (name: Yaml | undefined, guess: 'envFile' | 'content', otherwise: string): void => {
+	const take = (name: Yaml | undefined, kind: 'envFile' | 'secret' | 'settings', otherwise: string, key = ''): void => {
 		if (typeof name !== 'string') return;
 		const path = absolutePath(HOME, name);
-		if (files.has(path)) return;
-		const text = order.read(name);
+		if (madeUp.has(path)) return;
+		const text = files.get(path) ?? order.read(name);
 		files.set(path, text ?? otherwise);
-		if (text !== undefined) return;
+		if (text !== undefined) return hiding[kind](name, text, key);
 		madeUp.add(path);
-		assumptions.push(assumption(guess, { name }));
+		assumptions.push(assumption(kind === 'envFile' ? kind : 'content', { name }));
 	};
 	for (const [, service] of entriesOf(filled['services']))
 		for (const name of [service['env_file']].flat()) take(name, 'envFile', '');
-	for (const [, { file }] of entriesOf(filled['secrets'])) take(file, 'content', MADE_UP);
+	for (const [key, { file }] of entriesOf(filled['secrets'])) take(file, 'secret', MADE_UP, key);
 	// Docker takes no empty config.
-	for (const [, { file }] of entriesOf(filled['configs'])) take(file, 'content', '\n');
+	for (const [, { file }] of entriesOf(filled['configs'])) take(file, 'settings', '\n');
 	return { files, madeUp, assumptions };
 }
 
