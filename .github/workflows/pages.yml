@@ -16,12 +16,12 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 24
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Write the site
         env:
           SWARMLAB_URL: ${{ steps.pages.outputs.base_url }}
@@ -29,7 +29,7 @@ jobs:
           npm ci
           npm run build
           if [ -d versions ]; then cp -R versions/. dist; fi
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -45,7 +45,7 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
 # One after the other, so that an older push can't overtake a newer one.
 concurrency: pages-${{ github.ref }}

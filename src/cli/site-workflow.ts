@@ -5,6 +5,20 @@ export const COPY = '.github/swarmlab.zip';
 const quoted = (word: string): string =>
 	/^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''").replaceAll('{{', "{''{")}'`;
 
+/** What Swarmlab 0.3.0 wrote, and what we write instead. */
+const RETIRED = [
+	['checkout@v4', 'checkout@v7'],
+	['setup-node@v4', 'setup-node@v7'],
+	['node-version: 22\n      -', 'node-version: 24\n          package-manager-cache: false\n      -'],
+	['configure-pages@v5', 'configure-pages@v6'],
+	['upload-pages-artifact@v3', 'upload-pages-artifact@v5'],
+	['deploy-pages@v4', 'deploy-pages@v5']
+] as const;
+
+/** A workflow with today's versions, so that an older one of ours isn't taken for the author's own. */
+export const upToDate = (text: string): string =>
+	RETIRED.reduce((result, [old, now]) => result.replace(old, now), text.replaceAll('\r\n', '\n'));
+
 /** The workflow for an author's repository. @param words what comes after `swarmlab site` */
 export function pagesWorkflow(words: readonly string[]): string {
 	return `# Publishes the lessons on GitHub Pages. Under Settings > Pages, the source has to be "GitHub Actions".
@@ -25,12 +39,13 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 24
+          package-manager-cache: false
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Write the site
         env:
           SWARMLAB_URL: \${{ steps.pages.outputs.base_url }}
@@ -38,7 +53,7 @@ jobs:
           unzip -q ${COPY} -d "$RUNNER_TEMP/swarmlab"
           node "$RUNNER_TEMP/swarmlab/src/cli/swarmlab.mjs" ${['site', ...words].map(quoted).join(' ')} --out "$RUNNER_TEMP/site" --url "$SWARMLAB_URL"
           if [ -d versions ]; then cp -R versions/. "$RUNNER_TEMP/site"; fi
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: \${{ runner.temp }}/site
 
@@ -54,7 +69,7 @@ jobs:
       url: \${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
 # One after the other, so that an older push can't overtake a newer one.
 concurrency: pages-\${{ github.ref }}
