@@ -107,4 +107,7 @@ function resource(identifier: string, attributes: string, content: readonly stri
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-const escaped = (text: string): string => text.replace(/[&<>"]/g, (character) => ESCAPES[character]!);
+/** XML 1.0 can't hold most control characters, not even escaped, and a platform would refuse the package. */
+const UNPRINTABLE = /[\p{Cc}\p{Cs}\ufffe\uffff]+/gu;
+const escaped = (text: string): string =>
+	text.replace(UNPRINTABLE, ' ').replace(/[&<>"]/g, (character) => ESCAPES[character]!);

@@ -1,8 +1,10 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
 import { expect, it, onTestFinished } from 'vitest';
 import { scormContents } from '../../src/cli/scorm-contents.ts';
+import { writeScormPackage } from '../../src/cli/scorm.ts';
 import { swarmlab } from './swarmlab.ts';
 
 // What a package does in a learning platform: test/browser/scorm.test.ts.
@@ -33,4 +35,13 @@ it.each([
 	[['chapter:classic-swarm'], [], ['classic-swarm', 'classic-swarm-later']]
 ])('--scorm %j with %j packs %j', (names, words, ids) => {
 	expect(scormContents(names, words).ids).toEqual(ids);
+});
+
+it("keeps characters that XML can't hold out of the manifest", () => {
+	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-scorm-'));
+	onTestFinished(() => rmSync(folder, { recursive: true }));
+	const out = join(folder, 'lesson.zip');
+	writeScormPackage({ ...scormContents(['lessons/first-swarm'], []), title: 'A\0\x1bB\vC\uffff& 𠮷' }, out);
+	const files = unzipSync(readFileSync(out), { filter: ({ name }) => name === 'imsmanifest.xml' });
+	expect(/<title>(.*?)</.exec(strFromU8(files['imsmanifest.xml']!))?.[1]).toBe('A B C &amp; 𠮷');
 });
