@@ -26,6 +26,8 @@ export class Playback {
 	/** Whether time goes on when the learner comes back from another page. */
 	private resumes = true;
 	private isAway = false;
+	/** Another page has been in view since this world began to start, which has stopped its time. */
+	private wasAway = false;
 	private isLive = false;
 	/** Somebody has stopped time since this world began to start. */
 	private isHeld = false;
@@ -100,7 +102,7 @@ export class Playback {
 	/** Another page is looked at: time stands still until one comes back. */
 	leave(): void {
 		if (this.isLive && !this.isAway) this.resumes = this.isPlaying;
-		this.isAway = true;
+		this.isAway = this.wasAway = true;
 		this.setPlaying(false);
 	}
 
@@ -112,6 +114,7 @@ export class Playback {
 	/** Another world begins to start. @returns how its time goes until it's live */
 	begin(isPlaying: boolean, speed: number, isReplay: boolean): { playing: boolean; speed: number } {
 		this.isHeld = this.isLive = false;
+		this.wasAway = this.isAway;
 		this.isFast = isReplay;
 		this.speed = speed;
 		this.status = { ...IDLE, speed };
@@ -125,7 +128,7 @@ export class Playback {
 		this.isFast = false;
 		if (isReplay) void this.call('setSpeed', this.speed);
 		this.resumes = this.isPlaying = isPlaying && !this.isHeld;
-		if (isReplay && this.resumes && !this.isAway) void this.call('play');
+		if ((isReplay || this.wasAway) && this.resumes && !this.isAway) void this.call('play');
 		if (this.isHeld) void this.call('pause');
 	}
 

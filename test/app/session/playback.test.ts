@@ -24,6 +24,15 @@ it('time stands still on other pages, and only goes on again if it did before', 
 	expect(calls).not.toContain('play');
 });
 
+it('time goes on in a world that was started over from another page', () => {
+	const { playback, calls } = live();
+	playback.leave();
+	expect(playback.begin(true, 1, false).playing).toBe(false);
+	playback.comeBack();
+	playback.goLive(true, false);
+	expect(calls).toEqual(['pause', 'play']);
+});
+
 it('a pause during the start is kept', () => {
 	const { playback, calls } = live();
 	playback.begin(true, 1, true);
