@@ -110,6 +110,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await atStep(ana, 1);
 	await press(ana, en.step.stuck.title);
 	await ana.getByRole('menuitem', { name: en.step.nextAnyway }).click();
+	await press(ana, t.cost.play.yes);
 	await atStep(ana, 2);
 	await press(ana, en.step.stuck.title);
 	await ana.getByRole('menuitem', { name: en.step.again }).first().click();
@@ -123,6 +124,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await ana.locator('select').nth(1).selectOption(LESSON.steps[3]!.id);
 	await ana.getByText(t.lead.counts('Ana Lima')).waitFor();
 	await press(ana, t.lead.show);
+	await press(ana, t.cost.see.yes);
 	await ana.locator('.notes pre').first().waitFor();
 	await openLesson(ana, `#/lesson/${LESSON.id}`);
 	await ana.reload();
@@ -157,6 +159,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await elsewhere.getByText(t.handIn.recorded(3, STEPS, 1)).waitFor();
 	const ben = await join(plan, 'Ben');
 	await openFile(ben, anas);
+	await press(ben, t.owner.no('Ben'));
 	await ben
 		.locator('.from')
 		.getByText(en.learner.fromOthers(['Ana Lima']))

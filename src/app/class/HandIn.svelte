@@ -1,42 +1,42 @@
-<!-- @component In the contents: the learner's assignment, how much of it has been recorded, and the file to hand in. -->
+<!-- @component The learner's assignment: when it's due, the points so far, and handing it in. -->
 <script lang="ts">
-	import type { Assignment } from '../../core/grading/assignment.ts';
-	import { headOf } from '../course/site-index.ts';
+	import { LESSON_POINTS } from '../../core/grading/marks.ts';
 	import Icon from '../icons/Icon.svelte';
-	import { recordedSteps } from '../saving/attempts.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
-	import { saveProgress } from './save-progress.ts';
+	import { joinedClass } from './live/joined.ts';
+	import type { Trouble } from './live/line.ts';
+	import { lastHandIn, ownWork, totalOf, unsentSteps } from './own-work.ts';
+	import { saveProgress, sendProgress } from './save-progress.ts';
 	import { dueText } from './time-text.ts';
 	import { classWords } from './words.ts';
 
-	let { assignment }: { assignment: Assignment } = $props();
+	let { isBrief = false }: { /** At the end of a lesson, there's little room. */ isBrief?: boolean } = $props();
 	const app = useApp();
-	const { course, lessons, saving, settings, walk } = app;
+	const { course, lessons, notices, saving, settings, walk } = app;
 	let t = $derived(classWords(settings.language)?.handIn);
-	let rows = $derived.by(() => {
-		const progress = saving.allProgress.all();
-		return course.entries.flatMap(({ id, languages }) => {
-			const seed = course.seedOf(id);
-			if (seed === undefined) return [];
-			const { title, steps } = headOf({ languages }, settings.language);
-			const recorded = recordedSteps(saving.worlds, id, seed);
-			const { done = [], skipped = [], assisted = [] } = progress[id] ?? {};
-			const own = steps.filter(({ id, was = [] }) => [id, ...was].some((step) => recorded.includes(step)));
-			return {
-				id,
-				title,
-				recorded: own.length,
-				of: steps.length,
-				assisted: own.filter(({ id }) => assisted.includes(id)).length,
-				hasGaps: steps.some((step) => [...done, ...skipped].includes(step.id) && !own.includes(step))
-			};
-		});
+	let assignment = $derived(course.assignment);
+	let rows = $derived(ownWork(app));
+	let live = $derived(joinedClass(course.learner));
+	let isSending = $state(false);
+	let trouble = $state<Trouble | undefined>();
+	let status = $derived.by(() => {
+		if (!t) return '';
+		if (isSending) return t.sending;
+		if (trouble) return trouble === 'changed' ? t.changed : trouble === 'large' ? t.large : t.failed;
+		const unsent = unsentSteps(app);
+		const last = lastHandIn(app);
+		if (unsent > 0) return t.unsent(unsent);
+		if (!last || last.to !== live?.class) return '';
+		return live ? t.arrived(dueText(last.at, settings.language)) : t.saved;
 	});
-	let isSaved = $state(false);
 
-	function save(): void {
-		saveProgress(app);
-		isSaved = true;
+	async function handIn(): Promise<void> {
+		if (notices.note?.title === t?.reminder) notices.note = undefined;
+		if (!live) return saveProgress(app);
+		if (isSending) return;
+		isSending = true;
+		trouble = await sendProgress(app);
+		isSending = false;
 	}
 
 	function again(id: string): void {
@@ -46,24 +46,36 @@
 	}
 </script>
 
-{#if t}
-	<section aria-labelledby="assignment">
-		<h2 id="assignment">{assignment.title || t.title}</h2>
+{#if t && assignment && rows.length > 0}
+	<section aria-labelledby="assignment" class:brief={isBrief}>
+		<div class="line">
+			<h2 id="assignment">{assignment.title || t.title}</h2>
+			<strong>{t.total(totalOf(rows), rows.length * LESSON_POINTS)}</strong>
+		</div>
 		<p>{(Date.now() > assignment.due ? t.wasDue : t.due)(dueText(assignment.due, settings.language))}</p>
-		<ul>
-			{#each rows as { id, title, recorded, of, assisted, hasGaps } (id)}
-				<li>
-					<strong>{title}</strong>
-					<span>{t.recorded(recorded, of, assisted)}</span>
-					{#if hasGaps}<button class="button small" aria-label={t.againIn(title)} onclick={() => again(id)}
-							>{t.again}</button
-						>{/if}
-				</li>
-			{/each}
-		</ul>
-		{#if rows.some(({ hasGaps }) => hasGaps)}<p>{t.gaps}</p>{/if}
-		<button class="button primary" onclick={save}><Icon name="save" />{t.save}</button>
-		<p role="status">{isSaved ? t.saved : t.contains}</p>
+		{#if !isBrief}
+			<ul>
+				{#each rows as { id, title, recorded, of, assisted, hasGaps, points } (id)}
+					<li class="line">
+						<strong>{title}</strong>
+						<span>{t.points(points)} · {t.recorded(recorded.length, of, assisted.length)}</span>
+						{#if hasGaps}<button class="button small" aria-label={t.againIn(title)} onclick={() => again(id)}
+								>{t.again}</button
+							>{/if}
+					</li>
+				{/each}
+			</ul>
+			{#if rows.some(({ hasGaps }) => hasGaps)}<p>{t.gaps}</p>{/if}
+		{/if}
+		<div class="line send">
+			<button class="button primary" class:small={isBrief} aria-disabled={isSending} onclick={() => void handIn()}
+				><Icon name={live ? 'flag' : 'save'} />{t.save}</button
+			>
+			{#if trouble}<button class="button" class:small={isBrief} onclick={() => saveProgress(app)}>{t.instead}</button
+				>{/if}
+			<p role="status">{status}</p>
+		</div>
+		{#if !isBrief}<p>{live ? t.sends : t.contains}</p>{/if}
 	</section>
 {/if}
 
@@ -77,6 +89,7 @@
 		border: 1px solid var(--line-2);
 		border-radius: 8px;
 		background: var(--panel);
+		color: var(--ink);
 		overflow-wrap: anywhere;
 	}
 
@@ -96,7 +109,7 @@
 		gap: 0.25rem;
 	}
 
-	li {
+	.line {
 		display: flex;
 		flex-wrap: wrap;
 		align-items: baseline;
@@ -105,5 +118,30 @@
 
 	strong {
 		font-weight: 600;
+	}
+
+	.send {
+		align-items: center;
+		justify-self: stretch;
+	}
+
+	.send p {
+		flex: 1 1 11rem;
+		color: var(--ink);
+	}
+
+	.brief {
+		flex: none;
+		gap: 0.25rem;
+		margin: 0;
+		padding-block: 0.625rem;
+		border-width: 1px 0 0;
+		border-color: var(--line);
+		border-radius: 0;
+		font-size: 0.8125rem;
+	}
+
+	.brief h2 {
+		font-size: 0.875rem;
 	}
 </style>

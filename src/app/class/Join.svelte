@@ -1,5 +1,6 @@
 <!-- @component Who's learning: a class link leads here, and so does "New learner". -->
 <script lang="ts">
+	import { keyOf } from '../../core/grading/assignment.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { storage } from '../storage/storage.ts';
 	import { COURSE_TITLES, headOf } from '../course/site-index.ts';
@@ -8,7 +9,9 @@
 	import { cutOf } from './cut-link.ts';
 	import { assignmentOf, readPlan } from '../progress/class-plan.ts';
 	import { liveClass } from './live/parts.ts';
-	import { goOnAs, knownLearners, leaveClass, startAs } from './switch-learner.ts';
+	import { changeLearner, goOnAs, knownLearner, knownLearners, leaveClass, startAs } from './switch-learner.ts';
+	import { unsentSteps } from './own-work.ts';
+	import HandIn from './HandIn.svelte';
 	import { dueText } from './time-text.ts';
 	import { useWords } from './words.ts';
 
@@ -22,8 +25,8 @@
 	/** Whoever takes a friend's place in a class is in that class. */
 	let plan = $derived(isSwitch ? classOf(course.learner) : readPlan(link));
 	let assignment = $derived(assignmentOf(plan));
-	const known = knownLearners();
-	const named = known.filter(({ learner }) => learner);
+	let known = $state.raw(knownLearners());
+	let named = $derived(known.filter(({ learner }) => learner));
 	let offered = $derived(link === 'new' ? [] : named);
 	let nameless = $derived(link === 'learners' ? known.find(({ learner }) => !learner) : undefined);
 	/** Somebody has learned here without a name. It may be the one who opens the link now. */
@@ -32,16 +35,29 @@
 	let ids = $derived(course.lessons.map(({ id }) => id));
 	let cut = $derived(isSwitch ? undefined : cutOf(link, ids));
 	let unknown = $derived(isSwitch ? [] : (plan?.lessons ?? []).filter((id) => !ids.includes(id)));
+	/** The link would replace an assignment that hasn't been handed in. */
+	let isReplacing = $derived.by(() => {
+		const before = course.assignment;
+		return before && (!assignment || keyOf(assignment) !== keyOf(before)) && hadUnsent;
+	});
+	const hadUnsent = unsentSteps(app) > 0;
 	let name = $state('');
+	let number = $state('');
 
 	function start(event: SubmitEvent): void {
 		event.preventDefault();
-		const typed = name.trim();
-		const same = named.find(({ learner }) => learner!.name.toLowerCase() === typed.toLowerCase());
-		if (same) return void goOnAs(same, plan, app);
+		const typed = { name: name.trim(), ...(number.trim() && { number: number.trim() }) };
+		const same = knownLearner(typed);
+		if (same?.learner)
+			return void goOnAs({ ...same, learner: { ...same.learner, ...typed, name: same.learner.name } }, plan, app);
 		const isMine = (event.submitter as HTMLButtonElement | null)?.value === 'mine';
 		const isNew = isSwitch || course.learner !== undefined || storage.learner !== '' || (own > 0 && !isMine);
 		void startAs(typed, isNew, plan, app);
+	}
+
+	function correct(number: string): void {
+		changeLearner(app, { number: number.trim() });
+		known = knownLearners();
 	}
 </script>
 
@@ -57,6 +73,11 @@
 		{/if}
 		{#if assignment && !isSwitch}
 			<p class="lack">{t.assignment(assignment.title, dueText(assignment.due, settings.language))}</p>
+			<p class="lack">{texts().handIn.rules}</p>
+		{/if}
+		{#if isReplacing}
+			<p class="lack">{t.replaces(course.learner!.name)}</p>
+			<HandIn />
 		{/if}
 		{#if liveClass && plan}<p class="note lack"><Icon name="eye" size={18} />{texts().live.sent}</p>{/if}
 		{#if offered.length > 0 || nameless}
@@ -64,7 +85,9 @@
 				{#each offered as one (one.key)}
 					<li>
 						<button class="button" onclick={() => void goOnAs(one, plan, app)}
-							>{t.goOn(one.learner!.name)}<Icon name="chevron-right" /></button
+							>{t.goOn(one.learner!.name)}{one.learner!.number && ` (${one.learner!.number})`}<Icon
+								name="chevron-right"
+							/></button
 						>
 					</li>
 				{/each}
@@ -76,6 +99,18 @@
 					</li>
 				{/if}
 			</ul>
+			{#if link === 'learners' && course.learner}
+				<label class="own">
+					<span>{t.numberOf(course.learner.name)}</span>
+					<input
+						defaultValue={course.learner.number ?? ''}
+						oninput={({ currentTarget }) => correct(currentTarget.value)}
+						maxlength="60"
+						autocomplete="off"
+						spellcheck="false"
+					/>
+				</label>
+			{/if}
 			<h2>{t.newLearner}</h2>
 		{/if}
 		<p>{assignment ? t.leadAssigned : plan ? t.lead : t.leadAlone}</p>
@@ -83,6 +118,10 @@
 			<label>
 				<span>{t.name}</span>
 				<input bind:value={name} required maxlength="60" pattern=".*\S.*" autocomplete="off" spellcheck="false" />
+			</label>
+			<label>
+				<span>{t.number}</span>
+				<input bind:value={number} maxlength="60" autocomplete="off" spellcheck="false" />
 			</label>
 			{#if own > 0}
 				<p>{t.progress(own)}</p>
@@ -156,6 +195,10 @@
 		gap: 0.25rem;
 		width: 100%;
 		font-weight: 600;
+	}
+
+	.own {
+		margin-top: 1rem;
 	}
 
 	input {

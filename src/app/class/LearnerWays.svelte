@@ -7,7 +7,7 @@
 	import { CODE_DIALOG, PROGRESS_FILE } from './parts.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import { classOf } from '../progress/learner.ts';
-	import { CLASS_WORDS } from './words.ts';
+	import { requestWords } from './words.ts';
 
 	const app = useApp();
 	const { settings, course, saving } = app;
@@ -26,7 +26,7 @@
 	}
 
 	async function openCode(): Promise<void> {
-		[{ default: Dialog }] = await Promise.all([CODE_DIALOG.request(), CLASS_WORDS[settings.language].request()]);
+		[{ default: Dialog }] = await Promise.all([CODE_DIALOG.request(), requestWords(settings.language)]);
 	}
 </script>
 

@@ -21,6 +21,10 @@
 	/** A learner who is only looking around is asked first, for each step. */
 	let wanted = $state('');
 	let live = $derived(LIVE.loaded);
+
+	async function show(lesson: string, step: string): Promise<void> {
+		if (await app.lessons.maySee(lesson, step)) wanted = `${lesson}/${step}`;
+	}
 </script>
 
 {#if lesson && step}
@@ -55,7 +59,7 @@
 	{:else}
 		<p>{t.counts(app.course.learner?.name ?? '')}</p>
 		{#if app.course.learner && wanted !== `${lesson.id}/${step.id}`}
-			<div><button class="button" onclick={() => (wanted = `${lesson.id}/${step.id}`)}>{t.show}</button></div>
+			<div><button class="button" onclick={() => void show(lesson.id, step.id)}>{t.show}</button></div>
 		{:else}
 			<TeacherNotes lesson={lesson.id} step={step.id} />
 		{/if}

@@ -5,4 +5,3 @@ export const CODE_DIALOG = new Late(() => import('./CodeDialog.svelte'));
 export const QR_CODES = new Late(() => import('uqr'));
 export const UPLOADS = new Late(() => import('./read-uploads.ts'));
 export const NAME_EDITOR = new Late(() => import('./NameEditor.svelte'));
-export const HAND_IN = new Late(() => import('./HandIn.svelte'));

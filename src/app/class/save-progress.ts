@@ -1,9 +1,15 @@
+import { keyOf } from '../../core/grading/assignment.ts';
 import { download } from '../browser/download.ts';
 import type { Attempts, Signature } from '../progress/progress-file.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { signedFile } from '../progress/checksum.ts';
 import { attemptsToHandIn } from '../saving/attempts.ts';
-import { classOf } from '../progress/learner.ts';
+import { classOf, type Learner } from '../progress/learner.ts';
+import { joinedClass } from './live/joined.ts';
+import type { Trouble } from './live/line.ts';
+import { LIVE } from './live/parts.ts';
+import { ownWork, stepsIn } from './own-work.ts';
+import { changeLearner } from './switch-learner.ts';
 
 /** Whose progress it is, and when. */
 export function signatureOf({ course, lessons }: Pick<AppState, 'course' | 'lessons'>): Signature {
@@ -12,7 +18,9 @@ export function signatureOf({ course, lessons }: Pick<AppState, 'course' | 'less
 	const open = course.lessons.find(({ id }) => id === last)?.id;
 	const className = classOf(learner)?.name;
 	return {
-		...(learner && { learner: { id: learner.id, name: learner.name } }),
+		...(learner && {
+			learner: { id: learner.id, name: learner.name, ...(learner.number && { number: learner.number }) }
+		}),
 		...(className && { class: className }),
 		...(open && { open }),
 		saved: new Date().toISOString()
@@ -20,14 +28,37 @@ export function signatureOf({ course, lessons }: Pick<AppState, 'course' | 'less
 }
 
 /** Under an assignment, it's the file to hand in. */
-export function saveProgress(app: AppState): void {
+function progressFile(app: AppState): string {
 	app.saving.lessonKeeper?.now();
 	const attempts = attemptsOf(app);
 	const signature = { ...signatureOf(app), ...(attempts && { assignment: app.course.learner!.plan }) };
+	return signedFile(app.saving.allProgress.all(), signature, attempts);
+}
+
+export function saveProgress(app: AppState): void {
+	const { learner, assignment } = app.course;
 	// What no system allows in a file's name.
-	const name = (signature.learner?.name ?? '').replace(/[\\/:*?"<>|\s.]+/g, '-');
+	const name = (learner?.name ?? '').replace(/[\\/:*?"<>|\s.]+/g, '-');
 	const file = app.settings.t.contents.progressFile.replace(/(?=\.\w+$)/, name && `-${name}`);
-	download(signedFile(app.saving.allProgress.all(), signature, attempts), file);
+	download(progressFile(app), file);
+	if (assignment && !joinedClass(learner)) changeLearner(app, { handedIn: handInOf(app) });
+}
+
+/** Sends the file to the live class that the learner has joined. @returns why it hasn't arrived */
+export async function sendProgress(app: AppState): Promise<Trouble | undefined> {
+	const { class: to, key } = joinedClass(app.course.learner)!;
+	const file = progressFile(app);
+	const handedIn = { ...handInOf(app), to };
+	const trouble = await LIVE.request().then(
+		({ handIn }) => handIn(`live/${to}/`, key, file),
+		() => 'lost' as const
+	);
+	if (!trouble) changeLearner(app, { handedIn });
+	return trouble;
+}
+
+function handInOf(app: AppState): NonNullable<Learner['handedIn']> {
+	return { assignment: keyOf(app.course.assignment!), steps: stepsIn(ownWork(app)), at: Date.now() };
 }
 
 function attemptsOf({ course, saving }: AppState): Attempts | undefined {

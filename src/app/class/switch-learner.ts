@@ -1,3 +1,5 @@
+import { plainName } from '../../core/grading/assignment.ts';
+import { askToPersist } from '../storage/persist.ts';
 import { canReload } from '../loading/can-reload.ts';
 import { keep, storage } from '../storage/storage.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
@@ -17,20 +19,36 @@ export function knownLearners(): KnownLearner[] {
 	return storage.learners().map((key) => ({ key, learner: learnerIn(storage.of(key)) }));
 }
 
-const randomHex = (bytes: number): string =>
+type Person = Pick<Learner, 'name' | 'number'>;
+
+/** Two with the same name are only told apart if both have a student number. */
+export const isSameLearner = (a: Person, b: Person): boolean =>
+	plainName(a.name) === plainName(b.name) && (!a.number || !b.number || plainName(a.number) === plainName(b.number));
+
+export const knownLearner = (person: Person): KnownLearner | undefined =>
+	knownLearners().find(({ learner }) => learner && isSameLearner(learner, person));
+
+/** Changes the one who's learning now. */
+export function changeLearner({ course }: Pick<AppState, 'course'>, changes: Partial<Learner>): void {
+	course.learner = { ...course.learner!, ...changes };
+	// Another tab may have opened another class link.
+	keep('learner', { ...(currentLearner() ?? course.learner), ...changes });
+}
+
+export const randomHex = (bytes: number): string =>
 	[...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** If the class is live, the learner has just read what's sent. */
-function inClass(learner: Learner, plan: ClassPlan): Learner {
+export function inClass(learner: Learner, plan: ClassPlan): Learner {
 	const live = liveClass && { class: liveClass, key: learner.live?.key ?? randomHex(16) };
 	return { ...learner, plan: writePlan(plan), ...(live && { live }) };
 }
 
 /** Somebody types a name: a new learner, or the one in this browser who has no name yet. */
-export function startAs(name: string, isNew: boolean, plan: ClassPlan | undefined, app: AppState): Promise<void> {
+export function startAs(person: Person, isNew: boolean, plan: ClassPlan | undefined, app: AppState): Promise<void> {
 	const id = randomHex(3);
 	const key = isNew ? id : storage.learner;
-	const learner = { id, name, plan: '' };
+	const learner = { id, ...person, plan: '' };
 	storage.of(key).write('learner', JSON.stringify(plan ? inClass(learner, plan) : learner));
 	return enter(key, plan, app);
 }
@@ -48,7 +66,8 @@ export function leaveClass(app: AppState): Promise<void> {
 }
 
 /** Opens the contents for a learner. With another one, the page begins anew, so that nothing of the one before is left in it. */
-async function enter(key: string, plan: ClassPlan | undefined, app: AppState): Promise<void> {
+export async function enter(key: string, plan: ClassPlan | undefined, app: AppState): Promise<void> {
+	askToPersist();
 	const isOther = key !== storage.learner;
 	if (isOther || (plan?.size ?? 100) !== app.settings.textSize) {
 		if (!(await canReload())) {

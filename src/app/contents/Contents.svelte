@@ -1,7 +1,7 @@
 <!-- @component The course: stages, chapters and lessons with a cell for each step, and the way back to where one left. -->
 <script lang="ts">
 	import LearnerWays from '../class/LearnerWays.svelte';
-	import { HAND_IN } from '../class/parts.ts';
+	import { liveClass } from '../class/live/parts.ts';
 	import Icon from '../icons/Icon.svelte';
 	import Mark from '../icons/Mark.svelte';
 	import Glossary from '../lesson/Glossary.svelte';
@@ -17,7 +17,8 @@
 	import Surprise from './Surprise.svelte';
 	import { stagesOf, type StageView } from './stages.ts';
 
-	const { settings, workspace, course, saving, lessons } = useApp();
+	const { settings, workspace, course, saving, lessons, views } = useApp();
+	let classwork = $derived(course.assignment && views.classwork.now);
 	let t = $derived(settings.t.contents);
 	let states = $derived(settings.t.step.state);
 	let kept = $derived(saving.allProgress.all());
@@ -148,14 +149,11 @@
 			</li>
 		</ul>
 		<LearnerWays />
-		<p class="only">{t.only}</p>
+		<p class="only">{liveClass ? t.live : t.only}</p>
 	</div>
 
 	<div class="course">
-		{#if course.assignment}
-			{@const handIn = HAND_IN.now}
-			{#if handIn}<handIn.default assignment={course.assignment} />{/if}
-		{/if}
+		{#if classwork}<classwork.HandIn />{/if}
 		<ul class="legend" aria-label={t.legend}>
 			{#each ['done', 'assisted', 'skipped', 'here', 'todo', 'challenge'] as const as state (state)}
 				<li><Cell {state} />{t.cells[state]}</li>

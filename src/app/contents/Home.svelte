@@ -1,5 +1,6 @@
 <!-- @component The start page: the route through the course, a running swarm and the sandbox; and for those who return, where they left off. -->
 <script lang="ts">
+	import { liveClass } from '../class/live/parts.ts';
 	import { overview } from '../course/overview.ts';
 	import Icon from '../icons/Icon.svelte';
 	import Mark from '../icons/Mark.svelte';
@@ -19,6 +20,7 @@
 	let stages = $derived(stagesOf(chapters, settings.language));
 	let { goOn, next } = $derived(choicesOf(stages, last));
 	let sandbox = $derived(saving.worlds.of('')[0]);
+	let classwork = $derived(app.course.assignment && app.views.classwork.now);
 </script>
 
 <main>
@@ -31,6 +33,7 @@
 	</header>
 
 	<div class="learn">
+		{#if classwork}<classwork.HandIn />{/if}
 		{#if goOn}
 			<section class="card current" aria-labelledby="home-go-on">
 				<div>
@@ -83,7 +86,7 @@
 				>
 			{/if}
 		</p>
-		<p class="only">{settings.t.contents.only}</p>
+		<p class="only">{settings.t.contents[liveClass ? 'live' : 'only']}</p>
 	</div>
 </main>
 

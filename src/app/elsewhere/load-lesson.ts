@@ -1,4 +1,3 @@
-import { mount, unmount } from 'svelte';
 import type { Glossary } from '../../core/lesson/glossary.ts';
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
@@ -8,7 +7,7 @@ import type { ElsewhereTexts } from '../../languages/en/page/elsewhere.ts';
 import { ABOUT, SOURCE_LANGUAGE, byLanguage, LANGUAGES, type Language } from '../../languages/table.ts';
 import { translationAt } from '../routing/elsewhere.ts';
 import { loadTexts, textsOf } from '../settings/texts.ts';
-import Dialog from '../widgets/Dialog.svelte';
+import { ask } from '../widgets/ask.ts';
 import { keep, kept } from '../storage/storage.ts';
 import { loadGlossary } from '../course/site-index.ts';
 import { fetchElsewhere, type Answer } from './fetch-elsewhere.ts';
@@ -91,7 +90,8 @@ async function request(address: string, lesson: string, t: ElsewhereTexts): Prom
 	const known = agreed().flatMap((one) => (one.startsWith(`${lesson} `) ? one.slice(lesson.length + 1) : []));
 	const answer = await fetchElsewhere(address, [origin, ...known].join(' ')).catch(unreachable);
 	if (answer !== 'elsewhere') return answer;
-	if (!(await ask(t.askOnward(host), t.aboutOnward(host), t.follow, t))) throw new FromError('');
+	if (!(await ask({ title: t.askOnward(host), text: t.aboutOnward(host), yes: t.follow, no: t.cancel })))
+		throw new FromError('');
 	// Nobody on the internet can lead to a server on the learner's own computer.
 	const moved = await fetchElsewhere(address, protocol === 'https:' ? 'https:' : '*').catch(unreachable);
 	if (moved === 'elsewhere') return unreachable();
@@ -113,29 +113,10 @@ let asked = Promise.resolve(false);
 function isAgreed(what: string, title: string, text: string, t: ElsewhereTexts): Promise<boolean> {
 	return (asked = asked.then(async () => {
 		if (agreed().includes(what)) return true;
-		const isWanted = await ask(title, text, t.open, t);
+		const isWanted = await ask({ title, text, yes: t.open, no: t.cancel });
 		if (isWanted) keep('from', [...agreed(), what]);
 		return isWanted;
 	}));
-}
-
-function ask(title: string, text: string, yes: string, t: ElsewhereTexts): Promise<boolean> {
-	return new Promise((resolve) => {
-		const dialog = mount(Dialog, {
-			target: document.body,
-			props: {
-				title,
-				text,
-				yes,
-				no: t.cancel,
-				onyes: () => resolve(true),
-				onclose: () => {
-					resolve(false);
-					void unmount(dialog);
-				}
-			}
-		});
-	});
 }
 
 /** HTML, for the beginning of the lesson. */

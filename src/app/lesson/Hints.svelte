@@ -5,7 +5,7 @@
 	import Icon from '../icons/Icon.svelte';
 	import Cell from '../icons/Cell.svelte';
 	import type { Session } from '../session/session.svelte.ts';
-	import { useSettings } from '../settings/settings.svelte.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
 	import Command from './Command.svelte';
 	import FaultCommand from './FaultCommand.svelte';
 	import { FILE_CARDS } from './parts.ts';
@@ -28,7 +28,7 @@
 	}
 
 	let { session, step, hints, solution, isSecret, since, shown, lines, onmore, online }: Props = $props();
-	const settings = useSettings();
+	const { settings, course } = useApp();
 	let t = $derived(settings.t.hint);
 	let commands = $derived(solution?.actions.filter((action) => action.type !== 'wait') ?? []);
 
@@ -87,7 +87,7 @@
 	{:else if isSecret && commands.length > 0}
 		<div class="ask">
 			<button class="button small" onclick={firstClick(online)}>{t.showSolution}</button>
-			<span>{t.assistedBefore}</span>
+			<span>{course.learner?.plan ? settings.t.step.stuck.noPoints : t.assistedBefore}</span>
 		</div>
 	{/if}
 </div>

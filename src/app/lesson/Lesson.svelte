@@ -22,13 +22,17 @@
 	import { Voice } from './voice.svelte.ts';
 
 	let { session, frame }: { session: Session; frame?: Frame } = $props();
-	const { settings, workspace, walk, saving, lessons } = useApp();
+	const { settings, workspace, walk, saving, lessons, course, views } = useApp();
 	const { guide } = walk;
 	const voice = new Voice();
 	let t = $derived(settings.t.step);
 	let lesson = $derived(walk.lesson!);
 	let step = $derived(guide.step);
 	let incident = $derived(lesson.incident && INCIDENT.now);
+	let classwork = $derived(!frame && walk.isSimulated && course.seedOf(lesson.id) !== undefined && views.classwork.now);
+	let isAtEnd = $derived(
+		incident ? session.phase === 'live' && !session.isVeiled : step === lesson.steps.at(-1) && guide.isDone
+	);
 	let pane: HTMLElement;
 	let heading: HTMLElement;
 	let terms: Terms;
@@ -58,6 +62,7 @@
 	/** Opens one more hint or line of the solution, if there is one, and shows the last. */
 	async function climb(what: 'hints' | 'lines', most: number): Promise<void> {
 		const { id } = step;
+		if (what === 'lines' && linesShown === 0 && !(await lessons.maySee(lesson.id, id))) return;
 		await LESSON_EXTRAS.request().catch(() => {});
 		session.notes[what][id] = Math.min(most, (session.notes[what][id] ?? 0) + 1);
 		await tick();
@@ -171,6 +176,7 @@
 		{#if nothingThere}<p class="nothing" {@attach bringIntoView}>{settings.t.hint.nothingThere}</p>{/if}
 	</StepScroller>
 	{#if incident}<incident.Tests {session} />{:else}<Goals {session} compact={isCompact} />{/if}
+	{#if classwork && isAtEnd}<classwork.HandIn isBrief />{/if}
 	<LessonFoot
 		{session}
 		{frame}

@@ -87,10 +87,11 @@
 {#if jump !== undefined}
 	{@const index = jump}
 	{@const extras = LESSON_EXTRAS.now}
+	{@const cost = app.views.classwork.loaded?.playCost(app, lesson, lesson.steps.slice(0, index))}
 	{#if extras}
 		<extras.Dialog
 			title={t.jumpTitle(lesson.steps[index]!.title)}
-			text={t.jumpText}
+			text={cost ? `${t.jumpText} ${cost}` : t.jumpText}
 			yes={t.jumpYes}
 			no={t.jumpNo}
 			onyes={() => void extras.restartAt(app, index)}

@@ -26,6 +26,8 @@
 	const { settings, walk } = app;
 	let t = $derived(settings.t.step);
 	let incident = $derived(walk.lesson?.incident && wordsIn(settings));
+	/** In a class, the lesson can still become an assignment. */
+	let cost = $derived(app.course.learner?.plan && t.stuck.noPoints);
 	/** What Undo would take back. It leaves the earlier steps alone. */
 	let last = $derived.by(() => {
 		void session.facts.version;
@@ -62,9 +64,11 @@
 	{#if app.course.canVary(walk.lesson!.id)}{@render row('branch', incident.another, incident.anotherText, () =>
 			tryAnother(app)
 		)}{/if}
-	{#if session.isVeiled}{@render row('eye', incident.giveUp, incident.assisted, () => giveUp(app, session))}{/if}
+	{#if session.isVeiled}{@render row('eye', incident.giveUp, cost || incident.assisted, () =>
+			giveUp(app, session)
+		)}{/if}
 {:else}
-	{@render row('eye', t.stuck.solution, onsolution ? t.stuck.assisted : t.stuck.noSolution, onsolution)}
+	{@render row('eye', t.stuck.solution, onsolution ? cost || t.stuck.assisted : t.stuck.noSolution, onsolution)}
 	{@render row('step-forward', t.nextAnyway, onskip ? (walk.isSimulated ? t.stuck.played : '') : t.stuck.last, onskip)}
 {/if}
 

@@ -5,12 +5,14 @@
 	import { useApp } from '../state/app-state.svelte.ts';
 
 	let { hasLesson }: { hasLesson: boolean } = $props();
-	const { settings, notices, lessons, walk } = useApp();
+	const { settings, notices, lessons, walk, course, views } = useApp();
 	let t = $derived(settings.t);
 	let live = $derived(liveClass && LIVE.now);
+	let classwork = $derived(course.assignment && walk.isSimulated && views.classwork.now);
 </script>
 
 {#if live}<live.LiveNotes />{/if}
+{#if classwork}<classwork.Reminder />{/if}
 {#if notices.note}
 	<div class="note" class:bad={notices.note.tone === 'bad'} role={notices.note.action ? 'status' : 'alert'}>
 		<Icon name={notices.note.tone === 'bad' ? 'cross' : 'question'} size={18} />

@@ -14,6 +14,7 @@ export const SANDBOX_START = new Late(() => import('../sandbox/Choose.svelte'));
 export const KEYS_PANEL = new Late(() => import('./KeysPanel.svelte'));
 
 export const VIEWS: Views = {
+	classwork: new Late(() => import('../class/classwork.ts')),
 	ofPage(page) {
 		if (page === 'home' || page === 'contents') return [COURSE_PAGES, COURSE_TITLES];
 		if (page === 'class') return [CLASS_PAGES, COURSE_TITLES];

@@ -1,4 +1,4 @@
-import { keep, kept } from '../storage/storage.ts';
+import { parsed, storage, type PageStorage } from '../storage/storage.ts';
 import {
 	isProgress,
 	mergeProgress,
@@ -21,11 +21,12 @@ export class KeptProgress {
 	 */
 	constructor(
 		private readonly lessons: readonly string[],
-		private readonly stepsOf: (lesson: string) => readonly { id: string; was?: readonly string[] }[]
+		private readonly stepsOf: (lesson: string) => readonly { id: string; was?: readonly string[] }[],
+		private readonly store: PageStorage = storage
 	) {}
 
 	of(lesson: string): Progress | undefined {
-		const progress = kept(`progress.${lesson}`, isProgress);
+		const progress = parsed(this.store.read(`progress.${lesson}`), isProgress);
 		return progress && withNewNames(withAnswersByPrediction(progress), this.stepsOf(lesson));
 	}
 
@@ -59,8 +60,12 @@ export class KeptProgress {
 	private add(lesson: string, progress: Progress): Progress {
 		const before = this.of(lesson);
 		const merged = withFirstAnswers(before, mergeProgress(before, progress));
-		keep(`progress.${lesson}`, merged);
+		this.write(lesson, merged);
 		return merged;
+	}
+
+	private write(lesson: string, progress: Progress): void {
+		this.store.write(`progress.${lesson}`, JSON.stringify(progress));
 	}
 
 	/** The solution of a step was seen outside its lesson. @param first ID of the lesson's first step */
@@ -80,7 +85,7 @@ export class KeptProgress {
 		const progress = this.of(lesson);
 		if (!progress) return;
 		const answers = Object.entries(progress.answers).filter(([key]) => !steps.includes(key.replace(/\/.*/, '')));
-		keep(`progress.${lesson}`, withFirstAnswers(progress, { ...progress, answers: Object.fromEntries(answers) }));
+		this.write(lesson, withFirstAnswers(progress, { ...progress, answers: Object.fromEntries(answers) }));
 	}
 
 	/**

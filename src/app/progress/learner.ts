@@ -6,10 +6,14 @@ export interface Learner {
 	/** Tells two people with the same name apart. */
 	id: string;
 	name: string;
+	/** Their student number, if they've given one. */
+	number?: string;
 	/** The part of their class link after `#/class/`; '' without a class. */
 	plan: string;
 	/** The live class that they've joined, and the secret that tells its server who they are. */
 	live?: { class: string; key: string };
+	/** The last hand-in: `keyOf` its assignment, its steps as lesson/step, when it was, and the live class that has received it. */
+	handedIn?: { assignment: string; steps: string[]; at: number; to?: string };
 }
 
 const isLearner = (value: unknown): value is Learner =>

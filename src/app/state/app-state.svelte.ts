@@ -81,6 +81,8 @@ export class AppState implements Common {
 		});
 		this.walk = createWalk(this.router, this.workspace, {
 			leaves: () => this.notices.leaveStep(),
+			skips: (lesson, steps) =>
+				this.saving.lessonKeeper?.isShared ? undefined : this.lessons.askToPlay(lesson, steps),
 			arrived: () => this.saving.keepProgress(),
 			reopened: ({ id }, steps) => this.saving.allProgress.forgetAnswers(id, steps),
 			restarted: () => this.notices.say(settings.t.step.restarted, true)

@@ -1,7 +1,8 @@
 import { nearestWord } from '../../core/lesson/lesson-error.ts';
-import { diagramsOf, type Lesson } from '../../core/lesson/lesson-types.ts';
+import { diagramsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { stepNamed } from '../course/step-named.ts';
+import { isEmbedded } from '../routing/address.ts';
 import { isFromElsewhere } from '../routing/elsewhere.ts';
 import { readDesk } from '../saving/desk.ts';
 import { rememberTab, worldOfLesson } from '../saving/lesson-worlds.ts';
@@ -50,6 +51,9 @@ export class Lessons {
 		// A question that arrives later would push the text below it away.
 		const parts = known ? [] : views.ofLesson(lesson, index);
 		if (parts.length > 0) await Promise.allSettled(parts.map((part) => part.request()));
+		const isJump = !known && index > 0 && isWanted() && !worldOfLesson(lesson, index, saving.worlds);
+		const asking = isJump && this.askToPlay(lesson, lesson.steps.slice(0, index));
+		if (asking && !(await asking) && isWanted()) return this.follow(id, '', isWanted);
 		if (!isWanted()) return;
 		// It was about the lesson before.
 		if (walk.lesson && !known && notices.note?.tone === 'plain') notices.note = undefined;
@@ -60,6 +64,26 @@ export class Lessons {
 			notices.say(settings.t.step.gone(stepName, lesson.steps[index]!.title));
 		const wanted = stepName === '' ? undefined : index;
 		await (known && walk.session ? this.comeBack(walk.session, wanted) : this.begin(lesson, wanted, isWanted, seed));
+	}
+
+	/** Steps that are played for the learner give no points. @returns whether they agree; undefined outside an assignment */
+	askToPlay(lesson: Lesson, steps: readonly Step[]): Promise<boolean> | undefined {
+		const { app } = this;
+		if (isEmbedded || steps.length === 0 || app.course.seedOf(lesson.id) === undefined) return undefined;
+		return app.views.classwork
+			.request()
+			.then((part) => part.mayPlay(app, lesson, steps))
+			.catch(() => false);
+	}
+
+	/** Whether the learner wants to see a step's solution, once they know what it costs in their assignment. */
+	async maySee(lesson: string, step: string): Promise<boolean> {
+		const { app } = this;
+		if (app.course.seedOf(lesson) === undefined) return true;
+		return app.views.classwork
+			.request()
+			.then((part) => part.maySee(app, lesson, step))
+			.catch(() => false);
 	}
 
 	/** Opens a lesson at the step that was left, with the machines as they are then. */
@@ -82,6 +106,7 @@ export class Lessons {
 		const isWanted = router.overtake();
 		const world = worldOfLesson(lesson, at, saving.worlds);
 		if (world) await RECORDINGS.request().catch(() => {});
+		else if ((await this.askToPlay(lesson, lesson.steps.slice(0, at))) === false) return;
 		if (!isWanted()) return;
 		if (!world || !(await this.continue(lesson, world, isWanted))) await walk.playTo(at);
 		saving.keepProgress();

@@ -12,9 +12,11 @@ export async function openFile(app: AppState, file: File): Promise<void> {
 	const { course, notices, saving, settings } = app;
 	const t = settings.t.recording;
 	const { loadProgressFile, playedSteps, readRecordingFile, textOfFile, whyUnreadable } = await RECORDINGS.request();
+	const classwork = course.learner && (await app.views.classwork.request());
 	let opened: Branched;
 	try {
 		const text = await textOfFile(file);
+		if (await classwork?.goOnAsOwner(app, text)) return;
 		const loaded = loadProgressFile(text, saving, course.learner);
 		if (loaded) {
 			const { lessons, others } = loaded;

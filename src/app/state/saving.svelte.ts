@@ -6,6 +6,7 @@ import { rememberTab } from '../saving/lesson-worlds.ts';
 import { ATTEMPTS } from '../saving/parts.ts';
 import type { Session } from '../session/session.svelte.ts';
 import { triesOf } from '../session/tries.ts';
+import { askToPersist } from '../storage/persist.ts';
 import { storage } from '../storage/storage.ts';
 import { KeptWorlds } from '../storage/worlds.ts';
 import type { Course } from './course.svelte.ts';
@@ -128,6 +129,7 @@ export class Saving {
 			},
 			tries: triesOf(lesson, facts, notes)
 		});
+		if (this.progress.done.includes(ids.at(-1)!)) askToPersist();
 		if (this.course.seedOf(lesson.id) !== undefined && !this.lessonKeeper?.isShared)
 			ATTEMPTS.now?.keepSession(this.worlds, session, (id) => this.course.seedOf(id));
 	}

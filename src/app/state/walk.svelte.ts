@@ -1,6 +1,6 @@
 import type { EraId } from '../../core/era/era.ts';
 import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
-import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import { PLAYING } from '../playing/parts.ts';
 import type { Session } from '../session/session.svelte.ts';
 import { Guide } from './guide.svelte.ts';
@@ -11,6 +11,8 @@ import type { Workspace } from './workspace.svelte.ts';
 export interface WalkListener {
 	/** They've asked for another step. */
 	leaves(): void;
+	/** These steps are about to be played for them. @returns whether they agree, if they have to be asked */
+	skips?(lesson: Lesson, steps: readonly Step[]): Promise<boolean> | undefined;
 	/** They've arrived at the step that they wanted. */
 	arrived(): void;
 	/** These steps can be done again. */
@@ -65,7 +67,14 @@ export class Walk {
 			// The step is finished in the present, and as it is after an Undo that's still under way.
 			if (session.time.isChanging) await session.time.here();
 			if (session.facts.lookedAt) await session.time.toNow();
+			let agreed = this.step;
 			while (isOpen() && this.step !== this.wanted) {
+				const asking = this.wanted > agreed && this.listener.skips?.(lesson, this.stepsToPlay(lesson, session));
+				agreed = this.wanted;
+				if (asking) {
+					if (!(await asking) && isOpen()) this.place((this.wanted = this.step), 'replace');
+					continue;
+				}
 				const { isDone, undone, todo } = this.guide;
 				this.isSkipping = this.wanted > this.step && (!isDone || undone.length > 0 || todo?.kind === 'run');
 				if (this.wanted < this.step) {
@@ -84,6 +93,11 @@ export class Walk {
 			this.isWalking = this.isSkipping = false;
 		}
 		if (isOpen()) this.listener.arrived();
+	}
+
+	/** The steps before the wanted one that aren't done. */
+	private stepsToPlay({ steps }: Lesson, { facts }: Session): Step[] {
+		return steps.filter((_, i) => i >= this.step && i < this.wanted && !facts.presentLesson?.steps[i]?.done);
 	}
 
 	/**

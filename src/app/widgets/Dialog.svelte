@@ -34,6 +34,7 @@
 	dialog {
 		width: 27.5rem;
 		padding: 1.5rem;
+		overflow-wrap: anywhere;
 	}
 
 	h2 {
@@ -48,6 +49,7 @@
 
 	.buttons {
 		display: flex;
+		flex-wrap: wrap;
 		justify-content: flex-end;
 		gap: 0.5rem;
 	}

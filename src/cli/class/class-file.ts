@@ -1,11 +1,13 @@
 import { randomBytes } from 'node:crypto';
-import { appendFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Offer, Seat } from '../../app/class/live/protocol.ts';
 import { InputError } from '../../site/input-error.ts';
 import { newToken } from '../connect/guard.ts';
 import { fieldsOf, workIn } from './work.ts';
 
-const VERSION = 1;
+/** In version 1, seats had no hand-ins and no student numbers. */
+const VERSION = 2;
 /** The file is written anew once it has doubled, and grown by at least this many characters. */
 const SLACK = 1_000_000;
 
@@ -22,7 +24,7 @@ interface Head {
 
 /**
  * A class on disk, as JSON Lines: the head, and then a line for each change of a seat. A line is written before its request is
- * answered, so a killed process loses nothing that it has confirmed.
+ * answered, so a killed process loses nothing that it has confirmed. Files that are handed in go into a folder beside it.
  */
 export class ClassFile {
 	head: Head = {
@@ -72,8 +74,31 @@ export class ClassFile {
 		this.seats.set(seat.seat, seat);
 	}
 
+	keepHandIn(id: string, text: string): void {
+		mkdirSync(this.folder, { recursive: true, mode: 0o700 });
+		writeFileSync(`${this.path}.new`, text, { mode: 0o600, flush: true });
+		renameSync(`${this.path}.new`, this.pathOf(id));
+	}
+
+	/** @returns '' if there's no such file */
+	handedIn(id: string): string {
+		return existsSync(this.pathOf(id)) ? readFileSync(this.pathOf(id), 'utf8') : '';
+	}
+
+	dropHandIn(id: string): void {
+		rmSync(this.pathOf(id), { force: true });
+	}
+
 	close(): void {
 		rmSync(`${this.path}.lock`, { force: true });
+	}
+
+	private get folder(): string {
+		return `${this.path}.hand-ins`;
+	}
+
+	private pathOf(id: string): string {
+		return join(this.folder, `${encodeURIComponent(id)}.json`);
 	}
 
 	private read(): void {
@@ -89,7 +114,7 @@ export class ClassFile {
 			!head['secret']
 		)
 			throw new InputError(`${this.path} isn't the file of a class. Choose another one with --file.`);
-		this.head = head as unknown as Head;
+		this.head = { ...(head as unknown as Head), version: VERSION };
 		for (const [i, line] of lines.entries()) {
 			const seat = fieldsIn(line);
 			if (typeof seat['seat'] === 'string' && workIn(seat['work']))

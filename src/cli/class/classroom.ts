@@ -1,9 +1,11 @@
 import { createHash, randomUUID } from 'node:crypto';
 import type { News, Results, Seat } from '../../app/class/live/protocol.ts';
-import { readPlan, writePlan } from '../../app/progress/class-plan.ts';
+import { assignmentOf, readPlan, writePlan } from '../../app/progress/class-plan.ts';
+import { progressIn, signatureIn } from '../../app/progress/progress-file.ts';
+import { keyOf, plainName } from '../../core/grading/assignment.ts';
 import type { ClassFile } from './class-file.ts';
 import { MOST, Refusal } from './limits.ts';
-import { stepIn, workIn } from './work.ts';
+import { fieldsOf, stepIn, workIn } from './work.ts';
 
 /** Browsers only wake a tab in the background once a minute. */
 const AWAY_MS = 75_000;
@@ -12,6 +14,11 @@ const BREAK_MS = 15 * 60_000;
 const OFFER_MS = 10 * 60_000;
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('base64url').slice(0, 22);
+
+function assignmentIn(link: string): string | undefined {
+	const assignment = assignmentOf(readPlan(link));
+	return assignment && keyOf(assignment);
+}
 
 /** Who's in the class, and what they've done. Methods that change it throw a `Refusal` if they can't. */
 export class Classroom {
@@ -57,8 +64,35 @@ export class Classroom {
 		if (receipt === before?.receipt) return;
 		const now = Date.now();
 		const hasStayed = before && !this.isBack(before) && JSON.stringify(before.work.at) === JSON.stringify(work.at);
-		this.put({ seat, work, receipt, savedAt: now, since: hasStayed ? before.since : now });
+		this.put({ ...before, seat, work, receipt, savedAt: now, since: hasStayed ? before.since : now });
 		if (!before) this.joined.set(address, joined + 1);
+	}
+
+	/** Keeps a file in the place of the learner's last one for the assignment. The teacher's page replays it. */
+	takeHandIn(key: string, given: unknown): void {
+		const seat = this.file.seats.get(hashOf(key));
+		if (!seat) throw new Refusal(403, "you haven't joined this class");
+		const { learner, assignment: link = '' } = signatureIn(fieldsOf(given));
+		if (!progressIn(given) || plainName(learner?.name ?? '') !== plainName(seat.work.name))
+			throw new Refusal(400, "this isn't your progress file");
+		const assignment = assignmentIn(this.file.head.plan);
+		if (!assignment || assignment !== assignmentIn(link))
+			throw new Refusal(412, "this isn't for the class's assignment");
+		const text = JSON.stringify(given);
+		const bytes = Buffer.byteLength(text);
+		const before = seat.handIns?.[assignment];
+		const all = [...this.file.seats.values()].flatMap(({ handIns = {} }) => Object.values(handIns));
+		const total = all.reduce((sum, one) => sum + one.bytes, bytes - (before?.bytes ?? 0));
+		if (bytes > MOST.handInBytes || total > MOST.allHandInBytes)
+			throw new Refusal(413, "there's no room for this file");
+		const id = createHash('sha256')
+			.update(seat.seat + text)
+			.digest('hex')
+			.slice(0, 24);
+		this.save(() => this.file.keepHandIn(id, text));
+		if (id === before?.id) return;
+		this.put({ ...seat, handIns: { ...seat.handIns, [assignment]: { id, savedAt: Date.now(), bytes } } });
+		if (before) this.file.dropHandIn(before.id);
 	}
 
 	results(after: string): Results {

@@ -4,6 +4,9 @@ export const MOST = {
 	learnersOfAddress: 250,
 	/** Of one learner's work. */
 	bytes: 128_000,
+	/** Of a file that's handed in, and of all of them together. */
+	handInBytes: 4_000_000,
+	allHandInBytes: 500_000_000,
 	/** Per second. */
 	requestsOfLearner: 10,
 	requestsOfAddress: 1000,

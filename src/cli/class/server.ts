@@ -1,7 +1,7 @@
 import type { IncomingMessage, RequestListener } from 'node:http';
 import { isIPv4 } from 'node:net';
 import { json } from 'node:stream/consumers';
-import type { News, Results } from '../../app/class/live/protocol.ts';
+import type { HandedIn, News, Results } from '../../app/class/live/protocol.ts';
 import { pathOf } from '../../site/file-server.ts';
 import { bugLine } from '../bug-line.ts';
 import { isSame } from '../connect/guard.ts';
@@ -16,7 +16,7 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
 	const byLearner = new Rate(MOST.requestsOfLearner);
 	const byAddress = new Rate(MOST.requestsOfAddress);
 
-	async function answer(request: IncomingMessage, id: string, path: string): Promise<News | Results> {
+	async function answer(request: IncomingMessage, id: string, path: string): Promise<HandedIn | News | Results> {
 		const { host = '', origin = `http://${host}`, authorization = '' } = request.headers;
 		if (origin !== `http://${host}`) throw new Refusal(403, 'this server only answers its own page');
 		if (id !== room.file.head.id) throw new Refusal(410, 'this class has ended');
@@ -30,9 +30,12 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
 		if (!isTeacher) byAddress.count(address);
 
 		if (isTeacher && call === 'GET results') return room.results(/[?&]after=([^&]*)/.exec(request.url!)?.[1] ?? '');
+		if (isTeacher && call === 'GET hand-in')
+			return { text: room.file.handedIn(/[?&]id=([^&]*)/.exec(request.url!)?.[1] ?? '') };
 		if (isTeacher && call === 'PUT plan') room.setPlan(await bodyOf(request));
 		else if (isTeacher && call === 'PUT offer') room.offer(await bodyOf(request));
 		else if (isLearner && call === 'PUT work') room.takeWork(key, address, await bodyOf(request));
+		else if (isLearner && call === 'PUT hand-in') room.takeHandIn(key, await bodyOf(request, MOST.handInBytes));
 		else if (call !== 'GET news') throw new Refusal(403, "your key doesn't allow this");
 		return room.news(key);
 	}
@@ -62,10 +65,10 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
 }
 
 /** @throws Refusal, before anything is read if it's too large */
-async function bodyOf(request: IncomingMessage): Promise<unknown> {
+async function bodyOf(request: IncomingMessage, most: number = MOST.bytes): Promise<unknown> {
 	const length = request.headers['content-length'];
 	if (length === undefined) throw new Refusal(411, 'the length is missing');
-	if (Number(length) > MOST.bytes) throw new Refusal(413, `more than ${MOST.bytes} bytes`);
+	if (Number(length) > most) throw new Refusal(413, `more than ${most} bytes`);
 	try {
 		return await json(request);
 	} catch {

@@ -13,13 +13,14 @@ export function stepIn(value: unknown): Step | undefined {
 
 /** A copy with only the fields that we know, or undefined if it isn't a learner's work. */
 export function workIn(value: unknown): Work | undefined {
-	const { id, name, at, lessons } = fieldsOf(value);
+	const { id, name, number, at, lessons } = fieldsOf(value);
 	if (!isText(id, 60) || !isText(name, 60) || name.trim() === '' || fieldsOf(lessons) !== lessons) return undefined;
 	const all = Object.entries(fieldsOf(lessons));
 	if (!all.every((entry): entry is [string, Progress] => isProgress(entry[1]))) return undefined;
 	return {
 		id,
 		name,
+		...(isText(number, 60) && number.trim() && { number: number.trim() }),
 		at: stepIn(at) ?? null,
 		lessons: Object.fromEntries(all.map(([lesson, progress]) => [lesson, copyOf(progress)]))
 	};

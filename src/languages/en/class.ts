@@ -169,15 +169,50 @@ export const classTexts = {
 	handIn: {
 		title: 'Your assignment',
 		due: (date: string): string => `It's due ${date}.`,
-		wasDue: (date: string): string => `It was due ${date}.`,
+		wasDue: (date: string): string => `It was due ${date}. What you hand in now is marked as late.`,
+		total: (points: number, of: number): string => `${points} of ${of} points so far`,
+		points: (points: number): string => units(points, 'point'),
+		rules:
+			'You get points for the steps that you do yourself, without ever opening their solution. Hints, Undo and restarts are free.',
 		recorded: (steps: number, of: number, assisted: number): string =>
-			`${steps} of ${units(of, 'step')} recorded${assisted > 0 ? `, ${assisted} with the solution` : ''}`,
+			`${steps} of ${units(of, 'step')} recorded${assisted > 0 ? `, ${units(assisted, 'solution')} seen` : ''}`,
 		gaps: "Steps that you skipped, loaded from a code or did before this assignment aren't recorded. Do them again to make them count.",
 		again: 'Start over',
 		againIn: (title: string): string => `Start over: ${title}`,
-		save: 'Save the file to hand in',
-		contains: 'The file contains everything you typed in these lessons, and your teacher can watch it.',
-		saved: 'Now send the file to your teacher. If you do more, save it again.'
+		save: 'Hand in',
+		contains:
+			'This saves a file for you to send. It has everything you typed in these lessons, and your teacher can watch it. Save it before a break, too: Safari can delete your work after seven days without a visit.',
+		sends:
+			'This sends everything you typed in these lessons to your teacher, who can watch it. You can hand in again later.',
+		unsent: (steps: number): string => `You have ${units(steps, 'step')} to hand in.`,
+		reminder: "You have work that you haven't handed in.",
+		open: 'Show the assignment',
+		sending: 'Sending…',
+		arrived: (date: string): string => `Your teacher's computer received your work on ${date}.`,
+		failed: "Your teacher's computer hasn't confirmed your work. Try again, or give your teacher the file.",
+		large: "Your teacher's computer has no room for your work. Give your teacher the file.",
+		changed: "The class isn't collecting this assignment now. Give your teacher the file.",
+		instead: 'Save the file',
+		saved: 'Your file has been saved. Remember to send it to your teacher.'
+	},
+	cost: {
+		see: { title: 'Show the solution?', yes: 'Show it anyway', no: "Don't show it" },
+		seen: (points: number): string =>
+			`This costs you ${units(points, 'point')} in your assignment, even if you do it yourself afterwards. Hints are free.`,
+		seenAfter: (points: number): string =>
+			`You've already earned ${units(points, 'point')} for this step. If you see its solution, it no longer counts.`,
+		play: { title: 'Skip ahead?', yes: 'Skip ahead', no: "Don't skip" },
+		played: (steps: number, points: number): string =>
+			`This skips ${units(steps, 'step')} of your assignment, worth ${units(points, 'point')}. To make up for it later, restart the lesson and do ${steps === 1 ? 'that step' : 'those steps'} yourself.`
+	},
+	owner: {
+		title: (name: string): string => `Are you ${name}?`,
+		text: (name: string): string =>
+			`That's the name in this file, but here you're ${name}. The file's work only counts under the name in it.`,
+		keeps: (name: string): string =>
+			`That's the name in this file, and its work only counts under that name. What you've done as ${name} stays separate, under "Change learner".`,
+		yes: (name: string): string => `Continue as ${name}`,
+		no: (name: string): string => `Load it as ${name}`
 	},
 	join: {
 		assignment: (title: string, date: string): string =>
@@ -189,6 +224,10 @@ export const classTexts = {
 		lead: "Type your name as your teacher knows it. You don't need an account.",
 		leadAlone: 'Everybody who uses this computer has their own progress, answers and machines.',
 		name: 'Your name',
+		number: 'Student number (optional)',
+		numberOf: (name: string): string => `Student number of ${name}`,
+		replaces: (name: string): string =>
+			`This link replaces the assignment below. If you're ${name}, hand that in first.`,
 		start: 'Start',
 		goOn: (name: string): string => `Continue as ${name}`,
 		noName: 'Continue without a name',

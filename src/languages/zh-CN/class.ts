@@ -158,14 +158,44 @@ export const classTexts: ClassTexts = {
 	handIn: {
 		title: '你的作业',
 		due: (date) => `截止时间：${date}`,
-		wasDue: (date) => `已过截止时间：${date}`,
-		recorded: (steps, of, assisted) => `已记录 ${steps}/${of} 步${assisted > 0 ? `，其中 ${assisted} 步看过答案` : ''}`,
+		wasDue: (date) => `已过截止时间：${date}。现在提交会记为迟交。`,
+		total: (points, of) => `目前 ${points} 分，满分 ${of} 分`,
+		points: (points) => `${points} 分`,
+		rules: '自己完成、而且从没看过答案的步骤才得分。看提示、撤销和重新开始都不扣分。',
+		recorded: (steps, of, assisted) => `已记录 ${steps}/${of} 步${assisted > 0 ? `，看过 ${assisted} 步的答案` : ''}`,
 		gaps: '跳过的、从进度码载入的，以及布置作业之前完成的步骤，都没有录制。重做一遍才能计分。',
 		again: '从头再做',
 		againIn: (title) => `从头再做：${title}`,
-		save: '保存要提交的文件',
-		contains: '文件包含你在这些课程里输入的全部内容，老师可以回放。',
-		saved: '现在把文件发给老师。如果之后又做了几步，重新保存一份。'
+		save: '交作业',
+		contains:
+			'点击后会保存一个文件，由你发给老师。文件包含你在这些课程里输入的全部内容，老师可以回放。如果要隔几天再做，也先存一份：七天不访问，Safari 就可能清除你的进度。',
+		sends: '点击后，你在这些课程里输入的全部内容都会发给老师，老师可以回放。之后还可以重新提交。',
+		unsent: (steps) => `你有 ${steps} 步还没提交。`,
+		reminder: '你有作业还没提交。',
+		open: '查看作业',
+		sending: '正在发送…',
+		arrived: (date) => `老师的电脑已收到你的作业：${date}`,
+		failed: '老师的电脑没有确认收到。再试一次，或者把文件交给老师。',
+		large: '老师的电脑存不下这份作业。把文件交给老师。',
+		changed: '课堂现在不收这份作业。把文件交给老师。',
+		instead: '保存文件',
+		saved: '文件已保存，记得发给老师。'
+	},
+	cost: {
+		see: { title: '要看答案吗？', yes: '仍然要看', no: '不看了' },
+		seen: (points) => `看了答案，作业会少 ${points} 分，之后自己重做也补不回来。看提示不扣分。`,
+		seenAfter: (points) => `这一步你已经得了 ${points} 分。看了答案，这一步就不再计分。`,
+		play: { title: '要跳到后面吗？', yes: '跳过去', no: '不跳过' },
+		played: (steps, points) =>
+			`这会跳过作业里的 ${steps} 步，共 ${points} 分。之后重新开始本课，自己做一遍，还能补回来。`
+	},
+	owner: {
+		title: (name) => `你是“${name}”吗？`,
+		text: (name) => `文件里写的是这个名字，而你在这里用的是“${name}”。文件里的作业只记在原来的名字下。`,
+		keeps: (name) =>
+			`文件里写的是这个名字，其中的作业也只记在这个名字下。你用“${name}”做的内容会单独保留，可以在“切换学员”里找到。`,
+		yes: (name) => `以“${name}”的身份继续`,
+		no: (name) => `以“${name}”的身份载入`
 	},
 	join: {
 		assignment: (title, date) => `作业${title && `“${title}”`}的截止时间：${date}`,
@@ -175,6 +205,9 @@ export const classTexts: ClassTexts = {
 		lead: '输入老师认识的名字，不需要注册账号。',
 		leadAlone: '使用这台电脑的每个人都有自己的进度、回答和机器。',
 		name: '你的名字',
+		number: '学号（选填）',
+		numberOf: (name) => `“${name}”的学号`,
+		replaces: (name) => `这个链接会替换下面的作业。如果你是“${name}”，先把它交了。`,
 		start: '开始',
 		goOn: (name) => `以“${name}”的身份继续`,
 		noName: '不用名字，继续学习',

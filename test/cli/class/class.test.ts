@@ -1,11 +1,22 @@
-import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+	appendFileSync,
+	mkdirSync,
+	mkdtempSync,
+	readdirSync,
+	readFileSync,
+	rmSync,
+	statSync,
+	writeFileSync
+} from 'node:fs';
 import { createServer, request, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { LearnerLine } from '../../../src/app/class/live/line.ts';
+import { handIn, LearnerLine } from '../../../src/app/class/live/line.ts';
 import type { Work } from '../../../src/app/class/live/protocol.ts';
 import { groupsOf } from '../../../src/app/class/live/whereabouts.ts';
+import { signedFile } from '../../../src/app/progress/checksum.ts';
+import { writePlan } from '../../../src/app/progress/class-plan.ts';
 import { ClassFile } from '../../../src/cli/class/class-file.ts';
 import { Classroom } from '../../../src/cli/class/classroom.ts';
 import { MOST } from '../../../src/cli/class/limits.ts';
@@ -53,7 +64,7 @@ const status = (call: string, key: string, body?: unknown, headers: object = {})
 
 it('only the teacher reads results and leads the class, and only from its own page', async () => {
 	const { secret } = room.file.head;
-	for (const [call, body] of [['results'], ['plan', 'name=A'], ['offer', STEP]] as const) {
+	for (const [call, body] of [['results'], ['hand-in?id=0'], ['plan', 'name=A'], ['offer', STEP]] as const) {
 		for (const key of ['', KEY, secret.slice(1)]) expect(await status(call, key, body)).toBe(403);
 		for (const headers of [{ origin: 'http://other.test' }, { host: 'other.test' }])
 			expect(await status(call, secret, body, headers)).toBe(403);
@@ -107,11 +118,65 @@ it('the file stays small, survives half a line, and keeps lessons that are not s
 	expect([...new ClassFile(path).seats.values()]).toMatchObject([{ work: { name: 'Ana', lessons: { one: {} } } }]);
 });
 
+const week = (title: string): string => writePlan({ name: 'A', title, lessons: ['one'], size: 100, due: 60_000 });
+const fileFor = (title: string, step = 'a', name = 'Ana'): string =>
+	signedFile(work(name, { step }).lessons, { learner: { id: '1', name }, assignment: week(title) }, {});
+function keptFiles(): string[] {
+	const file = new ClassFile(path);
+	return [...file.seats.values()].flatMap(({ handIns = {} }) =>
+		Object.values(handIns).map(({ id }) => file.handedIn(id))
+	);
+}
+
+it("keeps a learner's last hand-in for each assignment, as it was sent", async () => {
+	room.takeWork(KEY, '', work('Ana'));
+	const long = 'x'.repeat(MOST.bytes);
+	for (const [title, step] of [
+		['1', 'a'],
+		['1', long],
+		['2', 'a'],
+		['2', 'a']
+	] as const) {
+		room.setPlan(week(title));
+		expect(await handIn(base, KEY, fileFor(title, step))).toBeUndefined();
+	}
+	room.takeWork(KEY, '', work('Ana', { done: ['a'] }));
+	expect(keptFiles()).toEqual([fileFor('1', long), fileFor('2')]);
+	expect(readdirSync(`${path}.hand-ins`)).toHaveLength(2);
+	writeFileSync(join(folder, 'other.json'), '{}');
+	expect(room.file.handedIn('../other')).toBe('');
+});
+
+it("never confirms a hand-in that it hasn't kept", async () => {
+	room.setPlan(week('1'));
+	expect(await handIn(base, KEY, fileFor('1'))).toBe('refused');
+	room.takeWork(KEY, '', work('Ana'));
+	for (const body of [null, {}, JSON.parse(fileFor('1', 'a', 'Ben'))])
+		expect(await status('hand-in', KEY, body)).toBe(400);
+	expect(await handIn(base, KEY, fileFor('2'))).toBe('changed');
+	expect(await handIn(base, KEY, fileFor('1', 'x'.repeat(MOST.handInBytes)))).toBe('large');
+	vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+	writeFileSync(`${path}.hand-ins`, 'in the way');
+	expect(await handIn(base, KEY, fileFor('1'))).toBe('unsaved');
+	expect(keptFiles()).toEqual([]);
+	const [seat] = room.file.seats.values();
+	room.file.put({ ...seat!, seat: 'other', handIns: { earlier: { id: '0', savedAt: 0, bytes: MOST.allHandInBytes } } });
+	expect(await handIn(base, KEY, fileFor('1'))).toBe('large');
+});
+
+it('opens a class of version 1', () => {
+	const head = { swarmlab: 'class', version: 1, id: 'abc', secret: 'secret', plan: week('1') };
+	const seat = { seat: 'a', work: work('Ana', { done: ['a'] }), receipt: 'r', savedAt: 1, since: 1 };
+	writeFileSync(path, `${JSON.stringify(head)}\n${JSON.stringify(seat)}\n`);
+	const file = new ClassFile(path);
+	expect([file.head, ...file.seats.values()]).toEqual([{ ...head, version: 2 }, seat]);
+});
+
 it('leaves alone a file that is damaged, newer, something else or in use', async () => {
 	const head = readFileSync(path, 'utf8');
 	for (const [text, message] of [
 		[`${head}oops\n`, 'class.jsonl:2: this line is damaged'],
-		[head.replace('"version":1', '"version":2'), 'newer version'],
+		[head.replace('"version":2', '"version":3'), 'newer version'],
 		['My notes', "isn't the file of a class"]
 	] as const) {
 		writeFileSync(path, text);

@@ -89,7 +89,7 @@
 		{#if attending.trouble}
 			<div class="note">
 				<Icon name="cut" size={18} />
-				<p>{t.trouble[attending.trouble]}</p>
+				<p>{attending.trouble === 'changed' ? t.changed : t.trouble[attending.trouble]}</p>
 			</div>
 		{:else if plan && page !== 'class'}
 			{#if !attending.key || plan !== course.learner?.plan}

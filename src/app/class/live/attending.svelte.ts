@@ -1,6 +1,7 @@
 import { readPlan } from '../../progress/class-plan.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { keep, kept, storage } from '../../storage/storage.ts';
+import { joinedClass } from './joined.ts';
 import { LearnerLine, type Trouble } from './line.ts';
 import { liveClass } from './parts.ts';
 import type { News, Offer, Step, Work } from './protocol.ts';
@@ -15,10 +16,7 @@ export class Attending {
 	news = $state.raw<News | undefined>();
 	trouble = $state<Trouble | undefined>();
 	/** '' until the learner has joined this class. Nothing of theirs is sent before. */
-	readonly key = $derived.by(() => {
-		const { live, plan } = this.app.course.learner ?? {};
-		return live && plan && live.class === liveClass ? live.key : '';
-	});
+	readonly key = $derived.by(() => joinedClass(this.app.course.learner)?.key ?? '');
 	/** When the last offer was made that they've taken or dismissed. */
 	private answered = $state(storage.read('live-offer'));
 	/** This tab's step, as JSON. */
@@ -65,12 +63,18 @@ export class Attending {
 
 	private work(): Work {
 		const { course, saving } = this.app;
-		const { id, name } = course.learner!;
+		const { id, name, number } = course.learner!;
 		// All tabs send the step of the one that was used last.
 		const shown = JSON.stringify(this.step);
 		if (shown !== this.shown || document.hasFocus()) storage.write('live-step', shown);
 		this.shown = shown;
-		return { id, name, at: kept('live-step', isStep) ?? null, lessons: saving.allProgress.all() };
+		return {
+			id,
+			name,
+			...(number && { number }),
+			at: kept('live-step', isStep) ?? null,
+			lessons: saving.allProgress.all()
+		};
 	}
 
 	/** An assignment gives lessons other machines, so the learner chooses when to open that. */

@@ -9,11 +9,12 @@ const PATIENCE_MS = 8000;
 /** Browsers only finish a request for a closed page if it has less than 64 KiB, and a character can take three bytes. */
 const KEEPALIVE_CHARACTERS = 20_000;
 
-export type Trouble = 'lost' | 'refused' | 'ended' | 'full' | 'large' | 'unsaved';
+export type Trouble = 'lost' | 'refused' | 'ended' | 'full' | 'large' | 'unsaved' | 'changed';
 const TROUBLES: Readonly<Record<number, Trouble>> = {
 	403: 'refused',
 	409: 'full',
 	410: 'ended',
+	412: 'changed',
 	413: 'large',
 	507: 'unsaved'
 };
@@ -90,6 +91,13 @@ export class LearnerLine extends Line {
 		this.news = news;
 		if (isDue) this.sent = { text, receipt: news.receipt };
 	}
+}
+
+/** @returns why the file hasn't arrived; undefined once it's on the server's disk */
+export async function handIn(base: string, key: string, file: string): Promise<Trouble | undefined> {
+	const line = new LearnerLine(base, key, () => undefined);
+	await line.request('hand-in', file);
+	return line.trouble;
 }
 
 /** Follows everybody's results. */

@@ -2,3 +2,4 @@ export { default as Bring } from './Bring.svelte';
 export { default as LiveNotes } from './LiveNotes.svelte';
 export { default as Room } from './Room.svelte';
 export { teaching } from './teaching.svelte.ts';
+export { handIn } from './line.ts';

@@ -2,6 +2,8 @@
 //
 //   GET news               News      for anybody
 //   PUT work     Work      News      with a learner's key, which alone says whose work it is
+//   PUT hand-in  file      News      with a learner's key: their progress file for the class's assignment
+//   GET hand-in?id=        HandedIn  with the teacher's key
 //   GET results?after=     Results   with the teacher's key
 //   PUT plan     string    News      with the teacher's key
 //   PUT offer    Step      News      with the teacher's key
@@ -17,6 +19,7 @@ export interface Work {
 	/** As in their progress files. */
 	id: string;
 	name: string;
+	number?: string;
 	/** The step on their screen; null outside the lessons. */
 	at: Step | null;
 	lessons: Record<string, Progress>;
@@ -44,6 +47,21 @@ export interface Seat {
 	savedAt: number;
 	/** When they came to their step. */
 	since: number;
+	/** The last one for each assignment, by its `keyOf`. */
+	handIns?: Record<string, HandIn>;
+}
+
+/** A file that the server has received. */
+export interface HandIn {
+	/** A hash of the seat and the content. */
+	id: string;
+	savedAt: number;
+	bytes: number;
+}
+
+export interface HandedIn {
+	/** '' if the server's disk doesn't have it any more. */
+	text: string;
 }
 
 export interface Results {

@@ -1,9 +1,11 @@
-import { readPlan } from '../../progress/class-plan.ts';
+import { keyOf } from '../../../core/grading/assignment.ts';
+import { assignmentOf, readPlan } from '../../progress/class-plan.ts';
+import { stepIdsOf } from '../../course/step-ids.ts';
 import { storage } from '../../storage/storage.ts';
-import type { Report } from '../report.ts';
+import { readReportFile, ReportError, type Report } from '../report.ts';
 import { TeacherLine, type Trouble } from './line.ts';
 import { liveClass } from './parts.ts';
-import type { Seat, Step } from './protocol.ts';
+import type { HandedIn, Seat, Step } from './protocol.ts';
 
 const KEY = `teacher.${liveClass}`;
 
@@ -16,12 +18,24 @@ class Teaching {
 	/** On the server's clock. */
 	now = $state(0);
 	trouble = $state<Trouble | undefined>();
-	readonly reports = $derived(this.seats.map(reportOf));
+	/** `keyOf` the class's assignment. */
+	private assignment = $state<string | undefined>();
+	/** What has been handed in for it. */
+	private readonly handIns = $derived(
+		this.seats.flatMap(({ seat, handIns }) => {
+			const handIn = this.assignment && handIns?.[this.assignment];
+			return handIn ? { ...handIn, seat } : [];
+		})
+	);
+	/** The files that have been loaded, by ID. */
+	private files = $state.raw<Readonly<Record<string, readonly Report[]>>>({});
+	readonly reports = $derived([...this.seats.map(reportOf), ...this.handIns.flatMap(({ id }) => this.files[id] ?? [])]);
 	private readonly line = $derived(new TeacherLine(`live/${liveClass}/`, this.secret));
 	/** As the server had it last. */
 	private plan: string | undefined;
 	private unsent: string | undefined;
 	private isSending = false;
+	private isLoading = false;
 
 	/** @param onPlan is told the class link at first, and when it was changed somewhere else @returns stops it */
 	follow(onPlan: (plan: string) => void): () => void {
@@ -36,6 +50,9 @@ class Teaching {
 			this.seats = seats;
 			this.away = results.away;
 			this.now = results.now;
+			const assignment = assignmentOf(readPlan(results.plan));
+			this.assignment = assignment && keyOf(assignment);
+			if (!this.isLoading) void this.loadFiles();
 			if (this.unsent === undefined && results.plan !== this.plan) onPlan(results.plan);
 			this.plan = results.plan;
 			if (this.unsent === results.plan) this.unsent = undefined;
@@ -55,6 +72,21 @@ class Teaching {
 		return (await this.line.request('offer', JSON.stringify(step))) !== undefined;
 	}
 
+	/** What fails is tried again with the next results. */
+	private async loadFiles(): Promise<void> {
+		this.isLoading = true;
+		const loaded: Record<string, Report[]> = {};
+		try {
+			for (const { id, seat, savedAt } of this.handIns.filter(({ id }) => !this.files[id])) {
+				const file = await this.line.request<HandedIn>(`hand-in?id=${id}`);
+				if (file) loaded[id] = reportsIn(file).map((report) => ({ ...report, seat, savedAt, source: '' }));
+			}
+		} finally {
+			if (Object.keys(loaded).length > 0) this.files = { ...this.files, ...loaded };
+			this.isLoading = false;
+		}
+	}
+
 	/** One at a time, so that the last one counts. */
 	private async sendPlan(): Promise<void> {
 		const text = this.unsent;
@@ -68,17 +100,27 @@ class Teaching {
 	}
 }
 
+function reportsIn({ text }: HandedIn): Report[] {
+	try {
+		return readReportFile({ path: '', bytes: new TextEncoder().encode(text), changedAt: 0 }, stepIdsOf([]));
+	} catch (error) {
+		if (error instanceof ReportError) return [];
+		throw error;
+	}
+}
+
 /** The table only draws a row again if it has another report. */
 const reports = new WeakMap<Seat, Report>();
 
 function reportOf(one: Seat): Report {
 	const { seat, savedAt, work } = one;
-	const { id, name, lessons, at } = work;
+	const { id, name, number, lessons, at } = work;
 	if (!reports.has(one))
 		reports.set(one, {
 			seat,
 			id,
 			name,
+			...(number && { number }),
 			lessons,
 			savedAt,
 			...(at && { at }),

@@ -5,8 +5,9 @@ import type { AppState } from '../../state/app-state.svelte.ts';
 import { wordsIn } from './words.ts';
 
 /** Opens the debrief. It has the short route, so that counts as a solution seen. */
-export async function giveUp({ walk, saving }: AppState, session: Session): Promise<void> {
+export async function giveUp({ walk, saving, lessons }: AppState, session: Session): Promise<void> {
 	const { step } = walk.guide;
+	if (!(await lessons.maySee(walk.lesson!.id, step.id))) return;
 	session.notes.lines[step.id] = solutionOf(step).length;
 	await session.time.toNow();
 	await session.call('markDebrief');

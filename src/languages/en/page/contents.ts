@@ -16,6 +16,7 @@ export const contents = {
 		progressRead: (n: number): string => `Your progress in ${units(n, 'lesson')} has been imported.`,
 		glossary: 'Glossary',
 		only: "Your progress is only saved in this browser. You don't need an account, and nothing is tracked.",
+		live: "Your progress is saved in this browser. While you're in the live class, it's also sent to your teacher.",
 		legend: 'What the symbols mean',
 		cells: {
 			done: 'Done',

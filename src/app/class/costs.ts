@@ -1,0 +1,29 @@
+// Says what something costs in an assignment, before it happens.
+import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
+import { COURSE_TITLES } from '../course/site-index.ts';
+import type { Common } from '../state/common.ts';
+import { ask } from '../widgets/ask.ts';
+import { ownWork, pointsFor } from './own-work.ts';
+import { classWords, requestWords } from './words.ts';
+
+/** What it costs to have these steps played; '' if nothing. */
+export function playCost(app: Common, lesson: Lesson, steps: readonly Step[]): string {
+	const work = ownWork(app).find(({ id }) => id === lesson.id);
+	const t = classWords(app.settings.language)?.cost;
+	if (!work || !t) return '';
+	const { length } = steps.filter(({ id }) => !work.recorded.includes(id) && !work.assisted.includes(id));
+	return length > 0 ? t.played(length, pointsFor(length, work.of)) : '';
+}
+
+export async function mayPlay(app: Common, lesson: Lesson, steps: readonly Step[]): Promise<boolean> {
+	const [{ cost }] = await Promise.all([requestWords(app.settings.language), COURSE_TITLES.request()]);
+	const text = playCost(app, lesson, steps);
+	return text === '' || ask({ ...cost.play, text });
+}
+
+export async function maySee(app: Common, lesson: string, step: string): Promise<boolean> {
+	const [{ cost }] = await Promise.all([requestWords(app.settings.language), COURSE_TITLES.request()]);
+	const work = ownWork(app).find(({ id }) => id === lesson);
+	if (!work || work.assisted.includes(step)) return true;
+	return ask({ ...cost.see, text: (work.recorded.includes(step) ? cost.seenAfter : cost.seen)(pointsFor(1, work.of)) });
+}

@@ -1,0 +1,58 @@
+import { plainName } from '../../core/grading/assignment.ts';
+import { stateOf } from '../progress/checksum.ts';
+import { KeptProgress } from '../progress/kept-progress.svelte.ts';
+import { classOf } from '../progress/learner.ts';
+import { readProgressFile, signatureIn } from '../progress/progress-file.ts';
+import { loadProgressFile } from '../saving/load-progress.ts';
+import type { AppState } from '../state/app-state.svelte.ts';
+import { storage } from '../storage/storage.ts';
+import { KeptWorlds } from '../storage/worlds.ts';
+import { ask } from '../widgets/ask.ts';
+import { joinedClass } from './live/joined.ts';
+import { changeLearner, enter, inClass, isSameLearner, knownLearner, randomHex } from './switch-learner.ts';
+import { requestWords } from './words.ts';
+
+/**
+ * Recordings only count under the name that they were made with. So if a progress file has another one than the learner has
+ * typed here, this offers to go on under the file's.
+ * @returns whether the file has been loaded that way
+ */
+export async function goOnAsOwner(app: AppState, text: string): Promise<boolean> {
+	const { course, saving, settings } = app;
+	const { learner } = course;
+	if (!learner || !readProgressFile(text)) return false;
+	const file = JSON.parse(text) as Record<string, unknown>;
+	const { learner: owner, assignment = '' } = signatureIn(file);
+	if (!owner || stateOf(file) !== 'intact') return false;
+	// With the file's ID, the teacher sees one person on two computers, and not two with the same recordings.
+	if (isSameLearner(learner, owner)) changeLearner(app, { ...owner, name: learner.name });
+	if (plainName(owner.name) === plainName(learner.name)) return false;
+
+	const t = (await requestWords(settings.language)).owner;
+	const hasWork = Object.values(saving.allProgress.all()).some(
+		({ done, assisted }) => done.length + assisted.length > 0
+	);
+	const question = {
+		title: t.title(owner.name),
+		text: (hasWork ? t.keeps : t.text)(learner.name),
+		yes: t.yes(owner.name),
+		no: t.no(learner.name)
+	};
+	if (!(await ask(question))) return false;
+
+	const known = knownLearner(owner);
+	const key = known?.key ?? (hasWork ? randomHex(3) : storage.learner);
+	const store = storage.of(key);
+	const next = { ...(key === storage.learner ? learner : known?.learner), ...owner, plan: learner.plan || assignment };
+	const plan = classOf(next);
+	store.write('learner', JSON.stringify(plan && joinedClass(learner) ? inClass(next, plan) : next));
+	const allProgress = new KeptProgress(
+		course.lessons.map(({ id }) => id),
+		(id) => course.stepsOf(id),
+		store
+	);
+	loadProgressFile(text, { allProgress, worlds: new KeptWorlds(store) }, next);
+	saving.allProgress.refresh();
+	await enter(key, plan, app);
+	return true;
+}

@@ -1,0 +1,13 @@
+import { mount, unmount } from 'svelte';
+import Dialog from './Dialog.svelte';
+
+/** Opens a dialog. @returns whether the answer is yes */
+export function ask(words: { title: string; text: string; yes: string; no: string }): Promise<boolean> {
+	return new Promise((resolve) => {
+		const onclose = (): void => {
+			resolve(false);
+			void unmount(dialog);
+		};
+		const dialog = mount(Dialog, { target: document.body, props: { ...words, onyes: () => resolve(true), onclose } });
+	});
+}
