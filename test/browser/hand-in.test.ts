@@ -75,7 +75,11 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 		rmSync(folder, { recursive: true });
 	});
 	const open = async (address: string): Promise<Page> => {
-		const page = await site.browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+		const page = await site.browser.newPage({
+			viewport: { width: 1440, height: 900 },
+			locale: 'en-US',
+			serviceWorkers: 'block'
+		});
 		page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 		page.on('pageerror', (error) => site.complaints.push(String(error)));
 		await page.goto(address);
@@ -107,20 +111,24 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	for (const text of ['Week 3', '2099', t.handIn.total(3.33, 10), t.handIn.unsent(2)]) await says(ana, CARD, text);
 	await ana.evaluate(() => window.swarmlab.pause());
 
-	await server.stop('SIGKILL');
+	await ana.context().route('**/hand-in', (route) => route.abort(), { times: 1 });
 	await press(ana, t.handIn.save);
 	await says(ana, CARD, t.handIn.failed);
-	server = await startClass(...argv, '--port', server.port);
 	await press(ana, t.handIn.save);
 	await says(ana, CARD, t.handIn.arrived('').slice(0, -1));
 	await site.picture(ana, 'hand-in/arrived');
 	expect(await axe(ana)).toEqual([]);
 	await ana.close();
 
+	await says(teacher, 'tbody', t.marks.verdicts.verified);
+	await server.stop('SIGKILL');
+	server = await startClass(...argv, '--port', server.port);
 	await teacher.reload();
 	for (const text of [t.marks.verdicts.verified, '3.33 of 10']) await says(teacher, 'tbody', text);
 	expect(await teacher.locator('tbody tr').count()).toBe(1);
-	expect(await saved(teacher, t.saveCsv)).toMatch(/Ana Müller,.*,Verified,.*,3\.33,10,/);
+	const csv = await saved(teacher, t.saveCsv);
+	expect(csv).toMatch(/Ana Müller,.*,Verified,.*,3\.33,10,/);
+	expect(csv).toContain(',s4711');
 });
 
 it('says what a jump, a solution and a debrief cost, and nothing is lost by saying no', async () => {

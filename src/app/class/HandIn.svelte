@@ -141,6 +141,11 @@
 		font-size: 0.8125rem;
 	}
 
+	:global(.scroll) .brief {
+		margin-top: 1rem;
+		padding-inline: 0;
+	}
+
 	.brief h2 {
 		font-size: 0.875rem;
 	}

@@ -20,6 +20,8 @@
 	let step = $derived(steps.find(({ id }) => id === roster.taught.step) ?? steps[0]);
 	/** A learner who is only looking around is asked first, for each step. */
 	let wanted = $state('');
+	const isLearner =
+		app.course.learner || Object.values(app.saving.allProgress.all()).some(({ done }) => done.length > 0);
 	let live = $derived(LIVE.loaded);
 
 	async function show(lesson: string, step: string): Promise<void> {
@@ -58,7 +60,7 @@
 		<p>{t.hidden}</p>
 	{:else}
 		<p>{t.counts(app.course.learner?.name ?? '')}</p>
-		{#if app.course.learner && wanted !== `${lesson.id}/${step.id}`}
+		{#if isLearner && wanted !== `${lesson.id}/${step.id}`}
 			<div><button class="button" onclick={() => void show(lesson.id, step.id)}>{t.show}</button></div>
 		{:else}
 			<TeacherNotes lesson={lesson.id} step={step.id} />

@@ -40,7 +40,8 @@
 	/** Below this height in pixels, several goals would leave too little for the text. */
 	const ROOMY = 560;
 	let size = $state.raw<DOMRectReadOnly | undefined>();
-	let isCompact = $derived(settings.layout === 'phone' || (size !== undefined && size.height < ROOMY * settings.scale));
+	let isLow = $derived(size !== undefined && size.height < ROOMY * settings.scale);
+	let isCompact = $derived(settings.layout === 'phone' || isLow);
 
 	async function turn(index: number, isForward = false): Promise<void> {
 		lessons.resumeAt = undefined;
@@ -174,9 +175,10 @@
 			{/if}
 		{/if}
 		{#if nothingThere}<p class="nothing" {@attach bringIntoView}>{settings.t.hint.nothingThere}</p>{/if}
+		{#if classwork && isAtEnd && isLow}<classwork.HandIn isBrief />{/if}
 	</StepScroller>
 	{#if incident}<incident.Tests {session} />{:else}<Goals {session} compact={isCompact} />{/if}
-	{#if classwork && isAtEnd}<classwork.HandIn isBrief />{/if}
+	{#if classwork && isAtEnd && !isLow}<classwork.HandIn isBrief />{/if}
 	<LessonFoot
 		{session}
 		{frame}
