@@ -9,6 +9,7 @@ import { newReport } from '../../src/cli/lessons/report.ts';
 import { lintLanguages, playSeed } from '../../src/cli/lessons/test.ts';
 import { solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+import { isChosen } from '../lessons/chosen.ts';
 
 /** A command in a lesson that fails on real Docker, too. An earlier Swarmlab wrongly let it succeed. */
 interface Mistake {
@@ -47,14 +48,17 @@ const place = mkdtempSync(join(tmpdir(), 'swarmlab-courses-'));
 afterAll(() => rmSync(place, { recursive: true }));
 
 describe.each([
-	['0.1.0', 19],
-	['0.2.0', 20]
-])('the course of %s', (version, count) => {
+	['0.1.0', 19, 1],
+	['0.2.0', 20, 1],
+	['0.3.0', 55, 6]
+])('the course of %s', (version, count, every) => {
 	const { files, course } = findLessons([unpacked(version)]);
 	const ids = [...new Set(files.map(({ id }) => id))];
 	const total = { steps: 0, goals: 0 };
 
-	test.each(ids)('%s can be finished', (id) => {
+	const played = ids.filter((id, place) => isChosen(id, place, every));
+
+	test.each(played)('%s can be finished', (id) => {
 		const own = files.filter((file) => file.id === id);
 		const lessons = own.map((file) => readLesson(file, course));
 		expect(lintLanguages(lessons).flatMap(({ problems }) => problems)).toEqual([]);
@@ -71,8 +75,8 @@ describe.each([
 		total.goals += report.tally['CI-2'];
 	});
 
-	test('all of it was played', () => {
-		console.log(`${version}: ${ids.length} lessons, ${total.steps} steps, ${total.goals} goals`);
+	test('all of it is there, and goals were reached', () => {
+		console.log(`${version}: ${played.length} of ${ids.length} lessons, ${total.steps} steps, ${total.goals} goals`);
 		expect(ids).toHaveLength(count);
 		expect(total.goals).toBeGreaterThan(0);
 	});
