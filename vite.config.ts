@@ -7,6 +7,7 @@ import { earlyWorker } from './src/build/early-worker.ts';
 import { embedPages } from './src/build/embed-pages.ts';
 import { lessonPages } from './src/build/lesson-pages.ts';
 import { lessons } from './src/build/lessons.ts';
+import { licenses, notePackages } from './src/build/licenses.ts';
 import { sandboxFiles } from './src/build/sandbox-files.ts';
 import { serviceWorker } from './src/build/service-worker.ts';
 import { startTexts } from './src/build/start-texts.ts';
@@ -35,11 +36,13 @@ export default defineConfig({
 		earlyScript('src'),
 		sandboxFiles(),
 		embedPages(),
+		licenses(),
 		lessonPages('lessons', process.env['SWARMLAB_URL']),
 		process.env['SWARMLAB_COMPRESS'] === '1' && compressedCopies()
 	],
 	worker: {
 		format: 'es',
+		plugins: () => [notePackages()],
 		rolldownOptions: {
 			output: {
 				chunkFileNames: 'assets/sim-[name]-[hash].js',

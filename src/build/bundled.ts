@@ -1,4 +1,5 @@
 import { build, type BuildEnvironmentOptions, type LibraryOptions } from 'vite';
+import { notePackages } from './licenses.ts';
 
 /** A file and everything that it imports, as one script. */
 export async function bundled(
@@ -9,6 +10,8 @@ export async function bundled(
 		configFile: false,
 		logLevel: 'error',
 		publicDir: false,
+		// A script for Node only runs during the build.
+		plugins: lib ? [notePackages()] : [],
 		ssr: { noExternal: true },
 		build: {
 			write: false,

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build, type Plugin, type Rolldown } from 'vite';
+import { notePackages } from './licenses.ts';
 import { neededFiles } from './needed-files.ts';
 
 type Bundle = Rolldown.OutputBundle;
@@ -74,6 +75,7 @@ async function compile(entry: string, target: Target): Promise<string> {
 		configFile: false,
 		logLevel: 'warn',
 		publicDir: false,
+		plugins: [notePackages()],
 		build: { write: false, target, lib: { entry: resolve(entry), formats: ['iife'], name: 'swarmlab' } }
 	});
 	const [output] = Array.isArray(built) ? built : [built];

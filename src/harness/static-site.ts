@@ -10,6 +10,7 @@ export const TYPES: Readonly<Record<string, string>> = {
 	'.js': 'text/javascript',
 	'.css': 'text/css',
 	'.svg': 'image/svg+xml',
+	'.txt': 'text/plain',
 	'.woff2': 'font/woff2',
 	'.json': 'application/json',
 	'.png': 'image/png'

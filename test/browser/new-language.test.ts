@@ -37,7 +37,8 @@ function addLanguage(languages: string): void {
 const site = useSite(() => {
 	for (const name of ['src', 'lessons', 'public', 'package.json', 'vite.config.ts'])
 		cpSync(name, join(project, name), { recursive: true });
-	for (const name of ['node_modules', 'tsconfig.base.json']) symlinkSync(resolve(name), join(project, name));
+	for (const name of ['node_modules', 'editions', 'LICENSE', 'tsconfig.base.json'])
+		symlinkSync(resolve(name), join(project, name));
 	addLanguage(join(project, 'src/languages'));
 	execFileSync('npx', ['vite', 'build', '--logLevel', 'error'], {
 		cwd: project,

@@ -99,6 +99,7 @@
 		</button>
 	{/if}
 	<button class="row" onclick={() => (workspace.keysOpen = true)}><Icon name="keyboard" />{t.keys}</button>
+	<a class="row" href="licenses.txt" target="_blank"><Icon name="sheet" />{t.licenses}</a>
 	{#if chip}
 		<hr />
 		<p class="chip">{chip}</p>

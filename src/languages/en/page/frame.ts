@@ -5,6 +5,7 @@ export const frame = {
 	skip: { lesson: 'Skip to lesson', terminal: 'Skip to terminal', diagram: 'Skip to diagram' },
 	top: {
 		contents: 'Contents',
+		licenses: 'Open-source licences',
 		cheatSheet: 'Cheat sheet',
 		drill: 'Fire drill',
 		sandbox: 'Sandbox',

@@ -17,6 +17,7 @@ export const frame: Pick<
 	skip: { lesson: '跳到课程', terminal: '跳到终端', diagram: '跳到图示' },
 	top: {
 		contents: '目录',
+		licenses: '开源许可',
 		cheatSheet: '速查表',
 		drill: '故障演练',
 		sandbox: '沙盒',

@@ -1,0 +1,55 @@
+// Vite's `build.license` only sees the scripts of a single build. A site has several builds, and styles and a font, too.
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { Plugin } from 'vite';
+
+/** The folders of the packages that the builds have bundled. Vite and Rolldown add small helpers of their own. */
+const bundled = new Set(['vite', 'rolldown'].map((name) => resolve('node_modules', name)));
+
+/** Every build whose result is handed out needs this plugin. */
+export function notePackages(): Plugin {
+	let root = '';
+	return {
+		name: 'swarmlab-note-packages',
+		configResolved(config) {
+			root = config.root;
+		},
+		generateBundle(_, bundle) {
+			const sources = Object.values(bundle).flatMap((file) =>
+				file.type === 'chunk' ? file.moduleIds : file.originalFileNames.map((name) => resolve(root, name))
+			);
+			for (const source of sources) {
+				const [folder] = /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(source.replaceAll('\\', '/')) ?? [];
+				if (folder) bundled.add(folder);
+			}
+		}
+	};
+}
+
+/** Writes licenses.txt. It has to come after the plugins that run builds of their own. */
+export function licenses(): Plugin {
+	return {
+		...notePackages(),
+		name: 'swarmlab-licenses',
+		writeBundle: {
+			sequential: true,
+			handler({ dir }) {
+				const own = `Swarmlab\n\n${readFileSync('LICENSE', 'utf8').trim()}\n\nSwarmlab includes the following packages.`;
+				const notices = [...new Set([...bundled].map(noticeOf))].sort();
+				// Without the byte order mark, browsers have to guess the encoding.
+				writeFileSync(join(dir!, 'licenses.txt'), `\ufeff${[own, ...notices].join(`\n\n${'='.repeat(72)}\n`)}\n`);
+			}
+		}
+	};
+}
+
+function noticeOf(folder: string): string {
+	const read = (name: string): string => readFileSync(join(folder, name), 'utf8').replaceAll('\r\n', '\n');
+	const { name, version, license } = JSON.parse(read('package.json')) as Record<string, string | undefined>;
+	const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice|third-?party-?notice)/i.test(file));
+	if (files.length === 0) throw new Error(`${name} is bundled, but has no licence file`);
+	const text = files.map(read).join('\n');
+	// Vite goes on with the libraries that it uses for building.
+	const own = name === 'vite' ? text.replace(/^# Licenses of bundled dependencies[^]*/m, '') : text;
+	return `${name} ${version}${license ? ` (${license})` : ''}\n\n${own.trim()}`;
+}
