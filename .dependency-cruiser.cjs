@@ -14,7 +14,7 @@ const CORE = {
 	world: ['sim', 'raft', 'era', 'swarm', 'api', 'engine', 'classic', 'docker', 'shell', 'internet', 'view'],
 	view: [],
 	lesson: ['sim', 'world', 'api', 'view', 'era'],
-	grading: ['world', 'lesson'],
+	grading: ['sim', 'world', 'lesson'],
 	drill: ['sim', 'era', 'api', 'swarm', 'engine', 'docker', 'view', 'world', 'lesson']
 };
 // These know which languages there are. The views also know what a language has to say, but no text.

@@ -6,6 +6,7 @@ import { packAttempt } from '../app/storage/attempts.ts';
 import { LessonPlay } from '../cli/lessons/play.ts';
 import { assignedSeed } from '../core/grading/assignment.ts';
 import { seededLesson, type Attempt } from '../core/grading/attempt.ts';
+import { editionName } from '../core/grading/edition.ts';
 import { ownSteps } from '../core/grading/own-steps.ts';
 import { MOMENTS } from '../core/lesson/incident/incident.ts';
 import { solutionOf, type Action, type Lesson, type LessonCommand } from '../core/lesson/lesson-types.ts';
@@ -14,6 +15,7 @@ import { WorldMachines } from '../core/lesson/world-machines.ts';
 import { keysOf } from '../core/shell/keys.ts';
 import { createRng, type Rng } from '../core/sim/rng.ts';
 import type { RunResult, World } from '../core/world/world.ts';
+import { simulationName } from '../site/simulation-name.ts';
 
 /** How long somebody looks at a step before they begin, and at what a program says before typing to it. */
 const READING_MS = 20_000;
@@ -56,7 +58,12 @@ export class Typist extends LessonPlay {
 
 	/** As the page would keep it. */
 	get kept(): Attempt {
-		return { recording: this.world.recording(), done: ownSteps(this.lesson, this.world.inputs, this.runner.state) };
+		return {
+			recording: this.world.recording(),
+			done: ownSteps(this.lesson, this.world.inputs, this.runner.state),
+			edition: editionName(this.lesson),
+			simulation: simulationName()
+		};
 	}
 }
 

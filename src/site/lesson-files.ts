@@ -8,8 +8,10 @@ import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { SOURCE_LANGUAGE, byLanguage, inLanguage, type Language } from '../languages/table.ts';
 import { cheatSheet } from './cheat-sheet/cheat-sheet.ts';
+import { otherEditions } from './editions.ts';
 import { readText, type LessonFile } from './find-lessons.ts';
 import { searchIndex } from './search-index.ts';
+import { simulationName } from './simulation-name.ts';
 
 /** A lesson in one of its languages, as its author wrote it and as the page gets it. */
 export interface ReadLesson {
@@ -43,6 +45,10 @@ export function lessonFiles(lessons: readonly ReadLesson[], course: Course): Les
 		lessons.map(({ lesson }) => lesson.id)
 	);
 	const allIn = (language: Language): Lesson[] => ids.flatMap((id) => lessonIn(shown, id, language) ?? []);
+	const withEditions = (entry: CourseEntry): CourseEntry => {
+		const others = otherEditions(lessonIn(shown, entry.id, SOURCE_LANGUAGE)!);
+		return others.length > 0 ? { ...entry, editions: add(`${entry.id}/editions`, others) } : entry;
+	};
 	const index: SiteIndex = {
 		chapters: course.chapters.map(({ id, title }) => inAll(title, id)),
 		lessons: ids.map((id) => {
@@ -57,7 +63,7 @@ export function lessonFiles(lessons: readonly ReadLesson[], course: Course): Les
 				files: Object.fromEntries(data) as Partial<Record<Language, string>>
 			};
 		}),
-		course: add('course', courseEntries(ids, shown, course)),
+		course: add('course', courseEntries(ids, shown, course).map(withEditions)),
 		glossary: byLanguage((language) =>
 			add(
 				`glossary-${language}`,
@@ -67,7 +73,8 @@ export function lessonFiles(lessons: readonly ReadLesson[], course: Course): Les
 		search: byLanguage((language) =>
 			add(`search-${language}`, searchIndex(allIn(language), course.glossary, language))
 		),
-		cheatSheet: byLanguage((language) => add(`cheat-sheet-${language}`, cheatSheet(allIn(language))))
+		cheatSheet: byLanguage((language) => add(`cheat-sheet-${language}`, cheatSheet(allIn(language)))),
+		simulation: simulationName()
 	};
 	return { index, shown, files };
 }

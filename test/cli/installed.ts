@@ -62,7 +62,17 @@ try {
 	const isDoc = (name: string): boolean => /\.(md|png)$|\/(api\/window-swarmlab|embed\/protocol)\.ts$/.test(name);
 	const docs = names.filter((name) => isDoc(name) && !sources.includes(name));
 	check(`its docs have ${(sizeOf(docs) / 1e6).toFixed(2)} MB, which is less than 1`, sizeOf(docs) < 1e6);
-	const bytes = sizeOf(names) - sizeOf(sources) - sizeOf(docs);
+	const inLib = (name: string): string => join(folder, 'node_modules/swarmlab/lib', name);
+	const editions = sizeOf([inLib('editions.br')]);
+	check(`the editions of its lessons have ${Math.round(editions / 1000)} kB, which is less than 150`, editions < 150e3);
+	const notices = sizeOf(['licenses.txt', 'page-licenses.txt'].map(inLib));
+	check(`its licence notices have ${Math.round(notices / 1000)} kB, which is less than 150`, notices < 150e3);
+	const listed = readFileSync(inLib('licenses.txt'), 'utf8');
+	check(
+		"they include the command's libraries",
+		['unbash', 'js-yaml', 'fflate', 'markdown-it'].every((name) => listed.includes(`=\n${name} `))
+	);
+	const bytes = sizeOf(names) - sizeOf(sources) - sizeOf(docs) - editions - notices;
 	// The aim is 5 MB. The simulation is in it twice, for Node and for the page, and one copy for both would take a build of our own.
 	check(`the rest has ${(bytes / 1e6).toFixed(2)} MB, which is less than 5.3`, bytes < 5.3e6);
 	check(
@@ -113,6 +123,9 @@ createWorld({ size: 3 });
 	run(process.execPath, [join(project, 'node_modules/typescript/bin/tsc'), '-p', '.']);
 	check('its types compile in a strict project', true);
 
+	const handedIn = join(project, 'test/promises/0.3.0/hand-in/complete.json');
+	check('it grades a file of 0.3.0', /Verified/.test(run('node_modules/.bin/swarmlab', ['grade', handedIn])));
+
 	swarmlab('lesson new hello');
 	check('a new lesson passes its tests', swarmlab('lesson test --seeds 1').includes('0 problems found'));
 
@@ -125,8 +138,9 @@ createWorld({ size: 3 });
 			.digest('hex');
 	check(
 		`the site has all ${hashes.length} files`,
-		['index.html', 'hello.html', 'first-swarm.html'].every((name) => hashes.some(([one]) => one === name)) &&
-			hashes.every(([name, hash]) => hashOf(name).startsWith(hash))
+		['index.html', 'hello.html', 'first-swarm.html', 'licenses.txt'].every((name) =>
+			hashes.some(([one]) => one === name)
+		) && hashes.every(([name, hash]) => hashOf(name).startsWith(hash))
 	);
 
 	writeFileSync(

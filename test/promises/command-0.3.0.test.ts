@@ -6,6 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { replay } from '../../src/cli/create-world.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 import { CHAT, EXPECTED, fixture, LINKS, readFixture, rowsLike, summaryOf } from './fixtures-0.3.0.ts';
+import { asAnUpdate, rewriteFirstLesson } from './rewritten-lesson.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'swarmlab-promises-'));
 afterAll(() => rmSync(out, { recursive: true }));
@@ -49,6 +50,20 @@ describe('grade', () => {
 	it('gives the same verdicts and points', async () => {
 		const csv = await written('--csv', ...assignment, fixture('hand-in'));
 		expect(rowsLike(EXPECTED.marks, csv.replaceAll(fixture('hand-in/'), ''))).toEqual(EXPECTED.marks);
+	});
+
+	it("gives the same points after a lesson has been rewritten, but not for a teacher's own lesson with its ID", async () => {
+		const lessons = join(out, 'lessons');
+		rewriteFirstLesson(lessons);
+		const marks = async (path: string): Promise<object> => {
+			const csv = await written('--csv', '--lessons', lessons, ...assignment, fixture(path));
+			return rowsLike(EXPECTED.marks, csv.replaceAll(fixture('hand-in/'), ''));
+		};
+		const updated = await asAnUpdate(lessons, () => marks('hand-in'));
+		for (const [name, { points }] of Object.entries(EXPECTED.marks))
+			expect(updated).toMatchObject({ [name]: { points } });
+		expect(updated).toMatchObject({ 'Ana Lima': { verdict: 'Verified' }, 'Chris Park': { verdict: 'Forged' } });
+		expect(await marks('hand-in/complete.json')).toMatchObject({ 'Ana Lima': { points: 10 } });
 	});
 
 	it('gives Gradescope the same scores', async () => {

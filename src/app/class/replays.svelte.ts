@@ -1,6 +1,8 @@
 import { REPLAY_SECONDS, type Doubt, type Replayed } from '../../core/grading/attempt.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { SIMULATION } from '../course/site-index.ts';
 import { startWorker, type WorkerClient } from '../source/client.ts';
+import { loadEditions } from './editions.ts';
 import type { Replay } from './marking.ts';
 import type { Report } from './report.ts';
 
@@ -67,21 +69,24 @@ export class Replays {
 		for (let isBroken = false; !isBroken && this.queue.length > 0;) {
 			const replay = this.queue.shift()!;
 			this.running.add(replay);
+			const editions = loadEditions(replay.lesson);
 			const timer = setTimeout(() => end({ kind: 'slow' }), HUNG_MS);
 			const replayed = await new Promise<Replayed>((resolve) => {
 				end = (doubt) => {
 					isBroken = true;
 					resolve(nothing(doubt));
 				};
-				load(replay.lesson)
-					.then((lesson) => worker.use('replayed', lesson, replay.seed, replay.attempts))
+				Promise.all([load(replay.lesson), editions])
+					.then(([lesson, others]) => worker.use('replayed', lesson, replay.seed, replay.attempts, others, SIMULATION))
 					.then(resolve, (error: unknown) => end({ kind: 'failed', message: String(error) }));
 			});
 			clearTimeout(timer);
+			// Otherwise, the result isn't kept, so that a reload tries again.
+			const isFinal = (await editions) !== 'unavailable';
 			// The table has been cleared.
 			if (!this.running.delete(replay)) return;
 			this.know(replay.report, replay.lesson, replayed);
-			this.onReplayed(replay, replayed);
+			if (isFinal) this.onReplayed(replay, replayed);
 			this.done++;
 			this.tell();
 		}

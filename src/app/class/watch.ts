@@ -1,18 +1,33 @@
 import { onLessonsMachines, type Attempt } from '../../core/grading/attempt.ts';
+import { chooseEdition } from '../../core/grading/choose-edition.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { MarkTexts } from '../../languages/en/class/marks.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
+import { loadEditions } from './editions.ts';
+
+/** An earlier edition knows when its questions were answered, but not what they asked. */
+const withoutEmptyQuestions = (lesson: Lesson): Lesson => ({
+	...lesson,
+	steps: lesson.steps.map((step) => ({
+		...step,
+		blocks: step.blocks.filter((block) => block.type !== 'predict' || block.ask)
+	}))
+});
 
 /** Opens a learner's attempt as it was graded, at its end. The teacher's own progress and machines stay as they are. */
 export async function watch(
 	app: AppState,
 	id: string,
-	{ recording }: Attempt,
+	attempt: Attempt,
 	name: string,
 	t: MarkTexts['watch']
 ): Promise<void> {
 	const { course, notices, settings, workspace } = app;
-	const lesson = await course.load(id, settings.language, recording.seed);
-	if (!lesson) return;
+	const { recording } = attempt;
+	const [today, editions] = await Promise.all([course.load(id, settings.language, null), loadEditions(id)]);
+	if (!today) return;
+	const chosen = chooseEdition(today.incident?.written ?? today, editions, attempt);
+	const lesson = withoutEmptyQuestions(chosen.fitting[0] ?? chosen.lesson);
 	const shown = onLessonsMachines(recording, lesson);
 	await app.openSession(shown, {
 		lesson,

@@ -31,6 +31,8 @@ export interface SiteIndex {
 	search: Texts;
 	/** `CheatSheet` */
 	cheatSheet: Texts;
+	/** What `simulationName` gives. */
+	simulation: string;
 }
 
 /** An address for each language. */
@@ -59,11 +61,15 @@ export interface CourseEntry {
 	era: string;
 	/** Only incidents have one. */
 	difficulty?: number;
+	/** The address of its other editions, if it has had any: `KeptEdition[]` */
+	editions?: string;
 	languages: Partial<Record<Language, LessonHead>>;
 }
 
 const text = typeof document === 'undefined' ? undefined : document.getElementById('site-index')?.textContent;
 const index = text ? (JSON.parse(text) as SiteIndex) : undefined;
+
+export const SIMULATION = index?.simulation ?? '';
 
 /** Every lesson, in the course's order. Where a translation is missing, another language takes its place. */
 export const lessons: readonly LessonEntry[] = (index?.lessons ?? []).map(({ chapter, files, ...lesson }) => ({
@@ -90,7 +96,7 @@ export const loadCheatSheet = (language: Language): Promise<CheatSheet> => loadD
 const loaded = new Map<string, Promise<unknown>>();
 
 /** Everything is only requested once, unless that fails. */
-function loadData<T>(file: string): Promise<T> {
+export function loadData<T>(file: string): Promise<T> {
 	const data = loaded.get(file) ?? retried(() => fetchData(file));
 	loaded.set(file, data);
 	data.catch(() => loaded.delete(file));

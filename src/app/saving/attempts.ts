@@ -1,7 +1,9 @@
 // What a learner hands in for an assignment. Stored simulations get undone, restarted and forgotten, so it's kept beside them.
 import type { Attempt } from '../../core/grading/attempt.ts';
+import { editionName } from '../../core/grading/edition.ts';
 import { ownSteps } from '../../core/grading/own-steps.ts';
 import type { Recording } from '../../core/world/recording.ts';
+import { SIMULATION } from '../course/site-index.ts';
 import { sameInputs } from '../session/branches.svelte.ts';
 import type { Session } from '../session/session.svelte.ts';
 import { packAttempt, unpackAttempts, type KeptAttempt } from '../storage/attempts.ts';
@@ -37,17 +39,20 @@ export function keepSession(
 	const recording = session.kept()?.recording;
 	if (recording?.seed !== (lesson.seedFixed ? lesson.seed : seed)) return;
 	const done = ownSteps(lesson, recording.inputs, state).filter((step) => !notes.played[step]);
-	keepAttempt(worlds, lesson.id, seed, { recording, done });
+	keepAttempt(worlds, lesson.id, seed, { recording, done, edition: editionName(lesson), simulation: SIMULATION });
 }
 
 export function keepAttempt(worlds: KeptWorlds, lesson: string, seed: number, attempt: Attempt): void {
 	const kept = keptAttempts(worlds, lesson, seed);
 	// Once Swarmlab or the lesson has changed, the older ones may not replay any more, so doing a step again has to count.
-	const startOf = ({ madeBy, era, cluster }: Omit<Recording, 'inputs'>): string =>
-		JSON.stringify([madeBy, era, cluster]);
-	const alike = kept.filter(({ recording }) => startOf(recording) === startOf(attempt.recording));
+	const startOf = ({ edition, simulation, recording: { madeBy, era, cluster } }: Attempt | KeptAttempt): string =>
+		JSON.stringify([edition, simulation, madeBy, era, cluster]);
+	const alike = kept.filter((one) => startOf(one) === startOf(attempt));
 	if (attempt.done.every((step) => alike.some(({ done }) => done.includes(step)))) return;
-	const needed = kept.filter(({ done }) => done.some((step) => !attempt.done.includes(step)));
+	// In another edition, the same steps may be a larger part of the lesson.
+	const needed = kept.filter(
+		({ done, edition }) => edition !== attempt.edition || done.some((step) => !attempt.done.includes(step))
+	);
 	worlds.keepAttempts(lesson, seed, JSON.stringify([...needed, packAttempt(attempt)]));
 }
 
@@ -64,11 +69,11 @@ export function attemptsToHandIn(worlds: KeptWorlds, lesson: string, seed: numbe
 		...recording,
 		end: Math.max(end, Math.min(latest.end, (latest.inputs.at(-1)?.t ?? 0) + AFTER_MS))
 	});
-	const continued = kept.find((one) => {
+	const continued = kept.findLast((one) => {
 		const inputs = unpackAttempts([one])?.[0]?.recording.inputs;
 		return inputs && sameInputs(inputs, latest.inputs) === inputs.length && goesOnAfter(one, latest, inputs.length);
 	});
-	const last = packAttempt({ done: continued?.done ?? [], recording: until(continued?.recording.end ?? 0) });
+	const last = packAttempt({ done: [], ...continued, recording: until(continued?.recording.end ?? 0) });
 	return [...kept.filter((one) => one !== continued), last];
 }
 

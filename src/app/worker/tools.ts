@@ -1,4 +1,5 @@
 import { REPLAY_SECONDS, type Replayed } from '../../core/grading/attempt.ts';
+import type { OtherEditions } from '../../core/grading/choose-edition.ts';
 import { replayAttempts } from '../../core/grading/replay.ts';
 import { measure } from '../../core/lesson/experiment/measure.ts';
 import { exportSession, type ExportForm } from '../../core/lesson/export/export-session.ts';
@@ -37,9 +38,11 @@ const TOOLS = {
 	/** Goes on with this worker's fire drill, up to the next thing to show. */
 	drillOn: async (wish: DrillWish): Promise<DrillNews> => (await retried(() => import('./drilling.ts'))).drillOn(wish),
 	/** What a learner has done in a lesson, by the recordings that they've handed in. */
-	replayed(lesson: Lesson, seed: number, attempts: unknown): Replayed {
+	replayed(lesson: Lesson, seed: number, attempts: unknown, editions: OtherEditions, simulation: string): Replayed {
 		const limit = performance.now() + REPLAY_SECONDS * 1000;
 		return replayAttempts(lesson, seed, unpackAttempts(attempts), {
+			editions,
+			simulation,
 			createWorld: (beginning) => new World(beginning),
 			isOverdue: () => performance.now() > limit
 		});

@@ -1,7 +1,10 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
 import { builtPage } from '../../site/built-page.ts';
+import { editionFiles } from '../../site/editions.ts';
 import { packed } from '../../site/packed-page.ts';
+import { simulationName } from '../../site/simulation-name.ts';
+import { licenses } from '../licenses.ts';
 import { declarations } from './declarations.ts';
 
 /** bcryptjs only takes salts from Node's crypto, and we bring our own. It's left out, as its `browser` field says. */
@@ -20,7 +23,7 @@ await build({
 	configFile: false,
 	publicDir: false,
 	logLevel: 'warn',
-	plugins: [withoutCrypto],
+	plugins: [withoutCrypto, licenses()],
 	ssr: { noExternal: true },
 	build: {
 		ssr: true,
@@ -38,9 +41,13 @@ await build({
 	}
 });
 writeFileSync('lib/swarmlab.d.ts', declarations());
+writeFileSync('lib/editions.br', packed(editionFiles()));
+writeFileSync('lib/simulation.txt', simulationName());
 cpSync('src/app/styles/first-step.css', 'lib/first-step.css');
 
 // $SWARMLAB_DIST names a page that has just been built.
 const dist = process.env['SWARMLAB_DIST'] ?? 'dist';
 if (!process.env['SWARMLAB_DIST']) await build({ logLevel: 'warn' });
 writeFileSync('lib/page.br', packed(builtPage(dist)));
+// Nobody could read them in page.br.
+cpSync(`${dist}/licenses.txt`, 'lib/page-licenses.txt');

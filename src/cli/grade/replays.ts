@@ -5,6 +5,8 @@ import type { Replayed } from '../../core/grading/attempt.ts';
 import { replayAttempts } from '../../core/grading/replay.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';
+import { otherEditions } from '../../site/editions.ts';
+import { simulationName } from '../../site/simulation-name.ts';
 import type { Course } from './course.ts';
 
 export function replayAll(
@@ -20,7 +22,12 @@ export function replayAll(
 		const written = course.lesson(lesson);
 		const limit = performance.now() + seconds * 1000;
 		const isOverdue = (): boolean => performance.now() > limit;
-		const replayed = replayAttempts(written, seed, unpackAttempts(attempts), { createWorld, isOverdue });
+		const replayed = replayAttempts(written, seed, unpackAttempts(attempts), {
+			createWorld,
+			isOverdue,
+			editions: otherEditions(written),
+			simulation: simulationName()
+		});
 		results.set(report, { ...results.get(report), [lesson]: replayed });
 	}
 	show('');

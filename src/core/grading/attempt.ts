@@ -8,6 +8,9 @@ export interface Attempt {
 	recording: Recording;
 	/** IDs of the steps that the learner's page has counted. They only count for the teacher if a replay agrees. */
 	done: readonly string[];
+	/** The names of the lesson's edition and of the simulation that have counted them. 0.3.0 didn't say. */
+	edition?: string;
+	simulation?: string;
 }
 
 /** Why a lesson's recordings can't be taken as they are. */
@@ -35,7 +38,7 @@ export interface Replayed {
 	done: string[];
 	/** Those of them whose recording shows that the solution was seen first. */
 	assisted: string[];
-	/** IDs of all steps of the edition that was graded. They share the lesson's points. */
+	/** IDs of all steps of the edition that was graded. They share the lesson's points. `done` can have others, too. */
 	steps?: string[];
 	doubts: Doubt[];
 	/** What `rhythmOf` returns. */

@@ -7,24 +7,37 @@ import type { Lesson } from '../lesson/lesson-types.ts';
 import type { Play } from '../lesson/player.ts';
 import type { LessonRunner } from '../lesson/runner.ts';
 import { WorldMachines } from '../lesson/world-machines.ts';
-import { readRecording, type Input, type Recording } from '../world/recording.ts';
+import { SWARMLAB_VERSION, type Input, type Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
-import { onLessonsMachines, seededLesson, stepId, type Attempt, type Replayed } from './attempt.ts';
+import { onLessonsMachines, stepId, type Attempt, type Replayed } from './attempt.ts';
+import { chooseEdition, type OtherEditions } from './choose-edition.ts';
 import { ownSteps } from './own-steps.ts';
 import { rhythmOf } from './rhythm.ts';
 
 /** Virtual milliseconds between two looks at whether there's anything left to confirm. */
 const LOOK_MS = 1000;
+/** How much longer a recording of another simulation is played. */
+const GRACE_MS = 30_000;
+/** What `simulationName` gives for that release, whose attempts name none. */
+const SIMULATION_OF_0_3_0 = '04561c8635';
+
+/** What has changed since an attempt was made, so that it may fail through no fault of the learner's. */
+type Excuse = 'edition' | 'simulation' | undefined;
+/** What one attempt has shown, with the IDs of its own edition. */
+type Found = Pick<Replayed, 'done' | 'assisted' | 'doubts'>;
 
 export interface Replayer {
 	createWorld(beginning: Recording): World;
 	/** The replays have had their time. A few bytes can ask for days of simulation. */
 	isOverdue(): boolean;
+	/** The name of the simulation that `createWorld` runs. */
+	simulation?: string;
+	editions?: OtherEditions;
 }
 
 /**
  * Works out what a learner has done in a lesson. Of their recordings, only the inputs are used: machines, files, images and goals
- * are the teacher's.
+ * are the teacher's, in the edition that each attempt names.
  * @param written the teacher's lesson
  * @param seed what `assignedSeed` gives this learner
  * @param attempts undefined if they can't be read
@@ -42,43 +55,75 @@ export function replayAttempts(
 		doubts: [],
 		rhythm: rhythmOf(attempts.map((one) => one.recording))
 	};
-	const { done, doubts } = result;
+	const { done, assisted, doubts } = result;
+	const todays = (step: string): string => stepId(written, step);
+	/** The steps that attempts claim, each with the excuse if it isn't confirmed. */
+	const claimed = new Map<string, Excuse>();
+	const graded: { steps: string[]; isKnown: boolean }[] = [];
 	try {
-		const claimed = new Set<string>();
 		for (const attempt of attempts) {
 			const { recording } = attempt;
+			const { lesson, isKnown, fitting } = chooseEdition(written, replayer.editions ?? [], attempt);
 			// Whether another seed means a copy only shows next to the rest of the class.
-			if (recording.seed !== (written.seedFixed ? written.seed : seed))
+			if (recording.seed !== (lesson.seedFixed ? lesson.seed : seed))
 				doubts.push({ kind: 'seed', seed: recording.seed });
-			const lesson = seededLesson(written, recording.seed);
-			if (!hasSameStart(recording, lesson)) doubts.push({ kind: 'machines' });
+			if (attempt.done.length === 0) continue;
+			if (isKnown && fitting.length === 0) doubts.push({ kind: 'machines' });
+			const ids = lesson.steps.map(({ id }) => id);
+			graded.push({ steps: ids.map(todays), isKnown });
 			// What the learner's page hasn't counted may have been played in a way that leaves no trace in the inputs.
-			const wanted = attempt.done.map((step) => stepId(lesson, step)).filter((step) => !done.includes(step));
-			for (const step of wanted) claimed.add(step);
+			const counted = attempt.done.map((step) => stepId(lesson, step));
+			const wanted = ids.filter((step) => counted.includes(step) && !done.includes(todays(step)));
+			const own = onLessonsMachines(recording, fitting[0] ?? lesson);
+			const hasChanged = fitting.length > 0 && !isSameSimulation(attempt, replayer);
+			const excuse = !isKnown ? 'edition' : hasChanged ? 'simulation' : undefined;
+			for (const step of wanted) {
+				// No change to the simulation explains a step that the learner has never been at.
+				const isVisited = indexOf(own.inputs, lesson.incident ? MOMENTS.fixed : step) >= 0;
+				claimed.set(todays(step), isVisited || !isKnown ? excuse : undefined);
+			}
 			if (wanted.length === 0 || replayer.isOverdue()) continue;
-			const stage = stageOf(lesson, replayer);
-			const play = (lesson.incident ? replayIncident : replayLesson)(
-				stage,
-				onLessonsMachines(recording, lesson),
-				wanted,
-				result
-			);
-			while (!play.next().done && !replayer.isOverdue());
+			const found: Found = { done: [], assisted: [], doubts: [] };
+			const play = lesson.incident
+				? replayIncident(fitting.length > 0 ? fitting : [lesson], replayer, own, found)
+				: replayLesson(stageOf(fitting[0] ?? lesson, replayer), own, wanted, found, hasChanged);
+			try {
+				while (!play.next().done && !replayer.isOverdue());
+			} finally {
+				done.push(...new Set(found.done.map(todays)));
+				assisted.push(...found.assisted.map(todays));
+				if (!excuse) doubts.push(...found.doubts);
+			}
 		}
-		const steps = written.steps.filter(({ id }) => claimed.has(id) && !done.includes(id)).length;
-		if (steps > 0) doubts.push(replayer.isOverdue() ? { kind: 'slow' } : { kind: 'missed', steps });
+		const missed = [...claimed].filter(([step]) => !done.includes(step)).map(([, excuse]) => excuse);
+		const steps = missed.filter((excuse) => !excuse).length;
+		if (missed.length > 0 && replayer.isOverdue()) doubts.push({ kind: 'slow' });
+		else {
+			if (steps > 0) doubts.push({ kind: 'missed', steps });
+			if (missed.includes('simulation')) doubts.push({ kind: 'simulation' });
+		}
 	} catch (error) {
 		doubts.push({ kind: 'failed', message: String(error) });
 	}
-	return result;
+	// A learner who has worked in several editions gets the one in which they've come furthest.
+	const shareOf = (steps: readonly string[]): number =>
+		steps.filter((step) => done.includes(step)).length / steps.length;
+	const best = graded
+		.map(({ steps }) => [...new Set(steps)])
+		.sort((a, b) => shareOf(a) - shareOf(b))
+		.at(-1);
+	if (!best) return result;
+	// An unknown edition may also have had fewer steps than today's.
+	if (shareOf(best) < 1 && graded.some(({ isKnown }) => !isKnown)) doubts.push({ kind: 'edition' });
+	return { ...result, steps: best };
 }
 
-function hasSameStart(recording: Recording, lesson: Lesson): boolean {
-	const start = ({ lesson: id, era, client, commandsTakeTimeFrom, cluster }: Recording): string =>
-		JSON.stringify([id, era, client, commandsTakeTimeFrom, cluster]);
-	// Reading puts the keys in the same order.
-	return start(recording) === start(readRecording(JSON.stringify(lessonRecording(lesson))));
+function isSameSimulation({ recording, simulation = SIMULATION_OF_0_3_0 }: Attempt, replayer: Replayer): boolean {
+	return recording.madeBy === SWARMLAB_VERSION && simulation === (replayer.simulation ?? simulation);
 }
+
+const indexOf = (inputs: readonly Input[], step: string): number =>
+	inputs.findIndex((input) => input.type === 'step' && input.step === step);
 
 /** A new world of the teacher's lesson. */
 interface Stage {
@@ -92,16 +137,22 @@ function stageOf(lesson: Lesson, { createWorld }: Replayer): Stage {
 	return { world, runner: followWorld(world, lesson), machines: new WorldMachines(world) };
 }
 
-/** It ends as soon as there's nothing left to confirm. */
+/**
+ * It ends as soon as there's nothing left to confirm.
+ * @param hasChanged it's another simulation, in which machines may take longer to start, and goals to be reached
+ */
 function* replayLesson(
 	{ world, runner, machines }: Stage,
-	{ inputs, end }: Recording,
+	{ inputs, end: recordedEnd }: Recording,
 	wanted: readonly string[],
-	result: Replayed
+	result: Found,
+	hasChanged: boolean
 ): Play {
 	const { sim } = world;
-	if (inputs.some(({ t }) => t < sim.now)) return void result.doubts.push({ kind: 'inputs' });
-	for (const input of inputs) world.plan(input);
+	const delay = Math.max(0, sim.now - (inputs[0]?.t ?? sim.now));
+	if (delay > 0 && !hasChanged) return void result.doubts.push({ kind: 'inputs' });
+	for (const input of inputs) world.plan({ ...input, t: input.t + delay });
+	const end = recordedEnd + delay + (hasChanged ? GRACE_MS : 0);
 	const reached = (): string[] => runner.state.steps.flatMap(({ id, done }) => (done && wanted.includes(id) ? id : []));
 	let count = 0;
 	do {
@@ -117,19 +168,12 @@ function* replayLesson(
 }
 
 /** A recording has the incident's history, and says when the fix passed its tests. Neither is believed. */
-function* replayIncident(
-	{ world, runner, machines }: Stage,
-	{ inputs }: Recording,
-	wanted: readonly string[],
-	result: Replayed
-): Play {
+function* replayIncident(lessons: readonly Lesson[], replayer: Replayer, { inputs }: Recording, result: Found): Play {
+	const { id } = lessons[0]!.steps[0]!;
+	const [arrival, fixed] = [indexOf(inputs, id), indexOf(inputs, MOMENTS.fixed)];
+	if (arrival < 0 || fixed < arrival) return;
+	const { world, runner, machines } = yield* afterHistory(lessons, replayer, inputs.slice(0, arrival), result);
 	const { lesson } = runner;
-	const { id } = lesson.steps[0]!;
-	const indexOf = (step: string): number => inputs.findIndex((input) => input.type === 'step' && input.step === step);
-	const [arrival, fixed] = [indexOf(id), indexOf(MOMENTS.fixed)];
-	if (!wanted.includes(id) || arrival < 0 || fixed < arrival) return;
-	yield* playHistory(lesson, machines);
-	if (textOf(world.inputs) !== textOf(inputs.slice(0, arrival))) result.doubts.push({ kind: 'machines' });
 	const delay = Math.max(0, world.sim.now - inputs[arrival]!.t);
 	for (const input of inputs.slice(arrival, fixed + 1)) world.plan({ ...input, t: input.t + delay });
 	yield* machines.wait(inputs[fixed]!.t + delay - world.sim.now);
@@ -138,6 +182,24 @@ function* replayIncident(
 	if (!isOwn || !(yield* testFix(runner, machines)).isFixed) return;
 	result.done.push(id);
 	if (runner.state.moments?.debrief !== undefined) result.assisted.push(id);
+}
+
+/** Plays the history of the lesson that has the recorded one, or else that of the first. */
+function* afterHistory(
+	lessons: readonly Lesson[],
+	replayer: Replayer,
+	recorded: readonly Input[],
+	result: Found
+): Play<Stage> {
+	let first: Stage | undefined;
+	for (const lesson of lessons) {
+		const stage = stageOf(lesson, replayer);
+		yield* playHistory(lesson, stage.machines);
+		if (textOf(stage.world.inputs) === textOf(recorded)) return stage;
+		first ??= stage;
+	}
+	result.doubts.push({ kind: 'machines' });
+	return first!;
 }
 
 /** The order of an input's keys depends on who made it. */

@@ -89,6 +89,23 @@ it("what's handed in has the learner's last try, without hours of waiting and wi
 	expect(handedIn()).toEqual(['a 2000', ' 3000']);
 });
 
+it("an attempt keeps its edition, and doesn't replace one of another edition", () => {
+	const { worlds } = browser();
+	keepAttempt(worlds, 'one', SEED, { recording: typed('x'), done: ['a'] });
+	keepAttempt(worlds, 'one', SEED, { recording: typed('xx'), done: ['a'], edition: 'new', simulation: 'now' });
+	worlds.keep({ id: 'own', by: '', at: 1 }, typed('xxx'), '{}');
+	expect(
+		attemptsToHandIn(worlds, 'one', SEED).map(({ edition, simulation, recording }) => [
+			edition,
+			simulation,
+			recording.end
+		])
+	).toEqual([
+		[undefined, undefined, 1000],
+		['new', 'now', 3000]
+	]);
+});
+
 it('kept attempts stay when the storage is full', () => {
 	const box = new TestBox();
 	const { worlds } = browser(box);

@@ -3,6 +3,7 @@ import { assignmentOf, type ClassPlan } from '../../../src/app/progress/class-pl
 import { packAttempt, unpackAttempts } from '../../../src/app/storage/attempts.ts';
 import { assignedSeed } from '../../../src/core/grading/assignment.ts';
 import type { Attempt, Replayed } from '../../../src/core/grading/attempt.ts';
+import { editionName, editionOf } from '../../../src/core/grading/edition.ts';
 import { replayAttempts, type Replayer } from '../../../src/core/grading/replay.ts';
 import { MOMENTS } from '../../../src/core/lesson/incident/incident.ts';
 import { solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
@@ -11,20 +12,26 @@ import { DAY_MS, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
 import { Typist } from '../../../src/harness/typist.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
+import { simulationName } from '../../../src/site/simulation-name.ts';
 
 const step = (id: string, command: string, that: string): string =>
 	`## ${id} {#${id}}\n\n\`\`\`console\n${command}\n\`\`\`\n\n\`\`\`check\ngoal: Done\nthat: "${that}"\nelse: [{ say: Not yet. }]\n\`\`\`\n`;
-const LESSON = parseLesson(
-	[
-		'---\nformat: 1\ntitle: Web\nsummary: A service.\nsource: none\nera: "29"\ncluster: { managers: 1, workers: 1 }\n---\n',
-		step('create', 'mgr1$ docker service create -d --name web nginx', "'web' in services"),
-		step('scale', 'mgr1$ docker service scale -d web=2', 'services.web.running == 2'),
-		step('remove', 'mgr1$ docker service rm web', "!('web' in services)")
-	].join('\n'),
-	'web',
-	'en',
-	'web/en.md',
-	{ chapter: '' }
+const lessonWith = (workers: number, ...steps: string[]): Lesson =>
+	parseLesson(
+		[
+			`---\nformat: 1\ntitle: Web\nsummary: A service.\nsource: none\nera: "29"\ncluster: { managers: 1, workers: ${workers} }\n---\n`,
+			...steps
+		].join('\n'),
+		'web',
+		'en',
+		'web/en.md',
+		{ chapter: '' }
+	);
+const LESSON = lessonWith(
+	1,
+	step('create', 'mgr1$ docker service create -d --name web nginx', "'web' in services"),
+	step('scale', 'mgr1$ docker service scale -d web=2', 'services.web.running == 2'),
+	step('remove', 'mgr1$ docker service rm web', "!('web' in services)")
 );
 const ALL = ['create', 'scale', 'remove'];
 const PLAN: ClassPlan = { name: 'Networks', lessons: ['web'], size: 100, due: 60_000 };
@@ -36,7 +43,12 @@ function replayed(
 ): Omit<Replayed, 'rhythm'> {
 	const seed = assignedSeed(assignmentOf(PLAN)!, 'Ana', lesson.id);
 	const read = unpackAttempts(JSON.parse(JSON.stringify(attempts.map(packAttempt))));
-	const replayer = { createWorld: (beginning: Recording) => new World(beginning), isOverdue: () => false, ...more };
+	const replayer = {
+		createWorld: (beginning: Recording) => new World(beginning),
+		isOverdue: () => false,
+		simulation: simulationName(),
+		...more
+	};
 	const { rhythm: _, ...result } = replayAttempts(lesson, seed, read, replayer);
 	return result;
 }
@@ -47,11 +59,14 @@ const edited = (attempt: Attempt, change: Partial<Recording>): Attempt => ({
 	...attempt,
 	recording: { ...attempt.recording, ...change }
 });
+const having = (...lessons: Lesson[]): Partial<Replayer> => ({
+	editions: lessons.map((lesson) => ({ version: 1, name: editionName(lesson), edition: editionOf(lesson) }))
+});
 const honest = ana().solve().kept;
 
 describe('a lesson', () => {
 	it('is confirmed step by step, and only as far as the recording goes', () => {
-		expect(replayed([honest])).toEqual({ done: ALL, assisted: [], doubts: [] });
+		expect(replayed([honest])).toEqual({ done: ALL, steps: ALL, assisted: [], doubts: [] });
 		expect(replayed([claiming(ana().solve(0, 1))])).toMatchObject({
 			done: ['create'],
 			doubts: [{ kind: 'missed', steps: 2 }]
@@ -76,7 +91,8 @@ describe('a lesson', () => {
 		cheat.begin();
 		cheat.type([{ type: 'command', node: 'mgr1', text: 'bash go' }]).untilDone();
 		expect(cheat.kept.done).toEqual(['create']);
-		expect(replayed([cheat.kept])).toMatchObject({
+		expect(replayed([cheat.kept])).toMatchObject({ done: [], doubts: [{ kind: 'edition' }] });
+		expect(replayed([{ ...cheat.kept, edition: editionName(LESSON) }])).toMatchObject({
 			done: [],
 			doubts: [{ kind: 'machines' }, { kind: 'missed', steps: 1 }]
 		});
@@ -158,6 +174,88 @@ describe('a lesson', () => {
 	});
 });
 
+describe('after an update', () => {
+	const parsed = lessonWith(
+		2,
+		step('start', 'mgr1$ docker service create -d --name api httpd', "'api' in services"),
+		step('scale', 'mgr1$ docker service scale -d api=3', 'services.api.running == 3'),
+		step('secret', 'mgr1$ echo x | docker secret create pw -', "'pw' in secrets"),
+		step('stop', 'mgr1$ docker service scale -d api=0', 'services.api.desired == 0')
+	);
+	const today = { ...parsed, steps: parsed.steps.with(0, { ...parsed.steps[0]!, was: ['create'] }) };
+	const earlier = ['start', 'scale', 'remove'];
+
+	it('text, diagrams and seeds make no new edition', () => {
+		const steps = LESSON.steps.map((one) => ({
+			...one,
+			title: 'New',
+			line: 99,
+			blocks: [{ type: 'html', html: 'Hi' } as const, ...one.blocks]
+		}));
+		expect(editionName({ ...LESSON, steps, view: ['raft'], seed: 9 })).toBe(editionName(LESSON));
+	});
+
+	it('work is graded by the goals, steps and machines that it was done with', () => {
+		expect(replayed([honest], today, having(LESSON))).toEqual({
+			done: earlier,
+			steps: earlier,
+			assisted: [],
+			doubts: []
+		});
+		expect(replayed([claiming(ana().solve(0, 1))], today, having(LESSON)).doubts).toEqual([
+			{ kind: 'missed', steps: 2 }
+		]);
+	});
+
+	it('the edition counts in which the learner has come furthest', () => {
+		expect(replayed([honest, ana(today).solve(0, 1).kept], today, having(LESSON))).toMatchObject({
+			steps: earlier,
+			doubts: []
+		});
+		const steps = today.steps.map(({ id }) => id);
+		expect(replayed([ana().solve(0, 1).kept, ana(today).solve().kept], today, having(LESSON))).toMatchObject({
+			done: steps,
+			steps,
+			doubts: []
+		});
+	});
+
+	it('a learner can go on with the files and the Docker that they began with', () => {
+		const files = [{ machine: 'mgr1', path: '/root/new', text: 'new' }];
+		const newer: Lesson = { ...LESSON, era: '28.2', cluster: { ...LESSON.cluster, files } };
+		expect(replayed([{ ...honest, edition: editionName(newer) }], newer, having(LESSON))).toMatchObject({
+			done: ALL,
+			doubts: []
+		});
+	});
+
+	it("an unknown edition is no mismatch, and only gets what today's lesson confirms", () => {
+		expect(replayed([honest], today)).toMatchObject({ done: [], doubts: [{ kind: 'edition' }] });
+		const invented = { ...claiming(ana().solve(0, 1)), edition: 'invented' };
+		expect(replayed([invented])).toMatchObject({ done: ['create'], steps: ALL, doubts: [{ kind: 'edition' }] });
+		expect(replayed([{ ...honest, edition: 'invented' }])).toMatchObject({ done: ALL, doubts: [] });
+	});
+
+	it("another simulation explains goals that aren't reached, but not other machines or steps that were never opened", () => {
+		const later = { simulation: 'later' };
+		const idle = claiming(ana().solve(0, 1).note('scale'), ['create', 'scale']);
+		expect(replayed([idle], LESSON, later)).toMatchObject({ done: ['create'], doubts: [{ kind: 'simulation' }] });
+		expect(replayed([idle]).doubts).toEqual([{ kind: 'missed', steps: 1 }]);
+		expect(replayed([claiming(ana().solve(0, 1))], LESSON, later).doubts).toEqual([{ kind: 'missed', steps: 2 }]);
+		expect(replayed([edited(honest, { era: '20.10' })], LESSON, later).doubts).toEqual([{ kind: 'machines' }]);
+	});
+
+	it('machines that start more slowly and goals that take longer cost nothing', () => {
+		const createWorld = (beginning: Recording): World => {
+			const world = new World(beginning);
+			world.sim.runUntil(world.sim.now + 5000);
+			return world;
+		};
+		const hasty = edited(honest, { end: honest.recording.inputs.at(-1)!.t });
+		expect(replayed([hasty], LESSON, { simulation: 'later', createWorld })).toMatchObject({ done: ALL, doubts: [] });
+	});
+});
+
 describe('an incident', () => {
 	const { files, course } = findLessons(['lessons/incident-old-prices']);
 	const [incident, translated] = files.map((file) => readLesson(file, course)) as [Lesson, Lesson];
@@ -169,7 +267,24 @@ describe('an incident', () => {
 	const { id } = incident.steps[0]!;
 
 	it("counts if the fix passes the tests, in the teacher's language too", () => {
-		expect(replayed([ana(incident).solve().kept], translated)).toEqual({ done: [id], assisted: [], doubts: [] });
+		expect(replayed([ana(incident).solve().kept], translated)).toEqual({
+			done: [id],
+			steps: [id],
+			assisted: [],
+			doubts: []
+		});
+	});
+
+	it('has the causes and the history that it had when the learner began', () => {
+		const { causes, history } = incident.incident!;
+		const before = [{ type: 'command', node: 'mgr1', text: 'docker node ls' } as const, ...history.before];
+		const today = {
+			...incident,
+			incident: { ...incident.incident!, causes: causes.toReversed(), history: { ...history, before } }
+		};
+		const { kept } = ana(incident).solve();
+		for (const edition of [incident, today].map(editionName))
+			expect(replayed([{ ...kept, edition }], today, having(incident))).toMatchObject({ done: [id], doubts: [] });
 	});
 
 	it("doesn't count because the recording says that it has passed", () => {
@@ -192,6 +307,6 @@ describe('an incident', () => {
 	it('counts as a solution seen if the debrief came first', () => {
 		const curious = arrived().note(MOMENTS.debrief);
 		curious.type(solutionOf(curious.lesson.steps[0]!)).note(MOMENTS.fixed);
-		expect(replayed([curious.kept], incident)).toEqual({ done: [id], assisted: [id], doubts: [] });
+		expect(replayed([curious.kept], incident)).toEqual({ done: [id], steps: [id], assisted: [id], doubts: [] });
 	});
 });

@@ -1,0 +1,12 @@
+import type { OtherEditions } from '../../core/grading/choose-edition.ts';
+import { COURSE_TITLES, loadData } from '../course/site-index.ts';
+
+/** They aren't stored for when there's no network, because only teachers need them. */
+export async function loadEditions(lesson: string): Promise<OtherEditions> {
+	try {
+		const file = (await COURSE_TITLES.request()).course.find(({ id }) => id === lesson)?.editions;
+		return file === undefined ? [] : await loadData<OtherEditions>(file);
+	} catch {
+		return 'unavailable';
+	}
+}

@@ -1,0 +1,18 @@
+// `npm run editions`: adds today's edition of each lesson to the folder `editions`, unless it's there already.
+import { appendFileSync } from 'node:fs';
+import { editionName, editionOf, type KeptEdition } from '../core/grading/edition.ts';
+import { SOURCE_LANGUAGE } from '../languages/table.ts';
+import { keptEditions } from '../site/editions.ts';
+import { findLessons, readLesson } from '../site/find-lessons.ts';
+
+const { files, course } = findLessons(['lessons']);
+const changed = files
+	.filter(({ language }) => language === SOURCE_LANGUAGE)
+	.map((file) => readLesson(file, course))
+	.filter((lesson) => !keptEditions(lesson.id).some(({ name }) => name === editionName(lesson)));
+for (const lesson of changed) {
+	const kept: KeptEdition = { version: 1, name: editionName(lesson), edition: editionOf(lesson) };
+	appendFileSync(`editions/${lesson.id}.jsonl`, `${JSON.stringify(kept)}\n`);
+	process.stdout.write(`Added ${kept.name} to editions/${lesson.id}.jsonl\n`);
+}
+if (changed.length === 0) process.stdout.write('All editions are there already.\n');

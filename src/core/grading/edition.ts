@@ -1,0 +1,139 @@
+import type { Incident } from '../lesson/incident/incident.ts';
+import {
+	checksOf,
+	predictionsOf,
+	solutionOf,
+	type Action,
+	type Block,
+	type Check,
+	type Lesson,
+	type Prediction,
+	type Step
+} from '../lesson/lesson-types.ts';
+import { sha256Hex } from '../sim/sha256.ts';
+
+/**
+ * What grading needs of a lesson. It's the same in all languages, whatever the text and the diagrams are. The folder `editions`
+ * has these, so a change to their form needs a new `version` there, and a migration.
+ */
+export interface Edition extends Pick<Lesson, 'format' | 'era' | 'cluster' | 'goalFiles'> {
+	fixedSeed?: number;
+	steps: EditionStep[];
+	incident?: Pick<Incident, 'variants' | 'history'> & {
+		causes: { step: EditionStep; history: Action[]; turn: number }[];
+	};
+}
+
+interface EditionStep extends Pick<Step, 'id' | 'visitors'> {
+	/** Only an incident's goals have a time limit. */
+	goals: (Pick<Check, 'that' | 'test'> & { withinMs?: number })[];
+	/** The solution's commands, which tell whether the page has played the step. */
+	commands: Action[];
+	/** Questions that wait for their answer. Afterwards, the goals are checked again. */
+	waits?: Pick<Prediction, 'reveal' | 'afterMs'>[];
+}
+
+/** An edition that learners may have had. */
+export interface KeptEdition {
+	version: 1;
+	name: string;
+	/** Attempts of that release name no edition, and mean this one. */
+	release?: '0.3.0';
+	edition: Edition;
+}
+
+export function editionOf(lesson: Lesson): Edition {
+	const { format, era, cluster, goalFiles, seed, seedFixed, steps, incident } = lesson.incident?.written ?? lesson;
+	return {
+		format,
+		era,
+		cluster,
+		...(goalFiles && { goalFiles }),
+		...(seedFixed && { fixedSeed: seed }),
+		steps: steps.map((step) => editionStep(step, incident !== undefined)),
+		...(incident && {
+			incident: {
+				variants: incident.variants,
+				history: incident.history,
+				causes: incident.causes.map(({ step, history, turn }) => ({ step: editionStep(step, true), history, turn }))
+			}
+		})
+	};
+}
+
+function editionStep(step: Step, isTimed: boolean): EditionStep {
+	const { id, visitors } = step;
+	const waits = predictionsOf(step).flatMap(({ reveal, afterMs }) => (afterMs > 0 ? { reveal, afterMs } : []));
+	return {
+		id,
+		...(visitors && { visitors }),
+		goals: checksOf(step).map(({ that, test, withinMs }) => ({
+			that,
+			...(test && { test }),
+			...(isTimed && { withinMs })
+		})),
+		commands: solutionOf(step).filter(({ type }) => type === 'command'),
+		...(waits.length > 0 && { waits })
+	};
+}
+
+/** The page asks whenever it saves. */
+const names = new WeakMap<Lesson, string>();
+
+/** A hash of the lesson's edition. */
+export function editionName(lesson: Lesson): string {
+	if (!names.has(lesson)) names.set(lesson, sha256Hex(JSON.stringify(editionOf(lesson))).slice(0, 10));
+	return names.get(lesson)!;
+}
+
+/** The lesson as it was. Steps that haven't changed have today's text, and the others only have their goals. */
+export function lessonAsItWas({ fixedSeed, steps, incident, ...start }: Edition, today: Lesson): Lesson {
+	const { incident: todays, goalFiles: _, ...rest } = today;
+	const known = [...today.steps, ...(todays?.causes.map(({ step }) => step) ?? [])];
+	const restored = (step: EditionStep): Step => {
+		const now = known.find(({ id, was }) => id === step.id || was.includes(step.id));
+		const isSame = now && JSON.stringify(editionStep(now, incident !== undefined)) === JSON.stringify(step);
+		return isSame ? { ...now, was: [] } : bareStep(step, now);
+	};
+	return {
+		...rest,
+		...start,
+		seed: fixedSeed ?? today.seed,
+		seedFixed: fixedSeed !== undefined,
+		steps: steps.map(restored),
+		...(incident && {
+			incident: {
+				...incident,
+				difficulty: todays?.difficulty ?? 1,
+				symptom: 'true',
+				causes: incident.causes.map((cause) => ({ ...cause, step: restored(cause.step), spoilers: [], lesson: '' }))
+			}
+		})
+	};
+}
+
+function bareStep({ goals, commands, waits = [], ...rest }: EditionStep, now: Step | undefined): Step {
+	const textOf = (that: string): string =>
+		(now && checksOf(now).find((check) => check.that === that)?.goal) ??
+		`<code>${that.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</code>`;
+	return {
+		...rest,
+		was: [],
+		title: now?.title ?? rest.id,
+		challenge: false,
+		view: undefined,
+		covers: [],
+		blocks: [
+			...goals.map((goal): Block => ({
+				type: 'check',
+				check: { withinMs: 0, ...goal, goal: textOf(goal.that), else: [], line: 0 }
+			})),
+			...waits.map((wait, i): Block => ({ type: 'predict', id: String(i), ask: '', choices: [], ...wait }))
+		],
+		solutions: [{ actions: commands, line: 0 }],
+		ownSolution: true,
+		wrongs: [],
+		expects: [],
+		line: 0
+	};
+}

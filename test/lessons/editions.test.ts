@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { editionName, editionOf, lessonAsItWas } from '../../src/core/grading/edition.ts';
+import { editionFiles, keptEditions } from '../../src/site/editions.ts';
+import { readLessons } from '../../src/site/read-lessons.ts';
+
+const lessons = readLessons(['lessons']).lessons.map(({ lesson }) => lesson);
+const byId = new Map(lessons.map((lesson) => [lesson.id, lesson]));
+
+it("today's edition of each lesson is kept, and is the same in all languages", () => {
+	const missing = lessons.filter((lesson) => !keptEditions(lesson.id).some(({ name }) => name === editionName(lesson)));
+	expect(
+		missing.map(({ id, language }) => `${id}/${language}`),
+		'Run `npm run editions`, and commit what it adds'
+	).toEqual([]);
+	for (const lesson of lessons) expect(editionName(lesson), lesson.id).toBe(editionName(byId.get(lesson.id)!));
+});
+
+it("each kept edition can be restored, whatever today's lesson is like", () => {
+	const ids = [...editionFiles().keys()].map((name) => name.replace('.jsonl', ''));
+	expect(
+		ids.filter((id) => !byId.has(id)),
+		"Work in a lesson that's gone can't be graded"
+	).toEqual([]);
+	const kept = ids.flatMap((id) => keptEditions(id).map((one) => ({ id, ...one })));
+	for (const { id, edition } of kept)
+		for (const today of [byId.get(id)!, lessons[0]!])
+			expect(editionOf(lessonAsItWas(edition, today)), id).toEqual(edition);
+	console.log(`${kept.length} editions of ${ids.length} lessons`);
+	expect(kept.filter(({ release }) => release === '0.3.0')).toHaveLength(55);
+});
