@@ -20,7 +20,7 @@ import {
 	type Summary,
 	type WithFile
 } from '../promises/fixtures-0.3.0.ts';
-import { shows, textOf, useSite } from './site.ts';
+import { screen, textOf, useSite } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from './waits.ts';
 import { clusterChip } from './workspace.ts';
 
@@ -54,9 +54,12 @@ async function hasWorld(page: Page, world: Summary | WithFile): Promise<void> {
 async function goesOnInBothBranches(page: Page): Promise<void> {
 	const goesOn = async (world: Summary): Promise<void> => {
 		await hasWorld(page, world);
-		await waitForPage(page);
-		await page.evaluate(() => window.swarmlab.type('docker service ls --format "is {{.Name}}"\r', { node: 'mgr1' }));
-		await shows(page, 'mgr1', `is ${Object.keys(world.services)[0]}`);
+		// The cluster can be there before the replay has ended and the terminal takes keys.
+		const typed = async (): Promise<string> => {
+			await page.evaluate(() => window.swarmlab.type('docker service ls --format "is {{.Name}}"\r', { node: 'mgr1' }));
+			return screen(page, 'mgr1');
+		};
+		await expect.poll(typed, { interval: 2000 }).toContain(`is ${Object.keys(world.services)[0]}`);
 	};
 	await goesOn(worlds.branches);
 	await page.getByRole('button', { name: timeMachine.open(2) }).click();
