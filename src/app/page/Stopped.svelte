@@ -3,6 +3,7 @@
 	import { canReload } from '../loading/can-reload.ts';
 	import { formatClock } from '../widgets/clock.ts';
 	import type { AppState } from '../state/app-state.svelte.ts';
+	import OwnValues from '../share/OwnValues.svelte';
 	import { saveRecording } from '../state/recording-files.ts';
 	import { goOn } from '../state/replay.ts';
 
@@ -48,6 +49,7 @@
 				</p>
 				<p>{t.stopped.text}</p>
 			{/if}
+			<OwnValues />
 		</div>
 		<div class="buttons">
 			{#if suspect}

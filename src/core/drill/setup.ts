@@ -28,6 +28,7 @@ export interface Amendments {
 const STORAGE = 'storage';
 const EXPORTS = '/srv/nfs';
 const FIRST_OWN_PORT = 28_000;
+const SCRIPT = 'drill-deploy.sh';
 const ADAPTED = 'drill.yaml';
 
 /** Everything it takes to deploy the stack on a swarm that has never seen it. */
@@ -79,6 +80,11 @@ export class Setup {
 		if (sources !== '') this.files.unshift({ machine: '', path: OWN_VALUES, text: `${sources}\n` });
 		const variables = [...file.variables.values].map(([name, value]) => `${shellQuote(`${name}=${value}`)} `).join('');
 		this.deploy = `${variables && `env ${variables}`}docker stack deploy -d -c ${isChanged ? ADAPTED : own} ${shellQuote(this.stack)}`;
+		// The page quotes commands when it explains a run.
+		if (file.variables.values.size > file.variables.madeUp.size) {
+			this.files.push({ machine: '', path: `${HOME}/${SCRIPT}`, text: `${this.deploy}\n` });
+			this.deploy = `bash ${SCRIPT}`;
+		}
 		const { cluster } = order.swarm;
 		const images = [...(cluster.images ?? []), ...this.images];
 		const machines = [...cluster.machines, ...(this.storage ? [this.storage] : [])];

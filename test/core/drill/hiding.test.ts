@@ -82,6 +82,11 @@ test.for<[string, Record<string, string>, string]>([
 	expect(messageOf(findingsOf(withFiles(text, files))[0]!, en)).toContain(said);
 });
 
+test("the command that deploys the stack doesn't show values", () => {
+	const { inputs } = withFiles(USES[1]!, { '.env': 'V=hunter2' }).runs[0]!.recording;
+	expect(inputs.filter((input) => JSON.stringify(input).includes('hunter2'))).toMatchObject([{ type: 'file' }]);
+});
+
 test('a saved run still knows which values it has', () => {
 	const saved = (report: Report): string => ownValuesIn(readRecording(JSON.stringify(report.runs[0]!.recording)));
 	expect(saved(withFiles(SECRET, { './f': 'hunter2' }))).toBe('./f');
