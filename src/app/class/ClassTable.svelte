@@ -60,11 +60,12 @@
 	let opened = $state<string | undefined>();
 	let shown = $derived(standings.find(({ row }) => row.key === opened));
 
-	/** A correction answers the questions about one file, and a split says that they're two people. */
+	const ANSWERED_BY = { merged: 'otherName', split: 'namesake' } as const;
+	/** A correction answers all questions, until another file comes. */
 	const needsLook = ({ row, mark }: Marked): boolean =>
 		row.correction
 			? row.correction.of !== row.key
-			: mark.findings.some((one) => isQuestion(one) && !(one.kind === 'namesake' && row.made === 'split'));
+			: mark.findings.some((one) => isQuestion(one) && one.kind !== (row.made && ANSWERED_BY[row.made]));
 	let questions = $derived(standings.filter(needsLook).length);
 
 	/** What the verdict alone doesn't say. */
