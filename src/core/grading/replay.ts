@@ -92,7 +92,8 @@ export function replayAttempts(
 			} finally {
 				done.push(...new Set(found.done.map(todays)));
 				assisted.push(...found.assisted.map(todays));
-				if (!excuse) doubts.push(...found.doubts);
+				// Other machines take another time to start, so early inputs prove nothing there.
+				if (!excuse && fitting.length > 0) doubts.push(...found.doubts);
 			}
 		}
 		const missed = [...claimed].filter(([step]) => !done.includes(step)).map(([, excuse]) => excuse);
