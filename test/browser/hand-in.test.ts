@@ -129,6 +129,15 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	const csv = await saved(teacher, t.saveCsv);
 	expect(csv).toMatch(/Ana Müller,.*,Verified,.*,3\.33,10,/);
 	expect(csv).toContain(',s4711');
+	await says(teacher, 'tbody', t.table.skippedSome);
+
+	await teacher.locator('tbody button').click();
+	await teacher.getByText(t.marks.edit.title).click();
+	await teacher.getByRole('spinbutton').fill('8');
+	await teacher.keyboard.press('Enter');
+	await teacher.reload();
+	await says(teacher, 'tbody', '8 of 10');
+	expect(await saved(teacher, t.saveCsv)).toContain(`,8,10,3.33,s4711,${t.marks.changes.points(3.33)}`);
 });
 
 it('says what a jump, a solution and a debrief cost, and nothing is lost by saying no', async () => {

@@ -89,10 +89,11 @@
 		sorted = { by, up: sorted.by === by ? !sorted.up : by === 'learner' };
 	}
 
-	function whereIs({ at, hasBegun, report }: Standing): string {
+	function whereIs({ at, hasBegun, report, lessons: states }: Standing): string {
 		if (report.state === 'damaged' || report.state === 'missing') return '';
 		if (!hasBegun) return t.notStarted;
-		return at ? t.where(lessons[at.lesson]!.title, at.step + 1) : t.finished;
+		if (at) return t.where(lessons[at.lesson]!.title, at.step + 1);
+		return states.flat().includes('skipped') ? t.skippedSome : t.finished;
 	}
 
 	const countIn = (states: Standing['lessons'][number], ...which: string[]): number =>

@@ -56,6 +56,7 @@ export const classTexts = {
 		last: 'Last step',
 		where: (lesson: string, step: number): string => `${lesson}, step ${step}`,
 		finished: 'All lessons completed',
+		skippedSome: 'At the end, with skipped steps',
 		notStarted: 'Not started',
 		cell: (done: number, of: number, assisted: number): string =>
 			`${done} of ${units(of, 'step')} done${assisted > 0 ? `, ${units(assisted, 'solution')} shown` : ''}`,

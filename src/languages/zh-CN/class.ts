@@ -53,6 +53,7 @@ export const classTexts: ClassTexts = {
 		last: '最近完成',
 		where: (lesson, step) => `${lesson}，第 ${step} 步`,
 		finished: '全部课程已完成',
+		skippedSome: '已到最后，有跳过的步骤',
 		notStarted: '还没开始',
 		cell: (done, of, assisted) => `已完成 ${done}/${of} 步${assisted > 0 ? `，${assisted} 步看过答案` : ''}`,
 		started: '已开始',
