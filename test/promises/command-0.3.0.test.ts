@@ -60,9 +60,7 @@ describe('grade', () => {
 			return rowsLike(EXPECTED.marks, csv.replaceAll(fixture('hand-in/'), ''));
 		};
 		const updated = await asAnUpdate(lessons, () => marks('hand-in'));
-		for (const [name, { points }] of Object.entries(EXPECTED.marks))
-			expect(updated).toMatchObject({ [name]: { points } });
-		expect(updated).toMatchObject({ 'Ana Lima': { verdict: 'Verified' }, 'Chris Park': { verdict: 'Forged' } });
+		expect(updated).toEqual(EXPECTED.marks);
 		expect(await marks('hand-in/complete.json')).toMatchObject({ 'Ana Lima': { points: 10 } });
 	});
 

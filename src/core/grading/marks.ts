@@ -126,10 +126,10 @@ function findingsOf(assignment: Assignment, lessons: readonly GradedLesson[], su
 		return [...findings, { kind: 'assignment', title: [own.class, own.title].filter(Boolean).join(': ') }];
 	if (savedAt > assignment.due) findings.push({ kind: 'late' });
 	for (const { id: lesson, steps } of lessons) {
-		const { done = [], doubts = [] } = submission.replayed[lesson] ?? {};
+		const { done = [], doubts = [], steps: ids = steps.map(({ id }) => id) } = submission.replayed[lesson] ?? {};
 		for (const doubt of new Map(doubts.map((one) => [one.kind, one])).values()) findings.push({ ...doubt, lesson });
 		const ticks = submission.lessons[lesson]?.done ?? [];
-		const unrecorded = steps.filter(({ id }) => ticks.includes(id) && !done.includes(id)).length;
+		const unrecorded = ids.filter((id) => ticks.includes(id) && !done.includes(id)).length;
 		if (unrecorded > 0 && doubts.length === 0) findings.push({ kind: 'unrecorded', lesson, steps: unrecorded });
 	}
 	return findings;
