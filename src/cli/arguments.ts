@@ -1,11 +1,5 @@
 import { parseArgs } from 'node:util';
-import type { EraId } from '../core/era/era.ts';
-import { hasEra, unknownEra } from '../core/era/eras.ts';
-
-/** The words after `swarmlab` make no sense. `main` prints the message in one line; the exit code is 2. */
-export class UsageError extends Error {
-	override name = 'UsageError';
-}
+import { UsageError } from './usage-error.ts';
 
 export interface OptionRow {
 	name: string;
@@ -89,10 +83,4 @@ export function parseOptions(argv: readonly string[], rows: readonly OptionRow[]
 		},
 		words
 	};
-}
-
-/** The Docker version given as `--era ERA`. @throws UsageError */
-export function eraNamed(id: string): EraId {
-	if (!hasEra(id)) throw new UsageError(unknownEra(id));
-	return id as EraId;
 }

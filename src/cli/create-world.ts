@@ -5,7 +5,7 @@ import { takeSnapshot, type Snapshot } from '../core/lesson/snapshot.ts';
 import { quoteArguments } from '../core/shell/programs/quote.ts';
 import { readRecording, RECORDING_VERSION, type Recording as SavedRecording } from '../core/world/recording.ts';
 import { World as SimulatedWorld, type RunResult } from '../core/world/whole-world.ts';
-import { eraNamed } from './arguments.ts';
+import { eraNamed } from './usage-error.ts';
 import { runToEnd } from './run-to-end.ts';
 import { formedShape, looseShape, unknownMachine } from './script.ts';
 

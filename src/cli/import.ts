@@ -1,6 +1,7 @@
 import { closeSync, constants, fchmodSync, fstatSync, ftruncateSync, openSync, writeFileSync } from 'node:fs';
 import { InputError } from '../site/input-error.ts';
-import { parseOptions, UsageError, type OptionRow } from './arguments.ts';
+import { parseOptions, type OptionRow } from './arguments.ts';
+import { UsageError } from './usage-error.ts';
 import { Keep, KEEP_OPTIONS } from './hiding/rule.ts';
 import { HIDDEN, hideState } from './import/hide-state.ts';
 import { machinesOf } from './import/machines.ts';

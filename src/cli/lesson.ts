@@ -1,5 +1,6 @@
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { parseOptions, UsageError, type OptionRow, type Options } from './arguments.ts';
+import { parseOptions, type OptionRow, type Options } from './arguments.ts';
+import { UsageError } from './usage-error.ts';
 import { LESSON_FILES } from '../site/find-lessons.ts';
 import { newLesson } from './lessons/new.ts';
 import { lessonFromPost } from './lessons/post/from-post.ts';

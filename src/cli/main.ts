@@ -1,6 +1,7 @@
 import { loadLanguages } from '../languages/all.ts';
 import { InputError } from '../site/input-error.ts';
-import { UsageError, type OptionRow } from './arguments.ts';
+import type { OptionRow } from './arguments.ts';
+import { UsageError } from './usage-error.ts';
 import { bugLine } from './bug-line.ts';
 import { isInProject } from './project.ts';
 

@@ -9,7 +9,7 @@ import {
 	type ClusterShape
 } from '../core/world/cluster-shape.ts';
 import { DAY_MS, LONGEST_MS, MACHINE_NAME } from '../core/world/recording.ts';
-import { UsageError } from './arguments.ts';
+import { UsageError } from './usage-error.ts';
 import { nearMiss } from './near-miss.ts';
 
 /** One step of a script. `swarmlab exec` and `swarmlab conformance` run the steps in order. */

@@ -1,4 +1,5 @@
-import { parseOptions, UsageError, type OptionRow, type Options } from '../cli/arguments.ts';
+import { parseOptions, type OptionRow, type Options } from '../cli/arguments.ts';
+import { UsageError } from '../cli/usage-error.ts';
 import { fuzzCluster } from './fuzz/cluster/fuzz-cluster.ts';
 import { playCapped } from './fuzz/play-capped.ts';
 

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
+import { parseOptions, type OptionRow } from '../cli/arguments.ts';
+import { UsageError } from '../cli/usage-error.ts';
 import { renderResults, runDirectory } from './raft-scripts/run-directory.ts';
 
 export const RAFT_OPTIONS: readonly OptionRow[] = [{ name: 'json', text: 'print the results as JSON' }];

@@ -1,5 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs';
-import { parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
+import { parseOptions, type OptionRow } from '../cli/arguments.ts';
+import { UsageError } from '../cli/usage-error.ts';
 import { compare } from './replay/compare.ts';
 import { play, type Playback, type Scenario } from './replay/play.ts';
 import { reasonFor } from './replay/reasons.ts';

@@ -1,7 +1,8 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { installChineseFont } from './install/chromium.ts';
-import { parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
+import { parseOptions, type OptionRow } from '../cli/arguments.ts';
+import { UsageError } from '../cli/usage-error.ts';
 // For the type of window.swarmlab.
 import type {} from '../app/api/window-swarmlab.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseOptions, UsageError, type OptionRow } from '../cli/arguments.ts';
+import { parseOptions, type OptionRow } from '../cli/arguments.ts';
+import { UsageError } from '../cli/usage-error.ts';
 import { isGoldenDirectory, runGoldens } from './vectors/docker/golden.ts';
 import { runScenarios, runTopic } from './vectors/files.ts';
 import { TOPICS } from './vectors/topics.ts';

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { parseOptions, UsageError, type Options } from '../../src/cli/arguments.ts';
+import { parseOptions, type Options } from '../../src/cli/arguments.ts';
+import { UsageError } from '../../src/cli/usage-error.ts';
 import { swarmlab } from './swarmlab.ts';
 
 const parse = (line: string): Options =>

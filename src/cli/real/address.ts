@@ -1,4 +1,4 @@
-import { UsageError } from '../arguments.ts';
+import { UsageError } from '../usage-error.ts';
 
 /** The parts of an engine's address. Source of the rules: docker/cli, opts/hosts.go and cli/connhelper. */
 export type Address =

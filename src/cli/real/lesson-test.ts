@@ -1,6 +1,7 @@
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { InputError } from '../../site/input-error.ts';
-import { UsageError, type OptionRow, type Options } from '../arguments.ts';
+import type { OptionRow, Options } from '../arguments.ts';
+import { UsageError } from '../usage-error.ts';
 import { isInProject } from '../project.ts';
 import { compareLesson, whyNotReal, type Comparison, type RealMachines } from './compare.ts';
 import { contextEndpoint, hostEndpoint } from './endpoint.ts';

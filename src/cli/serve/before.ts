@@ -1,7 +1,7 @@
 import { COMMAND_LIMIT_MS } from '../../core/lesson/player.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import type { World } from '../../core/world/world.ts';
-import { UsageError } from '../arguments.ts';
+import { UsageError } from '../usage-error.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { unknownMachine, type ScriptStep } from '../script.ts';
 import type { Published } from './served-world.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, CDPSession, Page } from 'playwright';
-import { UsageError } from '../../cli/arguments.ts';
+import { UsageError } from '../../cli/usage-error.ts';
 import { median } from './figures.ts';
 import { ask, freshPage, until, type Pair } from './fresh-page.ts';
 import { FAST, hostOver, SLOW, type Host } from './slow-host.ts';

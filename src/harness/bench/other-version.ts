@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { UsageError } from '../../cli/arguments.ts';
+import { UsageError } from '../../cli/usage-error.ts';
 
 /**
  * The built site of another version. A commit is built once, in `test/output/versions`.
