@@ -2,8 +2,8 @@
 <script lang="ts">
 	import type { DiagramName } from '../../core/lesson/lesson-types.ts';
 	import { taskBehind } from '../browser/next-task.svelte.ts';
-	import { ring } from '../diagrams/rings.ts';
-	import { providePlaces, Size } from '../diagrams/size.svelte.ts';
+	import { ring } from '../diagrams/frame/rings.ts';
+	import { providePlaces, Size } from '../diagrams/frame/size.svelte.ts';
 	import { isBroken } from '../faults/is-broken.ts';
 	import NodeMenu from '../faults/LateNodeMenu.svelte';
 	import { lineStart } from '../faults/line-start.ts';

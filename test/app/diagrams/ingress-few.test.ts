@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fewAnswers, fewInTurn, fewRows, fewTasks } from '../../../src/app/diagrams/layout/ingress-few.ts';
+import { fewAnswers, fewInTurn, fewRows, fewTasks } from '../../../src/app/diagrams/ingress/ingress-few.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { viewOf } from '../../cases/cases.ts';
 import { Story } from '../../cases/story.ts';

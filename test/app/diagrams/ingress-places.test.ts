@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { boxAround, overlap, type Box } from '../../../src/app/diagrams/layout/boxes.ts';
-import { letteredWays } from '../../../src/app/diagrams/layout/flight-ways.ts';
-import { ingressPlaces, taskBoxes, taskLines } from '../../../src/app/diagrams/layout/ingress-places.ts';
-import { flightWays } from '../../../src/app/diagrams/layout/ingress-ways.ts';
+import { letteredWays } from '../../../src/app/diagrams/classic/flight-ways.ts';
+import { ingressPlaces, taskBoxes, taskLines } from '../../../src/app/diagrams/ingress/ingress-places.ts';
+import { flightWays } from '../../../src/app/diagrams/ingress/ingress-ways.ts';
 import { ingressView, type IngressViewModel } from '../../../src/core/view/ingress.ts';
 import { viewOf } from '../../cases/cases.ts';
 import { Story } from '../../cases/story.ts';

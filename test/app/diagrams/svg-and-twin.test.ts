@@ -1,8 +1,8 @@
 import { render } from 'svelte/server';
 import { beforeAll, describe, expect, it } from 'vitest';
-import IngressDiagram from '../../../src/app/diagrams/IngressDiagram.svelte';
-import RaftDiagram from '../../../src/app/diagrams/RaftDiagram.svelte';
-import ReplicasDiagram from '../../../src/app/diagrams/ReplicasDiagram.svelte';
+import IngressDiagram from '../../../src/app/diagrams/ingress/IngressDiagram.svelte';
+import RaftDiagram from '../../../src/app/diagrams/raft/RaftDiagram.svelte';
+import ReplicasDiagram from '../../../src/app/diagrams/replicas/ReplicasDiagram.svelte';
 import { GRID, MESH_DETAILS, RAFT_DETAILS } from '../../../src/app/diagrams/parts.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';

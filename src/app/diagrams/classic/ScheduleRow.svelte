@@ -2,7 +2,7 @@
 <script lang="ts">
 	import type { DecisionRow } from '../../../core/view/classic-schedule.ts';
 	import { number } from '../../../core/view/words/classic.ts';
-	import type { SchedulePlaces } from '../layout/schedule-places.ts';
+	import type { SchedulePlaces } from './schedule-places.ts';
 	import { firstThatFits } from '../layout/text.ts';
 	import { draw, TIMES } from '../motion.ts';
 

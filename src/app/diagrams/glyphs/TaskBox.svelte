@@ -3,7 +3,7 @@ A task: its service's bar and pattern, its state as an icon, its name, its versi
 where there's room. Its top left corner is at 0,0 of an SVG. Takes a `PlacedTask`.
 -->
 <script lang="ts">
-	import { BOX, tagWidth, type PlacedTask } from '../layout/task-boxes.ts';
+	import { BOX, tagWidth, type PlacedTask } from '../replicas/task-boxes.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { serviceLook } from './service-look.ts';
 	import StateIcon from './StateIcon.svelte';

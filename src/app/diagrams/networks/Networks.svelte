@@ -4,7 +4,7 @@
 	import { networksView } from '../../../core/view/networks.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
-	import Shown from '../Shown.svelte';
+	import Shown from '../frame/Shown.svelte';
 	import NetworksDiagram from './NetworksDiagram.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps =
