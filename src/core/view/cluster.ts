@@ -34,6 +34,8 @@ export class ClusterView {
 	now = 0;
 	/** The manager that believes all this (believed.ts); '' for what is so. */
 	readonly seenBy: string = '';
+	/** The lesson's step, and when it began. What diagrams count begins anew there. Outside lessons, its number is 0. */
+	step = { number: 0, at: 0, seq: 0 };
 	/** In order of appearance, which is their place in every diagram. */
 	readonly machines = new Map<string, MachineView>();
 	readonly stores = new Map<string, StoreView>();
@@ -130,6 +132,9 @@ export class ClusterView {
 			case 'visitors':
 			case 'visit':
 				foldVisit(this.visitors, event);
+				return;
+			case 'lesson.step':
+				if (event.number !== this.step.number) this.step = { number: event.number, at: event.t, seq: event.seq };
 				return;
 			case 'net.partition':
 				this.partition = event.sides;
