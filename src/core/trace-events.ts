@@ -56,6 +56,13 @@ export interface PortSummary {
 	mode: 'ingress' | 'host';
 }
 
+/** What a service's tasks were like at some time, and what the diagrams call that. */
+export interface ServiceVersion {
+	key: string;
+	image: string;
+	label: string;
+}
+
 export interface ServiceSummary {
 	id: string;
 	name: string;
@@ -70,6 +77,8 @@ export interface ServiceSummary {
 	specVersion: number;
 	/** What its tasks are like: an update replaces those with another number. If it's left out, only the image tells. */
 	template?: number;
+	/** All that it has had, oldest first. Only in the stores of a `ClusterView`. */
+	versions?: readonly ServiceVersion[];
 	/** Order of creation in this swarm, from 0: gives hue and pattern. */
 	order: number;
 	updateState: string;

@@ -8,6 +8,7 @@ import { foldMessage, type MessageView } from './fold/messages.ts';
 import { foldRaft, stopRaft, type RaftState } from './fold/rafts.ts';
 import { foldRequest, giveUp, type RequestView } from './fold/requests.ts';
 import { foldChange, storeOf, type StoreView } from './fold/stores.ts';
+import { foldVersions, type KnownVersions } from './fold/versions.ts';
 import { foldVisit, type VisitorsView } from './fold/visitors.ts';
 import { foldVolume, noteUser } from './fold/volumes.ts';
 
@@ -74,6 +75,7 @@ export class ClusterView {
 	messages: MessageView[] = [];
 	/** Who has led and who has been off, from when. */
 	readonly lifelines: Lifelines = new Map();
+	private readonly versions: KnownVersions = new Map();
 	private readonly lastSeq = new Map<MarkKey, number>();
 	/** Grows with every event that changed something drawn. */
 	version = 0;
@@ -202,7 +204,7 @@ export class ClusterView {
 				const store = storeOf(this.stores, event.where);
 				store.index = event.index;
 				store.term = event.term;
-				for (const change of event.changes) foldChange(store, change, this.gone);
+				for (const change of event.changes) foldChange(store, foldVersions(this.versions, store, change), this.gone);
 				return;
 			}
 			case 'restart':

@@ -66,6 +66,8 @@ export interface SlotCell {
 	/** Version it should have and has, '' where versions do not matter. */
 	wantedVersion: string;
 	version: string;
+	/** It's running as the service wants it now. */
+	isUpdated: boolean;
 	/** Its version is being changed. */
 	underWay: boolean;
 }
@@ -125,7 +127,7 @@ export interface TaskMark {
 	image: string;
 	/** Short ID of its container, as `docker ps` prints it; '' for none. */
 	container: string;
-	/** 'v2' or the image's tag while versions matter, else ''. */
+	/** Its label (versions.ts) while versions matter, else ''. */
 	version: string;
 	/** Newest version of its service. */
 	isNewVersion: boolean;
@@ -428,12 +430,13 @@ function bandOf(
 			running: (bySlot.get(key) ?? []).some(runs),
 			wantedVersion: versions.wanted,
 			version: task ? versions.labelOf(task) : '',
+			isUpdated: task?.state === 'running' && versions.isWanted(task),
 			underWay: updating && task !== undefined && versions.isWanted(task) && task.state !== 'running'
 		};
 	});
 	const ids = new Set((index.tasks.get(service.id) ?? []).map(({ id }) => id));
 	const listed = marks.filter((mark) => ids.has(mark.id) && mark.listed === 'running' && !isOnDownNode(mark));
-	const updated = slots.filter((cell) => cell.version === cell.wantedVersion && cell.state === 'running').length;
+	const updated = slots.filter((cell) => cell.isUpdated).length;
 	return {
 		id: service.id,
 		name: service.name,

@@ -107,7 +107,7 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 				{#each band.slots as slot (slot.key)}
 					<svg
 						class="tag"
-						class:newest={slot.version === slot.wantedVersion && slot.state === 'running'}
+						class:newest={slot.isUpdated}
 						class:coming={slot.state !== 'running' || slot.version === ''}
 						data-slot={slot.key}
 						width={tagWidth}
