@@ -224,8 +224,91 @@ export type VisitFailure =
 	| { why: 'not listening'; who: string; port: number }
 	| { why: 'unknown name' | 'no route'; who: string; to: string }
 	| { why: 'status'; who: string; status: number }
+	| { why: 'refused login'; who: string; to: string; status: number }
 	| { why: 'content'; who: string; text: string }
 	| { why: 'ended' | 'slow' | 'no page'; who: string };
+
+/** Somebody who sends or receives a request. */
+export interface Party {
+	/** 'outside': a computer beside the cluster, named 'visitors' or 'browser'. */
+	kind: 'outside' | 'machine' | 'container';
+	/** 'wrk1', 'web.1', or the name of a plain container. */
+	name: string;
+	/** '' outside. */
+	machine: string;
+	/** Both are '' unless it's a task. The service is given by its name. */
+	taskId: string;
+	service: string;
+}
+
+export type HopFailure =
+	/** Nothing is published on that port of the machine. */
+	| 'closed'
+	| 'no task'
+	/** The receiver's machine is off, frozen, cut off or behind a firewall. */
+	| 'unreachable'
+	| 'not listening'
+	/** The receiver had stopped. */
+	| 'ended'
+	| 'no common network'
+	| 'unknown name'
+	/** Nothing answers at that address. */
+	| 'no route'
+	/** The receiver is a proxy that has no route for the host and path, or no working server behind that route. */
+	| 'no proxy route'
+	| 'no server'
+	| 'refused login'
+	/** The receiver has answered with a status of 400 or more, or without the text that visitors expect. */
+	| 'status'
+	| 'content'
+	| 'no answer';
+
+/** One connection on a request's way. */
+export interface Hop {
+	from: Party;
+	/** Left out if it led to nobody. */
+	to?: Party;
+	/** The name of the service that was meant, even if it wasn't reached; '' for none. */
+	service: string;
+	/** How a machine has passed it on from a published port: by the routing mesh, in host mode, or by `docker run -p`. */
+	rule?: 'ingress' | 'host' | 'container';
+	/** The name or address that the sender asked for; '' with a `rule`. */
+	name: string;
+	/** At the receiver; 0 if it didn't get as far as that. */
+	port: number;
+	/** IDs of the tasks that took turns in the routing mesh of `from`. */
+	order?: string[];
+	isAnswered: boolean;
+	/** 0 unless the answer was HTTP. */
+	status: number;
+	/** Only where it went wrong, not on the hops before. A request may succeed all the same, if somebody tries again. */
+	failure?: HopFailure;
+}
+
+/** A request from its sender to the last one who worked on it. */
+export interface JourneyReport {
+	/** The same for all requests with the same sender, host, hops and outcome. */
+	way: string;
+	/** How many have gone this way since the step began, with this one. 0: it's still waiting for an answer. */
+	count: number;
+	/** 'command': curl or wget, on a machine or in a container. 'program': any other connection that a container opens. */
+	by: 'visitor' | 'browser' | 'command' | 'program';
+	from: Party;
+	/** '' for a program. */
+	url: string;
+	/** The Host header without its port, or else the name that was asked for. */
+	host: string;
+	/** The visitors' site; '' for others. */
+	site: string;
+	/** At least one, in the order in which they began. An app that asks two databases is the sender of two. */
+	hops: Hop[];
+	/** The index of the hop that made it fail; left out if it hasn't failed. */
+	failedAt?: number;
+	status: number;
+	/** The beginning of the reply. */
+	text: string;
+	ms: number;
+}
 
 /** How a site's visitors have fared since they began to come. */
 export interface VisitTally {
@@ -519,6 +602,8 @@ export type TraceEvent =
 	// ── visitors ───────────────────────────────────────────────────────────────────────────────────────────────────
 	/** Visitors begin to come to a site, such as '8080' or 'blog.test/shop'. With 0, they stop. */
 	| { type: 'visitors'; site: string; everyMs: number }
+	/** A request has ended, or has been waiting for a while. */
+	| ({ type: 'journey' } & JourneyReport)
 	/** A visitor has got the page, or has given up. The cause of a failure is what went wrong on the way. */
 	| {
 			type: 'visit';

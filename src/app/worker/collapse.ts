@@ -2,7 +2,8 @@ import { isNoise } from '../../core/sim/trace.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 
 /**
- * Which events the page is told at high speed: no heartbeats, and of the timers and the served visitors only the last of each manager and site.
+ * Which events the page is told at high speed: no heartbeats, and of timers, served visitors and journeys only the last
+ * of each manager, site and way.
  * A message whose sending was told is also told to have arrived, so that none flies for ever.
  */
 export class Collapse {
@@ -20,6 +21,7 @@ export class Collapse {
 		for (const event of events) {
 			if (event.type === 'raft.timer') last.set(event.where, event);
 			else if (event.type === 'visit') last.set(`visit ${event.site}`, event);
+			else if (event.type === 'journey') last.set(event.way, event);
 		}
 		const latest = new Set(last.values());
 		return events.filter((event) => {

@@ -1,12 +1,17 @@
-import type { TraceEvent, Stamp } from '../trace-events.ts';
+import type { JourneyReport, TraceEvent, Stamp } from '../trace-events.ts';
 import type { Journey } from './journey.ts';
 
 export type TracedEvent = TraceEvent & Stamp;
 export type TraceListener = (event: TracedEvent) => void;
 
+/** Visitors and containers may ask for ever. Of a container's requests, only the first on each way are kept. */
+const isRoutine = ({ by, from, count }: JourneyReport): boolean =>
+	by === 'visitor' || (from.kind === 'container' && count > (by === 'command' ? 20 : 1));
+
 /** Events that come with every heartbeat, or with every visitor who is served: they are hashed and shown live, but neither kept nor a cause of anything. */
 export function isNoise(event: TraceEvent): boolean {
 	if (event.type === 'visit') return !event.failure && !event.isNews;
+	if (event.type === 'journey') return isRoutine(event);
 	return (
 		event.type === 'raft.timer' || event.type === 'net.recv' || (event.type === 'net.send' && event.noise === true)
 	);
@@ -53,6 +58,7 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'ingress.ports',
 	'ingress.backends',
 	'visit',
+	'journey',
 	'classic.answer'
 ]);
 
@@ -66,8 +72,10 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 export class Trace {
 	/** Number of the event that the code now running was started by; 0 for none. */
 	cause = 0;
-	/** The visitor's request that the code now running is working on. */
+	/** The request that the code now running is working on. */
 	journey: Journey | undefined;
+	/** Makes an event of a journey. That takes a view of the whole world. */
+	reportJourney: ((journey: Journey) => void) | undefined;
 	/**
 	 * By the ID of an object, sometimes with a word for one side of it: the event that last changed it. What's done because
 	 * of the object has this cause.
@@ -157,6 +165,9 @@ export class Trace {
 				noise.addWord(event.kind + (event.reply ?? ''));
 				noise.addWord(event.what);
 				noise.addNumber(event.latencyMs);
+				return;
+			case 'journey':
+				noise.addText(event.way);
 				return;
 			default:
 				noise.addText(JSON.stringify(event));

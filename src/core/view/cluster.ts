@@ -1,6 +1,7 @@
 import type { Stamp, TaskSummary, TraceEvent } from '../trace-events.ts';
 import { ClassicView } from './classic.ts';
 import { foldFault, noFaults, type FaultsView } from './fold/faults.ts';
+import { foldJourney, noJourneys, type JourneysView } from './fold/journeys.ts';
 import { foldLife, type Lifelines } from './fold/lifelines.ts';
 import { machineIn, newMachine, type MachineView } from './fold/machines.ts';
 import { markOf, type MarkKey } from './fold/marks.ts';
@@ -43,6 +44,7 @@ export class ClusterView {
 	readonly rafts = new Map<string, RaftState>();
 	requests: RequestView[] = [];
 	requestCount = 0;
+	journeys: JourneysView = noJourneys();
 	/** Since when a service exists, by its ID. */
 	readonly createdAt = new Map<string, number>();
 	/** When a service was created or last changed, by its ID. */
@@ -135,7 +137,11 @@ export class ClusterView {
 			case 'visit':
 				foldVisit(this.visitors, event);
 				return;
+			case 'journey':
+				foldJourney(this.journeys, event);
+				return;
 			case 'lesson.step':
+				if (event.number !== this.step.number) this.journeys = { ...noJourneys(), links: this.journeys.links };
 				if (event.number !== this.step.number) this.step = { number: event.number, at: event.t, seq: event.seq };
 				return;
 			case 'net.partition':

@@ -2,6 +2,7 @@ import type { VisitFailure } from '../trace-events.ts';
 import { believedBy } from './believed.ts';
 import type { ClusterView } from './cluster.ts';
 import type { VisitorsView } from './fold/visitors.ts';
+import { veiledJourneys } from './veiled-journeys.ts';
 
 /**
  * The cluster as an incident shows it before the debrief: what the managers know, and what visitors see. Errors and settings
@@ -19,6 +20,7 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	}));
 	return Object.assign(Object.create(Object.getPrototypeOf(view) as object) as ClusterView, believed, {
 		stores,
+		journeys: veiledJourneys(view.journeys),
 		visitors: mapped(view.visitors, fromOutside)
 	});
 }
@@ -28,7 +30,9 @@ function fromOutside(visitors: VisitorsView): VisitorsView {
 	const seen = (failure: VisitFailure): VisitFailure =>
 		failure.why === 'status' || failure.why === 'content' || failure.why === 'slow'
 			? { ...failure, who }
-			: { why: 'no page', who };
+			: failure.why === 'refused login' && failure.status >= 400
+				? { why: 'status', who, status: failure.status }
+				: { why: 'no page', who };
 	const { lastFailure: last, ticks } = visitors;
 	return {
 		...visitors,

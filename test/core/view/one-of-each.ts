@@ -290,6 +290,20 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 	})),
 	{ type: 'visitors', site: 'blog.test', everyMs: 500 },
 	{ type: 'visitors', site: '8080', everyMs: 0 },
+	{
+		type: 'journey',
+		way: '',
+		count: 1,
+		by: 'command',
+		from: { kind: 'machine', name: 'mgr1', machine: 'mgr1', taskId: '', service: '' },
+		url: 'http://wrk1/',
+		host: 'wrk1',
+		site: '',
+		hops: [],
+		status: 200,
+		text: '',
+		ms: 3
+	},
 	...(
 		[
 			undefined,
@@ -301,6 +315,7 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 			{ why: 'no route', who: 'web.1', to: '10.0.1.5' },
 			{ why: 'status', who: 'web.1', status: 500 },
 			{ why: 'content', who: 'web.1', text: 'Hello' },
+			{ why: 'refused login', who: 'web.1', to: 'db.1', status: 500 },
 			{ why: 'ended', who: 'web.1' },
 			{ why: 'slow', who: 'web.1' },
 			{ why: 'no page', who: 'web.1' }

@@ -32,7 +32,7 @@ export class RequestFlow {
 		private readonly at: { client: string; machine: string; address: string; port: number; isCheck: boolean }
 	) {
 		// A check asks for nothing, and visitors tell of their own requests.
-		this.isOver = at.isCheck || journeyOf(sim.trace) !== undefined;
+		this.isOver = at.isCheck || journeyOf(sim.trace)?.by === 'visitor';
 		this.startedMs = sim.now;
 		const { client, machine: to, address, port } = at;
 		this.untold.push((n) => ({ type: 'ingress.request', n, client, to, address, port }));
