@@ -93,6 +93,19 @@ export interface ServiceSummary {
 	/** The overlay networks that it's on; left out for none. */
 	networks?: ServiceNetwork[];
 	settings?: ForGoals<ServiceSettings>;
+	/** Only from a real swarm, whose settings never reach the page. */
+	wiring?: ServiceWiring;
+}
+
+/** A service's place in its application, going by its settings. */
+export interface ServiceWiring {
+	secrets: string[];
+	configs: string[];
+	/** Names of volumes, and paths of bind mounts. */
+	mounts: string[];
+	/** The services that its variables name, and the proxies that its labels are for, with the host names in them. */
+	uses: { id: string; names: string[] }[];
+	proxies: { id: string; names: string[] }[];
 }
 
 /** What a service's spec says, with Docker's defaults for what it leaves out. */

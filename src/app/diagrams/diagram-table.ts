@@ -85,6 +85,13 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 			})
 		}
 	},
+	app: {
+		icon: 'M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8C8.5 8 7.5 4 10.5 4M5.5 8c3 0 2 4 5 4',
+		parts: new Late(async () => {
+			const { Page, print } = await import('./app/app.ts');
+			return { Page, paper: paper(print) };
+		})
+	},
 	messages: {
 		icon: 'M3 1.75v12.5M13 1.75v12.5M3.5 4.25l9 2M10.5 4.25l2 2-2.5 1M12.5 9.75l-9 2M5.5 9.75l-2 2 2.5 1',
 		parts: unprinted(() => import('./messages/Messages.svelte'))

@@ -15,7 +15,7 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	const believed = believedBy(view, viewer ?? view.leader()?.machine ?? running ?? managers[0] ?? '');
 	const stores = mapped(believed.stores, (store) => ({
 		...store,
-		services: mapped(store.services, ({ updateConfig: _, rollbackConfig: __, ...service }) => service),
+		services: mapped(store.services, ({ updateConfig: _, rollbackConfig: __, settings: ___, ...service }) => service),
 		tasks: mapped(store.tasks, (task) => ({ ...task, err: '' }))
 	}));
 	return Object.assign(Object.create(Object.getPrototypeOf(view) as object) as ClusterView, believed, {

@@ -1,4 +1,5 @@
 import { clock } from '../../core/view/words/common.ts';
+import { app } from './cluster/app.ts';
 import { brokenText } from './cluster/broken.ts';
 import { classic } from './cluster/classic.ts';
 import { events } from './cluster/events.ts';
@@ -28,6 +29,7 @@ export const cluster = {
 	ingress,
 	messages,
 	networks,
+	app,
 	classic,
 	broken: brokenText,
 	events,

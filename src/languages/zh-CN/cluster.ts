@@ -1,5 +1,6 @@
 import { clock } from '../../core/view/words/common.ts';
 import type { Words } from '../en/cluster.ts';
+import { app } from './cluster/app.ts';
 import { brokenText } from './cluster/broken.ts';
 import { classic } from './cluster/classic.ts';
 import { events } from './cluster/events.ts';
@@ -27,6 +28,7 @@ export const cluster: Words = {
 	ingress,
 	messages,
 	networks,
+	app,
 	classic,
 	broken: brokenText,
 	events,

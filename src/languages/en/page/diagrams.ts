@@ -7,6 +7,7 @@ export const diagrams = {
 		replicas: ['Replicas', 'Replicas'],
 		raft: ['Raft', 'Raft'],
 		ingress: ['Ingress', 'Ingress'],
+		app: ['App', 'App'],
 		messages: ['Messages', 'Messages'],
 		networks: ['Networks', 'Networks'],
 		classic: ['Swarm', 'Swarm'],

@@ -5,6 +5,7 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'seenBy' | '
 		replicas: ['副本', '副本'],
 		raft: ['Raft', 'Raft'],
 		ingress: ['路由网格', '路由'],
+		app: ['应用', '应用'],
 		messages: ['消息', '消息'],
 		networks: ['网络', '网络'],
 		classic: ['Swarm 架构', '架构'],
