@@ -479,6 +479,8 @@ export type TraceEvent =
 			/** IDs of tasks that are only replaced because their nodes don't meet its constraints; left out for none. */
 			toMove?: string[];
 	  }
+	/** Too many of its new tasks have failed. */
+	| { type: 'service.pause'; where: string; service: string; isRollback: boolean }
 	/** An object was created, changed or removed that nothing else is told of. */
 	| {
 			type: 'object.change';

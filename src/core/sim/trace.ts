@@ -43,6 +43,7 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'node.state',
 	'node.spec',
 	'service.change',
+	'service.pause',
 	'object.change',
 	'task.state',
 	'task.gone',

@@ -79,6 +79,7 @@ const STORY: ReadonlySet<TraceEvent['type']> = new Set([
 	'node.state',
 	'node.spec',
 	'service.change',
+	'service.pause',
 	'object.change',
 	'task.state',
 	'task.gone',

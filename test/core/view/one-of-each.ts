@@ -235,6 +235,7 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		taskId: 't1',
 		status
 	})),
+	{ type: 'service.pause', where: 'mgr1', service: 'web', isRollback: false },
 	{ type: 'volume', where: 'wrk1', name: 'data', kind: 'named', content: { unit: 'tables', count: 1, rows: 3 } },
 	{ type: 'volume', where: 'wrk1', name: '/srv/site', kind: 'bind', content: { unit: 'files', count: 0 } },
 	{ type: 'volume', where: 'wrk1', name: 'a'.repeat(64), kind: 'anonymous' },

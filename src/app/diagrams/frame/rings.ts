@@ -4,7 +4,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 
 /**
  * Puts a ring around the marks that are pointed at, in every diagram within `root`. A diagram says which mark is whose by
- * `data-mark` ("task ID", "node …", "manager …", "worker …") with `data-machine`; its ring for the focus, `.ring`, gives the
+ * `data-mark` ("task ID", "service ID", "node …", "manager …", "worker …") with `data-machine`; its ring for the focus, `.ring`, gives the
  * ring its shape. Rows of a text twin (`data-row`) and cells, of which there may be a thousand, only get an attribute.
  * @returns how many marks have a ring now
  */
@@ -21,10 +21,14 @@ export function ring(root: Element, pointed: Pointed | undefined): number {
 
 function markPointed(root: Element, pointed: Pointed, keep: (element: Element) => void): number {
 	let count = 0;
-	for (const mark of root.querySelectorAll<SVGGraphicsElement>('[data-mark]')) {
-		if (!isPointed(mark.dataset['mark'] ?? '', mark.dataset['machine'], pointed)) continue;
+	const marks = [...root.querySelectorAll<SVGGraphicsElement>('[data-mark]')];
+	const own = marks.filter(({ dataset }) => isPointed(dataset['mark'] ?? '', dataset['machine'], pointed));
+	// A diagram that draws no nodes has what's on them.
+	for (const mark of own.length > 0
+		? own
+		: marks.filter(({ dataset }) => pointed.machines.has(dataset['machine'] ?? ''))) {
 		count++;
-		if (mark.classList.contains('cell')) {
+		if (mark.classList.contains('cell') || !('getBBox' in mark)) {
 			keep(mark);
 			continue;
 		}
@@ -40,7 +44,7 @@ function markPointed(root: Element, pointed: Pointed, keep: (element: Element) =
 	}
 	for (const row of root.querySelectorAll<HTMLElement>('[data-row]')) {
 		const key = row.dataset['row'] ?? '';
-		if (!pointed.tasks.has(key) && !pointed.machines.has(key)) continue;
+		if (!pointed.tasks.has(key) && !pointed.services.has(key) && !pointed.machines.has(key)) continue;
 		keep(row);
 		count++;
 	}
@@ -51,6 +55,7 @@ function isPointed(mark: string, machine: string | undefined, pointed: Pointed):
 	const space = mark.indexOf(' ');
 	const kind = mark.slice(0, space);
 	if (kind === 'task') return pointed.tasks.has(mark.slice(space + 1));
+	if (kind === 'service') return pointed.services.has(mark.slice(space + 1));
 	const isMachine = kind === 'node' || kind === 'manager' || kind === 'worker';
 	return isMachine && machine !== undefined && pointed.machines.has(machine);
 }

@@ -208,7 +208,7 @@ export const events: Sentences = {
 	'net.drop': ({ from, to, why }) => `a message from ${from} to ${to} was lost because ${DROPPED[why]}`,
 	command: ({ where, line }) => `you ran ${commandText(line)} on ${where}`,
 	'command.end': ({ where, line, code }) =>
-		`${commandText(line)} finished on ${where}${code === 0 ? '' : ` with exit code ${code}`}`,
+		`${commandText(line)} ${code === 0 ? 'finished' : 'failed'} on ${where}${code === 0 ? '' : ` with exit code ${code}`}`,
 	undo: () => 'you asked to undo the last command or fault',
 	'lesson.step': ({ number }) => `you started step ${number}`,
 	'check.pass': ({ index }) => `you reached goal ${index + 1}`,
@@ -307,6 +307,7 @@ export const events: Sentences = {
 				return `${service.name} was rolled back${detail.includes('due to failure') ? ' after one of its new tasks failed' : ' to its previous settings'}`;
 		}
 	},
+	'service.pause': ({ service, isRollback }) => `the ${isRollback ? 'rollback' : 'update'} of ${service} was paused`,
 	'object.change': ({ where, kind, name, what, isLocal }) =>
 		`the ${name} ${kind} was ${what}${isLocal ? ` on ${where}` : ''}`,
 	'task.state'({ task, service, node, was, wasDesired }) {
@@ -434,7 +435,8 @@ export const events: Sentences = {
 	health(event) {
 		const who = `${taskOfContainer(event) || `container ${event.name}`} on ${event.where}`;
 		if (event.status === 'starting') return `${who} has started, but hasn't passed its health check yet`;
-		return event.status === 'healthy' ? `${who} passed its health check` : `${who} became unhealthy`;
+		if (event.status === 'healthy') return `${who} passed its health check`;
+		return `${who} failed its health check too often${event.output?.value ? `: “${event.output.value}”` : ''}`;
 	},
 	...classicEvents
 };

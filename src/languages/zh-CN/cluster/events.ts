@@ -194,7 +194,7 @@ export const events: Sentences = {
 	'net.drop': ({ from, to, why }) => `${from} 发给 ${to} 的消息丢失了，因为${DROPPED[why]}`,
 	command: ({ where, line }) => `你在 ${where} 上执行了 ${commandText(line)}`,
 	'command.end': ({ where, line, code }) =>
-		`${where} 上的 ${commandText(line)} 执行完毕${code === 0 ? '' : `，退出码为 ${code}`}`,
+		`${where} 上的 ${commandText(line)} 执行${code === 0 ? '完毕' : `失败，退出码为 ${code}`}`,
 	undo: () => '你要撤销上一条命令或故障',
 	'lesson.step': ({ number }) => `你开始了第 ${number} 步`,
 	'check.pass': ({ index }) => `你达成了目标 ${index + 1}`,
@@ -299,6 +299,7 @@ export const events: Sentences = {
 					: `服务 ${service.name} 已回滚到之前的设置`;
 		}
 	},
+	'service.pause': ({ service, isRollback }) => `服务 ${service} 的${isRollback ? '回滚' : '更新'}已暂停`,
 	'object.change': ({ where, kind, name, what, isLocal }) =>
 		`${isLocal ? `${where} 上的` : ''}${OBJECTS[kind]} ${name} ${CHANGED[what]}`,
 	'task.state'({ task, service, node, was, wasDesired }) {
@@ -421,7 +422,8 @@ export const events: Sentences = {
 	health(event) {
 		const who = `${event.where} 上的${event.taskId === '' ? `容器 ${event.name}` : ` ${taskOfContainer(event)}`}`;
 		if (event.status === 'starting') return `${who} 已启动，但还没有通过健康检查`;
-		return event.status === 'healthy' ? `${who} 通过了健康检查` : `${who} 多次健康检查失败，被判定为不健康`;
+		if (event.status === 'healthy') return `${who} 通过了健康检查`;
+		return `${who} 多次健康检查失败${event.output?.value ? `：“${event.output.value}”` : '，被判定为不健康'}`;
 	},
 	...classicEvents
 };
