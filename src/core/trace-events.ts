@@ -333,6 +333,25 @@ export interface VisitTally {
 	since: number;
 }
 
+/** What happens between two states of a task, and the timers that it waits for. `ms` is how long such a timer runs from now. */
+export type LifeDetail =
+	/** 'routed': it's behind its service's name, virtual IP and ports. */
+	| { what: 'pulling' | 'pulled' | 'routed' | 'unrouted'; taskId: string }
+	/** On how many ports its programs are listening now. */
+	| { what: 'listening'; container: string; ports: number }
+	| { what: 'next check'; container: string; ms: number }
+	/** 'ignored': it failed within the start period. */
+	| { what: 'check'; container: string; result: 'passed' | 'failed' | 'ignored' }
+	/** It has been sent its stop signal. With a negative `ms`, it's never killed. */
+	| { what: 'grace'; container: string; ms: number }
+	| { what: 'grace over' | 'out of memory'; container: string }
+	| { what: 'delay' | 'monitor'; where: string; serviceId: string; ms: number }
+	| { what: 'update over'; where: string; serviceId: string }
+	/** The leader expects a node's next heartbeat in `dueMs`, and marks the node Down after `ms`. */
+	| { what: 'heartbeat'; where: string; nodeId: string; dueMs: number; ms: number }
+	/** An engine has stopped sending requests to the tasks that it knew on another machine. */
+	| { what: 'peer dropped'; where: string; machine: string };
+
 export type Health = 'starting' | 'healthy' | 'unhealthy';
 
 /** 'bind': a directory of the machine that a container has mounted. 'shared': a volume or such a directory on an NFS server. */
@@ -548,7 +567,18 @@ export type TraceEvent =
 			mounts?: VolumeMount[];
 	  }
 	/** A container with a health check has been started, or its checks have come to another result. */
-	| { type: 'health'; where: string; id: string; name: string; taskId: string; status: Health }
+	| {
+			type: 'health';
+			where: string;
+			id: string;
+			name: string;
+			taskId: string;
+			status: Health;
+			/** Only when it's unhealthy: the last line that the failed check printed, '' for none. */
+			output?: ForGoals<string>;
+	  }
+	/** Only for diagrams; see `Trace.detail`. */
+	| ({ type: 'life' } & LifeDetail)
 	/** A volume is there, or what's in it has changed. Without `content`, it has been removed. */
 	| { type: 'volume'; where: string; name: string; kind: VolumeKind; content?: VolumeContent }
 	/** A task has started on a volume without data, while the data that it had or would have had is `left` elsewhere. */

@@ -25,6 +25,7 @@ export class Collapse {
 		}
 		const latest = new Set(last.values());
 		return events.filter((event) => {
+			if (event.type === 'life') return true;
 			const isTold = event.type === 'net.recv' ? this.flying.has(event.id) : latest.has(event) || !isNoise(event);
 			if (isTold) this.follow(event);
 			return isTold;

@@ -1,4 +1,4 @@
-import type { JourneyReport, TraceEvent, Stamp } from '../trace-events.ts';
+import type { JourneyReport, LifeDetail, TraceEvent, Stamp } from '../trace-events.ts';
 import type { Journey } from './journey.ts';
 
 export type TracedEvent = TraceEvent & Stamp;
@@ -10,6 +10,7 @@ const isRoutine = ({ by, from, count }: JourneyReport): boolean =>
 
 /** Events that come with every heartbeat, or with every visitor who is served: they are hashed and shown live, but neither kept nor a cause of anything. */
 export function isNoise(event: TraceEvent): boolean {
+	if (event.type === 'life') return true;
 	if (event.type === 'visit') return !event.failure && !event.isNews;
 	if (event.type === 'journey') return isRoutine(event);
 	return (
@@ -110,6 +111,15 @@ export class Trace {
 		}
 		for (const listener of this.listeners) listener(traced);
 		return seq;
+	}
+
+	/**
+	 * Tells the listeners a detail that only diagrams show. It isn't kept or hashed, and it shares its number with the event
+	 * before it, so the hashes and event numbers in people's links don't depend on it.
+	 */
+	detail(detail: LifeDetail): void {
+		const traced: TracedEvent = { type: 'life', ...detail, seq: this.count, t: this.clock.now, cause: this.cause };
+		for (const listener of this.listeners) listener(traced);
 	}
 
 	/** Does something that has another cause than the code around it. */

@@ -25,6 +25,7 @@ export function believedBy(view: ClusterView, name: string): ClusterView {
 		rafts,
 		machines,
 		stores: new Map(store ? [[name, store]] : []),
+		rollouts: undefined,
 		partition: [],
 		faults: noFaults(),
 		messages: view.messages.filter(({ from, to }) => from === name || to === name)

@@ -8,6 +8,7 @@ import { markOf, type MarkKey } from './fold/marks.ts';
 import { foldMessage, type MessageView } from './fold/messages.ts';
 import { foldRaft, stopRaft, type RaftState } from './fold/rafts.ts';
 import { foldRequest, giveUp, type RequestView } from './fold/requests.ts';
+import { foldRollouts, noRollouts, type Rollouts } from './fold/rollouts.ts';
 import { foldChange, storeOf, type StoreView } from './fold/stores.ts';
 import { foldVersions, type KnownVersions } from './fold/versions.ts';
 import { foldVisit, type VisitorsView } from './fold/visitors.ts';
@@ -78,11 +79,16 @@ export class ClusterView {
 	/** Who has led and who has been off, from when. */
 	readonly lifelines: Lifelines = new Map();
 	private readonly versions: KnownVersions = new Map();
+	/** The lives of tasks over time. undefined in what a manager believes, because it only stores their latest states. */
+	readonly rollouts: Rollouts | undefined = noRollouts();
 	private readonly lastSeq = new Map<MarkKey, number>();
 	/** Grows with every event that changed something drawn. */
 	version = 0;
 
 	apply(event: SeenEvent): void {
+		if (this.rollouts) foldRollouts(this.rollouts, event, this);
+		// Goals read `now`, and they mustn't depend on what only diagrams are told.
+		if (event.type === 'life') return;
 		this.now = event.t;
 		this.version++;
 		const mark = markOf(event);

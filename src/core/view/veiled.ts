@@ -19,6 +19,7 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 		tasks: mapped(store.tasks, (task) => ({ ...task, err: '' }))
 	}));
 	return Object.assign(Object.create(Object.getPrototypeOf(view) as object) as ClusterView, believed, {
+		rollouts: undefined,
 		stores,
 		journeys: veiledJourneys(view.journeys),
 		visitors: mapped(view.visitors, fromOutside)

@@ -421,9 +421,13 @@ export class Life {
 	): () => void {
 		const close = this.open(port, handler, user);
 		this.portOwners.set(port, baseName(program));
+		const report = (): void =>
+			this.runtime.sim.trace.detail({ what: 'listening', container: this.spec.id, ports: this.portOwners.size });
+		report();
 		let isOpen = true;
 		return () => {
 			if (isOpen) this.portOwners.delete(port);
+			report();
 			isOpen = false;
 			close();
 		};
