@@ -17,7 +17,9 @@
 	let Diagram = $derived(diagramComponent(name));
 	// Each apart, so that a frame or a heartbeat only redraws what shows it.
 	let cluster = $derived(drawn.cluster);
-	let version = $derived(name === 'raft' || name === 'messages' ? drawn.version + drawn.beats : drawn.version);
+	let version = $derived(
+		name === 'raft' || name === 'messages' || name === 'rollout' ? drawn.version + drawn.beats : drawn.version
+	);
 	let speed = $derived(session.playback.pace);
 	let playing = $derived(session.playback.status.playing);
 	let log = $derived(workspace.isOpen('log'));
@@ -51,5 +53,6 @@
 		{watch}
 		{onpick}
 		{onmenu}
+		onlook={(t) => void session.time.look(t)}
 	/>
 {/if}

@@ -103,6 +103,13 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 			return { Page, paper: paper(print) };
 		})
 	},
+	rollout: {
+		icon: 'M1.75 2.5h7v3h-7zM6.25 7.5h8v3h-8zM1.75 13.5h12.5',
+		parts: new Late(async () => {
+			const { Page, print } = await import('./rollout/rollout.ts');
+			return { Page, paper: paper(print) };
+		})
+	},
 	classic: {
 		icon: 'M8 5.1 10.5 6.55v2.9L8 10.9 5.5 9.45v-2.9zM1.25 6.75h1.75v2.5H1.25zM12.75 2h2v2h-2zM12.75 7h2v2h-2zM12.75 12h2v2h-2z',
 		parts: unprinted(() => import('./classic/Classic.svelte'))

@@ -31,6 +31,8 @@ export interface DiagramProps {
 	onpick: (seq: number | undefined) => void;
 	/** Enter, click or Shift+F10 on a machine: its menu opens at `mark`, which gets the focus back. */
 	onmenu: (machine: string, mark: Element) => void;
+	/** Takes the time machine to a moment. */
+	onlook?: ((t: number) => void) | undefined;
 }
 
 /** The component of a diagram, once it has been loaded. */

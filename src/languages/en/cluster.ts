@@ -9,6 +9,7 @@ import { messages } from './cluster/messages.ts';
 import { networks } from './cluster/networks.ts';
 import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
+import { rollout } from './cluster/rollout.ts';
 import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
 
@@ -24,6 +25,7 @@ export const cluster = {
 	machine,
 	raft,
 	replicas,
+	rollout,
 	volumes,
 	visitors,
 	ingress,

@@ -8,14 +8,14 @@ import type { SeenEvent } from '../cluster.ts';
 export interface VisitLog {
 	/** Stretches in which visitors were served, between two that failed. */
 	served: { from: number; to: number }[];
-	/** One for each second at most, with the last failure in it. */
-	failures: { t: number; seq: number; count: number; failure: VisitFailure }[];
+	/** The latest ones. */
+	failures: { t: number; seq: number; failure: VisitFailure }[];
 	/** How many had been served at the last failure, and when that was. */
 	count: number;
 	since: number;
 }
 
-const MOST_KEPT = 600;
+const MOST_KEPT = 2000;
 
 export function logVisit(logs: Map<string, VisitLog>, event: Extract<SeenEvent, { type: 'visit' }>): void {
 	const { site, t, seq, tally, failure } = event;
@@ -30,8 +30,5 @@ export function logVisit(logs: Map<string, VisitLog>, event: Extract<SeenEvent, 
 	if (!failure) return;
 	log.count = tally.served;
 	log.since = t;
-	const last = log.failures.at(-1);
-	if (last && Math.floor(last.t / 1000) === Math.floor(t / 1000))
-		Object.assign(last, { seq, failure, count: last.count + 1 });
-	else if (log.failures.push({ t, seq, count: 1, failure }) > MOST_KEPT) log.failures.shift();
+	if (log.failures.push({ t, seq, failure }) > MOST_KEPT) log.failures.shift();
 }

@@ -10,6 +10,7 @@ export const diagrams = {
 		app: ['App', 'App'],
 		messages: ['Messages', 'Messages'],
 		networks: ['Networks', 'Networks'],
+		rollout: ['Rollout', 'Rollout'],
 		classic: ['Swarm', 'Swarm'],
 		schedule: ['Scheduling', 'Scheduling'],
 		discovery: ['Discovery', 'Discovery']

@@ -8,6 +8,7 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'seenBy' | '
 		app: ['应用', '应用'],
 		messages: ['消息', '消息'],
 		networks: ['网络', '网络'],
+		rollout: ['发布过程', '发布'],
 		classic: ['Swarm 架构', '架构'],
 		schedule: ['调度', '调度'],
 		discovery: ['发现服务', '发现']
