@@ -5,7 +5,7 @@
 
 /** What the trace adds to every event. */
 export interface Stamp {
-	/** 1, 2, 3 … */
+	/** 1, 2, 3 …, and fractions for what `Trace.aside` puts in between. */
 	seq: number;
 	/** Virtual milliseconds since the start of the world. */
 	t: number;
@@ -367,6 +367,13 @@ export interface VolumeContent {
 	isOfImage?: true;
 }
 
+/** A name of an image. `tag` is '' if it was pulled by its digest, and `digest` if it has never been in that repository. */
+export interface ImageName {
+	repository: string;
+	tag: string;
+	digest: string;
+}
+
 export interface VolumeMount {
 	/** Of the volume; of a directory, its path. */
 	name: string;
@@ -591,6 +598,12 @@ export type TraceEvent =
 			left: { where: string; content: VolumeContent };
 	  }
 	| { type: 'image'; where: string; image: string; state: 'pulling' | 'pulled' | 'missing' }
+	/** All the named images on a machine now. */
+	| { type: 'image.list'; where: string; images: ImageName[] }
+	/** All the tags that the registry in a container has now. */
+	| { type: 'image.registry'; container: string; images: ImageName[] }
+	/** A push, or a pull that a client has asked for, is complete. `outside`: the registry that took it, if it's on no machine. */
+	| { type: 'image.transfer'; where: string; how: 'pushed' | 'pulled'; image: ImageName; outside?: string }
 	// ── ingress ────────────────────────────────────────────────────────────────────────────────────────────────────
 	/** What a machine's published-port table holds now (whole table). */
 	| {

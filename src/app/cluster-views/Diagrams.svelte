@@ -88,6 +88,7 @@
 			settings.asText,
 			settings.scale,
 			head.width,
+			workspace.isOpen('images'),
 			workspace.isOpen('log'),
 			workspace.isOpen('beliefs')
 		].join()

@@ -22,6 +22,7 @@
 	);
 	let speed = $derived(session.playback.pace);
 	let playing = $derived(session.playback.status.playing);
+	let images = $derived(workspace.isOpen('images'));
 	let log = $derived(workspace.isOpen('log'));
 	let beliefs = $derived(workspace.isOpen('beliefs'));
 
@@ -48,6 +49,7 @@
 		{narrow}
 		language={settings.language}
 		machines={session.machines}
+		{images}
 		{log}
 		{beliefs}
 		{watch}

@@ -21,6 +21,8 @@ export interface DiagramProps {
 	language: Language;
 	/** Machines in the order of the world, with the shape they have while in no swarm. */
 	machines: readonly { name: string; address: string; role: 'manager' | 'worker' }[];
+	/** Replicas also shows the images on nodes and in registries. */
+	images?: boolean;
 	/** Raft also shows its log. */
 	log?: boolean;
 	/** Raft also shows what each manager believes. */

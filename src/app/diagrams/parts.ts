@@ -10,3 +10,5 @@ export const RAFT_DETAILS = new Late(() => import('./raft/raft-details.ts'));
 export const GRID = new Late(() => import('./replicas/ReplicasGrid.svelte'));
 /** Diagrams as text. */
 export const TEXT_TWIN = new Late(() => import('./frame/TextTwin.svelte'));
+/** The images that Replicas only shows on request. */
+export const IMAGES = new Late(() => import('./replicas/image-details.ts'));

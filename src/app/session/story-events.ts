@@ -21,6 +21,7 @@ const TELLING: ReadonlySet<SeenEvent['type']> = new Set([
 	'container',
 	'health',
 	'volume.empty',
+	'image.transfer',
 	'raft.role',
 	'task.state',
 	'classic.manager',

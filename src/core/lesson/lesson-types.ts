@@ -109,7 +109,7 @@ export interface Attempt {
 }
 
 /** What a step can ask the page to show. `diagram` means that the learner should watch the diagram. */
-export const SHOWABLE = ['log', 'beliefs', 'timeline', 'peeks', 'diagram'] as const;
+export const SHOWABLE = ['log', 'beliefs', 'images', 'timeline', 'peeks', 'diagram'] as const;
 export type Showable = (typeof SHOWABLE)[number];
 
 export interface Step {

@@ -122,6 +122,17 @@ export class Trace {
 		for (const listener of this.listeners) listener(traced);
 	}
 
+	/**
+	 * Appends a report that's kept, but neither counted nor hashed, so the hashes and event numbers in people's links don't
+	 * depend on it. Its number lies between those of its neighbours.
+	 */
+	aside(event: TraceEvent): void {
+		const seq = Math.max(this.count, this.kept.at(-1)?.seq ?? 0) + 2 ** -16;
+		const traced = { ...event, seq, t: this.clock.now, cause: this.cause };
+		this.kept.push(traced);
+		for (const listener of this.listeners) listener(traced);
+	}
+
 	/** Does something that has another cause than the code around it. */
 	because<T>(cause: number, run: () => T): T {
 		const around = this.cause;
@@ -149,8 +160,10 @@ export class Trace {
 
 	/** 16 hexadecimal digits over every byte emitted so far, noise included: equal hashes, equal runs. */
 	hash(): string {
-		for (; this.digested < this.kept.length; this.digested++)
-			this.events.addText(JSON.stringify(this.kept[this.digested]));
+		for (; this.digested < this.kept.length; this.digested++) {
+			const event = this.kept[this.digested]!;
+			if (Number.isInteger(event.seq)) this.events.addText(JSON.stringify(event));
+		}
 		return this.events.with(this.noise);
 	}
 

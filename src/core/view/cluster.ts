@@ -2,6 +2,7 @@ import type { Stamp, TaskSummary, TraceEvent } from '../trace-events.ts';
 import { ClassicView } from './classic.ts';
 import { foldFault, noFaults, type FaultsView } from './fold/faults.ts';
 import { foldJourney, noJourneys, type JourneysView } from './fold/journeys.ts';
+import { foldImages, noImages } from './fold/images.ts';
 import { foldLife, type Lifelines } from './fold/lifelines.ts';
 import { machineIn, newMachine, type MachineView } from './fold/machines.ts';
 import { markOf, type MarkKey } from './fold/marks.ts';
@@ -56,6 +57,7 @@ export class ClusterView {
 	readonly received = new Map<string, number>();
 	/** By site. */
 	readonly visitors = new Map<string, VisitorsView>();
+	readonly images = noImages();
 	readonly commands: CommandView[] = [];
 	/** The standalone Swarm, where there is one. */
 	readonly classic = new ClassicView();
@@ -89,8 +91,11 @@ export class ClusterView {
 		if (this.rollouts) foldRollouts(this.rollouts, event, this);
 		// Goals read `now`, and they mustn't depend on what only diagrams are told.
 		if (event.type === 'life') return;
-		this.now = event.t;
 		this.version++;
+		foldImages(this.images, event);
+		// These are only for diagrams, too.
+		if (event.type.startsWith('image.')) return;
+		this.now = event.t;
 		const mark = markOf(event);
 		if (mark) this.lastSeq.set(mark, event.seq);
 		this.classic.apply(event);
@@ -147,6 +152,7 @@ export class ClusterView {
 				foldJourney(this.journeys, event);
 				return;
 			case 'lesson.step':
+				if (event.number !== this.step.number) for (const site of this.visitors.values()) site.failedInStep = 0;
 				if (event.number !== this.step.number) this.journeys = { ...noJourneys(), links: this.journeys.links };
 				if (event.number !== this.step.number) this.step = { number: event.number, at: event.t, seq: event.seq };
 				return;

@@ -91,6 +91,7 @@ const STORY: ReadonlySet<TraceEvent['type']> = new Set([
 	'health',
 	'volume.empty',
 	'image',
+	'image.transfer',
 	'ingress.request',
 	'ingress.accept',
 	'ingress.balance',

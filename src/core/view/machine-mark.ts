@@ -20,6 +20,8 @@ export interface MachineMark {
 	nodeId: string;
 	/** The machine has left since, and joined again as another node. */
 	isFormer: boolean;
+	/** What the machine is doing instead of being a member of this swarm; left out for nothing. */
+	instead?: 'joining' | 'other';
 	address: string;
 	/** What explains it. */
 	seq: number | undefined;
@@ -46,7 +48,7 @@ export function markMachine(
 	return {
 		machine: name,
 		shape: node ? node.role : shapeOf(name),
-		leader: isLeader && condition === 'up',
+		leader: isLeader && condition === 'up' && !(node && isFormer(view, name, node)),
 		condition,
 		away: awayOf(view, name, node),
 		state: node?.state ?? 'none',
@@ -64,8 +66,16 @@ export function markMachine(
 		isFormer: node !== undefined && isFormer(view, name, node),
 		address: node?.address || (machine?.address ?? ''),
 		seq: newest(view.seqOf(`machine ${name}`), view.seqOf(`raft ${name}`), node && view.seqOf(`node ${node.id}`)),
+		...(condition === 'up' && insteadOf(view, name)),
 		...troublesOf(view, name)
 	};
+}
+
+function insteadOf(view: ClusterView, name: string): Pick<MachineMark, 'instead'> {
+	const machine = view.machines.get(name);
+	if (machine?.swarm === 'pending') return { instead: 'joining' };
+	const isElsewhere = machine?.swarm === 'active' && view.leader() && !view.bestStore()?.nodes.has(machine.nodeId);
+	return isElsewhere ? { instead: 'other' } : {};
 }
 
 function troublesOf({ faults }: ClusterView, name: string): Pick<MachineMark, 'troubles'> {

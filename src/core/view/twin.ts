@@ -3,7 +3,14 @@ import type { IngressViewModel } from './ingress.ts';
 import type { RaftViewModel } from './raft.ts';
 import type { ReplicasViewModel, ServiceBand } from './replicas.ts';
 import { isWanted } from './task-states.ts';
-import { applicationSentences, stackTables, visitorTables, volumeTables } from './application-twin.ts';
+import {
+	applicationSentences,
+	containerTables,
+	imageTables,
+	stackTables,
+	visitorTables,
+	volumeTables
+} from './application-twin.ts';
 import { WORDS } from './words/words.ts';
 
 /** A diagram as text: one sentence and real tables, made from the very object the picture is drawn from. */
@@ -60,6 +67,17 @@ export function raftTwin(view: RaftViewModel, language: Language): TextTwin {
 			rows: view.workers.map(({ mark }) => ({
 				key: mark.machine,
 				cells: [mark.machine, WORDS[language].machine.head(mark)],
+				seq: mark.seq
+			}))
+		});
+	}
+	if (view.outsiders.length > 0) {
+		tables.push({
+			caption: table.outsiders,
+			head: table.outsiderHead,
+			rows: view.outsiders.map(({ mark }) => ({
+				key: mark.machine,
+				cells: [mark.machine, words.outsider(mark)],
 				seq: mark.seq
 			}))
 		});
@@ -140,7 +158,13 @@ export function replicasTwin(view: ReplicasViewModel, language: Language): TextT
 		}))
 	});
 	const volumes = view.columns.flatMap((column) => column.volumes);
-	tables.push(...stackTables(view, words), ...volumeTables(volumes, words), ...visitorTables(view, words));
+	tables.push(
+		...stackTables(view, words),
+		...containerTables(view, words),
+		...imageTables(view, words),
+		...volumeTables(volumes, words),
+		...visitorTables(view, words)
+	);
 	const marks = nodes.map(({ mark }) => mark);
 	const sentences = [words.replicas.sentence(view, used, marks), ...applicationSentences(view, volumes, words)];
 	return { sentence: sentences.join(words.space), tables };

@@ -1,6 +1,7 @@
 import type { VisitFailure } from '../trace-events.ts';
 import { believedBy } from './believed.ts';
 import type { ClusterView } from './cluster.ts';
+import { noImages } from './fold/images.ts';
 import type { VisitorsView } from './fold/visitors.ts';
 import { veiledJourneys } from './veiled-journeys.ts';
 
@@ -20,6 +21,7 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	}));
 	return Object.assign(Object.create(Object.getPrototypeOf(view) as object) as ClusterView, believed, {
 		rollouts: undefined,
+		images: noImages(),
 		stores,
 		journeys: veiledJourneys(view.journeys),
 		visitors: mapped(view.visitors, fromOutside)

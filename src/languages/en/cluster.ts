@@ -4,6 +4,7 @@ import { brokenText } from './cluster/broken.ts';
 import { classic } from './cluster/classic.ts';
 import { events } from './cluster/events.ts';
 import { ingress } from './cluster/ingress.ts';
+import { images } from './cluster/images.ts';
 import { machine } from './cluster/machine.ts';
 import { messages } from './cluster/messages.ts';
 import { networks } from './cluster/networks.ts';
@@ -27,6 +28,7 @@ export const cluster = {
 	replicas,
 	rollout,
 	volumes,
+	images,
 	visitors,
 	ingress,
 	messages,

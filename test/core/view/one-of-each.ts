@@ -248,6 +248,14 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		task: 'db.1',
 		left: { where: 'wrk1', content: { unit: 'posts', count: 3 } }
 	})),
+	{ type: 'image.list', where: 'wrk1', images: [] },
+	{ type: 'image.registry', container: 'c1', images: [] },
+	...(['pushed', 'pulled'] as const).map((how): TraceEvent => ({
+		type: 'image.transfer',
+		where: 'wrk1',
+		how,
+		image: { repository: 'registry:5004/web', tag: 'v1', digest: 'sha256:0a1b2c3d4e' }
+	})),
 	...(['pulling', 'pulled', 'missing'] as const).map((state): TraceEvent => ({
 		type: 'image',
 		where: 'wrk1',

@@ -138,7 +138,7 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 		{/each}
 	</Drawing>
 	{#if !peek && view.last}
-		<p class="last page-sized" data-request={view.last.number}>
+		<p class="last page-sized" class:failed={view.last.status >= 400} data-request={view.last.number}>
 			<span class="count">{view.last.number}</span><code>{view.last.label}</code><span>{words.request(view.last)}</span>
 		</p>
 	{/if}
@@ -255,5 +255,15 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 		color: var(--on-req);
 		font-size: 0.75rem;
 		font-weight: 600;
+	}
+
+	.failed span {
+		color: var(--bad-ink);
+	}
+
+	.failed .count {
+		border: 1px solid var(--bad-ink);
+		background: var(--bad-soft);
+		color: var(--bad-ink);
 	}
 </style>

@@ -10,12 +10,13 @@
 	const STEP = 19;
 	/** Those that can be reached come first: the rule stands behind the needed number. */
 	let marks = $derived([...quorum.marks].sort((a, b) => Number(b.reachable) - Number(a.reachable)));
-	let ruleX = $derived(quorum.needed * STEP + 1);
-	let x = (i: number): number => R + i * STEP + (i >= quorum.needed ? 9 : 0);
+	let ruleX = $derived(place.cellsX + quorum.needed * STEP + 1);
+	let x = (i: number): number => place.cellsX + R + i * STEP + (i >= quorum.needed ? 9 : 0);
 	let lines = $derived([...place.lines, ...place.notes]);
 </script>
 
 <g class="gauge" class:lost={!quorum.holds} transform={translate(place)}>
+	<text y="4.5">{place.title}</text>
 	{#each marks as mark, i (mark.machine)}
 		<polygon
 			class="cell"

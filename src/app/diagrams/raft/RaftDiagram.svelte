@@ -1,5 +1,5 @@
 <!-- @component
-The managers on a ring with role, term and timer, messages on their links, the quorum gauge, workers as stubs; in a partition the
+The managers on a ring with role, term and timer, messages on their links, the quorum gauge, workers and outsiders as stubs; in a partition the
 sides, named, with the cut between them. On request also the log of each manager, and what it believes. Takes a `RaftViewModel`.
 -->
 <script lang="ts">
@@ -10,7 +10,6 @@ sides, named, with the cut between them. On request also the log of each manager
 	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
-	import Machine from '../glyphs/Machine.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import { raftLinks } from './raft-links.ts';
 	import { raftPlaces } from './raft-places.ts';
@@ -20,6 +19,7 @@ sides, named, with the cut between them. On request also the log of each manager
 	import RaftLink from './RaftLink.svelte';
 	import RaftManager from './RaftManager.svelte';
 	import RaftMessages from './RaftMessages.svelte';
+	import RaftStub from './RaftStub.svelte';
 	import RaftTrouble from './RaftTrouble.svelte';
 	import { sizeOfWhole } from '../frame/size.svelte.ts';
 	import { Stage } from '../frame/stage.svelte.ts';
@@ -83,8 +83,10 @@ sides, named, with the cut between them. On request also the log of each manager
 </script>
 
 {#if view.managers.length === 0}
-	<Empty title={t.none.title} text={t.none.text} command="docker swarm init" {peek} />
-{:else}
+	{#if view.hadManagers}<Empty title={t.none.title} text={t.gone} {peek} />{:else}
+		<Empty title={t.none.title} text={t.none.text} command="docker swarm init" {peek} />{/if}
+{/if}
+{#if view.managers.length > 0 || (view.hadManagers && !peek)}
 	<div class="raft" use:room.observe use:stage.observe>
 		<Drawing name={t.name} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
 			<Patterns id={uid} />
@@ -139,25 +141,9 @@ sides, named, with the cut between them. On request also the log of each manager
 					/>
 				</g>
 			{/each}
-			{#each view.workers as { mark } (mark.machine)}
+			{#each [...view.workers, ...view.outsiders] as { mark } (mark.machine)}
 				{@const place = places.workers.get(mark.machine)}
-				{#if place}
-					<g
-						class="place"
-						transform={translate(place)}
-						data-mark="worker {mark.machine}"
-						data-machine={mark.machine}
-						data-seq={mark.seq}
-						role="graphics-symbol"
-						aria-label={words.machine.label(mark)}
-						use:glide={{ ...place, moves }}
-					>
-						<Machine {mark} r={place.hasName ? 8.5 : 6.5} ring />
-						{#if place.hasName}
-							<text class="stub" class:far={mark.condition !== 'up'} x="14" y="4.5">{mark.machine}</text>
-						{/if}
-					</g>
-				{/if}
+				{#if place}<RaftStub {mark} {place} {words} {moves} />{/if}
 			{/each}
 			<RaftMessages
 				messages={view.messages}
@@ -297,18 +283,6 @@ sides, named, with the cut between them. On request also the log of each manager
 
 	.cut-tag:focus-visible rect.ring {
 		display: inline;
-	}
-
-	.stub {
-		fill: var(--ink);
-		font: 500 12px/1 var(--mono);
-		paint-order: stroke;
-		stroke: var(--paper);
-		stroke-width: 3px;
-	}
-
-	.stub.far {
-		fill: var(--ink-3);
 	}
 
 	.leads {

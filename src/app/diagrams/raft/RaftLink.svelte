@@ -1,10 +1,11 @@
 <!-- @component The connection between two managers. A click opens its menu. -->
 <script lang="ts">
+	import { straight } from '../layout/paths.ts';
 	import type { Link } from './raft-links.ts';
 
 	let { link, peek, onmenu }: { link: Link; peek: boolean; onmenu: (mark: Element) => void } = $props();
 	let { name, from, to, isBroken, trouble } = $derived(link);
-	let way = $derived(`M${from.x} ${from.y}L${to.x} ${to.y}`);
+	let way = $derived(straight([from, to]));
 
 	/** Its mark is no stop of the keyboard, which reaches links by the menus of the machines. */
 	function pressable(node: SVGGElement): { destroy: () => void } {

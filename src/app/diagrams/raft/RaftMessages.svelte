@@ -7,8 +7,7 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 	import type { MessageView } from '../../../core/view/fold/messages.ts';
 	import type { Words } from '../../../languages/en/cluster.ts';
 	import Message from '../glyphs/Message.svelte';
-	import type { Box } from '../layout/boxes.ts';
-	import { between } from '../classic/flight-ways.ts';
+	import { between, type Box } from '../layout/boxes.ts';
 	import { messageWay, restingPlace } from './raft-links.ts';
 	import type { RaftPlaces } from './raft-places.ts';
 	import { EASE, TIMES, translate, type Point } from '../motion.ts';

@@ -1,8 +1,8 @@
+import { ticks } from 'd3';
 import type { LinkTrouble } from '../../../core/view/fold/faults.ts';
 import type { RaftManager, RaftViewModel } from '../../../core/view/raft.ts';
 import type { Point } from '../motion.ts';
-import { boxAround, takeSpot, type Box } from '../layout/boxes.ts';
-import { between } from '../classic/flight-ways.ts';
+import { between, boxAround, takeSpot, type Box } from '../layout/boxes.ts';
 import type { RaftPlaces } from './raft-places.ts';
 import { textWidth } from '../layout/text.ts';
 
@@ -67,7 +67,7 @@ function placeTrouble(
 
 /** Where a message that stands still is drawn: as near to `share` of its way as there's room. undefined if there's none. */
 export function restingPlace({ from, to }: Pick<Link, 'from' | 'to'>, share: number, taken: Box[]): Point | undefined {
-	const others = Array.from({ length: 11 }, (_, i) => i / 10).sort((a, b) => Math.abs(a - share) - Math.abs(b - share));
+	const others = ticks(0, 1, 10).sort((a, b) => Math.abs(a - share) - Math.abs(b - share));
 	const spots = [share, ...others].map((one) => between(from, to, one));
 	return takeSpot(spots, { width: 19, height: 16 }, taken);
 }

@@ -5,6 +5,7 @@ import type { Point } from '../motion.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { logPlace, logWidthBeside, type LogPlace } from './raft-log.ts';
 import { placeRing, type ManagerPlace, type RingSize } from './raft-ring.ts';
+import { addStubs, rowWidth, STUB, stubsOf, type StubPlace } from './raft-stubs.ts';
 import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 
 /** Where everything of the Raft diagram lies. */
@@ -12,8 +13,8 @@ export interface RaftPlaces extends Extent {
 	/** Circumradius of a manager. */
 	radius: number;
 	managers: Map<string, ManagerPlace>;
-	/** Those there's room for. */
-	workers: Map<string, Point & { hasName: boolean }>;
+	/** And outsiders, as far as there's room for them. */
+	workers: Map<string, StubPlace>;
 	sides: SidePlace[];
 	/** Upright cut lines between the sides. */
 	cuts: { x: number; y1: number; y2: number }[];
@@ -34,8 +35,11 @@ interface SidePlace extends Box {
 export interface GaugePlace extends Point {
 	/** From its left edge. */
 	textX: number;
+	cellsX: number;
+	/** In front of the cells. */
+	title: string;
 	lines: string[];
-	/** How many managers you can lose. */
+	/** How many managers you can lose, or what the rings mean. */
 	notes: string[];
 }
 
@@ -60,15 +64,14 @@ const SMALL_SIZES: readonly RingSize[] = [30, 26, 22, 18, 14, 10, 7].map((radius
 const MARGIN = 8;
 const LINE = 16;
 /** Wide enough for the longest sentence about the quorum, so that workers beside it stay where they are. */
-const GAUGE_WIDTH = 580;
+const GAUGE_WIDTH = 620;
 /** On a side that's this wide, its sentence fits beside its tag. */
 const ONE_LINE_SIDE = 410;
-const WORKER = { row: 24, mostRows: 3, namelessPitch: 17 };
 
 /** @param given its height is the most that the picture should take */
 export function raftPlaces(view: RaftViewModel, size: DiagramSize, given: Given): RaftPlaces {
 	const isPeek = size === 'peek';
-	const hasLog = given.hasLog && !isPeek;
+	const hasLog = given.hasLog && !isPeek && view.managers.length > 0;
 	const beside = hasLog ? logWidthBeside(view, given.width) : 0;
 	let places!: RaftPlaces;
 	for (const ring of isPeek ? SMALL_SIZES : sizesFor(view, given.width - beside, given.height)) {
@@ -105,6 +108,11 @@ function placeMachines(view: RaftViewModel, ring: RingSize, isPeek: boolean, giv
 		log: undefined,
 		foot: undefined
 	};
+	if (view.managers.length === 0) {
+		const area = { x: MARGIN, y: 0, width: given.width - 2 * MARGIN };
+		places.height += addStubs(places.workers, stubsOf(view, given.words), area);
+		return places;
+	}
 	if (view.partition) addSides(places, view, view.partition.sides, ring, isPeek, given.words);
 	else {
 		const names = view.managers.map(({ machine }) => machine);
@@ -133,44 +141,26 @@ function addRing(
 
 /** The quorum, and the workers beside it or below it. In a partition, they're on their sides. */
 function addFoot(places: RaftPlaces, view: RaftViewModel, { width, words, hasLog }: Given): void {
-	const workers = view.partition ? [] : view.workers.map(({ mark }) => mark.machine);
-	const workersWidth = workers.reduce((sum, name) => sum + workerWidth(name), 0);
+	const workers = view.partition ? [] : stubsOf(view, words);
+	const workersWidth = rowWidth(workers);
 	const isShared = GAUGE_WIDTH + workersWidth <= width;
-	const textX = view.quorum.of * 19 + 21;
+	const title = words.raft.quorum;
+	const cellsX = Math.ceil(textWidth(title, 12)) + 8;
+	const textX = cellsX + view.quorum.of * 19 + 21;
 	const room = (isShared ? width - workersWidth : width) - textX - 24;
 	const lines = wrap(words.raft.gauge(view.quorum), room, 13, 'sans', 600);
-	const notes = hasLog ? wrap(words.raft.tolerate(view.quorum), room, 12) : [];
+	const rings = words.raft.rings(
+		view.managers.some(({ timer }) => timer),
+		view.leader !== ''
+	);
+	const notes = wrap(hasLog ? words.raft.tolerate(view.quorum) : rings, room, 12);
 	const height = Math.max(2, lines.length + notes.length) * LINE + MARGIN;
 	const y = places.height + height / 2;
-	places.gauge = { x: 16, y, textX, lines, notes };
+	places.gauge = { x: 16, y, textX, cellsX, title, lines, notes };
 	places.height += height;
 	if (isShared)
-		addWorkers(places, workers, { x: width - workersWidth - 8, y: y - WORKER.row / 2, width: workersWidth });
-	else places.height += addWorkers(places, workers, { x: MARGIN, y: places.height, width: width - 2 * MARGIN });
-}
-
-const workerWidth = (name: string): number => Math.ceil(textWidth(name, 12, 'mono')) + 36;
-
-/** In rows. Many workers have no names, and those that there's still no room for are left out. Returns their height. */
-function addWorkers(places: RaftPlaces, names: readonly string[], area: Omit<Box, 'height'>): number {
-	const widths = names.map(workerWidth);
-	const isOneRow = widths.reduce((sum, width) => sum + width, 0) <= area.width;
-	const named = Math.max(...widths);
-	const hasName = isOneRow || Math.floor(area.width / named) * WORKER.mostRows >= names.length;
-	const pitch = hasName ? named : WORKER.namelessPitch;
-	const columns = isOneRow ? names.length : Math.max(1, Math.floor(area.width / pitch));
-	let height = 0;
-	for (let from = 0; from < Math.min(names.length, columns * WORKER.mostRows); from += columns) {
-		const row = names.slice(from, from + columns);
-		const steps = isOneRow ? widths : row.map(() => pitch);
-		let x = area.x + (area.width - steps.reduce((sum, step) => sum + step, 0)) / 2;
-		for (const [i, name] of row.entries()) {
-			places.workers.set(name, { x: x + (hasName ? 15 : pitch / 2), y: area.y + height + WORKER.row / 2, hasName });
-			x += steps[i]!;
-		}
-		height += WORKER.row;
-	}
-	return height;
+		addStubs(places.workers, workers, { x: width - workersWidth - 8, y: y - STUB.row / 2, width: workersWidth });
+	else places.height += addStubs(places.workers, workers, { x: MARGIN, y: places.height, width: width - 2 * MARGIN });
 }
 
 /** Each side of a cut network has a frame of its own, from left to right. */
@@ -200,8 +190,8 @@ function addSides(
 	);
 	const below = top + Math.max(...rings);
 	const rows = places.sides.map(({ side, x, width }) => {
-		const workers = view.workers.map(({ mark }) => mark.machine).filter((name) => side.machines.includes(name));
-		return isPeek ? 0 : addWorkers(places, workers, { x, y: below, width });
+		const workers = stubsOf(view, words).filter(({ name }) => side.machines.includes(name));
+		return isPeek ? 0 : addStubs(places.workers, workers, { x, y: below, width });
 	});
 	const bottom = below + Math.max(...rows) + (isPeek ? 4 : 6);
 	for (const side of places.sides) side.height = bottom - side.y;

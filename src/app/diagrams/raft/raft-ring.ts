@@ -1,3 +1,4 @@
+import { max, min, pointRadial, range, scaleLinear } from 'd3';
 import type { Point } from '../motion.ts';
 import { boxAround, type Box } from '../layout/boxes.ts';
 
@@ -64,18 +65,14 @@ interface Spot extends Point {
 function onEllipse(count: number, width: number, size: RingSize, rim: number, hasLabels: boolean): Spot[] | undefined {
 	if (count === 1) return [{ x: 0, y: 0, isUpper: false }];
 	// An even number of managers lies flat: two of them share the top.
-	const angles = Array.from({ length: count }, (_, i) => (Math.PI * (2 * i - (count % 2 === 0 ? 1 : 0))) / count);
+	const circle = range(count).map((i) => pointRadial((Math.PI * (2 * i - (count % 2 === 0 ? 1 : 0))) / count, 1));
 	const margin = Math.max(rim + 2, !hasLabels ? 0 : count <= 4 ? Math.min(90, width / 4) : 52);
 	const reach = Math.min(width / 2 - margin, size.radius * (count + 1.5));
-	const widest = Math.max(...angles.map(Math.sin));
-	const highest = Math.cos(angles[0]!);
-	const span = highest - Math.min(...angles.map(Math.cos));
+	const xOf = scaleLinear([0, max(circle, ([x]) => x)!], [0, reach]);
+	const heights = [min(circle, ([, y]) => y)!, max(circle, ([, y]) => y)!];
 	for (let depth = size.depth; depth <= count * 2 * rim + size.depth; depth += 2) {
-		const spots = angles.map((angle) => ({
-			x: (reach * Math.sin(angle)) / widest,
-			y: count === 2 ? 0 : (depth * (highest - Math.cos(angle))) / span,
-			isUpper: count > 2 && Math.cos(angle) > -0.01
-		}));
+		const yOf = scaleLinear(heights, [0, count === 2 ? 0 : depth]);
+		const spots = circle.map(([x, y]) => ({ x: xOf(x), y: yOf(y), isUpper: count > 2 && y < 0.01 }));
 		if (areApart(spots, rim, size.air)) return spots;
 	}
 	return undefined;

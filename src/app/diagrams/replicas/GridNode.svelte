@@ -3,11 +3,12 @@ A node of the grid with its tasks. Its top left corner is at 0,0 of an SVG. Take
 changed.
 -->
 <script lang="ts">
-	import { isUnnoticed } from '../../../core/view/machine-mark.ts';
 	import type { NodeColumn } from '../../../core/view/replicas.ts';
 	import type { Words } from '../../../languages/en/cluster.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
 	import Machine from '../glyphs/Machine.svelte';
+	import { nodeLook } from '../glyphs/node-look.ts';
+	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import GridTasks from './GridTasks.svelte';
 	import type { Cell } from './grid-cells.ts';
 	import { textWidth } from '../layout/text.ts';
@@ -45,9 +46,7 @@ changed.
 </script>
 
 <g
-	class="node"
-	class:apart={mark.state === 'none'}
-	class:far={mark.state === 'down' || isUnnoticed(mark)}
+	class="node {nodeLook(mark)}"
 	data-mark="node {column.key}"
 	data-machine={mark.machine}
 	data-seq={mark.seq}
@@ -58,7 +57,7 @@ changed.
 		reduced
 	}}
 >
-	<rect class="sheet" {width} {height} rx={head ? 5 : 2} />
+	<NodeSheet {width} {height} rx={head ? 5 : 2} look={nodeLook(mark)} />
 	{#if head}
 		<g transform="translate(13 {head / 2 + 2})"><Machine {mark} r={mark.leader ? 5.2 : 6} /></g>
 		<text class="name" x="24" y={head / 2 + 6}>{nameWidth + 26 <= width ? mark.machine : ''}</text>
@@ -70,8 +69,6 @@ changed.
 			<text class="count" x={width - 8} y={head / 2 + 6}>{count}</text>
 		{/if}
 	{/if}
-	<rect class="change" x="-2" y="-2" width={width + 4} height={height + 4} rx="7" />
-	<rect class="ring" x="-2.5" y="-2.5" width={width + 5} height={height + 5} rx="7.5" />
 </g>
 <g role="group" aria-label={mark.machine} transform="translate({pad} {head + pad})">
 	<GridTasks {cells} {words} {patterns} />
@@ -81,25 +78,6 @@ changed.
 	.node {
 		outline: none;
 		cursor: pointer;
-	}
-
-	.sheet {
-		fill: var(--panel);
-		stroke: var(--line-2);
-	}
-
-	.node:hover .sheet {
-		stroke: var(--ink);
-	}
-
-	.apart .sheet {
-		fill: none;
-		stroke-dasharray: 4 4;
-	}
-
-	.far .sheet {
-		fill: var(--sunk);
-		stroke-dasharray: 4 3;
 	}
 
 	text {
@@ -123,23 +101,5 @@ changed.
 		stroke-width: 1.7;
 		stroke-linecap: round;
 		stroke-linejoin: round;
-	}
-
-	.change,
-	.ring {
-		display: none;
-		fill: none;
-		stroke: var(--ink);
-		stroke-width: 1.4;
-	}
-
-	.ring {
-		stroke: var(--focus);
-		stroke-width: 2;
-	}
-
-	.node:global(.changed) > .change,
-	.node:focus-visible > .ring {
-		display: inline;
 	}
 </style>

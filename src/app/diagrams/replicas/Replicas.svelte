@@ -5,19 +5,34 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
 	import { shapesOf } from '../shapes.ts';
+	import { IMAGES } from '../parts.ts';
+	import { visitorsSecond } from './visitors-second.ts';
 	import Shown from '../frame/Shown.svelte';
 
-	let { cluster, version, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps =
-		$props();
-	/** Visitors who are served aren't news, so `version` stays. Their strip moves on once per real second. */
+	let {
+		cluster,
+		version,
+		now,
+		speed,
+		playing,
+		form,
+		narrow,
+		language,
+		machines,
+		images = false,
+		onpick,
+		onmenu
+	}: DiagramProps = $props();
 	let second = $derived.by(() => {
 		void version;
-		if (cluster.visitors.size === 0) return 0;
-		return playing ? Math.floor(now / (1000 * Math.max(1, speed))) : now;
+		return visitorsSecond({ cluster, now, speed, playing });
 	});
 	let view = $derived.by(() => {
 		void [version, second];
-		return replicasView(cluster, shapesOf(machines));
+		const model = replicasView(cluster, shapesOf(machines));
+		// Managers don't know what's on the disks.
+		const details = images && cluster.seenBy === '' && (form === 'full' || form === 'text') ? IMAGES.now : undefined;
+		return details ? { ...model, images: details.imagesView(cluster) } : model;
 	});
 </script>
 

@@ -15,6 +15,7 @@ Takes a `ReplicasViewModel`.
 	import { isNewTask } from '../glyphs/task-look.ts';
 	import { columnPlaces, type ColumnForm, type PlacedColumn } from './columns.ts';
 	import { appear, glide, leave, outlineChange, translate } from '../motion.ts';
+	import { IMAGES } from '../parts.ts';
 	import ReplicasNode from './ReplicasNode.svelte';
 	import ReplicasServices from './ReplicasServices.svelte';
 	import ReplicasVisitors from './ReplicasVisitors.svelte';
@@ -50,8 +51,10 @@ Takes a `ReplicasViewModel`.
 		const waiting = view.waiting.filter(({ err, createdAt }) => err !== '' || textNow - createdAt >= NOTICEABLE_MS);
 		return { ...view, waiting };
 	});
+	let details = $derived(IMAGES.loaded);
+	let images = $derived(view.images && details?.imagePlacer(view.images, words));
 	let places = $derived(
-		columnPlaces(shown, { form, width: room.width, height: room.height - bands.height, open, words })
+		columnPlaces(shown, { form, width: room.width, height: room.height - bands.height, open, words, images })
 	);
 	let folded = $derived(view.columns.filter(({ key, history }) => history.length > 0 && !open.has(key)));
 
@@ -73,9 +76,9 @@ Takes a `ReplicasViewModel`.
 			<g
 				class="task"
 				transform={translate(place)}
-				data-mark="task {task.id}"
-				data-task={task.id}
-				data-state={task.state}
+				data-mark="{task.isPlain ? 'container' : 'task'} {task.id}"
+				data-task={task.isPlain ? undefined : task.id}
+				data-state={task.isPlain ? undefined : task.state}
 				data-seq={task.seq}
 				data-machine={task.node || undefined}
 				role="graphics-symbol"
@@ -141,11 +144,15 @@ Takes a `ReplicasViewModel`.
 				{/if}
 				{@render boxes(place, mark.machine)}
 				<ReplicasVolumes foot={place.foot} {words} />
+				{#if details && place.images}<details.ImageList rows={place.images} />{/if}
 			</g>
 		{/each}
 		{#each places.waiting as [reason, place] (reason)}
 			<ReplicasNode node={undefined} {place} {words} reduced={stage.reduced} />
 			{@render boxes(place, t.waiting)}
+		{/each}
+		{#each places.registries as rows (rows.key)}
+			{#if details}<details.ImageList {rows} isRegistry />{/if}
 		{/each}
 	</Drawing>
 </div>

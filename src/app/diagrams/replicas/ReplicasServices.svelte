@@ -4,6 +4,7 @@
 	import { byStack, withoutStack } from '../../../core/view/stacks.ts';
 	import type { Words } from '../../../languages/en/cluster.ts';
 	import ServiceBand from './ServiceBand.svelte';
+	import ServiceUpdate from './ServiceUpdate.svelte';
 	import { titleWithoutServices } from '../frame/without-services.ts';
 
 	interface Props {
@@ -22,6 +23,7 @@
 	let t = $derived(words.replicas);
 	let peek = $derived(detail === 'least');
 	let isFew = $derived(view.services.length <= FEW[detail]);
+	let updated = $derived(peek ? [] : view.services.filter(({ update }) => update));
 	let groups = $derived(peek ? [{ stack: '', services: view.services.slice(0, FEW.least) }] : byStack(view.services));
 </script>
 
@@ -36,7 +38,7 @@
 					name={peek ? band.shortName : withoutStack(band)}
 					{words}
 					{patterns}
-					brief={!isFew && (band.update === undefined || detail !== 'most')}
+					brief={!isFew}
 					{peek}
 				/>
 			{/each}
@@ -47,6 +49,16 @@
 					>{t.noServices.text}</span
 				>{/if}
 		</p>
+	{/each}
+	<!-- In rows of their own, so that the services above stay where they are. -->
+	{#each updated as band (band.id)}
+		<ServiceUpdate
+			{band}
+			update={band.update!}
+			{words}
+			brief={updated.length > 2 || (!isFew && detail !== 'most')}
+			isNamed={view.services.length > 1}
+		/>
 	{/each}
 </div>
 
@@ -63,7 +75,7 @@
 
 	.services {
 		flex: 1 1 12rem;
-		column-gap: 2rem;
+		gap: 0.1875rem 1rem;
 	}
 
 	.peek .group {
@@ -72,11 +84,13 @@
 
 	.stack {
 		column-gap: 1rem;
+		padding: 0 0.625rem;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
 	}
 
 	.name {
-		padding-right: 1rem;
-		border-right: 1px solid var(--line-2);
 		color: var(--ink-2);
 		line-height: 1.25;
 		overflow-wrap: anywhere;

@@ -1,12 +1,13 @@
 <!-- @component The Replicas diagram at the side: each node with a bar for each of its tasks. Takes a `ReplicasViewModel`. -->
 <script lang="ts">
-	import { isUnnoticed } from '../../../core/view/machine-mark.ts';
 	import type { ReplicasViewModel } from '../../../core/view/replicas.ts';
 	import { replicasTwin } from '../../../core/view/twin.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Machine from '../glyphs/Machine.svelte';
+	import { nodeLook } from '../glyphs/node-look.ts';
+	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import { serviceLook } from '../glyphs/service-look.ts';
 	import { taskLook } from '../glyphs/task-look.ts';
 	import { smallPlaces } from './small-columns.ts';
@@ -27,13 +28,8 @@
 	<Drawing name={words.replicas.name} {sentence} width={room.width} height={places.height} peek {onfocus}>
 		{#each view.columns as { key, mark } (key)}
 			{@const place = places.columns.get(key)!}
-			<g
-				transform={translate(place)}
-				class:far={mark.state === 'none' || mark.state === 'down' || isUnnoticed(mark)}
-				data-mark="node {key}"
-				data-machine={mark.machine}
-			>
-				<rect class="sheet" width={place.width} height={place.height} rx="5" />
+			<g transform={translate(place)} data-mark="node {key}" data-machine={mark.machine}>
+				<NodeSheet width={place.width} height={place.height} rx={5} look={nodeLook(mark)} />
 				<g transform="translate({place.width / 2} 12)"><Machine {mark} r={6.5} /></g>
 				{#if place.hasName}<text x={place.width / 2} y="31">{mark.machine}</text>{/if}
 			</g>
@@ -42,9 +38,9 @@
 				<g
 					class={taskLook(task)}
 					transform={translate(at)}
-					data-mark="task {task.id}"
-					data-task={task.id}
-					data-state={task.state}
+					data-mark="{task.isPlain ? 'container' : 'task'} {task.id}"
+					data-task={task.isPlain ? undefined : task.id}
+					data-state={task.isPlain ? undefined : task.state}
 					style:--service={look.fill}
 					style:--soft={look.soft}
 				>
@@ -59,15 +55,6 @@
 <style>
 	.bands {
 		padding: 0 0.5rem 0.125rem;
-	}
-
-	.sheet {
-		fill: var(--panel);
-		stroke: var(--line-2);
-	}
-
-	.far .sheet {
-		stroke-dasharray: 4 3;
 	}
 
 	text {
@@ -107,6 +94,7 @@
 		stroke: var(--bad-ink);
 	}
 
+	.plain .hue,
 	.over .hue,
 	.failed .hue {
 		display: none;

@@ -1,6 +1,5 @@
 <!-- @component
-A service above the columns: its swatch, a cell for each slot it wants, filled when it runs; during an update the wanted version,
-the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
+A service above the columns: its swatch, a cell for each slot it wants, filled when it runs. Takes a `ServiceBand`.
 -->
 <script lang="ts">
 	import type { ServiceBand } from '../../../core/view/replicas.ts';
@@ -19,9 +18,8 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 		peek: boolean;
 	}
 
-	/** More slots than this are a bar instead of cells; more versions than this are only counted. */
+	/** More slots than this are a bar instead of cells. */
 	const MOST_CELLS = 60;
-	const MOST_VERSIONS = 24;
 
 	let { band, name, words, patterns, brief, peek }: Props = $props();
 	let look = $derived(serviceLook(band.order));
@@ -29,43 +27,20 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 	let cell = $derived(band.slots.length > 24 ? 8 : 11);
 	let pitch = $derived(cell + 2.5);
 	let cellsWidth = $derived(Math.max(1, band.slots.length * pitch));
-	let versioned = $derived(
-		band.update !== undefined &&
-			band.slots.length <= MOST_VERSIONS &&
-			band.slots.some(({ version }) => version !== '') &&
-			!peek &&
-			!brief
-	);
 	/** How many of a hundred slots are as they should be. */
 	let done = $derived(((band.update ? band.update.updated : band.running) / Math.max(1, band.wanted)) * 100);
-	let facts = $derived.by(() => {
-		const { update, wanted } = band;
-		if (update && versioned) return [t.updating(update)];
-		if (peek) return [t.count(band)];
-		const progress = update && (brief || band.slots.length > MOST_VERSIONS) ? t.progress(update, wanted) : '';
-		if (brief) return [t.count(band), progress];
-		return [t.run(band), band.image, t.ports(band), update ? t.updating(update) : '', progress];
-	});
-	let tagWidth = $derived(
-		9 + 7 * Math.max(2, ...band.slots.flatMap(({ version, wantedVersion }) => [version.length, wantedVersion.length]))
-	);
+	let facts = $derived(peek || brief ? [t.count(band)] : [t.run(band), band.image, t.ports(band)]);
 </script>
 
-{#snippet tag(version: string)}
-	<rect x=".6" y="4.5" width={tagWidth - 1.2} height="16" rx="3" /><text x={tagWidth / 2} y="16.4">{version}</text>
-{/snippet}
-
-<div class="band page-sized" class:peek style:--service={look.fill} style:--soft={look.soft} data-service={band.name}>
+<div class="band page-sized" class:peek style:--service={look.fill} data-service={band.name}>
 	<div class="line">
-		<svg class="swatch" width="14" height="14" aria-hidden="true">
-			<rect class="fill" x=".8" y=".8" width="12.4" height="12.4" rx="2.5" />
-			{#if look.pattern && patterns}
-				<rect fill="url(#{patterns}-{look.pattern})" x=".8" y=".8" width="12.4" height="12.4" rx="2.5" />
-			{/if}
-			<rect class="edge" x=".8" y=".8" width="12.4" height="12.4" rx="2.5" />
+		<!-- The bar that its tasks have. A square would look like one more replica. -->
+		<svg class="swatch" width="5" height="18" aria-hidden="true">
+			<rect class="fill" width="5" height="18" />
+			{#if look.pattern && patterns}<rect fill="url(#{patterns}-{look.pattern})" width="5" height="18" />{/if}
 		</svg>
 		<strong>{name}</strong>
-		{#if !versioned && band.slots.length > MOST_CELLS}
+		{#if band.slots.length > MOST_CELLS}
 			{#if !peek}
 				<svg width="102" height="12" aria-hidden="true">
 					<rect class="sheet" x=".7" y=".7" width="100.6" height="10.6" rx="2" />
@@ -73,7 +48,7 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 					<rect class="edge" x=".7" y=".7" width="100.6" height="10.6" rx="2" />
 				</svg>
 			{/if}
-		{:else if !versioned && !brief && !peek}
+		{:else if !brief && !peek}
 			<svg width={cellsWidth} height={cell + 2} viewBox="0 0 {cellsWidth} {cell + 2}" aria-hidden="true">
 				{#each band.slots as slot, i (slot.key)}
 					<rect
@@ -88,40 +63,9 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 				{/each}
 			</svg>
 		{/if}
-		<span class="what" class:long={band.update && !brief && !peek}
-			>{facts.filter((fact) => fact !== '').join(words.comma)}</span
-		>
+		<span class="what">{facts.filter((fact) => fact !== '').join(words.comma)}</span>
 		{#if band.isUnnoticed && !peek}<span>{t.listed(band)}</span>{/if}
 	</div>
-	{#if versioned && band.update}
-		<div class="line">
-			<div class="group">
-				<span class="head">{t.desired}</span>
-				<span class="what">{band.wanted} ×</span>
-				<svg class="tag newest" width={tagWidth} height="26" aria-hidden="true"
-					>{@render tag(band.slots[0]!.wantedVersion)}</svg
-				>
-			</div>
-			<div class="group">
-				<span class="head">{t.actual}</span>
-				{#each band.slots as slot (slot.key)}
-					<svg
-						class="tag"
-						class:newest={slot.isUpdated}
-						class:coming={slot.state !== 'running' || slot.version === ''}
-						data-slot={slot.key}
-						width={tagWidth}
-						height="26"
-						aria-hidden="true"
-					>
-						{@render tag(slot.version || '–')}
-						{#if slot.underWay}<path class="bracket" d="M.7 22.5v2.5h{tagWidth - 1.4}v-2.5" />{/if}
-					</svg>
-				{/each}
-			</div>
-			<span class="what progress">{t.progress(band.update, band.wanted)}</span>
-		</div>
-	{/if}
 </div>
 
 <style>
@@ -152,31 +96,6 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 		color: var(--ink-2);
 	}
 
-	.long {
-		flex: 1 1 12rem;
-		line-height: 1.35;
-	}
-
-	.progress {
-		color: var(--ink);
-		font-weight: 600;
-	}
-
-	.head {
-		margin-right: 0.25rem;
-		font-size: 0.78125rem;
-		font-weight: 600;
-	}
-
-	/* A row of versions stays with its word. */
-	.group {
-		display: flex;
-		flex-wrap: wrap;
-		align-items: center;
-		gap: 0 0.1875rem;
-		margin-right: 0.75rem;
-	}
-
 	.fill {
 		fill: var(--service);
 	}
@@ -204,38 +123,6 @@ the actual ones, and brackets under those in flight. Takes a `ServiceBand`.
 		fill: none;
 		stroke: var(--ink-2);
 		stroke-dasharray: 2 1.6;
-	}
-
-	.tag rect {
-		fill: var(--soft);
-		stroke: var(--ink);
-		stroke-width: 1.1;
-	}
-
-	.tag text {
-		fill: var(--ink);
-		font: 600 11px/1 var(--mono);
-		text-anchor: middle;
-	}
-
-	.tag.newest rect {
-		fill: var(--solid);
-		stroke: var(--solid);
-	}
-
-	.tag.newest text {
-		fill: var(--on-solid);
-	}
-
-	.tag.coming rect {
-		fill: none;
-		stroke-dasharray: 3 2.2;
-	}
-
-	.bracket {
-		fill: none;
-		stroke: var(--ink);
-		stroke-width: 1.3;
 	}
 
 	.peek .line {

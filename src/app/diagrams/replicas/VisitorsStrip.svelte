@@ -1,8 +1,9 @@
 <!-- @component
 The requests of a site's visitors over time: above the line if they were served, below it if not. Failed ones lead to their cause.
-Takes a `VisitorsStrip`.
+Those of earlier steps are grey. Takes a `VisitorsStrip`.
 -->
 <script lang="ts">
+	import { pathRound, scaleLinear } from 'd3';
 	import { MOST_TICKS } from '../../../core/view/fold/visitors.ts';
 	import type { VisitorsStrip } from '../../../core/view/visitors.ts';
 	import type { Words } from '../../../languages/en/cluster.ts';
@@ -15,6 +16,8 @@ Takes a `VisitorsStrip`.
 		room: number;
 		/** There are other sites with visitors. */
 		isNamed: boolean;
+		/** Characters in the longest of their names, so that all strips begin at the same place. */
+		nameLength?: number;
 		words: Words;
 	}
 
@@ -23,29 +26,33 @@ Takes a `VisitorsStrip`.
 	/** A single tick would be hard to hit. */
 	const REACH = 4;
 
-	let { strip, room, isNamed, words, onfocus, onmenu }: Props = $props();
+	let { strip, room, isNamed, nameLength = 0, words, onfocus, onmenu }: Props = $props();
 	let t = $derived(words.visitors);
 	/** From one tick to the next. On a narrow screen, the sentence is below the strip. */
 	let step = $derived(Math.max(2, Math.min(5, Math.floor((room < 640 ? room - 100 : room / 2) / MOST_TICKS))));
 	let width = $derived(MOST_TICKS * step);
+	let x = $derived(scaleLinear([0, MOST_TICKS], [0, width]));
 	let failures = $derived(strip.stretches.filter(({ failure }) => failure !== undefined));
 	let [stressed, status] = $derived(t.status(strip));
 
 	/** A tick in which some were served and some weren't is shared between both sides. */
-	function bars(side: 'served' | 'failed'): string {
-		const bars = strip.ticks.map((tick) => {
-			if (tick[side] === 0) return '';
+	function bars(side: 'served' | 'failed', isBeforeStep: boolean): string {
+		const path = pathRound(1);
+		const way = side === 'served' ? -1 : 1;
+		for (const tick of strip.ticks) {
+			if (tick[side] === 0 || tick.isBeforeStep !== isBeforeStep) continue;
 			const height = Math.max(4, (TICK * tick[side]) / (tick.served + tick.failed));
-			const way = side === 'served' ? -1 : 1;
-			return `M${tick.place * step} ${HEIGHT / 2 + way * 1.5}v${way * height}h${step - 1}v${-way * height}z`;
-		});
-		return bars.join('');
+			path.rect(x(tick.place), HEIGHT / 2 + way * 1.5, step - 1, way * height);
+		}
+		return path.toString();
 	}
 </script>
 
 <div class="visitors" data-site={strip.site}>
 	<p class="page-sized">
-		<strong>{t.title}</strong>{#if isNamed}{' '}<code>{strip.site}</code>{/if}
+		<strong>{t.title}</strong>{#if isNamed}{' '}<code style:width="{Math.max(nameLength, strip.site.length) + 0.5}ch"
+				>{strip.site}</code
+			>{/if}
 	</p>
 	{#key failures.length > 0}
 		<svg
@@ -56,11 +63,12 @@ Takes a `VisitorsStrip`.
 			use:roving={{ onfocus, onmenu, stop: failures.length > 0 }}
 		>
 			<path class="line" d="M0 {HEIGHT / 2}h{width}" />
-			<path class="served" d={bars('served')} />
-			<path class="failed" d={bars('failed')} />
+			<path class="earlier" d={bars('served', true) + bars('failed', true)} />
+			<path class="served" d={bars('served', false)} />
+			<path class="failed" d={bars('failed', false)} />
 			{#each failures as stretch (stretch.to)}
 				<rect
-					x={stretch.first * step - REACH}
+					x={x(stretch.first) - REACH}
 					width={(stretch.last - stretch.first + 1) * step - 1 + 2 * REACH}
 					height={HEIGHT}
 					rx="4"
@@ -75,7 +83,7 @@ Takes a `VisitorsStrip`.
 	{/key}
 	<p class="status page-sized">
 		{#if stressed}<strong>{stressed}</strong>{/if}{status}
-		{#if strip.lastFailure}
+		{#if strip.lastFailure && (strip.failedInStep > 0 || strip.tally.isFailing)}
 			<button
 				data-menu="visit"
 				data-seq={strip.lastFailure.seq}
@@ -105,6 +113,12 @@ Takes a `VisitorsStrip`.
 		overflow-wrap: anywhere;
 	}
 
+	code {
+		display: inline-block;
+		box-sizing: content-box;
+		max-width: 60vw;
+	}
+
 	strong {
 		font-weight: 600;
 	}
@@ -132,6 +146,10 @@ Takes a `VisitorsStrip`.
 
 	.line {
 		stroke: var(--line-2);
+	}
+
+	.earlier {
+		fill: var(--line-2);
 	}
 
 	.served {

@@ -33,7 +33,7 @@ const nameEnd = ({ machine }: MachineMark): number => HEAD.name + textWidth(mach
 
 /**
  * All nodes are labelled alike, as far as there's room: the address goes first, then "Ready" in front of "Leader". A status
- * that doesn't fit beside the name goes below it.
+ * that doesn't fit beside the name and the address goes below it.
  * @returns by key of the column
  */
 export function headsOf(
@@ -59,11 +59,11 @@ export function headsOf(
 		const names = wrapName(mark.machine, width - HEAD.name - HEAD.inset, NAME_PX);
 		const lines = names.map((text): Line => ({ kind: 'name', text, x: HEAD.name }));
 		const beside: Line[] = [];
-		if (!isBelow && rest(mark, status) >= 0) {
+		const hasAddress = hasAddresses && form !== 'rows' && hasRoomForAddress(mark, form === 'low' ? status : '');
+		if (hasAddress) beside.push({ kind: 'address', text: mark.address, x: nameEnd(mark) + SPACE });
+		if (!isBelow && (hasAddress ? hasRoomForAddress(mark, status) : rest(mark, status) >= 0))
 			beside.push(atRight(status, width));
-			if (hasAddresses && hasRoomForAddress(mark, status))
-				beside.push({ kind: 'address', text: mark.address, x: nameEnd(mark) + SPACE });
-		} else if (form !== 'low' || !isUsual(mark)) lines.push(...wrapped('status', status, width));
+		else if (form !== 'low' || !isUsual(mark)) lines.push(...wrapped('status', status, width));
 		if (isUnnoticed(mark) && form !== 'low') lines.push(...wrapped('unnoticed', words.machine.unnoticed, width));
 		return stacked(lines, beside);
 	};

@@ -1,8 +1,9 @@
-import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../core/view/replicas.ts';
+import { boxesOf, type NodeColumn, type ReplicasViewModel, type TaskMark } from '../../../core/view/replicas.ts';
 import { errorText } from '../../../core/view/explain/trace-texts.ts';
 import { groupBy } from '../../../core/view/group-by.ts';
 import type { Words } from '../../../languages/en/cluster.ts';
 import { HEAD, headsOf, headWidth, waitingHead, type Head } from './column-heads.ts';
+import type { ImagePlacer, ImageRows } from './image-rows.ts';
 import { tasksWanted } from './needs-grid.ts';
 import { arrangements, BOX, leastTaskWidth, placeTasks, type Arrangement, type PlacedTask } from './task-boxes.ts';
 import { textWidth } from '../layout/text.ts';
@@ -26,6 +27,8 @@ export interface PlacedColumn extends Box {
 	/** Where "2 older tasks" is; undefined without history. */
 	fold: (Box & { text: string }) | undefined;
 	foot: Box & { rows: PlacedVolume[] };
+	/** Below its volumes, if they're wanted. */
+	images?: (ImageRows & Box) | undefined;
 }
 
 export interface ColumnPlaces {
@@ -35,6 +38,7 @@ export interface ColumnPlaces {
 	columns: ReadonlyMap<string, PlacedColumn>;
 	/** By their reason. */
 	waiting: ReadonlyMap<string, PlacedColumn>;
+	registries: (ImageRows & Box)[];
 }
 
 interface Given {
@@ -45,6 +49,7 @@ interface Given {
 	/** Keys of the columns whose history is unfolded. */
 	open: ReadonlySet<string>;
 	words: Words;
+	images?: ImagePlacer | undefined;
 }
 
 const MARGIN = 12;
@@ -56,9 +61,9 @@ const ROW_HEAD = { least: 108, share: 0.42 };
 
 /** Places everything in the most telling way that fits into the height. If none does, it takes the lowest. */
 export function columnPlaces(view: ReplicasViewModel, given: Given): ColumnPlaces {
-	const shown = view.columns.flatMap((column) => [...column.tasks, ...unfolded(column, given)]);
+	const shown = view.columns.flatMap((column) => [...boxesOf(column), ...unfolded(column, given)]);
 	const frame = given.form === 'rows' ? rowFrame(view, given) : columnFrame(view, shown, given);
-	const most = Math.max(evenShare(view), ...view.columns.map(({ tasks }) => tasks.length));
+	const most = Math.max(evenShare(view), ...view.columns.map((column) => boxesOf(column).length));
 	const options = arrangements(shown, frame.body.width, most).map((way) => place(view, frame, way, given));
 	const lowest = options.reduce((best, option) => (option.height < best.height ? option : best));
 	return options.find(({ height }) => height <= given.height) ?? lowest;
@@ -117,8 +122,14 @@ function place(view: ReplicasViewModel, frame: Frame, way: Arrangement, given: G
 		});
 		const height = Math.max(heads, least, ...placed.map((one) => one.height));
 		line.forEach(({ key }, i) => {
-			const { foot, ...column } = placed[i]!;
-			columns.set(key, { ...column, height, foot: { ...foot, y: y + height - BOX.gap - foot.height } });
+			const { foot, images, ...column } = placed[i]!;
+			const end = y + height - BOX.gap - (images?.height ?? 0);
+			columns.set(key, {
+				...column,
+				height,
+				foot: { ...foot, y: end - foot.height },
+				images: images && { ...images, y: end }
+			});
 		});
 		y += height + (isRows ? BOX.gap + 1 : GAP);
 	}
@@ -128,7 +139,12 @@ function place(view: ReplicasViewModel, frame: Frame, way: Arrangement, given: G
 		waiting.set(reason, placed);
 		y += placed.height + GAP;
 	}
-	return { width: given.width, height: y + (given.form === 'low' ? -2 : 2), columns, waiting };
+	const registries = (given.images?.registries(given.width - 2 * MARGIN) ?? []).map((rows) => {
+		const placed = { ...rows, x: MARGIN, y };
+		y += rows.height + GAP;
+		return placed;
+	});
+	return { width: given.width, height: y + (given.form === 'low' ? -2 : 2), columns, waiting, registries };
 }
 
 /** @param top where its tasks begin, from its upper edge */
@@ -141,7 +157,7 @@ function placeColumn(
 	given: Given
 ): PlacedColumn {
 	const x = corner.x + frame.body.x;
-	const current = placeTasks(column.tasks, way, { x, y: corner.y + top });
+	const current = placeTasks(boxesOf(column), way, { x, y: corner.y + top });
 	let { bottom } = current;
 	let fold: PlacedColumn['fold'];
 	if (column.history.length > 0 && given.form !== 'low') {
@@ -160,15 +176,17 @@ function placeColumn(
 		height: rows.reduce((sum, { height }) => sum + height, 0),
 		rows
 	};
-	const filled = older.bottom + foot.height - corner.y;
+	const images = column.mark.isFormer ? undefined : given.images?.onNode(column.mark.machine, frame.body.width);
+	const filled = older.bottom + foot.height + (images?.height ?? 0) - corner.y;
 	return {
 		...corner,
 		width: frame.width,
-		height: filled === top ? 0 : filled + (rows.length > 0 ? BOX.gap : PAD - BOX.gap),
+		height: filled === top ? 0 : filled + (rows.length > 0 || images ? BOX.gap : PAD - BOX.gap),
 		head: frame.heads.get(column.key)!,
 		tasks: [...current.placed, ...older.placed],
 		fold,
-		foot
+		foot,
+		images: images && { ...images, x, y: foot.y + foot.height }
 	};
 }
 

@@ -1,4 +1,4 @@
-import type { ReplicasViewModel, TaskMark } from '../../../core/view/replicas.ts';
+import { boxesOf, type ReplicasViewModel, type TaskMark } from '../../../core/view/replicas.ts';
 import type { Box } from './columns.ts';
 import { textWidth } from '../layout/text.ts';
 
@@ -33,15 +33,15 @@ function place({ columns }: ReplicasViewModel, given: { width: number; height: n
 	const perLine = Math.ceil(columns.length / lines);
 	const width = Math.min(Math.max(WIDEST, nameWidth), room / perLine - GAP);
 	const head = nameWidth > 0 ? HEAD.named : HEAD.bare;
-	const most = Math.max(1, ...columns.map(({ tasks }) => tasks.length));
+	const most = Math.max(1, ...columns.map((column) => boxesOf(column).length));
 	const step = Math.max(STEP.least, Math.min(STEP.most, (given.height / lines - head - 2 * GAP) / most));
 	const height = head + most * step + 2;
-	const placed = columns.map(({ key, tasks }, i): [string, SmallColumn] => {
+	const placed = columns.map((column, i): [string, SmallColumn] => {
 		const x = MARGIN + (i % perLine) * (width + GAP);
 		const y = 1 + Math.floor(i / perLine) * (height + GAP);
 		const bar = { x: x + PAD, width: width - 2 * PAD, height: step * 0.72 };
-		const bars = tasks.map((task, row) => ({ ...bar, task, y: y + head + row * step }));
-		return [key, { x, y, width, height, hasName: nameWidth > 0, bars }];
+		const bars = boxesOf(column).map((task, row) => ({ ...bar, task, y: y + head + row * step }));
+		return [column.key, { x, y, width, height, hasName: nameWidth > 0, bars }];
 	});
 	return { height: lines * (height + GAP), columns: new Map(placed) };
 }

@@ -46,9 +46,15 @@ export function tallyKey({ state, stopping, version, health }: TaskMark): string
 }
 
 /** A node of the grid in words, with the number of its tasks and its first volumes. */
-export function nodeLabel({ mark, tasks, volumes }: NodeColumn, words: Words): string {
+export function nodeLabel({ mark, tasks, containers, volumes }: NodeColumn, words: Words): string {
 	const node = `${words.machine.label(mark)}${words.comma}${words.replicas.tasks(tasks.length)}`;
-	return volumes.length === 0
-		? node
-		: [node + words.stop, ...volumes.slice(0, 3).map(words.volumes.label)].join(words.space);
+	const more = volumes.slice(0, 3).map(words.volumes.label);
+	if (containers.length > 0)
+		more.push(
+			words.replicas.containerSentence(
+				mark.machine,
+				containers.map(({ name }) => name)
+			)
+		);
+	return more.length === 0 ? node : [node + words.stop, ...more].join(words.space);
 }

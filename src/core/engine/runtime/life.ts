@@ -543,6 +543,7 @@ export class Life {
 			memory: this.memory,
 			published: this.spec.published,
 			isPrivileged: this.spec.isPrivileged,
+			containerId: this.spec.id,
 			addresses: () => this.addressList(),
 			listen: (port: number, handler: (connection: Connection) => Process<number>) =>
 				this.listen(port, handler, sys.machine.user, sys.argv[0] ?? ''),

@@ -3,6 +3,7 @@ import { messageText } from './message-events.ts';
 import { THIN } from '../../../core/view/words/common.ts';
 import { classicEvents } from './classic-events.ts';
 import { faultEvents, smallFault } from './fault-events.ts';
+import { imageEvents } from './images.ts';
 import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
@@ -395,10 +396,11 @@ export const events: Sentences = {
 				return `${what} was removed from ${where}`;
 		}
 	},
+	...imageEvents,
 	image({ where, image, state }) {
 		const name = errorText(image);
 		if (state === 'pulling') return `${where} is pulling ${name}`;
-		return state === 'pulled' ? `${where} has the image ${name}` : `${where} couldn't find the image ${name}`;
+		return state === 'pulled' ? `${where} pulled the image ${name}` : `${where} couldn't find the image ${name}`;
 	},
 	'ingress.ports': ({ where, ports }) =>
 		ports.length === 0

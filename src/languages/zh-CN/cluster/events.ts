@@ -2,6 +2,7 @@ import type { Sentences } from '../../../core/view/explain.ts';
 import { messageText } from './message-events.ts';
 import { classicEvents } from './classic-events.ts';
 import { faultEvents, smallFault } from './fault-events.ts';
+import { imageEvents } from './images.ts';
 import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
@@ -386,10 +387,11 @@ export const events: Sentences = {
 				return `${what}已删除`;
 		}
 	},
+	...imageEvents,
 	image({ where, image, state }) {
 		const name = errorText(image);
 		if (state === 'pulling') return `${where} 正在拉取镜像 ${name}`;
-		return state === 'pulled' ? `${where} 上已有镜像 ${name}` : `${where} 找不到镜像 ${name}`;
+		return state === 'pulled' ? `${where} 拉取了镜像 ${name}` : `${where} 找不到镜像 ${name}`;
 	},
 	'ingress.ports': ({ where, ports }) =>
 		ports.length === 0

@@ -17,7 +17,7 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'seenBy' | '
 		asText: '文字版',
 		more: '更多',
 		moreTitle: '更多图示和工具',
-		extras: { peeks: '侧边小图', log: 'Raft 日志', beliefs: '各管理节点的视角' },
+		extras: { peeks: '侧边小图', log: 'Raft 日志', beliefs: '各管理节点的视角', images: '各节点上的镜像' },
 		open: '打开图示',
 		close: '关闭图示',
 		focus: (name) => `切换到：${name}`,
