@@ -1,7 +1,7 @@
 import type { Health, NodeSummary, ServiceSummary, TaskStateName, TaskSummary, UpdatePace } from '../trace-events.ts';
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
-import { shortId } from './explain/names.ts';
+import { shortDigest, shortId } from './explain/names.ts';
 import { currentFailures } from './failures.ts';
 import type { StoreView } from './fold/stores.ts';
 import { groupBy } from './group-by.ts';
@@ -138,6 +138,8 @@ export interface TaskMark {
 	/** What `docker service ps` prints as its error. */
 	err: string;
 	image: string;
+	/** The beginning of the digest that it's pinned to; '' for none. */
+	digest: string;
 	/** Short ID of its container, as `docker ps` prints it; '' for none. */
 	container: string;
 	/** Its label (versions.ts) while versions matter, else ''. */
@@ -400,6 +402,7 @@ function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSum
 		startsAt: task.desired === 'ready' ? (view.startsAt.get(task.id) ?? 0) : 0,
 		err: task.err,
 		image: shortImage(task.image),
+		digest: shortDigest({ digest: task.image.split('@')[1] ?? '' }),
 		container: shortId(task.containerId),
 		version: versions?.labelOf(task) ?? '',
 		isNewVersion: service !== undefined && versions?.isWanted(task) === true,
@@ -526,6 +529,7 @@ const BLANK = {
 	waits: false,
 	startsAt: 0,
 	err: '',
+	digest: '',
 	container: '',
 	version: '',
 	isNewVersion: true,

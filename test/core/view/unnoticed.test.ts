@@ -60,7 +60,7 @@ test('a manager is a manager whatever address it advertises, and there is no swa
 	story.do('service docker start', 5);
 	expect(managers()).toEqual([]);
 	expect(raftTwin(raftView(story.world.view, shapeOf), 'en').sentence).toMatch(
-		/^There are no managers\. Run docker swarm init/
+		/^There are no managers\. None of these machines is managing a swarm now/
 	);
 });
 

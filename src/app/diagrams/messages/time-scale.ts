@@ -42,7 +42,7 @@ export function timeScale(moments: readonly number[], pixelsPerMs: number): Time
 		[(times[0] ?? 0) - 1, ...times, (times.at(-1) ?? 0) + 1],
 		[MARGIN - pixelsPerMs, ...ys, y + pixelsPerMs]
 	);
-	return { height: y + MARGIN, gaps, yOf: scale, timeAt: (at) => scale.invert(at) };
+	return { height: y + MARGIN, gaps, yOf: (t) => (times.length > 0 ? scale(t) : 0), timeAt: (at) => scale.invert(at) };
 }
 
 /** Moments whose time is written beside the picture: after each gap, and at least every TICK pixels. */

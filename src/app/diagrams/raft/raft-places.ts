@@ -160,7 +160,8 @@ function addFoot(places: RaftPlaces, view: RaftViewModel, { width, words, hasLog
 	places.height += height;
 	if (isShared)
 		addStubs(places.workers, workers, { x: width - workersWidth - 8, y: y - STUB.row / 2, width: workersWidth });
-	else places.height += addStubs(places.workers, workers, { x: MARGIN, y: places.height, width: width - 2 * MARGIN });
+	else
+		places.height += addStubs(places.workers, workers, { x: MARGIN, y: places.height, width: width - 2 * MARGIN }) + 4;
 }
 
 /** Each side of a cut network has a frame of its own, from left to right. */

@@ -5,7 +5,7 @@ Takes a `ReplicasViewModel`.
 -->
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
-	import type { ReplicasViewModel } from '../../../core/view/replicas.ts';
+	import type { ReplicasViewModel, TaskMark } from '../../../core/view/replicas.ts';
 	import { replicasTwin } from '../../../core/view/twin.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
@@ -58,6 +58,13 @@ Takes a `ReplicasViewModel`.
 	);
 	let folded = $derived(view.columns.filter(({ key, history }) => history.length > 0 && !open.has(key)));
 
+	/** Beside the images, a running task says which of them it's pinned to. */
+	function statesOf(task: TaskMark, isNew: boolean): string[] {
+		const states = t.states(task, textNow, isNew);
+		if (!view.images || !task.digest || task.state !== 'running') return states;
+		return [`${states.at(-1)} @${task.digest}`, `@${task.digest}`, ...states];
+	}
+
 	function toggleAll(): void {
 		if (folded.length > 0) for (const column of view.columns) open.add(column.key);
 		else open.clear();
@@ -90,7 +97,7 @@ Takes a `ReplicasViewModel`.
 					use:appear={{ moves }}
 					use:outlineChange={{ key: `${task.state} ${task.desired} ${task.health}`, reduced: stage.reduced }}
 				>
-					<TaskBox {place} states={t.states(task, textNow, isNew)} {isNew} patterns={uid} />
+					<TaskBox {place} states={statesOf(task, isNew)} {isNew} patterns={uid} />
 					<rect class="change" x="-2" y="-2" width={width + 4} height={height + 4} rx="6" />
 				</g>
 				<rect class="ring" x="-2.5" y="-2.5" width={width + 5} height={height + 5} rx="6.5" />
@@ -103,7 +110,7 @@ Takes a `ReplicasViewModel`.
 	<div use:bands.observe>
 		<ReplicasVisitors {view} room={room.width} {words} {onfocus} {onmenu} />
 		<div class="bands">
-			<ReplicasServices {view} {words} patterns={uid} detail={form === 'columns' ? 'most' : 'less'} />
+			<ReplicasServices {view} {words} patterns={uid} detail={form === 'columns' && !view.images ? 'most' : 'less'} />
 			{#if view.earlier > 0 && form === 'columns'}
 				<button class="button ghost small page-sized" onclick={toggleAll}
 					>{folded.length > 0 ? t.showHistory : t.hideHistory}</button

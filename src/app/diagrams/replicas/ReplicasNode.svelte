@@ -31,6 +31,7 @@
 	{@const { key, mark } = node}
 	<g
 		class="node {nodeLook(mark)}"
+		transform={translate(place)}
 		data-mark="node {key}"
 		data-machine={mark.machine}
 		data-seq={mark.seq}

@@ -26,4 +26,4 @@ export function taskOfContainer({ name, taskId }: { name: string; taskId: string
 export const imageName = ({ repository, tag }: ImageName): string => (tag === '' ? repository : `${repository}:${tag}`);
 
 /** Enough of a digest to tell it from the others. */
-export const shortDigest = ({ digest }: ImageName): string => digest.replace('sha256:', '').slice(0, 7);
+export const shortDigest = ({ digest }: Pick<ImageName, 'digest'>): string => digest.replace('sha256:', '').slice(0, 7);

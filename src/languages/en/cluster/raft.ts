@@ -16,8 +16,9 @@ export const raft = {
 			.trim(),
 	/** Beside its name. */
 	worker(mark: MachineMark): string {
-		const state = machine.state(mark);
-		return state === 'Ready' ? machine.kind.worker : `${machine.kind.worker}, ${state}`;
+		const kind = mark.shape === 'manager' ? 'not in Raft' : machine.kind.worker;
+		const state = machine.condition[mark.condition] || machine.state(mark);
+		return state === 'Ready' ? kind : `${kind}, ${state}`;
 	},
 	outsider: (mark: MachineMark): string => (mark.condition === 'down' ? 'Docker is stopped' : machine.head(mark)),
 	role: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', stopped: 'Down', unknown: 'Unknown' },

@@ -13,8 +13,9 @@ export const raft: Words['raft'] = {
 	rings: (hasTimers: boolean, hasLeader: boolean): string =>
 		`${hasLeader ? '双线框：领导者（Leader）。' : ''}${hasTimers ? '灰色外圈：发起选举前的倒计时。' : ''}`,
 	worker(mark: MachineMark): string {
-		const state = machine.state(mark);
-		return state === 'Ready' ? machine.kind.worker : `${machine.kind.worker}，${state}`;
+		const kind = mark.shape === 'manager' ? '未参与 Raft' : machine.kind.worker;
+		const state = machine.condition[mark.condition] || machine.state(mark);
+		return state === 'Ready' ? kind : `${kind}，${state}`;
 	},
 	outsider: (mark: MachineMark): string => machine.head(mark),
 	role: { leader: '领导者', follower: '跟随者', candidate: '候选者', stopped: '已停止', unknown: '未知' },
