@@ -166,7 +166,15 @@
 					aria-label={settings.t.diagramNames[workspace.focus][0]}
 				>
 					{#if drawn && large}
-						<LiveDiagram {session} name={large} form={settings.asText ? 'text' : 'full'} {narrow} {drawn} {onmenu} />
+						<LiveDiagram
+							{session}
+							name={large}
+							canLook={hasBar}
+							form={settings.asText ? 'text' : 'full'}
+							{narrow}
+							{drawn}
+							{onmenu}
+						/>
 						{#if settings.asText && hasFaults && BREAKING.now}
 							<div class="broken page-sized"><BREAKING.now.BrokenList {session} /></div>
 						{/if}

@@ -10,9 +10,11 @@
 		session: Session;
 		name: DiagramName;
 		drawn: Drawn;
+		/** The page has a way back from the past, so a click can lead there. */
+		canLook?: boolean;
 	}
 
-	let { session, name, form, narrow, drawn, onmenu }: Props = $props();
+	let { session, name, form, narrow, drawn, canLook = false, onmenu }: Props = $props();
 	const { settings, workspace } = useApp();
 	let Diagram = $derived(diagramComponent(name));
 	// Each apart, so that a frame or a heartbeat only redraws what shows it.
@@ -55,6 +57,6 @@
 		{watch}
 		{onpick}
 		{onmenu}
-		onlook={(t) => void session.time.look(t)}
+		onlook={canLook ? (t) => void session.time.look(t) : undefined}
 	/>
 {/if}

@@ -49,14 +49,15 @@ export function waitsOf(rollouts: Rollouts, life: TaskLife, now: number): Wait[]
 
 export const isByHand = ({ updateMessage }: ServiceSummary): boolean => updateMessage.startsWith('manually');
 
-/** Oldest first. Each update begins one of its own. */
+/** Oldest first. Each update begins one of its own, and so does a power cut while all is calm. */
 export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: ServiceSummary, now: number): Episode[] {
-	const spans: (Episode & { begins?: 'always' | 'after routine' })[] = [];
+	const spans: (Episode & { role?: 'update' | 'completion' | 'power cut' })[] = [];
 	const add = (from: number, to: number, weight: number = WEIGHT.routine): void =>
 		void spans.push({ from, to, weight });
 	for (const { t, service: then } of known.milestones) {
 		const isAskedFor = then.updateState === 'updating' || (then.updateState === 'rollback_started' && isByHand(then));
-		spans.push({ from: t, to: t, weight: WEIGHT.update, ...(isAskedFor && { begins: 'always' }) });
+		const role = isAskedFor ? 'update' : then.updateState.endsWith('completed') && 'completion';
+		spans.push({ from: t, to: t, weight: WEIGHT.update, ...(role && { role }) });
 	}
 	for (const { from, to } of known.waits) add(from, to);
 	const listens = isServer(service, [...known.slots.values()].flat());
@@ -64,7 +65,7 @@ export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: Serv
 		for (const [i, life] of slot.entries()) {
 			const { phases, checks, end } = life;
 			const born = phases[0]!.t;
-			if (end?.why === 'power') spans.push({ from: end.t, to: end.t, weight: WEIGHT.trouble, begins: 'after routine' });
+			if (end?.why === 'power') spans.push({ from: end.t, to: end.t, weight: WEIGHT.trouble, role: 'power cut' });
 			else if (end && hasDied(life)) add(i > 0 && hasDied(slot[i - 1]!) ? born : end.t, end.t, WEIGHT.trouble);
 			else if (end) add(end.t, end.t);
 			else if (!hasStarted(life) && life.task.err !== '') add(born, born, WEIGHT.trouble);
@@ -87,9 +88,11 @@ export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: Serv
 		}
 	}
 	const episodes: Episode[] = [];
-	for (const { from, to, weight, begins } of spans.sort((a, b) => a.from - b.from)) {
+	let isCalm = true;
+	for (const { from, to, weight, role } of spans.sort((a, b) => a.from - b.from)) {
 		const last = episodes.at(-1);
-		const isNew = begins === 'always' || (begins && last?.weight === WEIGHT.routine);
+		const isNew = role === 'update' || (role === 'power cut' && (isCalm || last?.weight === WEIGHT.routine));
+		if (role) isCalm = role === 'completion';
 		if (!last || isNew || from > last.to + QUIET_MS) episodes.push({ from, to, weight });
 		else Object.assign(last, { to: Math.max(last.to, to), weight: Math.max(last.weight, weight) });
 	}

@@ -94,7 +94,8 @@ export function lifeStory(bar: LifeBar, rollout: Rollout, language: Language): s
 }
 
 /** The most frequent reason; '' if nobody has failed. */
-export function whyFailed({ failures }: VisitorsRow, language: Language): string {
+export function whyFailed({ failures, cutBy }: VisitorsRow, language: Language): string {
+	if (cutBy) return WORDS[language].rollout.cutBy(cutBy);
 	const counts = new Map<string, number>();
 	for (const { failure } of failures) {
 		const reason = WORDS[language].visitors.reason(failure);

@@ -29,6 +29,8 @@ export interface Rollout {
 	status: UpdateState | 'node lost' | 'looping' | 'died' | 'drained' | 'pending' | 'changing' | 'steady';
 	/** How many tasks were in service at `to`. */
 	running: number;
+	/** Those that were lost, or else drained. */
+	nodes: string[];
 	/** The task that says best what went wrong. */
 	culprit: LifeBar | undefined;
 	update: Update | undefined;
@@ -79,6 +81,8 @@ export interface LifeBar {
 export interface VisitorsRow extends Pick<VisitLog, 'served' | 'failures'> {
 	site: string;
 	failed: number;
+	/** The task at whose end most of them failed, after they had been waiting. */
+	cutBy: string | undefined;
 	/** The picture has come to rest, but they're failing now. */
 	isFailingNow: boolean;
 }
@@ -93,6 +97,8 @@ export interface RolloutChoice {
 const MARGIN = { share: 0.14, ms: 4000 } as const;
 /** Of a restart loop, so many rounds are shown. */
 const MOST_ROUNDS = 7;
+/** What's less far apart happens at the same time. */
+export const MOMENT_MS = 1000;
 const MOST_ROWS = 60;
 const DEFAULT_PACE: UpdatePace = { parallelism: 1, delayMs: 0, order: 'stop-first' };
 
@@ -126,6 +132,10 @@ export function rolloutView(cluster: ClusterView, clock = 0, choice: RolloutChoi
 
 const bornAt = ({ phases }: TaskLife): number => phases[0]!.t;
 
+/** A replacement that a rollback or an update made needless at once. It would only be an empty lane. */
+const isFleeting = (life: TaskLife): boolean =>
+	life.end?.why === 'dropped' && !hasDied(life) && life.end.t - bornAt(life) < MOMENT_MS;
+
 /** The time to show. It stops growing a little after the last change, so that the episode stays readable. */
 function windowOf({ known, episodes, episode }: Candidate, now: number) {
 	const index = episodes.indexOf(episode);
@@ -142,7 +152,8 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const { service, known } = candidate;
 	const window = windowOf(candidate, now);
 	const { start, from, to } = window;
-	const isShown = (life: TaskLife): boolean => bornAt(life) <= to && (life.end?.t ?? Infinity) >= Math.max(from, start);
+	const isShown = (life: TaskLife): boolean =>
+		!isFleeting(life) && bornAt(life) <= to && (life.end?.t ?? Infinity) >= Math.max(from, start);
 	const all = [...known.slots.values()].flat();
 	const lives = all.filter(isShown).sort((a, b) => bornAt(a) - bornAt(b));
 	const milestones = known.milestones.filter(({ t }) => t >= start && t <= to);
@@ -159,11 +170,12 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const barOf = (life: TaskLife): LifeBar => {
 		const { task, machine, phases } = life;
 		const end = life.end && life.end.t <= to ? life.end : undefined;
-		const isRefused = end ? end.why === 'dropped' && hasDied(life) : task.state === 'pending';
+		const pending = !end && life.pending && life.pending.to > to ? life.pending.why : '';
+		const isRefused = end?.why === 'dropped' && hasDied(life);
 		return {
 			id: task.id,
 			name: task.slot > 0 ? `${shortName}.${task.slot}` : shortName,
-			machine,
+			machine: pending && task.slot > 0 ? '' : machine,
 			version: labelOf(life),
 			isOld: templateKey(task) !== wanted,
 			phases: clipped(
@@ -178,7 +190,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 			waits: inView(waitsOf(rollouts, life, now)),
 			end,
 			isFailure: end !== undefined && (hasDied(life) || end.why === 'power' || end.why === 'killed'),
-			error: isRefused ? task.err : end?.why === 'unhealthy' ? (life.output ?? '') : '',
+			error: isRefused ? task.err : end?.why === 'unhealthy' ? (life.output ?? '') : pending,
 			seq: cluster.seqOf(`task ${task.id}`)
 		};
 	};
@@ -195,12 +207,18 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	// A change of the service that replaces nothing clears its update's state.
 	const isStuck = window.later === undefined && service.updateState.endsWith('paused');
 	const state = isStuck ? (service.updateState as UpdateState) : flags.at(-1)?.state;
-	const holds = state?.endsWith('completed') || window.later !== undefined || state === service.updateState;
+	const isOvertaken = culprit?.end && culprit.end.why !== 'killed' && culprit.end.t > (flags.at(-1)?.t ?? 0);
+	const holds = state?.endsWith('completed')
+		? !isOvertaken
+		: window.later !== undefined || state === service.updateState;
+	const lost = bars.filter((bar) => bar.end?.why === 'power' || isUnheard(bar));
+	const troubled = lost.length > 0 ? lost : lives.filter(({ isEvicted }) => isEvicted);
 	return {
 		...window,
 		service: { id: service.id, name: service.name, seq: cluster.seqOf(`service ${service.id}`) },
 		status: state && holds ? state : statusOf(rows, culprit, lives),
 		running: bars.filter(isUp).length,
+		nodes: [...new Set(troubled.map(({ machine }) => machine))].sort(byName),
 		culprit,
 		update: aim && updateOf(aim, bars, lives),
 		flags: flags.filter(({ t }) => t >= from),
@@ -215,9 +233,25 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 			const { tally, everyMs } = cluster.visitors.get(site)!;
 			const isLater = (log?.failures.at(-1)?.t ?? 0) > to && window.later === undefined;
 			const failed = failures.length;
-			return [{ site, served, failures, failed, isFailingNow: isLater && everyMs > 0 && tally.isFailing }];
+			return [
+				{
+					site,
+					served,
+					failures,
+					failed,
+					cutBy: cutBy(failures, bars),
+					isFailingNow: isLater && everyMs > 0 && tally.isFailing
+				}
+			];
 		})
 	};
+}
+
+function cutBy(failures: VisitLog['failures'], bars: readonly LifeBar[]): string | undefined {
+	const failedAt = (end: Ending): number =>
+		failures.filter(({ t, ms }) => ms > MOMENT_MS && Math.abs(t - end.t) < MOMENT_MS / 2).length;
+	const cutters = bars.filter(({ end }) => end && failedAt(end) > 0);
+	return cutters.reduce((sum, { end }) => sum + failedAt(end!), 0) > failures.length / 2 ? cutters[0]!.name : undefined;
 }
 
 function labelsOf(service: ServiceSummary, lives: readonly TaskLife[]): (life: TaskLife) => string {

@@ -105,10 +105,7 @@
 		>
 			{#if aimed !== undefined}<title>{words.look(clock(aimed))}</title>{/if}
 			<rect class="plot" x={left} y={top} width={right - left} height={bottom - top} />
-			{#each places.flags.filter(({ state }) => isAlarm(state)) as { x, t }, i (i)}
-				{@const until = places.x(rollout.flags.find((flag) => flag.t > t)?.t ?? rollout.to)}
-				<rect class="band" {x} y={top} width={until - x} height={bottom - top} />
-			{/each}
+			<path class="band" d={cells(places.bands, (top + bottom) / 2, bottom - top)} />
 			<path class="grid" d={places.grid.map((x) => `M${x} ${top}V${bottom}`).join('')} />
 			{#each places.brackets as bracket, i (i)}<WaitBracket {bracket} />{/each}
 			{#each places.flags as { x, y, state }, i (i)}
@@ -123,7 +120,7 @@
 					label={words.about(`${bar.name} ${words.bar(bar)}`, lifeStory(bar, rollout, language))}
 				/>
 			{/each}
-			{#each places.strips as { row, y, served, failed } (row.site)}
+			{#each places.strips as { row, y, served, failed, waited } (row.site)}
 				<g
 					data-mark="visitors {row.site}"
 					data-seq={row.failures.at(-1)?.seq}
@@ -131,6 +128,7 @@
 					{role}
 					aria-label={words.about(row.site, `${words.failed(row)} ${whyFailed(row, language)}`)}
 				>
+					<path class="failed" d={cells(waited, y + 6, 2)} />
 					<path class="served" d={cells(served, y, 6)} />
 					<path class="failed" d={cells(failed, y, 14)} />
 					<rect class="ring" x={left - 3} y={y - 9} width={right - left + 6} height="18" rx="4" />
@@ -199,6 +197,10 @@
 
 	.bad {
 		fill: var(--bad-ink);
+		stroke: var(--paper);
+		stroke-width: 4;
+		stroke-linejoin: round;
+		paint-order: stroke;
 	}
 
 	.ok {

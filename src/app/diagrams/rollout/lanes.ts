@@ -64,7 +64,15 @@ export function placeBar(
 			const hidden = Math.max(isBeforeStart(phase) ? coveredUntil : 0, phase === 'waiting' ? (delay?.to ?? 0) : 0);
 			return { phase, span: [x(Math.max(from, hidden)), x(to)] as const };
 		})
-		.filter(({ phase, span }) => span[1] - span[0] >= (isBeforeStart(phase) ? 3 : 0.5));
+		.filter(
+			({ phase, span }) =>
+				span[1] - span[0] >= (phase === 'waiting' ? 6 : phase === 'listening' || phase === 'running' ? 0.5 : 2)
+		);
+	// A pull that's too short to be seen doesn't cut the wait in two.
+	for (let i = phases.length - 1; i > 0; i--) {
+		const [one, next] = [phases[i - 1]!, phases[i]!];
+		if (one.phase === next.phase) phases.splice(i - 1, 2, { phase: one.phase, span: [one.span[0], next.span[1]] });
+	}
 	// Where checks are too close, the later ones matter more.
 	const checks: BarPlace['checks'] = [];
 	for (const { t, result } of [...bar.checks].reverse())

@@ -1,7 +1,15 @@
 import { max, range, scaleLinear, sum, tickStep, ticks, type ScaleLinear } from 'd3';
 import type { Wait } from '../../../core/view/fold/task-life.ts';
 import { countdown, countdowns, whyFailed } from '../../../core/view/rollout-twin.ts';
-import type { LifeBar, Rollout, UpdateState, VisitorsRow } from '../../../core/view/rollout.ts';
+import {
+	isUnheard,
+	MOMENT_MS,
+	nextWait,
+	type LifeBar,
+	type Rollout,
+	type UpdateState,
+	type VisitorsRow
+} from '../../../core/view/rollout.ts';
 import { WORDS } from '../../../core/view/words/words.ts';
 import type { Words } from '../../../languages/en/cluster.ts';
 import type { Language } from '../../../languages/table.ts';
@@ -38,8 +46,10 @@ export class RolloutPlaces {
 	readonly flags: { t: number; state: UpdateState; x: number; y: number; tag: Span | undefined }[] = [];
 	readonly brackets: Bracket[] = [];
 	readonly bars: { bar: LifeBar; place: BarPlace }[] = [];
-	readonly strips: { row: VisitorsRow; y: number; served: Span[]; failed: Span[] }[] = [];
+	readonly strips: { row: VisitorsRow; y: number; served: Span[]; failed: Span[]; waited: Span[] }[] = [];
 	readonly legend: { key: LegendKey; x: number; y: number }[] = [];
+	/** Times of pauses and rollbacks. */
+	readonly bands: Span[];
 	readonly grid: number[] = [];
 	/** Of the part that has the time axis. */
 	readonly top: number;
@@ -62,8 +72,20 @@ export class RolloutPlaces {
 		const names = [this.words.updateRow, ...rollout.rows.map(({ name }) => name)];
 		if (rollout.visitors.length > 0) names.push(WORDS[language].visitors.title);
 		if (rollout.visitors.length > 1) names.push(...rollout.visitors.map(({ site }) => site));
-		const left = PAD + (size === 'peek' ? 0 : Math.min(width / 5, max(names, widthOf)!) + 10);
+		const left =
+			PAD +
+			(size === 'peek'
+				? 0
+				: Math.min(
+						width / 5,
+						max(names, (name) => widthOf(name))!
+					) + 10);
 		this.scale = scaleLinear(domainOf(rollout), [left, this.edge - (this.hasNotes ? NOTES : 0)]).clamp(true);
+		// In a long restart loop, the pause may have begun before what's shown.
+		const states = rollout.flags.length > 0 ? rollout.flags : [{ t: rollout.from, state: rollout.status }];
+		this.bands = states.flatMap(({ t, state }, i): Span[] =>
+			isAlarm(state) ? [[this.x(t), this.x(states[i + 1]?.t ?? rollout.to)]] : []
+		);
 		this.placeHead();
 		this.top = this.height;
 		if (rollout.flags.length + rollout.waits.length > 0) this.placeUpdate();
@@ -211,7 +233,13 @@ export class RolloutPlaces {
 		if (!phases.some((one) => isSolid(one) && labels.put(names, inside(one.span), y, bar.isOld ? 'plain' : 'inverse')))
 			phases.some((one) => !isSolid(one) && labels.put(names, inside(one.span), y, 'plain', true));
 		const after = Math.max(span[1], ...brackets.map(({ to }) => to)) + 9;
-		if (bar.isFailure || bar.end?.why === 'exited')
+		for (const one of phases)
+			if (one.phase === 'pulling' || one.phase === 'starting')
+				labels.put([words.legend[one.phase]], inside(one.span), y, 'quiet', true);
+		if (nextWait(bar.waits, this.rollout)?.kind === 'unnoticed') return;
+		if (!bar.end && bar.error) labels.put([words.pending], [after, limit], y, 'bad');
+		else if (isUnheard(bar)) labels.put([words.markedDown(bar.machine), 'Down'], [after, limit - 4], y, 'bad');
+		else if (bar.isFailure || bar.end?.why === 'exited')
 			labels.put(words.ending(bar), [after, limit - 4], y, bar.isFailure ? 'bad' : 'quiet');
 	}
 
@@ -220,7 +248,9 @@ export class RolloutPlaces {
 		const y = this.nextLine(LINE) + 1;
 		const [from = 0, to = 0] = this.scale.domain();
 		const step = Math.max(1000, tickStep(from, to, (x(to) - x(from)) / 8));
-		const strip = { row, y, served: [] as Span[], failed: [] as Span[] };
+		// How long those who failed had been waiting.
+		const waited = row.failures.filter(({ ms }) => ms > MOMENT_MS).map(({ t, ms }): Span => [x(t - ms), x(t)]);
+		const strip = { row, y, waited, served: [] as Span[], failed: [] as Span[] };
 		for (const t of range(Math.floor(from / step) * step, rollout.to + 1, step)) {
 			const cell: Span = [x(t), Math.max(x(t) + 1, x(Math.min(t + step, rollout.to)) - 1.5)];
 			if (row.failures.some((failure) => failure.t >= t && failure.t < t + step)) strip.failed.push(cell);

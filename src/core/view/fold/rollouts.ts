@@ -130,9 +130,13 @@ function serviceIn({ services }: Rollouts, id: string): ServiceLife {
 	return services.get(id)!;
 }
 
+const isPaused = ({ updateState }: ServiceLife): boolean => updateState.endsWith('paused');
+
 function foldService(known: ServiceLife, service: ServiceSummary, t: number): void {
 	if (service.updateState !== known.updateState && service.updateState !== '') append(known.milestones, { t, service });
 	known.updateState = service.updateState;
+	// A paused update's delays run on, but nothing follows them.
+	if (isPaused(known)) for (const wait of known.waits) wait.to = Math.min(wait.to, t);
 }
 
 function forget({ lives }: Rollouts, old: readonly TaskLife[]): void {
@@ -145,6 +149,8 @@ function foldTask(rollouts: Rollouts, event: EventOf<'task.state' | 'task.gone'>
 	if (!life) return;
 	life.task = task;
 	life.machine = event.node || life.machine;
+	if (task.state === 'pending' && task.err !== '') life.pending = { why: task.err, to: Infinity };
+	else if (life.pending) life.pending.to = Math.min(life.pending.to, t);
 	// Of a real swarm, there may be no more to know than what its managers say.
 	if (task.state === 'running' && !hasStarted(life)) enter(life, 'started', t);
 	const isOver = isEnded(task.state) || event.type === 'task.gone';
@@ -192,9 +198,10 @@ function foldLifeEvent(rollouts: Rollouts, event: EventOf<'life'>): void {
 		for (const life of rollouts.lives.values())
 			if (life.machine === event.machine) unrouteLost(life, t, (sender) => sender === where);
 	} else {
-		const waits = rollouts.services.get(event.serviceId)?.waits ?? [];
-		if (event.what === 'update over') cutShort(waits, where, t);
-		else append(waits, { ...waitOf(event.what, t, event.ms), where }, MOST_WAITS);
+		const known = rollouts.services.get(event.serviceId);
+		if (!known || isPaused(known)) return;
+		if (event.what === 'update over') cutShort(known.waits, where, t);
+		else append(known.waits, { ...waitOf(event.what, t, event.ms), where }, MOST_WAITS);
 	}
 }
 

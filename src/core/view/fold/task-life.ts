@@ -39,6 +39,8 @@ export interface TaskLife {
 	fate?: Ending['why'];
 	/** Of the check that made it unhealthy. */
 	output?: string;
+	/** Why the scheduler found no node for it, and until when. */
+	pending?: { why: string; to: number };
 	/** Its node was drained. */
 	isEvicted?: true;
 	end?: Ending;

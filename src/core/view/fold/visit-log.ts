@@ -8,8 +8,8 @@ import type { SeenEvent } from '../cluster.ts';
 export interface VisitLog {
 	/** Stretches in which visitors were served, between two that failed. */
 	served: { from: number; to: number }[];
-	/** The latest ones. */
-	failures: { t: number; seq: number; failure: VisitFailure }[];
+	/** The latest ones. Each had been waiting for `ms`. */
+	failures: { t: number; ms: number; seq: number; failure: VisitFailure }[];
 	/** How many had been served at the last failure, and when that was. */
 	count: number;
 	since: number;
@@ -18,7 +18,7 @@ export interface VisitLog {
 const MOST_KEPT = 2000;
 
 export function logVisit(logs: Map<string, VisitLog>, event: Extract<SeenEvent, { type: 'visit' }>): void {
-	const { site, t, seq, tally, failure } = event;
+	const { site, t, ms, seq, tally, failure } = event;
 	const log = logs.get(site) ?? { served: [], failures: [], count: 0, since: t };
 	logs.set(site, log);
 	if (tally.served + tally.failed === 1) Object.assign(log, { count: 0, since: t });
@@ -30,5 +30,5 @@ export function logVisit(logs: Map<string, VisitLog>, event: Extract<SeenEvent, 
 	if (!failure) return;
 	log.count = tally.served;
 	log.since = t;
-	if (log.failures.push({ t, seq, failure }) > MOST_KEPT) log.failures.shift();
+	if (log.failures.push({ t, ms, seq, failure }) > MOST_KEPT) log.failures.shift();
 }

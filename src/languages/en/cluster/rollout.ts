@@ -1,7 +1,7 @@
 import type { Wait } from '../../../core/view/fold/task-life.ts';
 import type { LifeBar, Rollout, Update, VisitorsRow } from '../../../core/view/rollout.ts';
 import { THIN } from '../../../core/view/words/common.ts';
-import { batch, count } from './phrases.ts';
+import { batch, count, listSome } from './phrases.ts';
 
 const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(ms < 1000 ? 1 : 0))}${THIN}s`;
 
@@ -14,7 +14,7 @@ export const rollout = {
 	},
 	choose: { service: 'Service', automatic: 'Latest change', earlier: 'Earlier change', later: 'Later change' },
 	about: (name: string, text: string): string => `${name}: ${text}`,
-	status: ({ status, running, update }: Rollout): string =>
+	status: ({ status, running, update, nodes }: Rollout): string =>
 		({
 			updating: 'Updating',
 			paused: 'Update paused because a new task failed',
@@ -22,16 +22,16 @@ export const rollout = {
 			rollback_started: update?.isByHand ? 'Rolling back on request' : 'Update failed, rolling back',
 			rollback_paused: 'Rollback paused because a task failed',
 			rollback_completed: update?.isByHand ? 'Rolled back on request' : 'Update failed and was rolled back',
-			'node lost': `A node was lost, ${count(running, 'task is', 'tasks are')} running`,
+			'node lost': `Lost ${listSome(nodes)}, ${count(running, 'task is', 'tasks are')} running`,
 			looping: 'Tasks keep ending and being replaced',
 			died: 'A task has ended unexpectedly',
-			drained: 'A node was drained, so its tasks have to stop',
+			drained: `Draining ${listSome(nodes)} stops the tasks there`,
 			pending: 'Waiting for a suitable node',
 			changing: `${count(running, 'task is', 'tasks are')} ready`,
 			steady: `${count(running, 'task is', 'tasks are')} running`
 		})[status],
-	update: ({ old, wanted, parallelism, order, hasCheck }: Update): string =>
-		`${wanted && old.length > 0 ? `${old.join(', ')} → ${wanted}, ` : ''}${batch(parallelism)}, ${order}, ${hasCheck ? 'with a' : 'no'} health check`,
+	update: ({ old, wanted, parallelism, delayMs, order, hasCheck }: Update): string =>
+		`${wanted && old.length > 0 ? `${old.join(', ')} → ${wanted}, ` : ''}${batch(parallelism)}, ${delayMs > 0 ? `delay ${seconds(delayMs)}, ` : ''}${order}, ${hasCheck ? 'with a' : 'no'} health check`,
 	cause({ name, version, machine, end, error, isFailure }: LifeBar): string {
 		const who = version ? `${name} (${version})` : name;
 		if (!end && error) return `${who} can't be scheduled: ${error}`;
@@ -64,7 +64,7 @@ export const rollout = {
 			monitor: ['monitoring', 'monitor'],
 			grace: ['grace period', 'grace'],
 			restart: ['restart delay', 'delay'],
-			unnoticed: ['not marked Down for', 'unnoticed'],
+			unnoticed: ['managers wait for a heartbeat:', 'unnoticed for', 'unnoticed'],
 			check: ['interval']
 		}[kind];
 		return [...names.map((name) => `${name} ${seconds(ms)}`), seconds(ms)];
@@ -76,7 +76,7 @@ export const rollout = {
 				monitor: 'Monitoring ends',
 				grace: 'Grace period ends',
 				restart: 'Restart delay ends',
-				unnoticed: `${machine} is marked Down`,
+				unnoticed: `Marking ${machine} Down`,
 				check: 'Next health check'
 			}[kind]
 		} in ${left}${THIN}s`,
@@ -101,12 +101,15 @@ export const rollout = {
 		failed: 'check failed',
 		ignored: 'check failed in start period'
 	},
+	markedDown: (machine: string): string => `${machine} marked Down`,
+	pending: 'Pending: no suitable node',
+	cutBy: (task: string): string => `they were still in progress when ${task} ended`,
 	updateRow: 'Update',
 	now: 'now',
 	settled: 'no changes since',
 	tick: (ms: number, inMinutes: boolean): string => (inMinutes ? `${ms / 60_000}${THIN}min` : seconds(ms)),
 	failed: ({ failed, isFailingNow }: VisitorsRow): string =>
-		`${failed === 0 ? 'No requests' : count(failed, 'request')} failed${isFailingNow ? (failed > 0 ? ', and more since' : ', but they do now') : ''}`,
+		`${failed === 0 ? 'No requests' : count(failed, 'request')} failed${isFailingNow ? (failed > 0 ? ', and more later' : ', but they do now') : ''}`,
 	leftOut: (rows: number): string => `${count(rows, "more replica isn't", "more replicas aren't")} shown`,
 	look: (time: string): string => `Go back to ${time}`,
 	tables: {

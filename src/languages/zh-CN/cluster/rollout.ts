@@ -1,5 +1,5 @@
 import type { Words } from '../../en/cluster.ts';
-import { batch } from './phrases.ts';
+import { batch, listSome } from './phrases.ts';
 
 const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(ms < 1000 ? 1 : 0))} 秒`;
 
@@ -12,7 +12,7 @@ export const rollout: Words['rollout'] = {
 	},
 	choose: { service: '服务', automatic: '最近的变化', earlier: '上一次变化', later: '下一次变化' },
 	about: (name, text) => `${name}：${text}`,
-	status: ({ status, running, update }) =>
+	status: ({ status, running, update, nodes }) =>
 		({
 			updating: '正在更新',
 			paused: '新任务失败，更新已暂停',
@@ -20,16 +20,16 @@ export const rollout: Words['rollout'] = {
 			rollback_started: update?.isByHand ? '正在手动回滚' : '更新失败，正在回滚',
 			rollback_paused: '任务失败，回滚已暂停',
 			rollback_completed: update?.isByHand ? '已手动回滚' : '更新失败，已自动回滚',
-			'node lost': `有节点失联，${running} 个任务正在运行`,
+			'node lost': `${listSome(nodes)}失联，${running} 个任务正在运行`,
 			looping: '任务反复退出，又反复被替换',
 			died: '有任务意外结束',
-			drained: '节点被排空，上面的任务必须停止',
+			drained: `${listSome(nodes)}被排空，上面的任务必须停止`,
 			pending: '正在等待合适的节点',
 			changing: `${running} 个任务已就绪`,
 			steady: `${running} 个任务正在运行`
 		})[status],
-	update: ({ old, wanted, parallelism, order, hasCheck }) =>
-		`${wanted && old.length > 0 ? `${old.join('、')} → ${wanted}，` : ''}${batch(parallelism, '替换')}，${order}，${hasCheck ? '有' : '没有'}健康检查`,
+	update: ({ old, wanted, parallelism, delayMs, order, hasCheck }) =>
+		`${wanted && old.length > 0 ? `${old.join('、')} → ${wanted}，` : ''}${batch(parallelism, '替换')}，${delayMs > 0 ? `间隔 ${seconds(delayMs)}，` : ''}${order}，${hasCheck ? '有' : '没有'}健康检查`,
 	cause({ name, version, machine, end, error, isFailure }) {
 		const who = version ? `${name}（${version}）` : `${name} `;
 		if (!end && error) return `${who}无法调度：${error}`;
@@ -61,7 +61,7 @@ export const rollout: Words['rollout'] = {
 			monitor: ['观察期'],
 			grace: ['宽限期'],
 			restart: ['重启延迟', '延迟'],
-			unnoticed: ['标记为 Down 前等待', '未察觉'],
+			unnoticed: ['管理节点等待心跳', '未察觉'],
 			check: ['检查间隔']
 		}[kind];
 		return [...names.map((name) => `${name} ${seconds(ms)}`), seconds(ms)];
@@ -96,6 +96,9 @@ export const rollout: Words['rollout'] = {
 		failed: '检查失败',
 		ignored: '启动期内检查失败'
 	},
+	markedDown: (machine) => `${machine} 被标记为 Down`,
+	pending: 'Pending：没有合适的节点',
+	cutBy: (task) => `${task} 结束时，这些请求还没处理完`,
 	updateRow: '更新',
 	now: '现在',
 	settled: '此后没有变化',
