@@ -22,7 +22,7 @@ const LATE_MS = 1000;
 export function hasDied({ end, task }: TaskLife): boolean {
 	if (end?.why === 'dropped') return task.state === 'rejected' || task.state === 'failed';
 	if (end?.why === 'exited') return end.code !== 0 || task.desired !== 'complete';
-	return end?.why === 'unhealthy' || end?.why === 'memory';
+	return end?.why === 'unhealthy' || end?.why === 'memory' || end?.why === 'interrupted';
 }
 
 /** Whether its tasks are only of use once they're listening. Of a real swarm, whose tasks are never `routed`, that isn't known. */

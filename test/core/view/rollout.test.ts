@@ -36,11 +36,15 @@ describe('the Rollout diagram', () => {
 	});
 
 	it('sends a task requests after a power cut, while its node is not yet Down', () => {
-		const story = web().do('fault stop wrk1', 2);
+		const story = web().do('fault power off wrk1', 2);
 		expect(said(story)).toMatch(/wrk1 lost power.*Marking wrk1 Down in \d+ s/);
 		const { end, routed, waits } = viewOf(story.do('true', 60)).rollout!.culprit!;
 		expect(routed[0]!.to).toBeGreaterThan(end!.t + 2000);
 		expect(routed[0]!.to).toBeLessThan(waits[0]!.to);
+	});
+
+	it("tells a stop by the node's Docker from one by the swarm", () => {
+		expect(said(web().do('fault stop wrk1', 2))).toContain("the managers hadn't asked for that");
 	});
 
 	it('counts down the grace period of a program that ignores its signal', () => {

@@ -8,6 +8,7 @@ import {
 	exit,
 	foldDetail,
 	hasStarted,
+	start,
 	unroute,
 	waitOf,
 	type TaskLife,
@@ -68,7 +69,7 @@ export function foldRollouts(rollouts: Rollouts, event: SeenEvent, before: Clust
 			if (!life) return;
 			life.container = event.id;
 			lives.set(event.id, life);
-			if (event.state === 'running') enter(life, life.ports > 0 ? 'listening' : 'started', t);
+			if (event.state === 'running') start(life, t);
 			else if (event.state === 'exited') exit(life, t, event.exitCode);
 			else if (event.state === 'removed') endLife(life, t, hasStarted(life) ? 'stopped' : 'dropped');
 			return;

@@ -1,4 +1,5 @@
 import type { LifeDetail, TaskSummary } from '../../trace-events.ts';
+import { isWanted } from '../task-states.ts';
 
 /** 'started': its container is running, and nothing in it is listening. */
 export type LifePhase = 'waiting' | 'pulling' | 'started' | 'listening' | 'stopping';
@@ -13,8 +14,8 @@ export interface Wait {
 
 export interface Ending {
 	t: number;
-	/** 'killed': its grace period ran out. 'dropped': it never started. */
-	why: 'stopped' | 'killed' | 'exited' | 'unhealthy' | 'memory' | 'power' | 'dropped';
+	/** 'interrupted': it was stopped, but not by the swarm. 'killed': its grace period ran out. 'dropped': it never started. */
+	why: 'stopped' | 'interrupted' | 'killed' | 'exited' | 'unhealthy' | 'memory' | 'power' | 'dropped';
 	code: number;
 }
 
@@ -64,6 +65,17 @@ export function enter(life: TaskLife, phase: LifePhase, t: number): void {
 	if (!life.end && phaseOf(life) !== phase && phaseOf(life) !== 'stopping') append(life.phases, { t, phase });
 }
 
+/** A container may start after its task's end: its node hasn't heard of that, or somebody has started it by hand. */
+export function start(life: TaskLife, t: number): void {
+	if (life.end) {
+		append(life.phases, { t: life.end.t, phase: 'waiting' });
+		life.ports = 0;
+		delete life.end;
+		delete life.fate;
+	}
+	enter(life, life.ports > 0 ? 'listening' : 'started', t);
+}
+
 export function unroute({ routed }: TaskLife, t: number): void {
 	const last = routed.at(-1);
 	if (last) last.to = Math.min(last.to, t);
@@ -79,7 +91,8 @@ export function endLife(life: TaskLife, t: number, why: Ending['why'], code = 0)
 export function exit(life: TaskLife, t: number, code: number): void {
 	// A container can survive the kernel's killing one of its processes.
 	const fate = life.fate === 'unhealthy' || code === SIGKILL_CODE ? life.fate : undefined;
-	endLife(life, t, fate ?? (phaseOf(life) === 'stopping' ? 'stopped' : 'exited'), code);
+	const stop = isWanted(life.task) ? 'interrupted' : 'stopped';
+	endLife(life, t, fate ?? (phaseOf(life) === 'stopping' ? stop : 'exited'), code);
 }
 
 export function foldDetail(

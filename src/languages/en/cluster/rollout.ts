@@ -43,6 +43,7 @@ export const rollout = {
 			memory: `${who} ran out of memory and was killed (exit ${end.code})`,
 			dropped: `${who} couldn't start: ${error}`,
 			exited: `The program in ${who} exited with code ${end.code}`,
+			interrupted: `${who} was stopped on ${machine}, though the managers hadn't asked for that`,
 			stopped: ''
 		}[end.why];
 	},
@@ -50,6 +51,7 @@ export const rollout = {
 	/** Longest wording first, as in `wait`. */
 	ending: ({ end, machine, isFailure }: LifeBar): string[] =>
 		({
+			interrupted: ['stopped on its node', 'stopped'],
 			stopped: ['stopped'],
 			killed: ['killed after its grace period', 'killed'],
 			exited: [`exited with code ${end!.code}`, `exit ${end!.code}`],

@@ -41,12 +41,14 @@ export const rollout: Words['rollout'] = {
 			memory: `${who}内存不足，被强制终止（退出码 ${end.code}）`,
 			dropped: `${who}无法启动：${error}`,
 			exited: `${who}里的程序退出了，退出码是 ${end.code}`,
+			interrupted: `${who}在 ${machine} 上被停止了，但这不是管理节点的指令`,
 			stopped: ''
 		}[end.why];
 	},
 	bar: ({ version, machine }) => (machine ? `${version} 在 ${machine}`.trim() : version),
 	ending: ({ end, machine, isFailure }) =>
 		({
+			interrupted: ['在节点上被停止', '被停止'],
 			stopped: ['已停止'],
 			killed: ['宽限期结束，被强制终止', '强制终止'],
 			exited: [`退出码 ${end!.code}`],
