@@ -614,7 +614,16 @@ export type TraceEvent =
 	/** The round-robin order of one virtual server on one machine (whole list of task ids, in turn order). */
 	| { type: 'ingress.backends'; where: string; service: string; serviceId: string; port: number; tasks: string[] }
 	/** Request number n (from 1) leaves a client. */
-	| { type: 'ingress.request'; n: number; client: string; to: string; address: string; port: number }
+	| {
+			type: 'ingress.request';
+			n: number;
+			client: string;
+			to: string;
+			address: string;
+			port: number;
+			/** It's part of the journey of a command or the browser. */
+			isFollowed?: true;
+	  }
 	/** Hop a: the machine's port took it. rule: 'ingress' = published on every node; 'host' = this node's task. */
 	| {
 			type: 'ingress.accept';

@@ -53,8 +53,6 @@ export class ClusterView {
 	readonly changedAt = new Map<string, number>();
 	/** IDs of the tasks that its last change only moves to other nodes, by the service's ID. */
 	readonly toMove = new Map<string, readonly string[]>();
-	/** Requests that reached a port of each service, by its name. */
-	readonly received = new Map<string, number>();
 	/** By site. */
 	readonly visitors = new Map<string, VisitorsView>();
 	readonly images = noImages();
@@ -231,8 +229,7 @@ export class ClusterView {
 			case 'service.change':
 				this.changedAt.set(event.service.id, event.t);
 				this.toMove.set(event.service.id, event.toMove ?? []);
-				if (event.what === 'removed') this.received.delete(event.service.name);
-				else if (event.what === 'created') this.createdAt.set(event.service.id, event.t);
+				if (event.what === 'created') this.createdAt.set(event.service.id, event.t);
 				return;
 			case 'ingress.ports':
 				this.machine(event.where).ports = event.ports;
@@ -247,8 +244,6 @@ export class ClusterView {
 			default:
 				if (event.type.startsWith('raft.')) foldRaft(this.rafts, event);
 				else if (event.type.startsWith('ingress.')) this.requests = foldRequest(this.requests, event, this.machines);
-				if (event.type === 'ingress.accept')
-					this.received.set(event.service, (this.received.get(event.service) ?? 0) + 1);
 		}
 	}
 
