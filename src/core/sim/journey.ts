@@ -132,6 +132,14 @@ export function* travel(trace: Trace, to: Departure & Target, connecting: Proces
 		throw error;
 	}
 	leg.state = 'connected';
+	const hear = (text: string | undefined): string | undefined => {
+		if (!text || journey.isOver || leg.status > 0 || isGreeting(text)) return text;
+		leg.state = 'answered';
+		leg.answer ??= text;
+		leg.status = Number(/^HTTP\/[\d.]+ (\d{3})/.exec(text)?.[1] ?? 0);
+		own?.end();
+		return text;
+	};
 	return {
 		...connection,
 		write(text) {
@@ -139,14 +147,9 @@ export function* travel(trace: Trace, to: Departure & Target, connecting: Proces
 			return connection.write(text);
 		},
 		*read() {
-			const text = yield* connection.read();
-			if (text === undefined || leg.status > 0 || isGreeting(text)) return text;
-			leg.state = 'answered';
-			leg.answer ??= text;
-			leg.status = Number(/^HTTP\/[\d.]+ (\d{3})/.exec(text)?.[1] ?? 0);
-			own?.end();
-			return text;
+			return hear(yield* connection.read());
 		},
+		poll: () => hear(connection.poll()),
 		close() {
 			connection.close();
 			own?.end();

@@ -45,6 +45,7 @@ export function portRequests(view: ClusterView): PortRequests {
 			.sort((a, b) => b.seq - a.seq)
 			.slice(0, RECENT_SHOWN),
 		visits: [...view.visitors.values()]
+			.filter(({ everyMs }, _, all) => everyMs > 0 || all.every((one) => one.everyMs === 0))
 			.reverse()
 			.flatMap(({ site, everyMs }) => (sites.has(site) ? typicalVisit(sites.get(site)!, everyMs, view) : []))
 			.sort((a, b) => Number(failureOf(b) !== undefined) - Number(failureOf(a) !== undefined))

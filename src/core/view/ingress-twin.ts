@@ -7,7 +7,7 @@ import { WORDS } from './words/words.ts';
 export function storyOf(flight: Flight, language: Language): { headline: string; details: string[] } {
 	const words = WORDS[language].ingress;
 	const { path, failure, isWaiting } = flight;
-	const hops = path.slice(1, failure && !path.at(-1)!.to ? -1 : undefined).filter(({ to }) => to);
+	const hops = path.slice(1).filter(({ to }) => to);
 	return {
 		headline: failure ? words.failed(flight, failure) : isWaiting ? words.waiting(flight) : words.answered(flight),
 		details: [...hops.map(words.hop), flight.isPast ? words.hasChanged : ''].filter((text) => text !== '')

@@ -66,6 +66,8 @@ export interface Stage {
 	/** How a port is published; '' if it isn't. */
 	rule: NonNullable<Hop['rule']> | '';
 	isService: boolean;
+	/** Of a plain container: 'haproxy'. */
+	image?: string;
 	stops: Stop[];
 }
 
@@ -120,7 +122,7 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 		}))
 	}));
 	const stages = flight
-		? stagesOf(flight, ports, nodes)
+		? stagesOf(flight, ports, nodes, view)
 		: idleStages(ports.find(({ key }) => key === wanted) ?? ports[0], nodes);
 	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
 	countAnswers(stages, ways);
@@ -221,7 +223,8 @@ function idleStages(port: PublishedPort | undefined, nodes: readonly NodeColumn[
 function stagesOf(
 	{ from, path, address }: Flight,
 	ports: readonly PublishedPort[],
-	nodes: readonly NodeColumn[]
+	nodes: readonly NodeColumn[],
+	view: ClusterView
 ): Stage[] {
 	const client = stopAt(from.machine, from.name, { isChosen: true });
 	const stages = path.map((hop, i): Stage => {
@@ -240,7 +243,9 @@ function stagesOf(
 		// If the service has tasks that weren't reached, the request ends in front of them.
 		if (to ? !stage.stops.some(({ isChosen }) => isChosen) : stage.stops.length === 0)
 			stage.stops.push(stopAt((to ?? hop.from).machine, name, { isChosen: true, isAbsent: !to || service !== '' }));
-		return { ...stage, name: service || name };
+		const containers = [...(view.machines.get(to?.machine ?? '')?.containers.values() ?? [])];
+		const image = containers.find((one) => service === '' && one.name === name)?.image.replace(/^.*\/|[:@].*/g, '');
+		return { ...stage, name: service || name, ...(image && { image }) };
 	});
 	const end = stages.at(-1)!;
 	const behind = end.kind === 'port' ? ports.find(({ port }) => port === end.port) : undefined;

@@ -16,6 +16,7 @@ interface Wire {
 	isOfMesh: boolean;
 	state: 'waiting' | 'refused' | 'answered';
 	status: number;
+	answeredAt: number;
 }
 
 /** Within this time, an answer may still be on its way back. */
@@ -39,18 +40,25 @@ function tap({ net, sim, view }: World): Wire[] {
 			task,
 			isOfMesh,
 			state: 'waiting',
-			status: 0
+			status: 0,
+			answeredAt: Infinity
 		};
 		wires.push(wire);
 		try {
 			const connection = yield* connect(from, to, key, timeoutMs, passage);
+			const hear = (text: string | undefined): string | undefined => {
+				if (text && !text.startsWith('\x16')) {
+					wire.state = 'answered';
+					wire.answeredAt = Math.min(wire.answeredAt, sim.now);
+				}
+				wire.status ||= Number(/^HTTP\S+ (\d+)/.exec(text ?? '')?.[1] ?? 0);
+				return text;
+			};
 			return {
 				...connection,
+				poll: () => hear(connection.poll()),
 				*read() {
-					const text = yield* connection.read();
-					if (text !== undefined && !text.startsWith('\x16')) wire.state = 'answered';
-					wire.status ||= Number(/^HTTP\S+ (\d+)/.exec(text ?? '')?.[1] ?? 0);
-					return text;
+					return hear(yield* connection.read());
 				}
 			};
 		} catch (error) {
@@ -85,7 +93,7 @@ export const claims: Claims = (world, compare) => {
 			}
 		}
 		const isQuiet =
-			view.visitors.size === 0 && !wires.some(({ at, state }) => state === 'answered' && sim.now - at < QUIET_MS);
+			view.visitors.size === 0 && !wires.some(({ answeredAt }) => Math.abs(sim.now - answeredAt) < QUIET_MS);
 		for (const [i, { name, stops }] of stages.entries()) {
 			if (!isQuiet || stages[i - 1]?.rule !== 'ingress') continue;
 			const id = services.find((one) => one.name === name)?.id;
@@ -123,6 +131,13 @@ export const claims: Claims = (world, compare) => {
 				stages[i + 1]!.stops.filter(({ isChosen }) => isChosen).map(({ machine }) => machine),
 				[to.machine]
 			);
+			if (failure === 'no answer' || failure === 'unreachable')
+				compare(
+					'failures',
+					`${what} ${failure}`,
+					true,
+					same.some(({ answeredAt }) => answeredAt >= flight.t)
+				);
 			if (failure === 'closed' || failure === 'not listening')
 				compare(
 					'failures',

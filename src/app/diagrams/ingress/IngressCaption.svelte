@@ -24,12 +24,18 @@
 			? storyOf(flight, language)
 			: { headline: portSentences(view, language)[portAt], details: last.length > 0 ? [] : [t.noRequests] }
 	);
+	/** If a port was closed: where it's open. */
+	let elsewhere = $derived.by(() => {
+		if (flight?.failure !== 'closed' || flight.isPast) return [];
+		const { port } = flight.path.at(-1)!;
+		return [portSentences(view, language)[ports.findIndex((one) => one.port === port)] ?? t.unpublished(port)];
+	});
 	const portText = ({ port, service, target }: PublishedPort): string => `${port} → ${service}:${target}`;
 </script>
 
 <div class="caption page-sized">
 	<p>
-		<strong>{headline}</strong>{space}{details.join(space)}
+		<strong>{headline}</strong>{space}{[...details, ...elsewhere].join(space)}
 		{#if namesPorts}<br />{t.table.ports} · {ports.map(portText).join(comma)}{/if}
 	</p>
 	<div class="choice">

@@ -65,11 +65,10 @@ export function clientLabel(flight: Flight, words: Words['ingress']): string {
 
 /** What a stage is, and a detail. */
 export function headOf(stage: Stage, words: Words['ingress']): [title: string, note: string] {
-	const { kind, name, port, rule, isService, stops } = stage;
+	const { kind, name, port, rule, image } = stage;
 	if (kind === 'client') return [words.heads.client, name];
 	if (kind === 'port') return [words.heads.port, words.rules[rule]];
-	const isContainer = !isService && stops.some(({ isAbsent }) => !isAbsent);
-	return [name, isContainer ? words.heads.container : port > 0 ? words.onPort(port) : ''];
+	return [name, image ? words.container(image) : port > 0 ? words.onPort(port) : ''];
 }
 
 /** So many at most, in their order, and among them all that are needed. */
