@@ -134,10 +134,10 @@ lessons:
     introduce: { replicas: ['^cache\.2 \| \w+ \| ⟨running⟩'] }
   access-updates:
     start: { replicas: ['^manager \| .*Drain', '^web-update\.3 \| docker[12] \| ⟨running⟩'] }
-    one: { replicas: ['^web-update\.3 v2 \| docker[12] \| ⟨running⟩', '^web-update\.3 v1 \| docker[12] \| ⟨shutdown⟩'] }
-    typo: { replicas: ['^web-update\.6 v2 \| docker[12] \| ⟨running⟩'] }
-    fail: { replicas: ['⟨paused⟩', '^web-update\.\d v3 \| docker2 \| ⟨rejected⟩'] }
-    rollback: { replicas: ['^web-update\.1 v2 \| docker[12] \| ⟨running⟩'] }
+    one: { replicas: ['^web-update\.3 2\.2\.32 \| docker[12] \| ⟨running⟩', '^web-update\.3 2\.2\.31 \| docker[12] \| ⟨shutdown⟩'] }
+    typo: { replicas: ['^web-update\.6 2\.2\.32 \| docker[12] \| ⟨running⟩'] }
+    fail: { replicas: ['⟨paused⟩', '^web-update\.\d 2\.4\.16 \| docker2 \| ⟨rejected⟩'] }
+    rollback: { replicas: ['^web-update\.1 2\.2\.32 \| docker[12] \| ⟨running⟩'] }
   classic-swarm:
     islands: { classic: ['node-1'] }
   classic-swarm-later:

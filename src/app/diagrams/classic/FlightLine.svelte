@@ -1,10 +1,9 @@
 <!-- @component
-One request on its way, whatever it goes through: its line piece by piece, lettered, its number where it is; hollow and dashed on the
+One request on its way through the standalone Swarm: its line piece by piece, lettered, its number where it is; hollow and dashed on the
 way back. While time runs each piece is drawn once, one after the other.
 -->
 <script lang="ts">
-	import type { Snippet } from 'svelte';
-	import { along, letteredWays, type FlightWay } from './flight-ways.ts';
+	import { letteredWays, type FlightWay } from './classic-places.ts';
 	import { appear, draw, EASE, TIMES, translate, type Point } from '../motion.ts';
 	import { tween } from '../tween.ts';
 
@@ -14,8 +13,6 @@ way back. While time runs each piece is drawn once, one after the other.
 		number: number;
 		/** Its answer is an error: a cross stands in place of its number. */
 		failed?: boolean;
-		/** The number is not shown: something else stands at its end. */
-		ended?: boolean;
 		/** Only its line is drawn, because a newer request is on its way, too. */
 		isPlain?: boolean;
 		moves: boolean;
@@ -24,28 +21,10 @@ way back. While time runs each piece is drawn once, one after the other.
 		uid: string;
 		label: string;
 		/** What tests and the explanation find it by. */
-		marks: { flight: number; seq: number | undefined; stage?: string; status?: string | number };
-		/** Below its line. */
-		under?: Snippet;
-		/** At its end, where it is not its number. */
-		end?: Snippet;
+		marks: { flight: number; seq: number | undefined; status: number };
 	}
 
-	let {
-		ways,
-		number,
-		failed = false,
-		ended = false,
-		isPlain = false,
-		moves,
-		reduced,
-		peek,
-		uid,
-		label,
-		marks,
-		under,
-		end
-	}: Props = $props();
+	let { ways, number, failed = false, isPlain = false, moves, reduced, peek, uid, label, marks }: Props = $props();
 	let last = $derived(ways.at(-1));
 	let lettered = $derived(peek || isPlain ? [] : letteredWays(ways));
 	/** Half the height of the number's ball, which gets wider for more than two digits. */
@@ -89,11 +68,15 @@ way back. While time runs each piece is drawn once, one after the other.
 			const now = performance.now();
 			let at = Math.max(now, mine);
 			for (const way of all.slice(done)) {
-				const share = way === all.at(-1) ? shareOf(way) : 1;
-				const ms = TIMES.hop * share;
-				const step = (t: number): void => put(along(way.points, t * share));
-				stops.push(tween({ delay: at - now, ms, ease: EASE.inOut, step }));
-				at += ms;
+				const short = way === all.at(-1) ? way.rest : 0;
+				const step = (t: number): void => {
+					const line = element.parentElement?.querySelector<SVGPathElement>(
+						`[data-hop=${CSS.escape(way.letter)}] .line`
+					);
+					if (line) put(line.getPointAtLength(t * (line.getTotalLength() - short)));
+				};
+				stops.push(tween({ delay: at - now, ms: TIMES.hop, ease: EASE.inOut, step }));
+				at += TIMES.hop;
 			}
 			mine = at;
 			done = all.length;
@@ -111,20 +94,6 @@ way back. While time runs each piece is drawn once, one after the other.
 			destroy: stop
 		};
 	}
-
-	function shareOf(way: FlightWay): number {
-		let best = 1;
-		let least = Infinity;
-		for (let share = 0; share <= 1; share += 0.02) {
-			const point = along(way.points, share);
-			const distance = Math.hypot(point.x - way.ballAt.x, point.y - way.ballAt.y);
-			if (distance < least) {
-				least = distance;
-				best = share;
-			}
-		}
-		return best;
-	}
 </script>
 
 <g
@@ -132,7 +101,6 @@ way back. While time runs each piece is drawn once, one after the other.
 	class:peek
 	data-mark={peek ? undefined : `flight ${marks.flight}`}
 	data-flight={marks.flight}
-	data-stage={marks.stage}
 	data-status={marks.status}
 	data-seq={marks.seq}
 	role="graphics-symbol"
@@ -152,17 +120,15 @@ way back. While time runs each piece is drawn once, one after the other.
 			<path class="arrow" d="M0 .5 10 5 0 9.5z" />
 		</marker>
 	</defs>
-	{@render under?.()}
 	{#each ways as way (way.key)}
 		<g class="way" class:reply={way.isBack} data-hop={way.letter} use:enter={{ way }}>
-			{#if way.tunnel && peek}<path class="tunnel" d={way.path} />{/if}
 			<path
 				class="line"
 				d={way.path}
 				pathLength={way.isBack ? undefined : 1}
 				marker-end={peek ? undefined : `url(#${uid}-arrow)`}
 			/>
-			{#if reduced}<circle class="end" cx={way.points[0]!.x} cy={way.points[0]!.y} r="2.5" />{/if}
+			{#if reduced}<circle class="end" cx={way.from.x} cy={way.from.y} r="2.5" />{/if}
 			{#if lettered.includes(way)}
 				<g class="hop" transform={translate(way.letterAt)}>
 					<circle r="8" />
@@ -171,9 +137,7 @@ way back. While time runs each piece is drawn once, one after the other.
 			{/if}
 		</g>
 	{/each}
-	{#if ended}
-		{@render end?.()}
-	{:else if last && !isPlain}
+	{#if last && !isPlain}
 		<g
 			class="ball"
 			class:hollow={last.isBack}
@@ -205,18 +169,6 @@ way back. While time runs each piece is drawn once, one after the other.
 	.reply .line {
 		stroke-width: 1.6;
 		stroke-dasharray: 5 4;
-	}
-
-	.tunnel {
-		fill: none;
-		stroke: var(--vx);
-		stroke-width: 9;
-		stroke-linejoin: round;
-		opacity: 0.5;
-	}
-
-	.peek .tunnel {
-		stroke-width: 6;
 	}
 
 	.arrow {

@@ -2,8 +2,8 @@ import { scalePoint } from 'd3';
 import type { ClassicFlight, ClassicViewModel } from '../../../core/view/classic-diagram.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';
-import type { Box, Extent } from '../layout/boxes.ts';
-import { along, curvePoints, type FlightWay } from './flight-ways.ts';
+import { between, boxAround, takeSpot, type Box, type Extent } from '../layout/boxes.ts';
+import { curved } from '../layout/paths.ts';
 import { textWidth } from '../layout/text.ts';
 
 export interface ClassicPlaces {
@@ -91,6 +91,26 @@ export function classicPlaces(
 	};
 }
 
+/** One leg of a request as it's drawn. */
+export interface FlightWay {
+	key: string;
+	letter: string;
+	path: string;
+	from: Point;
+	letterAt: Point;
+	/** Where the request's number comes to rest, and how much of the path is left from there. */
+	ballAt: Point;
+	rest: number;
+	/** Back to the client. */
+	isBack: boolean;
+}
+
+/** The ways whose letters can be read: those that aren't under the request's number, or under another letter. */
+export function letteredWays(ways: readonly FlightWay[]): FlightWay[] {
+	const taken = ways.slice(-1).map(({ ballAt }) => boxAround(ballAt, { width: 20, height: 20 }));
+	return ways.filter(({ letterAt }) => takeSpot([letterAt], { width: 15, height: 15 }, taken));
+}
+
 /** Lines of one request; `order` keeps those of several apart. Legs whose end is not drawn are left out. */
 export function legWays(
 	flight: ClassicFlight,
@@ -108,20 +128,18 @@ export function legWays(
 		const line = lineOf(leg, to);
 		if (!line) continue;
 		const [from, end] = line;
-		const bend = (end.x - from.x) / 2;
-		const points = curvePoints(from, end);
 		// The number stops short of the mark that it goes to, so that it doesn't cover its name.
-		const length = Math.max(1, Math.hypot(end.x - from.x, end.y - from.y));
-		const rest = along(points, Math.max(0.5, 1 - 24 / length));
+		const rest = Math.min(24, Math.abs(end.x - from.x) / 2);
+		const ballAt = { x: end.x - Math.sign(end.x - from.x) * rest, y: end.y };
 		ways.push({
 			key: `${leg} ${to}`,
 			letter: String.fromCharCode(97 + i),
-			points,
-			ballAt: rest,
-			isBack: leg === 'answer',
-			tunnel: false,
-			path: `M${r(from.x)} ${r(from.y)}C${r(from.x + bend)} ${r(from.y)} ${r(end.x - bend)} ${r(end.y)} ${r(end.x)} ${r(end.y)}`,
-			letterAt: along(points, leg === 'answer' ? 0.25 : 0.5)
+			path: curved([from, ballAt, end])!,
+			from,
+			letterAt: between(from, ballAt, 0.5),
+			ballAt,
+			rest,
+			isBack: leg === 'answer'
 		});
 	}
 	return ways;
@@ -149,5 +167,3 @@ export function legWays(
 		return undefined;
 	}
 }
-
-const r = (n: number): number => Math.round(n * 10) / 10;

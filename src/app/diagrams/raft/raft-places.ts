@@ -149,10 +149,7 @@ function addFoot(places: RaftPlaces, view: RaftViewModel, { width, words, hasLog
 	const textX = cellsX + view.quorum.of * 19 + 21;
 	const room = (isShared ? width - workersWidth : width) - textX - 24;
 	const lines = wrap(words.raft.gauge(view.quorum), room, 13, 'sans', 600);
-	const rings = words.raft.rings(
-		view.managers.some(({ timer }) => timer),
-		view.leader !== ''
-	);
+	const rings = view.managers.length > 1 ? words.raft.rings : '';
 	const notes = wrap(hasLog ? words.raft.tolerate(view.quorum) : rings, room, 12);
 	const height = Math.max(2, lines.length + notes.length) * LINE + MARGIN;
 	const y = places.height + height / 2;

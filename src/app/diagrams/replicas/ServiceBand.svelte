@@ -32,7 +32,13 @@ A service above the columns: its swatch, a cell for each slot it wants, filled w
 	let facts = $derived(peek || brief ? [t.count(band)] : [t.run(band), band.image, t.ports(band)]);
 </script>
 
-<div class="band page-sized" class:peek style:--service={look.fill} data-service={band.name}>
+<div
+	class="band page-sized"
+	class:peek
+	style:--service={look.fill}
+	data-mark="service {band.id}"
+	data-service={band.name}
+>
 	<div class="line">
 		<!-- The bar that its tasks have. A square would look like one more replica. -->
 		<svg class="swatch" width="5" height="18" aria-hidden="true">

@@ -10,10 +10,7 @@ export const raft = {
 	/** Instead of that advice, if there has been a swarm. */
 	gone: 'None of these machines is managing a swarm now.',
 	quorum: 'Quorum',
-	rings: (hasTimers: boolean, hasLeader: boolean): string =>
-		[hasLeader ? 'Double outline: the leader.' : '', hasTimers ? 'Grey ring: time left until an election.' : '']
-			.join(' ')
-			.trim(),
+	rings: "A follower's ring is its election timer. Heartbeats refill it.",
 	/** Beside its name. */
 	worker(mark: MachineMark): string {
 		const kind = mark.shape === 'manager' ? 'not in Raft' : machine.kind.worker;

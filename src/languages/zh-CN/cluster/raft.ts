@@ -10,8 +10,7 @@ export const raft: Words['raft'] = {
 	none: { title: '没有管理节点。', text: '可以创建第一个管理节点。' },
 	gone: '这些机器现在都没有在管理集群。',
 	quorum: '法定人数',
-	rings: (hasTimers: boolean, hasLeader: boolean): string =>
-		`${hasLeader ? '双线框：领导者（Leader）。' : ''}${hasTimers ? '灰色外圈：发起选举前的倒计时。' : ''}`,
+	rings: '跟随者的外圈是选举倒计时，收到领导者（Leader）的心跳就重置。',
 	worker(mark: MachineMark): string {
 		const kind = mark.shape === 'manager' ? '未参与 Raft' : machine.kind.worker;
 		const state = machine.condition[mark.condition] || machine.state(mark);
