@@ -71,11 +71,18 @@ export function markMachine(
 	};
 }
 
+/** The node that a running machine is in this swarm. It stays one while it reconnects after a restart. */
+export function memberNode(view: ClusterView, name: string): NodeSummary | undefined {
+	const machine = view.machines.get(name);
+	const node = machine && view.bestStore()?.nodes.get(machine.nodeId);
+	return machine?.swarm === 'active' || (machine?.swarm === 'pending' && node?.hostname) ? node : undefined;
+}
+
 function insteadOf(view: ClusterView, name: string): Pick<MachineMark, 'instead'> {
 	const machine = view.machines.get(name);
+	if (memberNode(view, name)) return {};
 	if (machine?.swarm === 'pending') return { instead: 'joining' };
-	const isElsewhere = machine?.swarm === 'active' && view.leader() && !view.bestStore()?.nodes.has(machine.nodeId);
-	return isElsewhere ? { instead: 'other' } : {};
+	return machine?.swarm === 'active' && view.leader() ? { instead: 'other' } : {};
 }
 
 function troublesOf({ faults }: ClusterView, name: string): Pick<MachineMark, 'troubles'> {

@@ -4,7 +4,7 @@ import type { LinkTrouble } from './fold/faults.ts';
 import type { MessageView } from './fold/messages.ts';
 import type { RaftState } from './fold/rafts.ts';
 import type { StoreView } from './fold/stores.ts';
-import { conditionOf, markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
+import { conditionOf, markMachine, memberNode, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { isWanted } from './task-states.ts';
 
 /** What the Raft diagram shows; its text twin is made from the same object. Times are virtual milliseconds. */
@@ -288,10 +288,9 @@ function othersOf(
 ): MachineMark[] {
 	return [...view.machines.values()]
 		.filter(({ name, daemon }) => daemon !== 'none' && !managers.includes(name))
-		.map(({ name, swarm, nodeId }) => {
+		.map(({ name }) => {
 			// A machine that isn't running can't say what it is, so the managers' list counts.
-			const own = swarm === 'active' ? store?.nodes.get(nodeId) : undefined;
-			const node = conditionOf(view, name) === 'up' ? own : nodeNamed(store, name);
+			const node = conditionOf(view, name) === 'up' ? memberNode(view, name) : nodeNamed(store, name);
 			return markMachine(view, name, managers.length > 0 ? node : undefined, shapeOf);
 		});
 }

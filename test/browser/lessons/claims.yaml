@@ -123,7 +123,7 @@ lessons:
     again: { replicas: ['^web-server\.\d \| docker1 \| ⟨running⟩', '^web-server\.\d \| docker2 \| ⟨running⟩'] }
     publish: { ingress: ['^manager \| 8080 ⟨open⟩ \| ⟨no task⟩$', '\| manager:8080 \| .*⟨no task here⟩'] }
     cost:
-      { replicas: ['^web-server\.1 \S* ?\| docker[12] \| ⟨shutdown⟩|^web-server\.1 v1 \| docker[12] \| ⟨shutdown⟩'] }
+      { replicas: ['^web-server\.1( \S+)?( #\d)? \| docker[12] \| ⟨shutdown⟩'] }
     front:
       { ingress: ['\| manager:8080 \| web-server', '\| docker1:8080 \| web-server', '\| docker2:8080 \| web-server'] }
     close: { ingress: ['^manager \| 80 ⟨open⟩'] }

@@ -8,7 +8,10 @@ export const claims: Claims = (world, compare) => () => {
 	for (const { hostname, isOn, engine } of world.machines) {
 		const local = isOn ? engine.swarm?.local() : undefined;
 		if (!local || local.localNodeState === 'locked' || managers.some(({ machine }) => machine === hostname)) continue;
-		const isMember = local.localNodeState === 'active' && world.view.bestStore()?.nodes.has(local.nodeId) === true;
+		const node = world.view.bestStore()?.nodes.get(local.nodeId);
+		// After a restart, a member is pending until it has reconnected. Who has never got in has no name in the list.
+		const isBack = local.localNodeState === 'pending' && node?.hostname === hostname;
+		const isMember = isBack || (local.localNodeState === 'active' && node !== undefined);
 		const isShown = workers.some(({ mark }) => mark.machine === hostname);
 		compare('memberships', `${hostname} is a worker`, isShown, isMember);
 	}
