@@ -76,6 +76,7 @@ function machineIn(store: StoreView | undefined, machine: MachineView): MachineV
 		...machine,
 		power: 'on',
 		paused: false,
+		hasLostPorts: false,
 		daemon: node?.state === 'down' ? 'down' : 'up',
 		swarm: node ? 'active' : 'inactive',
 		nodeId: node?.id ?? '',

@@ -117,6 +117,7 @@ export class ClusterView {
 				};
 				if (machine) Object.assign(machine, facts);
 				else this.machines.set(event.where, newMachine(event.where, facts));
+				if (event.power === 'off') this.machine(event.where).hasLostPorts = true;
 				if (event.power === 'off' || event.daemon === 'down') stopRaft(this.rafts, event.where, event.t);
 				if (event.power === 'off')
 					for (const c of this.machine(event.where).containers.values()) if (c.state === 'running') c.state = 'exited';
@@ -233,6 +234,7 @@ export class ClusterView {
 				return;
 			case 'ingress.ports':
 				this.machine(event.where).ports = event.ports;
+				this.machine(event.where).hasLostPorts = false;
 				return;
 			case 'ingress.backends':
 				this.machine(event.where).backends.set(event.serviceId, {

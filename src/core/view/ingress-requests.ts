@@ -75,7 +75,7 @@ export function isPast({ hops, t }: JourneyView, view: ClusterView): boolean {
 		if ((view.changedAt.get(id) ?? 0) > t) return true;
 		const machine = view.machines.get(to?.machine ?? '');
 		if (!to || !machine) return false;
-		if (failure === 'closed') return machine.ports.some((open) => open.port === port);
+		if (failure === 'closed') return !machine.hasLostPorts && machine.ports.some((open) => open.port === port);
 		if (!isAnswered) return false;
 		const task = view.bestStore()?.tasks.get(to.taskId);
 		return machine.power === 'off' || (to.taskId !== '' && task?.state !== 'running');

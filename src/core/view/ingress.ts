@@ -152,7 +152,7 @@ function nodesOf(columns: readonly NodeColumn[], flight: Flight | undefined, vie
 
 function stateOf({ port, service, mode }: Omit<PublishedPort, 'nodes'>, name: string, view: ClusterView): PortState {
 	const machine = view.machines.get(name);
-	const open = machine?.power === 'on' && machine.ports.find((one) => one.port === port && one.service === service);
+	const open = !machine?.hasLostPorts && machine?.ports.find((one) => one.port === port && one.service === service);
 	if (open) return open.mode === 'host' ? 'host' : 'open';
 	return mode === 'host' ? 'host-elsewhere' : 'none';
 }

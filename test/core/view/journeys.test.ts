@@ -99,3 +99,18 @@ test('a request that hangs is shown while it waits, and only once afterwards', (
 	expect(ingress(story.world.view).last).toMatchObject([{ isWaiting: true, failure: undefined }]);
 	expect(ingress(story.do('', 5).world.view).last).toMatchObject([{ isWaiting: false, failure: 'unreachable' }]);
 });
+
+test.each([
+	['fault stop wrk1', 'fault start wrk1'],
+	['fault power off wrk1', 'fault power on wrk1']
+])('after %s, a port is shown as open just when it is', (...faults) => {
+	const story = Story.swarm(1, 1).do(`${CREATE} --name web -p 80:80 ${ON_MANAGER} nginx`);
+	const isOpen = (): boolean => story.world.machine('wrk1').host.isListening('tcp/80');
+	for (const fault of faults) {
+		story.do(fault, 0);
+		for (let second = 0; second < 30; second++)
+			expect(ingress(story.do('', 1).world.view).ports[0]!.nodes[1]!.state, `${fault}, ${second} s`).toBe(
+				isOpen() ? 'open' : 'none'
+			);
+	}
+});
