@@ -2,6 +2,8 @@
 <script lang="ts">
 	import type { Words } from '../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
+	import { nodeLook } from '../glyphs/node-look.ts';
+	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import { NAME_X } from './lanes.ts';
 	import type { Places } from './places.ts';
 
@@ -12,7 +14,6 @@
 {#if mark}
 	<g
 		class="lane"
-		class:far={mark.condition !== 'up'}
 		transform="translate({x} {y})"
 		data-mark="node {mark.machine}"
 		data-machine={mark.machine}
@@ -20,11 +21,10 @@
 		role="graphics-symbol"
 		aria-label={words.machine.label(mark)}
 	>
-		<rect class="sheet" {width} {height} rx="6" />
+		<NodeSheet {width} {height} look={nodeLook(mark)} />
 		<g transform="translate({NAME_X / 2} {height / 2})"><Machine {mark} r={7} /></g>
 		<text class="name" x={NAME_X} y={height / 2 - 2.5}>{mark.machine}</text>
 		<text class="address" x={NAME_X} y={height / 2 + 11}>{mark.address}</text>
-		<rect class="ring" x="-1" y="-1" width={width + 2} height={height + 2} rx="7" />
 	</g>
 {:else}
 	<text x={x + NAME_X} y={y + height / 2 + 4}>{words.ingress.outside}</text>
@@ -34,21 +34,6 @@
 	.lane {
 		outline: none;
 		cursor: pointer;
-	}
-
-	.sheet {
-		fill: var(--panel);
-		stroke: var(--line);
-	}
-
-	.far .sheet {
-		fill: transparent;
-		stroke: var(--line-2);
-		stroke-dasharray: 4 3;
-	}
-
-	.lane:hover .sheet {
-		stroke: var(--ink);
 	}
 
 	text {
@@ -63,16 +48,5 @@
 
 	.address {
 		font: 400 11px/1 var(--mono);
-	}
-
-	.ring {
-		display: none;
-		fill: none;
-		stroke: var(--focus);
-		stroke-width: 2;
-	}
-
-	g:focus-visible > .ring {
-		display: inline;
 	}
 </style>
