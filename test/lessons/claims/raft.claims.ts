@@ -6,7 +6,8 @@ export const claims: Claims = (world, compare) => () => {
 	const { managers, workers } = raftView(world.view, () => 'worker');
 	if (managers.length === 0) return;
 	for (const { hostname, isOn, engine } of world.machines) {
-		const local = isOn ? engine.swarm?.local() : undefined;
+		// A daemon that's shutting down has stopped its node, but hasn't left.
+		const local = isOn && !engine['daemon']?.isEnding ? engine.swarm?.local() : undefined;
 		if (!local || local.localNodeState === 'locked' || managers.some(({ machine }) => machine === hostname)) continue;
 		const node = world.view.bestStore()?.nodes.get(local.nodeId);
 		// After a restart, a member is pending until it has reconnected. Who has never got in has no name in the list.
