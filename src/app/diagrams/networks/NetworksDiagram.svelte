@@ -131,7 +131,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 						<p
 							class="service cell"
 							style:--service={serviceLook(service.order).fill}
-							data-mark="service {network.id} {service.id}"
+							data-mark="service {service.id}"
 							data-seq={service.seq}
 							tabindex="-1"
 							role="group"
