@@ -144,7 +144,7 @@ function windowOf({ known, episodes, episode }: Candidate, now: number) {
 	const first = Math.max(episode.from, ...slots.map((births) => births.at(-MOST_ROUNDS) ?? 0));
 	const margin = Math.max(1, Math.round(((episode.to - first) * MARGIN.share) / MARGIN.ms)) * MARGIN.ms;
 	const to = Math.min(now, episode.to + margin, (later ?? Infinity) - 1);
-	const from = index === 0 || first > episode.from ? first : first - margin;
+	const from = first > episode.from ? first : Math.max(episodes[0]!.from, first - margin);
 	return { start: episode.from, earlier: episodes[index - 1]?.from, later, from, to, isLive: to === now };
 }
 
@@ -228,7 +228,8 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 		visitors: sitesOf(cluster, service).flatMap((site): VisitorsRow[] => {
 			const log = rollouts.visits.get(site);
 			const served = clipped(log?.served ?? []);
-			const failures = (log?.failures ?? []).filter(({ t }) => t >= from && t <= to);
+			// Earlier ones belong to the episode before.
+			const failures = (log?.failures ?? []).filter(({ t }) => t >= Math.max(from, start) && t <= to);
 			if (served.length + failures.length === 0) return [];
 			const { tally, everyMs } = cluster.visitors.get(site)!;
 			const isLater = (log?.failures.at(-1)?.t ?? 0) > to && window.later === undefined;

@@ -62,7 +62,7 @@ export const claims: Claims = (world, compare) => {
 					true
 				);
 			for (const { site, failed } of rollout.visitors) {
-				const isInView = (t: number): boolean => t >= rollout.from && t <= rollout.to;
+				const isInView = (t: number): boolean => t >= Math.max(rollout.from, rollout.start) && t <= rollout.to;
 				compare('visitor counts', site, failed, failures.filter((one) => one.site === site && isInView(one.t)).length);
 			}
 			for (const { waits, id: subject, machine } of [{ waits: rollout.waits, id, machine: '' }, ...bars])

@@ -38,6 +38,8 @@
 	let hasEpisodes = $derived((rollout?.earlier ?? rollout?.later) !== undefined);
 	let hasControls = $derived((form === 'full' || form === 'text') && (services.length > 1 || hasEpisodes));
 	let isBeside = $derived(form === 'full' && !narrow);
+	/** A phone's few lines go to the picture first. */
+	let isBelow = $derived(form === 'full' && narrow);
 	const controls = sizeOfPart(190, 30);
 
 	/** Back at the latest episode, it follows new ones again. */
@@ -49,7 +51,7 @@
 	}
 </script>
 
-<div class="page">
+{#snippet choices()}
 	{#if hasControls}
 		<div class="controls" class:beside={isBeside} use:controls.observe>
 			{#if services.length > 1}
@@ -77,6 +79,10 @@
 			{/if}
 		</div>
 	{/if}
+{/snippet}
+
+<div class="page">
+	{#if !isBelow}{@render choices()}{/if}
 	<Shown {form} {narrow} {onpick} twin={() => rolloutTwin(view, language)}>
 		{#snippet drawn(size)}
 			<RolloutDiagram
@@ -86,10 +92,10 @@
 				{onlook}
 				onfocus={onpick}
 				beside={hasControls && isBeside ? controls.width : 0}
-				above={hasControls && !isBeside ? controls.height : 0}
 			/>
 		{/snippet}
 	</Shown>
+	{#if isBelow}{@render choices()}{/if}
 </div>
 
 <style>
@@ -101,7 +107,7 @@
 		--side: var(--hit);
 		display: flex;
 		gap: 2px;
-		padding: 4px 8px 0 12px;
+		padding: 4px 8px 4px 12px;
 		font-size: 12px;
 	}
 

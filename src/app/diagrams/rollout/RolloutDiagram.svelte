@@ -10,15 +10,14 @@
 
 	interface Props
 		extends Pick<DrawnProps<RolloutViewModel>, 'view' | 'size' | 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
-		/** What controls take: of the first line's width, or of the height. */
+		/** How much of the first line's width controls take. */
 		beside?: number;
-		above?: number;
 	}
 
-	let { view, size, language, onfocus, onlook, beside = 0, above = 0 }: Props = $props();
+	let { view, size, language, onfocus, onlook, beside = 0 }: Props = $props();
 	// svelte-ignore state_referenced_locally
 	const whole = sizeOfWhole(size, size === 'focus' ? 900 : 340, size === 'peek' ? 150 : 420);
-	let room = $derived({ width: whole.width, height: whole.height - above, size, reserved: beside });
+	let room = $derived({ width: whole.width, height: whole.height, size, reserved: beside });
 </script>
 
 <div class="rollout" use:whole.observe>

@@ -96,6 +96,8 @@ export class RolloutPlaces {
 		for (const row of rollout.visitors) this.placeVisitors(row);
 		this.bottom = this.height;
 		if (size !== 'peek') this.placeAxis();
+		if (!this.hasNotes && size !== 'peek')
+			for (const text of countdowns(rollout, language)) this.paragraph(text, 'strong');
 		for (const line of legend) {
 			const y = this.nextLine(LINE + 2);
 			for (const { key, x, text } of line) {
@@ -103,8 +105,6 @@ export class RolloutPlaces {
 				this.labels.putAt(text, x + 22, y, 'quiet');
 			}
 		}
-		if (!this.hasNotes && size !== 'peek')
-			for (const text of countdowns(rollout, language)) this.paragraph(text, 'strong');
 		this.height = Math.floor(this.height + 6);
 	}
 
@@ -319,8 +319,12 @@ export const isAlarm = (state: string): boolean => state.endsWith('paused') || s
 function domainOf({ from, to, isLive, waits, rows }: Rollout): [number, number] {
 	if (!isLive) return [from, Math.max(to, from + 1)];
 	const timers = [...waits, ...rows.flatMap(({ bars }) => bars.flatMap((bar) => bar.waits))];
-	// Timers that were cut short count in full, or the axis would shrink again.
-	const needed = Math.max(to, ...timers.map((wait) => Math.min(wait.from + wait.ms, to + LOOK_AHEAD_MS))) - from;
+	// A grace period that was cut short counts in full, or the axis would shrink again.
+	const needed =
+		Math.max(
+			to,
+			...timers.map((wait) => Math.min(wait.kind === 'grace' ? wait.from + wait.ms : wait.to, to + LOOK_AHEAD_MS))
+		) - from;
 	let length = SHORTEST_AXIS_MS;
 	while (length < needed) length *= 1.5;
 	return [from, from + length];
