@@ -19,7 +19,7 @@ import {
 const RAIL_X = 18;
 const LEFT = 36;
 const MARGIN = 10;
-const MOST_STOPS = 12;
+const MOST_STOPS = 6;
 
 /** For narrow screens: the stages from top to bottom, with the request on a rail beside them. */
 export function onRail({ stages, flight, ports }: IngressViewModel, width: number, words: Words['ingress']): Places {
