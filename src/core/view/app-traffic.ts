@@ -18,7 +18,10 @@ export interface AppFailure {
 	outcome: number;
 	/** How many requests have failed here for this reason since the step began. */
 	count: number;
-	t: number;
+	/** That of the visitors, unless it's only a port. */
+	site: string;
+	/** The machine of a proxy without a route, if it isn't a manager. */
+	worker: string;
 	seq: number | undefined;
 }
 
@@ -37,34 +40,37 @@ interface Passage {
 	failure: HopFailure | undefined;
 }
 
-/** A link has recovered when visitors have kept coming for so long without failing there. */
-const RECOVERED_MS = 3000;
+/** A link has recovered when so many visitors have come without failing there. */
+const RECOVERED_AFTER = 6;
 const IP_ADDRESS = /^[\d.]+$/;
 
 /** Counts the step's requests on `links`. It adds the links and the plain containers that only requests tell of. */
 export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links: Map<string, AppLink>): Trip[] {
-	const linkOf = ({ from, to, name }: Passage): AppLink => {
+	const routes = [...links.values()].filter(({ basis }) => basis === 'label').map((link) => ({ ...link }));
+	const linkOf = ({ from, to, name }: Passage, { t }: JourneyView): AppLink => {
 		const fresh = emptyLink(from, to, name);
 		const link = links.get(fresh.key) ?? fresh;
 		links.set(link.key, link);
-		if (name !== '' && !link.names.some((known) => known.startsWith(name)))
+		// After a change, the name may lead elsewhere.
+		const isOld = link.basis !== 'requests' && t < (view.changedAt.get(boxes.get(to)?.id ?? '') ?? 0);
+		if (name !== '' && !isOld && !link.names.some((known) => known.startsWith(name)))
 			link.names = [...link.names.filter((known) => !name.startsWith(`${known}:`)), name].sort(byName);
 		return link;
 	};
 	// A connection from an earlier step may still stand.
 	for (const journey of view.journeys.links.values())
 		if (journey.failedAt === undefined && view.bestStore()?.tasks.get(journey.from.taskId)?.state === 'running')
-			passagesOf(journey, view, boxes)
+			passagesOf(journey, view, boxes, routes)
 				.filter(({ to }) => to !== '')
-				.forEach(linkOf);
+				.forEach((passage) => linkOf(passage, journey));
 
 	const journeys = [...view.journeys.ways.values()].sort((a, b) => a.seq - b.seq);
 	const latest = new Map(journeys.map((journey) => [sourceOf(journey), journey]));
 	const counts = new Map<string, number>();
 	return journeys.map((journey) => {
 		const taken = new Map<AppLink, Passage>();
-		for (const passage of passagesOf(journey, view, boxes)) {
-			const link = linkOf(passage);
+		for (const passage of passagesOf(journey, view, boxes, routes)) {
+			const link = linkOf(passage, journey);
 			// A request counts once on each link: with its last attempt, unless another one made it fail.
 			if (journey.failedAt === undefined || !taken.get(link)?.failure) taken.set(link, passage);
 		}
@@ -86,7 +92,9 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 				status: hop.status,
 				outcome: journey.status,
 				count: counts.get(reason)!,
-				t: journey.t,
+				site: /^\d*$/.test(journey.site) ? '' : journey.site.replace(/^http:\/\//, ''),
+				worker:
+					why === 'no proxy route' && view.machines.get(hop.to!.machine)?.manager === false ? hop.to!.machine : '',
 				seq: view.visitors.get(journey.site)?.lastFailure?.seq
 			};
 		}
@@ -114,14 +122,21 @@ function isCurrent(
 ): boolean {
 	const [sender, receiver] = [boxes.get(from)!, boxes.get(to)];
 	if (failure === 'no common network' && receiver && shareNetwork(sender, receiver)) return false;
-	if (view.visitors.get(journey.site)?.everyMs) return latest.t - journey.t < RECOVERED_MS;
+	const everyMs = view.visitors.get(journey.site)?.everyMs;
+	if (everyMs) return latest.t - journey.t < RECOVERED_AFTER * everyMs;
 	if (failure === 'no task' && receiver && receiver.running > 0) return false;
 	// Nobody may have tried since the cause was fixed.
 	const involved = receiver ? [sender, receiver] : [...boxes.values()];
 	return latest === journey && involved.every(({ id }) => (view.changedAt.get(id) ?? 0) <= journey.t);
 }
 
-function passagesOf({ hops, host }: JourneyView, view: ClusterView, boxes: Map<string, AppBox>): Passage[] {
+/** @param routes those that labels ask for */
+function passagesOf(
+	{ hops, host }: JourneyView,
+	view: ClusterView,
+	boxes: Map<string, AppBox>,
+	routes: readonly AppLink[]
+): Passage[] {
 	return hops.flatMap((hop, i): Passage[] => {
 		const isToMachine = hop.to?.kind === 'machine';
 		if (isToMachine && hops[i + 1]?.rule) return [];
@@ -129,7 +144,10 @@ function passagesOf({ hops, host }: JourneyView, view: ClusterView, boxes: Map<s
 		const from = boxOf(first.from, view, boxes);
 		const meant = hop.service && `service ${hop.service}`;
 		const to = isToMachine ? publisherOf(hop.port, boxes) : hop.to ? boxOf(hop.to, view, boxes) : meant;
-		const failure = hop.failure ?? first.failure;
+		const failure =
+			hop.failure === 'status' && hop.status === 401 && from !== OUTSIDE
+				? 'refused login'
+				: (hop.failure ?? first.failure);
 		// Its service may have been removed since.
 		if (!boxes.has(from) || (to === '' ? !failure : !boxes.has(to)) || from === to) return [];
 		if (to === '') return [{ from, to, name: isToMachine ? `:${hop.port}` : hop.name, hop, failure }];
@@ -138,9 +156,10 @@ function passagesOf({ hops, host }: JourneyView, view: ClusterView, boxes: Map<s
 		const name = from === OUTSIDE ? '' : nameOf(first, host);
 		if (failure !== 'no proxy route' && failure !== 'no server') return [{ from, to, name, hop, failure }];
 		// It has reached the proxy. What's missing is the next hop.
+		const route = routes.find((one) => one.from === to && one.names.includes(host));
 		return [
 			{ from, to, name, hop, failure: undefined },
-			{ from: to, to: '', name: host, hop, failure }
+			{ from: to, to: route?.to ?? '', name: host, hop: { ...hop, name: host, isAnswered: false }, failure }
 		];
 	});
 }

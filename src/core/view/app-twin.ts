@@ -1,5 +1,5 @@
 import type { Language } from '../../languages/table.ts';
-import { shareNetwork, type AppBox, type AppLink, type AppViewModel, type Belonging } from './app.ts';
+import { OUTSIDE, shareNetwork, type AppBox, type AppLink, type AppViewModel, type Belonging } from './app.ts';
 import { groupBy } from './group-by.ts';
 import type { TextTwin, TwinTable } from './twin.ts';
 import { WORDS } from './words/words.ts';
@@ -69,11 +69,11 @@ export function calledIn({ boxes, hasVisitors }: AppViewModel, key: string, lang
 }
 
 /** '' if nothing has failed there. */
-function failureOf({ failure, isFailing, from, to }: AppLink, view: AppViewModel, language: Language): string {
+function failureOf({ failure, failed, isFailing, from, to }: AppLink, view: AppViewModel, language: Language): string {
 	if (!failure) return '';
 	const { app, space } = WORDS[language];
 	const [sender, receiver] = [from, to].map((key) => view.boxes.find((box) => box.key === key));
-	if (!isFailing) return app.earlier(failure, receiver?.name ?? failure.name);
+	if (!isFailing) return app.earlier(failure, failed, receiver?.name ?? failure.name);
 	return `${app.failure(failure, sender!, receiver)}${space}${app.outcome(failure)}`;
 }
 
@@ -82,8 +82,12 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 	const words = WORDS[language].app;
 	const services = view.boxes.filter(({ kind }) => kind === 'service');
 	const serviceOf = (key: string): AppBox | undefined => services.find((box) => box.key === key);
+	// What visitors see is often only the symptom.
+	const failing = view.links
+		.filter(({ isFailing }) => isFailing)
+		.sort((a, b) => Number(a.from === OUTSIDE) - Number(b.from === OUTSIDE));
 	const failures = [
-		...view.links.filter(({ isFailing }) => isFailing).map((link) => failureOf(link, view, language)),
+		...failing.map((link) => failureOf(link, view, language)),
 		...services.filter(({ error }) => error !== '').map(words.short)
 	];
 	const apart = view.links.flatMap(({ from, to, basis, passed, isFailing }) => {
@@ -95,27 +99,50 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 		.sort((a, b) => b.failed - a.failed);
 	const isGuess = ({ basis, passed, failed }: AppLink): boolean =>
 		(basis === 'label' || basis === 'variable') && passed + failed === 0;
-	const others = [
+	const causes = [
+		...view.links.flatMap(({ from, to, isFailing, failure }) => {
+			const ends = [from, to].flatMap((key) => serviceOf(key) ?? []);
+			if (isFailing && failure?.worker && ends.length > 1) return words.onWorker(ends[0]!.name, failure.worker);
+			return isFailing && failure?.why === 'refused login' ? secretsOf(ends, language) : [];
+		}),
 		...services.flatMap((box) => leftData(box, language)),
-		...ambiguous(view, language),
+		...ambiguous(view, language)
+	];
+	const isUnlinked = ({ key }: AppBox): boolean => !view.links.some(({ from, to }) => from === key || to === key);
+	const others = [
 		...apart,
 		...services.flatMap(({ name, updateState }) => words.update[updateState]?.(name) ?? []),
 		...(view.unused.length > 0
 			? [words.unused(view.unused.map(({ kind, name }) => `${words.kinds[kind]} ${name}`))]
 			: []),
-		...earlier.slice(0, 1).map((link) => failureOf(link, view, language)),
+		...earlier.slice(0, failures.length > 0 ? 0 : 1).map((link) => failureOf(link, view, language)),
 		...(view.links.some(isGuess) ? [words.dotted] : []),
-		...(view.stacks.length === 0 ? neighbourhoods(services, language) : [])
+		...(view.stacks.length <= 1 && failures.length === 0 && services.some(isUnlinked)
+			? neighbourhoods(services, language)
+			: [])
 	];
-	return [...new Set([...failures, ...others])].map((text) => ({ text, isFailure: failures.includes(text) }));
+	return [...new Set([...failures.slice(0, 1), ...causes.slice(0, 1), ...failures, ...causes, ...others])].map(
+		(text) => ({ text, isFailure: failures.includes(text) })
+	);
+}
+
+function secretsOf(boxes: readonly AppBox[], language: Language): string[] {
+	const { app, space } = WORDS[language];
+	const sentences = boxes.flatMap(({ name, belongings }) => {
+		const secrets = belongings.flatMap((one) => (one.kind === 'secret' ? one.name : []));
+		return secrets.length > 0 ? app.hasSecrets(name, secrets) : [];
+	});
+	return sentences.length > 0 ? [sentences.join(space)] : [];
 }
 
 /** It's using an empty volume, while another one has data. */
 function leftData({ name, belongings }: AppBox, language: Language): string[] {
 	const { app, volumes } = WORDS[language];
 	const all = belongings.flatMap(({ volume }) => volume ?? []);
-	const empty = all.find(({ users, hasData }) => users.length > 0 && !hasData);
-	const left = all.find(({ users, content }) => users.length === 0 && content.count > 0);
+	const filled = all.filter(({ hasData, content }) => hasData && content.rows !== 0);
+	if (filled.some(({ users }) => users.length > 0)) return [];
+	const empty = all.find(({ users }) => users.length > 0);
+	const left = filled.find((one) => one.name === empty?.name) ?? filled[0];
 	return empty && left ? [app.leftData(name, empty.machine, left.machine, volumes.content(left.content))] : [];
 }
 

@@ -111,7 +111,7 @@ export function appView(view: ClusterView): AppViewModel {
 		for (const { id, names } of proxies) declare(keyOf(id), box.key, 'label', names);
 	}
 	const trips = addTraffic(view, boxes, links);
-	const all = [...links.values()].sort((a, b) => byName(a.key, b.key));
+	const all = [...links.values()].filter((link) => !isGone(link, boxes)).sort((a, b) => byName(a.key, b.key));
 	if (!all.some(({ from }) => from === OUTSIDE)) boxes.delete(OUTSIDE);
 	const unused = (kind: 'secrets' | 'configs'): string[] =>
 		[...(store?.[kind].values() ?? [])].filter((name) => wirings.every((one) => one && !one[kind].includes(name)));
@@ -158,6 +158,14 @@ export function emptyLink(from: string, to: string, name: string): AppLink {
 }
 
 export const shareNetwork = (a: AppBox, b: AppBox): boolean => a.networks.some((name) => b.networks.includes(name));
+
+/** Requests have taken it, but its port has been closed since, or its ends have been put on different networks. */
+function isGone({ from, to, basis, isFailing }: AppLink, boxes: ReadonlyMap<string, AppBox>): boolean {
+	const [sender, receiver] = [boxes.get(from)!, boxes.get(to)];
+	if (basis !== 'requests' || isFailing || receiver?.kind !== 'service') return false;
+	if (receiver.ports.length > 0 || receiver.networks.includes('host')) return false;
+	return from === OUTSIDE || (sender.kind === 'service' && !shareNetwork(sender, receiver));
+}
 
 function boxOf(service: ServiceSummary, view: ClusterView): AppBox {
 	const { id, name, stack = '', image, order, ports, networks = [], updateState } = service;

@@ -28,7 +28,7 @@ and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 	}
 
 	let { view, notes, sentence, size, speed, playing, language, onfocus }: Props = $props();
-	const NOTE = { line: 16, margin: 14, room: 42 };
+	const NOTE = { line: 16, margin: 14 };
 	const room = sizeOfWhole(
 		untrack(() => size),
 		960,
@@ -39,6 +39,8 @@ and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 
 	let words = $derived(WORDS[language]);
 	let isPhone = $derived(size === 'phone' || room.width < 480);
+	let noteLines = $derived(room.width < 700 ? 3 : 2);
+	let mapHeight = $derived(room.height - noteLines * NOTE.line - 10);
 	// A link to nobody is only drawn while it's failing.
 	let whole = $derived({ ...view, links: view.links.filter(({ to, isFailing }) => to !== '' || isFailing) });
 	let structure = $derived(structureOf(whole));
@@ -46,7 +48,7 @@ and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 		void structure;
 		return arrange(
 			untrack(() => whole),
-			{ width: room.width, height: room.height - NOTE.room, isPhone },
+			{ width: room.width, height: mapHeight, isPhone },
 			chosen,
 			words
 		);
@@ -54,9 +56,9 @@ and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 	let shown = $derived(withFolded(whole, places.folded));
 	let labels = $derived(linkLabels(shown.links, places, words));
 	let bottom = $derived(Math.max(places.height, max([...labels.values()].flat(), ({ y }) => y + 3) ?? 0));
-	let caption = $derived(captionOf(notes, room.width - 2 * NOTE.margin, room.width < 700 ? 3 : 2, words));
+	let caption = $derived(captionOf(notes, room.width - 2 * NOTE.margin, isPhone ? 5 : noteLines, words));
 	/** In a picture that scrolls, the caption comes first. It keeps its room, so that the boxes stay where they are. */
-	let above = $derived(places.height > room.height - NOTE.room ? Math.max(2, caption.length) * NOTE.line + 4 : 0);
+	let above = $derived(places.height > room.height ? Math.max(2, caption.length) * NOTE.line + 4 : 0);
 	let height = $derived(bottom + (above || caption.length * NOTE.line + 2) + 7);
 </script>
 

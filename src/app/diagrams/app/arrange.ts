@@ -50,7 +50,8 @@ export function arrange(
 	const choices: [Detail, open: number][] = isLarge
 		? [
 				['networks', 1],
-				[chosen.size > 0 ? 'belongings' : 'name', 1]
+				['belongings', 1],
+				[chosen.size > 0 ? 'networks' : 'name', 1]
 			]
 		: [
 				['image', Infinity],

@@ -6,9 +6,9 @@ import { MARGIN, outlinesOf, STACK, type PlacedBox, type Places, type Way } from
 import { ranksOf } from './ranks.ts';
 
 /** Between two columns. It doesn't depend on the labels there, so a failure doesn't move anything. */
-const GAP = { least: 44, ample: 120, most: 190 };
+const GAP = { entrance: 24, least: 44, tight: 70, ample: 120, most: 190 };
 /** The straight end of a link, which has the arrow or the cross. */
-const TIP = 20;
+const TIP = 12;
 const STUB = 44;
 const curve = line<Point>(
 	({ x }) => x,
@@ -33,8 +33,12 @@ export function inColumns(
 	const endsOpen = view.links.some(({ from, to }) => to === '' && stop(from).column === columns.length - 1);
 	// If there's enough room, some is kept for a link to nobody after the last column.
 	const gaps = columns.length - (endsOpen || spare / columns.length >= GAP.ample ? 0 : 1);
-	const gap = Math.floor(Math.max(GAP.least, Math.min(GAP.most, spare / Math.max(1, gaps))));
-	const rights = cumsum(columns, (one, i) => (i === 0 ? edge : gap) + one.tab + one.width);
+	// Links from outside have no names, so they're the first to get shorter.
+	const isTight = cards.has(OUTSIDE) && gaps > 1 && spare / gaps < GAP.tight;
+	const share = isTight ? (spare - GAP.entrance) / (gaps - 1) : spare / Math.max(1, gaps);
+	const gap = Math.floor(Math.max(GAP.least, Math.min(GAP.most, share)));
+	const before = [edge, isTight ? GAP.entrance : gap];
+	const rights = cumsum(columns, (one, i) => (before[i] ?? gap) + one.tab + one.width);
 	const leftOf = (column: number): number => rights[column]! - columns[column]!.width;
 
 	const passes = new Map(view.links.map((link) => [link, link.to === '' ? [] : ranks.passes(link.from, link.to)]));
@@ -77,7 +81,10 @@ export function inColumns(
 		const start = anchor(link, link.from, heading);
 		if (link.to === '') {
 			const place = sides.get(`1 ${link.from}`)!.findIndex((end) => end.link === link);
-			const end = { x: start.x + Math.min(STUB, gap - 8), y: start.y + Math.min(place, 2) * 14 };
+			const end = {
+				x: start.x + Math.min(STUB, (before[stop(link.from).column + 1] ?? gap) - 6),
+				y: start.y + Math.min(place, 2) * 14
+			};
 			return { d: curve([start, end])!, end, heading, label: { left: start.x, right: start.x + gap, y: end.y } };
 		}
 		const end = anchor(link, link.to, -heading);
@@ -92,7 +99,13 @@ export function inColumns(
 		});
 		const [left, right] = sort([(between.at(-1) ?? start).x, end.x]) as [number, number];
 		const tip = { x: end.x - heading * Math.max(TIP, (right - left) * 0.55), y: end.y };
-		return { d: curve([start, ...between, tip, end])!, end, heading, label: { left, right, y: end.y } };
+		return {
+			d: curve([start, ...between, tip, end])!,
+			end,
+			heading,
+			isRising: start.y > end.y + 4,
+			label: { left, right, y: end.y }
+		};
 	};
 	const ways = new Map(view.links.map((link) => [link.key, wayOf(link)]));
 	const stacks = outlinesOf(view.boxes, boxes);

@@ -56,9 +56,9 @@ export function linkLabels(links: readonly AppLink[], places: Places, words: Wor
 		return true;
 	};
 	const as = (look: Line['look'], texts: string[]): Line[] => texts.map((text) => ({ text, look }));
-	/** A word that's too long for the room isn't broken. */
+	/** Words and counts that are too long for the room aren't broken. */
 	const wrapped = (look: Line['look'], text: string, width: number): Line[] =>
-		(text.match(/\w+/g) ?? []).some((word) => widthOf({ text: word, look }) > width)
+		(look === 'count' ? [text] : (text.match(/\w+/g) ?? [])).some((word) => widthOf({ text: word, look }) > width)
 			? []
 			: as(look, look === 'name' ? wrapName(text, width, 11) : wrap(text, width, 11, 'sans', 600));
 
@@ -66,7 +66,7 @@ export function linkLabels(links: readonly AppLink[], places: Places, words: Wor
 		const { failure, isFailing, failed, passed } = link;
 		if (!failure || !isFailing) continue;
 		const reason = (width: number): Line[] => wrapped('reason', words.app.reason(failure), width);
-		const count = words.app.failed(failed, failed + passed);
+		const count = words.app.failed(failure.count, failed + passed);
 		if (!put(link, [1], (width) => [...reason(width), ...wrapped('count', count, width)])) put(link, [1, -1], reason);
 	}
 	for (const link of sort(links, ({ isFailing }) => !isFailing)) {
@@ -76,7 +76,8 @@ export function linkLabels(links: readonly AppLink[], places: Places, words: Wor
 	}
 	for (const link of links) {
 		const all = link.passed + link.failed;
-		if (!link.isFailing && all > 0) put(link, [1], (width) => wrapped('count', words.app.requests(all), width));
+		const sides = places.ways.get(link.key)!.isRising && link.names.length === 0 ? [-1, 1] : [1];
+		if (!link.isFailing && all > 0) put(link, sides, (width) => wrapped('count', words.app.requests(all), width));
 	}
 	return labels;
 }

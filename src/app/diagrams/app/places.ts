@@ -24,6 +24,8 @@ export interface Way {
 	/** Where its arrow is, and whether that points to the right (1) or to the left (-1). */
 	end: Point;
 	heading: number;
+	/** It comes from below, so there's more room above it. */
+	isRising?: boolean;
 	/** Its label is close to this stretch, which is free of boxes. */
 	label: { left: number; right: number; y: number };
 }

@@ -18,12 +18,22 @@ export interface Ranks {
 
 type Pair = [from: string, to: string];
 /** Up to so many boxes, it's quick to try several alignments and take the lowest. */
-const FEW = 12;
+const FEW = 8;
+/** Most changes, such as another width, lead to the same graph. */
+const known = new Map<string, Ranks>();
+const CACHED = 40;
 
 /** Lets dagre arrange the boxes. It gets a new graph in sorted order, so the result doesn't depend on earlier moments. */
 export function ranksOf(view: AppViewModel, cards: ReadonlyMap<string, Card>, perRow: number): Ranks {
 	const linked = view.links.flatMap(({ from, to }): Pair[] => (to === '' ? [] : [[from, to]]));
 	const pairs = sort([...linked, ...neighbours(view.boxes, linked, perRow)], String);
+	const input = JSON.stringify([pairs, view.boxes.map(({ key, stack }) => [key, stack, cards.get(key)!.height])]);
+	if (known.size > CACHED) known.clear();
+	if (!known.has(input)) known.set(input, laidOut(view, cards, pairs));
+	return known.get(input)!;
+}
+
+function laidOut(view: AppViewModel, cards: ReadonlyMap<string, Card>, pairs: readonly Pair[]): Ranks {
 	const alignments = view.boxes.length > FEW ? [{}] : ([{}, { align: 'UL' }, { align: 'DR' }] as const);
 	const graphs = alignments.map((alignment) => {
 		const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ compound: true });
@@ -38,7 +48,8 @@ export function ranksOf(view: AppViewModel, cards: ReadonlyMap<string, Card>, pe
 	});
 	const graph = least(graphs, (one) => one.graph().height! + (one.graph().align ? 12 : 0))!;
 	const columns = sort(new Set(view.boxes.map(({ key }) => graph.node(key).x!)));
-	const stopAt = ({ x = 0, y = 0 }: Pick<NodeLabel, 'x' | 'y'>): Stop => ({ column: columns.indexOf(x), y });
+	// dagre tends to put the first name at the bottom.
+	const stopAt = ({ x = 0, y = 0 }: Pick<NodeLabel, 'x' | 'y'>): Stop => ({ column: columns.indexOf(x), y: -y });
 	return {
 		boxes: new Map(view.boxes.map(({ key }) => [key, stopAt(graph.node(key))])),
 		passes: (from, to) =>
@@ -70,7 +81,8 @@ function neighbours(boxes: readonly AppBox[], linked: readonly Pair[], perRow: n
 			else row = row.length + 1 < perRow ? [...row, key] : [];
 		}
 	}
-	const outside = boxes.find(({ kind, key }) => kind === 'outside' && !hasLink.has(key));
+	// The visitors have the first column to themselves.
+	const outside = boxes.find(({ kind }) => kind === 'outside');
 	const firsts = inside.filter(({ key }) => ![...linked, ...pairs].some(([, to]) => to === key));
 	return outside ? [...pairs, ...firsts.map(({ key }): Pair => [outside.key, key])] : pairs;
 }

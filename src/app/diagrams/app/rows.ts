@@ -25,10 +25,10 @@ export function inRows(view: AppViewModel, cards: ReadonlyMap<string, Card>, wid
 		for (const { key } of members) {
 			const card = cards.get(key)!;
 			const links = arriving.get(key)?.length ?? 0;
-			const height = key === OUTSIDE ? card.height : Math.max(card.height, links * LINK_PITCH + 14);
+			const height = key === OUTSIDE ? card.height : Math.max(card.height, links * LINK_PITCH + 22);
 			const across = key === OUTSIDE ? { x: MARGIN / 2, width: card.width } : { x, width: wide };
 			boxes.set(key, { card, ...across, y, height, tabY: height / 2 });
-			y += key === OUTSIDE ? 14 + links * LINK_PITCH : height + 6;
+			y += key === OUTSIDE ? 24 + links * LINK_PITCH : height + 6;
 		}
 		if (stack) y += STACK.bottom;
 	}

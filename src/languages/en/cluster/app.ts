@@ -51,7 +51,7 @@ export const app = {
 	link: (from: string, to: string): string => `From ${from} to ${to}`,
 	reason,
 	failure(
-		{ why, name, port, machine, network, status }: AppFailure,
+		{ why, name, port, machine, network, status, site }: AppFailure,
 		sender: AppBox,
 		receiver: AppBox | undefined
 	): string {
@@ -77,23 +77,27 @@ export const app = {
 					? `${from} is trying to reach ${to} on ${network}, but ${isOn(sender)}.`
 					: `${from} is trying ${name}, but nothing answers at that address.`;
 			case 'no proxy route':
-				return `${from} has no route for ${name}.`;
+				return `${from} has no route for ${name}${receiver ? `, although the labels of ${to} ask for one` : ''}.`;
 			case 'no server':
 				return `${from} has no working server for ${name}.`;
 			case 'refused login':
 				return `${from} reaches ${to}, which doesn't accept its user name or password.`;
 			case 'status':
-				return `${to} answers with error ${status}.`;
+				return `${to} answers ${site && `${site} `}with error ${status}.`;
 			case 'content':
-				return `${to} answers, but not with the page that visitors expect.`;
+				return `${to} answers, but not with the page that visitors ${site && `of ${site} `}expect.`;
 			case 'no answer':
 				return `Requests to ${to} get no answer.`;
 		}
 	},
 	outcome: ({ count: n, outcome, why }: AppFailure): string =>
 		`${count(n, 'request')} failed${outcome >= 400 && why !== 'status' ? ` with status ${outcome}` : ''}.`,
-	earlier: (failure: AppFailure, to: string): string =>
-		`Earlier, ${count(failure.count, 'request')} to ${to} failed: ${reason(failure).toLowerCase()}.`,
+	earlier: (failure: AppFailure, n: number, to: string): string =>
+		`Earlier, ${count(n, 'request')} to ${to} failed (${n > failure.count ? 'last reason: ' : ''}${reason(failure).toLowerCase()}).`,
+	hasSecrets: (name: string, secrets: readonly string[]): string =>
+		`${name} has the ${secrets.length > 1 ? 'secrets' : 'secret'} ${listSome(secrets)}.`,
+	onWorker: (name: string, machine: string): string =>
+		`${name} is running on ${machine}, a worker. Only managers can list services and their labels.`,
 	short: ({ name, running, wanted, error }: AppBox): string =>
 		`${name} has ${running} of ${count(wanted, 'task')} running: “${error}”.`,
 	apart: (from: AppBox, to: AppBox): string =>
@@ -101,7 +105,7 @@ export const app = {
 	ambiguous: (from: string, name: string, all: readonly string[]): string =>
 		`Requests from ${from} for ${name} have gone to different services: ${listSome(all)}.`,
 	leftData: (name: string, here: string, there: string, content: string): string =>
-		`${name} is using an empty volume on ${here}. Its old one on ${there} still has ${content}.`,
+		`${name} has no data in its volume on ${here}. Its old one on ${there} still has ${content}.`,
 	update,
 	unused: (names: readonly string[]): string => `Not used by any service: ${listSome(names)}.`,
 	dotted: 'No requests have been seen on dotted links.',

@@ -42,7 +42,7 @@ export const app: Words['app'] = {
 	failed: (n, all) => (n === all ? `${n} 次失败` : `${n}/${all} 次失败`),
 	link: (from, to) => `${from} → ${to}`,
 	reason,
-	failure({ why, name, port, machine, network, status }, sender, receiver) {
+	failure({ why, name, port, machine, network, status, site }, sender, receiver) {
 		const from = sender.name ? `${sender.name} ` : '客户端';
 		const to = receiver?.name ?? (machine || name);
 		switch (why) {
@@ -65,26 +65,29 @@ export const app: Words['app'] = {
 					? `${from}想通过 ${network} 连接 ${to}，但 ${isOn(sender)}。`
 					: `${from}正在连接 ${name}，但这个地址没有响应。`;
 			case 'no proxy route':
-				return `${from}没有 ${name} 的路由。`;
+				return `${receiver ? `${to} 的标签里写了路由，但 ` : ''}${from}没有 ${name} 的路由。`;
 			case 'no server':
 				return `${from}没有能处理 ${name} 的后端。`;
 			case 'refused login':
 				return `${from}连上了 ${to}，但用户名或密码被拒绝。`;
 			case 'status':
-				return `${to} 返回了 ${status} 错误。`;
+				return `${to} ${site && `对 ${site} `}返回了 ${status} 错误。`;
 			case 'content':
-				return `${to} 有响应，但不是访客想看的页面。`;
+				return `${to} 有响应，但不是${site && ` ${site} 的`}访客想看的页面。`;
 			case 'no answer':
 				return `发往 ${to} 的请求没有得到响应。`;
 		}
 	},
 	outcome: ({ count, outcome, why }) =>
 		`${count} 次请求失败${outcome >= 400 && why !== 'status' ? `，状态码 ${outcome}` : ''}。`,
-	earlier: (failure, to) => `此前有 ${failure.count} 次发往 ${to} 的请求失败：${reason(failure)}。`,
+	earlier: (failure, n, to) =>
+		`此前有 ${n} 次发往 ${to} 的请求失败（${n > failure.count ? '最后一次：' : ''}${reason(failure)}）。`,
+	hasSecrets: (name, secrets) => `${name} 使用的 secret 是 ${listSome(secrets).trimEnd()}。`,
+	onWorker: (name, machine) => `${name} 运行在工作节点 ${machine} 上，而只有管理节点才能列出服务和标签。`,
 	short: ({ name, running, wanted, error }) => `${name} 需要 ${wanted} 个任务，${running} 个正在运行：“${error}”。`,
 	apart: (from, to) => `按照配置，${from.name} 要连接 ${to.name}，但两者不在同一个网络里。`,
-	ambiguous: (from, name, all) => `${from} 发往 ${name} 的请求到了不同的服务：${listSome(all)}。`,
-	leftData: (name, here, there, content) => `${name} 正在使用 ${here} 上的空卷，${there} 上的旧卷里还有 ${content}。`,
+	ambiguous: (from, name, all) => `${from} 发往 ${name} 的请求到了不同的服务：${listSome(all).trimEnd()}。`,
+	leftData: (name, here, there, content) => `${name} 在 ${here} 上的卷里没有数据，${there} 上的旧卷里还有 ${content}。`,
 	update: {
 		updating: (name) => `${name} 正在更新，部分任务可能还在使用旧配置。`,
 		paused: (name) => `${name} 的更新已暂停，部分任务可能还在使用旧配置。`,
@@ -92,10 +95,10 @@ export const app: Words['app'] = {
 		rollback_paused: (name) => `${name} 的回滚已暂停。`,
 		rollback_completed: (name) => `${name} 的上一次更新已回滚。`
 	},
-	unused: (names) => `没有服务在使用：${listSome(names)}。`,
+	unused: (names) => `没有服务在使用：${listSome(names).trimEnd()}。`,
 	dotted: '虚线上还没有观察到请求。',
-	together: (names, network) => `${network} 网络里的服务可以通过名称互相访问：${listSome(names)}。`,
-	alone: (names) => `其他服务无法通过名称找到 ${listSome(names)}：双方要接入同一个网络，ingress 不算。`,
+	together: (names, network) => `${network} 网络里的服务可以通过名称互相访问：${listSome(names).trimEnd()}。`,
+	alone: (names) => `其他服务无法通过名称找到 ${listSome(names).trimEnd()}：双方要接入同一个网络，ingress 不算。`,
 	total: (services, stacks) => `集群里有 ${services} 个服务${stacks > 0 ? `、${stacks} 个 stack` : ''}。`,
 	basis: { port: '已发布的端口', label: '根据 Traefik 标签推断', variable: '根据环境变量推断', requests: '实际观察到' },
 	services: { caption: '服务', head: ['服务', '镜像', '运行中', '端口', '网络', 'secret、config 和挂载'] },
