@@ -33,6 +33,7 @@ export const claims: Claims = (world, compare) => {
 	let last: { failure?: VisitFailure; t: number } | undefined;
 	let changedAt = 0;
 	let drawn = '';
+	let publishers: string[] = [];
 	world.sim.trace.listen((event) => {
 		if (event.type === 'lesson.step' && event.number !== step)
 			[step, visits, isCountable, last] = [event.number, 0, true, undefined];
@@ -40,9 +41,7 @@ export const claims: Claims = (world, compare) => {
 		if (event.type === 'journey' && event.by !== 'visitor' && event.from.kind !== 'container') isCountable = false;
 		if (event.type !== 'service.change') return;
 		changedAt = event.t;
-		// A link goes with its service or port, and so does its count, while the old tasks are still answering.
-		if (visits > 0 || event.what === 'removed' || (event.what === 'updated' && event.service.ports.length === 0))
-			isCountable = false;
+		if (visits > 0) isCountable = false;
 	});
 	return () => {
 		const leader = world.machines.find(({ hostname }) => hostname === world.view.leader()?.machine);
@@ -105,6 +104,10 @@ export const claims: Claims = (world, compare) => {
 					networksOf(a).filter((id) => networksOf(b).includes(id))
 				);
 		}
+		// A link goes with its service's ports, and so does its count, even while the old tasks are still answering.
+		const before = publishers;
+		publishers = services.flatMap(({ id, endpoint }) => (endpoint?.ports?.length ? id : []));
+		if (before.some((id) => !publishers.includes(id))) isCountable = false;
 		const entering = view.links.filter(({ from }) => from === OUTSIDE);
 		if (isCountable && visits > 0)
 			compare(
