@@ -335,7 +335,7 @@ function containersOn(view: ClusterView, node: string): TaskMark[] {
 	if (!machine || machine.power === 'off' || view.seenBy !== '') return [];
 	return [...machine.containers.values()]
 		.filter(({ taskId, state }) => taskId === '' && (state === 'running' || state === 'paused'))
-		.map(({ id, name, image, state, health = '' }): TaskMark => ({
+		.map(({ id, name, image, state, health }): TaskMark => ({
 			...BLANK,
 			id,
 			name,
@@ -343,7 +343,7 @@ function containersOn(view: ClusterView, node: string): TaskMark[] {
 			isPlain: true,
 			isPaused: state === 'paused',
 			state: 'running',
-			health,
+			health: health ?? '',
 			image: shortImage(image),
 			container: shortId(id),
 			node
