@@ -1,6 +1,7 @@
 import type { ServiceSummary } from '../trace-events.ts';
 import { silentSince, type Rollouts, type ServiceLife } from './fold/rollouts.ts';
 import { hasStarted, phaseOf, waitOf, type TaskLife, type Wait } from './fold/task-life.ts';
+import { isWanted } from './task-states.ts';
 
 /** A time in which a service's tasks kept changing. While a timer is running, it ends in the future. */
 export interface Episode {
@@ -99,13 +100,23 @@ export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: Serv
 	return episodes;
 }
 
+/** A replica's last task has died, and the managers have shut it down without a replacement. */
+export function isGivenUp({ slots }: ServiceLife, { mode, replicas }: ServiceSummary): boolean {
+	const empty = [...slots.values()].filter((slot) => !slot.some(({ task }) => isWanted(task)));
+	const isLast = (life: TaskLife): boolean =>
+		life.task.desired === 'shutdown' && (hasDied(life) || life.end?.why === 'power');
+	return mode === 'replicated' && slots.size - empty.length < replicas && empty.some((slot) => isLast(slot.at(-1)!));
+}
+
+/** A service that was given up doesn't change any more, but it competes for so long. */
+const GIVEN_UP_MS = 180_000;
 /** Episodes that ended within so long of the latest one compete with it. */
 const RECENT_MS = 30_000;
 /** The services of a stack are deployed one after the other. */
 const TOGETHER_MS = 5000;
 
 /** Of the services that changed last, the one in trouble, or else in an update; then the newest change, and the most tasks. */
-export function mostTelling<One extends { episode: Episode; size: number }>(
+export function mostTelling<One extends { episode: Episode; size: number; isGivenUp: boolean }>(
 	all: One[],
 	stepAt: number
 ): One | undefined {
@@ -114,7 +125,7 @@ export function mostTelling<One extends { episode: Episode; size: number }>(
 		return some.filter((one) => score(one) >= best - slack);
 	};
 	const ofStep = keepNear(all, ({ episode }) => Number(episode.to >= stepAt));
-	const recent = keepNear(ofStep, ({ episode }) => episode.to, RECENT_MS);
+	const recent = keepNear(ofStep, (one) => one.episode.to + (one.isGivenUp ? GIVEN_UP_MS : 0), RECENT_MS);
 	const weighty = keepNear(recent, ({ episode }) => episode.weight);
 	const newest = keepNear(weighty, ({ episode }) => episode.from, TOGETHER_MS);
 	return keepNear(newest, ({ size }) => size).at(-1);

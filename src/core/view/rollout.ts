@@ -4,7 +4,16 @@ import type { ClusterView } from './cluster.ts';
 import type { Rollouts, ServiceLife } from './fold/rollouts.ts';
 import type { Ending, TaskLife, Wait } from './fold/task-life.ts';
 import type { VisitLog } from './fold/visit-log.ts';
-import { episodesOf, hasDied, isByHand, isServer, mostTelling, waitsOf, type Episode } from './rollout-episodes.ts';
+import {
+	episodesOf,
+	hasDied,
+	isByHand,
+	isGivenUp,
+	isServer,
+	mostTelling,
+	waitsOf,
+	type Episode
+} from './rollout-episodes.ts';
 import { templateKey, Versions } from './versions.ts';
 
 export interface RolloutViewModel {
@@ -26,7 +35,7 @@ export interface Rollout {
 	from: number;
 	to: number;
 	isLive: boolean;
-	status: UpdateState | 'node lost' | 'looping' | 'died' | 'drained' | 'pending' | 'changing' | 'steady';
+	status: UpdateState | 'node lost' | 'given up' | 'looping' | 'died' | 'drained' | 'pending' | 'changing' | 'steady';
 	/** How many tasks were in service at `to`. */
 	running: number;
 	/** Those that were lost, or else drained. */
@@ -108,6 +117,7 @@ interface Candidate {
 	episodes: Episode[];
 	episode: Episode;
 	size: number;
+	isGivenUp: boolean;
 }
 
 /** @param clock the time, if it has moved on since the last event */
@@ -119,7 +129,16 @@ export function rolloutView(cluster: ClusterView, clock = 0, choice: RolloutChoi
 		const known = rollouts.services.get(service.id);
 		if (!known?.slots.size) return [];
 		const episodes = episodesOf(rollouts, known, service, now);
-		return [{ service, known, episodes, episode: episodes.at(-1)!, size: known.slots.size }];
+		return [
+			{
+				service,
+				known,
+				episodes,
+				episode: episodes.at(-1)!,
+				size: known.slots.size,
+				isGivenUp: isGivenUp(known, service)
+			}
+		];
 	});
 	const chosen = all.find(({ service }) => service.name === choice.service) ?? mostTelling(all, cluster.step.at);
 	const picked = chosen?.episodes.findLast(({ from }) => from <= (choice.at ?? now));
@@ -211,12 +230,13 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const holds = state?.endsWith('completed')
 		? !isOvertaken
 		: window.later !== undefined || state === service.updateState;
+	const isLeftDead = candidate.isGivenUp && window.later === undefined;
 	const lost = bars.filter((bar) => bar.end?.why === 'power' || isUnheard(bar));
 	const troubled = lost.length > 0 ? lost : lives.filter(({ isEvicted }) => isEvicted);
 	return {
 		...window,
 		service: { id: service.id, name: service.name, seq: cluster.seqOf(`service ${service.id}`) },
-		status: state && holds ? state : statusOf(rows, culprit, lives),
+		status: state && holds ? state : isLeftDead ? 'given up' : statusOf(rows, culprit, lives),
 		running: bars.filter(isUp).length,
 		nodes: [...new Set(troubled.map(({ machine }) => machine))].sort(byName),
 		culprit,

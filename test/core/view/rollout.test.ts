@@ -62,6 +62,11 @@ describe('the Rollout diagram', () => {
 		expect(story.do('docker service rm loop web').world.view.rollouts!.lives.size).toBe(0);
 	});
 
+	it('stays with a service that has used up its restarts', () => {
+		const story = Story.swarm(1, 0).do('docker service create -d --name api --restart-max-attempts 2 alpine false', 90);
+		expect(said(story.do(WEB))).toMatch(/^api: .*the restart policy allows no replacement/);
+	});
+
 	it('is the same at high speed and in a copy, and hidden from managers and in incidents', () => {
 		const story = Story.swarm(1, 2);
 		const { view, sim } = story.world;

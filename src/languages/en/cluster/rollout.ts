@@ -23,6 +23,7 @@ export const rollout = {
 			rollback_paused: 'Rollback paused because a task failed',
 			rollback_completed: update?.isByHand ? 'Rolled back on request' : 'Update failed and was rolled back',
 			'node lost': `Lost ${listSome(nodes)}, ${count(running, 'task is', 'tasks are')} running`,
+			'given up': 'A task has ended, and the restart policy allows no replacement',
 			looping: 'Tasks keep ending and being replaced',
 			died: 'A task has ended unexpectedly',
 			drained: `Draining ${listSome(nodes)} stops the tasks there`,

@@ -21,6 +21,7 @@ export const rollout: Words['rollout'] = {
 			rollback_paused: '任务失败，回滚已暂停',
 			rollback_completed: update?.isByHand ? '已手动回滚' : '更新失败，已自动回滚',
 			'node lost': `${listSome(nodes)}失联，${running} 个任务正在运行`,
+			'given up': '任务已结束，按重启策略不再替换',
 			looping: '任务反复退出，又反复被替换',
 			died: '有任务意外结束',
 			drained: `${listSome(nodes)}被排空，上面的任务必须停止`,
