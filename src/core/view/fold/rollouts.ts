@@ -121,9 +121,9 @@ export function foldRollouts(rollouts: Rollouts, event: SeenEvent, before: Clust
 }
 
 /** From when on the managers count on a task without hearing from its node. It's in the future while all is well. */
-export function silentSince({ heartbeats }: Rollouts, { task, end }: TaskLife): number {
+export function silentSince({ heartbeats }: Rollouts, { task, end, phases }: TaskLife): number {
 	if (!isWanted(task) || isEnded(task.state)) return Infinity;
-	return end?.why === 'power' ? end.t : (heartbeats.get(task.nodeId)?.due ?? Infinity);
+	return end?.why === 'power' ? end.t : Math.max(phases[0]!.t, heartbeats.get(task.nodeId)?.due ?? Infinity);
 }
 
 function serviceIn({ services }: Rollouts, id: string): ServiceLife {
@@ -155,7 +155,7 @@ function foldTask(rollouts: Rollouts, event: EventOf<'task.state' | 'task.gone'>
 	// Of a real swarm, there may be no more to know than what its managers say.
 	if (task.state === 'running' && !hasStarted(life)) enter(life, 'started', t);
 	const isOver = isEnded(task.state) || event.type === 'task.gone';
-	if (!hasStarted(life) && (isOver || (!isWanted(task) && task.nodeId === ''))) endLife(life, t, 'dropped');
+	if (!hasStarted(life) && (isOver || !isWanted(task))) endLife(life, t, 'dropped');
 	else if (isOver && life.container === '') endLife(life, t, 'stopped');
 	if (task.desired !== 'ready')
 		for (const wait of life.waits) if (wait.kind === 'restart') wait.to = Math.min(wait.to, t);
