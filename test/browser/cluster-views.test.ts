@@ -34,7 +34,7 @@ const rings = (page: Page): Promise<string[]> =>
 
 it.each([
 	['first-swarm/lose', 'wrk2', /^node /],
-	['access-discovery/ping', 'web-server', /^service /]
+	['access-discovery/ping', 'my-web', /^service /]
 ])('%s: pointing at %s in the text rings it in the diagram', async (step, name, mark) => {
 	const page = await site.open(`#/lesson/${step}`);
 	await page.waitForSelector('.xterm-rows');

@@ -1,6 +1,7 @@
 // The diagrams agree with the terminal, after each step of all lessons and in random worlds: what they show of nodes, services,
 // tasks and containers is what Docker prints there. SEEDS=7-7 lives through one world; `PRINT=1` shows what's done there.
 // `claims` checks all else that they show against the simulation itself. CLAIMS=app,raft runs only those.
+import { readdirSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { lineOf } from '../../src/core/lesson/lesson-types.ts';
@@ -139,9 +140,12 @@ function problemsOf(world: World, when: string): string[] {
 }
 
 const ONLY = process.env['CLAIMS']?.split(',');
-const CLAIMS = Object.entries(import.meta.glob<Claims>('./claims/*.claims.ts', { eager: true, import: 'claims' }))
-	.map(([path, claims]) => ({ name: /([\w-]+)\.claims/.exec(path)![1]!, claims }))
-	.filter(({ name }) => ONLY?.includes(name) ?? true);
+const CLAIMS = await Promise.all(
+	readdirSync('test/lessons/claims')
+		.flatMap((file) => /^(.+)\.claims\.ts$/.exec(file)?.[1] ?? [])
+		.filter((name) => ONLY?.includes(name) ?? true)
+		.map(async (name) => ({ name, ...((await import(`./claims/${name}.claims.ts`)) as { claims: Claims }) }))
+);
 /** It's out of step with the simulation's own timers, so that it meets updates in all their phases. */
 const LOOK_MS = 1733;
 const compared = new Map<string, number>();
