@@ -26,9 +26,7 @@ export class FactTeller {
 		if (!isNew || (facts.daemon === 'up' && facts.power === 'on')) return;
 		// Its Raft has ended, too. When it's back, that's news.
 		this.forgetRaft(where);
-		if (facts.power === 'on') return;
-		this.containers.delete(where);
-		this.told.delete(`ports ${where}`);
+		if (facts.power === 'off') this.containers.delete(where);
 	}
 
 	membership(where: string, facts: Facts<'engine.swarm'>): void {

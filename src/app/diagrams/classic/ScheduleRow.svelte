@@ -2,8 +2,7 @@
 <script lang="ts">
 	import type { DecisionRow } from '../../../core/view/classic-schedule.ts';
 	import { number } from '../../../core/view/words/classic.ts';
-	import type { SchedulePlaces } from './schedule-places.ts';
-	import { curved } from '../layout/paths.ts';
+	import type { SchedulePlaces } from '../layout/schedule-places.ts';
 	import { firstThatFits } from '../layout/text.ts';
 	import { draw, TIMES } from '../motion.ts';
 
@@ -48,11 +47,7 @@
 	<path
 		class="line"
 		pathLength="1"
-		d={curved([
-			{ x: begin, y: from },
-			{ x: places.start, y },
-			{ x: end, y }
-		])}
+		d="M{begin} {from}C{(begin + places.start) / 2} {from} {(begin + places.start) / 2} {y} {places.start} {y}H{end}"
 		use:draw={{ moves, ms: TIMES.max }}
 	/>
 	{#each filters as filter, i (filter)}

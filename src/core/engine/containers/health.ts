@@ -1,7 +1,6 @@
 import type { HealthState } from '../../api/wire/container.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
 import { Deferred, sleep, type Proc, type Process } from '../../sim/process.ts';
-import { Unwritten } from '../../sim/unwritten.ts';
 import type { Health } from '../../trace-events.ts';
 import { taskOf, timestampOf, type ContainerRecord } from './record.ts';
 import type { EngineContext } from '../engine-context.ts';
@@ -82,9 +81,7 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 	while (!life.isOver) {
 		const inStartPeriod = context.sim.wallMs - record.startedMs < startPeriodMs;
 		const isStarting = inStartPeriod && health.Status === 'starting' && config.StartInterval !== undefined;
-		const waitMs = isStarting ? startIntervalMs : intervalMs;
-		context.sim.trace.detail({ what: 'next check', container: record.id, ms: waitMs });
-		yield* sleep(waitMs);
+		yield* sleep(isStarting ? startIntervalMs : intervalMs);
 		if (life.isOver) break;
 		const startMs = context.sim.wallMs;
 		const { code, output } = yield* runProbe(context, record, life, probe, timeoutMs);
@@ -103,8 +100,6 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 			if (health.FailingStreak >= retries) health.Status = 'unhealthy';
 		}
 		record.health = health;
-		const result = code === 0 ? 'passed' : health.FailingStreak > 0 ? 'failed' : 'ignored';
-		context.sim.trace.detail({ what: 'check', container: record.id, result });
 		if (health.Status !== before) {
 			traceHealth(context, record, health.Status === 'healthy' ? 'healthy' : 'unhealthy');
 			context.events.emit('container', `health_status: ${health.Status}`, record.id, eventAttributes(record));
@@ -115,13 +110,7 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 }
 
 function traceHealth({ sim, where }: EngineContext, record: ContainerRecord, status: Health): void {
-	const line =
-		record.health?.Log?.at(-1)
-			?.Output.trim()
-			.split(/[\r\n]/)
-			.at(-1) ?? '';
-	const why = status === 'unhealthy' && { output: new Unwritten(line) };
-	sim.trace.emit({ type: 'health', where, id: record.id, name: record.name, taskId: taskOf(record), status, ...why });
+	sim.trace.emit({ type: 'health', where, id: record.id, name: record.name, taskId: taskOf(record), status });
 }
 
 /** Attributes of every event of a container. */

@@ -1,0 +1,19 @@
+<!-- @component A strip for each site that has visitors. Takes a `ReplicasViewModel`. -->
+<script lang="ts">
+	import type { ReplicasViewModel } from '../../core/view/replicas.ts';
+	import type { Words } from '../../languages/en/cluster.ts';
+	import type { DrawnProps } from './diagram-props.ts';
+	import VisitorsStrip from './VisitorsStrip.svelte';
+
+	interface Props extends Pick<DrawnProps<ReplicasViewModel>, 'view' | 'onfocus' | 'onmenu'> {
+		/** The diagram's width. */
+		room: number;
+		words: Words;
+	}
+
+	let { view, room, words, onfocus, onmenu }: Props = $props();
+</script>
+
+{#each view.visitors as strip (strip.site)}
+	<VisitorsStrip {strip} {room} isNamed={view.visitors.length > 1} {words} {onfocus} {onmenu} />
+{/each}

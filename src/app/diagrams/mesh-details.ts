@@ -1,0 +1,2 @@
+export { default as FlightCaption } from './FlightCaption.svelte';
+export { default as IngressSide } from './IngressSide.svelte';
