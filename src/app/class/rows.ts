@@ -137,9 +137,11 @@ function rowOf(entries: readonly Entry[], assignment: Assignment | undefined): R
 	};
 }
 
-function nameOf({ name }: Report, account: Account | undefined): string {
+function nameOf({ id, name, assignment }: Report, account: Account | undefined): string {
 	if (!account) return name;
 	if (account.isAnonymous) return `${account.name} ${account.id}`.trim();
+	// Only marks go back to the platform. Otherwise, learners keep the name that they've typed.
+	if (id && !assignment) return name;
 	return account.name && !isSamePerson(account.name, name) ? account.name : name || account.id;
 }
 
