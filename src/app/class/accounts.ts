@@ -1,7 +1,7 @@
 // Who has uploaded a file, from the way that learning platforms name their downloads.
-import { group, rollup } from 'd3';
 import { plainName } from '../../core/grading/assignment.ts';
 import { isSamePerson } from '../../core/grading/names.ts';
+import { groupBy } from '../../core/view/group-by.ts';
 
 /** A learner on a platform. */
 export interface Account {
@@ -31,7 +31,7 @@ interface Candidate extends Account {
 
 /** `Amara Okafor_4711_assignsubmission_file`, as a folder or before a file's name (mod/assign/classes/downloader.php). */
 const MOODLE = /^(.*?)_(\d+)_assignsubmission/;
-/** The same with a translated ending. */
+/** The same with a translated ending. That's a guess: Moodle's source has the same ending in every language. */
 const MOODLE_TRANSLATED = /^([^_]+)_(\d+)_([^_\d.]+)(?:_|$)/;
 /** `okaforamara_LATE_4711_9001_file.json`, or `anon_x7Kq2_9001_file.json` (lib/content_zipper.rb). */
 const CANVAS = /^(?:(?:LATE_)?anon_([a-z\d]{5})|([^\s.]*?)_(?:LATE_)?(\d+))_(?:[1-9]\d*_.|(?:text|link)\.html$)/i;
@@ -66,9 +66,11 @@ export function accountsOf<T extends Upload>(files: readonly T[]): Map<T, Accoun
 
 	// A download has several uploads that are named in the same way, from different people.
 	const layoutOf = ({ candidate }: Found[number]): string => candidate.ending ?? candidate.platform;
-	const isDownload = rollup(all, (some) => ids(some) > 1 && (people(some) > 1 || fits(some)), layoutOf);
+	const isDownload = new Map(
+		[...groupBy(all, layoutOf)].map(([layout, some]) => [layout, ids(some) > 1 && (people(some) > 1 || fits(some))])
+	);
 	const credible = new Set(
-		[...group(all, ({ candidate }) => `${accountKey(candidate)} ${candidate.ending}`).values()].flatMap((own) => {
+		[...groupBy(all, ({ candidate }) => `${accountKey(candidate)} ${candidate.ending}`).values()].flatMap((own) => {
 			const { isCertain, ending } = own[0]!.candidate;
 			const isAmongOthers = isDownload.get(layoutOf(own[0]!));
 			// Somebody may have started again under another name, and uploaded both files.

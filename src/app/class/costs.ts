@@ -1,9 +1,10 @@
 // Says what something costs in an assignment, before it happens.
+import { pointsFor } from '../../core/grading/marks.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import { COURSE_TITLES } from '../course/site-index.ts';
 import type { Common } from '../state/common.ts';
 import { ask } from '../widgets/ask.ts';
-import { ownWork, pointsFor } from './own-work.ts';
+import { ownWork } from './own-work.ts';
 import { classWords, requestWords } from './words.ts';
 
 /** What it costs to have these steps played; '' if nothing. */

@@ -1,6 +1,6 @@
 // An assignment as the learner's page sees it. Only the teacher's replay gives the mark.
 import { keyOf } from '../../core/grading/assignment.ts';
-import { LESSON_POINTS } from '../../core/grading/marks.ts';
+import { pointsFor } from '../../core/grading/marks.ts';
 import { headOf } from '../course/site-index.ts';
 import type { Learner } from '../progress/learner.ts';
 import { recordedSteps } from '../saving/attempts.ts';
@@ -19,13 +19,6 @@ interface LessonWork {
 	/** Doing it again would give more points. */
 	hasGaps: boolean;
 }
-
-const rounded = (points: number): number => Math.round(points * 100) / 100;
-
-export const pointsFor = (steps: number, of: number): number => rounded((steps / of) * LESSON_POINTS);
-
-export const totalOf = (work: readonly LessonWork[]): number =>
-	rounded(work.reduce((sum, { points }) => sum + points, 0));
 
 /** For each lesson of the assignment, once the course's titles have been loaded. */
 export function ownWork({ course, saving, settings }: Common): LessonWork[] {

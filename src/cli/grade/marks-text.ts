@@ -1,9 +1,9 @@
-import { group } from 'd3';
 import { findingText } from '../../app/class/finding-text.ts';
 import type { Problem, Refused } from '../../app/class/report.ts';
 import { labelOf } from '../../app/class/rows.ts';
 import type { ClassLesson, Marked } from '../../app/class/standing.ts';
 import { VERDICTS } from '../../core/grading/marks.ts';
+import { groupBy } from '../../core/view/group-by.ts';
 import { classTexts } from '../../languages/en/class.ts';
 
 interface Graded {
@@ -31,7 +31,7 @@ export const printable = (text: string): string => text.replace(/[\p{Cc}\u202a-\
 /** A line for each learner with its findings below it, the files that weren't counted, and how many got which verdict. */
 export function marksText({ marked, lessons, refused, hasPoints }: Graded): string {
 	const width = Math.max(...Object.values(t.verdicts).map(({ length }) => length));
-	const namesakes = group(marked, ({ row }) => row.name);
+	const namesakes = groupBy(marked, ({ row }) => row.name);
 	const rows = marked
 		.toSorted((a, b) => labelOf(a.row).localeCompare(labelOf(b.row), 'en', { numeric: true }))
 		.flatMap(({ report, row, mark, done }) => {

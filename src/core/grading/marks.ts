@@ -106,11 +106,10 @@ export function withVerdict(
 	verdict: Verdict
 ): Mark {
 	const marks = lessons.map(({ done, assisted, steps }) => {
-		const share = isCounted(verdict) && steps > 0 ? (done.length - assisted.length) / steps : 0;
-		return { done, assisted, steps, points: rounded(share * LESSON_POINTS) };
+		const points = isCounted(verdict) && steps > 0 ? pointsFor(done.length - assisted.length, steps) : 0;
+		return { done, assisted, steps, points };
 	});
-	const points = rounded(marks.reduce((sum, mark) => sum + mark.points, 0));
-	return { verdict, findings, lessons: marks, points, outOf: lessons.length * LESSON_POINTS };
+	return { verdict, findings, lessons: marks, points: totalOf(marks), outOf: lessons.length * LESSON_POINTS };
 }
 
 function findingsOf(assignment: Assignment, lessons: readonly GradedLesson[], submission: Submission): Finding[] {
@@ -149,3 +148,9 @@ function confirmedIn({ id, steps }: GradedLesson, { lessons, replayed }: Submiss
 }
 
 const rounded = (points: number): number => Math.round(points * 100) / 100;
+
+/** What so many of a lesson's steps are worth. */
+export const pointsFor = (steps: number, of: number): number => rounded((steps / of) * LESSON_POINTS);
+
+export const totalOf = (lessons: readonly { points: number }[]): number =>
+	rounded(lessons.reduce((sum, { points }) => sum + points, 0));
