@@ -202,6 +202,8 @@ class Script {
 		const kept = this.theWorld().sim.trace.kept;
 		for (; this.traced < kept.length; this.traced++) {
 			const { t, seq, cause, type, ...rest } = kept[this.traced]!;
+			// It's only for the diagrams (`Trace.aside`).
+			if (!Number.isInteger(seq)) continue;
 			process.stdout.write(
 				`#   ${String(t).padStart(8)} ${seq}${cause ? `<${cause}` : ''} ${type} ${JSON.stringify(rest)}\n`
 			);

@@ -5,7 +5,7 @@
 
 /** What the trace adds to every event. */
 export interface Stamp {
-	/** 1, 2, 3 … */
+	/** 1, 2, 3 …, and fractions for what `Trace.aside` puts in between. */
 	seq: number;
 	/** Virtual milliseconds since the start of the world. */
 	t: number;
@@ -56,6 +56,13 @@ export interface PortSummary {
 	mode: 'ingress' | 'host';
 }
 
+/** What a service's tasks were like at some time, and what the diagrams call that. */
+export interface ServiceVersion {
+	key: string;
+	image: string;
+	label: string;
+}
+
 export interface ServiceSummary {
 	id: string;
 	name: string;
@@ -70,6 +77,8 @@ export interface ServiceSummary {
 	specVersion: number;
 	/** What its tasks are like: an update replaces those with another number. If it's left out, only the image tells. */
 	template?: number;
+	/** All that it has had, oldest first. Only in the stores of a `ClusterView`. */
+	versions?: readonly ServiceVersion[];
 	/** Order of creation in this swarm, from 0: gives hue and pattern. */
 	order: number;
 	updateState: string;
@@ -84,6 +93,19 @@ export interface ServiceSummary {
 	/** The overlay networks that it's on; left out for none. */
 	networks?: ServiceNetwork[];
 	settings?: ForGoals<ServiceSettings>;
+	/** Only from a real swarm, whose settings never reach the page. */
+	wiring?: ServiceWiring;
+}
+
+/** A service's place in its application, going by its settings. */
+export interface ServiceWiring {
+	secrets: string[];
+	configs: string[];
+	/** Names of volumes, and paths of bind mounts. */
+	mounts: string[];
+	/** The services that its variables name, and the proxies that its labels are for, with the host names in them. */
+	uses: { id: string; names: string[] }[];
+	proxies: { id: string; names: string[] }[];
 }
 
 /** What a service's spec says, with Docker's defaults for what it leaves out. */
@@ -215,8 +237,91 @@ export type VisitFailure =
 	| { why: 'not listening'; who: string; port: number }
 	| { why: 'unknown name' | 'no route'; who: string; to: string }
 	| { why: 'status'; who: string; status: number }
+	| { why: 'refused login'; who: string; to: string; status: number }
 	| { why: 'content'; who: string; text: string }
 	| { why: 'ended' | 'slow' | 'no page'; who: string };
+
+/** Somebody who sends or receives a request. */
+export interface Party {
+	/** 'outside': a computer beside the cluster, named 'visitors' or 'browser'. */
+	kind: 'outside' | 'machine' | 'container';
+	/** 'wrk1', 'web.1', or the name of a plain container. */
+	name: string;
+	/** '' outside. */
+	machine: string;
+	/** Both are '' unless it's a task. The service is given by its name. */
+	taskId: string;
+	service: string;
+}
+
+export type HopFailure =
+	/** Nothing is published on that port of the machine. */
+	| 'closed'
+	| 'no task'
+	/** The receiver's machine is off, frozen, cut off or behind a firewall. */
+	| 'unreachable'
+	| 'not listening'
+	/** The receiver had stopped. */
+	| 'ended'
+	| 'no common network'
+	| 'unknown name'
+	/** Nothing answers at that address. */
+	| 'no route'
+	/** The receiver is a proxy that has no route for the host and path, or no working server behind that route. */
+	| 'no proxy route'
+	| 'no server'
+	| 'refused login'
+	/** The receiver has answered with a status of 400 or more, or without the text that visitors expect. */
+	| 'status'
+	| 'content'
+	| 'no answer';
+
+/** One connection on a request's way. */
+export interface Hop {
+	from: Party;
+	/** Left out if it led to nobody. */
+	to?: Party;
+	/** The name of the service that was meant, even if it wasn't reached; '' for none. */
+	service: string;
+	/** How a machine has passed it on from a published port: by the routing mesh, in host mode, or by `docker run -p`. */
+	rule?: 'ingress' | 'host' | 'container';
+	/** The name or address that the sender asked for; '' with a `rule`. */
+	name: string;
+	/** At the receiver; 0 if it didn't get as far as that. */
+	port: number;
+	/** IDs of the tasks that took turns in the routing mesh of `from`. */
+	order?: string[];
+	isAnswered: boolean;
+	/** 0 unless the answer was HTTP. */
+	status: number;
+	/** Only where it went wrong, not on the hops before. A request may succeed all the same, if somebody tries again. */
+	failure?: HopFailure;
+}
+
+/** A request from its sender to the last one who worked on it. */
+export interface JourneyReport {
+	/** The same for all requests with the same sender, host, hops and outcome. */
+	way: string;
+	/** How many have gone this way since the step began, with this one. 0: it's still waiting for an answer. */
+	count: number;
+	/** 'command': curl or wget, on a machine or in a container. 'program': any other connection that a container opens. */
+	by: 'visitor' | 'browser' | 'command' | 'program';
+	from: Party;
+	/** '' for a program. */
+	url: string;
+	/** The Host header without its port, or else the name that was asked for. */
+	host: string;
+	/** The visitors' site; '' for others. */
+	site: string;
+	/** At least one, in the order in which they began. An app that asks two databases is the sender of two. */
+	hops: Hop[];
+	/** The index of the hop that made it fail; left out if it hasn't failed. */
+	failedAt?: number;
+	status: number;
+	/** The beginning of the reply. */
+	text: string;
+	ms: number;
+}
 
 /** How a site's visitors have fared since they began to come. */
 export interface VisitTally {
@@ -227,6 +332,25 @@ export interface VisitTally {
 	/** When the outage began; otherwise, since when nobody has failed. */
 	since: number;
 }
+
+/** What happens between two states of a task, and the timers that it waits for. `ms` is how long such a timer runs from now. */
+export type LifeDetail =
+	/** 'routed': it's behind its service's name, virtual IP and ports. */
+	| { what: 'pulling' | 'pulled' | 'routed' | 'unrouted'; taskId: string }
+	/** On how many ports its programs are listening now. */
+	| { what: 'listening'; container: string; ports: number }
+	| { what: 'next check'; container: string; ms: number }
+	/** 'ignored': it failed within the start period. */
+	| { what: 'check'; container: string; result: 'passed' | 'failed' | 'ignored' }
+	/** It has been sent its stop signal. With a negative `ms`, it's never killed. */
+	| { what: 'grace'; container: string; ms: number }
+	| { what: 'grace over' | 'out of memory'; container: string }
+	| { what: 'delay' | 'monitor'; where: string; serviceId: string; ms: number }
+	| { what: 'update over'; where: string; serviceId: string }
+	/** The leader expects a node's next heartbeat in `dueMs`, and marks the node Down after `ms`. */
+	| { what: 'heartbeat'; where: string; nodeId: string; dueMs: number; ms: number }
+	/** An engine has stopped sending requests to the tasks that it knew on another machine. */
+	| { what: 'peer dropped'; where: string; machine: string };
 
 export type Health = 'starting' | 'healthy' | 'unhealthy';
 
@@ -241,6 +365,13 @@ export interface VolumeContent {
 	rows?: number;
 	/** All its files are as they were copied from an image. */
 	isOfImage?: true;
+}
+
+/** A name of an image. `tag` is '' if it was pulled by its digest, and `digest` if it has never been in that repository. */
+export interface ImageName {
+	repository: string;
+	tag: string;
+	digest: string;
 }
 
 export interface VolumeMount {
@@ -374,6 +505,8 @@ export type TraceEvent =
 			/** IDs of tasks that are only replaced because their nodes don't meet its constraints; left out for none. */
 			toMove?: string[];
 	  }
+	/** Too many of its new tasks have failed. */
+	| { type: 'service.pause'; where: string; service: string; isRollback: boolean }
 	/** An object was created, changed or removed that nothing else is told of. */
 	| {
 			type: 'object.change';
@@ -441,7 +574,18 @@ export type TraceEvent =
 			mounts?: VolumeMount[];
 	  }
 	/** A container with a health check has been started, or its checks have come to another result. */
-	| { type: 'health'; where: string; id: string; name: string; taskId: string; status: Health }
+	| {
+			type: 'health';
+			where: string;
+			id: string;
+			name: string;
+			taskId: string;
+			status: Health;
+			/** Only when it's unhealthy: the last line that the failed check printed, '' for none. */
+			output?: ForGoals<string>;
+	  }
+	/** Only for diagrams; see `Trace.detail`. */
+	| ({ type: 'life' } & LifeDetail)
 	/** A volume is there, or what's in it has changed. Without `content`, it has been removed. */
 	| { type: 'volume'; where: string; name: string; kind: VolumeKind; content?: VolumeContent }
 	/** A task has started on a volume without data, while the data that it had or would have had is `left` elsewhere. */
@@ -454,6 +598,12 @@ export type TraceEvent =
 			left: { where: string; content: VolumeContent };
 	  }
 	| { type: 'image'; where: string; image: string; state: 'pulling' | 'pulled' | 'missing' }
+	/** All the named images on a machine now. */
+	| { type: 'image.list'; where: string; images: ImageName[] }
+	/** All the tags that the registry in a container has now. */
+	| { type: 'image.registry'; container: string; images: ImageName[] }
+	/** A push, or a pull that a client has asked for, is complete. `outside`: the registry that took it, if it's on no machine. */
+	| { type: 'image.transfer'; where: string; how: 'pushed' | 'pulled'; image: ImageName; outside?: string }
 	// ── ingress ────────────────────────────────────────────────────────────────────────────────────────────────────
 	/** What a machine's published-port table holds now (whole table). */
 	| {
@@ -464,7 +614,16 @@ export type TraceEvent =
 	/** The round-robin order of one virtual server on one machine (whole list of task ids, in turn order). */
 	| { type: 'ingress.backends'; where: string; service: string; serviceId: string; port: number; tasks: string[] }
 	/** Request number n (from 1) leaves a client. */
-	| { type: 'ingress.request'; n: number; client: string; to: string; address: string; port: number }
+	| {
+			type: 'ingress.request';
+			n: number;
+			client: string;
+			to: string;
+			address: string;
+			port: number;
+			/** It's part of the journey of a command or the browser. */
+			isFollowed?: true;
+	  }
 	/** Hop a: the machine's port took it. rule: 'ingress' = published on every node; 'host' = this node's task. */
 	| {
 			type: 'ingress.accept';
@@ -510,6 +669,8 @@ export type TraceEvent =
 	// ── visitors ───────────────────────────────────────────────────────────────────────────────────────────────────
 	/** Visitors begin to come to a site, such as '8080' or 'blog.test/shop'. With 0, they stop. */
 	| { type: 'visitors'; site: string; everyMs: number }
+	/** A request has ended, or has been waiting for a while. */
+	| ({ type: 'journey' } & JourneyReport)
 	/** A visitor has got the page, or has given up. The cause of a failure is what went wrong on the way. */
 	| {
 			type: 'visit';

@@ -7,6 +7,7 @@ import { build } from 'vite';
 import { parseOptions, type OptionRow } from '../cli/arguments.ts';
 import { UsageError } from '../cli/usage-error.ts';
 import { answersTable, answerTimes } from './bench/answers.ts';
+import { diagramCosts, type DiagramCost } from './bench/diagrams.ts';
 import type * as InNode from './bench/in-node.ts';
 import type { ScaleCost } from './bench/scale.ts';
 import type { TimeMachineCost } from './bench/time-machine.ts';
@@ -29,6 +30,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'scale', text: 'only measure large clusters' },
 	{ name: 'past', text: 'only measure looking back and branches, in a busy hour' },
 	{ name: 'drill', text: 'only measure a fire drill' },
+	{ name: 'diagrams', text: 'only measure the App and Rollout diagrams, busy and at rest' },
 	{ name: 'page', text: 'only measure how the page loads and rests' },
 	{ name: 'answers', text: 'only measure how soon the first lesson answers' },
 	{
@@ -113,6 +115,18 @@ async function bench(argv: readonly string[]): Promise<void> {
 		);
 		return;
 	}
+	if (options.has('diagrams')) {
+		const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
+		const diagrams = await diagramCosts(browser, site).finally(() => {
+			site.close();
+			return browser.close();
+		});
+		const text = options.has('json')
+			? JSON.stringify({ diagrams }, undefined, '\t')
+			: figureLines(diagrams.flatMap(diagramFigures));
+		process.stdout.write(`${text}\n`);
+		return;
+	}
 	const against = options.text('against', '');
 	const sites = against === '' ? [dist] : [dist, otherVersion(against)];
 	if (options.has('answers')) {
@@ -157,6 +171,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 		const loads = await pageLoads(browser, dist, bareDist, options.count('loads', 5, 1), options.has('quick'));
 		const answers = await answerTimes(browser, sites, options.count('loads', 5, 1));
 		const grading = await gradingCost(browser, site, ['first-swarm']);
+		const diagrams = await diagramCosts(browser, site);
 		const sizes = fileSizes(dist);
 		const asked = new Set(prompt.requested.map((path) => (path === '/' ? 'index.html' : path.slice(1))));
 		const page = sizes.filter((size) => asked.has(size.file)).reduce((sum, { gzip }) => sum + gzip, 0) / 1000;
@@ -216,6 +231,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 			{ what: 'update the facts with an event', value: events.fold, unit: 'µs' },
 			{ what: 'run the Pi lesson once', value: tested.play, unit: 'ms' },
 			{ what: `test the Pi lesson (32 seeds, ${tested.commands} commands)`, value: tested.test, unit: 'ms' },
+			...diagrams.flatMap(diagramFigures),
 			...drilled,
 			...gradingFigures(grading),
 			...pastFigures(past)
@@ -319,6 +335,15 @@ function pastFigures({ commands, look, branch, memory, link }: TimeMachineCost):
 		{ what: 'the same, at most', value: branch.most, unit: 'ms', ...atMost(300, branch.most) },
 		{ what: 'memory with the history of that hour', value: memory, unit: 'MB', ...atMost(150, memory) },
 		{ what: 'link to a moment after 15 commands, characters', value: link, unit: '', ...atMost(2000, link) }
+	];
+}
+
+function diagramFigures({ name, frames, framesAtRest, changesAtRest }: DiagramCost): Figure[] {
+	const scene = { app: 'App with 25 services and visitors', rollout: 'Rollout with 50 tasks in an update' }[name];
+	return [
+		{ what: `${scene}, frames a second`, value: frames, unit: '', ...atLeast(50, frames) },
+		{ what: 'compared with the same page at rest', value: frames / framesAtRest, unit: '×' },
+		{ what: 'changes to the diagram at rest', value: changesAtRest, unit: '', ...atMost(0, changesAtRest) }
 	];
 }
 

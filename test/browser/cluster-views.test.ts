@@ -32,6 +32,20 @@ const rings = (page: Page): Promise<string[]> =>
 		)
 	]);
 
+it.each([
+	['first-swarm/lose', 'wrk2', /^node /],
+	['access-discovery/ping', 'my-web', /^service /]
+])('%s: pointing at %s in the text rings it in the diagram', async (step, name, mark) => {
+	const page = await site.open(`#/lesson/${step}`);
+	await page.waitForSelector('.xterm-rows');
+	await page.evaluate(() => window.swarmlab.ready);
+	await waitForPanes(page);
+	await page.locator('#lesson code').getByText(name, { exact: true }).first().hover();
+	await expect.poll(() => rings(page)).toContainEqual(expect.stringMatching(mark));
+	await page.locator('#lesson h1').hover();
+	await expect.poll(() => rings(page)).toEqual([]);
+});
+
 describe('terminals', () => {
 	it('stand side by side, up to three; a click in one makes it the active one; each can be closed', async () => {
 		const page = await sandbox();

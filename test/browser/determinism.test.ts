@@ -126,6 +126,7 @@ async function liveInChromium(
 				if (data.type !== 'frame') return;
 				for (const event of data.events) {
 					// As isNoise in src/core/sim/trace.ts has it.
+					if (event.type === 'life') continue;
 					if (event.type === 'raft.timer' || event.type === 'net.recv' || (event.type === 'net.send' && event.noise))
 						continue;
 					told.push(JSON.stringify(event));

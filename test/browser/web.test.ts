@@ -32,6 +32,10 @@ describe('the browser', () => {
 		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('request 2');
 		await page.locator('[role=tab][data-name=ingress]').click();
 		await expect.poll(() => page.locator('.ingress.focus').textContent()).toContain('browser');
+		const asked = () => page.locator('.ingress.focus .port:has(.chosen)').getAttribute('data-machine');
+		await expect.poll(asked).toBe('wrk2');
+		await page.getByLabel('Request or port to show').selectOption({ index: 1 });
+		await expect.poll(asked).toBe('mgr1');
 		await site.picture(page, 'web-page');
 		for (const colorScheme of ['light', 'dark'] as const) {
 			await page.emulateMedia({ colorScheme });

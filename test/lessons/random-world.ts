@@ -8,7 +8,8 @@ const STEPS = 9;
 /** A small swarm in which random commands are run and random things break, some of them in a hurry. `PRINT=1` shows them. */
 export function randomWorld(
 	seed: number,
-	afterStep: (world: World) => void = () => {}
+	afterStep: (world: World) => void = () => {},
+	atStart: (world: World) => void = () => {}
 ): { world: World; since: number } {
 	const rng = createRng(`causes ${seed}`);
 	const managers = [1, 1, 3, 3, 5][rng.int(5)]!;
@@ -16,6 +17,7 @@ export function randomWorld(
 	const cluster = { machines, formed: true, network: DEFAULT_NETWORK };
 	const world = new World({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
 	const since = world.sim.now;
+	atStart(world);
 	const names = machines.map(({ name }) => name);
 	for (let step = 0; step < STEPS; step++) {
 		const isCommand = rng.int(3) > 0;

@@ -2,8 +2,8 @@
 <script lang="ts">
 	import type { DiagramName } from '../../core/lesson/lesson-types.ts';
 	import { taskBehind } from '../browser/next-task.svelte.ts';
-	import { ring } from '../diagrams/rings.ts';
-	import { providePlaces, Size } from '../diagrams/size.svelte.ts';
+	import { ring } from '../diagrams/frame/rings.ts';
+	import { providePlaces, Size } from '../diagrams/frame/size.svelte.ts';
 	import { isBroken } from '../faults/is-broken.ts';
 	import NodeMenu from '../faults/LateNodeMenu.svelte';
 	import { lineStart } from '../faults/line-start.ts';
@@ -88,6 +88,7 @@
 			settings.asText,
 			settings.scale,
 			head.width,
+			workspace.isOpen('images'),
 			workspace.isOpen('log'),
 			workspace.isOpen('beliefs')
 		].join()
@@ -165,7 +166,15 @@
 					aria-label={settings.t.diagramNames[workspace.focus][0]}
 				>
 					{#if drawn && large}
-						<LiveDiagram {session} name={large} form={settings.asText ? 'text' : 'full'} {narrow} {drawn} {onmenu} />
+						<LiveDiagram
+							{session}
+							name={large}
+							canLook={hasBar}
+							form={settings.asText ? 'text' : 'full'}
+							{narrow}
+							{drawn}
+							{onmenu}
+						/>
 						{#if settings.asText && hasFaults && BREAKING.now}
 							<div class="broken page-sized"><BREAKING.now.BrokenList {session} /></div>
 						{/if}

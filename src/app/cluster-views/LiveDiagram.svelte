@@ -10,16 +10,21 @@
 		session: Session;
 		name: DiagramName;
 		drawn: Drawn;
+		/** The page has a way back from the past, so a click can lead there. */
+		canLook?: boolean;
 	}
 
-	let { session, name, form, narrow, drawn, onmenu }: Props = $props();
+	let { session, name, form, narrow, drawn, canLook = false, onmenu }: Props = $props();
 	const { settings, workspace } = useApp();
 	let Diagram = $derived(diagramComponent(name));
 	// Each apart, so that a frame or a heartbeat only redraws what shows it.
 	let cluster = $derived(drawn.cluster);
-	let version = $derived(name === 'raft' || name === 'messages' ? drawn.version + drawn.beats : drawn.version);
+	let version = $derived(
+		name === 'raft' || name === 'messages' || name === 'rollout' ? drawn.version + drawn.beats : drawn.version
+	);
 	let speed = $derived(session.playback.pace);
 	let playing = $derived(session.playback.status.playing);
+	let images = $derived(workspace.isOpen('images'));
 	let log = $derived(workspace.isOpen('log'));
 	let beliefs = $derived(workspace.isOpen('beliefs'));
 
@@ -46,10 +51,12 @@
 		{narrow}
 		language={settings.language}
 		machines={session.machines}
+		{images}
 		{log}
 		{beliefs}
 		{watch}
 		{onpick}
 		{onmenu}
+		onlook={canLook ? (t) => void session.time.look(t) : undefined}
 	/>
 {/if}

@@ -19,11 +19,12 @@
 		void session.facts.version;
 		return session.facts.cluster.managers().length > 1 ? VIEWPOINTS.now : undefined;
 	});
+	let extras = $derived((['images', 'log', 'beliefs'] as const).slice(workspace.step()?.isVeiled ? 1 : 0));
 	let isEnlarged = $derived(workspace.enlarged === 'diagram');
 
-	function switchRaft(extra: 'log' | 'beliefs', on: boolean): void {
+	function switchExtra(extra: (typeof extras)[number], on: boolean): void {
 		workspace.setOpen(extra, on);
-		if (on) workspace.focus = 'raft';
+		if (on) workspace.focus = extra === 'images' ? 'replicas' : 'raft';
 	}
 </script>
 
@@ -38,8 +39,8 @@
 	{/each}
 	{#if names.includes('raft')}
 		<hr />
-		{#each ['log', 'beliefs'] as const as extra (extra)}
-			<SwitchRow name={extra} isOn={workspace.isOpen(extra)} onchange={(on) => switchRaft(extra, on)}
+		{#each extras as extra (extra)}
+			<SwitchRow name={extra} isOn={workspace.isOpen(extra)} onchange={(on) => switchExtra(extra, on)}
 				>{t.extras[extra]}</SwitchRow
 			>
 		{/each}

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import type { DiagramName } from '../../core/lesson/lesson-types.ts';
 	import { taskBehind } from '../browser/next-task.svelte.ts';
-	import { providePlaces, Size } from '../diagrams/size.svelte.ts';
+	import { providePlaces, Size } from '../diagrams/frame/size.svelte.ts';
 	import type { Session } from '../session/session.svelte.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import Separator from '../widgets/Separator.svelte';

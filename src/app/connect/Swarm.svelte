@@ -62,11 +62,10 @@
 		display: contents;
 	}
 
-	/* Docker's API doesn't tell the managers' logs, terms and votes, nor who has answered a request. */
+	/* Docker's API doesn't tell the managers' logs, terms and votes. */
 	.managers :global(.log),
 	.managers
-		:global(.twin .table:nth-of-type(1) :is(th, td):is(:nth-child(3), :nth-child(4), :nth-child(5), :nth-child(7))),
-	.swarm :global(.ingress .beside) {
+		:global(.twin .table:nth-of-type(1) :is(th, td):is(:nth-child(3), :nth-child(4), :nth-child(5), :nth-child(7))) {
 		display: none;
 	}
 </style>

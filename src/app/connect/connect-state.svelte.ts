@@ -19,7 +19,7 @@ import type { FromServer, Whole } from './protocol.ts';
 import { RealSource, statusAt } from './real-source.ts';
 
 /** What Docker's API tells enough about. */
-const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networks'];
+const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networks', 'app'];
 
 /** The swarm stays as it is: nobody plays a real one to where a step begins. */
 class RealWalk extends Walk {

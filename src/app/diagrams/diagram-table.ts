@@ -1,19 +1,16 @@
 import type { Component } from 'svelte';
 import type { DiagramName } from '../../core/lesson/lesson-types.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { ingressView } from '../../core/view/ingress.ts';
 import type { ShapeOf } from '../../core/view/machine-mark.ts';
 import { raftView } from '../../core/view/raft.ts';
 import { replicasView } from '../../core/view/replicas.ts';
-import { ingressTwin, raftTwin, replicasTwin, type TextTwin } from '../../core/view/twin.ts';
+import { raftTwin, replicasTwin, type TextTwin } from '../../core/view/twin.ts';
 import type { Language } from '../../languages/table.ts';
 import type { DrawnProps } from './diagram-props.ts';
-import Ingress from './Ingress.svelte';
-import LateIngress from './LateIngress.svelte';
-import Raft from './Raft.svelte';
-import RaftDiagram from './RaftDiagram.svelte';
-import Replicas from './Replicas.svelte';
-import ReplicasDiagram from './ReplicasDiagram.svelte';
+import Raft from './raft/Raft.svelte';
+import RaftDiagram from './raft/RaftDiagram.svelte';
+import Replicas from './replicas/Replicas.svelte';
+import ReplicasDiagram from './replicas/ReplicasDiagram.svelte';
 import { ICONS } from '../icons/icons.ts';
 import { Late } from '../loading/late.svelte.ts';
 import type { DiagramProps } from './diagram.ts';
@@ -47,6 +44,12 @@ export const paper = <View>(parts: Paper<View>): Paper => parts as unknown as Pa
 const unprinted = (load: () => Promise<{ default: DiagramParts['Page'] }>): Late<DiagramParts> =>
 	new Late(async () => ({ Page: (await load()).default, paper: undefined }));
 
+/** Any lesson may print it, for the steps in which requests were sent. */
+export const INGRESS = new Late<DiagramParts>(async () => {
+	const { Page, print } = await import('./ingress/ingress.ts');
+	return { Page, paper: paper(print) };
+});
+
 /** Every diagram. Its key, and its place among the tabs, are in core/lesson/lesson-types.ts, and its name is among the texts. */
 export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 	replicas: {
@@ -75,15 +78,14 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 	},
 	ingress: {
 		icon: 'M1.75 8h5M6.75 8c3 0 2.25-4.25 6-4.25M6.75 8c3 0 2.25 4.25 6 4.25M6.75 8h6.5M11.5 2.5l1.5 1.25-1.5 1.25M11.5 11l1.5 1.25-1.5 1.25',
-		parts: {
-			Page: Ingress,
-			paper: paper({
-				view: ingressView,
-				isFilled: ({ service }) => service !== undefined,
-				twin: ingressTwin,
-				Drawn: LateIngress
-			})
-		}
+		parts: INGRESS
+	},
+	app: {
+		icon: 'M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8C8.5 8 7.5 4 10.5 4M5.5 8c3 0 2 4 5 4',
+		parts: new Late(async () => {
+			const { Page, print } = await import('./app/app.ts');
+			return { Page, paper: paper(print) };
+		})
 	},
 	messages: {
 		icon: 'M3 1.75v12.5M13 1.75v12.5M3.5 4.25l9 2M10.5 4.25l2 2-2.5 1M12.5 9.75l-9 2M5.5 9.75l-2 2 2.5 1',
@@ -93,6 +95,13 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 		icon: 'M1.5 8h13M4.5 8V5.25M11.5 8V5.25M8 8v2.75M2.75 2h3.5v3.25h-3.5zM9.75 2h3.5v3.25h-3.5zM6.25 10.75h3.5V14h-3.5z',
 		parts: new Late(async () => {
 			const { Page, print } = await import('./networks/networks.ts');
+			return { Page, paper: paper(print) };
+		})
+	},
+	rollout: {
+		icon: 'M1.75 2.5h7v3h-7zM6.25 7.5h8v3h-8zM1.75 13.5h12.5',
+		parts: new Late(async () => {
+			const { Page, print } = await import('./rollout/rollout.ts');
 			return { Page, paper: paper(print) };
 		})
 	},

@@ -21,6 +21,8 @@ export interface DiagramProps {
 	language: Language;
 	/** Machines in the order of the world, with the shape they have while in no swarm. */
 	machines: readonly { name: string; address: string; role: 'manager' | 'worker' }[];
+	/** Replicas also shows the images on nodes and in registries. */
+	images?: boolean;
 	/** Raft also shows its log. */
 	log?: boolean;
 	/** Raft also shows what each manager believes. */
@@ -31,6 +33,8 @@ export interface DiagramProps {
 	onpick: (seq: number | undefined) => void;
 	/** Enter, click or Shift+F10 on a machine: its menu opens at `mark`, which gets the focus back. */
 	onmenu: (machine: string, mark: Element) => void;
+	/** Takes the time machine to a moment. */
+	onlook?: ((t: number) => void) | undefined;
 }
 
 /** The component of a diagram, once it has been loaded. */

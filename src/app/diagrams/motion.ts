@@ -1,28 +1,10 @@
+import { easeCubicIn, easeCubicInOut, easeCubicOut, interpolateNumber, line } from 'd3';
 import { tween } from './tween.ts';
 
 /** Durations in real milliseconds, as the tokens --t-mark, --t-cut, --t-hop, --t-max. */
 export const TIMES = { mark: 240, cut: 320, hop: 420, max: 600 } as const;
 
-/** A cubic Bézier easing as in CSS. */
-function bezier(x1: number, y1: number, x2: number, y2: number): (t: number) => number {
-	const at = (a: number, b: number, u: number): number => 3 * a * u * (1 - u) ** 2 + 3 * b * u * u * (1 - u) + u ** 3;
-	return (t) => {
-		let low = 0;
-		let high = 1;
-		for (let i = 0; i < 20; i++) {
-			const middle = (low + high) / 2;
-			if (at(x1, x2, middle) < t) low = middle;
-			else high = middle;
-		}
-		return at(y1, y2, (low + high) / 2);
-	};
-}
-
-export const EASE = {
-	out: bezier(0.2, 0.7, 0.2, 1),
-	in: bezier(0.5, 0, 0.9, 0.4),
-	inOut: bezier(0.45, 0.05, 0.35, 1)
-} as const;
+export const EASE = { out: easeCubicOut, in: easeCubicIn, inOut: easeCubicInOut } as const;
 
 export interface Point {
 	x: number;
@@ -58,7 +40,7 @@ export function glide(element: SVGElement, place: Glide) {
 				put();
 				return;
 			}
-			const from = current;
+			const [x, y] = [interpolateNumber(current.x, target.x), interpolateNumber(current.y, target.y)];
 			// The markup holds the new place already; until the first frame it must look as before.
 			put();
 			stop();
@@ -66,7 +48,7 @@ export function glide(element: SVGElement, place: Glide) {
 				ms: next.ms ?? TIMES.cut,
 				ease: EASE.inOut,
 				step(t) {
-					current = { x: from.x + (target.x - from.x) * t, y: from.y + (target.y - from.y) * t };
+					current = { x: x(t), y: y(t) };
 					put();
 				}
 			});
@@ -131,7 +113,14 @@ interface Upright {
 export function drawDown(element: SVGElement, given: Upright) {
 	let { x, y1, y2 } = given;
 	let share = given.moves ? 0 : 1;
-	const put = (): void => element.setAttribute('d', `M${round(x)} ${round(y1)}V${round(y1 + (y2 - y1) * share)}`);
+	const put = (): void =>
+		element.setAttribute(
+			'd',
+			line()([
+				[x, y1],
+				[x, interpolateNumber(y1, y2)(share)]
+			])!
+		);
 	put();
 	let stop = (): void => {};
 	if (given.moves) {

@@ -1,12 +1,10 @@
 import { Late } from '../loading/late.svelte.ts';
 
-/** The routing mesh, once there is one to draw. */
-export const MESH = new Late(() => import('./IngressDiagram.svelte'));
-/** What only the large one has beside and below it. */
-export const MESH_DETAILS = new Late(() => import('./mesh-details.ts'));
 /** What the Raft diagram only shows on request: the logs, and what each manager believes. */
-export const RAFT_DETAILS = new Late(() => import('./raft-details.ts'));
+export const RAFT_DETAILS = new Late(() => import('./raft/raft-details.ts'));
 /** The form of the Replicas diagram for large clusters. */
-export const GRID = new Late(() => import('./ReplicasGrid.svelte'));
+export const GRID = new Late(() => import('./replicas/ReplicasGrid.svelte'));
 /** Diagrams as text. */
-export const TEXT_TWIN = new Late(() => import('./TextTwin.svelte'));
+export const TEXT_TWIN = new Late(() => import('./frame/TextTwin.svelte'));
+/** The images that Replicas only shows on request. */
+export const IMAGES = new Late(() => import('./replicas/image-details.ts'));

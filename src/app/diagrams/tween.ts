@@ -1,3 +1,5 @@
+import { timer } from 'd3';
+
 interface Tween {
 	/** Real milliseconds until it begins, and how long it takes. */
 	delay?: number;
@@ -13,20 +15,14 @@ interface Tween {
 
 /** Moves something, frame by frame. In between nothing runs. @returns stops it where it is */
 export function tween({ delay = 0, ms, ease, step, onstart, onend }: Tween): () => void {
-	const begin = performance.now() + delay;
 	let hasBegun = false;
-	let frame = 0;
-	const draw = (now: number): void => {
+	const running = timer((elapsed) => {
+		const isOver = elapsed >= ms;
+		if (isOver) running.stop();
 		if (!hasBegun) onstart?.();
 		hasBegun = true;
-		const t = ms > 0 ? Math.min(1, Math.max(0, (now - begin) / ms)) : 1;
-		step(t === 1 ? 1 : ease(t));
-		if (t < 1) frame = requestAnimationFrame(draw);
-		else onend?.();
-	};
-	const timer = setTimeout(() => (frame = requestAnimationFrame(draw)), delay);
-	return () => {
-		clearTimeout(timer);
-		cancelAnimationFrame(frame);
-	};
+		step(isOver ? 1 : ease(elapsed / ms));
+		if (isOver) onend?.();
+	}, delay);
+	return () => running.stop();
 }

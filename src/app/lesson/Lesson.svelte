@@ -12,6 +12,7 @@
 	import Goals from './Goals.svelte';
 	import LessonFoot from './LessonFoot.svelte';
 	import { INCIDENT, LESSON_EXTRAS } from './parts.ts';
+	import { pointFromText } from './point-from-text.ts';
 	import Prose from './Prose.svelte';
 	import { bringIntoView, cutQuestion } from './scrolling.ts';
 	import Spoken from './Spoken.svelte';
@@ -135,6 +136,7 @@
 	tabindex="-1"
 	bind:this={pane}
 	bind:contentRect={size}
+	{@attach pointFromText(session)}
 >
 	<Spoken {session} {voice} />
 	<StepScroller {session} here={`${lesson.id}/${step.id}`} onclick={pressed}>

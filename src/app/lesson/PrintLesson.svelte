@@ -51,7 +51,7 @@ and what links lead to come last. Takes the lesson and the session it was done i
 
 	let ends = $derived.by(() => {
 		void session.facts.version;
-		return stepEnds(session, lesson.view);
+		return stepEnds(session, lesson);
 	});
 </script>
 

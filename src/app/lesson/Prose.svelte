@@ -50,6 +50,10 @@
 		overflow-wrap: anywhere;
 	}
 
+	.prose :global(code[data-lit]) {
+		outline: 2px solid var(--honey);
+	}
+
 	.prose :global(img) {
 		max-width: 100%;
 		height: auto;

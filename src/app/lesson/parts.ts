@@ -1,4 +1,5 @@
-import { MESH, MESH_DETAILS, RAFT_DETAILS } from '../diagrams/parts.ts';
+import { INGRESS } from '../diagrams/diagram-table.ts';
+import { RAFT_DETAILS } from '../diagrams/parts.ts';
 import { Late } from '../loading/late.svelte.ts';
 
 /** What only some steps have, and what opens when the learner asks for it. */
@@ -9,7 +10,7 @@ export const FILE_CARDS = new Late(() => import('./blocks/file-cards.ts'));
 export const QUIZ = new Late(() => import('./quiz/Quiz.svelte'));
 /** The lesson on paper, with everything that its diagrams may need. */
 export const PRINT = new Late(async () => {
-	const diagrams = Promise.all([MESH.request(), MESH_DETAILS.request(), RAFT_DETAILS.request()]);
+	const diagrams = Promise.all([INGRESS.request(), RAFT_DETAILS.request()]);
 	const [{ default: PrintLesson }] = await Promise.all([import('./PrintLesson.svelte'), diagrams]);
 	return { PrintLesson };
 });

@@ -1,4 +1,4 @@
-import type { DiagramName } from '../../core/lesson/lesson-types.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { ClusterView } from '../../core/view/cluster.ts';
 import { partsOf, type Paper } from '../diagrams/diagram-table.ts';
 import type { Session } from '../session/session.svelte.ts';
@@ -12,12 +12,11 @@ export interface Pictured {
 
 /**
  * What paper shows at the end of each step: how the diagrams stood when it was left, and for the current step how they are now.
- * @param diagrams those of the lesson, the first one first
  * @returns by number of the step, from 1
  */
 export function stepEnds(
 	session: Pick<Session, 'facts' | 'shapeOf'>,
-	diagrams: readonly DiagramName[]
+	{ view: diagrams, steps }: Pick<Lesson, 'view' | 'steps'>
 ): Map<number, Pictured> {
 	const ends = new Map<number, Pictured>();
 	const cluster = new ClusterView();
@@ -27,7 +26,8 @@ export function stepEnds(
 	const picture = (shown: ClusterView): void => {
 		// Where requests were sent, their way is shown.
 		const isAsked = shown.requestCount > requests && diagrams.includes('ingress');
-		const paper = partsOf(isAsked ? 'ingress' : (diagrams[0] ?? 'replicas'))?.paper;
+		const name = steps[step - 1]?.view ?? (isAsked ? 'ingress' : diagrams[0]);
+		const paper = partsOf(name ?? 'replicas')?.paper;
 		const view = paper?.view(shown, (machine) => session.shapeOf(machine));
 		if (step > 0 && paper?.isFilled(view)) ends.set(step, { paper, now: shown.now, view });
 	};

@@ -59,7 +59,7 @@ async function addressOf(
 			...(branches && { branches }),
 			hash,
 			note: note.trim(),
-			...(lookedAt && { moment: { t: lookedAt.t, seq: lookedAt.seq } }),
+			...(lookedAt && { moment: { t: lookedAt.t, seq: Math.floor(lookedAt.seq) } }),
 			terminals: [terminals.shown, ...terminals.columns.machines.filter((name) => name !== terminals.shown)]
 		},
 		lesson !== undefined && eraOfSum(lessonRecording(lesson), startSum(recording)) !== undefined

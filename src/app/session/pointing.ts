@@ -48,6 +48,16 @@ export class ThingNames {
 		return undefined;
 	}
 
+	/** What a lesson's text means by a name. It often leaves out the stack: `web` for `shop_web`. */
+	inText(name: string): Thing[] {
+		const exact = this.find(name);
+		return exact
+			? [exact]
+			: [...this.exact].flatMap(([whole, thing]) =>
+					thing.kind !== 'machine' && whole.endsWith(`_${name}`) ? thing : []
+				);
+	}
+
 	nameOf(task: string): string | undefined {
 		return this.taskNames.get(task);
 	}
@@ -90,25 +100,28 @@ export function seqOfThing(thing: Thing, cluster: ClusterView): number | undefin
 	return known.length > 0 ? Math.max(...known) : undefined;
 }
 
-/** The marks that stand for things: by machine and by task. A service is all of its tasks. */
+/** The marks that stand for things: by machine, service and task. A service includes its tasks. */
 export interface Pointed {
 	machines: ReadonlySet<string>;
+	services: ReadonlySet<string>;
 	tasks: ReadonlySet<string>;
 }
 
 export function pointedAt(things: readonly Thing[], cluster: ClusterView): Pointed {
 	const machines = new Set<string>();
+	const services = new Set<string>();
 	const tasks = new Set<string>();
 	for (const thing of things) {
 		if (thing.kind === 'machine') machines.add(thing.machine);
 		else if (thing.kind === 'task') tasks.add(thing.task);
 		else {
+			services.add(thing.service);
 			for (const task of cluster.bestStore()?.tasks.values() ?? []) {
 				if (task.serviceId === thing.service) tasks.add(task.id);
 			}
 		}
 	}
-	return { machines, tasks };
+	return { machines, services, tasks };
 }
 
 /**

@@ -2,9 +2,10 @@ import { isNoise } from '../../core/sim/trace.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import type { Mention, Thing } from '../screens/mention.ts';
 import type { Facts } from './facts.svelte.ts';
+import { Headline, headlineAt } from './headline.ts';
 import { mentionsIn, pointedAt, seqOfThing, ThingNames, type Pointed } from './pointing.ts';
 import type { SeenBy } from './seen-by.ts';
-import { endsWhatLasts, headlineAt, isLasting, isTelling, isUrgent } from './story-events.ts';
+import { isUrgent } from './story-events.ts';
 
 /** How long what a hint shows has its ring. */
 const POINTED_MS = 4000;
@@ -13,23 +14,22 @@ const RESTS_MS = 6000;
 
 /** What the page draws attention to: the event in the explanation line, the marks with a ring, and whose view is shown. */
 export class Selection {
-	/** The event in the explanation line: the last one, unless one is held or the line is in use. */
+	/** The event in the explanation line: the headline, unless one is held or the line is in use. */
 	latest = $state.raw<SeenEvent | undefined>();
 	held = $state.raw<SeenEvent | undefined>();
 	/** Whose view of the cluster was chosen; undefined: nothing was. */
 	seenBy = $state.raw<SeenBy | undefined>();
 	/** Marks that have a ring in the diagrams: what a terminal's pointer or a hint speaks of. */
 	pointed = $state.raw<Pointed | undefined>();
-	private newest: SeenEvent | undefined;
-	/** Routine events don't replace the newest one. */
-	private lasts = false;
+	private headline = new Headline();
 	private isLineInUse = false;
 	/** Held only because the pointer is over its mark. */
 	isGlance = $state(false);
 	/** For what an effect does when it ends: there, `facts.lookedAt` would be the one before. */
 	private isLookingBack = false;
+	private lit: Pointed | undefined;
 	private pointing: ReturnType<typeof setTimeout> | undefined;
-	private names: { version: number; names: ThingNames } | undefined;
+	private known: { version: number; names: ThingNames } | undefined;
 
 	constructor(private readonly facts: Pick<Facts, 'cluster' | 'past' | 'version'>) {}
 
@@ -49,7 +49,7 @@ export class Selection {
 	followLatest(): void {
 		this.isLookingBack = false;
 		this.held = undefined;
-		this.latest = this.newest;
+		this.latest = this.headline.event;
 	}
 
 	/** A moment of the past is in view, with this event. */
@@ -62,7 +62,7 @@ export class Selection {
 	/** While somebody uses the explanation line, it doesn't change: they may be about to press one of its links. */
 	useLine(isInUse: boolean): void {
 		this.isLineInUse = isInUse;
-		if (!isInUse && !this.isLookingBack) this.latest = this.newest;
+		if (!isInUse && !this.isLookingBack) this.latest = this.headline.event;
 	}
 
 	/** Rings marks for four seconds. */
@@ -82,40 +82,43 @@ export class Selection {
 		if (thing) this.pointing = setTimeout(() => this.glance(undefined), RESTS_MS);
 	}
 
+	/** Rings marks while the pointer is over their name in the lesson. Those that were asked for with a click keep their time. */
+	light(things: readonly Thing[] | undefined): void {
+		if (things) {
+			clearTimeout(this.pointing);
+			this.pointed = this.lit = pointedAt(things, this.facts.cluster);
+		} else if (this.pointed === this.lit) this.pointed = undefined;
+	}
+
+	get names(): ThingNames {
+		const { version, cluster } = this.facts;
+		if (this.known?.version !== version) this.known = { version, names: new ThingNames(cluster) };
+		return this.known.names;
+	}
+
 	/** The names in a line that have a mark in some diagram. */
 	mentionsIn(text: string): Mention[] {
-		const { version, cluster } = this.facts;
-		if (this.names?.version !== version) this.names = { version, names: new ThingNames(cluster) };
-		return mentionsIn(text, this.names.names);
+		return mentionsIn(text, this.names);
 	}
 
 	/** @param events they're among the facts already */
 	take(events: readonly SeenEvent[]): void {
 		for (const event of events) {
 			if (isNoise(event)) continue;
-			if (endsWhatLasts(event)) this.lasts = false;
-			if (!this.lasts && (isTelling(event) || this.isStoppedByHand(event))) this.newest = event;
-			this.lasts ||= isLasting(event);
+			this.headline.take(event, this.facts.past);
 			if (this.isGlance && isUrgent(event)) this.hold(undefined);
 		}
-		if (!this.isLookingBack && (!this.isLineInUse || !this.latest)) this.latest = this.newest;
+		if (!this.isLookingBack && (!this.isLineInUse || !this.latest)) this.latest = this.headline.event;
 	}
 
 	/** The facts are those of a new branch. */
 	adopt(): void {
-		this.newest = headlineAt(this.facts.past.events);
-		this.lasts = this.newest !== undefined && isLasting(this.newest);
+		this.headline = headlineAt(this.facts.past.events);
 	}
 
 	forget(): void {
-		this.lasts = false;
-		this.newest = this.pointed = this.seenBy = undefined;
+		this.headline = new Headline();
+		this.pointed = this.seenBy = undefined;
 		this.followLatest();
-	}
-
-	/** Docker was stopped by a command. After a fault, the fault itself is the news. */
-	private isStoppedByHand(event: SeenEvent): boolean {
-		if (event.type !== 'machine' || event.daemon !== 'down' || event.power === 'off') return false;
-		return this.facts.past.find(event.cause)?.type !== 'fault';
 	}
 }

@@ -9,6 +9,7 @@ const TELLING: ReadonlySet<SeenEvent['type']> = new Set([
 	'node.state',
 	'node.spec',
 	'service.change',
+	'service.pause',
 	'object.change',
 	'scheduler.wait',
 	'restart',
@@ -20,6 +21,7 @@ const TELLING: ReadonlySet<SeenEvent['type']> = new Set([
 	'container',
 	'health',
 	'volume.empty',
+	'image.transfer',
 	'raft.role',
 	'task.state',
 	'classic.manager',
@@ -50,33 +52,6 @@ export function isUrgent(event: SeenEvent): boolean {
 	if (event.type === 'node.state') return event.node.state === 'down';
 	if (event.type === 'raft.role') return event.role === 'leader';
 	return event.type === 'fault' || event.type === 'volume.empty' || (event.type === 'machine' && event.power === 'off');
-}
-
-/**
- * That a task has left its data behind is easy to miss, because everything else is going well. So it stays in the explanation
- * line until the learner does something, or something happens that isn't routine.
- */
-export function isLasting(event: SeenEvent): boolean {
-	return event.type === 'volume.empty';
-}
-
-export function endsWhatLasts(event: SeenEvent): boolean {
-	return event.type === 'command' || (isTelling(event) && !isRoutine(event));
-}
-
-function isRoutine(event: SeenEvent): boolean {
-	if (event.type === 'task.state') return event.task.state !== 'failed' && event.task.state !== 'rejected';
-	if (event.type === 'node.state') return event.node.state !== 'down';
-	return ['restart', 'object.change', 'engine.swarm', 'container', 'visit', 'ingress.reply', 'ingress.fail'].includes(
-		event.type
-	);
-}
-
-/** What the explanation line says at the end of a virtual millisecond. */
-export function headlineAt(events: readonly SeenEvent[], t = Infinity): SeenEvent | undefined {
-	const last = events.findLast((event) => event.t <= t && isTelling(event));
-	const turn = last && events.findLast((event) => event.seq <= last.seq && endsWhatLasts(event));
-	return turn && isLasting(turn) ? turn : last;
 }
 
 /** The kept events of a trace, found by number. They come in order, with gaps where noise was. */

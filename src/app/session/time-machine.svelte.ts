@@ -2,7 +2,8 @@ import { isNoise } from '../../core/sim/trace.ts';
 import { revived } from '../../core/view/revive.ts';
 import type { ClusterView, SeenEvent } from '../../core/view/cluster.ts';
 import type { Input, Recording } from '../../core/world/recording.ts';
-import { headlineAt, isTelling } from './story-events.ts';
+import { headlineAt } from './headline.ts';
+import { isTelling } from './story-events.ts';
 import { recordingBefore, type Suspect } from './suspect.ts';
 import { timelineAt, type Moment } from './timeline.ts';
 import type { Session } from './session.svelte.ts';
@@ -115,7 +116,7 @@ export class TimeMachine {
 			before.apply(event);
 			if (!isNoise(event)) moment?.timeline.apply(event);
 		}
-		const told = (seq === undefined ? undefined : session.facts.past.find(seq)) ?? headlineAt(events, past.t);
+		const told = (seq === undefined ? undefined : session.facts.past.find(seq)) ?? headlineAt(events, past.t).event;
 		this.showTexts(past.output);
 		session.facts.lookAt({
 			t: past.t,

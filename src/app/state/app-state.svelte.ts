@@ -55,8 +55,10 @@ export class AppState implements Common {
 		const { lesson, step: index } = this.walk;
 		const step = lesson?.steps[index];
 		if (!lesson || !step || this.router.route.page !== 'lesson') return undefined;
-		const show = lesson.incident ? ['timeline'] : (step.show ?? []);
-		return { key: `${lesson.id}/${step.id}`, show, isVeiled: this.walk.session?.isVeiled ?? false };
+		const isVeiled = this.walk.session?.isVeiled ?? false;
+		const cause = isVeiled ? undefined : lesson.incident?.causes[0]?.step;
+		const show = lesson.incident ? ['timeline', ...(cause?.show ?? [])] : (step.show ?? []);
+		return { key: `${lesson.id}/${step.id}`, show, isVeiled };
 	});
 	/** Diagrams in the order the lesson wants them. */
 	readonly diagrams = $derived.by<DiagramName[]>(() => {

@@ -4,14 +4,14 @@ import type { Area } from '../saving/desk.ts';
 import { keep, kept } from '../storage/storage.ts';
 
 /** What's closed until a step asks for it or the learner opens it. */
-export type Extra = 'peeks' | 'log' | 'beliefs' | 'timeline';
+export type Extra = 'peeks' | 'log' | 'beliefs' | 'images' | 'timeline';
 
 /** The step in view, as far as it decides what's open. */
 export interface ShownStep {
 	/** The same in every language, and different for each step of each lesson. */
 	key: string;
 	show: readonly string[];
-	/** The timeline would give an incident's cause away. */
+	/** The timeline and the images would give an incident's cause away. */
 	isVeiled?: boolean;
 }
 
@@ -44,7 +44,7 @@ export class Workspace {
 
 	isOpen(extra: Extra): boolean {
 		const step = this.step();
-		if (!this.hasExtras || (extra === 'timeline' && step?.isVeiled)) return false;
+		if (!this.hasExtras || ((extra === 'timeline' || extra === 'images') && step?.isVeiled)) return false;
 		const isAsked = step !== undefined && step.show.includes(extra) && this.closedIn[extra] !== step.key;
 		return isAsked || this.chosen.includes(extra);
 	}

@@ -1,7 +1,7 @@
 <!-- @component The story so far from left to right: who leads in which term, ticks of events, commands, steps and faults; the thick rule is the moment in view, and dragging it shows another one. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { Size } from '../diagrams/size.svelte.ts';
+	import { Size } from '../diagrams/frame/size.svelte.ts';
 	import { hexagon } from '../icons/hexagon.ts';
 	import type { Session } from '../session/session.svelte.ts';
 	import { useSettings } from '../settings/settings.svelte.ts';

@@ -2,12 +2,16 @@ import { isNoise } from '../../core/sim/trace.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 
 /**
- * Which events the page is told at high speed: no heartbeats, and of the timers and the served visitors only the last of each manager and site.
+ * Which events the page is told at high speed: no heartbeats, and of timers, served visitors and journeys only the last
+ * of each manager, site and way.
  * A message whose sending was told is also told to have arrived, so that none flies for ever.
  */
 export class Collapse {
 	/** Messages the page believes to be under way. */
 	private readonly flying = new Set<number>();
+
+	/** The last visitor who was told of, by site. */
+	private readonly visits = new Map<string, Extract<SeenEvent, { type: 'visit' }>>();
 
 	/** At low speed: everything is told. */
 	all(events: SeenEvent[]): SeenEvent[] {
@@ -20,9 +24,11 @@ export class Collapse {
 		for (const event of events) {
 			if (event.type === 'raft.timer') last.set(event.where, event);
 			else if (event.type === 'visit') last.set(`visit ${event.site}`, event);
+			else if (event.type === 'journey') last.set(event.way, event);
 		}
-		const latest = new Set(last.values());
+		const latest = new Set([...last.values(), ...this.besideFailures(events)]);
 		return events.filter((event) => {
+			if (event.type === 'life') return true;
 			const isTold = event.type === 'net.recv' ? this.flying.has(event.id) : latest.has(event) || !isNoise(event);
 			if (isTold) this.follow(event);
 			return isTold;
@@ -31,9 +37,24 @@ export class Collapse {
 
 	clear(): void {
 		this.flying.clear();
+		this.visits.clear();
+	}
+
+	/** The visitors just before and after a failure or a new beginning: they say when nobody was served. */
+	private besideFailures(events: readonly SeenEvent[]): SeenEvent[] {
+		const visits = new Map(this.visits);
+		const found: SeenEvent[] = [];
+		for (const event of events) {
+			if (event.type !== 'visit') continue;
+			const before = visits.get(event.site);
+			if (before && (before.failure || event.failure || event.isNews)) found.push(before, event);
+			visits.set(event.site, event);
+		}
+		return found;
 	}
 
 	private follow(event: SeenEvent): void {
+		if (event.type === 'visit') this.visits.set(event.site, event);
 		if (event.type === 'net.send') this.flying.add(event.id);
 		else if (event.type === 'net.recv' || event.type === 'net.drop') this.flying.delete(event.id);
 	}

@@ -44,6 +44,8 @@ export class History {
 	add(event: SeenEvent): void {
 		const last = this.stretches.at(-1)!;
 		last.events.push(event);
+		// It doesn't move the view's clock, by which stretches are found.
+		if (event.type === 'life') return;
 		if (last.events.length < STRETCH.least || last.events.length < STRETCH.perTask * this.tasks()) return;
 		this.stretches.push({ view: copyOf(this.view), events: [] });
 		this.thin();
@@ -141,7 +143,7 @@ export class History {
 
 	private thin(): void {
 		const quiet = this.stretches[this.stretches.length - NOISY_STRETCHES];
-		if (quiet) quiet.events = quiet.events.filter((event) => !isNoise(event));
+		if (quiet) quiet.events = quiet.events.filter((event) => !isNoise(event) || isOneOff(event));
 		if (this.stretches.length <= MOST_STRETCHES) return;
 		const old = this.stretches.splice(0, MOST_STRETCHES / 2);
 		const joined = old.flatMap((first, i): Stretch[] =>
@@ -150,6 +152,10 @@ export class History {
 		this.stretches.unshift(...joined);
 	}
 }
+
+/** A detail of a task's life that doesn't come again every few seconds. */
+const isOneOff = (event: SeenEvent): boolean =>
+	event.type === 'life' && !['heartbeat', 'check', 'next check'].includes(event.what);
 
 const copyOf = (view: ClusterView): ClusterView => revived(structuredClone(view));
 

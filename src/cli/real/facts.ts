@@ -26,7 +26,9 @@ export class FactTeller {
 		if (!isNew || (facts.daemon === 'up' && facts.power === 'on')) return;
 		// Its Raft has ended, too. When it's back, that's news.
 		this.forgetRaft(where);
-		if (facts.power === 'off') this.containers.delete(where);
+		if (facts.power === 'on') return;
+		this.containers.delete(where);
+		this.told.delete(`ports ${where}`);
 	}
 
 	membership(where: string, facts: Facts<'engine.swarm'>): void {

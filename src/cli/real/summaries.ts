@@ -17,6 +17,7 @@ import type {
 	TaskSummary,
 	UpdatePace
 } from '../../core/trace-events.ts';
+import { wiringOf, withoutValues } from '../../core/view/wiring.ts';
 
 /** What a manager's API says of the swarm. */
 export interface SwarmObjects {
@@ -65,7 +66,7 @@ export class Summaries {
 				})
 			),
 			// After the tasks, whose specs may be older than its own.
-			service: byId(byAge(services).map((service) => this.service(service))),
+			service: byId(wired(byAge(services).map((service) => this.service(service)))),
 			network: byId(networks.filter(({ Scope }) => Scope === 'swarm').map(summariseNetwork)),
 			secret: named(secrets),
 			config: named(configs),
@@ -223,6 +224,13 @@ function summariseSettings({ Spec }: Service): Pick<ServiceSummary, 'settings'> 
 		// A newer engine accepts specs that ours refuses. Goals about such a service's settings stay open.
 		return {};
 	}
+}
+
+function wired(services: readonly ServiceSummary[]): ServiceSummary[] {
+	return services.map((service) => {
+		const wiring = wiringOf(service, services);
+		return wiring ? { ...service, wiring: withoutValues(wiring) } : service;
+	});
 }
 
 function withoutMask(address: string): string {

@@ -150,7 +150,7 @@ export class Deployment {
 		const { setup, amendments, file } = this;
 		const { name, image } = service;
 		const failure = visits.findLast((visit) => visit.address === address && visit.failure)?.failure;
-		const status = failure?.why === 'status' ? failure.status : 0;
+		const status = failure && 'status' in failure && failure.status >= 400 ? failure.status : 0;
 		const facts = { service: name, name: address.replace(/^\d+$/, ':$&'), detail: failure ? visitReason(failure) : '' };
 		const isOwnAnswer = failure && 'who' in failure && failure.who.startsWith(`${setup.stack}_${name}.`);
 		const doubted = [proxy, name].find((one) => setup.guessed.has(one) && !setup.standIns.has(one));

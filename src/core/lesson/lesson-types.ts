@@ -14,7 +14,15 @@ import type { Order } from '../world/outside/visitors-order.ts';
  * The diagrams in the order of their tabs, each with the key that shows it. 4 is kept for messages. Swarm mode and standalone Swarm have different
  * ones. The rest of a diagram is a row in app/diagrams/diagram-table.ts.
  */
-const SWARM_MODE = { replicas: '1', raft: '2', ingress: '3', messages: '4', networks: '5' } as const;
+const SWARM_MODE = {
+	replicas: '1',
+	raft: '2',
+	ingress: '3',
+	messages: '4',
+	networks: '5',
+	app: '6',
+	rollout: '7'
+} as const;
 const CLASSIC = { classic: '1', schedule: '2', discovery: '3' } as const;
 export type DiagramName = keyof typeof SWARM_MODE | keyof typeof CLASSIC;
 /** The kind of world: anything that says whether it's a standalone Swarm. */
@@ -101,7 +109,7 @@ export interface Attempt {
 }
 
 /** What a step can ask the page to show. `diagram` means that the learner should watch the diagram. */
-export const SHOWABLE = ['log', 'beliefs', 'timeline', 'peeks', 'diagram'] as const;
+export const SHOWABLE = ['log', 'beliefs', 'images', 'timeline', 'peeks', 'diagram'] as const;
 export type Showable = (typeof SHOWABLE)[number];
 
 export interface Step {

@@ -1,8 +1,10 @@
-import { NetError, type Connection } from './net.ts';
+import type { Hop, JourneyReport } from '../trace-events.ts';
+import type { Connection, Net, NetError } from './net.ts';
 import type { Process } from './process.ts';
+import type { Sim } from './sim.ts';
 import type { Trace } from './trace.ts';
 
-/** A container that a connection leads to. */
+/** A container that a connection leads to, or comes from. */
 export interface Destination {
 	/** '' for a container of nobody's service. */
 	taskId: string;
@@ -11,29 +13,73 @@ export interface Destination {
 	machine: string;
 }
 
-export interface ContainerLeg extends Destination {
-	kind: 'container';
-	/** The machine that the connection comes from, and the key of Host.listen that it goes to. */
+/** Where a leg begins. */
+export interface Departure extends Pick<Hop, 'rule' | 'order'> {
+	/** The machine, and the container on it if it's one that connects. */
 	from: string;
+	sender?: Destination | undefined;
+	/** IDs of the sender's networks, without ingress. */
+	networks?: string[];
+	/** The name or address that the sender asked for. */
+	asked?: string;
+	/** The key of Host.listen that it goes to. */
 	key: string;
+}
+
+interface Progress {
 	state: 'connecting' | 'refused' | 'connected' | 'answered';
 	/** 0 unless it has answered in HTTP. */
 	status: number;
+	/** The first things that each side has said. */
+	question?: string;
+	answer?: string;
+	/** Why the program at the far end has turned it down. */
+	refusal?: 'refused login' | 'no proxy route' | 'no server';
 }
 
+type Target = ({ kind: 'container' } & Destination) | { kind: 'machine'; machine: string };
+
+export type ConnectionLeg = Departure & Target & Progress;
+export type ContainerLeg = Extract<ConnectionLeg, { kind: 'container' }>;
+
 export type Leg =
-	| ContainerLeg
-	| { kind: 'no task'; service: string }
-	| { kind: 'unknown name'; name: string }
-	| { kind: 'no route'; address: string };
+	| ConnectionLeg
+	| (Departure &
+			(
+				| { kind: 'no task'; service: string }
+				| { kind: 'unknown name'; name: string }
+				| { kind: 'no route'; address: string }
+			));
+
+/** A request that takes longer is reported while it's still waiting. */
+const WAITING_MS = 1000;
 
 /**
- * The way of one visitor's request through the mesh, proxies and applications. Like a cause, it's passed on to every timer,
+ * The way of one request through the mesh, proxies and applications. Like a cause, it's passed on to every timer,
  * message and process that the request starts (`Trace.journey`), so programs needn't know about it.
  */
 export class Journey {
 	readonly legs: Leg[] = [];
+	/** Names that no network knew, but the internet did. */
+	readonly publicNames: string[] = [];
+	readonly begunAt: number;
 	isOver = false;
+	/** Visitors judge for themselves whether they've got their page. */
+	visit: { site: string; isServed: boolean } | undefined;
+
+	constructor(
+		private readonly sim: Sim,
+		readonly by: JourneyReport['by'],
+		readonly url = ''
+	) {
+		this.begunAt = sim.now;
+	}
+
+	end(): void {
+		if (this.isOver) return;
+		this.isOver = true;
+		this.sim.trace.reportJourney?.(this);
+	}
 }
 
 /** The journey that the running code is part of. */
@@ -41,33 +87,72 @@ export function journeyOf({ journey }: Trace): Journey | undefined {
 	return journey?.isOver === false ? journey : undefined;
 }
 
-/** Opens a connection to a container, and notes in the journey how far it gets. @throws NetError */
-export function* travel(
-	trace: Trace,
-	to: Omit<ContainerLeg, 'kind' | 'state' | 'status'>,
-	connecting: Process<Connection>
-): Process<Connection> {
+/** Makes a journey of one request, unless it's part of a visitor's. */
+export function* asJourney<R>(
+	{ sim }: Pick<Net, 'sim'>,
+	by: 'browser' | 'command',
+	url: string,
+	request: Process<R>
+): Process<R> {
+	const { trace } = sim;
+	if (journeyOf(trace)?.by === 'visitor') return yield* request;
+	const journey = (trace.journey = new Journey(sim, by, url));
+	const waiting = sim.after(WAITING_MS, () => trace.reportJourney?.(journey));
+	try {
+		return yield* request;
+	} finally {
+		waiting.cancel();
+		journey.end();
+	}
+}
+
+/** The program that has just got a request turns it down. */
+export function noteRefusal({ trace }: Sim, refusal: NonNullable<Progress['refusal']>): void {
+	const leg = journeyOf(trace)?.legs.at(-1);
+	if (leg && 'state' in leg && leg.question !== undefined) leg.refusal = refusal;
+}
+
+/** A greeting of TLS is neither a question nor an answer. */
+const isGreeting = (text: string): boolean => text.startsWith('\x16');
+
+/** Opens a connection, and notes in the journey how far it gets. @throws NetError */
+export function* travel(trace: Trace, to: Departure & Target, connecting: Process<Connection>): Process<Connection> {
 	const journey = journeyOf(trace);
 	if (!journey) return yield* connecting;
-	const leg: ContainerLeg = { kind: 'container', ...to, state: 'connecting', status: 0 };
+	const leg: ConnectionLeg = { ...to, state: 'connecting', status: 0 };
+	// A program may keep its connection for ever, so its journey ends with the first answer.
+	const own = journey.by === 'program' && journey.legs.length === 0 ? journey : undefined;
 	journey.legs.push(leg);
 	let connection: Connection;
 	try {
 		connection = yield* connecting;
 	} catch (error) {
-		if (error instanceof NetError && error.kind === 'refused') leg.state = 'refused';
+		if ((error as Partial<NetError>).kind === 'refused') leg.state = 'refused';
+		own?.end();
 		throw error;
 	}
 	leg.state = 'connected';
+	const hear = (text: string | undefined): string | undefined => {
+		if (!text || journey.isOver || leg.status > 0 || isGreeting(text)) return text;
+		leg.state = 'answered';
+		leg.answer ??= text;
+		leg.status = Number(/^HTTP\/[\d.]+ (\d{3})/.exec(text)?.[1] ?? 0);
+		own?.end();
+		return text;
+	};
 	return {
 		...connection,
+		write(text) {
+			if (!isGreeting(text)) leg.question ??= text;
+			return connection.write(text);
+		},
 		*read() {
-			const text = yield* connection.read();
-			if (text === undefined || leg.status > 0) return text;
-			// A greeting of TLS is no answer yet.
-			if (!text.startsWith('\x16')) leg.state = 'answered';
-			leg.status = Number(/^HTTP\/[\d.]+ (\d{3})/.exec(text)?.[1] ?? 0);
-			return text;
+			return hear(yield* connection.read());
+		},
+		poll: () => hear(connection.poll()),
+		close() {
+			connection.close();
+			own?.end();
 		}
 	};
 }

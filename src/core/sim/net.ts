@@ -1,5 +1,6 @@
 import { isOwnAddress } from './ip-address.ts';
 import { invariant } from './invariant.ts';
+import { travel, type Departure } from './journey.ts';
 import { Deferred, park, Signal, sleep, WaitQueue, type Proc, type Process } from './process.ts';
 import type { Rng } from './rng.ts';
 import type { Scope } from './scope.ts';
@@ -51,6 +52,8 @@ export interface Passage {
 	seenAs?: string | undefined;
 	/** A load balancer only looks whether somebody listens. */
 	isCheck?: boolean;
+	/** For the journey, if a container connects. */
+	departure?: Departure;
 }
 
 /** How long a kernel asks for an address of its own network that nobody has (ARP), before it says "No route to host". */
@@ -477,7 +480,18 @@ export class Net {
 	 */
 	*connect(from: string, to: string, port: string, timeoutMs = 130_000, passage: Passage = {}): Process<Connection> {
 		this.discover(to);
-		if (!this.hosts.has(to)) throw new NetError('unknown host');
+		const host = this.hosts.get(to);
+		if (!host) throw new NetError('unknown host');
+		const connecting = this.handshake(from, to, port, timeoutMs, passage);
+		if (host.distant || passage.isCheck || !port.startsWith('tcp/')) return yield* connecting;
+		return yield* travel(
+			this.sim.trace,
+			{ ...passage.departure, kind: 'machine', from, machine: to, key: port },
+			connecting
+		);
+	}
+
+	private *handshake(from: string, to: string, port: string, timeoutMs: number, passage: Passage): Process<Connection> {
 		const done = new Deferred<Connection | 'refused'>();
 		let opening: Proc | undefined;
 		let isGivenUp = false;

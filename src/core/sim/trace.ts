@@ -1,12 +1,18 @@
-import type { TraceEvent, Stamp } from '../trace-events.ts';
+import type { JourneyReport, LifeDetail, TraceEvent, Stamp } from '../trace-events.ts';
 import type { Journey } from './journey.ts';
 
 export type TracedEvent = TraceEvent & Stamp;
 export type TraceListener = (event: TracedEvent) => void;
 
+/** Visitors and containers may ask for ever. Of a container's requests, only the first on each way are kept. */
+const isRoutine = ({ by, from, count }: JourneyReport): boolean =>
+	by === 'visitor' || (from.kind === 'container' && count > (by === 'command' ? 20 : 1));
+
 /** Events that come with every heartbeat, or with every visitor who is served: they are hashed and shown live, but neither kept nor a cause of anything. */
 export function isNoise(event: TraceEvent): boolean {
+	if (event.type === 'life') return true;
 	if (event.type === 'visit') return !event.failure && !event.isNews;
+	if (event.type === 'journey') return isRoutine(event);
 	return (
 		event.type === 'raft.timer' || event.type === 'net.recv' || (event.type === 'net.send' && event.noise === true)
 	);
@@ -38,6 +44,7 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'node.state',
 	'node.spec',
 	'service.change',
+	'service.pause',
 	'object.change',
 	'task.state',
 	'task.gone',
@@ -53,6 +60,7 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'ingress.ports',
 	'ingress.backends',
 	'visit',
+	'journey',
 	'classic.answer'
 ]);
 
@@ -66,8 +74,10 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 export class Trace {
 	/** Number of the event that the code now running was started by; 0 for none. */
 	cause = 0;
-	/** The visitor's request that the code now running is working on. */
+	/** The request that the code now running is working on. */
 	journey: Journey | undefined;
+	/** Makes an event of a journey. That takes a view of the whole world. */
+	reportJourney: ((journey: Journey) => void) | undefined;
 	/**
 	 * By the ID of an object, sometimes with a word for one side of it: the event that last changed it. What's done because
 	 * of the object has this cause.
@@ -103,6 +113,26 @@ export class Trace {
 		return seq;
 	}
 
+	/**
+	 * Tells the listeners a detail that only diagrams show. It isn't kept or hashed, and it shares its number with the event
+	 * before it, so the hashes and event numbers in people's links don't depend on it.
+	 */
+	detail(detail: LifeDetail): void {
+		const traced: TracedEvent = { type: 'life', ...detail, seq: this.count, t: this.clock.now, cause: this.cause };
+		for (const listener of this.listeners) listener(traced);
+	}
+
+	/**
+	 * Appends a report that's kept, but neither counted nor hashed, so the hashes and event numbers in people's links don't
+	 * depend on it. Its number lies between those of its neighbours.
+	 */
+	aside(event: TraceEvent): void {
+		const seq = Math.max(this.count, this.kept.at(-1)?.seq ?? 0) + 2 ** -16;
+		const traced = { ...event, seq, t: this.clock.now, cause: this.cause };
+		this.kept.push(traced);
+		for (const listener of this.listeners) listener(traced);
+	}
+
 	/** Does something that has another cause than the code around it. */
 	because<T>(cause: number, run: () => T): T {
 		const around = this.cause;
@@ -130,8 +160,10 @@ export class Trace {
 
 	/** 16 hexadecimal digits over every byte emitted so far, noise included: equal hashes, equal runs. */
 	hash(): string {
-		for (; this.digested < this.kept.length; this.digested++)
-			this.events.addText(JSON.stringify(this.kept[this.digested]));
+		for (; this.digested < this.kept.length; this.digested++) {
+			const event = this.kept[this.digested]!;
+			if (Number.isInteger(event.seq)) this.events.addText(JSON.stringify(event));
+		}
 		return this.events.with(this.noise);
 	}
 
@@ -157,6 +189,9 @@ export class Trace {
 				noise.addWord(event.kind + (event.reply ?? ''));
 				noise.addWord(event.what);
 				noise.addNumber(event.latencyMs);
+				return;
+			case 'journey':
+				noise.addText(event.way);
 				return;
 			default:
 				noise.addText(JSON.stringify(event));

@@ -1,4 +1,5 @@
 import type { Words } from '../../languages/en/cluster.ts';
+import { imageName, shortDigest } from './explain/names.ts';
 import type { ReplicasViewModel } from './replicas.ts';
 import { byStack } from './stacks.ts';
 import type { TwinTable } from './twin.ts';
@@ -21,6 +22,14 @@ export function applicationSentences(view: ReplicasViewModel, volumes: readonly 
 		...(unhealthy.length > 0
 			? [words.replicas.unhealthySentence([...new Set(unhealthy.map(({ name }) => name))])]
 			: []),
+		...view.columns
+			.filter(({ containers }) => containers.length > 0)
+			.map(({ mark, containers }) =>
+				words.replicas.containerSentence(
+					mark.machine,
+					containers.map(({ name }) => name)
+				)
+			),
 		...(volumes.length > MOST_VOLUMES
 			? [words.volumes.many(volumes.length, volumes.filter(({ hasData }) => hasData).length)]
 			: volumes.map(words.volumes.label)),
@@ -38,6 +47,26 @@ export function stackTables({ services }: ReplicasViewModel, { replicas }: Words
 			seq: band.seq
 		}));
 	return [{ caption: replicas.table.services, head: replicas.table.serviceHead, rows }];
+}
+
+export function containerTables({ columns }: ReplicasViewModel, { replicas }: Words): TwinTable[] {
+	const rows = columns
+		.flatMap(({ containers }) => containers)
+		.map(({ id, name, node, image, seq }) => ({ key: id, cells: [name, node, image], seq }));
+	return rows.length > 0 ? [{ caption: replicas.table.containers, head: replicas.table.containerHead, rows }] : [];
+}
+
+export function imageTables({ images }: ReplicasViewModel, { images: t, comma }: Words): TwinTable[] {
+	if (!images) return [];
+	const registries = images.registries.map((one) => [`${t.registry}${comma}${t.where(one)}`, one.images] as const);
+	const rows = [...registries, ...images.machines].flatMap(([where, names], place) =>
+		names.map((image, i) => ({
+			key: `${place} ${i}`,
+			cells: [imageName(image), where, shortDigest(image) || t.notPushed],
+			seq: undefined
+		}))
+	);
+	return rows.length > 0 ? [{ caption: t.title, head: t.head, rows }] : [];
 }
 
 export function volumeTables(volumes: readonly VolumeMark[], { volumes: t }: Words): TwinTable[] {

@@ -1,5 +1,6 @@
 import type { ClusterView } from './cluster.ts';
 import { noFaults } from './fold/faults.ts';
+import { noImages } from './fold/images.ts';
 import type { MachineView } from './fold/machines.ts';
 import type { RaftState } from './fold/rafts.ts';
 import type { StoreView } from './fold/stores.ts';
@@ -25,6 +26,8 @@ export function believedBy(view: ClusterView, name: string): ClusterView {
 		rafts,
 		machines,
 		stores: new Map(store ? [[name, store]] : []),
+		rollouts: undefined,
+		images: noImages(),
 		partition: [],
 		faults: noFaults(),
 		messages: view.messages.filter(({ from, to }) => from === name || to === name)
@@ -73,6 +76,7 @@ function machineIn(store: StoreView | undefined, machine: MachineView): MachineV
 		...machine,
 		power: 'on',
 		paused: false,
+		hasLostPorts: false,
 		daemon: node?.state === 'down' ? 'down' : 'up',
 		swarm: node ? 'active' : 'inactive',
 		nodeId: node?.id ?? '',

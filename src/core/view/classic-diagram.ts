@@ -8,7 +8,7 @@ export interface ClassicViewModel {
 	managers: ClassicManagerMark[];
 	nodes: ClassicNode[];
 	flights: ClassicFlight[];
-	/** The last request, whether it still flies or not. */
+	/** The last request of this step, whether it still flies or not. */
 	last: ClassicRequestLine | undefined;
 }
 
@@ -91,7 +91,7 @@ export function classicViewModel(cluster: ClusterView, now: number): ClassicView
 			.filter(({ answeredAt }) => answeredAt === 0 || now - answeredAt <= SHOWN_MS)
 			.slice(-SHOWN)
 			.map(flightOf),
-		last: requests.length > 0 ? lineOf(requests.at(-1)!) : undefined
+		last: (requests.at(-1)?.n ?? 0) > cluster.step.seq ? lineOf(requests.at(-1)!) : undefined
 	};
 }
 

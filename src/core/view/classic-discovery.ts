@@ -90,7 +90,8 @@ export function discoveryViewModel({ keys, agents, managers }: ClassicView, now:
 		}
 	}
 	for (const { entries } of places.values()) entries.sort((a, b) => (a.key + a.value < b.key + b.value ? -1 : 1));
-	return { places: [...places.values()].sort((a, b) => (a.key < b.key ? -1 : 1)) };
+	// The newest come first, because there may not be room for all.
+	return { places: [...places.values()].reverse() };
 }
 
 function kindOf(url: string): DiscoveryKind {

@@ -1,13 +1,17 @@
 import type { Stamp, TaskSummary, TraceEvent } from '../trace-events.ts';
 import { ClassicView } from './classic.ts';
 import { foldFault, noFaults, type FaultsView } from './fold/faults.ts';
+import { foldJourney, noJourneys, type JourneysView } from './fold/journeys.ts';
+import { foldImages, noImages } from './fold/images.ts';
 import { foldLife, type Lifelines } from './fold/lifelines.ts';
 import { machineIn, newMachine, type MachineView } from './fold/machines.ts';
 import { markOf, type MarkKey } from './fold/marks.ts';
 import { foldMessage, type MessageView } from './fold/messages.ts';
 import { foldRaft, stopRaft, type RaftState } from './fold/rafts.ts';
 import { foldRequest, giveUp, type RequestView } from './fold/requests.ts';
+import { foldRollouts, noRollouts, type Rollouts } from './fold/rollouts.ts';
 import { foldChange, storeOf, type StoreView } from './fold/stores.ts';
+import { foldVersions, type KnownVersions } from './fold/versions.ts';
 import { foldVisit, type VisitorsView } from './fold/visitors.ts';
 import { foldVolume, noteUser } from './fold/volumes.ts';
 
@@ -34,22 +38,24 @@ export class ClusterView {
 	now = 0;
 	/** The manager that believes all this (believed.ts); '' for what is so. */
 	readonly seenBy: string = '';
+	/** The lesson's step, and when it began. What diagrams count begins anew there. Outside lessons, its number is 0. */
+	step = { number: 0, at: 0, seq: 0 };
 	/** In order of appearance, which is their place in every diagram. */
 	readonly machines = new Map<string, MachineView>();
 	readonly stores = new Map<string, StoreView>();
 	readonly rafts = new Map<string, RaftState>();
 	requests: RequestView[] = [];
 	requestCount = 0;
+	journeys: JourneysView = noJourneys();
 	/** Since when a service exists, by its ID. */
 	readonly createdAt = new Map<string, number>();
 	/** When a service was created or last changed, by its ID. */
 	readonly changedAt = new Map<string, number>();
 	/** IDs of the tasks that its last change only moves to other nodes, by the service's ID. */
 	readonly toMove = new Map<string, readonly string[]>();
-	/** Requests that reached a port of each service, by its name. */
-	readonly received = new Map<string, number>();
 	/** By site. */
 	readonly visitors = new Map<string, VisitorsView>();
+	readonly images = noImages();
 	readonly commands: CommandView[] = [];
 	/** The standalone Swarm, where there is one. */
 	readonly classic = new ClassicView();
@@ -72,13 +78,22 @@ export class ClusterView {
 	messages: MessageView[] = [];
 	/** Who has led and who has been off, from when. */
 	readonly lifelines: Lifelines = new Map();
+	private readonly versions: KnownVersions = new Map();
+	/** The lives of tasks over time. undefined in what a manager believes, because it only stores their latest states. */
+	readonly rollouts: Rollouts | undefined = noRollouts();
 	private readonly lastSeq = new Map<MarkKey, number>();
 	/** Grows with every event that changed something drawn. */
 	version = 0;
 
 	apply(event: SeenEvent): void {
-		this.now = event.t;
+		if (this.rollouts) foldRollouts(this.rollouts, event, this);
+		// Goals read `now`, and they mustn't depend on what only diagrams are told.
+		if (event.type === 'life') return;
 		this.version++;
+		foldImages(this.images, event);
+		// These are only for diagrams, too.
+		if (event.type.startsWith('image.')) return;
+		this.now = event.t;
 		const mark = markOf(event);
 		if (mark) this.lastSeq.set(mark, event.seq);
 		this.classic.apply(event);
@@ -102,6 +117,7 @@ export class ClusterView {
 				};
 				if (machine) Object.assign(machine, facts);
 				else this.machines.set(event.where, newMachine(event.where, facts));
+				if (event.power === 'off') this.machine(event.where).hasLostPorts = true;
 				if (event.power === 'off' || event.daemon === 'down') stopRaft(this.rafts, event.where, event.t);
 				if (event.power === 'off')
 					for (const c of this.machine(event.where).containers.values()) if (c.state === 'running') c.state = 'exited';
@@ -130,6 +146,14 @@ export class ClusterView {
 			case 'visitors':
 			case 'visit':
 				foldVisit(this.visitors, event);
+				return;
+			case 'journey':
+				foldJourney(this.journeys, event);
+				return;
+			case 'lesson.step':
+				if (event.number !== this.step.number) for (const site of this.visitors.values()) site.failedInStep = 0;
+				if (event.number !== this.step.number) this.journeys = { ...noJourneys(), links: this.journeys.links };
+				if (event.number !== this.step.number) this.step = { number: event.number, at: event.t, seq: event.seq };
 				return;
 			case 'net.partition':
 				this.partition = event.sides;
@@ -197,7 +221,7 @@ export class ClusterView {
 				const store = storeOf(this.stores, event.where);
 				store.index = event.index;
 				store.term = event.term;
-				for (const change of event.changes) foldChange(store, change, this.gone);
+				for (const change of event.changes) foldChange(store, foldVersions(this.versions, store, change), this.gone);
 				return;
 			}
 			case 'restart':
@@ -206,11 +230,11 @@ export class ClusterView {
 			case 'service.change':
 				this.changedAt.set(event.service.id, event.t);
 				this.toMove.set(event.service.id, event.toMove ?? []);
-				if (event.what === 'removed') this.received.delete(event.service.name);
-				else if (event.what === 'created') this.createdAt.set(event.service.id, event.t);
+				if (event.what === 'created') this.createdAt.set(event.service.id, event.t);
 				return;
 			case 'ingress.ports':
 				this.machine(event.where).ports = event.ports;
+				this.machine(event.where).hasLostPorts = false;
 				return;
 			case 'ingress.backends':
 				this.machine(event.where).backends.set(event.serviceId, {
@@ -222,8 +246,6 @@ export class ClusterView {
 			default:
 				if (event.type.startsWith('raft.')) foldRaft(this.rafts, event);
 				else if (event.type.startsWith('ingress.')) this.requests = foldRequest(this.requests, event, this.machines);
-				if (event.type === 'ingress.accept')
-					this.received.set(event.service, (this.received.get(event.service) ?? 0) + 1);
 		}
 	}
 

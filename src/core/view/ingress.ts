@@ -1,300 +1,293 @@
-import { byName } from './by-name.ts';
+import type { Hop, HopFailure, Party } from '../trace-events.ts';
 import type { ClusterView } from './cluster.ts';
-import { runsTaskOf } from './fold/machines.ts';
-import type { RequestView } from './fold/requests.ts';
+import type { JourneyView } from './fold/journeys.ts';
+import { groupBy } from './group-by.ts';
+import { failureOf, isPast, pathOf, portRequests } from './ingress-requests.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
-import { replicasView, type TaskMark } from './replicas.ts';
+import { replicasView, type NodeColumn, type TaskMark } from './replicas.ts';
 import { isWanted } from './task-states.ts';
 
-/** What the Ingress diagram shows; its text twin is made from the same object. Times are virtual milliseconds. */
+/** What the Ingress diagram shows; its text twin is made from the same object. Counts are since the step began. */
 export interface IngressViewModel {
-	now: number;
-	rows: IngressRow[];
-	/** The service in view: the one last asked, else the first that publishes a port. */
-	service:
-		{ name: string; id: string; port: number; order: number; mode: 'ingress' | 'host'; tasks: number } | undefined;
-	/** The request drawn in full: the last one. */
+	/** The nodes, and other machines that the request in view has touched. */
+	rows: MachineMark[];
+	/** Every port that a service publishes. */
+	ports: PublishedPort[];
+	/** The request in view. */
 	flight: Flight | undefined;
-	/** Newest first, at most LAST_SHOWN. */
-	last: RequestRow[];
+	/** Its stops from left to right, each with all who could have been asked there. Without a request: a port and its tasks. */
+	stages: Stage[];
+	/** The ways of successful requests between these stages, by the keys of their stops. */
+	traffic: { from: string; to: string; count: number }[];
+	/** Those that can be chosen: one visitor for each site, then the last requests, newest first. */
+	last: Flight[];
 	requests: number;
-	turn: Turn | undefined;
-	/** Answers of each task of the service that lives or has answered, by name. */
-	answers: { taskId: string; name: string; slot: number; order: number; count: number }[];
 	failures: number;
-	/** Requests in the last second. */
-	perSecond: number;
 }
 
-export interface IngressRow {
-	machine: string;
-	mark: MachineMark;
-	/** Of the service in view. 'open': published here; 'host-elsewhere': only where a task is; 'none': not known here. */
-	port: { number: number; state: 'open' | 'host' | 'host-elsewhere' | 'none' };
-	/** It has a virtual server for the service. */
-	hasVirtualServer: boolean;
-	tasks: TaskMark[];
-}
+/** 'host-elsewhere': only where a task is; 'none': closed. */
+export type PortState = 'open' | 'host' | 'host-elsewhere' | 'none';
 
-export type HopLetter = 'a' | 'b' | 'c' | 'd';
-
-export interface Flight {
-	n: number;
-	at: number;
-	client: string;
-	/** Machine asked, and the one whose task answers ('' as yet). */
-	to: string;
-	node: string;
-	address: string;
+export interface PublishedPort {
+	key: string;
 	port: number;
+	target: number;
 	service: string;
-	rule: RequestView['rule'];
-	task: string;
-	taskId: string;
-	/** Place of the chosen task in the turn, from 1; 0 as yet. */
-	chosen: number;
-	of: number;
-	overlay: boolean;
-	/** Hops it has made, in order. */
-	hops: HopLetter[];
-	/** It was sent to a task, but didn't get there. */
-	isLost: boolean;
-	/** Other tasks could answer now than then, or the port that was closed is open. */
-	isPast: boolean;
-	/** The task that answered isn't in the picture any more, so its way has no end. */
-	isGone: boolean;
-	/** Program that sent it, where that's known. */
-	program: string;
-	stage: RequestView['stage'];
-	failure: RequestView['failure'];
-	refusedBy: RequestView['refusedBy'];
-	status: number;
-	ms: number;
-	text: string;
-	/** The machine asked ran a task of the service. */
-	hadReplica: boolean;
-	/** Trace number of each hop, in the order of `hops`; the last is the failure's if it failed. */
-	seqs: number[];
+	mode: 'ingress' | 'host';
+	/** In the order of `rows`. */
+	nodes: { machine: string; state: PortState; tasks: TaskMark[] }[];
 }
 
-export interface RequestRow {
-	n: number;
-	at: number;
-	client: string;
-	to: string;
-	port: number;
-	task: string;
-	node: string;
-	rule: RequestView['rule'];
-	overlay: boolean;
-	failure: RequestView['failure'];
-	ms: number;
-	/** Its answer is under way. */
-	open: boolean;
+export interface Flight extends Pick<JourneyView, 'by' | 'from' | 'site' | 'status' | 'text' | 'ms' | 't'> {
+	key: string;
+	/** Its number in the explanation line, if it has one. */
+	n: number | undefined;
+	/** 'shop.test', 'wrk1:8080' */
+	address: string;
+	/** The program that sent it, where that's known. */
+	program: string;
+	/** At least one hop. A failure is at the last one. */
+	path: Hop[];
+	failure: HopFailure | undefined;
+	isWaiting: boolean;
+	/** Something on its way has changed since. */
+	isPast: boolean;
+	/** Whether the node whose routing mesh took it had a task of its own in the rotation. */
 	hadReplica: boolean;
-	chosen: number;
-	of: number;
 	seq: number | undefined;
 }
 
-export interface Turn {
+export interface Stage {
+	kind: 'client' | 'port' | 'tasks';
+	/** Of the service, the plain container, or whatever was asked for in vain. */
+	name: string;
+	/** 0 if it isn't known. */
+	port: number;
+	/** How a port is published; '' if it isn't. */
+	rule: NonNullable<Hop['rule']> | '';
+	isService: boolean;
+	/** Of a plain container: 'haproxy'. */
+	image?: string;
+	stops: Stop[];
+}
+
+export interface Stop {
+	key: string;
+	/** '' outside the cluster. */
 	machine: string;
-	tasks: { id: string; name: string; order: number; here: boolean; next: boolean }[];
+	name: string;
+	/** A closed port, a task that's gone, or a name that led nowhere. */
+	isAbsent: boolean;
+	/** The request in view came here. */
+	isChosen: boolean;
+	/** Requests that it has answered. A task goes on with the count of those before it in its slot. */
+	count: number;
+	task?: TaskMark;
 }
 
-const LAST_SHOWN = 20;
-
-/** @param wanted number of the request to draw in full; left out: the last */
-export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: number): IngressViewModel {
-	const store = view.bestStore();
-	const request = view.requests.find(({ n }) => n === wanted) ?? view.requests.at(-1);
-	const replicas = replicasView(view, shapeOf);
-	const bands = replicas.services;
-	const asked = bands.find(({ name }) => name === request?.service);
-	// One that was asked and answered by nothing (refused) is about its port.
-	const atPort = bands.find(({ ports }) => ports.some((port) => port.published === request?.port));
-	const band = asked ?? atPort ?? bands.find(({ ports }) => ports.length > 0);
-	const port = band?.ports.find(({ published }) => published === request?.port) ?? band?.ports[0];
-	const service = band &&
-		port && {
-			name: band.name,
-			id: band.id,
-			port: port.published,
-			order: band.order,
-			mode: port.mode,
-			tasks: band.running
-		};
-	// A machine that left and came back is two nodes, the old one down; its ports and its virtual server it has once.
-	const isNow = ({ mark }: { mark: MachineMark }): boolean => view.machines.get(mark.machine)?.nodeId === mark.nodeId;
-	const nodes = replicas.columns.filter(({ mark }) => mark.nodeId !== '');
-	const rows = nodes
-		.filter((node) => {
-			const same = nodes.filter(({ mark }) => mark.machine === node.mark.machine);
-			return node === (same.find(isNow) ?? same.at(-1));
-		})
-		.map(({ mark, tasks }): IngressRow => {
-			const machine = view.machines.get(mark.machine);
-			const open = machine?.ports.find((one) => one.port === service?.port);
-			return {
-				machine: mark.machine,
-				mark,
-				port: {
-					number: service?.port ?? 0,
-					state: open ? (open.mode === 'host' ? 'host' : 'open') : service?.mode === 'host' ? 'host-elsewhere' : 'none'
-				},
-				hasVirtualServer: service !== undefined && machine?.backends.has(service.id) === true,
-				tasks: tasks.filter(
-					(task) => task.service === service?.name && isWanted(task) && (task.lost === '' || task.lost === 'unnoticed')
-				)
-			};
-		});
-	const nameOf = (taskId: string): string => {
-		const task = store?.tasks.get(taskId) ?? view.gone.get(taskId);
-		if (!task) return taskId.slice(0, 8);
-		return task.slot > 0 ? task.name : `${band?.name ?? ''}, ${view.machineOfNode(task.nodeId)}`;
-	};
-	/** One that went to a service which is gone, or to an earlier one of the same name, has no way through this mesh. */
-	const isOf = (one: RequestView): boolean => {
-		if (one.service === '') return true;
-		const task = store?.tasks.get(one.taskId) ?? view.gone.get(one.taskId);
-		return one.service === service?.name && (task === undefined || task.serviceId === service.id);
-	};
-	const isStillSo = (one: RequestView): boolean => {
-		const task = store?.tasks.get(one.taskId);
-		if (!task || !isWanted(task)) return false;
-		if (one.rule !== 'ingress') return true;
-		const asked = view.machines.get(one.to);
-		return (
-			asked?.backends.get(task.serviceId)?.tasks.length === one.order.length &&
-			runsTaskOf(asked, one.service) === one.hadReplica
-		);
-	};
-	const last = [...view.requests].reverse().slice(0, LAST_SHOWN);
-	/** Those that found the service's port closed. */
-	const refused = view.requests.filter(
-		(one) =>
-			one.service === '' &&
-			one.stage === 'failed' &&
-			one.port === service?.port &&
-			one.at >= (view.createdAt.get(service.id) ?? 0)
-	);
-	return {
-		now: view.now,
-		rows,
-		service,
-		flight: request && isOf(request) ? flightOf(view, request, isStillSo(request), rows) : undefined,
-		last: last.map(rowOf),
-		requests: (view.received.get(service?.name ?? '') ?? 0) + refused.length,
-		turn: service && turnOf(view, service, request, nameOf, rows),
-		answers: service ? answersOf(view, service, nameOf, isOf) : [],
-		failures:
-			refused.length + view.requests.filter((one) => one.stage === 'failed' && one.service !== '' && isOf(one)).length,
-		perSecond: view.requests.filter(({ at }) => view.now - at < 1000).length
-	};
-}
-
+/** So long the learner's own request stays in view although visitors keep coming. */
+const OWN_FIRST_MS = 30_000;
 /** What people and lessons send requests with. */
 const CLIENTS = /\b(?:curl|wget|redis-cli|telnet|nc|ab)\b/;
 
-/** The program whose command was running on the client then. Requests of containers and browsers have none. */
-function programOf(view: ClusterView, { client, at }: RequestView): string {
-	const command = view.commands.findLast(
-		({ machine, at: from, code, endedAt }) => machine === client && from <= at && (code === undefined || endedAt >= at)
+export const isOpen = (state: PortState): boolean => state === 'open' || state === 'host';
+
+/** @param wanted the key of a request or a port; left out: the last request, or else the first port */
+export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string): IngressViewModel {
+	const { services, columns } = replicasView(view, shapeOf);
+	const { ways, recent, visits } = portRequests(view);
+	const last = [...visits, ...recent].map((journey) => flightOf(journey, view));
+	const own = last[visits.length];
+	const usual = own && visits.every(({ t }) => t - own.t < (own.isPast ? 0 : OWN_FIRST_MS)) ? own : last[0];
+	const published = services.flatMap(({ name, ports }) =>
+		ports
+			.filter(({ protocol, published: port }) => protocol === 'tcp' && port > 0)
+			.map(({ published: port, target, mode }) => ({
+				key: `port ${port} ${name} ${target}`,
+				port,
+				target,
+				service: name,
+				mode
+			}))
 	);
-	return CLIENTS.exec(command?.line ?? '')?.[0] ?? '';
-}
-
-function flightOf(view: ClusterView, request: RequestView, isStillSo: boolean, rows: readonly IngressRow[]): Flight {
-	const { order, seqs, ...rest } = request;
-	const hops: HopLetter[] = [];
-	if (request.stage !== 'asked' && !(request.stage === 'failed' && request.rule === '')) hops.push('a');
-	if (request.chosen >= 0) hops.push('b');
-	if (request.node !== '') hops.push('c');
-	if (request.stage === 'answered') hops.push('d');
-	const isLost = request.node !== '' && (request.failure === 'timeout' || request.refusedBy !== undefined);
-	const isOpenNow = view.machines.get(request.to)?.ports.some(({ port }) => port === request.port) === true;
-	const isPast =
-		request.stage === 'answered' ? request.taskId !== '' && !isStillSo : request.failure === 'refused' && isOpenNow;
-	const isThere = rows.some(({ tasks }) => tasks.some(({ id }) => id === request.taskId));
+	const isPortWanted = published.some(({ key }) => key === wanted);
+	const flight = isPortWanted ? undefined : (last.find(({ key }) => key === wanted) ?? usual);
+	const nodes = nodesOf(columns, flight, view);
+	const ports = published.map((port): PublishedPort => ({
+		...port,
+		nodes: nodes.map(({ mark: { machine }, tasks }) => ({
+			machine,
+			state: stateOf(port, machine, view),
+			tasks: tasks.filter((task) => task.service === port.service && isShown(task))
+		}))
+	}));
+	const stages = flight
+		? stagesOf(flight, ports, nodes, view)
+		: idleStages(ports.find(({ key }) => key === wanted) ?? ports[0], nodes);
+	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
+	countAnswers(stages, ways);
+	const total = (some: JourneyView[]): number => some.reduce((sum, { count }) => sum + count, 0);
 	return {
-		...rest,
-		chosen: request.chosen + 1,
-		of: order.length,
-		hops,
-		isLost,
-		isPast,
-		isGone: request.stage === 'answered' && request.taskId !== '' && !isThere,
-		program: programOf(view, request),
-		seqs: seqs.slice(1)
+		rows: nodes.map(({ mark }) => mark),
+		ports,
+		flight,
+		stages,
+		traffic: trafficOf(stages, ways),
+		last,
+		requests: total(ways),
+		failures: total(ways.filter(failureOf))
 	};
 }
 
-function rowOf(request: RequestView): RequestRow {
-	const { n, at, client, to, port, task, node, rule, overlay, failure, ms, stage, hadReplica } = request;
-	const open = stage !== 'answered' && stage !== 'failed';
+const isShown = (task: TaskMark): boolean => isWanted(task) && (task.lost === '' || task.lost === 'unnoticed');
+
+/** A machine that left and came back is two nodes, but has its ports only once. */
+function nodesOf(columns: readonly NodeColumn[], flight: Flight | undefined, view: ClusterView): NodeColumn[] {
+	const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
+	const shown = columns.filter(({ mark }) => mark.nodeId !== '' || touched.has(mark.machine));
+	return [...groupBy(shown, ({ mark }) => mark.machine)].map(
+		([machine, same]) => same.find(({ mark }) => mark.nodeId === view.machines.get(machine)?.nodeId) ?? same.at(-1)!
+	);
+}
+
+function stateOf({ port, service, mode }: Omit<PublishedPort, 'nodes'>, name: string, view: ClusterView): PortState {
+	const machine = view.machines.get(name);
+	const open = !machine?.hasLostPorts && machine?.ports.find((one) => one.port === port && one.service === service);
+	if (open) return open.mode === 'host' ? 'host' : 'open';
+	return mode === 'host' ? 'host-elsewhere' : 'none';
+}
+
+function flightOf(journey: JourneyView, view: ClusterView): Flight {
+	const { by, from, site, host, status, text, ms, t, seq, count } = journey;
+	const taskOf = (id: string) => view.bestStore()?.tasks.get(id) ?? view.gone.get(id);
+	// The name of a global service's task ends in the ID of its node.
+	const named = (party: Party): Party => (taskOf(party.taskId)?.slot === 0 ? { ...party, name: party.service } : party);
+	const path = pathOf(journey).map((hop) => ({ ...hop, from: named(hop.from), ...(hop.to && { to: named(hop.to) }) }));
+	const { port, to } = path[0]!;
+	const isVisitor = by === 'visitor';
+	const request = isVisitor
+		? undefined
+		: view.requests.findLast(
+				(one) => one.seqs[0]! <= seq && one.at >= t - ms && one.to === to?.name && one.port === port
+			);
+	const command = view.commands.findLast(
+		({ machine, at, code, endedAt }) => machine === from.machine && at <= t - ms && (code === undefined || endedAt >= t)
+	);
+	const mesh = path.find(({ rule }) => rule === 'ingress');
+	const failure = failureOf(journey);
 	return {
-		n,
-		at,
-		client,
-		to,
-		port,
-		task,
-		node,
-		rule,
-		overlay,
+		key: isVisitor ? `site ${site}` : `request ${seq}`,
+		n: request?.n,
+		by,
+		from: named(from),
+		site,
+		address: port === 80 ? host : `${host}:${port}`,
+		program: CLIENTS.exec(command?.line ?? '')?.[0] ?? '',
+		path,
 		failure,
+		isWaiting: count === 0,
+		isPast: isPast(journey, view),
+		hadReplica: mesh?.order?.some((id) => view.machineOfNode(taskOf(id)?.nodeId ?? '') === mesh.from.machine) ?? false,
+		status,
+		text,
 		ms,
-		open,
-		hadReplica,
-		chosen: request.chosen + 1,
-		of: request.order.length,
-		seq: request.seqs.at(-1)
+		t,
+		seq: isVisitor ? failure && view.visitors.get(site)?.lastFailure?.seq : (request?.seqs.at(-1) ?? seq)
 	};
 }
 
-function turnOf(
-	view: ClusterView,
-	service: { id: string; name: string; order: number },
-	request: RequestView | undefined,
-	nameOf: (taskId: string) => string,
-	rows: IngressRow[]
-): Turn | undefined {
-	const machine = request?.service === service.name ? request.to : rows.find((row) => row.hasVirtualServer)?.machine;
-	const backends = machine === undefined ? undefined : view.machines.get(machine)?.backends.get(service.id);
-	if (machine === undefined || !backends || backends.tasks.length === 0) return undefined;
-	const { tasks } = backends;
-	const here = request?.to === machine ? tasks.indexOf(request.taskId) : -1;
-	// Whose turn it is follows from the last request this machine has balanced, whatever request is shown.
-	const latest = view.requests.findLast((one) => one.to === machine && one.service === service.name && one.chosen >= 0);
-	const at = latest ? tasks.indexOf(latest.taskId) : -1;
-	const next = latest && at < 0 ? -1 : (at + 1) % tasks.length;
-	return {
-		machine,
-		tasks: tasks.map((id, i) => ({ id, name: nameOf(id), order: service.order, here: i === here, next: i === next }))
-	};
+function stopAt(machine: string, name: string, rest: Partial<Stop>): Stop {
+	return { key: `${machine} ${name}`, machine, name, isAbsent: false, isChosen: false, count: 0, ...rest };
 }
 
-function answersOf(
-	view: ClusterView,
-	service: { id: string; name: string; order: number },
-	nameOf: (taskId: string) => string,
-	/** Not to an earlier service of the same name. */
-	isOf: (request: RequestView) => boolean
-): IngressViewModel['answers'] {
-	const store = view.bestStore();
+function portStage(port: number, published: readonly PublishedPort[]): Stage {
+	const stops = (published[0]?.nodes ?? []).map(({ machine }, i) =>
+		stopAt(machine, String(port), { isAbsent: !published.some(({ nodes }) => isOpen(nodes[i]!.state)) })
+	);
+	return { kind: 'port', name: '', port, rule: published[0]?.mode ?? '', isService: false, stops };
+}
+
+function taskStage(service: string, port: number, nodes: readonly NodeColumn[], chosenId = ''): Stage {
+	const stops = nodes.flatMap(({ mark, tasks }) =>
+		tasks
+			.filter((task) => task.service === service && (isShown(task) || task.id === chosenId))
+			.map((task) => stopAt(mark.machine, task.name, { key: task.id, task, isChosen: task.id === chosenId }))
+	);
+	return { kind: 'tasks', name: service, port, rule: '', isService: service !== '', stops };
+}
+
+function idleStages(port: PublishedPort | undefined, nodes: readonly NodeColumn[]): Stage[] {
+	return port ? [portStage(port.port, [port]), taskStage(port.service, port.target, nodes)] : [];
+}
+
+function stagesOf(
+	{ from, path, address }: Flight,
+	ports: readonly PublishedPort[],
+	nodes: readonly NodeColumn[],
+	view: ClusterView
+): Stage[] {
+	const client = stopAt(from.machine, from.name, { isChosen: true });
+	const stages = path.map((hop, i): Stage => {
+		const { to, port, service } = hop;
+		if (to?.kind === 'machine') {
+			const rule = path[i + 1]?.rule;
+			const stage = portStage(port, rule === 'container' ? [] : ports.filter((one) => one.port === port));
+			const asked = stage.stops.find(({ machine }) => machine === to.machine);
+			const isAbsent = rule ? rule !== 'container' : !hop.isAnswered;
+			if (asked) asked.isChosen = true;
+			else stage.stops.push(stopAt(to.machine, String(port), { isChosen: true, isAbsent }));
+			return { ...stage, rule: stage.rule || (rule ?? '') };
+		}
+		const stage = taskStage(service, port, nodes, to?.taskId);
+		const name = to?.name ?? (hop.name || service);
+		// If the service has tasks that weren't reached, the request ends in front of them.
+		if (to ? !stage.stops.some(({ isChosen }) => isChosen) : stage.stops.length === 0)
+			stage.stops.push(stopAt((to ?? hop.from).machine, name, { isChosen: true, isAbsent: !to || service !== '' }));
+		const containers = [...(view.machines.get(to?.machine ?? '')?.containers.values() ?? [])];
+		const image = containers.find((one) => service === '' && one.name === name)?.image.replace(/^.*\/|[:@].*/g, '');
+		return { ...stage, name: service || name, ...(image && { image }) };
+	});
+	const end = stages.at(-1)!;
+	const behind = end.kind === 'port' ? ports.find(({ port }) => port === end.port) : undefined;
+	return [
+		{ kind: 'client', name: address, port: 0, rule: '', isService: false, stops: [client] },
+		...stages,
+		...idleStages(behind, nodes).slice(1)
+	];
+}
+
+function countAnswers(stages: readonly Stage[], ways: readonly JourneyView[]): void {
+	const slotOf = (name: string, service: string, machine: string): string =>
+		service !== '' && /^\.\d+$/.test(name.slice(service.length)) ? name : `${service || name} ${machine}`;
 	const counts = new Map<string, number>();
-	for (const task of store?.tasks.values() ?? []) {
-		if (task.serviceId === service.id && isWanted(task) && task.state === 'running') counts.set(task.id, 0);
+	for (const { hops, count } of ways) {
+		const slots = hops.flatMap(({ to, isAnswered }) =>
+			to?.kind === 'container' && isAnswered ? slotOf(to.name, to.service, to.machine) : []
+		);
+		for (const slot of new Set(slots)) counts.set(slot, (counts.get(slot) ?? 0) + count);
 	}
-	for (const request of view.requests) {
-		if (request.stage === 'answered' && request.service !== '' && request.taskId && isOf(request)) {
-			counts.set(request.taskId, (counts.get(request.taskId) ?? 0) + 1);
+	for (const { name, isService, stops } of stages.filter(({ kind }) => kind === 'tasks')) {
+		for (const [slot, same] of groupBy(stops, (stop) => slotOf(stop.name, isService ? name : '', stop.machine)))
+			(same.find(({ task }) => task && isWanted(task)) ?? same[0]!).count = counts.get(slot) ?? 0;
+	}
+}
+
+function trafficOf(stages: readonly Stage[], ways: readonly JourneyView[]): IngressViewModel['traffic'] {
+	const keys = new Set(stages.flatMap(({ stops }) => stops.map(({ key }) => key)));
+	const links = new Map<string, IngressViewModel['traffic'][number]>();
+	for (const way of ways.filter((one) => one.count > 0 && !failureOf(one))) {
+		const stops = [
+			`${way.from.machine} ${way.from.name}`,
+			...pathOf(way).map(
+				({ to, port }) => to && (to.taskId || `${to.machine} ${to.kind === 'machine' ? port : to.name}`)
+			)
+		];
+		for (let i = 1; i < stops.length; i++) {
+			const stage = stages.findIndex((_, at) => keys.has(`${at} ${stops[i]}`) && keys.has(`${at - 1} ${stops[i - 1]}`));
+			if (stage < 0) continue;
+			const [from, to] = [`${stage - 1} ${stops[i - 1]}`, `${stage} ${stops[i]}`];
+			links.set(from + to, { from, to, count: (links.get(from + to)?.count ?? 0) + way.count });
 		}
 	}
-	return [...counts]
-		.map(([taskId, count]) => {
-			const slot = (store?.tasks.get(taskId) ?? view.gone.get(taskId))?.slot ?? 0;
-			return { taskId, name: nameOf(taskId), slot, order: service.order, count };
-		})
-		.sort((a, b) => a.slot - b.slot || byName(a.name, b.name) || (a.taskId < b.taskId ? -1 : 1));
+	return [...links.keys()].sort().map((key) => links.get(key)!);
 }

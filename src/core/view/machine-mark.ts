@@ -20,6 +20,8 @@ export interface MachineMark {
 	nodeId: string;
 	/** The machine has left since, and joined again as another node. */
 	isFormer: boolean;
+	/** What the machine is doing instead of being a member of this swarm; left out for nothing. */
+	instead?: 'joining' | 'other';
 	address: string;
 	/** What explains it. */
 	seq: number | undefined;
@@ -46,7 +48,7 @@ export function markMachine(
 	return {
 		machine: name,
 		shape: node ? node.role : shapeOf(name),
-		leader: isLeader && condition === 'up',
+		leader: isLeader && condition === 'up' && !(node && isFormer(view, name, node)),
 		condition,
 		away: awayOf(view, name, node),
 		state: node?.state ?? 'none',
@@ -64,8 +66,23 @@ export function markMachine(
 		isFormer: node !== undefined && isFormer(view, name, node),
 		address: node?.address || (machine?.address ?? ''),
 		seq: newest(view.seqOf(`machine ${name}`), view.seqOf(`raft ${name}`), node && view.seqOf(`node ${node.id}`)),
+		...(condition === 'up' && insteadOf(view, name)),
 		...troublesOf(view, name)
 	};
+}
+
+/** The node that a running machine is in this swarm. It stays one while it reconnects after a restart. */
+export function memberNode(view: ClusterView, name: string): NodeSummary | undefined {
+	const machine = view.machines.get(name);
+	const node = machine && view.bestStore()?.nodes.get(machine.nodeId);
+	return machine?.swarm === 'active' || (machine?.swarm === 'pending' && node?.hostname) ? node : undefined;
+}
+
+function insteadOf(view: ClusterView, name: string): Pick<MachineMark, 'instead'> {
+	const machine = view.machines.get(name);
+	if (memberNode(view, name)) return {};
+	if (machine?.swarm === 'pending') return { instead: 'joining' };
+	return machine?.swarm === 'active' && view.leader() ? { instead: 'other' } : {};
 }
 
 function troublesOf({ faults }: ClusterView, name: string): Pick<MachineMark, 'troubles'> {

@@ -4,7 +4,7 @@ import type { LinkTrouble } from './fold/faults.ts';
 import type { MessageView } from './fold/messages.ts';
 import type { RaftState } from './fold/rafts.ts';
 import type { StoreView } from './fold/stores.ts';
-import { conditionOf, markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
+import { conditionOf, markMachine, memberNode, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { isWanted } from './task-states.ts';
 
 /** What the Raft diagram shows; its text twin is made from the same object. Times are virtual milliseconds. */
@@ -16,6 +16,10 @@ export interface RaftViewModel {
 	/** In ring order: by name, the first at the top, clockwise. Empty: no managers yet. */
 	managers: RaftManager[];
 	workers: { mark: MachineMark; side: number }[];
+	/** Machines with Docker that aren't members, even if the managers still list them. */
+	outsiders: { mark: MachineMark; side: number }[];
+	/** There have been managers at some time. */
+	hadManagers: boolean;
 	leader: string;
 	/** The leader's term, else the highest there is. */
 	term: number;
@@ -205,11 +209,14 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 	);
 	const reference = beliefs.find((belief) => belief.machine === leader?.machine);
 	if (reference) for (const belief of beliefs) compare(belief, reference);
+	const others = othersOf(view, store, names, shapeOf).map((mark) => ({ mark, side: sideOf(mark.machine) }));
 	return {
 		seenBy: view.seenBy,
 		now: view.now,
 		managers,
-		workers: workersOf(view, store, names, shapeOf).map((mark) => ({ mark, side: sideOf(mark.machine) })),
+		workers: others.filter(({ mark }) => mark.state !== 'none'),
+		outsiders: others.filter(({ mark }) => mark.state === 'none'),
+		hadManagers: [...view.machines.keys()].some((name) => view.seqOf(`raft ${name}`) !== undefined),
 		leader: leader?.machine ?? '',
 		term: leader?.term ?? Math.max(0, ...managers.map((manager) => manager.term)),
 		messages: view.messages.filter(
@@ -272,18 +279,20 @@ function lastIndexOf(raft: RaftState | undefined): number {
 	return raft?.log.at(-1)?.index ?? raft?.snapshotTo ?? 0;
 }
 
-function workersOf(
+/** The machines that aren't managers. Only members are marked as nodes. */
+function othersOf(
 	view: ClusterView,
 	store: StoreView | undefined,
 	managers: string[],
 	shapeOf: ShapeOf
 ): MachineMark[] {
-	const workers: MachineMark[] = [];
-	for (const name of view.machines.keys()) {
-		const node = nodeNamed(store, name);
-		if (node && !managers.includes(name)) workers.push(markMachine(view, name, node, shapeOf));
-	}
-	return workers;
+	return [...view.machines.values()]
+		.filter(({ name, daemon }) => daemon !== 'none' && !managers.includes(name))
+		.map(({ name }) => {
+			// A machine that isn't running can't say what it is, so the managers' list counts.
+			const node = conditionOf(view, name) === 'up' ? memberNode(view, name) : nodeNamed(store, name);
+			return markMachine(view, name, managers.length > 0 ? node : undefined, shapeOf);
+		});
 }
 
 function logOf(view: ClusterView, names: string[], window: LogWindow): RaftLog {

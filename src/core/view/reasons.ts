@@ -15,6 +15,7 @@ const DEEDS: readonly Type[] = ['command', 'fault'];
 const REASONS: Partial<Record<Type, readonly Type[]>> = {
 	'node.state': [...DEEDS, 'raft.role'],
 	'service.change': [...DEEDS, 'task.state'],
+	'service.pause': ['task.state'],
 	'task.state': [...DEEDS, 'service.change', 'node.spec', 'node.state', 'task.state', 'container'],
 	'volume.empty': [...DEEDS, 'service.change', 'node.spec', 'node.state', 'task.state'],
 	'task.gone': [...DEEDS, 'service.change', 'node.state', 'task.state'],

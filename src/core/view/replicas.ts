@@ -1,9 +1,11 @@
-import type { Health, ServiceSummary, TaskStateName, TaskSummary, UpdatePace } from '../trace-events.ts';
+import type { Health, NodeSummary, ServiceSummary, TaskStateName, TaskSummary, UpdatePace } from '../trace-events.ts';
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
-import { shortId } from './explain/names.ts';
+import { shortDigest, shortId } from './explain/names.ts';
+import { currentFailures } from './failures.ts';
 import type { StoreView } from './fold/stores.ts';
 import { groupBy } from './group-by.ts';
+import type { ImagesView } from './images.ts';
 import { conditionOf, isUnnoticed, markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { isRunning, runningContainers, runningTasks } from './running.ts';
 import { shortNames } from './stacks.ts';
@@ -30,6 +32,8 @@ export interface ReplicasViewModel {
 	/** Tasks in the folded history of all columns. */
 	earlier: number;
 	visitors: VisitorsStrip[];
+	/** Only on request. */
+	images?: ImagesView;
 }
 
 export interface ServiceBand {
@@ -66,6 +70,8 @@ export interface SlotCell {
 	/** Version it should have and has, '' where versions do not matter. */
 	wantedVersion: string;
 	version: string;
+	/** It's running as the service wants it now. */
+	isUpdated: boolean;
 	/** Its version is being changed. */
 	underWay: boolean;
 }
@@ -89,11 +95,20 @@ export interface NodeColumn {
 	tasks: TaskMark[];
 	/** Ended tasks, newest first, folded. */
 	history: TaskMark[];
+	/** Those in `docker ps` that belong to no task. */
+	containers: TaskMark[];
 	volumes: VolumeMark[];
 }
 
+/** All that's drawn as a box on a node, without its history. */
+export const boxesOf = ({ tasks, containers }: NodeColumn): TaskMark[] => [...tasks, ...containers];
+
 export interface TaskMark {
 	id: string;
+	/** It's no task, but a container that somebody has started on this machine. */
+	isPlain?: true;
+	/** Of such a container. */
+	isPaused?: boolean;
 	/** Short: web.3; for a global service its name. */
 	name: string;
 	/** With the short name of its service. */
@@ -123,9 +138,11 @@ export interface TaskMark {
 	/** What `docker service ps` prints as its error. */
 	err: string;
 	image: string;
+	/** The beginning of the digest that it's pinned to; '' for none. */
+	digest: string;
 	/** Short ID of its container, as `docker ps` prints it; '' for none. */
 	container: string;
-	/** 'v2' or the image's tag while versions matter, else ''. */
+	/** Its label (versions.ts) while versions matter, else ''. */
 	version: string;
 	/** Newest version of its service. */
 	isNewVersion: boolean;
@@ -136,10 +153,8 @@ export interface TaskMark {
 	seq: number | undefined;
 }
 
-/** At most so many ended tasks that failed stay unfolded in a column, where no current task has taken their place. */
+/** At most so many ended tasks that failed stay unfolded in a column. */
 const FAILURES_SHOWN = 2;
-/** They do so for this long once their place is taken on another node. */
-const REPLACED_SHOWN_MS = 60_000;
 
 /** The last view of each cluster. Two diagrams need it after every event, and in a large cluster it takes a while. */
 const made = new WeakMap<ClusterView, { version: number; now: number; shapeOf: ShapeOf; model: ReplicasViewModel }>();
@@ -161,7 +176,12 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 	const marks = tasks.map((task) => markTask(view, store, task, index));
 	const done = doneForGood(services, tasks);
 	const bands = services.map((service) => bandOf(view, service, index, marks, done));
-	const columns = columnsOf(view, store, services, marks, shapeOf, done);
+	const failed = new Set(marks.filter(hasFailed).map(({ id }) => id));
+	const failures = services.flatMap((service) =>
+		currentFailures(service, index.tasks.get(service.id) ?? [], ({ id }) => failed.has(id), view.now)
+	);
+	const open = { done, failures: new Set(failures.map(({ id }) => id)) };
+	const columns = columnsOf(view, store, services, marks, shapeOf, open);
 	const waiting = marks.filter((mark) => mark.node === '' && !isEnded(mark.state) && !hasNode(store, mark.id));
 	for (const band of bands) {
 		for (const cell of band.slots) {
@@ -271,15 +291,17 @@ function columnsOf(
 	services: ServiceSummary[],
 	marks: TaskMark[],
 	shapeOf: ShapeOf,
-	done: ReadonlySet<string>
+	open: Unfolded
 ): NodeColumn[] {
 	const columns: NodeColumn[] = [];
 	const places = new Map([...view.machines.keys()].map((name, i) => [name, i]));
 	const rank = (name: string): number => places.get(name) ?? places.size;
+	// A machine that has joined again has its old entries first.
+	const isCurrent = ({ id, hostname }: NodeSummary): number => Number(view.machines.get(hostname)?.nodeId === id);
 	const nodes = [...(store?.nodes.values() ?? [])].sort(
-		(a, b) => rank(a.hostname) - rank(b.hostname) || (a.id < b.id ? -1 : 1)
+		(a, b) => rank(a.hostname) - rank(b.hostname) || isCurrent(a) - isCurrent(b) || (a.id < b.id ? -1 : 1)
 	);
-	const running = new Set(marks.filter((mark) => mark.state === 'running' && isWanted(mark)).map(slotKey));
+	const lastOf = new Map(nodes.map((node) => [node.hostname, node]));
 	const marksOf = groupBy(marks, ({ id }) => store?.tasks.get(id)?.nodeId ?? '');
 	for (const node of nodes) {
 		const mark = markMachine(view, node.hostname || node.id.slice(0, 8), node, shapeOf);
@@ -287,46 +309,64 @@ function columnsOf(
 			key: node.id,
 			mark,
 			volumes: mark.isFormer ? [] : volumesOn(view, mark.machine, services),
-			...fold(
-				marksOf.get(node.id) ?? [],
-				done,
-				(task) => running.has(slotKey(task)) && view.now - task.since > REPLACED_SHOWN_MS
-			)
+			containers: node === lastOf.get(node.hostname) ? containersOn(view, mark.machine) : [],
+			...fold(marksOf.get(node.id) ?? [], open)
 		});
 	}
 	const known = new Set(nodes.map((node) => node.hostname));
 	for (const name of places.keys()) {
 		if (known.has(name)) continue;
 		const mark = markMachine(view, name, undefined, shapeOf);
-		columns.push({ key: `machine ${name}`, mark, tasks: [], history: [], volumes: volumesOn(view, name, services) });
+		columns.push({
+			key: `machine ${name}`,
+			mark,
+			tasks: [],
+			history: [],
+			containers: containersOn(view, name),
+			volumes: volumesOn(view, name, services)
+		});
 	}
 	return columns.sort((a, b) => rank(a.mark.machine) - rank(b.mark.machine));
 }
 
-const slotKey = (mark: TaskMark): string => `${mark.service} ${mark.slot}`;
+function containersOn(view: ClusterView, node: string): TaskMark[] {
+	const machine = view.machines.get(node);
+	// Managers only know about tasks.
+	if (!machine || machine.power === 'off' || view.seenBy !== '') return [];
+	return [...machine.containers.values()]
+		.filter(({ taskId, state }) => taskId === '' && (state === 'running' || state === 'paused'))
+		.map(({ id, name, image, state, health }): TaskMark => ({
+			...BLANK,
+			id,
+			name,
+			shortName: name,
+			isPlain: true,
+			isPaused: state === 'paused',
+			state: 'running',
+			health: health ?? '',
+			image: shortImage(image),
+			container: shortId(id),
+			node
+		}))
+		.sort((a, b) => byName(a.name, b.name));
+}
 
-/** Current tasks, and those whose place nothing has taken, stay open; the rest is history. */
-function fold(
-	marks: TaskMark[],
-	done: ReadonlySet<string>,
-	isSettled: (mark: TaskMark) => boolean
-): { tasks: TaskMark[]; history: TaskMark[] } {
+function hasFailed({ state, health }: TaskMark): boolean {
+	return ['failed', 'rejected', 'orphaned'].includes(state) || (isEnded(state) && health === 'unhealthy');
+}
+
+/** IDs of the ended tasks that stay in view. */
+interface Unfolded {
+	done: ReadonlySet<string>;
+	failures: ReadonlySet<string>;
+}
+
+function fold(marks: TaskMark[], { done, failures }: Unfolded): { tasks: TaskMark[]; history: TaskMark[] } {
 	const isCurrent = (mark: TaskMark): boolean => !isEnded(mark.state) || done.has(mark.id);
 	const current = marks.filter(isCurrent);
-	const taken = new Set(current.map(slotKey));
 	const ended = marks.filter((mark) => !isCurrent(mark)).sort((a, b) => b.since - a.since || (a.id < b.id ? -1 : 1));
-	const shown: TaskMark[] = [];
-	const history: TaskMark[] = [];
-	for (const mark of ended) {
-		const key = slotKey(mark);
-		const isFailure = ['failed', 'rejected', 'orphaned'].includes(mark.state) || mark.health === 'unhealthy';
-		if (isFailure && !taken.has(key) && !isSettled(mark) && shown.length < FAILURES_SHOWN) {
-			shown.push(mark);
-			taken.add(key);
-			continue;
-		}
-		history.push(mark);
-	}
+	const shown = ended.filter(({ id }) => failures.has(id)).slice(0, FAILURES_SHOWN);
+	const history = ended.filter((mark) => !shown.includes(mark));
 	const byPlace = (a: TaskMark, b: TaskMark): number =>
 		a.order - b.order || a.slot - b.slot || b.createdAt - a.createdAt || (a.id < b.id ? -1 : 1);
 	return { tasks: [...current, ...shown].sort(byPlace), history };
@@ -362,6 +402,7 @@ function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSum
 		startsAt: task.desired === 'ready' ? (view.startsAt.get(task.id) ?? 0) : 0,
 		err: task.err,
 		image: shortImage(task.image),
+		digest: shortDigest({ digest: task.image.split('@')[1] ?? '' }),
 		container: shortId(task.containerId),
 		version: versions?.labelOf(task) ?? '',
 		isNewVersion: service !== undefined && versions?.isWanted(task) === true,
@@ -381,6 +422,8 @@ function healthOf(view: ClusterView, task: TaskSummary, { machines }: TaskIndex)
 	// Managers only see that a task is still starting, or that it has ended.
 	if (view.seenBy !== '') return '';
 	const health = view.machines.get(machines.get(task.nodeId) ?? '')?.containers.get(task.containerId)?.health ?? '';
+	// Checks also fail while a task is being stopped for another reason.
+	if (task.state === 'shutdown' || (health === 'unhealthy' && !isEnded(task.state) && !isWanted(task))) return '';
 	return isEnded(task.state) && health !== 'unhealthy' ? '' : health;
 }
 
@@ -428,12 +471,18 @@ function bandOf(
 			running: (bySlot.get(key) ?? []).some(runs),
 			wantedVersion: versions.wanted,
 			version: task ? versions.labelOf(task) : '',
-			underWay: updating && task !== undefined && versions.isWanted(task) && task.state !== 'running'
+			isUpdated: task?.state === 'running' && versions.isWanted(task),
+			underWay:
+				updating &&
+				!service.updateState.endsWith('paused') &&
+				task !== undefined &&
+				versions.isWanted(task) &&
+				task.state !== 'running'
 		};
 	});
 	const ids = new Set((index.tasks.get(service.id) ?? []).map(({ id }) => id));
 	const listed = marks.filter((mark) => ids.has(mark.id) && mark.listed === 'running' && !isOnDownNode(mark));
-	const updated = slots.filter((cell) => cell.version === cell.wantedVersion && cell.state === 'running').length;
+	const updated = slots.filter((cell) => cell.isUpdated).length;
 	return {
 		id: service.id,
 		name: service.name,
@@ -464,33 +513,45 @@ function bandOf(
 	};
 }
 
+/** For the marks that have no task in the store. */
+const BLANK = {
+	service: '',
+	order: 5,
+	slot: 0,
+	state: 'missing',
+	listed: 'missing',
+	lost: '',
+	desired: 'running',
+	health: '',
+	since: 0,
+	createdAt: 0,
+	stopping: false,
+	waits: false,
+	startsAt: 0,
+	err: '',
+	digest: '',
+	container: '',
+	version: '',
+	isNewVersion: true,
+	replaces: undefined,
+	replacedBy: undefined,
+	node: '',
+	seq: undefined
+} as const satisfies Partial<TaskMark>;
+
 /** @param since when its service was last changed */
 function ghost(band: ServiceBand, cell: SlotCell, since: number): TaskMark {
 	return {
+		...BLANK,
 		id: `ghost ${band.id} ${cell.key}`,
 		name: `${band.name}.${cell.slot}`,
 		shortName: `${band.shortName}.${cell.slot}`,
 		service: band.name,
 		order: band.order,
 		slot: cell.slot,
-		state: 'missing',
-		listed: 'missing',
-		lost: '',
-		desired: 'running',
-		health: '',
 		since,
 		createdAt: since,
-		stopping: false,
-		waits: false,
-		startsAt: 0,
-		err: '',
 		image: band.image,
-		container: '',
-		version: '',
-		isNewVersion: true,
-		replaces: undefined,
-		replacedBy: undefined,
-		node: '',
 		seq: band.seq
 	};
 }

@@ -1,9 +1,15 @@
 import type { Language } from '../../languages/table.ts';
-import type { IngressViewModel } from './ingress.ts';
 import type { RaftViewModel } from './raft.ts';
 import type { ReplicasViewModel, ServiceBand } from './replicas.ts';
 import { isWanted } from './task-states.ts';
-import { applicationSentences, stackTables, visitorTables, volumeTables } from './application-twin.ts';
+import {
+	applicationSentences,
+	containerTables,
+	imageTables,
+	stackTables,
+	visitorTables,
+	volumeTables
+} from './application-twin.ts';
 import { WORDS } from './words/words.ts';
 
 /** A diagram as text: one sentence and real tables, made from the very object the picture is drawn from. */
@@ -60,6 +66,17 @@ export function raftTwin(view: RaftViewModel, language: Language): TextTwin {
 			rows: view.workers.map(({ mark }) => ({
 				key: mark.machine,
 				cells: [mark.machine, WORDS[language].machine.head(mark)],
+				seq: mark.seq
+			}))
+		});
+	}
+	if (view.outsiders.length > 0) {
+		tables.push({
+			caption: table.outsiders,
+			head: table.outsiderHead,
+			rows: view.outsiders.map(({ mark }) => ({
+				key: mark.machine,
+				cells: [mark.machine, words.outsider(mark)],
 				seq: mark.seq
 			}))
 		});
@@ -140,56 +157,14 @@ export function replicasTwin(view: ReplicasViewModel, language: Language): TextT
 		}))
 	});
 	const volumes = view.columns.flatMap((column) => column.volumes);
-	tables.push(...stackTables(view, words), ...volumeTables(volumes, words), ...visitorTables(view, words));
+	tables.push(
+		...stackTables(view, words),
+		...containerTables(view, words),
+		...imageTables(view, words),
+		...volumeTables(volumes, words),
+		...visitorTables(view, words)
+	);
 	const marks = nodes.map(({ mark }) => mark);
 	const sentences = [words.replicas.sentence(view, used, marks), ...applicationSentences(view, volumes, words)];
 	return { sentence: sentences.join(words.space), tables };
-}
-
-export function ingressTwin(view: IngressViewModel, language: Language): TextTwin {
-	const words = WORDS[language];
-	const { table } = words.ingress;
-	const tables: TwinTable[] = [];
-	if (view.last.length > 0) {
-		tables.push({
-			caption: table.caption,
-			head: table.head,
-			rows: view.last.map((row) => ({
-				key: String(row.n),
-				cells: [
-					String(row.n),
-					`${row.to}:${row.port}`,
-					words.ingress.answerOf(row),
-					words.ingress.hops(row),
-					words.ingress.rule(row),
-					words.clock(row.at)
-				],
-				seq: row.seq
-			}))
-		});
-	}
-	if (view.service) {
-		tables.push({
-			caption: table.ports,
-			head: table.portHead,
-			rows: view.rows.map((row) => ({
-				key: row.machine,
-				cells: [
-					row.machine,
-					`${row.port.number} ${table.portState[row.port.state]}`,
-					row.tasks.map(({ name }) => name).join(', ') || words.ingress.noTask
-				],
-				seq: row.mark.seq
-			}))
-		});
-	}
-	const sentence = words.ingress.sentence(
-		view.service,
-		view.rows.length,
-		view.rows.filter(({ port }) => port.state === 'open').length,
-		view.requests,
-		view.flight,
-		view.failures
-	);
-	return { sentence, tables };
 }

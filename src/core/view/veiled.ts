@@ -1,7 +1,9 @@
 import type { VisitFailure } from '../trace-events.ts';
 import { believedBy } from './believed.ts';
 import type { ClusterView } from './cluster.ts';
+import { noImages } from './fold/images.ts';
 import type { VisitorsView } from './fold/visitors.ts';
+import { veiledJourneys } from './veiled-journeys.ts';
 
 /**
  * The cluster as an incident shows it before the debrief: what the managers know, and what visitors see. Errors and settings
@@ -14,11 +16,14 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	const believed = believedBy(view, viewer ?? view.leader()?.machine ?? running ?? managers[0] ?? '');
 	const stores = mapped(believed.stores, (store) => ({
 		...store,
-		services: mapped(store.services, ({ updateConfig: _, rollbackConfig: __, ...service }) => service),
+		services: mapped(store.services, ({ updateConfig: _, rollbackConfig: __, settings: ___, ...service }) => service),
 		tasks: mapped(store.tasks, (task) => ({ ...task, err: '' }))
 	}));
 	return Object.assign(Object.create(Object.getPrototypeOf(view) as object) as ClusterView, believed, {
+		rollouts: undefined,
+		images: noImages(),
 		stores,
+		journeys: veiledJourneys(view.journeys),
 		visitors: mapped(view.visitors, fromOutside)
 	});
 }
@@ -28,7 +33,9 @@ function fromOutside(visitors: VisitorsView): VisitorsView {
 	const seen = (failure: VisitFailure): VisitFailure =>
 		failure.why === 'status' || failure.why === 'content' || failure.why === 'slow'
 			? { ...failure, who }
-			: { why: 'no page', who };
+			: failure.why === 'refused login' && failure.status >= 400
+				? { why: 'status', who, status: failure.status }
+				: { why: 'no page', who };
 	const { lastFailure: last, ticks } = visitors;
 	return {
 		...visitors,

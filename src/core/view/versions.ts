@@ -1,4 +1,4 @@
-import type { ServiceSummary, TaskSummary } from '../trace-events.ts';
+import type { ServiceSummary, ServiceVersion, TaskSummary } from '../trace-events.ts';
 
 /** Without the digest that Docker pins; official images without their default parts. */
 export function shortImage(image: string): string {
@@ -15,14 +15,15 @@ export function isUpdating(service: ServiceSummary): boolean {
 }
 
 /** Longer tags don't fit on a task's chip. */
-const LONGEST_TAG = 4;
+const LONGEST_TAG = 12;
 
 /**
  * The versions of a service's tasks. Only a change that replaces tasks makes a new one, by the rule that SwarmKit's updates
  * follow: scaling or another update delay doesn't. They're shown during an update, and as long as there are several images.
  */
 export class Versions {
-	/** Oldest first, with what the diagrams call them. */
+	/** Whether there are several that have to be told apart. */
+	readonly matter: boolean;
 	private readonly labels: ReadonlyMap<string, string>;
 	private readonly wantedKey: string;
 	private readonly toMove: ReadonlySet<string>;
@@ -34,58 +35,65 @@ export class Versions {
 	constructor(service: ServiceSummary, tasks: readonly TaskSummary[], toMove: readonly string[] = []) {
 		this.toMove = new Set(toMove);
 		this.wantedKey = templateKey(service);
-		const images = new Map<string, string>();
-		for (const task of [...tasks].sort((a, b) => a.createdAt - b.createdAt)) images.set(this.keyOf(task), task.image);
-		// Those that have to move don't count as done, though they have what's wanted.
-		if (this.toMove.size > 0) images.delete(this.wantedKey);
-		images.set(this.wantedKey, service.image);
-		const matter = images.size > 1 && (isUpdating(service) || new Set(images.values()).size > 1);
-		const current = tasks.filter(({ desired, state }) => desired === 'running' || state === 'running');
-		const inUse = new Set([this.wantedKey, ...current.map((task) => this.keyOf(task))]);
-		this.labels = new Map(matter ? labelled(images, inUse) : []);
-	}
-
-	/** Whether there are several. */
-	get matter(): boolean {
-		return this.labels.size > 1;
+		// A real swarm may have tasks from before we began to look.
+		const all = [...[...tasks].sort((a, b) => a.createdAt - b.createdAt), service];
+		const known = all.reduce((versions, one) => withVersion(versions, one), service.versions ?? []);
+		this.labels = new Map(known.map(({ key, label }) => [key, label]));
+		this.matter = tasks.some((task) => !this.isWanted(task) && (isUpdating(service) || task.image !== service.image));
 	}
 
 	/** '' where versions don't matter. */
 	get wanted(): string {
-		return this.labels.get(this.wantedKey) ?? '';
+		return this.matter ? this.labels.get(this.wantedKey)! : '';
 	}
 
+	/** '' where versions don't matter. */
 	labelOf(task: TaskSummary): string {
-		return this.labels.get(this.keyOf(task)) ?? '';
+		return this.matter ? (this.labels.get(templateKey(task)) ?? '') : '';
 	}
 
+	/** Those that have to move don't count as done, though they have the wanted version. */
 	isWanted(task: TaskSummary): boolean {
-		return this.keyOf(task) === this.wantedKey;
-	}
-
-	private keyOf(task: TaskSummary): string {
-		return this.toMove.has(task.id) ? `${templateKey(task)} elsewhere` : templateKey(task);
+		return templateKey(task) === this.wantedKey && !this.toMove.has(task.id);
 	}
 }
 
-function templateKey({ template, image }: Pick<TaskSummary, 'template' | 'image'>): string {
+type Template = Pick<TaskSummary, 'template' | 'image'>;
+
+export function templateKey({ template, image }: Template): string {
 	return template === undefined ? image : String(template);
 }
 
-/** By their tags if each has another one, so that nobody takes 'v2' for the image's tag when it isn't. */
-function labelled(images: ReadonlyMap<string, string>, inUse: ReadonlySet<string>): [key: string, label: string][] {
-	const parts = [...images.values()].map((image) => /^(.+):([^:/]+)$/.exec(shortImage(image)));
-	const [first] = parts;
-	// Docker 29 pins a new service's image, but not an update's. After v1, v2 and v1 again, the history's v1 can keep its name.
-	const all = new Set(images.values());
-	const hasReturned = [...images].map(
-		([key, image]) => !inUse.has(key) && image.includes('@') && all.has(image.replace(/@.*/, ''))
-	);
-	const tags = parts.filter((_, i) => !hasReturned[i]).map((part) => part?.[2]);
-	const haveTags =
-		tags.length > 1 &&
-		new Set(tags).size === tags.length &&
-		parts.every((part) => part !== null && part[1] === first?.[1] && part[2]!.length <= LONGEST_TAG);
-	const sign = parts.some((part) => /^v\d/.test(part?.[2] ?? '')) ? '#' : 'v';
-	return [...images.keys()].map((key, i) => [key, haveTags ? parts[i]![2]! : `${sign}${i + 1}`]);
+/**
+ * Adds a version, unless it's known. Its label is its image's tag, and never changes. Further versions with the same tag are
+ * numbered: 'v3', 'v3 #2'.
+ * @param isInUse whether tasks of a version are still around
+ */
+export function withVersion(
+	known: readonly ServiceVersion[],
+	template: Template,
+	isInUse: (key: string) => boolean = () => true
+): readonly ServiceVersion[] {
+	const key = templateKey(template);
+	if (known.some((version) => version.key === key)) return known;
+	const { image } = template;
+	const name = nameOf(image, known[0]?.image ?? image);
+	const namesakes = known.filter(({ label }) => label.replace(/ ?#\d+$/, '') === name);
+	const [first] = namesakes;
+	// Docker 29 pins a new service's image, but not an update's. After v1, v2 and v1 again, it's still called v1.
+	const hasReturned =
+		namesakes.length === 1 && first !== known.at(-1) && first!.image.startsWith(`${image}@`) && !isInUse(first!.key);
+	const number = new Set(namesakes.map(({ label }) => label)).size + 1;
+	const label = name !== '' && (!first || hasReturned) ? name : `${name} #${number}`.trim();
+	return [...known, { key, image, label }];
+}
+
+/** Its tag, or its name if only that differs from the first image's. '' if it's too long. */
+function nameOf(image: string, first: string): string {
+	const partsOf = (full: string): string[] => shortImage(full).replace(/.*\//, '').split(':');
+	const [name = '', tag = 'latest'] = partsOf(image);
+	const [firstName, firstTag = 'latest'] = partsOf(first);
+	// A commit's hash is shortened as Git does it.
+	const label = tag === firstTag && name !== firstName ? name : tag.replace(/^([0-9a-f]{7})[0-9a-f]{33}$/, '$1');
+	return label.length <= LONGEST_TAG ? label : '';
 }

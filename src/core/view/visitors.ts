@@ -8,11 +8,15 @@ export interface VisitorsStrip {
 	/** They haven't been stopped. */
 	areComing: boolean;
 	tally: VisitTally;
+	/** Since the lesson's step began. */
+	failedInStep: number;
+	/** How many in a row have been served, if an outage seems to be ending; else 0. */
+	recovered: number;
 	/** How long the outage has lasted; without one, how long nobody has failed. */
 	forMs: number;
 	lastFailure: VisitorsView['lastFailure'];
-	/** `place` is from 0 to `MOST_TICKS` - 1. The strip fills from the left, and then moves on. */
-	ticks: (Tick & { place: number })[];
+	/** `place` is from 0 to `MOST_TICKS` - 1. All strips share one time axis, which fills from the left and then moves on. */
+	ticks: (Tick & { place: number; isBeforeStep: boolean })[];
 	/** Oldest first. */
 	stretches: Stretch[];
 }
@@ -34,13 +38,21 @@ export interface Stretch {
 /** The strip stays for so long after its visitors have been stopped. */
 const STAYS_MS = 60_000;
 
-export function visitorsStrips({ visitors, now }: ClusterView): VisitorsStrip[] {
-	return [...visitors.values()].filter(({ everyMs, toldAt }) => everyMs > 0 || now - toldAt < STAYS_MS).map(stripOf);
+export function visitorsStrips({ visitors, now, step }: ClusterView): VisitorsStrip[] {
+	const sites = [...visitors.values()].filter(({ everyMs, toldAt }) => everyMs > 0 || now - toldAt < STAYS_MS);
+	const placeMs = Math.min(...sites.map(({ tickMs }) => tickMs));
+	const times = sites.flatMap(({ ticks, tickMs }) => ticks.map(({ n }) => n * tickMs));
+	const start = Math.max(Math.min(...times), Math.max(...times) - (MOST_TICKS - 1) * placeMs);
+	return sites.map((site) => stripOf(site, (t) => Math.round((t - start) / placeMs), step.at));
 }
 
-function stripOf({ site, everyMs, tally, lastFailure, tickMs, ticks: all, toldAt }: VisitorsView): VisitorsStrip {
-	const start = Math.max(all[0]?.n ?? 0, (all.at(-1)?.n ?? 0) - MOST_TICKS + 1);
-	const ticks = all.filter(({ n }) => n >= start).map((tick) => ({ ...tick, place: tick.n - start }));
+function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt: number): VisitorsStrip {
+	const { site, everyMs, tally, failedInStep, inARow, lastFailure, tickMs, toldAt } = visitors;
+	const ticks = visitors.ticks
+		.map((tick) => ({ ...tick, place: placeOf(tick.n * tickMs), isBeforeStep: (tick.n + 1) * tickMs <= stepAt }))
+		.filter(({ place }) => place >= 0);
+	// With one broken replica of several, a few are always served between two failures.
+	const recovered = tally.isFailing && inARow.now > Math.max(2, inARow.most) ? inARow.now : 0;
 	const stretches: Stretch[] = [];
 	for (const { n, place, served, failed, failure } of ticks) {
 		const stretch = stretches.at(-1);
@@ -49,7 +61,17 @@ function stripOf({ site, everyMs, tally, lastFailure, tickMs, ticks: all, toldAt
 			Object.assign(stretch, end, { served: stretch.served + served, failed: stretch.failed + failed });
 		else stretches.push({ ...end, first: place, from: n * tickMs, served, failed, failure });
 	}
-	return { site, areComing: everyMs > 0, tally, forMs: toldAt - tally.since, lastFailure, ticks, stretches };
+	return {
+		site,
+		areComing: everyMs > 0,
+		tally,
+		failedInStep,
+		recovered,
+		forMs: toldAt - tally.since,
+		lastFailure,
+		ticks,
+		stretches
+	};
 }
 
 const reasonOf = (failure: Tick['failure']): string => JSON.stringify(failure?.failure ?? '');

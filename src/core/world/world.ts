@@ -17,6 +17,7 @@ import { USUAL_SLOWNESS } from './fault-limits.ts';
 import { faultProgram } from './fault-program.ts';
 import { fullPath, GivenTexts, isFileInput } from './file-inputs.ts';
 import { saveFile, seeFile, type Refusal } from './machine-files.ts';
+import { reportJourney } from './report-journey.ts';
 import { RunQueue, type RunResult } from './run-queue.ts';
 import { watchForDataLeftBehind } from './left-behind.ts';
 import { Machine } from './machine.ts';
@@ -82,6 +83,7 @@ export class World {
 		this.sim.trace.listen((event) => this.view.apply(event));
 		watchForDataLeftBehind(this.sim, this.view);
 		this.net = new Net(this.sim);
+		this.sim.trace.reportJourney = (journey) => reportJourney(journey, this.net, this.view);
 		this.givenTexts = new GivenTexts(from.cluster);
 		// Other images than Docker Hub's are all there are, and then nothing else of the internet is there either.
 		if (!images) this.net.uplink = new Uplink(internet);

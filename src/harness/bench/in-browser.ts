@@ -234,7 +234,7 @@ export async function replacing(browser: Browser, site: StaticSite): Promise<Rep
 	return result;
 }
 
-async function sandbox(browser: Browser, site: StaticSite, managers: number, workers: number): Promise<Page> {
+export async function sandbox(browser: Browser, site: StaticSite, managers: number, workers: number): Promise<Page> {
 	const context = await browser.newContext({ viewport: DESK, locale: 'en-US' });
 	await context.addInitScript(KEEP_NAMES);
 	const page = await context.newPage();

@@ -1,13 +1,16 @@
 import { clock } from '../../core/view/words/common.ts';
+import { app } from './cluster/app.ts';
 import { brokenText } from './cluster/broken.ts';
 import { classic } from './cluster/classic.ts';
 import { events } from './cluster/events.ts';
 import { ingress } from './cluster/ingress.ts';
+import { images } from './cluster/images.ts';
 import { machine } from './cluster/machine.ts';
 import { messages } from './cluster/messages.ts';
 import { networks } from './cluster/networks.ts';
 import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
+import { rollout } from './cluster/rollout.ts';
 import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
 
@@ -23,11 +26,14 @@ export const cluster = {
 	machine,
 	raft,
 	replicas,
+	rollout,
 	volumes,
+	images,
 	visitors,
 	ingress,
 	messages,
 	networks,
+	app,
 	classic,
 	broken: brokenText,
 	events,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { columnPlaces, type Box, type ColumnForm } from '../../../src/app/diagrams/layout/columns.ts';
-import { smallPlaces } from '../../../src/app/diagrams/layout/small-columns.ts';
-import { BOX, tagWidth } from '../../../src/app/diagrams/layout/task-boxes.ts';
+import { columnPlaces, type Box, type ColumnForm } from '../../../src/app/diagrams/replicas/columns.ts';
+import { smallPlaces } from '../../../src/app/diagrams/replicas/small-columns.ts';
+import { BOX, tagWidth } from '../../../src/app/diagrams/replicas/task-boxes.ts';
 import { textWidth } from '../../../src/app/diagrams/layout/text.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
 import { WORDS } from '../../../src/core/view/words/words.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { keepUnchanged } from '../../../src/app/diagrams/keep-unchanged.ts';
-import { needsGrid } from '../../../src/app/diagrams/layout/needs-grid.ts';
-import { nodeGrid, oldestFirst, placeInGrid } from '../../../src/app/diagrams/layout/node-grid.ts';
-import { tallyTasks } from '../../../src/app/diagrams/task-tally.ts';
+import { keepUnchanged } from '../../../src/app/diagrams/frame/keep-unchanged.ts';
+import { needsGrid } from '../../../src/app/diagrams/replicas/needs-grid.ts';
+import { nodeGrid, oldestFirst, placeInGrid } from '../../../src/app/diagrams/replicas/node-grid.ts';
+import { tallyTasks } from '../../../src/app/diagrams/replicas/task-tally.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
 import { replicasTwin } from '../../../src/core/view/twin.ts';
 import { viewOf } from '../../cases/cases.ts';

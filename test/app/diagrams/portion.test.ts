@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nextPortion } from '../../../src/app/diagrams/portion.ts';
+import { nextPortion } from '../../../src/app/diagrams/frame/portion.ts';
 
 type Items = Map<string, { state: string }>;
 /** 'a1 b2' → the items a and b, in the states 1 and 2. */

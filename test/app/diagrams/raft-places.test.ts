@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { boxAround, overlap, type Box } from '../../../src/app/diagrams/layout/boxes.ts';
-import { messageWay, raftLinks, restingPlace } from '../../../src/app/diagrams/layout/raft-links.ts';
-import { entryLines } from '../../../src/app/diagrams/layout/raft-log.ts';
-import { raftPlaces, type RaftPlaces } from '../../../src/app/diagrams/layout/raft-places.ts';
+import { messageWay, raftLinks, restingPlace } from '../../../src/app/diagrams/raft/raft-links.ts';
+import { entryLines } from '../../../src/app/diagrams/raft/raft-log.ts';
+import { raftPlaces, type RaftPlaces } from '../../../src/app/diagrams/raft/raft-places.ts';
 import { textWidth } from '../../../src/app/diagrams/layout/text.ts';
 import { raftView, type RaftViewModel } from '../../../src/core/view/raft.ts';
 import { WORDS } from '../../../src/core/view/words/words.ts';

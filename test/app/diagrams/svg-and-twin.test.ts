@@ -1,13 +1,14 @@
 import { render } from 'svelte/server';
 import { beforeAll, describe, expect, it } from 'vitest';
-import IngressDiagram from '../../../src/app/diagrams/IngressDiagram.svelte';
-import RaftDiagram from '../../../src/app/diagrams/RaftDiagram.svelte';
-import ReplicasDiagram from '../../../src/app/diagrams/ReplicasDiagram.svelte';
-import { GRID, MESH_DETAILS, RAFT_DETAILS } from '../../../src/app/diagrams/parts.ts';
+import IngressDiagram from '../../../src/app/diagrams/ingress/IngressDiagram.svelte';
+import RaftDiagram from '../../../src/app/diagrams/raft/RaftDiagram.svelte';
+import ReplicasDiagram from '../../../src/app/diagrams/replicas/ReplicasDiagram.svelte';
+import { GRID, RAFT_DETAILS } from '../../../src/app/diagrams/parts.ts';
+import { ingressTwin } from '../../../src/core/view/ingress-twin.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { ingressTwin, raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
+import { raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 import { LARGE_CASES } from '../../cases/large.ts';
 
@@ -23,7 +24,7 @@ const given = { speed: 1, playing: false, onfocus: () => {}, onmenu: () => {} };
 const cases = (diagram: 'raft' | 'replicas' | 'ingress') => CASES.filter(({ diagrams }) => diagrams.includes(diagram));
 
 beforeAll(async () => {
-	await Promise.all([GRID.request(), RAFT_DETAILS.request(), MESH_DETAILS.request()]);
+	await Promise.all([GRID.request(), RAFT_DETAILS.request()]);
 });
 
 describe.each(LANGUAGES)('in %s', (language) => {
@@ -103,14 +104,13 @@ describe.each(LANGUAGES)('in %s', (language) => {
 			const view = ingressView(cluster, () => 'worker');
 			const twin = ingressTwin(view, language);
 			const { body } = render(IngressDiagram, { props: { ...given, view, now: cluster.now, size: 'focus', language } });
-			if (!view.service) {
+			if (view.ports.length === 0) {
 				expect(body).not.toContain('data-port');
 				continue;
 			}
-			const open = view.rows.filter(({ port }) => port.state === 'open' || port.state === 'host');
+			const open = view.ports.flatMap(({ nodes }) => nodes).filter(({ state }) => state === 'open' || state === 'host');
 			expect(all(body, 'data-port'), one.name).toHaveLength(open.length);
-			expect(all(body, 'data-hop'), one.name).toEqual(view.flight?.hops ?? []);
-			expect(all(body, 'data-request'), one.name).toEqual(view.last.map(({ n }) => String(n)));
+			expect(all(body, 'data-hop'), one.name).toHaveLength(view.flight?.path.length ?? 0);
 			expect(unescape(body), one.name).toContain(twin.sentence);
 			tabs += open.length;
 		}

@@ -5,20 +5,23 @@ import type { Past } from '../../../src/app/worker/protocol.ts';
 import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
-import type { ClusterView } from '../../../src/core/view/cluster.ts';
-import { type SeenEvent } from '../../../src/core/view/cluster.ts';
-import { ingressView } from '../../../src/core/view/ingress.ts';
-import { raftView } from '../../../src/core/view/raft.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
+import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { revived } from '../../../src/core/view/revive.ts';
-import { ingressTwin, raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
+import { twinsOf } from '../../lessons/claims/twins.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 
 /** Somebody works, then looks back at any moment, and everything is as it was then. */
 const SEED = Number(process.env['SEED'] ?? 1);
-const LIVES = ['pi-swarm-mode', 'access-mesh', 'deep-dive-managers', 'quick-start-services', 'access-updates'];
+const LIVES = [
+	'pi-swarm-mode',
+	'access-mesh',
+	'deep-dive-managers',
+	'quick-start-services',
+	'access-updates',
+	'ship-stack'
+];
 const MOMENTS = 200;
 /** So many of them are gone back to as well, which simulates everything up to there. */
 const BRANCHES = 12;
@@ -27,23 +30,13 @@ interface Moment {
 	t: number;
 	hash: string;
 	texts: Record<string, string>;
-	twins: string;
+	twins: string[];
 	steps: string;
 }
 
 const { files, course } = guidedLessons();
 let looks = 0;
 let branches = 0;
-
-/** What the diagrams say as text. */
-function twinsOf(view: ClusterView): string {
-	const shape = (): 'manager' => 'manager';
-	return JSON.stringify([
-		replicasTwin(replicasView(view, shape), 'en'),
-		raftTwin(raftView(view, shape), 'en'),
-		ingressTwin(ingressView(view, shape), 'en')
-	]);
-}
 
 /** Types the lesson's commands by hand, with pauses, and remembers some moments. */
 function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] } {
@@ -63,7 +56,7 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 				t: sim.now,
 				hash: sim.trace.hash(),
 				texts: Object.fromEntries(texts),
-				twins: twinsOf(view),
+				twins: twinsOf(view, sim.now),
 				steps: JSON.stringify(runner.state)
 			};
 		// What's typed next belongs to a later millisecond.
@@ -73,6 +66,7 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 		play.enter(index);
 		for (const action of solutions[0]?.actions ?? []) {
 			if (action.type === 'fault') world.fault(action.text);
+			if (action.type === 'change') play.attempt({ actions: [action] });
 			const { node, text } = action.type === 'command' ? action : { node: '', text: '' };
 			for (const key of node === '' ? '' : `${fillCommand(text, node, view).replace(/\\\n/g, ' ')}\r`) {
 				world.terminal(node).input(key);
@@ -84,24 +78,31 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 	return { play, moments };
 }
 
-/** Lets a driver live through a recording to its end. */
+/** Lets a driver live through a recording to its end, as after a reload. */
 async function replayed(play: LessonPlay, lesson: Lesson): Promise<Driver> {
 	let now = 0;
+	const page = new ClusterView();
 	const driver = new Driver(makersOf, {
 		clock: () => now++,
 		after(_ms, run) {
 			const timer = setImmediate(run);
 			return () => clearImmediate(timer);
 		},
-		post: () => {}
+		post(message) {
+			if (message.type === 'frame') for (const event of message.events) page.apply(event);
+		}
 	});
 	await driver.start({ recording: play.world.recording(), lesson, playing: false, speed: 1 });
+	driver.pause();
+	const { view, sim } = play.world;
+	await expect.poll(() => page.now).toBe(view.now);
+	expect(twinsOf(page, sim.now)).toEqual(twinsOf(view, sim.now));
 	return driver;
 }
 
 function compare(past: Past, view: ClusterView, moment: Moment, where: string): void {
 	expect(JSON.stringify(past.lesson), where).toBe(moment.steps);
-	expect(twinsOf(view), where).toBe(moment.twins);
+	expect(twinsOf(view, moment.t), where).toEqual(moment.twins);
 	// Where the swarm isn't formed yet, the first prompt came before anybody listened.
 	for (const [machine, text] of Object.entries(moment.texts))
 		expect(past.output[machine]!.endsWith(text), `${machine}, ${where}`).toBe(true);

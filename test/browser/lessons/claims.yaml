@@ -123,7 +123,7 @@ lessons:
     again: { replicas: ['^web-server\.\d \| docker1 \| ⟨running⟩', '^web-server\.\d \| docker2 \| ⟨running⟩'] }
     publish: { ingress: ['^manager \| 8080 ⟨open⟩ \| ⟨no task⟩$', '\| manager:8080 \| .*⟨no task here⟩'] }
     cost:
-      { replicas: ['^web-server\.1 \S* ?\| docker[12] \| ⟨shutdown⟩|^web-server\.1 v1 \| docker[12] \| ⟨shutdown⟩'] }
+      { replicas: ['^web-server\.1( \S+)?( #\d)? \| docker[12] \| ⟨shutdown⟩'] }
     front:
       { ingress: ['\| manager:8080 \| web-server', '\| docker1:8080 \| web-server', '\| docker2:8080 \| web-server'] }
     close: { ingress: ['^manager \| 80 ⟨open⟩'] }
@@ -134,10 +134,10 @@ lessons:
     introduce: { replicas: ['^cache\.2 \| \w+ \| ⟨running⟩'] }
   access-updates:
     start: { replicas: ['^manager \| .*Drain', '^web-update\.3 \| docker[12] \| ⟨running⟩'] }
-    one: { replicas: ['^web-update\.3 v2 \| docker[12] \| ⟨running⟩', '^web-update\.3 v1 \| docker[12] \| ⟨shutdown⟩'] }
-    typo: { replicas: ['^web-update\.6 v2 \| docker[12] \| ⟨running⟩'] }
-    fail: { replicas: ['⟨paused⟩', '^web-update\.\d v3 \| docker2 \| ⟨rejected⟩'] }
-    rollback: { replicas: ['^web-update\.1 v2 \| docker[12] \| ⟨running⟩'] }
+    one: { replicas: ['^web-update\.3 2\.2\.32 \| docker[12] \| ⟨running⟩', '^web-update\.3 2\.2\.31 \| docker[12] \| ⟨shutdown⟩'] }
+    typo: { replicas: ['^web-update\.6 2\.2\.32 \| docker[12] \| ⟨running⟩'] }
+    fail: { replicas: ['⟨paused⟩', '^web-update\.\d 2\.4\.16 \| docker2 \| ⟨rejected⟩'] }
+    rollback: { replicas: ['^web-update\.1 2\.2\.32 \| docker[12] \| ⟨running⟩'] }
   classic-swarm:
     islands: { classic: ['node-1'] }
   classic-swarm-later:

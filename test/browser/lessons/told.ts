@@ -68,7 +68,7 @@ function replicasSay({ tasks, nodes }: Snapshot): RegExp[] {
 		.map(({ name, service, slot, node }) => {
 			// The diagram writes a global service's task without the node's ID.
 			const shown = slot > 0 ? name : service;
-			return new RegExp(`^${literal(shown)}( [v#]\\d+)? \\| ${literal(node)} \\| Running`);
+			return new RegExp(`^${literal(shown)}( [\\w.-]+)?( #\\d+)? \\| ${literal(node)} \\| Running`);
 		});
 	const stand = Object.entries(nodes).map(([name, { state, leader, availability, address }]) => {
 		const words = [leader && 'Leader', availability === 'drain' && 'Drain'].filter(Boolean).join('.*');
@@ -83,11 +83,11 @@ function raftSays({ swarm }: Snapshot): RegExp[] {
 	return swarm.leader ? [new RegExp(`^${literal(swarm.leader)} \\| (Leader|领导者) \\| ${swarm.term} `)] : [];
 }
 
-/** A published port, open on every node that is up; the diagram shows one service at a time. */
+/** Each published port, on every node that is up. */
 function ingressSays({ services, nodes }: Snapshot): RegExp[] {
 	const ports = Object.values(services).flatMap(({ publish, ports }) => (publish.includes('ingress') ? ports : []));
 	const up = Object.entries(nodes).filter(([, { state }]) => state === 'ready');
-	return ports.length === 0 ? [] : up.map(([name]) => new RegExp(`^${literal(name)} \\| (${ports.join('|')}) `));
+	return ports.flatMap((port) => up.map(([name]) => new RegExp(`^${literal(name)} \\| ${port} `)));
 }
 
 const literal = (text: string): string => text.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&');

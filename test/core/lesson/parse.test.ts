@@ -53,7 +53,7 @@ describe('what an author can get wrong is told with file, line and what is allow
 		[
 			'a diagram that the lesson does not have',
 			`${HEAD}## Step {#one view="classic"}\n`,
-			'lessons/a-lesson/en.md:8: this lesson has no diagram called `classic`. Allowed: replicas, raft, ingress, messages, networks.'
+			'lessons/a-lesson/en.md:8: this lesson has no diagram called `classic`. Allowed: replicas, raft, ingress, messages, networks, app, rollout.'
 		],
 		[
 			'an unknown key of a check',
@@ -179,7 +179,7 @@ describe('what an author can get wrong is told with file, line and what is allow
 		[
 			'a mark in a diagram that is none',
 			`${HEAD}## A {#a}\n\n[Show me](mark:graph/web)`,
-			"lessons/a-lesson/en.md:10: there's no diagram `graph`. Allowed: replicas, raft, ingress, messages, networks."
+			"lessons/a-lesson/en.md:10: there's no diagram `graph`. Allowed: replicas, raft, ingress, messages, networks, app, rollout."
 		],
 		[
 			'bold text whose end Markdown does not see',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { headlineAt } from '../../../src/app/session/story-events.ts';
+import { headlineAt } from '../../../src/app/session/headline.ts';
 import { Collapse } from '../../../src/app/worker/collapse.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
@@ -62,9 +62,9 @@ describe('volumes', () => {
 
 		// "db.1 is running" comes later, but mustn't take its place until the learner goes on.
 		const { kept } = story.world.sim.trace;
-		expect(headlineAt(kept)?.type).toBe('volume.empty');
+		expect(headlineAt(kept).event?.type).toBe('volume.empty');
 		story.do('docker service scale -d db=0');
-		expect(headlineAt(kept)?.type).toBe('task.state');
+		expect(headlineAt(kept).event?.type).toBe('task.state');
 
 		const past = new ClusterView();
 		for (const event of kept) if (event.t < before) past.apply(event);
@@ -224,7 +224,9 @@ it('a task shows its health in words: starting, healthy, and unhealthy when that
 	expect(replicasTwin(modelOf(story), 'en').tables[0]!.rows[0]!.cells[2]).toBe('Running (healthy)');
 	story.do('docker exec $(docker ps -q) touch /sick', 30);
 	expect(said()).toEqual(['stopped, unhealthy']);
-	expect(story.world.sim.trace.kept.map((event) => explain(event, 'en'))).toContain('web.1 on mgr1 became unhealthy');
+	expect(story.world.sim.trace.kept.map((event) => explain(event, 'en'))).toContain(
+		'web.1 on mgr1 failed its health check too often'
+	);
 });
 
 describe('the strip of visitors', () => {

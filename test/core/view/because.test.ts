@@ -121,7 +121,7 @@ test('a replica of the old Swarm takes over because the lock expired', () => {
 test('a container that belongs to no service is told of', () => {
 	const { world } = new Story(classicShape('rc1')).do('node-1$ docker run -d --name web nginx', 60);
 	const told = world.sim.trace.kept.filter((event) => isTelling(event));
-	expect(told.map(({ type }) => type)).toEqual(['container']);
+	expect(told.map(({ type }) => type)).toEqual(['image.transfer', 'container']);
 });
 
 test('what a command does with a line that it asked for happens because of that command', () => {

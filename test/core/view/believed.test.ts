@@ -49,7 +49,7 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 	it('a port is open on every node that it holds for Ready', () => {
 		const open = (name: string) =>
 			ingressView(believedBy(view, name), shape)
-				.rows.filter(({ port }) => port.state === 'open')
+				.ports[0]!.nodes.filter(({ state }) => state === 'open')
 				.map(({ machine }) => machine);
 		expect(open('mgr1')).toContain('mgr3');
 		expect(open('mgr3')).not.toContain('mgr1');

@@ -79,10 +79,10 @@ describe('the pictures of classic Swarm', () => {
 	test('discovery has a place for each store or list: keys with what is left of them, who writes, who reads and how', () => {
 		const { places } = discoveryViewModel(classic, now());
 		expect(places.map(({ kind, where }) => [kind, where])).toEqual([
-			['etcd', 'kv'],
-			['nodes', '']
+			['nodes', ''],
+			['etcd', 'kv']
 		]);
-		const [etcd, list] = places as [(typeof places)[0], (typeof places)[0]];
+		const [list, etcd] = places as [(typeof places)[0], (typeof places)[0]];
 		expect(etcd.entries.map(({ key, value }) => [key, value])).toEqual([
 			['/c/docker/swarm/nodes/192.168.0.42:2375', '192.168.0.42:2375']
 		]);

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import { ingressTwin } from '../../../src/core/view/ingress-twin.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { ingressTwin, raftTwin, replicasTwin, type TextTwin } from '../../../src/core/view/twin.ts';
+import { raftTwin, replicasTwin, type TextTwin } from '../../../src/core/view/twin.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
@@ -48,7 +49,7 @@ it('every mark and every row has a key of its own, all through a lesson in which
 		);
 		unique(
 			`${step.id}: requests`,
-			ingress.last.map(({ n }) => String(n))
+			ingress.last.map(({ key }) => key)
 		);
 		unique(`${step.id}: members`, [
 			...raft.managers.map(({ machine }) => machine),

@@ -91,10 +91,15 @@ test('a new service does not take over the requests of the one before it, and an
 	const mesh = (...commands: string[]) => ingressView(after(create, curls, ...commands), () => 'worker');
 	expect(
 		mesh()
-			.answers.map(({ count }) => count)
+			.stages.at(-1)!
+			.stops.map(({ count }) => count)
 			.sort()
 	).toEqual([1, 2]);
 	expect(mesh().flight).toMatchObject({ isPast: false });
-	expect(mesh('docker service rm web', create).answers.map(({ count }) => count)).toEqual([0, 0]);
+	expect(
+		mesh('docker service rm web', create)
+			.stages.at(-1)!
+			.stops.map(({ count }) => count)
+	).toEqual([0, 0]);
 	expect(mesh('docker service update -d --force web').flight).toMatchObject({ isPast: true });
 });

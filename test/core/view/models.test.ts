@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { byName } from '../../../src/core/view/by-name.ts';
+import { ingressTwin, storyOf } from '../../../src/core/view/ingress-twin.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { raftTwin, replicasTwin, ingressTwin } from '../../../src/core/view/twin.ts';
+import { raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
 import { WORDS } from '../../../src/core/view/words/words.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 import { Story } from '../../cases/story.ts';
@@ -144,42 +145,37 @@ describe('replicas', () => {
 
 describe('ingress', () => {
 	it('opens the port on every node, also where no task runs', () => {
-		const { rows } = ingress('ingress-flight');
-		expect(rows.map(({ port }) => port.state)).toEqual(Array(6).fill('open'));
-		expect(rows[0]!.tasks).toEqual([]);
+		const { nodes } = ingress('ingress-flight').ports[0]!;
+		expect(nodes.map(({ state }) => state)).toEqual(Array(6).fill('open'));
+		expect(nodes[0]!.tasks).toEqual([]);
 	});
 
 	it('follows a request hop by hop and says what surprises', () => {
 		const flight = ingress('ingress-flight').flight!;
-		expect(flight.hops).toEqual(['a', 'b', 'c']);
-		expect(WORDS.en.ingress.headline(flight)).toBe(
-			`mgr1 isn't running a web-fe task, so it forwards the request to ${flight.node}.`
-		);
+		expect(flight.path.map(({ to }) => to?.name)).toEqual(['mgr1', 'web-fe.4']);
+		expect(flight.isWaiting).toBe(true);
 		const answered = ingress('ingress-answered').flight!;
-		expect(answered.hops).toEqual(['a', 'b', 'c', 'd']);
-		expect(WORDS.en.ingress.headline(answered)).toBe("mgr1 isn't running a web-fe task, but it still answers.");
-		expect(WORDS['zh-CN'].ingress.headline(answered)).toBe('mgr1 上没有 web-fe 任务，但照样能响应。');
+		expect(storyOf(answered, 'en').headline).toBe('mgr1 had no web-fe task, but it still answered.');
+		expect(storyOf(answered, 'zh-CN').headline).toBe('mgr1 上没有 web-fe 任务，但照样能响应。');
 	});
 
-	it('shows whose turn it is, and who is next', () => {
-		const { turn } = ingress('ingress-flight');
-		expect(turn!.machine).toBe('mgr1');
-		expect(turn!.tasks.map(({ name, here, next }) => `${name}${here ? ' here' : ''}${next ? ' next' : ''}`)).toEqual([
-			'web-fe.1',
-			'web-fe.2',
-			'web-fe.3',
-			'web-fe.4 here',
-			'web-fe.5 next'
-		]);
+	it('says whose turn it was', () => {
+		expect(storyOf(ingress('ingress-flight').flight!, 'en').details[0]).toContain(
+			'on mgr1 picked web-fe.4 (4 of 5 in its rotation)'
+		);
 	});
 
 	it('says why a request failed', () => {
-		expect(WORDS.en.ingress.headline(ingress('refused').flight!)).toBe('Nothing is listening on mgr3:9090.');
-		expect(WORDS.en.ingress.headline(ingress('timed-out').flight!)).toBe("wrk2:8080 didn't respond in time.");
+		expect(storyOf(ingress('refused').flight!, 'en').headline).toBe(
+			'The request failed because port 9090 was closed on mgr3.'
+		);
+		expect(storyOf(ingress('timed-out').flight!, 'en').headline).toBe(
+			"The request failed because wrk2:8080 didn't answer."
+		);
 	});
 
 	it('in host mode the port is open only where a task is', () => {
-		expect(ingress('host-mode').rows.map(({ port }) => port.state)).toEqual([
+		expect(ingress('host-mode').ports[0]!.nodes.map(({ state }) => state)).toEqual([
 			'host-elsewhere',
 			'host',
 			'host-elsewhere',
@@ -188,9 +184,10 @@ describe('ingress', () => {
 	});
 
 	it('draws another request in full when asked to', () => {
-		const view = ingressView(cluster('ingress-flight'), () => 'worker', 2);
-		expect(view.flight).toMatchObject({ n: 2, task: 'web-fe.2' });
-		expect(view.turn!.tasks.find(({ here }) => here)?.name).toBe('web-fe.2');
+		const { key } = ingress('ingress-flight').last.find(({ n }) => n === 2)!;
+		const view = ingressView(cluster('ingress-flight'), () => 'worker', key);
+		expect(view.flight!.n).toBe(2);
+		expect(view.stages.at(-1)!.stops.find(({ isChosen }) => isChosen)?.name).toBe('web-fe.2');
 	});
 });
 

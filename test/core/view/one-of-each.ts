@@ -133,6 +133,7 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 	),
 	{ type: 'raft.role', where: 'mgr1', role: 'follower', term: 2, leader: 'mgr2', why: 'heard the leader' },
 	{ type: 'raft.stop', where: 'mgr1', why: 'left' },
+	{ type: 'life', what: 'pulling', taskId: 't1' },
 	{ type: 'raft.timer', where: 'mgr1', timeoutMs: 12_000 },
 	{ type: 'raft.vote', where: 'mgr1', candidate: 'mgr2', term: 2, granted: true, why: 'log is up to date' },
 	{ type: 'raft.vote', where: 'mgr1', candidate: 'mgr2', term: 2, granted: false, why: 'already voted for mgr3' },
@@ -235,6 +236,7 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		taskId: 't1',
 		status
 	})),
+	{ type: 'service.pause', where: 'mgr1', service: 'web', isRollback: false },
 	{ type: 'volume', where: 'wrk1', name: 'data', kind: 'named', content: { unit: 'tables', count: 1, rows: 3 } },
 	{ type: 'volume', where: 'wrk1', name: '/srv/site', kind: 'bind', content: { unit: 'files', count: 0 } },
 	{ type: 'volume', where: 'wrk1', name: 'a'.repeat(64), kind: 'anonymous' },
@@ -245,6 +247,14 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		kind,
 		task: 'db.1',
 		left: { where: 'wrk1', content: { unit: 'posts', count: 3 } }
+	})),
+	{ type: 'image.list', where: 'wrk1', images: [] },
+	{ type: 'image.registry', container: 'c1', images: [] },
+	...(['pushed', 'pulled'] as const).map((how): TraceEvent => ({
+		type: 'image.transfer',
+		where: 'wrk1',
+		how,
+		image: { repository: 'registry:5004/web', tag: 'v1', digest: 'sha256:0a1b2c3d4e' }
 	})),
 	...(['pulling', 'pulled', 'missing'] as const).map((state): TraceEvent => ({
 		type: 'image',
@@ -290,6 +300,20 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 	})),
 	{ type: 'visitors', site: 'blog.test', everyMs: 500 },
 	{ type: 'visitors', site: '8080', everyMs: 0 },
+	{
+		type: 'journey',
+		way: '',
+		count: 1,
+		by: 'command',
+		from: { kind: 'machine', name: 'mgr1', machine: 'mgr1', taskId: '', service: '' },
+		url: 'http://wrk1/',
+		host: 'wrk1',
+		site: '',
+		hops: [],
+		status: 200,
+		text: '',
+		ms: 3
+	},
 	...(
 		[
 			undefined,
@@ -301,6 +325,7 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 			{ why: 'no route', who: 'web.1', to: '10.0.1.5' },
 			{ why: 'status', who: 'web.1', status: 500 },
 			{ why: 'content', who: 'web.1', text: 'Hello' },
+			{ why: 'refused login', who: 'web.1', to: 'db.1', status: 500 },
 			{ why: 'ended', who: 'web.1' },
 			{ why: 'slow', who: 'web.1' },
 			{ why: 'no page', who: 'web.1' }

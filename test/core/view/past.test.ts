@@ -1,10 +1,10 @@
 // What has changed since: replaced tasks, machines that came back, earlier requests. Each in a small world of its own.
 import { expect, test } from 'vitest';
+import { storyOf } from '../../../src/core/view/ingress-twin.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
 import { replicasTwin } from '../../../src/core/view/twin.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';
@@ -34,17 +34,17 @@ test('a machine that left and came back is one node that runs, and an old one', 
 });
 
 test('an earlier request is told as the past once other tasks could answer', () => {
-	const words = WORDS.en.ingress;
 	const story = Story.swarm(1, 2).do('docker service create -d --name web --replicas 6 -p 80:80 nginx');
 	story.do('wrk1$ curl -s 10.0.0.1', 1).do('wrk1$ curl -s 10.0.0.1', 1);
 	const before = ingress(story).flight!;
 	expect(before.program).toBe('curl');
-	expect(words.headline(before)).toMatch(/^mgr1 has its own web task, but|^mgr1 answers/);
+	expect(before).toMatchObject({ isPast: false, hadReplica: true });
 	story.do('docker service scale -d web=1', 20);
 	const after = ingress(story).flight!;
 	expect(after.isPast).toBe(true);
-	expect(words.headline(after)).toMatch(/^mgr1 had its own web task, but \w+ answered|^mgr1 answered/);
-	expect(words.hopText(after, 'b')).toContain('which was number');
+	const { headline, details } = storyOf(after, 'en');
+	expect(headline).toMatch(/^mgr1 had its own web task, but|^mgr1 answered/);
+	expect(details.join(' ')).toMatch(/of 6 in its rotation.* has changed since/);
 });
 
 test('the only task was not next in any rotation', () => {
@@ -75,7 +75,7 @@ test('a request fails when its client gives up', () => {
 	for (const machine of ['mgr1', 'mgr2']) story.do(`fault block ${machine} 4789`, 1);
 	story.do(`${elsewhere}$ curl -m 3 localhost`, 5);
 	expect(story.lines('Request 1 failed')).toHaveLength(1);
-	expect(ingress(story).flight).toMatchObject({ stage: 'failed', failure: 'timeout' });
+	expect(ingress(story).flight).toMatchObject({ failure: 'unreachable' });
 });
 
 test('a container that was stopped without a quorum is not drawn as if it ran', () => {
@@ -116,12 +116,12 @@ test('after a cut is healed, the managers that the leader reaches are those that
 	expect(raftView(story.world.view, shapeOf).quorum.reachable).toBe(3);
 });
 
-test('the way of a request is drawn only as long as its task is there', () => {
+test('the way of a request belongs to the past once its task is gone', () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 -p 80:80 nginx', 20);
 	story.do('wrk1$ curl -s 10.0.0.1', 1);
 	const { flight } = ingress(story);
-	expect(flight).toMatchObject({ stage: 'answered', isGone: false });
-	story.do(`fault kill task ${flight!.task}`, 15);
-	expect(ingress(story).flight).toMatchObject({ n: 1, isPast: true, isGone: true });
+	expect(flight).toMatchObject({ status: 200, isPast: false });
+	story.do(`fault kill task ${flight!.path[1]!.to!.name}`, 15);
+	expect(ingress(story).flight).toMatchObject({ n: 1, isPast: true });
 	expect(ingress(story).requests).toBe(1);
 });

@@ -1,10 +1,11 @@
 // What the diagrams show while the managers don't know it yet, or can't know it: each in a small world of its own.
 import { expect, test } from 'vitest';
 import { believedBy } from '../../../src/core/view/believed.ts';
+import { ingressTwin } from '../../../src/core/view/ingress-twin.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { ingressTwin, raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
+import { raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
 import { WORDS } from '../../../src/core/view/words/words.ts';
 import { Story } from './story.ts';
 
@@ -60,7 +61,7 @@ test('a manager is a manager whatever address it advertises, and there is no swa
 	story.do('service docker start', 5);
 	expect(managers()).toEqual([]);
 	expect(raftTwin(raftView(story.world.view, shapeOf), 'en').sentence).toMatch(
-		/^There are no managers\. Run docker swarm init/
+		/^There are no managers\. None of these machines is managing a swarm now/
 	);
 });
 
@@ -70,9 +71,9 @@ test('a request that nobody answered is shown as such as soon as its client give
 	);
 	story.do('fault block wrk1 4789', 1).do('curl -m 3 http://10.0.0.1', 3.2);
 	const view = ingressView(story.world.view, shapeOf);
-	expect(view.flight).toMatchObject({ stage: 'failed', failure: 'timeout', node: 'wrk1' });
-	expect(WORDS.en.ingress.headline(view.flight!)).toBe('mgr1 forwarded the request to wrk1, but got no answer.');
-	expect(ingressTwin(view, 'en').sentence).not.toMatch(/answered it/);
+	expect(view.flight).toMatchObject({ isWaiting: false, failure: 'unreachable' });
+	expect(ingressTwin(view, 'en').sentence).toContain("The request failed because mgr1 couldn't reach web.1 on wrk1.");
+	expect(ingressTwin(view, 'en').sentence).not.toMatch(/answered/);
 });
 
 test('a task that waits out the restart delay says when it starts', () => {

@@ -4,7 +4,7 @@ import { replicasView, type ReplicasViewModel } from '../../../src/core/view/rep
 import { Story } from './story.ts';
 
 const view = ({ world }: Story): ReplicasViewModel => replicasView(world.view, () => 'worker');
-/** What the tasks of each image are called: 'httpd:2.2.32 v1'. */
+/** What the tasks of each image are called: 'httpd:2.2.32 2.2.32'. */
 const versions = (story: Story): string[] =>
 	[
 		...new Set(view(story).columns.flatMap(({ tasks }) => tasks.map(({ version, image }) => `${image} ${version}`)))
@@ -16,7 +16,7 @@ const web = (): Story =>
 
 test('the same update again and a rollback leave the versions of the running tasks alone', () => {
 	const story = web().do('docker service update -d --image httpd:2.4.16 web', 10);
-	const labels = ['httpd:2.2.32 v1', 'httpd:2.4.16 v2'];
+	const labels = ['httpd:2.2.32 2.2.32', 'httpd:2.4.16 2.4.16'];
 	expect(versions(story)).toEqual(labels);
 	for (const command of ['update -d --image httpd:2.4.16', 'update -d --update-delay 30s', 'rollback -d']) {
 		story.do(`docker service ${command} web`, 1);
@@ -30,11 +30,11 @@ test('all are updated in the end, though the last change was only one of the del
 	const { update } = view(story).services[0]!;
 	expect(update).toMatchObject({ updated: 1 });
 	story.do('', 90);
-	expect(slots(story)).toEqual(['v2', 'v2', 'v2', 'v2']);
+	expect(slots(story)).toEqual(Array(4).fill('2.4.16'));
 	story.do('docker service update -d --update-delay 1s --limit-memory 64M web', 2);
-	expect(new Set(slots(story))).toEqual(new Set(['v2', 'v3']));
+	expect(new Set(slots(story))).toEqual(new Set(['2.4.16', '2.4.16 #2']));
 	story.do('docker service scale -d web=5', 60);
-	expect(slots(story)).toEqual(['v3', 'v3', 'v3', 'v3', 'v3']);
+	expect(slots(story)).toEqual(Array(5).fill('2.4.16 #2'));
 });
 
 test('new constraints only replace the tasks whose nodes do not meet them', () => {
@@ -56,4 +56,16 @@ test('going back to the first tag keeps the tags as names, though only the first
 	for (const tag of ['v2', 'v1'])
 		story.do(`docker service update -d --no-resolve-image --image nigelpoulton/tu-demo:${tag} web`, 60);
 	expect(slots(story)).toEqual(['v1']);
+});
+
+test('a label stays when the history is cleared, and comes back with a rollback', () => {
+	const story = Story.swarm(1, 2).do('docker swarm update --task-history-limit 1');
+	story.do('docker service create -d --name web --replicas 2 --update-delay 20s httpd:2.2.32', 60);
+	for (const n of [2, 3, 4]) {
+		story.do(`docker service update -d --env-add N=${n} web`, 10);
+		expect(slots(story).sort()).toEqual([n === 2 ? '2.2.32' : `2.2.32 #${n - 1}`, `2.2.32 #${n}`]);
+		story.do('', 60);
+	}
+	story.do('docker service rollback -d web', 1);
+	expect(view(story).services[0]!.slots[0]!.wantedVersion).toBe('2.2.32 #3');
 });

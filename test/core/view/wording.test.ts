@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { explain } from '../../../src/core/view/explain.ts';
+import { storyOf } from '../../../src/core/view/ingress-twin.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { reasonsOf } from '../../../src/core/view/reasons.ts';
@@ -94,10 +95,10 @@ test('a request that a firewall drops on the way never reached the task', () => 
 		'docker service create -d --name web -p 80:80 --constraint node.role==worker nginx'
 	);
 	const flight = () => ingressView(story.do('curl -s -m 3 localhost', 5).world.view, shapeOf).flight!;
-	expect(flight()).toMatchObject({ stage: 'answered', isLost: false });
+	expect(flight()).toMatchObject({ status: 200, failure: undefined });
 	story.do('fault block wrk1 4789', 1);
-	expect(flight()).toMatchObject({ stage: 'failed', isLost: true });
-	expect(WORDS.en.ingress.hopText(flight(), 'c')).toBe("web.1 is running on wrk1, but the request didn't get there.");
+	expect(flight()).toMatchObject({ failure: 'unreachable' });
+	expect(storyOf(flight(), 'en').headline).toBe("The request failed because mgr1 couldn't reach web.1 on wrk1.");
 });
 
 test('a machine that starts again is back in its swarm', () => {
@@ -129,9 +130,10 @@ test('a published port that leads to the wrong port of the container says so', (
 		'Request 1 failed because nothing in web.1 is listening on port 8080'
 	]);
 	const flight = ingressView(story.world.view, shapeOf).flight!;
-	expect(flight).toMatchObject({ isLost: true, hops: ['a', 'b', 'c'] });
-	expect(WORDS.en.ingress.headline(flight)).toBe('Nothing in web.1 was listening on port 8080.');
-	expect(WORDS.en.ingress.hopText(flight, 'c')).toContain('reached web.1 on wrk1');
+	expect(flight.path.map(({ failure }) => failure)).toEqual([undefined, 'not listening']);
+	expect(storyOf(flight, 'en').headline).toBe(
+		"The request failed because web.1 on wrk1 wasn't listening on port 8080."
+	);
 });
 
 test('managers that are running but have no leader can’t change the swarm yet', () => {

@@ -4,8 +4,8 @@
 </script>
 
 <script lang="ts">
-	import Replicas from '../../diagrams/Replicas.svelte';
-	import { providePlaces, Size } from '../../diagrams/size.svelte.ts';
+	import Replicas from '../../diagrams/replicas/Replicas.svelte';
+	import { providePlaces, Size } from '../../diagrams/frame/size.svelte.ts';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { SPEED, type DemoSwarm as Swarm } from './demo-swarm.svelte.ts';
 

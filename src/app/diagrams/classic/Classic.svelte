@@ -5,7 +5,7 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import { wholeSeconds } from '../diagram-props.ts';
 	import ClassicDiagram from './ClassicDiagram.svelte';
-	import Shown from '../Shown.svelte';
+	import Shown from '../frame/Shown.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
 	/** What has come to its end is shown a while longer. */

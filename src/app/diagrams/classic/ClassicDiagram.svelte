@@ -7,14 +7,14 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 	import { classicTwin } from '../../../core/view/classic-twin.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
-	import Drawing from '../Drawing.svelte';
-	import FlightLine from '../FlightLine.svelte';
+	import Drawing from '../frame/Drawing.svelte';
+	import FlightLine from './FlightLine.svelte';
 	import Machine from '../glyphs/Machine.svelte';
-	import { classicPlaces, legWays } from '../layout/classic-places.ts';
+	import { classicPlaces, legWays } from './classic-places.ts';
 	import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
-	import { sizeOfWhole } from '../size.svelte.ts';
-	import { Stage } from '../stage.svelte.ts';
+	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import { Stage } from '../frame/stage.svelte.ts';
 	import ClassicNode from './ClassicNode.svelte';
 
 	let {
@@ -138,7 +138,7 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 		{/each}
 	</Drawing>
 	{#if !peek && view.last}
-		<p class="last page-sized" data-request={view.last.number}>
+		<p class="last page-sized" class:failed={view.last.status >= 400} data-request={view.last.number}>
 			<span class="count">{view.last.number}</span><code>{view.last.label}</code><span>{words.request(view.last)}</span>
 		</p>
 	{/if}
@@ -255,5 +255,15 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 		color: var(--on-req);
 		font-size: 0.75rem;
 		font-weight: 600;
+	}
+
+	.failed span {
+		color: var(--bad-ink);
+	}
+
+	.failed .count {
+		border: 1px solid var(--bad-ink);
+		background: var(--bad-soft);
+		color: var(--bad-ink);
 	}
 </style>

@@ -4,6 +4,10 @@
 	import type { ClassicWords } from '../../../core/view/words/classic.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Machine from '../glyphs/Machine.svelte';
+	import type { NodeLook } from '../glyphs/node-look.ts';
+	import NodeSheet from '../glyphs/NodeSheet.svelte';
+	import TaskBox from '../glyphs/TaskBox.svelte';
+	import { BOX } from '../replicas/task-boxes.ts';
 	import type { Box } from '../layout/boxes.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
@@ -17,8 +21,15 @@
 		reduced: boolean;
 	}
 
+	const PLAIN = { isPlain: true, lost: '', health: '', order: 0, version: '', isNewVersion: true } as const;
+
 	let { node, place, size, words, moves, reduced }: Props = $props();
 	let peek = $derived(size === 'peek');
+	let look = $derived.by((): NodeLook => {
+		if (node.state === 'Unhealthy') return 'failed';
+		if (node.condition !== 'up') return 'far';
+		return node.state === 'unknown' || node.state === 'Pending' ? 'apart' : 'usual';
+	});
 	let shown = $derived(node.name || words.unnamed);
 	let nameWidth = $derived(textWidth(shown, 13, 'mono'));
 	/** The address has a line of its own. In a lower row, it's behind the name if there's room. */
@@ -34,7 +45,7 @@
 		if (size !== 'focus' || room < 30) return { shown, left: 0 };
 		let x = 0;
 		for (const { name, isRunning } of node.containers) {
-			const width = textWidth(name, 12, 'mono') + 14;
+			const width = BOX.name + textWidth(name, BOX.namePx, 'mono') + BOX.end;
 			if (x + width > room - (shown.length + 1 < node.containers.length ? 30 : 0)) break;
 			shown.push({ name, isRunning, x, width });
 			x += width + 6;
@@ -49,7 +60,6 @@
 
 <g
 	class="node {node.state}"
-	class:far={node.condition !== 'up'}
 	data-mark={peek ? undefined : `node ${node.address}`}
 	data-machine={node.machine || undefined}
 	data-seq={node.seq}
@@ -58,11 +68,9 @@
 	aria-label={words.nodeLabel(node)}
 	use:appear={{ moves }}
 	out:leave={{ moves }}
+	use:outlineChange={{ key: `${node.state} ${node.condition}`, reduced }}
 >
-	<g use:outlineChange={{ key: `${node.state} ${node.condition}`, reduced }}>
-		<rect class="sheet" x={place.x} y={place.y} width={place.width} height={place.height} rx={peek ? 3 : 6} />
-		<rect class="change" x={place.x - 2} y={place.y - 2} width={place.width + 4} height={place.height + 4} rx="8" />
-	</g>
+	<NodeSheet {...place} rx={peek ? 3 : 6} {look} />
 	<g transform="translate({place.x + (peek ? 12 : 20)} {peek ? middle : place.y + 15})"
 		><Machine mark={{ shape: 'worker', leader: false, condition: node.condition }} r={peek ? 6 : 8} /></g
 	>
@@ -93,14 +101,23 @@
 			>
 		{/if}
 		{#each bars.shown as bar (bar.name)}
-			<g class="bar" class:over={!bar.isRunning} transform="translate({place.x + head + bar.x} {middle - 13})">
-				<rect width={bar.width} height="26" rx="4" />
-				<text x={bar.width / 2} y="17">{bar.name}</text>
+			<g class="bar" transform="translate({place.x + head + bar.x} {middle - 13})">
+				<TaskBox
+					place={{
+						task: { ...PLAIN, state: bar.isRunning ? 'running' : 'shutdown' },
+						name: [bar.name],
+						width: bar.width,
+						height: BOX.height,
+						state: 'none'
+					}}
+					states={[]}
+					isNew={false}
+					patterns=""
+				/>
 			</g>
 		{/each}
 		{#if bars.left > 0}<text class="more" x={place.x + head + barsEnd} y={middle + 4}>{words.more(bars.left)}</text
 			>{/if}
-		<rect class="ring" x={place.x - 3.5} y={place.y - 3.5} width={place.width + 7} height={place.height + 7} rx="9" />
 	{/if}
 </g>
 
@@ -108,30 +125,6 @@
 	.node {
 		outline: none;
 		cursor: pointer;
-	}
-
-	.sheet {
-		fill: var(--panel);
-		stroke: var(--line-2);
-	}
-
-	.node:hover .sheet {
-		stroke: var(--ink);
-	}
-
-	.unknown .sheet,
-	.Pending .sheet {
-		fill: none;
-		stroke-dasharray: 4 4;
-	}
-
-	.Unhealthy .sheet {
-		fill: var(--bad-soft);
-		stroke: var(--bad-ink);
-	}
-
-	.far .sheet {
-		stroke-dasharray: 4 3;
 	}
 
 	text {
@@ -166,50 +159,7 @@
 		stroke-linecap: round;
 	}
 
-	.bar rect {
-		fill: var(--d1-soft);
-		stroke: var(--ink);
-		stroke-width: 1.2;
-	}
-
-	.bar text {
-		fill: var(--ink);
-		font: 600 12px/1 var(--mono);
-		text-anchor: middle;
-	}
-
-	.over rect {
-		fill: none;
-		stroke: var(--line-2);
-		stroke-dasharray: 3 3;
-	}
-
-	.over text {
-		fill: var(--ink-2);
-	}
-
 	.count {
 		text-anchor: end;
-	}
-
-	.change,
-	.ring {
-		display: none;
-		fill: none;
-		stroke: var(--ink);
-		stroke-width: 1.4;
-	}
-
-	:global(.changed) > .change {
-		display: inline;
-	}
-
-	.ring {
-		stroke: var(--focus);
-		stroke-width: 2;
-	}
-
-	.node:focus-visible > .ring {
-		display: inline;
 	}
 </style>

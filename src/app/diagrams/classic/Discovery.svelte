@@ -5,7 +5,7 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import { wholeSeconds } from '../diagram-props.ts';
 	import DiscoveryPane from './DiscoveryPane.svelte';
-	import Shown from '../Shown.svelte';
+	import Shown from '../frame/Shown.svelte';
 
 	let { cluster, version, now, speed, form, narrow, language, onpick }: DiagramProps = $props();
 	/** What is left of a life is said in whole seconds. */

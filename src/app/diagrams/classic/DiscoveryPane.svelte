@@ -8,9 +8,9 @@ and how. Takes a `DiscoveryViewModel`.
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { Language } from '../../../languages/table.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
-	import Empty from '../Empty.svelte';
-	import { roving } from '../roving.ts';
-	import SmallList from '../SmallList.svelte';
+	import Empty from '../frame/Empty.svelte';
+	import { roving } from '../frame/roving.ts';
+	import SmallList from '../frame/SmallList.svelte';
 
 	interface Props {
 		view: DiscoveryViewModel;

@@ -4,7 +4,7 @@
 	import { scheduleTwin } from '../../../core/view/classic-twin.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ScheduleDiagram from './ScheduleDiagram.svelte';
-	import Shown from '../Shown.svelte';
+	import Shown from '../frame/Shown.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
 	/** A decision chosen from the list stays in view until a newer one comes. */

@@ -7,11 +7,11 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 	import { scheduleTwin } from '../../../core/view/classic-twin.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
-	import Drawing from '../Drawing.svelte';
-	import Empty from '../Empty.svelte';
-	import { schedulePlaces } from '../layout/schedule-places.ts';
-	import { sizeOfWhole } from '../size.svelte.ts';
-	import { Stage } from '../stage.svelte.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import Empty from '../frame/Empty.svelte';
+	import { schedulePlaces } from './schedule-places.ts';
+	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import { Stage } from '../frame/stage.svelte.ts';
 	import ScheduleRow from './ScheduleRow.svelte';
 
 	interface Props extends DrawnProps<ScheduleViewModel> {

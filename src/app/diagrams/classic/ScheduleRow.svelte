@@ -2,7 +2,8 @@
 <script lang="ts">
 	import type { DecisionRow } from '../../../core/view/classic-schedule.ts';
 	import { number } from '../../../core/view/words/classic.ts';
-	import type { SchedulePlaces } from '../layout/schedule-places.ts';
+	import type { SchedulePlaces } from './schedule-places.ts';
+	import { curved } from '../layout/paths.ts';
 	import { firstThatFits } from '../layout/text.ts';
 	import { draw, TIMES } from '../motion.ts';
 
@@ -47,7 +48,11 @@
 	<path
 		class="line"
 		pathLength="1"
-		d="M{begin} {from}C{(begin + places.start) / 2} {from} {(begin + places.start) / 2} {y} {places.start} {y}H{end}"
+		d={curved([
+			{ x: begin, y: from },
+			{ x: places.start, y },
+			{ x: end, y }
+		])}
 		use:draw={{ moves, ms: TIMES.max }}
 	/>
 	{#each filters as filter, i (filter)}

@@ -1,13 +1,14 @@
 <!-- @component The state of a task in 12 px: how full the circle is tells how far it has come; a cross, a square, a check how it ended.
 With a health check, it's a heart: hollow until the check has passed, then filled. A warning sign means that it has failed. -->
 <script lang="ts" module>
-	const RADIUS = 3.6;
+	import { arc } from 'd3';
+
 	/** A share of a full circle, clockwise from its top. */
-	function pie(share: number): string {
-		const angle = 2 * Math.PI * share;
-		const end = `${RADIUS * Math.sin(angle)} ${-RADIUS * Math.cos(angle)}`;
-		return `M0 0V${-RADIUS}A${RADIUS} ${RADIUS} 0 ${share > 0.5 ? 1 : 0} 1 ${end}Z`;
-	}
+	const pie = arc<number>()
+		.innerRadius(0)
+		.outerRadius(3.6)
+		.startAngle(0)
+		.endAngle((share) => 2 * Math.PI * share);
 	const HEART = 'M0 5.2-4.8.3a3.1 3.1 0 0 1 4.8-3.9A3.1 3.1 0 0 1 4.8.3z';
 	const SHARE: Readonly<Record<string, number>> = { preparing: 0.25, ready: 0.5, starting: 0.75 };
 </script>

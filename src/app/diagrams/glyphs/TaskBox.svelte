@@ -1,16 +1,18 @@
 <!-- @component
 A task: its service's bar and pattern, its state as an icon, its name, its version while versions matter, and its state in words
-where there's room. Its top left corner is at 0,0 of an SVG. Takes a `PlacedTask`.
+where there's room. A plain container is grey, and has no bar. Its top left corner is at 0,0 of an SVG. Takes a `PlacedTask`.
 -->
 <script lang="ts">
-	import { BOX, tagWidth, type PlacedTask } from '../layout/task-boxes.ts';
+	import { BOX, tagWidth, type PlacedTask } from '../replicas/task-boxes.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { serviceLook } from './service-look.ts';
 	import StateIcon from './StateIcon.svelte';
 	import { taskLook } from './task-look.ts';
 
 	interface Props {
-		place: PlacedTask;
+		place: Pick<PlacedTask, 'width' | 'height' | 'name' | 'state'> & {
+			task: Pick<PlacedTask['task'], 'state' | 'lost' | 'health' | 'order' | 'version' | 'isNewVersion' | 'isPlain'>;
+		};
 		/** Its state in words, from the longest wording to the shortest. */
 		states: readonly string[];
 		isNew: boolean;
@@ -29,7 +31,7 @@ where there's room. Its top left corner is at 0,0 of an SVG. Takes a `PlacedTask
 	let isBelow = $derived(place.state === 'below');
 	/** Where version and state begin. */
 	let at = $derived(isBelow ? { x: BOX.inset, y: height - 7.5 } : { x: nameEnd + BOX.space, y: BASELINE });
-	let tag = $derived(tagWidth(task));
+	let tag = $derived(at.x + tagWidth(task) <= width ? tagWidth(task) : 0);
 	let stateFrom = $derived(at.x + (tag && tag + BOX.space));
 	let state = $derived(firstThatFits(states, width - BOX.end - stateFrom, BOX.statePx));
 </script>
@@ -49,7 +51,7 @@ where there's room. Its top left corner is at 0,0 of an SVG. Takes a `PlacedTask
 	{#each name as line, i (i)}
 		<text class="name" x={BOX.name} y={BASELINE + i * BOX.line}>{line}</text>
 	{/each}
-	{#if task.version}
+	{#if tag > 0}
 		<g class="tag" class:newest={task.isNewVersion} transform="translate({at.x} {at.y - 11.2})">
 			<rect width={tag} height="14" rx="3" />
 			<text x={tag / 2} y="10.9" text-anchor="middle">{task.version}</text>
@@ -76,6 +78,10 @@ where there's room. Its top left corner is at 0,0 of an SVG. Takes a `PlacedTask
 
 	.running .box {
 		fill: var(--soft);
+	}
+
+	.plain .box {
+		fill: var(--sunk);
 	}
 
 	.coming .edge {

@@ -5,7 +5,7 @@ Its top left corner is at 0,0 of an SVG. Takes a `TaskMark`.
 -->
 <script lang="ts">
 	import type { TaskMark } from '../../../core/view/replicas.ts';
-	import type { TaskPlaces } from '../layout/node-grid.ts';
+	import type { TaskPlaces } from '../replicas/node-grid.ts';
 	import { cellShape } from './task-cell.ts';
 
 	interface Props {

@@ -8,10 +8,12 @@ export interface ServiceLook {
 }
 
 const PATTERNS = ['', 'slanted', 'upright', 'dots', 'rising'] as const;
+/** The second blue comes late, because it's close to the first. */
+const HUES = ['--d1', '--d2', '--d4', '--d3', '--d5'] as const;
 
 export function serviceLook(order: number): ServiceLook {
 	const place = ((order % 5) + 5) % 5;
-	const hue = order < 5 ? `--d${place + 1}` : '--d6';
+	const hue = order < 5 ? HUES[place]! : '--d6';
 	const soft =
 		order === 0
 			? 'var(--d1-soft)'

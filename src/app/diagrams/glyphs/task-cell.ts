@@ -1,5 +1,5 @@
 import type { TaskMark } from '../../../core/view/replicas.ts';
-import type { TaskPlaces } from '../layout/node-grid.ts';
+import type { TaskPlaces } from '../replicas/node-grid.ts';
 import { firstThatFits } from '../layout/text.ts';
 import { serviceLook } from './service-look.ts';
 import { taskLook, type TaskLook } from './task-look.ts';

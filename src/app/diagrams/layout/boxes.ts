@@ -1,3 +1,4 @@
+import { interpolateObject } from 'd3';
 import type { Point } from '../motion.ts';
 
 export interface Extent {
@@ -10,6 +11,10 @@ export interface Box extends Point, Extent {}
 
 export function boxAround({ x, y }: Point, { width, height }: Extent): Box {
 	return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+export function between(from: Point, { x, y }: Point, share: number): Point {
+	return interpolateObject(from, { x, y })(share);
 }
 
 export function overlap(a: Box, b: Box): boolean {

@@ -1,13 +1,14 @@
 <!-- @component A message as an arrow: an answer is dashed, one that didn't arrive ends early. Its letter is drawn above all arrows. Takes an `Arrow`. -->
 <script lang="ts">
 	import { hasMissed } from '../../../core/view/messages.ts';
+	import { straight } from '../layout/paths.ts';
 	import { translate } from '../motion.ts';
 	import type { Arrow } from './arrows.ts';
 
 	let { arrow, label, peek }: { arrow: Arrow; label: string; peek: boolean } = $props();
 	let { message, from, to } = $derived(arrow);
 	let missed = $derived(hasMissed(message));
-	let line = $derived(`M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`);
+	let line = $derived(straight([from, to]));
 	let turn = $derived((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
 </script>
 

@@ -4,7 +4,7 @@
 	import { ALL_MESSAGES, messagesView, type MessageFilter } from '../../../core/view/messages.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
-	import TextTwin from '../TextTwin.svelte';
+	import TextTwin from '../frame/TextTwin.svelte';
 	import MessageFilters from './MessageFilters.svelte';
 	import MessagesDiagram from './MessagesDiagram.svelte';
 

@@ -10,19 +10,19 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import Icon from '../../icons/Icon.svelte';
 	import MachineGlyph from '../../icons/MachineGlyph.svelte';
-	import { afterFrame } from '../after-frame.ts';
+	import { afterFrame } from '../frame/after-frame.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
-	import Empty from '../Empty.svelte';
-	import { same } from '../keep-unchanged.ts';
+	import Empty from '../frame/Empty.svelte';
+	import { same } from '../frame/keep-unchanged.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { overlap, type Box } from '../layout/boxes.ts';
 	import Message from '../glyphs/Message.svelte';
 	import { translate } from '../motion.ts';
-	import { roving } from '../roving.ts';
+	import { roving } from '../frame/roving.ts';
 	import { arrowsOf, withLetters, type Arrow } from './arrows.ts';
 	import MessageArrow from './MessageArrow.svelte';
 	import { barOf, ticksOf, timeScale, USUAL_ZOOM, ZOOMS } from './time-scale.ts';
-	import { hasPlace, sizeOfPart } from '../size.svelte.ts';
+	import { hasPlace, sizeOfPart } from '../frame/size.svelte.ts';
 
 	type Props = Pick<DrawnProps<MessagesViewModel>, 'view' | 'size' | 'language' | 'onfocus' | 'onmenu'>;
 	let { view, size, language, onfocus, onmenu }: Props = $props();

@@ -1,6 +1,5 @@
 import type { MessageMark } from '../../../core/view/messages.ts';
-import { takeSpot, type Box } from '../layout/boxes.ts';
-import { between } from '../layout/flight-ways.ts';
+import { between, takeSpot, type Box } from '../layout/boxes.ts';
 import type { Point } from '../motion.ts';
 import type { TimeScale } from './time-scale.ts';
 

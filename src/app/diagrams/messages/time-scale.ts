@@ -1,3 +1,5 @@
+import { scaleLinear } from 'd3';
+
 /** A stretch without messages, too long to be drawn to scale. */
 export interface Gap {
 	y: number;
@@ -35,29 +37,12 @@ export function timeScale(moments: readonly number[], pixelsPerMs: number): Time
 		y += isGap ? GAP : ms * pixelsPerMs;
 		ys.push(y);
 	}
-	return {
-		height: y + MARGIN,
-		gaps,
-		yOf: (t) => along(times, ys, t, pixelsPerMs),
-		timeAt: (y) => along(ys, times, y, 1 / pixelsPerMs)
-	};
-}
-
-/** The value that belongs to `at`; `slope` goes on beyond the ends. */
-function along(from: readonly number[], to: readonly number[], at: number, slope: number): number {
-	const last = from.length - 1;
-	if (last < 0) return 0;
-	if (at <= from[0]!) return to[0]! + (at - from[0]!) * slope;
-	if (at >= from[last]!) return to[last]! + (at - from[last]!) * slope;
-	let low = 0;
-	let high = last;
-	while (high - low > 1) {
-		const middle = (low + high) >> 1;
-		if (from[middle]! <= at) low = middle;
-		else high = middle;
-	}
-	const share = (at - from[low]!) / (from[high]! - from[low]!);
-	return to[low]! + (to[high]! - to[low]!) * share;
+	// Beyond the first and the last moment, time goes on to scale.
+	const scale = scaleLinear(
+		[(times[0] ?? 0) - 1, ...times, (times.at(-1) ?? 0) + 1],
+		[MARGIN - pixelsPerMs, ...ys, y + pixelsPerMs]
+	);
+	return { height: y + MARGIN, gaps, yOf: (t) => (times.length > 0 ? scale(t) : 0), timeAt: (at) => scale.invert(at) };
 }
 
 /** Moments whose time is written beside the picture: after each gap, and at least every TICK pixels. */

@@ -10,10 +10,10 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import MachineGlyph from '../../icons/MachineGlyph.svelte';
 	import type { DrawnProps } from '../diagram-props.ts';
-	import Empty from '../Empty.svelte';
+	import Empty from '../frame/Empty.svelte';
 	import { serviceLook } from '../glyphs/service-look.ts';
-	import { roving } from '../roving.ts';
-	import SmallList from '../SmallList.svelte';
+	import { roving } from '../frame/roving.ts';
+	import SmallList from '../frame/SmallList.svelte';
 	import { lineOf } from './wires.ts';
 
 	let { view, size, language, onfocus, onmenu }: DrawnProps<NetworksViewModel> = $props();
@@ -131,7 +131,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 						<p
 							class="service cell"
 							style:--service={serviceLook(service.order).fill}
-							data-mark="service {network.id} {service.id}"
+							data-mark="service {service.id}"
 							data-seq={service.seq}
 							tabindex="-1"
 							role="group"

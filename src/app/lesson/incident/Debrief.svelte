@@ -41,9 +41,15 @@
 
 	function rewind(): void {
 		workspace.setOpen('timeline', true);
-		workspace.showDiagram();
+		workspace.showDiagram(cause.step.view);
 		void session.time.look(causeAt);
 	}
+
+	// Any sooner, the choice of diagram would be a hint.
+	let view = $derived(session.isVeiled || session.phase !== 'live' ? undefined : cause.step.view);
+	$effect(() => {
+		if (view) workspace.focus = view;
+	});
 
 	/** It only takes the focus if the learner has just asked for it. */
 	let wasVeiled = false;

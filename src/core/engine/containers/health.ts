@@ -1,6 +1,7 @@
 import type { HealthState } from '../../api/wire/container.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
 import { Deferred, sleep, type Proc, type Process } from '../../sim/process.ts';
+import { Unwritten } from '../../sim/unwritten.ts';
 import type { Health } from '../../trace-events.ts';
 import { taskOf, timestampOf, type ContainerRecord } from './record.ts';
 import type { EngineContext } from '../engine-context.ts';
@@ -81,7 +82,9 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 	while (!life.isOver) {
 		const inStartPeriod = context.sim.wallMs - record.startedMs < startPeriodMs;
 		const isStarting = inStartPeriod && health.Status === 'starting' && config.StartInterval !== undefined;
-		yield* sleep(isStarting ? startIntervalMs : intervalMs);
+		const waitMs = isStarting ? startIntervalMs : intervalMs;
+		context.sim.trace.detail({ what: 'next check', container: record.id, ms: waitMs });
+		yield* sleep(waitMs);
 		if (life.isOver) break;
 		const startMs = context.sim.wallMs;
 		const { code, output } = yield* runProbe(context, record, life, probe, timeoutMs);
@@ -100,6 +103,8 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 			if (health.FailingStreak >= retries) health.Status = 'unhealthy';
 		}
 		record.health = health;
+		const result = code === 0 ? 'passed' : health.FailingStreak > 0 ? 'failed' : 'ignored';
+		context.sim.trace.detail({ what: 'check', container: record.id, result });
 		if (health.Status !== before) {
 			traceHealth(context, record, health.Status === 'healthy' ? 'healthy' : 'unhealthy');
 			context.events.emit('container', `health_status: ${health.Status}`, record.id, eventAttributes(record));
@@ -110,7 +115,13 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 }
 
 function traceHealth({ sim, where }: EngineContext, record: ContainerRecord, status: Health): void {
-	sim.trace.emit({ type: 'health', where, id: record.id, name: record.name, taskId: taskOf(record), status });
+	const line =
+		record.health?.Log?.at(-1)
+			?.Output.trim()
+			.split(/[\r\n]/)
+			.at(-1) ?? '';
+	const why = status === 'unhealthy' && { output: new Unwritten(line) };
+	sim.trace.emit({ type: 'health', where, id: record.id, name: record.name, taskId: taskOf(record), status, ...why });
 }
 
 /** Attributes of every event of a container. */

@@ -100,6 +100,7 @@ class Deletion {
 		if (image.pinned) image.pinned = image.pinned.filter((name) => !isMeant(name));
 		image.tags = image.tags.filter((tag) => !names.includes(tag));
 		image.digests = image.digests.filter((digest) => !names.includes(digest));
+		this.images.report();
 		for (const name of shown) {
 			this.items.push({ Untagged: familiarText(name) });
 			if (isTold) this.images.tell(image, 'untag');

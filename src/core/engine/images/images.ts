@@ -22,6 +22,7 @@ import type { EngineContext } from '../engine-context.ts';
 import { buildCacheRecords, pruneBuildCache, type CachedStep } from './build-cache.ts';
 import { contentOf, diffIdsOf, imageConfig, type ImageContent } from './content.ts';
 import { contentOnDisk } from './containerd-store.ts';
+import { imageNames } from './image-names.ts';
 import { pruneImages, removeImage } from './delete.ts';
 import {
 	canonicalName,
@@ -78,6 +79,7 @@ export function createImageDisk(): ImageDisk {
 export class Images implements ImageBackend {
 	/** Containers that use an image; set by the composition. */
 	usedBy: (imageId: string) => { id: string; running: boolean }[] = () => [];
+	private reported = '';
 	private made: ImagePulls | undefined;
 	/** What the steps of builds are running in. They aren't listed. */
 	private readonly lent = new Map<string, StoredImage>();
@@ -97,6 +99,15 @@ export class Images implements ImageBackend {
 
 	tell(image: StoredImage, action: string): void {
 		this.context.events.emit('image', action, image.id, { name: image.id });
+	}
+
+	/** Tells the diagrams which names the images have, if that has changed. */
+	report(): void {
+		const images = this.all().flatMap(imageNames);
+		const text = JSON.stringify(images);
+		if (text === this.reported) return;
+		this.reported = text;
+		this.context.sim.trace.aside({ type: 'image.list', where: this.context.where, images });
 	}
 
 	/** The image a name, ID or beginning of an ID means. */
@@ -181,11 +192,14 @@ export class Images implements ImageBackend {
 		);
 		const tags = tag === '' ? known : known.filter((each) => each.tag === tag);
 		const stream = new ChunkStream();
+		const tell = (message: JsonMessage): void => {
+			// A tag has got its digest.
+			if (message.aux) this.report();
+			stream.pushJson(message);
+		};
 		const push = function* (): Process {
 			const hasOtherTags = known.length > 0;
-			const fault = yield* pushImage(context, reference, { tags, hasOtherTags }, credentials, (message) =>
-				stream.pushJson(message)
-			);
+			const fault = yield* pushImage(context, reference, { tags, hasOtherTags }, credentials, tell);
 			if (fault !== undefined) stream.pushJson({ errorDetail: { message: fault }, error: fault });
 			else context.events.emit('image', 'push', familiarReference(reference), { name: familiarName(reference) });
 			stream.end();
@@ -330,6 +344,7 @@ export class Images implements ImageBackend {
 		if (reference.tag !== '' && reference.digest === '') this.give(image, reference);
 		const digest = `${name}@${manifest.digest}`;
 		if (isFromRegistry && !image.digests.includes(digest)) image.digests.push(digest);
+		this.report();
 		if (reference.digest === '' || !this.era.capabilities.containerdStore) return;
 		const pinned = `${name}${reference.tag === '' ? '' : `:${reference.tag}`}@${manifest.digest}`;
 		image.pinned = [...new Set([...(image.pinned ?? []), pinned])];
@@ -373,7 +388,9 @@ export class Images implements ImageBackend {
 			reference,
 			(source) => this.contentOf(source).id === this.contentOf(image.source).id
 		);
-		return this.give(image, reference);
+		const former = this.give(image, reference);
+		this.report();
+		return former;
 	}
 
 	private give(image: StoredImage, reference: ImageReference): string | undefined {

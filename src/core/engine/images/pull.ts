@@ -114,7 +114,10 @@ export class ImagePulls {
 		const pull = function* (): Process {
 			try {
 				let isNew = false;
-				for (const each of names) if ((yield* ensure(each)) === 'new') isNew = true;
+				for (const each of names) {
+					if ((yield* ensure(each)) === 'new') isNew = true;
+					reportPull(context, each, find(each));
+				}
 				const outcome = isNew ? 'Downloaded newer image for' : 'Image is up to date for';
 				const pulled = isAll ? familiarName(reference) : familiarReference(reference);
 				stream.pushJson({ status: `Status: ${outcome} ${pulled}` });
@@ -277,6 +280,14 @@ export class ImagePulls {
 			`manifest for ${familiarReference({ ...reference, ...(reference.digest !== '' && { tag: '' }) })} not found: manifest unknown: manifest unknown`
 		);
 	}
+}
+
+function reportPull({ sim, where, era }: EngineContext, name: string, stored: StoredImage | undefined): void {
+	const reference = parseReference(name, era.id);
+	const pinned = stored?.digests.findLast((full) => full.startsWith(`${canonicalName(reference)}@`));
+	const digest = reference.digest || (pinned?.split('@')[1] ?? '');
+	const image = { repository: familiarName(reference), tag: reference.digest === '' ? reference.tag : '', digest };
+	sim.trace.aside({ type: 'image.transfer', where, how: 'pulled', image });
 }
 
 /** A build has said so already about what it has made. */

@@ -56,8 +56,18 @@ export function* pushImage(
 		const session = yield* sessionWith(context, reference.domain, credentials);
 		if (session) yield* session.ping();
 		const destination = session?.destination(reference) ?? (yield* outside(context, reference, credentials));
-		for (const pushed of tags)
-			yield* pushTag(context, reference, pushed, { destination, speed: session ? NEARBY_UPLOAD : UPLOAD, tell });
+		for (const pushed of tags) {
+			const speed = session ? NEARBY_UPLOAD : UPLOAD;
+			const digest = yield* pushTag(context, reference, pushed, { destination, speed, tell });
+			const image = { repository: familiarName(reference), tag: pushed.tag, digest };
+			context.sim.trace.aside({
+				type: 'image.transfer',
+				where: context.where,
+				how: 'pushed',
+				image,
+				...(!session && { outside: reference.domain })
+			});
+		}
 		return undefined;
 	} catch (error) {
 		if (!(error instanceof RegistryError)) throw error;
@@ -66,12 +76,13 @@ export function* pushImage(
 	}
 }
 
+/** @returns its digest */
 function* pushTag(
 	context: EngineContext,
 	reference: ImageReference,
 	{ tag, image, platform }: PushedTag,
 	{ destination, speed, tell }: { destination: Destination; speed: number; tell: (message: JsonMessage) => void }
-): Process<void> {
+): Process<string> {
 	// One variant is here, and goes there.
 	const source = { ...image.source, platforms: [platform] };
 	const layers = diffIdsOf(image.source).map((diffId, index) => ({ diffId, index, id: diffId.slice(7, 19) }));
@@ -92,6 +103,7 @@ function* pushTag(
 	if (!image.digests.includes(pinned)) image.digests.push(pinned);
 	tell({ status: `${tag}: digest: ${digest} size: ${size}` });
 	tell({ progressDetail: {}, aux: { Tag: tag, Digest: digest, Size: size } });
+	return digest;
 }
 
 /** A registry that isn't on a machine. @throws RegistryError if it can't be reached */

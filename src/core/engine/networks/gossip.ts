@@ -88,8 +88,11 @@ export class Gossip {
 		const added = wanted.filter((machine) => !this.peers.includes(machine));
 		this.peers = wanted;
 		let changed = false;
-		for (const machine of [...this.others.keys()])
-			if (!wanted.includes(machine)) changed = this.others.delete(machine) || changed;
+		for (const machine of [...this.others.keys()]) {
+			if (wanted.includes(machine)) continue;
+			changed = this.others.delete(machine);
+			this.reportDropped(machine);
+		}
 		for (const machine of added) {
 			if (this.own.size > 0) this.send(machine, { type: 'table', table: this.ownTable }, 'services of this node');
 			this.send(machine, { type: 'pull', owner: this.host.name }, 'asks for services');
@@ -101,11 +104,14 @@ export class Gossip {
 	/** A task of this engine appears, or changes. */
 	put(record: EndpointRecord): void {
 		this.own.set(record.taskId, { ...record, machine: this.host.name });
+		this.sim.trace.detail({ what: record.isActive ? 'routed' : 'unrouted', taskId: record.taskId });
 		this.broadcast();
 	}
 
 	remove(taskId: string): void {
-		if (this.own.delete(taskId)) this.broadcast();
+		if (!this.own.delete(taskId)) return;
+		this.sim.trace.detail({ what: 'unrouted', taskId });
+		this.broadcast();
 	}
 
 	ownRecord(taskId: string): EndpointRecord | undefined {
@@ -135,6 +141,7 @@ export class Gossip {
 	/** The swarm was left: nothing is known any more. */
 	clear(): void {
 		const hadOwn = this.own.size > 0;
+		for (const taskId of this.own.keys()) this.sim.trace.detail({ what: 'unrouted', taskId });
 		this.own.clear();
 		if (hadOwn) this.broadcast();
 		this.peers = [];
@@ -164,9 +171,14 @@ export class Gossip {
 		for (const table of this.others.values()) {
 			if (table.isSilent || table.records.length === 0 || this.sim.now - table.heardMs < SILENCE_MS) continue;
 			table.isSilent = true;
+			this.reportDropped(table.owner);
 			changed = true;
 		}
 		if (changed) this.onChange();
+	}
+
+	private reportDropped(machine: string): void {
+		this.sim.trace.detail({ what: 'peer dropped', where: this.host.name, machine });
 	}
 
 	private broadcast(): void {
@@ -209,6 +221,7 @@ export class Gossip {
 		}
 		const { table } = message;
 		if (known && compareVersions(known.version, table.version) > 0) return;
+		if (known && known.version[0] !== table.version[0]) this.reportDropped(from);
 		this.others.set(from, { ...table, heardMs: this.sim.now, isSilent: false });
 		this.watch();
 		this.onChange();

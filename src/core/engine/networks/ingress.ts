@@ -190,7 +190,13 @@ export class Ingress {
 			if (!choice) {
 				// A virtual server without a real one answers with port unreachable.
 				flow.fail('no task');
-				journeyOf(sim.trace)?.legs.push({ kind: 'no task', service: server.service });
+				journeyOf(sim.trace)?.legs.push({
+					kind: 'no task',
+					service: server.service,
+					from: where,
+					key: '',
+					rule: 'ingress'
+				});
 				return 'refused';
 			}
 			const { backend, index } = choice;
@@ -204,7 +210,11 @@ export class Ingress {
 				const key = `vxlan/${backend.address}:${backend.target}`;
 				// Answers have to come back through this virtual server, so the task doesn't see the client.
 				const connecting = net.connect(where, backend.machine, key, CONNECT_TIMEOUT_MS, { seenAs: ownAddress() });
-				far = yield* travel(sim.trace, { ...destination, from: where, key }, connecting);
+				far = yield* travel(
+					sim.trace,
+					{ ...destination, kind: 'container', from: where, key, rule: 'ingress', order },
+					connecting
+				);
 			} catch (error) {
 				const isRefused = error instanceof NetError && error.kind === 'refused';
 				if (isRefused) flow.refusedBy(name, backend.target);

@@ -56,7 +56,11 @@ export class PublishedPorts {
 			let far: Connection;
 			try {
 				const connecting = net.connect(where, where, target, CONNECT_TIMEOUT_MS, { seenAs: client });
-				far = yield* travel(sim.trace, { ...destination, from: where, key: target }, connecting);
+				far = yield* travel(
+					sim.trace,
+					{ ...destination, kind: 'container', from: where, key: target, rule },
+					connecting
+				);
 			} catch (error) {
 				const isRefused = error instanceof NetError && error.kind === 'refused';
 				if (isRefused) flow.refusedBy(name, Number(/\d+$/.exec(target)));

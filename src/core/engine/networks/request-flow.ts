@@ -31,11 +31,20 @@ export class RequestFlow {
 		private readonly nextRequest: () => number,
 		private readonly at: { client: string; machine: string; address: string; port: number; isCheck: boolean }
 	) {
+		const by = journeyOf(sim.trace)?.by;
 		// A check asks for nothing, and visitors tell of their own requests.
-		this.isOver = at.isCheck || journeyOf(sim.trace) !== undefined;
+		this.isOver = at.isCheck || by === 'visitor';
 		this.startedMs = sim.now;
 		const { client, machine: to, address, port } = at;
-		this.untold.push((n) => ({ type: 'ingress.request', n, client, to, address, port }));
+		this.untold.push((n) => ({
+			type: 'ingress.request',
+			n,
+			client,
+			to,
+			address,
+			port,
+			...(by && by !== 'program' && { isFollowed: true })
+		}));
 		if (!this.isOver) scope.after(SILENT_MS, () => this.tell());
 	}
 

@@ -37,6 +37,10 @@ export class Routing {
 		const { networks, containers, gossip } = this;
 		const sources = { rng: this.context.rng, net: this.context.net, networks, containers, gossip };
 		return {
+			origin: () => ({
+				sender: destinationOf({ taskId: taskOf(record), taskName: record.name, machine: this.context.where }),
+				networks: record.networks.flatMap(({ networkId: id }) => (id && !networks.lookup(id)?.ingress ? [id] : []))
+			}),
 			resolve: (name) => resolveName(name, record, sources),
 			nameOf: (address) => nameOfAddress(address, record, sources),
 			passesOn: () => this.passesOn(record),
@@ -139,9 +143,8 @@ export class Routing {
 		return machine === undefined ? { kind: 'silence' } : { kind: 'host', machine, port };
 	}
 
-	/** Only looked for while a visitor's request is followed. */
 	private localDestination(address: string, network: EngineNetwork): Destination | undefined {
-		const record = this.context.sim.trace.journey && containerAt(address, network.id, this.containers);
+		const record = containerAt(address, network.id, this.containers);
 		return record && destinationOf({ taskId: taskOf(record), taskName: record.name, machine: this.context.where });
 	}
 

@@ -22,6 +22,8 @@ export interface ContainerWorld extends Sys {
 	/** The container's TCP ports that are published, also through the routing mesh. */
 	readonly published: readonly number[];
 	readonly isPrivileged: boolean;
+	/** Only for what it reports to the trace. */
+	readonly containerId: string;
 	/**
 	 * Takes connections until the container ends.
 	 * @returns closes the port; connections that are open go on

@@ -1,5 +1,5 @@
 import { isOwnAddress } from '../../sim/ip-address.ts';
-import { journeyOf, travel, type Destination } from '../../sim/journey.ts';
+import { Journey, journeyOf, travel, type Departure, type Leg, type Destination } from '../../sim/journey.ts';
 import { Host, Net, NetError, NO_ROUTE_MS, type Connection, type Passage } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
@@ -7,6 +7,8 @@ import { mayBePublic, type Lookup } from '../../sim/uplink.ts';
 
 /** What a container can reach, and how (networks/routing.ts). */
 export interface ContainerRoutes {
+	/** The container itself, for journeys. */
+	origin?(): Pick<Departure, 'sender' | 'networks'>;
 	/** Addresses of a name, as the embedded DNS server or a hosts file answers; empty for NXDOMAIN. */
 	resolve(name: string): string[];
 	/** The name that the embedded DNS server has for an address. */
@@ -43,6 +45,8 @@ export type Route =
  */
 export class ContainerNet extends Net {
 	private readonly open = new Set<Connection>();
+	/** The name by which each address was last found. */
+	private readonly names = new Map<string, string>();
 
 	/** @param scope when it ends, the kernel closes what the container's programs have left open */
 	constructor(
@@ -68,22 +72,49 @@ export class ContainerNet extends Net {
 			// The machine is one more router on the way.
 			return new Host(name, name, false, distant && { ...distant, hops: distant.hops + 1 });
 		}
-		const address = this.routes.resolve(name)[0];
+		const address = this.resolve(name)[0];
 		if (address !== undefined) return new Host(address, address);
-		journeyOf(this.sim.trace)?.legs.push({ kind: 'unknown name', name });
+		this.noteUnknown(name);
 		return undefined;
 	}
 
 	override resolve(name: string): string[] {
-		return this.routes.resolve(name);
+		const addresses = this.routes.resolve(name);
+		for (const address of addresses) this.names.set(address, name);
+		return addresses;
+	}
+
+	private departure(asked: string, key: string): Departure {
+		return { from: this.machine, ...this.routes.origin?.(), asked, key };
+	}
+
+	/** A connection that's no part of somebody's request is a journey of its own. */
+	private setOut({ sender }: Departure): void {
+		const journey = journeyOf(this.sim.trace);
+		const isEarlier = journey?.by === 'program' && journey.legs[0]?.sender?.name === sender?.name;
+		if (!journey || isEarlier) this.sim.trace.journey = new Journey(this.sim, 'program');
+	}
+
+	private noteDeadEnd(leg: Leg): void {
+		const journey = journeyOf(this.sim.trace);
+		journey?.legs.push(leg);
+		if (journey?.by === 'program' && journey.legs.length === 1) journey.end();
+	}
+
+	private noteUnknown(name: string): void {
+		const departure = this.departure(name, '');
+		if (!mayBePublic(name)) this.setOut(departure);
+		this.noteDeadEnd({ ...departure, kind: 'unknown name', name });
 	}
 
 	override *lookup(name: string): Process<Lookup> {
-		const known = this.routes.resolve(name);
-		if (known.length === 0) journeyOf(this.sim.trace)?.legs.push({ kind: 'unknown name', name });
+		const known = this.resolve(name);
+		if (known.length === 0) this.noteDeadEnd({ ...this.departure(name, ''), kind: 'unknown name', name });
 		if (known.length > 0 || !mayBePublic(name)) return known;
 		const passesOn = this.routes.passesOn();
-		return passesOn === true ? yield* this.outside.lookup(name, this.machine) : passesOn;
+		const found = passesOn === true ? yield* this.outside.lookup(name, this.machine) : passesOn;
+		if (typeof found !== 'string' && found.length > 0) journeyOf(this.sim.trace)?.publicNames.push(name);
+		return found;
 	}
 
 	override *nameOf(address: string): Process<string | undefined | 'no answer'> {
@@ -101,14 +132,18 @@ export class ContainerNet extends Net {
 		if (!host) throw new NetError('unknown host');
 		const route = this.routes.route(host.address, port);
 		const { trace } = this.sim;
+		const departure = this.departure(this.names.get(host.address) ?? host.address, port);
+		const isToOthers = route.kind !== 'host' || route.container !== undefined || route.port === port;
+		if (isToOthers && !passage.isCheck && !this.outside.leadsOut(host.address)) this.setOut(departure);
 		if (route.kind === 'host') {
 			const { machine: from } = this;
 			const connecting = this.outside.connect(from, route.machine, route.port, timeoutMs, {
 				...passage,
+				departure,
 				seenAs: route.source
 			});
 			const connection = yield* route.container
-				? travel(trace, { ...route.container, from, key: route.port }, connecting)
+				? travel(trace, { ...departure, ...route.container, kind: 'container', key: route.port }, connecting)
 				: connecting;
 			this.open.add(connection);
 			const close = (): void => {
@@ -117,10 +152,10 @@ export class ContainerNet extends Net {
 			};
 			return { ...connection, close };
 		}
-		journeyOf(trace)?.legs.push(
+		this.noteDeadEnd(
 			route.kind === 'refused'
-				? { kind: 'no task', service: route.service }
-				: { kind: 'no route', address: host.address }
+				? { ...departure, kind: 'no task', service: route.service }
+				: { ...departure, kind: 'no route', address: host.address }
 		);
 		if (route.kind === 'refused' || route.kind === 'no network') throw new NetError(route.kind);
 		const isTold = route.kind === 'nobody' && timeoutMs >= NO_ROUTE_MS;

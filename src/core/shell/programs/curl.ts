@@ -2,6 +2,7 @@ import { base64 } from '../../sim/base64.ts';
 import { byteLength, FileError, joinPath } from '../../sim/files.ts';
 import { headerOf, parseHeader, type Header } from '../../sim/http-client.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
+import { asJourney } from '../../sim/journey.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
 import { park, Signal, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
@@ -187,9 +188,7 @@ class Transfer {
 		let body = this.options.body;
 		for (;;) {
 			yield* this.meter.start();
-			const connection = yield* this.connect(this.diverted(url));
-			yield* this.secure(connection, url);
-			const response = yield* this.exchange(connection, url, method, body);
+			const response = yield* asJourney(this.sys.machine, 'command', url.text, this.ask(url, method, body));
 			const { location } = response;
 			const follows =
 				this.options.has('location') && location !== undefined && response.status >= 300 && response.status < 400;
@@ -211,6 +210,12 @@ class Transfer {
 				body = undefined;
 			}
 		}
+	}
+
+	private *ask(url: Url, method: string, body: string | undefined): Process<HttpResponse> {
+		const connection = yield* this.connect(this.diverted(url));
+		yield* this.secure(connection, url);
+		return yield* this.exchange(connection, url, method, body);
 	}
 
 	/** A line of -v. */

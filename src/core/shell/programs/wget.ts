@@ -1,4 +1,5 @@
 import { byteLength } from '../../sim/files.ts';
+import { asJourney } from '../../sim/journey.ts';
 import { NetError } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
@@ -81,7 +82,12 @@ function* retrieve(sys: Sys, options: Options, text: string): Process<number> {
 		for (let attempt = 1; outcome === 'timed out'; attempt++) {
 			const again = attempt === 1 ? '' : `(try:${String(attempt).padStart(2)})  `;
 			yield* say(`--${now(sys)}--  ${again}${url.text}\n`);
-			outcome = yield* attemptOnce({ sys, options, url, question, fileName, timeoutMs, say });
+			outcome = yield* asJourney(
+				sys.machine,
+				'command',
+				url.text,
+				attemptOnce({ sys, options, url, question, fileName, timeoutMs, say })
+			);
 			if (outcome !== 'timed out') break;
 			if (attempt >= tries) {
 				yield* say('Giving up.\n\n');

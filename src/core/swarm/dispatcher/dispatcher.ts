@@ -202,7 +202,7 @@ export class Dispatcher {
 	}
 
 	private expect(nodeId: string, grace: number, message: string): number {
-		const { scope, rng, store } = this.context;
+		const { scope, rng, store, sim, where } = this.context;
 		const period = (store.all('cluster')[0]?.spec.dispatcher.heartbeatPeriod ?? 5e9) / 1e6;
 		const periodMs = Math.round(period + rng.between(-HEARTBEAT_EPSILON_MS, HEARTBEAT_EPSILON_MS));
 		this.expiries.get(nodeId)?.cancel();
@@ -210,6 +210,7 @@ export class Dispatcher {
 			nodeId,
 			scope.after(periodMs * grace, () => this.markDown(nodeId, message))
 		);
+		sim.trace.detail({ what: 'heartbeat', where, nodeId, dueMs: periodMs, ms: periodMs * grace });
 		return periodMs;
 	}
 

@@ -225,6 +225,13 @@ export class Storyteller implements SummaryFacts {
 				detail,
 				...(toMove.length > 0 ? { toMove } : {})
 			});
+		} else if (summary.updateState.endsWith('paused') && old.updateStatus?.state !== service.updateStatus?.state) {
+			sim.trace.emit({
+				type: 'service.pause',
+				where,
+				service: summary.name,
+				isRollback: summary.updateState !== 'paused'
+			});
 		}
 	}
 

@@ -115,6 +115,8 @@ class Updater {
 		if (this.ended) return;
 		this.ended = true;
 		this.unwatch?.();
+		const { sim, where } = this.context;
+		if (this.timers.size > 0) sim.trace.detail({ what: 'update over', where, serviceId: this.service.id });
 		for (const timer of this.timers) timer.cancel();
 		this.timers.clear();
 		this.waiting.clear();
@@ -127,6 +129,13 @@ class Updater {
 			run();
 		});
 		this.timers.add(timer);
+	}
+
+	/** A timer that diagrams count down. */
+	private wait(what: 'delay' | 'monitor', ms: number, run: () => void): void {
+		const { sim, where } = this.context;
+		sim.trace.detail({ what, where, serviceId: this.service.id, ms });
+		this.after(ms, run);
 	}
 
 	private onCommit(changes: readonly Change[]): void {
@@ -165,7 +174,7 @@ class Updater {
 			this.busyWorkers--;
 			this.work();
 		};
-		if (delayMs > 0) this.after(delayMs, next);
+		if (delayMs > 0) this.wait('delay', delayMs, next);
 		else next();
 	}
 
@@ -307,7 +316,7 @@ class Updater {
 		if (this.ended) return;
 		for (const task of this.unheard.splice(0)) this.onFailure(task);
 		if (this.stopped) return;
-		this.after(finalMonitorMs(this.config), () => {
+		this.wait('monitor', finalMonitorMs(this.config), () => {
 			this.complete();
 			this.end();
 		});

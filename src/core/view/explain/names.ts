@@ -1,4 +1,4 @@
-import type { TaskSummary } from '../../trace-events.ts';
+import type { ImageName, TaskSummary } from '../../trace-events.ts';
 
 /** IDs of SwarmKit (a node's, a task's), as Docker appends them to the names of tasks and containers. */
 const ID = /(\.[0-9a-z]{25})+$/;
@@ -22,3 +22,8 @@ export function shortId(id: string): string {
 export function taskOfContainer({ name, taskId }: { name: string; taskId: string }): string {
 	return taskId === '' ? '' : withoutId(name.endsWith(`.${taskId}`) ? name.slice(0, -taskId.length - 1) : name);
 }
+
+export const imageName = ({ repository, tag }: ImageName): string => (tag === '' ? repository : `${repository}:${tag}`);
+
+/** Enough of a digest to tell it from the others. */
+export const shortDigest = ({ digest }: Pick<ImageName, 'digest'>): string => digest.replace('sha256:', '').slice(0, 7);

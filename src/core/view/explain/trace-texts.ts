@@ -9,7 +9,7 @@ export function commandText(line: string): string {
 	const [first = '', ...more] = joined.includes('<<') ? joined.split('\n') : [inOneLine(joined)];
 	const text = first
 		.replace(/\b(SWM(?:TKN|KEY)-1-\w{4})[\w+/-]+/g, '$1…')
-		.replace(/\b([0-9a-f]{12})[0-9a-f]{20,}\b/g, '$1');
+		.replace(/\b([0-9a-f]{12})[0-9a-f]{20,}\b/g, '$1…');
 	return more.some((rest) => rest.trim() !== '') ? `${text} …` : text;
 }
 

@@ -15,6 +15,8 @@ export function visitReason(failure: VisitFailure): string {
 			return `${failure.who} couldn't resolve ${failure.to}`;
 		case 'no route':
 			return `${failure.who} couldn't reach ${failure.to}`;
+		case 'refused login':
+			return `${failure.to} refused the login from ${failure.who}`;
 		case 'status':
 			return `${failure.who} answered with status ${failure.status}`;
 		case 'content':

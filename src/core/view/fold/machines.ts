@@ -18,6 +18,8 @@ export interface MachineView {
 	/** By name or path. */
 	volumes: Map<string, VolumeView>;
 	ports: { port: number; protocol: string; service: string; serviceId: string; mode: 'ingress' | 'host' }[];
+	/** It has lost its power since it last told of its ports, so none of them is open. */
+	hasLostPorts?: boolean;
 	/** Turn order of each virtual server on this machine, by service ID. */
 	backends: Map<string, { service: string; port: number; tasks: string[] }>;
 }

@@ -5,6 +5,8 @@ import { machineIn, runsTaskOf, type Machines } from './machines.ts';
 export interface RequestView {
 	n: number;
 	at: number;
+	/** A journey tells of it too. */
+	isFollowed: boolean;
 	client: string;
 	to: string;
 	address: string;
@@ -74,6 +76,7 @@ function asked(event: Extract<SeenEvent, { type: 'ingress.request' }>): RequestV
 	return {
 		n: event.n,
 		at: event.t,
+		isFollowed: event.isFollowed === true,
 		client: event.client,
 		to: event.to,
 		address: event.address,

@@ -8,6 +8,10 @@ export interface VisitorsView {
 	everyMs: number;
 	tally: VisitTally;
 	lastFailure?: { t: number; seq: number; failure: VisitFailure };
+	/** Since the lesson's step began. */
+	failedInStep: number;
+	/** How many have been served since the last failure, and the most that were between two failures of this outage. */
+	inARow: { now: number; most: number };
 	/** How much time a tick stands for. */
 	tickMs: number;
 	/** The last `MOST_TICKS` at most, oldest first. Those without visitors are left out. */
@@ -39,14 +43,26 @@ export function foldVisit(
 	if (event.type === 'visitors' && event.everyMs > 0) {
 		const { everyMs } = event;
 		const tally = { served: 0, failed: 0, isFailing: false, since: t };
-		sites.set(site, { site, everyMs, tally, tickMs: Math.max(SHORTEST_TICK_MS, everyMs), ticks: [], toldAt: t });
+		sites.set(site, {
+			site,
+			everyMs,
+			tally,
+			failedInStep: 0,
+			inARow: { now: 0, most: 0 },
+			tickMs: Math.max(SHORTEST_TICK_MS, everyMs),
+			ticks: [],
+			toldAt: t
+		});
 	} else if (known && event.type === 'visitors') {
 		known.everyMs = 0;
 		known.toldAt = t;
 	} else if (known && event.type === 'visit') {
 		addUntold(known, event.tally.served - known.tally.served - (event.failure ? 0 : 1), t);
 		const tick = tickAt(known, t);
+		known.inARow.now += event.tally.served - known.tally.served;
 		if (event.failure) {
+			known.inARow = { now: 0, most: known.tally.isFailing ? Math.max(known.inARow.now, known.inARow.most) : 0 };
+			known.failedInStep++;
 			tick.failed++;
 			tick.failure = known.lastFailure = { t, seq, failure: event.failure };
 		} else tick.served++;

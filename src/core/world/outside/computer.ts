@@ -3,6 +3,7 @@ import { followed, type Url } from '../../shell/programs/url.ts';
 import { askHttp, headerOf, type Header, type HttpAnswer } from '../../sim/http-client.ts';
 import { invariant } from '../../sim/invariant.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
+import { asJourney } from '../../sim/journey.ts';
 import { NetError, NO_ROUTE_MS, type Connection, type Host, type Net } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { judgeCertificate, startTls } from '../../sim/tls.ts';
@@ -55,7 +56,7 @@ export class Computer {
 		let [url, body] = [first, form];
 		const failed = (failure: PageFailure): PageResult => noPage(url.text, failure, sim.now - begun);
 		for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
-			const answer = yield* this.exchange(url, body, habits);
+			const answer = yield* asJourney(this.net, 'browser', url.text, this.exchange(url, body, habits));
 			if (typeof answer === 'string') return failed(answer);
 			const { status, headers, distrust } = answer;
 			for (const [name, value] of headers) if (name.toLowerCase() === 'set-cookie') habits.cookies.take(value, url);

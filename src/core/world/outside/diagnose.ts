@@ -51,6 +51,7 @@ const isConnected = ({ state }: ContainerLeg): boolean => state === 'connected' 
 
 /** @param sender the container that the request had got to */
 function obstacleOn(leg: Leg, sender: ContainerLeg | undefined, visit: Visit): Finding | undefined {
+	if (leg.kind === 'machine') return undefined;
 	if (leg.kind === 'container') return obstacleAt(leg, visit);
 	const services = servicesOf(visit.view);
 	const { who, cause } = { who: sender?.name ?? visit.via, cause: sender ? lastChange(sender, visit) : 0 };
@@ -127,6 +128,9 @@ function wrongAnswer(legs: readonly ContainerLeg[], visit: Visit): Finding {
 		const who = (legs.findLast((leg) => leg.status === 0) ?? legs.at(-1)!).name;
 		return { failure: { why: failure === 'timeout' ? 'slow' : 'no page', who }, cause };
 	}
+	const database = legs.findLast(({ refusal }) => refusal === 'refused login');
+	if (database?.sender)
+		return { failure: { why: 'refused login', who: database.sender.name, to: database.name, status }, cause };
 	const who = (legs.findLast((leg) => leg.status === status) ?? legs[0]!).name;
 	return {
 		failure: status >= 400 ? { why: 'status', who, status } : { why: 'content', who, text: visit.expect },

@@ -75,9 +75,8 @@ export class Visitors {
 		const turn = stream.turn++;
 		const via = net.find(stream.url.host) ?? computer.entrance(stream.url.port, turn);
 		const url = parseUrl(stream.url.text.replace(`//${ANY_MACHINE}`, `//${via.address}`))!;
-		const journey = new Journey();
+		const journey = new Journey(net.sim, 'visitor', url.text);
 		const end = (page: PageResult): void => {
-			journey.isOver = true;
 			patience.cancel();
 			this.count(stream, page, journey, via.name);
 		};
@@ -103,6 +102,8 @@ export class Visitors {
 		const { trace, now } = net.sim;
 		const { site, expect } = stream;
 		const isServed = !page.failure && page.status < 400 && page.body.includes(expect);
+		journey.visit = { site, isServed };
+		journey.end();
 		if (isServed) stream.services = servicesOn(journey, view);
 		const counted = stream.count.add(isServed, now, page.ms);
 		const found = isServed ? undefined : diagnose({ net, view, journey, page, via, expect, services: stream.services });

@@ -3,6 +3,7 @@ import { messageText } from './message-events.ts';
 import { THIN } from '../../../core/view/words/common.ts';
 import { classicEvents } from './classic-events.ts';
 import { faultEvents, smallFault } from './fault-events.ts';
+import { imageEvents } from './images.ts';
 import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
@@ -208,7 +209,7 @@ export const events: Sentences = {
 	'net.drop': ({ from, to, why }) => `a message from ${from} to ${to} was lost because ${DROPPED[why]}`,
 	command: ({ where, line }) => `you ran ${commandText(line)} on ${where}`,
 	'command.end': ({ where, line, code }) =>
-		`${commandText(line)} finished on ${where}${code === 0 ? '' : ` with exit code ${code}`}`,
+		`${commandText(line)} ${code === 0 ? 'finished' : 'failed'} on ${where}${code === 0 ? '' : ` with exit code ${code}`}`,
 	undo: () => 'you asked to undo the last command or fault',
 	'lesson.step': ({ number }) => `you started step ${number}`,
 	'check.pass': ({ index }) => `you reached goal ${index + 1}`,
@@ -236,6 +237,7 @@ export const events: Sentences = {
 			'removed from the cluster': `${where} is no longer one of the managers that use Raft`,
 			'forced to begin a new cluster': `${where} left its old Raft group to start a new one`
 		})[why] ?? `${where} stopped taking part in Raft${why ? ` (${why})` : ''}`,
+	life: () => 'a task or its node made progress',
 	'raft.timer': ({ where, timeoutMs }) =>
 		`${where} will start an election if it hears nothing from a leader for ${duration(timeoutMs)}`,
 	'raft.vote': ({ where, candidate, term, granted, why }) =>
@@ -307,6 +309,7 @@ export const events: Sentences = {
 				return `${service.name} was rolled back${detail.includes('due to failure') ? ' after one of its new tasks failed' : ' to its previous settings'}`;
 		}
 	},
+	'service.pause': ({ service, isRollback }) => `the ${isRollback ? 'rollback' : 'update'} of ${service} was paused`,
 	'object.change': ({ where, kind, name, what, isLocal }) =>
 		`the ${name} ${kind} was ${what}${isLocal ? ` on ${where}` : ''}`,
 	'task.state'({ task, service, node, was, wasDesired }) {
@@ -393,10 +396,11 @@ export const events: Sentences = {
 				return `${what} was removed from ${where}`;
 		}
 	},
+	...imageEvents,
 	image({ where, image, state }) {
 		const name = errorText(image);
 		if (state === 'pulling') return `${where} is pulling ${name}`;
-		return state === 'pulled' ? `${where} has the image ${name}` : `${where} couldn't find the image ${name}`;
+		return state === 'pulled' ? `${where} pulled the image ${name}` : `${where} couldn't find the image ${name}`;
 	},
 	'ingress.ports': ({ where, ports }) =>
 		ports.length === 0
@@ -434,7 +438,8 @@ export const events: Sentences = {
 	health(event) {
 		const who = `${taskOfContainer(event) || `container ${event.name}`} on ${event.where}`;
 		if (event.status === 'starting') return `${who} has started, but hasn't passed its health check yet`;
-		return event.status === 'healthy' ? `${who} passed its health check` : `${who} became unhealthy`;
+		if (event.status === 'healthy') return `${who} passed its health check`;
+		return `${who} failed its health check too often${event.output?.value ? `: “${event.output.value}”` : ''}`;
 	},
 	...classicEvents
 };

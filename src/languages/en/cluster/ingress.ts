@@ -1,12 +1,30 @@
-import type { Flight, HopLetter, RequestRow } from '../../../core/view/ingress.ts';
-import { THIN } from '../../../core/view/words/common.ts';
-import { article, count } from './phrases.ts';
+import type { Hop, HopFailure } from '../../../core/trace-events.ts';
+import type { Flight, PublishedPort } from '../../../core/view/ingress.ts';
+import { count } from './phrases.ts';
+
+/** 'web.1 on wrk2' */
+const receiver = ({ to, port, service, name }: Hop): string =>
+	!to ? service || name : to.kind === 'machine' ? `${to.name}:${port}` : `${to.name} on ${to.machine}`;
+
+const REASONS: Record<HopFailure, string> = {
+	closed: 'port closed',
+	'no task': 'no running task',
+	unreachable: 'unreachable',
+	'not listening': 'nobody listening',
+	ended: 'had stopped',
+	'no common network': 'no common network',
+	'unknown name': 'unknown name',
+	'no route': 'no route',
+	'no proxy route': 'no route for this address',
+	'no server': 'no working server',
+	'refused login': 'login refused',
+	status: 'error page',
+	content: 'wrong page',
+	'no answer': 'no answer'
+};
 
 export const ingress = {
 	name: 'Ingress diagram',
-	columns: { client: 'Client', port: 'Published port', server: 'Virtual server', task: 'Task' },
-	peekClient: 'client',
-	columnsShort: { client: 'Client', port: 'Port', server: 'Server', task: 'Task' },
 	noTask: 'no task',
 	noService: {
 		title: 'No published ports yet',
@@ -16,172 +34,93 @@ export const ingress = {
 		title: 'No swarm yet',
 		text: 'The routing mesh only works in a swarm. Run docker swarm init to create one.'
 	},
-	noRequests: { title: 'No requests yet', text: 'Use curl to send one to the published port on any node.' },
-	last: 'Last requests',
-	answeredBy: 'answered by',
-	turn: (machine: string): string => `Rotation on ${machine}`,
-	here: 'this request',
-	next: 'next',
-	answers: 'Requests per task',
-	/** Of many tasks or nodes only some are shown. */
-	moreTasks: (n: number): string => `and ${count(n, 'more task')}`,
+	noRequests: 'Send a request with curl to see which way it takes.',
+	nothingPublished: 'No service has published a port yet.',
+	outside: 'outside',
+	heads: { client: 'Request to', port: 'Port', other: 'Other port' },
+	container: (image: string): string => `${image} container`,
+	unpublished: (port: number): string => `No service publishes port ${port}.`,
+	rules: { ingress: 'routing mesh', host: 'host mode', container: 'docker run -p', '': '' },
+	onPort: (port: number): string => `port ${port}`,
+	answers: (n: number): string => `${count(n, 'request')} answered`,
+	choose: 'Request or port to show',
 	allNodes: (n: number): string => `Show all ${n} nodes`,
 	fewerNodes: 'Show fewer nodes',
-	failures: (n: number): string => `${n} failed`,
-	rate: (n: number): string => `There were ${n} requests in the last second, so only the totals are shown.`,
-	request: (n: number): string => `Request ${n}`,
-	hop: { a: 'to the port', b: 'to the virtual server', c: 'to the task', d: 'back to the client' },
-	failure: { refused: 'refused', timeout: 'timed out', 'no task': 'no running task', unreachable: 'unreachable' },
-	under: 'in progress',
-	stepBack: 'Previous hop',
-	stepForward: 'Next hop',
-	/** The sentence that says what surprises. */
-	headline(flight: Flight): string {
-		const { to, service, node } = flight;
-		const target = `${to}:${flight.port}`;
-		if (flight.stage === 'failed') {
-			if (flight.refusedBy)
-				return `Nothing in ${flight.refusedBy.task} was listening on port ${flight.refusedBy.port}.`;
-			if (node !== '' && flight.failure !== 'no task')
-				return node === to
-					? `${to} passed the request to its own ${service} task, but got no answer.`
-					: `${to} forwarded the request to ${node}, but got no answer.`;
-			switch (flight.failure) {
-				case 'refused':
-					return flight.isPast ? `Nothing was listening on ${target} then.` : `Nothing is listening on ${target}.`;
-				case 'timeout':
-					return `${target} didn't respond in time.`;
-				case 'no task':
-					return `${to} accepted the request, but ${service} has no running task to answer it.`;
-				default:
-					return `${to} couldn't be reached.`;
-			}
-		}
-		if (flight.stage !== 'answered') {
-			if (!flight.overlay) return `A request to ${target} is on its way.`;
-			return flight.hadReplica
-				? `${to} has its own ${service} task, but forwards this request to ${node}.`
-				: `${to} isn't running ${article(service)} ${service} task, so it forwards the request to ${node}.`;
-		}
-		if (flight.isPast && flight.rule === 'ingress') {
-			if (!flight.hadReplica) return `${to} wasn't running ${article(service)} ${service} task, but it still answered.`;
-			return flight.overlay
-				? `${to} had its own ${service} task, but ${node} answered this request.`
-				: `${to} answered this request with its own ${service} task.`;
-		}
-		if (flight.rule === 'host') return `${to} answers with its own ${service} task.`;
-		if (flight.rule === 'ingress' && !flight.hadReplica)
-			return `${to} isn't running ${article(service)} ${service} task, but it still answers.`;
-		if (flight.overlay) return `${to} has its own ${service} task, but ${node} answers this request.`;
-		return `${to} answers this request with its own ${service} task.`;
+	reasons: REASONS,
+	under: 'waiting',
+	hasChanged: 'The swarm has changed since this request.',
+	receiver,
+	client({ by, from, program }: Flight): string {
+		if (by === 'visitor' || by === 'browser') return by;
+		return from.kind === 'container' ? from.name : program || 'client';
 	},
-	/** The same for a reader who does not see the request. */
-	lastRequest(flight: Flight): string {
-		const { to, service, node, task } = flight;
-		if (flight.stage === 'failed') {
-			if (flight.refusedBy)
-				return `The last request failed because nothing in ${flight.refusedBy.task} was listening on port ${flight.refusedBy.port}.`;
-			if (node !== '' && flight.failure !== 'no task')
-				return node === to
-					? `The last request went to ${to}, but ${task || `its ${service} task`} there didn't answer it.`
-					: `The last request went to ${to}, which forwarded it to ${task} on ${node}, but got no answer.`;
-			const why = {
-				refused: `nothing ${flight.isPast ? 'was' : 'is'} listening on ${to}:${flight.port}`,
-				timeout: `${to}:${flight.port} didn't respond in time`,
-				'no task': `${service} has no running task`,
-				unreachable: `${to} couldn't be reached`,
-				'': 'something went wrong'
-			}[flight.failure];
-			return `The last request failed because ${why}.`;
-		}
-		if (flight.stage !== 'answered') return `The last request is on its way to ${to}.`;
-		if (node === to) return `The last request went to ${to}, and ${task} on the same machine answered it.`;
-		return flight.hadReplica
-			? `The last request went to ${to}, which has its own ${service} task, but ${task} on ${node} answered it.`
-			: `The last request went to ${to}, which has no ${service} task, so ${task} on ${node} answered it.`;
+	tally: (requests: number, failures: number): string =>
+		`${count(requests, 'request')}${failures > 0 ? `, ${failures} failed` : ''}`,
+	total: (requests: number, failures: number): string =>
+		`There ${requests === 1 ? 'has' : 'have'} been ${count(requests, 'request')}${failures > 0 ? `, and ${failures} failed` : ''}.`,
+	published({ service, port, target, mode }: PublishedPort, open: number, nodes: number): string {
+		const all = nodes === 1 ? 'the only node' : nodes === 2 ? 'both nodes' : `all ${nodes} nodes`;
+		const where = open < nodes ? `${open} of ${count(nodes, 'node')}` : all;
+		return mode === 'host'
+			? `Port ${port} is only open on the nodes that are running ${service}, and leads to its port ${target}.`
+			: `Port ${port} is open on ${where} and leads to port ${target} of ${service}.`;
 	},
-	hopText(flight: Flight, hop: HopLetter): string {
-		const { to, port, node, task, ms } = flight;
-		switch (hop) {
-			case 'a':
-				return flight.rule === 'host'
-					? `Port ${port} is open on ${to} because a task is running there.`
-					: flight.rule === 'container'
-						? `Port ${port} on ${to} belongs to a container.`
-						: `${to} accepts the request because ${flight.service} has published port ${port} in the routing mesh.`;
-			case 'b':
-				if (flight.isPast)
-					return `The virtual server (IPVS) on ${to} picked ${task}, ${flight.of === 1 ? 'the only task then' : `which was number ${flight.chosen} of ${flight.of} in its rotation`}.`;
-				return flight.of === 1
-					? `The virtual server (IPVS) on ${to} picks ${task}, the only task.`
-					: `The virtual server (IPVS) on ${to} picks ${task}, which is number ${flight.chosen} of ${flight.of} in its rotation.`;
-			case 'c':
-				if (flight.refusedBy)
-					return `The request reached ${task} on ${node}, but no program there was listening on port ${flight.refusedBy.port}.`;
-				if (flight.isLost) return `${task} is running on ${node}, but the request didn't get there.`;
-				if (flight.isPast) return `${task} was running on ${node} then, so the request went there.`;
-				return flight.overlay
-					? `${task} is running on ${node}, so the request goes there over the ingress network (VXLAN).`
-					: `${task} is running on ${node} itself, so the request doesn't leave the machine.`;
-			case 'd':
-				return `${task} responds ${ms < 1 ? 'immediately' : `after ${ms}${THIN}ms`}${flight.status > 0 ? ` with status ${flight.status}` : ''}.`;
-		}
+	waiting: ({ path }: Flight): string => `The request is waiting for an answer from ${receiver(path.at(-1)!)}.`,
+	answered({ path, hadReplica, address }: Flight): string {
+		const last = path.findLast(({ status }) => status > 0) ?? path.at(-1)!;
+		const { from, to, service, rule } = last;
+		if (last !== path[1] || !to || rule === 'container') return `${receiver(last)} answered the request to ${address}.`;
+		if (to.machine === from.machine) return `${from.name} answered with its own ${service} task.`;
+		return hadReplica
+			? `${from.name} had its own ${service} task, but it was the turn of ${receiver(last)}.`
+			: `${from.name} had no ${service} task, but it still answered.`;
 	},
-	sentence(
-		service: { name: string; port: number; mode: 'ingress' | 'host' } | undefined,
-		nodes: number,
-		/** Nodes whose port is open. */
-		open: number,
-		requests: number,
-		flight: Flight | undefined,
-		failures: number
-	): string {
-		if (!service) return 'No service has published a port yet.';
-		const where =
-			service.mode === 'host'
-				? 'on the nodes that run its tasks'
-				: open < nodes
-					? `on ${open} of the ${nodes} nodes`
-					: nodes <= 2
-						? `on ${nodes === 1 ? 'the only node' : 'both nodes'}`
-						: `on all ${nodes} nodes`;
-		const head = `${service.name} is published on port ${service.port} ${where}.`;
-		if (!flight) return `${head} ${service.name} hasn't received any requests yet.`;
-		const failed =
-			failures === 0
-				? ''
-				: failures === requests
-					? requests === 1
-						? ', which failed'
-						: ', and all of them failed'
-					: `, and ${failures} of them failed`;
-		return `${head} ${service.name} has received ${count(requests, 'request')} so far${failed}. ${ingress.lastRequest(flight)}`;
+	failed({ path, address }: Flight, failure: HopFailure): string {
+		const hop = path.at(-1)!;
+		const [from, to] = [hop.from.name, receiver(hop)];
+		const why = {
+			closed: `port ${hop.port} was closed on ${hop.to?.name}`,
+			'no task': `${to} had no running task`,
+			unreachable: `${from} couldn't reach ${to}`,
+			'not listening': `${to} wasn't listening on port ${hop.port}`,
+			ended: `${to} had stopped`,
+			'no common network': `${from} and ${to} had no network in common`,
+			'unknown name': `${from} couldn't resolve ${hop.name}`,
+			'no route': `${from} had no route to ${to}`,
+			'no proxy route': `${to} had no route for ${address}`,
+			'no server': `${to} had no working server to pass it to`,
+			'refused login': `${to} refused the login from ${from}`,
+			status: `${to} answered with status ${hop.status}`,
+			content: `${to} sent the wrong page`,
+			'no answer': `${to} didn't answer`
+		}[failure];
+		return `The request failed because ${why}.`;
 	},
-	answerOf(row: RequestRow): string {
-		if (row.failure !== '') return ingress.failure[row.failure];
-		if (row.open) return ingress.under;
-		if (row.task === '') return '';
-		return row.node === '' ? row.task : `${row.task} on ${row.node}`;
+	hop(hop: Hop): string {
+		const { from, to, rule, order = [] } = hop;
+		if (rule === 'container') return '';
+		if (rule === 'host') return `In host mode, the port on ${from.name} leads straight to the task there.`;
+		if (!rule) return `${from.name} ${hop.status > 0 ? 'passed it to' : 'called'} ${receiver(hop)}.`;
+		const turn = order.length > 1 ? ` (${order.indexOf(to!.taskId) + 1} of ${order.length} in its rotation)` : '';
+		const way = to!.machine === from.machine ? '' : ` and sent the request to ${to!.machine} over the ingress network`;
+		return `The virtual server on ${from.name} picked ${to!.name}${turn}${way}.`;
 	},
-	rule(row: RequestRow): string {
-		if (row.rule === 'host') return 'published on this node';
-		if (row.rule === 'container') return 'port of a container';
-		if (row.rule !== 'ingress') return '';
-		const turn = row.chosen > 0 && row.of > 1 ? `, task ${row.chosen} of ${row.of} in the rotation` : '';
-		return `${row.hadReplica ? 'published in the routing mesh' : 'published in the routing mesh, no task here'}${turn}`;
+	answerOf({ path, failure, isWaiting }: Flight): string {
+		if (failure) return REASONS[failure];
+		return isWaiting ? ingress.under : receiver(path.findLast(({ status }) => status > 0) ?? path.at(-1)!);
 	},
-	hops: (row: RequestRow): string =>
-		[
-			row.client,
-			`${row.to}:${row.port}`,
-			...(row.chosen > 0 ? ['IPVS'] : []),
-			...(row.node === '' ? [] : [row.overlay ? `VXLAN, ${row.node}` : row.node])
-		].join(' → '),
+	rule({ path, hadReplica }: Flight): string {
+		const rule = path.findLast((hop) => hop.rule)?.rule;
+		if (rule === 'ingress') return `published in the routing mesh${hadReplica ? '' : ', no task here'}`;
+		return rule === 'host' ? 'published on this node' : rule ? 'port of a container' : '';
+	},
 	table: {
 		caption: 'Requests',
-		head: ['Number', 'Sent to', 'Answered by', 'Path', 'Port', 'Time'],
-		ports: 'Published port',
+		head: ['Request', 'Sent to', 'Answered by', 'Path', 'Port', 'Time'],
+		ports: 'Published ports',
 		portHead: ['Node', 'Port', 'Tasks'],
+		answers: 'Requests per task',
+		answerHead: ['Task', 'Node', 'Answered'],
 		portState: {
 			open: 'open',
 			host: 'open, on this node only',

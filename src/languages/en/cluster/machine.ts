@@ -5,6 +5,9 @@ import { listSome } from './phrases.ts';
 export const machine = {
 	kind: { manager: 'manager', worker: 'worker' },
 	notInSwarm: 'not in a swarm',
+	joining: 'trying to join',
+	/** Of a node whose machine has joined again as another one. */
+	former: 'old entry',
 	condition: { up: '', down: 'down', off: 'no power', paused: 'paused', locked: 'locked' },
 	away: { '': '', left: 'has left', cut: 'cut off', other: 'in another swarm', alone: 'in a swarm without managers' },
 	/** At a node whose state in the list isn't true any more. */
@@ -17,12 +20,14 @@ export const machine = {
 	},
 	state(mark: MachineMark): string {
 		const problem = machine.condition[mark.condition] || machine.away[mark.away];
-		if (mark.state === 'none') return problem || machine.notInSwarm;
+		if (mark.state === 'none') return problem || (mark.instead === 'joining' ? machine.joining : machine.notInSwarm);
 		// What the swarm has not noticed yet is said as it is, and as it is listed.
 		if (isUnnoticed(mark)) return `${stateOf(mark)}, but ${problem}`;
 		const words = [stateOf(mark)];
 		if (mark.manager !== '') words.push(mark.manager);
 		if (mark.availability !== 'active') words.push(mark.availability === 'drain' ? 'Drain' : 'Pause');
+		if (mark.instead) words.push(mark.instead === 'other' ? machine.away.other : machine.joining);
+		else if (mark.isFormer) words.push(machine.former);
 		return words.join(', ');
 	},
 	label(mark: MachineMark): string {

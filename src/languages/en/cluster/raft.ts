@@ -1,10 +1,23 @@
+import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { Belief, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft.ts';
 import { clock, THIN } from '../../../core/view/words/common.ts';
+import { machine } from './machine.ts';
 import { count, list } from './phrases.ts';
 
 export const raft = {
 	name: 'Raft diagram',
 	none: { title: 'No managers.', text: 'creates the first one.' },
+	/** Instead of that advice, if there has been a swarm. */
+	gone: 'None of these machines is managing a swarm now.',
+	quorum: 'Quorum',
+	rings: "A follower's ring is its election timer. Heartbeats refill it.",
+	/** Beside its name. */
+	worker(mark: MachineMark): string {
+		const kind = mark.shape === 'manager' ? 'not in Raft' : machine.kind.worker;
+		const state = machine.condition[mark.condition] || machine.state(mark);
+		return state === 'Ready' ? kind : `${kind}, ${state}`;
+	},
+	outsider: (mark: MachineMark): string => (mark.condition === 'down' ? 'Docker is stopped' : machine.head(mark)),
 	role: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', stopped: 'Down', unknown: 'Unknown' },
 	roleOf(manager: RaftManager): string {
 		const { condition } = manager.mark;
@@ -148,6 +161,7 @@ export const raft = {
 	/** The whole picture in a few sentences. */
 	sentence(view: RaftViewModel): string {
 		const { quorum, leader, term, seenBy, managers } = view;
+		if (managers.length === 0 && view.hadManagers) return `There are no managers. ${raft.gone}`;
 		if (managers.length === 0) return 'There are no managers. Run docker swarm init to create the first one.';
 		const who = leader === '' ? "there's no leader at the moment" : `${leader} is the leader in term ${term}`;
 		const first =
@@ -179,6 +193,8 @@ export const raft = {
 		no: 'no',
 		workers: 'Workers',
 		workerHead: ['Worker', 'Status'],
+		outsiders: 'Outside the swarm',
+		outsiderHead: ['Machine', 'Status'],
 		messages: 'Messages on their way',
 		messageHead: ['From', 'To', 'Message', 'Details'],
 		entries: 'Log',

@@ -51,7 +51,7 @@ export const replicas = {
 			rollback_paused: ['rollback paused', 'on the way to']
 		}[update.state] ?? [update.state, ''];
 		const parts = [update.image === '' ? name : `${name} ${to} ${update.image}`];
-		if (update.config) {
+		if (update.config && !update.state.endsWith('paused')) {
 			const { parallelism, delayMs, order } = update.config;
 			parts.push(batch(parallelism));
 			if (delayMs > 0) parts.push(`${lasting(delayMs)} apart`);
@@ -61,6 +61,8 @@ export const replicas = {
 	},
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`${update.updated} of ${wanted} updated${update.underWay > 0 ? `, ${update.underWay} in progress` : ''}`,
+	/** Explains a label such as 'v3 #2'. */
+	numbered: '#: same tag, another version',
 	earlier: (n: number): string => count(n, 'older task'),
 	showHistory: 'Show history',
 	hideHistory: 'Hide history',
@@ -71,6 +73,7 @@ export const replicas = {
 	health: { starting: 'health: starting', healthy: 'healthy', unhealthy: 'unhealthy' },
 	/** Beside a task's name: the first of these that fits. */
 	states(task: TaskMark, now: number, isNew: boolean): string[] {
+		if (task.isPlain) return [replicas.line(task, now), task.isPaused ? 'paused' : 'container'];
 		const line = replicas.line(task, now);
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
 		if (task.health === 'unhealthy') return [isEnded(task.state) ? 'stopped, unhealthy' : 'unhealthy', 'unhealthy'];
@@ -88,7 +91,7 @@ export const replicas = {
 				return [line, task.waits ? 'waiting' : 'ready'];
 			case 'failed':
 			case 'rejected':
-				return [line, code === undefined ? task.state : `exit ${code}`];
+				return code === undefined ? [line, line.replace(/: .*/, ''), task.state] : [line, `exit ${code}`];
 			case 'complete':
 				return [line, 'finished'];
 			case 'shutdown':
@@ -100,6 +103,7 @@ export const replicas = {
 	},
 	/** A task's state and for how long, or why not. */
 	line(task: TaskMark, now: number): string {
+		if (task.isPlain) return task.isPaused ? 'paused container' : 'plain container';
 		const age = now - task.since;
 		const ago = age < 1000 ? 'just now' : `${lasting(age)} ago`;
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
@@ -216,6 +220,8 @@ export const replicas = {
 	},
 	stackSentence: (stack: string, services: readonly string[]): string =>
 		`The ${stack} stack has the ${services.length === 1 ? 'service' : 'services'} ${list(services)}.`,
+	containerSentence: (machine: string, names: readonly string[]): string =>
+		`${machine} has ${names.length === 1 ? "a container that isn't" : "containers that aren't"} part of any service: ${listSome(names)}.`,
 	unhealthySentence: (tasks: readonly string[]): string =>
 		`${listSome(tasks)} failed ${tasks.length === 1 ? 'its health check' : 'their health checks'}.`,
 	/** @param used names of the nodes that run a service's tasks */
@@ -242,6 +248,8 @@ export const replicas = {
 		head: ['Task', 'Node', 'State', 'Desired state', 'Since', 'Details'],
 		services: 'Services',
 		serviceHead: ['Service', 'Stack', 'Replicas', 'Image', 'Ports'],
+		containers: 'Plain containers',
+		containerHead: ['Container', 'Machine', 'Image'],
 		nodes: 'Nodes',
 		nodeHead: ['Node', 'Status', 'Address']
 	}

@@ -7,8 +7,10 @@ export const diagrams = {
 		replicas: ['Replicas', 'Replicas'],
 		raft: ['Raft', 'Raft'],
 		ingress: ['Ingress', 'Ingress'],
+		app: ['App', 'App'],
 		messages: ['Messages', 'Messages'],
 		networks: ['Networks', 'Networks'],
+		rollout: ['Rollout', 'Rollout'],
 		classic: ['Swarm', 'Swarm'],
 		schedule: ['Scheduling', 'Scheduling'],
 		discovery: ['Discovery', 'Discovery']
@@ -17,7 +19,12 @@ export const diagrams = {
 		asText: 'Show as text',
 		more: 'More',
 		moreTitle: 'More diagrams and tools',
-		extras: { peeks: 'Small diagrams at the side', log: "Raft's log", beliefs: 'What each manager knows' },
+		extras: {
+			peeks: 'Small diagrams at the side',
+			log: "Raft's log",
+			beliefs: 'What each manager knows',
+			images: 'Images on each node'
+		},
 		open: 'Open the diagram',
 		close: 'Close the diagram',
 		focus: (name: string): string => `Switch to ${name}`,

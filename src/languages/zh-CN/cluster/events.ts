@@ -2,6 +2,7 @@ import type { Sentences } from '../../../core/view/explain.ts';
 import { messageText } from './message-events.ts';
 import { classicEvents } from './classic-events.ts';
 import { faultEvents, smallFault } from './fault-events.ts';
+import { imageEvents } from './images.ts';
 import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
@@ -194,7 +195,7 @@ export const events: Sentences = {
 	'net.drop': ({ from, to, why }) => `${from} 发给 ${to} 的消息丢失了，因为${DROPPED[why]}`,
 	command: ({ where, line }) => `你在 ${where} 上执行了 ${commandText(line)}`,
 	'command.end': ({ where, line, code }) =>
-		`${where} 上的 ${commandText(line)} 执行完毕${code === 0 ? '' : `，退出码为 ${code}`}`,
+		`${where} 上的 ${commandText(line)} 执行${code === 0 ? '完毕' : `失败，退出码为 ${code}`}`,
 	undo: () => '你要撤销上一条命令或故障',
 	'lesson.step': ({ number }) => `你开始了第 ${number} 步`,
 	'check.pass': ({ index }) => `你达成了目标 ${index + 1}`,
@@ -222,6 +223,7 @@ export const events: Sentences = {
 			'removed from the cluster': `${where} 不再是管理节点，不再参与 Raft`,
 			'forced to begin a new cluster': `${where} 退出原来的 Raft 组，准备新建集群`
 		})[why] ?? `${where} 不再参与 Raft${why ? `（${why}）` : ''}`,
+	life: () => '任务或它所在的节点有了新进展',
 	'raft.timer': ({ where, timeoutMs }) => `${where} 如果 ${duration(timeoutMs)}内收不到领导者的消息，就会发起选举`,
 	'raft.vote': ({ where, candidate, term, granted, why }) =>
 		granted
@@ -299,6 +301,7 @@ export const events: Sentences = {
 					: `服务 ${service.name} 已回滚到之前的设置`;
 		}
 	},
+	'service.pause': ({ service, isRollback }) => `服务 ${service} 的${isRollback ? '回滚' : '更新'}已暂停`,
 	'object.change': ({ where, kind, name, what, isLocal }) =>
 		`${isLocal ? `${where} 上的` : ''}${OBJECTS[kind]} ${name} ${CHANGED[what]}`,
 	'task.state'({ task, service, node, was, wasDesired }) {
@@ -384,10 +387,11 @@ export const events: Sentences = {
 				return `${what}已删除`;
 		}
 	},
+	...imageEvents,
 	image({ where, image, state }) {
 		const name = errorText(image);
 		if (state === 'pulling') return `${where} 正在拉取镜像 ${name}`;
-		return state === 'pulled' ? `${where} 上已有镜像 ${name}` : `${where} 找不到镜像 ${name}`;
+		return state === 'pulled' ? `${where} 拉取了镜像 ${name}` : `${where} 找不到镜像 ${name}`;
 	},
 	'ingress.ports': ({ where, ports }) =>
 		ports.length === 0
@@ -421,7 +425,8 @@ export const events: Sentences = {
 	health(event) {
 		const who = `${event.where} 上的${event.taskId === '' ? `容器 ${event.name}` : ` ${taskOfContainer(event)}`}`;
 		if (event.status === 'starting') return `${who} 已启动，但还没有通过健康检查`;
-		return event.status === 'healthy' ? `${who} 通过了健康检查` : `${who} 多次健康检查失败，被判定为不健康`;
+		if (event.status === 'healthy') return `${who} 通过了健康检查`;
+		return `${who} 多次健康检查失败${event.output?.value ? `：“${event.output.value}”` : '，被判定为不健康'}`;
 	},
 	...classicEvents
 };

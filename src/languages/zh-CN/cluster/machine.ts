@@ -6,6 +6,8 @@ import { listSome } from './phrases.ts';
 export const machine: Words['machine'] = {
 	kind: { manager: '管理节点', worker: '工作节点' },
 	notInSwarm: '不在集群中',
+	joining: '正在尝试加入',
+	former: '旧记录',
 	condition: { up: '', down: 'Docker 已停止', off: '断电', paused: '已暂停', locked: '已锁定' },
 	away: { '': '', left: '已离开集群', cut: '网络断开', other: '在另一个集群中', alone: '所在集群已没有管理节点' },
 	unnoticed: '集群还没有发现',
@@ -15,11 +17,13 @@ export const machine: Words['machine'] = {
 	},
 	state(mark: MachineMark): string {
 		const problem = machine.condition[mark.condition] || machine.away[mark.away];
-		if (mark.state === 'none') return problem || machine.notInSwarm;
+		if (mark.state === 'none') return problem || (mark.instead === 'joining' ? machine.joining : machine.notInSwarm);
 		if (isUnnoticed(mark)) return `${stateOf(mark)}，但${problem}`;
 		const words = [stateOf(mark)];
 		if (mark.manager !== '') words.push(mark.manager);
 		if (mark.availability !== 'active') words.push(mark.availability === 'drain' ? 'Drain' : 'Pause');
+		if (mark.instead) words.push(mark.instead === 'other' ? machine.away.other : machine.joining);
+		else if (mark.isFormer) words.push(machine.former);
 		return words.join('，');
 	},
 	label(mark: MachineMark): string {

@@ -1,11 +1,22 @@
+import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { Belief, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft.ts';
 import type { Words } from '../../en/cluster.ts';
 import { clock } from '../../../core/view/words/common.ts';
+import { machine } from './machine.ts';
 import { HAN, list, seconds } from './phrases.ts';
 
 export const raft: Words['raft'] = {
 	name: 'Raft 图',
 	none: { title: '没有管理节点。', text: '可以创建第一个管理节点。' },
+	gone: '这些机器现在都没有在管理集群。',
+	quorum: '法定人数',
+	rings: '跟随者的外圈是选举倒计时，收到领导者（Leader）的心跳就重置。',
+	worker(mark: MachineMark): string {
+		const kind = mark.shape === 'manager' ? '未参与 Raft' : machine.kind.worker;
+		const state = machine.condition[mark.condition] || machine.state(mark);
+		return state === 'Ready' ? kind : `${kind}，${state}`;
+	},
+	outsider: (mark: MachineMark): string => machine.head(mark),
 	role: { leader: '领导者', follower: '跟随者', candidate: '候选者', stopped: '已停止', unknown: '未知' },
 	roleOf(manager: RaftManager): string {
 		const { condition } = manager.mark;
@@ -139,6 +150,7 @@ export const raft: Words['raft'] = {
 	},
 	sentence(view: RaftViewModel): string {
 		const { quorum, leader, term, seenBy, managers } = view;
+		if (managers.length === 0 && view.hadManagers) return `没有管理节点。${raft.gone}`;
 		if (managers.length === 0) return '没有管理节点。执行 docker swarm init 可以创建第一个管理节点。';
 		const who = leader === '' ? '目前没有领导者' : `任期 ${term} 的领导者是 ${leader}`;
 		const first = seenBy === '' ? `${who}。` : `据 ${seenBy} 所知，${who}。`;
@@ -167,6 +179,8 @@ export const raft: Words['raft'] = {
 		no: '不能',
 		workers: '工作节点',
 		workerHead: ['工作节点', '状态'],
+		outsiders: '集群之外的机器',
+		outsiderHead: ['机器', '状态'],
 		messages: '传输中的消息',
 		messageHead: ['发送方', '接收方', '消息', '内容'],
 		entries: '日志',

@@ -44,7 +44,7 @@ export const replicas: Words['replicas'] = {
 			rollback_paused: ['回滚已暂停', '，目标是']
 		}[update.state] ?? [update.state, ''];
 		const parts = [update.image === '' ? name : `${name}${to} ${update.image}`];
-		if (update.config) {
+		if (update.config && !update.state.endsWith('paused')) {
 			const { parallelism, delayMs, order } = update.config;
 			parts.push(batch(parallelism, update.state.startsWith('rollback') ? '回滚' : '更新'));
 			if (delayMs > 0) parts.push(`间隔 ${lasting(delayMs)}`);
@@ -54,6 +54,7 @@ export const replicas: Words['replicas'] = {
 	},
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`已更新 ${update.updated}/${wanted}${update.underWay > 0 ? `，${update.underWay} 个正在更新` : ''}`,
+	numbered: '# 用来区分标签相同的版本',
 	earlier: (n: number): string => `${n} 个旧任务`,
 	showHistory: '显示历史',
 	hideHistory: '隐藏历史',
@@ -61,6 +62,7 @@ export const replicas: Words['replicas'] = {
 	state: { ...STATES, lost: '未知', missing: '缺失' },
 	health: { starting: '等待健康检查', healthy: '健康', unhealthy: '不健康' },
 	states(task: TaskMark, now: number, isNew: boolean): string[] {
+		if (task.isPlain) return [replicas.line(task, now), task.isPaused ? '已暂停' : '容器'];
 		const line = replicas.line(task, now);
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
 		if (task.health === 'unhealthy') return [isEnded(task.state) ? '不健康，已停止' : '不健康', '不健康'];
@@ -79,7 +81,7 @@ export const replicas: Words['replicas'] = {
 			case 'failed':
 				return code === undefined ? [line, '失败'] : [line, `退出码 ${code}`, '失败'];
 			case 'rejected':
-				return [line, '被拒绝'];
+				return [line, line.replace(/: .*/, ''), '被拒绝'];
 			case 'complete':
 				return [line, '已完成'];
 			case 'shutdown':
@@ -92,6 +94,7 @@ export const replicas: Words['replicas'] = {
 		}
 	},
 	line(task: TaskMark, now: number): string {
+		if (task.isPlain) return task.isPaused ? '已暂停的容器' : '普通容器';
 		const age = now - task.since;
 		const ago = age < 1000 ? '刚刚' : `${lasting(age)}前`;
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
@@ -199,6 +202,8 @@ export const replicas: Words['replicas'] = {
 		return used.length === 1 ? `${who}在 ${where} 上运行。${done}` : `${who}在运行，分布在${pad(where)}上。${done}`;
 	},
 	stackSentence: (stack: string, services: readonly string[]): string => `服务栈 ${stack} 包含服务 ${list(services)}。`,
+	containerSentence: (machine: string, names: readonly string[]): string =>
+		`${machine} 上有 ${names.length} 个不属于任何服务的容器${names.length <= MOST_NAMES ? `：${list(names)}` : ''}。`,
 	unhealthySentence: (tasks: readonly string[]): string =>
 		`${tasks.length <= MOST_NAMES ? `${list(tasks)} ` : `有 ${tasks.length} 个任务`}没有通过健康检查。`,
 	sentence(
@@ -224,6 +229,8 @@ export const replicas: Words['replicas'] = {
 		head: ['任务', '节点', '状态', '期望状态', '开始时间', '说明'],
 		services: '服务',
 		serviceHead: ['服务', '服务栈', '副本', '镜像', '端口'],
+		containers: '普通容器',
+		containerHead: ['容器', '机器', '镜像'],
 		nodes: '节点',
 		nodeHead: ['节点', '状态', '地址']
 	}

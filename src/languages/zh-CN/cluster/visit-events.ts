@@ -15,6 +15,8 @@ export function reason(failure: VisitFailure): string {
 			return `${failure.who} 无法解析 ${failure.to}`;
 		case 'no route':
 			return `${failure.who} 连不上 ${failure.to}`;
+		case 'refused login':
+			return `${failure.to} 拒绝了 ${failure.who} 的登录`;
 		case 'status':
 			return `${failure.who} 返回了状态码 ${failure.status}`;
 		case 'content':
@@ -28,7 +30,9 @@ export function reason(failure: VisitFailure): string {
 	}
 }
 
-export const visitEvents: Pick<Sentences, 'visitors' | 'visit'> = {
+export const visitEvents: Pick<Sentences, 'visitors' | 'visit' | 'journey'> = {
+	journey: ({ from, host, count, failedAt }) =>
+		`${from.name} 发往 ${host} 的请求${count === 0 ? '还在等待响应' : failedAt === undefined ? '成功了' : '失败了'}`,
 	visitors: ({ site, everyMs }) => `访客${everyMs > 0 ? '开始' : '不再'}访问 ${site}`,
 	visit({ site, failure, tally }) {
 		if (failure) return `有访客打不开 ${site}，因为 ${reason(failure)}`;

@@ -1,5 +1,6 @@
 import { byteLength } from '../../../sim/files.ts';
 import { headerOf, parseHeader, type Header } from '../../../sim/http-client.ts';
+import { noteRefusal } from '../../../sim/journey.ts';
 import type { Connection } from '../../../sim/net.ts';
 import { self, type Process } from '../../../sim/process.ts';
 import type { Certificate } from '../../../sim/tls.ts';
@@ -116,7 +117,10 @@ export class Frontend {
 		const early = this.ownAnswer(this.section, subject);
 		if (early) return early;
 		const backend = this.backendFor(subject);
-		if (!backend) return { response: ownPage(503), state: 'SC' };
+		if (!backend) {
+			noteRefusal(this.world.machine.sim, 'no proxy route');
+			return { response: ownPage(503), state: 'SC' };
+		}
 		const { section } = backend;
 		const late = section === this.section ? undefined : this.ownAnswer(section, subject);
 		if (late) return { ...late, backend: section.name };
@@ -129,7 +133,10 @@ export class Frontend {
 		);
 		const question = { ...request, target: subject.target, headers: subject.headers };
 		const used = yield* backend.use(subject, stuck, (upstream) => forward(this.world, upstream, question));
-		if (!used) return { response: ownPage(503), backend: section.name, state: 'SC' };
+		if (!used) {
+			noteRefusal(this.world.machine.sim, 'no server');
+			return { response: ownPage(503), backend: section.name, state: 'SC' };
+		}
 		const { server, result } = used;
 		const names = { backend: section.name, server: server.name };
 		if (isConnectFailure(result))

@@ -1,6 +1,7 @@
 import { isOlder } from '../../../era/api-version.ts';
 import { SHORT_MONTHS } from '../../../sim/calendar.ts';
 import { FileError } from '../../../sim/files.ts';
+import { noteRefusal } from '../../../sim/journey.ts';
 import { grown } from '../../../sim/limits.ts';
 import type { Connection } from '../../../sim/net.ts';
 import { park, Signal, WaitQueue, type Process } from '../../../sim/process.ts';
@@ -231,6 +232,7 @@ function* serve(
 			before = database.changes;
 			reply = database.run(parsed.words, session);
 		}
+		if (reply.type === 'error' && /^(NOAUTH|WRONGPASS)/.test(reply.text)) noteRefusal(sim, 'refused login');
 		if (database.changes !== before) onChange();
 		yield* connection.write(encodeReply(reply));
 	}

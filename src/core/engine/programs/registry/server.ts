@@ -90,6 +90,7 @@ class RegistryServer {
 			if (this.asksPasswords) yield* this.providePasswords();
 			const certificate = this.certificate();
 			world.listen(Number(port), (connection) => this.serve(connection, certificate));
+			this.report();
 			yield* log.write('info', `listening on [::]:${port}${certificate ? ', tls' : ''}`);
 		} catch (error) {
 			if (error instanceof ListenError)
@@ -103,6 +104,27 @@ class RegistryServer {
 		yield* world.signal();
 		// It has no handler, and Go ends like this when the kernel spares the first process.
 		return 2;
+	}
+
+	/** Tells the diagrams what it has. */
+	private report(): void {
+		const { storage } = this.server;
+		const { machine, containerId: container } = this.world;
+		try {
+			const images = storage
+				.repositories()
+				.flatMap((repository) =>
+					(storage.tags(repository) ?? []).map((tag) => ({
+						repository,
+						tag,
+						digest: storage.digestOf(repository, tag) ?? ''
+					}))
+				);
+			machine.sim.trace.aside({ type: 'image.registry', container, images });
+		} catch (error) {
+			// Files that it can't read only matter once a client asks for them.
+			if (!(error instanceof FileError)) throw error;
+		}
 	}
 
 	private get asksPasswords(): boolean {
@@ -166,6 +188,7 @@ class RegistryServer {
 			if (!(error instanceof FileError)) throw error;
 			response = failure('UNKNOWN', `filesystem: ${error.path}: ${error.text.toLowerCase()}`);
 		}
+		if (['PUT', 'DELETE'].includes(request.method) && path.includes('/manifests/')) this.report();
 		const own = [...this.settings]
 			.filter(([key]) => key.startsWith('http.headers.'))
 			.map(([key, value]): Header => [

@@ -1,6 +1,7 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { headerOf, type Header } from '../../../sim/http-client.ts';
+import { noteRefusal } from '../../../sim/journey.ts';
 import { sleep, type Process } from '../../../sim/process.ts';
 import { sha256Hex } from '../../../sim/sha256.ts';
 import { goCertificateError } from '../../../sim/tls.ts';
@@ -55,7 +56,10 @@ export class Balancer {
 		const cookies = (headerOf(request.headers, 'cookie') ?? '').split(/; */);
 		const stuck = this.cookie && up.find(({ hash }) => cookies.includes(`${this.cookie!.name}=${hash}`));
 		const server = stuck ?? this.turns.choose(up, ({ weight }) => weight);
-		if (!server) return this.traefik.version.since('3.1') ? textError(503, 'no available server') : bare(503);
+		if (!server) {
+			noteRefusal(this.traefik.world.machine.sim, 'no server');
+			return this.traefik.version.since('3.1') ? textError(503, 'no available server') : bare(503);
+		}
 		request.serverUrl = server.url;
 		const response = yield* this.ask(server.url, request);
 		if (!this.cookie || stuck) return response;

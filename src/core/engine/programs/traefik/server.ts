@@ -1,5 +1,6 @@
 import { byteLength } from '../../../sim/files.ts';
 import { headerOf, parseHeader, type Header } from '../../../sim/http-client.ts';
+import { noteRefusal } from '../../../sim/journey.ts';
 import type { Connection } from '../../../sim/net.ts';
 import { sleep, type Proc, type Process } from '../../../sim/process.ts';
 import type { Scope } from '../../../sim/scope.ts';
@@ -141,6 +142,7 @@ export class Server {
 		const headers = this.forwardedHeaders(entryPoint, client, host, http);
 		const request: Request = { client, method: http.method, host, path, query, headers, body: http.body };
 		const route = this.routing.find(entryPoint, request);
+		if (!route) noteRefusal(this.traefik.world.machine.sim, 'no proxy route');
 		const response = route ? yield* route.handler(request) : NOT_FOUND;
 		if (this.isLogged(route?.name, response.status)) {
 			const line = [

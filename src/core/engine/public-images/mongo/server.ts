@@ -1,5 +1,6 @@
 import { isOlder } from '../../../era/api-version.ts';
 import type { Files } from '../../../sim/files.ts';
+import { noteRefusal } from '../../../sim/journey.ts';
 import type { ContainerWorld } from '../../programs/program.ts';
 import type { OpenDatabase } from '../databases/startup.ts';
 import { Store } from '../databases/store.ts';
@@ -111,8 +112,10 @@ function answer(question: Question, store: Store<Cluster>, { machine }: Containe
 	const cluster = store.read();
 	const { root, databases } = cluster;
 	const { user, password, command, database, collection = '' } = question;
-	if (user !== undefined && (user !== root?.user || password !== root.password))
+	if (user !== undefined && (user !== root?.user || password !== root.password)) {
+		noteRefusal(machine.sim, 'refused login');
 		return { error: 'Authentication failed.' };
+	}
 	if (root && user === undefined && !OPEN_TO_ALL.includes(command))
 		return { error: `Command ${command} requires authentication` };
 	const here = Object.hasOwn(databases, database) ? databases[database]! : {};

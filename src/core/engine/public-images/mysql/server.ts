@@ -1,4 +1,5 @@
 import type { Files } from '../../../sim/files.ts';
+import { noteRefusal } from '../../../sim/journey.ts';
 import { limitIn } from '../../../sim/limits.ts';
 import type { ContainerWorld } from '../../programs/program.ts';
 import { runInitScripts } from '../databases/init-scripts.ts';
@@ -93,6 +94,7 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerWo
 	const { user, password, database, query, from } = question;
 	const account = accountFor(cluster.accounts, user, from);
 	if (!account || account.password !== (password ?? '')) {
+		noteRefusal(world.machine.sim, 'refused login');
 		const text = `Access denied for user '${user}'@'${from}' (using password: ${password ? 'YES' : 'NO'})`;
 		return { error: { code: 1045, state: '28000', message: text } };
 	}

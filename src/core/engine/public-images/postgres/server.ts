@@ -1,4 +1,5 @@
 import type { Files } from '../../../sim/files.ts';
+import { noteRefusal } from '../../../sim/journey.ts';
 import { limitIn } from '../../../sim/limits.ts';
 import type { Connection } from '../../../sim/net.ts';
 import type { Process } from '../../../sim/process.ts';
@@ -89,6 +90,7 @@ function answerOne(
 	const cluster = store.read();
 	const { user, database, query } = question;
 	const refusal = refuse(question, cluster);
+	if (refusal?.startsWith('password')) noteRefusal(world.machine.sim, 'refused login');
 	if (refusal !== undefined) return { refusal, answers: [] };
 	if (question.isCatalog) {
 		return {

@@ -1,4 +1,5 @@
 import { byteLength } from '../../../sim/files.ts';
+import { asJourney } from '../../../sim/journey.ts';
 import { NetError } from '../../../sim/net.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
@@ -45,7 +46,12 @@ export const wget = gnuProgram(
 		let url = first;
 		let question = yield* wgetRequest(sys, options, ['User-Agent: Wget']);
 		for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
-			const { response, body } = yield* request(sys, options, url, question);
+			const { response, body } = yield* asJourney(
+				sys.machine,
+				'command',
+				url.text,
+				request(sys, options, url, question)
+			);
 			if (response.status >= 400) throw new Failure(`server returned error: ${response.lines[0] ?? ''}`, 1);
 			const next = response.location === undefined ? undefined : followed(url, response.location);
 			if (!next || response.status < 300) return yield* save(sys, options, fileNameOf(first), body);

@@ -1,0 +1,236 @@
+<!-- @component
+One request on its way through the standalone Swarm: its line piece by piece, lettered, its number where it is; hollow and dashed on the
+way back. While time runs each piece is drawn once, one after the other.
+-->
+<script lang="ts">
+	import { letteredWays, type FlightWay } from './classic-places.ts';
+	import { appear, draw, EASE, TIMES, translate, type Point } from '../motion.ts';
+	import { tween } from '../tween.ts';
+
+	interface Props {
+		/** What of it is shown: the number stands on the last. */
+		ways: readonly FlightWay[];
+		number: number;
+		/** Its answer is an error: a cross stands in place of its number. */
+		failed?: boolean;
+		/** Only its line is drawn, because a newer request is on its way, too. */
+		isPlain?: boolean;
+		moves: boolean;
+		reduced: boolean;
+		peek: boolean;
+		uid: string;
+		label: string;
+		/** What tests and the explanation find it by. */
+		marks: { flight: number; seq: number | undefined; status: number };
+	}
+
+	let { ways, number, failed = false, isPlain = false, moves, reduced, peek, uid, label, marks }: Props = $props();
+	let last = $derived(ways.at(-1));
+	let lettered = $derived(peek || isPlain ? [] : letteredWays(ways));
+	/** Half the height of the number's ball, which gets wider for more than two digits. */
+	let r = $derived(peek ? 8.5 : 11);
+	let reach = $derived(failed ? r : Math.max(r, String(number).length * 4 + 2));
+	/** Until when the pieces before are being drawn: those that come later wait for their turn. */
+	let busyUntil = 0;
+
+	function turn(): number {
+		const start = Math.max(performance.now(), busyUntil);
+		busyUntil = start + TIMES.hop;
+		return start - performance.now();
+	}
+
+	function enter(element: SVGElement, { way }: { way: FlightWay }) {
+		const delay = moves ? turn() : 0;
+		// The way back is dashed, and dashes cannot be drawn from their beginning.
+		draw(element.querySelector<SVGElement>('.line')!, { moves: moves && !way.isBack, delay });
+		appear(element, { moves: moves && way.isBack, delay });
+		for (const sign of element.querySelectorAll<SVGElement>('.hop'))
+			appear(sign, { moves, delay: delay + TIMES.hop * 0.6 });
+	}
+
+	/** The number follows the line: along each piece that is new, to its place on the last. */
+	function ride(element: SVGElement, given: { ways: readonly FlightWay[]; moves: boolean }) {
+		let done = given.moves ? 0 : given.ways.length;
+		let mine = 0;
+		let stops: (() => void)[] = [];
+		const put = (point: Point): void => element.setAttribute('transform', translate(point));
+		const stop = (): void => {
+			for (const end of stops) end();
+			stops = [];
+		};
+		const rest = (all: readonly FlightWay[]): void => {
+			const way = all.at(-1);
+			if (!way) return;
+			stop();
+			put(way.ballAt);
+		};
+		const go = (all: readonly FlightWay[]): void => {
+			const now = performance.now();
+			let at = Math.max(now, mine);
+			for (const way of all.slice(done)) {
+				const short = way === all.at(-1) ? way.rest : 0;
+				const step = (t: number): void => {
+					const line = element.parentElement?.querySelector<SVGPathElement>(
+						`[data-hop=${CSS.escape(way.letter)}] .line`
+					);
+					if (line) put(line.getPointAtLength(t * (line.getTotalLength() - short)));
+				};
+				stops.push(tween({ delay: at - now, ms: TIMES.hop, ease: EASE.inOut, step }));
+				at += TIMES.hop;
+			}
+			mine = at;
+			done = all.length;
+		};
+		if (given.moves) go(given.ways);
+		else rest(given.ways);
+		return {
+			update(next: { ways: readonly FlightWay[]; moves: boolean }) {
+				if (next.moves && next.ways.length > done) return go(next.ways);
+				if (next.ways.length !== done || !next.moves || performance.now() > mine) {
+					done = next.ways.length;
+					rest(next.ways);
+				}
+			},
+			destroy: stop
+		};
+	}
+</script>
+
+<g
+	class="flight"
+	class:peek
+	data-mark={peek ? undefined : `flight ${marks.flight}`}
+	data-flight={marks.flight}
+	data-status={marks.status}
+	data-seq={marks.seq}
+	role="graphics-symbol"
+	aria-label={label}
+>
+	<defs>
+		<marker
+			id="{uid}-arrow"
+			viewBox="0 0 10 10"
+			refX="9"
+			refY="5"
+			markerWidth="12"
+			markerHeight="12"
+			markerUnits="userSpaceOnUse"
+			orient="auto"
+		>
+			<path class="arrow" d="M0 .5 10 5 0 9.5z" />
+		</marker>
+	</defs>
+	{#each ways as way (way.key)}
+		<g class="way" class:reply={way.isBack} data-hop={way.letter} use:enter={{ way }}>
+			<path
+				class="line"
+				d={way.path}
+				pathLength={way.isBack ? undefined : 1}
+				marker-end={peek ? undefined : `url(#${uid}-arrow)`}
+			/>
+			{#if reduced}<circle class="end" cx={way.from.x} cy={way.from.y} r="2.5" />{/if}
+			{#if lettered.includes(way)}
+				<g class="hop" transform={translate(way.letterAt)}>
+					<circle r="8" />
+					<text y="3.7">{way.letter}</text>
+				</g>
+			{/if}
+		</g>
+	{/each}
+	{#if last && !isPlain}
+		<g
+			class="ball"
+			class:hollow={last.isBack}
+			class:failed
+			use:ride={{ ways, moves }}
+			transform={translate(last.ballAt)}
+		>
+			<rect x={-reach} y={-r} width={2 * reach} height={2 * r} rx={r} />
+			{#if failed}<path class="cross" d="M-4-4l8 8M4-4l-8 8" />{:else}<text y="4">{number}</text>{/if}
+		</g>
+	{/if}
+</g>
+
+<style>
+	.flight {
+		outline: none;
+	}
+
+	.line {
+		fill: none;
+		stroke: var(--req);
+		stroke-width: 2.4;
+	}
+
+	.peek .line {
+		stroke-width: 1.8;
+	}
+
+	.reply .line {
+		stroke-width: 1.6;
+		stroke-dasharray: 5 4;
+	}
+
+	.arrow {
+		fill: var(--req);
+	}
+
+	.hop circle {
+		fill: var(--panel);
+		stroke: var(--req);
+		stroke-width: 1.5;
+	}
+
+	.hop text {
+		fill: var(--ink);
+		font: 600 11px/1 var(--sans);
+		text-anchor: middle;
+	}
+
+	.ball rect {
+		fill: var(--req);
+		stroke: var(--paper);
+		stroke-width: 1.4;
+	}
+
+	.ball text {
+		fill: var(--on-req);
+		font: 600 12px/1 var(--sans);
+		text-anchor: middle;
+	}
+
+	.peek .ball text {
+		font-size: 11px;
+	}
+
+	.ball.hollow rect {
+		fill: var(--panel);
+		stroke: var(--req);
+		stroke-width: 2;
+	}
+
+	.ball.hollow text {
+		fill: var(--ink);
+	}
+
+	.ball.failed rect {
+		fill: var(--panel);
+		stroke: var(--bad-ink);
+	}
+
+	.cross {
+		fill: none;
+		stroke: var(--bad-ink);
+		stroke-width: 2;
+		stroke-linecap: round;
+	}
+
+	.end {
+		fill: var(--ink-2);
+	}
+
+	.flight:focus-visible .ball rect {
+		stroke: var(--focus);
+		stroke-width: 3;
+	}
+</style>

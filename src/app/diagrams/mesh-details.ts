@@ -1,2 +1,0 @@
-export { default as FlightCaption } from './FlightCaption.svelte';
-export { default as IngressSide } from './IngressSide.svelte';

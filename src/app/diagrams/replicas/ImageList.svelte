@@ -1,0 +1,78 @@
+<!-- @component The images of a node, or those of a registry on a sheet of its own, with their tags and digests. Takes their places. -->
+<script lang="ts">
+	import { translate, type Point } from '../motion.ts';
+	import type { ImageLabel, ImageRows } from './image-rows.ts';
+
+	let { rows, isRegistry = false }: { rows: ImageRows & Point; isRegistry?: boolean } = $props();
+</script>
+
+{#snippet texts(labels: ImageLabel[])}
+	{#each labels as { kind, text, x, y }, i (i)}<text class={kind} {x} {y}>{text}</text>{/each}
+{/snippet}
+
+<g transform={translate(rows)} data-images={isRegistry ? 'registry' : rows.key}>
+	{#if isRegistry}
+		<rect class="sheet" width={rows.width} height={rows.height} rx="6" />
+	{:else}
+		<line x2={rows.width} />
+	{/if}
+	{@render texts(rows.labels)}
+	{#each rows.images as image, i (i)}
+		<g
+			class="image"
+			transform={translate(image)}
+			data-mark="image {rows.key} {i}"
+			role="graphics-symbol"
+			aria-label={image.label}
+		>
+			{@render texts(image.labels)}
+			<rect class="ring" x="-3" width={image.width + 6} height={image.height} rx="4" />
+		</g>
+	{/each}
+</g>
+
+<style>
+	.sheet {
+		fill: var(--sunk);
+		stroke: var(--line-2);
+	}
+
+	line {
+		stroke: var(--line);
+	}
+
+	text {
+		fill: var(--ink-2);
+		font: 500 11.5px/1 var(--sans);
+		pointer-events: none;
+	}
+
+	.title {
+		fill: var(--ink);
+		font-weight: 600;
+	}
+
+	.name,
+	.digest {
+		font-family: var(--mono);
+	}
+
+	.name {
+		fill: var(--ink);
+	}
+
+	.image {
+		outline: none;
+	}
+
+	.ring {
+		display: none;
+		fill: none;
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+
+	.image:focus-visible > .ring {
+		display: inline;
+	}
+</style>

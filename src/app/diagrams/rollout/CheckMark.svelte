@@ -1,0 +1,34 @@
+<!-- @component The result of a health check. A failure that doesn't count is a dash. -->
+<script lang="ts">
+	import type { BarPlace } from './lanes.ts';
+
+	let { x, y, result, height }: BarPlace['checks'][number] & Pick<BarPlace, 'y' | 'height'> = $props();
+	const SIGNS = { passed: 'M-3 0l2 2.4 4-4.8', failed: 'M-2.5-2.5l5 5m0-5l-5 5', ignored: 'M-2.8 0h5.6' };
+</script>
+
+<g class={result} transform="translate({x} {y}) scale({Math.min(1, (height + 1) / 14)})">
+	<circle r="6.5" />
+	<path d={SIGNS[result]} />
+</g>
+
+<style>
+	circle {
+		fill: var(--panel);
+		stroke: var(--ink-2);
+	}
+
+	path {
+		fill: none;
+		stroke: var(--ink-3);
+		stroke-width: 1.7;
+		stroke-linecap: round;
+	}
+
+	.passed path {
+		stroke: var(--ok-ink);
+	}
+
+	.failed path {
+		stroke: var(--bad);
+	}
+</style>

@@ -1,0 +1,196 @@
+import type { Hop, HopFailure, Party } from '../trace-events.ts';
+import { emptyBox, emptyLink, OUTSIDE, shareNetwork, type AppBox, type AppLink } from './app.ts';
+import { byName } from './by-name.ts';
+import type { ClusterView } from './cluster.ts';
+import type { JourneyView } from './fold/journeys.ts';
+import { shortImage } from './versions.ts';
+
+export interface AppFailure {
+	why: HopFailure;
+	/** What was asked for, and at which port and machine. */
+	name: string;
+	port: number;
+	machine: string;
+	/** If it was an address on a network that the sender isn't on: that network. */
+	network: string;
+	/** What the receiver answered, and what the first sender got in the end; 0 for no HTTP status. */
+	status: number;
+	outcome: number;
+	/** How many requests have failed here for this reason since the step began. */
+	count: number;
+	/** That of the visitors, unless it's only a port. */
+	site: string;
+	/** The machine of a proxy without a route, if it isn't a manager. */
+	worker: string;
+	seq: number | undefined;
+}
+
+/** A request, as the links that it has taken. */
+export interface Trip {
+	seq: number;
+	legs: (Pick<AppLink, 'key' | 'from' | 'to'> & { isAnswered: boolean })[];
+}
+
+/** A hop between two boxes. The machines and the routing mesh in between are left to the Ingress diagram. */
+interface Passage {
+	from: string;
+	to: string;
+	name: string;
+	hop: Hop;
+	failure: HopFailure | undefined;
+}
+
+/** A link has recovered when so many visitors have come without failing there. */
+const RECOVERED_AFTER = 6;
+const IP_ADDRESS = /^[\d.]+$/;
+
+/** Counts the step's requests on `links`. It adds the links and the plain containers that only requests tell of. */
+export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links: Map<string, AppLink>): Trip[] {
+	const routes = [...links.values()].filter(({ basis }) => basis === 'label').map((link) => ({ ...link }));
+	const linkOf = ({ from, to, name }: Passage, { t }: JourneyView): AppLink => {
+		const fresh = emptyLink(from, to, name);
+		const link = links.get(fresh.key) ?? fresh;
+		links.set(link.key, link);
+		// After a change, the name may lead elsewhere.
+		const isOld = link.basis !== 'requests' && t < (view.changedAt.get(boxes.get(to)?.id ?? '') ?? 0);
+		if (name !== '' && !isOld && !link.names.some((known) => known.startsWith(name)))
+			link.names = [...link.names.filter((known) => !name.startsWith(`${known}:`)), name].sort(byName);
+		return link;
+	};
+	// A connection from an earlier step may still stand.
+	for (const journey of view.journeys.links.values())
+		if (journey.failedAt === undefined && view.bestStore()?.tasks.get(journey.from.taskId)?.state === 'running')
+			passagesOf(journey, view, boxes, routes)
+				.filter(({ to }) => to !== '')
+				.forEach((passage) => linkOf(passage, journey));
+
+	const journeys = [...view.journeys.ways.values()].sort((a, b) => a.seq - b.seq);
+	const latest = new Map(journeys.map((journey) => [sourceOf(journey), journey]));
+	const counts = new Map<string, number>();
+	return journeys.map((journey) => {
+		const taken = new Map<AppLink, Passage>();
+		for (const passage of passagesOf(journey, view, boxes, routes)) {
+			const link = linkOf(passage, journey);
+			// A request counts once on each link: with its last attempt, unless another one made it fail.
+			if (journey.failedAt === undefined || !taken.get(link)?.failure) taken.set(link, passage);
+		}
+		for (const [link, passage] of taken) {
+			const { failure: why, hop } = passage;
+			link[why ? 'failed' : 'passed'] += journey.count;
+			if (!why) continue;
+			const reason = `${link.key} ${why} ${journey.status}`;
+			counts.set(reason, (counts.get(reason) ?? 0) + journey.count);
+			const isFailing = isCurrent(passage, journey, latest.get(sourceOf(journey))!, view, boxes);
+			if (link.isFailing && !isFailing) continue;
+			link.isFailing = isFailing;
+			link.failure = {
+				why,
+				name: passage.to === '' ? passage.name : hop.name,
+				port: hop.port,
+				machine: hop.to?.machine ?? '',
+				network: why === 'no route' ? foreignNetwork(hop.name, boxes.get(link.from)!, view) : '',
+				status: hop.status,
+				outcome: journey.status,
+				count: counts.get(reason)!,
+				site: /^\d*$/.test(journey.site) ? '' : journey.site.replace(/^http:\/\//, ''),
+				worker:
+					why === 'no proxy route' && view.machines.get(hop.to!.machine)?.manager === false ? hop.to!.machine : '',
+				seq: view.visitors.get(journey.site)?.lastFailure?.seq
+			};
+		}
+		const legs = [...taken].map(([{ key, from, to }, { hop }]) => ({
+			key,
+			from,
+			to,
+			isAnswered: hop.isAnswered && to !== ''
+		}));
+		return { seq: journey.seq, legs };
+	});
+}
+
+/** Requests with the same source are attempts at the same thing. */
+function sourceOf({ site, from, host, hops }: JourneyView): string {
+	return site || (from.kind === 'container' ? `${from.service || from.name} ${host}` : `${host} ${hops[0]!.port}`);
+}
+
+function isCurrent(
+	{ from, to, failure }: Passage,
+	journey: JourneyView,
+	latest: JourneyView,
+	view: ClusterView,
+	boxes: ReadonlyMap<string, AppBox>
+): boolean {
+	const [sender, receiver] = [boxes.get(from)!, boxes.get(to)];
+	if (failure === 'no common network' && receiver && shareNetwork(sender, receiver)) return false;
+	const everyMs = view.visitors.get(journey.site)?.everyMs;
+	if (everyMs) return latest.t - journey.t < RECOVERED_AFTER * everyMs;
+	if (failure === 'no task' && receiver && receiver.running > 0) return false;
+	// Nobody may have tried since the cause was fixed.
+	const involved = receiver ? [sender, receiver] : [...boxes.values()];
+	return latest === journey && involved.every(({ id }) => (view.changedAt.get(id) ?? 0) <= journey.t);
+}
+
+/** @param routes those that labels ask for */
+function passagesOf(
+	{ hops, host }: JourneyView,
+	view: ClusterView,
+	boxes: Map<string, AppBox>,
+	routes: readonly AppLink[]
+): Passage[] {
+	return hops.flatMap((hop, i): Passage[] => {
+		const isToMachine = hop.to?.kind === 'machine';
+		if (isToMachine && hops[i + 1]?.rule) return [];
+		const first = (hop.rule && hops.slice(0, i).findLast(({ to }) => to?.kind === 'machine')) || hop;
+		const from = boxOf(first.from, view, boxes);
+		const meant = hop.service && `service ${hop.service}`;
+		const to = isToMachine ? publisherOf(hop.port, boxes) : hop.to ? boxOf(hop.to, view, boxes) : meant;
+		const failure =
+			hop.failure === 'status' && hop.status === 401 && from !== OUTSIDE
+				? 'refused login'
+				: (hop.failure ?? first.failure);
+		// Its service may have been removed since.
+		if (!boxes.has(from) || (to === '' ? !failure : !boxes.has(to)) || from === to) return [];
+		if (to === '') return [{ from, to, name: isToMachine ? `:${hop.port}` : hop.name, hop, failure }];
+		const box = boxes.get(to)!;
+		if (box.kind === 'container' && hop.rule) box.ports = [...new Set([...box.ports, `${first.port}`])].sort(byName);
+		const name = from === OUTSIDE ? '' : nameOf(first, host);
+		if (failure !== 'no proxy route' && failure !== 'no server') return [{ from, to, name, hop, failure }];
+		// It has reached the proxy. What's missing is the next hop.
+		const route = routes.find((one) => one.from === to && one.names.includes(host));
+		return [
+			{ from, to, name, hop, failure: undefined },
+			{ from: to, to: route?.to ?? '', name: host, hop: { ...hop, name: host, isAnswered: false }, failure }
+		];
+	});
+}
+
+/** A proxy that connects to a task's address has chosen it by the request's host. */
+function nameOf({ name, port }: Hop, host: string): string {
+	if (IP_ADDRESS.test(name)) return IP_ADDRESS.test(host) || !host.includes('.') ? '' : host;
+	return port > 0 ? `${name}:${port}` : name;
+}
+
+function boxOf({ kind, service, name, machine }: Party, view: ClusterView, boxes: Map<string, AppBox>): string {
+	if (kind !== 'container') return OUTSIDE;
+	if (service !== '') return `service ${service}`;
+	const key = `container ${name} ${machine}`;
+	if (boxes.has(key)) return key;
+	const container = [...(view.machines.get(machine)?.containers.values() ?? [])].find((one) => one.name === name);
+	if (container) boxes.set(key, { ...emptyBox(key, 'container', name), machine, image: shortImage(container.image) });
+	return key;
+}
+
+function publisherOf(port: number, boxes: ReadonlyMap<string, AppBox>): string {
+	const isIt = (label: string): boolean => label === `${port}` || label === `${port} host`;
+	return [...boxes.values()].find(({ kind, ports }) => kind === 'service' && ports.some(isIt))?.key ?? '';
+}
+
+function foreignNetwork(address: string, sender: AppBox, view: ClusterView): string {
+	const store = view.bestStore();
+	if (!store || sender.kind !== 'service') return '';
+	const found = [...store.tasks.values()]
+		.flatMap(({ networks = [] }) => networks)
+		.findLast((one) => one.address === address);
+	const network = store.networks.get(found?.id ?? '');
+	return !network || network.ingress || sender.networks.includes(network.name) ? '' : network.name;
+}

@@ -1,0 +1,183 @@
+import type { Language } from '../../languages/table.ts';
+import { OUTSIDE, shareNetwork, type AppBox, type AppLink, type AppViewModel, type Belonging } from './app.ts';
+import { groupBy } from './group-by.ts';
+import type { TextTwin, TwinTable } from './twin.ts';
+import { WORDS } from './words/words.ts';
+
+/** A sentence below the picture. */
+export interface AppNote {
+	text: string;
+	isFailure: boolean;
+}
+
+const MOST_NOTES = 6;
+
+/** The App diagram as text. */
+export function appTwin(view: AppViewModel, language: Language): TextTwin {
+	const { app: words, comma } = WORDS[language];
+	const tables: TwinTable[] = [
+		{
+			...words.services,
+			rows: view.boxes
+				.filter(({ kind }) => kind === 'service')
+				.map((box) => ({ key: box.id, cells: boxCells(box, language), seq: box.seq }))
+		},
+		{
+			...words.links,
+			rows: view.links.map((link) => ({
+				key: link.key,
+				cells: [
+					calledIn(view, link.from, language),
+					calledIn(view, link.to, language),
+					link.names.join(comma),
+					words.basis[link.basis],
+					String(link.passed + link.failed),
+					failureOf(link, view, language)
+				],
+				seq: link.failure?.seq
+			}))
+		}
+	];
+	return {
+		sentence: appSentence(view, appNotes(view, language), language),
+		tables: tables.filter(({ rows }) => rows.length > 0)
+	};
+}
+
+export function appSentence(view: AppViewModel, notes: readonly AppNote[], language: Language): string {
+	const { app, networks, stop, space } = WORDS[language];
+	const services = view.boxes.filter(({ kind }) => kind === 'service').length;
+	const total = view.inSwarm ? app.total(services, view.stacks.length) : `${networks.noSwarm.title}${stop}`;
+	return [total, ...notes.slice(0, MOST_NOTES).map(({ text }) => text)].join(space);
+}
+
+/** In the order of the table's head. */
+export function boxCells(box: AppBox, language: Language): string[] {
+	const { app, volumes, comma } = WORDS[language];
+	const told = ({ kind, name, machines, volume }: Belonging): string => {
+		const called = `${app.kinds[kind]} ${volume?.kind === 'anonymous' ? volumes.anonymous : name}`;
+		return volume ? `${called} (${app.stored(machines, volumes.facts(volume))})` : called;
+	};
+	const lists = [box.ports, box.networks, box.belongings.map(told)].map((all) => all.join(comma));
+	return [box.name, box.image, box.kind === 'container' ? '' : `${box.running}/${box.wanted}`, ...lists];
+}
+
+export function calledIn({ boxes, hasVisitors }: AppViewModel, key: string, language: Language): string {
+	const { app } = WORDS[language];
+	const box = boxes.find((one) => one.key === key);
+	return box?.kind === 'outside' ? app.outside(hasVisitors) : (box?.name ?? app.nobody);
+}
+
+/** '' if nothing has failed there. */
+function failureOf({ failure, failed, isFailing, from, to }: AppLink, view: AppViewModel, language: Language): string {
+	if (!failure) return '';
+	const { app, space } = WORDS[language];
+	const [sender, receiver] = [from, to].map((key) => view.boxes.find((box) => box.key === key));
+	if (!isFailing) return app.earlier(failure, failed, receiver?.name ?? failure.name);
+	return `${app.failure(failure, sender!, receiver)}${space}${app.outcome(failure)}`;
+}
+
+/** What's worth saying about the application, the most important first. */
+export function appNotes(view: AppViewModel, language: Language): AppNote[] {
+	const words = WORDS[language].app;
+	const services = view.boxes.filter(({ kind }) => kind === 'service');
+	const serviceOf = (key: string): AppBox | undefined => services.find((box) => box.key === key);
+	// What visitors see is often only the symptom.
+	const failing = view.links
+		.filter(({ isFailing }) => isFailing)
+		.sort((a, b) => Number(a.from === OUTSIDE) - Number(b.from === OUTSIDE));
+	const failures = [
+		...failing.map((link) => failureOf(link, view, language)),
+		...services.filter(({ error }) => error !== '').map(words.short)
+	];
+	const apart = view.links.flatMap(({ from, to, basis, passed, isFailing }) => {
+		const [a, b] = [serviceOf(from), serviceOf(to)];
+		return a && b && basis !== 'requests' && passed === 0 && !isFailing && !shareNetwork(a, b) ? words.apart(a, b) : [];
+	});
+	const earlier = view.links
+		.filter(({ failure, isFailing }) => failure && !isFailing)
+		.sort((a, b) => b.failed - a.failed);
+	const isGuess = ({ basis, passed, failed }: AppLink): boolean =>
+		(basis === 'label' || basis === 'variable') && passed + failed === 0;
+	const causes = [
+		...view.links.flatMap(({ from, to, isFailing, failure }) => {
+			const ends = [from, to].flatMap((key) => serviceOf(key) ?? []);
+			if (isFailing && failure?.worker && ends.length > 1) return words.onWorker(ends[0]!.name, failure.worker);
+			return isFailing && failure?.why === 'refused login' ? secretsOf(ends, language) : [];
+		}),
+		...services.flatMap((box) => leftData(box, language)),
+		...ambiguous(view, language)
+	];
+	const isUnlinked = ({ key }: AppBox): boolean => !view.links.some(({ from, to }) => from === key || to === key);
+	const others = [
+		...apart,
+		...services.flatMap(({ name, updateState }) => words.update[updateState]?.(name) ?? []),
+		...(view.unused.length > 0
+			? [words.unused(view.unused.map(({ kind, name }) => `${words.kinds[kind]} ${name}`))]
+			: []),
+		...earlier.slice(0, failures.length > 0 ? 0 : 1).map((link) => failureOf(link, view, language)),
+		...(view.links.some(isGuess) ? [words.dotted] : []),
+		...(view.stacks.length <= 1 && failures.length === 0 && services.some(isUnlinked)
+			? neighbourhoods(services, language)
+			: [])
+	];
+	return [...new Set([...failures.slice(0, 1), ...causes.slice(0, 1), ...failures, ...causes, ...others])].map(
+		(text) => ({ text, isFailure: failures.includes(text) })
+	);
+}
+
+function secretsOf(boxes: readonly AppBox[], language: Language): string[] {
+	const { app, space } = WORDS[language];
+	const sentences = boxes.flatMap(({ name, belongings }) => {
+		const secrets = belongings.flatMap((one) => (one.kind === 'secret' ? one.name : []));
+		return secrets.length > 0 ? app.hasSecrets(name, secrets) : [];
+	});
+	return sentences.length > 0 ? [sentences.join(space)] : [];
+}
+
+/** It's using an empty volume, while another one has data. */
+function leftData({ name, belongings }: AppBox, language: Language): string[] {
+	const { app, volumes } = WORDS[language];
+	const all = belongings.flatMap(({ volume }) => volume ?? []);
+	const filled = all.filter(({ hasData, content }) => hasData && content.rows !== 0);
+	if (filled.some(({ users }) => users.length > 0)) return [];
+	const empty = all.find(({ users }) => users.length > 0);
+	const left = filled.find((one) => one.name === empty?.name) ?? filled[0];
+	return empty && left ? [app.leftData(name, empty.machine, left.machine, volumes.content(left.content))] : [];
+}
+
+/** One name has led to several services. */
+function ambiguous(view: AppViewModel, language: Language): string[] {
+	const asked = view.links.flatMap(({ from, to, names, passed, failed }) =>
+		to !== '' && passed + failed > 0 ? names.map((name) => ({ from, to, name })) : []
+	);
+	const called = (key: string): string => calledIn(view, key, language);
+	return [...groupBy(asked, ({ from, name }) => `${from} ${name}`).values()]
+		.filter((same) => same.length > 1)
+		.map((same) =>
+			WORDS[language].app.ambiguous(
+				called(same[0]!.from),
+				same[0]!.name,
+				same.map(({ to }) => called(to))
+			)
+		);
+}
+
+/** Who can find whom by name. */
+function neighbourhoods(services: readonly AppBox[], language: Language): string[] {
+	const words = WORDS[language].app;
+	const on = services.flatMap(({ name, networks }) => networks.map((network) => ({ name, network })));
+	const shared = [...groupBy(on, ({ network }) => network)].filter(
+		([network, all]) => all.length > 1 && network !== 'host' && network !== 'bridge'
+	);
+	const alone = services.filter(({ networks }) => networks.length === 0).map(({ name }) => name);
+	return [
+		...shared.map(([network, all]) =>
+			words.together(
+				all.map(({ name }) => name),
+				network
+			)
+		),
+		...(alone.length > 0 && services.length > 1 ? [words.alone(alone)] : [])
+	];
+}

@@ -1,0 +1,255 @@
+import type { ServiceSummary, TaskSummary } from '../trace-events.ts';
+import { addTraffic, type AppFailure, type Trip } from './app-traffic.ts';
+import { byName } from './by-name.ts';
+import type { ClusterView } from './cluster.ts';
+import { groupBy } from './group-by.ts';
+import { isRunning, runningTasks } from './running.ts';
+import { withoutStack } from './stacks.ts';
+import { isEnded } from './task-states.ts';
+import { shortImage } from './versions.ts';
+import { volumesOn, type VolumeMark } from './volumes.ts';
+import { wiringOf } from './wiring.ts';
+
+/** The application: its services, what they have, and who talks to whom. */
+export interface AppViewModel {
+	inSwarm: boolean;
+	/** Whether simulated visitors are among those outside. */
+	hasVisitors: boolean;
+	boxes: AppBox[];
+	links: AppLink[];
+	/** Those that matter most come first: where requests have failed, and then what was changed last. */
+	stacks: string[];
+	/** Secrets and configs that no service has. */
+	unused: Belonging[];
+	/** The last request on each way, oldest first. */
+	trips: Trip[];
+}
+
+export interface AppBox {
+	/** Its kind and its name. */
+	key: string;
+	/** 'outside': visitors, the browser and the machines' terminals. 'stack': a folded one. */
+	kind: 'outside' | 'service' | 'container' | 'stack';
+	/** Of a service. */
+	id: string;
+	name: string;
+	/** Without the name of its stack. */
+	short: string;
+	stack: string;
+	/** Of a plain container. */
+	machine: string;
+	image: string;
+	order: number;
+	tasks: { id: string; name: string; state: 'running' | 'done' | 'waiting' }[];
+	running: number;
+	wanted: number;
+	/** While tasks are missing: the last error of one. */
+	error: string;
+	updateState: string;
+	/** The published ones: '80', '53/udp', '443 host'. */
+	ports: string[];
+	/** Their names, without ingress, on which services can't find each other. */
+	networks: string[];
+	belongings: Belonging[];
+	/** Of a folded stack: the number of its services, and whether requests between them are failing. */
+	members: number;
+	hidesFailure: boolean;
+	seq: number | undefined;
+}
+
+export interface Belonging {
+	kind: 'secret' | 'config' | 'volume';
+	name: string;
+	/** Of a volume, if that's known: where it is, and what's in it on each of these machines. */
+	machines: string[];
+	volume?: VolumeMark;
+}
+
+export interface AppLink {
+	key: string;
+	/** Keys of boxes. `to` is '' if it leads to nobody. */
+	from: string;
+	to: string;
+	/** How we know of it: from a published port, Traefik's labels, a variable, or only from requests. */
+	basis: 'port' | 'label' | 'variable' | 'requests';
+	/** What the sender asks for: 'shop.test', 'db:3306'. */
+	names: string[];
+	/** Requests since the step began: those that got over this hop, and those that failed here. */
+	passed: number;
+	failed: number;
+	/** The last one, and whether it's still the latest news. */
+	failure?: AppFailure;
+	isFailing: boolean;
+}
+
+export const OUTSIDE = 'outside';
+
+export function appView(view: ClusterView): AppViewModel {
+	const store = view.bestStore();
+	const services = [...(store?.services.values() ?? [])];
+	const tasks = groupBy([...(store?.tasks.values() ?? [])], ({ serviceId }) => serviceId);
+	const running = runningTasks(view);
+	const volumes = [...view.machines.keys()].flatMap((machine) => volumesOn(view, machine, services));
+	const wirings = services.map((service) => wiringOf(service, services));
+	const boxes = new Map([[OUTSIDE, emptyBox(OUTSIDE, 'outside', '')]]);
+	const links = new Map<string, AppLink>();
+	const declare = (from: string, to: string, basis: AppLink['basis'], names: string[]): void => {
+		const link = { ...emptyLink(from, to, ''), basis, names };
+		links.set(link.key, link);
+	};
+	const keyOf = (id: string): string => `service ${store?.services.get(id)?.name}`;
+	for (const [i, service] of services.entries()) {
+		const { secrets = [], configs = [], mounts = [], uses = [], proxies = [] } = wirings[i] ?? {};
+		const box = {
+			...boxOf(service, view),
+			...tasksOf(service, tasks.get(service.id) ?? [], view.seenBy === '' ? running : undefined),
+			belongings: [...named('secret', secrets), ...named('config', configs), ...volumesOf(service, mounts, volumes)]
+		};
+		boxes.set(box.key, box);
+		if (box.ports.length > 0) declare(OUTSIDE, box.key, 'port', []);
+		for (const { id, names } of uses) declare(box.key, keyOf(id), 'variable', names);
+		for (const { id, names } of proxies) declare(keyOf(id), box.key, 'label', names);
+	}
+	const trips = addTraffic(view, boxes, links);
+	const all = [...links.values()].filter((link) => !isGone(link, boxes)).sort((a, b) => byName(a.key, b.key));
+	if (!all.some(({ from }) => from === OUTSIDE)) boxes.delete(OUTSIDE);
+	const unused = (kind: 'secrets' | 'configs'): string[] =>
+		[...(store?.[kind].values() ?? [])].filter((name) => wirings.every((one) => one && !one[kind].includes(name)));
+	return {
+		inSwarm: store !== undefined,
+		hasVisitors: [...view.visitors.values()].some(({ everyMs, toldAt }) => everyMs > 0 || toldAt > view.step.at),
+		boxes: [...boxes.values()].sort((a, b) => byName(a.name, b.name)),
+		links: all,
+		stacks: stacksOf(boxes, all, view),
+		unused: [...named('secret', unused('secrets')), ...named('config', unused('configs'))],
+		trips
+	};
+}
+
+export function emptyBox(key: string, kind: AppBox['kind'], name: string): AppBox {
+	return {
+		key,
+		kind,
+		id: '',
+		name,
+		short: name,
+		stack: '',
+		machine: '',
+		image: '',
+		order: 0,
+		tasks: [],
+		running: 0,
+		wanted: 0,
+		error: '',
+		updateState: '',
+		ports: [],
+		networks: [],
+		belongings: [],
+		members: 0,
+		hidesFailure: false,
+		seq: undefined
+	};
+}
+
+/** @param name tells apart those that lead to nobody */
+export function emptyLink(from: string, to: string, name: string): AppLink {
+	const key = `${from} > ${to || `? ${name}`}`;
+	return { key, from, to, basis: 'requests', names: [], passed: 0, failed: 0, isFailing: false };
+}
+
+export const shareNetwork = (a: AppBox, b: AppBox): boolean => a.networks.some((name) => b.networks.includes(name));
+
+/** Requests have taken it, but its port has been closed since, or its ends have been put on different networks. */
+function isGone({ from, to, basis, isFailing }: AppLink, boxes: ReadonlyMap<string, AppBox>): boolean {
+	const [sender, receiver] = [boxes.get(from)!, boxes.get(to)];
+	if (basis !== 'requests' || isFailing || receiver?.kind !== 'service') return false;
+	if (receiver.ports.length > 0 || receiver.networks.includes('host')) return false;
+	return from === OUTSIDE || (sender.kind === 'service' && !shareNetwork(sender, receiver));
+}
+
+function boxOf(service: ServiceSummary, view: ClusterView): AppBox {
+	const { id, name, stack = '', image, order, ports, networks = [], updateState } = service;
+	const known = view.bestStore()!.networks;
+	return {
+		...emptyBox(`service ${name}`, 'service', name),
+		id,
+		short: withoutStack(service),
+		stack,
+		image: shortImage(image),
+		order,
+		updateState,
+		ports: ports
+			.filter(({ published }) => published > 0)
+			.map(
+				({ published, protocol, mode }) =>
+					`${published}${protocol === 'tcp' ? '' : `/${protocol}`}${mode === 'host' ? ' host' : ''}`
+			)
+			.sort(byName),
+		networks: networks
+			.flatMap((network) => known.get(network.id) ?? [])
+			.flatMap((network) => (network.ingress ? [] : network.name))
+			.sort(byName),
+		seq: view.seqOf(`service ${id}`)
+	};
+}
+
+/** @param containers undefined if the manager's word counts */
+function tasksOf(
+	{ mode, replicas }: ServiceSummary,
+	all: readonly TaskSummary[],
+	containers: ReadonlySet<string> | undefined
+): Pick<AppBox, 'tasks' | 'running' | 'wanted' | 'error'> {
+	const isJob = mode.endsWith('-job');
+	const isCurrent = ({ desired }: TaskSummary): boolean => !isEnded(desired) || desired === 'complete';
+	const up = all.filter((task) =>
+		containers ? isRunning(task, containers) : task.state === 'running' && isCurrent(task)
+	);
+	const done = isJob ? all.filter((task) => task.state === 'complete' && isCurrent(task)) : [];
+	const wanted = mode.startsWith('global') ? new Set(all.filter(isCurrent).map(({ nodeId }) => nodeId)).size : replicas;
+	const missing = Math.max(0, wanted - up.length - done.length);
+	const there = new Set([...up, ...done]);
+	const waiting = all.filter((task) => isCurrent(task) && !there.has(task)).slice(0, missing);
+	const replaced = new Set(waiting.map(({ replaces }) => replaces));
+	const suspects = waiting.length > 0 ? [...all.filter(({ id }) => replaced.has(id)), ...waiting] : all.slice(-1);
+	const as = (state: AppBox['tasks'][number]['state'], some: TaskSummary[]) =>
+		some.map(({ id, name }) => ({ id, name, state }));
+	return {
+		tasks: [...as('done', done), ...as('running', up), ...as('waiting', waiting)],
+		running: up.length,
+		wanted,
+		error: missing > 0 ? (suspects.findLast(({ err }) => err !== '')?.err ?? '') : ''
+	};
+}
+
+function named(kind: Belonging['kind'], names: readonly string[]): Belonging[] {
+	return [...new Set(names)].sort(byName).map((name) => ({ kind, name, machines: [] }));
+}
+
+/** Those that it's using, those in which it has left data, and those that only its spec tells of. */
+function volumesOf({ name }: ServiceSummary, mounts: readonly string[], all: readonly VolumeMark[]): Belonging[] {
+	const isOwn = (task: string): boolean => task.replace(/\.[^.]*$/, '') === name;
+	const own = all
+		.filter(({ users, lastUser, hasData }) => users.some(isOwn) || (hasData && isOwn(lastUser)))
+		.sort((a, b) => Number(b.users.length > 0) - Number(a.users.length > 0));
+	const alike = groupBy(own, (one) =>
+		JSON.stringify([one.kind === 'anonymous' ? '' : one.name, one.content, one.users.length > 0])
+	);
+	return [
+		...[...alike.values()].map((same): Belonging => {
+			const volume = same[0]!;
+			return { kind: 'volume', name: volume.name, machines: [...new Set(same.map(({ machine }) => machine))], volume };
+		}),
+		...named(
+			'volume',
+			mounts.filter((source) => !own.some((one) => one.name === source))
+		)
+	];
+}
+
+function stacksOf(boxes: ReadonlyMap<string, AppBox>, links: readonly AppLink[], view: ClusterView): string[] {
+	const troubled = new Set(links.flatMap(({ failed, from, to }) => (failed > 0 ? boxes.get(to || from)!.stack : [])));
+	const changedAt = ({ id }: AppBox): number => view.changedAt.get(id) ?? 0;
+	const stacked = [...boxes.values()].filter(({ stack }) => stack !== '');
+	stacked.sort((a, b) => Number(troubled.has(b.stack)) - Number(troubled.has(a.stack)) || changedAt(b) - changedAt(a));
+	return [...new Set(stacked.map(({ stack }) => stack))];
+}

@@ -1,0 +1,243 @@
+import type { ServiceSummary } from '../../trace-events.ts';
+import type { ClusterView, SeenEvent } from '../cluster.ts';
+import { isEnded, isWanted } from '../task-states.ts';
+import {
+	append,
+	endLife,
+	enter,
+	exit,
+	foldDetail,
+	hasStarted,
+	start,
+	unroute,
+	waitOf,
+	type TaskLife,
+	type Wait
+} from './task-life.ts';
+import { logVisit, type VisitLog } from './visit-log.ts';
+
+/** The lives of tasks, with the updates and the visitors around them. */
+export interface Rollouts {
+	/** Of the latest event, which may be a detail that doesn't move the cluster's clock. */
+	now: number;
+	services: Map<string, ServiceLife>;
+	/** By the task's ID, and also by its container's. */
+	lives: Map<string, TaskLife>;
+	/** By node ID: when the leader `where` expects to hear from it, and when it gives up. */
+	heartbeats: Map<string, { where: string; due: number; until: number }>;
+	visits: Map<string, VisitLog>;
+}
+
+export interface ServiceLife {
+	/** By slot, or by node ID for a global service. Oldest first. */
+	slots: Map<number | string, TaskLife[]>;
+	updateState: string;
+	/** The service, each time that its update reached another state. */
+	milestones: { t: number; service: ServiceSummary }[];
+	/** Of its updates, each with the leader whose timer it is. */
+	waits: (Wait & { where: string })[];
+}
+
+const MOST_PER_SLOT = 16;
+const MOST_WAITS = 200;
+
+type EventOf<Type> = Extract<SeenEvent, { type: Type }>;
+
+export const noRollouts = (): Rollouts => ({
+	now: 0,
+	services: new Map(),
+	lives: new Map(),
+	heartbeats: new Map(),
+	visits: new Map()
+});
+
+/** @param before the cluster, which hasn't seen the event yet */
+export function foldRollouts(rollouts: Rollouts, event: SeenEvent, before: ClusterView): void {
+	const { t } = event;
+	const { lives, services } = rollouts;
+	rollouts.now = t;
+	switch (event.type) {
+		case 'life':
+			return foldLifeEvent(rollouts, event);
+		case 'visit':
+			return logVisit(rollouts.visits, event);
+		case 'task.state':
+		case 'task.gone':
+			return foldTask(rollouts, event, before);
+		case 'container': {
+			const life = lives.get(event.taskId);
+			if (!life) return;
+			life.container = event.id;
+			lives.set(event.id, life);
+			if (event.state === 'running') start(life, t);
+			else if (event.state === 'exited') exit(life, t, event.exitCode);
+			else if (event.state === 'removed') endLife(life, t, hasStarted(life) ? 'stopped' : 'dropped');
+			return;
+		}
+		case 'health': {
+			const life = lives.get(event.taskId);
+			// A program that has been told to stop fails its checks, too.
+			if (!life || event.status !== 'unhealthy' || !isWanted(life.task)) return;
+			life.fate = 'unhealthy';
+			life.output = event.output?.value ?? '';
+			return;
+		}
+		case 'restart': {
+			const life = lives.get(event.taskId);
+			if (life && event.why === 'node drained') life.isEvicted = true;
+			return;
+		}
+		case 'store.apply':
+			if (!event.leader) return;
+			for (const change of event.changes) {
+				if (change.kind !== 'service') continue;
+				if (change.op === 'put') foldService(serviceIn(rollouts, change.object.id), change.object, t);
+				else {
+					for (const slot of services.get(change.id)?.slots.values() ?? []) forget(rollouts, slot);
+					services.delete(change.id);
+				}
+			}
+			return;
+		case 'node.state':
+			if (event.node.state !== 'down' || event.was === 'down') return;
+			for (const life of new Set(lives.values())) {
+				if (life.task.nodeId !== event.node.id) continue;
+				unrouteLost(life, t, () => true);
+				const from = silentSince(rollouts, life);
+				if (from < t) append(life.waits, waitOf('unnoticed', from, t - from));
+			}
+			rollouts.heartbeats.delete(event.node.id);
+			return;
+		case 'machine':
+			if (event.power === 'off') losePower(rollouts, event, before);
+			if (event.power === 'off' || event.daemon === 'down') stopTimers(rollouts, event);
+			return;
+		case 'raft.role':
+		case 'raft.stop':
+			if (before.rafts.get(event.where)?.role === 'leader') stopTimers(rollouts, event);
+			return;
+		default:
+	}
+}
+
+/** From when on the managers count on a task without hearing from its node. It's in the future while all is well. */
+export function silentSince({ heartbeats }: Rollouts, { task, end, phases }: TaskLife): number {
+	if (!isWanted(task) || isEnded(task.state)) return Infinity;
+	return end?.why === 'power' ? end.t : Math.max(phases[0]!.t, heartbeats.get(task.nodeId)?.due ?? Infinity);
+}
+
+function serviceIn({ services }: Rollouts, id: string): ServiceLife {
+	if (!services.has(id)) services.set(id, { slots: new Map(), updateState: '', milestones: [], waits: [] });
+	return services.get(id)!;
+}
+
+const isPaused = ({ updateState }: ServiceLife): boolean => updateState.endsWith('paused');
+
+function foldService(known: ServiceLife, service: ServiceSummary, t: number): void {
+	if (service.updateState !== known.updateState && service.updateState !== '') append(known.milestones, { t, service });
+	known.updateState = service.updateState;
+	// A paused update's delays run on, but nothing follows them.
+	if (isPaused(known)) for (const wait of known.waits) wait.to = Math.min(wait.to, t);
+}
+
+function forget({ lives }: Rollouts, old: readonly TaskLife[]): void {
+	for (const { task, container } of old) for (const id of [task.id, container]) lives.delete(id);
+}
+
+function foldTask(rollouts: Rollouts, event: EventOf<'task.state' | 'task.gone'>, cluster: ClusterView): void {
+	const { task, t } = event;
+	const life = rollouts.lives.get(task.id) ?? (event.type === 'task.state' && begin(rollouts, event, cluster));
+	if (!life) return;
+	life.task = task;
+	life.machine = event.node || life.machine;
+	if (task.state === 'pending' && task.err !== '') life.pending = { why: task.err, to: Infinity };
+	else if (life.pending) life.pending.to = Math.min(life.pending.to, t);
+	// Of a real swarm, there may be no more to know than what its managers say.
+	if (task.state === 'running' && !hasStarted(life)) enter(life, 'started', t);
+	const isOver = isEnded(task.state) || event.type === 'task.gone';
+	if (!hasStarted(life) && (isOver || !isWanted(task))) endLife(life, t, 'dropped');
+	else if (isOver && life.container === '') endLife(life, t, 'stopped');
+	if (task.desired !== 'ready')
+		for (const wait of life.waits) if (wait.kind === 'restart') wait.to = Math.min(wait.to, t);
+}
+
+function begin(rollouts: Rollouts, { task, t }: EventOf<'task.state'>, cluster: ClusterView): TaskLife | undefined {
+	if (task.serviceId === '' || !isWanted(task) || isEnded(task.state)) return undefined;
+	const startsAt = cluster.startsAt.get(task.id) ?? 0;
+	const life: TaskLife = {
+		task,
+		machine: '',
+		container: '',
+		phases: [{ t, phase: 'waiting' }],
+		ports: 0,
+		routed: [],
+		senders: [],
+		checks: [],
+		waits: startsAt > t ? [waitOf('restart', t, startsAt - t)] : []
+	};
+	const { slots } = serviceIn(rollouts, task.serviceId);
+	const key = task.slot || task.nodeId;
+	const slot = [...(slots.get(key) ?? []), life];
+	const oldest = slot.findIndex(({ end }) => end);
+	if (slot.length > MOST_PER_SLOT) forget(rollouts, slot.splice(Math.max(0, oldest), 1));
+	slots.set(key, slot);
+	rollouts.lives.set(task.id, life);
+	return life;
+}
+
+function foldLifeEvent(rollouts: Rollouts, event: EventOf<'life'>): void {
+	const { t } = event;
+	if ('taskId' in event || 'container' in event) {
+		const life = rollouts.lives.get('taskId' in event ? event.taskId : event.container);
+		if (life) foldDetail(life, event, t);
+		return;
+	}
+	const { where } = event;
+	if (event.what === 'heartbeat')
+		rollouts.heartbeats.set(event.nodeId, { where, due: t + event.dueMs, until: t + event.ms });
+	else if (event.what === 'peer dropped') {
+		for (const life of rollouts.lives.values())
+			if (life.machine === event.machine) unrouteLost(life, t, (sender) => sender === where);
+	} else {
+		const known = rollouts.services.get(event.serviceId);
+		if (!known || isPaused(known)) return;
+		if (event.what === 'update over') cutShort(known.waits, where, t);
+		else append(known.waits, { ...waitOf(event.what, t, event.ms), where }, MOST_WAITS);
+	}
+}
+
+function cutShort(waits: ServiceLife['waits'], where: string, t: number): void {
+	for (const wait of waits) if (wait.where === where) wait.to = Math.min(wait.to, t);
+}
+
+/** A leader's timers end with its leadership. */
+function stopTimers({ services, heartbeats }: Rollouts, { where, t }: { where: string; t: number }): void {
+	for (const { waits } of services.values()) cutShort(waits, where, t);
+	for (const [nodeId, heartbeat] of heartbeats) if (heartbeat.where === where) heartbeats.delete(nodeId);
+}
+
+function losePower({ lives }: Rollouts, { where, t }: EventOf<'machine'>, { machines, partition }: ClusterView): void {
+	const side = partition.find((names) => names.includes(where));
+	const senders = [...machines.values()]
+		.filter(({ power, paused, daemon, swarm }) => power === 'on' && !paused && daemon === 'up' && swarm === 'active')
+		.map(({ name }) => name)
+		.filter((name) => side?.includes(name) ?? true);
+	for (const life of lives.values()) {
+		if (life.machine === where && !life.end) {
+			// One that hasn't started yet still can, if its machine comes back in time.
+			if (!hasStarted(life)) enter(life, 'waiting', t);
+			else {
+				life.senders = senders;
+				endLife(life, t, 'power');
+			}
+		}
+		unrouteLost(life, t, (sender) => sender === where);
+	}
+}
+
+/** A task without power gets requests until the last of the other machines has noticed. */
+function unrouteLost(life: TaskLife, t: number, hasStopped: (sender: string) => boolean): void {
+	if (life.senders.length === 0) return;
+	life.senders = life.senders.filter((sender) => !hasStopped(sender));
+	if (life.senders.length === 0) unroute(life, t);
+}

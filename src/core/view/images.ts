@@ -1,0 +1,40 @@
+import type { ImageName } from '../trace-events.ts';
+import { byName } from './by-name.ts';
+import type { ClusterView } from './cluster.ts';
+import { imageName, taskOfContainer } from './explain/names.ts';
+import { runningContainers } from './running.ts';
+
+/** The images on the machines and in the registries, as Replicas shows them on request. */
+export interface ImagesView {
+	/** By machine. Those that were built or pushed here come first. */
+	machines: ReadonlyMap<string, ImageName[]>;
+	registries: RegistryMark[];
+}
+
+export interface RegistryMark {
+	key: string;
+	/** Of its task or container; its address if it's on no machine. */
+	name: string;
+	/** '' for none. */
+	machine: string;
+	images: ImageName[];
+}
+
+export function imagesView({ images, machines }: ClusterView): ImagesView {
+	const running = [...machines.values()].flatMap((machine) =>
+		runningContainers(machine).flatMap((container) => {
+			const held = images.registries.get(container.id);
+			const name = taskOfContainer(container) || container.name;
+			return held ? [{ key: container.id, name, machine: machine.name, images: held }] : [];
+		})
+	);
+	const registries = [
+		...running,
+		...[...images.outside].map(([name, held]) => ({ key: name, name, machine: '', images: held }))
+	];
+	const rank = ({ repository, digest }: ImageName): number =>
+		/^[^/]*[.:][^/]*\//.test(repository) ? 0 : digest === '' ? 1 : 2;
+	const sorted = (names: ImageName[]): ImageName[] =>
+		[...names].reverse().sort((a, b) => rank(a) - rank(b) || byName(imageName(b), imageName(a)));
+	return { machines: new Map([...images.machines].map(([machine, names]) => [machine, sorted(names)])), registries };
+}

@@ -1,0 +1,141 @@
+import type { Hop, HopFailure, Party } from '../trace-events.ts';
+import type { ClusterView } from './cluster.ts';
+import type { JourneyView } from './fold/journeys.ts';
+import type { RequestView } from './fold/requests.ts';
+import { groupBy } from './group-by.ts';
+
+/** The requests to ports of machines since the step began. */
+export interface PortRequests {
+	/** The last one on each way, with the way's count. */
+	ways: JourneyView[];
+	/** The last ones that weren't visitors', newest first. */
+	recent: JourneyView[];
+	/** One for each site, which stands for its visitors. Failures come first. */
+	visits: JourneyView[];
+}
+
+const RECENT_SHOWN = 20;
+/** A failure stands for a site until so many visitors have come after it. */
+const FAILURE_VISITS = 8;
+/** One way stays in view as long as one of so many visitors takes it. */
+const STEADY_VISITS = 40;
+
+export function portRequests(view: ClusterView): PortRequests {
+	const services = [...(view.bestStore()?.services.values() ?? [])];
+	// A new service doesn't take over the requests of an earlier one with its name or its port.
+	const isCurrent = ({ service, port, failure }: Hop, t: number): boolean => {
+		if (service === '' && failure !== 'closed') return true;
+		const meant = services.find(({ name, ports }) =>
+			service ? name === service : ports.some(({ published }) => published === port)
+		);
+		return meant ? (view.createdAt.get(meant.id) ?? 0) <= t : service === '';
+	};
+	const counts = ({ by, hops, t }: JourneyView): boolean =>
+		by !== 'program' && hops[0]!.to?.kind === 'machine' && hops.every((hop) => isCurrent(hop, t));
+	const others = view.requests.filter(({ isFollowed, seqs }) => !isFollowed && seqs[0]! > view.step.seq).map(asJourney);
+	const ways = [...view.journeys.ways.values(), ...others].filter(counts);
+	const sites = groupBy(
+		ways.filter(({ by }) => by === 'visitor'),
+		({ site }) => site
+	);
+	return {
+		ways,
+		recent: [...view.journeys.recent, ...others]
+			.filter(counts)
+			.sort((a, b) => b.seq - a.seq)
+			.slice(0, RECENT_SHOWN),
+		visits: [...view.visitors.values()]
+			.filter(({ everyMs }, _, all) => everyMs > 0 || all.every((one) => one.everyMs === 0))
+			.reverse()
+			.flatMap(({ site, everyMs }) => (sites.has(site) ? typicalVisit(sites.get(site)!, everyMs, view) : []))
+			.sort((a, b) => Number(failureOf(b) !== undefined) - Number(failureOf(a) !== undefined))
+	};
+}
+
+export const failureOf = ({ hops, failedAt }: JourneyView): HopFailure | undefined => hops[failedAt ?? -1]?.failure;
+
+/** Visitors take another way each time. So that the picture can be read, it stays with one of those that end alike. */
+function typicalVisit(ways: readonly JourneyView[], everyMs: number, view: ClusterView): JourneyView {
+	const last = ways.at(-1)!;
+	const failed = ways.findLast((one) => failureOf(one) && last.t - one.t <= FAILURE_VISITS * everyMs);
+	const model = failed ?? last;
+	const shapeOf = (one: JourneyView): string =>
+		one.hops.map(({ service, failure, rule }) => [service, failure, rule]).join();
+	const alike = ways.filter(
+		(one) => last.t - one.t <= STEADY_VISITS * everyMs && shapeOf(one) === shapeOf(model) && !isPast(one, view)
+	);
+	return alike.sort((a, b) => (a.way < b.way ? -1 : 1))[0] ?? model;
+}
+
+/** Whether a service or a machine on its way has changed since, so that it might end differently now. */
+export function isPast({ hops, t }: JourneyView, view: ClusterView): boolean {
+	const services = [...(view.bestStore()?.services.values() ?? [])];
+	return hops.some(({ to, service, port, failure, isAnswered }) => {
+		const id = services.find(({ name }) => name === service)?.id ?? '';
+		if ((view.changedAt.get(id) ?? 0) > t) return true;
+		const machine = view.machines.get(to?.machine ?? '');
+		if (!to || !machine) return false;
+		if (failure === 'closed') return !machine.hasLostPorts && machine.ports.some((open) => open.port === port);
+		if (!isAnswered) return false;
+		const task = view.bestStore()?.tasks.get(to.taskId);
+		return machine.power === 'off' || (to.taskId !== '' && task?.state !== 'running');
+	});
+}
+
+/** The hops that lead from the sender to the failure, or else to the last one who was asked. */
+export function pathOf({ hops, failedAt }: JourneyView): Hop[] {
+	const path: Hop[] = [];
+	for (let at = failedAt ?? hops.findLastIndex(({ failure }) => !failure); at > 0;) {
+		const { from } = hops[at]!;
+		path.unshift(hops[at]!);
+		at = hops.slice(0, at).findLastIndex(({ to }) => to?.name === from.name && to.machine === from.machine);
+	}
+	return [hops[0]!, ...path];
+}
+
+/** Of other clients than curl, wget and the browser, and of a real swarm, there's only what the published port has seen. */
+function asJourney(request: RequestView): JourneyView {
+	const { n, at, client, to, port, service, rule, order, task, taskId, node, status, ms, text, stage } = request;
+	const machine = (name: string): Party => ({ kind: 'machine', name, machine: name, taskId: '', service: '' });
+	const outcome = { isAnswered: stage === 'answered', status };
+	const hops: Hop[] = [{ from: machine(client), to: machine(to), service: '', name: to, port, ...outcome }];
+	if (rule !== '') {
+		const name = task || (request.refusedBy?.task ?? service);
+		const receiver: Party = { kind: 'container', name, machine: node, taskId, service };
+		const target = request.refusedBy?.port ?? 0;
+		hops.push({
+			from: machine(to),
+			...(node && { to: receiver }),
+			service,
+			rule,
+			name: '',
+			port: target,
+			order,
+			...outcome
+		});
+	}
+	const failure = reasonOf(request);
+	if (failure) hops.at(-1)!.failure = failure;
+	return {
+		way: String(n),
+		count: outcome.isAnswered || failure ? 1 : 0,
+		by: 'command',
+		from: machine(client),
+		url: '',
+		host: to,
+		site: '',
+		hops,
+		...(failure && { failedAt: hops.length - 1 }),
+		status,
+		text,
+		ms,
+		t: at + ms,
+		seq: request.seqs[0]!
+	};
+}
+
+function reasonOf({ failure, refusedBy, status }: RequestView): HopFailure | undefined {
+	if (failure === '') return status >= 400 ? 'status' : undefined;
+	if (failure === 'refused') return refusedBy ? 'not listening' : 'closed';
+	return failure === 'no task' ? failure : 'no answer';
+}

@@ -1,0 +1,84 @@
+import type { Language } from '../../languages/table.ts';
+import { isOpen, type Flight, type IngressViewModel } from './ingress.ts';
+import type { TextTwin, TwinTable } from './twin.ts';
+import { WORDS } from './words/words.ts';
+
+/** What became of a request, and then each hop that takes some explaining. */
+export function storyOf(flight: Flight, language: Language): { headline: string; details: string[] } {
+	const words = WORDS[language].ingress;
+	const { path, failure, isWaiting } = flight;
+	const hops = path.slice(1).filter(({ to }) => to);
+	return {
+		headline: failure ? words.failed(flight, failure) : isWaiting ? words.waiting(flight) : words.answered(flight),
+		details: [...hops.map(words.hop), flight.isPast ? words.hasChanged : ''].filter((text) => text !== '')
+	};
+}
+
+export function portSentences({ ports, rows }: IngressViewModel, language: Language): string[] {
+	const nodes = rows.filter(({ nodeId }) => nodeId !== '').length;
+	return ports.map((port) =>
+		WORDS[language].ingress.published(port, port.nodes.filter(({ state }) => isOpen(state)).length, nodes)
+	);
+}
+
+/** The Ingress diagram as text. */
+export function ingressTwin(view: IngressViewModel, language: Language): TextTwin {
+	const { ingress: words, clock, space } = WORDS[language];
+	const { table } = words;
+	const tables: TwinTable[] = [
+		{
+			caption: table.caption,
+			head: table.head,
+			rows: view.last.map((flight) => ({
+				key: flight.key,
+				cells: [
+					String(flight.n ?? words.client(flight)),
+					`${flight.path[0]!.to!.name}:${flight.path[0]!.port}`,
+					words.answerOf(flight),
+					pathText(flight),
+					words.rule(flight),
+					clock(flight.t)
+				],
+				seq: flight.seq
+			}))
+		},
+		{
+			caption: table.ports,
+			head: table.portHead,
+			rows: view.ports.flatMap(({ port, nodes }, index) =>
+				nodes.map(({ machine, state, tasks }, i) => ({
+					key: index === 0 ? machine : `${machine} ${index}`,
+					cells: [
+						machine,
+						`${port} ${table.portState[state]}`,
+						tasks.map(({ name }) => name).join(', ') || words.noTask
+					],
+					seq: view.rows[i]!.seq
+				}))
+			)
+		},
+		{
+			caption: table.answers,
+			head: table.answerHead,
+			rows: view.stages
+				.flatMap(({ stops }) => stops.filter(({ count }) => count > 0))
+				.map(({ key, name, machine, count, task }) => ({ key, cells: [name, machine, String(count)], seq: task?.seq }))
+		}
+	];
+	const story = view.flight && storyOf(view.flight, language);
+	const sentences = [
+		...(view.ports.length > 0 ? portSentences(view, language) : [words.nothingPublished]),
+		...(view.requests > 0 ? [words.total(view.requests, view.failures)] : []),
+		...(story ? [story.headline, ...story.details] : [])
+	];
+	return { sentence: sentences.join(space), tables: tables.filter(({ rows }) => rows.length > 0) };
+}
+
+function pathText({ from: sender, path }: Flight): string {
+	const stops = path.flatMap(({ from, to, port, rule, name, service }) => [
+		...(rule === 'ingress' ? ['IPVS'] : []),
+		...(rule === 'ingress' && to && to.machine !== from.machine ? ['VXLAN'] : []),
+		to?.kind === 'machine' ? `${to.name}:${port}` : (to?.name ?? (name || service))
+	]);
+	return [sender.name, ...stops].join(' → ');
+}

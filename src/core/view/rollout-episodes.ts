@@ -1,0 +1,132 @@
+import type { ServiceSummary } from '../trace-events.ts';
+import { silentSince, type Rollouts, type ServiceLife } from './fold/rollouts.ts';
+import { hasStarted, phaseOf, waitOf, type TaskLife, type Wait } from './fold/task-life.ts';
+import { isWanted } from './task-states.ts';
+
+/** A time in which a service's tasks kept changing. While a timer is running, it ends in the future. */
+export interface Episode {
+	from: number;
+	to: number;
+	/** How much it matters. */
+	weight: number;
+}
+
+const WEIGHT = { routine: 0, update: 1, trouble: 2 } as const;
+/** After so long without a change, the next one begins another episode. */
+const QUIET_MS = 12_000;
+/** A task that's still starting after so long doesn't keep the time axis moving. */
+const PATIENCE_MS = 120_000;
+/** A heartbeat needs a moment to arrive. */
+const LATE_MS = 1000;
+
+/** It ended without having been asked to. A job's task is meant to. */
+export function hasDied({ end, task }: TaskLife): boolean {
+	if (end?.why === 'dropped') return task.state === 'rejected' || task.state === 'failed';
+	if (end?.why === 'exited') return end.code !== 0 || task.desired !== 'complete';
+	return end?.why === 'unhealthy' || end?.why === 'memory' || end?.why === 'interrupted';
+}
+
+/** Whether its tasks are only of use once they're listening. Of a real swarm, whose tasks are never `routed`, that isn't known. */
+export function isServer({ ports }: ServiceSummary, lives: readonly TaskLife[]): boolean {
+	const isPublished = ports.some(({ protocol }) => protocol === 'tcp');
+	return lives.some(
+		({ phases, routed, nextCheck }) =>
+			phases.some(({ phase }) => phase === 'listening') || (isPublished && (routed.length > 0 || nextCheck))
+	);
+}
+
+/** Those that are over, and those that are running. A healthy task's next check isn't waited for. */
+export function waitsOf(rollouts: Rollouts, life: TaskLife, now: number): Wait[] {
+	const waits = [...life.waits];
+	const { nextCheck, checks, end } = life;
+	const since = silentSince(rollouts, life);
+	const until = rollouts.heartbeats.get(life.task.nodeId)?.until ?? 0;
+	if (until > now && since + (end?.why === 'power' ? 0 : LATE_MS) <= now)
+		waits.push(waitOf('unnoticed', since, until - since));
+	const isChecked = !end && life.fate !== 'unhealthy' && phaseOf(life) !== 'stopping';
+	if (nextCheck && nextCheck.to > now && isChecked && checks.at(-1)?.result !== 'passed') waits.push(nextCheck);
+	return waits;
+}
+
+export const isByHand = ({ updateMessage }: ServiceSummary): boolean => updateMessage.startsWith('manually');
+
+/** Oldest first. Each update begins one of its own, and so does a power cut while all is calm. */
+export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: ServiceSummary, now: number): Episode[] {
+	const spans: (Episode & { role?: 'update' | 'completion' | 'power cut' })[] = [];
+	const add = (from: number, to: number, weight: number = WEIGHT.routine): void =>
+		void spans.push({ from, to, weight });
+	for (const { t, service: then } of known.milestones) {
+		const isAskedFor = then.updateState === 'updating' || (then.updateState === 'rollback_started' && isByHand(then));
+		const role = isAskedFor ? 'update' : then.updateState.endsWith('completed') && 'completion';
+		spans.push({ from: t, to: t, weight: WEIGHT.update, ...(role && { role }) });
+	}
+	for (const { from, to } of known.waits) add(from, to);
+	const listens = isServer(service, [...known.slots.values()].flat());
+	for (const slot of known.slots.values()) {
+		for (const [i, life] of slot.entries()) {
+			const { phases, checks, end } = life;
+			const born = phases[0]!.t;
+			if (end?.why === 'power') spans.push({ from: end.t, to: end.t, weight: WEIGHT.trouble, role: 'power cut' });
+			else if (end && hasDied(life)) add(i > 0 && hasDied(slot[i - 1]!) ? born : end.t, end.t, WEIGHT.trouble);
+			else if (end) add(end.t, end.t);
+			else if (!hasStarted(life) && life.task.err !== '') add(born, born, WEIGHT.trouble);
+			for (const [n, { t, phase }] of phases.entries()) {
+				const isBusy = phase === 'pulling' || (phase === 'started' && listens);
+				const until = phases[n + 1]?.t ?? end?.t ?? Math.min(now, t + PATIENCE_MS);
+				add(t, isBusy ? until : t);
+			}
+			for (const [n, { t, result }] of checks.entries()) {
+				const before = checks[n - 1];
+				add(
+					before?.result === 'passed' ? t : (before?.t ?? born),
+					t,
+					result === 'failed' ? WEIGHT.update : WEIGHT.routine
+				);
+			}
+			for (const { from, to, kind } of waitsOf(rollouts, life, now))
+				add(from, to, kind === 'unnoticed' ? WEIGHT.trouble : WEIGHT.routine);
+			for (const { to } of life.routed) if (to <= now) add(to, to);
+		}
+	}
+	const episodes: Episode[] = [];
+	let isCalm = true;
+	for (const { from, to, weight, role } of spans.sort((a, b) => a.from - b.from)) {
+		const last = episodes.at(-1);
+		const isNew = role === 'update' || (role === 'power cut' && (isCalm || last?.weight === WEIGHT.routine));
+		if (role) isCalm = role === 'completion';
+		if (!last || isNew || from > last.to + QUIET_MS) episodes.push({ from, to, weight });
+		else Object.assign(last, { to: Math.max(last.to, to), weight: Math.max(last.weight, weight) });
+	}
+	return episodes;
+}
+
+/** A replica's last task has died, and the managers have shut it down without a replacement. */
+export function isGivenUp({ slots }: ServiceLife, { mode, replicas }: ServiceSummary): boolean {
+	const empty = [...slots.values()].filter((slot) => !slot.some(({ task }) => isWanted(task)));
+	const isLast = (life: TaskLife): boolean =>
+		life.task.desired === 'shutdown' && (hasDied(life) || life.end?.why === 'power');
+	return mode === 'replicated' && slots.size - empty.length < replicas && empty.some((slot) => isLast(slot.at(-1)!));
+}
+
+/** A service that was given up doesn't change any more, but it competes for so long. */
+const GIVEN_UP_MS = 180_000;
+/** Episodes that ended within so long of the latest one compete with it. */
+const RECENT_MS = 30_000;
+/** The services of a stack are deployed one after the other. */
+const TOGETHER_MS = 5000;
+
+/** Of the services that changed last, the one in trouble, or else in an update; then the newest change, and the most tasks. */
+export function mostTelling<One extends { episode: Episode; size: number; isGivenUp: boolean }>(
+	all: One[],
+	stepAt: number
+): One | undefined {
+	const keepNear = (some: One[], score: (one: One) => number, slack = 0): One[] => {
+		const best = Math.max(...some.map(score));
+		return some.filter((one) => score(one) >= best - slack);
+	};
+	const ofStep = keepNear(all, ({ episode }) => Number(episode.to >= stepAt));
+	const recent = keepNear(ofStep, (one) => one.episode.to + (one.isGivenUp ? GIVEN_UP_MS : 0), RECENT_MS);
+	const weighty = keepNear(recent, ({ episode }) => episode.weight);
+	const newest = keepNear(weighty, ({ episode }) => episode.from, TOGETHER_MS);
+	return keepNear(newest, ({ size }) => size).at(-1);
+}

@@ -1,0 +1,334 @@
+import type { ServiceSummary, UpdatePace } from '../trace-events.ts';
+import { byName } from './by-name.ts';
+import type { ClusterView } from './cluster.ts';
+import type { Rollouts, ServiceLife } from './fold/rollouts.ts';
+import type { Ending, TaskLife, Wait } from './fold/task-life.ts';
+import type { VisitLog } from './fold/visit-log.ts';
+import {
+	episodesOf,
+	hasDied,
+	isByHand,
+	isGivenUp,
+	isServer,
+	mostTelling,
+	waitsOf,
+	type Episode
+} from './rollout-episodes.ts';
+import { templateKey, Versions } from './versions.ts';
+
+export interface RolloutViewModel {
+	/** It's a manager's view, which has no history. */
+	isHidden: boolean;
+	/** Names of those that can be chosen. */
+	services: string[];
+	rollout: Rollout | undefined;
+}
+
+/** One episode of one service. All times are virtual milliseconds. */
+export interface Rollout {
+	service: { id: string; name: string; seq: number | undefined };
+	/** When the episode began, and when the ones before and after it did. */
+	start: number;
+	earlier: number | undefined;
+	later: number | undefined;
+	/** The time that's shown. While it `isLive`, it ends now. */
+	from: number;
+	to: number;
+	isLive: boolean;
+	status: UpdateState | 'node lost' | 'given up' | 'looping' | 'died' | 'drained' | 'pending' | 'changing' | 'steady';
+	/** How many tasks were in service at `to`. */
+	running: number;
+	/** Those that were lost, or else drained. */
+	nodes: string[];
+	/** The task that says best what went wrong. */
+	culprit: LifeBar | undefined;
+	update: Update | undefined;
+	flags: { t: number; state: UpdateState }[];
+	/** The update's own. */
+	waits: Wait[];
+	rows: { key: string; name: string; bars: LifeBar[] }[];
+	/** Rows of a very large service that aren't shown. */
+	leftOut: number;
+	visitors: VisitorsRow[];
+}
+
+export type UpdateState =
+	'updating' | 'paused' | 'completed' | 'rollback_started' | 'rollback_paused' | 'rollback_completed';
+
+export interface Update extends UpdatePace {
+	/** Labels of versions. */
+	old: string[];
+	wanted: string;
+	hasCheck: boolean;
+	/** It's a rollback that somebody has asked for. */
+	isByHand: boolean;
+}
+
+/** 'starting': a server that isn't listening. 'running': a program that isn't expected to. */
+export type Phase = 'waiting' | 'pulling' | 'starting' | 'listening' | 'running' | 'stopping';
+
+export interface LifeBar {
+	id: string;
+	name: string;
+	machine: string;
+	/** '' if there's only one. */
+	version: string;
+	/** It doesn't have the version that the episode set out for. */
+	isOld: boolean;
+	phases: { phase: Phase; from: number; to: number }[];
+	routed: { from: number; to: number }[];
+	checks: TaskLife['checks'];
+	waits: Wait[];
+	end: Ending | undefined;
+	/** It has ended, and not in good order. */
+	isFailure: boolean;
+	/** Why it can't start, or what its health check printed. */
+	error: string;
+	seq: number | undefined;
+}
+
+export interface VisitorsRow extends Pick<VisitLog, 'served' | 'failures'> {
+	site: string;
+	failed: number;
+	/** The task at whose end most of them failed, after they had been waiting. */
+	cutBy: string | undefined;
+	/** The picture has come to rest, but they're failing now. */
+	isFailingNow: boolean;
+}
+
+/** What the learner has picked: a service's name, and a moment in one of its episodes. */
+export interface RolloutChoice {
+	service?: string | undefined;
+	at?: number | undefined;
+}
+
+/** What's shown before and after an episode, as a share of its length, and at least. */
+const MARGIN = { share: 0.14, ms: 4000 } as const;
+/** Of a restart loop, so many rounds are shown. */
+const MOST_ROUNDS = 7;
+/** What's less far apart happens at the same time. */
+export const MOMENT_MS = 1000;
+const MOST_ROWS = 60;
+const DEFAULT_PACE: UpdatePace = { parallelism: 1, delayMs: 0, order: 'stop-first' };
+
+interface Candidate {
+	service: ServiceSummary;
+	known: ServiceLife;
+	episodes: Episode[];
+	episode: Episode;
+	size: number;
+	isGivenUp: boolean;
+}
+
+/** @param clock the time, if it has moved on since the last event */
+export function rolloutView(cluster: ClusterView, clock = 0, choice: RolloutChoice = {}): RolloutViewModel {
+	const { rollouts } = cluster;
+	if (!rollouts) return { isHidden: true, services: [], rollout: undefined };
+	const now = Math.max(clock, rollouts.now);
+	const all = [...(cluster.bestStore()?.services.values() ?? [])].flatMap((service): Candidate[] => {
+		const known = rollouts.services.get(service.id);
+		if (!known?.slots.size) return [];
+		const episodes = episodesOf(rollouts, known, service, now);
+		return [
+			{
+				service,
+				known,
+				episodes,
+				episode: episodes.at(-1)!,
+				size: known.slots.size,
+				isGivenUp: isGivenUp(known, service)
+			}
+		];
+	});
+	const chosen = all.find(({ service }) => service.name === choice.service) ?? mostTelling(all, cluster.step.at);
+	const picked = chosen?.episodes.findLast(({ from }) => from <= (choice.at ?? now));
+	return {
+		isHidden: false,
+		services: all.map(({ service }) => service.name).sort(byName),
+		rollout: chosen && rolloutOf(cluster, rollouts, { ...chosen, episode: picked ?? chosen.episode }, now)
+	};
+}
+
+const bornAt = ({ phases }: TaskLife): number => phases[0]!.t;
+
+/** A replacement that a rollback or an update made needless at once. It would only be an empty lane. */
+const isFleeting = (life: TaskLife): boolean =>
+	life.end?.why === 'dropped' && !hasDied(life) && life.end.t - bornAt(life) < MOMENT_MS;
+
+/** The time to show. It stops growing a little after the last change, so that the episode stays readable. */
+function windowOf({ known, episodes, episode }: Candidate, now: number) {
+	const index = episodes.indexOf(episode);
+	const later = episodes[index + 1]?.from;
+	const slots = [...known.slots.values()].map((slot) => slot.map(bornAt).filter((t) => t <= episode.to));
+	const first = Math.max(episode.from, ...slots.map((births) => births.at(-MOST_ROUNDS) ?? 0));
+	const margin = Math.max(1, Math.round(((episode.to - first) * MARGIN.share) / MARGIN.ms)) * MARGIN.ms;
+	const to = Math.min(now, episode.to + margin, (later ?? Infinity) - 1);
+	const from = first > episode.from ? first : Math.max(episodes[0]!.from, first - margin);
+	return { start: episode.from, earlier: episodes[index - 1]?.from, later, from, to, isLive: to === now };
+}
+
+function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidate, now: number): Rollout {
+	const { service, known } = candidate;
+	const window = windowOf(candidate, now);
+	const { start, from, to } = window;
+	const isShown = (life: TaskLife): boolean =>
+		!isFleeting(life) && bornAt(life) <= to && (life.end?.t ?? Infinity) >= Math.max(from, start);
+	const all = [...known.slots.values()].flat();
+	const lives = all.filter(isShown).sort((a, b) => bornAt(a) - bornAt(b));
+	const milestones = known.milestones.filter(({ t }) => t >= start && t <= to);
+	const aim = milestones[0]?.service;
+	const wanted = templateKey(aim ?? lives.at(-1)?.task ?? service);
+	const labelOf = labelsOf(service, lives);
+	const started = isServer(service, all) ? 'starting' : 'running';
+	const inView = <Span extends { from: number; to: number }>(spans: readonly Span[]): Span[] =>
+		spans.filter((span) => span.to >= from && span.from <= to).map((span) => ({ ...span }));
+	const clipped = <Span extends { from: number; to: number }>(spans: readonly Span[]): Span[] =>
+		inView(spans).map((span) => ({ ...span, from: Math.max(from, span.from), to: Math.min(to, span.to) }));
+	const shortName = service.stack ? service.name.replace(`${service.stack}_`, '') : service.name;
+
+	const barOf = (life: TaskLife): LifeBar => {
+		const { task, machine, phases } = life;
+		const end = life.end && life.end.t <= to ? life.end : undefined;
+		const pending = !end && life.pending && life.pending.to > to ? life.pending.why : '';
+		const isRefused = end?.why === 'dropped' && hasDied(life);
+		return {
+			id: task.id,
+			name: task.slot > 0 ? `${shortName}.${task.slot}` : shortName,
+			machine: pending && task.slot > 0 ? '' : machine,
+			version: labelOf(life),
+			isOld: templateKey(task) !== wanted,
+			phases: clipped(
+				phases.map(({ t, phase }, i) => ({
+					phase: phase === 'started' ? started : phase,
+					from: t,
+					to: phases[i + 1]?.t ?? end?.t ?? to
+				}))
+			),
+			routed: clipped(life.routed),
+			checks: life.checks.filter(({ t }) => t >= from && t <= to),
+			waits: inView(waitsOf(rollouts, life, now)),
+			end,
+			isFailure: end !== undefined && (hasDied(life) || end.why === 'power' || end.why === 'killed'),
+			error: isRefused ? task.err : end?.why === 'unhealthy' ? (life.output ?? '') : pending,
+			seq: cluster.seqOf(`task ${task.id}`)
+		};
+	};
+	const rows = [...known.slots]
+		.map(([key, slot]) => ({ key, bars: slot.filter(isShown).map(barOf) }))
+		.filter(({ bars }) => bars.length > 0)
+		.map(({ key, bars }) => ({ key: String(key), name: bars[0]![typeof key === 'number' ? 'name' : 'machine'], bars }))
+		.sort((a, b) => byName(a.name, b.name));
+	const bars = rows.flatMap((row) => row.bars);
+	const changedAt = (row: (typeof rows)[number]): number => row.bars.at(-1)!.end?.t ?? row.bars.at(-1)!.phases[0]!.from;
+	const kept = new Set([...rows].sort((a, b) => changedAt(b) - changedAt(a)).slice(0, MOST_ROWS));
+	const flags = milestones.map(({ t, service: then }) => ({ t, state: then.updateState as UpdateState }));
+	const culprit = culpritOf(bars);
+	// A change of the service that replaces nothing clears its update's state.
+	const isStuck = window.later === undefined && service.updateState.endsWith('paused');
+	const state = isStuck ? (service.updateState as UpdateState) : flags.at(-1)?.state;
+	const isOvertaken = culprit?.end && culprit.end.why !== 'killed' && culprit.end.t > (flags.at(-1)?.t ?? 0);
+	const holds = state?.endsWith('completed')
+		? !isOvertaken
+		: window.later !== undefined || state === service.updateState;
+	const isLeftDead = candidate.isGivenUp && window.later === undefined;
+	const lost = bars.filter((bar) => bar.end?.why === 'power' || isUnheard(bar));
+	const troubled = lost.length > 0 ? lost : lives.filter(({ isEvicted }) => isEvicted);
+	return {
+		...window,
+		service: { id: service.id, name: service.name, seq: cluster.seqOf(`service ${service.id}`) },
+		status: state && holds ? state : isLeftDead ? 'given up' : statusOf(rows, culprit, lives),
+		running: bars.filter(isUp).length,
+		nodes: [...new Set(troubled.map(({ machine }) => machine))].sort(byName),
+		culprit,
+		update: aim && updateOf(aim, bars, lives),
+		flags: flags.filter(({ t }) => t >= from),
+		waits: inView(known.waits.filter((wait) => wait.from >= start && wait.to > wait.from)),
+		rows: rows.filter((row) => kept.has(row)),
+		leftOut: rows.length - kept.size,
+		visitors: sitesOf(cluster, service).flatMap((site): VisitorsRow[] => {
+			const log = rollouts.visits.get(site);
+			const served = clipped(log?.served ?? []);
+			// Earlier ones belong to the episode before.
+			const failures = (log?.failures ?? []).filter(({ t }) => t >= Math.max(from, start) && t <= to);
+			if (served.length + failures.length === 0) return [];
+			const { tally, everyMs } = cluster.visitors.get(site)!;
+			const isLater = (log?.failures.at(-1)?.t ?? 0) > to && window.later === undefined;
+			const failed = failures.length;
+			return [
+				{
+					site,
+					served,
+					failures,
+					failed,
+					cutBy: cutBy(failures, bars),
+					isFailingNow: isLater && everyMs > 0 && tally.isFailing
+				}
+			];
+		})
+	};
+}
+
+function cutBy(failures: VisitLog['failures'], bars: readonly LifeBar[]): string | undefined {
+	const failedAt = (end: Ending): number =>
+		failures.filter(({ t, ms }) => ms > MOMENT_MS && Math.abs(t - end.t) < MOMENT_MS / 2).length;
+	const cutters = bars.filter(({ end }) => end && failedAt(end) > 0);
+	return cutters.reduce((sum, { end }) => sum + failedAt(end!), 0) > failures.length / 2 ? cutters[0]!.name : undefined;
+}
+
+function labelsOf(service: ServiceSummary, lives: readonly TaskLife[]): (life: TaskLife) => string {
+	// An update that's over is drawn with the labels that it had while it was running.
+	const versions = new Versions(
+		{ ...service, updateState: 'updating' },
+		lives.map(({ task }) => task)
+	);
+	return ({ task }) => versions.labelOf(task);
+}
+
+const isUp = ({ end, phases }: LifeBar): boolean => !end && ['listening', 'running'].includes(phases.at(-1)!.phase);
+
+export const isUnheard = ({ waits }: LifeBar): boolean => waits.some(({ kind }) => kind === 'unnoticed');
+
+function culpritOf(bars: readonly LifeBar[]): LifeBar | undefined {
+	const failures = bars.filter(({ isFailure }) => isFailure).sort((a, b) => b.end!.t - a.end!.t);
+	return (
+		bars.find(({ end, error }) => !end && error !== '') ??
+		failures.find(({ end, isOld }) => end!.why === 'power' || (end!.why !== 'killed' && !isOld)) ??
+		bars.find(isUnheard) ??
+		failures.find(({ end }) => end!.why === 'killed')
+	);
+}
+
+function statusOf(rows: Rollout['rows'], culprit: LifeBar | undefined, lives: readonly TaskLife[]): Rollout['status'] {
+	const deaths = rows.map(({ bars }) => bars.filter(({ isFailure, end }) => isFailure && end?.why !== 'killed').length);
+	if (culprit && (culprit.end?.why === 'power' || isUnheard(culprit))) return 'node lost';
+	if (culprit && !culprit.end) return 'pending';
+	if (deaths.some((count) => count > 0)) return deaths.some((count) => count > 1) ? 'looping' : 'died';
+	const bars = rows.flatMap((row) => row.bars);
+	const isLeaving = (id: string): boolean => bars.some((bar) => bar.id === id && !isUp(bar));
+	if (lives.some(({ isEvicted, task }) => isEvicted && isLeaving(task.id))) return 'drained';
+	return bars.every((bar) => bar.end || isUp(bar)) ? 'steady' : 'changing';
+}
+
+function updateOf(aim: ServiceSummary, bars: readonly LifeBar[], lives: readonly TaskLife[]): Update {
+	const isChecked = lives.some(({ task, nextCheck }) => nextCheck && templateKey(task) === templateKey(aim));
+	return {
+		...((aim.updateState.startsWith('rollback') ? aim.rollbackConfig : aim.updateConfig) ?? DEFAULT_PACE),
+		old: [...new Set(bars.filter(({ isOld }) => isOld).map(({ version }) => version))],
+		wanted: bars.find(({ isOld }) => !isOld)?.version ?? '',
+		hasCheck: isChecked || Boolean(aim.settings?.value.healthcheck),
+		isByHand: isByHand(aim)
+	};
+}
+
+/** The sites on the service's own ports. Without any, it may be behind a proxy or another service, so all of them count. */
+function sitesOf({ visitors }: ClusterView, { ports }: ServiceSummary): string[] {
+	const sites = [...visitors.keys()];
+	const portOf = (site: string): number => Number(/(?:^|:)(\d+)(?:\/|$)/.exec(site)?.[1] ?? 80);
+	const own = sites.filter((site) => ports.some(({ published }) => published === portOf(site)));
+	return own.length > 0 ? own : sites;
+}
+
+/** The timer that runs out next, if any is running. */
+export function nextWait(waits: readonly Wait[], { to, isLive }: Rollout): Wait | undefined {
+	return isLive ? waits.filter((wait) => wait.to > to).sort((a, b) => a.to - b.to)[0] : undefined;
+}

@@ -1,0 +1,155 @@
+import type { ConnectionLeg, Destination, Journey, Leg } from '../sim/journey.ts';
+import type { Net } from '../sim/net.ts';
+import type { Hop, HopFailure, Party, ServiceSummary } from '../trace-events.ts';
+import type { ClusterView } from '../view/cluster.ts';
+
+/** Docker's API and NFS: what goes there is no request to an application. */
+const OTHER_PORTS = /^tcp\/(2375|2376|2049|111)$/;
+const HOPS_MAX = 16;
+const TEXT_MAX = 60;
+const URL_MAX = 200;
+
+/** Tells the trace which way a request has gone, and where it has failed. */
+export function reportJourney(journey: Journey, net: Net, view: ClusterView): void {
+	const legs = legsOf(journey);
+	const [first] = legs;
+	if (!first) return;
+	const { by, visit, isOver } = journey;
+	const all = legs.map((leg, i): Hop => {
+		const hop = hopOf(leg, view);
+		// A published port only passes on what happens behind it.
+		const isPassedOn = leg.kind === 'machine' && legs[i + 1]?.rule !== undefined;
+		const failure = isOver && !isPassedOn ? obstacleOn(leg, hop, net, view) : undefined;
+		return failure ? { ...hop, failure } : hop;
+	});
+	const hops = [...new Map(all.map((hop) => [keyOf(hop), hop])).values()].slice(0, HOPS_MAX);
+	const { from, name, status, isAnswered } = hops[0]!;
+	const { question = '', answer = '', state = '' } = 'state' in first ? first : {};
+	const isThrough = isAnswered || (by === 'program' && state === 'connected');
+	const isFine = status > 0 ? status < 400 : isThrough && !hops.at(-1)!.failure;
+	const failedAt = !isOver || (visit?.isServed ?? isFine) ? undefined : blame(hops);
+	const url = journey.url.replace(/\/\/[^/]*@/, '//').slice(0, URL_MAX);
+	const host = (/^host: *([^\s:]{1,200})/im.exec(question) ?? /\/\/([^/:]+)/.exec(url))?.[1] ?? name;
+	const site = visit?.site ?? '';
+	const way = [by, site, host, failedAt, ...hops.map(keyOf)].join('|');
+	net.sim.trace.emit({
+		type: 'journey',
+		way,
+		count: isOver ? (view.journeys.ways.get(way)?.count ?? 0) + 1 : 0,
+		by,
+		from,
+		url,
+		host,
+		site,
+		hops,
+		...(failedAt !== undefined && { failedAt }),
+		status,
+		text: status > 0 ? gistOf(answer) : '',
+		ms: net.sim.now - journey.begunAt
+	});
+}
+
+/** Of a visitor who was redirected, only the last request. */
+function legsOf({ legs, by, publicNames }: Journey): Leg[] {
+	if (OTHER_PORTS.test(legs[0]?.key ?? '')) return [];
+	const start = by === 'visitor' ? legs.findLastIndex(({ from }) => from === legs[0]!.from) : 0;
+	return legs
+		.slice(start)
+		.filter((leg) => (leg.kind === 'unknown name' ? !publicNames.includes(leg.name) : !OTHER_PORTS.test(leg.key)));
+}
+
+const idOf = (party: Party | undefined): string => (party ? party.taskId || `${party.name}@${party.machine}` : '');
+
+const keyOf = ({ from, to, service, name, port, status, failure }: Hop): string =>
+	[idOf(from), to ? idOf(to) : service, name, port, status, failure].join(' ');
+
+/** A page's title, or else its first line. */
+function gistOf(answer: string): string {
+	const body = answer.slice(answer.indexOf('\r\n\r\n') + 4, 2000);
+	return ((/<(?:title|h1)>([^<]+)/i.exec(body) ?? /(\S.*)/.exec(body))?.[1] ?? '').trim().slice(0, TEXT_MAX);
+}
+
+function hopOf(leg: Leg, view: ClusterView): Hop {
+	const { rule, order } = leg;
+	const to = 'state' in leg ? partyOf(leg.kind === 'container' ? leg : leg.machine, view) : undefined;
+	const from = partyOf(leg.sender ?? leg.from, view);
+	return {
+		from,
+		...(to && { to }),
+		service: to?.service ?? (leg.kind === 'no task' ? leg.service : (meantBy(leg, from, view)?.name ?? '')),
+		...(rule && { rule }),
+		name: rule ? '' : (leg.asked ?? to?.name ?? ''),
+		port: Number(/\d+$/.exec(leg.key)),
+		...(order && { order }),
+		isAnswered: 'state' in leg && leg.state === 'answered',
+		status: 'state' in leg ? leg.status : 0
+	};
+}
+
+function partyOf(who: Destination | string, view: ClusterView): Party {
+	if (typeof who === 'string') {
+		const isInside = view.machines.has(who);
+		return { kind: isInside ? 'machine' : 'outside', name: who, machine: isInside ? who : '', taskId: '', service: '' };
+	}
+	const { name, machine, taskId } = who;
+	// A plain container on an overlay network has a task too, which only connects it.
+	const service = taskId === '' || view.bestStore()?.tasks.get(taskId)?.connects ? '' : name.replace(/\.[^.]*$/, '');
+	return { kind: 'container', name, machine, taskId: service && taskId, service };
+}
+
+/** The service that has a name or an address. Several stacks may have a `db`: a task means the one of its own stack. */
+function meantBy(leg: Leg, from: Party, view: ClusterView): ServiceSummary | undefined {
+	const store = view.bestStore();
+	if (!store) return undefined;
+	const services = [...store.services.values()];
+	if (leg.kind === 'no route') {
+		const task = [...store.tasks.values()].findLast(({ networks }) =>
+			networks?.some(({ address }) => address === leg.address)
+		);
+		return services.find(
+			({ id, networks }) => id === task?.serviceId || networks?.some(({ vip }) => vip === leg.address)
+		);
+	}
+	const wanted = leg.asked?.replace(/^tasks\./, '') ?? '';
+	const named = services.filter(
+		({ name, networks }) => name === wanted || networks?.some(({ aliases }) => aliases.includes(wanted))
+	);
+	const own = named.find(({ name }) => name.split('_')[0] === from.service.split('_')[0]);
+	return own ?? (named.length === 1 ? named[0] : undefined);
+}
+
+function obstacleOn(leg: Leg, hop: Hop, net: Net, view: ClusterView): HopFailure | undefined {
+	if ('state' in leg) return obstacleAt(leg, net, view);
+	const meant = leg.kind === 'no task' ? undefined : meantBy(leg, hop.from, view);
+	if (!meant) return leg.kind;
+	const shared = (meant.networks ?? []).filter(({ id }) => leg.networks?.includes(id));
+	if (shared.length === 0) return 'no common network';
+	const tasks = [...view.bestStore()!.tasks.values()];
+	return tasks.some(({ serviceId, state }) => serviceId === meant.id && state === 'running') ? leg.kind : 'no task';
+}
+
+function obstacleAt(leg: ConnectionLeg, net: Net, view: ClusterView): HopFailure | undefined {
+	const { from, machine, key, state, refusal } = leg;
+	if (refusal || state === 'answered') return refusal;
+	const there = view.machines.get(machine);
+	const isBlocked = net.isBlocked(machine, key) || (leg.kind === 'container' && net.isBlocked(from, key));
+	if (!net.canReach(from, machine) || there?.paused || (isBlocked && from !== machine)) return 'unreachable';
+	if (leg.kind === 'machine') return state === 'refused' ? 'closed' : undefined;
+	const container = [...(there?.containers.values() ?? [])].find(
+		({ taskId, name }) => name === leg.name || (taskId !== '' && taskId === leg.taskId)
+	);
+	if (container?.state !== 'running' && container?.state !== 'paused') return 'ended';
+	return state === 'refused' ? 'not listening' : undefined;
+}
+
+/** Finds the hop that made a request fail, and marks it. What's furthest behind the proxies counts: a 502 is only the symptom. */
+function blame(hops: Hop[]): number {
+	const obstacle = hops.findLastIndex(({ failure }) => failure);
+	if (obstacle >= 0) return obstacle;
+	const { status } = hops[0]!;
+	const silent = hops.findLastIndex(({ isAnswered }) => !isAnswered);
+	const isSilent = silent >= 0 && (status === 0 || status >= 502);
+	const at = isSilent ? silent : hops.findLastIndex((hop) => hop.status === status);
+	hops[at]!.failure = isSilent ? 'no answer' : status >= 400 ? 'status' : 'content';
+	return at;
+}

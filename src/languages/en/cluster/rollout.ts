@@ -1,0 +1,126 @@
+import type { Wait } from '../../../core/view/fold/task-life.ts';
+import type { LifeBar, Rollout, Update, VisitorsRow } from '../../../core/view/rollout.ts';
+import { THIN } from '../../../core/view/words/common.ts';
+import { batch, count, listSome } from './phrases.ts';
+
+const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(ms < 1000 ? 1 : 0))}${THIN}s`;
+
+export const rollout = {
+	name: 'Rollout diagram',
+	empty: { title: 'No tasks yet', text: 'Create a service to see its tasks start and stop over time.' },
+	hidden: {
+		title: "Managers don't have this timeline",
+		text: "They only store each task's latest state. You'll see it in the view of the whole swarm, or in an incident's debrief."
+	},
+	choose: { service: 'Service', automatic: 'Latest change', earlier: 'Earlier change', later: 'Later change' },
+	about: (name: string, text: string): string => `${name}: ${text}`,
+	status: ({ status, running, update, nodes }: Rollout): string =>
+		({
+			updating: 'Updating',
+			paused: 'Update paused because a new task failed',
+			completed: 'Update completed',
+			rollback_started: update?.isByHand ? 'Rolling back on request' : 'Update failed, rolling back',
+			rollback_paused: 'Rollback paused because a task failed',
+			rollback_completed: update?.isByHand ? 'Rolled back on request' : 'Update failed and was rolled back',
+			'node lost': `Lost ${listSome(nodes)}, ${count(running, 'task is', 'tasks are')} running`,
+			'given up': 'A task has ended, and the restart policy allows no replacement',
+			looping: 'Tasks keep ending and being replaced',
+			died: 'A task has ended unexpectedly',
+			drained: `Draining ${listSome(nodes)} stops the tasks there`,
+			pending: 'Waiting for a suitable node',
+			changing: `${count(running, 'task is', 'tasks are')} ready`,
+			steady: `${count(running, 'task is', 'tasks are')} running`
+		})[status],
+	update: ({ old, wanted, parallelism, delayMs, order, hasCheck }: Update): string =>
+		`${wanted && old.length > 0 ? `${old.join(', ')} → ${wanted}, ` : ''}${batch(parallelism)}, ${delayMs > 0 ? `delay ${seconds(delayMs)}, ` : ''}${order}, ${hasCheck ? 'with a' : 'no'} health check`,
+	cause({ name, version, machine, end, error, isFailure }: LifeBar): string {
+		const who = version ? `${name} (${version})` : name;
+		if (!end && error) return `${who} can't be scheduled: ${error}`;
+		if (!end || !isFailure) return `The managers stopped getting heartbeats from ${machine}`;
+		return {
+			power: `${machine} lost power. The swarm only replaces its tasks once it has marked the node Down`,
+			killed: `${who} was still running at the end of its grace period, so it was killed`,
+			unhealthy: `${who} failed its health checks${error && `: ${error}`}`,
+			memory: `${who} ran out of memory and was killed (exit ${end.code})`,
+			dropped: `${who} couldn't start: ${error}`,
+			exited: `The program in ${who} exited with code ${end.code}`,
+			interrupted: `${who} was stopped on ${machine}, though the managers hadn't asked for that`,
+			stopped: ''
+		}[end.why];
+	},
+	bar: ({ version, machine }: LifeBar): string => (machine ? `${version} on ${machine}`.trim() : version),
+	/** Longest wording first, as in `wait`. */
+	ending: ({ end, machine, isFailure }: LifeBar): string[] =>
+		({
+			interrupted: ['stopped on its node', 'stopped'],
+			stopped: ['stopped'],
+			killed: ['killed after its grace period', 'killed'],
+			exited: [`exited with code ${end!.code}`, `exit ${end!.code}`],
+			unhealthy: ['stopped as unhealthy', 'unhealthy'],
+			memory: ['out of memory', 'OOM'],
+			power: [`${machine} lost power`, 'no power'],
+			dropped: isFailure ? ["couldn't start"] : ['never started']
+		})[end!.why],
+	wait({ kind, ms }: Wait): string[] {
+		const names = {
+			delay: ['delay'],
+			monitor: ['monitoring', 'monitor'],
+			grace: ['grace period', 'grace'],
+			restart: ['restart delay', 'delay'],
+			unnoticed: ['managers wait for a heartbeat:', 'unnoticed for', 'unnoticed'],
+			check: ['interval']
+		}[kind];
+		return [...names.map((name) => `${name} ${seconds(ms)}`), seconds(ms)];
+	},
+	countdown: (kind: Wait['kind'], left: number, machine: string): string =>
+		`${
+			{
+				delay: 'Delay ends',
+				monitor: 'Monitoring ends',
+				grace: 'Grace period ends',
+				restart: 'Restart delay ends',
+				unnoticed: `Marking ${machine} Down`,
+				check: 'Next health check'
+			}[kind]
+		} in ${left}${THIN}s`,
+	flags: {
+		updating: 'Started',
+		paused: 'Paused',
+		completed: 'Completed',
+		rollback_started: 'Rollback',
+		rollback_paused: 'Rollback paused',
+		rollback_completed: 'Rolled back'
+	},
+	legend: {
+		waiting: 'waiting',
+		pulling: 'pulling',
+		starting: 'not listening yet',
+		listening: 'listening',
+		running: 'running',
+		old: 'previous version',
+		stopping: 'stopping',
+		routed: 'gets requests',
+		passed: 'check passed',
+		failed: 'check failed',
+		ignored: 'check failed in start period'
+	},
+	markedDown: (machine: string): string => `${machine} marked Down`,
+	pending: 'Pending: no suitable node',
+	cutBy: (task: string): string => `they were still in progress when ${task} ended`,
+	updateRow: 'Update',
+	now: 'now',
+	settled: 'no changes since',
+	tick: (ms: number, inMinutes: boolean): string => (inMinutes ? `${ms / 60_000}${THIN}min` : seconds(ms)),
+	failed: ({ failed, isFailingNow }: VisitorsRow): string =>
+		`${failed === 0 ? 'No requests' : count(failed, 'request')} failed${isFailingNow ? (failed > 0 ? ', and more later' : ', but they do now') : ''}`,
+	leftOut: (rows: number): string => `${count(rows, "more replica isn't", "more replicas aren't")} shown`,
+	look: (time: string): string => `Go back to ${time}`,
+	tables: {
+		tasks: {
+			caption: 'Tasks over time',
+			head: ['Task', 'Version and node', 'What happened', 'Got requests', 'Health checks']
+		},
+		update: { caption: 'The update', head: ['Time', 'What happened'] },
+		visitors: { caption: 'Visitors in this time', head: ['Site', 'Result', 'When', 'Main reason'] }
+	}
+};

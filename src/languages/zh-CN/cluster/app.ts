@@ -1,0 +1,106 @@
+import type { HopFailure } from '../../../core/trace-events.ts';
+import type { AppFailure } from '../../../core/view/app-traffic.ts';
+import type { AppBox } from '../../../core/view/app.ts';
+import type { Words } from '../../en/cluster.ts';
+import { list, listSome } from './phrases.ts';
+
+const REASONS: Record<HopFailure, string> = {
+	closed: '端口未开放',
+	'no task': '没有任务运行',
+	unreachable: '节点不可达',
+	'not listening': '端口无人监听',
+	ended: '任务已停止',
+	'no common network': '不在同一网络',
+	'unknown name': '名称无法解析',
+	'no route': '地址不可达',
+	'no proxy route': '没有路由',
+	'no server': '没有可用后端',
+	'refused login': '登录被拒绝',
+	status: '错误',
+	content: '页面不对',
+	'no answer': '没有响应'
+};
+
+const reason = ({ why, status, network }: AppFailure): string =>
+	network ? '用错了网络' : why === 'status' ? `${REASONS.status} ${status}` : REASONS[why];
+
+const isOn = ({ name, networks }: AppBox): string =>
+	networks.length > 0 ? `${name} 只接入了 ${list(networks)}` : `${name} 没有接入任何网络`;
+
+export const app: Words['app'] = {
+	name: '应用图',
+	empty: { title: '还没有服务', text: '可以启动一个应用的所有服务。' },
+	outside: (hasVisitors) => (hasVisitors ? '访客' : '客户端'),
+	nobody: '无',
+	stack: 'Stack',
+	folded: (services) => `stack，${services} 个服务`,
+	container: (machine) => `${machine} 上的容器`,
+	task: { running: '运行中', done: '已完成', waiting: '未运行' },
+	kinds: { secret: 'secret', config: 'config', volume: '挂载' },
+	stored: (machines, facts) => `${machines.length > 2 ? `${machines.length} 个节点` : list(machines)}：${facts}`,
+	requests: (n) => `${n} 次请求`,
+	failed: (n, all) => (n === all ? `${n} 次失败` : `${n}/${all} 次失败`),
+	link: (from, to) => `${from} → ${to}`,
+	reason,
+	failure({ why, name, port, machine, network, status, site }, sender, receiver) {
+		const from = sender.name ? `${sender.name} ` : '客户端';
+		const to = receiver?.name ?? (machine || name);
+		switch (why) {
+			case 'closed':
+				return `${machine} 的 ${port} 端口没有开放。`;
+			case 'no task':
+				return `${to} 没有正在运行的任务，无法处理请求。`;
+			case 'unreachable':
+				return `发往 ${receiver?.name ?? name} 的请求到不了 ${machine}。`;
+			case 'not listening':
+				return `${to} 正在运行，但里面没有程序监听 ${port} 端口。`;
+			case 'ended':
+				return `请求发给了 ${to} 一个已经停止的容器。`;
+			case 'no common network':
+				return `${from}连不上 ${to}：${receiver && sender.kind === 'service' ? `${isOn(sender)}，而 ${isOn(receiver)}` : '两者不在同一个网络里'}。`;
+			case 'unknown name':
+				return `${from}要连接“${name}”，但它所在的网络里没有这个名称。`;
+			case 'no route':
+				return network
+					? `${from}想通过 ${network} 连接 ${to}，但 ${isOn(sender)}。`
+					: `${from}正在连接 ${name}，但这个地址没有响应。`;
+			case 'no proxy route':
+				return `${receiver ? `${to} 的标签里写了路由，但 ` : ''}${from}没有 ${name} 的路由。`;
+			case 'no server':
+				return `${from}没有能处理 ${name} 的后端。`;
+			case 'refused login':
+				return `${from}连上了 ${to}，但用户名或密码被拒绝。`;
+			case 'status':
+				return `${to} ${site && `对 ${site} `}返回了 ${status} 错误。`;
+			case 'content':
+				return `${to} 有响应，但不是${site && ` ${site} 的`}访客想看的页面。`;
+			case 'no answer':
+				return `发往 ${to} 的请求没有得到响应。`;
+		}
+	},
+	outcome: ({ count, outcome, why }) =>
+		`${count} 次请求失败${outcome >= 400 && why !== 'status' ? `，状态码 ${outcome}` : ''}。`,
+	earlier: (failure, n, to) =>
+		`此前有 ${n} 次发往 ${to} 的请求失败（${n > failure.count ? '最后一次：' : ''}${reason(failure)}）。`,
+	hasSecrets: (name, secrets) => `${name} 使用的 secret 是 ${listSome(secrets).trimEnd()}。`,
+	onWorker: (name, machine) => `${name} 运行在工作节点 ${machine} 上，而只有管理节点才能列出服务和标签。`,
+	short: ({ name, running, wanted, error }) => `${name} 需要 ${wanted} 个任务，${running} 个正在运行：“${error}”。`,
+	apart: (from, to) => `按照配置，${from.name} 要连接 ${to.name}，但两者不在同一个网络里。`,
+	ambiguous: (from, name, all) => `${from} 发往 ${name} 的请求到了不同的服务：${listSome(all).trimEnd()}。`,
+	leftData: (name, here, there, content) => `${name} 在 ${here} 上的卷里没有数据，${there} 上的旧卷里还有 ${content}。`,
+	update: {
+		updating: (name) => `${name} 正在更新，部分任务可能还在使用旧配置。`,
+		paused: (name) => `${name} 的更新已暂停，部分任务可能还在使用旧配置。`,
+		rollback_started: (name) => `${name} 正在回滚。`,
+		rollback_paused: (name) => `${name} 的回滚已暂停。`,
+		rollback_completed: (name) => `${name} 的上一次更新已回滚。`
+	},
+	unused: (names) => `没有服务在使用：${listSome(names).trimEnd()}。`,
+	dotted: '虚线上还没有观察到请求。',
+	together: (names, network) => `${network} 网络里的服务可以通过名称互相访问：${listSome(names).trimEnd()}。`,
+	alone: (names) => `其他服务无法通过名称找到 ${listSome(names).trimEnd()}：双方要接入同一个网络，ingress 不算。`,
+	total: (services, stacks) => `集群里有 ${services} 个服务${stacks > 0 ? `、${stacks} 个 stack` : ''}。`,
+	basis: { port: '已发布的端口', label: '根据 Traefik 标签推断', variable: '根据环境变量推断', requests: '实际观察到' },
+	services: { caption: '服务', head: ['服务', '镜像', '运行中', '端口', '网络', 'secret、config 和挂载'] },
+	links: { caption: '连接', head: ['发起方', '接收方', '名称', '依据', '观察到的请求', '失败'] }
+};

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { labelFaults } from './readable.ts';
+import { axe, useSite } from './site.ts';
+
+const site = useSite();
+
+it('shows with the key 6 where requests fail, folds a stack by keyboard, and says the same as text', async () => {
+	const page = await site.open('#/lesson/ship-secrets/repair');
+	await page.locator('#lesson h1').focus();
+	await page.keyboard.press('6');
+	const app = page.locator('.focus .app');
+	const link = app.locator('[data-link="service shop_blog > service shop_db"]');
+	await expect.poll(() => link.textContent()).toContain('Login refused');
+	expect(await app.locator('[data-box=shop_blog]').textContent()).toContain('db_password_v2');
+	await app.locator('.dot.reply').first().waitFor();
+	expect(await labelFaults(page)).toEqual([]);
+	expect(await axe(page)).toEqual([]);
+	await site.picture(page, 'app');
+
+	await page.emulateMedia({ reducedMotion: 'reduce' });
+	await expect.poll(() => app.locator('.dot').count()).toBe(0);
+
+	await app.getByRole('button', { name: 'Stack shop' }).focus();
+	await page.keyboard.press('Enter');
+	await app.locator('[data-box=shop]').waitFor();
+	await page.keyboard.press('Enter');
+	await app.locator('[data-box=shop_db]').waitFor();
+
+	await page.locator('#lesson h1').focus();
+	await page.keyboard.press('x');
+	expect(await page.locator('.focus .twin').textContent()).toContain("doesn't accept its user name or password");
+});

@@ -1,0 +1,76 @@
+// The picture test: `npx tsx test/browser/pictures/take.ts [BUILT_SITE [FOLDER [LESSON/STEP…]]]` saves a screenshot of the diagram in
+// each situation. Show them to somebody who doesn't know the answers, and ask "What's going on, and why?"
+import { join, resolve } from 'node:path';
+import { LessonPlay } from '../../../src/cli/lessons/play.ts';
+import { MOMENTS } from '../../../src/core/lesson/incident/incident.ts';
+import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
+import type { Recording } from '../../../src/core/world/recording.ts';
+import { KEEP_NAMES, launchChromium, serveStatic } from '../../../src/harness/static-site.ts';
+import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
+import { SITUATIONS, type Situation } from './situations.ts';
+
+const READING_MS = 10_000;
+/** After the goals are reached. */
+const LOOKING_MS = 3000;
+
+function recordingOf({ at, isUnsolved }: Omit<Situation, 'answer'>): Recording {
+	const [id, name] = at.split('/');
+	const { files, course } = findLessons([`lessons/${id}`]);
+	const lesson = readLesson(files[0]!, course);
+	if (lesson.incident) {
+		const variants = lesson.incident.causes.map((_, seed) => variantOf(lesson, seed));
+		const play = new LessonPlay(variants.find(({ incident }) => incident!.causes[0]!.step.id === name)!);
+		play.begin();
+		play.until(() => false, READING_MS);
+		const recording = play.world.recording();
+		const { inputs, end } = recording;
+		return {
+			...recording,
+			inputs: [...inputs, { t: end, type: 'step', step: MOMENTS.debrief }],
+			end: end + LOOKING_MS
+		};
+	}
+	const play = new LessonPlay(lesson);
+	for (const [index, step] of lesson.steps.entries()) {
+		play.enter(index);
+		play.until(() => false, READING_MS);
+		if (step.id === name && isUnsolved) break;
+		play.attempt({ actions: step.solutions[0]?.actions ?? [] });
+		play.untilDone();
+		if (step.id === name) break;
+	}
+	play.until(() => false, LOOKING_MS);
+	return play.world.recording();
+}
+
+const [dist = 'dist', folder = 'test/output/pictures', ...others] = process.argv.slice(2);
+const [site, browser] = await Promise.all([serveStatic(resolve(dist)), launchChromium()]);
+try {
+	for (const [i, situation] of (others.length > 0 ? others.map((at) => ({ at })) : SITUATIONS).entries()) {
+		const recording = recordingOf(situation);
+		const viewport = { width: 1440, height: 900 };
+		const page = await browser.newPage({ viewport, locale: 'en-US', reducedMotion: 'reduce', serviceWorkers: 'block' });
+		page.setDefaultTimeout(120_000);
+		await page.addInitScript(KEEP_NAMES);
+		await page.goto(`${site.origin}/#/contents`);
+		const file = {
+			name: 'recording.json',
+			mimeType: 'application/json',
+			buffer: Buffer.from(JSON.stringify(recording))
+		};
+		await page.locator('input[type=file]').first().setInputFiles(file);
+		await page.waitForSelector('#diagram [data-mark]');
+		await page.waitForFunction((end) => window.swarmlab.now >= end, recording.end);
+		await page.evaluate(() => window.swarmlab.ready.then(() => window.swarmlab.pause()));
+		// What has changed is outlined for two seconds.
+		await page.waitForTimeout(2500);
+		// A name would give the answer away.
+		const path = join(folder, `${String(i + 1).padStart(2, '0')}.png`);
+		await page.locator('#diagram').screenshot({ path });
+		await page.close();
+		console.log(`${path}: ${situation.at}`);
+	}
+} finally {
+	await browser.close();
+	site.close();
+}

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { labelFaults } from './readable.ts';
+import { axe, useSite } from './site.ts';
+
+const site = useSite();
+
+it('shows an update over time with the key 7, and takes the time machine to its moments', async () => {
+	const page = await site.open('#/lesson/ship-updates/health');
+	await page.locator('#lesson h1').focus();
+	await page.keyboard.press('7');
+	await page.evaluate(() => window.swarmlab.speed(10));
+	const picture = page.locator('.focus .rollout');
+	await expect.poll(() => picture.textContent()).toMatch(/shop_web: Update completed[^]*no changes since/);
+	expect(await picture.textContent()).toContain("wasn't listening on port 80");
+	await page.evaluate(() => window.swarmlab.pause());
+	expect(await labelFaults(page)).toEqual([]);
+	expect(await axe(page)).toEqual([]);
+
+	await picture.locator('[data-mark="flag updating"]').click();
+	await expect.poll(() => picture.textContent()).toContain('shop_web: Updating');
+	await page.locator('button[title$="(End)"]').click();
+	await expect.poll(() => picture.textContent()).toContain('no changes since');
+	await picture.locator('svg').focus();
+	await page.keyboard.press('ArrowDown');
+	await page.keyboard.press('Enter');
+	await page.locator('button[title$="(End)"]').click();
+
+	await page.getByRole('button', { name: 'Earlier change' }).click();
+	await expect.poll(() => picture.textContent()).toContain('shop_web: 2 tasks are running');
+	await page.locator('.focus select').selectOption('shop_bank');
+	await page.locator('#lesson h1').focus();
+	await page.keyboard.press('x');
+	await expect.poll(() => page.locator('.focus .twin').textContent()).toContain('bank.1');
+});

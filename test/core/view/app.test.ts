@@ -1,0 +1,59 @@
+import { describe, expect, it } from 'vitest';
+import { appTwin } from '../../../src/core/view/app-twin.ts';
+import { appView, type AppLink } from '../../../src/core/view/app.ts';
+import { believedBy } from '../../../src/core/view/believed.ts';
+import { veiled } from '../../../src/core/view/veiled.ts';
+import { Story } from './story.ts';
+
+const linksOf = ({ world }: Story): AppLink[] => appView(world.view).links;
+const failing = (story: Story): string[] =>
+	linksOf(story).flatMap(({ key, isFailing, failure }) => (isFailing ? `${key}: ${failure!.why}` : []));
+
+const blog = (): Story =>
+	Story.swarm(1, 0)
+		.do(
+			'docker network create -d overlay back; printf one | docker secret create pw_v1 -; printf two | docker secret create pw_v2 -',
+			5
+		)
+		.do(
+			'docker service create -d --name db --network back --secret pw_v1 --mount src=data,dst=/var/lib/mysql -e MARIADB_ROOT_PASSWORD_FILE=/run/secrets/pw_v1 -e MARIADB_DATABASE=wordpress mariadb:11.4'
+		)
+		.do(
+			'docker service create -d --name blog -p 80:80 --network back --secret src=pw_v1,target=pw -e WORDPRESS_DB_HOST=db -e WORDPRESS_DB_USER=root -e WORDPRESS_DB_PASSWORD_FILE=/run/secrets/pw wordpress:6.8',
+			90
+		);
+const ROTATE = '--secret-rm pw_v1 --secret-add src=pw_v2,target=pw';
+
+describe('the App diagram', () => {
+	it('tells an inferred link from one that requests have taken', () => {
+		const story = blog();
+		const row = (): string[] => appTwin(appView(story.world.view), 'en').tables[1]!.rows[1]!.cells;
+		expect(row()).toEqual(['blog', 'db', 'db', 'inferred from a variable', '0', '']);
+		expect(appView(story.world.view).unused.map(({ name }) => name)).toEqual(['pw_v2']);
+		story.do('curl 10.0.0.1; curl 10.0.0.1');
+		expect(row()).toEqual(['blog', 'db', 'db:3306', 'inferred from a variable', '2', '']);
+	});
+
+	it.each([
+		[ROTATE, 'service blog > service db: refused login'],
+		['--network-rm back', 'service blog > service db: no common network'],
+		['--env-add WORDPRESS_DB_HOST=mysql', 'service blog > ? mysql: unknown name'],
+		['--env-add WORDPRESS_DB_HOST=db:3307', 'service blog > service db: not listening'],
+		['--publish-rm 80', 'outside > ? :80: closed']
+	])('marks the hop that fails after %s, until it works again', (change, expected) => {
+		const story = blog().do('visitors 80', 5).do(`docker service update -d ${change} blog`, 45);
+		expect(failing(story)).toEqual([expected]);
+		expect(failing(story.do('docker service rollback -d blog', 45))).toEqual([]);
+	});
+
+	it("keeps an incident's secret, and what managers can't know", () => {
+		const { view } = blog().do(`docker service update -d ${ROTATE} blog`).do('visitors 80', 5).world;
+		expect(appTwin(appView(view), 'en').sentence).toContain('blog has the secret pw_v2. db has the secret pw_v1.');
+		const hidden = appView(veiled(view));
+		expect(JSON.stringify(hidden)).not.toMatch(/pw_v|login|"data"|3306/);
+		expect(hidden.links.map(({ key, failure }) => [key, failure?.status])).toEqual([['outside > service blog', 500]]);
+		const volumes = (seen: typeof view): unknown[] =>
+			appView(seen).boxes.flatMap(({ belongings }) => belongings.flatMap(({ volume }) => volume ?? []));
+		expect([volumes(view).length, volumes(believedBy(view, 'mgr1')).length]).toEqual([1, 0]);
+	});
+});

@@ -1,0 +1,86 @@
+// What Replicas and Raft show of a machine besides its running tasks. Each in a small world of its own.
+import { expect, test } from 'vitest';
+import { headlineAt } from '../../../src/app/session/headline.ts';
+import { Trace } from '../../../src/core/sim/trace.ts';
+import { believedBy } from '../../../src/core/view/believed.ts';
+import { explain } from '../../../src/core/view/explain.ts';
+import { imageName } from '../../../src/core/view/explain/names.ts';
+import { imagesView } from '../../../src/core/view/images.ts';
+import { raftView } from '../../../src/core/view/raft.ts';
+import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
+import { veiled } from '../../../src/core/view/veiled.ts';
+import { WORDS } from '../../../src/core/view/words/words.ts';
+import { Story } from './story.ts';
+
+const shapeOf = (): 'worker' => 'worker';
+const view = ({ world }: Story): ReplicasViewModel => replicasView(world.view, shapeOf);
+const headline = ({ world }: Story): string => explain(headlineAt(world.sim.trace.kept).event!, 'en');
+
+test('plain containers and images are shown, but not in an incident or in what a manager knows', () => {
+	const { world } = Story.swarm(1, 1).do('docker run -d --name mine nginx');
+	const counts = [world.view, veiled(world.view), believedBy(world.view, 'mgr1')].map((cluster) => [
+		replicasView(cluster, shapeOf).columns[0]!.containers.length,
+		imagesView(cluster).machines.size
+	]);
+	expect(counts).toEqual([
+		[1, 1],
+		[0, 0],
+		[0, 0]
+	]);
+});
+
+test.each(['127.0.0.1:5000', 'registry:5004'])('an image goes from one node to another through %s', (registry) => {
+	const name = `${registry}/web:v1`;
+	const story = Story.swarm(1, 1).do('docker service create -d --name registry -p 5000:5000 registry:3');
+	const on = (machine: string) =>
+		imagesView(story.world.view)
+			.machines.get(machine)
+			?.find((image) => imageName(image) === name);
+	story.do(`docker pull nginx && docker tag nginx ${name}`);
+	expect(on('mgr1')?.digest).toBe('');
+	expect(headline(story.do(`docker push ${name}`, 90))).toContain(`mgr1 pushed ${name}`);
+	const { digest } = on('mgr1')!;
+	expect(imagesView(story.world.view).registries.at(-1)!.images).toEqual([{ repository: 'web', tag: 'v1', digest }]);
+	expect(headline(story.do(`wrk1$ docker pull ${name}`))).toContain(
+		`wrk1 pulled ${name} (digest ${digest.slice(7, 14)})`
+	);
+	expect(on('wrk1')).toEqual(on('mgr1'));
+	story.do(`wrk1$ docker rmi ${name}`);
+	expect(on('wrk1')).toBeUndefined();
+});
+
+test("reports about images change neither a trace's hash nor its numbers", () => {
+	const [plain, told] = [new Trace({ now: 0 }), new Trace({ now: 0 })];
+	told.aside({ type: 'image.list', where: 'mgr1', images: [] });
+	expect(told.emit({ type: 'net.heal' })).toBe(plain.emit({ type: 'net.heal' }));
+	expect(told.hash()).toBe(plain.hash());
+});
+
+test('the failure that pauses an update is in view until the next version', () => {
+	const story = Story.swarm(1, 0).do('docker service create -d --name web --replicas 2 httpd:2.2.32');
+	const rejected = (): number => view(story).columns[0]!.tasks.filter(({ state }) => state === 'rejected').length;
+	story.do('docker service update -d --image registry:5004/none:v2 web', 90);
+	expect(view(story).services[0]!.update).toMatchObject({ state: 'paused', underWay: 0 });
+	expect(rejected()).toBe(1);
+	story.do('docker service update -d --image httpd:2.4.16 web', 3);
+	expect(rejected()).toBe(0);
+});
+
+test('a machine that has made its own swarm is no worker', () => {
+	const story = Story.swarm(1, 2).do('wrk1$ docker swarm leave').do('wrk1$ docker swarm init');
+	const { workers, outsiders } = raftView(story.world.view, shapeOf);
+	expect(workers.map(({ mark }) => mark.machine)).toEqual(['wrk2']);
+	expect(outsiders.map(({ mark }) => WORDS.en.raft.outsider(mark))).toEqual(['in another swarm']);
+	expect(WORDS.en.machine.head(view(story).columns[1]!.mark)).toBe('Down, in another swarm');
+});
+
+test('strips share their time axis, and say at once that requests succeed again', () => {
+	const story = Story.swarm(1, 0).do('visitors 8080', 20).do('visitors 8081', 10);
+	const [first, second] = view(story).visitors.map(({ ticks }) => ticks.at(-1)!.n - ticks.at(-1)!.place);
+	expect(second).toBe(first);
+	story.do('docker service create -d --name web -p 8080:80 nginx', 0);
+	const said = Array.from({ length: 80 }, () =>
+		WORDS.en.visitors.status(view(story.do('', 0.5)).visitors[0]!).join('')
+	);
+	expect(said.join()).toMatch(/Failing for.*The last \d requests succeeded.*Requests succeed again/);
+});

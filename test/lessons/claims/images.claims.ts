@@ -1,0 +1,34 @@
+// The images that Replicas shows are those on the engines' disks, and the tags those in the registries' files.
+import { Storage } from '../../../src/core/engine/programs/registry/storage.ts';
+import { imagesView } from '../../../src/core/view/images.ts';
+import { veiled } from '../../../src/core/view/veiled.ts';
+import type { Claims } from './claims.ts';
+
+const short = (names: string[]): string[] =>
+	[...new Set(names.map((name) => name.replace(/^docker\.io\/(library\/)?/, '')))].sort();
+
+export const claims: Claims = (world, compare) => () => {
+	const { machines, registries } = imagesView(world.view);
+	for (const { hostname, engine } of world.machines) {
+		const stored = [...engine['options'].disk.images.values()];
+		const shown = machines.get(hostname) ?? [];
+		const tags = shown.flatMap(({ repository, tag }) => (tag ? [`${repository}:${tag}`] : []));
+		const digests = shown.flatMap(({ repository, digest }) => (digest ? [`${repository}@${digest}`] : []));
+		compare('lists of tags', hostname, short(tags), short(stored.flatMap((image) => image.tags)));
+		compare('lists of digests', hostname, short(digests), short(stored.flatMap((image) => image.digests)));
+		for (const { key, name, images } of registries.filter(({ machine }) => machine === hostname)) {
+			const life = engine.runtime.lives.get(key);
+			if (!life) continue;
+			const storage = new Storage(life.spec.files, '/var/lib/registry');
+			const actual = storage.repositories().flatMap((repository) =>
+				(storage.tags(repository) ?? []).map((tag) => ({
+					repository,
+					tag,
+					digest: storage.digestOf(repository, tag)
+				}))
+			);
+			compare('registries', name, images, actual);
+		}
+	}
+	compare('veils', 'an incident', imagesView(veiled(world.view)), { machines: new Map(), registries: [] });
+};

@@ -1,0 +1,151 @@
+// Ingress against the wires: every connection that the network opens is noted here, without the journeys.
+import type { Connection } from '../../../src/core/sim/net.ts';
+import type { Process } from '../../../src/core/sim/process.ts';
+import { ingressView, isOpen } from '../../../src/core/view/ingress.ts';
+import type { World } from '../../../src/core/world/world.ts';
+import type { Claims } from './claims.ts';
+
+interface Wire {
+	from: string;
+	to: string;
+	port: number;
+	at: number;
+	step: number;
+	/** Who has the address that it went to. */
+	task: { id: string; name: string; serviceId: string } | undefined;
+	isOfMesh: boolean;
+	state: 'waiting' | 'refused' | 'answered';
+	status: number;
+	answeredAt: number;
+}
+
+/** Within this time, an answer may still be on its way back. */
+const QUIET_MS = 300;
+
+function tap({ net, sim, view }: World): Wire[] {
+	const wires: Wire[] = [];
+	const connect = net.connect.bind(net);
+	net.connect = function* (from, to, key, timeoutMs, passage): Process<Connection> {
+		const store = view.bestStore();
+		const isMeant = ({ address }: { address: string }): boolean => key.startsWith(`vxlan/${address}:`);
+		const task = [...(store?.tasks.values() ?? [])].findLast(({ networks }) => networks?.some(isMeant));
+		const isOfMesh = key.startsWith('vxlan/') && !passage?.departure;
+		const port = Number(/\d+$/.exec(key));
+		const wire: Wire = {
+			from,
+			to,
+			port,
+			at: sim.now,
+			step: view.step.seq,
+			task,
+			isOfMesh,
+			state: 'waiting',
+			status: 0,
+			answeredAt: Infinity
+		};
+		wires.push(wire);
+		try {
+			const connection = yield* connect(from, to, key, timeoutMs, passage);
+			const hear = (text: string | undefined): string | undefined => {
+				if (text && !text.startsWith('\x16')) {
+					wire.state = 'answered';
+					wire.answeredAt = Math.min(wire.answeredAt, sim.now);
+				}
+				wire.status ||= Number(/^HTTP\S+ (\d+)/.exec(text ?? '')?.[1] ?? 0);
+				return text;
+			};
+			return {
+				...connection,
+				poll: () => hear(connection.poll()),
+				*read() {
+					return hear(yield* connection.read());
+				}
+			};
+		} catch (error) {
+			if (error instanceof Error && error.message === 'refused') wire.state = 'refused';
+			throw error;
+		}
+	};
+	return wires;
+}
+
+export const claims: Claims = (world, compare) => {
+	const wires = tap(world);
+	const { view, sim } = world;
+	return () => {
+		const { ports, stages, flight } = ingressView(view, () => 'worker');
+		const services = [...(view.bestStore()?.services.values() ?? [])];
+		const published = services.flatMap((one) =>
+			one.ports.filter((port) => port.protocol === 'tcp' && port.published > 0)
+		);
+		compare(
+			'lists of ports',
+			'published ports',
+			ports.map(({ port }) => port).sort(),
+			published.map((one) => one.published).sort()
+		);
+		for (const { port, nodes } of ports) {
+			for (const { machine, state } of nodes) {
+				const { isOn, host } = world.machine(machine);
+				// Somebody else may have taken the port.
+				const isTaken = view.machine(machine).ports.some((one) => one.port === port) && !isOpen(state) && isOn;
+				if (!isTaken) compare('ports', `${machine}:${port}`, isOpen(state), isOn && host.isListening(`tcp/${port}`));
+			}
+		}
+		const isQuiet =
+			view.visitors.size === 0 && !wires.some(({ answeredAt }) => Math.abs(sim.now - answeredAt) < QUIET_MS);
+		for (const [i, { name, stops }] of stages.entries()) {
+			if (!isQuiet || stages[i - 1]?.rule !== 'ingress') continue;
+			const id = services.find((one) => one.name === name)?.id;
+			const answered = wires.filter(
+				(wire) =>
+					wire.isOfMesh && wire.state === 'answered' && wire.step === view.step.seq && wire.task?.serviceId === id
+			);
+			for (const slot of new Set(stops.filter(({ task }) => task?.slot).map((stop) => stop.name))) {
+				const shown = stops.reduce((sum, stop) => sum + (stop.name === slot ? stop.count : 0), 0);
+				compare('counts', `answers of ${slot}`, shown, answered.filter(({ task }) => task?.name === slot).length);
+			}
+		}
+		if (!flight || flight.isWaiting) return;
+		// The published port hears of a request a little after it was sent.
+		const during = wires.filter(({ at }) => at >= flight.t - flight.ms - QUIET_MS && at <= flight.t);
+		for (const [i, { from, to, port, status, failure }] of flight.path.entries()) {
+			if (!to) continue;
+			const same = during.filter(
+				(wire) =>
+					wire.from === (from.machine || from.name) &&
+					wire.to === to.machine &&
+					(port === 0 || wire.port === port) &&
+					(!wire.task || !to.taskId || wire.task.id === to.taskId)
+			);
+			const what = `${from.name} → ${to.name}:${port}`;
+			compare(
+				'hops',
+				what,
+				true,
+				same.some((wire) => status === 0 || wire.status === status)
+			);
+			compare(
+				'stops',
+				what,
+				stages[i + 1]!.stops.filter(({ isChosen }) => isChosen).map(({ machine }) => machine),
+				[to.machine]
+			);
+			if (failure === 'no answer' || failure === 'unreachable')
+				compare(
+					'failures',
+					`${what} ${failure}`,
+					true,
+					same.some(({ answeredAt }) => answeredAt >= flight.t)
+				);
+			if (failure === 'closed' || failure === 'not listening')
+				compare(
+					'failures',
+					`${what} ${failure}`,
+					true,
+					same.some(({ state }) => state === 'refused')
+				);
+		}
+		if (flight.status >= 400) compare('failures', `status ${flight.status}`, flight.failure !== undefined, true);
+	};
+};

@@ -1,0 +1,19 @@
+// Whoever Raft draws as a worker is a member of the managers' swarm, as its own engine has it.
+import { raftView } from '../../../src/core/view/raft.ts';
+import type { Claims } from './claims.ts';
+
+export const claims: Claims = (world, compare) => () => {
+	const { managers, workers } = raftView(world.view, () => 'worker');
+	if (managers.length === 0) return;
+	for (const { hostname, isOn, engine } of world.machines) {
+		// A daemon that's shutting down has stopped its node, but hasn't left.
+		const local = isOn && !engine['daemon']?.isEnding ? engine.swarm?.local() : undefined;
+		if (!local || local.localNodeState === 'locked' || managers.some(({ machine }) => machine === hostname)) continue;
+		const node = world.view.bestStore()?.nodes.get(local.nodeId);
+		// After a restart, a member is pending until it has reconnected. Who has never got in has no name in the list.
+		const isBack = local.localNodeState === 'pending' && node?.hostname === hostname;
+		const isMember = isBack || (local.localNodeState === 'active' && node !== undefined);
+		const isShown = workers.some(({ mark }) => mark.machine === hostname);
+		compare('memberships', `${hostname} is a worker`, isShown, isMember);
+	}
+};

@@ -1,0 +1,70 @@
+// What Replicas says about containers, new tasks, failures, versions and visitors.
+import { isNewTask } from '../../../src/app/diagrams/glyphs/task-look.ts';
+import { replicasView, type TaskMark } from '../../../src/core/view/replicas.ts';
+import { WORDS } from '../../../src/core/view/words/words.ts';
+import type { Claims } from './claims.ts';
+
+const SKIPPING_SPEED = 1000;
+const NEW_AT_MOST_MS = 10_000;
+const hasFailed = ({ state }: TaskMark): boolean => state === 'failed' || state === 'rejected';
+
+export const claims: Claims = (world, compare) => {
+	const labels = new Map<string, string>();
+	/** Failures that were folded away although there was room for them. */
+	const folded = new Set<string>();
+	const changedAt = new Map<string, number>();
+	const failedVisits = new Map<string, number>();
+	let step = world.view.step.number;
+	world.sim.trace.listen((event) => {
+		if (event.type === 'task.state' && event.was !== event.task.state) changedAt.set(event.task.id, event.t);
+		if (event.type === 'visitors' && event.everyMs > 0) failedVisits.delete(event.site);
+		if (event.type === 'visit' && event.failure) failedVisits.set(event.site, (failedVisits.get(event.site) ?? 0) + 1);
+		if (event.type === 'lesson.step' && event.number !== step) {
+			step = event.number;
+			failedVisits.clear();
+		}
+	});
+	return () => {
+		const { now } = world.sim;
+		const { columns, services, visitors } = replicasView(world.view, () => 'worker');
+		for (const { hostname, isOn, engine } of world.machines) {
+			if (!isOn || !engine.isReady) continue;
+			const shown = columns.flatMap(({ mark, containers }) => (mark.machine === hostname ? containers : []));
+			const actual = [...engine['options'].disk.containers.values()].filter(
+				({ status, config }) =>
+					(status === 'running' || status === 'paused') && !config.Labels?.['com.docker.swarm.task.id']
+			);
+			compare('plain containers', hostname, shown.map(({ id }) => id).sort(), actual.map(({ id }) => id).sort());
+		}
+		for (const { tasks, history } of columns) {
+			for (const task of tasks) {
+				const { id, name, version } = task;
+				if (isNewTask(task, now, SKIPPING_SPEED) && changedAt.has(id))
+					compare('new tasks', `${name} is new`, true, now - changedAt.get(id)! <= NEW_AT_MOST_MS);
+				if (version !== '') {
+					compare('version labels', `the version of ${name}`, version, labels.get(id) ?? version);
+					labels.set(id, version);
+				}
+				if (hasFailed(task)) compare('failures', `the failure of ${name} is current`, true, !folded.has(id));
+				compare('open tasks', `${name} is unfolded`, true, task.state !== 'shutdown' || task.err !== '');
+			}
+			if (!tasks.some(hasFailed)) for (const task of history.filter(hasFailed)) folded.add(task.id);
+		}
+		const all = columns.flatMap(({ tasks, history }) => [...tasks, ...history]);
+		for (const { name } of services) {
+			const own = all.filter(({ service }) => service === name);
+			const isOpen = (task: TaskMark): boolean =>
+				own.every((other) => other.createdAt <= task.createdAt || (other.isNewVersion && other.container === ''));
+			for (const task of own.filter(
+				(one) => hasFailed(one) && one.isNewVersion && now - one.since < 5000 && isOpen(one)
+			)) {
+				const isShown = columns.some(({ mark, tasks }) => mark.machine === task.node && tasks.some(hasFailed));
+				compare('current failures', `a failure on ${task.node}`, isShown, true);
+			}
+		}
+		for (const strip of visitors.filter(({ areComing, tally }) => areComing && !tally.isFailing)) {
+			const shown = /(\d+) failed/.exec(WORDS.en.visitors.status(strip).join(''))?.[1] ?? 0;
+			compare('counts of failed visits', strip.site, Number(shown), failedVisits.get(strip.site) ?? 0);
+		}
+	};
+};

@@ -1,0 +1,28 @@
+// After "Skip the wait", the page has only been told some of the events, and after an undo, it goes on from a copy of the facts.
+// The diagrams say the same as if it had watched it all. app/worker/history.long.test.ts does this through the worker, and reloads.
+import { Collapse } from '../../../src/app/worker/collapse.ts';
+import type { SeenEvent } from '../../../src/core/view/cluster.ts';
+import { revived } from '../../../src/core/view/revive.ts';
+import type { Claims } from './claims.ts';
+import { twinsOf } from './twins.ts';
+
+const SKIP_MS = 15_000;
+
+export const claims: Claims = ({ sim, view }, compare) => {
+	const collapse = new Collapse();
+	const events: SeenEvent[] = [];
+	const page = revived(structuredClone(view));
+	sim.trace.listen((event) => events.push(event));
+	return () => {
+		if (view.now - page.now < SKIP_MS) return;
+		for (const event of structuredClone(collapse.few(events.splice(0)))) page.apply(event);
+		// The last event may have been a heartbeat.
+		page.now = view.now;
+		const watched = twinsOf(view, sim.now);
+		for (const [kind, other] of Object.entries({ skips: page, undos: revived(structuredClone(view)) })) {
+			const shown = twinsOf(other, sim.now);
+			const at = watched.findIndex((line, i) => line !== shown[i]);
+			compare(kind, kind, [shown.length, shown[at]], [watched.length, watched[at]]);
+		}
+	};
+};

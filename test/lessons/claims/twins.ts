@@ -1,0 +1,26 @@
+import { appTwin } from '../../../src/core/view/app-twin.ts';
+import { appView } from '../../../src/core/view/app.ts';
+import type { ClusterView } from '../../../src/core/view/cluster.ts';
+import { ingressTwin } from '../../../src/core/view/ingress-twin.ts';
+import { ingressView } from '../../../src/core/view/ingress.ts';
+import { raftView } from '../../../src/core/view/raft.ts';
+import { replicasView } from '../../../src/core/view/replicas.ts';
+import { rolloutTwin } from '../../../src/core/view/rollout-twin.ts';
+import { rolloutView } from '../../../src/core/view/rollout.ts';
+import { raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
+
+const shapeOf = (): 'worker' => 'worker';
+
+/** What the diagrams say as text, a line for each sentence and row. */
+export function twinsOf(view: ClusterView, now: number): string[] {
+	const twins = {
+		replicas: replicasTwin(replicasView(view, shapeOf), 'en'),
+		raft: raftTwin(raftView(view, shapeOf), 'en'),
+		ingress: ingressTwin(ingressView(view, shapeOf), 'en'),
+		app: appTwin(appView(view), 'en'),
+		rollout: rolloutTwin(rolloutView(view, now), 'en')
+	};
+	return Object.entries(twins).flatMap(([name, { sentence, tables }]) =>
+		[sentence, ...tables.flatMap(({ rows }) => rows)].map((line) => `${name}: ${JSON.stringify(line)}`)
+	);
+}
