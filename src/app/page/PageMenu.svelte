@@ -59,7 +59,7 @@
 	<hr />
 	<button class="row" title={t.openWhat} onclick={onopen}><Icon name="open" />{t.open}</button>
 	{#if app.session}
-		<OwnValues />
+		<OwnValues {app} />
 		<button class="row" onclick={() => void saveRecording(app)}><Icon name="save" />{t.save}</button>
 	{/if}
 	{#if page === 'sandbox'}

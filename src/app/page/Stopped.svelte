@@ -49,7 +49,7 @@
 				</p>
 				<p>{t.stopped.text}</p>
 			{/if}
-			<OwnValues />
+			<OwnValues {app} />
 		</div>
 		<div class="buttons">
 			{#if suspect}

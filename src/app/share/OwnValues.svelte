@@ -1,9 +1,9 @@
 <!-- @component Warns that a run of the fire drill has the user's own values, wherever it can be passed on. -->
 <script lang="ts">
 	import { ownValuesIn } from '../../core/drill/own-values.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import type { AppState } from '../state/app-state.svelte.ts';
 
-	const app = useApp();
+	let { app }: { app: AppState } = $props();
 	let t = $derived(app.settings.t.share);
 	let recording = $derived(app.session?.begun?.recording);
 	let names = $derived(recording ? ownValuesIn(recording) : '');

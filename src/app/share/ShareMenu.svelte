@@ -9,7 +9,7 @@
 </script>
 
 <div class="share">
-	<OwnValues />
+	<OwnValues {app} />
 	{#each SHARE_ROWS as { isOffered, Row } (Row)}
 		{#if isOffered(app)}<section><Row {close} /></section>{/if}
 	{/each}
