@@ -2,6 +2,7 @@ import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { DEFAULT_ERA, type EraId } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
+import { isAside } from '../core/sim/trace.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
 import { MAKE_WAY_MS } from '../core/world/run-queue.ts';
@@ -201,9 +202,9 @@ class Script {
 		if (!this.options.trace) return;
 		const kept = this.theWorld().sim.trace.kept;
 		for (; this.traced < kept.length; this.traced++) {
-			const { t, seq, cause, type, ...rest } = kept[this.traced]!;
-			// It's only for the diagrams (`Trace.aside`).
-			if (!Number.isInteger(seq)) continue;
+			const event = kept[this.traced]!;
+			if (isAside(event)) continue;
+			const { t, seq, cause, type, ...rest } = event;
 			process.stdout.write(
 				`#   ${String(t).padStart(8)} ${seq}${cause ? `<${cause}` : ''} ${type} ${JSON.stringify(rest)}\n`
 			);

@@ -5,7 +5,7 @@
 
 /** What the trace adds to every event. */
 export interface Stamp {
-	/** 1, 2, 3 …, and fractions for what `Trace.aside` puts in between. */
+	/** 1, 2, 3 …, and fractions for the asides in between (`isAside`). */
 	seq: number;
 	/** Virtual milliseconds since the start of the world. */
 	t: number;
@@ -40,11 +40,11 @@ export interface NodeSummary {
 	state: 'unknown' | 'down' | 'ready' | 'disconnected';
 	message: string;
 	address: string;
-	labels?: ForGoals<Record<string, string>>;
+	labels?: NotInJson<Record<string, string>>;
 }
 
 /** Left out of the event's JSON; see `sim/unwritten.ts`. */
-export interface ForGoals<T> {
+export interface NotInJson<T> {
 	readonly value: T;
 }
 
@@ -92,7 +92,7 @@ export interface ServiceSummary {
 	rollbackConfig?: UpdatePace;
 	/** The overlay networks that it's on; left out for none. */
 	networks?: ServiceNetwork[];
-	settings?: ForGoals<ServiceSettings>;
+	settings?: NotInJson<ServiceSettings>;
 	/** Only from a real swarm, whose settings never reach the page. */
 	wiring?: ServiceWiring;
 }
@@ -582,9 +582,8 @@ export type TraceEvent =
 			taskId: string;
 			status: Health;
 			/** Only when it's unhealthy: the last line that the failed check printed, '' for none. */
-			output?: ForGoals<string>;
+			output?: NotInJson<string>;
 	  }
-	/** Only for diagrams; see `Trace.detail`. */
 	| ({ type: 'life' } & LifeDetail)
 	/** A volume is there, or what's in it has changed. Without `content`, it has been removed. */
 	| { type: 'volume'; where: string; name: string; kind: VolumeKind; content?: VolumeContent }
@@ -622,7 +621,7 @@ export type TraceEvent =
 			address: string;
 			port: number;
 			/** It's part of the journey of a command or the browser. */
-			isFollowed?: true;
+			isFollowed?: NotInJson<true>;
 	  }
 	/** Hop a: the machine's port took it. rule: 'ingress' = published on every node; 'host' = this node's task. */
 	| {

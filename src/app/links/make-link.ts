@@ -59,7 +59,8 @@ async function addressOf(
 			...(branches && { branches }),
 			hash,
 			note: note.trim(),
-			...(lookedAt && { moment: { t: lookedAt.t, seq: Math.floor(lookedAt.seq) } }),
+			// An aside's number may change with the diagrams. Without one, the page explains what matters most at that time.
+			...(lookedAt && { moment: { t: lookedAt.t, seq: Number.isInteger(lookedAt.seq) ? lookedAt.seq : 0 } }),
 			terminals: [terminals.shown, ...terminals.columns.machines.filter((name) => name !== terminals.shown)]
 		},
 		lesson !== undefined && eraOfSum(lessonRecording(lesson), startSum(recording)) !== undefined

@@ -60,7 +60,7 @@ export class Branches {
 	/** A new branch begins, after another one was left there. */
 	begin(at: Parting, left: Branch): void {
 		const id = Math.max(left.id, ...this.others.map((branch) => branch.id)) + 1;
-		// Only whole numbers are stored, and a push's lies between two (`Trace.aside`).
+		// Only whole numbers are stored, and a push's lies between two (`isAside`).
 		this.current = { id, name: '', from: this.parentAt(left, { ...at, seq: Math.floor(at.seq) }) };
 		this.shared.clear();
 	}

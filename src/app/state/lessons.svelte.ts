@@ -127,13 +127,15 @@ export class Lessons {
 
 	/** Opens a recording of a lesson, at its last step. */
 	async openRecorded(lesson: Lesson, recording: Recording, opening: Opening): Promise<void> {
-		const { router, walk } = this.app;
+		const { router, walk, workspace } = this.app;
 		router.overtake();
 		const session = this.open(lesson, opening.isShared);
 		for (const step of opening.played ?? []) session.notes.played[step] = true;
 		const last = recording.inputs.findLast((input) => input.type === 'step');
 		walk.step = last?.type === 'step' ? stepNamed(lesson, last.step).index : 0;
-		router.go({ page: 'lesson', lesson: lesson.id, step: lesson.steps[walk.step]!.id });
+		const step = lesson.steps[walk.step]!;
+		if (step.view) workspace.focus = step.view;
+		router.go({ page: 'lesson', lesson: lesson.id, step: step.id });
 		await replay(session, recording, opening, this.app);
 	}
 

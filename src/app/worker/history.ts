@@ -1,6 +1,6 @@
 import type { LessonState } from '../../core/lesson/runner.ts';
 import { lastSizeMark } from '../../core/shell/size-mark.ts';
-import { isNoise } from '../../core/sim/trace.ts';
+import { isAside, isNoise } from '../../core/sim/trace.ts';
 import { ClusterView, type SeenEvent } from '../../core/view/cluster.ts';
 import { revived } from '../../core/view/revive.ts';
 
@@ -45,7 +45,7 @@ export class History {
 		const last = this.stretches.at(-1)!;
 		last.events.push(event);
 		// It doesn't move the view's clock, by which stretches are found.
-		if (event.type === 'life') return;
+		if (isAside(event)) return;
 		if (last.events.length < STRETCH.least || last.events.length < STRETCH.perTask * this.tasks()) return;
 		this.stretches.push({ view: copyOf(this.view), events: [] });
 		this.thin();

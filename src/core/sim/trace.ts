@@ -1,4 +1,4 @@
-import type { JourneyReport, LifeDetail, TraceEvent, Stamp } from '../trace-events.ts';
+import type { JourneyReport, TraceEvent, Stamp } from '../trace-events.ts';
 import type { Journey } from './journey.ts';
 
 export type TracedEvent = TraceEvent & Stamp;
@@ -8,7 +8,7 @@ export type TraceListener = (event: TracedEvent) => void;
 const isRoutine = ({ by, from, count }: JourneyReport): boolean =>
 	by === 'visitor' || (from.kind === 'container' && count > (by === 'command' ? 20 : 1));
 
-/** Events that come with every heartbeat, or with every visitor who is served: they are hashed and shown live, but neither kept nor a cause of anything. */
+/** Events that come with every heartbeat, or with every visitor who is served: they are shown live, but neither kept nor a cause of anything. */
 export function isNoise(event: TraceEvent): boolean {
 	if (event.type === 'life') return true;
 	if (event.type === 'visit') return !event.failure && !event.isNews;
@@ -17,6 +17,23 @@ export function isNoise(event: TraceEvent): boolean {
 		event.type === 'raft.timer' || event.type === 'net.recv' || (event.type === 'net.send' && event.noise === true)
 	);
 }
+
+const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
+	'life',
+	'journey',
+	'service.pause',
+	'image.list',
+	'image.registry',
+	'image.transfer'
+]);
+/** How far the numbers of two asides in a row are apart. */
+const ASIDE_STEP = 2 ** -20;
+
+/**
+ * Events that only diagrams and explanations need. They cause nothing, and they're neither counted nor hashed, so the hashes and
+ * event numbers in people's links don't depend on them. Their numbers are fractions.
+ */
+export const isAside = (event: TraceEvent): boolean => ASIDES.has(event.type);
 
 /**
  * Events that only report. Nothing happens because a manager wrote its log or a command ended, so whatever follows one of
@@ -44,7 +61,6 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'node.state',
 	'node.spec',
 	'service.change',
-	'service.pause',
 	'object.change',
 	'task.state',
 	'task.gone',
@@ -60,7 +76,6 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'ingress.ports',
 	'ingress.backends',
 	'visit',
-	'journey',
 	'classic.answer'
 ]);
 
@@ -85,8 +100,9 @@ export class Trace {
 	readonly latest = new Map<string, number>();
 	/** Kept events in order, without the noise. */
 	readonly kept: TracedEvent[] = [];
-	/** How many were emitted, noise included. */
+	/** How many were emitted, with the noise and without the asides. */
 	count = 0;
+	private lastSeq = 0;
 	private readonly listeners: TraceListener[] = [];
 	private readonly noise = new Digest();
 	/** Of the kept events up to `digested`: the rest is added when somebody asks. */
@@ -101,36 +117,17 @@ export class Trace {
 	 * @returns its number (`seq`, from 1).
 	 */
 	emit(event: TraceEvent): number {
-		const seq = ++this.count;
+		const isCounted = !isAside(event);
+		const seq = (this.lastSeq = isCounted ? ++this.count : this.lastSeq + ASIDE_STEP);
 		const traced = { ...event, seq, t: this.clock.now, cause: this.cause };
 		if (isNoise(event)) {
-			this.digestNoise(traced);
+			if (isCounted) this.digestNoise(traced);
 		} else {
 			this.kept.push(traced);
-			if (!REPORTS.has(event.type)) this.cause = seq;
+			if (isCounted && !REPORTS.has(event.type)) this.cause = seq;
 		}
 		for (const listener of this.listeners) listener(traced);
 		return seq;
-	}
-
-	/**
-	 * Tells the listeners a detail that only diagrams show. It isn't kept or hashed, and it shares its number with the event
-	 * before it, so the hashes and event numbers in people's links don't depend on it.
-	 */
-	detail(detail: LifeDetail): void {
-		const traced: TracedEvent = { type: 'life', ...detail, seq: this.count, t: this.clock.now, cause: this.cause };
-		for (const listener of this.listeners) listener(traced);
-	}
-
-	/**
-	 * Appends a report that's kept, but neither counted nor hashed, so the hashes and event numbers in people's links don't
-	 * depend on it. Its number lies between those of its neighbours.
-	 */
-	aside(event: TraceEvent): void {
-		const seq = Math.max(this.count, this.kept.at(-1)?.seq ?? 0) + 2 ** -16;
-		const traced = { ...event, seq, t: this.clock.now, cause: this.cause };
-		this.kept.push(traced);
-		for (const listener of this.listeners) listener(traced);
 	}
 
 	/** Does something that has another cause than the code around it. */
@@ -162,7 +159,7 @@ export class Trace {
 	hash(): string {
 		for (; this.digested < this.kept.length; this.digested++) {
 			const event = this.kept[this.digested]!;
-			if (Number.isInteger(event.seq)) this.events.addText(JSON.stringify(event));
+			if (!isAside(event)) this.events.addText(JSON.stringify(event));
 		}
 		return this.events.with(this.noise);
 	}
@@ -189,9 +186,6 @@ export class Trace {
 				noise.addWord(event.kind + (event.reply ?? ''));
 				noise.addWord(event.what);
 				noise.addNumber(event.latencyMs);
-				return;
-			case 'journey':
-				noise.addText(event.way);
 				return;
 			default:
 				noise.addText(JSON.stringify(event));

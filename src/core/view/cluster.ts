@@ -1,3 +1,4 @@
+import { isAside } from '../sim/trace.ts';
 import type { Stamp, TaskSummary, TraceEvent } from '../trace-events.ts';
 import { ClassicView } from './classic.ts';
 import { foldFault, noFaults, type FaultsView } from './fold/faults.ts';
@@ -87,12 +88,12 @@ export class ClusterView {
 
 	apply(event: SeenEvent): void {
 		if (this.rollouts) foldRollouts(this.rollouts, event, this);
-		// Goals read `now`, and they mustn't depend on what only diagrams are told.
 		if (event.type === 'life') return;
 		this.version++;
 		foldImages(this.images, event);
-		// These are only for diagrams, too.
-		if (event.type.startsWith('image.')) return;
+		if (event.type === 'journey') foldJourney(this.journeys, event);
+		// Goals read `now`, and they mustn't depend on what only diagrams are told.
+		if (isAside(event)) return;
 		this.now = event.t;
 		const mark = markOf(event);
 		if (mark) this.lastSeq.set(mark, event.seq);
@@ -146,9 +147,6 @@ export class ClusterView {
 			case 'visitors':
 			case 'visit':
 				foldVisit(this.visitors, event);
-				return;
-			case 'journey':
-				foldJourney(this.journeys, event);
 				return;
 			case 'lesson.step':
 				if (event.number !== this.step.number) for (const site of this.visitors.values()) site.failedInStep = 0;

@@ -90,7 +90,7 @@ describe('the Rollout diagram', () => {
 		const view = new ClusterView();
 		trace.listen((event) => view.apply(event));
 		const hash = trace.hash();
-		trace.detail({ what: 'pulling', taskId: 'a' });
+		trace.emit({ type: 'life', what: 'pulling', taskId: 'a' });
 		expect([trace.hash(), trace.count, view.now, view.rollouts!.now]).toEqual([hash, 0, 0, 5]);
 	});
 });

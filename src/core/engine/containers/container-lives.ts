@@ -150,11 +150,11 @@ export class ContainerLives {
 		const signal = parseSignal(options.signal || record.config.StopSignal || 'SIGTERM') ?? 'SIGTERM';
 		const seconds = options.timeout ?? record.config.StopTimeout ?? STOP_TIMEOUT_S;
 		const { trace } = this.context.sim;
-		trace.detail({ what: 'grace', container: record.id, ms: seconds * 1000 });
+		trace.emit({ type: 'life', what: 'grace', container: record.id, ms: seconds * 1000 });
 		this.signal(record, run, signal);
 		const isGone = seconds < 0 ? (yield* run.released.wait(), true) : yield* settled(run.released, seconds * 1000);
 		if (!isGone) {
-			trace.detail({ what: 'grace over', container: record.id });
+			trace.emit({ type: 'life', what: 'grace over', container: record.id });
 			this.signal(record, run, 'SIGKILL');
 			yield* run.released.wait();
 		}
@@ -398,7 +398,7 @@ export class ContainerLives {
 			const { hostLog, era } = this.context;
 			for (const line of oomReport(kill, run.life, record.id, era.capabilities.cgroups)) hostLog.kernel(line);
 			record.isOomKilled = true;
-			this.context.sim.trace.detail({ what: 'out of memory', container: record.id });
+			this.context.sim.trace.emit({ type: 'life', what: 'out of memory', container: record.id });
 			if (!this.context.scope.isEnded) this.event(record, 'oom');
 		};
 		run.life.onExit = (code) => {

@@ -83,7 +83,7 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 		const inStartPeriod = context.sim.wallMs - record.startedMs < startPeriodMs;
 		const isStarting = inStartPeriod && health.Status === 'starting' && config.StartInterval !== undefined;
 		const waitMs = isStarting ? startIntervalMs : intervalMs;
-		context.sim.trace.detail({ what: 'next check', container: record.id, ms: waitMs });
+		context.sim.trace.emit({ type: 'life', what: 'next check', container: record.id, ms: waitMs });
 		yield* sleep(waitMs);
 		if (life.isOver) break;
 		const startMs = context.sim.wallMs;
@@ -104,7 +104,7 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 		}
 		record.health = health;
 		const result = code === 0 ? 'passed' : health.FailingStreak > 0 ? 'failed' : 'ignored';
-		context.sim.trace.detail({ what: 'check', container: record.id, result });
+		context.sim.trace.emit({ type: 'life', what: 'check', container: record.id, result });
 		if (health.Status !== before) {
 			traceHealth(context, record, health.Status === 'healthy' ? 'healthy' : 'unhealthy');
 			context.events.emit('container', `health_status: ${health.Status}`, record.id, eventAttributes(record));

@@ -107,7 +107,7 @@ export class Images implements ImageBackend {
 		const text = JSON.stringify(images);
 		if (text === this.reported) return;
 		this.reported = text;
-		this.context.sim.trace.aside({ type: 'image.list', where: this.context.where, images });
+		this.context.sim.trace.emit({ type: 'image.list', where: this.context.where, images });
 	}
 
 	/** The image a name, ID or beginning of an ID means. */

@@ -287,7 +287,7 @@ function reportPull({ sim, where, era }: EngineContext, name: string, stored: St
 	const pinned = stored?.digests.findLast((full) => full.startsWith(`${canonicalName(reference)}@`));
 	const digest = reference.digest || (pinned?.split('@')[1] ?? '');
 	const image = { repository: familiarName(reference), tag: reference.digest === '' ? reference.tag : '', digest };
-	sim.trace.aside({ type: 'image.transfer', where, how: 'pulled', image });
+	sim.trace.emit({ type: 'image.transfer', where, how: 'pulled', image });
 }
 
 /** A build has said so already about what it has made. */

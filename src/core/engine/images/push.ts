@@ -60,7 +60,7 @@ export function* pushImage(
 			const speed = session ? NEARBY_UPLOAD : UPLOAD;
 			const digest = yield* pushTag(context, reference, pushed, { destination, speed, tell });
 			const image = { repository: familiarName(reference), tag: pushed.tag, digest };
-			context.sim.trace.aside({
+			context.sim.trace.emit({
 				type: 'image.transfer',
 				where: context.where,
 				how: 'pushed',

@@ -104,13 +104,13 @@ export class Gossip {
 	/** A task of this engine appears, or changes. */
 	put(record: EndpointRecord): void {
 		this.own.set(record.taskId, { ...record, machine: this.host.name });
-		this.sim.trace.detail({ what: record.isActive ? 'routed' : 'unrouted', taskId: record.taskId });
+		this.sim.trace.emit({ type: 'life', what: record.isActive ? 'routed' : 'unrouted', taskId: record.taskId });
 		this.broadcast();
 	}
 
 	remove(taskId: string): void {
 		if (!this.own.delete(taskId)) return;
-		this.sim.trace.detail({ what: 'unrouted', taskId });
+		this.sim.trace.emit({ type: 'life', what: 'unrouted', taskId });
 		this.broadcast();
 	}
 
@@ -141,7 +141,7 @@ export class Gossip {
 	/** The swarm was left: nothing is known any more. */
 	clear(): void {
 		const hadOwn = this.own.size > 0;
-		for (const taskId of this.own.keys()) this.sim.trace.detail({ what: 'unrouted', taskId });
+		for (const taskId of this.own.keys()) this.sim.trace.emit({ type: 'life', what: 'unrouted', taskId });
 		this.own.clear();
 		if (hadOwn) this.broadcast();
 		this.peers = [];
@@ -178,7 +178,7 @@ export class Gossip {
 	}
 
 	private reportDropped(machine: string): void {
-		this.sim.trace.detail({ what: 'peer dropped', where: this.host.name, machine });
+		this.sim.trace.emit({ type: 'life', what: 'peer dropped', where: this.host.name, machine });
 	}
 
 	private broadcast(): void {

@@ -422,7 +422,12 @@ export class Life {
 		const close = this.open(port, handler, user);
 		this.portOwners.set(port, baseName(program));
 		const report = (): void =>
-			this.runtime.sim.trace.detail({ what: 'listening', container: this.spec.id, ports: this.portOwners.size });
+			this.runtime.sim.trace.emit({
+				type: 'life',
+				what: 'listening',
+				container: this.spec.id,
+				ports: this.portOwners.size
+			});
 		report();
 		let isOpen = true;
 		return () => {

@@ -72,7 +72,7 @@ class TaskController implements Controller {
 		const { trace } = executor.context.sim;
 		const own = trace.cause;
 		let fault = 0;
-		trace.detail({ what: 'pulling', taskId: task.id });
+		trace.emit({ type: 'life', what: 'pulling', taskId: task.id });
 		try {
 			const credentials = credentialsOf(spec.pullOptions?.registryAuth ?? '');
 			yield* containers.images.ensure(spec.image, credentials);
@@ -82,7 +82,7 @@ class TaskController implements Controller {
 			fault = trace.cause;
 			trace.cause = own;
 		}
-		trace.detail({ what: 'pulled', taskId: task.id });
+		trace.emit({ type: 'life', what: 'pulled', taskId: task.id });
 		executor.ensureNetworks(task);
 		const extras = taskExtras(task, executor.assignment);
 		try {

@@ -210,7 +210,7 @@ export class Dispatcher {
 			nodeId,
 			scope.after(periodMs * grace, () => this.markDown(nodeId, message))
 		);
-		sim.trace.detail({ what: 'heartbeat', where, nodeId, dueMs: periodMs, ms: periodMs * grace });
+		sim.trace.emit({ type: 'life', what: 'heartbeat', where, nodeId, dueMs: periodMs, ms: periodMs * grace });
 		return periodMs;
 	}
 

@@ -116,7 +116,7 @@ class Updater {
 		this.ended = true;
 		this.unwatch?.();
 		const { sim, where } = this.context;
-		if (this.timers.size > 0) sim.trace.detail({ what: 'update over', where, serviceId: this.service.id });
+		if (this.timers.size > 0) sim.trace.emit({ type: 'life', what: 'update over', where, serviceId: this.service.id });
 		for (const timer of this.timers) timer.cancel();
 		this.timers.clear();
 		this.waiting.clear();
@@ -134,7 +134,7 @@ class Updater {
 	/** A timer that diagrams count down. */
 	private wait(what: 'delay' | 'monitor', ms: number, run: () => void): void {
 		const { sim, where } = this.context;
-		sim.trace.detail({ what, where, serviceId: this.service.id, ms });
+		sim.trace.emit({ type: 'life', what, where, serviceId: this.service.id, ms });
 		this.after(ms, run);
 	}
 

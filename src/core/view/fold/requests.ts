@@ -76,7 +76,7 @@ function asked(event: Extract<SeenEvent, { type: 'ingress.request' }>): RequestV
 	return {
 		n: event.n,
 		at: event.t,
-		isFollowed: event.isFollowed === true,
+		isFollowed: event.isFollowed !== undefined,
 		client: event.client,
 		to: event.to,
 		address: event.address,

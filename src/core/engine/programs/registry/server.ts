@@ -111,16 +111,14 @@ class RegistryServer {
 		const { storage } = this.server;
 		const { machine, containerId: container } = this.world;
 		try {
-			const images = storage
-				.repositories()
-				.flatMap((repository) =>
-					(storage.tags(repository) ?? []).map((tag) => ({
-						repository,
-						tag,
-						digest: storage.digestOf(repository, tag) ?? ''
-					}))
-				);
-			machine.sim.trace.aside({ type: 'image.registry', container, images });
+			const images = storage.repositories().flatMap((repository) =>
+				(storage.tags(repository) ?? []).map((tag) => ({
+					repository,
+					tag,
+					digest: storage.digestOf(repository, tag) ?? ''
+				}))
+			);
+			machine.sim.trace.emit({ type: 'image.registry', container, images });
 		} catch (error) {
 			// Files that it can't read only matter once a client asks for them.
 			if (!(error instanceof FileError)) throw error;

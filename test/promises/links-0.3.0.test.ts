@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { unpackSession } from '../../src/app/links/link-data.ts';
+import { readLink } from '../../src/app/links/link.ts';
+import { makersOf } from '../../src/app/worker/makers.ts';
+import { variantOf } from '../../src/core/lesson/incident/variant.ts';
+import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
+import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
+import '../../src/core/world/whole-world.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+import { LINKS } from './fixtures-0.3.0.ts';
+
+// With another hash, the page warns that details may differ. What's only reported for diagrams is no reason for that.
+it.each(Object.entries(LINKS.sessions))('the session link "%s" of 0.3.0 replays with its hash', async (_, link) => {
+	let lesson: Lesson | undefined;
+	const { recording, hash } = await unpackSession(await readLink(link.replace('#/session/', '')), (id, seed) => {
+		const { files, course } = findLessons([`lessons/${id}`]);
+		const written = readLesson(files[0]!, course);
+		lesson = written.incident ? variantOf(written, seed ?? written.seed) : written;
+		return Promise.resolve(lessonRecording(lesson));
+	});
+	const makers = await makersOf({ recording, ...(lesson && { lesson }), playing: false, speed: 1 });
+	const world = makers.world();
+	makers.lesson(world, () => {});
+	world.sim.runUntil(recording.end);
+	expect(world.sim.trace.hash()).toBe(hash);
+});
