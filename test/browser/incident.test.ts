@@ -52,6 +52,8 @@ describe('an incident', () => {
 			.toMatchObject({ done: ['incident'], assisted: [] });
 		expect(await axe(page)).toEqual([]);
 
+		await press(page, en.showProblem);
+		await page.locator('#diagram svg text').getByText('Pending: no suitable node').waitFor();
 		await press(page, en.rewind);
 		await page.locator('#explanation').getByText('somebody ran docker stack deploy').waitFor();
 		await chooseLanguage(page, 'zh-CN');

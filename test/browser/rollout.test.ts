@@ -10,7 +10,7 @@ it('shows an update over time with the key 7, and takes the time machine to its 
 	await page.keyboard.press('7');
 	await page.evaluate(() => window.swarmlab.speed(10));
 	const picture = page.locator('.focus .rollout');
-	await expect.poll(() => picture.textContent()).toMatch(/shop_web: Update completed[^]*no changes since/);
+	await expect.poll(() => picture.textContent()).toMatch(/shop_web: Update completed[^]*no later changes/);
 	expect(await picture.textContent()).toContain("wasn't listening on port 80");
 	await page.evaluate(() => window.swarmlab.pause());
 	expect(await labelFaults(page)).toEqual([]);
@@ -19,7 +19,7 @@ it('shows an update over time with the key 7, and takes the time machine to its 
 	await picture.locator('[data-mark="flag updating"]').click();
 	await expect.poll(() => picture.textContent()).toContain('shop_web: Updating');
 	await page.locator('button[title$="(End)"]').click();
-	await expect.poll(() => picture.textContent()).toContain('no changes since');
+	await expect.poll(() => picture.textContent()).toContain('no later changes');
 	await picture.locator('svg').focus();
 	await page.keyboard.press('ArrowDown');
 	await page.keyboard.press('Enter');

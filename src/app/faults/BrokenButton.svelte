@@ -1,6 +1,8 @@
-<!-- @component How many things are broken, in the bar above the diagrams. Opens the list of them. -->
+<!-- @component What's broken, and how many things, in the bar above the diagrams. Opens the list of them. -->
 <script lang="ts">
 	import { brokenNow } from '../../core/view/broken.ts';
+	import { WORDS } from '../../core/view/words/words.ts';
+	import { firstThatFits } from '../diagrams/layout/text.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { useSettings } from '../settings/settings.svelte.ts';
 	import Popover from '../widgets/Popover.svelte';
@@ -11,13 +13,19 @@
 	const settings = useSettings();
 	let t = $derived(settings.t.breaking);
 	let open = $state(false);
-	let count = $derived.by(() => {
+	let broken = $derived.by(() => {
 		void session.facts.version;
-		return brokenNow(session.facts.cluster).length;
+		return brokenNow(session.facts.cluster);
 	});
+	let count = $derived(broken.length);
+	/** Pixels that a wide bar has to spare. */
+	const ROOM = 280;
+	let words = $derived(WORDS[settings.language]);
+	let what = $derived(firstThatFits([broken.map(words.broken).join(words.comma)], ROOM, 13));
 </script>
 
 {#if count > 0}
+	<span class="what">{what}</span>
 	<Popover bind:open label={t.broken} align="end" role="dialog">
 		{#snippet trigger(opens)}
 			<button
@@ -39,6 +47,19 @@
 
 	span {
 		font-variant-numeric: tabular-nums;
+	}
+
+	.what {
+		display: none;
+		color: var(--bad-ink);
+		font-size: 0.8125rem;
+	}
+
+	/* Raft's extras need the room. */
+	@container (min-width: 56rem) {
+		:global(.tools:not(:has(.extra))) .what {
+			display: inline;
+		}
 	}
 
 	div {

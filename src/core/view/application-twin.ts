@@ -33,6 +33,7 @@ export function applicationSentences(view: ReplicasViewModel, volumes: readonly 
 		...(volumes.length > MOST_VOLUMES
 			? [words.volumes.many(volumes.length, volumes.filter(({ hasData }) => hasData).length)]
 			: volumes.map(words.volumes.label)),
+		...(view.images?.registries.flatMap(({ behind }) => behind.map(words.images.behind)) ?? []),
 		...view.visitors.map(words.visitors.sentence)
 	];
 }

@@ -2,7 +2,7 @@ import type { ImageName } from '../trace-events.ts';
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
 import { imageName, taskOfContainer } from './explain/names.ts';
-import { runningContainers } from './running.ts';
+import { isRunning, runningContainers, runningTasks } from './running.ts';
 
 /** The images on the machines and in the registries, as Replicas shows them on request. */
 export interface ImagesView {
@@ -18,9 +18,13 @@ export interface RegistryMark {
 	/** '' for none. */
 	machine: string;
 	images: ImageName[];
+	/** Services with a running task whose tag has another digest here. */
+	behind: { service: string; image: ImageName }[];
 }
 
-export function imagesView({ images, machines }: ClusterView): ImagesView {
+export function imagesView(view: ClusterView): ImagesView {
+	const { images, machines } = view;
+	const pinned = pinnedImages(view);
 	const running = [...machines.values()].flatMap((machine) =>
 		runningContainers(machine).flatMap((container) => {
 			const held = images.registries.get(container.id);
@@ -31,10 +35,29 @@ export function imagesView({ images, machines }: ClusterView): ImagesView {
 	const registries = [
 		...running,
 		...[...images.outside].map(([name, held]) => ({ key: name, name, machine: '', images: held }))
-	];
+	].map((registry) => ({
+		...registry,
+		behind: pinned.filter(({ image }) =>
+			registry.images.some((held) => imageName(held) === imageName(image) && held.digest !== image.digest)
+		)
+	}));
 	const rank = ({ repository, digest }: ImageName): number =>
 		/^[^/]*[.:][^/]*\//.test(repository) ? 0 : digest === '' ? 1 : 2;
 	const sorted = (names: ImageName[]): ImageName[] =>
 		[...names].reverse().sort((a, b) => rank(a) - rank(b) || byName(imageName(b), imageName(a)));
 	return { machines: new Map([...images.machines].map(([machine, names]) => [machine, sorted(names)])), registries };
+}
+
+/** What running tasks have been pinned to, from registries other than Docker Hub. */
+function pinnedImages(view: ClusterView): RegistryMark['behind'] {
+	const [store, running] = [view.bestStore(), runningTasks(view)];
+	const found = new Map<string, RegistryMark['behind'][number]>();
+	for (const task of store?.tasks.values() ?? []) {
+		const [, repository, tag = '', digest = ''] =
+			/^(?!docker\.io)[^/]*[.:][^/]*\/([^:]+):([^@]+)@(.+)$/.exec(task.image) ?? [];
+		const service = store?.services.get(task.serviceId)?.name;
+		if (repository && service && isRunning(task, running))
+			found.set(`${service} ${task.image}`, { service, image: { repository, tag, digest } });
+	}
+	return [...found.values()];
 }

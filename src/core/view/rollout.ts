@@ -1,5 +1,6 @@
 import type { ServiceSummary, UpdatePace } from '../trace-events.ts';
 import { byName } from './by-name.ts';
+import { changedSettings } from './changed-settings.ts';
 import type { ClusterView } from './cluster.ts';
 import type { Rollouts, ServiceLife } from './fold/rollouts.ts';
 import type { Ending, TaskLife, Wait } from './fold/task-life.ts';
@@ -59,6 +60,8 @@ export interface Update extends UpdatePace {
 	/** Labels of versions. */
 	old: string[];
 	wanted: string;
+	/** Keys of a stack file. */
+	changed: string[];
 	hasCheck: boolean;
 	/** It's a rollback that somebody has asked for. */
 	isByHand: boolean;
@@ -82,6 +85,8 @@ export interface LifeBar {
 	end: Ending | undefined;
 	/** It has ended, and not in good order. */
 	isFailure: boolean;
+	/** It was stopped because the service was scaled down. */
+	isSurplus: boolean;
 	/** Why it can't start, or what its health check printed. */
 	error: string;
 	seq: number | undefined;
@@ -209,6 +214,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 			waits: inView(waitsOf(rollouts, life, now)),
 			end,
 			isFailure: end !== undefined && (hasDied(life) || end.why === 'power' || end.why === 'killed'),
+			isSurplus: end?.why === 'stopped' && life.isSurplus === true,
 			error: isRefused ? task.err : end?.why === 'unhealthy' ? (life.output ?? '') : pending,
 			seq: cluster.seqOf(`task ${task.id}`)
 		};
@@ -240,7 +246,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 		running: bars.filter(isUp).length,
 		nodes: [...new Set(troubled.map(({ machine }) => machine))].sort(byName),
 		culprit,
-		update: aim && updateOf(aim, bars, lives),
+		update: milestones[0] && updateOf(milestones[0], bars, lives),
 		flags: flags.filter(({ t }) => t >= from),
 		waits: inView(known.waits.filter((wait) => wait.from >= start && wait.to > wait.from)),
 		rows: rows.filter((row) => kept.has(row)),
@@ -309,12 +315,17 @@ function statusOf(rows: Rollout['rows'], culprit: LifeBar | undefined, lives: re
 	return bars.every((bar) => bar.end || isUp(bar)) ? 'steady' : 'changing';
 }
 
-function updateOf(aim: ServiceSummary, bars: readonly LifeBar[], lives: readonly TaskLife[]): Update {
+function updateOf(
+	{ service: aim, before }: ServiceLife['milestones'][number],
+	bars: readonly LifeBar[],
+	lives: readonly TaskLife[]
+): Update {
 	const isChecked = lives.some(({ task, nextCheck }) => nextCheck && templateKey(task) === templateKey(aim));
 	return {
 		...((aim.updateState.startsWith('rollback') ? aim.rollbackConfig : aim.updateConfig) ?? DEFAULT_PACE),
 		old: [...new Set(bars.filter(({ isOld }) => isOld).map(({ version }) => version))],
 		wanted: bars.find(({ isOld }) => !isOld)?.version ?? '',
+		changed: changedSettings(before, aim),
 		hasCheck: isChecked || Boolean(aim.settings?.value.healthcheck),
 		isByHand: isByHand(aim)
 	};

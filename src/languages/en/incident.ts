@@ -21,6 +21,7 @@ export const incident = {
 	left: { title: 'This is a new variant.', text: 'Your work on the last one is kept.', back: 'Go back to it' },
 	debrief: 'Debrief',
 	cause: (clock: string): string => `It went wrong at ${clock}:`,
+	showProblem: 'Show what it led to',
 	rewind: 'Rewind to that moment',
 	commands: 'Commands',
 	yours: (count: number): string => `Yours (${count})`,

@@ -21,6 +21,7 @@ export const incident: IncidentWords = {
 	left: { title: '这是一个新的变体。', text: '上一个变体里的操作已经保留。', back: '回到上一个' },
 	debrief: '复盘',
 	cause: (clock) => `问题出在 ${clock}：`,
+	showProblem: '查看造成的后果',
 	rewind: '回到那一刻',
 	commands: '命令',
 	yours: (count) => `你的操作（${count}）`,

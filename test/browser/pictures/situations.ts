@@ -36,7 +36,7 @@ export const SITUATIONS: readonly Situation[] = [
 	},
 	{ at: 'access-updates/fail', answer: "The update is paused, because docker2 couldn't pull the new image." },
 	{ at: 'deep-dive-managers/split', answer: 'The managers are split two against two, so neither side has a quorum.' },
-	{ at: 'incident-right-password/newline', answer: 'The site fails because the database refuses its login.' },
+	{ at: 'incident-right-password/newline', answer: 'The site fails because the API behind it refuses its login.' },
 	{
 		at: 'incident-complaints-at-every-release/cut-off',
 		answer: 'In updates, old tasks are stopped while they still have requests.'

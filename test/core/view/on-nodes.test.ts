@@ -84,3 +84,16 @@ test('strips share their time axis, and say at once that requests succeed again'
 	);
 	expect(said.join()).toMatch(/Failing for.*The last \d requests succeeded.*Requests succeed again/);
 });
+
+test('a registry says when a tag has moved on from what a service is running', () => {
+	const name = '127.0.0.1:5000/web:v1';
+	const push = (image: string): string => `docker pull ${image} && docker tag ${image} ${name} && docker push ${name}`;
+	const story = Story.swarm(1, 0).do('docker service create -d --name registry -p 5000:5000 registry:3');
+	const behind = (): string[] => imagesView(story.world.view).registries[0]!.behind.map(({ service }) => service);
+	story.do(push('nginx'), 90).do(`docker service create -d --name web ${name}`);
+	expect(behind()).toEqual([]);
+	story.do(push('nginx:alpine'), 90);
+	expect(behind()).toEqual(['web']);
+	story.do(`docker service rm web && docker service create -d --name web ${name}`);
+	expect(behind()).toEqual([]);
+});

@@ -35,6 +35,15 @@ describe('the Rollout diagram', () => {
 		expect(said(story.do('docker service rollback -d web', 40))).toContain('Rolled back on request');
 	});
 
+	it('names the settings that an update changes, and the tasks that scaling down has stopped', () => {
+		const story = web().do('docker service update -d --replicas 2 --limit-memory 64M --env-add PW=oolong web', 40);
+		expect(said(story)).toContain('changes environment and limits');
+		expect(JSON.stringify(viewOf(story))).not.toContain('oolong');
+		const bars = viewOf(story).rollout!.rows.flatMap((row) => row.bars);
+		expect([bars.length, bars.filter(({ isSurplus }) => isSurplus).length]).toEqual([5, 1]);
+		expect(said(story.do('docker service update -d --force web', 40))).not.toContain('changes');
+	});
+
 	it('sends a task requests after a power cut, while its node is not yet Down', () => {
 		const story = web().do('fault power off wrk1', 2);
 		expect(said(story)).toMatch(/wrk1 lost power.*Marking wrk1 Down in \d+ s/);

@@ -40,6 +40,9 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	let t = $derived(words.replicas);
 	let peek = $derived(size === 'peek');
 	let sentence = $derived(replicasTwin(view, language).sentence);
+	let withContainers = $derived(
+		view.columns.flatMap(({ mark, containers }) => (containers.length > 0 ? mark.machine : []))
+	);
 	let textNow = $derived(wholeSeconds(now, speed));
 	let grid = $derived(nodeGrid(shown, size, { width, height: Math.max(60, height - bands.height) }));
 	/** The same object as before if nothing in it has changed: all tasks depend on it. */
@@ -92,6 +95,8 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 			/>
 			{#if !peek}<TaskTally {shown} {words} patterns={uid} onfind={findNext} />{/if}
 		</div>
+		{#if !peek && withContainers.length > 0}<p>{t.gridContainers(withContainers)}</p>{/if}
+		{#if !peek && view.images}<p>{t.gridImages}</p>{/if}
 	</div>
 	<div class="picture" bind:this={picture}>
 		<Drawing name={t.name} {sentence} width={grid.width} height={grid.height} {peek} {onfocus} {onmenu}>
@@ -128,6 +133,12 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 </div>
 
 <style>
+	p {
+		padding: 0 14px 4px;
+		color: var(--ink-2);
+		font-size: 12px;
+	}
+
 	.bands {
 		padding: 0.375rem 0.875rem 0.25rem;
 	}

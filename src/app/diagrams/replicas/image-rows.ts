@@ -3,7 +3,7 @@ import { imageName, shortDigest } from '../../../core/view/explain/names.ts';
 import type { ImagesView, RegistryMark } from '../../../core/view/images.ts';
 import type { Words } from '../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
-import { firstThatFits, textWidth, wrapName } from '../layout/text.ts';
+import { firstThatFits, textWidth, wrap, wrapName } from '../layout/text.ts';
 
 /** The images of a node or a registry. Places are counted from its top left corner. */
 export interface ImageRows extends Extent {
@@ -86,7 +86,9 @@ function registryRows(registry: RegistryMark, width: number, t: Words['images'])
 		return { ...row, ...take(row.width, row.height, SHEET.between) };
 	});
 	const left = registry.images.length - images.length;
-	if (images.length === 0 || left > 0) labels.push(say(left > 0 ? t.more(left) : t.none, 0));
+	if (images.length === 0 || left > 0) labels.push(say(left > 0 ? t.more(left) : t.none, SHEET.between));
+	for (const line of registry.behind.flatMap((one) => wrap(t.behind(one), room, ROW.px, 'sans', 600)))
+		labels.push({ ...say(line, ROW.space), kind: 'title' });
 	return { key: registry.key, width, height: bottom + SHEET.y, labels, images };
 }
 

@@ -239,7 +239,7 @@ export class RolloutPlaces {
 		if (nextWait(bar.waits, this.rollout)?.kind === 'unnoticed') return;
 		if (!bar.end && bar.error) labels.put([words.pending], [after, limit], y, 'bad');
 		else if (isUnheard(bar)) labels.put([words.markedDown(bar.machine), 'Down'], [after, limit - 4], y, 'bad');
-		else if (bar.isFailure || bar.end?.why === 'exited')
+		else if (bar.isFailure || bar.isSurplus || bar.end?.why === 'exited')
 			labels.put(words.ending(bar), [after, limit - 4], y, bar.isFailure ? 'bad' : 'quiet');
 	}
 

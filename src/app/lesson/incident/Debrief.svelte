@@ -10,7 +10,7 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import { formatClock } from '../../widgets/clock.ts';
 	import Prose from '../Prose.svelte';
-	import { deedsOf, ownDeeds, visitorsOf } from './account.ts';
+	import { deedsOf, ownDeeds, problemAt, visitorsOf } from './account.ts';
 	import { tryAnother } from './acts.ts';
 	import Deeds from './Deeds.svelte';
 	import { wordsIn } from './words.ts';
@@ -39,10 +39,10 @@
 	let route = $derived(deedsOf(solutionOf(lesson.steps[0]!)));
 	let taught = $derived(lessons.find(({ id }) => id === cause.lesson.split('/')[0]));
 
-	function rewind(): void {
+	function rewind(to: number): void {
 		workspace.setOpen('timeline', true);
 		workspace.showDiagram(cause.step.view);
-		void session.time.look(causeAt);
+		void session.time.look(to);
 	}
 
 	// Any sooner, the choice of diagram would be a hint.
@@ -77,7 +77,14 @@
 		{/each}
 		<p>{t.cause(formatClock(causeAt))}</p>
 		<Deeds deeds={deedsOf(cause.history.slice(cause.turn))} />
-		<p><button class="button small" onclick={rewind}><Icon name="step-back" size={14} />{t.rewind}</button></p>
+		<p class="rewinds">
+			<button class="button small" onclick={() => rewind(causeAt)}><Icon name="step-back" size={14} />{t.rewind}</button
+			>
+			<button
+				class="button small"
+				onclick={() => rewind(problemAt(session.facts.past.events, session.arrival, openedAt))}>{t.showProblem}</button
+			>
+		</p>
 
 		<div class="routes" role="group" aria-label={t.commands}>
 			<h3>{t.yours(own.length)}</h3>
@@ -111,6 +118,12 @@
 	.veil {
 		margin-top: 0.75rem;
 		color: var(--ink-2);
+	}
+
+	.rewinds {
+		display: flex;
+		flex-wrap: wrap;
+		gap: 0.5rem;
 	}
 
 	section {

@@ -62,3 +62,12 @@ export function visitorsOf({ visitors }: ClusterView, events: readonly SeenEvent
 		};
 	});
 }
+
+const CHANGES: readonly SeenEvent['type'][] = ['service.change', 'object.change', 'node.spec', 'engine.swarm', 'fault'];
+
+/** When the problem is seen best: at the last failed visit before anything was changed, or else just before that change. */
+export function problemAt(events: readonly SeenEvent[], arrival: number, debrief: number): number {
+	const since = events.filter(({ t }) => t > arrival && t <= debrief);
+	const untouched = (since.find(({ type }) => CHANGES.includes(type))?.t ?? debrief) - 1;
+	return since.findLast((event) => event.t <= untouched && event.type === 'visit' && event.failure)?.t ?? untouched;
+}

@@ -32,8 +32,11 @@ export interface ServiceLife {
 	/** By slot, or by node ID for a global service. Oldest first. */
 	slots: Map<number | string, TaskLife[]>;
 	updateState: string;
-	/** The service, each time that its update reached another state. */
-	milestones: { t: number; service: ServiceSummary }[];
+	/** The service now, and before its spec last changed. */
+	latest?: ServiceSummary;
+	before?: ServiceSummary;
+	/** Both of them, each time that its update reached another state. */
+	milestones: { t: number; service: ServiceSummary; before: ServiceSummary }[];
 	/** Of its updates, each with the leader whose timer it is. */
 	waits: (Wait & { where: string })[];
 }
@@ -134,7 +137,10 @@ function serviceIn({ services }: Rollouts, id: string): ServiceLife {
 const isPaused = ({ updateState }: ServiceLife): boolean => updateState.endsWith('paused');
 
 function foldService(known: ServiceLife, service: ServiceSummary, t: number): void {
-	if (service.updateState !== known.updateState && service.updateState !== '') append(known.milestones, { t, service });
+	if (known.latest && known.latest.specVersion !== service.specVersion) known.before = known.latest;
+	known.latest = service;
+	if (service.updateState !== known.updateState && service.updateState !== '')
+		append(known.milestones, { t, service, before: known.before ?? service });
 	known.updateState = service.updateState;
 	// A paused update's delays run on, but nothing follows them.
 	if (isPaused(known)) for (const wait of known.waits) wait.to = Math.min(wait.to, t);
@@ -148,6 +154,7 @@ function foldTask(rollouts: Rollouts, event: EventOf<'task.state' | 'task.gone'>
 	const { task, t } = event;
 	const life = rollouts.lives.get(task.id) ?? (event.type === 'task.state' && begin(rollouts, event, cluster));
 	if (!life) return;
+	if (task.desired === 'remove' && isWanted(life.task)) life.isSurplus = true;
 	life.task = task;
 	life.machine = event.node || life.machine;
 	if (task.state === 'pending' && task.err !== '') life.pending = { why: task.err, to: Infinity };

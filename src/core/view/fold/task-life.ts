@@ -44,6 +44,8 @@ export interface TaskLife {
 	pending?: { why: string; to: number };
 	/** Its node was drained. */
 	isEvicted?: true;
+	/** Its service was scaled down. */
+	isSurplus?: true;
 	end?: Ending;
 }
 

@@ -15,6 +15,8 @@ export const images = {
 	where: ({ name, machine }: RegistryMark): string => (machine === '' ? name : `${name} on ${machine}`),
 	label: (image: ImageName, where: string): string =>
 		`${where} has the image ${imageName(image)}, ${image.digest === '' ? "which hasn't been pushed" : `with digest ${shortDigest(image)}`}.`,
+	behind: ({ service, image }: RegistryMark['behind'][number]): string =>
+		`${service} is running a different ${image.tag} than the registry has: @${shortDigest(image)}.`,
 	head: ['Image', 'Where', 'Digest']
 };
 

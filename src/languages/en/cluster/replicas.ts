@@ -220,6 +220,9 @@ export const replicas = {
 	},
 	stackSentence: (stack: string, services: readonly string[]): string =>
 		`The ${stack} stack has the ${services.length === 1 ? 'service' : 'services'} ${list(services)}.`,
+	gridContainers: (machines: readonly string[]): string =>
+		`There are also plain containers on ${listSome(machines)}. The text version lists them.`,
+	gridImages: 'With this many nodes or tasks, images are only in the text version.',
 	containerSentence: (machine: string, names: readonly string[]): string =>
 		`${machine} has ${names.length === 1 ? "a container that isn't" : "containers that aren't"} part of any service: ${listSome(names)}.`,
 	unhealthySentence: (tasks: readonly string[]): string =>

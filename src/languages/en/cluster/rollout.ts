@@ -31,8 +31,8 @@ export const rollout = {
 			changing: `${count(running, 'task is', 'tasks are')} ready`,
 			steady: `${count(running, 'task is', 'tasks are')} running`
 		})[status],
-	update: ({ old, wanted, parallelism, delayMs, order, hasCheck }: Update): string =>
-		`${wanted && old.length > 0 ? `${old.join(', ')} → ${wanted}, ` : ''}${batch(parallelism)}, ${delayMs > 0 ? `delay ${seconds(delayMs)}, ` : ''}${order}, ${hasCheck ? 'with a' : 'no'} health check`,
+	update: ({ old, wanted, changed, parallelism, delayMs, order, hasCheck }: Update): string =>
+		`${wanted && old.length > 0 ? `${old.join(', ')} → ${wanted}, ` : ''}${changed.length > 0 ? `changes ${listSome(changed)}, ` : ''}${batch(parallelism)}, ${delayMs > 0 ? `delay ${seconds(delayMs)}, ` : ''}${order}, ${hasCheck ? 'with a' : 'no'} health check`,
 	cause({ name, version, machine, end, error, isFailure }: LifeBar): string {
 		const who = version ? `${name} (${version})` : name;
 		if (!end && error) return `${who} can't be scheduled: ${error}`;
@@ -50,10 +50,10 @@ export const rollout = {
 	},
 	bar: ({ version, machine }: LifeBar): string => (machine ? `${version} on ${machine}`.trim() : version),
 	/** Longest wording first, as in `wait`. */
-	ending: ({ end, machine, isFailure }: LifeBar): string[] =>
+	ending: ({ end, machine, isFailure, isSurplus }: LifeBar): string[] =>
 		({
 			interrupted: ['stopped on its node', 'stopped'],
-			stopped: ['stopped'],
+			stopped: isSurplus ? ['stopped by scaling down', 'scaled down'] : ['stopped'],
 			killed: ['killed after its grace period', 'killed'],
 			exited: [`exited with code ${end!.code}`, `exit ${end!.code}`],
 			unhealthy: ['stopped as unhealthy', 'unhealthy'],
@@ -109,7 +109,7 @@ export const rollout = {
 	cutBy: (task: string): string => `they were still in progress when ${task} ended`,
 	updateRow: 'Update',
 	now: 'now',
-	settled: 'no changes since',
+	settled: 'no later changes',
 	tick: (ms: number, inMinutes: boolean): string => (inMinutes ? `${ms / 60_000}${THIN}min` : seconds(ms)),
 	failed: ({ failed, isFailingNow }: VisitorsRow): string =>
 		`${failed === 0 ? 'No requests' : count(failed, 'request')} failed${isFailingNow ? (failed > 0 ? ', and more later' : ', but they do now') : ''}`,

@@ -24,8 +24,8 @@ export const replicas: Words['replicas'] = {
 	},
 	count: (band: ServiceBand): string =>
 		band.mode === 'replicated-job' ? replicas.run(band) : `${band.running}/${band.wanted}`,
-	stack: '服务栈',
-	ofStack: (name: string): string => `服务栈 ${name} 的服务`,
+	stack: 'Stack',
+	ofStack: (name: string): string => `Stack ${name} 的服务`,
 	listed: ({ listed, wanted }: ServiceBand): string => `管理节点仍显示 ${listed}/${wanted} 运行中。`,
 	ports: (band: ServiceBand): string =>
 		band.ports
@@ -201,7 +201,9 @@ export const replicas: Words['replicas'] = {
 		const who = `服务 ${name} 的 ${wanted} 个副本${running >= wanted ? '都' : `中有 ${running} 个`}`;
 		return used.length === 1 ? `${who}在 ${where} 上运行。${done}` : `${who}在运行，分布在${pad(where)}上。${done}`;
 	},
-	stackSentence: (stack: string, services: readonly string[]): string => `服务栈 ${stack} 包含服务 ${list(services)}。`,
+	stackSentence: (stack: string, services: readonly string[]): string => `Stack ${stack} 包含服务 ${list(services)}。`,
+	gridContainers: (machines) => `${listSome(machines)}上还有普通容器，详见文字版。`,
+	gridImages: '节点或任务太多时，镜像只列在文字版里。',
 	containerSentence: (machine: string, names: readonly string[]): string =>
 		`${machine} 上有 ${names.length} 个不属于任何服务的容器${names.length <= MOST_NAMES ? `：${list(names)}` : ''}。`,
 	unhealthySentence: (tasks: readonly string[]): string =>
@@ -228,7 +230,7 @@ export const replicas: Words['replicas'] = {
 		caption: '任务',
 		head: ['任务', '节点', '状态', '期望状态', '开始时间', '说明'],
 		services: '服务',
-		serviceHead: ['服务', '服务栈', '副本', '镜像', '端口'],
+		serviceHead: ['服务', 'Stack', '副本', '镜像', '端口'],
 		containers: '普通容器',
 		containerHead: ['容器', '机器', '镜像'],
 		nodes: '节点',

@@ -29,8 +29,8 @@ export const rollout: Words['rollout'] = {
 			changing: `${running} 个任务已就绪`,
 			steady: `${running} 个任务正在运行`
 		})[status],
-	update: ({ old, wanted, parallelism, delayMs, order, hasCheck }) =>
-		`${wanted && old.length > 0 ? `${old.join('、')} → ${wanted}，` : ''}${batch(parallelism, '替换')}，${delayMs > 0 ? `间隔 ${seconds(delayMs)}，` : ''}${order}，${hasCheck ? '有' : '没有'}健康检查`,
+	update: ({ old, wanted, changed, parallelism, delayMs, order, hasCheck }) =>
+		`${wanted && old.length > 0 ? `${old.join('、')} → ${wanted}，` : ''}${changed.length > 0 ? `修改了 ${changed.join('、')}，` : ''}${batch(parallelism, '替换')}，${delayMs > 0 ? `间隔 ${seconds(delayMs)}，` : ''}${order}，${hasCheck ? '有' : '没有'}健康检查`,
 	cause({ name, version, machine, end, error, isFailure }) {
 		const who = version ? `${name}（${version}）` : `${name} `;
 		if (!end && error) return `${who}无法调度：${error}`;
@@ -47,10 +47,10 @@ export const rollout: Words['rollout'] = {
 		}[end.why];
 	},
 	bar: ({ version, machine }) => (machine ? `${version} 在 ${machine}`.trim() : version),
-	ending: ({ end, machine, isFailure }) =>
+	ending: ({ end, machine, isFailure, isSurplus }) =>
 		({
 			interrupted: ['在节点上被停止', '被停止'],
-			stopped: ['已停止'],
+			stopped: isSurplus ? ['因缩容而停止', '已缩容'] : ['已停止'],
 			killed: ['宽限期结束，被强制终止', '强制终止'],
 			exited: [`退出码 ${end!.code}`],
 			unhealthy: ['不健康，已被停止', '不健康'],
