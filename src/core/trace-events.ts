@@ -584,6 +584,8 @@ export type TraceEvent =
 			/** Only when it's unhealthy: the last line that the failed check printed, '' for none. */
 			output?: NotInJson<string>;
 	  }
+	/** What Docker or a task's program has said about a failure, where no state has it. `task` is a container's name, or ''. */
+	| { type: 'error'; where: string; task: string; text: NotInJson<string> }
 	| ({ type: 'life' } & LifeDetail)
 	/** A volume is there, or what's in it has changed. Without `content`, it has been removed. */
 	| { type: 'volume'; where: string; name: string; kind: VolumeKind; content?: VolumeContent }

@@ -61,6 +61,20 @@ describe('an incident', () => {
 		await site.picture(page, 'incident/debrief');
 	});
 
+	it("only has Docker's error above the diagram in the debrief", async () => {
+		const page = await site.open('#/lesson/incident-dark-screens');
+		await isReady(page);
+		await page.waitForSelector('#diagram [data-mark]');
+		const diagram = (): Promise<string> => page.locator('#diagram').innerHTML();
+		expect(await diagram()).not.toContain('does not exist');
+		await press(page, enPage.step.stuck.title);
+		await page.getByRole('menuitem', { name: en.giveUp }).click();
+		await page.locator('#diagram samp', { hasText: 'bind source path does not exist' }).waitFor();
+		await site.picture(page, 'incident/error');
+		await run(page, 'docker service rm $(docker service ls -q); echo do""ne', 'done');
+		await expect.poll(diagram).not.toContain('does not exist');
+	});
+
 	it('keeps its title as a surprise until the learner gives up, and offers another variant', async () => {
 		const page = await site.open('#/contents');
 		await press(page, en.surpriseMe);

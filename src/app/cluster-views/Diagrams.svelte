@@ -10,6 +10,7 @@
 	import { longPress } from '../faults/long-press.ts';
 	import { BREAKING } from '../faults/parts.ts';
 	import Icon from '../icons/Icon.svelte';
+	import { INCIDENT } from '../lesson/parts.ts';
 	import { viewerOf } from '../session/seen-by.ts';
 	import type { Session } from '../session/session.svelte.ts';
 	import { LEAST_DIAGRAM } from '../settings/layout.ts';
@@ -42,6 +43,9 @@
 		void session.facts.version;
 		return !session.isVeiled && isBroken(session.facts.cluster);
 	});
+	let isDebrief = $derived(
+		session.phase === 'live' && session.begun?.lesson?.incident !== undefined && !session.isVeiled
+	);
 
 	let menu = $state.raw<{ machine: string; mark: Element } | undefined>();
 	function onmenu(machine: string, mark: Element): void {
@@ -140,6 +144,7 @@
 			</DiagramBar>
 		{/if}
 		{#if viewer}<ViewerNote {session} {viewer} />{/if}
+		{#if isDebrief && hasBar && !viewer && INCIDENT.now}<INCIDENT.now.FirstErrors {session} />{/if}
 	</div>
 	<div
 		class="area"

@@ -80,6 +80,9 @@ export function createApi(options: ApiOptions): ApiHandler {
 		if (isTraced) {
 			const { method } = request;
 			sim.trace.emit({ type: 'api.response', where, id, status: response.status, method, path: request.path });
+			// Clients look for what isn't there all the time, and they go on without an image's digest.
+			if (response.status >= 400 && response.status !== 404 && !path.includes('/distribution/'))
+				sim.trace.error(where, (response.body as { message?: string } | undefined)?.message ?? '');
 		}
 		return heard(request, response, era.engine.apiVersion);
 	}

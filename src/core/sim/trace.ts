@@ -1,5 +1,6 @@
 import type { JourneyReport, TraceEvent, Stamp } from '../trace-events.ts';
 import type { Journey } from './journey.ts';
+import { Unwritten } from './unwritten.ts';
 
 export type TracedEvent = TraceEvent & Stamp;
 export type TraceListener = (event: TracedEvent) => void;
@@ -20,6 +21,7 @@ export function isNoise(event: TraceEvent): boolean {
 
 const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
 	'life',
+	'error',
 	'journey',
 	'service.pause',
 	'image.list',
@@ -28,6 +30,7 @@ const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
 ]);
 /** How far the numbers of two asides in a row are apart. */
 const ASIDE_STEP = 2 ** -20;
+const LONGEST_ERROR = 300;
 
 /**
  * Events that only diagrams and explanations need. They cause nothing, and they're neither counted nor hashed, so the hashes and
@@ -128,6 +131,12 @@ export class Trace {
 		}
 		for (const listener of this.listeners) listener(traced);
 		return seq;
+	}
+
+	/** Notes the words of an error, for an incident's debrief. */
+	error(where: string, text: string, task = ''): void {
+		const short = text.length > LONGEST_ERROR ? `${text.slice(0, LONGEST_ERROR)}…` : text;
+		if (text !== '') this.emit({ type: 'error', where, task, text: new Unwritten(short) });
 	}
 
 	/** Does something that has another cause than the code around it. */

@@ -133,6 +133,7 @@ export class DockerUnit {
 			return true;
 		}
 		this.journal.write({ severity: 6, identifier: 'dockerd', pid: this.pid, unit: UNIT, message: fault });
+		this.sim.trace.error(this.journal.hostname, fault);
 		this.say(`${UNIT}: Main process exited, code=exited, status=1/FAILURE`, 5);
 		this.failures.push(now);
 		this.fail();

@@ -32,7 +32,7 @@ export class Journal {
 	constructor(
 		private readonly sim: Sim,
 		private readonly files: Files,
-		private readonly hostname: string,
+		readonly hostname: string,
 		private readonly style: SystemdStyle
 	) {}
 

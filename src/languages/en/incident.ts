@@ -22,6 +22,7 @@ export const incident = {
 	debrief: 'Debrief',
 	cause: (clock: string): string => `It went wrong at ${clock}:`,
 	showProblem: 'Show what it led to',
+	reported: (time: string, who: string, machine: string): string => `${who} on ${machine}, at ${time}:`,
 	rewind: 'Rewind to that moment',
 	commands: 'Commands',
 	yours: (count: number): string => `Yours (${count})`,

@@ -22,6 +22,7 @@ export const incident: IncidentWords = {
 	debrief: '复盘',
 	cause: (clock) => `问题出在 ${clock}：`,
 	showProblem: '查看造成的后果',
+	reported: (time, who, machine) => `${time}，${machine} 上的 ${who}：`,
 	rewind: '回到那一刻',
 	commands: '命令',
 	yours: (count) => `你的操作（${count}）`,

@@ -51,7 +51,7 @@ test.each(['127.0.0.1:5000', 'registry:5004'])('an image goes from one node to a
 
 test("reports about images change neither a trace's hash nor its numbers", () => {
 	const [plain, told] = [new Trace({ now: 0 }), new Trace({ now: 0 })];
-	told.aside({ type: 'image.list', where: 'mgr1', images: [] });
+	told.emit({ type: 'image.list', where: 'mgr1', images: [] });
 	expect(told.emit({ type: 'net.heal' })).toBe(plain.emit({ type: 'net.heal' }));
 	expect(told.hash()).toBe(plain.hash());
 });

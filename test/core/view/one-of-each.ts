@@ -133,6 +133,7 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 	),
 	{ type: 'raft.role', where: 'mgr1', role: 'follower', term: 2, leader: 'mgr2', why: 'heard the leader' },
 	{ type: 'raft.stop', where: 'mgr1', why: 'left' },
+	{ type: 'error', where: 'wrk1', task: '', text: { value: 'unauthorized' } },
 	{ type: 'life', what: 'pulling', taskId: 't1' },
 	{ type: 'raft.timer', where: 'mgr1', timeoutMs: 12_000 },
 	{ type: 'raft.vote', where: 'mgr1', candidate: 'mgr2', term: 2, granted: true, why: 'log is up to date' },

@@ -65,9 +65,15 @@ export function visitorsOf({ visitors }: ClusterView, events: readonly SeenEvent
 
 const CHANGES: readonly SeenEvent['type'][] = ['service.change', 'object.change', 'node.spec', 'engine.swarm', 'fault'];
 
+/** The last moment before anything was changed after the learner's arrival. */
+export function untouchedUntil(events: readonly SeenEvent[], arrival: number): number {
+	return (events.find(({ t, type }) => t > arrival && CHANGES.includes(type))?.t ?? Infinity) - 1;
+}
+
 /** When the problem is seen best: at the last failed visit before anything was changed, or else just before that change. */
 export function problemAt(events: readonly SeenEvent[], arrival: number, debrief: number): number {
-	const since = events.filter(({ t }) => t > arrival && t <= debrief);
-	const untouched = (since.find(({ type }) => CHANGES.includes(type))?.t ?? debrief) - 1;
-	return since.findLast((event) => event.t <= untouched && event.type === 'visit' && event.failure)?.t ?? untouched;
+	const end = Math.min(untouchedUntil(events, arrival), debrief);
+	return (
+		events.findLast((event) => event.t > arrival && event.t <= end && event.type === 'visit' && event.failure)?.t ?? end
+	);
 }

@@ -412,6 +412,9 @@ export class ContainerLives {
 		record.exitCode = code;
 		record.pid = 0;
 		record.log.flush(context.sim.wallMs);
+		// Above 128, a signal has ended it, and it had no say in that.
+		if (code > 0 && code < 128 && !run.isStopping)
+			context.sim.trace.error(context.where, record.log.lastWords(), record.name);
 		const ranMs = context.sim.wallMs - record.startedMs;
 		const delay = run.isStopping ? undefined : restartDelay(record, ranMs, run.lastDelayMs);
 		if (delay !== undefined) record.restartCount++;

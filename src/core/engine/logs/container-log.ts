@@ -17,6 +17,7 @@ export interface LogLine {
 const LINES_KEPT = 10_000;
 /** A line longer than this is split. Source: moby daemon/logger/copier.go. */
 const LINE_MAX = 16_384;
+const LAST_LINES = 15;
 
 /** What one line has in the files of json-file around its text: braces, names, stream and time. */
 const JSON_AROUND = 70;
@@ -60,6 +61,12 @@ export class ContainerLog {
 			this.partial[stream] = '';
 		}
 		this.changed.notifyAll();
+	}
+
+	/** The last line, unless an error shortly before it is followed by advice or a stack trace. */
+	lastWords(): string {
+		const last = this.lines.slice(-LAST_LINES).map(({ text }) => text.trim());
+		return last.findLast((text) => /\b(error|fatal|emerg)\b/i.test(text)) ?? last.findLast(Boolean) ?? '';
 	}
 
 	get count(): number {

@@ -79,6 +79,7 @@ class TaskController implements Controller {
 		} catch (error) {
 			// Without the registry the image on the disk will do; if there is none, creating says so.
 			if (!(error instanceof ApiError)) throw error;
+			trace.error(executor.context.where, error.message, taskName(task));
 			fault = trace.cause;
 			trace.cause = own;
 		}

@@ -199,8 +199,10 @@ export class Manager {
 			rng: rng.fork(name),
 			era,
 			where: this.where,
-			logError: (text, error) =>
-				this.options.logError?.(text, `error=${JSON.stringify(error)} module=node node.id=${nodeId}`)
+			logError: (text, error) => {
+				sim.trace.error(this.where, `${text}: ${error}`);
+				this.options.logError?.(text, `error=${JSON.stringify(error)} module=node node.id=${nodeId}`);
+			}
 		});
 		for (const { name, start } of loops) start(contextFor(name));
 		const dispatcher = new Dispatcher(contextFor('dispatcher'), {

@@ -153,6 +153,7 @@ class Membership implements Swarm {
 			...(back && { back }),
 			...(created && { created })
 		});
+		sim.trace.error(host.name, this.error);
 	}
 
 	private get state(): SwarmInfo['localNodeState'] {

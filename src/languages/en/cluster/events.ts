@@ -237,6 +237,7 @@ export const events: Sentences = {
 			'removed from the cluster': `${where} is no longer one of the managers that use Raft`,
 			'forced to begin a new cluster': `${where} left its old Raft group to start a new one`
 		})[why] ?? `${where} stopped taking part in Raft${why ? ` (${why})` : ''}`,
+	error: ({ where }) => `an error was reported on ${where}`,
 	life: () => 'a task or its node made progress',
 	'raft.timer': ({ where, timeoutMs }) =>
 		`${where} will start an election if it hears nothing from a leader for ${duration(timeoutMs)}`,

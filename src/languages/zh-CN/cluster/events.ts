@@ -223,6 +223,7 @@ export const events: Sentences = {
 			'removed from the cluster': `${where} 不再是管理节点，不再参与 Raft`,
 			'forced to begin a new cluster': `${where} 退出原来的 Raft 组，准备新建集群`
 		})[why] ?? `${where} 不再参与 Raft${why ? `（${why}）` : ''}`,
+	error: ({ where }) => `${where} 上报告了一个错误`,
 	life: () => '任务或它所在的节点有了新进展',
 	'raft.timer': ({ where, timeoutMs }) => `${where} 如果 ${duration(timeoutMs)}内收不到领导者的消息，就会发起选举`,
 	'raft.vote': ({ where, candidate, term, granted, why }) =>
