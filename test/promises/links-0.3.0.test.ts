@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { unpackSession } from '../../src/app/links/link-data.ts';
 import { readLink } from '../../src/app/links/link.ts';
+import { Life } from '../../src/app/worker/life.ts';
 import { makersOf } from '../../src/app/worker/makers.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
@@ -19,8 +20,7 @@ it.each(Object.entries(LINKS.sessions))('the session link "%s" of 0.3.0 replays 
 		return Promise.resolve(lessonRecording(lesson));
 	});
 	const makers = await makersOf({ recording, ...(lesson && { lesson }), playing: false, speed: 1 });
-	const world = makers.world();
-	makers.lesson(world, () => {});
+	const { world } = new Life(makers);
 	world.sim.runUntil(recording.end);
 	expect(world.sim.trace.hash()).toBe(hash);
 });
