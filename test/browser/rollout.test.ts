@@ -32,3 +32,11 @@ it('shows an update over time with the key 7, and takes the time machine to its 
 	await page.keyboard.press('x');
 	await expect.poll(() => page.locator('.focus .twin').textContent()).toContain('bank.1');
 });
+
+it("prints an earlier step's update with its health checks and its served visitors", async () => {
+	const page = await site.open('#/lesson/ship-updates/single');
+	await page.waitForSelector('#diagram [data-mark]');
+	await page.emulateMedia({ media: 'print' });
+	const figure = page.locator('.paper figure', { hasText: 'v2 → v3' }).first();
+	await expect.poll(() => figure.textContent()).toMatch(/No requests failed[^]*check passed/);
+});

@@ -70,6 +70,8 @@ describe('"Save as"', () => {
 		await page.keyboard.press('Escape');
 		for (const diagram of ['replicas', 'raft', 'ingress', 'messages'] as const)
 			expect(await drawing(page, diagram), diagram).toContain('mgr1</text>');
+		for (const diagram of ['app', 'rollout'] as const)
+			expect(await drawing(page, diagram), diagram).toMatch(/<text[^>]*>web/);
 		const networks = await drawing(page, 'networks');
 		for (const text of ['mgr1', 'ingress', '10.0.0.0/24', 'web.3']) expect(networks).toContain(`>${text}</text>`);
 	});

@@ -1,17 +1,15 @@
-import { INGRESS } from '../diagrams/diagram-table.ts';
-import { RAFT_DETAILS } from '../diagrams/parts.ts';
 import { Late } from '../loading/late.svelte.ts';
 
 /** What only some steps have, and what opens when the learner asks for it. */
 export const LESSON_EXTRAS = new Late(() => import('./extras.ts'));
-/** Few lessons have one, and only their plots need d3's scales. */
+/** Few lessons have one. */
 export const EXPERIMENT = new Late(() => import('./Experiment.svelte'));
 export const FILE_CARDS = new Late(() => import('./blocks/file-cards.ts'));
 export const QUIZ = new Late(() => import('./quiz/Quiz.svelte'));
 /** The lesson on paper, with everything that its diagrams may need. */
 export const PRINT = new Late(async () => {
-	const diagrams = Promise.all([INGRESS.request(), RAFT_DETAILS.request()]);
-	const [{ default: PrintLesson }] = await Promise.all([import('./PrintLesson.svelte'), diagrams]);
+	const { PrintLesson, loadDiagrams } = await import('./print.ts');
+	await loadDiagrams();
 	return { PrintLesson };
 });
 export const INCIDENT = new Late(() => import('./incident/incident.ts'));

@@ -27,13 +27,13 @@ export function stepEnds(
 		// Where requests were sent, their way is shown.
 		const isAsked = shown.requestCount > requests && diagrams.includes('ingress');
 		const name = steps[step - 1]?.view ?? (isAsked ? 'ingress' : diagrams[0]);
-		const paper = partsOf(name ?? 'replicas')?.paper;
+		const paper = partsOf(name ?? 'replicas')?.paper ?? partsOf(diagrams[0] ?? 'replicas')?.paper;
 		const view = paper?.view(shown, (machine) => session.shapeOf(machine));
 		if (step > 0 && paper?.isFilled(view)) ends.set(step, { paper, now: shown.now, view });
 	};
 	for (const event of session.facts.past.events) {
 		if (event.type === 'lesson.step' && event.number !== step) {
-			picture(cluster);
+			picture(Object.assign(new ClusterView(), cluster, session.facts.atStepEnds.get(event.seq)));
 			step = event.number;
 			requests = cluster.requestCount;
 		}

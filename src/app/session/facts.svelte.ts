@@ -39,6 +39,8 @@ export class Facts {
 	presentLesson = $state.raw<LessonState | undefined>();
 	/** Everything that has happened, also if an earlier moment is in view. */
 	past = new StoryEvents();
+	/** What `past` can't tell without the noise, at the end of each step. By the number of the event that began the next. */
+	readonly atStepEnds = new Map<number, Pick<ClusterView, 'rollouts' | 'journeys' | 'visitors'>>();
 	/** More than heartbeats has come since `version` last grew. */
 	private hasNews = false;
 	private readonly redraws = new Redraws(() => {
@@ -63,6 +65,10 @@ export class Facts {
 
 	take(events: readonly SeenEvent[], lesson: LessonState | undefined): void {
 		for (const event of events) {
+			if (event.type === 'lesson.step') {
+				const { rollouts, journeys, visitors } = this.present.cluster;
+				this.atStepEnds.set(event.seq, structuredClone({ rollouts, journeys, visitors }));
+			}
 			this.present.cluster.apply(event);
 			if (isNoise(event)) continue;
 			this.present.timeline.apply(event);
@@ -105,6 +111,7 @@ export class Facts {
 	forget(): void {
 		this.present = empty();
 		this.past = new StoryEvents();
+		this.atStepEnds.clear();
 		this.presentLesson = undefined;
 		this.lookAt(undefined);
 	}
