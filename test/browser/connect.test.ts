@@ -82,6 +82,23 @@ describe('a real swarm in the page', () => {
 		expect(await axe(other)).toEqual([]);
 	});
 
+	it('draws the app without any traffic, and without the values of its variables', async () => {
+		const page = await open();
+		await page.locator('#terminal .xterm-helper-textarea').focus();
+		const create = 'docker service create -d --network back';
+		await page.keyboard.insertText(
+			`docker network create -d overlay back; echo x | docker secret create key -; ${create} --name db redis; ${create} --name shop -p 81:80 --secret key -e URL=redis://:oolong@db nginx`
+		);
+		await page.keyboard.press('Enter');
+		await page.getByRole('tab', { name: 'App' }).click();
+		await page.locator('#diagram [aria-label^="From shop to db"]').waitFor({ state: 'attached' });
+		expect(await page.locator('#diagram svg text').allTextContents()).toEqual(
+			expect.arrayContaining(['81', 'back', 'key'])
+		);
+		expect(await page.locator('#diagram').innerHTML()).not.toContain('oolong');
+		await site.picture(page, 'connect-app');
+	});
+
 	it('names the requests that a proxy refuses, for as long as it does', async () => {
 		const engine = await new FakeEngine({ ...swarmAnswers(), '/secrets': html(403) }).open();
 		const behind = await showSwarm([hostEndpoint(engine.host)], { port: 0, lessons: ['lessons/first-swarm'] });

@@ -33,6 +33,8 @@ interface Progress {
 	/** The first things that each side has said. */
 	question?: string;
 	answer?: string;
+	/** The far end has hung up without an answer. Whoever it was waiting for isn't to blame. */
+	isCut?: true;
 	/** Why the program at the far end has turned it down. */
 	refusal?: 'refused login' | 'no proxy route' | 'no server';
 }
@@ -132,6 +134,7 @@ export function* travel(trace: Trace, to: Departure & Target, connecting: Proces
 		throw error;
 	}
 	leg.state = 'connected';
+	let isClosed = false;
 	const hear = (text: string | undefined): string | undefined => {
 		if (!text || journey.isOver || leg.status > 0 || isGreeting(text)) return text;
 		leg.state = 'answered';
@@ -147,10 +150,13 @@ export function* travel(trace: Trace, to: Departure & Target, connecting: Proces
 			return connection.write(text);
 		},
 		*read() {
-			return hear(yield* connection.read());
+			const text = yield* connection.read();
+			if (text === undefined && leg.state === 'connected' && !isClosed) leg.isCut = true;
+			return hear(text);
 		},
 		poll: () => hear(connection.poll()),
 		close() {
+			isClosed = true;
 			connection.close();
 			own?.end();
 		}

@@ -27,7 +27,8 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 	const { question = '', answer = '', state = '' } = 'state' in first ? first : {};
 	const isThrough = isAnswered || (by === 'program' && state === 'connected');
 	const isFine = status > 0 ? status < 400 : isThrough && !hops.at(-1)!.failure;
-	const failedAt = !isOver || (visit?.isServed ?? isFine) ? undefined : blame(hops);
+	const cut = all[legs.slice(0, HOPS_MAX).findLastIndex((leg) => 'isCut' in leg)];
+	const failedAt = !isOver || (visit?.isServed ?? isFine) ? undefined : blame(hops, cut && keyOf(cut));
 	const url = journey.url.replace(/\/\/[^/]*@/, '//').slice(0, URL_MAX);
 	const host = (/^host: *([^\s:]{1,200})/im.exec(question) ?? /\/\/([^/:]+)/.exec(url))?.[1] ?? name;
 	const site = visit?.site ?? '';
@@ -142,12 +143,15 @@ function obstacleAt(leg: ConnectionLeg, net: Net, view: ClusterView): HopFailure
 	return state === 'refused' ? 'not listening' : undefined;
 }
 
-/** Finds the hop that made a request fail, and marks it. What's furthest behind the proxies counts: a 502 is only the symptom. */
-function blame(hops: Hop[]): number {
+/**
+ * Finds the hop that made a request fail, and marks it. What's furthest behind the proxies counts: a 502 is only the symptom.
+ * @param cut the key of the last hop whose receiver has hung up
+ */
+function blame(hops: Hop[], cut: string | undefined): number {
 	const obstacle = hops.findLastIndex(({ failure }) => failure);
 	if (obstacle >= 0) return obstacle;
 	const { status } = hops[0]!;
-	const silent = hops.findLastIndex(({ isAnswered }) => !isAnswered);
+	const silent = hops.findLastIndex((hop) => (cut ? keyOf(hop) === cut : !hop.isAnswered));
 	const isSilent = silent >= 0 && (status === 0 || status >= 502);
 	const at = isSilent ? silent : hops.findLastIndex((hop) => hop.status === status);
 	hops[at]!.failure = isSilent ? 'no answer' : status >= 400 ? 'status' : 'content';

@@ -125,7 +125,7 @@ function wrongAnswer(legs: readonly ContainerLeg[], visit: Visit): Finding {
 	const emptied = legs.map(({ taskId }) => visit.net.sim.trace.latest.get(`${taskId} volume`) ?? 0);
 	const cause = Math.max(...legs.map((leg) => lastChange(leg, visit)), ...emptied);
 	if (failure !== undefined) {
-		const who = (legs.findLast((leg) => leg.status === 0) ?? legs.at(-1)!).name;
+		const who = (legs.findLast(({ isCut }) => isCut) ?? legs.findLast((leg) => leg.status === 0) ?? legs.at(-1)!).name;
 		return { failure: { why: failure === 'timeout' ? 'slow' : 'no page', who }, cause };
 	}
 	const database = legs.findLast(({ refusal }) => refusal === 'refused login');

@@ -22,8 +22,9 @@ export const visitors = {
 	/** Of failed requests in a row. */
 	label: ({ from, failed, failure }: Stretch): string =>
 		`${count(failed, 'request')} failed from ${clock(from, false)} on${failure ? ` because ${visitReason(failure.failure)}` : ''}`,
-	sentence({ site, areComing, tally, recovered, forMs, lastFailure }: VisitorsStrip): string {
-		const numbers = `${count(tally.served, 'request')} succeeded, and ${tally.failed === 0 ? 'none' : tally.failed} failed.`;
+	sentence({ site, areComing, tally, failedInStep, recovered, forMs, lastFailure }: VisitorsStrip): string {
+		const inStep = failedInStep === tally.failed ? '' : ` (${failedInStep || 'none'} of them in this step)`;
+		const numbers = `${count(tally.served, 'request')} succeeded, and ${tally.failed === 0 ? 'none' : tally.failed} failed${inStep}.`;
 		if (!areComing) return `Visitors have stopped coming to ${site}. ${numbers}`;
 		if (tally.served + tally.failed === 0) return `Visitors have started coming to ${site}.`;
 		if (!tally.isFailing || recovered > 0 || !lastFailure) return `Visitors can open ${site}. So far, ${numbers}`;

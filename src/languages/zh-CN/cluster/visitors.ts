@@ -20,8 +20,9 @@ export const visitors: Words['visitors'] = {
 	why: '查看原因',
 	label: ({ from, failed, failure }: Stretch): string =>
 		`从 ${clock(from, false)} 起有 ${failed} 个请求失败${failure ? `，因为 ${reason(failure.failure)}` : ''}`,
-	sentence({ site, areComing, tally, recovered, forMs, lastFailure }: VisitorsStrip): string {
-		const numbers = `${tally.served} 个请求成功，${tally.failed} 个失败。`;
+	sentence({ site, areComing, tally, failedInStep, recovered, forMs, lastFailure }: VisitorsStrip): string {
+		const inStep = failedInStep === tally.failed ? '' : `（这一步失败了 ${failedInStep} 个）`;
+		const numbers = `${tally.served} 个请求成功，${tally.failed} 个失败${inStep}。`;
 		if (!areComing) return `访客不再访问 ${site}。共有 ${numbers}`;
 		if (tally.served + tally.failed === 0) return `访客开始访问 ${site}。`;
 		if (!tally.isFailing || recovered > 0 || !lastFailure) return `访客能正常打开 ${site}。目前有 ${numbers}`;
