@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { labelFaults } from './readable.ts';
 import { axe, useSite } from './site.ts';
+import { chooseDiagram } from './workspace.ts';
 
 const site = useSite();
 
@@ -29,4 +30,11 @@ it('shows with the key 6 where requests fail, folds a stack by keyboard, and say
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('x');
 	expect(await page.locator('.focus .twin').textContent()).toContain("doesn't accept its user name or password");
+});
+
+it.each(['app', 'ingress'] as const)('%s goes on counting while all visitors are served', async (name) => {
+	const page = await site.open('#/lesson/first-swarm/scale');
+	await chooseDiagram(page, name);
+	await page.evaluate(() => window.swarmlab.run('visitors 8080'));
+	await expect.poll(() => page.locator('#diagram .focus').textContent()).toMatch(/1\d requests/);
 });

@@ -19,9 +19,10 @@
 	let Diagram = $derived(diagramComponent(name));
 	// Each apart, so that a frame or a heartbeat only redraws what shows it.
 	let cluster = $derived(drawn.cluster);
-	let version = $derived(
-		name === 'raft' || name === 'messages' || name === 'rollout' ? drawn.version + drawn.beats : drawn.version
-	);
+	let version = $derived.by(() => {
+		if (name === 'raft' || name === 'messages' || name === 'rollout') return drawn.version + drawn.beats;
+		return name === 'app' || name === 'ingress' ? drawn.version + session.facts.traffic : drawn.version;
+	});
 	let speed = $derived(session.playback.pace);
 	let playing = $derived(session.playback.status.playing);
 	let images = $derived(workspace.isOpen('images'));

@@ -32,6 +32,8 @@ export class Facts {
 	version = $state(0);
 	/** Grows instead when nothing but heartbeats has come: only timers and messages of Raft have changed. */
 	beats = $state(0);
+	/** Grows with either when requests have ended. Those that succeed are mostly noise. */
+	traffic = $state(0);
 	/** The moment of the past that's in view; undefined: the present is. */
 	lookedAt = $state.raw<LookedAt | undefined>();
 	/** How everything is now, whatever is in view. */
@@ -43,10 +45,12 @@ export class Facts {
 	readonly atStepEnds = new Map<number, Pick<ClusterView, 'rollouts' | 'journeys' | 'visitors'>>();
 	/** More than heartbeats has come since `version` last grew. */
 	private hasNews = false;
+	private hasTraffic = false;
 	private readonly redraws = new Redraws(() => {
 		if (this.hasNews) this.version++;
 		else this.beats++;
-		this.hasNews = false;
+		if (this.hasTraffic) this.traffic++;
+		this.hasNews = this.hasTraffic = false;
 	});
 	private readonly watchers = new Set<Watcher>();
 
@@ -70,6 +74,7 @@ export class Facts {
 				this.atStepEnds.set(event.seq, structuredClone({ rollouts, journeys, visitors }));
 			}
 			this.present.cluster.apply(event);
+			this.hasTraffic ||= event.type === 'journey';
 			if (isNoise(event)) continue;
 			this.present.timeline.apply(event);
 			this.past.add(event);

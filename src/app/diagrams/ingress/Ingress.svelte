@@ -12,13 +12,8 @@
 	/** What was chosen from the list stays in view until the learner sends a request or begins a step. */
 	let chosen = $state.raw<{ key: string; when: string } | undefined>();
 	const when = (): string => `${cluster.step.number} ${cluster.requestCount}`;
-	/** Visitors who are served don't change `version`. */
-	let served = $derived.by(() => {
-		void now;
-		return [...cluster.visitors.values()].map(({ tally }) => tally.served).join();
-	});
 	let view = $derived.by(() => {
-		void [version, served];
+		void version;
 		return ingressView(cluster, shapesOf(machines), chosen?.when === when() ? chosen.key : undefined);
 	});
 </script>

@@ -5,7 +5,6 @@
 	import { rolloutView, type RolloutChoice, type RolloutViewModel } from '../../../core/view/rollout.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import Icon from '../../icons/Icon.svelte';
-	import { wholeSeconds } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { same } from '../frame/keep-unchanged.ts';
 	import Shown from '../frame/Shown.svelte';
@@ -21,10 +20,12 @@
 	});
 	/** In the next step, it chooses by itself again. */
 	let choice = $derived<RolloutChoice>(picked && step <= picked.step ? picked : {});
-	let tick = $derived(playing ? wholeSeconds(now, speed) : now);
+	/** Each redraw moves the end of every bar. So while time runs, they come at this pace, and not with every event. */
+	const REDRAW_MS = 250;
+	let tick = $derived(playing ? Math.floor(now / (REDRAW_MS * speed)) : `${now} ${version}`);
 	let before: RolloutViewModel | undefined;
 	let view = $derived.by(() => {
-		void [version, tick];
+		void tick;
 		return (before = same(
 			before,
 			rolloutView(
