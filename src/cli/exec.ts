@@ -2,7 +2,7 @@ import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { DEFAULT_ERA, type EraId } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { isAside } from '../core/sim/trace.ts';
+import { isAside } from '../core/trace-events.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
 import { MAKE_WAY_MS } from '../core/world/run-queue.ts';

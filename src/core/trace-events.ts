@@ -773,3 +773,23 @@ export type TraceEvent =
 			path: string;
 			status: number;
 	  };
+
+/** Visitors and containers may ask for ever. Of a container's requests, only the first on each way are kept. */
+export const isRoutine = ({ by, from, count }: JourneyReport): boolean =>
+	by === 'visitor' || (from.kind === 'container' && count > (by === 'command' ? 20 : 1));
+
+const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
+	'life',
+	'error',
+	'journey',
+	'service.pause',
+	'image.list',
+	'image.registry',
+	'image.transfer'
+]);
+
+/**
+ * Events that only diagrams and explanations need. They cause nothing, and they're neither counted nor hashed, so the hashes and
+ * event numbers in people's links don't depend on them. Their numbers are fractions.
+ */
+export const isAside = (event: TraceEvent): boolean => ASIDES.has(event.type);

@@ -2,7 +2,6 @@
 <script lang="ts">
 	import { brokenNow } from '../../core/view/broken.ts';
 	import { WORDS } from '../../core/view/words/words.ts';
-	import { firstThatFits } from '../diagrams/layout/text.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { useSettings } from '../settings/settings.svelte.ts';
 	import Popover from '../widgets/Popover.svelte';
@@ -18,14 +17,15 @@
 		return brokenNow(session.facts.cluster);
 	});
 	let count = $derived(broken.length);
-	/** Pixels that a wide bar has to spare. */
-	const ROOM = 280;
+	/** What a wide bar has room for, in letters. A Chinese character takes two. */
+	const ROOM = 40;
 	let words = $derived(WORDS[settings.language]);
-	let what = $derived(firstThatFits([broken.map(words.broken).join(words.comma)], ROOM, 13));
+	let what = $derived(broken.map(words.broken).join(words.comma));
+	let fits = $derived(what.replace(/\p{Script=Han}/gu, '..').length <= ROOM);
 </script>
 
 {#if count > 0}
-	<span class="what">{what}</span>
+	{#if fits}<span class="what">{what}</span>{/if}
 	<Popover bind:open label={t.broken} align="end" role="dialog">
 		{#snippet trigger(opens)}
 			<button

@@ -2,8 +2,8 @@ import { isNoise } from '../../core/sim/trace.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 
 /**
- * Which events the page is told at high speed: no heartbeats, and of timers, served visitors and journeys only the last
- * of each manager, site and way.
+ * Which events the page is told at high speed: no heartbeats, and of timers and journeys only the last of each manager
+ * and way. Of served visitors, it's the first and the last in each second, from which a strip's counts follow.
  * A message whose sending was told is also told to have arrived, so that none flies for ever.
  */
 export class Collapse {
@@ -23,8 +23,11 @@ export class Collapse {
 		const last = new Map<string, SeenEvent>();
 		for (const event of events) {
 			if (event.type === 'raft.timer') last.set(event.where, event);
-			else if (event.type === 'visit') last.set(`visit ${event.site}`, event);
-			else if (event.type === 'journey') last.set(event.way, event);
+			else if (event.type === 'visit') {
+				const second = `${event.site} ${Math.floor(event.t / 1000)}`;
+				if (!last.has(`first ${second}`)) last.set(`first ${second}`, event);
+				last.set(`last ${second}`, event);
+			} else if (event.type === 'journey') last.set(event.way, event);
 		}
 		const latest = new Set([...last.values(), ...this.besideFailures(events)]);
 		return events.filter((event) => {

@@ -1,6 +1,7 @@
 import type { LessonState } from '../../core/lesson/runner.ts';
 import { lastSizeMark } from '../../core/shell/size-mark.ts';
-import { isAside, isNoise } from '../../core/sim/trace.ts';
+import { isNoise } from '../../core/sim/trace.ts';
+import { isAside } from '../../core/trace-events.ts';
 import { ClusterView, type SeenEvent } from '../../core/view/cluster.ts';
 import { revived } from '../../core/view/revive.ts';
 

@@ -19,7 +19,7 @@ const LOOK_MS = 1000;
 /** How much longer a recording of another simulation is played. */
 const GRACE_MS = 30_000;
 /** That release's attempts name no simulation. This is the last `simulationName` that's known to replay them the same way. */
-const SIMULATION_OF_0_3_0 = '302e3b3662';
+const SIMULATION_OF_0_3_0 = 'c205e43e73';
 
 /** What has changed since an attempt was made, so that it may fail through no fault of the learner's. */
 type Excuse = 'edition' | 'simulation' | undefined;

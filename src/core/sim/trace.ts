@@ -1,13 +1,9 @@
-import type { JourneyReport, TraceEvent, Stamp } from '../trace-events.ts';
+import { isAside, isRoutine, type TraceEvent, type Stamp } from '../trace-events.ts';
 import type { Journey } from './journey.ts';
 import { Unwritten } from './unwritten.ts';
 
 export type TracedEvent = TraceEvent & Stamp;
 export type TraceListener = (event: TracedEvent) => void;
-
-/** Visitors and containers may ask for ever. Of a container's requests, only the first on each way are kept. */
-const isRoutine = ({ by, from, count }: JourneyReport): boolean =>
-	by === 'visitor' || (from.kind === 'container' && count > (by === 'command' ? 20 : 1));
 
 /** Events that come with every heartbeat, or with every visitor who is served: they are shown live, but neither kept nor a cause of anything. */
 export function isNoise(event: TraceEvent): boolean {
@@ -19,24 +15,9 @@ export function isNoise(event: TraceEvent): boolean {
 	);
 }
 
-const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
-	'life',
-	'error',
-	'journey',
-	'service.pause',
-	'image.list',
-	'image.registry',
-	'image.transfer'
-]);
 /** How far the numbers of two asides in a row are apart. */
 const ASIDE_STEP = 2 ** -20;
 const LONGEST_ERROR = 300;
-
-/**
- * Events that only diagrams and explanations need. They cause nothing, and they're neither counted nor hashed, so the hashes and
- * event numbers in people's links don't depend on them. Their numbers are fractions.
- */
-export const isAside = (event: TraceEvent): boolean => ASIDES.has(event.type);
 
 /**
  * Events that only report. Nothing happens because a manager wrote its log or a command ended, so whatever follows one of

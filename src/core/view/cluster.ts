@@ -1,5 +1,4 @@
-import { isAside } from '../sim/trace.ts';
-import type { Stamp, TaskSummary, TraceEvent } from '../trace-events.ts';
+import { isAside, type Stamp, type TaskSummary, type TraceEvent } from '../trace-events.ts';
 import { ClassicView } from './classic.ts';
 import { foldFault, noFaults, type FaultsView } from './fold/faults.ts';
 import { foldJourney, noJourneys, type JourneysView } from './fold/journeys.ts';

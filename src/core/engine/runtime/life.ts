@@ -421,7 +421,7 @@ export class Life {
 	): () => void {
 		const close = this.open(port, handler, user);
 		this.portOwners.set(port, baseName(program));
-		const report = (): void =>
+		const report = (): number =>
 			this.runtime.sim.trace.emit({
 				type: 'life',
 				what: 'listening',

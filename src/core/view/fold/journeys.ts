@@ -1,5 +1,4 @@
-import type { JourneyReport } from '../../trace-events.ts';
-import { isNoise } from '../../sim/trace.ts';
+import { isRoutine, type JourneyReport } from '../../trace-events.ts';
 import type { SeenEvent } from '../cluster.ts';
 
 /** With the time and the number of its event, which comes when it ends. */
@@ -25,7 +24,7 @@ export function foldJourney(journeys: JourneysView, event: Extract<SeenEvent, { 
 	const { by, from, host, url, t, ms } = event;
 	if (event.count > 0) setLast(journeys.ways, event.way, event, WAYS_KEPT);
 	if (by === 'program') setLast(journeys.links, `${from.machine} ${from.name} ${host}`, event, LINKS_KEPT);
-	else if (!isNoise(event)) {
+	else if (!isRoutine(event)) {
 		const isSame = (one: JourneyView): boolean => one.count === 0 && one.url === url && one.t - one.ms === t - ms;
 		journeys.recent = [...journeys.recent.filter((one) => !isSame(one)), event].slice(-RECENT_KEPT);
 	}

@@ -12,8 +12,3 @@ export const listSome = (names: readonly string[]): string =>
 	names.length <= MOST_NAMES ? list(names) : list([...names.slice(0, 4), `${names.length - 4} more`]);
 export const batch = (n: number): string =>
 	n === 0 ? 'all tasks at once' : n === 1 ? 'one task at a time' : `${n} tasks at a time`;
-
-/** As it is spoken: an agent, an uber-svc, a util, a web. */
-export function article(name: string): string {
-	return /^([aeio]|u(?!ni|se|ti))/i.test(name) ? 'an' : 'a';
-}

@@ -5,7 +5,7 @@ import { isEnded } from '../../../core/view/task-states.ts';
 import type { Words } from '../../en/cluster.ts';
 import { alike, MOST_NAMES, STATES } from '../../../core/view/words/common.ts';
 import { machine } from './machine.ts';
-import { batch, lasting, list, pad } from './phrases.ts';
+import { batch, lasting, list, listSome, pad } from './phrases.ts';
 
 export const replicas: Words['replicas'] = {
 	name: '副本图',
