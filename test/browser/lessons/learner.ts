@@ -7,6 +7,8 @@ const DIAGRAM_KEYS = {
 	raft: '2',
 	ingress: '3',
 	networks: '5',
+	app: '6',
+	rollout: '7',
 	classic: '1',
 	schedule: '2',
 	discovery: '3'

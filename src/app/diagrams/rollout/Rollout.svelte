@@ -54,7 +54,7 @@
 
 {#snippet choices()}
 	{#if hasControls}
-		<div class="controls" class:beside={isBeside} use:controls.observe>
+		<div class="episodes" class:beside={isBeside} use:controls.observe>
 			{#if services.length > 1}
 				<select
 					aria-label={words.service}
@@ -104,7 +104,7 @@
 		position: relative;
 	}
 
-	.controls {
+	.episodes {
 		--side: var(--hit);
 		display: flex;
 		gap: 2px;
