@@ -70,6 +70,7 @@ describe('"Save as"', () => {
 		await page.keyboard.press('Escape');
 		for (const diagram of ['replicas', 'raft', 'ingress', 'messages'] as const)
 			expect(await drawing(page, diagram), diagram).toContain('mgr1</text>');
+		await page.evaluate(() => window.swarmlab.run('docker service create --quiet --name web2 -p 81:80 nginx'));
 		for (const diagram of ['app', 'rollout'] as const)
 			expect(await drawing(page, diagram), diagram).toMatch(/<text[^>]*>web/);
 		const networks = await drawing(page, 'networks');

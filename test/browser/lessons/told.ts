@@ -36,6 +36,8 @@ export async function diagramsTell(
 ): Promise<number> {
 	const snapshot = (await learner.page.evaluate(() => window.swarmlab.snapshot())) as Snapshot;
 	const wanted: Record<DiagramKey, RegExp[]> = {
+		app: [],
+		rollout: [],
 		replicas: replicasSay(snapshot),
 		raft: raftSays(snapshot),
 		ingress: ingressSays(snapshot),
