@@ -36,5 +36,5 @@ it.each(['app', 'ingress'] as const)('%s goes on counting while all visitors are
 	const page = await site.open('#/lesson/first-swarm/scale');
 	await chooseDiagram(page, name);
 	await page.evaluate(() => window.swarmlab.run('visitors 8080'));
-	await expect.poll(() => page.locator('#diagram .focus').textContent()).toMatch(/1\d requests/);
+	await expect.poll(() => page.locator('#diagram [role=tabpanel]').textContent()).toMatch(/1\d requests/);
 });
