@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { parseCourse, type Course } from '../core/lesson/course.ts';
-import type { ScriptedImage } from '../core/engine/programs/scripted-image.ts';
+import type { ScriptedImage } from '../core/images/scripted/scripted-image.ts';
 import { FILES_FOLDER, withStartFiles } from '../core/lesson/files/start-files.ts';
 import { lineOfKey } from '../core/lesson/front-matter.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { load as loadYaml } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { IMAGE_KEYS } from '../../src/core/lesson/images.ts';
-import { IMAGES } from '../../src/core/engine/programs/table.ts';
+import { IMAGES } from '../../src/core/images/table.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';
 
@@ -21,7 +21,7 @@ test('every key of images.yaml does what a command of the lesson beside it sees'
 });
 
 test('the README of the programs has a row for each image of the registry: ports, answers, signals, logs', () => {
-	const rows = readFileSync('src/core/engine/programs/README.md', 'utf8')
+	const rows = readFileSync('src/core/images/README.md', 'utf8')
 		.split('\n')
 		.filter((line) => line.startsWith('| ') && !/^\| (image|---)/.test(line))
 		.map((line) =>

@@ -1,4 +1,4 @@
-import { FACTS } from '../../core/engine/public-images/facts.ts';
+import { FACTS } from '../../core/images/catalog/facts.ts';
 import { shellPrograms } from '../../core/shell/programs/table.ts';
 
 const words = (text: string): string[] => text.trim().split(/\s+/);

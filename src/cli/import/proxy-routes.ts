@@ -1,4 +1,4 @@
-import { parseProxyConfig } from '../../core/engine/programs/haproxy/config.ts';
+import { parseProxyConfig } from '../../core/images/haproxy/config.ts';
 import type { Rule } from '../hiding/rule.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { ApiError } from '../api/error.ts';
 import { familiarName, parseReference, type ImageReference } from '../engine/images/reference.ts';
-import { IMAGES } from '../engine/programs/table.ts';
-import { findPublicImage } from '../engine/public-images/catalog.ts';
-import { FACTS, type ImageFacts } from '../engine/public-images/facts.ts';
-import { likeRedis, relativeFacts } from '../engine/public-images/relatives.ts';
+import { IMAGES } from '../images/table.ts';
+import { findPublicImage } from '../images/catalog/catalog.ts';
+import { FACTS, type ImageFacts } from '../images/catalog/facts.ts';
+import { likeRedis, relativeFacts } from '../images/catalog/relatives.ts';
 
 /** What Swarmlab knows about an image. */
 export interface ImageTraits {

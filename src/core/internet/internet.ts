@@ -1,4 +1,4 @@
-import { serveHttp } from '../engine/programs/http-server.ts';
+import { serveHttp } from '../formats/http/server.ts';
 import type { Connection } from '../sim/net.ts';
 import type { Process } from '../sim/process.ts';
 import { answerTls, PUBLIC_ISSUER, type Certificate } from '../sim/tls.ts';

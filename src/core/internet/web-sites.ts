@@ -1,4 +1,4 @@
-import { httpDate, type HttpRequest, type HttpResponse } from '../engine/programs/http-server.ts';
+import { httpDate, type HttpRequest, type HttpResponse } from '../formats/http/server.ts';
 import { nameOf } from './addresses.ts';
 
 /** Sites that send visitors of their plain name elsewhere. */

@@ -1,4 +1,4 @@
-import type { ScriptedImage } from '../engine/programs/scripted-image.ts';
+import type { ScriptedImage } from '../images/scripted/scripted-image.ts';
 import { systemNamed, type SystemName } from './systems.ts';
 
 export type { ScriptedImage };

@@ -1,6 +1,6 @@
 import type { EraId } from '../era/era.ts';
 import { ERAS, hasEra } from '../era/eras.ts';
-import type { ScriptedImage } from '../engine/programs/scripted-image.ts';
+import type { ScriptedImage } from '../images/scripted/scripted-image.ts';
 import { MANAGERS_MAX, readMachineExtras, WORKERS_MAX, type ClusterShape, type StartFile } from './cluster-shape.ts';
 import type { Outcome } from './outcome.ts';
 import { BRANCHED_VERSION, FILES_VERSION, RECORDING_VERSION, versionOf } from './recording-version.ts';

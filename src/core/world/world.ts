@@ -1,7 +1,7 @@
 import { classicSoftware } from '../classic/late.ts';
 import { eraOf } from '../era/eras.ts';
 import { internet } from '../internet/internet.ts';
-import { scriptedImage } from '../engine/programs/scripted-image.ts';
+import { scriptedImage } from '../images/scripted/scripted-image.ts';
 import { Registry } from '../engine/registry/registry.ts';
 import type { ImageSource } from '../engine/images/source.ts';
 import { invariant } from '../sim/invariant.ts';

@@ -1,7 +1,7 @@
 import type { Registry } from '../../core/engine/registry/registry.ts';
 import type { ImageSource } from '../../core/engine/images/source.ts';
-import { ListenError, type ContainerProgram } from '../../core/engine/programs/program.ts';
-import { serveHttp } from '../../core/engine/programs/http-server.ts';
+import { ListenError, type ContainerProgram } from '../../core/engine/runtime/program.ts';
+import { serveHttp } from '../../core/formats/http/server.ts';
 import { sleep } from '../../core/sim/process.ts';
 import type { TarEntry } from '../../core/sim/tar.ts';
 import type { Machine } from '../../core/world/machine.ts';

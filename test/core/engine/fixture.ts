@@ -3,7 +3,7 @@ import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import type { Era } from '../../../src/core/era/era.ts';
 import { createEngineDisk, Engine, type EngineDisk } from '../../../src/core/engine/engine.ts';
 import type { CommandTable } from '../../../src/core/engine/engine-context.ts';
-import type { ContainerProgram } from '../../../src/core/engine/programs/program.ts';
+import type { ContainerProgram } from '../../../src/core/engine/runtime/program.ts';
 import { Registry } from '../../../src/core/engine/registry/registry.ts';
 import type { ImageSource } from '../../../src/core/engine/images/source.ts';
 import { Files } from '../../../src/core/sim/files.ts';

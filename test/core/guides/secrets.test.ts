@@ -1,6 +1,6 @@
 // The examples of Docker's guide to secrets (docker/docs, engine/swarm/secrets.md), step by step, with names and files of our own.
 import { expect, test } from 'vitest';
-import { smallSwarm, type SmallSwarm } from '../engine/programs/small-swarm.ts';
+import { smallSwarm, type SmallSwarm } from '../images/small-swarm.ts';
 
 /** `must` runs a command that has to succeed, and returns what it prints. */
 function oneNode(): SmallSwarm & { must(command: string, seconds?: number): string } {

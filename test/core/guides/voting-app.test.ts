@@ -1,6 +1,6 @@
 // Docker's sample voting app, deployed with the services, networks and ports of its docker-stack.yml.
 import { expect, test } from 'vitest';
-import { smallSwarm, type SmallSwarm } from '../engine/programs/small-swarm.ts';
+import { smallSwarm, type SmallSwarm } from '../images/small-swarm.ts';
 
 const STACK = `version: '3.9'
 networks: { frontend: {}, backend: {} }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parseImages } from '../../../src/core/lesson/images.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
-import { smallSwarm } from '../engine/programs/small-swarm.ts';
+import { smallSwarm } from '../images/small-swarm.ts';
 
 const TABLE = `
 example/web:v1,latest:

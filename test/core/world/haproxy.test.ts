@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseProxyConfig } from '../../../src/core/engine/programs/haproxy/config.ts';
+import { parseProxyConfig } from '../../../src/core/images/haproxy/config.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
 

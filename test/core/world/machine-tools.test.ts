@@ -3,7 +3,7 @@ import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
-import { smallSwarm } from '../engine/programs/small-swarm.ts';
+import { smallSwarm } from '../images/small-swarm.ts';
 
 /** The messages of ssh and scp are those of OpenSSH 9.2; the columns of ss, netstat and ip are from a real swarm. */
 function check(swarm: ReturnType<typeof smallSwarm>, cases: readonly [line: string, printed: string | RegExp][]): void {

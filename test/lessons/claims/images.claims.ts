@@ -1,5 +1,5 @@
 // The images that Replicas shows are those on the engines' disks, and the tags those in the registries' files.
-import { Storage } from '../../../src/core/engine/programs/registry/storage.ts';
+import { Storage } from '../../../src/core/images/registry/storage.ts';
 import { imagesView } from '../../../src/core/view/images.ts';
 import { veiled } from '../../../src/core/view/veiled.ts';
 import type { Claims } from './claims.ts';

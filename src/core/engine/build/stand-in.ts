@@ -5,8 +5,8 @@ import { unpackTree, type TarEntry } from '../../sim/tar.ts';
 import type { CommandTable } from '../engine-context.ts';
 import { programOf, type ImageSource } from '../images/source.ts';
 import { LANGUAGE_TOOLS, STAND_IN_COMMAND } from '../images/unfinished.ts';
-import type { ContainerProgram, ContainerWorld } from '../programs/program.ts';
-import { serveStandIn } from '../public-images/stand-in.ts';
+import type { ContainerProgram, ContainerWorld } from '../runtime/program.ts';
+import { serveStandIn } from '../../images/catalog/stand-in.ts';
 import { hasCommand } from '../runtime/userland.ts';
 import { newDirectories } from './build.ts';
 

@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerTopResponse } from '../../api/wire/container.ts';
 import { entryOf } from '../../sim/table.ts';
-import { twoDigits } from '../programs/http-server.ts';
+import { twoDigits } from '../../formats/http/server.ts';
 import type { Life } from '../runtime/life.ts';
 
 type Row = Life['processes'][number];

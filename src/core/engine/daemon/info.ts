@@ -4,7 +4,7 @@ import { SHORT_MONTHS } from '../../sim/calendar.ts';
 import type { Sim } from '../../sim/sim.ts';
 import { genericToApi } from '../cluster/convert/task-spec.ts';
 import type { DaemonConfig } from './config.ts';
-import { twoDigits } from '../programs/http-server.ts';
+import { twoDigits } from '../../formats/http/server.ts';
 
 /** Plugins that each Docker has built in. Source: `docker info` of each version. */
 export function builtInPlugins(era: Era): { Volume: string[]; Network: string[]; Log: string[] } {

@@ -1,6 +1,6 @@
 import { byteLength, FileError, type Files } from '../../sim/files.ts';
 import type { TarEntry } from '../../sim/tar.ts';
-import type { ContainerProgram } from '../programs/program.ts';
+import type { ContainerProgram } from '../runtime/program.ts';
 import { accountFiles, ownedDirectories } from './accounts.ts';
 import { releaseFiles } from './release.ts';
 import type { ImageLayer, ImageSource } from './source.ts';

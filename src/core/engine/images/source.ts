@@ -1,7 +1,7 @@
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
 import type { TarEntry } from '../../sim/tar.ts';
-import type { ContainerProgram } from '../programs/program.ts';
+import type { ContainerProgram } from '../runtime/program.ts';
 import { entryOf } from '../../sim/table.ts';
 
 export interface Platform {

@@ -1,6 +1,6 @@
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import { builder } from '../build/late.ts';
-import { lateProgram } from '../programs/late-program.ts';
+import { lateProgram } from '../runtime/late-program.ts';
 import type { Userland } from './layer.ts';
 
 /** The name of the stand-in in an unfinished image. */

@@ -2,7 +2,7 @@ import { isIpAddress } from '../../sim/ip-address.ts';
 import type { Process } from '../../sim/process.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { ImageReference } from '../images/reference.ts';
-import { registryCode } from '../programs/registry/late.ts';
+import { registryCode } from '../../images/registry/late.ts';
 import type { Credentials } from './credentials.ts';
 import type { Lookup } from './registry.ts';
 import type { RegistrySession } from './session.ts';

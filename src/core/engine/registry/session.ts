@@ -13,7 +13,7 @@ import type { Destination } from '../images/push.ts';
 import type { ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
 import { isInSubnet } from '../networks/ip-address.ts';
-import { reason } from '../programs/http-server.ts';
+import { reason } from '../../formats/http/server.ts';
 import type { Credentials } from './credentials.ts';
 import { MANIFEST_TYPE, manifestOf, type PushedManifest } from './manifest.ts';
 import { NO_CREDENTIALS, RegistryError, TIMED_OUT, type Lookup, type Manifest } from './registry.ts';

@@ -5,7 +5,7 @@ import type { Rng } from '../../sim/rng.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { Kernel, ListedProcess, MachineFace, NetworkInterface, Program, Socket } from '../../sim/sys.ts';
 import { programOf } from '../images/source.ts';
-import { ListenError } from '../programs/program.ts';
+import { ListenError } from './program.ts';
 import type { Life } from './life.ts';
 
 /** A container as the machine that its programs believe to be on. */

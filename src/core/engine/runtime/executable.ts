@@ -1,7 +1,7 @@
 import { joinPath, type Files } from '../../sim/files.ts';
 import { programInFile } from '../../sim/installed-program.ts';
 import { shebangOf } from '../../sim/shebang.ts';
-import type { ContainerProgram } from '../programs/program.ts';
+import type { ContainerProgram } from './program.ts';
 
 export type Runnable = Pick<ContainerProgram, 'handles' | 'main' | 'script' | 'children'>;
 

@@ -20,7 +20,7 @@ import { fileErrorLine, needProcess, withinLimits } from '../../sim/within-limit
 import { fewAtOnce } from './few-at-once.ts';
 import { ContainerNet, type ContainerRoutes } from './container-net.ts';
 import { macOf, parseSubnet, toAddress } from '../networks/ip-address.ts';
-import { ListenError, type ContainerWorld } from '../programs/program.ts';
+import { ListenError, type ContainerWorld } from './program.ts';
 import { baseName, findExecutable, NoExecutableError, type Executable, type Runnable } from './executable.ts';
 import { MemoryGroup } from './memory.ts';
 import { Pty } from './pty.ts';

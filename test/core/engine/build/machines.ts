@@ -1,4 +1,4 @@
-import type { ScriptedImage } from '../../../../src/core/engine/programs/scripted-image.ts';
+import type { ScriptedImage } from '../../../../src/core/images/scripted/scripted-image.ts';
 import { DEFAULT_ERA, type EraId } from '../../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';

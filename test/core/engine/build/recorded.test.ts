@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { EraId } from '../../../../src/core/era/era.ts';
-import { marked, recordedCommands } from '../public-images/recording.ts';
+import { marked, recordedCommands } from '../../images/catalog/recording.ts';
 import { machines } from './machines.ts';
 
 function compare(name: string, era: EraId, essence: (lines: string[]) => string[]): void {

@@ -3,7 +3,7 @@
 // The machine has to run Debian 12, whose own programs stand for the image `debian`. The format is that of public-images/record.ts.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { marked, recordedCommands } from '../public-images/recording.ts';
+import { marked, recordedCommands } from '../../images/catalog/recording.ts';
 import { prelude } from './recorded.ts';
 
 const [shell = '', ...files] = process.argv.slice(2);

@@ -4,7 +4,7 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cl
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/core/world/whole-world.ts';
 import { run } from '../../../../src/harness/replay/play.ts';
-import { marked, recordedCommands } from '../public-images/recording.ts';
+import { marked, recordedCommands } from '../../images/catalog/recording.ts';
 import { prelude } from './recorded.ts';
 
 const FOLDER = 'test/testdata/containers';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { machines } from '../build/machines.ts';
-import { marked, recordedCommands } from '../public-images/recording.ts';
+import { marked, recordedCommands } from '../../images/catalog/recording.ts';
 
 /** u with the password "password". */
 const ACCOUNT = 'u:$2y$05$abcdefghijklmnopqrstuuWG29KuyeAicPCJODk1zjyGvyQUU2awu';

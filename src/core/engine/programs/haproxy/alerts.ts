@@ -1,6 +1,0 @@
-import type { Process } from '../../../sim/process.ts';
-import type { ContainerWorld } from '../program.ts';
-
-export function alert(world: ContainerWorld, level: 'ALERT' | 'WARNING' | 'NOTICE', text: string): Process<void> {
-	return world.stderr.write(`${`[${level}]`.padEnd(11)}(1) : ${text}\n`);
-}

@@ -1,2 +1,0 @@
-export { RegistrySession } from '../../registry/session.ts';
-export { runRegistry } from './server.ts';

@@ -1,0 +1,102 @@
+import { isOlder } from '../../era/api-version.ts';
+import type { ImageSource } from '../../engine/images/source.ts';
+import { familiarName, stableHex, type ImageReference } from '../../engine/images/reference.ts';
+import { withApplication } from './applications.ts';
+import { FACTS } from './facts.ts';
+import { factualImage } from './factual-image.ts';
+import { likeRedis, relativeFacts } from './relatives.ts';
+import { standIn } from './stand-in.ts';
+
+const BY_NAME = new Map(FACTS.images.map((facts) => [facts.name, facts]));
+const OFFICIAL = new Set(FACTS.official.split(' '));
+/**
+ * Names that Docker Hub doesn't have, and authors of whom the lessons' world has everything:
+ * a misspelt name of theirs is one.
+ */
+const NOBODY = /^(nosuch|hypriot\/|nigelpoulton\/)/;
+
+const DAY_MS = 86_400_000;
+
+/** The first versions that don't run as root. */
+const USER_SINCE: Readonly<Record<string, string>> = { haproxy: '2.4' };
+
+/**
+ * Everything that can be pulled from public registries: images with facts behind them, and stand-ins for all others.
+ * @param known the repository's images that every world has
+ * @param nowMs when the world begins, in milliseconds since 1970
+ * @returns the image as its author pushed it, or which part of its name doesn't exist
+ */
+export function findPublicImage(
+	reference: ImageReference,
+	known: readonly ImageSource[],
+	nowMs: number
+): ImageSource | 'repository' | 'tag' {
+	const name = familiarName(reference);
+	const facts = BY_NAME.get(name);
+	const tag = reference.tag || 'latest';
+	// Their authors push a new version every few weeks.
+	const createdMs = (content: string): number =>
+		nowMs - DAY_MS * (2 + (parseInt(stableHex(`age of ${name} ${content}`).slice(0, 6), 16) % 40_000) / 1000);
+	if (facts) {
+		if (facts.missingTags?.includes(tag) || !new RegExp(facts.tagPattern).test(tag)) return 'tag';
+		const versions = versionsOf(facts.tags);
+		const content = versions.get(tag) ?? tag;
+		const same = [...versions].flatMap(([other, version]) => (version === content && other !== tag ? [other] : []));
+		const pushed = { tags: [tag, ...same], content, createdMs: Math.trunc(createdMs(content)) };
+		return known.length > 0
+			? otherVersion(known, pushed)
+			: withApplication(name, factualImage(facts, reference, pushed));
+	}
+	if (known.length > 0) return 'tag';
+	const isOfficial = reference.domain === 'docker.io' && !name.includes('/');
+	if (isOfficial ? !OFFICIAL.has(name) : NOBODY.test(name)) return 'repository';
+	const relative = relativeFacts(name, tag, (other) => BY_NAME.get(other));
+	const pushed = { tags: [tag], content: tag, createdMs: Math.trunc(createdMs(tag)) };
+	if (relative) return factualImage(relative.facts, reference, pushed, relative.version);
+	const redis = likeRedis(reference, pushed);
+	return redis ? otherVersion([redis], pushed) : withApplication(name, standIn(reference, pushed));
+}
+
+/** Whether we know that a repository exists, instead of only assuming it. */
+export function isKnownRepository(reference: ImageReference): boolean {
+	const name = familiarName(reference);
+	return BY_NAME.has(name) || OFFICIAL.has(name);
+}
+
+/** Whether a tag is one that the repository's authors have, as opposed to one that somebody may have made up. */
+export function isKnownTag(reference: ImageReference): boolean {
+	const facts = BY_NAME.get(familiarName(reference));
+	if (!facts) return isKnownRepository(reference) && reference.tag === 'latest';
+	return versionsOf(facts.tags).has(reference.tag) || /^v?\d+(\.\d+)*(-(alpine|slim))?$/.test(reference.tag);
+}
+
+/** 'latest=18.1 18.1' → both tags with 18.1 */
+function versionsOf(tags: string): Map<string, string> {
+	return new Map(
+		tags.split(' ').map((entry) => {
+			const [tag = '', version = tag] = entry.split('=');
+			return [tag, version];
+		})
+	);
+}
+
+/** Another version of an image that every world has: it does the same. */
+function otherVersion(
+	known: readonly ImageSource[],
+	pushed: Pick<ImageSource, 'tags' | 'content' | 'createdMs'>
+): ImageSource {
+	const isAlpine = pushed.content.includes('alpine');
+	const model = known.find(({ userland }) => isAlpine === (userland === 'busybox')) ?? known[0]!;
+	const version = /\d+(\.\d+)*/.exec(pushed.content)?.[0];
+	const env = model.config.env?.map((text) =>
+		version === undefined ? text : text.replace(/^(\w+_VERSION)=.*/, `$1=${version}`)
+	);
+	const isRoot = version !== undefined && isOlder(version, USER_SINCE[model.name] ?? '0');
+	const last = model.layers.length - 1;
+	return {
+		...model,
+		...pushed,
+		layers: model.layers.map((layer, i) => (i === last ? { ...layer, content: pushed.content } : layer)),
+		config: { ...model.config, ...(env && { env }), ...(isRoot && { user: '' }) }
+	};
+}

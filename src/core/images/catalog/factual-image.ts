@@ -1,0 +1,153 @@
+import type { HealthConfig } from '../../api/wire/service.ts';
+import type { ImageReference } from '../../engine/images/reference.ts';
+import type { ImageLayer, ImageSource } from '../../engine/images/source.ts';
+import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import { ALPINE, DEBIAN, layers, PATH, PLATFORMS } from '../table.ts';
+import type { ImageFacts, Running } from './facts.ts';
+import { interpreter, interpreterNames, isInterpreter } from './interpreter.ts';
+import { isLauncher, launcher } from './launcher.ts';
+import { server, type Service } from './server.ts';
+import { databasePrograms } from '../common/databases/programs.ts';
+import { databaseServers, numberOf } from '../common/databases/server-program.ts';
+import { TOOLS } from './tools.ts';
+
+const SECOND_NS = 1_000_000_000;
+/** Unpacked megabytes where nobody has written them down. */
+const USUAL_MB = { none: 20, busybox: 25, alpine: 80, debian: 350, redhat: 400 } as const;
+/** How much smaller images become when they travel; 2.4 to 3.2 where both sizes are known. */
+const COMPRESSION = 2.8;
+/** The facts have the size of the default tag. For languages, that has compilers which these tags don't: about so many MB travel. */
+const SMALL_TAGS_MB: Readonly<Record<string, { alpine: number; slim?: number }>> = {
+	golang: { alpine: 75 },
+	node: { alpine: 55, slim: 80 },
+	python: { alpine: 18, slim: 45 },
+	ruby: { alpine: 45, slim: 75 }
+};
+const SHELLS = ['sh', 'bash'];
+
+/** Users that images have besides those of their distribution; most are called like the program. */
+const ACCOUNTS: Readonly<Record<string, readonly string[]>> = {
+	ghost: ['node:1000'],
+	'jenkins/jenkins': ['jenkins:1000'],
+	mariadb: ['mysql'],
+	memcached: ['memcache'],
+	mongo: ['mongodb'],
+	'mongo-express': ['node:1000'],
+	node: ['node:1000'],
+	zookeeper: ['zookeeper:1000']
+};
+
+/** What an image pushes along with its content. */
+export type Pushed = Pick<ImageSource, 'tags' | 'content' | 'createdMs'>;
+
+/** An image that does what its facts say. */
+export function factualImage(
+	facts: ImageFacts,
+	{ domain }: ImageReference,
+	pushed: Pushed,
+	version = pushed.content
+): ImageSource {
+	const tag = pushed.tags[0]!;
+	const variant = facts.variants?.find(({ tags }) => new RegExp(tags).test(tag));
+	const { tags: _, ...different } = variant ?? { tags: '' };
+	const running: Running = { ...facts, ...different };
+	const isAlpine = /alpine/.test(`${tag} ${pushed.content}`);
+	const userland = isAlpine || facts.userland === 'alpine' ? 'busybox' : facts.userland;
+	const command = { entrypoint: running.entrypoint ?? [], cmd: plainCommand(running.cmd ?? []) };
+	const programs = programsOf(facts, running, command, { tag, version });
+	return {
+		...(domain === 'docker.io' ? {} : { registry: domain }),
+		name: domain === 'docker.io' ? facts.name : facts.name.slice(domain.length + 1),
+		...pushed,
+		platforms: PLATFORMS,
+		layers: layersOf(facts, tag, isAlpine, pushed.content),
+		config: {
+			...(command.entrypoint.length > 0 ? { entrypoint: command.entrypoint } : {}),
+			...(command.cmd.length > 0 ? { cmd: command.cmd } : {}),
+			env: [PATH, ...Object.entries(running.env ?? {}).map(([name, value]) => `${name}=${value}`)],
+			exposedPorts: running.ports ?? [],
+			...(running.volumes ? { volumes: running.volumes } : {}),
+			...(running.user === undefined ? {} : { user: running.user }),
+			...(running.workdir === undefined ? {} : { workingDir: running.workdir }),
+			...(running.stopSignal === undefined ? {} : { stopSignal: running.stopSignal }),
+			...(running.healthcheck ? { healthcheck: healthOf(running.healthcheck) } : {})
+		},
+		programs,
+		userland: userland === 'redhat' ? 'debian' : userland,
+		accounts: ACCOUNTS[facts.like ?? facts.name] ?? [baseName(facts.like ?? facts.name)],
+		...(userland === 'redhat' && { isRedHat: true }),
+		also: TOOLS[facts.name] ?? (running.healthcheck && /^curl/.test(running.healthcheck.test) ? ['curl'] : [])
+	};
+}
+
+/** `sh -c` before a single program changes nothing that can be seen from outside. */
+function plainCommand(cmd: readonly string[]): string[] {
+	return cmd[0] === '/bin/sh' && cmd[1] === '-c' && cmd[2] !== undefined ? cmd[2].split(' ') : [...cmd];
+}
+
+function programsOf(
+	facts: ImageFacts,
+	running: Running,
+	{ entrypoint, cmd }: { entrypoint: readonly string[]; cmd: readonly string[] },
+	{ tag, version }: Pick<Service, 'tag' | 'version'>
+): Record<string, ContainerProgram> {
+	const launchers = entrypoint.filter((word) => isLauncher(word));
+	const own = entrypoint.find((word) => !word.startsWith('-') && !isLauncher(word));
+	// What is no program itself is an argument of the script before it.
+	const isArgument = cmd[0] === undefined || /^-|\.ya?ml$/.test(cmd[0]);
+	const main = own ?? (isArgument ? (launchers.at(-1) ?? '') : cmd[0]!);
+	const name = baseName(main)
+		.replace(/^(docker-)?entrypoint(\.sh)?$/, baseName(facts.name))
+		.replace(/^dockerd-entrypoint\.sh$/, 'dockerd');
+	const service: Service = { name, facts, running, tag, version };
+	const programs: Record<string, ContainerProgram> = {
+		...databasePrograms(facts, running, numberOf(service))
+	};
+	if (isInterpreter(name, running) && !SHELLS.includes(name)) {
+		for (const each of interpreterNames(name)) programs[each] = interpreter({ ...service, name: each });
+	} else if (!SHELLS.includes(name)) Object.assign(programs, databaseServers(service) ?? { [name]: server(service) });
+	for (const word of launchers) programs[baseName(word)] = launcher(baseName(word), name);
+	// An image's own health check is a question to its own server.
+	const probe = baseName(running.healthcheck?.test.split(' ')[0] ?? '');
+	if (probe !== '' && !['curl', 'wget'].includes(probe)) programs[probe] ??= server(service);
+	return programs;
+}
+
+function healthOf(check: NonNullable<Running['healthcheck']>): HealthConfig {
+	const needsShell = /[|&;]/.test(check.test);
+	return {
+		Test: needsShell ? ['CMD-SHELL', check.test] : ['CMD', ...check.test.split(' ')],
+		...(check.interval === undefined ? {} : { Interval: check.interval * SECOND_NS }),
+		...(check.timeout === undefined ? {} : { Timeout: check.timeout * SECOND_NS }),
+		...(check.startPeriod === undefined ? {} : { StartPeriod: check.startPeriod * SECOND_NS }),
+		...(check.retries === undefined ? {} : { Retries: check.retries })
+	};
+}
+
+function layersOf(facts: ImageFacts, tag: string, isAlpine: boolean, content: string): readonly ImageLayer[] {
+	const usual = USUAL_MB[isAlpine ? 'alpine' : facts.userland];
+	const small = isAlpine
+		? SMALL_TAGS_MB[facts.name]?.alpine
+		: /slim/.test(tag)
+			? SMALL_TAGS_MB[facts.name]?.slim
+			: undefined;
+	const given = facts.unpackedMbByTag?.[tag] ?? (small === undefined ? facts.unpackedMb : small * COMPRESSION);
+	const unpacked = given ?? (facts.compressedMb === undefined ? usual : facts.compressedMb * COMPRESSION);
+	const compressed = small ?? facts.compressedMb ?? unpacked / COMPRESSION;
+	// Of the distributions themselves, nothing is beneath.
+	const isBase = SHELLS.includes(baseName(facts.cmd?.[0] ?? ''));
+	const base = isAlpine || facts.userland === 'alpine' ? ALPINE : facts.userland === 'debian' ? DEBIAN : undefined;
+	if (!base || isBase || unpacked <= base[1] || compressed <= base[0])
+		return named(layers([compressed, unpacked, `ADD rootfs of ${facts.name} / # buildkit`]), content);
+	const rest = [compressed - base[0], unpacked - base[1], `RUN /bin/sh -c install ${facts.name} # buildkit`] as const;
+	return named(layers([...base], rest), content);
+}
+
+/** The last layer is the one that differs between versions. */
+function named(all: readonly ImageLayer[], content: string): ImageLayer[] {
+	return all.map((layer, i) => (i === all.length - 1 ? { ...layer, content } : layer));
+}
+
+export function baseName(path: string): string {
+	return path.slice(path.lastIndexOf('/') + 1);
+}

@@ -1,0 +1,67 @@
+import { joinPath } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import type { Running } from './facts.ts';
+import type { Service } from './server.ts';
+import { serveStandIn } from './stand-in.ts';
+
+/** Of a script that isn't there: what they say and how they end. */
+const NO_SCRIPT: Readonly<Record<string, readonly [text: (path: string) => string, code: number]>> = {
+	java: [(path) => `Error: Unable to access jarfile ${path}`, 1],
+	node: [(path) => `Error: Cannot find module '${path}'`, 1],
+	perl: [(path) => `Can't open perl script "${path}": No such file or directory`, 2],
+	php: [(path) => `Could not open input file: ${path}`, 1],
+	python: [(path) => `python3: can't open file '${path}': [Errno 2] No such file or directory`, 2],
+	ruby: [(path) => `ruby: No such file or directory -- ${path} (LoadError)`, 1]
+};
+
+/** What runs scripts where the image's own command is a prompt. */
+const RUNNERS: Readonly<Record<string, string>> = { irb: 'ruby', jshell: 'java' };
+
+/** All names of an image's interpreter: 'python3' → python3, python */
+export function interpreterNames(command: string): string[] {
+	return [...new Set([command, RUNNERS[command] ?? command.replace(/[\d.]+$/, '')])];
+}
+
+/** Programs that run somebody's script; without one and without a terminal they end at once. */
+export function isInterpreter(name: string, { endsByItself, speaks }: Running): boolean {
+	return endsByItself === true && speaks === 'none' && name !== 'hello';
+}
+
+export function interpreter({ name, version, running }: Service): ContainerProgram {
+	const known = NO_SCRIPT[name.replace(/[\d.]+$/, '')];
+	return {
+		name,
+		handles: [],
+		*main(world) {
+			const words = world.argv.slice(1);
+			if (/^(--?version|-[vV])$/.test(words[0] ?? '')) {
+				yield* world.stdout.write(`${name === 'node' ? 'v' : `${name.replace(/^python3?$/, 'Python')} `}${version}\n`);
+				return 0;
+			}
+			const inline = words.find((word) => /^-(c|e|p|r|E|-eval|-print)$/.test(word));
+			if (inline !== undefined) {
+				yield* world.stderr.write(`swarmlab does not simulate ${name} ${inline}\n`);
+				return 1;
+			}
+			const isWeb = words[0] === '-m' && words[1] === 'http.server';
+			if (isWeb) return yield* serveStandIn(world, name, [Number(words[2] ?? 8000) || 8000]);
+			const script = words.find((word) => !word.startsWith('-'));
+			if (script === undefined || !known) return yield* prompt(world, name, running.endsWith ?? 0);
+			const path = joinPath(world.cwd, script);
+			if (world.machine.files.exists(path)) {
+				world.machine.sim.notes.tell(
+					`Swarmlab can't run \`${name} ${script}\`. A stand-in answers on the published ports instead.`
+				);
+				return yield* serveStandIn(world, `${name} ${script}`, world.published);
+			}
+			yield* world.stderr.write(`${known[0](path)}\n`);
+			return known[1];
+		}
+	};
+}
+
+function* prompt(world: ContainerWorld, name: string, code: number): Process<number> {
+	if (world.terminal(0)) yield* world.stderr.write(`swarmlab does not simulate ${name}\n`);
+	return code;
+}

@@ -1,0 +1,65 @@
+import { listOf } from '../common/ignored.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { Service } from './server.ts';
+
+/** Applications whose pages come from a database, or that exist to show one. */
+const WITH_DATABASE =
+	/^(adminer|drupal|ghost|joomla|kibana|matomo|mongo-express|nextcloud|phpmyadmin|redmine|sonarqube|sameersbn\/gitlab|ghcr\.io\/goauthentik\/server|dockersamples\/atsea_app|swarmpit\/swarmpit|zabbix\/|bretfisher\/examplevotingapp_)/;
+/** Variables that every container has, or that change nothing here. */
+const USUAL_VARIABLES = ['PATH', 'HOSTNAME', 'HOME', 'TERM', 'TZ', 'LANG', 'PWD', 'OLDPWD', 'SHLVL', '_'];
+/** Mounts that every container has. */
+const USUAL_MOUNTS = /^\/(dev|proc|sys|etc\/(hosts|hostname|resolv\.conf|localtime|timezone))(\/|$)/;
+/** With these, -v and -V ask for a longer log. */
+const VERBOSE = /^(memcached|mosquitto|nats-server|fluentd)$/;
+const CHECKS =
+	/^(validate|check|check-config|configtest|--?(check|test|validate|dry-run|config\.test_and_exit)[\w.-]*)$/;
+
+/** Whether a command line asks the program for something else than to run. */
+export function questionOf({ name }: Service, { argv }: ContainerWorld): 'version' | 'help' | 'check' | undefined {
+	const words = argv.slice(1);
+	const only = words.length === 1 ? words[0]! : '';
+	if (words.includes('--version') || /^-?version$/.test(words[0] ?? '')) return 'version';
+	if (/^-[vV]$/.test(only) && !VERBOSE.test(name)) return 'version';
+	if (words.includes('--help') || /^-?help$/.test(words[0] ?? '') || only === '-h') return 'help';
+	return only === '-t' || CHECKS.test(words[0] ?? '') ? 'check' : undefined;
+}
+
+/** Says what an image that only follows its facts doesn't do, and what it's been given in vain. */
+export function noteLeftOut(service: Service, world: ContainerWorld): void {
+	const { facts, running } = service;
+	const { notes } = world.machine.sim;
+	if (WITH_DATABASE.test(facts.name))
+		notes.tell(
+			`Swarmlab only simulates how ${facts.name} starts and stops. It doesn't use its database here, so a page that loads or a task that runs doesn't show that the connection works.`
+		);
+	else if (running.speaks === 'http')
+		notes.tell(
+			`Swarmlab only simulates how ${facts.name} starts and stops. It answers every request with a placeholder.`
+		);
+	const unused = [...unusedVariables(service, world), ...unusedOptions(service, world), ...unusedFiles(service, world)];
+	if (unused.length > 0)
+		notes.tell(
+			`Swarmlab doesn't simulate how ${facts.name} uses ${listOf(unused)}, so ${unused.length === 1 ? 'it has' : 'they have'} no effect here.`
+		);
+}
+
+function unusedVariables({ facts, running }: Service, { env }: ContainerWorld): string[] {
+	const used = [...USUAL_VARIABLES, ...(facts.waitsFor ?? []).map((wait) => wait.env)];
+	if (facts.name === 'rabbitmq') used.push('RABBITMQ_DEFAULT_USER', 'RABBITMQ_DEFAULT_PASS', 'RABBITMQ_DEFAULT_VHOST');
+	if (running.env?.['PORT'] !== undefined) used.push('PORT');
+	return [...env].flatMap(([name, value]) => (used.includes(name) || running.env?.[name] === value ? [] : [name]));
+}
+
+function unusedOptions({ running }: Service, { argv }: ContainerWorld): string[] {
+	const usual = [...(running.entrypoint ?? []), ...(running.cmd ?? [])].flatMap((word) => word.split(' '));
+	return argv.filter((word) => word.startsWith('-') && !usual.includes(word)).map((word) => word.split('=')[0]!);
+}
+
+/** Configs, secrets and other single files, and directories under /etc. */
+function unusedFiles({ running }: Service, { machine: { files } }: ContainerWorld): string[] {
+	return files
+		.mountTable()
+		.map(([path]) => path)
+		.filter((path) => !USUAL_MOUNTS.test(path) && !running.volumes?.includes(path))
+		.filter((path) => path.startsWith('/etc/') || (files.exists(path) && !files.isDirectory(path)));
+}

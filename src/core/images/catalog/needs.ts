@@ -1,0 +1,35 @@
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { Need } from './facts.ts';
+import { isMeant, type Service } from './server.ts';
+
+/** The first condition that isn't met, in our own words. */
+export function unmetNeed(service: Service, world: ContainerWorld): { text: string; exit: number } | undefined {
+	for (const need of (service.facts.needs ?? []).filter((each) => isMeant(each, service))) {
+		const text = missing(need, world);
+		if (text !== undefined) return { text, exit: need.exit };
+	}
+	return undefined;
+}
+
+function missing(need: Need, world: ContainerWorld): string | undefined {
+	const { env, machine } = world;
+	const isSet = (name: string): boolean => (env.get(name) ?? '') !== '';
+	const names = need.oneOf ?? need.together ?? [];
+	for (const name of names.filter((each) => each.endsWith('_FILE') && isSet(each))) {
+		const path = env.get(name)!;
+		if (!machine.files.exists(path)) return `${path} doesn't exist.`;
+	}
+	if (need.oneOf && !need.oneOf.some(isSet)) {
+		return need.oneOf.length === 1
+			? `${need.oneOf[0]} isn't set.`
+			: `A required setting is missing. Set one of these variables: ${need.oneOf.join(', ')}.`;
+	}
+	if (need.together && need.together.some(isSet) && !need.together.every(isSet))
+		return `Set these variables together: ${need.together.join(', ')}.`;
+	if (need.file !== undefined && !machine.files.exists(need.file))
+		return `${need.file} doesn't exist. Mount it into the container.`;
+	if (need.arg !== undefined && !world.argv.some((word) => word.startsWith(need.arg!)))
+		return `The option ${need.arg} is missing.`;
+	if (need.privileged && !world.isPrivileged) return 'This container has to be privileged.';
+	return undefined;
+}

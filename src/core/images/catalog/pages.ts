@@ -1,0 +1,45 @@
+import { httpDate, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { Service } from './server.ts';
+
+/** Paths that monitors ask for: a short answer will do. */
+const CHECKS = /health|ping|ready|alive|status|metrics/;
+
+/** A small page of our own, in place of the real one. */
+export function respondTo({ facts, version }: Service, world: ContainerWorld, { target }: HttpRequest): HttpResponse {
+	const isSearch = facts.name.includes('elasticsearch');
+	const [type, body] = isSearch
+		? ['application/json', search(world, version)]
+		: CHECKS.test(target)
+			? ['text/plain', 'OK\n']
+			: ['text/html; charset=utf-8', page(facts.name, version, world.hostname)];
+	return {
+		status: 200,
+		headers: [
+			['Date', httpDate(world.machine.sim.wallMs)],
+			['Content-Type', type]
+		],
+		body
+	};
+}
+
+function page(name: string, version: string, container: string): string {
+	return `<!DOCTYPE html>
+<html>
+<head>
+<title>${name}</title>
+</head>
+<body>
+<h1>${name}</h1>
+<p>${name} ${version} is running in container ${container}.</p>
+<p>Swarmlab simulates this image, so there's nothing else to see here.</p>
+</body>
+</html>
+`;
+}
+
+function search(world: ContainerWorld, version: string): string {
+	const cluster = world.env.get('cluster.name') ?? 'docker-cluster';
+	const answer = { name: world.hostname, cluster_name: cluster, status: 'green', version: { number: version } };
+	return `${JSON.stringify(answer)}\n`;
+}

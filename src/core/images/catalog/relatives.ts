@@ -1,0 +1,87 @@
+import type { ImageReference } from '../../engine/images/reference.ts';
+import type { ImageSource } from '../../engine/images/source.ts';
+import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import { noteVariables } from '../redis/config.ts';
+import { redisCli, redisServer } from '../redis/programs.ts';
+import { IMAGES } from '../table.ts';
+import type { ImageFacts } from './facts.ts';
+import type { Pushed } from './factual-image.ts';
+
+/** Another image with the same database in it. */
+interface Relative {
+	name: RegExp;
+	/** The image in the table whose facts it shares. */
+	of: string;
+	/** Where it keeps its data, if not in the same place. */
+	volume?: string;
+	/** It starts without a password, too. */
+	isLenient?: boolean;
+}
+
+const RELATIVES: readonly Relative[] = [
+	{
+		name: /^(postgis\/postgis|pgvector\/pgvector|ankane\/pgvector|timescale\/timescaledb|imresamu\/postgis)$/,
+		of: 'postgres'
+	},
+	{ name: /^bitnami(legacy)?\/postgresql$/, of: 'postgres', volume: '/bitnami/postgresql', isLenient: true },
+	{ name: /^(percona|percona\/percona-server|container-registry\.oracle\.com\/mysql\/community-server)$/, of: 'mysql' },
+	{ name: /^bitnami(legacy)?\/mysql$/, of: 'mysql', volume: '/bitnami/mysql', isLenient: true },
+	{
+		name: /^(linuxserver\/mariadb|lscr\.io\/linuxserver\/mariadb)$/,
+		of: 'mariadb',
+		volume: '/config',
+		isLenient: true
+	},
+	{ name: /^bitnami(legacy)?\/mariadb$/, of: 'mariadb', volume: '/bitnami/mariadb', isLenient: true },
+	{ name: /^(mongodb\/mongodb-community-server|percona\/percona-server-mongodb)$/, of: 'mongo' },
+	{ name: /^bitnami(legacy)?\/mongodb$/, of: 'mongo', volume: '/bitnami/mongodb', isLenient: true }
+];
+
+/** The facts of an image that has one of the table's databases inside; its tags say which version: 'pg16', '16-3.4'. */
+export function relativeFacts(
+	name: string,
+	tag: string,
+	find: (name: string) => ImageFacts | undefined
+): { facts: ImageFacts; version: string } | undefined {
+	const relative = RELATIVES.find((each) => each.name.test(name));
+	const facts = relative && find(relative.of);
+	if (!relative || !facts) return undefined;
+	const latest = /latest=([\d.]+)/.exec(facts.tags)?.[1] ?? '';
+	const version = /(?:pg|^|v)(\d+(?:\.\d+)*)/.exec(tag)?.[1] ?? latest;
+	const variant = facts.variants?.find(({ tags }) => new RegExp(tags).test(version));
+	const { variants: _, needs = [], ...rest } = { ...facts, ...variant };
+	return {
+		version,
+		facts: {
+			...rest,
+			name,
+			like: relative.of,
+			tags: tag,
+			...(relative.volume === undefined ? {} : { volumes: [relative.volume], env: {} }),
+			needs: relative.isLenient ? [] : needs
+		}
+	};
+}
+
+/** Images with Redis inside, or Valkey, which grew out of it. */
+const LIKE_REDIS = /^(valkey\/valkey|redis\/redis-stack(-server)?|bitnami(legacy)?\/(redis|valkey)|redislabs\/\w+)$/;
+
+export function likeRedis({ domain, path }: ImageReference, pushed: Pushed): ImageSource | undefined {
+	if (domain !== 'docker.io' || !LIKE_REDIS.test(path)) return undefined;
+	const redis = IMAGES.find(({ name, userland }) => name === 'redis' && userland === 'debian')!;
+	const isValkey = path.includes('valkey');
+	const server: ContainerProgram = {
+		...redisServer,
+		main(world) {
+			noteVariables(world);
+			return redisServer.main(world);
+		}
+	};
+	return {
+		...redis,
+		...pushed,
+		name: path,
+		config: { ...redis.config, ...(isValkey ? { cmd: ['valkey-server'] } : {}) },
+		programs: { ...redis.programs, 'valkey-cli': redisCli, 'redis-server': server, 'valkey-server': server }
+	};
+}

@@ -1,0 +1,84 @@
+import type { Process } from '../../sim/process.ts';
+import { familiarReference, type ImageReference } from '../../engine/images/reference.ts';
+import type { ImageSource } from '../../engine/images/source.ts';
+import { httpDate, serveHttp } from '../../formats/http/server.ts';
+import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import { DEBIAN, layers, PATH, PLATFORMS } from '../table.ts';
+import type { Pushed } from './factual-image.ts';
+import { listen } from './server.ts';
+
+const PROGRAM = 'stand-in';
+/** Images that are one program, which does what it's told and ends. */
+const TOOLS =
+	/(?:^|\/)(ansible|aws-cli|azure-cli|curl|doctl|ffmpeg|gcloud|git|hadolint|helm|httpie|jq|k6|kubectl|mc|pandoc|packer|rclone|restic|rsync|shellcheck|skopeo|terraform|trivy|wget|yq)$/;
+/** What every program answers at once. */
+const QUESTIONS = /^([\w./]+ )?(-v|-V|-h|--?version|--?help|version|help)$/;
+
+const UNKNOWN_TOOL: ContainerProgram = {
+	name: 'tool',
+	handles: [],
+	*main({ stderr, argv }) {
+		yield* stderr.write(`swarmlab does not simulate ${argv[0]}\n`);
+		return 1;
+	}
+};
+
+/** An image that nobody here knows anything about: it starts, stays up and listens on the ports that are published. */
+export function standIn(reference: ImageReference, pushed: Pushed): ImageSource {
+	const image = familiarReference({ ...reference, digest: '' });
+	const program: ContainerProgram = {
+		name: PROGRAM,
+		handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'],
+		*main(world) {
+			const [first = '', ...rest] = world.argv[0] === PROGRAM ? world.argv.slice(1) : [];
+			// A shell or `sleep` is in almost every image.
+			if (first !== '' && world.machine.program(first.slice(first.lastIndexOf('/') + 1)))
+				return yield* world.exec([first, ...rest]);
+			const tool = TOOLS.exec(reference.path)?.[1];
+			// curlimages/curl http://web
+			if (tool !== undefined && world.machine.program(tool)) return yield* world.exec([tool, ...world.argv.slice(1)]);
+			const asked = (world.argv[0] === PROGRAM ? world.argv.slice(1) : world.argv).join(' ');
+			if (tool !== undefined || QUESTIONS.test(asked)) {
+				const isWhole = /^[^-]\S* -/.test(asked) && tool === undefined;
+				yield* world.stderr.write(`swarmlab does not simulate ${isWhole ? '' : `${tool ?? image} `}${asked}\n`);
+				return 1;
+			}
+			return yield* serveStandIn(world, image, world.published);
+		}
+	};
+	const { domain, path } = reference;
+	const isHub = domain === 'docker.io';
+	return {
+		...(isHub ? {} : { registry: domain }),
+		name: isHub ? path.replace(/^library\//, '') : path,
+		...pushed,
+		platforms: PLATFORMS,
+		layers: layers([...DEBIAN], [20, 60, `COPY ${image} / # buildkit`]),
+		config: { entrypoint: [PROGRAM], env: [PATH] },
+		programs: { [PROGRAM]: program },
+		anyProgram: program,
+		anyTool: UNKNOWN_TOOL,
+		userland: 'debian',
+		also: ['curl', 'ip', 'nc', 'nslookup', 'ping', 'ps', 'telnet', 'wget']
+	};
+}
+
+/** In place of a program that can't be simulated. */
+export function* serveStandIn(world: ContainerWorld, what: string, ports: readonly number[]): Process<number> {
+	const { sim } = world.machine;
+	const isOpen = yield* listen(world, ports, (connection) =>
+		serveHttp(connection, () => ({
+			status: 200,
+			headers: [
+				['Date', httpDate(sim.wallMs)],
+				['Content-Type', 'text/plain; charset=utf-8']
+			],
+			body: `Swarmlab is standing in for ${what} in container ${world.hostname}.\n`
+		}))
+	);
+	if (!isOpen) return 1;
+	const where = ports.length === 0 ? 'No ports are published.' : `Listening on port ${ports.join(', ')}.`;
+	yield* world.stdout.write(`Swarmlab is standing in for ${what}, which it can't run. ${where}\n`);
+	yield* world.signal();
+	return 0;
+}

@@ -1,0 +1,58 @@
+import { NetError } from '../../sim/net.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { WaitsFor } from './facts.ts';
+import { isMeant, type Service } from './server.ts';
+
+const CONNECT_MS = 5_000;
+const MYSQL_PORT = 3306;
+/** After so many tries an agent without its neighbours gives up. */
+const NAME_TRIES = 10;
+
+/** Waits for what a program can't do without. @returns what it says when it gives up */
+export function* findOthers(service: Service, world: ContainerWorld): Process<string | undefined> {
+	for (const wait of service.facts.waitsFor ?? []) {
+		const name = world.env.get(wait.env) ?? wait.default;
+		const [variable = '', value] = wait.unless?.split('=') ?? [];
+		const isNeeded = wait.unless === undefined || world.env.get(variable) !== value;
+		// Some names are made from the service's own, which a program learns from Docker.
+		if (!isNeeded || !isMeant(wait, service) || name.includes('<')) continue;
+		const { host, port } = addressOf(name, wait);
+		const tries = wait.tries ?? (wait.for === 'dns' ? NAME_TRIES : Infinity);
+		for (let i = 0; !(yield* isThere(wait, host, port, world)); i++) {
+			if (i === 0 && wait.for !== 'dns') yield* world.stdout.write(`Waiting for ${host}:${port}\n`);
+			if (i + 1 >= tries) return `${host} can't be reached.`;
+			yield* sleep((wait.everySeconds ?? 1) * 1000);
+		}
+	}
+	return undefined;
+}
+
+/** 'mongodb://user:password@mongo:27017/db', 'mongo:27017', 'mysql' */
+function addressOf(text: string, { for: kind }: WaitsFor): { host: string; port: number } {
+	const [, host = text, port] = /^(?:\w+:\/\/)?(?:[^@/]*@)?([^:/,]+)(?::(\d+))?/.exec(text) ?? [];
+	return { host, port: Number(port ?? (kind === 'mysql' ? MYSQL_PORT : 80)) };
+}
+
+function* isThere({ for: kind }: WaitsFor, host: string, port: number, world: ContainerWorld): Process<boolean> {
+	if (kind === 'dns') return world.machine.net.resolve(host).length > 0;
+	return yield* answers(world, host, port, CONNECT_MS);
+}
+
+/** Whether something listens there. */
+export function* answers(
+	{ machine: { net, hostname } }: Pick<ContainerWorld, 'machine'>,
+	host: string,
+	port: number,
+	timeoutMs: number
+): Process<boolean> {
+	try {
+		const to = net.find(host, hostname)?.name;
+		if (to === undefined) return false;
+		(yield* net.connect(hostname, to, `tcp/${port}`, timeoutMs)).close();
+		return true;
+	} catch (error) {
+		if (error instanceof NetError) return false;
+		throw error;
+	}
+}

@@ -1,0 +1,36 @@
+import { noteIgnored } from '../ignored.ts';
+import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import { splitStatements, type Dialect } from '../sql/tokens.ts';
+
+const SCRIPTS = '/docker-entrypoint-initdb.d';
+
+/**
+ * SQL files for new databases. What isn't simulated is left out, and both the log and a note say so.
+ * @param run a statement; returns what the log says if it fails
+ */
+export function runInitScripts(
+	world: ContainerWorld,
+	dialect: Dialect,
+	run: (statement: string) => string | undefined
+): string[] {
+	const { files, sim } = world.machine;
+	noteInitScripts(world, (path) => !path.endsWith('.sql'));
+	return scriptsOf(world).flatMap((path) => {
+		if (!path.endsWith('.sql')) return [`swarmlab does not simulate ${path}`];
+		const { statements, rest } = splitStatements(files.read(path), dialect);
+		const failures = [...statements, rest].flatMap((statement) => run(statement) ?? []);
+		if (failures.length > 0)
+			sim.notes.tell(
+				`Swarmlab couldn't run all of ${path}, and went on without those statements. The container's log has them.`
+			);
+		return [`running ${path}`, ...failures];
+	});
+}
+
+export function noteInitScripts(world: ContainerWorld, isLeftOut: (path: string) => boolean = () => true): void {
+	noteIgnored(world, 'the init script', scriptsOf(world).filter(isLeftOut));
+}
+
+function scriptsOf({ machine: { files } }: ContainerWorld): string[] {
+	return files.isDirectory(SCRIPTS) ? files.list(SCRIPTS).map((name) => `${SCRIPTS}/${name}`) : [];
+}

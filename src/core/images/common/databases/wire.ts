@@ -1,0 +1,106 @@
+import { FileError } from '../../../sim/files.ts';
+import { NetError, type Connection } from '../../../sim/net.ts';
+import type { Process } from '../../../sim/process.ts';
+import { inLines } from '../../../sim/stream.ts';
+import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+
+const CONNECT_MS = 10_000;
+
+/**
+ * How our clients and servers of databases talk: a question is a line of JSON, and so is its answer. Whoever sends
+ * something else is hung up on, and so is everybody while the server can't use its files.
+ */
+export function answering(
+	world: ContainerWorld,
+	answer: (question: unknown, remote: string) => unknown
+): (connection: Connection) => Process<number> {
+	return function* (connection) {
+		const input = inLines(connection);
+		let rest = '';
+		for (;;) {
+			const end = rest.indexOf('\n');
+			if (end < 0) {
+				const chunk = yield* input.read();
+				if (chunk === undefined) return 0;
+				rest += chunk;
+				continue;
+			}
+			const question = parseLine(rest.slice(0, end));
+			rest = rest.slice(end + 1);
+			if (typeof question !== 'object' || question === null) return 0;
+			try {
+				yield* connection.write(`${JSON.stringify(answer(question, connection.remote))}\n`);
+			} catch (error) {
+				if (!(error instanceof FileError)) throw error;
+				yield* world.stderr.write(`swarmlab: the database can't use ${error.path}: ${error.text}\n`);
+				return 0;
+			}
+		}
+	};
+}
+
+function parseLine(line: string): unknown {
+	try {
+		return JSON.parse(line);
+	} catch {
+		return undefined;
+	}
+}
+
+/** In a container's memory: the port of its server, which stands for the server's socket. */
+export const SOCKET_PORT = 'socket';
+
+export function socketPort({ memory }: ContainerWorld, usual: number): number {
+	return (memory.get(SOCKET_PORT) as number | undefined) ?? usual;
+}
+
+/** Why there's no connection. */
+export type Failure = NetError['kind'];
+
+/** A client's end. */
+export class Link {
+	private rest = '';
+
+	private constructor(private readonly connection: Connection) {}
+
+	static *open(
+		{ machine: { net, hostname } }: Pick<ContainerWorld, 'machine'>,
+		host: string,
+		port: number,
+		timeoutMs = CONNECT_MS
+	): Process<Link | Failure> {
+		const to = net.find(host, hostname)?.name;
+		if (to === undefined) return 'unknown host';
+		try {
+			return new Link(yield* net.connect(hostname, to, `tcp/${port}`, timeoutMs));
+		} catch (error) {
+			if (error instanceof NetError) return error.kind;
+			throw error;
+		}
+	}
+
+	/** @returns undefined when the other side has gone */
+	*ask<Answer>(question: object): Process<Answer | undefined> {
+		yield* this.connection.write(`${JSON.stringify(question)}\n`);
+		for (;;) {
+			const end = this.rest.indexOf('\n');
+			if (end >= 0) {
+				const line = this.rest.slice(0, end);
+				this.rest = this.rest.slice(end + 1);
+				return parseLine(line) as Answer;
+			}
+			const chunk = yield* this.connection.read();
+			if (chunk === undefined) return undefined;
+			this.rest += chunk;
+		}
+	}
+
+	/** Waits until the other side hangs up. Nobody may ask in the meantime. */
+	*closed(): Process<void> {
+		while ((yield* this.connection.read()) !== undefined);
+	}
+
+	close(): void {
+		this.connection.close();
+	}
+}

@@ -1,0 +1,132 @@
+import { askHttp, type Header, type HttpAnswer, type HttpQuestion } from '../../../sim/http-client.ts';
+import { limitIn } from '../../../sim/limits.ts';
+import { NetError, type Connection } from '../../../sim/net.ts';
+import { Deferred, self, type Process } from '../../../sim/process.ts';
+import { startTls, type Certificate } from '../../../sim/tls.ts';
+import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { Client } from './client.ts';
+
+/** Linux gives up on a connection after six retransmissions. */
+export const KERNEL_CONNECT_MS = 130_000;
+/** Most answers come sooner, and then nobody has to watch the client. */
+const WATCH_AFTER_MS = 200;
+
+/** A server behind a proxy. */
+export interface Upstream {
+	address: string;
+	port: number;
+	isTls?: boolean;
+	/** Without this, any certificate will do. */
+	trusts?: (certificate: Certificate) => boolean;
+	/** It's a health check, which the diagrams don't show as a request. */
+	isCheck?: boolean;
+	connectMs: number;
+	/** Undefined: the proxy waits for an answer as long as the client does. */
+	answerMs?: number | undefined;
+}
+
+export interface Answer extends HttpAnswer {
+	/** The words after the status. */
+	reason: string;
+}
+
+export type ConnectFailure = 'refused' | 'no route' | 'connect timeout';
+export type Failure = ConnectFailure | 'read timeout' | 'closed' | 'garbage';
+
+export function* connectTo({ machine }: ContainerWorld, upstream: Upstream): Process<Connection | ConnectFailure> {
+	const { net, hostname } = machine;
+	const { address, port, connectMs, isCheck = false } = upstream;
+	try {
+		const host = net.find(address, hostname);
+		if (!host) return 'no route';
+		return yield* net.connect(hostname, host.name, `tcp/${port}`, Math.min(connectMs, KERNEL_CONNECT_MS), { isCheck });
+	} catch (error) {
+		if (!(error instanceof NetError)) throw error;
+		if (error.kind === 'timeout') return 'connect timeout';
+		return error.kind === 'refused' || error.kind === 'reset' ? 'refused' : 'no route';
+	}
+}
+
+/**
+ * Sends one request to a server, on a connection of its own.
+ * @param client if it hangs up, the proxy stops waiting
+ */
+export function* forward(
+	world: ContainerWorld,
+	upstream: Upstream,
+	question: HttpQuestion,
+	client?: Client
+): Process<Answer | Failure | 'client gone'> {
+	const { scope } = yield* self();
+	const outcome = new Deferred<Answer | Failure | 'client gone'>();
+	const ask = function* (): Process {
+		const connection = yield* connectTo(world, upstream);
+		if (typeof connection === 'string') {
+			outcome.resolve(connection);
+			return 0;
+		}
+		const { answerMs } = upstream;
+		const timer = answerMs === undefined ? undefined : scope.after(answerMs, () => outcome.resolve('read timeout'));
+		try {
+			outcome.resolve(yield* exchange(connection, upstream, question));
+		} catch (error) {
+			if (!limitIn(error)) throw error;
+			outcome.reject(error);
+		} finally {
+			timer?.cancel();
+			connection.close();
+		}
+		return 0;
+	};
+	const watch = function* (): Process {
+		yield* client!.untilGone();
+		outcome.resolve('client gone');
+		return 0;
+	};
+	const helpers = [scope.spawn(ask(), { name: 'upstream' })];
+	try {
+		const early = yield* outcome.wait(WATCH_AFTER_MS);
+		if (early !== undefined) return early;
+		if (client) helpers.push(scope.spawn(watch(), { name: 'client' }));
+		return yield* outcome.wait();
+	} finally {
+		for (const helper of helpers) helper.kill('SIGKILL');
+	}
+}
+
+function* exchange(connection: Connection, upstream: Upstream, question: HttpQuestion): Process<Answer | Failure> {
+	if (upstream.isTls) {
+		const session = yield* startTls(connection, upstream.address, ['http/1.1']);
+		if (!session || upstream.trusts?.(session.certificate) === false) return 'garbage';
+	}
+	let start: string | undefined;
+	const read = function* (): Process<string | undefined> {
+		const text = yield* connection.read();
+		start ??= text;
+		return text;
+	};
+	const answer = yield* askHttp({ read, write: (text) => connection.write(text) }, question);
+	if (typeof answer === 'string') return answer === 'garbage' ? answer : 'closed';
+	return { ...answer, reason: /^\S+ \d+ (.*)/.exec(start ?? '')?.[1] ?? '' };
+}
+
+const HOP_BY_HOP = new Set(['connection', 'keep-alive', 'te', 'transfer-encoding', 'upgrade']);
+
+/** Without the headers that only concern one connection (RFC 9110, 7.6.1). */
+export function endToEnd(headers: readonly Header[]): Header[] {
+	return headers.filter(([name]) => !HOP_BY_HOP.has(name.toLowerCase()));
+}
+
+/** The headers of an answer that a proxy passes on. The length is counted again, unless there's no body to count. */
+export function passedOn({ headers }: HttpAnswer, method: string): Header[] {
+	return endToEnd(headers).flatMap(([name, value]): Header[] => {
+		if (name.toLowerCase() !== 'content-length') return [[name, value]];
+		return method === 'HEAD' ? [['Content-Length', value]] : [];
+	});
+}
+
+/** @param names in any case */
+export function withoutHeaders(headers: readonly Header[], ...names: string[]): Header[] {
+	const unwanted = new Set(names.map((name) => name.toLowerCase()));
+	return headers.filter(([name]) => !unwanted.has(name.toLowerCase()));
+}

@@ -1,0 +1,25 @@
+import { isIpAddress } from '../../../sim/ip-address.ts';
+import type { Process } from '../../../sim/process.ts';
+import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+
+/** The name server in each container. */
+export const DOCKER_DNS = '127.0.0.11';
+
+/** What getaddrinfo(3) finds: nothing if there's no such name, or no answer. */
+export function* addressesOf({ machine }: ContainerWorld, host: string): Process<readonly string[]> {
+	if (isIpAddress(host)) return [host];
+	if (host === 'localhost') return ['127.0.0.1'];
+	const found = yield* machine.net.lookup(host.replace(/\.$/, ''), machine.hostname);
+	return typeof found === 'string' ? [] : found;
+}
+
+/** What a name server says that a proxy asks by itself. Only Docker's knows services, and nothing else runs on loopback. */
+export function* askNameServer(
+	world: ContainerWorld,
+	server: string,
+	host: string
+): Process<readonly string[] | 'no answer'> {
+	if (server === DOCKER_DNS) return host === 'localhost' ? [] : yield* addressesOf(world, host);
+	if (server.startsWith('127.')) return 'no answer';
+	return world.machine.net.resolve(host).length > 0 || host === 'localhost' ? [] : yield* addressesOf(world, host);
+}

@@ -1,0 +1,37 @@
+import type { HttpRequest } from '../../formats/http/server.ts';
+
+/** The fields of a query or of a form's body. */
+export function fieldsOf(text: string): Map<string, string> {
+	return pairsOf(text.replaceAll('+', ' ').split('&'));
+}
+
+export function cookiesOf({ headers }: HttpRequest): Map<string, string> {
+	return pairsOf((headers.get('cookie') ?? '').split(/; */));
+}
+
+/** '/index.php?p=1' → '/index.php' and 'p=1' */
+export function splitTarget(target: string): [path: string, query: string] {
+	const at = target.indexOf('?');
+	return at < 0 ? [target, ''] : [target.slice(0, at), target.slice(at + 1)];
+}
+
+function pairsOf(texts: readonly string[]): Map<string, string> {
+	const pairs = texts.filter((text) => text !== '').map((text) => text.split('='));
+	return new Map(pairs.map(([name = '', ...value]) => [decoded(name), decoded(value.join('='))]));
+}
+
+/** What isn't valid stays as it is. */
+function decoded(text: string): string {
+	return text.replace(/(%[0-9a-f]{2})+/gi, (bytes) => {
+		try {
+			return decodeURIComponent(bytes);
+		} catch {
+			return bytes;
+		}
+	});
+}
+
+/** As encodeURIComponent, which throws for bytes that are no UTF-8. */
+export function encoded(text: string): string {
+	return encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\uFFFD'));
+}

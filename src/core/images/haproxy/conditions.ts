@@ -1,0 +1,127 @@
+import { headerOf, type Header } from '../../sim/http-client.ts';
+import { isInSubnet } from '../../engine/networks/ip-address.ts';
+import { splitTarget } from '../../formats/http/server.ts';
+import { patternOf } from '../common/proxy/pattern.ts';
+
+/** What ACLs can look at. In TCP mode, there's only the connection. */
+export interface Subject {
+	address: string;
+	port: number;
+	isTls: boolean;
+	method: string;
+	target: string;
+	headers: Header[];
+}
+
+export type Condition = (subject: Subject) => boolean;
+type Sample = (subject: Subject) => string | undefined;
+
+/** A mistake in a line, in HAProxy's words. */
+export class LineError extends Error {
+	override name = 'LineError';
+}
+
+const method =
+	(...names: string[]): Condition =>
+	(subject) =>
+		names.includes(subject.method);
+const PREDEFINED = new Map<string, Condition>([
+	['TRUE', () => true],
+	['FALSE', () => false],
+	['HTTP', (subject) => subject.method !== ''],
+	['LOCALHOST', ({ address }) => address.startsWith('127.')],
+	['METH_GET', method('GET', 'HEAD')],
+	...['HEAD', 'POST', 'PUT', 'DELETE', 'OPTIONS'].map((name) => [`METH_${name}`, method(name)] as const)
+]);
+
+const MATCHERS = new Map<string, (text: string, pattern: string) => boolean>([
+	['str', (text, pattern) => text === pattern],
+	['beg', (text, pattern) => text.startsWith(pattern)],
+	['end', (text, pattern) => text.endsWith(pattern)],
+	['sub', (text, pattern) => text.includes(pattern)],
+	['dom', (text, pattern) => `.${text.replace(/[:/]/g, '.')}.`.includes(`.${pattern}.`)],
+	['dir', (text, pattern) => `${text}/`.includes(`/${pattern.replace(/^\/|\/$/g, '')}/`)],
+	['ip', (text, pattern) => text === pattern || (/^[\d.]+\/\d+$/.test(pattern) && isInSubnet(text, pattern))]
+]);
+
+/** @returns undefined for those that we don't simulate */
+export function sampleOf(text: string): Sample | undefined {
+	const header = /^(?:req\.)?hdr\(([\w-]+)\)$/.exec(text)?.[1]?.toLowerCase();
+	if (header) return ({ headers }) => headerOf(headers, header);
+	if (text === 'path') return ({ target }) => splitTarget(target)[0];
+	if (text === 'url') return ({ target }) => target;
+	if (text === 'method') return (subject) => subject.method;
+	if (text === 'src') return ({ address }) => address;
+	if (text === 'dst_port') return ({ port }) => String(port);
+	return text === 'ssl_fc' ? ({ isTls }) => (isTls ? '1' : '0') : undefined;
+}
+
+/** The ACLs of one section. Source: the configuration manual, 7.1 and 7.2. */
+export class Acls {
+	private readonly named = new Map<string, Condition[]>();
+
+	/** @param missing is told what we don't simulate. Such an ACL never matches. */
+	constructor(private readonly missing: (what: string) => void) {}
+
+	define(name: string, words: readonly string[]): void {
+		this.named.set(name, [...(this.named.get(name) ?? []), this.acl(words)]);
+	}
+
+	/** Splits off what follows `if` or `unless`. @throws LineError */
+	conditional(words: readonly string[]): { args: string[]; applies: Condition } {
+		const at = words.findIndex((word) => word === 'if' || word === 'unless');
+		if (at < 0) return { args: [...words], applies: () => true };
+		const choices: Condition[][] = [[]];
+		let isNegated = false;
+		for (const rest = words.slice(at + 1); rest.length > 0;) {
+			const [, marks = '', word = ''] = /^(!*)(.*)/s.exec(rest.shift()!)!;
+			isNegated = isNegated !== (marks.length % 2 === 1);
+			if (word === '||' || word.toLowerCase() === 'or') choices.push([]);
+			else if (word !== '') {
+				if (word === '{' && !rest.includes('}')) throw new LineError("missing closing '}' in condition");
+				const test = word === '{' ? this.acl(rest.splice(0, rest.indexOf('}') + 1).slice(0, -1)) : this.find(word);
+				choices.at(-1)!.push(isNegated ? (subject) => !test(subject) : test);
+				isNegated = false;
+			}
+		}
+		const holds: Condition = (subject) => choices.some((all) => all.every((test) => test(subject)));
+		return { args: words.slice(0, at), applies: (subject) => holds(subject) === (words[at] === 'if') };
+	}
+
+	private find(name: string): Condition {
+		const tests = this.named.get(name);
+		if (tests) return (subject) => tests.some((test) => test(subject));
+		if (PREDEFINED.has(name)) return PREDEFINED.get(name)!;
+		if (!/^(HTTP_|METH_|RDP_|REQ_|WAIT_)/.test(name)) throw new LineError(`no such ACL : '${name}'`);
+		return this.never(name);
+	}
+
+	private acl([fetch = '', ...rest]: readonly string[]): Condition {
+		const [, base = '', suffix, argument = ''] = /^(.*?)(?:_(beg|end|sub|dom|dir|reg))?(\(.*)?$/s.exec(fetch)!;
+		const sample = sampleOf(base + argument);
+		if (!sample) return this.never(fetch);
+		let kind = suffix ?? (base === 'src' ? 'ip' : 'str');
+		let ignoresCase = false;
+		while (rest[0]?.startsWith('-')) {
+			const flag = rest.shift()!;
+			if (flag === '--') break;
+			if (flag === '-i') ignoresCase = true;
+			else if (flag === '-m') kind = rest.shift() ?? '';
+			else return this.never(`${fetch} ${flag}`);
+		}
+		if (kind === 'found' || rest.length === 0) return (subject) => ![undefined, '0'].includes(sample(subject));
+		if (kind === 'reg') {
+			const patterns = rest.map((text) => patternOf(text, ignoresCase));
+			return (subject) => patterns.some((pattern) => pattern?.regex.test(sample(subject) ?? ''));
+		}
+		const matches = MATCHERS.get(kind);
+		if (!matches) return this.never(`${fetch} -m ${kind}`);
+		const plain = (text: string): string => (ignoresCase ? text.toLowerCase() : text);
+		return (subject) => rest.some((pattern) => matches(plain(sample(subject) ?? ''), plain(pattern)));
+	}
+
+	private never(what: string): Condition {
+		this.missing(`ACL ${what}`);
+		return () => false;
+	}
+}

@@ -1,0 +1,193 @@
+import { byteLength } from '../../sim/files.ts';
+import { headerOf, parseHeader, type Header } from '../../sim/http-client.ts';
+import { noteRefusal } from '../../sim/journey.ts';
+import type { Connection } from '../../sim/net.ts';
+import { self, type Process } from '../../sim/process.ts';
+import type { Certificate } from '../../sim/tls.ts';
+import { fromBase64 } from '../../sim/base64.ts';
+import { relay } from '../../engine/networks/request-flow.ts';
+import { logDate, serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { Client } from '../common/proxy/client.ts';
+import { connectTo, endToEnd, forward, passedOn } from '../common/proxy/forward.ts';
+import type { OpenRequests } from '../common/open-requests.ts';
+import type { Subject } from './conditions.ts';
+import type { ProxyConfig } from './config.ts';
+import { ownPage, statisticsPage } from './pages.ts';
+import { applyRequestRules, changedHeaders } from './rules.ts';
+import type { ProxySection } from './sections.ts';
+import { isConnectFailure, isUsable, type Backend } from './servers.ts';
+
+/** Connections have no port on the client's side here, so the log counts from Linux's first one. */
+const FIRST_CLIENT_PORT = 32_768;
+
+/** How a request has ended, for the log. */
+interface Ending {
+	response: HttpResponse;
+	backend?: string;
+	server?: string;
+	/** HAProxy's two letters for who has ended it, and when. */
+	state: string;
+}
+
+/** One port of a frontend or listen section. */
+export class Frontend {
+	private count = 0;
+
+	constructor(
+		private readonly world: ContainerWorld,
+		private readonly config: ProxyConfig,
+		private readonly backends: readonly Backend[],
+		private readonly requests: OpenRequests,
+		private readonly section: ProxySection,
+		private readonly port: number,
+		private readonly certificate: Certificate | undefined
+	) {}
+
+	*serve(connection: Connection): Process {
+		const client = new Client(connection);
+		const { certificate } = this;
+		if (certificate) {
+			yield* client.acceptTls(
+				this.section.tls.get(this.port)!.hasHttp2 ? ['h2', 'http/1.1'] : ['http/1.1'],
+				() => certificate
+			);
+			if (!client.tls) return 0;
+		}
+		const subject: Subject = {
+			address: client.remote,
+			port: this.port,
+			isTls: certificate !== undefined,
+			method: '',
+			target: '',
+			headers: []
+		};
+		const isHttp = this.section.mode === 'http' || this.backendFor(subject)?.section.mode === 'http';
+		if (!isHttp) return yield* this.requests.during(this.passOn(client, subject));
+		return yield* serveHttp(client, (request) => this.requests.during(this.respond(client, request, { ...subject })));
+	}
+
+	private backendFor(subject: Subject): Backend | undefined {
+		const { switches, defaultBackend, name } = this.section;
+		const section = this.config.backend(
+			switches.find(({ applies }) => applies(subject))?.args[0] ??
+				(defaultBackend || (this.section.kind === 'listen' ? name : ''))
+		);
+		return this.backends.find((backend) => backend.section === section);
+	}
+
+	private *passOn(near: Connection, subject: Subject): Process {
+		const { world } = this;
+		const { scope } = yield* self();
+		const backend = this.backendFor(subject);
+		if (!backend) return 0;
+		yield* backend.use(subject, undefined, function* (upstream) {
+			const far = yield* connectTo(world, upstream);
+			return typeof far === 'string'
+				? far
+				: yield* relay(scope, near, far, { asked: () => {}, first: () => {}, none: () => {} });
+		});
+		return 0;
+	}
+
+	private *respond(client: Client, request: HttpRequest, subject: Subject): Process<HttpResponse> {
+		const startedMs = this.world.machine.sim.wallMs;
+		const headers = endToEnd(request.headerLines.map(parseHeader)).map(([name, value]): Header => [
+			name.toLowerCase(),
+			value
+		]);
+		const ending = yield* this.decide(
+			client,
+			request,
+			Object.assign(subject, { method: request.method, target: request.target, headers })
+		);
+		const { response } = ending;
+		const length = headerOf(response.headers, 'content-length') ?? String(byteLength(response.body));
+		const others = response.headers
+			.map(([name, value]): Header => [name.toLowerCase(), value])
+			.filter(([name]) => name !== 'content-length');
+		const sent = { ...response, headers: [['content-length', length] as const, ...others] };
+		if (request.target !== this.section.monitorUri)
+			yield* this.log(client, request, { ...ending, response: sent }, startedMs);
+		return sent;
+	}
+
+	private *decide(client: Client, request: HttpRequest, subject: Subject): Process<Ending> {
+		if (request.target === this.section.monitorUri) return { response: ownPage(200), state: 'LR' };
+		const early = this.ownAnswer(this.section, subject);
+		if (early) return early;
+		const backend = this.backendFor(subject);
+		if (!backend) {
+			noteRefusal(this.world.machine.sim, 'no proxy route');
+			return { response: ownPage(503), state: 'SC' };
+		}
+		const { section } = backend;
+		const late = section === this.section ? undefined : this.ownAnswer(section, subject);
+		if (late) return { ...late, backend: section.name };
+		const both = [...new Set([section, this.section])];
+		if (both.some(({ options }) => options.includes('forwardfor')))
+			subject.headers.push(['x-forwarded-for', client.remote]);
+		const cookies = (headerOf(subject.headers, 'cookie') ?? '').split(/; */);
+		const stuck = backend.servers.find(
+			(server) => isUsable(server) && server.cookie && cookies.includes(`${section.cookie}=${server.cookie}`)
+		);
+		const question = { ...request, target: subject.target, headers: subject.headers };
+		const used = yield* backend.use(subject, stuck, (upstream) => forward(this.world, upstream, question));
+		if (!used) {
+			noteRefusal(this.world.machine.sim, 'no server');
+			return { response: ownPage(503), backend: section.name, state: 'SC' };
+		}
+		const { server, result } = used;
+		const names = { backend: section.name, server: server.name };
+		if (isConnectFailure(result))
+			return { response: ownPage(503), ...names, state: result === 'connect timeout' ? 'sC' : 'SC' };
+		if (result === 'read timeout') return { response: ownPage(504), ...names, state: 'sH' };
+		if (typeof result === 'string') return { response: ownPage(502), ...names, state: 'SH' };
+		let headers = passedOn(result, request.method);
+		for (const { args, applies } of both.flatMap(({ responseRules }) => responseRules))
+			if (applies(subject)) headers = changedHeaders(headers, args, subject);
+		if (section.cookie && server.cookie && server !== stuck)
+			headers.push(['set-cookie', `${section.cookie}=${server.cookie}; path=/`]);
+		return { response: { ...result, headers }, ...names, state: '--' };
+	}
+
+	/** What a section's rules or its page of statistics answer. */
+	private ownAnswer({ requestRules, statsUri, statsUsers }: ProxySection, subject: Subject): Ending | undefined {
+		const response = applyRequestRules(requestRules, subject);
+		if (response) return { response, state: response.status === 403 ? 'PR' : 'LR' };
+		if (statsUri === '' || !subject.target.startsWith(statsUri)) return undefined;
+		const user = fromBase64(/^Basic ([\w+/=]+)$/.exec(headerOf(subject.headers, 'authorization') ?? '')?.[1] ?? '');
+		if (statsUsers.length === 0 || statsUsers.includes(user))
+			return { response: statisticsPage(this.backends), server: '<STATS>', state: 'LR' };
+		const refusal = ownPage(401);
+		return {
+			response: { ...refusal, headers: [...refusal.headers, ['www-authenticate', 'Basic realm="HAProxy Statistics"']] },
+			server: '<STATS>',
+			state: 'LR'
+		};
+	}
+
+	/** `option httplog`. Of its five times, we only tell the wait for the answer and the whole. */
+	private *log(
+		client: Client,
+		request: HttpRequest,
+		{ response, backend, server = '<NOSRV>', state }: Ending,
+		startedMs: number
+	): Process<void> {
+		const { name, logsTo, options } = this.section;
+		const target = logsTo === 'global' ? this.config.globalLog : logsTo;
+		if (target === undefined || !options.includes('httplog')) return;
+		const ms = this.world.machine.sim.wallMs - startedMs;
+		const date = `${logDate(startedMs).replace(/ .*/, '')}.${String(startedMs % 1000).padStart(3, '0')}`;
+		const bytes = response.headers.reduce(
+			(sum, header) => sum + header.join(': ').length + 2,
+			byteLength(response.body) + 19
+		);
+		const line = [
+			`${client.remote}:${FIRST_CLIENT_PORT + ((this.count += 2) % 28_000)} [${date}] ${name}${client.tls ? '~' : ''} ${backend ?? name}/${server}`,
+			`0/0/${state === '--' ? `0/${ms}` : '-1/-1'}/${ms} ${response.status} ${bytes} - - ${state}-- 1/1/0/0/0 0/0`,
+			`"${request.method} ${request.target} ${client.versionOf(request)}"\n`
+		];
+		yield* (/stderr|2/.test(target) ? this.world.stderr : this.world.stdout).write(line.join(' '));
+	}
+}

@@ -1,0 +1,139 @@
+import { isOlder } from '../../era/api-version.ts';
+import { isIpAddress } from '../../sim/ip-address.ts';
+import { self, Signal, type Proc, type Process } from '../../sim/process.ts';
+import type { Scope } from '../../sim/scope.ts';
+import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { OpenRequests } from '../common/open-requests.ts';
+import { alert } from './alerts.ts';
+import { usualResolvers } from './config.ts';
+import { Frontend } from './frontend.ts';
+import { load, type Loaded } from './load.ts';
+
+/** Exit codes after SIGTERM: the hard stop is told as the shell tells a signal. */
+const HARD_STOP = 143;
+const MEMORY_BYTES = 12 << 20;
+const FLAGS = ['-c', '-V', '-q', '-W', '-Ws', '-db', '-d', '-f', '--'];
+
+/** A load balancer that reads its configuration files. */
+export function* runHaproxy(world: ContainerWorld): Process {
+	const args = world.argv.slice(1);
+	const version = world.env.get('HAPROXY_VERSION') ?? '3.1.7';
+	if (args.includes('-v') || args.includes('-vv')) {
+		yield* world.stdout.write(
+			`${isOlder(version, '2.4') ? 'HA-Proxy' : 'HAProxy'} version ${version} - https://haproxy.org/\n`
+		);
+		if (args.includes('-vv'))
+			world.machine.sim.notes.tell("Swarmlab's HAProxy isn't compiled, so haproxy -vv has no options to show.");
+		return 0;
+	}
+	const paths = args.filter((_, at) => args[at - 1] === '-f' || args.slice(0, at).includes('--'));
+	if (paths.length === 0) {
+		yield* world.stderr.write(
+			"swarmlab does not simulate HAProxy's help. Name a configuration file with -f, and add -c to only check it.\n"
+		);
+		return 1;
+	}
+	for (const flag of args.filter((arg) => arg.startsWith('-') && !FLAGS.includes(arg)))
+		world.machine.sim.notes.ignored(`HAProxy's option ${flag}`);
+	const loaded = yield* load(world, paths);
+	if (!loaded) return 1;
+	const hasListener = loaded.config.sections.some(({ binds }) => binds.length > 0);
+	if (args.includes('-c')) {
+		const say = (line: string): Process<void> => world.stdout.write(args.includes('-q') ? '' : `${line}\n`);
+		if (loaded.hasWarnings) yield* say('Warnings were found.');
+		if (!hasListener) yield* say('Configuration file has no error but will not start (no listener) => exit(2).');
+		else if (isOlder(version, '2.9') || args.includes('-V')) yield* say('Configuration file is valid');
+		return hasListener ? 0 : 2;
+	}
+	if (hasListener) return yield* serve(world, loaded, paths);
+	yield* alert(world, 'ALERT', `config : No enabled listener found (check for 'bind' directives) ! Exiting.`);
+	return 2;
+}
+
+function* serve(world: ContainerWorld, first: Loaded, paths: readonly string[]): Process {
+	const { scope } = yield* self();
+	const worker = new Worker(world, scope);
+	world.useMemory(MEMORY_BYTES);
+	if (!(yield* worker.start(first))) return 1;
+	for (;;) {
+		try {
+			const signal = yield* world.signal();
+			if (signal === 'SIGTERM' || signal === 'SIGINT') return signal === 'SIGTERM' ? HARD_STOP : 0;
+			if (signal === 'SIGUSR1') {
+				yield* alert(world, 'WARNING', 'Exiting Master process...');
+				worker.stop();
+				if (!worker.requests.isIdle) yield* worker.requests.finish();
+				yield* alert(world, 'WARNING', 'All workers exited. Exiting... (0)');
+				return 0;
+			}
+			// If the files are wrong now, the old configuration stays.
+			yield* alert(world, 'NOTICE', 'Reloading HAProxy');
+			const loaded = yield* load(world, paths);
+			if (loaded) yield* worker.start(loaded);
+			else yield* alert(world, 'WARNING', 'Loading failure!');
+		} catch (error) {
+			if (!(error instanceof Signal)) throw error;
+			if (error.signal === 'SIGTERM') return HARD_STOP;
+		}
+	}
+}
+
+/** The ports, checks and lookups of one configuration. */
+class Worker {
+	readonly requests = new OpenRequests();
+	private readonly closers: (() => void)[] = [];
+	private readonly watchers: Proc[] = [];
+	private pid = 8;
+
+	constructor(
+		private readonly world: ContainerWorld,
+		private readonly scope: Scope
+	) {}
+
+	/** @returns whether it has got its ports */
+	*start({ config, backends, certificates }: Loaded): Process<boolean> {
+		const { world } = this;
+		this.stop();
+		for (const section of config.sections) {
+			for (const port of section.binds) {
+				const certificate = certificates.get(section.tls.get(port)?.file ?? '');
+				const frontend = new Frontend(world, config, backends, this.requests, section, port, certificate);
+				try {
+					this.closers.push(world.listen(port, (connection) => frontend.serve(connection)));
+				} catch (error) {
+					if (!(error instanceof ListenError)) throw error;
+					const file = section.place.replace(/:\d+$/, '');
+					yield* alert(
+						world,
+						'ALERT',
+						`Binding [${file}] for proxy ${section.name}: cannot bind socket (${error.text}) [0.0.0.0:${port}]`
+					);
+					return false;
+				}
+			}
+		}
+		yield* alert(world, 'NOTICE', `New worker (${this.pid++}) forked`);
+		yield* alert(world, 'NOTICE', 'Loading success.');
+		for (const backend of backends) {
+			const followed = new Set<string>();
+			for (const server of backend.servers) {
+				const { host, resolvers, checkMs } = server;
+				if (checkMs !== undefined) this.spawn(backend.watch(server, checkMs));
+				if (resolvers === undefined || isIpAddress(host) || followed.has(`${resolvers} ${host}`)) continue;
+				followed.add(`${resolvers} ${host}`);
+				this.spawn(backend.follow(host, resolvers, config.resolvers.get(resolvers) ?? usualResolvers()));
+			}
+		}
+		return true;
+	}
+
+	/** Connections that are open go on. */
+	stop(): void {
+		for (const close of this.closers.splice(0)) close();
+		for (const watcher of this.watchers.splice(0)) watcher.kill('SIGKILL');
+	}
+
+	private spawn(process: Process): void {
+		this.watchers.push(this.scope.spawn(process, { name: 'check' }));
+	}
+}

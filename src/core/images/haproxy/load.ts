@@ -1,0 +1,104 @@
+import { isKeyOf, readCertificate, readPrivateKey } from '../../sim/certificate.ts';
+import { absolutePath, FileError } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import type { Certificate } from '../../sim/tls.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { alert } from './alerts.ts';
+import { ProxyConfig } from './config.ts';
+import type { ProxySection } from './sections.ts';
+import { Backend } from './servers.ts';
+
+const FATAL = 'Fatal errors found in configuration.';
+
+/** A configuration that HAProxy can run with. */
+export interface Loaded {
+	config: ProxyConfig;
+	backends: Backend[];
+	/** By the name of their file. */
+	certificates: Map<string, Certificate>;
+	hasWarnings: boolean;
+}
+
+/** Reads the files and looks the servers up. @returns undefined after it has said what's wrong */
+export function* load(world: ContainerWorld, paths: readonly string[]): Process<Loaded | undefined> {
+	const fail = function* (...lines: string[]): Process<undefined> {
+		for (const line of lines) yield* alert(world, 'ALERT', `config : ${line}`);
+		return undefined;
+	};
+	const config = new ProxyConfig(world.env);
+	for (const given of paths) {
+		try {
+			for (const [file, text] of textsOf(world, given)) {
+				config.read(text, file);
+				if (config.errors.length > 0)
+					return yield* fail(...config.errors, `Error(s) found in configuration file : ${file}`, FATAL);
+			}
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			return yield* fail(`Cannot open configuration file/directory ${given} : ${error.text}`);
+		}
+	}
+	const certificates = new Map<string, Certificate>();
+	for (const [port, { file, place }] of config.sections.flatMap(({ tls }) => [...tls])) {
+		const certificate = certificateIn(world, file);
+		if (typeof certificate === 'string')
+			return yield* fail(`parsing [${place}] : 'bind :${port}' : ${certificate}`, FATAL);
+		certificates.set(file, certificate);
+	}
+	const untimed = config.sections.filter(lacksTimeouts);
+	for (const section of untimed) yield* alert(world, 'WARNING', `config : ${timeoutsWarning(section)}`);
+	const broken = config.brokenReferences();
+	if (broken.length > 0) return yield* fail(...broken, FATAL);
+	const backends = config.sections.map((section) => new Backend(world, section));
+	const problems = [];
+	for (const backend of backends) problems.push(...(yield* backend.findAddresses()));
+	for (const { level, text } of problems) yield* alert(world, level, `config : ${text}`);
+	if (problems.some(({ level }) => level === 'ALERT')) return yield* fail('Failed to initialize server(s) addr.');
+	for (const what of config.missing) world.machine.sim.notes.ignored(`HAProxy's ${what}`);
+	return { config, backends, certificates, hasWarnings: untimed.length + problems.length > 0 };
+}
+
+/** A directory stands for its .cfg files. @throws FileError */
+function textsOf({ machine: { files }, cwd }: ContainerWorld, given: string): [file: string, text: string][] {
+	const path = absolutePath(cwd, given);
+	const names = files.isDirectory(path)
+		? files
+				.list(path)
+				.filter((name) => /^[^.].*\.cfg$/.test(name))
+				.map((name) => `/${name}`)
+		: [''];
+	return names.map((name) => [given + name, files.read(path + name)]);
+}
+
+/** The key is in the same file, or next to it. @returns the certificate, or what's wrong */
+function certificateIn({ machine: { files }, cwd }: ContainerWorld, file: string): Certificate | string {
+	const path = absolutePath(cwd, file);
+	try {
+		if (files.isDirectory(path)) return 'swarmlab does not simulate a directory of certificates';
+		const text = files.read(path);
+		const certificate = readCertificate(text);
+		const key =
+			readPrivateKey(text) ?? (files.exists(`${path}.key`) ? readPrivateKey(files.read(`${path}.key`)) : undefined);
+		if (!certificate) return `unable to load certificate from file '${file}'.`;
+		if (typeof key !== 'object') return `No Private Key found in '${file}.key'.`;
+		return isKeyOf(key, certificate)
+			? certificate
+			: `inconsistencies between private key and certificate loaded '${file}'.`;
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return error.code === 'ENOENT'
+			? `unable to stat SSL certificate from file '${file}' : ${error.text}.`
+			: `cannot open the file '${file}'.`;
+	}
+}
+
+function lacksTimeouts({ kind, timeouts, servers }: ProxySection): boolean {
+	return (kind !== 'backend' && !timeouts.client) || (servers.length > 0 && !(timeouts.connect && timeouts.server));
+}
+
+function timeoutsWarning({ kind, name }: ProxySection): string {
+	return `missing timeouts for ${kind === 'listen' ? 'proxy' : kind} '${name}'.
+   | While not properly invalid, you will certainly encounter various problems
+   | with such a configuration. To fix this, please ensure that all following
+   | timeouts are set to a non-zero value: 'client', 'connect', 'server'.`;
+}

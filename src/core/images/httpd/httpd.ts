@@ -1,0 +1,170 @@
+import { SHORT_MONTHS, SHORT_WEEKDAYS } from '../../sim/calendar.ts';
+import { byteLength, FileError } from '../../sim/files.ts';
+import { self, type Process, type SignalName } from '../../sim/process.ts';
+import { httpDate, logDate, reason, serveHttp, twoDigits, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import { ListenError, type ContainerProgram, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { findPage } from '../common/web-root.ts';
+
+const ROOT = '/usr/local/apache2/htdocs';
+const CONFIG = '/usr/local/apache2/conf/httpd.conf';
+const LOGS = '/usr/local/apache2/logs';
+/** Where apachectl finds the server that runs. */
+const RUNNING = 'httpd';
+const SIGNALS = new Map<string, SignalName>([
+	['stop', 'SIGTERM'],
+	['graceful-stop', 'SIGWINCH'],
+	['restart', 'SIGHUP'],
+	['graceful', 'SIGUSR1']
+]);
+
+export const HTTPD_FILES: Readonly<Record<string, string>> = {
+	[`${ROOT}/index.html`]: '<html><body><h1>It works!</h1></body></html>\n',
+	[CONFIG]: `# The real file is much longer. Swarmlab's httpd always does what this one says.
+Listen 80
+DocumentRoot "${ROOT}"
+DirectoryIndex index.html
+ErrorLog /proc/self/fd/2
+CustomLog /proc/self/fd/1 common
+`
+};
+
+/** 'Mon Jun 16 09:00:00.000000 2025': the time of Apache's error log. */
+export function errorLogDate(ms: number): string {
+	const at = new Date(ms);
+	const time = [at.getUTCHours(), at.getUTCMinutes(), at.getUTCSeconds()].map(twoDigits).join(':');
+	const micro = String(at.getUTCMilliseconds() * 1000).padStart(6, '0');
+	return `${SHORT_WEEKDAYS[at.getUTCDay()]} ${SHORT_MONTHS[at.getUTCMonth()]} ${twoDigits(at.getUTCDate())} ${time}.${micro} ${at.getUTCFullYear()}`;
+}
+
+/** Apache httpd, and the two scripts that start it: static files, access log on stdout, error log on stderr. */
+export const httpd: ContainerProgram = {
+	name: 'httpd-foreground',
+	handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'],
+	*main(world) {
+		const version = world.env.get('HTTPD_VERSION') ?? '2.4.63';
+		const [program = '', ...args] = world.argv;
+		const { files, sim } = world.machine;
+		if (args.includes('-v')) {
+			yield* world.stdout.write(`Server version: Apache/${version} (Unix)\n`);
+			return 0;
+		}
+		const listing = args.find((arg) => /^(-[VMSlLh]|DUMP_\w+|-DDUMP_\w+|(full)?status)$/.test(arg));
+		if (listing) {
+			yield* world.stderr.write(`swarmlab does not simulate httpd ${listing}\n`);
+			return 1;
+		}
+		const isChanged = !files.exists(CONFIG) || files.isDirectory(CONFIG) || files.read(CONFIG) !== HTTPD_FILES[CONFIG];
+		if (isChanged || args.some((arg) => /^-[fcCd]$/.test(arg)))
+			sim.notes.tell(`Swarmlab's httpd doesn't read or check your configuration. It always serves ${ROOT} on port 80.`);
+		if (args.includes('-t') || args.includes('configtest')) {
+			yield* world.stderr.write('Syntax OK\n');
+			return 0;
+		}
+		const running = world.memory.get(RUNNING) as ((signal: SignalName) => void) | undefined;
+		const signal = args.map((arg) => SIGNALS.get(arg)).find(Boolean);
+		if (running && signal) running(signal);
+		else if (running) yield* world.stdout.write('httpd (pid 1) already running\n');
+		else if (signal === 'SIGTERM' || signal === 'SIGWINCH')
+			yield* world.stdout.write('httpd (no pid file) not running\n');
+		else
+			return yield* serve(
+				world,
+				version,
+				program.endsWith('foreground') || args.some((arg) => /FOREGROUND$|^-X$/.test(arg))
+			);
+		return 0;
+	}
+};
+
+/** @param isInFront otherwise it goes on in the background, which ends a container that has nothing else to do */
+function* serve(world: ContainerWorld, version: string, isInFront: boolean): Process {
+	const sim = world.machine.sim;
+	const note = (id: string, text: string): Process<void> =>
+		world.stderr.write(`[${errorLogDate(sim.wallMs)}] [mpm_event:notice] [pid 1:tid 1] ${id}: ${text}\n`);
+	const resume = (): Process<void> =>
+		note('AH00489', `Apache/${version} (Unix) configured -- resuming normal operations`);
+	let close: () => void;
+	try {
+		close = world.listen(80, (connection) =>
+			serveHttp(
+				connection,
+				(request) => respond(world, version, request),
+				(request, response) => world.stdout.write(accessLine(sim.wallMs, connection.remote, request, response))
+			)
+		);
+	} catch (error) {
+		if (!(error instanceof ListenError)) throw error;
+		yield* world.stderr.write(
+			`(${error.errno})${error.text}: AH00072: make_sock: could not bind to address 0.0.0.0:80\nno listening sockets available, shutting down\n`
+		);
+		return 1;
+	}
+	if (!(yield* writePid(world))) return 1;
+	const isRestart = (signal: SignalName): boolean => signal === 'SIGHUP' || signal === 'SIGUSR1';
+	const proc = yield* self();
+	world.memory.set(RUNNING, (signal: SignalName) => {
+		if (isInFront) proc.kill(signal);
+		if (isRestart(signal)) return;
+		close();
+		world.memory.delete(RUNNING);
+	});
+	yield* resume();
+	while (isInFront) {
+		const signal = yield* world.signal();
+		if (signal === 'SIGHUP') yield* note('AH00494', 'SIGHUP received.  Attempting to restart');
+		else if (signal === 'SIGUSR1') yield* note('AH00493', 'SIGUSR1 received.  Doing graceful restart');
+		else if (signal === 'SIGWINCH') yield* note('AH00492', 'caught SIGWINCH, shutting down gracefully');
+		else yield* note('AH00491', 'caught SIGTERM, shutting down');
+		if (!isRestart(signal)) break;
+		yield* resume();
+	}
+	return 0;
+}
+
+function* writePid({ machine: { files, sim }, stderr }: ContainerWorld): Process<boolean> {
+	try {
+		files.mkdir(LOGS, { parents: true });
+		files.write(`${LOGS}/httpd.pid`, '1\n');
+		return true;
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		const head = `[${errorLogDate(sim.wallMs)}] [core:error] [pid 1:tid 1]`;
+		const errno = { EROFS: 30, ENOSPC: 28 }[error.code as string] ?? 13;
+		yield* stderr.write(
+			`${head} (${errno})${error.text}: AH00099: could not create ${LOGS}/httpd.pid\n` +
+				`${head} AH00100: httpd: could not log pid to file ${LOGS}/httpd.pid\n`
+		);
+		return false;
+	}
+}
+
+function respond(world: ContainerWorld, version: string, request: HttpRequest): HttpResponse {
+	const base: [string, string][] = [
+		['Date', httpDate(world.machine.sim.wallMs)],
+		['Server', `Apache/${version} (Unix)`]
+	];
+	const failed = (status: number): HttpResponse => ({
+		status,
+		headers: [...base, ['Content-Type', 'text/html; charset=iso-8859-1']],
+		body: `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${reason(status)}</title>\n</head><body>\n<h1>${reason(status)}</h1>\n</body></html>\n`
+	});
+	if (request.method !== 'GET' && request.method !== 'HEAD') return failed(405);
+	const found = findPage(world.machine.files, ROOT, request.target);
+	if (typeof found === 'number') return failed(found);
+	return {
+		status: 200,
+		headers: [
+			...base,
+			['Last-Modified', httpDate(found.mtimeMs)],
+			['ETag', found.etag],
+			['Accept-Ranges', 'bytes'],
+			['Content-Type', found.type]
+		],
+		body: found.content
+	};
+}
+
+/** The common log format. */
+function accessLine(ms: number, remote: string, request: HttpRequest, response: HttpResponse): string {
+	return `${remote} - - [${logDate(ms)}] "${request.method} ${request.target} ${request.version}" ${response.status} ${byteLength(response.body)}\n`;
+}

@@ -1,0 +1,142 @@
+import { FileError, joinPath } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import { inLines } from '../../sim/stream.ts';
+import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import { Options, type OptionTable } from '../common/databases/options.ts';
+import { Link } from '../common/databases/wire.ts';
+import type { Question, Reply } from './server.ts';
+import { MongoShell, Quit, ShellError } from './shell.ts';
+
+const PORT = 27017;
+const OPTIONS: OptionTable = {
+	short: 'h:P:u:p:e:f:A:qnV',
+	long: {
+		host: 'h', port: 'P', username: 'u', password: 'p', eval: 'e', file: 'f', authenticationDatabase: 'A', authenticationMechanism: 'A',
+		quiet: 'q', norc: 'n', version: 'V'
+	}
+}; // prettier-ignore
+
+/** @param version of the server in the image @param isOld it's `mongo`, the shell before mongosh */
+export const mongosh = (version: string, { isOld = false } = {}): ContainerProgram => ({
+	name: 'mongosh',
+	handles: [],
+	*main(world) {
+		const options = new Options(world.argv, OPTIONS);
+		if (options.unknown !== undefined) {
+			const what = /^--(json|tls|ssl|shell|nodb|retryWrites|api\w*|aws\w*|build-info|help|deep-inspect)/.test(
+				options.unknown
+			);
+			yield* world.stderr.write(
+				what
+					? `mongosh: swarmlab does not simulate ${options.unknown}\n`
+					: `MongoshUnimplementedError: [COMMON-10001] Error parsing command line: unrecognized option: ${options.unknown}\n`
+			);
+			return 1;
+		}
+		const { host, port, database, scripts, ...who } = addressOf(options);
+		const link = yield* Link.open(world, host, port);
+		if (typeof link === 'string') {
+			if (isOld) yield* world.stdout.write(`Error: couldn't connect to server ${host}:${port}\n`);
+			else if (link === 'unknown host')
+				yield* world.stderr.write(`MongoServerSelectionError: getaddrinfo ENOTFOUND ${host}\n`);
+			else yield* world.stderr.write(`MongoNetworkError: connect ECONNREFUSED ${host}:${port}\n`);
+			return 1;
+		}
+		const login = yield* link.ask<Reply>({ ...who, database, command: 'login' } satisfies Question);
+		if (login?.error !== undefined) {
+			yield* world.stderr.write(`MongoServerError: ${login.error}\n`);
+			return 1;
+		}
+		const shell = new MongoShell(link, who, database, { version, isOld });
+		const given = options.given
+			.filter(({ letter }) => letter === 'e' || letter === 'f')
+			.map(({ letter, value }) => ({ isFile: letter === 'f', value }));
+		const all = [...given, ...scripts.map((value) => ({ isFile: true, value }))];
+		const code =
+			all.length > 0 ? yield* runAll(world, shell, all) : yield* converse(world, shell, options.has('q'), isOld);
+		link.close();
+		return code;
+	}
+});
+
+interface Target {
+	host: string;
+	port: number;
+	database: string;
+	user?: string;
+	password?: string;
+	/** Files to run. */
+	scripts: string[];
+}
+
+/** 'mongodb://root:secret@db:27017/shop', 'db:27017/shop', 'shop'; `--eval` may stand before or after it. */
+function addressOf(options: Options): Target {
+	const scripts = options.operands.filter((word) => word.endsWith('.js'));
+	const given = options.operands.find((word) => !word.endsWith('.js')) ?? '';
+	const isAddress = /^mongodb(\+srv)?:\/\/|[:/]|^[\d.]+$/.test(given);
+	const [, name, secret, host, port, database] =
+		/^(?:mongodb:\/\/)?(?:([^:@/]+):([^@/]*)@)?([^:/,]*)(?::(\d+))?[^/]*(?:\/([^?]*))?/.exec(isAddress ? given : '') ??
+		[];
+	const user = options.value('u') ?? name;
+	const password = options.value('p') ?? (secret === undefined ? undefined : decodeURIComponent(secret));
+	return {
+		host: options.value('h') ?? (host === 'localhost' || !host ? '127.0.0.1' : host),
+		port: Number(options.value('P') ?? port ?? PORT),
+		database: (isAddress ? database : given) || 'test',
+		...(user === undefined ? {} : { user }),
+		...(password === undefined ? {} : { password }),
+		scripts
+	};
+}
+
+function* runAll(
+	world: ContainerWorld,
+	shell: MongoShell,
+	all: readonly { isFile: boolean; value: string }[]
+): Process<number> {
+	for (const [i, { isFile, value }] of all.entries()) {
+		try {
+			const text = isFile ? world.machine.files.read(joinPath(world.cwd, value)) : value;
+			const printed = yield* shell.run(text, (line) => world.stdout.write(`${line}\n`));
+			// Only the last one is told.
+			if (printed !== undefined && i === all.length - 1 && !isFile) yield* world.stdout.write(`${printed}\n`);
+		} catch (error) {
+			if (error instanceof Quit) return error.code;
+			if (!(error instanceof ShellError || error instanceof FileError)) throw error;
+			yield* world.stderr.write(
+				`${error instanceof FileError ? `Error: ENOENT: no such file or directory, open '${value}'` : error.message}\n`
+			);
+			return 1;
+		}
+	}
+	return 0;
+}
+
+/** Line by line; the prompt is there without a terminal, too. */
+function* converse(world: ContainerWorld, shell: MongoShell, isQuiet: boolean, isOld: boolean): Process<number> {
+	if (!isQuiet && world.terminal(0)) yield* world.stdout.write("Type 'exit' to leave.\n\n");
+	let rest = '';
+	let hasGaps = false;
+	const input = inLines(world.stdin);
+	for (;;) {
+		if (world.terminal(0) || !isOld) yield* world.stdout.write(isOld ? '> ' : `${shell.database}> `);
+		while (!rest.includes('\n')) {
+			const chunk = yield* input.read();
+			if (chunk === undefined) return hasGaps ? 1 : 0;
+			rest += chunk;
+		}
+		const line = rest.slice(0, rest.indexOf('\n')).trim();
+		rest = rest.slice(rest.indexOf('\n') + 1);
+		if (/^(exit|quit)(\(\))?;?$/.test(line)) return hasGaps ? 1 : 0;
+		if (line === '') continue;
+		try {
+			const printed = yield* shell.run(line, (text) => world.stdout.write(`${text}\n`));
+			if (printed !== undefined) yield* world.stdout.write(`${printed}\n`);
+		} catch (error) {
+			if (error instanceof Quit) return error.code;
+			if (!(error instanceof ShellError)) throw error;
+			hasGaps ||= error.isOurs;
+			yield* world.stderr.write(`${error.message}\n`);
+		}
+	}
+}

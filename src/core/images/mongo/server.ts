@@ -1,0 +1,214 @@
+import { isOlder } from '../../era/api-version.ts';
+import type { Files } from '../../sim/files.ts';
+import { noteRefusal } from '../../sim/journey.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { OpenDatabase } from '../common/databases/startup.ts';
+import { Store } from '../common/databases/store.ts';
+import { answering } from '../common/databases/wire.ts';
+import { matches, update } from './document.ts';
+import { isSame, show, type Value } from './value.ts';
+
+type Document = Record<string, Value>;
+interface Cluster {
+	/** Its featureCompatibilityVersion. A newer server leaves it alone until somebody sets it. */
+	version: string;
+	/** Without one, everybody may do everything. */
+	root?: { user: string; password: string };
+	/** Database → collection → documents. */
+	databases: Record<string, Record<string, Document[]>>;
+}
+
+/** One operation of the shell. */
+export interface Question {
+	user?: string;
+	password?: string;
+	database: string;
+	collection?: string;
+	/** The command's name, as db.runCommand has it. */
+	command:
+		| 'ping'
+		| 'hello'
+		| 'login'
+		| 'listDatabases'
+		| 'listCollections'
+		| 'find'
+		| 'insert'
+		| 'update'
+		| 'delete'
+		| 'drop'
+		| 'dropDatabase'
+		| 'getParameter'
+		| 'setFeatureCompatibilityVersion';
+	filter?: Document;
+	documents?: Document[];
+	/** { $set: … } */
+	change?: Document;
+	isOne?: boolean;
+	/** A new featureCompatibilityVersion. */
+	version?: string;
+	isConfirmed?: boolean;
+}
+
+export interface Reply {
+	value?: Value;
+	/** Of a MongoServerError. */
+	error?: string;
+	/** Swarmlab's own limit. */
+	gap?: string;
+}
+
+/** With their sizes in KiB. */
+const SYSTEM: readonly [string, number][] = [
+	['admin', 40],
+	['config', 12],
+	['local', 40]
+];
+/** Neither of them asks who you are. */
+const OPEN_TO_ALL = ['ping', 'hello', 'login'];
+/** A file for the documents and one for the index, once they are written to disk. */
+const KIB_PER_COLLECTION = 40;
+
+/** The releases with long-term support, and the last one before each that isn't. */
+const RELEASES = ['3.0', '3.2', '3.4', '3.6', '4.0', '4.2', '4.4', '5.0', '6.0', '7.0', '8.0', '9.0'];
+const LAST_RAPID: Readonly<Record<string, string>> = { '5.0': '4.9', '6.0': '5.3', '7.0': '6.3', '8.0': '7.3', '8.2': '8.1', '8.3': '8.2', '9.0': '8.3' }; // prettier-ignore
+
+interface MongoSettings {
+	/** As the server's account sees them. */
+	files: Files;
+	directory: string;
+	version: string;
+	/** Only counts for an empty volume. */
+	root: Cluster['root'];
+}
+
+export function startMongo(
+	world: ContainerWorld,
+	{ files, directory, version, root }: MongoSettings
+): OpenDatabase['handler'] {
+	const store = new Store<Cluster>(files, directory);
+	if (!store.exists) {
+		files.write(`${directory}/WiredTiger`, 'WiredTiger\n', 0o600);
+		store.write({ version: compatibleVersions(version).at(-1)!, databases: {}, ...(root && { root }) });
+	}
+	return answering(world, (question) => answer(question as Question, store, world, version));
+}
+
+/** Undefined for an empty volume. */
+export function dataVersion(files: Files, directory: string): string | undefined {
+	const store = new Store<Cluster>(files, directory);
+	return store.exists ? store.read().version : undefined;
+}
+
+/** The versions of data that a server opens, from the oldest to its own. */
+export function compatibleVersions(version: string): string[] {
+	const [major, minor = '0'] = version.split('.');
+	const own = `${major}.${minor}`;
+	return [RELEASES.findLast((release) => isOlder(release, own)), LAST_RAPID[own], own].filter(
+		(each) => each !== undefined
+	);
+}
+
+function answer(question: Question, store: Store<Cluster>, { machine }: ContainerWorld, version: string): Reply {
+	const cluster = store.read();
+	const { root, databases } = cluster;
+	const { user, password, command, database, collection = '' } = question;
+	if (user !== undefined && (user !== root?.user || password !== root.password)) {
+		noteRefusal(machine.sim, 'refused login');
+		return { error: 'Authentication failed.' };
+	}
+	if (root && user === undefined && !OPEN_TO_ALL.includes(command))
+		return { error: `Command ${command} requires authentication` };
+	const here = Object.hasOwn(databases, database) ? databases[database]! : {};
+	const documents = Object.hasOwn(here, collection) ? here[collection]! : [];
+	const isMeant = (document: Document): boolean => matches(document, question.filter ?? {});
+	const save = (next: Document[]): void => {
+		databases[database] = { ...here, [collection]: next };
+		store.write(cluster);
+	};
+	switch (command) {
+		case 'login':
+		case 'ping':
+			return { value: { ok: 1 } };
+		case 'hello':
+			return { value: { isWritablePrimary: true, ismaster: true, ok: 1 } };
+		case 'getParameter':
+			return { value: { featureCompatibilityVersion: { version: cluster.version }, ok: 1 } };
+		case 'setFeatureCompatibilityVersion': {
+			const wanted = question.version ?? '';
+			if (!compatibleVersions(version).includes(wanted)) return { gap: `the version ${wanted} on MongoDB ${version}` };
+			if (!question.isConfirmed && !isOlder(version, '7.0'))
+				return {
+					error: `Once you have upgraded to ${wanted}, you will not be able to downgrade FCV and binary version without support assistance. Please re-run this command with 'confirm: true' to acknowledge this and continue with the FCV upgrade.`
+				};
+			store.write({ ...cluster, version: wanted });
+			return { value: { ok: 1 } };
+		}
+		case 'listDatabases': {
+			const sizes = Object.entries(databases).map(([name, collections]): [string, number] => [
+				name,
+				Object.keys(collections).length * KIB_PER_COLLECTION
+			]);
+			return {
+				value: [...sizes, ...SYSTEM].sort(([a], [b]) => (a < b ? -1 : 1))
+			};
+		}
+		case 'listCollections':
+			return { value: Object.keys(here).sort() };
+		case 'find':
+			return { value: documents.filter(isMeant) };
+		case 'insert': {
+			const added: Document[] = [];
+			for (const given of question.documents ?? []) {
+				const {
+					_id = {
+						$oid:
+							Math.trunc(machine.sim.wallMs / 1000)
+								.toString(16)
+								.padStart(8, '0') + machine.rng.hex(16)
+					},
+					...rest
+				} = given;
+				if ([...documents, ...added].some((other) => isSame(other['_id'], _id))) {
+					const key = show({ _id }).replaceAll("'", '"');
+					return {
+						error: `E11000 duplicate key error collection: ${database}.${collection} index: _id_ dup key: ${key}`
+					};
+				}
+				added.push({ _id, ...rest });
+			}
+			save([...documents, ...added]);
+			return { value: added.map(({ _id }) => _id!) };
+		}
+		case 'update': {
+			let matched = 0;
+			let modified = 0;
+			const next = documents.map((document) => {
+				if (!isMeant(document) || (question.isOne && matched > 0)) return document;
+				matched++;
+				const changed = update(document, question.change ?? {});
+				if (changed && !isSame(changed, document)) modified++;
+				return changed;
+			});
+			if (next.includes(undefined)) return { gap: `the update ${show(question.change ?? {})}` };
+			if (modified > 0) save(next as Document[]);
+			return { value: [matched, modified] };
+		}
+		case 'delete': {
+			const first = documents.find(isMeant);
+			const kept = documents.filter((document) => (question.isOne ? document !== first : !isMeant(document)));
+			if (kept.length < documents.length) save(kept);
+			return { value: documents.length - kept.length };
+		}
+		case 'drop':
+			if (Object.hasOwn(here, collection)) delete here[collection];
+			if (Object.keys(here).length === 0) delete databases[database];
+			store.write(cluster);
+			return { value: true };
+		case 'dropDatabase':
+			delete databases[database];
+			store.write(cluster);
+			return { value: { ok: 1, dropped: database } };
+		default:
+			return command satisfies never;
+	}
+}

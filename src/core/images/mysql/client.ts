@@ -1,0 +1,214 @@
+import type { Process } from '../../sim/process.ts';
+import { inLines } from '../../sim/stream.ts';
+import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import { Options, type OptionTable } from '../common/databases/options.ts';
+import type { Answer } from '../common/sql/database.ts';
+import { splitStatements } from '../common/sql/tokens.ts';
+import { CONNECTION_LONG, CONNECTION_SHORT, MysqlLink } from './connection.ts';
+import { complaintText } from './server.ts';
+import { tableOf, verticalOf } from './layout.ts';
+
+const OPTIONS: OptionTable = {
+	short: `${CONNECTION_SHORT}e:D:BNtErnVACqwb`,
+	long: {
+		...CONNECTION_LONG, execute: 'e', database: 'D', batch: 'B', 'skip-column-names': 'N', table: 't', vertical: 'E', raw: 'r', unbuffered: 'n',
+		version: 'V', 'no-auto-rehash': 'A', quick: 'q', wait: 'w'
+	}
+}; // prettier-ignore
+/** Since then, a script can't use the client's own commands. */
+const NO_COMMANDS_SINCE = 9.6;
+
+/** Of the client itself. */
+const OWN_COMMANDS =
+	/^\s*(\\\S|(charset|delimiter|edit|help|nopager|notee|pager|prompt|source|status|system|tee|warnings)\b)/i;
+
+export interface ClientFacts {
+	isMaria: boolean;
+	/** Of the image: '9.6.0' */
+	version: string;
+}
+
+/** MySQL notes on standard error that others could read the password. */
+export function* warnOfPassword(world: ContainerWorld, options: Options, { isMaria }: ClientFacts): Process<void> {
+	if (!isMaria && options.value('p'))
+		yield* world.stderr.write(
+			`${world.argv[0]}: [Warning] Using a password on the command line interface can be insecure.\n`
+		);
+}
+
+/** `mysql` and `mariadb`. */
+export const mysql = (facts: ClientFacts): ContainerProgram => ({
+	name: 'mysql',
+	handles: [],
+	*main(world) {
+		const options = new Options(world.argv, OPTIONS);
+		const program = world.argv[0]!;
+		if (options.has('V')) {
+			yield* world.stdout.write(`${program}  Ver ${facts.version} for Linux on x86_64\n`);
+			return 0;
+		}
+		yield* warnOfPassword(world, options, facts);
+		if (options.unknown !== undefined) {
+			yield* world.stderr.write(
+				facts.isMaria
+					? `${program}: unknown option '${options.unknown}'\n`
+					: `${program}: [ERROR] unknown option '${options.unknown}'.\n`
+			);
+			return 2;
+		}
+		const link = yield* MysqlLink.open(world, options, options.value('D') ?? options.operands[0], facts.isMaria);
+		if (!(link instanceof MysqlLink)) {
+			yield* world.stderr.write(`${complaintText(link)}\n`);
+			return 1;
+		}
+		const code = yield* new Session(world, link, options, facts).run();
+		link.close();
+		return code;
+	}
+});
+
+class Session {
+	private readonly isInteractive: boolean;
+
+	constructor(
+		private readonly world: ContainerWorld,
+		private readonly link: MysqlLink,
+		private readonly options: Options,
+		private readonly facts: ClientFacts
+	) {
+		this.isInteractive = !options.has('e') && world.terminal(0) !== undefined;
+	}
+
+	*run(): Process<number> {
+		const { world, options, facts } = this;
+		const given = options.value('e');
+		if (given !== undefined) return yield* this.lines(`${given}\n`, 1, () => nothing());
+		if (this.isInteractive) {
+			const name = facts.isMaria ? 'MariaDB' : 'MySQL';
+			yield* world.stdout.write(
+				`Welcome to the ${name} monitor.  Commands end with ; or \\g.\nServer version: ${this.link.version}\n\nType 'exit' to leave.\n\n`
+			);
+		}
+		const input = inLines(world.stdin);
+		return yield* this.lines('', 1, () => input.read());
+	}
+
+	private *lines(given: string, first: number, more: () => Process<string | undefined>): Process<number> {
+		const { world } = this;
+		let waiting = '';
+		let unread = given;
+		/** Where the waiting statement begins. */
+		let begins = first;
+		for (let number = first; ;) {
+			const end = unread.indexOf('\n');
+			if (end < 0) {
+				if (this.isInteractive) yield* world.stdout.write(this.prompt(waiting));
+				const chunk = yield* more();
+				if (chunk !== undefined) {
+					unread += chunk;
+					continue;
+				}
+				if (this.isInteractive) yield* world.stdout.write('Bye\n');
+				const last = (waiting + unread).trim();
+				return last === '' ? 0 : yield* this.execute(last, begins);
+			}
+			const line = unread.slice(0, end);
+			unread = unread.slice(end + 1);
+			if (waiting === '') begins = number;
+			number++;
+			if (waiting === '' && /^\s*(exit|quit|\\q)\s*;?\s*$/i.test(line)) {
+				if (this.isInteractive) yield* world.stdout.write('Bye\n');
+				return 0;
+			}
+			// USE needs no semicolon.
+			const text = waiting === '' && /^\s*use\s+\S+\s*$/i.test(line) ? `${line};` : line;
+			const { statements, rest } = splitStatements(`${waiting}${text}\n`, 'mysql');
+			for (const statement of statements) {
+				const code = yield* this.execute(statement, begins);
+				if (code !== 0 && !this.isInteractive) return code;
+			}
+			waiting = rest.trim() === '' ? '' : rest;
+		}
+	}
+
+	private prompt(waiting: string): string {
+		if (waiting !== '') return '    -> ';
+		return this.facts.isMaria ? `MariaDB [${this.link.database ?? '(none)'}]> ` : 'mysql> ';
+	}
+
+	private *execute(statement: string, line: number): Process<number> {
+		const { world, options, facts } = this;
+		const isVertical = statement.endsWith('\\G');
+		const place = this.isInteractive ? '' : ` at line ${line}`;
+		if (isVertical && !this.isInteractive && !facts.isMaria && Number.parseFloat(facts.version) >= NO_COMMANDS_SINCE) {
+			yield* world.stderr.write(`ERROR${place}: Unknown command '\\G'.\n`);
+			return 1;
+		}
+		const query = statement.replace(/(;|\\G)$/, '');
+		const isOwn = this.isInteractive || facts.isMaria || Number.parseFloat(facts.version) < NO_COMMANDS_SINCE;
+		if (isOwn && OWN_COMMANDS.test(query)) {
+			yield* world.stderr.write(`swarmlab does not simulate ${query}\n`);
+			return 1;
+		}
+		const reply = yield* this.link.query(query);
+		if (!reply || reply.error) {
+			const text = reply?.error
+				? complaintText(reply.error, place)
+				: `ERROR 2013 (HY000)${place}: Lost connection to server during query`;
+			// MariaDB repeats what it was.
+			const repeated =
+				facts.isMaria && !this.isInteractive && !/^use\b/i.test(query)
+					? `--------------\n${query}\n--------------\n\n`
+					: '';
+			yield* world.stderr.write(`${repeated}${text}\n`);
+			return 1;
+		}
+		if (options.has('v')) yield* world.stdout.write(`--------------\n${query}\n--------------\n\n`);
+		if (reply.answer) yield* world.stdout.write(this.layOut(reply.answer, isVertical || options.has('E')));
+		return 0;
+	}
+
+	/** Ours take no time that could be seen. */
+	private get seconds(): string {
+		return this.facts.isMaria ? '0.000 sec' : '0.00 sec';
+	}
+
+	private layOut(answer: Answer, isVertical: boolean): string {
+		const { options, world } = this;
+		const { columns, rows = [], tag, use } = answer;
+		if (!columns) {
+			if (!this.isInteractive) return '';
+			if (use) return 'Database changed\n';
+			const count = Number(/\d+$/.exec(tag)?.[0] ?? (tag === 'CREATE DATABASE' ? 1 : 0));
+			return `Query OK, ${count} row${count === 1 ? '' : 's'} affected (${this.seconds})\n${details(tag, count)}\n`;
+		}
+		const footer = !this.isInteractive
+			? ''
+			: rows.length === 0
+				? `Empty set (${this.seconds})\n\n`
+				: `${rows.length} row${rows.length === 1 ? '' : 's'} in set (${this.seconds})\n\n`;
+		if (rows.length === 0) return footer;
+		if (isVertical) return verticalOf(answer) + footer;
+		const hasNames = !options.has('N');
+		if (options.has('t') || (world.terminal(1) && !options.has('B') && !options.has('s')))
+			return tableOf(answer, hasNames) + footer;
+		const lines = rows.map((row) => row.map((cell) => (cell === null ? 'NULL' : escaped(cell))));
+		if (hasNames && !options.has('s')) lines.unshift(columns.map(({ name }) => escaped(name)));
+		return lines.map((line) => `${line.join('\t')}\n`).join('');
+	}
+}
+
+function* nothing(): Process<undefined> {
+	return undefined;
+}
+
+/** A second line about some changes. */
+function details(tag: string, count: number): string {
+	if (tag.startsWith('UPDATE')) return `Rows matched: ${count}  Changed: ${count}  Warnings: 0\n`;
+	return tag.startsWith('INSERT') && count > 1 ? `Records: ${count}  Duplicates: 0  Warnings: 0\n` : '';
+}
+
+/** Tabs and ends of lines would break a row. */
+function escaped(text: string): string {
+	return text.replace(/[\\\t\n]/g, (c) => ({ '\\': '\\\\', '\t': '\\t', '\n': '\\n' })[c]!);
+}

@@ -1,0 +1,152 @@
+import type { Process } from '../../sim/process.ts';
+import { noteIgnored } from '../common/ignored.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { Options } from '../common/databases/options.ts';
+import { Link, socketPort } from '../common/databases/wire.ts';
+import type { Question, Reply } from './server.ts';
+
+const PORT = 3306;
+const SOCKET = '/run/mysqld/mysqld.sock';
+const REFUSED = 111;
+const TIMED_OUT = 110;
+const NO_ROUTE = 113;
+/** MariaDB's library waits by itself. */
+const IN_PROGRESS = 115;
+
+/** What all clients of MySQL and MariaDB take. */
+export const CONNECTION_LONG = {
+	host: 'h', port: 'P', user: 'u', password: 'p', socket: 'S', protocol: 'Z', 'connect-timeout': 'Y', 'default-character-set': 'Y',
+	'no-defaults': 'X', 'defaults-file': 'Y', 'defaults-extra-file': 'Y', 'ssl-mode': 'Y', 'skip-ssl': 'X', ssl: 'X', silent: 's', verbose: 'v', force: 'f'
+}; // prettier-ignore
+export const CONNECTION_SHORT = 'h:P:u:p?S:Z:Y:Xsvf';
+
+/** Why there's no connection, as the client library says it. */
+export interface NoConnection {
+	code: number;
+	state: string;
+	message: string;
+	/** Lines that mysqladmin adds. */
+	hints: readonly string[];
+}
+
+/** A connection of a client to its server. */
+export class MysqlLink {
+	database: string | undefined;
+
+	private constructor(
+		private readonly link: Link,
+		private readonly who: Question,
+		readonly version: string
+	) {
+		this.database = who.database;
+	}
+
+	static *open(
+		world: ContainerWorld,
+		options: Options,
+		database: string | undefined,
+		isMaria: boolean
+	): Process<MysqlLink | NoConnection> {
+		const host = options.value('h') ?? (isMaria ? undefined : world.env.get('MYSQL_HOST')) ?? 'localhost';
+		const usual = isMaria ? SOCKET : `/var${SOCKET}`;
+		const socket = options.value('S') ?? world.env.get('MYSQL_UNIX_PORT') ?? usual;
+		const isSocket = host === 'localhost' && options.value('Z')?.toLowerCase() !== 'tcp';
+		const port = isSocket
+			? socketPort(world, PORT)
+			: Number(options.value('P') ?? world.env.get('MYSQL_TCP_PORT') ?? PORT);
+		noteIgnored(
+			world,
+			"the MySQL client's option",
+			world.argv.flatMap((word) => /^--defaults-(extra-)?file/.exec(word)?.[0] ?? [])
+		);
+		const password = yield* passwordOf(world, options);
+		const link =
+			isSocket && !socket.endsWith(SOCKET) ? 'refused' : yield* Link.open(world, isSocket ? 'localhost' : host, port);
+		if (typeof link === 'string') {
+			const program = isMaria ? 'mariadbd' : 'mysqld';
+			const socketHint = `Check that ${program} is running and that the socket: '${socket}' exists!`;
+			if (isSocket) {
+				return {
+					code: 2002,
+					state: 'HY000',
+					message: `Can't connect to local ${isMaria ? 'server' : 'MySQL server'} through socket '${socket}' (2)`,
+					hints: [socketHint]
+				};
+			}
+			const hints = [
+				`Check that ${program} is running on ${host} and that the port is ${port}.`,
+				`You can check this by doing 'telnet ${host} ${port}'`
+			];
+			if (link === 'unknown host')
+				return {
+					code: 2005,
+					state: 'HY000',
+					message: `Unknown ${isMaria ? 'server' : 'MySQL server'} host '${host}' (-2)`,
+					hints
+				};
+			const number = isMaria
+				? IN_PROGRESS
+				: link === 'timeout'
+					? TIMED_OUT
+					: link === 'unreachable'
+						? NO_ROUTE
+						: REFUSED;
+			const where = isMaria ? `server on '${host}' (${number})` : `MySQL server on '${host}:${port}' (${number})`;
+			return {
+				code: isMaria ? 2002 : 2003,
+				state: 'HY000',
+				message: `Can't connect to ${where}`,
+				hints: isMaria ? [socketHint] : hints
+			};
+		}
+		const who: Question = {
+			user: options.value('u') ?? (isMaria ? undefined : world.env.get('USER')) ?? world.machine.user?.name ?? 'root',
+			from: isSocket || /^127\./.test(host) ? 'localhost' : addressTowards(world, host),
+			...(password === undefined ? {} : { password }),
+			...(database === undefined ? {} : { database })
+		};
+		const reply = yield* link.ask<Reply>(who);
+		if (reply && !reply.error) return new MysqlLink(link, who, reply.version ?? '');
+		link.close();
+		const { code = 2013, state = 'HY000', message = 'Lost connection to server' } = reply?.error ?? {};
+		return { code, state, message, hints: [] };
+	}
+
+	*query(query: string): Process<Reply | undefined> {
+		const { database: _, ...who } = this.who;
+		const reply = yield* this.link.ask<Reply>({
+			...who,
+			...(this.database === undefined ? {} : { database: this.database }),
+			query
+		});
+		if (reply?.password !== undefined) this.who.password = reply.password;
+		if (reply?.answer?.use !== undefined) this.database = reply.answer.use || undefined;
+		return reply;
+	}
+
+	close(): void {
+		this.link.close();
+	}
+}
+
+/** The container's address in the network that the other one is in. */
+export function addressTowards({ machine: { net, hostname }, addresses }: ContainerWorld, host: string): string {
+	const network = net.resolve(host, hostname)[0]?.replace(/\d+$/, '') ?? host.replace(/\d+$/, '');
+	const own = addresses();
+	return own.find((address) => address.startsWith(network)) ?? own[0] ?? host;
+}
+
+/** -p alone asks for it. */
+function* passwordOf(world: ContainerWorld, options: Options): Process<string | undefined> {
+	const given = options.value('p');
+	if (given !== '') return given ?? world.env.get('MYSQL_PWD');
+	if (options.given.some(({ letter, isLong }) => letter === 'p' && isLong)) return '';
+	yield* world.stderr.write('Enter password: ');
+	const terminal = world.terminal(0);
+	if (!terminal) return undefined;
+	const restore = terminal.setNoEcho();
+	const line = yield* world.stdin.read();
+	restore();
+	yield* world.stderr.write('\n');
+	return line?.replace(/\n[\s\S]*$/, '');
+}

@@ -1,0 +1,205 @@
+import type { Files } from '../../sim/files.ts';
+import { noteRefusal } from '../../sim/journey.ts';
+import { limitIn } from '../../sim/limits.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { runInitScripts } from '../common/databases/init-scripts.ts';
+import type { OpenDatabase } from '../common/databases/startup.ts';
+import { Store } from '../common/databases/store.ts';
+import { answering } from '../common/databases/wire.ts';
+import { execute, isReading, type Answer, type Client, type Databases } from '../common/sql/database.ts';
+import { SqlError } from '../common/sql/error.ts';
+import { parse } from '../common/sql/parse.ts';
+import type { Statement } from '../common/sql/statement.ts';
+import { accountFor, ALL, changeAccounts, isAboutAccounts, LOCAL, nameOf, type Account } from './accounts.ts';
+import { describeProblem, type Complaint } from './words.ts';
+
+interface Cluster {
+	accounts: Account[];
+	databases: Databases;
+}
+
+export interface Question {
+	user: string;
+	/** Undefined if none was typed. */
+	password?: string;
+	/** Its address, or 'localhost' in the server's own container. */
+	from: string;
+	database?: string;
+	query?: string;
+}
+
+export interface Reply {
+	answer?: Answer;
+	/** Without a query: it wasn't let in. */
+	error?: Complaint;
+	version?: string;
+	/** Every question comes with the password, so a connection has to learn that its own has changed. */
+	password?: string;
+}
+
+export interface MysqlSettings {
+	/** As the server's account sees them. */
+	files: Files;
+	directory: string;
+	version: string;
+	isMaria: boolean;
+}
+
+/** What the image's variables say. It only counts for an empty volume. */
+export interface FirstAccounts {
+	rootPassword: string;
+	/** Where root may come from, besides its own container. */
+	rootHost: string;
+	database: string | undefined;
+	user: string | undefined;
+	password: string | undefined;
+}
+
+/** Makes accounts and a database in an empty volume, then answers the clients. @returns also lines for its log */
+export function startMysql(
+	world: ContainerWorld,
+	settings: MysqlSettings,
+	{ rootPassword, rootHost, database, user, password }: FirstAccounts
+): { handler: OpenDatabase['handler']; log: string[] } {
+	const store = new Store<Cluster>(settings.files, settings.directory);
+	const answer = (question: Question): Reply => answerOne(question, store, world, settings);
+	const handler = answering(world, (question) => answer(question as Question));
+	if (store.exists) return { handler, log: [] };
+	const accounts = [...new Set([LOCAL, rootHost])].map((host) => ({
+		user: 'root',
+		host,
+		password: rootPassword,
+		databases: [ALL]
+	}));
+	const own = database === undefined ? [] : [database];
+	if (user !== undefined && password !== undefined) accounts.push({ user, host: '%', password, databases: own });
+	store.write({ accounts, databases: Object.fromEntries(own.map((name) => [name, {}])) });
+	let chosen = database;
+	const log = runInitScripts(world, 'mysql', (query) => {
+		const reply = answer({
+			user: 'root',
+			password: rootPassword,
+			from: LOCAL,
+			query,
+			...(chosen && { database: chosen })
+		});
+		chosen = reply.answer?.use ?? chosen;
+		return reply.error && complaintText(reply.error);
+	});
+	return { handler, log };
+}
+
+function answerOne(question: Question, store: Store<Cluster>, world: ContainerWorld, settings: MysqlSettings): Reply {
+	const cluster = store.read();
+	const { user, password, database, query, from } = question;
+	const account = accountFor(cluster.accounts, user, from);
+	if (!account || account.password !== (password ?? '')) {
+		noteRefusal(world.machine.sim, 'refused login');
+		const text = `Access denied for user '${user}'@'${from}' (using password: ${password ? 'YES' : 'NO'})`;
+		return { error: { code: 1045, state: '28000', message: text } };
+	}
+	const grantee = nameOf(account);
+	const mayUseAll = account.databases.includes(ALL);
+	const denied = (name: string): Complaint => ({
+		code: 1044,
+		state: '42000',
+		message: `Access denied for user ${grantee} to database '${name}'`
+	});
+	const mayUse = (name: string): boolean =>
+		mayUseAll || account.databases.includes(name) || name === 'information_schema';
+	if (database !== undefined && !mayUse(database)) return { error: denied(database) };
+	if (
+		database !== undefined &&
+		!Object.hasOwn(cluster.databases, database) &&
+		!/^(information_schema|mysql|performance_schema|sys)$/.test(database)
+	)
+		return { error: { code: 1049, state: '42000', message: `Unknown database '${database}'` } };
+	if (query === undefined) return { version: settings.version };
+	const client: Client = {
+		dialect: 'mysql',
+		databases: cluster.databases,
+		database,
+		nowMs: world.machine.sim.wallMs,
+		facts: {
+			version: `${settings.version}${settings.isMaria ? '-MariaDB-ubu2404' : ''}`,
+			'@@version': settings.version,
+			'@@hostname': world.hostname,
+			database: database ?? null,
+			user: `${user}@${from}`,
+			current_user: grantee.replaceAll("'", '')
+		}
+	};
+	try {
+		if (isAboutAccounts(query)) {
+			const error = changeAccounts(query, cluster.accounts, account, settings);
+			if (error) return { error };
+			store.write(cluster);
+			return { answer: { tag: '' }, password: account.password };
+		}
+		const [statement] = parse(query, 'mysql');
+		if (!statement) return {};
+		const refusal = refuse(statement, { ...question, denied, mayUse }, settings);
+		if (refusal) return { error: refusal };
+		const answer = execute(statement, client);
+		if (settings.isMaria && statement.kind === 'describe') answer.rows = answer.rows!.map(mariaColumn);
+		if (statement.kind === 'show' && statement.what === 'databases' && !mayUseAll)
+			answer.rows = answer.rows!.filter(
+				([name]) => mayUse(name!) || (name === 'performance_schema' && !settings.isMaria)
+			);
+		if (!isReading(statement)) store.write(cluster);
+		const isLeft = statement.kind === 'drop database' && statement.name === database;
+		return { answer: isLeft ? { ...answer, use: '' } : answer };
+	} catch (error) {
+		const limit = limitIn(error);
+		if (limit) return { error: { message: limit.message } };
+		if (!(error instanceof SqlError)) throw error;
+		return { error: describeProblem(error.problem, { ...settings, database: database ?? '' }) };
+	}
+}
+
+const COMMANDS: Readonly<Record<string, string>> = {
+	'create table': 'CREATE',
+	'drop table': 'DROP',
+	truncate: 'DROP',
+	describe: 'SELECT'
+};
+
+/** What an ordinary user may not do in the databases of others. */
+function refuse(
+	statement: Statement,
+	{ user, from, denied, mayUse }: Question & { denied: (name: string) => Complaint; mayUse: (name: string) => boolean },
+	settings: MysqlSettings
+): Complaint | undefined {
+	if ('name' in statement && !mayUse(statement.name)) return denied(statement.name);
+	const tables =
+		'tables' in statement ? statement.tables : 'table' in statement && statement.table ? [statement.table] : [];
+	const other = tables.find(({ database }) => database !== undefined && !mayUse(database));
+	if (!other) return undefined;
+	const command = COMMANDS[statement.kind] ?? statement.kind.toUpperCase();
+	return {
+		code: 1142,
+		state: '42000',
+		message: `${command} command denied to user '${user}'@'${from}' for table ${settings.isMaria ? `\`${other.database}\`.\`${other.name}\`` : `'${other.name}'`}`
+	};
+}
+
+/** 'ERROR 1049 (42000): Unknown database' @param place ' at line 1' */
+export function complaintText({ code, state, message }: Complaint, place = ''): string {
+	return code === undefined ? message : `ERROR ${code} (${state})${place}: ${message}`;
+}
+
+/** A row of DESCRIBE as MariaDB has it: integers with a width. */
+function mariaColumn([name = '', type = '', required = '', key = '', value = '', extra = '']: readonly (
+	string | null
+)[]): (string | null)[] {
+	const width = { int: 11, bigint: 20, smallint: 6 }[type ?? ''];
+	const isNow = value === 'CURRENT_TIMESTAMP';
+	return [
+		name,
+		width === undefined ? type : `${type}(${width})`,
+		required,
+		key,
+		isNow ? 'current_timestamp()' : value,
+		isNow ? '' : extra
+	];
+}

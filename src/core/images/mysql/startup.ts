@@ -1,0 +1,338 @@
+import type { Files } from '../../sim/files.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import { noteIgnored, noteReadOnly, unknownVariables } from '../common/ignored.ts';
+import {
+	portOf,
+	prepareDirectory,
+	readSettings,
+	Refusal,
+	refusalOfOurs,
+	tryLock,
+	useMegabytes,
+	type DatabaseServer,
+	type OpenDatabase,
+	type Startup
+} from '../common/databases/startup.ts';
+import { SOCKET_PORT } from '../common/databases/wire.ts';
+import { readServerOptions } from './options.ts';
+import { startMysql, type FirstAccounts } from './server.ts';
+import { conflictOf, numberOf, type Release } from './versions.ts';
+
+const PORT = 3306;
+const X_PORT = 33060;
+/** With data that's already there. MySQL 8.0 took 3.4 s. */
+const RESTART_MS = 3_000;
+/** Idle servers: MariaDB 10.11, MySQL 8.0 and MySQL 9.6 as measured, and MySQL 5.7 as people report it. */
+const MEMORY_MB = { maria: 76, mysql5: 180, mysql8: 352, mysql9: 421 };
+/** What MySQL 8 and 9 save without their performance schema. */
+const PERFORMANCE_SCHEMA_MB = 238;
+const WITH_FILE_FORM = ['ROOT_HOST', 'DATABASE', 'USER', 'PASSWORD', 'ROOT_PASSWORD'];
+/** Variables that the official images read and we don't. */
+const OTHER_VARIABLES = /^(MYSQL_ONETIME_PASSWORD|MARIADB_(\w*HASH|REPLICATION_|MASTER_|MYSQL_LOCALHOST_))/;
+const KNOWN_VARIABLES = /^(MYSQL|MARIADB)_(ROOT_HOST|DATABASE|USER|PASSWORD|ROOT_PASSWORD)(_FILE)?$/;
+/** Options that we follow, or whose effect can't be seen here. */
+const KNOWN_OPTIONS =
+	/^(port|datadir|user|performance-schema|skip-performance-schema|default-authentication-plugin|mysql-native-password|character-set-server|collation-server|skip-name-resolve|skip-host-cache|host-cache-size|pid-file|console)$/;
+/** Options that people still copy from old guides, with the version that removed them. */
+const REMOVED: readonly (readonly [name: string, since: number])[] = [
+	['default-authentication-plugin', 80400],
+	['expire-logs-days', 80200],
+	['query-cache-size', 80000],
+	['query-cache-type', 80000],
+	['mysql-native-password', 90000]
+];
+
+/** Source: MySQL 8.0 and 9.6, and docker-entrypoint.sh of docker-library/mysql. */
+export const mysqlServer = serverOf(false);
+/** Source: MariaDB 10.11, and docker-entrypoint.sh of MariaDB/mariadb-docker. */
+export const mariaServer = serverOf(true);
+
+function serverOf(isMaria: boolean): DatabaseServer {
+	return {
+		versionLine: ({ world, version }) =>
+			isMaria
+				? `${world.argv[0]}  Ver ${version}-MariaDB-ubu2404 for debian-linux-gnu on x86_64 (mariadb.org binary distribution)`
+				: `/usr/sbin/mysqld  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)`,
+		open: (startup) => new MysqlStartup(startup, isMaria).open(),
+		second: (startup) => new MysqlStartup(startup, isMaria).second()
+	};
+}
+
+class MysqlStartup {
+	private readonly release: Release;
+	private readonly name: string;
+
+	constructor(
+		private readonly startup: Startup,
+		private readonly isMaria: boolean
+	) {
+		this.release = { isMaria, version: startup.version };
+		this.name = isMaria ? 'MariaDB' : 'MySQL';
+	}
+
+	*open(): Process<OpenDatabase> {
+		const { startup, isMaria } = this;
+		const { world, version } = startup;
+		const options = readServerOptions(world);
+		const setting = this.readSettings();
+		const directory = options.get('datadir') || startup.directory;
+		const files = prepareDirectory(world, directory, 'mysql');
+		this.noteWhatIsIgnored(options);
+		const isNew = !files.exists(`${directory}/ibdata1`);
+		const accounts = isNew ? yield* this.firstAccounts(setting) : undefined;
+		this.refuseRemoved(options);
+		if (isNew) this.checkEmpty(files, directory);
+		useMegabytes(startup, this.memoryMb(options));
+		if (isNew) this.mark(files, directory);
+		yield* this.lock(files, directory);
+		if (!isNew) yield* this.upgrade(files, directory);
+		yield* sleep(isNew ? startup.startsMs : Math.min(startup.startsMs, RESTART_MS));
+		const first = accounts ?? { rootPassword: setting('ROOT_PASSWORD') ?? '', ...ownAccount(setting) };
+		const { handler, log } = startMysql(world, { files, directory, version, isMaria }, first);
+		if (isNew) log.push(this.entrypointLine('Note', `${this.name} init process done. Ready for start up.`));
+		for (const line of log) yield* world.stdout.write(`${line}\n`);
+		const port = portOf(options.get('port') ?? world.env.get('MYSQL_TCP_PORT'), PORT);
+		world.memory.set(SOCKET_PORT, port);
+		const say = (code: string, text: string): Process<void> =>
+			world.stderr.write(`${this.logLine(isMaria ? 'Note' : 'System', code, 'Server', text)}\n`);
+		const program = isMaria ? 'mariadbd' : '/usr/sbin/mysqld';
+		const ready = isMaria
+			? `\nVersion: '${version}-MariaDB-ubu2404'  socket: '/run/mysqld/mysqld.sock'  port: ${port}  mariadb.org binary distribution`
+			: ` Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${port}  MySQL Community Server - GPL.`;
+		return {
+			ports: isMaria || port === X_PORT ? [port] : [port, X_PORT],
+			handler,
+			ready: () => say('010931', `${program}: ready for connections.${ready}`),
+			stop: () =>
+				say(
+					'010910',
+					`${program}: Shutdown complete${isMaria ? '' : ` (mysqld ${version})  MySQL Community Server - GPL.`}`
+				)
+		};
+	}
+
+	second(): Refusal {
+		if (this.startup.world.machine.files.user.uid !== 0) return this.aborting([this.lockedLine()]);
+		return this.isMaria
+			? this.aborting(['mariadbd: Please consult the MariaDB Documentation to find out how to run mariadbd as root!'])
+			: this.aborting([
+					this.error(
+						'010123',
+						'Fatal error: Please read "Security" section of the manual to find out how to run mysqld as root!'
+					)
+				]);
+	}
+
+	/** @returns looks one up by the name that follows MYSQL_ or MARIADB_ */
+	private readSettings(): (name: string) => string | undefined {
+		const { world } = this.startup;
+		const prefixes = this.isMaria ? ['MARIADB_', 'MYSQL_'] : ['MYSQL_'];
+		const settings = readSettings(
+			world,
+			world.machine.files,
+			prefixes.flatMap((prefix) => WITH_FILE_FORM.map((name) => prefix + name)),
+			{
+				line: this.isMaria ? 33 : 39,
+				both: (name) => this.entrypointLine('ERROR', `Both ${name} and ${name}_FILE are set (but are exclusive)`)
+			}
+		);
+		return (name) =>
+			prefixes.map((prefix) => settings.get(prefix + name) ?? world.env.get(prefix + name)).find(Boolean);
+	}
+
+	private *firstAccounts(setting: (name: string) => string | undefined): Process<FirstAccounts> {
+		const { world, isOfficial } = this.startup;
+		const ways = ['ROOT_PASSWORD', 'ALLOW_EMPTY_PASSWORD', 'RANDOM_ROOT_PASSWORD'];
+		if (this.isMaria) ways.push('ALLOW_EMPTY_ROOT_PASSWORD', 'ROOT_PASSWORD_HASH', 'ROOT_PASSWORD_HASH_FILE');
+		const refusal = (text: string): Refusal => new Refusal([this.entrypointLine('ERROR', text)]);
+		const variables = ['ROOT_PASSWORD', 'ALLOW_EMPTY_PASSWORD', 'RANDOM_ROOT_PASSWORD'].map(
+			(name) => `\n    - MYSQL_${name}`
+		);
+		if (isOfficial && !ways.some(setting))
+			throw refusal(
+				'Database is uninitialized and password option is not specified\n' +
+					(this.isMaria
+						? '\tYou need to specify one of MARIADB_ROOT_PASSWORD, MARIADB_ROOT_PASSWORD_HASH, MARIADB_ALLOW_EMPTY_ROOT_PASSWORD and MARIADB_RANDOM_ROOT_PASSWORD'
+						: `    You need to specify one of the following as an environment variable:${variables.join('')}`)
+			);
+		if (!this.isMaria && isOfficial && setting('USER') === 'root')
+			throw refusal(
+				'MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user\n' +
+					`    Remove MYSQL_USER="root" and use one of the following to control the root user password:${variables.join('')}`
+			);
+		if (!this.isMaria && setting('USER') && !setting('PASSWORD')) {
+			const text = 'MYSQL_USER specified, but missing MYSQL_PASSWORD; MYSQL_USER will not be created';
+			yield* world.stderr.write(`${this.entrypointLine('Warn', text)}\n`);
+		}
+		const generated = setting('RANDOM_ROOT_PASSWORD') && world.machine.rng.hex(32);
+		if (generated)
+			yield* world.stdout.write(`${this.entrypointLine('Note', `GENERATED ROOT PASSWORD: ${generated}`)}\n`);
+		return { rootPassword: generated ?? setting('ROOT_PASSWORD') ?? '', ...ownAccount(setting) };
+	}
+
+	private noteWhatIsIgnored(options: ReadonlyMap<string, string>): void {
+		const { world, isOfficial } = this.startup;
+		const ignored = [...options].filter(
+			([name, value]) => !KNOWN_OPTIONS.test(name) && !(name === 'bind-address' && /^(0\.0\.0\.0|\*|::)$/.test(value))
+		);
+		noteIgnored(
+			world,
+			`${this.name}'s option`,
+			ignored.map(([name]) => name)
+		);
+		const own = isOfficial ? OTHER_VARIABLES : /^(MYSQL|MARIADB)_/;
+		noteIgnored(world, `${this.name}'s variable`, unknownVariables(world, own, KNOWN_VARIABLES));
+		noteReadOnly(world, this.name, ['/run/mysqld', '/tmp']);
+	}
+
+	private refuseRemoved(options: ReadonlyMap<string, string>): void {
+		if (this.isMaria) return;
+		const [name] = REMOVED.find(([name, since]) => options.has(name) && numberOf(this.startup.version) >= since) ?? [];
+		if (name !== undefined)
+			throw this.aborting([this.error('000067', `unknown variable '${name}=${options.get(name)}'.`)]);
+	}
+
+	private checkEmpty(files: Files, directory: string): void {
+		const isWritable = files.may(directory, 'write');
+		if (this.isMaria && !isWritable) throw refusalOfOurs(`MariaDB can't write to ${directory}.`);
+		if (this.isMaria || !this.startup.isOfficial) return;
+		if (isWritable && files.list(directory).every((name) => /^(\.|lost\+found$)/.test(name))) return;
+		throw this.aborting([
+			isWritable
+				? this.error('010457', '--initialize specified but the data directory has files in it. Aborting.')
+				: this.error('010460', '--initialize specified but the data directory exists and is not writable. Aborting.'),
+			this.error(
+				'013236',
+				`The designated data directory ${directory}/ is unusable. You can remove all files that the server added to it.`
+			)
+		]);
+	}
+
+	private memoryMb(options: ReadonlyMap<string, string>): number {
+		const major = Number.parseInt(this.startup.version);
+		if (this.isMaria || major < 8) return this.isMaria ? MEMORY_MB.maria : MEMORY_MB.mysql5;
+		const isLean =
+			options.has('skip-performance-schema') || /^(0|off|false)$/i.test(options.get('performance-schema') ?? '');
+		return (major === 8 ? MEMORY_MB.mysql8 : MEMORY_MB.mysql9) - (isLean ? PERFORMANCE_SCHEMA_MB : 0);
+	}
+
+	/** The data directory remembers who has used it last. */
+	private mark(files: Files, directory: string): void {
+		files.write(`${directory}/ibdata1`, `${this.startup.version}${this.isMaria ? '-MariaDB' : ''}\n`, 0o640);
+	}
+
+	/** Two servers can't share their data. The second one tries again every second for a while. */
+	private *lock(files: Files, directory: string): Process<void> {
+		const seconds = this.isMaria ? 30 : 100;
+		for (let second = 0; !(yield* tryLock(files, `${directory}/ibdata1`)); second++) {
+			if (second === seconds) throw this.aborting([]);
+			if (second === 0 || !this.isMaria) yield* this.startup.world.stderr.write(`${this.lockedLine(directory)}\n`);
+			yield* sleep(1000);
+		}
+	}
+
+	private lockedLine(directory = this.startup.directory): string {
+		return this.isMaria
+			? this.error(
+					'',
+					`mariadbd: Can't lock aria control file '${directory}/aria_log_control' for exclusive use, error: 11. Will retry for 30 seconds`
+				)
+			: this.error('012574', 'Unable to lock ./ibdata1 error: 11', 'InnoDB');
+	}
+
+	private *upgrade(files: Files, directory: string): Process<void> {
+		const mark = files.read(`${directory}/ibdata1`);
+		const data = { isMaria: mark.includes('MariaDB'), version: /\d+(\.\d+)*/.exec(mark)?.[0] ?? this.startup.version };
+		const refusal = this.refusalOf(data);
+		if (refusal) throw refusal;
+		this.mark(files, directory);
+		const [from, to] = [numberOf(data.version), numberOf(this.startup.version)];
+		if (this.isMaria || from >= to || to < 80000) return;
+		const line = this.logLine('System', '013381', 'Server', `Server upgrade from '${from}' to '${to}' completed.`);
+		yield* this.startup.world.stderr.write(`${line}\n`);
+	}
+
+	private refusalOf(data: Release): Refusal | undefined {
+		const [from, to] = [numberOf(data.version), numberOf(this.startup.version)];
+		const noDictionary = this.error('010020', 'Data Dictionary initialization failed.');
+		const noEngine = (code: string, text: string): Refusal =>
+			this.aborting([
+				this.error(code, text, 'InnoDB'),
+				"mysqld: Can't open file: 'mysql.ibd' (errno: 0 - )",
+				this.error('010334', 'Failed to initialize DD Storage Engine'),
+				noDictionary
+			]);
+		switch (conflictOf(data, this.release)) {
+			case undefined:
+				return undefined;
+			case 'downgrade':
+				return noEngine(
+					'014061',
+					`Invalid MySQL server downgrade: Cannot downgrade from ${from} to ${to}. Downgrade is only permitted between patch releases.`
+				);
+			case 'downgrade before 8.0.35':
+				return noEngine(
+					'013171',
+					`Cannot boot server version ${to} on data directory built by version ${from}. Downgrade is not supported`
+				);
+			case 'downgrade to 5':
+				return new Refusal(
+					[
+						this.error(
+							'',
+							'[FATAL] InnoDB: Table flags are 0 in the data dictionary but the flags in file ./ibdata1 are 0x4800!'
+						)
+					],
+					2
+				);
+			case 'skipped version':
+				return this.aborting([
+					this.error(
+						'014060',
+						`Invalid MySQL server upgrade: Cannot upgrade from ${from} to ${to}. Upgrade to next major version is only allowed from the last LTS release, which version ${from} is not.`
+					),
+					noDictionary
+				]);
+			case 'redo log':
+				return this.aborting([
+					this.error('', `InnoDB: Unsupported redo log format. The redo log was created with MariaDB ${data.version}.`),
+					this.error('', 'Unknown/unsupported storage engine: InnoDB')
+				]);
+			case 'other':
+				return refusalOfOurs(
+					`${this.name} ${this.startup.version} can't open the data of ${data.isMaria ? 'MariaDB' : 'MySQL'} ${data.version}.`
+				);
+		}
+	}
+
+	private aborting(lines: readonly string[]): Refusal {
+		return new Refusal([...lines, this.error('010119', 'Aborting')]);
+	}
+
+	private error(code: string, text: string, part = 'Server'): string {
+		return this.logLine('ERROR', code, part, text);
+	}
+
+	/** Only MySQL 8 and later have codes and parts. */
+	private logLine(level: string, code: string, part: string, text: string): string {
+		const time = new Date(this.startup.world.machine.sim.wallMs).toISOString();
+		if (this.isMaria) return `${time.slice(0, 10)} ${time.slice(11, 19).replace(/^0/, ' ')} 0 [${level}] ${text}`;
+		const head = `${time.replace('Z', '000Z')} 0`;
+		if (numberOf(this.startup.version) >= 80000) return `${head} [${level}] [MY-${code}] [${part}] ${text}`;
+		return `${head} [${level.replace('System', 'Note')}] ${part === 'InnoDB' ? 'InnoDB: ' : ''}${text}`;
+	}
+
+	private entrypointLine(level: string, text: string): string {
+		const time = new Date(this.startup.world.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ');
+		return `${time}+00:00 [${level}] [Entrypoint]: ${text}`;
+	}
+}
+
+function ownAccount(setting: (name: string) => string | undefined): Omit<FirstAccounts, 'rootPassword'> {
+	return {
+		rootHost: setting('ROOT_HOST') ?? '%',
+		database: setting('DATABASE'),
+		user: setting('USER'),
+		password: setting('PASSWORD')
+	};
+}

@@ -1,0 +1,92 @@
+import { absolutePath, FileError, type Files } from '../../sim/files.ts';
+import { needMemory } from '../../sim/limits.ts';
+import { spend, waitFor, type Process } from '../../sim/process.ts';
+import { regexIfValid } from '../../sim/regex/regex.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { DOCKER_DNS } from '../common/proxy/names.ts';
+
+const HOOKS = '/docker-entrypoint.d';
+const ENVSUBST = '20-envsubst-on-templates.sh';
+
+/** /docker-entrypoint.sh of the official image: it fills in templates, runs your scripts, and then becomes its arguments. */
+export function* runEntrypoint(world: ContainerWorld): Process {
+	const argv = world.argv.slice(1);
+	if (argv[0] === 'nginx' || argv[0] === 'nginx-debug') {
+		const hooks = filesUnder(world.machine.files, HOOKS).filter((name) => name !== ENVSUBST);
+		for (const name of [...hooks, ENVSUBST].sort((a, b) => parseInt(a) - parseInt(b) || (a < b ? -1 : 1))) {
+			const code = name === ENVSUBST ? yield* fillTemplates(world) : yield* runHook(world, `${HOOKS}/${name}`);
+			if (code !== 0) return code;
+		}
+		yield* say(world, '/docker-entrypoint.sh: Configuration complete; ready for start up');
+	}
+	return yield* world.exec(argv);
+}
+
+function* say(world: ContainerWorld, line: string): Process<void> {
+	if (!world.env.get('NGINX_ENTRYPOINT_QUIET_LOGS')) yield* world.stdout.write(`${line}\n`);
+}
+
+function* runHook(world: ContainerWorld, path: string): Process {
+	const { files, sim } = world.machine;
+	const isScript = /\.(env)?sh$/.test(path);
+	if (!isScript || (files.stat(path).mode & 0o111) === 0) {
+		yield* say(world, `/docker-entrypoint.sh: Ignoring ${path}${isScript ? ', not executable' : ''}`);
+		return 0;
+	}
+	if (path.endsWith('.envsh')) {
+		sim.notes.ignored(`sourcing ${path} when nginx starts`);
+		return 0;
+	}
+	yield* say(world, `/docker-entrypoint.sh: Launching ${path}`);
+	return yield* waitFor(world.spawn(`'${path.replaceAll("'", "'\\''")}'`, {}));
+}
+
+/** Only variables that are set are replaced, so $host stays as it is. */
+function* fillTemplates(world: ContainerWorld): Process {
+	const { files } = world.machine;
+	const env = new Map(world.env);
+	if (env.get('NGINX_ENTRYPOINT_LOCAL_RESOLVERS')) env.set('NGINX_LOCAL_RESOLVERS', DOCKER_DNS);
+	const from = absolutePath(world.cwd, env.get('NGINX_ENVSUBST_TEMPLATE_DIR') || '/etc/nginx/templates');
+	const to = absolutePath(world.cwd, env.get('NGINX_ENVSUBST_OUTPUT_DIR') || '/etc/nginx/conf.d');
+	const suffix = env.get('NGINX_ENVSUBST_TEMPLATE_SUFFIX') || '.template';
+	const filter = regexIfValid(env.get('NGINX_ENVSUBST_FILTER') ?? '');
+	for (const name of filesUnder(files, from)) {
+		if (name.endsWith('.stream-template')) world.machine.sim.notes.ignored("nginx's directive stream");
+		if (!name.endsWith(suffix)) continue;
+		const output = `${to}/${name.slice(0, -suffix.length)}`;
+		try {
+			if (!files.isDirectory(to)) throw new FileError('ENOENT', to);
+			let size = 0;
+			const text = files
+				.read(`${from}/${name}`)
+				.replace(/\$(?:\{(\w+)\}|(\w+))/g, (whole, braced?: string, bare?: string) => {
+					const value = (filter?.test(braced ?? bare!) ? env.get(braced ?? bare!) : undefined) ?? whole;
+					needMemory((size += value.length));
+					return value;
+				});
+			files.mkdir(absolutePath(output, '..'), { parents: true });
+			files.save(output, text);
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			yield* say(world, `${ENVSUBST}: ERROR: ${from} exists, but ${to} is not writable`);
+			return 0;
+		}
+		yield* say(world, `${ENVSUBST}: Running envsubst on ${from}/${name} to ${output}`);
+	}
+	return 0;
+}
+
+/** Their paths from the directory on. Links to directories aren't followed. */
+function filesUnder(files: Files, directory: string): string[] {
+	const found: string[] = [];
+	const folders = files.isDirectory(directory) ? [''] : [];
+	for (const folder of folders) {
+		for (const name of files.list(`${directory}/${folder}`)) {
+			const path = `${directory}/${folder}${name}`;
+			spend(1);
+			if (files.stat(path, { follow: false }).kind === 'directory') folders.push(`${folder}${name}/`);
+			else if (files.exists(path) && !files.isDirectory(path)) found.push(folder + name);
+		}
+	}
+	return found;
+}

@@ -1,0 +1,50 @@
+import { FileError } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+
+export const LEVELS = ['debug', 'info', 'notice', 'warn', 'error', 'crit', 'alert', 'emerg'] as const;
+export type Level = (typeof LEVELS)[number];
+
+export const ACCESS_LOG = '/var/log/nginx/access.log';
+export const ERROR_LOG = '/var/log/nginx/error.log';
+/** The process ID of the worker. */
+export const WORKER = 29;
+
+const ERRNO: Readonly<Record<string, number>> = {
+	EPERM: 1,
+	ENOENT: 2,
+	EACCES: 13,
+	EEXIST: 17,
+	ENOTDIR: 20,
+	EISDIR: 21,
+	ENOSPC: 28,
+	EROFS: 30,
+	ENAMETOOLONG: 36,
+	ELOOP: 40
+};
+
+/** '2: No such file or directory' */
+export function systemError(error: FileError): string {
+	return `${ERRNO[error.code] ?? 22}: ${error.text}`;
+}
+
+/** '2025/06/16 09:00:00 [notice] 1#1: text' */
+export function errorLine(world: ContainerWorld, level: Level, pid: number, text: string): string {
+	const date = new Date(world.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
+	return `${date} [${level}] ${pid}#${pid}: ${text}\n`;
+}
+
+/** The image's two logs are links to the container's output. Here they're empty files, which a mount can hide. */
+export function* writeLog(world: ContainerWorld, path: string, line: string): Process<void> {
+	const { files } = world.machine;
+	const isLink = (path === ACCESS_LOG || path === ERROR_LOG) && files.exists(path) && files.read(path) === '';
+	if (isLink ? path === ACCESS_LOG : /^\/(dev\/stdout|proc\/\w+\/fd\/1)$/.test(path))
+		return yield* world.stdout.write(line);
+	if (isLink || /^(stderr|\/dev\/stderr|\/proc\/\w+\/fd\/2)$/.test(path)) return yield* world.stderr.write(line);
+	try {
+		files.needRoom(path, line);
+		if (path !== '/dev/null') files.append(path, line);
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+	}
+}

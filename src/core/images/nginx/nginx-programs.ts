@@ -1,0 +1,136 @@
+import { absolutePath, FileError } from '../../sim/files.ts';
+import { self, Signal, type Process } from '../../sim/process.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { configFileOf, parseOptions, SIGNALS, USAGE } from './command-line.ts';
+import { Config, PREFIX } from './config.ts';
+import { ERROR_LOG, errorLine, systemError, writeLog, type Level } from './error-log.ts';
+import { Master, pidFileOf } from './master.ts';
+import { ConfigError } from './syntax.ts';
+
+export { runEntrypoint } from './entrypoint.ts';
+
+/** Where `nginx -s` finds the one that runs. */
+const MASTER = 'nginx';
+/** nginx makes a directory for each of them, unless a directive names another. */
+const TEMPORARY = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
+const NOT_ROOT = 'the "user" directive makes sense only if the master process runs with super-user privileges, ignored';
+
+type Options = ReadonlyMap<string, string>;
+
+export function* runNginx(world: ContainerWorld): Process {
+	const options = parseOptions(world.argv.slice(1));
+	if (typeof options === 'string') {
+		yield* world.stderr.write(`nginx: ${options}\n`);
+		return 1;
+	}
+	const has = (...letters: string[]): boolean => letters.some((letter) => options.has(letter));
+	if (has('v', 'V', 'h', '?')) {
+		yield* world.stderr.write(`nginx version: nginx/${versionOf(world)}\n${has('h', '?') ? USAGE : ''}`);
+		if (has('V')) world.machine.sim.notes.tell("Swarmlab's nginx isn't compiled, so nginx -V has no options to show.");
+		if (!has('t', 'T')) return 0;
+	}
+	for (const letter of ['p', 'e']) if (has(letter)) world.machine.sim.notes.ignored(`nginx's option -${letter}`);
+	try {
+		const config = yield* load(world, options);
+		if (!has('q')) for (const warning of config.warnings) yield* complain(world, 'warn', warning);
+		if (has('t', 'T')) return yield* test(world, config, options);
+		return has('s') ? yield* sendSignal(world, config, options.get('s')!) : yield* serve(world, config, options);
+	} catch (error) {
+		if (!(error instanceof ConfigError)) throw error;
+		yield* complain(world, 'emerg', error.message);
+		if (has('t', 'T')) yield* world.stderr.write(`nginx: configuration file ${configFileOf(options)} test failed\n`);
+		return 1;
+	}
+}
+
+const versionOf = ({ env }: ContainerWorld): string => env.get('NGINX_VERSION') ?? '1.27.5';
+
+/** The first process is 1. We don't know the others' numbers, so they follow the worker's. */
+function pidOf({ machine, memory }: ContainerWorld): number {
+	return memory.has(MASTER) ? 29 + (machine.processes?.().at(-1)?.pid ?? 1) : 1;
+}
+
+/** Before nginx runs, a problem is shown twice: in the error log, which is a link to stderr, and on stderr. */
+function* complain(world: ContainerWorld, level: Level, text: string): Process<void> {
+	yield* writeLog(world, ERROR_LOG, errorLine(world, level, pidOf(world), text));
+	yield* world.stderr.write(`nginx: [${level}] ${text}\n`);
+}
+
+function* load(world: ContainerWorld, options: Options): Process<Config> {
+	const config = new Config(world, versionOf(world), configFileOf(options));
+	yield* config.load(options.get('g') ?? '');
+	const [user] = config.main.own('user');
+	if (user && (world.machine.user?.uid ?? 0) !== 0) config.warnings.unshift(`${NOT_ROOT} in ${user.file}:${user.line}`);
+	return config;
+}
+
+function* test(world: ContainerWorld, config: Config, options: Options): Process {
+	const isQuiet = options.has('q');
+	if (!isQuiet) yield* world.stderr.write(`nginx: the configuration file ${config.file} syntax is ok\n`);
+	withFile('open', pidFileOf(config), (path) => world.machine.files.append(path, ''));
+	makeDirectories(world, config);
+	if (!isQuiet) yield* world.stderr.write(`nginx: configuration file ${config.file} test is successful\n`);
+	if (!options.has('T')) return 0;
+	for (const [path, text] of config.reader.texts) yield* world.stdout.write(`# configuration file ${path}:\n${text}\n`);
+	return 0;
+}
+
+function* sendSignal(world: ContainerWorld, config: Config, name: string): Process {
+	yield* writeLog(world, ERROR_LOG, errorLine(world, 'notice', pidOf(world), 'signal process started'));
+	const master = world.memory.get(MASTER) as Master | undefined;
+	if (!master || master.ended.isSettled) {
+		const path = pidFileOf(config);
+		// nginx -t leaves an empty file behind.
+		const isThere = world.machine.files.exists(path);
+		yield* complain(
+			world,
+			'error',
+			isThere ? `invalid PID number "" in "${path}"` : `open() "${path}" failed (2: No such file or directory)`
+		);
+		return 1;
+	}
+	master.signal(SIGNALS.get(name)!, pidOf(world));
+	return 0;
+}
+
+function* serve(world: ContainerWorld, config: Config, options: Options): Process {
+	const { scope } = yield* self();
+	const master = new Master(world, scope, config, () => load(world, options));
+	makeDirectories(world, config);
+	try {
+		yield* master.start(() => withFile('open', pidFileOf(config), (path) => world.machine.files.write(path, '1\n')));
+	} catch (error) {
+		master.closeAllBut([]);
+		throw error;
+	}
+	world.memory.set(MASTER, master);
+	// It goes on in the background. If it was the container's first process, that's the end of the container.
+	if (config.main.isOn('daemon', true)) return 0;
+	for (;;) {
+		try {
+			return yield* master.ended.wait();
+		} catch (error) {
+			if (!(error instanceof Signal)) throw error;
+			master.signal(error.signal);
+		}
+	}
+}
+
+/** This is where nginx fails on a read-only file system, or as another user than root. */
+function makeDirectories({ machine: { files } }: ContainerWorld, config: Config): void {
+	if (config.main.own('http').length === 0) return;
+	for (const kind of TEMPORARY) {
+		const usual = `/var/cache/nginx/${kind.replace('_body', '')}_temp`;
+		const path = absolutePath(PREFIX, config.http.value(`${kind}_temp_path`) ?? usual);
+		if (!files.exists(path)) withFile('mkdir', path, () => files.mkdir(path, { mode: 0o700 }));
+	}
+}
+
+function withFile(call: string, path: string, use: (path: string) => void): void {
+	try {
+		use(path);
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		throw new ConfigError(`${call}() "${path}" failed (${systemError(error)})`);
+	}
+}

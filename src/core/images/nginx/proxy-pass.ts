@@ -1,0 +1,190 @@
+import { isOlder } from '../../era/api-version.ts';
+import { parseHeader, type Header, type HttpAnswer, type HttpQuestion } from '../../sim/http-client.ts';
+import type { Process } from '../../sim/process.ts';
+import { endToEnd, forward, passedOn, withoutHeaders, type Failure } from '../common/proxy/forward.ts';
+import { escapeUrl } from '../common/proxy/url.ts';
+import type { Outcome, Request } from './request.ts';
+import { queryOf } from './static-files.ts';
+import { parseProxyUrl, type Group, type Peer, type ProxyUrl } from './upstreams.ts';
+import { expand } from './variables.ts';
+
+const TIMEOUT_MS = 60_000;
+const READING = 'while reading response header from upstream';
+
+const FAILURES: Readonly<Record<Failure, string>> = {
+	refused: 'connect() failed (111: Connection refused) while connecting to upstream',
+	'no route': 'connect() failed (113: No route to host) while connecting to upstream',
+	'connect timeout': 'upstream timed out (110: Connection timed out) while connecting to upstream',
+	'read timeout': `upstream timed out (110: Connection timed out) ${READING}`,
+	closed: `upstream prematurely closed connection ${READING}`,
+	garbage: `upstream sent no valid HTTP/1.0 header ${READING}`
+};
+/** Alpine's C library has other words. */
+const MUSL = [
+	['No route to host', 'Host is unreachable'],
+	['Connection timed out', 'Operation timed out']
+] as const;
+const NO_TLS =
+	'SSL_do_handshake() failed (SSL: error:0A00010B:SSL routines::wrong version number) while SSL handshaking to upstream';
+
+/** Source: ngx_http_proxy_module.c and ngx_http_upstream.c. */
+export function* proxyPass(written: string, request: Request): Process<Outcome> {
+	const text = expand(written, request);
+	const url = parseProxyUrl(text);
+	if (!url) {
+		yield* request.log('error', `invalid URL prefix in "${text}"`);
+		return { error: 500 };
+	}
+	request.variables.set('proxy_host', url.authority.replace(url.isTls ? /:443$/ : /:80$/, ''));
+	request.variables.set('proxy_port', String(url.port ?? (url.isTls ? 443 : 80)));
+	const group = yield* request.config.upstreams.groupOf(url, request.settings);
+	if (typeof group === 'string') {
+		yield* request.log('error', group);
+		return { error: 502 };
+	}
+	const hasVariable = written.includes('$');
+	const answer = yield* askPeers(group, url, questionOf(request, targetOf(request, url, hasVariable)), request);
+	if (!('status' in answer) || answer.status === 499) return answer;
+	const { settings, method } = request;
+	const hasOwnPage = settings.all('error_page').some(({ args }) => args.includes(String(answer.status)));
+	if (settings.isOn('proxy_intercept_errors') && hasOwnPage) return { error: answer.status };
+	const hidden = settings.all('proxy_hide_header').map(({ args }) => args[0]!);
+	const headers = withoutHeaders(passedOn(answer, method), 'Date', 'Server', ...hidden).map(([name, value]): Header => [
+		name,
+		name.toLowerCase() === 'location' ? redirected(value, hasVariable ? undefined : url, request) : value
+	]);
+	return { status: answer.status, headers, body: answer.body };
+}
+
+/** A URI in proxy_pass replaces the location's part of the path. With a variable, it replaces all of it. */
+function targetOf(request: Request, url: ProxyUrl, hasVariable: boolean): string {
+	if (url.uri !== '' && hasVariable) return url.uri;
+	if (url.uri === '' && !request.isInternal) return request.http.target;
+	const isReplaced = url.uri !== '' && !request.isRewritten;
+	const path = isReplaced
+		? url.uri + escapeUrl(request.uri.slice(request.location!.path.length))
+		: escapeUrl(request.uri);
+	return path + queryOf(request);
+}
+
+function questionOf(request: Request, target: string): HttpQuestion {
+	const { settings, config, http, method } = request;
+	const isOld = isOlder(config.version, '1.29.7');
+	const given = settings.all('proxy_set_header').map(({ args }): Header => [args[0]!, args[1]!]);
+	const usual: Header[] = [
+		['Host', '$proxy_host'],
+		['Connection', isOld ? 'close' : ''],
+		['Expect', '']
+	];
+	const own = [...given, ...withoutHeaders(usual, ...given.map(([name]) => name))];
+	const theirs = withoutHeaders(endToEnd(http.headerLines.map(parseHeader)), ...own.map(([name]) => name));
+	const headers = [
+		...own.map(([name, value]): Header => [name, expand(value, request)]).filter(([, value]) => value !== ''),
+		...theirs.filter(([name]) => !name.includes('_') || settings.isOn('underscores_in_headers'))
+	];
+	const version = `HTTP/${settings.value('proxy_http_version') ?? (isOld ? '1.0' : '1.1')}`;
+	return { method, target, version, headers, body: method === http.method ? http.body : '' };
+}
+
+/** Goes on to the next server for as long as proxy_next_upstream allows it. */
+function* askPeers(
+	group: Group,
+	url: ProxyUrl,
+	question: HttpQuestion,
+	request: Request
+): Process<HttpAnswer | Outcome> {
+	const { settings, visit } = request;
+	const { sim } = visit.world.machine;
+	const retried = settings.all('proxy_next_upstream')[0]?.args ?? ['error', 'timeout'];
+	const tries = Number(settings.value('proxy_next_upstream_tries')) || group.peers.length;
+	const canRepeat = !['POST', 'PATCH', 'LOCK'].includes(question.method) || retried.includes('non_idempotent');
+	const urlOf = (authority: string): string => `${url.isTls ? 'https' : 'http'}://${authority}${question.target}`;
+	for (const tried: Peer[] = []; ;) {
+		const peer = group.choose(tried, visit.client.remote, sim.now);
+		if (!peer) {
+			remember(request, group.name, 502, 0, tried.length === 0);
+			yield* request.log('error', 'no live upstreams while connecting to upstream', urlOf(group.name));
+			return { error: 502 };
+		}
+		tried.push(peer);
+		const authority = `${peer.address}:${peer.port}`;
+		const answer = yield* askPeer(peer, url, question, request, tried.length === 1);
+		if (answer === 'client gone') return { status: 499, headers: [], body: '', isDropped: true };
+		const isLast = tried.length >= Math.min(tries, group.peers.length);
+		if (typeof answer !== 'string') {
+			if (!isLast && canRepeat && retried.includes(`http_${answer.status}`)) continue;
+			peer.fails = 0;
+			return answer;
+		}
+		yield* request.log('error', failureText(answer, url, request), urlOf(authority));
+		peer.fails++;
+		peer.failedAt = sim.now;
+		const wasSent = ['read timeout', 'closed', 'garbage'].includes(answer);
+		if (group.isResting(peer, sim.now))
+			yield* request.log(
+				'warn',
+				`upstream server temporarily disabled ${wasSent ? READING : 'while connecting to upstream'}`,
+				urlOf(authority)
+			);
+		const kind = answer.endsWith('timeout') ? 'timeout' : 'error';
+		if (isLast || !retried.includes(kind) || (wasSent && !canRepeat)) return { error: statusOf(answer) };
+	}
+}
+
+function* askPeer(
+	peer: Peer,
+	{ isTls }: ProxyUrl,
+	question: HttpQuestion,
+	request: Request,
+	isFirst: boolean
+): ReturnType<typeof forward> {
+	const { settings, visit } = request;
+	const { address, port } = peer;
+	const connectMs = settings.ms('proxy_connect_timeout', TIMEOUT_MS);
+	const answerMs = settings.ms('proxy_read_timeout', TIMEOUT_MS);
+	const startedMs = visit.world.machine.sim.now;
+	peer.open++;
+	const answer = yield* forward(visit.world, { address, port, isTls, connectMs, answerMs }, question, visit.client);
+	peer.open--;
+	const status = answer === 'client gone' ? '-' : typeof answer === 'string' ? statusOf(answer) : answer.status;
+	remember(request, `${address}:${port}`, status, visit.world.machine.sim.now - startedMs, isFirst);
+	return answer;
+}
+
+/** The log lists each try. A colon comes before the first one after an internal redirect. */
+function remember(
+	{ variables }: Request,
+	address: string,
+	status: number | string,
+	ms: number,
+	isFirst: boolean
+): void {
+	const values = { upstream_addr: address, upstream_status: status, upstream_response_time: (ms / 1000).toFixed(3) };
+	for (const [name, value] of Object.entries(values))
+		variables.set(name, [variables.get(name) ?? [], value].flat().join(isFirst ? ' : ' : ', '));
+}
+
+function failureText(failure: Failure, url: ProxyUrl, request: Request): string {
+	if (failure === 'garbage' && url.isTls) return NO_TLS;
+	if (!request.visit.world.machine.hasBusybox) return FAILURES[failure];
+	return MUSL.reduce((text: string, [glibc, musl]) => text.replace(glibc, musl), FAILURES[failure]);
+}
+
+const statusOf = (why: Failure): number => (why.endsWith('timeout') ? 504 : 502);
+
+/** proxy_redirect: a redirect to the server's own name leads to the proxy instead. */
+function redirected(location: string, url: ProxyUrl | undefined, request: Request): string {
+	const rules = request.settings.all('proxy_redirect').map(({ args }) => args);
+	for (const [from = 'default', to = ''] of rules.length > 0 ? rules : [[]]) {
+		if (from === 'off' || (from === 'default' && !url)) continue;
+		const [old, replacement] =
+			from === 'default'
+				? [
+						`${url!.isTls ? 'https' : 'http'}://${url!.authority}${url!.uri || '/'}`,
+						url!.uri ? request.location!.path : '/'
+					]
+				: [expand(from, request), expand(to, request)];
+		if (location.startsWith(old)) return request.absoluteUrl(replacement + location.slice(old.length));
+	}
+	return location;
+}

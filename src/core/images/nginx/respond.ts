@@ -1,0 +1,253 @@
+import { absolutePath, byteLength, FileError } from '../../sim/files.ts';
+import type { Header } from '../../sim/http-client.ts';
+import type { Process } from '../../sim/process.ts';
+import { isInSubnet } from '../../engine/networks/ip-address.ts';
+import { httpDate, reason, splitTarget, type HttpResponse } from '../../formats/http/server.ts';
+import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
+import type { Location } from './config.ts';
+import { systemError } from './error-log.ts';
+import { proxyPass } from './proxy-pass.ts';
+import type { Outcome, Request } from './request.ts';
+import { REDIRECTS, runScript } from './script.ts';
+import { parseBytes, parseMs } from './settings.ts';
+import { queryOf, serveFile, tryFiles, withCharset } from './static-files.ts';
+import { expand } from './variables.ts';
+
+/** How often a request can change its location. */
+const CHANGES_MAX = 10;
+/** `add_header` only applies to these, unless it has `always`. */
+const GOOD = [200, 201, 204, 206, 304, ...REDIRECTS];
+const REASONS: Readonly<Record<number, string>> = {
+	302: 'Moved Temporarily',
+	405: 'Not Allowed',
+	503: 'Service Temporarily Unavailable',
+	504: 'Gateway Time-out'
+};
+const TITLES: Readonly<Record<number, string>> = { ...REASONS, 302: 'Found', 401: 'Authorization Required' };
+/** Directives that would answer the request. */
+const OTHER_HANDLERS = ['fastcgi_pass', 'uwsgi_pass', 'scgi_pass', 'grpc_pass', 'memcached_pass', 'stub_status'];
+const PLAIN_TO_TLS = 'The plain HTTP request was sent to HTTPS port';
+
+/** Takes a request through nginx's phases. Source: ngx_http_core_module.c. */
+export function* respond(request: Request, needsTls: boolean): Process<HttpResponse> {
+	let outcome: Outcome = { error: 400 };
+	if (needsTls && !request.visit.client.tls) outcome = { error: 497 };
+	else if (request.isValid) outcome = yield* follow(request, undefined);
+	if ('error' in outcome) outcome = yield* errorPage(request, outcome);
+	request.response = finish(request, outcome);
+	return request.response;
+}
+
+/** Follows rewrites and internal redirects. @param first where it goes at once */
+function* follow(request: Request, first: string | undefined): Process<Exclude<Outcome, { goTo: string }>> {
+	let outcome: Outcome | 'last' = first === undefined ? yield* fromServer(request) : { goTo: first };
+	for (let changes = 1; outcome === 'last' || 'goTo' in outcome; changes++) {
+		if (changes > CHANGES_MAX) {
+			const what =
+				outcome === 'last'
+					? `processing "${request.uri}"`
+					: `internally redirecting to "${splitTarget(outcome.goTo)[0]}"`;
+			yield* request.log('error', `rewrite or internal redirection cycle while ${what}`);
+			return { error: 500 };
+		}
+		outcome = outcome === 'last' ? yield* fromLocations(request) : yield* redirect(request, outcome.goTo);
+	}
+	return outcome;
+}
+
+function* redirect(request: Request, target: string): Process<Outcome | 'last'> {
+	request.isInternal = true;
+	if (!target.startsWith('@')) {
+		[request.uri, request.args] = splitTarget(target);
+		return yield* fromServer(request);
+	}
+	const named = request.server.locations.find(({ path }) => path === target);
+	if (named) return yield* inLocation(request, named);
+	yield* request.log('error', `could not find named location "${target}"`);
+	return { error: 500 };
+}
+
+function* fromServer(request: Request): Process<Outcome | 'last'> {
+	request.location = undefined;
+	request.settings = request.server.settings;
+	const result = runScript(request.server.script, request);
+	return typeof result === 'object' ? result : yield* fromLocations(request);
+}
+
+function* fromLocations(request: Request): Process<Outcome | 'last'> {
+	const { locations } = request.server;
+	const isExact = locations.some(({ path, pattern }) => !pattern && path === request.uri);
+	const withSlash = locations.find(({ path, pattern }) => !pattern && path === `${request.uri}/`);
+	if (!isExact && withSlash?.settings.own('proxy_pass').length)
+		return { error: 301, location: withSlash.path + queryOf(request) };
+	return yield* inLocation(request, findLocation(locations, request));
+}
+
+/** An exact match wins. Otherwise it's the first pattern that matches, unless the longest prefix has ^~; otherwise that prefix. */
+function findLocation(locations: readonly Location[], request: Request): Location | undefined {
+	let longest: Location | undefined;
+	for (const location of locations) {
+		const { modifier, path } = location;
+		if (modifier === '=' && path === request.uri) return location;
+		const isPrefix = (modifier === '' || modifier === '^~') && request.uri.startsWith(path);
+		if (isPrefix && path.length > (longest?.path.length ?? -1)) longest = location;
+	}
+	const inner = longest && findLocation(longest.locations, request);
+	if (inner?.modifier === '=' || inner?.pattern || longest?.modifier === '^~') return inner ?? longest;
+	const matched = locations.find(({ pattern }) => pattern && request.matches(pattern, request.uri));
+	return matched ? (findLocation(matched.locations, request) ?? matched) : (inner ?? longest);
+}
+
+function* inLocation(request: Request, location: Location | undefined): Process<Outcome | 'last'> {
+	const { settings } = location ?? request.server;
+	request.location = location;
+	request.settings = settings;
+	request.isRewritten = false;
+	if (settings.all('internal').length > 0 && !request.isInternal) return { error: 404 };
+	const most = parseBytes(settings.value('client_max_body_size') ?? '1m')!;
+	const size = request.method === request.http.method ? byteLength(request.http.body) : 0;
+	if (most > 0 && size > most) {
+		yield* request.log('error', `client intended to send too large body: ${size} bytes`);
+		return { error: 413 };
+	}
+	const result = runScript(location?.script ?? [], request);
+	if (typeof result === 'object') return result;
+	if (request.isRewritten && result !== 'break') return 'last';
+	const refusal = yield* checkAccess(request);
+	if (refusal) return refusal;
+	const [files] = request.settings.own('try_files');
+	const elsewhere = files && tryFiles(files.args, request);
+	if (elsewhere) return elsewhere;
+	const [pass] = [...request.settings.own('proxy_pass'), ...settings.own('proxy_pass')];
+	if (pass) return yield* proxyPass(pass.args[0]!, request);
+	const other = OTHER_HANDLERS.find((name) => settings.own(name).length > 0);
+	if (other)
+		return {
+			status: 501,
+			headers: [['Content-Type', 'text/plain']],
+			body: `swarmlab does not simulate nginx's ${other}\n`
+		};
+	return yield* serveFile(request);
+}
+
+function* checkAccess(request: Request): Process<Outcome | undefined> {
+	const { settings, visit, http } = request;
+	const rule = settings.all('allow').find(({ args: [range = ''] }) => {
+		if (range === 'all' || range === visit.client.remote) return true;
+		return /^[\d.]+\/\d+$/.test(range) && isInSubnet(visit.client.remote, range);
+	});
+	if (rule?.name === 'deny') {
+		yield* request.log('error', 'access forbidden by rule');
+		return { error: 403 };
+	}
+	const file = settings.value('auth_basic_user_file');
+	if (!settings.isOn('auth_basic') || file === undefined) return undefined;
+	const given = basicCredentials(http.headers.get('authorization'));
+	if (!given) return { error: 401 };
+	const path = absolutePath(request.config.directory, file);
+	try {
+		const lines = request.config.workerFiles.read(path).split(/\r?\n/);
+		const hash = lines.find((line) => line.startsWith(`${given.user}:`))?.split(':')[1];
+		if (
+			hash !== undefined &&
+			(hash === `{PLAIN}${given.password}` || isPassword(given.password, hash, visit.world.machine.sim.notes))
+		)
+			return undefined;
+		yield* request.log(
+			'error',
+			`user "${given.user}"${hash === undefined ? ` was not found in "${path}"` : ': password mismatch'}`
+		);
+		return { error: 401 };
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		yield* request.log('error', `open() "${path}" failed (${systemError(error)})`);
+		return { error: error.code === 'ENOENT' ? 403 : 500 };
+	}
+}
+
+/** The page that `error_page` names, or nginx's own. */
+function* errorPage(request: Request, outcome: { error: number; location?: string }): Process<HttpResponse> {
+	const args = request.settings
+		.all('error_page')
+		.find((page) => page.args.slice(0, -1).includes(String(outcome.error)))?.args;
+	if (!args) return ownPage(request, outcome);
+	const target = expand(args.at(-1)!, request);
+	// With a bare =, the status is that of the page.
+	const given = args.at(-2)!.startsWith('=') ? args.at(-2)!.slice(1) : String(outcome.error);
+	if (!/^[/@]/.test(target))
+		return ownPage(request, { error: REDIRECTS.includes(Number(given)) ? Number(given) : 302, location: target });
+	if (target.startsWith('/') && request.method !== 'HEAD') request.method = 'GET';
+	const page = yield* follow(request, target);
+	if ('error' in page) return ownPage(request, page);
+	if (given === '' || page.isDropped) return page;
+	const headers = page.headers.filter(
+		([name]) => given === '200' || !['Last-Modified', 'Accept-Ranges'].includes(name)
+	);
+	return { ...page, status: Number(given), headers };
+}
+
+function ownPage(request: Request, { error, location }: { error: number; location?: string }): HttpResponse {
+	const status = error === 497 ? 400 : error;
+	const title = `${status} ${TITLES[status] ?? reason(status)}`;
+	const lines = [
+		'<html>',
+		`<head><title>${error === 497 ? `400 ${PLAIN_TO_TLS}` : title}</title></head>`,
+		'<body>',
+		`<center><h1>${title}</h1></center>`,
+		...(error === 497 ? [`<center>${PLAIN_TO_TLS}</center>`] : []),
+		`<hr><center>${serverName(request)}</center>`,
+		'</body>',
+		'</html>'
+	];
+	const headers: Header[] = [['Content-Type', withCharset('text/html', request.settings)]];
+	if (location !== undefined) headers.push(['Location', request.absoluteUrl(location)]);
+	if (status === 401 && request.settings.isOn('auth_basic'))
+		headers.push(['WWW-Authenticate', `Basic realm="${request.settings.value('auth_basic')}"`]);
+	return { status, headers, body: `${lines.join('\r\n')}\r\n` };
+}
+
+function serverName({ settings, config }: Request): string {
+	return settings.isOn('server_tokens', true) ? `nginx/${config.version}` : 'nginx';
+}
+
+/** Adds the headers that every response gets, and those of the configuration. */
+function finish(request: Request, response: HttpResponse): HttpResponse {
+	const { settings, http } = request;
+	const { wallMs, notes } = request.visit.world.machine.sim;
+	const { status } = response;
+	request.response = response;
+	const headers: Header[] = [['Server', serverName(request)], ['Date', httpDate(wallMs)], ...response.headers];
+	if (GOOD.includes(status) && settings.isOn('expires')) headers.push(...expiry(request));
+	for (const { args } of settings.all('add_header')) {
+		const value = expand(args[1]!, request);
+		if (value !== '' && (GOOD.includes(status) || args[2] === 'always')) headers.push([args[0]!, value]);
+	}
+	if (settings.isOn('gzip') && http.headers.get('accept-encoding')?.includes('gzip'))
+		notes.ignored("nginx's directive gzip");
+	return { ...response, headers, reason: REASONS[status] ?? reason(status) };
+}
+
+function expiry({ settings, visit }: Request): Header[] {
+	const { wallMs, notes } = visit.world.machine.sim;
+	const value = settings.value('expires')!;
+	const ms = parseMs(value.replace(/^[-+]/, ''));
+	if (value === 'max')
+		return [
+			['Expires', 'Thu, 31 Dec 2037 23:55:55 GMT'],
+			['Cache-Control', 'max-age=315360000']
+		];
+	if (value === 'epoch')
+		return [
+			['Expires', httpDate(1000)],
+			['Cache-Control', 'no-cache']
+		];
+	if (ms === undefined) {
+		notes.ignored(`nginx's expires ${value}`);
+		return [];
+	}
+	const isPast = value.startsWith('-');
+	return [
+		['Expires', httpDate(wallMs + (isPast ? -ms : ms))],
+		['Cache-Control', isPast ? 'no-cache' : `max-age=${ms / 1000}`]
+	];
+}

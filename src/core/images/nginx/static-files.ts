@@ -1,0 +1,86 @@
+import { FileError } from '../../sim/files.ts';
+import type { Header } from '../../sim/http-client.ts';
+import type { Process } from '../../sim/process.ts';
+import { httpDate } from '../../formats/http/server.ts';
+import { escapeUrl } from '../common/proxy/url.ts';
+import { etagOf } from '../common/web-root.ts';
+import { systemError } from './error-log.ts';
+import type { Outcome, Request } from './request.ts';
+import { expand } from './variables.ts';
+
+const WITH_CHARSET = /^(text\/(html|xml|plain)|application\/(javascript|rss\+xml))$/;
+
+/** The type of a response follows from the URI's extension, also for `return`. */
+export function typeOf({ uri, settings, config }: Request): string {
+	const extension = /\.([^./]+)$/.exec(uri)?.[1]?.toLowerCase() ?? '';
+	return withCharset(config.typeOf(settings, extension) ?? settings.value('default_type') ?? 'text/plain', settings);
+}
+
+export function withCharset(type: string, settings: Request['settings']): string {
+	return settings.isOn('charset') && WITH_CHARSET.test(type) ? `${type}; charset=${settings.value('charset')}` : type;
+}
+
+/** @returns undefined if one of the files exists, which is the URI from then on */
+export function tryFiles(names: readonly string[], request: Request): Outcome | undefined {
+	const files = request.config.workerFiles;
+	for (const name of names.slice(0, -1)) {
+		const uri = expand(name.replace(/\/$/, ''), request);
+		const path = request.fileOf(uri);
+		if (!files.exists(path) || files.isDirectory(path) !== name.endsWith('/')) continue;
+		request.uri = uri;
+		return undefined;
+	}
+	const last = expand(names.at(-1)!, request);
+	return /^=\d+$/.test(last) ? { error: Number(last.slice(1)) } : { goTo: last };
+}
+
+export function* serveFile(request: Request): Process<Outcome> {
+	if (!['GET', 'HEAD', 'POST'].includes(request.method)) return { error: 405 };
+	if (request.uri.endsWith('/')) return yield* serveIndex(request);
+	const files = request.config.workerFiles;
+	const path = request.fileOf(request.uri);
+	if (files.isDirectory(path)) return { error: 301, location: `${escapeUrl(request.uri)}/${queryOf(request)}` };
+	try {
+		const body = files.read(path);
+		if (request.method === 'POST') return { error: 405 };
+		const { mtimeMs } = files.stat(path);
+		const etag = etagOf(mtimeMs, body);
+		const versions: Header[] = [
+			['Last-Modified', httpDate(mtimeMs)],
+			...(request.settings.isOn('etag', true) ? [['ETag', etag] as const] : [])
+		];
+		const { headers } = request.http;
+		if (headers.get('if-none-match') === etag || headers.get('if-modified-since') === httpDate(mtimeMs))
+			return { status: 304, headers: versions, body: '' };
+		return { status: 200, headers: [['Content-Type', typeOf(request)], ...versions, ['Accept-Ranges', 'bytes']], body };
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		const isForbidden = error.code === 'EACCES';
+		if (isForbidden || request.settings.isOn('log_not_found', true))
+			yield* request.log('error', `open() "${path}" failed (${systemError(error)})`);
+		return { error: isForbidden ? 403 : 404 };
+	}
+}
+
+function* serveIndex(request: Request): Process<Outcome> {
+	const files = request.config.workerFiles;
+	const given = request.settings.all('index').flatMap(({ args }) => args.map((name) => expand(name, request)));
+	const directory = request.fileOf(request.uri);
+	for (const name of given.length > 0 ? given : ['index.html']) {
+		if (name.startsWith('/')) return { goTo: name + queryOf(request) };
+		if (files.exists(directory + name)) return { goTo: request.uri + name + queryOf(request) };
+		if (files.isDirectory(directory) && !files.may(directory, 'execute')) {
+			yield* request.log('error', `"${directory}${name}" is forbidden (13: Permission denied)`);
+			return { error: 403 };
+		}
+		if (files.isDirectory(directory)) continue;
+		yield* request.log('error', `"${directory}${name}" is not found (2: No such file or directory)`);
+		return { error: 404 };
+	}
+	yield* request.log('error', `directory index of "${directory}" is forbidden`);
+	return { error: 403 };
+}
+
+export function queryOf({ args }: Request): string {
+	return args === '' ? '' : `?${args}`;
+}

@@ -1,0 +1,219 @@
+import { absolutePath, FileError, type Files } from '../../sim/files.ts';
+import { nest } from '../../sim/limits.ts';
+import { spend } from '../../sim/process.ts';
+import { regexOf } from '../../sim/regex/regex.ts';
+import { systemError } from './error-log.ts';
+import { formsOf, type Place } from './directives.ts';
+
+export interface Source {
+	/** '' for the command line. */
+	file: string;
+	line: number;
+}
+
+export interface Directive extends Source {
+	name: string;
+	args: string[];
+	block?: Directive[];
+}
+
+/** Ends nginx with an [emerg] line. */
+export class ConfigError extends Error {
+	override name = 'ConfigError';
+	constructor(text: string, at?: Source) {
+		super(text + placeOf(at));
+	}
+}
+
+function placeOf(at: Source | undefined): string {
+	if (!at) return '';
+	return at.file === '' ? ' in command line' : ` in ${at.file}:${at.line}`;
+}
+
+/** In these blocks, the lines aren't directives that we know. */
+const OPAQUE = ['types', 'map', 'geo', 'split_clients', 'charset_map', 'stream', 'mail'];
+const PLACES: Readonly<Record<string, Place>> = {
+	events: 'e',
+	http: 'h',
+	server: 's',
+	location: 'l',
+	upstream: 'u',
+	limit_except: 'x'
+};
+const ESCAPES: Readonly<Record<string, string>> = { t: '\t', r: '\r', n: '\n' };
+
+/** Reads configuration files with their includes, and checks the name, place and arguments of each directive. Source: ngx_conf_file.c. */
+export class ConfigReader {
+	/** For `nginx -T` */
+	readonly texts = new Map<string, string>();
+	/** A module that's loaded can have directives of any name. */
+	private hasModules = false;
+
+	/** @param directory where relative includes begin */
+	constructor(
+		private readonly files: Files,
+		private readonly directory: string,
+		private readonly version: string
+	) {}
+
+	/** @throws ConfigError */
+	commandLine(text: string): Directive[] {
+		return this.block(new Words(text, ''), 'm', false);
+	}
+
+	/** @throws ConfigError */
+	file(path: string, place: Place | undefined, from?: Source): Directive[] {
+		let text: string;
+		try {
+			text = this.files.read(path);
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			throw new ConfigError(
+				`${error.code === 'EISDIR' ? 'pread' : 'open'}() "${path}" failed (${systemError(error)})`,
+				from
+			);
+		}
+		spend(text.length / 8);
+		this.texts.set(path, text);
+		return nest(() => this.block(new Words(text, path), place, false));
+	}
+
+	/** @param place undefined: anything can be here */
+	private block(words: Words, place: Place | undefined, isInner: boolean): Directive[] {
+		const directives: Directive[] = [];
+		for (;;) {
+			const { list, end } = words.statement();
+			if (end === '' && isInner) throw words.error('unexpected end of file, expecting "}"');
+			if (end === '}' && !isInner) throw words.error('unexpected "}"');
+			if (end === '' || end === '}') return directives;
+			const [name = '', ...args] = list;
+			const directive: Directive = { name, args, file: words.file, line: words.line };
+			if (place) this.check(directive, place, end === '{');
+			if (name === 'load_module') this.hasModules = true;
+			if (end === '{') directive.block = nest(() => this.block(words, this.placeInside(name, place), true));
+			if (name !== 'include') directives.push(directive);
+			else for (const included of this.include(directive, place)) directives.push(included);
+		}
+	}
+
+	private placeInside(name: string, outer: Place | undefined): Place | undefined {
+		if (!outer || OPAQUE.includes(name) || formsOf(name, this.version).length === 0) return undefined;
+		return name === 'if' ? (outer === 's' ? 'i' : 'j') : PLACES[name];
+	}
+
+	private check(directive: Directive, place: Place, hasBlock: boolean): void {
+		const { name, args } = directive;
+		const fail = (text: string): never => {
+			throw new ConfigError(text, directive);
+		};
+		const forms = formsOf(name, this.version);
+		if (forms.length === 0) return this.hasModules ? undefined : fail(`unknown directive "${name}"`);
+		const { takes } =
+			forms.find(({ places }) => places.includes(place)) ?? fail(`"${name}" directive is not allowed here`);
+		if (hasBlock && !takes.endsWith('{')) fail(`directive "${name}" is not terminated by ";"`);
+		if (!hasBlock && takes.endsWith('{')) fail(`directive "${name}" has no opening "{"`);
+		const fits = takes.includes('+')
+			? args.length >= Number(takes[0])
+			: takes.replace('f', '1').split('').includes(String(args.length));
+		if (!fits) fail(`invalid number of arguments in "${name}" directive`);
+		if (takes === 'f' && !/^(on|off)$/i.test(args[0]!))
+			fail(`invalid value "${args[0]}" in "${name}" directive, it must be "on" or "off"`);
+	}
+
+	private include(directive: Directive, place: Place | undefined): Directive[] {
+		const path = absolutePath(this.directory, directive.args[0] ?? '');
+		const paths = /[*?]/.test(path) ? this.matching(path) : [path];
+		return paths.flatMap((each) => this.file(each, place, directive));
+	}
+
+	private matching(mask: string): string[] {
+		let found = [''];
+		for (const part of mask.split('/').slice(1)) {
+			const source = part
+				.replace(/[^\w*?]/g, '\\$&')
+				.replaceAll('*', '.*')
+				.replaceAll('?', '.');
+			const regex = regexOf(`^${source}$`);
+			found = found.flatMap((directory) => {
+				const names = this.files.isDirectory(`${directory}/`) ? this.files.list(`${directory}/`) : [];
+				const visible = names.filter((name) => part.startsWith('.') || !name.startsWith('.'));
+				return visible.filter((name) => regex.test(name)).map((name) => `${directory}/${name}`);
+			});
+		}
+		return found;
+	}
+}
+
+/** Splits a file into statements. A carriage return is a space to nginx, but a byte order mark is a part of the first word. */
+class Words {
+	line = 1;
+	private at = 0;
+
+	constructor(
+		private readonly text: string,
+		readonly file: string
+	) {}
+
+	error(text: string): ConfigError {
+		return new ConfigError(text, { file: this.file, line: this.line });
+	}
+
+	/** `end` is '' at the end of the file. */
+	statement(): { list: string[]; end: string } {
+		const list: string[] = [];
+		for (;;) {
+			this.skipSpace();
+			const next = this.text[this.at] ?? '';
+			if (next === '' && list.length > 0) throw this.earlyEnd();
+			if (!['', ';', '{', '}'].includes(next)) {
+				list.push(this.word());
+				continue;
+			}
+			this.at++;
+			if (next !== '' && (next === '}') !== (list.length === 0)) throw this.error(`unexpected "${next}"`);
+			return { list, end: next };
+		}
+	}
+
+	private skipSpace(): void {
+		for (let isComment = false; this.at < this.text.length; this.take()) {
+			const next = this.text[this.at]!;
+			if (next === '#' || next === '\n') isComment = next === '#';
+			if (!isComment && !' \t\r\n'.includes(next)) return;
+		}
+	}
+
+	private word(): string {
+		const quote = `"'`.includes(this.text[this.at]!) ? this.take() : undefined;
+		let word = '';
+		for (let last = ''; ;) {
+			const next = this.text[this.at];
+			if (next === undefined) throw this.earlyEnd();
+			if (quote ? next === quote : ' \t\r\n;'.includes(next) || (next === '{' && last !== '$')) break;
+			last = this.take();
+			if (last !== '\\') word += last;
+			else {
+				const escaped = this.take();
+				word += ESCAPES[escaped] ?? (`"'\\`.includes(escaped) ? escaped : `\\${escaped}`);
+			}
+		}
+		if (quote) {
+			this.take();
+			const next = this.text[this.at] ?? ' ';
+			if (!' \t\r\n;{)'.includes(next)) throw this.error(`unexpected "${next}"`);
+		}
+		return word;
+	}
+
+	private take(): string {
+		const character = this.text[this.at++] ?? '';
+		if (character === '\n') this.line++;
+		return character;
+	}
+
+	private earlyEnd(): ConfigError {
+		return this.error(
+			this.file === '' ? 'unexpected end of parameter, expecting ";"' : 'unexpected end of file, expecting ";" or "}"'
+		);
+	}
+}

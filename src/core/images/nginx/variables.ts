@@ -1,0 +1,121 @@
+import { byteLength } from '../../sim/files.ts';
+import { headerOf } from '../../sim/http-client.ts';
+import { needMemory, nest } from '../../sim/limits.ts';
+import { sha256Hex } from '../../sim/sha256.ts';
+import { entryOf } from '../../sim/table.ts';
+import { logDate } from '../../formats/http/server.ts';
+import { basicCredentials } from '../common/proxy/passwords.ts';
+import type { VariableMap } from './config.ts';
+import { WORKER } from './error-log.ts';
+import type { Request } from './request.ts';
+
+const VARIABLE = /\$(?:([1-9])|\{(\w+)\}|(\w+))/g;
+
+const wallMs = ({ visit }: Request): number => visit.world.machine.sim.wallMs;
+
+const VARIABLES: Readonly<Record<string, (request: Request) => string | number | undefined>> = {
+	args: ({ args }) => args,
+	body_bytes_sent: ({ response, http }) => (http.method === 'HEAD' ? 0 : byteLength(response?.body ?? '')),
+	connection: ({ visit }) => visit.number,
+	content_length: ({ http }) => http.headers.get('content-length'),
+	content_type: ({ http }) => http.headers.get('content-type'),
+	document_root: ({ root }) => root,
+	document_uri: ({ uri }) => uri,
+	host: ({ host, server }) => host || server.names[0]!.text,
+	hostname: ({ visit }) => visit.world.hostname,
+	https: ({ visit }) => (visit.client.tls ? 'on' : ''),
+	is_args: ({ args }) => (args === '' ? '' : '?'),
+	msec: (request) => (wallMs(request) / 1000).toFixed(3),
+	nginx_version: ({ config }) => config.version,
+	pid: () => WORKER,
+	proxy_add_x_forwarded_for: ({ http, visit }) =>
+		[http.headers.get('x-forwarded-for') ?? [], visit.client.remote].flat().join(', '),
+	query_string: ({ args }) => args,
+	remote_addr: ({ visit }) => visit.client.remote,
+	remote_user: ({ http }) => basicCredentials(http.headers.get('authorization'))?.user,
+	request: ({ http, visit }) => `${http.method} ${http.target} ${visit.client.versionOf(http)}`,
+	request_body: ({ http }) => http.body || undefined,
+	request_filename: (request) => request.fileOf(request.uri),
+	request_id: ({ visit, startedMs }) => sha256Hex(`${visit.world.hostname} ${visit.number} ${startedMs}`).slice(0, 32),
+	request_method: ({ method }) => method,
+	request_time: ({ visit, startedMs }) => ((visit.world.machine.sim.now - startedMs) / 1000).toFixed(3),
+	request_uri: ({ http }) => http.target,
+	scheme: ({ visit }) => (visit.client.tls ? 'https' : 'http'),
+	server_addr: ({ visit: { world, client } }) => {
+		const network = client.remote.replace(/\d+$/, '');
+		return network === '127.0.0.'
+			? '127.0.0.1'
+			: (world.addresses().find((own) => own.startsWith(network)) ?? world.addresses().at(-1));
+	},
+	server_name: ({ server }) => server.names[0]!.text,
+	server_port: ({ visit }) => visit.port,
+	server_protocol: ({ http, visit }) => visit.client.versionOf(http),
+	ssl_protocol: ({ visit }) => visit.client.tls && 'TLSv1.3',
+	ssl_server_name: ({ visit }) => visit.client.tls?.serverName,
+	status: ({ response }) => response?.status,
+	time_iso8601: (request) => `${new Date(wallMs(request)).toISOString().slice(0, 19)}+00:00`,
+	time_local: (request) => logDate(wallMs(request)),
+	uri: ({ uri }) => uri
+};
+
+/** They have a value once the request has been passed on. */
+const OF_THE_PROXY = /^(proxy_(host|port)|upstream_(addr|status|response_time))$/;
+const PREFIXED = /^(http|sent_http|arg|cookie)_(.+)/;
+/** The other variables of the official image. */
+const OTHERS = [
+	/^(ssl|upstream|tcpinfo|proxy_protocol|realip|connections?|fastcgi|geoip|limit|sent_trailer|date|secure_link|uid|slice)(_|$)/,
+	/^(binary_remote_addr|bytes_sent|gzip_ratio|http[23]|invalid_referer|is_request_port|pipe|realpath_root|remote_port)$/,
+	/^(request_(body_file|completion|length|port)|(ancient|modern)_browser|msie)$/
+];
+
+/** @returns undefined if nginx has no such variable */
+export function kindOfVariable(name: string): 'simulated' | 'not simulated' | undefined {
+	if (entryOf(VARIABLES, name) || OF_THE_PROXY.test(name) || PREFIXED.test(name)) return 'simulated';
+	return OTHERS.some((pattern) => pattern.test(name)) ? 'not simulated' : undefined;
+}
+
+export function variablesIn(text: string): string[] {
+	return [...text.matchAll(VARIABLE)].flatMap(([, , braced, bare]) => (braced ?? bare)?.toLowerCase() ?? []);
+}
+
+/** @param shown how a value is written; it's undefined if the variable has none */
+export function expand(text: string, request: Request, shown = (value?: string): string => value ?? ''): string {
+	if (!text.includes('$')) return text;
+	let size = text.length;
+	return text.replace(VARIABLE, (_, digit?: string, braced?: string, bare?: string) => {
+		const value = shown(digit ? request.captures[Number(digit)] : valueOf(braced ?? bare!, request));
+		needMemory((size += value.length));
+		return value;
+	});
+}
+
+function valueOf(written: string, request: Request): string | undefined {
+	const name = written.toLowerCase();
+	const own = request.variables.get(written) ?? request.variables.get(name);
+	if (own !== undefined) return own;
+	const map = request.config.maps.get(written);
+	if (map) {
+		// A map that needs its own value finds it empty.
+		request.variables.set(name, '');
+		request.variables.set(
+			name,
+			nest(() => mapped(map, request))
+		);
+		return request.variables.get(name);
+	}
+	const [, prefix, rest = ''] = PREFIXED.exec(name) ?? [];
+	if (prefix === 'http') return request.http.headers.get(rest.replaceAll('_', '-'));
+	if (prefix === 'sent_http') return headerOf(request.response?.headers ?? [], rest.replaceAll('_', '-'));
+	if (prefix === undefined) return entryOf(VARIABLES, name)?.(request)?.toString();
+	const pairs = prefix === 'arg' ? request.args.split('&') : (request.http.headers.get('cookie') ?? '').split(/; */);
+	return pairs.find((pair) => pair.toLowerCase().startsWith(`${rest}=`))?.slice(rest.length + 1);
+}
+
+function mapped({ source, entries }: VariableMap, request: Request): string {
+	const text = expand(source, request);
+	const entry =
+		entries.find(({ key, pattern }) => !pattern && key.toLowerCase() === text.toLowerCase()) ??
+		entries.find(({ pattern }) => pattern && request.matches(pattern, text)) ??
+		entries.find(({ key }) => key === 'default');
+	return expand(entry?.value ?? '', request);
+}

@@ -1,0 +1,114 @@
+import type { Process } from '../../sim/process.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { Link, type Failure } from '../common/databases/wire.ts';
+import type { Options } from '../common/databases/options.ts';
+import type { Question, Reply } from './server.ts';
+
+const PORT = 5432;
+const SOCKETS = '/var/run/postgresql';
+const HINT_SOCKET = '\n\tIs the server running locally and accepting connections on that socket?';
+const HINT_TCP = '\n\tIs the server running on that host and accepting TCP/IP connections?';
+const WHY: Readonly<Record<Failure, string>> = {
+	refused: `Connection refused${HINT_TCP}`,
+	reset: 'server closed the connection unexpectedly',
+	timeout: `Connection timed out${HINT_TCP}`,
+	unreachable: `No route to host${HINT_TCP}`,
+	'no network': `Network is unreachable${HINT_TCP}`,
+	'unknown host': ''
+};
+
+/** Where a client wants to go, and as whom: from its options, an address such as postgres://user:password@db/app, and PG… variables. */
+export interface Target {
+	/** Undefined for the socket in this container. */
+	host: string | undefined;
+	port: number;
+	user: string;
+	database: string;
+	password: string | undefined;
+}
+
+/** @param names operands: database and user */
+export function targetOf({ env, machine }: ContainerWorld, options: Options, names: readonly string[]): Target {
+	const given = options.value('d') ?? names[0];
+	const [, name, password, host, port, database] =
+		/^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/?]*)(?::(\d+))?(?:\/([^?]*))?/.exec(given ?? '') ?? [];
+	const isAddress = /^postgres(ql)?:\/\//.test(given ?? '');
+	const user =
+		options.value('U') ?? (name || undefined) ?? names[1] ?? env.get('PGUSER') ?? machine.user?.name ?? 'root';
+	const where = options.value('h') ?? (host || undefined) ?? env.get('PGHOST');
+	return {
+		host: where?.startsWith('/') ? undefined : where,
+		port: Number(options.value('p') ?? port ?? env.get('PGPORT') ?? PORT),
+		user,
+		database: (isAddress ? database : given) || (env.get('PGDATABASE') ?? user),
+		password: password === undefined ? env.get('PGPASSWORD') : decodeURIComponent(password)
+	};
+}
+
+/** 'localhost:5432', '/var/run/postgresql:5432' */
+export function placeOf({ host, port }: Target): string {
+	return `${host ?? SOCKETS}:${port}`;
+}
+
+/** A connection that the server has let in. */
+export class PostgresLink {
+	private constructor(
+		private readonly link: Link,
+		readonly target: Target,
+		private readonly isLocal: boolean
+	) {}
+
+	/**
+	 * @param askPassword when the server wants one and none was given
+	 * @returns why not, as libpq says it
+	 */
+	static *open(
+		world: ContainerWorld,
+		target: Target,
+		askPassword: () => Process<string | undefined>
+	): Process<PostgresLink | string> {
+		const { host, port } = target;
+		const { net, hostname, hasBusybox } = world.machine;
+		const link = yield* Link.open(world, host ?? 'localhost', port);
+		const socket = `connection to server on socket "${SOCKETS}/.s.PGSQL.${port}" failed: `;
+		if (host === undefined && typeof link === 'string') return `${socket}No such file or directory${HINT_SOCKET}`;
+		if (link === 'unknown host') {
+			const why = hasBusybox ? 'Name does not resolve' : 'Name or service not known';
+			return `could not translate host name "${host}" to address: ${why}`;
+		}
+		const address = /^(127\.|localhost$)/.test(host ?? '')
+			? '127.0.0.1'
+			: (net.resolve(host ?? '', hostname)[0] ?? host);
+		const place =
+			host === undefined
+				? socket
+				: `connection to server at "${host}"${address === host ? '' : ` (${address})`}, port ${port} failed: `;
+		if (typeof link === 'string') return place + WHY[link];
+		const isLocal = host === undefined || address === '127.0.0.1';
+		let password = target.password;
+		for (;;) {
+			const opened = new PostgresLink(link, { ...target, password }, isLocal);
+			const reply = yield* opened.ask({});
+			if (reply && reply.refusal === undefined) return opened;
+			const isWanted = reply?.refusal === 'no password';
+			if (isWanted && password === undefined) password = yield* askPassword();
+			if (isWanted && password !== undefined && password !== '') continue;
+			link.close();
+			if (!reply) return place + WHY.reset;
+			return place + (isWanted ? 'fe_sendauth: no password supplied' : `FATAL:  ${reply.refusal}`);
+		}
+	}
+
+	*ask(question: Pick<Question, 'query' | 'isCatalog'>): Process<Reply | undefined> {
+		const { user, database, password } = this.target;
+		return yield* this.link.ask<Reply>({ user, database, isLocal: this.isLocal, password, ...question });
+	}
+
+	closed(): Process<void> {
+		return this.link.closed();
+	}
+
+	close(): void {
+		this.link.close();
+	}
+}

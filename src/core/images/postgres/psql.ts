@@ -1,0 +1,330 @@
+import { FileError, joinPath } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import { inLines } from '../../sim/stream.ts';
+import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import { Options, type OptionTable } from '../common/databases/options.ts';
+import type { Answer } from '../common/sql/database.ts';
+import { splitStatements } from '../common/sql/tokens.ts';
+import { listing } from './catalog.ts';
+import { PostgresLink, targetOf, type Target } from './connection.ts';
+import { layOut, type Format } from './layout.ts';
+import type { Complaint } from './words.ts';
+
+const OPTIONS: OptionTable = {
+	short: 'c:f:d:h:p:U:v:F:lqtAxXwW1bVaeEsSnL:o:P:R:T:H?z0',
+	long: {
+		command: 'c', file: 'f', dbname: 'd', host: 'h', port: 'p', username: 'U', set: 'v', variable: 'v', list: 'l', quiet: 'q',
+		'tuples-only': 't', 'no-align': 'A', expanded: 'x', 'no-psqlrc': 'X', 'no-password': 'w', password: 'W', 'field-separator': 'F',
+		'single-transaction': '1', version: 'V', 'echo-all': 'a', 'echo-queries': 'e', 'echo-errors': 'b', html: 'H', output: 'o', pset: 'P'
+	}
+}; // prettier-ignore
+const UNSIMULATED = /[aeEsSLoPRTHz0]/;
+/** Commands that psql has and we don't. */
+const OTHER_COMMANDS =
+	/^(\?|!|a|C|H|T|bind|cd|copy|copyright|crosstabview|d\w*|e|ef|ev|echo|elif|else|encoding|endif|errverbose|f|g|gdesc|gexec|gset|gx|h|help|i|if|ir|list|lo_\w+|o|p|password|print|prompt|pset|qecho|r|reset|s|set|setenv|sf|sv|sv|t|timing|unset|w|warn|watch|z)\+?$/;
+
+/** Codes as in its manual: 1 for its own errors, 2 without a connection, 3 for a script that stopped. */
+const FAILED = 1;
+const NO_CONNECTION = 2;
+const SCRIPT_STOPPED = 3;
+
+/** @param version of the image: '18.6' */
+export const psql = (version: string): ContainerProgram => ({
+	name: 'psql',
+	handles: [],
+	*main(world) {
+		const options = new Options(world.argv, OPTIONS);
+		const say = (text: string): Process<void> => world.stderr.write(`${text}\n`);
+		if (options.unknown !== undefined) {
+			const isLong = options.unknown.startsWith('--');
+			yield* say(
+				isLong
+					? `psql: unrecognized option '${options.unknown}'`
+					: `psql: invalid option -- '${options.unknown.slice(1)}'`
+			);
+			yield* say('psql: hint: Try "psql --help" for more information.');
+			return FAILED;
+		}
+		if (options.has('V')) {
+			yield* world.stdout.write(`psql (PostgreSQL) ${version}\n`);
+			return 0;
+		}
+		const unsimulated = options.given.find(({ letter }) => UNSIMULATED.test(letter))?.letter;
+		if (unsimulated !== undefined) {
+			yield* say(`psql: swarmlab does not simulate -${unsimulated}`);
+			return FAILED;
+		}
+		const target = targetOf(world, options, options.operands);
+		const link = yield* PostgresLink.open(world, options.has('l') ? { ...target, database: 'postgres' } : target, () =>
+			options.has('w') ? nothing() : askPassword(world, target.user)
+		);
+		if (typeof link === 'string') {
+			yield* say(`psql: error: ${link}`);
+			return NO_CONNECTION;
+		}
+		const session = new Session(world, link, options, version);
+		const code = yield* session.run();
+		session.close();
+		return code;
+	}
+});
+
+function* nothing(): Process<undefined> {
+	return undefined;
+}
+
+/** Without a terminal the prompt goes to standard error, and the first line is the password. */
+export function* askPassword(world: ContainerWorld, user: string): Process<string | undefined> {
+	yield* world.stderr.write(`Password for user ${user}: `);
+	const restore = world.terminal(0)?.setNoEcho();
+	const line = yield* world.stdin.read();
+	restore?.();
+	yield* world.stderr.write('\n');
+	return line?.replace(/\n[\s\S]*$/, '');
+}
+
+class Session {
+	private readonly format: Format;
+	private readonly isQuiet: boolean;
+	private readonly stopsOnError: boolean;
+	/** Something wasn't simulated: a script goes on, but its end isn't a success. */
+	private hasGaps = false;
+
+	constructor(
+		private readonly world: ContainerWorld,
+		private link: PostgresLink,
+		private readonly options: Options,
+		private readonly version: string
+	) {
+		this.format = {
+			isAligned: !options.has('A'),
+			hasHeader: !options.has('t'),
+			isExpanded: options.has('x'),
+			separator: options.value('F') ?? '|'
+		};
+		this.isQuiet = options.has('q');
+		this.stopsOnError = options.given.some(
+			({ letter, value }) => letter === 'v' && /^ON_ERROR_STOP=(1|on|true|yes)$/i.test(value)
+		);
+	}
+
+	close(): void {
+		this.link.close();
+	}
+
+	*run(): Process<number> {
+		const { options } = this;
+		if (options.has('l')) return (yield* this.command('l')) === 'failed' ? FAILED : 0;
+		const actions = options.given.filter(({ letter }) => letter === 'c' || letter === 'f');
+		if (actions.length === 0) return yield* this.converse();
+		let code = 0;
+		for (const { letter, value } of actions) {
+			if (letter === 'c')
+				code =
+					(yield* value.trimStart().startsWith('\\') ? this.command(value.trim().slice(1)) : this.query(value)) ===
+					'failed'
+						? FAILED
+						: 0;
+			else {
+				const text = yield* this.readFile(value);
+				code = text === undefined ? FAILED : yield* this.script(text);
+			}
+			if (code !== 0 && this.stopsOnError) break;
+		}
+		return code === 0 && this.hasGaps ? FAILED : code;
+	}
+
+	private *readFile(path: string): Process<string | undefined> {
+		try {
+			return this.world.machine.files.read(joinPath(this.world.cwd, path));
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			yield* this.world.stderr.write(`psql: error: ${path}: ${error.text}\n`);
+			return undefined;
+		}
+	}
+
+	private *script(text: string): Process<number> {
+		return yield* this.lines(text, () => nothing());
+	}
+
+	/** Reads statements from standard input; at a terminal with a prompt. */
+	private *converse(): Process<number> {
+		const { world } = this;
+		if (world.terminal(0) && !this.isQuiet)
+			yield* world.stdout.write(`psql (${this.version})\nType "help" for help.\n\n`);
+		const input = inLines(world.stdin);
+		return yield* this.lines('', () => input.read());
+	}
+
+	private *lines(given: string, more: () => Process<string | undefined>): Process<number> {
+		const { world } = this;
+		const isTerminal = world.terminal(0) !== undefined && given === '';
+		let waiting = '';
+		let unread = given;
+		for (;;) {
+			let end = unread.indexOf('\n');
+			if (end < 0) {
+				if (isTerminal) yield* world.stdout.write(this.prompt(waiting));
+				const chunk = yield* more();
+				if (chunk === undefined) {
+					const last = waiting + unread;
+					if (isTerminal) yield* world.stdout.write('\\q\n');
+					else if (last.trim() !== '' && (yield* this.line(last)) === 'failed' && this.stopsOnError)
+						return SCRIPT_STOPPED;
+					return this.hasGaps ? FAILED : 0;
+				}
+				unread += chunk;
+				end = unread.indexOf('\n');
+				if (end < 0) continue;
+			}
+			const line = unread.slice(0, end);
+			unread = unread.slice(end + 1);
+			if (isTerminal && waiting === '' && /^(exit|quit)\s*;?\s*$/.test(line)) return 0;
+			if (isTerminal && waiting === '' && line.trim() === 'help') {
+				yield* world.stdout.write(
+					'Type SQL statements that end with a semicolon, \\l or \\dt for lists, or \\q to quit.\n'
+				);
+				continue;
+			}
+			const { statements, rest } =
+				line.trimStart().startsWith('\\') && waiting === ''
+					? { statements: [line.trim()], rest: '' }
+					: splitStatements(`${waiting}${line}\n`, 'postgres');
+			for (const statement of statements) {
+				const outcome = yield* this.line(statement);
+				if (outcome === 'quit') return this.hasGaps ? FAILED : 0;
+				if (outcome === 'failed' && this.stopsOnError) return SCRIPT_STOPPED;
+			}
+			waiting = rest.trim() === '' ? '' : rest;
+		}
+	}
+
+	private *line(text: string): Process<Outcome> {
+		return yield* text.startsWith('\\') ? this.command(text.slice(1)) : this.query(text);
+	}
+
+	private prompt(waiting: string): string {
+		const quotes = waiting.replace(/[^']/g, '').length;
+		return `${this.link.target.database}${waiting === '' ? '=' : quotes % 2 === 1 ? "'" : '-'}# `;
+	}
+
+	private *query(text: string): Process<Outcome> {
+		const reply = yield* this.link.ask({ query: text });
+		if (!reply) {
+			yield* this.world.stderr.write('server closed the connection unexpectedly\n');
+			return 'failed';
+		}
+		for (const answer of reply.answers) yield* this.show(answer);
+		if (!reply.error) return 'done';
+		yield* this.complain(reply.error, text);
+		return 'failed';
+	}
+
+	private *show({ columns, rows = [], tag, notice }: Answer): Process<void> {
+		const { stdout, stderr } = this.world;
+		if (notice) {
+			const what = /DATABASE/.test(tag) ? 'database' : notice.kind === 'exists' ? 'relation' : 'table';
+			yield* stderr.write(
+				`NOTICE:  ${what} "${notice.name}" ${notice.kind === 'exists' ? 'already exists' : 'does not exist'}, skipping\n`
+			);
+		}
+		if (columns) {
+			const sheet = {
+				columns: columns.map(({ name, kind }) => ({ name, isRight: kind === 'number' })),
+				rows: rows.map((row) => row.map((cell) => cell ?? ''))
+			};
+			yield* stdout.write(layOut(sheet, this.format));
+		} else if (!this.isQuiet) yield* stdout.write(`${tag}\n`);
+	}
+
+	private *complain({ message, detail, at, isOurs }: Complaint, query: string): Process<void> {
+		if (isOurs) this.hasGaps = true;
+		const lines = [
+			isOurs ? message : `ERROR:  ${message}`,
+			...(at === undefined || isOurs ? [] : pointAt(query, at)),
+			...(detail === undefined ? [] : [`DETAIL:  ${detail}`])
+		];
+		yield* this.world.stderr.write(lines.map((line) => `${line}\n`).join(''));
+	}
+
+	/** A command of psql itself, without its backslash. */
+	private *command(text: string): Process<Outcome> {
+		const { stdout, stderr } = this.world;
+		const [word = '', name = ''] = text.replace(/;$/, '').split(/\s+/);
+		const { target } = this.link;
+		switch (word) {
+			case 'q':
+				return 'quit';
+			case 'x':
+				this.format.isExpanded = !this.format.isExpanded;
+				yield* stdout.write(`Expanded display is ${this.format.isExpanded ? 'on' : 'off'}.\n`);
+				return 'done';
+			case 'c':
+			case 'connect':
+				return yield* this.connect({ ...target, database: name === '' || name === '-' ? target.database : name });
+			case 'conninfo':
+				if (Number.parseInt(this.version) >= 18) break;
+				yield* stdout.write(
+					`You are connected to database "${target.database}" as user "${target.user}" via socket in "/var/run/postgresql" at port "${target.port}".\n`
+				);
+				return 'done';
+			default:
+		}
+		const reply = yield* this.link.ask({ isCatalog: true });
+		const found = reply?.catalog && listing(word.replace(/^(l|du|dt|d)\+$/, '$1+'), name, reply.catalog);
+		if (!found) {
+			const isKnown = word === 'conninfo' || word === 'l+' || OTHER_COMMANDS.test(word);
+			if (isKnown) this.hasGaps = true;
+			const hint = !isKnown && this.world.terminal(0) ? '\nTry \\? for help.' : '';
+			yield* stderr.write(isKnown ? `swarmlab does not simulate \\${word}\n` : `invalid command \\${word}${hint}\n`);
+			return 'failed';
+		}
+		if ('text' in found) {
+			yield* stderr.write(`${found.text}\n`);
+			return found.isError ? 'failed' : 'done';
+		}
+		// Lists have no count below them when they describe one thing.
+		yield* stdout.write(layOut(found, this.format));
+		return 'done';
+	}
+
+	private *connect(target: Target): Process<Outcome> {
+		const link = yield* PostgresLink.open(this.world, target, nothing);
+		if (typeof link === 'string') {
+			yield* this.world.stderr.write(`${link}\n${this.world.terminal(0) ? 'Previous connection kept\n' : ''}`);
+			return 'failed';
+		}
+		this.link.close();
+		this.link = link;
+		if (!this.isQuiet)
+			yield* this.world.stdout.write(
+				`You are now connected to database "${target.database}" as user "${target.user}".\n`
+			);
+		return 'done';
+	}
+}
+
+type Outcome = 'done' | 'failed' | 'quit';
+
+/** So much of a line is shown, and so much right of the mistake. */
+const LINE_MAX = 60;
+const RIGHT_MIN = 10;
+
+/** The line of a mistake, with a mark below it. Source: PostgreSQL's libpq, reportErrorPosition; compared with psql. */
+function pointAt(query: string, at: number): string[] {
+	const before = query.slice(0, at).split('\n');
+	const line = query.split('\n')[before.length - 1]!;
+	const place = before.at(-1)!.length;
+	let [from, to] = [0, line.length];
+	if (to > LINE_MAX) {
+		if (place + RIGHT_MIN < LINE_MAX) to = LINE_MAX;
+		else {
+			to = Math.min(to, place + RIGHT_MIN);
+			from = Math.max(0, to - LINE_MAX);
+		}
+	}
+	const shown = `LINE ${before.length}: ${from > 0 ? '...' : ''}`;
+	const text = `${shown}${line.slice(from, to)}${to < line.length ? '...' : ''}`;
+	return [text, `${' '.repeat(shown.length + place - from)}^`];
+}

@@ -1,0 +1,187 @@
+import type { Files } from '../../sim/files.ts';
+import { noteRefusal } from '../../sim/journey.ts';
+import { limitIn } from '../../sim/limits.ts';
+import type { Connection } from '../../sim/net.ts';
+import type { Process } from '../../sim/process.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { answering } from '../common/databases/wire.ts';
+import { runInitScripts } from '../common/databases/init-scripts.ts';
+import { Store } from '../common/databases/store.ts';
+import { execute, isReading, type Answer, type Client, type Databases } from '../common/sql/database.ts';
+import { SqlError } from '../common/sql/error.ts';
+import { parse } from '../common/sql/parse.ts';
+import { tokensOf } from '../common/sql/tokens.ts';
+import { describeProblem, type Complaint } from './words.ts';
+
+interface Cluster {
+	/** Role → password. All of them are superusers. */
+	roles: Record<string, string>;
+	databases: Databases;
+	/** Nobody has to say a password (POSTGRES_HOST_AUTH_METHOD). */
+	isTrusting: boolean;
+}
+
+/** What psql asks: who it is, and statements. */
+export interface Question {
+	user: string;
+	database: string;
+	/** From the server's own container, where a password isn't needed. */
+	isLocal: boolean;
+	password?: string;
+	query?: string;
+	/** For commands such as \d. */
+	isCatalog?: boolean;
+}
+
+export interface Reply {
+	/** Nobody gets in: FATAL. */
+	refusal?: 'no password' | string;
+	answers: Answer[];
+	error?: Complaint;
+	catalog?: {
+		databases: string[];
+		roles: string[];
+		owner: string;
+		tables: Databases[string];
+		version: string;
+		collation: string;
+	};
+}
+
+/** What the server runs with. */
+export interface PostgresSettings {
+	/** As the server's account sees them. */
+	files: Files;
+	/** PGDATA */
+	directory: string;
+	version: string;
+	/** LANG */
+	locale: string;
+	isAlpine: boolean;
+	/** These only count for an empty volume. */
+	owner: string;
+	password: string;
+	database: string;
+	isTrusting: boolean;
+}
+
+/** Makes the first databases in an empty volume, then answers psql. @returns what its log says about scripts for new databases */
+export function startPostgres(
+	world: ContainerWorld,
+	settings: PostgresSettings
+): { handler: (connection: Connection) => Process<number>; log: string[] } {
+	const { owner, password, database, isTrusting } = settings;
+	const store = new Store<Cluster>(settings.files, settings.directory);
+	const isNew = !store.exists;
+	if (isNew) store.write({ roles: { [owner]: password }, databases: { postgres: {}, [database]: {} }, isTrusting });
+	const answer = (question: Question): Reply => answerOne(question, store, world, settings);
+	const log = isNew
+		? runInitScripts(world, 'postgres', (query) => failure(answer({ user: owner, database, isLocal: true, query })))
+		: [];
+	return { handler: answering(world, (question) => answer(question as Question)), log };
+}
+
+function answerOne(
+	question: Question,
+	store: Store<Cluster>,
+	world: ContainerWorld,
+	settings: PostgresSettings
+): Reply {
+	const cluster = store.read();
+	const { user, database, query } = question;
+	const refusal = refuse(question, cluster);
+	if (refusal?.startsWith('password')) noteRefusal(world.machine.sim, 'refused login');
+	if (refusal !== undefined) return { refusal, answers: [] };
+	if (question.isCatalog) {
+		return {
+			answers: [],
+			catalog: {
+				databases: Object.keys(cluster.databases),
+				roles: Object.keys(cluster.roles),
+				owner: Object.keys(cluster.roles)[0]!,
+				tables: cluster.databases[database]!,
+				version: settings.version,
+				collation: settings.locale
+			}
+		};
+	}
+	if (query === undefined) return { answers: [] };
+	const client: Client = {
+		dialect: 'postgres',
+		isBytewise: settings.isAlpine || /^(C|POSIX)\b/.test(settings.locale),
+		databases: cluster.databases,
+		database,
+		nowMs: world.machine.sim.wallMs,
+		facts: {
+			version: `PostgreSQL ${settings.version} on x86_64-pc-linux-${settings.isAlpine ? 'musl' : 'gnu'}, 64-bit`,
+			current_database: database,
+			current_user: user,
+			session_user: user,
+			user,
+			pg_is_in_recovery: false
+		}
+	};
+	const answers: Answer[] = [];
+	try {
+		const change = newPassword(query);
+		if (change) {
+			if (!Object.hasOwn(cluster.roles, change.role))
+				return { answers, error: { message: `role "${change.role}" does not exist` } };
+			store.write({ ...cluster, roles: { ...cluster.roles, [change.role]: change.password } });
+			return { answers: [{ tag: 'ALTER ROLE' }] };
+		}
+		const statements = parse(query, 'postgres');
+		const outside = statements.find(({ kind }) => /database/.test(kind));
+		if (outside && statements.length > 1) {
+			const what = outside.kind.toUpperCase();
+			return { answers, error: { message: `${what} cannot run inside a transaction block` } };
+		}
+		for (const statement of statements) {
+			if (statement.kind === 'drop database' && statement.name === database)
+				return { answers, error: { message: 'cannot drop the currently open database' } };
+			answers.push(execute(statement, client));
+		}
+		if (!statements.every(isReading)) store.write(cluster);
+	} catch (error) {
+		const limit = limitIn(error);
+		if (limit) return { answers, error: { message: limit.message, isOurs: true } };
+		if (!(error instanceof SqlError)) throw error;
+		// Several statements are one transaction. Numbers that were given out stay so.
+		const before = store.read();
+		for (const [name, table] of Object.entries(before.databases[database] ?? {}))
+			table.next = Math.max(table.next, cluster.databases[database]?.[name]?.next ?? 0);
+		store.write(before);
+		return {
+			answers,
+			error: { ...describeProblem(error.problem), ...(error.at === undefined ? {} : { at: error.at }) }
+		};
+	}
+	return { answers };
+}
+
+/** ALTER USER app WITH PASSWORD 'new' */
+function newPassword(query: string): { role: string; password: string } | undefined {
+	if (!/^\s*alter\s+(user|role)\s/i.test(query)) return undefined;
+	const [role, ...rest] = tokensOf(query, 'postgres').slice(2, -1);
+	const shape = rest.map(({ kind, text }) => (kind === 'string' ? '?' : text)).join(' ');
+	if (!role || !/^(with )?(encrypted )?password \?( ;)?$/.test(shape)) return undefined;
+	return { role: role.text, password: rest.find(({ kind }) => kind === 'string')!.text };
+}
+
+function refuse(
+	{ user, password, database, isLocal }: Question,
+	{ roles, databases, isTrusting }: Cluster
+): string | undefined {
+	if (!isLocal && !isTrusting) {
+		if (password === undefined) return 'no password';
+		if (!Object.hasOwn(roles, user) || roles[user] !== password)
+			return `password authentication failed for user "${user}"`;
+	}
+	if (!Object.hasOwn(roles, user)) return `role "${user}" does not exist`;
+	return Object.hasOwn(databases, database) ? undefined : `database "${database}" does not exist`;
+}
+
+/** What the log says if a statement of an initial script fails. */
+function failure({ error }: Reply): string | undefined {
+	return error && (error.isOurs ? error.message : `ERROR:  ${error.message}`);
+}

@@ -1,0 +1,196 @@
+import { FileError, type Files } from '../../sim/files.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import { noteIgnored, noteReadOnly, unknownVariables } from '../common/ignored.ts';
+import { Options } from '../common/databases/options.ts';
+import {
+	orRefuse,
+	portOf,
+	prepareDirectory,
+	readSettings,
+	Refusal,
+	useMegabytes,
+	type DatabaseServer,
+	type OpenDatabase,
+	type Startup
+} from '../common/databases/startup.ts';
+import { startPostgres } from './server.ts';
+
+const PORT = 5432;
+const HOME = '/var/lib/postgresql';
+/** All processes of an idle PostgreSQL 15 together, with the shared memory that they've touched. */
+const MEMORY_MB = 15;
+const SETTINGS = ['POSTGRES_PASSWORD', 'POSTGRES_USER', 'POSTGRES_DB'];
+const BITNAMI = ['POSTGRESQL_PASSWORD', 'POSTGRESQL_USERNAME', 'POSTGRESQL_DATABASE'];
+const KNOWN_BITNAMI = /^POSTGRES(QL)?_(PASSWORD|USER|USERNAME|DB|DATABASE)(_FILE)?$/;
+
+/** Source: PostgreSQL 15, and docker-entrypoint.sh of docker-library/postgres. */
+export const postgresServer: DatabaseServer = {
+	versionLine: ({ version }) => `postgres (PostgreSQL) ${version}`,
+	open,
+	second: (startup) =>
+		new Refusal(
+			startup.world.machine.files.user.uid === 0
+				? [
+						'"root" execution of the PostgreSQL server is not permitted.',
+						'The server must be started under an unprivileged user ID to prevent',
+						'possible system security compromise.  See the documentation for',
+						'more information on how to properly start the server.'
+					]
+				: [logLine(startup, 'FATAL', 'lock file "postmaster.pid" already exists')]
+		)
+};
+
+function* open(startup: Startup): Process<OpenDatabase> {
+	const { world, version, isOfficial } = startup;
+	const settings = readSettings(world, world.machine.files, isOfficial ? SETTINGS : [...SETTINGS, ...BITNAMI]);
+	const directory = directoryOf(startup);
+	const files = prepareDirectory(world, directory, 'postgres');
+	const port = readOptions(startup);
+	const password = settings.get('POSTGRES_PASSWORD') ?? settings.get('POSTGRESQL_PASSWORD');
+	const isTrusting = world.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust';
+	const isNew = !files.exists(`${directory}/PG_VERSION`);
+	if (isNew && isOfficial) {
+		if (password === undefined && !isTrusting) throw new Refusal(NO_PASSWORD);
+		refuseOldPlaces(startup, files, directory);
+	}
+	if (isNew) initdb(startup, files, directory);
+	else {
+		yield* world.stdout.write(
+			'\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n'
+		);
+		checkData(startup, files, directory);
+	}
+	useMegabytes(startup, MEMORY_MB);
+	yield* sleep(startup.startsMs);
+	const owner = settings.get('POSTGRES_USER') ?? settings.get('POSTGRESQL_USERNAME') ?? 'postgres';
+	const { handler, log } = startPostgres(world, {
+		files,
+		directory,
+		version,
+		isAlpine: startup.isAlpine,
+		locale: world.env.get('LANG') ?? 'en_US.utf8',
+		owner,
+		password: password ?? '',
+		database: settings.get('POSTGRES_DB') ?? settings.get('POSTGRESQL_DATABASE') ?? owner,
+		isTrusting
+	});
+	if (isNew) log.push('', 'PostgreSQL init process complete; ready for start up.', '');
+	for (const line of log) yield* world.stdout.write(`${line}\n`);
+	const say = (text: string): Process<void> => world.stderr.write(`${logLine(startup, 'LOG', text)}\n`);
+	return {
+		ports: [port],
+		handler,
+		ready: () => say('database system is ready to accept connections'),
+		*stop(signal) {
+			yield* say(
+				`received ${signal === 'SIGINT' ? 'fast' : signal === 'SIGQUIT' ? 'immediate' : 'smart'} shutdown request`
+			);
+			yield* say('database system is shut down');
+		}
+	};
+}
+
+const NO_PASSWORD = [
+	'Error: Database is uninitialized and superuser password is not specified.',
+	'       You must specify POSTGRES_PASSWORD to a non-empty value for the',
+	'       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".',
+	'',
+	'       You may also use "POSTGRES_HOST_AUTH_METHOD=trust" to allow all',
+	'       connections without a password. This is *not* recommended.'
+];
+
+function logLine({ world }: Startup, level: string, text: string): string {
+	const time = new Date(world.machine.sim.wallMs).toISOString().replace('T', ' ').replace('Z', ' UTC');
+	return `${time} [1] ${level}:  ${text}`;
+}
+
+/** '15' of 15.19, '9.6' of 9.6.24 */
+function majorOf(version: string): string {
+	return version.split('.', Number.parseInt(version) < 10 ? 2 : 1).join('.');
+}
+
+function directoryOf({ world, directory }: Startup): string {
+	return world.env.get('PGDATA') || directory;
+}
+
+/** @returns its port */
+function readOptions({ world, isOfficial }: Startup): number {
+	// --name=value is another way to write -c name=value.
+	const words = world.argv.map((word) => word.replace(/^--(?=.)/, '-c'));
+	const options = new Options(words, { short: 'B:c:d:D:eEFh:ik:lN:p:sS:', long: {} });
+	const given = options.given.map(({ letter, value }) => (letter === 'c' ? value : `-${letter}=${value}`));
+	const port = given.map((text) => /^(?:port|-p)=(.*)/.exec(text)?.[1]).findLast((value) => value !== undefined);
+	const ignored = given.filter((text) => !/^(port=|-p=|-i=|(listen_addresses|-h)='?(\*|0\.0\.0\.0))/.test(text));
+	const names = ignored.map((text) => text.split('=')[0]!);
+	noteIgnored(world, "PostgreSQL's option", options.unknown === undefined ? names : [...names, options.unknown]);
+	const variables = isOfficial
+		? unknownVariables(world, /^POSTGRES_INITDB_/, /^$/)
+		: unknownVariables(world, /^(POSTGRES(QL)?|REPMGR)_/, KNOWN_BITNAMI);
+	if (!/^(|trust|md5|password|scram-sha-256)$/.test(world.env.get('POSTGRES_HOST_AUTH_METHOD') ?? ''))
+		variables.push('POSTGRES_HOST_AUTH_METHOD');
+	noteIgnored(world, "PostgreSQL's variable", variables);
+	noteReadOnly(world, 'PostgreSQL', ['/run/postgresql']);
+	return portOf(port ?? world.env.get('PGPORT'), PORT);
+}
+
+/** Since version 18, each major version has its own directory, and the image looks for data in the other places. */
+function refuseOldPlaces({ version }: Startup, files: Files, directory: string): void {
+	if (directory !== `${HOME}/${majorOf(version)}/docker`) return;
+	const places = [HOME, `${HOME}/data`, ...files.list(HOME).map((name) => `${HOME}/${name}/docker`)];
+	const old = places.filter((place) => files.exists(`${place}/PG_VERSION`));
+	if (old.length === 0 && files.mountTable().some(([path]) => path === `${HOME}/data`))
+		old.push(`${HOME}/data (unused mount/volume)`);
+	if (old.length === 0) return;
+	throw new Refusal([
+		'Error: in 18+, these Docker images are configured to store database data in a',
+		'       format which is compatible with "pg_ctlcluster" (specifically, using',
+		'       major-version-specific directory names).  This better reflects how',
+		'       PostgreSQL itself works, and how upgrades are to be performed.',
+		'',
+		'       Counter to that, there appears to be PostgreSQL data in:',
+		`         ${old.join(' ')}`,
+		'',
+		'       This is usually the result of upgrading the Docker image without',
+		'       upgrading the underlying database using "pg_upgrade" (which requires both',
+		'       versions).',
+		'',
+		'       The suggested container configuration for 18+ is to place a single mount',
+		'       at /var/lib/postgresql which will then place PostgreSQL data in a',
+		'       subdirectory, allowing usage of "pg_upgrade --link" without mount point',
+		'       boundary issues.'
+	]);
+}
+
+function initdb({ version, isOfficial }: Startup, files: Files, directory: string): void {
+	if (isOfficial && files.may(directory, 'read') && files.list(directory).length > 0)
+		throw new Refusal([
+			`initdb: error: directory "${directory}" exists but is not empty`,
+			`initdb: hint: If you want to create a new database system, either remove or empty the directory "${directory}" or run initdb with an argument other than "${directory}".`
+		]);
+	orRefuse(
+		() => files.chmod(directory, 0o700),
+		({ text }) => new Refusal([`initdb: error: could not change permissions of directory "${directory}": ${text}`])
+	);
+	files.write(`${directory}/PG_VERSION`, `${majorOf(version)}\n`, 0o600);
+}
+
+function checkData(startup: Startup, files: Files, directory: string): void {
+	const fatal = (text: string, level: string, more: string): Refusal =>
+		new Refusal([logLine(startup, 'FATAL', text), logLine(startup, level, more)]);
+	if (files.stat(directory).uid !== files.user.uid)
+		throw fatal(
+			`data directory "${directory}" has wrong ownership`,
+			'HINT',
+			'The server must be started by the user that owns the data directory.'
+		);
+	const made = majorOf(files.read(`${directory}/PG_VERSION`).trim());
+	if (made !== majorOf(startup.version))
+		throw fatal(
+			'database files are incompatible with server',
+			'DETAIL',
+			`The data directory was initialized by PostgreSQL version ${made}, which is not compatible with this version ${startup.version}.`
+		);
+	if (!files.may(directory, 'write')) throw new FileError('EROFS', directory);
+	const configs = ['postgresql.conf', 'pg_hba.conf'].filter((name) => files.exists(`${directory}/${name}`));
+	noteIgnored(startup.world, "PostgreSQL's file", configs);
+}

@@ -1,0 +1,239 @@
+import { isOlder } from '../../era/api-version.ts';
+import { SHORT_MONTHS } from '../../sim/calendar.ts';
+import { FileError } from '../../sim/files.ts';
+import { noteRefusal } from '../../sim/journey.ts';
+import { grown } from '../../sim/limits.ts';
+import type { Connection } from '../../sim/net.ts';
+import { park, Signal, WaitQueue, type Process } from '../../sim/process.ts';
+import type { Sim } from '../../sim/sim.ts';
+import { inLines } from '../../sim/stream.ts';
+import { twoDigits } from '../../formats/http/server.ts';
+import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { filesOfAccount, handOver } from '../common/service-account.ts';
+import { createDatabase, type Database, type Reply, type Session } from './commands.ts';
+import { noteSettings, readConfig } from './config.ts';
+import { encodeReply, parseCommand } from './protocol.ts';
+import { formatOf, Snapshot } from './snapshot.ts';
+
+/** An empty Redis 8.8. */
+const MEMORY_BYTES = 3_200_000;
+/** Options with which it does something else and ends. */
+const OTHER_JOBS = /^(-h|--help|--test-memory|--check-system|--sentinel|-)$/;
+
+/** '1:M 16 Jun 2025 09:00:00.000 * '; C while it reads its configuration, M afterwards. The year came with Redis 5. */
+function logLine(version: string, ms: number, role: string, level: string, text: string): string {
+	const at = new Date(ms);
+	const time = [at.getUTCHours(), at.getUTCMinutes(), at.getUTCSeconds()].map(twoDigits).join(':');
+	const millis = String(at.getUTCMilliseconds()).padStart(3, '0');
+	const year = isOlder(version, '5') ? '' : ` ${at.getUTCFullYear()}`;
+	return `1:${role} ${twoDigits(at.getUTCDate())} ${SHORT_MONTHS[at.getUTCMonth()]}${year} ${time}.${millis} ${level} ${text}\n`;
+}
+
+/** Source of the log: redis-server 8.8, and published logs of 3.2 and 6.0. */
+export function* runRedis(world: ContainerWorld): Process<number> {
+	const { sim } = world.machine;
+	const version = world.env.get('REDIS_VERSION') ?? '8.0.2';
+	const first = world.argv[1] ?? '';
+	if (first === '-v' || first === '--version') {
+		yield* world.stdout.write(`Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`);
+		return 0;
+	}
+	if (OTHER_JOBS.test(first) || world.argv.includes('--sentinel')) {
+		yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
+		return 1;
+	}
+	const files = world.memory.has(AS_REDIS) ? filesOfAccount(world.machine.files, 'redis') : world.machine.files;
+	const log = (level: string, text: string, role = 'M'): Process<void> =>
+		world.stdout.write(logLine(version, sim.wallMs, role, level, text));
+	let config: Map<string, string>;
+	try {
+		config = readConfig(world, files);
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		yield* log('#', `Fatal error, can't open config file '${error.path}': ${error.text}`, 'C');
+		return 1;
+	}
+	if (!files.isDirectory(config.get('dir')!)) {
+		const what = `>>> 'dir "${config.get('dir')}"'\nNo such file or directory`;
+		yield* world.stderr.write(`\n*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\n${what}\n`);
+		return 1;
+	}
+	noteSettings(world, config);
+	world.useMemory(MEMORY_BYTES);
+	const isConfigured = world.argv.length > 1;
+	const isRedis3 = isOlder(version, '4');
+	const isBefore7 = isOlder(version, '7');
+	const notice = isBefore7 ? '#' : '*';
+	if (!isRedis3) {
+		yield* log(notice, 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo', 'C');
+		yield* log(notice, `Redis version=${version}, bits=64, commit=00000000, modified=0, pid=1, just started`, 'C');
+		if (isConfigured) yield* log(notice, 'Configuration loaded', 'C');
+	}
+	if (!isConfigured)
+		yield* log(
+			'#',
+			'Warning: no config file specified, using the default config. In order to specify a config file use redis-server /path/to/redis.conf',
+			'C'
+		);
+	const port = Number(config.get('port'));
+	const snapshot = new Snapshot(files, config, formatOf(world.argv[0]!.includes('valkey') ? '7.2' : version));
+	const loaded = snapshot.load();
+	if (typeof loaded === 'number') {
+		yield* log('#', `Can't handle RDB format version ${loaded}`);
+		yield* snapshot.hasLog
+			? log('#', 'Error reading the RDB base file appendonly.aof.1.base.rdb, AOF loading aborted')
+			: log('#', 'Fatal error loading the DB: Invalid argument. Exiting.');
+		return 1;
+	}
+	const noLog = snapshot.hasLog && !loaded ? failureOf(() => snapshot.append({})) : undefined;
+	if (noLog !== undefined) {
+		yield* log('#', `Can't open or create append-only dir ${config.get('appenddirname')}: ${noLog}`);
+		return 1;
+	}
+	/** Why the last snapshot couldn't be written. */
+	let saveFailure: string | undefined;
+	const logFailure = (): Process<void> =>
+		log(
+			'#',
+			`Failed opening the temp RDB file temp-1.rdb (in server root dir ${config.get('dir')}) for saving: ${saveFailure}`
+		);
+	const stopping = new WaitQueue();
+	const changed = new WaitQueue();
+	let lastSaveMs = sim.wallMs;
+	let isShutDown: boolean | undefined;
+	const database = createDatabase(
+		{
+			version,
+			config,
+			startedMs: sim.wallMs,
+			nowMs: () => sim.wallMs,
+			lastSaveMs: () => lastSaveMs,
+			save,
+			onSet: (name, value) => noteSettings(world, [[name, value]]),
+			shutDown: (isSaving) => {
+				isShutDown = isSaving;
+				stopping.notifyAll();
+				changed.notifyAll();
+			}
+		},
+		loaded
+	);
+	try {
+		world.listen(port, (connection) =>
+			serve(connection, database, config, { sim, changed }, () => {
+				if (snapshot.hasLog) failureOf(() => snapshot.append(database.keys));
+				changed.notifyAll();
+			})
+		);
+	} catch (error) {
+		if (!(error instanceof ListenError)) throw error;
+		yield* log('#', `Warning: Could not create server TCP listening socket *:${port}: bind: ${error.text}`);
+		yield* log('#', `Failed listening on port ${port} (tcp), aborting.`);
+		return 1;
+	}
+	if (!isRedis3) yield* log('*', `Running mode=standalone, port=${port}.`);
+	yield* log(notice, isRedis3 ? `Server started, Redis version ${version}` : 'Server initialized');
+	if (loaded) {
+		const count = Object.values(loaded).reduce((sum, entries) => sum + Object.keys(entries).length, 0);
+		if (!isBefore7) yield* log('*', `Done loading RDB, keys loaded: ${count}, keys expired: 0.`);
+		yield* log('*', 'DB loaded from disk: 0.000 seconds');
+	}
+	if (isRedis3) yield* log('*', `The server is now ready to accept connections on port ${port}`);
+	else yield* log('*', `Ready to accept connections${isBefore7 ? '' : ' tcp'}`);
+	try {
+		while (isShutDown === undefined) {
+			const due = snapshot.dueMs(database.changes, lastSaveMs);
+			if (due !== undefined && due <= sim.wallMs) {
+				yield* save() ? log('*', 'Background saving terminated with success') : logFailure();
+			} else yield* park(changed, due === undefined ? undefined : due - sim.wallMs);
+		}
+	} catch (error) {
+		if (!(error instanceof Signal)) throw error;
+		yield* world.stdout.write(
+			`1:signal-handler (${Math.trunc(sim.wallMs / 1000)}) Received ${error.signal} scheduling shutdown...\n`
+		);
+	}
+	yield* log('*', 'User requested shutdown...');
+	if (isShutDown ?? snapshot.savesAtEnd) {
+		yield* log('*', 'Saving the final RDB snapshot before exiting.');
+		if (!save()) {
+			yield* logFailure();
+			yield* log('#', "Error trying to save the DB, can't exit.");
+			for (;;) yield* world.signal();
+		}
+		yield* log('*', 'DB saved on disk');
+	}
+	yield* log('#', 'Redis is now ready to exit, bye bye...');
+	return 0;
+
+	function save(): boolean {
+		saveFailure = failureOf(() => snapshot.save(database.keys));
+		if (saveFailure !== undefined)
+			sim.notes.tell(
+				"Swarmlab's Redis still takes writes after a snapshot has failed. The real one then refuses them with MISCONF."
+			);
+		database.changes = 0;
+		lastSaveMs = sim.wallMs;
+		return saveFailure === undefined;
+	}
+}
+
+/** In a container's memory: the entrypoint has given up root. */
+const AS_REDIS = 'redis account';
+
+/** What the entrypoint does before it starts the server. A directory that it can't hand over stays as it is. */
+export function switchToAccount({ machine: { files }, cwd, memory }: ContainerWorld): void {
+	memory.set(AS_REDIS, true);
+	failureOf(() => handOver(files, cwd, filesOfAccount(files, 'redis').user));
+}
+
+/** @returns the system's words if a file can't be used */
+function failureOf(act: () => void): string | undefined {
+	try {
+		act();
+		return undefined;
+	} catch (error) {
+		if (error instanceof FileError) return error.text;
+		throw error;
+	}
+}
+
+/** One connection of a client: arrays of bulk strings, or words on a line (telnet, nc). */
+function* serve(
+	connection: Connection,
+	database: Database,
+	config: ReadonlyMap<string, string>,
+	{ sim, changed }: { sim: Sim; changed: WaitQueue },
+	onChange: () => void
+): Process {
+	const session: Session = { database: 0, isKnown: config.get('requirepass') === '' };
+	const input = inLines(connection);
+	let buffer = '';
+	for (;;) {
+		const parsed = parseCommand(buffer);
+		if (!parsed) {
+			const chunk = yield* input.read();
+			if (chunk === undefined) return 0;
+			buffer = grown(buffer, chunk);
+			continue;
+		}
+		buffer = buffer.slice(parsed.length);
+		if (parsed.words.length === 0) continue;
+		if (parsed.words[0]?.toUpperCase() === 'QUIT') {
+			yield* connection.write('+OK\r\n');
+			return 0;
+		}
+		const seconds = parsed.words[0]!.toUpperCase() === 'BLMOVE' ? Number(parsed.words[5]) : NaN;
+		const deadline = seconds === 0 ? Infinity : sim.now + Math.ceil(seconds * 1000);
+		let before = database.changes;
+		let reply: Reply = database.run(parsed.words, session);
+		while (sim.now < deadline && reply.type === 'bulk' && reply.text === undefined) {
+			yield* park(changed, deadline === Infinity ? undefined : deadline - sim.now);
+			before = database.changes;
+			reply = database.run(parsed.words, session);
+		}
+		if (reply.type === 'error' && /^(NOAUTH|WRONGPASS)/.test(reply.text)) noteRefusal(sim, 'refused login');
+		if (database.changes !== before) onChange();
+		yield* connection.write(encodeReply(reply));
+	}
+}

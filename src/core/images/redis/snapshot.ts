@@ -1,0 +1,84 @@
+import { isOlder } from '../../era/api-version.ts';
+import { joinPath, type Files } from '../../sim/files.ts';
+import type { Keys } from './commands.ts';
+
+/** The first version that writes each format of the snapshot, newest first. Valkey 8 has that of Redis 7.2. */
+const FORMATS: readonly (readonly [version: string, format: number])[] = [
+	['8.8', 14],
+	['8.6', 13],
+	['7.4', 12],
+	['7.2', 11],
+	['7.0', 10],
+	['5.0', 9],
+	['4.0', 8]
+];
+
+export function formatOf(version: string): number {
+	return FORMATS.find(([since]) => !isOlder(version, since))?.[1] ?? 7;
+}
+
+/**
+ * What survives a container: the snapshot that is written now and then and at the end, and with `appendonly yes` a file
+ * that is written with every change. Their content is our own.
+ */
+export class Snapshot {
+	constructor(
+		private readonly files: Files,
+		private readonly config: ReadonlyMap<string, string>,
+		private readonly format: number
+	) {}
+
+	get hasLog(): boolean {
+		return this.config.get('appendonly') === 'yes';
+	}
+
+	get savesAtEnd(): boolean {
+		return this.config.get('save') !== '';
+	}
+
+	/**
+	 * As the real one, it ignores the snapshot where it keeps the other file.
+	 * @returns the number of the file's format if that's too new
+	 */
+	load(): Keys | number | undefined {
+		const path = this.hasLog ? this.logPath : this.path;
+		if (!this.files.exists(path)) return undefined;
+		try {
+			const text = this.files.read(path);
+			const format = Number(/^REDIS(\d*)/.exec(text)?.[1]);
+			return format > this.format ? format : (JSON.parse(text.replace(/^REDIS\d*\n/, '')) as Keys);
+		} catch {
+			return undefined;
+		}
+	}
+
+	save(keys: Keys): void {
+		this.write(this.path, keys);
+	}
+
+	append(keys: Keys): void {
+		this.write(this.logPath, keys);
+	}
+
+	/** When the next snapshot is due: `save 300 100` is 300 seconds after the last one, once there are 100 changes. */
+	dueMs(changes: number, lastSaveMs: number): number | undefined {
+		const numbers = (this.config.get('save') ?? '').split(' ').map(Number);
+		const due: number[] = [];
+		for (let i = 0; i + 1 < numbers.length; i += 2)
+			if (changes >= numbers[i + 1]!) due.push(lastSaveMs + numbers[i]! * 1000);
+		return due.length === 0 ? undefined : Math.min(...due);
+	}
+
+	private get path(): string {
+		return joinPath(this.config.get('dir')!, this.config.get('dbfilename')!);
+	}
+
+	private get logPath(): string {
+		return joinPath(this.config.get('dir')!, `${this.config.get('appenddirname')}/appendonly.aof`);
+	}
+
+	private write(path: string, keys: Keys): void {
+		this.files.mkdir(path.slice(0, path.lastIndexOf('/')), { parents: true });
+		this.files.write(path, `REDIS${String(this.format).padStart(4, '0')}\n${JSON.stringify(keys)}\n`);
+	}
+}

@@ -1,0 +1,44 @@
+import type { ImageSource } from '../../engine/images/source.ts';
+import { lateProgram } from '../../engine/runtime/late-program.ts';
+import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import { registryCode } from './late.ts';
+
+/** What the image's own configuration sets. Version 3 also allows deleting. */
+const config = (isOld: boolean): string => `version: 0.1
+log:
+  fields:
+    service: registry
+storage:
+${isOld ? '' : '  delete:\n    enabled: true\n'}  cache:
+    blobdescriptor: inmemory
+  filesystem:
+    rootdirectory: /var/lib/registry
+http:
+  addr: :5000
+  headers:
+    X-Content-Type-Options: [nosniff]
+`;
+
+const entrypoint: ContainerProgram = {
+	name: 'entrypoint.sh',
+	handles: [],
+	main(world) {
+		const words = world.argv.slice(1);
+		const first = words[0] ?? '';
+		if (/\.ya?ml$/.test(first)) return world.exec(['registry', 'serve', ...words]);
+		return world.exec(/^(serve$|garbage-collect$|help$|-)/.test(first) ? ['registry', ...words] : words);
+	}
+};
+
+export function registryImage(name: string, image: ImageSource): ImageSource | undefined {
+	if (name !== 'registry') return undefined;
+	const version = image.content;
+	const registry = lateProgram({ name, handles: ['SIGTERM', 'SIGINT'] }, registryCode, (code, world) =>
+		code.runRegistry(world, version)
+	);
+	return {
+		...image,
+		programs: { 'entrypoint.sh': entrypoint, registry },
+		files: { [image.config.cmd![0]!]: config(version.startsWith('2')) }
+	};
+}

@@ -1,0 +1,57 @@
+import { byteLength } from '../../sim/files.ts';
+import { goQuote } from '../../sim/go-quote.ts';
+import type { Process } from '../../sim/process.ts';
+import { rfc3339Nano } from '../../sim/sim.ts';
+import { logDate, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { Settings } from './settings.ts';
+
+const LEVELS = ['fatal', 'error', 'warning', 'info'] as const;
+
+/** The registry's messages go to stderr, and one more line for each request to stdout. */
+export class RegistryLog {
+	private readonly shownLevels: number;
+
+	constructor(
+		private readonly world: ContainerWorld,
+		private readonly settings: Settings,
+		/** What follows each message that isn't about a request. */
+		private readonly own: Readonly<Record<string, string>>
+	) {
+		const level = settings.get('log.level');
+		this.shownLevels = level === 'error' ? 2 : level === 'warn' ? 3 : LEVELS.length;
+	}
+
+	*write(level: (typeof LEVELS)[number], message: string, fields = this.own): Process<void> {
+		if (LEVELS.indexOf(level) >= this.shownLevels) return;
+		const all = { time: rfc3339Nano(this.world.machine.sim.wallMs), level, msg: message, ...fields };
+		const pairs = Object.entries(all).map(
+			([key, value]) => `${key}=${/^[\w./@^+-]+$/.test(value) ? value : goQuote(value)}`
+		);
+		yield* this.world.stderr.write(`${pairs.join(' ')}\n`);
+	}
+
+	*request(remote: string, { method, target, version, headers }: HttpRequest, response: HttpResponse): Process<void> {
+		// Go's server refuses these before the registry sees them.
+		if (!version.startsWith('HTTP/')) return;
+		const { status, body } = response;
+		const agent = headers.get('user-agent') ?? '';
+		const fields = {
+			'http.request.host': headers.get('host') ?? '',
+			'http.request.method': method,
+			'http.request.remoteaddr': remote,
+			'http.request.uri': target,
+			'http.request.useragent': agent,
+			'http.response.status': String(status),
+			'http.response.written': String(byteLength(body))
+		};
+		const [, code, message = ''] = /^\{"errors":\[\{"code":"(\w+)","message":"([^"]*)/.exec(body) ?? [];
+		const error = code && { 'err.code': code.toLowerCase().replaceAll('_', ' '), 'err.message': message };
+		if (error && status !== 401) yield* this.write('error', 'response completed with error', { ...error, ...fields });
+		else if (!error && target !== '/') yield* this.write('info', 'response completed', fields);
+		if (this.settings.get('log.accesslog.disabled') === 'true') return;
+		const when = logDate(this.world.machine.sim.wallMs);
+		const line = `${remote} - - [${when}] "${method} ${target} ${version}" ${status} ${byteLength(body)} "" ${goQuote(agent)}`;
+		yield* this.world.stdout.write(`${line}\n`);
+	}
+}

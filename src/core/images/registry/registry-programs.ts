@@ -1,0 +1,2 @@
+export { RegistrySession } from '../../engine/registry/session.ts';
+export { runRegistry } from './server.ts';

@@ -1,0 +1,73 @@
+import { load } from 'js-yaml';
+import { absolutePath, FileError } from '../../sim/files.ts';
+import { needMemory, nest } from '../../sim/limits.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+
+/** By their paths, in lower case: 'http.tls.key' */
+export type Settings = ReadonlyMap<string, string>;
+
+/** The registry can't start with this configuration. */
+export class SettingsError extends Error {
+	override name = 'SettingsError';
+}
+
+const SECTIONS =
+	/^(version|log|loglevel|storage|auth|middleware|reporting|http|notifications|redis|health|catalog|proxy|compatibility|validation|policy)(\.|$)/;
+/** Those that we follow, and those that change nothing that can be seen here. */
+const SIMULATED =
+	/^(version$|log\.(level$|fields|accesslog\.disabled$)|health\.storagedriver|storage\.(cache|delete|filesystem|maintenance\.uploadpurging)|auth\.htpasswd|http\.(addr|secret|headers\..*|http2\..*|tls\.(certificate|key))$)/;
+
+/**
+ * The configuration file, and the variables that override it: REGISTRY_HTTP_ADDR is http.addr.
+ * Source: distribution configuration/parser.go. @throws SettingsError
+ */
+export function readSettings(world: ContainerWorld, path: string): Settings {
+	const settings = new Map<string, string>();
+	const put = (key: string, value: unknown): void => {
+		// Aliases can make a short file very large.
+		needMemory(1000 * settings.size);
+		if (typeof value !== 'object' || value === null || Array.isArray(value)) settings.set(key, textOf(value));
+		else
+			for (const [name, inner] of Object.entries(value))
+				nest(() => put(`${key}${key && '.'}${name.toLowerCase()}`, inner));
+	};
+	put('', parsed(world, path));
+	if (settings.get('version') !== '0.1')
+		throw new SettingsError(`error parsing ${path}: unsupported version: "${settings.get('version') ?? ''}"`);
+	for (const [name, value] of world.env) {
+		const key = name.slice('REGISTRY_'.length).toLowerCase().replaceAll('_', '.');
+		if (!name.startsWith('REGISTRY_') || key === 'version') continue;
+		// These choose a kind: REGISTRY_AUTH=htpasswd
+		if (key === 'auth' || key === 'storage') settings.set(`${key}.${value}`, '');
+		else settings.set(key, value);
+	}
+	for (const key of settings.keys())
+		if (SECTIONS.test(key) && !SIMULATED.test(key))
+			world.machine.sim.notes.ignored(
+				`the registry's setting ${key
+					.split('.')
+					.slice(0, key.startsWith('http.tls') ? 3 : 2)
+					.join('.')}`
+			);
+	return settings;
+}
+
+function parsed({ machine, cwd }: ContainerWorld, path: string): unknown {
+	let text: string;
+	try {
+		text = machine.files.read(absolutePath(cwd, path));
+	} catch (error) {
+		throw error instanceof FileError ? new SettingsError(`open ${path}: ${error.text.toLowerCase()}`) : error;
+	}
+	try {
+		return text.trim() === '' ? {} : load(text);
+	} catch (error) {
+		const [why] = String(error instanceof Error ? error.message : error).split('\n');
+		throw new SettingsError(`error parsing ${path}: yaml: ${why!}`);
+	}
+}
+
+function textOf(value: unknown): string {
+	const items: readonly unknown[] = Array.isArray(value) ? value : [value];
+	return items.filter((item) => ['string', 'number', 'boolean'].includes(typeof item)).join(', ');
+}

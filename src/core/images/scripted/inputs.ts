@@ -1,0 +1,117 @@
+import { FileError, joinPath } from '../../sim/files.ts';
+import { askHttp, dial } from '../../sim/http-client.ts';
+import { NetError, type Connection } from '../../sim/net.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { within } from '../common/within.ts';
+import type { ScriptedCall, ScriptedFile, ScriptedInput, ScriptedSetting } from './scripted-image.ts';
+
+/** What the placeholders of a text stand for. */
+export type Values = Map<string, string>;
+
+type Outcome = { value: string } | { error: string };
+
+const ADDRESS = /^(http:\/\/)?([^\s:/]+)(?::(\d+))?(\/\S*)?$/;
+const HTTP_PORT = 80;
+const FIRST_ERROR_STATUS = 400;
+
+const NET_ERRORS: Readonly<Record<NetError['kind'], string>> = {
+	refused: 'connection refused',
+	reset: 'connection reset by peer',
+	timeout: 'timed out',
+	unreachable: 'no route to host',
+	'no network': 'network is unreachable',
+	'unknown host': 'no such host'
+};
+
+/** Replaces the placeholders that have a value, and leaves all other braces alone. */
+export function fill(text: string, values: ReadonlyMap<string, string>): string {
+	return text.replace(/\{([\w.-]+)\}/g, (whole, name: string) => values.get(name) ?? whole);
+}
+
+/**
+ * Gets settings, files and the answers of calls, one after the other, and adds them to `values`.
+ * @returns the first one that's required and missing, after its line has been logged
+ */
+export function* gather<Input extends ScriptedSetting | ScriptedFile | ScriptedCall>(
+	world: ContainerWorld,
+	inputs: readonly Input[],
+	values: Values
+): Process<Input | undefined> {
+	for (const input of inputs) {
+		const outcome = yield* get(world, input, values);
+		const value = 'value' in outcome ? outcome.value : input.default;
+		if (value !== undefined) values.set(input.name, value);
+		else {
+			yield* complain(world, input, outcome, values);
+			return input;
+		}
+	}
+	return undefined;
+}
+
+function* complain(world: ContainerWorld, input: ScriptedInput, outcome: Outcome, values: Values): Process<void> {
+	if ('error' in outcome) values.set('error', outcome.error);
+	if (input.says !== '') yield* world.stderr.write(`${fill(input.says, new Map(values).set('name', input.name))}\n`);
+}
+
+function* get(
+	world: ContainerWorld,
+	input: ScriptedSetting | ScriptedFile | ScriptedCall,
+	values: Values
+): Process<Outcome> {
+	if ('hasFileForm' in input) return readSetting(world, input);
+	if ('path' in input) return readFile(world, fill(input.path, values));
+	for (let tries = 1; ; tries++) {
+		const outcome = yield* call(world, fill(input.to, values), input.timeoutMs);
+		if ('value' in outcome || tries === input.tries) return outcome;
+		yield* complain(world, input, outcome, values);
+		yield* sleep(input.everyMs);
+	}
+}
+
+/** As the official images do it: an empty variable is none, and a file's last newlines don't count. */
+function readSetting(world: ContainerWorld, { name, hasFileForm }: ScriptedSetting): Outcome {
+	const value = world.env.get(name);
+	if (value) return { value };
+	const path = hasFileForm && world.env.get(`${name}_FILE`);
+	if (!path) return { error: 'not set' };
+	const outcome = readFile(world, path);
+	return 'value' in outcome ? { value: outcome.value.replace(/[\r\n]+$/, '') } : outcome;
+}
+
+function readFile({ machine, cwd }: ContainerWorld, path: string): Outcome {
+	try {
+		return { value: machine.files.read(joinPath(cwd, path)) };
+	} catch (error) {
+		if (error instanceof FileError) return { error: `${path}: ${error.text}` };
+		throw error;
+	}
+}
+
+/** The time limit is for the connection and the answer together. */
+function* call(world: ContainerWorld, address: string, timeoutMs: number): Process<Outcome> {
+	const [, isHttp, host, port, target = '/'] = ADDRESS.exec(address) ?? [];
+	if (host === undefined) return { error: `${address}: invalid address` };
+	const deadline = world.machine.sim.now + timeoutMs;
+	let connection: Connection | undefined;
+	try {
+		connection = yield* dial(world.machine, host, Number(port ?? HTTP_PORT), timeoutMs);
+		if (!isHttp) return { value: '' };
+		const authority = port === undefined ? host : `${host}:${port}`;
+		const answer = yield* within(deadline - world.machine.sim.now, ask(connection, authority, target));
+		const outcome = answer ?? { error: NET_ERRORS.timeout };
+		return 'value' in outcome ? outcome : { error: `${address}: ${outcome.error}` };
+	} catch (error) {
+		if (error instanceof NetError) return { error: `${address}: ${NET_ERRORS[error.kind]}` };
+		throw error;
+	} finally {
+		connection?.close();
+	}
+}
+
+function* ask(connection: Connection, host: string, target: string): Process<Outcome> {
+	const answer = yield* askHttp(connection, { method: 'GET', target, headers: [['Host', host]] });
+	if (typeof answer === 'string') return { error: answer === 'garbage' ? 'no HTTP response' : NET_ERRORS.reset };
+	return answer.status < FIRST_ERROR_STATUS ? { value: answer.body } : { error: `status ${answer.status}` };
+}

@@ -1,0 +1,162 @@
+import type { Connection } from '../../sim/net.ts';
+import { self, Signal, sleep, type Process } from '../../sim/process.ts';
+import { entryOf } from '../../sim/table.ts';
+import { escapeHtml } from '../../formats/html.ts';
+import { httpDate, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import { despiteSignals, OpenRequests } from '../common/open-requests.ts';
+import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ScriptedCall, ScriptedFile, ScriptedImage, ScriptedReply } from './scripted-image.ts';
+import { fill, gather, type Values } from './inputs.ts';
+
+const MB = 1024 * 1024;
+const MINUTE_MS = 60_000;
+/** Memory grows by a megabyte at a time, but not more often than this. */
+const GROWTH_MS = 1000;
+
+/** The program of an image from images.yaml. */
+export function runScripted(image: ScriptedImage, world: ContainerWorld): Process<number> {
+	return new ScriptedProgram(image, world).run();
+}
+
+class ScriptedProgram {
+	private readonly values: Values;
+	private memoryMb = 0;
+	private readonly requests = new OpenRequests();
+	private closePort: (() => void) | undefined;
+	private isClosing = false;
+
+	constructor(
+		private readonly image: ScriptedImage,
+		private readonly world: ContainerWorld
+	) {
+		this.values = new Map([
+			['container', world.hostname],
+			['version', image.tags[0] ?? 'latest'],
+			['path', '']
+		]);
+	}
+
+	*run(): Process<number> {
+		const { image, world } = this;
+		const failure = yield* this.start();
+		if (failure !== undefined) return failure;
+		try {
+			if (image.ends) {
+				yield* sleep(image.ends.afterMs);
+				if (image.ends.says) yield* world.stderr.write(`${fill(image.ends.says, this.values)}\n`);
+				return image.ends.code;
+			}
+			yield* world.signal();
+		} catch (error) {
+			if (!(error instanceof Signal) || !image.stopping) throw error;
+		}
+		if (image.stopping) yield* this.stop(image.stopping);
+		return image.stops;
+	}
+
+	/** @returns the exit code if it can't start */
+	private *start(): Process<number | undefined> {
+		const { image, world, values } = this;
+		yield* this.takeMemory();
+		const unknown = image.needs?.names.find((name) => world.machine.net.find(name) === undefined);
+		if (image.needs && unknown !== undefined) {
+			yield* world.stderr.write(`${fill(image.needs.says, new Map(values).set('name', unknown))}\n`);
+			return image.needs.code;
+		}
+		const missing = yield* gather(world, [...(image.settings ?? []), ...this.inputsAt('start')], values);
+		if (missing) return missing.code;
+		const atOnce = image.port > 0 && image.startsMs > 0 ? Math.max(0, image.log.length - 1) : image.log.length;
+		yield* this.say(image.log.slice(0, atOnce));
+		if (image.startsMs > 0) yield* sleep(image.startsMs);
+		try {
+			if (image.port > 0) this.closePort = world.listen(image.port, (connection) => this.serve(connection));
+		} catch (error) {
+			if (!(error instanceof ListenError)) throw error;
+			yield* world.stderr.write(`port ${image.port}: ${error.text}\n`);
+			return 1;
+		}
+		yield* this.say(image.log.slice(atOnce));
+		return undefined;
+	}
+
+	/** More signals don't hurry it. */
+	private *stop({ says, takesMs, finishesRequests }: NonNullable<ScriptedImage['stopping']>): Process<void> {
+		const { sim } = this.world.machine;
+		if (says !== '') yield* this.say([says]);
+		const until = sim.now + takesMs;
+		while (sim.now < until) yield* despiteSignals(sleep(until - sim.now));
+		if (!finishesRequests) return;
+		this.isClosing = true;
+		this.closePort?.();
+		yield* this.requests.finish();
+	}
+
+	private *takeMemory(): Process<void> {
+		const { memory } = this.image;
+		if (!memory) return;
+		this.grow(memory.startMb);
+		if (memory.minuteMb === 0) return;
+		const everyMs = Math.max(GROWTH_MS, Math.round(MINUTE_MS / memory.minuteMb));
+		(yield* self()).scope.every(everyMs, () => this.grow((memory.minuteMb * everyMs) / MINUTE_MS));
+	}
+
+	private grow(mb: number): void {
+		this.memoryMb += mb;
+		this.world.useMemory(Math.round(this.memoryMb * MB));
+	}
+
+	private inputsAt(when: 'start' | 'request'): (ScriptedFile | ScriptedCall)[] {
+		const { files = [], calls = [] } = this.image;
+		return [...files, ...calls].filter((input) => input.when === when);
+	}
+
+	private *say(lines: readonly string[], values = this.values): Process<void> {
+		for (const line of lines) yield* this.world.stdout.write(`${fill(line, values)}\n`);
+	}
+
+	private serve(connection: Connection): Process<number> {
+		const { access } = this.image;
+		/** Of the request that's being answered. */
+		let values = new Map(this.values);
+		return this.requests.serve(
+			connection,
+			(request) => {
+				values = new Map(this.values).set('path', request.target);
+				return this.respond(request, values);
+			},
+			({ method, target }, { status }) => {
+				values.set('path', target).set('client', connection.remote).set('method', method).set('status', String(status));
+				return this.say(access === '' ? [] : [access], values);
+			}
+		);
+	}
+
+	private *respond({ target }: HttpRequest, values: Values): Process<HttpResponse> {
+		const { image, world } = this;
+		if (image.memory?.requestMb) this.grow(image.memory.requestMb);
+		const key = entryOf(image.replies, target) ? target : '*';
+		const own = entryOf(image.replies, key);
+		if (!own) return this.response(404, 'text/plain', `no ${target} here\n`);
+		const inputs = this.inputsAt('request').filter(({ paths }) => paths?.includes(key) ?? true);
+		const reply = (yield* gather(world, inputs, values))?.fails ?? own;
+		if (reply.takesMs) yield* sleep(reply.takesMs);
+		return this.response(reply.status, reply.type, this.bodyOf(reply, values));
+	}
+
+	/** In a page, settings stay text. Files and the answers of calls can be parts of the page. */
+	private bodyOf({ type, body }: ScriptedReply, values: Values): string {
+		if (!type.includes('html')) return fill(body, values);
+		const shown = new Map(values);
+		for (const name of ['error', ...(this.image.settings ?? []).map((setting) => setting.name)])
+			if (values.has(name)) shown.set(name, escapeHtml(values.get(name)!));
+		return fill(body, shown);
+	}
+
+	private response(status: number, type: string, body: string): HttpResponse {
+		const headers: [string, string][] = [
+			['Date', httpDate(this.world.machine.sim.wallMs)],
+			['Content-Type', type]
+		];
+		return { status, headers: this.isClosing ? [...headers, ['Connection', 'close']] : headers, body };
+	}
+}

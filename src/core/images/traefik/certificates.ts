@@ -1,0 +1,67 @@
+import { isKeyOf, readCertificate, readPrivateKey } from '../../sim/certificate.ts';
+import { sha256Hex } from '../../sim/sha256.ts';
+import { commonNameOf, matchingName, type Certificate } from '../../sim/tls.ts';
+import { attempt, TraefikError, type DynamicConfiguration, type KeyPair } from './configuration.ts';
+import type { Instance } from './instance.ts';
+import { read } from './static-configuration.ts';
+
+const YEAR_MS = 365 * 86_400_000;
+
+/** The certificates that Traefik can show. */
+export class Certificates {
+	private readonly own: Certificate[];
+	private readonly usual: Certificate;
+
+	constructor(
+		configurations: readonly DynamicConfiguration[],
+		private readonly traefik: Instance
+	) {
+		const all = configurations.flatMap(({ tls }) => tls ?? []);
+		this.own = all.flatMap(({ certificates = [] }) => certificates.flatMap((pair) => this.load(pair) ?? []));
+		const chosen = all.find(({ stores }) => stores?.default?.defaultCertificate)?.stores!.default!.defaultCertificate;
+		this.usual = (chosen && this.load(chosen)) ?? this.generate();
+	}
+
+	/** Traefik also looks at the common name, which Go's clients don't. */
+	choose(serverName: string): Certificate {
+		const namesOf = (certificate: Certificate): Certificate => ({
+			...certificate,
+			names: [commonNameOf(certificate), ...certificate.names]
+		});
+		const fitting = this.own.filter((certificate) => matchingName(namesOf(certificate), serverName));
+		return fitting.find((certificate) => namesOf(certificate).names.includes(serverName)) ?? fitting[0] ?? this.usual;
+	}
+
+	private load({ certFile = '', keyFile = '' }: KeyPair): Certificate | undefined {
+		// What isn't the name of a file is taken for its content.
+		const textOf = (name: string): string => {
+			const text = attempt(() => read(this.traefik.world, name));
+			return text instanceof TraefikError ? name : text;
+		};
+		const certificate = readCertificate(textOf(certFile));
+		const key = readPrivateKey(textOf(keyFile));
+		if (certificate && typeof key === 'object' && isKeyOf(key, certificate)) return certificate;
+		const problem =
+			certificate && key
+				? 'private key does not match public key'
+				: `failed to find any PEM data in ${certificate ? 'key' : 'certificate'} input`;
+		this.traefik.log.add('error', `Unable to parse certificate ${certFile.slice(0, 50)}`, {
+			error: `unable to generate TLS certificate: tls: ${problem}`
+		});
+		return undefined;
+	}
+
+	private generate(): Certificate {
+		const { hostname, machine } = this.traefik.world;
+		const hex = sha256Hex(hostname);
+		const subject = 'CN=TRAEFIK DEFAULT CERT';
+		const from = machine.sim.wallMs - 1000;
+		return {
+			subject,
+			issuer: subject,
+			names: [`${hex.slice(0, 32)}.${hex.slice(32)}.traefik.default`],
+			from,
+			until: from + YEAR_MS
+		};
+	}
+}

@@ -1,0 +1,183 @@
+import { LimitError } from '../../sim/limits.ts';
+
+/** The settings that we follow, as decode.ts returns them. Durations are in milliseconds. */
+
+type ByName<T> = Record<string, T>;
+
+export interface StaticConfiguration {
+	entryPoints?: ByName<EntryPoint>;
+	providers?: {
+		docker?: DockerSettings;
+		swarm?: DockerSettings;
+		file?: { directory?: string; filename?: string; watch?: boolean };
+	};
+	api?: { insecure?: boolean; dashboard?: boolean };
+	ping?: { entryPoint?: string; manualRouting?: boolean; terminatingStatusCode?: number };
+	log?: { level?: string; format?: string; filePath?: string };
+	accessLog?: { filePath?: string; format?: string; addInternals?: boolean; filters?: { statusCodes?: string[] } };
+	serversTransport?: {
+		insecureSkipVerify?: boolean;
+		forwardingTimeouts?: { dialTimeout?: number; responseHeaderTimeout?: number };
+	};
+	certificatesResolvers?: ByName<object>;
+	core?: { defaultRuleSyntax?: string };
+	metrics?: object;
+}
+
+export interface EntryPoint {
+	address?: string;
+	asDefault?: boolean;
+	forwardedHeaders?: { insecure?: boolean; trustedIPs?: string[] };
+	transport?: { lifeCycle?: { requestAcceptGraceTimeout?: number; graceTimeOut?: number } };
+	http?: {
+		redirections?: { entryPoint?: { to?: string; scheme?: string; permanent?: boolean; priority?: number } };
+		middlewares?: string[];
+		tls?: RouterTls;
+	};
+}
+
+export interface DockerSettings {
+	endpoint?: string;
+	exposedByDefault?: boolean;
+	constraints?: string;
+	network?: string;
+	defaultRule?: string;
+	watch?: boolean;
+	allowEmptyServices?: boolean;
+	refreshSeconds?: number;
+	swarmMode?: boolean;
+	swarmModeRefreshSeconds?: number;
+}
+
+export interface DynamicConfiguration {
+	http?: HttpConfiguration;
+	tcp?: unknown;
+	udp?: unknown;
+	tls?: { certificates?: KeyPair[]; stores?: ByName<{ defaultCertificate?: KeyPair }> };
+}
+
+export interface HttpConfiguration {
+	routers?: ByName<Router>;
+	services?: ByName<Service>;
+	middlewares?: ByName<Middleware>;
+}
+
+export interface KeyPair {
+	certFile?: string;
+	keyFile?: string;
+}
+
+interface RouterTls {
+	options?: string;
+	certResolver?: string;
+}
+
+export interface Router {
+	entryPoints?: string[];
+	middlewares?: string[];
+	service?: string;
+	rule?: string;
+	ruleSyntax?: string;
+	priority?: number;
+	tls?: RouterTls;
+}
+
+export interface Service {
+	loadBalancer?: LoadBalancer;
+	weighted?: { services?: { name?: string; weight?: number }[] };
+}
+
+export interface LoadBalancer {
+	sticky?: { cookie?: Cookie };
+	/** Labels give the scheme and the port, and the provider makes the URL. */
+	servers?: { url?: string; weight?: number; scheme?: string; port?: string }[];
+	strategy?: string;
+	healthCheck?: HealthCheck;
+	passHostHeader?: boolean;
+}
+
+export interface Cookie {
+	name?: string;
+	secure?: boolean;
+	httpOnly?: boolean;
+	sameSite?: string;
+	maxAge?: number;
+	path?: string;
+	domain?: string;
+}
+
+export interface HealthCheck {
+	scheme?: string;
+	path?: string;
+	method?: string;
+	status?: number;
+	port?: number;
+	interval?: number;
+	timeout?: number;
+	hostname?: string;
+	headers?: ByName<string>;
+}
+
+export interface Middleware {
+	addPrefix?: { prefix?: string };
+	stripPrefix?: { prefixes?: string[] };
+	replacePath?: { path?: string };
+	replacePathRegex?: { regex?: string; replacement?: string };
+	redirectScheme?: { scheme?: string; port?: string; permanent?: boolean };
+	redirectRegex?: { regex?: string; replacement?: string; permanent?: boolean };
+	chain?: { middlewares?: string[] };
+	basicAuth?: { users?: string[]; usersFile?: string; realm?: string; removeHeader?: boolean; headerField?: string };
+	ipAllowList?: IpList;
+	ipWhiteList?: IpList;
+	retry?: { attempts?: number; initialInterval?: number };
+	headers?: Headers;
+}
+
+export interface IpList {
+	sourceRange?: string[];
+	rejectStatusCode?: number;
+}
+
+export interface Headers {
+	customRequestHeaders?: ByName<string>;
+	customResponseHeaders?: ByName<string>;
+	stsSeconds?: number;
+	stsIncludeSubdomains?: boolean;
+	stsPreload?: boolean;
+	forceSTSHeader?: boolean;
+	frameDeny?: boolean;
+	customFrameOptionsValue?: string;
+	contentTypeNosniff?: boolean;
+	browserXssFilter?: boolean;
+	customBrowserXSSValue?: string;
+	contentSecurityPolicy?: string;
+	referrerPolicy?: string;
+	permissionsPolicy?: string;
+}
+
+/** A mistake in what Traefik was given, in its words. */
+export class TraefikError extends Error {
+	override name = 'TraefikError';
+}
+
+/** A table whose keys people choose. */
+export function byName<T>(): ByName<T> {
+	return Object.create(null) as ByName<T>;
+}
+
+/** @returns what `run` returns, or the TraefikError that it throws */
+export function attempt<T>(run: () => T): T | TraefikError {
+	try {
+		return run();
+	} catch (error) {
+		if (error instanceof TraefikError) return error;
+		// One oversized rule or file mustn't end a provider.
+		if (error instanceof LimitError) return new TraefikError(error.message);
+		throw error;
+	}
+}
+
+/** 'web@swarm' → 'swarm' */
+export function providerOf(name: string): string {
+	return name.slice(name.lastIndexOf('@') + 1);
+}

@@ -1,0 +1,145 @@
+import { CORE_SCHEMA, load, mergeTag, YAMLException } from 'js-yaml';
+import { parse as parseToml, TomlError } from 'smol-toml';
+import { DurationFault, parseGoDuration } from '../../sim/go-duration.ts';
+import { goQuote } from '../../sim/go-quote.ts';
+import { needMemory } from '../../sim/limits.ts';
+import type { Notes } from '../../sim/notes.ts';
+import { spend } from '../../sim/process.ts';
+import { byName, TraefikError } from './configuration.ts';
+import type { Field } from './schema.ts';
+
+type Tree = Record<string, unknown>;
+
+const isTree = (value: unknown): value is Tree => typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const textOf = (value: unknown): string => (typeof value === 'object' ? '' : String(value ?? ''));
+
+/** Flags, variables and labels as the tree that a file would have. Upper and lower case are the same. */
+export function treeOf(pairs: Iterable<readonly [path: string, value: string]>): Tree {
+	const root = byName<unknown>();
+	for (const [path, value] of pairs) {
+		// The schema isn't as deep as this.
+		const names = path.replace(/\[(\d+)\]/g, '.$1').split('.', 16);
+		let tree = root;
+		names.forEach((written, i) => {
+			const name = Object.keys(tree).find((other) => other.toLowerCase() === written.toLowerCase()) ?? written;
+			if (!isTree(tree[name])) tree[name] = i === names.length - 1 ? value : byName();
+			tree = tree[name] as Tree;
+		});
+	}
+	return root;
+}
+
+/** A YAML or TOML file, without what's unknown at its top. @throws TraefikError */
+export function treeOfFile(path: string, text: string, schema: readonly Field[]): Tree {
+	if (!/\.(ya?ml|toml|json)$/i.test(path)) throw new TraefikError(`unsupported file extension: ${path}`);
+	spend(text.length / 8);
+	let tree: unknown;
+	try {
+		const plain = text.replace(/^\ufeff/, '');
+		if (/^\s*[^#\s]/m.test(plain))
+			tree = /\.toml$/i.test(path) ? parseToml(plain) : load(plain, { schema: CORE_SCHEMA.withTags(mergeTag) });
+	} catch (error) {
+		if (error instanceof YAMLException)
+			throw new TraefikError(`swarmlab can't read this YAML: line ${(error.mark?.line ?? 0) + 1}: ${error.reason}`);
+		if (error instanceof TomlError) throw new TraefikError(`swarmlab can't read this TOML: line ${error.line}`);
+		throw error;
+	}
+	return Object.fromEntries(Object.entries(isTree(tree) ? tree : {}).filter(([name]) => fieldNamed(schema, name)));
+}
+
+export function fieldNamed(fields: readonly Field[], name: string): Field | undefined {
+	return fields.find((field) => field.name.toLowerCase() === name.toLowerCase());
+}
+
+/** Checks a tree against a schema, and gives it the schema's names, order and types. Source: traefik/paerser. */
+export class Decoder {
+	/** Aliases in YAML can stand for far more than the file holds. */
+	private size = 0;
+
+	/** @param goPackage of the types in error messages */
+	constructor(
+		private readonly notes: Notes,
+		private readonly goPackage: 'static' | 'dynamic'
+	) {}
+
+	/** @throws TraefikError */
+	decode<T>(tree: Tree, fields: readonly Field[], path = ''): T {
+		const given = new Map<Field, unknown>();
+		for (const [name, value] of Object.entries(tree)) {
+			// Labels describe one server, and files have a list.
+			const field =
+				fieldNamed(fields, name) ?? (name.toLowerCase() === 'server' ? fieldNamed(fields, 'servers') : undefined);
+			if (!field) throw new TraefikError(`field not found, node: ${name}`);
+			given.set(field, name.toLowerCase() === 'server' ? [value] : value);
+		}
+		const result: Tree = {};
+		for (const field of fields.filter((each) => given.has(each))) {
+			needMemory((this.size += 128));
+			const value = this.value(given.get(field), field, `${path}${field.name}`);
+			if (value === undefined) continue;
+			if (field.needsNote && value !== false) this.notes.ignored(`Traefik's setting ${path}${field.name}`);
+			result[field.name] = value;
+		}
+		return result as T;
+	}
+
+	private value(raw: unknown, field: Field, path: string): unknown {
+		const text = textOf(raw);
+		const inner = (tree: unknown, name: string): unknown =>
+			this.decode(isTree(tree) ? tree : {}, field.fields, `${name}.`);
+		const mapped = (change: (value: unknown, name: string) => unknown): Tree =>
+			Object.assign(
+				byName(),
+				Object.fromEntries(Object.entries(isTree(raw) ? raw : {}).map(([name, value]) => [name, change(value, name)]))
+			);
+		if (isTree(raw) && ['text', 'flag', 'number', 'duration'].includes(field.kind))
+			throw new TraefikError(`field not found, node: ${Object.keys(raw)[0] ?? field.name}`);
+		switch (field.kind) {
+			case 'text':
+				return text;
+			case 'flag':
+				if (/^(1|t|true|0|f|false)$/i.test(text)) return /^[1t]/i.test(text);
+				throw new TraefikError(`strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`);
+			case 'number':
+				if (/^[-+]?\d+$/.test(text)) return Number(text);
+				throw new TraefikError(`strconv.ParseInt: parsing ${goQuote(text)}: invalid syntax`);
+			case 'duration':
+				return durationMs(text);
+			case 'texts':
+				return (typeof raw === 'object' ? Object.values(raw ?? {}) : text.split(',')).map((each) =>
+					textOf(each).trim()
+				);
+			case 'struct':
+				if (isTree(raw)) return inner(raw, path);
+				if (field.canStandAlone) return /^(true)?$/i.test(text) ? {} : undefined;
+				throw new TraefikError(
+					`${field.name.toLowerCase()} cannot be a standalone element (type *${this.goPackage}.${goTypeOf(field)})`
+				);
+			case 'structs':
+				return (Array.isArray(raw) ? raw : Object.values(isTree(raw) ? raw : {})).map((each) => inner(each, path));
+			case 'map':
+				return mapped((each, name) => inner(each, `${path}.${name}`));
+			case 'text map':
+				return mapped(textOf);
+			case 'anything':
+				// Only its names are kept, and nothing of it is checked.
+				return text === 'false'
+					? undefined
+					: Object.fromEntries(Object.keys(isTree(raw) ? raw : {}).map((name) => [name.toLowerCase(), {}]));
+		}
+	}
+}
+
+function goTypeOf({ name }: Field): string {
+	return name === 'loadBalancer' ? 'ServersLoadBalancer' : name[0]!.toUpperCase() + name.slice(1);
+}
+
+/** A bare number counts seconds. */
+function durationMs(text: string): number {
+	try {
+		return /^\d+$/.test(text) ? Number(text) * 1000 : parseGoDuration(text) / 1e6;
+	} catch (error) {
+		throw error instanceof DurationFault ? new TraefikError(error.message) : error;
+	}
+}

@@ -1,0 +1,25 @@
+import type { ImageSource } from '../../engine/images/source.ts';
+import { lateProgram } from '../../engine/runtime/late-program.ts';
+import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import { traefikCode } from './late.ts';
+
+export function traefikImage(name: string, image: ImageSource): ImageSource | undefined {
+	const plain = image.programs.traefik;
+	if (name !== 'traefik' || !plain) return undefined;
+	// Tags such as "mimolette" don't tell the version.
+	const version = /^v?(\d+(\.\d+)*)/.exec(image.content)?.[1] ?? '3';
+	const traefik: ContainerProgram = version.startsWith('1')
+		? {
+				...plain,
+				main(world) {
+					world.machine.sim.notes.tell(
+						"Swarmlab simulates Traefik 2 and 3. Version 1 starts here, but it doesn't route anything."
+					);
+					return plain.main(world);
+				}
+			}
+		: lateProgram({ name: 'traefik', handles: ['SIGTERM', 'SIGINT'] }, traefikCode, (code, world) =>
+				code.runTraefik(world, version)
+			);
+	return { ...image, programs: { ...image.programs, traefik } };
+}

@@ -1,0 +1,229 @@
+import { goQuote } from '../../sim/go-quote.ts';
+import { entryOf } from '../../sim/table.ts';
+import {
+	attempt,
+	byName,
+	TraefikError,
+	type DockerSettings,
+	type DynamicConfiguration,
+	type HttpConfiguration,
+	type Service
+} from './configuration.ts';
+import { Decoder, treeOf } from './decode.ts';
+import { defaultRule } from './default-rule.ts';
+import type { Found, Target } from './discovery.ts';
+import { parseExpression, testOf } from './expression.ts';
+import type { Instance } from './instance.ts';
+import { normalize } from './internal-provider.ts';
+import type { Fields } from './log.ts';
+import { regexFor } from './rules.ts';
+import { dynamicSchema, providerLabelSchema, type Field } from './schema.ts';
+
+/** Go goes through a small map from a random one of this many places. */
+const GO_MAP_SLOTS = 8;
+
+interface Placement {
+	network?: string;
+	lbSwarm?: boolean;
+}
+
+/** Turns the labels of services or containers into routers, services and middlewares. Source: pkg/provider/docker/config.go. */
+export class LabelReader {
+	private readonly schema: Field[];
+	private readonly ownSchema: Field[];
+
+	constructor(
+		private readonly providerName: string,
+		private readonly settings: DockerSettings,
+		private readonly traefik: Instance
+	) {
+		this.schema = dynamicSchema(traefik.version);
+		const isOwn = ({ name }: Field): boolean => name !== 'swarm' || providerName === 'swarm';
+		this.ownSchema = providerLabelSchema(traefik.version).filter(isOwn);
+	}
+
+	configurationOf(found: readonly Found[]): DynamicConfiguration {
+		const parts = new Map<string, HttpConfiguration>();
+		for (const { labels, virtual, targets } of found) {
+			const own = attempt(() => this.ownLabels(labels));
+			if (own instanceof TraefikError) {
+				this.log('error', 'Skip container ', { error: own.message });
+				continue;
+			}
+			for (const target of own.lbSwarm && this.isSwarm ? (virtual ? [virtual] : []) : targets) {
+				const container = `${normalize(target.serviceName)}-${target.id}`;
+				const part = attempt(() =>
+					this.isWanted(target, own.enable, container) ? this.partOf(target, own, container) : undefined
+				);
+				if (part instanceof TraefikError) this.log('error', '', { error: part.message, container });
+				else if (part) parts.set(container, part);
+			}
+		}
+		const sorted = new Map([...parts].sort(([a], [b]) => (a < b ? -1 : 1)));
+		return {
+			http: {
+				routers: this.merge(sorted, 'routers'),
+				services: this.merge(sorted, 'services'),
+				middlewares: this.merge(sorted, 'middlewares')
+			}
+		};
+	}
+
+	private get isSwarm(): boolean {
+		return this.providerName === 'swarm' || this.settings.swarmMode === true;
+	}
+
+	private log(level: 'debug' | 'warn' | 'error', message: string, fields: Fields): void {
+		this.traefik.log.add(level, message, { ...fields, providerName: this.providerName });
+	}
+
+	/** Labels that begin with anything else, such as those of Traefik 1, mean nothing to it. */
+	private decode<T>(labels: Target['labels'], schema: readonly Field[]): T {
+		const pairs = Object.keys(labels)
+			.sort()
+			.filter((label) => schema.some(({ name }) => label.toLowerCase().startsWith(`traefik.${name}`)))
+			.map((label) => [label.slice('traefik.'.length), labels[label]!] as const);
+		return new Decoder(this.traefik.world.machine.sim.notes, 'dynamic').decode(treeOf(pairs), schema);
+	}
+
+	private ownLabels(labels: Target['labels']): Placement & { enable: boolean } {
+		const decoded = attempt(() =>
+			this.decode<{ enable?: boolean; docker?: Placement; swarm?: Placement }>(labels, this.ownSchema)
+		);
+		if (decoded instanceof TraefikError)
+			throw new TraefikError(
+				`decoding ${this.providerName === 'swarm' ? 'Swarm' : 'Docker'} labels: ${decoded.message}`
+			);
+		const { enable = this.settings.exposedByDefault ?? true, docker, swarm } = decoded;
+		if (docker && swarm) throw new TraefikError('both Docker and Swarm labels are defined');
+		if (docker && this.ownSchema.some(({ name }) => name === 'swarm'))
+			this.traefik.log.add(
+				'warn',
+				'Labels traefik.docker.* for Swarm provider are deprecated. Please use traefik.swarm.* labels instead'
+			);
+		return { enable, network: this.settings.network ?? '', ...(docker ?? swarm) };
+	}
+
+	private isWanted({ labels, isUnhealthy }: Target, isEnabled: boolean, container: string): boolean {
+		const { constraints, allowEmptyServices } = this.settings;
+		const refuse = (why: string): false => {
+			this.log('debug', why, { container });
+			return false;
+		};
+		if (!isEnabled) return refuse('Filtering disabled container');
+		if (constraints && !meetsConstraints(labels, constraints))
+			return refuse(`Container pruned by constraint expression: ${goQuote(constraints)}`);
+		return !isUnhealthy || allowEmptyServices === true || refuse('Filtering unhealthy or starting container');
+	}
+
+	/** @throws TraefikError */
+	private partOf(target: Target, { network = '' }: Placement, container: string): HttpConfiguration {
+		const { http, tcp, udp } = this.decode<DynamicConfiguration>(target.labels, this.schema);
+		if (!http && (tcp ?? udp)) return {};
+		const name = normalize(target.serviceName);
+		const { services = { [name]: { loadBalancer: {} } }, middlewares = {} } = http ?? {};
+		const serviceNames = Object.keys(services);
+		for (const [serviceName, service] of Object.entries<Service>(services)) {
+			const problem = this.addServer(service, target, network, { container, serviceName });
+			if (problem) throw new TraefikError(`service ${goQuote(serviceName)} error: ${problem}`);
+		}
+		const routers = http?.routers ?? (serviceNames.length === 1 ? { [name]: {} } : {});
+		for (const [routerName, router] of Object.entries(routers)) {
+			router.rule ||= defaultRule(this.settings.defaultRule, target);
+			if (serviceNames.length === 1) router.service ||= serviceNames[0]!;
+			if (router.service) continue;
+			delete routers[routerName];
+			this.log(
+				'error',
+				`Router ${routerName} cannot be linked automatically with multiple Services: [${serviceNames.map(goQuote).join(' ')}]`,
+				{ routerName }
+			);
+		}
+		return { routers, services, middlewares };
+	}
+
+	/** @returns what's wrong */
+	private addServer({ loadBalancer }: Service, target: Target, network: string, fields: Fields): string | undefined {
+		if (!loadBalancer) return 'load-balancer is not defined';
+		const { scheme = 'http', port = target.lowestPort, ...server } = loadBalancer.servers?.[0] ?? {};
+		loadBalancer.servers = [];
+		if (target.isUnhealthy) return undefined;
+		if (!server.url) {
+			const address = this.addressOf(target, network, fields);
+			if (!address)
+				return `unable to find the IP address for the container ${goQuote(target.name)}: the server is ignored`;
+			if (!port) return 'port is missing';
+			server.url = `${scheme}://${address}:${port}`;
+		}
+		loadBalancer.servers = [server];
+		return undefined;
+	}
+
+	/** If nothing says which network to use, it's chosen anew each time, so a service with several of them works now and then. */
+	private addressOf({ name, networks, isInHostNetwork }: Target, wanted: string, fields: Fields): string | undefined {
+		if (networks.has(wanted)) return networks.get(wanted);
+		if (isInHostNetwork) return '127.0.0.1';
+		const all = [...networks];
+		const [chosen, address] =
+			all[all.length > 1 ? this.traefik.world.machine.rng.int(GO_MAP_SLOTS) : 0] ?? all[0] ?? [];
+		if (wanted !== '' && chosen !== undefined) {
+			const container = `container ${goQuote(name)}`;
+			this.log(
+				'warn',
+				`Could not find network named ${goQuote(wanted)} for ${container}. Maybe you're missing the project's prefix in the label?`,
+				fields
+			);
+			this.log('warn', `Defaulting to first available network (${goQuote(chosen)}) for ${container}.`, fields);
+		}
+		return address;
+	}
+
+	/** The tasks of a service add up its servers. Anything else that's defined twice has to be the same, or it's dropped. */
+	private merge<Kind extends keyof HttpConfiguration>(
+		parts: ReadonlyMap<string, HttpConfiguration>,
+		kind: Kind
+	): NonNullable<HttpConfiguration[Kind]> {
+		const versions = new Map<string, { container: string; settings: Service }[]>();
+		for (const [container, part] of parts) {
+			for (const [name, settings] of Object.entries<object>(part[kind] ?? {})) {
+				if (!versions.has(name)) versions.set(name, []);
+				versions.get(name)!.push({ container, settings });
+			}
+		}
+		const merged = byName<Service>();
+		const what = kind.slice(0, -1);
+		for (const [name, all] of versions) {
+			const texts = new Set(
+				all.map(({ settings }) =>
+					JSON.stringify(settings, (key, value: unknown) => (key === 'servers' ? undefined : value))
+				)
+			);
+			if (texts.size > 1) {
+				const fields = { configuration: all.map(({ container }) => container), [`${what}Name`]: name };
+				this.log('error', `HTTP ${what} defined multiple times with different configurations`, fields);
+				continue;
+			}
+			const { settings } = all[0]!;
+			const servers = all.flatMap((each) => each.settings.loadBalancer?.servers ?? []);
+			merged[name] = settings.loadBalancer
+				? {
+						loadBalancer: {
+							...settings.loadBalancer,
+							servers: [...new Map(servers.map((server) => [server.url, server])).values()]
+						}
+					}
+				: settings;
+		}
+		return merged;
+	}
+}
+
+/** @throws TraefikError */
+function meetsConstraints(labels: Target['labels'], constraints: string): boolean {
+	const test = testOf<undefined>(parseExpression(constraints), (call, [name = '', value = '']) => {
+		if (call === 'Label') return () => (entryOf(labels, name) ?? '') === value;
+		if (call === 'LabelRegex') return () => regexFor(value).test(entryOf(labels, name) ?? '');
+		throw new TraefikError(`unsupported function: ${call}`);
+	});
+	return test(undefined);
+}

@@ -1,0 +1,83 @@
+import { absolutePath, FileError } from '../../sim/files.ts';
+import { goQuote } from '../../sim/go-quote.ts';
+import type { Process } from '../../sim/process.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { StaticConfiguration } from './configuration.ts';
+import type { Version } from './version.ts';
+
+const LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'panic'];
+const SHORT = { debug: 'DBG', info: 'INF', warn: 'WRN', error: 'ERR' } as const;
+
+export type Fields = Readonly<Record<string, string | readonly string[]>>;
+
+/** Traefik's own log. Code that can't wait adds lines, and its process prints them with `flush`. */
+export class Log {
+	private lines: string[] = [];
+
+	constructor(
+		private readonly world: ContainerWorld,
+		private readonly version: Version,
+		private readonly settings: NonNullable<StaticConfiguration['log']> = {}
+	) {}
+
+	add(level: keyof typeof SHORT, message: string, fields: Fields = {}): void {
+		if (LEVELS.indexOf(level) < LEVELS.indexOf((this.settings.level ?? 'error').toLowerCase())) return;
+		const time = `${new Date(this.world.machine.sim.wallMs).toISOString().slice(0, 19)}Z`;
+		if (this.settings.format === 'json') {
+			this.lines.push(
+				JSON.stringify({
+					level,
+					...fields,
+					time,
+					...(message !== '' && { [this.version.isV2 ? 'msg' : 'message']: message })
+				})
+			);
+			return;
+		}
+		const { error, ...others } = fields;
+		const pairs = Object.keys(others)
+			.sort()
+			.map((name) => `${name}=${shown(others[name]!)}`);
+		if (this.version.isV2) {
+			const text = [message, error ?? ''].filter((part) => part !== '').join(': ');
+			this.lines.push(
+				[`time="${time}"`, `level=${level === 'warn' ? 'warning' : level}`, `msg=${goQuote(text)}`, ...pairs].join(' ')
+			);
+			return;
+		}
+		this.lines.push(
+			[time, SHORT[level], message, error === undefined ? '' : `error=${shown(error)}`, ...pairs]
+				.filter((part) => part !== '')
+				.join(' ')
+		);
+	}
+
+	*flush(): Process<void> {
+		for (const line of this.lines.splice(0)) yield* writeLine(this.world, this.settings.filePath, line);
+	}
+
+	*write(...entry: Parameters<Log['add']>): Process<void> {
+		this.add(...entry);
+		yield* this.flush();
+	}
+}
+
+function shown(value: string | readonly string[]): string {
+	if (typeof value !== 'string') return JSON.stringify(value);
+	return /[^!-~]|["\\]/.test(value) ? goQuote(value) : value;
+}
+
+/** To a file, or without one to stdout. */
+export function* writeLine(world: ContainerWorld, file: string | undefined, line: string): Process<void> {
+	if (!file || file === '/dev/stdout') return yield* world.stdout.write(`${line}\n`);
+	if (file === '/dev/stderr') return yield* world.stderr.write(`${line}\n`);
+	const { files } = world.machine;
+	const path = absolutePath(world.cwd, file);
+	try {
+		files.mkdir(absolutePath(path, '..'), { parents: true });
+		files.needRoom(path, line);
+		files.append(path, `${line}\n`);
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+	}
+}

@@ -1,0 +1,139 @@
+import { goQuote } from '../../sim/go-quote.ts';
+import { headerOf } from '../../sim/http-client.ts';
+import type { Regex } from '../../sim/regex/regex.ts';
+import { patternOf } from '../common/proxy/pattern.ts';
+import { unescapeUrl } from '../common/proxy/url.ts';
+import { attempt, TraefikError } from './configuration.ts';
+import { parseExpression, testOf, type Test } from './expression.ts';
+import { hostnameOf, isAmong, type Request } from './request.ts';
+
+interface Matcher {
+	/** How many arguments it takes. Without this, it matches if one of them does. */
+	counts?: readonly number[];
+	testOf(first: string, second?: string): Test<Request>;
+}
+
+/** @throws TraefikError */
+export function regexFor(text: string, ignoresCase = false): Regex {
+	const pattern = patternOf(text, ignoresCase);
+	if (!pattern) throw new TraefikError(`swarmlab can't read the regular expression ${goQuote(text)}`);
+	return pattern.regex;
+}
+
+type Part = (request: Request) => string | undefined;
+
+const pathOf: Part = ({ path }) => unescapeUrl(path);
+const header =
+	(name: string): Part =>
+	({ headers }) =>
+		headerOf(headers, name.toLowerCase());
+const parameter =
+	(name: string): Part =>
+	({ query }) =>
+		query
+			.split('&')
+			.map((pair) => pair.split('=').map(unescapeUrl))
+			.find(([key]) => key === name)
+			?.slice(1)
+			.join('=');
+const equals =
+	(part: Part, value: string): Test<Request> =>
+	(request) =>
+		part(request) === value;
+const matches =
+	(part: Part, regex: Regex): Test<Request> =>
+	(request) => {
+		const text = part(request);
+		return text !== undefined && regex.test(text);
+	};
+
+function checkedPath(path: string): string {
+	if (!path.startsWith('/')) throw new TraefikError(`path ${goQuote(path)} does not start with a '/'`);
+	return path;
+}
+
+/** Version 2 has patterns in braces: `/users/{id:[0-9]+}`. */
+function templateSource(template: string, anything: string): string {
+	return template.replace(/\{\w*(?::((?:[^{}]|\{[^{}]*\})*))?\}|[^\w{]/g, (whole, pattern?: string) =>
+		whole.length === 1 ? `\\${whole}` : `(?:${pattern ?? anything})`
+	);
+}
+
+const ONE = [1];
+const host: Matcher['testOf'] = (name) => equals(hostnameOf, name.toLowerCase().replace(/\.$/, ''));
+const method: Matcher['testOf'] = (name) => equals((request) => request.method, name.toUpperCase());
+const clientIp: Matcher['testOf'] =
+	(range) =>
+	({ client }) =>
+		isAmong(client.remote, [range]);
+const headerIs: Matcher = { counts: [2], testOf: (name, value) => equals(header(name), value!) };
+const headerMatches: Matcher = { counts: [2], testOf: (name, value) => matches(header(name), regexFor(value!)) };
+
+/** Source: pkg/muxer/http/matcher.go and matcher_v2.go. */
+const V3: Readonly<Record<string, Matcher>> = {
+	Host: { counts: ONE, testOf: host },
+	HostRegexp: { counts: ONE, testOf: (text) => matches(hostnameOf, regexFor(text)) },
+	Path: { counts: ONE, testOf: (path) => equals(pathOf, checkedPath(path)) },
+	PathPrefix: {
+		counts: ONE,
+		testOf: (path) => equals((request) => pathOf(request)!.slice(0, path.length), checkedPath(path))
+	},
+	PathRegexp: { counts: ONE, testOf: (text) => matches(pathOf, regexFor(text)) },
+	Method: { counts: ONE, testOf: method },
+	Header: headerIs,
+	HeaderRegexp: headerMatches,
+	Query: { counts: [1, 2], testOf: (name, value = '') => equals(parameter(name), value) },
+	QueryRegexp: { counts: [1, 2], testOf: (name, value = '') => matches(parameter(name), regexFor(value)) },
+	ClientIP: { counts: ONE, testOf: clientIp }
+};
+
+const V2: Readonly<Record<string, Matcher>> = {
+	Host: { testOf: host },
+	HostHeader: { testOf: host },
+	HostRegexp: { testOf: (text) => matches(hostnameOf, regexFor(`^${templateSource(text, '[^.]+')}$`, true)) },
+	Path: { testOf: (path) => matches(pathOf, regexFor(`^${templateSource(path, '[^/]+')}$`)) },
+	PathPrefix: { testOf: (path) => matches(pathOf, regexFor(`^${templateSource(path, '[^/]+')}`)) },
+	Method: { testOf: method },
+	Headers: headerIs,
+	HeadersRegexp: headerMatches,
+	Query: { testOf: (pair) => equals(parameter(pair.split('=')[0]!), pair.split('=')[1] ?? '') },
+	ClientIP: { testOf: clientIp }
+};
+
+/** @throws TraefikError */
+export function compileRule(rule: string, isV2: boolean): Test<Request> {
+	const matchers = Object.entries(isV2 ? V2 : V3);
+	let stage = 'parsing';
+	const test = attempt(() =>
+		testOf<Request>(parseExpression(rule), (call, args) => {
+			// It's also known in lower case, in upper case, and with only the first letter in upper case.
+			const spellings = (name: string): string[] => [
+				name,
+				name.toLowerCase(),
+				name.toUpperCase(),
+				name[0] + name.slice(1).toLowerCase()
+			];
+			const [name, matcher] = matchers.find(([known]) => spellings(known).includes(call)) ?? [];
+			stage = matcher ? 'adding' : 'parsing';
+			if (!matcher) throw new TraefikError(`unsupported function: ${call}`);
+			return matcherTest(name!, matcher, args);
+		})
+	);
+	if (!(test instanceof TraefikError)) return test;
+	throw new TraefikError(`error while parsing rule ${rule}: ${isV2 ? '' : `${stage} rule ${rule}: `}${test.message}`);
+}
+
+function matcherTest(name: string, { counts, testOf: testFor }: Matcher, args: string[]): Test<Request> {
+	if (args.length === 0) throw new TraefikError(`error while checking rule ${name}: no args for matcher ${name}`);
+	if (args.includes(''))
+		throw new TraefikError(`error while checking rule ${name}: empty args for matcher ${name}, [${args.join(' ')}]`);
+	const tests = attempt(() => {
+		if (!counts) return args.map((arg) => testFor(arg));
+		if (counts.includes(args.length)) return [testFor(args[0]!, args[1])];
+		throw new TraefikError(
+			`unexpected number of parameters; got ${args.length}, expected one of [${counts.join(' ')}]`
+		);
+	});
+	if (tests instanceof TraefikError) throw new TraefikError(`error while adding rule ${name}: ${tests.message}`);
+	return (request) => tests.some((test) => test(request));
+}

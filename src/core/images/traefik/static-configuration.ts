@@ -1,0 +1,96 @@
+import { absolutePath, FileError } from '../../sim/files.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { attempt, byName, TraefikError, type EntryPoint, type StaticConfiguration } from './configuration.ts';
+import { Decoder, fieldNamed, treeOf, treeOfFile } from './decode.ts';
+import { staticSchema, type Field } from './schema.ts';
+import type { Version } from './version.ts';
+
+/** The entry point for the API and for ping. */
+export const OWN_ENTRY_POINT = 'traefik';
+
+export interface Loaded {
+	configuration: StaticConfiguration;
+	source: 'file' | 'args' | 'env';
+	/** The file */
+	path?: string;
+}
+
+/** Only one source counts: a file if there is one, otherwise the flags, otherwise the environment. @throws TraefikError */
+export function loadStatic(world: ContainerWorld, args: readonly string[], version: Version): Loaded {
+	const schema = staticSchema(version);
+	const decoder = new Decoder(world.machine.sim.notes, 'static');
+	const flags = flagsOf(args, schema);
+	const path = findFile(world, flags.find(([name]) => name.toLowerCase() === 'configfile')?.[1]);
+	if (path !== undefined)
+		return { configuration: decoder.decode(treeOfFile(path, read(world, path), schema), schema), source: 'file', path };
+	const variables = [...world.env]
+		.map(([name, value]) => [name.toLowerCase().split('_'), value] as const)
+		.filter(([[prefix, first = '']]) => prefix === 'traefik' && fieldNamed(schema, first))
+		.map(([names, value]) => [names.slice(1).join('.'), value] as const);
+	const source = args.length > 0 ? 'args' : 'env';
+	const configuration = attempt(() =>
+		decoder.decode<StaticConfiguration>(treeOf(source === 'args' ? flags : variables), schema)
+	);
+	if (!(configuration instanceof TraefikError)) return { configuration, source };
+	throw new TraefikError(
+		`failed to decode configuration from ${source === 'args' ? 'flags' : 'environment variables'}: ${configuration.message}`
+	);
+}
+
+/** A flag that's more than a switch takes the next word, unless it has an equals sign. Lists can be given in several flags. */
+function flagsOf(args: readonly string[], schema: readonly Field[]): [name: string, value: string][] {
+	const flags: [string, string][] = [];
+	for (const rest = [...args]; rest[0]?.startsWith('-');) {
+		const word = rest.shift()!;
+		const [, name, given] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+		if (name === undefined) throw new TraefikError(`bad flag syntax: ${word}`);
+		const kind = kindAt(schema, name.split('.'));
+		const takesNext = kind !== undefined && ['text', 'number', 'duration', 'texts'].includes(kind);
+		const isValueNext = takesNext || (kind === 'anything' && rest[0]?.startsWith('-') === false);
+		const value = given ?? (isValueNext ? (rest.shift() ?? '') : 'true');
+		const earlier = kind === 'texts' && flags.find(([other]) => other.toLowerCase() === name.toLowerCase());
+		if (earlier) earlier[1] += `,${value}`;
+		else flags.push([name, value]);
+	}
+	return flags;
+}
+
+function kindAt(fields: readonly Field[], [first = '', ...rest]: readonly string[]): Field['kind'] | undefined {
+	const field = fieldNamed(fields, first);
+	if (!field || rest.length === 0 || field.kind === 'anything') return field?.kind;
+	return kindAt(field.fields, field.kind === 'map' ? rest.slice(1) : rest);
+}
+
+function findFile({ machine: { files }, cwd }: ContainerWorld, given: string | undefined): string | undefined {
+	const usual = ['/etc/traefik/traefik', 'traefik'].flatMap((base) =>
+		['toml', 'yaml', 'yml'].map((extension) => `${base}.${extension}`)
+	);
+	return [...(given ? [given] : []), ...usual]
+		.map((path) => absolutePath(cwd, path))
+		.find((path) => files.exists(path));
+}
+
+/** @throws TraefikError */
+export function read({ machine, cwd }: ContainerWorld, path: string): string {
+	try {
+		return machine.files.read(absolutePath(cwd, path));
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		throw new TraefikError(`${error.code === 'EISDIR' ? 'read' : 'open'} ${path}: ${error.text.toLowerCase()}`);
+	}
+}
+
+/** With those that Traefik adds by itself. Source: static_config.go, SetEffectiveConfiguration. */
+export function entryPointsOf({ entryPoints, api, ping, metrics }: StaticConfiguration): Record<string, EntryPoint> {
+	const all = Object.assign(byName<EntryPoint>(), entryPoints);
+	if (Object.keys(all).every((name) => name === OWN_ENTRY_POINT)) all.http = { address: ':80' };
+	const pingsThere = ping && !ping.manualRouting && (ping.entryPoint ?? OWN_ENTRY_POINT) === OWN_ENTRY_POINT;
+	if (api?.insecure || pingsThere || (metrics && 'prometheus' in metrics))
+		all[OWN_ENTRY_POINT] ??= { address: ':8080' };
+	return all;
+}
+
+/** Of ':80', '0.0.0.0:80' or ':80/tcp' */
+export function portOf({ address = '' }: EntryPoint): string | undefined {
+	return /:(\w*)(\/tcp|\/udp)?$/i.exec(address)?.[1];
+}

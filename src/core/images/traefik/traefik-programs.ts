@@ -1,0 +1,128 @@
+import { self, Signal, sleep, type Process } from '../../sim/process.ts';
+import { reason } from '../../formats/http/server.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { forward } from '../common/proxy/forward.ts';
+import { TraefikError, type StaticConfiguration } from './configuration.ts';
+import type { Instance } from './instance.ts';
+import { Log } from './log.ts';
+import { Server } from './server.ts';
+import { entryPointsOf, loadStatic, OWN_ENTRY_POINT, portOf, type Loaded } from './static-configuration.ts';
+import { Version } from './version.ts';
+
+const START_MS = 1000;
+const MEMORY_BYTES = 30 << 20;
+const PING_MS = 5000;
+
+export function* runTraefik(world: ContainerWorld, versionText: string): Process {
+	const version = new Version(versionText);
+	const args = world.argv.slice(1);
+	const command = args[0]?.startsWith('-') === false ? args.shift()! : '';
+	if (command === 'version') {
+		yield* world.stdout.write(`Version:      ${versionText}\nOS/Arch:      linux/amd64\n`);
+		return 0;
+	}
+	if (args.includes('--help') || args.includes('-h')) {
+		yield* world.stderr.write("swarmlab does not simulate Traefik's help. Its commands are version and healthcheck.\n");
+		return 1;
+	}
+	// Until it has read its settings, its log has another format.
+	const early = new Log(world, version, { format: 'json', filePath: '/dev/stderr' });
+	try {
+		if (command !== '' && command !== 'healthcheck') throw new TraefikError(`command not found: ${command}`);
+		const loaded = loadStatic(world, args, version);
+		if (!version.isV2 && loaded.configuration.providers?.docker?.swarmMode !== undefined) {
+			early.add('error', swarmModeMessage(version), { loader: loaded.source });
+			throw new TraefikError('incompatible deprecated install configuration option found');
+		}
+		return command === '' ? yield* serve(world, version, loaded) : yield* checkHealth(world, loaded.configuration);
+	} catch (error) {
+		if (!(error instanceof TraefikError)) throw error;
+		return yield* fail(world, version, early, error);
+	}
+}
+
+function swarmModeMessage({ minor }: Version): string {
+	return `Docker provider \`swarmMode\` option has been removed in v3, please use the Swarm Provider instead. For more information please read the migration guide: https://doc.traefik.io/traefik/v${minor}/migrate/v2-to-v3-details/#swarmmode`;
+}
+
+function* fail(world: ContainerWorld, version: Version, log: Log, { message }: TraefikError): Process {
+	const error = `command traefik error: ${message}`;
+	const date = new Date(world.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
+	if (version.isV2) yield* world.stderr.write(`${date} ${error}\n`);
+	else yield* log.write('error', 'Command error', { error });
+	return 1;
+}
+
+function* serve(world: ContainerWorld, version: Version, { configuration, source, path }: Loaded): Process {
+	const log = new Log(world, version, configuration.log);
+	const traefik: Instance = {
+		world,
+		version,
+		configuration,
+		entryPoints: entryPointsOf(configuration),
+		log,
+		isStopping: false
+	};
+	tellGaps(traefik);
+	world.useMemory(MEMORY_BYTES);
+	const origin = { file: `file: ${path}`, args: 'flags.', env: 'environment variables.' }[source];
+	if (version.isV2)
+		yield* new Log(world, version, { level: 'info' }).write('info', `Configuration loaded from ${origin}`);
+	yield* log.write('info', `Traefik version ${version.text}`, version.isV2 ? {} : { version: version.text });
+	yield* sleep(START_MS);
+	const server = new Server(traefik, (yield* self()).scope);
+	try {
+		server.listen();
+	} catch (error) {
+		if (!(error instanceof TraefikError)) throw error;
+		return yield* fail(world, version, log, error);
+	}
+	server.startProviders();
+	yield* log.flush();
+	yield* world.signal();
+	try {
+		yield* server.stop();
+	} catch (error) {
+		if (!(error instanceof Signal)) throw error;
+	}
+	return 0;
+}
+
+/** What the schema can't tell by the name of a setting. */
+function tellGaps({ world, configuration: { certificatesResolvers, accessLog, log } }: Instance): void {
+	const { notes } = world.machine.sim;
+	if (certificatesResolvers)
+		notes.tell(
+			"Swarmlab doesn't simulate Let's Encrypt (ACME), so Traefik shows its default certificate unless you give it one of your own."
+		);
+	if (accessLog && (accessLog.format ?? 'common') !== 'common')
+		notes.ignored(`the format ${accessLog.format} of Traefik's access log`);
+	if (/^(debug|trace)$/i.test(log?.level ?? ''))
+		notes.tell("Swarmlab's Traefik only has a few of the real one's debug lines.");
+}
+
+/** It reads the same settings as the server, so it only knows of ping if they're in a file or in the environment, or given again. */
+function* checkHealth(world: ContainerWorld, configuration: StaticConfiguration): Process {
+	const say = function* (line: string, code = 1): Process {
+		yield* world.stdout.write(`${line}\n`);
+		return code;
+	};
+	if (!configuration.ping) return yield* say('Error calling healthcheck: please enable `ping` to use health check');
+	const name = configuration.ping.entryPoint ?? OWN_ENTRY_POINT;
+	const entryPoint = entryPointsOf(configuration)[name];
+	if (!entryPoint) return yield* say(`Error calling healthcheck: ping: missing ${name} entry point`);
+	const { address = '' } = entryPoint;
+	const upstream = { address: '127.0.0.1', port: Number(portOf(entryPoint)), connectMs: PING_MS, answerMs: PING_MS };
+	const answer = yield* forward(world, upstream, { method: 'HEAD', target: '/ping', headers: [['Host', address]] });
+	const url = `http://${address}/ping`;
+	if (typeof answer === 'string') {
+		const why =
+			answer === 'refused'
+				? `dial tcp ${address}: connect: connection refused`
+				: 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+		return yield* say(`Error calling healthcheck: Head "${url}": ${why}`);
+	}
+	return answer.status === 200
+		? yield* say(`OK: ${url}`, 0)
+		: yield* say(`Bad healthcheck status: ${answer.status} ${reason(answer.status)}`);
+}

@@ -1,0 +1,32 @@
+import type { ImageSource } from '../../engine/images/source.ts';
+import { lateProgram } from '../../engine/runtime/late-program.ts';
+import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import { votingCode } from './late.ts';
+
+const PREFIX = 'dockersamples/examplevotingapp_';
+/** Each part with its program, the argument that names its code, and the signals that it handles. */
+const PARTS = new Map<string, readonly [program: string, code: string, handles: ContainerProgram['handles']]>([
+	['vote', ['gunicorn', 'app:app', ['SIGTERM', 'SIGINT', 'SIGQUIT']]],
+	['worker', ['dotnet', 'Worker.dll', ['SIGTERM', 'SIGINT']]],
+	// Behind tini, Node isn't the first process, so signals end it.
+	['result', ['node', 'server.js', ['SIGTERM', 'SIGINT']]]
+]);
+
+/** The three images of Docker's sample voting app. All their tags are built from the same source. */
+export function votingImage(name: string, image: ImageSource): ImageSource | undefined {
+	const part = name.startsWith(PREFIX) ? name.slice(PREFIX.length) : '';
+	const [program, code, handles] = PARTS.get(part) ?? [];
+	if (program === undefined) return undefined;
+	const main = lateProgram({ name: program, handles: handles! }, votingCode, function* (app, world) {
+		if (!world.argv.includes(code!)) {
+			yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
+			return 1;
+		}
+		return yield* part === 'vote'
+			? app.runVote(world)
+			: part === 'worker'
+				? app.runWorker(world)
+				: app.runResult(world);
+	});
+	return { ...image, programs: { ...image.programs, [program]: main }, also: part === 'worker' ? [] : ['curl'] };
+}

@@ -1,0 +1,86 @@
+import { sleep, type Process } from '../../sim/process.ts';
+import type { PostgresLink } from '../postgres/connection.ts';
+import { serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { splitTarget } from '../common/web-form.ts';
+import { within } from '../common/within.ts';
+import { MB, openDatabase, RETRY_MS, STARTS_MS, waitForDatabase } from './neighbours.ts';
+import { page } from './page.ts';
+
+const MEMORY_MB = 30;
+const TRIES = 1000;
+const USUAL_PORT = 4000;
+const QUERY = 'select vote, count(id) as count from votes group by vote';
+/** A page doesn't wait longer for its numbers. */
+const COUNT_MS = 1_000;
+
+/**
+ * Shows the count. It serves its page without the database, but ends if it loses a connection that it had.
+ * Source: result/server.js of dockersamples/example-voting-app.
+ */
+export function* runResult(world: ContainerWorld): Process<number> {
+	const port = Number(world.env.get('PORT')) || USUAL_PORT;
+	let isConnected = false;
+	world.useMemory(MEMORY_MB * MB);
+	yield* sleep(STARTS_MS);
+	try {
+		world.listen(port, (connection) => serveHttp(connection, (request) => respond(world, request, isConnected)));
+	} catch (error) {
+		if (!(error instanceof ListenError)) throw error;
+		const why = error.errno === 13 ? 'EACCES: permission denied' : 'EADDRINUSE: address already in use';
+		yield* world.stderr.write(`Error: listen ${why} :::${port}\n`);
+		return 1;
+	}
+	yield* world.stdout.write(`App running on port ${port}\n`);
+	const database = yield* waitForDatabase(world, TRIES);
+	if (!database) {
+		yield* world.stderr.write('Giving up\n');
+		yield* world.signal();
+		return 143;
+	}
+	try {
+		isConnected = true;
+		yield* world.stdout.write('Connected to db\n');
+		yield* waitForTable(world, database);
+		yield* database.closed();
+	} finally {
+		database.close();
+	}
+	yield* world.stderr.write(
+		"      throw er; // Unhandled 'error' event\n\nError: Connection terminated unexpectedly\n"
+	);
+	return 1;
+}
+
+/** The worker creates it. */
+function* waitForTable(world: ContainerWorld, database: PostgresLink): Process<void> {
+	for (;;) {
+		const error = (yield* database.ask({ query: QUERY }))?.error;
+		if (!error) return;
+		yield* world.stderr.write(`Error performing query: error: ${error.message}\n`);
+		yield* sleep(RETRY_MS);
+	}
+}
+
+/** The real page gets its numbers through a WebSocket every second. Ours has them inside, and a link to reload it. */
+function* respond(world: ContainerWorld, { target }: HttpRequest, isConnected: boolean): Process<HttpResponse> {
+	if (!['/', '/index.html'].includes(splitTarget(target)[0])) return page(world, 404, 'Error', '<h1>Not Found</h1>');
+	const rows = (isConnected ? yield* within(COUNT_MS, countVotes(world)) : undefined) ?? [];
+	const [cats = 0, dogs = 0] = ['a', 'b'].map((key) => Number(rows.find(([vote]) => vote === key)?.[1] ?? 0));
+	const total = cats + dogs;
+	const percent = total === 0 ? 50 : Math.round((100 * cats) / total);
+	const bar = (name: string, share: number): string =>
+		`<p>${name} ${share.toFixed(1)}%<progress max="100" value="${share}"></progress></p>\n`;
+	const sum = total === 0 ? 'No votes yet' : `${total} vote${total === 1 ? '' : 's'}`;
+	const body = `<h1>Cats vs Dogs</h1>\n${bar('Cats', percent)}${bar('Dogs', 100 - percent)}<p>${sum}</p>\n<p><a href="/">Reload</a></p>`;
+	return page(world, 200, 'Cats vs Dogs -- Result', body);
+}
+
+function* countVotes(world: ContainerWorld): Process<(string | null)[][] | undefined> {
+	const database = yield* openDatabase(world);
+	try {
+		return database && (yield* database.ask({ query: QUERY }))?.answers[0]?.rows;
+	} finally {
+		database?.close();
+	}
+}

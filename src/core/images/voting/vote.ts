@@ -1,0 +1,129 @@
+import { byteLength } from '../../sim/files.ts';
+import { NetError } from '../../sim/net.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import { escapeHtml } from '../../formats/html.ts';
+import { logDate, reason, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import { noteIgnored } from '../common/ignored.ts';
+import { OpenRequests } from '../common/open-requests.ts';
+import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { cookiesOf, encoded, fieldsOf, splitTarget } from '../common/web-form.ts';
+import { MB, QUEUE, REDIS, REDIS_PORT, RedisLink, STARTS_MS } from './neighbours.ts';
+import { page } from './page.ts';
+
+/** Gunicorn with four workers. */
+const MEMORY_MB = 90;
+const USUAL_OPTIONS = ['-b', '--bind', '--log-file', '-', '--access-logfile', '--workers', '--keep-alive'];
+const GUNICORN_PORT = 8000;
+
+/** The last line of redis-py's traceback. */
+const REDIS_ERRORS: Readonly<Record<NetError['kind'], string>> = {
+	'unknown host': `ConnectionError: Error -2 connecting to ${REDIS}:${REDIS_PORT}. Name or service not known.`,
+	refused: `ConnectionError: Error 111 connecting to ${REDIS}:${REDIS_PORT}. Connection refused.`,
+	unreachable: `ConnectionError: Error 113 connecting to ${REDIS}:${REDIS_PORT}. No route to host.`,
+	'no network': `ConnectionError: Error 101 connecting to ${REDIS}:${REDIS_PORT}. Network is unreachable.`,
+	reset: 'ConnectionError: Connection closed by server.',
+	timeout: 'TimeoutError: Timeout connecting to server'
+};
+
+/** Shows the form without Redis, and only needs it for a vote. Source: vote/app.py of dockersamples/example-voting-app. */
+export function* runVote(world: ContainerWorld): Process<number> {
+	const { argv, machine } = world;
+	const bind = argv.find((_, i) => /^(-b|--bind)$/.test(argv[i - 1] ?? ''));
+	const port = Number(/:(\d+)$/.exec(bind ?? '')?.[1] ?? GUNICORN_PORT);
+	noteIgnored(
+		world,
+		"Gunicorn's option",
+		argv.filter((word) => word.startsWith('-') && !USUAL_OPTIONS.includes(word))
+	);
+	world.useMemory(MEMORY_MB * MB);
+	yield* sleep(STARTS_MS);
+	const requests = new OpenRequests();
+	let close: () => void;
+	try {
+		close = world.listen(port, (connection) =>
+			requests.serve(
+				connection,
+				(request) => respond(world, request),
+				({ method, target, version, headers }, { status, body }) =>
+					world.stdout.write(
+						`${connection.remote} - - [${logDate(machine.sim.wallMs)}] "${method} ${target} ${version}" ${status} ${byteLength(body)} "${headers.get('referer') ?? '-'}" "${headers.get('user-agent') ?? '-'}"\n`
+					)
+			)
+		);
+	} catch (error) {
+		if (!(error instanceof ListenError)) throw error;
+		yield* log(world, 'ERROR', `Can't connect to ('0.0.0.0', ${port})`);
+		return 1;
+	}
+	yield* log(world, 'INFO', `Listening at: http://0.0.0.0:${port} (1)`);
+	const signal = yield* world.signal();
+	yield* log(world, 'INFO', `Handling signal: ${signal.slice('SIG'.length).toLowerCase()}`);
+	close();
+	if (signal === 'SIGTERM') yield* requests.finish();
+	yield* log(world, 'INFO', 'Shutting down: Master');
+	return 0;
+}
+
+function log({ machine, stderr }: ContainerWorld, level: string, text: string): Process<void> {
+	const time = new Date(machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ');
+	return stderr.write(`[${time} +0000] [1] [${level}] ${text}\n`);
+}
+
+function* respond(world: ContainerWorld, request: HttpRequest): Process<HttpResponse> {
+	const failed = (status: number): HttpResponse =>
+		page(world, status, `${status} ${reason(status)}`, `<h1>${reason(status)}</h1>`);
+	if (splitTarget(request.target)[0] !== '/') return failed(404);
+	if (!['GET', 'HEAD', 'POST'].includes(request.method)) return failed(405);
+	const voter = cookiesOf(request).get('voter_id') || world.machine.rng.hex(15);
+	const vote = request.method === 'POST' ? fieldsOf(request.body).get('vote') : undefined;
+	if (request.method === 'POST' && vote === undefined) return failed(400);
+	if (vote !== undefined) {
+		yield* log(world, 'INFO', `Received vote for ${vote}`);
+		const error = yield* push(world, `{"voter_id": ${JSON.stringify(voter)}, "vote": ${JSON.stringify(vote)}}`);
+		if (error !== undefined) {
+			yield* log(world, 'ERROR', `Exception on / [POST]\nredis.exceptions.${error}`);
+			return failed(500);
+		}
+	}
+	const response = ballot(world, vote);
+	return {
+		...response,
+		headers: [['Server', 'gunicorn'], ...response.headers, ['Set-Cookie', `voter_id=${encoded(voter)}; Path=/`]]
+	};
+}
+
+/** @returns what went wrong */
+function* push(world: ContainerWorld, entry: string): Process<string | undefined> {
+	let redis: RedisLink | undefined;
+	try {
+		redis = yield* RedisLink.open(world, REDIS);
+		const reply = yield* redis.ask(['RPUSH', QUEUE, entry]);
+		if (reply === 'closed') return REDIS_ERRORS.reset;
+		if (reply === 'timeout') return 'TimeoutError: Timeout reading from socket';
+		if (reply.type !== 'error') return undefined;
+		return reply.text.startsWith('NOAUTH')
+			? 'AuthenticationError: Authentication required.'
+			: `ResponseError: ${reply.text}`;
+	} catch (error) {
+		if (error instanceof NetError) return REDIS_ERRORS[error.kind];
+		throw error;
+	} finally {
+		redis?.close();
+	}
+}
+
+function ballot(world: ContainerWorld, vote: string | undefined): HttpResponse {
+	const options = { a: world.env.get('OPTION_A') ?? 'Cats', b: world.env.get('OPTION_B') ?? 'Dogs' };
+	const title = `${options.a} vs ${options.b}!`;
+	const buttons = Object.entries(options).map(
+		([key, name]) =>
+			`<button id="${key}" type="submit" name="vote" value="${key}">${escapeHtml(name)}${vote === key ? ' ✓' : ''}</button>\n`
+	);
+	const form = `<form method="POST" action="/">\n${buttons.join('')}</form>\n<p>Vote again to change your mind.</p>`;
+	return page(
+		world,
+		200,
+		title,
+		`<h1>${escapeHtml(title)}</h1>\n${form}\n<p>Processed by container ID ${escapeHtml(world.hostname)}</p>`
+	);
+}

@@ -1,0 +1,121 @@
+import { NetError } from '../../sim/net.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import type { PostgresLink } from '../postgres/connection.ts';
+import { quoted } from '../common/sql/tokens.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { within } from '../common/within.ts';
+import { MB, QUEUE, REDIS, RedisLink, RETRY_MS, STARTS_MS, waitForDatabase } from './neighbours.ts';
+
+const MEMORY_MB = 30;
+/** Between two votes. */
+const PAUSE_MS = 100;
+/** How often an idle worker checks its database. */
+const IDLE_SECONDS = 5;
+/** Npgsql's time limit for a statement. */
+const STATEMENT_MS = 30_000;
+const TABLE = 'create table if not exists votes (id varchar(255) not null unique, vote varchar(255) not null)';
+
+/** An exception that nothing in the worker handles. The message is its first line. */
+class Crash extends Error {
+	override name = 'Crash';
+}
+
+/**
+ * Moves votes from Redis to PostgreSQL. It waits for both, but ends if the name `redis` is unknown or if it loses the database.
+ * Source: worker/Program.cs of dockersamples/example-voting-app.
+ */
+export function* runWorker(world: ContainerWorld): Process<number> {
+	world.useMemory(MEMORY_MB * MB);
+	yield* sleep(STARTS_MS);
+	const database = (yield* waitForDatabase(world, Infinity))!;
+	let redis: RedisLink | undefined;
+	try {
+		yield* world.stderr.write('Connected to db\n');
+		yield* mustRun(database, TABLE);
+		for (;;) {
+			redis = yield* waitForRedis(world);
+			yield* moveVotes(world, redis, database);
+			redis.close();
+			yield* sleep(PAUSE_MS);
+			yield* world.stdout.write('Reconnecting Redis\n');
+		}
+	} catch (error) {
+		if (!(error instanceof Crash)) throw error;
+		yield* world.stderr.write(`${error.message}\n`);
+		return 1;
+	} finally {
+		redis?.close();
+		database.close();
+	}
+}
+
+/** It looks the name up once, and then keeps trying that address. */
+function* waitForRedis(world: ContainerWorld): Process<RedisLink> {
+	const address = world.machine.net.find(REDIS, world.machine.hostname)?.address;
+	if (address === undefined)
+		throw new Crash('System.AggregateException: One or more errors occurred. (Name or service not known)');
+	yield* world.stdout.write(`Found redis at ${address}\n`);
+	for (;;) {
+		yield* world.stderr.write('Connecting to redis\n');
+		try {
+			const redis = yield* RedisLink.open(world, address);
+			const reply = yield* redis.ask(['PING']);
+			if (typeof reply === 'object' && reply.type === 'status') return redis;
+			redis.close();
+		} catch (error) {
+			if (!(error instanceof NetError)) throw error;
+		}
+		yield* world.stderr.write('Waiting for redis\n');
+		yield* sleep(RETRY_MS);
+	}
+}
+
+/**
+ * Returns when it has lost Redis. The real worker asks both servers ten times a second. To spare the simulation that, ours lets
+ * Redis wait for a vote without taking it, and checks the database before it does.
+ */
+function* moveVotes(world: ContainerWorld, redis: RedisLink, database: PostgresLink): Process<void> {
+	for (;;) {
+		yield* sleep(PAUSE_MS);
+		const first = yield* redis.ask(['BLMOVE', QUEUE, QUEUE, 'LEFT', 'LEFT', String(IDLE_SECONDS)], IDLE_SECONDS * 1000);
+		if (typeof first === 'string') return;
+		yield* mustRun(database, 'select 1');
+		if (first.type === 'bulk' && first.text === undefined) continue;
+		const entry = yield* redis.ask(['LPOP', QUEUE]);
+		if (typeof entry === 'string') return;
+		if (entry.type === 'error')
+			throw new Crash(`System.AggregateException: One or more errors occurred. (${entry.text})`);
+		if (entry.type === 'bulk' && entry.text !== undefined) yield* count(world, database, entry.text);
+	}
+}
+
+/** Each voter has one row, so a second vote replaces the first. */
+function* count(world: ContainerWorld, database: PostgresLink, entry: string): Process<void> {
+	const { voter, vote } = readVote(entry);
+	yield* world.stdout.write(`Processing vote for '${vote}' by '${voter}'\n`);
+	const [id, value] = [quoted(voter, 'postgres'), quoted(vote, 'postgres')];
+	const error = yield* run(database, `insert into votes (id, vote) values (${id}, ${value})`);
+	if (error !== undefined) yield* mustRun(database, `update votes set vote = ${value} where id = ${id}`);
+}
+
+function readVote(entry: string): { voter: string; vote: string } {
+	try {
+		const { voter_id: voter, vote } = JSON.parse(entry) as Record<string, unknown>;
+		if (typeof voter === 'string' && typeof vote === 'string') return { voter, vote };
+	} catch {
+		// It's no JSON.
+	}
+	throw new Crash(`swarmlab: the worker can't read the entry ${entry}. The real one ends here too, with an exception.`);
+}
+
+/** @returns the server's error */
+function* run(database: PostgresLink, query: string): Process<string | undefined> {
+	const reply = yield* within(STATEMENT_MS, database.ask({ query }));
+	if (!reply) throw new Crash('Npgsql.NpgsqlException (0x80004005): Exception while reading from stream');
+	return reply.error?.message ?? reply.refusal;
+}
+
+function* mustRun(database: PostgresLink, query: string): Process<void> {
+	const error = yield* run(database, query);
+	if (error !== undefined) throw new Crash(`Npgsql.PostgresException (0x80004005): ${error}`);
+}

@@ -1,0 +1,206 @@
+import { DurationFault, parseGoDuration } from '../../sim/go-duration.ts';
+import { goJson } from '../../sim/go-json.ts';
+import { parseHeader } from '../../sim/http-client.ts';
+import { sleep, type Process } from '../../sim/process.ts';
+import {
+	canonicalHeader,
+	httpDate,
+	logDate,
+	serveHttp,
+	splitTarget,
+	type HttpRequest,
+	type HttpResponse
+} from '../../formats/http/server.ts';
+import { ListenError, type ContainerProgram, type ContainerWorld } from '../../engine/runtime/program.ts';
+
+/**
+ * A Go program that does not ask for SIGTERM gets the runtime's default: it raises the signal against itself, which a
+ * pid 1 survives, and then leaves with status 2. Source: Go runtime/signal_unix.go, dieFromSignal.
+ */
+const GO_EXIT_ON_SIGNAL = 2;
+
+const TEXT = 'text/plain; charset=utf-8';
+
+const USAGE = `Usage of /whoami:
+  -cacert string
+    	give me a CA chain, enforces mutual TLS
+  -cert string
+    	give me a certificate
+  -key string
+    	give me a key
+  -name string
+    	give me a name
+  -port string
+    	give me a port number (default "80")
+  -verbose
+    	Enable verbose logging
+`;
+
+interface Page {
+	status?: number;
+	type?: string;
+	body: string;
+}
+
+function* serve(
+	world: ContainerWorld,
+	port: number,
+	pageFor: (request: HttpRequest, remote: string) => Process<Page>
+): Process {
+	const respond = function* (request: HttpRequest, remote: string): Process<HttpResponse> {
+		const { status = 200, type = TEXT, body } = yield* pageFor(request, remote);
+		const date = ['Date', httpDate(world.machine.sim.wallMs)] as const;
+		return { status, headers: body === '' ? [date] : [date, ['Content-Type', type]], body };
+	};
+	try {
+		world.listen(port, (connection) => serveHttp(connection, (request) => respond(request, connection.remote)));
+	} catch (error) {
+		if (!(error instanceof ListenError)) throw error;
+		yield* world.stderr.write(`listen tcp :${port}: bind: ${error.text.toLowerCase()}\n`);
+		return 1;
+	}
+	yield* world.signal();
+	return GO_EXIT_ON_SIGNAL;
+}
+
+/** hypriot/rpi-whoami: only says the container's name, `I'm 1b6df814c654`. */
+export const rpiWhoami: ContainerProgram = {
+	name: 'http',
+	handles: ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'],
+	*main(world) {
+		const port = Number(world.env.get('PORT') ?? 8000);
+		yield* world.stdout.write(`Listening on :${port}\n`);
+		return yield* serve(world, port, function* () {
+			return { body: `I'm ${world.hostname}\n` };
+		});
+	}
+};
+
+/** traefik/whoami: name, addresses and the request as it arrived. Source: its app.go. */
+export const traefikWhoami: ContainerProgram = {
+	name: 'whoami',
+	handles: ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'],
+	*main(world) {
+		const { sim } = world.machine;
+		const flags = parseFlags(world.argv.slice(1));
+		if (typeof flags === 'string') {
+			yield* world.stderr.write(flags + USAGE);
+			return flags === '' ? 0 : 2;
+		}
+		if (flags.has('cert') && flags.has('key')) sim.notes.ignored('TLS in traefik/whoami');
+		const port = flags.get('port') ?? world.env.get('WHOAMI_PORT_NUMBER') ?? '80';
+		const name = flags.get('name') ?? world.env.get('WHOAMI_NAME') ?? '';
+		const log = (text: string): Process<void> =>
+			world.stderr.write(
+				`${new Date(sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/')} ${text}\n`
+			);
+		yield* log(`Starting up on port ${port}`);
+		if (!/^\d+$/.test(port)) {
+			yield* log(
+				port.includes(':')
+					? `listen tcp: address :${port}: too many colons in address`
+					: `listen tcp: lookup tcp/${port}: unknown port`
+			);
+			return 1;
+		}
+		const health = { status: 200 };
+		return yield* serve(world, Number(port), function* (request, remote) {
+			const [path] = splitTarget(request.target);
+			const page =
+				path === '/health' ? yield* healthPage(world, request, health) : yield* otherPage(world, request, remote, name);
+			if (flags.get('verbose') === 'true')
+				yield* log(`${remote} - - [${logDate(sim.wallMs)}] "${request.method} ${path} ${request.version}" - -`);
+			return page;
+		});
+	}
+};
+
+/** Go's package flag. @returns the flags, or what it says before the usage */
+function parseFlags(args: string[]): Map<string, string> | string {
+	const flags = new Map<string, string>();
+	for (let match; (match = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(args.shift() ?? ''));) {
+		const [, name = '', given] = match;
+		if (name === 'h' || name === 'help') return '';
+		if (!['cacert', 'cert', 'key', 'name', 'port', 'verbose'].includes(name))
+			return `flag provided but not defined: -${name}\n`;
+		const value = given ?? (name === 'verbose' ? 'true' : args.shift());
+		if (value === undefined) return `flag needs an argument: -${name}\n`;
+		flags.set(name, value);
+	}
+	return flags;
+}
+
+/** POST sets the status that it answers with from then on. */
+function* healthPage(world: ContainerWorld, { method, body }: HttpRequest, health: { status: number }): Process<Page> {
+	if (method !== 'POST') return { status: health.status, body: '' };
+	if (!/^\s*[1-9]\d\d\s*$/.test(body))
+		return { status: 400, body: body === '' ? 'EOF\n' : 'swarmlab only takes a status code here, such as 500\n' };
+	health.status = Number(body);
+	yield* world.stdout.write(`Update health check status code [${health.status}]\n`);
+	return { body: '' };
+}
+
+function* otherPage(world: ContainerWorld, request: HttpRequest, remote: string, name: string): Process<Page> {
+	const { method, target, body } = request;
+	const [path, query] = splitTarget(target);
+	if (path === '/bench') return { type: 'text/plain', body: '1' };
+	if (path === '/data' || path === '/echo')
+		return { status: 501, body: `swarmlab does not simulate whoami's ${path}\n` };
+	const parameter = (key: string): string =>
+		query
+			.split('&')
+			.find((pair) => pair.startsWith(`${key}=`))
+			?.slice(key.length + 1) ?? '';
+	const env = /^(1|t|true)$/i.test(parameter('env')) ? [...world.env] : [];
+	const ip = ['127.0.0.1', ...world.addresses()];
+	const host = request.headers.get('host') ?? '';
+	const headers = request.headerLines
+		.map(parseHeader)
+		.map(([header, value]) => [canonicalHeader(header), value] as const)
+		.filter(([header]) => header !== 'Host')
+		.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+	if (path === '/api') {
+		const byName = Object.fromEntries(
+			headers.map(([header]) => [header, headers.filter(([other]) => other === header).map(([, value]) => value)])
+		);
+		const extra = env.length > 0 && { environ: Object.fromEntries(env.sort()) };
+		const data = {
+			hostname: world.hostname,
+			ip,
+			headers: byName,
+			url: target,
+			host,
+			method,
+			...(name && { name }),
+			remoteAddr: remote,
+			...extra
+		};
+		return { type: 'application/json', body: `${goJson(data, true)}\n` };
+	}
+	yield* wait(parameter('wait'));
+	// Go writes these first, and always as HTTP/1.1.
+	const first = ['User-Agent', 'Content-Length'];
+	const ordered = [
+		...first.flatMap((each) => headers.filter(([header]) => header === each)),
+		...headers.filter(([header]) => !first.includes(header))
+	];
+	const lines = [
+		...(name === '' ? [] : [`Name: ${name}`]),
+		`Hostname: ${world.hostname}`,
+		...ip.map((address) => `IP: ${address}`),
+		`RemoteAddr: ${remote}`,
+		`${method} ${target} HTTP/1.1`,
+		`Host: ${host}`,
+		...ordered.map((header) => header.join(': '))
+	];
+	return { body: `${lines.join('\n')}\n\n${body}${env.map((pair) => `${pair.join('=')}\n`).join('')}` };
+}
+
+/** What isn't a duration is ignored. */
+function* wait(duration: string): Process<void> {
+	try {
+		if (duration !== '') yield* sleep(Math.max(0, parseGoDuration(duration) / 1e6));
+	} catch (error) {
+		if (!(error instanceof DurationFault)) throw error;
+	}
+}

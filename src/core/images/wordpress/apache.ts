@@ -1,0 +1,176 @@
+import { byteLength, type Files } from '../../sim/files.ts';
+import { Signal, sleep, type Process } from '../../sim/process.ts';
+import { escapeHtml } from '../../formats/html.ts';
+import { httpDate, logDate, reason, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import { errorLogDate } from '../httpd/httpd.ts';
+import { noteIgnored, noteReadOnly } from '../common/ignored.ts';
+import { OpenRequests } from '../common/open-requests.ts';
+import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { filesOfAccount } from '../common/service-account.ts';
+import { splitTarget } from '../common/web-form.ts';
+import { findPage } from '../common/web-root.ts';
+import { SCRIPT_MARK } from './entrypoint.ts';
+import { notSimulated } from './pages.ts';
+import { runScript } from './site.ts';
+
+const ROOT = '/var/www/html';
+const APACHE = 'Apache/2.4.65 (Debian)';
+const PHP = 'PHP/8.3.28';
+const STARTS_MS = 3_000;
+/** What PHP takes for a page, besides its queries. An estimate. */
+const SCRIPT_MS = 40;
+/** Apache 2.4 with PHP 8.2 and WordPress 6.1: when it has started, and after its workers have served pages. */
+const MEMORY_MB = { idle: 10, used: 34 };
+const MB = 1024 * 1024;
+/** The image trusts proxies with such addresses to name the client. */
+const PRIVATE = /^(10\.|127\.|192\.168\.|169\.254\.|172\.(1[6-9]|2\d|3[01])\.)/;
+/** The real ones have many more files. */
+const OWN_DIRECTORIES = /^\/wp-(admin|includes)\//;
+/** Scripts that print nothing. */
+const SILENT_SCRIPTS = /\/(wp-config|wp-cron|wp-includes\/version|wp-content\/(\w+\/)?index)\.php$/;
+const CONFIGS = /^\/(etc\/apache2|usr\/local\/etc|var\/www\/html\/\.htaccess)/;
+
+/** Apache with PHP inside, as the image sets it up. Source: Apache 2.4 of Debian, and the image's Dockerfile. */
+export function* runApache(world: ContainerWorld): Process<number> {
+	const { sim, files } = world.machine;
+	if (world.argv.slice(1).some((word) => word !== '-DFOREGROUND')) {
+		yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
+		return 1;
+	}
+	const log = (part: string, text: string): Process<void> =>
+		world.stderr.write(`[${errorLogDate(sim.wallMs)}] [${part}] [pid 1:tid 1] ${text}\n`);
+	const mounts = files.mountTable().map(([path]) => path);
+	noteIgnored(
+		world,
+		"Apache's and PHP's configuration file",
+		mounts.filter((path) => CONFIGS.test(path))
+	);
+	noteReadOnly(world, 'Apache', ['/run/apache2', '/tmp']);
+	world.useMemory(MEMORY_MB.idle * MB);
+	const requests = new OpenRequests();
+	const own = filesOfAccount(files, 'www-data');
+	let close: () => void;
+	try {
+		yield* sleep(STARTS_MS);
+		close = world.listen(80, (connection) =>
+			requests.serve(
+				connection,
+				(request) => respond(world, own, request, (text) => log('php:warn', `[client ${connection.remote}:0] ${text}`)),
+				(request, response) => world.stdout.write(accessLine(sim.wallMs, connection.remote, request, response))
+			)
+		);
+	} catch (error) {
+		if (error instanceof Signal) return 0;
+		if (!(error instanceof ListenError)) throw error;
+		yield* world.stderr.write(
+			`(${error.errno})${error.text}: AH00072: make_sock: could not bind to address 0.0.0.0:80\nno listening sockets available, shutting down\n`
+		);
+		return 1;
+	}
+	yield* world.stderr.write(
+		`AH00558: apache2: Could not reliably determine the server's fully qualified domain name, using ${world.addresses()[0] ?? '127.0.0.1'}. Set the 'ServerName' directive globally to suppress this message\n`
+	);
+	yield* log('mpm_prefork:notice', `AH00163: ${APACHE} ${PHP} configured -- resuming normal operations`);
+	yield* log('core:notice', "AH00094: Command line: 'apache2 -D FOREGROUND'");
+	let signal = yield* world.signal();
+	while (signal === 'SIGHUP' || signal === 'SIGUSR1') signal = yield* world.signal();
+	if (signal === 'SIGWINCH') {
+		yield* log('mpm_prefork:notice', 'AH00170: caught SIGWINCH, shutting down gracefully');
+		close();
+		yield* requests.finish();
+	} else yield* log('mpm_prefork:notice', 'AH00169: caught SIGTERM, shutting down');
+	return 0;
+}
+
+/** The image's other variant only listens. */
+export function* runFpm(world: ContainerWorld): Process<number> {
+	world.machine.sim.notes.tell(
+		"Swarmlab doesn't simulate FastCGI, so wordpress:fpm serves no pages. The tags with Apache do."
+	);
+	try {
+		world.listen(9000, function* () {
+			return 0;
+		});
+	} catch (error) {
+		if (!(error instanceof ListenError)) throw error;
+		yield* world.stderr.write(`swarmlab does not simulate a second php-fpm\n`);
+		return 1;
+	}
+	world.useMemory(MEMORY_MB.idle * MB);
+	yield* world.signal();
+	return 0;
+}
+
+function* respond(
+	world: ContainerWorld,
+	files: Files,
+	request: HttpRequest,
+	warn: (text: string) => Process<void>
+): Process<HttpResponse> {
+	const response = yield* route(world, files, request, warn);
+	const date = httpDate(world.machine.sim.wallMs);
+	return { ...response, headers: [['Date', date], ['Server', APACHE], ...response.headers] };
+}
+
+/** What isn't a file goes to index.php, as the image's .htaccess says. */
+function* route(
+	world: ContainerWorld,
+	files: Files,
+	request: HttpRequest,
+	warn: (text: string) => Process<void>
+): Process<HttpResponse> {
+	const [path, query] = splitTarget(request.target);
+	if (!path.startsWith('/') || path.split('/').includes('..')) return errorPage(400);
+	const named = [ROOT, ...path.split('/').filter((name) => name !== '' && name !== '.')].join('/');
+	if (/\/\.ht[^/]*$/.test(path)) return errorPage(403);
+	if (OWN_DIRECTORIES.test(path) && !files.exists(named)) return notSimulated(world, `WordPress's ${path}`);
+	const isDirectory = files.isDirectory(named);
+	if (isDirectory && !path.endsWith('/'))
+		return errorPage(301, `http://${request.headers.get('host') ?? world.hostname}${path}/${query && `?${query}`}`);
+	const script = isDirectory ? `${named}/index.php` : files.exists(named) ? named : `${ROOT}/index.php`;
+	if (!script.endsWith('.php') || !files.exists(script)) {
+		const found = findPage(files, ROOT, path);
+		return typeof found === 'number'
+			? errorPage(found)
+			: { status: 200, headers: [['Content-Type', found.type]], body: found.content };
+	}
+	if (!files.may(script, 'read') || files.isDirectory(script)) return errorPage(403);
+	if (SILENT_SCRIPTS.test(script))
+		return { status: 200, headers: [['Content-Type', 'text/html; charset=UTF-8']], body: '' };
+	if (files.read(script) !== SCRIPT_MARK) return notSimulated(world, `PHP of your own, such as ${script}`);
+	world.useMemory(MEMORY_MB.used * MB);
+	yield* sleep(SCRIPT_MS);
+	const response = yield* runScript({ world, files, root: ROOT, script: script.slice(ROOT.length), request, warn });
+	return { ...response, headers: [['X-Powered-By', PHP], ...response.headers] };
+}
+
+function errorPage(status: number, location?: string): HttpResponse {
+	const link =
+		location === undefined ? '' : `<p>The document has moved <a href="${escapeHtml(location)}">here</a>.</p>\n`;
+	return {
+		status,
+		headers: [
+			...(location === undefined ? [] : [['Location', location] as const]),
+			['Content-Type', 'text/html; charset=iso-8859-1']
+		],
+		body: `<html><head>\n<title>${status} ${reason(status)}</title>\n</head><body>\n<h1>${reason(status)}</h1>\n${link}</body></html>\n`
+	};
+}
+
+/** The combined log format. Its size includes the headers. */
+function accessLine(
+	ms: number,
+	remote: string,
+	{ method, target, version, headers }: HttpRequest,
+	response: HttpResponse
+): string {
+	const forwarded = PRIVATE.test(remote) ? (headers.get('x-forwarded-for')?.split(/, */) ?? []) : [];
+	const client = forwarded.findLast((address) => !PRIVATE.test(address)) ?? forwarded[0] ?? remote;
+	const head = [
+		`HTTP/1.1 ${response.status} ${reason(response.status)}`,
+		...response.headers.map((header) => header.join(': '))
+	];
+	const bytes = byteLength(`${head.join('\r\n')}\r\n\r\n${method === 'HEAD' ? '' : response.body}`);
+	const from = `"${headers.get('referer') ?? '-'}" "${headers.get('user-agent') ?? '-'}"`;
+	return `${client} - - [${logDate(ms)}] "${method} ${target} ${version}" ${response.status} ${bytes} ${from}\n`;
+}

@@ -1,0 +1,66 @@
+import type { Process } from '../../sim/process.ts';
+import { escapeHtml } from '../../formats/html.ts';
+import type { HttpResponse } from '../../formats/http/server.ts';
+import { splitTarget } from '../common/web-form.ts';
+import type { Row } from './database.ts';
+import { VERSION_FILE } from './entrypoint.ts';
+import { heading, link, notSimulated, page, paragraph, redirect } from './pages.ts';
+import type { SiteVisit } from './visit.ts';
+
+const POSTS_PER_PAGE = 10;
+const OTHER_VIEWS = ['rest_route', 'feed', 's', 'cat', 'author', 'paged'];
+
+/** index.php: the latest posts, or one of them. Addresses are WordPress's plain ones, such as /?p=4. */
+export function* showBlog(site: SiteVisit): Process<HttpResponse> {
+	const { query, database, title, home, request } = site;
+	const view = OTHER_VIEWS.find((name) => query.has(name));
+	if (view !== undefined) return notSimulated(site.world, `WordPress's ?${view}=`);
+	const id = query.get('p') ?? query.get('page_id');
+	const posts =
+		id === undefined
+			? yield* database.select(
+					'posts',
+					{ post_type: 'post', post_status: 'publish' },
+					`order by ID desc limit ${POSTS_PER_PAGE}`
+				)
+			: yield* database.select('posts', { ID: /^\d{1,15}/.exec(id)?.[0] ?? '0', post_status: 'publish' });
+	const top = `<nav>${link(`${home}/`, title)} ${link(`${site.siteUrl}/wp-admin/`, 'Dashboard')}</nav>\n`;
+	const head = `<meta name="generator" content="WordPress ${escapeHtml(versionOf(site))}">\n`;
+	if (id !== undefined && !posts[0])
+		return page(`Page not found – ${title}`, top + heading('Page not found'), { status: 404, head });
+	const canonical = canonicalOf(site);
+	if (['GET', 'HEAD'].includes(request.method) && canonical !== site.origin + request.target)
+		return redirect(canonical, 301);
+	if (id !== undefined) {
+		const name = posts[0]!['post_title'] ?? '';
+		return page(`${name} – ${title}`, top + heading(name) + textOf(posts[0]!), { head });
+	}
+	const list = posts.map(
+		(post) => `<h2>${link(`${home}/?p=${post['ID']}`, post['post_title'] || '(no title)')}</h2>\n${textOf(post)}`
+	);
+	return page(title, top + heading(title) + list.join(''), { head });
+}
+
+/** WordPress sends visitors to the port that it remembers. It only corrects their host name if that differs in 'www.'. */
+function canonicalOf({ origin, home, request }: SiteVisit): string {
+	const [, scheme, host = ''] = /^(\w+):\/\/(\[[^\]]*\]|[^:]*)/.exec(origin)!;
+	const [, ownHost = host, port = ''] = /^\w+:\/\/(\[[^\]]*\]|[^:/]*)(:\d+)?/.exec(home) ?? [];
+	const isSame = host.replace(/^www\./, '') === ownHost.replace(/^www\./, '');
+	const [path, query] = splitTarget(request.target);
+	const directory = path.replace(/\/index\.php$/, '').replace(/\/?$/, '/');
+	return `${scheme}://${isSame ? ownHost : host}${port}${directory}${request.target.includes('?') ? `?${query}` : ''}`;
+}
+
+/** That of the files in the volume, which a newer image leaves alone. */
+function versionOf({ files, root }: SiteVisit): string {
+	const path = `${root}/${VERSION_FILE}`;
+	const text = files.may(path, 'read') && !files.isDirectory(path) ? files.read(path) : '';
+	return /\$wp_version = '([^']*)'/.exec(text)?.[1] ?? '';
+}
+
+function textOf(post: Row): string {
+	return (post['post_content'] ?? '')
+		.split(/\r?\n\r?\n/)
+		.map(paragraph)
+		.join('');
+}

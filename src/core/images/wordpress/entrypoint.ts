@@ -1,0 +1,82 @@
+import { isOlder } from '../../era/api-version.ts';
+import { FileError, joinPath, parentPath, type Files } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import { filesOfAccount } from '../common/service-account.ts';
+import { dockerConfig } from './config.ts';
+
+/** The first line of WordPress's scripts here. Their code is Swarmlab's own (site.ts). */
+export const SCRIPT_MARK = '<?php // Swarmlab simulates this part of WordPress.\n';
+export const VERSION_FILE = 'wp-includes/version.php';
+
+const SCRIPTS = [
+	...'index wp-comments-post wp-config-docker wp-cron wp-load wp-login wp-settings xmlrpc'.split(' '),
+	...'admin-ajax edit index install options-general plugins post post-new setup-config themes upload users'
+		.split(' ')
+		.map((name) => `wp-admin/${name}`),
+	...['', 'plugins/', 'themes/'].map((directory) => `wp-content/${directory}index`)
+];
+/** Files that health checks ask for, because they need no database. Their content is our own. */
+const STATIC_FILES = [
+	'readme.html',
+	'license.txt',
+	'wp-admin/images/wordpress-logo.svg',
+	'wp-includes/images/blank.gif'
+];
+/** Since then, wp-config.php reads the variables for each request. */
+const READS_VARIABLES_SINCE = '5.7';
+
+/** Copies WordPress into an empty document root and configures it. Source: docker-entrypoint.sh of docker-library/wordpress. */
+export function* runEntrypoint(world: ContainerWorld, version: string): Process<number> {
+	const argv = world.argv.slice(1);
+	if (/^(apache2|php-fpm$)/.test(argv[0] ?? '')) {
+		if (isOlder(version, READS_VARIABLES_SINCE))
+			world.machine.sim.notes.tell(
+				`Swarmlab starts WordPress ${version} as today's image does. The real one connects as root by default, creates its database, and ends if it can't connect.`
+			);
+		try {
+			yield* copy(world, version);
+			yield* configure(world);
+		} catch (error) {
+			if (!(error instanceof FileError)) throw error;
+			const name = error.path.replace(`${world.cwd}/`, './');
+			yield* world.stderr.write(
+				`tar: ${name}: Cannot open: ${error.text}\ntar: Exiting with failure status due to previous errors\n`
+			);
+			return 2;
+		}
+	}
+	return yield* world.exec(argv);
+}
+
+function* copy({ machine: { files }, cwd, stderr }: ContainerWorld, version: string): Process<void> {
+	if (files.exists(`${cwd}/index.php`) || files.exists(`${cwd}/${VERSION_FILE}`)) return;
+	yield* stderr.write(`WordPress not found in ${cwd} - copying now...\n`);
+	if (files.list(cwd).some((name) => name !== 'wp-content'))
+		yield* stderr.write(`WARNING: ${cwd} is not empty! (copying anyhow)\n`);
+	for (const name of SCRIPTS) create(files, joinPath(cwd, `${name}.php`), SCRIPT_MARK, cwd);
+	for (const name of STATIC_FILES) create(files, joinPath(cwd, name), `Swarmlab's placeholder for ${name}\n`, cwd);
+	// WordPress leaves out a last '.0'.
+	create(files, `${cwd}/${VERSION_FILE}`, `<?php\n$wp_version = '${version.replace(/^(\d+\.\d+)\.0$/, '$1')}';\n`, cwd);
+	yield* stderr.write(`Complete! WordPress has been successfully copied to ${cwd}\n`);
+}
+
+function* configure({ machine: { files, rng }, cwd, env, stderr }: ContainerWorld): Process<void> {
+	const names = [...env.keys()].filter((name) => name.startsWith('WORDPRESS_')).sort();
+	const path = `${cwd}/wp-config.php`;
+	if (names.length === 0 || (files.exists(path) && files.stat(path).size > 0)) return;
+	yield* stderr.write(
+		`No 'wp-config.php' found in ${cwd}, but 'WORDPRESS_...' variables supplied; copying 'wp-config-docker.php' (${names.join(' ')})\n`
+	);
+	create(files, path, dockerConfig(rng), cwd);
+}
+
+/** Root gives the file to the web server, and the directories on the way from `root`. */
+function create(files: Files, path: string, content: string, root: string): void {
+	files.mkdir(parentPath(path), { parents: true });
+	files.write(path, content);
+	const { uid, gid } = filesOfAccount(files, 'www-data').user;
+	if (files.user.uid !== 0) return;
+	for (let own = path; own.length >= root.length && own !== '/'; own = parentPath(own))
+		if (files.stat(own).uid === 0) files.chown(own, { uid, gid });
+}

@@ -1,0 +1,42 @@
+import type { ImageSource } from '../../engine/images/source.ts';
+import { unsimulated } from '../common/databases/unsimulated.ts';
+import { lateProgram } from '../../engine/runtime/late-program.ts';
+import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import { wordpressCode } from './late.ts';
+
+/** For tags that don't name a version. */
+const LATEST = '7.1.0';
+
+/** The official image, with Apache, with PHP's FastCGI server, or with the command line. */
+export function wordpressImage(name: string, image: ImageSource): ImageSource | undefined {
+	if (name !== 'wordpress') return undefined;
+	const version = /^\d+(\.\d+)*/.exec(image.content)?.[0] ?? LATEST;
+	const entrypoint = lateProgram({ name: 'docker-entrypoint.sh', handles: [] }, wordpressCode, (code, world) =>
+		code.runEntrypoint(world, version)
+	);
+	const shared = { ...unsimulated('php docker-php-ext-install'), 'docker-entrypoint.sh': entrypoint };
+	const { stopSignal: _, exposedPorts: __, ...config } = image.config;
+	if (image.content.startsWith('cli'))
+		return { ...image, config: { ...config, cmd: ['wp', 'shell'] }, programs: { ...shared, ...unsimulated('wp') } };
+	const owned = { accounts: [image.userland === 'busybox' ? 'www-data:82' : 'www-data'], volumeMode: 0o1777 };
+	if (image.content.includes('fpm')) {
+		const fpm = lateProgram(
+			{ name: 'php-fpm', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'] },
+			wordpressCode,
+			(code, world) => code.runFpm(world)
+		);
+		return {
+			...image,
+			config: { ...config, cmd: ['php-fpm'], exposedPorts: ['9000/tcp'], stopSignal: 'SIGQUIT' },
+			programs: { ...shared, 'php-fpm': fpm },
+			...owned
+		};
+	}
+	const apache: ContainerProgram = lateProgram(
+		{ name: 'apache2', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'] },
+		wordpressCode,
+		(code, world) => code.runApache(world)
+	);
+	const control = unsimulated('apachectl apache2ctl a2enmod a2ensite');
+	return { ...image, programs: { ...shared, ...control, 'apache2-foreground': apache, apache2: apache }, ...owned };
+}

@@ -1,0 +1,80 @@
+import type { Process } from '../../sim/process.ts';
+import { sha256Hex } from '../../sim/sha256.ts';
+import type { HttpResponse } from '../../formats/http/server.ts';
+import { cookiesOf, encoded } from '../common/web-form.ts';
+import { KEYS } from './config.ts';
+import type { Row } from './database.ts';
+import { field, form, heading, hidden, link, message, page, redirect } from './pages.ts';
+import type { SiteVisit } from './visit.ts';
+
+const TEST_COOKIE = 'wordpress_test_cookie';
+const SESSION_SECONDS = 2 * 86_400;
+
+/** wp-login.php */
+export function* logIn(site: SiteVisit): Process<HttpResponse> {
+	const { form: sent, query, siteUrl, request, world } = site;
+	if (query.get('action') === 'logout')
+		return withCookie(redirect(`${siteUrl}/wp-login.php?loggedout=true`), `${cookieName(site)}=; Max-Age=0; path=/`);
+	const wanted = sent.get('redirect_to') ?? query.get('redirect_to') ?? '';
+	const target = wanted.startsWith(`${siteUrl}/`) ? wanted : `${siteUrl}/wp-admin/`;
+	const outcome = request.method === 'POST' ? yield* check(site) : undefined;
+	if (typeof outcome === 'object') {
+		const until = String(Math.trunc(world.machine.sim.wallMs / 1000) + SESSION_SECONDS);
+		const value = [outcome['user_login'], until, signature(site, outcome, until)].join('|');
+		return withCookie(redirect(target), `${cookieName(site)}=${encoded(value)}; path=/; HttpOnly`);
+	}
+	const fields = [
+		field('Username or email address', 'log', sent.get('log')),
+		field('Password', 'pwd', '', 'password'),
+		hidden('redirect_to', target),
+		hidden('testcookie', '1')
+	];
+	const body =
+		heading('Log In') +
+		message(outcome && `Error: ${outcome}`) +
+		form(`${siteUrl}/wp-login.php`, fields, { name: 'wp-submit', value: 'Log In' }) +
+		`<p>${link(`${site.home}/`, `Go to ${site.title}`)}</p>`;
+	return withCookie(page(`Log In ‹ ${site.title} — WordPress`, body), `${TEST_COOKIE}=WP%20Cookie%20check; path=/`);
+}
+
+/** @returns the user, or what's wrong */
+function* check({ form: sent, database, request }: SiteVisit): Process<Row | string> {
+	const [name = '', password = ''] = [sent.get('log')?.trim(), sent.get('pwd')?.trim()];
+	if (name === '') return 'The username field is empty.';
+	if (password === '') return 'The password field is empty.';
+	const user = (yield* database.select('users')).find((row) =>
+		[row['user_login'], row['user_email']].some((own) => own?.toLowerCase() === name.toLowerCase())
+	);
+	if (!user) return `The username ${name} is not registered on this site.`;
+	const hash = user['user_pass'] ?? '';
+	if (hashPassword(password, hash.split('$')[2] ?? '') !== hash)
+		return `The password you entered for the username ${name} is incorrect.`;
+	return sent.has('testcookie') && !cookiesOf(request).has(TEST_COOKIE)
+		? 'Cookies are blocked or not supported by your browser.'
+		: user;
+}
+
+export function hashPassword(password: string, salt: string): string {
+	return `$wp$${salt}$${sha256Hex(salt + password)}`;
+}
+
+/** Who is logged in. A replica with other keys in its wp-config.php doesn't accept the cookie. */
+export function* userOf(site: SiteVisit): Process<Row | undefined> {
+	const [name, until = '', signed] = cookiesOf(site.request).get(cookieName(site))?.split('|') ?? [];
+	if (name === undefined || !(Number(until) * 1000 > site.world.machine.sim.wallMs)) return undefined;
+	const [user] = yield* site.database.select('users', { user_login: name });
+	return user && signature(site, user, until) === signed ? user : undefined;
+}
+
+/** Ties a text to a user's password and the site's keys. */
+export function signature({ config }: SiteVisit, user: Row, text: string): string {
+	return sha256Hex([user['user_pass'], text, ...KEYS.map((key) => config.constants.get(key))].join('|'));
+}
+
+function cookieName({ siteUrl }: SiteVisit): string {
+	return `wordpress_logged_in_${sha256Hex(siteUrl).slice(0, 32)}`;
+}
+
+function withCookie(response: HttpResponse, cookie: string): HttpResponse {
+	return { ...response, headers: [['Set-Cookie', cookie], ...response.headers] };
+}

@@ -1,0 +1,65 @@
+// The table of public images is what remains of the reference's facts when everything the simulation doesn't use is left out.
+import { pathToFileURL } from 'node:url';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { sharedPath } from '../../../ground-truth.ts';
+
+const REFERENCE = pathToFileURL(`${sharedPath('reference/images')}/`);
+const TABLE = new URL('../../../../src/core/images/catalog/facts.json', import.meta.url);
+
+interface Reference {
+	name: string;
+	tags: Record<string, string>;
+	needs?: { host?: string; else: { exit: number } }[];
+}
+
+/** Sources, notes and what only matters to people who look for sizes; talking to others while running fails nobody. */
+const UNUSED = [
+	'popularity',
+	'source',
+	'note',
+	'sizeNote',
+	'platforms',
+	'unpackedFrom',
+	'unpackedTag',
+	'compressedTag',
+	'uses'
+];
+
+/** Since version 5 a Ghost in production has no SQLite to fall back on. */
+const GHOST = [
+	{
+		for: 'mysql',
+		env: 'database__connection__host',
+		default: 'localhost',
+		tags: '^(latest|alpine|[5-9])',
+		unless: 'NODE_ENV=development',
+		tries: 10
+	}
+];
+
+test('the table of public images is up to date with the reference', () => {
+	const reference = JSON.parse(readFileSync(new URL('images.json', REFERENCE), 'utf8')) as Reference[];
+	const images = reference.map((image) => {
+		const row: Record<string, unknown> = Object.fromEntries(
+			Object.entries(image).filter(([key]) => !UNUSED.includes(key))
+		);
+		row.tags = Object.entries(image.tags)
+			.map(([tag, content]) => (tag === content ? tag : `${tag}=${content}`))
+			.join(' ');
+		// The simulated machines have the kernel settings that Elasticsearch asks for.
+		if (image.name === 'ghost') row.waitsFor = GHOST;
+		const needs = (image.needs ?? []).filter((need) => need.host === undefined);
+		delete row.needs;
+		if (needs.length > 0) row.needs = needs.map(({ else: { exit }, ...need }) => ({ ...need, exit }));
+		return JSON.stringify(row);
+	});
+	const official = readFileSync(new URL('official-names.txt', REFERENCE), 'utf8')
+		.split('\n')
+		.filter((line) => line !== '' && !line.startsWith('#'))
+		.join(' ');
+	const text = `{\n"official": ${JSON.stringify(official)},\n"images": [\n${images.join(',\n')}\n]\n}\n`;
+	if (process.env.REWRITE) writeFileSync(TABLE, text);
+	console.log(`${images.length} public images, ${official.split(' ').length} official names`);
+	expect(readFileSync(TABLE, 'utf8')).toBe(text);
+});

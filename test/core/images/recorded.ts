@@ -1,0 +1,46 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { marked } from './catalog/recording.ts';
+
+export const RECORDINGS = join(import.meta.dirname, '../../testdata/proxies');
+
+/** What the commands of the recordings find in /srv. */
+export function givenFiles(): [path: string, text: string][] {
+	const folder = join(RECORDINGS, 'files');
+	const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+		statSync(join(folder, name)).isFile()
+	);
+	return names.map((name) => [`/srv/${name}`, readFileSync(join(folder, name), 'utf8')]);
+}
+
+/** A command that defines a function does so for all that follow. */
+export const isDefinition = (command: string): boolean => /^\w+\(\) \{/.test(command);
+
+/** What differs from run to run. */
+const VARYING: readonly (readonly [RegExp, string])[] = [
+	[/\r/g, ''],
+	[/\x1b\[\d+m/g, ''],
+	[
+		/\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d|\d{4}-\d\d-\d\dT[\d:.]+Z|\w{3}, \d\d \w{3} \d{4} [\d:]+ GMT|\d\d\/\w{3}\/\d{4}:[\d:.]+/g,
+		'TIME'
+	],
+	[/\d+#\d+: (\*\d+ )?/g, 'PID: '],
+	[/(?<=^\[[A-Z]+\] +)\(\d+\)/gm, '(PID)'],
+	[/(?<=^etag: ).*/gim, 'TAG'],
+	[/\b\d+ms\b/g, 'Nms']
+];
+
+/** Headers are sorted, because ours always end with the length. Connection is left out, because we only send it to close. */
+export function comparable({ stdout, stderr, code }: { stdout: string; stderr: string; code: number }): string[] {
+	const plain = (text: string): string =>
+		VARYING.reduce((result, [pattern, word]) => result.replace(pattern, word), text).replace(
+			/(?<=^HTTP\/.*\n)(.+\n)+/gm,
+			(head) =>
+				head
+					.split(/(?<=\n)/)
+					.filter((line) => !/^connection:/i.test(line))
+					.sort()
+					.join('')
+		);
+	return marked({ stdout: plain(stdout), stderr: plain(stderr), code });
+}
