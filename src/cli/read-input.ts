@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { EncodingError, fileText } from '../core/sim/file-text.ts';
+import { EncodingError, fileText } from '../core/formats/file-text.ts';
 import { InputError } from '../site/input-error.ts';
 
 const MOST_MEGABYTES = 50;

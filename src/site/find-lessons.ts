@@ -10,7 +10,7 @@ import { parseImages } from '../core/lesson/images.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { Mistakes } from '../core/lesson/mistakes.ts';
 import { parseLesson, type LessonDefaults } from '../core/lesson/parse.ts';
-import { EncodingError, fileText } from '../core/sim/file-text.ts';
+import { EncodingError, fileText } from '../core/formats/file-text.ts';
 import { ABOUT, isLanguage, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../languages/table.ts';
 import { InputError } from './input-error.ts';
 import { savedFiles } from './lesson-folder.ts';

@@ -7,7 +7,7 @@ import { readLink, writeLink } from '../../src/app/links/link.ts';
 import { codesIn, readCode } from '../../src/app/progress/code.ts';
 import { sandboxRecording } from '../../src/app/sandbox/start-shape.ts';
 import { readRecordingFile } from '../../src/app/session/branched.ts';
-import { sha256Hex } from '../../src/core/sim/sha256.ts';
+import { sha256Hex } from '../../src/core/formats/sha256.ts';
 
 /** Small links, codes and files that would become huge. The tests' time limit and the memory of their process are the caps. */
 const EMPTY = sandboxRecording({ managers: 1, workers: 0, formed: true, era: '28.2', seed: 7 });

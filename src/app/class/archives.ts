@@ -1,5 +1,5 @@
 import { Gunzip, Unzip, UnzipInflate, unzipSync } from 'fflate';
-import { readTar } from '../../core/sim/tar.ts';
+import { readTar } from '../../core/formats/tar.ts';
 import { bytesOf, textOf } from '../../core/sim/utf8.ts';
 import { isGzip, isOurs, isZip, ZIP_MOST } from './file-kinds.ts';
 import { MOST_BYTES, ReportError, type Problem } from './report.ts';

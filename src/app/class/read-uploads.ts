@@ -1,6 +1,6 @@
 // From files and archives to reports, for the class page and for `swarmlab grade`.
 import { FAILSAFE_SCHEMA, load } from 'js-yaml';
-import { fileText } from '../../core/sim/file-text.ts';
+import { fileText } from '../../core/formats/file-text.ts';
 import type { Steps } from '../progress/code.ts';
 import { accountKey, candidatesIn, gradescopeAccount } from './accounts.ts';
 import { filesInArchive, type Allowance } from './archives.ts';

@@ -1,4 +1,4 @@
-import { sha256Hex } from '../../core/sim/sha256.ts';
+import { sha256Hex } from '../../core/formats/sha256.ts';
 import { accountKey, candidatesIn } from './accounts.ts';
 import type { Report } from './report.ts';
 

@@ -1,6 +1,6 @@
 import type { Assignment } from '../../core/grading/assignment.ts';
 import type { Submission } from '../../core/grading/submission.ts';
-import { EncodingError, fileText } from '../../core/sim/file-text.ts';
+import { EncodingError, fileText } from '../../core/formats/file-text.ts';
 import { assignmentOf, readPlan } from '../progress/class-plan.ts';
 import { attemptsIn, PROGRESS_VERSION, progressIn, signatureIn } from '../progress/progress-file.ts';
 import type { Progress } from '../progress/progress.ts';

@@ -1,4 +1,4 @@
-import { sha256Hex } from '../../core/sim/sha256.ts';
+import { sha256Hex } from '../../core/formats/sha256.ts';
 import { isTexts } from '../progress/progress.ts';
 import { keep, kept, storage } from '../storage/storage.ts';
 import { codesIn, type Steps } from '../progress/code.ts';

@@ -1,4 +1,4 @@
-import { sha256Hex } from '../../core/sim/sha256.ts';
+import { sha256Hex } from '../../core/formats/sha256.ts';
 import { keep, storage } from '../storage/storage.ts';
 import { KeptProgress } from '../progress/kept-progress.svelte.ts';
 import { COURSE_TITLES } from '../course/site-index.ts';

@@ -2,7 +2,7 @@ import type { Glossary } from '../../core/lesson/glossary.ts';
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { parseLesson } from '../../core/lesson/parse.ts';
-import { EncodingError, fileText } from '../../core/sim/file-text.ts';
+import { EncodingError, fileText } from '../../core/formats/file-text.ts';
 import type { ElsewhereTexts } from '../../languages/en/page/elsewhere.ts';
 import { ABOUT, SOURCE_LANGUAGE, byLanguage, LANGUAGES, type Language } from '../../languages/table.ts';
 import { translationAt } from '../routing/elsewhere.ts';

@@ -1,4 +1,4 @@
-import { sha256Hex } from '../../core/sim/sha256.ts';
+import { sha256Hex } from '../../core/formats/sha256.ts';
 import { signatureIn, writeProgressFile, type Attempts, type Signature } from './progress-file.ts';
 import type { Progress } from './progress.ts';
 

@@ -1,5 +1,5 @@
 import { loadedFrom } from '../../core/grading/marks.ts';
-import { sha256Hex } from '../../core/sim/sha256.ts';
+import { sha256Hex } from '../../core/formats/sha256.ts';
 import type { Signature } from './progress-file.ts';
 import type { Progress } from './progress.ts';
 

@@ -1,5 +1,5 @@
 import { isWholeLine } from '../../core/grading/own-steps.ts';
-import { EncodingError, fileText } from '../../core/sim/file-text.ts';
+import { EncodingError, fileText } from '../../core/formats/file-text.ts';
 import { DAY_MS, FILES_VERSION, LONGEST_MS, RecordingError, type Recording } from '../../core/world/recording.ts';
 import type { PageTexts } from '../../languages/en/page.ts';
 import { MOST_BRANCHES, MOST_INPUTS } from '../session/branched.ts';

@@ -7,7 +7,7 @@ import { lintIncident, testVariant } from './incident.ts';
 import { compareLanguages } from './languages.ts';
 import { lintLesson, plain, told } from './lint.ts';
 import { needlessCommands, type Mutated } from './mutate.ts';
-import { regexOf } from '../../core/sim/regex/regex.ts';
+import { regexOf } from '../../core/formats/regex/regex.ts';
 import { LessonPlay } from './play.ts';
 import { newReport, type LessonReport } from './report.ts';
 import { judgedRight, openQuestions } from './verdicts.ts';

@@ -1,5 +1,5 @@
 import type { Era } from '../era/era.ts';
-import { jsonFault } from '../sim/json-syntax.ts';
+import { jsonFault } from '../formats/json-syntax.ts';
 import { compareBytes } from './compact.ts';
 import { ApiError } from './error.ts';
 import type { Filters } from './wire/filters.ts';

@@ -1,7 +1,7 @@
 import { absolutePath, type Files } from '../sim/files.ts';
 import { CliError } from './errors.ts';
-import { goQuote } from '../sim/go-quote.ts';
-import { sha256Hex } from '../sim/sha256.ts';
+import { goQuote } from '../formats/go-quote.ts';
+import { sha256Hex } from '../formats/sha256.ts';
 
 /** One `docker context`, as its meta.json holds it. */
 export interface ContextMeta {

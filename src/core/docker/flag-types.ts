@@ -1,7 +1,7 @@
 import { parseBytes, parseDecimal, parseDurationNs, parseFloatText, parseIntText } from './format/go-values.ts';
 import { bytesPerSecond, operationsPerSecond, weightDevice } from './values/block-io.ts';
 import { ValueError } from './errors.ts';
-import { goQuote } from '../sim/go-quote.ts';
+import { goQuote } from '../formats/go-quote.ts';
 import { parseCidr } from './values/cidr.ts';
 import { parseCredentialSpec } from './values/credential-spec.ts';
 import { splitCsv } from './values/csv.ts';

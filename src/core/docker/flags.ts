@@ -1,6 +1,6 @@
 import type { Flag } from './command.ts';
 import { ValueError } from './errors.ts';
-import { goQuote } from '../sim/go-quote.ts';
+import { goQuote } from '../formats/go-quote.ts';
 import { FLAG_KINDS } from './flag-types.ts';
 
 /** A command line that does not parse; the caller adds the usage block and exits with 125. */

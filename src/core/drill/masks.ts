@@ -1,4 +1,4 @@
-import { goQuote } from '../sim/go-quote.ts';
+import { goQuote } from '../formats/go-quote.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;
 /** A shorter value turns up by chance inside other words and numbers. */

@@ -4,7 +4,7 @@ import { serveSocket, serveTcp } from '../api/tcp/server.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../api/wire/http.ts';
 import type { Era } from '../era/era.ts';
 import { FileError, type Files } from '../sim/files.ts';
-import { nameServerOf } from '../sim/name-server.ts';
+import { nameServerOf } from '../formats/name-server.ts';
 import { Deferred, sleep, type Process } from '../sim/process.ts';
 import type { Host, Net } from '../sim/net.ts';
 import type { Rng } from '../sim/rng.ts';

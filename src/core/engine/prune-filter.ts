@@ -2,7 +2,7 @@ import { ApiError } from '../api/error.ts';
 import { matchLabels } from '../api/filters.ts';
 import type { Filters } from '../api/wire/filters.ts';
 import type { Era } from '../era/era.ts';
-import { DurationFault, parseGoDuration } from '../sim/go-duration.ts';
+import { DurationFault, parseGoDuration } from '../formats/go-duration.ts';
 
 /**
  * What `prune --filter` leaves alone: what is younger than until=, what has not the labels or has those of label!=.

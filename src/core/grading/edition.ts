@@ -10,7 +10,7 @@ import {
 	type Prediction,
 	type Step
 } from '../lesson/lesson-types.ts';
-import { sha256Hex } from '../sim/sha256.ts';
+import { sha256Hex } from '../formats/sha256.ts';
 
 /**
  * What grading needs of a lesson. It's the same in all languages, whatever the text and the diagrams are. The folder `editions`

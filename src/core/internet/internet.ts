@@ -1,7 +1,7 @@
 import { serveHttp } from '../formats/http/server.ts';
 import type { Connection } from '../sim/net.ts';
 import type { Process } from '../sim/process.ts';
-import { answerTls, PUBLIC_ISSUER, type Certificate } from '../sim/tls.ts';
+import { answerTls, PUBLIC_ISSUER, type Certificate } from '../formats/tls.ts';
 import type { Internet } from '../sim/uplink.ts';
 import { addressesOf, distanceOf, nameOf } from './addresses.ts';
 import { respond } from './web-sites.ts';

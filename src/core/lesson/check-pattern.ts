@@ -1,5 +1,5 @@
 // CEL's patterns are in RE2's syntax, and our engine reads JavaScript's.
-import { regexIfValid, type Regex } from '../sim/regex/regex.ts';
+import { regexIfValid, type Regex } from '../formats/regex/regex.ts';
 
 const FLAGS = /^(?:\(\?[ims]+\))+/;
 const ESCAPE = String.raw`\\x\{|\\[^]`;

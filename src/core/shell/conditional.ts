@@ -1,7 +1,7 @@
 import type { TestExpression } from 'unbash';
 import { joinPath, type Stat } from '../sim/files.ts';
 import type { Process } from '../sim/process.ts';
-import { regexIfValid } from '../sim/regex/regex.ts';
+import { regexIfValid } from '../formats/regex/regex.ts';
 import { evaluateArithmetic, expandPattern, expandRegex, expandText } from './expand.ts';
 import type { Interpreter } from './interpreter.ts';
 import { matches } from './pattern.ts';

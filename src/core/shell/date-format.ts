@@ -1,4 +1,4 @@
-import { MONTHS, SHORT_MONTHS, SHORT_WEEKDAYS, WEEKDAYS } from '../sim/calendar.ts';
+import { MONTHS, SHORT_MONTHS, SHORT_WEEKDAYS, WEEKDAYS } from '../formats/calendar.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -1,7 +1,7 @@
 import type { HereDoc, ParameterExpansionPart, ParsedScript, Word, WordPart } from 'unbash';
 import { grown, needMemory, WORD_SIZE } from '../sim/limits.ts';
 import { spend, type Process } from '../sim/process.ts';
-import { regexOf } from '../sim/regex/regex.ts';
+import { regexOf } from '../formats/regex/regex.ts';
 import { CHARACTERS_PER_STEP } from '../sim/stream.ts';
 import { ArithmeticError, evaluate, type ArithmeticScope } from './arithmetic.ts';
 import { expandBraces } from './braces.ts';

@@ -1,6 +1,6 @@
 import { joinPath } from '../sim/files.ts';
 import { programInFile } from '../sim/installed-program.ts';
-import { shebangOf } from '../sim/shebang.ts';
+import { shebangOf } from '../formats/shebang.ts';
 import type { MachineFace, Program } from '../sim/sys.ts';
 
 /** Where the programs of the table are: a path in one of these names them. */

@@ -1,5 +1,5 @@
 import { LimitError, LIMITS, nest } from '../sim/limits.ts';
-import { regexOf } from '../sim/regex/regex.ts';
+import { regexOf } from '../formats/regex/regex.ts';
 import { StepCounter } from '../sim/within-limits.ts';
 import { POSIX_CLASSES } from './posix-regex.ts';
 import { entryOf } from '../sim/table.ts';

@@ -1,4 +1,4 @@
-import { base64, fromBase64 } from '../sim/base64.ts';
+import { base64, fromBase64 } from '../formats/base64.ts';
 import type { Files } from '../sim/files.ts';
 import type { FileInode } from '../sim/filesystem.ts';
 import { createSwarmDisk, type SwarmDisk } from './disk.ts';

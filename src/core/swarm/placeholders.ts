@@ -5,7 +5,7 @@ import { func, FUNCTIONS, text, type Func } from '../template/functions.ts';
 import { parseTemplate, TemplateSyntaxError } from '../template/parse.ts';
 import { describeTypes } from '../template/types.ts';
 import { typed } from '../template/value.ts';
-import { goQuote } from '../sim/go-quote.ts';
+import { goQuote } from '../formats/go-quote.ts';
 import type { ContainerSpec, Mount, Task } from './objects.ts';
 
 /**

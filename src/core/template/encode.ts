@@ -1,4 +1,4 @@
-import { goJson } from '../sim/go-json.ts';
+import { goJson } from '../formats/go-json.ts';
 import { elementOf, fieldsOf, isAddress, kindOf } from './types.ts';
 import { fieldValues, isInvalid, JsonNumber, Row, type Value } from './value.ts';
 

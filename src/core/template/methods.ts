@@ -1,6 +1,6 @@
-import { MONTHS, WEEKDAYS } from '../sim/calendar.ts';
-import { formatDuration } from '../sim/go-duration.ts';
-import { goTimeString, parseTime } from '../sim/go-time.ts';
+import { MONTHS, WEEKDAYS } from '../formats/calendar.ts';
+import { formatDuration } from '../formats/go-duration.ts';
+import { goTimeString, parseTime } from '../formats/go-time.ts';
 import { formatLayout } from './time-layout.ts';
 import type { Value } from './value.ts';
 

@@ -1,5 +1,5 @@
-import { MONTHS, SHORT_MONTHS, SHORT_WEEKDAYS, WEEKDAYS } from '../sim/calendar.ts';
-import { parseTime } from '../sim/go-time.ts';
+import { MONTHS, SHORT_MONTHS, SHORT_WEEKDAYS, WEEKDAYS } from '../formats/calendar.ts';
+import { parseTime } from '../formats/go-time.ts';
 
 /** The parts of a layout, longest first where one begins with another. Source: Go time/format.go. */
 const PARTS =

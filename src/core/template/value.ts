@@ -1,4 +1,4 @@
-import { bytesFromBase64 } from '../sim/base64.ts';
+import { bytesFromBase64 } from '../formats/base64.ts';
 import { elementOf, fieldNamed, fieldsOf, kindOf, zeroOf, type Field, type Kind } from './types.ts';
 
 /** A row of a table: named cells, some of which take an argument ({{.Label "com.example"}}). */

@@ -1,5 +1,5 @@
 import { gnuProgram } from '../shell/programs/options.ts';
-import { SHORT_WEEKDAYS } from '../sim/calendar.ts';
+import { SHORT_WEEKDAYS } from '../formats/calendar.ts';
 import type { Program } from '../sim/sys.ts';
 import { syslogTime, type Journal } from './journal.ts';
 

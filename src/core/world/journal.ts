@@ -1,4 +1,4 @@
-import { SHORT_MONTHS } from '../sim/calendar.ts';
+import { SHORT_MONTHS } from '../formats/calendar.ts';
 import type { Files } from '../sim/files.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { SystemdStyle } from './systemd-style.ts';

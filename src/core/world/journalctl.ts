@@ -1,4 +1,4 @@
-import { SHORT_WEEKDAYS } from '../sim/calendar.ts';
+import { SHORT_WEEKDAYS } from '../formats/calendar.ts';
 import { park, WaitQueue, type Process } from '../sim/process.ts';
 import type { Program } from '../sim/sys.ts';
 import { Failure, gnuProgram } from '../shell/programs/options.ts';

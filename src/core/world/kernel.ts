@@ -2,7 +2,7 @@ import type { Engine } from '../engine/engine.ts';
 import { macOf, parseSubnet, toAddress } from '../engine/networks/ip-address.ts';
 import type { Era } from '../era/era.ts';
 import type { Files } from '../sim/files.ts';
-import { nameServerOf } from '../sim/name-server.ts';
+import { nameServerOf } from '../formats/name-server.ts';
 import type { Connection, Host, Net } from '../sim/net.ts';
 import type { Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';

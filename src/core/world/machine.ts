@@ -16,7 +16,7 @@ import { UNOPENED_SIZE } from '../shell/terminal-size.ts';
 import { Tty } from '../shell/tty.ts';
 import { withClock } from '../sim/clock.ts';
 import { Files } from '../sim/files.ts';
-import { nameServerOf } from '../sim/name-server.ts';
+import { nameServerOf } from '../formats/name-server.ts';
 import type { Host, Net } from '../sim/net.ts';
 import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';

@@ -3,7 +3,7 @@ import type { ImageSource } from '../../core/engine/images/source.ts';
 import { ListenError, type ContainerProgram } from '../../core/engine/runtime/program.ts';
 import { serveHttp } from '../../core/formats/http/server.ts';
 import { sleep } from '../../core/sim/process.ts';
-import type { TarEntry } from '../../core/sim/tar.ts';
+import type { TarEntry } from '../../core/formats/tar.ts';
 import type { Machine } from '../../core/world/machine.ts';
 
 /**

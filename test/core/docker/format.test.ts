@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { fromBase64, base64 } from '../../../src/core/sim/base64.ts';
+import { fromBase64, base64 } from '../../../src/core/formats/base64.ts';
 import { parseBytes, parseDurationNs } from '../../../src/core/docker/format/go-values.ts';
-import { formatDuration } from '../../../src/core/sim/go-duration.ts';
+import { formatDuration } from '../../../src/core/formats/go-duration.ts';
 import { familiarImage, parseImage, withDefaultTag } from '../../../src/core/docker/format/image-name.ts';
 import { naturalCompare } from '../../../src/core/docker/format/natural-sort.ts';
-import { sha256Hex } from '../../../src/core/sim/sha256.ts';
+import { sha256Hex } from '../../../src/core/formats/sha256.ts';
 import { alignColumns } from '../../../src/core/docker/format/table.ts';
 import { bytesSize, humanDuration, humanSize } from '../../../src/core/docker/format/units.ts';
 import { portsText } from '../../../src/core/docker/commands/container/ls.ts';

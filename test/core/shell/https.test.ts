@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { rootCertificates } from 'node:tls';
 import { expect, test } from 'vitest';
-import { isKeyOf, readCertificate, readPrivateKey } from '../../../src/core/sim/certificate.ts';
-import { answerTls, commonNameOf } from '../../../src/core/sim/tls.ts';
+import { isKeyOf, readCertificate, readPrivateKey } from '../../../src/core/formats/certificate.ts';
+import { answerTls, commonNameOf } from '../../../src/core/formats/tls.ts';
 import { Runner } from './machine.ts';
 
 /** The expected texts are those of curl 7.88.1 and wget 1.21.3, against a real server with the same kinds of certificates. */

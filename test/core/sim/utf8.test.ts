@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { base64, fromBase64 } from '../../../src/core/sim/base64.ts';
+import { base64, fromBase64 } from '../../../src/core/formats/base64.ts';
 import { bytesOf, textOf } from '../../../src/core/sim/utf8.ts';
 
 test.each(['', 'plain', 'grüße, 中文 \u{1f600}\u0000', '\u07ff\u0800\uffff\u{10000}\u{10ffff}'])(

@@ -1,5 +1,5 @@
 import type { Era } from '../../era/era.ts';
-import { firstJson } from '../../sim/json-syntax.ts';
+import { firstJson } from '../../formats/json-syntax.ts';
 import { copyJson } from '../compact.ts';
 import { ApiError } from '../error.ts';
 import { decodeBody, DecodeError } from './decode.ts';

@@ -1,4 +1,4 @@
-import { base64 } from '../../sim/base64.ts';
+import { base64 } from '../../formats/base64.ts';
 import { ApiError } from '../error.ts';
 import type { Query } from '../query.ts';
 import { empty, type Route } from '../route.ts';

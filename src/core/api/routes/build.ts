@@ -1,4 +1,4 @@
-import { jsonFault } from '../../sim/json-syntax.ts';
+import { jsonFault } from '../../formats/json-syntax.ts';
 import { ApiError } from '../error.ts';
 import type { Query } from '../query.ts';
 import { json, streaming, type Route } from '../route.ts';

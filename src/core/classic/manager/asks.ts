@@ -1,4 +1,4 @@
-import { bytesSize } from '../../sim/go-units.ts';
+import { bytesSize } from '../../formats/go-units.ts';
 import type { Wish } from '../scheduler/node.ts';
 
 /** What a container asks of its node, as one would type it. */

@@ -1,4 +1,4 @@
-import { bytesSize } from '../../sim/go-units.ts';
+import { bytesSize } from '../../formats/go-units.ts';
 import { FACTS } from '../dialect.ts';
 import { rfc3339 } from '../program/log.ts';
 import { shownName, type Cluster } from './cluster.ts';

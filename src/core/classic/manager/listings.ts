@@ -1,6 +1,6 @@
 import type { ContainerSummary } from '../../api/wire/container.ts';
-import { humanDuration } from '../../sim/go-units.ts';
-import { regexIfValid } from '../../sim/regex/regex.ts';
+import { humanDuration } from '../../formats/go-units.ts';
+import { regexIfValid } from '../../formats/regex/regex.ts';
 import { SwarmError } from '../error.ts';
 import type { Cluster } from './cluster.ts';
 import type { KnownContainer } from './engine-reading.ts';

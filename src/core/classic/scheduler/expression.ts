@@ -1,4 +1,4 @@
-import { regexIfValid, type Regex } from '../../sim/regex/regex.ts';
+import { regexIfValid, type Regex } from '../../formats/regex/regex.ts';
 import { SwarmError } from '../error.ts';
 import type { Dialect } from '../dialect.ts';
 

@@ -2,7 +2,7 @@ import type { ApiHandler, ApiRequest, ApiResponse } from '../../api/wire/http.ts
 import { park, type Process } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Sim } from '../../sim/sim.ts';
-import { base64, fromBase64 } from '../../sim/base64.ts';
+import { base64, fromBase64 } from '../../formats/base64.ts';
 import { bodyText, jsonAnswer, target, textAnswer } from './http.ts';
 import type { KeyEntry, KeyTree } from './key-tree.ts';
 

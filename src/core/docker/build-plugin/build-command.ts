@@ -1,9 +1,9 @@
 import { goArchitecture } from '../../api/wire/platform-names.ts';
 import type { BuildMessage, BuildPruneResponse } from '../../api/wire/build.ts';
 import { absolutePath, byteLength, FileError } from '../../sim/files.ts';
-import { humanSize } from '../../sim/go-units.ts';
+import { humanSize } from '../../formats/go-units.ts';
 import type { Process } from '../../sim/process.ts';
-import { readTar, writeTar } from '../../sim/tar.ts';
+import { readTar, writeTar } from '../../formats/tar.ts';
 import { confirm } from '../commands/confirm.ts';
 import { showMessage } from '../commands/image/progress-stream.ts';
 import { jsonLines } from '../commands/json-lines.ts';

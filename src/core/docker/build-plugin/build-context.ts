@@ -1,9 +1,9 @@
 import { ADDED_DOCKERFILE } from '../../api/wire/build.ts';
 import { absolutePath, FileError, type Files } from '../../sim/files.ts';
-import { pathPattern } from '../../sim/go-path.ts';
+import { pathPattern } from '../../formats/go-path.ts';
 import { spend } from '../../sim/process.ts';
-import type { Regex } from '../../sim/regex/regex.ts';
-import { packTree, type TarEntry } from '../../sim/tar.ts';
+import type { Regex } from '../../formats/regex/regex.ts';
+import { packTree, type TarEntry } from '../../formats/tar.ts';
 import { CliError } from '../errors.ts';
 
 /** What the engine gets. */

@@ -1,9 +1,9 @@
 import { ADDED_DOCKERFILE, type BuildMessage } from '../../api/wire/build.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
-import { base64 } from '../../sim/base64.ts';
+import { base64 } from '../../formats/base64.ts';
 import { absolutePath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
-import { writeTar } from '../../sim/tar.ts';
+import { writeTar } from '../../formats/tar.ts';
 import { pushImage } from '../commands/image/push.ts';
 import { jsonLines } from '../commands/json-lines.ts';
 import type { CommandContext } from '../context.ts';

@@ -9,7 +9,7 @@ import { inspectAll } from '../format/inspect.ts';
 import { printList } from '../format/print-list.ts';
 import { naturalCompare } from '../format/natural-sort.ts';
 import { labelsText, sortedEntries } from '../format/text.ts';
-import { parseTime } from '../../sim/go-time.ts';
+import { parseTime } from '../../formats/go-time.ts';
 import { humanDuration } from '../format/units.ts';
 import { INSPECT_FORMAT, listFormat } from './format-flag.ts';
 import { filtersOf } from './list-filters.ts';

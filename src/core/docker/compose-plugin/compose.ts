@@ -1,4 +1,4 @@
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { Flag } from '../command.ts';

@@ -1,7 +1,7 @@
 import type { ContainerCreateRequest, HostConfig, PortBinding } from '../../api/wire/container.ts';
 import type { EndpointSettings } from '../../api/wire/network.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
 import { CliError, ValueError } from '../errors.ts';
 import { parsePortMapping } from '../values/port.ts';
 import { containerName, LABEL, VERSION } from './containers.ts';

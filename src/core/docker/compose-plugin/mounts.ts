@@ -1,7 +1,7 @@
 import type { HostConfig, MountPoint } from '../../api/wire/container.ts';
 import type { Mount } from '../../api/wire/service.ts';
 import type { Process } from '../../sim/process.ts';
-import { writeTar } from '../../sim/tar.ts';
+import { writeTar } from '../../formats/tar.ts';
 import { CliError } from '../errors.ts';
 import type { Container } from './containers.ts';
 import type { FileObject, FileReference, Project, Service, ServiceVolume } from './project/project.ts';

@@ -2,7 +2,7 @@ import type { Labels } from '../../api/wire/meta.ts';
 import type { NetworkCreateRequest } from '../../api/wire/network.ts';
 import type { SystemInfo } from '../../api/wire/system.ts';
 import type { Process } from '../../sim/process.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
 import { readLine } from '../commands/prompt.ts';
 import { CliError } from '../errors.ts';
 import { endpointsOf } from './container-request.ts';

@@ -1,5 +1,5 @@
 import type { ContainerInspect } from '../../api/wire/container.ts';
-import { formatDuration } from '../../sim/go-duration.ts';
+import { formatDuration } from '../../formats/go-duration.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { CliError } from '../errors.ts';
 import { containersOf, ofService, type Container } from './containers.ts';

@@ -9,7 +9,7 @@ import type { ComposeFile } from './types.ts';
 import { isNotFound, type CommandContext } from '../context.ts';
 import { encodeFilters } from '../engine-client.ts';
 import { CliError } from '../errors.ts';
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import { pinImage, registryAuth, tagImage } from '../commands/service/image-pin.ts';
 import { CANCELED, waitForServices } from '../commands/service/progress.ts';
 import { removeServices } from '../commands/stack/rm.ts';

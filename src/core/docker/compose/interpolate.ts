@@ -1,5 +1,5 @@
 import { CliError } from '../errors.ts';
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import { at, type Place } from './place.ts';
 import { substitute, TemplateFault, type Lookup } from './template.ts';
 import { Float } from './yaml/scalar.ts';

@@ -1,7 +1,7 @@
 import type { CommandContext } from '../context.ts';
 import { isOlder } from '../../era/api-version.ts';
 import { readTextFile } from '../files.ts';
-import { base64 } from '../../sim/base64.ts';
+import { base64 } from '../../formats/base64.ts';
 import { configReferences, secretReferences } from '../commands/service/references.ts';
 import { CliError } from '../errors.ts';
 import type { ConfigSpec } from '../../api/wire/config.ts';

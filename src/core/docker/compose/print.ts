@@ -1,4 +1,4 @@
-import { formatDuration } from '../../sim/go-duration.ts';
+import { formatDuration } from '../../formats/go-duration.ts';
 import { FILE_OBJECT, NETWORK, SERVICE, VOLUME, type Shape } from './shapes.ts';
 import type { ComposeFile } from './types.ts';
 import { Float, Timestamp } from './yaml/scalar.ts';

@@ -1,6 +1,6 @@
-import { DurationFault, parseGoDuration } from '../../sim/go-duration.ts';
+import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
 import { ValueError } from '../errors.ts';
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 
 /** Reading and writing values the way Go's standard library does, with its error texts. */
 

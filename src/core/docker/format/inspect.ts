@@ -6,7 +6,7 @@ import { Template, TemplateError } from './template.ts';
 import type { EraId } from '../../era/era.ts';
 import { reworded } from '../../era/rows.ts';
 import type { Process } from '../../sim/process.ts';
-import { goJson } from '../../sim/go-json.ts';
+import { goJson } from '../../formats/go-json.ts';
 
 interface InspectOptions {
 	format: string;

@@ -1,7 +1,7 @@
 import { CliError } from '../errors.ts';
 import { parseDurationNs } from './go-values.ts';
 import { ValueError } from '../errors.ts';
-import { parseTime } from '../../sim/go-time.ts';
+import { parseTime } from '../../formats/go-time.ts';
 
 /**
  * --since and --until: a duration before now (whole seconds: `docker events --until 0s` ends with the last one), seconds since 1970, or a date; as the API wants it (seconds, with

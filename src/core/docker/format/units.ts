@@ -1,6 +1,6 @@
 import { significant } from './go-values.ts';
 
-export { humanDuration } from '../../sim/go-units.ts';
+export { humanDuration } from '../../formats/go-units.ts';
 
 /** '1.98MB': powers of 1000. */
 export function humanSize(bytes: number, digits = 4): string {

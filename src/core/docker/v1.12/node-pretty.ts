@@ -1,5 +1,5 @@
 import { capitalized, sortedEntries } from '../format/text.ts';
-import { goTimeString } from '../../sim/go-time.ts';
+import { goTimeString } from '../../formats/go-time.ts';
 import { bytesSize } from '../format/units.ts';
 import type { Era } from '../../era/era.ts';
 import type { Node } from '../../api/wire/node.ts';

@@ -2,7 +2,7 @@ import type { Column, Flag } from '../command.ts';
 import type { CommandContext } from '../context.ts';
 import { printList } from '../format/print-list.ts';
 import { capitalized } from '../format/text.ts';
-import { parseTime } from '../../sim/go-time.ts';
+import { parseTime } from '../../formats/go-time.ts';
 import { humanDuration, spacedUnits } from '../format/units.ts';
 import { NameResolver } from '../commands/service/task-table.ts';
 import type { Task } from '../../api/wire/task.ts';

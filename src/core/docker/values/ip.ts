@@ -1,4 +1,4 @@
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
 import { ValueError } from '../errors.ts';
 import { splitCsv } from './csv.ts';

@@ -1,5 +1,5 @@
 import type { Mount } from '../../api/wire/service.ts';
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import { ValueError } from '../errors.ts';
 import { parseBytes } from '../format/go-values.ts';
 import { cutPair, splitCsv } from './csv.ts';

@@ -1,5 +1,5 @@
 import { ValueError } from '../errors.ts';
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 
 /**
  * An address of a TCP port as Docker's client takes it: 'host', 'host:port', ':port', '[::1]:port', a path behind it.

@@ -4,7 +4,7 @@ import type { Files } from '../../sim/files.ts';
 import { needMemory } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import type { TarEntry } from '../../sim/tar.ts';
+import type { TarEntry } from '../../formats/tar.ts';
 import type { Containers } from '../containers/containers.ts';
 import { rootFiles } from '../containers/files.ts';
 import type { EngineContext } from '../engine-context.ts';

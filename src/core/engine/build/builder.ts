@@ -5,7 +5,7 @@ import type { ApiStream } from '../../api/wire/http.ts';
 import { Budget } from '../../sim/budget.ts';
 import { absolutePath, byteLength, FileError, Files } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
-import { unpackTree } from '../../sim/tar.ts';
+import { unpackTree } from '../../formats/tar.ts';
 import { withinLimits } from '../../sim/within-limits.ts';
 import { refuseFullDisk } from '../daemon/disk-space.ts';
 import { untar } from '../images/making.ts';

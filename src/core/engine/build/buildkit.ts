@@ -1,10 +1,10 @@
 import { sortKeys } from '../../api/compact.ts';
 import { ApiError } from '../../api/error.ts';
 import { byteLength } from '../../sim/files.ts';
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import { pause, sleep, type Process } from '../../sim/process.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
-import { packTree, type TarEntry } from '../../sim/tar.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
+import { packTree, type TarEntry } from '../../formats/tar.ts';
 import { platformManifest } from '../images/containerd-store.ts';
 import { diffIdOf, diffIdsOf } from '../images/content.ts';
 import { expand, type Variables } from '../images/dockerfile-words.ts';

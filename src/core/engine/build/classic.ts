@@ -1,6 +1,6 @@
 import type { JsonMessage } from '../../api/wire/image.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import type { TarEntry } from '../../sim/tar.ts';
+import type { TarEntry } from '../../formats/tar.ts';
 import { historyOf } from '../images/content.ts';
 import { expand, variablesOf, wordsOf, type Variables } from '../images/dockerfile-words.ts';
 import type { StoredImage } from '../images/images.ts';

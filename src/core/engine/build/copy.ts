@@ -1,8 +1,8 @@
 import { ApiError } from '../../api/error.ts';
 import { absolutePath, type Files } from '../../sim/files.ts';
-import { pathPattern } from '../../sim/go-path.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
-import { packTree, readTar, unpackTree, writeTar, type TarEntry } from '../../sim/tar.ts';
+import { pathPattern } from '../../formats/go-path.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
+import { packTree, readTar, unpackTree, writeTar, type TarEntry } from '../../formats/tar.ts';
 import { findUser } from '../containers/user.ts';
 import { expand, jsonList } from '../images/dockerfile-words.ts';
 import { missingEntry, standIns } from '../images/layer.ts';

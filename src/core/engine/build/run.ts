@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import { absolutePath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
-import { packTree, unpackTree, type TarEntry } from '../../sim/tar.ts';
+import { packTree, unpackTree, type TarEntry } from '../../formats/tar.ts';
 import { changedLayer } from '../containers/changes.ts';
 import type { ContainerRecord } from '../containers/record.ts';
 import { findUser } from '../containers/user.ts';

@@ -1,5 +1,5 @@
-import { goQuote } from '../../sim/go-quote.ts';
-import { formatDuration } from '../../sim/go-duration.ts';
+import { goQuote } from '../../formats/go-quote.ts';
+import { formatDuration } from '../../formats/go-duration.ts';
 import { applyChange, pairsOf } from '../images/dockerfile-change.ts';
 import { expand, jsonList, wordsOf, type Variables } from '../images/dockerfile-words.ts';
 import { declaredArgs, type Build, type StageState } from './build.ts';

@@ -1,7 +1,7 @@
 import { absolutePath, type Files } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program } from '../../sim/sys.ts';
-import { unpackTree, type TarEntry } from '../../sim/tar.ts';
+import { unpackTree, type TarEntry } from '../../formats/tar.ts';
 import type { CommandTable } from '../engine-context.ts';
 import { programOf, type ImageSource } from '../images/source.ts';
 import { LANGUAGE_TOOLS, STAND_IN_COMMAND } from '../images/unfinished.ts';

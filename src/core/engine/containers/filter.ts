@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import { acceptFilters, matchLabels, truthOf } from '../../api/filters.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { Era } from '../../era/era.ts';
-import { regexIfValid } from '../../sim/regex/regex.ts';
+import { regexIfValid } from '../../formats/regex/regex.ts';
 import { taskOf, type ContainerRecord } from './record.ts';
 import type { Containers } from './containers.ts';
 

@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import type { MountPoint } from '../../api/wire/container.ts';
 import { absolutePath, FileError, type Files } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
-import { packTree, unpackTree } from '../../sim/tar.ts';
+import { packTree, unpackTree } from '../../formats/tar.ts';
 import { imageOwner } from '../images/accounts.ts';
 import type { ImageSource } from '../images/source.ts';
 import { mountFailure } from '../volumes/volumes.ts';

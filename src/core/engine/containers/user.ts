@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { HostConfig } from '../../api/wire/container.ts';
 import type { Files } from '../../sim/files.ts';
-import { accountRows } from '../../sim/accounts.ts';
+import { accountRows } from '../../formats/accounts.ts';
 import type { User } from '../../sim/sys.ts';
 
 const MAX_ID = 2 ** 31 - 1;

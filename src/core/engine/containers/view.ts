@@ -7,7 +7,7 @@ import { platformManifest } from '../images/containerd-store.ts';
 import { stableHex } from '../images/reference.ts';
 import { containerDirectories } from '../images/layer-directories.ts';
 import { isRunning, timestampOf, type ContainerRecord, type NetworkWish } from './record.ts';
-import { humanDuration } from '../../sim/go-units.ts';
+import { humanDuration } from '../../formats/go-units.ts';
 import { endpointSettings, type EngineNetwork, type Networks } from '../networks/networks.ts';
 
 /** 'Up 6 minutes (healthy)', 'Exited (0) 2 seconds ago'. Source: moby container/state.go, String. */

@@ -1,6 +1,6 @@
 import { isOlder } from '../../era/api-version.ts';
 import type { Era } from '../../era/era.ts';
-import { firstJson } from '../../sim/json-syntax.ts';
+import { firstJson } from '../../formats/json-syntax.ts';
 import { parseResources, ResourceTextError } from '../../swarm/generic-resource-text.ts';
 import type { GenericResource } from '../../swarm/objects.ts';
 import { LogOptionError, refuseLogOptions } from '../logs/options.ts';

@@ -1,6 +1,6 @@
 import type { SystemInfo, VersionResponse } from '../../api/wire/system.ts';
 import type { Era } from '../../era/era.ts';
-import { SHORT_MONTHS } from '../../sim/calendar.ts';
+import { SHORT_MONTHS } from '../../formats/calendar.ts';
 import type { Sim } from '../../sim/sim.ts';
 import { genericToApi } from '../cluster/convert/task-spec.ts';
 import type { DaemonConfig } from './config.ts';

@@ -1,9 +1,9 @@
 import { ApiError } from '../../api/error.ts';
 import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
 import { byteLength } from '../../sim/files.ts';
-import { writeTar, type TarEntry } from '../../sim/tar.ts';
+import { writeTar, type TarEntry } from '../../formats/tar.ts';
 import { diffIdsOf, layerArchive, type ImageContent } from './content.ts';
 import type { StoredImage } from './images.ts';
 import { familiarName, familiarReference, parseReference, type ImageReference } from './reference.ts';

@@ -2,7 +2,7 @@ import { acceptFilters } from '../../api/filters.ts';
 import type { BuildCacheRecord, BuildPruneResponse } from '../../api/wire/build.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
-import type { TarEntry } from '../../sim/tar.ts';
+import type { TarEntry } from '../../formats/tar.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import type { ImageDisk } from './images.ts';

@@ -1,7 +1,7 @@
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import { compareBytes } from '../../api/compact.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
-import { writeTar, type TarEntry } from '../../sim/tar.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
+import { writeTar, type TarEntry } from '../../formats/tar.ts';
 import { layerEntries } from './layer.ts';
 import type { ImageHistory, ImageSource, Platform } from './source.ts';
 

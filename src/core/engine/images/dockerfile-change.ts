@@ -1,4 +1,4 @@
-import { DurationFault, parseGoDuration } from '../../sim/go-duration.ts';
+import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
 import { ApiError } from '../../api/error.ts';
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import { sortKeys } from '../../api/compact.ts';

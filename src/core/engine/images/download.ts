@@ -1,6 +1,6 @@
 import type { JsonMessage } from '../../api/wire/image.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { humanSize } from '../../sim/go-units.ts';
+import { humanSize } from '../../formats/go-units.ts';
 import { diffIdsOf } from './content.ts';
 import type { ImageSource } from './source.ts';
 import { stableHex } from './reference.ts';

@@ -1,5 +1,5 @@
 import { byteLength, FileError, type Files } from '../../sim/files.ts';
-import type { TarEntry } from '../../sim/tar.ts';
+import type { TarEntry } from '../../formats/tar.ts';
 import type { ContainerProgram } from '../runtime/program.ts';
 import { accountFiles, ownedDirectories } from './accounts.ts';
 import { releaseFiles } from './release.ts';

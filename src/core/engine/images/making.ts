@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
-import { readTar, type TarEntry } from '../../sim/tar.ts';
+import { readTar, type TarEntry } from '../../formats/tar.ts';
 import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
 import { completeConfig, configJson, diffIdOf, diffIdsOf, historyOf } from './content.ts';

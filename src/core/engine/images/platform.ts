@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import { architectureOf, goArchitecture, isKnownArchitecture, isKnownSystem } from '../../api/wire/platform-names.ts';
 import type { Era } from '../../era/era.ts';
-import { jsonFault } from '../../sim/json-syntax.ts';
+import { jsonFault } from '../../formats/json-syntax.ts';
 import type { ImageSource, Platform } from './source.ts';
 
 /**

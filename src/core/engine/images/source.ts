@@ -1,6 +1,6 @@
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
-import type { TarEntry } from '../../sim/tar.ts';
+import type { TarEntry } from '../../formats/tar.ts';
 import type { ContainerProgram } from '../runtime/program.ts';
 import { entryOf } from '../../sim/table.ts';
 

@@ -4,7 +4,7 @@ import { ApiError } from '../../api/error.ts';
 import type { BuildOptions } from '../../api/wire/build.ts';
 import type { ImageWork } from '../../api/wire/image.ts';
 import { goArchitecture } from '../../api/wire/platform-names.ts';
-import { writeTar } from '../../sim/tar.ts';
+import { writeTar } from '../../formats/tar.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { builder } from '../build/late.ts';

@@ -1,4 +1,4 @@
-import { fromBase64 } from '../../sim/base64.ts';
+import { fromBase64 } from '../../formats/base64.ts';
 
 /** Who asks a registry. */
 export interface Credentials {

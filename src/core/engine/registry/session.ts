@@ -1,11 +1,11 @@
-import { base64 } from '../../sim/base64.ts';
-import { readCertificates } from '../../sim/certificate.ts';
+import { base64 } from '../../formats/base64.ts';
+import { readCertificates } from '../../formats/certificate.ts';
 import { byteLength } from '../../sim/files.ts';
-import { askHttp, dial, headerOf, type Header, type HttpAnswer } from '../../sim/http-client.ts';
-import { jsonFault } from '../../sim/json-syntax.ts';
+import { askHttp, dial, headerOf, type Header, type HttpAnswer } from '../../formats/http/client.ts';
+import { jsonFault } from '../../formats/json-syntax.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { goCertificateError, startTls, type Certificate } from '../../sim/tls.ts';
+import { goCertificateError, startTls, type Certificate } from '../../formats/tls.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { contentOf, layerArchive } from '../images/content.ts';

@@ -1,6 +1,6 @@
 import { joinPath, type Files } from '../../sim/files.ts';
 import { programInFile } from '../../sim/installed-program.ts';
-import { shebangOf } from '../../sim/shebang.ts';
+import { shebangOf } from '../../formats/shebang.ts';
 import type { ContainerProgram } from './program.ts';
 
 export type Runnable = Pick<ContainerProgram, 'handles' | 'main' | 'script' | 'children'>;

@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import type { Owner } from '../../sim/filesystem.ts';
 import type { NodeAssignment } from '../../swarm/agent/controller.ts';
 import type { Config, ContainerSpec, FileReference, Secret, Task } from '../../swarm/objects.ts';
-import { fromBase64 } from '../../sim/base64.ts';
+import { fromBase64 } from '../../formats/base64.ts';
 import { expandPayload, PlaceholderError, type Payloads, type PlaceholderNode } from '../../swarm/placeholders.ts';
 
 export interface TaskFile {

@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/error.ts';
 import { FileError } from '../../sim/files.ts';
-import { nameServerOf } from '../../sim/name-server.ts';
+import { nameServerOf } from '../../formats/name-server.ts';
 import type { Process } from '../../sim/process.ts';
 import { createTmpfs, MOUNT_FLAGS } from '../../sim/tmpfs.ts';
 import type { EngineContext } from '../engine-context.ts';

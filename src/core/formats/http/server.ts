@@ -1,4 +1,4 @@
-import { SHORT_MONTHS, SHORT_WEEKDAYS } from '../../sim/calendar.ts';
+import { SHORT_MONTHS, SHORT_WEEKDAYS } from '../calendar.ts';
 import { grown } from '../../sim/limits.ts';
 import type { Connection } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';

@@ -1,4 +1,4 @@
-import { headerOf, type Header } from '../../sim/http-client.ts';
+import { headerOf, type Header } from '../../formats/http/client.ts';
 import { isInSubnet } from '../../engine/networks/ip-address.ts';
 import { splitTarget } from '../../formats/http/server.ts';
 import { patternOf } from '../common/proxy/pattern.ts';

@@ -1,10 +1,10 @@
 import { byteLength } from '../../sim/files.ts';
-import { headerOf, parseHeader, type Header } from '../../sim/http-client.ts';
+import { headerOf, parseHeader, type Header } from '../../formats/http/client.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import type { Connection } from '../../sim/net.ts';
 import { self, type Process } from '../../sim/process.ts';
-import type { Certificate } from '../../sim/tls.ts';
-import { fromBase64 } from '../../sim/base64.ts';
+import type { Certificate } from '../../formats/tls.ts';
+import { fromBase64 } from '../../formats/base64.ts';
 import { relay } from '../../engine/networks/request-flow.ts';
 import { logDate, serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

@@ -1,7 +1,7 @@
-import { isKeyOf, readCertificate, readPrivateKey } from '../../sim/certificate.ts';
+import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
 import { absolutePath, FileError } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
-import type { Certificate } from '../../sim/tls.ts';
+import type { Certificate } from '../../formats/tls.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { alert } from './alerts.ts';
 import { ProxyConfig } from './config.ts';

@@ -1,4 +1,4 @@
-import type { Header } from '../../sim/http-client.ts';
+import type { Header } from '../../formats/http/client.ts';
 import { needMemory } from '../../sim/limits.ts';
 import { Acls, LineError, sampleOf } from './conditions.ts';
 import { ACTIONS, BIND, OPTIONS, PROXY, SERVER, suggestion, WITHOUT_NOTE } from './keywords.ts';

@@ -1,4 +1,4 @@
-import { headerOf, type Header } from '../../sim/http-client.ts';
+import { headerOf, type Header } from '../../formats/http/client.ts';
 import { splitTarget, type HttpResponse } from '../../formats/http/server.ts';
 import { withoutHeaders } from '../common/proxy/forward.ts';
 import { sampleOf, type Subject } from './conditions.ts';

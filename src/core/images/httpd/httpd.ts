@@ -1,4 +1,4 @@
-import { SHORT_MONTHS, SHORT_WEEKDAYS } from '../../sim/calendar.ts';
+import { SHORT_MONTHS, SHORT_WEEKDAYS } from '../../formats/calendar.ts';
 import { byteLength, FileError } from '../../sim/files.ts';
 import { self, type Process, type SignalName } from '../../sim/process.ts';
 import { httpDate, logDate, reason, serveHttp, twoDigits, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';

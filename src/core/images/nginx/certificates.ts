@@ -1,6 +1,6 @@
-import { isKeyOf, readCertificate, readPrivateKey } from '../../sim/certificate.ts';
+import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
 import { absolutePath, FileError } from '../../sim/files.ts';
-import type { Certificate } from '../../sim/tls.ts';
+import type { Certificate } from '../../formats/tls.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { Settings } from './settings.ts';
 import { ConfigError } from './syntax.ts';

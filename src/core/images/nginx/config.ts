@@ -1,7 +1,7 @@
 import { absolutePath, type Files } from '../../sim/files.ts';
 import { nest } from '../../sim/limits.ts';
 import type { Process } from '../../sim/process.ts';
-import type { Certificate } from '../../sim/tls.ts';
+import type { Certificate } from '../../formats/tls.ts';
 import { noteIgnored } from '../common/ignored.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { patternOf, type Pattern } from '../common/proxy/pattern.ts';

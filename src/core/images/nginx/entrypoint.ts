@@ -1,7 +1,7 @@
 import { absolutePath, FileError, type Files } from '../../sim/files.ts';
 import { needMemory } from '../../sim/limits.ts';
 import { spend, waitFor, type Process } from '../../sim/process.ts';
-import { regexIfValid } from '../../sim/regex/regex.ts';
+import { regexIfValid } from '../../formats/regex/regex.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { DOCKER_DNS } from '../common/proxy/names.ts';
 

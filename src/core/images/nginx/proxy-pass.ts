@@ -1,5 +1,5 @@
 import { isOlder } from '../../era/api-version.ts';
-import { parseHeader, type Header, type HttpAnswer, type HttpQuestion } from '../../sim/http-client.ts';
+import { parseHeader, type Header, type HttpAnswer, type HttpQuestion } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
 import { endToEnd, forward, passedOn, withoutHeaders, type Failure } from '../common/proxy/forward.ts';
 import { escapeUrl } from '../common/proxy/url.ts';

@@ -1,5 +1,5 @@
 import { absolutePath, byteLength, FileError } from '../../sim/files.ts';
-import type { Header } from '../../sim/http-client.ts';
+import type { Header } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
 import { isInSubnet } from '../../engine/networks/ip-address.ts';
 import { httpDate, reason, splitTarget, type HttpResponse } from '../../formats/http/server.ts';

@@ -1,5 +1,5 @@
 import { FileError } from '../../sim/files.ts';
-import type { Header } from '../../sim/http-client.ts';
+import type { Header } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
 import { httpDate } from '../../formats/http/server.ts';
 import { escapeUrl } from '../common/proxy/url.ts';

@@ -1,7 +1,7 @@
 import { absolutePath, FileError, type Files } from '../../sim/files.ts';
 import { nest } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
-import { regexOf } from '../../sim/regex/regex.ts';
+import { regexOf } from '../../formats/regex/regex.ts';
 import { systemError } from './error-log.ts';
 import { formsOf, type Place } from './directives.ts';
 

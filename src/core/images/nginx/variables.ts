@@ -1,7 +1,7 @@
 import { byteLength } from '../../sim/files.ts';
-import { headerOf } from '../../sim/http-client.ts';
+import { headerOf } from '../../formats/http/client.ts';
 import { needMemory, nest } from '../../sim/limits.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
 import { entryOf } from '../../sim/table.ts';
 import { logDate } from '../../formats/http/server.ts';
 import { basicCredentials } from '../common/proxy/passwords.ts';

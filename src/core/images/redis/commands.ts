@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/files.ts';
-import { regexOf, type Regex } from '../../sim/regex/regex.ts';
+import { regexOf, type Regex } from '../../formats/regex/regex.ts';
 
 export type Reply =
 	| { type: 'status' | 'error'; text: string }

@@ -1,5 +1,5 @@
 import { isOlder } from '../../era/api-version.ts';
-import { SHORT_MONTHS } from '../../sim/calendar.ts';
+import { SHORT_MONTHS } from '../../formats/calendar.ts';
 import { FileError } from '../../sim/files.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import { grown } from '../../sim/limits.ts';

@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/files.ts';
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import type { Process } from '../../sim/process.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
 import { logDate, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';

@@ -1,11 +1,11 @@
-import { isKeyOf, readCertificate, readPrivateKey } from '../../sim/certificate.ts';
+import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
 import { absolutePath, FileError } from '../../sim/files.ts';
-import { goQuote } from '../../sim/go-quote.ts';
-import type { Header } from '../../sim/http-client.ts';
+import { goQuote } from '../../formats/go-quote.ts';
+import type { Header } from '../../formats/http/client.ts';
 import type { Connection } from '../../sim/net.ts';
-import { bcrypt } from '../../sim/password-hash.ts';
+import { bcrypt } from '../../formats/password-hash.ts';
 import type { Process } from '../../sim/process.ts';
-import { answerTls, type Certificate } from '../../sim/tls.ts';
+import { answerTls, type Certificate } from '../../formats/tls.ts';
 import {
 	canonicalHeader,
 	httpDate,

@@ -1,5 +1,5 @@
 import { FileError, joinPath } from '../../sim/files.ts';
-import { askHttp, dial } from '../../sim/http-client.ts';
+import { askHttp, dial } from '../../formats/http/client.ts';
 import { NetError, type Connection } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

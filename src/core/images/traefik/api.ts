@@ -1,5 +1,5 @@
-import { formatDuration } from '../../sim/go-duration.ts';
-import { goJson } from '../../sim/go-json.ts';
+import { formatDuration } from '../../formats/go-duration.ts';
+import { goJson } from '../../formats/go-json.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
 import { unescapeUrl } from '../common/proxy/url.ts';
 import { providerOf, TraefikError, type HealthCheck, type Router, type Service } from './configuration.ts';

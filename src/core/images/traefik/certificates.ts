@@ -1,6 +1,6 @@
-import { isKeyOf, readCertificate, readPrivateKey } from '../../sim/certificate.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
-import { commonNameOf, matchingName, type Certificate } from '../../sim/tls.ts';
+import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
+import { commonNameOf, matchingName, type Certificate } from '../../formats/tls.ts';
 import { attempt, TraefikError, type DynamicConfiguration, type KeyPair } from './configuration.ts';
 import type { Instance } from './instance.ts';
 import { read } from './static-configuration.ts';

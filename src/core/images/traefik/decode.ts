@@ -1,7 +1,7 @@
 import { CORE_SCHEMA, load, mergeTag, YAMLException } from 'js-yaml';
 import { parse as parseToml, TomlError } from 'smol-toml';
-import { DurationFault, parseGoDuration } from '../../sim/go-duration.ts';
-import { goQuote } from '../../sim/go-quote.ts';
+import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import { needMemory } from '../../sim/limits.ts';
 import type { Notes } from '../../sim/notes.ts';
 import { spend } from '../../sim/process.ts';

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../sim/go-duration.ts';
+import { formatDuration } from '../../formats/go-duration.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { TraefikError, type DockerSettings, type DynamicConfiguration } from './configuration.ts';
 import { listContainers, listServices } from './discovery.ts';

@@ -1,4 +1,4 @@
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import { entryOf } from '../../sim/table.ts';
 import {
 	attempt,

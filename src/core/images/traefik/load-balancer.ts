@@ -1,10 +1,10 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { headerOf, type Header } from '../../sim/http-client.ts';
+import { headerOf, type Header } from '../../formats/http/client.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
-import { goCertificateError } from '../../sim/tls.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
+import { goCertificateError } from '../../formats/tls.ts';
 import { bytesOf } from '../../sim/utf8.ts';
 import { canonicalHeader, type HttpResponse } from '../../formats/http/server.ts';
 import { endToEnd, forward, passedOn, withoutHeaders, type Upstream } from '../common/proxy/forward.ts';

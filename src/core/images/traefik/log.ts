@@ -1,5 +1,5 @@
 import { absolutePath, FileError } from '../../sim/files.ts';
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { StaticConfiguration } from './configuration.ts';

@@ -1,4 +1,4 @@
-import { headerOf, type Header } from '../../sim/http-client.ts';
+import { headerOf, type Header } from '../../formats/http/client.ts';
 import { needMemory } from '../../sim/limits.ts';
 import { sleep } from '../../sim/process.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';

@@ -1,4 +1,4 @@
-import { headerOf, type Header } from '../../sim/http-client.ts';
+import { headerOf, type Header } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
 import { isInSubnet } from '../../engine/networks/ip-address.ts';
 import { canonicalHeader, reason, type HttpResponse } from '../../formats/http/server.ts';

@@ -1,4 +1,4 @@
-import { goQuote } from '../../sim/go-quote.ts';
+import { goQuote } from '../../formats/go-quote.ts';
 import { needMemory, nest } from '../../sim/limits.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { internalHandler } from './api.ts';

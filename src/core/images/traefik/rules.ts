@@ -1,6 +1,6 @@
-import { goQuote } from '../../sim/go-quote.ts';
-import { headerOf } from '../../sim/http-client.ts';
-import type { Regex } from '../../sim/regex/regex.ts';
+import { goQuote } from '../../formats/go-quote.ts';
+import { headerOf } from '../../formats/http/client.ts';
+import type { Regex } from '../../formats/regex/regex.ts';
 import { patternOf } from '../common/proxy/pattern.ts';
 import { unescapeUrl } from '../common/proxy/url.ts';
 import { attempt, TraefikError } from './configuration.ts';

@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/files.ts';
-import { headerOf, parseHeader, type Header } from '../../sim/http-client.ts';
+import { headerOf, parseHeader, type Header } from '../../formats/http/client.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import type { Connection } from '../../sim/net.ts';
 import { sleep, type Proc, type Process } from '../../sim/process.ts';

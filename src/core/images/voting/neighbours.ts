@@ -1,4 +1,4 @@
-import { dial } from '../../sim/http-client.ts';
+import { dial } from '../../formats/http/client.ts';
 import type { Connection } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { PostgresLink } from '../postgres/connection.ts';

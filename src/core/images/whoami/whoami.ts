@@ -1,6 +1,6 @@
-import { DurationFault, parseGoDuration } from '../../sim/go-duration.ts';
-import { goJson } from '../../sim/go-json.ts';
-import { parseHeader } from '../../sim/http-client.ts';
+import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
+import { goJson } from '../../formats/go-json.ts';
+import { parseHeader } from '../../formats/http/client.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import {
 	canonicalHeader,

@@ -1,5 +1,5 @@
 import type { Process } from '../../sim/process.ts';
-import { sha256Hex } from '../../sim/sha256.ts';
+import { sha256Hex } from '../../formats/sha256.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
 import { cookiesOf, encoded } from '../common/web-form.ts';
 import { KEYS } from './config.ts';

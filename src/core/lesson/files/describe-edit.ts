@@ -1,4 +1,4 @@
-import { changesBetween } from '../../sim/line-changes.ts';
+import { changesBetween } from '../../formats/line-changes.ts';
 import type { FilePlace } from '../../world/file-inputs.ts';
 import { LESSON_LIMITS } from '../lesson-limits.ts';
 import { playNow } from '../player.ts';

@@ -1,6 +1,6 @@
 import type { StartFile } from '../../world/cluster-shape.ts';
 import { isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
-import { EncodingError, fileText } from '../../sim/file-text.ts';
+import { EncodingError, fileText } from '../../formats/file-text.ts';
 import { LessonError, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
 import type { Block, Lesson } from '../lesson-types.ts';

@@ -1,4 +1,4 @@
-import { accountRows, type AccountKind } from '../../sim/accounts.ts';
+import { accountRows, type AccountKind } from '../../formats/accounts.ts';
 import type { Owner } from '../../sim/filesystem.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { changeEach } from './chmod.ts';

@@ -2,7 +2,7 @@ import { isIpAddress } from '../../sim/ip-address.ts';
 import type { Connection } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { commonNameOf, distrustOf, matchingName, startTls, type Certificate } from '../../sim/tls.ts';
+import { commonNameOf, distrustOf, matchingName, startTls, type Certificate } from '../../formats/tls.ts';
 import { CurlError, type CurlOptions } from './curl-options.ts';
 import { authoritiesIn, opensslDate, SYSTEM_BUNDLE, VERIFY_ERRORS } from './trust.ts';
 import type { Url } from './url.ts';

@@ -1,6 +1,6 @@
-import { base64 } from '../../sim/base64.ts';
+import { base64 } from '../../formats/base64.ts';
 import { byteLength, FileError, joinPath } from '../../sim/files.ts';
-import { headerOf, parseHeader, type Header } from '../../sim/http-client.ts';
+import { headerOf, parseHeader, type Header } from '../../formats/http/client.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
 import { asJourney } from '../../sim/journey.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
@@ -12,7 +12,7 @@ import { CookieJar } from './cookies.ts';
 import { fileText } from './curl-data.ts';
 import { CurlError, parseCurlOptions, type CurlOptions } from './curl-options.ts';
 import { ProgressMeter } from './curl-progress.ts';
-import { readResponse, type HttpResponse } from '../../sim/http-response.ts';
+import { readResponse, type HttpResponse } from '../../formats/http/response.ts';
 import { greet } from './curl-tls.ts';
 import { openOutput } from './input.ts';
 import { resolve, type Destination } from './resolve.ts';

@@ -1,4 +1,4 @@
-import { SHORT_MONTHS } from '../../sim/calendar.ts';
+import { SHORT_MONTHS } from '../../formats/calendar.ts';
 import type { MachineFace } from '../../sim/sys.ts';
 import { formatDate } from '../date-format.ts';
 import { Failure, gnuProgram } from './options.ts';

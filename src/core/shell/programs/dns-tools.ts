@@ -1,5 +1,5 @@
 import { isIpAddress } from '../../sim/ip-address.ts';
-import { nameServerOf } from '../../sim/name-server.ts';
+import { nameServerOf } from '../../formats/name-server.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { byteLength } from '../../sim/files.ts';

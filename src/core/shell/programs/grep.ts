@@ -1,6 +1,6 @@
 import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
-import { regexIfValid, type Regex } from '../../sim/regex/regex.ts';
+import { regexIfValid, type Regex } from '../../formats/regex/regex.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { complainOf, LineReader, openInput, readFiles } from './input.ts';
 import { isSymlink } from './links.ts';

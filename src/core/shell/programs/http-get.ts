@@ -1,12 +1,12 @@
-import { base64 } from '../../sim/base64.ts';
+import { base64 } from '../../formats/base64.ts';
 import { byteLength } from '../../sim/files.ts';
 import { grown } from '../../sim/limits.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { startTls, type Certificate } from '../../sim/tls.ts';
-import { readResponse, type HttpResponse } from '../../sim/http-response.ts';
+import { startTls, type Certificate } from '../../formats/tls.ts';
+import { readResponse, type HttpResponse } from '../../formats/http/response.ts';
 import { openInput } from './input.ts';
 import type { Options } from './options.ts';
 import type { Destination } from './resolve.ts';

@@ -1,4 +1,4 @@
-import { accountNames, type AccountKind } from '../../sim/accounts.ts';
+import { accountNames, type AccountKind } from '../../formats/accounts.ts';
 import { FileError, joinPath, type Stat } from '../../sim/files.ts';
 import { work, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';

@@ -1,4 +1,4 @@
-import { accountNames } from '../../sim/accounts.ts';
+import { accountNames } from '../../formats/accounts.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys, User } from '../../sim/sys.ts';
 import { findCommand } from '../lookup.ts';

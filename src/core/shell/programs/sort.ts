@@ -1,4 +1,4 @@
-import { SHORT_MONTHS } from '../../sim/calendar.ts';
+import { SHORT_MONTHS } from '../../formats/calendar.ts';
 import { FileError, joinPath } from '../../sim/files.ts';
 import { grown } from '../../sim/limits.ts';
 import { readAll } from '../../sim/stream.ts';

@@ -1,4 +1,4 @@
-import { accountNames } from '../../sim/accounts.ts';
+import { accountNames } from '../../formats/accounts.ts';
 import { FileError, type Stat } from '../../sim/files.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { formatDate } from '../date-format.ts';

@@ -1,9 +1,9 @@
-import { accountNames, type AccountKind } from '../../sim/accounts.ts';
+import { accountNames, type AccountKind } from '../../formats/accounts.ts';
 import { byteLength, FileError } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import { packTree, readTar, unpackTree, writeTar, type TarEntry } from '../../sim/tar.ts';
+import { packTree, readTar, unpackTree, writeTar, type TarEntry } from '../../formats/tar.ts';
 import { formatDate } from '../date-format.ts';
 import { absolute } from './input.ts';
 import { Failure, gnuProgram, type Options } from './options.ts';

@@ -1,10 +1,10 @@
-import { SHORT_MONTHS } from '../../sim/calendar.ts';
-import { readCertificates } from '../../sim/certificate.ts';
+import { SHORT_MONTHS } from '../../formats/calendar.ts';
+import { readCertificates } from '../../formats/certificate.ts';
 import { FileError } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import type { Certificate, Distrust } from '../../sim/tls.ts';
+import type { Certificate, Distrust } from '../../formats/tls.ts';
 import { openInput } from './input.ts';
 
 /** Only has what people have added: everybody trusts the simulated internet's authority (sim/tls.ts). */

@@ -3,7 +3,7 @@ import { asJourney } from '../../sim/journey.ts';
 import { NetError } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { distrustOf, matchingName, type Certificate } from '../../sim/tls.ts';
+import { distrustOf, matchingName, type Certificate } from '../../formats/tls.ts';
 import { formatDate } from '../date-format.ts';
 import {
 	CONNECT_ERRORS,
@@ -19,7 +19,7 @@ import {
 } from './http-get.ts';
 import { absolute, openOutput } from './input.ts';
 import { gnuProgram, Failure, type Options } from './options.ts';
-import type { HttpResponse } from '../../sim/http-response.ts';
+import type { HttpResponse } from '../../formats/http/response.ts';
 import { resolve, RESOLVER_ERRORS } from './resolve.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from './trust.ts';
 import { followed, parseUrl, type Url } from './url.ts';

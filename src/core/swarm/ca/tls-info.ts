@@ -1,4 +1,4 @@
-import { bytesFromBase64, bytesToBase64 } from '../../sim/base64.ts';
+import { bytesFromBase64, bytesToBase64 } from '../../formats/base64.ts';
 import type { Cluster, NodeDescription } from '../objects.ts';
 
 /**

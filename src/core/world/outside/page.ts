@@ -1,4 +1,4 @@
-import type { Distrust } from '../../sim/tls.ts';
+import type { Distrust } from '../../formats/tls.ts';
 
 /** What the address bar, a link or a form asks for. */
 export interface PageRequest {

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../sim/go-duration.ts';
+import { formatDuration } from '../../formats/go-duration.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { visitReason } from '../../view/explain/visit-reason.ts';

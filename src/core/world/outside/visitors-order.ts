@@ -1,5 +1,5 @@
 import { parseUrl, type Url } from '../../shell/programs/url.ts';
-import { DurationFault, parseGoDuration } from '../../sim/go-duration.ts';
+import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
 
 /** A stream of visitors. */
 export interface Stream {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { writeTar } from '../../../../src/core/sim/tar.ts';
+import { writeTar } from '../../../../src/core/formats/tar.ts';
 import type { ContainerInspect, ContainerSummary } from '../../../../src/core/api/wire/container.ts';
 import type { Process } from '../../../../src/core/sim/process.ts';
 import type { ApiStream } from '../../../../src/core/api/wire/http.ts';

@@ -1,6 +1,6 @@
 import type { Config } from '../../../api/wire/config.ts';
-import { fromBase64 } from '../../../sim/base64.ts';
-import { goTimeString } from '../../../sim/go-time.ts';
+import { fromBase64 } from '../../../formats/base64.ts';
+import { goTimeString } from '../../../formats/go-time.ts';
 import { inspecting, prettyLabels } from '../swarm-data.ts';
 
 export const inspect = inspecting('config', describe);

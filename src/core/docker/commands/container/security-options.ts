@@ -1,7 +1,7 @@
 import type { Process } from '../../../sim/process.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { readTextFile } from '../../files.ts';
 
 /** What `systempaths=unconfined` leaves open is said beside the options. */

@@ -2,7 +2,7 @@ import { exactArgs, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { checkContextName, DEFAULT_CONTEXT, type ContextMeta } from '../../context-store.ts';
 import { CliError } from '../../errors.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { ENDPOINT_HELP, endpointOf } from './endpoint-flags.ts';
 
 export const create: Command = {

@@ -1,7 +1,7 @@
 import { minArgs, type Command } from '../../command.ts';
 import { DEFAULT_CONTEXT } from '../../context-store.ts';
 import { CliError } from '../../errors.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 
 export const rm: Command = {
 	path: 'context rm',

@@ -5,7 +5,7 @@ import type { Process } from '../../../sim/process.ts';
 import { encodeFilters } from '../../engine-client.ts';
 import { parseImage } from '../../format/image-name.ts';
 import { printList } from '../../format/print-list.ts';
-import { unixTimeString } from '../../../sim/go-time.ts';
+import { unixTimeString } from '../../../formats/go-time.ts';
 import { humanDuration, humanSize, shortId } from '../../format/units.ts';
 import type { ImageSummary } from '../../../api/wire/image.ts';
 import type { FlagValues } from '../../flags.ts';

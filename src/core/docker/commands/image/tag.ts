@@ -1,6 +1,6 @@
 import { exactArgs, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { parseReference, type ImageReference } from '../../format/image-name.ts';
 
 export const tag: Command = {

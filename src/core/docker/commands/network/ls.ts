@@ -4,7 +4,7 @@ import { encodeFilters } from '../../engine-client.ts';
 import { printList } from '../../format/print-list.ts';
 import { naturalCompare } from '../../format/natural-sort.ts';
 import { labelsText } from '../../format/text.ts';
-import { goTimeString } from '../../../sim/go-time.ts';
+import { goTimeString } from '../../../formats/go-time.ts';
 import { shortId } from '../../format/units.ts';
 import type { Network } from '../../../api/wire/network.ts';
 import { filtersOf } from '../list-filters.ts';

@@ -5,7 +5,7 @@ import { CliError } from '../../errors.ts';
 import { decoded } from '../../format/json.ts';
 import { inspectAll } from '../../format/inspect.ts';
 import { capitalized, sortedEntries } from '../../format/text.ts';
-import { goTimeString } from '../../../sim/go-time.ts';
+import { goTimeString } from '../../../formats/go-time.ts';
 import { bytesSize } from '../../format/units.ts';
 import type { Node } from '../../../api/wire/node.ts';
 import type { Process } from '../../../sim/process.ts';

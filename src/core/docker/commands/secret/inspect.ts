@@ -1,5 +1,5 @@
 import type { Secret } from '../../../api/wire/secret.ts';
-import { goTimeString } from '../../../sim/go-time.ts';
+import { goTimeString } from '../../../formats/go-time.ts';
 import { inspecting, prettyLabels } from '../swarm-data.ts';
 
 export const inspect = inspecting('secret', describe);

@@ -1,7 +1,7 @@
-import { formatDuration } from '../../../sim/go-duration.ts';
+import { formatDuration } from '../../../formats/go-duration.ts';
 import { formatFloat } from '../../../template/number.ts';
 import { sortedEntries } from '../../format/text.ts';
-import { isZeroTime, parseTime } from '../../../sim/go-time.ts';
+import { isZeroTime, parseTime } from '../../../formats/go-time.ts';
 import { bytesSize, humanDuration } from '../../format/units.ts';
 import type { ContainerSpec, Service, TaskSpec, UpdateConfig } from '../../../api/wire/service.ts';
 

@@ -5,7 +5,7 @@ import { familiarImage } from '../../format/image-name.ts';
 import { printList } from '../../format/print-list.ts';
 import { naturalCompare } from '../../format/natural-sort.ts';
 import { capitalized } from '../../format/text.ts';
-import { parseTime } from '../../../sim/go-time.ts';
+import { parseTime } from '../../../formats/go-time.ts';
 import { ellipsis, humanDuration, shortId } from '../../format/units.ts';
 import type { Node } from '../../../api/wire/node.ts';
 import type { Service } from '../../../api/wire/service.ts';

@@ -4,7 +4,7 @@ import { POLL } from '../../../api/wire/poll.ts';
 import { CliError } from '../../errors.ts';
 import { readTextFile } from '../../files.ts';
 import type { ProgressDisplay } from '../../format/progress-display.ts';
-import { sha256Hex } from '../../../sim/sha256.ts';
+import { sha256Hex } from '../../../formats/sha256.ts';
 import type { Node } from '../../../api/wire/node.ts';
 import type { Swarm } from '../../../api/wire/swarm.ts';
 import type { Process } from '../../../sim/process.ts';

@@ -1,6 +1,6 @@
 import type { SwarmSpec } from '../../../api/wire/swarm.ts';
 import { CliError } from '../../errors.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import type { CommandContext } from '../../context.ts';
 import { readTextFile } from '../../files.ts';
 import type { ExternalCa, TypedExternalCa } from '../../values/external-ca.ts';

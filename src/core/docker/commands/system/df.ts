@@ -1,7 +1,7 @@
 import { NO_ARGS, type Column, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
-import { goJson } from '../../../sim/go-json.ts';
+import { goJson } from '../../../formats/go-json.ts';
 import { rowOf, templateFault } from '../../format/list.ts';
 import { printList } from '../../format/print-list.ts';
 import { rowObject } from '../../../template/encode.ts';

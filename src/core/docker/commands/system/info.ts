@@ -7,7 +7,7 @@ import { isIn } from '../../../era/rows.ts';
 import { decoded } from '../../format/json.ts';
 import { templateFault } from '../../format/list.ts';
 import { Template, TemplateError } from '../../format/template.ts';
-import { goJson } from '../../../sim/go-json.ts';
+import { goJson } from '../../../formats/go-json.ts';
 import type { SystemInfo } from '../../../api/wire/system.ts';
 import type { Process } from '../../../sim/process.ts';
 import { describeInfo, serverWarnings } from './info-text.ts';

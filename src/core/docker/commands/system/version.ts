@@ -4,7 +4,7 @@ import type { CommandContext } from '../../context.ts';
 import { CliError, EndpointError } from '../../errors.ts';
 import { templateFault } from '../../format/list.ts';
 import { Template, TemplateError } from '../../format/template.ts';
-import { ansic } from '../../../sim/go-time.ts';
+import { ansic } from '../../../formats/go-time.ts';
 import type { Era } from '../../../era/era.ts';
 import type { VersionResponse } from '../../../api/wire/system.ts';
 import type { Process } from '../../../sim/process.ts';

@@ -1,5 +1,5 @@
 import { absolutePath, FileError } from '../../../sim/files.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { ANY_ARGS } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';

@@ -1,5 +1,5 @@
 import type { Network } from '../../../api/wire/network.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import type { Process } from '../../../sim/process.ts';
 import { ANY_ARGS } from '../../command.ts';
 import { CliError, EngineError } from '../../errors.ts';

@@ -1,7 +1,7 @@
 import type { ContainerSummary } from '../../../api/wire/container.ts';
-import { goJson } from '../../../sim/go-json.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
-import { regexIfValid } from '../../../sim/regex/regex.ts';
+import { goJson } from '../../../formats/go-json.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
+import { regexIfValid } from '../../../formats/regex/regex.ts';
 import { NO_ARGS } from '../../command.ts';
 import { filtersOf } from '../../commands/list-filters.ts';
 import { encodeFilters } from '../../engine-client.ts';

@@ -1,5 +1,5 @@
 import type { Process } from '../../../sim/process.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { ANY_ARGS } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import type { FlagValues } from '../../flags.ts';

@@ -1,4 +1,4 @@
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { needMemory } from '../../../sim/limits.ts';
 import { TemplateFault } from '../../compose/template.ts';
 import { CliError } from '../../errors.ts';

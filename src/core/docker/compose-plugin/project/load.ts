@@ -1,5 +1,5 @@
 import { absolutePath } from '../../../sim/files.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { isMap, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';
 import { CliError } from '../../errors.ts';
 import { checkConsistency, checkResources } from './consistency.ts';

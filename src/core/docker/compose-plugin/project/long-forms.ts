@@ -1,5 +1,5 @@
 import { absolutePath } from '../../../sim/files.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { LimitError, LIMITS } from '../../../sim/limits.ts';
 import { goString } from '../../compose/values.ts';
 import { parseVolume } from '../../compose/volume-spec.ts';

@@ -1,4 +1,4 @@
-import { goJson } from '../../../sim/go-json.ts';
+import { goJson } from '../../../formats/go-json.ts';
 import { plainOut } from '../../compose/print.ts';
 import { isMap, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';
 import { compareKeys, writeYaml, type YamlOut } from '../../compose/yaml/write.ts';

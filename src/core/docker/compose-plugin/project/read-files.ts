@@ -1,5 +1,5 @@
 import { absolutePath } from '../../../sim/files.ts';
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { nest } from '../../../sim/limits.ts';
 import { emptyMap, ForeignMap, isMap, readYaml, YamlError, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';
 import { goString } from '../../compose/values.ts';

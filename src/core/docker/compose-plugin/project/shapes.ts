@@ -1,4 +1,4 @@
-import { formatDuration } from '../../../sim/go-duration.ts';
+import { formatDuration } from '../../../formats/go-duration.ts';
 import { castAt, toBoolean, toFloat, toInt, type Cast } from '../../compose/interpolate.ts';
 import type { JsonType } from '../../compose/schema.ts';
 import { goString } from '../../compose/values.ts';

@@ -1,4 +1,4 @@
-import { goQuote } from '../../../sim/go-quote.ts';
+import { goQuote } from '../../../formats/go-quote.ts';
 import { grown, nest } from '../../../sim/limits.ts';
 import { mapTexts } from '../../compose/interpolate.ts';
 import { TemplateFault, type Lookup } from '../../compose/template.ts';

@@ -1,6 +1,6 @@
 import type { Connection } from '../../../sim/net.ts';
 import { park, WaitQueue, type Process } from '../../../sim/process.ts';
-import { answerTls, type Certificate } from '../../../sim/tls.ts';
+import { answerTls, type Certificate } from '../../../formats/tls.ts';
 
 /** The first byte of a TLS handshake. */
 const HANDSHAKE = '\x16';

@@ -1,8 +1,8 @@
-import { askHttp, type Header, type HttpAnswer, type HttpQuestion } from '../../../sim/http-client.ts';
+import { askHttp, type Header, type HttpAnswer, type HttpQuestion } from '../../../formats/http/client.ts';
 import { limitIn } from '../../../sim/limits.ts';
 import { NetError, type Connection } from '../../../sim/net.ts';
 import { Deferred, self, type Process } from '../../../sim/process.ts';
-import { startTls, type Certificate } from '../../../sim/tls.ts';
+import { startTls, type Certificate } from '../../../formats/tls.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 import type { Client } from './client.ts';
 

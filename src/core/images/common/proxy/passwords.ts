@@ -1,6 +1,6 @@
-import { fromBase64 } from '../../../sim/base64.ts';
+import { fromBase64 } from '../../../formats/base64.ts';
 import type { Notes } from '../../../sim/notes.ts';
-import { matchesHash } from '../../../sim/password-hash.ts';
+import { matchesHash } from '../../../formats/password-hash.ts';
 
 const KEPT_MAX = 256;
 /** Hashing is slow on purpose, and visitors send the same password again and again. */

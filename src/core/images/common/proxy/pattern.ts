@@ -1,5 +1,5 @@
-import { groupsOf } from '../../../sim/regex/compile.ts';
-import { regexIfValid, type Regex } from '../../../sim/regex/regex.ts';
+import { groupsOf } from '../../../formats/regex/compile.ts';
+import { regexIfValid, type Regex } from '../../../formats/regex/regex.ts';
 
 /** A pattern of a configuration file, in the syntax of PCRE or Go. */
 export interface Pattern {

@@ -1,4 +1,4 @@
-import { regexOf, type Regex } from '../../../sim/regex/regex.ts';
+import { regexOf, type Regex } from '../../../formats/regex/regex.ts';
 import { SqlError } from './error.ts';
 import type { Column, Expression, Value } from './statement.ts';
 import type { Dialect } from './tokens.ts';

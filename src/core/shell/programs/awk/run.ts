@@ -1,6 +1,6 @@
 import { grown } from '../../../sim/limits.ts';
 import { nested, pause, work, type Process } from '../../../sim/process.ts';
-import type { Regex } from '../../../sim/regex/regex.ts';
+import type { Regex } from '../../../formats/regex/regex.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { FileError } from '../../../sim/files.ts';
 import { openInput } from '../input.ts';

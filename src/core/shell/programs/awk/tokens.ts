@@ -1,4 +1,4 @@
-import { regexOf } from '../../../sim/regex/regex.ts';
+import { regexOf } from '../../../formats/regex/regex.ts';
 import { Failure } from '../options.ts';
 
 export interface Token {

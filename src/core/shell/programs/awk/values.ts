@@ -1,4 +1,4 @@
-import { regexIfValid, type Regex } from '../../../sim/regex/regex.ts';
+import { regexIfValid, type Regex } from '../../../formats/regex/regex.ts';
 import { posixRegex } from '../../posix-regex.ts';
 import { formatPrintf } from '../../printf-format.ts';
 import { Failure } from '../options.ts';

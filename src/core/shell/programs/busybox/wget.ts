@@ -3,7 +3,7 @@ import { asJourney } from '../../../sim/journey.ts';
 import { NetError } from '../../../sim/net.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
-import { judgeCertificate } from '../../../sim/tls.ts';
+import { judgeCertificate } from '../../../formats/tls.ts';
 import {
 	CONNECT_ERRORS,
 	fileNameOf,

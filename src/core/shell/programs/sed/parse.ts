@@ -1,5 +1,5 @@
 import { joinBytes } from '../../../sim/utf8.ts';
-import { regexIfValid, type Regex } from '../../../sim/regex/regex.ts';
+import { regexIfValid, type Regex } from '../../../formats/regex/regex.ts';
 import { Failure } from '../options.ts';
 import { posixRegex } from '../../posix-regex.ts';
 import type { Address, Command, RangeEnd, ReplacementPart, Substitution } from './script.ts';

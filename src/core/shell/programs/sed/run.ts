@@ -1,7 +1,7 @@
 import { FileError } from '../../../sim/files.ts';
 import { ITEM_SIZE, needMemory } from '../../../sim/limits.ts';
 import { pause, spend, type Process } from '../../../sim/process.ts';
-import type { Match, Regex } from '../../../sim/regex/regex.ts';
+import type { Match, Regex } from '../../../formats/regex/regex.ts';
 import type { WriteEnd } from '../../../sim/stream.ts';
 import { bytesOf } from '../../../sim/utf8.ts';
 import type { Sys } from '../../../sim/sys.ts';

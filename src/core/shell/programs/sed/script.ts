@@ -1,5 +1,5 @@
 /** What a sed script is once it has been read (parse.ts); run.ts runs it. */
-import type { Regex } from '../../../sim/regex/regex.ts';
+import type { Regex } from '../../../formats/regex/regex.ts';
 
 export type Address =
 	| { readonly kind: 'line'; readonly line: number }

@@ -1,4 +1,4 @@
-import { bytesFromBase64, bytesToBase64 } from '../../../sim/base64.ts';
+import { bytesFromBase64, bytesToBase64 } from '../../../formats/base64.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { ReadEnd } from '../../../sim/stream.ts';
 import type { Sys } from '../../../sim/sys.ts';

@@ -1,5 +1,5 @@
 import { nest } from '../../../sim/limits.ts';
-import { regexIfValid } from '../../../sim/regex/regex.ts';
+import { regexIfValid } from '../../../formats/regex/regex.ts';
 import { posixRegex } from '../../posix-regex.ts';
 import { Failure, plainProgram } from '../options.ts';
 

@@ -1,4 +1,4 @@
-import { bcrypt, BCRYPT_COST_MAX, matchesHash, md5Crypt, shaHash } from '../../../sim/password-hash.ts';
+import { bcrypt, BCRYPT_COST_MAX, matchesHash, md5Crypt, shaHash } from '../../../formats/password-hash.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { absolute, LineReader, linesOf } from '../input.ts';

@@ -1,5 +1,5 @@
 import { byteLength, FileError, absolutePath } from '../../../sim/files.ts';
-import { headerOf, parseHeader, type Header } from '../../../sim/http-client.ts';
+import { headerOf, parseHeader, type Header } from '../../../formats/http/client.ts';
 import { grown } from '../../../sim/limits.ts';
 import type { Connection } from '../../../sim/net.ts';
 import { park, ProcGroup, self, waitFor, WaitQueue, type Process } from '../../../sim/process.ts';

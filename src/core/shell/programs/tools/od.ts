@@ -1,4 +1,4 @@
-import { bytesOfHex, hexOf } from '../../../sim/der.ts';
+import { bytesOfHex, hexOf } from '../../../formats/der.ts';
 import { textOf } from '../../../sim/utf8.ts';
 import { openOperand, readFiles } from '../input.ts';
 import { Failure, gnuProgram } from '../options.ts';

@@ -1,4 +1,4 @@
-import { SALT_LETTERS } from '../../../sim/password-hash.ts';
+import { SALT_LETTERS } from '../../../formats/password-hash.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { LineReader } from '../input.ts';

@@ -1,4 +1,4 @@
-import { readCertificates } from '../../../sim/certificate.ts';
+import { readCertificates } from '../../../formats/certificate.ts';
 import { plainProgram } from '../options.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from '../trust.ts';
 import { walk } from './walk.ts';

@@ -1,8 +1,8 @@
 import { hmac } from '@noble/hashes/hmac.js';
-import { bytesFromBase64, bytesToBase64 } from '../../../../sim/base64.ts';
-import { hexOf } from '../../../../sim/der.ts';
+import { bytesFromBase64, bytesToBase64 } from '../../../../formats/base64.ts';
+import { hexOf } from '../../../../formats/der.ts';
 import { needMemory } from '../../../../sim/limits.ts';
-import { md5Crypt } from '../../../../sim/password-hash.ts';
+import { md5Crypt } from '../../../../formats/password-hash.ts';
 import { work, type Process } from '../../../../sim/process.ts';
 import { readAll } from '../../../../sim/stream.ts';
 import type { Sys } from '../../../../sim/sys.ts';

@@ -1,5 +1,5 @@
 import { sha1 } from '@noble/hashes/legacy.js';
-import { ALT_NAME, OID, type Extension, type PublicKey } from '../../../../sim/certificate.ts';
+import { ALT_NAME, OID, type Extension, type PublicKey } from '../../../../formats/certificate.ts';
 import {
 	elementsOf,
 	encode,
@@ -12,7 +12,7 @@ import {
 	unlessDamaged,
 	type Bytes,
 	type Element
-} from '../../../../sim/der.ts';
+} from '../../../../formats/der.ts';
 import { isIpAddress } from '../../../../sim/ip-address.ts';
 import { entryOf } from '../../../../sim/table.ts';
 import { bytesOf, textOf } from '../../../../sim/utf8.ts';

@@ -1,4 +1,4 @@
-import { OID, readPrivateKey, type PrivateKey, type PublicKey } from '../../../../sim/certificate.ts';
+import { OID, readPrivateKey, type PrivateKey, type PublicKey } from '../../../../formats/certificate.ts';
 import {
 	elementsOf,
 	encode,
@@ -9,7 +9,7 @@ import {
 	TAG,
 	unlessDamaged,
 	type Bytes
-} from '../../../../sim/der.ts';
+} from '../../../../formats/der.ts';
 import type { Process } from '../../../../sim/process.ts';
 import type { Sys } from '../../../../sim/sys.ts';
 import { KEY_MODE, load, notSimulated, OpensslError, randomBytes, save, usageError, type Command } from './command.ts';

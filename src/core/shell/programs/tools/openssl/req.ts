@@ -1,5 +1,5 @@
-import { NAME_PARTS, type Name, type PrivateKey } from '../../../../sim/certificate.ts';
-import { pemOf } from '../../../../sim/der.ts';
+import { NAME_PARTS, type Name, type PrivateKey } from '../../../../formats/certificate.ts';
+import { pemOf } from '../../../../formats/der.ts';
 import type { Process } from '../../../../sim/process.ts';
 import { readAll } from '../../../../sim/stream.ts';
 import type { Sys } from '../../../../sim/sys.ts';

@@ -10,7 +10,7 @@ import {
 	type Extension,
 	type Name,
 	type PublicKey
-} from '../../../../sim/certificate.ts';
+} from '../../../../formats/certificate.ts';
 import {
 	bytesOfHex,
 	elementsOf,
@@ -22,7 +22,7 @@ import {
 	TAG,
 	unlessDamaged,
 	type Bytes
-} from '../../../../sim/der.ts';
+} from '../../../../formats/der.ts';
 import type { Sys } from '../../../../sim/sys.ts';
 import { bytesOf } from '../../../../sim/utf8.ts';
 import type { Options } from '../../options.ts';

@@ -1,5 +1,5 @@
-import type { CertificateFields, Name, PublicKey } from '../../../../sim/certificate.ts';
-import { hexOf, numberOf, type Bytes } from '../../../../sim/der.ts';
+import type { CertificateFields, Name, PublicKey } from '../../../../formats/certificate.ts';
+import { hexOf, numberOf, type Bytes } from '../../../../formats/der.ts';
 import { bytesOf } from '../../../../sim/utf8.ts';
 import { opensslDate } from '../../trust.ts';
 import { notSimulated } from './command.ts';

@@ -1,9 +1,9 @@
-import { certificateOf, readCertificates, type Name } from '../../../../sim/certificate.ts';
-import { pemOf } from '../../../../sim/der.ts';
+import { certificateOf, readCertificates, type Name } from '../../../../formats/certificate.ts';
+import { pemOf } from '../../../../formats/der.ts';
 import { NetError } from '../../../../sim/net.ts';
 import type { Process } from '../../../../sim/process.ts';
 import type { Sys } from '../../../../sim/sys.ts';
-import { distrustOf, startTls, type Certificate } from '../../../../sim/tls.ts';
+import { distrustOf, startTls, type Certificate } from '../../../../formats/tls.ts';
 import { CONNECT_ERRORS, openConnection } from '../../http-get.ts';
 import type { Options } from '../../options.ts';
 import { resolve, RESOLVER_ERRORS } from '../../resolve.ts';

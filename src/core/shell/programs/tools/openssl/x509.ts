@@ -1,5 +1,5 @@
-import { fieldsOf, keyIdOf, type CertificateFields } from '../../../../sim/certificate.ts';
-import { hexOf, pemBlocks, pemOf, unlessDamaged, type Bytes } from '../../../../sim/der.ts';
+import { fieldsOf, keyIdOf, type CertificateFields } from '../../../../formats/certificate.ts';
+import { hexOf, pemBlocks, pemOf, unlessDamaged, type Bytes } from '../../../../formats/der.ts';
 import type { Process } from '../../../../sim/process.ts';
 import type { Sys } from '../../../../sim/sys.ts';
 import { entryOf } from '../../../../sim/table.ts';

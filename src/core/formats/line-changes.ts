@@ -1,5 +1,5 @@
-import { needMemory } from './limits.ts';
-import { work, type Process } from './process.ts';
+import { needMemory } from '../sim/limits.ts';
+import { work, type Process } from '../sim/process.ts';
 
 /** Lines of the first file that give way to lines of the second, counted from 0 and without the ends. */
 export interface Change {

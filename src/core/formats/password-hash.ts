@@ -1,8 +1,8 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { compareSync, hashSync } from 'bcryptjs';
 import { bytesToBase64 } from './base64.ts';
-import { spend } from './process.ts';
-import { bytesOf } from './utf8.ts';
+import { spend } from '../sim/process.ts';
+import { bytesOf } from '../sim/utf8.ts';
 
 /** The hashes of htpasswd files. Only late parts import this, because of its libraries. */
 export const SALT_LETTERS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';

@@ -1,6 +1,6 @@
-import { isIpAddress } from './ip-address.ts';
-import type { Connection } from './net.ts';
-import type { Process } from './process.ts';
+import { isIpAddress } from '../sim/ip-address.ts';
+import type { Connection } from '../sim/net.ts';
+import type { Process } from '../sim/process.ts';
 
 /**
  * The start of a TLS connection as text, with what both sides tell each other. What follows isn't encrypted: nobody

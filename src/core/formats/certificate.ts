@@ -15,7 +15,7 @@ import {
 } from './der.ts';
 import { sha256Hex } from './sha256.ts';
 import type { Certificate } from './tls.ts';
-import { textOf } from './utf8.ts';
+import { textOf } from '../sim/utf8.ts';
 
 /** Reads certificates (RFC 5280) and private keys, real ones as well as those of our openssl. */
 export const OID = {

@@ -1,4 +1,4 @@
-import type { Files } from './files.ts';
+import type { Files } from '../sim/files.ts';
 
 export type AccountKind = 'passwd' | 'group';
 

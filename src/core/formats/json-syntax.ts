@@ -1,4 +1,4 @@
-import { limitLine, LIMITS } from './limits.ts';
+import { limitLine, LIMITS } from '../sim/limits.ts';
 
 /**
  * What Go's encoding/json says of a text that is no JSON; undefined when it is JSON.

@@ -1,4 +1,4 @@
-import { LimitError, LIMITS, nest } from '../limits.ts';
+import { LimitError, LIMITS, nest } from '../../sim/limits.ts';
 
 export type Instruction =
 	/** One character, or a place such as `^`. The host's engine tests it, and `ascii` remembers its answers. */

@@ -1,6 +1,6 @@
-import { byteLength, FileError, type Files } from './files.ts';
-import type { Owner } from './filesystem.ts';
-import { bytesOf, textOf } from './utf8.ts';
+import { byteLength, FileError, type Files } from '../sim/files.ts';
+import type { Owner } from '../sim/filesystem.ts';
+import { bytesOf, textOf } from '../sim/utf8.ts';
 
 /** One file of an archive. */
 export interface TarEntry {

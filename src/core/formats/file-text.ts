@@ -1,4 +1,4 @@
-import { textOf } from './utf8.ts';
+import { textOf } from '../sim/utf8.ts';
 
 /** The file isn't text, or it's in an old encoding such as Windows-1252 or GBK, which we can't tell apart. */
 export class EncodingError extends Error {

@@ -1,5 +1,5 @@
-import { LimitError, LIMITS } from '../limits.ts';
-import { spend } from '../process.ts';
+import { LimitError, LIMITS } from '../../sim/limits.ts';
+import { spend } from '../../sim/process.ts';
 import type { Code, Compiled, Instruction } from './compile.ts';
 
 /** Most searches are over before it's worth remembering anything. */

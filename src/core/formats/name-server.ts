@@ -1,4 +1,4 @@
-import type { Files } from './files.ts';
+import type { Files } from '../sim/files.ts';
 
 /** The first name server that a machine's resolver asks. */
 export function nameServerOf(files: Files): string | undefined {

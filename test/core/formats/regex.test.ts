@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { regexOf } from '../../../src/core/sim/regex/regex.ts';
+import { regexOf } from '../../../src/core/formats/regex/regex.ts';
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
 import { pick } from '../../../src/harness/fuzz/words.ts';
 

@@ -1,4 +1,4 @@
-import { bytesOf, textOf } from './utf8.ts';
+import { bytesOf, textOf } from '../sim/utf8.ts';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const DIGIT = new Map([...ALPHABET].map((letter, digit) => [letter, digit]));

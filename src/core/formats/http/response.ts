@@ -1,6 +1,6 @@
-import { byteLength } from './files.ts';
-import type { Process } from './process.ts';
-import { takeBytes } from './take-bytes.ts';
+import { byteLength } from '../../sim/files.ts';
+import type { Process } from '../../sim/process.ts';
+import { takeBytes } from '../take-bytes.ts';
 
 export interface HttpResponse {
 	status: number;

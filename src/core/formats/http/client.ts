@@ -1,9 +1,9 @@
-import { byteLength } from './files.ts';
-import { readResponse } from './http-response.ts';
-import { grown } from './limits.ts';
-import { NetError, type Connection } from './net.ts';
-import type { Process } from './process.ts';
-import type { MachineFace } from './sys.ts';
+import { byteLength } from '../../sim/files.ts';
+import { readResponse } from './response.ts';
+import { grown } from '../../sim/limits.ts';
+import { NetError, type Connection } from '../../sim/net.ts';
+import type { Process } from '../../sim/process.ts';
+import type { MachineFace } from '../../sim/sys.ts';
 
 export type Header = readonly [name: string, value: string];
 

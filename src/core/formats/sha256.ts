@@ -1,4 +1,4 @@
-import { bytesOf } from './utf8.ts';
+import { bytesOf } from '../sim/utf8.ts';
 
 /** SHA-256 of a text's bytes (stream.ts), in hexadecimal. Source: FIPS 180-4. */
 export function sha256Hex(text: string): string {

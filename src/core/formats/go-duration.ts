@@ -1,5 +1,5 @@
 import { goQuote } from './go-quote.ts';
-import { entryOf } from './table.ts';
+import { entryOf } from '../sim/table.ts';
 
 const UNIT_NS: Readonly<Record<string, number>> = {
 	ns: 1,

@@ -1,4 +1,4 @@
-import { byteLength } from './files.ts';
+import { byteLength } from '../sim/files.ts';
 
 /** The first so many bytes (UTF-8) of a text; a character that does not fit whole is left out. */
 export function takeBytes(text: string, count: number): string {
