@@ -111,13 +111,13 @@ module.exports = {
 			name: 'what users run knows no harness',
 			severity: 'error',
 			from: { path: '^src/cli/', pathNot: '^src/cli/main\\.ts$' },
-			to: { path: '^src/harness/' }
+			to: { path: '^test/harness/' }
 		},
 		{
 			name: 'the command line loads the harness on demand',
 			severity: 'error',
 			from: { path: '^src/cli/main\\.ts$' },
-			to: { path: '^src/harness/', dynamic: false }
+			to: { path: '^test/harness/', dynamic: false }
 		}
 	],
 	options: {

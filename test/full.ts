@@ -38,7 +38,7 @@ function needs(isThere: boolean, otherwise: string): boolean {
 	return isThere;
 }
 
-const install = (what: string): Promise<boolean> => run(['npx', 'tsx', `src/harness/install/${what}.ts`]);
+const install = (what: string): Promise<boolean> => run(['npx', 'tsx', `test/harness/install/${what}.ts`]);
 const vitest = (projects: readonly string[], ...more: string[]): Promise<boolean> =>
 	run(['npx', 'vitest', 'run', ...projects.map((name) => `--project=${name}`), ...more]);
 

@@ -2,9 +2,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { descriptionFile } from '../../src/harness/api-description/description.ts';
-import { describedVersion, judgeOf } from '../../src/harness/api-description/judges.ts';
-import type { Answer } from '../../src/harness/api-description/judge.ts';
+import { descriptionFile } from '../harness/api-description/description.ts';
+import { describedVersion, judgeOf } from '../harness/api-description/judges.ts';
+import type { Answer } from '../harness/api-description/judge.ts';
 
 export interface KeptAnswer extends Answer {
 	readonly version: string;

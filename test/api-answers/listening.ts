@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Listener } from '../../src/core/api/overhear.ts';
 import type { ApiRequest, ApiResponse, ApiStream } from '../../src/core/api/wire/http.ts';
 import type { KeptAnswer } from './global.ts';
-import { shapeOf } from '../../src/harness/api-description/shape.ts';
+import { shapeOf } from '../harness/api-description/shape.ts';
 
 /** Streams of objects that are described: events, samples of stats, and the progress of a pull and a push. */
 const STREAMS = /\/(events|containers\/[^/]+\/stats|images\/create|images\/.+\/push)(\?|$)/;

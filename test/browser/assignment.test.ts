@@ -3,7 +3,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { readPlan, writePlan, type ClassPlan } from '../../src/app/progress/class-plan.ts';
 import { lineOf, solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { handedIn, Typist } from '../../src/harness/typist.ts';
+import { handedIn, Typist } from '../harness/typist.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { incident as incidentWords } from '../../src/languages/en/incident.ts';
 import { page as en } from '../../src/languages/en/page.ts';

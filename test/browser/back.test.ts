@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { chromium } from 'playwright';
 import { expect, it } from 'vitest';
-import { CHROMIUM_FLAGS, findChromium } from '../../src/harness/install/chromium.ts';
+import { CHROMIUM_FLAGS, findChromium } from '../harness/install/chromium.ts';
 import { serveSite } from './site.ts';
 
 /** Browsers keep a page that was left, unless something on it forbids that. */

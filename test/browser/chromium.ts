@@ -1,6 +1,6 @@
 import { chromium } from 'playwright';
 import type { TestProject } from 'vitest/node';
-import { CHROMIUM_FLAGS, findHeadlessChromium } from '../../src/harness/install/chromium.ts';
+import { CHROMIUM_FLAGS, findHeadlessChromium } from '../harness/install/chromium.ts';
 
 declare module 'vitest' {
 	interface ProvidedContext {

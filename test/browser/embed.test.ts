@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { chromium, type Browser, type Frame, type Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, inject, it } from 'vitest';
-import { hasWebKit } from '../../src/harness/install/firefox-webkit.ts';
+import { hasWebKit } from '../harness/install/firefox-webkit.ts';
 import { NONCE, serveBlog, serveLab, type Served } from './blog/blog.ts';
 import { startChromium } from './engines/chromium.ts';
 import { startFirefox } from './engines/firefox.ts';

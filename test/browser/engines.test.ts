@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasWebKit } from '../../src/harness/install/firefox-webkit.ts';
-import { serveStatic, type StaticSite } from '../../src/harness/static-site.ts';
+import { hasWebKit } from '../harness/install/firefox-webkit.ts';
+import { serveStatic, type StaticSite } from '../harness/static-site.ts';
 import { startChromium } from './engines/chromium.ts';
 import { Firefox, startFirefox } from './engines/firefox.ts';
 import type { Visitor } from './engines/visitor.ts';

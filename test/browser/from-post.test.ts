@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { checksOf } from '../../src/core/lesson/lesson-types.ts';
-import { serveStatic } from '../../src/harness/static-site.ts';
+import { serveStatic } from '../harness/static-site.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 import { Learner } from './lessons/learner.ts';

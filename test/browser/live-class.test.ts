@@ -5,7 +5,7 @@ import { chromium, type Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
 import { NEVER_CHANGES } from '../../src/app/class/live/preload.ts';
 import { signedFile } from '../../src/app/progress/checksum.ts';
-import { CHROMIUM_FLAGS, findHeadlessChromium } from '../../src/harness/install/chromium.ts';
+import { CHROMIUM_FLAGS, findHeadlessChromium } from '../harness/install/chromium.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { playClass } from '../cli/class/play-class.ts';

@@ -2,7 +2,7 @@ import { csvParse } from 'd3';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import type { ClassPlan } from '../../src/app/progress/class-plan.ts';
-import { handedIn, Typist } from '../../src/harness/typist.ts';
+import { handedIn, Typist } from '../harness/typist.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { classTexts as chinese } from '../../src/languages/zh-CN/class.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';

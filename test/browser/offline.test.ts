@@ -9,7 +9,7 @@ import { offline } from '../../src/languages/en/page/offline.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { writeFileList } from '../../src/site/file-list.ts';
 import { serveFolder, typeOf } from '../../src/site/file-server.ts';
-import { hasWebKit } from '../../src/harness/install/firefox-webkit.ts';
+import { hasWebKit } from '../harness/install/firefox-webkit.ts';
 import { startFirefox } from './engines/firefox.ts';
 import type { Visitor } from './engines/visitor.ts';
 import { startWebKit } from './engines/webkit.ts';

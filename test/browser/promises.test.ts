@@ -8,7 +8,7 @@ import { branches } from '../../src/languages/en/page/branches.ts';
 import { classTexts } from '../../src/languages/en/class.ts';
 import { learnerTexts } from '../../src/languages/en/page/learner.ts';
 import { timeMachine } from '../../src/languages/en/page/time-machine.ts';
-import { serveStatic } from '../../src/harness/static-site.ts';
+import { serveStatic } from '../harness/static-site.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 import { EXPECTED, fixture, LINKS, readFixture, summaryOf, type Summary } from '../promises/fixtures.ts';
 import { screen, shows, textOf, useSite } from './site.ts';

@@ -4,7 +4,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { share } from '../../src/languages/en/page/share.ts';
 import { packSession, unpackSession } from '../../src/app/links/link-data.ts';
 import { readLink, writeLink } from '../../src/app/links/link.ts';
-import { hasWebKit } from '../../src/harness/install/firefox-webkit.ts';
+import { hasWebKit } from '../harness/install/firefox-webkit.ts';
 import { startChromium } from './engines/chromium.ts';
 import { startFirefox } from './engines/firefox.ts';
 import type { Visitor } from './engines/visitor.ts';

@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, expect, inject, type TestContext } from
 import type {} from './chromium.ts';
 // What window.swarmlab is, for all tests of the page.
 import type {} from '../../src/app/api/window-swarmlab.ts';
-import { serveStatic, type StaticSite } from '../../src/harness/static-site.ts';
+import { serveStatic, type StaticSite } from '../harness/static-site.ts';
 import { waitForPanes, waitForPage, WAIT_TIMEOUT_MS, throttle, waitForAnimations } from './waits.ts';
 
 /** Where the built site is; $SWARMLAB_DIST names another one. */

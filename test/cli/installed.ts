@@ -14,7 +14,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { load } from 'js-yaml';
-import { launchChromium, serveStatic } from '../../src/harness/static-site.ts';
+import { launchChromium, serveStatic } from '../harness/static-site.ts';
 
 /**
  * Installs Swarmlab in an empty folder and uses everything that it offers there: `tsx test/cli/installed.ts PACKAGE`, where

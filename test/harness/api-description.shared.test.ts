@@ -7,9 +7,9 @@ import {
 	readExceptions,
 	strictJudge,
 	type Exception
-} from '../../src/harness/api-description/judges.ts';
-import { shapeOf } from '../../src/harness/api-description/shape.ts';
-import { recordingsIn, linesOf } from '../../src/harness/replay/recording-files.ts';
+} from './api-description/judges.ts';
+import { shapeOf } from './api-description/shape.ts';
+import { recordingsIn, linesOf } from './replay/recording-files.ts';
 
 interface Exchange {
 	method: string;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { CappedProcess } from '../../src/harness/capped.ts';
-import { playCapped } from '../../src/harness/fuzz/play-capped.ts';
+import { CappedProcess } from './capped.ts';
+import { playCapped } from './fuzz/play-capped.ts';
 
 test('a move that hangs or takes all memory is a failure, and the game goes on with the next act', async () => {
 	const found: string[] = [];

@@ -6,8 +6,8 @@ import { describe, expect, inject, test } from 'vitest';
 // Where answers are kept.
 import type {} from '../api-answers/global.ts';
 import { DEFAULT_ERA } from '../../src/core/era/era.ts';
-import { CLIENT_29, hasClient29 } from '../../src/harness/install/docker-29.ts';
-import { dockerClient } from '../../src/harness/install/docker-client.ts';
+import { CLIENT_29, hasClient29 } from './install/docker-29.ts';
+import { dockerClient } from './install/docker-client.ts';
 
 const CORPUS = 'test/conformance';
 /** A difference is one that is seen in every play. */

@@ -1,9 +1,9 @@
 // A slice of the fuzz, the same every time; `swarmlab fuzz commands|requests --runs 100000` plays all of it.
 import { describe, expect, test } from 'vitest';
-import { CommandGame } from '../../src/harness/fuzz/command-game.ts';
-import { telltale } from '../../src/harness/fuzz/findings.ts';
-import { playGame, type Game, type Move } from '../../src/harness/fuzz/play.ts';
-import { RequestGame } from '../../src/harness/fuzz/request-game.ts';
+import { CommandGame } from './fuzz/command-game.ts';
+import { telltale } from './fuzz/findings.ts';
+import { playGame, type Game, type Move } from './fuzz/play.ts';
+import { RequestGame } from './fuzz/request-game.ts';
 
 const SLICE = Number(process.env['RUNS'] ?? 300);
 const SEED = Number(process.env['SEED'] ?? 1);

@@ -1,7 +1,7 @@
 // A game for capped.long.test.ts: move 3 never ends, and move 65 takes all memory.
-import { answerQuestions } from '../../src/harness/capped.ts';
-import type { Note, Question } from '../../src/harness/fuzz/play-capped.ts';
-import { playGame, type Game } from '../../src/harness/fuzz/play.ts';
+import { answerQuestions } from './capped.ts';
+import type { Note, Question } from './fuzz/play-capped.ts';
+import { playGame, type Game } from './fuzz/play.ts';
 
 const hoard: unknown[] = [];
 const game: Game = {

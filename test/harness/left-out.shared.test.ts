@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { descriptionFile, readDescription } from '../../src/harness/api-description/description.ts';
-import { leftOutPage, routesPage } from '../../src/harness/left-out.ts';
+import { descriptionFile, readDescription } from './api-description/description.ts';
+import { leftOutPage, routesPage } from './left-out.ts';
 
 const page = (name: string): string => readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8');
 

@@ -1,22 +1,22 @@
-// Random clusters from 300 seeds: commands, faults and repairs, while the invariants of src/harness/fuzz/cluster are checked. A
+// Random clusters from 300 seeds: commands, faults and repairs, while the invariants of test/harness/fuzz/cluster are checked. A
 // recording, played again, gives the same trace. SEEDS=7-7 tries one seed; `npx --no-install swarmlab fuzz cluster` also makes failures shorter.
 //
-// Do the invariants notice mistakes? Each of the bugs in src/harness/fuzz/cluster/seeded-bugs is one line of the simulation, and has
+// Do the invariants notice mistakes? Each of the bugs in test/harness/fuzz/cluster/seeded-bugs is one line of the simulation, and has
 // to be found with 200 seeds. The seed that found it last is tried first. Everything here uses the build with these bugs, in which
 // they're switched off: it's much faster than the sources in vitest.
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { problemText } from '../../src/harness/fuzz/cluster/invariants.ts';
-import { deedText } from '../../src/harness/fuzz/cluster/plan.ts';
+import { problemText } from './fuzz/cluster/invariants.ts';
+import { deedText } from './fuzz/cluster/plan.ts';
 import {
 	buildBuggySimulation,
 	withSwitch,
 	type BuggySimulation
-} from '../../src/harness/fuzz/cluster/seeded-bugs/build.ts';
-import { SEEDED_BUGS } from '../../src/harness/fuzz/cluster/seeded-bugs/bugs.ts';
-import { hunt } from '../../src/harness/fuzz/cluster/seeded-bugs/hunt.ts';
+} from './fuzz/cluster/seeded-bugs/build.ts';
+import { SEEDED_BUGS } from './fuzz/cluster/seeded-bugs/bugs.ts';
+import { hunt } from './fuzz/cluster/seeded-bugs/hunt.ts';
 
 const [FIRST, LAST] = (process.env['SEEDS'] ?? '1-300').split('-').map(Number) as [number, number];
 /** How many of them are also replayed. */

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { laboratoryWorld } from '../../src/harness/replay/laboratory-world.ts';
+import { laboratoryWorld } from './replay/laboratory-world.ts';
 import { answerOf } from './real-engine/ours.ts';
 import { answerLine, parseRequest } from './real-engine/requests.ts';
 

@@ -4,8 +4,8 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { differencesText, figures, replayAll, totals, unexplained } from '../../src/harness/replay.ts';
-import { RECORDINGS } from '../../src/harness/replay/recording-files.ts';
+import { differencesText, figures, replayAll, totals, unexplained } from '../harness/replay.ts';
+import { RECORDINGS } from '../harness/replay/recording-files.ts';
 
 const FILE = fileURLToPath(new URL('./differences.txt', import.meta.url));
 

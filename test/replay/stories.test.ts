@@ -3,7 +3,7 @@
 // compared line by line, and what differs must have a reason that is chance.
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { differencesText, figures, replayAll, totals, unexplained } from '../../src/harness/replay.ts';
+import { differencesText, figures, replayAll, totals, unexplained } from '../harness/replay.ts';
 
 const STORIES = fileURLToPath(new URL('../testdata/stories', import.meta.url));
 

@@ -1,8 +1,8 @@
 // Goal: whatever a real swarm was measured at when a leader or a worker was lost, or until an update was called
 // completed, ours takes as long. Method: the recorder's measurements are taken again, by the same questions to daemons.
 import { expect, test } from 'vitest';
-import { RECORDINGS } from '../../src/harness/replay/recording-files.ts';
-import { measureAll, timingTable } from '../../src/harness/replay/timings.ts';
+import { RECORDINGS } from '../harness/replay/recording-files.ts';
+import { measureAll, timingTable } from '../harness/replay/timings.ts';
 
 /** Repeats of each measurement; `swarmlab replay --only timing` takes all that were recorded. */
 const REPEATS = 9;

@@ -7,7 +7,7 @@ import { classicViewModel } from '../../../src/core/view/classic-diagram.ts';
 import { discoveryViewModel } from '../../../src/core/view/classic-discovery.ts';
 import { scheduleViewModel } from '../../../src/core/view/classic-schedule.ts';
 import { classicTwin, discoveryTwin, scheduleTwin } from '../../../src/core/view/classic-twin.ts';
-import { ClassicWorld } from '../../../src/harness/vectors/classic/world.ts';
+import { ClassicWorld } from '../../harness/vectors/classic/world.ts';
 
 /** Pictures of classic Swarm against their text twins, mark by mark, while a cluster grows from nothing. */
 

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
-import { TYPES } from '../../../src/harness/static-site.ts';
+import { TYPES } from '../../harness/static-site.ts';
 
 /** A server on a port of its own, and everything that was requested from it. */
 export interface Served {

@@ -5,7 +5,7 @@ import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { MOMENTS } from '../../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
-import { KEEP_NAMES, launchChromium, serveStatic } from '../../../src/harness/static-site.ts';
+import { KEEP_NAMES, launchChromium, serveStatic } from '../../harness/static-site.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { SITUATIONS, type Situation } from './situations.ts';
 

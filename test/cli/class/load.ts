@@ -1,7 +1,7 @@
 // A class under load, on loopback: npx tsx test/cli/class/load.ts [LEARNERS] [SECONDS]
 // Learners run the page's own code for the connection. The teacher has the real page in Chromium.
 import { chromium } from 'playwright';
-import { CHROMIUM_FLAGS, findHeadlessChromium } from '../../../src/harness/install/chromium.ts';
+import { CHROMIUM_FLAGS, findHeadlessChromium } from '../../harness/install/chromium.ts';
 import { playClass } from './play-class.ts';
 
 const [learners = 200, seconds = 600] = process.argv.slice(2).map(Number);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { gzipSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { writeTar } from '../../../src/core/formats/tar.ts';
-import { handedIn, Typist } from '../../../src/harness/typist.ts';
+import { handedIn, Typist } from '../../harness/typist.ts';
 import { markTexts as t } from '../../../src/languages/en/class/marks.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { downloadOf, LAYOUTS, marksFor, PLAN, zipOf, type Files, type Layout } from './platforms.ts';

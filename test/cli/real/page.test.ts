@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { realLessonsPage } from '../../../src/harness/real-lessons/page.ts';
+import { realLessonsPage } from '../../harness/real-lessons/page.ts';
 import type { Comparison } from '../../../src/cli/real/compare.ts';
 
 const text = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 
 test('docs/real-docker.md explains every difference in the results (npx --no-install swarmlab real-lessons writes it)', () => {
-	const results = JSON.parse(text('src/harness/real-lessons/results.json')) as Comparison[];
+	const results = JSON.parse(text('test/harness/real-lessons/results.json')) as Comparison[];
 	const page = text('docs/real-docker.md');
 	expect(page).toBe(realLessonsPage(results));
 	expect(page).not.toContain('Not explained yet');

@@ -1,7 +1,7 @@
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import { capabilitiesOf } from '../../../src/core/era/capabilities.ts';
 import type { Era } from '../../../src/core/era/era.ts';
-import { recordingsIn, linesOf } from '../../../src/harness/replay/recording-files.ts';
+import { recordingsIn, linesOf } from '../../harness/replay/recording-files.ts';
 
 /** The engine that the recordings were made with. */
 export const recordedEra: Era = {

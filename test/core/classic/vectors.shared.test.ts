@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runTopic } from '../../../src/harness/vectors/files.ts';
+import { runTopic } from '../../harness/vectors/files.ts';
 import { sharedPath } from '../../ground-truth.ts';
 
 /** How many there are of each at least: a file that shrank would test less without a word. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runGoldens } from '../../../src/harness/vectors/docker/golden.ts';
+import { runGoldens } from '../../harness/vectors/docker/golden.ts';
 import { sharedPath } from '../../ground-truth.ts';
 
 test("docker/cli's golden outputs and formats are ours, from the same inputs", () => {

@@ -6,7 +6,7 @@ import type { EraId } from '../../../src/core/era/era.ts';
 import { Files } from '../../../src/core/sim/files.ts';
 import { sleep } from '../../../src/core/sim/process.ts';
 import type { Sim } from '../../../src/core/sim/sim.ts';
-import { parseRecorded, type Exchange } from '../../../src/harness/conformance/recorded-command.ts';
+import { parseRecorded, type Exchange } from '../../harness/conformance/recorded-command.ts';
 import { runDocker } from './replay.ts';
 import { shellWords } from './shell-words.ts';
 

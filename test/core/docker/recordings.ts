@@ -1,4 +1,4 @@
-import { recordingsIn, linesOf } from '../../../src/harness/replay/recording-files.ts';
+import { recordingsIn, linesOf } from '../../harness/replay/recording-files.ts';
 
 /** The recorded commands of a real swarm. */
 

@@ -10,7 +10,7 @@ import { solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.t
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
 import { DAY_MS, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
-import { Typist } from '../../../src/harness/typist.ts';
+import { Typist } from '../../harness/typist.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { simulationName } from '../../../src/site/simulation-name.ts';
 

@@ -1,8 +1,8 @@
 // Nothing that people type can stop the simulation: each line ends as it should, within the caps, and the machine still answers.
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { bundle } from '../../../src/harness/bundle.ts';
-import { CappedProcess } from '../../../src/harness/capped.ts';
+import { bundle } from '../../harness/bundle.ts';
+import { CappedProcess } from '../../harness/capped.ts';
 import { CASES } from './cases.ts';
 import type { Played } from './player.ts';
 

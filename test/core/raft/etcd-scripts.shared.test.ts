@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { renderResults, runDirectory } from '../../../src/harness/raft-scripts/run-directory.ts';
+import { renderResults, runDirectory } from '../../harness/raft-scripts/run-directory.ts';
 import { sharedPath } from '../../ground-truth.ts';
 
 /** It has testdata/, quorum/ and confchange/ of etcd/raft v3.6.0. */

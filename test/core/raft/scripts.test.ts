@@ -6,8 +6,8 @@
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ScriptSyntaxError, parseScript } from '../../../src/harness/raft-scripts/parse.ts';
-import { rewriteScript, runScript } from '../../../src/harness/raft-scripts/run.ts';
+import { ScriptSyntaxError, parseScript } from '../../harness/raft-scripts/parse.ts';
+import { rewriteScript, runScript } from '../../harness/raft-scripts/run.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const OURS = join(ROOT, 'test/testdata/raft');

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
-import { run } from '../../../src/harness/replay/play.ts';
+import { run } from '../../harness/replay/play.ts';
 
 // Goal: blocks of commands print what they print on a real swarm, though nobody waits between them.
 // Method: testdata/pasted has what a real swarm printed. The same commands run here, with several seeds.

@@ -10,7 +10,7 @@ import {
 } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
-import { run } from '../../../src/harness/replay/play.ts';
+import { run } from '../../harness/replay/play.ts';
 
 /**
  * Worlds as data files tell them: `cluster 3m2w [seed] [20.10]`, `machines a b [seed]` or `classic rc1` begins one; then `mgr1$ command`,

@@ -9,7 +9,7 @@ import { describe, expect, test } from 'vitest';
 import { eraOf } from '../../../../src/core/era/eras.ts';
 import { sleep, type Process } from '../../../../src/core/sim/process.ts';
 import type { World } from '../../../../src/core/world/world.ts';
-import { laboratoryWorld } from '../../../../src/harness/replay/laboratory-world.ts';
+import { laboratoryWorld } from '../../../harness/replay/laboratory-world.ts';
 
 interface Case {
 	name: string;

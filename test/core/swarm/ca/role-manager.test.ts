@@ -5,7 +5,7 @@ import { Sim } from '../../../../src/core/sim/sim.ts';
 import { startRoleManager } from '../../../../src/core/swarm/ca/role-manager.ts';
 import type { RaftHost } from '../../../../src/core/swarm/manager/raft-host.ts';
 import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store.ts';
-import { toNode } from '../../../../src/harness/vectors/swarm/normalise.ts';
+import { toNode } from '../../../harness/vectors/swarm/normalise.ts';
 
 test('a demotion that would cost the quorum is tried again every five seconds, and the role follows the member', () => {
 	const sim = new Sim(1, 0);

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { linesOf } from '../../../../src/harness/replay/recording-files.ts';
-import { runScenarios, runTopic } from '../../../../src/harness/vectors/files.ts';
+import { linesOf } from '../../../harness/replay/recording-files.ts';
+import { runScenarios, runTopic } from '../../../harness/vectors/files.ts';
 import { sharedPath } from '../../../ground-truth.ts';
 
 const vectors = (): string => sharedPath('reference/swarmkit/vectors');

@@ -5,7 +5,7 @@ import { Sim } from '../../../../src/core/sim/sim.ts';
 import { startVolumeEnforcer } from '../../../../src/core/swarm/orchestrator/volume-enforcer.ts';
 import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store.ts';
 import type { Volume } from '../../../../src/core/swarm/objects.ts';
-import { toTask, toVolume } from '../../../../src/harness/vectors/swarm/normalise.ts';
+import { toTask, toVolume } from '../../../harness/vectors/swarm/normalise.ts';
 
 test('a task goes when its cluster volume is drained, others and those that ended stay', () => {
 	const sim = new Sim(1, v28_2.epochMs);

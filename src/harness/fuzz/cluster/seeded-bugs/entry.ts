@@ -1,8 +1,0 @@
-/** What the build with the seeded bugs offers (build.ts). */
-export { readRecording } from '../../../../core/world/recording.ts';
-export { World } from '../../../../core/world/world.ts';
-export { loadLanguages } from '../../../../languages/all.ts';
-export { fuzzCluster, Tally } from '../fuzz-cluster.ts';
-export { live } from '../live.ts';
-export { planOf } from '../plan.ts';
-export { watchedRecording } from '../watch.ts';

@@ -1,0 +1,403 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build } from 'vite';
+import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
+import { UsageError } from '../../src/cli/usage-error.ts';
+import { answersTable, answerTimes } from './bench/answers.ts';
+import { diagramCosts, type DiagramCost } from './bench/diagrams.ts';
+import type * as InNode from './bench/in-node.ts';
+import type { ScaleCost } from './bench/scale.ts';
+import type { TimeMachineCost } from './bench/time-machine.ts';
+import { clockError, firstPrompt, interrupts, keyToGlyph, replacing } from './bench/in-browser.ts';
+import { gradingCost, SUBMISSIONS, type GradingCost } from './bench/grading.ts';
+import { loadTable, pageLoads } from './bench/loads.ts';
+import { otherVersion } from './bench/other-version.ts';
+import { fileSizes, type FileSize } from './bench/sizes.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+import { launchChromium, serveStatic } from './static-site.ts';
+
+/**
+ * `npm run bench` measures size and speed. Ratios compare things from the same run, so a slow machine doesn't look like slow
+ * code. Prints tables, or one object with --json.
+ */
+const OPTIONS: readonly OptionRow[] = [
+	{ name: 'json', text: 'print one JSON object instead of tables' },
+	{ name: 'dist', value: 'DIR', text: 'folder with the built site (default dist)' },
+	{ name: 'loads', value: 'N', text: 'how often to load the page (default 5)' },
+	{ name: 'scale', text: 'only measure large clusters' },
+	{ name: 'past', text: 'only measure looking back and branches, in a busy hour' },
+	{ name: 'drill', text: 'only measure a fire drill' },
+	{ name: 'diagrams', text: 'only measure the App and Rollout diagrams, busy and at rest' },
+	{ name: 'page', text: 'only measure how the page loads and rests' },
+	{ name: 'answers', text: 'only measure how soon the first lesson answers' },
+	{
+		name: 'grading',
+		value: 'LESSONS',
+		text: `only measure grading ${SUBMISSIONS} submissions of these lessons, such as a,b`
+	},
+	{ name: 'against', value: 'COMMIT', text: 'compare those answers with another commit, or with a built site' },
+	{ name: 'quick', text: 'leave out how the page rests' },
+	{ name: 'only', value: 'NAME', text: 'with --page, only measure the pages whose name contains this' }
+];
+
+/** Nodes and tasks of the clusters that are measured. */
+const SCALES: readonly (readonly [nodes: number, tasks: number])[] = [
+	[10, 100],
+	[10, 1000],
+	[50, 1000],
+	[100, 1000],
+	[10, 10_000],
+	[100, 10_000],
+	[200, 10_000]
+];
+/** For 10,000 tasks on 100 nodes: seconds on the processor, and MB. */
+const SCALE_AIM = { start: 10, memory: 1000 };
+
+interface Figure {
+	what: string;
+	value: number;
+	unit: string;
+	/** The goal, and whether it's reached. A missed goal is marked, but the benchmark never fails. */
+	aim?: string;
+	met?: boolean;
+}
+
+const atMost = (limit: number, value: number): Pick<Figure, 'aim' | 'met'> => ({
+	aim: `≤ ${limit}`,
+	met: value <= limit
+});
+const atLeast = (limit: number, value: number): Pick<Figure, 'aim' | 'met'> => ({
+	aim: `≥ ${limit}`,
+	met: value >= limit
+});
+
+async function bench(argv: readonly string[]): Promise<void> {
+	const options = parseOptions(argv, OPTIONS);
+	if (options.has('scale')) {
+		const rows = await scaleCosts();
+		process.stdout.write(
+			options.has('json') ? `${JSON.stringify({ scale: rows }, undefined, '\t')}\n` : scaleTable(rows)
+		);
+		return;
+	}
+	if (options.has('past')) {
+		const cost = await timeMachineCost();
+		process.stdout.write(
+			options.has('json')
+				? `${JSON.stringify({ past: cost }, undefined, '\t')}\n`
+				: `${figureLines(pastFigures(cost))}\n`
+		);
+		return;
+	}
+	if (options.has('drill')) {
+		const figures = await drillFigures();
+		process.stdout.write(
+			`${options.has('json') ? JSON.stringify({ figures }, undefined, '\t') : figureLines(figures)}\n`
+		);
+		return;
+	}
+	const dist = resolve(options.text('dist', 'dist'));
+	if (!existsSync(join(dist, 'index.html')))
+		throw new UsageError(`there's no built site in ${dist}. Run "npm run build" first`);
+	if (options.has('grading')) {
+		const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
+		const grading = await gradingCost(browser, site, options.text('grading', '').split(',')).finally(() => {
+			site.close();
+			return browser.close();
+		});
+		process.stdout.write(
+			options.has('json')
+				? `${JSON.stringify({ grading }, undefined, '\t')}\n`
+				: `${figureLines(gradingFigures(grading))}\n`
+		);
+		return;
+	}
+	if (options.has('diagrams')) {
+		const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
+		const diagrams = await diagramCosts(browser, site).finally(() => {
+			site.close();
+			return browser.close();
+		});
+		const text = options.has('json')
+			? JSON.stringify({ diagrams }, undefined, '\t')
+			: figureLines(diagrams.flatMap(diagramFigures));
+		process.stdout.write(`${text}\n`);
+		return;
+	}
+	const against = options.text('against', '');
+	const sites = against === '' ? [dist] : [dist, otherVersion(against)];
+	if (options.has('answers')) {
+		const browser = await launchChromium();
+		const answers = await answerTimes(browser, sites, options.count('loads', 5, 1)).finally(() => browser.close());
+		process.stdout.write(
+			options.has('json') ? `${JSON.stringify({ answers }, undefined, '\t')}\n` : answersTable(answers, against)
+		);
+		return;
+	}
+	if (options.has('page')) {
+		const [bareDist, browser] = await Promise.all([buildBare(), launchChromium()]);
+		const times = options.count('loads', 5, 1);
+		const loads = await pageLoads(browser, dist, bareDist, times, options.has('quick'), options.text('only', ''));
+		await browser.close();
+		rmSync(bareDist, { recursive: true, force: true });
+		process.stdout.write(options.has('json') ? `${JSON.stringify({ loads }, undefined, '\t')}\n` : loadTable(loads));
+		return;
+	}
+	const { files, course } = findLessons(['lessons']);
+	const file = files.find(({ id, language }) => id === 'pi-swarm-mode' && language === 'en');
+	if (!file) throw new UsageError("can't find the lesson pi-swarm-mode, which the benchmark uses");
+	const lesson = readLesson(file, course);
+
+	// Measure what runs in this process first, because a browser would compete for the processor.
+	const { idle, eventCost, lessonCost } = await asShipped();
+	const idling = idle();
+	const events = eventCost(lesson);
+	const tested = lessonCost(lesson);
+	const scale = await scaleCosts();
+	const past = await timeMachineCost();
+	const drilled = await drillFigures();
+
+	const bareDist = await buildBare();
+	const [site, bare, browser] = await Promise.all([serveStatic(dist), serveStatic(bareDist), launchChromium()]);
+	try {
+		const prompt = await firstPrompt(browser, site, options.count('loads', 5, 1));
+		const glyphs = await keyToGlyph(browser, site, bare);
+		const stopped = await interrupts(browser, site);
+		const clock = (await clockError(browser, site)) * 100;
+		const replaced = await replacing(browser, site);
+		const loads = await pageLoads(browser, dist, bareDist, options.count('loads', 5, 1), options.has('quick'));
+		const answers = await answerTimes(browser, sites, options.count('loads', 5, 1));
+		const grading = await gradingCost(browser, site, ['first-swarm']);
+		const diagrams = await diagramCosts(browser, site);
+		const sizes = fileSizes(dist);
+		const asked = new Set(prompt.requested.map((path) => (path === '/' ? 'index.html' : path.slice(1))));
+		const page = sizes.filter((size) => asked.has(size.file)).reduce((sum, { gzip }) => sum + gzip, 0) / 1000;
+		const figures: Figure[] = [
+			{ what: 'download until the live prompt of the Pi lesson, gzip', value: page, unit: 'kB' },
+			{
+				what: `time to the first prompt, median of ${prompt.loads.length}`,
+				value: prompt.median,
+				unit: 'ms',
+				...atMost(1000, prompt.median)
+			},
+			...(['bare', 'lesson', 'sandbox'] as const).flatMap((name): Figure[] => [
+				{
+					what: `keystroke to screen, ${NAMES[name]}, median of ${glyphs[name].keys}`,
+					value: glyphs[name].median,
+					unit: 'ms'
+				},
+				{ what: `keystroke to screen, ${NAMES[name]}, p99`, value: glyphs[name].p99, unit: 'ms' }
+			]),
+			{
+				what: 'p99 of a lesson compared with a bare echo',
+				value: glyphs.lessonRatio,
+				unit: '×',
+				...atMost(1.5, glyphs.lessonRatio)
+			},
+			{
+				what: 'p99 of 6 machines compared with a bare echo',
+				value: glyphs.sandboxRatio,
+				unit: '×',
+				...atMost(1.5, glyphs.sandboxRatio)
+			},
+			{
+				what: 'Ctrl-C in a busy loop, until the prompt',
+				value: stopped.loop,
+				unit: 'ms',
+				...atMost(2000, stopped.loop)
+			},
+			{ what: 'Ctrl-C in a flood of output', value: stopped.flood, unit: 'ms', ...atMost(2000, stopped.flood) },
+			{ what: 'the same at speed 100', value: stopped.fastFlood, unit: 'ms', ...atMost(2000, stopped.fastFlood) },
+			{ what: 'error of the clock at speeds from 0.1 to 100, at most', value: clock, unit: '%', ...atMost(20, clock) },
+			{ what: `replace ${replaced.tasks} tasks at once in the page`, value: replaced.took, unit: 'ms' },
+			{
+				what: 'longest pause of the page in the meantime',
+				value: replaced.longest,
+				unit: 'ms',
+				...atMost(Math.round(replaced.took / 5), replaced.longest)
+			},
+			{
+				what: `${idling.nodes} idle nodes, virtual seconds per real second`,
+				value: idling.perRealSecond,
+				unit: '×',
+				...atLeast(5000, idling.perRealSecond)
+			},
+			{ what: `${idling.nodes} idle nodes, virtual seconds per CPU second`, value: idling.perCpuSecond, unit: '×' },
+			{ what: 'events per virtual second when idle', value: idling.eventsPerVirtualSecond, unit: '' },
+			{ what: `record and hash an event (${events.events} events)`, value: events.emit, unit: 'µs' },
+			{ what: 'update the facts with an event', value: events.fold, unit: 'µs' },
+			{ what: 'run the Pi lesson once', value: tested.play, unit: 'ms' },
+			{ what: `test the Pi lesson (32 seeds, ${tested.commands} commands)`, value: tested.test, unit: 'ms' },
+			...diagrams.flatMap(diagramFigures),
+			...drilled,
+			...gradingFigures(grading),
+			...pastFigures(past)
+		];
+		if (options.has('json')) {
+			const all = {
+				figures,
+				sizes,
+				requested: prompt.requested,
+				page,
+				prompt,
+				glyphs,
+				stopped,
+				clock,
+				replaced,
+				loads,
+				answers,
+				grading,
+				idle: idling,
+				events,
+				lesson: tested,
+				scale,
+				past
+			};
+			process.stdout.write(`${JSON.stringify(all, undefined, '\t')}\n`);
+		} else
+			process.stdout.write(
+				`${table(sizes, asked, figures)}\n${loadTable(loads)}\n${answersTable(answers, against)}\n${scaleTable(scale)}`
+			);
+	} finally {
+		await browser.close();
+		site.close();
+		bare.close();
+		rmSync(bareDist, { recursive: true, force: true });
+	}
+}
+
+/** @returns a temporary folder with a page that has nothing but a terminal */
+async function buildBare(): Promise<string> {
+	const outDir = mkdtempSync(join(tmpdir(), 'swarmlab-bare-'));
+	await build({
+		configFile: false,
+		root: join(import.meta.dirname, 'bench/bare'),
+		base: './',
+		logLevel: 'error',
+		build: { outDir, emptyOutDir: true, target: 'es2023' }
+	});
+	return outDir;
+}
+
+/** The simulation, bundled as for the page. Running it with tsx would be up to a third slower, because tsx keeps function names. */
+async function asShipped(): Promise<typeof InNode> {
+	return (await import(pathToFileURL(await bundled('in-node')).href)) as typeof InNode;
+}
+
+/** @returns path of the bundle; it's inside node_modules, so that it finds the packages it imports */
+async function bundled(name: string): Promise<string> {
+	const outDir = resolve(`node_modules/.cache/swarmlab-bench/${name}`);
+	await build({
+		configFile: false,
+		logLevel: 'error',
+		publicDir: false,
+		build: {
+			ssr: join(import.meta.dirname, `bench/${name}.ts`),
+			outDir,
+			emptyOutDir: true,
+			target: 'es2023',
+			rolldownOptions: { output: { entryFileNames: `${name}.mjs` } }
+		}
+	});
+	return join(outDir, `${name}.mjs`);
+}
+
+async function scaleCosts(): Promise<ScaleCost[]> {
+	const program = await bundled('scale');
+	return SCALES.map(([nodes, tasks]) => {
+		const output = execFileSync(process.execPath, [program, String(nodes), String(tasks)], { encoding: 'utf8' });
+		return JSON.parse(output) as ScaleCost;
+	});
+}
+
+async function timeMachineCost(): Promise<TimeMachineCost> {
+	const program = await bundled('time-machine');
+	return JSON.parse(execFileSync(process.execPath, [program], { encoding: 'utf8' })) as TimeMachineCost;
+}
+
+async function drillFigures(): Promise<Figure[]> {
+	const output = execFileSync(process.execPath, [await bundled('drill')], { encoding: 'utf8' });
+	const { seconds, cpuSeconds } = JSON.parse(output) as { seconds: number; cpuSeconds: number };
+	return [
+		{ what: 'drill a stack of five services', value: seconds, unit: 's', ...atMost(10, seconds) },
+		{ what: 'the same, on all processors together', value: cpuSeconds, unit: 's' }
+	];
+}
+
+function pastFigures({ commands, look, branch, memory, link }: TimeMachineCost): Figure[] {
+	return [
+		{ what: `show any moment of an hour with ${commands} commands and visitors`, value: look.median, unit: 'ms' },
+		{ what: 'the same, p99', value: look.p99, unit: 'ms', ...atMost(50, look.p99) },
+		{ what: 'begin a branch at any moment', value: branch.median, unit: 'ms', ...atMost(300, branch.median) },
+		{ what: 'the same, at most', value: branch.most, unit: 'ms', ...atMost(300, branch.most) },
+		{ what: 'memory with the history of that hour', value: memory, unit: 'MB', ...atMost(150, memory) },
+		{ what: 'link to a moment after 15 commands, characters', value: link, unit: '', ...atMost(2000, link) }
+	];
+}
+
+function diagramFigures({ name, frames, framesAtRest, changesAtRest }: DiagramCost): Figure[] {
+	const scene = { app: 'App with 25 services and visitors', rollout: 'Rollout with 50 tasks in an update' }[name];
+	return [
+		{ what: `${scene}, frames a second`, value: frames, unit: '', ...atLeast(50, frames) },
+		{ what: 'compared with the same page at rest', value: frames / framesAtRest, unit: '×' },
+		{ what: 'changes to the diagram at rest', value: changesAtRest, unit: '', ...atMost(0, changesAtRest) }
+	];
+}
+
+function gradingFigures({ lessons, seconds, cpuSeconds, longest, verified }: GradingCost): Figure[] {
+	return [
+		{
+			what: `grade ${SUBMISSIONS} submissions of ${lessons.join(', ')}`,
+			value: seconds,
+			unit: 's',
+			...atMost(120, seconds)
+		},
+		{ what: 'the same, on all processors together', value: cpuSeconds, unit: 's' },
+		{ what: 'longest pause of the page in the meantime', value: longest, unit: 'ms', ...atMost(200, longest) },
+		{ what: 'submissions that were verified', value: verified, unit: '', ...atLeast(SUBMISSIONS, verified) }
+	];
+}
+
+function scaleTable(rows: readonly ScaleCost[]): string {
+	const line = (...cells: readonly string[]): string => cells.map((cell) => cell.padStart(12)).join('');
+	const lines = rows.map(({ nodes, tasks, form, start, minute, memory }) => {
+		const hasAim = nodes === 100 && tasks === 10_000;
+		const met = start <= SCALE_AIM.start && memory <= SCALE_AIM.memory;
+		const judged = hasAim ? `  goal ≤ ${SCALE_AIM.start} s, ≤ ${SCALE_AIM.memory} MB${met ? '' : '  MISSED'}` : '';
+		const seconds = (value: number): string => `${value.toFixed(2)} s`;
+		const perTask = `${((start / tasks) * 1000).toFixed(2)} ms`;
+		const times = [seconds(form), seconds(start), perTask, seconds(minute)];
+		return line(String(nodes), String(tasks), ...times, `${memory.toFixed(0)} MB`) + judged;
+	});
+	return `${[line('nodes', 'tasks', 'form swarm', 'start tasks', 'per task', 'idle minute', 'memory'), ...lines].join('\n')}\n`;
+}
+
+const NAMES = { bare: 'bare echo', lesson: 'lesson', sandbox: '6 machines' } as const;
+
+function table(sizes: readonly FileSize[], asked: ReadonlySet<string>, figures: readonly Figure[]): string {
+	const rows = sizes.map(({ file, bytes, gzip }) => {
+		const name = asked.has(file) ? file : `${file} (not loaded)`;
+		return name.padEnd(58) + String(bytes).padStart(10) + String(gzip).padStart(10);
+	});
+	return `${['file'.padEnd(58) + 'bytes'.padStart(10) + 'gzip'.padStart(10), ...rows, '', figureLines(figures)].join('\n')}\n`;
+}
+
+function figureLines(figures: readonly Figure[]): string {
+	return figures
+		.map(({ what, value, unit, aim, met }) => {
+			const shown = value >= 100 ? value.toFixed(0) : value.toFixed(2);
+			const judged = aim === undefined ? '' : `goal ${aim}${met ? '' : '  MISSED'}`;
+			return `${what.padEnd(56)}${shown.padStart(12)} ${unit.padEnd(4)}${judged}`.trimEnd();
+		})
+		.join('\n');
+}
+
+bench(process.argv.slice(2)).catch((error: unknown) => {
+	const text =
+		error instanceof UsageError ? `bench: ${error.message}` : error instanceof Error ? error.stack : String(error);
+	process.stderr.write(`${text}\n`);
+	process.exitCode = error instanceof UsageError ? 2 : 1;
+});

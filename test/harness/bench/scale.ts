@@ -1,0 +1,76 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
+import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
+import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
+import { World } from '../../../src/core/world/whole-world.ts';
+
+/** What a cluster of some size costs. Times are seconds on the processor. */
+export interface ScaleCost {
+	nodes: number;
+	tasks: number;
+	/** To start the machines and form the swarm. */
+	form: number;
+	/** From `docker service create` until all tasks are running. */
+	start: number;
+	/** The same in virtual seconds. */
+	startVirtual: number;
+	/** A virtual minute in which nothing happens. */
+	minute: number;
+	/** The most memory the process ever had, in MB. */
+	memory: number;
+}
+
+const LIMIT_MS = 600_000;
+const MANAGERS = 3;
+
+/** `scale.mjs NODES TASKS`: each size has a process of its own, whose memory can be measured. */
+function scaleCost(nodes: number, tasks: number): ScaleCost {
+	const forming = stopwatch();
+	const world = new World({
+		version: RECORDING_VERSION,
+		seed: 1,
+		era: DEFAULT_ERA,
+		cluster: { machines: numberedMachines(MANAGERS, nodes - MANAGERS), formed: true, network: DEFAULT_NETWORK },
+		lesson: '',
+		inputs: [],
+		end: 0
+	});
+	const form = forming();
+	const { sim } = world;
+	const begun = sim.now;
+	const starting = stopwatch();
+	world.run('mgr1', `docker service create -d --replicas ${tasks} --name big alpine sleep 1000000`, () => undefined);
+	while (runningTasks() < tasks) {
+		if (sim.now - begun > LIMIT_MS) throw new Error(`only ${runningTasks()} of ${tasks} tasks are running`);
+		sim.runUntil(sim.now + 1000);
+	}
+	const start = starting();
+	const startVirtual = (sim.now - begun) / 1000;
+	const idling = stopwatch();
+	sim.runUntil(sim.now + 60_000);
+	return { nodes, tasks, form, start, startVirtual, minute: idling(), memory: peakMemory() };
+
+	function runningTasks(): number {
+		const containers = [...world.view.machines.values()].flatMap((machine) => [...machine.containers.values()]);
+		return containers.filter(({ state }) => state === 'running').length;
+	}
+}
+
+/** In MB. Linux counts the parent's memory in `maxRSS`, so it's only used elsewhere. */
+function peakMemory(): number {
+	const status = existsSync('/proc/self/status') ? readFileSync('/proc/self/status', 'utf8') : '';
+	const peak = /^VmHWM:\s*(\d+) kB/m.exec(status)?.[1];
+	return (peak === undefined ? process.resourceUsage().maxRSS : Number(peak)) / 1000;
+}
+
+/** @returns seconds of this process on the processor since then */
+function stopwatch(): () => number {
+	const before = process.cpuUsage();
+	return () => {
+		const { user, system } = process.cpuUsage(before);
+		return (user + system) / 1e6;
+	};
+}
+
+const [nodes, tasks] = process.argv.slice(2).map(Number);
+process.stdout.write(JSON.stringify(scaleCost(nodes!, tasks!)));

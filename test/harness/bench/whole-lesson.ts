@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright';
+import type { SiteIndex } from '../../../src/app/course/site-index.ts';
+import type {} from '../../../src/app/api/window-swarmlab.ts';
+import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
+
+/** What the page requests in order to store the whole site. That's not a part of a lesson. */
+export const FOR_OFFLINE = /keep-site-|files\.json$/;
+
+/** Keeps a page from storing the whole site, which it does once it's idle. */
+export async function withoutOffline(page: Page): Promise<void> {
+	await page.addInitScript(() => {
+		if ('serviceWorker' in navigator) navigator.serviceWorker.register = () => new Promise(() => {});
+	});
+}
+
+/** The addresses of the steps of the lesson whose page this is. */
+async function stepsOf(page: Page, dist: string): Promise<string[]> {
+	const id = await page.getAttribute('html', 'data-lesson');
+	const { lessons } = JSON.parse((await page.textContent('#site-index'))!) as SiteIndex;
+	const { files } = lessons.find((lesson) => lesson.id === id)!;
+	const { steps } = JSON.parse(readFileSync(join(dist, files.en!), 'utf8')) as Lesson;
+	return steps.map((step) => `#/lesson/${id!}/${step.id}`);
+}
+
+/** Plays a lesson up to its last step, and then shows each step with its diagram. @param dist the built site */
+export async function showWholeLesson(page: Page, dist: string): Promise<void> {
+	const steps = await stepsOf(page, dist);
+	await page.evaluate(async (addresses) => {
+		await window.swarmlab.goto(addresses.length);
+		for (const address of addresses.toReversed()) {
+			location.hash = address;
+			// A part is requested after the frame that misses it.
+			for (let i = 0; i < 4; i++) await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
+		}
+	}, steps);
+}

@@ -1,0 +1,45 @@
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build, type Plugin } from 'vite';
+
+const SOURCES = resolve(import.meta.dirname, '../../src');
+
+/** Builds a module and all that it imports into one temporary file for Node. That runs about twice as fast as with tsx. */
+export async function bundle(entry: string, plugins: readonly Plugin[] = []): Promise<{ file: URL; remove(): void }> {
+	const cache = resolve(SOURCES, '../node_modules/.cache');
+	mkdirSync(cache, { recursive: true });
+	const outDir = mkdtempSync(join(cache, 'bundle-'));
+	const remove = (): void => rmSync(outDir, { recursive: true });
+	try {
+		await build({
+			configFile: false,
+			publicDir: false,
+			logLevel: 'error',
+			plugins: [...plugins, placesOfFiles()],
+			ssr: { noExternal: true },
+			build: {
+				ssr: true,
+				outDir,
+				target: 'node20.19',
+				rolldownOptions: { input: entry, output: { entryFileNames: 'bundle.mjs', codeSplitting: false } }
+			}
+		});
+	} catch (error) {
+		remove();
+		throw error;
+	}
+	return { file: pathToFileURL(join(outDir, 'bundle.mjs')), remove };
+}
+
+/** Docker's description of its API is found from the place of a source file. */
+function placesOfFiles(): Plugin {
+	return {
+		name: 'places-of-files',
+		enforce: 'pre',
+		transform: (code, id) =>
+			code.includes('import.meta.dirname') && id.startsWith(SOURCES)
+				? code.replaceAll('import.meta.dirname', JSON.stringify(dirname(id)))
+				: undefined
+	};
+}

@@ -1,0 +1,201 @@
+import type { EraId } from '../../../src/core/era/era.ts';
+import { eraOf } from '../../../src/core/era/eras.ts';
+import type { ClusterShape } from '../../../src/core/world/cluster-shape.ts';
+import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
+import { World } from '../../../src/core/world/whole-world.ts';
+import { formedShape, type ScriptStep } from '../../../src/cli/script.ts';
+import { OurSide } from './our-side.ts';
+import { isPlainDocker, type RecordedCommand } from './recorded-command.ts';
+import { RealSide } from './real-side.ts';
+import type { Line, Outcome, Side } from './side.ts';
+
+export interface Difference {
+	line: number;
+	command: string;
+	what: 'stdout' | 'stderr' | 'exit code';
+	real: string;
+	ours: string;
+}
+
+export interface ScriptResult {
+	commands: number;
+	/** Commands that are meant for a newer client. */
+	skipped: number;
+	equal: number;
+	differences: Difference[];
+	/** Lines of the script that couldn't be used. */
+	problems: string[];
+}
+
+export interface ConformanceOptions {
+	/** Path of the real client. */
+	client: string;
+	clientVersion: string;
+	clientCommit: string;
+	/** Version of our client. */
+	era: EraId;
+	engines: EraId;
+	seed: number;
+	/** Called for every plain docker command that the real client ran. */
+	onRecorded?: (command: RecordedCommand) => void;
+}
+
+/** Source: docker/cli cli/version/version.go. */
+const UNKNOWN_BUILD = { gitCommit: 'unknown-commit', built: 'unknown-buildtime', platform: '' };
+
+/** Runs one script with both clients. */
+export async function runScript(steps: readonly ScriptStep[], options: ConformanceOptions): Promise<ScriptResult> {
+	const result: ScriptResult = { commands: 0, skipped: 0, equal: 0, differences: [], problems: [] };
+	let sides: [RealSide, Side] | undefined;
+	const theSides = (shape: ClusterShape = formedShape('1m0w')): [RealSide, Side] =>
+		(sides ??= [new RealSide(createWorld(shape, options), options.client), new OurSide(ourWorld(shape, options))]);
+	let next: Pick<Line, 'tty' | 'keys' | 'interruptMs'> = { tty: false, keys: [] };
+	let isSkipping = false;
+	try {
+		for (const step of steps) {
+			switch (step.type) {
+				case 'problem':
+				case 'warning':
+					result.problems.push(`line ${step.line}: ${step.text}`);
+					break;
+				case 'cluster':
+					// A file may switch to a new cluster halfway through.
+					sides?.forEach((side) => side.close());
+					sides = undefined;
+					theSides(step.shape);
+					break;
+				case 'wait':
+					for (const { world } of theSides()) world.sim.runUntil(world.sim.now + step.ms);
+					break;
+				case 'fault':
+					for (const { world } of theSides()) {
+						const { error } = world.fault(step.text);
+						if (error !== undefined) result.problems.push(`line ${step.line}: ${error}`);
+						world.sim.runUntil(world.sim.now);
+					}
+					break;
+				case 'tty':
+					next = { ...next, tty: true };
+					break;
+				case 'keys':
+					next = { ...next, keys: [...next.keys, { ms: step.ms, text: step.text }] };
+					break;
+				case 'interrupt':
+					next = { ...next, interruptMs: step.ms };
+					break;
+				case 'since':
+					isSkipping = isOlder(options.clientVersion, step.version);
+					break;
+				case 'command': {
+					const line: Line = { ...next, machine: step.machine, command: step.command };
+					next = { tty: false, keys: [] };
+					if (isSkipping) {
+						result.skipped++;
+						break;
+					}
+					await compare(line, step.line, theSides(), result, options.onRecorded);
+				}
+			}
+		}
+	} finally {
+		sides?.forEach((side) => side.close());
+	}
+	return result;
+}
+
+async function compare(
+	line: Line,
+	number: number,
+	[real, ours]: [RealSide, Side],
+	result: ScriptResult,
+	onRecorded: ConformanceOptions['onRecorded']
+): Promise<void> {
+	const nowMs = real.world.sim.wallMs;
+	real.recorder.begin();
+	const theirs = await real.run(line);
+	const { machine, command } = line;
+	if (onRecorded && !line.tty && isPlainDocker(command))
+		onRecorded({ line: number, machine, command, nowMs, ...theirs, exchanges: real.recorder.taken() });
+	const own = await ours.run(line);
+	result.commands++;
+	const found = differences(theirs, own).map((difference) => ({ line: number, command: line.command, ...difference }));
+	if (found.length === 0) result.equal++;
+	result.differences.push(...found);
+	// Both worlds continue from the same moment, whichever side took longer.
+	const now = Math.max(real.world.sim.now, ours.world.sim.now);
+	for (const { world } of [real, ours]) world.sim.runUntil(now);
+}
+
+function differences(real: Outcome, ours: Outcome): Omit<Difference, 'line' | 'command'>[] {
+	const found: Omit<Difference, 'line' | 'command'>[] = [];
+	for (const what of ['stdout', 'stderr'] as const)
+		if (inOrder(real[what]) !== inOrder(ours[what])) found.push({ what, real: real[what], ours: ours[what] });
+	if (real.code !== ours.code) found.push({ what: 'exit code', real: String(real.code), ours: String(ours.code) });
+	return found;
+}
+
+/** Some builds of the client, such as conda-forge's, don't know who built them, when, and from what. Then ours doesn't either. */
+function ourWorld(cluster: ClusterShape, options: ConformanceOptions): World {
+	const world = createWorld(cluster, options);
+	if (options.clientCommit !== UNKNOWN_BUILD.gitCommit) return world;
+	const era = eraOf(options.era);
+	for (const { name } of cluster.machines)
+		world.machine(name).useClient({ ...era, client: { ...era.client, ...UNKNOWN_BUILD } });
+	return world;
+}
+
+function createWorld(cluster: ClusterShape, { era, engines, seed }: ConformanceOptions): World {
+	const client = engines === era ? {} : { client: era };
+	return new World({
+		version: RECORDING_VERSION,
+		// The real client's clock stands still while it starts, so ours takes no time either.
+		commandsTakeTimeFrom: Infinity,
+		seed,
+		era: engines,
+		...client,
+		cluster,
+		lesson: '',
+		inputs: [],
+		end: 0
+	});
+}
+
+/** One task's line in the progress of a service: as plain text, and as drawn on a terminal with cursor movements. */
+const LABEL = String.raw`(?:[0-9]+/[0-9]+|[a-z0-9]{12}|[a-z0-9]{25}): [^\r\n]*`;
+const TASK = String.raw`${LABEL}\n|\x1b\[\d+A\x1b\[2K\r${LABEL}\r\x1b\[\d+B(?:\r\n)?`;
+const TASKS = new RegExp(`(?:${TASK})+`, 'g');
+const ONE_TASK = new RegExp(TASK, 'g');
+
+/** Rows of `docker images` for one image under several names. */
+const SAME_IMAGE = /^\S+ +\S+ +([0-9a-f]{12}|sha256:\w+) .*\n(?:\S+ +\S+ +\1 .*\n)+/gm;
+
+/**
+ * The real client iterates over a Go map, so the tasks of one refresh come in random order and can end up on any line.
+ * This sorts each refresh and drops the line numbers. `docker info` lists its runtimes from a Go map, too.
+ * The repositories of one image come in random order as well.
+ * Source: docker/cli cli/command/service/progress/progress.go, `tasksBySlot`, `tasksByNode`; cli/command/system/info.go;
+ * cli/command/formatter/image.go, `repoTags`.
+ */
+function inOrder(text: string): string {
+	const sorted = text
+		.replace(/^ Runtimes: (.*)$/gm, (_, names: string) => ` Runtimes: ${names.split(' ').sort().join(' ')}`)
+		.replace(SAME_IMAGE, (rows) => `${rows.trimEnd().split('\n').sort().join('\n')}\n`);
+	// When a line is drawn for the first time, the previous line's end comes after it.
+	return sorted
+		.replace(/\r\n(?=\x1b\[\d+A\x1b\[2K\r(?:[0-9]+\/[0-9]+|[a-z0-9]{12}|[a-z0-9]{25}): )/g, '')
+		.replace(TASKS, (tasks) =>
+			tasks
+				.match(ONE_TASK)!
+				.map((task) => task.replace(/\x1b\[\d+[AB]|\r\n$/g, '').replace(/\d+(?=\/\d+: )/, 'n'))
+				.sort()
+				.join('')
+		);
+}
+
+/** '20.10.24+dfsg1' is older than '28.2'. */
+function isOlder(version: string, than: string): boolean {
+	const numbers = (text: string): number[] => text.split(/[.+]/).map((part) => Number.parseInt(part, 10) || 0);
+	const left = numbers(version);
+	for (const [i, wanted] of numbers(than).entries()) if ((left[i] ?? 0) !== wanted) return (left[i] ?? 0) < wanted;
+	return false;
+}

@@ -1,0 +1,37 @@
+import type { Listener } from '../../../../src/core/api/overhear.ts';
+import type { ApiRequest, ApiResponse } from '../../../../src/core/api/wire/http.ts';
+import { describedVersion, judgeOf } from '../../api-description/judges.ts';
+import { shapeOf } from '../../api-description/shape.ts';
+import type { Findings } from './invariants.ts';
+
+/** What was found out about each form of response: '' for a valid one, undefined if the description doesn't have it. */
+const judged = new Map<string, string | undefined>();
+
+/** Compares every response of every engine with Docker's description of its API. */
+export function listenToAnswers(findings: Findings): Listener {
+	return (request, response, engineVersion) => {
+		const wrong = response.stream || response.status === 0 ? undefined : whatIsWrong(request, response, engineVersion);
+		if (wrong !== undefined)
+			findings.check(
+				'every API response is valid',
+				wrong === '',
+				() => `${request.method} ${request.path} got ${response.status} ${wrong}`
+			);
+		return response;
+	};
+}
+
+function whatIsWrong(request: ApiRequest, { status, body }: ApiResponse, engineVersion: string): string | undefined {
+	const { method } = request;
+	const [, version = engineVersion, path = ''] = /^(?:\/v(\d[\d.]*))?(\/[^?]*)/.exec(request.path) ?? [];
+	if (describedVersion(version) === undefined) return undefined;
+	// What stands in a place of the path says nothing about the response, but what follows does.
+	const route = path.replace(/^(\/\w+\/)(?!json$|create$|prune$|get$|df$|init$).+?(\/\w+)?$/, '$1*$2');
+	const key = `${version} ${method} ${route} ${status} ${shapeOf(body)}`;
+	if (!judged.has(key)) {
+		const { isDescribed, violations } = judgeOf(version).judge({ method, path, status, body });
+		const texts = violations.map(({ pointer, message }) => `with ${pointer || '/'}, which ${message}`);
+		judged.set(key, isDescribed ? texts.join('; ') : undefined);
+	}
+	return judged.get(key);
+}

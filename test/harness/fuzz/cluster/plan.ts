@@ -1,0 +1,53 @@
+import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
+import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
+import { randomCommand } from './commands.ts';
+import { randomFault } from './faults.ts';
+
+/** Something that's done to the cluster, and how long it's left alone afterwards. */
+export type Deed = { name: string; waitMs: number } & ({ machine: string; command: string } | { fault: string });
+
+/** A cluster, and everything that happens to it. Deeds can be left out, so a failure can be made shorter. */
+export interface Plan {
+	seed: number;
+	managers: number;
+	workers: number;
+	deeds: readonly Deed[];
+}
+
+const MANAGERS = [1, 3, 3, 3, 3, 3, 5] as const;
+const DEEDS = 11;
+const LONGEST_WAIT_MS = 7_000;
+/** What's left of it if somebody is in a hurry. */
+const HURRIED_MS = 300;
+
+/** The same seed always gives the same plan. */
+export function planOf(seed: number): Plan {
+	const rng = createRng(`cluster ${seed}`);
+	const managers = MANAGERS[rng.int(MANAGERS.length)]!;
+	const workers = rng.int(3);
+	const names = numberedMachines(managers, workers).map(({ name }) => name);
+	const deeds: Deed[] = [firstService(names, rng)];
+	let isLossy = false;
+	while (deeds.length < DEEDS) {
+		const waitMs = rng.int(rng.int(3) === 0 ? HURRIED_MS : LONGEST_WAIT_MS);
+		if (rng.int(5) < 3) {
+			deeds.push({ ...randomCommand(names, isLossy, rng), waitMs });
+			continue;
+		}
+		const fault = randomFault(names, rng);
+		if (fault.name === 'heal' || fault.name === 'repair') isLossy = false;
+		else if (fault.name.startsWith('drop')) isLossy = true;
+		deeds.push({ ...fault, waitMs });
+	}
+	return { seed, managers, workers, deeds };
+}
+
+/** Without tasks there's little to lose. */
+function firstService(names: readonly string[], rng: Rng): Deed {
+	const port = ['', '-p 80 ', '-p 8000:80 '][rng.int(3)]!;
+	const command = `docker service create -d --name web --replicas ${1 + rng.int(5)} ${port}nginx`;
+	return { name: 'service create', machine: names[0]!, command, waitMs: rng.int(LONGEST_WAIT_MS) };
+}
+
+export const deedText = (deed: Deed): string =>
+	'fault' in deed ? `fault ${deed.fault}` : `${deed.machine}$ ${deed.command}`;

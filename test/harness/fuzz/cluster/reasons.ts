@@ -1,0 +1,81 @@
+import type { TracedEvent } from '../../../../src/core/sim/trace.ts';
+import { explain } from '../../../../src/core/view/explain.ts';
+import { reasonsOf } from '../../../../src/core/view/reasons.ts';
+import type { CreateRule } from './rule.ts';
+
+/** Changes that the page gives a reason for. */
+const CHANGES: ReadonlySet<TracedEvent['type']> = new Set([
+	'task.state',
+	'task.gone',
+	'node.state',
+	'node.spec',
+	'service.change',
+	'raft.role'
+]);
+
+/** What the page says after "because" has happened before, is about the same thing, and leads back to what somebody did. */
+export const reasonsAreTrue: CreateRule = ({ world, findings }) => {
+	const since = world.sim.now;
+	return {
+		end() {
+			const { kept } = world.sim.trace;
+			const events = new Map(kept.map((event) => [event.seq, event]));
+			/** Where the causes of each event lead. */
+			const roots = new Map<number, TracedEvent>();
+			const find = (seq: number): TracedEvent | undefined => events.get(seq);
+			for (const event of kept) {
+				const cause = events.get(event.cause);
+				const root = (cause && roots.get(cause.seq)) ?? event;
+				roots.set(event.seq, root);
+				if (event.t <= since || !CHANGES.has(event.type)) continue;
+				const wrong = whatIsWrong(event, cause, root, find);
+				findings.check(
+					'every reason is true',
+					wrong === undefined,
+					() => `"${explain(event, 'en')}" (event ${event.seq}): ${wrong}`
+				);
+			}
+		}
+	};
+};
+
+function whatIsWrong(
+	event: TracedEvent,
+	cause: TracedEvent | undefined,
+	root: TracedEvent,
+	find: (seq: number) => TracedEvent | undefined
+): string | undefined {
+	if (event.cause !== 0 && (!cause || cause.seq >= event.seq || cause.t > event.t))
+		return 'its cause is not in the past';
+	if (root.type !== 'command' && root.type !== 'fault') return `it leads back to "${explain(root, 'en')}"`;
+	const [reason] = reasonsOf(event, find);
+	if (reason)
+		return isAbout(event, reason) && isAbout(event, root) ? undefined : `not because "${explain(reason, 'en')}"`;
+	// Some sentences have their reason in themselves, and some nodes come back by luck, on a network that loses messages.
+	const isLuck = event.type === 'node.state' && cause?.type === 'node.state';
+	return isLuck || explain(event, 'en').includes(' because ') ? undefined : 'the page gives no reason';
+}
+
+/** The service that an event is about; '' for none. */
+function serviceOf(event: TracedEvent): string {
+	if (!('service' in event)) return '';
+	return typeof event.service === 'string' ? event.service : event.service.name;
+}
+
+/** One task ends because of its own container, and a command about one service changes nothing of another. */
+function isAbout(event: TracedEvent, reason: TracedEvent): boolean {
+	const service = serviceOf(event);
+	switch (reason.type) {
+		case 'container':
+			return event.type !== 'task.state' || reason.taskId === event.task.id;
+		case 'task.state':
+		case 'service.change':
+			return service === '' || serviceOf(reason) === service;
+		case 'command':
+			return (
+				service === '' || !/docker service \w+/.test(reason.line) || new RegExp(`\\b${service}\\b`).test(reason.line)
+			);
+		default:
+			return true;
+	}
+}

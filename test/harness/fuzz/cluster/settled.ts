@@ -1,0 +1,204 @@
+import type { NodeSummary, ServiceSummary, TaskSummary } from '../../../../src/core/trace-events.ts';
+import type { MachineView } from '../../../../src/core/view/fold/machines.ts';
+import type { StoreView } from '../../../../src/core/view/fold/stores.ts';
+import type { World } from '../../../../src/core/world/world.ts';
+import type { CreateRule } from './rule.ts';
+
+/**
+ * How long a slot may have two running containers while nothing is wrong: a task that must go leaves load balancing (2 s)
+ * and gets its grace period (10 s); reports and assignments take the rest.
+ */
+const DOUBLE_MAX_MS = 20_000;
+
+/** So long it takes until all nodes are back. */
+const RECOVERY_MS = 60_000;
+
+/** No heartbeat can fail as soon after a registration. */
+const FORGOTTEN_MS = 2000;
+
+/** While nothing is wrong, no slot has two running containers for long. */
+export const slotsRunOnce: CreateRule = ({ world, findings }) => {
+	const doubleSince = new Map<string, number>();
+	let leader = '';
+	let ledSince = Infinity;
+	return {
+		see(event) {
+			if (event.type !== 'raft.role') return;
+			if (event.role === 'leader') [leader, ledSince] = [event.where, event.t];
+			else if (event.where === leader) ledSince = Infinity;
+		},
+		look(calmMs) {
+			const { now } = world.sim;
+			// An election can fail several times, and nobody tells the nodes anything before the next leader does.
+			const ledMs = Math.min(calmMs, now - ledSince);
+			const doubles = new Set(doubleSlots(world));
+			for (const slot of doubleSince.keys()) if (!doubles.has(slot)) doubleSince.delete(slot);
+			let lasting: { slot: string; lastsMs: number } | undefined;
+			for (const slot of doubles) {
+				const since = doubleSince.get(slot) ?? now;
+				doubleSince.set(slot, since);
+				const lastsMs = Math.min(now - since, ledMs - RECOVERY_MS);
+				if (lastsMs <= DOUBLE_MAX_MS) continue;
+				lasting = { slot, lastsMs };
+				doubleSince.set(slot, now);
+			}
+			findings.check(
+				'no slot keeps two running containers',
+				!lasting,
+				() => `${lasting!.slot} has been running twice for ${lasting!.lastsMs / 1000} s`
+			);
+		}
+	};
+};
+
+/** Once everything has been repaired, the swarm gets to where it should be. */
+export const settles: CreateRule = ({ world, findings }) => ({
+	end() {
+		const problems = [...unmetGoals(world), ...differences(world)];
+		findings.check('a repaired cluster gets to where it should be', problems.length === 0, () => problems.join('; '));
+		const store = world.view.bestStore();
+		for (const node of store?.nodes.values() ?? []) {
+			if (node.availability !== 'drain' || node.state !== 'ready') continue;
+			// People's own containers stay.
+			const left = [...store!.tasks.values()].filter(
+				(task) => task.nodeId === node.id && task.serviceId !== '' && isAlive(task)
+			);
+			findings.check(
+				'drained nodes end up empty',
+				left.length === 0,
+				() => `${node.hostname} is drained and has ${left.map(({ name, state }) => `${name} ${state}`).join(', ')}`
+			);
+		}
+	}
+});
+
+/** A machine that was removed from the swarm while it was cut off goes on with what it has. */
+function isNode(world: World, { name, swarm, nodeId }: MachineView, store: StoreView | undefined): boolean {
+	return swarm === 'active' && store?.nodes.has(nodeId) === true && !isRefused(world, name);
+}
+
+/**
+ * Nobody talks to a node whose certificate isn't valid yet. It's one from a leader whose clock was more than an hour ahead
+ * (swarmkit ca/certificates.go, CertBackdate), and correcting the clock doesn't change it.
+ */
+function isRefused(world: World, machine: string): boolean {
+	return (world.machine(machine).swarmDisk.validity?.fromMs ?? 0) > world.sim.wallMs;
+}
+
+/** Slots (or global services' nodes) that have more than one running container, by name. */
+function doubleSlots(world: World): string[] {
+	const store = world.view.bestStore();
+	const running = new Map<string, number>();
+	for (const machine of world.view.machines.values()) {
+		if (!isNode(world, machine, store)) continue;
+		for (const container of machine.containers.values()) {
+			const task = container.state === 'running' ? store?.tasks.get(container.taskId) : undefined;
+			if (task && !isHalfUpdated(store?.services.get(task.serviceId)))
+				running.set(task.name, (running.get(task.name) ?? 0) + 1);
+		}
+	}
+	return [...running].filter(([, count]) => count > 1).map(([name]) => name);
+}
+
+/** What a world that was mended and left alone still lacks. Empty is good. */
+export function unmetGoals(world: World): string[] {
+	const { view } = world;
+	const problems: string[] = [];
+	const leader = view.leader();
+	const store = leader && view.stores.get(leader.machine);
+	if (!store) return ['there is no leader'];
+	for (const name of activeManagers(world)) {
+		const other = view.stores.get(name);
+		if (!other) problems.push(`${name} has no store`);
+		// After a restart, a manager also counts entries that don't change the store.
+		else if (other.index < store.index) problems.push(`${name} is at ${other.index}, the leader at ${store.index}`);
+	}
+	const nodes = [...store.nodes.values()];
+	for (const node of nodes) {
+		// A node that has left stays in the list until somebody removes it.
+		const isMember = view.machines.get(node.hostname)?.nodeId === node.id;
+		if (isMember && node.state !== 'ready' && !isForgotten(world, node.id) && !isRefused(world, node.hostname))
+			problems.push(`${node.hostname} is ${node.state}`);
+	}
+	const tasks = [...store.tasks.values()];
+	for (const service of store.services.values()) problems.push(...unmetGoal(service, tasks, nodes));
+	for (const slot of doubleSlots(world)) problems.push(`${slot} runs twice`);
+	for (const { name, nodeId, state, desired } of tasks)
+		if (state === 'running' && /shutdown|remove/.test(desired) && store.nodes.get(nodeId)?.state === 'ready')
+			problems.push(`${name} should have ended`);
+	for (const machine of view.machines.values()) {
+		if (!isNode(world, machine, store)) continue;
+		for (const { taskId, name, state } of machine.containers.values())
+			if (state === 'running' && taskId !== '' && !store.tasks.has(taskId))
+				problems.push(`${name} is running on ${machine.name}, but its task is gone`);
+	}
+	return problems;
+}
+
+/**
+ * A node can register again at the moment when its earlier session expires. If the leader's store is waiting for a quorum, the
+ * expiry is written last, and the node stays Down although it has a session: nothing but the next registration makes it Ready
+ * (swarmkit dispatcher.go, markNodeReady and markNodeNotReady).
+ */
+function isForgotten({ sim: { trace }, view }: World, nodeId: string): boolean {
+	const name = view.machineOfNode(nodeId);
+	const downAt = view.nodeStateAt.get(nodeId) ?? 0;
+	const registered = trace.kept.findLast((event) => event.type === 'dispatcher.register' && event.node === name);
+	return registered !== undefined && Math.abs(downAt - registered.t) < FORGOTTEN_MS;
+}
+
+/** One that was demoted and crashed before it knew joins Raft once more, and stays a member without taking part. */
+function activeManagers(world: World): string[] {
+	const { view } = world;
+	return view.managers().filter((name) => view.machines.get(name)?.manager && !isRefused(world, name));
+}
+
+function differences(world: World): string[] {
+	const { view } = world;
+	const store = view.stores.get(view.leader()?.machine ?? '');
+	const problems: string[] = [];
+	for (const name of activeManagers(world)) {
+		const other = view.stores.get(name);
+		if (!store || !other || other.index !== store.index) continue;
+		for (const kind of ['nodes', 'services', 'tasks', 'networks'] as const)
+			if (inOrder(other[kind]) !== inOrder(store[kind])) problems.push(`${name} has other ${kind} than the leader`);
+	}
+	return problems;
+}
+
+function unmetGoal(service: ServiceSummary, tasks: readonly TaskSummary[], nodes: readonly NodeSummary[]): string[] {
+	// A job ends; a program that always fails is started again and again, and so is one whose image doesn't exist. An update to
+	// that isn't always rolled back: nobody watches the task that took the place of an updated one on a node that went down.
+	if (service.mode.endsWith('job') || service.name === 'flaky' || service.image.includes('nosuch')) return [];
+	const own = tasks.filter(({ serviceId, desired }) => serviceId === service.id && desired === 'running');
+	const alive = own.filter(({ state }) => state === 'running');
+	const running = isHalfUpdated(service) ? new Set(alive.map(({ name }) => name)).size : alive.length;
+	const active = nodes.filter(({ availability, state }) => availability === 'active' && state === 'ready').length;
+	// A global service keeps what it has on a paused node, and starts nothing there.
+	const kept = alive.filter(({ nodeId }) => nodes.find(({ id }) => id === nodeId)?.availability === 'pause').length;
+	const wanted = service.mode === 'global' ? active + kept : active === 0 ? running : service.replicas;
+	// Its constraints may leave no node for the others. (For rules about constraints, see placement.ts.)
+	const isLimited = own.some(({ state, nodeId }) => state === 'pending' && nodeId === '');
+	return running === wanted || (isLimited && running < wanted) ? [] : [`${service.name} runs ${running} of ${wanted}`];
+}
+
+/**
+ * An update that starts new tasks first can leave both tasks of a slot: if it's paused in the middle; if the new task's node goes
+ * down, for then it waits for that task until it's orphaned, a day later (swarmkit updater.go, "Consider adding a timeout here");
+ * or if the same settings were applied once more before it failed.
+ */
+function isHalfUpdated(service: ServiceSummary | undefined): boolean {
+	if (!service) return false;
+	const { updateState, updateConfig, rollbackConfig } = service;
+	const startsFirst = [updateConfig, rollbackConfig].some((pace) => pace?.order === 'start-first');
+	return startsFirst || /paused$|^updating$|^rollback_started$/.test(updateState);
+}
+
+function isAlive(task: TaskSummary): boolean {
+	return ['assigned', 'accepted', 'preparing', 'ready', 'starting', 'running'].includes(task.state);
+}
+
+/** The same text for the same objects, in whatever order they came. */
+function inOrder(objects: ReadonlyMap<string, unknown>): string {
+	return JSON.stringify([...objects].sort(([a], [b]) => (a < b ? -1 : 1)));
+}

@@ -1,0 +1,145 @@
+import type { Service, SwarmNode, Task } from '../../../../src/core/swarm/objects.ts';
+import { TASK_STATES, type TaskState } from '../../../../src/core/swarm/task-state.ts';
+import type { AgreedChange } from './agreed-store.ts';
+import type { CreateRule } from './rule.ts';
+
+const orderOf = (state: TaskState): number => TASK_STATES[state];
+const isPast = (state: TaskState, other: TaskState): boolean => orderOf(state) > orderOf(other);
+
+export const nameOfTask = ({ serviceAnnotations, slot, nodeId, id }: Task): string =>
+	`${serviceAnnotations.name || id}.${slot > 0 ? slot : (nodeId ?? '')}`;
+
+/** A task goes through its states in one direction, and so does what's desired of it. */
+export const statesGoForward: CreateRule = ({ agreed, findings }) => {
+	agreed.onCommit((changes) => {
+		for (const { kind, old, object } of changes) {
+			if (kind !== 'task' || !old || !object) continue;
+			const [before, after] = [old.status.state, object.status.state];
+			findings.check(
+				'task states never move backwards',
+				!isPast(before, after) && !isPast(old.desiredState, object.desiredState),
+				() =>
+					`${nameOfTask(object)} went from ${before} (desired ${old.desiredState}) back to ${after} (desired ${object.desiredState})`
+			);
+		}
+	});
+	return {};
+};
+
+/** A slot has one task that should run, unless its service starts new tasks before it stops the old ones. */
+export const oneTaskPerSlot: CreateRule = ({ agreed, findings }) => {
+	const startsFirst = new Set<string>();
+	const isWanted = ({ desiredState, status }: Task): boolean =>
+		desiredState === 'RUNNING' && !isPast(status.state, 'RUNNING');
+	agreed.onCommit((changes) => {
+		const slots = new Map<string, Task>();
+		for (const { kind, object } of changes) {
+			if (kind === 'service' && object) {
+				const { update, rollback } = object.spec;
+				if ([update, rollback].some((pace) => pace?.order === 'START_FIRST')) startsFirst.add(object.id);
+			}
+			if (kind !== 'task' || !object?.serviceId || !isWanted(object) || object.jobIteration) continue;
+			if (object.slot > 0 && !startsFirst.has(object.serviceId))
+				slots.set(`${object.serviceId} ${object.slot}`, object);
+		}
+		for (const task of slots.values()) {
+			let count = 0;
+			for (const other of agreed.tables.task.values())
+				if (other.slot === task.slot && other.serviceId === task.serviceId && isWanted(other)) count++;
+			findings.check(
+				'one task per slot, unless the update order allows two',
+				count === 1,
+				() => `${count} tasks should run in the slot ${nameOfTask(task)}`
+			);
+		}
+	});
+	return {};
+};
+
+/** Something that only one object can have at a time. */
+class Claims {
+	private readonly owners = new Map<string, string>();
+	private readonly claimed = new Map<string, readonly string[]>();
+
+	/** @returns what somebody else has already */
+	claim(owner: string, keys: readonly string[]): { key: string; by: string } | undefined {
+		for (const key of this.claimed.get(owner) ?? []) if (this.owners.get(key) === owner) this.owners.delete(key);
+		this.claimed.set(owner, keys);
+		let taken: { key: string; by: string } | undefined;
+		for (const key of keys) {
+			const by = this.owners.get(key);
+			if (by !== undefined) taken = { key, by };
+			this.owners.set(key, owner);
+		}
+		return taken;
+	}
+}
+
+const withoutMask = (address: string): string => address.replace(/\/.*/, '');
+
+/** A task keeps its addresses until it has ended and should have. */
+function addressesOf({ kind, object }: AgreedChange): string[] {
+	const attachments =
+		kind === 'task'
+			? object && !(isPast(object.desiredState, 'RUNNING') && isPast(object.status.state, 'RUNNING'))
+				? object.networks
+				: undefined
+			: kind === 'node'
+				? object?.attachments
+				: undefined;
+	const virtual = kind === 'service' ? (object?.endpoint?.virtualIps ?? []) : [];
+	return [
+		...(attachments ?? []).flatMap(({ networkId, addresses }) =>
+			addresses.map((address) => `${withoutMask(address)} on ${networkId}`)
+		),
+		...virtual.map(({ networkId, addr }) => `${withoutMask(addr)} on ${networkId}`)
+	];
+}
+
+function portsOf({ kind, object }: AgreedChange): string[] {
+	if (kind !== 'service') return [];
+	return (object?.endpoint?.ports ?? [])
+		.filter(({ publishMode, publishedPort = 0 }) => publishMode === 'INGRESS' && publishedPort > 0)
+		.map(({ protocol, publishedPort }) => `${protocol} ${publishedPort}`);
+}
+
+const nameOf = (object: SwarmNode | Service | Task): string =>
+	'serviceAnnotations' in object ? nameOfTask(object) : object.spec.annotations.name || object.id;
+
+/**
+ * No two tasks, services or nodes have the same address on a network, and no two services the same published port. What one
+ * gives back in a transaction, another one can get in the same.
+ */
+export const nothingIsSharedTwice: CreateRule = ({ agreed, findings }) => {
+	const addresses = new Claims();
+	const ports = new Claims();
+	agreed.onCommit((changes) => {
+		for (const change of changes)
+			if (!change.object) {
+				addresses.claim(change.id, []);
+				ports.claim(change.id, []);
+			}
+		for (const change of changes) {
+			const { object, id, kind } = change;
+			if (!object || (kind !== 'task' && kind !== 'service' && kind !== 'node')) continue;
+			const own = addressesOf(change);
+			const address = addresses.claim(id, own);
+			if (own.length > 0)
+				findings.check(
+					'addresses are unique',
+					!address,
+					() => `${nameOf(object)} has an address that ${address!.by} has, too: ${address!.key}`
+				);
+			if (kind !== 'service') continue;
+			const published = portsOf(change);
+			const port = ports.claim(id, published);
+			if (published.length > 0)
+				findings.check(
+					'ports are unique',
+					!port,
+					() => `${nameOf(object)} has published a port that ${port!.by} has, too: ${port!.key}`
+				);
+		}
+	});
+	return {};
+};

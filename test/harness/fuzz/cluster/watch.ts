@@ -1,0 +1,73 @@
+import { overhear } from '../../../../src/core/api/overhear.ts';
+import { isNoise, type TracedEvent } from '../../../../src/core/sim/trace.ts';
+import type { Recording } from '../../../../src/core/world/recording.ts';
+import { World } from '../../../../src/core/world/whole-world.ts';
+import { thrown } from '../findings.ts';
+import { AgreedStore } from './agreed-store.ts';
+import { listenToAnswers } from './api-answers.ts';
+import { Findings } from './invariants.ts';
+import { promisesAreKept } from './kept-promises.ts';
+import { placementIsRight } from './placement.ts';
+import { electionsAreFair, logsAgree, promisesAreOnDisk, storesAgree } from './raft-rules.ts';
+import { reasonsAreTrue } from './reasons.ts';
+import type { CreateRule } from './rule.ts';
+import { settles, slotsRunOnce } from './settled.ts';
+import { nothingIsSharedTwice, oneTaskPerSlot, statesGoForward } from './task-rules.ts';
+
+const RULES: readonly CreateRule[] = [
+	logsAgree,
+	electionsAreFair,
+	promisesAreOnDisk,
+	storesAgree,
+	statesGoForward,
+	oneTaskPerSlot,
+	nothingIsSharedTwice,
+	placementIsRight,
+	slotsRunOnce,
+	settles,
+	promisesAreKept,
+	reasonsAreTrue
+];
+
+export interface Watched {
+	/** Entries that the managers have agreed on. */
+	commits: number;
+	findings: Findings;
+}
+
+/**
+ * Checks all invariants while something happens to a world.
+ * @param happen gets a function to call every second once everything has been repaired
+ */
+export function watched(world: World, happen: (look: (calmMs: number) => void) => void): Watched {
+	const { sim } = world;
+	const findings = new Findings(sim);
+	const agreed = new AgreedStore(world);
+	const rules = RULES.map((create) => create({ world, agreed, findings }));
+	const see = (event: TracedEvent): void => {
+		if (isNoise(event)) return;
+		agreed.see(event);
+		for (const rule of rules) rule.see?.(event);
+	};
+	for (const event of sim.trace.kept) see(event);
+	const unlisten = sim.trace.listen(see);
+	const listenedBefore = overhear(listenToAnswers(findings));
+	try {
+		happen((calmMs) => {
+			for (const rule of rules) rule.look?.(calmMs);
+		});
+		if (findings.problems.length === 0) for (const rule of rules) rule.end?.();
+	} catch (error) {
+		findings.note(thrown(error));
+	} finally {
+		overhear(listenedBefore);
+		unlisten();
+	}
+	return { commits: agreed.index, findings };
+}
+
+/** Lives through a recording that ends with a repaired cluster. */
+export function watchedRecording(recording: Recording): Findings {
+	const world = new World(recording);
+	return watched(world, () => void world.sim.runUntil(recording.end)).findings;
+}

@@ -1,0 +1,65 @@
+import { existsSync, mkdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { installChineseFont } from './install/chromium.ts';
+import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
+import { UsageError } from '../../src/cli/usage-error.ts';
+// For the type of window.swarmlab.
+import type {} from '../../src/app/api/window-swarmlab.ts';
+import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
+
+/**
+ * Takes the pictures for the README: the first lesson with six running replicas, in both themes. The lesson, seed and
+ * keystrokes are always the same, so a picture only changes if the page does.
+ */
+const OPTIONS: readonly OptionRow[] = [
+	{ name: 'dist', value: 'DIR', text: 'folder with the built site (default dist)' },
+	{ name: 'out', value: 'DIR', text: 'folder for the pictures (default docs)' }
+];
+const SIZE = { width: 1440, height: 900 } as const;
+
+async function screenshot(argv: readonly string[]): Promise<void> {
+	const options = parseOptions(argv, OPTIONS);
+	const dist = resolve(options.text('dist', 'dist'));
+	const out = resolve(options.text('out', 'docs'));
+	if (!existsSync(join(dist, 'index.html')))
+		throw new UsageError(`there's no built site in ${dist}. Run "npm run build" first`);
+	mkdirSync(out, { recursive: true });
+	// For the language button.
+	installChineseFont();
+	const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
+	try {
+		for (const colorScheme of ['light', 'dark'] as const) {
+			const context = await browser.newContext({ viewport: SIZE, locale: 'en-US', colorScheme, deviceScaleFactor: 2 });
+			await context.addInitScript(KEEP_NAMES);
+			const page = await context.newPage();
+			await page.goto(`${site.origin}/#/lesson/first-swarm/scale`);
+			await page.waitForFunction(() => 'swarmlab' in window);
+			await page.evaluate(() => window.swarmlab.ready);
+			await page.evaluate(() => window.swarmlab.speed(5));
+			for (const line of ['docker service scale web=6', 'docker service ps web']) {
+				await page.evaluate((text) => window.swarmlab.type(`${text}\r`, { node: 'mgr1' }), line);
+				await page.waitForFunction((text) => window.swarmlab.screen('mgr1').split(text)[1]?.endsWith('$'), line);
+			}
+			await page.waitForFunction(
+				() => document.querySelectorAll('.focus [data-task][data-state=running]').length === 6
+			);
+			await page.waitForFunction(() => /web\.6 .*\n.*\$$/.test(window.swarmlab.screen('mgr1')));
+			await page.evaluate(() => window.swarmlab.speed(1));
+			// Wait until nothing moves: animations take up to 600 ms, and a new task keeps its ring for 2.4 s.
+			await page.waitForTimeout(3000);
+			const path = join(out, `screenshot-${colorScheme}.png`);
+			await page.screenshot({ path });
+			process.stdout.write(`${path}\n`);
+			await context.close();
+		}
+	} finally {
+		await browser.close();
+		site.close();
+	}
+}
+
+screenshot(process.argv.slice(2)).catch((error: unknown) => {
+	const text = error instanceof UsageError ? error.message : error instanceof Error ? error.stack : String(error);
+	process.stderr.write(`screenshot: ${text}\n`);
+	process.exitCode = error instanceof UsageError ? 2 : 1;
+});

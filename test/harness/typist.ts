@@ -1,0 +1,115 @@
+// A learner who knows the solutions and types them, for the tests and the benchmark of grading.
+import { signedFile } from '../../src/app/progress/checksum.ts';
+import { assignmentOf, writePlan, type ClassPlan } from '../../src/app/progress/class-plan.ts';
+import type { Progress } from '../../src/app/progress/progress.ts';
+import { packAttempt } from '../../src/app/storage/attempts.ts';
+import { LessonPlay } from '../../src/cli/lessons/play.ts';
+import { assignedSeed } from '../../src/core/grading/assignment.ts';
+import { seededLesson, type Attempt } from '../../src/core/grading/attempt.ts';
+import { editionName } from '../../src/core/grading/edition.ts';
+import { ownSteps } from '../../src/core/grading/own-steps.ts';
+import { MOMENTS } from '../../src/core/lesson/incident/incident.ts';
+import { solutionOf, type Action, type Lesson, type LessonCommand } from '../../src/core/lesson/lesson-types.ts';
+import { COMMAND_LIMIT_MS, playActions, playNow, resultOf, type Play } from '../../src/core/lesson/player.ts';
+import { WorldMachines } from '../../src/core/lesson/world-machines.ts';
+import { keysOf } from '../../src/core/shell/keys.ts';
+import { createRng, type Rng } from '../../src/core/sim/rng.ts';
+import type { RunResult, World } from '../../src/core/world/world.ts';
+import { simulationName } from '../../src/site/simulation-name.ts';
+
+/** How long somebody looks at a step before they begin, and at what a program says before typing to it. */
+const READING_MS = 20_000;
+const LINE_MS = 2300;
+
+export class Typist extends LessonPlay {
+	private readonly hands: Hands;
+
+	/**
+	 * @param written the lesson as the teacher has it
+	 * @param person gives namesakes different rhythms
+	 */
+	constructor(written: Lesson, plan: ClassPlan, name: string, person = name) {
+		super(seededLesson(written, assignedSeed(assignmentOf(plan)!, name, written.id)));
+		this.hands = new Hands(this.world, createRng(person));
+	}
+
+	type(actions: readonly Action[]): this {
+		playNow(playActions(actions, this.hands));
+		return this;
+	}
+
+	/** Does the steps from one index to before another. */
+	solve(from = 0, to = this.lesson.steps.length): this {
+		for (let index = from; index < to; index++) {
+			if (index === 0) this.begin();
+			else this.enter(index);
+			this.type([{ type: 'wait', ms: READING_MS }, ...solutionOf(this.lesson.steps[index]!)]);
+			if (this.lesson.incident) this.note(MOMENTS.fixed);
+			else this.untilDone();
+		}
+		return this;
+	}
+
+	/** Records a moment of an incident, or turns to a step. */
+	note(step: string): this {
+		playNow(this.hands.enter(step));
+		return this;
+	}
+
+	/** As the page would keep it. */
+	get kept(): Attempt {
+		return {
+			recording: this.world.recording(),
+			done: ownSteps(this.lesson, this.world.inputs, this.runner.state),
+			edition: editionName(this.lesson),
+			simulation: simulationName()
+		};
+	}
+}
+
+class Hands extends WorldMachines {
+	constructor(
+		private readonly typedIn: World,
+		private readonly rng: Rng
+	) {
+		super(typedIn);
+	}
+
+	override *run({ node, text, typed = [] }: LessonCommand): Play<RunResult> {
+		const { view } = this.typedIn;
+		const before = view.commands.length;
+		for (const [i, keys] of [`${text.replaceAll('\n', '\r')}\r`, ...typed.map(keysOf)].entries()) {
+			if (i > 0) yield* this.wait(LINE_MS);
+			for (const key of keys) {
+				yield* this.wait(60 + this.rng.int(200));
+				this.typedIn.terminal(node).input(key);
+			}
+		}
+		const hasEnded = (): boolean =>
+			view.commands.length > before && view.commands.slice(before).every(({ code }) => code !== undefined);
+		yield* this.until(hasEnded, COMMAND_LIMIT_MS);
+		return resultOf(undefined);
+	}
+}
+
+/** The file that the page would save, with a tick for each step that the attempts claim. */
+export function handedIn(
+	plan: ClassPlan,
+	name: string,
+	attempts: readonly Attempt[],
+	{ saved = plan.due! - 1000, id = '00af31', ...more }: Partial<Progress> & { saved?: number; id?: string } = {}
+): string {
+	const ids = [...new Set(attempts.map(({ recording }) => recording.lesson))];
+	const byLesson = <T>(make: (own: Attempt[]) => T): Record<string, T> =>
+		Object.fromEntries(ids.map((id) => [id, make(attempts.filter(({ recording }) => recording.lesson === id))]));
+	return signedFile(
+		byLesson((own) => ({ step: '', done: own.flatMap(({ done }) => done), assisted: [], answers: {}, ...more })),
+		{
+			learner: { id, name },
+			class: plan.name,
+			assignment: writePlan(plan),
+			saved: new Date(saved).toISOString()
+		},
+		byLesson((own) => own.map(packAttempt))
+	);
+}
