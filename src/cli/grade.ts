@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { classCsv, dateOf } from '../app/class/csv.ts';
-import { commonAssignment, markAll, replaysOf } from '../app/class/marking.ts';
-import { rowsOf } from '../app/class/rows.ts';
-import { cutOf } from '../app/class/cut-link.ts';
-import { assignmentOf, readPlan } from '../app/progress/class-plan.ts';
+import { classCsv, dateOf } from '../classroom/table/csv.ts';
+import { commonAssignment, markAll, replaysOf } from '../classroom/table/marking.ts';
+import { rowsOf } from '../classroom/table/rows.ts';
+import { cutOf } from '../classroom/cut-link.ts';
+import { assignmentOf, readPlan } from '../classroom/class-plan.ts';
 import { plainName, type Assignment } from '../core/grading/assignment.ts';
 import { REPLAY_SECONDS } from '../core/grading/attempt.ts';
 import { classTexts } from '../languages/en/class.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { readDropped } from '../../src/app/class/given-files.ts';
 import { unpackSession } from '../../src/app/links/link-data.ts';
 import { readLink, writeLink } from '../../src/app/links/link.ts';
-import { codesIn, readCode } from '../../src/app/progress/code.ts';
+import { codesIn, readCode } from '../../src/classroom/progress/code.ts';
 import { sandboxRecording } from '../../src/app/sandbox/start-shape.ts';
 import { readRecordingFile } from '../../src/app/session/branched.ts';
 import { sha256Hex } from '../../src/core/formats/sha256.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { readPlan, writePlan, type ClassPlan } from '../../src/app/progress/class-plan.ts';
+import { readPlan, writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
 import { lineOf, solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { handedIn, Typist } from '../harness/typist.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';

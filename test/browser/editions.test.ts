@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, expect, it } from 'vitest';
-import type { Attempts } from '../../src/app/progress/progress-file.ts';
+import type { Attempts } from '../../src/classroom/progress/progress-file.ts';
 import { editionName } from '../../src/core/grading/edition.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';

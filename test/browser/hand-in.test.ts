@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
-import { writePlan, type ClassPlan } from '../../src/app/progress/class-plan.ts';
+import { writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { incident } from '../../src/languages/en/incident.ts';
 import { page as en } from '../../src/languages/en/page.ts';

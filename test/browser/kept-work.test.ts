@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
-import { writePlan } from '../../src/app/progress/class-plan.ts';
+import { writePlan } from '../../src/classroom/class-plan.ts';
 import { classTexts } from '../../src/languages/en/class.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { serveBlog } from './blog/blog.ts';

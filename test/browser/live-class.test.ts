@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { chromium, type Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
 import { NEVER_CHANGES } from '../../src/app/class/live/preload.ts';
-import { signedFile } from '../../src/app/progress/checksum.ts';
+import { signedFile } from '../../src/classroom/progress/checksum.ts';
 import { CHROMIUM_FLAGS, findHeadlessChromium } from '../harness/install/chromium.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { page as en } from '../../src/languages/en/page.ts';

@@ -1,7 +1,7 @@
 import { csvParse } from 'd3';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import type { ClassPlan } from '../../src/app/progress/class-plan.ts';
+import type { ClassPlan } from '../../src/classroom/class-plan.ts';
 import { handedIn, Typist } from '../harness/typist.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { classTexts as chinese } from '../../src/languages/zh-CN/class.ts';

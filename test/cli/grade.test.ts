@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { afterAll, describe, expect, it } from 'vitest';
-import { writePlan, type ClassPlan } from '../../src/app/progress/class-plan.ts';
+import { writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
 import { markTexts as t } from '../../src/languages/en/class/marks.ts';
 import { handedIn, Typist } from '../harness/typist.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readProgressFile, writeProgressFile } from '../../src/app/progress/progress-file.ts';
+import { readProgressFile, writeProgressFile } from '../../src/classroom/progress/progress-file.ts';
 import { EncodingError, fileText } from '../../src/core/formats/file-text.ts';
 import { DAY_MS, LONGEST_MS, readRecording, RecordingError } from '../../src/core/world/recording.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';

@@ -1,8 +1,8 @@
 // A learner who knows the solutions and types them, for the tests and the benchmark of grading.
-import { signedFile } from '../../src/app/progress/checksum.ts';
-import { assignmentOf, writePlan, type ClassPlan } from '../../src/app/progress/class-plan.ts';
-import type { Progress } from '../../src/app/progress/progress.ts';
-import { packAttempt } from '../../src/app/storage/attempts.ts';
+import { signedFile } from '../../src/classroom/progress/checksum.ts';
+import { assignmentOf, writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
+import type { Progress } from '../../src/classroom/progress/progress.ts';
+import { packAttempt } from '../../src/classroom/progress/attempts.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { assignedSeed } from '../../src/core/grading/assignment.ts';
 import { seededLesson, type Attempt } from '../../src/core/grading/attempt.ts';

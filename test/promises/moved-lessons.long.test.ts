@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../src/app/links/link-data.ts';
 import { readLink } from '../../src/app/links/link.ts';
-import { isOfLesson } from '../../src/app/storage/unpack.ts';
+import { isOfLesson } from '../../src/classroom/progress/unpack.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import type { EraId } from '../../src/core/era/era.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';

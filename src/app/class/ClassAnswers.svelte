@@ -3,9 +3,9 @@
 	import { lessons as entries } from '../course/site-index.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { useSettings } from '../settings/settings.svelte.ts';
-	import { talliesOf } from './answers.ts';
-	import type { Report } from './report.ts';
-	import type { ClassLesson } from './standing.ts';
+	import { talliesOf } from '../../classroom/table/answers.ts';
+	import type { Report } from '../../classroom/uploads/report.ts';
+	import type { ClassLesson } from '../../classroom/table/standing.ts';
 	import { useWords } from './words.ts';
 
 	let { reports, lessons }: { reports: readonly Report[]; lessons: readonly ClassLesson[] } = $props();

@@ -7,8 +7,8 @@
 	import { useSettings } from '../settings/settings.svelte.ts';
 	import { timeText } from './time-text.ts';
 	import MarkDialog from './MarkDialog.svelte';
-	import { labelOf } from './rows.ts';
-	import { heldUpAt, type ClassLesson, type Marked, type Standing } from './standing.ts';
+	import { labelOf } from '../../classroom/table/rows.ts';
+	import { heldUpAt, type ClassLesson, type Marked, type Standing } from '../../classroom/table/standing.ts';
 	import StepCells from './StepCells.svelte';
 	import Verdict from './Verdict.svelte';
 	import { useWords } from './words.ts';

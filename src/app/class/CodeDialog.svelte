@@ -4,7 +4,7 @@
 	import Icon from '../icons/Icon.svelte';
 	import { COURSE_TITLES } from '../course/site-index.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
-	import { CodeError, codesIn, readCode, writeCode } from '../progress/code.ts';
+	import { CodeError, codesIn, readCode, writeCode } from '../../classroom/progress/code.ts';
 	import { loadProgress } from '../saving/load-progress.ts';
 	import { signatureOf } from './save-progress.ts';
 	import { stepIdsOf } from '../course/step-ids.ts';

@@ -6,8 +6,8 @@
 	import { COURSE_TITLES, headOf } from '../course/site-index.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import { classOf, courseOf } from '../progress/learner.ts';
-	import { cutOf } from './cut-link.ts';
-	import { assignmentOf, readPlan } from '../progress/class-plan.ts';
+	import { cutOf } from '../../classroom/cut-link.ts';
+	import { assignmentOf, readPlan } from '../../classroom/class-plan.ts';
 	import { liveClass } from './live/parts.ts';
 	import { changeLearner, goOnAs, knownLearner, knownLearners, leaveClass, startAs } from './switch-learner.ts';
 	import { unsentSteps } from './own-work.ts';

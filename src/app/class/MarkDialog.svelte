@@ -5,11 +5,11 @@
 	import { LESSON_POINTS } from '../../core/grading/marks.ts';
 	import Icon from '../icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
-	import { unpackAttempts } from '../storage/attempts.ts';
-	import { changeTexts, findingText } from './finding-text.ts';
+	import { unpackAttempts } from '../../classroom/progress/attempts.ts';
+	import { changeTexts, findingText } from '../../classroom/table/finding-text.ts';
 	import MarkEditor from './MarkEditor.svelte';
-	import { labelOf, type Row } from './rows.ts';
-	import { sourceOf, type ClassLesson, type Marked } from './standing.ts';
+	import { labelOf, type Row } from '../../classroom/table/rows.ts';
+	import { sourceOf, type ClassLesson, type Marked } from '../../classroom/table/standing.ts';
 	import { timeText } from './time-text.ts';
 	import Verdict from './Verdict.svelte';
 	import { watch } from './watch.ts';

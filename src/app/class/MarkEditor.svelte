@@ -3,11 +3,11 @@
 	import type { Assignment } from '../../core/grading/assignment.ts';
 	import { VERDICTS, withVerdict } from '../../core/grading/marks.ts';
 	import { useSettings } from '../settings/settings.svelte.ts';
-	import { correct, merge, setRemoved, split, type Change } from './decisions.ts';
-	import type { Report } from './report.ts';
+	import { correct, merge, setRemoved, split, type Change } from '../../classroom/table/decisions.ts';
+	import type { Report } from '../../classroom/uploads/report.ts';
 	import { roster } from './roster.svelte.ts';
-	import { labelOf, type Row } from './rows.ts';
-	import { sourceOf, type Marked } from './standing.ts';
+	import { labelOf, type Row } from '../../classroom/table/rows.ts';
+	import { sourceOf, type Marked } from '../../classroom/table/standing.ts';
 	import { timeText } from './time-text.ts';
 	import { useWords } from './words.ts';
 

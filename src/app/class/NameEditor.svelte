@@ -3,7 +3,7 @@
 	import { untrack } from 'svelte';
 	import Icon from '../icons/Icon.svelte';
 	import { useSettings } from '../settings/settings.svelte.ts';
-	import { listIn, listInFile, namesIn, type ListProblem, type NameList } from './name-list.ts';
+	import { listIn, listInFile, namesIn, type ListProblem, type NameList } from '../../classroom/table/name-list.ts';
 	import { useWords } from './words.ts';
 
 	interface Props {

@@ -1,9 +1,9 @@
 <!-- @component The files that aren't in the table, each with its reason, and the rows that the teacher has removed. -->
 <script lang="ts">
 	import { useSettings } from '../settings/settings.svelte.ts';
-	import { setRemoved } from './decisions.ts';
+	import { setRemoved } from '../../classroom/table/decisions.ts';
 	import { roster } from './roster.svelte.ts';
-	import { labelOf, type Row } from './rows.ts';
+	import { labelOf, type Row } from '../../classroom/table/rows.ts';
 	import { timeText } from './time-text.ts';
 	import { useWords } from './words.ts';
 

@@ -7,8 +7,8 @@
 	import { useSettings } from '../settings/settings.svelte.ts';
 	import Segmented from '../widgets/Segmented.svelte';
 	import ClassLink from './ClassLink.svelte';
-	import { TEXT_SIZES, writePlan } from '../progress/class-plan.ts';
-	import { dateOf } from './csv.ts';
+	import { TEXT_SIZES, writePlan } from '../../classroom/class-plan.ts';
+	import { dateOf } from '../../classroom/table/csv.ts';
 	import { roster } from './roster.svelte.ts';
 	import { siteAddress } from '../routing/site-address.ts';
 	import { useWords } from './words.ts';

@@ -1,6 +1,6 @@
 <!-- @component The steps of a lesson as small cells: one drawing, because a class has thousands of them. -->
 <script lang="ts">
-	import type { StepState } from './standing.ts';
+	import type { StepState } from '../../classroom/table/standing.ts';
 
 	let { steps, label }: { steps: readonly StepState[]; label: string } = $props();
 

@@ -1,8 +1,8 @@
 import { plainName } from '../../core/grading/assignment.ts';
-import { stateOf } from '../progress/checksum.ts';
+import { stateOf } from '../../classroom/progress/checksum.ts';
 import { KeptProgress } from '../progress/kept-progress.svelte.ts';
 import { classOf } from '../progress/learner.ts';
-import { readProgressFile, signatureIn } from '../progress/progress-file.ts';
+import { readProgressFile, signatureIn } from '../../classroom/progress/progress-file.ts';
 import { loadProgressFile } from '../saving/load-progress.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { storage } from '../storage/storage.ts';

@@ -1,8 +1,8 @@
-import type { Steps } from '../progress/code.ts';
-import { HEAD_BYTES, isOurs, sizeProblem } from './file-kinds.ts';
+import type { Steps } from '../../classroom/progress/code.ts';
+import { HEAD_BYTES, isOurs, sizeProblem } from '../../classroom/uploads/file-kinds.ts';
 import { UPLOADS } from './parts.ts';
 import { pauses } from './pauses.ts';
-import { ReportError, type Refused, type Report } from './report.ts';
+import { ReportError, type Refused, type Report } from '../../classroom/uploads/report.ts';
 
 /** A file as the browser hands it over, with the folders it was in. */
 export interface DroppedFile {

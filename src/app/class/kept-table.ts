@@ -1,7 +1,7 @@
 // The teacher's table in IndexedDB. Recordings wouldn't fit into localStorage, or would crowd out the teacher's own work.
 import type { Replayed } from '../../core/grading/attempt.ts';
-import type { Decision } from './decisions.ts';
-import type { Refused, Report } from './report.ts';
+import type { Decision } from '../../classroom/table/decisions.ts';
+import type { Refused, Report } from '../../classroom/uploads/report.ts';
 
 /** Raise it when a report gets another form, and migrate in `onupgradeneeded`. */
 const VERSION = 1;

@@ -3,8 +3,8 @@ import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { SIMULATION } from '../course/site-index.ts';
 import { startWorker, type WorkerClient } from '../source/client.ts';
 import { loadEditions } from './editions.ts';
-import type { Replay } from './marking.ts';
-import type { Report } from './report.ts';
+import type { Replay } from '../../classroom/table/marking.ts';
+import type { Report } from '../../classroom/uploads/report.ts';
 
 /** Each has a simulation of its own, and compiles it for itself. */
 const MOST_WORKERS = 6;

@@ -1,15 +1,15 @@
 import { sha256Hex } from '../../core/formats/sha256.ts';
-import { isTexts } from '../progress/progress.ts';
+import { isTexts } from '../../classroom/progress/progress.ts';
 import { keep, kept, storage } from '../storage/storage.ts';
-import { codesIn, type Steps } from '../progress/code.ts';
-import type { Change, Decisions } from './decisions.ts';
+import { codesIn, type Steps } from '../../classroom/progress/code.ts';
+import type { Change, Decisions } from '../../classroom/table/decisions.ts';
 import { readDropped, type DroppedFile } from './given-files.ts';
-import { readPlan, writePlan, type ClassPlan } from '../progress/class-plan.ts';
+import { readPlan, writePlan, type ClassPlan } from '../../classroom/class-plan.ts';
 import { forgetEntries, keepEntries, keptEntries } from './kept-table.ts';
 import { LIVE } from './live/parts.ts';
 import { Replays } from './replays.svelte.ts';
-import { reportKey } from './report-keys.ts';
-import { readReportCode, ReportError, type Refused, type Report } from './report.ts';
+import { reportKey } from '../../classroom/uploads/report-keys.ts';
+import { readReportCode, ReportError, type Refused, type Report } from '../../classroom/uploads/report.ts';
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 const NO_CLASS: ClassPlan = { name: '', lessons: [], size: 100 };

@@ -1,8 +1,8 @@
 import { keyOf } from '../../core/grading/assignment.ts';
 import { download } from '../browser/download.ts';
-import type { Attempts, Signature } from '../progress/progress-file.ts';
+import type { Attempts, Signature } from '../../classroom/progress/progress-file.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
-import { signedFile } from '../progress/checksum.ts';
+import { signedFile } from '../../classroom/progress/checksum.ts';
 import { attemptsToHandIn } from '../saving/attempts.ts';
 import { classOf, type Learner } from '../progress/learner.ts';
 import { joinedClass } from './live/joined.ts';

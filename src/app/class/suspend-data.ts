@@ -1,7 +1,7 @@
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { parsed } from '../storage/storage.ts';
-import { isProgress, type Progress } from '../progress/progress.ts';
-import { CodeError, readCode, writeCode, type Steps } from '../progress/code.ts';
+import { isProgress, type Progress } from '../../classroom/progress/progress.ts';
+import { CodeError, readCode, writeCode, type Steps } from '../../classroom/progress/code.ts';
 import type { Learner } from '../progress/learner.ts';
 
 /** What a learning platform stores for a package at most (SCORM 1.2, cmi.suspend_data). */

@@ -4,7 +4,7 @@ import { canReload } from '../loading/can-reload.ts';
 import { keep, storage } from '../storage/storage.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { currentLearner, learnerIn, type Learner } from '../progress/learner.ts';
-import { writePlan, type ClassPlan } from '../progress/class-plan.ts';
+import { writePlan, type ClassPlan } from '../../classroom/class-plan.ts';
 import { liveClass } from './live/parts.ts';
 
 /** Somebody who has progress in this browser. */

@@ -15,7 +15,7 @@ import { CLUSTER_WORDS, textsOf } from '../settings/texts.ts';
 import { AppState } from '../state/app-state.svelte.ts';
 import { Walk } from '../state/walk.svelte.ts';
 import { Link } from './link.svelte.ts';
-import type { FromServer, Whole } from './protocol.ts';
+import type { FromServer, Whole } from '../../common/connect-protocol.ts';
 import { RealSource, statusAt } from './real-source.ts';
 
 /** What Docker's API tells enough about. */

@@ -1,4 +1,4 @@
-import { fromText, type Act, type Done, type FromServer } from './protocol.ts';
+import { fromText, type Act, type Done, type FromServer } from '../../common/connect-protocol.ts';
 
 /** How long to wait before trying again. */
 const RETRY_MS = 2000;

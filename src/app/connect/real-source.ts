@@ -2,7 +2,7 @@ import { callOf, type Source, type SourceListener } from '../source/source.ts';
 import type { CallName, MachineInfo, Status, ToWorker } from '../worker/protocol.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import type { Link } from './link.svelte.ts';
-import type { FromServer } from './protocol.ts';
+import type { FromServer } from '../../common/connect-protocol.ts';
 
 export const statusAt = (now: number): Status => ({ now, playing: true, speed: 1, waiting: false, read: [] });
 

@@ -1,6 +1,6 @@
 import { predictionsOf, type Step } from '../../core/lesson/lesson-types.ts';
 import type { StepState } from '../../core/lesson/runner.ts';
-import { answerKey } from '../progress/progress.ts';
+import { answerKey } from '../../classroom/progress/progress.ts';
 
 /** Virtual milliseconds for which the end of a command is waited for: it can tell the answer, but some commands never end. */
 const COMMAND_MS = 10_000;

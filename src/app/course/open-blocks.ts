@@ -1,7 +1,7 @@
 import type { Awaited, Gate } from '../../core/lesson/gates.ts';
 import { checksOf, predictionsOf, type Block, type Prediction, type Step } from '../../core/lesson/lesson-types.ts';
 import { isRepair } from '../../core/view/explain/fault-words.ts';
-import { answerKey } from '../progress/progress.ts';
+import { answerKey } from '../../classroom/progress/progress.ts';
 
 /** By `answerKey`. */
 type Answers = Readonly<Record<string, unknown>>;

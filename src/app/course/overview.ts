@@ -1,6 +1,6 @@
 import type { Chapter } from '../../core/lesson/course.ts';
 import { inLanguage, type Language } from '../../languages/table.ts';
-import type { Progress } from '../progress/progress.ts';
+import type { Progress } from '../../classroom/progress/progress.ts';
 
 interface Head {
 	title: string;

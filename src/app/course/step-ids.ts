@@ -1,4 +1,4 @@
-import type { Steps } from '../progress/code.ts';
+import type { Steps } from '../../classroom/progress/code.ts';
 import { headOf, type CourseEntry } from './site-index.ts';
 
 /** What progress codes need to know of the lessons. All languages have the same steps. */

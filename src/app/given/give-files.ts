@@ -2,7 +2,7 @@ import { fullPath } from '../../core/world/file-inputs.ts';
 import type { GivenFilesWords } from '../../languages/en/page/given-files.ts';
 import type { Session } from '../session/session.svelte.ts';
 import { stackCommand, stackFiles } from './stack-command.ts';
-import { NotTextError, textIn } from './text-in.ts';
+import { NotTextError, textIn } from '../../common/text-in.ts';
 
 const MOST_BYTES = 4_000_000;
 

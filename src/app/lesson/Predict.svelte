@@ -9,8 +9,8 @@
 	import AnswerMark from './AnswerMark.svelte';
 	import { bringIntoView } from './scrolling.ts';
 	import type { BlockProps } from './blocks.ts';
-	import type { Answer } from '../progress/progress.ts';
-	import { answerKey } from '../progress/progress.ts';
+	import type { Answer } from '../../classroom/progress/progress.ts';
+	import { answerKey } from '../../classroom/progress/progress.ts';
 
 	let { session, step, block }: BlockProps<'predict'> = $props();
 	let { ask, choices } = $derived(block);

@@ -4,7 +4,7 @@ import { keysOf } from '../../core/shell/keys.ts';
 import type { ClusterView, CommandView } from '../../core/view/cluster.ts';
 import type { RunResult } from '../../core/world/run-queue.ts';
 import type { Stage } from '../session/session.svelte.ts';
-import { awaited, playInRealTime } from './real-time.ts';
+import { awaited, playInRealTime } from '../../common/real-time.ts';
 
 /** A program that still runs after this much virtual time is waiting for the learner. */
 const PATIENCE_MS = 60_000;

@@ -6,7 +6,7 @@ import {
 	withFirstAnswers,
 	withNewNames,
 	type Progress
-} from './progress.ts';
+} from '../../classroom/progress/progress.ts';
 
 /** The progress of every lesson, as this browser keeps it. */
 export class KeptProgress {

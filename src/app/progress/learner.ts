@@ -1,5 +1,5 @@
 import { kept, parsed, type PageStorage } from '../storage/storage.ts';
-import { readPlan, type ClassPlan } from './class-plan.ts';
+import { readPlan, type ClassPlan } from '../../classroom/class-plan.ts';
 
 /** Who learns in this browser. There can be several, each with progress, answers and machines of their own. */
 export interface Learner {

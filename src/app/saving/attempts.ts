@@ -6,9 +6,9 @@ import type { Recording } from '../../core/world/recording.ts';
 import { SIMULATION } from '../course/site-index.ts';
 import { sameInputs } from '../session/branches.svelte.ts';
 import type { Session } from '../session/session.svelte.ts';
-import { packAttempt, unpackAttempts, type KeptAttempt } from '../storage/attempts.ts';
+import { packAttempt, unpackAttempts, type KeptAttempt } from '../../classroom/progress/attempts.ts';
 import { parsed } from '../storage/storage.ts';
-import { keptRecording } from '../storage/unpack.ts';
+import { keptRecording } from '../../classroom/progress/unpack.ts';
 import type { KeptWorlds } from '../storage/worlds.ts';
 
 /** Virtual time that's handed in after the last input, to show what came of it. A page may have been left open for hours. */

@@ -1,13 +1,13 @@
 // Progress from a file or a code, which may be somebody else's.
 import { assignedSeed, plainName } from '../../core/grading/assignment.ts';
 import { loadedFrom } from '../../core/grading/marks.ts';
-import { stateOf } from '../progress/checksum.ts';
-import { assignmentOf, readPlan } from '../progress/class-plan.ts';
+import { stateOf } from '../../classroom/progress/checksum.ts';
+import { assignmentOf, readPlan } from '../../classroom/class-plan.ts';
 import type { KeptProgress } from '../progress/kept-progress.svelte.ts';
 import type { Learner } from '../progress/learner.ts';
-import { attemptsIn, readProgressFile, signatureIn } from '../progress/progress-file.ts';
-import type { Progress } from '../progress/progress.ts';
-import { unpackAttempts } from '../storage/attempts.ts';
+import { attemptsIn, readProgressFile, signatureIn } from '../../classroom/progress/progress-file.ts';
+import type { Progress } from '../../classroom/progress/progress.ts';
+import { unpackAttempts } from '../../classroom/progress/attempts.ts';
 import type { KeptWorlds } from '../storage/worlds.ts';
 import { keepAttempt } from './attempts.ts';
 

@@ -1,5 +1,5 @@
 import type { Reading } from '../../core/lesson/experiment/experiment.ts';
-import type { Answer } from '../progress/progress.ts';
+import type { Answer } from '../../classroom/progress/progress.ts';
 
 /** What an experiment has measured so far. */
 export interface Measured {

@@ -3,7 +3,7 @@ import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { Language } from '../../languages/table.ts';
 import { COURSE_TITLES, headOf, lessons, type CourseEntry } from '../course/site-index.ts';
 import { Late } from '../loading/late.svelte.ts';
-import { assignmentOf } from '../progress/class-plan.ts';
+import { assignmentOf } from '../../classroom/class-plan.ts';
 import { classOf, courseOf, currentLearner } from '../progress/learner.ts';
 import { isFromElsewhere } from '../routing/elsewhere.ts';
 

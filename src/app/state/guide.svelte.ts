@@ -13,7 +13,7 @@ import { closingOf } from '../course/closing.ts';
 import { holdOf, isAfterGoals, openBlocks, openGoals } from '../course/open-blocks.ts';
 import { runsOf } from '../course/step-run.ts';
 import { LEFT_OVER } from '../playing/parts.ts';
-import { answerKey } from '../progress/progress.ts';
+import { answerKey } from '../../classroom/progress/progress.ts';
 import type { Session } from '../session/session.svelte.ts';
 import { actsDone, entryOf, hasBranched, isGivenAway, verdictOf } from './happened.ts';
 

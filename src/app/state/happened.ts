@@ -2,7 +2,7 @@ import { checksOf, predictionsOf, type Prediction, type Step } from '../../core/
 import type { Verdict } from '../../core/lesson/verdict.ts';
 import type { CommandView } from '../../core/view/cluster.ts';
 import { isAfterGoals } from '../course/open-blocks.ts';
-import { answerKey } from '../progress/progress.ts';
+import { answerKey } from '../../classroom/progress/progress.ts';
 import { programName } from '../session/program-name.ts';
 import type { Session } from '../session/session.svelte.ts';
 import type { Moment } from '../session/timeline.ts';

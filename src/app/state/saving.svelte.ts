@@ -1,6 +1,6 @@
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { KeptProgress } from '../progress/kept-progress.svelte.ts';
-import type { Progress } from '../progress/progress.ts';
+import type { Progress } from '../../classroom/progress/progress.ts';
 import { Keeper } from '../saving/keeper.ts';
 import { rememberTab } from '../saving/lesson-worlds.ts';
 import { ATTEMPTS } from '../saving/parts.ts';

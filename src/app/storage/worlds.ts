@@ -1,6 +1,6 @@
 import type { Recording } from '../../core/world/recording.ts';
 import { parsed, type PageStorage } from './storage.ts';
-import { packRecording } from './pack.ts';
+import { packRecording } from '../../classroom/progress/pack.ts';
 
 /** A simulation that can be continued later. Its recording is stored beside it, under the same ID. */
 export interface KeptWorld {

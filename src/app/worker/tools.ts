@@ -16,7 +16,7 @@ import type { Authoring } from '../../languages/en/authoring.ts';
 import type { Language } from '../../languages/table.ts';
 import { retried } from '../loading/retried.ts';
 import type { DrillNews, DrillWish } from './drilling.ts';
-import { unpackAttempts } from '../storage/attempts.ts';
+import { unpackAttempts } from '../../classroom/progress/attempts.ts';
 import { loadAllParts } from './parts.ts';
 
 /** What a worker can do without a running world. They make worlds of their own, so the page starts another worker for them. */

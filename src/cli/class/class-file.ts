@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Offer, Seat } from '../../app/class/live/protocol.ts';
+import type { Offer, Seat } from '../../classroom/live-protocol.ts';
 import { InputError } from '../../site/input-error.ts';
 import { newToken } from '../connect/guard.ts';
 import { fieldsOf, workIn } from './work.ts';

@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
-import type { News, Results, Seat } from '../../app/class/live/protocol.ts';
-import { assignmentOf, readPlan, writePlan } from '../../app/progress/class-plan.ts';
-import { progressIn, signatureIn } from '../../app/progress/progress-file.ts';
+import type { News, Results, Seat } from '../../classroom/live-protocol.ts';
+import { assignmentOf, readPlan, writePlan } from '../../classroom/class-plan.ts';
+import { progressIn, signatureIn } from '../../classroom/progress/progress-file.ts';
 import { keyOf, plainName } from '../../core/grading/assignment.ts';
 import type { ClassFile } from './class-file.ts';
 import { MOST, Refusal } from './limits.ts';

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { networkInterfaces } from 'node:os';
 import { renderUnicodeCompact } from 'uqr';
-import { readPlan, writePlan } from '../../app/progress/class-plan.ts';
+import { readPlan, writePlan } from '../../classroom/class-plan.ts';
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import { COURSE } from '../../site/built-page.ts';
 import { listen, untilStopped } from '../../site/file-server.ts';

@@ -1,7 +1,7 @@
 import type { IncomingMessage, RequestListener } from 'node:http';
 import { isIPv4 } from 'node:net';
 import { json } from 'node:stream/consumers';
-import type { HandedIn, News, Results } from '../../app/class/live/protocol.ts';
+import type { HandedIn, News, Results } from '../../classroom/live-protocol.ts';
 import { pathOf } from '../../site/file-server.ts';
 import { bugLine } from '../bug-line.ts';
 import { isSame } from '../connect/guard.ts';
@@ -11,7 +11,7 @@ import type { RoomSite } from './room-site.ts';
 
 const LEARNER_KEY = /^[0-9a-f]{32}$/;
 
-/** Decides who may do what (app/class/live/protocol.ts). @param name of this computer in the learners' link */
+/** Decides who may do what (classroom/live-protocol.ts). @param name of this computer in the learners' link */
 export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, name: string): RequestListener {
 	const byLearner = new Rate(MOST.requestsOfLearner);
 	const byAddress = new Rate(MOST.requestsOfAddress);

@@ -1,5 +1,5 @@
-import type { Step, Work } from '../../app/class/live/protocol.ts';
-import { isProgress, type Progress } from '../../app/progress/progress.ts';
+import type { Step, Work } from '../../classroom/live-protocol.ts';
+import { isProgress, type Progress } from '../../classroom/progress/progress.ts';
 
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
 	typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};

@@ -1,4 +1,4 @@
-import { toText, type FromServer } from '../../app/connect/protocol.ts';
+import { toText, type FromServer } from '../../common/connect-protocol.ts';
 import { isSameCommand } from '../../core/lesson/fill.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterSummary } from '../../core/trace-events.ts';

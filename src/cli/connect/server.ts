@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Act, Done } from '../../app/connect/protocol.ts';
+import type { Act, Done } from '../../common/connect-protocol.ts';
 import { InputError } from '../../site/input-error.ts';
 import { listen } from '../serve/listen.ts';
 import { typeOf } from '../../site/file-server.ts';

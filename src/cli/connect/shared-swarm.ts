@@ -1,4 +1,4 @@
-import { toText, type Act, type FromServer, type Whole } from '../../app/connect/protocol.ts';
+import { toText, type Act, type FromServer, type Whole } from '../../common/connect-protocol.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { LessonRunner } from '../../core/lesson/runner.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';

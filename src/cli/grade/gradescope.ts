@@ -1,8 +1,8 @@
 // Gradescope's formats: https://gradescope-autograders.readthedocs.io/en/latest/specs/
-import { gradescopeAccount } from '../../app/class/accounts.ts';
-import { findingText } from '../../app/class/finding-text.ts';
-import type { Refused, Report } from '../../app/class/report.ts';
-import type { ClassLesson } from '../../app/class/standing.ts';
+import { gradescopeAccount } from '../../classroom/uploads/accounts.ts';
+import { findingText } from '../../classroom/table/finding-text.ts';
+import type { Refused, Report } from '../../classroom/uploads/report.ts';
+import type { ClassLesson } from '../../classroom/table/standing.ts';
 import { LESSON_POINTS, type Mark } from '../../core/grading/marks.ts';
 import { markTexts as t } from '../../languages/en/class/marks.ts';
 import { InputError } from '../../site/input-error.ts';

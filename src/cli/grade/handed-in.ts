@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { isOurs, ZIP_MOST } from '../../app/class/file-kinds.ts';
-import { Uploads } from '../../app/class/read-uploads.ts';
-import { ReportError, type Refused, type Report } from '../../app/class/report.ts';
-import type { Steps } from '../../app/progress/code.ts';
+import { isOurs, ZIP_MOST } from '../../classroom/uploads/file-kinds.ts';
+import { Uploads } from '../../classroom/uploads/read-uploads.ts';
+import { ReportError, type Refused, type Report } from '../../classroom/uploads/report.ts';
+import type { Steps } from '../../classroom/progress/code.ts';
 import { playNow } from '../../core/lesson/player.ts';
 import { fileError } from '../read-input.ts';
 

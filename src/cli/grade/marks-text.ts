@@ -1,7 +1,7 @@
-import { findingText } from '../../app/class/finding-text.ts';
-import type { Problem, Refused } from '../../app/class/report.ts';
-import { labelOf } from '../../app/class/rows.ts';
-import type { ClassLesson, Marked } from '../../app/class/standing.ts';
+import { findingText } from '../../classroom/table/finding-text.ts';
+import type { Problem, Refused } from '../../classroom/uploads/report.ts';
+import { labelOf } from '../../classroom/table/rows.ts';
+import type { ClassLesson, Marked } from '../../classroom/table/standing.ts';
 import { VERDICTS } from '../../core/grading/marks.ts';
 import { groupBy } from '../../core/view/group-by.ts';
 import { classTexts } from '../../languages/en/class.ts';

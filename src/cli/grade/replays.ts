@@ -1,6 +1,6 @@
-import type { Replay } from '../../app/class/marking.ts';
-import type { Report } from '../../app/class/report.ts';
-import { unpackAttempts } from '../../app/storage/attempts.ts';
+import type { Replay } from '../../classroom/table/marking.ts';
+import type { Report } from '../../classroom/uploads/report.ts';
+import { unpackAttempts } from '../../classroom/progress/attempts.ts';
 import type { Replayed } from '../../core/grading/attempt.ts';
 import { replayAttempts } from '../../core/grading/replay.ts';
 import type { Recording } from '../../core/world/recording.ts';

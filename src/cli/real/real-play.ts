@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { awaited, playInRealTime } from '../../app/playing/real-time.ts';
+import { awaited, playInRealTime } from '../../common/real-time.ts';
 import { FileWatch } from '../../core/lesson/files/file-watch.ts';
 import type { Attempt, Lesson, LessonCommand } from '../../core/lesson/lesson-types.ts';
 import {

@@ -3,7 +3,7 @@ import { overview, type CourseLesson } from '../../../src/app/course/overview.ts
 import { choicesOf } from '../../../src/app/contents/choices.ts';
 import { stagesOf, type StageView } from '../../../src/app/contents/stages.ts';
 import type { Stage } from '../../../src/core/lesson/course.ts';
-import type { Progress } from '../../../src/app/progress/progress.ts';
+import type { Progress } from '../../../src/classroom/progress/progress.ts';
 
 const both = (text: string) => ({ en: text, 'zh-CN': text });
 const lesson = (id: string, chapter: string, stage?: Stage): CourseLesson => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { answerDueAt } from '../../../src/app/course/answer-due.ts';
-import { answerKey } from '../../../src/app/progress/progress.ts';
+import { answerKey } from '../../../src/classroom/progress/progress.ts';
 import { checksOf, predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { guidedLessons } from '../../lessons/guided.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { checksOf, predictionsOf, type Block, type Step } from '../../../src/core/lesson/lesson-types.ts';
 import { openBlocks } from '../../../src/app/course/open-blocks.ts';
-import { answerKey } from '../../../src/app/progress/progress.ts';
+import { answerKey } from '../../../src/classroom/progress/progress.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 

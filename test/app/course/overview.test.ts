@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { overview, type CourseLesson } from '../../../src/app/course/overview.ts';
-import { readProgressFile, writeProgressFile } from '../../../src/app/progress/progress-file.ts';
-import { mergeProgress } from '../../../src/app/progress/progress.ts';
-import type { Progress } from '../../../src/app/progress/progress.ts';
+import { readProgressFile, writeProgressFile } from '../../../src/classroom/progress/progress-file.ts';
+import { mergeProgress } from '../../../src/classroom/progress/progress.ts';
+import type { Progress } from '../../../src/classroom/progress/progress.ts';
 
 const chapter = { id: 'deep-dive', title: { en: 'Deep dive', 'zh-CN': '深入' } };
 const steps = [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stackCommand } from '../../../src/app/given/stack-command.ts';
-import { NotTextError, textIn } from '../../../src/app/given/text-in.ts';
+import { NotTextError, textIn } from '../../../src/common/text-in.ts';
 import { textsIn } from '../../../src/languages/all.ts';
 
 const STACK = 'services:\n  web:\n    image: nginx\n';

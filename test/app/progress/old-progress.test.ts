@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readProgressFile } from '../../../src/app/progress/progress-file.ts';
+import { readProgressFile } from '../../../src/classroom/progress/progress-file.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 
 // A learner of Swarmlab 0.1.0 who has finished every lesson up to its last step: nothing of that may get lost.

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { readProgressFile, writeProgressFile } from '../../../src/app/progress/progress-file.ts';
-import { answerKey, type Progress } from '../../../src/app/progress/progress.ts';
+import { readProgressFile, writeProgressFile } from '../../../src/classroom/progress/progress-file.ts';
+import { answerKey, type Progress } from '../../../src/classroom/progress/progress.ts';
 import { predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { KeptProgress } from '../../../src/app/progress/kept-progress.svelte.ts';
-import type { Progress } from '../../../src/app/progress/progress.ts';
+import type { Progress } from '../../../src/classroom/progress/progress.ts';
 
 const progress = (done: string, answers: Progress['answers']): Progress => ({
 	step: done,

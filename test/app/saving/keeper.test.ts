@@ -3,7 +3,7 @@ import { sandboxRecording } from '../../../src/app/sandbox/start-shape.ts';
 import type { Desk } from '../../../src/app/saving/desk.ts';
 import { Keeper } from '../../../src/app/saving/keeper.ts';
 import { PageStorage } from '../../../src/app/storage/storage.ts';
-import { keptRecording } from '../../../src/app/storage/unpack.ts';
+import { keptRecording } from '../../../src/classroom/progress/unpack.ts';
 import { KeptWorlds } from '../../../src/app/storage/worlds.ts';
 import type { Input } from '../../../src/core/world/recording.ts';
 import { TestBox } from '../storage/box.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { deckScale } from '../../../src/app/settings/deck.ts';
 import { numberLinks } from '../../../src/app/lesson/print-links.ts';
-import { isProgress } from '../../../src/app/progress/progress.ts';
+import { isProgress } from '../../../src/classroom/progress/progress.ts';
 
 it('a wall is asked for in the address, and by no other way', () => {
 	expect([deckScale('', 3840), deckScale('?deck', 1440), deckScale('?deck', 2560), deckScale('?deck', 3840)]).toEqual([

@@ -1,5 +1,5 @@
 import { LEFT_OVER } from '../../../src/app/playing/parts.ts';
-import { answerKey } from '../../../src/app/progress/progress.ts';
+import { answerKey } from '../../../src/classroom/progress/progress.ts';
 import { Branches } from '../../../src/app/session/branches.svelte.ts';
 import { LessonNotes } from '../../../src/app/session/notes.svelte.ts';
 import type { Session } from '../../../src/app/session/session.svelte.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { packRecording } from '../../../src/app/storage/pack.ts';
-import { unpackRecording } from '../../../src/app/storage/unpack.ts';
+import { packRecording } from '../../../src/classroom/progress/pack.ts';
+import { unpackRecording } from '../../../src/classroom/progress/unpack.ts';
 import { Driver } from '../../../src/app/worker/driver.ts';
 import { makersOf } from '../../../src/app/worker/makers.ts';
 import type { FromWorker } from '../../../src/app/worker/protocol.ts';

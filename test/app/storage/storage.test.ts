@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { PageStorage } from '../../../src/app/storage/storage.ts';
-import { packRecording } from '../../../src/app/storage/pack.ts';
-import { keptRecording, unpackRecording } from '../../../src/app/storage/unpack.ts';
+import { packRecording } from '../../../src/classroom/progress/pack.ts';
+import { keptRecording, unpackRecording } from '../../../src/classroom/progress/unpack.ts';
 import { KeptWorlds, MOST_SANDBOXES } from '../../../src/app/storage/worlds.ts';
-import { isProgress } from '../../../src/app/progress/progress.ts';
+import { isProgress } from '../../../src/classroom/progress/progress.ts';
 import { readRecording, type Recording } from '../../../src/core/world/recording.ts';
 import { TestBox } from './box.ts';
 

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright';
 import { LearnerLine, TeacherLine } from '../../../src/app/class/live/line.ts';
-import type { Work } from '../../../src/app/class/live/protocol.ts';
+import type { Work } from '../../../src/classroom/live-protocol.ts';
 import { ClassFile } from '../../../src/cli/class/class-file.ts';
 import { startClass, type RunningClass } from './running.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fromText, type FromServer } from '../../../src/app/connect/protocol.ts';
+import { fromText, type FromServer } from '../../../src/common/connect-protocol.ts';
 import { Masks } from '../../../src/cli/connect/masks.ts';
 import { hiddenWords } from '../../../src/cli/hiding/commands.ts';
 import { Keep, Rule } from '../../../src/cli/hiding/rule.ts';

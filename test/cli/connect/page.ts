@@ -1,5 +1,5 @@
 import { request } from 'node:http';
-import { fromText, type Act, type Done, type FromServer } from '../../../src/app/connect/protocol.ts';
+import { fromText, type Act, type Done, type FromServer } from '../../../src/common/connect-protocol.ts';
 
 /** Any request, also one that no browser would send. */
 export function ask(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toText } from '../../../src/app/connect/protocol.ts';
+import { toText } from '../../../src/common/connect-protocol.ts';
 import { Summaries, type SwarmObjects } from '../../../src/cli/real/summaries.ts';
 import { runToEnd } from '../../../src/cli/run-to-end.ts';
 import type { ServiceSummary } from '../../../src/core/trace-events.ts';

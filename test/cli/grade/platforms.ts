@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { csvParse } from 'd3';
 import { strToU8, zipSync } from 'fflate';
 import { expect } from 'vitest';
-import { writePlan, type ClassPlan } from '../../../src/app/progress/class-plan.ts';
+import { writePlan, type ClassPlan } from '../../../src/classroom/class-plan.ts';
 import { swarmlab } from '../swarmlab.ts';
 
 export const PLAN: ClassPlan = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { assignmentOf, type ClassPlan } from '../../../src/app/progress/class-plan.ts';
-import { packAttempt, unpackAttempts } from '../../../src/app/storage/attempts.ts';
+import { assignmentOf, type ClassPlan } from '../../../src/classroom/class-plan.ts';
+import { packAttempt, unpackAttempts } from '../../../src/classroom/progress/attempts.ts';
 import { assignedSeed } from '../../../src/core/grading/assignment.ts';
 import type { Attempt, Replayed } from '../../../src/core/grading/attempt.ts';
 import { editionName, editionOf } from '../../../src/core/grading/edition.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withNewNames } from '../../../src/app/progress/progress.ts';
+import { withNewNames } from '../../../src/classroom/progress/progress.ts';
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
 
 const lesson = (...headings: string[]) =>

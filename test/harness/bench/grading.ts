@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import type { Browser } from 'playwright';
-import type { ClassPlan } from '../../../src/app/progress/class-plan.ts';
+import type { ClassPlan } from '../../../src/classroom/class-plan.ts';
 import { markTexts } from '../../../src/languages/en/class/marks.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { KEEP_NAMES, type StaticSite } from '../static-site.ts';

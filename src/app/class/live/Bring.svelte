@@ -4,7 +4,7 @@
 	import Icon from '../../icons/Icon.svelte';
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { classWords } from '../words.ts';
-	import type { Step } from './protocol.ts';
+	import type { Step } from '../../../classroom/live-protocol.ts';
 	import { teaching } from './teaching.svelte.ts';
 
 	let {

@@ -3,7 +3,7 @@
 	import { untrack } from 'svelte';
 	import { COURSE_TITLES, headOf } from '../../course/site-index.ts';
 	import Icon from '../../icons/Icon.svelte';
-	import { readPlan } from '../../progress/class-plan.ts';
+	import { readPlan } from '../../../classroom/class-plan.ts';
 	import { currentLearner } from '../../progress/learner.ts';
 	import type { Route } from '../../routing/route.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';

@@ -6,7 +6,7 @@
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import { useWords } from '../words.ts';
 	import Bring from './Bring.svelte';
-	import type { Seat } from './protocol.ts';
+	import type { Seat } from '../../../classroom/live-protocol.ts';
 	import { teaching } from './teaching.svelte.ts';
 	import { groupsOf } from './whereabouts.ts';
 

@@ -1,10 +1,10 @@
-import { readPlan } from '../../progress/class-plan.ts';
+import { readPlan } from '../../../classroom/class-plan.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { keep, kept, storage } from '../../storage/storage.ts';
 import { joinedClass } from './joined.ts';
 import { LearnerLine, type Trouble } from './line.ts';
 import { liveClass } from './parts.ts';
-import type { News, Offer, Step, Work } from './protocol.ts';
+import type { News, Offer, Step, Work } from '../../../classroom/live-protocol.ts';
 
 /** A note about every lost request would make the page jump. */
 const QUIET_FAILURES = 2;

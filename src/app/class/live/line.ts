@@ -1,4 +1,4 @@
-import type { News, Results, Seat, Work } from './protocol.ts';
+import type { News, Results, Seat, Work } from '../../../classroom/live-protocol.ts';
 
 /** How often pages look for changes. One takes two of these at most to reach the teacher. */
 const TICK_MS = 400;

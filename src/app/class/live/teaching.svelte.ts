@@ -1,11 +1,11 @@
 import { keyOf } from '../../../core/grading/assignment.ts';
-import { assignmentOf, readPlan } from '../../progress/class-plan.ts';
+import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
 import { stepIdsOf } from '../../course/step-ids.ts';
 import { storage } from '../../storage/storage.ts';
-import { readReportFile, ReportError, type Report } from '../report.ts';
+import { readReportFile, ReportError, type Report } from '../../../classroom/uploads/report.ts';
 import { TeacherLine, type Trouble } from './line.ts';
 import { liveClass } from './parts.ts';
-import type { HandedIn, Seat, Step } from './protocol.ts';
+import type { HandedIn, Seat, Step } from '../../../classroom/live-protocol.ts';
 
 const KEY = `teacher.${liveClass}`;
 

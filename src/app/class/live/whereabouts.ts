@@ -1,4 +1,4 @@
-import type { Seat, Step } from './protocol.ts';
+import type { Seat, Step } from '../../../classroom/live-protocol.ts';
 
 const STUCK = { minutes: 5, commands: 10 };
 

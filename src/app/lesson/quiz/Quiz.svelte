@@ -7,7 +7,7 @@
 	import AnswerMark from '../AnswerMark.svelte';
 	import { bringIntoView } from '../scrolling.ts';
 	import type { BlockProps } from '../blocks.ts';
-	import { answerKey } from '../../progress/progress.ts';
+	import { answerKey } from '../../../classroom/progress/progress.ts';
 
 	let { session, step, block }: BlockProps<'quiz'> = $props();
 	const { settings, saving } = useApp();

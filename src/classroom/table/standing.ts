@@ -1,7 +1,7 @@
 import type { Mark } from '../../core/grading/marks.ts';
 import type { ClassTexts } from '../../languages/en/class.ts';
 import { withNewNames, type Progress } from '../progress/progress.ts';
-import type { Report } from './report.ts';
+import type { Report } from '../uploads/report.ts';
 import type { Row } from './rows.ts';
 
 export type StepState = 'done' | 'assisted' | 'skipped' | 'todo';

@@ -1,4 +1,4 @@
-import { EncodingError, fileText } from '../../core/formats/file-text.ts';
+import { EncodingError, fileText } from '../core/formats/file-text.ts';
 
 const WESTERN = 'windows-1252';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { attendanceOf } from '../../../src/app/class/attendance.ts';
-import { listInFile, namesIn } from '../../../src/app/class/name-list.ts';
+import { attendanceOf } from '../../src/classroom/table/attendance.ts';
+import { listInFile, namesIn } from '../../src/classroom/table/name-list.ts';
 
 const BOTH = ['José Lima', 'Ben Müller'];
 const CHINESE = ['李娜', '王小明'];

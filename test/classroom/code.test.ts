@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { checksumOf, signedFile } from '../../../src/app/progress/checksum.ts';
-import { codesIn, readCode, writeCode } from '../../../src/app/progress/code.ts';
-import { readProgressFile, type Signature } from '../../../src/app/progress/progress-file.ts';
-import type { Progress } from '../../../src/app/progress/progress.ts';
-import { readLesson } from '../../../src/site/find-lessons.ts';
-import { guidedLessons } from '../../lessons/guided.ts';
+import { checksumOf, signedFile } from '../../src/classroom/progress/checksum.ts';
+import { codesIn, readCode, writeCode } from '../../src/classroom/progress/code.ts';
+import { readProgressFile, type Signature } from '../../src/classroom/progress/progress-file.ts';
+import type { Progress } from '../../src/classroom/progress/progress.ts';
+import { readLesson } from '../../src/site/find-lessons.ts';
+import { guidedLessons } from '../lessons/guided.ts';
 
 const { files, course } = guidedLessons();
 const steps = new Map(files.map((file) => [file.id, readLesson(file, course).steps.map(({ id }) => id)]));

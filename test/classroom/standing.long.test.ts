@@ -1,14 +1,14 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { signedFile } from '../../../src/app/progress/checksum.ts';
-import { classCsv } from '../../../src/app/class/csv.ts';
-import { markAll } from '../../../src/app/class/marking.ts';
-import { nameFrom, readReportFile, type Report } from '../../../src/app/class/report.ts';
-import { rowsOf } from '../../../src/app/class/rows.ts';
-import { heldUpAt, standingOf, type ClassLesson } from '../../../src/app/class/standing.ts';
-import type { Progress } from '../../../src/app/progress/progress.ts';
-import { classTexts } from '../../../src/languages/en/class.ts';
-import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
+import { signedFile } from '../../src/classroom/progress/checksum.ts';
+import { classCsv } from '../../src/classroom/table/csv.ts';
+import { markAll } from '../../src/classroom/table/marking.ts';
+import { nameFrom, readReportFile, type Report } from '../../src/classroom/uploads/report.ts';
+import { rowsOf } from '../../src/classroom/table/rows.ts';
+import { heldUpAt, standingOf, type ClassLesson } from '../../src/classroom/table/standing.ts';
+import type { Progress } from '../../src/classroom/progress/progress.ts';
+import { classTexts } from '../../src/languages/en/class.ts';
+import { classTexts as chinese } from '../../src/languages/zh-CN/class.ts';
 
 const lesson = (id: string, ...steps: string[]): ClassLesson => ({
 	id,

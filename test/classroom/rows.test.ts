@@ -1,16 +1,16 @@
 import { csvParse } from 'd3';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { classCsv } from '../../../src/app/class/csv.ts';
-import { correct, merge, setRemoved, split, type Change, type Decision } from '../../../src/app/class/decisions.ts';
-import { readDropped } from '../../../src/app/class/given-files.ts';
-import { markAll } from '../../../src/app/class/marking.ts';
-import { reportKey } from '../../../src/app/class/report-keys.ts';
-import type { Report } from '../../../src/app/class/report.ts';
-import { labelOf, rowsOf } from '../../../src/app/class/rows.ts';
-import { signedFile } from '../../../src/app/progress/checksum.ts';
-import { writeCode } from '../../../src/app/progress/code.ts';
-import { classTexts as t } from '../../../src/languages/en/class.ts';
+import { classCsv } from '../../src/classroom/table/csv.ts';
+import { correct, merge, setRemoved, split, type Change, type Decision } from '../../src/classroom/table/decisions.ts';
+import { readDropped } from '../../src/app/class/given-files.ts';
+import { markAll } from '../../src/classroom/table/marking.ts';
+import { reportKey } from '../../src/classroom/uploads/report-keys.ts';
+import type { Report } from '../../src/classroom/uploads/report.ts';
+import { labelOf, rowsOf } from '../../src/classroom/table/rows.ts';
+import { signedFile } from '../../src/classroom/progress/checksum.ts';
+import { writeCode } from '../../src/classroom/progress/code.ts';
+import { classTexts as t } from '../../src/languages/en/class.ts';
 
 const WEEK = { class: 'Networks', title: 'Week 3', due: 99, lessons: ['one'] };
 const LESSONS = [{ id: 'one', title: 'One', steps: [{ id: 'a', title: 'A' }] }];

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { talliesOf } from '../../../src/app/class/answers.ts';
-import { readReportFile, type Report } from '../../../src/app/class/report.ts';
-import { rowsOf } from '../../../src/app/class/rows.ts';
-import { heldUpAt, standingOf } from '../../../src/app/class/standing.ts';
-import { signedFile } from '../../../src/app/progress/checksum.ts';
-import { writeCode } from '../../../src/app/progress/code.ts';
-import { KeptProgress } from '../../../src/app/progress/kept-progress.svelte.ts';
-import { answerKey, type Progress } from '../../../src/app/progress/progress.ts';
-import { readLessons } from '../../../src/site/read-lessons.ts';
+import { talliesOf } from '../../src/classroom/table/answers.ts';
+import { readReportFile, type Report } from '../../src/classroom/uploads/report.ts';
+import { rowsOf } from '../../src/classroom/table/rows.ts';
+import { heldUpAt, standingOf } from '../../src/classroom/table/standing.ts';
+import { signedFile } from '../../src/classroom/progress/checksum.ts';
+import { writeCode } from '../../src/classroom/progress/code.ts';
+import { KeptProgress } from '../../src/app/progress/kept-progress.svelte.ts';
+import { answerKey, type Progress } from '../../src/classroom/progress/progress.ts';
+import { readLessons } from '../../src/site/read-lessons.ts';
 
 const STEPS = new Map([
 	['one', [...'abcdefgh']],

@@ -1,4 +1,4 @@
-import { textIn } from '../given/text-in.ts';
+import { textIn } from '../../common/text-in.ts';
 
 /** The upper half of code page 850, which Windows uses for names in Western zip files. Browsers can't decode it. */
 const WESTERN =

@@ -7,7 +7,7 @@
 //   GET results?after=     Results   with the teacher's key
 //   PUT plan     string    News      with the teacher's key
 //   PUT offer    Step      News      with the teacher's key
-import type { Progress } from '../../progress/progress.ts';
+import type { Progress } from './progress/progress.ts';
 
 export interface Step {
 	lesson: string;

@@ -1,7 +1,7 @@
 import type { Assignment } from '../../core/grading/assignment.ts';
 import type { Submission } from '../../core/grading/submission.ts';
 import { EncodingError, fileText } from '../../core/formats/file-text.ts';
-import { assignmentOf, readPlan } from '../progress/class-plan.ts';
+import { assignmentOf, readPlan } from '../class-plan.ts';
 import { attemptsIn, PROGRESS_VERSION, progressIn, signatureIn } from '../progress/progress-file.ts';
 import type { Progress } from '../progress/progress.ts';
 import { isTooDeep, stateOf } from '../progress/checksum.ts';

@@ -1,5 +1,5 @@
-import type { Assignment } from '../../core/grading/assignment.ts';
-import { LANGUAGES, type Language } from '../../languages/table.ts';
+import type { Assignment } from '../core/grading/assignment.ts';
+import { LANGUAGES, type Language } from '../languages/table.ts';
 
 /** What a class link holds. */
 export interface ClassPlan {

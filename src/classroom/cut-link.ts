@@ -1,5 +1,5 @@
-import { LANGUAGES } from '../../languages/table.ts';
-import { TEXT_SIZES } from '../progress/class-plan.ts';
+import { LANGUAGES } from '../languages/table.ts';
+import { TEXT_SIZES } from './class-plan.ts';
 
 /**
  * Whether the end of a class link is missing. A link of version 1 only shows that if it stops in the middle of something.

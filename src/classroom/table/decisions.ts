@@ -1,8 +1,8 @@
 // What the teacher has changed in the table. Rows change as files come in, so decisions are kept with the files.
 import { keyOf, type Assignment } from '../../core/grading/assignment.ts';
 import type { Verdict } from '../../core/grading/marks.ts';
-import { reportKey } from './report-keys.ts';
-import type { Report } from './report.ts';
+import { reportKey } from '../uploads/report-keys.ts';
+import type { Report } from '../uploads/report.ts';
 
 export interface Correction {
 	verdict: Verdict;

@@ -1,6 +1,6 @@
 // Finds the names in a roster, as spreadsheets and learning platforms save it.
 import { dsvFormat } from 'd3';
-import { NotTextError, textIn } from '../given/text-in.ts';
+import { NotTextError, textIn } from '../../common/text-in.ts';
 
 const MOST = { bytes: 1_000_000, rows: 2000, columns: 30 };
 

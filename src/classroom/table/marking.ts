@@ -3,9 +3,9 @@ import { assignedSeed, keyOf, type Assignment } from '../../core/grading/assignm
 import type { Replayed } from '../../core/grading/attempt.ts';
 import { isFor, marksOf, withVerdict, type Mark } from '../../core/grading/marks.ts';
 import { withNewNames, type Progress } from '../progress/progress.ts';
-import { accountKey } from './accounts.ts';
-import { hashesOf } from './report-keys.ts';
-import type { Report } from './report.ts';
+import { accountKey } from '../uploads/accounts.ts';
+import { hashesOf } from '../uploads/report-keys.ts';
+import type { Report } from '../uploads/report.ts';
 import type { Row } from './rows.ts';
 import { standingOf, type ClassLesson, type Marked } from './standing.ts';
 

@@ -2,10 +2,10 @@
 import { keyOf, plainName, type Assignment } from '../../core/grading/assignment.ts';
 import { isFor } from '../../core/grading/marks.ts';
 import { isSamePerson, wordsOf } from '../../core/grading/names.ts';
-import { accountKey, accountsOf, type Account } from './accounts.ts';
+import { accountKey, accountsOf, type Account } from '../uploads/accounts.ts';
 import type { Correction, Decision, Decisions } from './decisions.ts';
-import { hashesOf, reportKey } from './report-keys.ts';
-import type { Refused, Report } from './report.ts';
+import { hashesOf, reportKey } from '../uploads/report-keys.ts';
+import type { Refused, Report } from '../uploads/report.ts';
 
 /** One learner in the teacher's table. */
 export interface Row {

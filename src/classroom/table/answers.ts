@@ -1,6 +1,6 @@
 import type { Choice, Lesson } from '../../core/lesson/lesson-types.ts';
 import { answerKey, withAnswersByPrediction, withNewNames } from '../progress/progress.ts';
-import type { Report } from './report.ts';
+import type { Report } from '../uploads/report.ts';
 
 /** How a class has answered one question. */
 export interface Tally {
