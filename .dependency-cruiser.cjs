@@ -103,7 +103,7 @@ module.exports = {
 		{
 			name: 'diagrams draw view models',
 			severity: 'error',
-			from: { path: '^src/app/diagrams/' },
+			from: { path: '^src/app/cluster/diagrams/' },
 			to: { path: '^src/core/', pathNot: ['^src/core/view/', '^src/core/(trace-events|lesson/lesson-types)\\.ts$'] }
 		},
 		{ name: 'core is plain', severity: 'error', from: { path: '^src/core/' }, to: { dependencyTypes: ['core'] } },

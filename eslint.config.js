@@ -93,14 +93,14 @@ export default tseslint.config(
 	{
 		// main.ts chooses which page to start, and the worker has late parts of its own (core/sim/late.ts).
 		files: ['src/app/**/*.{ts,svelte}'],
-		ignores: ['src/app/main.ts', 'src/app/worker/**'],
+		ignores: ['src/app/main.ts', 'src/app/simulation/worker/**'],
 		rules: {
 			'no-restricted-syntax': [
 				'error',
 				{
 					selector:
 						'ImportExpression:not(NewExpression[callee.name="Late"] *, CallExpression[callee.name="unprinted"] *)',
-					message: 'Load it as a Late (app/loading/late.svelte.ts), which tries again and says if it fails.'
+					message: 'Load it as a Late (app/ui/loading/late.svelte.ts), which tries again and says if it fails.'
 				}
 			]
 		}

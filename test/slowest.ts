@@ -2,7 +2,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The slowest files, in three groups that take about as long. With THIRD=n, as in CI, only one group runs. */
 const SLOWEST = [
-	['browser/offline', 'browser/time-machine', 'browser/class', 'app/playing/skip.long'],
+	['browser/offline', 'browser/time-machine', 'browser/class', 'app/course/autoplay/skip.long'],
 	['browser/embed', 'browser/layout', 'browser/authoring', 'browser/one-worker', 'lessons/goals.long'],
 	['core/limits/oversized.long', 'browser/everyone', 'browser/large-cluster', 'harness/random-clusters.shared']
 ].map((names) => names.map((name) => `test/${name}.test.ts`));

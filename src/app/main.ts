@@ -1,16 +1,16 @@
 import { mount } from 'svelte';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
-import App from './page/App.svelte';
-import { keepFocus } from './browser/keep-focus.ts';
-import { keepSiteLater } from './offline/later.ts';
-import { noteWhatIsMissing } from './offline/missing.ts';
+import App from './page/frame/App.svelte';
+import { keepFocus } from './ui/dom/keep-focus.ts';
+import { keepSiteLater } from './page/offline/later.ts';
+import { noteWhatIsMissing } from './page/offline/missing.ts';
 import { exposePageApi } from './api/page-api.ts';
-import { replaceOutline } from './page/outline.ts';
-import { SANDBOX_START, VIEWS } from './page/parts.ts';
-import { TERMINAL } from './screens/parts.ts';
-import { parseRoute } from './routing/route.ts';
-import { AppState } from './state/app-state.svelte.ts';
-import { terminalFont } from './screens/font.ts';
+import { replaceOutline } from './page/frame/outline.ts';
+import { SANDBOX_START, VIEWS } from './page/frame/parts.ts';
+import { TERMINAL } from './panes/xterm/parts.ts';
+import { parseRoute } from './page/routing/route.ts';
+import { AppState } from './page/state/app-state.svelte.ts';
+import { terminalFont } from './panes/xterm/font.ts';
 
 const isEmbedded = document.documentElement.hasAttribute('data-embed');
 // In a learning platform, that knows the learner, and is told how far they get.
@@ -24,7 +24,7 @@ if (first?.page === 'lesson' || first?.page === 'sandbox') setTimeout(() => void
 if (first?.page === 'start') SANDBOX_START.request().catch(() => {});
 
 if (isEmbedded) void import('./embed/start.ts');
-else if (document.documentElement.hasAttribute('data-connect')) void import('./connect/start.ts');
+else if (document.documentElement.hasAttribute('data-connect')) void import('./tools/connect/start.ts');
 else if (packaged === undefined) beginSoon();
 else {
 	void import('./class/scorm.svelte.ts')

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
 import { bundled } from './bundled.ts';
 
-const SCRIPT = 'app/screens/early/early-script.ts';
+const SCRIPT = 'app/panes/xterm/early/early-script.ts';
 
 /** How a policy allows an inline script. */
 const sourceOf = (script: string): string => `'sha256-${createHash('sha256').update(script).digest('base64')}'`;
@@ -17,7 +17,7 @@ function withShortStartScript(html: string): string {
 	return html.replace(script, () => short).replace(sourceOf(script), sourceOf(short));
 }
 
-/** Puts the script that takes the first keys (app/screens/early) into the built page, and its hash into the page's policy. */
+/** Puts the script that takes the first keys (app/panes/xterm/early) into the built page, and its hash into the page's policy. */
 export function earlyScript(root: string): Plugin {
 	let target: string | string[] | false;
 	return {

@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite';
 
-const SPARE = 'app/source/spare.ts';
+const SPARE = 'app/simulation/worker-client/spare.ts';
 
 /**
  * Starts the simulation's worker with a small script that runs before the page's own. A module only runs once all its imports

@@ -11,12 +11,12 @@ type Target = string | string[] | false;
 /** Parts of the page that a running embed loads right away. */
 const PARTS = [
 	'app/main.ts',
-	'app/screens/live-screens.ts',
-	'app/source/spare.ts',
+	'app/panes/xterm/live-screens.ts',
+	'app/simulation/worker-client/spare.ts',
 	'app/embed/start.ts',
-	'app/cluster-views/cluster-views.ts',
+	'app/cluster/views/cluster-views.ts',
 	'languages/en/cluster.ts',
-	'app/lesson/extras.ts'
+	'app/course/lesson/extras.ts'
 ];
 /** The worker, with the parts that it loads in the background. */
 const WORKER = /^assets\/sim-(base|first-command|tree|services|all-programs|catalog)-[^/]*\.js$/;

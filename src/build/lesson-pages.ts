@@ -24,7 +24,7 @@ export function lessonPages(folder: string, address: string | undefined): Plugin
 				await loadLanguages();
 				const { files, course } = findLessons([resolve(folder)]);
 				const lessons = files.map((file) => readLesson(file, course));
-				writeLessonPages(dir!, lessons, course, readFileSync('src/app/styles/first-step.css', 'utf8'), address);
+				writeLessonPages(dir!, lessons, course, readFileSync('src/app/ui/styles/first-step.css', 'utf8'), address);
 			}
 		}
 	};

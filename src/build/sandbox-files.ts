@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite';
 import { neededFiles } from './needed-files.ts';
 
-const CHOOSE = 'app/sandbox/Choose.svelte';
+const CHOOSE = 'app/tools/sandbox/Choose.svelte';
 
 /**
  * Names the files of the sandbox's start in index.html. If the address leads there, the inline script requests them

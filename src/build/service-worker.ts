@@ -10,7 +10,7 @@ export function serviceWorker(root: string): Plugin {
 		name: 'swarmlab-service-worker',
 		apply: 'build',
 		buildStart() {
-			const id = resolve(root, 'app/offline/service-worker.ts');
+			const id = resolve(root, 'app/page/offline/service-worker.ts');
 			this.emitFile({ type: 'chunk', id, fileName: 'service-worker.js' });
 		}
 	};

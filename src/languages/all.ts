@@ -9,7 +9,7 @@ type Texts = typeof Page & typeof Authoring & typeof Editor;
 
 const loaded = new Map<Language, Texts>();
 
-/** For Node, which has no reason to do without any language. The page loads only what it shows (app/settings/texts.ts). */
+/** For Node, which has no reason to do without any language. The page loads only what it shows (app/page/settings/texts.ts). */
 export async function loadLanguages(): Promise<void> {
 	for (const language of LANGUAGES) {
 		const [{ page }, { authoring }, { cluster }, { editor }] = (await Promise.all([

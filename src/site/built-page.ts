@@ -30,6 +30,6 @@ const isLessonPage = (html: string): boolean => /<html[^>]* data-lesson=/.test(h
 
 /** The styles that only the pages of lessons have. */
 export function lessonPageStyles(): string {
-	const file = isPacked ? inPackage('first-step.css') : inProject('src/app/styles/first-step.css');
+	const file = isPacked ? inPackage('first-step.css') : inProject('src/app/ui/styles/first-step.css');
 	return readFileSync(file, 'utf8');
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
-import type { CourseEntry, SiteIndex } from '../app/course/site-index.ts';
+import type { CourseEntry, SiteIndex } from '../app/course/catalog/site-index.ts';
 import type { Chapter, Course } from '../core/lesson/course.ts';
 import { termIn } from '../core/lesson/glossary.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';

@@ -1,9 +1,9 @@
-import { hexagon } from '../app/icons/hexagon.ts';
-import { ICONS } from '../app/icons/icons.ts';
-import { closingOf } from '../app/course/closing.ts';
-import { holdOf, openBlocks, openGoals } from '../app/course/open-blocks.ts';
-import { PANE_NAMES } from '../app/session/pane-names.ts';
-import { diagramAtStart } from '../app/settings/layout.ts';
+import { hexagon } from '../app/ui/icons/hexagon.ts';
+import { ICONS } from '../app/ui/icons/icons.ts';
+import { closingOf } from '../app/course/catalog/closing.ts';
+import { holdOf, openBlocks, openGoals } from '../app/course/catalog/open-blocks.ts';
+import { PANE_NAMES } from '../app/simulation/session/pane-names.ts';
+import { diagramAtStart } from '../app/page/settings/layout.ts';
 import type { Course } from '../core/lesson/course.ts';
 import { shortPath } from '../core/lesson/files/file-names.ts';
 import { showCommand } from '../core/lesson/fill.ts';
@@ -24,7 +24,7 @@ const ONE_LANGUAGE = `${LANGUAGES.map(
 
 /**
  * A lesson's own page. It's the same as index.html, but it comes with the lesson's first step, so that people can read it before
- * the scripts have loaded. It looks like the live page, which then takes over (app/page/outline.ts).
+ * the scripts have loaded. It looks like the live page, which then takes over (app/page/frame/outline.ts).
  * @param index the built index.html
  * @param lessons the same lesson in each of its languages
  * @param screen what its terminals show; they're left empty without it
@@ -67,7 +67,7 @@ export function lessonPage(
 		/(?=<\/head>)/,
 		`<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}${ONE_LANGUAGE}</style>\n\t`
 	);
-	// Compiling them would take the processors from the first layout. app/screens/early/early-script.ts adds them after it.
+	// Compiling them would take the processors from the first layout. app/panes/xterm/early/early-script.ts adds them after it.
 	const scripts = `<template id="scripts">${page.match(SCRIPTS)?.join('') ?? ''}</template>`;
 	replace(SCRIPTS, '');
 	replace(
@@ -115,7 +115,7 @@ ${goalsHtml(lesson, language)}
 </div>`;
 }
 
-/** As app/lesson/Goals.svelte draws them. */
+/** As app/course/lesson/Goals.svelte draws them. */
 function goalsHtml(lesson: Lesson, language: Language): string {
 	const step = lesson.steps[0]!;
 	const checks = checksOf(step);
@@ -128,7 +128,7 @@ function goalsHtml(lesson: Lesson, language: Language): string {
 	return rows.length > 0 ? `<ul class="first-goals">${rows.join('')}</ul>` : '';
 }
 
-/** As app/terminal/TerminalPane.svelte and xterm draw it. app/screens/early takes the keys. */
+/** As app/panes/terminal/TerminalPane.svelte and xterm draw it. app/panes/xterm/early takes the keys. */
 function terminalHtml({ machines, prompt }: FirstScreen, language: Language): string {
 	const t = textsIn(language).page;
 	const [first] = machines;
@@ -178,7 +178,7 @@ function blockHtml(block: Block, lesson: Lesson, language: Language): string {
 }
 
 /**
- * Machine, command and hint are in one row if they fit, as in app/lesson/Command.svelte. There, a script measures the width;
+ * Machine, command and hint are in one row if they fit, as in app/course/lesson/Command.svelte. There, a script measures the width;
  * here, it takes a rule for each command.
  */
 function commandHtml(name: string, glyph: string, shown: string, hint: string, language: Language): string {
@@ -203,7 +203,7 @@ function machine({ cluster }: Lesson, name: string): string {
 	const role = cluster.machines.find((one) => one.name === name)?.role ?? 'worker';
 	return glyph({ shape: role, leader: false });
 }
-/** As in app/icons/MachineGlyph.svelte. */
+/** As in app/ui/icons/MachineGlyph.svelte. */
 function glyph({ shape, leader }: Pick<MachineMark, 'shape' | 'leader'>): string {
 	const drawn =
 		shape === 'manager'
@@ -213,7 +213,7 @@ function glyph({ shape, leader }: Pick<MachineMark, 'shape' | 'leader'>): string
 }
 const ARROW =
 	'<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"><path d="M1 6h15M12 2l4 4-4 4"/></svg>';
-/** As in app/icons/Mark.svelte. */
+/** As in app/ui/icons/Mark.svelte. */
 const MARK =
 	'<svg class="first-mark" viewBox="0 0 24 24" aria-hidden="true"><path d="M12 1.05 16.76 3.8v5.5L12 12.05 7.24 9.3V3.8z"/><path d="M6.71 10.45 11.47 13.2v5.5l-4.76 2.75L1.95 18.7v-5.5z"/><path d="M17.29 10.45 22.05 13.2v5.5l-4.76 2.75L12.53 18.7v-5.5z"/></svg>';
 

@@ -1,4 +1,4 @@
-import type { SearchIndex } from '../app/course/search-index.ts';
+import type { SearchIndex } from '../app/course/catalog/search-index.ts';
 import type { Glossary } from '../core/lesson/glossary.ts';
 import { termIn } from '../core/lesson/glossary.ts';
 import type { Block, Lesson, Step } from '../core/lesson/lesson-types.ts';

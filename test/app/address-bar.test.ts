@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addressIn } from '../../src/app/web/address.ts';
+import { addressIn } from '../../src/app/panes/browser/address.ts';
 
 const MACHINES = [{ name: 'wrk1', address: '10.0.0.2' }];
 

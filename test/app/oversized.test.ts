@@ -2,11 +2,11 @@ import { constants, deflateRawSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { readDropped } from '../../src/app/class/given-files.ts';
-import { unpackSession } from '../../src/app/links/link-data.ts';
-import { readLink, writeLink } from '../../src/app/links/link.ts';
+import { unpackSession } from '../../src/app/work/links/link-data.ts';
+import { readLink, writeLink } from '../../src/app/work/links/link.ts';
 import { codesIn, readCode } from '../../src/classroom/progress/code.ts';
-import { sandboxRecording } from '../../src/app/sandbox/start-shape.ts';
-import { readRecordingFile } from '../../src/app/session/branched.ts';
+import { sandboxRecording } from '../../src/app/tools/sandbox/start-shape.ts';
+import { readRecordingFile } from '../../src/app/simulation/session/branched.ts';
 import { sha256Hex } from '../../src/core/formats/sha256.ts';
 
 /** Small links, codes and files that would become huge. The tests' time limit and the memory of their process are the caps. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Page } from 'playwright';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { withSizeMarks } from '../../src/app/worker/create-world.ts';
+import { withSizeMarks } from '../../src/app/simulation/worker/create-world.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { LessonRunner } from '../../src/core/lesson/runner.ts';
 import { createRng } from '../../src/core/sim/rng.ts';
@@ -100,7 +100,7 @@ function liveInNode(recording: Recording, followed: Lesson | undefined): Life {
 }
 
 /**
- * Starts the shipped worker on its own, by the ways the page speaks to it (src/app/worker/protocol.ts).
+ * Starts the shipped worker on its own, by the ways the page speaks to it (src/app/simulation/worker/protocol.ts).
  * @param before the same run in Node: the worker's messages take a while to arrive, so this waits for as many
  */
 async function liveInChromium(

@@ -1,8 +1,8 @@
 import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { packSession } from '../../src/app/links/link-data.ts';
-import { writeLink } from '../../src/app/links/link.ts';
-import { sandboxRecording } from '../../src/app/sandbox/start-shape.ts';
+import { packSession } from '../../src/app/work/links/link-data.ts';
+import { writeLink } from '../../src/app/work/links/link.ts';
+import { sandboxRecording } from '../../src/app/tools/sandbox/start-shape.ts';
 import type { Recording } from '../../src/core/world/recording.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { BUGS, faultySite } from './faulty-site.ts';

@@ -47,7 +47,7 @@ describe('the clock', () => {
 		expect(await page.locator('.clock span').textContent()).toBe('paused');
 	});
 
-	// test/app/worker/driver.test.ts has how much time passes at a speed, and `npm run bench` measures it in a page.
+	// test/app/simulation/worker/driver.test.ts has how much time passes at a speed, and `npm run bench` measures it in a page.
 	it('takes each of its speeds from 0.1 to 100', async () => {
 		const page = await sandbox();
 		for (const speed of [0.1, 0.25, 0.5, 1, 2, 5, 10, 25, 100]) {

@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright';
-import type { Extra } from '../../src/app/state/workspace.svelte.ts';
+import type { Extra } from '../../src/app/page/state/workspace.svelte.ts';
 import type { DiagramName } from '../../src/core/lesson/lesson-types.ts';
 import { ABOUT, type Language } from '../../src/languages/table.ts';
 

@@ -1,9 +1,9 @@
 // There's one lesson player. Whatever `swarmlab lesson test` accepts has to work on the other machines, too.
 import { expect, it } from 'vitest';
-import { Driver } from '../../src/app/worker/driver.ts';
-import { later } from '../../src/app/worker/host.ts';
-import { makersOf } from '../../src/app/worker/makers.ts';
-import type { FromWorker } from '../../src/app/worker/protocol.ts';
+import { Driver } from '../../src/app/simulation/worker/driver.ts';
+import { later } from '../../src/app/simulation/worker/host.ts';
+import { makersOf } from '../../src/app/simulation/worker/makers.ts';
+import type { FromWorker } from '../../src/app/simulation/worker/protocol.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
 import { solutionOf } from '../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../src/core/lesson/parse.ts';

@@ -2,16 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { unpackSession } from '../../src/app/links/link-data.ts';
-import { readLink } from '../../src/app/links/link.ts';
+import { unpackSession } from '../../src/app/work/links/link-data.ts';
+import { readLink } from '../../src/app/work/links/link.ts';
 import { cutOf } from '../../src/classroom/cut-link.ts';
 import { readPlan } from '../../src/classroom/class-plan.ts';
-import { readRecordingFile, type Branched } from '../../src/app/session/branched.ts';
-import { PageStorage } from '../../src/app/storage/storage.ts';
+import { readRecordingFile, type Branched } from '../../src/app/simulation/session/branched.ts';
+import { PageStorage } from '../../src/app/work/storage/storage.ts';
 import { keptRecording } from '../../src/classroom/progress/unpack.ts';
-import { KeptWorlds } from '../../src/app/storage/worlds.ts';
+import { KeptWorlds } from '../../src/app/work/storage/worlds.ts';
 import { replay } from '../../src/cli/create-world.ts';
-import { TestBox } from '../app/storage/box.ts';
+import { TestBox } from '../app/work/storage/box.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 import { summaryOf } from './fixtures.ts';
 

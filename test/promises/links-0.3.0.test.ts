@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { unpackSession } from '../../src/app/links/link-data.ts';
-import { readLink } from '../../src/app/links/link.ts';
-import { Life } from '../../src/app/worker/life.ts';
-import { makersOf } from '../../src/app/worker/makers.ts';
+import { unpackSession } from '../../src/app/work/links/link-data.ts';
+import { readLink } from '../../src/app/work/links/link.ts';
+import { Life } from '../../src/app/simulation/worker/life.ts';
+import { makersOf } from '../../src/app/simulation/worker/makers.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';

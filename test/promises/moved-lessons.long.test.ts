@@ -1,7 +1,7 @@
 // A lesson can move to a newer version of Docker. Whoever has begun it on the old one can go on there.
 import { describe, expect, test } from 'vitest';
-import { packSession, unpackSession } from '../../src/app/links/link-data.ts';
-import { readLink } from '../../src/app/links/link.ts';
+import { packSession, unpackSession } from '../../src/app/work/links/link-data.ts';
+import { readLink } from '../../src/app/work/links/link.ts';
 import { isOfLesson } from '../../src/classroom/progress/unpack.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import type { EraId } from '../../src/core/era/era.ts';

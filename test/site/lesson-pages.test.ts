@@ -11,7 +11,7 @@ import { lessonPage } from '../../src/site/lesson-page.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 
 const index = readFileSync('src/index.html', 'utf8');
-const css = readFileSync('src/app/styles/first-step.css', 'utf8');
+const css = readFileSync('src/app/ui/styles/first-step.css', 'utf8');
 const { files, course } = findLessons(['lessons']);
 const lessonsOf = (id: string): Lesson[] =>
 	files.filter((file) => file.id === id).map((file) => readLesson(file, course));

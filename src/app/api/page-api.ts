@@ -1,7 +1,7 @@
 import { tick } from 'svelte';
-import { RECORDINGS } from '../saving/parts.ts';
-import type { AppState } from '../state/app-state.svelte.ts';
-import type { Session } from '../session/session.svelte.ts';
+import { RECORDINGS } from '../work/saving/parts.ts';
+import type { AppState } from '../page/state/app-state.svelte.ts';
+import type { Session } from '../simulation/session/session.svelte.ts';
 
 export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	const session = (): Session => {

@@ -1,5 +1,5 @@
 import type { Recording } from '../../core/world/recording.ts';
-import type { RunResult } from '../worker/protocol.ts';
+import type { RunResult } from '../simulation/worker/protocol.ts';
 
 /**
  * The page for programs: `window.swarmlab`. Everything speaks of the world in view (the lesson's, or the sandbox's).

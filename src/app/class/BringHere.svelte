@@ -1,10 +1,10 @@
 <!-- @component A row of the Share menu: a link and a QR code that bring a whole class to the step in view. -->
 <script lang="ts">
-	import Icon from '../icons/Icon.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 	import ClassLink from './ClassLink.svelte';
 	import { LIVE } from './live/parts.ts';
-	import { stepAddress } from '../routing/site-address.ts';
+	import { stepAddress } from '../page/routing/site-address.ts';
 
 	// The menu stays open: somebody copies the link, and everybody scans the code.
 	let { close: _close }: { close: () => void } = $props();

@@ -1,8 +1,8 @@
 <!-- @component How the class has answered the predictions and quizzes of a lesson. It gives nothing away until the teacher wants it to. -->
 <script lang="ts">
-	import { lessons as entries } from '../course/site-index.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { useSettings } from '../settings/settings.svelte.ts';
+	import { lessons as entries } from '../course/catalog/site-index.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import { talliesOf } from '../../classroom/table/answers.ts';
 	import type { Report } from '../../classroom/uploads/report.ts';
 	import type { ClassLesson } from '../../classroom/table/standing.ts';

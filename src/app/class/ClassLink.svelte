@@ -1,9 +1,9 @@
 <!-- @component A link to send or to show: the address, a button that copies it, and its QR code. -->
 <script lang="ts">
 	import type { encode } from 'uqr';
-	import { copyText } from '../browser/copy-text.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { useSettings } from '../settings/settings.svelte.ts';
+	import { copyText } from '../ui/dom/copy-text.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import { QR_CODES } from './parts.ts';
 	import QrCode from './QrCode.svelte';
 

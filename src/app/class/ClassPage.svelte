@@ -2,14 +2,14 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { keyOf } from '../../core/grading/assignment.ts';
-	import { download } from '../browser/download.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { COURSE_TITLES, headOf, lessons as entries } from '../course/site-index.ts';
-	import Cell from '../lesson/StepCell.svelte';
+	import { download } from '../ui/dom/download.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { COURSE_TITLES, headOf, lessons as entries } from '../course/catalog/site-index.ts';
+	import Cell from '../course/lesson/StepCell.svelte';
 	import { assignmentOf, readPlan } from '../../classroom/class-plan.ts';
 	import { codesIn } from '../../classroom/progress/code.ts';
-	import { siteAddress } from '../routing/site-address.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { siteAddress } from '../page/routing/site-address.ts';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { attendanceOf } from '../../classroom/table/attendance.ts';
 	import ClassAnswers from './ClassAnswers.svelte';
 	import ClassLink from './ClassLink.svelte';
@@ -26,7 +26,7 @@
 	import NotCounted from './NotCounted.svelte';
 	import { rowsOf } from '../../classroom/table/rows.ts';
 	import type { ClassLesson, Marked } from '../../classroom/table/standing.ts';
-	import { stepIdsOf } from '../course/step-ids.ts';
+	import { stepIdsOf } from '../course/catalog/step-ids.ts';
 	import TeachStep from './TeachStep.svelte';
 	import { dueText } from './time-text.ts';
 	import { useWords } from './words.ts';

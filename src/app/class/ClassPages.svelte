@@ -1,7 +1,7 @@
 <!-- @component The teacher's page, or the one that a class link leads to. -->
 <script lang="ts">
-	import { useSettings } from '../settings/settings.svelte.ts';
-	import { askToPersist } from '../storage/persist.ts';
+	import { useSettings } from '../page/settings/settings.svelte.ts';
+	import { askToPersist } from '../work/storage/persist.ts';
 	import ClassPage from './ClassPage.svelte';
 	import Join from './Join.svelte';
 	import { liveClass } from './live/parts.ts';

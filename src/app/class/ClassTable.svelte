@@ -3,8 +3,8 @@
 	import type { Assignment } from '../../core/grading/assignment.ts';
 	import { isRejected, VERDICTS } from '../../core/grading/marks.ts';
 	import { isQuestion } from '../../core/grading/submission.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { useSettings } from '../settings/settings.svelte.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import { timeText } from './time-text.ts';
 	import MarkDialog from './MarkDialog.svelte';
 	import { labelOf } from '../../classroom/table/rows.ts';

@@ -1,13 +1,13 @@
 <!-- @component The learner's progress as a code to copy, and a field for a code from another browser. -->
 <script lang="ts">
-	import { copyText } from '../browser/copy-text.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { COURSE_TITLES } from '../course/site-index.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { copyText } from '../ui/dom/copy-text.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { COURSE_TITLES } from '../course/catalog/site-index.ts';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { CodeError, codesIn, readCode, writeCode } from '../../classroom/progress/code.ts';
-	import { loadProgress } from '../saving/load-progress.ts';
+	import { loadProgress } from '../work/saving/load-progress.ts';
 	import { signatureOf } from './save-progress.ts';
-	import { stepIdsOf } from '../course/step-ids.ts';
+	import { stepIdsOf } from '../course/catalog/step-ids.ts';
 	import { classWords } from './words.ts';
 
 	let { onclose }: { onclose: () => void } = $props();

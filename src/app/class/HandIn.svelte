@@ -1,8 +1,8 @@
 <!-- @component The learner's assignment: when it's due, the points so far, and handing it in. -->
 <script lang="ts">
 	import { LESSON_POINTS, totalOf } from '../../core/grading/marks.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { joinedClass } from './live/joined.ts';
 	import type { Trouble } from './live/line.ts';
 	import { lastHandIn, ownWork, unsentSteps } from './own-work.ts';

@@ -1,11 +1,11 @@
 <!-- @component Who's learning: a class link leads here, and so does "New learner". -->
 <script lang="ts">
 	import { keyOf } from '../../core/grading/assignment.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { storage } from '../storage/storage.ts';
-	import { COURSE_TITLES, headOf } from '../course/site-index.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
-	import { classOf, courseOf } from '../progress/learner.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { storage } from '../work/storage/storage.ts';
+	import { COURSE_TITLES, headOf } from '../course/catalog/site-index.ts';
+	import { useApp } from '../page/state/app-state.svelte.ts';
+	import { classOf, courseOf } from '../work/progress/learner.ts';
 	import { cutOf } from '../../classroom/cut-link.ts';
 	import { assignmentOf, readPlan } from '../../classroom/class-plan.ts';
 	import { liveClass } from './live/parts.ts';

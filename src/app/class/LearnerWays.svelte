@@ -2,11 +2,11 @@
 <script lang="ts">
 	import type { Component } from 'svelte';
 	import { loadedFrom } from '../../core/grading/marks.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { storage } from '../storage/storage.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { storage } from '../work/storage/storage.ts';
 	import { CODE_DIALOG, PROGRESS_FILE } from './parts.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
-	import { classOf } from '../progress/learner.ts';
+	import { useApp } from '../page/state/app-state.svelte.ts';
+	import { classOf } from '../work/progress/learner.ts';
 	import { requestWords } from './words.ts';
 
 	const app = useApp();

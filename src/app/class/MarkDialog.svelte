@@ -3,8 +3,8 @@
 	import type { Assignment } from '../../core/grading/assignment.ts';
 	import type { Attempt } from '../../core/grading/attempt.ts';
 	import { LESSON_POINTS } from '../../core/grading/marks.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { unpackAttempts } from '../../classroom/progress/attempts.ts';
 	import { changeTexts, findingText } from '../../classroom/table/finding-text.ts';
 	import MarkEditor from './MarkEditor.svelte';

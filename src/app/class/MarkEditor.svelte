@@ -2,7 +2,7 @@
 <script lang="ts">
 	import type { Assignment } from '../../core/grading/assignment.ts';
 	import { VERDICTS, withVerdict } from '../../core/grading/marks.ts';
-	import { useSettings } from '../settings/settings.svelte.ts';
+	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import { correct, merge, setRemoved, split, type Change } from '../../classroom/table/decisions.ts';
 	import type { Report } from '../../classroom/uploads/report.ts';
 	import { roster } from './roster.svelte.ts';

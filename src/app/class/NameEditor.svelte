@@ -1,8 +1,8 @@
 <!-- @component Takes the names of those who should be in the class: typed, pasted from a spreadsheet, or as a file. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import Icon from '../icons/Icon.svelte';
-	import { useSettings } from '../settings/settings.svelte.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import { listIn, listInFile, namesIn, type ListProblem, type NameList } from '../../classroom/table/name-list.ts';
 	import { useWords } from './words.ts';
 

@@ -1,6 +1,6 @@
 <!-- @component The files that aren't in the table, each with its reason, and the rows that the teacher has removed. -->
 <script lang="ts">
-	import { useSettings } from '../settings/settings.svelte.ts';
+	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import { setRemoved } from '../../classroom/table/decisions.ts';
 	import { roster } from './roster.svelte.ts';
 	import { labelOf, type Row } from '../../classroom/table/rows.ts';

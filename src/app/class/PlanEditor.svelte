@@ -2,15 +2,15 @@
 <script lang="ts">
 	import { groups, sum } from 'd3';
 	import { ABOUT, LANGUAGES, type Language } from '../../languages/table.ts';
-	import { headOf, type CourseEntry } from '../course/site-index.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { useSettings } from '../settings/settings.svelte.ts';
-	import Segmented from '../widgets/Segmented.svelte';
+	import { headOf, type CourseEntry } from '../course/catalog/site-index.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useSettings } from '../page/settings/settings.svelte.ts';
+	import Segmented from '../ui/widgets/Segmented.svelte';
 	import ClassLink from './ClassLink.svelte';
 	import { TEXT_SIZES, writePlan } from '../../classroom/class-plan.ts';
 	import { dateOf } from '../../classroom/table/csv.ts';
 	import { roster } from './roster.svelte.ts';
-	import { siteAddress } from '../routing/site-address.ts';
+	import { siteAddress } from '../page/routing/site-address.ts';
 	import { useWords } from './words.ts';
 
 	let { course }: { course: readonly CourseEntry[] } = $props();

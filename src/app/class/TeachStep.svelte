@@ -1,11 +1,11 @@
 <!-- @component Choosing a step to teach: the link that brings everyone there, and what only the teacher should see. -->
 <script lang="ts">
-	import { headOf, type CourseEntry } from '../course/site-index.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { headOf, type CourseEntry } from '../course/catalog/site-index.ts';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 	import ClassLink from './ClassLink.svelte';
 	import { LIVE } from './live/parts.ts';
 	import { roster } from './roster.svelte.ts';
-	import { stepAddress } from '../routing/site-address.ts';
+	import { stepAddress } from '../page/routing/site-address.ts';
 	import TeacherNotes from './TeacherNotes.svelte';
 	import { useWords } from './words.ts';
 

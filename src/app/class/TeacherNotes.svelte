@@ -1,7 +1,7 @@
 <!-- @component What a teacher wants to know about a step: its goals, a solution, the answers to its predictions, and mistakes that learners make. -->
 <script lang="ts">
 	import { checksOf, lineOf, predictionsOf, solutionOf, type Action } from '../../core/lesson/lesson-types.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { useWords } from './words.ts';
 
 	let { lesson: id, step: stepId }: { lesson: string; step: string } = $props();

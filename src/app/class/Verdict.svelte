@@ -1,7 +1,7 @@
 <!-- @component A verdict as a tag. -->
 <script lang="ts">
 	import { isRejected, type Verdict } from '../../core/grading/marks.ts';
-	import Icon from '../icons/Icon.svelte';
+	import Icon from '../ui/icons/Icon.svelte';
 	import { useWords } from './words.ts';
 
 	let { verdict }: { verdict: Verdict } = $props();

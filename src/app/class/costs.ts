@@ -1,9 +1,9 @@
 // Says what something costs in an assignment, before it happens.
 import { pointsFor } from '../../core/grading/marks.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
-import { COURSE_TITLES } from '../course/site-index.ts';
-import type { Common } from '../state/common.ts';
-import { ask } from '../widgets/ask.ts';
+import { COURSE_TITLES } from '../course/catalog/site-index.ts';
+import type { Common } from '../page/state/common.ts';
+import { ask } from '../ui/widgets/ask.ts';
 import { ownWork } from './own-work.ts';
 import { classWords, requestWords } from './words.ts';
 

@@ -1,5 +1,5 @@
 import type { OtherEditions } from '../../core/grading/choose-edition.ts';
-import { COURSE_TITLES, loadData } from '../course/site-index.ts';
+import { COURSE_TITLES, loadData } from '../course/catalog/site-index.ts';
 
 /** They aren't stored for when there's no network, because only teachers need them. */
 export async function loadEditions(lesson: string): Promise<OtherEditions> {

@@ -1,10 +1,10 @@
 // An assignment as the learner's page sees it. Only the teacher's replay gives the mark.
 import { keyOf } from '../../core/grading/assignment.ts';
 import { pointsFor } from '../../core/grading/marks.ts';
-import { headOf } from '../course/site-index.ts';
-import type { Learner } from '../progress/learner.ts';
-import { recordedSteps } from '../saving/attempts.ts';
-import type { Common } from '../state/common.ts';
+import { headOf } from '../course/catalog/site-index.ts';
+import type { Learner } from '../work/progress/learner.ts';
+import { recordedSteps } from '../work/saving/attempts.ts';
+import type { Common } from '../page/state/common.ts';
 import { joinedClass } from './live/joined.ts';
 
 interface LessonWork {

@@ -1,4 +1,4 @@
-import { Late } from '../loading/late.svelte.ts';
+import { Late } from '../ui/loading/late.svelte.ts';
 
 export const PROGRESS_FILE = new Late(() => import('./save-progress.ts'));
 export const CODE_DIALOG = new Late(() => import('./CodeDialog.svelte'));

@@ -1,7 +1,7 @@
 import { REPLAY_SECONDS, type Doubt, type Replayed } from '../../core/grading/attempt.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { SIMULATION } from '../course/site-index.ts';
-import { startWorker, type WorkerClient } from '../source/client.ts';
+import { SIMULATION } from '../course/catalog/site-index.ts';
+import { startWorker, type WorkerClient } from '../simulation/worker-client/client.ts';
 import { loadEditions } from './editions.ts';
 import type { Replay } from '../../classroom/table/marking.ts';
 import type { Report } from '../../classroom/uploads/report.ts';

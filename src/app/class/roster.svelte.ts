@@ -1,6 +1,6 @@
 import { sha256Hex } from '../../core/formats/sha256.ts';
 import { isTexts } from '../../classroom/progress/progress.ts';
-import { keep, kept, storage } from '../storage/storage.ts';
+import { keep, kept, storage } from '../work/storage/storage.ts';
 import { codesIn, type Steps } from '../../classroom/progress/code.ts';
 import type { Change, Decisions } from '../../classroom/table/decisions.ts';
 import { readDropped, type DroppedFile } from './given-files.ts';

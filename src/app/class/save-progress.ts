@@ -1,10 +1,10 @@
 import { keyOf } from '../../core/grading/assignment.ts';
-import { download } from '../browser/download.ts';
+import { download } from '../ui/dom/download.ts';
 import type { Attempts, Signature } from '../../classroom/progress/progress-file.ts';
-import type { AppState } from '../state/app-state.svelte.ts';
+import type { AppState } from '../page/state/app-state.svelte.ts';
 import { signedFile } from '../../classroom/progress/checksum.ts';
-import { attemptsToHandIn } from '../saving/attempts.ts';
-import { classOf, type Learner } from '../progress/learner.ts';
+import { attemptsToHandIn } from '../work/saving/attempts.ts';
+import { classOf, type Learner } from '../work/progress/learner.ts';
 import { joinedClass } from './live/joined.ts';
 import type { Trouble } from './live/line.ts';
 import { LIVE } from './live/parts.ts';

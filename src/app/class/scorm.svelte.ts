@@ -1,10 +1,10 @@
 import { sha256Hex } from '../../core/formats/sha256.ts';
-import { keep, storage } from '../storage/storage.ts';
-import { KeptProgress } from '../progress/kept-progress.svelte.ts';
-import { COURSE_TITLES } from '../course/site-index.ts';
-import type { AppState } from '../state/app-state.svelte.ts';
-import { stepIdsOf } from '../course/step-ids.ts';
-import type { Learner } from '../progress/learner.ts';
+import { keep, storage } from '../work/storage/storage.ts';
+import { KeptProgress } from '../work/progress/kept-progress.svelte.ts';
+import { COURSE_TITLES } from '../course/catalog/site-index.ts';
+import type { AppState } from '../page/state/app-state.svelte.ts';
+import { stepIdsOf } from '../course/catalog/step-ids.ts';
+import type { Learner } from '../work/progress/learner.ts';
 import { readAttempt, resultToReport, type Attempt } from './scorm-attempt.ts';
 import { readSuspendData, withAttempt, writeSuspendData } from './suspend-data.ts';
 

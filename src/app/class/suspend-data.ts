@@ -1,8 +1,8 @@
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { parsed } from '../storage/storage.ts';
+import { parsed } from '../work/storage/storage.ts';
 import { isProgress, type Progress } from '../../classroom/progress/progress.ts';
 import { CodeError, readCode, writeCode, type Steps } from '../../classroom/progress/code.ts';
-import type { Learner } from '../progress/learner.ts';
+import type { Learner } from '../work/progress/learner.ts';
 
 /** What a learning platform stores for a package at most (SCORM 1.2, cmi.suspend_data). */
 const MOST_CHARACTERS = 4096;

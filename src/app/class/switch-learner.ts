@@ -1,9 +1,9 @@
 import { plainName } from '../../core/grading/assignment.ts';
-import { askToPersist } from '../storage/persist.ts';
-import { canReload } from '../loading/can-reload.ts';
-import { keep, storage } from '../storage/storage.ts';
-import type { AppState } from '../state/app-state.svelte.ts';
-import { currentLearner, learnerIn, type Learner } from '../progress/learner.ts';
+import { askToPersist } from '../work/storage/persist.ts';
+import { canReload } from '../ui/loading/can-reload.ts';
+import { keep, storage } from '../work/storage/storage.ts';
+import type { AppState } from '../page/state/app-state.svelte.ts';
+import { currentLearner, learnerIn, type Learner } from '../work/progress/learner.ts';
 import { writePlan, type ClassPlan } from '../../classroom/class-plan.ts';
 import { liveClass } from './live/parts.ts';
 

@@ -2,7 +2,7 @@ import { onLessonsMachines, type Attempt } from '../../core/grading/attempt.ts';
 import { chooseEdition } from '../../core/grading/choose-edition.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { MarkTexts } from '../../languages/en/class/marks.ts';
-import type { AppState } from '../state/app-state.svelte.ts';
+import type { AppState } from '../page/state/app-state.svelte.ts';
 import { loadEditions } from './editions.ts';
 
 /** An earlier edition knows when its questions were answered, but not what they asked. */

@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
 import type { ClassTexts } from '../../languages/en/class.ts';
 import { byLanguage, type Language } from '../../languages/table.ts';
-import { Late } from '../loading/late.svelte.ts';
+import { Late } from '../ui/loading/late.svelte.ts';
 
 const CLASS_WORDS = byLanguage(
 	(language) => new Late(() => import(`../../languages/${language}/class.ts`) as Promise<{ classTexts: ClassTexts }>)

@@ -1,7 +1,7 @@
 <!-- @component What a screen reader says by itself: commands that failed, a lost leader, and what terminals print, if that's wanted. -->
 <script lang="ts">
-	import Icon from '../icons/Icon.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 
 	const app = useApp();
 	const { settings } = app;

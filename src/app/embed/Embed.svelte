@@ -1,20 +1,20 @@
 <!-- @component An embedded lesson, sandbox or fire drill in a small frame. The step's text is always there: beside the cluster, or above a peek at it. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { stayAboveKeyboard } from '../browser/above-keyboard.ts';
-	import { viewsFor } from '../cluster-views/parts.ts';
-	import { offerTerminals } from '../faults/offered-terminals.ts';
-	import Icon from '../icons/Icon.svelte';
-	import Lesson from '../lesson/Lesson.svelte';
-	import { LESSON_EXTRAS } from '../lesson/parts.ts';
-	import { followLearner } from '../page/layouts/follow-learner.svelte.ts';
-	import LessonWithPeek from '../page/layouts/LessonWithPeek.svelte';
-	import { DRILL_PAGE, KEYS_PANEL } from '../page/parts.ts';
-	import { shortcuts } from '../page/shortcuts.ts';
-	import { PLAYING } from '../playing/parts.ts';
-	import type { Area } from '../saving/desk.ts';
-	import { provideApp } from '../state/app-state.svelte.ts';
-	import { SMALL_SCREEN } from '../terminal/parts.ts';
+	import { stayAboveKeyboard } from '../ui/dom/above-keyboard.ts';
+	import { viewsFor } from '../cluster/views/parts.ts';
+	import { offerTerminals } from '../cluster/faults/offered-terminals.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import Lesson from '../course/lesson/Lesson.svelte';
+	import { LESSON_EXTRAS } from '../course/lesson/parts.ts';
+	import { followLearner } from '../page/frame/layouts/follow-learner.svelte.ts';
+	import LessonWithPeek from '../page/frame/layouts/LessonWithPeek.svelte';
+	import { DRILL_PAGE, KEYS_PANEL } from '../page/frame/parts.ts';
+	import { shortcuts } from '../page/frame/shortcuts.ts';
+	import { PLAYING } from '../course/autoplay/parts.ts';
+	import type { Area } from '../work/saving/desk.ts';
+	import { provideApp } from '../page/state/app-state.svelte.ts';
+	import { SMALL_SCREEN } from '../panes/terminal/parts.ts';
 	import Announcements from './Announcements.svelte';
 	import { arrange } from './arrange.ts';
 	import Cluster from './Cluster.svelte';

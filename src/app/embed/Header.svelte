@@ -1,8 +1,8 @@
 <!-- @component The head of an embed: its title, its steps, and its buttons. Its children come before those. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import Icon from '../icons/Icon.svelte';
-	import Mark from '../icons/Mark.svelte';
+	import Icon from '../ui/icons/Icon.svelte';
+	import Mark from '../ui/icons/Mark.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
 	import ResetButton from './ResetButton.svelte';
 	import ShareButton from './ShareButton.svelte';

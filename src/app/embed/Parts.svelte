@@ -1,7 +1,7 @@
 <!-- @component Tabs for the parts of an embed that has no room for all of them at once. -->
 <script lang="ts">
-	import type { Area } from '../saving/desk.ts';
-	import { useSettings } from '../settings/settings.svelte.ts';
+	import type { Area } from '../work/saving/desk.ts';
+	import { useSettings } from '../page/settings/settings.svelte.ts';
 
 	interface Props {
 		parts: readonly Area[];

@@ -1,8 +1,8 @@
 <!-- @component Gives the embed new machines, after asking. Where there's little room it keeps its word, because any icon for it looks like Undo. -->
 <script lang="ts">
-	import Icon from '../icons/Icon.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
-	import Dialog from '../widgets/Dialog.svelte';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useApp } from '../page/state/app-state.svelte.ts';
+	import Dialog from '../ui/widgets/Dialog.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
 
 	const app = useApp() as EmbedState;

@@ -1,11 +1,11 @@
 <!-- @component Copies a link that opens the session in view on a page of its own, if the page around the embed wants this button. -->
 <script lang="ts">
-	import { formatClock } from '../widgets/clock.ts';
-	import { copyText } from '../browser/copy-text.ts';
-	import Icon from '../icons/Icon.svelte';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import { formatClock } from '../ui/widgets/clock.ts';
+	import { copyText } from '../ui/dom/copy-text.ts';
+	import Icon from '../ui/icons/Icon.svelte';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
-	import { LINK_MAKER } from '../links/parts.ts';
+	import { LINK_MAKER } from '../work/links/parts.ts';
 
 	const app = useApp() as EmbedState;
 	const { settings, notices } = app;

@@ -1,9 +1,9 @@
 <!-- @component A cell for each step that's shown. Takes the lesson and its session. -->
 <script lang="ts">
 	import type { Lesson } from '../../core/lesson/lesson-types.ts';
-	import StepCell from '../lesson/StepCell.svelte';
-	import type { Session } from '../session/session.svelte.ts';
-	import { useApp } from '../state/app-state.svelte.ts';
+	import StepCell from '../course/lesson/StepCell.svelte';
+	import type { Session } from '../simulation/session/session.svelte.ts';
+	import { useApp } from '../page/state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
 
 	let { lesson, session }: { lesson: Lesson; session: Session } = $props();

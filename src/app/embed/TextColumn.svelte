@@ -1,7 +1,7 @@
 <!-- @component The lesson beside the cluster. It gets wider while a question doesn't fit, and in a low frame it takes the whole width. -->
 <script lang="ts">
 	import { tick, type Snippet } from 'svelte';
-	import { watchQuestions } from '../page/layouts/questions.ts';
+	import { watchQuestions } from '../page/frame/layouts/questions.ts';
 
 	let { children }: { children: Snippet } = $props();
 	let column = $state<HTMLElement>();

@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { Session } from '../session/session.svelte.ts';
+import type { Session } from '../simulation/session/session.svelte.ts';
 import { partsOf } from './arrange.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 import { isSeenElsewhere } from './shared-source.svelte.ts';

@@ -3,7 +3,7 @@
  * what it expects from a browser, also where the frame is a sandbox without an origin of its own.
  */
 import { preferredLanguage } from '../../languages/table.ts';
-import { hashFrom, isFromElsewhere } from '../routing/elsewhere.ts';
+import { hashFrom, isFromElsewhere } from '../page/routing/elsewhere.ts';
 import { asked } from './asked.ts';
 import { shareWorker } from './one-worker.ts';
 import { setPolicy } from './policy.ts';

@@ -1,17 +1,17 @@
 import { checksOf } from '../../core/lesson/lesson-types.ts';
-import { isTelling } from '../session/story-events.ts';
-import { triesOf } from '../session/tries.ts';
+import { isTelling } from '../simulation/session/story-events.ts';
+import { triesOf } from '../simulation/session/tries.ts';
 import { preferredLanguage } from '../../languages/table.ts';
-import { LINK_MAKER } from '../links/parts.ts';
-import { Late } from '../loading/late.svelte.ts';
-import { PLAYING } from '../playing/parts.ts';
+import { LINK_MAKER } from '../work/links/parts.ts';
+import { Late } from '../ui/loading/late.svelte.ts';
+import { PLAYING } from '../course/autoplay/parts.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 import { commandsIn } from './code-block.ts';
 import { machineNamed } from './machine-names.ts';
 import { keepAwake } from './seen.svelte.ts';
 import { VERSION, type Answer, type Call, type Connect, type Hello, type News, type Resize } from './protocol.ts';
 
-const DRILLING = new Late(() => import('../drill/drilling.svelte.ts'));
+const DRILLING = new Late(() => import('../tools/drill/drilling.svelte.ts'));
 
 /** Tells the page around the frame what happens, and does what it asks for (protocol.ts). */
 export function talkToHost(app: EmbedState, ready: Promise<void>): void {

@@ -1,4 +1,4 @@
-import { lessonFrom } from '../routing/elsewhere.ts';
+import { lessonFrom } from '../page/routing/elsewhere.ts';
 import { readCluster } from './cluster.ts';
 
 const VIEWS = ['both', 'diagram', 'terminal', 'lesson'] as const;

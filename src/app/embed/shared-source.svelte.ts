@@ -1,8 +1,8 @@
 import { SvelteSet } from 'svelte/reactivity';
 import type { SeenEvent } from '../../core/view/cluster.ts';
-import { callOf, passOn, type Source, type SourceListener } from '../source/source.ts';
-import type { CallName, MachineInfo, ToWorker } from '../worker/protocol.ts';
-import { takeWorker } from '../source/spare.ts';
+import { callOf, passOn, type Source, type SourceListener } from '../simulation/worker-client/source.ts';
+import type { CallName, MachineInfo, ToWorker } from '../simulation/worker/protocol.ts';
+import { takeWorker } from '../simulation/worker-client/spare.ts';
 
 /**
  * Lets several frames of one page show the same cluster. The first one runs it and tells the others everything that comes from

@@ -1,8 +1,8 @@
 import { mount } from 'svelte';
-import { keepFocus } from '../browser/keep-focus.ts';
-import { noteWhatIsMissing } from '../offline/missing.ts';
+import { keepFocus } from '../ui/dom/keep-focus.ts';
+import { noteWhatIsMissing } from '../page/offline/missing.ts';
 import { exposePageApi } from '../api/page-api.ts';
-import Stopped from '../page/Stopped.svelte';
+import Stopped from '../page/frame/Stopped.svelte';
 import { asked } from './asked.ts';
 import { EmbedState } from './embed-state.svelte.ts';
 import Embed from './Embed.svelte';

@@ -43,7 +43,7 @@ await build({
 writeFileSync('lib/swarmlab.d.ts', declarations());
 writeFileSync('lib/editions.br', packed(editionFiles()));
 writeFileSync('lib/simulation.txt', simulationName());
-cpSync('src/app/styles/first-step.css', 'lib/first-step.css');
+cpSync('src/app/ui/styles/first-step.css', 'lib/first-step.css');
 
 // $SWARMLAB_DIST names a page that has just been built.
 const dist = process.env['SWARMLAB_DIST'] ?? 'dist';

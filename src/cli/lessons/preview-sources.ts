@@ -10,7 +10,7 @@ export async function servePreview(folder: string, port: number): Promise<Previe
 		configFile: false,
 		plugins: [lessons(folder), ...(config.plugins ?? []).filter((plugin) => !isLessons(plugin))],
 		// Without this, Vite finds the worker's own imports late and reloads the page.
-		optimizeDeps: { entries: ['index.html', 'app/worker/worker.ts'] },
+		optimizeDeps: { entries: ['index.html', 'app/simulation/worker/worker.ts'] },
 		server: { ...config.server, port },
 		clearScreen: false
 	});

@@ -4,7 +4,7 @@ import type { FileChange, FilePart } from './files/change.ts';
 import type { Block, Check, Choice, FigureRow, LessonCommand } from './lesson-types.ts';
 import { readQuiz, type Quiz } from './quiz.ts';
 
-/** What there is in a step, by type. Each has a row in `BLOCKS` below, and one in app/lesson/blocks.ts for its look. */
+/** What there is in a step, by type. Each has a row in `BLOCKS` below, and one in app/course/lesson/blocks.ts for its look. */
 export interface Blocks {
 	html: { html: string };
 	command: { command: LessonCommand; /** line in the Markdown file */ line: number };

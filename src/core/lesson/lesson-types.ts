@@ -12,7 +12,7 @@ import type { Order } from '../world/outside/visitors-order.ts';
 
 /**
  * The diagrams in the order of their tabs, each with the key that shows it. 4 is kept for messages. Swarm mode and standalone Swarm have different
- * ones. The rest of a diagram is a row in app/diagrams/diagram-table.ts.
+ * ones. The rest of a diagram is a row in app/cluster/diagrams/diagram-table.ts.
  */
 const SWARM_MODE = {
 	replicas: '1',

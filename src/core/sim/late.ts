@@ -3,7 +3,7 @@ import type { Process } from './process.ts';
 
 /**
  * A part of the simulation's code that the page loads after the rest, because the first commands don't need it. It's the same
- * for all worlds. Node has every part from the start (world/whole-world.ts); the page loads them in app/worker/parts.ts.
+ * for all worlds. Node has every part from the start (world/whole-world.ts); the page loads them in app/simulation/worker/parts.ts.
  */
 export class Late<Part extends object = object> {
 	private part: Part | undefined;

@@ -1,6 +1,6 @@
 <!-- @component A stand-in diagram: one box for each machine, to open menus at. -->
 <script lang="ts">
-	import type { DiagramProps } from '../../../src/app/diagrams/diagram.ts';
+	import type { DiagramProps } from '../../../src/app/cluster/diagrams/diagram.ts';
 
 	let { machines, form, onmenu }: DiagramProps = $props();
 </script>

@@ -3,8 +3,8 @@ import { ClusterView } from '../../../src/core/view/cluster.ts';
 import { Files } from '../../../src/core/sim/files.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
-import type { MachineInfo, RunResult } from '../../../src/app/worker/protocol.ts';
-import type { WorldFace } from '../../../src/app/worker/world-face.ts';
+import type { MachineInfo, RunResult } from '../../../src/app/simulation/worker/protocol.ts';
+import type { WorldFace } from '../../../src/app/simulation/worker/world-face.ts';
 
 /**
  * A world just deep enough to hold the page against: lines are echoed, commands take 300 ms, machines form a swarm, a fault

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { headlineAt } from '../../../src/app/session/headline.ts';
-import { Collapse } from '../../../src/app/worker/collapse.ts';
+import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
+import { Collapse } from '../../../src/app/simulation/worker/collapse.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { explain } from '../../../src/core/view/explain.ts';

@@ -1,6 +1,6 @@
 // Explanations that were wrong or missing when people played the lessons, each in a small world of its own.
 import { expect, test } from 'vitest';
-import { isTelling } from '../../../src/app/explanation/explained.ts';
+import { isTelling } from '../../../src/app/cluster/explanation/explained.ts';
 import { classicShape } from '../../../src/core/world/cluster-shape.ts';
 import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import { Story } from './story.ts';

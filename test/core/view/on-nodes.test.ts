@@ -1,6 +1,6 @@
 // What Replicas and Raft show of a machine besides its running tasks. Each in a small world of its own.
 import { expect, test } from 'vitest';
-import { headlineAt } from '../../../src/app/session/headline.ts';
+import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { explain } from '../../../src/core/view/explain.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Collapse } from '../../../src/app/worker/collapse.ts';
+import { Collapse } from '../../../src/app/simulation/worker/collapse.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';

@@ -1,6 +1,6 @@
 // The page loads parts of the simulation when they're needed. A run mustn't show that they came late.
 import { expect, test, vi } from 'vitest';
-import { partsOf } from '../../../src/app/worker/parts.ts';
+import { partsOf } from '../../../src/app/simulation/worker/parts.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { WorldMachines } from '../../../src/core/lesson/world-machines.ts';
 import { Late } from '../../../src/core/sim/late.ts';

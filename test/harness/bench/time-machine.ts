@@ -1,9 +1,9 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { Driver } from '../../../src/app/worker/driver.ts';
-import { makersOf } from '../../../src/app/worker/makers.ts';
-import { packSession } from '../../../src/app/links/link-data.ts';
-import { writeLink } from '../../../src/app/links/link.ts';
+import { Driver } from '../../../src/app/simulation/worker/driver.ts';
+import { makersOf } from '../../../src/app/simulation/worker/makers.ts';
+import { packSession } from '../../../src/app/work/links/link-data.ts';
+import { writeLink } from '../../../src/app/work/links/link.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { createRng } from '../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';

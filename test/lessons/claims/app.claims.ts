@@ -1,7 +1,7 @@
 // What App says about services, their belongings, links, failures and counts.
 import { vi } from 'vitest';
-import { arrange } from '../../../src/app/diagrams/app/arrange.ts';
-import { overlap } from '../../../src/app/diagrams/layout/boxes.ts';
+import { arrange } from '../../../src/app/cluster/diagrams/app/arrange.ts';
+import { overlap } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { Manager } from '../../../src/core/swarm/manager/manager.ts';
 import type { Service } from '../../../src/core/swarm/objects.ts';
 import type { VisitFailure } from '../../../src/core/trace-events.ts';

@@ -1,8 +1,8 @@
 <!-- @component For the teacher of a live class: offers a step on every screen. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import Icon from '../../icons/Icon.svelte';
-	import { useSettings } from '../../settings/settings.svelte.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { classWords } from '../words.ts';
 	import type { Step } from '../../../classroom/live-protocol.ts';
 	import { teaching } from './teaching.svelte.ts';

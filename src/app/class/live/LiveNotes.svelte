@@ -1,13 +1,13 @@
 <!-- @component Keeps the page in touch with its live class, and has the notes about that below the top bar. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { COURSE_TITLES, headOf } from '../../course/site-index.ts';
-	import Icon from '../../icons/Icon.svelte';
+	import { COURSE_TITLES, headOf } from '../../course/catalog/site-index.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
 	import { readPlan } from '../../../classroom/class-plan.ts';
-	import { currentLearner } from '../../progress/learner.ts';
-	import type { Route } from '../../routing/route.ts';
-	import { useApp } from '../../state/app-state.svelte.ts';
-	import { storage } from '../../storage/storage.ts';
+	import { currentLearner } from '../../work/progress/learner.ts';
+	import type { Route } from '../../page/routing/route.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { storage } from '../../work/storage/storage.ts';
 	import { classWords } from '../words.ts';
 	import { Attending } from './attending.svelte.ts';
 	import { preload } from './preload.ts';

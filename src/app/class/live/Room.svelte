@@ -1,9 +1,9 @@
 <!-- @component A live class on the teacher's page: who's at which step right now, and who's stuck. -->
 <script lang="ts">
 	import { untrack, type Snippet } from 'svelte';
-	import { headOf, type CourseEntry } from '../../course/site-index.ts';
-	import Icon from '../../icons/Icon.svelte';
-	import { useSettings } from '../../settings/settings.svelte.ts';
+	import { headOf, type CourseEntry } from '../../course/catalog/site-index.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { useWords } from '../words.ts';
 	import Bring from './Bring.svelte';
 	import type { Seat } from '../../../classroom/live-protocol.ts';

@@ -1,6 +1,6 @@
 import { readPlan } from '../../../classroom/class-plan.ts';
-import type { AppState } from '../../state/app-state.svelte.ts';
-import { keep, kept, storage } from '../../storage/storage.ts';
+import type { AppState } from '../../page/state/app-state.svelte.ts';
+import { keep, kept, storage } from '../../work/storage/storage.ts';
 import { joinedClass } from './joined.ts';
 import { LearnerLine, type Trouble } from './line.ts';
 import { liveClass } from './parts.ts';

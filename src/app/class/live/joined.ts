@@ -1,4 +1,4 @@
-import type { Learner } from '../../progress/learner.ts';
+import type { Learner } from '../../work/progress/learner.ts';
 import { liveClass } from './parts.ts';
 
 /** undefined unless the learner has joined the live class that serves this page. */

@@ -1,7 +1,7 @@
 import { keyOf } from '../../../core/grading/assignment.ts';
 import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
-import { stepIdsOf } from '../../course/step-ids.ts';
-import { storage } from '../../storage/storage.ts';
+import { stepIdsOf } from '../../course/catalog/step-ids.ts';
+import { storage } from '../../work/storage/storage.ts';
 import { readReportFile, ReportError, type Report } from '../../../classroom/uploads/report.ts';
 import { TeacherLine, type Trouble } from './line.ts';
 import { liveClass } from './parts.ts';

@@ -1,4 +1,4 @@
-/** How a preview looks, without spaces that nobody needs. The colours are those of styles/tokens.css. */
+/** How a preview looks, without spaces that nobody needs. The colours are those of ui/styles/tokens.css. */
 export const STYLES = [
 	':host{display:block;height:520px}',
 	':host([hidden]){display:none}',

@@ -1,0 +1,58 @@
+<!-- @component The App diagram in the form for its size: a map, a list, or what would fill it. Takes an `AppViewModel`. -->
+<script lang="ts">
+	import { sort } from 'd3';
+	import { appNotes, appSentence } from '../../../../core/view/app-twin.ts';
+	import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import Empty from '../frame/Empty.svelte';
+	import SmallList from '../frame/SmallList.svelte';
+	import AppMap from './AppMap.svelte';
+
+	let { view, size, speed, playing, language, onfocus }: DrawnProps<AppViewModel> = $props();
+	let words = $derived(WORDS[language]);
+	let notes = $derived(appNotes(view, language));
+	let sentence = $derived(appSentence(view, notes, language));
+	let inside = $derived(view.boxes.filter(({ kind }) => kind !== 'outside'));
+	let peek = $derived(size === 'peek');
+
+	const failureAt = ({ key }: AppBox) =>
+		view.links.find(({ from, to, isFailing }) => isFailing && (to || from) === key)?.failure;
+</script>
+
+{#if inside.length === 0 && (peek || notes.length === 0)}
+	{#if view.inSwarm}
+		<Empty {...words.app.empty} command="docker stack deploy" {peek} />
+	{:else}
+		<Empty {...words.networks.noSwarm} command="docker swarm init" {peek} />
+	{/if}
+{:else if peek}
+	<SmallList
+		items={sort(inside, (box) => !failureAt(box))}
+		itemHeight={inside.some(failureAt) ? 38 : 22}
+		label={sentence}
+	>
+		{#snippet item(box)}
+			{@const failure = failureAt(box)}
+			<strong>{box.name}</strong>
+			{#if failure}
+				<span class="failure">{words.app.reason(failure)}</span>
+			{:else if box.kind === 'service'}
+				<span>{box.running}/{box.wanted}</span>
+			{/if}
+		{/snippet}
+	</SmallList>
+{:else}
+	{#key size}<AppMap {view} {notes} {sentence} {size} {speed} {playing} {language} {onfocus} />{/key}
+{/if}
+
+<style>
+	strong {
+		font-family: var(--mono);
+		font-weight: 600;
+	}
+
+	.failure {
+		color: var(--bad-ink);
+	}
+</style>

@@ -1,0 +1,103 @@
+<!-- @component A link: dotted until a request has taken it, and with a cross while requests are failing there. Takes an `AppLink`. -->
+<script lang="ts">
+	import { symbol, symbolTimes } from 'd3';
+	import { calledIn } from '../../../../core/view/app-twin.ts';
+	import type { AppLink, AppViewModel } from '../../../../core/view/app.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { Language } from '../../../../languages/table.ts';
+	import { translate } from '../motion.ts';
+	import type { LinkLabel } from './labels.ts';
+	import type { Way } from './places.ts';
+
+	interface Props {
+		link: AppLink;
+		view: AppViewModel;
+		way: Way;
+		labels: readonly LinkLabel[];
+		language: Language;
+	}
+
+	let { link, view, way, labels, language }: Props = $props();
+	const CROSS = symbol(symbolTimes, 70)();
+	let all = $derived(link.passed + link.failed);
+	let name = $derived.by(() => {
+		const { app, comma } = WORDS[language];
+		return [
+			app.link(calledIn(view, link.from, language), calledIn(view, link.to, language)),
+			...link.names,
+			all > 0 ? app.requests(all) : app.basis[link.basis],
+			...(link.isFailing && link.failure ? [app.failed(link.failure.count, all), app.reason(link.failure)] : [])
+		].join(comma);
+	});
+</script>
+
+<g class:failing={link.isFailing} data-link={link.key}>
+	<path class:idle={all === 0} d={way.d} />
+	<g
+		transform="{translate(way.end)} scale({way.heading} 1)"
+		data-mark="link {link.key}"
+		data-seq={link.failure?.seq}
+		role="img"
+		aria-label={name}
+	>
+		<title>{name}</title>
+		{#if link.isFailing}
+			<circle class="gap" cx="-8" r="7.5" />
+			<path class="cross" d={CROSS} transform="translate(-8)" />
+		{:else}
+			<path d="M-6-3.5l5 3.5-5 3.5" />
+		{/if}
+		<circle class="ring" cx="-8" r="10" />
+	</g>
+	{#each labels as { text, look, x, y }, i (i)}<text class={look} {x} {y} aria-hidden="true">{text}</text>{/each}
+</g>
+
+<style>
+	path {
+		fill: none;
+		stroke: var(--ink-3);
+		stroke-width: 1.6;
+		stroke-linejoin: round;
+	}
+
+	.idle {
+		stroke-dasharray: 2 4;
+	}
+
+	.failing path {
+		stroke: var(--bad);
+	}
+
+	.gap {
+		fill: var(--bad-soft);
+	}
+
+	.failing .cross {
+		stroke: var(--bad-ink);
+		stroke-width: 2.4;
+		stroke-linecap: round;
+	}
+
+	text {
+		fill: var(--ink-2);
+		stroke: var(--paper);
+		stroke-width: 3;
+		stroke-linejoin: round;
+		paint-order: stroke;
+		font: 400 11px/1 var(--sans);
+		text-anchor: middle;
+	}
+
+	.name {
+		fill: var(--ink);
+		font-family: var(--mono);
+	}
+
+	.reason {
+		font-weight: 600;
+	}
+
+	.failing :is(.reason, .count) {
+		fill: var(--bad-ink);
+	}
+</style>

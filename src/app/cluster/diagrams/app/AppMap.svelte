@@ -1,0 +1,126 @@
+<!-- @component
+Visitors, ports, proxies and services in the order of a request, inside their stacks. Below them, a few sentences say what's failing
+and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
+-->
+<script lang="ts">
+	import { max } from 'd3';
+	import { untrack } from 'svelte';
+	import { SvelteMap } from 'svelte/reactivity';
+	import { withFolded } from '../../../../core/view/app-folding.ts';
+	import type { AppNote } from '../../../../core/view/app-twin.ts';
+	import type { AppViewModel } from '../../../../core/view/app.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import { Stage } from '../frame/stage.svelte.ts';
+	import { translate } from '../motion.ts';
+	import AppCard from './AppCard.svelte';
+	import AppDots from './AppDots.svelte';
+	import AppLine from './AppLine.svelte';
+	import AppStack from './AppStack.svelte';
+	import { arrange, structureOf } from './arrange.ts';
+	import { captionOf, linkLabels } from './labels.ts';
+
+	interface Props extends Omit<DrawnProps<AppViewModel>, 'now' | 'onmenu'> {
+		notes: readonly AppNote[];
+		sentence: string;
+	}
+
+	let { view, notes, sentence, size, speed, playing, language, onfocus }: Props = $props();
+	const NOTE = { line: 16, margin: 14 };
+	const room = sizeOfWhole(
+		untrack(() => size),
+		960,
+		420
+	);
+	const stage = new Stage();
+	const chosen = new SvelteMap<string, boolean>();
+
+	let words = $derived(WORDS[language]);
+	let isPhone = $derived(size === 'phone' || room.width < 480);
+	let noteLines = $derived(room.width < 700 ? 3 : 2);
+	let mapHeight = $derived(room.height - noteLines * NOTE.line - 10);
+	// A link to nobody is only drawn while it's failing.
+	let whole = $derived({ ...view, links: view.links.filter(({ to, isFailing }) => to !== '' || isFailing) });
+	let structure = $derived(structureOf(whole));
+	let places = $derived.by(() => {
+		void structure;
+		return arrange(
+			untrack(() => whole),
+			{ width: room.width, height: mapHeight, isPhone },
+			chosen,
+			words
+		);
+	});
+	let shown = $derived(withFolded(whole, places.folded));
+	let labels = $derived(linkLabels(shown.links, places, words));
+	let bottom = $derived(Math.max(places.height, max([...labels.values()].flat(), ({ y }) => y + 3) ?? 0));
+	let caption = $derived(captionOf(notes, room.width - 2 * NOTE.margin, isPhone ? 5 : noteLines, words));
+	/** In a picture that scrolls, the caption comes first. It keeps its room, so that the boxes stay where they are. */
+	let above = $derived(places.height > room.height ? Math.max(2, caption.length) * NOTE.line + 4 : 0);
+	let height = $derived(bottom + (above || caption.length * NOTE.line + 2) + 7);
+</script>
+
+<div class="app" use:room.observe use:stage.observe>
+	<Drawing name={words.app.name} {sentence} width={Math.max(room.width, places.width)} {height} peek={false} {onfocus}>
+		<g transform={translate({ x: 0, y: above })}>
+			{#each places.stacks as { name, x, y, width, height } (name)}
+				<rect class="stack" {x} {y} {width} {height} rx="9" />
+			{/each}
+			{#each shown.links as link (link.key)}
+				<AppLine {link} view={shown} way={places.ways.get(link.key)!} labels={labels.get(link.key)!} {language} />
+			{/each}
+			{#if playing && stage.moves(speed)}
+				{#key places}<AppDots {view} {places} />{/key}
+			{/if}
+			{#each shown.boxes as box (box.key)}
+				<AppCard {box} view={shown} place={places.boxes.get(box.key)!} {language} />
+			{/each}
+			{#each view.stacks.toSorted() as name (name)}
+				<AppStack {name} {places} {words} ontoggle={(isOpen) => chosen.set(name, isOpen)} />
+			{/each}
+		</g>
+		{#each caption as { text, isFailure }, i (i)}
+			<text class="note" class:failure={isFailure} x={NOTE.margin} y={(above ? 0 : bottom) + (i + 1) * NOTE.line + 1}
+				>{text}</text
+			>
+		{/each}
+	</Drawing>
+</div>
+
+<style>
+	.app > :global(svg) {
+		display: block;
+		max-width: none;
+	}
+
+	.stack {
+		fill: var(--sunk);
+		stroke: var(--line);
+	}
+
+	.note {
+		fill: var(--ink-2);
+		font: 500 12px/1 var(--sans);
+	}
+
+	.failure {
+		fill: var(--bad-ink);
+	}
+
+	.app :global([data-mark]) {
+		outline: none;
+	}
+
+	.app :global(.ring) {
+		display: none;
+		fill: none;
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+
+	.app :global([data-mark]:focus-visible > .ring) {
+		display: inline;
+	}
+</style>

@@ -1,0 +1,20 @@
+<!-- @component The application, as the page shows it: large, small or as text, from the facts of the cluster. -->
+<script lang="ts">
+	import { appTwin } from '../../../../core/view/app-twin.ts';
+	import { appView } from '../../../../core/view/app.ts';
+	import type { DiagramProps } from '../diagram.ts';
+	import Shown from '../frame/Shown.svelte';
+	import AppDiagram from './AppDiagram.svelte';
+
+	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
+	let view = $derived.by(() => {
+		void version;
+		return appView(cluster);
+	});
+</script>
+
+<Shown {form} {narrow} {onpick} twin={() => appTwin(view, language)}>
+	{#snippet drawn(size)}
+		<AppDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
+	{/snippet}
+</Shown>

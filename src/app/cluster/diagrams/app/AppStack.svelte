@@ -1,0 +1,79 @@
+<!-- @component The button that folds a stack or opens it: the title of its outline, or its whole box. It keeps the focus in between. -->
+<script lang="ts">
+	import type { Words } from '../../../../languages/en/cluster.ts';
+	import { translate } from '../motion.ts';
+	import { titleWidth } from './arrange.ts';
+	import { STACK, type Places } from './places.ts';
+
+	interface Props {
+		name: string;
+		places: Places;
+		words: Words;
+		ontoggle: (isOpen: boolean) => void;
+	}
+
+	let { name, places, words, ontoggle }: Props = $props();
+	let outline = $derived(places.stacks.find((stack) => stack.name === name));
+	let area = $derived(
+		outline
+			? { ...outline, width: titleWidth(name, words) + 2 * STACK.side, height: STACK.top }
+			: places.boxes.get(`stack ${name}`)!
+	);
+
+	function onkeydown(event: KeyboardEvent): void {
+		if (event.key !== 'Enter' && event.key !== ' ') return;
+		event.preventDefault();
+		event.stopPropagation();
+		ontoggle(!outline);
+	}
+</script>
+
+<g
+	transform={translate(area)}
+	data-mark="stack {name}"
+	role="button"
+	tabindex="-1"
+	aria-label="{words.app.stack} {name}"
+	aria-expanded={outline !== undefined}
+	onclick={() => ontoggle(!outline)}
+	{onkeydown}
+>
+	<rect class="area" width={area.width} height={area.height} />
+	{#if outline}
+		<text x={STACK.side + 2} y="14">{words.app.stack} <tspan>{name}</tspan></text>
+	{:else}
+		<path d="M{area.width - 12} 9l4 4-4 4" />
+	{/if}
+	<rect class="ring" x="-2" y="-2" width={area.width + 4} height={area.height + 4} rx="7" />
+</g>
+
+<style>
+	g {
+		cursor: pointer;
+	}
+
+	.area {
+		fill: none;
+		pointer-events: all;
+	}
+
+	text {
+		fill: var(--ink-2);
+		font: 500 11px/1 var(--sans);
+	}
+
+	g:hover text {
+		text-decoration: underline;
+	}
+
+	tspan {
+		fill: var(--ink);
+		font: 600 11.5px/1 var(--mono);
+	}
+
+	path {
+		fill: none;
+		stroke: var(--ink);
+		stroke-width: 1.5;
+	}
+</style>

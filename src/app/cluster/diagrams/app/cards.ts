@@ -1,0 +1,92 @@
+import { max } from 'd3';
+import type { AppBox, Belonging } from '../../../../core/view/app.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import type { Extent } from '../layout/boxes.ts';
+import { textWidth, wrap, wrapName } from '../layout/text.ts';
+
+/** How much a box says, from the most to the least. Each leaves out what the one before is named after. */
+export type Detail = 'image' | 'networks' | 'belongings' | 'name';
+
+/** What's written in a box, and where. */
+export interface Card extends Extent {
+	lines: { text: string; x: number; y: number; look: 'name' | 'image' | 'belonging' | 'facts' }[];
+	networks: { name: string; lines: string[]; x: number; y: number; width: number; height: number }[];
+	icons: { of: Belonging; y: number }[];
+	/** The tab with its published ports. */
+	tab: Extent & { lines: string[] };
+}
+
+export const PAD = 8;
+export const LINE = 14;
+export const CELL_PITCH = 13;
+/** With more tasks, a box has their number. */
+export const MOST_CELLS = 5;
+const ICON = 20;
+const MOST_BELONGINGS = 5;
+const MOST_PORTS = 3;
+
+export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words): Card {
+	const card: Card = { width: 0, height: 5, lines: [], networks: [], icons: [], tab: tabOf(box) };
+	if (box.kind === 'outside') return { ...card, width: 68, height: 30 };
+	const inner = widest - 2 * PAD;
+	const write = (texts: string[], look: Card['lines'][number]['look'], of?: Belonging): void => {
+		for (const text of texts) {
+			const x = PAD + (of ? ICON : 0);
+			const width = textWidth(text, look === 'name' ? 12.5 : 11, look === 'facts' ? 'sans' : 'mono');
+			card.height += look === 'name' ? LINE + 2 : LINE;
+			card.lines.push({ text, x, y: card.height - 3.5, look });
+			card.width = Math.max(card.width, x + width + PAD);
+		}
+	};
+
+	const tasks = tasksWidth(box);
+	write(wrapName(box.short, Math.max(inner - tasks, 84), 12.5), 'name');
+	card.width += tasks;
+	if (detail !== 'name' && box.kind === 'stack') write([words.app.folded(box.members)], 'facts');
+	if (box.kind === 'container') write(wrap(words.app.container(box.machine), inner, 11), 'facts');
+	if (detail === 'image' && box.image) write(wrapName(box.image.replace(/.*\//, ''), inner, 11), 'image');
+	if (detail === 'image' || detail === 'networks') addNetworks(card, box.networks, inner);
+	if (detail !== 'name') {
+		for (const one of box.belongings.slice(0, MOST_BELONGINGS)) {
+			card.height += 2;
+			card.icons.push({ of: one, y: card.height + LINE / 2 });
+			const name = one.volume?.kind === 'anonymous' ? words.volumes.anonymous : one.name;
+			write(wrapName(name, inner - ICON, 11), 'belonging', one);
+			if (one.volume)
+				write(wrap(words.app.stored(one.machines, words.volumes.facts(one.volume)), inner - ICON, 11), 'facts', one);
+		}
+		const more = box.belongings.length - MOST_BELONGINGS;
+		if (more > 0) write([words.volumes.more(more)], 'facts');
+	}
+	return { ...card, width: Math.ceil(card.width), height: Math.max(card.height + 5, card.tab.height + 4) };
+}
+
+/** There's room for one more task, which an update may start first. */
+function tasksWidth({ kind, wanted }: AppBox): number {
+	if (kind === 'container') return 0;
+	if (kind === 'stack') return 22 + textWidth(`${wanted}/${wanted}`, 11, 'mono');
+	return 4 + Math.min(MOST_CELLS, Math.max(1, wanted) + 1) * CELL_PITCH;
+}
+
+function addNetworks(card: Card, names: readonly string[], inner: number): void {
+	for (const name of names) {
+		const lines = wrapName(name, inner - 10, 11);
+		const width = widthOf(lines) + 10;
+		const last = card.networks.at(-1);
+		const isBeside = last && last.x + last.width + 3 + width <= PAD + inner;
+		const { x, y } = isBeside ? { x: last.x + last.width + 3, y: last.y } : { x: PAD, y: card.height + 2 };
+		const height = lines.length * LINE + 2;
+		card.networks.push({ name, lines, x, y, width, height });
+		card.width = Math.max(card.width, x + width + PAD);
+		card.height = Math.max(card.height, y + height);
+	}
+}
+
+function tabOf({ ports }: AppBox): Card['tab'] {
+	if (ports.length === 0) return { lines: [], width: 0, height: 0 };
+	const shown = MOST_PORTS - 1;
+	const lines = ports.length > MOST_PORTS ? [...ports.slice(0, shown), `+${ports.length - shown}`] : ports;
+	return { lines, width: widthOf(lines) + 10, height: lines.length * LINE + 5 };
+}
+
+const widthOf = (lines: readonly string[]): number => max(lines, (line) => textWidth(line, 11, 'mono')) ?? 0;

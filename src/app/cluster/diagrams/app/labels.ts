@@ -1,0 +1,103 @@
+import { max, sort } from 'd3';
+import type { AppNote } from '../../../../core/view/app-twin.ts';
+import type { AppLink } from '../../../../core/view/app.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import { boxAround, takeSpot, type Box } from '../layout/boxes.ts';
+import { textWidth, wrap, wrapName } from '../layout/text.ts';
+import { titleWidth } from './arrange.ts';
+import { STACK, type Places, type Way } from './places.ts';
+
+/** A line of text beside a link, by its middle. */
+export interface LinkLabel {
+	text: string;
+	look: 'name' | 'reason' | 'count';
+	x: number;
+	y: number;
+}
+
+type Line = Pick<LinkLabel, 'text' | 'look'>;
+const LINE = 13;
+const MOST_NAMES = 2;
+/** How far a label may move away from its line. */
+const SHIFTS = [0, 5, 12];
+
+/** Names above their links, and failures or counts below. Failures choose first; what finds no room is left out. */
+export function linkLabels(links: readonly AppLink[], places: Places, words: Words): Map<string, LinkLabel[]> {
+	const labels = new Map(links.map(({ key }): [string, LinkLabel[]] => [key, []]));
+	const taken: Box[] = [
+		...[...places.boxes.values()].flatMap((box) => [
+			box,
+			boxAround({ x: box.x - box.card.tab.width / 2, y: box.y + box.tabY }, box.card.tab)
+		]),
+		...places.stacks.map(({ x, y, name }) => ({
+			x,
+			y,
+			width: STACK.side + titleWidth(name, words),
+			height: STACK.top
+		})),
+		...[...places.ways.values()].map(({ end, heading }) =>
+			boxAround({ x: end.x - heading * 14, y: end.y }, { width: 28, height: 2 })
+		)
+	];
+	const put = (link: AppLink, sides: number[], linesIn: (width: number) => Line[]): boolean => {
+		const way = places.ways.get(link.key)!;
+		const lines = linesIn(way.label.right - way.label.left - 8);
+		const extent = { width: max(lines, widthOf) ?? 0, height: lines.length * LINE };
+		const clear = extent.height / 2 + (link.isFailing ? 7 : 4);
+		const spots = sides
+			.flatMap((side) =>
+				SHIFTS.map((shift) => ({ x: middleOf(way, extent.width), y: way.label.y + side * (clear + shift) }))
+			)
+			.filter(({ y }) => y >= extent.height / 2);
+		const spot = lines.length > 0 && takeSpot(spots, extent, taken);
+		if (!spot) return false;
+		const top = spot.y - extent.height / 2;
+		labels.get(link.key)!.push(...lines.map((line, i) => ({ ...line, x: spot.x, y: top + i * LINE + 10 })));
+		return true;
+	};
+	const as = (look: Line['look'], texts: string[]): Line[] => texts.map((text) => ({ text, look }));
+	/** Words and counts that are too long for the room aren't broken. */
+	const wrapped = (look: Line['look'], text: string, width: number): Line[] =>
+		(look === 'count' ? [text] : (text.match(/\w+/g) ?? [])).some((word) => widthOf({ text: word, look }) > width)
+			? []
+			: as(look, look === 'name' ? wrapName(text, width, 11) : wrap(text, width, 11, 'sans', 600));
+
+	for (const link of links) {
+		const { failure, isFailing, failed, passed } = link;
+		if (!failure || !isFailing) continue;
+		const reason = (width: number): Line[] => wrapped('reason', words.app.reason(failure), width);
+		const count = words.app.failed(failure.count, failed + passed);
+		if (!put(link, [1], (width) => [...reason(width), ...wrapped('count', count, width)])) put(link, [1, -1], reason);
+	}
+	for (const link of sort(links, ({ isFailing }) => !isFailing)) {
+		const { names } = link;
+		const shown = names.length > MOST_NAMES ? [`${names[0]} +${names.length - 1}`] : names;
+		put(link, [-1, 1], (width) => shown.flatMap((name) => wrapped('name', name, width)));
+	}
+	for (const link of links) {
+		const all = link.passed + link.failed;
+		const sides = places.ways.get(link.key)!.isRising && link.names.length === 0 ? [-1, 1] : [1];
+		if (!link.isFailing && all > 0) put(link, sides, (width) => wrapped('count', words.app.requests(all), width));
+	}
+	return labels;
+}
+
+const widthOf = ({ text, look }: Line): number => textWidth(text, 11, look === 'name' ? 'mono' : 'sans', 600);
+
+/** Near the link's end, where it's level. */
+function middleOf({ label: { left, right }, end, heading }: Way, width: number): number {
+	const half = width / 2 + Math.min(11, (right - left - width) / 2);
+	return Math.max(left + half, Math.min(right - half, end.x - heading * 8));
+}
+
+/** Whole notes in about `most` lines. The text version has the others. */
+export function captionOf(notes: readonly AppNote[], width: number, most: number, words: Words): AppNote[] {
+	const linesOf = (some: readonly AppNote[]): AppNote[] =>
+		[true, false].flatMap((isFailure) => {
+			const texts = some.filter((note) => note.isFailure === isFailure).map(({ text }) => text);
+			return wrap(texts.join(words.space), width, 12).map((text) => ({ text, isFailure }));
+		});
+	let count = 1;
+	while (count < notes.length && linesOf(notes.slice(0, count + 1)).length <= most) count++;
+	return linesOf(notes.slice(0, count));
+}

@@ -1,0 +1,88 @@
+import { Graph, layout, type EdgeLabel, type GraphLabel, type NodeLabel } from '@dagrejs/dagre';
+import { group, least, sort } from 'd3';
+import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
+import type { Card } from './cards.ts';
+
+/** A column, and a height in it. */
+interface Stop {
+	column: number;
+	y: number;
+}
+
+export interface Ranks {
+	/** Their middles, by key. */
+	boxes: Map<string, Stop>;
+	/** Where a link crosses the columns between its ends. */
+	passes(from: string, to: string): Stop[];
+}
+
+type Pair = [from: string, to: string];
+/** Up to so many boxes, it's quick to try several alignments and take the lowest. */
+const FEW = 8;
+/** Most changes, such as another width, lead to the same graph. */
+const known = new Map<string, Ranks>();
+const CACHED = 40;
+
+/** Lets dagre arrange the boxes. It gets a new graph in sorted order, so the result doesn't depend on earlier moments. */
+export function ranksOf(view: AppViewModel, cards: ReadonlyMap<string, Card>, perRow: number): Ranks {
+	const linked = view.links.flatMap(({ from, to }): Pair[] => (to === '' ? [] : [[from, to]]));
+	const pairs = sort([...linked, ...neighbours(view.boxes, linked, perRow)], String);
+	const input = JSON.stringify([pairs, view.boxes.map(({ key, stack }) => [key, stack, cards.get(key)!.height])]);
+	if (known.size > CACHED) known.clear();
+	if (!known.has(input)) known.set(input, laidOut(view, cards, pairs));
+	return known.get(input)!;
+}
+
+function laidOut(view: AppViewModel, cards: ReadonlyMap<string, Card>, pairs: readonly Pair[]): Ranks {
+	const alignments = view.boxes.length > FEW ? [{}] : ([{}, { align: 'UL' }, { align: 'DR' }] as const);
+	const graphs = alignments.map((alignment) => {
+		const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ compound: true });
+		graph.setGraph({ rankdir: 'LR', nodesep: 8, edgesep: 13, ranksep: 20, ...alignment });
+		for (const { key, stack } of view.boxes) {
+			graph.setNode(key, { width: 100, height: cards.get(key)!.height });
+			if (stack !== '') graph.setNode(`stack ${stack}`, { width: 0, height: 0 }).setParent(key, `stack ${stack}`);
+		}
+		for (const [from, to] of pairs) graph.setEdge(from, to, {});
+		layout(graph, { useDynamic: false });
+		return graph;
+	});
+	const graph = least(graphs, (one) => one.graph().height! + (one.graph().align ? 12 : 0))!;
+	const columns = sort(new Set(view.boxes.map(({ key }) => graph.node(key).x!)));
+	// dagre tends to put the first name at the bottom.
+	const stopAt = ({ x = 0, y = 0 }: Pick<NodeLabel, 'x' | 'y'>): Stop => ({ column: columns.indexOf(x), y: -y });
+	return {
+		boxes: new Map(view.boxes.map(({ key }) => [key, stopAt(graph.node(key))])),
+		passes: (from, to) =>
+			(graph.edge(from, to).points ?? [])
+				.slice(1, -1)
+				.map(stopAt)
+				.filter(({ column }) => column >= 0)
+	};
+}
+
+/**
+ * Edges that aren't drawn, for boxes without links, which would all be in one column. Such a box goes behind one that could be
+ * using it, so it can usually stay there when the first request arrives. The others form rows.
+ */
+function neighbours(boxes: readonly AppBox[], linked: readonly Pair[], perRow: number): Pair[] {
+	const pairs: Pair[] = [];
+	const hasLink = new Set(linked.flat());
+	const senders = new Set(linked.map(([from]) => from));
+	const inside = boxes.filter(({ kind }) => kind !== 'outside');
+	for (const members of group(inside, ({ stack }) => stack).values()) {
+		let row: string[] = [];
+		for (const { key, networks } of members.filter((box) => !hasLink.has(box.key))) {
+			const user = members.findLast(
+				(box) => hasLink.has(box.key) && !senders.has(box.key) && box.networks.some((name) => networks.includes(name))
+			);
+			const before = user?.key ?? row.at(-1);
+			if (before) pairs.push([before, key]);
+			if (user) senders.add(user.key);
+			else row = row.length + 1 < perRow ? [...row, key] : [];
+		}
+	}
+	// The visitors have the first column to themselves.
+	const outside = boxes.find(({ kind }) => kind === 'outside');
+	const firsts = inside.filter(({ key }) => ![...linked, ...pairs].some(([, to]) => to === key));
+	return outside ? [...pairs, ...firsts.map(({ key }): Pair => [outside.key, key])] : pairs;
+}

@@ -1,0 +1,269 @@
+<!-- @component
+The standalone Swarm as its time drew it: client, Swarm, Docker nodes; requests fly from the left to the right and back. Nodes that no
+manager knows stand there dashed. Takes a `ClassicViewModel`.
+-->
+<script lang="ts">
+	import type { ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
+	import { classicTwin } from '../../../../core/view/classic-twin.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import FlightLine from './FlightLine.svelte';
+	import Machine from '../glyphs/Machine.svelte';
+	import { classicPlaces, legWays } from './classic-places.ts';
+	import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
+	import { appear, leave, outlineChange } from '../motion.ts';
+	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import { Stage } from '../frame/stage.svelte.ts';
+	import ClassicNode from './ClassicNode.svelte';
+
+	let {
+		view,
+		now: _now,
+		speed,
+		playing: _playing,
+		size,
+		language,
+		onfocus,
+		onmenu
+	}: DrawnProps<ClassicViewModel> = $props();
+	const uid = $props.id();
+	const stage = new Stage();
+	/** The line about the last request. Its room is kept free from the start. */
+	const LAST = 38;
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1040, 400);
+	let { width, height } = $derived(room);
+	let words = $derived(WORDS[language].classic);
+	let peek = $derived(size === 'peek');
+	let moves = $derived(stage.moves(speed));
+	let sentence = $derived(classicTwin(view, language).sentence);
+	let places = $derived(
+		classicPlaces(view, size, { width: Math.max(peek ? 120 : 300, width), height: peek ? height : height - LAST })
+	);
+	let noManagerWidth = $derived(size === 'phone' ? 128 : 180);
+	let noManagerLines = $derived(wrap(words.noManager.text, noManagerWidth - 8, 11.5));
+	const shortOf = (address: string): string => (size === 'phone' ? (address.split(':')[0] ?? address) : address);
+</script>
+
+<div class="classic {size}" use:room.observe use:stage.observe>
+	<Drawing name={words.name.classic} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
+		{#if !peek}
+			<text class="head" x={places.heads.client} y={places.headY}>{words.columns.client}</text>
+			<text class="head" x={places.heads.swarm} y={places.headY}>{words.columns.swarm}</text>
+			<text class="head" x={places.heads.nodes} y={places.headY}>{words.columns.nodes}</text>
+		{/if}
+		{#each view.clients as name (name)}
+			{@const box = places.clients.get(name)!}
+			<g
+				class="client"
+				data-mark={peek ? undefined : `client ${name}`}
+				data-machine={name}
+				role="graphics-symbol"
+				aria-label="{words.columns.client} {name}"
+			>
+				<rect class="body" x={box.x} y={box.y} width={box.width} height={box.height} rx={peek ? 11 : 6} />
+				{#if !peek}<text x={box.x + box.width / 2} y={box.y + box.height / 2 + 4.5}
+						>{firstThatFits([name], box.width - 6, 13, 'mono')}</text
+					>{/if}
+				<rect class="ring" x={box.x - 3.5} y={box.y - 3.5} width={box.width + 7} height={box.height + 7} rx="9" />
+			</g>
+		{/each}
+		{#each view.managers as manager (manager.address)}
+			{@const at = places.managers.get(manager.address)!}
+			{@const leads = manager.isRunning && manager.role === 'primary'}
+			{@const nameSize = [13, 11].find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * places.r - 4)}
+			<g
+				class="manager"
+				class:stopped={!manager.isRunning}
+				transform="translate({at.x} {at.y})"
+				data-mark={peek ? undefined : `manager ${manager.address}`}
+				data-machine={manager.machine}
+				data-seq={manager.seq}
+				data-role={words.role(manager)}
+				role="graphics-symbol"
+				aria-label={words.managerLabel(manager)}
+				use:appear={{ moves }}
+				out:leave={{ moves }}
+			>
+				<g use:outlineChange={{ key: `${manager.isRunning} ${manager.role}`, reduced: stage.reduced }}>
+					<Machine
+						mark={{ shape: 'manager', leader: leads, condition: manager.isRunning ? 'up' : 'down' }}
+						r={places.r}
+						ring
+					/>
+				</g>
+				{#if !peek}
+					{#if manager.isRunning}{#if nameSize}<text class="inside" class:leads y="-2" style:font-size="{nameSize}px"
+								>{manager.machine}</text
+							>{/if}
+						<text class="inside small" class:leads y="11">{words.role(manager)}</text>{/if}
+					<text class="under" y={places.r + 19}>{shortOf(manager.address)}</text>
+					<text class="under" y={places.r + 33}
+						>{manager.isRunning ? manager.strategy : `${manager.machine}${words.comma}${words.stopped}`}</text
+					>
+				{/if}
+			</g>
+		{:else}
+			{#if !peek}
+				<g class="none" transform="translate({places.heads.swarm} {places.height / 2 + 6})">
+					<rect
+						x={-noManagerWidth / 2}
+						y="-26"
+						width={noManagerWidth}
+						height={38 + 14 * noManagerLines.length}
+						rx="6"
+					/>
+					<text class="strong" y="-4">{words.noManager.title}</text>
+					{#each noManagerLines as line, i (i)}<text y={14 + 14 * i}>{line}</text>{/each}
+				</g>
+			{/if}
+		{/each}
+		{#each view.nodes as node (node.address)}
+			<ClassicNode {node} place={places.nodes.get(node.address)!} {size} {words} {moves} reduced={stage.reduced} />
+		{/each}
+		{#each view.flights as flight, order (flight.n)}
+			<FlightLine
+				ways={legWays(flight, places, view, order)}
+				number={flight.number}
+				failed={flight.status >= 400}
+				isPlain={order < view.flights.length - 1}
+				{moves}
+				reduced={stage.reduced}
+				{peek}
+				uid="{uid}-{flight.n}"
+				label="{flight.label}{words.comma}{words.request(flight)}"
+				marks={{ flight: flight.number, status: flight.status, seq: flight.n }}
+			/>
+		{/each}
+	</Drawing>
+	{#if !peek && view.last}
+		<p class="last page-sized" class:failed={view.last.status >= 400} data-request={view.last.number}>
+			<span class="count">{view.last.number}</span><code>{view.last.label}</code><span>{words.request(view.last)}</span>
+		</p>
+	{/if}
+</div>
+
+<style>
+	text {
+		fill: var(--ink-2);
+		font: 500 12px/1 var(--sans);
+		text-anchor: middle;
+	}
+
+	.head {
+		font-weight: 600;
+	}
+
+	.client,
+	.manager {
+		outline: none;
+		cursor: pointer;
+	}
+
+	.client .body {
+		fill: var(--panel);
+		stroke: var(--ink);
+		stroke-width: 1.5;
+	}
+
+	.client text {
+		fill: var(--ink);
+		font: 600 13px/1 var(--mono);
+	}
+
+	.inside {
+		fill: var(--ink);
+		font: 600 13px/1 var(--mono);
+	}
+
+	.inside.leads {
+		fill: var(--on-honey);
+	}
+
+	.inside.small {
+		font-weight: 500;
+		font-size: 11px;
+	}
+
+	.under {
+		font: 500 11.5px/1 var(--mono);
+		paint-order: stroke;
+		stroke: var(--paper);
+		stroke-width: 4px;
+	}
+
+	.none rect {
+		fill: var(--paper);
+		stroke: var(--ink-3);
+		stroke-dasharray: 4 3;
+	}
+
+	.none text {
+		font-size: 11.5px;
+	}
+
+	.strong {
+		font-weight: 600;
+	}
+
+	.ring {
+		display: none;
+		fill: none;
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+
+	.client:focus-visible > .ring {
+		display: inline;
+	}
+
+	.manager:focus-visible :global(.ring) {
+		display: inline;
+	}
+
+	.last {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.125rem 0.625rem;
+		min-height: 2.25rem;
+		padding: 0.375rem 1rem;
+		border-top: 1px solid var(--line);
+		background: var(--panel);
+		line-height: 1.4;
+	}
+
+	.last code {
+		font-size: 0.78125rem;
+		font-weight: 600;
+		overflow-wrap: anywhere;
+	}
+
+	.last span {
+		color: var(--ink-2);
+	}
+
+	.last .count {
+		display: inline-grid;
+		place-items: center;
+		min-width: 1.375rem;
+		height: 1.375rem;
+		padding: 0 0.25rem;
+		border-radius: 0.6875rem;
+		background: var(--req);
+		color: var(--on-req);
+		font-size: 0.75rem;
+		font-weight: 600;
+	}
+
+	.failed span {
+		color: var(--bad-ink);
+	}
+
+	.failed .count {
+		border: 1px solid var(--bad-ink);
+		background: var(--bad-soft);
+		color: var(--bad-ink);
+	}
+</style>

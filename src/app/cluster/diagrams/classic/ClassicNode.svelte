@@ -1,0 +1,165 @@
+<!-- @component A Docker node as a row: its machine, how Swarm sees it, its agent, its containers. Takes a `ClassicNode` and its place. -->
+<script lang="ts">
+	import type { ClassicNode } from '../../../../core/view/classic-diagram.ts';
+	import type { ClassicWords } from '../../../../core/view/words/classic.ts';
+	import type { DiagramSize } from '../diagram-props.ts';
+	import Machine from '../glyphs/Machine.svelte';
+	import type { NodeLook } from '../glyphs/node-look.ts';
+	import NodeSheet from '../glyphs/NodeSheet.svelte';
+	import TaskBox from '../glyphs/TaskBox.svelte';
+	import { BOX } from '../replicas/task-boxes.ts';
+	import type { Box } from '../layout/boxes.ts';
+	import { firstThatFits, textWidth } from '../layout/text.ts';
+	import { appear, leave, outlineChange } from '../motion.ts';
+
+	interface Props {
+		node: ClassicNode;
+		place: Box;
+		size: DiagramSize;
+		words: ClassicWords;
+		moves: boolean;
+		reduced: boolean;
+	}
+
+	const PLAIN = { isPlain: true, lost: '', health: '', order: 0, version: '', isNewVersion: true } as const;
+
+	let { node, place, size, words, moves, reduced }: Props = $props();
+	let peek = $derived(size === 'peek');
+	let look = $derived.by((): NodeLook => {
+		if (node.state === 'Unhealthy') return 'failed';
+		if (node.condition !== 'up') return 'far';
+		return node.state === 'unknown' || node.state === 'Pending' ? 'apart' : 'usual';
+	});
+	let shown = $derived(node.name || words.unnamed);
+	let nameWidth = $derived(textWidth(shown, 13, 'mono'));
+	/** The address has a line of its own. In a lower row, it's behind the name if there's room. */
+	let isHigh = $derived(place.height > 58);
+	let isAddressBeside = $derived(!isHigh && size === 'focus' && place.width >= 440);
+	/** Where the containers' bars begin. */
+	let head = $derived(
+		size === 'phone' ? place.width : Math.min(place.width, Math.max(124, nameWidth + (isAddressBeside ? 136 : 0)) + 44)
+	);
+	let bars = $derived.by(() => {
+		const room = place.width - head - 22;
+		const shown: { name: string; isRunning: boolean; x: number; width: number }[] = [];
+		if (size !== 'focus' || room < 30) return { shown, left: 0 };
+		let x = 0;
+		for (const { name, isRunning } of node.containers) {
+			const width = BOX.name + textWidth(name, BOX.namePx, 'mono') + BOX.end;
+			if (x + width > room - (shown.length + 1 < node.containers.length ? 30 : 0)) break;
+			shown.push({ name, isRunning, x, width });
+			x += width + 6;
+		}
+		return { shown, left: node.containers.length - shown.length };
+	});
+	let middle = $derived(place.y + place.height / 2);
+	let barsEnd = $derived(bars.shown.reduce((end, { x, width }) => Math.max(end, x + width + 6), 0));
+	/** On a phone, containers are only counted. */
+	let count = $derived(size === 'phone' && node.containers.length > 0 ? `${node.containers.length} ▪` : '');
+</script>
+
+<g
+	class="node {node.state}"
+	data-mark={peek ? undefined : `node ${node.address}`}
+	data-machine={node.machine || undefined}
+	data-seq={node.seq}
+	data-state={node.state}
+	role="graphics-symbol"
+	aria-label={words.nodeLabel(node)}
+	use:appear={{ moves }}
+	out:leave={{ moves }}
+	use:outlineChange={{ key: `${node.state} ${node.condition}`, reduced }}
+>
+	<NodeSheet {...place} rx={peek ? 3 : 6} {look} />
+	<g transform="translate({place.x + (peek ? 12 : 20)} {peek ? middle : place.y + 15})"
+		><Machine mark={{ shape: 'worker', leader: false, condition: node.condition }} r={peek ? 6 : 8} /></g
+	>
+	{#if peek}
+		<text class="peek-name" x={place.x + 24} y={middle + 4}>{firstThatFits([shown], place.width - 28, 11, 'mono')}</text
+		>
+	{:else}
+		<text class="name" x={place.x + 36} y={place.y + 19.5}>{firstThatFits([shown], head - 42, 13, 'mono')}</text>
+		<text class="state" x={place.x + 12} y={place.y + 37}
+			>{firstThatFits([words.nodeState(node), node.state], head - 16, 12)}</text
+		>
+		{#if isHigh}
+			<text class="address" x={place.x + 12} y={place.y + 53}
+				>{firstThatFits([node.address], head - 16, 11.5, 'mono')}</text
+			>
+		{:else if isAddressBeside}
+			<text class="address" x={place.x + 46 + nameWidth} y={place.y + 19.5}
+				>{firstThatFits([node.address], head - nameWidth - 50, 11.5, 'mono')}</text
+			>
+		{/if}
+		{#if node.hasAgent}
+			<!-- A flag: somebody registers this address. -->
+			<path class="agent" d="M{place.x + place.width - 18} {place.y + 16}v-10h8l-2.5 3 2.5 3h-8" />
+		{/if}
+		{#if count}
+			<text class="count" x={place.x + place.width - 22} y={place.y + 19.5}
+				>{firstThatFits([count], place.width - nameWidth - 62, 12)}</text
+			>
+		{/if}
+		{#each bars.shown as bar (bar.name)}
+			<g class="bar" transform="translate({place.x + head + bar.x} {middle - 13})">
+				<TaskBox
+					place={{
+						task: { ...PLAIN, state: bar.isRunning ? 'running' : 'shutdown' },
+						name: [bar.name],
+						width: bar.width,
+						height: BOX.height,
+						state: 'none'
+					}}
+					states={[]}
+					isNew={false}
+					patterns=""
+				/>
+			</g>
+		{/each}
+		{#if bars.left > 0}<text class="more" x={place.x + head + barsEnd} y={middle + 4}>{words.more(bars.left)}</text
+			>{/if}
+	{/if}
+</g>
+
+<style>
+	.node {
+		outline: none;
+		cursor: pointer;
+	}
+
+	text {
+		fill: var(--ink-2);
+		font: 500 12px/1 var(--sans);
+	}
+
+	.name {
+		fill: var(--ink);
+		font: 600 13px/1 var(--mono);
+	}
+
+	.Unhealthy .state {
+		fill: var(--bad-ink);
+		font-weight: 600;
+	}
+
+	.address {
+		font: 400 11.5px/1 var(--mono);
+	}
+
+	.peek-name {
+		fill: var(--ink);
+		font: 500 11px/1 var(--mono);
+	}
+
+	.agent {
+		fill: none;
+		stroke: var(--ink);
+		stroke-width: 1.4;
+		stroke-linejoin: round;
+		stroke-linecap: round;
+	}
+
+	.count {
+		text-anchor: end;
+	}
+</style>

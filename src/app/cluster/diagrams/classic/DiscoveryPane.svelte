@@ -1,0 +1,271 @@
+<!-- @component
+The places where addresses are kept: for each its keys with what is left of their lives, who writes into it, and which managers read it
+and how. Takes a `DiscoveryViewModel`.
+-->
+<script lang="ts">
+	import type { DiscoveryEntry, DiscoveryViewModel } from '../../../../core/view/classic-discovery.ts';
+	import { discoveryTwin } from '../../../../core/view/classic-twin.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { Language } from '../../../../languages/table.ts';
+	import type { DiagramSize } from '../diagram-props.ts';
+	import Empty from '../frame/Empty.svelte';
+	import { roving } from '../frame/roving.ts';
+	import SmallList from '../frame/SmallList.svelte';
+
+	interface Props {
+		view: DiscoveryViewModel;
+		size: DiagramSize;
+		language: Language;
+		onfocus: (seq: number | undefined) => void;
+	}
+
+	let { view, size, language, onfocus }: Props = $props();
+	let all = $derived(WORDS[language].classic);
+	let words = $derived(all.discovery);
+	let peek = $derived(size === 'peek');
+	let sentence = $derived(discoveryTwin(view, language).sentence);
+	const nameOf = (entry: DiscoveryEntry): string => entry.key || entry.value;
+</script>
+
+{#if view.places.length === 0}
+	<Empty title={words.empty.title} command={words.empty.command} text={words.empty.text} {peek} />
+{:else if peek}
+	<SmallList items={view.places} itemHeight={38} label={sentence}>
+		{#snippet item(place)}<strong>{words.place[place.kind]}</strong><span class="summary">{words.summary(place)}</span
+			>{/snippet}
+	</SmallList>
+{:else}
+	<div
+		class="discovery page-sized {size}"
+		role="group"
+		aria-label={all.name.discovery}
+		use:roving={{ onfocus, onmenu: () => {}, stop: true }}
+	>
+		<p class="sentence">{sentence}</p>
+		{#each view.places as place (place.key)}
+			<section aria-label="{words.place[place.kind]}{all.comma}{words.where(place)}" data-place={place.key}>
+				<h2>{words.place[place.kind]} <span>{words.where(place)}</span></h2>
+				<ul class="entries">
+					{#each place.entries as entry (`${entry.key} ${entry.value}`)}
+						<li
+							class:lock={entry.isLock}
+							data-mark="key {nameOf(entry)}"
+							data-key={nameOf(entry)}
+							data-seq={entry.seq}
+							tabindex="-1"
+							role="group"
+							aria-label="{nameOf(entry)}{all.comma}{entry.value}{all.comma}{entry.isLock
+								? words.lock + all.comma
+								: ''}{words.left(entry)}"
+						>
+							<code class="entry">{nameOf(entry)}</code>
+							{#if !nameOf(entry).endsWith(entry.value)}<code class="value">{entry.value}</code>{/if}
+							{#if entry.isLock}<span class="tag">{words.lock}</span>{/if}
+							<span class="life">
+								{#if entry.share !== undefined}<span class="bar" aria-hidden="true"
+										><span style:width="{Math.round(entry.share * 100)}%"></span></span
+									>{/if}
+								<span class="left">{words.left(entry)}</span>
+							</span>
+						</li>
+					{:else}
+						<li class="none">{words.noEntries}</li>
+					{/each}
+				</ul>
+				<div class="people">
+					<div>
+						<h3>{words.writers.caption}</h3>
+						{#each place.writers as writer (`${writer.machine} ${writer.address}`)}
+							<p data-mark="agent {writer.machine} {writer.address}" tabindex="-1" role="group">
+								<code>swarm join</code>
+								{writer.machine} → <code>{writer.address}</code>
+							</p>
+						{:else}<p class="none">–</p>{/each}
+					</div>
+					<div>
+						<h3>{words.readers.caption}</h3>
+						{#each place.readers as reader (reader.manager)}
+							<p data-mark="reader {reader.manager}" tabindex="-1" role="group">
+								<code>{reader.manager}</code>
+								{words.how(reader)}
+							</p>
+						{:else}<p class="none">{words.nobodyReads}</p>{/each}
+					</div>
+				</div>
+			</section>
+		{/each}
+	</div>
+{/if}
+
+<style>
+	.discovery {
+		display: grid;
+		gap: 0.5rem;
+		padding: 0.5rem 1rem 0.75rem;
+		container-type: inline-size;
+	}
+
+	.sentence {
+		line-height: 1.5;
+	}
+
+	section {
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
+	}
+
+	h2 {
+		padding: 0.25rem 0.75rem;
+		border-bottom: 1px solid var(--line);
+		font-size: 0.8125rem;
+		font-weight: 600;
+	}
+
+	h2 span {
+		margin-left: 0.375rem;
+		color: var(--ink-2);
+		font-weight: 500;
+	}
+
+	ul {
+		list-style: none;
+	}
+
+	.entries li {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.125rem 0.875rem;
+		min-height: 1.75rem;
+		padding: 0.125rem 0.75rem;
+	}
+
+	.entries li + li {
+		border-top: 1px solid var(--line);
+	}
+
+	code {
+		font-size: 0.78125rem;
+		overflow-wrap: anywhere;
+	}
+
+	.entry {
+		flex: 1 1 15rem;
+		font-weight: 600;
+	}
+
+	.value {
+		flex: 0 1 auto;
+		color: var(--ink-2);
+	}
+
+	.tag {
+		padding: 0 0.375rem;
+		border: 1px solid var(--outline);
+		border-radius: 3px;
+		background: var(--honey-soft);
+		font-size: 0.71875rem;
+	}
+
+	.life {
+		display: flex;
+		flex: 0 0 7rem;
+		align-items: center;
+		justify-content: flex-end;
+		gap: 0.5rem;
+	}
+
+	.bar {
+		flex: 1;
+		height: 0.5rem;
+		border: 1px solid var(--line-2);
+		border-radius: 3px;
+	}
+
+	.bar span {
+		display: block;
+		height: 100%;
+		border-radius: 2px 0 0 2px;
+		background: var(--ink-2);
+	}
+
+	.left {
+		min-width: 3rem;
+		color: var(--ink-2);
+		font-variant-numeric: tabular-nums;
+		text-align: right;
+	}
+
+	.people {
+		display: grid;
+		grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
+		gap: 0.5rem 1rem;
+		padding: 0.5rem 0.75rem 0.625rem;
+		border-top: 1px solid var(--line-2);
+		background: var(--sunk);
+		border-radius: 0 0 5px 5px;
+	}
+
+	h3,
+	.people p {
+		margin: 0;
+	}
+
+	h3 {
+		color: var(--ink-2);
+		font-size: 0.71875rem;
+		font-weight: 600;
+	}
+
+	.people p {
+		font-size: 0.78125rem;
+		line-height: 1.45;
+	}
+
+	.none {
+		color: var(--ink-2);
+	}
+
+	[data-mark]:focus-visible {
+		outline: 2px solid var(--focus);
+		outline-offset: -2px;
+	}
+
+	/* Who writes and who reads goes beside the entries. */
+	@container (min-width: 54rem) {
+		section {
+			display: grid;
+			grid-template: auto 1fr / minmax(0, 1fr) 24rem;
+		}
+
+		.people {
+			grid-area: 1 / 2 / 3;
+			align-content: start;
+			gap: 0.25rem;
+			padding-block: 0.375rem;
+			border-top: 0;
+			border-left: 1px solid var(--line-2);
+			border-radius: 0 5px 5px 0;
+		}
+
+		.people div {
+			display: grid;
+			grid-template-columns: 4.75rem 1fr;
+			align-items: baseline;
+		}
+
+		.people p {
+			grid-column: 2;
+		}
+	}
+
+	strong {
+		font-weight: 600;
+	}
+
+	.summary {
+		width: 100%;
+		color: var(--ink-2);
+	}
+</style>

@@ -1,0 +1,302 @@
+<!-- @component
+How Swarm finds a node: the request, a column for each filter, the strategy's score, the node; a line for each node that ends where a
+filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
+-->
+<script lang="ts">
+	import type { ScheduleViewModel } from '../../../../core/view/classic-schedule.ts';
+	import { scheduleTwin } from '../../../../core/view/classic-twin.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import Empty from '../frame/Empty.svelte';
+	import { schedulePlaces } from './schedule-places.ts';
+	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import { Stage } from '../frame/stage.svelte.ts';
+	import ScheduleRow from './ScheduleRow.svelte';
+
+	interface Props extends DrawnProps<ScheduleViewModel> {
+		/** Another decision is to be drawn. */
+		onshow?: (seq: number) => void;
+	}
+
+	let {
+		view,
+		now: _now,
+		speed,
+		playing: _playing,
+		size,
+		language,
+		onfocus,
+		onmenu: _onmenu,
+		onshow = () => {}
+	}: Props = $props();
+	const stage = new Stage();
+	/** The lines above and below the picture. */
+	const AROUND = 92;
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1040, 400);
+	let { width, height } = $derived(room);
+	let all = $derived(WORDS[language].classic);
+	let words = $derived(all.schedule);
+	let peek = $derived(size === 'peek');
+	let moves = $derived(stage.moves(speed));
+	let sentence = $derived(scheduleTwin(view, language).sentence);
+	let decision = $derived(view.decision);
+	/** 0: the list of decisions is below the picture. */
+	let listWidth = $derived(peek || width < 760 ? 0 : 200);
+	let places = $derived(
+		decision &&
+			schedulePlaces(decision, size, {
+				width: Math.max(peek ? 120 : 300, width - listWidth),
+				height: peek ? height : height - AROUND
+			})
+	);
+</script>
+
+{#if !decision || !places}
+	<Empty
+		title={words.empty.title}
+		command={words.empty.command}
+		text="{words.empty.text}{view.manager && !peek
+			? ' ' + words.ready(view.manager.strategy, view.manager.filters)
+			: ''}"
+		{peek}
+	/>
+{:else}
+	<div
+		class="schedule {size}"
+		class:wide={listWidth > 0}
+		style:--list="{listWidth}px"
+		use:room.observe
+		use:stage.observe
+	>
+		<div>
+			{#if !peek}
+				<p class="asks page-sized">
+					<strong>{decision.container || decision.image}</strong>
+					{#each decision.asks as ask (ask)}<code>{ask}</code>{:else}<span>{words.asksNothing}</span>{/each}
+					{#if decision.isMove}<span>{words.moves}</span>{/if}
+					{#if decision.isSecondPass}<span>{words.softGivenUp}</span>{/if}
+				</p>
+			{/if}
+			<Drawing name={all.name.schedule} {sentence} width={places.width} height={places.height} {peek} {onfocus}>
+				{#each decision.filters as filter, i (filter)}
+					{@const x = places.filters[i]!}
+					<rect
+						class="column"
+						x={x - places.column / 2 + 3}
+						y={places.headY + 6}
+						width={Math.max(1, places.column - 6)}
+						height={places.bottom - places.headY - 6}
+						rx="4"
+					/>
+					{#if !peek}
+						{@const isRaised = places.heads === 'staggered' && (decision.filters.length - i) % 2 === 1}
+						<text
+							class="head"
+							class:upright={places.heads === 'upright'}
+							transform={places.heads === 'upright'
+								? `translate(${x + 4} ${places.headY + 2}) rotate(-90)`
+								: `translate(${x} ${places.headY - (isRaised ? 15 : 0)})`}>{filter}</text
+						>
+					{/if}
+				{/each}
+				{#if !peek}
+					<text class="head" x={places.score.x + places.score.width / 2} y={places.headY}>{decision.strategy}</text>
+					<text class="head" x={places.node.x + places.node.width / 2} y={places.headY}>{words.node}</text>
+				{/if}
+				{#if places.request}
+					{@const box = places.request}
+					<g class="request">
+						<rect x={box.x} y={box.y} width={box.width} height={box.height} rx="6" />
+						{#each [...box.name, ...box.image] as line, i (i)}
+							<text class:name={i < box.name.length} x={box.x + box.width / 2} y={box.y + 19 + 15 * i}>{line}</text>
+						{/each}
+					</g>
+				{/if}
+				{#each decision.rows as row (row.node)}
+					<ScheduleRow
+						{row}
+						{places}
+						filters={decision.filters}
+						label={words.rowLabel(decision, row)}
+						seq={decision.seq}
+						{moves}
+						{peek}
+					/>
+				{/each}
+			</Drawing>
+			{#if !peek}<p class="caption page-sized" class:refused={decision.chosen === ''}>
+					{words.caption(decision)}
+				</p>{/if}
+		</div>
+		{#if !peek}
+			<div class="list page-sized">
+				<p>{words.last}</p>
+				<ul>
+					{#each view.last as one (one.seq)}
+						<li>
+							<button aria-pressed={one.seq === decision.seq} data-decision={one.number} onclick={() => onshow(one.seq)}
+								><span class="n">{one.number}</span><span class="what">{one.container}</span><span
+									class:refused={one.node === ''}>{one.node || words.none}</span
+								></button
+							>
+						</li>
+					{/each}
+				</ul>
+			</div>
+		{/if}
+	</div>
+{/if}
+
+<style>
+	.wide {
+		display: grid;
+		grid-template-columns: minmax(0, 1fr) var(--list);
+	}
+
+	.asks,
+	.caption {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.25rem 0.5rem;
+		padding: 0.375rem 1rem;
+		line-height: 1.45;
+	}
+
+	.asks {
+		border-bottom: 1px solid var(--line);
+	}
+
+	.asks strong {
+		font-family: var(--mono);
+		font-weight: 600;
+	}
+
+	.asks code {
+		padding: 0.0625rem 0.375rem;
+		border-radius: 3px;
+		background: var(--sunk);
+		font-size: 0.78125rem;
+		overflow-wrap: anywhere;
+	}
+
+	.asks span {
+		color: var(--ink-2);
+	}
+
+	.caption {
+		border-top: 1px solid var(--line);
+		background: var(--panel);
+	}
+
+	.caption.refused {
+		color: var(--bad-ink);
+		font-weight: 600;
+		white-space: pre-line;
+	}
+
+	.list {
+		padding: 0.5rem 0;
+		border-top: 1px solid var(--line);
+		background: var(--panel);
+	}
+
+	/* As high as the picture, however many decisions there are. */
+	.wide .list {
+		contain: size;
+		overflow-y: auto;
+		border-top: 0;
+		border-left: 1px solid var(--line);
+	}
+
+	.list p {
+		padding: 0 0.75rem 0.25rem;
+		color: var(--ink-2);
+		font-size: 0.78125rem;
+		font-weight: 600;
+	}
+
+	.list ul {
+		list-style: none;
+	}
+
+	.list button {
+		display: flex;
+		gap: 0.5rem;
+		width: 100%;
+		min-height: 1.75rem;
+		align-items: center;
+		padding: 0.125rem 0.75rem;
+		text-align: left;
+	}
+
+	.list button:hover {
+		background: var(--hover);
+	}
+
+	.list button:focus-visible {
+		outline-offset: -3px;
+	}
+
+	.list [aria-pressed='true'] {
+		background: var(--honey-soft);
+		font-weight: 600;
+	}
+
+	.list .n {
+		min-width: 1.25rem;
+		color: var(--ink-2);
+	}
+
+	.list .what {
+		flex: 1;
+		min-width: 0;
+		font-family: var(--mono);
+		font-size: 0.78125rem;
+		overflow-wrap: anywhere;
+	}
+
+	.list .refused {
+		color: var(--bad-ink);
+	}
+
+	.phone .list button {
+		min-height: var(--hit);
+	}
+
+	text {
+		fill: var(--ink-2);
+		font: 500 12px/1 var(--sans);
+		text-anchor: middle;
+	}
+
+	.head {
+		font-weight: 600;
+	}
+
+	.head.upright {
+		text-anchor: start;
+	}
+
+	.column {
+		fill: var(--panel);
+		stroke: var(--line);
+	}
+
+	.request rect {
+		fill: var(--panel);
+		stroke: var(--ink);
+		stroke-width: 1.5;
+	}
+
+	.request .name {
+		fill: var(--ink);
+		font: 600 12px/1 var(--mono);
+	}
+
+	.request text {
+		font-family: var(--mono);
+	}
+</style>

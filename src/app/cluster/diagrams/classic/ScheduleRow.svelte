@@ -1,0 +1,228 @@
+<!-- @component A node's way through the filters to its score: a disc with a check where it passed, a cross where it was stopped. -->
+<script lang="ts">
+	import type { DecisionRow } from '../../../../core/view/classic-schedule.ts';
+	import { number } from '../../../../core/view/words/classic.ts';
+	import type { SchedulePlaces } from './schedule-places.ts';
+	import { curved } from '../layout/paths.ts';
+	import { firstThatFits } from '../layout/text.ts';
+	import { draw, TIMES } from '../motion.ts';
+
+	interface Props {
+		row: DecisionRow;
+		places: SchedulePlaces;
+		filters: readonly string[];
+		label: string;
+		seq: number;
+		moves: boolean;
+		peek: boolean;
+	}
+
+	let { row, places, filters, label, seq, moves, peek }: Props = $props();
+	let y = $derived(places.rows.get(row.node)!);
+	let through = $derived(row.passed === filters.length);
+	let weighed = $derived(through && row.rank > 0);
+	let end = $derived(
+		weighed
+			? places.node.x - 4
+			: through
+				? places.score.x + places.score.width / 2
+				: (places.filters[row.passed] ?? places.start)
+	);
+	let r = $derived(peek ? 4.5 : 8);
+	let begin = $derived(places.request ? places.request.x + places.request.width + 2 : places.start - 4);
+	let from = $derived(places.request ? places.request.y + places.request.height / 2 : y);
+	let score = $derived(number(row.weight ?? 0));
+	let boxHeight = $derived(Math.max(12, places.rowHeight));
+</script>
+
+<g
+	class="row"
+	class:chosen={row.isChosen}
+	data-mark={peek ? undefined : `row ${row.node}`}
+	data-passed={row.passed}
+	data-chosen={row.isChosen ? row.node : undefined}
+	data-seq={seq}
+	role="graphics-symbol"
+	aria-label={label}
+>
+	<path
+		class="line"
+		pathLength="1"
+		d={curved([
+			{ x: begin, y: from },
+			{ x: places.start, y },
+			{ x: end, y }
+		])}
+		use:draw={{ moves, ms: TIMES.max }}
+	/>
+	{#each filters as filter, i (filter)}
+		{#if i < row.passed}
+			<g class="passed" transform="translate({places.filters[i]} {y})"
+				><circle {r} />{#if !peek}<path d="M-3.5.3l2.4 2.6 4.6-5.2" />{/if}</g
+			>
+		{:else if i === row.passed}
+			<g class="stopped" transform="translate({places.filters[i]} {y})"
+				><circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} /></g
+			>
+		{/if}
+	{/each}
+	{#if through}
+		{#if weighed && !peek}
+			<rect class="score" x={places.score.x} y={y - 12} width={places.score.width} height="24" rx="4" />
+			<text class="weight" x={places.score.x + places.score.width / 2} y={y + 4.3}
+				>{firstThatFits([`${score} · #${row.rank}`, score, `#${row.rank}`], places.score.width - 4, 12)}</text
+			>
+		{:else if !weighed}
+			<g class="stopped" transform="translate({places.score.x + places.score.width / 2} {y})"
+				><circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} /></g
+			>
+		{/if}
+	{/if}
+	{#if row.isChosen}
+		<rect
+			class="honey-outline"
+			x={places.node.x - 4.6}
+			y={y - boxHeight / 2 - 4.6}
+			width={places.node.width + 9.2}
+			height={boxHeight + 9.2}
+			rx="8"
+		/>
+		<rect
+			class="honey"
+			x={places.node.x - 3}
+			y={y - boxHeight / 2 - 3}
+			width={places.node.width + 6}
+			height={boxHeight + 6}
+			rx="7"
+		/>
+	{/if}
+	<rect
+		class="node"
+		class:out={!weighed}
+		x={places.node.x}
+		y={y - boxHeight / 2}
+		width={places.node.width}
+		height={boxHeight}
+		rx={peek ? 3 : 5}
+	/>
+	<text class="name" class:small={peek} x={places.node.x + places.node.width / 2} y={y + 4.3}
+		>{firstThatFits([row.node], places.node.width - 6, peek ? 11 : 12.5, 'mono')}</text
+	>
+	<rect
+		class="ring"
+		x={places.start - 4}
+		y={y - boxHeight / 2 - 6}
+		width={places.node.x + places.node.width - places.start + 8}
+		height={boxHeight + 12}
+		rx="8"
+	/>
+</g>
+
+<style>
+	.row {
+		outline: none;
+	}
+
+	.line {
+		fill: none;
+		stroke: var(--ink-3);
+		stroke-width: 1.6;
+	}
+
+	.chosen .line {
+		stroke: var(--req);
+		stroke-width: 2.4;
+	}
+
+	.passed circle {
+		fill: var(--panel);
+		stroke: var(--ink);
+		stroke-width: 1.3;
+	}
+
+	.passed path {
+		fill: none;
+		stroke: var(--ink);
+		stroke-width: 1.8;
+		stroke-linecap: round;
+		stroke-linejoin: round;
+	}
+
+	.stopped circle {
+		fill: var(--bad-soft);
+		stroke: var(--bad-ink);
+		stroke-width: 1.4;
+	}
+
+	.stopped path {
+		fill: none;
+		stroke: var(--bad-ink);
+		stroke-width: 1.8;
+		stroke-linecap: round;
+	}
+
+	.score {
+		fill: var(--panel);
+		stroke: var(--line-2);
+	}
+
+	.chosen .score {
+		fill: var(--honey-soft);
+		stroke: var(--outline);
+		stroke-width: 1.5;
+	}
+
+	text {
+		fill: var(--ink);
+		font: 500 12px/1 var(--sans);
+		text-anchor: middle;
+	}
+
+	.name {
+		font: 600 12.5px/1 var(--mono);
+	}
+
+	.name.small {
+		font-size: 11px;
+		font-weight: 500;
+	}
+
+	.node {
+		fill: var(--panel);
+		stroke: var(--ink);
+		stroke-width: 1.4;
+	}
+
+	.node.out {
+		fill: none;
+		stroke: var(--ink-3);
+		stroke-dasharray: 4 3;
+	}
+
+	.node.out + .name {
+		fill: var(--ink-2);
+	}
+
+	.honey {
+		fill: none;
+		stroke: var(--honey);
+		stroke-width: 3;
+	}
+
+	.honey-outline {
+		fill: none;
+		stroke: var(--outline);
+		stroke-width: 0.6;
+	}
+
+	.ring {
+		display: none;
+		fill: none;
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+
+	.row:focus-visible > .ring {
+		display: inline;
+	}
+</style>

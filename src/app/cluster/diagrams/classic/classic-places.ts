@@ -1,0 +1,169 @@
+import { scalePoint } from 'd3';
+import type { ClassicFlight, ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
+import type { DiagramSize } from '../diagram-props.ts';
+import type { Point } from '../motion.ts';
+import { between, boxAround, takeSpot, type Box, type Extent } from '../layout/boxes.ts';
+import { curved } from '../layout/paths.ts';
+import { textWidth } from '../layout/text.ts';
+
+export interface ClassicPlaces {
+	width: number;
+	height: number;
+	headY: number;
+	/** Middle of each column. */
+	heads: { client: number; swarm: number; nodes: number };
+	clients: Map<string, Box>;
+	/** Middle of each hexagon, by address. */
+	managers: Map<string, Point>;
+	r: number;
+	/** By address. */
+	nodes: Map<string, Box>;
+}
+
+const ROW = {
+	focus: { least: 52, most: 72, gap: 8 },
+	phone: { least: 52, most: 68, gap: 6 },
+	peek: { least: 18, most: 30, gap: 5 }
+};
+
+/** Two lines of words below a manager. */
+const UNDER = 40;
+
+/**
+ * Client, Swarm, nodes: three columns; nodes as rows, in the order of their machines.
+ * @param room its height is the most that the picture should take
+ */
+export function classicPlaces(
+	view: Pick<ClassicViewModel, 'clients' | 'managers' | 'nodes'>,
+	size: DiagramSize,
+	room: Extent
+): ClassicPlaces {
+	const peek = size === 'peek';
+	const { width } = room;
+	const top = peek ? 6 : 28;
+	const count = Math.max(1, view.nodes.length);
+	const { least, most, gap } = ROW[size];
+	const pitch = Math.min(most, Math.max(least, Math.floor((room.height - top) / count)));
+	const managers = view.managers.length;
+	const isRoomy = size === 'focus' && top + managers * (2 * 34 + UNDER + 6) <= room.height;
+	const r = peek ? 13 : isRoomy ? 34 : 29;
+	const managerPitch = 2 * r + (peek ? 8 : UNDER + 6);
+	const clientHeight = peek ? 22 : 36;
+	const clientPitch = clientHeight + (peek ? 4 : 10);
+	const height = top + Math.max(pitch * count, managerPitch * managers, clientPitch * view.clients.length);
+	const middle = (top + height - gap) / 2;
+	const longest = Math.max(0, ...view.clients.map((name) => textWidth(name, 13, 'mono')));
+	const clientWidth = peek ? 22 : size === 'phone' ? 58 : Math.min(width / 6, Math.max(96, longest + 12));
+	const left = peek ? 6 : size === 'phone' ? 8 : 20;
+	const nodeX = width * (peek ? 0.52 : size === 'phone' ? 0.56 : 0.46);
+	const swarmX = (left + clientWidth + nodeX) / 2;
+	const nodeWidth = width - nodeX - (peek ? 6 : size === 'phone' ? 8 : 20);
+	const nodeTop = Math.max(top, middle - (pitch * count - gap) / 2);
+	const spread = (names: readonly string[], step: number): ((name: string) => number) => {
+		const half = ((names.length - 1) * step) / 2;
+		const scale = scalePoint(names, [middle - half, middle + half]);
+		return (name) => scale(name) ?? middle;
+	};
+	const clientY = spread(view.clients, Math.min(clientHeight + 26, (height - top) / Math.max(1, view.clients.length)));
+	const addresses = view.managers.map(({ address }) => address);
+	const managerY = spread(addresses, managerPitch);
+	// With their words, several managers fill the column. A single one is level with the client.
+	const lift = peek || (managers === 1 && middle + r + UNDER <= height) ? 0 : UNDER / 2 - 6;
+	return {
+		width,
+		height,
+		headY: 18,
+		heads: { client: left + clientWidth / 2, swarm: swarmX, nodes: nodeX + nodeWidth / 2 },
+		clients: new Map(
+			view.clients.map((name) => [
+				name,
+				{ x: left, y: clientY(name) - clientHeight / 2, width: clientWidth, height: clientHeight }
+			])
+		),
+		managers: new Map(addresses.map((address) => [address, { x: swarmX, y: managerY(address) - lift }])),
+		r,
+		nodes: new Map(
+			view.nodes.map(({ address }, i) => [
+				address,
+				{ x: nodeX, y: nodeTop + i * pitch, width: nodeWidth, height: pitch - gap }
+			])
+		)
+	};
+}
+
+/** One leg of a request as it's drawn. */
+export interface FlightWay {
+	key: string;
+	letter: string;
+	path: string;
+	from: Point;
+	letterAt: Point;
+	/** Where the request's number comes to rest, and how much of the path is left from there. */
+	ballAt: Point;
+	rest: number;
+	/** Back to the client. */
+	isBack: boolean;
+}
+
+/** The ways whose letters can be read: those that aren't under the request's number, or under another letter. */
+export function letteredWays(ways: readonly FlightWay[]): FlightWay[] {
+	const taken = ways.slice(-1).map(({ ballAt }) => boxAround(ballAt, { width: 20, height: 20 }));
+	return ways.filter(({ letterAt }) => takeSpot([letterAt], { width: 15, height: 15 }, taken));
+}
+
+/** Lines of one request; `order` keeps those of several apart. Legs whose end is not drawn are left out. */
+export function legWays(
+	flight: ClassicFlight,
+	places: ClassicPlaces,
+	view: Pick<ClassicViewModel, 'nodes' | 'managers'>,
+	order: number
+): FlightWay[] {
+	const manager = places.managers.get(flight.manager);
+	const client = places.clients.get(flight.from);
+	if (!manager || !client) return [];
+	const aside = order * 9;
+	const inner = places.r * 0.87 + 3;
+	const ways: FlightWay[] = [];
+	for (const [i, { leg, to }] of flight.legs.entries()) {
+		const line = lineOf(leg, to);
+		if (!line) continue;
+		const [from, end] = line;
+		// The number stops short of the mark that it goes to, so that it doesn't cover its name.
+		const rest = Math.min(24, Math.abs(end.x - from.x) / 2);
+		const ballAt = { x: end.x - Math.sign(end.x - from.x) * rest, y: end.y };
+		ways.push({
+			key: `${leg} ${to}`,
+			letter: String.fromCharCode(97 + i),
+			path: curved([from, ballAt, end])!,
+			from,
+			letterAt: between(from, ballAt, 0.5),
+			ballAt,
+			rest,
+			isBack: leg === 'answer'
+		});
+	}
+	return ways;
+
+	function lineOf(leg: ClassicFlight['legs'][number]['leg'], to: string): [Point, Point] | undefined {
+		const clientY = client!.y + client!.height / 2;
+		const edge = client!.x + client!.width + 3;
+		if (leg === 'request')
+			return [
+				{ x: edge, y: clientY - 6 + aside },
+				{ x: manager!.x - inner, y: manager!.y - 6 + aside }
+			];
+		if (leg === 'answer')
+			return [
+				{ x: manager!.x - inner, y: manager!.y + 8 + aside },
+				{ x: edge, y: clientY + 8 + aside }
+			];
+		const node = view.nodes.find(({ machine }) => machine === to);
+		const box = node && places.nodes.get(node.address);
+		if (box)
+			return [
+				{ x: manager!.x + inner, y: manager!.y + aside },
+				{ x: box.x - 3, y: box.y + box.height / 2 + aside / 2 }
+			];
+		return undefined;
+	}
+}

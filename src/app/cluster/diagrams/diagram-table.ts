@@ -1,0 +1,126 @@
+import type { Component } from 'svelte';
+import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
+import type { ClusterView } from '../../../core/view/cluster.ts';
+import type { ShapeOf } from '../../../core/view/machine-mark.ts';
+import { raftView } from '../../../core/view/raft.ts';
+import { replicasView } from '../../../core/view/replicas.ts';
+import { raftTwin, replicasTwin, type TextTwin } from '../../../core/view/twin.ts';
+import type { Language } from '../../../languages/table.ts';
+import type { DrawnProps } from './diagram-props.ts';
+import Raft from './raft/Raft.svelte';
+import RaftDiagram from './raft/RaftDiagram.svelte';
+import Replicas from './replicas/Replicas.svelte';
+import ReplicasDiagram from './replicas/ReplicasDiagram.svelte';
+import { ICONS } from '../../ui/icons/icons.ts';
+import { Late } from '../../ui/loading/late.svelte.ts';
+import type { DiagramProps } from './diagram.ts';
+
+interface DiagramRow {
+	/** Drawn like those in ui/icons/icons.ts. */
+	icon: string;
+	/** What draws it. Most readers only see the first three. */
+	parts: DiagramParts | Late<DiagramParts>;
+}
+
+export interface DiagramParts {
+	/** Shows it on the page: large, small, or as text. */
+	Page: Component<DiagramProps>;
+	/** undefined: it isn't printed. */
+	paper: Paper | undefined;
+}
+
+/** A diagram at one moment, to be printed with its text version's sentence. */
+export interface Paper<View = unknown> {
+	view(cluster: ClusterView, shapeOf: ShapeOf): View;
+	/** Whether it shows anything yet. */
+	isFilled(view: View): boolean;
+	twin(view: View, language: Language): TextTwin;
+	Drawn: Component<DrawnProps<View>>;
+}
+
+/** Only a diagram itself knows its view model. */
+export const paper = <View>(parts: Paper<View>): Paper => parts as unknown as Paper;
+
+const unprinted = (load: () => Promise<{ default: DiagramParts['Page'] }>): Late<DiagramParts> =>
+	new Late(async () => ({ Page: (await load()).default, paper: undefined }));
+
+/** Any lesson may print it, for the steps in which requests were sent. */
+export const INGRESS = new Late<DiagramParts>(async () => {
+	const { Page, print } = await import('./ingress/ingress.ts');
+	return { Page, paper: paper(print) };
+});
+
+/** Every diagram. Its key, and its place among the tabs, are in core/lesson/lesson-types.ts, and its name is among the texts. */
+export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
+	replicas: {
+		icon: ICONS.replicas,
+		parts: {
+			Page: Replicas,
+			paper: paper({
+				view: replicasView,
+				isFilled: ({ inSwarm }) => inSwarm,
+				twin: replicasTwin,
+				Drawn: ReplicasDiagram
+			})
+		}
+	},
+	raft: {
+		icon: 'M8 1.5 10.2 2.75v2.5L8 6.5 5.8 5.25v-2.5zM4 8.75 6.2 10v2.5L4 13.75 1.8 12.5V10zM12 8.75 14.2 10v2.5L12 13.75 9.8 12.5V10z',
+		parts: {
+			Page: Raft,
+			paper: paper({
+				view: raftView,
+				isFilled: ({ managers }) => managers.length > 0,
+				twin: raftTwin,
+				Drawn: RaftDiagram
+			})
+		}
+	},
+	ingress: {
+		icon: 'M1.75 8h5M6.75 8c3 0 2.25-4.25 6-4.25M6.75 8c3 0 2.25 4.25 6 4.25M6.75 8h6.5M11.5 2.5l1.5 1.25-1.5 1.25M11.5 11l1.5 1.25-1.5 1.25',
+		parts: INGRESS
+	},
+	app: {
+		icon: 'M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8C8.5 8 7.5 4 10.5 4M5.5 8c3 0 2 4 5 4',
+		parts: new Late(async () => {
+			const { Page, print } = await import('./app/app.ts');
+			return { Page, paper: paper(print) };
+		})
+	},
+	messages: {
+		icon: 'M3 1.75v12.5M13 1.75v12.5M3.5 4.25l9 2M10.5 4.25l2 2-2.5 1M12.5 9.75l-9 2M5.5 9.75l-2 2 2.5 1',
+		parts: unprinted(() => import('./messages/Messages.svelte'))
+	},
+	networks: {
+		icon: 'M1.5 8h13M4.5 8V5.25M11.5 8V5.25M8 8v2.75M2.75 2h3.5v3.25h-3.5zM9.75 2h3.5v3.25h-3.5zM6.25 10.75h3.5V14h-3.5z',
+		parts: new Late(async () => {
+			const { Page, print } = await import('./networks/networks.ts');
+			return { Page, paper: paper(print) };
+		})
+	},
+	rollout: {
+		icon: 'M1.75 2.5h7v3h-7zM6.25 7.5h8v3h-8zM1.75 13.5h12.5',
+		parts: new Late(async () => {
+			const { Page, print } = await import('./rollout/rollout.ts');
+			return { Page, paper: paper(print) };
+		})
+	},
+	classic: {
+		icon: 'M8 5.1 10.5 6.55v2.9L8 10.9 5.5 9.45v-2.9zM1.25 6.75h1.75v2.5H1.25zM12.75 2h2v2h-2zM12.75 7h2v2h-2zM12.75 12h2v2h-2z',
+		parts: unprinted(() => import('./classic/Classic.svelte'))
+	},
+	schedule: {
+		icon: 'M1.5 4h5.25M1.5 8h12.75M1.5 12h8.25M7 2.75v2.5M10 10.75v2.5M12 5.75 14.25 8 12 10.25',
+		parts: unprinted(() => import('./classic/Schedule.svelte'))
+	},
+	discovery: {
+		icon: 'M2.5 3.25h11v9.5h-11zM2.5 6.4h11M2.5 9.6h11M4.75 4.85h.5M4.75 8h.5M4.75 11.2h.5',
+		parts: unprinted(() => import('./classic/Discovery.svelte'))
+	}
+};
+
+/** undefined until they've been loaded: whatever reads this is drawn again then. */
+export function partsOf(name: DiagramName): DiagramParts | undefined {
+	const { parts } = DIAGRAMS[name];
+	return parts instanceof Late ? parts.now : parts;
+}

@@ -1,0 +1,23 @@
+<!-- @component A diagram as the page wants it: drawn large, small or for a narrow screen, or as text. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import type { TextTwin as Twin } from '../../../../core/view/twin.ts';
+	import type { DiagramProps } from '../diagram.ts';
+	import { TEXT_TWIN } from '../parts.ts';
+	import type { DiagramSize } from '../diagram-props.ts';
+
+	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onpick'> {
+		/** Made only where it is read. */
+		twin: () => Twin;
+		drawn: Snippet<[size: DiagramSize]>;
+	}
+
+	let { form, narrow, onpick, twin, drawn }: Props = $props();
+</script>
+
+{#if form === 'text'}
+	{@const text = TEXT_TWIN.now}
+	{#if text}<text.default twin={twin()} onfocus={onpick} />{/if}
+{:else}
+	{@render drawn(form === 'peek' || form === 'low' ? 'peek' : narrow ? 'phone' : 'focus')}
+{/if}

@@ -1,0 +1,86 @@
+<!-- @component A diagram as text: its sentence and real tables, made from the same object as the picture. Takes a `TextTwin`. -->
+<script lang="ts">
+	import type { TextTwin } from '../../../../core/view/twin.ts';
+	import TwinRows from './TwinRows.svelte';
+
+	let { twin, onfocus }: { twin: TextTwin; onfocus: (seq: number | undefined) => void } = $props();
+</script>
+
+<div class="twin page-sized">
+	<p class="sentence">{twin.sentence}</p>
+	{#each twin.tables as table (table.caption)}
+		<!-- A wide table scrolls sideways, by keyboard too. -->
+		<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+		<div class="table" role="region" aria-label={table.caption} tabindex="0">
+			<table>
+				<caption>{table.caption}</caption>
+				<thead>
+					<tr
+						>{#each table.head as head (head)}<th scope="col">{head}</th>{/each}</tr
+					>
+				</thead>
+				<tbody><TwinRows rows={table.rows} {onfocus} /></tbody>
+			</table>
+		</div>
+	{/each}
+</div>
+
+<style>
+	.twin {
+		min-height: 100%;
+		padding: 0.875rem 1rem 1.25rem;
+		background: var(--panel);
+	}
+
+	.sentence {
+		max-width: 46rem;
+		font-size: 0.875rem;
+		line-height: 1.55;
+	}
+
+	.table {
+		margin-top: 1rem;
+		overflow-x: auto;
+	}
+
+	/* Collapsed borders would be worked out for all rows whenever one changes. */
+	table {
+		width: 100%;
+		border-spacing: 0;
+	}
+
+	caption {
+		padding-bottom: 0.375rem;
+		color: var(--ink-2);
+		font-size: 0.78125rem;
+		font-weight: 600;
+		text-align: left;
+	}
+
+	table :global(:is(th, td)) {
+		padding: 0.375rem 0.75rem 0.375rem 0.5rem;
+		border-bottom: 1px solid var(--line);
+		text-align: left;
+		font-weight: 500;
+		vertical-align: top;
+	}
+
+	table thead th {
+		background: var(--sunk);
+		border-bottom-color: var(--line-2);
+		font-size: 0.78125rem;
+		font-weight: 600;
+		white-space: nowrap;
+	}
+
+	table tbody :global(th) {
+		font-family: var(--mono);
+		font-size: 0.78125rem;
+		font-weight: 600;
+		white-space: nowrap;
+	}
+
+	tbody :global(tr:hover) {
+		background: var(--hover);
+	}
+</style>

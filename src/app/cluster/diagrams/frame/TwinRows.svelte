@@ -1,0 +1,21 @@
+<!-- @component The rows of a table in a diagram's text. -->
+<script lang="ts">
+	import type { TextTwin } from '../../../../core/view/twin.ts';
+	import { inPortions } from './in-portions.svelte.ts';
+
+	interface Props {
+		rows: TextTwin['tables'][number]['rows'];
+		onfocus: (seq: number | undefined) => void;
+	}
+
+	let { rows, onfocus }: Props = $props();
+	const ROWS_A_FRAME = 20;
+	const drawn = inPortions(() => new Map(rows.map((row) => [row.key, row])), ROWS_A_FRAME);
+</script>
+
+{#each drawn.current.values() as row (row.key)}
+	<tr data-row={row.key} onpointerenter={() => onfocus(row.seq)} onpointerleave={() => onfocus(undefined)}>
+		<th scope="row">{row.cells[0]}</th>
+		{#each row.cells.slice(1) as cell, i (i)}<td>{cell}</td>{/each}
+	</tr>
+{/each}

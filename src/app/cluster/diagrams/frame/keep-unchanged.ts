@@ -1,0 +1,43 @@
+import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
+
+/**
+ * Every event makes a new view, in which most tasks are what they were. Those keep their old objects here, because Svelte
+ * only draws a mark again if it's given another object.
+ */
+export function keepUnchanged(before: ReplicasViewModel | undefined, view: ReplicasViewModel): ReplicasViewModel {
+	if (!before) return view;
+	const tasks = new Map<string, TaskMark>();
+	for (const column of before.columns) for (const task of column.tasks) tasks.set(task.id, task);
+	for (const task of before.waiting) tasks.set(task.id, task);
+	const keepTasks = (marks: TaskMark[]): TaskMark[] => marks.map((mark) => same(tasks.get(mark.id), mark));
+	const columns = new Map(before.columns.map((column) => [column.key, column]));
+	return {
+		...view,
+		columns: view.columns.map((column) => keepColumn(columns.get(column.key), column, keepTasks(column.tasks))),
+		waiting: keepTasks(view.waiting)
+	};
+}
+
+function keepColumn(before: NodeColumn | undefined, column: NodeColumn, tasks: TaskMark[]): NodeColumn {
+	const mark = same(before?.mark, column.mark);
+	const isSame =
+		before?.mark === mark &&
+		before.tasks.length === tasks.length &&
+		before.history.length === column.history.length &&
+		isEqual(before.volumes, column.volumes) &&
+		tasks.every((task, i) => task === before.tasks[i]);
+	return isSame ? before : { ...column, mark, tasks };
+}
+
+/** @returns `before` if the two have the same fields */
+export function same<T extends object>(before: T | undefined, after: T): T {
+	return before && isEqual(before, after) ? before : after;
+}
+
+function isEqual(a: unknown, b: unknown): boolean {
+	if (Object.is(a, b)) return true;
+	if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+	const [one, other] = [a as Record<string, unknown>, b as Record<string, unknown>];
+	const keys = Object.keys(one);
+	return keys.length === Object.keys(other).length && keys.every((key) => isEqual(one[key], other[key]));
+}

@@ -1,0 +1,70 @@
+import type { Pointed } from '../../../simulation/session/pointing.ts';
+
+const SVG = 'http://www.w3.org/2000/svg';
+
+/**
+ * Puts a ring around the marks that are pointed at, in every diagram within `root`. A diagram says which mark is whose by
+ * `data-mark` ("task ID", "service ID", "node …", "manager …", "worker …") with `data-machine`; its ring for the focus, `.ring`, gives the
+ * ring its shape. Rows of a text twin (`data-row`) and cells, of which there may be a thousand, only get an attribute.
+ * @returns how many marks have a ring now
+ */
+export function ring(root: Element, pointed: Pointed | undefined): number {
+	for (const old of root.querySelectorAll('.pointed-ring')) old.remove();
+	const before = new Set(root.querySelectorAll('[data-pointed]'));
+	const keep = (element: Element): void => {
+		if (!before.delete(element)) element.setAttribute('data-pointed', '');
+	};
+	const count = pointed ? markPointed(root, pointed, keep) : 0;
+	for (const element of before) element.removeAttribute('data-pointed');
+	return count;
+}
+
+function markPointed(root: Element, pointed: Pointed, keep: (element: Element) => void): number {
+	let count = 0;
+	const marks = [...root.querySelectorAll<SVGGraphicsElement>('[data-mark]')];
+	const own = marks.filter(({ dataset }) => isPointed(dataset['mark'] ?? '', dataset['machine'], pointed));
+	// A diagram that draws no nodes has what's on them.
+	for (const mark of own.length > 0
+		? own
+		: marks.filter(({ dataset }) => pointed.machines.has(dataset['machine'] ?? ''))) {
+		count++;
+		if (mark.classList.contains('cell') || !('getBBox' in mark)) {
+			keep(mark);
+			continue;
+		}
+		const shape = mark.querySelector<SVGGraphicsElement>('.ring') ?? boxOf(mark);
+		const parent = shape.parentNode ?? mark;
+		// The wider line below shows on both sides: the outline that makes the ring legible on light ground.
+		for (const kind of ['outline', 'fill']) {
+			const copy = shape.cloneNode() as SVGGraphicsElement;
+			copy.setAttribute('class', `pointed-ring ${kind}`);
+			copy.removeAttribute('style');
+			parent.appendChild(copy);
+		}
+	}
+	for (const row of root.querySelectorAll<HTMLElement>('[data-row]')) {
+		const key = row.dataset['row'] ?? '';
+		if (!pointed.tasks.has(key) && !pointed.services.has(key) && !pointed.machines.has(key)) continue;
+		keep(row);
+		count++;
+	}
+	return count;
+}
+
+function isPointed(mark: string, machine: string | undefined, pointed: Pointed): boolean {
+	const space = mark.indexOf(' ');
+	const kind = mark.slice(0, space);
+	if (kind === 'task') return pointed.tasks.has(mark.slice(space + 1));
+	if (kind === 'service') return pointed.services.has(mark.slice(space + 1));
+	const isMachine = kind === 'node' || kind === 'manager' || kind === 'worker';
+	return isMachine && machine !== undefined && pointed.machines.has(machine);
+}
+
+function boxOf(mark: SVGGraphicsElement): SVGGraphicsElement {
+	const { x, y, width, height } = mark.getBBox();
+	const box = document.createElementNS(SVG, 'rect');
+	for (const [name, value] of Object.entries({ x: x - 3.5, y: y - 3.5, width: width + 7, height: height + 7, rx: 7 })) {
+		box.setAttribute(name, String(value));
+	}
+	return box;
+}

@@ -1,0 +1,167 @@
+<!-- @component
+A machine by its shape: hexagon for a manager, square for a worker. The leader is filled and has a second hexagon; what is down
+is dashed and crossed; paused has two strokes; a bolt at its side means that a fault has broken something else. Takes the radius of the hexagon; stands around 0,0 of an SVG.
+-->
+<script lang="ts">
+	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
+	import { hexagon } from '../../../ui/icons/hexagon.ts';
+	import { ICONS } from '../../../ui/icons/icons.ts';
+
+	interface Props {
+		mark: Pick<MachineMark, 'shape' | 'condition' | 'leader' | 'troubles'>;
+		r: number;
+		/** Dashed: it asks for votes. */
+		candidate?: boolean;
+		/** Pattern of what cannot be reached by the view in use. */
+		hatch?: string | undefined;
+		/** A ring for the focus. */
+		ring?: boolean;
+	}
+
+	let { mark, r, candidate = false, hatch, ring = false }: Props = $props();
+	let side = $derived(2 * r - 2);
+	let far = $derived(mark.condition === 'down' || mark.condition === 'off');
+	let cross = $derived(r > 20 ? 8 : r * 0.45);
+	let signY = $derived(r > 20 ? -r * 0.3 : 0);
+	let badge = $derived(Math.max(5, r * 0.22));
+</script>
+
+<g class="machine {mark.condition}" class:leader={mark.leader} class:candidate class:small={r <= 11}>
+	{#if mark.shape === 'manager'}
+		{#if mark.leader}<polygon class="second" points={hexagon(r + (r <= 11 ? 2.8 : 6))} />{/if}
+		<polygon class="body" points={hexagon(r)} />
+		{#if hatch}<polygon class="hatched" points={hexagon(r)} fill={hatch} />{/if}
+		{#if ring}<polygon class="ring" points={hexagon(r + 11)} />{/if}
+	{:else}
+		<rect class="body" x={-side / 2} y={-side / 2} width={side} height={side} rx="2.5" />
+		{#if hatch}<rect
+				class="hatched"
+				x={-side / 2}
+				y={-side / 2}
+				width={side}
+				height={side}
+				rx="2.5"
+				fill={hatch}
+			/>{/if}
+		{#if ring}<rect
+				class="ring"
+				x={-side / 2 - 4.5}
+				y={-side / 2 - 4.5}
+				width={side + 9}
+				height={side + 9}
+				rx="5"
+			/>{/if}
+	{/if}
+	{#if far}
+		<path
+			class="sign"
+			d="M{-cross} {signY - cross}l{2 * cross} {2 * cross}M{cross} {signY - cross}l{-2 * cross} {2 * cross}"
+		/>
+	{:else if mark.condition === 'paused'}
+		<path
+			class="sign"
+			d="M{-cross * 0.45} {signY - cross * 0.8}v{cross * 1.6}M{cross * 0.45} {signY - cross * 0.8}v{cross * 1.6}"
+		/>
+	{:else if mark.condition === 'locked'}
+		<path
+			class="sign"
+			transform="translate(0 {signY}) scale({Math.min(1, cross / 6)})"
+			d="M-1 0a3 3 0 1 1-6 0a3 3 0 1 1 6 0H7M4.5 0v3M7 0v3.5"
+		/>
+	{/if}
+	{#if mark.troubles}
+		<g class="trouble" transform="translate({r * 0.8} {-r * 0.8}) scale({badge / 9})">
+			<circle r="9" />
+			<path d={ICONS.bolt} transform="translate(-6.4 -6.4) scale(0.8)" />
+		</g>
+	{/if}
+</g>
+
+<style>
+	.body {
+		fill: var(--panel);
+		stroke: var(--ink);
+		stroke-width: 1.6;
+		stroke-linejoin: round;
+		transition:
+			fill var(--t-mark) var(--e-out),
+			stroke var(--t-mark) var(--e-out);
+	}
+
+	.second {
+		fill: none;
+		stroke: var(--outline);
+		stroke-width: 1.6;
+		stroke-linejoin: round;
+	}
+
+	.leader .body {
+		fill: var(--honey);
+		stroke: var(--outline);
+		stroke-width: 2;
+	}
+
+	.small .body {
+		stroke-width: 1.4;
+	}
+
+	.small .second {
+		stroke-width: 1.1;
+	}
+
+	.candidate .body {
+		stroke-dasharray: 6 4;
+	}
+
+	.down .body,
+	.off .body {
+		fill: none;
+		stroke: var(--ink-3);
+		stroke-dasharray: 3 3;
+	}
+
+	.small.down .body,
+	.small.off .body {
+		stroke-dasharray: 2 1.6;
+	}
+
+	.paused .body {
+		fill: var(--sunk);
+	}
+
+	.hatched {
+		stroke: none;
+	}
+
+	.sign {
+		fill: none;
+		stroke: var(--ink-2);
+		stroke-width: 1.8;
+		stroke-linecap: round;
+	}
+
+	.small .sign {
+		stroke-width: 1.3;
+	}
+
+	.trouble circle {
+		fill: var(--bad-soft);
+		stroke: var(--bad-ink);
+		stroke-width: 1.6;
+	}
+
+	.trouble path {
+		fill: var(--bad-ink);
+	}
+
+	.ring {
+		display: none;
+		fill: none;
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+
+	:global([data-mark]:focus-visible) > .machine .ring {
+		display: inline;
+	}
+</style>

@@ -1,0 +1,99 @@
+<!-- @component
+A task among hundreds. While it's starting its cell fills up; a running one is filled with its service's colour and pattern; a sign
+says how it ended. With a label, the colour is a bar at the left. There may be thousands, so its elements are always the same few.
+Its top left corner is at 0,0 of an SVG. Takes a `TaskMark`.
+-->
+<script lang="ts">
+	import type { TaskMark } from '../../../../core/view/replicas.ts';
+	import type { TaskPlaces } from '../replicas/node-grid.ts';
+	import { cellShape } from './task-cell.ts';
+
+	interface Props {
+		task: TaskMark;
+		places: Omit<TaskPlaces, 'perRow'>;
+		/** Of the picture's patterns. */
+		patterns: string;
+	}
+
+	let { task, places, patterns }: Props = $props();
+	let cell = $derived(cellShape(task, places));
+</script>
+
+<path
+	class="body {cell.look}"
+	class:empty={cell.isEmpty}
+	class:small={places.height <= 6}
+	d={cell.body}
+	style:fill={cell.ground}
+/>
+<path class="part" d={cell.part} style:fill={cell.fill} />
+<path class="part" d={cell.pattern && cell.part} style:fill="url(#{patterns}-{cell.pattern || 'dots'})" />
+<path
+	class="sign {cell.look}"
+	d={cell.sign}
+	transform={cell.signTransform}
+	style:stroke={cell.look === 'old' ? cell.fill : ''}
+/>
+<text class={cell.look} x={places.width - 4} y={places.height / 2 + 4}>{cell.label}</text>
+
+<style>
+	.body {
+		fill: var(--panel);
+		stroke: var(--outline);
+		stroke-width: 1.1;
+	}
+
+	.body.small {
+		stroke-width: 0.6;
+	}
+
+	.body.coming.empty {
+		stroke-dasharray: 2.4 1.8;
+	}
+
+	.body.ghost {
+		fill: none;
+		stroke: var(--ink-3);
+		stroke-dasharray: 2.4 1.8;
+	}
+
+	.body.over {
+		stroke: var(--line-2);
+	}
+
+	.body.failed {
+		fill: var(--bad-soft);
+		stroke: var(--bad-ink);
+		stroke-width: 1.4;
+	}
+
+	.sign {
+		fill: none;
+		stroke: var(--ink-2);
+		stroke-width: 1.7;
+		stroke-linecap: round;
+		stroke-linejoin: round;
+	}
+
+	.sign.old {
+		stroke-width: 2.6;
+		stroke-linejoin: miter;
+	}
+
+	.sign.failed {
+		stroke: var(--bad-ink);
+		stroke-width: 2;
+	}
+
+	text {
+		fill: var(--ink);
+		font: 500 11px/1 var(--mono);
+		text-anchor: end;
+	}
+
+	text.over,
+	text.ghost,
+	text.coming {
+		fill: var(--ink-2);
+	}
+</style>

@@ -1,0 +1,99 @@
+import type { TaskMark } from '../../../../core/view/replicas.ts';
+import type { TaskPlaces } from '../replicas/node-grid.ts';
+import { firstThatFits } from '../layout/text.ts';
+import { serviceLook } from './service-look.ts';
+import { taskLook, type TaskLook } from './task-look.ts';
+
+type Shown = Pick<TaskMark, 'state' | 'lost' | 'health' | 'stopping' | 'version' | 'isNewVersion'>;
+
+/** 'old': it's running, but the update of its service is going to replace it. 'stopping': it has been told to stop. */
+export type CellLook = TaskLook | 'old' | 'stopping';
+
+/** A task as a cell: all that its few elements need. Paths that aren't wanted are empty. */
+export interface CellShape {
+	look: CellLook;
+	/** Nothing of it has the service's colour. */
+	isEmpty: boolean;
+	body: string;
+	/** The part with the service's colour and pattern: it grows while the task starts. */
+	part: string;
+	fill: string;
+	/** Of the whole cell; '' for the usual one of its look. */
+	ground: string;
+	/** '' for a plain service. */
+	pattern: string;
+	sign: string;
+	signTransform: string;
+	/** Name or slot, where there's room for them. */
+	label: string;
+}
+
+export function cellShape(task: TaskMark, { kind, width, height }: Omit<TaskPlaces, 'perRow'>): CellShape {
+	const look = cellLook(task);
+	const service = serviceLook(task.order);
+	const share = look === 'running' || look === 'coming' ? (SHARE[task.listed] ?? 0) : 0;
+	const hasLabel = kind !== 'cell';
+	const scale = hasLabel ? 0.75 : height / 12;
+	const radius = height > 8 ? 2.5 : 1;
+	const names = kind === 'name' ? [task.name, task.shortName] : [];
+	return {
+		look,
+		isEmpty: share === 0,
+		body: box(0, 0, width, height, radius),
+		part: share === 0 ? '' : partOf(share, hasLabel ? BAR : width, height, radius),
+		fill: service.fill,
+		ground: look === 'running' ? (hasLabel ? service.soft : service.fill) : '',
+		pattern: service.pattern,
+		sign: look === 'old' ? FRAME : signOf(task),
+		signTransform: `translate(${hasLabel ? 1 : 0} ${(height - 12 * scale) / 2}) scale(${scale})`,
+		label: kind === 'cell' ? '' : firstThatFits([...names, String(task.slot || '')], width - BAR - 6, 11, 'mono')
+	};
+}
+
+export function cellLook(task: Shown): CellLook {
+	const look = taskLook(task);
+	if (task.stopping && (look === 'running' || look === 'coming')) return 'stopping';
+	return look === 'running' && task.version !== '' && !task.isNewVersion ? 'old' : look;
+}
+
+/** Width of the coloured bar beside a label. */
+const BAR = 6;
+const SHARE: Readonly<Record<string, number>> = {
+	assigned: 0.12,
+	accepted: 0.12,
+	preparing: 0.3,
+	ready: 0.5,
+	starting: 0.75,
+	running: 1
+};
+
+// Within the outline, from the foot up.
+function partOf(share: number, width: number, height: number, radius: number): string {
+	const edge = height > 6 ? 0.55 : 0.3;
+	const high = (height - 2 * edge) * share;
+	return box(edge, height - edge - high, width - 2 * edge, high, Math.min(radius - edge, high / 2));
+}
+
+function box(x: number, y: number, width: number, height: number, r: number): string {
+	const round = (n: number): number => Math.round(n * 100) / 100;
+	const [w, h] = [round(width - 2 * r), round(height - 2 * r)];
+	return `M${round(x + r)} ${round(y)}h${w}a${r} ${r} 0 0 1 ${r} ${r}v${h}a${r} ${r} 0 0 1 ${-r} ${r}h${-w}a${r} ${r} 0 0 1 ${-r} ${-r}v${-h}a${r} ${r} 0 0 1 ${r} ${-r}z`;
+}
+
+// In a square of 12 × 12.
+const CHECK = 'M3 6.3 5.2 8.5 9.2 3.8';
+const CROSS = 'M3.4 3.4l5.2 5.2M8.6 3.4 3.4 8.6';
+const SLASH = 'M3 9 9 3';
+const QUESTION = 'M4.2 4.6a1.9 1.9 0 1 1 2.8 1.6C6.2 6.6 6 7 6 7.5M6 9.3v.1';
+const WARNING = 'M6 2.8v3.8M6 9.2v.1';
+const SQUARE = 'M3.8 3.8h4.4v4.4H3.8z';
+const FRAME = 'M2 2h8v8H2z';
+
+function signOf({ state, stopping, health }: Shown): string {
+	if (health === 'unhealthy') return WARNING;
+	if (state === 'complete') return CHECK;
+	if (state === 'failed') return CROSS;
+	if (state === 'rejected') return SLASH;
+	if (state === 'lost' || state === 'orphaned') return QUESTION;
+	return stopping || state === 'shutdown' || state === 'remove' ? SQUARE : '';
+}

@@ -1,0 +1,114 @@
+<!-- @component What became of the request in view, in words, and the choice of another one. -->
+<script lang="ts">
+	import { portSentences, storyOf } from '../../../../core/view/ingress-twin.ts';
+	import type { IngressViewModel, PublishedPort } from '../../../../core/view/ingress.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { Language } from '../../../../languages/table.ts';
+
+	interface Props {
+		view: IngressViewModel;
+		language: Language;
+		/** The picture has no room for all of them. */
+		namesPorts: boolean;
+		onshow: ((key: string) => void) | undefined;
+	}
+
+	let { view, language, namesPorts, onshow }: Props = $props();
+	let { ingress: t, space, comma, clock } = $derived(WORDS[language]);
+	let { flight, ports, stages, last } = $derived(view);
+	let portAt = $derived(
+		ports.findIndex(({ port, service }) => port === stages[0]?.port && service === stages[1]?.name)
+	);
+	let { headline, details } = $derived(
+		flight
+			? storyOf(flight, language)
+			: { headline: portSentences(view, language)[portAt], details: last.length > 0 ? [] : [t.noRequests] }
+	);
+	/** If a port was closed: where it's open. */
+	let elsewhere = $derived.by(() => {
+		if (flight?.failure !== 'closed' || flight.isPast) return [];
+		const { port } = flight.path.at(-1)!;
+		return [portSentences(view, language)[ports.findIndex((one) => one.port === port)] ?? t.unpublished(port)];
+	});
+	const portText = ({ port, service, target }: PublishedPort): string => `${port} → ${service}:${target}`;
+</script>
+
+<div class="caption page-sized">
+	<p>
+		<strong>{headline}</strong>{space}{[...details, ...elsewhere].join(space)}
+		{#if namesPorts}<br />{t.table.ports} · {ports.map(portText).join(comma)}{/if}
+	</p>
+	<div class="choice">
+		{#if onshow && last.length + ports.length > 1}
+			<select
+				aria-label={t.choose}
+				value={flight?.key ?? ports[portAt]?.key}
+				onchange={({ currentTarget }) => onshow(currentTarget.value)}
+			>
+				{#if last.length > 0}
+					<optgroup label={t.table.caption}>
+						{#each last as one (one.key)}
+							<option value={one.key}
+								>{one.site ? `${t.client(one)} → ${one.site}` : `${clock(one.t)} ${one.address}`}{one.failure
+									? ' ✕'
+									: ''}</option
+							>
+						{/each}
+					</optgroup>
+				{/if}
+				<optgroup label={t.table.ports}>
+					{#each ports as port, i (i)}<option value={port.key}>{portText(port)}</option>{/each}
+				</optgroup>
+			</select>
+		{/if}
+		{#if view.requests > 0}<span>{t.tally(view.requests, view.failures)}</span>{/if}
+	</div>
+</div>
+
+<style>
+	.caption {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: start;
+		gap: 0.25rem 1rem;
+		padding: 0.125rem 0.75rem 0.375rem;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+		line-height: 1.125rem;
+	}
+
+	p {
+		flex: 1 1 20rem;
+		overflow-wrap: anywhere;
+	}
+
+	strong {
+		color: var(--ink);
+		font-weight: 600;
+	}
+
+	.choice {
+		display: flex;
+		flex-direction: column;
+		gap: 0.125rem;
+		max-width: 100%;
+		font-size: 0.75rem;
+		font-variant-numeric: tabular-nums;
+	}
+
+	select {
+		min-height: 1.5rem;
+		padding: 0 0.25rem;
+		border: 1px solid var(--line-2);
+		border-radius: 4px;
+		background: var(--panel);
+		color: var(--ink);
+		font: inherit;
+	}
+
+	@media (pointer: coarse) {
+		select {
+			min-height: var(--hit);
+		}
+	}
+</style>

@@ -1,0 +1,115 @@
+<!-- @component
+One request from its client through ports, proxies and the routing mesh to the task that answers, and back. Takes an
+`IngressViewModel`.
+-->
+<script lang="ts">
+	import { ingressTwin } from '../../../../core/view/ingress-twin.ts';
+	import type { IngressViewModel } from '../../../../core/view/ingress.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import Empty from '../frame/Empty.svelte';
+	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import { Stage } from '../frame/stage.svelte.ts';
+	import IngressCaption from './IngressCaption.svelte';
+	import IngressFlight from './IngressFlight.svelte';
+	import IngressLane from './IngressLane.svelte';
+	import IngressStop from './IngressStop.svelte';
+	import { inLanes } from './lanes.ts';
+	import { some } from './places.ts';
+	import { inBrief, onRail } from './rail.ts';
+
+	interface Props extends DrawnProps<IngressViewModel> {
+		/** Another request or port is chosen. Without it, there's no choice. */
+		onshow?: (key: string) => void;
+	}
+
+	const MOST_LANES = 8;
+
+	let { view, speed, playing, size, language, onfocus, onmenu, onshow }: Props = $props();
+	const stage = new Stage();
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1040, 400);
+	let { width, height } = $derived(room);
+	let words = $derived(WORDS[language]);
+	let t = $derived(words.ingress);
+	let peek = $derived(size === 'peek');
+	let { flight } = $derived(view);
+	/** Of a large cluster, all nodes were asked for. */
+	let all = $state(false);
+	let places = $derived.by(() => {
+		if (peek) return inBrief(view, { width, height }, t);
+		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
+		const rows = all ? view.rows : some(view.rows, MOST_LANES, ({ machine }) => touched.has(machine));
+		// The caption's room is kept free from the start.
+		const free = { width, height: height - (width < 900 ? 84 : 66) };
+		return (size === 'phone' && flight ? undefined : inLanes(view, rows, free, t)) ?? onRail(view, width, t);
+	});
+</script>
+
+{#if view.stages.length === 0}
+	<Empty {...view.rows.length === 0 ? t.noSwarm : t.noService} {peek} />
+{:else}
+	<div class="ingress {size}" use:room.observe use:stage.observe>
+		<div class="picture">
+			<Drawing
+				name={t.name}
+				sentence={ingressTwin(view, language).sentence}
+				width={places.width}
+				height={places.height}
+				{peek}
+				{onfocus}
+				{onmenu}
+			>
+				{#each places.lanes as lane (lane.mark?.machine ?? '')}<IngressLane {lane} {words} />{/each}
+				{#each places.traffic as link, i (i)}<path class="traffic" d={link.d} stroke-width={link.width} />{/each}
+				{#each places.stops as place (place.stop.key)}
+					<IngressStop {place} {flight} hasLane={places.lanes.length > 0} {words} />
+				{/each}
+				{#each places.labels as { text, kind, x, y }, i (i)}<text class={kind} class:past={flight?.isPast} {x} {y}
+						>{text}</text
+					>{/each}
+				{#if flight}<IngressFlight {flight} hops={places.hops} moves={stage.moves(speed) && playing && !peek} />{/if}
+			</Drawing>
+		</div>
+		{#if places.lanes.length > 0 && view.rows.length > MOST_LANES}
+			<button class="button small page-sized" onclick={() => (all = !all)}
+				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
+			>
+		{/if}
+		{#if !peek}<IngressCaption {view} {language} namesPorts={places.hasHiddenPorts} {onshow} />{/if}
+	</div>
+{/if}
+
+<style>
+	.picture {
+		overflow: clip;
+	}
+
+	.button {
+		margin: 0 0.75rem 0.5rem;
+	}
+
+	text {
+		fill: var(--ink);
+		font: 600 12px/1 var(--sans);
+		pointer-events: none;
+	}
+
+	.note {
+		fill: var(--ink-2);
+		font-size: 11.5px;
+		font-weight: 400;
+	}
+
+	.reason:not(.past) {
+		fill: var(--bad-ink);
+	}
+
+	.traffic {
+		fill: none;
+		stroke: var(--ink-3);
+		opacity: 0.28;
+		pointer-events: none;
+	}
+</style>

@@ -1,0 +1,157 @@
+<!-- @component A client, a port or a task. A task has the number of its answers, also as a bar. Those on the request's way have a ring. -->
+<script lang="ts">
+	import type { Flight } from '../../../../core/view/ingress.ts';
+	import type { Words } from '../../../../languages/en/cluster.ts';
+	import { serviceLook } from '../glyphs/service-look.ts';
+	import StateIcon from '../glyphs/StateIcon.svelte';
+	import { taskLook } from '../glyphs/task-look.ts';
+	import { countText, STOP, type PlacedStop } from './places.ts';
+
+	interface Props {
+		place: PlacedStop;
+		flight: Flight | undefined;
+		/** Without lanes, a port stands for its machine. */
+		hasLane: boolean;
+		words: Words;
+	}
+
+	let { place, flight, hasLane, words }: Props = $props();
+	let { stop, kind, label, x, y, width, height, bar } = $derived(place);
+	let { task, machine, isAbsent } = $derived(stop);
+	let t = $derived(words.ingress);
+	let look = $derived(task && serviceLook(task.order));
+	let mark = $derived.by(() => {
+		if (task) return `task ${task.id}`;
+		if (kind === 'client') return 'flight';
+		return kind === 'port' && !hasLane ? `node ${stop.key}` : undefined;
+	});
+	let said = $derived.by(() => {
+		if (kind === 'client') return [label, flight && t.answerOf(flight)];
+		if (kind === 'port') return [`${machine}:${stop.name}`, t.table.portState[isAbsent ? 'none' : 'open']];
+		return [stop.name, machine, task && words.replicas.state[task.state], stop.count > 0 && t.answers(stop.count)];
+	});
+</script>
+
+<g
+	class="stop {kind} {task ? taskLook(task) : ''}"
+	class:absent={isAbsent}
+	transform="translate({x} {y})"
+	style:--service={look?.fill}
+	style:--soft={look?.soft}
+	data-mark={mark}
+	data-task={task?.id}
+	data-port={kind === 'port' && !isAbsent ? stop.name : undefined}
+	data-machine={kind === 'client' ? undefined : machine}
+	data-seq={kind === 'client' ? flight?.seq : task?.seq}
+	role="graphics-symbol"
+	aria-label={said.filter(Boolean).join(words.comma)}
+>
+	{#if stop.isChosen && kind !== 'client' && !flight?.isPast}
+		<rect class="chosen" x="-2" y="-2" width={width + 4} height={height + 4} rx="5.5" />
+	{/if}
+	<rect class="box" {width} {height} rx={kind === 'client' ? height / 2 : 4} />
+	{#if task}
+		<g class="sign" transform="translate(13 {height / 2 - 1}) scale(.85)"
+			><StateIcon state={task.state} health={task.health} /></g
+		>
+	{/if}
+	<text x={task ? STOP.afterIcon : STOP.inset} y={kind === 'tasks' ? 14 : 15}>{label}</text>
+	{#if stop.count > 0}
+		<rect class="bar" x="3" y={height - 4.5} width={bar} height="3" />
+		<text class="count" x={width - 6} y="14">{countText(stop)}</text>
+	{/if}
+	<rect class="ring" x="-3.5" y="-3.5" width={width + 7} height={height + 7} rx="6" />
+</g>
+
+<style>
+	.stop {
+		outline: none;
+	}
+
+	.stop[data-machine] {
+		cursor: pointer;
+	}
+
+	.stop:not([data-mark]) {
+		pointer-events: none;
+	}
+
+	text {
+		fill: var(--ink);
+		font: 600 12px/1 var(--mono);
+	}
+
+	.count {
+		font: 500 11px/1 var(--mono);
+		text-anchor: end;
+	}
+
+	.box {
+		fill: var(--panel);
+		stroke: var(--ink);
+		stroke-width: 1.2;
+	}
+
+	.running .box {
+		fill: var(--soft);
+	}
+
+	.coming .box {
+		stroke-dasharray: 4 3;
+	}
+
+	.failed .box {
+		fill: var(--bad-soft);
+		stroke: var(--bad-ink);
+	}
+
+	.port .box {
+		fill: var(--solid);
+		stroke: var(--solid);
+	}
+
+	.port text {
+		fill: var(--on-solid);
+	}
+
+	.over .box,
+	.absent .box {
+		fill: var(--panel);
+		stroke: var(--ink-3);
+		stroke-dasharray: 3 2.5;
+	}
+
+	.absent text {
+		fill: var(--ink-2);
+		font-weight: 400;
+	}
+
+	.port.absent text {
+		text-decoration: line-through;
+	}
+
+	.bar {
+		fill: var(--service, var(--ink-3));
+	}
+
+	.sign {
+		color: var(--ink);
+	}
+
+	.chosen {
+		fill: none;
+		stroke: var(--honey);
+		stroke-width: 3;
+	}
+
+	.ring {
+		display: none;
+		fill: none;
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+
+	g:focus-visible > .ring {
+		display: inline;
+	}
+</style>

@@ -1,0 +1,114 @@
+import { linkVertical, max, pairs, scalePoint } from 'd3';
+import type { Flight, IngressViewModel, Stop } from '../../../../core/view/ingress.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import type { Extent } from '../layout/boxes.ts';
+import { firstThatFits, wrapName } from '../layout/text.ts';
+import {
+	barScale,
+	clientLabel,
+	headOf,
+	LINE,
+	some,
+	STOP,
+	stopWidth,
+	type Label,
+	type PlacedHop,
+	type Places
+} from './places.ts';
+
+const RAIL_X = 18;
+const LEFT = 36;
+const MARGIN = 10;
+const MOST_STOPS = 6;
+
+/** For narrow screens: the stages from top to bottom, with the request on a rail beside them. */
+export function onRail({ stages, flight, ports }: IngressViewModel, width: number, words: Words['ingress']): Places {
+	const free = width - LEFT - MARGIN;
+	const hasHiddenPorts = ports.some(
+		({ port }) => !stages.some((stage) => stage.kind === 'port' && stage.port === port)
+	);
+	const places: Places = { width, height: 4, lanes: [], stops: [], labels: [], traffic: [], hops: [], hasHiddenPorts };
+	const write = (whole: string, kind: Label['kind']): void => {
+		for (const text of wrapName(whole, free, 12, 'sans', 600))
+			places.labels.push({ text, kind, x: LEFT, y: (places.height += LINE + 1) });
+	};
+	const ys = stages.map((stage, i) => {
+		const y = places.height + LINE - 3;
+		write(
+			headOf(stage, words)
+				.filter(Boolean)
+				.join(stage.kind === 'client' ? ' ' : ' · '),
+			'head'
+		);
+		if (flight?.failure && i === flight.path.length) write(words.reasons[flight.failure], 'reason');
+		const labelOf = ({ name, machine, task }: Stop): string => {
+			const own =
+				stage.kind === 'client' ? clientLabel(flight!, words) : task ? (task.slot > 0 ? `#${task.slot}` : '') : name;
+			const whole = stage.kind === 'port' ? `${machine}:${name}` : `${machine} ${own}`.trim();
+			return firstThatFits([whole, own, machine], free - 70, STOP.px, 'mono');
+		};
+		const shown = some(stage.stops, MOST_STOPS, ({ isChosen }) => isChosen);
+		const box = max(shown, (stop) => stopWidth(stage, stop, labelOf(stop))) ?? 0;
+		const barOf = barScale(stage, box);
+		const [dx, dy] = [box + STOP.gap, STOP.height + STOP.gap];
+		const across = Math.max(1, Math.floor((free + STOP.gap) / dx));
+		for (const [n, stop] of shown.entries()) {
+			const at = { x: LEFT + (n % across) * dx, y: places.height + 8 + Math.floor(n / across) * dy };
+			places.stops.push({
+				stop,
+				kind: stage.kind,
+				label: labelOf(stop),
+				...at,
+				width: box,
+				height: STOP.height,
+				bar: barOf(stop.count)
+			});
+		}
+		places.height += Math.ceil(shown.length / across) * dy + 6;
+		if (shown.length === 0) write(words.noTask, 'note');
+		else if (shown.length < stage.stops.length) write(`+${stage.stops.length - shown.length}`, 'note');
+		return y;
+	});
+	return { ...places, height: places.height + 6, hops: flight ? hopsBetween(ys, flight) : [] };
+}
+
+/** For the side: a line for each stop of the request, or else for each published port. */
+export function inBrief({ flight, ports }: IngressViewModel, room: Extent, words: Words['ingress']): Places {
+	const x = flight ? LEFT : 12;
+	const all = flight
+		? [
+				[clientLabel(flight, words)],
+				...flight.path.map((hop) => [words.receiver(hop), hop.to?.name ?? '', hop.to?.machine ?? '']),
+				...(flight.failure ? [[words.reasons[flight.failure]]] : [])
+			]
+		: ports.map(({ port, service, target }) => [
+				`${port} → ${service}:${target}`,
+				`${port} → ${service}`,
+				String(port)
+			]);
+	const most = Math.max(2, Math.floor((room.height - 6) / (LINE + 2)));
+	const lines = all.length > most ? [...all.slice(0, most - 1), [`+${all.length - most + 1}`]] : all;
+	const height = Math.min(room.height - 4, lines.length * 28);
+	const yOf = scalePoint(lines.keys(), [0, height]).padding(0.5);
+	const ys = lines.map((_, i) => yOf(i)!);
+	const labels = lines.map((wordings, i): Label => ({
+		text: firstThatFits(wordings, room.width - x - 4, 12, 'sans', 600),
+		kind: flight && i > flight.path.length ? 'reason' : 'head',
+		x,
+		y: ys[i]! + 4
+	}));
+	const hops = flight ? hopsBetween(ys, flight) : [];
+	return { width: room.width, height, lanes: [], stops: [], labels, traffic: [], hops, hasHiddenPorts: false };
+}
+
+function hopsBetween(ys: readonly number[], { path }: Flight): PlacedHop[] {
+	return pairs(ys.slice(0, path.length + 1)).map(([from, to], i) => {
+		const at = (x: number): string => linkVertical()({ source: [x, from + 4], target: [x, to + 4] })!;
+		return {
+			d: at(RAIL_X + 3),
+			back: path[i]!.isAnswered ? at(RAIL_X - 5) : '',
+			end: { x: RAIL_X + 3, y: to + 4 },
+			heading: 90
+		};
+	});
+}

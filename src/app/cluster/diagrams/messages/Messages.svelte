@@ -1,0 +1,57 @@
+<!-- @component Messages between the managers, as the page shows them: as arrows or as text, with a filter above both. -->
+<script lang="ts">
+	import { messagesTwin } from '../../../../core/view/messages-twin.ts';
+	import { ALL_MESSAGES, messagesView, type MessageFilter } from '../../../../core/view/messages.ts';
+	import type { DiagramProps } from '../diagram.ts';
+	import { shapesOf } from '../shapes.ts';
+	import TextTwin from '../frame/TextTwin.svelte';
+	import MessageFilters from './MessageFilters.svelte';
+	import MessagesDiagram from './MessagesDiagram.svelte';
+
+	let { cluster, version, form, narrow, language, machines, onpick, onmenu }: DiagramProps = $props();
+	let chosen = $state.raw<MessageFilter | undefined>();
+	/** Line after line, heartbeats would hide everything else. */
+	const WITHOUT_HEARTBEATS: MessageFilter = {
+		...ALL_MESSAGES,
+		topics: new Set([...ALL_MESSAGES.topics].filter((topic) => topic !== 'heartbeats'))
+	};
+	let filter = $derived(chosen ?? (form === 'text' ? WITHOUT_HEARTBEATS : ALL_MESSAGES));
+	let view = $derived.by(() => {
+		void version;
+		return messagesView(cluster, shapesOf(machines), filter);
+	});
+	let isSmall = $derived(form === 'peek' || form === 'low');
+</script>
+
+{#if isSmall}
+	<MessagesDiagram {view} {language} size="peek" onfocus={onpick} {onmenu} />
+{:else}
+	<div class="messages" class:text={form === 'text'}>
+		{#if view.machines.length > 0}
+			<MessageFilters
+				{filter}
+				{language}
+				machines={view.machines.map(({ name }) => name)}
+				onchange={(filter) => (chosen = filter)}
+			/>
+		{/if}
+		{#if form === 'text'}
+			<TextTwin twin={messagesTwin(view, language)} onfocus={onpick} />
+		{:else}
+			<MessagesDiagram {view} {language} size={narrow ? 'phone' : 'focus'} onfocus={onpick} {onmenu} />
+		{/if}
+	</div>
+{/if}
+
+<style>
+	.messages {
+		display: flex;
+		flex-direction: column;
+		max-height: 100%;
+	}
+
+	/* The table is longer than its place. */
+	.text {
+		max-height: none;
+	}
+</style>

@@ -1,0 +1,41 @@
+<!-- @component Networks, as the page shows them: large, small or as text, from the facts of the cluster. -->
+<script lang="ts">
+	import { networksTwin } from '../../../../core/view/networks-twin.ts';
+	import { networksView } from '../../../../core/view/networks.ts';
+	import { visitorsStrips } from '../../../../core/view/visitors.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import ReplicasVisitors from '../replicas/ReplicasVisitors.svelte';
+	import { visitorsSecond } from '../replicas/visitors-second.ts';
+	import type { DiagramProps } from '../diagram.ts';
+	import { shapesOf } from '../shapes.ts';
+	import Shown from '../frame/Shown.svelte';
+	import NetworksDiagram from './NetworksDiagram.svelte';
+
+	let { cluster, version, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps =
+		$props();
+	let view = $derived.by(() => {
+		void version;
+		return networksView(cluster, shapesOf(machines));
+	});
+	const room = sizeOfWhole('focus', 390, 0);
+	let second = $derived.by(() => {
+		void version;
+		return visitorsSecond({ cluster, now, speed, playing });
+	});
+	let visitors = $derived.by(() => {
+		void [version, second];
+		return visitorsStrips(cluster);
+	});
+</script>
+
+<Shown {form} {narrow} {onpick} twin={() => networksTwin(view, language)}>
+	{#snippet drawn(size)}
+		{#if size !== 'peek' && visitors.length > 0}
+			<div use:room.observe>
+				<ReplicasVisitors view={{ visitors }} room={room.width} words={WORDS[language]} onfocus={onpick} {onmenu} />
+			</div>
+		{/if}
+		<NetworksDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
+	{/snippet}
+</Shown>

@@ -1,0 +1,421 @@
+<!-- @component
+The swarm's overlay networks, one below the other: each is a line through the nodes, with its containers and their addresses hanging
+from it. Containers on the same line can reach each other, so a split network has a line for each side. Above each line are the services
+with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
+-->
+<script lang="ts">
+	import { letterOf, type Attached, type NetworkMark, type NetworksViewModel } from '../../../../core/view/networks.ts';
+	import { attachedTo, networksTwin, optionsOf, stateOf } from '../../../../core/view/networks-twin.ts';
+	import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import Empty from '../frame/Empty.svelte';
+	import { serviceLook } from '../glyphs/service-look.ts';
+	import { roving } from '../frame/roving.ts';
+	import SmallList from '../frame/SmallList.svelte';
+	import { lineOf } from './wires.ts';
+
+	let { view, size, language, onfocus, onmenu }: DrawnProps<NetworksViewModel> = $props();
+	const uid = $props.id();
+
+	/** More nodes than this don't fit side by side. */
+	const MOST_COLUMNS = 9;
+	/** Of a network on one node, and of nodes in rows. */
+	const MOST_TASKS = 6;
+	const MOST_ROWS = 12;
+
+	let words = $derived(WORDS[language].networks);
+	let machineWords = $derived(WORDS[language].machine);
+	let sentence = $derived(networksTwin(view, language).sentence);
+	let inRows = $derived(size === 'phone' || view.nodes.length > MOST_COLUMNS);
+	let lines = $derived([...(view.sides.length > 0 ? view.sides : [[]]).keys()]);
+	let hasOwn = $derived(view.networks.some(({ isIngress }) => !isIngress));
+
+	/** The nodes to list for a network: in rows only those that use it. */
+	function nodesOf({ attached }: NetworkMark): NetworksViewModel['nodes'] {
+		return inRows ? view.nodes.filter(({ key }) => (attached[key] ?? []).length > 0) : view.nodes;
+	}
+</script>
+
+{#snippet wires(machine: string, attached: readonly Attached[])}
+	{@const own = lineOf(view, machine)}
+	<div class="wires" aria-hidden="true">
+		{#each lines as line (line)}
+			<span
+				class="wire"
+				class:stop={line === own && attached.length > 0}
+				class:off={!attached.some((one) => one.isRunning)}
+			></span>
+		{/each}
+	</div>
+{/snippet}
+
+{#snippet box(one: Attached, network: NetworkMark)}
+	{@const look = one.task && serviceLook(one.task.order)}
+	{@const state = stateOf(one, language)}
+	<div
+		class="attached cell"
+		class:idle={!one.isRunning}
+		style:--service={look?.fill ?? 'var(--panel)'}
+		data-mark="task {one.id}"
+		data-address={one.address}
+		data-seq={one.seq}
+		data-machine={one.node}
+		tabindex="-1"
+		role="group"
+		aria-label={words.label(one, network.name, state)}
+	>
+		<strong>{one.name}</strong>
+		<span>{one.address}</span>
+		{#if !one.task}<small>{words.container}</small>{/if}
+		{#if !one.isRunning}<small>{state}</small>{/if}
+	</div>
+{/snippet}
+
+{#if !view.inSwarm}
+	<Empty title={words.noSwarm.title} command="docker swarm init" text={words.noSwarm.text} peek={size === 'peek'} />
+{:else if size === 'peek'}
+	<SmallList items={view.networks} itemHeight={36} label={sentence}>
+		{#snippet item(network)}
+			<strong class="network">{network.name}</strong>
+			<span class="connected">{words.connected(attachedTo(network).filter(({ isRunning }) => isRunning).length)}</span>
+			<div class="nodes" aria-hidden="true">
+				{#each view.nodes as { key } (key)}
+					<i class:uses={(network.attached[key] ?? []).some(({ isRunning }) => isRunning)}></i>
+				{/each}
+			</div>
+		{/snippet}
+	</SmallList>
+{:else}
+	<div
+		class="networks page-sized {size}"
+		class:rows={inRows}
+		style:--nodes={view.nodes.length}
+		role="group"
+		aria-label={words.name}
+		aria-describedby="{uid}-sentence"
+		use:roving={{ onfocus, onmenu, stop: true }}
+	>
+		<p class="visually-hidden" id="{uid}-sentence">{sentence}</p>
+		{#if view.isOld}<p class="notice">{WORDS[language].replicas.old}</p>{/if}
+		{#if view.sides.length > 0}<p class="notice">{words.split(view.sides)}</p>{/if}
+		{#if !inRows}
+			<div class="columns heads">
+				{#each view.nodes as { key, mark } (key)}
+					<div
+						class="node cell"
+						class:far={mark.state === 'down' || isUnnoticed(mark)}
+						data-mark="node {key}"
+						data-machine={mark.machine}
+						data-seq={mark.seq}
+						tabindex="-1"
+						role="group"
+						aria-label={machineWords.label(mark)}
+					>
+						<p><MachineGlyph {mark} /><strong>{mark.machine}</strong></p>
+						<p>{machineWords.head(mark)}</p>
+						{#if view.sides.length > 0}<p>{words.side(letterOf(lineOf(view, mark.machine)))}</p>{/if}
+					</div>
+				{/each}
+			</div>
+		{/if}
+		{#each view.networks as network (network.id)}
+			{@const used = nodesOf(network)}
+			<section data-network={network.name} aria-label={network.name}>
+				<div class="about">
+					<h2>{network.name}</h2>
+					<code>{network.subnet}</code>
+					{#each optionsOf(network, language) as option (option)}<span class="option">{option}</span>{/each}
+					{#each network.services as service (service.id)}
+						<p
+							class="service cell"
+							style:--service={serviceLook(service.order).fill}
+							data-mark="service {service.id}"
+							data-seq={service.seq}
+							tabindex="-1"
+							role="group"
+							aria-label={words.service(service, network.isIngress)}
+						>
+							<strong>{service.name}</strong>
+							{#if service.vip}<span>{words.vip} <code>{service.vip}</code></span>{:else}<span>{words.noVip}</span>{/if}
+							{#if network.isIngress}
+								<span>{words.noDns}</span>
+							{:else}
+								<span
+									>{words.dns}
+									{#each service.names as name, i (i)}{i > 0 ? words.comma : ''}<code>{name}</code>{/each}</span
+								>
+								{#if !service.isRunning}<span>{words.unknown}</span>{/if}
+							{/if}
+						</p>
+					{:else}
+						{#if attachedTo(network).length === 0}<p class="none">{words.empty}</p>{/if}
+					{/each}
+				</div>
+				{#if used.length > 0 && attachedTo(network).length > 0}
+					<div class="columns">
+						{#each inRows ? used.slice(0, MOST_ROWS) : used as { key, mark } (key)}
+							{@const attached = network.attached[key] ?? []}
+							<div class="on" role="group" aria-label={mark.machine}>
+								{#if inRows}<p class="name">
+										<MachineGlyph {mark} /><strong>{mark.machine}</strong>{#if view.sides.length > 0}<span
+												>{words.side(letterOf(lineOf(view, mark.machine)))}</span
+											>{/if}
+									</p>{:else}{@render wires(mark.machine, attached)}{/if}
+								{#each attached.slice(0, MOST_TASKS) as one (one.id)}{@render box(one, network)}{/each}
+								{#if attached.length > MOST_TASKS}<p class="none">
+										{words.moreTasks(attached.length - MOST_TASKS)}
+									</p>{/if}
+							</div>
+						{/each}
+						{#if inRows && used.length > MOST_ROWS}<p class="none">{words.moreNodes(used.length - MOST_ROWS)}</p>{/if}
+					</div>
+				{/if}
+			</section>
+		{/each}
+		{#if !hasOwn}<p class="notice"><code>docker network create -d overlay my-net</code> {words.more}</p>{/if}
+	</div>
+{/if}
+
+<style>
+	.networks {
+		min-width: calc(var(--nodes) * 7.25rem + 2rem);
+		padding: 0.25rem 1rem 0.375rem;
+	}
+
+	.networks.rows {
+		min-width: 0;
+	}
+
+	.columns {
+		display: grid;
+		grid-template-columns: repeat(var(--nodes), minmax(0, 1fr));
+	}
+
+	.rows .columns {
+		display: block;
+	}
+
+	.notice {
+		margin-bottom: 0.25rem;
+		line-height: 1.5;
+	}
+
+	section + .notice {
+		margin-top: 0.25rem;
+		color: var(--ink-2);
+	}
+
+	.node {
+		display: flex;
+		flex-wrap: wrap;
+		align-content: start;
+		gap: 0 0.5rem;
+		padding: 0.25rem 0.375rem;
+		border-radius: 4px;
+		cursor: pointer;
+	}
+
+	.node p {
+		display: flex;
+		align-items: center;
+		gap: 0.375rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		line-height: 1.4;
+	}
+
+	.node strong,
+	.name strong {
+		color: var(--ink);
+		font: 600 0.8125rem/1.4 var(--mono);
+		overflow-wrap: anywhere;
+	}
+
+	.far strong {
+		color: var(--ink-2);
+	}
+
+	.node:hover,
+	.attached:hover,
+	.service:hover {
+		background: var(--hover);
+	}
+
+	section {
+		padding: 0.3125rem 0;
+		border-top: 1px solid var(--line-2);
+	}
+
+	.about,
+	.service {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: baseline;
+		gap: 0.125rem 0.75rem;
+	}
+
+	h2 {
+		font: 600 0.875rem/1.5 var(--mono);
+	}
+
+	code {
+		color: var(--ink);
+		font-size: 0.78125rem;
+		overflow-wrap: anywhere;
+	}
+
+	.option {
+		padding: 0 0.375rem;
+		border: 1px solid var(--line-2);
+		border-radius: 3px;
+		font-size: 0.75rem;
+		line-height: 1.4;
+	}
+
+	.service {
+		padding: 0 0.375rem 0 0.5rem;
+		border-left: 5px solid var(--service);
+		color: var(--ink-2);
+		font-size: 0.78125rem;
+		line-height: 1.5;
+	}
+
+	.service strong {
+		color: var(--ink);
+		font: 600 0.78125rem/1.5 var(--mono);
+	}
+
+	.none {
+		color: var(--ink-2);
+		font-size: 0.78125rem;
+		line-height: 1.6;
+	}
+
+	.on {
+		min-width: 0;
+	}
+
+	.wires {
+		display: grid;
+		gap: 4px;
+		margin: 0.375rem 0 0.3125rem;
+	}
+
+	/* The line goes through every node; only nodes with containers on the network have a stop. */
+	.wire {
+		position: relative;
+		height: 8px;
+		border-block: 1px solid var(--line-2);
+		background: color-mix(in srgb, var(--vx) 50%, transparent);
+	}
+
+	.stop::after {
+		content: '';
+		position: absolute;
+		top: -3px;
+		left: 0.75rem;
+		width: 12px;
+		height: 12px;
+		border: 2px solid var(--ink);
+		border-radius: 50%;
+		background: var(--ink);
+	}
+
+	.stop.off::after {
+		background: var(--panel);
+	}
+
+	.attached {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: baseline;
+		gap: 0 0.5rem;
+		margin: 0 0.375rem 0.1875rem 0;
+		padding: 0.0625rem 0.25rem 0.0625rem 0.5rem;
+		border: 1.4px solid var(--ink);
+		border-radius: 4px;
+		background: var(--panel);
+		box-shadow: inset 5px 0 0 var(--service);
+		line-height: 1.35;
+		cursor: pointer;
+	}
+
+	.attached strong,
+	.attached span {
+		overflow-wrap: anywhere;
+		font: 600 0.75rem/1.4 var(--mono);
+	}
+
+	.attached span {
+		font-weight: 400;
+	}
+
+	.attached small {
+		color: var(--ink-2);
+		font-size: 0.71875rem;
+	}
+
+	.idle {
+		border-style: dashed;
+		border-color: var(--ink-3);
+		box-shadow: none;
+	}
+
+	.rows .on {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		margin-top: 0.375rem;
+		padding-left: 7rem;
+	}
+
+	.name {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0 0.375rem;
+		width: 7rem;
+		margin-left: -7rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+	}
+
+	/* Below the machine's name. */
+	.name span {
+		width: 100%;
+		padding-left: 1.375rem;
+	}
+
+	.network {
+		font-family: var(--mono);
+		font-weight: 600;
+	}
+
+	.connected {
+		color: var(--ink-2);
+	}
+
+	.nodes {
+		display: flex;
+		align-items: center;
+		gap: 3px;
+		width: 100%;
+		height: 12px;
+		background: linear-gradient(var(--line-2), var(--line-2)) center / 100% 1px no-repeat;
+	}
+
+	.nodes i {
+		flex: 0 1 10px;
+		height: 10px;
+		border: 1px solid var(--line-2);
+		border-radius: 2px;
+		background: var(--paper);
+	}
+
+	.nodes .uses {
+		border-color: var(--ink);
+		background: var(--ink);
+	}
+</style>

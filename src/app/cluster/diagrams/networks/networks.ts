@@ -1,0 +1,13 @@
+import { networksTwin } from '../../../../core/view/networks-twin.ts';
+import { networksView, type NetworksViewModel } from '../../../../core/view/networks.ts';
+import type { Paper } from '../diagram-table.ts';
+import NetworksDiagram from './NetworksDiagram.svelte';
+
+export { default as Page } from './Networks.svelte';
+
+export const print: Paper<NetworksViewModel> = {
+	view: networksView,
+	isFilled: ({ inSwarm }) => inSwarm,
+	twin: networksTwin,
+	Drawn: NetworksDiagram
+};

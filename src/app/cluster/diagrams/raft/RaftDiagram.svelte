@@ -1,0 +1,297 @@
+<!-- @component
+The managers on a ring with role, term and timer, messages on their links, the quorum gauge, workers and outsiders as stubs; in a partition the
+sides, named, with the cut between them. On request also the log of each manager, and what it believes. Takes a `RaftViewModel`.
+-->
+<script lang="ts">
+	import type { RaftViewModel } from '../../../../core/view/raft.ts';
+	import { raftTwin } from '../../../../core/view/twin.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { RAFT_DETAILS } from '../parts.ts';
+	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import Empty from '../frame/Empty.svelte';
+	import Patterns from '../glyphs/Patterns.svelte';
+	import { raftLinks } from './raft-links.ts';
+	import { raftPlaces } from './raft-places.ts';
+	import { firstThatFits, textWidth } from '../layout/text.ts';
+	import { appear, drawDown, glide, leave, translate } from '../motion.ts';
+	import QuorumGauge from './QuorumGauge.svelte';
+	import RaftLink from './RaftLink.svelte';
+	import RaftManager from './RaftManager.svelte';
+	import RaftMessages from './RaftMessages.svelte';
+	import RaftStub from './RaftStub.svelte';
+	import RaftTrouble from './RaftTrouble.svelte';
+	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import { Stage } from '../frame/stage.svelte.ts';
+
+	interface Props extends DrawnProps<RaftViewModel> {
+		log?: boolean;
+		beliefs?: boolean;
+		/** Another part of the log is wanted, up to this index; undefined: the newest. */
+		onlog?: (to: number | undefined) => void;
+	}
+
+	let {
+		view,
+		now,
+		speed,
+		playing,
+		size,
+		language,
+		log = false,
+		beliefs = false,
+		onlog,
+		onfocus,
+		onmenu
+	}: Props = $props();
+	/** Height of a row in the table of beliefs. */
+	const BELIEF = 25;
+	const uid = $props.id();
+	const stage = new Stage();
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1050, 350);
+	let { width, height } = $derived(room);
+	let words = $derived(WORDS[language]);
+	let t = $derived(words.raft);
+	let moves = $derived(stage.moves(speed));
+	let peek = $derived(size === 'peek');
+	let details = $derived(!peek && (log || beliefs) ? RAFT_DETAILS.now : undefined);
+	let sentence = $derived(raftTwin(view, language).sentence);
+	let hasBeliefs = $derived(!peek && beliefs && view.managers.length > 0 && view.seenBy === '');
+	let places = $derived(
+		raftPlaces(view, size, {
+			width: Math.max(peek ? 120 : 300, width),
+			height: hasBeliefs ? height - (view.beliefs.length + 1) * BELIEF : height,
+			words,
+			hasLog: log
+		})
+	);
+	/** No finer than 30 times a second: the eye needs no more, and an attribute is cheap but not free. */
+	let grain = $derived(33 * Math.max(speed, 0.1));
+	let timerNow = $derived(Math.floor(now / grain) * grain);
+	let textNow = $derived(wholeSeconds(now, speed));
+	let { links, taken } = $derived(raftLinks(view, places, peek));
+	let leader = $derived(view.managers.find(({ role }) => role === 'leader'));
+	let footWordings = $derived.by(() => {
+		if (!leader) return view.quorum.holds ? [t.nobody] : [t.cannot, t.nobody];
+		const leads = `${leader.machine} ${t.role.leader}`;
+		return [t.sub(leader) ? `${leads}${words.comma}${t.sub(leader)}` : leads, leads, leader.machine];
+	});
+	let cutTag = $derived(view.partition ? t.cut(view.partition.at) : '');
+	/** Its menu can heal the network. */
+	let cutOff = $derived(view.partition?.sides.find((side) => !side.isMajority)?.machines[0] ?? '');
+</script>
+
+{#if view.managers.length === 0}
+	{#if view.hadManagers}<Empty title={t.none.title} text={t.gone} {peek} />{:else}
+		<Empty title={t.none.title} text={t.none.text} command="docker swarm init" {peek} />{/if}
+{/if}
+{#if view.managers.length > 0 || (view.hadManagers && !peek)}
+	<div class="raft" use:room.observe use:stage.observe>
+		<Drawing name={t.name} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
+			<Patterns id={uid} />
+			{#each places.sides as { side, x, y, width, height, tag, lines } (side.letter)}
+				<g class="side" class:minority={!side.isMajority} data-side={side.letter} use:appear={{ moves }}>
+					<rect {x} {y} {width} {height} rx="6" fill={side.isMajority ? 'none' : `url(#${uid}-hatch)`} />
+					{#if peek}
+						<text class="letter" x={x + 6} y={y + 13}>{tag}</text>
+					{:else}
+						{#each lines as line, i (i)}
+							<rect class="ground" x={line.x - 4} y={line.y - 12} width={textWidth(line.text, 12) + 8} height="16" />
+							<text class="side-text" x={line.x} y={line.y}>{line.text}</text>
+						{/each}
+						<g class="tag" transform="translate({x + 6} {y + 6})">
+							<rect width={textWidth(tag, 12.5, 'sans', 600) + 16} height="22" rx="3" />
+							<text x="8" y="15">{tag}</text>
+						</g>
+					{/if}
+				</g>
+			{/each}
+			{#each links as link (link.name)}
+				<RaftLink {link} {peek} onmenu={(mark) => onmenu(link.machine, mark)} />
+			{/each}
+			{#each places.cuts as cut (cut.x)}
+				<path class="cut-outline" d="M{cut.x} {cut.y1}V{cut.y2}" />
+				<path class="cut" d="M{cut.x} {cut.y1}V{cut.y2}" use:drawDown={{ moves, ...cut }} />
+			{/each}
+			{#each view.managers as manager (manager.machine)}
+				{@const place = places.managers.get(manager.machine)!}
+				<g
+					class="place"
+					transform={translate(place)}
+					data-mark="manager {manager.machine}"
+					data-machine={manager.machine}
+					data-seq={manager.seq}
+					data-role={manager.role}
+					data-term={manager.term}
+					role="graphics-symbol"
+					aria-label={t.label(manager)}
+					use:glide={{ ...place, moves }}
+					out:leave={{ moves }}
+				>
+					<RaftManager
+						{manager}
+						radius={places.radius}
+						{size}
+						{words}
+						now={timerNow}
+						reduced={stage.reduced}
+						hatch="url(#{uid}-hatch)"
+						label={{ y: place.label.y - place.y, width: place.label.width }}
+					/>
+				</g>
+			{/each}
+			{#each [...view.workers, ...view.outsiders] as { mark } (mark.machine)}
+				{@const place = places.workers.get(mark.machine)}
+				{#if place}<RaftStub {mark} {place} {words} {moves} />{/if}
+			{/each}
+			<RaftMessages
+				messages={view.messages}
+				{places}
+				{taken}
+				{now}
+				{speed}
+				{playing}
+				{moves}
+				reduced={stage.reduced}
+				{peek}
+				{words}
+			/>
+			{#each links as { name, trouble } (name)}
+				{#if trouble}<RaftTrouble {trouble} {peek} />{/if}
+			{/each}
+			{#if view.partition && !peek}
+				{@const tagWidth = textWidth(cutTag, 12.5, 'sans', 600) + 20}
+				{#each places.cuts.slice(0, 1) as cut (cut.x)}
+					<g
+						class="cut-tag"
+						transform="translate({cut.x - tagWidth / 2} {cut.y2 - 22})"
+						data-mark="cut"
+						data-seq={view.partition.seq}
+						data-machine={cutOff}
+						role="button"
+						aria-label="{cutTag}, {t.heal}"
+						tabindex="-1"
+					>
+						<rect width={tagWidth} height="22" rx="4" />
+						<text x={tagWidth / 2} y="15.5">{cutTag}</text>
+						<rect class="ring" x="-3.5" y="-3.5" width={tagWidth + 7} height="29" rx="7" />
+					</g>
+				{/each}
+			{/if}
+			{#if places.gauge}<QuorumGauge quorum={view.quorum} place={places.gauge} />{/if}
+			{#if details && places.log}
+				<details.RaftLog {view} place={places.log} {moves} {words} touch={size === 'phone'} {onlog} />
+			{/if}
+			{#if places.foot}
+				<text class="leads" class:nobody={!leader} x={places.foot.x} y={places.foot.y}
+					>{firstThatFits(footWordings, places.width - 8, 11.5, 'sans', 600)}</text
+				>
+			{/if}
+		</Drawing>
+		{#if details && hasBeliefs}<details.RaftBeliefs {view} {words} now={textNow} />{/if}
+	</div>
+{/if}
+
+<style>
+	.place {
+		outline: none;
+		cursor: pointer;
+	}
+
+	.side > rect:first-child {
+		stroke: var(--line-2);
+		stroke-width: 1.2;
+	}
+
+	.side.minority > rect:first-child {
+		stroke-dasharray: 5 4;
+	}
+
+	.ground {
+		fill: var(--paper);
+	}
+
+	.tag rect {
+		fill: var(--solid);
+		stroke: var(--solid);
+		stroke-width: 1.4;
+	}
+
+	.tag text {
+		fill: var(--on-solid);
+		font: 600 12.5px/1 var(--sans);
+	}
+
+	.minority .tag rect {
+		fill: var(--panel);
+		stroke: var(--ink);
+	}
+
+	.minority .tag text {
+		fill: var(--ink);
+	}
+
+	.side-text,
+	.letter {
+		fill: var(--ink-2);
+		font: 500 12px/1 var(--sans);
+	}
+
+	.letter {
+		font-weight: 600;
+		font-size: 11px;
+	}
+
+	.cut,
+	.cut-outline {
+		fill: none;
+		stroke: var(--bad);
+		stroke-width: 3;
+		stroke-dasharray: 9 5;
+	}
+
+	.cut-outline {
+		stroke: var(--paper);
+		stroke-width: 7;
+		stroke-dasharray: none;
+	}
+
+	.cut-tag {
+		outline: none;
+		cursor: pointer;
+	}
+
+	.cut-tag rect {
+		fill: var(--bad-soft);
+		stroke: var(--bad-ink);
+		stroke-width: 1.2;
+	}
+
+	.cut-tag text {
+		fill: var(--bad-ink);
+		font: 600 12.5px/1 var(--sans);
+		text-anchor: middle;
+	}
+
+	.cut-tag rect.ring {
+		display: none;
+		fill: none;
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+
+	.cut-tag:focus-visible rect.ring {
+		display: inline;
+	}
+
+	.leads {
+		fill: var(--ink);
+		font: 600 11.5px/1 var(--sans);
+		text-anchor: middle;
+	}
+
+	.nobody {
+		fill: var(--bad-ink);
+	}
+</style>

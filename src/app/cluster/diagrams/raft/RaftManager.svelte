@@ -1,0 +1,144 @@
+<!-- @component One manager on the ring: its shape, name and term, its election timer, and a line about its role. -->
+<script lang="ts">
+	import type { RaftManager } from '../../../../core/view/raft.ts';
+	import type { Words } from '../../../../languages/en/cluster.ts';
+	import { hexagon } from '../../../ui/icons/hexagon.ts';
+	import type { DiagramSize } from '../diagram-props.ts';
+	import Machine from '../glyphs/Machine.svelte';
+	import { textWidth } from '../layout/text.ts';
+	import { outlineChange } from '../motion.ts';
+
+	interface Props {
+		manager: RaftManager;
+		radius: number;
+		size: DiagramSize;
+		words: Words;
+		/** Virtual time, no finer than 30 times a second. */
+		now: number;
+		reduced: boolean;
+		hatch: string;
+		/** Room for the line about its role, measured from its middle. */
+		label: { y: number; width: number };
+	}
+
+	let { manager, radius: r, size, words, now, reduced, hatch, label }: Props = $props();
+	let peek = $derived(size === 'peek');
+	let far = $derived(manager.role === 'stopped');
+	let left = $derived(manager.timer ? Math.max(0, manager.timer.from + manager.timer.ms - now) : 0);
+	let share = $derived(manager.timer ? Math.round((left / manager.timer.ms) * 1000) / 10 : 0);
+	/** Of the shape without its colour: what a change of role is seen by. */
+	let mark = $derived({ ...manager.mark, shape: 'manager' as const, leader: manager.role === 'leader' });
+	let sub = $derived.by(() => {
+		const text = words.raft.sub(manager);
+		if (!reduced || !manager.timer) return text;
+		const rest = words.raft.remaining(Math.ceil(left / 500) * 500);
+		return text ? `${text}, ${rest}` : rest;
+	});
+	/** The largest in which the whole name fits between the upright sides of the hexagon. */
+	let nameSize = $derived(
+		(peek ? [12, 11] : [14, 13, 12, 11]).find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * r - 4)
+	);
+	/** A strong part and a plain one. A name that doesn't fit into the shape comes first. */
+	let line = $derived.by(() => {
+		const role = words.raft.roleOf(manager);
+		const [strong, plain] = nameSize ? [role, sub] : [manager.machine, role];
+		const width = textWidth(strong, 12.5, 'sans', 600);
+		if (peek || width > label.width) return undefined;
+		return { strong, plain: width + textWidth(` ${plain}`, 12) + 2 <= label.width ? plain : '' };
+	});
+</script>
+
+<g
+	class="manager {manager.role}"
+	class:changed={false}
+	use:outlineChange={{ key: `${manager.role} ${manager.term}`, reduced }}
+>
+	<polygon class="change" points={hexagon(r + 11)} />
+	{#if manager.timer && !peek && manager.mark.condition === 'up'}
+		<polygon class="track" points={hexagon(r + 6.5)} />
+		{#if !reduced && share > 0}
+			<polygon class="timer" points={hexagon(r + 6.5)} pathLength="100" stroke-dasharray="{share} 200" />
+		{/if}
+	{/if}
+	<Machine
+		{mark}
+		{r}
+		candidate={manager.role === 'candidate'}
+		hatch={manager.role === 'unknown' || (manager.isMinority && manager.role !== 'leader' && !far) ? hatch : undefined}
+		ring
+	/>
+	{#if nameSize}
+		<text class="name" y={far ? r * 0.44 : peek ? 4.4 : -1} style:font-size="{nameSize}px">{manager.machine}</text>
+	{/if}
+	{#if !far && !peek && manager.role !== 'unknown'}
+		<text class="of-term" y={nameSize ? 13 : 4}>{words.raft.term(manager.term)}</text>
+	{/if}
+	{#if line}
+		<text class="role" y={label.y + 13}
+			>{line.strong}{#if line.plain}<tspan class="sub" dx="2">{` ${line.plain}`}</tspan>{/if}</text
+		>
+	{/if}
+</g>
+
+<style>
+	text {
+		fill: var(--ink);
+		text-anchor: middle;
+	}
+
+	.name {
+		font-family: var(--mono);
+		font-weight: 600;
+	}
+
+	.of-term {
+		font: 400 11px/1 var(--mono);
+	}
+
+	.role {
+		font: 600 12.5px/1 var(--sans);
+		/* Legible on hatching. */
+		paint-order: stroke;
+		stroke: var(--paper);
+		stroke-width: 4px;
+		stroke-linejoin: round;
+	}
+
+	.sub {
+		fill: var(--ink-2);
+		font: 500 12px/1 var(--sans);
+	}
+
+	.leader .name,
+	.leader .of-term {
+		fill: var(--on-honey);
+	}
+
+	.stopped .name,
+	.stopped .role {
+		fill: var(--ink-2);
+	}
+
+	.track,
+	.timer {
+		fill: none;
+		stroke: var(--line);
+		stroke-width: 3;
+		stroke-linejoin: round;
+	}
+
+	.timer {
+		stroke: var(--ink-2);
+	}
+
+	.change {
+		display: none;
+		fill: none;
+		stroke: var(--ink);
+		stroke-width: 1.4;
+	}
+
+	.changed > .change {
+		display: inline;
+	}
+</style>

@@ -1,0 +1,86 @@
+import { ticks } from 'd3';
+import type { LinkTrouble } from '../../../../core/view/fold/faults.ts';
+import type { RaftManager, RaftViewModel } from '../../../../core/view/raft.ts';
+import type { Point } from '../motion.ts';
+import { between, boxAround, takeSpot, type Box } from '../layout/boxes.ts';
+import type { RaftPlaces } from './raft-places.ts';
+import { textWidth } from '../layout/text.ts';
+
+/** The connection between two managers. */
+export interface Link {
+	/** Both managers, with a space between them. */
+	name: string;
+	machine: string;
+	from: Point;
+	to: Point;
+	/** Nothing gets through, because one of the managers isn't there. */
+	isBroken: boolean;
+	/** What's wrong with it. Its text is '' for a cut, and if there's no room. */
+	trouble: (Point & { isCut: boolean; text: string; width: number }) | undefined;
+}
+
+const FAR: ReadonlySet<RaftManager['role']> = new Set(['stopped', 'unknown']);
+/** Where on a link a mark can be; the first is best. */
+const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8];
+
+/** The links on each side of the network, and the boxes in which nothing else may come to rest. */
+export function raftLinks(view: RaftViewModel, places: RaftPlaces, isPeek: boolean): { links: Link[]; taken: Box[] } {
+	const shape = { width: 1.74 * places.radius, height: 1.5 * places.radius };
+	const taken = [...places.managers.values()].flatMap((place) => [boxAround(place, shape), place.label]);
+	const links = view.managers.flatMap((a, i) =>
+		view.managers
+			.slice(i + 1)
+			.filter(({ side }) => side === a.side)
+			.map((b): Link => {
+				const way = messageWay(places.managers.get(a.machine)!, places.managers.get(b.machine)!, places.radius, 0);
+				const pair = [a.machine, b.machine];
+				const trouble = view.troubles.find((link) => pair.includes(link.a) && pair.includes(link.b));
+				return {
+					name: pair.join(' '),
+					machine: a.machine,
+					...way,
+					isBroken: FAR.has(a.role) || FAR.has(b.role),
+					trouble: trouble && placeTrouble(trouble, way, taken, isPeek)
+				};
+			})
+	);
+	return { links, taken };
+}
+
+function placeTrouble(
+	{ isCut, delayMs, loss }: LinkTrouble,
+	{ from, to }: Pick<Link, 'from' | 'to'>,
+	taken: Box[],
+	isPeek: boolean
+): Link['trouble'] {
+	// Figures are the same in all languages.
+	const figures = [
+		...(delayMs > 0 ? [`+${delayMs} ms`] : []),
+		...(loss > 0 ? [`−${Number((loss * 100).toFixed(1))}%`] : [])
+	];
+	const text = isCut || isPeek ? '' : figures.join(' ');
+	const width = textWidth(text, 11, 'sans', 600) + 10;
+	const spots = SHARES.map((share) => between(from, to, share));
+	const spot = takeSpot(spots, { width, height: 18 }, taken);
+	return { ...(spot ?? spots[0]!), isCut, text: spot ? text : '', width };
+}
+
+/** Where a message that stands still is drawn: as near to `share` of its way as there's room. undefined if there's none. */
+export function restingPlace({ from, to }: Pick<Link, 'from' | 'to'>, share: number, taken: Box[]): Point | undefined {
+	const others = ticks(0, 1, 10).sort((a, b) => Math.abs(a - share) - Math.abs(b - share));
+	const spots = [share, ...others].map((one) => between(from, to, one));
+	return takeSpot(spots, { width: 19, height: 16 }, taken);
+}
+
+/** A message's way between two managers: beside the line, so that the two directions stand 12 px apart. */
+export function messageWay(from: Point, to: Point, radius: number, aside = 6): { from: Point; to: Point } {
+	const dx = to.x - from.x;
+	const dy = to.y - from.y;
+	const length = Math.hypot(dx, dy) || 1;
+	const [ux, uy] = [dx / length, dy / length];
+	const off = { x: -uy * aside, y: ux * aside };
+	return {
+		from: { x: from.x + ux * radius + off.x, y: from.y + uy * radius + off.y },
+		to: { x: to.x - ux * radius + off.x, y: to.y - uy * radius + off.y }
+	};
+}

@@ -1,0 +1,84 @@
+import type { LogMark, RaftViewModel } from '../../../../core/view/raft.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import type { Box, Extent } from '../layout/boxes.ts';
+import { textWidth, wrap } from '../layout/text.ts';
+
+/** Where the managers' logs lie in the Raft diagram. */
+export interface LogPlace extends Box {
+	/** It's beside the managers, not below them. */
+	isBeside: boolean;
+	/** Width of the column with the managers' names. */
+	names: number;
+	/** So many indices. */
+	shown: number;
+	pitch: number;
+	rowPitch: number;
+	cell: Extent;
+	/** The lines below it. */
+	notes: string[];
+}
+
+/** A cell has room for twelve letters or more. If that's too wide, fewer entries are shown. */
+const PITCH = { least: 100, usual: 112, most: 150 };
+const MOST_SHOWN = 5;
+const ROW_PITCH = 37;
+/** The title and the indices. */
+export const LOG_HEAD = 40;
+/** What the managers need, and what they'd like to have, with the log beside them. */
+const RING_WIDTH = { least: 360, usual: 500, split: 590 };
+
+function namesWidth({ log }: RaftViewModel): number {
+	return 34 + Math.min(110, Math.max(0, ...log.rows.map(({ machine }) => textWidth(machine, 12, 'mono'))));
+}
+
+/** How much of the diagram's width the log takes beside the managers; 0 if it has to go below them. */
+export function logWidthBeside(view: RaftViewModel, width: number): number {
+	const around = Math.ceil(namesWidth(view)) + 24;
+	const ring = view.partition ? RING_WIDTH.split : RING_WIDTH.usual;
+	const shown = Math.max(3, Math.min(MOST_SHOWN, Math.floor((width - ring - around) / PITCH.usual)));
+	const widths = [shown, 2].map((count) => around + count * PITCH.usual);
+	return widths.find((log) => width - log >= RING_WIDTH.least) ?? 0;
+}
+
+export function logPlace(view: RaftViewModel, area: Omit<Box, 'height'>, isBeside: boolean, words: Words): LogPlace {
+	const names = namesWidth(view);
+	const shown = Math.max(1, Math.min(MOST_SHOWN, Math.floor((area.width - names) / PITCH.least)));
+	const pitch = Math.min(PITCH.most, (area.width - names) / shown);
+	const notes = wrap(notesOn(view, words).join(words.space), area.width, 12);
+	// The second line comes and goes with every entry, and the diagram's height shouldn't.
+	const height = LOG_HEAD + view.log.rows.length * ROW_PITCH + Math.max(2, notes.length) * 16 + 6;
+	const cell = { width: pitch - 6, height: ROW_PITCH - 4 };
+	return { ...area, height, isBeside, names, shown, pitch, rowPitch: ROW_PITCH, cell, notes };
+}
+
+/** What the thick line means, and who is behind. */
+function notesOn(view: RaftViewModel, { raft }: Words): string[] {
+	if (view.seenBy !== '') return [raft.logRule, raft.logOnly(view.seenBy)];
+	const leader = view.managers.find(({ machine }) => machine === view.leader);
+	if (!leader) return [raft.logRule];
+	const learners = view.managers
+		.filter(({ reachable, lastIndex, commit }) => reachable && lastIndex >= leader.commit && commit < leader.commit)
+		.map(({ machine }) => machine);
+	const behind = view.managers.filter(({ reachable, lastIndex }) => !reachable && lastIndex < leader.lastIndex);
+	return [
+		raft.logRule,
+		...(learners.length > 0 ? [raft.logLearns(learners, leader.machine, leader.commit)] : []),
+		...behind.map((one) => raft.logBehind(one.machine, leader.lastIndex - one.lastIndex, one.role === 'stopped'))
+	];
+}
+
+/**
+ * An entry's words in the two lines of its cell. The first line begins with the term. If need be, the stack's prefix is left out,
+ * then everything but the first word, and at last that, too.
+ */
+export function entryLines({ term, label }: Pick<LogMark, 'term' | 'label'>, width: number): [string, string] {
+	const fits = (text: string): boolean => textWidth(text, 11, 'mono') <= width;
+	for (const wording of [label, label.replace(/[^\s_]+_/, ''), label.split(' ')[0]!]) {
+		const words = wording.split(' ');
+		for (let count = 0; count < words.length; count++) {
+			const [upper, lower] = [words.slice(0, count).join(' '), words.slice(count).join(' ')];
+			if (fits(`t${term} ${upper}`) && fits(lower)) return [upper, lower];
+		}
+	}
+	return ['', ''];
+}

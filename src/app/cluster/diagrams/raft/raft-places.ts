@@ -1,0 +1,226 @@
+import type { RaftViewModel, Side } from '../../../../core/view/raft.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import type { DiagramSize } from '../diagram-props.ts';
+import type { Point } from '../motion.ts';
+import type { Box, Extent } from '../layout/boxes.ts';
+import { logPlace, logWidthBeside, type LogPlace } from './raft-log.ts';
+import { placeRing, type ManagerPlace, type RingSize } from './raft-ring.ts';
+import { addStubs, rowWidth, STUB, stubsOf, type StubPlace } from './raft-stubs.ts';
+import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
+
+/** Where everything of the Raft diagram lies. */
+export interface RaftPlaces extends Extent {
+	/** Circumradius of a manager. */
+	radius: number;
+	managers: Map<string, ManagerPlace>;
+	/** And outsiders, as far as there's room for them. */
+	workers: Map<string, StubPlace>;
+	sides: SidePlace[];
+	/** Upright cut lines between the sides. */
+	cuts: { x: number; y1: number; y2: number }[];
+	gauge: GaugePlace | undefined;
+	log: LogPlace | undefined;
+	/** Where the words of a small diagram stand. */
+	foot: Point | undefined;
+}
+
+interface SidePlace extends Box {
+	side: Side;
+	tag: string;
+	/** What the side can do: beside its tag, or below it. */
+	lines: (Point & { text: string })[];
+}
+
+/** Its point is the middle of its left edge. */
+export interface GaugePlace extends Point {
+	/** From its left edge. */
+	textX: number;
+	cellsX: number;
+	/** In front of the cells. */
+	title: string;
+	lines: string[];
+	/** How many managers you can lose, or what the rings mean. */
+	notes: string[];
+}
+
+interface Given extends Extent {
+	words: Words;
+	hasLog: boolean;
+}
+
+/** From the largest to the smallest: the first one that fits is used. */
+const SIZES: readonly RingSize[] = [
+	{ radius: 36, depth: 76, air: 26 },
+	{ radius: 32, depth: 56, air: 22 },
+	{ radius: 29, depth: 42, air: 8 }
+];
+const ENLARGED = { from: 560, size: { radius: 46, depth: 170, air: 60 } };
+const SMALL_SIZES: readonly RingSize[] = [30, 26, 22, 18, 14, 10, 7].map((radius) => ({
+	radius,
+	depth: radius * 1.6,
+	air: radius / 3
+}));
+
+const MARGIN = 8;
+const LINE = 16;
+/** Wide enough for the longest sentence about the quorum, so that workers beside it stay where they are. */
+const GAUGE_WIDTH = 620;
+/** On a side that's this wide, its sentence fits beside its tag. */
+const ONE_LINE_SIDE = 410;
+
+/** @param given its height is the most that the picture should take */
+export function raftPlaces(view: RaftViewModel, size: DiagramSize, given: Given): RaftPlaces {
+	const isPeek = size === 'peek';
+	const hasLog = given.hasLog && !isPeek && view.managers.length > 0;
+	const beside = hasLog ? logWidthBeside(view, given.width) : 0;
+	let places!: RaftPlaces;
+	for (const ring of isPeek ? SMALL_SIZES : sizesFor(view, given.width - beside, given.height)) {
+		places = placeMachines(view, ring, isPeek, { ...given, width: given.width - beside });
+		if (places.height <= given.height) break;
+	}
+	if (view.partition && places.height > given.height && heightOfSides(places) <= given.height) {
+		// The sides tell about the quorum, too.
+		places = { ...places, gauge: undefined, height: heightOfSides(places) };
+	}
+	if (!hasLog) return places;
+	const at = beside > 0 ? { x: places.width + 12, y: MARGIN } : { x: 12, y: places.height + MARGIN };
+	const log = logPlace(view, { ...at, width: (beside || given.width) - 24 }, beside > 0, given.words);
+	return { ...places, log, width: places.width + beside, height: Math.max(places.height, log.y + log.height) };
+}
+
+const heightOfSides = ({ cuts, height }: RaftPlaces): number => (cuts[0] ? cuts[0].y2 + 2 : height);
+
+function sizesFor(view: RaftViewModel, width: number, height: number): readonly RingSize[] {
+	if (width < 480) return SIZES.slice(view.partition ? 2 : 1);
+	return height >= ENLARGED.from ? [ENLARGED.size, ...SIZES] : SIZES;
+}
+
+function placeMachines(view: RaftViewModel, ring: RingSize, isPeek: boolean, given: Given): RaftPlaces {
+	const places: RaftPlaces = {
+		width: given.width,
+		height: isPeek ? 4 : MARGIN,
+		radius: ring.radius,
+		managers: new Map(),
+		workers: new Map(),
+		sides: [],
+		cuts: [],
+		gauge: undefined,
+		log: undefined,
+		foot: undefined
+	};
+	if (view.managers.length === 0) {
+		const area = { x: MARGIN, y: 0, width: given.width - 2 * MARGIN };
+		places.height += addStubs(places.workers, stubsOf(view, given.words), area);
+		return places;
+	}
+	if (view.partition) addSides(places, view, view.partition.sides, ring, isPeek, given.words);
+	else {
+		const names = view.managers.map(({ machine }) => machine);
+		places.height += addRing(places, names, { x: 0, y: places.height, width: given.width }, ring, isPeek);
+	}
+	if (!isPeek) addFoot(places, view, given);
+	else if (!view.partition) {
+		places.height += 22;
+		places.foot = { x: given.width / 2, y: places.height - 6 };
+	}
+	return places;
+}
+
+/** @returns its height */
+function addRing(
+	places: RaftPlaces,
+	names: readonly string[],
+	area: Omit<Box, 'height'>,
+	ring: RingSize,
+	isPeek: boolean
+): number {
+	const { managers, height } = placeRing(names.length, area, ring, !isPeek);
+	names.forEach((name, i) => places.managers.set(name, managers[i]!));
+	return height;
+}
+
+/** The quorum, and the workers beside it or below it. In a partition, they're on their sides. */
+function addFoot(places: RaftPlaces, view: RaftViewModel, { width, words, hasLog }: Given): void {
+	const workers = view.partition ? [] : stubsOf(view, words);
+	const workersWidth = rowWidth(workers);
+	const isShared = GAUGE_WIDTH + workersWidth <= width;
+	const title = words.raft.quorum;
+	const cellsX = Math.ceil(textWidth(title, 12)) + 8;
+	const textX = cellsX + view.quorum.of * 19 + 21;
+	const room = (isShared ? width - workersWidth : width) - textX - 24;
+	const lines = wrap(words.raft.gauge(view.quorum), room, 13, 'sans', 600);
+	const rings = view.managers.length > 1 ? words.raft.rings : '';
+	const notes = wrap(hasLog ? words.raft.tolerate(view.quorum) : rings, room, 12);
+	const height = Math.max(2, lines.length + notes.length) * LINE + MARGIN;
+	const y = places.height + height / 2;
+	places.gauge = { x: 16, y, textX, cellsX, title, lines, notes };
+	places.height += height;
+	if (isShared)
+		addStubs(places.workers, workers, { x: width - workersWidth - 8, y: y - STUB.row / 2, width: workersWidth });
+	else
+		places.height += addStubs(places.workers, workers, { x: MARGIN, y: places.height, width: width - 2 * MARGIN }) + 4;
+}
+
+/** Each side of a cut network has a frame of its own, from left to right. */
+function addSides(
+	places: RaftPlaces,
+	view: RaftViewModel,
+	sides: readonly Side[],
+	ring: RingSize,
+	isPeek: boolean,
+	words: Words
+): void {
+	const margin = isPeek ? 4 : MARGIN;
+	const gap = isPeek || places.width < 600 ? 12 : 26;
+	const widths = sideWidths(sides, places.width - 2 * margin - gap * (sides.length - 1), isPeek ? 24 : 130);
+	let x = margin;
+	for (const [i, side] of sides.entries()) {
+		const box = { x, y: margin, width: widths[i]!, height: 0 };
+		places.sides.push({ ...box, side, ...headOf(side, box, view, isPeek, words) });
+		x += box.width + gap;
+	}
+	const top = Math.max(
+		margin + (isPeek ? 18 : 32),
+		...places.sides.flatMap(({ lines }) => lines.map(({ y }) => y + 6))
+	);
+	const rings = places.sides.map(({ side, x, width }) =>
+		addRing(places, side.managers, { x, y: top, width }, ring, isPeek)
+	);
+	const below = top + Math.max(...rings);
+	const rows = places.sides.map(({ side, x, width }) => {
+		const workers = stubsOf(view, words).filter(({ name }) => side.machines.includes(name));
+		return isPeek ? 0 : addStubs(places.workers, workers, { x, y: below, width });
+	});
+	const bottom = below + Math.max(...rows) + (isPeek ? 4 : 6);
+	for (const side of places.sides) side.height = bottom - side.y;
+	// The tag of the cut hangs from the frames' lower edge.
+	places.height = bottom + (isPeek ? margin : 18);
+	places.width = Math.max(places.width, Math.floor(x - gap + margin));
+	places.cuts = places.sides.slice(1).map((side) => ({ x: side.x - gap / 2, y1: 2, y2: places.height - 2 }));
+}
+
+/** Each side gets the least width, and the rest goes to those with more managers. */
+function sideWidths(sides: readonly Side[], room: number, least: number): number[] {
+	const weights = sides.map(({ managers }) => Math.max(0.5, managers.length - 0.5));
+	const all = weights.reduce((sum, weight) => sum + weight, 0);
+	const share = room / sides.length;
+	const wanted = share >= ONE_LINE_SIDE ? ONE_LINE_SIDE : Math.min(least, share);
+	const even = Math.max(wanted, 0.8 * least, 0.6 * share);
+	return weights.map((weight) => even + (Math.max(0, room - even * sides.length) * weight) / all);
+}
+
+function headOf(
+	side: Side,
+	{ x, y, width }: Box,
+	view: RaftViewModel,
+	isPeek: boolean,
+	{ raft }: Words
+): Pick<SidePlace, 'tag' | 'lines'> {
+	const wordings = [raft.side(side), raft.sideShort(side), side.letter];
+	if (isPeek) return { tag: firstThatFits(wordings, width - 10, 11, 'sans', 600), lines: [] };
+	const tag = firstThatFits(wordings, width - 28, 12.5, 'sans', 600);
+	const text = raft.sideText(side, view.quorum.of);
+	const besideTag = textWidth(tag, 12.5, 'sans', 600) + 32;
+	if (besideTag + textWidth(text, 12) + 8 <= width) return { tag, lines: [{ text, x: x + besideTag, y: y + 21 }] };
+	return { tag, lines: wrap(text, width - 18, 12).map((text, i) => ({ text, x: x + 9, y: y + 44 + i * LINE })) };
+}

@@ -1,0 +1,52 @@
+<!-- @component Tasks in rows: those of a node, or those that wait for one. Takes their cells; only draws those anew that have changed. -->
+<script lang="ts">
+	import type { Words } from '../../../../languages/en/cluster.ts';
+	import TaskCell from '../glyphs/TaskCell.svelte';
+	import type { Cell } from './grid-cells.ts';
+	import { translate } from '../motion.ts';
+
+	interface Props {
+		cells: readonly Cell[];
+		words: Words;
+		/** Of the picture's patterns. */
+		patterns: string;
+	}
+
+	let { cells, words, patterns }: Props = $props();
+</script>
+
+{#each cells as cell (cell.task.id)}
+	{@const { task, places, at } = cell}
+	<g
+		class="cell"
+		transform={translate(at)}
+		data-mark="task {task.id}"
+		data-task={task.id}
+		data-state={task.state}
+		data-seq={task.seq}
+		data-machine={task.node || undefined}
+		role="graphics-symbol"
+		aria-label={words.replicas.brief(task)}><TaskCell {task} {places} {patterns} /></g
+	>
+{/each}
+
+<style>
+	.cell {
+		outline: none;
+		cursor: pointer;
+	}
+
+	.cell:global([data-pointed]) {
+		outline: 2px solid var(--honey);
+		outline-offset: 1px;
+	}
+
+	.cell:global([data-pointed]) > :global(.body) {
+		stroke-width: 2.4;
+	}
+
+	.cell:focus-visible {
+		outline: 2px solid var(--focus);
+		outline-offset: 1.5px;
+	}
+</style>

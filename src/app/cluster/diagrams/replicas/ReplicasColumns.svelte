@@ -1,0 +1,230 @@
+<!-- @component
+Nodes as columns (rows on a narrow screen), and tasks as boxes in them with their name and state. Volumes are at their feet. Above them
+are the visitors and the services, with what's desired and what's running. A task that replaces another is a new box on its node; ended ones stay, folded.
+Takes a `ReplicasViewModel`.
+-->
+<script lang="ts">
+	import { SvelteSet } from 'svelte/reactivity';
+	import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
+	import { replicasTwin } from '../../../../core/view/twin.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import Patterns from '../glyphs/Patterns.svelte';
+	import TaskBox from '../glyphs/TaskBox.svelte';
+	import { isNewTask } from '../glyphs/task-look.ts';
+	import { columnPlaces, type ColumnForm, type PlacedColumn } from './columns.ts';
+	import { appear, glide, leave, outlineChange, translate } from '../motion.ts';
+	import { IMAGES } from '../parts.ts';
+	import ReplicasNode from './ReplicasNode.svelte';
+	import ReplicasServices from './ReplicasServices.svelte';
+	import ReplicasVisitors from './ReplicasVisitors.svelte';
+	import ReplicasVolumes from './ReplicasVolumes.svelte';
+	import { sizeOfPart, sizeOfWhole } from '../frame/size.svelte.ts';
+	import { Stage } from '../frame/stage.svelte.ts';
+
+	interface Props extends DrawnProps<ReplicasViewModel> {
+		/** The place is wide, but low: there's no history, and less text. */
+		isLow: boolean;
+	}
+
+	/** Narrower places have rows. */
+	const COLUMNS_FROM = 520;
+	/** Every new task waits for a node, but mostly for less than this. Showing those would only make the diagram jump. */
+	const NOTICEABLE_MS = 500;
+
+	let { view, now, speed, playing, size, isLow, language, onfocus, onmenu }: Props = $props();
+	const uid = $props.id();
+	const stage = new Stage();
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, size === 'phone' ? 390 : 1050, 340);
+	const bands = sizeOfPart(0, 38);
+	const open = new SvelteSet<string>();
+	let words = $derived(WORDS[language]);
+	let t = $derived(words.replicas);
+	let moves = $derived(stage.moves(speed));
+	let sentence = $derived(replicasTwin(view, language).sentence);
+	let textNow = $derived(wholeSeconds(now, speed));
+	let form = $derived<ColumnForm>(isLow ? 'low' : room.width < COLUMNS_FROM ? 'rows' : 'columns');
+	let shown = $derived.by(() => {
+		if (view.waiting.length === 0 || !playing || speed < 1) return view;
+		const waiting = view.waiting.filter(({ err, createdAt }) => err !== '' || textNow - createdAt >= NOTICEABLE_MS);
+		return { ...view, waiting };
+	});
+	let details = $derived(IMAGES.loaded);
+	let images = $derived(view.images && details?.imagePlacer(view.images, words));
+	let places = $derived(
+		columnPlaces(shown, { form, width: room.width, height: room.height - bands.height, open, words, images })
+	);
+	let folded = $derived(view.columns.filter(({ key, history }) => history.length > 0 && !open.has(key)));
+
+	/** Beside the images, a running task says which of them it's pinned to. */
+	function statesOf(task: TaskMark, isNew: boolean): string[] {
+		const states = t.states(task, textNow, isNew);
+		if (!view.images || !task.digest || task.state !== 'running') return states;
+		return [`${states.at(-1)} @${task.digest}`, `@${task.digest}`, ...states];
+	}
+
+	function toggleAll(): void {
+		if (folded.length > 0) for (const column of view.columns) open.add(column.key);
+		else open.clear();
+	}
+
+	function toggle(key: string): void {
+		if (!open.delete(key)) open.add(key);
+	}
+</script>
+
+{#snippet boxes(column: PlacedColumn, label: string)}
+	<g role="group" aria-label={label}>
+		{#each column.tasks as place (place.task.id)}
+			{@const { task, width, height } = place}
+			{@const isNew = isNewTask(task, now, speed)}
+			<g
+				class="task"
+				transform={translate(place)}
+				data-mark="{task.isPlain ? 'container' : 'task'} {task.id}"
+				data-task={task.isPlain ? undefined : task.id}
+				data-state={task.isPlain ? undefined : task.state}
+				data-seq={task.seq}
+				data-machine={task.node || undefined}
+				role="graphics-symbol"
+				aria-label={t.label(task, textNow)}
+				use:glide={{ x: place.x, y: place.y, moves, ms: 160 }}
+				out:leave={{ moves }}
+			>
+				<g
+					use:appear={{ moves }}
+					use:outlineChange={{ key: `${task.state} ${task.desired} ${task.health}`, reduced: stage.reduced }}
+				>
+					<TaskBox {place} states={statesOf(task, isNew)} {isNew} patterns={uid} />
+					<rect class="change" x="-2" y="-2" width={width + 4} height={height + 4} rx="6" />
+				</g>
+				<rect class="ring" x="-2.5" y="-2.5" width={width + 5} height={height + 5} rx="6.5" />
+			</g>
+		{/each}
+	</g>
+{/snippet}
+
+<div class="replicas" class:low={isLow} use:room.observe use:stage.observe>
+	<div use:bands.observe>
+		<ReplicasVisitors {view} room={room.width} {words} {onfocus} {onmenu} />
+		<div class="bands">
+			<ReplicasServices {view} {words} patterns={uid} detail={form === 'columns' && !view.images ? 'most' : 'less'} />
+			{#if view.earlier > 0 && form === 'columns'}
+				<button class="button ghost small page-sized" onclick={toggleAll}
+					>{folded.length > 0 ? t.showHistory : t.hideHistory}</button
+				>
+			{/if}
+		</div>
+	</div>
+	<Drawing name={t.name} {sentence} width={places.width} height={places.height} peek={false} {onfocus} {onmenu}>
+		<Patterns id={uid} />
+		{#each view.columns as column (column.key)}
+			{@const { key, mark, history } = column}
+			{@const place = places.columns.get(key)!}
+			<g class="column" use:appear={{ moves }}>
+				<ReplicasNode node={column} {place} {words} reduced={stage.reduced} />
+				{#if place.fold}
+					{@const { width, height, text } = place.fold}
+					<g
+						class="fold"
+						transform={translate(place.fold)}
+						data-mark="fold {key}"
+						role="button"
+						aria-expanded={open.has(key)}
+						aria-label="{mark.machine}, {t.earlier(history.length)}"
+						tabindex="-1"
+						onclick={() => toggle(key)}
+						onkeydown={(event) => {
+							if (event.key !== 'Enter' && event.key !== ' ') return;
+							event.preventDefault();
+							event.stopPropagation();
+							toggle(key);
+						}}
+					>
+						<rect class="hit" {width} {height} rx="3" />
+						<path class="chevron" d={open.has(key) ? 'M4 8l4 4 4-4' : 'M6 6l4 4-4 4'} />
+						<text x="18" y="14">{text}</text>
+						<rect class="ring" x="-1" y="-1" width={width + 2} height={height + 2} rx="5" />
+					</g>
+				{/if}
+				{@render boxes(place, mark.machine)}
+				<ReplicasVolumes foot={place.foot} {words} />
+				{#if details && place.images}<details.ImageList rows={place.images} />{/if}
+			</g>
+		{/each}
+		{#each places.waiting as [reason, place] (reason)}
+			<ReplicasNode node={undefined} {place} {words} reduced={stage.reduced} />
+			{@render boxes(place, t.waiting)}
+		{/each}
+		{#each places.registries as rows (rows.key)}
+			{#if details}<details.ImageList {rows} isRegistry />{/if}
+		{/each}
+	</Drawing>
+</div>
+
+<style>
+	.bands {
+		display: flex;
+		align-items: flex-end;
+		gap: 0.75rem;
+		padding: 0.375rem 0.75rem 0.25rem 0.875rem;
+	}
+
+	.low .bands {
+		padding-block: 0.125rem 0;
+	}
+
+	.button {
+		flex: none;
+		height: 1.625rem;
+		min-height: 0;
+	}
+
+	.task,
+	.fold {
+		outline: none;
+		cursor: pointer;
+	}
+
+	text {
+		fill: var(--ink-2);
+		font: 500 12px/1 var(--sans);
+	}
+
+	.chevron {
+		fill: none;
+		stroke: var(--ink-2);
+		stroke-width: 1.5;
+		stroke-linecap: round;
+		stroke-linejoin: round;
+	}
+
+	.fold .hit {
+		fill: transparent;
+	}
+
+	.fold:hover .hit {
+		fill: var(--hover);
+	}
+
+	.change,
+	.ring {
+		display: none;
+		fill: none;
+		stroke: var(--ink);
+		stroke-width: 1.4;
+	}
+
+	.ring {
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+
+	.task :global(.changed > .change),
+	.fold:focus-visible > .ring,
+	.task:focus-visible > .ring {
+		display: inline;
+	}
+</style>

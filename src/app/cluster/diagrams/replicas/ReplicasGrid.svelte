@@ -1,0 +1,171 @@
+<!-- @component
+The replicas of a large cluster: nodes in a grid, tasks as cells in them, and a legend that counts their states.
+Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
+-->
+<script lang="ts">
+	import { groupBy } from '../../../../core/view/group-by.ts';
+	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import { replicasTwin } from '../../../../core/view/twin.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import Patterns from '../glyphs/Patterns.svelte';
+	import GridNode from './GridNode.svelte';
+	import { isNewTask } from '../glyphs/task-look.ts';
+	import GridTasks from './GridTasks.svelte';
+	import GridTip from './GridTip.svelte';
+	import { inPortions } from '../frame/in-portions.svelte.ts';
+	import { keepUnchanged, same } from '../frame/keep-unchanged.ts';
+	import { gridCells } from './grid-cells.ts';
+	import { nodeGrid, oldestFirst, placeInGrid, type TaskPlaces } from './node-grid.ts';
+	import { translate } from '../motion.ts';
+	import ReplicasServices from './ReplicasServices.svelte';
+	import ReplicasVisitors from './ReplicasVisitors.svelte';
+	import { sizeOfPart, sizeOfWhole } from '../frame/size.svelte.ts';
+	import { Stage } from '../frame/stage.svelte.ts';
+	import { tallyKey } from './task-tally.ts';
+	import TaskTally from './TaskTally.svelte';
+
+	let { view, now, speed, size, language, onfocus, onmenu }: DrawnProps<ReplicasViewModel> = $props();
+	const uid = $props.id();
+	const stage = new Stage();
+	// svelte-ignore state_referenced_locally
+	const room = sizeOfWhole(size, 1050, 340);
+	let { width, height } = $derived(room);
+	const bands = sizeOfPart(0, 60);
+	let picture = $state<HTMLElement>();
+	let last: ReplicasViewModel | undefined;
+	let shown = $derived((last = keepUnchanged(last, oldestFirst(view))));
+	let words = $derived(WORDS[language]);
+	let t = $derived(words.replicas);
+	let peek = $derived(size === 'peek');
+	let sentence = $derived(replicasTwin(view, language).sentence);
+	let withContainers = $derived(
+		view.columns.flatMap(({ mark, containers }) => (containers.length > 0 ? mark.machine : []))
+	);
+	let textNow = $derived(wholeSeconds(now, speed));
+	let grid = $derived(nodeGrid(shown, size, { width, height: Math.max(60, height - bands.height) }));
+	/** The same object as before if nothing in it has changed: all tasks depend on it. */
+	let lastPlaces: TaskPlaces | undefined;
+	let places = $derived((lastPlaces = same(lastPlaces, grid.task)));
+	const placeOf = (key: string) => grid.nodes.get(key)!;
+	const CELLS_A_FRAME = 50;
+	const drawn = inPortions(() => gridCells(shown, places, grid.waiting?.perRow ?? 1), CELLS_A_FRAME);
+	let cells = $derived(groupBy(drawn.current.values(), ({ column }) => column));
+
+	/** More new tasks than this are no longer something to point out. */
+	const MOST_FRESH = 40;
+	/** Tasks that have just taken the place of others. */
+	let fresh = $derived.by(() => {
+		if (peek) return [];
+		const found = shown.columns.flatMap(({ key, tasks }) =>
+			tasks.flatMap((task, i) => {
+				if (!task.replaces || !isNewTask(task, textNow, speed)) return [];
+				const [node, place] = [placeOf(key), placeInGrid(i, places)];
+				return [{ id: task.id, x: node.x + grid.pad + place.x, y: node.y + grid.head + grid.pad + place.y }];
+			})
+		);
+		return found.length > MOST_FRESH ? [] : found;
+	});
+
+	/** Puts the focus on the next task with this state, after the one that has it. */
+	function findNext(key: string): void {
+		const tasks = [...shown.columns.flatMap((column) => column.tasks), ...shown.waiting];
+		const at = tasks.findIndex(({ id }) => id === lastFound);
+		const next = [...tasks.slice(at + 1), ...tasks.slice(0, at + 1)].find((task) => tallyKey(task) === key);
+		const mark = next && picture?.querySelector<SVGElement>(`[data-task="${CSS.escape(next.id)}"]`);
+		if (!mark) return;
+		lastFound = next.id;
+		mark.tabIndex = -1;
+		mark.focus();
+		mark.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+	}
+	let lastFound = '';
+</script>
+
+<div class="replicas {size}" use:room.observe use:stage.observe>
+	<div use:bands.observe>
+		{#if !peek}<ReplicasVisitors {view} room={width} {words} {onfocus} {onmenu} />{/if}
+		<div class="bands">
+			<ReplicasServices
+				view={shown}
+				{words}
+				patterns={uid}
+				detail={peek ? 'least' : size === 'phone' ? 'less' : 'most'}
+			/>
+			{#if !peek}<TaskTally {shown} {words} patterns={uid} onfind={findNext} />{/if}
+		</div>
+		{#if !peek && withContainers.length > 0}<p>{t.gridContainers(withContainers)}</p>{/if}
+		{#if !peek && view.images}<p>{t.gridImages}</p>{/if}
+	</div>
+	<div class="picture" bind:this={picture}>
+		<Drawing name={t.name} {sentence} width={grid.width} height={grid.height} {peek} {onfocus} {onmenu}>
+			<Patterns id={uid} />
+			{#each shown.columns as column (column.key)}
+				<g transform={translate(placeOf(column.key))}>
+					<GridNode
+						{column}
+						width={grid.nodeWidth}
+						height={placeOf(column.key).height}
+						head={grid.head}
+						pad={grid.pad}
+						cells={cells.get(column.key) ?? []}
+						{words}
+						patterns={uid}
+						reduced={stage.reduced}
+					/>
+				</g>
+			{/each}
+			{#if grid.waiting}
+				<text x={grid.waiting.x} y={grid.waiting.y - 8}>{t.waiting}</text>
+				<g role="group" aria-label={t.waiting} transform={translate(grid.waiting)}>
+					<GridTasks cells={cells.get(undefined) ?? []} {words} patterns={uid} />
+				</g>
+			{/if}
+			{#each fresh as { id, x, y } (id)}
+				{#each ['new-outline', 'new'] as kind (kind)}
+					<rect class={kind} x={x - 2} y={y - 2} width={places.width + 4} height={places.height + 4} rx="4" />
+				{/each}
+			{/each}
+		</Drawing>
+		{#if picture && !peek}<GridTip {picture} view={shown} {words} now={textNow} />{/if}
+	</div>
+</div>
+
+<style>
+	p {
+		padding: 0 14px 4px;
+		color: var(--ink-2);
+		font-size: 12px;
+	}
+
+	.bands {
+		padding: 0.375rem 0.875rem 0.25rem;
+	}
+
+	.peek .bands {
+		padding: 0 0.5rem 0.125rem;
+	}
+
+	.picture {
+		position: relative;
+	}
+
+	.new,
+	.new-outline {
+		fill: none;
+		stroke: var(--honey);
+		stroke-width: 2.4;
+		pointer-events: none;
+	}
+
+	.new-outline {
+		stroke: var(--outline);
+		stroke-width: 3.6;
+	}
+
+	text {
+		fill: var(--ink-2);
+		font: 600 12px/1 var(--sans);
+	}
+</style>

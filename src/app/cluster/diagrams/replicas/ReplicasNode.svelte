@@ -1,0 +1,82 @@
+<!-- @component A node of the Replicas diagram without its tasks: its sheet, its mark, its name and its status. Takes a `MachineMark`. -->
+<script lang="ts">
+	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
+	import type { Words } from '../../../../languages/en/cluster.ts';
+	import Machine from '../glyphs/Machine.svelte';
+	import { nodeLook } from '../glyphs/node-look.ts';
+	import NodeSheet from '../glyphs/NodeSheet.svelte';
+	import type { PlacedColumn } from './columns.ts';
+	import { outlineChange, translate } from '../motion.ts';
+
+	interface Props {
+		/** undefined: it's the sheet of the tasks that wait for a node. */
+		node: { key: string; mark: MachineMark } | undefined;
+		place: PlacedColumn;
+		words: Words;
+		reduced: boolean;
+	}
+
+	let { node, place, words, reduced }: Props = $props();
+	let { width, height } = $derived(place);
+</script>
+
+{#snippet sheet()}
+	<NodeSheet {width} {height} look={node ? nodeLook(node.mark) : 'apart'} />
+	{#each place.head.labels as { kind, text, x, y }, i (i)}
+		<text class={kind} {x} {y}>{text}</text>
+	{/each}
+{/snippet}
+
+{#if node}
+	{@const { key, mark } = node}
+	<g
+		class="node {nodeLook(mark)}"
+		transform={translate(place)}
+		data-mark="node {key}"
+		data-machine={mark.machine}
+		data-seq={mark.seq}
+		role="graphics-symbol"
+		aria-label={words.machine.label(mark)}
+		use:outlineChange={{
+			key: `${mark.state} ${mark.manager} ${mark.availability} ${mark.condition}${mark.away}`,
+			reduced
+		}}
+	>
+		{@render sheet()}
+		<g transform="translate(17 15)"><Machine {mark} r={mark.leader ? 6.2 : 7.5} /></g>
+	</g>
+{:else}
+	<g class="apart" transform={translate(place)}>{@render sheet()}</g>
+{/if}
+
+<style>
+	.node {
+		outline: none;
+		cursor: pointer;
+	}
+
+	text {
+		fill: var(--ink-2);
+		font: 500 12px/1 var(--sans);
+	}
+
+	.name {
+		fill: var(--ink);
+		font: 600 13px/1 var(--mono);
+	}
+
+	.far .name {
+		fill: var(--ink-2);
+	}
+
+	.title,
+	.unnoticed {
+		fill: var(--ink);
+		font-weight: 600;
+	}
+
+	.address {
+		fill: var(--ink-3);
+		font: 400 11px/1 var(--mono);
+	}
+</style>

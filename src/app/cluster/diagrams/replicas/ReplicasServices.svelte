@@ -1,0 +1,126 @@
+<!-- @component The services above the nodes, grouped by stack. The more there are, the less is said about each. Takes a `ReplicasViewModel`. -->
+<script lang="ts">
+	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import { byStack, withoutStack } from '../../../../core/view/stacks.ts';
+	import type { Words } from '../../../../languages/en/cluster.ts';
+	import ServiceBand from './ServiceBand.svelte';
+	import ServiceUpdate from './ServiceUpdate.svelte';
+	import { titleWithoutServices } from '../frame/without-services.ts';
+
+	interface Props {
+		view: ReplicasViewModel;
+		words: Words;
+		/** How much room there is: for everything, for less, or only for the first services' names and numbers. */
+		detail: 'most' | 'less' | 'least';
+		/** Of the picture's patterns. */
+		patterns?: string;
+	}
+
+	/** So many services have room for their images. */
+	const FEW = { most: 3, less: 1, least: 2 };
+
+	let { view, words, detail, patterns = '' }: Props = $props();
+	let t = $derived(words.replicas);
+	let peek = $derived(detail === 'least');
+	let isFew = $derived(view.services.length <= FEW[detail]);
+	let updated = $derived(peek ? [] : view.services.filter(({ update }) => update));
+	let groups = $derived(peek ? [{ stack: '', services: view.services.slice(0, FEW.least) }] : byStack(view.services));
+</script>
+
+<div class="services" class:peek>
+	{#if view.isOld && !peek}<p class="old page-sized">{t.old}</p>{/if}
+	{#each view.services.length > 0 ? groups : [] as { stack, services } (stack)}
+		<div class="group" class:stack role={stack ? 'group' : undefined} aria-label={stack ? t.ofStack(stack) : undefined}>
+			{#if stack}<p class="name page-sized" aria-hidden="true">{t.stack} <strong>{stack}</strong></p>{/if}
+			{#each services as band (band.id)}
+				<ServiceBand
+					{band}
+					name={peek ? band.shortName : withoutStack(band)}
+					{words}
+					{patterns}
+					brief={!isFew}
+					{peek}
+				/>
+			{/each}
+		</div>
+	{:else}
+		<p class="none page-sized">
+			<strong>{titleWithoutServices(view, t)}</strong>{#if view.inSwarm && detail === 'most'}<span
+					>{t.noServices.text}</span
+				>{/if}
+		</p>
+	{/each}
+	<!-- In rows of their own, so that the services above stay where they are. -->
+	{#each updated as band (band.id)}
+		<ServiceUpdate
+			{band}
+			update={band.update!}
+			{words}
+			brief={updated.length > 2 || (!isFew && detail !== 'most')}
+			isNamed={view.services.length > 1}
+		/>
+	{/each}
+</div>
+
+<style>
+	.services,
+	.group,
+	.none {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0 1.25rem;
+		min-width: 0;
+	}
+
+	.services {
+		flex: 1 1 12rem;
+		gap: 0.1875rem 1rem;
+	}
+
+	.peek .group {
+		column-gap: 0.75rem;
+	}
+
+	.stack {
+		column-gap: 1rem;
+		padding: 0 0.625rem;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
+	}
+
+	.name {
+		color: var(--ink-2);
+		line-height: 1.25;
+		overflow-wrap: anywhere;
+	}
+
+	.name strong {
+		color: var(--ink);
+		font: 600 0.84375rem/1.25 var(--mono);
+	}
+
+	.old {
+		flex-basis: 100%;
+		color: var(--ink-2);
+	}
+
+	.none {
+		column-gap: 0.625rem;
+		min-height: 1.625rem;
+	}
+
+	.none strong {
+		font-weight: 600;
+	}
+
+	.none span {
+		color: var(--ink-2);
+	}
+
+	.peek .none {
+		min-height: 1.25rem;
+		font-size: 0.71875rem;
+	}
+</style>

@@ -1,0 +1,102 @@
+<!-- @component The Replicas diagram at the side: each node with a bar for each of its tasks. Takes a `ReplicasViewModel`. -->
+<script lang="ts">
+	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import { replicasTwin } from '../../../../core/view/twin.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import Machine from '../glyphs/Machine.svelte';
+	import { nodeLook } from '../glyphs/node-look.ts';
+	import NodeSheet from '../glyphs/NodeSheet.svelte';
+	import { serviceLook } from '../glyphs/service-look.ts';
+	import { taskLook } from '../glyphs/task-look.ts';
+	import { smallPlaces } from './small-columns.ts';
+	import { translate } from '../motion.ts';
+	import ReplicasServices from './ReplicasServices.svelte';
+	import { sizeOfPart, sizeOfWhole } from '../frame/size.svelte.ts';
+
+	let { view, language, onfocus }: Pick<DrawnProps<ReplicasViewModel>, 'view' | 'language' | 'onfocus'> = $props();
+	const room = sizeOfWhole('peek', 244, 170);
+	const bands = sizeOfPart(0, 22);
+	let words = $derived(WORDS[language]);
+	let sentence = $derived(replicasTwin(view, language).sentence);
+	let places = $derived(smallPlaces(view, { width: room.width, height: room.height - bands.height }));
+</script>
+
+<div class="replicas peek" use:room.observe>
+	<div class="bands" use:bands.observe><ReplicasServices {view} {words} detail="least" /></div>
+	<Drawing name={words.replicas.name} {sentence} width={room.width} height={places.height} peek {onfocus}>
+		{#each view.columns as { key, mark } (key)}
+			{@const place = places.columns.get(key)!}
+			<g transform={translate(place)} data-mark="node {key}" data-machine={mark.machine}>
+				<NodeSheet width={place.width} height={place.height} rx={5} look={nodeLook(mark)} />
+				<g transform="translate({place.width / 2} 12)"><Machine {mark} r={6.5} /></g>
+				{#if place.hasName}<text x={place.width / 2} y="31">{mark.machine}</text>{/if}
+			</g>
+			{#each place.bars as { task, width, height, ...at } (task.id)}
+				{@const look = serviceLook(task.order)}
+				<g
+					class={taskLook(task)}
+					transform={translate(at)}
+					data-mark="{task.isPlain ? 'container' : 'task'} {task.id}"
+					data-task={task.isPlain ? undefined : task.id}
+					data-state={task.isPlain ? undefined : task.state}
+					style:--service={look.fill}
+					style:--soft={look.soft}
+				>
+					<rect class="body" {width} {height} rx="2" />
+					<path class="hue" d="M.6 .6h{Math.min(5, width / 3)}v{height - 1.2}H.6z" />
+				</g>
+			{/each}
+		{/each}
+	</Drawing>
+</div>
+
+<style>
+	.bands {
+		padding: 0 0.5rem 0.125rem;
+	}
+
+	text {
+		fill: var(--ink);
+		font: 500 11px/1 var(--mono);
+		text-anchor: middle;
+	}
+
+	.body {
+		fill: var(--panel);
+		stroke: var(--ink);
+		stroke-width: 1.1;
+	}
+
+	.hue {
+		fill: var(--service);
+	}
+
+	.running .body {
+		fill: var(--soft);
+	}
+
+	.coming .body {
+		stroke-dasharray: 2.6 2;
+	}
+
+	.coming .hue {
+		opacity: 0.45;
+	}
+
+	.over .body {
+		stroke: var(--line-2);
+	}
+
+	.failed .body {
+		fill: var(--bad-soft);
+		stroke: var(--bad-ink);
+	}
+
+	.plain .hue,
+	.over .hue,
+	.failed .hue {
+		display: none;
+	}
+</style>

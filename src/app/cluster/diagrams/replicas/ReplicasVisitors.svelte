@@ -1,0 +1,20 @@
+<!-- @component A strip for each site that has visitors. Takes a `ReplicasViewModel`. -->
+<script lang="ts">
+	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import VisitorsStrip from './VisitorsStrip.svelte';
+
+	interface Props extends Pick<DrawnProps<Pick<ReplicasViewModel, 'visitors'>>, 'view' | 'onfocus' | 'onmenu'> {
+		/** The diagram's width. */
+		room: number;
+		words: Words;
+	}
+
+	let { view, room, words, onfocus, onmenu }: Props = $props();
+	let nameLength = $derived(Math.max(...view.visitors.map(({ site }) => site.length)));
+</script>
+
+{#each view.visitors as strip (strip.site)}
+	<VisitorsStrip {strip} {room} {nameLength} isNamed={view.visitors.length > 1} {words} {onfocus} {onmenu} />
+{/each}

@@ -1,0 +1,143 @@
+<!-- @component
+A service above the columns: its swatch, a cell for each slot it wants, filled when it runs. Takes a `ServiceBand`.
+-->
+<script lang="ts">
+	import type { ServiceBand } from '../../../../core/view/replicas.ts';
+	import type { Words } from '../../../../languages/en/cluster.ts';
+	import { serviceLook } from '../glyphs/service-look.ts';
+
+	interface Props {
+		band: ServiceBand;
+		/** Under its stack's name, it doesn't repeat that. */
+		name: string;
+		words: Words;
+		/** Of the picture's patterns. */
+		patterns: string;
+		/** One of many: its name and how many of its tasks are running. */
+		brief: boolean;
+		peek: boolean;
+	}
+
+	/** More slots than this are a bar instead of cells. */
+	const MOST_CELLS = 60;
+
+	let { band, name, words, patterns, brief, peek }: Props = $props();
+	let look = $derived(serviceLook(band.order));
+	let t = $derived(words.replicas);
+	let cell = $derived(band.slots.length > 24 ? 8 : 11);
+	let pitch = $derived(cell + 2.5);
+	let cellsWidth = $derived(Math.max(1, band.slots.length * pitch));
+	/** How many of a hundred slots are as they should be. */
+	let done = $derived(((band.update ? band.update.updated : band.running) / Math.max(1, band.wanted)) * 100);
+	let facts = $derived(peek || brief ? [t.count(band)] : [t.run(band), band.image, t.ports(band)]);
+</script>
+
+<div
+	class="band page-sized"
+	class:peek
+	style:--service={look.fill}
+	data-mark="service {band.id}"
+	data-service={band.name}
+>
+	<div class="line">
+		<!-- The bar that its tasks have. A square would look like one more replica. -->
+		<svg class="swatch" width="5" height="18" aria-hidden="true">
+			<rect class="fill" width="5" height="18" />
+			{#if look.pattern && patterns}<rect fill="url(#{patterns}-{look.pattern})" width="5" height="18" />{/if}
+		</svg>
+		<strong>{name}</strong>
+		{#if band.slots.length > MOST_CELLS}
+			{#if !peek}
+				<svg width="102" height="12" aria-hidden="true">
+					<rect class="sheet" x=".7" y=".7" width="100.6" height="10.6" rx="2" />
+					<rect class="fill" x=".7" y=".7" width={Math.min(100, done)} height="10.6" rx="2" />
+					<rect class="edge" x=".7" y=".7" width="100.6" height="10.6" rx="2" />
+				</svg>
+			{/if}
+		{:else if !brief && !peek}
+			<svg width={cellsWidth} height={cell + 2} viewBox="0 0 {cellsWidth} {cell + 2}" aria-hidden="true">
+				{#each band.slots as slot, i (slot.key)}
+					<rect
+						class="slot {slot.running ? 'runs' : 'waits'}"
+						data-slot={slot.key}
+						x={i * pitch + 0.75}
+						y="1"
+						width={cell - 1.5}
+						height={cell}
+						rx="1.5"
+					/>
+				{/each}
+			</svg>
+		{/if}
+		<span class="what">{facts.filter((fact) => fact !== '').join(words.comma)}</span>
+		{#if band.isUnnoticed && !peek}<span>{t.listed(band)}</span>{/if}
+	</div>
+</div>
+
+<style>
+	.band {
+		min-width: 0;
+	}
+
+	svg {
+		flex: none;
+		max-width: 100%;
+	}
+
+	.line {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0 0.5rem;
+		min-height: 1.625rem;
+	}
+
+	strong {
+		font: 600 0.84375rem/1.25 var(--mono);
+		overflow-wrap: anywhere;
+	}
+
+	.what {
+		overflow-wrap: anywhere;
+		color: var(--ink-2);
+	}
+
+	.fill {
+		fill: var(--service);
+	}
+
+	.edge {
+		fill: none;
+		stroke: var(--outline);
+		stroke-width: 1.3;
+	}
+
+	.sheet {
+		fill: var(--panel);
+	}
+
+	.slot {
+		stroke: var(--outline);
+		stroke-width: 1.1;
+	}
+
+	.runs {
+		fill: var(--service);
+	}
+
+	.waits {
+		fill: none;
+		stroke: var(--ink-2);
+		stroke-dasharray: 2 1.6;
+	}
+
+	.peek .line {
+		gap: 0.375rem;
+		min-height: 1.25rem;
+	}
+
+	.peek strong,
+	.peek .what {
+		font-size: 0.6875rem;
+	}
+</style>

@@ -1,0 +1,113 @@
+import { isUnnoticed, type MachineMark } from '../../../../core/view/machine-mark.ts';
+import type { NodeColumn } from '../../../../core/view/replicas.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import { textWidth, wrap, wrapName } from '../layout/text.ts';
+
+/** The texts at the top of a node. */
+export interface Head {
+	height: number;
+	labels: HeadLabel[];
+}
+
+/** One line. Its place is counted from the node's top left corner. */
+export interface HeadLabel {
+	kind: 'name' | 'title' | 'address' | 'status' | 'unnoticed';
+	text: string;
+	x: number;
+	y: number;
+}
+
+export const HEAD = { height: 30, line: 15, baseline: 19.5, inset: 9, name: 30 } as const;
+const NAME_PX = 13;
+const STATUS_PX = 12;
+const ADDRESS_PX = 11;
+/** Between two texts on a line. */
+const SPACE = 10;
+
+/** How wide a node has to be for the longest name. */
+export function headWidth(columns: readonly NodeColumn[]): number {
+	return Math.max(0, ...columns.map(({ mark }) => nameEnd(mark))) + HEAD.inset;
+}
+
+const nameEnd = ({ machine }: MachineMark): number => HEAD.name + textWidth(machine, NAME_PX, 'mono');
+
+/**
+ * All nodes are labelled alike, as far as there's room: the address goes first, then "Ready" in front of "Leader". A status
+ * that doesn't fit beside the name and the address goes below it.
+ * @returns by key of the column
+ */
+export function headsOf(
+	columns: readonly NodeColumn[],
+	width: number,
+	form: 'columns' | 'rows' | 'low',
+	words: Words
+): Map<string, Head> {
+	const marks = columns.map(({ mark }) => mark);
+	const roomBeside = (mark: MachineMark): number => width - HEAD.inset - nameEnd(mark) - SPACE;
+	const rest = (mark: MachineMark, status: string): number => roomBeside(mark) - textWidth(status, STATUS_PX);
+	const hasRoomForAddress = (mark: MachineMark, status: string): boolean =>
+		rest(mark, status) >= textWidth(mark.address, ADDRESS_PX, 'mono') + SPACE;
+	const usual = marks.filter(isUsual);
+	const isBrief = usual.some((mark) => rest(mark, words.machine.head(mark)) < 0);
+	const statusOf = (mark: MachineMark): string =>
+		(isBrief && isUsual(mark) && mark.manager) || words.machine.head(mark);
+	const hasAddresses = !isBrief && usual.every((mark) => hasRoomForAddress(mark, statusOf(mark)));
+	const isBelow = form === 'rows' || usual.some((mark) => rest(mark, statusOf(mark)) < 0);
+
+	const headOf = (mark: MachineMark): Head => {
+		const status = statusOf(mark);
+		const names = wrapName(mark.machine, width - HEAD.name - HEAD.inset, NAME_PX);
+		const lines = names.map((text): Line => ({ kind: 'name', text, x: HEAD.name }));
+		const beside: Line[] = [];
+		const hasAddress = hasAddresses && form !== 'rows' && hasRoomForAddress(mark, form === 'low' ? status : '');
+		if (hasAddress) beside.push({ kind: 'address', text: mark.address, x: nameEnd(mark) + SPACE });
+		if (!isBelow && (hasAddress ? hasRoomForAddress(mark, status) : rest(mark, status) >= 0))
+			beside.push(atRight(status, width));
+		else if (form !== 'low' || !isUsual(mark)) lines.push(...wrapped('status', status, width));
+		if (isUnnoticed(mark) && form !== 'low') lines.push(...wrapped('unnoticed', words.machine.unnoticed, width));
+		return stacked(lines, beside);
+	};
+	return new Map(columns.map(({ key, mark }) => [key, headOf(mark)]));
+}
+
+/** Nothing is wrong with it, so its shape says almost as much as its status. */
+function isUsual(mark: MachineMark): boolean {
+	const { state, condition, away, availability, manager, troubles } = mark;
+	const isWell = condition === 'up' && away === '' && availability === 'active' && troubles === undefined;
+	return isWell && state === 'ready' && manager !== 'Unreachable';
+}
+
+/** Above the tasks that have no node. */
+export function waitingHead(title: string, reason: string, width: number): Head {
+	const first: Line = { kind: 'title', text: title, x: HEAD.inset };
+	const x = HEAD.inset + textWidth(title, STATUS_PX, 'sans', 600) + SPACE;
+	if (x + textWidth(reason, STATUS_PX) > width - HEAD.inset)
+		return stacked([first, ...wrapped('status', reason, width)], []);
+	return stacked([first], reason === '' ? [] : [{ kind: 'status', text: reason, x }]);
+}
+
+type Line = Omit<HeadLabel, 'y'>;
+
+const atRight = (text: string, width: number): Line => ({
+	kind: 'status',
+	text,
+	x: width - HEAD.inset - textWidth(text, STATUS_PX)
+});
+
+function wrapped(kind: 'status' | 'unnoticed', sentence: string, width: number): Line[] {
+	const lines = wrap(sentence, width - HEAD.inset - 5, STATUS_PX, 'sans', kind === 'unnoticed' ? 600 : 500);
+	return lines.map((text) => ({ kind, text, x: HEAD.inset }));
+}
+
+/** @param beside on the first line */
+function stacked(lines: Line[], beside: Line[]): Head {
+	// The first line has the node's mark, which is higher than its letters.
+	const baseline = (i: number): number => HEAD.baseline + i * HEAD.line + (i > 0 ? 2 : 0);
+	return {
+		height: HEAD.height + baseline(lines.length - 1) - HEAD.baseline - (lines.length > 1 ? 2 : 0),
+		labels: [
+			...lines.map((line, i) => ({ ...line, y: baseline(i) })),
+			...beside.map((line) => ({ ...line, y: HEAD.baseline }))
+		]
+	};
+}

@@ -1,0 +1,200 @@
+import { boxesOf, type NodeColumn, type ReplicasViewModel, type TaskMark } from '../../../../core/view/replicas.ts';
+import { errorText } from '../../../../core/view/explain/trace-texts.ts';
+import { groupBy } from '../../../../core/view/group-by.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import { HEAD, headsOf, headWidth, waitingHead, type Head } from './column-heads.ts';
+import type { ImagePlacer, ImageRows } from './image-rows.ts';
+import { tasksWanted } from './needs-grid.ts';
+import { arrangements, BOX, leastTaskWidth, placeTasks, type Arrangement, type PlacedTask } from './task-boxes.ts';
+import { textWidth } from '../layout/text.ts';
+import { volumeRows, type PlacedVolume } from './volume-rows.ts';
+
+/** Nodes side by side, as rows on a narrow screen, or side by side where there's hardly any height. */
+export type ColumnForm = 'columns' | 'rows' | 'low';
+
+export interface Box {
+	x: number;
+	y: number;
+	width: number;
+	height: number;
+}
+
+/** A node with what's on it, or the tasks that wait for a node. */
+export interface PlacedColumn extends Box {
+	head: Head;
+	/** The tasks that are shown. */
+	tasks: PlacedTask[];
+	/** Where "2 older tasks" is; undefined without history. */
+	fold: (Box & { text: string }) | undefined;
+	foot: Box & { rows: PlacedVolume[] };
+	/** Below its volumes, if they're wanted. */
+	images?: (ImageRows & Box) | undefined;
+}
+
+export interface ColumnPlaces {
+	width: number;
+	height: number;
+	/** By key of the column. */
+	columns: ReadonlyMap<string, PlacedColumn>;
+	/** By their reason. */
+	waiting: ReadonlyMap<string, PlacedColumn>;
+	registries: (ImageRows & Box)[];
+}
+
+interface Given {
+	form: ColumnForm;
+	width: number;
+	/** The most that it should take. */
+	height: number;
+	/** Keys of the columns whose history is unfolded. */
+	open: ReadonlySet<string>;
+	words: Words;
+	images?: ImagePlacer | undefined;
+}
+
+const MARGIN = 12;
+const GAP = 8;
+const PAD = 7;
+const FOLD = 22;
+const COLUMN = { least: 104, wrapsFrom: 250 };
+const ROW_HEAD = { least: 108, share: 0.42 };
+
+/** Places everything in the most telling way that fits into the height. If none does, it takes the lowest. */
+export function columnPlaces(view: ReplicasViewModel, given: Given): ColumnPlaces {
+	const shown = view.columns.flatMap((column) => [...boxesOf(column), ...unfolded(column, given)]);
+	const frame = given.form === 'rows' ? rowFrame(view, given) : columnFrame(view, shown, given);
+	const most = Math.max(evenShare(view), ...view.columns.map((column) => boxesOf(column).length));
+	const options = arrangements(shown, frame.body.width, most).map((way) => place(view, frame, way, given));
+	const lowest = options.reduce((best, option) => (option.height < best.height ? option : best));
+	return options.find(({ height }) => height <= given.height) ?? lowest;
+}
+
+/** What all nodes have in common. */
+interface Frame {
+	perLine: number;
+	width: number;
+	/** By key of the column. */
+	heads: ReadonlyMap<string, Head>;
+	/** Where its tasks are, from the node's left edge. */
+	body: { x: number; width: number };
+}
+
+/** As many side by side as leaves room for every name. */
+function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], { form, width, words }: Given): Frame {
+	const room = width - 2 * MARGIN + GAP;
+	const names = Math.max(headWidth(columns), leastTaskWidth(shown) + 2 * PAD);
+	const least = Math.min(COLUMN.wrapsFrom, Math.max(form === 'low' ? 0 : COLUMN.least, names));
+	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(room / (least + GAP))));
+	const perLine = Math.ceil(columns.length / lines);
+	const each = Math.floor(room / perLine) - GAP;
+	return { perLine, width: each, heads: headsOf(columns, each, form, words), body: { x: PAD, width: each - 2 * PAD } };
+}
+
+function rowFrame({ columns }: ReplicasViewModel, { width, words }: Given): Frame {
+	const each = width - 2 * MARGIN;
+	const head = Math.min(each * ROW_HEAD.share, Math.max(ROW_HEAD.least, headWidth(columns)));
+	const heads = headsOf(columns, head, 'rows', words);
+	return { perLine: 1, width: each, heads, body: { x: head, width: each - head - PAD } };
+}
+
+/** How many tasks each node has if they're spread evenly. There's room for them before they arrive. */
+function evenShare({ columns, services, waiting }: ReplicasViewModel): number {
+	const stuck = waiting.filter(({ err }) => err !== '').length;
+	const nodes = columns.filter(({ mark }) => mark.state !== 'none').length;
+	return Math.ceil(Math.max(0, tasksWanted({ services }) - stuck) / Math.max(1, nodes));
+}
+
+const unfolded = ({ key, history }: NodeColumn, { open }: Given): TaskMark[] => (open.has(key) ? history : []);
+
+function place(view: ReplicasViewModel, frame: Frame, way: Arrangement, given: Given): ColumnPlaces {
+	const columns = new Map<string, PlacedColumn>();
+	const isRows = given.form === 'rows';
+	const reserved = isRows ? 0 : Math.ceil(evenShare(view) / way.perRow) * (way.height + BOX.gap);
+	let y = 2;
+	for (let from = 0; from < view.columns.length; from += frame.perLine) {
+		const line = view.columns.slice(from, from + frame.perLine);
+		const heads = Math.max(...line.map(({ key }) => frame.heads.get(key)!.height));
+		const topOf = (key: string): number => (isRows ? PAD : frame.heads.get(key)!.height);
+		const least = reserved && Math.min(...line.map(({ key }) => topOf(key))) + reserved + PAD - BOX.gap;
+		const placed = line.map((column, i) => {
+			const corner = { x: MARGIN + i * (frame.width + GAP), y };
+			return placeColumn(column, corner, topOf(column.key), frame, way, given);
+		});
+		const height = Math.max(heads, least, ...placed.map((one) => one.height));
+		line.forEach(({ key }, i) => {
+			const { foot, images, ...column } = placed[i]!;
+			const end = y + height - BOX.gap - (images?.height ?? 0);
+			columns.set(key, {
+				...column,
+				height,
+				foot: { ...foot, y: end - foot.height },
+				images: images && { ...images, y: end }
+			});
+		});
+		y += height + (isRows ? BOX.gap + 1 : GAP);
+	}
+	const waiting = new Map<string, PlacedColumn>();
+	for (const [reason, tasks] of groupBy(view.waiting, ({ err }) => errorText(err))) {
+		const placed = placeWaiting(tasks, reason, y, given);
+		waiting.set(reason, placed);
+		y += placed.height + GAP;
+	}
+	const registries = (given.images?.registries(given.width - 2 * MARGIN) ?? []).map((rows) => {
+		const placed = { ...rows, x: MARGIN, y };
+		y += rows.height + GAP;
+		return placed;
+	});
+	return { width: given.width, height: y + (given.form === 'low' ? -2 : 2), columns, waiting, registries };
+}
+
+/** @param top where its tasks begin, from its upper edge */
+function placeColumn(
+	column: NodeColumn,
+	corner: { x: number; y: number },
+	top: number,
+	frame: Frame,
+	way: Arrangement,
+	given: Given
+): PlacedColumn {
+	const x = corner.x + frame.body.x;
+	const current = placeTasks(boxesOf(column), way, { x, y: corner.y + top });
+	let { bottom } = current;
+	let fold: PlacedColumn['fold'];
+	if (column.history.length > 0 && given.form !== 'low') {
+		const text = given.words.replicas.earlier(column.history.length);
+		const fits = textWidth(text, 12) + 20 <= frame.body.width;
+		const said = fits ? text : `+${column.history.length}`;
+		fold = { x, y: bottom - 1, width: textWidth(said, 12) + 22, height: FOLD - 2, text: said };
+		bottom += FOLD;
+	}
+	const older = placeTasks(unfolded(column, given), way, { x, y: bottom });
+	const rows = volumeRows(column.volumes, frame.body.width, given.form === 'low', given.words);
+	const foot = {
+		x,
+		y: older.bottom,
+		width: frame.body.width,
+		height: rows.reduce((sum, { height }) => sum + height, 0),
+		rows
+	};
+	const images = column.mark.isFormer ? undefined : given.images?.onNode(column.mark.machine, frame.body.width);
+	const filled = older.bottom + foot.height + (images?.height ?? 0) - corner.y;
+	return {
+		...corner,
+		width: frame.width,
+		height: filled === top ? 0 : filled + (rows.length > 0 || images ? BOX.gap : PAD - BOX.gap),
+		head: frame.heads.get(column.key)!,
+		tasks: [...current.placed, ...older.placed],
+		fold,
+		foot,
+		images: images && { ...images, x, y: foot.y + foot.height }
+	};
+}
+
+function placeWaiting(tasks: TaskMark[], reason: string, y: number, given: Given): PlacedColumn {
+	const width = given.width - 2 * MARGIN;
+	const head = waitingHead(given.words.replicas.waiting, reason, width);
+	const way = arrangements(tasks, width - 2 * PAD, Infinity)[0]!;
+	const { placed, bottom } = placeTasks(tasks, way, { x: MARGIN + PAD, y: y + Math.max(HEAD.height, head.height) });
+	const box = { x: MARGIN, y, width, height: bottom - y + PAD - BOX.gap };
+	return { ...box, head, tasks: placed, fold: undefined, foot: { ...box, rows: [] } };
+}

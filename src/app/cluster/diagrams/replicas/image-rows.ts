@@ -1,0 +1,110 @@
+import type { ImageName } from '../../../../core/trace-events.ts';
+import { imageName, shortDigest } from '../../../../core/view/explain/names.ts';
+import type { ImagesView, RegistryMark } from '../../../../core/view/images.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import type { Box, Extent } from '../layout/boxes.ts';
+import { firstThatFits, textWidth, wrap, wrapName } from '../layout/text.ts';
+
+/** The images of a node or a registry. Places are counted from its top left corner. */
+export interface ImageRows extends Extent {
+	key: string;
+	labels: ImageLabel[];
+	images: (Box & { label: string; labels: ImageLabel[] })[];
+}
+
+export interface ImageLabel {
+	kind: 'title' | 'note' | 'name' | 'digest';
+	text: string;
+	x: number;
+	y: number;
+}
+
+export interface ImagePlacer {
+	onNode(machine: string, width: number): ImageRows;
+	registries(width: number): ImageRows[];
+}
+
+const ROW = { height: 16, baseline: 12, inset: 3, space: 8, px: 11.5 };
+const SHEET = { x: 9, y: 6, between: 22 };
+/** The text version has all of them. */
+const MOST = { node: 5, registry: 12 };
+
+export function imagePlacer({ machines, registries }: ImagesView, { images: t }: Words): ImagePlacer {
+	return {
+		onNode: (machine, width) => nodeRows(machine, machines.get(machine) ?? [], width, t),
+		registries: (width) => registries.map((registry) => registryRows(registry, width, t))
+	};
+}
+
+const note = (text: string, x: number, top: number): ImageLabel => ({ kind: 'note', text, x, y: top + ROW.baseline });
+const firstOf = (all: ImageName[], most: number): ImageName[] => (all.length > most ? all.slice(0, most - 1) : all);
+const monoWidth = (text: string): number => textWidth(text, ROW.px, 'mono');
+
+/** One below the other, under a heading. */
+function nodeRows(machine: string, all: ImageName[], width: number, t: Words['images']): ImageRows {
+	const room = width - 2 * ROW.inset;
+	const labels = [note(all.length === 0 ? t.none : t.title, ROW.inset, ROW.inset)];
+	const digest = firstThatFits([t.digest], room - textWidth(t.title, ROW.px) - ROW.space, ROW.px);
+	if (all.length > 0) labels.push(note(digest, width - ROW.inset - textWidth(digest, ROW.px), ROW.inset));
+	let y = ROW.inset + ROW.height;
+	const images = firstOf(all, MOST.node).map((image) => {
+		const row = { ...imageRow(image, machine, room, t), x: ROW.inset, y };
+		y += row.height;
+		return row;
+	});
+	if (images.length < all.length) {
+		labels.push(note(t.more(all.length - images.length), ROW.inset, y));
+		y += ROW.height;
+	}
+	return { key: machine, width, height: y, labels, images };
+}
+
+/** Side by side behind the registry's name, in as many lines as it takes. */
+function registryRows(registry: RegistryMark, width: number, t: Words['images']): ImageRows {
+	const room = width - 2 * SHEET.x;
+	const next = { x: SHEET.x, y: SHEET.y };
+	let bottom = SHEET.y;
+	const take = (needed: number, height: number, gap: number): { x: number; y: number } => {
+		if (next.x + needed > SHEET.x + room) Object.assign(next, { x: SHEET.x, y: bottom });
+		const at = { ...next };
+		next.x += needed + gap;
+		bottom = Math.max(bottom, at.y + height);
+		return at;
+	};
+	const say = (text: string, gap: number): ImageLabel => {
+		const { x, y } = take(textWidth(text, ROW.px, 'sans', 600), ROW.height, gap);
+		return note(text, x, y);
+	};
+	const where = t.where(registry);
+	const labels: ImageLabel[] = [
+		{ ...say(t.registry, ROW.space), kind: 'title' },
+		say(firstThatFits([where, registry.machine], room, ROW.px), SHEET.between)
+	];
+	const images = firstOf(registry.images, MOST.registry).map((image) => {
+		const needed = Math.ceil(monoWidth(`${imageName(image)}@${shortDigest(image)}`)) + ROW.space + 1;
+		const row = imageRow(image, where, Math.min(room, needed), t);
+		return { ...row, ...take(row.width, row.height, SHEET.between) };
+	});
+	const left = registry.images.length - images.length;
+	if (images.length === 0 || left > 0) labels.push(say(left > 0 ? t.more(left) : t.none, SHEET.between));
+	for (const line of registry.behind.flatMap((one) => wrap(t.behind(one), room, ROW.px, 'sans', 600)))
+		labels.push({ ...say(line, ROW.space), kind: 'title' });
+	return { key: registry.key, width, height: bottom + SHEET.y, labels, images };
+}
+
+/** Its digest is at the end of its name's last line, or below that. */
+function imageRow(
+	image: ImageName,
+	where: string,
+	width: number,
+	t: Words['images']
+): Omit<ImageRows['images'][number], 'x' | 'y'> {
+	const names = wrapName(imageName(image), width, ROW.px);
+	const isPushed = image.digest !== '';
+	const text = isPushed ? `@${shortDigest(image)}` : t.notPushed;
+	const x = width - (isPushed ? monoWidth(text) : textWidth(text, ROW.px));
+	const last = names.length - (monoWidth(names.at(-1)!) + ROW.space <= x ? 1 : 0);
+	const labels = names.map((name, i): ImageLabel => ({ ...note(name, 0, i * ROW.height), kind: 'name' }));
+	labels.push({ ...note(text, x, last * ROW.height), kind: isPushed ? 'digest' : 'note' });
+	return { width, height: (last + 1) * ROW.height, label: t.label(image, where), labels };
+}

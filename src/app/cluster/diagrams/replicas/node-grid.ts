@@ -1,0 +1,168 @@
+import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+import type { DiagramSize } from '../diagram-props.ts';
+import { tasksWanted } from './needs-grid.ts';
+import { textWidth } from '../layout/text.ts';
+
+/**
+ * Where nodes and tasks are when there are too many for columns. Nodes are boxes in a grid. Depending on the room there is,
+ * a task in them is a cell with its name, with its slot, or without any text.
+ */
+export interface NodeGrid {
+	width: number;
+	height: number;
+	/** How tasks are drawn in this grid. */
+	task: TaskPlaces;
+	/** Height of a node's head, where its name is; 0 without names. */
+	head: number;
+	pad: number;
+	nodeWidth: number;
+	/** By key of the column. */
+	nodes: ReadonlyMap<string, { x: number; y: number; height: number }>;
+	/** Tasks without a node; undefined when there are none. */
+	waiting: { x: number; y: number; perRow: number } | undefined;
+}
+
+export interface TaskPlaces {
+	/** With its name, with its slot, or only a cell. */
+	kind: 'name' | 'number' | 'cell';
+	/** Pixels, without the gap beside it. */
+	width: number;
+	height: number;
+	gap: number;
+	/** How many there are side by side in a node. */
+	perRow: number;
+}
+
+type TaskKind = Omit<TaskPlaces, 'perRow'>;
+
+const NAME = { kind: 'name', width: 70, height: 22, gap: 5 } as const;
+const WIDEST_NAME = 132;
+/** What a task's name needs beside it: the bar or sign, and a margin. */
+const BESIDE_TASK = 16;
+const NUMBER = { kind: 'number', height: 18, gap: 4 } as const;
+/** Side lengths of a cell, from the best to the least that a pointer can hit. */
+const CELLS: Readonly<Record<DiagramSize, readonly number[]>> = {
+	focus: [18, 16, 14, 12, 11, 10],
+	phone: [18, 16, 14],
+	peek: [10, 8, 7, 6, 5, 4, 3]
+};
+const MARGINS: Readonly<Record<DiagramSize, { side: number; gap: number; pad: number; head: number }>> = {
+	focus: { side: 14, gap: 6, pad: 6, head: 20 },
+	phone: { side: 12, gap: 6, pad: 6, head: 22 },
+	peek: { side: 8, gap: 2, pad: 1.5, head: 0 }
+};
+/** What a node's name needs beside it: its glyph and a sign, and if there aren't too many nodes, the number of tasks. */
+const BESIDE_NAME = { least: 32, withCount: 46 };
+const MOST_WITH_COUNT = 60;
+/** A line of tasks that wait for a node, with its title. */
+const WAITING = { title: 22, line: 40 };
+
+type Sized = Pick<ReplicasViewModel, 'columns' | 'services' | 'waiting'>;
+
+export function nodeGrid(view: Sized, size: DiagramSize, given: { width: number; height: number }): NodeGrid {
+	const { side, gap, pad, head } = MARGINS[size];
+	const { perLine, nodeWidth, task, even } = chooseShape(view, size, given);
+	const nodes = new Map<string, { x: number; y: number; height: number }>();
+	let y = 2;
+	for (let from = 0; from < view.columns.length; from += perLine) {
+		const line = view.columns.slice(from, from + perLine);
+		// Nodes with fewer tasks stay as high as the others: a drained node mustn't move its neighbours.
+		const most = Math.max(even, ...line.map(({ tasks }) => tasks.length));
+		const height = nodeHeight(most, task, size);
+		line.forEach(({ key }, i) => nodes.set(key, { x: side + i * (nodeWidth + gap), y, height }));
+		y += height + gap;
+	}
+	let waiting: NodeGrid['waiting'];
+	if (view.waiting.length > 0 && size !== 'peek') {
+		const perRow = Math.max(1, Math.floor((given.width - 2 * side + task.gap) / (task.width + task.gap)));
+		waiting = { x: side, y: y + WAITING.title, perRow };
+		y += WAITING.title + Math.ceil(view.waiting.length / perRow) * (task.height + task.gap) + 4;
+	}
+	return { width: given.width, height: y + 4, task, head, pad, nodeWidth, nodes, waiting };
+}
+
+interface Shape {
+	/** Nodes side by side. */
+	perLine: number;
+	nodeWidth: number;
+	task: TaskPlaces;
+	/** How many tasks a node has if they are spread evenly. */
+	even: number;
+	height: number;
+}
+
+/** The most telling kind of tasks that fits into the pane; the smallest if none does, because then it scrolls. */
+function chooseShape(view: Sized, size: DiagramSize, given: { width: number; height: number }): Shape {
+	const widest = given.width - 2 * (MARGINS[size].side + MARGINS[size].pad);
+	const kinds = kindsOf(view, size).filter(({ kind, width }) => kind === 'cell' || width <= widest);
+	const shapes = kinds.map((kind) => lowestShape(view, size, given.width, kind));
+	// There's always room for a line of waiting tasks: the nodes mustn't change when the first of them appears.
+	const room = given.height - (size === 'peek' ? 0 : WAITING.line);
+	return shapes.find(({ height }) => height <= room) ?? shapes.at(-1)!;
+}
+
+function kindsOf({ services }: Sized, size: DiagramSize): TaskKind[] {
+	const cells = CELLS[size].map((side): TaskKind => ({
+		kind: 'cell',
+		width: side,
+		height: side,
+		gap: side > 6 ? 3 : 1
+	}));
+	if (size === 'peek') return cells;
+	const highestSlot = Math.max(0, ...services.map(({ slots }) => slots.at(-1)?.slot ?? 0));
+	const longest = Math.max(0, ...services.map(({ shortName }) => textWidth(`${shortName}.${highestSlot}`, 11, 'mono')));
+	return [
+		{ ...NAME, width: Math.max(NAME.width, Math.ceil(longest) + BESIDE_TASK) },
+		{ ...NUMBER, width: 13 + Math.ceil(textWidth(String(highestSlot), 11, 'mono')) },
+		...cells
+	];
+}
+
+/** As many nodes side by side as makes the grid lowest. */
+function lowestShape(view: Sized, size: DiagramSize, width: number, kind: TaskKind): Shape {
+	const { side, gap, pad } = MARGINS[size];
+	const room = width - 2 * side;
+	const nodes = Math.max(1, view.columns.length);
+	const even = Math.max(1, Math.ceil(tasksWanted(view) / nodes));
+	const least = Math.max(leastNodeWidth(view, size), kind.width + 2 * pad);
+	const mostPerLine = Math.max(1, Math.min(nodes, Math.floor((room + gap) / (least + gap))));
+	const shapes = Array.from({ length: mostPerLine }, (_, i): Shape => {
+		const perLine = i + 1;
+		const nodeWidth = Math.floor((room - gap * i) / perLine);
+		const inner = nodeWidth - 2 * pad + kind.gap;
+		const perRow = Math.max(1, Math.floor(inner / (kind.width + kind.gap)));
+		const wide =
+			kind.kind === 'name'
+				? Math.min(Math.max(WIDEST_NAME, kind.width), Math.floor(inner / perRow) - kind.gap)
+				: kind.width;
+		const task = { ...kind, width: wide, perRow };
+		const height = Math.ceil(nodes / perLine) * (nodeHeight(even, task, size) + gap);
+		return { perLine, nodeWidth, task, even, height };
+	});
+	return shapes.reduce((best, shape) => (shape.height < best.height ? shape : best));
+}
+
+function leastNodeWidth({ columns }: Sized, size: DiagramSize): number {
+	if (size === 'peek') return 8;
+	const longest = Math.max(0, ...columns.map(({ mark }) => textWidth(mark.machine, 11.5, 'mono')));
+	return longest + (columns.length > MOST_WITH_COUNT ? BESIDE_NAME.least : BESIDE_NAME.withCount);
+}
+
+function nodeHeight(tasks: number, { perRow, height, gap }: TaskPlaces, size: DiagramSize): number {
+	const { pad, head } = MARGINS[size];
+	return head + Math.max(1, Math.ceil(tasks / perRow)) * (height + gap) - gap + 2 * pad;
+}
+
+/** With the tasks of each node in the order in which they're drawn: a new one comes after the others of its service. */
+export function oldestFirst(view: ReplicasViewModel): ReplicasViewModel {
+	const columns = view.columns.map((column) => ({
+		...column,
+		tasks: [...column.tasks].sort((a, b) => a.order - b.order || a.createdAt - b.createdAt || a.slot - b.slot)
+	}));
+	return { ...view, columns };
+}
+
+/** Top left corner of the `i`-th task, from the first one's. */
+export function placeInGrid(i: number, { width, height, gap, perRow }: TaskPlaces): { x: number; y: number } {
+	return { x: (i % perRow) * (width + gap), y: Math.floor(i / perRow) * (height + gap) };
+}

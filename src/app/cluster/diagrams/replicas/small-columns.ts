@@ -1,0 +1,47 @@
+import { boxesOf, type ReplicasViewModel, type TaskMark } from '../../../../core/view/replicas.ts';
+import type { Box } from './columns.ts';
+import { textWidth } from '../layout/text.ts';
+
+/** A node in the small diagram: its mark, its name if there's room for all names, and a bar for each task. */
+export interface SmallColumn extends Box {
+	hasName: boolean;
+	bars: (Box & { task: TaskMark })[];
+}
+
+const MARGIN = 8;
+const GAP = 4;
+const PAD = 4;
+const WIDEST = 72;
+const HEAD = { named: 36, bare: 23 };
+const STEP = { least: 6, most: 14 };
+
+/** @returns the columns by their key */
+export function smallPlaces(
+	view: ReplicasViewModel,
+	given: { width: number; height: number }
+): { height: number; columns: ReadonlyMap<string, SmallColumn> } {
+	const longest = Math.max(0, ...view.columns.map(({ mark }) => textWidth(mark.machine, 11, 'mono')));
+	const named = place(view, given, longest + PAD);
+	const fits = longest + PAD <= given.width - 2 * MARGIN && named.height <= given.height;
+	return fits ? named : place(view, given, 0);
+}
+
+/** @param nameWidth 0 for no names */
+function place({ columns }: ReplicasViewModel, given: { width: number; height: number }, nameWidth: number) {
+	const room = given.width - 2 * MARGIN + GAP;
+	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(room / (Math.max(20, nameWidth) + GAP))));
+	const perLine = Math.ceil(columns.length / lines);
+	const width = Math.min(Math.max(WIDEST, nameWidth), room / perLine - GAP);
+	const head = nameWidth > 0 ? HEAD.named : HEAD.bare;
+	const most = Math.max(1, ...columns.map((column) => boxesOf(column).length));
+	const step = Math.max(STEP.least, Math.min(STEP.most, (given.height / lines - head - 2 * GAP) / most));
+	const height = head + most * step + 2;
+	const placed = columns.map((column, i): [string, SmallColumn] => {
+		const x = MARGIN + (i % perLine) * (width + GAP);
+		const y = 1 + Math.floor(i / perLine) * (height + GAP);
+		const bar = { x: x + PAD, width: width - 2 * PAD, height: step * 0.72 };
+		const bars = boxesOf(column).map((task, row) => ({ ...bar, task, y: y + head + row * step }));
+		return [column.key, { x, y, width, height, hasName: nameWidth > 0, bars }];
+	});
+	return { height: lines * (height + GAP), columns: new Map(placed) };
+}

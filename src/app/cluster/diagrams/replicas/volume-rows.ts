@@ -1,0 +1,53 @@
+import type { VolumeMark } from '../../../../core/view/volumes.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import { textWidth, wrap, wrapName } from '../layout/text.ts';
+
+/** A volume at the foot of a node. Places of its labels are counted from its top left corner. */
+export interface PlacedVolume {
+	/** undefined: it only says how many more there are. */
+	volume: VolumeMark | undefined;
+	y: number;
+	height: number;
+	labels: { kind: 'name' | 'facts'; text: string; x: number; y: number }[];
+}
+
+const ROW = { height: 22, line: 14, baseline: 15.2, name: 23, end: 3, space: 10, px: 11.5 };
+/** The text version has all of them. */
+const MOST = 4;
+
+/**
+ * What's in a volume is beside its name, or below it where there's no room for that.
+ * @param isLow then it's left out instead
+ */
+export function volumeRows(
+	volumes: readonly VolumeMark[],
+	width: number,
+	isLow: boolean,
+	words: Words
+): PlacedVolume[] {
+	const shown = volumes.length > MOST ? volumes.slice(0, MOST - 1) : volumes;
+	const rows: PlacedVolume[] = [];
+	let y = 0;
+	for (const volume of shown) {
+		const name = volume.kind === 'anonymous' ? words.volumes.anonymous : volume.name;
+		const facts = words.volumes.facts(volume);
+		const room = width - ROW.name - ROW.end;
+		const factsWidth = textWidth(facts, ROW.px);
+		const isBeside = textWidth(name, ROW.px, 'mono') + ROW.space + factsWidth <= room;
+		const lines = [
+			...wrapName(name, room, ROW.px).map((text) => ({ kind: 'name' as const, text })),
+			...(isBeside || isLow ? [] : wrap(facts, room, ROW.px)).map((text) => ({ kind: 'facts' as const, text }))
+		];
+		const labels = lines.map((line, i) => ({ ...line, x: ROW.name, y: ROW.baseline + i * ROW.line }));
+		if (isBeside) labels.push({ kind: 'facts', text: facts, x: width - ROW.end - factsWidth, y: ROW.baseline });
+		const height = ROW.height + (lines.length - 1) * ROW.line;
+		rows.push({ volume, y, height, labels });
+		y += height;
+	}
+	if (shown.length < volumes.length) {
+		const text = words.volumes.more(volumes.length - shown.length);
+		const labels = [{ kind: 'facts' as const, text, x: ROW.name, y: ROW.baseline }];
+		rows.push({ volume: undefined, y, height: ROW.height, labels });
+	}
+	return rows;
+}

@@ -1,0 +1,53 @@
+<!-- @component One phase of a task's life. Each has its own pattern or outline, not just a colour. -->
+<script lang="ts">
+	import type { Phase } from '../../../../core/view/rollout.ts';
+	import type { Span } from './lanes.ts';
+
+	interface Props {
+		phase: Phase;
+		isOld: boolean;
+		span: Span;
+		y: number;
+		height: number;
+		/** What the IDs of the picture's patterns begin with. */
+		patterns: string;
+	}
+
+	let { phase, isOld, span, y, height, patterns }: Props = $props();
+</script>
+
+<rect
+	class={phase}
+	class:old={isOld}
+	class:thin={height < 8}
+	x={span[0]}
+	y={y - height / 2}
+	width={span[1] - span[0]}
+	{height}
+	rx={height < 8 ? 0 : 2.5}
+	fill={['pulling', 'starting', 'stopping'].includes(phase) ? `url(#${patterns}-${phase})` : 'none'}
+/>
+
+<style>
+	rect {
+		stroke: var(--ink-2);
+	}
+
+	.thin {
+		stroke-width: 0.3;
+	}
+
+	.waiting {
+		stroke: var(--line-2);
+		stroke-dasharray: 3 3;
+	}
+
+	.listening,
+	.running {
+		fill: var(--d1);
+	}
+
+	.old:is(.listening, .running) {
+		fill: color-mix(in srgb, var(--hatch) 55%, var(--panel));
+	}
+</style>

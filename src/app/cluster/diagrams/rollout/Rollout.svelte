@@ -1,0 +1,147 @@
+<!-- @component Rollout, as the page shows it: large, small or as text, with the choice of a service and of one of its episodes. -->
+<script lang="ts">
+	import { untrack } from 'svelte';
+	import { rolloutTwin } from '../../../../core/view/rollout-twin.ts';
+	import { rolloutView, type RolloutChoice, type RolloutViewModel } from '../../../../core/view/rollout.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import type { DiagramProps } from '../diagram.ts';
+	import { same } from '../frame/keep-unchanged.ts';
+	import Shown from '../frame/Shown.svelte';
+	import { sizeOfPart } from '../frame/size.svelte.ts';
+	import RolloutDiagram from './RolloutDiagram.svelte';
+
+	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onlook }: DiagramProps = $props();
+	let words = $derived(WORDS[language].rollout.choose);
+	let picked = $state.raw<RolloutChoice & { step: number }>();
+	let step = $derived.by(() => {
+		void version;
+		return cluster.step.number;
+	});
+	/** In the next step, it chooses by itself again. */
+	let choice = $derived<RolloutChoice>(picked && step <= picked.step ? picked : {});
+	/** Each redraw moves the end of every bar. So while time runs, they come at this pace, and not with every event. */
+	const REDRAW_MS = 250;
+	let tick = $derived(playing ? Math.floor(now / (REDRAW_MS * speed)) : `${now} ${version}`);
+	let before: RolloutViewModel | undefined;
+	let view = $derived.by(() => {
+		void tick;
+		return (before = same(
+			before,
+			rolloutView(
+				cluster,
+				untrack(() => now),
+				choice
+			)
+		));
+	});
+	let { rollout, services } = $derived(view);
+	let hasEpisodes = $derived((rollout?.earlier ?? rollout?.later) !== undefined);
+	let hasControls = $derived((form === 'full' || form === 'text') && (services.length > 1 || hasEpisodes));
+	let isBeside = $derived(form === 'full' && !narrow);
+	/** A phone's few lines go to the picture first. */
+	let isBelow = $derived(form === 'full' && narrow);
+	const controls = sizeOfPart(190, 30);
+
+	/** Back at the latest episode, it follows new ones again. */
+	function turnTo(at: number | undefined): void {
+		if (at === undefined) return;
+		const service = rollout?.service.name;
+		const isLatest = rolloutView(cluster, now, { service, at }).rollout?.later === undefined;
+		picked = { step, service, at: isLatest ? undefined : at };
+	}
+</script>
+
+{#snippet choices()}
+	{#if hasControls}
+		<div class="episodes" class:beside={isBeside} use:controls.observe>
+			{#if services.length > 1}
+				<select
+					aria-label={words.service}
+					value={services.find((name) => name === choice.service) ?? ''}
+					onchange={({ currentTarget }) => (picked = { step, service: currentTarget.value })}
+				>
+					<option value="">{words.automatic}</option>
+					{#each services as name (name)}<option value={name}>{name}</option>{/each}
+				</select>
+			{/if}
+			{#if hasEpisodes}
+				{#each ['earlier', 'later'] as const as way (way)}
+					<button
+						type="button"
+						title={words[way]}
+						aria-label={words[way]}
+						aria-disabled={rollout?.[way] === undefined}
+						onclick={() => turnTo(rollout?.[way])}
+					>
+						<Icon name={way === 'earlier' ? 'chevron-left' : 'chevron-right'} size={14} />
+					</button>
+				{/each}
+			{/if}
+		</div>
+	{/if}
+{/snippet}
+
+<div class="page">
+	{#if !isBelow}{@render choices()}{/if}
+	<Shown {form} {narrow} {onpick} twin={() => rolloutTwin(view, language)}>
+		{#snippet drawn(size)}
+			<RolloutDiagram
+				{view}
+				{size}
+				{language}
+				{onlook}
+				onfocus={onpick}
+				beside={hasControls && isBeside ? controls.width : 0}
+			/>
+		{/snippet}
+	</Shown>
+	{#if isBelow}{@render choices()}{/if}
+</div>
+
+<style>
+	.page {
+		position: relative;
+	}
+
+	.episodes {
+		--side: var(--hit);
+		display: flex;
+		gap: 2px;
+		padding: 4px 8px 4px 12px;
+		font-size: 12px;
+	}
+
+	.beside {
+		--side: 24px;
+		position: absolute;
+		top: 0;
+		right: 0;
+	}
+
+	select {
+		min-width: 0;
+		height: var(--side);
+		border: 1px solid var(--line);
+		border-radius: 4px;
+		background: var(--panel);
+	}
+
+	button {
+		display: grid;
+		flex: none;
+		place-items: center;
+		width: var(--side);
+		height: var(--side);
+		border-radius: 4px;
+	}
+
+	button[aria-disabled='true'] {
+		opacity: 0.35;
+		cursor: default;
+	}
+
+	button[aria-disabled='false']:hover {
+		background: var(--hover);
+	}
+</style>

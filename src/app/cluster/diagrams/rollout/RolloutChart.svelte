@@ -1,0 +1,296 @@
+<!-- @component One episode of a service: its update, its tasks and its visitors on one time axis. -->
+<script lang="ts">
+	import { pointer } from 'd3';
+	import { lifeStory, rolloutSentence, whyFailed } from '../../../../core/view/rollout-twin.ts';
+	import type { Rollout } from '../../../../core/view/rollout.ts';
+	import { clock } from '../../../../core/view/words/common.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DiagramProps } from '../diagram.ts';
+	import Drawing from '../frame/Drawing.svelte';
+	import CheckMark from './CheckMark.svelte';
+	import { PX } from './labels.ts';
+	import type { Span } from './lanes.ts';
+	import PhaseBox from './PhaseBox.svelte';
+	import { isAlarm, PAD, RolloutPlaces, TITLE_PX, type RolloutRoom } from './rollout-places.ts';
+	import TaskLife from './TaskLife.svelte';
+	import WaitBracket from './WaitBracket.svelte';
+
+	interface Props extends Pick<DrawnProps<unknown>, 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
+		rollout: Rollout;
+		room: RolloutRoom;
+	}
+
+	let { rollout, room, language, onfocus, onlook }: Props = $props();
+	const patterns = $props.id();
+	/** From a line's middle to its baseline. */
+	const DROP = 4;
+	let words = $derived(WORDS[language].rollout);
+	let places = $derived(new RolloutPlaces(rollout, room, language));
+	let { top, bottom } = $derived(places);
+	let left = $derived(places.x(rollout.from));
+	let right = $derived(places.x(rollout.to));
+	let role = $derived<'button' | 'img'>(onlook ? 'button' : 'img');
+	/** The moment under the pointer. */
+	let aimed = $state<number>();
+
+	const cells = (spans: readonly Span[], y: number, height: number): string =>
+		spans.map(([from, to]) => `M${from} ${y - height / 2}H${to}v${height}H${from}z`).join('');
+
+	/** A flag stands for its own moment, and so does any mark that isn't chosen with a pointer. */
+	function momentOf(event: UIEvent): number {
+		const mark = (event.target as Element).closest<SVGElement>('[data-moment]');
+		const isPointed = event.type === 'pointermove' || event.detail > 0;
+		if (mark && (!isPointed || mark.classList.contains('flag'))) return Number(mark.dataset['moment']);
+		return Math.min(rollout.to, places.scale.invert(pointer(event, event.currentTarget)[0]));
+	}
+
+	function look(event: MouseEvent | KeyboardEvent): void {
+		if (!onlook || ('key' in event && event.key !== 'Enter' && event.key !== ' ')) return;
+		event.preventDefault();
+		event.stopPropagation();
+		aimed = undefined;
+		onlook(momentOf(event));
+	}
+</script>
+
+<Drawing
+	name={words.name}
+	sentence={rolloutSentence(rollout, language)}
+	width={room.width}
+	height={places.height}
+	peek={room.size === 'peek'}
+	{onfocus}
+>
+	<defs>
+		{#each [['starting', 45], ['stopping', -45], ['pulling', 0]] as const as [phase, angle] (phase)}
+			<pattern
+				id="{patterns}-{phase}"
+				width="5"
+				height="5"
+				patternUnits="userSpaceOnUse"
+				patternTransform="rotate({angle})"
+			>
+				<rect class="ground" width="5" height="5" />
+				<rect class={phase} width="1.8" height={phase === 'pulling' ? 1.8 : 5} />
+			</pattern>
+		{/each}
+	</defs>
+	<g class="chart" font-size={PX}>
+		<g
+			data-mark="service {rollout.service.id}"
+			data-seq={rollout.service.seq}
+			role="img"
+			aria-label={words.about(rollout.service.name, words.status(rollout))}
+		>
+			{#each places.title as { text, y }, i (i)}
+				<text class="strong" x={PAD} y={y + DROP} font-size={TITLE_PX}>{text}</text>
+			{/each}
+			<rect
+				class="ring"
+				x={PAD - 5}
+				y="7"
+				width={Math.max(0, room.width - room.reserved - 2 * PAD + 10)}
+				height={places.title.length * 20 + 1}
+				rx="4"
+			/>
+		</g>
+		<g
+			class:clickable={onlook}
+			role="presentation"
+			onclick={look}
+			onkeydown={look}
+			onpointermove={(event) => (aimed = onlook && momentOf(event))}
+			onpointerleave={() => (aimed = undefined)}
+		>
+			{#if aimed !== undefined}<title>{words.look(clock(aimed))}</title>{/if}
+			<rect class="plot" x={left} y={top} width={right - left} height={bottom - top} />
+			<path class="band" d={cells(places.bands, (top + bottom) / 2, bottom - top)} />
+			<path class="grid" d={places.grid.map((x) => `M${x} ${top}V${bottom}`).join('')} />
+			{#each places.brackets as bracket, i (i)}<WaitBracket {bracket} />{/each}
+			{#each places.flags as { x, y, state }, i (i)}
+				<path class="pole" class:alarm={isAlarm(state)} d="M{x} {y - 9}V{bottom}" />
+			{/each}
+			{#each places.bars as { bar, place } (bar.id)}
+				<TaskLife
+					{bar}
+					{place}
+					{role}
+					{patterns}
+					label={words.about(`${bar.name} ${words.bar(bar)}`, lifeStory(bar, rollout, language))}
+				/>
+			{/each}
+			{#each places.strips as { row, y, served, failed, waited } (row.site)}
+				<g
+					data-mark="visitors {row.site}"
+					data-seq={row.failures.at(-1)?.seq}
+					data-moment={row.failures[0]?.t ?? rollout.start}
+					{role}
+					aria-label={words.about(row.site, `${words.failed(row)} ${whyFailed(row, language)}`)}
+				>
+					<path class="failed" d={cells(waited, y + 6, 2)} />
+					<path class="served" d={cells(served, y, 6)} />
+					<path class="failed" d={cells(failed, y, 14)} />
+					<rect class="ring" x={left - 3} y={y - 9} width={right - left + 6} height="18" rx="4" />
+				</g>
+			{/each}
+			{#if rollout.isLive}<path class="now" d="M{right} {top}V{bottom + 2}" />{/if}
+			{#each places.flags as { t, state, y, tag } (`${t} ${state}`)}
+				{#if tag}
+					<g
+						class="flag"
+						class:alarm={isAlarm(state)}
+						data-mark="flag {state}"
+						data-moment={t}
+						{role}
+						aria-label={words.about(words.flags[state], onlook ? words.look(clock(t)) : clock(t))}
+					>
+						<rect class="tag" x={tag[0]} y={y - 9} width={tag[1] - tag[0]} height="18" rx="3" />
+						<text class={isAlarm(state) ? 'inverse' : 'strong'} x={tag[0] + 7} y={y + DROP}>{words.flags[state]}</text>
+						<rect class="ring" x={tag[0] - 3} y={y - 12} width={tag[1] - tag[0] + 6} height="24" rx="5" />
+					</g>
+				{/if}
+			{/each}
+		</g>
+		<g class="labels" aria-hidden="true">
+			{#if aimed !== undefined}<path class="pole" d="M{places.x(aimed)} {top}V{bottom}" stroke-dasharray="3 3" />{/if}
+			{#each places.legend as { key, x, y } (key)}
+				{#if key === 'routed'}
+					<path class="routed" d="M{x} {y}h17" />
+				{:else if key === 'passed' || key === 'failed' || key === 'ignored'}
+					<CheckMark x={x + 11} {y} result={key} height={12} />
+				{:else}
+					<PhaseBox
+						phase={key === 'old' ? 'running' : key}
+						isOld={key === 'old'}
+						span={[x, x + 17]}
+						{y}
+						height={10}
+						{patterns}
+					/>
+				{/if}
+			{/each}
+			{#each places.labels.placed as { text, x, y, tone, plate }, i (i)}
+				{#if plate}<rect class="plate" x={x - 2} y={y - 5.5} width={plate + 4} height="11" rx="2" />{/if}
+				<text class={tone} x={x + (plate ?? 0) / 2} y={y + DROP} text-anchor={plate ? 'middle' : undefined}>{text}</text
+				>
+			{/each}
+		</g>
+	</g>
+</Drawing>
+
+<style>
+	text {
+		fill: var(--ink);
+	}
+
+	.quiet {
+		fill: var(--ink-2);
+	}
+
+	.strong,
+	.bad,
+	.ok,
+	.inverse {
+		font-weight: 600;
+	}
+
+	.bad {
+		fill: var(--bad-ink);
+		stroke: var(--paper);
+		stroke-width: 4;
+		stroke-linejoin: round;
+		paint-order: stroke;
+	}
+
+	.ok {
+		fill: var(--ok-ink);
+	}
+
+	.inverse {
+		fill: var(--on-solid);
+	}
+
+	.labels {
+		pointer-events: none;
+	}
+
+	.clickable {
+		cursor: pointer;
+	}
+
+	.plot,
+	.plate {
+		fill: var(--paper);
+	}
+
+	.ground {
+		fill: var(--panel);
+	}
+
+	.starting {
+		fill: var(--d3);
+	}
+
+	.stopping {
+		fill: var(--hatch);
+	}
+
+	.pulling {
+		fill: var(--d1);
+	}
+
+	.band {
+		fill: var(--honey-soft);
+	}
+
+	.grid {
+		stroke: var(--line);
+	}
+
+	.pole {
+		stroke: var(--line-2);
+	}
+
+	.pole.alarm,
+	.routed {
+		stroke: var(--ink);
+		stroke-width: 2;
+	}
+
+	.tag {
+		fill: var(--panel);
+		stroke: var(--line-2);
+	}
+
+	.alarm .tag {
+		fill: var(--solid);
+		stroke: var(--solid);
+	}
+
+	.served {
+		fill: var(--ok);
+	}
+
+	.failed {
+		fill: var(--bad);
+	}
+
+	.now {
+		stroke: var(--honey);
+		stroke-width: 2;
+	}
+
+	.chart :global(.ring) {
+		fill: none;
+	}
+
+	.chart :global([data-mark]:focus-visible) {
+		outline: none;
+	}
+
+	.chart :global([data-mark]:focus-visible > .ring) {
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+</style>

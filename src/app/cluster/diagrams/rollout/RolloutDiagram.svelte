@@ -1,0 +1,29 @@
+<!-- @component The Rollout diagram in the room that it has, or why there's nothing to draw. -->
+<script lang="ts">
+	import type { RolloutViewModel } from '../../../../core/view/rollout.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DiagramProps } from '../diagram.ts';
+	import Empty from '../frame/Empty.svelte';
+	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import RolloutChart from './RolloutChart.svelte';
+
+	interface Props
+		extends Pick<DrawnProps<RolloutViewModel>, 'view' | 'size' | 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
+		/** How much of the first line's width controls take. */
+		beside?: number;
+	}
+
+	let { view, size, language, onfocus, onlook, beside = 0 }: Props = $props();
+	// svelte-ignore state_referenced_locally
+	const whole = sizeOfWhole(size, size === 'focus' ? 900 : 340, size === 'peek' ? 150 : 420);
+	let room = $derived({ width: whole.width, height: whole.height, size, reserved: beside });
+</script>
+
+<div class="rollout" use:whole.observe>
+	{#if view.rollout}
+		<RolloutChart rollout={view.rollout} {room} {language} {onfocus} onlook={size === 'peek' ? undefined : onlook} />
+	{:else}
+		<Empty {...WORDS[language].rollout[view.isHidden ? 'hidden' : 'empty']} peek={size === 'peek'} />
+	{/if}
+</div>

@@ -1,0 +1,60 @@
+<!-- @component One task over time. The fill says what its program is doing, and the line below that it's sent requests. -->
+<script lang="ts">
+	import type { LifeBar } from '../../../../core/view/rollout.ts';
+	import CheckMark from './CheckMark.svelte';
+	import type { BarPlace } from './lanes.ts';
+	import PhaseBox from './PhaseBox.svelte';
+	import WaitBracket from './WaitBracket.svelte';
+
+	interface Props {
+		bar: LifeBar;
+		place: BarPlace;
+		label: string;
+		role: 'button' | 'img';
+		patterns: string;
+	}
+
+	let { bar, place, label, role, patterns }: Props = $props();
+	let { y, height, span } = $derived(place);
+	let line = $derived(Math.min(2.5, height / 7));
+	let arm = $derived(Math.min(4.5, height / 2 + 1));
+</script>
+
+<g
+	data-mark="task {bar.id}"
+	data-seq={bar.seq}
+	data-moment={bar.end?.t ?? bar.phases.at(-1)!.from}
+	{role}
+	aria-label={label}
+>
+	{#each place.brackets as bracket, i (i)}<WaitBracket {bracket} height={Math.min(8, height)} />{/each}
+	{#each place.phases as one, i (i)}
+		<PhaseBox phase={one.phase} span={one.span} isOld={bar.isOld} {y} {height} {patterns} />
+	{/each}
+	{#each place.routed as [from, to], i (i)}
+		<path class="routed" d="M{from} {y + height / 2 + line * 1.1}H{to}" stroke-width={line} />
+	{/each}
+	{#each place.checks as { x, result }, i (i)}<CheckMark {x} {y} {result} {height} />{/each}
+	{#if bar.isFailure}
+		{@const d = `M${span[1] - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`}
+		<path class="halo" {d} stroke-width={arm * 1.3} />
+		<path class="failure" {d} stroke-width={arm * 0.6} />
+	{/if}
+	<rect class="ring" x={span[0] - 3} y={y - height / 2 - 2} width={span[1] - span[0] + 6} height={height + 4} rx="4" />
+</g>
+
+<style>
+	.routed {
+		stroke: var(--ink);
+	}
+
+	.halo {
+		stroke: var(--paper);
+		stroke-linecap: round;
+	}
+
+	.failure {
+		stroke: var(--bad);
+		stroke-linecap: round;
+	}
+</style>

@@ -1,0 +1,331 @@
+import { max, range, scaleLinear, sum, tickStep, ticks, type ScaleLinear } from 'd3';
+import type { Wait } from '../../../../core/view/fold/task-life.ts';
+import { countdown, countdowns, whyFailed } from '../../../../core/view/rollout-twin.ts';
+import {
+	isUnheard,
+	MOMENT_MS,
+	nextWait,
+	type LifeBar,
+	type Rollout,
+	type UpdateState,
+	type VisitorsRow
+} from '../../../../core/view/rollout.ts';
+import { WORDS } from '../../../../core/view/words/words.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import type { Language } from '../../../../languages/table.ts';
+import type { DiagramSize } from '../diagram-props.ts';
+import { textWidth, wrap } from '../layout/text.ts';
+import { Labels, LINE, PX, widthOf, type Label } from './labels.ts';
+import { bracketOf, isIdle, lanesOf, PITCH, placeBar, type BarPlace, type Bracket, type Span } from './lanes.ts';
+
+export type LegendKey = keyof Words['rollout']['legend'];
+
+export interface RolloutRoom {
+	width: number;
+	height: number;
+	size: DiagramSize;
+	/** How much of the first line's right end is taken by controls. */
+	reserved: number;
+}
+
+export const PAD = 12;
+export const TITLE_PX = 13;
+/** To the right of the time axis, for countdowns and reasons. */
+const NOTES = 190;
+const UPDATE_ROW = 24;
+const AXIS = 20;
+const SHORTEST_AXIS_MS = 15_000;
+/** A timer that runs for longer than this doesn't squeeze what has happened. */
+const LOOK_AHEAD_MS = 20_000;
+
+/** Where everything in the Rollout diagram is. It's laid out from top to bottom. */
+export class RolloutPlaces {
+	readonly scale: ScaleLinear<number, number>;
+	readonly labels = new Labels();
+	readonly title: { text: string; y: number }[] = [];
+	readonly flags: { t: number; state: UpdateState; x: number; y: number; tag: Span | undefined }[] = [];
+	readonly brackets: Bracket[] = [];
+	readonly bars: { bar: LifeBar; place: BarPlace }[] = [];
+	readonly strips: { row: VisitorsRow; y: number; served: Span[]; failed: Span[]; waited: Span[] }[] = [];
+	readonly legend: { key: LegendKey; x: number; y: number }[] = [];
+	/** Times of pauses and rollbacks. */
+	readonly bands: Span[];
+	readonly grid: number[] = [];
+	/** Of the part that has the time axis. */
+	readonly top: number;
+	readonly bottom: number;
+	/** Grows while it's laid out. */
+	height = 8;
+	private readonly words: Words['rollout'];
+	private readonly edge: number;
+	private readonly hasNotes: boolean;
+
+	constructor(
+		private readonly rollout: Rollout,
+		private readonly room: RolloutRoom,
+		private readonly language: Language
+	) {
+		const { width, size } = room;
+		this.words = WORDS[language].rollout;
+		this.edge = width - PAD;
+		this.hasNotes = size === 'focus' && width >= 560;
+		const names = [this.words.updateRow, ...rollout.rows.map(({ name }) => name)];
+		if (rollout.visitors.length > 0) names.push(WORDS[language].visitors.title);
+		if (rollout.visitors.length > 1) names.push(...rollout.visitors.map(({ site }) => site));
+		const left =
+			PAD +
+			(size === 'peek'
+				? 0
+				: Math.min(
+						width / 5,
+						max(names, (name) => widthOf(name))!
+					) + 10);
+		this.scale = scaleLinear(domainOf(rollout), [left, this.edge - (this.hasNotes ? NOTES : 0)]).clamp(true);
+		// In a long restart loop, the pause may have begun before what's shown.
+		const states = rollout.flags.length > 0 ? rollout.flags : [{ t: rollout.from, state: rollout.status }];
+		this.bands = states.flatMap(({ t, state }, i): Span[] =>
+			isAlarm(state) ? [[this.x(t), this.x(states[i + 1]?.t ?? rollout.to)]] : []
+		);
+		this.placeHead();
+		this.top = this.height;
+		if (rollout.flags.length + rollout.waits.length > 0) this.placeUpdate();
+		const legend = size === 'peek' ? [] : this.legendLines();
+		const below =
+			size === 'peek' ? rollout.visitors.length * LINE : AXIS + rollout.visitors.length * (this.hasNotes ? 32 : 48);
+		this.placeRows(room.height - this.height - below - legend.length * (LINE + 2) - 8);
+		for (const row of rollout.visitors) this.placeVisitors(row);
+		this.bottom = this.height;
+		if (size !== 'peek') this.placeAxis();
+		if (!this.hasNotes && size !== 'peek')
+			for (const text of countdowns(rollout, language)) this.paragraph(text, 'strong');
+		for (const line of legend) {
+			const y = this.nextLine(LINE + 2);
+			for (const { key, x, text } of line) {
+				this.legend.push({ key, x, y });
+				this.labels.putAt(text, x + 22, y, 'quiet');
+			}
+		}
+		this.height = Math.floor(this.height + 6);
+	}
+
+	readonly x = (t: number): number => Math.round(this.scale(t) * 2) / 2;
+
+	/** @returns its middle */
+	private nextLine(height: number): number {
+		this.height += height;
+		return this.height - height / 2;
+	}
+
+	private paragraph(text: string, tone: Label['tone']): void {
+		for (const line of wrap(text, this.edge - PAD, PX, 'sans', 600))
+			this.labels.putAt(line, PAD, this.nextLine(LINE), tone);
+	}
+
+	private rowName(wordings: readonly string[], y: number): boolean {
+		return this.labels.put(wordings, [PAD, this.x(0) - 6], y, 'strong');
+	}
+
+	private placeHead(): void {
+		const { rollout, words, room } = this;
+		const right = this.edge - room.reserved;
+		for (const text of wrap(
+			words.about(rollout.service.name, words.status(rollout)),
+			right - PAD,
+			TITLE_PX,
+			'sans',
+			600
+		))
+			this.title.push({ text, y: this.nextLine(20) });
+		if (room.size === 'peek') return;
+		const { text, y } = this.title.at(-1)!;
+		const settings = rollout.update ? words.update(rollout.update) : '';
+		const beside = PAD + textWidth(text, TITLE_PX, 'sans', 600) + 14;
+		if (!this.labels.put([settings], [beside, right], y, 'quiet')) this.paragraph(settings, 'quiet');
+		if (rollout.culprit) this.paragraph(words.cause(rollout.culprit), 'bad');
+		if (rollout.leftOut > 0) this.paragraph(words.leftOut(rollout.leftOut), 'quiet');
+		this.height += 5;
+	}
+
+	private placeUpdate(): void {
+		const { rollout, words, labels, x } = this;
+		const y = this.nextLine(UPDATE_ROW) - 2;
+		this.rowName([words.updateRow], y);
+		// Pauses and rollbacks get their tags first. A tag is to the right of its moment, or else to the left.
+		for (const { t, state } of [...rollout.flags].sort((a, b) => Number(isAlarm(b.state)) - Number(isAlarm(a.state)))) {
+			const width = widthOf(words.flags[state]) + 14;
+			const isFree = (from: number): boolean =>
+				from >= x(0) &&
+				from + width <= this.edge + PAD &&
+				this.flags.every(({ tag }) => !tag || from >= tag[1] || from + width <= tag[0]);
+			const sides = [x(t), x(t) - width];
+			const from = (state.endsWith('completed') || state.endsWith('paused') ? sides : sides.reverse()).find(isFree);
+			this.flags.push({ t, state, x: x(t), y, tag: from === undefined ? undefined : [from, from + width] });
+			if (from !== undefined) labels.block(from, from + width, y);
+		}
+		// Tasks that are updated together have a delay each. One stands for all that overlap.
+		const shown: Wait[] = [];
+		for (const wait of rollout.waits) if (wait.from >= (shown.at(-1)?.to ?? 0)) shown.push(wait);
+		for (const wait of shown) {
+			const bracket = bracketOf(wait, rollout, x, y);
+			this.brackets.push(bracket);
+			labels.put(words.wait(wait), [bracket.from + 4, bracket.to - 4], y, 'quiet', true);
+		}
+		const after = Math.max(x(rollout.to), this.brackets.at(-1)?.to ?? 0) + 8;
+		if (this.hasNotes) labels.put([countdown(rollout.waits, rollout, this.language)], [after, this.edge], y, 'strong');
+	}
+
+	/** A slot has a lane for each of its tasks if there's room, and otherwise one for all. */
+	private placeRows(room: number): void {
+		const { rollout, labels, x } = this;
+		const { rows } = rollout;
+		const lanes = rows.map(({ bars }) => lanesOf(bars));
+		const counts = lanes.map((row) => max(row)! + 1);
+		// During an update, each slot is going to need a second lane.
+		const needed = sum(counts, (count) => Math.max(count, rollout.status === 'updating' ? 2 : 1));
+		const roomy = (room - rows.length * 3) / needed;
+		const isSmall = this.room.size === 'peek';
+		const isShared = roomy < PITCH.labelled && (isSmall || needed > 4);
+		const least = isSmall ? 1 : !isShared ? PITCH.labelled : rows.length <= 6 ? PITCH.single : PITCH.least;
+		const pitch = Math.max(least, Math.min(PITCH.most, isShared ? room / rows.length : roomy));
+		const height = pitch >= PITCH.single ? Math.max(12, pitch - 8) : pitch * 0.7;
+		for (const [r, { name, key, bars }] of rows.entries()) {
+			const top = this.height + height / 2 + 1;
+			this.height += isShared ? pitch : counts[r]! * pitch + 3;
+			this.rowName([name, name.endsWith(`.${key}`) ? `.${key}` : ''], top);
+			for (const [i, bar] of bars.entries()) {
+				const covered = isShared && i > 0 ? (bars[i - 1]!.end?.t ?? rollout.to) : 0;
+				const place = placeBar(bar, rollout, x, top + (isShared ? 0 : lanes[r]![i]! * pitch), height, covered);
+				this.bars.push({ bar, place });
+				if (height < 12) continue;
+				for (const check of place.checks) labels.block(check.x - 6, check.x + 6, place.y);
+				if (bar.isFailure) labels.block(place.span[1] - 5, place.span[1] + 5, place.y);
+			}
+		}
+		this.height += 2;
+		for (const [i, { bar, place }] of this.bars.entries()) {
+			const lane = this.bars.slice(i).filter((other) => other.place.y === place.y);
+			const taken =
+				max(
+					lane.flatMap((other) => other.place.brackets),
+					({ to }) => to
+				) ?? 0;
+			const note = this.hasNotes ? countdown(bar.waits, rollout, this.language, bar.machine) : '';
+			if (note) labels.put([note], [Math.max(x(rollout.to), taken) + 8, this.edge], place.y, 'strong');
+			const next = lane[1]?.place;
+			if (height >= 12)
+				this.labelBar(bar, place, next ? Math.min(next.span[0], next.brackets[0]?.from ?? Infinity) : this.edge);
+		}
+	}
+
+	/** @param limit where the next task in its lane begins */
+	private labelBar(bar: LifeBar, { phases, span, y, brackets }: BarPlace, limit: number): void {
+		const { words, labels, x } = this;
+		const names = [words.bar(bar), bar.version || bar.machine];
+		const inside = ([from, to]: Span): Span => [from + 5, Math.min(to, limit) - 4];
+		for (const wait of bar.waits) {
+			if (wait.kind === 'check') continue;
+			const to = isIdle(wait) && this.rollout.isLive ? wait.to : Math.min(wait.to, this.rollout.to);
+			const pulled = wait.kind === 'restart' ? (phases.find(({ phase }) => phase === 'pulling')?.span[1] ?? 0) : 0;
+			const wordings = isIdle(wait) ? words.wait(wait) : words.wait(wait).slice(0, -1);
+			labels.put(wordings, inside([Math.max(pulled, x(wait.from)), x(to)]), y, 'quiet', true);
+		}
+		const isSolid = ({ phase }: (typeof phases)[number]): boolean => phase === 'listening' || phase === 'running';
+		if (!phases.some((one) => isSolid(one) && labels.put(names, inside(one.span), y, bar.isOld ? 'plain' : 'inverse')))
+			phases.some((one) => !isSolid(one) && labels.put(names, inside(one.span), y, 'plain', true));
+		const after = Math.max(span[1], ...brackets.map(({ to }) => to)) + 9;
+		for (const one of phases)
+			if (one.phase === 'pulling' || one.phase === 'starting')
+				labels.put([words.legend[one.phase]], inside(one.span), y, 'quiet', true);
+		if (nextWait(bar.waits, this.rollout)?.kind === 'unnoticed') return;
+		if (!bar.end && bar.error) labels.put([words.pending], [after, limit], y, 'bad');
+		else if (isUnheard(bar)) labels.put([words.markedDown(bar.machine), 'Down'], [after, limit - 4], y, 'bad');
+		else if (bar.isFailure || bar.isSurplus || bar.end?.why === 'exited')
+			labels.put(words.ending(bar), [after, limit - 4], y, bar.isFailure ? 'bad' : 'quiet');
+	}
+
+	private placeVisitors(row: VisitorsRow): void {
+		const { rollout, words, labels, x } = this;
+		const y = this.nextLine(LINE) + 1;
+		const [from = 0, to = 0] = this.scale.domain();
+		const step = Math.max(1000, tickStep(from, to, (x(to) - x(from)) / 8));
+		// How long those who failed had been waiting.
+		const waited = row.failures.filter(({ ms }) => ms > MOMENT_MS).map(({ t, ms }): Span => [x(t - ms), x(t)]);
+		const strip = { row, y, waited, served: [] as Span[], failed: [] as Span[] };
+		for (const t of range(Math.floor(from / step) * step, rollout.to + 1, step)) {
+			const cell: Span = [x(t), Math.max(x(t) + 1, x(Math.min(t + step, rollout.to)) - 1.5)];
+			if (row.failures.some((failure) => failure.t >= t && failure.t < t + step)) strip.failed.push(cell);
+			else if (row.served.some((served) => served.from < t + step && served.to >= t)) strip.served.push(cell);
+		}
+		this.strips.push(strip);
+		if (this.room.size === 'peek') return;
+		const isAlone = rollout.visitors.length === 1;
+		const isNamed = this.rowName([isAlone ? WORDS[this.language].visitors.title : row.site], y);
+		const tone = row.failed > 0 || row.isFailingNow ? 'bad' : 'ok';
+		const count = isNamed ? words.failed(row) : words.about(row.site, words.failed(row));
+		const why = whyFailed(row, this.language);
+		this.height += 2;
+		if (!this.hasNotes || !labels.put([count], [x(rollout.to) + 8, this.edge], y, tone))
+			this.paragraph(why ? words.about(count, why) : count, tone);
+		else if (why) {
+			const left = Math.max(PAD, Math.min(strip.failed[0]![0], this.edge - widthOf(why)));
+			labels.put([why], [left, this.edge], this.nextLine(LINE), 'bad');
+		}
+	}
+
+	private placeAxis(): void {
+		const { rollout, words, labels, x } = this;
+		const y = this.nextLine(AXIS);
+		const centred = (text: string, at: number, tone: Label['tone']): boolean =>
+			labels.putAt(text, Math.min(at - widthOf(text) / 2, this.edge - widthOf(text)), y, tone);
+		if (rollout.isLive) centred(words.now, x(rollout.to), 'strong');
+		else if (rollout.later === undefined) labels.put([words.settled], [x(rollout.to) + 8, this.edge], y, 'quiet');
+		const [from = 0, to = 0] = this.scale.domain().map((t) => Math.max(0, t - rollout.start));
+		const unit = to - from > 300_000 ? 60_000 : 1000;
+		for (const n of ticks(from / unit, to / unit, Math.max(3, (x(Infinity) - x(0)) / 100)).filter(Number.isInteger)) {
+			const at = x(rollout.start + n * unit);
+			this.grid.push(at);
+			centred(words.tick(n * unit, unit > 1000), at, 'quiet');
+		}
+	}
+
+	/** It only explains what's in the picture. */
+	private legendLines(): { key: LegendKey; text: string; x: number }[][] {
+		const used = new Set<LegendKey>();
+		for (const bar of this.rollout.rows.flatMap(({ bars }) => bars)) {
+			const { phases, checks, routed } = placeBar(bar, this.rollout, this.x, 0, 0, 0);
+			for (const { phase } of phases)
+				used.add(bar.isOld && (phase === 'listening' || phase === 'running') ? 'old' : phase);
+			for (const { result } of checks) used.add(result);
+			if (routed.length > 0) used.add('routed');
+		}
+		const lines: { key: LegendKey; text: string; x: number }[][] = [];
+		let x = Infinity;
+		for (const [key, text] of Object.entries(this.words.legend) as [LegendKey, string][]) {
+			if (!used.has(key)) continue;
+			if (x + 22 + widthOf(text) > this.edge) {
+				lines.push([]);
+				x = PAD;
+			}
+			lines.at(-1)!.push({ key, text, x });
+			x += 30 + widthOf(text);
+		}
+		return lines;
+	}
+}
+
+export const isAlarm = (state: string): boolean => state.endsWith('paused') || state === 'rollback_started';
+
+/** While things are happening, the axis grows in a few large steps, so that bars mostly stay where they are. */
+function domainOf({ from, to, isLive, waits, rows }: Rollout): [number, number] {
+	if (!isLive) return [from, Math.max(to, from + 1)];
+	const timers = [...waits, ...rows.flatMap(({ bars }) => bars.flatMap((bar) => bar.waits))];
+	// A grace period that was cut short counts in full, or the axis would shrink again.
+	const needed =
+		Math.max(
+			to,
+			...timers.map((wait) => Math.min(wait.kind === 'grace' ? wait.from + wait.ms : wait.to, to + LOOK_AHEAD_MS))
+		) - from;
+	let length = SHORTEST_AXIS_MS;
+	while (length < needed) length *= 1.5;
+	return [from, from + length];
+}

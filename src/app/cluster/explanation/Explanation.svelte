@@ -1,0 +1,177 @@
+<!-- @component One line about the last thing that happened (or the mark under the pointer): when, what, and because of what. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import Popover from '../../ui/widgets/Popover.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { formatClock } from '../../ui/widgets/clock.ts';
+	import { storyOf } from './explained.ts';
+	import Sentence from './Sentence.svelte';
+
+	interface Props {
+		session: Session;
+		/** Whether it says when something happened. */
+		hasTime?: boolean;
+		hasChain?: boolean;
+		/** Buttons at its end. */
+		children?: Snippet;
+	}
+
+	let { session, hasTime = true, hasChain = true, children }: Props = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.explanation);
+	let event = $derived(session.isVeiled ? undefined : (session.selection.held ?? session.selection.latest));
+	let told = $derived(event && storyOf(session.facts.past).explain(event, settings.language));
+	let open = $state(false);
+
+	/** The pointer is moving over the line: once it rests there, the line goes on. */
+	let isHovered = $state(false);
+	let rest: ReturnType<typeof setTimeout> | undefined;
+	const REST_MS = 6000;
+	function move(): void {
+		isHovered = true;
+		clearTimeout(rest);
+		rest = setTimeout(() => (isHovered = false), REST_MS);
+	}
+	function leave(): void {
+		clearTimeout(rest);
+		isHovered = false;
+	}
+	let hasFocus = $state(false);
+	let isInUse = $derived(isHovered || hasFocus);
+	$effect(() => {
+		session.selection.useLine(isInUse);
+		return () => session.selection.useLine(false);
+	});
+	let chain = $derived(open && event ? storyOf(session.facts.past).chain(event, settings.language) : []);
+</script>
+
+<section
+	class="explanation"
+	class:phone={settings.layout === 'phone'}
+	id="explanation"
+	aria-label={settings.t.pane.explanation}
+	tabindex="-1"
+>
+	<!-- svelte-ignore a11y_no_static_element_interactions -->
+	<div
+		class="told"
+		onpointermove={move}
+		onpointerleave={leave}
+		onfocusin={() => (hasFocus = true)}
+		onfocusout={(event) => (hasFocus = event.currentTarget.contains(event.relatedTarget as Node | null))}
+	>
+		{#if told}
+			<Sentence {told} {hasTime} oncause={(cause) => void session.time.lookAt(cause)} />
+			{#if session.selection.held && !session.selection.isGlance && !session.facts.lookedAt}
+				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
+			{/if}
+			{#if told.hasStory && hasChain}
+				<Popover bind:open label={t.chainTitle} side="above" align="end" role="dialog">
+					{#snippet trigger(opens)}
+						<button class="icon-button" aria-label={t.chain} title={t.chain} {@attach opens}
+							><Icon name="question" /></button
+						>
+					{/snippet}
+					<div class="chain">
+						<p class="head">
+							{t.chainTitle}
+							<button class="icon-button" aria-label={t.close} onclick={() => (open = false)}
+								><Icon name="cross" size={14} /></button
+							>
+						</p>
+						<ol>
+							{#each chain as link (link.event.seq)}
+								<li>
+									<button
+										class="row"
+										aria-current={link.event.seq === event?.seq ? 'true' : undefined}
+										onclick={() => session.time.lookAt(link.event)}
+										><time>{formatClock(link.event.t)}</time><span>{link.text}</span></button
+									>
+								</li>
+							{/each}
+						</ol>
+					</div>
+				</Popover>
+			{/if}
+		{:else}
+			<p class="nothing">{session.isVeiled ? t.veiled : t.nothing}</p>
+		{/if}
+	</div>
+	{@render children?.()}
+</section>
+
+<style>
+	/* It has room for two lines. If its height changed, the terminal would jump. */
+	.explanation {
+		display: flex;
+		flex: none;
+		align-items: center;
+		gap: 0.375rem;
+		min-width: 0;
+		height: max(2.5rem, var(--hit));
+		padding: 0 0.5rem 0 1rem;
+		background: var(--panel);
+	}
+
+	.phone {
+		height: 3.375rem;
+		padding: 0 0.25rem 0 0.75rem;
+	}
+
+	.explanation:focus-visible {
+		outline-offset: -3px;
+	}
+
+	.told {
+		display: flex;
+		flex: 1;
+		align-items: center;
+		align-self: stretch;
+		gap: 0.375rem;
+		min-width: 0;
+	}
+
+	.told > :global(.frame) {
+		flex: none;
+	}
+
+	time {
+		color: var(--ink-2);
+		font: 400 0.75rem/1.5 var(--mono);
+	}
+
+	.nothing {
+		color: var(--ink-3);
+		line-height: 1.3;
+	}
+
+	.chain {
+		width: 25rem;
+		max-width: calc(100vw - 2rem);
+	}
+
+	.head {
+		display: flex;
+		align-items: center;
+		justify-content: space-between;
+		padding-left: 0.625rem;
+		font-weight: 600;
+	}
+
+	.row {
+		align-items: baseline;
+	}
+
+	.row:hover time,
+	.row:focus-visible time {
+		color: inherit;
+	}
+
+	.row[aria-current] {
+		border-radius: 3px;
+		box-shadow: inset 4px 0 0 var(--honey);
+	}
+</style>

@@ -1,0 +1,93 @@
+<!-- @component What happened, and because of what. If it doesn't fit into its lines, the least important parts are left out. -->
+<script lang="ts">
+	import { flushSync } from 'svelte';
+	import type { SeenEvent } from '../../../core/view/cluster.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { formatClock } from '../../ui/widgets/clock.ts';
+	import type { Explained } from './explained.ts';
+	import { FORMS, shortened } from './shorten.ts';
+
+	interface Props {
+		told: Explained;
+		hasTime: boolean;
+		oncause: (cause: SeenEvent) => void;
+	}
+
+	let { told, hasTime, oncause }: Props = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.explanation);
+	let room = $state.raw<DOMRectReadOnly>();
+	let text: HTMLElement;
+
+	/** Index into `FORMS`. Another sentence or width starts with the longest again. */
+	let tried = $derived.by(() => {
+		void [told, room?.width];
+		return 0;
+	});
+	let form = $derived(FORMS[tried]!);
+	// Measuring at once would lay out the page in the task that has changed it. In a frame, it's done before anything is painted.
+	$effect(() => {
+		void [told, room];
+		const frame = requestAnimationFrame(() => {
+			while (room && tried < FORMS.length - 1 && text.offsetHeight > room.height + 1) flushSync(() => tried++);
+		});
+		return () => cancelAnimationFrame(frame);
+	});
+
+	/** Chinese is set solid; between it and Latin letters stands a space. */
+	const gap = (words: string): string => (/^\p{Script=Han}/u.test(words) ? '' : ' ');
+</script>
+
+<div class="sentence" bind:contentRect={room}>
+	<p bind:this={text}>
+		{#if hasTime}<time>{formatClock(told.event.t)}</time>{/if}
+		<strong>{form.causes > 0 ? told.text : shortened(told.text, form.words)}</strong>
+		{#if told.causes.length > 0 && form.causes > 0}
+			<span class="because"
+				>{#each told.causes.slice(0, form.causes) as cause, i (cause.event.seq)}{i > 0 ? t.after : t.because}{gap(
+						cause.text
+					)}<button class="jump" onclick={() => oncause(cause.event)}>{shortened(cause.text, form.words)}</button
+					>{/each}</span
+			>
+		{/if}
+	</p>
+</div>
+
+<style>
+	.sentence {
+		display: grid;
+		flex: 1;
+		grid-template: 100% / 100%;
+		align-items: safe center;
+		align-self: stretch;
+		min-width: 0;
+		overflow: clip;
+	}
+
+	p {
+		line-height: 1.3;
+		overflow-wrap: anywhere;
+	}
+
+	time {
+		margin-right: 0.375rem;
+		color: var(--ink-2);
+		font: 400 0.75rem/1 var(--mono);
+	}
+
+	strong {
+		font-weight: 600;
+	}
+
+	.because {
+		color: var(--ink-2);
+	}
+
+	.jump {
+		text-underline-offset: 2px;
+	}
+
+	.jump:focus-visible {
+		outline-offset: 0;
+	}
+</style>

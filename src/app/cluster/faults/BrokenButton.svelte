@@ -1,0 +1,69 @@
+<!-- @component What's broken, and how many things, in the bar above the diagrams. Opens the list of them. -->
+<script lang="ts">
+	import { brokenNow } from '../../../core/view/broken.ts';
+	import { WORDS } from '../../../core/view/words/words.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import Popover from '../../ui/widgets/Popover.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import BrokenList from './BrokenList.svelte';
+
+	let { session }: { session: Session } = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.breaking);
+	let open = $state(false);
+	let broken = $derived.by(() => {
+		void session.facts.version;
+		return brokenNow(session.facts.cluster);
+	});
+	let count = $derived(broken.length);
+	/** What a wide bar has room for, in letters. A Chinese character takes two. */
+	const ROOM = 40;
+	let words = $derived(WORDS[settings.language]);
+	let what = $derived(broken.map(words.broken).join(words.comma));
+	let fits = $derived(what.replace(/\p{Script=Han}/gu, '..').length <= ROOM);
+</script>
+
+{#if count > 0}
+	{#if fits}<span class="what">{what}</span>{/if}
+	<Popover bind:open label={t.broken} align="end" role="dialog">
+		{#snippet trigger(opens)}
+			<button
+				class="button ghost small alarm"
+				title="{t.count(count)} (B)"
+				aria-label={t.count(count)}
+				data-key="B"
+				{@attach opens}><Icon name="bolt" /><span>{count}</span></button
+			>
+		{/snippet}
+		<div><BrokenList {session} onrepaired={() => (open = false)} /></div>
+	</Popover>
+{/if}
+
+<style>
+	.button.small.alarm {
+		color: var(--bad-ink);
+	}
+
+	span {
+		font-variant-numeric: tabular-nums;
+	}
+
+	.what {
+		display: none;
+		color: var(--bad-ink);
+		font-size: 0.8125rem;
+	}
+
+	/* Raft's extras need the room. */
+	@container (min-width: 56rem) {
+		:global(.tools:not(:has(.extra))) .what {
+			display: inline;
+		}
+	}
+
+	div {
+		width: min(22rem, calc(100vw - 2.5rem));
+		padding: 0.625rem 0.75rem 0.75rem;
+	}
+</style>

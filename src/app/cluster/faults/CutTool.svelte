@@ -1,0 +1,136 @@
+<!-- @component Lies over a diagram while the network is being cut: a line across the drawing, with mouse or finger, has the machines on its two sides lose contact. -->
+<script lang="ts">
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { machinePlaces, sidesOfLine, throughBox, type Line, type Point } from './sides.ts';
+	import SplitDialog from './SplitDialog.svelte';
+
+	interface Props {
+		session: Session;
+		/** What holds the drawing. */
+		drawing: HTMLElement;
+		/** The pointer is down there already. */
+		start: Point | undefined;
+		onclose: () => void;
+	}
+
+	let { session, drawing, start, onclose }: Props = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.breaking);
+	// svelte-ignore state_referenced_locally
+	const box = drawing.getBoundingClientRect();
+	// svelte-ignore state_referenced_locally
+	let line = $state.raw<Line | undefined>(start && { from: start, to: start });
+	// svelte-ignore state_referenced_locally
+	let isDown = $state(start !== undefined);
+	let side = $state.raw<readonly string[] | undefined>();
+	let hint = $state('');
+	let shown = $derived(line && throughBox(line, innerWidth, innerHeight));
+	/** Shorter than this, it's a click. */
+	const LEAST_PX = 24;
+
+	function press(event: PointerEvent): void {
+		if (event.button !== 0 || side) return;
+		event.preventDefault();
+		isDown = true;
+		hint = '';
+		line = { from: { x: event.clientX, y: event.clientY }, to: { x: event.clientX, y: event.clientY } };
+	}
+
+	function move(event: PointerEvent): void {
+		// Released before this was there to see it.
+		if (isDown && event.pointerType === 'mouse' && event.buttons === 0) onclose();
+		else if (isDown && line) line = { ...line, to: { x: event.clientX, y: event.clientY } };
+	}
+
+	function release(event: PointerEvent): void {
+		if (!isDown || !line) return;
+		isDown = false;
+		line = { ...line, to: { x: event.clientX, y: event.clientY } };
+		const { from, to } = line;
+		const names = session.machines.map(({ name }) => name);
+		const sides = sidesOfLine(line, machinePlaces(drawing, names));
+		if (Math.hypot(to.x - from.x, to.y - from.y) < LEAST_PX || sides.some((one) => one.length === 0)) {
+			line = undefined;
+			// Who has only touched the ground didn't mean to cut anything.
+			if (start) onclose();
+			else hint = t.cutNone;
+			return;
+		}
+		// The smaller side is the one that's cut off.
+		side = sides[0].length <= sides[1].length ? sides[0] : sides[1];
+	}
+</script>
+
+<svelte:window
+	onpointermove={move}
+	onpointerup={release}
+	onpointercancel={onclose}
+	onkeydown={(event) => event.key === 'Escape' && !side && onclose()}
+/>
+<!-- The keyboard has a way of its own: the menu of a machine offers the sides to choose. -->
+<div
+	class="over"
+	aria-hidden="true"
+	style:left="{box.left}px"
+	style:top="{box.top}px"
+	style:width="{box.width}px"
+	style:height="{box.height}px"
+	onpointerdown={press}
+>
+	{#if shown}
+		<svg>
+			<g transform="translate({-box.left} {-box.top})">
+				<path class="outline" d="M{shown.from.x} {shown.from.y}L{shown.to.x} {shown.to.y}" />
+				<path class="cut" d="M{shown.from.x} {shown.from.y}L{shown.to.x} {shown.to.y}" />
+			</g>
+		</svg>
+	{/if}
+</div>
+{#if !side && !start}
+	<p class="hint popover" role="status" style:left="{box.left + box.width / 2}px" style:top="{box.top + 12}px">
+		{hint || t.cutHint}
+	</p>
+{/if}
+{#if side && line}
+	<SplitDialog {session} {side} at={line.to} {onclose} />
+{/if}
+
+<style>
+	.over {
+		position: fixed;
+		z-index: 30;
+		cursor: crosshair;
+		touch-action: none;
+		user-select: none;
+	}
+
+	svg {
+		width: 100%;
+		height: 100%;
+		overflow: hidden;
+	}
+
+	path {
+		fill: none;
+		stroke: var(--paper);
+		stroke-width: 7;
+	}
+
+	path.cut {
+		stroke: var(--bad);
+		stroke-width: 3;
+		stroke-dasharray: 9 5;
+	}
+
+	.hint {
+		position: fixed;
+		z-index: 31;
+		width: max-content;
+		max-width: min(24rem, calc(100vw - 2rem));
+		padding: 0.5rem 0.75rem;
+		font-size: 0.8125rem;
+		pointer-events: none;
+		transform: translateX(-50%);
+	}
+</style>

@@ -1,0 +1,147 @@
+<!-- @component The menu of a task or a volume: what it is, and rows that type a command to look at it. The foot shows that command. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { IconName } from '../../ui/icons/icons.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import MenuFrame from './MenuFrame.svelte';
+	import { useOfferedTerminals } from './offered-terminals.ts';
+	import type { Look } from './task-commands.ts';
+
+	interface Props {
+		session: Session;
+		mark: Element;
+		name: string;
+		/** Beside the name. */
+		status: string;
+		facts: readonly (readonly [label: string, value: string])[];
+		/** A sentence below the facts; '' for none. */
+		note: string;
+		looks: readonly Look[];
+		onkey?: (event: KeyboardEvent) => boolean;
+		onclose: (isBack: boolean) => void;
+		/** More rows. */
+		children?: Snippet;
+	}
+
+	const ICONS: Readonly<Record<Look['what'], IconName>> = {
+		error: 'question',
+		state: 'replicas',
+		logs: 'list',
+		files: 'list',
+		inspect: 'search'
+	};
+
+	let {
+		session,
+		mark,
+		name,
+		status,
+		facts,
+		note,
+		looks: all,
+		onkey = () => false,
+		onclose,
+		children
+	}: Props = $props();
+	const uid = $props.id();
+	const app = useApp();
+	let t = $derived(app.settings.t.breaking.look);
+	const isOffered = useOfferedTerminals();
+	let looks = $derived(
+		session.machines.some(({ name }) => isOffered(name))
+			? all.filter((look) => !('machine' in look) || isOffered(look.machine))
+			: []
+	);
+	/** Of the row under the focus or the pointer. */
+	let pointed = $state<Look['what']>();
+	let shown = $derived(looks.find(({ what }) => what === pointed));
+
+	function choose(look: Look): void {
+		pointed = look.what;
+		if (!('command' in look)) return;
+		// Whatever is in the line gives way.
+		session.input(look.machine, '\x05\x15');
+		session.terminals.screens.type(look.machine, `${look.command}\r`);
+		app.openTerminal(look.machine);
+		onclose(false);
+	}
+</script>
+
+{#snippet foot()}
+	<span id="{uid}-foot">
+		{#if shown && 'command' in shown}
+			<code
+				><span class="dollar">{shown.machine} $</span>{#each shown.command.split(' ') as word, i (i)}{' '}<span
+						class="word">{word}</span
+					>{/each}</code
+			>
+		{:else if shown}
+			{t.obstacle(shown.obstacle)}
+		{/if}
+	</span>
+{/snippet}
+
+<MenuFrame {mark} label={app.settings.t.fault.menu(name)} {onkey} {onclose} {...looks.length > 0 && { foot }}>
+	<p class="head"><strong>{name}</strong><span>{status}</span></p>
+	{#each facts as [label, value] (label)}
+		<p class="fact"><span>{label}</span><code>{value}</code></p>
+	{/each}
+	{#if note}<p class="fact">{note}</p>{/if}
+	{#if looks.length > 0}<p class="group">{t.types}</p>{/if}
+	{#each looks as look (look.what)}
+		<button
+			class="row"
+			role="menuitem"
+			tabindex="-1"
+			aria-disabled={'obstacle' in look}
+			aria-describedby="{uid}-foot"
+			onfocus={() => (pointed = look.what)}
+			onpointerenter={(event) => event.pointerType === 'mouse' && (pointed = look.what)}
+			onclick={() => choose(look)}
+		>
+			<Icon name={ICONS[look.what]} /><span>{t.rows[look.what]}</span>
+		</button>
+	{/each}
+	{#if children}
+		<div class="more" role="group" onfocusin={() => (pointed = undefined)} onpointerenter={() => (pointed = undefined)}>
+			{@render children()}
+		</div>{/if}
+</MenuFrame>
+
+<style>
+	.fact {
+		display: flex;
+		gap: 0.75rem;
+		padding: 0.0625rem 0.625rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		overflow-wrap: anywhere;
+	}
+
+	/* Lines don't break after the dashes of a flag. */
+	.word {
+		display: inline-block;
+	}
+
+	.fact span {
+		flex: 0 0 5.5rem;
+	}
+
+	.fact code {
+		color: var(--ink);
+		user-select: text;
+	}
+
+	.more:has(:global(.row)) {
+		margin-top: 0.375rem;
+		padding-top: 0.375rem;
+		border-top: 1px solid var(--line);
+	}
+
+	.row[aria-disabled='true']:not(:focus-visible) {
+		background: none;
+		color: var(--ink-3);
+	}
+</style>

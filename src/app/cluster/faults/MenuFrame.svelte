@@ -1,0 +1,186 @@
+<!-- @component
+What the menus of a diagram's marks are in: a popover beside the mark, or a sheet at the foot of a phone. The arrow keys go from row
+to row. Esc, Tab and a click outside close it.
+-->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+
+	interface Props {
+		mark: Element;
+		label: string;
+		/** When it changes, the focus goes to the first row again. */
+		page?: unknown;
+		/** @returns true if it has used the key */
+		onkey?: (event: KeyboardEvent) => boolean;
+		/** @param isBack the focus goes back to the mark */
+		onclose: (isBack: boolean) => void;
+		children: Snippet;
+		foot?: Snippet;
+	}
+
+	const EDGE = 8;
+
+	let { mark, label, page, onkey, onclose, children, foot }: Props = $props();
+	const settings = useSettings();
+	let menu: HTMLElement;
+	/** From the foot of the window, where a thumb is. */
+	let isSheet = $derived(settings.touch);
+	// The mark may move or go while its menu is open.
+	// svelte-ignore state_referenced_locally
+	const from = edgesOf(mark);
+	let width = $state(0);
+	let height = $state(0);
+	let left = $derived(from.right + width + 2 * EDGE < innerWidth ? from.right + EDGE : from.left - width - EDGE);
+
+	/** A link is as wide as its way, so its menu opens at its middle. The strip of visitors stays in view above its menu. */
+	function edgesOf(element: Element): { left: number; right: number; top: number } {
+		const { left, right, top, bottom } = element.getBoundingClientRect();
+		if (element.matches('[data-menu=visit]')) return { left: right + EDGE, right: left - EDGE, top: bottom + 4 };
+		const middle = (left + right) / 2;
+		return element.hasAttribute('data-link') ? { left: middle, right: middle, top } : { left, right, top };
+	}
+
+	$effect(() => {
+		void page;
+		const rows = [...menu.querySelectorAll<HTMLElement>('[role=menuitem]:not(.back)')];
+		(rows.find((row) => row.ariaDisabled !== 'true') ?? rows[0] ?? menu).focus({ preventScroll: true });
+	});
+
+	function outside(event: Event): void {
+		if (!menu.contains(event.target as Node)) onclose(false);
+	}
+
+	function key(event: KeyboardEvent): void {
+		event.stopPropagation();
+		const way = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
+		if (way) {
+			const rows = [...menu.querySelectorAll<HTMLElement>('[role=menuitem]')];
+			rows[(rows.indexOf(document.activeElement as HTMLElement) + way + rows.length) % rows.length]?.focus();
+		} else if (!onkey?.(event)) {
+			if (event.key !== 'Tab' && event.key !== 'Escape') return;
+			onclose(true);
+		}
+		event.preventDefault();
+	}
+</script>
+
+<svelte:document onpointerdowncapture={outside} />
+
+{#if isSheet}<div class="scrim" aria-hidden="true"></div>{/if}
+<div
+	class="menu popover"
+	class:sheet={isSheet}
+	bind:this={menu}
+	bind:offsetWidth={width}
+	bind:offsetHeight={height}
+	role="menu"
+	tabindex="-1"
+	aria-label={label}
+	style:left={isSheet ? undefined : `${Math.max(EDGE, left)}px`}
+	style:top={isSheet ? undefined : `${Math.max(EDGE, Math.min(innerHeight - height - EDGE, from.top))}px`}
+	onkeydown={key}
+>
+	{@render children()}
+	{#if foot}<p class="foot">{@render foot()}</p>{/if}
+</div>
+
+<style>
+	.menu {
+		position: fixed;
+		z-index: 40;
+		width: min(20rem, 100vw - 1rem);
+		max-height: calc(100dvh - 1rem);
+		padding: 0.375rem;
+		overflow-y: auto;
+		outline: none;
+	}
+
+	.menu :global(.head) {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0 0.5rem;
+		padding: 0.375rem 0.625rem 0.5rem;
+		font-family: var(--mono);
+		overflow-wrap: anywhere;
+	}
+
+	.menu :global(.head strong) {
+		font-weight: 600;
+	}
+
+	.menu :global(.head span) {
+		margin-left: auto;
+		color: var(--ink-2);
+		font: 500 0.75rem/1.5 var(--sans);
+	}
+
+	.menu :global(.group) {
+		margin-top: 0.375rem;
+		padding: 0.5rem 0.625rem 0.25rem;
+		border-top: 1px solid var(--line);
+		color: var(--ink-2);
+		font-size: 0.71875rem;
+	}
+
+	.menu :global(.end) {
+		display: flex;
+		align-items: center;
+		gap: 0.25rem;
+		margin-left: auto;
+	}
+
+	.menu :global(.row:is(:hover, :focus-visible) .key) {
+		border-color: var(--on-solid);
+		background: transparent;
+		color: var(--on-solid);
+	}
+
+	.foot {
+		display: flex;
+		align-items: center;
+		gap: 0.5rem;
+		min-height: 2.25rem;
+		margin: 0.375rem -0.375rem -0.375rem;
+		padding: 0.375rem 1rem;
+		border-top: 1px solid var(--line);
+		color: var(--ink-2);
+		font-size: 0.78125rem;
+		overflow-wrap: anywhere;
+	}
+
+	.foot :global(.dollar) {
+		color: var(--ok-ink);
+		font-family: var(--mono);
+	}
+
+	.scrim {
+		position: fixed;
+		z-index: 39;
+		inset: 0;
+		background: rgb(9 13 15 / 0.4);
+	}
+
+	.sheet {
+		inset: auto 0 0;
+		width: auto;
+		max-width: 32rem;
+		margin: 0 auto;
+		padding-bottom: calc(0.375rem + env(safe-area-inset-bottom));
+		border-bottom: 0;
+		border-radius: 8px 8px 0 0;
+	}
+
+	.sheet :global(.row) {
+		min-height: 2.75rem;
+		font-size: 0.875rem;
+	}
+
+	/* No keyboard, no keys. */
+	@media (pointer: coarse) {
+		.sheet :global(.key) {
+			display: none;
+		}
+	}
+</style>

@@ -1,0 +1,90 @@
+<!-- @component The menu of a task: its error, its logs and its details, and then the way to its machine's faults. -->
+<script lang="ts">
+	import { shortId } from '../../../core/view/explain/names.ts';
+	import { replicasView, type TaskMark } from '../../../core/view/replicas.ts';
+	import { WORDS } from '../../../core/view/words/words.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import LookMenu from './LookMenu.svelte';
+	import type { MenuProps } from './menu-props.ts';
+	import { machineRows } from './menu-rows.ts';
+	import NodeMenu from './NodeMenu.svelte';
+	import { useOfferedTerminals } from './offered-terminals.ts';
+	import { looksAtTask } from './task-commands.ts';
+
+	let { session, mark, canBreak, onclose }: Omit<MenuProps, 'machine'> = $props();
+	const settings = useSettings();
+	const isOffered = useOfferedTerminals();
+	let t = $derived(settings.t.fault);
+	let own = $derived(settings.t.breaking);
+	let words = $derived(WORDS[settings.language].replicas);
+	// svelte-ignore state_referenced_locally
+	const id = mark.getAttribute('data-task');
+	/** The managers may forget the task while its menu is open. */
+	let last: TaskMark | undefined;
+	let task = $derived.by(() => {
+		void session.facts.version;
+		const { columns, waiting } = replicasView(session.facts.cluster, (name) => session.shapeOf(name));
+		const all = [...columns.flatMap(({ tasks, history }) => [...tasks, ...history]), ...waiting];
+		return (last = all.find((one) => one.id === id) ?? last);
+	});
+	let looks = $derived.by(() => {
+		void session.facts.version;
+		const preferred = [session.terminals.shown, ...session.machines.map(({ name }) => name)].filter(isOffered);
+		return task ? looksAtTask(session.facts.cluster, task, preferred) : [];
+	});
+	let hasFaults = $derived(canBreak && task !== undefined && task.node !== '');
+	// A global service has no slots by which a fault could name its tasks.
+	let victim = $derived(task?.state === 'running' && task.slot > 0 ? task.name : '');
+	/** The machine's menu is open, with the letter that was pressed here, if any. */
+	let faults = $state.raw<{ letter: string } | undefined>();
+
+	function factsOf({ image, node, container, id, state }: TaskMark): [string, string][] {
+		const facts: [string, string][] = [
+			[t.image, image],
+			[own.look.node, node || own.look.noNode],
+			[t.container, container],
+			[t.task, state === 'missing' ? '' : shortId(id)]
+		];
+		return facts.filter(([, value]) => value !== '');
+	}
+
+	function key({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
+		if (!task || !hasFaults || ctrlKey || metaKey || altKey) return false;
+		const { mends, breaks } = machineRows(session.facts.cluster, task.node, victim, own, (word) => t[word]);
+		const letter = key.toUpperCase();
+		if (letter === 'T' || [...mends, ...breaks].some((row) => row.key === letter)) faults = { letter };
+		else if (key === 'ArrowRight' && (target as Element).hasAttribute('aria-haspopup')) faults = { letter: '' };
+		return faults !== undefined;
+	}
+</script>
+
+{#if task && faults}
+	<NodeMenu
+		{session}
+		machine={task.node}
+		{mark}
+		task={victim}
+		{...faults}
+		onback={() => (faults = undefined)}
+		{onclose}
+	/>
+{:else if task}
+	<LookMenu
+		{session}
+		{mark}
+		name={task.name}
+		status={words.status(task, session.now)}
+		facts={factsOf(task)}
+		note={session.isVeiled ? '' : words.why(task)}
+		{looks}
+		onkey={key}
+		{onclose}
+	>
+		{#if hasFaults}
+			<button class="row" role="menuitem" tabindex="-1" aria-haspopup="menu" onclick={() => (faults = { letter: '' })}>
+				<Icon name="bolt" /><span>{own.breakIt}</span><span class="end"><Icon name="chevron-right" size={14} /></span>
+			</button>
+		{/if}
+	</LookMenu>
+{/if}

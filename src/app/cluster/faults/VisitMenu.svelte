@@ -1,0 +1,65 @@
+<!-- @component Why a visitor's request failed: each event from the first cause on. A click on one shows its moment. -->
+<script lang="ts">
+	import { chain, explain } from '../../../core/view/explain.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { formatClock } from '../../ui/widgets/clock.ts';
+	import MenuFrame from './MenuFrame.svelte';
+	import type { MenuProps } from './menu-props.ts';
+
+	/** A task's steps on its way to running explain nothing here. */
+	const STEPS: readonly string[] = ['pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting'];
+
+	let { session, mark, onclose }: Pick<MenuProps, 'session' | 'mark' | 'onclose'> = $props();
+	const settings = useSettings();
+	let title = $derived(settings.t.explanation.chainTitle);
+	// svelte-ignore state_referenced_locally
+	const [{ past }, seq] = [session.facts, Number(mark.getAttribute('data-seq'))];
+	const links = chain(past.events, seq)
+		.flatMap((link) => past.find(link) ?? [])
+		.filter((event) => event.type !== 'task.state' || !STEPS.includes(event.task.state));
+</script>
+
+<MenuFrame {mark} label={title} {onclose}>
+	<p class="title">{title}</p>
+	{#if session.isVeiled}
+		<button class="row" role="menuitem" tabindex="-1" onclick={() => onclose(true)}
+			>{settings.t.explanation.veiled}</button
+		>
+	{/if}
+	{#each session.isVeiled ? [] : links as event (event.seq)}
+		<button
+			class="row"
+			class:last={event.seq === seq}
+			role="menuitem"
+			tabindex="-1"
+			onclick={() => {
+				void session.time.lookAt(event);
+				onclose(true);
+			}}><time>{formatClock(event.t)}</time><span>{explain(event, settings.language)}</span></button
+		>
+	{/each}
+</MenuFrame>
+
+<style>
+	.title {
+		padding: 0.375rem 0.625rem;
+		font-weight: 600;
+	}
+
+	.row {
+		align-items: baseline;
+		padding-block: 0.25rem;
+		line-height: 1.35;
+		overflow-wrap: anywhere;
+		text-align: left;
+	}
+
+	time {
+		flex: none;
+		font: 400 0.71875rem var(--mono);
+	}
+
+	.last span {
+		font-weight: 600;
+	}
+</style>

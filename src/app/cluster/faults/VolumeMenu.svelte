@@ -1,0 +1,33 @@
+<!-- @component The menu of a volume: what's in it, who's using it, and commands to look at it. -->
+<script lang="ts">
+	import { shortId } from '../../../core/view/explain/names.ts';
+	import { volumesOn } from '../../../core/view/volumes.ts';
+	import { WORDS } from '../../../core/view/words/words.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import LookMenu from './LookMenu.svelte';
+	import type { MenuProps } from './menu-props.ts';
+	import { looksAtVolume } from './task-commands.ts';
+
+	let { session, mark, onclose }: Omit<MenuProps, 'machine' | 'canBreak'> = $props();
+	const settings = useSettings();
+	let words = $derived(WORDS[settings.language].volumes);
+	// svelte-ignore state_referenced_locally
+	const [, machine = '', name] = /^volume (\S+) (.*)$/s.exec(mark.getAttribute('data-mark') ?? '') ?? [];
+	let volume = $derived.by(() => {
+		void session.facts.version;
+		return volumesOn(session.facts.cluster, machine, []).find((one) => one.name === name);
+	});
+</script>
+
+{#if volume}
+	<LookMenu
+		{session}
+		{mark}
+		name={volume.kind === 'anonymous' ? shortId(volume.name) : volume.name}
+		status={words.kind[volume.kind]}
+		facts={[]}
+		note={words.label(volume)}
+		looks={looksAtVolume(session.facts.cluster, volume)}
+		{onclose}
+	/>
+{/if}

@@ -1,0 +1,14 @@
+import type { IconName } from '../../ui/icons/icons.ts';
+
+/** Verbs of faults that repair something. */
+const REPAIRS = ['heal', 'unblock', 'empty', 'repair'];
+
+/** The icon of a fault, from its words. */
+export function faultIcon(text: string): IconName {
+	const [verb = '', second, third] = text.trim().split(/\s+/);
+	if (verb === 'stop' || verb === 'start') return 'power';
+	if (verb === 'power') return second === 'on' ? 'power' : 'bolt';
+	if (verb === 'pause' || verb === 'resume') return 'freeze';
+	if (verb === 'partition' || verb === 'internet' || verb === 'cut') return second === 'on' ? 'heal' : 'cut';
+	return REPAIRS.includes(verb) || (verb === 'registry' && second === 'on') || third === 'sync' ? 'heal' : 'bolt';
+}

@@ -1,0 +1,14 @@
+import type { ClusterView } from '../../../core/view/cluster.ts';
+
+/** Whether there's anything to repair. The list of it is loaded only then. */
+export function isBroken({ partition, isOnline, faults, machines }: ClusterView): boolean {
+	const { links, loss, ports, registry, fullDisks, clocks } = faults;
+	return (
+		!isOnline ||
+		registry !== 'up' ||
+		partition.length + links.length + ports.length + fullDisks.length + clocks.length + loss.raft + loss.call > 0 ||
+		[...machines.values()].some(
+			({ power, paused, daemon, swarm }) => power === 'off' || paused || daemon === 'down' || swarm === 'error'
+		)
+	);
+}

@@ -1,0 +1,128 @@
+import { brokenOn, type Broken } from '../../../core/view/broken.ts';
+import type { ClusterView } from '../../../core/view/cluster.ts';
+import type { IconName } from '../../ui/icons/icons.ts';
+import { actsOf, type Act } from './node-acts.ts';
+import type { ValueFault } from './values.ts';
+import type { BreakingTexts } from '../../../languages/en/page/breaking.ts';
+
+/** What a menu shows: the machine's faults, its links to choose from, one link, or what there's no room for. */
+export type Page = 'machine' | 'links' | 'more' | { a: string; b: string };
+
+export interface MenuRow {
+	/** Does the same as a click while the menu is open. */
+	key?: string;
+	icon: IconName;
+	text: string;
+	/** The words after `fault`. */
+	fault?: string;
+	/** Opens another page of the menu. */
+	page?: Page;
+	/** Opens the choice of sides. */
+	isSplit?: true;
+	/** Opens the choice of a value. */
+	value?: ValueFault;
+}
+
+/** Under a heading: what repairs comes first. */
+export interface MenuRows {
+	mends: MenuRow[];
+	breaks: MenuRow[];
+}
+
+/** @param task as for `actsOf` @param textOf names an act of the machine */
+export function machineRows(
+	cluster: ClusterView,
+	machine: string,
+	task: string,
+	t: BreakingTexts,
+	textOf: (word: Act['word']) => string
+): MenuRows {
+	const acts = actsOf(cluster, machine, task).map((act) => ({
+		...act,
+		icon: act.mends ? ('check' as const) : act.icon,
+		text: textOf(act.word)
+	}));
+	const mends: MenuRow[] = acts.filter((act) => act.mends);
+	for (const broken of brokenOn(cluster, machine)) {
+		const text = undoText(broken, t);
+		if (text !== undefined) mends.push({ icon: 'check', text, fault: broken.undo });
+	}
+	for (const { a, b } of cluster.faults.links) {
+		if (a !== machine && b !== machine) continue;
+		mends.push({ icon: 'check', text: t.undo.link(a === machine ? b : a), fault: `heal ${a}-${b}` });
+	}
+	if (cluster.faults.registry !== 'up') mends.push({ icon: 'check', text: t.undo.registry, fault: 'registry on' });
+	const breaks: MenuRow[] = acts.filter((act) => !act.mends);
+	const stop = breaks.findIndex(({ fault }) => fault === `stop ${machine}`);
+	if (stop >= 0) breaks.splice(stop + 1, 0, { key: 'D', icon: 'cross', text: t.kill, fault: `kill ${machine}` });
+	if (cluster.machines.size > 1) {
+		breaks.push({ key: 'N', icon: 'cut', text: t.split, isSplit: true });
+		breaks.push({ key: 'L', icon: 'link', text: t.links, page: 'links' });
+	}
+	breaks.push({ key: 'M', icon: 'bolt', text: t.more, page: 'more' });
+	return { mends, breaks };
+}
+
+/** undefined for what is among the machine's acts already */
+function undoText(broken: Broken, t: BreakingTexts): string | undefined {
+	if (broken.kind === 'port') return t.undo.port(broken.port);
+	return broken.kind === 'disk' || broken.kind === 'clock' ? t.undo[broken.kind] : undefined;
+}
+
+/** The other ends of a machine's connections, and what all machines send. */
+export function linksRows(cluster: ClusterView, machine: string, t: BreakingTexts): MenuRows {
+	const others = [...cluster.machines.keys()].filter((name) => name !== machine);
+	const { loss } = cluster.faults;
+	return {
+		mends: LOSSES_OF.filter((of) => loss[of] > 0).map((of) => ({
+			icon: 'check',
+			text: t.undo.lossOf[of],
+			fault: `drop ${of} 0%`
+		})),
+		breaks: [
+			...others.map((other): MenuRow => ({ icon: 'link', text: other, page: { a: machine, b: other } })),
+			...LOSSES_OF.map((of): MenuRow => ({
+				icon: 'bolt',
+				text: t.lossOf[of],
+				value: { kind: 'loss', words: `drop ${of}` }
+			}))
+		]
+	};
+}
+
+const LOSSES_OF = ['raft', 'call'] as const;
+
+const DELAYS_MS = [200, 2000];
+const LOSSES = [30, 80];
+
+export function linkRows(cluster: ClusterView, { a, b }: { a: string; b: string }, t: BreakingTexts): MenuRows {
+	const pair = `${a}-${b}`;
+	const [first, second] = [a, b].sort();
+	const trouble = cluster.faults.links.find((link) => link.a === first && link.b === second);
+	const breaks: MenuRow[] = [
+		...DELAYS_MS.map((ms): MenuRow => ({ icon: 'bolt', text: t.delay(ms), fault: `delay ${pair} ${ms}ms` })),
+		{ icon: 'bolt', text: t.otherDelay, value: { kind: 'delay', words: `delay ${pair}` } },
+		...LOSSES.map((percent): MenuRow => ({ icon: 'bolt', text: t.loss(percent), fault: `drop ${pair} ${percent}%` })),
+		{ icon: 'bolt', text: t.otherLoss, value: { kind: 'loss', words: `drop ${pair}` } }
+	];
+	if (!trouble?.isCut) breaks.push({ icon: 'cut', text: t.cut, fault: `cut ${pair}` });
+	return { mends: trouble ? [{ icon: 'check', text: t.healLink, fault: `heal ${pair}` }] : [], breaks };
+}
+
+/** What isn't in force yet of everything else. */
+export function moreRows(cluster: ClusterView, machine: string, t: BreakingTexts): MenuRows {
+	const { ports, fullDisks, clocks, registry } = cluster.faults;
+	const breaks: MenuRow[] = (['7946', '4789', '2377', '443'] as const)
+		.filter((port) => !ports.some((blocked) => blocked.machine === machine && blocked.port === port))
+		.map((port) => ({ icon: 'bolt', text: t.port[port], fault: `block ${machine} ${port}` }));
+	if (!fullDisks.includes(machine)) breaks.push({ icon: 'bolt', text: t.disk, fault: `fill disk ${machine}` });
+	if (!clocks.some((clock) => clock.machine === machine)) {
+		breaks.push({ icon: 'bolt', text: t.clockBack, fault: `clock ${machine} -2h` });
+		breaks.push({ icon: 'bolt', text: t.clockForward, fault: `clock ${machine} +100d` });
+	}
+	breaks.push({ icon: 'bolt', text: t.otherClock, value: { kind: 'clock', words: `clock ${machine}` } });
+	if (registry !== 'slow') breaks.push({ icon: 'bolt', text: t.registrySlow, fault: 'registry slow' });
+	breaks.push({ icon: 'bolt', text: t.registryOther, value: { kind: 'registry', words: 'registry slow' } });
+	if (registry !== 'down') breaks.push({ icon: 'bolt', text: t.registryOff, fault: 'registry off' });
+	return { mends: [], breaks };
+}

@@ -1,0 +1,20 @@
+<!-- @component The way back from the past. -->
+<script lang="ts">
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+
+	let { session }: { session: Session } = $props();
+	const settings = useSettings();
+	let words = $derived(settings.t.timeMachine);
+</script>
+
+<button class="button small" title={`${words.toNow} (End)`} onclick={() => void session.time.toNow()}
+	>{words.toNow}</button
+>
+
+<style>
+	button {
+		flex: none;
+		white-space: nowrap;
+	}
+</style>

@@ -1,0 +1,206 @@
+<!-- @component The time bar: virtual clock, play, one event forward, speed, and the timeline. -->
+<script lang="ts">
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { formatClock } from '../../ui/widgets/clock.ts';
+	import BackToPresent from './BackToPresent.svelte';
+	import SkipWait from './SkipWait.svelte';
+	import SpeedControl from './SpeedControl.svelte';
+	import { TIMELINE_TEXT } from './parts.ts';
+	import Timeline from './Timeline.svelte';
+	import UndoButtons from './UndoButtons.svelte';
+
+	interface Props {
+		session: Session;
+		compact?: boolean;
+		/** A compact bar has "Skip the wait", unless the line above it has. */
+		hasSkip?: boolean;
+		/** For a bar that has taken the place of the button that opens it. */
+		onclose?: () => void;
+	}
+
+	let { session, compact = false, hasSkip = true, onclose }: Props = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.time);
+	let words = $derived(settings.t.timeMachine);
+	let playing = $derived(session.playback.isRunning);
+	let isPast = $derived(session.facts.lookedAt !== undefined);
+	let idle = $derived(session.phase !== 'live' || session.stopped !== undefined);
+</script>
+
+<section
+	class="controls"
+	class:compact
+	class:closable={onclose}
+	class:as-text={settings.asText && !compact}
+	id="time"
+	data-playing={playing}
+	aria-label={settings.t.pane.time}
+	tabindex="-1"
+>
+	{#if !compact}
+		<div class="clock" class:past={isPast}>
+			<time>{formatClock(session.now)}</time>
+			<span>{isPast ? words.past : session.playback.status.waiting ? t.waiting : playing ? t.virtual : t.paused}</span>
+		</div>
+	{/if}
+	<div class="buttons">
+		{#if !compact || isPast}
+			<button
+				class="icon-button"
+				disabled={idle}
+				aria-label={words.back}
+				title={`${words.back} (,)`}
+				onclick={() => void session.time.step(-1)}><Icon name="step-back" /></button
+			>
+		{/if}
+		<button
+			class="button primary play"
+			disabled={idle}
+			aria-label={playing ? t.pause : t.play}
+			title={`${playing ? t.pause : t.play} (Space)`}
+			onclick={() => (playing ? session.playback.pause() : session.playback.play())}
+			><Icon name={playing ? 'pause' : 'play'} /></button
+		>
+		<!-- Phones have no room for Redo besides. -->
+		{#if !compact || isPast || !session.time.canRedo}
+			<button
+				class="icon-button"
+				disabled={idle}
+				aria-label={t.step}
+				title={`${t.step} (.)`}
+				onclick={session.playback.stepEvent}><Icon name="step-forward" /></button
+			>
+		{/if}
+		{#if !compact}<SpeedControl {session} />{/if}
+		{#if !compact || !isPast}<UndoButtons {session} {idle} />{/if}
+	</div>
+	{#if compact}<time class="small" class:past={isPast}>{formatClock(session.now)}</time>{:else}<span class="line"
+		></span>{/if}
+	<!-- A narrow page has its text twin below that of the diagram. -->
+	{#if settings.asText && !compact}
+		{@const text = TIMELINE_TEXT.now}
+		{#if text}<text.default {session} />{/if}
+	{:else}<Timeline {session} {compact} />{/if}
+	{#if isPast}
+		<BackToPresent {session} />
+	{:else if compact}
+		{#if hasSkip}<SkipWait {session} />{/if}
+		<SpeedControl {session} compact />
+	{/if}
+	{#if onclose}
+		<button class="icon-button close" aria-label={t.closeTimeline} title={t.closeTimeline} onclick={onclose}
+			><Icon name="cross" size={14} /></button
+		>
+	{/if}
+</section>
+
+<style>
+	.controls {
+		display: flex;
+		flex: none;
+		align-items: center;
+		gap: 0.75rem;
+		min-width: 0;
+		height: 4.5rem;
+		padding: 0 0.75rem 0 1.125rem;
+		background: var(--panel);
+	}
+
+	.as-text {
+		height: 9rem;
+	}
+
+	.controls:focus-visible {
+		outline-offset: -3px;
+	}
+
+	.clock {
+		display: grid;
+		min-width: 6.5rem;
+	}
+
+	time {
+		font: 400 1.25rem/1.35 var(--mono);
+		font-variant-numeric: tabular-nums;
+	}
+
+	.past {
+		background: var(--honey-soft);
+		box-shadow: 0 0 0 0.375rem var(--honey-soft);
+	}
+
+	.clock span {
+		color: var(--ink-3);
+		font-size: 0.71875rem;
+		line-height: 1.3;
+	}
+
+	.buttons {
+		display: flex;
+		align-items: center;
+		gap: 0.375rem;
+	}
+
+	.play {
+		width: 2.375rem;
+		min-width: var(--hit);
+		padding: 0;
+	}
+
+	.close {
+		flex: none;
+	}
+
+	.line {
+		align-self: stretch;
+		width: 1px;
+		background: var(--line);
+	}
+
+	.compact {
+		gap: 0.5rem;
+		height: 3.25rem;
+		padding: 0 0.375rem 0 0.75rem;
+	}
+
+	.small {
+		font-size: 0.9375rem;
+	}
+
+	/* Beside the buttons, there's no room for a timeline that fingers can use. */
+	@container (max-width: 40rem) {
+		.closable {
+			flex-wrap: wrap;
+			align-content: center;
+			gap: 0 0.25rem;
+			height: 6rem;
+		}
+
+		.closable .small {
+			order: -3;
+			width: 4.25rem;
+		}
+
+		.closable > :global(.timeline) {
+			order: -2;
+			flex: 1 0 calc(100% - 8rem);
+		}
+
+		.close {
+			order: -1;
+		}
+
+		.closable .buttons {
+			flex: 1;
+			gap: 0;
+		}
+	}
+
+	@media (max-width: 359.98px) {
+		.controls:not(.closable) .small {
+			display: none;
+		}
+	}
+</style>

@@ -1,0 +1,141 @@
+<!-- @component What's left of the time bar while it's closed: the clock if time isn't passing as usual, Undo, and the button that opens it. -->
+<script lang="ts">
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { formatClock } from '../../ui/widgets/clock.ts';
+	import BackToPresent from './BackToPresent.svelte';
+	import SkipWait from './SkipWait.svelte';
+	import UndoButtons from './UndoButtons.svelte';
+
+	let { session }: { session: Session } = $props();
+	const { settings, workspace } = useApp();
+	let t = $derived(settings.t.time);
+	let isOpen = $derived(workspace.isOpen('timeline'));
+	let playing = $derived(session.playback.isRunning);
+	let speed = $derived(session.playback.status.speed);
+	let isPast = $derived(session.facts.lookedAt !== undefined);
+	let idle = $derived(session.phase !== 'live' || session.stopped !== undefined);
+
+	/** Time also stands still for a moment when a world starts or something is undone. That's no news. */
+	const MOMENT_MS = 400;
+	let isStill = $derived(!playing && !idle);
+	let isPaused = $state(false);
+	$effect(() => {
+		if (!isStill) return void (isPaused = false);
+		const timer = setTimeout(() => (isPaused = true), MOMENT_MS);
+		return () => clearTimeout(timer);
+	});
+</script>
+
+<div class="time-tools" data-playing={playing}>
+	{#if isOpen}
+		<SkipWait {session} />
+	{:else if isPast}
+		<time class="past">{formatClock(session.now)}</time>
+		<BackToPresent {session} />
+	{:else}
+		{#if isPaused}
+			<time>{formatClock(session.now)}</time>
+			<span class="state">{t.paused}</span>
+			<button class="button small primary" title={`${t.play} (Space)`} onclick={session.playback.play}
+				><Icon name="play" size={12} />{t.play}</button
+			>
+		{:else}
+			{#if speed !== 1 && !idle}
+				<time>{formatClock(session.now)}</time>
+				<button
+					class="button small speed"
+					title={t.normalSpeed}
+					aria-label={`${speed}×: ${t.normalSpeed}`}
+					onclick={() => session.playback.setSpeed(1)}>{speed}×<Icon name="cross" size={12} /></button
+				>
+			{/if}
+			<SkipWait {session} />
+		{/if}
+		<UndoButtons {session} {idle} isInLine />
+	{/if}
+	<button
+		class="button ghost small opens"
+		aria-expanded={isOpen}
+		disabled={session.isVeiled}
+		aria-label={t.timeline}
+		title={`${t.timeline} (M)`}
+		onclick={() => workspace.setOpen('timeline', !isOpen)}
+		>{t.timeline}<span class:turned={isOpen}><Icon name="chevron-down" size={14} /></span></button
+	>
+</div>
+
+<style>
+	.time-tools {
+		display: flex;
+		flex: none;
+		align-items: center;
+		justify-content: end;
+		gap: 0.375rem;
+		white-space: nowrap;
+	}
+
+	time {
+		font: 400 0.8125rem/1.5 var(--mono);
+	}
+
+	.past {
+		padding: 0.125rem 0.375rem;
+		border-radius: 3px;
+		background: var(--honey-soft);
+	}
+
+	.state {
+		color: var(--ink-2);
+	}
+
+	.button {
+		flex: none;
+		gap: 0.3125rem;
+	}
+
+	.speed {
+		font-family: var(--mono);
+	}
+
+	.button.opens {
+		padding-right: 0.375rem;
+	}
+
+	.turned {
+		rotate: 180deg;
+	}
+
+	/* A button for fingers is as high as its bar, so its outline is drawn further in. */
+	@media (pointer: coarse) {
+		.time-tools :global(.button.small:not(.ghost, .popover *, dialog *)) {
+			border: solid transparent;
+			border-width: 5px 0;
+			border-radius: 6px / 11px;
+			background-clip: padding-box;
+			box-shadow: inset 0 0 0 1px var(--line-2);
+		}
+	}
+
+	@container (max-width: 50rem) {
+		.state,
+		.time-tools:has(time) :global(.undo span) {
+			display: none;
+		}
+	}
+
+	/* A phone has no room for everything at once. */
+	@container (max-width: 28rem) {
+		.time-tools {
+			gap: 0.125rem;
+		}
+
+		.time-tools:has(time) :global(.redo),
+		.time-tools:has(.speed):has(:global(.skip-wait)) time,
+		.time-tools:has(:global(.skip-wait)):has(:global(.branches)) :global(:is(.redo, .undo span)),
+		.time-tools:has(.speed):has(:global(.skip-wait)) :global(.branches) {
+			display: none;
+		}
+	}
+</style>

@@ -1,0 +1,95 @@
+<!-- @component Undo, Redo as soon as there's something to redo, and the branches as soon as there are several. -->
+<script lang="ts">
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { BRANCHES } from './parts.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+
+	interface Props {
+		session: Session;
+		idle: boolean;
+		/** In the explanation line, Undo has its name, and is only there once something has been done. */
+		isInLine?: boolean;
+	}
+
+	let { session, idle, isInLine = false }: Props = $props();
+	const settings = useSettings();
+	let words = $derived(settings.t.timeMachine);
+	let canUndo = $derived.by(() => {
+		void session.facts.version;
+		const { commands, faults, moments } = session.facts.present.timeline;
+		// An incident's history can't be undone.
+		if (session.arrival > 0) return moments.at(-1)?.kind !== 'step' || session.isTouched;
+		return commands + faults > 0 || session.files.hasSaved;
+	});
+	let others = $derived(session.time.branches.others.length);
+	let isOpen = $state(false);
+</script>
+
+{#snippet redo()}
+	{#if session.time.canRedo}
+		<button
+			class="icon-button redo"
+			disabled={idle}
+			aria-label={words.redo}
+			title={`${words.redo} (Ctrl+Shift+Z)`}
+			onclick={() => void session.time.redo()}><Icon name="redo" /></button
+		>
+	{/if}
+{/snippet}
+
+{#snippet branches()}
+	{#if others > 0}
+		<button
+			class="icon-button branches"
+			disabled={idle}
+			aria-label={words.open(others + 1)}
+			title={words.open(others + 1)}
+			onclick={() => (isOpen = true)}><Icon name="branch" /></button
+		>
+	{/if}
+{/snippet}
+
+{#if isInLine}
+	<!-- The line ends at the right, so what appears after Undo was pressed mustn't push it from under the pointer. -->
+	{@render branches()}
+	{@render redo()}
+	{#if canUndo || others > 0}
+		<button
+			class="button ghost small undo"
+			disabled={idle || !canUndo}
+			aria-label={words.undo}
+			title={`${words.undo} (Ctrl+Z)`}
+			onclick={() => void session.time.undo()}><Icon name="undo" size={14} /><span>{words.undoShort}</span></button
+		>
+	{/if}
+{:else}
+	<button
+		class="icon-button"
+		disabled={idle || !canUndo}
+		aria-label={words.undo}
+		title={`${words.undo} (Ctrl+Z)`}
+		onclick={() => void session.time.undo()}><Icon name="undo" /></button
+	>
+	{@render redo()}
+	{@render branches()}
+{/if}
+{#if isOpen}
+	{@const part = BRANCHES.now}
+	{#if part}<part.default {session} onclose={() => (isOpen = false)} />{/if}
+{/if}
+
+<style>
+	button {
+		flex: none;
+	}
+
+	.undo {
+		gap: 0.3125rem;
+		min-width: var(--hit);
+	}
+
+	.button.undo:disabled {
+		border-color: transparent;
+	}
+</style>

@@ -1,0 +1,72 @@
+import { factsOf, type ClusterFacts } from '../../../../core/view/compare.ts';
+import type { ClusterView } from '../../../../core/view/cluster.ts';
+import type { ShapeOf } from '../../../../core/view/machine-mark.ts';
+import type { BranchWords } from '../../../../languages/en/page/branches.ts';
+
+export interface ComparedRow {
+	label: string;
+	/** One for each branch. */
+	cells: [string, string];
+	isSame: boolean;
+	/** Says the difference, or is '' if it goes without saying. */
+	sentence: string;
+}
+
+/**
+ * What two branches have in common, and what not.
+ * @param letters of the branches
+ */
+export function compare(
+	views: readonly [ClusterView, ClusterView],
+	letters: readonly [string, string],
+	shapeOf: ShapeOf,
+	words: BranchWords
+): ComparedRow[] {
+	const facts = views.map((view) => factsOf(view, shapeOf)) as [ClusterFacts, ClusterFacts];
+	const rows: ComparedRow[] = [];
+	const add = (label: string, cell: (facts: ClusterFacts) => string, say?: (facts: ClusterFacts) => string): void => {
+		const cells: [string, string] = [cell(facts[0]), cell(facts[1])];
+		const isSame = cells[0] === cells[1];
+		const [there, here] = facts.map((one) => say?.(one) ?? '') as [string, string];
+		rows.push({
+			label,
+			cells,
+			isSame,
+			sentence: there === here ? '' : words.differ(letters[0], there, letters[1], here)
+		});
+	};
+	add(
+		words.canChange,
+		(one) => (one.canChange ? words.yes : words.no),
+		(one) => words.changes(one.canChange)
+	);
+	add(
+		words.leader,
+		(one) => words.leaderOf(one.leader, one.term),
+		(one) => words.leads(one.leader)
+	);
+	add(words.managers, ({ managers }) => words.ofAll(managers.reachable, managers.of));
+	add(words.network, ({ sides }) => sides.map((machines) => machines.join(' ')).join(' | ') || words.whole);
+	const nodeOf = ({ name, state, condition }: ClusterFacts['troubled'][number]): string =>
+		`${name} (${condition === 'up' ? state : words.conditions[condition]})`;
+	add(words.nodes, ({ troubled }) => troubled.map(nodeOf).join(', ') || words.none);
+	for (const name of new Set(facts.flatMap(({ services }) => services.map((service) => service.name)))) {
+		const of = ({ services }: ClusterFacts) => services.find((service) => service.name === name);
+		add(
+			name,
+			(one) => words.service(of(one)),
+			(one) => words.runs(name, of(one))
+		);
+	}
+	add(words.ports, ({ ports }) => ports.join(', ') || words.none);
+	add(words.committed, ({ committed }) => String(committed));
+	add(words.lastCommand, ({ lastCommand }) => lastCommand || words.none);
+	return rows;
+}
+
+/** The most important differences, in one or two sentences. */
+export function inWords(rows: readonly ComparedRow[], words: BranchWords): string {
+	const told = rows.flatMap(({ sentence }) => sentence || []).slice(0, 2);
+	if (told.length > 0) return told.join(words.gap);
+	return rows.every(({ isSame }) => isSame) ? words.same : words.onlyDetails;
+}

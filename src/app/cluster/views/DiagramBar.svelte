@@ -1,0 +1,142 @@
+<!-- @component The bar above the diagram: its tabs, "More", and the tools that belong to what's in view. -->
+<script lang="ts">
+	import { diagramsOf } from '../../../core/lesson/lesson-types.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import type { Snippet } from 'svelte';
+	import DiagramTabs from './DiagramTabs.svelte';
+	import MoreMenu from './MoreMenu.svelte';
+	import { ALWAYS_TABS } from './tabs.ts';
+
+	interface Props {
+		session: Session;
+		/** The learner wants to cut the network with a line. */
+		oncut: () => void;
+		/** Comes before the tools. */
+		children: Snippet;
+	}
+
+	let { session, oncut, children }: Props = $props();
+	const { settings, workspace, walk, router } = useApp();
+	let t = $derived(settings.t.diagram);
+
+	/** A diagram from "More" gets a tab while it's in view, or if the lesson is about it. */
+	let tabs = $derived.by(() => {
+		const lesson = router.route.page === 'lesson' && !settings.touch ? walk.lesson : undefined;
+		const wanted = [workspace.focus, lesson?.steps[walk.step]?.view, lesson?.view[0]];
+		return diagramsOf(session.shape).filter((name, i) => i < ALWAYS_TABS || wanted.includes(name));
+	});
+	let managers = $derived.by(() => {
+		void session.facts.version;
+		return session.facts.cluster.managers().length;
+	});
+	/** Whoever looks at Raft finds its extras there, too. */
+	let extras = $derived(
+		workspace.focus === 'raft' && !settings.asText ? (['log', 'beliefs'] as const).slice(0, managers) : []
+	);
+</script>
+
+<div class="bar" class:touch={settings.touch}>
+	<DiagramTabs names={tabs} />
+	<MoreMenu {session} {oncut} />
+	<div class="tools">
+		{@render children()}
+		{#each extras as extra (extra)}
+			{@const isOpen = workspace.isOpen(extra)}
+			<button class="button ghost small extra" aria-pressed={isOpen} onclick={() => workspace.setOpen(extra, !isOpen)}
+				><Icon name={isOpen ? 'check' : 'add'} size={14} />{t.extras[extra]}</button
+			>
+		{/each}
+		<button
+			class="button ghost small text"
+			aria-pressed={settings.asText}
+			aria-label={t.asText}
+			title={`${t.asText} (X)`}
+			onclick={() => settings.setAsText(!settings.asText)}><Icon name="list" /><span>{t.asText}</span></button
+		>
+		{#if workspace.enlarged === 'diagram'}
+			<button
+				class="icon-button"
+				aria-label={settings.t.pane.shrink}
+				title={`${settings.t.pane.shrink} (F)`}
+				onclick={() => (workspace.enlarged = undefined)}><Icon name="shrink" /></button
+			>
+		{/if}
+	</div>
+</div>
+
+<style>
+	.bar {
+		display: flex;
+		align-items: stretch;
+		height: 2.5rem;
+		padding: 0 0.5rem;
+		border-bottom: 1px solid var(--line);
+		background: var(--panel);
+		container-type: inline-size;
+	}
+
+	.touch {
+		height: calc(2.75rem + 1px);
+		padding: 0 0.25rem;
+	}
+
+	.bar > :global(.frame) {
+		flex: none;
+	}
+
+	.tools {
+		display: flex;
+		flex: none;
+		align-items: center;
+		gap: 0.25rem;
+		margin-left: auto;
+	}
+
+	.extra {
+		gap: 0.3125rem;
+	}
+
+	.button[aria-pressed='true'] {
+		background: var(--sunk);
+		color: var(--ink);
+	}
+
+	.text :global(svg) {
+		display: none;
+	}
+
+	/* The tabs need the room. "More" has the extras, too. */
+	@container (max-width: 50rem) {
+		.tools:has(.extra + .extra) .text span {
+			display: none;
+		}
+
+		.tools:has(.extra + .extra) .text :global(svg) {
+			display: block;
+		}
+	}
+
+	@container (max-width: 41rem) {
+		.extra + .extra {
+			display: none;
+		}
+	}
+
+	@container (max-width: 32rem) {
+		.extra,
+		.text span {
+			display: none;
+		}
+
+		.button.text {
+			min-width: var(--hit);
+			padding: 0;
+		}
+
+		.text :global(svg) {
+			display: block;
+		}
+	}
+</style>

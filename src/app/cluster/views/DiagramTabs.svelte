@@ -1,0 +1,88 @@
+<!-- @component A tab for each diagram: which one is in focus. Arrow keys go round. -->
+<script lang="ts">
+	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+
+	let { names }: { names: readonly DiagramName[] } = $props();
+	const { settings, workspace } = useApp();
+
+	let list: HTMLElement;
+	// On a small phone, the tabs scroll. Scrolling at once would lay out the page in the task that has changed it.
+	$effect(() => {
+		const tab = list.querySelector<HTMLElement>(`[data-name=${workspace.focus}]`);
+		const frame = requestAnimationFrame(() => {
+			if (tab) list.scrollLeft = tab.offsetLeft + tab.offsetWidth - list.offsetWidth;
+		});
+		return () => cancelAnimationFrame(frame);
+	});
+
+	function arrows(event: KeyboardEvent): void {
+		const way = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+		if (!way || names.length === 0) return;
+		event.preventDefault();
+		workspace.focus = names[(names.indexOf(workspace.focus) + way + names.length) % names.length]!;
+		(event.currentTarget as HTMLElement).querySelector<HTMLElement>(`[data-name=${workspace.focus}]`)?.focus();
+	}
+</script>
+
+<div bind:this={list} class="tabs" role="tablist" tabindex="-1" aria-label={settings.t.pane.diagram} onkeydown={arrows}>
+	{#each names as name (name)}
+		<button
+			role="tab"
+			data-name={name}
+			aria-selected={name === workspace.focus}
+			tabindex={name === workspace.focus ? 0 : -1}
+			onclick={() => (workspace.focus = name)}>{settings.t.diagramNames[name][settings.touch ? 1 : 0]}</button
+		>
+	{/each}
+</div>
+
+<style>
+	.tabs {
+		position: relative;
+		display: flex;
+		min-width: 0;
+		overflow-x: auto;
+		scrollbar-width: none;
+	}
+
+	.tabs button {
+		position: relative;
+		display: inline-flex;
+		align-items: center;
+		justify-content: center;
+		flex: none;
+		min-width: var(--hit);
+		padding: 0 0.875rem;
+		color: var(--ink-2);
+	}
+
+	.tabs button:hover {
+		color: var(--ink);
+		background: var(--hover);
+	}
+
+	.tabs [aria-selected='true'] {
+		color: var(--ink);
+		font-weight: 600;
+	}
+
+	.tabs [aria-selected='true']::after {
+		content: '';
+		position: absolute;
+		inset: auto 0 0;
+		height: 4px;
+		border: 0.75px solid var(--outline);
+		background: var(--honey);
+	}
+
+	.tabs button:focus-visible {
+		outline-offset: -3px;
+	}
+
+	@container (max-width: 26rem) {
+		.tabs button {
+			padding: 0 0.4375rem;
+		}
+	}
+</style>

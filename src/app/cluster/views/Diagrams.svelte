@@ -1,0 +1,314 @@
+<!-- @component The diagram in focus, below its tabs. It's as high as its content, or fills its parent. -->
+<script lang="ts">
+	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
+	import { taskBehind } from '../../ui/dom/next-task.svelte.ts';
+	import { ring } from '../diagrams/frame/rings.ts';
+	import { providePlaces, Size } from '../diagrams/frame/size.svelte.ts';
+	import { isBroken } from '../faults/is-broken.ts';
+	import NodeMenu from '../faults/LateNodeMenu.svelte';
+	import { lineStart } from '../faults/line-start.ts';
+	import { longPress } from '../faults/long-press.ts';
+	import { BREAKING } from '../faults/parts.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { INCIDENT } from '../../course/lesson/parts.ts';
+	import { viewerOf } from '../../simulation/session/seen-by.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { LEAST_DIAGRAM } from '../../page/settings/layout.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { TIMELINE_TEXT } from '../time/parts.ts';
+	import { ContentHeight } from './content-height.svelte.ts';
+	import DiagramBar from './DiagramBar.svelte';
+	import type { Drawn } from './drawn.ts';
+	import { heldHeight } from './held-height.ts';
+	import LiveDiagram from './LiveDiagram.svelte';
+	import { VIEWPOINTS } from './parts.ts';
+	import SideDiagrams from './SideDiagrams.svelte';
+	import ViewerNote from './ViewerNote.svelte';
+
+	interface Props {
+		session: Session;
+		/** The most pixels that it may take, with its bar. Without it, it fills its parent. */
+		room?: number | undefined;
+		/** How high the diagram is until it has been measured. */
+		guess?: number;
+		hasBar?: boolean;
+		/** Takes the place of the machines' menus. The network can't be cut then. */
+		onmachine?: ((machine: string) => void) | undefined;
+	}
+
+	let { session, room, guess = LEAST_DIAGRAM, hasBar = true, onmachine }: Props = $props();
+	const { settings, workspace, walk } = useApp();
+	let hasPeeks = $derived(settings.sizes.peeks > 0 && workspace.isOpen('peeks'));
+	let hasFaults = $derived.by(() => {
+		void session.facts.version;
+		return !session.isVeiled && isBroken(session.facts.cluster);
+	});
+	let isDebrief = $derived(
+		session.phase === 'live' && session.begun?.lesson?.incident !== undefined && !session.isVeiled
+	);
+
+	let menu = $state.raw<{ machine: string; mark: Element } | undefined>();
+	function onmenu(machine: string, mark: Element): void {
+		if (onmachine && !mark.matches('[data-task], [data-menu]')) onmachine(machine);
+		else menu = { machine, mark };
+	}
+	/** The network is being cut by a line: with the pointer down already, where that was. */
+	let cutting = $state.raw<{ start: { x: number; y: number } | undefined } | undefined>();
+	let drawing = $state<HTMLElement>();
+
+	let viewer = $derived.by(() => {
+		void session.facts.version;
+		return viewerOf(session.selection.seenBy, session.facts.cluster);
+	});
+	/** The facts, changed in place, or what one manager believes of them, made anew with every change. */
+	let drawn = $derived.by<Drawn | undefined>(() => {
+		const { cluster, version, beats } = session.facts;
+		if (session.machines.length === 0) return undefined;
+		if (session.isVeiled) return VIEWPOINTS.now && { cluster: VIEWPOINTS.now.veiled(cluster, viewer), version, beats };
+		return { cluster: (viewer && VIEWPOINTS.loaded?.believedBy(cluster, viewer)) || cluster, version, beats };
+	});
+
+	// Drawing a new step together with its diagram would hold up the keys.
+	const stepDrawn = taskBehind(() => walk.step);
+	let before: DiagramName | undefined;
+	/** The diagram that's drawn large; undefined in the task that makes the bar above it. */
+	let large = $derived((before = stepDrawn.current === walk.step ? workspace.focus : before));
+
+	const place = new Size();
+	providePlaces(() => place);
+	/** Below this width in pixels, there's only room for rows. */
+	const NARROW = 480;
+	let narrow = $derived(settings.touch || (place.width > 0 && place.width < NARROW));
+	const head = new Size(0, 40);
+
+	/** What's drawn while steps are played for the learner doesn't count. */
+	let isSettled = $derived(session.phase === 'live' && !walk.isSkipping);
+	/** The place only shrinks when this changes: with a new step, or when the learner rearranges the page. */
+	let arrangement = $derived(
+		[
+			workspace.step()?.key ?? large,
+			stepDrawn.current,
+			isSettled,
+			settings.asText,
+			settings.scale,
+			head.width,
+			workspace.isOpen('images'),
+			workspace.isOpen('log'),
+			workspace.isOpen('beliefs')
+		].join()
+	);
+	let heldFor = '';
+	// svelte-ignore state_referenced_locally
+	let held = $state(guess * settings.scale);
+	const content = new ContentHeight((height) => {
+		if (room === undefined || !isSettled) return;
+		held = Math.max(LEAST_DIAGRAM * settings.scale, heldHeight(held, height, arrangement !== heldFor));
+		heldFor = arrangement;
+	});
+	$effect(() => {
+		void [arrangement, room];
+		content.measureSoon();
+	});
+	/** Pixels that two small diagrams need above each other. */
+	const PEEKS_HEIGHT = 340;
+	let most = $derived(room === undefined ? undefined : Math.max(0, room - head.height));
+	let height = $derived(most && Math.min(most, Math.max(held, hasPeeks ? PEEKS_HEIGHT * settings.scale : 0)));
+	const pixels = (value: number | undefined): string | undefined => (value === undefined ? undefined : `${value}px`);
+
+	let area: HTMLElement;
+	// Drawn anew with every change: the marks may have changed, moved, or be new.
+	$effect(() => {
+		void session.facts.version;
+		void [large, settings.asText, settings.sizes, hasPeeks];
+		ring(area, session.selection.pointed);
+		if (!session.selection.pointed) return;
+		// A diagram that has just been opened learns its size with the first frame, and moves its marks in the second.
+		let frame = requestAnimationFrame(() => {
+			frame = requestAnimationFrame(() => ring(area, session.selection.pointed));
+		});
+		return () => cancelAnimationFrame(frame);
+	});
+</script>
+
+<section
+	class="diagrams"
+	class:fills={room === undefined}
+	id="diagram"
+	aria-label={settings.t.pane.diagram}
+	tabindex="-1"
+>
+	<div use:head.observe>
+		{#if hasBar}
+			<DiagramBar {session} oncut={() => (cutting = { start: undefined })}>
+				{#if hasFaults && BREAKING.now}<BREAKING.now.BrokenButton {session} />{/if}
+			</DiagramBar>
+		{/if}
+		{#if viewer}<ViewerNote {session} {viewer} />{/if}
+		{#if isDebrief && hasBar && !viewer && INCIDENT.now}<INCIDENT.now.FirstErrors {session} />{/if}
+	</div>
+	<div
+		class="area"
+		style:height={pixels(height)}
+		style:--unzoom={1 / settings.scale}
+		bind:this={area}
+		use:longPress={onmenu}
+	>
+		<div class="place" bind:this={drawing}>
+			<!-- This is as high as the diagram may get, so that a diagram's layout doesn't depend on its own height. -->
+			<div class="most" style:height={pixels(most)}>
+				<!-- A text that scrolls has to be reached by keyboard. -->
+				<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+				<div
+					class="focus"
+					use:place.observe
+					use:content.observe
+					use:lineStart={(start) =>
+						(cutting = onmachine || settings.asText || session.machines.length < 2 ? undefined : { start })}
+					style:user-select={cutting ? 'none' : undefined}
+					style:zoom={settings.scale === 1 ? undefined : settings.scale}
+					role={hasBar ? 'tabpanel' : 'group'}
+					tabindex={settings.asText ? 0 : undefined}
+					aria-label={settings.t.diagramNames[workspace.focus][0]}
+				>
+					{#if drawn && large}
+						<LiveDiagram
+							{session}
+							name={large}
+							canLook={hasBar}
+							form={settings.asText ? 'text' : 'full'}
+							{narrow}
+							{drawn}
+							{onmenu}
+						/>
+						{#if settings.asText && hasFaults && BREAKING.now}
+							<div class="broken page-sized"><BREAKING.now.BrokenList {session} /></div>
+						{/if}
+						{#if settings.asText && (settings.touch || settings.layout === 'sheet') && workspace.isOpen('timeline')}
+							{@const text = TIMELINE_TEXT.now}
+							{#if text}<text.default {session} />{/if}
+						{/if}
+					{/if}
+				</div>
+			</div>
+			{#if content.hasMore}<div class="below"><Icon name="chevron-down" size={14} /></div>{/if}
+		</div>
+		{#if hasPeeks}<SideDiagrams {session} {drawn} />{/if}
+	</div>
+</section>
+{#if menu}
+	<NodeMenu
+		{session}
+		machine={menu.machine}
+		mark={menu.mark}
+		canBreak={!onmachine}
+		onclose={() => (menu = undefined)}
+	/>
+{/if}
+{#if cutting && drawing && BREAKING.now}
+	<BREAKING.now.CutTool {session} {drawing} start={cutting.start} onclose={() => (cutting = undefined)} />
+{/if}
+
+<style>
+	.diagrams {
+		position: relative;
+		display: flex;
+		flex: none;
+		flex-direction: column;
+		min-width: 0;
+		min-height: 0;
+	}
+
+	.area {
+		display: flex;
+		min-height: 0;
+	}
+
+	.fills,
+	.fills .area {
+		flex: 1;
+	}
+
+	.place {
+		position: relative;
+		flex: 1;
+		min-width: 0;
+		overflow: clip;
+	}
+
+	.most {
+		position: absolute;
+		inset: 0;
+		display: flex;
+	}
+
+	.focus,
+	.area :global(.small-picture) {
+		background-color: var(--paper);
+		/* A triangular lattice of dots, 24 px apart, rows 20.8. */
+		background-image:
+			radial-gradient(circle, var(--lattice) 1px, transparent 1.4px),
+			radial-gradient(circle, var(--lattice) 1px, transparent 1.4px);
+		background-position:
+			0 0,
+			12px 20.8px;
+		background-size: 24px 41.6px;
+	}
+
+	/* What is set in rem is large already where the page is: it must not be enlarged with the picture again. */
+	.area :global(.page-sized) {
+		zoom: var(--unzoom);
+	}
+
+	.focus {
+		position: relative;
+		flex: 1;
+		min-width: 0;
+		overflow: auto;
+	}
+
+	.focus:focus-visible {
+		outline-offset: -2px;
+	}
+
+	/* Says that the diagram goes on below the edge. */
+	.below {
+		position: absolute;
+		inset: auto 0 0;
+		display: grid;
+		place-content: end center;
+		height: 1.25rem;
+		background: linear-gradient(transparent, var(--paper) 70%);
+		color: var(--ink-2);
+		pointer-events: none;
+	}
+
+	.broken {
+		max-width: 34rem;
+		margin: 1rem;
+		padding: 0.75rem 1rem 1rem;
+		border: 1px solid var(--bad-ink);
+		border-radius: 6px;
+		background: var(--panel);
+	}
+
+	.area :global(.pointed-ring) {
+		display: inline;
+		fill: none;
+		pointer-events: none;
+	}
+
+	.area :global(.pointed-ring.outline) {
+		stroke: var(--outline);
+		stroke-width: 4.2px;
+	}
+
+	.area :global(.pointed-ring.fill) {
+		stroke: var(--honey);
+		stroke-width: 3px;
+	}
+
+	.area :global([data-pointed]) {
+		background: var(--honey-soft);
+		box-shadow: inset 4px 0 0 var(--honey);
+	}
+</style>

@@ -1,0 +1,120 @@
+<!-- @component Two small live diagrams beside the large one. A click brings one of them into focus. -->
+<script lang="ts">
+	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
+	import { taskBehind } from '../../ui/dom/next-task.svelte.ts';
+	import { providePlaces, Size } from '../diagrams/frame/size.svelte.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import Separator from '../../ui/widgets/Separator.svelte';
+	import type { Drawn } from './drawn.ts';
+	import LiveDiagram from './LiveDiagram.svelte';
+
+	let { session, drawn }: { session: Session; drawn: Drawn | undefined } = $props();
+	const app = useApp();
+	const { settings, workspace } = app;
+	let t = $derived(settings.t.diagram);
+	let names = $derived(app.diagrams.filter((name) => name !== workspace.focus).slice(0, 2));
+
+	// When much has changed, drawing all three diagrams at once would hold up the keys.
+	let changes = $derived(drawn && { ...drawn, names });
+	const upper = taskBehind(() => changes);
+	const lower = taskBehind(() => upper.current);
+
+	const place = new Size();
+	providePlaces(() => place);
+
+	/** The corner of a peek: the term, or the number of the last request. */
+	function aside(name: DiagramName): string {
+		void session.facts.version;
+		const reign = session.facts.timeline.reign;
+		if (name === 'raft') return reign ? t.term(reign.term) : '';
+		if (name === 'classic' && session.facts.cluster.classic.requestCount > 0)
+			return t.request(session.facts.cluster.classic.requestCount);
+		if (name === 'ingress')
+			return session.facts.cluster.requestCount > 0 ? t.request(session.facts.cluster.requestCount) : '';
+		return '';
+	}
+</script>
+
+<Separator
+	orientation="vertical"
+	value={settings.sizes.peeks}
+	min={160 * settings.scale}
+	max={360 * settings.scale}
+	after
+	label={settings.t.pane.peekWidth}
+	onchange={(peeks) => settings.resize({ peeks })}
+	onreset={() => settings.resetSize('peeks')}
+/>
+<div class="peeks" style:width="{settings.sizes.peeks}px">
+	{#each names as name, i (name)}
+		{@const own = (i === 0 ? upper : lower).current}
+		<!-- The button lies over the picture: a click anywhere brings the diagram into focus. -->
+		<div class="peek">
+			<button aria-label={t.focus(settings.t.diagramNames[name][0])} onclick={() => (workspace.focus = name)}></button>
+			<p><strong>{settings.t.diagramNames[name][0]}</strong><span>{aside(name)}</span></p>
+			<div class="small-picture" style:zoom={settings.scale === 1 ? undefined : settings.scale} use:place.observe inert>
+				{#if changes && own?.names.includes(name)}
+					<LiveDiagram {session} {name} form="peek" narrow={false} drawn={own} onmenu={() => {}} />
+				{/if}
+			</div>
+		</div>
+	{/each}
+</div>
+
+<style>
+	.peeks {
+		display: flex;
+		flex-direction: column;
+		flex: none;
+		min-height: 0;
+	}
+
+	.peek {
+		position: relative;
+		display: flex;
+		flex: 1;
+		flex-direction: column;
+		min-height: 0;
+		background: var(--paper);
+	}
+
+	.peek + .peek {
+		border-top: 1px solid var(--line);
+	}
+
+	.peek > button {
+		position: absolute;
+		inset: 0;
+		z-index: 1;
+	}
+
+	.peek > button:hover {
+		box-shadow: inset 0 0 0 1px var(--line-2);
+	}
+
+	.peek > button:focus-visible {
+		outline-offset: -3px;
+	}
+
+	.peek p {
+		display: flex;
+		justify-content: space-between;
+		padding: 0.375rem 0.75rem;
+		font-size: 0.78125rem;
+	}
+
+	.peek strong {
+		font-weight: 600;
+	}
+
+	.peek span {
+		color: var(--ink-2);
+	}
+
+	.small-picture {
+		flex: 1;
+		min-height: 0;
+		overflow: hidden;
+	}
+</style>

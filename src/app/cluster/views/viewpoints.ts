@@ -1,0 +1,3 @@
+export { believedBy } from '../../../core/view/believed.ts';
+export { default as SeenBy } from './SeenBy.svelte';
+export { veiled } from '../../../core/view/veiled.ts';

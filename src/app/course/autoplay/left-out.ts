@@ -1,0 +1,55 @@
+import { isSameCommand } from '../../../core/lesson/fill.ts';
+import { solutionOf, type Action, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
+import type { CommandView } from '../../../core/view/cluster.ts';
+import { isRepair } from '../../../core/view/explain/fault-words.ts';
+
+/** What has happened since the learner came to the step. */
+export interface Evidence {
+	commands: readonly Pick<CommandView, 'machine' | 'line' | 'code'>[];
+	/** The words after `fault`. */
+	faults: readonly string[];
+}
+
+/** Lines that only change the shell they're typed into. */
+export const ENVIRONMENT = /^\s*(?:export|cd|unset|alias|source)\b/;
+
+/**
+ * The rest of the step's solution, from the first command or fault that the learner left out. A change to a file is always part of
+ * it: it does nothing if it's there already, and the commands after it may have run before it was.
+ */
+export function missingActions(step: Step, { commands, faults }: Evidence): readonly Action[] {
+	const solution = solutionOf(step);
+	const ran = commands.filter(({ code }) => code === 0 || code === undefined);
+	const pressed = [...faults];
+	const first = solution.findIndex((action) => {
+		if (action.type === 'wait') return false;
+		if (action.type === 'change') return true;
+		const at =
+			action.type === 'command'
+				? ran.findIndex(({ machine, line }) => machine === action.node && isSameCommand(line, action.text))
+				: pressed.indexOf(action.text);
+		if (at >= 0) (action.type === 'command' ? ran : pressed).splice(at, 1);
+		return at < 0;
+	});
+	return first < 0 ? [] : solution.slice(first);
+}
+
+/** Repairs that belong to the step, for something that was broken in it and still is. */
+export function missingRepairs(step: Step, faults: readonly string[]): string[] {
+	const own = solutionOf(step).flatMap((action) => (action.type === 'fault' ? [action.text] : []));
+	return own.filter((fault, i) => {
+		if (!isRepair(fault)) return false;
+		const breaks = own.slice(0, i).filter((before) => !isRepair(before));
+		return faults.findLastIndex((happened) => breaks.includes(happened)) > faults.lastIndexOf(fault);
+	});
+}
+
+/** Lines of the steps before one that a terminal must know, such as `export DOCKER_HOST=…`. */
+export function environmentBefore(lesson: Lesson, step: number): Action[] {
+	const lines = lesson.steps
+		.slice(0, step)
+		.flatMap(solutionOf)
+		.filter((action) => action.type === 'command')
+		.filter(({ text }) => ENVIRONMENT.test(text));
+	return lines.filter(({ node, text }, i) => !lines.slice(i + 1).some((l) => l.node === node && l.text === text));
+}

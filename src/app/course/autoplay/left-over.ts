@@ -1,0 +1,155 @@
+import { solutionOf, type Action, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
+import { onlyLooks } from '../../../core/lesson/looks.ts';
+import type { LessonState, StepState } from '../../../core/lesson/runner.ts';
+import { brokenNow, type Broken } from '../../../core/view/broken.ts';
+import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
+import { isRepair } from '../../../core/view/explain/fault-words.ts';
+import type { Timeline } from '../../simulation/session/timeline.ts';
+import { compare, deedsIn, faultOf, isDeedOf, type Deed } from './deeds.ts';
+import { ENVIRONMENT, missingRepairs } from './left-out.ts';
+
+interface Facts {
+	cluster: ClusterView;
+	timeline: Pick<Timeline, 'moments'>;
+	lessonState: LessonState | undefined;
+}
+
+/** What would keep the following steps from working, although the goals have been reached. */
+export interface LeftOver {
+	/** Indexes of the goals that the learner has undone again. */
+	undone: number[];
+	/** Commands and faults that still have to run. */
+	actions: Action[];
+	/** A command that isn't finished, or has a terminal that the next step needs. */
+	running: CommandView | undefined;
+}
+
+/** Virtual milliseconds in which the swarm has reacted to a change. A goal that's lost later has another reason. */
+const REACTION_MS = 60_000;
+
+export function leftOver(lesson: Lesson, index: number, { cluster, timeline, lessonState }: Facts): LeftOver {
+	const step = lesson.steps[index];
+	const next = lesson.steps[index + 1];
+	const state = lessonState?.steps[index];
+	if (!step || !next || !state?.done || lessonState?.steps[index + 1]?.visited)
+		return { undone: [], actions: [], running: undefined };
+	const all = deedsIn(timeline.moments, cluster.commands);
+	const deeds = all.filter((deed) => deed.step === index);
+	const solution = solutionOf(step);
+	const { done, own } = compare(solution, deeds);
+	// Somebody who has found another way doesn't need the solution's changes.
+	const isFollowing = own.length === 0;
+	const isNeeded = (action: Action, i: number): boolean => {
+		const doneLater = solution.filter((_, later) => later > i && done[later]);
+		return setsShell(action) || (isFollowing && changes(action) && !isOvertaken(action, doneLater, step));
+	};
+	const missing = solution.filter((action, i) => !done[i] && isNeeded(action, i));
+	const repairs = repairsFor(lesson, index, cluster, all).map((text): Action => ({ type: 'fault', text }));
+	const isInTheWay = (command: CommandView): boolean =>
+		done.some((deed) => deed?.command === command) ||
+		own.some((deed) => deed.command === command && /\bdocker (?:service|stack|swarm|node)\b/.test(deed.text)) ||
+		solutionOf(next).some((action) => action.type === 'command' && action.node === command.machine);
+	return {
+		undone: undoneGoals(state, own, deeds),
+		actions: [...missing, ...repairs],
+		running: cluster.commands.find((command) => command.code === undefined && isInTheWay(command))
+	};
+}
+
+const setsShell = (action: Action): boolean => action.type === 'command' && ENVIRONMENT.test(action.text);
+
+function changes(action: Action): boolean {
+	const fault = faultOf(action);
+	return fault === undefined ? action.type === 'command' && !onlyLooks(action.text) : !isRepair(fault);
+}
+
+/** Whether it would undo what the learner has run of the later actions. What a step doesn't show only leads up to those. */
+function isOvertaken(action: Action, doneLater: readonly Action[], step: Step): boolean {
+	if (action.type !== 'command' || !doneLater.some(changes)) return false;
+	const isShown = step.blocks.some((block) => block.type === 'command' && block.command.text === action.text);
+	const updated = updatedBy(action);
+	return !isShown || (updated !== undefined && doneLater.some((later) => updatedBy(later) === updated));
+}
+
+/** The name of the service or node whose settings a command changes. */
+function updatedBy(action: Action): string | undefined {
+	if (action.type !== 'command' || !/\bdocker (?:service|node) (?:update|scale|rollback)\b/.test(action.text))
+		return undefined;
+	return action.text.trim().split(/\s/).at(-1)!.split('=')[0];
+}
+
+/** Some goals stop being true by themselves, or through the step's own commands. Those stay reached. */
+function undoneGoals({ checks }: StepState, own: readonly Deed[], deeds: readonly Deed[]): number[] {
+	const doneAt = Math.max(...checks.map(({ at }) => at ?? 0));
+	return checks.flatMap(({ lostAt }, index) => {
+		if (lostAt === undefined) return [];
+		const cause = deeds.findLast((deed) => deed.t <= lostAt && !onlyLooks(deed.text));
+		return cause && own.includes(cause) && cause.t >= doneAt && lostAt - cause.t < REACTION_MS ? [index] : [];
+	});
+}
+
+/** How the faults begin that cause each kind of trouble. */
+const CAUSES: Readonly<Record<Broken['kind'], RegExp>> = {
+	power: /^power off/,
+	daemon: /^(?:stop|kill)\b/,
+	paused: /^pause/,
+	disk: /^fill/,
+	swarm: /^clock/,
+	clock: /^clock/,
+	port: /^block/,
+	partition: /^partition/,
+	link: /^(?:cut|delay|drop (?!raft|call))/,
+	loss: /^drop (?:raft|call)/,
+	registry: /^registry/,
+	internet: /^internet/
+};
+
+/** The step's own repairs, and those for what the learner has broken besides. */
+function repairsFor(lesson: Lesson, index: number, cluster: ClusterView, deeds: readonly Deed[]): string[] {
+	const broken = brokenNow(cluster);
+	if (broken.length === 0) return [];
+	const faults = deeds.filter(({ command }) => !command);
+	const inStep = (at: number): Deed[] => faults.filter(({ step }) => step === at);
+	const shown = missingRepairs(
+		lesson.steps[index]!,
+		inStep(index).map(({ text }) => text)
+	);
+	if (shown.length > 0) return shown;
+	const unplanned = lesson.steps.flatMap((step, at) => unplannedFaults(step, inStep(at)));
+	return broken.flatMap((one) => {
+		const names = 'machine' in one ? [one.machine, 'leader'] : undefined;
+		const isAbout = (text: string): boolean => !names || text.split(/\s+/).some((word) => names.includes(word));
+		const cause = faults.findLast(({ text }) => CAUSES[one.kind].test(text) && !isRepair(text) && isAbout(text));
+		return cause && unplanned.includes(cause) ? [one.undo] : [];
+	});
+}
+
+/** A fault of the same kind can take the place of the solution's: `power off mgr1` for `power off leader`. */
+function unplannedFaults(step: Step, faults: readonly Deed[]): Deed[] {
+	const verbOf = (text: string): string | undefined => (isRepair(text) ? undefined : text.split(' ')[0]);
+	const unused = solutionOf(step).filter((action) => !faults.some((fault) => isDeedOf(fault, action)));
+	const spare = unused.flatMap((action) => faultOf(action) ?? []).map(verbOf);
+	return faults.filter((fault) => {
+		if (isRepair(fault.text) || step.solutions.some(({ actions }) => actions.some((one) => isDeedOf(fault, one))))
+			return false;
+		const at = spare.indexOf(verbOf(fault.text));
+		if (at >= 0) spare.splice(at, 1);
+		return at < 0;
+	});
+}
+
+/** Until when the step needs nothing but time, because the learner has got to a wait in its solution, or to the end. */
+export function waitsUntil(step: Step, index: number, { cluster, timeline }: Facts): number {
+	const solution = solutionOf(step);
+	const deeds = deedsIn(timeline.moments, cluster.commands).filter((deed) => deed.step === index);
+	const { done } = compare(solution, deeds);
+	const last = done.findLastIndex((deed) => deed !== undefined);
+	const deed = done[last];
+	if (!deed || (deed.command && deed.command.code !== 0)) return 0;
+	const [following, ...rest] = solution.slice(last + 1);
+	const isFinished = solution.every((action, i) => done[i] ?? (action.type === 'wait' || action.type === 'change'));
+	if (isFinished && rest.length === 0) return Infinity;
+	return following?.type === 'wait' ? (deed.command?.endedAt ?? deed.t) + following.ms : 0;
+}
+
+export { missingRepairs };

@@ -1,0 +1,83 @@
+import type { LessonCommand } from '../../../core/lesson/lesson-types.ts';
+import { COMMAND_LIMIT_MS, type Machines, type Play } from '../../../core/lesson/player.ts';
+import { keysOf } from '../../../core/shell/keys.ts';
+import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
+import type { RunResult } from '../../../core/world/run-queue.ts';
+import type { Stage } from '../../simulation/session/session.svelte.ts';
+import { awaited, playInRealTime } from '../../../common/real-time.ts';
+
+/** A program that still runs after this much virtual time is waiting for the learner. */
+const PATIENCE_MS = 60_000;
+/** How long to look at what a program prints before typing the next line into it. */
+const BEFORE_TYPING_MS = 2300;
+/** The page hears of a goal a little later than it's reached. */
+const LEAST_MS = 1000;
+
+/** Plays something in the learner's own terminals. @returns undefined if the simulation has ended before */
+export function playInTerminals<Result>(
+	stage: Stage,
+	play: (machines: Machines) => Play<Result>
+): Promise<Result | undefined> {
+	return playInRealTime(play(new TerminalMachines(stage)), stage.isOver);
+}
+
+/** Commands are typed, so what they print is in the terminals and not in their results. */
+class TerminalMachines implements Machines {
+	constructor(private readonly stage: Stage) {}
+
+	get cluster(): ClusterView {
+		return this.stage.cluster;
+	}
+
+	/** Nobody can type a command while a program has the terminal. */
+	*prepare(machine: string): Play {
+		const { stage, cluster } = this;
+		const isFree = (): boolean =>
+			!cluster.commands.some((command) => command.machine === machine && command.code === undefined);
+		let patience = PATIENCE_MS;
+		for (const key of ['\x03', '\x04']) {
+			if (yield* awaited(stage.until(isFree, patience))) return;
+			stage.input(machine, key);
+			patience = BEFORE_TYPING_MS;
+		}
+		yield stage.until(isFree, patience);
+	}
+
+	*run({ node, text, typed = [] }: LessonCommand): Play<RunResult> {
+		const { stage, cluster } = this;
+		const before = cluster.commands.length;
+		const own = (): CommandView[] => cluster.commands.slice(before).filter(({ machine }) => machine === node);
+		const hasEnded = (): boolean => own().length > 0 && own().every(({ code }) => code !== undefined);
+		const line = text.replaceAll('\n', '\r');
+		// Whatever stands in the line gives way. Several lines come as a paste, so that the shell takes them as one command.
+		stage.input(node, `\x05\x15${line.includes('\r') ? `\x1b[200~${line}\x1b[201~` : line}\r`);
+		// After a backslash the shell asks for one more line.
+		if (line.endsWith('\\')) stage.input(node, '\r');
+		for (const answer of typed) {
+			if (yield* awaited(stage.until(hasEnded, BEFORE_TYPING_MS))) break;
+			stage.input(node, keysOf(answer));
+		}
+		yield stage.until(hasEnded, COMMAND_LIMIT_MS);
+		return { code: own().at(-1)?.code ?? -1, stdout: '', stderr: '' };
+	}
+
+	*fault(text: string): Play<string | undefined> {
+		return (yield* awaited(this.stage.fault(text))).error;
+	}
+
+	*readFile(machine: string, path: string): Play<string | undefined> {
+		return yield* awaited(this.stage.files.read(machine, path));
+	}
+
+	*writeFile(machine: string, path: string, text: string): Play<string | undefined> {
+		return (yield* awaited(this.stage.files.write(machine, path, text)))?.text;
+	}
+
+	*wait(ms: number): Play {
+		yield this.stage.until(() => false, ms);
+	}
+
+	*until(isDone: () => boolean, ms: number): Play {
+		yield this.stage.until(isDone, Math.max(LEAST_MS, ms));
+	}
+}

@@ -1,0 +1,35 @@
+import { variantOf } from '../../../core/lesson/incident/variant.ts';
+import type { Lesson } from '../../../core/lesson/lesson-types.ts';
+import type { IncidentWords } from '../../../languages/en/incident.ts';
+import { byLanguage, type Language } from '../../../languages/table.ts';
+import { Late } from '../../ui/loading/late.svelte.ts';
+
+export const INCIDENT_WORDS = byLanguage(
+	(language) =>
+		new Late(() => import(`../../../languages/${language}/incident.ts`) as Promise<{ incident: IncidentWords }>)
+);
+
+/** Short enough to tell somebody. */
+export const anySeed = (): number => 1 + Math.floor(Math.random() * 9999);
+
+/** The variant of each incident that was opened last. */
+const seeds = new Map<string, number>();
+let surprise = '';
+
+/** Any one of these incidents. Its title stays hidden until the debrief. */
+export function chooseSurprise(ids: readonly string[]): string {
+	return (surprise = ids[Math.floor(Math.random() * ids.length)]!);
+}
+
+/** @param seed by default, the same as last time */
+export async function openVariant(
+	written: Lesson,
+	language: Language,
+	seed = seeds.get(written.id) ?? anySeed()
+): Promise<Lesson> {
+	const { incident: words } = await INCIDENT_WORDS[language].request();
+	seeds.set(written.id, seed);
+	const lesson = variantOf(written, seed);
+	const title = words.surprise;
+	return written.id === surprise ? { ...lesson, title, steps: [{ ...lesson.steps[0]!, title }] } : lesson;
+}

@@ -1,0 +1,57 @@
+import type { SheetWords } from '../../../languages/en/cheat-sheet.ts';
+import type { CheatSheet, SheetCommand, SheetFlag, SheetStep } from '../catalog/cheat-sheet.ts';
+import { writeRoute } from '../../page/routing/route.ts';
+
+/** Something on the sheet that has an address: the sheet itself, a topic, a command, a flag or a key. */
+export interface SheetEntry {
+	/** What follows `#/cheat-sheet/`. */
+	id: string;
+	name: string;
+	isCode: boolean;
+	/** What it's found by: the part of the name that its command or its parent doesn't have. */
+	own: string;
+	/** A few words about it. */
+	text: string;
+}
+
+export const STACK_FILE = 'stack-file';
+
+export const idOfCommand = ({ name }: SheetCommand): string => name.replaceAll(' ', '-');
+export const idOfFlag = (command: SheetCommand, { name }: SheetFlag): string => idOfCommand(command) + name;
+export const idOfTopic = (topic: string): string => `topic-${topic}`;
+
+export const linkTo = ({ lesson, step }: SheetStep): string => writeRoute({ page: 'lesson', lesson, step });
+
+/** What the search looks through. */
+export function entriesOf({ topics, keys }: CheatSheet, words: SheetWords): SheetEntry[] {
+	const heading = (id: string, name: string, text: string): SheetEntry => ({
+		id,
+		name,
+		own: name,
+		isCode: false,
+		text
+	});
+	const code = (id: string, name: string, own: string, ...texts: string[]): SheetEntry => {
+		return { id, name, own, isCode: true, text: texts.filter(Boolean).join(' · ') };
+	};
+	const commands = topics.flatMap((topic) => topic.commands);
+	const names = (all: readonly SheetCommand[]): string => all.map(({ name }) => name.replace('docker ', '')).join(', ');
+	return [
+		// It's also found as one word, and by the English name in its address.
+		{ ...heading('', words.title, words.lead), own: `${words.title} cheatsheet` },
+		...topics.map(({ id, commands: own }) => heading(idOfTopic(id), words.topics[id], names(own))),
+		...(keys.length > 0 ? [heading(idOfTopic(STACK_FILE), words.stackFile, topKeys(keys))] : []),
+		...commands.map((one) => code(idOfCommand(one), one.name, one.name, one.help, one.at.title)),
+		...keys.flatMap(({ path, at, isIgnored }) =>
+			at ? code(path, path, path.split('.').at(-1)!, words.stackFile, isIgnored ? words.ignored : '', at.title) : []
+		),
+		...commands.flatMap((command) =>
+			command.flags.map((flag) =>
+				code(idOfFlag(command, flag), `${command.name} ${flag.name}`, flag.name, flag.help, flag.at.title)
+			)
+		)
+	];
+}
+
+const topKeys = (keys: CheatSheet['keys']): string =>
+	keys.flatMap(({ path }) => (path.includes('.') ? [] : path)).join(', ');

@@ -1,0 +1,187 @@
+<!-- @component The start page: the route through the course, a running swarm and the sandbox; and for those who return, where they left off. -->
+<script lang="ts">
+	import { liveClass } from '../../class/live/parts.ts';
+	import { overview } from '../catalog/overview.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import Mark from '../../ui/icons/Mark.svelte';
+	import { openSearch } from '../search/open-search.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { choicesOf } from './choices.ts';
+	import Demo from './demo/Demo.svelte';
+	import Route from './Route.svelte';
+	import { stagesOf } from './stages.ts';
+
+	const app = useApp();
+	const { settings, saving, lessons } = app;
+	let t = $derived(settings.t.home);
+	let last = $derived(lessons.last());
+	let kept = $derived(saving.allProgress.all());
+	let chapters = $derived(overview(app.course.entries, settings.language, (id) => kept[id], last));
+	let stages = $derived(stagesOf(chapters, settings.language));
+	let { goOn, next } = $derived(choicesOf(stages, last));
+	let sandbox = $derived(saving.worlds.of('')[0]);
+	let classwork = $derived(app.course.assignment && app.views.classwork.now);
+</script>
+
+<main>
+	<header>
+		<Mark size={52} />
+		<div>
+			<h1>{settings.t.contents.title}</h1>
+			<p>{settings.t.contents.lead}</p>
+		</div>
+	</header>
+
+	<div class="learn">
+		{#if classwork}<classwork.HandIn />{/if}
+		{#if goOn}
+			<section class="card current" aria-labelledby="home-go-on">
+				<div>
+					<p>{goOn.resumed ? settings.t.resume.goOn : settings.t.contents.nextLesson}</p>
+					<h2 id="home-go-on">{goOn.resumed ? goOn.title : goOn.in}</h2>
+					{#if goOn.resumed}<p>{settings.t.contents.where(goOn.in, goOn.step, goOn.of)}</p>{/if}
+				</div>
+				{#if goOn.resumed}
+					<button class="button primary" onclick={() => lessons.resume(goOn.lesson)}
+						>{settings.t.contents.resume}<Icon name="chevron-right" /></button
+					>
+				{:else}
+					<a class="button primary" href="#/lesson/{goOn.lesson}">{t.begin}<Icon name="chevron-right" /></a>
+				{/if}
+			</section>
+		{:else if !next}<p class="card current">{t.finished}</p>{/if}
+		<Route {stages} {next} hasStart={!goOn} />
+	</div>
+
+	<div class="try">
+		<Demo />
+		<section class="card" aria-labelledby="home-sandbox">
+			<div>
+				<p>{t.sandboxFor}</p>
+				<h2 id="home-sandbox">{t.sandbox}</h2>
+				<p>{t.sandboxLead}</p>
+			</div>
+			<p class="foot">
+				{#if sandbox}
+					<button class="button" onclick={() => app.go({ page: 'sandbox', world: sandbox.id })}
+						>{t.sandboxResume}<Icon name="chevron-right" /></button
+					>
+				{/if}
+				<a class="button" class:ghost={sandbox} href="#/sandbox"
+					>{t.sandboxOpen}{#if !sandbox}<Icon name="chevron-right" />{/if}</a
+				>
+			</p>
+		</section>
+		<p class="ways">
+			<button class="button" onclick={() => void openSearch(app)}
+				><Icon name="search" />{settings.t.search.field}</button
+			>
+			<a class="button ghost" href="#/contents"><Icon name="list" />{t.all}</a>
+			<a class="button ghost" href="#/cheat-sheet"><Icon name="sheet" />{settings.t.top.cheatSheet}</a>
+			<a class="button ghost" href="#/drill"><Icon name="bolt" />{settings.t.top.drill}</a>
+			{#if app.course.learner}
+				{@const words = settings.t.learner}
+				<a class="button ghost" href="#/class/learners"
+					><Icon name="again" />{words.as(app.course.learner.name, '')} {words.switch}</a
+				>
+			{/if}
+		</p>
+		<p class="only">{settings.t.contents[liveClass ? 'live' : 'only']}</p>
+	</div>
+</main>
+
+<style>
+	main {
+		display: grid;
+		grid-template-columns: minmax(0, 1fr) minmax(33.5rem, 1.1fr);
+		align-content: start;
+		gap: 1.75rem clamp(1.5rem, 3vw, 3rem);
+		flex: 1;
+		min-height: 0;
+		overflow: auto;
+		padding: 2.5rem max(2rem, 50% - 36rem) 2rem;
+		color: var(--ink-2);
+		font-size: 0.875rem;
+	}
+
+	header {
+		display: flex;
+		grid-column: 1 / -1;
+		gap: 1.25rem;
+	}
+
+	h1,
+	h2 {
+		color: var(--ink);
+		font-weight: 650;
+	}
+
+	h1 {
+		font-size: 1.75rem;
+		line-height: 1.25;
+		letter-spacing: -0.02em;
+		word-break: keep-all;
+	}
+
+	header p {
+		max-width: 42rem;
+		margin-top: 0.375rem;
+		font-size: 0.9375rem;
+	}
+
+	.card {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		justify-content: space-between;
+		gap: 0.75rem 1rem;
+		margin-bottom: 1.25rem;
+		padding: 1rem 1.25rem;
+		border: 1px solid var(--line-2);
+		border-radius: 8px;
+		background: var(--panel);
+	}
+
+	.card.current {
+		border-color: var(--outline);
+		box-shadow: inset 4px 0 0 var(--honey);
+	}
+
+	.card > div {
+		flex: 1 1 14rem;
+	}
+
+	.card h2 {
+		margin: 0.125rem 0 0.25rem;
+		font-size: 1.0625rem;
+		line-height: 1.35;
+	}
+
+	.foot,
+	.ways {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.5rem 0.875rem;
+	}
+
+	.only {
+		margin-top: 1rem;
+		font-size: 0.78125rem;
+	}
+
+	@media (max-width: 999.98px) {
+		main {
+			grid-template-columns: minmax(0, 1fr);
+			gap: 1.25rem;
+			padding: 1.5rem max(1.25rem, 50% - 21rem) 2rem;
+		}
+	}
+
+	@media (max-width: 479.98px) {
+		header {
+			flex-direction: column;
+			gap: 0.75rem;
+		}
+	}
+</style>

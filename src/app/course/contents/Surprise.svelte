@@ -1,0 +1,19 @@
+<!-- @component Opens one of a stage's incidents without naming it. Those that aren't done come first. -->
+<script lang="ts">
+	import { anySeed, chooseSurprise, INCIDENT_WORDS } from '../catalog/incidents.ts';
+	import type { LessonRow } from '../catalog/overview.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+
+	let { rows }: { rows: readonly LessonRow[] } = $props();
+	const app = useApp();
+	let incidents = $derived(rows.filter(({ difficulty }) => difficulty));
+	let t = $derived(incidents.length > 1 ? INCIDENT_WORDS[app.settings.language].now?.incident : undefined);
+
+	function open(): void {
+		const open = incidents.filter(({ state }) => state !== 'done');
+		const lesson = chooseSurprise((open.length > 0 ? open : incidents).map(({ id }) => id));
+		app.go({ page: 'lesson', lesson, step: String(anySeed()) });
+	}
+</script>
+
+{#if t}<button class="button small" onclick={open}>{t.surpriseMe}</button>{/if}

@@ -1,0 +1,426 @@
+<!-- @component A command of the lesson: a click types it into its machine's terminal, the next one (or Enter) runs it. -->
+<script lang="ts">
+	import { untrack } from 'svelte';
+	import { emptyBlank, fillCommand, showCommand } from '../../../core/lesson/fill.ts';
+	import { keysOf } from '../../../core/shell/keys.ts';
+	import type { CommandView } from '../../../core/view/cluster.ts';
+	import { markOfMachine } from '../../../core/view/machine-mark.ts';
+	import { firstClick } from '../../ui/dom/first-click.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { formatClock } from '../../ui/widgets/clock.ts';
+	import { LESSON_EXTRAS } from './parts.ts';
+	import { clickKey } from '../catalog/step-run.ts';
+
+	interface Props {
+		session: Session;
+		/** Names this command among all of the lesson. */
+		id: string;
+		node: string;
+		text: string;
+		/** Lines for the program that the command starts. */
+		typedLines?: readonly string[] | undefined;
+		run: CommandView | undefined;
+	}
+
+	let { session, id, node, text, typedLines = [], run }: Props = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.command);
+	let mark = $derived.by(() => {
+		void session.facts.version;
+		return markOfMachine(session.facts.cluster, node, session.shapeOf(node));
+	});
+	/** What differs from world to world (a token) is filled in as soon as it is there; shown in short, typed in full. */
+	let shown = $derived.by(() => {
+		void session.facts.version;
+		return showCommand(text, node, session.facts.cluster, t.blank);
+	});
+	/** Something else has to happen before the command is complete. */
+	let blank = $derived.by(() => {
+		void session.facts.version;
+		return emptyBlank(text, node, session.facts.cluster);
+	});
+	/** A browser would break a line behind the hyphens of an option or a name. */
+	let pieces = $derived(shown.split(/(\s+)/));
+	let typed = $derived(session.notes.typed?.key === id);
+	/** While only Docker is stopped, commands still run: one of them may start it again. */
+	let down = $derived(mark.condition === 'off');
+	/** A program that reads what is typed on the machine, so the command can't run there. */
+	let reader = $derived.by(() => {
+		void session.facts.version;
+		return session.terminals.reader(node);
+	});
+	/** The line that has the machine's terminal. */
+	let running = $derived.by(() => {
+		void session.facts.version;
+		return session.terminals.running(node)?.line;
+	});
+	let isOwnRun = $derived(run !== undefined && run.code === undefined);
+	let isQueued = $derived(session.notes.queued[node] === id);
+	/** It was clicked while the terminal was busy. */
+	let isEarly = $state(false);
+	/** After a restart, the machines need a moment. */
+	let isFree = $derived(running === undefined && session.phase === 'live');
+	let ready = $derived(settings.touch ? t.tap : t.click);
+	let phase = $derived.by(() => {
+		if (reader !== undefined) return run && run.code === undefined ? 'running' : 'held';
+		if (typed) return 'typed';
+		if (run) return run.code === undefined ? 'running' : 'ran';
+		return down ? 'down' : blank ? 'blank' : 'ready';
+	});
+	/** Told by the browser when it has laid out the page, and not asked for before. */
+	let ruler = $state.raw<DOMRectReadOnly | undefined>();
+	/**
+	 * Chip, command and hint stand in one row where all three fit, the longest hint in two lines (`.again`); a cell of the
+	 * command's letters is 7.8 wide.
+	 */
+	let tall = $derived.by(() => {
+		if (shown.length > 30 || shown.includes('\n') || phase === 'held') return true;
+		const needed = 46 + node.length * 7.2 + 24 + shown.length * 7.8 + settings.t.command.hintWidth;
+		return ruler !== undefined && needed * settings.scale > ruler.width;
+	});
+	/** The hint in words, for the name of the button: it must hold all that can be read on it. */
+	let said = $derived(
+		phase === 'typed'
+			? t.again.replace('↵', 'Enter')
+			: phase === 'running'
+				? t.running
+				: phase === 'held'
+					? t.held(reader ?? '')
+					: phase === 'down'
+						? t.down(node)
+						: phase === 'blank' && blank
+							? t.blankNeeds(blank.name, blank.argument, node)
+							: phase === 'ready'
+								? ready
+								: run?.code
+									? t.exit(run.code)
+									: formatClock(run?.endedAt ?? 0, false)
+	);
+
+	/** A program that the command started reads there; each line goes to it at once. */
+	let reading = $derived.by(() => {
+		void session.facts.version;
+		// Not just any program: one that the learner has run in the meantime would take the lines for its own.
+		const program = text.split(' ').slice(0, 2).join(' ');
+		return session.terminals.running(node)?.line.includes(program) === true;
+	});
+
+	function answer(line: string, event: MouseEvent): void {
+		session.terminals.show(node);
+		session.input(node, keysOf(line));
+		// The button is disabled as soon as the program ends, and letters typed after it were meant for the shell.
+		if (event.detail > 0 && !settings.touch) session.terminals.screens.focus(node);
+	}
+
+	function send(): void {
+		if (typed) {
+			session.notes.typed = undefined;
+			session.input(node, '\r');
+			return;
+		}
+		// Whatever stands in the line gives way, and so does a command that's missing its closing quote.
+		session.input(node, session.terminals.screens.line(node).startsWith('>') ? '\x03' : '\x05\x15');
+		session.terminals.screens.type(node, fillCommand(text, node, session.facts.cluster));
+		const after = session.facts.cluster.commands.length;
+		session.notes.typed = { key: id, machine: node, after };
+		session.notes.clicks[clickKey(node, after)] = id;
+	}
+
+	// A command that was clicked too early is typed as soon as the terminal is free.
+	$effect(() => {
+		if (!isFree) return;
+		isEarly = false;
+		if (!isQueued) return;
+		delete session.notes.queued[node];
+		if (!untrack(() => session.facts.lookedAt)) untrack(send);
+	});
+
+	// Once something has run on the machine, nothing typed waits there any more.
+	$effect(() => {
+		if (!typed) return;
+		void session.facts.version;
+		const later = session.facts.cluster.commands.slice(session.notes.typed?.after);
+		if (later.some(({ machine }) => machine === node)) session.notes.typed = undefined;
+	});
+
+	function press(event: MouseEvent): void {
+		const byKeyboard = event.detail === 0;
+		session.terminals.show(node);
+		if (blank && !typed) return;
+		isEarly = !isFree;
+		if (isFree) send();
+		else if (!isOwnRun) session.notes.queued[node] ??= id;
+		if (!byKeyboard && !settings.touch) session.terminals.screens.focus(node);
+	}
+</script>
+
+<div class="command {phase}" class:tall>
+	<div bind:contentRect={ruler}></div>
+	<button
+		class="body"
+		aria-label={`${t.label(node, shown)}. ${said}`}
+		aria-disabled={down || blank !== undefined}
+		onclick={press}
+	>
+		<span class="node"><MachineGlyph {mark} size={15} />{node}</span>
+		<code
+			>{#each pieces as piece, i (i)}{#if piece.includes('-')}<span>{piece}</span>{:else}{piece}{/if}{/each}</code
+		>
+		<span class="hint">
+			{#if phase === 'typed'}
+				<!-- With a thumb there is a button for it below. -->
+				{#if !settings.touch}
+					<span class="again"
+						>{#each t.again.split(/(↵)/) as part, i (i)}{#if part === '↵'}<span class="key">↵</span
+								>{:else}{part}{/if}{/each}</span
+					>
+				{/if}
+			{:else if phase === 'ran' && run}
+				{#if run.code}<span class="exit">{t.exit(run.code)}</span>{:else}<span class="check"
+						><Icon name="check" size={13} />{formatClock(run.endedAt, false)}</span
+					>{/if}
+			{:else}
+				<span class="words">{said}</span>
+				{#if phase === 'ready'}<span class="key enter">↵</span>{/if}
+			{/if}
+		</span>
+	</button>
+	<div role="status">
+		{#if isEarly && running !== undefined}
+			{@const extras = LESSON_EXTRAS.now}
+			{#if extras}<extras.Busy {session} machine={node} line={running} isSame={isOwnRun} {isQueued} />{/if}
+		{/if}
+	</div>
+	{#if typedLines.length > 0}
+		<ol class="lines" aria-label={t.inside}>
+			{#each typedLines as line, i (i)}
+				<li>
+					<button
+						class="line"
+						disabled={!reading}
+						aria-label={`${node}: ${line}. ${t.typeInside}`}
+						onclick={firstClick((event) => answer(line, event))}
+					>
+						<code>{line}</code>{#if !reading && run?.code !== undefined}<Icon name="check" size={13} />{:else}<span
+								class="words">{reading ? t.typeInside : t.afterCommand}</span
+							>{/if}
+					</button>
+				</li>
+			{/each}
+		</ol>
+	{/if}
+	{#if typed && settings.touch}
+		<div class="below">
+			<span>{t.typedInto(node)}</span>
+			<button class="button primary" onclick={press}>{t.run} <Icon name="chevron-right" /></button>
+		</div>
+	{/if}
+</div>
+
+<style>
+	.body {
+		display: grid;
+		grid-template-columns: auto 1fr auto;
+		align-items: stretch;
+		width: 100%;
+		min-height: 2.375rem;
+		border: 1px solid var(--line);
+		border-radius: 6px;
+		background: color-mix(in srgb, var(--sunk) 60%, var(--panel));
+		overflow: hidden;
+		transition:
+			border-color var(--t-hover),
+			background-color var(--t-hover);
+	}
+
+	.body:hover {
+		border-color: var(--outline);
+	}
+
+	.node {
+		display: flex;
+		align-items: center;
+		gap: 0.5rem;
+		padding: 0 0.75rem 0 0.625rem;
+		border-right: 1px solid var(--line);
+		background: var(--sunk);
+		color: var(--ink-2);
+		font: 400 0.75rem/1 var(--mono);
+	}
+
+	code {
+		align-self: center;
+		padding: 0.4375rem 0.75rem;
+		font: 600 0.8125rem/1.5 var(--mono);
+		font-weight: 500;
+		overflow-wrap: anywhere;
+		white-space: pre-wrap;
+		user-select: text;
+	}
+
+	code span {
+		display: inline-block;
+		max-width: 100%;
+	}
+
+	.hint {
+		display: flex;
+		align-items: center;
+		gap: 0.375rem;
+		padding: 0 0.75rem 0 0.25rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		white-space: nowrap;
+	}
+
+	/* In one row with the command it takes two lines, so that the command stays where it is. */
+	.again {
+		width: 5.75rem;
+		font-size: 0.71875rem;
+		line-height: 1rem;
+		white-space: normal;
+		text-align: right;
+		text-wrap: balance;
+	}
+
+	.again .key {
+		min-width: 1.125rem;
+		height: 0.9375rem;
+	}
+
+	.again:lang(zh) {
+		width: 4.5rem;
+		word-break: keep-all;
+	}
+
+	.tall .again {
+		width: auto;
+		white-space: nowrap;
+	}
+
+	.enter {
+		display: none;
+	}
+
+	.body:focus-visible .words {
+		display: none;
+	}
+
+	.body:focus-visible .enter {
+		display: inline-grid;
+	}
+
+	.tall .body {
+		grid-template-columns: 1fr auto;
+	}
+
+	.tall .node {
+		grid-row: 1;
+		min-height: 1.8125rem;
+		border-right: 0;
+		border-bottom: 1px solid var(--line);
+	}
+
+	.tall .hint {
+		grid-row: 1;
+		grid-column: 2;
+		border-bottom: 1px solid var(--line);
+		background: var(--sunk);
+	}
+
+	.tall code {
+		grid-column: 1 / -1;
+	}
+
+	.lines {
+		display: grid;
+		gap: 0.25rem;
+		margin: 0.25rem 0 0 1.5rem;
+		padding: 0;
+		list-style: none;
+	}
+
+	.line {
+		display: flex;
+		align-items: center;
+		justify-content: space-between;
+		width: 100%;
+		border: 1px solid var(--line);
+		border-radius: 6px;
+		background: color-mix(in srgb, var(--sunk) 60%, var(--panel));
+		color: var(--ink-2);
+	}
+
+	.line code {
+		color: var(--ink);
+	}
+
+	.line:disabled code {
+		color: var(--ink-2);
+	}
+
+	.line .words {
+		padding-right: 0.75rem;
+		font-size: 0.75rem;
+		white-space: nowrap;
+	}
+
+	.typed .body,
+	.running .body {
+		border-color: var(--outline);
+		box-shadow: inset 4px 0 0 var(--honey);
+		padding-left: 4px;
+	}
+
+	.typed .hint,
+	.running .hint {
+		color: var(--ink);
+	}
+
+	.check {
+		display: flex;
+		align-items: center;
+		gap: 0.3125rem;
+		color: var(--ok-ink);
+	}
+
+	.exit {
+		color: var(--bad-ink);
+	}
+
+	.down .body,
+	.held .body,
+	.blank .body {
+		border-style: dashed;
+		background: none;
+	}
+
+	.down code,
+	.held code,
+	.down .hint {
+		color: var(--ink-3);
+	}
+
+	.below .button {
+		flex: none;
+		white-space: nowrap;
+	}
+
+	.below {
+		display: flex;
+		gap: 0.5rem;
+		align-items: center;
+		justify-content: space-between;
+		padding-top: 0.375rem;
+		color: var(--ink-2);
+	}
+
+	@media (max-width: 639.98px), (pointer: coarse) {
+		.body {
+			min-height: 3rem;
+		}
+	}
+</style>

@@ -1,0 +1,192 @@
+<!-- @component An experiment of a lesson: what may be set, a button that starts and stops it, its plot, and the same as a table. -->
+<script lang="ts">
+	import { onDestroy, untrack } from 'svelte';
+	import { EXPERIMENTS, runsOfExperiment } from '../../../core/lesson/experiment/experiment.ts';
+	import { summarise, type Spread } from '../../../core/lesson/experiment/summary.ts';
+	import { firstClick } from '../../ui/dom/first-click.ts';
+	import Segmented from '../../ui/widgets/Segmented.svelte';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import type { BlockProps } from './blocks.ts';
+	import ExperimentPlot from './ExperimentPlot.svelte';
+	import { Measuring } from './measuring.svelte.ts';
+
+	let { session, step, block }: BlockProps<'experiment'> = $props();
+	let { measure, caption } = $derived(block);
+
+	const { settings, walk } = useApp();
+	// A block of a step stays what it is.
+	// svelte-ignore state_referenced_locally
+	const key = `${walk.lesson?.steps[walk.step]?.id ?? ''}/${measure}`;
+	const notes = walk.session?.notes;
+	const before = notes?.experiments[key];
+	// svelte-ignore state_referenced_locally
+	let parameter = $state(before?.parameter ?? EXPERIMENTS[measure].parameter.initial);
+	// svelte-ignore state_referenced_locally
+	const measuring = new Measuring(measure, before?.readings, runsOfExperiment(measure, parameter).length);
+	// The plot is there again after a reload, and when the learner comes back to the step.
+	$effect(() => {
+		const { readings } = measuring;
+		if (notes && readings.length > 0) untrack(() => notes.keepExperiment(key, { parameter, readings }));
+	});
+
+	let t = $derived(settings.t.experiment);
+	let kind = $derived(t.kinds[measure]);
+	let summary = $derived(summarise(measure, parameter, measuring.readings));
+	let all = $derived(runsOfExperiment(measure, parameter).length);
+	let done = $derived(measuring.readings.length);
+	let running = $derived(measuring.state === 'running');
+	let words = $derived({ ...kind, place: (x: number) => kind.place(x, parameter) });
+	let told = $derived.by(() => {
+		if (measuring.state === 'running') return t.progress(done, all);
+		if (measuring.state === 'stopped') return t.stopped(done, all);
+		if (measuring.state === 'done') return t.done(all);
+		return measuring.state === 'failed' ? t.failed : t.idle;
+	});
+	/** Every world is not worth a word; that it has ended is. */
+	let spoken = $derived(measuring.state === 'running' ? '' : told);
+
+	const number = (value: number): string => String(Math.round(value * 10) / 10);
+	const cell = ({ median, least, most }: Spread): string =>
+		least === most ? number(median) : `${number(median)} (${t.range(number(least), number(most))})`;
+
+	async function start(): Promise<void> {
+		await measuring.start(parameter);
+		// All its worlds have been measured, and the plot shows what matters.
+		if (measuring.state === 'done' && parameter !== EXPERIMENTS[measure].blank) session.notes.measured[step.id] = true;
+	}
+
+	function startOrStop(): void {
+		if (running) measuring.stop();
+		else void start();
+	}
+
+	function choose(value: number): void {
+		parameter = value;
+		measuring.clear();
+	}
+
+	onDestroy(() => measuring.clear());
+</script>
+
+<figure aria-label="{t.title}: {caption}">
+	<figcaption>
+		<span class="head">{t.title}</span>
+		{caption}
+	</figcaption>
+	<div class="set">
+		<span aria-hidden="true">{kind.parameter}</span>
+		<Segmented
+			label={kind.parameter}
+			options={EXPERIMENTS[measure].parameter.values.map((value) => ({ value, text: kind.value(value) }))}
+			value={parameter}
+			onchange={choose}
+		/>
+	</div>
+	<div class="run" data-state={measuring.state}>
+		<!-- One button, which keeps the focus: who has begun by the key stops by it. -->
+		<button class="button" class:primary={!running} onclick={firstClick(startOrStop)}
+			>{running ? t.stop : measuring.state === 'idle' ? t.start : t.again}</button
+		>
+		<span class="told" class:bad={measuring.state === 'failed'}>{told}</span>
+	</div>
+	<ExperimentPlot {summary} {words} label="{caption} {told}" />
+	<p class="legend">{t.legend}</p>
+	<details>
+		<summary>{t.asTable}</summary>
+		<table>
+			<thead>
+				<tr>
+					<th scope="col">{kind.x}</th>
+					{#each kind.series as name (name)}<th scope="col">{name}</th>{/each}
+					<th scope="col">{t.worlds}</th>
+				</tr>
+			</thead>
+			<tbody>
+				{#each summary.places as { x, spreads, worlds } (x)}
+					<tr>
+						<th scope="row">{words.place(x)}</th>
+						{#each kind.series as name, i (name)}<td>{spreads[i] ? cell(spreads[i]) : '–'}</td>{/each}
+						<td>{worlds}</td>
+					</tr>
+				{/each}
+			</tbody>
+		</table>
+	</details>
+	<p class="visually-hidden" aria-live="polite">{spoken}</p>
+</figure>
+
+<style>
+	figure {
+		padding: 0.75rem;
+		border: 1px solid var(--line);
+		border-radius: 6px;
+		background: var(--paper);
+	}
+
+	.head {
+		display: block;
+		margin-bottom: 0.25rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		font-weight: 600;
+	}
+
+	figcaption {
+		font-size: 0.8125rem;
+	}
+
+	.set,
+	.run {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.5rem 0.75rem;
+		margin-top: 0.625rem;
+		font-size: 0.8125rem;
+	}
+
+	.run {
+		margin-bottom: 0.75rem;
+	}
+
+	.told,
+	.legend {
+		color: var(--ink-2);
+		font-size: 0.75rem;
+	}
+
+	.told {
+		font-variant-numeric: tabular-nums;
+	}
+
+	.told.bad {
+		color: var(--bad-ink);
+	}
+
+	details {
+		margin-top: 0.5rem;
+		font-size: 0.8125rem;
+	}
+
+	summary {
+		min-height: 1.5rem;
+		cursor: pointer;
+	}
+
+	table {
+		width: 100%;
+		border-collapse: collapse;
+		font-variant-numeric: tabular-nums;
+	}
+
+	th,
+	td {
+		padding: 0.25rem 0.5rem 0.25rem 0;
+		border-bottom: 1px solid var(--line);
+		text-align: left;
+	}
+
+	th {
+		font-weight: 500;
+	}
+</style>

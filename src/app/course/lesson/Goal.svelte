@@ -1,0 +1,104 @@
+<!-- @component One goal of a step: an empty cell, a part of it, or a green one with the time; why not yet, once something was tried. -->
+<script lang="ts">
+	import type { CheckState } from '../../../core/lesson/runner.ts';
+	import Cell from '../../ui/icons/Cell.svelte';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { formatClock } from '../../ui/widgets/clock.ts';
+
+	interface Props {
+		/** HTML of one line. */
+		goal: string;
+		check: CheckState | undefined;
+		isReached: boolean;
+		/** HTML: why not yet. */
+		say: string;
+		hidden: boolean;
+	}
+
+	let { goal, check, isReached, say, hidden }: Props = $props();
+	const app = useApp();
+	const { settings } = app;
+	let t = $derived(settings.t.goals);
+	let progress = $derived(check?.hasMoved && !check.passed ? check.progress : undefined);
+	/** The count may be complete while something else is missing. The goal mustn't look reached then. */
+	let count = $derived(progress && progress.reached < progress.wanted ? progress : undefined);
+	let share = $derived(progress?.wanted ? Math.min(progress.reached, progress.wanted - 1) / progress.wanted : 0);
+</script>
+
+<li {hidden}>
+	<span class="cell"><Cell state={isReached ? 'reached' : 'goal'} {share} size={20} /></span>
+	<span class="visually-hidden">{isReached ? t.state.done : share > 0 ? t.state.underWay : t.state.todo}</span>
+	<span class="goal">{@html goal}</span>
+	{#if check && isReached}
+		<button class="at jump" title={t.jump} onclick={() => void app.session?.time.look(check.at ?? 0)}
+			>{formatClock(check.at ?? 0)}</button
+		>
+	{:else if count}
+		<span class="count">{t.progress(count.reached, count.wanted)}</span>
+	{/if}
+	{#if say !== ''}
+		<p class="say"><span>{t.notYet}</span>{@html say}</p>
+	{/if}
+</li>
+
+<style>
+	li:not([hidden]) {
+		display: grid;
+		grid-template-columns: 20px minmax(0, 1fr) auto;
+		gap: 0.125rem 0.625rem;
+		align-items: start;
+		font-size: 0.875rem;
+		line-height: 1.45;
+	}
+
+	.cell {
+		display: block;
+	}
+
+	.goal :global(code) {
+		padding: 0.0625rem 0.3125rem;
+		border-radius: 3px;
+		background: var(--sunk);
+		font-size: 0.8125rem;
+		font-weight: 600;
+	}
+
+	.at,
+	.count {
+		color: var(--ink-3);
+		font: 400 0.75rem/1.6875 var(--mono);
+	}
+
+	.at {
+		padding: 0;
+		border: 0;
+		background: none;
+		color: var(--ink-2);
+	}
+
+	.count {
+		font-weight: 600;
+	}
+
+	.say {
+		grid-column: 2 / -1;
+		margin-top: 0.125rem;
+		padding-left: 0.625rem;
+		border-left: 2px solid var(--line-2);
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+		line-height: 1.45;
+	}
+
+	.say > span {
+		margin-right: 0.25em;
+	}
+
+	:global(:lang(zh)) .say > span {
+		margin-right: 0;
+	}
+
+	.say :global(code) {
+		font-size: 0.78125rem;
+	}
+</style>

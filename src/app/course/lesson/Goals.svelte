@@ -1,0 +1,154 @@
+<!-- @component What the step wants from the learner, pinned above its buttons: the goals, and whatever else is left to do. -->
+<script lang="ts">
+	import { checksOf } from '../../../core/lesson/lesson-types.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import Coded from '../../ui/widgets/Coded.svelte';
+	import Goal from './Goal.svelte';
+	import { reasonFor } from './reason.ts';
+	import { todoText } from './todo-text.ts';
+
+	interface Props {
+		session: Session;
+		/** There's little room, so only one goal is shown until the learner asks for all. */
+		compact?: boolean;
+	}
+
+	let { session, compact = false }: Props = $props();
+	const { settings, walk } = useApp();
+	const { guide } = walk;
+	let t = $derived(settings.t.goals);
+	let checks = $derived(checksOf(guide.step));
+	/** At the moment in view. */
+	let states = $derived(session.facts.lessonState?.steps[walk.step]?.checks);
+	let isLast = $derived(walk.step === (walk.lesson?.steps.length ?? 0) - 1);
+
+	const isReached = (index: number): boolean => (states?.[index]?.passed ?? false) && !guide.undone.includes(index);
+	let firstOpen = $derived(guide.goals.find((index) => !isReached(index)));
+	/** In the past, a goal may be open that has been reached since. */
+	let isFinished = $derived(guide.isOver && firstOpen === undefined && (checks.length > 0 || isLast));
+	let reached = $derived(guide.goals.filter(isReached).length);
+
+	/** The step whose goals the learner has unfolded. */
+	let unfolded = $state<string>();
+	let isFolded = $derived(compact && unfolded !== guide.step.id);
+	/** Folded, a line that says what to do takes the place of the goals. */
+	let hasLine = $derived(isFinished || guide.todo !== undefined);
+	let canFold = $derived(compact && guide.goals.length > (hasLine && firstOpen === undefined ? 0 : 1));
+	let only = $derived(firstOpen ?? (hasLine ? undefined : guide.goals.at(-1)));
+
+	/** Milliseconds after which a command that's still running counts as a try. Most have ended by then. */
+	const RUNNING_MS = 1500;
+	let isSlow = $state(false);
+	$effect(() => {
+		isSlow = false;
+		if (!guide.isTried || guide.since === Infinity) return;
+		const timer = setTimeout(() => (isSlow = true), RUNNING_MS);
+		return () => clearTimeout(timer);
+	});
+	let tried = $derived((guide.state?.tried ?? false) || isSlow);
+</script>
+
+{#if guide.goals.length > 0 || hasLine}
+	<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+	<div class="goals" id="goals" class:compact role="group" aria-label={t.title} tabindex={isFolded ? undefined : 0}>
+		<div class="all" class:folds={canFold}>
+			{#if guide.goals.length > 0}
+				<ul hidden={isFolded && only === undefined}>
+					{#each guide.goals as index (`${guide.step.id}/${index}`)}
+						<Goal
+							goal={checks[index]!.goal}
+							check={states?.[index]}
+							isReached={isReached(index)}
+							say={tried && index === firstOpen ? reasonFor(session, walk.lesson!, walk.step, index) : ''}
+							hidden={isFolded && index !== only}
+						/>
+					{/each}
+				</ul>
+			{/if}
+			{#if isFinished}
+				<p class="reached"><Icon name="check" size={18} />{isLast ? t.lessonDone : t.stepDone}</p>
+			{:else if guide.todo}
+				<p class="todo">
+					<Icon name={guide.todo.kind === 'question' ? 'flag' : 'chevron-right'} size={18} />
+					<span><Coded text={todoText(guide.todo, t)} /></span>
+				</p>
+			{/if}
+		</div>
+		{#if canFold}
+			<button class="fold" aria-expanded={!isFolded} onclick={() => (unfolded = isFolded ? guide.step.id : undefined)}>
+				<span class="visually-hidden">{t.title}</span>
+				{reached}/{guide.goals.length}<Icon name="chevron-down" size={14} />
+			</button>
+		{/if}
+	</div>
+{/if}
+
+<style>
+	.goals {
+		position: relative;
+		flex: none;
+		max-height: 45%;
+		padding: 0.75rem 1.625rem;
+		border-top: 1px solid var(--line);
+		background: var(--paper);
+		outline-offset: -2px;
+		overflow-y: auto;
+	}
+
+	.compact {
+		padding: 0.5rem 1.125rem;
+	}
+
+	.all,
+	ul:not([hidden]) {
+		display: grid;
+		gap: 0.5rem;
+		grid-template-columns: minmax(0, 1fr);
+	}
+
+	p {
+		display: grid;
+		grid-template-columns: 20px minmax(0, 1fr);
+		gap: 0.625rem;
+		font-size: 0.875rem;
+		line-height: 1.45;
+	}
+
+	p > :global(svg) {
+		margin: 1px;
+	}
+
+	.reached {
+		color: var(--ok-ink);
+		font-weight: 600;
+	}
+
+	/* The reason goes on below the button. */
+	.folds :global(li:not([hidden])) {
+		grid-template-columns: 20px minmax(0, 1fr) auto 1.75rem;
+	}
+
+	.folds > p {
+		padding-right: 2.5rem;
+	}
+
+	.fold {
+		position: absolute;
+		top: 0;
+		right: 0.375rem;
+		display: flex;
+		align-items: center;
+		gap: 0.125rem;
+		min-height: 2.25rem;
+		padding: 0 0.5rem;
+		color: var(--ink-2);
+		font: 400 0.75rem/1 var(--mono);
+		outline-offset: -2px;
+	}
+
+	.fold[aria-expanded='false'] > :global(svg) {
+		rotate: 180deg;
+	}
+</style>

@@ -1,0 +1,245 @@
+<!-- @component One step of the lesson: progress cells, text, commands, questions and hints; below them its goals and buttons. -->
+<script lang="ts">
+	import { tick, untrack } from 'svelte';
+	import { checksOf, solutionOf } from '../../../core/lesson/lesson-types.ts';
+	import Cell from '../../ui/icons/Cell.svelte';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { thingsOfMark } from '../../simulation/session/pointing.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { partsFor } from './blocks.ts';
+	import type { Frame } from './frame.ts';
+	import Goals from './Goals.svelte';
+	import LessonFoot from './LessonFoot.svelte';
+	import { INCIDENT, LESSON_EXTRAS } from './parts.ts';
+	import { pointFromText } from './point-from-text.ts';
+	import Prose from './Prose.svelte';
+	import { bringIntoView, cutQuestion } from './scrolling.ts';
+	import Spoken from './Spoken.svelte';
+	import StepBlocks from './StepBlocks.svelte';
+	import StepProgress from './StepProgress.svelte';
+	import StepScroller from './StepScroller.svelte';
+	import Terms from './Terms.svelte';
+	import { Voice } from './voice.svelte.ts';
+
+	let { session, frame }: { session: Session; frame?: Frame } = $props();
+	const { settings, workspace, walk, saving, lessons, course, views } = useApp();
+	const { guide } = walk;
+	const voice = new Voice();
+	let t = $derived(settings.t.step);
+	let lesson = $derived(walk.lesson!);
+	let step = $derived(guide.step);
+	let incident = $derived(lesson.incident && INCIDENT.now);
+	let classwork = $derived(!frame && walk.isSimulated && course.seedOf(lesson.id) !== undefined && views.classwork.now);
+	let isAtEnd = $derived(
+		incident ? session.phase === 'live' && !session.isVeiled : step === lesson.steps.at(-1) && guide.isDone
+	);
+	let pane: HTMLElement;
+	let heading: HTMLElement;
+	let terms: Terms;
+
+	/** Below this height in pixels, several goals would leave too little for the text. */
+	const ROOMY = 560;
+	let size = $state.raw<DOMRectReadOnly | undefined>();
+	let isLow = $derived(size !== undefined && size.height < ROOMY * settings.scale);
+	let isCompact = $derived(settings.layout === 'phone' || isLow);
+
+	async function turn(index: number, isForward = false): Promise<void> {
+		lessons.resumeAt = undefined;
+		await walk.walkTo(index);
+		await tick();
+		if (isForward) heading.focus({ preventScroll: true });
+	}
+
+	// What appears later in the step mustn't have to be loaded then.
+	$effect(() => {
+		for (const part of partsFor([step])) void part.now;
+	});
+
+	let hints = $derived(step.blocks.flatMap((block) => (block.type === 'hint' ? [block.html] : [])));
+	let hintsShown = $derived(guide.isAsked ? 0 : (session.notes.hints[step.id] ?? 0));
+	let linesShown = $derived(settings.isPresenting ? 0 : (session.notes.lines[step.id] ?? 0));
+	let hasSolution = $derived(!settings.isPresenting && solutionOf(step).length > 0);
+
+	/** Opens one more hint or line of the solution, if there is one, and shows the last. */
+	async function climb(what: 'hints' | 'lines', most: number): Promise<void> {
+		const { id } = step;
+		if (what === 'lines' && linesShown === 0 && !(await lessons.maySee(lesson.id, id))) return;
+		await LESSON_EXTRAS.request().catch(() => {});
+		session.notes[what][id] = Math.min(most, (session.notes[what][id] ?? 0) + 1);
+		await tick();
+		const last = [...pane.querySelectorAll(what === 'hints' ? '.ladder > .hint' : '.solution > .line')].at(-1);
+		if (!last) return;
+		bringIntoView(last);
+		bringIntoView(last.parentElement!.lastElementChild!);
+		voice.read(last);
+	}
+	// This never opens the solution: it's asked for where it's said what that costs.
+	const nextHint = (): void => void (guide.isAsked || hints.length === 0 || climb('hints', hints.length));
+	const nextLine = (): void => void climb('lines', solutionOf(step).filter(({ type }) => type !== 'wait').length);
+
+	$effect(() => {
+		workspace.onHint = nextHint;
+		return () => (workspace.onHint = undefined);
+	});
+
+	// What was reached, answered or shown is kept; opening a lesson alone keeps nothing.
+	let reached = $derived(
+		guide.isDone && checksOf(step).length > 0 && session.phase === 'live' && !session.playback.status.replaying
+	);
+	$effect(() => {
+		if (reached || Object.keys(session.notes.answers).length > 0 || linesShown > 0)
+			untrack(() => saving.keepProgress());
+	});
+
+	// After a command, the question below it comes into view with all of its answers.
+	let ended = $derived([...guide.runs.values()].filter(({ code }) => code !== undefined).length);
+	$effect(() => {
+		void size?.height;
+		const question = ended > 0 && voice.isListening ? cutQuestion(pane.querySelector('.scroll')!) : undefined;
+		if (question && !untrack(() => guide.nextAct && !guide.isAsked)) bringIntoView(question);
+	});
+
+	/** Words and "Show me" stand in HTML that was made from the lesson's text. */
+	function pressed(event: MouseEvent): void {
+		const button = (event.target as Element).closest<HTMLElement>('[data-term], [data-points-at]');
+		const mark = button?.dataset['pointsAt'];
+		if (mark) showMark(mark);
+		else if (button) terms.toggle(button);
+	}
+
+	/** Brings the diagram into view and rings the marks for a while. */
+	function showMark(mark: string): void {
+		const { diagram, things } = thingsOfMark(mark, session.facts.cluster);
+		workspace.showDiagram(diagram);
+		session.selection.pointFor(things);
+		nothingThere = things.length === 0;
+		if (nothingThere) voice.say(settings.t.hint.nothingThere);
+	}
+
+	let nothingThere = $state(false);
+	$effect(() => {
+		void [walk.step, session.facts.version];
+		nothingThere = false;
+	});
+
+	function unfold(): void {
+		guide.isUnfolded = true;
+		pane.focus({ preventScroll: true });
+	}
+</script>
+
+<section
+	class="lesson"
+	id="lesson"
+	aria-label={settings.t.pane.lesson}
+	tabindex="-1"
+	bind:this={pane}
+	bind:contentRect={size}
+	{@attach pointFromText(session)}
+>
+	<Spoken {session} {voice} />
+	<StepScroller {session} here={`${lesson.id}/${step.id}`} onclick={pressed}>
+		{#if incident}<incident.Head />
+		{:else if !frame}<StepProgress {session} {lesson} onturn={(index) => void turn(index)} />{/if}
+		{#if lesson.language !== settings.language}<p class="note">
+				<Icon name="question" size={18} />{t.notTranslated}
+			</p>{/if}
+		{#if walk.otherEra}<p class="note">
+				<Icon name="question" size={18} />{t.otherEra(walk.otherEra, lesson.era)}
+			</p>{/if}
+		{#if step.challenge && !incident}<p class="challenge"><Cell state="challenge" size={16} />{t.challenge}</p>{/if}
+		<h1 bind:this={heading} tabindex="-1">{step.title}</h1>
+		{#if session.notes.skipped[step.id] && !frame?.isWatched}<p class="note">
+				<Icon name="chevron-right" size={18} />{t.skipped}
+			</p>{/if}
+		<article lang={lesson.language}>
+			{#if walk.step === 0 && lesson.intro}<Prose html={lesson.intro} />{/if}
+			<StepBlocks {session} {voice} open={frame?.isWatched ? step.blocks : guide.open} />
+		</article>
+		{#if guide.canUnfold && !frame?.isWatched}<button class="unfold jump" onclick={unfold}>{t.unfold}</button>{/if}
+		{#if incident}<incident.Debrief {session} />{/if}
+		{#if (hintsShown > 0 || linesShown > 0) && (!incident || session.isVeiled)}
+			{@const extras = LESSON_EXTRAS.now}
+			{#if extras}
+				<extras.Hints
+					{session}
+					step={step.id}
+					{hints}
+					solution={hasSolution ? step.solutions[0] : undefined}
+					isSecret={(step.ownSolution || step.challenge) && !guide.isOver}
+					since={guide.since}
+					shown={hintsShown}
+					lines={linesShown}
+					onmore={nextHint}
+					online={nextLine}
+				/>
+			{/if}
+		{/if}
+		{#if nothingThere}<p class="nothing" {@attach bringIntoView}>{settings.t.hint.nothingThere}</p>{/if}
+		{#if classwork && isAtEnd && isLow}<classwork.HandIn isBrief />{/if}
+	</StepScroller>
+	{#if incident}<incident.Tests {session} />{:else}<Goals {session} compact={isCompact} />{/if}
+	{#if classwork && isAtEnd && !isLow}<classwork.HandIn isBrief />{/if}
+	<LessonFoot
+		{session}
+		{frame}
+		onturn={(index, isForward) => void turn(index, isForward)}
+		onhint={nextHint}
+		onsolution={hasSolution ? nextLine : undefined}
+	/>
+</section>
+<Terms bind:this={terms} terms={lesson.terms} />
+
+<style>
+	.lesson {
+		display: flex;
+		flex-direction: column;
+		min-width: 0;
+		min-height: 0;
+		background: var(--panel);
+	}
+
+	.nothing,
+	.unfold {
+		margin-top: 0.75rem;
+		color: var(--ink-2);
+	}
+
+	.unfold {
+		min-height: var(--hit);
+	}
+
+	.challenge {
+		display: flex;
+		align-items: center;
+		gap: 0.5rem;
+		margin-bottom: 0.25rem;
+		color: var(--ink-2);
+		font-weight: 600;
+	}
+
+	h1 {
+		margin-bottom: 0.75rem;
+		font-size: 1.3125rem;
+		font-weight: 650;
+		line-height: 1.25;
+		letter-spacing: -0.015em;
+	}
+
+	.note {
+		margin-bottom: 0.75rem;
+	}
+
+	article {
+		display: grid;
+		gap: 0.75rem;
+		grid-template-columns: minmax(0, 1fr);
+	}
+
+	@media (max-width: 639.98px) {
+		h1 {
+			font-size: 1.375rem;
+		}
+	}
+</style>

@@ -1,0 +1,181 @@
+<!-- @component At the foot of the lesson: back, a hint, help, and on to the next step; after the last one to the next lesson. -->
+<script lang="ts">
+	import { classOf, courseOf } from '../../work/progress/learner.ts';
+	import { firstClick } from '../../ui/dom/first-click.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { lessons } from '../catalog/site-index.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import Popover from '../../ui/widgets/Popover.svelte';
+	import type { Frame } from './frame.ts';
+	import { INCIDENT, LESSON_EXTRAS } from './parts.ts';
+
+	interface Props {
+		session: Session;
+		frame: Frame | undefined;
+		onturn: (index: number, isForward: boolean) => void;
+		onhint: () => void;
+		/** undefined if the step has none to show. */
+		onsolution: (() => void) | undefined;
+	}
+
+	let { session, frame, onturn, onhint, onsolution }: Props = $props();
+	const app = useApp();
+	const { settings, walk } = app;
+	const { guide } = walk;
+	let t = $derived(settings.t.step);
+	let first = $derived(frame?.first ?? 0);
+	let next = $derived(walk.step === frame?.last ? undefined : walk.lesson?.steps[walk.step + 1]);
+	let nextLesson = $derived.by(() => {
+		const titles = lessons.map((lesson) => ({ ...lesson, title: lesson.title[settings.language], chapter: null }));
+		const course = courseOf(titles, classOf(app.course.learner));
+		const at = course.findIndex(({ id }) => id === walk.lesson?.id);
+		// Only a class's plan leads from the route into an optional stage.
+		const staysOnRoute = course === titles && !course[at]?.optional;
+		return course.slice(at + 1).find(({ optional }) => !(staysOnRoute && optional));
+	});
+	let incident = $derived(walk.lesson?.incident && INCIDENT.loaded);
+	let hasHints = $derived(guide.step.blocks.some(({ type }) => type === 'hint') && (!incident || session.isVeiled));
+	let isStuckOpen = $state(false);
+
+	/** Milliseconds for which Next rests after it was pressed. Not every browser counts the taps of a double tap. */
+	const RESTS_MS = 700;
+	let isResting = $state(false);
+	let isBusy = $derived(isResting || walk.isSkipping || session.time.isChanging);
+	let isReady = $derived((guide.isOver || frame?.isWatched === true) && !isBusy);
+	/** The step in which Next was pressed too early. */
+	let refusedIn = $state<string>();
+	let isRefused = $derived(refusedIn === guide.step.id && !guide.isOver && !walk.isSkipping);
+	const REFUSAL_MS = 6000;
+	let refusal: ReturnType<typeof setTimeout> | undefined;
+
+	function goOn(): void {
+		if (isBusy) return;
+		if (!isReady) {
+			refusedIn = guide.step.id;
+			clearTimeout(refusal);
+			refusal = setTimeout(() => (refusedIn = undefined), REFUSAL_MS);
+			return;
+		}
+		isResting = true;
+		setTimeout(() => (isResting = false), RESTS_MS);
+		if (next) onturn(walk.step + 1, true);
+		else if (nextLesson) app.go({ page: 'lesson', lesson: nextLesson.id, step: '' });
+	}
+	let why = $derived(next ? t.notOver : t.notOverLast);
+</script>
+
+<div role="status">
+	{#if walk.isSkipping || isRefused}<p class="why">{walk.isSkipping ? t.skipping : why}</p>{/if}
+</div>
+<footer>
+	{#if !incident}
+		<button class="button ghost back" disabled={walk.step <= first} onclick={() => onturn(walk.step - 1, false)}
+			><Icon name="chevron-left" /><span>{t.back}</span></button
+		>
+	{/if}
+	{#if !frame?.isWatched}
+		{#if hasHints}
+			<button class="button ghost" disabled={guide.isAsked} onclick={firstClick(onhint)}>{t.hint}</button>
+		{/if}
+		<Popover bind:open={isStuckOpen} label={t.stuck.title} side="above" part={LESSON_EXTRAS}>
+			{#snippet trigger(opens)}
+				<button class="button ghost stuck" {@attach opens}>{t.stuck.title}<Icon name="chevron-down" size={14} /></button
+				>
+			{/snippet}
+			{@const extras = LESSON_EXTRAS.loaded}
+			{#if extras}
+				<extras.Stuck
+					{session}
+					{first}
+					{onsolution}
+					onskip={next && (() => onturn(walk.step + 1, true))}
+					onchoose={() => (isStuckOpen = false)}
+				/>
+			{/if}
+		</Popover>
+	{/if}
+	{#if incident && !guide.isDone}
+		<incident.FixButton {session} />
+	{:else if frame && !next}
+		<span class="onward">{@render frame.onward()}</span>
+	{:else if next ?? nextLesson}
+		{@const name = next ? t.next(next.title) : t.nextLesson(nextLesson!.title)}
+		<button
+			class="button next"
+			class:primary={isReady}
+			aria-label={name}
+			aria-disabled={!isReady}
+			aria-describedby={guide.isOver ? undefined : 'next-why'}
+			title={guide.isOver ? name : why}
+			onclick={firstClick(goOn)}>{next ? t.onward : t.onwardLesson}<Icon name="chevron-right" /></button
+		>
+		<span id="next-why" hidden>{why}</span>
+	{:else}
+		<a class="button next" class:primary={isReady} href="#/">{settings.t.home.title}<Icon name="chevron-right" /></a>
+	{/if}
+</footer>
+
+<style>
+	footer {
+		container-type: inline-size;
+		display: flex;
+		align-items: center;
+		flex: none;
+		min-height: 3.5rem;
+		padding: 0.375rem 0.75rem 0.375rem 0.625rem;
+		border-top: 1px solid var(--line);
+	}
+
+	.button {
+		flex: none;
+		gap: 0.25rem;
+		white-space: nowrap;
+	}
+
+	.ghost {
+		padding-inline: 0.625rem;
+	}
+
+	/* A dashed outline would draw the eye to what can't be used. */
+	.ghost:disabled {
+		border-color: transparent;
+	}
+
+	.next,
+	.onward {
+		margin-left: auto;
+	}
+
+	.next {
+		padding-right: 0.5rem;
+		font-weight: 600;
+	}
+
+	.onward {
+		min-width: 0;
+	}
+
+	.why {
+		padding: 0.5rem 1.125rem;
+		border-top: 1px solid var(--line);
+		color: var(--ink-2);
+	}
+
+	@container (width < 21.5rem) {
+		.ghost {
+			padding-inline: 0.5rem;
+		}
+
+		.back {
+			min-width: var(--hit);
+		}
+
+		.back span {
+			position: absolute;
+			width: 1px;
+			overflow: hidden;
+			clip-path: inset(50%);
+		}
+	}
+</style>

@@ -1,0 +1,53 @@
+<!-- @component What stands in a step, in its order. blocks.ts knows how each type of block looks. What appears later is brought into view. -->
+<script lang="ts">
+	import type { Block } from '../../../core/lesson/lesson-types.ts';
+	import { runsOf } from '../catalog/step-run.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { lookOf } from './blocks.ts';
+	import FaultCommand from './FaultCommand.svelte';
+	import { bringIntoView } from './scrolling.ts';
+	import type { Voice } from './voice.svelte.ts';
+
+	interface Props {
+		session: Session;
+		/** The blocks to show. The others would give away a result. */
+		open: readonly Block[];
+		voice: Voice;
+	}
+
+	let { session, open, voice }: Props = $props();
+	const { guide } = useApp().walk;
+	let { step, since } = $derived(guide);
+
+	/** At the moment in view. */
+	let runs = $derived.by(() => {
+		void session.facts.version;
+		return runsOf(step, session.facts.cluster.commands, since, session.notes.clicks);
+	});
+
+	function appear(element: HTMLElement): void {
+		if (!voice.isListening) return;
+		bringIntoView(element);
+		voice.read(element);
+	}
+</script>
+
+{#each step.blocks as block, i (`${step.id}/${i}`)}
+	{@const Look = lookOf(block)}
+	<!-- A look that's loaded late is no news, so its place is there before. -->
+	{#if open.includes(block)}
+		<div class="block" {@attach appear}>
+			{#if Look}<Look {session} {step} {block} id={`${step.id}/${i}`} {since} run={runs.get(i)} />{/if}
+		</div>
+	{/if}
+{/each}
+{#each guide.repairs as text (text)}
+	<div class="block" {@attach appear}><FaultCommand {session} {text} done={undefined} /></div>
+{/each}
+
+<style>
+	.block:empty {
+		display: none;
+	}
+</style>

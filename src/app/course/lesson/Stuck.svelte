@@ -1,0 +1,103 @@
+<!-- @component The rows of "Stuck?": undo, restart, the cheat sheet, the solution and skip. None of them loses any work. -->
+<script lang="ts">
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { IconName } from '../../ui/icons/icons.ts';
+	import { isEmbedded } from '../../page/routing/address.ts';
+	import { isAct } from '../../simulation/session/branches.svelte.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { giveUp, tryAnother } from './incident/acts.ts';
+	import { wordsIn } from './incident/words.ts';
+	import { restartAt } from './restart.ts';
+
+	interface Props {
+		session: Session;
+		/** Index of the step that the lesson begins with. */
+		first: number;
+		/** undefined where there's none. */
+		onsolution: (() => void) | undefined;
+		onskip: (() => void) | undefined;
+		/** A row has been chosen. */
+		onchoose: () => void;
+	}
+
+	let { session, first, onsolution, onskip, onchoose }: Props = $props();
+	const app = useApp();
+	const { settings, walk } = app;
+	let t = $derived(settings.t.step);
+	let incident = $derived(walk.lesson?.incident && wordsIn(settings));
+	/** In a class, the lesson can still become an assignment. */
+	let cost = $derived(app.course.learner?.plan && t.stuck.noPoints);
+	/** What Undo would take back. It leaves the earlier steps alone. */
+	let last = $derived.by(() => {
+		void session.facts.version;
+		const { moments } = session.facts.present.timeline;
+		const act = moments.findLast(isAct);
+		const entry = moments.findLast(({ kind }) => kind === 'step');
+		return act && act.seq > (entry?.seq ?? 0) ? act : undefined;
+	});
+
+	function choose(event: MouseEvent, act: () => unknown): void {
+		// The row is about to disappear.
+		(event.currentTarget as Element).closest('footer')?.querySelector<HTMLElement>('.stuck')?.focus();
+		onchoose();
+		act();
+	}
+</script>
+
+{#snippet row(icon: IconName, name: string, detail: string, act: (() => unknown) | undefined)}
+	<button class="row" role="menuitem" disabled={!act} onclick={(event) => act && choose(event, act)}>
+		<Icon name={icon} />
+		<span
+			>{name}{#if detail}{' '}<small>{detail}</small>{/if}</span
+		>
+	</button>
+{/snippet}
+
+{#if walk.isSimulated}
+	{@render row('undo', t.stuck.undo, last?.text ?? t.stuck.nothingDone, last && (() => session.time.undo()))}
+	{@render row('again', incident?.again ?? t.again, t.stuck.kept, () => restartAt(app, walk.step))}
+	{#if !incident}{@render row('step-back', t.stuck.lesson, '', () => restartAt(app, first))}{/if}
+{/if}
+{#if !isEmbedded}{@render row('sheet', settings.t.top.cheatSheet, '', () => app.go({ page: 'cheat-sheet' }))}{/if}
+{#if incident}
+	{#if app.course.canVary(walk.lesson!.id)}{@render row('branch', incident.another, incident.anotherText, () =>
+			tryAnother(app)
+		)}{/if}
+	{#if session.isVeiled}{@render row('eye', incident.giveUp, cost || incident.assisted, () =>
+			giveUp(app, session)
+		)}{/if}
+{:else}
+	{@render row('eye', t.stuck.solution, onsolution ? cost || t.stuck.assisted : t.stuck.noSolution, onsolution)}
+	{@render row('step-forward', t.nextAnyway, onskip ? (walk.isSimulated ? t.stuck.played : '') : t.stuck.last, onskip)}
+{/if}
+
+<style>
+	.row {
+		align-items: start;
+		width: min(18rem, 100vw - 2rem);
+		padding-block: 0.375rem;
+		text-align: left;
+	}
+
+	.row > :global(svg) {
+		flex: none;
+		margin-top: 0.125rem;
+	}
+
+	span {
+		min-width: 0;
+	}
+
+	small {
+		display: block;
+		overflow: hidden;
+		font-size: 0.75rem;
+		text-overflow: ellipsis;
+		white-space: nowrap;
+	}
+
+	.row:not(:hover, :focus-visible) small {
+		color: var(--ink-3);
+	}
+</style>

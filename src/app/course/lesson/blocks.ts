@@ -1,0 +1,66 @@
+import type { Component } from 'svelte';
+import type { Block, BlockOf, Step } from '../../../core/lesson/lesson-types.ts';
+import type { CommandView } from '../../../core/view/cluster.ts';
+import type { Late } from '../../ui/loading/late.svelte.ts';
+import { EXPERIMENT, FILE_CARDS, LESSON_EXTRAS, QUIZ } from './parts.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import Command from './blocks/Command.svelte';
+import Fault from './blocks/Fault.svelte';
+import Output from './blocks/Output.svelte';
+import Text from './blocks/Text.svelte';
+import Figure from './Figure.svelte';
+
+/** What a block is given. */
+export interface BlockProps<Type extends Block['type']> {
+	session: Session;
+	step: Step;
+	block: BlockOf<Type>;
+	/** Names it among all blocks of the lesson. */
+	id: string;
+	/** When the step was entered. */
+	since: number;
+	/** The latest run of its command. */
+	run: CommandView | undefined;
+}
+
+type Look<Type extends Block['type']> = Component<BlockProps<Type>>;
+
+interface LateLook<Type extends Block['type']> {
+	part: Late<object>;
+	late: () => Look<Type> | undefined;
+}
+
+/**
+ * How each type of block looks, or where that comes from when it's needed. undefined: the step shows it below its text. What
+ * the parser has to know about blocks is in core/lesson/blocks.ts, and paper/papers.ts prints them.
+ */
+const LOOKS: { readonly [Type in Block['type']]: Look<Type> | LateLook<Type> | undefined } = {
+	html: Text,
+	command: Command,
+	output: Output,
+	check: undefined,
+	predict: { part: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Predict },
+	fault: Fault,
+	hint: undefined,
+	note: Text,
+	figure: Figure,
+	experiment: { part: EXPERIMENT, late: () => EXPERIMENT.now?.default },
+	quiz: { part: QUIZ, late: () => QUIZ.now?.default },
+	file: { part: FILE_CARDS, late: () => FILE_CARDS.now?.File },
+	change: { part: FILE_CARDS, late: () => FILE_CARDS.now?.File }
+};
+
+/** The component that shows a block in its step. undefined: none does, or it's still being loaded. */
+export function lookOf({ type }: Block): Look<Block['type']> | undefined {
+	const look = LOOKS[type];
+	return (look && 'late' in look ? look.late() : look) as Look<Block['type']> | undefined;
+}
+
+/** What has to be loaded before all of these steps can be shown. */
+export const partsFor = (steps: readonly Step[]): Late<object>[] =>
+	steps.flatMap(({ blocks }) =>
+		blocks.flatMap(({ type }) => {
+			const look = LOOKS[type];
+			return look && 'late' in look ? [look.part] : [];
+		})
+	);

@@ -1,0 +1,32 @@
+<!-- @component Lines of a file between the text, or a change to one. -->
+<script lang="ts">
+	import type { FilePart } from '../../../../core/lesson/files/change.ts';
+	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
+	import { numbersOf } from '../../../../core/lesson/files/find-lines.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import type { BlockProps } from '../blocks.ts';
+	import FileCard from './FileCard.svelte';
+	import FileChangeCard from './FileChangeCard.svelte';
+	import { linesOfPart } from './shown-lines.ts';
+
+	let { session, block }: BlockProps<'file'> | BlockProps<'change'> = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.stepFiles);
+	let problem = $state('');
+
+	async function open({ machine, path, lines }: FilePart): Promise<void> {
+		const text = await session.files.read(machine, path);
+		problem = text === undefined ? t.misfit['no file'](shortPath(path), machine) : '';
+		if (text === undefined) return;
+		const numbers = numbersOf(lines, text);
+		const isWhole = numbers.length === text.split('\n').filter((line) => line.trim() !== '').length;
+		session.files.open(machine, path, isWhole ? [] : numbers);
+	}
+</script>
+
+{#if block.type === 'change'}
+	<FileChangeCard {session} change={block.change} />
+{:else}
+	{@const { file } = block}
+	<FileCard place={file} lines={linesOfPart(file)} hint={t.show} {problem} onpress={() => void open(file)} />
+{/if}

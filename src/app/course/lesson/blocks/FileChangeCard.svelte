@@ -1,0 +1,62 @@
+<!-- @component A change to a file: a click makes it, and shows its lines in the editor. -->
+<script lang="ts">
+	import { applyChange } from '../../../../core/lesson/files/apply-change.ts';
+	import type { FileChange } from '../../../../core/lesson/files/change.ts';
+	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import FileCard from './FileCard.svelte';
+	import { linesOfChange } from './shown-lines.ts';
+
+	let { session, change }: { session: Session; change: FileChange } = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.stepFiles);
+	let isThere = $state(false);
+	let problem = $state('');
+	let remedy = $state.raw<{ text: string; act: () => void }>();
+	let said = $state('');
+	let hint = $derived(change.isNew ? (isThere ? t.created : t.create) : isThere ? t.applied : t.apply);
+
+	// It also counts if the learner makes the change by hand, and not any more if they undo it.
+	$effect(() => {
+		void session.files.version;
+		let isLatest = true;
+		session.files.read(change.machine, change.path).then(
+			(text) => {
+				if (isLatest) isThere = applyChange(change, text).is === 'there';
+			},
+			// The machines are still starting, or they've just been replaced.
+			() => {}
+		);
+		return () => (isLatest = false);
+	});
+
+	async function press(): Promise<void> {
+		const { machine, path } = change;
+		const { files } = session;
+		problem = said = '';
+		remedy = undefined;
+		const applied = applyChange(change, await files.read(machine, path));
+		const refusal = applied.is === 'new' ? await files.write(machine, path, applied.text) : undefined;
+		if (refusal) problem = refusal.code === 'off' ? t.off(machine) : t.refused(refusal.text);
+		else if ('lines' in applied) {
+			said = t.saved(shortPath(path), machine);
+			files.open(machine, path, applied.lines);
+		} else {
+			problem = t.misfit[applied.is](shortPath(path), machine);
+			// On a phone, the editor would hide the message if it opened by itself.
+			if (applied.is !== 'no file') remedy = { text: t.open, act: () => files.open(machine, path) };
+		}
+	}
+</script>
+
+<FileCard
+	place={change}
+	lines={linesOfChange(change)}
+	{hint}
+	isDone={isThere}
+	problem={isThere ? '' : problem}
+	{remedy}
+	{said}
+	onpress={() => void press()}
+/>

@@ -1,0 +1,21 @@
+<!-- @component Sample output of a command, or a sample file. -->
+<script lang="ts">
+	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
+
+	let { block }: { block: BlockOf<'output'> } = $props();
+</script>
+
+<pre>{block.text}</pre>
+
+<style>
+	pre {
+		padding: 0.625rem 0.75rem;
+		border: 1px solid var(--line);
+		border-radius: 6px;
+		background: var(--term-bg);
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		line-height: 1.5;
+		overflow-x: auto;
+	}
+</style>

@@ -1,0 +1,181 @@
+<!-- @component Below an incident's report: what stays hidden for now, and afterwards the cause, the commands and the visitors. -->
+<script lang="ts">
+	import { untrack } from 'svelte';
+	import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
+	import type { Input } from '../../../../core/world/recording.ts';
+	import { lessons } from '../../catalog/site-index.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import { isEmbedded } from '../../../page/routing/address.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { formatClock } from '../../../ui/widgets/clock.ts';
+	import Prose from '../Prose.svelte';
+	import { deedsOf, ownDeeds, problemAt, visitorsOf } from './account.ts';
+	import { tryAnother } from './acts.ts';
+	import Deeds from './Deeds.svelte';
+	import { wordsIn } from './words.ts';
+
+	let { session }: { session: Session } = $props();
+	const app = useApp();
+	const { settings, walk, workspace } = app;
+	let t = $derived(wordsIn(settings));
+	let lesson = $derived(walk.lesson!);
+	let cause = $derived(lesson.incident!.causes[0]!);
+	let causeAt = $derived(session.facts.presentLesson?.moments?.cause ?? 0);
+	let openedAt = $derived.by(() => {
+		const { fixed = Infinity, debrief = Infinity } = session.facts.presentLesson?.moments ?? {};
+		return fixed === Infinity ? debrief : fixed;
+	});
+	let inputs = $state.raw<readonly Input[]>([]);
+	$effect(() => {
+		if (openedAt < Infinity) void untrack(() => session.recording()).then((recording) => (inputs = recording.inputs));
+	});
+	// These are counted when the debrief opens, and then stand still.
+	let own = $derived(ownDeeds(session.facts.present.cluster, inputs, session.arrival, openedAt));
+	let visitors = $derived.by(() => {
+		void inputs;
+		return visitorsOf(session.facts.present.cluster, session.facts.past.events, session.arrival);
+	});
+	let route = $derived(deedsOf(solutionOf(lesson.steps[0]!)));
+	let taught = $derived(lessons.find(({ id }) => id === cause.lesson.split('/')[0]));
+
+	function rewind(to: number): void {
+		workspace.setOpen('timeline', true);
+		workspace.showDiagram(cause.step.view);
+		void session.time.look(to);
+	}
+
+	// Any sooner, the choice of diagram would be a hint.
+	let view = $derived(session.isVeiled || session.phase !== 'live' ? undefined : cause.step.view);
+	$effect(() => {
+		if (view) workspace.focus = view;
+	});
+
+	/** It only takes the focus if the learner has just asked for it. */
+	let wasVeiled = false;
+	$effect(() => void (wasVeiled ||= session.phase === 'live' && session.isVeiled));
+	function appear(heading: HTMLElement): void {
+		if (wasVeiled) heading.focus({ preventScroll: true });
+		requestAnimationFrame(() => {
+			const scroller = heading.closest('.scroll');
+			scroller?.scrollBy(0, heading.getBoundingClientRect().top - scroller.getBoundingClientRect().top - 16);
+		});
+	}
+</script>
+
+{#if session.isVeiled || session.phase !== 'live'}
+	<p class="veil">{t.veil}</p>
+{:else}
+	<section aria-labelledby="debrief">
+		<h2 id="debrief" tabindex="-1" {@attach appear}>
+			<small>{t.debrief} · {lesson.incident!.written!.title}</small>
+			<span lang={lesson.language}>{cause.step.title}</span>
+		</h2>
+		{#each cause.step.blocks as block, i (i)}
+			{#if block.type === 'html'}<div lang={lesson.language}><Prose html={block.html} /></div>
+			{:else if block.type === 'output'}<pre>{block.text}</pre>{/if}
+		{/each}
+		<p>{t.cause(formatClock(causeAt))}</p>
+		<Deeds deeds={deedsOf(cause.history.slice(cause.turn))} />
+		<p class="rewinds">
+			<button class="button small" onclick={() => rewind(causeAt)}><Icon name="step-back" size={14} />{t.rewind}</button
+			>
+			<button
+				class="button small"
+				onclick={() => rewind(problemAt(session.facts.past.events, session.arrival, openedAt))}>{t.showProblem}</button
+			>
+		</p>
+
+		<div class="routes" role="group" aria-label={t.commands}>
+			<h3>{t.yours(own.length)}</h3>
+			{#if own.length > 0}<Deeds deeds={own} />{:else}<p>{t.none}</p>{/if}
+			<h3>{t.route(route.length)}</h3>
+			<Deeds deeds={route} />
+		</div>
+
+		{#if visitors.length > 0}<h3>{t.visitors}</h3>{/if}
+		{#each visitors as { site, served, failed, sinceArrival, lastFailure } (site)}
+			<p>
+				{failed === 0 ? t.allServed(site, served) : t.someFailed(site, failed, served + failed, sinceArrival)}
+				{lastFailure === undefined ? '' : t.lastFailure(formatClock(lastFailure))}
+			</p>
+		{/each}
+
+		{#if taught && !isEmbedded}
+			<p>{t.learn} <a href="#/lesson/{cause.lesson}">{taught.title[settings.language]}</a></p>
+		{/if}
+		{#if app.course.canVary(lesson.id)}
+			<p>
+				<button class="button small" onclick={() => void tryAnother(app)}
+					><Icon name="again" size={14} />{t.another}</button
+				>
+			</p>
+		{/if}
+	</section>
+{/if}
+
+<style>
+	.veil {
+		margin-top: 0.75rem;
+		color: var(--ink-2);
+	}
+
+	.rewinds {
+		display: flex;
+		flex-wrap: wrap;
+		gap: 0.5rem;
+	}
+
+	section {
+		container-type: inline-size;
+		display: grid;
+		grid-template-columns: minmax(0, 1fr);
+		gap: 0.625rem;
+		margin-top: 1rem;
+		padding-top: 1rem;
+		border-top: 1px solid var(--line);
+	}
+
+	h2 {
+		font-size: 1.125rem;
+		font-weight: 650;
+		line-height: 1.3;
+	}
+
+	small {
+		display: block;
+		margin-bottom: 0.25rem;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+		font-weight: 400;
+	}
+
+	h3 {
+		margin: 0.375rem 0 0;
+		font-size: 0.875rem;
+		font-weight: 600;
+	}
+
+	pre {
+		font: 400 0.75rem/1.4 var(--mono);
+		overflow-wrap: anywhere;
+		white-space: pre-wrap;
+	}
+
+	.routes {
+		display: grid;
+		grid-template-columns: minmax(0, 1fr);
+		gap: 0.375rem 0.5rem;
+	}
+
+	@container (width > 30rem) {
+		.routes {
+			grid-auto-flow: column;
+			grid-template: auto 1fr / repeat(2, minmax(0, 1fr));
+		}
+	}
+
+	a {
+		text-decoration: underline;
+	}
+</style>

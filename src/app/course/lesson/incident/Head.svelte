@@ -1,0 +1,23 @@
+<!-- @component Above an incident's title: how hard it is, and which variant. -->
+<script lang="ts">
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { wordsIn } from './words.ts';
+
+	const { settings, walk } = useApp();
+	let t = $derived(wordsIn(settings));
+</script>
+
+{#if walk.lesson?.incident}
+	<p><span>{t.kind(walk.lesson.incident.difficulty)}</span><span>{t.variant(walk.lesson.seed)}</span></p>
+{/if}
+
+<style>
+	p {
+		display: flex;
+		justify-content: space-between;
+		gap: 1rem;
+		margin-bottom: 0.5rem;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+	}
+</style>

@@ -1,0 +1,89 @@
+<!-- @component An incident's goals, with how far the last test of a copy got. -->
+<script lang="ts">
+	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import Goal from '../Goal.svelte';
+	import { fixTestOf } from './fix-test.svelte.ts';
+	import { wordsIn } from './words.ts';
+
+	let { session }: { session: Session } = $props();
+	const { settings, walk } = useApp();
+	const { guide } = walk;
+	let t = $derived(wordsIn(settings));
+	let checks = $derived(checksOf(guide.step));
+	let test = $derived(fixTestOf(session));
+	let failure = $derived(
+		!guide.isDone && typeof test.report === 'object' && !test.report.isFixed ? test.report : undefined
+	);
+	/** In the language of the moment. */
+	let say = $derived(failure && (checks[failure.passed]?.else[failure.reason]?.say ?? failure.say));
+	let status = $derived.by(() => {
+		if (session.phase !== 'live') return t.preparing;
+		if (guide.isDone) return t.passed;
+		if (test.isRunning) return t.testing;
+		if (test.report === 'crashed') return t.crashed;
+		return failure ? t.notPassed : '';
+	});
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="goals" id="goals" role="group" aria-label={settings.t.goals.title} tabindex="0" aria-live="polite">
+	<!-- The debrief needs the room. -->
+	<ul hidden={guide.isDone}>
+		{#each checks as { goal }, index (index)}
+			<Goal
+				{goal}
+				check={undefined}
+				isReached={index < (failure?.passed ?? 0)}
+				say={index === failure?.passed ? (say ?? '') : ''}
+				hidden={false}
+			/>
+		{/each}
+	</ul>
+	{#if status}
+		<p class:reached={guide.isDone}>
+			{#if guide.isDone}<Icon name="check" size={18} />{/if}{status}
+		</p>
+	{/if}
+</div>
+
+<style>
+	.goals,
+	ul:not([hidden]) {
+		display: grid;
+		gap: 0.5rem;
+		grid-template-columns: minmax(0, 1fr);
+	}
+
+	.goals {
+		position: relative;
+		flex: none;
+		max-height: 45%;
+		padding: 0.75rem 1.625rem;
+		border-top: 1px solid var(--line);
+		background: var(--paper);
+		outline-offset: -2px;
+		overflow-y: auto;
+	}
+
+	p {
+		display: flex;
+		gap: 0.625rem;
+		color: var(--ink-2);
+		font-size: 0.875rem;
+		line-height: 1.45;
+	}
+
+	.reached {
+		color: var(--ok-ink);
+		font-weight: 600;
+	}
+
+	@media (max-width: 639.98px) {
+		.goals {
+			padding: 0.5rem 1.125rem;
+		}
+	}
+</style>

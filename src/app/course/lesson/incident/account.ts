@@ -1,0 +1,79 @@
+// What the debrief tells of a session.
+import { shortPath } from '../../../../core/lesson/files/file-names.ts';
+import { arrivalIn } from '../../../../core/lesson/incident/incident.ts';
+import type { Action } from '../../../../core/lesson/lesson-types.ts';
+import type { ClusterView, SeenEvent } from '../../../../core/view/cluster.ts';
+import { isFileInput } from '../../../../core/world/file-inputs.ts';
+import type { Input } from '../../../../core/world/recording.ts';
+
+/** A command, a fault, or an edit of a file. */
+export interface Deed {
+	/** '' for a fault. */
+	machine: string;
+	line?: string;
+	file?: string;
+	/** The lines that an edit adds and removes. */
+	diff?: string[];
+	code?: number | undefined;
+}
+
+export function deedsOf(actions: readonly Action[]): Deed[] {
+	return actions.flatMap((action): Deed[] => {
+		if (action.type === 'command') return [{ machine: action.node, line: action.text }];
+		if (action.type === 'fault') return [{ machine: '', line: `fault ${action.text}` }];
+		if (action.type === 'wait') return [];
+		const diff = action.lines.filter((line) => /^[+-]/.test(line)).map((line) => `${line[0]!} ${line.slice(1).trim()}`);
+		return [{ machine: action.machine, file: shortPath(action.path), diff }];
+	});
+}
+
+/** What the learner did from their arrival until the debrief. Saves of one file in a row are one edit. */
+export function ownDeeds({ commands }: ClusterView, inputs: readonly Input[], from: number, to: number): Deed[] {
+	const others = inputs.slice(arrivalIn(inputs)).flatMap((input): (Deed & { t: number })[] => {
+		if (isFileInput(input)) return [{ t: input.t, machine: input.machine, file: shortPath(input.path) }];
+		return input.type === 'fault' ? [{ t: input.t, machine: '', line: `fault ${input.text}` }] : [];
+	});
+	const typed = commands
+		.filter(({ at }) => at > from)
+		.map(({ at, machine, line, code }) => ({ t: at, machine, line, code }));
+	const all: Deed[] = [...others, ...typed].filter(({ t }) => t <= to).sort((a, b) => a.t - b.t);
+	return all.filter(({ file, machine }, i) => !file || file !== all[i - 1]?.file || machine !== all[i - 1]?.machine);
+}
+
+export interface Suffered {
+	site: string;
+	served: number;
+	failed: number;
+	/** Of those that failed: after the learner had arrived. */
+	sinceArrival: number;
+	lastFailure: number | undefined;
+}
+
+/** The visitors of each site. Served ones aren't among the events, so those are counted until now. */
+export function visitorsOf({ visitors }: ClusterView, events: readonly SeenEvent[], arrival: number): Suffered[] {
+	return [...visitors.values()].map(({ site, tally }) => {
+		const failures = events.filter((event) => event.type === 'visit' && event.site === site && event.failure);
+		return {
+			site,
+			served: tally.served,
+			failed: Math.max(tally.failed, failures.length),
+			sinceArrival: failures.filter(({ t }) => t >= arrival).length,
+			lastFailure: failures.at(-1)?.t
+		};
+	});
+}
+
+const CHANGES: readonly SeenEvent['type'][] = ['service.change', 'object.change', 'node.spec', 'engine.swarm', 'fault'];
+
+/** The last moment before anything was changed after the learner's arrival. */
+export function untouchedUntil(events: readonly SeenEvent[], arrival: number): number {
+	return (events.find(({ t, type }) => t > arrival && CHANGES.includes(type))?.t ?? Infinity) - 1;
+}
+
+/** When the problem is seen best: at the last failed visit before anything was changed, or else just before that change. */
+export function problemAt(events: readonly SeenEvent[], arrival: number, debrief: number): number {
+	const end = Math.min(untouchedUntil(events, arrival), debrief);
+	return (
+		events.findLast((event) => event.t > arrival && event.t <= end && event.type === 'visit' && event.failure)?.t ?? end
+	);
+}

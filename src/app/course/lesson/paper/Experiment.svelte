@@ -1,0 +1,10 @@
+<!-- @component Where an experiment stands on paper: it can only be done on the page. -->
+<script lang="ts">
+	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+
+	let { block }: { block: BlockOf<'experiment'> } = $props();
+	const settings = useSettings();
+</script>
+
+<p>{settings.t.experiment.onPaper(block.caption)}</p>

@@ -1,0 +1,57 @@
+<!-- @component Lines of a file on paper, or a change to one. -->
+<script lang="ts">
+	import { applyChange } from '../../../../core/lesson/files/apply-change.ts';
+	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
+	import { solutionOf, type BlockOf, type Lesson } from '../../../../core/lesson/lesson-types.ts';
+	import { isSamePlace } from '../../../../core/world/file-inputs.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import FileLines from '../blocks/FileLines.svelte';
+	import { linesOfChange, linesOfPart } from '../blocks/shown-lines.ts';
+
+	let { block }: { block: BlockOf<'file' | 'change'> } = $props();
+	const { settings, walk } = useApp();
+	let place = $derived(block.type === 'file' ? block.file : block.change);
+	let lines = $derived.by(() => {
+		if (block.type === 'change') return linesOfChange(block.change);
+		// Paper has no editor, so a fence without lines gets the whole file.
+		const whole = place.lines.length === 0 && walk.lesson ? textAtStep(walk.lesson) : undefined;
+		return linesOfPart(whole ? { ...place, lines: whole.trimEnd().split('\n') } : place);
+	});
+
+	/** With the changes of the steps before this one. */
+	function textAtStep({ cluster, steps }: Lesson): string | undefined {
+		let text = cluster.files?.find((file) => isSamePlace(file, place))?.text;
+		const before = steps.filter(({ line }) => line < block.line).slice(0, -1);
+		for (const action of before.flatMap(solutionOf)) {
+			const applied = action.type === 'change' && isSamePlace(action, place) ? applyChange(action, text) : undefined;
+			if (applied?.is === 'new') ({ text } = applied);
+		}
+		return text;
+	}
+</script>
+
+<div class="file">
+	<p>
+		<strong>{shortPath(place.path)}</strong>
+		{place.machine}{#if block.type === 'change' && block.change.isNew}, {settings.t.stepFiles.newFile}{/if}
+	</p>
+	<FileLines {lines} />
+</div>
+
+<style>
+	.file {
+		border: 1px solid var(--line-2);
+		break-inside: avoid;
+	}
+
+	p {
+		margin: 0;
+		padding: 3pt 0.75rem;
+		border-bottom: 1px solid var(--line);
+		font: 400 8pt var(--mono);
+	}
+
+	.file :global(code) {
+		font-size: 8pt;
+	}
+</style>

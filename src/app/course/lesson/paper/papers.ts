@@ -1,0 +1,38 @@
+import type { Component } from 'svelte';
+import type { Block, BlockOf } from '../../../../core/lesson/lesson-types.ts';
+import type { Session } from '../../../simulation/session/session.svelte.ts';
+import Figure from '../Figure.svelte';
+import Command from './Command.svelte';
+import Experiment from './Experiment.svelte';
+import File from './File.svelte';
+import Question from './Question.svelte';
+import Text from './Text.svelte';
+
+/** What a block on paper is given. */
+interface PaperProps<Type extends Block['type']> {
+	session: Session;
+	block: BlockOf<Type>;
+	/** What its command has printed. */
+	printed: string | undefined;
+}
+
+/** How each type of block looks on paper. undefined: the step shows it below its text. */
+const PAPERS: { readonly [Type in Block['type']]: Component<PaperProps<Type>> | undefined } = {
+	html: Text,
+	command: Command,
+	output: Text,
+	check: undefined,
+	predict: Question,
+	fault: Command,
+	hint: undefined,
+	note: Text,
+	figure: Figure,
+	experiment: Experiment,
+	quiz: Question,
+	file: File,
+	change: File
+};
+
+export function paperOf({ type }: Block): Component<PaperProps<Block['type']>> | undefined {
+	return PAPERS[type] as Component<PaperProps<Block['type']>> | undefined;
+}

@@ -1,0 +1,42 @@
+import type { Attachment } from 'svelte/attachments';
+import { on } from 'svelte/events';
+import type { Thing } from '../../panes/xterm/mention.ts';
+import { thingsOfMark } from '../../simulation/session/pointing.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+
+/** Pointing at the name of a service, task or node in a lesson rings it in the diagram. So does the focus on a "Show me". */
+export function pointFromText({ facts, selection }: Session): Attachment<HTMLElement> {
+	let lit: HTMLElement | undefined;
+
+	function thingsOf(name: HTMLElement | null): Thing[] {
+		const mark = name?.dataset['pointsAt'];
+		if (mark) return thingsOfMark(mark, facts.cluster).things;
+		return name ? selection.names.inText(name.textContent) : [];
+	}
+
+	function enter({ target }: Event): void {
+		const name = (target as Element).closest<HTMLElement>('[data-points-at], :not(pre, button) > code');
+		const things = thingsOf(name);
+		if (things.length === 0) return;
+		lit?.removeAttribute('data-lit');
+		lit = name!;
+		lit.setAttribute('data-lit', '');
+		selection.light(things);
+	}
+
+	function leave(event: Event): void {
+		if (!lit) return;
+		// A finger leaves at once, and has to be out of the way before there's anything to see.
+		if ((event as PointerEvent).pointerType === 'touch') selection.pointFor(thingsOf(lit));
+		else selection.light(undefined);
+		lit.removeAttribute('data-lit');
+		lit = undefined;
+	}
+
+	return (pane) => {
+		const stops = Object.entries({ pointerover: enter, focusin: enter, pointerout: leave, focusout: leave }).map(
+			([type, handler]) => on(pane, type, handler)
+		);
+		return () => stops.forEach((stop) => stop());
+	};
+}

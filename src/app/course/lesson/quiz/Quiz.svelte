@@ -1,0 +1,118 @@
+<!-- @component A question about what was just explained: each choice says at once whether it's right, and why. Never scored. -->
+<script lang="ts">
+	import { tick } from 'svelte';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { answerOfKey } from '../answer-keys.ts';
+	import AnswerMark from '../AnswerMark.svelte';
+	import { bringIntoView } from '../scrolling.ts';
+	import type { BlockProps } from '../blocks.ts';
+	import { answerKey } from '../../../../classroom/progress/progress.ts';
+
+	let { session, step, block }: BlockProps<'quiz'> = $props();
+	const { settings, saving } = useApp();
+	let t = $derived(settings.t.quiz);
+	let key = $derived(answerKey(step, block));
+	let chosen = $derived(session.notes.answers[key]?.choice);
+	let choice = $derived(chosen === undefined ? undefined : block.choices[chosen]);
+
+	let reply: HTMLElement;
+
+	function pick(index: number): void {
+		// Stored like an answer to a prediction, which also says how sure somebody was.
+		session.notes.answers[key] = { choice: index, sure: 'fairly', at: 0 };
+		saving.keepProgress();
+		void tick().then(() => bringIntoView(reply));
+	}
+
+	function digit(event: KeyboardEvent): void {
+		const index = answerOfKey(event, block.choices.length);
+		const buttons = (event.currentTarget as HTMLElement).parentElement?.children;
+		if (index === undefined) return;
+		pick(index);
+		(buttons?.[index] as HTMLElement).focus();
+	}
+</script>
+
+<section aria-label={t.title} data-question={choice ? undefined : ''}>
+	<p class="head"><Icon name="question" />{t.title}</p>
+	<h2>{@html block.ask}</h2>
+	<div class="options" role="group" aria-label={t.title} data-answers>
+		{#each block.choices as { html }, i (i)}
+			<button aria-pressed={chosen === i} onclick={() => pick(i)} onkeydown={digit}>
+				<AnswerMark index={i} isChosen={chosen === i} /><span>{@html html}</span>
+			</button>
+		{/each}
+	</div>
+	<div aria-live="polite" bind:this={reply}>
+		{#if choice}
+			<p class="reason">
+				{#if choice.right}<strong class="right"><Icon name="check" size={14} />{t.right}</strong>
+				{:else}<strong>{t.other}</strong>{/if}
+				{@html choice.because}
+				{#if !choice.right}{t.again}{/if}
+			</p>
+		{/if}
+	</div>
+</section>
+
+<style>
+	.head {
+		display: flex;
+		align-items: center;
+		gap: 0.625rem;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+		font-weight: 600;
+	}
+
+	h2 {
+		margin: 0.5rem 0 0.75rem;
+		font-size: 1.0625rem;
+		font-weight: 600;
+		line-height: 1.4;
+	}
+
+	.options {
+		display: grid;
+		gap: 0.5rem;
+	}
+
+	button {
+		display: grid;
+		grid-template-columns: auto 1fr;
+		gap: 0.625rem;
+		align-items: start;
+		min-height: var(--hit);
+		padding: 0.5rem 0.75rem;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		font-size: 0.84375rem;
+		line-height: 1.45;
+		text-align: left;
+	}
+
+	button:hover {
+		border-color: var(--outline);
+	}
+
+	[aria-pressed='true'] {
+		border-color: var(--outline);
+		background: var(--sunk);
+		box-shadow: inset 4px 0 0 var(--honey);
+	}
+
+	.reason {
+		margin-top: 0.75rem;
+		font-size: 0.875rem;
+		line-height: 1.55;
+	}
+
+	strong {
+		font-weight: 600;
+	}
+
+	.right {
+		color: var(--ok-ink);
+	}
+</style>

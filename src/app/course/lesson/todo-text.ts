@@ -1,0 +1,17 @@
+import type { PageTexts } from '../../../languages/en/page.ts';
+import { programName } from '../../simulation/session/program-name.ts';
+import type { Todo } from '../../page/state/guide.svelte.ts';
+
+/** Longer commands are called by their program. */
+const LONGEST = 48;
+
+/** What's still to do, with commands between backticks. */
+export function todoText(todo: Todo, { todo: t }: PageTexts['goals']): string {
+	if (todo.kind === 'running') return t.running(programName(todo.command.line), todo.command.machine);
+	if (todo.kind !== 'run') return t[todo.kind];
+	const { action } = todo;
+	if (action.type === 'fault') return t.fault(action.text);
+	if (action.type !== 'command') return '';
+	const isShort = action.text.length <= LONGEST && !/[`\n]|\{\{/.test(action.text);
+	return t.command(isShort ? action.text : programName(action.text), action.node);
+}

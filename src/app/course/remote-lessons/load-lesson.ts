@@ -1,0 +1,145 @@
+import type { Glossary } from '../../../core/lesson/glossary.ts';
+import { LessonError } from '../../../core/lesson/lesson-error.ts';
+import type { Lesson } from '../../../core/lesson/lesson-types.ts';
+import { parseLesson } from '../../../core/lesson/parse.ts';
+import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
+import type { ElsewhereTexts } from '../../../languages/en/page/elsewhere.ts';
+import { ABOUT, SOURCE_LANGUAGE, byLanguage, LANGUAGES, type Language } from '../../../languages/table.ts';
+import { translationAt } from '../../page/routing/elsewhere.ts';
+import { loadTexts, textsOf } from '../../page/settings/texts.ts';
+import { ask } from '../../ui/widgets/ask.ts';
+import { keep, kept } from '../../work/storage/storage.ts';
+import { loadGlossary } from '../catalog/site-index.ts';
+import { fetchElsewhere, type Answer } from './fetch-elsewhere.ts';
+import { withPictures } from './pictures.ts';
+import { withFilesFrom } from './start-files.ts';
+
+/** Lessons are a hundred times smaller. */
+const LARGEST_BYTES = 2_000_000;
+
+/** Scripts that tell a language from those with Latin letters. */
+const SCRIPTS = ['Hangul', 'Han', 'Cyrillic', 'Arabic'].map((name) => new RegExp(`\\p{Script=${name}}`, 'u'));
+
+/** Why a lesson can't be opened, in the learner's language. The message is '' if they didn't want to. */
+class FromError extends Error {
+	override name = 'FromError';
+}
+
+/**
+ * Loads a lesson from another site, after asking the learner.
+ * @param lesson the address of its file in the source language; if the wanted language is missing, another one next to it is used
+ * @param onRefused told why that isn't possible; undefined if the learner didn't want it
+ */
+export async function lessonFromElsewhere(
+	lesson: string,
+	language: Language,
+	onRefused: (problem: { title: string; text: string } | undefined) => void
+): Promise<Lesson | undefined> {
+	try {
+		return await loadOnce(lesson, language);
+	} catch (error) {
+		if (!(error instanceof FromError)) throw error;
+		onRefused(error.message ? { title: textsOf(language).elsewhere.failed, text: error.message } : undefined);
+		return undefined;
+	}
+}
+
+const loading = new Map<string, Promise<Lesson>>();
+
+function loadOnce(lesson: string, language: Language): Promise<Lesson> {
+	const key = `${language} ${lesson}`;
+	const known = loading.get(key) ?? load(lesson, language);
+	loading.set(key, known);
+	known.catch(() => loading.delete(key));
+	return known;
+}
+
+async function load(lesson: string, language: Language): Promise<Lesson> {
+	// At the start, they're loaded at the same time as the lesson. If that fails, the question is in English.
+	await loadTexts(language).catch(() => {});
+	const t = textsOf(language).elsewhere;
+	const { host } = new URL(lesson);
+	if (!(await isAgreed(lesson, t.ask(host), t.about(lesson), t))) throw new FromError('');
+	let missing = '';
+	for (const one of translationAt(lesson, language) ? new Set([language, ...LANGUAGES]) : [undefined]) {
+		const address = one ? translationAt(lesson, one)! : lesson;
+		const answer = await request(address, lesson, t);
+		missing = t.missing(new URL(answer.address).host, answer.status);
+		if (answer.status !== 200) continue;
+		if (answer.bytes.byteLength > LARGEST_BYTES) throw new FromError(t.tooLarge);
+		try {
+			const text = fileText(new Uint8Array(answer.bytes));
+			const read = parseLesson(text, lesson, one ?? languageOf(text), address, { chapter: '' }, await glossary());
+			const shown = await withFilesFrom(await withPictures(read, answer.address), answer.address);
+			return { ...shown, intro: t.source(linkTo(answer.address)) + shown.intro };
+		} catch (error) {
+			if (error instanceof EncodingError) throw new FromError(t.broken(`${error.line}: ${error.message}`));
+			if (error instanceof LessonError) throw new FromError(t.broken(error.message));
+			throw error;
+		}
+	}
+	throw new FromError(missing);
+}
+
+/** Loads a file. If its site redirects to another one, the learner is asked before that's contacted, and told which one it is. */
+async function request(address: string, lesson: string, t: ElsewhereTexts): Promise<Answer> {
+	const { host, origin, protocol } = new URL(address);
+	const unreachable = (): never => {
+		throw new FromError(t.unreachable(host));
+	};
+	const known = agreed().flatMap((one) => (one.startsWith(`${lesson} `) ? one.slice(lesson.length + 1) : []));
+	const answer = await fetchElsewhere(address, [origin, ...known].join(' ')).catch(unreachable);
+	if (answer !== 'elsewhere') return answer;
+	if (!(await ask({ title: t.askOnward(host), text: t.aboutOnward(host), yes: t.follow, no: t.cancel })))
+		throw new FromError('');
+	// Nobody on the internet can lead to a server on the learner's own computer.
+	const moved = await fetchElsewhere(address, protocol === 'https:' ? 'https:' : '*').catch(unreachable);
+	if (moved === 'elsewhere') return unreachable();
+	const site = new URL(moved.address);
+	if (!(await isAgreed(`${lesson} ${site.origin}`, t.ask(site.host), t.answered(host, moved.address), t)))
+		throw new FromError('');
+	return moved;
+}
+
+const isAddresses = (value: unknown): value is string[] =>
+	Array.isArray(value) && value.every((one) => typeof one === 'string');
+
+/** The addresses of lessons, and "address origin" for other sites that they were redirected to. */
+const agreed = (): string[] => kept('from', isAddresses) ?? [];
+
+let asked = Promise.resolve(false);
+
+/** Asks once for each of them. */
+function isAgreed(what: string, title: string, text: string, t: ElsewhereTexts): Promise<boolean> {
+	return (asked = asked.then(async () => {
+		if (agreed().includes(what)) return true;
+		const isWanted = await ask({ title, text, yes: t.open, no: t.cancel });
+		if (isWanted) keep('from', [...agreed(), what]);
+		return isWanted;
+	}));
+}
+
+/** HTML, for the beginning of the lesson. */
+function linkTo(address: string): string {
+	const link = document.createElement('a');
+	link.href = address;
+	link.target = '_blank';
+	link.rel = 'noreferrer';
+	link.textContent = new URL(address).host;
+	return link.outerHTML;
+}
+
+/** Of a file that isn't named after its language: the first language whose own name has the script of the lesson's title. */
+function languageOf(text: string): Language {
+	const title = /^title:(.*)/m.exec(text)?.[1] ?? '';
+	const script = SCRIPTS.find((one) => one.test(title));
+	return LANGUAGES.find((one) => script?.test(ABOUT[one].name)) ?? SOURCE_LANGUAGE;
+}
+
+/** The words that this site's own lessons explain. */
+async function glossary(): Promise<Glossary> {
+	const all = await Promise.all(LANGUAGES.map(loadGlossary));
+	const entryOf = (id: string) =>
+		byLanguage((language) => all[LANGUAGES.indexOf(language)]!.find((term) => term.id === id)!);
+	return new Map(all[0]!.map(({ id }) => [id, entryOf(id)]));
+}

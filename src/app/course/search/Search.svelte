@@ -1,0 +1,362 @@
+<!-- @component A dialog that finds steps, terms and the cheat sheet's entries while one types. Arrow keys walk the results, Enter opens one. -->
+<script module lang="ts">
+	import type { Language } from '../../../languages/table.ts';
+	import type { Search as Finder } from './search.ts';
+
+	/** What has been loaded once is there at once. */
+	const loaded = new Map<Language, Finder>();
+</script>
+
+<script lang="ts">
+	import { tick } from 'svelte';
+	import { entriesOf } from '../cheat-sheet/entries.ts';
+	import { SHEETS } from '../cheat-sheet/parts.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { loadSearchIndex, headOf } from '../catalog/site-index.ts';
+	import { writeRoute } from '../../page/routing/route.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import MarkedText from './MarkedText.svelte';
+	import { findPages, otherPages, type OtherPage } from './pages.ts';
+	import { Search } from './search.ts';
+	import type { SearchTerm } from '../catalog/search-index.ts';
+
+	interface Props {
+		/** What was typed before the search had loaded. */
+		typed: string;
+	}
+
+	let { typed }: Props = $props();
+	const { settings, workspace, router, course, walk } = useApp();
+	let t = $derived(settings.t.search);
+	let dialog: HTMLDialogElement;
+	let field = $state<HTMLInputElement>();
+	let failed = $state(false);
+	let finder = $state.raw<Finder | undefined>(loaded.get(settings.language));
+	let found = $derived(finder?.find(typed));
+	let others = $state.raw<OtherPage[]>([]);
+	let pages = $derived(findPages(others, typed));
+	let isEmpty = $derived(found?.terms.length === 0 && pages.length + found.entries.length + found.steps.length === 0);
+	let onSheet = $derived(
+		found?.entries.length ? SHEETS[settings.language].loaded?.words.found(found.entries.length) : ''
+	);
+	/** The term that is shown instead of the results. */
+	let term = $state.raw<SearchTerm | undefined>();
+	let said = $derived(
+		failed
+			? t.failed
+			: !found || typed.trim() === ''
+				? ''
+				: isEmpty
+					? t.none(typed.trim())
+					: t.count(found.terms.length, found.steps.length)
+	);
+
+	$effect(() => {
+		dialog.showModal();
+		void load();
+	});
+
+	async function load(): Promise<void> {
+		const { language } = settings;
+		try {
+			const optional = course.lessons.filter((lesson) => lesson.optional).map(({ id }) => id);
+			const [index, { sheet, words }, all] = await Promise.all([
+				loadSearchIndex(language),
+				SHEETS[language].request(),
+				otherPages(language)
+			]);
+			others = all;
+			const now = loaded.get(language) ?? new Search(index, optional, entriesOf(sheet, words));
+			loaded.set(language, now);
+			finder = now;
+		} catch {
+			failed = true;
+		}
+	}
+
+	function titlesOf(place: string): { step: string; lesson: string } | undefined {
+		const [lesson, id] = place.split('/');
+		const languages = course.entries.find((entry) => entry.id === lesson)?.languages;
+		const head = languages && headOf({ languages }, settings.language);
+		const step = head?.steps.find((one) => one.id === id);
+		return head && step && { step: step.title, lesson: head.title };
+	}
+
+	async function show(shown: SearchTerm | undefined): Promise<void> {
+		const before = term?.id;
+		term = shown;
+		await tick();
+		if (shown) dialog.querySelector('h2')?.focus();
+		else (dialog.querySelector<HTMLElement>(`[data-term="${before}"]`) ?? field)?.focus();
+	}
+
+	/** The link itself opens the step. A phone has to show the lesson, too, and the focus moves there once it has loaded. */
+	function opened(place: string): void {
+		workspace.showLesson();
+		dialog.close();
+		const stop = $effect.root(() => {
+			$effect(() => {
+				if (router.route.page !== 'lesson' || `${walk.lesson?.id}/${walk.lesson?.steps[walk.step]?.id}` !== place)
+					return;
+				void tick().then(() => document.querySelector<HTMLElement>('#lesson h1')?.focus());
+				stop();
+			});
+		});
+		// Nobody wants to be taken there if it takes longer than this.
+		setTimeout(stop, 10_000);
+	}
+
+	function key(event: KeyboardEvent): void {
+		// An input method's Enter chooses a word. Safari only says so with this code.
+		if (event.isComposing || event.keyCode === 229) return;
+		const stops = [...dialog.querySelectorAll<HTMLElement>('input, [data-stop]')];
+		const at = stops.indexOf(event.target as HTMLElement);
+		if (event.key === 'Enter' && event.target === field) stops[1]?.click();
+		else if (event.key === 'ArrowDown' && at >= 0) stops[at + 1]?.focus();
+		else if (event.key === 'ArrowUp' && at > 0) stops[at - 1]?.focus();
+		else return;
+		event.preventDefault();
+	}
+</script>
+
+<dialog
+	bind:this={dialog}
+	aria-label={t.title}
+	onclose={() => (workspace.search = undefined)}
+	onkeydown={key}
+	onclick={(event) => event.target === dialog && dialog.close()}
+>
+	<div class="frame">
+		<div class="top">
+			{#if term}
+				<button class="button ghost" onclick={() => void show(undefined)}><Icon name="chevron-left" />{t.back}</button>
+			{:else}
+				<Icon name="search" />
+				<!-- svelte-ignore a11y_autofocus -->
+				<input
+					bind:this={field}
+					bind:value={typed}
+					type="text"
+					enterkeyhint="go"
+					autocomplete="off"
+					autocapitalize="off"
+					spellcheck="false"
+					aria-label={t.field}
+					placeholder={t.field}
+					autofocus
+				/>
+			{/if}
+			<button class="icon-button" aria-label={t.close} title={t.close} onclick={() => dialog.close()}
+				><Icon name="cross" /></button
+			>
+		</div>
+		<div class="results">
+			{#if term}
+				<h2 tabindex="-1">
+					{term.name}{#if term.other !== term.name}<small>{term.other}</small>{/if}
+				</h2>
+				<p>{term.text}</p>
+				{#if term.steps.length > 0}
+					<h3>{t.explained}</h3>
+					<ul>
+						{#each term.steps as place (place)}
+							{@const titles = titlesOf(place)}
+							{#if titles}
+								<li>
+									<a href="#/lesson/{place}" data-stop onclick={() => opened(place)}
+										><strong>{titles.step}</strong> <small>{titles.lesson}</small></a
+									>
+								</li>
+							{/if}
+						{/each}
+					</ul>
+				{/if}
+			{:else}
+				{#if !found || isEmpty || said === ''}<p>{said || t.try}</p>{/if}
+				{#if pages.length > 0}
+					<ul>
+						{#each pages as { route, title, text } (title)}
+							<li>
+								<a href={writeRoute(route)} data-stop onclick={() => dialog.close()}
+									><strong>{title}</strong> <span>{text}</span></a
+								>
+							</li>
+						{/each}
+					</ul>
+				{/if}
+				{#if found && found.terms.length > 0}
+					<h3>{t.terms}</h3>
+					<ul>
+						{#each found.terms as { term: one, name, text } (one.id)}
+							<li>
+								<button data-stop data-term={one.id} onclick={() => void show(one)}>
+									<strong><MarkedText parts={name} /></strong>
+									{#if one.other !== one.name}<small>{one.other}</small>{/if}
+									<span><MarkedText parts={text} /></span>
+								</button>
+							</li>
+						{/each}
+					</ul>
+				{/if}
+				{#if found && found.entries.length > 0}
+					<h3>{settings.t.top.cheatSheet}</h3>
+					<ul>
+						{#each found.entries as { entry, name } (entry.id)}
+							<li>
+								<a href={writeRoute({ page: 'cheat-sheet', entry: entry.id })} data-stop onclick={() => dialog.close()}>
+									<strong class:command={entry.isCode}><MarkedText parts={name} /></strong>
+									<span>{entry.text}</span>
+								</a>
+							</li>
+						{/each}
+					</ul>
+				{/if}
+				{#if found && found.steps.length > 0}
+					<h3>{t.steps}</h3>
+					<ul>
+						{#each found.steps as { lesson, step, title, lessonTitle, sentence, isCommand } (`${lesson}/${step}`)}
+							<li>
+								<a href="#/lesson/{lesson}/{step}" data-stop onclick={() => opened(`${lesson}/${step}`)}>
+									<strong><MarkedText parts={title} /></strong> <small>{lessonTitle}</small>
+									<span class:command={isCommand}><MarkedText parts={sentence} /></span>
+								</a>
+							</li>
+						{/each}
+					</ul>
+				{/if}
+			{/if}
+		</div>
+	</div>
+	<p class="visually-hidden" role="status">
+		{[...pages.map(({ title }) => title), said, onSheet].filter(Boolean).join(', ')}
+	</p>
+</dialog>
+
+<style>
+	dialog {
+		width: 42rem;
+		margin-top: min(10vh, 6rem);
+		padding: 0;
+		overflow: hidden;
+	}
+
+	.frame {
+		display: flex;
+		flex-direction: column;
+		max-height: min(80vh, 44rem);
+	}
+
+	.top {
+		display: flex;
+		align-items: center;
+		gap: 0.625rem;
+		flex: none;
+		min-height: 3.25rem;
+		padding: 0 0.75rem 0 1rem;
+		border-bottom: 1px solid var(--line);
+	}
+
+	.top > :last-child {
+		margin-left: auto;
+	}
+
+	input {
+		flex: 1;
+		min-width: 0;
+		min-height: 2.25rem;
+		padding: 0;
+		border: 0;
+		background: none;
+		/* Smaller text makes phones zoom in. */
+		font-size: 1rem;
+	}
+
+	input:focus-visible {
+		outline: none;
+	}
+
+	.top:has(input:focus-visible) {
+		box-shadow: inset 0 -2px 0 var(--focus);
+	}
+
+	.results {
+		padding: 0.75rem 1rem 1rem;
+		overflow: auto;
+		color: var(--ink-2);
+		font-size: 0.84375rem;
+	}
+
+	h2,
+	strong {
+		color: var(--ink);
+		font-weight: 650;
+	}
+
+	h2:focus-visible {
+		outline: none;
+	}
+
+	h3 {
+		margin: 0.75rem 0 0.25rem;
+		font-size: 0.78125rem;
+		font-weight: 600;
+	}
+
+	h3:first-child {
+		margin-top: 0;
+	}
+
+	small {
+		margin-left: 0.375rem;
+		font-size: 0.78125rem;
+		font-weight: 500;
+	}
+
+	li > * {
+		display: block;
+		width: 100%;
+		padding: 0.4375rem 0.625rem;
+		border-radius: 6px;
+		text-decoration: none;
+	}
+
+	li > :hover {
+		background: var(--hover);
+	}
+
+	li > :focus-visible {
+		outline-offset: -2px;
+		background: var(--hover);
+	}
+
+	li span {
+		display: block;
+		overflow-wrap: anywhere;
+	}
+
+	.command {
+		font: 400 0.8125rem/1.5 var(--mono);
+	}
+
+	strong.command {
+		font-weight: 600;
+		overflow-wrap: anywhere;
+	}
+
+	@media (max-width: 639.98px) {
+		dialog {
+			width: 100%;
+			max-width: none;
+			max-height: none;
+			height: 100dvh;
+			margin: 0;
+			border: 0;
+			border-radius: 0;
+		}
+
+		.frame {
+			height: 100%;
+			max-height: none;
+		}
+	}
+</style>

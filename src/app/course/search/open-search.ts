@@ -1,0 +1,26 @@
+import { flushSync } from 'svelte';
+import { Late } from '../../ui/loading/late.svelte.ts';
+import type { AppState } from '../../page/state/app-state.svelte.ts';
+
+const SEARCH = new Late(() => import('./Search.svelte'));
+
+/** Loads the search and opens it. What somebody types in the meantime is already part of the query, not a shortcut. */
+export async function openSearch(app: AppState): Promise<void> {
+	if (app.workspace.search) return;
+	let typed = '';
+	const collect = (event: KeyboardEvent): void => {
+		if (event.key.length !== 1 || event.ctrlKey || event.metaKey || event.altKey) return;
+		typed += event.key;
+		event.preventDefault();
+		event.stopPropagation();
+	};
+	addEventListener('keydown', collect, true);
+	try {
+		const { default: Dialog } = await SEARCH.request();
+		flushSync(() => (app.workspace.search = { Dialog, typed }));
+	} catch {
+		app.notices.note = { tone: 'bad', title: app.settings.t.search.failed, text: '' };
+	} finally {
+		removeEventListener('keydown', collect, true);
+	}
+}

@@ -1,0 +1,34 @@
+import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
+import { byLanguage, type Language } from '../../../languages/table.ts';
+import { Late } from '../../ui/loading/late.svelte.ts';
+import type { Route } from '../../page/routing/route.ts';
+import { stem, wordsOf, type Word } from './words.ts';
+
+/** A page that's no lesson. */
+export interface OtherPage {
+	route: Route;
+	title: string;
+	text: string;
+	/** Any one of them finds it. */
+	keywords: string;
+}
+
+const DRILL_WORDS = byLanguage(
+	(language) =>
+		new Late(() => import(`../../../languages/${language}/drill-page.ts`) as Promise<{ drillPage: DrillPageWords }>)
+);
+
+export async function otherPages(language: Language): Promise<OtherPage[]> {
+	const { title, summary, keywords } = (await DRILL_WORDS[language].request()).drillPage;
+	return [{ route: { page: 'drill' }, title, text: summary, keywords }];
+}
+
+export function findPages(pages: readonly OtherPage[], typed: string): OtherPage[] {
+	const fits = (keyword: Word, { text, chinese }: Word): boolean =>
+		chinese
+			? text.includes(keyword.text)
+			: stem(text) === stem(keyword.text) || (text.length > 3 && keyword.text.startsWith(text));
+	return pages.filter(({ keywords }) =>
+		wordsOf(keywords).some((keyword) => wordsOf(typed).some((word) => fits(keyword, word)))
+	);
+}

@@ -1,0 +1,282 @@
+import type { SheetEntry } from '../cheat-sheet/entries.ts';
+import type { SearchIndex, SearchTerm } from '../catalog/search-index.ts';
+import { stem, wantedWords, wordsOf, type Word } from './words.ts';
+
+/** A piece of text, with the parts that match. */
+export type Marked = { text: string; match: boolean }[];
+
+export interface FoundStep {
+	lesson: string;
+	step: string;
+	title: Marked;
+	lessonTitle: string;
+	/** The sentence or command that matches best. */
+	sentence: Marked;
+	isCommand: boolean;
+}
+
+export interface FoundTerm {
+	term: SearchTerm;
+	name: Marked;
+	text: Marked;
+}
+
+export interface FoundEntry {
+	entry: SheetEntry;
+	name: Marked;
+}
+
+export interface Found {
+	terms: FoundTerm[];
+	entries: FoundEntry[];
+	steps: FoundStep[];
+}
+
+const MOST_TERMS = 4;
+const MOST_ENTRIES = 5;
+const MOST_STEPS = 20;
+/** What a match counts in an optional lesson, so that today's Docker comes before its history. */
+const OPTIONAL_WEIGHT = 0.6;
+
+interface Passage {
+	text: string;
+	words: Word[];
+	isCommand: boolean;
+}
+
+interface Place {
+	lesson: string;
+	lessonTitle: string;
+	step: string;
+	title: Passage;
+	/** The lesson's title, for its first step. */
+	heading: Passage;
+	passages: Passage[];
+}
+
+/**
+ * Finds steps, terms and entries of the cheat sheet by what somebody types:
+ * words, other forms of them, their beginnings, and parts of Chinese text.
+ */
+export class Search {
+	private readonly places: Place[];
+	private readonly terms: { term: SearchTerm; name: Passage; text: Passage }[];
+	private readonly entries: { entry: SheetEntry; name: Passage; own: Passage }[];
+	/** All Chinese text, to find out where one word ends and the next one begins. */
+	private readonly chinese: string;
+
+	/** @param optional IDs of the lessons that are off the course's route */
+	constructor(
+		index: SearchIndex,
+		private readonly optional: readonly string[] = [],
+		entries: readonly SheetEntry[] = []
+	) {
+		this.entries = entries.map((entry) => ({ entry, name: passage(entry.name), own: passage(entry.own) }));
+		this.places = index.lessons.flatMap((lesson) =>
+			lesson.steps.map((step, i) => ({
+				lesson: lesson.id,
+				lessonTitle: lesson.title,
+				step: step.id,
+				title: passage(step.title),
+				// What the whole lesson is about belongs to its beginning.
+				heading: passage(i === 0 ? lesson.title : ''),
+				passages: [...(i === 0 ? [passage(lesson.summary)] : []), ...passagesOf(step.text)]
+			}))
+		);
+		this.terms = index.terms.map((term) => ({
+			term,
+			name: passage(`${term.name} ${term.other}`),
+			text: passage(term.text)
+		}));
+		const all = [
+			...this.places.flatMap(({ title, heading, passages }) => [title, heading, ...passages]),
+			...this.terms.flatMap(({ name, text }) => [name, text]),
+			...this.entries.map(({ name }) => name)
+		];
+		this.chinese = all.flatMap(({ words }) => words.flatMap((word) => (word.chinese ? [word.text] : []))).join(' ');
+	}
+
+	find(typed: string): Found {
+		const wanted = this.matchesFor(typed);
+		if (wanted.length === 0) return { terms: [], entries: [], steps: [] };
+		// Commands and keys are English, so a term also finds them by its other name.
+		const others = this.terms.flatMap(({ term }) => (term.name === typed.trim() ? [this.matchesFor(term.other)] : []));
+		return {
+			terms: this.findTerms(typed, wanted),
+			entries: this.findEntries([wanted, ...others]),
+			steps: this.findSteps(wanted)
+		};
+	}
+
+	private matchesFor(typed: string): WordMatch[] {
+		return wantedWords(typed).flatMap((word) =>
+			word.chinese ? this.split(word.text).map(chineseMatch) : [wordMatch(word.text)]
+		);
+	}
+
+	/** Splits Chinese text into the longest parts that the lessons contain. Single characters tell too little, unless there's only one. */
+	private split(text: string): string[] {
+		if (text.length === 1) return [text];
+		const parts: string[] = [];
+		for (let from = 0; from < text.length - 1;) {
+			let to = text.length;
+			while (to > from + 1 && !this.chinese.includes(text.slice(from, to))) to--;
+			if (to > from + 1) parts.push(text.slice(from, to));
+			from = to;
+		}
+		// Nothing of it is in any lesson, so nothing must be found.
+		return parts.length > 0 ? parts : [text];
+	}
+
+	private findTerms(typed: string, wanted: readonly WordMatch[]): FoundTerm[] {
+		const found = this.terms.flatMap(({ term, name, text }) => {
+			// A Chinese query can contain the term without any space around it.
+			const isNamed = /\p{Script=Han}{2}/u.test(term.name) && typed.includes(term.name);
+			const inName = sum(wanted.map((match) => scoreOf(name, match)));
+			const fits = wanted.every((match) => scoreOf(name, match) > 0 || scoreOf(text, match) > 0);
+			if (!isNamed && !fits) return [];
+			return [{ term, text, isNamed: isNamed || inName > 0, score: 4 * inName + (isNamed ? 2 : 0) }];
+		});
+		// Terms that only mention the words are worth showing if no term is called that.
+		const named = found.filter(({ isNamed }) => isNamed);
+		return best(named.length > 0 ? named : found, MOST_TERMS).map(({ term, text }) => ({
+			term,
+			name: marked(passage(term.name), wanted),
+			text: marked(text, wanted)
+		}));
+	}
+
+	/** They come before the steps, so only their names count, and those must have all words of one of the queries. */
+	private findEntries(queries: readonly (readonly WordMatch[])[]): FoundEntry[] {
+		const found = this.entries.flatMap(({ entry, name, own }) => {
+			const wanted = queries.find(
+				(query) =>
+					query.some((match) => scoreOf(own, match) > 0) &&
+					query.every((match) => scoreOf(name, match) + scoreOf(own, match) > 0)
+			);
+			if (!wanted) return [];
+			const score = sum(wanted.map((match) => Math.max(scoreOf(own, match), 0.8 * scoreOf(name, match))));
+			// Whoever types a word wants its topic, and whoever types a command doesn't want its flags.
+			const bonus = entry.isCode ? -name.words.length / 20 : 0.1;
+			return [{ entry, name, wanted, score: score + bonus }];
+		});
+		return best(found, MOST_ENTRIES).map(({ entry, name, wanted }) => ({ entry, name: marked(name, wanted) }));
+	}
+
+	private findSteps(wanted: readonly WordMatch[]): FoundStep[] {
+		const found = this.places.map((place) => {
+			const passages = place.passages.map((one) => wanted.map((match) => scoreOf(one, match)));
+			const scores = wanted.map((match, i) =>
+				Math.max(
+					2 * scoreOf(place.title, match),
+					1.5 * scoreOf(place.heading, match),
+					...passages.map((one) => one[i]!)
+				)
+			);
+			// Words that stand together tell more than the same words here and there.
+			const sums = passages.map((one, i) => sum(one) * (place.passages[i]!.isCommand ? 0.9 : 1));
+			const closest = Math.max(0, ...sums);
+			const often = Math.min(5, sums.filter((one) => one > 0).length);
+			return {
+				place,
+				matched: scores.filter((score) => score > 0).length,
+				score: (sum(scores) + closest + often / 10) * (this.optional.includes(place.lesson) ? OPTIONAL_WEIGHT : 1),
+				// If only a title matches, the first sentence says what the step is about.
+				shown: place.passages[sums.indexOf(closest)] ?? place.title
+			};
+		});
+		const most = Math.max(0, ...found.map(({ matched }) => matched));
+		if (most === 0 || most < wanted.length / 2) return [];
+		const fitting = found.filter(({ matched }) => matched === most);
+		return best(fitting, MOST_STEPS).map(({ place, shown }) => ({
+			lesson: place.lesson,
+			step: place.step,
+			title: marked(place.title, wanted),
+			lessonTitle: place.lessonTitle,
+			sentence: marked(shown, wanted),
+			isCommand: shown.isCommand
+		}));
+	}
+}
+
+function passage(text: string): Passage {
+	return { text, words: wordsOf(text), isCommand: false };
+}
+
+function passagesOf(text: string): Passage[] {
+	return text.split('\n').flatMap((line) => {
+		if (line.startsWith('$ ')) return [{ ...passage(line.slice(2)), isCommand: true }];
+		return line.split(/(?<=[。！？])|(?<=[.!?]) (?=\S)/u).map(passage);
+	});
+}
+
+/** How well a word of a text matches one that was typed, from 0 to 1, and which part of it. */
+interface WordMatch {
+	chinese: boolean;
+	score(text: string): number;
+	places(text: string): { from: number; to: number }[];
+}
+
+function wordMatch(wanted: string): WordMatch {
+	const root = stem(wanted);
+	const known = new Map<string, number>();
+	const scoreOf = (text: string): number => {
+		if (text === wanted) return 1;
+		if (stem(text) === root) return 0.9;
+		if (wanted.length > 1 && text.startsWith(wanted)) return 0.6;
+		if (root.length > 3 && text.startsWith(root)) return 0.5;
+		return wanted.length > 3 && text.includes(wanted) ? 0.3 : 0;
+	};
+	const score = (text: string): number => {
+		const before = known.get(text);
+		if (before !== undefined) return before;
+		const now = scoreOf(text);
+		known.set(text, now);
+		return now;
+	};
+	return { chinese: false, score, places: (text) => (score(text) > 0 ? [{ from: 0, to: text.length }] : []) };
+}
+
+function chineseMatch(wanted: string): WordMatch {
+	return {
+		chinese: true,
+		score: (text) => (text.includes(wanted) ? 1 : 0),
+		places(text) {
+			const places = [];
+			for (let from = text.indexOf(wanted); from >= 0; from = text.indexOf(wanted, from + 1))
+				places.push({ from, to: from + wanted.length });
+			return places;
+		}
+	};
+}
+
+function scoreOf({ words }: Passage, match: WordMatch): number {
+	let score = 0;
+	for (const word of words) if (word.chinese === match.chinese) score = Math.max(score, match.score(word.text));
+	return score;
+}
+
+function marked({ text, words }: Passage, wanted: readonly WordMatch[]): Marked {
+	const isMatch = new Uint8Array(text.length);
+	for (const word of words) {
+		for (const match of wanted) {
+			if (word.chinese !== match.chinese) continue;
+			for (const { from, to } of match.places(word.text)) isMatch.fill(1, word.at + from, word.at + to);
+		}
+	}
+	const parts: Marked = [];
+	for (let from = 0, to; from < text.length; from = to) {
+		to = from + 1;
+		while (to < text.length && isMatch[to] === isMatch[from]) to++;
+		parts.push({ text: text.slice(from, to), match: isMatch[from] === 1 });
+	}
+	return parts;
+}
+
+function best<T extends { score: number }>(found: readonly T[], most: number): T[] {
+	return [...found].sort((a, b) => b.score - a.score).slice(0, most);
+}
+
+function sum(numbers: readonly number[]): number {
+	return numbers.reduce((total, one) => total + one, 0);
+}

@@ -1,3 +1,0 @@
-export { imagesView } from '../../../core/view/images.ts';
-export { imagePlacer } from './image-rows.ts';
-export { default as ImageList } from './ImageList.svelte';

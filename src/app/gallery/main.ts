@@ -1,6 +1,0 @@
-import { mount } from 'svelte';
-import { CLUSTER_WORDS } from '../settings/texts.ts';
-import Gallery from './Gallery.svelte';
-
-await Promise.all(Object.values(CLUSTER_WORDS).map((words) => words.request()));
-mount(Gallery, { target: document.getElementById('gallery')! });

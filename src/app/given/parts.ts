@@ -1,3 +1,0 @@
-import { Late } from '../loading/late.svelte.ts';
-
-export const GIVEN_FILES = new Late(() => import('./give-files.ts'));

@@ -1,7 +1,0 @@
-import { INGRESS } from '../diagrams/diagram-table.ts';
-import { RAFT_DETAILS } from '../diagrams/parts.ts';
-
-export { default as PrintLesson } from './PrintLesson.svelte';
-
-/** Printing doesn't wait for files. */
-export const loadDiagrams = (): Promise<unknown> => Promise.all([INGRESS.request(), RAFT_DETAILS.request()]);

@@ -1,0 +1,45 @@
+<!-- @component What screen readers are told about the cluster and its terminals. -->
+<script lang="ts">
+	import { isRepair } from '../../../core/view/explain/fault-words.ts';
+	import { useApp } from '../state/app-state.svelte.ts';
+
+	const app = useApp();
+	let t = $derived(app.settings.t);
+	let session = $derived(app.session);
+
+	// Said once, when the swarm has lost its leader; not for every frame it goes without.
+	let alarm = $state('');
+	$effect(() => {
+		void session?.facts.version;
+		const timeline = session?.facts.timeline;
+		alarm = timeline?.hadLeader && !timeline.reign ? t.live.noLeader : '';
+	});
+
+	/** The sandbox's last fault. A lesson announces its own. */
+	let fault = $derived.by(() => {
+		if (app.router.route.page !== 'sandbox' || session?.phase !== 'live') return '';
+		void session.facts.version;
+		const last = session.facts.present.timeline.moments.findLast(({ kind }) => kind === 'fault');
+		return last ? t.command.caused(isRepair(last.text), last.text) : '';
+	});
+
+	let ended = $state('');
+	$effect(() => {
+		void session?.facts.version;
+		const last = session?.facts.cluster.commands.findLast((command) => command.code !== undefined);
+		if (last?.code) ended = t.live.ended(last.machine, last.code);
+		else if (last) ended = '';
+	});
+</script>
+
+<p class="visually-hidden" role="status">{ended}</p>
+<p class="visually-hidden" aria-live="polite">{fault}</p>
+<div class="visually-hidden" aria-live="polite" id="spoken">
+	{#if session?.terminals.spoken.text}
+		{#key session.terminals.spoken}
+			{#each session.terminals.spoken.text.split('\n') as line, i (i)}<p>{line}</p>{/each}
+			{#if session.terminals.spoken.more > 0}<p>{t.terminal.more(session.terminals.spoken.more)}</p>{/if}
+		{/key}
+	{/if}
+</div>
+<p class="visually-hidden" role="alert">{alarm}</p>

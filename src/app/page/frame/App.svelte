@@ -1,0 +1,162 @@
+<!-- @component The page: top bar, and below it a lesson or a sandbox in the layout that fits the window, or one of the other pages. -->
+<script lang="ts">
+	import { flushSync } from 'svelte';
+	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
+	import { taskAfter, taskBehind } from '../../ui/dom/next-task.svelte.ts';
+	import { viewsFor } from '../../cluster/views/parts.ts';
+	import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
+	import Lesson from '../../course/lesson/Lesson.svelte';
+	import { PRINT } from '../../course/lesson/parts.ts';
+	import { isDesk } from '../settings/layout.ts';
+	import { provideApp, type AppState } from '../state/app-state.svelte.ts';
+	import { SMALL_SCREEN } from '../../panes/terminal/parts.ts';
+	import Announcements from './Announcements.svelte';
+	import DeskLayout from './layouts/DeskLayout.svelte';
+	import { followLearner } from './layouts/follow-learner.svelte.ts';
+	import PhoneLayout from './layouts/PhoneLayout.svelte';
+	import SheetLayout from './layouts/SheetLayout.svelte';
+	import Notes from './Notes.svelte';
+	import { CHEAT_SHEET, CLASS_PAGES, COURSE_PAGES, DRILL_PAGE, KEYS_PANEL, SANDBOX_START } from './parts.ts';
+	import { shortcuts } from './shortcuts.ts';
+	import SkipLinks from './SkipLinks.svelte';
+	import Stopped from './Stopped.svelte';
+	import TopBar from './TopBar.svelte';
+
+	let { app }: { app: AppState } = $props();
+	// svelte-ignore state_referenced_locally
+	provideApp(app);
+	// svelte-ignore state_referenced_locally
+	const { settings, workspace, router, walk } = app;
+	// svelte-ignore state_referenced_locally
+	const onkey = shortcuts(app);
+	let t = $derived(settings.t);
+	let session = $derived(app.session);
+	let hasLesson = $derived(router.route.page === 'lesson' && walk.lesson !== undefined);
+	let views = $derived(viewsFor(session, settings.language));
+	let start = $derived(router.route.page === 'start' ? SANDBOX_START.now : undefined);
+	// The page is drawn bit by bit: the top bar, the terminal's pane, the lesson, the diagrams, the time bar.
+	const belowBar = taskAfter();
+	// Whoever comes from another page gets the lesson at once, because the focus goes there.
+	const lessonText = taskAfter(() => belowBar.isDue && (session !== undefined || router.route.page !== 'lesson'));
+	const drawings = taskAfter(() => views !== undefined);
+	// Coming from another page, the diagrams follow in the next task.
+	const pageBefore = taskBehind(() => router.route.page);
+	let drawnViews = $derived(drawings.isDue && pageBefore.current === router.route.page ? views : undefined);
+	let desk = $derived(isDesk(settings.layout));
+	let Layout = $derived(desk ? DeskLayout : settings.layout === 'phone' ? PhoneLayout : SheetLayout);
+	// svelte-ignore state_referenced_locally
+	followLearner(app);
+
+	// The learner may need it next.
+	$effect(() => {
+		if (views && !desk) SMALL_SCREEN.request().catch(() => {});
+	});
+
+	$effect(() => {
+		const { page } = router.route;
+		const names = {
+			lesson: walk.lesson?.title ?? '',
+			contents: t.top.contents,
+			class: t.top.class,
+			drill: t.top.drill,
+			'cheat-sheet': t.top.cheatSheet
+		};
+		const here = names[page as keyof typeof names] ?? t.top.sandbox;
+		document.title = page === 'home' ? `Swarmlab · ${t.contents.title}` : `${here} · Swarmlab`;
+	});
+
+	$effect(stayAboveKeyboard);
+
+	/** Paper shows the whole lesson, so it is made when it is wanted. */
+	let printing = $state(matchMedia('print').matches);
+	const print = (on: boolean) => () => flushSync(() => (printing = on));
+	$effect(() => {
+		const query = matchMedia('print');
+		const follow = (): void => void (printing = query.matches);
+		query.addEventListener('change', follow);
+		return () => query.removeEventListener('change', follow);
+	});
+</script>
+
+<svelte:window onkeydown={onkey} onbeforeprint={print(true)} onafterprint={print(false)} />
+
+{#snippet lesson()}
+	{#if session && lessonText.isDue}<Lesson {session} />{/if}
+{/snippet}
+
+<SkipLinks {hasLesson} />
+
+<div class="page" class:unprinted={hasLesson && views !== undefined}>
+	<TopBar />
+	<Stopped {app} />
+	<Notes {hasLesson} />
+	{#if router.route.page === 'home' || router.route.page === 'contents'}
+		{@const pages = COURSE_TITLES.now && COURSE_PAGES.now}
+		{#if pages && router.route.page === 'home'}<pages.Home />{:else if pages}<pages.Contents />{/if}
+	{:else if router.route.page === 'class'}
+		{@const pages = COURSE_TITLES.now && CLASS_PAGES.now}
+		{#if pages}<pages.default link={router.route.link} />{/if}
+	{:else if router.route.page === 'drill'}
+		{@const drill = DRILL_PAGE.now}
+		{#if drill}<drill.default />{/if}
+	{:else if router.route.page === 'cheat-sheet'}
+		{@const sheet = CHEAT_SHEET.now}
+		{#if sheet}<sheet.default route={router.route} />{/if}
+	{:else if start || (session && belowBar.isDue)}
+		<main aria-busy={(!start && !lessonText.isDue) || undefined}>
+			{#if !start && !hasLesson}<h1 class="visually-hidden">{t.top.sandbox}</h1>{/if}
+			{#if start}
+				<start.default />
+			{:else if session}
+				<Layout {session} lesson={hasLesson ? lesson : undefined} views={drawnViews} />
+			{/if}
+		</main>
+	{/if}
+</div>
+
+{#if printing && walk.lesson && session && hasLesson && views}
+	{@const paper = PRINT.now}
+	{#if paper}<paper.PrintLesson lesson={walk.lesson} {session} />{/if}
+{/if}
+{#if workspace.keysOpen}
+	{@const keys = KEYS_PANEL.now}
+	{#if keys}<keys.default />{/if}
+{/if}
+{#if workspace.search}<workspace.search.Dialog typed={workspace.search.typed} />{/if}
+<Announcements />
+
+<style>
+	.page {
+		display: flex;
+		flex-direction: column;
+		height: 100%;
+	}
+
+	main {
+		display: flex;
+		flex: 1;
+		min-height: 0;
+	}
+
+	/* At 400 % zoom, the bars would leave no room for anything else. So the page scrolls, and they go out of view. */
+	@media screen and (max-width: 639.98px) and (max-height: 399.98px), screen and (max-height: 259.98px) {
+		:global(:root:not([data-keyboard])) .page {
+			overflow-y: auto;
+		}
+
+		:global(:root:not([data-keyboard])) main {
+			flex: none;
+			height: 26rem;
+		}
+
+		:global(:root:not([data-keyboard])) main:has(:global(.peek, .diagram-peek)) {
+			height: 42rem;
+		}
+	}
+
+	@media print {
+		.unprinted {
+			display: none;
+		}
+	}
+</style>

@@ -1,0 +1,61 @@
+<!-- @component Rows of a menu that lead to each lesson, under the stages of the route. -->
+<script lang="ts">
+	import { headOf } from '../../course/catalog/site-index.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useApp } from '../state/app-state.svelte.ts';
+
+	let { role }: { role?: 'menuitem' } = $props();
+	const app = useApp();
+	const { settings, course, router, walk } = app;
+	let t = $derived(settings.t.top);
+	let stages = $derived(
+		course.entries.map(({ chapter }) => {
+			const title = (chapter?.stage ?? chapter)?.title[settings.language];
+			return chapter?.stage?.optional ? `${title} · ${settings.t.home.optional}` : title;
+		})
+	);
+</script>
+
+{#each course.entries as lesson, i (lesson.id)}
+	{@const head = headOf(lesson, settings.language)}
+	{@const isHere = router.route.page === 'lesson' && lesson.id === walk.lesson?.id}
+	{#if stages[i] !== stages[i - 1]}<p class="stage">{stages[i]}</p>{/if}
+	{#if head}
+		<button
+			class="row lesson"
+			{role}
+			aria-current={isHere}
+			onclick={() => app.go({ page: 'lesson', lesson: lesson.id, step: '' })}
+		>
+			<Icon name={isHere ? 'chevron-right' : 'lesson'} />
+			<span>
+				<strong>{head.title}</strong>
+				<small>{t.steps(head.steps.length)}, {t.minutes(head.minutes)}</small>
+			</span>
+		</button>
+	{/if}
+{/each}
+
+<style>
+	.stage {
+		padding: 0.625rem 0.625rem 0.25rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		font-weight: 600;
+	}
+
+	[aria-current='true'] {
+		box-shadow: inset 4px 0 0 var(--honey);
+	}
+
+	.lesson span {
+		display: grid;
+		padding: 0.25rem 0;
+	}
+
+	.lesson small {
+		color: inherit;
+		font-size: 0.75rem;
+		opacity: 0.85;
+	}
+</style>

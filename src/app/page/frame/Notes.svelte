@@ -1,0 +1,49 @@
+<!-- @component The notes below the top bar: what went wrong, and the offer to go on where the learner left off. -->
+<script lang="ts">
+	import { LIVE, liveClass } from '../../class/live/parts.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useApp } from '../state/app-state.svelte.ts';
+
+	let { hasLesson }: { hasLesson: boolean } = $props();
+	const { settings, notices, lessons, walk, course, views } = useApp();
+	let t = $derived(settings.t);
+	let live = $derived(liveClass && LIVE.now);
+	let classwork = $derived(course.assignment && walk.isSimulated && views.classwork.now);
+</script>
+
+{#if live}<live.LiveNotes />{/if}
+{#if classwork}<classwork.Reminder />{/if}
+{#if notices.note}
+	<div class="note" class:bad={notices.note.tone === 'bad'} role={notices.note.action ? 'status' : 'alert'}>
+		<Icon name={notices.note.tone === 'bad' ? 'cross' : 'question'} size={18} />
+		<p><strong>{notices.note.title}</strong> {notices.note.text}</p>
+		{#if notices.note.action}
+			{@const { text, run } = notices.note.action}
+			<button class="button small" onclick={run}>{text}</button>
+		{/if}
+		<button class="button small" onclick={() => (notices.note = undefined)}>{t.recording.dismiss}</button>
+	</div>
+{/if}
+{#if hasLesson && lessons.resumeAt !== undefined && walk.lesson}
+	<div class="note" role="status">
+		<Icon name="flag" size={18} />
+		<p>{t.resume.left(walk.lesson.steps[lessons.resumeAt]!.title)}</p>
+		<button class="button small" onclick={() => void lessons.takeOffer()}>{t.resume.goOn}</button>
+		<button class="icon-button" aria-label={t.recording.dismiss} onclick={() => (lessons.resumeAt = undefined)}
+			><Icon name="cross" size={14} /></button
+		>
+	</div>
+{/if}
+
+<style>
+	.note {
+		align-items: center;
+		flex: none;
+		border-radius: 0;
+		border-bottom: 1px solid var(--line);
+	}
+
+	.note p {
+		flex: 1;
+	}
+</style>

@@ -1,0 +1,137 @@
+<!-- @component What the top bar's menu holds: other pages, files, the look, and what the cluster was started with. -->
+<script lang="ts">
+	import { markOfMachine } from '../../../core/view/machine-mark.ts';
+	import { ABOUT, LANGUAGES } from '../../../languages/table.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import OwnValues from '../../work/share/OwnValues.svelte';
+	import { saveAsLesson, saveRecording } from '../state/recording-files.ts';
+	import Segmented from '../../ui/widgets/Segmented.svelte';
+	import LessonRows from './LessonRows.svelte';
+
+	interface Props {
+		/** Unless the top bar has a button for it. */
+		hasLanguage: boolean;
+		/** The learner wants to choose a file. */
+		onopen: () => void;
+	}
+
+	let { hasLanguage, onopen }: Props = $props();
+	const app = useApp();
+	const { settings, workspace, router, walk, sandboxes } = app;
+	let t = $derived(settings.t.top);
+	let page = $derived(router.route.page);
+	let languages = $derived(LANGUAGES.map((value) => ({ value, text: ABOUT[value].short, lang: value })));
+	let themes = $derived((['system', 'light', 'dark'] as const).map((value) => ({ value, text: t.theme[value] })));
+	let chip = $derived.by(() => {
+		const { session } = app;
+		const begun = session?.begun?.recording;
+		if (!session || !begun) return '';
+		void session.facts.version;
+		const { machines, formed } = begun.cluster;
+		// Machines are promoted, demoted and leave. While they're starting, they're what was asked for.
+		const marks = machines.map(({ name, role }) => markOfMachine(session.facts.cluster, name, role));
+		const managers = marks.filter(({ shape }) => shape === 'manager').length;
+		return formed && (session.facts.cluster.machines.size === 0 || marks.every(({ state }) => state !== 'none'))
+			? t.cluster(managers, machines.length - managers, begun.era, begun.seed)
+			: t.machines(machines.length, begun.era, begun.seed);
+	});
+</script>
+
+<div class="page-menu">
+	<button class="row" onclick={() => app.go({ page: 'contents' })}><Icon name="list" />{t.contents}</button>
+	<button class="row" onclick={() => app.go({ page: 'cheat-sheet' })}><Icon name="sheet" />{t.cheatSheet}</button>
+	{#if page === 'sandbox'}
+		<button class="row" onclick={() => app.go({ page: 'start' })}><Icon name="again" />{settings.t.sandbox.anew}</button
+		>
+	{:else}
+		<button class="row" onclick={() => app.go({ page: sandboxes.session ? 'sandbox' : 'start' })}
+			><Icon name="sandbox" />{t.sandbox}</button
+		>
+	{/if}
+	<button class="row" onclick={() => app.go({ page: 'drill' })}><Icon name="bolt" />{t.drill}</button>
+	{#if page !== 'lesson' && walk.lesson}
+		{@const lesson = walk.lesson.id}
+		<button class="row" onclick={() => app.go({ page: 'lesson', lesson, step: '' })}
+			><Icon name="lesson" />{t.backToLesson}</button
+		>
+	{/if}
+	<hr />
+	<button class="row" title={t.openWhat} onclick={onopen}><Icon name="open" />{t.open}</button>
+	{#if app.session}
+		<OwnValues {app} />
+		<button class="row" onclick={() => void saveRecording(app)}><Icon name="save" />{t.save}</button>
+	{/if}
+	{#if page === 'sandbox'}
+		<button class="row" onclick={() => void saveAsLesson(app.session, settings.language)}
+			><Icon name="lesson" />{t.asLesson}</button
+		>
+	{/if}
+	<hr />
+	{#if hasLanguage}
+		<div class="choice">
+			{t.language}
+			<Segmented
+				label={t.language}
+				options={languages}
+				value={settings.language}
+				onchange={(language) => void app.setLanguage(language)}
+			/>
+		</div>
+	{/if}
+	<div class="choice">
+		{t.theme.label}
+		<Segmented
+			label={t.theme.label}
+			options={themes}
+			value={settings.theme}
+			onchange={(theme) => settings.setTheme(theme)}
+		/>
+	</div>
+	{#if !settings.touch || settings.isPresenting}
+		<button
+			class="row"
+			aria-pressed={settings.isPresenting}
+			onclick={() => settings.setPresenting(!settings.isPresenting)}
+		>
+			<Icon name="type" />{t.largeType}
+			{#if settings.isPresenting}<span class="tick"><Icon name="check" size={14} /></span>{/if}
+		</button>
+	{/if}
+	<button class="row" onclick={() => (workspace.keysOpen = true)}><Icon name="keyboard" />{t.keys}</button>
+	<a class="row" href="licenses.txt" target="_blank"><Icon name="sheet" />{t.licenses}</a>
+	{#if chip}
+		<hr />
+		<p class="chip">{chip}</p>
+	{/if}
+	{#if settings.touch}
+		<hr />
+		<LessonRows />
+	{/if}
+</div>
+
+<style>
+	.page-menu {
+		display: grid;
+		width: min(19.5rem, 100vw - 2rem);
+	}
+
+	.choice {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		justify-content: space-between;
+		gap: 0.25rem;
+		padding: 0.25rem 0.625rem;
+	}
+
+	.tick {
+		margin-left: auto;
+	}
+
+	.chip {
+		padding: 0.125rem 0.625rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+	}
+</style>

@@ -1,0 +1,202 @@
+<!-- @component The mark and where one is, then search, share, the language, and one menu for everything else. -->
+<script lang="ts">
+	import { ABOUT, LANGUAGES } from '../../../languages/table.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import Mark from '../../ui/icons/Mark.svelte';
+	import { openSearch } from '../../course/search/open-search.ts';
+	import Share from '../../work/share/Share.svelte';
+	import { useApp } from '../state/app-state.svelte.ts';
+	import { openFile } from '../state/recording-files.ts';
+	import Popover from '../../ui/widgets/Popover.svelte';
+	import LessonRows from './LessonRows.svelte';
+	import PageMenu from './PageMenu.svelte';
+
+	const app = useApp();
+	const { settings, router, course, walk, sandboxes } = app;
+	let t = $derived(settings.t.top);
+	let phone = $derived(settings.touch);
+	let titleOpen = $state(false);
+	let menuOpen = $state(false);
+	let file: HTMLInputElement;
+
+	let chapter = $derived(course.lessons.find(({ id }) => id === walk.lesson?.id)?.chapter);
+	let title = $derived.by(() => {
+		const { page } = router.route;
+		if (page === 'home') return settings.t.home.title;
+		if (page === 'contents' || page === 'class' || page === 'drill') return t[page];
+		if (page === 'cheat-sheet') return t.cheatSheet;
+		return page === 'start' || page === 'sandbox' ? t.sandbox : (walk.lesson?.title ?? '');
+	});
+	/** Up to this many other languages get a button each. If there are more, they're in the menu. */
+	const MOST_BUTTONS = 2;
+	let others = $derived(LANGUAGES.filter((language) => language !== settings.language));
+	let hasLanguages = $derived(!phone && others.length <= MOST_BUTTONS);
+
+	function openChosen(event: Event & { currentTarget: HTMLInputElement }): void {
+		const chosen = event.currentTarget.files?.[0];
+		event.currentTarget.value = '';
+		if (chosen) void openFile(app, chosen);
+	}
+</script>
+
+<header>
+	<a class="mark" href="#/" aria-label="Swarmlab, {settings.t.home.title}"
+		><Mark size={24} />{#if !phone}<span>swarmlab</span>{/if}</a
+	>
+	{#if phone}
+		<strong class="phone-title">{title}</strong>
+	{:else}
+		<span class="rule" aria-hidden="true"></span>
+		<Popover bind:open={titleOpen} label={t.contents} closesOnChoice>
+			{#snippet trigger(opens)}
+				<button class="title" {@attach opens}>
+					{#if router.route.page === 'lesson' && chapter && settings.layout !== 'sheet'}
+						<span class="chapter">{chapter[settings.language]}</span><span class="slash" aria-hidden="true">/</span>
+					{/if}
+					<strong>{title}</strong>
+					<Icon name="chevron-down" size={14} />
+				</button>
+			{/snippet}
+			<button class="row" role="menuitem" onclick={() => app.go({ page: 'contents' })}
+				><Icon name="list" />{t.contents}</button
+			>
+			<button class="row" role="menuitem" onclick={() => app.go({ page: sandboxes.session ? 'sandbox' : 'start' })}
+				><Icon name="sandbox" />{t.sandbox}</button
+			>
+			<hr />
+			<LessonRows role="menuitem" />
+		</Popover>
+	{/if}
+	<div class="tools">
+		<button
+			class={phone ? 'icon-button' : 'button ghost'}
+			aria-label={settings.t.search.title}
+			title={`${settings.t.search.title} (/)`}
+			onclick={() => void openSearch(app)}
+			>{#if phone}<Icon name="search" size={20} />{:else}{t.search}{/if}</button
+		>
+		{#if app.session}<Share />{/if}
+		{#if hasLanguages}
+			<!-- Keyed by its place, so that the button keeps the focus. -->
+			{#each others as language, i (i)}
+				<button class="button ghost" lang={language} title={t.language} onclick={() => void app.setLanguage(language)}
+					>{ABOUT[language].name}</button
+				>
+			{/each}
+		{/if}
+		<Popover bind:open={menuOpen} label={t.more} align="end" role="dialog" closesOnChoice>
+			{#snippet trigger(opens)}
+				{#if phone}
+					<button class="icon-button" aria-label={t.more} data-menu {@attach opens}
+						><Icon name="menu" size={20} /></button
+					>
+				{:else}
+					<button class="button ghost menu" data-menu {@attach opens}
+						>{t.more}<Icon name="chevron-down" size={14} /></button
+					>
+				{/if}
+			{/snippet}
+			<PageMenu hasLanguage={!hasLanguages} onopen={() => file.click()} />
+		</Popover>
+	</div>
+	<input
+		bind:this={file}
+		type="file"
+		accept="application/json,.json"
+		class="visually-hidden"
+		tabindex="-1"
+		aria-label={t.open}
+		onchange={openChosen}
+	/>
+</header>
+
+<style>
+	header {
+		flex: none;
+		position: relative;
+		z-index: 20;
+		display: flex;
+		align-items: center;
+		gap: 0.25rem;
+		height: 48px;
+		padding: 0 0.75rem 0 1rem;
+		border-bottom: 1px solid var(--line);
+		background: var(--panel);
+	}
+
+	/* Only the title gives way. */
+	.tools {
+		display: flex;
+		flex: none;
+		align-items: center;
+		gap: 0.25rem;
+		margin-left: auto;
+	}
+
+	.mark {
+		display: flex;
+		flex: none;
+		align-items: center;
+		gap: 0.5625rem;
+		min-width: var(--hit);
+		min-height: var(--hit);
+		font: 600 1rem/1 var(--mono);
+		letter-spacing: -0.035em;
+		text-decoration: none;
+	}
+
+	.rule {
+		width: 1px;
+		height: 1.5rem;
+		margin: 0 0.5rem 0 0.75rem;
+		background: var(--line);
+	}
+
+	.title {
+		display: flex;
+		max-width: 100%;
+		align-items: center;
+		gap: 0.5rem;
+		min-width: 0;
+		min-height: var(--hit);
+		padding: 0 0.5rem;
+		border-radius: 6px;
+	}
+
+	.title:hover,
+	.title:global([aria-expanded='true']) {
+		background: var(--hover);
+	}
+
+	.title strong {
+		overflow: hidden;
+		font-weight: 600;
+		text-overflow: ellipsis;
+		white-space: nowrap;
+	}
+
+	.chapter {
+		color: var(--ink-2);
+		white-space: nowrap;
+	}
+
+	.slash {
+		color: var(--line-2);
+	}
+
+	.menu {
+		gap: 0.25rem;
+		padding-right: 0.5rem;
+	}
+
+	.phone-title {
+		flex: 1;
+		min-width: 0;
+		overflow: hidden;
+		padding-left: 0.5rem;
+		font-size: 0.9375rem;
+		font-weight: 600;
+		text-overflow: ellipsis;
+		white-space: nowrap;
+	}
+</style>

@@ -1,0 +1,136 @@
+<!-- @component The diagram, the explanation line, the time bar and the terminal, one above the other. The terminal gets what the others leave. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import { taskAfter } from '../../../ui/dom/next-task.svelte.ts';
+	import { diagramAtStart, LEAST_DIAGRAM, leastTerminal } from '../../settings/layout.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
+	import Separator from '../../../ui/widgets/Separator.svelte';
+	import AwaitedDiagram from './AwaitedDiagram.svelte';
+	import type { Panes } from './panes.ts';
+
+	interface Props extends Omit<Panes, 'lesson'> {
+		/** A real swarm has parts of its own, and no time bar. The diagram gets the most pixels that it may take. */
+		real?: { diagram: Snippet<[room: number | undefined]>; explanation: Snippet; terminal: Snippet };
+	}
+
+	let { session, views, real }: Props = $props();
+	const { settings, workspace } = useApp();
+	const timeBar = taskAfter(() => views !== undefined);
+	let hasTimeline = $derived(!real && workspace.isOpen('timeline'));
+	let compact = $derived(settings.layout === 'sheet');
+
+	/** Pixels of the bar above the diagram, of the explanation line with its borders, and of the top bar. */
+	const BAR = 40;
+	const LINE = 42;
+	const TOP_BAR = 48;
+	let box = $state.raw<DOMRectReadOnly>();
+	let linesBox = $state.raw<DOMRectReadOnly>();
+	let terminalBox = $state.raw<DOMRectReadOnly>();
+	let height = $derived(box?.height ?? innerHeight - TOP_BAR);
+	/** What the diagram and the terminal share. */
+	let shared = $derived(height - (linesBox ? linesBox.height + 1 : LINE * settings.scale));
+	let highest = $derived(shared - (BAR + LEAST_DIAGRAM) * settings.scale);
+	let chosen = $derived(workspace.enlarged ? undefined : settings.terminalHeight);
+	/** undefined: the diagram fills what's left. */
+	let room = $derived(
+		workspace.enlarged || chosen
+			? undefined
+			: Math.max(BAR * settings.scale, shared - leastTerminal(height, settings.scale))
+	);
+	let guess = $derived(diagramAtStart(workspace.focus, session.shape));
+</script>
+
+<div class="bench" bind:contentRect={box}>
+	{#if workspace.enlarged !== 'terminal'}
+		{#if real}
+			{@render real.diagram(room)}
+		{:else if views}
+			<views.Diagrams {session} {room} {guess} />
+		{:else}
+			<AwaitedDiagram height={room && Math.min(room, (BAR + guess) * settings.scale)} />
+		{/if}
+	{/if}
+	<div class="lines" bind:contentRect={linesBox}>
+		<div class="ruled">
+			{#if real}
+				{@render real.explanation()}
+			{:else if views}
+				<views.Explanation {session} hasTime={hasTimeline}><views.TimeTools {session} /></views.Explanation>
+			{:else}
+				<div class="awaited"></div>
+			{/if}
+		</div>
+		{#if hasTimeline}
+			<div class="ruled">
+				{#if views && timeBar.isDue}
+					<views.Controls {session} {compact} hasSkip={false} />
+				{:else}
+					<div class="awaited time" class:compact class:as-text={settings.asText && !compact} id="time"></div>
+				{/if}
+			</div>
+		{/if}
+	</div>
+	{#if workspace.enlarged !== 'diagram'}
+		{#if workspace.enlarged === 'terminal'}
+			<div class="ruled"></div>
+		{:else}
+			<Separator
+				orientation="horizontal"
+				value={chosen ? Math.min(chosen, highest) : (terminalBox?.height ?? highest)}
+				min={120 * settings.scale}
+				max={highest}
+				after
+				label={settings.t.pane.terminalHeight}
+				onchange={(pixels) => settings.setTerminalHeight(pixels)}
+				onreset={() => settings.setTerminalHeight(undefined)}
+			/>
+		{/if}
+		<div class="terminal" style:flex={chosen && `0 0 ${Math.min(chosen, highest)}px`} bind:contentRect={terminalBox}>
+			{#if real}{@render real.terminal()}{:else}<TerminalPane {session} />{/if}
+		</div>
+	{/if}
+</div>
+
+<style>
+	.bench {
+		display: flex;
+		flex: 1;
+		flex-direction: column;
+		min-width: 0;
+		min-height: 0;
+	}
+
+	.lines {
+		flex: none;
+		background: var(--panel);
+		container-type: inline-size;
+	}
+
+	.ruled {
+		border-top: 1px solid var(--line);
+	}
+
+	.awaited {
+		height: max(2.5rem, var(--hit));
+	}
+
+	.time {
+		height: 4.5rem;
+	}
+
+	.as-text {
+		height: 9rem;
+	}
+
+	.compact {
+		height: 3.25rem;
+	}
+
+	.terminal {
+		display: grid;
+		flex: 1;
+		grid-template: 100% / 100%;
+		min-height: 0;
+	}
+</style>

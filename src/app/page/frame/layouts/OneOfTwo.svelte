@@ -1,0 +1,69 @@
+<!-- @component The terminal or the diagram, for windows that are too low for both. -->
+<script lang="ts">
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
+	import Segmented from '../../../ui/widgets/Segmented.svelte';
+	import type { Panes } from './panes.ts';
+	import SmallTimeBar from './SmallTimeBar.svelte';
+	import WholeDiagram from './WholeDiagram.svelte';
+
+	let { session, views }: Omit<Panes, 'lesson'> = $props();
+	const { settings, workspace } = useApp();
+	let t = $derived(settings.t.pane);
+	let shown = $derived(
+		workspace.enlarged ?? (workspace.area === 'lesson' ? (workspace.companion ?? 'terminal') : workspace.area)
+	);
+
+	function choose(name: 'terminal' | 'diagram'): void {
+		// If the phone is turned now, the text stays in view.
+		workspace.showLesson();
+		workspace.companion = name;
+	}
+</script>
+
+<div class="one-of-two">
+	{#if shown === 'terminal'}<TerminalPane {session} />{:else}<WholeDiagram {session} {views} />{/if}
+	<div class="foot">
+		<div class="switch">
+			<Segmented
+				label={t.views}
+				options={(['terminal', 'diagram'] as const).map((value) => ({ value, text: t[value] }))}
+				value={shown}
+				onchange={choose}
+			/>
+		</div>
+		<SmallTimeBar {session} {views} />
+	</div>
+</div>
+
+<style>
+	.one-of-two {
+		display: flex;
+		flex: 1;
+		flex-direction: column;
+		min-width: 0;
+		min-height: 0;
+	}
+
+	.one-of-two > :global(.pane) {
+		flex: 1;
+	}
+
+	.foot {
+		display: grid;
+		flex: none;
+		grid-template-columns: auto minmax(0, 1fr);
+	}
+
+	.switch {
+		display: grid;
+		align-items: center;
+		padding-left: 0.5rem;
+		border-top: 1px solid var(--line);
+		background: var(--panel);
+	}
+
+	:global([data-keyboard]) .foot {
+		display: none;
+	}
+</style>

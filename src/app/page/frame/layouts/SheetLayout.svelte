@@ -1,0 +1,138 @@
+<!-- @component For tablets, zoomed windows and phones on their side: the lesson is a sheet that folds, above the rest or at its left. -->
+<script lang="ts">
+	import { innerHeight, innerWidth } from 'svelte/reactivity/window';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
+	import Bench from './Bench.svelte';
+	import OneOfTwo from './OneOfTwo.svelte';
+	import type { Panes } from './panes.ts';
+	import SmallTimeBar from './SmallTimeBar.svelte';
+	import WholeDiagram from './WholeDiagram.svelte';
+
+	let { session, lesson, views }: Panes = $props();
+	const { settings, workspace } = useApp();
+	let t = $derived(settings.t.pane);
+	/** A new step unfolds it. */
+	let folded = $derived.by(() => {
+		void workspace.step()?.key;
+		return false;
+	});
+
+	/** How high a window has to be for a diagram above a terminal: with the lesson beside them, and above them. */
+	const LOWEST = { beside: 560, above: 900 };
+	let hasBoth = $derived.by(() => {
+		const [width, height] = [innerWidth.current ?? 0, innerHeight.current ?? 0];
+		return height / settings.scale >= (lesson && height >= width ? LOWEST.above : LOWEST.beside);
+	});
+</script>
+
+{#if !lesson && settings.layout === 'landscape'}
+	<div class="column">
+		<div class="halves">
+			<div class="column"><WholeDiagram {session} {views} /></div>
+			<div class="column"><TerminalPane {session} /></div>
+		</div>
+		<SmallTimeBar {session} {views} />
+	</div>
+{:else}
+	<div class="sheets">
+		{#if lesson && !workspace.enlarged}
+			<div class="sheet" class:folded>
+				{@render lesson()}
+				<button
+					class="icon-button fold"
+					aria-label={folded ? t.unfold : t.fold}
+					aria-expanded={!folded}
+					onclick={() => (folded = !folded)}><span><Icon name="chevron-down" /></span></button
+				>
+			</div>
+		{/if}
+		{#if hasBoth}<Bench {session} {views} />{:else}<OneOfTwo {session} {views} />{/if}
+	</div>
+{/if}
+
+<style>
+	.sheets,
+	.column,
+	.halves {
+		display: flex;
+		flex: 1;
+		flex-direction: column;
+		min-width: 0;
+		min-height: 0;
+	}
+
+	.halves {
+		flex-direction: row;
+	}
+
+	.column + .column {
+		border-left: 1px solid var(--line);
+	}
+
+	.column > :global(.pane) {
+		flex: 1;
+	}
+
+	.sheet {
+		position: relative;
+		display: grid;
+		flex: none;
+		height: 42%;
+		min-height: 0;
+		border: solid var(--line);
+		border-width: 0 0 1px;
+		background: var(--panel);
+	}
+
+	.sheet.folded {
+		height: 3.25rem;
+		overflow: hidden;
+	}
+
+	.fold {
+		position: absolute;
+		top: 0;
+		right: 0;
+		border: solid var(--line);
+		border-width: 0 0 1px 1px;
+		border-radius: 0 0 0 6px;
+		outline-offset: -2px;
+	}
+
+	.fold[aria-expanded] {
+		background: var(--panel);
+		color: var(--ink-2);
+	}
+
+	.fold[aria-expanded='true'] span {
+		rotate: 180deg;
+	}
+
+	/* A page that's wider than high, such as a laptop's at 150 % zoom, has the lesson at the side. */
+	@media (orientation: landscape) {
+		.sheets {
+			flex-direction: row;
+		}
+
+		.sheet {
+			width: clamp(17.5rem, 42%, 26rem);
+			height: auto;
+			border-width: 0 1px 0 0;
+		}
+
+		.sheet.folded {
+			width: var(--hit);
+			height: auto;
+		}
+
+		.folded > :global(.lesson) {
+			visibility: hidden;
+		}
+
+		.fold :global(svg) {
+			rotate: -90deg;
+		}
+	}
+</style>

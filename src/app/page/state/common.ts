@@ -1,0 +1,47 @@
+import type { Component } from 'svelte';
+import type { Lesson, Step } from '../../../core/lesson/lesson-types.ts';
+import type { Late } from '../../ui/loading/late.svelte.ts';
+import type { Route } from '../routing/route.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import type { Settings } from '../settings/settings.svelte.ts';
+import type { AppState } from './app-state.svelte.ts';
+import type { Course } from './course.svelte.ts';
+import type { Notices } from './notices.svelte.ts';
+import type { Router } from './router.svelte.ts';
+import type { Saving } from './saving.svelte.ts';
+import type { Walk } from './walk.svelte.ts';
+import type { Workspace } from './workspace.svelte.ts';
+
+/** The late parts that draw something. The state waits for them, but doesn't know them (page/frame/parts.ts). */
+export interface Views {
+	/** What a page can't do without. */
+	ofPage(page: Route['page']): readonly Late<object>[];
+	ofLesson(lesson: Lesson, step: number): readonly Late<object>[];
+	readonly classwork: Late<Classwork>;
+}
+
+/** What only learners with a name or an assignment need (class/classwork.ts). */
+interface Classwork {
+	HandIn: Component<{ isBrief?: boolean }>;
+	Reminder: Component;
+	playCost(app: Common, lesson: Lesson, steps: readonly Step[]): string;
+	mayPlay(app: Common, lesson: Lesson, steps: readonly Step[]): Promise<boolean>;
+	maySee(app: Common, lesson: string, step: string): Promise<boolean>;
+	goOnAsOwner(app: AppState, file: string): Promise<boolean>;
+}
+
+/** What lessons and sandboxes are opened with. */
+export interface Common {
+	readonly settings: Pick<Settings, 't' | 'language'>;
+	readonly views: Views;
+	readonly notices: Notices;
+	readonly workspace: Workspace;
+	readonly router: Router;
+	readonly course: Course;
+	readonly walk: Walk;
+	readonly saving: Saving;
+	newSession(): Session;
+	closeSession(session: Session): void;
+	/** Its time stands still until the learner comes back. */
+	leaveSandbox(): void;
+}

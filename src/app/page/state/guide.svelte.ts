@@ -1,0 +1,223 @@
+import type { Awaited } from '../../../core/lesson/gates.ts';
+import {
+	checksOf,
+	predictionsOf,
+	type Action,
+	type Block,
+	type Lesson,
+	type Prediction
+} from '../../../core/lesson/lesson-types.ts';
+import type { CommandView } from '../../../core/view/cluster.ts';
+import { answerDueAt } from '../../course/catalog/answer-due.ts';
+import { closingOf } from '../../course/catalog/closing.ts';
+import { holdOf, isAfterGoals, openBlocks, openGoals } from '../../course/catalog/open-blocks.ts';
+import { runsOf } from '../../course/catalog/step-run.ts';
+import { LEFT_OVER } from '../../course/autoplay/parts.ts';
+import { answerKey } from '../../../classroom/progress/progress.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import { actsDone, entryOf, hasBranched, isGivenAway, verdictOf } from './happened.ts';
+
+/** What's still to do in a step, besides its goals. */
+export type Todo =
+	| { kind: 'question' | 'experiment' | 'result' }
+	| { kind: 'run'; action: Action }
+	| { kind: 'running'; command: CommandView };
+
+interface Place {
+	readonly lesson: Lesson | undefined;
+	readonly session: Session | undefined;
+	readonly step: number;
+	readonly isSimulated: boolean;
+}
+
+/**
+ * How far the learner has got in the step in view: what's shown of it, what's left to do, and whether they can go on. It's
+ * about the present, also while they look at the past. Read it only while a lesson is open.
+ */
+export class Guide {
+	/** The learner wants to see the rest of the step without waiting. */
+	isUnfolded = $state(false);
+
+	constructor(private readonly place: Place) {}
+
+	readonly step = $derived.by(() => this.lesson.steps[this.place.step] ?? this.lesson.steps[0]!);
+	readonly state = $derived.by(() => this.session.facts.presentLesson?.steps[this.place.step]);
+	/** All goals have been reached. */
+	readonly isDone = $derived(this.state?.done ?? false);
+
+	/** When the step was first entered in this world. Commands count from then on. */
+	readonly since = $derived.by(() => entryOf(this.present.timeline.moments, this.place.step)?.t ?? Infinity);
+	readonly faults = $derived.by(() =>
+		this.present.timeline.moments.filter(({ kind, t }) => kind === 'fault' && t >= this.since)
+	);
+	private readonly commands = $derived.by(() => this.present.cluster.commands.filter(({ at }) => at >= this.since));
+	/** The learner has tried something, so it's worth saying what's missing. */
+	readonly isTried = $derived((this.state?.tried ?? false) || this.commands.length > 0);
+	/** The latest run of each command, by index of its block. */
+	readonly runs = $derived.by(() =>
+		runsOf(this.step, this.present.cluster.commands, this.since, this.session.notes.clicks)
+	);
+	private readonly acted = $derived.by(() => {
+		const faults = this.faults.map(({ text }) => text);
+		return actsDone(this.step, this.runs, this.commands, faults);
+	});
+
+	private readonly answerDueAt = $derived.by(() => {
+		const isRunning = this.commands.some(({ code }) => code === undefined);
+		return this.state ? answerDueAt(this.step, this.state, this.session.notes.answers, isRunning) : 0;
+	});
+	/** The goals have been reached, and the page has said how the step's questions turned out. */
+	private readonly isSettled = $derived.by(
+		() => this.isDone && (this.answerDueAt === 0 || this.session.playback.status.now >= this.answerDueAt)
+	);
+
+	/** What has been given away counts as answered. */
+	private readonly answers = $derived.by<Readonly<Record<string, unknown>>>(() => {
+		const { answers } = this.session.notes;
+		const told = predictionsOf(this.step).filter((one) => isGivenAway(this.session, this.step, one));
+		return { ...Object.fromEntries(told.map((one) => [answerKey(this.step, one), true])), ...answers };
+	});
+	private readonly hold = $derived.by(() =>
+		holdOf(this.step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited))
+	);
+	/** A prediction holds back the rest of the step. */
+	readonly isAsked = $derived(this.hold !== undefined && !('awaited' in this.hold));
+	/** The blocks to show. */
+	readonly open = $derived.by<readonly Block[]>(() => {
+		const { step } = this;
+		const open = openBlocks(step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited));
+		const closing: readonly Block[] = this.isSettled ? [] : closingOf(step);
+		return open.filter((block) => !closing.includes(block));
+	});
+	/** The indexes of the goals to show. */
+	readonly goals = $derived.by(() =>
+		openGoals(this.step, this.hold, this.state?.checks.map(({ passed }) => passed) ?? [])
+	);
+	/** The first prediction or quiz that's shown and hasn't been answered. */
+	readonly question = $derived.by(() =>
+		this.open.find(
+			(block) => (block.type === 'quiz' || block.type === 'predict') && !(answerKey(this.step, block) in this.answers)
+		)
+	);
+	/** The first command or fault that's shown and comes after those that have run. */
+	readonly nextAct = $derived.by(() => {
+		const last = this.acted.at(-1) ?? -1;
+		const index = this.step.blocks.findIndex(
+			(block, i) => i > last && (block.type === 'command' || block.type === 'fault') && this.open.includes(block)
+		);
+		return index < 0 ? undefined : { block: this.step.blocks[index]!, index };
+	});
+
+	/** undefined while the code that finds it is being loaded. */
+	private readonly leftOver = $derived.by(() => {
+		const { place } = this;
+		if (!this.isDone || !place.isSimulated || this.lesson.incident)
+			return { undone: [], actions: [], running: undefined };
+		return LEFT_OVER.now?.leftOver(this.lesson, place.step, this.facts);
+	});
+	/** The indexes of the goals that the learner has undone again. */
+	readonly undone = $derived<readonly number[]>(this.leftOver?.undone ?? []);
+	/** Repairs that the learner needs, but that aren't among the open blocks. */
+	readonly repairs = $derived.by(() => {
+		const faults = this.faults.map(({ text }) => text);
+		const beforeQuestion = this.isAsked ? (LEFT_OVER.now?.missingRepairs(this.step, faults) ?? []) : [];
+		const actions = this.isAsked || this.canUnfold ? [] : (this.leftOver?.actions ?? []);
+		const left = actions.flatMap((action) => (action.type === 'fault' ? [action.text] : []));
+		return [...new Set([...beforeQuestion, ...left])].filter(
+			(text) => !this.open.some((block) => block.type === 'fault' && block.text === text)
+		);
+	});
+
+	readonly todo = $derived.by<Todo | undefined>(() => {
+		const { hold, leftOver } = this;
+		if (this.isAsked) return { kind: 'question' };
+		if (!this.isDone || this.undone.length > 0) return undefined;
+		if (leftOver?.running) return { kind: 'running', command: leftOver.running };
+		if (hold && 'awaited' in hold && hold.awaited.type !== 'branch') return this.todoBeforeMore();
+		if (!this.isSettled && checksOf(this.step).length > 0) return { kind: 'result' };
+		// What the step doesn't show is typed for the learner when they go on.
+		const action = leftOver?.actions.find((one) => one.type === 'fault' || this.shows(one));
+		return action && { kind: 'run', action };
+	});
+	/** The step is done, and the following ones will work. */
+	readonly isOver = $derived(this.isDone && this.leftOver !== undefined && !this.todo && this.undone.length === 0);
+	/** More text is waiting for something that no goal asks for. */
+	readonly canUnfold = $derived(
+		this.isDone && this.hold !== undefined && 'awaited' in this.hold && this.hold.awaited.type !== 'branch'
+	);
+
+	private readonly waitsUntil = $derived.by(() =>
+		this.isTried ? (LEFT_OVER.now?.waitsUntil(this.step, this.place.step, this.facts) ?? 0) : 0
+	);
+
+	/** The learner has turned to a step. */
+	enter(): void {
+		const { session } = this.place;
+		this.isUnfolded = false;
+		if (!session) return;
+		session.notes.queued = {};
+		session.playback.isStepWaiting = () => this.isWaiting;
+	}
+
+	/** Nothing but time is missing. */
+	private get isWaiting(): boolean {
+		if (!this.place.lesson || this.place.lesson.incident || this.isAsked) return false;
+		if (this.isDone) return this.todo?.kind === 'result';
+		return this.commands.every(({ code }) => code !== undefined) && this.session.playback.status.now < this.waitsUntil;
+	}
+
+	private hasHappened(awaited: Awaited): boolean {
+		const { session, step, state } = this;
+		void session.facts.version;
+		if (awaited.type === 'branch') return hasBranched(session, this.place.step);
+		if (this.isUnfolded || (this.isDone && session.notes.played[step.id])) return true;
+		switch (awaited.type) {
+			case 'goal':
+				return state?.checks[awaited.index]?.passed ?? false;
+			case 'goals':
+				return this.isDone;
+			case 'command':
+				return this.acted.some((index) => index >= awaited.block);
+			case 'prediction': {
+				const question = step.blocks[awaited.block] as Prediction;
+				if (this.isSettled && checksOf(step).length > 0 && !isAfterGoals(step, question)) return true;
+				return verdictOf(session, step, question) !== undefined;
+			}
+		}
+	}
+
+	/** What brings the text that's held back. */
+	private todoBeforeMore(): Todo {
+		const block = this.nextAct?.block;
+		const running = this.commands.find(({ code }) => code === undefined);
+		if (running) return { kind: 'running', command: running };
+		if (block?.type === 'command') return { kind: 'run', action: { type: 'command', ...block.command } };
+		if (block?.type === 'fault') return { kind: 'run', action: block };
+		const isMeasuring =
+			this.open.some(({ type }) => type === 'experiment') && !this.session.notes.measured[this.step.id];
+		return { kind: isMeasuring ? 'experiment' : 'result' };
+	}
+
+	private shows(action: Action): boolean {
+		return (
+			action.type === 'command' && this.open.some((one) => one.type === 'command' && one.command.text === action.text)
+		);
+	}
+
+	private get lesson(): Lesson {
+		return this.place.lesson!;
+	}
+
+	private get session(): Session {
+		return this.place.session!;
+	}
+
+	private get present(): Session['facts']['present'] {
+		void this.session.facts.version;
+		return this.session.facts.present;
+	}
+
+	private get facts(): Pick<Session['facts'], 'cluster' | 'timeline' | 'lessonState'> {
+		return { ...this.present, lessonState: this.session.facts.presentLesson };
+	}
+}

@@ -1,0 +1,75 @@
+import { checksOf, predictionsOf, type Prediction, type Step } from '../../../core/lesson/lesson-types.ts';
+import type { Verdict } from '../../../core/lesson/verdict.ts';
+import type { CommandView } from '../../../core/view/cluster.ts';
+import { isAfterGoals } from '../../course/catalog/open-blocks.ts';
+import { answerKey } from '../../../classroom/progress/progress.ts';
+import { programName } from '../../simulation/session/program-name.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import type { Moment } from '../../simulation/session/timeline.ts';
+
+/** When the step with this index began. */
+export const entryOf = (moments: readonly Moment[], index: number): Moment | undefined =>
+	moments.find(({ kind, text }) => kind === 'step' && text === String(index + 1));
+
+/** Whether the result can be seen without an answer: the step was played for the learner, or they've finished it first. */
+export function isGivenAway(
+	{ facts, notes }: Pick<Session, 'facts' | 'notes'>,
+	step: Step,
+	question: Prediction
+): boolean {
+	if (notes.played[step.id]) return true;
+	const state = facts.presentLesson?.steps.find(({ id }) => id === step.id);
+	return Boolean(state?.done && state.tried) && checksOf(step).length > 0 && !isAfterGoals(step, question);
+}
+
+/** How a question has turned out; undefined until the learner has answered it, and it has happened. */
+export function verdictOf(
+	{ facts, notes }: Pick<Session, 'facts' | 'notes'>,
+	step: Step,
+	question: Prediction
+): Verdict | undefined {
+	const answer = notes.answers[answerKey(step, question)];
+	if (!answer && !isGivenAway({ facts, notes }, step, question)) return undefined;
+	const state = facts.presentLesson?.steps.find(({ id }) => id === step.id);
+	if (question.reveal !== -1) return state?.verdicts[predictionsOf(step).indexOf(question)];
+	const last = facts.past.events.findLast(({ type }) => type === 'command.end' || type === 'fault');
+	const isExperiment = step.blocks.some(({ type }) => type === 'experiment');
+	const isKnown = isExperiment ? notes.measured[step.id] : (last?.seq ?? -1) > (answer?.at ?? 0);
+	return isKnown ? { came: [question.choices.findIndex(({ right }) => right)] } : undefined;
+}
+
+/**
+ * The indexes of the step's commands and faults that have run. The same program with other arguments counts, too, and so does
+ * another fault of the same kind.
+ * @param runs by index of the block
+ */
+export function actsDone(
+	step: Step,
+	runs: ReadonlyMap<number, CommandView>,
+	commands: readonly CommandView[],
+	faults: readonly string[]
+): number[] {
+	const isTaken = (command: CommandView): boolean =>
+		[...runs.values()].some(({ id, machine }) => id === command.id && machine === command.machine);
+	const others = [
+		...commands.filter((command) => command.code === 0 && !isTaken(command)).map(({ line }) => programName(line)),
+		...faults.map(kindOfFault)
+	];
+	const take = (kind: string): boolean => others.includes(kind) && others.splice(others.indexOf(kind), 1).length > 0;
+	return step.blocks.flatMap((block, index) => {
+		if (block.type === 'fault') return take(kindOfFault(block.text)) ? [index] : [];
+		if (block.type !== 'command') return [];
+		const run = runs.get(index);
+		return (run ? run.code !== undefined : take(programName(block.command.text))) ? [index] : [];
+	});
+}
+
+const kindOfFault = (text: string): string => `fault ${/^\s*(?:power \S+|\S*)/.exec(text)![0].trim()}`;
+
+/** Whether the learner has gone back to before the step, and left another branch behind in which it began. */
+export function hasBranched({ facts, time }: Pick<Session, 'facts' | 'time'>, index: number): boolean {
+	const entry = entryOf(facts.present.timeline.moments, index);
+	// Restarting the step makes a branch from the very beginning.
+	if (time.branches.current.from?.t === 0) return false;
+	return time.branches.others.some(({ moments }) => (entryOf(moments, index)?.t ?? 0) > (entry?.t ?? Infinity));
+}

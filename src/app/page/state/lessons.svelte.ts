@@ -1,0 +1,237 @@
+import { nearestWord } from '../../../core/lesson/lesson-error.ts';
+import { diagramsOf, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
+import type { Recording } from '../../../core/world/recording.ts';
+import { stepNamed } from '../../course/catalog/step-named.ts';
+import { isEmbedded } from '../routing/address.ts';
+import { isFromElsewhere } from '../routing/elsewhere.ts';
+import { readDesk } from '../../work/saving/desk.ts';
+import { rememberTab, worldOfLesson } from '../../work/saving/lesson-worlds.ts';
+import { RECORDINGS } from '../../work/saving/parts.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import { keep, kept } from '../../work/storage/storage.ts';
+import type { Common } from './common.ts';
+import { replay, type Opening } from './replay.ts';
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+
+/** Opens lessons: anew, where they were left, or as somebody else has played them. */
+export class Lessons {
+	/** Index of the step that was left another day, while it is offered to go on there. */
+	resumeAt = $state<number | undefined>();
+
+	/** ID of the stored simulation whose twin has been offered. */
+	private twinOffered: string | undefined;
+
+	constructor(private readonly app: Common) {}
+
+	/** ID of the lesson that was left last. */
+	last(): string | undefined {
+		return kept('lesson', isText);
+	}
+
+	/** Shows the lesson and the step that an address names, or the nearest ones. */
+	async follow(name: string, stepName: string, isWanted: () => boolean): Promise<void> {
+		const { course, notices, router, saving, settings, views, walk } = this.app;
+		const ids = course.lessons.map(({ id }) => id);
+		const asked = name || (this.last() ?? '');
+		const id =
+			ids.includes(asked) || isFromElsewhere(asked) ? asked : (nearestWord(asked, ids, asked.length / 2) ?? ids[0]);
+		if (id === undefined) return router.follow({ page: 'start' });
+		keep('lesson', id);
+		// In place of its step, an incident's address can name a variant.
+		const seed = /^\d{1,10}$/.test(stepName) && course.canVary(id) ? Number(stepName) : undefined;
+		const isOther = walk.lesson?.incident && seed !== undefined && seed !== walk.lesson.seed;
+		const known = walk.lesson?.id === id && !isOther ? walk.lesson : undefined;
+		// It may be continued, which takes a recording.
+		const recordings = !known && saving.worlds.of(id).length > 0 && RECORDINGS.request().catch(() => {});
+		const lesson = known ?? (await course.load(id, settings.language, seed));
+		if (recordings) await recordings;
+		if (!lesson) return;
+		const { index, isNamed } = stepNamed(lesson, stepName);
+		// A question that arrives later would push the text below it away.
+		const parts = known ? [] : views.ofLesson(lesson, index);
+		if (parts.length > 0) await Promise.allSettled(parts.map((part) => part.request()));
+		const isJump = !known && index > 0 && isWanted() && !worldOfLesson(lesson, index, saving.worlds);
+		const asking = isJump && this.askToPlay(lesson, lesson.steps.slice(0, index));
+		if (asking && !(await asking) && isWanted()) return this.follow(id, '', isWanted);
+		if (!isWanted()) return;
+		// It was about the lesson before.
+		if (walk.lesson && !known && notices.note?.tone === 'plain') notices.note = undefined;
+		router.route = { page: 'lesson', lesson: id, step: stepName };
+		this.app.leaveSandbox();
+		if (name && id !== name) notices.say(settings.t.step.lessonGone(name, lesson.title));
+		else if (stepName && !isNamed && !lesson.incident)
+			notices.say(settings.t.step.gone(stepName, lesson.steps[index]!.title));
+		const wanted = stepName === '' ? undefined : index;
+		await (known && walk.session ? this.comeBack(walk.session, wanted) : this.begin(lesson, wanted, isWanted, seed));
+	}
+
+	/** Steps that are played for the learner give no points. @returns whether they agree; undefined outside an assignment */
+	askToPlay(lesson: Lesson, steps: readonly Step[]): Promise<boolean> | undefined {
+		const { app } = this;
+		if (isEmbedded || steps.length === 0 || app.course.seedOf(lesson.id) === undefined) return undefined;
+		return app.views.classwork
+			.request()
+			.then((part) => part.mayPlay(app, lesson, steps))
+			.catch(() => false);
+	}
+
+	/** Whether the learner wants to see a step's solution, once they know what it costs in their assignment. */
+	async maySee(lesson: string, step: string): Promise<boolean> {
+		const { app } = this;
+		if (app.course.seedOf(lesson) === undefined) return true;
+		return app.views.classwork
+			.request()
+			.then((part) => part.maySee(app, lesson, step))
+			.catch(() => false);
+	}
+
+	/** Opens a lesson at the step that was left, with the machines as they are then. */
+	resume(id: string): void {
+		const { router, saving, walk } = this.app;
+		if (walk.lesson?.id === id && saving.lessonKeeper?.isShared) return this.leaveShared();
+		const step = saving.allProgress.of(id)?.step ?? '';
+		// While its machines are still there, they are as they were left.
+		const here = walk.lesson?.id === id ? walk.lesson.steps[walk.step]?.id : undefined;
+		router.go({ page: 'lesson', lesson: id, step: here ?? step });
+	}
+
+	/** Goes on where one left another day: with the machines as they were, or else after playing the steps before. */
+	async takeOffer(): Promise<void> {
+		const { router, saving, walk } = this.app;
+		const at = this.resumeAt;
+		this.resumeAt = undefined;
+		const { lesson } = walk;
+		if (at === undefined || !lesson) return;
+		const isWanted = router.overtake();
+		const world = worldOfLesson(lesson, at, saving.worlds);
+		if (world) await RECORDINGS.request().catch(() => {});
+		else if ((await this.askToPlay(lesson, lesson.steps.slice(0, at))) === false) return;
+		if (!isWanted()) return;
+		if (!world || !(await this.continue(lesson, world, isWanted))) await walk.playTo(at);
+		saving.keepProgress();
+	}
+
+	/** Opens a lesson from its beginning. What was reached stays reached. */
+	async anew(id: string): Promise<void> {
+		const { course, router, saving, walk } = this.app;
+		const isOpen = walk.lesson?.id === id && walk.session !== undefined;
+		const steps = course.stepsOf(id).map((step) => step.id);
+		if (!isOpen) {
+			for (const world of saving.worlds.of(id)) saving.worlds.remove(world.id);
+			saving.allProgress.forgetAnswers(id, steps);
+		}
+		router.go({ page: 'lesson', lesson: id, step: steps[0] ?? '' });
+		if (isOpen) await walk.playTo(0);
+	}
+
+	/** Opens a recording of a lesson, at its last step. */
+	async openRecorded(lesson: Lesson, recording: Recording, opening: Opening): Promise<void> {
+		const { router, walk, workspace } = this.app;
+		router.overtake();
+		const session = this.open(lesson, opening.isShared);
+		for (const step of opening.played ?? []) session.notes.played[step] = true;
+		const last = recording.inputs.findLast((input) => input.type === 'step');
+		walk.step = last?.type === 'step' ? stepNamed(lesson, last.step).index : 0;
+		const step = lesson.steps[walk.step]!;
+		if (step.view) workspace.focus = step.view;
+		router.go({ page: 'lesson', lesson: lesson.id, step: step.id });
+		await replay(session, recording, opening, this.app);
+	}
+
+	/** Goes from somebody else's session of a lesson to the learner's own. */
+	leaveShared(): void {
+		this.switchTo('');
+	}
+
+	/** If another tab has had other machines for this lesson, says that both are kept. */
+	offerTwin(): void {
+		const { notices, saving, settings } = this.app;
+		const id = saving.lessonKeeper?.id;
+		// The one that was used longest ago, so that each one gets its turn.
+		const twin = id === undefined || id === this.twinOffered ? undefined : saving.worlds.twinsOf(id).at(-1);
+		if (!twin || notices.note || this.app.walk.lesson?.incident) return;
+		this.twinOffered = id;
+		const { open, ...words } = settings.t.otherTab.lesson;
+		notices.note = { tone: 'plain', ...words, action: { text: open, run: () => this.switchTo(twin.id) } };
+	}
+
+	/** Goes on with another stored simulation of the lesson. @param world its ID; '' for the learner's last one */
+	switchTo(world: string): void {
+		const { notices, router, saving, walk } = this.app;
+		const { lesson } = walk;
+		if (!lesson) return;
+		saving.lessonKeeper?.now();
+		rememberTab(lesson.id, world);
+		walk.lesson = notices.note = undefined;
+		router.go({ page: 'lesson', lesson: lesson.id, step: '' });
+	}
+
+	/** The lesson's machines are still there. */
+	private async comeBack(session: Session, index: number | undefined): Promise<void> {
+		const { walk } = this.app;
+		session.playback.comeBack();
+		if (index === undefined || index === walk.step) return;
+		// Back, Forward and links lead to steps that were seen already as the machines are now.
+		if (!session.facts.lessonState?.steps[index]?.visited) return walk.walkTo(index);
+		walk.wanted = index;
+		walk.place(index);
+	}
+
+	/** Continues the lesson's stored machines, or starts new ones. @param seed the variant that's wanted */
+	private async begin(
+		lesson: Lesson,
+		index: number | undefined,
+		isWanted: () => boolean,
+		seed?: number
+	): Promise<void> {
+		const { course, saving, settings, walk } = this.app;
+		const world = worldOfLesson(lesson, lesson.incident ? undefined : index, saving.worlds);
+		const kept = world && lesson.incident && RECORDINGS.loaded?.keptRecording(saving.worlds, world);
+		if (kept && course.canVary(lesson.id))
+			lesson = (await course.load(lesson.id, settings.language, seed ?? kept.seed)) ?? lesson;
+		const session = this.open(lesson);
+		if (world && (await this.continue(lesson, world, isWanted, index))) return;
+		if (walk.lesson !== lesson) return;
+		const left = stepNamed(lesson, saving.progress?.step ?? '').index;
+		this.resumeAt = index === undefined && left > 0 ? left : undefined;
+		session.notes.restore(saving.progress?.answers ?? {});
+		await walk.startAt(lesson, session, index ?? 0);
+	}
+
+	/** Makes a lesson the one that's open. Its machines aren't there yet. */
+	private open(lesson: Lesson, isShared?: boolean): Session {
+		const { saving, walk, workspace } = this.app;
+		saving.leave(saving.lessonKeeper);
+		walk.lesson = lesson;
+		this.resumeAt = this.twinOffered = undefined;
+		workspace.focus = lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!;
+		saving.readProgress();
+		const session = (walk.session ??= this.app.newSession());
+		// The learner had left the lesson before.
+		session.playback.comeBack();
+		session.notes.clear();
+		saving.keepLesson(lesson, session, undefined, isShared);
+		return session;
+	}
+
+	/** @returns false if it can't be continued, because the lesson has other machines by now */
+	private async continue(lesson: Lesson, world: string, isWanted: () => boolean, index?: number): Promise<boolean> {
+		const { saving, walk, workspace } = this.app;
+		const recordings = RECORDINGS.loaded;
+		const recording = recordings?.keptRecording(saving.worlds, world);
+		const { session } = walk;
+		if (!recording || !session || !recordings?.isOfLesson(recording, lesson)) return false;
+		const desk = readDesk(saving.worlds.desk(world));
+		saving.keepLesson(lesson, session, world);
+		session.notes.takeUp(desk.notes ?? {});
+		walk.step = stepNamed(lesson, desk.step ?? '').index;
+		walk.wanted = index ?? walk.step;
+		if (desk.focus) workspace.focus = desk.focus;
+		await session.start(recording, { lesson, desk, crashedAfter: saving.worlds.risk(world) });
+		this.offerTwin();
+		if (isWanted()) walk.place(walk.step, 'replace');
+		if (walk.wanted !== walk.step) await walk.walkTo(walk.wanted);
+		return true;
+	}
+}

@@ -1,0 +1,87 @@
+import { momentOf } from '../../../core/lesson/incident/incident.ts';
+import type { Lesson } from '../../../core/lesson/lesson-types.ts';
+import { RecordingError, SWARMLAB_VERSION } from '../../../core/world/recording.ts';
+import { whyUnreadable } from '../../work/saving/recording-file.ts';
+import { isFromElsewhere } from '../routing/elsewhere.ts';
+import { lessonRecording } from '../../../core/lesson/lesson-recording.ts';
+import { replayNote } from '../../work/saving/replay-note.ts';
+import type { AppState } from './app-state.svelte.ts';
+import type { Moment } from '../../simulation/worker/protocol.ts';
+import { LessonChangedError, LessonMissingError, unpackSession, type SharedSession } from '../../work/links/link-data.ts';
+import { LinkError, MOST_MEGABYTES, readLink } from '../../work/links/link.ts';
+
+/**
+ * Reads a link. @returns what opens its session; undefined if that's impossible, and then the page says why
+ */
+export async function sessionFrom(link: string, app: AppState): Promise<(() => Promise<void>) | undefined> {
+	let lesson: Lesson | undefined;
+	/** The lesson can't be loaded, or the reader doesn't want it. The page has said so. */
+	let isTold = false;
+	try {
+		const shared = await unpackSession(await readLink(link), async (id, seed) => {
+			if (!isFromElsewhere(id) && !app.course.lessons.some((entry) => entry.id === id)) return undefined;
+			isTold = true;
+			lesson = await app.course.load(id, app.settings.language, seed ?? null);
+			isTold = lesson === undefined;
+			return lesson && lessonRecording(lesson);
+		});
+		return () => open(shared, lesson, app);
+	} catch (error) {
+		if (isTold) return undefined;
+		const t = app.settings.t.share;
+		const text = `${why(error, app)} ${app.settings.t.recording.unchanged}`;
+		app.notices.note = { tone: 'bad', title: t.unreadable, text };
+		return undefined;
+	}
+}
+
+function why(error: unknown, app: AppState): string {
+	const t = app.settings.t.share;
+	if (error instanceof LinkError && error.kind === 'newer') return t.newer(String(error.version));
+	if (error instanceof LinkError && error.kind === 'large') return t.large(MOST_MEGABYTES);
+	if (error instanceof LessonMissingError) return t.lessonGone(error.lesson);
+	if (error instanceof LessonChangedError) return t.lessonChanged;
+	if (error instanceof RecordingError) return whyUnreadable(error, app.settings.t.recording.why);
+	return t.damaged;
+}
+
+async function open(
+	{ recording, branches, hash, note, terminals, moment }: SharedSession,
+	lesson: Lesson | undefined,
+	app: AppState
+) {
+	const t = app.settings.t.share;
+	const { outcome: _, ...beginning } = recording;
+	const [active = ''] = terminals;
+	const isWide = app.settings.layout === 'wide' || app.settings.layout === 'desk';
+	const steps = recording.inputs.flatMap((input) => (input.type === 'step' && !momentOf(input.step) ? input.step : []));
+	let end: Moment | undefined;
+	const opened = app.openSession(beginning, {
+		...(lesson && { lesson }),
+		played: steps,
+		isShared: true,
+		desk: { columns: { machines: isWide ? terminals : [active], active }, ...(branches && { branches }) },
+		onReplayed: (moment) => (end = moment)
+	});
+	// What the learner has done in this lesson is stored by now.
+	const isAssigned = lesson !== undefined && app.course.seedOf(lesson.id) !== undefined;
+	const hasOwn =
+		isAssigned || (lesson !== undefined && app.saving.worlds.of(lesson.id).some(({ isShared }) => !isShared));
+	const back = hasOwn ? { action: { text: t.back, run: () => app.lessons.leaveShared() } } : {};
+	const text = [note, isAssigned && app.settings.t.learner.notCounted].filter(Boolean).join(' ');
+	app.notices.note = note || hasOwn ? { tone: 'plain', title: note ? t.says : t.yours, text, ...back } : undefined;
+	await opened;
+	const { session } = app;
+	if (!end || session?.begun?.recording !== beginning || session.stopped) return;
+	// Whoever reaches the goals of the step that the link leads to has done it by themselves.
+	const last = steps.at(-1);
+	const index = lesson?.steps.findIndex(({ id }) => id === last) ?? -1;
+	if (last !== undefined && !session.facts.lessonState?.steps[index]?.done) delete session.notes.played[last];
+	if (moment) await session.time.look(moment.t, moment.seq);
+	if (end.hash === hash) return;
+	const differs = replayNote(recording, end.recording, app.settings.t.recording.differs) ?? {
+		title: t.differs.title,
+		text: t.differs.text(recording.madeBy ?? '?', SWARMLAB_VERSION)
+	};
+	app.notices.note = { tone: 'plain', ...differs, ...(note && { text: `${differs.text} ${t.says} ${note}` }), ...back };
+}

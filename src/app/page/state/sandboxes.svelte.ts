@@ -1,0 +1,84 @@
+import { diagramsOf } from '../../../core/lesson/lesson-types.ts';
+import type { Recording } from '../../../core/world/recording.ts';
+import { readDesk } from '../../work/saving/desk.ts';
+import { RECORDINGS } from '../../work/saving/parts.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import type { Common } from './common.ts';
+import { replay, type Opening } from './replay.ts';
+
+/** Opens sandboxes: new ones, and those that were stored. One of them runs at a time. */
+export class Sandboxes {
+	session = $state.raw<Session | undefined>();
+
+	constructor(private readonly app: Common) {}
+
+	/** ID of the one that's running. */
+	get id(): string | undefined {
+		return this.app.saving.sandboxKeeper?.id;
+	}
+
+	/**
+	 * Shows a stored sandbox, or else the one that was used last.
+	 * @returns false if there's none, and the learner still wants one
+	 */
+	async follow(wanted: string | undefined, isWanted: () => boolean): Promise<boolean> {
+		const { router, saving } = this.app;
+		const world = wanted ?? this.id ?? saving.worlds.of('')[0]?.id;
+		if (world === undefined) return false;
+		if (world === this.id) {
+			router.route = { page: 'sandbox', world };
+			this.session?.playback.comeBack();
+			return true;
+		}
+		if (saving.worlds.recording(world) === undefined) return false;
+		const { keptRecording } = await RECORDINGS.request();
+		if (!isWanted()) return true;
+		const recording = keptRecording(saving.worlds, world);
+		if (recording) await this.start(recording, world);
+		return recording !== undefined;
+	}
+
+	/** @param kept ID of a sandbox that's continued */
+	async start(recording: Recording, kept?: string, opening: Opening = {}): Promise<void> {
+		const { app } = this;
+		const { router, saving, workspace } = app;
+		saving.leave(saving.sandboxKeeper);
+		this.close();
+		const session = app.newSession();
+		let storedAs = kept;
+		const keeper = saving.keeperOf(session, kept, opening.isShared, (id) => {
+			const isCopy = storedAs !== undefined && storedAs !== id;
+			storedAs = id;
+			if (!isCopy) return;
+			// Another tab has gone on with the same sandbox, so this one has an address of its own from now on.
+			app.notices.note = { tone: 'plain', ...app.settings.t.otherTab.sandbox };
+			if (router.route.page !== 'sandbox') return;
+			router.route = { page: 'sandbox', world: id };
+			router.write(router.route, 'replace');
+		});
+		this.session = session;
+		saving.sandboxKeeper = keeper;
+		workspace.area = 'terminal';
+		const desk = kept === undefined ? {} : readDesk(saving.worlds.desk(kept));
+		const diagrams = diagramsOf(recording.cluster);
+		if (desk.focus) workspace.focus = desk.focus;
+		if (!diagrams.includes(workspace.focus)) workspace.focus = diagrams[0]!;
+		router.go({ page: 'sandbox', world: keeper.id });
+		if (kept === undefined) await replay(session, recording, opening, app);
+		else await session.start(recording, { desk, crashedAfter: saving.worlds.risk(kept) });
+		keeper.changed();
+		app.notices.noticeRefusal();
+	}
+
+	remove(id: string): void {
+		if (id === this.id) this.close();
+		this.app.saving.worlds.remove(id);
+	}
+
+	private close(): void {
+		const { app, session } = this;
+		app.saving.sandboxKeeper?.stop();
+		this.session = app.saving.sandboxKeeper = undefined;
+		if (session) app.closeSession(session);
+	}
+}

@@ -1,0 +1,136 @@
+import type { Lesson } from '../../../core/lesson/lesson-types.ts';
+import { KeptProgress } from '../../work/progress/kept-progress.svelte.ts';
+import type { Progress } from '../../../classroom/progress/progress.ts';
+import { Keeper } from '../../work/saving/keeper.ts';
+import { rememberTab } from '../../work/saving/lesson-worlds.ts';
+import { ATTEMPTS } from '../../work/saving/parts.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import { triesOf } from '../../simulation/session/tries.ts';
+import { askToPersist } from '../../work/storage/persist.ts';
+import { storage } from '../../work/storage/storage.ts';
+import { KeptWorlds } from '../../work/storage/worlds.ts';
+import type { Course } from './course.svelte.ts';
+import type { Notices } from './notices.svelte.ts';
+import type { Walk } from './walk.svelte.ts';
+import type { Workspace } from './workspace.svelte.ts';
+
+/** Stores what the learner does, so that closing the page costs nothing: their progress, and the machines. */
+export class Saving {
+	/** The simulations that can be continued another day. */
+	readonly worlds = new KeptWorlds(storage);
+	/** Of every lesson of the course. */
+	readonly allProgress: KeptProgress;
+	/** Of the lesson that's open. */
+	progress = $state.raw<Progress | undefined>();
+	lessonKeeper: Keeper | undefined;
+	sandboxKeeper: Keeper | undefined;
+	/** The lesson's machines have been stored. */
+	onLessonKept: () => void = () => {};
+	/** The session that each keeper stores. */
+	private readonly sessions = new WeakMap<Keeper, Session>();
+
+	constructor(
+		private readonly course: Pick<Course, 'lessons' | 'stepsOf' | 'seedOf'>,
+		private readonly walk: Pick<Walk, 'lesson' | 'session' | 'step'>,
+		private readonly workspace: Pick<Workspace, 'focus'>,
+		private readonly notices: Pick<Notices, 'noticeRefusal'>
+	) {
+		this.allProgress = new KeptProgress(
+			course.lessons.map(({ id }) => id),
+			(id) => (walk.lesson?.id === id ? walk.lesson.steps : course.stepsOf(id))
+		);
+	}
+
+	/** Stores everything before the page is left, and follows what other tabs store. */
+	watchPage(): void {
+		const keepAll = (): void => {
+			this.lessonKeeper?.now();
+			this.sandboxKeeper?.now();
+		};
+		addEventListener('pagehide', () => {
+			this.leave(this.lessonKeeper);
+			this.leave(this.sandboxKeeper);
+		});
+		document.addEventListener('visibilitychange', keepAll);
+		window.addEventListener('storage', ({ key }) => {
+			const own = storage.keyOf(key ?? '');
+			// Another tab has begun as another learner.
+			if (own === 'current') location.reload();
+			if (!own?.startsWith('progress.')) return;
+			this.allProgress.refresh();
+			this.readProgress();
+		});
+	}
+
+	/** Stores a simulation that's left on purpose. If it was only busy, that's no reason to doubt it next time. */
+	leave(keeper: Keeper | undefined): void {
+		keeper?.now();
+		if (keeper && !this.sessions.get(keeper)?.risk?.isStuck) keeper.noteRisk(undefined);
+	}
+
+	readProgress(): void {
+		if (this.walk.lesson) this.progress = this.allProgress.of(this.walk.lesson.id);
+	}
+
+	/** Keeps where one is in the lesson, and what was reached and answered. Of a real swarm, nothing is kept. */
+	keepProgress(): void {
+		const { session } = this.walk;
+		if (!session || !this.lessonKeeper) return;
+		this.noteProgress();
+		session.changed();
+		this.notices.noticeRefusal();
+	}
+
+	/** @param kept ID of the stored simulation that's continued */
+	keepLesson(lesson: Lesson, session: Session, kept?: string, isShared?: boolean): void {
+		if (this.course.seedOf(lesson.id) !== undefined) ATTEMPTS.request().catch(() => {});
+		this.lessonKeeper = this.keeperOf(session, kept, isShared, (id) => {
+			rememberTab(lesson.id, id);
+			// Teachers want to know how often a learner has tried a step that isn't finished.
+			if (this.walk.lesson?.id === lesson.id && !isShared) this.noteProgress();
+			this.onLessonKept();
+		});
+	}
+
+	/** @param onKeep told the ID that it's stored under */
+	keeperOf(
+		session: Session,
+		kept: string | undefined,
+		isShared: boolean | undefined,
+		onKeep: (id: string) => void
+	): Keeper {
+		const { walk, workspace } = this;
+		const state = () => {
+			const own = session.kept();
+			const step = session === walk.session ? (walk.lesson?.steps[walk.step]?.id ?? '') : '';
+			return own && { ...own, desk: { ...own.desk, focus: workspace.focus, step } };
+		};
+		const keeper = new Keeper(this.worlds, state, kept, onKeep, isShared);
+		session.onChange = () => keeper.changed();
+		session.onRisk = () => keeper.noteRisk(session.risk?.reached);
+		this.sessions.set(keeper, session);
+		return keeper;
+	}
+
+	private noteProgress(): void {
+		const { lesson, session, step } = this.walk;
+		if (!lesson || !session) return;
+		const { notes, facts } = session;
+		const ids = lesson.steps.map(({ id }) => id);
+		const own = this.lessonKeeper?.isShared ? this.progress : undefined;
+		this.progress = this.allProgress.keep(lesson.id, {
+			step: own?.step ?? ids[step] ?? '',
+			done: ids.filter((id, i) => facts.lessonState?.steps[i]?.done && !notes.played[id]),
+			assisted: ids.filter((id) => notes.isAssisted(id)),
+			skipped: ids.filter((id) => notes.skipped[id]),
+			answers: {
+				...Object.fromEntries(Object.entries(notes.answers).map(([key, { choice, sure }]) => [key, { choice, sure }])),
+				...own?.answers
+			},
+			tries: triesOf(lesson, facts, notes)
+		});
+		if (this.progress.done.includes(ids.at(-1)!)) askToPersist();
+		if (this.course.seedOf(lesson.id) !== undefined && !this.lessonKeeper?.isShared)
+			ATTEMPTS.now?.keepSession(this.worlds, session, (id) => this.course.seedOf(id));
+	}
+}

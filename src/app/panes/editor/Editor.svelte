@@ -1,0 +1,266 @@
+<!-- @component The editor's bar, and below it a file or the list to choose one from. -->
+<script lang="ts">
+	import { untrack } from 'svelte';
+	import { download } from '../../ui/dom/download.ts';
+	import { GIVEN_FILES } from '../file-import/parts.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import FileChooser from './FileChooser.svelte';
+	import FileTabs from './FileTabs.svelte';
+	import FileText from './FileText.svelte';
+	import { useWords } from './words.ts';
+
+	interface Props {
+		session: Session;
+		isAlone: boolean;
+	}
+
+	/** Real milliseconds between two readings of the file in view. */
+	const READ_MS = 200;
+	/** In fewer pixels, the bar needs its room for the file's name. */
+	const LEAST_FOR_MACHINE = 360;
+
+	let { session, isAlone }: Props = $props();
+	const settings = useSettings();
+	const words = useWords();
+	let t = $derived(words());
+	let files = $derived(session.files);
+	let file = $derived(files.shown);
+	let draft = $derived(file && files.draftOf(file));
+	/** undefined if there's nothing to edit. */
+	let text = $derived.by(() => {
+		const seen = file?.seen;
+		return draft ?? (seen?.kind === 'text' ? seen.text : seen?.kind === 'missing' ? '' : undefined);
+	});
+	/** Whose files the chooser lists: at first, those of the terminal in view. */
+	/** That of the terminal, unless a lesson's files are all on others. */
+	let machine = $derived.by(() => {
+		const { shown } = session.terminals;
+		const files = session.shape?.files ?? [];
+		return files.some((one) => one.machine === shown) ? shown : (files[0]?.machine ?? shown);
+	});
+	let box = $state.raw<DOMRectReadOnly>();
+	let isNarrow = $derived(box !== undefined && box.width < LEAST_FOR_MACHINE * settings.scale);
+	let isDraggedOver = $state(false);
+	/** Why something that was dropped or pasted isn't there. */
+	let notAdded = $state('');
+
+	let status = $derived.by(() => {
+		if (!file || text === undefined || (file.refusal && draft !== undefined)) return '';
+		if (session.facts.lookedAt) return file.seen?.kind === 'missing' ? t.notThereYet : t.asItWas;
+		if (draft !== undefined) return t.saving;
+		const { machine } = file;
+		if (file.seen?.kind === 'missing') return isNarrow ? t.isNewShort : t.isNew(machine);
+		return isNarrow ? t.savedShort : t.saved(machine);
+	});
+	let refusal = $derived.by(() => {
+		if (!file?.refusal || text === undefined || session.facts.lookedAt) return '';
+		const { code, text: why } = file.refusal;
+		return code === 'off' ? t.off(file.machine) : t.refused(file.machine, why, code === 'ENOSPC');
+	});
+
+	// Programs in containers change files without a word, so the passing of time counts, too.
+	let isReading = false;
+	let isStale = false;
+	$effect(() => {
+		void [file, files.version, session.now, session.phase];
+		untrack(() => void read());
+	});
+
+	async function read(): Promise<void> {
+		isStale = true;
+		if (isReading) return;
+		isReading = true;
+		while (isStale) {
+			isStale = false;
+			const { shown } = session.files;
+			// If the simulation has stopped, the page says so.
+			if (shown && session.phase === 'live') await session.files.refresh(shown).catch(() => {});
+			await new Promise((resolve) => setTimeout(resolve, READ_MS));
+		}
+		isReading = false;
+	}
+
+	async function give(given: File[]): Promise<void> {
+		if (given.length === 0) return;
+		const { giveFiles } = await GIVEN_FILES.request();
+		const problem = await giveFiles(session, file?.machine ?? machine, given, settings.t.givenFiles);
+		notAdded = problem?.text ?? '';
+		files.wantsKeys = !problem && !settings.touch;
+	}
+
+	function drag(event: DragEvent): void {
+		if (!event.dataTransfer?.types.includes('Files')) return;
+		// Otherwise, the browser would leave the page, or CodeMirror would insert the file as UTF-8.
+		event.preventDefault();
+		event.stopPropagation();
+		isDraggedOver = event.type === 'dragover';
+		if (event.type === 'drop') void give([...event.dataTransfer.files]);
+	}
+
+	function paste(event: ClipboardEvent): void {
+		const given = [...(event.clipboardData?.files ?? [])];
+		// Word processors add a picture of what was copied.
+		if (given.length === 0 || event.clipboardData?.types.includes('text/html')) return;
+		event.preventDefault();
+		event.stopPropagation();
+		void give(given);
+	}
+
+	/** What's typed here isn't a shortcut of the page. Those with Alt, and the function keys, still are. */
+	function keepKey(event: KeyboardEvent): void {
+		const isTyping = (event.target as Element).closest('.cm-editor, input, select') !== null;
+		if (isTyping && (event.defaultPrevented || (!event.altKey && !/^F\d/.test(event.key)))) event.stopPropagation();
+	}
+
+	function hide(): void {
+		files.hide();
+		if (!settings.touch) session.terminals.screens.focus(session.terminals.shown);
+	}
+</script>
+
+<section
+	id="editor"
+	class:touch={settings.touch}
+	class:dragged={isDraggedOver}
+	aria-label={settings.t.editor.name}
+	bind:contentRect={box}
+	ondragovercapture={drag}
+	ondragleavecapture={drag}
+	ondropcapture={drag}
+	onpastecapture={paste}
+	{@attach (section) => section.addEventListener('keydown', keepKey)}
+>
+	<div class="bar">
+		<FileTabs {files} />
+		<span class="status">{status}</span>
+		{#if file && text}
+			{@const { name } = file}
+			<button
+				type="button"
+				class="icon-button"
+				aria-label={t.download(name)}
+				title={t.download(name)}
+				onclick={() => download(text, name, 'application/octet-stream')}
+			>
+				<Icon name="save" />
+			</button>
+		{/if}
+		{#if !isAlone}
+			<button type="button" class="icon-button" aria-label={t.close} title={t.close} onclick={hide}>
+				<Icon name="cross" />
+			</button>
+		{/if}
+	</div>
+	<div role="alert">
+		{#if notAdded}
+			<p class="warning">
+				<span>{notAdded}</span>
+				<button type="button" class="button small" onclick={() => (notAdded = '')}>{t.dismiss}</button>
+			</p>
+		{/if}
+		{#if file && refusal}
+			{@const shown = file}
+			<p class="warning">
+				<span>{refusal}</span>
+				{#if draft !== undefined}
+					<button type="button" class="button small" onclick={() => files.discard(shown)}>{t.discard}</button>
+				{/if}
+			</p>
+		{/if}
+	</div>
+	{#if !file}
+		{#if session.phase === 'live'}<FileChooser {session} bind:machine ongive={give} />{/if}
+	{:else if text !== undefined}
+		{#key file}<FileText {session} {file} {text} ontoolong={() => (notAdded = t.tooLong)} />{/key}
+	{:else if file.seen}
+		{@const { seen } = file}
+		<p class="instead" role="status">
+			{#if seen.kind === 'unreadable'}
+				{t.unreadable(file.path, seen.why)}
+			{:else if seen.kind === 'folder' || seen.kind === 'binary' || seen.kind === 'large'}
+				{t.cannotShow[seen.kind](file.path)}
+			{/if}
+		</p>
+	{/if}
+</section>
+
+<style>
+	section {
+		--editor-size: 0.8125rem;
+
+		position: relative;
+		display: flex;
+		flex-direction: column;
+		height: 100%;
+		min-width: 0;
+		min-height: 0;
+		background: var(--term-bg);
+	}
+
+	/* Phones zoom into smaller text when it gets the focus. */
+	.touch {
+		--editor-size: 1rem;
+	}
+
+	@media (pointer: coarse) {
+		section {
+			--editor-size: 1rem;
+		}
+	}
+
+	.dragged::after {
+		content: '';
+		position: absolute;
+		inset: 3px;
+		border: 2px dashed var(--focus);
+		pointer-events: none;
+	}
+
+	.bar {
+		display: flex;
+		flex: none;
+		align-items: center;
+		height: var(--tab-height, 2.125rem);
+		padding-right: 0.25rem;
+		background: var(--sunk);
+	}
+
+	.bar :global(.icon-button) {
+		flex: none;
+		width: calc(var(--hit) - 0.25rem);
+		height: calc(var(--hit) - 0.25rem);
+		max-height: 100%;
+	}
+
+	.status {
+		flex: 1 0 auto;
+		padding: 0 0.375rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		text-align: right;
+		white-space: nowrap;
+	}
+
+	.warning {
+		display: flex;
+		align-items: center;
+		justify-content: space-between;
+		gap: 0.5rem;
+		padding: 0.375rem 0.75rem;
+		border-bottom: 1px solid var(--line);
+		background: var(--bad-soft);
+		overflow-wrap: anywhere;
+	}
+
+	.warning .button {
+		flex: none;
+	}
+
+	.instead {
+		padding: 0.75rem;
+		color: var(--ink-2);
+		overflow-wrap: anywhere;
+	}
+</style>

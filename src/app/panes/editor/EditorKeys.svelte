@@ -1,0 +1,60 @@
+<!-- @component Keys that a phone's keyboard lacks or hides. -->
+<script lang="ts">
+	import { startCompletion } from '@codemirror/autocomplete';
+	import { indentLess, indentMore, redo, undo } from '@codemirror/commands';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { TextEditor } from './text-editor.ts';
+	import { useWords } from './words.ts';
+
+	let { editor }: { editor: TextEditor } = $props();
+	const words = useWords();
+	let t = $derived(words().phoneKeys);
+
+	const COMMANDS = [
+		['outdent', indentLess, 'outdent'],
+		['indent', indentMore, 'indent'],
+		['suggest', startCompletion, 'list'],
+		['undo', undo, 'undo'],
+		['redo', redo, 'redo']
+	] as const;
+	const SIGNS = [':', '-', '"'];
+
+	/** The focus stays in the text, or the keyboard would close. */
+	const keepFocus = (event: Event): void => event.preventDefault();
+</script>
+
+<div class="keys" role="group" aria-label={t.name}>
+	{#each COMMANDS as [name, command, icon] (name)}
+		<button type="button" aria-label={t[name]} onmousedown={keepFocus} onclick={() => editor.run(command)}>
+			<Icon name={icon} />
+		</button>
+	{/each}
+	{#each SIGNS as sign (sign)}
+		<button type="button" onmousedown={keepFocus} onclick={() => editor.type(sign)}>{sign}</button>
+	{/each}
+</div>
+
+<style>
+	.keys {
+		display: flex;
+		flex: none;
+		border-top: 1px solid var(--line);
+		background: var(--sunk);
+	}
+
+	button {
+		display: grid;
+		flex: 1;
+		place-items: center;
+		min-height: var(--hit);
+		font: 600 1rem/1 var(--mono);
+	}
+
+	button:active {
+		background: var(--line);
+	}
+
+	button:focus-visible {
+		outline-offset: -3px;
+	}
+</style>

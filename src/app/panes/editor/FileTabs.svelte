@@ -1,0 +1,138 @@
+<!-- @component The editor's open files, and the button that opens another one. -->
+<script lang="ts">
+	import type { Attachment } from 'svelte/attachments';
+	import { placeKey } from '../../../core/world/file-inputs.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { OpenFiles } from '../../simulation/session/files.svelte.ts';
+	import type { OpenFile } from '../../simulation/session/open-file.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useWords } from './words.ts';
+
+	let { files }: { files: OpenFiles } = $props();
+	const settings = useSettings();
+	const words = useWords();
+	let t = $derived(words());
+
+	/** As much as it takes to tell it from the others. */
+	function labelOf(tab: OpenFile): string {
+		const alike = files.tabs.filter((other) => other !== tab && other.name === tab.name);
+		const path = alike.some(({ machine }) => machine === tab.machine) ? tab.path : tab.name;
+		return alike.some(({ machine }) => machine !== tab.machine) ? `${tab.machine}:${path}` : path;
+	}
+
+	function show(tab: OpenFile | undefined): void {
+		files.shown = tab;
+		files.wantsKeys = !settings.touch;
+	}
+
+	async function close(tab: OpenFile): Promise<void> {
+		if (await files.close(tab)) files.wantsKeys = !settings.touch;
+	}
+
+	const inView: Attachment<HTMLElement> = (tab) => {
+		const row = tab.parentElement!;
+		const observer = new ResizeObserver(() => {
+			row.scrollLeft = Math.min(tab.offsetLeft, tab.offsetLeft + tab.offsetWidth - row.clientWidth);
+		});
+		observer.observe(row);
+		return () => observer.disconnect();
+	};
+</script>
+
+{#if files.tabs.length > 0}
+	<ul aria-label={t.openFiles}>
+		{#each files.tabs as tab (placeKey(tab))}
+			{@const isShown = tab === files.shown}
+			<li class:shown={isShown} {@attach isShown && inView}>
+				<button type="button" class="name" title={placeKey(tab)} aria-current={isShown} onclick={() => show(tab)}>
+					{labelOf(tab)}{#if tab.draft !== undefined && tab.refusal}<span class="unsaved">{t.notSaved}</span>{/if}
+				</button>
+				{#if isShown}
+					<button type="button" class="icon-button" aria-label={t.closeFile(tab.name)} onclick={() => close(tab)}>
+						<Icon name="cross" size={12} />
+					</button>
+				{/if}
+			</li>
+		{/each}
+	</ul>
+	<button
+		type="button"
+		class="icon-button another"
+		aria-label={t.another}
+		title={t.another}
+		aria-pressed={!files.shown}
+		onclick={() => show(files.shown ? undefined : files.tabs.at(-1))}
+	>
+		<Icon name="add" />
+	</button>
+{:else}
+	<h2>{t.choose.title}</h2>
+{/if}
+
+<style>
+	ul {
+		position: relative;
+		display: flex;
+		align-self: stretch;
+		min-width: 0;
+		overflow-x: auto;
+		scrollbar-width: none;
+	}
+
+	li {
+		position: relative;
+		display: flex;
+		flex: none;
+		align-items: center;
+	}
+
+	.name {
+		align-self: stretch;
+		padding: 0 0.875rem;
+		color: var(--ink-2);
+		font: 400 0.8125rem/1 var(--mono);
+	}
+
+	.name:hover {
+		color: var(--ink);
+	}
+
+	button:focus-visible {
+		outline-offset: -3px;
+	}
+
+	.shown {
+		background: var(--term-bg);
+	}
+
+	.shown::before {
+		content: '';
+		position: absolute;
+		inset: 0 0 auto;
+		height: 4px;
+		border: 0.75px solid var(--outline);
+		background: var(--honey);
+	}
+
+	.shown .name {
+		padding-right: 0.125rem;
+		color: var(--ink);
+		font-weight: 600;
+	}
+
+	.unsaved {
+		margin-left: 0.5rem;
+		color: var(--bad-ink);
+		font: 600 0.75rem/1 var(--sans);
+	}
+
+	.another {
+		flex: none;
+	}
+
+	h2 {
+		padding: 0 0.75rem;
+		font-size: inherit;
+		font-weight: 600;
+	}
+</style>

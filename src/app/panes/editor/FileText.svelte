@@ -1,0 +1,152 @@
+<!-- @component The text of an open file, with its problems below it. It stays with one file. -->
+<script lang="ts" module>
+	import type { EditorState } from '@codemirror/state';
+	import type { OpenFile } from '../../simulation/session/open-file.svelte.ts';
+
+	/** The cursor and the undo history of files that aren't in view. */
+	const left = new WeakMap<OpenFile, EditorState>();
+	/** Real milliseconds after the last key until the text is checked. */
+	const CHECK_MS = 600;
+	/** Characters of the longest text that's checked. */
+	const LONGEST_CHECKED = 200_000;
+</script>
+
+<script lang="ts">
+	import { onMount, untrack } from 'svelte';
+	import { eraOf } from '../../../core/era/eras.ts';
+	import { LARGEST_FILE } from '../../../core/world/file-inputs.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { stackCompletion } from './completion.ts';
+	import EditorKeys from './EditorKeys.svelte';
+	import { isStackFile, kindOf } from './file-kind.ts';
+	import { oddCharacters } from './odd-characters.ts';
+	import ProblemList from './ProblemList.svelte';
+	import { problemsOf, type Problem } from './problems.ts';
+	import { TextEditor } from './text-editor.ts';
+	import { useWords } from './words.ts';
+
+	interface Props {
+		session: Session;
+		file: OpenFile;
+		text: string;
+		/** Told when a text is refused. */
+		ontoolong: () => void;
+	}
+
+	let { session, file: given, text, ontoolong }: Props = $props();
+	const file = untrack(() => given);
+	const settings = useSettings();
+	const hintId = $props.id();
+	const words = useWords();
+	let t = $derived(words());
+	let kind = $derived(kindOf(file.path, text));
+	let place: HTMLElement;
+	let editor = $state.raw<TextEditor>();
+	/** With the text that they were found in. */
+	let checked = $state.raw<{ text: string; problems: Problem[]; isStack: boolean }>();
+
+	onMount(() => {
+		const made = (editor = new TextEditor(place, text, left.get(file)));
+		return () => {
+			left.set(file, made.close());
+			session.files.saveNow();
+		};
+	});
+
+	$effect(() => {
+		const { era, client = era } = session.begun!.recording;
+		editor?.configure({
+			kind,
+			label: t.textOf(file.path, file.machine),
+			describedBy: hintId,
+			placeholder: t.placeholder,
+			phrases: t.phrases,
+			completion: stackCompletion(file.path, eraOf(client).capabilities.compose.newest, t.ignoredShort),
+			allows: (length) => length <= LARGEST_FILE || (ontoolong(), false),
+			onType: (typed) => session.files.type(file, typed),
+			onSave: () => session.files.saveNow()
+		});
+	});
+
+	$effect(() => {
+		editor?.show(text);
+		editor?.mark(file.marked);
+	});
+
+	$effect(() => {
+		if (!editor || !session.files.wantsKeys) return;
+		session.files.wantsKeys = false;
+		editor.focus();
+	});
+
+	// Variables and other files count, too. In a busy cluster they're looked at once per pause, however often something happens.
+	let timer: ReturnType<typeof setTimeout> | undefined;
+	const checkSoon = (ms: number): void => void (timer ??= setTimeout(() => void check(), ms));
+	$effect(() => {
+		void [text, t];
+		checkSoon(untrack(() => checked) ? CHECK_MS : 0);
+		return () => (timer = void clearTimeout(timer));
+	});
+	$effect(() => {
+		void session.files.version;
+		checkSoon(CHECK_MS);
+	});
+
+	async function check(): Promise<void> {
+		timer = undefined;
+		if (editor?.isCompleting) return checkSoon(CHECK_MS);
+		const seen = text;
+		const { machine, path } = file;
+		const isChecked = seen.length <= LONGEST_CHECKED && /^\s*[^\s#]/m.test(seen.slice(0, 10_000));
+		const findings =
+			isChecked && isStackFile(path, seen)
+				? // If the simulation has stopped or a part is missing, the page says so.
+					await session.call('checkStack', { machine, path }, seen, session.facts.lookedAt?.t).catch(() => undefined)
+				: undefined;
+		if (seen !== text) return;
+		const problems = problemsOf(seen, isChecked ? oddCharacters(seen, kind) : [], findings ?? [], machine, t);
+		const next = { text: seen, problems, isStack: findings !== undefined };
+		if (JSON.stringify(next) === JSON.stringify(checked)) return;
+		checked = next;
+		editor?.underline(problems);
+	}
+
+	function replace({ odd = [] }: Problem): void {
+		// The text may have changed since it was checked.
+		editor?.replace(oddCharacters(text, kind).filter(({ cause }) => cause === odd[0]?.cause));
+		editor?.focus();
+	}
+</script>
+
+<div class="text" bind:this={place} onfocusout={() => queueMicrotask(() => session.files.saveNow())}></div>
+<p class="hint" class:visually-hidden={settings.touch} id={hintId}>{t.leave}</p>
+<ProblemList
+	problems={checked?.problems ?? []}
+	isStack={checked?.isStack ?? false}
+	onchoose={({ line }) => editor?.goTo(line)}
+	onreplace={replace}
+/>
+{#if settings.touch && editor}<EditorKeys {editor} />{/if}
+
+<style>
+	.text {
+		position: relative;
+		flex: 1;
+		min-height: 3rem;
+		overflow: hidden;
+	}
+
+	/* It only takes room while somebody is typing. Below the problems, it would move them in the middle of a click. */
+	.hint {
+		display: none;
+		padding: 0.125rem 0.75rem;
+		border-top: 1px solid var(--line);
+		color: var(--ink-3);
+		font-size: 0.75rem;
+	}
+
+	.text:focus-within + .hint {
+		display: block;
+	}
+</style>

@@ -1,0 +1,67 @@
+import { plainPunctuation } from '../xterm/punctuation.ts';
+import type { FileKind } from './file-kind.ts';
+
+/** What looks like the right character and isn't. It comes from web pages, word processors and input methods. */
+export interface OddCharacter {
+	cause: 'space' | 'invisible' | 'tab' | 'quote' | 'punctuation';
+	from: number;
+	to: number;
+	/** What's meant. */
+	insert: string;
+}
+
+/** What's in a comment or in plain quotes is meant as it is. */
+const MEANT = /"(?:[^"\\\n]|\\.)*"|(?<![\p{L}\d])'[^'\n]*'|(?<=^|\s)#.*/gmu;
+
+const PATTERNS: readonly { cause: OddCharacter['cause']; pattern: RegExp; only?: FileKind }[] = [
+	// Between two words that aren't ASCII, it's part of a text.
+	{ cause: 'space', pattern: /(?<![^\0-~\s])[\u00a0\u2000-\u200a\u202f\u205f\u3000]+/gu },
+	{ cause: 'invisible', pattern: /(?<![^\0-~\s])[\u200b-\u200d\u2060\ufeff]+/gu },
+	{ cause: 'tab', pattern: /(?<=^ *)\t[\t ]*(?=\S)/gm, only: 'yaml' },
+	// Only where a value begins: inside a sentence, they're meant.
+	{ cause: 'quote', pattern: /(?<=(?:^|[:=[{,]|^\s*-)\s{0,80})[“”„‘’][^“”‘’\n]*[“”‘’]/gmu },
+	{ cause: 'punctuation', pattern: /(?<=^[ -]*[\w."-]+)[：＝] ?|(?<=^ *)[–—−－](?= )/gmu }
+];
+
+/** Longer lines aren't written by hand. */
+const LONGEST_LINE = 1000;
+
+export function oddCharacters(text: string, kind: FileKind): OddCharacter[] {
+	if (kind === 'text') return [];
+	const found: OddCharacter[] = [];
+	let start = 0;
+	/** In YAML, the indentation of the line that has begun a text of several lines. */
+	let blockAt = Infinity;
+	for (const line of text.split('\n')) {
+		const indent = line.trim() === '' ? Infinity : line.search(/[^ ]/);
+		if (indent <= blockAt && indent < Infinity) {
+			blockAt = kind === 'yaml' && /[:-] +[|>][-+\d]*\s*$/.test(line.slice(-80)) ? indent : Infinity;
+			if (line.length <= LONGEST_LINE && /[^ -~]/.test(line)) found.push(...inLine(line, start, kind));
+		}
+		start += line.length + 1;
+	}
+	return found;
+}
+
+function inLine(line: string, start: number, kind: FileKind): OddCharacter[] {
+	const code = line.replace(MEANT, (meant) => '"'.repeat(meant.length));
+	const found: OddCharacter[] = [];
+	for (const { cause, pattern, only = kind } of PATTERNS) {
+		if (only !== kind) continue;
+		for (const { index, 0: odd } of code.matchAll(pattern)) {
+			const from = start + index;
+			const signs = cause === 'quote' ? [0, odd.length - 1].map((at) => [at, odd[at]!] as const) : [[0, odd] as const];
+			for (const [at, sign] of signs)
+				found.push({ cause, from: from + at, to: from + at + sign.length, insert: meant(sign, cause, kind) });
+		}
+	}
+	return found.sort((a, b) => a.from - b.from);
+}
+
+function meant(sign: string, cause: OddCharacter['cause'], kind: FileKind): string {
+	if (cause === 'tab') return sign.replaceAll('\t', '  ');
+	if (/^[–—]/u.test(sign)) return '-';
+	// A full-width colon brings its own room, but YAML needs a space.
+	if (kind === 'yaml' && sign.startsWith('：')) return ': ';
+	return plainPunctuation(sign);
+}

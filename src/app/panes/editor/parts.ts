@@ -1,0 +1,3 @@
+import { Late } from '../../ui/loading/late.svelte.ts';
+
+export const EDITOR_PANE = new Late(() => import('./EditorPane.svelte'));

@@ -1,0 +1,56 @@
+import type { Finding } from '../../../core/docker/compose/check.ts';
+import type { EditorWords } from '../../../languages/en/editor.ts';
+import type { OddCharacter } from './odd-characters.ts';
+
+/** What the editor says about a line. */
+export interface Problem {
+	/** From 1. */
+	line: number;
+	level: 'error' | 'note';
+	/** What Docker prints, if it does. */
+	docker: string;
+	/** What we say. */
+	text: string;
+	/** The characters that "Replace" puts right. */
+	odd?: readonly OddCharacter[];
+}
+
+export const sentenceOf = ({ docker, text }: Problem): string => [docker, text].filter(Boolean).join(' ');
+
+/** Errors come first. Odd characters lead them, because they're the cause of what Docker says. */
+export function problemsOf(
+	text: string,
+	odd: readonly OddCharacter[],
+	findings: readonly Finding[],
+	machine: string,
+	t: EditorWords
+): Problem[] {
+	const causes = [...new Set(odd.map(({ cause }) => cause))].map((cause): Problem => {
+		const all = odd.filter((one) => one.cause === cause);
+		const line = text.slice(0, all[0]!.from).split('\n').length;
+		const isInOthers = text.slice(all[0]!.from, all.at(-1)!.from).includes('\n');
+		return { line, level: 'error', docker: '', text: t.odd(t.causes[cause], isInOthers), odd: all };
+	});
+	const found = findings.map((finding) => problemOf(finding, machine, t));
+	return [
+		...causes,
+		...found.filter(({ level }) => level === 'error'),
+		...found.filter(({ level }) => level === 'note')
+	];
+}
+
+function problemOf(finding: Finding, machine: string, t: EditorWords): Problem {
+	const { line } = finding;
+	if (finding.kind === 'unset') return { line, level: 'note', docker: '', text: t.unset(finding.variable, machine) };
+	if (finding.kind === 'ignored') {
+		const text = finding.isUsed ? t.restartUsed : t.ignored(finding.key, t.instead[finding.key] ?? '');
+		return { line, level: 'note', docker: '', text };
+	}
+	const named = Number(/^yaml: line (\d+)/.exec(finding.message)?.[1] ?? line);
+	return {
+		line,
+		level: 'error',
+		docker: finding.message.replace(/\s*\n\s*/g, ' '),
+		text: named < line ? t.earlierLine : ''
+	};
+}

@@ -1,0 +1,173 @@
+import { acceptCompletion, autocompletion, completionStatus, type CompletionSource } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentLess, indentMore, insertTab } from '@codemirror/commands';
+import { bracketMatching, indentUnit } from '@codemirror/language';
+import { setDiagnostics, type Diagnostic } from '@codemirror/lint';
+import { searchKeymap } from '@codemirror/search';
+import { Annotation, Compartment, EditorState, Transaction, type Extension } from '@codemirror/state';
+import {
+	EditorView,
+	highlightActiveLineGutter,
+	highlightSpecialChars,
+	keymap,
+	lineNumbers,
+	placeholder,
+	tooltips,
+	type Command
+} from '@codemirror/view';
+import { changeBetween } from '../../../core/world/file-inputs.ts';
+import type { FileKind } from './file-kind.ts';
+import { LANGUAGES } from './languages.ts';
+import { LOOK } from './look.ts';
+import { markedLines, markLines } from './marked-lines.ts';
+import type { OddCharacter } from './odd-characters.ts';
+import { sentenceOf, type Problem } from './problems.ts';
+
+/** What can change while a file is open. */
+export interface EditorSettings {
+	kind: FileKind;
+	/** Its name for screen readers. */
+	label: string;
+	/** ID of the element that says how to leave it. */
+	describedBy: string;
+	placeholder: string;
+	phrases: Record<string, string>;
+	completion: CompletionSource;
+	/** @returns false to refuse a text, because it's too long */
+	allows(length: number): boolean;
+	onType(text: string): void;
+	onSave(): void;
+}
+
+/** Of changes that come from the machine. */
+const fromOutside = Annotation.define<true>();
+const settings = new Compartment();
+/** After Esc, Tab leaves the editor. CodeMirror by itself waits two seconds, and not at all if Esc has closed a list. */
+const WAY_OUT = EditorView.domEventObservers({
+	keyup(event, view) {
+		if (event.key === 'Escape') view.setTabFocusMode(60_000);
+	}
+});
+
+const BASICS: Extension = [
+	lineNumbers(),
+	highlightActiveLineGutter(),
+	highlightSpecialChars({ addSpecialChars: /[\u00a0\u2000-\u200a\u202f\u205f]/ }),
+	history(),
+	bracketMatching(),
+	markedLines,
+	indentUnit.of('  '),
+	EditorState.tabSize.of(4),
+	// A carriage return in a machine's file is a character like any other. Pasted ones come from the learner's system.
+	EditorState.lineSeparator.of('\n'),
+	EditorView.clipboardInputFilter.of((text) => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')),
+	tooltips({ position: 'fixed' }),
+	WAY_OUT,
+	LOOK
+];
+
+/** CodeMirror for one file. */
+export class TextEditor {
+	private readonly view: EditorView;
+
+	/** @param before what `close` has returned for this file */
+	constructor(parent: HTMLElement, text: string, before: EditorState | undefined) {
+		const state = before ?? EditorState.create({ doc: text, extensions: [BASICS, settings.of([])] });
+		this.view = new EditorView({ parent, state, scrollTo: EditorView.scrollIntoView(state.selection.main.head) });
+	}
+
+	configure(given: EditorSettings): void {
+		const save: Command = () => (given.onSave(), true);
+		const indent = given.kind === 'text' ? insertTab : indentMore;
+		const extensions = [
+			LANGUAGES[given.kind],
+			placeholder(given.placeholder),
+			autocompletion({ override: [given.completion], icons: false }),
+			keymap.of([
+				{ key: 'Tab', run: (view) => acceptCompletion(view) || indent(view), shift: indentLess },
+				{ key: 'Mod-s', run: save },
+				...defaultKeymap,
+				...historyKeymap,
+				...searchKeymap
+			]),
+			EditorState.phrases.of(given.phrases),
+			EditorState.changeFilter.of(({ docChanged, newDoc }) => !docChanged || given.allows(newDoc.length)),
+			EditorView.contentAttributes.of({
+				'aria-label': given.label,
+				'aria-describedby': given.describedBy,
+				tabindex: '0'
+			}),
+			EditorView.updateListener.of(({ state, transactions }) => {
+				if (transactions.some((one) => one.docChanged && !one.annotation(fromOutside)))
+					given.onType(state.doc.toString());
+			})
+		];
+		this.view.dispatch({ effects: settings.reconfigure(extensions) });
+	}
+
+	/** Follows the file on the machine. The cursor and the editor's own undo stay where they are, as far as they can. */
+	show(text: string): void {
+		const { at, remove, insert } = changeBetween(this.view.state.doc.toString(), text);
+		if (remove === 0 && insert === '') return;
+		this.view.dispatch({
+			changes: { from: at, to: at + remove, insert },
+			annotations: [fromOutside.of(true), Transaction.addToHistory.of(false)],
+			filter: false
+		});
+	}
+
+	mark(lines: readonly number[]): void {
+		const { doc } = this.view.state;
+		const there = lines.filter((line) => line >= 1 && line <= doc.lines);
+		this.view.dispatch({ effects: markLines.of(there) });
+		if (there.length === 0) return;
+		const { from, to } = doc.line(Math.min(...there));
+		this.view.dispatch({ selection: { anchor: to }, effects: EditorView.scrollIntoView(from, { y: 'center' }) });
+	}
+
+	/** @param problems of the text that it has now */
+	underline(problems: readonly Problem[]): void {
+		const { state } = this.view;
+		const diagnostics = problems.flatMap((problem) => {
+			const { from, to, text } = state.doc.line(Math.min(problem.line, state.doc.lines));
+			const ranges = problem.odd ?? [{ from: from + Math.max(0, text.search(/\S/)), to }];
+			const severity = problem.level === 'error' ? 'error' : 'info';
+			return ranges.map(({ from, to }): Diagnostic => ({ from, to, severity, message: sentenceOf(problem) }));
+		});
+		this.view.dispatch(setDiagnostics(state, diagnostics));
+	}
+
+	/** A word is half typed, and there's a list to choose from. */
+	get isCompleting(): boolean {
+		return completionStatus(this.view.state) === 'active';
+	}
+
+	goTo(line: number): void {
+		const { doc } = this.view.state;
+		this.view.dispatch({ selection: { anchor: doc.line(Math.min(line, doc.lines)).to }, scrollIntoView: true });
+		this.focus();
+	}
+
+	replace(odd: readonly OddCharacter[]): void {
+		this.view.dispatch({ changes: odd.map(({ from, to, insert }) => ({ from, to, insert })), userEvent: 'input' });
+	}
+
+	type(text: string): void {
+		this.view.dispatch(this.view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
+		this.focus();
+	}
+
+	run(command: Command): void {
+		command(this.view);
+		this.focus();
+	}
+
+	focus(): void {
+		this.view.focus();
+	}
+
+	/** @returns what it takes to go on where the learner was */
+	close(): EditorState {
+		this.view.destroy();
+		return this.view.state;
+	}
+}

@@ -1,0 +1,31 @@
+import { shellQuote } from '../../../core/lesson/export/shell-quote.ts';
+
+/** Names that most stack files have. They say nothing about what's in them. */
+const USUAL = /^(?:docker[-_.]?)?(?:compose|stack|swarm)\b|^docker-?$/i;
+
+/** The names of the stack files among these. */
+export function stackFiles(files: readonly { name: string; text: string }[]): string[] {
+	return (
+		files
+			.filter(({ name, text }) => /\.ya?ml$/i.test(name) && /^(?:services|["']services["'])\s*:/m.test(text))
+			.map(({ name }) => name)
+			// What overrides another file comes after it.
+			.sort((a, b) => Number(/override/i.test(a)) - Number(/override/i.test(b)) || a.length - b.length)
+	);
+}
+
+/** `docker stack deploy` for the stack files among these; undefined if there's none. */
+export function stackCommand(files: readonly { name: string; text: string }[]): string | undefined {
+	const stacks = stackFiles(files);
+	if (stacks.length === 0) return undefined;
+	const flags = stacks.map((name) => `-c ${shellQuote(name.startsWith('-') ? `./${name}` : name)}`);
+	return `docker stack deploy ${flags.join(' ')} ${stackName(stacks[0]!)}`;
+}
+
+function stackName(file: string): string {
+	const name = file
+		.replace(/\.ya?ml$/i, '')
+		.replace(/[^a-zA-Z0-9_-]+/g, '-')
+		.replace(/^[_-]+|[_-]+$/g, '');
+	return name === '' || USUAL.test(name) ? 'app' : name;
+}

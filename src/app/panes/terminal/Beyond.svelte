@@ -1,0 +1,198 @@
+<!-- @component Shows that a terminal has more than is in view: a mark on each row that goes on, and buttons that scroll there. -->
+<script lang="ts">
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { Sight, Way } from '../xterm/sight.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+
+	interface Props {
+		sight: Sight;
+		/** Pixels that the buttons may take. */
+		room: number;
+		hasFocus: boolean;
+		onscroll: (way: Way) => void;
+	}
+
+	let { sight, room, hasFocus, onscroll }: Props = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.terminal.beyond);
+	/** In a higher terminal, nobody is surprised that output has scrolled away. */
+	const FEW_ROWS = 16;
+	let above = $derived(sight.rows < FEW_ROWS ? sight.above : 0);
+
+	/** About so many pixels are taken by a letter, by a button without its label, by one that counts lines, and by the keys. */
+	const WIDTH = { letter: 7, button: 44, lines: 120, keys: 64 };
+	let hasKeys = $derived(hasFocus && !settings.touch && room > 240 * settings.scale);
+	let letters = $derived.by(() => {
+		const others = (sight.isScrolled ? WIDTH.button : 0) + (sight.below || above ? WIDTH.lines : 0);
+		return (room / settings.scale - WIDTH.button - others - (hasKeys ? WIDTH.keys : 0)) / WIDTH.letter;
+	});
+	/** As many headings as fit, each of them whole. */
+	let names = $derived.by(() => {
+		const { hidden } = sight;
+		for (let shown = hidden.length; shown > 0; shown--) {
+			const text = hidden.slice(0, shown).join(', ') + (shown < hidden.length ? ` +${hidden.length - shown}` : '');
+			if (text.length <= letters) return text;
+		}
+		return undefined;
+	});
+
+	/** A click leaves the keyboard where it is. */
+	const keepFocus = (event: MouseEvent): void => event.preventDefault();
+</script>
+
+<div class="rows" aria-hidden="true" style:--row="{sight.rowHeight}px">
+	{#if sight.kept.some(Boolean)}
+		<div class="kept-column">
+			{#each sight.kept as text, row (row)}
+				{#if text}<span class="cell" style:top="{row * sight.rowHeight}px">{text}</span>{/if}
+			{/each}
+		</div>
+	{/if}
+	{#each sight.cut as row (row)}
+		<span class="cut" style:top="{row * sight.rowHeight}px"><Icon name="chevron-right" size={11} /></span>
+	{/each}
+</div>
+<div class="beyond" style:--used="{sight.used * sight.rowHeight}px">
+	{#if sight.below > 0}
+		<button data-way="down" onmousedown={keepFocus} onclick={() => onscroll('down')}
+			><span class="cue">{t.below(sight.below)}<Icon name="chevron-down" size={13} /></span></button
+		>
+	{:else if above > 0}
+		<button data-way="up" onmousedown={keepFocus} onclick={() => onscroll('up')}
+			><span class="cue">{t.above(above)}<span class="turned"><Icon name="chevron-down" size={13} /></span></span
+			></button
+		>
+	{/if}
+	{#if sight.isScrolled}
+		<button data-way="left" title={`${t.left} (Shift+←)`} onmousedown={keepFocus} onclick={() => onscroll('left')}
+			><span class="visually-hidden">{t.left}</span><span class="cue"
+				><Icon name="chevron-left" size={13} />{#if hasKeys && sight.cut.length === 0}<kbd aria-hidden="true"
+						>Shift+←</kbd
+					>{/if}</span
+			></button
+		>
+	{/if}
+	{#if sight.cut.length > 0}
+		<button
+			data-way="right"
+			title={`${t.right(sight.hidden)} (Shift+→)`}
+			onmousedown={keepFocus}
+			onclick={() => onscroll('right')}
+			><span class="visually-hidden">{t.right(sight.hidden)}</span><span class="cue" aria-hidden="true"
+				>{#if names}<code>{names}</code>{:else}{t.more}{/if}{#if hasKeys}<kbd>Shift+→</kbd>{/if}<Icon
+					name="chevron-right"
+					size={13}
+				/></span
+			></button
+		>
+	{/if}
+</div>
+
+<style>
+	.rows {
+		position: absolute;
+		inset: var(--head) 0 var(--foot);
+		overflow: hidden;
+		pointer-events: none;
+	}
+
+	.rows span {
+		position: absolute;
+		height: var(--row);
+		background: var(--term-bg);
+	}
+
+	.cell {
+		padding-left: 0.75rem;
+		color: var(--term-fg);
+		font: 400 0.78125rem / var(--row) var(--mono);
+		white-space: pre;
+	}
+
+	.cell::after {
+		content: '';
+		position: absolute;
+		inset: 0 0.375rem 0 auto;
+		border-right: 1px solid var(--line-2);
+	}
+
+	.cut {
+		right: 0;
+		display: grid;
+		place-items: center;
+		width: 12px;
+		border-left: 1px solid var(--line-2);
+		color: var(--ink);
+	}
+
+	/* Right below the last row that has something in it, so it covers nothing. */
+	.beyond {
+		position: absolute;
+		top: min(var(--head) + var(--used), 100% - var(--foot));
+		right: 0.375rem;
+		display: flex;
+		align-items: end;
+		gap: 0.25rem;
+		height: var(--foot);
+	}
+
+	button {
+		display: flex;
+		align-items: end;
+		flex: none;
+		height: var(--foot);
+		padding-bottom: 2px;
+	}
+
+	button:focus-visible {
+		outline: 0;
+	}
+
+	.cue {
+		display: flex;
+		align-items: center;
+		justify-content: center;
+		gap: 0.375rem;
+		min-width: 1.75rem;
+		height: 1.375rem;
+		padding: 0 0.375rem 0 0.5rem;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
+		font-size: 0.75rem;
+		white-space: nowrap;
+	}
+
+	button:hover .cue {
+		background: var(--hover);
+	}
+
+	button:focus-visible .cue {
+		outline: 2px solid var(--focus);
+	}
+
+	code {
+		font-size: 0.71875rem;
+		font-weight: 600;
+	}
+
+	kbd {
+		color: var(--ink-2);
+		font-family: var(--sans);
+	}
+
+	.turned {
+		rotate: 180deg;
+	}
+
+	/* A finger also hits what's above it. */
+	@media (pointer: coarse) {
+		button {
+			height: var(--hit);
+		}
+
+		.cue {
+			min-width: var(--hit);
+		}
+	}
+</style>

@@ -1,0 +1,46 @@
+<!-- @component The editor to the left of the terminals, and the line that resizes it. Takes the width of both together. -->
+<script lang="ts">
+	import { EDITOR_PANE } from '../editor/parts.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { keep, kept } from '../../work/storage/storage.ts';
+	import Separator from '../../ui/widgets/Separator.svelte';
+
+	let { session, room }: { session: Session; room: number } = $props();
+	const settings = useSettings();
+	const USUAL_SHARE = 0.44;
+	/** Pixels that each side keeps. */
+	const LEAST = 280;
+	const isShare = (value: unknown): value is number => typeof value === 'number' && value > 0 && value < 1;
+
+	let share = $state(kept('editor-share', isShare) ?? USUAL_SHARE);
+	let least = $derived(LEAST * settings.scale);
+	let width = $derived(Math.round(Math.min(room - least, Math.max(least, room * share))));
+	let Editor = $derived(EDITOR_PANE.now?.default);
+
+	function setShare(wanted: number): void {
+		share = wanted;
+		keep('editor-share', share);
+	}
+</script>
+
+<div class="beside" style:width="{width}px">
+	{#if Editor}<Editor {session} />{/if}
+</div>
+<Separator
+	orientation="vertical"
+	value={width}
+	min={least}
+	max={room - least}
+	label={settings.t.terminal.editorWidth}
+	onchange={(pixels) => setShare(pixels / room)}
+	onreset={() => setShare(USUAL_SHARE)}
+/>
+
+<style>
+	.beside {
+		display: grid;
+		grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+		flex: none;
+	}
+</style>

@@ -1,0 +1,85 @@
+<!-- @component The reason why a command hangs, with a button for Ctrl-C. -->
+<script lang="ts">
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { programName } from '../../simulation/session/program-name.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import type { Hang } from '../../simulation/worker/hangs.ts';
+	import Coded from '../../ui/widgets/Coded.svelte';
+	import { stopCommand } from '../../simulation/session/stop-command.ts';
+
+	let { session, machine, hang }: { session: Session; machine: string; hang: Hang } = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.command.hang);
+	let program = $derived.by(() => {
+		void session.facts.version;
+		return programName(session.terminals.running(machine)?.line ?? '');
+	});
+	let text = $derived.by(() => {
+		switch (hang.kind) {
+			case 'image':
+			case 'registry':
+				return t[hang.kind](hang.service, hang.image);
+			case 'placement':
+			case 'failing':
+				return t[hang.kind](hang.service, hang.error.replaceAll('`', "'"));
+			case 'ending':
+				return t.ending(hang.service);
+			default:
+				return t[hang.kind](program, machine);
+		}
+	});
+	let isClosed = $state(false);
+
+	/** The button is about to disappear, so the terminal gets the focus. */
+	function leave(): void {
+		if (!settings.touch) session.terminals.screens.focus(machine);
+	}
+</script>
+
+{#if !isClosed}
+	<div class="note">
+		<p>
+			<Coded {text} />{#if 'service' in hang}{t.stays}{/if}
+		</p>
+		{#if hang.kind !== 'frozen'}
+			<button
+				class="button small"
+				onclick={() => {
+					stopCommand(session, machine);
+					leave();
+				}}>{settings.t.command.stop}</button
+			>
+		{/if}
+		<button
+			class="icon-button"
+			aria-label={t.close}
+			title={t.close}
+			onclick={() => {
+				isClosed = true;
+				leave();
+			}}><Icon name="cross" size={14} /></button
+		>
+	</div>
+{/if}
+
+<style>
+	.note {
+		flex-wrap: wrap;
+		align-items: center;
+		justify-content: flex-end;
+		gap: 0.25rem 0.5rem;
+		padding: 0.375rem 0.375rem 0.375rem 0.875rem;
+		color: var(--ink);
+	}
+
+	p {
+		flex: 1 1 14rem;
+		min-width: 0;
+	}
+
+	button {
+		flex: none;
+		white-space: nowrap;
+	}
+</style>

@@ -1,0 +1,34 @@
+<!-- @component While the terminals show the past: what happens if somebody types there. -->
+<script lang="ts">
+	import Icon from '../../ui/icons/Icon.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { formatClock } from '../../ui/widgets/clock.ts';
+
+	let { session }: { session: Session } = $props();
+	const settings = useSettings();
+	let words = $derived(settings.t.timeMachine);
+</script>
+
+<div class="past">
+	<div class="note current">
+		<Icon name="branch" size={18} />
+		<p><strong>{words.looking(formatClock(session.now))}</strong> {words.branches}</p>
+		<button class="button small" onclick={() => void session.time.here()}>{words.goOn}</button>
+	</div>
+</div>
+
+<style>
+	.note {
+		flex-wrap: wrap;
+	}
+
+	/* On phones, the button stands below the text. */
+	p {
+		flex: 1 1 14rem;
+	}
+
+	.button {
+		flex: none;
+	}
+</style>

@@ -1,0 +1,48 @@
+<!-- @component Explains punctuation in a command that the shell doesn't understand, and offers to replace it. -->
+<script lang="ts">
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { explainTraps, plainPunctuation } from '../xterm/punctuation.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+
+	let { session, machine }: { session: Session; machine: string } = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t);
+	let terminals = $derived(session.terminals);
+	let command = $derived(terminals.trapped?.machine === machine ? terminals.trapped.text : undefined);
+	let sentence = $derived.by(() => {
+		if (command === undefined) return undefined;
+		const { chinese, found, needs } = explainTraps(command);
+		return t.terminal.punctuation(chinese, found, needs);
+	});
+	/** It doesn't come back with each further letter, but with the next command. */
+	let isDismissed = $derived(sentence === undefined);
+
+	function fix(): void {
+		terminals.replaceLine(machine, plainPunctuation(command!));
+		if (!settings.touch) terminals.screens.focus(machine);
+	}
+</script>
+
+<div role="status">
+	{#if sentence && !isDismissed}
+		<div class="note punctuation">
+			<Icon name="question" size={18} />
+			<p>{sentence}</p>
+			<button class="button small" onclick={fix}>{t.terminal.fixPunctuation}</button>
+			<button class="icon-button" aria-label={t.recording.dismiss} onclick={() => (isDismissed = true)}>
+				<Icon name="cross" size={14} />
+			</button>
+		</div>
+	{/if}
+</div>
+
+<style>
+	p {
+		flex: 1;
+	}
+
+	button {
+		flex: none;
+	}
+</style>

@@ -1,0 +1,236 @@
+<!-- @component The screen of one machine: an xterm that fits its place in the same frame. Its children are notes, which float over it. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import { TERMINAL } from '../xterm/parts.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { takeOver } from '../xterm/early/take-over.ts';
+	import { hasTerminalFont, terminalFont } from '../xterm/font.ts';
+	import type { Sight } from '../xterm/sight.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { BEYOND } from './parts.ts';
+
+	let { session, machine, children }: { session: Session; machine: string; children: Snippet } = $props();
+	const settings = useSettings();
+	let place: HTMLElement;
+	// With the font already loaded, the terminal can take keys right away.
+	let hasFont = $state(hasTerminalFont());
+	let ready = $derived(hasFont && TERMINAL.now !== undefined);
+
+	if (!hasTerminalFont()) void terminalFont().then(() => (hasFont = true));
+
+	let isShown = $state(false);
+	$effect(() => {
+		if (!ready) return;
+		const { screens } = session.terminals;
+		const label = settings.t.terminal.label(machine);
+		const show = (): void => {
+			screens.show(machine, place, label);
+			takeOver(machine, screens);
+			isShown = true;
+		};
+		if (screens.isOpen(machine)) return show();
+		// Keys can get in between.
+		const steps = [...screens.opening(machine, place), show];
+		let timer: ReturnType<typeof setTimeout> | undefined;
+		const next = (): void => {
+			const step = steps.shift();
+			if (!step) return;
+			timer = setTimeout(next);
+			step();
+		};
+		timer = setTimeout(next);
+		return () => clearTimeout(timer);
+	});
+
+	let sight = $state.raw<Sight | undefined>();
+	$effect(() => {
+		if (!isShown) return;
+		let before = '';
+		return session.terminals.screens.watch(machine, place, (now) => {
+			// Most letters change none of it.
+			const described = JSON.stringify(now);
+			if (described !== before) sight = now;
+			before = described;
+		});
+	});
+
+	let hasFocus = $state(false);
+	let box = $state.raw<DOMRectReadOnly | undefined>();
+	let notesBox = $state.raw<DOMRectReadOnly | undefined>();
+	let reminderBox = $state.raw<DOMRectReadOnly | undefined>();
+	let hasReminder = $derived(hasFocus && !settings.touch);
+	/** Pixels from the first row to where nothing is printed. The buttons of `Beyond` have the next rows. */
+	let freeFrom = $derived(sight ? (sight.used + 1.5) * sight.rowHeight : 0);
+	/** Notes lie below the output, or else over its oldest rows. */
+	let hasRoomBelow = $derived(!sight || freeFrom + (notesBox?.height ?? 0) <= sight.rows * sight.rowHeight);
+
+	$effect(() => {
+		const observer = new ResizeObserver(() => session.terminals.screens.fit(machine));
+		observer.observe(place);
+		// A font that comes late has other letters than those that were measured.
+		void document.fonts.ready.then(() => session.terminals.screens.fit(machine));
+		return () => observer.disconnect();
+	});
+</script>
+
+<div class="place" bind:contentRect={box}>
+	<div
+		class="terminal"
+		style:--beyond="{sight?.beyond ?? 0}px"
+		bind:this={place}
+		onfocusin={() => (hasFocus = true)}
+		onfocusout={() => queueMicrotask(() => (hasFocus = place?.contains(document.activeElement)))}
+	></div>
+	{#if hasReminder}
+		<p class="leave" aria-hidden="true" bind:contentRect={reminderBox}>
+			{#each settings.t.terminal.leave.split(/(Esc|Tab)/) as part, i (i)}{#if i % 2}<kbd>{part}</kbd
+					>{:else}{part}{/if}{/each}
+		</p>
+	{/if}
+	{#if sight && box && BEYOND.now}
+		<BEYOND.now.default
+			{sight}
+			room={box.width - (hasReminder ? (reminderBox?.width ?? 0) + 24 : 0)}
+			{hasFocus}
+			onscroll={(way) => session.terminals.screens.scroll(machine, way)}
+		/>
+	{/if}
+	<div class="notes" class:over={!hasRoomBelow} style:--free="{freeFrom}px" bind:contentRect={notesBox}>
+		{@render children()}
+	</div>
+</div>
+
+<style>
+	.place {
+		--head: 0.5rem;
+		--foot: 1.625rem;
+		position: relative;
+		flex: 1;
+		min-height: 0;
+	}
+
+	/* The buttons of `Beyond` stand in for its scroll bar. */
+	.terminal {
+		position: absolute;
+		inset: var(--head) 0 0 0.75rem;
+		overflow: auto hidden;
+		overscroll-behavior-x: contain;
+		scrollbar-width: none;
+	}
+
+	/* Up and down: touch-scroll.ts. */
+	.terminal,
+	.terminal :global(*) {
+		touch-action: pan-x;
+	}
+
+	.leave {
+		position: absolute;
+		bottom: 0;
+		left: 0.75rem;
+		color: var(--ink-3);
+		font-size: 0.71875rem;
+		line-height: var(--foot);
+		white-space: nowrap;
+		pointer-events: none;
+	}
+
+	kbd {
+		color: var(--ink-2);
+		font-family: inherit;
+		font-weight: 600;
+	}
+
+	/* They take no room, so the terminal keeps its size. */
+	.notes {
+		position: absolute;
+		z-index: 3;
+		inset: calc(var(--head) + var(--free)) 0.75rem auto;
+		max-width: 48rem;
+		display: flex;
+		flex-direction: column;
+		pointer-events: none;
+	}
+
+	/* It would move with every moment that somebody looks at. */
+	.notes:has(:global(.past)):not(.over) {
+		inset-block: auto var(--foot);
+	}
+
+	.over {
+		top: 0.25rem;
+	}
+
+	.over :global(.note) {
+		font-size: 0.78125rem;
+		line-height: 1.35;
+	}
+
+	/* At the right, they cover less of the output. */
+	.over > :global(:is(button, p)) {
+		margin-left: auto;
+	}
+
+	.notes :global(:is(.note, button)) {
+		pointer-events: auto;
+	}
+
+	.notes :global(.note) {
+		align-items: center;
+		margin: 0.125rem 0;
+		padding: 0.375rem 0.5rem 0.375rem 0.75rem;
+		border: 1px solid var(--line-2);
+	}
+
+	.terminal :global(.xterm) {
+		height: 100%;
+		padding-bottom: var(--foot);
+		box-sizing: border-box;
+	}
+
+	/* Of a wide terminal, the bar that scrolls up and down stays at the edge of the view. */
+	.terminal :global(.xterm .scrollbar.vertical) {
+		translate: calc(-1 * var(--beyond));
+	}
+
+	/* A blinking cursor is drawn 60 times a second, so it rests ten seconds after the last change, as in other terminals. */
+	.terminal :global(.xterm-cursor-blink) {
+		animation-iteration-count: 10 !important;
+	}
+
+	/* The field that takes the keys is out of sight, but its own cursor would blink, too. */
+	.terminal :global(.xterm-helper-textarea) {
+		caret-animation: manual;
+	}
+
+	/* A name whose mark has the ring: xterm underlines it by itself, solid. */
+	.terminal :global(.xterm-rows span[style*='underline']) {
+		text-decoration-style: dotted !important;
+		text-underline-offset: 2px;
+	}
+
+	.terminal :global(.xterm-viewport) {
+		background: transparent !important;
+	}
+
+	/* The cursor may be scrolled out of sight. */
+	.terminal:has(:global(.xterm.focus)) {
+		box-shadow:
+			-0.625rem 0 0 var(--term-bg),
+			-0.75rem 0 0 var(--focus);
+	}
+
+	@media (forced-colors: active) {
+		.terminal:has(:global(.xterm.focus)) {
+			outline: 2px solid Highlight;
+			outline-offset: -2px;
+		}
+
+		.terminal :global(.xterm.focus .xterm-cursor-block),
+		.terminal :global(.xterm-selection div) {
+			forced-color-adjust: none;
+			background: Highlight !important;
+			color: HighlightText !important;
+		}
+	}
+</style>

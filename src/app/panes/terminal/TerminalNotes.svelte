@@ -1,0 +1,56 @@
+<!-- @component What the page has to say about one terminal: it shows the past, a command hangs or can't work, its machine is down, or there's a token for it. -->
+<script lang="ts">
+	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import Hanging from './Hanging.svelte';
+	import { markOf, troubleOf } from './marks.ts';
+	import PastNote from './PastNote.svelte';
+	import PunctuationNote from './PunctuationNote.svelte';
+	import { tokenOffer } from './token-offer.ts';
+
+	let { session, machine }: { session: Session; machine: string } = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.terminal);
+	let terminals = $derived(session.terminals);
+	let isActive = $derived(machine === terminals.shown);
+	let mark = $derived(markOf(session, machine));
+	let trouble = $derived(troubleOf(mark, t));
+	/** Phones offer it above their input box. */
+	let offer = $derived(isActive && !settings.touch ? tokenOffer(session, machine, t) : undefined);
+
+	function insertToken(): void {
+		terminals.insertToken(machine);
+		terminals.screens.focus(machine);
+	}
+</script>
+
+{#if isActive && session.facts.lookedAt}<PastNote {session} />{/if}
+<PunctuationNote {session} {machine} />
+<Hanging {session} {machine} />
+{#if trouble}
+	<p class="condition"><MachineGlyph {mark} size={15} />{machine}, {trouble}</p>
+{:else if offer}
+	<button class="button small insert" onclick={insertToken}
+		>{offer.label}<span class="key" aria-hidden="true">F2</span></button
+	>
+{/if}
+
+<style>
+	.condition {
+		display: flex;
+		align-items: center;
+		gap: 0.5rem;
+		align-self: start;
+		padding: 0.25rem 0.75rem;
+		border: 1px dashed var(--line-2);
+		border-radius: 6px;
+		background: var(--term-bg);
+		color: var(--ink-2);
+		font: 400 0.78125rem/1.5 var(--mono);
+	}
+
+	.insert {
+		align-self: start;
+	}
+</style>

@@ -1,0 +1,186 @@
+<!-- @component Tabs of the machines, the terminal of one of them (or of several side by side), and the editor. Takes the session. -->
+<script lang="ts">
+	import { EDITOR_PANE } from '../editor/parts.ts';
+	import { SUGGESTIONS } from '../../tools/sandbox/parts.ts';
+	import { dropEarlyPage } from '../xterm/early/take-over.ts';
+	import { PANE_NAMES, type PaneName } from '../../simulation/session/pane-names.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import Copied from './Copied.svelte';
+	import { fitsEditor } from './editor-room.ts';
+	import EditorBeside from './EditorBeside.svelte';
+	import FirstPrompt from './FirstPrompt.svelte';
+	import { takeDroppedFiles } from './given/take-files.ts';
+	import { PANES } from './panes.ts';
+	import { SMALL_SCREEN } from './parts.ts';
+	import PastNote from './PastNote.svelte';
+	import Starting from './Starting.svelte';
+	import TerminalColumn from './TerminalColumn.svelte';
+	import TerminalMenu from './TerminalMenu.svelte';
+	import TerminalTabs from './TerminalTabs.svelte';
+
+	interface Props {
+		session: Session;
+		/** In another page: it has no menu, and files can't be dropped onto it. */
+		isEmbedded?: boolean;
+		/** Machines that have a tab, even if another one is in view; [] for all. */
+		offered?: readonly string[];
+		/** What has a tab beside them. */
+		panes?: readonly PaneName[];
+		/** Whether the machines' files can be edited, and others be added. */
+		hasFiles?: boolean;
+	}
+
+	let { session, isEmbedded = false, offered = [], panes = PANE_NAMES, hasFiles = true }: Props = $props();
+	const app = useApp();
+	const { settings, walk, router } = app;
+	let t = $derived(settings.t);
+	let touch = $derived(settings.touch);
+	let terminals = $derived(session.terminals);
+
+	$effect(() => {
+		if (session.stopped || session !== walk.session) dropEarlyPage();
+	});
+	/**
+	 * What a new sandbox was started from, until its live terminal takes the keys. All of them begin with the same prompt. In
+	 * other pages, the terminal may have to refuse keys.
+	 */
+	let prompted = $state.raw<Session['begun']>();
+	$effect(() => {
+		const { begun } = session;
+		const isNewSandbox = begun && !begun.lesson && begun.recording.inputs.length === 0;
+		if (session.phase === 'starting' && !touch && !isEmbedded && isNewSandbox) prompted = begun;
+	});
+
+	let box = $state.raw<DOMRectReadOnly | undefined>();
+	let editor = $derived.by((): 'closed' | 'beside' | 'instead' | undefined => {
+		if (!hasFiles) return undefined;
+		if (!session.files.isOpen || !box) return 'closed';
+		if (!touch && fitsEditor(box.width / settings.scale)) return 'beside';
+		return terminals.isBehindEditor ? 'instead' : 'closed';
+	});
+	/** Side by side where there is room; else the active one. */
+	let columns = $derived(
+		touch || settings.layout === 'sheet' || editor === 'beside'
+			? terminals.columns.machines.filter((name) => name === terminals.shown)
+			: terminals.columns.machines
+	);
+	let label = $derived(
+		editor === 'instead' ? t.editor.tab : terminals.pane ? t.panes[terminals.pane] : t.terminal.label(terminals.shown)
+	);
+	let hasTerminals = $derived(session.phase === 'live' && !terminals.pane && editor !== 'instead');
+
+	let isSandbox = $derived(router.route.page === 'sandbox' && hasFiles && !isEmbedded);
+	let Suggestions = $derived(isSandbox && hasTerminals ? SUGGESTIONS.now?.default : undefined);
+
+	let small = $derived(touch ? SMALL_SCREEN.now : undefined);
+	let phoneInput = $state<{ focus: () => void }>();
+	function leadToInput({ target }: MouseEvent): void {
+		if (!(target as Element).closest('button')) phoneInput?.focus();
+	}
+
+	let pane: HTMLElement;
+	$effect(() => (isEmbedded || !hasFiles ? undefined : takeDroppedFiles(pane, session, app)));
+</script>
+
+<section class="pane" class:touch id="terminal" bind:this={pane} bind:contentRect={box} aria-label={t.pane.terminal}>
+	{#if editor === 'beside'}<EditorBeside {session} room={box!.width} />{/if}
+	<div class="side" class:half={editor === 'beside'}>
+		<div class="bar">
+			<TerminalTabs {session} {offered} {columns} {panes} {editor} />
+			{#if !isEmbedded}<TerminalMenu {session} takesFiles={hasFiles} />{/if}
+		</div>
+		{#if session.facts.lookedAt && terminals.pane && editor !== 'instead'}<PastNote {session} />{/if}
+		<!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
+		<div class="screen" role="tabpanel" aria-label={label} onclick={leadToInput}>
+			{#if session.phase === 'starting'}
+				<Starting {session} />
+			{:else if editor === 'instead'}
+				{@const Editor = EDITOR_PANE.now?.default}
+				<div class="instead">
+					{#if Editor}<Editor {session} isAlone />{/if}
+				</div>
+			{:else if terminals.pane}
+				{@const Pane = PANES[terminals.pane].now?.default}
+				{#if Pane}<Pane {session} />{/if}
+			{:else}
+				{#each columns as machine (machine)}
+					<TerminalColumn {session} {machine} hasHead={columns.length > 1}>
+						{#if Suggestions && machine === terminals.shown}<Suggestions {session} />{/if}
+					</TerminalColumn>
+				{/each}
+			{/if}
+			{#if prompted && prompted === session.begun && !session.stopped}
+				{@const [first] = prompted.recording.cluster.machines}
+				<FirstPrompt machine={first!.name} onend={() => (prompted = undefined)} />
+			{/if}
+		</div>
+		<Copied {terminals} />
+		{#if small && hasTerminals}<small.PhoneInput {session} bind:this={phoneInput} />{/if}
+	</div>
+</section>
+
+<style>
+	.pane {
+		--tab-height: 2.125rem;
+		--tab-padding: 0.875rem;
+		position: relative;
+		display: flex;
+		min-width: 0;
+		min-height: 0;
+		background: var(--term-bg);
+	}
+
+	.touch {
+		--tab-height: 2.75rem;
+		--tab-padding: 0.5625rem;
+	}
+
+	.side {
+		display: flex;
+		flex: 1;
+		flex-direction: column;
+		min-width: 0;
+	}
+
+	.half {
+		--tab-padding: 0.5625rem;
+	}
+
+	.bar {
+		display: flex;
+		flex: none;
+		height: var(--tab-height);
+		padding-right: 0.25rem;
+		background: var(--sunk);
+	}
+
+	.touch .bar {
+		padding: 0;
+	}
+
+	.bar :global(.frame) {
+		flex: none;
+		align-items: center;
+	}
+
+	.bar :global(.icon-button) {
+		flex: none;
+		align-self: center;
+	}
+
+	.screen {
+		position: relative;
+		display: flex;
+		flex: 1;
+		min-height: 0;
+		overflow: hidden;
+	}
+
+	.instead {
+		display: grid;
+		grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+		flex: 1;
+		min-width: 0;
+	}
+</style>

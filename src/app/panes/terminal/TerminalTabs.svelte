@@ -1,0 +1,215 @@
+<!-- @component A tab for each machine, for the panes beside them, and for the editor. Where they don't all fit, a menu has the machines, too. -->
+<script lang="ts">
+	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
+	import type { PaneName } from '../../simulation/session/pane-names.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import MachineMenu from './MachineMenu.svelte';
+	import { markOf, troubleOf } from './marks.ts';
+
+	interface Props {
+		session: Session;
+		/** Machines that have a tab, even if another one is in view; [] for all. */
+		offered: readonly string[];
+		/** Machines whose terminals are in view. */
+		columns: readonly string[];
+		panes: readonly PaneName[];
+		/** Where the editor is; undefined if there's none. */
+		editor: 'closed' | 'beside' | 'instead' | undefined;
+	}
+
+	let { session, offered, columns, panes, editor }: Props = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.terminal);
+	let terminals = $derived(session.terminals);
+
+	let tabs = $derived.by(() => {
+		// While they're starting, it's known which ones there will be.
+		const machines = session.machines.length > 0 ? session.machines : (session.shape?.machines ?? []);
+		return machines
+			.filter(({ name }) => offered.length === 0 || offered.includes(name) || name === terminals.shown)
+			.map(({ name }) => {
+				const mark = markOf(session, name);
+				const news = troubleOf(mark, t) ?? (terminals.unread.has(name) ? t.newOutput : undefined);
+				return { name, mark, label: news ? `${name}, ${news}` : name };
+			});
+	});
+	let shown = $derived(terminals.shown || tabs[0]?.name);
+	let pane = $derived(editor === 'instead' ? undefined : terminals.pane);
+	let hasTerminals = $derived(editor !== 'instead' && !pane);
+
+	let machineList: HTMLElement;
+	let room = $state.raw<DOMRectReadOnly | undefined>();
+	let isCrowded = $state(false);
+	// A terminal may have been opened from a diagram, while its tab is out of sight.
+	$effect(() => {
+		void [room, tabs.length];
+		const tab = machineList.querySelector(`[data-machine="${terminals.shown}"]`);
+		// Measuring at once would lay out a new page in the task that has made it.
+		const frame = requestAnimationFrame(() => {
+			isCrowded = machineList.scrollWidth > machineList.clientWidth + 8;
+			if (tab) scrollToTab(tab);
+		});
+		return () => cancelAnimationFrame(frame);
+	});
+
+	/** `scrollIntoView` would also scroll the page around an embedded lab. */
+	function scrollToTab(tab: Element): void {
+		const list = machineList.getBoundingClientRect();
+		const { left, right } = tab.getBoundingClientRect();
+		machineList.scrollLeft +=
+			left < list.left ? Math.floor(left - list.left) : Math.ceil(Math.max(0, right - list.right));
+	}
+
+	function open(name: string): void {
+		terminals.show(name);
+		if (!settings.touch) terminals.screens.focus(name);
+	}
+
+	function pressFiles(): void {
+		if (editor === 'beside') session.files.hide();
+		else session.files.show();
+	}
+
+	/** The editor would take the keyboard, so its tab waits for Enter. */
+	function arrows(event: KeyboardEvent): void {
+		const way = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
+		const all = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('[role=tab]')];
+		const next = all[(all.indexOf(event.target as HTMLElement) + way + all.length) % all.length];
+		if (!way || !next) return;
+		event.preventDefault();
+		const { machine, pane } = next.dataset;
+		if (machine) terminals.show(machine);
+		else if (pane) terminals.showPane(pane as PaneName);
+		next.focus();
+	}
+</script>
+
+<div class="tabs" role="tablist" tabindex="-1" aria-label={t.machines} onkeydown={arrows}>
+	<div class="machines" class:crowded={isCrowded} bind:this={machineList} bind:contentRect={room}>
+		{#each tabs as { name, mark, label } (name)}
+			<button
+				role="tab"
+				class="tab"
+				class:beside={hasTerminals && columns.includes(name)}
+				class:idle={mark.condition === 'down' || mark.condition === 'off'}
+				aria-selected={hasTerminals && name === shown}
+				aria-label={label}
+				tabindex={hasTerminals && name === shown ? 0 : -1}
+				data-machine={name}
+				onclick={() => open(name)}
+			>
+				<MachineGlyph {mark} size={15} />
+				<span>{name}</span>
+				{#if terminals.unread.has(name)}<span class="dot"></span>{/if}
+			</button>
+		{/each}
+	</div>
+	{#if tabs.length > 0}
+		{#each panes as name (name)}
+			<button
+				role="tab"
+				class="tab word"
+				aria-selected={pane === name}
+				tabindex={pane === name ? 0 : -1}
+				data-pane={name}
+				onclick={() => terminals.showPane(name)}>{settings.t.panes[name]}</button
+			>
+		{/each}
+		{#if editor}
+			<button
+				role="tab"
+				class="tab word"
+				class:beside={editor === 'beside'}
+				aria-selected={editor === 'instead'}
+				aria-expanded={editor !== 'closed'}
+				tabindex={editor === 'instead' ? 0 : -1}
+				data-files
+				onclick={pressFiles}>{settings.t.editor.tab}</button
+			>
+		{/if}
+	{/if}
+</div>
+{#if isCrowded}<MachineMenu machines={tabs} shown={terminals.shown} onopen={open} />{/if}
+
+<style>
+	.tabs {
+		display: flex;
+		flex: 1;
+		min-width: 0;
+	}
+
+	.machines {
+		display: flex;
+		min-width: 0;
+		overflow-x: auto;
+		scrollbar-width: none;
+	}
+
+	.crowded {
+		border-right: 1px solid var(--line-2);
+	}
+
+	.tab {
+		position: relative;
+		display: inline-flex;
+		align-items: center;
+		gap: 0.375rem;
+		flex: none;
+		padding: 0 var(--tab-padding);
+		color: var(--ink-2);
+		font: 400 0.8125rem/1 var(--mono);
+	}
+
+	.word {
+		font-family: var(--sans);
+		font-weight: 500;
+		white-space: nowrap;
+	}
+
+	@media (hover: hover) {
+		.tab:hover {
+			color: var(--ink);
+			background: var(--line);
+		}
+	}
+
+	/* In view, but not the active one. */
+	.beside,
+	.tab[aria-selected='true'] {
+		background: var(--term-bg);
+		color: var(--ink);
+	}
+
+	.tab[aria-selected='true'] {
+		font-weight: 600;
+	}
+
+	.tab[aria-selected='true']::before {
+		content: '';
+		position: absolute;
+		inset: 0 0 auto;
+		height: 4px;
+		border: 0.75px solid var(--outline);
+		background: var(--honey);
+	}
+
+	.tab:focus-visible {
+		outline-offset: -3px;
+	}
+
+	.idle {
+		color: var(--ink-3);
+	}
+
+	/* In the padding, so that the tabs stay where they are. */
+	.dot {
+		position: absolute;
+		top: calc(50% - 0.625rem);
+		right: 0.1875rem;
+		width: 6px;
+		height: 6px;
+		border-radius: 50%;
+		background: var(--d1);
+	}
+</style>

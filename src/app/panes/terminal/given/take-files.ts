@@ -1,0 +1,60 @@
+import { GIVEN_FILES } from '../../file-import/parts.ts';
+import { pickFiles } from '../../file-import/pick-files.ts';
+import type { Session } from '../../../simulation/session/session.svelte.ts';
+import type { AppState } from '../../../page/state/app-state.svelte.ts';
+
+/**
+ * Lets people drop files onto the terminals in an element. Each of them is a `data-terminal` with its machine's name.
+ * @returns a function that ends it
+ */
+export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppState): () => void {
+	const stop = new AbortController();
+	let under: HTMLElement | undefined;
+	const markUnder = (place?: HTMLElement): void => {
+		if (under === place) return;
+		if (under) under.style.outline = '';
+		under = place;
+		if (!place) return;
+		place.style.outline = '2px dashed var(--focus)';
+		place.style.outlineOffset = '-4px';
+	};
+	const on = (type: 'dragover' | 'dragleave' | 'drop', act: (event: DragEvent, place: HTMLElement) => void): void =>
+		pane.addEventListener(
+			type,
+			(event) => {
+				const place = (event.target as Element).closest<HTMLElement>('[data-terminal]');
+				if (!place || !event.dataTransfer?.types.includes('Files')) return markUnder();
+				act(event, place);
+			},
+			{ signal: stop.signal }
+		);
+	on('dragover', (event, place) => {
+		// Otherwise, the browser would leave the page to show the file.
+		event.preventDefault();
+		event.dataTransfer!.dropEffect = 'copy';
+		markUnder(place);
+	});
+	on('dragleave', ({ relatedTarget }, place) => {
+		if (!place.contains(relatedTarget as Node | null)) markUnder();
+	});
+	on('drop', (event, place) => {
+		event.preventDefault();
+		markUnder();
+		void give(session, app, place.dataset['terminal']!, [...event.dataTransfer!.files]);
+	});
+	return () => stop.abort();
+}
+
+/** For those who can't drag: the browser's own dialog. */
+export function chooseFiles(session: Session, app: AppState): void {
+	const machine = session.terminals.shown;
+	void pickFiles().then((files) => give(session, app, machine, files));
+}
+
+async function give(session: Session, app: AppState, machine: string, files: readonly File[]): Promise<void> {
+	if (files.length === 0) return;
+	const { giveFiles } = await GIVEN_FILES.request();
+	const problem = await giveFiles(session, machine, files, app.settings.t.givenFiles);
+	app.notices.note = problem && { tone: 'bad', ...problem };
+	if (!app.settings.touch) session.terminals.screens.focus(machine);
+}

@@ -1,0 +1,19 @@
+import { markOfMachine, type MachineMark } from '../../../core/view/machine-mark.ts';
+import type { PageTexts } from '../../../languages/en/page.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+
+export function markOf(session: Session, machine: string): MachineMark {
+	void session.facts.version;
+	return markOfMachine(session.facts.cluster, machine, session.shapeOf(machine));
+}
+
+/** Why a machine doesn't work as usual; undefined if it does. */
+export function troubleOf({ condition }: MachineMark, t: PageTexts['terminal']): string | undefined {
+	return condition === 'down'
+		? t.down
+		: condition === 'off'
+			? t.noPower
+			: condition === 'paused'
+				? t.paused
+				: undefined;
+}

@@ -1,0 +1,7 @@
+import { Late } from '../../ui/loading/late.svelte.ts';
+
+/** What terminals have below them on phones, and how they show up there while the lesson is in view. */
+export const SMALL_SCREEN = new Late(() => import('./small-screen.ts'));
+/** The buttons for what's beyond a terminal's edges. */
+export const BEYOND = new Late(() => import('./Beyond.svelte'));
+export const HANG_NOTE = new Late(() => import('./HangNote.svelte'));

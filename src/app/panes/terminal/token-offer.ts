@@ -1,0 +1,20 @@
+import type { PageTexts } from '../../../languages/en/page.ts';
+import { tokenFor, type Token } from '../xterm/carried.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import { markOf } from './marks.ts';
+
+/** What another terminal has printed for this machine, and what the button says that inserts it. */
+export function tokenOffer(
+	session: Session,
+	machine: string,
+	t: PageTexts['terminal']
+): { token: Token; label: string } | undefined {
+	const { terminals } = session;
+	const token = tokenFor(machine, terminals.tokens, terminals.reader(machine) !== undefined);
+	if (!token) return undefined;
+	if (token.text === token.token)
+		return { token, label: token.token.startsWith('SWMKEY') ? t.insertKey(token.from) : t.insertToken(token.from) };
+	// A machine that is in a swarm can't join one.
+	if (markOf(session, machine).state !== 'none') return undefined;
+	return { token, label: t.insertCommand(token.from, token.isForManagers) };
+}

@@ -1,0 +1,47 @@
+import type { Terminal } from '@xterm/xterm';
+import type { TerminalSize } from '../../../core/shell/size-mark.ts';
+import { cursorRow } from './buffer-lines.ts';
+
+/**
+ * Resizes a terminal, and keeps the cursor at its character. The shell relies on that when it draws a half-typed command again.
+ * xterm can wrap the cursor's line anew, but it leaves the cursor in its column.
+ * @param done called when the terminal can be written to again; at once if the cursor needn't move
+ */
+export function resizeWithCursor(terminal: Terminal, { columns, rows }: TerminalSize, done: () => void): void {
+	const buffer = terminal.buffer.active;
+	const send = (text: string, then: () => void): void => (text === '' ? then() : terminal.write(text, then));
+	if (buffer.type !== 'normal') {
+		terminal.resize(columns, rows);
+		return done();
+	}
+	const at = cursorRow(terminal);
+	let first = at;
+	while (first > 0 && buffer.getLine(first)?.isWrapped) first--;
+	let last = at;
+	while (last + 1 < buffer.length && buffer.getLine(last + 1)?.isWrapped) last++;
+	const place = (at - first) * terminal.cols + buffer.cursorX;
+	const start = terminal.registerMarker(first - at);
+	// To make room, xterm drops the rows below the cursor.
+	send(last > at ? `\x1b[${last - at}B` : '', () => {
+		terminal.options.reflowCursorLine = true;
+		terminal.resize(columns, rows);
+		const way = start.isDisposed ? '' : wayTo(terminal, start.line - buffer.baseY, place);
+		start.dispose();
+		send(way, done);
+	});
+}
+
+/** What takes the cursor to a place in a line. @param first the line's first row on the screen */
+function wayTo({ buffer: { active: buffer }, cols, rows }: Terminal, first: number, place: number): string {
+	const row = first + Math.floor(place / cols);
+	const column = place % cols;
+	if (row < 0 || (row === buffer.cursorY && column === buffer.cursorX)) return '';
+	if (row < rows && (place < cols || buffer.getLine(buffer.baseY + row)?.isWrapped)) return moveTo(row, column);
+	if (column > 0 || row === 0) return '';
+	// The line fills its last row exactly. Only writing past its end gives it another one, as the shell does it.
+	const full = buffer.getLine(buffer.baseY + row - 1)!;
+	const from = full.getCell(cols - 1)?.getWidth() === 0 ? cols - 2 : cols - 1;
+	return `${moveTo(row - 1, from)}${full.translateToString(false, from, cols)} \r`;
+}
+
+const moveTo = (row: number, column: number): string => `\x1b[${row + 1};${column + 1}H`;

@@ -1,6 +1,0 @@
-export { beginningOf } from '../../core/world/recording.ts';
-export { readRecordingFile } from '../session/branched.ts';
-export { loadProgressFile } from './load-progress.ts';
-export { playedSteps, textOfFile, whyUnreadable } from './recording-file.ts';
-export { replayNote } from './replay-note.ts';
-export { isOfLesson, keptRecording } from '../../classroom/progress/unpack.ts';

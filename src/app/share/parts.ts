@@ -1,4 +1,0 @@
-import { Late } from '../loading/late.svelte.ts';
-
-/** What the Share menu offers. */
-export const SHARE_MENU = new Late(() => import('./ShareMenu.svelte'));

@@ -1,0 +1,77 @@
+import type { SeenEvent } from '../../../core/view/cluster.ts';
+
+/** What the explanation line speaks of by itself; the rest is reached through causes and marks. */
+const TELLING: ReadonlySet<SeenEvent['type']> = new Set([
+	'fault',
+	'net.partition',
+	'net.heal',
+	'net.uplink',
+	'node.state',
+	'node.spec',
+	'service.change',
+	'service.pause',
+	'object.change',
+	'scheduler.wait',
+	'restart',
+	'ingress.reply',
+	'ingress.fail',
+	'visitors',
+	'visit',
+	'engine.swarm',
+	'container',
+	'health',
+	'volume.empty',
+	'image.transfer',
+	'raft.role',
+	'task.state',
+	'classic.manager',
+	'classic.engine',
+	'classic.schedule',
+	'classic.agent',
+	'discovery.key'
+]);
+
+export function isTelling(event: SeenEvent): boolean {
+	if (!TELLING.has(event.type)) return false;
+	// A machine that has never been in a swarm is no news.
+	if (event.type === 'engine.swarm')
+		return event.state === 'pending' ? !event.manager : event.state !== 'inactive' || event.t > 0;
+	if (event.type === 'visit') return event.isNews === true;
+	if (event.type === 'health') return event.status === 'unhealthy';
+	// What happens to a task says it all; other containers have nobody else to speak for them.
+	if (event.type === 'container') return event.taskId === '' && event.state !== 'created' && event.state !== 'removed';
+	// A registration that is written again changes nothing; what a manager has only heard of neither.
+	if (event.type === 'discovery.key') return event.op !== 'refreshed';
+	if (event.type === 'classic.engine') return event.event !== 'found';
+	if (event.type === 'task.state') return event.was !== event.task.state && event.task.state !== 'new';
+	return true;
+}
+
+/** What nobody should miss because their pointer happens to rest on something else. */
+export function isUrgent(event: SeenEvent): boolean {
+	if (event.type === 'node.state') return event.node.state === 'down';
+	if (event.type === 'raft.role') return event.role === 'leader';
+	return event.type === 'fault' || event.type === 'volume.empty' || (event.type === 'machine' && event.power === 'off');
+}
+
+/** The kept events of a trace, found by number. They come in order, with gaps where noise was. */
+export class StoryEvents {
+	constructor(readonly events: SeenEvent[] = []) {}
+
+	add(event: SeenEvent): void {
+		this.events.push(event);
+	}
+
+	find(seq: number): SeenEvent | undefined {
+		let low = 0;
+		let high = this.events.length - 1;
+		while (low <= high) {
+			const middle = (low + high) >> 1;
+			const event = this.events[middle]!;
+			if (event.seq === seq) return event;
+			if (event.seq < seq) low = middle + 1;
+			else high = middle - 1;
+		}
+		return undefined;
+	}
+}

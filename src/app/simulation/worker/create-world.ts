@@ -1,0 +1,77 @@
+import { takeSnapshot } from '../../../core/lesson/snapshot.ts';
+import { sizeMark, withoutSizeMarks } from '../../../core/shell/size-mark.ts';
+import type { Timer } from '../../../core/sim/sim.ts';
+import { diskOf } from '../../../core/world/machine-files.ts';
+import type { Input, Recording } from '../../../core/world/recording.ts';
+import { World } from '../../../core/world/world.ts';
+import type { WorldFace } from './world-face.ts';
+
+/** Announces each input before it takes effect, because the worker may never get another chance to say so. */
+class AnnouncingWorld extends World {
+	announce: (input: Input) => void = () => {};
+	private readonly announcements = new Set<Timer>();
+
+	constructor(recording: Recording) {
+		// The fields above don't exist yet while the world's constructor runs.
+		super({ ...recording, inputs: [] });
+		for (const input of recording.inputs) this.plan(input);
+	}
+
+	override plan(input: Input): void {
+		const timer = this.sim.atEnd(input.t, () => {
+			this.announcements.delete(timer);
+			this.announce(input);
+		});
+		this.announcements.add(timer);
+		super.plan(input);
+	}
+
+	override dropPlanned(t: number): void {
+		for (const timer of this.announcements) if (timer.at > t && this.announcements.delete(timer)) timer.cancel();
+		super.dropPlanned(t);
+	}
+}
+
+/** A real world behind the face that the driver knows. */
+export function createWorld(recording: Recording): WorldFace {
+	const world = new AnnouncingWorld(recording);
+	world.sim.canWait = true;
+	const { network, machines } = recording.cluster;
+	return {
+		sim: world.sim,
+		view: world.view,
+		machines: machines.map(({ name, role, host }) => ({ name, role, address: `${network}${host}` })),
+		terminal: (machine) => withSizeMarks(world, machine),
+		run: (machine, command, done, typed) => world.run(machine, command, done, typed),
+		browse: (request, done) => world.browse(request, done),
+		writeFile: (machine, path, text, done) => world.writeFile(machine, path, text, done),
+		readFile: (machine, path) => world.readFile(machine, path),
+		disk: (machine) => diskOf(world.machine(machine)),
+		sendVisitors: (order) => world.sendVisitors(order),
+		fault: (text) => world.fault(text),
+		enterStep: (step) => world.enterStep(step),
+		onStep: (listener) => world.onStep(listener),
+		onInput: (listener) => (world.announce = listener),
+		recording: () => world.recording(),
+		inputs: world.inputs,
+		plan: (input) => world.plan(input),
+		dropPlanned: (t) => world.dropPlanned(t),
+		snapshot: () => takeSnapshot(world.view)
+	};
+}
+
+/** A terminal whose output says which size it was printed for. */
+export function withSizeMarks(world: World, machine: string): ReturnType<WorldFace['terminal']> {
+	const terminal = world.terminal(machine);
+	return {
+		...terminal,
+		onOutput(listener) {
+			let last = '';
+			terminal.onOutput((text) => {
+				const mark = sizeMark(world.machine(machine).tty);
+				listener((mark === last ? '' : mark) + withoutSizeMarks(text));
+				last = mark;
+			});
+		}
+	};
+}

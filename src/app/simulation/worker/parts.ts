@@ -1,0 +1,88 @@
+import { classicSoftware } from '../../../core/classic/late.ts';
+import { allCommands, dockerClient, oldClient } from '../../../core/docker/late.ts';
+import { daemonApi } from '../../../core/engine/daemon/late.ts';
+import { publicImages } from '../../../core/engine/registry/registry.ts';
+import { nginxCode } from '../../../core/images/nginx/late.ts';
+import { haproxyCode } from '../../../core/images/haproxy/late.ts';
+import { traefikCode } from '../../../core/images/traefik/late.ts';
+import { registryCode } from '../../../core/images/registry/late.ts';
+import { wordpressCode } from '../../../core/images/wordpress/late.ts';
+import { votingCode } from '../../../core/images/voting/late.ts';
+import { builder } from '../../../core/engine/build/late.ts';
+import { composePlugin } from '../../../core/docker/compose-plugin/late.ts';
+import { moreTools } from '../../../core/shell/programs/tools/late.ts';
+import { jqCode } from '../../../core/shell/programs/jq/late.ts';
+import { nfsCode } from '../../../core/world/nfs/late.ts';
+import { scriptedCode } from '../../../core/images/scripted/late.ts';
+import { buildPlugin } from '../../../core/docker/build-plugin/late.ts';
+import { outsideCode } from '../../../core/world/outside/late.ts';
+import { drillCode } from '../../../core/world/swarmlab-program.ts';
+import { eraOf } from '../../../core/era/eras.ts';
+import { shellParser } from '../../../core/shell/parse.ts';
+import { allPrograms } from '../../../core/shell/programs/table.ts';
+import type { Late } from '../../../core/sim/late.ts';
+import { swarmMode } from '../../../core/swarm/membership/outsider.ts';
+import type { Recording } from '../../../core/world/recording.ts';
+import { retried } from '../../ui/loading/retried.ts';
+
+type Loader = [Late, () => Promise<unknown>];
+
+const loader = <Part extends object>(part: Late<Part>, load: () => Promise<Part>): Loader => [
+	part,
+	async () => part.provide(await load())
+];
+
+export const FIRST_COMMAND: readonly Late[] = [shellParser, dockerClient, daemonApi, swarmMode];
+
+/** The late parts of the simulation (core/sim/late.ts). Each `import()` is a file of the built page. */
+const LOADERS: ReadonlyMap<Late, () => Promise<unknown>> = new Map([
+	...FIRST_COMMAND.map((part): Loader => [part, () => import('../../../core/world/first-command.ts')]),
+	loader(allCommands, () => import('../../../core/docker/commands/tree.ts')),
+	loader(allPrograms, () => import('../../../core/shell/programs/all-programs.ts')),
+	loader(publicImages, () => import('../../../core/images/catalog/catalog.ts')),
+	loader(oldClient, () => import('../../../core/docker/v1.12/main.ts')),
+	loader(classicSoftware, () => import('../../../core/classic/software.ts')),
+	loader(nginxCode, () => import('../../../core/images/nginx/nginx-programs.ts')),
+	loader(haproxyCode, () => import('../../../core/images/haproxy/haproxy-programs.ts')),
+	loader(traefikCode, () => import('../../../core/images/traefik/traefik-programs.ts')),
+	loader(registryCode, () => import('../../../core/images/registry/registry-programs.ts')),
+	loader(wordpressCode, () => import('../../../core/images/wordpress/wordpress-programs.ts')),
+	loader(votingCode, () => import('../../../core/images/voting/voting-programs.ts')),
+	loader(builder, () => import('../../../core/engine/build/builder.ts')),
+	loader(composePlugin, () => import('../../../core/docker/compose-plugin/compose.ts')),
+	loader(moreTools, () => import('../../../core/shell/programs/tools/more-tools.ts')),
+	loader(jqCode, () => import('../../../core/shell/programs/jq/jq.ts')),
+	loader(nfsCode, () => import('../../../core/world/nfs/nfs-programs.ts')),
+	loader(scriptedCode, () => import('../../../core/images/scripted/scripted-program.ts')),
+	loader(buildPlugin, () => import('../../../core/docker/build-plugin/build-command.ts')),
+	loader(outsideCode, () => import('../../../core/world/outside/outside.ts')),
+	// Its worlds can't wait for a part.
+	loader(drillCode, async () => {
+		await loadParts([...LOADERS.keys()].filter((part) => part !== drillCode));
+		return import('../../../core/drill/command.ts');
+	})
+]);
+
+/** When the world of this recording needs which parts: before it's made, for its first command, and perhaps later. */
+export function partsOf({
+	era,
+	client = era,
+	cluster
+}: Recording): Record<'start' | 'first' | 'rest', readonly Late[]> {
+	const hasClassic = cluster.classic !== undefined || cluster.machines.some(({ services = [] }) => services.length > 0);
+	return {
+		start: [...(hasClassic ? [classicSoftware] : []), ...(cluster.formed ? FIRST_COMMAND : [])],
+		first: [...FIRST_COMMAND, ...(eraOf(client).commandLine === 'mflag' ? [oldClient] : [])],
+		rest: [allCommands, allPrograms, publicImages]
+	};
+}
+
+export async function loadPart(part: Late): Promise<void> {
+	if (!part.isThere) await retried(LOADERS.get(part)!);
+}
+
+export async function loadParts(parts: readonly Late[]): Promise<void> {
+	await Promise.all(parts.map(loadPart));
+}
+
+export const loadAllParts = (): Promise<void> => loadParts([...LOADERS.keys()]);

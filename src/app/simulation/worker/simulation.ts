@@ -1,0 +1,53 @@
+import { expose, type Endpoint } from 'comlink';
+import { retried } from '../../ui/loading/retried.ts';
+import { Driver } from './driver.ts';
+import { later } from './host.ts';
+import { makersOf } from './makers.ts';
+import { FIRST_COMMAND, loadParts } from './parts.ts';
+import type { Ping, ToWorker, WorkerApi } from './protocol.ts';
+import { shareSimulations } from './shared.ts';
+import { Sender, type UseShortcut } from './shortcut.ts';
+
+export function begin(isShared: boolean): void {
+	// Every world needs these soon. If one fails to load, the command that needs it requests it again.
+	loadParts(FIRST_COMMAND).catch(() => {});
+	if (isShared) shareSimulations(simulate);
+	else simulate();
+}
+
+/**
+ * All that the worker does for a page: a driver, real time, and the ways to the page.
+ * @param endpoint where the page calls it; by default, the worker is the page's own
+ * @returns closes the other ways to the page, in a worker that others still need
+ */
+function simulate(endpoint?: Endpoint, after = later): () => void {
+	let sender: Sender | undefined;
+	let stream: MessagePort | undefined;
+	const driver = new Driver(makersOf, {
+		clock: () => performance.now(),
+		after,
+		post: (message) => sender?.post(message)
+	});
+
+	const api: WorkerApi = {
+		connect(port, shortcut) {
+			stream = port;
+			sender = new Sender(port, shortcut);
+			port.onmessage = ({ data }: MessageEvent<ToWorker | UseShortcut | Ping>) => {
+				if (data.type === 'ping') sender?.post({ type: 'pong' });
+				else if (data.type === 'shortcut') sender?.use(data.isOpen);
+				else driver.receive(data);
+			};
+		},
+		call: (name, given) => Reflect.apply(driver[name], driver, given) as unknown,
+		async use(name, given) {
+			const { loadTools } = await retried(() => import('./tools.ts'));
+			return Reflect.apply((await loadTools())[name], undefined, given) as unknown;
+		}
+	};
+	expose(api, endpoint);
+	return () => {
+		sender?.use(false);
+		stream?.close();
+	};
+}

@@ -1,0 +1,61 @@
+import { REPLAY_SECONDS, type Replayed } from '../../../core/grading/attempt.ts';
+import type { OtherEditions } from '../../../core/grading/choose-edition.ts';
+import { replayAttempts } from '../../../core/grading/replay.ts';
+import { measure } from '../../../core/lesson/experiment/measure.ts';
+import { exportSession, type ExportForm } from '../../../core/lesson/export/export-session.ts';
+import type { Titles } from '../../../core/lesson/export/titles.ts';
+import { followWorld } from '../../../core/lesson/follow-world.ts';
+import { testFix, type FixReport } from '../../../core/lesson/incident/test-fix.ts';
+import type { Lesson } from '../../../core/lesson/lesson-types.ts';
+import { playNow } from '../../../core/lesson/player.ts';
+import { recordedLesson } from '../../../core/lesson/record.ts';
+import { WorldMachines } from '../../../core/lesson/world-machines.ts';
+import type { Recording } from '../../../core/world/recording.ts';
+import { World } from '../../../core/world/world.ts';
+import type { Authoring } from '../../../languages/en/authoring.ts';
+import type { Language } from '../../../languages/table.ts';
+import { retried } from '../../ui/loading/retried.ts';
+import type { DrillNews, DrillWish } from './drilling.ts';
+import { unpackAttempts } from '../../../classroom/progress/attempts.ts';
+import { loadAllParts } from './parts.ts';
+
+/** What a worker can do without a running world. They make worlds of their own, so the page starts another worker for them. */
+const TOOLS = {
+	/** Measures one world of an experiment. */
+	measure,
+	/** The Markdown of a lesson that a recording could become. */
+	async recordedLesson(recording: Recording, language: Language): Promise<string> {
+		const texts: unknown = await retried(() => import(`../../../languages/${language}/authoring.ts`));
+		return recordedLesson(recording, new World(recording), (texts as { authoring: Authoring }).authoring.recorded);
+	},
+	/** Tests an incident's goals on a copy of the learner's world. */
+	testFix(lesson: Lesson, recording: Recording): FixReport {
+		const world = new World(recording);
+		const runner = followWorld(world, lesson);
+		world.sim.runUntil(recording.end);
+		return playNow(testFix(runner, new WorldMachines(world)));
+	},
+	/** Goes on with this worker's fire drill, up to the next thing to show. */
+	drillOn: async (wish: DrillWish): Promise<DrillNews> => (await retried(() => import('./drilling.ts'))).drillOn(wish),
+	/** What a learner has done in a lesson, by the recordings that they've handed in. */
+	replayed(lesson: Lesson, seed: number, attempts: unknown, editions: OtherEditions, simulation: string): Replayed {
+		const limit = performance.now() + REPLAY_SECONDS * 1000;
+		return replayAttempts(lesson, seed, unpackAttempts(attempts), {
+			editions,
+			simulation,
+			createWorld: (beginning) => new World(beginning),
+			isOverdue: () => performance.now() > limit
+		});
+	},
+	/** What a recording becomes in another form: a script, a transcript or an asciicast. */
+	exported: (recording: Recording, form: ExportForm, titles: Titles): string =>
+		exportSession(recording, (beginning) => new World(beginning), form, titles)
+};
+
+export type Tools = typeof TOOLS;
+
+/** Their worlds are lived through at once, so they can't wait for a part. */
+export async function loadTools(): Promise<Tools> {
+	await loadAllParts();
+	return TOOLS;
+}

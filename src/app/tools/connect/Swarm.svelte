@@ -1,0 +1,71 @@
+<!-- @component One diagram of the real swarm, or its text, below their tabs. A click on a machine opens its terminal. -->
+<script lang="ts">
+	import DiagramTabs from '../../cluster/views/DiagramTabs.svelte';
+	import type { ClusterViews } from '../../cluster/views/parts.ts';
+	import { offerTerminals } from '../../cluster/faults/offered-terminals.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import type { ConnectState } from './connect-state.svelte.ts';
+	import { withoutTerms } from './without-terms.ts';
+
+	interface Props {
+		app: ConnectState;
+		session: Session;
+		views: ClusterViews;
+		/** The most pixels that it may take. Without it, it fills its parent. */
+		room: number | undefined;
+	}
+
+	let { app, session, views, room }: Props = $props();
+	let { settings, workspace } = $derived(app);
+	// Nobody knows what's running in a real shell, so a task's menu types nothing.
+	offerTerminals(() => []);
+	/** Pixels. */
+	const BAR = 40;
+
+	function openTerminal(machine: string): void {
+		if (session.machines.some(({ name }) => name === machine)) app.openTerminal(machine);
+	}
+</script>
+
+<div class="bar">
+	<DiagramTabs names={app.names} />
+	<button class="button ghost small" aria-pressed={settings.asText} onclick={() => settings.setAsText(!settings.asText)}
+		>{settings.t.diagram.asText}</button
+	>
+</div>
+<div class="swarm" class:managers={workspace.focus === 'raft'} use:withoutTerms>
+	<views.Diagrams {session} room={room && room - BAR * settings.scale} hasBar={false} onmachine={openTerminal} />
+</div>
+
+<style>
+	.bar {
+		display: flex;
+		justify-content: space-between;
+		flex: none;
+		min-height: 2.5rem;
+		padding: 0 0.5rem;
+		border-bottom: 1px solid var(--line);
+		background: var(--panel);
+	}
+
+	.button {
+		flex: none;
+		align-self: center;
+	}
+
+	.button[aria-pressed='true'] {
+		background: var(--sunk);
+		color: var(--ink);
+	}
+
+	.swarm {
+		display: contents;
+	}
+
+	/* Docker's API doesn't tell the managers' logs, terms and votes. */
+	.managers :global(.log),
+	.managers
+		:global(.twin .table:nth-of-type(1) :is(th, td):is(:nth-child(3), :nth-child(4), :nth-child(5), :nth-child(7))) {
+		display: none;
+	}
+</style>

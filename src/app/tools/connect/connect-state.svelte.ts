@@ -1,0 +1,175 @@
+import { DEFAULT_ERA } from '../../../core/era/era.ts';
+import type { DiagramName, Lesson } from '../../../core/lesson/lesson-types.ts';
+import type { Recording } from '../../../core/world/recording.ts';
+import { SOURCE_LANGUAGE, type Language } from '../../../languages/table.ts';
+import { CLUSTER_VIEWS } from '../../cluster/views/parts.ts';
+import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
+import { LESSON_EXTRAS } from '../../course/lesson/parts.ts';
+import { VIEWS } from '../../page/frame/parts.ts';
+import type { Route } from '../../page/routing/route.ts';
+import { TERMINAL } from '../../panes/xterm/parts.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import { StoryEvents } from '../../simulation/session/story-events.ts';
+import { wantedLanguage } from '../../page/settings/settings.svelte.ts';
+import { CLUSTER_WORDS, textsOf } from '../../page/settings/texts.ts';
+import { AppState } from '../../page/state/app-state.svelte.ts';
+import { Walk } from '../../page/state/walk.svelte.ts';
+import { Link } from './link.svelte.ts';
+import type { FromServer, Whole } from '../../../common/connect-protocol.ts';
+import { RealSource, statusAt } from './real-source.ts';
+
+/** What Docker's API tells enough about. */
+const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networks', 'app'];
+
+/** The swarm stays as it is: nobody plays a real one to where a step begins. */
+class RealWalk extends Walk {
+	override readonly isSimulated = false;
+	/** Tells the server. */
+	onTurn: (index: number) => void = () => {};
+
+	override walkTo(index: number): Promise<void> {
+		const step = this.lesson?.steps[index];
+		if (!step) return Promise.resolve();
+		this.step = index;
+		if (step.view && DIAGRAMS.includes(step.view)) this.workspace.focus = step.view;
+		this.onTurn(index);
+		return Promise.resolve();
+	}
+
+	override playTo(index: number): Promise<void> {
+		return this.walkTo(index);
+	}
+}
+
+/** The state of the page that shows a real swarm: one session that never ends, and a lesson beside it if somebody wants one. */
+export class ConnectState extends AppState {
+	readonly link = new Link((message) => this.hear(message));
+	readonly names = DIAGRAMS;
+	/** Somebody has confirmed that lessons may break something here. */
+	mayBreak = $state(false);
+	/** For each lesson that can't be played here, the machines that are missing. */
+	missing = $state.raw<Readonly<Record<string, readonly string[]>>>({});
+	/** Requests that engines refuse, so that facts are missing. */
+	gaps = $state.raw<readonly string[]>([]);
+	/** The lesson with everything that's in it. The server follows this one. */
+	spoken = $state.raw<Lesson | undefined>();
+	/** The step whose goals the server checks. */
+	private current = 0;
+	private source: RealSource | undefined;
+
+	declare readonly walk: RealWalk;
+
+	constructor() {
+		super(VIEWS, { createWalk: (...usual) => new RealWalk(...usual) });
+		this.workspace.hasExtras = false;
+		this.walk.onTurn = (index) => this.link.send({ type: 'step', index });
+		this.course.adapt = (lesson, language) => this.adapted(lesson, language);
+	}
+
+	/** Settles when the swarm can be seen. */
+	async open(): Promise<void> {
+		await this.speak(wantedLanguage());
+		this.router.route = { page: 'sandbox' };
+		this.workspace.area = 'terminal';
+		const parts = [CLUSTER_VIEWS, CLUSTER_WORDS[this.settings.language], TERMINAL, COURSE_TITLES];
+		await Promise.all(parts.map((part) => part.request()));
+		void this.link.open();
+	}
+
+	private async hear(message: FromServer): Promise<void> {
+		const { session } = this.walk;
+		if (message.type === 'frame' && message.lesson && message.lesson.current !== this.current) {
+			// Another tab has turned to it.
+			this.walk.step = this.current = message.lesson.current;
+		}
+		if (message.type === 'whole' || message.type === 'gaps') this.gaps = message.gaps;
+		if (message.type === 'whole') await this.take(message);
+		else if (message.type === 'frame' || message.type === 'output') this.source?.hear(message);
+		else if (message.type === 'ended')
+			session?.terminals.screens.write(message.machine, `\r\n\x1b[2m${this.settings.t.connect.ended}\x1b[m\r\n`);
+	}
+
+	/** Takes over everything that the server knows. */
+	private async take({ now, machines, view, events, lesson, mayBreak, missing, output = {} }: Whole): Promise<void> {
+		const recording: Recording = {
+			version: 1,
+			seed: 0,
+			era: DEFAULT_ERA,
+			cluster: {
+				machines: machines.map(({ name, role }, i) => ({ name, role, host: i + 1 })),
+				formed: true,
+				network: '10.0.0.'
+			},
+			lesson: '',
+			inputs: [],
+			end: 0
+		};
+		let session = this.walk.session;
+		if (!session) {
+			this.source = new RealSource(this.link, machines, recording);
+			session = this.newSession(this.source);
+			await session.start(recording);
+		}
+		this.missing = missing;
+		this.mayBreak = mayBreak;
+		await this.showLesson(session, lesson?.lesson ?? '');
+		session.facts.past = new StoryEvents(events);
+		session.adopt({ t: now, view, lesson, output }, recording);
+		session.playback.status = statusAt(now);
+		// Both, whether there's a lesson or not: it's the same swarm.
+		this.walk.session = this.sandboxes.session = session;
+		this.walk.step = this.current = lesson?.current ?? 0;
+	}
+
+	private async showLesson(session: Session, id: string): Promise<void> {
+		if (this.walk.lesson?.id !== id) session.notes.clear();
+		const lesson = id === '' ? undefined : await this.course.load(id, this.settings.language);
+		if (lesson) {
+			await LESSON_EXTRAS.request();
+			// The server's reasons are those of this one.
+			this.spoken = await this.course.loadAsWritten(id, SOURCE_LANGUAGE);
+			session.begun = { ...session.begun!, ...(this.spoken && { lesson: this.spoken }) };
+			if (this.walk.lesson?.id !== id) {
+				this.workspace.area = 'lesson';
+				this.workspace.focus = DIAGRAMS.find((name) => lesson.view.includes(name)) ?? this.workspace.focus;
+			}
+		} else this.spoken = undefined;
+		this.walk.lesson = lesson;
+		this.router.route = lesson ? { page: 'lesson', lesson: id, step: '' } : { page: 'sandbox' };
+	}
+
+	/** Opens a lesson beside the swarm in all tabs; '' closes it. */
+	choose(id: string): void {
+		this.link.send({ type: 'lesson', id });
+	}
+
+	allowFaults(): void {
+		this.link.send({ type: 'allow faults' });
+	}
+
+	/** Links in lessons lead to other lessons. */
+	override go(route: Route): void {
+		if (route.page === 'lesson' && !this.missing[route.lesson]) this.choose(route.lesson);
+	}
+
+	/** Until somebody allows them, lessons have no faults. */
+	private adapted(lesson: Lesson, language: Language): Lesson {
+		return this.mayBreak ? lesson : withoutFaults(lesson, textsOf(language).connect.faultOff);
+	}
+}
+
+/** The lesson with a sentence in the place of each fault. */
+function withoutFaults(lesson: Lesson, say: (fault: string) => string): Lesson {
+	const escaped = (text: string): string => text.replace(/&/g, '&amp;').replace(/</g, '&lt;');
+	const steps = lesson.steps.map((step) => ({
+		...step,
+		blocks: step.blocks.map((block) =>
+			block.type === 'fault' ? { type: 'note' as const, html: `<p>${say(escaped(block.text))}</p>` } : block
+		),
+		solutions: step.solutions.map((solution) => ({
+			...solution,
+			actions: solution.actions.filter(({ type }) => type !== 'fault')
+		}))
+	}));
+	return { ...lesson, steps };
+}

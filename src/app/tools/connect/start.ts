@@ -1,0 +1,13 @@
+import { mount } from 'svelte';
+import { keepFocus } from '../../ui/dom/keep-focus.ts';
+import { noteWhatIsMissing } from '../../page/offline/missing.ts';
+import { ConnectState } from './connect-state.svelte.ts';
+import Connect from './Connect.svelte';
+
+// An address in this page names nothing: `ConnectState.go` follows links.
+addEventListener('hashchange', (event) => event.stopImmediatePropagation(), true);
+const app = new ConnectState();
+mount(Connect, { target: document.getElementById('app')!, props: { app } });
+noteWhatIsMissing(app);
+keepFocus();
+void app.open();

@@ -1,0 +1,172 @@
+<!-- @component The fire drill: a stack file, and beside it what happened when it was tested. -->
+<script lang="ts">
+	import { tick } from 'svelte';
+	import { verdictOf } from '../../../core/drill/describe.ts';
+	import { DRILL_LIMITS } from '../../../core/drill/limits.ts';
+	import { findingsOf } from '../../../core/drill/report.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { drilling } from './drilling.svelte.ts';
+	import { EXAMPLE } from './example.ts';
+	import Results from './Results.svelte';
+	import Said from './Said.svelte';
+	import StackPane from './StackPane.svelte';
+	import { WORDS, type Words } from './words.ts';
+
+	const settings = useSettings();
+	let pane = $state<StackPane>();
+	let heading = $state<HTMLElement>();
+	/** The language before stays until the new one is there, so that the editor keeps its history. */
+	let last: Words | undefined;
+	let words = $derived((last = WORDS[settings.language].now ?? last));
+	let { state: now, report, progress } = $derived(drilling);
+
+	let [title, lead] = $derived.by(() => {
+		if (!words) return ['', ''];
+		const { drill, drillPage: t } = words;
+		const done = report?.runs.length ?? 0;
+		if (now === 'running')
+			return [
+				t.running,
+				progress ? t.step(done + 1, progress.total, t.doing[progress.test.type](progress.test.service)) : t.loading
+			];
+		if (now === 'stopped') return [t.stopped, t.stoppedAfter(done)];
+		if (now === 'failed') return [t.failed, t.ourFault(drilling.failure)];
+		if (now === 'refused') return [t.refused, drill.cannot[drilling.refusal](DRILL_LIMITS)];
+		if (now === 'idle' || !report) return [t.title, t.summary];
+		const findings = findingsOf(report);
+		const errors = findings.filter(({ level }) => level === 'error').length;
+		return [verdictOf(report, drill), drill.counts(errors, findings.length - errors)];
+	});
+
+	async function start(): Promise<void> {
+		void drilling.start();
+		await tick();
+		heading?.scrollIntoView({ block: 'nearest' });
+	}
+
+	function tryExample(): void {
+		drilling.edit(EXAMPLE, 'compose.yaml');
+		void start();
+		heading?.focus();
+	}
+</script>
+
+{#if words}
+	{@const t = words.drillPage}
+	<main data-state={now}>
+		<StackPane bind:this={pane} {words} onstart={() => void start()} />
+		<div class="report">
+			<div role="status" bind:this={heading} tabindex="-1">
+				<h1>{title}</h1>
+				<p class="lead"><Said text={lead} /></p>
+			</div>
+			{#if now === 'running'}
+				<progress aria-label={t.running} max={progress?.total ?? 1} value={report?.runs.length ?? 0}></progress>
+			{:else if drilling.isOutdated}
+				<p class="note current">{t.outdated}</p>
+			{/if}
+			{#if report}
+				<Results {report} {words} online={(line) => pane?.showLine(line)} />
+			{:else if now === 'idle'}
+				<ul>
+					{#each t.does as line (line)}<li>{line}</li>{/each}
+				</ul>
+				<p class="lead"><Said text={t.how} /></p>
+				{#if drilling.file.text.trim() === ''}<button class="button" onclick={tryExample}>{t.example}</button>{/if}
+			{/if}
+			<p class="pipeline">{t.pipeline} <code>swarmlab drill compose.yaml</code></p>
+		</div>
+	</main>
+{/if}
+
+<style>
+	main {
+		display: grid;
+		flex: 1;
+		grid-template-columns: clamp(22rem, 31%, 36rem) minmax(0, 1fr);
+		min-height: 0;
+		background: var(--panel);
+	}
+
+	.report {
+		position: relative;
+		overflow: auto;
+		padding: 1.5rem 2.25rem 2.5rem;
+		font-size: 0.875rem;
+		line-height: 1.45;
+		overflow-wrap: anywhere;
+	}
+
+	[role='status'] {
+		outline: none;
+		scroll-margin-bottom: 6rem;
+	}
+
+	h1 {
+		font-size: 1.375rem;
+		font-weight: 700;
+		letter-spacing: -0.015em;
+		line-height: 1.25;
+	}
+
+	.lead {
+		max-width: 44rem;
+		margin: 0.5rem 0 0.75rem;
+		color: var(--ink-2);
+	}
+
+	progress {
+		width: min(100%, 28rem);
+		accent-color: var(--honey);
+	}
+
+	ul {
+		display: grid;
+		gap: 0.25rem;
+		margin: 1rem 0;
+		padding-left: 1.125rem;
+		list-style: disc;
+	}
+
+	.pipeline {
+		margin-top: 1.75rem;
+		color: var(--ink-3);
+	}
+
+	@media (max-width: 799.98px) {
+		main {
+			position: relative;
+			display: block;
+			overflow: auto;
+		}
+
+		.report {
+			overflow: visible;
+			padding: 1.25rem 1rem 2rem;
+		}
+	}
+
+	/* A frame in a post is low, so the report goes beside the file sooner. */
+	@media (min-width: 600px) and (max-width: 799.98px) {
+		:global([data-embed]) main {
+			display: grid;
+			grid-template: minmax(0, 1fr) / 52% minmax(0, 1fr);
+		}
+
+		:global([data-embed]) .report {
+			overflow: auto;
+		}
+
+		:global([data-embed]) main > :global(section) {
+			height: auto;
+			border-right: 1px solid var(--line);
+			border-bottom: 0;
+		}
+	}
+
+	@media (max-width: 599.98px) {
+		:global([data-embed]) main > :global(section) {
+			height: 16rem;
+		}
+	}
+</style>

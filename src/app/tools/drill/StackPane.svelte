@@ -1,0 +1,210 @@
+<!-- @component The stack file in the editor, the files beside it, and the button that starts the drill. -->
+<script lang="ts">
+	import { onMount, untrack } from 'svelte';
+	import { DEFAULT_ERA } from '../../../core/era/era.ts';
+	import { eraOf } from '../../../core/era/eras.ts';
+	import { LARGEST_FILE } from '../../../core/world/file-inputs.ts';
+	import { firstClick } from '../../ui/dom/first-click.ts';
+	import { stackCompletion } from '../../panes/editor/completion.ts';
+	import { oddCharacters } from '../../panes/editor/odd-characters.ts';
+	import ProblemList from '../../panes/editor/ProblemList.svelte';
+	import { problemsOf } from '../../panes/editor/problems.ts';
+	import { TextEditor } from '../../panes/editor/text-editor.ts';
+	import { provideWords } from '../../panes/editor/words.ts';
+	import { readGiven } from '../../panes/file-import/give-files.ts';
+	import { pickFiles } from '../../panes/file-import/pick-files.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { drilling, SWARMS } from './drilling.svelte.ts';
+	import type { Words } from './words.ts';
+
+	let { words, onstart }: { words: Words; onstart: () => void } = $props();
+	const { settings, notices } = useApp();
+	const hintId = $props.id();
+	provideWords(() => words.editor);
+	let t = $derived(words.drillPage);
+	let place: HTMLElement;
+	let editor = $state.raw<TextEditor>();
+	let text = $derived(drilling.file.text);
+	let isRunning = $derived(drilling.state === 'running');
+	let isEmpty = $derived(text.trim() === '');
+	// What's copied from web pages often has them.
+	let odd = $derived(problemsOf(text, text.length <= 200_000 ? oddCharacters(text, 'yaml') : [], [], '', words.editor));
+
+	export function showLine(line: number): void {
+		editor?.mark([line]);
+		place.scrollIntoView({ block: 'nearest' });
+		if (!settings.touch) editor?.focus();
+	}
+
+	onMount(() => {
+		const made = (editor = new TextEditor(place, text, undefined));
+		return () => made.close();
+	});
+
+	$effect(() => {
+		const { editor: said } = words;
+		editor?.configure({
+			kind: 'yaml',
+			label: t.stackFile,
+			describedBy: hintId,
+			placeholder: t.paste,
+			phrases: said.phrases,
+			completion: stackCompletion('compose.yaml', eraOf(DEFAULT_ERA).capabilities.compose.newest, said.ignoredShort),
+			allows: (length) => length <= LARGEST_FILE || (notices.say(said.tooLong), false),
+			onType: (typed) => drilling.edit(typed),
+			onSave: () => {}
+		});
+	});
+
+	$effect(() => {
+		const shown = text;
+		untrack(() => editor)?.show(shown);
+	});
+
+	async function take(files: readonly File[]): Promise<void> {
+		const given = await readGiven(files, settings.t.givenFiles);
+		const problem =
+			'problem' in given
+				? given.problem
+				: given.files.some((file) => file.text.length > LARGEST_FILE) && words.editor.tooLong;
+		if (problem) notices.note = { tone: 'bad', title: t.notOpened, text: problem };
+		if (problem || !('files' in given)) return;
+		const before = text;
+		drilling.take(given.files);
+		if (before === '' || text === before) return;
+		// As if it were typed, so that Undo brings back what was there.
+		editor?.run((view) => (view.dispatch({ changes: { from: 0, to: before.length, insert: text } }), true));
+	}
+
+	/** Before the editor gets it, which would put the files' texts where the pointer is. */
+	function drop(event: DragEvent): void {
+		const files = [...(event.dataTransfer?.files ?? [])];
+		if (files.length === 0) return;
+		event.preventDefault();
+		event.stopPropagation();
+		void take(files);
+	}
+</script>
+
+<section aria-label={t.stackFile} ondragover={(event) => event.preventDefault()} ondropcapture={drop}>
+	<div class="bar">
+		<span class="name">{drilling.file.name}</span>
+		<button class="button ghost" onclick={async () => take(await pickFiles())}><Icon name="open" />{t.open}</button>
+		<button
+			class="button"
+			class:primary={!isRunning && !isEmpty}
+			aria-disabled={isEmpty && !isRunning}
+			onclick={firstClick(() => (isRunning ? drilling.stop() : isEmpty ? editor?.focus() : onstart()))}
+			>{isRunning ? t.stop : drilling.state === 'idle' ? t.run : t.again}</button
+		>
+	</div>
+	<div class="text" bind:this={place}></div>
+	<p class="visually-hidden" id={hintId}>{words.editor.leave}</p>
+	<ProblemList
+		problems={odd}
+		isStack={false}
+		onchoose={({ line }) => editor?.goTo(line)}
+		onreplace={(problem) => editor?.replace(problem.odd ?? [])}
+	/>
+	<div class="foot">
+		<label
+			>{t.swarm}
+			<select bind:value={drilling.swarm}>
+				{#each SWARMS as [managers, workers], i (i)}<option value={i}>{t.size(managers, workers)}</option>{/each}
+			</select></label
+		>
+		{#each drilling.beside as file (file.name)}
+			<button
+				class="button small"
+				aria-label={t.remove(file.name)}
+				onclick={() => (drilling.beside = drilling.beside.filter((other) => other !== file))}
+				>{file.name}<Icon name="cross" size={12} /></button
+			>
+		{/each}
+	</div>
+</section>
+
+<style>
+	section {
+		--editor-size: 0.8125rem;
+
+		display: flex;
+		flex-direction: column;
+		min-width: 0;
+		min-height: 0;
+		border-right: 1px solid var(--line);
+	}
+
+	.bar {
+		display: flex;
+		align-items: center;
+		gap: 0.25rem;
+		padding: 0 0.5rem;
+		border-bottom: 1px solid var(--line);
+		background: var(--sunk);
+	}
+
+	.bar button {
+		flex: none;
+		margin: 0.25rem 0;
+	}
+
+	.name {
+		align-self: stretch;
+		align-content: center;
+		overflow: hidden;
+		margin: 0 auto -1px 0;
+		padding: 0 0.75rem;
+		border-top: 2px solid var(--honey);
+		background: var(--term-bg);
+		font: 600 0.8125rem/2.25rem var(--mono);
+		text-overflow: ellipsis;
+		white-space: nowrap;
+	}
+
+	.text {
+		position: relative;
+		flex: 1;
+		min-height: 3rem;
+		overflow: hidden;
+	}
+
+	.foot {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.375rem;
+		padding: 0.375rem 0.75rem;
+		border-top: 1px solid var(--line);
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+		overflow-wrap: anywhere;
+	}
+
+	select {
+		min-height: var(--hit);
+		margin-left: 0.25rem;
+		padding: 0 0.375rem;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
+		color: var(--ink);
+		font: inherit;
+	}
+
+	/* Phones zoom into smaller text when it gets the focus. */
+	@media (pointer: coarse) {
+		section {
+			--editor-size: 1rem;
+		}
+	}
+
+	@media (max-width: 799.98px) {
+		section {
+			height: 24rem;
+			border-right: 0;
+			border-bottom: 1px solid var(--line);
+		}
+	}
+</style>

@@ -1,0 +1,23 @@
+import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
+import type { DrillWords } from '../../../languages/en/drill.ts';
+import type { EditorWords } from '../../../languages/en/editor.ts';
+import { byLanguage } from '../../../languages/table.ts';
+import { Late } from '../../ui/loading/late.svelte.ts';
+
+export interface Words {
+	drill: DrillWords;
+	drillPage: DrillPageWords;
+	editor: EditorWords;
+}
+
+export const WORDS = byLanguage(
+	(language) =>
+		new Late(async () => {
+			const parts = (await Promise.all([
+				import(`../../../languages/${language}/drill.ts`),
+				import(`../../../languages/${language}/drill-page.ts`),
+				import(`../../../languages/${language}/editor.ts`)
+			])) as Partial<Words>[];
+			return Object.assign({}, ...parts) as Words;
+		})
+);

@@ -1,0 +1,113 @@
+<!-- @component A picture of the machines that a sandbox will have. -->
+<script lang="ts">
+	import { hexagon } from '../../ui/icons/hexagon.ts';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+
+	let { managers, workers, formed }: { managers: number; workers: number; formed: boolean } = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.sandbox);
+	let quorum = $derived(Math.floor(managers / 2) + 1);
+	let ring = $derived(
+		Array.from({ length: managers }, (_, i) => {
+			const angle = (2 * Math.PI * i) / managers - Math.PI / 2;
+			const radius = managers === 1 ? 0 : managers === 3 ? 118 : 137;
+			return { name: `mgr${i + 1}`, x: 210 + radius * Math.cos(angle), y: 175 + radius * Math.sin(angle) };
+		})
+	);
+	let links = $derived(ring.flatMap((a, i) => ring.slice(i + 1).map((b) => ({ key: a.name + b.name, a, b }))));
+	/** So many workers have room for their names. */
+	const MOST_NAMED = 5;
+	const PER_ROW = 13;
+	let boxes = $derived(
+		Array.from({ length: workers }, (_, i) => ({ name: `wrk${i + 1}`, ...placeOfWorker(i, workers) }))
+	);
+
+	function placeOfWorker(i: number, count: number): { x: number; y: number } {
+		if (count <= MOST_NAMED) return { x: 210 + (i - (count - 1) / 2) * 84, y: 392 };
+		const row = Math.floor(i / PER_ROW);
+		const inRow = Math.min(PER_ROW, count - row * PER_ROW);
+		return { x: 210 + ((i % PER_ROW) - (inRow - 1) / 2) * 30, y: 372 + row * 30 };
+	}
+</script>
+
+<svg viewBox="0 0 420 500" role="img" aria-label={t.preview(managers, workers)}>
+	{#if formed}
+		{#each links as { key, a, b } (key)}<line x1={a.x} y1={a.y} x2={b.x} y2={b.y} />{/each}
+	{/if}
+	{#each ring as { name, x, y } (name)}
+		<g transform="translate({x} {y})"
+			><polygon points={hexagon(managers >= 5 ? 36 : 42)} /><text y="4.5">{name}</text></g
+		>
+	{/each}
+	{#each boxes as { name, x, y } (name)}
+		<g transform="translate({x} {y})">
+			{#if boxes.length > MOST_NAMED}
+				<rect x="-9" y="-9" width="18" height="18" rx="3" />
+			{:else}
+				<rect x="-38" y="-20" width="76" height="40" rx="6" /><rect x="-28" y="-6.5" width="13" height="13" rx="2.5" />
+				<text x="8" y="4.5">{name}</text>
+			{/if}
+		</g>
+	{/each}
+	<g transform="translate({210 - managers * 9 - 72} 462)" class="gauge">
+		{#each { length: managers } as _, n (n)}
+			<polygon class="vote" transform="translate({n * 19 + (n >= quorum ? 10 : 0)} 0)" points={hexagon(8.5)} />
+		{/each}
+		<path class="rule" d="M{quorum * 19 - 4.5} -13v26" /><path class="thick" d="M{quorum * 19 - 4.5} -13v26" />
+		<text class="left strong" x={managers * 19 + 14} y="-1">{t.needed(quorum, managers)}</text>
+		<text class="left" x={managers * 19 + 14} y="15">{t.survives[(managers - 1) / 2]}</text>
+	</g>
+</svg>
+
+<style>
+	svg {
+		width: 100%;
+		max-width: 34rem;
+		max-height: 92%;
+	}
+
+	polygon,
+	rect {
+		fill: var(--panel);
+		stroke: var(--outline);
+		stroke-width: 1.5;
+		stroke-linejoin: round;
+	}
+
+	line {
+		stroke: var(--line-2);
+		stroke-width: 1.2;
+	}
+
+	text {
+		fill: var(--ink);
+		font: 600 0.875rem var(--mono);
+		text-anchor: middle;
+	}
+
+	.gauge text {
+		fill: var(--ink-2);
+		font: 500 0.75rem var(--sans);
+		text-anchor: start;
+	}
+
+	.gauge .strong {
+		fill: var(--ink);
+		font-weight: 600;
+	}
+
+	.vote {
+		fill: var(--ink);
+		stroke: var(--ink);
+	}
+
+	.rule {
+		stroke: var(--outline);
+		stroke-width: 4.4;
+	}
+
+	.thick {
+		stroke: var(--honey);
+		stroke-width: 2.8;
+	}
+</style>

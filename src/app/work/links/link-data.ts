@@ -1,0 +1,279 @@
+import { ERA_IDS, type EraId } from '../../../core/era/era.ts';
+import { isFileInput, isSamePlace, type FilePlace } from '../../../core/world/file-inputs.ts';
+import type { Outcome } from '../../../core/world/outcome.ts';
+import { readRecording, RecordingError, type Input, type Recording } from '../../../core/world/recording.ts';
+import {
+	DEFAULT_NETWORK,
+	MANAGERS_MAX,
+	numberedMachines,
+	WORKERS_MAX,
+	type ClusterShape,
+	type StartFile
+} from '../../../core/world/cluster-shape.ts';
+import { readBranches, type Branched } from '../../simulation/session/branched.ts';
+import type { KeptBranch, KeptBranches } from '../../simulation/session/branches.svelte.ts';
+import type { Moment } from '../../simulation/session/timeline.ts';
+import { shortSum } from '../storage/short-sum.ts';
+
+/** A session as a link carries it. */
+export interface SharedSession extends Branched {
+	/** Of its trace at the end of the recording (`Trace.hash`). */
+	hash: string;
+	/** What the sender wants to say about it, or ''. */
+	note: string;
+	/** Machines whose terminals were shown, the active one first. */
+	terminals: string[];
+	/** The moment that it opens at, if that isn't the end. */
+	moment?: SharedMoment;
+}
+
+/** A moment of the past: the end of a virtual millisecond, and the event that the explanation line speaks of. */
+export interface SharedMoment {
+	t: number;
+	seq: number;
+}
+
+/** The machines of a session: `[managers, workers]` if they have the usual names, and whether they form a swarm. */
+type PackedCluster = [managers: number, workers: number, formed: 0 | 1] | ClusterShape;
+
+/**
+ * A key is `[ms since the input before, index of its machine, text]`, and `[…, ms until Enter]` if that follows. A terminal's
+ * size is `[ms, machine, columns, rows]`, and a lesson's step `[ms, ID]`. A change to the file that was saved last is
+ * `[ms, [at, remove, insert]]`. Everything else is `[ms, input]`.
+ */
+type PackedInput =
+	| [number, number, string]
+	| [number, number, string, number]
+	| [number, number, number, number]
+	| [number, string]
+	| [number, PackedEdit]
+	| [number, Omit<Input, 't'>];
+
+type PackedEdit = [at: number, remove: number, insert: string];
+
+/** A branch that isn't in view. Its first input counts its milliseconds from the beginning. */
+type PackedBranch = Omit<KeptBranch, 'inputs' | 'moments'> & {
+	inputs: PackedInput[];
+	moments: [t: number, seq: number, kind: Moment['kind'], text: string][];
+};
+
+/** Characters of a note. The page lets people write 300. */
+const LONGEST_NOTE = 2000;
+
+/**
+ * What a link contains, as JSON. Each letter counts, so names are short. Later versions can add fields, such as the event to
+ * open: pages that don't know a field ignore it.
+ */
+interface LinkData {
+	/** Version of Swarmlab that made it. */
+	v: string;
+	/** ID of its lesson. The machines are then those of the lesson, and in older links, so is the seed. */
+	l?: string;
+	/** What `startSum` returns for the lesson's machines. It also tells which version of Docker they had. */
+	m?: string;
+	/** The lesson's files as they were, since version 3. Its author may change them. */
+	f?: StartFile[];
+	seed?: number;
+	era?: string;
+	client?: string;
+	cluster?: PackedCluster;
+	/** `commandsTakeTimeFrom` */
+	c?: number;
+	/** Inputs. */
+	i: PackedInput[];
+	/** Virtual milliseconds from the last input to the end. */
+	e: number;
+	/** Hash of the trace. */
+	h: string;
+	/** `outcome` */
+	o?: Outcome;
+	/** Indexes of the machines whose terminals were shown, the active one first. */
+	t: number[];
+	/** The sender's note. */
+	n?: string;
+	/** `moment`: virtual milliseconds, and the number of the event. Pages before 0.2 open the end instead. */
+	a?: [t: number, seq: number];
+	/** `branches`, since version 2. */
+	b?: [current: KeptBranches['current'], ...others: PackedBranch[]];
+}
+
+/** The machines of the lesson aren't those that the link was made for: its author has changed them. */
+export class LessonChangedError extends Error {
+	override name = 'LessonChangedError';
+}
+
+/** The lesson isn't part of this site. */
+export class LessonMissingError extends Error {
+	override name = 'LessonMissingError';
+	constructor(readonly lesson: string) {
+		super(`no such lesson: ${lesson}`);
+	}
+}
+
+/** @param isLessons whether its machines are those of its lesson, so that the link doesn't need to contain them */
+export function packSession(session: SharedSession, isLessons: boolean): string {
+	const { recording, branches, hash, note, terminals, moment } = session;
+	const { seed, era, client, cluster, lesson, commandsTakeTimeFrom, inputs, end, outcome } = recording;
+	const names = cluster.machines.map(({ name }) => name);
+	const start = isLessons
+		? {
+				l: lesson,
+				m: startSum(recording),
+				seed,
+				...(cluster.files && { f: cluster.files })
+			}
+		: { seed, era, ...(client && { client }), cluster: packCluster(cluster) };
+	const data: LinkData = {
+		v: recording.madeBy ?? '',
+		...start,
+		...(commandsTakeTimeFrom && { c: commandsTakeTimeFrom }),
+		i: packInputs(inputs, names),
+		e: end - (inputs.at(-1)?.t ?? 0),
+		h: hash,
+		...(outcome && { o: outcome }),
+		t: terminals.map((name) => names.indexOf(name)),
+		...(note && { n: note }),
+		...(moment && { a: [moment.t, moment.seq] }),
+		...(branches && { b: [branches.current, ...branches.others.map((branch) => packBranch(branch, names))] })
+	};
+	return JSON.stringify(data);
+}
+
+/**
+ * @param lessonStart what the session of a lesson starts from; undefined if there's no such lesson
+ * @throws LessonMissingError, LessonChangedError, or another error if the text is damaged
+ */
+export async function unpackSession(
+	text: string,
+	lessonStart: (lesson: string, seed: number | undefined) => Promise<Recording | undefined>
+): Promise<SharedSession> {
+	const { v, l, m, f, c, i, e, h, o, t, n, a, b, cluster, ...start } = JSON.parse(text) as LinkData;
+	const lesson = l === undefined ? undefined : await lessonStart(l, start.seed);
+	if (l !== undefined && !lesson) throw new LessonMissingError(l);
+	const era = lesson && eraOfSum(lesson, m);
+	if (lesson && !era) throw new LessonChangedError();
+	const shape = lesson ? { ...lesson.cluster, files: f } : unpackCluster(cluster!);
+	const names = shape.machines.map(({ name }) => name);
+	const inputs = unpackInputs(i, names);
+	const recording = readRecording(
+		JSON.stringify({
+			...(lesson ? { ...lesson, era } : { ...start, lesson: '' }),
+			version: 1,
+			madeBy: v,
+			...(c && { commandsTakeTimeFrom: c }),
+			cluster: shape,
+			inputs,
+			...(o && { outcome: o }),
+			end: (inputs.at(-1)?.t ?? 0) + e
+		})
+	);
+	if (typeof h !== 'string' || !Array.isArray(t)) throw new Error('the link has no hash or no terminals');
+	const terminals = [...new Set(t.flatMap((index) => names[index] ?? []))];
+	const isMoment = Array.isArray(a) && a.length === 2 && a.every((part) => Number.isInteger(part) && part >= 0);
+	return {
+		recording,
+		...(b && { branches: unpackBranches(b, recording) }),
+		hash: h,
+		note: typeof n === 'string' ? n.slice(0, LONGEST_NOTE) : '',
+		terminals,
+		...(isMoment && { moment: { t: a[0], seq: a[1] } })
+	};
+}
+
+function packBranch({ inputs, moments, ...rest }: KeptBranch, names: readonly string[]): PackedBranch {
+	return {
+		...rest,
+		inputs: packInputs(inputs, names),
+		moments: moments.map(({ t, seq, kind, text }) => [t, seq, kind, text])
+	};
+}
+
+function unpackBranches([current, ...packed]: NonNullable<LinkData['b']>, recording: Recording): KeptBranches {
+	const names = recording.cluster.machines.map(({ name }) => name);
+	const others = packed.map(({ inputs, moments, ...rest }) => ({
+		...rest,
+		inputs: unpackInputs(inputs, names),
+		moments: moments.map(([t, seq, kind, text]) => ({ t, seq, kind, text }))
+	}));
+	return readBranches({ current, others }, recording);
+}
+
+function packInputs(inputs: readonly Input[], names: readonly string[]): PackedInput[] {
+	const packed: PackedInput[] = [];
+	let last = 0;
+	let file: FilePlace | undefined;
+	for (const { t, ...input } of inputs) {
+		const since = t - last;
+		last = t;
+		const before = packed.at(-1);
+		if (input.type === 'step') packed.push([since, input.step]);
+		else if (input.type === 'size') packed.push([since, names.indexOf(input.machine), input.columns, input.rows]);
+		else if (input.type === 'edit' && file && isSamePlace(file, input))
+			packed.push([since, [input.at, input.remove, input.insert]]);
+		else if (input.type !== 'key') packed.push([since, input]);
+		else if (input.data === '\r' && before?.length === 3 && names[before[1]] === input.machine)
+			packed.splice(-1, 1, [...before, since]);
+		else packed.push([since, names.indexOf(input.machine), input.data]);
+		if (isFileInput(input)) file = input;
+	}
+	return packed;
+}
+
+/** Nobody has checked yet whether they're inputs at all: `readRecording` does. */
+function unpackInputs(packed: readonly PackedInput[], names: readonly string[]): Input[] {
+	let t = 0;
+	let file: FilePlace | undefined;
+	return packed.flatMap((input): Input[] => {
+		t += input[0];
+		if (input.length === 2) {
+			const [, what] = input;
+			if (typeof what === 'string') return [{ t, type: 'step', step: what }];
+			if (Array.isArray(what)) return [{ t, type: 'edit', ...file!, at: what[0], remove: what[1], insert: what[2] }];
+			const other = { ...what, t } as Input;
+			if (isFileInput(other)) file = { machine: other.machine, path: other.path };
+			return [other];
+		}
+		const machine = names[input[1]]!;
+		const [, , data, after] = input;
+		if (typeof data === 'number') return [{ t, type: 'size', machine, columns: data, rows: after! }];
+		const key: Input = { t, type: 'key', machine, data };
+		if (after === undefined) return [key];
+		t += after;
+		return [key, { t, type: 'key', machine, data: '\r' }];
+	});
+}
+
+function packCluster(cluster: ClusterShape): PackedCluster {
+	const managers = cluster.machines.filter(({ role }) => role === 'manager').length;
+	const short: PackedCluster = [managers, cluster.machines.length - managers, cluster.formed ? 1 : 0];
+	return sameJson(unpackCluster(short), cluster) ? short : cluster;
+}
+
+function unpackCluster(cluster: PackedCluster): ClusterShape {
+	if (!Array.isArray(cluster)) return cluster;
+	const [managers, workers, formed] = cluster;
+	const isPossible = (count: number): boolean => Number.isInteger(count) && count <= MANAGERS_MAX + WORKERS_MAX;
+	if (![managers, workers].every(isPossible)) throw new RecordingError('broken', 'cluster.machines');
+	return { machines: numberedMachines(managers, workers), formed: formed === 1, network: DEFAULT_NETWORK };
+}
+
+/** Tells whether two sessions start the same way apart from their files, in a few letters. */
+export function startSum({ seed, era, client, cluster }: Recording): string {
+	return shortSum(sortedJson([seed, era, client, { ...cluster, files: undefined }]));
+}
+
+/** A lesson may have moved to another version of Docker. @returns the one with which it has this sum; undefined if there's none */
+export function eraOfSum(lessonStart: Recording, sum: string | undefined): EraId | undefined {
+	return [lessonStart.era, ...ERA_IDS].find((era) => startSum({ ...lessonStart, era }) === sum);
+}
+
+const sameJson = (a: unknown, b: unknown): boolean => sortedJson(a) === sortedJson(b);
+
+/** The order of an object's keys depends on who made it. */
+function sortedJson(value: unknown): string {
+	return JSON.stringify(value, (_, part: unknown) =>
+		typeof part === 'object' && part !== null && !Array.isArray(part)
+			? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
+			: part
+	);
+}

@@ -1,0 +1,69 @@
+import { lessonRecording } from '../../../core/lesson/lesson-recording.ts';
+import { siteAddress } from '../../page/routing/site-address.ts';
+import { fileVersionOf } from '../../simulation/session/file-version.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import type { Moment } from '../../simulation/worker/protocol.ts';
+import { withFewerSaves } from './fewer-saves.ts';
+import { eraOfSum, packSession, startSum, type SharedMoment } from './link-data.ts';
+import { LONGEST_LINK, writeLink } from './link.ts';
+import { promptsOf, quietTimesOf } from './prompts.ts';
+import { shortBranch } from './short-branches.ts';
+import { withWholeLines } from './typed-lines.ts';
+
+export { LONGEST_LINK } from './link.ts';
+
+/**
+ * The address that opens a session as it was at a moment, with all of its branches.
+ * @param lookedAt an earlier one, which it shows first
+ */
+export function linkTo(session: Session, moment: Moment, note: string, lookedAt?: SharedMoment): Promise<string> {
+	return addressOf(session, moment, { note, lookedAt, hasBranches: true });
+}
+
+/** The same, but only with the branch in view if the others make it too long. @returns `leftOut`: how many branches are missing */
+export async function fittingLink(
+	session: Session,
+	moment: Moment,
+	note: string,
+	lookedAt?: SharedMoment
+): Promise<{ link: string; leftOut: number }> {
+	const link = await linkTo(session, moment, note, lookedAt);
+	const leftOut = link.length > LONGEST_LINK ? session.time.branches.others.length : 0;
+	return {
+		link: leftOut > 0 ? await addressOf(session, moment, { note, lookedAt, hasBranches: false }) : link,
+		leftOut
+	};
+}
+
+async function addressOf(
+	session: Session,
+	{ hash, recording }: Moment,
+	{ note, lookedAt, hasBranches }: { note: string; lookedAt: SharedMoment | undefined; hasBranches: boolean }
+): Promise<string> {
+	const { terminals } = session;
+	const lesson = session.begun?.lesson;
+	const isAtPrompt = promptsOf(session.facts.present.cluster);
+	const isQuiet = quietTimesOf(session.facts.present.cluster, session.facts.past.events);
+	const inputs = {
+		typed: recording.inputs,
+		whole: withFewerSaves(withWholeLines(recording.inputs, isAtPrompt), isQuiet)
+	};
+	const kept = hasBranches ? session.time.branches.kept(recording) : undefined;
+	const branches = kept && {
+		...kept,
+		others: kept.others.map((branch) => shortBranch(branch, inputs, isAtPrompt, isQuiet))
+	};
+	const data = packSession(
+		{
+			recording: { ...recording, inputs: inputs.whole },
+			...(branches && { branches }),
+			hash,
+			note: note.trim(),
+			// An aside's number may change with the diagrams. Without one, the page explains what matters most at that time.
+			...(lookedAt && { moment: { t: lookedAt.t, seq: Number.isInteger(lookedAt.seq) ? lookedAt.seq : 0 } }),
+			terminals: [terminals.shown, ...terminals.columns.machines.filter((name) => name !== terminals.shown)]
+		},
+		lesson !== undefined && eraOfSum(lessonRecording(lesson), startSum(recording)) !== undefined
+	);
+	return `${siteAddress()}#/session/${await writeLink(data, fileVersionOf({ recording, branches }))}`;
+}

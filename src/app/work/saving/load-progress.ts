@@ -1,0 +1,64 @@
+// Progress from a file or a code, which may be somebody else's.
+import { assignedSeed, plainName } from '../../../core/grading/assignment.ts';
+import { loadedFrom } from '../../../core/grading/marks.ts';
+import { stateOf } from '../../../classroom/progress/checksum.ts';
+import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
+import type { KeptProgress } from '../progress/kept-progress.svelte.ts';
+import type { Learner } from '../progress/learner.ts';
+import { attemptsIn, readProgressFile, signatureIn } from '../../../classroom/progress/progress-file.ts';
+import type { Progress } from '../../../classroom/progress/progress.ts';
+import { unpackAttempts } from '../../../classroom/progress/attempts.ts';
+import type { KeptWorlds } from '../storage/worlds.ts';
+import { keepAttempt } from './attempts.ts';
+
+export interface Loaded {
+	/** How many of its lessons this site has. */
+	lessons: number;
+	/** Whose progress the learner now has besides their own; '' for an edited file. */
+	others: string[];
+}
+
+/** @param owner the name in it; '' if it was edited, and undefined if it has none */
+export function loadProgress(
+	read: Readonly<Record<string, Progress>>,
+	owner: string | undefined,
+	kept: Pick<KeptProgress, 'of' | 'takeAll'>,
+	learner: Learner | undefined
+): Loaded {
+	const isOthers = owner !== undefined && !isOwn(owner, learner);
+	const marked = Object.entries(read).map(([lesson, progress]): [string, Progress] => {
+		const isNew = progress.done.some((step) => !kept.of(lesson)?.done.includes(step));
+		return [
+			lesson,
+			isOthers && isNew ? { ...progress, from: [...new Set([...(progress.from ?? []), owner])] } : progress
+		];
+	});
+	const lessons = Object.fromEntries(marked);
+	// Somebody without a name may be loading their own.
+	return { lessons: kept.takeAll(lessons).length, others: learner ? loadedFrom({ name: learner.name, lessons }) : [] };
+}
+
+const isOwn = (owner: string, learner: Learner | undefined): boolean =>
+	learner !== undefined && owner !== '' && plainName(owner) === plainName(learner.name);
+
+/** Also takes over its recordings, so that an assignment can be finished on another computer. @returns undefined if it's no progress file */
+export function loadProgressFile(
+	text: string,
+	{ allProgress, worlds }: { allProgress: Pick<KeptProgress, 'of' | 'takeAll'>; worlds: KeptWorlds },
+	learner: Learner | undefined
+): Loaded | undefined {
+	const read = readProgressFile(text);
+	if (!read) return undefined;
+	const file = JSON.parse(text) as Record<string, unknown>;
+	const signature = signatureIn(file);
+	// Otherwise, loading and saving an edited file would give it a new checksum.
+	const owner = stateOf(file) === 'edited' ? '' : signature.learner?.name;
+	const assignment = assignmentOf(readPlan(signature.assignment ?? ''));
+	if (assignment && owner && (!learner || isOwn(owner, learner))) {
+		for (const lesson of assignment.lessons) {
+			const seed = assignedSeed(assignment, owner, lesson);
+			for (const attempt of unpackAttempts(attemptsIn(file)[lesson]) ?? []) keepAttempt(worlds, lesson, seed, attempt);
+		}
+	}
+	return loadProgress(read, owner, allProgress, learner);
+}

@@ -1,0 +1,41 @@
+import { isWholeLine } from '../../../core/grading/own-steps.ts';
+import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
+import { DAY_MS, FILES_VERSION, LONGEST_MS, RecordingError, type Recording } from '../../../core/world/recording.ts';
+import type { PageTexts } from '../../../languages/en/page.ts';
+import { MOST_BRANCHES, MOST_INPUTS } from '../../simulation/session/branched.ts';
+
+/** Larger ones aren't ours. */
+const MOST_BYTES = 4_000_000;
+
+/** Text of a file that the learner has chosen. @throws what `whyUnreadable` explains */
+export async function textOfFile(file: File): Promise<string> {
+	if (file.size > MOST_BYTES) throw new RecordingError('broken', 'size');
+	return fileText(new Uint8Array(await file.arrayBuffer()));
+}
+
+export function whyUnreadable(error: unknown, why: PageTexts['recording']['why']): string {
+	if (error instanceof EncodingError) return why.encoding;
+	if (!(error instanceof RecordingError) || error.kind === 'not json') return why.json;
+	if (error.detail === 'size') return why.size;
+	if (error.detail === 'many branches') return why.branches(MOST_BRANCHES, MOST_INPUTS);
+	if (error.kind === 'too long') return why.long(Number(error.detail), LONGEST_MS / DAY_MS);
+	if (error.kind === 'other version') return why.version(Number(error.detail), FILES_VERSION);
+	if (error.kind === 'not a recording') return why.other;
+	const era = /^era (\S+)/.exec(error.detail)?.[1];
+	return era === undefined ? why.shape(error.detail.replace(/:.*/, '')) : why.era(era);
+}
+
+/**
+ * Steps of a recorded lesson whose commands were played for the learner: they ran beside the terminals, or came as a whole line
+ * at once.
+ */
+export function playedSteps({ inputs }: Recording): string[] {
+	const played = new Map<string, boolean>();
+	let step = '';
+	for (const input of inputs) {
+		if (input.type === 'step') ({ step } = input);
+		else if (input.type === 'run') played.set(step, played.get(step) ?? true);
+		else if (input.type === 'key') played.set(step, (played.get(step) ?? true) && isWholeLine(input.data));
+	}
+	return [...played].flatMap(([id, isPlayed]) => (isPlayed ? id : []));
+}

@@ -1,0 +1,23 @@
+import { outcomeDifferences } from '../../../core/world/outcome.ts';
+import type { Recording } from '../../../core/world/recording.ts';
+import type { PageTexts } from '../../../languages/en/page.ts';
+
+/** At most this many differences are listed. */
+const SHOWN = 4;
+
+/**
+ * Tells people that a replay has ended differently than the original session.
+ * @param replayed recorded when the replay has reached the end of `saved`
+ * @returns undefined if both ended the same way, or if `saved` doesn't say how it ended
+ */
+export function replayNote(
+	saved: Recording,
+	replayed: Recording,
+	t: PageTexts['recording']['differs']
+): { title: string; text: string } | undefined {
+	if (!saved.outcome || !replayed.outcome) return undefined;
+	const changes = outcomeDifferences(saved.outcome, replayed.outcome).map(t.change);
+	if (changes.length === 0) return undefined;
+	const shown = changes.length > SHOWN ? [...changes.slice(0, SHOWN), '…'] : changes;
+	return { title: t.title, text: t.text(saved.madeBy ?? '?', shown) };
+}

@@ -1,0 +1,24 @@
+import type { Input, Recording } from '../../../core/world/recording.ts';
+import type { SessionDesk } from '../../simulation/session/desk.ts';
+import { shortSum } from '../storage/short-sum.ts';
+
+/** Tells in a few letters whether the learner has done the same in two sessions. Waiting, reading and resizing don't count. */
+export function workOf({ inputs }: Recording, { branches, notes }: Partial<SessionDesk>): string {
+	return shortSum(
+		JSON.stringify([
+			inputs.flatMap(whatWasDone),
+			branches && [branches.current, ...branches.others].map(({ id, name }) => [id, name]),
+			Object.entries(notes?.answers ?? {}).map(([key, { choice }]) => [key, choice]),
+			notes?.experiments
+		])
+	);
+}
+
+function whatWasDone(input: Input): string[] {
+	if (input.type === 'key') return [input.machine, input.data];
+	if (input.type === 'run') return [input.machine, input.command];
+	if (input.type === 'file') return [input.machine, input.path, input.text];
+	if (input.type === 'edit') return [input.machine, input.path, `${input.at} ${input.remove}`, input.insert];
+	if (input.type === 'fault') return [input.text];
+	return input.type === 'browse' ? [input.url, input.body] : [];
+}

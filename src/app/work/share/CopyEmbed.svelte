@@ -1,0 +1,64 @@
+<!-- @component In the Share menu: the line that puts the lesson or the sandbox in view into another page (docs/bloggers.md). -->
+<script lang="ts">
+	import { copyText } from '../../ui/dom/copy-text.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { fittingLink, LONGEST_LINK } from '../links/make-link.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { embedCode } from './embed-code.ts';
+
+	let { close: _close }: { close: () => void } = $props();
+	const app = useApp();
+	const { settings, router, walk } = app;
+	let t = $derived(settings.t.copyEmbed);
+	const { session } = app;
+	const lesson = router.route.page === 'lesson' ? walk.lesson?.id : undefined;
+	let code = $state('');
+	/** What the code lacks of the sandbox. */
+	let lack = $state<'branches' | 'session' | undefined>();
+	let isCopied = $state<boolean | undefined>();
+	// Safari only lets a page copy right after a click, so it's made when the menu opens.
+	const made = make();
+
+	async function make(): Promise<void> {
+		let link = '';
+		if (session && lesson === undefined) {
+			const fitting = await session
+				.call('moment')
+				.then((moment) => fittingLink(session, moment, ''))
+				.catch(() => undefined);
+			// It becomes a part of the frame's address, which servers only take up to about 8,000 characters.
+			if (fitting && fitting.link.length <= LONGEST_LINK) link = fitting.link;
+			lack = link === '' ? 'session' : fitting?.leftOut ? 'branches' : undefined;
+		}
+		code = embedCode(document.baseURI, lesson, session?.shape, link);
+	}
+
+	async function copy(): Promise<void> {
+		await made;
+		isCopied = await copyText(code);
+	}
+</script>
+
+<button class="row" onclick={() => void copy()}><Icon name="copy" />{t.copy}</button>
+<p role="status">{isCopied ? t.copied : isCopied === false ? t.notCopied : t.help}</p>
+{#if isCopied === false}
+	<input readonly value={code} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />
+{/if}
+{#if lack}<p>{settings.t.share.embedLacks[lack]}</p>{/if}
+
+<style>
+	p {
+		padding: 0.25rem 0.625rem;
+		color: var(--ink-2);
+	}
+
+	input {
+		width: 100%;
+		min-height: var(--hit);
+		padding: 0 0.5rem;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
+		color: var(--ink);
+	}
+</style>

@@ -1,0 +1,140 @@
+<!-- @component "Copy link": the session in view, as an address that brings it back anywhere. -->
+<script lang="ts">
+	import { formatClock } from '../../ui/widgets/clock.ts';
+	import { copyText } from '../../ui/dom/copy-text.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { LONGEST_LINK, SHORT_LINK } from '../links/link.ts';
+	import { fittingLink } from '../links/make-link.ts';
+	import { saveRecording } from '../../page/state/recording-files.ts';
+
+	let { close }: { close: () => void } = $props();
+	const app = useApp();
+	const { settings } = app;
+	const session = app.session!;
+	let t = $derived(settings.t.share);
+	let number = $derived(new Intl.NumberFormat(settings.language));
+
+	/** The link leads to the moment in which the menu was opened. */
+	const moment = session.call('moment');
+	const { lookedAt } = session.facts;
+	let at = $state(0);
+	let note = $state('');
+	let link = $state('');
+	/** How many branches would make it too long. */
+	let leftOut = $state(0);
+	let hasFailed = $state(false);
+	/** What became of the last click; undefined after a change. */
+	let isCopied = $state<boolean | undefined>();
+	let made: Promise<void> = Promise.resolve();
+
+	$effect(() => {
+		const text = note;
+		isCopied = undefined;
+		made = make(text);
+	});
+
+	async function make(text: string): Promise<void> {
+		try {
+			const { recording, hash } = await moment;
+			const fitting = await fittingLink(session, { recording, hash }, text, lookedAt);
+			if (text !== note) return;
+			at = lookedAt?.t ?? recording.end;
+			({ link, leftOut } = fitting);
+		} catch {
+			hasFailed = true;
+		}
+	}
+
+	async function copy(): Promise<void> {
+		await made;
+		if (link && !isTooLong) isCopied = await copyText(link);
+	}
+
+	let isTooLong = $derived(link.length > LONGEST_LINK);
+	let size = $derived(`${number.format(Math.ceil(link.length / 100) / 10)} kB`);
+	let refusal = $derived(
+		hasFailed ? t.failed : isTooLong ? t.tooLong(number.format(link.length), number.format(LONGEST_LINK)) : ''
+	);
+</script>
+
+{#snippet file()}
+	<button
+		class="row"
+		data-first={refusal ? '' : undefined}
+		onclick={() => {
+			close();
+			void saveRecording(app);
+		}}><Icon name="save" />{t.file}</button
+	>
+{/snippet}
+
+{#if refusal}
+	<p role="status">{refusal}</p>
+	{@render file()}
+	<p>{t.fileHelp}</p>
+{:else}
+	<button class="row" data-first onclick={() => void copy()}>
+		<Icon name="link" />{t.copy}
+		{#if link}<small>{t.about(size, formatClock(at))}</small>{/if}
+	</button>
+	<label>
+		<span>{t.note}</span>
+		<input bind:value={note} maxlength="300" autocomplete="off" />
+	</label>
+	{#if leftOut > 0}
+		<p>{t.oneBranch}</p>
+		{@render file()}
+	{/if}
+	{#if link.length > SHORT_LINK}<p>{t.long(number.format(SHORT_LINK))}</p>{/if}
+	<p role="status">
+		{#if isCopied}<Icon name="check" size={14} />{t.copied(
+				size,
+				formatClock(at)
+			)}{:else if isCopied === false}{t.notCopied}{/if}
+	</p>
+	{#if isCopied === false}
+		<input readonly value={link} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />
+	{/if}
+{/if}
+
+<style>
+	small {
+		margin-left: auto;
+		font-size: 0.75rem;
+		opacity: 0.85;
+	}
+
+	label {
+		display: grid;
+		gap: 0.25rem;
+		padding: 0.375rem 0.625rem;
+		color: var(--ink-2);
+	}
+
+	input {
+		width: 100%;
+		min-height: var(--hit);
+		padding: 0 0.5rem;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
+		color: var(--ink);
+	}
+
+	p {
+		padding: 0.25rem 0.625rem;
+		color: var(--ink-2);
+	}
+
+	p:empty {
+		display: none;
+	}
+
+	p > :global(svg) {
+		display: inline;
+		margin-right: 0.375rem;
+		vertical-align: -2px;
+		color: var(--ok-ink);
+	}
+</style>

@@ -1,0 +1,24 @@
+<!-- @component Warns that a run of the fire drill has the user's own values, wherever it can be passed on. -->
+<script lang="ts">
+	import { ownValuesIn } from '../../../core/drill/own-values.ts';
+	import type { AppState } from '../../page/state/app-state.svelte.ts';
+
+	let { app }: { app: AppState } = $props();
+	let t = $derived(app.settings.t.share);
+	let recording = $derived(app.session?.begun?.recording);
+	let names = $derived(recording ? ownValuesIn(recording) : '');
+</script>
+
+{#if names}<p role="alert"><strong>{t.mayHavePasswords}</strong> {t.ownValues(names)}</p>{/if}
+
+<style>
+	p {
+		contain: inline-size;
+		margin-bottom: 0.375rem;
+		padding: 0.5rem 0.625rem;
+		border-radius: 6px;
+		background: var(--honey-soft);
+		color: var(--ink);
+		overflow-wrap: anywhere;
+	}
+</style>

@@ -1,0 +1,139 @@
+<!-- @component "Save as": the session in view as a script, a transcript or a terminal recording, and the open diagram. -->
+<script lang="ts">
+	import type { ExportForm } from '../../../core/lesson/export/export-session.ts';
+	import { titlesOf } from '../../../core/lesson/export/titles.ts';
+	import { download } from '../../ui/dom/download.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { viewsFor } from '../../cluster/views/parts.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { useTool } from '../../simulation/worker-client/client.ts';
+	import { standaloneSvg } from './standalone-svg.ts';
+
+	// The menu stays open, because somebody may want more than one file.
+	let { close: _close }: { close: () => void } = $props();
+	const app = useApp();
+	const { settings, workspace } = app;
+	const session = app.session!;
+	let t = $derived(settings.t.saveAs);
+	let isOpen = $state(false);
+	let isWorking = $state(false);
+	let said = $state('');
+	/** The diagram is drawn once more, so that it's large and light whatever the page looks like. */
+	let picture = $state<HTMLElement>();
+	let isDrawing = $state(false);
+
+	/** What a standalone Swarm did can't be repeated on real machines. */
+	let forms = $derived<ExportForm[]>(session.shape?.classic === undefined ? ['sh', 'md', 'cast'] : ['md', 'cast']);
+	let Diagram = $derived(viewsFor(app.session, settings.language)?.diagramComponent(workspace.focus));
+	let diagramName = $derived(settings.t.diagramNames[workspace.focus][0]);
+	let fileName = $derived(session.begun?.lesson?.id ?? 'swarmlab');
+
+	async function save(make: () => Promise<string>, name: string, type: string): Promise<void> {
+		if (isWorking) return;
+		isWorking = true;
+		said = t.working;
+		try {
+			download(await make(), name, type);
+			said = t.saved(name);
+		} catch {
+			said = t.failed;
+		}
+		isWorking = false;
+	}
+
+	const plain = (html: string): string => new DOMParser().parseFromString(html, 'text/html').body.textContent;
+
+	/** Lives through the session again, in a worker of its own. */
+	async function written(form: ExportForm): Promise<string> {
+		const recording = await session.recording();
+		const end = session.facts.lookedAt?.t ?? recording.end;
+		const inView = { ...recording, inputs: recording.inputs.filter((input) => input.t <= end), end };
+		const lesson = session.begun?.lesson;
+		const titles = lesson ? titlesOf(lesson, plain) : { title: 'Swarmlab', summary: '', steps: {} };
+		return useTool('exported', inView, form, titles);
+	}
+
+	async function drawn(): Promise<string> {
+		isDrawing = true;
+		try {
+			// It learns its size with the first frame, places its marks in the second, and then they begin to appear.
+			for (let i = 0; i < 6; i++) {
+				await new Promise((resolve) => requestAnimationFrame(resolve));
+				for (const animation of picture!.getAnimations({ subtree: true })) {
+					if (Number.isFinite(Number(animation.effect?.getComputedTiming().endTime))) animation.finish();
+					else animation.cancel();
+				}
+			}
+			return standaloneSvg(picture!, diagramName);
+		} finally {
+			isDrawing = false;
+		}
+	}
+</script>
+
+<button class="row" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}><Icon name="save" />{t.saveAs}</button>
+{#if isOpen}
+	<div class="forms">
+		{#each forms as form (form)}
+			<button
+				class="row"
+				aria-disabled={isWorking}
+				onclick={() => void save(() => written(form), `${fileName}.${form}`, 'text/plain')}>{t[form]}</button
+			>
+		{/each}
+		{#if Diagram}
+			<button
+				class="row"
+				aria-disabled={isWorking}
+				onclick={() => void save(drawn, `${fileName}-${workspace.focus}.svg`, 'image/svg+xml')}
+				>{t.svg(diagramName)}</button
+			>
+		{/if}
+	</div>
+{/if}
+<p role="status">{said}</p>
+{#if isDrawing && Diagram}
+	<div class="picture" bind:this={picture} inert>
+		<Diagram
+			cluster={session.facts.cluster}
+			version={session.facts.version}
+			now={session.now}
+			speed={1}
+			playing={false}
+			form="full"
+			narrow={false}
+			language={settings.language}
+			machines={session.machines}
+			log={workspace.isOpen('log')}
+			watch={() => () => {}}
+			onpick={() => {}}
+			onmenu={() => {}}
+		/>
+	</div>
+{/if}
+
+<style>
+	.forms {
+		padding-left: 1.625rem;
+	}
+
+	p {
+		padding: 0.25rem 0.625rem;
+		color: var(--ink-2);
+	}
+
+	p:empty {
+		display: none;
+	}
+
+	.picture {
+		position: fixed;
+		top: 0;
+		left: -200vw;
+		width: 60rem;
+		height: 30rem;
+		background: var(--panel);
+		color: var(--ink);
+		color-scheme: light;
+	}
+</style>

@@ -1,0 +1,29 @@
+<!-- @component What the Share menu contains. It's loaded when somebody opens it. -->
+<script lang="ts">
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import OwnValues from './OwnValues.svelte';
+	import { SHARE_ROWS } from './share-rows.ts';
+
+	let { close }: { close: () => void } = $props();
+	const app = useApp();
+</script>
+
+<div class="share">
+	<OwnValues {app} />
+	{#each SHARE_ROWS as { isOffered, Row } (Row)}
+		{#if isOffered(app)}<section><Row {close} /></section>{/if}
+	{/each}
+</div>
+
+<style>
+	.share {
+		display: grid;
+		width: min(20rem, calc(100vw - 2rem));
+	}
+
+	section + section {
+		margin-top: 0.375rem;
+		padding-top: 0.375rem;
+		border-top: 1px solid var(--line);
+	}
+</style>

@@ -1,0 +1,20 @@
+import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
+
+/**
+ * The line that embeds a lesson or a sandbox in another page.
+ * @param page address of this page
+ * @param link to the sandbox's session. Without it, the machines are new
+ */
+export function embedCode(
+	page: string,
+	lesson: string | undefined,
+	shape: ClusterShape | undefined,
+	link = ''
+): string {
+	const managers = shape?.machines.filter(({ role }) => role === 'manager').length ?? 1;
+	const workers = (shape?.machines.length ?? 1) - managers;
+	const what =
+		lesson === undefined ? `cluster="${managers}m${workers}w"` : `lesson="${lesson.replaceAll('&', '&amp;')}"`;
+	const state = link && ` state="${link.replace(/^.*#\/session\//, '')}"`;
+	return `<script async src="${new URL('embed.js', page).href}"></script><swarm-lab ${what}${state}></swarm-lab>`;
+}

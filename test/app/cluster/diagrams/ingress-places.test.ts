@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { inLanes } from '../../../../src/app/cluster/diagrams/ingress/lanes.ts';
+import { inBrief, onRail } from '../../../../src/app/cluster/diagrams/ingress/rail.ts';
+import { overlap } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
+import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress.ts';
+import { ingress as words } from '../../../../src/languages/en/cluster/ingress.ts';
+import { viewOf } from '../../../cases/cases.ts';
+import { Story } from '../../../cases/story.ts';
+
+/** @param chosen the task that answers each request, from 0 */
+function mesh(workers: number, replicas: number, chosen: readonly number[]): IngressViewModel {
+	const story = new Story(1, workers).at(1000).form('mgr1', 2);
+	story.service('web', { replicas, ports: [{ protocol: 'tcp', target: 80, published: 8080, mode: 'ingress' }] });
+	for (let slot = 1; slot <= replicas; slot++) story.task('web', slot, `wrk${1 + (slot % workers)}`, 'running');
+	story.at(9000).publish('web', 8080);
+	for (const [i, task] of chosen.entries()) story.request(i + 1, 'mgr1', 8080, 'web', task);
+	return ingressView(viewOf({ events: story.events, now: 9100 }), () => 'worker');
+}
+
+test('nothing overlaps or leaves the picture, and the task that answered is always in it', () => {
+	let pictures = 0;
+	for (const workers of [1, 2, 5]) {
+		for (const replicas of [1, 5, 12, 200]) {
+			const view = mesh(workers, replicas, [replicas - 1]);
+			for (const width of [320, 600, 960]) {
+				const { stops, hops, height } =
+					inLanes(view, view.rows, { width, height: 220 }, words) ?? onRail(view, width, words);
+				expect(stops.filter((a) => stops.some((b) => a !== b && overlap(a, b)))).toEqual([]);
+				expect(stops.filter((box) => box.x + box.width > width || box.y + box.height > height)).toEqual([]);
+				expect(stops.findLast(({ stop }) => stop.isChosen)?.stop.name).toBe(`web.${replicas}`);
+				expect(hops).toHaveLength(2);
+				pictures++;
+			}
+		}
+	}
+	console.log(`${pictures} pictures`);
+});
+
+test('tasks use the room that there is, and bars are to scale', () => {
+	const view = mesh(1, 5, [0, 0, 0, 0, 0, 0, 0, 1]);
+	const tasks = inLanes(view, view.rows, { width: 960, height: 230 }, words)!.stops.filter(({ stop }) => stop.task);
+	expect(tasks.map(({ label }) => label)).toEqual(['web.1', 'web.2', 'web.3', 'web.4', 'web.5']);
+	expect(tasks[0]!.bar / tasks[1]!.bar).toBeCloseTo(7);
+	expect(tasks[2]!.bar).toBe(0);
+});
+
+test('the small form lists the stops of the request', () => {
+	const { labels } = inBrief(mesh(1, 1, [0]), { width: 244, height: 120 }, words);
+	expect(labels.map(({ text }) => text)).toEqual(['client ← 200', 'mgr1:8080', 'web.1 on wrk1']);
+});

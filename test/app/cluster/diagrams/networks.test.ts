@@ -1,0 +1,66 @@
+import { render } from 'svelte/server';
+import { describe, expect, it } from 'vitest';
+import NetworksDiagram from '../../../../src/app/cluster/diagrams/networks/NetworksDiagram.svelte';
+import { diagramOfKey, diagramsOf } from '../../../../src/core/lesson/lesson-types.ts';
+import { networksView } from '../../../../src/core/view/networks.ts';
+import { attachedTo, networksTwin } from '../../../../src/core/view/networks-twin.ts';
+import { textsIn } from '../../../../src/languages/all.ts';
+import { Story } from '../../../core/view/story.ts';
+
+/** Picture and text are made from one object; here the two are compared, mark by mark. */
+const shop = Story.swarm(1, 2)
+	.do('docker network create -d overlay --attachable shop', 5)
+	.do('docker service create -d --name api --network shop --replicas 4 nginx:alpine')
+	.do('docker service create -d --name web -p 8080:80 --network shop nginx:alpine');
+const whole = networksView(shop.world.view, () => 'worker');
+const split = networksView(shop.do('fault partition wrk1', 60).world.view, () => 'worker');
+const all = (html: string, attribute: string): string[] =>
+	[...html.matchAll(new RegExp(` ${attribute}="([^"]*)"`, 'g'))].map((m) => m[1]!);
+const given = { now: 0, speed: 1, playing: false, onfocus: () => {}, onmenu: () => {} };
+
+describe.each(['en', 'zh-CN'] as const)('the Networks diagram in %s', (language) => {
+	it.each([
+		['whole', whole],
+		['split', split]
+	])('has a box with its address for each row of the text version (%s)', (_name, view) => {
+		const twin = networksTwin(view, language);
+		for (const size of ['focus', 'phone'] as const) {
+			const { body } = render(NetworksDiagram, { props: { ...given, view, size, language } });
+			expect(all(body, 'data-network')).toEqual(twin.tables[0]!.rows.map(({ cells }) => cells[0]));
+			expect(all(body, 'data-address')).toEqual(twin.tables[2]!.rows.map(({ cells }) => cells[2]));
+			expect(all(body, 'data-address').length).toBeGreaterThan(5);
+			expect(body).not.toMatch(/NaN|undefined/);
+		}
+	});
+
+	it('has a line for each side of a split network, so that containers on one line can reach each other', () => {
+		const wires = (view: typeof whole): number =>
+			all(render(NetworksDiagram, { props: { ...given, view, size: 'focus', language } }).body, 'class').filter(
+				(name) => /\bwire\b/.test(name)
+			).length;
+		const networks = whole.networks.filter((network) => attachedTo(network).length > 0).length;
+		expect(wires(whole)).toBe(networks * 3);
+		expect(wires(split)).toBe(networks * 3 * 2);
+	});
+
+	it('says what to do when there is no swarm', () => {
+		const view = networksView(Story.swarm(1, 0, false).do('true', 1).world.view, () => 'worker');
+		for (const size of ['focus', 'peek'] as const)
+			expect(render(NetworksDiagram, { props: { ...given, view, size, language } }).body).toContain(
+				language === 'en' ? 'No swarm yet' : '还没有集群'
+			);
+	});
+});
+
+describe('the table of diagrams', () => {
+	it.each([undefined, { classic: {} }])('gives each diagram of a world a key of its own', (cluster) => {
+		const keys = Array.from({ length: 9 }, (_, i) => diagramOfKey(cluster, String(i + 1)));
+		expect(keys.filter((name) => name !== undefined)).toEqual(diagramsOf(cluster));
+		expect(keys[3]).toBe(cluster ? undefined : 'messages');
+	});
+
+	it('writes Chinese names with a space beside Latin letters', () => {
+		for (const names of Object.values(textsIn('zh-CN').page.diagramNames))
+			for (const text of names) expect(text).not.toMatch(/\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u);
+	});
+});

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import type { Branch } from '../../../../src/app/simulation/session/branches.svelte.ts';
+import { tellingMoment } from '../../../../src/app/cluster/time/branches/telling-moment.ts';
+import { factsOf } from '../../../../src/core/view/compare.ts';
+import { World } from '../../../../src/core/world/whole-world.ts';
+import { Story } from '../../../core/view/story.ts';
+
+/** A swarm with four managers in which each fault is followed by so many seconds. */
+function branch(...faults: (readonly [string, number])[]): Branch {
+	const story = Story.swarm(4, 0).do('true', 10);
+	const moments = faults.map(([text, seconds], seq) => {
+		const t = story.world.sim.now;
+		story.do(`fault ${text}`, seconds);
+		return { t, seq, kind: 'fault' as const, text };
+	});
+	return { id: 1, name: '', from: undefined, moments, recording: story.world.recording(), clicks: {} };
+}
+
+function factsAt({ recording }: Branch, t: number) {
+	const world = new World(recording);
+	world.sim.runUntil(Math.min(t, recording.end));
+	return Promise.resolve(factsOf(world.view, () => 'manager'));
+}
+
+it('compares two splits while they last, although both have been repaired', async () => {
+	const even = branch(['partition mgr1 mgr2 | mgr3 mgr4', 60], ['heal', 150]);
+	const uneven = branch(['partition mgr4 | mgr1 mgr2 mgr3', 50], ['heal', 150]);
+	const t = await tellingMoment([even, uneven], 10_000, factsAt);
+	expect([(await factsAt(even, t)).canChange, (await factsAt(uneven, t)).canChange]).toEqual([false, true]);
+});
+
+it('compares the ends if one branch was left before anything differed', async () => {
+	const pair = [branch(['power off mgr4', 30]), branch()] as const;
+	expect(await tellingMoment(pair, 9000, (one, t) => factsAt(one, t === Infinity ? t : t - 1))).toBe(Infinity);
+});

@@ -1,0 +1,132 @@
+import { expect, it } from 'vitest';
+import type { Stage } from '../../../../src/app/simulation/session/session.svelte.ts';
+import { solutionOf, type Lesson } from '../../../../src/core/lesson/lesson-types.ts';
+import { waitForGoals } from '../../../../src/core/lesson/player.ts';
+import { playInTerminals } from '../../../../src/app/course/autoplay/terminal-machines.ts';
+import { finishStep, typeActions, type Walked } from '../../../../src/app/course/autoplay/finish-step.ts';
+import { Timeline } from '../../../../src/app/simulation/session/timeline.ts';
+import { findLessons, readLesson } from '../../../../src/site/find-lessons.ts';
+import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
+import { guidedLessons } from '../../../lessons/guided.ts';
+
+/**
+ * A learner skips a step, and the next one works with the commands that it shows. Every second step is skipped in one life of a
+ * lesson, and the others in the next. They're left untouched, or in the middle of their commands.
+ */
+const { files, course } = guidedLessons();
+const withFiles = findLessons(['test/testdata/lessons/with-files']);
+const wanted = process.env['LESSON']?.split(',');
+const lessons = [
+	...files.map((file) => readLesson(file, course)),
+	...withFiles.files.map((file) => readLesson(file, withFiles.course))
+].filter(({ language, id }) => language === 'en' && (!wanted || wanted.includes(id)));
+
+class Learner {
+	readonly play: LessonPlay;
+	readonly stage: Stage;
+	readonly session: Walked;
+
+	constructor(readonly lesson: Lesson) {
+		const play = new LessonPlay(lesson);
+		const { world } = play;
+		const { sim, view } = world;
+		const timeline = new Timeline();
+		for (const event of sim.trace.kept) timeline.apply(event);
+		sim.trace.listen((event) => timeline.apply(event));
+		const settle = (): void => void sim.runUntil(sim.now);
+		this.play = play;
+		this.stage = {
+			cluster: view,
+			input(machine, keys) {
+				world.terminal(machine).input(keys);
+				settle();
+			},
+			fault(text) {
+				const { error } = world.fault(text);
+				settle();
+				expect(error, text).toBeUndefined();
+				return Promise.resolve({});
+			},
+			files: {
+				read: (machine, path) => Promise.resolve(world.readFile(machine, path)),
+				write: (machine, path, text) =>
+					new Promise((resolve) => {
+						world.writeFile(machine, path, text, resolve);
+						settle();
+					})
+			},
+			until(isTrue, ms) {
+				const end = sim.now + ms;
+				while (!isTrue() && sim.now < end) sim.runUntil(Math.min(end, sim.now + 100));
+				return Promise.resolve(isTrue());
+			},
+			isOver: () => false
+		};
+		this.session = {
+			facts: { lessonState: play.runner.state, timeline, cluster: view },
+			stopped: undefined,
+			notes: { played: {}, skipped: {} },
+			hurry: (run) => run(this.stage)
+		};
+	}
+
+	isDone(index: number): boolean {
+		return this.play.runner.state.steps[index]!.done;
+	}
+
+	/** Does what the step shows, in the terminals. */
+	async follow(index: number, share = 1): Promise<void> {
+		const actions = solutionOf(this.lesson.steps[index]!);
+		await typeActions(this.session, actions.slice(0, Math.ceil(actions.length * share)));
+	}
+
+	waitsFor(index: number): Promise<boolean | undefined> {
+		return playInTerminals(this.stage, (machines) =>
+			waitForGoals(this.lesson.steps[index]!, () => this.isDone(index), machines)
+		);
+	}
+
+	/** Starts again, as the page does where a step can't be finished any more. */
+	async restarted(index: number): Promise<Learner> {
+		const other = new Learner(this.lesson);
+		for (let i = 0; i < index; i++) {
+			other.play.enter(i);
+			await other.follow(i);
+			await other.waitsFor(i);
+		}
+		return other;
+	}
+}
+
+it.each(lessons)('$id: the step after a skipped one works', async (lesson) => {
+	let skipped = 0;
+	const restarts: string[] = [];
+	for (const [begun, share] of [
+		['untouched', 0],
+		['half done', 0.5]
+	] as const) {
+		for (const parity of [0, 1]) {
+			let learner = new Learner(lesson);
+			for (const [index, step] of lesson.steps.entries()) {
+				learner.play.enter(index);
+				const where = `${step.id}, the ones before ${begun}`;
+				if (index % 2 !== parity) {
+					await learner.follow(index);
+					expect(await learner.waitsFor(index), where).toBe(true);
+					expect(learner.session.notes.skipped, where).not.toHaveProperty(step.id);
+					continue;
+				}
+				await learner.follow(index, share);
+				const isReached = learner.isDone(index);
+				skipped++;
+				if (!(await finishStep(learner.session, lesson, index))) {
+					restarts.push(where);
+					learner = await learner.restarted(index + 1);
+				} else expect(learner.session.notes.skipped[step.id] ?? false, where).toBe(!isReached);
+			}
+		}
+	}
+	console.log(`${skipped} steps of ${lesson.id} skipped; machines restarted for: ${restarts.join('; ') || 'none'}`);
+	// Who has done nothing in a step keeps the machines.
+	expect(restarts.filter((where) => where.endsWith('untouched'))).toEqual([]);
+});

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { parseRoute, writeRoute } from '../../../../src/app/page/routing/route.ts';
+
+test('every address leads where it always did, and one without a fragment to the start page', () => {
+	const lesson = (id: string, step = '') => ({ page: 'lesson', lesson: id, step });
+	for (const [hash, route] of [
+		['', { page: 'home' }],
+		['#', { page: 'home' }],
+		['#/', { page: 'home' }],
+		['#/contents', { page: 'contents' }],
+		['#/contents/deep-dive', { page: 'contents' }],
+		['#/sandbox', { page: 'start' }],
+		['#/sandbox/run', { page: 'sandbox' }],
+		['#/lesson', lesson('')],
+		['#/lesson/pi-swarm-mode', lesson('pi-swarm-mode')],
+		['#/lesson/pi-swarm-mode/scale', lesson('pi-swarm-mode', 'scale')],
+		['#lesson/pi-swarm-mode', lesson('pi-swarm-mode')],
+		['#/something-else', lesson('')]
+	] as const) {
+		expect(parseRoute(hash), hash).toEqual(route);
+		expect(parseRoute(writeRoute(parseRoute(hash))), hash).toEqual(route);
+	}
+});

@@ -1,0 +1,187 @@
+import { describe, expect, it } from 'vitest';
+import { leftOver } from '../../../../src/app/course/autoplay/left-over.ts';
+import { timelineAt } from '../../../../src/app/simulation/session/timeline.ts';
+import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
+import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
+import { parseLesson } from '../../../../src/core/lesson/parse.ts';
+import { Guided } from './guided.ts';
+
+const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```'].join('\n');
+const CREATE = 'docker service create --name web nginx';
+const create = fence('console', `mgr1$ ${CREATE}`);
+const isRunning = fence('check', 'goal: It runs', 'that: services.web.running >= 1', 'else:', '  - say: No web.');
+const question = fence('predict', 'ask: Will it run?', 'choices:', '  - It fails', '  - "[x] It runs"', 'reveal: 1');
+
+function lessonOf(parts: readonly string[], heading = '{#one}'): Lesson {
+	const head = '---\nformat: 1\ntitle: T\nsummary: S\nsource: https://example.org\nminutes: 5\nera: "28.2"\n';
+	const steps = [`## One ${heading}`, ...parts, '## Two {#two}', fence('console', 'mgr1$ docker service ls')];
+	const text = `${head}cluster: { managers: 1, workers: 2 }\n---\n\n${steps.join('\n\n')}\n`;
+	return parseLesson(text, 'own', 'en', 'own.md', { chapter: '' });
+}
+
+function begin(...parts: string[]): Guided {
+	const learner = new Guided(new LessonPlay(lessonOf(parts)));
+	learner.play.enter(0);
+	return learner;
+}
+
+const textOf = ({ guide }: Guided): string =>
+	guide.open.map((block) => (block.type === 'html' ? block.html.replace(/<.*?>|\n/g, '') : '')).join('');
+
+describe('text that explains a result', () => {
+	it.each(['goals', 'goal 1', 'command', 'prediction'])(
+		'waits with `after %s`, also once the answer is saved',
+		(what) => {
+			const learner = begin(question, 'A', create, fence('after', what), 'B', isRunning);
+			expect([textOf(learner), learner.guide.goals, learner.guide.todo]).toEqual(['', [], { kind: 'question' }]);
+			learner.answer();
+			expect([textOf(learner), learner.guide.goals]).toEqual(['A', [0]]);
+			learner.type('mgr1', CREATE, 1);
+			expect(textOf(learner)).toBe('A');
+			learner.wait(30);
+			expect([textOf(learner), learner.guide.isOver]).toEqual(['AB', true]);
+		}
+	);
+
+	it('keeps Next back until its command has run in some form, or the learner asks for it', () => {
+		const learner = begin(
+			create,
+			fence('console', 'mgr1$ docker service ps web'),
+			fence('after', 'command'),
+			'B',
+			isRunning
+		);
+		learner.type('mgr1', CREATE);
+		expect(learner.guide.todo).toMatchObject({ kind: 'run', action: { text: 'docker service ps web' } });
+		const { guide } = learner;
+		expect([guide.isOver, guide.canUnfold]).toEqual([false, true]);
+		const unfolded = learner.guide;
+		unfolded.isUnfolded = true;
+		expect(unfolded.isOver).toBe(true);
+		learner.type('mgr1', 'docker service ps --no-trunc web');
+		expect([textOf(learner), learner.guide.isOver]).toEqual(['B', true]);
+	});
+
+	it('takes the place of a question that the learner has run past', () => {
+		const learner = begin(question, create, fence('after', 'prediction'), 'B', isRunning);
+		learner.type('mgr1', CREATE, 30);
+		const { guide } = learner;
+		expect([guide.question, textOf(learner), guide.isOver]).toEqual([undefined, 'B', true]);
+	});
+
+	it('about a branch is only for those who went back, and nobody has to', () => {
+		const learner = begin(create, isRunning, fence('after', 'branch'), 'B');
+		learner.type('mgr1', CREATE);
+		expect([textOf(learner), learner.guide.isOver]).toEqual(['', true]);
+		const { world } = learner.play;
+		const moments = timelineAt(world.sim.trace.kept, Infinity).moments.map((one) => ({ ...one, t: one.t + 9000 }));
+		learner.branches.begin(
+			{ t: 1, seq: 1 },
+			learner.branches.leave({ recording: world.recording(), clicks: {}, moments })
+		);
+		expect(textOf(learner)).toBe('B');
+	});
+
+	it.each([
+		[[fence('after', 'later')], /has to say what .* `goals`, `goal 1`/],
+		[[fence('after', 'command')], /the command or fault above it/],
+		[[create, fence('after', 'prediction')], /the prediction above it/],
+		[[create, fence('after', 'goals')], /has no `check`/],
+		[[create, fence('after', 'goal 2'), isRunning], /goal 2 .* has 1 goal/]
+	])('is refused if it would wait for ever (%#)', (parts, message) => {
+		expect(() => lessonOf(parts)).toThrow(message);
+	});
+});
+
+it('a heading says what the step wants to be shown', () => {
+	expect(lessonOf([], '{#one show="log diagram"}').steps.map(({ show }) => show)).toEqual([
+		['log', 'diagram'],
+		undefined
+	]);
+	expect(() => lessonOf([], '{#one show="timline"}')).toThrow('Did you mean `timeline`?');
+});
+
+describe('with the goals reached, Next waits for', () => {
+	it('a line that sets up the shell', () => {
+		const learner = begin(fence('console', `mgr1$ ${CREATE}`, 'mgr1$ export NAME=web'), isRunning);
+		learner.type('mgr1', CREATE);
+		expect(learner.guide.todo).toMatchObject({ kind: 'run', action: { text: 'export NAME=web' } });
+		learner.type('mgr1', 'export NAME="web"');
+		expect(learner.guide.isOver).toBe(true);
+	});
+
+	it('a change that the step shows, unless the learner has found another way', () => {
+		const parts = [fence('console', `mgr1$ ${CREATE}`, 'mgr1$ docker network create -d overlay back'), isRunning];
+		const [following, other] = [begin(...parts), begin(...parts)];
+		following.type('mgr1', CREATE);
+		other.type('mgr1', 'docker service create --name web --replicas 2 nginx');
+		expect([following.guide.todo?.kind, other.guide.isOver]).toEqual(['run', true]);
+	});
+
+	it.each(['console', 'solution'])('no change in a `%s` that a later one has overtaken', (name) => {
+		const scale = (replicas: number): string => `docker service scale web=${replicas}`;
+		const hasThree = fence('check', 'goal: Three', 'that: services.web.running == 3');
+		const learner = begin(fence(name, ...[CREATE, scale(2), scale(3)].map((line) => `mgr1$ ${line}`)), hasThree);
+		learner.type('mgr1', CREATE);
+		learner.type('mgr1', scale(3));
+		const { lesson, world, runner } = learner.play;
+		const timeline = timelineAt(world.sim.trace.kept, Infinity);
+		expect(learner.guide.isOver).toBe(true);
+		expect(leftOver(lesson, 0, { cluster: world.view, timeline, lessonState: runner.state }).actions).toEqual([]);
+	});
+
+	it('a change in a step without goals', () => {
+		const learner = begin(create);
+		expect(learner.guide.todo?.kind).toBe('run');
+		learner.type('mgr1', CREATE);
+		expect(learner.guide.isOver).toBe(true);
+	});
+
+	it('a program in a terminal that the next step needs', () => {
+		const learner = begin(create, isRunning);
+		learner.type('mgr1', CREATE);
+		learner.type('wrk1', 'ping mgr1', 1);
+		expect(learner.guide.isOver).toBe(true);
+		learner.type('mgr1', 'ping wrk1', 1);
+		expect(learner.guide.todo).toMatchObject({ kind: 'running', command: { machine: 'mgr1' } });
+	});
+
+	it('the repair of what the learner has broken, but not of what the step has', () => {
+		const learner = begin(create, fence('fault', 'power off wrk1'), isRunning);
+		learner.type('mgr1', CREATE);
+		learner.fault('power off wrk1', 60);
+		expect(learner.guide.isOver).toBe(true);
+		learner.fault('registry off');
+		expect([learner.guide.isOver, learner.guide.repairs]).toEqual([false, ['registry on']]);
+		learner.fault('repair');
+		expect(learner.guide.isOver).toBe(true);
+	});
+
+	it('a goal that the learner has undone, with its reason', () => {
+		const learner = begin(create, isRunning);
+		learner.type('mgr1', CREATE);
+		learner.type('mgr1', 'docker service rm web');
+		const { undone, isOver, state } = learner.guide;
+		expect([undone, isOver, state?.checks[0]?.say]).toEqual([[0], false, 'No web.']);
+		learner.type('mgr1', CREATE);
+		expect(learner.guide.isOver).toBe(true);
+	});
+
+	it('no goal that the step itself undoes', () => {
+		const learner = begin(fence('console', `mgr1$ ${CREATE}`, 'mgr1$ docker service rm web'), isRunning);
+		learner.type('mgr1', CREATE);
+		learner.type('mgr1', 'docker service rm web');
+		expect(learner.guide.isOver).toBe(true);
+	});
+});
+
+it("a goal's count only tells something once it has moved", () => {
+	const learner = begin(
+		create,
+		fence('check', 'goal: Nine', 'that: nodes.size() == 9', 'progress: nodes.size() + services.size() of 9')
+	);
+	learner.type('mgr1', 'docker node ls');
+	expect(learner.guide.state?.checks[0]).not.toHaveProperty('hasMoved');
+	learner.type('mgr1', CREATE);
+	expect(learner.guide.state?.checks[0]).toMatchObject({ hasMoved: true, progress: { reached: 4 } });
+});

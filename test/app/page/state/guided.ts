@@ -1,0 +1,62 @@
+import { LEFT_OVER } from '../../../../src/app/course/autoplay/parts.ts';
+import { answerKey } from '../../../../src/classroom/progress/progress.ts';
+import { Branches } from '../../../../src/app/simulation/session/branches.svelte.ts';
+import { LessonNotes } from '../../../../src/app/simulation/session/notes.svelte.ts';
+import type { Session } from '../../../../src/app/simulation/session/session.svelte.ts';
+import { StoryEvents } from '../../../../src/app/simulation/session/story-events.ts';
+import { timelineAt } from '../../../../src/app/simulation/session/timeline.ts';
+import { Guide } from '../../../../src/app/page/state/guide.svelte.ts';
+import type { LessonPlay } from '../../../../src/cli/lessons/play.ts';
+
+await LEFT_OVER.request();
+
+/** A lesson that's played without a page, and what the page would make of it. */
+export class Guided {
+	readonly notes = new LessonNotes();
+	readonly branches = new Branches();
+
+	constructor(readonly play: LessonPlay) {}
+
+	get guide(): Guide {
+		const { world, runner, lesson } = this.play;
+		const events = world.sim.trace.kept;
+		const session = {
+			notes: this.notes,
+			time: { branches: this.branches },
+			playback: { status: { now: world.sim.now } },
+			facts: {
+				present: { cluster: world.view, timeline: timelineAt(events, Infinity) },
+				presentLesson: runner.state,
+				past: new StoryEvents([...events])
+			}
+		} as unknown as Session;
+		return new Guide({ lesson, session, step: runner.state.current, isSimulated: true });
+	}
+
+	/** Answers the predictions that are shown. */
+	answer(): void {
+		for (let { guide } = this; guide.isAsked; { guide } = this) {
+			const question = guide.open.findLast((block) => block.type === 'predict')!;
+			this.notes.answers[answerKey(guide.step, question)] = {
+				choice: 0,
+				sure: 'guess',
+				at: this.play.world.sim.trace.count
+			};
+		}
+	}
+
+	/** Types a line, and lets some seconds pass. */
+	type(machine: string, line: string, seconds = 20): void {
+		this.play.world.terminal(machine).input(`${line}\r`);
+		this.wait(seconds);
+	}
+
+	fault(text: string, seconds = 1): void {
+		this.play.attempt({ actions: [{ type: 'fault', text }] });
+		this.wait(seconds);
+	}
+
+	wait(seconds: number): void {
+		this.play.attempt({ actions: [{ type: 'wait', ms: seconds * 1000 }] });
+	}
+}

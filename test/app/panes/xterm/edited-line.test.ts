@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { editedIn } from '../../../../src/app/panes/xterm/edited-line.ts';
+
+it.each([
+	['an empty line', ['root@mgr1 $ '], ''],
+	['the blank after a completed word', ['root@mgr1 $ docker service '], 'docker service '],
+	['signs that prompts have, too', ['root@mgr1 $ echo $ a > b # c'], 'echo $ a > b # c'],
+	['pasted lines', ['root@mgr1 $ docker run \\', '  nginx'], 'docker run \\\n  nginx'],
+	['the line below a list of completions', ['/ # ls /s', 'sbin/  srv/', '/ # ls /sb'], 'ls /sb']
+])('reads %s', (_name, lines, text) => {
+	expect(editedIn(lines)).toEqual({ text, isCommand: true });
+});
+
+it("doesn't take a here-document for a command, nor a search for a line", () => {
+	expect(editedIn(['> 你好，世界'])).toEqual({ text: '你好，世界', isCommand: false });
+	expect(editedIn(["(reverse-i-search)`no': docker node ls"])).toBeUndefined();
+});

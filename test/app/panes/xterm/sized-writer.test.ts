@@ -1,0 +1,93 @@
+import xterm, { type Terminal } from '@xterm/xterm';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { SizedWriter } from '../../../../src/app/panes/xterm/sized-writer.ts';
+import { createWorld } from '../../../../src/app/simulation/worker/create-world.ts';
+import { History } from '../../../../src/app/simulation/worker/history.ts';
+import { sizeMark, type TerminalSize } from '../../../../src/core/shell/size-mark.ts';
+import { ClusterView } from '../../../../src/core/view/cluster.ts';
+import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
+import '../../../../src/core/world/whole-world.ts';
+
+const PROMPT = 'root@mgr1 $ ';
+const LEFT = '\x1b[D';
+
+function newScreen(size: TerminalSize): { terminal: Terminal; writer: SizedWriter; draw(text: string): Promise<void> } {
+	const terminal = new xterm.Terminal({ allowProposedApi: true });
+	const writer = new SizedWriter(terminal);
+	writer.resize(size);
+	return { terminal, writer, draw: (text) => new Promise((done) => writer.write(text, done)) };
+}
+
+/** Everything in the terminal, with the rows of each line joined. */
+function linesOf({ buffer: { active } }: Terminal): string[] {
+	const rows = Array.from({ length: active.length }, (_, y) => active.getLine(y)!);
+	const text = rows.map((row) => (row.isWrapped ? '' : '\n') + row.translateToString()).join('');
+	return text
+		.trim()
+		.split('\n')
+		.map((line) => line.trimEnd());
+}
+
+const size = fc.record({ columns: fc.integer({ min: 30, max: 130 }), rows: fc.integer({ min: 10, max: 30 }) });
+/** A command that's typed letter by letter. Then the cursor goes back, the terminal gets another size, and a letter is added. */
+const edit = fc.record({ length: fc.integer({ min: 20, max: 150 }), back: fc.nat(100), size });
+
+it('commands read the same at any size: while they are typed, and when they are drawn again', async () => {
+	let commands = 0;
+	const property = fc.asyncProperty(
+		size,
+		fc.array(edit, { minLength: 1, maxLength: 3 }),
+		size,
+		async (first, edits, later) => {
+			const cluster = { machines: numberedMachines(1, 0), formed: false, network: DEFAULT_NETWORK };
+			const world = createWorld({ version: 1, seed: 1, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
+			const machine = world.terminal('mgr1');
+			const live = newScreen(first);
+			const batches: string[] = [];
+			let printed = '';
+			machine.onOutput((text) => (printed += text));
+			const type = async (keys: Iterable<string>): Promise<void> => {
+				for (const key of keys) {
+					machine.input(key);
+					world.sim.runUntil(world.sim.now + 5);
+				}
+				batches.push(printed);
+				printed = '';
+				await live.draw(batches.at(-1)!);
+			};
+			machine.resize(first.columns, first.rows);
+			const wanted: string[] = [];
+			for (const [i, { length, back, size }] of edits.entries()) {
+				const line = `: ${'0123456789abcdefghijklmnopqrstuvwxyz'.repeat(5).slice(0, length)}`;
+				const at = Math.max(2, line.length - back);
+				await type([...line, ...Array<string>(line.length - at).fill(LEFT)]);
+				live.writer.resize(size);
+				machine.resize(size.columns, size.rows);
+				await type(i < edits.length - 1 ? 'X\r' : 'X');
+				wanted.push(`${PROMPT}${line.slice(0, at)}X${line.slice(at)}`);
+				commands++;
+			}
+			expect(linesOf(live.terminal)).toEqual(wanted);
+			for (const parts of [batches, [batches.join('')]]) {
+				const again = newScreen(later);
+				await Promise.all(parts.map((text) => again.draw(text)));
+				expect(linesOf(again.terminal)).toEqual(wanted);
+				expect([again.terminal.cols, again.terminal.rows]).toEqual([later.columns, later.rows]);
+			}
+		}
+	);
+	await fc.assert(property, { seed: Number(process.env['SEED'] ?? 29), numRuns: Number(process.env['SEEDS'] ?? 40) });
+	console.log(`${commands} commands`);
+	expect(commands).toBeGreaterThan(0);
+});
+
+it('the end of a long past still says which size it was printed for', () => {
+	const history = new History(new ClusterView());
+	const mark = sizeMark({ columns: 42, rows: 20 });
+	history.print('mgr1', 0, sizeMark({ columns: 100, rows: 24 }) + mark);
+	for (let t = 1; t <= 400; t++) history.print('mgr1', t, `${'x'.repeat(1000)}\r\n`);
+	const text = history.textAt('mgr1', 400);
+	expect(text.length).toBeLessThan(300_000);
+	expect(text.slice(0, mark.length)).toBe(mark);
+});

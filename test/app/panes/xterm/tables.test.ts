@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest';
+import { widestTable } from '../../../../src/app/panes/xterm/tables.ts';
+import { WideRows } from '../../../../src/app/panes/xterm/wide-rows.ts';
+
+// As Docker prints them: `docker ps` and `docker node ls`, between commands.
+const SCREEN = `root@pi6 $ docker ps
+CONTAINER ID   IMAGE                    COMMAND   NAMES
+e83ad20f60c8   hypriot/rpi-whoami       "/bin"    whoami.2.ici9lpba2ale82pcg2h4d1n8u
+c56d7ddddcd2   hypriot/rpi-whoami       "/bin"    whoami.1.sensti6zx62fg4589w9gmp4ua
+root@pi6 $ docker node ls
+ID                          NAME  MEMBERSHIP  STATUS
+2haary8nuzorten5mcjqlvhil * pi6   Accepted    Ready
+b33k8d0iy0ou2qo1z5v4qcgns   pi1   Accepted    Ready
+I'm c56d7ddddcd2, and this line is no row of a table
+WARNING: No swap limit support`;
+
+const LINES = SCREEN.split('\n');
+const seen = (left: number, width: number, rows = LINES.length): WideRows => new WideRows(LINES, rows, { left, width });
+
+it('keeps what tells the rows of each table apart, and nothing of other lines', () => {
+	const kept = (left: number): string[] => seen(left, 40).kept.map((part) => part.trimEnd());
+	expect(kept(0).join('')).toBe('');
+	const containers = ['', 'CONTAINER ID', 'e83ad20f60c8', 'c56d7ddddcd2', ''];
+	// The names are still in view.
+	expect(kept(10)).toEqual([...containers, '', '', '', '', '']);
+	expect(kept(30)).toEqual([...containers, 'NAME', 'pi6', 'pi1', '', '']);
+});
+
+it('marks the rows that go on, and names the hidden columns of the lowest table that has any', () => {
+	const names = (rows: WideRows): string[] => rows.hidden.map(({ name }) => name);
+	expect(seen(0, 40).cut).toEqual([1, 2, 3, 5, 6, 7, 8]);
+	expect(names(seen(0, 40))).toEqual(['MEMBERSHIP', 'STATUS']);
+	expect(names(seen(0, 60))).toEqual(['NAMES']);
+	expect(seen(0, 90).cut).toEqual([]);
+	// Its head has scrolled away, so the heading is no reason to name a column.
+	expect(names(seen(0, 42, 4))).toEqual(['STATUS']);
+});
+
+it('shows every character on the way to the right, and gets back to the start', () => {
+	const table = LINES.slice(0, 4);
+	const longest = Math.max(...table.map((line) => line.length));
+	let steps = 0;
+	for (let width = 20; width < longest; width++) {
+		let left = 0;
+		const view = (): WideRows => new WideRows(table, table.length, { left, width });
+		while (view().cut.length > 0) {
+			const edge = left + width;
+			expect(view().next, `at ${width}`).toBeGreaterThan(left);
+			left = view().next;
+			const skipped = table.slice(1).map((line) => line.slice(edge, Math.ceil(left) + view().kept[1]!.length));
+			expect(skipped.join('').trim(), `at ${width}`).toBe('');
+			steps++;
+		}
+		for (let i = 0; i < 10; i++) left = view().previous;
+		expect(left).toBe(0);
+	}
+	console.log(`${steps} steps to the right`);
+	expect(steps).toBeGreaterThan(0);
+});
+
+it('knows how wide the widest table is, and takes long sentences for none', () => {
+	const error = `Error response from daemon: ${'x'.repeat(300)}`;
+	expect(widestTable([error, 'root@mgr1 $ docker ps', ''])).toBe(0);
+	const table = [`ID             NAME        IMAGE`, `r1d2kuiu0wv4   web.1       ${'y'.repeat(120)}   `];
+	expect(widestTable([error, ...table, 'root@mgr1 $ '])).toBe(27 + 120);
+});

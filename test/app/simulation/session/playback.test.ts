@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import { Playback, type PastPlayer } from '../../../../src/app/simulation/session/playback.svelte.ts';
+import type { Call } from '../../../../src/app/simulation/worker/protocol.ts';
+
+/** A live world's playback, and what it asks of the worker from then on. */
+function live(past?: PastPlayer): { playback: Playback; calls: string[] } {
+	const calls: string[] = [];
+	const call = ((...words: unknown[]) => Promise.resolve(void calls.push(words.join(' ')))) as Call;
+	const playback = new Playback(call, () => past);
+	playback.begin(true, 1, false);
+	playback.goLive(true, false);
+	return { playback, calls };
+}
+
+it('time stands still on other pages, and only goes on again if it did before', () => {
+	const { playback, calls } = live();
+	playback.leave();
+	expect(playback.isWanted).toBe(true);
+	playback.comeBack();
+	expect(calls.splice(0)).toEqual(['pause', 'play']);
+	playback.pause();
+	playback.leave();
+	playback.comeBack();
+	expect(calls).not.toContain('play');
+});
+
+it('time goes on in a world that was started over from another page', () => {
+	const { playback, calls } = live();
+	playback.leave();
+	expect(playback.begin(true, 1, false).playing).toBe(false);
+	playback.comeBack();
+	playback.goLive(true, false);
+	expect(calls).toEqual(['pause', 'play']);
+});
+
+it('a pause during the start is kept', () => {
+	const { playback, calls } = live();
+	playback.begin(true, 1, true);
+	playback.pause();
+	playback.goLive(true, true);
+	playback.goOn();
+	expect(calls).not.toContain('play');
+	expect(playback.isPlaying).toBe(false);
+});
+
+it('after a hurry, time goes as the learner had chosen', async () => {
+	const { playback, calls } = live();
+	playback.setSpeed(4);
+	playback.pause();
+	calls.length = 0;
+	await playback.hurry(
+		() => Promise.resolve(),
+		() => false
+	);
+	expect(calls).toEqual(['setSpeed 100', 'play', 'setSpeed 4', 'pause']);
+});
+
+it('while the past is in view, the buttons play the past', () => {
+	const played: string[] = [];
+	const { playback, calls } = live({
+		isPlaying: false,
+		play: () => played.push('play'),
+		pause: () => played.push('pause'),
+		step: () => Promise.resolve(void played.push('step'))
+	});
+	playback.play();
+	playback.stepEvent();
+	playback.pause();
+	expect([played, calls]).toEqual([['play', 'step', 'pause'], []]);
+});

@@ -1,0 +1,366 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { Late } from '../../../../src/core/sim/late.ts';
+import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
+import type { Recording } from '../../../../src/core/world/recording.ts';
+import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
+import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import type { FromWorker, Start, Status } from '../../../../src/app/simulation/worker/protocol.ts';
+import type { Makers } from '../../../../src/app/simulation/worker/world-face.ts';
+import { createWorld } from '../../stand-in/world.ts';
+
+const standInMakers = ({ recording }: Start): Promise<Makers> =>
+	Promise.resolve({ world: () => createWorld(recording), lesson: () => undefined, load: () => Promise.resolve() });
+
+/** The driver before a real clock that the test moves by hand. */
+class Desk {
+	now = 0;
+	posted: FromWorker[] = [];
+	wakings = 0;
+	private timers: { at: number; run: () => void }[] = [];
+	makers: (start: Start) => Makers | Promise<Makers> = standInMakers;
+	readonly driver = new Driver((start) => this.makers(start), {
+		clock: () => this.now,
+		after: (ms, run) => {
+			const timer = { at: this.now + ms, run };
+			this.timers.push(timer);
+			return () => (this.timers = this.timers.filter((other) => other !== timer));
+		},
+		post: (message) => this.posted.push(structuredClone(message))
+	});
+
+	/** Lets real milliseconds pass. */
+	pass(ms: number): void {
+		const end = this.now + ms;
+		for (;;) {
+			const next = this.timers.filter(({ at }) => at <= end).sort((a, b) => a.at - b.at)[0];
+			if (!next) break;
+			this.timers = this.timers.filter((timer) => timer !== next);
+			this.now = Math.max(this.now, next.at) + 0.25;
+			this.wakings++;
+			next.run();
+		}
+		this.now = end;
+	}
+
+	get status() {
+		return this.posted.findLast((message) => message.type === 'frame')?.status as Status;
+	}
+
+	output(machine: string): string {
+		return this.posted
+			.map((message) => (message.type === 'output' && message.machine === machine ? message.text : ''))
+			.join('');
+	}
+}
+
+const recording: Recording = {
+	version: 1,
+	seed: 7,
+	era: '28.2',
+	cluster: { machines: numberedMachines(3, 1), formed: true, network: '10.0.0.' },
+	lesson: '',
+	inputs: [],
+	end: 0
+};
+
+describe('the driver of a world', () => {
+	let desk: Desk;
+	beforeEach(async () => {
+		desk = new Desk();
+		await desk.driver.start({ recording, playing: true, speed: 1 });
+	});
+
+	it('tells what each command printed on its terminal, from its start to its end', () => {
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'hostname\r' });
+		desk.pass(1000);
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'echo two\r' });
+		desk.pass(1000);
+		const printed = desk.posted.flatMap((message) => (message.type === 'frame' ? (message.printed ?? []) : []));
+		expect(printed.map(({ machine, text }) => [machine, text.split('\r\n')[1]])).toEqual([
+			['mgr1', 'hostname'],
+			['mgr1', 'echo two']
+		]);
+		expect(new Set(printed.map(({ id }) => id)).size).toBe(2);
+	});
+
+	it('says where the old world ends: what comes before "started" is of that one', async () => {
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'echo old\r' });
+		const started = desk.driver.start({ recording, playing: true, speed: 1 });
+		desk.pass(1000);
+		await started;
+		desk.pass(1000);
+		const at = desk.posted.findLastIndex(({ type }) => type === 'started');
+		const printed = (messages: FromWorker[]): string =>
+			messages.map((message) => (message.type === 'output' ? message.text : '')).join('');
+		expect(printed(desk.posted.slice(0, at))).toContain('echo old');
+		expect(printed(desk.posted.slice(at))).toMatch(/mgr1/);
+		expect(printed(desk.posted.slice(at))).not.toContain('old');
+	});
+
+	it('lets as much virtual time pass as real time at speed 1', () => {
+		desk.pass(2000);
+		expect(desk.status.now).toBeGreaterThan(1900);
+		expect(desk.status.now).toBeLessThanOrEqual(2000);
+	});
+
+	it('goes a hundred times as fast at speed 100, and ten times as slow at 0.1', () => {
+		desk.driver.setSpeed(100);
+		desk.pass(1000);
+		const fast = desk.status.now;
+		expect(fast).toBeGreaterThan(95_000);
+		desk.driver.setSpeed(0.01);
+		desk.pass(20);
+		expect(desk.status.speed).toBe(0.1);
+		desk.pass(1000);
+		const slow = desk.status.now;
+		desk.pass(1000);
+		expect(desk.status.now - slow).toBeGreaterThan(80);
+		expect(desk.status.now - slow).toBeLessThan(120);
+	});
+
+	it('stands still while paused, but still echoes what is typed', () => {
+		desk.pass(500);
+		desk.driver.pause();
+		const then = desk.status.now;
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'ls' });
+		desk.pass(5000);
+		expect(desk.status.now).toBe(then);
+		expect(desk.output('mgr1')).toMatch(/ls$/);
+	});
+
+	it('steps to the next thing a learner can see', () => {
+		desk.driver.pause();
+		const events = () => desk.posted.flatMap((message) => (message.type === 'frame' ? message.events : []));
+		const before = events().length;
+		desk.driver.stepEvent();
+		expect(events().length).toBeGreaterThan(before);
+		expect(desk.status.playing).toBe(false);
+	});
+
+	it('waits when a terminal is more than 128 KiB behind, takes Ctrl-C meanwhile, and goes on once it has drawn', () => {
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'flood\r' });
+		desk.pass(2000);
+		expect(desk.status.waiting).toBe(true);
+		const stuck = desk.status.now;
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'x' });
+		expect(desk.output('mgr1')).toMatch(/x$/);
+		desk.pass(3000);
+		expect(desk.status.now).toBe(stuck);
+		desk.driver.receive({ type: 'ack', machine: 'mgr1', length: desk.output('mgr1').length });
+		desk.pass(1000);
+		expect(desk.status.waiting).toBe(false);
+		expect(desk.status.now).toBeGreaterThan(stuck + 800);
+	});
+
+	it('drops the arrears of a machine that slept', () => {
+		desk.pass(100);
+		desk.now += 3_600_000;
+		desk.pass(1000);
+		// The stand-in is so quick that the hour may be caught up with in slices; it must not be caught up with at once.
+		const frames = desk.posted.filter((message) => message.type === 'frame');
+		expect(frames.length).toBeGreaterThan(10);
+	});
+
+	it('answers a command run beside the terminals when it ends in virtual time', async () => {
+		const result = desk.driver.run('mgr2', 'false');
+		desk.pass(1000);
+		expect(await result).toMatchObject({ code: 1 });
+	});
+
+	it('stops, with the input told, when our own code throws, and answers nothing more', async () => {
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'throw\r' });
+		const stopped = desk.posted.find((message) => message.type === 'stopped');
+		expect(stopped).toMatchObject({ stopped: { message: 'Error: the stand-in was told to throw' } });
+		expect(desk.posted.filter(({ type }) => type === 'recorded')).toMatchObject([{ inputs: [{ data: 'throw\r' }] }]);
+		await expect(desk.driver.run('mgr1', 'ls')).rejects.toThrow('told to throw');
+	});
+
+	it('stops a world that works on one millisecond for half a minute, but not one that is only slow', async () => {
+		for (const delay of [0, 1]) {
+			const own = new Desk();
+			const world = createWorld(recording);
+			const work = (): void => {
+				own.now += 10;
+				world.sim.after(delay, work);
+			};
+			world.sim.after(100, work);
+			own.makers = () => ({ world: () => world, lesson: () => undefined, load: () => Promise.resolve() });
+			await own.driver.start({ recording, playing: true, speed: 1 });
+			own.pass(25_000);
+			expect(own.posted.filter(({ type }) => type === 'stopped')).toEqual([]);
+			own.pass(25_000);
+			const stops = own.posted.filter(({ type }) => type === 'stopped');
+			expect(stops).toMatchObject(delay === 0 ? [{ stopped: { cause: 'hang' } }] : []);
+		}
+	});
+
+	describe('waits for a part of the simulation', () => {
+		/** A world that needs a part after 100 ms. */
+		async function waiting(load: () => Promise<void>, part: Late): Promise<Desk> {
+			const own = new Desk();
+			const world = createWorld(recording);
+			world.sim.canWait = true;
+			world.sim.after(100, () => world.sim.standStill(part, () => {}));
+			own.makers = () => ({ world: () => world, lesson: () => undefined, load });
+			await own.driver.start({ recording, playing: true, speed: 1 });
+			own.pass(5000);
+			return own;
+		}
+
+		it('and has told the page once of the key that needs it', async () => {
+			const part = new Late('a table');
+			const own = new Desk();
+			const world = createWorld(recording);
+			let arrive = (): void => {};
+			world.sim.canWait = true;
+			own.makers = () => ({
+				world: () => world,
+				lesson: () => undefined,
+				load: () => new Promise((there) => (arrive = there))
+			});
+			await own.driver.start({ recording, playing: true, speed: 1 });
+			own.pass(100);
+			const keys = (): unknown[] =>
+				own.posted.flatMap((message) => (message.type === 'recorded' ? message.inputs : []));
+			world.terminal('mgr1').onOutput(() => part.isThere || world.sim.awaited || world.sim.standStill(part, () => {}));
+			own.driver.receive({ type: 'input', machine: 'mgr1', text: '\r' });
+			own.pass(1000);
+			expect(world.sim.awaited).toBe(part);
+			expect(keys()).toHaveLength(1);
+			part.provide({});
+			arrive();
+			await new Promise(setImmediate);
+			own.pass(1000);
+			expect(keys()).toMatchObject([{ type: 'key', data: '\r' }]);
+		});
+
+		it("with the clock held, and doesn't make up for the wait", async () => {
+			const part = new Late('a table');
+			const requests: (() => void)[] = [];
+			const own = await waiting(() => new Promise((resolve) => requests.push(resolve)), part);
+			expect(own.driver.recording().end).toBe(100);
+			expect(own.wakings).toBeLessThan(200);
+			expect(requests).toHaveLength(1);
+			part.provide({});
+			requests[0]!();
+			await new Promise(setImmediate);
+			own.pass(1000);
+			own.driver.pause();
+			expect(own.status.now).toBe(1100);
+		});
+
+		it('and stops there if it stays away', async () => {
+			const own = await waiting(() => Promise.reject(new Error('Failed to fetch')), new Late('a table'));
+			await new Promise(setImmediate);
+			expect(own.posted.filter(({ type }) => type === 'stopped')).toMatchObject([
+				{ stopped: { message: 'Error: Failed to fetch', cause: 'file', at: 100 } }
+			]);
+		});
+
+		it("and says so if it's missing from the start", async () => {
+			const own = new Desk();
+			own.makers = () => Promise.reject(new Error('Failed to fetch'));
+			expect(await own.driver.start({ recording, playing: true, speed: 1 })).toEqual([]);
+			expect(own.posted.at(-1)).toMatchObject({ stopped: { cause: 'file' } });
+		});
+	});
+
+	it('makes only the world of the last start, however long the one before takes to fetch', async () => {
+		let arrive = (): void => undefined;
+		const waiting = new Promise<void>((resolve) => (arrive = resolve));
+		const driver = new Driver(
+			(start) => (start.speed === 1 ? waiting : Promise.resolve()).then(() => standInMakers(start)),
+			{
+				clock: () => 0,
+				after: () => () => undefined,
+				post: () => undefined
+			}
+		);
+		const first = driver.start({ recording, playing: false, speed: 1 });
+		const second = await driver.start({ recording: { ...recording, seed: 8 }, playing: false, speed: 2 });
+		arrive();
+		expect(await first).toEqual([]);
+		expect(second).toHaveLength(4);
+		expect(driver.recording().seed).toBe(8);
+	});
+
+	it('lives through its own recording again: same events, same trace', async () => {
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'ls' });
+		desk.pass(700);
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: ' -l\r' });
+		desk.pass(400);
+		await desk.driver.fault('stop mgr1');
+		desk.pass(6000);
+		desk.driver.pause();
+		const recording = desk.driver.recording();
+		const hash = desk.driver.hash();
+		expect(recording.inputs).toHaveLength(3);
+		const other = new Desk();
+		const started = other.driver.start({ recording, playing: false, speed: 1 });
+		while (other.status === undefined || other.status.now < recording.end) {
+			other.pass(50);
+			await Promise.resolve();
+		}
+		await started;
+		expect(other.driver.hash()).toBe(hash);
+		expect(other.driver.recording()).toEqual(recording);
+	});
+
+	it('tells no heartbeats at ten times the speed and more', () => {
+		desk.driver.setSpeed(25);
+		desk.posted = [];
+		desk.pass(2000);
+		const events = desk.posted.flatMap((message) => (message.type === 'frame' ? message.events : []));
+		expect(events.filter((event) => event.type === 'net.send')).toEqual([]);
+	});
+
+	const frames = () => desk.posted.filter((message) => message.type === 'frame');
+
+	it('posts at most one frame for each 16 ms', () => {
+		desk.posted = [];
+		for (let i = 0; i < 200; i++) {
+			desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'ls\r' });
+			desk.pass(5);
+		}
+		expect(frames().length).toBeGreaterThan(20);
+		expect(frames().length).toBeLessThanOrEqual(64);
+	});
+
+	it('wakes up twice a second when the page rests, and keeps its time', async () => {
+		// Real managers send heartbeats all the time.
+		desk.makers = makersOf;
+		await desk.driver.start({ recording, playing: true, speed: 1 });
+		desk.driver.pause();
+		desk.driver.play();
+		const begun = desk.status.now;
+		desk.pass(40_000);
+		desk.wakings = 0;
+		desk.pass(50_000);
+		expect(desk.wakings).toBeLessThanOrEqual(110);
+		desk.driver.pause();
+		expect(desk.status.now - begun).toBe(90_000);
+	});
+
+	it('posts ten frames a second while only time passes, soon one a second, and later one in five seconds', () => {
+		desk.posted = [];
+		desk.pass(1000);
+		expect(frames()).toHaveLength(10);
+		desk.pass(2000);
+		desk.posted = [];
+		desk.pass(10_000);
+		expect(frames()).toHaveLength(10);
+		desk.pass(10_000);
+		desk.posted = [];
+		desk.pass(50_000);
+		expect(frames()).toHaveLength(10);
+		for (const frame of frames()) expect(frame.status.now % 5000).toBeLessThan(20);
+		// Whoever types isn't kept waiting.
+		const before = desk.status.now;
+		desk.posted = [];
+		desk.pass(500);
+		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'hostname\r' });
+		expect(desk.output('mgr1')).toContain('hostname');
+		desk.pass(100);
+		expect(desk.status.now - before).toBeGreaterThanOrEqual(500);
+	});
+});

@@ -1,0 +1,147 @@
+import { afterAll, expect, it } from 'vitest';
+import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
+import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import type { Past } from '../../../../src/app/simulation/worker/protocol.ts';
+import { fillCommand } from '../../../../src/core/lesson/fill.ts';
+import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
+import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
+import { ClusterView, type SeenEvent } from '../../../../src/core/view/cluster.ts';
+import { revived } from '../../../../src/core/view/revive.ts';
+import { readLesson } from '../../../../src/site/find-lessons.ts';
+import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
+import { twinsOf } from '../../../lessons/claims/twins.ts';
+import { guidedLessons } from '../../../lessons/guided.ts';
+
+/** Somebody works, then looks back at any moment, and everything is as it was then. */
+const SEED = Number(process.env['SEED'] ?? 1);
+const LIVES = [
+	'pi-swarm-mode',
+	'access-mesh',
+	'deep-dive-managers',
+	'quick-start-services',
+	'access-updates',
+	'ship-stack'
+];
+const MOMENTS = 200;
+/** So many of them are gone back to as well, which simulates everything up to there. */
+const BRANCHES = 12;
+
+interface Moment {
+	t: number;
+	hash: string;
+	texts: Record<string, string>;
+	twins: string[];
+	steps: string;
+}
+
+const { files, course } = guidedLessons();
+let looks = 0;
+let branches = 0;
+
+/** Types the lesson's commands by hand, with pauses, and remembers some moments. */
+function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] } {
+	const play = new LessonPlay(lesson);
+	const { world, runner } = play;
+	const { sim, view } = world;
+	const texts = new Map<string, string>();
+	for (const { name } of lesson.cluster.machines)
+		world.terminal(name).onOutput((text) => texts.set(name, (texts.get(name) ?? '') + text));
+	const moments: Moment[] = [];
+	let seen = 0;
+	const pause = (most: number): void => {
+		sim.runUntil(sim.now + 1 + rng.int(most));
+		const place = moments.length < MOMENTS ? moments.length : rng.int(++seen + MOMENTS);
+		if (place < MOMENTS)
+			moments[place] = {
+				t: sim.now,
+				hash: sim.trace.hash(),
+				texts: Object.fromEntries(texts),
+				twins: twinsOf(view, sim.now),
+				steps: JSON.stringify(runner.state)
+			};
+		// What's typed next belongs to a later millisecond.
+		sim.runUntil(sim.now + 1);
+	};
+	for (const [index, { solutions }] of lesson.steps.entries()) {
+		play.enter(index);
+		for (const action of solutions[0]?.actions ?? []) {
+			if (action.type === 'fault') world.fault(action.text);
+			if (action.type === 'change') play.attempt({ actions: [action] });
+			const { node, text } = action.type === 'command' ? action : { node: '', text: '' };
+			for (const key of node === '' ? '' : `${fillCommand(text, node, view).replace(/\\\n/g, ' ')}\r`) {
+				world.terminal(node).input(key);
+				pause(120);
+			}
+			for (let i = 0; i < 6; i++) pause(2000);
+		}
+	}
+	return { play, moments };
+}
+
+/** Lets a driver live through a recording to its end, as after a reload. */
+async function replayed(play: LessonPlay, lesson: Lesson): Promise<Driver> {
+	let now = 0;
+	const page = new ClusterView();
+	const driver = new Driver(makersOf, {
+		clock: () => now++,
+		after(_ms, run) {
+			const timer = setImmediate(run);
+			return () => clearImmediate(timer);
+		},
+		post(message) {
+			if (message.type === 'frame') for (const event of message.events) page.apply(event);
+		}
+	});
+	await driver.start({ recording: play.world.recording(), lesson, playing: false, speed: 1 });
+	driver.pause();
+	const { view, sim } = play.world;
+	await expect.poll(() => page.now).toBe(view.now);
+	expect(twinsOf(page, sim.now)).toEqual(twinsOf(view, sim.now));
+	return driver;
+}
+
+function compare(past: Past, view: ClusterView, moment: Moment, where: string): void {
+	expect(JSON.stringify(past.lesson), where).toBe(moment.steps);
+	expect(twinsOf(view, moment.t), where).toEqual(moment.twins);
+	// Where the swarm isn't formed yet, the first prompt came before anybody listened.
+	for (const [machine, text] of Object.entries(moment.texts))
+		expect(past.output[machine]!.endsWith(text), `${machine}, ${where}`).toBe(true);
+}
+
+it.each(LIVES)(`%s: shows ${MOMENTS} random moments as they were, and goes back to ${BRANCHES}`, async (id) => {
+	const lesson = readLesson(
+		files.find((file) => file.id === id && file.language === 'en')!,
+		course
+	);
+	const rng = createRng(`${SEED}/${id}`);
+	const { play, moments } = live(lesson, rng);
+	expect(moments).toHaveLength(MOMENTS);
+	const driver = await replayed(play, lesson);
+	const machines = lesson.cluster.machines.map(({ name }) => name);
+	let shown: { t: number; view: ClusterView } | undefined;
+	for (const moment of moments) {
+		const where = `at ${moment.t} ms, seed ${SEED}`;
+		const past = driver.look({ at: moment.t, machines, ...(shown && { since: shown.t }) });
+		expect(past.t).toBe(moment.t);
+		if (past.view) shown = { t: past.t, view: revived(past.view) };
+		else {
+			shown!.t = past.t;
+			past.events!.forEach((event: SeenEvent) => shown!.view.apply(event));
+		}
+		compare(past, shown!.view, moment, where);
+		looks++;
+	}
+	const later = moments.toSorted((a, b) => b.t - a.t).filter((_, i) => i % Math.ceil(MOMENTS / BRANCHES) === 0);
+	for (const moment of later) {
+		const past = await driver.branch(moment.t);
+		expect(driver.hash()).toBe(moment.hash);
+		compare(past, revived(past.view!), moment, `branch at ${moment.t} ms, seed ${SEED}`);
+		branches++;
+	}
+});
+
+afterAll(() => {
+	expect(looks).toBe(LIVES.length * MOMENTS);
+	expect(branches).toBeGreaterThan(50);
+	console.log(`${looks} moments and ${branches} branches, as when they were lived through`);
+});

@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest';
+import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts';
+import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
+import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
+import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import { readLesson } from '../../../../src/site/find-lessons.ts';
+import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
+import { chosen } from '../../../lessons/chosen.ts';
+import { guidedLessons } from '../../../lessons/guided.ts';
+
+/**
+ * Going to a step plays the steps before it. The page does it in slices of real time and a headless play in one go; both must
+ * live through the same run, so that what a lesson's tests have shown holds for whoever jumps.
+ */
+const { files, course } = guidedLessons();
+
+/** Jumps differ in how far they go: one into the middle, and one to the last step, which passes through all others. */
+function jumpsOf({ steps }: Lesson): number[] {
+	return [...new Set([Math.ceil((steps.length - 1) / 2), steps.length - 1])].filter((index) => index > 0);
+}
+
+function createDriver(): Driver {
+	const real = { now: 0 };
+	return new Driver(makersOf, {
+		// A clock by which every look takes a millisecond: slices end in the middle of things.
+		clock: () => real.now++,
+		after: (_ms, run) => {
+			const timer = setImmediate(run);
+			return () => clearImmediate(timer);
+		},
+		post: () => {}
+	});
+}
+
+async function jump(lesson: Lesson, index: number): Promise<Driver> {
+	const driver = createDriver();
+	await driver.start({ recording: lessonRecording(lesson), lesson, step: index, playing: false, speed: 1 });
+	return driver;
+}
+
+it.each(chosen(files.map((file) => readLesson(file, course)).filter(({ language }) => language === 'en')))(
+	'going to a step of $id in the page is the run that its tests play',
+	async (lesson) => {
+		const play = new LessonPlay(lesson);
+		const jumps = jumpsOf(lesson);
+		for (const [index, step] of lesson.steps.entries()) {
+			play.enter(index);
+			if (jumps.includes(index)) {
+				const driver = await jump(lesson, index);
+				expect(driver.recording(), step.id).toEqual(play.world.recording());
+				expect(driver.hash(), step.id).toBe(play.world.sim.trace.hash());
+			}
+			if (step.solutions[0]) play.attempt(step.solutions[0]);
+			expect(play.untilDone(), step.id).toBe(true);
+		}
+		console.log(`jumps: ${jumps.length} of ${lesson.id}, each with the hash of the headless play`);
+		expect(jumps.length).toBeGreaterThan(0);
+	}
+);
+
+it('keeps a fault for the machines as they are after the jump', async () => {
+	const lesson = readLesson(
+		files.find(({ id, language }) => id === 'first-swarm' && language === 'en')!,
+		course
+	);
+	const { inputs, end } = (await jump(lesson, 2)).recording();
+	const driver = createDriver();
+	void driver.start({ recording: lessonRecording(lesson), lesson, step: 2, playing: false, speed: 1 });
+	expect(await driver.fault('stop wrk1')).toEqual({});
+	expect(driver.recording().inputs).toEqual([...inputs, { t: end, type: 'fault', text: 'stop wrk1' }]);
+});

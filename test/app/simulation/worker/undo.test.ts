@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
+import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
+import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
+import type { Input, Recording } from '../../../../src/core/world/recording.ts';
+import { World } from '../../../../src/core/world/whole-world.ts';
+
+/** Undoing while time is paused, when everything happens in the same millisecond. */
+const EMPTY: Recording = {
+	version: 1,
+	seed: 3,
+	era: '28.2',
+	cluster: { machines: numberedMachines(1, 2), formed: true, network: DEFAULT_NETWORK },
+	lesson: '',
+	inputs: [],
+	end: 0
+};
+const BEGINNING = new World(EMPTY).sim.now;
+
+async function replayed(inputs: Input[]): Promise<{ driver: Driver; posted: FromWorker[] }> {
+	const posted: FromWorker[] = [];
+	const driver = new Driver(makersOf, {
+		// Frames are never due by themselves.
+		clock: () => 0,
+		after(ms, run) {
+			const timer = ms === 0 ? setImmediate(run) : undefined;
+			return () => clearImmediate(timer);
+		},
+		post: (message) => posted.push(message)
+	});
+	const start = { recording: { ...EMPTY, inputs, end: inputs.at(-1)!.t }, playing: false, speed: 1 };
+	// After a first start, it isn't time for the next frame yet.
+	await driver.start(start);
+	posted.length = 0;
+	await driver.start(start);
+	return { driver, posted };
+}
+
+it.each([BEGINNING, BEGINNING + 500])('takes back one thing after the other at %i ms', async (t) => {
+	const inputs: Input[] = [
+		{ t, type: 'key', machine: 'mgr1', data: 'echo one\r' },
+		{ t, type: 'fault', text: 'power off wrk1' },
+		{ t, type: 'key', machine: 'mgr1', data: 'echo two\r' },
+		{ t, type: 'fault', text: 'power off wrk2' }
+	];
+	const { driver } = await replayed(inputs);
+	for (let left = inputs.length - 1; left >= 0; left--) {
+		const act = driver.lastAct()!;
+		const past = await driver.branch(act.t - 1, act.before);
+		const recording = driver.recording();
+		expect(recording.inputs).toEqual(inputs.slice(0, left));
+		const { sim } = new World(recording);
+		sim.runUntil(recording.end);
+		expect([driver.hash(), past.seq]).toEqual([sim.trace.hash(), sim.trace.count]);
+		expect(past.output['mgr1']!.match(/echo \w+/g) ?? []).toEqual(
+			['echo one', 'echo two'].slice(0, Math.ceil(left / 2))
+		);
+	}
+	expect(driver.lastAct()).toBeUndefined();
+});
+
+it("tells the page that an `undo` at the end of a recording was replayed, so that it isn't done again", async () => {
+	const { driver, posted } = await replayed([
+		{ t: BEGINNING + 100, type: 'fault', text: 'power off wrk1' },
+		{ t: BEGINNING + 200, type: 'key', machine: 'mgr1', data: 'undo\r' }
+	]);
+	driver.pause();
+	const told = posted.flatMap((message) =>
+		message.type === 'frame' && message.events.some(({ type }) => type === 'undo') ? message.status : []
+	);
+	expect(told.map(({ replaying }) => replaying)).toEqual([{ done: 2, of: 2 }]);
+});

@@ -1,0 +1,141 @@
+import { describe, expect, it } from 'vitest';
+import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
+import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import type { Status } from '../../../../src/app/simulation/worker/protocol.ts';
+import { Skip, waitsIn } from '../../../../src/app/simulation/worker/waiting.ts';
+import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts';
+import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
+import type { Recording } from '../../../../src/core/world/recording.ts';
+import { World } from '../../../../src/core/world/whole-world.ts';
+import { readLesson } from '../../../../src/site/find-lessons.ts';
+import { guidedLessons } from '../../../lessons/guided.ts';
+
+const recording: Recording = {
+	version: 1,
+	seed: 7,
+	era: '28.2',
+	cluster: { machines: numberedMachines(3, 1), formed: true, network: '10.0.0.' },
+	lesson: '',
+	inputs: [],
+	end: 0
+};
+
+const pass = ({ sim }: World, seconds: number): void => void sim.runUntil(sim.now + seconds * 1000);
+
+/** @param faults happen before the line is typed on mgr1 */
+function typed(line: string, ...faults: string[]): World {
+	const world = new World(recording);
+	pass(world, 1);
+	for (const fault of faults) world.fault(fault);
+	world.terminal('mgr1').input(`${line}\r`);
+	return world;
+}
+
+describe('a command that hangs', () => {
+	const create = 'docker service create --name web';
+	it.each([
+		[`${create} ngnix`, [], { kind: 'image', service: 'web', image: 'ngnix:latest' }],
+		['docker service create nginx:nope', [], { kind: 'image', image: 'nginx:nope' }],
+		[`${create} nginx`, ['registry off'], { kind: 'registry' }],
+		[`${create} --constraint node.labels.ssd==1 nginx`, [], { kind: 'placement', error: /constraints/ }],
+		[`${create} --reserve-memory 900G nginx`, [], { kind: 'placement', error: /resources/ }],
+		[`${create} alpine false`, [], { kind: 'failing', error: 'task: non-zero exit (1)' }],
+		[`${create} alpine`, [], { kind: 'ending' }],
+		[`${create} nginx`, ['power off mgr2', 'power off mgr3'], { kind: 'leader' }],
+		[`${create} -d nginx; docker service logs -f web`, [], { kind: 'endless' }],
+		['ping mgr2', [], { kind: 'endless' }],
+		['watch docker node ls', [], { kind: 'endless' }],
+		['docker run nginx', [], { kind: 'attached' }],
+		['docker secret create key -', [], { kind: 'input' }],
+		['cat', [], { kind: 'input' }]
+	])('%s %j is explained, for as long as it runs, and Ctrl-C ends it', (line, faults, hang) => {
+		const world = typed(line, ...faults);
+		pass(world, hang.kind === 'leader' ? 4 : hang.kind === 'registry' ? 25 : 15);
+		for (let seconds = 0; seconds < (hang.kind === 'leader' ? 5 : 40); seconds++) {
+			const { error, ...rest } = { error: undefined, ...hang };
+			const found = waitsIn(world).hangs['mgr1'];
+			expect(found, `${seconds} s later`).toMatchObject(rest);
+			if (error) expect((found as { error: string }).error).toMatch(error);
+			pass(world, 1);
+		}
+		world.terminal('mgr1').input('\x03');
+		pass(world, 1);
+		// As the page does it: Docker only hears of Ctrl-C when its input has ended.
+		if (world.terminal('mgr1').isRead()) world.terminal('mgr1').input('\x04');
+		pass(world, 1);
+		expect(waitsIn(world).hangs).toEqual({});
+	});
+
+	it.each([`${create} --replicas 6 nginx`, 'ping -c 8 mgr2', 'sleep 40', 'docker run -it alpine sh', 'nano a.txt'])(
+		'%s is left alone',
+		(line) => {
+			const world = typed(line);
+			for (let seconds = 0; seconds < 45; seconds++) {
+				pass(world, 1);
+				expect(waitsIn(world).hangs).toEqual({});
+			}
+		}
+	);
+});
+
+describe('a wait', () => {
+	it('is under way until the swarm has dealt with a fault, and never in a swarm at rest', () => {
+		const world = typed('docker service create --name web --replicas 4 nginx');
+		const after = (seconds: number): boolean => (pass(world, seconds), waitsIn(world).isUnderWay);
+		expect([after(2), after(60)]).toEqual([true, false]);
+		for (const fault of ['power off wrk1', 'power off leader', 'partition mgr1 | mgr2 | mgr3']) {
+			world.fault(fault);
+			expect([after(0.5), after(120)], fault).toEqual([true, false]);
+		}
+	});
+
+	it("isn't offered for tasks that will never start", () => {
+		const world = typed('docker service create --name web ngnix');
+		pass(world, 10);
+		expect(waitsIn(world).isUnderWay).toBe(false);
+	});
+
+	it("isn't ended by yet another try with an image that doesn't exist", () => {
+		const world = typed('docker service create -d --name web ngnix');
+		pass(world, 20);
+		const skip = new Skip(world, undefined);
+		const { now } = world.sim;
+		while (!skip.isOver()) pass(world, 0.5);
+		expect(world.sim.now - now).toBeGreaterThan(60_000);
+	});
+
+	it('is skipped in a few steps, up to the goal, and the run is the same as without skipping', async () => {
+		const { files, course } = guidedLessons();
+		const file = files.find(({ id, language }) => id === 'deep-dive-managers' && language === 'en')!;
+		const lesson = readLesson(file, course);
+		const step = lesson.steps.findIndex(({ id }) => id === 'heal');
+		let status: Status | undefined;
+		let doneAt: number | undefined;
+		const driver = new Driver(makersOf, {
+			clock: () => 0,
+			after: (_, run) => {
+				const timer = setTimeout(run);
+				return () => clearTimeout(timer);
+			},
+			post(message) {
+				if (message.type === 'output') driver.receive({ ...message, type: 'ack', length: message.text.length });
+				if (message.type !== 'frame') return;
+				status = message.status;
+				doneAt ??= message.lesson?.steps[step]?.checks.at(-1)?.at;
+			}
+		});
+		await driver.start({ recording: lessonRecording(lesson), lesson, step, playing: false, speed: 1 });
+		await driver.fault('heal');
+		const healedAt = driver.recording().end;
+		let skips = 0;
+		for (; doneAt === undefined && skips < 20; skips++) await driver.skipWait();
+		console.log(`${skips} skips for ${(doneAt! - healedAt) / 1000} s`);
+		expect(skips).toBeLessThanOrEqual(6);
+		expect(status!.now - doneAt!).toBeLessThanOrEqual(50);
+		expect(status!.playing).toBe(false);
+
+		const skipped = await driver.moment();
+		await driver.start({ recording: skipped.recording, lesson, playing: false, speed: 1 });
+		expect((await driver.moment()).hash).toBe(skipped.hash);
+	});
+});

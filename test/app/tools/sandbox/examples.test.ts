@@ -1,0 +1,42 @@
+// Each stack that the sandbox suggests, deployed with the command that it types.
+import { expect, test } from 'vitest';
+import { stackCommand } from '../../../../src/app/panes/file-import/stack-command.ts';
+import { EXAMPLE_NAMES, type ExampleName } from '../../../../src/app/tools/sandbox/example-names.ts';
+import { EXAMPLES } from '../../../../src/app/tools/sandbox/examples.ts';
+import { recordingOf, USUAL_CHOICE } from '../../../../src/app/tools/sandbox/start-shape.ts';
+import { playNow } from '../../../../src/core/lesson/player.ts';
+import { takeSnapshot } from '../../../../src/core/lesson/snapshot.ts';
+import { WorldMachines } from '../../../../src/core/lesson/world-machines.ts';
+import { World } from '../../../../src/core/world/whole-world.ts';
+
+/** What's on the pages that the file's first lines name, in their order. */
+const PAGES: Readonly<Record<ExampleName, readonly RegExp[]>> = {
+	website: [/Hello from replica [123]<[^]*running on (mgr|wrk)\d/],
+	wordpress: [/install\.php/],
+	voting: [/Cats/, /No votes yet/],
+	traefik: [/Name: shop/, /Welcome to nginx/]
+};
+
+test.each(EXAMPLE_NAMES)('%s is deployed, answers in the browser and causes no note', (name) => {
+	const world = new World(recordingOf(USUAL_CHOICE)!);
+	const machines = new WorldMachines(world);
+	const files = Object.entries(EXAMPLES[name]).map(([file, text]) => ({ name: file, text }));
+	for (const file of files) playNow(machines.writeFile('mgr1', file.name, file.text));
+	const { code, stdout, stderr } = playNow(machines.run({ node: 'mgr1', text: stackCommand(files)! }));
+	expect(code, stderr).toBe(0);
+	expect(stdout + stderr).not.toMatch(/ignoring|swarmlab/i);
+	playNow(machines.wait(60_000));
+
+	const services = Object.values(takeSnapshot(world.view).services);
+	expect(services.length).toBeGreaterThan(0);
+	expect(services.filter(({ running, desired }) => running !== desired)).toEqual([]);
+	const addresses = files[0]!.text.slice(0, files[0]!.text.indexOf('services:')).match(/http:\S+\w/g)!;
+	const pages = addresses.map((url) => {
+		let page = '';
+		world.browse({ url, method: 'GET', body: '' }, (result) => (page = JSON.stringify(result)));
+		playNow(machines.wait(2000));
+		return page;
+	});
+	expect(pages).toEqual(PAGES[name].map((page) => expect.stringMatching(page) as unknown));
+	expect(world.sim.notes.all()).toEqual([]);
+});

@@ -1,0 +1,197 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
+import { packRecording } from '../../../../src/classroom/progress/pack.ts';
+import { keptRecording, unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
+import { KeptWorlds, MOST_SANDBOXES } from '../../../../src/app/work/storage/worlds.ts';
+import { isProgress } from '../../../../src/classroom/progress/progress.ts';
+import { readRecording, type Recording } from '../../../../src/core/world/recording.ts';
+import { TestBox } from './box.ts';
+
+const RECORDINGS = new URL('../../../testdata/recordings/', import.meta.url);
+const textOf = (name: string): string => {
+	const file = JSON.parse(readFileSync(new URL(`${name}.json`, RECORDINGS), 'utf8')) as { recording: unknown };
+	return JSON.stringify(file.recording);
+};
+const recorded = (name: string): Recording => readRecording(textOf(name));
+const NAMES = [
+	'unformed-swarm',
+	'first-swarm-mode',
+	'lesson',
+	'pasted-block',
+	'stack-and-script',
+	'standalone-swarm',
+	'typed-by-hand'
+];
+
+/** What a browser has that used Swarmlab at commit 08d44cf, and what it had until yesterday: written as those versions did. */
+function oldBox(answers: Record<string, unknown>): TestBox {
+	const progress = { step: 'leave', done: ['init', 'join'], assisted: ['join'], answers };
+	return new TestBox({
+		'swarmlab.language': '"zh-CN"',
+		'swarmlab.theme': '"dark"',
+		'swarmlab.sizes.desk': '{"lesson":400,"terminal":200,"peeks":240}',
+		'swarmlab.lesson': '"quick-start-swarm"',
+		'swarmlab.progress.quick-start-swarm': JSON.stringify(progress),
+		'swarmlab.sandbox': JSON.stringify(textOf('typed-by-hand')),
+		'another page': 'untouched'
+	});
+}
+
+describe('what an older version stored', () => {
+	it.each([
+		['08d44cf', 'join/0'],
+		['yesterday', 'join/predict']
+	])('is complete in today’s form (%s)', (_version, key) => {
+		const box = oldBox({ [key]: { choice: 1, sure: 'certain' } });
+		const storage = new PageStorage(() => box);
+		expect(storage.read('language')).toBe('"zh-CN"');
+		expect(storage.read('sizes.desk')).toContain('400');
+		const progress: unknown = JSON.parse(storage.read('progress.quick-start-swarm')!);
+		expect(isProgress(progress)).toBe(true);
+		expect(progress).toEqual({
+			step: 'leave',
+			done: ['init', 'join'],
+			assisted: ['join'],
+			answers: { 'join/predict': { choice: 1, sure: 'certain' } }
+		});
+		const worlds = new KeptWorlds(storage);
+		const [sandbox, ...others] = worlds.of('');
+		expect(others).toEqual([]);
+		const whole = recorded('typed-by-hand');
+		expect(sandbox).toMatchObject({ lesson: '', machines: whole.cluster.machines.length, end: whole.end });
+		expect(keptRecording(worlds, sandbox!.id)).toEqual(whole);
+		expect(box.texts.has('swarmlab.sandbox')).toBe(false);
+		expect(box.texts.get('swarmlab.version')).toBe('2');
+		expect(box.texts.get('another page')).toBe('untouched');
+		// Nothing is left to do for the next visit.
+		const before = new Map(box.texts);
+		expect(new PageStorage(() => box).read('theme')).toBe('"dark"');
+		expect(box.texts).toEqual(before);
+	});
+
+	it('loses only the answers to questions that have other choices now', () => {
+		const answers = { 'cost/2': { choice: 1, sure: 'guess' }, 'drain/0': { choice: 0, sure: 'guess' } };
+		const box = new TestBox({
+			'swarmlab.progress.access-mesh': JSON.stringify({ step: 'cost', done: ['drain'], assisted: [], answers })
+		});
+		const progress: unknown = JSON.parse(new PageStorage(() => box).read('progress.access-mesh')!);
+		expect(progress).toMatchObject({ done: ['drain'], answers: { 'drain/predict': answers['drain/0'] } });
+		expect(JSON.stringify(progress)).not.toContain('cost/');
+	});
+
+	it('is complete if that version’s page has stored it', () => {
+		const stored = readFileSync(new URL('../../../testdata/storage-1.json', import.meta.url), 'utf8');
+		const box = new TestBox(JSON.parse(stored) as Record<string, string>);
+		const old = readRecording(JSON.parse(box.texts.get('swarmlab.sandbox')!) as string);
+		const storage = new PageStorage(() => box);
+		const worlds = new KeptWorlds(storage);
+		expect(old.inputs).toHaveLength(306);
+		expect(keptRecording(worlds, worlds.of('')[0]!.id)).toEqual(old);
+		expect(JSON.parse(storage.read('progress.deep-dive-build')!)).toMatchObject({ done: ['alone', 'init', 'list'] });
+		expect(storage.read('lesson')).toBe('"deep-dive-build"');
+	});
+
+	it('stays where it is if there’s no room for the new form, and is there all the same', () => {
+		const box = oldBox({});
+		const old = box.texts.get('swarmlab.sandbox');
+		box.room = [...box.texts].reduce((sum, [key, text]) => sum + key.length + text.length, 0) + 50;
+		const storage = new PageStorage(() => box);
+		expect(new KeptWorlds(storage).of('')).toHaveLength(1);
+		expect(storage.refusal).toBe('full');
+		expect(box.texts.get('swarmlab.sandbox')).toBe(old);
+		expect(box.texts.has('swarmlab.version')).toBe(false);
+		box.room = Infinity;
+		const later = new KeptWorlds(new PageStorage(() => box));
+		expect(keptRecording(later, later.of('')[0]!.id)).toEqual(recorded('typed-by-hand'));
+	});
+
+	it('may be damaged: the rest still counts', () => {
+		const box = oldBox({});
+		box.texts.set('swarmlab.sandbox', '"{half');
+		box.texts.set('swarmlab.progress.deep-dive-lock', '{half');
+		const storage = new PageStorage(() => box);
+		expect(new KeptWorlds(storage).of('')).toEqual([]);
+		expect(storage.read('progress.quick-start-swarm')).toContain('leave');
+	});
+});
+
+describe('storage that the browser refuses', () => {
+	it('keeps everything until the page is closed', () => {
+		const storage = new PageStorage(() => {
+			throw new DOMException('cookies are blocked', 'SecurityError');
+		});
+		storage.write('theme', '"dark"');
+		expect(storage.read('theme')).toBe('"dark"');
+		expect(storage.refusal).toBe('forbidden');
+		storage.remove('theme');
+		expect(storage.read('theme')).toBeUndefined();
+		expect(storage.keys('th')).toEqual([]);
+	});
+
+	it('is no longer a refusal once there’s room again', () => {
+		const box = new TestBox({}, 40);
+		const storage = new PageStorage(() => box);
+		expect(storage.write('long', 'x'.repeat(100))).toBe(false);
+		expect(storage.refusal).toBe('full');
+		box.room = Infinity;
+		expect(storage.write('long', 'x'.repeat(100))).toBe(true);
+		expect(storage.refusal).toBeUndefined();
+	});
+});
+
+const head = (id: string, at: number) => ({ id, at, by: 'this page' });
+
+describe('kept simulations', () => {
+	it.each(NAMES)('have the recording to the last byte, in a fraction of the room: %s', (name) => {
+		const recording = recorded(name);
+		const packed = packRecording(recording);
+		expect(unpackRecording(packed)).toEqual(recording);
+		expect(packed.length).toBeLessThan(JSON.stringify(recording).length);
+	});
+
+	it('are the last ten sandboxes, with their names', () => {
+		const box = new TestBox();
+		const worlds = new KeptWorlds(new PageStorage(() => box));
+		const recording = { ...recorded('typed-by-hand'), lesson: '' };
+		for (let i = 1; i <= 13; i++) {
+			worlds.keep(head(`w${i}`, i), recording, '{}');
+			// Whatever is used stays.
+			worlds.keep(head('w1', i + 0.5), recording, '{}');
+			if (i === 1) worlds.rename('w1', 'Mine');
+		}
+		expect(worlds.of('').map(({ id }) => id)).toEqual(['w1', ...[13, 12, 11, 10, 9, 8, 7, 6, 5].map((n) => `w${n}`)]);
+		expect(worlds.of('')).toHaveLength(MOST_SANDBOXES);
+		expect(worlds.get('w1')).toMatchObject({ name: 'Mine', at: 13.5 });
+		worlds.remove('w1');
+		expect(worlds.get('w1')).toBeUndefined();
+		expect([...box.texts.keys()].filter((key) => key.includes('w1') && !/w1\d/.test(key))).toEqual([]);
+	});
+
+	it('of another tab stay when this one stores its own', () => {
+		const box = new TestBox();
+		const [one, two] = [0, 1].map(() => new KeptWorlds(new PageStorage(() => box))) as [KeptWorlds, KeptWorlds];
+		const recording = recorded('lesson');
+		one.keep(head('a', 1), recording, '{"tab":1}');
+		two.keep(head('b', 2), recording, '{"tab":2}');
+		one.keep(head('a', 3), recording, '{"tab":1}');
+		expect(two.of(recording.lesson).map(({ id }) => id)).toEqual(['a', 'b']);
+		expect(one.desk('b')).toBe('{"tab":2}');
+	});
+
+	it('of other lessons make room for a sandbox, but no sandbox is lost', () => {
+		const recording = recorded('typed-by-hand');
+		const size = packRecording(recording).length;
+		const box = new TestBox({}, size * 3.5);
+		const storage = new PageStorage(() => box);
+		const worlds = new KeptWorlds(storage);
+		worlds.keep(head('lesson', 1), { ...recording, lesson: 'one' }, '{}');
+		for (const [i, id] of ['a', 'b', 'c'].entries()) worlds.keep(head(id, i + 2), { ...recording, lesson: '' }, '{}');
+		expect(storage.refusal).toBeUndefined();
+		expect(worlds.of('one')).toEqual([]);
+		worlds.keep(head('d', 9), { ...recording, lesson: '' }, '{}');
+		expect(storage.refusal).toBe('full');
+		expect(worlds.of('')).toHaveLength(4);
+		expect(new KeptWorlds(new PageStorage(() => box)).of('').map(({ id }) => id)).toEqual(['c', 'b', 'a']);
+	});
+});
