@@ -1,21 +1,37 @@
 // Who may import whom: the table of src/README.md, as rules. `npm run layers` checks it.
 const CORE = {
 	sim: [],
-	template: ['sim'],
+	formats: ['sim'],
+	template: ['sim', 'formats'],
 	raft: [],
-	era: ['sim'],
-	swarm: ['sim', 'template', 'raft', 'era'],
-	api: ['sim', 'era'],
-	engine: ['sim', 'template', 'swarm', 'api', 'era'],
-	classic: ['sim', 'api', 'era'],
-	docker: ['sim', 'template', 'api', 'era'],
-	shell: ['sim'],
-	internet: ['sim', 'engine'],
-	world: ['sim', 'raft', 'era', 'swarm', 'api', 'engine', 'classic', 'docker', 'shell', 'internet', 'view'],
+	era: ['sim', 'formats'],
+	swarm: ['sim', 'formats', 'template', 'raft', 'era'],
+	api: ['sim', 'formats', 'era'],
+	engine: ['sim', 'formats', 'template', 'swarm', 'api', 'era'],
+	images: ['sim', 'formats', 'template', 'api', 'era', 'engine'],
+	classic: ['sim', 'formats', 'api', 'era'],
+	docker: ['sim', 'formats', 'template', 'api', 'era'],
+	shell: ['sim', 'formats'],
+	internet: ['sim', 'formats'],
+	world: [
+		'sim',
+		'formats',
+		'raft',
+		'era',
+		'swarm',
+		'api',
+		'engine',
+		'images',
+		'classic',
+		'docker',
+		'shell',
+		'internet',
+		'view'
+	],
 	view: [],
-	lesson: ['sim', 'world', 'api', 'view', 'era'],
-	grading: ['sim', 'world', 'lesson'],
-	drill: ['sim', 'era', 'api', 'swarm', 'engine', 'docker', 'view', 'world', 'lesson']
+	lesson: ['sim', 'formats', 'world', 'api', 'view', 'era'],
+	grading: ['sim', 'formats', 'world', 'lesson'],
+	drill: ['sim', 'formats', 'era', 'api', 'swarm', 'engine', 'images', 'docker', 'view', 'world', 'lesson']
 };
 // These know which languages there are. The views also know what a language has to say, but no text.
 const SPEAKING = {
@@ -36,18 +52,27 @@ const layerRules = Object.entries(CORE).map(([room, allowed]) => ({
 
 // The floors of src/app, from the ground up (src/app/README.md). A folder only imports from floors below its own.
 const APP = [
-	['icons', 'loading', 'browser', 'routing', 'storage', 'styles'],
-	['widgets', 'worker', 'progress', 'screens'],
-	['source', 'course', 'settings'],
-	['session', 'elsewhere', 'cheat-sheet'],
-	['saving', 'links', 'playing', 'given'],
-	['state'],
-	['diagrams', 'web', 'search', 'sandbox', 'api', 'explanation', 'faults', 'editor'],
-	['time', 'terminal', 'lesson', 'drill'],
-	['class', 'cluster-views', 'offline'],
-	['share', 'contents'],
-	['page'],
-	['embed', 'connect', 'gallery']
+	['ui/icons', 'ui/loading', 'ui/dom', 'page/routing', 'work/storage', 'ui/styles'],
+	['ui/widgets', 'simulation/worker', 'work/progress', 'panes/xterm'],
+	['simulation/worker-client', 'course/catalog', 'page/settings'],
+	['simulation/session', 'course/remote-lessons', 'course/cheat-sheet'],
+	['work/saving', 'work/links', 'course/autoplay', 'panes/file-import'],
+	['page/state'],
+	[
+		'cluster/diagrams',
+		'panes/browser',
+		'course/search',
+		'tools/sandbox',
+		'api',
+		'cluster/explanation',
+		'cluster/faults',
+		'panes/editor'
+	],
+	['cluster/time', 'panes/terminal', 'course/lesson', 'tools/drill'],
+	['class', 'cluster/views', 'page/offline'],
+	['work/share', 'course/contents'],
+	['page/frame'],
+	['embed', 'tools/connect', 'cluster/gallery']
 ];
 const floorRules = APP.flatMap((rooms, floor) =>
 	rooms.map((room) => ({
@@ -62,10 +87,12 @@ const floorRules = APP.flatMap((rooms, floor) =>
 const TOP = {
 	core: ['languages'],
 	languages: ['core'],
-	app: ['core', 'languages'],
-	site: ['core', 'languages', 'app'],
+	common: ['core'],
+	classroom: ['core', 'languages', 'common'],
+	app: ['core', 'languages', 'common', 'classroom'],
+	site: ['core', 'languages', 'common', 'app'],
 	build: ['core', 'languages', 'app', 'site'],
-	cli: ['core', 'languages', 'app', 'site', 'harness']
+	cli: ['core', 'languages', 'common', 'classroom', 'site']
 };
 const topRules = Object.entries(TOP).map(([folder, allowed]) => ({
 	name: `${folder} imports only ${allowed.join(', ')}`,
@@ -91,7 +118,11 @@ module.exports = {
 		{
 			name: 'no circles between rooms',
 			severity: 'error',
-			from: { path: '^src/(core/[^/]+|app/[^/]+|[^/]+)/' },
+			from: {
+				path: `^src/(core/[^/]+|${APP.flat()
+					.map((room) => `app/${room}`)
+					.join('|')}|[^/]+)/`
+			},
 			to: { circular: true, via: { pathNot: '^src/$1/' }, viaOnly: { dependencyTypesNot: ['type-only'] } }
 		},
 		{
@@ -108,10 +139,10 @@ module.exports = {
 		},
 		{ name: 'core is plain', severity: 'error', from: { path: '^src/core/' }, to: { dependencyTypes: ['core'] } },
 		{
-			name: 'what users run knows no harness',
+			name: 'what users run knows no tests',
 			severity: 'error',
-			from: { path: '^src/cli/', pathNot: '^src/cli/main\\.ts$' },
-			to: { path: '^test/harness/' }
+			from: { path: '^src/', pathNot: '^src/cli/main\\.ts$' },
+			to: { path: '^test/' }
 		},
 		{
 			name: 'the command line loads the harness on demand',

@@ -51,7 +51,7 @@ export default defineConfig({
 					'first-command': /world\/first-command\.ts/,
 					// These come in the background. What applications share with them then costs no request of its own.
 					'all-programs': /programs\/all-programs\.ts/,
-					catalog: /public-images\/catalog\.ts/,
+					catalog: /catalog\/catalog\.ts/,
 					// The client of 1.12 only needs these.
 					services: /docker\/commands\/(service|node)\//,
 					tree: /docker\/commands\/tree\.ts/
@@ -72,14 +72,14 @@ export default defineConfig({
 			output: {
 				chunkFileNames: ({ facadeModuleId }) => `assets/${languageOf(facadeModuleId)}[name]-[hash].js`,
 				codeSplitting: chunks({
-					spare: /source\/spare\.ts/,
+					spare: /worker-client\/spare\.ts/,
 					// With small modules that several parts use, which would each cost a request.
 					index: /app\/main\.ts|copy-text\.ts|widgets\/Dialog\.svelte|sandbox\/(example-names|open-stack)\.ts/,
 					// The sandbox's form and the swarm on the start page share it.
 					shapes: /sandbox\/start-shape\.ts/,
 					// Helpers that all languages use. In the diagrams' file, one failed request could keep the texts from ever loading.
 					phrases: /core\/view\/(words\/|explain\/|networks\.ts)/,
-					'cluster-views': /cluster-views\/cluster-views\.ts/
+					'cluster-views': /views\/cluster-views\.ts/
 				})
 			}
 		}

@@ -115,7 +115,10 @@ const PROJECT_COMMANDS: Record<string, CommandRow> = {
 		use: 'FILE…',
 		text: 'Add results of "lesson test --real --json", and regenerate the page that explains the differences',
 		load: () =>
-			import('../../test/harness/real-lessons.ts').then((m) => ({ options: m.REAL_LESSONS_OPTIONS, run: m.realLessons }))
+			import('../../test/harness/real-lessons.ts').then((m) => ({
+				options: m.REAL_LESSONS_OPTIONS,
+				run: m.realLessons
+			}))
 	},
 	'left-out': {
 		use: '',

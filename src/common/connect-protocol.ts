@@ -1,6 +1,6 @@
 import type { LessonState } from '../core/lesson/runner.ts';
 import type { ClusterView, SeenEvent } from '../core/view/cluster.ts';
-import type { MachineInfo } from '../app/simulation/worker/protocol.ts';
+import type { MachineInfo } from './machine-info.ts';
 
 /**
  * What travels between the page and `swarmlab connect`, which shows a real swarm in it. The server sends lines of JSON in one

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
-import { NEVER_CHANGES } from '../../src/app/class/live/preload.ts';
+import { NEVER_CHANGES } from '../../src/common/site-files.ts';
 import { signedFile } from '../../src/classroom/progress/checksum.ts';
 import { CHROMIUM_FLAGS, findHeadlessChromium } from '../harness/install/chromium.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';

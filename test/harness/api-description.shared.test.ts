@@ -2,12 +2,7 @@
 // to answer, no more and no less. REWRITE=1 writes the list anew; which API versions of ours may use a line is kept.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import {
-	EXCEPTIONS_FILE,
-	readExceptions,
-	strictJudge,
-	type Exception
-} from './api-description/judges.ts';
+import { EXCEPTIONS_FILE, readExceptions, strictJudge, type Exception } from './api-description/judges.ts';
 import { shapeOf } from './api-description/shape.ts';
 import { recordingsIn, linesOf } from './replay/recording-files.ts';
 

@@ -3,11 +3,9 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, type Plugin } from 'vite';
 
-const SOURCES = resolve(import.meta.dirname, '../../src');
-
 /** Builds a module and all that it imports into one temporary file for Node. That runs about twice as fast as with tsx. */
 export async function bundle(entry: string, plugins: readonly Plugin[] = []): Promise<{ file: URL; remove(): void }> {
-	const cache = resolve(SOURCES, '../node_modules/.cache');
+	const cache = resolve(import.meta.dirname, '../../node_modules/.cache');
 	mkdirSync(cache, { recursive: true });
 	const outDir = mkdtempSync(join(cache, 'bundle-'));
 	const remove = (): void => rmSync(outDir, { recursive: true });
@@ -38,7 +36,7 @@ function placesOfFiles(): Plugin {
 		name: 'places-of-files',
 		enforce: 'pre',
 		transform: (code, id) =>
-			code.includes('import.meta.dirname') && id.startsWith(SOURCES)
+			code.includes('import.meta.dirname') && !id.includes('/node_modules/')
 				? code.replaceAll('import.meta.dirname', JSON.stringify(dirname(id)))
 				: undefined
 	};

@@ -10,11 +10,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { problemText } from './fuzz/cluster/invariants.ts';
 import { deedText } from './fuzz/cluster/plan.ts';
-import {
-	buildBuggySimulation,
-	withSwitch,
-	type BuggySimulation
-} from './fuzz/cluster/seeded-bugs/build.ts';
+import { buildBuggySimulation, withSwitch, type BuggySimulation } from './fuzz/cluster/seeded-bugs/build.ts';
 import { SEEDED_BUGS } from './fuzz/cluster/seeded-bugs/bugs.ts';
 import { hunt } from './fuzz/cluster/seeded-bugs/hunt.ts';
 

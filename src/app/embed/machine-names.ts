@@ -1,4 +1,4 @@
-import type { MachineInfo } from '../simulation/worker/protocol.ts';
+import type { MachineInfo } from '../../common/machine-info.ts';
 
 /** The machine that a post means: by its name, or else by its role, as in 'manager1' or 'worker2'. */
 export function machineNamed(machines: readonly MachineInfo[], text: string): MachineInfo | undefined {

@@ -1,7 +1,8 @@
 import { SvelteSet } from 'svelte/reactivity';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import { callOf, passOn, type Source, type SourceListener } from '../simulation/worker-client/source.ts';
-import type { CallName, MachineInfo, ToWorker } from '../simulation/worker/protocol.ts';
+import type { CallName, ToWorker } from '../simulation/worker/protocol.ts';
+import type { MachineInfo } from '../../common/machine-info.ts';
 import { takeWorker } from '../simulation/worker-client/spare.ts';
 
 /**

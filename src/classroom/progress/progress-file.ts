@@ -1,5 +1,5 @@
 import type { KeptAttempt } from './attempts.ts';
-import { answersOfVersion1 } from '../../app/work/storage/migrations.ts';
+import { answersOfVersion1 } from './old-answers.ts';
 import { isProgress, type Progress } from './progress.ts';
 
 /** The newest that can be read. Version 3 says whose progress was loaded, and has the recordings for an assignment. */

@@ -2,10 +2,12 @@ import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { readRecording, type Input, type Recording } from '../../core/world/recording.ts';
 import type { Packed } from './pack.ts';
-import type { KeptWorlds } from '../../app/work/storage/worlds.ts';
 
 /** What a stored simulation is continued from. @returns undefined if it's gone, or if this version can't read it */
-export function keptRecording(worlds: KeptWorlds, id: string): Recording | undefined {
+export function keptRecording(
+	worlds: { recording(id: string): string | undefined },
+	id: string
+): Recording | undefined {
 	const text = worlds.recording(id);
 	try {
 		return text === undefined ? undefined : unpackRecording(text);

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { NEVER_CHANGES } from '../../app/class/live/preload.ts';
+import { NEVER_CHANGES } from '../../common/site-files.ts';
 import type { Course } from '../../core/lesson/course.ts';
 import { filesIn, writeFileList } from '../../site/file-list.ts';
 import { typeOf } from '../../site/file-server.ts';

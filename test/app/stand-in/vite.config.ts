@@ -10,7 +10,7 @@ const standIns: Plugin = {
 	resolveId(id, importer) {
 		if (
 			id === '../diagrams/diagram.ts' &&
-			importer?.includes('/app/cluster-views/') &&
+			importer?.includes('/app/cluster/views/') &&
 			process.env['STAND_IN_DIAGRAMS']
 		)
 			return resolve(here, 'diagram.ts');

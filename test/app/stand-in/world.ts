@@ -3,7 +3,8 @@ import { ClusterView } from '../../../src/core/view/cluster.ts';
 import { Files } from '../../../src/core/sim/files.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
-import type { MachineInfo, RunResult } from '../../../src/app/simulation/worker/protocol.ts';
+import type { RunResult } from '../../../src/app/simulation/worker/protocol.ts';
+import type { MachineInfo } from '../../../src/common/machine-info.ts';
 import type { WorldFace } from '../../../src/app/simulation/worker/world-face.ts';
 
 /**

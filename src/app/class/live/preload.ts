@@ -1,5 +1,4 @@
-/** Files with a hash in their name. `swarmlab class` lets browsers keep them without asking again. */
-export const NEVER_CHANGES = /^(assets|lessons)\/.*-[\w-]{8}\.\w+$/;
+import { NEVER_CHANGES } from '../../../common/site-files.ts';
 
 const RETRY_MS = 5000;
 const PATIENCE_MS = 60_000;

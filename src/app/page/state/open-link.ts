@@ -7,7 +7,12 @@ import { lessonRecording } from '../../../core/lesson/lesson-recording.ts';
 import { replayNote } from '../../work/saving/replay-note.ts';
 import type { AppState } from './app-state.svelte.ts';
 import type { Moment } from '../../simulation/worker/protocol.ts';
-import { LessonChangedError, LessonMissingError, unpackSession, type SharedSession } from '../../work/links/link-data.ts';
+import {
+	LessonChangedError,
+	LessonMissingError,
+	unpackSession,
+	type SharedSession
+} from '../../work/links/link-data.ts';
 import { LinkError, MOST_MEGABYTES, readLink } from '../../work/links/link.ts';
 
 /**

@@ -81,12 +81,6 @@ export interface Stopped {
 	hasPast?: boolean;
 }
 
-export interface MachineInfo {
-	name: string;
-	address: string;
-	role: 'manager' | 'worker';
-}
-
 export interface RunResult {
 	code: number;
 	stdout: string;

@@ -1,5 +1,6 @@
 import { callOf, type Source, type SourceListener } from '../../simulation/worker-client/source.ts';
-import type { CallName, MachineInfo, Status, ToWorker } from '../../simulation/worker/protocol.ts';
+import type { CallName, Status, ToWorker } from '../../simulation/worker/protocol.ts';
+import type { MachineInfo } from '../../../common/machine-info.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { Link } from './link.svelte.ts';
 import type { FromServer } from '../../../common/connect-protocol.ts';

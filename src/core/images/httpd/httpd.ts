@@ -1,7 +1,15 @@
 import { SHORT_MONTHS, SHORT_WEEKDAYS } from '../../formats/calendar.ts';
 import { byteLength, FileError } from '../../sim/files.ts';
 import { self, type Process, type SignalName } from '../../sim/process.ts';
-import { httpDate, logDate, reason, serveHttp, twoDigits, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import {
+	httpDate,
+	logDate,
+	reason,
+	serveHttp,
+	twoDigits,
+	type HttpRequest,
+	type HttpResponse
+} from '../../formats/http/server.ts';
 import { ListenError, type ContainerProgram, type ContainerWorld } from '../../engine/runtime/program.ts';
 import { findPage } from '../common/web-root.ts';
 

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { closeColumn, nextColumn, showIn, split, type Columns } from '../../../../src/app/simulation/session/columns.ts';
+import {
+	closeColumn,
+	nextColumn,
+	showIn,
+	split,
+	type Columns
+} from '../../../../src/app/simulation/session/columns.ts';
 
 const ALL = ['mgr1', 'mgr2', 'mgr3', 'wrk1'];
 const one: Columns = { machines: ['mgr2'], active: 'mgr2' };

@@ -1,5 +1,11 @@
 import { expect, it } from 'vitest';
-import { mentionsIn, pointedAt, seqOfThing, ThingNames, thingsOfMark } from '../../../../src/app/simulation/session/pointing.ts';
+import {
+	mentionsIn,
+	pointedAt,
+	seqOfThing,
+	ThingNames,
+	thingsOfMark
+} from '../../../../src/app/simulation/session/pointing.ts';
 import { createWorld } from '../../../../src/app/simulation/worker/create-world.ts';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
 import '../../../../src/core/world/whole-world.ts';

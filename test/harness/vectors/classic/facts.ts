@@ -7,7 +7,13 @@ import {
 	parseFile,
 	parseNodes
 } from '../../../../src/core/classic/discovery/entries.ts';
-import { keyTarget, keyTargetRc1, parseUrl, tokenTarget, type KeyStore } from '../../../../src/core/classic/discovery/url.ts';
+import {
+	keyTarget,
+	keyTargetRc1,
+	parseUrl,
+	tokenTarget,
+	type KeyStore
+} from '../../../../src/core/classic/discovery/url.ts';
 import { SwarmError } from '../../../../src/core/classic/error.ts';
 import {
 	cpusOf,

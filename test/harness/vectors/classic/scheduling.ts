@@ -2,7 +2,12 @@ import type { Dialect } from '../../../../src/core/classic/dialect.ts';
 import { SwarmError } from '../../../../src/core/classic/error.ts';
 import { expressionsIn, extractWishes } from '../../../../src/core/classic/manager/container-config.ts';
 import { matches, parseExpression } from '../../../../src/core/classic/scheduler/expression.ts';
-import { NO_WISH, type NodeContainer, type SchedulerNode, type Wish } from '../../../../src/core/classic/scheduler/node.ts';
+import {
+	NO_WISH,
+	type NodeContainer,
+	type SchedulerNode,
+	type Wish
+} from '../../../../src/core/classic/scheduler/node.ts';
 import { filtersNamed, Scheduler, strategyNamed } from '../../../../src/core/classic/scheduler/scheduler.ts';
 import { createRng } from '../../../../src/core/sim/rng.ts';
 import { each, judge, type TopicRunner } from '../vector.ts';

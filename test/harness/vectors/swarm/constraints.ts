@@ -1,4 +1,9 @@
-import { constraintMatches, nodeMatches, parseConstraints, type Constraint } from '../../../../src/core/swarm/constraint.ts';
+import {
+	constraintMatches,
+	nodeMatches,
+	parseConstraints,
+	type Constraint
+} from '../../../../src/core/swarm/constraint.ts';
 import { toNode, type Sparse } from './normalise.ts';
 import { each, errorOf } from '../vector.ts';
 

@@ -3,7 +3,11 @@ import { updateService } from '../../../../src/core/swarm/manager/control-servic
 import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store.ts';
 import type { UpdateConfig, UpdateStatus, Service } from '../../../../src/core/swarm/objects.ts';
 import { isTaskDirty } from '../../../../src/core/swarm/orchestrator/dirty.ts';
-import { recordRestart, shouldRestart, type SlotHistory } from '../../../../src/core/swarm/orchestrator/restart-policy.ts';
+import {
+	recordRestart,
+	shouldRestart,
+	type SlotHistory
+} from '../../../../src/core/swarm/orchestrator/restart-policy.ts';
 import { updatableTasks } from '../../../../src/core/swarm/orchestrator/slot.ts';
 import { historyLimit, trimHistory } from '../../../../src/core/swarm/orchestrator/task-reaper.ts';
 import { isGlobal, timeMs } from '../../../../src/core/swarm/orchestrator/task.ts';

@@ -3,7 +3,7 @@ import { shapesOf } from '../../../cluster/diagrams/shapes.ts';
 import { Facts } from '../../../simulation/session/facts.svelte.ts';
 import { createLiveSource } from '../../../simulation/worker-client/live.ts';
 import { renewSpare } from '../../../simulation/worker-client/spare.ts';
-import type { MachineInfo } from '../../../simulation/worker/protocol.ts';
+import type { MachineInfo } from '../../../../common/machine-info.ts';
 import { BEGINNING, FAULT, FAULT_AT, sceneOf, type Scene } from './story.ts';
 
 /** Virtual seconds for each real one. */
