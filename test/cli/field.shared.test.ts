@@ -1,17 +1,18 @@
-// Scripts that people bring, with regular expressions for what must (+) and must not (-) be printed. Each file in
-// ../shared/field stands for a kind of mistake; test/testdata/field has another input of the same kind.
+// Scripts that people bring, with regular expressions for what must (+) and must not (-) be printed.
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sharedPath } from '../ground-truth.ts';
+import { countCases, expectOutcome } from '../field/open.ts';
 import { swarmlab } from './swarmlab.ts';
 
-const SCRIPTS = [sharedPath('field'), sharedPath('field/apps'), 'test/testdata/field'].flatMap((folder) =>
-	readdirSync(folder)
-		.filter((name) => name.endsWith('.txt') && existsSync(join(folder, name.replace('.txt', '.expect'))))
-		.map((name) => ({ name, path: join(folder, name) }))
-);
+const SCRIPTS = ['everyday', 'apps', 'siblings', 'limits', 'machines']
+	.map((name) => `test/field/${name}`)
+	.flatMap((folder) =>
+		readdirSync(folder)
+			.filter((name) => name.endsWith('.txt') && existsSync(join(folder, name.replace('.txt', '.expect'))))
+			.map((name) => ({ name, path: join(folder, name) }))
+	);
 
 test.for(SCRIPTS)('$name', async ({ path }) => {
 	const { stdout, stderr } = await swarmlab('exec', path);
@@ -22,19 +23,19 @@ test.for(SCRIPTS)('$name', async ({ path }) => {
 		.join('\n');
 	const expected = readFileSync(path.replace('.txt', '.expect'), 'utf8').split('\n').filter(Boolean);
 	const wrong = expected.filter((line) => new RegExp(line.slice(1), 'm').test(printed) !== (line[0] === '+'));
-	expect(wrong, printed).toEqual([]);
+	expectOutcome(path, wrong, printed);
 });
 
 test('a blog post becomes a lesson that passes its tests', async ({ onTestFinished }) => {
 	const out = mkdtempSync(join(tmpdir(), 'swarmlab-field-'));
 	onTestFinished(() => rmSync(out, { recursive: true }));
-	const { stdout } = await swarmlab('lesson', 'from', sharedPath('field/post.md'), '--out', out, '--seeds', '2');
+	const { stdout } = await swarmlab('lesson', 'from', 'test/field/post.md', '--out', out, '--seeds', '2');
 	expect(stdout).toMatch(/post.md:61: `docker secret rm db_password` fails.*\n.* is in use /);
 	expect(stdout).toContain('4 steps, 7 commands and 8 goals');
 	expect((await swarmlab('lesson', 'test', '--seeds', '2', out)).code).toBe(0);
 });
 
 test('there are two inputs of each kind', () => {
-	console.log(`${SCRIPTS.length} scripts`);
+	countCases(SCRIPTS.map(({ path }) => path));
 	expect(SCRIPTS.length).toBeGreaterThanOrEqual(60);
 });

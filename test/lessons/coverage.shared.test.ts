@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { checksOf } from '../../src/core/lesson/lesson-types.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
-import { sharedPath } from '../ground-truth.ts';
 import { coverageRows, isSkill, syllabusSkills } from './coverage.ts';
 
 /** Articles that have their lessons: every row of coverage.yaml must be taught. */
@@ -10,7 +9,7 @@ const { files, course } = findLessons(['lessons']);
 const lessons = files.map((file) => readLesson(file, course));
 
 test.each(ARTICLES)('every row of coverage.yaml for %s is taught by some step', (article) => {
-	const rows = coverageRows(sharedPath('articles/coverage.yaml'), article);
+	const rows = coverageRows('lessons/coverage.yaml', article);
 	const steps = lessons.filter((lesson) => lesson.source === article).flatMap((lesson) => lesson.steps);
 	const taught = new Set(steps.flatMap((step) => step.covers).filter((id) => !isSkill(id)));
 	console.log(
@@ -29,7 +28,7 @@ const named = lessons.flatMap((lesson) =>
 );
 
 test('steps only name skills that syllabus.yaml has', () => {
-	const skills = syllabusSkills(sharedPath('course/syllabus.yaml'));
+	const skills = syllabusSkills('lessons/syllabus.yaml');
 	const missing = [...skills].filter(([skill]) => !named.some(({ id }) => id === skill));
 	console.log(
 		[

@@ -4,6 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import type { Fault } from '../../core/world/fault.ts';
+import { inProject } from '../../site/own-files.ts';
 import { InputError } from '../../site/input-error.ts';
 import { hostEndpoint, type Endpoint } from './endpoint.ts';
 import { ran } from './faults.ts';
@@ -42,7 +43,7 @@ esac
 `;
 
 /**
- * The laboratory in ../shared/lab: six real engines on this computer, each on a machine of its own, with a network that can be cut.
+ * The laboratory in test/lab: six real engines on this computer, each on a machine of its own, with a network that can be cut.
  * Its machines take the names and addresses that a lesson expects.
  */
 export class Lab {
@@ -54,7 +55,7 @@ export class Lab {
 
 	/** @throws InputError if there's no such laboratory */
 	constructor(private readonly name: string) {
-		this.script = resolve(process.env['SWARMLAB_LAB'] ?? '../shared/lab/lab.sh');
+		this.script = resolve(process.env['SWARMLAB_LAB'] ?? inProject('test/lab/lab.sh'));
 		this.folder = join(process.env['LABDIR'] ?? join(process.env['TMPDIR'] ?? tmpdir(), 'swarm-lab'), name);
 		if (!existsSync(this.script))
 			throw new InputError(`${this.script} is missing. SWARMLAB_LAB can name another lab.sh`);

@@ -17,7 +17,7 @@ it.each([
 	]
 ])('grades %s', async (names, expected) => {
 	const rows = await marksFor(
-		Object.fromEntries(names.map((name) => [name, readFileSync(`../shared/field/marks/${name}`)]))
+		Object.fromEntries(names.map((name) => [name, readFileSync(`test/field/marks/${name}`)]))
 	);
 	expect(rows.map((row) => `${row['Platform ID']} ${row['Learner']} ${row['Verdict']} ${row['Points']}`)).toEqual(
 		expected

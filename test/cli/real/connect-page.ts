@@ -1,5 +1,5 @@
 // Compares what the page of `swarmlab connect` says with what docker says, on six real engines, while services change and a node is lost:
-//   tsx test/cli/real/lab.ts test/cli/real/connect-page.ts
+//   npm run lab -- test/cli/real/connect-page.ts
 // It gets the page's data and makes the text versions of its diagrams as the page does, but without a browser.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';

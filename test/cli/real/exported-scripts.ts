@@ -1,5 +1,5 @@
 // Runs exported scripts on real engines, and counts the goals that they reach there:
-//   tsx test/cli/real/lab.ts test/cli/real/exported-scripts.ts [LESSON…]
+//   npm run lab -- test/cli/real/exported-scripts.ts [LESSON…]
 import { execFile, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';

@@ -1,5 +1,5 @@
 // Copies the swarm of six real engines into a sandbox with `swarmlab import`, and compares what docker says of both:
-//   tsx test/cli/real/lab.ts test/cli/real/imported-swarm.ts
+//   npm run lab -- test/cli/real/imported-swarm.ts
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,14 +1,14 @@
 // Plays lessons on six real Docker engines:
-//   tsx test/cli/real/lab.ts [LESSON…]
+//   npm run lab -- [LESSON…]
 // … or runs another program there. It gets the lab's name as its first argument:
-//   tsx test/cli/real/lab.ts PROGRAM.ts [ARGUMENT…]
-// They run on this computer, in network namespaces (../shared/lab). That takes root, and Debian's docker.io, which the lab installs.
+//   npm run lab -- PROGRAM.ts [ARGUMENT…]
+// They run on this computer, in network namespaces (test/lab). That takes root, and Debian's docker.io, which the lab installs.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
-const folder = resolve(process.env['SWARMLAB_LAB'] ?? '../shared/lab/lab.sh', '..');
+const folder = resolve(process.env['SWARMLAB_LAB'] ?? 'test/lab/lab.sh', '..');
 const words = process.argv.slice(2);
 const program = words[0]?.endsWith('.ts') ? words.shift() : undefined;
 /** Its own, in case there's another one. */
@@ -27,14 +27,14 @@ function whyNot(): string {
 	return '';
 }
 
-const notTested = (why: string): void =>
-	console.log(`\n${'!'.repeat(80)}\nNOT TESTED ON REAL DOCKER: ${why}.\n${'!'.repeat(80)}\n`);
+/** @returns the exit code, which is neither a pass nor a difference */
+function notTested(why: string): number {
+	console.error(`Not tested on real Docker: ${why}.`);
+	return 3;
+}
 
 const problem = whyNot();
-if (problem !== '') {
-	notTested(problem);
-	process.exit(0);
-}
+if (problem !== '') process.exit(notTested(problem));
 const home = mkdtempSync(join(tmpdir(), 'swarmlab-lab-'));
 const env = { ...process.env, LABDIR: home };
 const run = (program: string, ...argv: string[]): number =>
@@ -45,10 +45,10 @@ const lessons = words.length > 0 ? words : ['lessons/deep-dive-services'];
 const argv = program
 	? ['--import', 'tsx', program, name, ...words]
 	: ['src/cli/swarmlab.mjs', 'lesson', 'test', '--real', '--lab', name, ...lessons];
-let code = 0;
+let code: number;
 try {
 	if (run(join(folder, 'start'), name, '--no-swarm') === 0) code = run(process.execPath, ...argv);
-	else notTested("the lab's engines didn't start on this computer");
+	else code = notTested("the lab's engines didn't start on this computer");
 } finally {
 	run(join(folder, 'lab.sh'), name, 'down');
 	rmSync(home, { recursive: true, force: true });

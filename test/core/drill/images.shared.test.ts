@@ -4,11 +4,10 @@ import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/describe.ts';
 import { findingsOf } from '../../../src/core/drill/report.ts';
 import { drill as words } from '../../../src/languages/en/drill.ts';
-import { sharedPath } from '../../ground-truth.ts';
 import { drilled } from './drilled.ts';
 
 const SETS = Object.entries(
-	JSON.parse(readFileSync(sharedPath('field/images-by-stack.json'), 'utf8')) as Record<string, string[]>
+	JSON.parse(readFileSync('test/field/images-by-stack.json', 'utf8')) as Record<string, string[]>
 );
 /** All of them take more than a minute. ALL_IMAGE_SETS=1 runs them. */
 const CHOSEN = SETS.filter((_, i) => process.env['ALL_IMAGE_SETS'] === '1' || i % 3 === 0);

@@ -5,9 +5,8 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/clust
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
 import { run } from '../../harness/replay/play.ts';
-import { sharedPath } from '../../ground-truth.ts';
 
-const FIELD = sharedPath('field/everyday-images.txt');
+const FIELD = 'test/field/everyday/everyday-images.txt';
 
 function newWorld(): World {
 	return new World({

@@ -6,9 +6,8 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/clust
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
 import { run } from '../../harness/replay/play.ts';
-import { sharedPath } from '../../ground-truth.ts';
 
-const SETS = JSON.parse(readFileSync(sharedPath('field/images-by-stack.json'), 'utf8')) as Record<string, string[]>;
+const SETS = JSON.parse(readFileSync('test/field/images-by-stack.json', 'utf8')) as Record<string, string[]>;
 
 interface Service {
 	tag?: string;

@@ -1,5 +1,5 @@
 // Plays lessons in the lab with the programs of "Ship your app", the client of Docker 29, SSH and a routing mesh that carries traffic:
-//   tsx test/cli/real/lab.ts test/cli/real/shop/play.ts RESULTS.json LESSON…
+//   npm run lab -- test/cli/real/shop/play.ts RESULTS.json LESSON…
 // `swarmlab real-lessons RESULTS.json` then updates docs/real-docker.md.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,0 +1,37 @@
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { swarmlab } from '../cli/swarmlab.ts';
+import { countCases, expectOutcome } from './open.ts';
+
+const STACKS = readdirSync('test/field/drill')
+	.filter((name) => name.endsWith('.yml'))
+	.map((name) => `test/field/drill/${name}`);
+
+test.for(STACKS)('%s', async (path, { onTestFinished }) => {
+	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-field-'));
+	onTestFinished(() => rmSync(folder, { recursive: true }));
+	const variables = path.replace(/yml$/, 'env');
+	copyFileSync(path, join(folder, 'stack.yml'));
+	if (existsSync(variables)) copyFileSync(variables, join(folder, '.env'));
+	const { stdout, stderr } = await swarmlab('drill', join(folder, 'stack.yml'), '--json');
+	const { findings } = JSON.parse(stdout) as { findings: Record<'kind' | 'service' | 'level', string>[] };
+
+	const rules = [...readFileSync(path, 'utf8').matchAll(/^# (must[\w-]*): (\S+) ?(\S*)/gm)];
+	const wrong = rules.filter(([, rule = '', kind = '', service = '']) => {
+		if (rule === 'must-not-print') return (stdout + stderr).includes(kind);
+		const isFound = findings
+			.filter(({ level }) => level === 'error' || !rule.endsWith('-error'))
+			.some((one) => ['*', one.kind].includes(kind) && ['*', one.service].includes(service));
+		return isFound === rule.startsWith('must-not');
+	});
+	expect(rules).not.toEqual([]);
+	expectOutcome(
+		path,
+		wrong.map(([line]) => line),
+		stdout
+	);
+});
+
+test('there are stack files', () => countCases(STACKS));
