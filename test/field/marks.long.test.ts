@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { marksFor } from './platforms.ts';
+import { marksFor } from '../cli/grade/platforms.ts';
 
 const ACCENTS = ['Ana Lima', 'Jürgen Müller', 'María García', 'François Dupont', '王小明'].map(
 	(name, id) => `${id} ${name} Verified 10`

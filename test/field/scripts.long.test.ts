@@ -3,8 +3,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { countCases, expectOutcome } from '../field/open.ts';
-import { swarmlab } from './swarmlab.ts';
+import { countCases, expectOutcome } from './open.ts';
+import { swarmlab } from '../cli/swarmlab.ts';
 
 const SCRIPTS = ['everyday', 'apps', 'siblings', 'limits', 'machines']
 	.map((name) => `test/field/${name}`)
