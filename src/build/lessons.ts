@@ -7,7 +7,7 @@ import { writeFileList } from '../site/file-list.ts';
 import { typeOf } from '../site/file-server.ts';
 import { lessonFiles, withIndex, withPictures, type LessonFiles } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
-import { findLessons, lessonsWith, readLesson, SETTLING_MS } from '../site/find-lessons.ts';
+import { findLessons, lessonsWith, readEdited, SETTLING_MS } from '../site/find-lessons.ts';
 
 /**
  * Puts the lessons into the page that Vite builds or serves, as `swarmlab site` does. If an author has made a mistake, the build
@@ -73,7 +73,7 @@ function sendEdited(root: string, file: string, server: ViteDevServer): [] {
 	try {
 		const { files, course } = findLessons([root]);
 		const edited = lessonsWith(file, files);
-		for (const one of edited) server.ws.send('swarmlab:lesson', withPictures(one, readLesson(one, course)));
+		for (const one of edited) server.ws.send('swarmlab:lesson', withPictures(one, readEdited(one, course, file)));
 		if (edited.length === 0) server.ws.send({ type: 'full-reload' });
 	} catch (error) {
 		if (!(error instanceof LessonError)) throw error;

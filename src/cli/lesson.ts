@@ -10,6 +10,8 @@ import { recordLesson } from './lessons/record.ts';
 import { counted, renderReports, renderSteps, renderTally } from './lessons/report.ts';
 import { REAL_OPTIONS, testForReal } from './real/lesson-test.ts';
 import { lintLanguages, testLanguages } from './lessons/test.ts';
+import { startTranslations } from './lessons/translate.ts';
+import { isLanguage, LANGUAGES, type Language } from '../languages/table.ts';
 
 const SEEDS = 32;
 
@@ -17,6 +19,7 @@ export const LESSON_FORMS = [
 	['new ID', 'create a lesson with one working step, in both languages'],
 	['from POST.md', 'turn a blog post into a lesson, in the folder --out DIR'],
 	['record FILE', 'turn a saved recording, or a script for "swarmlab exec", into a lesson'],
+	['translate DIR', 'start the translations that a lesson lacks; they only have words'],
 	['preview ID|DIR', 'open a lesson in the browser and show every change as you save it'],
 	['lint [DIR|FILE…]', 'check lessons without running them; takes seconds'],
 	['test [DIR|FILE…]', 'run lessons and check everything they promise']
@@ -37,11 +40,12 @@ export const LESSON_OPTIONS: readonly OptionRow[] = [
 		value: 'DIR',
 		text: "from: the lesson's folder, whose name is its ID (default: in lessons, named after the post)"
 	},
+	{ name: 'language', value: 'TAG', text: 'new: the language you write in (default en); translate: only this one' },
 	{ name: 'port', value: 'N', text: 'preview: port of the page (default 5173)' },
 	...REAL_OPTIONS
 ];
 
-/** `swarmlab lesson test|lint|new|from|preview|record …` @returns 0 if there were no problems */
+/** `swarmlab lesson test|lint|new|from|preview|record|translate …` @returns 0 if there were no problems */
 export async function lesson(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, LESSON_OPTIONS);
 	const [verb = '', ...words] = options.words;
@@ -50,20 +54,29 @@ export async function lesson(argv: readonly string[]): Promise<number> {
 		case 'lint':
 			return tryLessons(verb, words, options);
 		case 'new':
-			return printed(() => newLesson(one(words, 'new ID'), options.text('chapter', '')));
+			return printed(() => newLesson(one(words, 'new ID'), options.text('chapter', ''), languageIn(options)));
 		case 'from':
 			return printed(() =>
 				lessonFromPost(one(words, 'from POST.md --out DIR'), options.text('out', ''), options.count('seeds', SEEDS))
 			);
 		case 'record':
 			return printed(() => recordLesson(one(words, 'record FILE')));
+		case 'translate':
+			return printed(() => startTranslations(one(words, 'translate DIR'), languageIn(options)));
 		case 'preview':
 			return preview(one(words, 'preview ID|DIR'), options.count('port', 5173));
 		default:
 			throw new UsageError(
-				`${verb ? `unknown command ${verb}` : 'missing command'}. Use new, from, record, preview, lint or test`
+				`${verb ? `unknown command ${verb}` : 'missing command'}. Use new, from, record, translate, preview, lint or test`
 			);
 	}
+}
+
+function languageIn(options: Options): Language | undefined {
+	if (!options.has('language')) return undefined;
+	const tag = options.text('language', '');
+	if (!isLanguage(tag)) throw new UsageError(`there's no language ${tag}. Use ${LANGUAGES.join(' or ')}`);
+	return tag;
 }
 
 function one(words: readonly string[], use: string): string {

@@ -63,6 +63,9 @@ export async function site(argv: readonly string[]): Promise<number> {
 			throw new InputError(
 				`no lessons found in ${own.join(', ')}. A lesson is a folder with ${LESSON_FILES.join(' or ')}.`
 			);
+		for (const { file, lesson } of lessons)
+			for (const { line, problem } of lesson.misfits ?? [])
+				process.stderr.write(`Warning: ${file.shown}:${line}: ${problem}\n`);
 		writeSite(folder, lessons, course, url);
 		if (options.has('pages')) {
 			process.stdout.write(setUpPages(own, options.has('course')));

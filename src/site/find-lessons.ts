@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { ADVICE_FILES, mayUseAdvice, parseAdvice, type Advice } from '../core/lesson/advice.ts';
 import { parseCourse, type Course } from '../core/lesson/course.ts';
 import type { ScriptedImage } from '../core/images/scripted/scripted-image.ts';
 import { FILES_FOLDER, withStartFiles } from '../core/lesson/files/start-files.ts';
@@ -10,6 +11,7 @@ import { parseImages } from '../core/lesson/images.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { Mistakes } from '../core/lesson/mistakes.ts';
 import { parseLesson, type LessonDefaults } from '../core/lesson/parse.ts';
+import { missingOriginal, originalOf, parseTranslation, type LessonText } from '../core/lesson/translation/read.ts';
 import { EncodingError, fileText } from '../core/formats/file-text.ts';
 import { ABOUT, isLanguage, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../languages/table.ts';
 import { InputError } from './input-error.ts';
@@ -114,11 +116,18 @@ function joined(first: Course, second: Course): Course {
  * @throws LessonError
  */
 export function readLesson(file: LessonFile, course: Course, found?: LessonError[]): Lesson {
-	const defaults = course.defaults.get(file.id) ?? NO_COURSE;
-	const text = readText(file.path);
-	const parsed = parseLesson(text, file.id, file.language, file.shown, defaults, course.glossary, found);
-	const mistakes = new Mistakes(file.shown, found);
 	const folder = dirname(file.path);
+	const own = textOf(file);
+	const original = readOriginal(file, own);
+	const { text, file: complete } = original ?? own;
+	const defaults = {
+		...(course.defaults.get(file.id) ?? NO_COURSE),
+		...(mayUseAdvice(text) && { advice: readAdvice(folder) })
+	};
+	const parsed = original
+		? parseTranslation(own, original, file.id, defaults, course.glossary, found)
+		: parseLesson(text, file.id, file.language, file.shown, defaults, course.glossary, found);
+	const mistakes = new Mistakes(complete, found);
 	const saved = savedFiles(folder, shown);
 	const names = saved.map(({ name }) => name).join(', ');
 	if (parsed.listedFiles && parsed.listedFiles.join(', ') !== names)
@@ -134,9 +143,40 @@ export function readLesson(file: LessonFile, course: Course, found?: LessonError
 	return images.length === 0 ? lesson : { ...lesson, cluster: { ...lesson.cluster, images } };
 }
 
-/** The lessons that have changed with this file: the one that it is, or all languages of the one whose machines get it. */
+const textOf = ({ path, language, shown: file }: LessonFile): LessonText => ({ text: readText(path), language, file });
+
+/** The file that a translation takes its commands from; undefined for a complete lesson. @throws LessonError */
+export function readOriginal(file: LessonFile, own = textOf(file)): LessonText | undefined {
+	const language = originalOf(own);
+	if (!language) return undefined;
+	const path = join(dirname(file.path), `${language}.md`);
+	return existsSync(path) ? { text: readText(path), language, file: shown(path) } : missingOriginal(own, language);
+}
+
+/** The lessons that have changed with this file: the one that it is and its translations, or all languages of the one whose machines get it. */
 export function lessonsWith(path: string, files: readonly LessonFile[]): LessonFile[] {
-	return files.filter((file) => file.path === path || path.startsWith(join(dirname(file.path), FILES_FOLDER, sep)));
+	return files.filter(
+		(file) =>
+			file.path === path ||
+			path.startsWith(join(dirname(file.path), FILES_FOLDER, sep)) ||
+			(dirname(file.path) === dirname(path) && readOriginal(file)?.file === shown(path))
+	);
+}
+
+/**
+ * Reads a lesson for a preview. Somebody who saves a translation is told where it doesn't fit, but that doesn't interrupt work on the original.
+ * @throws LessonError
+ */
+export function readEdited(file: LessonFile, course: Course, savedPath: string): Lesson {
+	const lesson = readLesson(file, course);
+	const misfit = lesson.misfits?.find(({ isWarning }) => !isWarning);
+	if (misfit && file.path === savedPath) throw new LessonError(file.shown, misfit.line, misfit.problem);
+	return lesson;
+}
+
+function readAdvice(folder: string): Advice {
+	const files = ADVICE_FILES.map((name) => join(folder, name)).filter((file) => existsSync(file));
+	return new Map(files.flatMap((file) => [...parseAdvice(readText(file), shown(file))]));
 }
 
 function readImages(file: string): ScriptedImage[] {

@@ -10,6 +10,7 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 		title: '',
 		summary: '',
 		intro: '',
+		misfits: [],
 		terms: lesson.terms.map(({ id }) => id).sort(),
 		incident: lesson.incident && {
 			...lesson.incident,

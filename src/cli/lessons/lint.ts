@@ -39,6 +39,8 @@ export function lintLesson(lesson: Lesson, tally: Tally, unread: readonly number
 			...(isWhole ? promisesOf(step, tally) : [])
 		].map(tell);
 	});
+	for (const { line, problem, isWarning } of lesson.misfits ?? [])
+		if (!isWarning) problems.push(told(lesson, line, problem));
 	tally['CI-11']++;
 	if (lesson.source === '')
 		problems.push(

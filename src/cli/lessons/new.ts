@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { parseCourse } from '../../core/lesson/course.ts';
 import { skeleton, type SkeletonStep } from '../../core/lesson/skeleton.ts';
+import { writeTranslation } from '../../core/lesson/translation/write.ts';
 import { textsIn } from '../../languages/all.ts';
-import { LANGUAGES, type Language } from '../../languages/table.ts';
+import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../languages/table.ts';
 import { readText } from '../../site/find-lessons.ts';
 import { InputError } from '../../site/input-error.ts';
 
@@ -28,8 +29,8 @@ function firstLesson(language: Language): { title: string; summary: string; step
 	return { title, summary: recorded.summary, steps };
 }
 
-/** Creates a lesson in every language and adds it to the course, if there is one. @returns what to do next */
-export function newLesson(id: string, chapter: string): string {
+/** Creates a lesson with its translations, and adds it to the course, if there is one. @returns what to do next */
+export function newLesson(id: string, chapter: string, original: Language = SOURCE_LANGUAGE): string {
 	if (!/^[a-z][a-z0-9-]*$/.test(id))
 		throw new InputError(
 			`\`${id}\` can't be a lesson ID. Use lowercase letters, digits and hyphens, and start with a letter.`
@@ -39,18 +40,18 @@ export function newLesson(id: string, chapter: string): string {
 	const course = join(FOLDER, 'course.yaml');
 	const added = existsSync(course) || chapter ? addToCourse(course, id, chapter) : '';
 	mkdirSync(folder, { recursive: true });
+	const settings = { source: SOURCE, minutes: 10, era: DEFAULT_ERA, cluster: '{ managers: 3, workers: 2 }' };
+	const complete = (language: Language): string => skeleton({ ...firstLesson(language), ...settings });
 	for (const language of LANGUAGES) {
-		const head = {
-			...firstLesson(language),
-			source: SOURCE,
-			minutes: 10,
-			era: DEFAULT_ERA,
-			cluster: '{ managers: 3, workers: 2 }'
-		};
-		writeFileSync(join(folder, `${language}.md`), skeleton(head));
+		const text = complete(language);
+		writeFileSync(
+			join(folder, `${language}.md`),
+			language === original ? text : writeTranslation(complete(original), original, text)
+		);
 	}
 	return (
-		`Created ${LANGUAGES.map((language) => `${folder}/${language}.md`).join(' and ')}${added}.\n\n` +
+		`Created ${LANGUAGES.map((language) => `${folder}/${language}.md`).join(' and ')}${added}.\n` +
+		`Commands and goals go into ${original}.md (use --language to choose another).\n\n` +
 		`Edit it with a live preview:  npx --no-install swarmlab lesson preview ${id}\n` +
 		`Check it:                     npx --no-install swarmlab lesson test --seeds 1 ${folder}\n`
 	);

@@ -7,7 +7,7 @@ import { serveFolder, typeOf } from '../../site/file-server.ts';
 import { withPictures } from '../../site/lesson-files.ts';
 import { readLessons } from '../../site/read-lessons.ts';
 import { writeSite } from '../../site/write-site.ts';
-import { findLessons, lessonsWith, readLesson, SETTLING_MS } from '../../site/find-lessons.ts';
+import { findLessons, lessonsWith, readEdited, SETTLING_MS } from '../../site/find-lessons.ts';
 import type { Preview } from './preview.ts';
 
 /** What the preview adds to the page: it takes edited lessons, and it shows the author's mistakes. */
@@ -66,7 +66,9 @@ export async function servePreview(folder: string, port: number): Promise<Previe
 		isCurrent = false;
 		try {
 			const { files, course } = findLessons([folder]);
-			return { lessons: lessonsWith(path, files).map((one) => withPictures(one, readLesson(one, course), pictures)) };
+			return {
+				lessons: lessonsWith(path, files).map((one) => withPictures(one, readEdited(one, course, path), pictures))
+			};
 		} catch (error) {
 			if (error instanceof LessonError) return { problem: error.message };
 			throw error;

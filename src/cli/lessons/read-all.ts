@@ -1,7 +1,7 @@
 import type { LessonError } from '../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { Mistakes } from '../../core/lesson/mistakes.ts';
-import { findLessons, readLesson, type LessonFile } from '../../site/find-lessons.ts';
+import { findLessons, readLesson, readOriginal, type LessonFile } from '../../site/find-lessons.ts';
 import { emptyTally } from './checks.ts';
 import { lintLesson } from './lint.ts';
 
@@ -23,11 +23,13 @@ export function readAll(paths: readonly string[]): AllRead {
 	const located = (text: string): string => text.replace(/^[^:\n]+(?=:\d+: )/, (file) => shown.get(file) ?? file);
 	if (!all) return { files: [], lessons: [], mistakes: ofCourse.map(({ message }) => message), located };
 	const lessons: Lesson[] = [];
+	const translations: Lesson[] = [];
 	const mistakes = all.files.flatMap((file) => {
 		const found: LessonError[] = [];
 		const lesson = new Mistakes(file.shown, found).recover(() => readLesson(file, all.course, found));
 		if (lesson && found.length === 0) {
-			lessons.push(lesson);
+			// A lesson's first language is the one that's played, so it has to be one with the lines of the commands.
+			(readOriginal(file) ? translations : lessons).push(lesson);
 			return [];
 		}
 		const lines = found.filter((one) => one.file === file.shown).map(({ line }) => line);
@@ -35,7 +37,7 @@ export function readAll(paths: readonly string[]): AllRead {
 		return [...found.map(({ message }) => message), ...others].sort((a, b) => lineIn(a) - lineIn(b));
 	});
 	// Lessons share files, such as images.yaml.
-	return { files: all.files, lessons, mistakes: [...new Set(mistakes)], located };
+	return { files: all.files, lessons: [...lessons, ...translations], mistakes: [...new Set(mistakes)], located };
 }
 
 const lineIn = (problem: string): number => Number(/:(\d+): /.exec(problem)?.[1]);

@@ -13,11 +13,13 @@ const EXPLANATIONS: ReadonlySet<Block['type']> = new Set(['html', 'note', 'figur
 
 /** What may mislead learners. These are guesses from the lesson's form, so they don't make it fail. */
 export function warningsOf(lesson: Lesson): string[] {
-	return lesson.steps.flatMap((step) =>
+	const outdated = (lesson.misfits ?? []).filter(({ isWarning }) => isWarning);
+	const guesses = lesson.steps.flatMap((step) =>
 		[...toldEarly(step), ...unseen(step), ...oddPatterns(step)].map((warning) =>
 			told(lesson, step.line, `step \`${step.id}\`: ${warning}`)
 		)
 	);
+	return [...outdated.map(({ line, problem }) => told(lesson, line, problem)), ...guesses];
 }
 
 /** Text below the commands that answer a question usually says what they do. */

@@ -6,8 +6,9 @@ import { isFileFence, readFileFence } from './files/file-fences.ts';
 import { gateProblem } from './gates.ts';
 import { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
+import { splitHeading, type FencePart, type Part } from './parts.ts';
 import { ShellLines } from './shell-lines.ts';
-import { YamlFences } from './yaml-fences.ts';
+import { YamlFences, type Advised } from './yaml-fences.ts';
 
 /** Parses the text after the front matter: steps, prose and fences. */
 export class BodyParser {
@@ -15,7 +16,6 @@ export class BodyParser {
 	private readonly shell: ShellLines;
 	private readonly yaml: YamlFences;
 	private step: Step | undefined;
-	private prose: string[] = [];
 	private readonly ids = new Set<string>();
 	/** Earlier IDs of steps, with the line that names each. */
 	private readonly formerIds = new Map<string, number>();
@@ -25,39 +25,20 @@ export class BodyParser {
 	constructor(
 		private readonly lesson: Lesson,
 		private readonly mistakes: Mistakes,
-		private readonly firstLine: number,
-		machines: ReadonlySet<string> | undefined
+		machines: ReadonlySet<string> | undefined,
+		advised: Advised
 	) {
 		this.shell = new ShellLines(machines, mistakes);
-		this.yaml = new YamlFences(this.markdown, mistakes);
+		this.yaml = new YamlFences(this.markdown, mistakes, advised);
 	}
 
 	/** @param isIncident the goals of its first step are reached by the solutions of the others */
-	parse(body: string, isIncident: boolean): void {
-		const lines = body.split('\n');
-		for (let i = 0; i < lines.length; i++) {
-			const line = lines[i]!;
-			const at = this.firstLine + i;
-			const heading = /^## (.*)$/.exec(line);
-			const fence = /^(`{3,})(.*)$/.exec(line);
-			if (heading) {
-				this.flushProse();
-				this.openStep(heading[1]!, at);
-			} else if (fence) {
-				this.flushProse();
-				const content: string[] = [];
-				const close = fence[1]!;
-				let j = i + 1;
-				while (j < lines.length && lines[j]!.trim() !== close) content.push(lines[j++]!.trimEnd());
-				if (j >= lines.length) this.mistakes.tell(at, `this fence is never closed. End it with a line ${close}.`);
-				else if (!this.mistakes.recover(() => this.readFence(fence[2]!.trim(), content, at)))
-					this.unread.add(this.step);
-				i = j;
-			} else {
-				this.prose.push(line);
-			}
+	parse(parts: readonly Part[], isIncident: boolean): void {
+		for (const part of parts) {
+			if (part.type === 'heading') this.openStep(part.text, part.line);
+			else if (part.type !== 'fence') this.addProse(part.text);
+			else if (!this.mistakes.recover(() => this.readFence(part))) this.unread.add(this.step);
 		}
-		this.flushProse();
 		for (const [id, line] of this.formerIds) {
 			if (this.ids.has(id)) this.mistakes.tell(line, `\`was\` names \`${id}\`, but a step still has this ID.`);
 		}
@@ -65,8 +46,7 @@ export class BodyParser {
 	}
 
 	private openStep(head: string, line: number): void {
-		const { title, attributes } = splitHeading(head.trimEnd());
-		const id = /#([a-z0-9-]+)/.exec(attributes)?.[1] ?? '';
+		const { title, attributes, id } = splitHeading(head);
 		if (!id) this.mistakes.tell(line, 'this step has no ID. Add one to the heading: `## Title {#my-step}`.');
 		else if (this.ids.has(id)) this.mistakes.tell(line, `another step already has the ID \`${id}\`.`);
 		this.ids.add(id);
@@ -131,16 +111,13 @@ export class BodyParser {
 		return ids;
 	}
 
-	private flushProse(): void {
-		const text = this.prose.join('\n').trim();
-		this.prose = [];
-		if (!text) return;
-		const html = this.markdown.render(text);
+	private addProse(text: string): void {
+		const html = this.markdown.render(text.trim());
 		if (this.step) this.step.blocks.push({ type: 'html', html });
 		else this.lesson.intro += html;
 	}
 
-	private readFence(info: string, content: string[], line: number): true {
+	private readFence({ info, content, text, line }: FencePart): true {
 		const { markdown, shell, yaml, mistakes } = this;
 		const { fail } = mistakes;
 		const [written = '', ...words] = info.split(/\s+/);
@@ -150,7 +127,7 @@ export class BodyParser {
 		const { step } = this;
 		if (!step)
 			return fail(line, 'fences must be inside a step. Put this one below a heading such as `## Title {#my-step}`.');
-		const fence = { step, words, content, text: content.join('\n'), line, markdown, shell, yaml, fail, mistakes };
+		const fence = { step, words, content, text, line, markdown, shell, yaml, fail, mistakes };
 		if (isFileFence(info)) readFileFence(info, fence);
 		else FENCES[name]!(fence);
 		return true;
@@ -178,11 +155,4 @@ export class BodyParser {
 				`the challenge \`${step.id}\` needs a \`solution\` fence, so that it can be tested.`
 			);
 	}
-}
-
-/** `Title {#id}` */
-function splitHeading(head: string): { title: string; attributes: string } {
-	const open = head.endsWith('}') ? head.indexOf('{', head.lastIndexOf('}', head.length - 2) + 1) : -1;
-	if (open < 0) return { title: head, attributes: '' };
-	return { title: head.slice(0, open).trimEnd(), attributes: head.slice(open + 1, -1) };
 }

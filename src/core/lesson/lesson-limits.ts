@@ -1,4 +1,4 @@
-/** How large the parts of a lesson can be. lessons/README.md lists them for authors. */
+/** How large the parts of a lesson can be. docs/limits.md lists them for authors. */
 export const LESSON_LIMITS = {
 	/** Characters that the aliases of one YAML text stand for. */
 	aliases: 1_000_000,
@@ -9,6 +9,8 @@ export const LESSON_LIMITS = {
 	expressionNesting: 250,
 	/** Items and characters that an expression goes through each time it's checked. */
 	expressionSteps: 5_000_000,
+	/** Characters of a text or an expression in advice.yaml, with its blanks filled in. */
+	advice: 2000,
 	commandLines: 1000,
 	commandCharacters: 100_000,
 	/** On all machines together. Each recording and link has them. */

@@ -140,6 +140,14 @@ export interface Step {
 	line: number;
 }
 
+/** A place where a translation doesn't fit its original. */
+export interface Misfit {
+	line: number;
+	problem: string;
+	/** Only the original's words have changed, so the step still has the translated ones. */
+	isWarning?: true;
+}
+
 export interface Lesson {
 	/** What its settings, fences and expressions mean. */
 	format: LessonFormat;
@@ -167,6 +175,7 @@ export interface Lesson {
 	listedFiles?: string[];
 	/** Play a variant of it (incident/variant.ts), not the lesson as it's written. */
 	incident?: Incident;
+	misfits?: Misfit[];
 	/** ID of the chapter in course.yaml. */
 	chapter: string;
 }

@@ -3,7 +3,7 @@ import { LessonError } from './lesson-error.ts';
 /** What happens to the mistakes in a file. Usually, the first one is thrown. With a list, they're added to it, and reading goes on. */
 export class Mistakes {
 	constructor(
-		private readonly file: string,
+		readonly file: string,
 		private readonly list?: LessonError[]
 	) {}
 

@@ -1,6 +1,7 @@
 import type { Language } from '../../languages/table.ts';
 import { DEFAULT_ERA, type EraId } from '../era/era.ts';
 import { hasEra, unknownEra } from '../era/eras.ts';
+import { adviceFor, type Advice } from './advice.ts';
 import { BodyParser } from './body.ts';
 import { CLUSTER_KEYS, clusterShape } from './cluster-yaml.ts';
 import { checkEmphasis } from './emphasis.ts';
@@ -14,6 +15,8 @@ import { unknownKey, unknownWord, type LessonError } from './lesson-error.ts';
 import { diagramsOf, type DiagramName, type Lesson } from './lesson-types.ts';
 import { readLinks } from './links.ts';
 import { Mistakes } from './mistakes.ts';
+import { splitParts, type Part } from './parts.ts';
+import type { Advised } from './yaml-fences.ts';
 
 /** Settings from course.yaml, for lessons that don't choose their own. */
 export interface LessonDefaults {
@@ -21,6 +24,8 @@ export interface LessonDefaults {
 	cluster?: unknown;
 	minutes?: number;
 	chapter: string;
+	/** From advice.yaml. */
+	advice?: Advice;
 }
 
 const FRONT_KEYS = [
@@ -39,7 +44,7 @@ const FRONT_KEYS = [
 ] as const;
 
 /**
- * Parses the Markdown of a lesson.
+ * Parses the Markdown of a complete lesson. translation/read.ts parses those that only have words.
  * @param id name of the lesson's folder
  * @param file path to show in messages
  * @param glossary the terms for `term:…` links
@@ -56,9 +61,28 @@ export function parseLesson(
 	found?: LessonError[]
 ): Lesson {
 	const mistakes = new Mistakes(file, found);
-	const { fail, tell } = mistakes;
+	return lessonOf(splitLesson(text, mistakes), id, language, mistakes, defaults, glossary);
+}
+
+type SplitLesson = ReturnType<typeof splitFrontMatter> & { text: string; parts: Part[] };
+
+/** The first half of `parseLesson`. */
+export function splitLesson(text: string, { file, tell }: Mistakes): SplitLesson {
 	// Two blanks at the end of a line are a line break in Markdown, and one means nothing.
-	const { front, body, bodyLine } = splitFrontMatter(text.replace(/(?<=\S)[ \t]$/gm, ''), file);
+	const split = splitFrontMatter(text.replace(/(?<=\S)[ \t]$/gm, ''), file);
+	return { ...split, text, parts: splitParts(split.body, split.bodyLine, tell) };
+}
+
+/** The second half. */
+export function lessonOf(
+	{ text, front, body, bodyLine, parts }: SplitLesson,
+	id: string,
+	language: Language,
+	mistakes: Mistakes,
+	defaults: LessonDefaults,
+	glossary: Glossary
+): Lesson {
+	const { fail, tell } = mistakes;
 	// It comes first, because a newer format may have keys that we don't know.
 	const formatOf = (): Lesson['format'] =>
 		readFormat(front['format'], (problem) => fail(lineOfKey(text, 'format'), problem));
@@ -110,10 +134,15 @@ export function parseLesson(
 	const isClusterKnown = shape && Object.keys(clusterYaml).every((key) => CLUSTER_KEYS.some((one) => one === key));
 	// Otherwise, every prompt would be a mistake, too.
 	const machines = isClusterKnown ? new Set(cluster.machines.map((m) => m.name)) : undefined;
-	readLinks(body, bodyLine, lesson, glossary, tell);
+	for (const part of parts) readLinks(part.text, part.line + (part.type === 'fence' ? 1 : 0), lesson, glossary, tell);
+	const advised: Advised = (item, failItem) => {
+		const reason = adviceFor(item, defaults.advice ?? new Map(), language, failItem);
+		readLinks(reason.say, 0, lesson, glossary, (_, problem) => failItem(problem));
+		return reason;
+	};
 	checkEmphasis(body, bodyLine, tell);
 	const before = mistakes.count;
-	new BodyParser(lesson, mistakes, bodyLine, machines).parse(body, front['difficulty'] !== undefined);
+	new BodyParser(lesson, mistakes, machines, advised).parse(parts, front['difficulty'] !== undefined);
 	if (lesson.steps.length === 0)
 		fail(bodyLine, 'this lesson has no steps. Start one with a heading: `## Title {#my-step}`.');
 	// An incident would also miss each fence that couldn't be read.

@@ -28,6 +28,9 @@ export function readYaml(
 	return fail(line, `the aliases up to here stand for too much text. ${limitIs('aliases', 'characters')}`);
 }
 
+export const isMap = (value: unknown): value is Record<string, unknown> =>
+	typeof value === 'object' && value !== null && !Array.isArray(value);
+
 /** js-yaml doesn't copy what an alias stands for, but whoever prints or stores the value does. @returns the alias's position */
 function aliasBeyondLimit(text: string): number | undefined {
 	const sizes = new Map<string, number>();

@@ -100,7 +100,7 @@ export function fence(name: string, lines: readonly string[]): string {
 }
 
 /** Without quotes, where YAML needs none. */
-function scalar(text: string): string {
+export function scalar(text: string): string {
 	return /^(?!(?:true|false|null)$)\p{L}(?:[^:#\p{Cc}]|:\/)*$/iu.test(text) ? text : quoted(text);
 }
 

@@ -3,7 +3,7 @@ import { ExpressionLimitError } from './check-limits.ts';
 import { unknownField } from './fields.ts';
 import { nearestWord, unknownKey } from './lesson-error.ts';
 import type { Mistakes } from './mistakes.ts';
-import { readYaml } from './read-yaml.ts';
+import { isMap, readYaml } from './read-yaml.ts';
 
 export type Fail = (line: number, problem: string) => never;
 
@@ -76,10 +76,9 @@ export class YamlBlock {
 	}
 
 	private read(allowed: readonly string[]): Record<string, unknown> {
-		const value = readYaml(this.text, (line, problem) => this.mistakes.fail(this.line + line, problem));
-		if (typeof value !== 'object' || value === null || Array.isArray(value))
+		const values = readYaml(this.text, (line, problem) => this.mistakes.fail(this.line + line, problem));
+		if (!isMap(values))
 			return this.mistakes.fail(this.line + 1, `this fence needs one or more of these keys: ${allowed.join(', ')}.`);
-		const values = value as Record<string, unknown>;
 		for (const key of Object.keys(values).filter((one) => !allowed.includes(one))) {
 			this.mistakes.tell(this.lineOf(key), unknownKey(key, allowed));
 			// A mistyped key shouldn't be reported as missing, too.

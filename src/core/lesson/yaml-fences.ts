@@ -11,7 +11,7 @@ import { questionId } from './question-id.ts';
 import { YamlBlock } from './yaml-block.ts';
 
 const CHECK_KEYS = ['goal', 'that', 'else', 'within', 'progress', 'test'] as const;
-const ELSE_KEYS = ['when', 'say'] as const;
+const ELSE_KEYS = ['when', 'say', 'advice'] as const;
 const EXPERIMENT_KEYS = ['measure', 'caption'] as const;
 const FIGURE_KEYS = ['caption', 'rows'] as const;
 const PREDICT_KEYS = ['ask', 'choices', 'reveal', 'after', 'id'] as const;
@@ -19,11 +19,15 @@ const CHOICE_KEYS = ['say', 'that'] as const;
 
 type Markdown = ReturnType<typeof lessonMarkdown>;
 
+/** Looks up an item of `else` that names shared advice. */
+export type Advised = (item: Record<string, unknown>, fail: (problem: string) => never) => Record<string, unknown>;
+
 /** Reads fences that contain YAML: checks, predictions, figures and experiments. */
 export class YamlFences {
 	constructor(
 		private readonly markdown: Markdown,
-		private readonly mistakes: Mistakes
+		private readonly mistakes: Mistakes,
+		private readonly advised: Advised
 	) {}
 
 	check({ text, line, step, shell }: Fence): Check {
@@ -42,7 +46,9 @@ export class YamlFences {
 		const check: Check = {
 			goal: this.markdown.renderInline(goal),
 			that: yaml.expression(yaml.get('that'), 'that'),
-			else: (reasons as Record<string, unknown>[]).map((row) => {
+			else: (reasons as Record<string, unknown>[]).map((item, i) => {
+				const row =
+					item['advice'] === undefined ? item : this.advised(item, (problem) => yaml.failItem('else', i, problem));
 				for (const key of Object.keys(row))
 					if (!(ELSE_KEYS as readonly string[]).includes(key)) yaml.fail('else', unknownKey(key, ELSE_KEYS));
 				if (typeof row['say'] !== 'string')

@@ -1,7 +1,6 @@
 import type { Glossary } from '../../../core/lesson/glossary.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { parseLesson } from '../../../core/lesson/parse.ts';
 import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
 import type { ElsewhereTexts } from '../../../languages/en/page/elsewhere.ts';
 import { ABOUT, SOURCE_LANGUAGE, byLanguage, LANGUAGES, type Language } from '../../../languages/table.ts';
@@ -11,6 +10,7 @@ import { ask } from '../../ui/widgets/ask.ts';
 import { keep, kept } from '../../work/storage/storage.ts';
 import { loadGlossary } from '../catalog/site-index.ts';
 import { fetchElsewhere, type Answer } from './fetch-elsewhere.ts';
+import { parseFrom } from './parse-from.ts';
 import { withPictures } from './pictures.ts';
 import { withFilesFrom } from './start-files.ts';
 
@@ -69,7 +69,12 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
 		if (answer.bytes.byteLength > LARGEST_BYTES) throw new FromError(t.tooLarge);
 		try {
 			const text = fileText(new Uint8Array(answer.bytes));
-			const read = parseLesson(text, lesson, one ?? languageOf(text), address, { chapter: '' }, await glossary());
+			const read = await parseFrom(
+				{ text, language: one ?? languageOf(text), file: address },
+				lesson,
+				await glossary(),
+				(name) => beside(name, answer.address, t)
+			);
 			const shown = await withFilesFrom(await withPictures(read, answer.address), answer.address);
 			return { ...shown, intro: t.source(linkTo(answer.address)) + shown.intro };
 		} catch (error) {
@@ -79,6 +84,25 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
 		}
 	}
 	throw new FromError(missing);
+}
+
+/** Another file on the lesson's site; undefined if it isn't there. Some servers don't let other sites see a 404. */
+async function beside(
+	name: string,
+	lesson: string,
+	t: ElsewhereTexts
+): Promise<{ text: string; file: string } | undefined> {
+	const { href, origin } = new URL(name, lesson);
+	const answer = await fetchElsewhere(href, origin).catch(() => undefined);
+	if (typeof answer !== 'object' || answer.status !== 200) return undefined;
+	if (answer.bytes.byteLength > LARGEST_BYTES) throw new FromError(t.tooLarge);
+	try {
+		const text = fileText(new Uint8Array(answer.bytes));
+		// Others answer with their start page.
+		return text.trimStart().startsWith('<') ? undefined : { text, file: href };
+	} catch (error) {
+		throw error instanceof EncodingError ? new LessonError(href, error.line, error.message) : error;
+	}
 }
 
 /** Loads a file. If its site redirects to another one, the learner is asked before that's contacted, and told which one it is. */

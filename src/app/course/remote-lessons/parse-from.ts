@@ -1,0 +1,31 @@
+import { ADVICE_FILES, mayUseAdvice, parseAdvice } from '../../../core/lesson/advice.ts';
+import type { Glossary } from '../../../core/lesson/glossary.ts';
+import type { Lesson } from '../../../core/lesson/lesson-types.ts';
+import { parseLesson } from '../../../core/lesson/parse.ts';
+import {
+	missingOriginal,
+	originalOf,
+	parseTranslation,
+	type LessonText
+} from '../../../core/lesson/translation/read.ts';
+
+/**
+ * Parses a lesson from another site, with its original and its advice if it needs them.
+ * @param load gets a path relative to the lesson's file
+ * @throws LessonError
+ */
+export async function parseFrom(
+	own: LessonText,
+	id: string,
+	glossary: Glossary,
+	load: (name: string) => Promise<{ text: string; file: string } | undefined>
+): Promise<Lesson> {
+	const language = originalOf(own);
+	const original = language && { language, ...((await load(`${language}.md`)) ?? missingOriginal(own, language)) };
+	const files = mayUseAdvice((original ?? own).text) ? await Promise.all(ADVICE_FILES.map(load)) : [];
+	const advice = new Map(files.flatMap((one) => (one ? [...parseAdvice(one.text, one.file)] : [])));
+	const defaults = { chapter: '', advice };
+	return original
+		? parseTranslation(own, original, id, defaults, glossary)
+		: parseLesson(own.text, id, own.language, own.file, defaults, glossary);
+}

@@ -1,0 +1,107 @@
+// Which parts of a fence are words. Everything else is the same in all languages.
+import { dump } from 'js-yaml';
+import { splitChoice } from '../choice-text.ts';
+import { fenceNamed } from '../fence-names.ts';
+import { isFileFence } from '../files/file-fences.ts';
+import { Mistakes } from '../mistakes.ts';
+import type { FencePart, Part } from '../parts.ts';
+import { isMap, readYaml } from '../read-yaml.ts';
+import { YamlBlock } from '../yaml-block.ts';
+
+/** The keys with words, in the fences that contain YAML. */
+const KEYS: Readonly<Record<string, readonly string[]>> = {
+	check: ['goal', 'else'],
+	predict: ['ask', 'choices'],
+	quiz: ['ask', 'choices'],
+	figure: ['caption', 'rows'],
+	experiment: ['caption'],
+	cause: ['spoilers']
+};
+const WITH_WORDS = ['prose', 'hint', 'note', 'wrong', ...Object.keys(KEYS)];
+
+/** A fence's name. All kinds of sample text are `text`, and what shows or changes a file is `file`. */
+export function kindOf(part: Part): string {
+	if (part.type !== 'fence') return part.type;
+	if (isFileFence(part.info)) return 'file';
+	const name = fenceNamed(part.info.split(/\s/)[0]!);
+	return name === 'yaml' || name === 'json' ? 'text' : name;
+}
+
+export const hasWords = (part: Part): boolean => WITH_WORDS.includes(kindOf(part));
+
+const isMessage = (line: string): boolean => line.startsWith('# => ');
+/** Shared advice is translated in advice.yaml. */
+const isOwn = (item: unknown): boolean => !isMap(item) || !('advice' in item);
+const sayOf = (item: unknown): unknown => (isMap(item) ? item['say'] : item);
+const isSayings = (key: string): boolean => key === 'else' || key === 'choices';
+
+/** Of a fence that has been parsed before. */
+const yamlOf = ({ text }: Part): Record<string, unknown> =>
+	readYaml(text, new Mistakes('').fail) as Record<string, unknown>;
+
+/** The words in a part of a complete lesson: a text, or some keys of its YAML. */
+export function wordsOf(part: Part): string | Record<string, unknown> {
+	const kind = kindOf(part);
+	if (kind === 'wrong') return part.text.split('\n').filter(isMessage).join('\n');
+	if (!KEYS[kind]) return part.text.trimEnd();
+	const yaml = yamlOf(part);
+	return Object.fromEntries(
+		KEYS[kind].flatMap((key) => {
+			if (!isSayings(key)) return [[key, yaml[key]]];
+			const said = ((yaml[key] ?? []) as unknown[]).filter(isOwn).map(sayOf);
+			return said.length > 0 ? [[key, said]] : [];
+		})
+	);
+}
+
+/** The same, as a translation writes them. */
+export function writtenWords(part: Part): string {
+	const words = wordsOf(part);
+	if (typeof words === 'string') return words;
+	return dump(words, { lineWidth: -1, quoteStyle: 'double', flowLevel: kindOf(part) === 'cause' ? 1 : 3 }).trimEnd();
+}
+
+/**
+ * The text of the original's fence, with the translation's words.
+ * @param there where the original's fence is, for messages
+ * @throws LessonError if they don't fit
+ */
+export function withWords(original: FencePart, own: FencePart, there: string, mistakes: Mistakes): string {
+	const kind = kindOf(original);
+	if (kind === 'wrong') {
+		if (!own.text.trim().split('\n').every(isMessage))
+			mistakes.fail(own.line + 1, `its commands come from ${there}. Only write \`# => \` and the message here.`);
+		return [...original.content.filter((line) => !isMessage(line)), ...own.content].join('\n');
+	}
+	const keys = KEYS[kind];
+	if (!keys) return own.text;
+	const yaml = new YamlBlock(own.text, own.line, keys, mistakes);
+	const merged = yamlOf(original);
+	for (const key of keys) {
+		if (isSayings(key)) merged[key] = withSayings((merged[key] ?? []) as unknown[], yaml, key, there);
+		else if (typeof merged[key] === 'string') merged[key] = yaml.need(key, `translate it from ${there}`);
+		else merged[key] = yaml.list(key) ?? yaml.fail(key, `\`${key}\` must be a list, as in ${there}.`);
+	}
+	return JSON.stringify(merged);
+}
+
+function withSayings(items: readonly unknown[], yaml: YamlBlock, key: string, there: string): unknown[] {
+	const said = yaml.list(key) ?? [];
+	const wanted = items.filter(isOwn).length;
+	if (said.length !== wanted)
+		yaml.fail(
+			key,
+			`\`${key}\` must list ${wanted} ${wanted === 1 ? 'text' : 'texts'}, in the order of ${there}, but it has ${said.length}.` +
+				(wanted < items.length ? ' Leave out the items with `advice`.' : '')
+		);
+	let at = -1;
+	return items.map((item) => {
+		if (!isOwn(item)) return item;
+		const say = said[++at];
+		if (typeof say !== 'string')
+			return yaml.failItem(key, at, 'write only the text here, without keys. Put it in quotes if it contains a colon.');
+		if (key === 'choices' && splitChoice(say).right !== splitChoice(String(sayOf(item))).right)
+			yaml.failItem(key, at, `\`[x]\` must mark the same choice as in ${there}.`);
+		return isMap(item) ? { ...item, say } : say;
+	});
+}

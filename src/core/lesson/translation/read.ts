@@ -1,0 +1,68 @@
+import { LANGUAGES, type Language } from '../../../languages/table.ts';
+import { lineOfKey, splitFrontMatter } from '../front-matter.ts';
+import type { Glossary } from '../glossary.ts';
+import { unknownWord, type LessonError } from '../lesson-error.ts';
+import type { Lesson } from '../lesson-types.ts';
+import { Mistakes } from '../mistakes.ts';
+import { lessonOf, splitLesson, type LessonDefaults } from '../parse.ts';
+import { merge } from './merge.ts';
+
+const KEYS: readonly string[] = ['original', 'title', 'summary'];
+
+export interface LessonText {
+	text: string;
+	language: Language;
+	/** Path to show in messages. */
+	file: string;
+}
+
+/** The language of the file that a translation names as its `original`; undefined for a complete lesson. @throws LessonError */
+export function originalOf({ text, language, file }: LessonText): Language | undefined {
+	const { original } = splitFrontMatter(text, file).front;
+	if (original === undefined) return undefined;
+	const others = LANGUAGES.filter((one) => one !== language);
+	return (
+		others.find((one) => original === `${one}.md`) ??
+		new Mistakes(file).fail(
+			lineOfKey(text, 'original'),
+			`\`original\` must name this lesson's file in another language. Allowed: ${others.map((one) => `${one}.md`).join(', ')}.`
+		)
+	);
+}
+
+/** @throws LessonError */
+export function missingOriginal({ text, file }: LessonText, original: Language): never {
+	return new Mistakes(file).fail(
+		lineOfKey(text, 'original'),
+		`this translation takes its commands and goals from ${original}.md, but there's no such file next to it.`
+	);
+}
+
+/** As `parseLesson`, for a translation that only has words. @throws LessonError, also for a mistake in the original */
+export function parseTranslation(
+	translation: LessonText,
+	original: LessonText,
+	id: string,
+	defaults: LessonDefaults,
+	glossary: Glossary,
+	found?: LessonError[]
+): Lesson {
+	const { text, language, file } = translation;
+	const name = `${original.language}.md`;
+	const mistakes = new Mistakes(file, found);
+	const theirs = splitLesson(original.text, new Mistakes(original.file));
+	if (theirs.front['original'] !== undefined)
+		mistakes.fail(lineOfKey(text, 'original'), `${name} is a translation, too. Name the file that has the commands.`);
+	// Mistakes in commands and goals are reported with the original's lines.
+	lessonOf(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
+	const own = splitLesson(text, mistakes);
+	for (const key of Object.keys(own.front).filter((one) => !KEYS.includes(one)))
+		mistakes.tell(
+			lineOfKey(text, key),
+			unknownWord(`a translation takes its settings from ${name}, so it can't have \`${key}\``, key, KEYS)
+		);
+	const { parts, misfits } = merge(theirs.parts, own.parts, name);
+	const front = { ...theirs.front, title: own.front['title'], summary: own.front['summary'] };
+	const lesson = lessonOf({ ...own, front, parts }, id, language, mistakes, defaults, glossary);
+	return misfits.length > 0 ? { ...lesson, misfits } : lesson;
+}

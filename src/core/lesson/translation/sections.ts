@@ -1,0 +1,25 @@
+import { sha256Hex } from '../../formats/sha256.ts';
+import { splitHeading, type Part } from '../parts.ts';
+import { hasWords, wordsOf } from './fence-words.ts';
+
+/** A step as it's written. The first section has no heading: it's the text above the steps. */
+export interface Section extends ReturnType<typeof splitHeading> {
+	line: number;
+	parts: Part[];
+}
+
+export function sectionsOf(parts: readonly Part[]): [Section, ...Section[]] {
+	const sections: [Section, ...Section[]] = [{ ...splitHeading(''), line: parts[0]?.line ?? 1, parts: [] }];
+	for (const part of parts) {
+		if (part.type === 'heading') sections.push({ ...splitHeading(part.text), line: part.line, parts: [] });
+		else sections.at(-1)!.parts.push(part);
+	}
+	return sections;
+}
+
+/** Changes with a step's words and their order, but not with its commands, expressions or line breaks. Translations store it. */
+export function checksumOf({ title, parts }: Section): string {
+	const words = parts.filter(hasWords).map(wordsOf);
+	const unwrapped = words.map((one) => (typeof one === 'string' ? one.replace(/\s+/g, ' ') : one));
+	return sha256Hex(JSON.stringify([title, unwrapped])).slice(0, 4);
+}

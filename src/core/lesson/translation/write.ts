@@ -1,0 +1,38 @@
+import type { Language } from '../../../languages/table.ts';
+import { Mistakes } from '../mistakes.ts';
+import { splitLesson } from '../parse.ts';
+import type { Part } from '../parts.ts';
+import { fence, scalar } from '../skeleton.ts';
+import { hasWords, kindOf, writtenWords } from './fence-words.ts';
+import { checksumOf, sectionsOf } from './sections.ts';
+
+/** The text refers to these fences, so a translator should see where they are. */
+const SHOWN = ['console', 'fault', 'file', 'text'];
+
+/**
+ * The Markdown of a translation that only has words.
+ * @param original a lesson without mistakes, in `language`
+ * @param complete the same lesson with the words to use
+ */
+export function writeTranslation(original: string, language: Language, complete = original): string {
+	const { front, parts } = splitLesson(complete, new Mistakes(''));
+	const checksums = sectionsOf(splitLesson(original, new Mistakes('')).parts).map(checksumOf);
+	const head = ['title', 'summary'].map((key) => `${key}: ${scalar(String(front[key]))}`);
+	const body = sectionsOf(parts).flatMap(({ id, title, parts: own }, i) => [
+		...(id ? [`## ${title} {#${id} from="${checksums[i]!}"}`] : []),
+		...written(own)
+	]);
+	return `${[['---', `original: ${language}.md`, ...head, '---'].join('\n'), ...body].join('\n\n')}\n`;
+}
+
+function written(parts: readonly Part[]): string[] {
+	let last = '';
+	return parts.flatMap((part, i) => {
+		const kind = kindOf(part);
+		const divides = last === 'prose' && parts[i + 1]?.type === 'prose';
+		if (!hasWords(part) && !divides && (!SHOWN.includes(kind) || kind === last)) return [];
+		last = kind;
+		if (!hasWords(part)) return `[${kind}]`;
+		return kind === 'prose' ? writtenWords(part) : fence(kind, writtenWords(part).split('\n'));
+	});
+}
