@@ -1,10 +1,10 @@
 import type { ImageSource, Platform } from '../engine/images/source.ts';
 import { HAPROXY_PROGRAMS } from './haproxy/image.ts';
-import { httpd, HTTPD_FILES } from './httpd/httpd.ts';
+import { httpd, HTTPD_FILES } from './httpd/httpd-programs.ts';
 import { NGINX_FILES, NGINX_PROGRAMS } from './nginx/image.ts';
-import { redisCli, redisEntrypoint, redisServer } from './redis/programs.ts';
-import { tuDemo } from './tu-demo/tu-demo.ts';
-import { rpiWhoami, traefikWhoami } from './whoami/whoami.ts';
+import { redisCli, redisEntrypoint, redisServer } from './redis/image.ts';
+import { tuDemo } from './tu-demo/tu-demo-programs.ts';
+import { rpiWhoami, traefikWhoami } from './whoami/whoami-programs.ts';
 
 /** The machines of the course are amd64, its Raspberry Pis arm. */
 export const PLATFORMS: readonly Platform[] = [

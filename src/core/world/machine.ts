@@ -1,6 +1,6 @@
 import type { Era } from '../era/era.ts';
 import { createEngineDisk, Engine } from '../engine/engine.ts';
-import { redisCliProgram } from '../images/redis/programs.ts';
+import { redisCliProgram } from '../images/redis/image.ts';
 import type { Registry } from '../engine/registry/registry.ts';
 import { parseAddress } from '../api/tcp/address.ts';
 import { dialSocket, dialTcp } from '../api/tcp/client.ts';

@@ -31,7 +31,7 @@ import * as jqModule from '../shell/programs/jq/jq.ts';
 import { nfsCode } from './nfs/late.ts';
 import * as nfsModule from './nfs/nfs-programs.ts';
 import { scriptedCode } from '../images/scripted/late.ts';
-import * as scriptedModule from '../images/scripted/scripted-program.ts';
+import * as scriptedModule from '../images/scripted/scripted-programs.ts';
 import { buildPlugin } from '../docker/build-plugin/late.ts';
 import * as buildPluginModule from '../docker/build-plugin/build-command.ts';
 import { outsideCode } from './outside/late.ts';

@@ -53,7 +53,7 @@ const LOADERS: ReadonlyMap<Late, () => Promise<unknown>> = new Map([
 	loader(moreTools, () => import('../../../core/shell/programs/tools/more-tools.ts')),
 	loader(jqCode, () => import('../../../core/shell/programs/jq/jq.ts')),
 	loader(nfsCode, () => import('../../../core/world/nfs/nfs-programs.ts')),
-	loader(scriptedCode, () => import('../../../core/images/scripted/scripted-program.ts')),
+	loader(scriptedCode, () => import('../../../core/images/scripted/scripted-programs.ts')),
 	loader(buildPlugin, () => import('../../../core/docker/build-plugin/build-command.ts')),
 	loader(outsideCode, () => import('../../../core/world/outside/outside.ts')),
 	// Its worlds can't wait for a part.

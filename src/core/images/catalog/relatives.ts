@@ -2,7 +2,7 @@ import type { ImageReference } from '../../engine/images/reference.ts';
 import type { ImageSource } from '../../engine/images/source.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { noteVariables } from '../redis/config.ts';
-import { redisCli, redisServer } from '../redis/programs.ts';
+import { redisCli, redisServer } from '../redis/image.ts';
 import { IMAGES } from '../table.ts';
 import type { ImageFacts } from './facts.ts';
 import type { Pushed } from './factual-image.ts';

@@ -2,7 +2,7 @@ import { byteLength, type Files } from '../../sim/files.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
 import { escapeHtml } from '../../formats/html.ts';
 import { httpDate, logDate, reason, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import { errorLogDate } from '../httpd/httpd.ts';
+import { errorLogDate } from '../httpd/httpd-programs.ts';
 import { noteIgnored, noteReadOnly } from '../common/ignored.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';

@@ -1,5 +1,5 @@
 import type { ImageSource } from '../../engine/images/source.ts';
-import { unsimulated } from '../common/databases/unsimulated.ts';
+import { unsimulated } from '../common/unsimulated.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { wordpressCode } from './late.ts';

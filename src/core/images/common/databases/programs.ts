@@ -5,8 +5,8 @@ import { mysql } from '../../mysql/client.ts';
 import { healthcheck, mysqlAdmin, mysqlShow } from '../../mysql/tools.ts';
 import { psql } from '../../postgres/psql.ts';
 import { createdb, dropdb, pgIsReady } from '../../postgres/tools.ts';
-import { rabbitControl } from '../../rabbitmq/control.ts';
-import { unsimulated } from './unsimulated.ts';
+import { rabbitControl } from '../../rabbitmq/rabbitmq-programs.ts';
+import { unsimulated } from '../unsimulated.ts';
 
 /** Programs that come with the databases, and that we have no part of. */
 const POSTGRES =

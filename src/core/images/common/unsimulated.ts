@@ -1,4 +1,4 @@
-import type { ContainerProgram } from '../../../engine/runtime/program.ts';
+import type { ContainerProgram } from '../../engine/runtime/program.ts';
 
 /** Programs that the real image has and we don't: they say so, and fail. @param names 'pg_dump pg_restore' */
 export function unsimulated(names: string): Record<string, ContainerProgram> {
