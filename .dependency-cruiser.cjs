@@ -141,7 +141,8 @@ module.exports = {
 		{
 			name: 'what users run knows no tests',
 			severity: 'error',
-			from: { path: '^src/', pathNot: '^src/cli/main\\.ts$' },
+			// The gallery is for developers, and draws the tests' cases.
+			from: { path: '^src/', pathNot: ['^src/cli/main\\.ts$', '^src/app/cluster/gallery/'] },
 			to: { path: '^test/' }
 		},
 		{

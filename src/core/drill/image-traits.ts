@@ -1,6 +1,6 @@
 import { ApiError } from '../api/error.ts';
 import { familiarName, parseReference, type ImageReference } from '../engine/images/reference.ts';
-import { IMAGES } from '../images/table.ts';
+import { applicationOf, IMAGES } from '../images/table.ts';
 import { findPublicImage } from '../images/catalog/catalog.ts';
 import { FACTS, type ImageFacts } from '../images/catalog/facts.ts';
 import { likeRedis, relativeFacts } from '../images/catalog/relatives.ts';
@@ -24,7 +24,6 @@ export interface ImageTraits {
 	needs: readonly (readonly string[])[];
 }
 
-const WITH_PROGRAMS = /^(wordpress|registry|traefik|dockersamples\/examplevotingapp_\w+)$/;
 const OTHER_DATABASES = /(^|\/)(elasticsearch(-oss)?|couchdb|couchbase|clickhouse|influxdb|neo4j|solr|minio)$/;
 /** How long we suppose that an unknown program takes until it's listening. */
 export const UNKNOWN_START_MS = 3000;
@@ -53,7 +52,8 @@ export function traitsOf(image: string): ImageTraits {
 	if (!general) return own.length > 0 ? { ...UNKNOWN, knows: 'program', startsMs: 1000 } : UNKNOWN;
 	const facts = { ...general, ...general.variants?.find(({ tags }) => new RegExp(tags).test(tag)) };
 	const database = databaseOf(facts);
-	const hasProgram = own.length > 0 || WITH_PROGRAMS.test(name) || (database !== undefined && database !== 'other');
+	const application = applicationOf(facts);
+	const hasProgram = own.length > 0 || isRedis || (application !== undefined && !application.hasOnlyTools);
 	return {
 		knows: hasProgram ? 'program' : 'facts',
 		startsMs: (facts.startsSeconds ?? 1) * 1000,

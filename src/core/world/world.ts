@@ -11,6 +11,7 @@ import { Sim, type Timer } from '../sim/sim.ts';
 import type { Program } from '../sim/sys.ts';
 import { Uplink } from '../sim/uplink.ts';
 import { ClusterView } from '../view/cluster.ts';
+import { IMAGES } from '../images/table.ts';
 import { formSwarm } from './form-swarm.ts';
 import { FaultError, parseFault, type Fault } from './fault.ts';
 import { USUAL_SLOWNESS } from './fault-limits.ts';
@@ -87,7 +88,7 @@ export class World {
 		this.givenTexts = new GivenTexts(from.cluster);
 		// Other images than Docker Hub's are all there are, and then nothing else of the internet is there either.
 		if (!images) this.net.uplink = new Uplink(internet);
-		const registry = new Registry(images, undefined, images === undefined, era.epochMs);
+		const registry = new Registry(images ?? IMAGES, undefined, images === undefined, era.epochMs);
 		this.registry = registry;
 		// Images are fetched by HTTPS.
 		registry.isOnline = () => this.net.uplink?.isUp ?? true;

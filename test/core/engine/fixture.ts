@@ -18,6 +18,7 @@ import type { Network, Task } from '../../../src/core/swarm/objects.ts';
 import { SwarmError, type Swarm } from '../../../src/core/swarm/swarm.ts';
 import type { ApiRequest, ApiResponse } from '../../../src/core/api/wire/http.ts';
 import type { TraceEvent } from '../../../src/core/trace-events.ts';
+import { IMAGES } from '../../../src/core/images/table.ts';
 
 /** Runs a process to its end in virtual time and gives its result; throws what it throws. */
 export function complete<T>(sim: Sim, body: Process<T>, limitMs = 600_000): T {
@@ -129,8 +130,8 @@ const probe = (line: string): ImageSource['config'] => ({
 	healthcheck: { Test: ['CMD-SHELL', line], Interval: 1e9, Timeout: 1e9, Retries: 3 }
 });
 
-export function createRegistry(): Registry {
-	const registry = new Registry();
+export function createRegistry(IMAGES): Registry {
+	const registry = new Registry(IMAGES);
 	registry.add(labImage('crash', ['crash']));
 	registry.add(labImage('crashlater', ['crashlater']));
 	registry.add(labImage('unhealthy', ['web'], probe('echo "not ok"; exit 1')));
@@ -200,7 +201,7 @@ export const OVERLAY: Network = {
 export class Lab {
 	readonly sim: Sim;
 	readonly net: Net;
-	readonly registry = createRegistry();
+	readonly registry = createRegistry(IMAGES);
 	readonly machines: TestMachine[] = [];
 	readonly events: TraceEvent[] = [];
 	private requests = 0;

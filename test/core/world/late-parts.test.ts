@@ -7,6 +7,7 @@ import { Late } from '../../../src/core/sim/late.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
+import { APPLICATIONS } from '../../../src/core/images/table.ts';
 
 const startOf = (era: EraId): Recording => ({
 	version: RECORDING_VERSION,
@@ -25,7 +26,7 @@ const startOf = (era: EraId): Recording => ({
  */
 function live(start: Recording, lines: readonly string[], meanwhile = ''): string[] {
 	const { first, rest } = partsOf(start);
-	const missing = new Set([...first, ...rest]);
+	const missing = new Set([...first, ...rest, ...Object.values(APPLICATIONS).map(({ code }) => code)]);
 	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
 		return !missing.has(this);
 	});
@@ -79,6 +80,22 @@ test.each(['28.2', '1.12.3'] as const)(
 		expect(live(start, lines, 'cd\r')).toEqual(expect.arrayContaining(partsOf(start).rest.map(({ name }) => name)));
 	}
 );
+
+test('an application is only loaded when one of its programs runs', () => {
+	const lines = [
+		'docker pull httpd',
+		'docker run -d -p 6379:6379 redis',
+		'redis-cli ping',
+		'docker run -d traefik/whoami',
+		'docker run postgres:16 psql --version'
+	];
+	const names = Object.values(APPLICATIONS).map(({ code }) => code.name);
+	expect(live(startOf('28.2'), lines).filter((name) => names.includes(name))).toEqual([
+		'Redis',
+		'whoami',
+		'PostgreSQL'
+	]);
+});
 
 test('a world whose driver loads nothing says which part is missing, instead of standing still', () => {
 	const { sim } = new World(startOf('28.2'));

@@ -1,19 +1,12 @@
 import { classicSoftware } from '../../../core/classic/late.ts';
 import { allCommands, dockerClient, oldClient } from '../../../core/docker/late.ts';
 import { daemonApi } from '../../../core/engine/daemon/late.ts';
-import { publicImages } from '../../../core/engine/registry/registry.ts';
-import { nginxCode } from '../../../core/images/nginx/late.ts';
-import { haproxyCode } from '../../../core/images/haproxy/late.ts';
-import { traefikCode } from '../../../core/images/traefik/late.ts';
-import { registryCode } from '../../../core/images/registry/late.ts';
-import { wordpressCode } from '../../../core/images/wordpress/late.ts';
-import { votingCode } from '../../../core/images/voting/late.ts';
+import { publicImages, registrySession } from '../../../core/engine/registry/late.ts';
 import { builder } from '../../../core/engine/build/late.ts';
 import { composePlugin } from '../../../core/docker/compose-plugin/late.ts';
 import { moreTools } from '../../../core/shell/programs/tools/late.ts';
 import { jqCode } from '../../../core/shell/programs/jq/late.ts';
 import { nfsCode } from '../../../core/world/nfs/late.ts';
-import { scriptedCode } from '../../../core/images/scripted/late.ts';
 import { buildPlugin } from '../../../core/docker/build-plugin/late.ts';
 import { outsideCode } from '../../../core/world/outside/late.ts';
 import { drillCode } from '../../../core/world/swarmlab-program.ts';
@@ -24,6 +17,8 @@ import type { Late } from '../../../core/sim/late.ts';
 import { swarmMode } from '../../../core/swarm/membership/outsider.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { retried } from '../../ui/loading/retried.ts';
+import type { Application } from '../../../core/images/application.ts';
+import { APPLICATIONS } from '../../../core/images/table.ts';
 
 type Loader = [Late, () => Promise<unknown>];
 
@@ -42,18 +37,15 @@ const LOADERS: ReadonlyMap<Late, () => Promise<unknown>> = new Map([
 	loader(publicImages, () => import('../../../core/images/catalog/catalog.ts')),
 	loader(oldClient, () => import('../../../core/docker/v1.12/main.ts')),
 	loader(classicSoftware, () => import('../../../core/classic/software.ts')),
-	loader(nginxCode, () => import('../../../core/images/nginx/nginx-programs.ts')),
-	loader(haproxyCode, () => import('../../../core/images/haproxy/haproxy-programs.ts')),
-	loader(traefikCode, () => import('../../../core/images/traefik/traefik-programs.ts')),
-	loader(registryCode, () => import('../../../core/images/registry/registry-programs.ts')),
-	loader(wordpressCode, () => import('../../../core/images/wordpress/wordpress-programs.ts')),
-	loader(votingCode, () => import('../../../core/images/voting/voting-programs.ts')),
+	...Object.entries<Application>(APPLICATIONS).map(([folder, { code }]) =>
+		loader(code, () => import(`../../../core/images/${folder}/${folder}-programs.ts`) as Promise<object>)
+	),
+	loader(registrySession, () => import('../../../core/engine/registry/session.ts')),
 	loader(builder, () => import('../../../core/engine/build/builder.ts')),
 	loader(composePlugin, () => import('../../../core/docker/compose-plugin/compose.ts')),
 	loader(moreTools, () => import('../../../core/shell/programs/tools/more-tools.ts')),
 	loader(jqCode, () => import('../../../core/shell/programs/jq/jq.ts')),
 	loader(nfsCode, () => import('../../../core/world/nfs/nfs-programs.ts')),
-	loader(scriptedCode, () => import('../../../core/images/scripted/scripted-programs.ts')),
 	loader(buildPlugin, () => import('../../../core/docker/build-plugin/build-command.ts')),
 	loader(outsideCode, () => import('../../../core/world/outside/outside.ts')),
 	// Its worlds can't wait for a part.

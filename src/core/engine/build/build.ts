@@ -13,8 +13,7 @@ import { expand, variablesOf, wordsOf, type Variables } from '../images/dockerfi
 import type { Images } from '../images/images.ts';
 import { makeImage, type Recipe } from '../images/making.ts';
 import { platformOf, platformOfMachine, platformText } from '../images/platform.ts';
-import type { ImageSource } from '../images/source.ts';
-import { PATH } from '../../images/table.ts';
+import { type ImageSource, PATH } from '../images/source.ts';
 import { BuildError, flagOf, parseTriggers, type Dialect, type Instruction, type Stage } from './dockerfile.ts';
 
 /** What all parts of one build share. */

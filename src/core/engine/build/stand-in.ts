@@ -6,8 +6,8 @@ import type { CommandTable } from '../engine-context.ts';
 import { programOf, type ImageSource } from '../images/source.ts';
 import { LANGUAGE_TOOLS, STAND_IN_COMMAND } from '../images/unfinished.ts';
 import type { ContainerProgram, ContainerWorld } from '../runtime/program.ts';
-import { serveStandIn } from '../../images/catalog/stand-in.ts';
 import { hasCommand } from '../runtime/userland.ts';
+import { serveStandIn } from '../runtime/serve-stand-in.ts';
 import { newDirectories } from './build.ts';
 
 /** Images that come with a language. In others, `npm` really isn't there. */

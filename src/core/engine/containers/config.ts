@@ -2,12 +2,12 @@ import type { ContainerConfig, ContainerCreateRequest, HostConfig } from '../../
 import type { EndpointSettings } from '../../api/wire/network.ts';
 import type { Era } from '../../era/era.ts';
 import type { User } from '../../sim/sys.ts';
+import { PATH } from '../images/source.ts';
 import type { ContainerRecord, NetworkWish } from './record.ts';
 import { imageConfig } from '../images/content.ts';
 import type { StoredImage } from '../images/images.ts';
 
 const PREDEFINED_MODES = ['bridge', 'host', 'none'];
-const DEFAULT_PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /** What a container is run with: the image's configuration under the request's. */
 export function mergeConfig(
@@ -118,7 +118,7 @@ export function environment(record: ContainerRecord, user: User): Map<string, st
 		const at = text.indexOf('=');
 		if (at > 0) env.set(text.slice(0, at), text.slice(at + 1));
 	};
-	put(DEFAULT_PATH);
+	put(PATH);
 	env.set('HOSTNAME', record.config.Hostname);
 	if (record.config.Tty) env.set('TERM', 'xterm');
 	for (const text of record.config.Env ?? []) put(text);

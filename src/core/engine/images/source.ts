@@ -4,6 +4,9 @@ import type { TarEntry } from '../../formats/tar.ts';
 import type { ContainerProgram } from '../runtime/program.ts';
 import { entryOf } from '../../sim/table.ts';
 
+/** Docker's default, which nearly all images also set. */
+export const PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+
 export interface Platform {
 	/** Go's names, as in manifests: 'amd64', 'arm', 'arm64'. */
 	architecture: string;

@@ -2,10 +2,10 @@ import { isIpAddress } from '../../sim/ip-address.ts';
 import type { Process } from '../../sim/process.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { ImageReference } from '../images/reference.ts';
-import { registryCode } from '../../images/registry/late.ts';
 import type { Credentials } from './credentials.ts';
 import type { Lookup } from './registry.ts';
 import type { RegistrySession } from './session.ts';
+import { registrySession } from './late.ts';
 
 /** Asks the registry that a reference names, whether it's outside or on a machine. */
 export function* findImage(
@@ -27,7 +27,7 @@ export function* sessionWith(
 ): Process<RegistrySession | undefined> {
 	const address = addressOf(context, domain.replace(/:\d+$/, ''));
 	if (address === undefined) return undefined;
-	const code = yield* registryCode.load();
+	const code = yield* registrySession.load();
 	return new code.RegistrySession(context, domain, address, credentials);
 }
 

@@ -3,14 +3,12 @@ import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
 import type { Credentials } from './credentials.ts';
 import { sourceKey } from '../images/layer.ts';
-import { IMAGES } from '../../images/table.ts';
-import type * as Catalog from '../../images/catalog/catalog.ts';
 import type { ContainerProgram } from '../runtime/program.ts';
-import { Late } from '../../sim/late.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { mayBePublic } from '../../sim/uplink.ts';
 import { canonicalName, parseReference, pushedDigest, stableHex, type ImageReference } from '../images/reference.ts';
 import { programOf, type ImageSource, type Platform } from '../images/source.ts';
+import { publicImages } from './late.ts';
 
 /** What a registry answers for one manifest. */
 export interface Manifest {
@@ -67,9 +65,6 @@ export interface PrivateRegistry {
 	/** It speaks no TLS, or has a certificate that no machine trusts from the beginning. */
 	tls?: 'none' | 'unknown';
 }
-
-/** The public images beyond those that every world has: public-images/catalog.ts. */
-export const publicImages = new Late<typeof Catalog>('public images');
 
 /** What every world has. */
 const ACCOUNTS = { learner: 'swarmlab' };
@@ -142,7 +137,7 @@ export class Registry {
 	stateBecause = 0;
 
 	constructor(
-		sources: readonly ImageSource[] = IMAGES,
+		sources: readonly ImageSource[],
 		private readonly others: readonly PrivateRegistry[] = PRIVATE_REGISTRIES,
 		/** Whether there are other public images besides the sources. */
 		private readonly hasPublicImages = false,

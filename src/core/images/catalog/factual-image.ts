@@ -1,15 +1,15 @@
 import type { HealthConfig } from '../../api/wire/service.ts';
 import type { ImageReference } from '../../engine/images/reference.ts';
-import type { ImageLayer, ImageSource } from '../../engine/images/source.ts';
+import { type ImageLayer, type ImageSource, PATH } from '../../engine/images/source.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { ALPINE, DEBIAN, layers, PATH, PLATFORMS } from '../table.ts';
+import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
+import { unsimulated } from '../common/unsimulated.ts';
+import { applicationOf } from '../table.ts';
 import type { ImageFacts, Running } from './facts.ts';
 import { interpreter, interpreterNames, isInterpreter } from './interpreter.ts';
 import { isLauncher, launcher } from './launcher.ts';
 import { server, type Service } from './server.ts';
-import { databasePrograms } from '../common/databases/programs.ts';
-import { databaseServers, numberOf } from '../common/databases/server-program.ts';
-import { TOOLS } from './tools.ts';
+import { TOOLS, TOOLS_OF_LANGUAGES } from './tools.ts';
 
 const SECOND_NS = 1_000_000_000;
 /** Unpacked megabytes where nobody has written them down. */
@@ -40,7 +40,7 @@ const ACCOUNTS: Readonly<Record<string, readonly string[]>> = {
 /** What an image pushes along with its content. */
 export type Pushed = Pick<ImageSource, 'tags' | 'content' | 'createdMs'>;
 
-/** An image that does what its facts say. */
+/** An image that does what its facts say, with the programs of its application if we simulate that. */
 export function factualImage(
 	facts: ImageFacts,
 	{ domain }: ImageReference,
@@ -54,8 +54,9 @@ export function factualImage(
 	const isAlpine = /alpine/.test(`${tag} ${pushed.content}`);
 	const userland = isAlpine || facts.userland === 'alpine' ? 'busybox' : facts.userland;
 	const command = { entrypoint: running.entrypoint ?? [], cmd: plainCommand(running.cmd ?? []) };
-	const programs = programsOf(facts, running, command, { tag, version });
-	return {
+	const service: Service = { name: mainProgram(facts, command.entrypoint, command.cmd), facts, running, tag, version };
+	const programs = programsOf(service, command.entrypoint.filter(isLauncher));
+	const image: ImageSource = {
 		...(domain === 'docker.io' ? {} : { registry: domain }),
 		name: domain === 'docker.io' ? facts.name : facts.name.slice(domain.length + 1),
 		...pushed,
@@ -78,6 +79,7 @@ export function factualImage(
 		...(userland === 'redhat' && { isRedHat: true }),
 		also: TOOLS[facts.name] ?? (running.healthcheck && /^curl/.test(running.healthcheck.test) ? ['curl'] : [])
 	};
+	return applicationOf(facts)?.equip(image, service) ?? image;
 }
 
 /** `sh -c` before a single program changes nothing that can be seen from outside. */
@@ -85,27 +87,23 @@ function plainCommand(cmd: readonly string[]): string[] {
 	return cmd[0] === '/bin/sh' && cmd[1] === '-c' && cmd[2] !== undefined ? cmd[2].split(' ') : [...cmd];
 }
 
-function programsOf(
-	facts: ImageFacts,
-	running: Running,
-	{ entrypoint, cmd }: { entrypoint: readonly string[]; cmd: readonly string[] },
-	{ tag, version }: Pick<Service, 'tag' | 'version'>
-): Record<string, ContainerProgram> {
-	const launchers = entrypoint.filter((word) => isLauncher(word));
+/** The name of the program that the image is there for. */
+function mainProgram(facts: ImageFacts, entrypoint: readonly string[], cmd: readonly string[]): string {
 	const own = entrypoint.find((word) => !word.startsWith('-') && !isLauncher(word));
 	// What is no program itself is an argument of the script before it.
 	const isArgument = cmd[0] === undefined || /^-|\.ya?ml$/.test(cmd[0]);
-	const main = own ?? (isArgument ? (launchers.at(-1) ?? '') : cmd[0]!);
-	const name = baseName(main)
+	const main = own ?? (isArgument ? (entrypoint.findLast(isLauncher) ?? '') : cmd[0]!);
+	return baseName(main)
 		.replace(/^(docker-)?entrypoint(\.sh)?$/, baseName(facts.name))
 		.replace(/^dockerd-entrypoint\.sh$/, 'dockerd');
-	const service: Service = { name, facts, running, tag, version };
-	const programs: Record<string, ContainerProgram> = {
-		...databasePrograms(facts, running, numberOf(service))
-	};
+}
+
+function programsOf(service: Service, launchers: readonly string[]): Record<string, ContainerProgram> {
+	const { name, facts, running } = service;
+	const programs = unsimulated(TOOLS_OF_LANGUAGES[facts.name] ?? '');
 	if (isInterpreter(name, running) && !SHELLS.includes(name)) {
 		for (const each of interpreterNames(name)) programs[each] = interpreter({ ...service, name: each });
-	} else if (!SHELLS.includes(name)) Object.assign(programs, databaseServers(service) ?? { [name]: server(service) });
+	} else if (!SHELLS.includes(name)) programs[name] = server(service);
 	for (const word of launchers) programs[baseName(word)] = launcher(baseName(word), name);
 	// An image's own health check is a question to its own server.
 	const probe = baseName(running.healthcheck?.test.split(' ')[0] ?? '');

@@ -1,9 +1,9 @@
 import { joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import { serveStandIn } from '../../engine/runtime/serve-stand-in.ts';
 import type { Running } from './facts.ts';
 import type { Service } from './server.ts';
-import { serveStandIn } from './stand-in.ts';
 
 /** Of a script that isn't there: what they say and how they end. */
 const NO_SCRIPT: Readonly<Record<string, readonly [text: (path: string) => string, code: number]>> = {

@@ -1,8 +1,6 @@
 import type { ImageReference } from '../../engine/images/reference.ts';
 import type { ImageSource } from '../../engine/images/source.ts';
-import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { noteVariables } from '../redis/config.ts';
-import { redisCli, redisServer } from '../redis/image.ts';
+import { redisCli, vendorServer } from '../redis/image.ts';
 import { IMAGES } from '../table.ts';
 import type { ImageFacts } from './facts.ts';
 import type { Pushed } from './factual-image.ts';
@@ -70,18 +68,11 @@ export function likeRedis({ domain, path }: ImageReference, pushed: Pushed): Ima
 	if (domain !== 'docker.io' || !LIKE_REDIS.test(path)) return undefined;
 	const redis = IMAGES.find(({ name, userland }) => name === 'redis' && userland === 'debian')!;
 	const isValkey = path.includes('valkey');
-	const server: ContainerProgram = {
-		...redisServer,
-		main(world) {
-			noteVariables(world);
-			return redisServer.main(world);
-		}
-	};
 	return {
 		...redis,
 		...pushed,
 		name: path,
 		config: { ...redis.config, ...(isValkey ? { cmd: ['valkey-server'] } : {}) },
-		programs: { ...redis.programs, 'valkey-cli': redisCli, 'redis-server': server, 'valkey-server': server }
+		programs: { ...redis.programs, 'valkey-cli': redisCli, 'redis-server': vendorServer, 'valkey-server': vendorServer }
 	};
 }

@@ -1,7 +1,8 @@
 import type { Connection } from '../../sim/net.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
-import { ListenError, type ContainerProgram, type ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
 import { serveHttp } from '../../formats/http/server.ts';
+import { listen } from '../../engine/runtime/listen.ts';
 import type { ImageFacts, Running } from './facts.ts';
 import { refusalOfOurs } from '../common/databases/startup.ts';
 import { noteLeftOut, questionOf } from './left-out.ts';
@@ -130,24 +131,6 @@ function ownPorts(running: Running, world: ContainerWorld): number[] {
 	const ports = (running.ports ?? []).filter((port) => port.endsWith('/tcp')).map((port) => Number.parseInt(port));
 	const given = running.env?.['PORT'] === undefined ? undefined : Number(world.env.get('PORT'));
 	return given ? [given, ...ports.slice(1)] : ports;
-}
-
-/** Opens ports. @returns whether it could */
-export function* listen(
-	world: ContainerWorld,
-	ports: readonly number[],
-	handler: (connection: Connection) => Process<number>
-): Process<boolean> {
-	for (const port of ports) {
-		try {
-			world.listen(port, handler);
-		} catch (error) {
-			if (!(error instanceof ListenError)) throw error;
-			yield* world.stderr.write(`listen tcp 0.0.0.0:${port}: bind: ${error.text.toLowerCase()}\n`);
-			return false;
-		}
-	}
-	return true;
 }
 
 function web(service: Service, world: ContainerWorld): (connection: Connection) => Process<number> {

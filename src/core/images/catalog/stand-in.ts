@@ -1,11 +1,9 @@
-import type { Process } from '../../sim/process.ts';
 import { familiarReference, type ImageReference } from '../../engine/images/reference.ts';
-import type { ImageSource } from '../../engine/images/source.ts';
-import { httpDate, serveHttp } from '../../formats/http/server.ts';
-import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
-import { DEBIAN, layers, PATH, PLATFORMS } from '../table.ts';
+import { type ImageSource, PATH } from '../../engine/images/source.ts';
+import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import { DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
+import { serveStandIn } from '../../engine/runtime/serve-stand-in.ts';
 import type { Pushed } from './factual-image.ts';
-import { listen } from './server.ts';
 
 const PROGRAM = 'stand-in';
 /** Images that are one program, which does what it's told and ends. */
@@ -61,24 +59,4 @@ export function standIn(reference: ImageReference, pushed: Pushed): ImageSource 
 		userland: 'debian',
 		also: ['curl', 'ip', 'nc', 'nslookup', 'ping', 'ps', 'telnet', 'wget']
 	};
-}
-
-/** In place of a program that can't be simulated. */
-export function* serveStandIn(world: ContainerWorld, what: string, ports: readonly number[]): Process<number> {
-	const { sim } = world.machine;
-	const isOpen = yield* listen(world, ports, (connection) =>
-		serveHttp(connection, () => ({
-			status: 200,
-			headers: [
-				['Date', httpDate(sim.wallMs)],
-				['Content-Type', 'text/plain; charset=utf-8']
-			],
-			body: `Swarmlab is standing in for ${what} in container ${world.hostname}.\n`
-		}))
-	);
-	if (!isOpen) return 1;
-	const where = ports.length === 0 ? 'No ports are published.' : `Listening on port ${ports.join(', ')}.`;
-	yield* world.stdout.write(`Swarmlab is standing in for ${what}, which it can't run. ${where}\n`);
-	yield* world.signal();
-	return 0;
 }

@@ -37,3 +37,14 @@ export const TOOLS: Readonly<Record<string, readonly string[]>> = {
 	'wurstmeister/kafka': ['curl', 'wget'],
 	zookeeper: ['nc', 'wget']
 };
+
+/** What the images of languages bring along, and we don't simulate. */
+export const TOOLS_OF_LANGUAGES: Readonly<Record<string, string>> = {
+	golang: 'go gofmt',
+	node: 'corepack npm npx yarn',
+	perl: 'cpan cpanm',
+	php: 'docker-php-ext-install pear pecl',
+	python: 'pip pip3',
+	ruby: 'bundle gem rake',
+	rust: 'cargo rustc rustup'
+};

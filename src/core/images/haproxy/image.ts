@@ -1,8 +1,14 @@
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { haproxyCode } from './late.ts';
+import { PATH } from '../../engine/images/source.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import { DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
+import type * as Code from './haproxy-programs.ts';
 
-export const HAPROXY_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
+const haproxyCode = new Late<typeof Code>('HAProxy');
+
+const HAPROXY_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
 	'docker-entrypoint.sh': {
 		name: 'docker-entrypoint.sh',
 		handles: [],
@@ -17,4 +23,36 @@ export const HAPROXY_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
 		haproxyCode,
 		(code, world) => code.runHaproxy(world)
 	)
+};
+
+export const HAPROXY: Application<typeof Code> = {
+	code: haproxyCode,
+	images: [
+		{
+			name: 'haproxy',
+			tags: ['latest', '3', '3.1'],
+			content: '3.1.7',
+			createdMs: Date.UTC(2025, 3, 22, 1, 40, 12),
+			// It ran as root until 2.4 came out. Source: docker-library/haproxy#160.
+			formerLatest: [
+				{
+					untilMs: Date.UTC(2021, 4, 14),
+					content: '2.2.4',
+					config: { env: [PATH, 'HAPROXY_VERSION=2.2.4'], user: '', workingDir: '' }
+				}
+			],
+			platforms: PLATFORMS,
+			layers: layers([...DEBIAN], [13.6, 34.2, 'RUN /bin/sh -c build haproxy # buildkit']),
+			config: {
+				entrypoint: ['docker-entrypoint.sh'],
+				cmd: ['haproxy', '-f', '/usr/local/etc/haproxy/haproxy.cfg'],
+				env: [PATH, 'HAPROXY_VERSION=3.1.7'],
+				user: 'haproxy',
+				stopSignal: 'SIGUSR1',
+				workingDir: '/var/lib/haproxy'
+			},
+			programs: HAPROXY_PROGRAMS,
+			userland: 'debian'
+		}
+	]
 };

@@ -10,11 +10,10 @@ import {
 	type HttpRequest,
 	type HttpResponse
 } from '../../formats/http/server.ts';
-import { ListenError, type ContainerProgram, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
 import { findPage } from '../common/web-root.ts';
+import { CONFIG, HTTPD_FILES, ROOT } from './files.ts';
 
-const ROOT = '/usr/local/apache2/htdocs';
-const CONFIG = '/usr/local/apache2/conf/httpd.conf';
 const LOGS = '/usr/local/apache2/logs';
 /** Where apachectl finds the server that runs. */
 const RUNNING = 'httpd';
@@ -25,17 +24,6 @@ const SIGNALS = new Map<string, SignalName>([
 	['graceful', 'SIGUSR1']
 ]);
 
-export const HTTPD_FILES: Readonly<Record<string, string>> = {
-	[`${ROOT}/index.html`]: '<html><body><h1>It works!</h1></body></html>\n',
-	[CONFIG]: `# The real file is much longer. Swarmlab's httpd always does what this one says.
-Listen 80
-DocumentRoot "${ROOT}"
-DirectoryIndex index.html
-ErrorLog /proc/self/fd/2
-CustomLog /proc/self/fd/1 common
-`
-};
-
 /** 'Mon Jun 16 09:00:00.000000 2025': the time of Apache's error log. */
 export function errorLogDate(ms: number): string {
 	const at = new Date(ms);
@@ -45,44 +33,40 @@ export function errorLogDate(ms: number): string {
 }
 
 /** Apache httpd, and the two scripts that start it: static files, access log on stdout, error log on stderr. */
-export const httpd: ContainerProgram = {
-	name: 'httpd-foreground',
-	handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'],
-	*main(world) {
-		const version = world.env.get('HTTPD_VERSION') ?? '2.4.63';
-		const [program = '', ...args] = world.argv;
-		const { files, sim } = world.machine;
-		if (args.includes('-v')) {
-			yield* world.stdout.write(`Server version: Apache/${version} (Unix)\n`);
-			return 0;
-		}
-		const listing = args.find((arg) => /^(-[VMSlLh]|DUMP_\w+|-DDUMP_\w+|(full)?status)$/.test(arg));
-		if (listing) {
-			yield* world.stderr.write(`swarmlab does not simulate httpd ${listing}\n`);
-			return 1;
-		}
-		const isChanged = !files.exists(CONFIG) || files.isDirectory(CONFIG) || files.read(CONFIG) !== HTTPD_FILES[CONFIG];
-		if (isChanged || args.some((arg) => /^-[fcCd]$/.test(arg)))
-			sim.notes.tell(`Swarmlab's httpd doesn't read or check your configuration. It always serves ${ROOT} on port 80.`);
-		if (args.includes('-t') || args.includes('configtest')) {
-			yield* world.stderr.write('Syntax OK\n');
-			return 0;
-		}
-		const running = world.memory.get(RUNNING) as ((signal: SignalName) => void) | undefined;
-		const signal = args.map((arg) => SIGNALS.get(arg)).find(Boolean);
-		if (running && signal) running(signal);
-		else if (running) yield* world.stdout.write('httpd (pid 1) already running\n');
-		else if (signal === 'SIGTERM' || signal === 'SIGWINCH')
-			yield* world.stdout.write('httpd (no pid file) not running\n');
-		else
-			return yield* serve(
-				world,
-				version,
-				program.endsWith('foreground') || args.some((arg) => /FOREGROUND$|^-X$/.test(arg))
-			);
+export function* runHttpd(world: ContainerWorld): Process<number> {
+	const version = world.env.get('HTTPD_VERSION') ?? '2.4.63';
+	const [program = '', ...args] = world.argv;
+	const { files, sim } = world.machine;
+	if (args.includes('-v')) {
+		yield* world.stdout.write(`Server version: Apache/${version} (Unix)\n`);
 		return 0;
 	}
-};
+	const listing = args.find((arg) => /^(-[VMSlLh]|DUMP_\w+|-DDUMP_\w+|(full)?status)$/.test(arg));
+	if (listing) {
+		yield* world.stderr.write(`swarmlab does not simulate httpd ${listing}\n`);
+		return 1;
+	}
+	const isChanged = !files.exists(CONFIG) || files.isDirectory(CONFIG) || files.read(CONFIG) !== HTTPD_FILES[CONFIG];
+	if (isChanged || args.some((arg) => /^-[fcCd]$/.test(arg)))
+		sim.notes.tell(`Swarmlab's httpd doesn't read or check your configuration. It always serves ${ROOT} on port 80.`);
+	if (args.includes('-t') || args.includes('configtest')) {
+		yield* world.stderr.write('Syntax OK\n');
+		return 0;
+	}
+	const running = world.memory.get(RUNNING) as ((signal: SignalName) => void) | undefined;
+	const signal = args.map((arg) => SIGNALS.get(arg)).find(Boolean);
+	if (running && signal) running(signal);
+	else if (running) yield* world.stdout.write('httpd (pid 1) already running\n');
+	else if (signal === 'SIGTERM' || signal === 'SIGWINCH')
+		yield* world.stdout.write('httpd (no pid file) not running\n');
+	else
+		return yield* serve(
+			world,
+			version,
+			program.endsWith('foreground') || args.some((arg) => /FOREGROUND$|^-X$/.test(arg))
+		);
+	return 0;
+}
 
 /** @param isInFront otherwise it goes on in the background, which ends a container that has nothing else to do */
 function* serve(world: ContainerWorld, version: string, isInFront: boolean): Process {

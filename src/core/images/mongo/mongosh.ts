@@ -1,7 +1,7 @@
 import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { inLines } from '../../sim/stream.ts';
-import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { Options, type OptionTable } from '../common/databases/options.ts';
 import { Link } from '../common/databases/wire.ts';
 import type { Question, Reply } from './server.ts';
@@ -17,47 +17,43 @@ const OPTIONS: OptionTable = {
 }; // prettier-ignore
 
 /** @param version of the server in the image @param isOld it's `mongo`, the shell before mongosh */
-export const mongosh = (version: string, { isOld = false } = {}): ContainerProgram => ({
-	name: 'mongosh',
-	handles: [],
-	*main(world) {
-		const options = new Options(world.argv, OPTIONS);
-		if (options.unknown !== undefined) {
-			const what = /^--(json|tls|ssl|shell|nodb|retryWrites|api\w*|aws\w*|build-info|help|deep-inspect)/.test(
-				options.unknown
-			);
-			yield* world.stderr.write(
-				what
-					? `mongosh: swarmlab does not simulate ${options.unknown}\n`
-					: `MongoshUnimplementedError: [COMMON-10001] Error parsing command line: unrecognized option: ${options.unknown}\n`
-			);
-			return 1;
-		}
-		const { host, port, database, scripts, ...who } = addressOf(options);
-		const link = yield* Link.open(world, host, port);
-		if (typeof link === 'string') {
-			if (isOld) yield* world.stdout.write(`Error: couldn't connect to server ${host}:${port}\n`);
-			else if (link === 'unknown host')
-				yield* world.stderr.write(`MongoServerSelectionError: getaddrinfo ENOTFOUND ${host}\n`);
-			else yield* world.stderr.write(`MongoNetworkError: connect ECONNREFUSED ${host}:${port}\n`);
-			return 1;
-		}
-		const login = yield* link.ask<Reply>({ ...who, database, command: 'login' } satisfies Question);
-		if (login?.error !== undefined) {
-			yield* world.stderr.write(`MongoServerError: ${login.error}\n`);
-			return 1;
-		}
-		const shell = new MongoShell(link, who, database, { version, isOld });
-		const given = options.given
-			.filter(({ letter }) => letter === 'e' || letter === 'f')
-			.map(({ letter, value }) => ({ isFile: letter === 'f', value }));
-		const all = [...given, ...scripts.map((value) => ({ isFile: true, value }))];
-		const code =
-			all.length > 0 ? yield* runAll(world, shell, all) : yield* converse(world, shell, options.has('q'), isOld);
-		link.close();
-		return code;
+export function* runMongosh(world: ContainerWorld, version: string, { isOld = false } = {}): Process<number> {
+	const options = new Options(world.argv, OPTIONS);
+	if (options.unknown !== undefined) {
+		const what = /^--(json|tls|ssl|shell|nodb|retryWrites|api\w*|aws\w*|build-info|help|deep-inspect)/.test(
+			options.unknown
+		);
+		yield* world.stderr.write(
+			what
+				? `mongosh: swarmlab does not simulate ${options.unknown}\n`
+				: `MongoshUnimplementedError: [COMMON-10001] Error parsing command line: unrecognized option: ${options.unknown}\n`
+		);
+		return 1;
 	}
-});
+	const { host, port, database, scripts, ...who } = addressOf(options);
+	const link = yield* Link.open(world, host, port);
+	if (typeof link === 'string') {
+		if (isOld) yield* world.stdout.write(`Error: couldn't connect to server ${host}:${port}\n`);
+		else if (link === 'unknown host')
+			yield* world.stderr.write(`MongoServerSelectionError: getaddrinfo ENOTFOUND ${host}\n`);
+		else yield* world.stderr.write(`MongoNetworkError: connect ECONNREFUSED ${host}:${port}\n`);
+		return 1;
+	}
+	const login = yield* link.ask<Reply>({ ...who, database, command: 'login' } satisfies Question);
+	if (login?.error !== undefined) {
+		yield* world.stderr.write(`MongoServerError: ${login.error}\n`);
+		return 1;
+	}
+	const shell = new MongoShell(link, who, database, { version, isOld });
+	const given = options.given
+		.filter(({ letter }) => letter === 'e' || letter === 'f')
+		.map(({ letter, value }) => ({ isFile: letter === 'f', value }));
+	const all = [...given, ...scripts.map((value) => ({ isFile: true, value }))];
+	const code =
+		all.length > 0 ? yield* runAll(world, shell, all) : yield* converse(world, shell, options.has('q'), isOld);
+	link.close();
+	return code;
+}
 
 interface Target {
 	host: string;

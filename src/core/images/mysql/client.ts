@@ -1,6 +1,6 @@
 import type { Process } from '../../sim/process.ts';
 import { inLines } from '../../sim/stream.ts';
-import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { Options, type OptionTable } from '../common/databases/options.ts';
 import type { Answer } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
@@ -37,35 +37,31 @@ export function* warnOfPassword(world: ContainerWorld, options: Options, { isMar
 }
 
 /** `mysql` and `mariadb`. */
-export const mysql = (facts: ClientFacts): ContainerProgram => ({
-	name: 'mysql',
-	handles: [],
-	*main(world) {
-		const options = new Options(world.argv, OPTIONS);
-		const program = world.argv[0]!;
-		if (options.has('V')) {
-			yield* world.stdout.write(`${program}  Ver ${facts.version} for Linux on x86_64\n`);
-			return 0;
-		}
-		yield* warnOfPassword(world, options, facts);
-		if (options.unknown !== undefined) {
-			yield* world.stderr.write(
-				facts.isMaria
-					? `${program}: unknown option '${options.unknown}'\n`
-					: `${program}: [ERROR] unknown option '${options.unknown}'.\n`
-			);
-			return 2;
-		}
-		const link = yield* MysqlLink.open(world, options, options.value('D') ?? options.operands[0], facts.isMaria);
-		if (!(link instanceof MysqlLink)) {
-			yield* world.stderr.write(`${complaintText(link)}\n`);
-			return 1;
-		}
-		const code = yield* new Session(world, link, options, facts).run();
-		link.close();
-		return code;
+export function* runClient(world: ContainerWorld, facts: ClientFacts): Process<number> {
+	const options = new Options(world.argv, OPTIONS);
+	const program = world.argv[0]!;
+	if (options.has('V')) {
+		yield* world.stdout.write(`${program}  Ver ${facts.version} for Linux on x86_64\n`);
+		return 0;
 	}
-});
+	yield* warnOfPassword(world, options, facts);
+	if (options.unknown !== undefined) {
+		yield* world.stderr.write(
+			facts.isMaria
+				? `${program}: unknown option '${options.unknown}'\n`
+				: `${program}: [ERROR] unknown option '${options.unknown}'.\n`
+		);
+		return 2;
+	}
+	const link = yield* MysqlLink.open(world, options, options.value('D') ?? options.operands[0], facts.isMaria);
+	if (!(link instanceof MysqlLink)) {
+		yield* world.stderr.write(`${complaintText(link)}\n`);
+		return 1;
+	}
+	const code = yield* new Session(world, link, options, facts).run();
+	link.close();
+	return code;
+}
 
 class Session {
 	private readonly isInteractive: boolean;

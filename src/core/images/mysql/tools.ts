@@ -1,8 +1,9 @@
-import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { Options, type OptionTable } from '../common/databases/options.ts';
 import { socketPort } from '../common/databases/wire.ts';
 import { quoted } from '../common/sql/tokens.ts';
 import { answers } from '../catalog/waits-for.ts';
+import type { Process } from '../../sim/process.ts';
 import { warnOfPassword, type ClientFacts } from './client.ts';
 import { CONNECTION_LONG, CONNECTION_SHORT, MysqlLink } from './connection.ts';
 import { tableOf } from './layout.ts';
@@ -20,105 +21,93 @@ const OTHER_COMMANDS =
 	/^(debug|extended-status|flush-\w+|kill|processlist|reload|refresh|shutdown|start-\w+|status|stop-\w+|variables)$/;
 
 /** `mysqladmin` and `mariadb-admin`: ping, create, drop, password, version. A server that refuses the password is alive, too. */
-export const mysqlAdmin = (facts: ClientFacts): ContainerProgram => ({
-	name: 'mysqladmin',
-	handles: [],
-	*main(world) {
-		const options = new Options(world.argv, OPTIONS);
-		const program = world.argv[0]!;
-		/** It rings the terminal's bell. */
-		const bell = `\x07${program}`;
-		const [command, ...names] = options.operands;
-		const fail = function* (text: string) {
-			yield* world.stderr.write(`${text}\n`);
-			return 1;
-		};
-		yield* warnOfPassword(world, options, facts);
-		if (command === undefined) {
-			yield* world.stdout.write(`${program}: a command is missing, such as ping\n`);
-			return 1;
-		}
-		const link = yield* MysqlLink.open(world, options, undefined, facts.isMaria);
-		if (!(link instanceof MysqlLink)) {
-			const isAlive = command === 'ping' && link.code === ACCESS_DENIED;
-			const lines = [
-				`${bell}: connect to server at '${options.value('h') ?? 'localhost'}' failed`,
-				`error: '${link.message}'`,
-				...link.hints
-			];
-			if (!options.has('s')) yield* world.stderr.write(lines.map((line) => `${line}\n`).join(''));
-			return isAlive ? 0 : 1;
-		}
-		if (command === 'ping') {
-			yield* world.stdout.write(`mysqld is alive\n`);
-			return 0;
-		}
-		if (command === 'version') {
-			yield* world.stdout.write(`Server version\t\t${link.version}\n`);
-			return 0;
-		}
-		if (command === 'password') {
-			if (names[0] === undefined)
-				return yield* fail(`swarmlab does not simulate ${program} password without the new password`);
-			if (!facts.isMaria) yield* world.stderr.write(PLAIN_TEXT);
-			// MariaDB's tool turns the query log off first, which takes the same rights here as this statement.
-			else if ((yield* link.query('flush privileges'))?.error) return yield* fail(`${bell}: ${NO_SUPER}`);
-			const reply = yield* link.query(`set password = ${quoted(names[0], 'mysql')}`);
-			return reply?.answer ? 0 : yield* fail(`${bell}: unable to change password; error: '${reply?.error?.message}'`);
-		}
-		if (command === 'create' || command === 'drop') {
-			const reply = yield* link.query(`${command} database \`${names[0] ?? ''}\``);
-			if (reply?.error)
-				return yield* fail(`${bell}: ${command.toUpperCase()} DATABASE failed; error: '${reply.error.message}'`);
-			if (command === 'drop') yield* world.stdout.write(`Database "${names[0]}" dropped\n`);
-			return 0;
-		}
-		return yield* fail(
-			OTHER_COMMANDS.test(command)
-				? `${program}: swarmlab does not simulate ${command}`
-				: `${bell}: Unknown command: '${command}'`
-		);
+export function* runAdmin(world: ContainerWorld, facts: ClientFacts): Process<number> {
+	const options = new Options(world.argv, OPTIONS);
+	const program = world.argv[0]!;
+	/** It rings the terminal's bell. */
+	const bell = `\x07${program}`;
+	const [command, ...names] = options.operands;
+	const fail = function* (text: string) {
+		yield* world.stderr.write(`${text}\n`);
+		return 1;
+	};
+	yield* warnOfPassword(world, options, facts);
+	if (command === undefined) {
+		yield* world.stdout.write(`${program}: a command is missing, such as ping\n`);
+		return 1;
 	}
-});
-
-/** `mysqlshow` and `mariadb-show`: databases, or the tables of one. */
-export const mysqlShow = (facts: ClientFacts): ContainerProgram => ({
-	name: 'mysqlshow',
-	handles: [],
-	*main(world) {
-		const options = new Options(world.argv, OPTIONS);
-		const [database, more] = options.operands;
-		yield* warnOfPassword(world, options, facts);
-		if (more !== undefined) {
-			yield* world.stderr.write(`swarmlab does not simulate ${world.argv[0]} with a table\n`);
-			return 1;
-		}
-		const link = yield* MysqlLink.open(world, options, database, facts.isMaria);
-		const reply =
-			link instanceof MysqlLink
-				? yield* link.query(database === undefined ? 'show databases' : 'show tables')
-				: { error: link };
-		if (!reply?.answer) {
-			yield* world.stderr.write(`${world.argv[0]}: ${reply?.error?.message ?? 'Lost connection to server'}\n`);
-			return 1;
-		}
-		const name = database === undefined ? 'Databases' : 'Tables';
-		const width = Math.max(name.length, ...reply.answer.rows!.map(([cell]) => cell!.length));
-		const space = width - name.length;
-		const title = ' '.repeat(Math.trunc(space / 2)) + name;
-		yield* world.stdout.write(
-			(database === undefined ? '' : `Database: ${database}\n`) +
-				tableOf({ ...reply.answer, columns: [{ name: title, kind: 'text', isRequired: true }] })
-		);
+	const link = yield* MysqlLink.open(world, options, undefined, facts.isMaria);
+	if (!(link instanceof MysqlLink)) {
+		const isAlive = command === 'ping' && link.code === ACCESS_DENIED;
+		const lines = [
+			`${bell}: connect to server at '${options.value('h') ?? 'localhost'}' failed`,
+			`error: '${link.message}'`,
+			...link.hints
+		];
+		if (!options.has('s')) yield* world.stderr.write(lines.map((line) => `${line}\n`).join(''));
+		return isAlive ? 0 : 1;
+	}
+	if (command === 'ping') {
+		yield* world.stdout.write(`mysqld is alive\n`);
 		return 0;
 	}
-});
+	if (command === 'version') {
+		yield* world.stdout.write(`Server version\t\t${link.version}\n`);
+		return 0;
+	}
+	if (command === 'password') {
+		if (names[0] === undefined)
+			return yield* fail(`swarmlab does not simulate ${program} password without the new password`);
+		if (!facts.isMaria) yield* world.stderr.write(PLAIN_TEXT);
+		// MariaDB's tool turns the query log off first, which takes the same rights here as this statement.
+		else if ((yield* link.query('flush privileges'))?.error) return yield* fail(`${bell}: ${NO_SUPER}`);
+		const reply = yield* link.query(`set password = ${quoted(names[0], 'mysql')}`);
+		return reply?.answer ? 0 : yield* fail(`${bell}: unable to change password; error: '${reply?.error?.message}'`);
+	}
+	if (command === 'create' || command === 'drop') {
+		const reply = yield* link.query(`${command} database \`${names[0] ?? ''}\``);
+		if (reply?.error)
+			return yield* fail(`${bell}: ${command.toUpperCase()} DATABASE failed; error: '${reply.error.message}'`);
+		if (command === 'drop') yield* world.stdout.write(`Database "${names[0]}" dropped\n`);
+		return 0;
+	}
+	return yield* fail(
+		OTHER_COMMANDS.test(command)
+			? `${program}: swarmlab does not simulate ${command}`
+			: `${bell}: Unknown command: '${command}'`
+	);
+}
+
+/** `mysqlshow` and `mariadb-show`: databases, or the tables of one. */
+export function* runShow(world: ContainerWorld, facts: ClientFacts): Process<number> {
+	const options = new Options(world.argv, OPTIONS);
+	const [database, more] = options.operands;
+	yield* warnOfPassword(world, options, facts);
+	if (more !== undefined) {
+		yield* world.stderr.write(`swarmlab does not simulate ${world.argv[0]} with a table\n`);
+		return 1;
+	}
+	const link = yield* MysqlLink.open(world, options, database, facts.isMaria);
+	const reply =
+		link instanceof MysqlLink
+			? yield* link.query(database === undefined ? 'show databases' : 'show tables')
+			: { error: link };
+	if (!reply?.answer) {
+		yield* world.stderr.write(`${world.argv[0]}: ${reply?.error?.message ?? 'Lost connection to server'}\n`);
+		return 1;
+	}
+	const name = database === undefined ? 'Databases' : 'Tables';
+	const width = Math.max(name.length, ...reply.answer.rows!.map(([cell]) => cell!.length));
+	const space = width - name.length;
+	const title = ' '.repeat(Math.trunc(space / 2)) + name;
+	yield* world.stdout.write(
+		(database === undefined ? '' : `Database: ${database}\n`) +
+			tableOf({ ...reply.answer, columns: [{ name: title, kind: 'text', isRequired: true }] })
+	);
+	return 0;
+}
 
 /** MariaDB's own check, with any of its tests. */
-export const healthcheck: ContainerProgram = {
-	name: 'healthcheck.sh',
-	handles: [],
-	*main(world) {
-		return (yield* answers(world, 'localhost', socketPort(world, PORT), CONNECT_MS)) ? 0 : 1;
-	}
-};
+export function* runHealthcheck(world: ContainerWorld): Process<number> {
+	return (yield* answers(world, 'localhost', socketPort(world, PORT), CONNECT_MS)) ? 0 : 1;
+}

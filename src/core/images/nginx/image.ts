@@ -1,6 +1,12 @@
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { nginxCode } from './late.ts';
+import { type ImageSource, PATH } from '../../engine/images/source.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
+import type * as Code from './nginx-programs.ts';
+
+const nginxCode = new Late<typeof Code>('nginx');
 
 const nginx = lateProgram(
 	{ name: 'nginx', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGWINCH'] },
@@ -8,7 +14,7 @@ const nginx = lateProgram(
 	(code, world) => code.runNginx(world)
 );
 
-export const NGINX_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
+const NGINX_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
 	'docker-entrypoint.sh': lateProgram({ name: 'docker-entrypoint.sh', handles: [] }, nginxCode, (code, world) =>
 		code.runEntrypoint(world)
 	),
@@ -104,3 +110,65 @@ http {
 </html>
 `
 };
+
+function nginxImages(): ImageSource[] {
+	const config = (version: string): ImageSource['config'] => ({
+		entrypoint: ['/docker-entrypoint.sh'],
+		cmd: ['nginx', '-g', 'daemon off;'],
+		env: [PATH, `NGINX_VERSION=${version}`],
+		exposedPorts: ['80/tcp'],
+		stopSignal: 'SIGQUIT',
+		labels: { maintainer: 'NGINX Docker Maintainers' }
+	});
+	const common = {
+		name: 'nginx',
+		platforms: PLATFORMS,
+		programs: NGINX_PROGRAMS,
+		accounts: ['nginx:101'],
+		also: ['curl', 'envsubst'],
+		files: NGINX_FILES
+	};
+	return [
+		{
+			...common,
+			tags: ['latest', '1', '1.27', '1.27.5', 'mainline'],
+			content: '1.27.5',
+			createdMs: Date.UTC(2025, 3, 16, 14, 50, 31),
+			layers: layers(
+				[...DEBIAN],
+				[43.9, 117.4, 'RUN /bin/sh -c install nginx # buildkit'],
+				[0.001, 0.005, 'COPY docker-entrypoint.sh / # buildkit']
+			),
+			config: config('1.27.5'),
+			userland: 'debian'
+		},
+		{
+			...common,
+			tags: ['alpine', '1-alpine', '1.27-alpine', '1.27.5-alpine', 'mainline-alpine'],
+			content: '1.27.5-alpine',
+			createdMs: Date.UTC(2025, 3, 16, 14, 52, 12),
+			layers: layers(
+				[...ALPINE],
+				[1.8, 4.7, 'RUN /bin/sh -c apk add nginx # buildkit'],
+				[15.2, 35.2, 'RUN /bin/sh -c install modules # buildkit']
+			),
+			config: config('1.27.5'),
+			userland: 'busybox'
+		},
+		{
+			...common,
+			tags: ['stable', '1.26', '1.26.3'],
+			content: '1.26.3',
+			createdMs: Date.UTC(2025, 1, 5, 21, 27, 16),
+			layers: layers(
+				[...DEBIAN],
+				[43.4, 116.2, 'RUN /bin/sh -c install nginx # buildkit'],
+				[0.001, 0.005, 'COPY docker-entrypoint.sh / # buildkit']
+			),
+			config: config('1.26.3'),
+			userland: 'debian'
+		}
+	];
+}
+
+export const NGINX: Application<typeof Code> = { code: nginxCode, images: nginxImages() };

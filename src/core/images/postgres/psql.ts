@@ -1,7 +1,7 @@
 import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { inLines } from '../../sim/stream.ts';
-import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { Options, type OptionTable } from '../common/databases/options.ts';
 import type { Answer } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
@@ -29,45 +29,41 @@ const NO_CONNECTION = 2;
 const SCRIPT_STOPPED = 3;
 
 /** @param version of the image: '18.6' */
-export const psql = (version: string): ContainerProgram => ({
-	name: 'psql',
-	handles: [],
-	*main(world) {
-		const options = new Options(world.argv, OPTIONS);
-		const say = (text: string): Process<void> => world.stderr.write(`${text}\n`);
-		if (options.unknown !== undefined) {
-			const isLong = options.unknown.startsWith('--');
-			yield* say(
-				isLong
-					? `psql: unrecognized option '${options.unknown}'`
-					: `psql: invalid option -- '${options.unknown.slice(1)}'`
-			);
-			yield* say('psql: hint: Try "psql --help" for more information.');
-			return FAILED;
-		}
-		if (options.has('V')) {
-			yield* world.stdout.write(`psql (PostgreSQL) ${version}\n`);
-			return 0;
-		}
-		const unsimulated = options.given.find(({ letter }) => UNSIMULATED.test(letter))?.letter;
-		if (unsimulated !== undefined) {
-			yield* say(`psql: swarmlab does not simulate -${unsimulated}`);
-			return FAILED;
-		}
-		const target = targetOf(world, options, options.operands);
-		const link = yield* PostgresLink.open(world, options.has('l') ? { ...target, database: 'postgres' } : target, () =>
-			options.has('w') ? nothing() : askPassword(world, target.user)
+export function* runPsql(world: ContainerWorld, version: string): Process<number> {
+	const options = new Options(world.argv, OPTIONS);
+	const say = (text: string): Process<void> => world.stderr.write(`${text}\n`);
+	if (options.unknown !== undefined) {
+		const isLong = options.unknown.startsWith('--');
+		yield* say(
+			isLong
+				? `psql: unrecognized option '${options.unknown}'`
+				: `psql: invalid option -- '${options.unknown.slice(1)}'`
 		);
-		if (typeof link === 'string') {
-			yield* say(`psql: error: ${link}`);
-			return NO_CONNECTION;
-		}
-		const session = new Session(world, link, options, version);
-		const code = yield* session.run();
-		session.close();
-		return code;
+		yield* say('psql: hint: Try "psql --help" for more information.');
+		return FAILED;
 	}
-});
+	if (options.has('V')) {
+		yield* world.stdout.write(`psql (PostgreSQL) ${version}\n`);
+		return 0;
+	}
+	const unsimulated = options.given.find(({ letter }) => UNSIMULATED.test(letter))?.letter;
+	if (unsimulated !== undefined) {
+		yield* say(`psql: swarmlab does not simulate -${unsimulated}`);
+		return FAILED;
+	}
+	const target = targetOf(world, options, options.operands);
+	const link = yield* PostgresLink.open(world, options.has('l') ? { ...target, database: 'postgres' } : target, () =>
+		options.has('w') ? nothing() : askPassword(world, target.user)
+	);
+	if (typeof link === 'string') {
+		yield* say(`psql: error: ${link}`);
+		return NO_CONNECTION;
+	}
+	const session = new Session(world, link, options, version);
+	const code = yield* session.run();
+	session.close();
+	return code;
+}
 
 function* nothing(): Process<undefined> {
 	return undefined;

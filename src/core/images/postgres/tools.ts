@@ -1,5 +1,5 @@
 import type { Process } from '../../sim/process.ts';
-import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
 import { Options, type OptionTable } from '../common/databases/options.ts';
 import { answers } from '../catalog/waits-for.ts';
 import { placeOf, PostgresLink, targetOf } from './connection.ts';
@@ -9,43 +9,35 @@ const CONNECT_MS = 3_000;
 const CONNECTION: OptionTable['long'] = { host: 'h', port: 'p', username: 'U', dbname: 'd', 'no-password': 'w' };
 
 /** Exit codes as in its manual: 0 accepts connections, 2 doesn't answer. */
-export const pgIsReady: ContainerProgram = {
-	name: 'pg_isready',
-	handles: [],
-	*main(world) {
-		const options = new Options(world.argv, {
-			short: 'd:h:p:U:t:q',
-			long: { ...CONNECTION, quiet: 'q', timeout: 't' }
-		});
-		const target = targetOf(world, options, []);
-		const isUp = yield* answers(world, target.host ?? 'localhost', target.port, CONNECT_MS);
-		if (!options.has('q'))
-			yield* world.stdout.write(`${placeOf(target)} - ${isUp ? 'accepting connections' : 'no response'}\n`);
-		return isUp ? 0 : 2;
-	}
-};
+export function* runIsReady(world: ContainerWorld): Process<number> {
+	const options = new Options(world.argv, {
+		short: 'd:h:p:U:t:q',
+		long: { ...CONNECTION, quiet: 'q', timeout: 't' }
+	});
+	const target = targetOf(world, options, []);
+	const isUp = yield* answers(world, target.host ?? 'localhost', target.port, CONNECT_MS);
+	if (!options.has('q'))
+		yield* world.stdout.write(`${placeOf(target)} - ${isUp ? 'accepting connections' : 'no response'}\n`);
+	return isUp ? 0 : 2;
+}
 
-export const createdb = statementTool('createdb', 'create', 'creation');
-export const dropdb = statementTool('dropdb', 'drop', 'removal');
+export const runCreatedb = statementTool('createdb', 'create', 'creation');
+export const runDropdb = statementTool('dropdb', 'drop', 'removal');
 
-function statementTool(program: string, verb: string, noun: string): ContainerProgram {
-	return {
-		name: program,
-		handles: [],
-		*main(world) {
-			const options = new Options(world.argv, { short: 'h:p:U:we', long: { ...CONNECTION, 'if-exists': 'i' } });
-			const [name] = options.operands;
-			const fail = function* (text: string): Process<number> {
-				yield* world.stderr.write(`${program}: error: ${text}\n`);
-				return 1;
-			};
-			const target = { ...targetOf(world, options, []), database: 'postgres' };
-			const link = yield* PostgresLink.open(world, target, () => askPassword(world, target.user));
-			if (typeof link === 'string') return yield* fail(link);
-			const reply = yield* link.ask({ query: `${verb} database "${name ?? target.user}"` });
-			link.close();
-			if (!reply?.error) return 0;
-			return yield* fail(`database ${noun} failed: ERROR:  ${reply.error.message}`);
-		}
+function statementTool(program: string, verb: string, noun: string): ContainerProgram['main'] {
+	return function* (world) {
+		const options = new Options(world.argv, { short: 'h:p:U:we', long: { ...CONNECTION, 'if-exists': 'i' } });
+		const [name] = options.operands;
+		const fail = function* (text: string): Process<number> {
+			yield* world.stderr.write(`${program}: error: ${text}\n`);
+			return 1;
+		};
+		const target = { ...targetOf(world, options, []), database: 'postgres' };
+		const link = yield* PostgresLink.open(world, target, () => askPassword(world, target.user));
+		if (typeof link === 'string') return yield* fail(link);
+		const reply = yield* link.ask({ query: `${verb} database "${name ?? target.user}"` });
+		link.close();
+		if (!reply?.error) return 0;
+		return yield* fail(`database ${noun} failed: ERROR:  ${reply.error.message}`);
 	};
 }

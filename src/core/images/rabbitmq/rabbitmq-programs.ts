@@ -1,5 +1,5 @@
 import type { Process } from '../../sim/process.ts';
-import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { Options } from '../common/databases/options.ts';
 import { Store } from '../common/databases/store.ts';
 import { answers } from '../catalog/waits-for.ts';
@@ -38,21 +38,17 @@ interface Outcome {
  * `rabbitmqctl` and `rabbitmq-diagnostics`: health checks, users and virtual hosts. There are never any queues, because no
  * client can create one. Compared with RabbitMQ 4.2 (test/testdata/databases).
  */
-export const rabbitControl: ContainerProgram = {
-	name: 'rabbitmqctl',
-	handles: [],
-	*main(world) {
-		const options = new Options(world.argv, {
-			short: 'qn:p:t:sl',
-			long: { quiet: 'q', node: 'n', vhost: 'p', timeout: 't', silent: 'q', longnames: 'l' }
-		});
-		const [command = '', ...args] = options.operands;
-		const node = options.value('n') ?? `rabbit@${world.hostname}`;
-		const isUp = yield* answers(world, 'localhost', PORT, CONNECT_MS);
-		const outcome = isUp ? run(command, args, options.value('p') ?? '/', node, world) : notThere(command, node);
-		return yield* tell(world, outcome, options.has('q'));
-	}
-};
+export function* runControl(world: ContainerWorld): Process<number> {
+	const options = new Options(world.argv, {
+		short: 'qn:p:t:sl',
+		long: { quiet: 'q', node: 'n', vhost: 'p', timeout: 't', silent: 'q', longnames: 'l' }
+	});
+	const [command = '', ...args] = options.operands;
+	const node = options.value('n') ?? `rabbit@${world.hostname}`;
+	const isUp = yield* answers(world, 'localhost', PORT, CONNECT_MS);
+	const outcome = isUp ? run(command, args, options.value('p') ?? '/', node, world) : notThere(command, node);
+	return yield* tell(world, outcome, options.has('q'));
+}
 
 function* tell(
 	{ stdout, stderr }: ContainerWorld,

@@ -1,33 +1,97 @@
 import type { Program } from '../../sim/sys.ts';
-import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { runRedisCli } from './client.ts';
-import { runRedis, switchToAccount } from './server.ts';
+import { type ImageSource, PATH } from '../../engine/images/source.ts';
+import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
+import type * as Code from './redis-programs.ts';
 
-/** Keeps strings, lists, hashes and sets, and speaks RESP. */
-export const redisServer: ContainerProgram = {
-	name: 'redis-server',
-	handles: ['SIGTERM', 'SIGINT'],
-	main: runRedis
-};
+const redisCode = new Late<typeof Code>('Redis');
 
-/** On every machine, and in the containers of the image. */
-export const redisCli: ContainerProgram = {
+const redisServer = lateProgram({ name: 'redis-server', handles: ['SIGTERM', 'SIGINT'] }, redisCode, (code, world) =>
+	code.runRedis(world)
+);
+const redisEntrypoint = lateProgram({ name: 'docker-entrypoint.sh', handles: [] }, redisCode, (code, world) =>
+	code.runEntrypoint(world)
+);
+export const redisCli = lateProgram({ name: 'redis-cli', handles: [] }, redisCode, (code, world) =>
+	code.runRedisCli(world)
+);
+export const vendorServer = lateProgram(redisServer, redisCode, (code, world) => code.runVendorRedis(world));
+
+/** Every machine has the client, too. */
+export const redisCliProgram: Program = {
 	name: 'redis-cli',
-	handles: [],
-	main: runRedisCli
+	*run(sys) {
+		return yield* (yield* redisCode.load()).runRedisCli(sys);
+	}
 };
 
-export const redisCliProgram: Program = { name: 'redis-cli', run: runRedisCli };
+function redisConfig(version: string): ImageSource['config'] {
+	return {
+		entrypoint: ['docker-entrypoint.sh'],
+		cmd: ['redis-server'],
+		env: [PATH, `REDIS_VERSION=${version}`],
+		exposedPorts: ['6379/tcp'],
+		workingDir: '/data',
+		volumes: ['/data']
+	};
+}
 
-/** docker-entrypoint.sh of the official image: options alone are for redis-server. */
-export const redisEntrypoint: ContainerProgram = {
-	name: 'docker-entrypoint.sh',
-	handles: [],
-	*main(world) {
-		const argv = world.argv.slice(1);
-		const isArgument = argv[0]?.startsWith('-') || argv[0]?.endsWith('.conf');
-		const command = isArgument ? ['redis-server', ...argv] : argv;
-		if (command[0] === 'redis-server') switchToAccount(world);
-		return yield* world.exec(command);
-	}
+export const REDIS: Application<typeof Code> = {
+	code: redisCode,
+	images: [
+		{
+			name: 'redis',
+			tags: ['latest', '8', '8.0', '8.0.2'],
+			content: '8.0.2',
+			createdMs: Date.UTC(2025, 4, 28, 1, 19, 4),
+			// Its log has the version next to the date.
+			formerLatest: [
+				{ untilMs: Date.UTC(2016, 6, 1), content: '3.2.0', config: redisConfig('3.2.0') },
+				{ untilMs: Date.UTC(2017, 0, 1), content: '3.2.5', config: redisConfig('3.2.5') },
+				{ untilMs: Date.UTC(2020, 10, 1), content: '6.0.8', config: redisConfig('6.0.8') }
+			],
+			platforms: PLATFORMS,
+			layers: layers(
+				[...DEBIAN],
+				[0.9, 2.3, 'RUN /bin/sh -c apt-get install -y tini # buildkit'],
+				[18.1, 50.9, 'RUN /bin/sh -c build redis # buildkit']
+			),
+			config: redisConfig('8.0.2'),
+			programs: { 'docker-entrypoint.sh': redisEntrypoint, 'redis-server': redisServer, 'redis-cli': redisCli },
+			accounts: ['redis'],
+			userland: 'debian'
+		},
+		{
+			name: 'redis',
+			tags: ['alpine', '8-alpine'],
+			content: '8.0.2-alpine',
+			createdMs: Date.UTC(2025, 4, 28, 1, 20, 37),
+			platforms: PLATFORMS,
+			layers: layers([...ALPINE], [12.8, 37.1, 'RUN /bin/sh -c build redis # buildkit']),
+			config: redisConfig('8.0.2'),
+			programs: { 'docker-entrypoint.sh': redisEntrypoint, 'redis-server': redisServer, 'redis-cli': redisCli },
+			accounts: ['redis'],
+			userland: 'busybox'
+		},
+		{
+			// A company's own build of 2016, on Debian and with its own entrypoint.
+			registry: 'docker-registry-cn.easemob.com',
+			name: 'redis',
+			tags: ['latest', '3.2'],
+			content: '3.2.5 of easemob',
+			createdMs: Date.UTC(2016, 9, 27, 8, 12, 40),
+			platforms: PLATFORMS,
+			layers: layers(
+				[51.3, 125.1, 'ADD file:jessie in /'],
+				[8.9, 22.6, 'RUN /bin/sh -c build redis 3.2.5'],
+				[0.001, 0.002, 'COPY file:entrypoint.sh in /']
+			),
+			config: { ...redisConfig('3.2.5'), entrypoint: ['/entrypoint.sh'] },
+			programs: { 'entrypoint.sh': redisEntrypoint, 'redis-server': redisServer, 'redis-cli': redisCli },
+			userland: 'debian',
+			also: ['ping', 'telnet']
+		}
+	]
 };

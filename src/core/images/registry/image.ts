@@ -1,7 +1,11 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { registryCode } from './late.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import type * as Code from './registry-programs.ts';
+
+const registryCode = new Late<typeof Code>('the registry');
 
 /** What the image's own configuration sets. Version 3 also allows deleting. */
 const config = (isOld: boolean): string => `version: 0.1
@@ -30,10 +34,9 @@ const entrypoint: ContainerProgram = {
 	}
 };
 
-export function registryImage(name: string, image: ImageSource): ImageSource | undefined {
-	if (name !== 'registry') return undefined;
+function equip(image: ImageSource): ImageSource {
 	const version = image.content;
-	const registry = lateProgram({ name, handles: ['SIGTERM', 'SIGINT'] }, registryCode, (code, world) =>
+	const registry = lateProgram({ name: 'registry', handles: ['SIGTERM', 'SIGINT'] }, registryCode, (code, world) =>
 		code.runRegistry(world, version)
 	);
 	return {
@@ -42,3 +45,5 @@ export function registryImage(name: string, image: ImageSource): ImageSource | u
 		files: { [image.config.cmd![0]!]: config(version.startsWith('2')) }
 	};
 }
+
+export const REGISTRY: Application<typeof Code> = { code: registryCode, catalog: { names: ['registry'], equip } };

@@ -1,2 +1,1 @@
-export { RegistrySession } from '../../engine/registry/session.ts';
 export { runRegistry } from './server.ts';

@@ -1,8 +1,13 @@
 import type { HealthConfig } from '../../api/wire/service.ts';
 import type { SignalName } from '../../sim/process.ts';
-import type { ImageLayer, ImageSource } from '../../engine/images/source.ts';
+import { type ImageLayer, type ImageSource, PATH } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { scriptedCode } from './late.ts';
+import { PLATFORMS, layers } from '../common/layers.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import type * as Code from './scripted-programs.ts';
+
+const scriptedCode = new Late<typeof Code>("the lesson's images");
 
 /**
  * An image as a lesson's table describes it (lessons/README.md): what it answers, says and does, without code. Plain
@@ -87,12 +92,6 @@ export interface ScriptedCall extends RepeatableInput {
 	everyMs: number;
 }
 
-const PLATFORMS: ImageSource['platforms'] = [
-	{ architecture: 'amd64', os: 'linux' },
-	{ architecture: 'arm', os: 'linux', variant: 'v7' },
-	{ architecture: 'arm64', os: 'linux', variant: 'v8' }
-];
-const PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const PROGRAM = 'app';
 
 /** The image for the registry. */
@@ -132,3 +131,5 @@ function layersOf(unpacked: number): ImageLayer[] {
 	const app = { compressed: Math.round(own * 0.4), unpacked: own, createdBy: 'COPY app /app # buildkit' };
 	return hasBase ? [BASE, app] : [app];
 }
+
+export const SCRIPTED: Application<typeof Code> = { code: scriptedCode };

@@ -1,11 +1,15 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { traefikCode } from './late.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import type * as Code from './traefik-programs.ts';
 
-export function traefikImage(name: string, image: ImageSource): ImageSource | undefined {
+const traefikCode = new Late<typeof Code>('Traefik');
+
+function equip(image: ImageSource): ImageSource {
 	const plain = image.programs.traefik;
-	if (name !== 'traefik' || !plain) return undefined;
+	if (!plain) return image;
 	// Tags such as "mimolette" don't tell the version.
 	const version = /^v?(\d+(\.\d+)*)/.exec(image.content)?.[1] ?? '3';
 	const traefik: ContainerProgram = version.startsWith('1')
@@ -23,3 +27,5 @@ export function traefikImage(name: string, image: ImageSource): ImageSource | un
 			);
 	return { ...image, programs: { ...image.programs, traefik } };
 }
+
+export const TRAEFIK: Application<typeof Code> = { code: traefikCode, catalog: { names: ['traefik'], equip } };

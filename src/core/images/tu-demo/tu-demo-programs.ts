@@ -1,5 +1,6 @@
 import { httpDate, serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import { ListenError, type ContainerProgram, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import type { Process } from '../../sim/process.ts';
 
 interface Poll {
 	question: string;
@@ -18,29 +19,21 @@ const POLLS: Readonly<Record<'v1' | 'v2', Poll>> = {
  * reload meets another count, and an update forgets them all. A browser gets the page with its form; a client that does
  * not ask for HTML (curl) one line that says version and container.
  */
-export function tuDemo(version: 'v1' | 'v2'): ContainerProgram {
-	return {
-		name: 'tu-demo',
-		handles: ['SIGTERM', 'SIGINT', 'SIGWINCH'],
-		*main(world) {
-			yield* world.stdout.write(`tu-demo ${version}\n`);
-			const poll = POLLS[version];
-			const votes = poll.choices.map(() => 0);
-			try {
-				world.listen(80, (connection) =>
-					serveHttp(connection, (request) => answer(world, version, poll, votes, request))
-				);
-			} catch (error) {
-				if (!(error instanceof ListenError)) throw error;
-				yield* world.stderr.write(`bind: ${error.text}\n`);
-				return 1;
-			}
-			yield* world.stdout.write('listening on port 80\n');
-			yield* world.signal();
-			yield* world.stdout.write('stopping\n');
-			return 0;
-		}
-	};
+export function* runTuDemo(world: ContainerWorld, version: 'v1' | 'v2'): Process<number> {
+	yield* world.stdout.write(`tu-demo ${version}\n`);
+	const poll = POLLS[version];
+	const votes = poll.choices.map(() => 0);
+	try {
+		world.listen(80, (connection) => serveHttp(connection, (request) => answer(world, version, poll, votes, request)));
+	} catch (error) {
+		if (!(error instanceof ListenError)) throw error;
+		yield* world.stderr.write(`bind: ${error.text}\n`);
+		return 1;
+	}
+	yield* world.stdout.write('listening on port 80\n');
+	yield* world.signal();
+	yield* world.stdout.write('stopping\n');
+	return 0;
 }
 
 function answer(

@@ -1,7 +1,11 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { votingCode } from './late.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import type * as Code from './voting-programs.ts';
+
+const votingCode = new Late<typeof Code>('the voting app');
 
 const PREFIX = 'dockersamples/examplevotingapp_';
 /** Each part with its program, the argument that names its code, and the signals that it handles. */
@@ -13,12 +17,11 @@ const PARTS = new Map<string, readonly [program: string, code: string, handles: 
 ]);
 
 /** The three images of Docker's sample voting app. All their tags are built from the same source. */
-export function votingImage(name: string, image: ImageSource): ImageSource | undefined {
-	const part = name.startsWith(PREFIX) ? name.slice(PREFIX.length) : '';
-	const [program, code, handles] = PARTS.get(part) ?? [];
-	if (program === undefined) return undefined;
-	const main = lateProgram({ name: program, handles: handles! }, votingCode, function* (app, world) {
-		if (!world.argv.includes(code!)) {
+function equip(image: ImageSource): ImageSource {
+	const part = image.name.slice(PREFIX.length);
+	const [program, code, handles] = PARTS.get(part)!;
+	const main = lateProgram({ name: program, handles }, votingCode, function* (app, world) {
+		if (!world.argv.includes(code)) {
 			yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
 			return 1;
 		}
@@ -30,3 +33,8 @@ export function votingImage(name: string, image: ImageSource): ImageSource | und
 	});
 	return { ...image, programs: { ...image.programs, [program]: main }, also: part === 'worker' ? [] : ['curl'] };
 }
+
+export const VOTING: Application<typeof Code> = {
+	code: votingCode,
+	catalog: { names: [...PARTS.keys()].map((part) => PREFIX + part), equip }
+};

@@ -11,7 +11,7 @@ import {
 	type HttpRequest,
 	type HttpResponse
 } from '../../formats/http/server.ts';
-import { ListenError, type ContainerProgram, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
 
 /**
  * A Go program that does not ask for SIGTERM gets the runtime's default: it raises the signal against itself, which a
@@ -64,56 +64,48 @@ function* serve(
 }
 
 /** hypriot/rpi-whoami: only says the container's name, `I'm 1b6df814c654`. */
-export const rpiWhoami: ContainerProgram = {
-	name: 'http',
-	handles: ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'],
-	*main(world) {
-		const port = Number(world.env.get('PORT') ?? 8000);
-		yield* world.stdout.write(`Listening on :${port}\n`);
-		return yield* serve(world, port, function* () {
-			return { body: `I'm ${world.hostname}\n` };
-		});
-	}
-};
+export function* runRpiWhoami(world: ContainerWorld): Process<number> {
+	const port = Number(world.env.get('PORT') ?? 8000);
+	yield* world.stdout.write(`Listening on :${port}\n`);
+	return yield* serve(world, port, function* () {
+		return { body: `I'm ${world.hostname}\n` };
+	});
+}
 
 /** traefik/whoami: name, addresses and the request as it arrived. Source: its app.go. */
-export const traefikWhoami: ContainerProgram = {
-	name: 'whoami',
-	handles: ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'],
-	*main(world) {
-		const { sim } = world.machine;
-		const flags = parseFlags(world.argv.slice(1));
-		if (typeof flags === 'string') {
-			yield* world.stderr.write(flags + USAGE);
-			return flags === '' ? 0 : 2;
-		}
-		if (flags.has('cert') && flags.has('key')) sim.notes.ignored('TLS in traefik/whoami');
-		const port = flags.get('port') ?? world.env.get('WHOAMI_PORT_NUMBER') ?? '80';
-		const name = flags.get('name') ?? world.env.get('WHOAMI_NAME') ?? '';
-		const log = (text: string): Process<void> =>
-			world.stderr.write(
-				`${new Date(sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/')} ${text}\n`
-			);
-		yield* log(`Starting up on port ${port}`);
-		if (!/^\d+$/.test(port)) {
-			yield* log(
-				port.includes(':')
-					? `listen tcp: address :${port}: too many colons in address`
-					: `listen tcp: lookup tcp/${port}: unknown port`
-			);
-			return 1;
-		}
-		const health = { status: 200 };
-		return yield* serve(world, Number(port), function* (request, remote) {
-			const [path] = splitTarget(request.target);
-			const page =
-				path === '/health' ? yield* healthPage(world, request, health) : yield* otherPage(world, request, remote, name);
-			if (flags.get('verbose') === 'true')
-				yield* log(`${remote} - - [${logDate(sim.wallMs)}] "${request.method} ${path} ${request.version}" - -`);
-			return page;
-		});
+export function* runTraefikWhoami(world: ContainerWorld): Process<number> {
+	const { sim } = world.machine;
+	const flags = parseFlags(world.argv.slice(1));
+	if (typeof flags === 'string') {
+		yield* world.stderr.write(flags + USAGE);
+		return flags === '' ? 0 : 2;
 	}
-};
+	if (flags.has('cert') && flags.has('key')) sim.notes.ignored('TLS in traefik/whoami');
+	const port = flags.get('port') ?? world.env.get('WHOAMI_PORT_NUMBER') ?? '80';
+	const name = flags.get('name') ?? world.env.get('WHOAMI_NAME') ?? '';
+	const log = (text: string): Process<void> =>
+		world.stderr.write(
+			`${new Date(sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/')} ${text}\n`
+		);
+	yield* log(`Starting up on port ${port}`);
+	if (!/^\d+$/.test(port)) {
+		yield* log(
+			port.includes(':')
+				? `listen tcp: address :${port}: too many colons in address`
+				: `listen tcp: lookup tcp/${port}: unknown port`
+		);
+		return 1;
+	}
+	const health = { status: 200 };
+	return yield* serve(world, Number(port), function* (request, remote) {
+		const [path] = splitTarget(request.target);
+		const page =
+			path === '/health' ? yield* healthPage(world, request, health) : yield* otherPage(world, request, remote, name);
+		if (flags.get('verbose') === 'true')
+			yield* log(`${remote} - - [${logDate(sim.wallMs)}] "${request.method} ${path} ${request.version}" - -`);
+		return page;
+	});
+}
 
 /** Go's package flag. @returns the flags, or what it says before the usage */
 function parseFlags(args: string[]): Map<string, string> | string {

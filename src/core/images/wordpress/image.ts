@@ -2,14 +2,17 @@ import type { ImageSource } from '../../engine/images/source.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { wordpressCode } from './late.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import type * as Code from './wordpress-programs.ts';
+
+const wordpressCode = new Late<typeof Code>('WordPress');
 
 /** For tags that don't name a version. */
 const LATEST = '7.1.0';
 
 /** The official image, with Apache, with PHP's FastCGI server, or with the command line. */
-export function wordpressImage(name: string, image: ImageSource): ImageSource | undefined {
-	if (name !== 'wordpress') return undefined;
+function equip(image: ImageSource): ImageSource {
 	const version = /^\d+(\.\d+)*/.exec(image.content)?.[0] ?? LATEST;
 	const entrypoint = lateProgram({ name: 'docker-entrypoint.sh', handles: [] }, wordpressCode, (code, world) =>
 		code.runEntrypoint(world, version)
@@ -40,3 +43,5 @@ export function wordpressImage(name: string, image: ImageSource): ImageSource | 
 	const control = unsimulated('apachectl apache2ctl a2enmod a2ensite');
 	return { ...image, programs: { ...shared, ...control, 'apache2-foreground': apache, apache2: apache }, ...owned };
 }
+
+export const WORDPRESS: Application<typeof Code> = { code: wordpressCode, catalog: { names: ['wordpress'], equip } };

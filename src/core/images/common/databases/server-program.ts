@@ -1,11 +1,10 @@
 import { FileError } from '../../../sim/files.ts';
 import { Signal, type Process } from '../../../sim/process.ts';
-import type { ContainerProgram } from '../../../engine/runtime/program.ts';
-import { mongoServer } from '../../mongo/startup.ts';
-import { mariaServer, mysqlServer } from '../../mysql/startup.ts';
-import { postgresServer } from '../../postgres/startup.ts';
-import { listen, type Service } from '../../catalog/server.ts';
+import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { Service } from '../../catalog/server.ts';
+import { listen } from '../../../engine/runtime/listen.ts';
 import { Refusal, refusalOfOurs, type DatabaseServer, type Startup } from './startup.ts';
+import { numberOf } from './image.ts';
 
 /** In a container's memory while its server is running. */
 const RUNNING = 'database';
@@ -14,57 +13,36 @@ const VERSION = /^(-V|--version)$/;
 const OTHER_JOBS =
 	/^(-\?|-C|--help|--describe-config|--print-defaults|--validate-config|--check|--single|--initialize.*|--repair|--shutdown|--sysinfo|--outputConfig)$/;
 
-/** The server of an image with one of the databases that we simulate, under all its names. */
-export function databaseServers(service: Service): Record<string, ContainerProgram> | undefined {
-	const { facts, running, name } = service;
-	const { like = facts.name } = facts;
-	if (running.speaks === 'postgres') return { [name]: program(service, postgresServer) };
-	if (like === 'mongo') return { [name]: program(service, mongoServer) };
-	if (running.speaks !== 'mysql') return undefined;
-	const server = program(service, like === 'mariadb' ? mariaServer : mysqlServer);
-	return { [name]: server, ...(Number.parseInt(numberOf(service)) < 11 && { mysqld: server }) };
-}
-
-/** '16.4' of '16.4-alpine3.20'. A tag that only names a distribution means the latest version. */
-export function numberOf({ facts, version }: Service): string {
-	return /^\d+(\.\d+)*/.exec(version)?.[0] ?? /\blatest=([\d.]+)/.exec(facts.tags)?.[1] ?? '9.6';
-}
-
-function program(service: Service, server: DatabaseServer): ContainerProgram {
+/** What the servers of all databases do with their command line and with signals. */
+export function* runServer(world: ContainerWorld, service: Service, server: DatabaseServer): Process<number> {
 	const { name, facts, running, tag, version } = service;
-	return {
-		name,
-		handles: ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP'],
-		*main(world) {
-			const startup: Startup = {
-				world,
-				version: numberOf(service),
-				isAlpine: /alpine/.test(`${tag} ${version}`),
-				directory: running.volumes?.[0] ?? '/data',
-				startsMs: (running.startsSeconds ?? 1) * 1000,
-				isOfficial: (facts.needs ?? []).length > 0
-			};
-			const words = world.argv.slice(1);
-			if (words.some((word) => VERSION.test(word))) {
-				yield* world.stdout.write(`${server.versionLine(startup)}\n`);
-				return 0;
-			}
-			try {
-				const job = words.find((word) => OTHER_JOBS.test(word));
-				if (job !== undefined) throw new Refusal([`swarmlab does not simulate ${name} ${job}`]);
-				if (world.memory.has(RUNNING)) throw server.second(startup);
-				return yield* run(server, startup);
-			} catch (error) {
-				// Stopped while it was starting.
-				if (error instanceof Signal) return 0;
-				const refusal =
-					error instanceof FileError ? refusalOfOurs(`${name} can't use ${error.path}: ${error.text}.`) : error;
-				if (!(refusal instanceof Refusal)) throw error;
-				yield* world.stderr.write(refusal.message);
-				return refusal.code;
-			}
-		}
+	const startup: Startup = {
+		world,
+		version: numberOf(service),
+		isAlpine: /alpine/.test(`${tag} ${version}`),
+		directory: running.volumes?.[0] ?? '/data',
+		startsMs: (running.startsSeconds ?? 1) * 1000,
+		isOfficial: (facts.needs ?? []).length > 0
 	};
+	const words = world.argv.slice(1);
+	if (words.some((word) => VERSION.test(word))) {
+		yield* world.stdout.write(`${server.versionLine(startup)}\n`);
+		return 0;
+	}
+	try {
+		const job = words.find((word) => OTHER_JOBS.test(word));
+		if (job !== undefined) throw new Refusal([`swarmlab does not simulate ${name} ${job}`]);
+		if (world.memory.has(RUNNING)) throw server.second(startup);
+		return yield* run(server, startup);
+	} catch (error) {
+		// Stopped while it was starting.
+		if (error instanceof Signal) return 0;
+		const refusal =
+			error instanceof FileError ? refusalOfOurs(`${name} can't use ${error.path}: ${error.text}.`) : error;
+		if (!(refusal instanceof Refusal)) throw error;
+		yield* world.stderr.write(refusal.message);
+		return refusal.code;
+	}
 }
 
 function* run(server: DatabaseServer, startup: Startup): Process<number> {

@@ -1,0 +1,19 @@
+import { Late } from '../../sim/late.ts';
+import type { ImageReference } from '../images/reference.ts';
+import type { ImageSource } from '../images/source.ts';
+import type * as Session from './session.ts';
+
+/** The public images beyond those that every world has. images/catalog/catalog.ts has these functions. */
+interface Catalog {
+	findPublicImage(
+		reference: ImageReference,
+		known: readonly ImageSource[],
+		nowMs: number
+	): ImageSource | 'repository' | 'tag';
+	isKnownRepository(reference: ImageReference): boolean;
+	isKnownTag(reference: ImageReference): boolean;
+}
+
+export const publicImages = new Late<Catalog>('public images');
+
+export const registrySession = new Late<typeof Session>("the engine's client for registries on machines");

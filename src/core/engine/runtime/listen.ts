@@ -1,0 +1,21 @@
+import type { Connection } from '../../sim/net.ts';
+import type { Process } from '../../sim/process.ts';
+import { ListenError, type ContainerWorld } from './program.ts';
+
+/** Opens ports. @returns whether it could */
+export function* listen(
+	world: ContainerWorld,
+	ports: readonly number[],
+	handler: (connection: Connection) => Process<number>
+): Process<boolean> {
+	for (const port of ports) {
+		try {
+			world.listen(port, handler);
+		} catch (error) {
+			if (!(error instanceof ListenError)) throw error;
+			yield* world.stderr.write(`listen tcp 0.0.0.0:${port}: bind: ${error.text.toLowerCase()}\n`);
+			return false;
+		}
+	}
+	return true;
+}

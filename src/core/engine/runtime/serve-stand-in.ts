@@ -1,0 +1,24 @@
+import { httpDate, serveHttp } from '../../formats/http/server.ts';
+import type { Process } from '../../sim/process.ts';
+import type { ContainerWorld } from './program.ts';
+import { listen } from './listen.ts';
+
+/** In place of a program that can't be simulated. */
+export function* serveStandIn(world: ContainerWorld, what: string, ports: readonly number[]): Process<number> {
+	const { sim } = world.machine;
+	const isOpen = yield* listen(world, ports, (connection) =>
+		serveHttp(connection, () => ({
+			status: 200,
+			headers: [
+				['Date', httpDate(sim.wallMs)],
+				['Content-Type', 'text/plain; charset=utf-8']
+			],
+			body: `Swarmlab is standing in for ${what} in container ${world.hostname}.\n`
+		}))
+	);
+	if (!isOpen) return 1;
+	const where = ports.length === 0 ? 'No ports are published.' : `Listening on port ${ports.join(', ')}.`;
+	yield* world.stdout.write(`Swarmlab is standing in for ${what}, which it can't run. ${where}\n`);
+	yield* world.signal();
+	return 0;
+}

@@ -1,0 +1,33 @@
+import type { ImageSource } from '../../engine/images/source.ts';
+import { lateProgram } from '../../engine/runtime/late-program.ts';
+import type { ContainerProgram } from '../../engine/runtime/program.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import type { Service } from '../catalog/server.ts';
+import { unsimulated } from '../common/unsimulated.ts';
+import { numberOf, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
+import type * as Code from './mongo-programs.ts';
+
+const mongoCode = new Late<typeof Code>('MongoDB');
+
+const OTHER_TOOLS = 'mongodump mongorestore mongoexport mongoimport mongostat mongotop mongofiles bsondump mongos';
+
+function equip(image: ImageSource, service: Service): ImageSource {
+	const version = numberOf(service);
+	const major = Number.parseInt(version);
+	const shell = (isOld: boolean): ContainerProgram =>
+		lateProgram({ name: 'mongosh', handles: [] }, mongoCode, (code, world) =>
+			code.runMongosh(world, version, { isOld })
+		);
+	return withPrograms(image, {
+		...unsimulated(OTHER_TOOLS),
+		// Versions before 5 have an older shell, which prints differently; since 6 there's only the new one.
+		...(major < 6 && { mongo: shell(true) }),
+		...(major >= 5 && { mongosh: shell(false) }),
+		[service.name]: lateProgram({ name: service.name, handles: SERVER_SIGNALS }, mongoCode, (code, world) =>
+			code.runServer(world, service, code.mongoServer)
+		)
+	});
+}
+
+export const MONGO: Application<typeof Code> = { code: mongoCode, catalog: { names: ['mongo'], equip } };

@@ -1,0 +1,3 @@
+export { runServer } from '../common/databases/server-program.ts';
+export { runMongosh } from './mongosh.ts';
+export { mongoServer } from './startup.ts';

@@ -1,0 +1,53 @@
+import type { ImageSource } from '../../engine/images/source.ts';
+import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import type { Service } from '../catalog/server.ts';
+import { unsimulated } from '../common/unsimulated.ts';
+import { numberOf, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
+import type * as Code from './mysql-programs.ts';
+
+const mysqlCode = new Late<typeof Code>('MySQL and MariaDB');
+
+const MYSQL_TOOLS = 'mysqldump mysqlcheck mysqlimport mysqlslap mysqlbinlog mysql_upgrade';
+const MARIA_TOOLS =
+	'mariadb-dump mariadb-check mariadb-import mariadb-slap mariadb-binlog mariadb-upgrade mariadb-backup';
+/** Since then MariaDB's programs aren't called after MySQL's any more. */
+const MARIA_ALONE = 11;
+
+function equip(image: ImageSource, service: Service): ImageSource {
+	const version = numberOf(service);
+	const isMaria = (service.facts.like ?? service.facts.name) === 'mariadb';
+	const facts = { isMaria, version };
+	const hasOldNames = Number.parseInt(version) < MARIA_ALONE;
+	const client = lateProgram({ name: 'mysql', handles: [] }, mysqlCode, (code, world) => code.runClient(world, facts));
+	const admin = lateProgram({ name: 'mysqladmin', handles: [] }, mysqlCode, (code, world) =>
+		code.runAdmin(world, facts)
+	);
+	const show = lateProgram({ name: 'mysqlshow', handles: [] }, mysqlCode, (code, world) => code.runShow(world, facts));
+	const health = lateProgram({ name: 'healthcheck.sh', handles: [] }, mysqlCode, (code, world) =>
+		code.runHealthcheck(world)
+	);
+	const server = lateProgram({ name: service.name, handles: SERVER_SIGNALS }, mysqlCode, (code, world) =>
+		code.runServer(world, service, isMaria ? code.mariaServer : code.mysqlServer)
+	);
+	return withPrograms(image, {
+		...((!isMaria || hasOldNames) && {
+			...unsimulated(MYSQL_TOOLS),
+			mysql: client,
+			mysqladmin: admin,
+			mysqlshow: show
+		}),
+		...(isMaria && {
+			...unsimulated(MARIA_TOOLS),
+			mariadb: client,
+			'mariadb-admin': admin,
+			'mariadb-show': show,
+			'healthcheck.sh': health
+		}),
+		[service.name]: server,
+		...(hasOldNames && { mysqld: server })
+	});
+}
+
+export const MYSQL: Application<typeof Code> = { code: mysqlCode, catalog: { names: ['mysql', 'mariadb'], equip } };

@@ -1,0 +1,32 @@
+import type { ImageSource } from '../../engine/images/source.ts';
+import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import type { Service } from '../catalog/server.ts';
+import { unsimulated } from '../common/unsimulated.ts';
+import { numberOf, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
+import type * as Code from './postgres-programs.ts';
+
+const postgresCode = new Late<typeof Code>('PostgreSQL');
+
+const OTHER_TOOLS =
+	'clusterdb createuser dropuser initdb pg_basebackup pg_controldata pg_ctl pg_dump pg_dumpall pg_restore pgbench reindexdb vacuumdb';
+
+function equip(image: ImageSource, service: Service): ImageSource {
+	const version = numberOf(service);
+	return withPrograms(image, {
+		...unsimulated(OTHER_TOOLS),
+		psql: lateProgram({ name: 'psql', handles: [] }, postgresCode, (code, world) => code.runPsql(world, version)),
+		pg_isready: lateProgram({ name: 'pg_isready', handles: [] }, postgresCode, (code, world) => code.runIsReady(world)),
+		createdb: lateProgram({ name: 'createdb', handles: [] }, postgresCode, (code, world) => code.runCreatedb(world)),
+		dropdb: lateProgram({ name: 'dropdb', handles: [] }, postgresCode, (code, world) => code.runDropdb(world)),
+		[service.name]: lateProgram({ name: service.name, handles: SERVER_SIGNALS }, postgresCode, (code, world) =>
+			code.runServer(world, service, code.postgresServer)
+		)
+	});
+}
+
+export const POSTGRES: Application<typeof Code> = {
+	code: postgresCode,
+	catalog: { names: ['postgres', 'dockersamples/atsea_db'], equip }
+};

@@ -1,0 +1,23 @@
+import type { ImageSource } from '../../engine/images/source.ts';
+import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { Late } from '../../sim/late.ts';
+import type { Application } from '../application.ts';
+import { unsimulated } from '../common/unsimulated.ts';
+import { withPrograms } from '../common/databases/image.ts';
+import type * as Code from './rabbitmq-programs.ts';
+
+const rabbitmqCode = new Late<typeof Code>("RabbitMQ's tools");
+
+const OTHER_TOOLS = 'rabbitmq-plugins rabbitmq-queues rabbitmq-streams rabbitmq-upgrade';
+
+function equip(image: ImageSource): ImageSource {
+	const control = lateProgram({ name: 'rabbitmqctl', handles: [] }, rabbitmqCode, (code, world) =>
+		code.runControl(world)
+	);
+	return withPrograms(image, { ...unsimulated(OTHER_TOOLS), rabbitmqctl: control, 'rabbitmq-diagnostics': control });
+}
+
+export const RABBITMQ: Application<typeof Code> = {
+	code: rabbitmqCode,
+	catalog: { names: ['rabbitmq'], equip, hasOnlyTools: true }
+};
