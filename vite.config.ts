@@ -50,6 +50,7 @@ export default defineConfig({
 					base: /worker\/simulation\.ts/,
 					'first-command': /world\/first-command\.ts/,
 					// These come in the background. What applications share with them then costs no request of its own.
+					containers: /engine\/container-code\.ts/,
 					'all-programs': /programs\/all-programs\.ts/,
 					catalog: /catalog\/catalog\.ts/,
 					// The client of 1.12 only needs these.

@@ -38,7 +38,7 @@ export function earlyScript(root: string): Plugin {
 					/script-src 'self'/,
 					`$& ${sourceOf(children)}`
 				);
-				// Nothing is drawn before the styles are there, so they're requested first.
+				// Nothing is drawn before the styles are there. Only the few bytes that start the worker are requested before them.
 				const styles = html.match(/<link rel="stylesheet"[^>]*>/g)?.join('') ?? '';
 				const ordered = policy
 					.replaceAll(/<link rel="stylesheet"[^>]*>/g, '')

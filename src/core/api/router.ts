@@ -1,10 +1,10 @@
 import type { Era } from '../era/era.ts';
+import type { Late } from '../sim/late.ts';
 import { LimitError } from '../sim/limits.ts';
 import { Deferred, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Sim } from '../sim/sim.ts';
 import { adjustAnswer, adjustError, adjustRequest } from './adjust.ts';
-import { ROUTES } from './all-routes.ts';
 import type { Backend } from './backend.ts';
 import { copyJson } from './compact.ts';
 import { readBody } from './bodies/read.ts';
@@ -14,7 +14,6 @@ import { POLL_HEADER } from './wire/poll.ts';
 import { Query } from './query.ts';
 import { relay } from './relay.ts';
 import type { Call, Route } from './route.ts';
-import { distributionRoutes } from './routes/distribution.ts';
 import { nodeRoutes } from './routes/nodes.ts';
 import { serviceRoutes } from './routes/services.ts';
 import { swarmRoutes } from './routes/swarm.ts';
@@ -31,6 +30,8 @@ export interface ApiOptions {
 	readonly where: string;
 	/** The daemon's: requests under way end with it, as connections do. Without it they run in the client's process. */
 	readonly scope?: Scope;
+	/** Has all routes (all-routes.ts), and what the backend needs for them. */
+	readonly all: Pick<Late<{ ROUTES: readonly Route[] }>, 'load'>;
 }
 
 /** Status 0: no answer. Without a body nobody listens; with one it is the client's whole error text. */
@@ -43,14 +44,13 @@ function connectionClosed({ method, path }: ApiRequest): ApiResponse {
 	return { status: 0, headers: {}, body: `error during connect: ${verb} "${url}": EOF` };
 }
 
-/** What swarms are asked for most; no other route has one of these paths. */
+/** These answer without waiting for the others. No other route has one of their paths. */
 const FIRST_ROUTES: readonly Route[] = [
 	...systemRoutes,
 	...swarmRoutes,
 	...nodeRoutes,
 	...serviceRoutes,
-	...taskRoutes,
-	...distributionRoutes
+	...taskRoutes
 ];
 
 interface CompiledRoute extends Route {
@@ -67,8 +67,10 @@ export function createApi(options: ApiOptions): ApiHandler {
 	let all: readonly CompiledRoute[] | undefined;
 	let requests = 0;
 
-	function find(method: string, of: string): Found | undefined {
-		return findRoute(first, method, of) ?? findRoute((all ??= compiled(ROUTES)), method, of);
+	function* find(method: string, of: string): Process<Found | undefined> {
+		return (
+			findRoute(first, method, of) ?? findRoute((all ??= compiled((yield* options.all.load()).ROUTES)), method, of)
+		);
 	}
 
 	function* answer(request: ApiRequest): Process<ApiResponse> {
@@ -126,7 +128,7 @@ function compile(route: Route): CompiledRoute {
 
 function* handle(
 	options: ApiOptions,
-	find: (method: string, path: string) => Found | undefined,
+	find: (method: string, path: string) => Process<Found | undefined>,
 	request: ApiRequest
 ): Process<ApiResponse> {
 	const { era, backend } = options;
@@ -134,7 +136,7 @@ function* handle(
 	const { version, isAsked, path, query } = parsePath(era, request.path);
 	// There is a route for this method of every path (moby api/server/router/system/system.go).
 	if ((request.method as string) === 'OPTIONS') return { status: 200, headers };
-	const found = find(request.method, path);
+	const found = yield* find(request.method, path);
 	// Nothing that the daemon puts around its routes is around the page that is not there.
 	if (!found) return failure(request, new ApiError('notFound', 'page not found'), {});
 	// Before API 1.24 errors were plain text (moby api/server/errorhandler.go).

@@ -1,3 +1,4 @@
+import { containerCode } from '../engine/daemon/late.ts';
 import type { Engine } from '../engine/engine.ts';
 import { macOf, parseSubnet, toAddress } from '../engine/networks/ip-address.ts';
 import type { Era } from '../era/era.ts';
@@ -73,6 +74,7 @@ export class MachineKernel implements Kernel {
 			// VXLAN belongs to the kernel.
 			sockets.push({ protocol: 'udp', family: 4, port: 4789 });
 		}
+		yield* containerCode.load();
 		const containers = engine.backend?.containers;
 		for (const { Ports } of containers ? yield* containers.list({ all: false, size: false, filters: {} }) : []) {
 			for (const { PublicPort, Type } of Ports ?? [])

@@ -26,8 +26,11 @@ import { drillCode } from './swarmlab-program.ts';
 import * as drillModule from '../drill/command.ts';
 import * as sessionModule from '../engine/registry/session.ts';
 import '../images/all-code.ts';
+import { containerCode } from '../engine/daemon/late.ts';
+import * as containerModule from '../engine/container-code.ts';
 import './first-command.ts';
 
+containerCode.provide(containerModule);
 allCommands.provide(commands);
 allPrograms.provide(programs);
 publicImages.provide(images);

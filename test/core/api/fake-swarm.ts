@@ -2,6 +2,8 @@ import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import type { Era } from '../../../src/core/era/era.ts';
 import type { Backend } from '../../../src/core/api/backend.ts';
 import { ApiError } from '../../../src/core/api/error.ts';
+import * as routes from '../../../src/core/api/all-routes.ts';
+import { Late } from '../../../src/core/sim/late.ts';
 import { createApi } from '../../../src/core/api/router.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../../src/core/api/wire/http.ts';
 import type { Network } from '../../../src/core/api/wire/network.ts';
@@ -189,7 +191,9 @@ export function bench(options: { era?: Era; scope?: (sim: Sim) => Scope; backend
 		...options.backend
 	} as unknown as Backend;
 	const scope = options.scope?.(sim);
-	const api = createApi({ backend, era, sim, where: 'mgr1', ...(scope && { scope }) });
+	const all = new Late<typeof routes>('routes');
+	all.provide(routes);
+	const api = createApi({ all, backend, era, sim, where: 'mgr1', ...(scope && { scope }) });
 	const ask: Bench['ask'] = (request) => {
 		let response: ApiResponse | undefined;
 		sim.root.spawn(

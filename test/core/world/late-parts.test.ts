@@ -30,6 +30,10 @@ function live(start: Recording, lines: readonly string[], meanwhile = ''): strin
 	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
 		return !missing.has(this);
 	});
+	const loaded = vi.spyOn(Late.prototype, 'loaded', 'get').mockImplementation(function (this: Late) {
+		if (missing.has(this)) throw new Error(`${this.name} was used without waiting for it`);
+		return Reflect.get(this, 'part');
+	});
 	const awaited: string[] = [];
 	const world = new World(start);
 	const { sim } = world;
@@ -47,6 +51,7 @@ function live(start: Recording, lines: readonly string[], meanwhile = ''): strin
 		}
 	} finally {
 		isThere.mockRestore();
+		loaded.mockRestore();
 	}
 	const replayed = new World(world.recording());
 	replayed.sim.runUntil(sim.now);
@@ -95,6 +100,19 @@ test('an application is only loaded when one of its programs runs', () => {
 		'whoami',
 		'PostgreSQL'
 	]);
+});
+
+test.each([
+	'docker system df',
+	'docker info && docker version && docker login -u a -p b || true',
+	'ip addr && ip route && iptables -L && ps aux && free',
+	'ss -ltn',
+	'df',
+	'docker swarm init && docker swarm leave --force && systemctl restart docker',
+	'docker swarm init && docker service create --no-resolve-image nginx',
+	`docker swarm init && curl -f --unix-socket /var/run/docker.sock -H 'Content-Type: application/json' -d '{"TaskTemplate":{"ContainerSpec":{"Image":"nginx"}}}' http://d/v1.26/services/create`
+])('`%s` waits for all that it needs', (line) => {
+	expect(live(startOf('28.2'), [line]).length).toBeGreaterThan(0);
 });
 
 test('a world whose driver loads nothing says which part is missing, instead of standing still', () => {

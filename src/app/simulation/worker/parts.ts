@@ -1,6 +1,6 @@
 import { classicSoftware } from '../../../core/classic/late.ts';
 import { allCommands, dockerClient, oldClient } from '../../../core/docker/late.ts';
-import { daemonApi } from '../../../core/engine/daemon/late.ts';
+import { containerCode, daemonApi } from '../../../core/engine/daemon/late.ts';
 import { publicImages, registrySession } from '../../../core/engine/registry/late.ts';
 import { builder } from '../../../core/engine/build/late.ts';
 import { composePlugin } from '../../../core/docker/compose-plugin/late.ts';
@@ -32,6 +32,7 @@ export const FIRST_COMMAND: readonly Late[] = [shellParser, dockerClient, daemon
 /** The late parts of the simulation (core/sim/late.ts). Each `import()` is a file of the built page. */
 const LOADERS: ReadonlyMap<Late, () => Promise<unknown>> = new Map([
 	...FIRST_COMMAND.map((part): Loader => [part, () => import('../../../core/world/first-command.ts')]),
+	loader(containerCode, () => import('../../../core/engine/container-code.ts')),
 	loader(allCommands, () => import('../../../core/docker/commands/tree.ts')),
 	loader(allPrograms, () => import('../../../core/shell/programs/all-programs.ts')),
 	loader(publicImages, () => import('../../../core/images/catalog/catalog.ts')),
@@ -65,7 +66,7 @@ export function partsOf({
 	return {
 		start: [...(hasClassic ? [classicSoftware] : []), ...(cluster.formed ? FIRST_COMMAND : [])],
 		first: [...FIRST_COMMAND, ...(eraOf(client).commandLine === 'mflag' ? [oldClient] : [])],
-		rest: [allCommands, allPrograms, publicImages]
+		rest: [allCommands, containerCode, allPrograms, publicImages]
 	};
 }
 

@@ -9,9 +9,10 @@ import type { Images } from '../images/images.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { PublishedPorts } from '../networks/published-ports.ts';
 import type { Volumes } from '../volumes/volumes.ts';
-import { ContainerLives } from './container-lives.ts';
+import { containerCode } from '../daemon/late.ts';
+import type { ContainerLives } from './container-lives.ts';
 import type { TaskExtras } from './create.ts';
-import { ContainerNetworking, type NetworkAttacher } from './networking.ts';
+import type { ContainerNetworking, NetworkAttacher } from './networking.ts';
 import { isRunning, type ContainerRecord } from './record.ts';
 import type { ContainerDisk } from './table.ts';
 
@@ -39,6 +40,7 @@ export class Containers {
 
 	private get parts(): { lives: ContainerLives; networking: ContainerNetworking } {
 		if (!this.made) {
+			const { ContainerLives, ContainerNetworking } = containerCode.loaded;
 			const networking = new ContainerNetworking(this.context, this.networks, this.ports, this);
 			this.made = { lives: new ContainerLives(this, networking), networking };
 		}

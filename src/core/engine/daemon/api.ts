@@ -3,14 +3,15 @@ import { createApi } from '../../api/router.ts';
 import type { ApiHandler } from '../../api/wire/http.ts';
 import type { Swarm } from '../../swarm/swarm.ts';
 import { createCluster } from '../cluster/cluster.ts';
-import { ContainerApi } from '../containers/api.ts';
+import type { ContainerApi } from '../containers/api.ts';
 import type { Containers } from '../containers/containers.ts';
 import { newContainerName } from '../containers/name.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
-import { ImageWorkshop } from '../images/workshop.ts';
+import type { ImageWorkshop } from '../images/workshop.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { Volumes } from '../volumes/volumes.ts';
+import { containerCode } from './late.ts';
 import { configuredEra, createSystem } from './system.ts';
 
 /** What one run of the daemon offers to its clients. */
@@ -28,7 +29,7 @@ export function createDaemonApi(
 	const { era, rng, scope, sim, where } = context;
 	let api: ContainerApi | undefined;
 	let workshop: ImageWorkshop | undefined;
-	const requests = (): ContainerApi => (api ??= new ContainerApi(containers));
+	const requests = (): ContainerApi => (api ??= new containerCode.loaded.ContainerApi(containers));
 	const backend: Backend = {
 		system: createSystem(context, daemonId, { containers, images, volumes, requests }),
 		get containers() {
@@ -36,7 +37,7 @@ export function createDaemonApi(
 		},
 		images,
 		get making() {
-			return (workshop ??= new ImageWorkshop(context, containers, images));
+			return (workshop ??= new containerCode.loaded.ImageWorkshop(context, containers, images));
 		},
 		networks,
 		volumes,
@@ -48,5 +49,8 @@ export function createDaemonApi(
 			localNetworks: (term) => networks.find(term)
 		})
 	};
-	return { backend, handler: createApi({ backend, era: configuredEra(context), sim, where, scope }) };
+	return {
+		backend,
+		handler: createApi({ backend, era: configuredEra(context), sim, where, scope, all: containerCode })
+	};
 }

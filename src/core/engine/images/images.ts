@@ -23,7 +23,7 @@ import { buildCacheRecords, pruneBuildCache, type CachedStep } from './build-cac
 import { contentOf, diffIdsOf, imageConfig, type ImageContent } from './content.ts';
 import { contentOnDisk } from './containerd-store.ts';
 import { imageNames } from './image-names.ts';
-import { pruneImages, removeImage } from './delete.ts';
+import { containerCode } from '../daemon/late.ts';
 import {
 	canonicalName,
 	familiarName,
@@ -40,8 +40,7 @@ import type { Manifest } from '../registry/registry.ts';
 import type { ImageSource, Platform } from './source.ts';
 import { imageHistory, inspectImage, listImages } from './view.ts';
 import { draw, TIMING } from '../timings.ts';
-import { ImagePulls } from './pull.ts';
-import { pushImage } from './push.ts';
+import type { ImagePulls } from './pull.ts';
 
 /** An image on the disk of one machine. */
 export interface StoredImage {
@@ -90,7 +89,7 @@ export class Images implements ImageBackend {
 	) {}
 
 	private get pulls(): ImagePulls {
-		return (this.made ??= new ImagePulls(this.context, this.disk, this));
+		return (this.made ??= new containerCode.loaded.ImagePulls(this.context, this.disk, this));
 	}
 
 	get era(): Era {
@@ -170,8 +169,10 @@ export class Images implements ImageBackend {
 		return this.pulls.pull(name, tag, auth, platform);
 	}
 
-	distribution(name: string, auth?: string): Process<DistributionInspect> {
-		return this.pulls.distribution(name, auth);
+	*distribution(name: string, auth?: string): Process<DistributionInspect> {
+		// Creating a service asks for this, too.
+		yield* containerCode.load();
+		return yield* this.pulls.distribution(name, auth);
 	}
 
 	*push(name: string, tag: string, auth: string, platform = ''): Process<ApiStream> {
@@ -199,7 +200,13 @@ export class Images implements ImageBackend {
 		};
 		const push = function* (): Process {
 			const hasOtherTags = known.length > 0;
-			const fault = yield* pushImage(context, reference, { tags, hasOtherTags }, credentials, tell);
+			const fault = yield* containerCode.loaded.pushImage(
+				context,
+				reference,
+				{ tags, hasOtherTags },
+				credentials,
+				tell
+			);
 			if (fault !== undefined) stream.pushJson({ errorDetail: { message: fault }, error: fault });
 			else context.events.emit('image', 'push', familiarReference(reference), { name: familiarName(reference) });
 			stream.end();
@@ -270,7 +277,7 @@ export class Images implements ImageBackend {
 		const image = this.get(name);
 		this.match(image, name, readPlatform(options.platform));
 		yield* sleep(draw(this.context.rng, TIMING.record));
-		return removeImage(this, this.disk, image, name, options);
+		return containerCode.loaded.removeImage(this, this.disk, image, name, options);
 	}
 
 	*prune(filters: Filters): Process<ImagePruneResponse> {
@@ -278,7 +285,7 @@ export class Images implements ImageBackend {
 		acceptFilters(era, filters, ['dangling', 'label', 'label!', 'until']);
 		const isDangling = truthOf(era, filters, 'dangling') ?? true;
 		const isMeant = pruneFilter(era, filters, sim.wallMs);
-		return pruneImages(this, this.disk, isDangling, (image) =>
+		return containerCode.loaded.pruneImages(this, this.disk, isDangling, (image) =>
 			isMeant(imageConfig(image.source).Labels, image.source.createdMs)
 		);
 	}

@@ -6,7 +6,8 @@ import type { Sim } from '../../sim/sim.ts';
 import type { ContainerRoutes } from './container-net.ts';
 import type { CommandTable } from '../engine-context.ts';
 import type { MachineMemory } from './memory.ts';
-import { Life, type LifeSpec, type Output } from './life.ts';
+import { containerCode } from '../daemon/late.ts';
+import type { Life, LifeSpec, Output } from './life.ts';
 
 /**
  * containerd and runc of one machine: the containers that are alive. It outlives the daemon, but not the power. A
@@ -32,7 +33,7 @@ export class Runtime {
 	/** @throws NoExecutableError */
 	start(spec: LifeSpec, routes: ContainerRoutes, output: Output): Life {
 		invariant(this.lives.get(spec.id)?.isOver ?? true, 'a container that runs already', spec.id);
-		const life = new Life(this, spec, this.scope.child(spec.id.slice(0, 12)), routes, output);
+		const life = new containerCode.loaded.Life(this, spec, this.scope.child(spec.id.slice(0, 12)), routes, output);
 		this.lives.set(spec.id, life);
 		try {
 			life.begin();

@@ -7,7 +7,7 @@ import type { EngineContext } from '../engine-context.ts';
 import type { Gossip } from '../networks/gossip.ts';
 import { GATEWAY_BRIDGE, type EngineNetwork, type Networks } from '../networks/networks.ts';
 import type { Attachments } from './attachment.ts';
-import { controllerOf } from './controller.ts';
+import { containerCode } from '../daemon/late.ts';
 import { describeMachine } from './describe.ts';
 
 /** How often a task looks for its node's addresses, and for how long. */
@@ -72,8 +72,12 @@ export class EngineExecutor implements Executor {
 		this.networks.named(GATEWAY_BRIDGE)?.endpoints.delete(`${overlay.name}-sbox`);
 	}
 
+	*load(): Process<void> {
+		yield* containerCode.load();
+	}
+
 	controller(task: Task): Controller {
-		return controllerOf(this, task);
+		return containerCode.loaded.controllerOf(this, task);
 	}
 
 	removeStale(taskIds: ReadonlySet<string>): void {

@@ -48,6 +48,8 @@ export interface Executor {
 	describe(): NodeDescription;
 	/** Called at the start of a session and whenever something in it changes. */
 	configure(node: NodeAssignment): void;
+	/** Waits for the code of controllers, if that's a late part. */
+	load?(): Process<void>;
 	controller(task: Task): Controller;
 	/** Containers of tasks that are not assigned to this node any more (after a restart of the daemon). */
 	removeStale(taskIds: ReadonlySet<string>): void;

@@ -71,6 +71,7 @@ export class TaskRunner {
 	private readonly timestamp = (): string => this.scope.sim.timestamp();
 
 	private *run(): Process {
+		if (this.executor.load) yield* this.executor.load();
 		const resolved = resolve(this.task, (task) => this.executor.controller(task), this.timestamp);
 		this.controller = resolved.controller;
 		if (resolved.status !== this.task.status) this.setStatus(resolved.status);
