@@ -3,7 +3,7 @@ import supportedBrowsers from 'browserslist-to-esbuild';
 import { defineConfig } from 'vite';
 import { compressedCopies } from './src/build/compressed-copies.ts';
 import { earlyScript } from './src/build/early-script.ts';
-import { earlyWorker } from './src/build/early-worker.ts';
+import { earlyHelpers, earlyWorker } from './src/build/early-worker.ts';
 import { embedPages } from './src/build/embed-pages.ts';
 import { lessonPages } from './src/build/lesson-pages.ts';
 import { lessons } from './src/build/lessons.ts';
@@ -42,13 +42,16 @@ export default defineConfig({
 	],
 	worker: {
 		format: 'es',
-		plugins: () => [notePackages()],
+		plugins: () => [notePackages(), earlyHelpers()],
 		rolldownOptions: {
 			output: {
 				chunkFileNames: 'assets/sim-[name]-[hash].js',
 				codeSplitting: chunks({
 					base: /worker\/simulation\.ts/,
-					'first-command': /world\/first-command\.ts/,
+					'first-parser': /node_modules\/unbash\//,
+					'first-client': /core\/docker\/main\.ts/,
+					'first-swarm': /membership\/membership\.ts/,
+					'first-api': /daemon\/api\.ts/,
 					// These come in the background. What applications share with them then costs no request of its own.
 					containers: /engine\/container-code\.ts/,
 					'all-programs': /programs\/all-programs\.ts/,

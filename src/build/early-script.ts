@@ -4,6 +4,8 @@ import type { Plugin } from 'vite';
 import { bundled } from './bundled.ts';
 
 const SCRIPT = 'app/panes/xterm/early/early-script.ts';
+const WORKER_START = /<script type="module" async[^>]*><\/script>/g;
+const STYLE = /<link rel="stylesheet"[^>]*>/g;
 
 /** How a policy allows an inline script. */
 const sourceOf = (script: string): string => `'sha256-${createHash('sha256').update(script).digest('base64')}'`;
@@ -39,10 +41,11 @@ export function earlyScript(root: string): Plugin {
 					`$& ${sourceOf(children)}`
 				);
 				// Nothing is drawn before the styles are there. Only the few bytes that start the worker are requested before them.
-				const styles = html.match(/<link rel="stylesheet"[^>]*>/g)?.join('') ?? '';
+				const first = [WORKER_START, STYLE].flatMap((tag) => html.match(tag) ?? []).join('');
 				const ordered = policy
-					.replaceAll(/<link rel="stylesheet"[^>]*>/g, '')
-					.replace(/<script type="module"/, `${styles}$&`);
+					.replace(WORKER_START, '')
+					.replace(STYLE, '')
+					.replace(/<script type="module"/, `${first}$&`);
 				return { html: ordered, tags: [{ tag: 'script', children, injectTo: 'body' }] };
 			}
 		}

@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import type { Plugin } from 'vite';
 
 const SPARE = 'app/simulation/worker-client/spare.ts';
@@ -19,8 +20,24 @@ export function earlyWorker(): Plugin {
 				const chunk = Object.values(bundle ?? {}).find((file) => file.type === 'chunk' && file.name === 'spare');
 				if (bundle && !chunk) throw new Error(`${SPARE} has become no file of its own`);
 				const src = `${base}${chunk?.fileName ?? SPARE}`;
-				return [{ tag: 'script', attrs: { type: 'module', async: true, src }, injectTo: 'head' }];
+				return [
+					{ tag: 'script', attrs: { type: 'module', async: true, fetchpriority: 'high', src }, injectTo: 'head' }
+				];
 			}
+		}
+	};
+}
+
+/**
+ * The worker's later files import a few helpers of the bundler. Requesting them only then would cost the first command another round
+ * trip, so the entry imports them, too. Rollup calls this `hoistTransitiveImports`.
+ */
+export function earlyHelpers(): Plugin {
+	return {
+		name: 'swarmlab-early-helpers',
+		renderChunk(code, { isEntry }, _options, { chunks }) {
+			const helpers = Object.values(chunks).find(({ name }) => name === 'rolldown-runtime');
+			return isEntry && helpers ? { code: `${code}\nimport './${basename(helpers.fileName)}';`, map: null } : null;
 		}
 	};
 }

@@ -6,7 +6,7 @@ import { prompted, shows, startSandbox, textOf, useSite } from './site.ts';
 import { chooseLanguage } from './workspace.ts';
 
 const site = useSite();
-const FILES = /assets\/sim-(?!base)/;
+const FILES = /assets\/sim-(?!base|rolldown-runtime)/;
 const PROGRAMS = /assets\/sim-all-programs/;
 const requestedFiles = (): string[] => site.served.requested.filter((path) => FILES.test(path));
 const type = (page: Page, line: string): Promise<void> =>
@@ -41,7 +41,17 @@ describe("the worker's parts", () => {
 					.map((path) => /sim-(.*)-.{8}\.js/.exec(path)![1])
 					.sort()
 			)
-			.toEqual(['all-programs', 'catalog', 'first-command', 'rolldown-runtime', 'services', 'tree']);
+			.toEqual([
+				'all-programs',
+				'catalog',
+				'containers',
+				'first-api',
+				'first-client',
+				'first-parser',
+				'first-swarm',
+				'services',
+				'tree'
+			]);
 		expect(requestedFiles()).toEqual([...new Set(requestedFiles())]);
 	});
 

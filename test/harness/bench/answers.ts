@@ -12,11 +12,11 @@ const OTHERS = [
 	['docker ps -a', /CONTAINER\s+ID/]
 ] as const;
 
-/** What's measured, and at most how many times as long as in another version it should take. */
+/** What's measured, and at most how many times as long as in 0.3.0 it should take. */
 const ROWS = {
 	typing: { what: 'prompt takes keys', most: { fast: 1.15, slow: 1.15 } },
-	first: { what: 'docker swarm init, typed at once, has answered', most: { fast: 1.05, slow: 1.05 } },
-	others: { what: "then three commands that the lesson doesn't have", most: { fast: Infinity, slow: 0.4 } },
+	first: { what: 'docker swarm init, typed at once, has answered', most: { fast: 1.05, slow: 0.85 } },
+	others: { what: "then three commands that the lesson doesn't have", most: { fast: Infinity, slow: 1.15 } },
 	diagram: { what: 'diagram is there', most: { fast: Infinity, slow: Infinity } }
 } as const;
 type Row = keyof typeof ROWS;

@@ -29,9 +29,23 @@ const loader = <Part extends object>(part: Late<Part>, load: () => Promise<Part>
 
 export const FIRST_COMMAND: readonly Late[] = [shellParser, dockerClient, daemonApi, swarmMode];
 
+/** One file is compiled while the next one arrives. They're provided together: once a line has been parsed, all of them are there. */
+async function loadFirstCommand(): Promise<void> {
+	const [parser, client, swarm, api] = await Promise.all([
+		import('unbash').then(({ parse, forEachChild }) => ({ parse, forEachChild })),
+		import('../../../core/docker/main.ts'),
+		import('../../../core/swarm/membership/membership.ts'),
+		import('../../../core/engine/daemon/api.ts')
+	]);
+	shellParser.provide(parser);
+	dockerClient.provide(client);
+	swarmMode.provide(swarm);
+	daemonApi.provide(api);
+}
+
 /** The late parts of the simulation (core/sim/late.ts). Each `import()` is a file of the built page. */
 const LOADERS: ReadonlyMap<Late, () => Promise<unknown>> = new Map([
-	...FIRST_COMMAND.map((part): Loader => [part, () => import('../../../core/world/first-command.ts')]),
+	...FIRST_COMMAND.map((part): Loader => [part, loadFirstCommand]),
 	loader(containerCode, () => import('../../../core/engine/container-code.ts')),
 	loader(allCommands, () => import('../../../core/docker/commands/tree.ts')),
 	loader(allPrograms, () => import('../../../core/shell/programs/all-programs.ts')),
