@@ -135,6 +135,35 @@ it("doesn't suggest a reload before the site is stored, unless its server answer
 	await expect.poll(() => page.locator(NOTE).textContent()).toContain(en.fileMissing.text);
 });
 
+it("stores the reader's language first, and no previews", async () => {
+	await context.addInitScript(() => localStorage.setItem('swarmlab.language', '"zh-CN"'));
+	const page = await open('some/path/');
+	await expect.poll(() => stored(page)).toBe(1);
+	const names = await page.evaluate(async () =>
+		(await (await caches.open((await caches.keys())[0]!)).keys()).map(({ url }) => url)
+	);
+	const english = names.splice(names.findIndex((name) => /[/-]en-/.test(name)));
+	console.log(`${names.length} files, and then ${english.length - 1} in English`);
+	expect(english.filter((name) => !/[/-]en-/.test(name))).toEqual([`${address}some/path/files.json`]);
+	expect(english.length).toBeGreaterThan(55);
+	expect(requested.filter((url) => url.includes('/embed/'))).toEqual([]);
+});
+
+it('asks before it stores anything in a browser that is saving data', async () => {
+	await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+	const page = await open('some/path/');
+	await expect.poll(() => page.locator(NOTE).textContent()).toContain(offline.savingData);
+	mkdirSync(OUTPUT, { recursive: true });
+	await page.screenshot({ path: join(OUTPUT, 'offline-save-data.png') });
+	await comeBack(page);
+	expect(requested.filter((url) => /files\.json|service-worker/.test(url))).toEqual([]);
+	await page.getByRole('button', { name: offline.store }).click();
+	// The choice holds for the next visit.
+	await page.reload();
+	await expect.poll(() => stored(page)).toBe(1);
+	expect(await page.locator(NOTE).count()).toBe(0);
+});
+
 describe('after one visit', () => {
 	it('another lesson uses the stored files of the simulation', async () => {
 		const page = await open('some/path/first-swarm.html');

@@ -1,7 +1,9 @@
+import type { Language } from '../../../languages/table.ts';
 import { hasCopy, LIST, SITE } from '../../ui/loading/can-reload.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { storage } from '../../work/storage/storage.ts';
 import { isHarmlessChange, WrongFileError, type FileList } from './changed-files.ts';
+import { filesToStore } from './file-order.ts';
 import { offer } from './offer.svelte.ts';
 
 const CACHES = `swarmlab ${SITE} `;
@@ -9,13 +11,31 @@ const CACHES = `swarmlab ${SITE} `;
 const IN_USE = `${SITE}in-use`;
 
 /**
+ * Keeps a copy of the site. A reader whose browser is saving data only gets one by asking for it.
+ * @param onceStored is called after the first attempt, or when there's none
+ */
+export function keepSite(app: AppState, onceStored: () => void): void {
+	const { connection } = navigator as { connection?: { saveData?: boolean } };
+	if (!connection?.saveData || storage.read('copy') === 'wanted') return keepLatest(app, onceStored);
+	onceStored();
+	if (storage.read('copy') === 'offered') return;
+	storage.write('copy', 'offered');
+	const { savingData: title, copySize: text, store } = app.settings.t.offline;
+	const run = (): void => {
+		storage.write('copy', 'wanted');
+		app.notices.note = undefined;
+		keepLatest(app, () => {});
+	};
+	offer(app, { tone: 'plain', title, text, action: { text: store, run } });
+}
+
+/**
  * Stores the whole site in the browser, one file after another while the page is idle, so that everything works without a
  * network. Looks for a new version then, and whenever the reader comes back to the tab.
  *
  * If that fails, the page needs a network, as any other does, and says so.
- * @param onceStored is called after the first attempt
  */
-export function keepSite(app: AppState, onceStored: () => void): void {
+function keepLatest(app: AppState, onceStored: () => void): void {
 	let offered = '';
 	let isLooking = false;
 	let hasFailed = false;
@@ -23,7 +43,7 @@ export function keepSite(app: AppState, onceStored: () => void): void {
 		if (isLooking || document.visibilityState === 'hidden') return;
 		isLooking = true;
 		try {
-			const version = await storeLatest();
+			const version = await storeLatest(app.settings.language);
 			if (version !== undefined && version !== offered) {
 				offered = version;
 				const { title, text, update: action } = app.settings.t.offline;
@@ -72,7 +92,7 @@ async function download(url: string, cache: RequestCache): Promise<{ response: R
 }
 
 /** @returns the latest version, if all of it is stored and this page belongs to another one */
-async function storeLatest(): Promise<string | undefined> {
+async function storeLatest(language: Language): Promise<string | undefined> {
 	const { response: list, content } = await download(LIST, 'no-cache');
 	const text = new TextDecoder().decode(content);
 	// Such a host has no service worker either.
@@ -83,7 +103,7 @@ async function storeLatest(): Promise<string | undefined> {
 	const cache = await caches.open(CACHES + version);
 	if (!(await cache.match(LIST))) {
 		try {
-			await fill(cache, files);
+			await fill(cache, files, language);
 		} catch (error) {
 			// Half a version is of no use, and the browser may need the room for the learner's work.
 			if ((error as Error).name === 'QuotaExceededError') await caches.delete(CACHES + version);
@@ -97,13 +117,13 @@ async function storeLatest(): Promise<string | undefined> {
 	return version;
 }
 
-async function fill(cache: Cache, files: FileList): Promise<void> {
+async function fill(cache: Cache, files: FileList, language: Language): Promise<void> {
 	const versions = await versionCaches();
-	for (const [name, hash] of Object.entries(files)) {
+	for (const name of filesToStore(Object.keys(files), language, location.pathname.replace(/.*\//, ''))) {
 		const url = SITE + encodeURI(name);
 		if (await cache.match(url)) continue;
 		await idle();
-		await cache.put(url, (await reused(url, hash, versions)) ?? (await fetched(name, files)));
+		await cache.put(url, (await reused(url, files[name]!, versions)) ?? (await fetched(name, files)));
 	}
 }
 
