@@ -61,7 +61,8 @@ function respond(request, response) {
 }
 
 const [key, cert] = ['key.pem', 'cert.pem'].map((name) => readFileSync(join(certificates, name)));
-createServer({ key, cert }, respond).listen(443, ADDRESS);
+// src/cli/real/lab.ts waits for this line.
+createServer({ key, cert }, respond).listen(443, ADDRESS, () => console.log('registry up'));
 
 // Every question comes back with the flags for "no such name".
 const dns = createSocket('udp4', (question, sender) => {
