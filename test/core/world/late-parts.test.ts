@@ -1,6 +1,6 @@
 // The page loads parts of the simulation when they're needed. A run mustn't show that they came late.
 import { expect, test, vi } from 'vitest';
-import { partsOf } from '../../../src/app/simulation/worker/parts.ts';
+import { FIRST_COMMAND, partsOf } from '../../../src/app/simulation/worker/parts.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { WorldMachines } from '../../../src/core/lesson/world-machines.ts';
 import { Late } from '../../../src/core/sim/late.ts';
@@ -46,7 +46,7 @@ function live(start: Recording, lines: readonly string[], meanwhile = ''): strin
 				if (meanwhile) world.terminal('wrk1').input(meanwhile);
 				expect([sim.runUntil(end), sim.step(), sim.now]).toEqual([false, false, now]);
 				awaited.push(part!.name);
-				missing.delete(part!);
+				for (const one of FIRST_COMMAND.includes(part!) ? FIRST_COMMAND : [part!]) missing.delete(one);
 			}
 		}
 	} finally {
