@@ -2,6 +2,8 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import type { Server, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { sum } from 'd3';
 import { chromium, type Browser, type BrowserContext, type Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
@@ -137,13 +139,15 @@ it("doesn't suggest a reload before the site is stored, unless its server answer
 
 it("stores the reader's language first, and no previews", async () => {
 	await context.addInitScript(() => localStorage.setItem('swarmlab.language', '"zh-CN"'));
-	const page = await open('some/path/');
+	const page = await open('some/path/first-swarm.html');
 	await expect.poll(() => stored(page)).toBe(1);
 	const names = await page.evaluate(async () =>
 		(await (await caches.open((await caches.keys())[0]!)).keys()).map(({ url }) => url)
 	);
 	const english = names.splice(names.findIndex((name) => /[/-]en-/.test(name)));
-	console.log(`${names.length} files, and then ${english.length - 1} in English`);
+	const size = (urls: readonly string[]): string =>
+		`${urls.length} files with ${sum(urls, (url) => gzipSync(readFileSync(join(host, new URL(url).pathname))).length)} bytes`;
+	console.log(`${size(names)}, and then ${size(english)} for English`);
 	expect(english.filter((name) => !/[/-]en-/.test(name))).toEqual([`${address}some/path/files.json`]);
 	expect(english.length).toBeGreaterThan(55);
 	expect(requested.filter((url) => url.includes('/embed/'))).toEqual([]);

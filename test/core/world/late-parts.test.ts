@@ -105,7 +105,7 @@ test('an application is only loaded when one of its programs runs', () => {
 test.each([
 	'docker system df',
 	'docker info && docker version && docker login -u a -p b || true',
-	'ip addr && ip route && iptables -L && ps aux && free',
+	'ip addr && ip route && free',
 	'ss -ltn',
 	'df',
 	'docker swarm init && docker swarm leave --force && systemctl restart docker',

@@ -39,8 +39,8 @@ export const REASONS: readonly Reason[] = [
 		fits: ({ step }, lesson) => lesson === 'ship-data' && step === 'nfs'
 	},
 	{
-		title: "The lab's computer was overloaded",
-		why: "WordPress couldn't keep up with the visitors, so the script's requests timed out after five seconds. It had installed the blog anyway, and visitors could read it afterwards.",
+		title: 'Six machines share two processors',
+		why: "WordPress can't keep up with the visitors there, so the script's requests time out after five seconds. It installs the blog anyway.",
 		fits: ({ step, what }, lesson) => lesson === 'ship-data' && step === 'volume' && what.endsWith('./start.sh')
 	},
 	{

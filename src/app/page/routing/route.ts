@@ -10,7 +10,7 @@ export type Route =
 	| { page: 'contents' }
 	/** With an entry, it shows that one (course/cheat-sheet/entries.ts). */
 	| { page: 'cheat-sheet'; entry?: string }
-	/** For teachers. With a link, for those who join a class (progress/class-plan.ts). */
+	/** For teachers. With a link, for those who join a class (classroom/class-plan.ts). */
 	| { page: 'class'; link?: string }
 	/** The fire drill for a stack file. */
 	| { page: 'drill' }

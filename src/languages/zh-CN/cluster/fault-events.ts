@@ -1,7 +1,7 @@
 import type { Sentences } from '../../../core/view/explain.ts';
 import { clockError, clockShift, machinesOf } from '../../../core/view/explain/fault-words.ts';
 
-/** As in faults-en.ts. */
+/** As in en/cluster/fault-events.ts. */
 export function smallFault([verb, first = '', second = '']: readonly string[]): string | undefined {
 	switch (verb) {
 		case 'cut':

@@ -1,0 +1,48 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+
+const inside = (folder: string): string[] =>
+	readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name));
+const PAGES = [
+	...['README.md', 'CONTRIBUTING.md', 'lessons/README.md', ...inside('docs'), ...inside('src')],
+	...['.', ...readdirSync('test')].map((folder) => join('test', folder, 'README.md'))
+].filter((path) => path.endsWith('.md') && existsSync(path));
+
+const withoutFences = (page: string): string => readFileSync(page, 'utf8').replace(/^(`{3,})[^]*?^\1$/gm, '');
+/** As GitHub names them. */
+const anchorsOf = (page: string): string[] =>
+	(withoutFences(page).match(/(?<=^#+ ).*/gm) ?? []).map((title) =>
+		title
+			.toLowerCase()
+			.replace(/[^\w -]/g, '')
+			.replaceAll(' ', '-')
+	);
+
+test('no page of the manual has more than 2,000 words', () => {
+	const words = (page: string): number =>
+		readFileSync(page, 'utf8')
+			.split(/\s+/)
+			.filter((word) => /\w/.test(word)).length;
+	console.log(`${PAGES.length} pages, with up to ${Math.max(...PAGES.map(words))} words`);
+	expect(PAGES.length).toBeGreaterThan(0);
+	expect(PAGES.filter((page) => words(page) > 2000)).toEqual([]);
+});
+
+test('each link leads to a file, and to a heading that it has', () => {
+	const links = PAGES.flatMap((page) =>
+		(
+			withoutFences(page)
+				.replace(/`[^`\n]*`/g, '')
+				.match(/(?<=\]\()[^):\s]+(?=\))/g) ?? []
+		).map((link) => ({ page, link }))
+	);
+	const broken = links.filter(({ page, link }) => {
+		const [path, anchor] = link.split('#');
+		const file = path ? join(dirname(page), path) : page;
+		return !existsSync(file) || (anchor !== undefined && !anchorsOf(file).includes(anchor));
+	});
+	console.log(`${links.length} links`);
+	expect(links.length).toBeGreaterThan(0);
+	expect(broken).toEqual([]);
+});
