@@ -22,7 +22,7 @@ const LESSONS = ['quick-start-services', 'deep-dive-logs'];
 /** All lessons of a course, with what its YAML files add to them. */
 function loadedCourse(way?: (text: string) => Buffer): string {
 	const course = mkdtempSync(join(folder, 'course-'));
-	const names = ['course.yaml', 'glossary.yaml', 'images.yaml', 'deep-dive-logs/images.yaml'];
+	const names = ['course.yaml', 'glossary.yaml', 'advice.yaml', 'images.yaml', 'deep-dive-logs/images.yaml'];
 	for (const lesson of LESSONS) {
 		mkdirSync(join(course, lesson));
 		names.push(`${lesson}/en.md`, `${lesson}/zh-CN.md`);

@@ -1,0 +1,134 @@
+# Items of `else` that goals in several lessons share. See docs/lessons/goals.md.
+
+file-missing:
+  when: "!('{file}' in files)"
+  en: "`{file}` is missing. Restart this step from the “Stuck?” menu to get it back."
+  zh-CN: "`{file}` 不见了。在“卡住了？”菜单里重做这一步，就能找回来。"
+
+file-invalid:
+  when: "!files['{file}'].valid"
+  en: "`{file}` isn't valid YAML. Open it in the Files tab, and check the indentation and quotes."
+  zh-CN: "`{file}` 不是合法的 YAML。在“文件”标签页里打开它，检查缩进和引号。"
+
+file-missing-or-invalid:
+  when: "!('{file}' in files) || !files['{file}'].valid"
+  en: "`{file}` is missing or isn't valid YAML. Check it in the Files tab."
+  zh-CN: "`{file}` 不存在，或者不是合法的 YAML。在“文件”标签页里检查一下。"
+
+not-deployed:
+  when: "!files['{file}'].deployed"
+  en: Your change to `{file}` isn't deployed yet. Deploy it as the `{stack}` stack. If Docker rejects it, fix the key named in the error.
+  zh-CN: "`{file}` 的最新内容还没有部署。用 `{stack}` 这个名字部署；如果 Docker 报错，就修改报错中提到的字段。"
+
+edit-not-deployed:
+  when: "!files['{file}'].deployed"
+  en: You've changed the file, but you haven't deployed it yet.
+  zh-CN: 文件已经改了，但还没有部署。
+
+deploy-failed:
+  when: programs.exists(p, p.name == 'docker stack deploy' && p.code != 0 && p.code != 130 && p.started >= files['{file}'].since && !programs.exists(q, q.name == p.name && q.code == 0 && q.started >= p.started))
+  en: Your last deploy failed. Read the error in the terminal, fix the command or the file, and try again on `mgr1`.
+  zh-CN: 上一次部署失败了。根据终端里的报错修改命令或文件，然后在 `mgr1` 上重新部署。
+
+test-deploy-failed:
+  when: test.code != 0
+  en: Deploying `{file}` failed.
+  zh-CN: 部署 `{file}` 失败了。
+
+wrong-stack-name:
+  en: You've deployed a stack under another name. Find it with `docker stack ls`, remove it with `docker stack rm`, and redeploy it as `{stack}`.
+  zh-CN: 你用别的名字部署了 stack。用 `docker stack ls` 找到它，用 `docker stack rm` 删掉，再以 `{stack}` 为名部署。
+
+stack-service-missing:
+  when: "!has(services.{service})"
+  en: There's no `{service}` service. Deploy `{file}` as the `{stack}` stack.
+  zh-CN: "`{service}` 服务不存在。把 `{file}` 部署为 `{stack}`。"
+
+redeploy-service:
+  when: "!has(services.{service})"
+  en: There's no `{service}` service. Redeploy the `{stack}` stack.
+  zh-CN: "`{service}` 服务不存在。重新部署 `{stack}`。"
+
+wrong-service-name:
+  en: You've created a service with a different name. Look it up with `docker service ls`, remove it with `docker service rm`, and try again.
+  zh-CN: 你创建的服务名称不对。用 `docker service ls` 找到它，用 `docker service rm` 删除，再重新创建。
+
+service-not-created:
+  en: You haven't created a service called `{service}` yet.
+  zh-CN: 你还没有创建名为 `{service}` 的服务。
+
+task-unschedulable:
+  when: tasks.exists(t, t.service.startsWith('{stack}_') && t.desired in ['running', 'ready'] && t.state == 'pending' && t.error != '')
+  en: One of the tasks can't be scheduled on any node. `docker stack ps --no-trunc {stack}` shows why. Fix the file and redeploy.
+  zh-CN: 有任务找不到可用的节点。用 `docker stack ps --no-trunc {stack}` 查看原因，修改文件后重新部署。
+
+task-rejected:
+  when: tasks.exists(t, t.service.startsWith('{stack}_') && t.state == 'rejected' && t.since > time - 15.0 && t.image.startsWith(services[t.service].image))
+  en: A task can't start. `docker stack ps --no-trunc {stack}` shows why. Check the image names in the file and redeploy.
+  zh-CN: 有任务无法启动，可以用 `docker stack ps --no-trunc {stack}` 查看原因。检查文件里的镜像名，再重新部署。
+
+service-failing:
+  when: tasks.exists(t, t.service.startsWith('{stack}_') && t.state in ['failed', 'rejected'] && services[t.service].running == 0)
+  en: A service can't start. Find out why with `docker stack ps --no-trunc {stack}` and `docker service logs`.
+  zh-CN: 有服务启动不了。用 `docker stack ps --no-trunc {stack}` 和 `docker service logs` 查一下原因。
+
+second-swarm:
+  when: programs.exists(p, p.name == 'docker swarm init' && p.code == 0 && p.machine != before.swarm.leader && machines[p.machine].manager && !programs.exists(l, l.machine == p.machine && l.name == 'docker swarm leave' && l.code == 0 && l.started >= p.ended))
+  en: You've run `docker swarm init` on another machine, so it has a swarm of its own. Run `docker swarm leave --force` there, and then join.
+  zh-CN: 你在另一台机器上执行了 `docker swarm init`，它自己成了一个集群。在那台机器上执行 `docker swarm leave --force`，再加入。
+
+join-pending:
+  when: machines.exists(m, machines[m].swarm == 'pending' && programs.exists(p, p.machine == m && p.name == 'docker swarm join' && p.code != 0))
+  en: A machine couldn't reach the manager, and it's still trying in the background. Run `docker swarm leave` on it, check the address, and join again.
+  zh-CN: 有一台机器联系不上管理节点，还在后台重试。在它上面执行 `docker swarm leave`，检查地址，再重新加入。
+
+machine-off:
+  when: machines.exists(m, !machines[m].up)
+  en: One of the machines is off. Click it in the diagram to turn it back on.
+  zh-CN: 有一台机器断电了。在图中点击它，就可以恢复供电。
+
+run-failed:
+  when: programs.exists(p, p.name == 'docker run' && p.code != 0) && programs.filter(p, p.name == 'docker run').size() >= classic.placed.size() && programs.filter(p, p.name == 'docker run').all(p, p.code != 0 || programs.exists(f, f.name == 'docker run' && f.code != 0 && f.started > p.started))
+  en: Your last `docker run` failed. Its error message says why, so correct the command and run it again.
+  zh-CN: 上一条 `docker run` 失败了。根据报错信息改正命令，再执行一次。
+
+wrong-terminal:
+  when: commands.size() > 0 && commands[commands.size() - 1].machine != 'mgr1' && commands[commands.size() - 1].code != 0
+  en: Your last command failed on another machine. Switch to the `mgr1` terminal.
+  zh-CN: 上一条命令是在别的机器上执行的，没有成功。切换到 `mgr1` 的终端。
+
+containers-starting:
+  en: The containers are still starting.
+  zh-CN: 容器还在启动。
+
+tasks-starting:
+  en: The tasks are still starting. Pulling the images can take up to a minute.
+  zh-CN: 任务还在启动，拉取镜像可能需要一分钟。
+
+replacing-tasks:
+  en: The swarm is replacing the tasks.
+  zh-CN: 集群正在替换任务。
+
+watch-diagram:
+  en: Keep watching the diagram.
+  zh-CN: 继续观察图中的变化。
+
+requests-failing:
+  when: visitors.failing
+  en: Some recent requests failed. Wait until they're succeeding again.
+  zh-CN: 刚才有访客遇到错误，等访问全部恢复正常。
+
+no-traffic:
+  when: "!('8082' in visitors.at) || !visitors.at['8082'].on"
+  en: There's no traffic. Generate some with `visitors 8082`.
+  zh-CN: 当前没有模拟访客。执行 `visitors 8082` 重新开始模拟访问。
+
+blog-or-db-missing:
+  when: "!('shop_blog' in services) || !('shop_db' in services)"
+  en: The `shop` stack isn't deployed, or it's missing `blog` or `db`. If the deploy failed, read the error and try again.
+  zh-CN: "`shop` 还没有部署，或者缺少 `blog` 或 `db`。如果部署失败了，看一下报错再重试。"
+
+run-start-script:
+  when: "!has(services.{service})"
+  en: "`{service}` doesn't exist. Run `./start.sh` on `mgr1`."
+  zh-CN: "`{service}` 不存在。在 `mgr1` 上执行 `./start.sh`。"

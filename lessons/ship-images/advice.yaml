@@ -1,0 +1,13 @@
+registry-down:
+  when: "!(5000 in machines.mgr1.ports)"
+  en: The registry isn't responding on port 5000. Start it as you did in step 3.
+  zh-CN: 镜像仓库在 5000 端口上没有响应。按第 3 步的方法启动它。
+
+replacing-replicas:
+  en: The swarm is replacing the replicas, one at a time.
+  zh-CN: 集群正在逐个替换副本。
+
+scaled-to-zero:
+  when: services.shop_web.desired == 0
+  en: "`shop_web` is scaled to zero. Deploy the file with three replicas."
+  zh-CN: "`shop_web` 已经缩容到 0。把副本数设为 3，重新部署。"
