@@ -40,6 +40,10 @@ const DRAWING = `<svg xmlns="http://www.w3.org/2000/svg" width="40" height="30" 
 const FILES: Readonly<Record<string, string>> = {
 	'/both/en.md': lesson('From far away'),
 	'/both/zh-CN.md': lesson('来自远方'),
+	'/words/en.md': lesson('Words').replace('== 1\n', '== 1\nelse: [{ advice: missing, service: far }]\n'),
+	'/words/zh-CN.md':
+		'---\noriginal: en.md\ntitle: 只有文字\nsummary: 译文\n---\n引言\n## 开始 {#begin}\n```check\ngoal: 正在运行\n```\n',
+	'/advice.yaml': 'missing:\n  en: No {service}.\n  zh-CN: 还没有 {service}。\n',
 	'/page/en.md': '<!doctype html><title>Log in</title>',
 	'/drawn/en.md': lesson('Drawn').replace('<script>', '![A box](images/box.svg) ![A gap](gone.png) <script>'),
 	'/drawn/images/box.svg': DRAWING,
@@ -165,6 +169,16 @@ it("contacts nobody if the reader doesn't want to, and says why a lesson can't b
 		await page.getByRole('button', { name: en.open }).click();
 		await expect.poll(() => page.locator('.page > .note').textContent()).toContain(reason);
 	}
+});
+
+it('completes a translation with its original and the advice next to it', async () => {
+	const page = await visit('/words/zh-CN.md', [], { locale: 'zh-CN' });
+	await page.getByRole('dialog').getByRole('button', { name: /打开/ }).click();
+	await expect.poll(() => page.locator('#lesson h1').textContent()).toContain('开始');
+	expect(await page.locator('#lesson article').textContent()).toContain('--name far nginx');
+	await page.evaluate(() => window.swarmlab.ready);
+	await page.evaluate(() => window.swarmlab.run('docker service ps far'));
+	await expect.poll(() => page.locator('#lesson').textContent()).toContain('还没有 far。');
 });
 
 it('shows the pictures next to a lesson, and follows redirects on the same site', async () => {

@@ -4,7 +4,8 @@ const LENGTH_MAX = 400;
 
 /**
  * What Swarmlab says in its own voice when a program goes on without something that it was given. A program on any machine
- * can have a note, and it's shown in the terminal where the learner is (`World.showNote`).
+ * can have a note, and it's shown in the terminal where the learner is (`World.showNote`). The page translates it there, so a new
+ * note needs a row in each language's notes.ts.
  */
 export class Notes {
 	private readonly told = new Set<string>();

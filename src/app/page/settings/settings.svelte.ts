@@ -69,7 +69,7 @@ export class Settings {
 	}
 
 	get screenLook(): ScreenLook {
-		return { ground: this.ground, reader: this.screenReader, scale: this.scale };
+		return { ground: this.ground, reader: this.screenReader, scale: this.scale, language: this.language };
 	}
 
 	/** To be awaited before `setLanguage`. */

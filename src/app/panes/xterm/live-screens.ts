@@ -2,6 +2,7 @@ import { Terminal } from '@xterm/xterm';
 import { CHARACTER_WIDTHS } from './parts.ts';
 import { Screen } from './screen.ts';
 import type { ScreenListener, ScreenLook } from './screens.ts';
+import { loadNotesFor, withTranslatedNotes } from './translated-notes.ts';
 
 /**
  * Some characters are wider or narrower since Unicode 11 than xterm believes by itself, such as emoji. Up to U+0486 there are
@@ -23,6 +24,8 @@ export class LiveScreens {
 	/** Settles when xterm knows today's widths, or can't learn them. undefined: nothing has needed them. */
 	private widths: Promise<void> | undefined;
 	private hasWidths = false;
+	/** The last of the writes that are waiting for something to load. */
+	private lastWaiting: Promise<void> | undefined;
 
 	constructor(
 		readonly listener: ScreenListener,
@@ -68,10 +71,18 @@ export class LiveScreens {
 		if (isFirst) setTimeout(next);
 	}
 
-	/** Writes at once, or after everything else that waits for widths. */
-	inTurn(write: () => void): void {
-		if (this.widths && !this.hasWidths) void this.widths.then(write);
-		else write();
+	/** Writes at once, or after everything else that waits for widths or for the translations of notes. */
+	inTurn(text: string, write: (shown: string) => void): void {
+		const { language } = this.look;
+		const awaited = [this.lastWaiting, this.hasWidths ? undefined : this.widths, loadNotesFor(text, language)].filter(
+			(one) => one !== undefined
+		);
+		if (awaited.length === 0) return write(withTranslatedNotes(text, language));
+		const waiting = Promise.allSettled(awaited).then(() => {
+			if (this.lastWaiting === waiting) this.lastWaiting = undefined;
+			write(withTranslatedNotes(text, language));
+		});
+		this.lastWaiting = waiting;
 	}
 
 	private async learnWidths(): Promise<void> {

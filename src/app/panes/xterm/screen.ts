@@ -29,8 +29,8 @@ interface Shared {
 	readonly look: ScreenLook;
 	/** Between two worlds. */
 	readonly isStarting: boolean;
-	/** Writes at once, or as soon as xterm knows how wide all characters are. */
-	inTurn(write: () => void): void;
+	/** Writes at once, or as soon as xterm knows how wide all characters are and the notes in the text are translated. */
+	inTurn(text: string, write: (shown: string) => void): void;
 }
 
 /** The xterm of one machine. */
@@ -105,7 +105,7 @@ export class Screen {
 		};
 		// xterm would draw the line again.
 		if (rest === '') drawn();
-		else this.shared.inTurn(() => this.writer.write(rest, drawn));
+		else this.shared.inTurn(rest, (shown) => this.writer.write(shown, drawn));
 	}
 
 	/**
@@ -115,8 +115,8 @@ export class Screen {
 	rewrite(text: string, before?: string): void {
 		const isMore = before !== undefined && text.startsWith(before);
 		const change = this.echo.takeBack() + (isMore ? text.slice(before.length) : `\x1bc${text}`);
-		this.shared.inTurn(() =>
-			this.writer.write(change, () => {
+		this.shared.inTurn(change, (shown) =>
+			this.writer.write(shown, () => {
 				this.spoken.skip();
 				this.shared.listener.edits(this.machine, this.edited.current);
 			})
@@ -134,7 +134,7 @@ export class Screen {
 		this.echo.takeBack();
 		this.terminal.reset();
 		// What the last world printed may not be drawn yet. This clears it away when it is.
-		this.shared.inTurn(() => this.writer.write('\x1bc'));
+		this.shared.inTurn('\x1bc', (reset) => this.writer.write(reset));
 		this.spoken.skip();
 	}
 

@@ -1,4 +1,5 @@
 import '@xterm/xterm/css/xterm.css';
+import type { Language } from '../../../languages/table.ts';
 import { TERMINAL } from './parts.ts';
 import type { Token } from './carried.ts';
 import type { Typed } from './early/early-terminal.ts';
@@ -38,6 +39,8 @@ export interface ScreenLook {
 	reader: boolean;
 	/** How much larger than usual letters are. */
 	scale: number;
+	/** Of Swarmlab's own notes. */
+	language: Language;
 }
 
 /** The terminals of one world: `LiveScreens`, which has xterm, and until that has loaded, what it has to do then. */

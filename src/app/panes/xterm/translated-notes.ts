@@ -1,0 +1,24 @@
+// The simulation writes its notes in English, so that a replay is the same for everybody. They're translated on their way to the screen.
+import type { NoteTranslator } from '../../../languages/note-translator.ts';
+import { byLanguage, type Language } from '../../../languages/table.ts';
+import { Late } from '../../ui/loading/late.svelte.ts';
+
+/** As core/shell/announcer.ts writes it. */
+const NOTE = /(\x1b\[36m)(Swarmlab[^\x1b]{1,400})(?=\x1b\[39m)/g;
+
+const FILES = import.meta.glob<NoteTranslator>('../../../languages/*/notes.ts', { import: 'notes' });
+const TRANSLATORS = byLanguage((language) => {
+	const load = FILES[`../../../languages/${language}/notes.ts`];
+	return load && new Late(load);
+});
+
+/** undefined if this text needs nothing that isn't there yet. */
+export function loadNotesFor(text: string, language: Language): Promise<unknown> | undefined {
+	const late = TRANSLATORS[language];
+	return late && !late.loaded && text.search(NOTE) >= 0 ? late.request() : undefined;
+}
+
+export function withTranslatedNotes(text: string, language: Language): string {
+	const translate = TRANSLATORS[language]?.loaded;
+	return translate ? text.replace(NOTE, (_, colour: string, note: string) => colour + (translate(note) ?? note)) : text;
+}

@@ -1,0 +1,220 @@
+import { noteTranslator } from '../note-translator.ts';
+
+const sentences = {
+	"Swarmlab doesn't simulate {what}, so it has no effect here.": 'Swarmlab 没有模拟这一项，它在这里不起作用：{what}。',
+	"Swarmlab doesn't simulate {what}, so they have no effect here.":
+		'Swarmlab 没有模拟这几项，它们在这里不起作用：{what}。',
+
+	// Building and moving images
+	"Swarmlab doesn't simulate building for other platforms, so the image is for {platform}.":
+		'Swarmlab 不模拟跨平台构建，所以这个镜像的平台是 {platform}。',
+	"Swarmlab couldn't make {path} in this build, so it's missing from the image.":
+		'Swarmlab 在这次构建中无法生成 {path}，所以镜像里没有它。',
+	"Swarmlab doesn't keep what is in a cache mount, so each RUN finds it empty.":
+		'Swarmlab 不保留缓存挂载里的内容，所以每条 RUN 看到的缓存都是空的。',
+	"Swarmlab goes on with this build without {commands}, which it can't simulate. The image will be a stand-in: it has your files and settings, but in the place of a missing program, it only answers HTTP requests with one line.":
+		'Swarmlab 无法模拟 {commands}，会跳过并继续构建。得到的是一个替身镜像：你的文件和设置都在，但缺少的程序不会运行，只会用一行文字响应 HTTP 请求。',
+	"Swarmlab doesn't know the image {name} and can't run its program, so you get a stand-in. It has a shell and the usual commands, ignores its settings, and answers HTTP requests on its published ports with one line.":
+		'Swarmlab 不认识镜像 {name}，无法运行其中的程序，所以换成了一个替身。它有 shell 和常用命令，会忽略各项设置，并在发布的端口上用一行文字响应 HTTP 请求。',
+	'Swarmlab has no accounts on Docker Hub or other public registries. Push to registry:5004, which is open to everyone, or run your own with the image registry:3.':
+		'Swarmlab 里没有 Docker Hub 等公共镜像仓库的账号。可以推送到对所有人开放的 registry:5004，或者用 registry:3 镜像自己搭一个。',
+
+	// Containers, networks and volumes
+	'Swarmlab only simulates TCP. Ports for UDP and SCTP are listed, but nothing travels through them.':
+		'Swarmlab 只模拟 TCP。UDP 和 SCTP 端口会显示在列表里，但不会传输数据。',
+	'Swarmlab ignores the MTU {mtu}. On a real swarm, no container could join this network.':
+		'Swarmlab 忽略了 MTU {mtu}。在真实的集群里，任何容器都无法加入这个网络。',
+	"Swarmlab doesn't simulate the size of packets. Between real machines with an MTU of {mtu}, large packets would get lost on this network.":
+		'Swarmlab 不模拟数据包的大小。如果真实机器之间的 MTU 是 {mtu}，这个网络会丢失较大的数据包。',
+	"Swarmlab's containers take {count} connections at once on a port, and close further ones. Is a proxy passing requests to itself?":
+		'Swarmlab 的容器在一个端口上最多同时接受 {count} 个连接，超出的会被关闭。是不是有代理把请求转发给了自己？',
+	"Swarmlab can only give a process {size} MB, so it assumes that this one would have outgrown its container's memory limit.":
+		'Swarmlab 最多只能给一个进程 {size} MB 内存，因此假定这个进程会超出容器的内存上限。',
+	"Swarmlab doesn't simulate SMB servers, so a cifs volume can't be mounted here. NFS works.":
+		'Swarmlab 不模拟 SMB 服务器，所以无法挂载 cifs 卷。可以改用 NFS。',
+	"Swarmlab can't mount a directory above an NFS export. Mount the export itself.":
+		'Swarmlab 无法挂载 NFS 导出目录的上级目录。直接挂载导出的目录即可。',
+
+	// Applications
+	"Swarmlab can't run `{command}`. A stand-in answers on the published ports instead.":
+		'Swarmlab 无法运行 `{command}`，改由替身在发布的端口上响应。',
+	"Swarmlab only simulates how {name} starts and stops. It doesn't use its database here, so a page that loads or a task that runs doesn't show that the connection works.":
+		'Swarmlab 只模拟 {name} 的启动和停止。它在这里不会访问数据库，所以即使页面能打开、任务在运行，也不能说明连接正常。',
+	'Swarmlab only simulates how {name} starts and stops. It answers every request with a placeholder.':
+		'Swarmlab 只模拟 {name} 的启动和停止。它对所有请求都返回占位内容。',
+	"Swarmlab doesn't simulate how {name} uses {list}, so it has no effect here.":
+		'Swarmlab 不模拟 {name} 如何使用 {list}，所以它在这里不起作用。',
+	"Swarmlab doesn't simulate how {name} uses {list}, so they have no effect here.":
+		'Swarmlab 不模拟 {name} 如何使用 {list}，所以它们在这里不起作用。',
+	"Swarmlab doesn't simulate `{command}`. It succeeds whenever {name} is up.":
+		'Swarmlab 不模拟 `{command}`。只要 {name} 在运行，这条命令就会成功。',
+	"Swarmlab only prints the image's version for `{command}`, not the program's own text.":
+		'Swarmlab 执行 `{command}` 时只显示镜像的版本，这不是程序本身的输出。',
+	"Swarmlab couldn't run all of {path}, and went on without those statements. The container's log has them.":
+		'Swarmlab 无法执行 {path} 里的部分语句，已经跳过。容器的日志里列出了这些语句。',
+	'Swarmlab starts {name} in a read-only container, but the real one also has to write to {list}.':
+		'Swarmlab 能在只读容器里启动 {name}，但真实的程序还需要写入 {list}。',
+	"Swarmlab can't check passwords whose hash begins with {start}, so nobody can log in with them.":
+		'Swarmlab 无法校验哈希值以 {start} 开头的密码，所以不能用它们登录。',
+	"Swarmlab's {name} isn't compiled, so {command} has no options to show.":
+		'Swarmlab 的 {name} 不是编译出来的，所以 {command} 没有编译选项可以显示。',
+	"Swarmlab's {name} listens on all addresses of its container, and not only on {address}.":
+		'Swarmlab 的 {name} 会监听容器的所有地址，而不只是 {address}。',
+	"Swarmlab's httpd doesn't read or check your configuration. It always serves {path} on port 80.":
+		'Swarmlab 的 httpd 不读取也不检查你的配置，始终在 80 端口上提供 {path} 里的内容。',
+	"Swarmlab doesn't simulate nginx's variable {name}, so it's empty here.":
+		'Swarmlab 不模拟 nginx 的变量 {name}，所以它的值为空。',
+	"Swarmlab's Redis still takes writes after a snapshot has failed. The real one then refuses them with MISCONF.":
+		'Swarmlab 的 Redis 在快照失败后仍然接受写入。真实的 Redis 会拒绝写入，并报 MISCONF 错误。',
+	"Swarmlab doesn't fill in the Go templates in Traefik's file {path}.":
+		'Swarmlab 不会渲染 Traefik 配置文件 {path} 里的 Go 模板。',
+	"Swarmlab simulates Traefik 2 and 3. Version 1 starts here, but it doesn't route anything.":
+		'Swarmlab 模拟的是 Traefik 2 和 3。版本 1 可以启动，但不会转发任何请求。',
+	"Swarmlab doesn't simulate Let's Encrypt (ACME), so Traefik shows its default certificate unless you give it one of your own.":
+		"Swarmlab 不模拟 Let's Encrypt（ACME）。如果你没有提供证书，Traefik 会使用默认证书。",
+	"Swarmlab's Traefik only has a few of the real one's debug lines.": 'Swarmlab 的 Traefik 只会输出一小部分调试日志。',
+	"Swarmlab doesn't simulate FastCGI, so wordpress:fpm serves no pages. The tags with Apache do.":
+		'Swarmlab 不模拟 FastCGI，所以 wordpress:fpm 无法提供页面。可以改用带 Apache 的标签。',
+	"Swarmlab doesn't run PHP. In {name}, it only follows define() with a plain value.":
+		'Swarmlab 不运行 PHP。在 {name} 里，只有值为字面量的 define() 会生效。',
+	"Swarmlab starts WordPress {version} as today's image does. The real one connects as root by default, creates its database, and ends if it can't connect.":
+		'Swarmlab 按新版镜像的方式启动 WordPress {version}。真实的旧版镜像默认以 root 身份连接并创建数据库，连不上就会退出。',
+	"Swarmlab doesn't simulate {what}. In WordPress, you can install, log in, and write and read posts.":
+		'Swarmlab 没有模拟这一项：{what}。在这里，你可以安装和登录 WordPress，也可以写文章、读文章。',
+
+	// The machines and their tools
+	"Swarmlab doesn't have {name}, so whatever runs it gets exit code 127.":
+		'Swarmlab 里没有 {name}，调用它会得到退出码 127。',
+	'Swarmlab only simulates the name server in /etc/resolv.conf, so the answer comes from there and not from the one you named.':
+		'Swarmlab 只模拟 /etc/resolv.conf 里的域名服务器，所以结果来自它，而不是你指定的那台。',
+	'Swarmlab only lists the ports that are listening in ss and netstat, not the connections. Add -l to see them.':
+		'Swarmlab 的 ss 和 netstat 不显示连接，只显示正在监听的端口。加上 -l 就能看到。',
+	"Swarmlab doesn't keep images and containers as files in /var/lib/docker, so du doesn't count them. Use: docker system df":
+		'Swarmlab 没有把镜像和容器存成 /var/lib/docker 里的文件，所以 du 统计不到。可以用：docker system df',
+	"Swarmlab's machines only have the user root, and only accept each other's keys. From a machine, use: ssh MACHINE":
+		'Swarmlab 的机器上只有 root 用户，而且只接受彼此的密钥。在任意一台机器上执行：ssh 机器名',
+	"Swarmlab's machines take {count} SSH sessions at once, and close further ones.":
+		'Swarmlab 的机器最多同时接受 {count} 个 SSH 会话，超出的会被关闭。',
+	"Swarmlab's kernel only logs the processes that it kills when memory runs out.":
+		'Swarmlab 的内核日志只记录因内存不足而被杀掉的进程。',
+
+	// What to use instead
+	"Swarmlab's cluster runs Docker Swarm, not Kubernetes. Try: docker node ls, docker service ls":
+		'Swarmlab 的集群运行的是 Docker Swarm，不是 Kubernetes。试试：docker node ls、docker service ls',
+	'Swarmlab has two editors. In the terminal, use: nano FILE. On the page, open the Files tab.':
+		'Swarmlab 有两个编辑器。可以打开页面上的“文件”标签页，也可以在终端里用：nano 文件名',
+	'Swarmlab has no pager. To read a file, use: cat FILE': 'Swarmlab 里没有分页程序。查看文件可以用：cat 文件名',
+	"Swarmlab can show you what's running with: ps aux, docker stats":
+		'Swarmlab 里可以这样查看正在运行的程序：ps aux、docker stats',
+	'Swarmlab has no manual pages. Add --help to a command instead, for example: docker service --help':
+		'Swarmlab 里没有 man 手册。可以在命令后面加上 --help，比如：docker service --help',
+	"Swarmlab's machines start with every port open. To close one, use: fault block NODE PORT":
+		'Swarmlab 的机器默认开放所有端口。关闭端口可以用：fault block 节点 端口',
+	"Swarmlab's machines show and set their clocks with: timedatectl, date":
+		'Swarmlab 的机器用这两条命令查看和设置时间：timedatectl、date',
+	"Swarmlab's machines already have each other's keys. Try: ssh MACHINE":
+		'Swarmlab 的机器之间已经配好了密钥。试试：ssh 机器名',
+	"Swarmlab can only install programs that it simulates. On the machines, they're already there: curl, jq, openssl and many others.":
+		'Swarmlab 只能安装它模拟的程序，而这些程序在机器上都已经装好了，比如 curl、jq 和 openssl。',
+	'Swarmlab has more: docker --help lists the docker commands, fault lists what you can break, and visitors sends requests to a port.':
+		'Swarmlab 还有更多命令：docker --help 列出 docker 的命令，fault 列出可以制造的故障，visitors 向端口发送请求。',
+	'Swarmlab has Compose as a plugin of docker. Leave out the hyphen: docker compose':
+		'Swarmlab 里的 Compose 是 docker 的插件。去掉连字符即可：docker compose',
+	"Swarmlab doesn't have Compose in this version of Docker. To run a Compose file on the swarm, use: docker stack deploy -c FILE NAME":
+		'Swarmlab 的这个 Docker 版本没有 Compose。在集群上运行 Compose 文件可以用：docker stack deploy -c 文件名 名称',
+	"Swarmlab doesn't have Compose in this version of Docker. To run an image on the swarm, use: docker service create IMAGE":
+		'Swarmlab 的这个 Docker 版本没有 Compose。在集群上运行镜像可以用：docker service create 镜像'
+};
+
+const things = {
+	"{program}'s option {name}": '{program} 的选项 {name}',
+	"{program}'s options {list}": '{program} 的选项 {list}',
+	"{program}'s variable {name}": '{program} 的变量 {name}',
+	"{program}'s variables {list}": '{program} 的变量 {list}',
+	"{program}'s directive {name}": '{program} 的指令 {name}',
+	"{program}'s directives {list}": '{program} 的指令 {list}',
+	'the option {name} of {program}': '{program} 的选项 {name}',
+
+	// Docker
+	'--{flag}': '--{flag}',
+	'--{flag} of docker build': 'docker build 的 --{flag}',
+	'FROM --{flag}': 'FROM --{flag}',
+	'RUN --{flag}': 'RUN --{flag}',
+	"Compose's menu of keys": 'Compose 的快捷键菜单',
+	"Compose's pull_policy {name}": 'Compose 的 pull_policy {name}',
+	"Compose's key {name}": 'Compose 的键 {name}',
+	'a CPU limit': 'CPU 上限',
+	'a limit on the number of processes': '进程数上限',
+	'a limit on disk speed': '磁盘限速',
+	'a seccomp or AppArmor profile': 'seccomp 或 AppArmor 配置',
+	'dropping capabilities': '移除 capability',
+	'sharing processes with --pid': '用 --pid 共享进程',
+	'sharing memory with --ipc': '用 --ipc 共享内存',
+	'sharing the host name with --uts': '用 --uts 共享主机名',
+	"sharing another container's network": '共享其他容器的网络',
+	'swap (--memory-swap)': '交换空间（--memory-swap）',
+	'the sysctl {name}': '内核参数 {name}',
+	'the setting {name} in daemon.json': 'daemon.json 里的设置 {name}',
+	"the build cache's filter {name}": '构建缓存的过滤条件 {name}',
+	'IPv6 on networks': '网络的 IPv6',
+	'the network option {name}': '网络选项 {name}',
+
+	// Proxies
+	"patterns in nginx's proxy_redirect": 'nginx 的 proxy_redirect 里的正则表达式',
+	"{word} in nginx's {directive}": 'nginx 的 {directive} 里的 {word}',
+	"nginx's logging to syslog": 'nginx 向 syslog 写日志',
+	"nginx's listen {words}": 'nginx 的 listen {words}',
+	"nginx's expires {value}": 'nginx 的 expires {value}',
+	'sourcing {path} when nginx starts': 'nginx 启动时用 source 加载 {path}',
+	"HAProxy's {words}": 'HAProxy 的 {words}',
+	"HAProxy's keyword {name}": 'HAProxy 的关键字 {name}',
+	"HAProxy's cookie without insert": 'HAProxy 不带 insert 的 cookie',
+	"HAProxy's use_backend with a computed name": 'HAProxy 使用动态名称的 use_backend',
+	"HAProxy's bind to the single address {address}": 'HAProxy 只绑定地址 {address}',
+	"HAProxy's {keyword} option {name}": 'HAProxy 的 {keyword} 选项 {name}',
+	"HAProxy's {rule} with {value}": 'HAProxy 在 {rule} 里使用 {value}',
+	"HAProxy's {rule} with a file": 'HAProxy 在 {rule} 里使用文件',
+	"HAProxy's {rule} with {value} with a file": 'HAProxy 在 {rule} 里使用 {value} 和文件',
+	"HAProxy's server at {address}": 'HAProxy 的服务器地址 {address}',
+	"Traefik's setting {name}": 'Traefik 的设置 {name}',
+	"Traefik's strategy {name}": 'Traefik 的策略 {name}',
+	"the format {name} of Traefik's access log": 'Traefik 访问日志的 {name} 格式',
+
+	// Other applications
+	'the init script {name}': '初始化脚本 {name}',
+	'the init scripts {list}': '初始化脚本 {list}',
+	"the MySQL client's option {name}": 'MySQL 客户端的选项 {name}',
+	"the MySQL client's options {list}": 'MySQL 客户端的选项 {list}',
+	"PostgreSQL's file {name}": 'PostgreSQL 的文件 {name}',
+	"PostgreSQL's files {list}": 'PostgreSQL 的文件 {list}',
+	"Redis' setting {name}": 'Redis 的设置 {name}',
+	"Redis' settings {list}": 'Redis 的设置 {list}',
+	"this Redis image's variable {name}": '这个 Redis 镜像的变量 {name}',
+	"this Redis image's variables {list}": '这个 Redis 镜像的变量 {list}',
+	"the host in the registry's address {address}": '镜像仓库地址 {address} 里的主机名',
+	"the registry's setting {name}": '镜像仓库的设置 {name}',
+	'TLS in traefik/whoami': 'traefik/whoami 的 TLS',
+	"Apache's and PHP's configuration file {name}": 'Apache 和 PHP 的配置文件 {name}',
+	"Apache's and PHP's configuration files {list}": 'Apache 和 PHP 的配置文件 {list}',
+	"WordPress's constant {name}": 'WordPress 的常量 {name}',
+	"WordPress's constants {list}": 'WordPress 的常量 {list}',
+	"WordPress's action {name}": 'WordPress 的操作 {name}',
+	"WordPress's {path}": 'WordPress 的 {path}',
+	'PHP of your own, such as {path}': '你自己的 PHP 代码，比如 {path}',
+
+	// The machines and their tools
+	'stopping a process with {signal}': '用 {signal} 暂停进程',
+	"the address in httpd's option -p": 'httpd 的 -p 选项里的地址',
+	"the httpd.conf of busybox's httpd": 'busybox httpd 的 httpd.conf',
+	"ssh's configuration file": 'ssh 的配置文件',
+	'the export option {name}': '导出选项 {name}'
+};
+
+const lists = {
+	'{name}': '{name}',
+	'{name}, {list}': '{name}、{list}',
+	'{list} and {name}': '{list} 和 {name}',
+	'{list} and {count} more': '{list} 以及另外 {count} 项'
+};
+
+export const notes = noteTranslator({ sentences, things, lists });

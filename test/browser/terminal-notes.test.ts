@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { useSite } from './site.ts';
+
+const site = useSite();
+
+it("shows Swarmlab's notes in the learner's language, and only loads the translations for the first one", async () => {
+	const page = await site.open('#/lesson/first-swarm', { locale: 'zh-CN' });
+	const screen = (): Promise<string | null> => page.locator('.xterm-rows').first().textContent();
+	const isLoaded = (): Promise<boolean> =>
+		page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('zh-CN-notes')));
+	await page.evaluate(() => window.swarmlab.ready);
+	await page.locator('.xterm').first().click();
+	await page.keyboard.type('echo Swarmlab has no pager. To read a file, use: cat FILE\n');
+	await expect.poll(screen).toMatch(/FILE.*FILE/);
+	expect(await isLoaded()).toBe(false);
+	await page.keyboard.type('less /etc/hosts\n');
+	await expect.poll(screen).toContain('没有分页程序');
+	await page.keyboard.type('sudo -u nobody true\n');
+	const shown = /has no pager.*has no pager.*command not found.*没有分页程序.*sudo -u.*sudo 的选项 -u/;
+	await expect.poll(screen).toMatch(shown);
+	expect(await isLoaded()).toBe(true);
+	await site.picture(page, 'terminal-notes');
+	await page.reload();
+	await expect.poll(screen).toMatch(shown);
+});
