@@ -173,7 +173,7 @@ it("contacts nobody if the reader doesn't want to, and says why a lesson can't b
 
 it('completes a translation with its original and the advice next to it', async () => {
 	const page = await visit('/words/zh-CN.md', [], { locale: 'zh-CN' });
-	await page.getByRole('dialog').getByRole('button', { name: /打开/ }).click();
+	await page.getByRole('dialog').getByRole('button', { name: '加载课程' }).click();
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toContain('开始');
 	expect(await page.locator('#lesson article').textContent()).toContain('--name far nginx');
 	await page.evaluate(() => window.swarmlab.ready);

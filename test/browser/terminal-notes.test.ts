@@ -16,7 +16,7 @@ it("shows Swarmlab's notes in the learner's language, and only loads the transla
 	await page.keyboard.type('less /etc/hosts\n');
 	await expect.poll(screen).toContain('没有分页程序');
 	await page.keyboard.type('sudo -u nobody true\n');
-	const shown = /has no pager.*has no pager.*command not found.*没有分页程序.*sudo -u.*sudo 的选项 -u/;
+	const shown = /has no pager.*has no pager.*does not simulate.*没有分页程序.*sudo -u.*sudo 的选项 -u/;
 	await expect.poll(screen).toMatch(shown);
 	expect(await isLoaded()).toBe(true);
 	await site.picture(page, 'terminal-notes');
