@@ -110,12 +110,15 @@ export interface ServiceWiring {
 
 /** What a service's spec says, with Docker's defaults for what it leaves out. */
 export interface ServiceSettings {
+	/** Its environment variables. */
 	env: Record<string, string>;
 	/** Those of the service, not of its containers. */
 	labels: Record<string, string>;
+	/** As given with `--hostname`. */
 	hostname: string;
-	/** Their names in the swarm. */
+	/** The names of its secrets in the swarm. */
 	secrets: string[];
+	/** The same for its configs. */
 	configs: string[];
 	/** `type` is 'bind', 'volume' or 'tmpfs'. `shared` says that it's a volume on an NFS server. */
 	mounts: { type: string; source: string; target: string; shared: boolean }[];
@@ -125,13 +128,17 @@ export interface ServiceSettings {
 	spread: string[];
 	/** 0 for any number. */
 	maxPerNode: number;
+	/** Processors and MiB that each task reserves; 0 for none. */
 	reserved: ResourceAmount;
+	/** The most that each task may use, in the same units. */
 	limit: ResourceAmount;
 	/** The command of its own health check; '' if it has none, or only that of its image. */
 	healthcheck: string;
-	/** The update settings: 'stop-first' or 'start-first'; 'pause', 'continue' or 'rollback'; seconds for which a new task is watched. */
+	/** Of an update: 'stop-first' or 'start-first'. */
 	order: string;
+	/** What a failing update does: 'pause', 'continue' or 'rollback'. */
 	onFailure: string;
+	/** Seconds for which an update watches a new task. */
 	monitor: number;
 	/** Seconds between the stop signal and SIGKILL. */
 	grace: number;
@@ -139,6 +146,7 @@ export interface ServiceSettings {
 	stopSignal: string;
 	/** 'any', 'on-failure' or 'none'. */
 	restart: string;
+	/** As given with `--log-opt`. */
 	logOptions: Record<string, string>;
 }
 

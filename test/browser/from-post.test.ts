@@ -15,7 +15,7 @@ import { useSite } from './site.ts';
 import { waitForMachines } from './waits.ts';
 
 /** From a post in an empty folder to a lab on a blog, with the commands and the tag that the manual shows. */
-const MANUAL = /^## From a blog post[^]*?^## /m.exec(readFileSync('lessons/README.md', 'utf8'))![0];
+const MANUAL = readFileSync('docs/lessons/from-a-post.md', 'utf8');
 const COMMAND = resolve('src/cli/swarmlab.mjs');
 const POSTS = 'test/testdata/posts';
 

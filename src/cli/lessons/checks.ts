@@ -1,4 +1,4 @@
-/** What every lesson has to pass (lessons/README.md, "What the tests check"). */
+/** What every lesson has to pass (docs/lessons/testing.md). */
 export const CHECKS = {
 	'CI-1': 'no goal is reached before the learner does anything',
 	'CI-2': 'the solution reaches every goal',

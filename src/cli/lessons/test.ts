@@ -24,7 +24,7 @@ export interface LessonTestOptions {
 	isQuick?: boolean;
 }
 
-/** Plays one lesson and checks everything it promises (see lessons/README.md). */
+/** Plays one lesson and checks everything it promises (see docs/lessons/testing.md). */
 export function testLesson(lesson: Lesson, options: LessonTestOptions): LessonReport {
 	const report = newReport(lesson);
 	read(lesson, report);

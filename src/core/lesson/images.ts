@@ -4,7 +4,7 @@ import { readInputs, readReply } from './image-inputs.ts';
 import { LessonError } from './lesson-error.ts';
 import { readYaml } from './read-yaml.ts';
 
-/** The settings of an image; lessons/README.md explains them. */
+/** The settings of an image; docs/lessons/images.md explains them. */
 export const IMAGE_KEYS = [
 	'size',
 	'port',

@@ -4,6 +4,7 @@ import type { TaskSummary } from '../trace-events.ts';
 
 /** A program that has ended. It doesn't matter whether it was typed, or run by a script, a loop, a pipe or `docker exec`. */
 export interface ProgramFacts {
+	/** The machine that it ran on. */
 	machine: string;
 	/** Where it ran: '' for the machine itself, `web.1` for a task's container, or the container's name. */
 	container: string;
@@ -13,9 +14,11 @@ export interface ProgramFacts {
 	args: string[];
 	/** The same words as absolute paths, without options. */
 	files: string[];
+	/** Its exit code. */
 	code: number;
-	/** Virtual seconds. */
+	/** Virtual seconds at which it started. */
 	started: number;
+	/** Virtual seconds at which it ended. */
 	ended: number;
 	/** Whether the machine's Docker daemon was running when the program started. */
 	docker: boolean;

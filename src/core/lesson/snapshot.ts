@@ -12,25 +12,32 @@ import { visitorFacts, type VisitorFacts } from './visitor-facts.ts';
 /**
  * What checks can see. Everything here could also be read through Docker's API, apart from files and the learner's own commands and
  * requests, so the same checks could run on a real swarm. The keys of maps are names that learners know.
+ * docs/lessons/fields.md is generated from the comments on the fields.
  */
 export interface Snapshot {
 	/** Virtual seconds since the start. */
 	time: number;
+	/** All machines by name, in the swarm or not. */
 	machines: Record<
 		string,
 		{
+			/** It's on, and its Docker is running. */
 			up: boolean;
 			/** Virtual seconds when Docker last started or stopped on it. */
 			since: number;
+			/** 'inactive', 'pending', 'active', 'error' or 'locked', as in `docker info`. */
 			swarm: string;
+			/** It acts as a manager. */
 			manager: boolean;
-			/** Number of its running containers, and their names: `web.1` for a task's container. */
+			/** Number of its running containers. */
 			containers: number;
+			/** Their names: `web.1` for a task's container. */
 			running: string[];
 			/** Published ports on which a container answers if you connect to this machine. */
 			ports: number[];
 			/** Those of them that lead directly to a container on this machine: they're published in host mode. */
 			hostPorts: number[];
+			/** The images of its containers. */
 			images: string[];
 			/** The engine's default, for containers that don't choose their own. */
 			logDriver: string;
@@ -38,19 +45,29 @@ export interface Snapshot {
 			volumes: Record<string, { kind: string; count: number; unit: string }>;
 		}
 	>;
+	/** The swarm as a whole. */
 	swarm: {
 		/** A new swarm has a new ID. */
 		id: string;
+		/** At least one machine is in a swarm. */
 		active: boolean;
+		/** Number of nodes, including those that are down. */
 		nodes: number;
+		/** Number of managers. */
 		managers: number;
+		/** Number of managers that are running and in touch with the leader. */
 		reachable: number;
+		/** The leader's machine; '' if there's none. */
 		leader: string;
+		/** There's a leader, and most managers are reachable. */
 		quorum: boolean;
+		/** Raft's term. */
 		term: number;
+		/** Managers need a key after a restart. */
 		autolock: boolean;
 		/** What `docker swarm join-token -q` prints; '' if no manager can say. */
 		workerToken: string;
+		/** The same for managers. */
 		managerToken: string;
 		/** '' if autolock is off. */
 		unlockKey: string;
@@ -59,65 +76,110 @@ export interface Snapshot {
 	nodes: Record<
 		string,
 		{
+			/** 'manager' or 'worker'. */
 			role: string;
+			/** 'active', 'pause' or 'drain'. */
 			availability: string;
+			/** What the managers believe, such as 'ready' or 'down'. */
 			state: string;
 			/** Virtual seconds at which it got into its state. */
 			since: number;
+			/** It's the leader. */
 			leader: boolean;
+			/** Its IP address. */
 			address: string;
+			/** Set with `docker node update --label-add`. */
 			labels: Record<string, string>;
 		}
 	>;
+	/** The swarm's services by name, such as `web` or `shop_web`. */
 	services: Record<string, ServiceFacts>;
 	/** The swarm's networks, including `ingress`. */
-	networks: Record<string, { subnet: string; attachable: boolean; internal: boolean; encrypted: boolean }>;
+	networks: Record<
+		string,
+		{
+			/** Such as `10.0.1.0/24`. */
+			subnet: string;
+			/** Standalone containers can join it. */
+			attachable: boolean;
+			/** It was created with `--internal`. */
+			internal: boolean;
+			/** It was created with `--opt encrypted`. */
+			encrypted: boolean;
+		}
+	>;
+	/** The names of the swarm's secrets. */
 	secrets: string[];
+	/** The names of its configs. */
 	configs: string[];
 	/** The files that the lesson's expressions name, if they exist. */
 	files: Record<string, FileFacts>;
+	/** The tasks of all services, with ended ones that are still in the history. */
 	tasks: {
+		/** Its ID. */
 		id: string;
+		/** Such as `web.1`. */
 		name: string;
+		/** Its service's name. */
 		service: string;
+		/** Its replica's number. */
 		slot: number;
+		/** Its node's name. */
 		node: string;
+		/** What the managers believe, such as 'pending', 'running' or 'failed'. */
 		state: string;
+		/** Its desired state, such as 'running' or 'shutdown'. */
 		desired: string;
+		/** As in `docker service ps`. */
 		error: string;
+		/** Its image. */
 		image: string;
-		/** Virtual seconds at which the task was created, and at which it got into its state. */
+		/** Virtual seconds at which it was created. */
 		created: number;
+		/** Virtual seconds at which it got into its state. */
 		since: number;
 		/** The swarm wants it to run, and its container is running. */
 		running: boolean;
 		/** 'starting', 'healthy' or 'unhealthy'; '' without a health check, or if its container isn't running. */
 		health: string;
 	}[];
-	/** Requests to published ports in this step, oldest first. `replica` says whether the machine that got the request runs a task of the service. */
+	/** Requests to published ports in this step, oldest first, without those of visitors. */
 	requests: {
+		/** The machine that got it. */
 		via: string;
+		/** Who sent it. */
 		from: string;
+		/** The published port. */
 		port: number;
+		/** It was answered, with any status. */
 		ok: boolean;
+		/** The answer's HTTP status. */
 		status: number;
+		/** The service behind the port. */
 		service: string;
+		/** The task that it went to. */
 		task: string;
+		/** That task's node. */
 		node: string;
+		/** The machine that got it runs a task of the service. */
 		replica: boolean;
 		/** The beginning of the answer's first line. */
 		text: string;
 		/** Virtual seconds. */
 		time: number;
 	}[];
-	/** All simulated visitors together. `at` has those of each site, by the name it was given, such as `8080`. */
-	visitors: VisitorFacts & { at: Record<string, VisitorFacts> };
+	/** All simulated visitors together. */
+	visitors: VisitorFacts & {
+		/** The same for each site, by the name it was given, such as `8080`. */
+		at: Record<string, VisitorFacts>;
+	};
 	/** Standalone Swarm. */
 	classic: {
 		/** Number of cluster tokens issued by Docker Hub's discovery service. */
 		tokens: number;
-		/** Engine addresses registered with any discovery service, and the names of those services. */
+		/** Engine addresses registered with any discovery service. */
 		registered: string[];
+		/** The names of those services. */
 		services: string[];
 		/** Machines that are running `swarm join`. */
 		agents: string[];
@@ -135,14 +197,25 @@ export interface Snapshot {
 	};
 	/** Programs that have ended in this step, oldest first. */
 	programs: ProgramFacts[];
-	/** Command lines that were typed and have ended in this step, oldest first. `docker` says whether the machine's Docker daemon was running when the command started. */
-	commands: { machine: string; line: string; code: number; docker: boolean }[];
+	/** Command lines that were typed and have ended in this step, oldest first. */
+	commands: {
+		/** Where it was typed. */
+		machine: string;
+		/** What was typed. */
+		line: string;
+		/** Its exit code. */
+		code: number;
+		/** Whether the machine's Docker daemon was running when it started. */
+		docker: boolean;
+	}[];
 }
 
 export interface FileFacts {
+	/** What's in the file. */
 	text: string;
 	/** The text as YAML or JSON; null if it's neither. */
 	data: unknown;
+	/** It's valid YAML or JSON. */
 	valid: boolean;
 	/** Virtual seconds at which it got this text. */
 	since: number;
@@ -153,19 +226,23 @@ export interface FileFacts {
 export interface ServiceFacts extends Partial<ServiceSettings> {
 	/** A service that's removed and created again has a new ID. */
 	id: string;
+	/** Its image, without the digest. */
 	image: string;
 	/** What its image is pinned to: `sha256:…`, or ''. */
 	digest: string;
 	/** '' if it isn't part of one. */
 	stack: string;
+	/** Such as 'replicated' or 'global'. */
 	mode: string;
 	/** Number of tasks that should be running. */
 	desired: number;
+	/** Number of tasks whose containers really run. */
 	running: number;
 	/** Running tasks that an update has yet to replace. On a real swarm, only their image tells. */
 	outdated: number;
 	/** The fewest tasks that were running at any moment of this step; 0 if the service didn't exist all the time. */
 	fewest: number;
+	/** Number of tasks that are waiting for a node. */
 	pending: number;
 	/** Failed and rejected tasks that are still in the history. */
 	failed: number;
@@ -173,10 +250,13 @@ export interface ServiceFacts extends Partial<ServiceSettings> {
 	ports: number[];
 	/** Number of running tasks by machine, with a key for every node in the swarm. */
 	on: Record<string, number>;
+	/** The state of its last update, such as 'updating', 'paused', 'completed' or 'rollback_completed'. */
 	update: string;
-	/** The update settings: tasks at a time (0 means all at once) and seconds between them. */
+	/** Tasks that an update replaces at a time; 0 for all at once. */
 	parallelism: number;
+	/** Seconds between those batches. */
 	delay: number;
+	/** Tasks that a rollback replaces at a time. */
 	rollbackParallelism: number;
 	/** '' if the service uses each machine's default log driver. */
 	logDriver: string;

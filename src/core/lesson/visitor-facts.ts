@@ -6,8 +6,9 @@ import type { Evidence } from './evidence.ts';
 export interface VisitorFacts {
 	/** They're coming now. */
 	on: boolean;
-	/** How many got the page in this step, and how many didn't. */
+	/** How many got the page in this step. */
 	served: number;
+	/** How many didn't. */
 	failed: number;
 	/** There's an outage. It begins with a failure, and ends when ten visitors in a row have been served. */
 	failing: boolean;

@@ -91,7 +91,9 @@ describe('lesson test', () => {
 		const text = lesson(`${CREATE}\nmgr1$ docker service scale wbe=3`, 'swarm.quorum && services.web.running == 3');
 		const { code, stdout } = await swarmlab('lesson', 'test', saved('lessons/scale/en.md', text));
 		expect(code).toBe(1);
-		expect(stdout).toContain(/^lessons\/scale\/[^]*?(?=^```)/m.exec(readFileSync('lessons/README.md', 'utf8'))![0]);
+		expect(stdout).toContain(
+			/^lessons\/scale\/[^]*?(?=^```)/m.exec(readFileSync('docs/lessons/testing.md', 'utf8'))![0]
+		);
 		expect(stdout).toContain('1 problem found');
 	});
 

@@ -10,7 +10,7 @@ import type * as Code from './scripted-programs.ts';
 const scriptedCode = new Late<typeof Code>("the lesson's images");
 
 /**
- * An image as a lesson's table describes it (lessons/README.md): what it answers, says and does, without code. Plain
+ * An image as a lesson's table describes it (docs/lessons/images.md): what it answers, says and does, without code. Plain
  * data, so that it travels in recordings. Texts may hold `{container}`, `{version}`, `{path}` and the names of its settings,
  * files and calls. The image's ID is made from this data, so a new field must be missing where the author hasn't used it.
  */

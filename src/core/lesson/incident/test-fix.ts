@@ -17,11 +17,13 @@ const LOOK_MS = 1000;
 export interface TestFacts {
 	/** Virtual seconds at which it began. */
 	since: number;
-	/** Visitors who got the page, and who didn't. */
+	/** Visitors who have got the page since then. */
 	served: number;
+	/** Visitors who haven't. */
 	failed: number;
-	/** What its commands have printed, and the first of their exit codes that isn't 0. */
+	/** What its commands have printed. */
 	output: string;
+	/** The first of their exit codes that isn't 0. */
 	code: number;
 }
 

@@ -1,0 +1,56 @@
+// Makes docs/lessons/fields.md from the types that goals read, and their comments.
+import ts from 'typescript';
+
+const SNAPSHOT = 'src/core/lesson/snapshot.ts';
+const TEST = 'src/core/lesson/incident/test-fix.ts';
+/** With these, the compiler needn't read the whole simulation. */
+const PARTS = ['src/core/trace-events.ts', 'src/core/lesson/programs.ts', 'src/core/lesson/visitor-facts.ts'];
+
+const HEAD = `<!-- Generated from ${SNAPSHOT}. To update it: npx vitest run test/lessons/manual.test.ts -u -->
+
+# Fields for goals
+
+These are all the fields that [expressions](goals.md) can read. \`before\` has them as they were when the step began. Read a map by
+name, as in \`services.web.running\` or \`services['my-web'].running\`, and search a list with \`tasks.exists(t, t.state == 'failed')\`.`;
+
+export function fieldsPage(): string {
+	const program = ts.createProgram([SNAPSHOT, TEST, ...PARTS], { noResolve: true, types: [], lib: ['lib.es5.d.ts'] });
+	const checker = program.getTypeChecker();
+	const exported = (file: string, name: string): ts.Type =>
+		checker.getDeclaredTypeOfSymbol(
+			checker.tryGetMemberInModuleExports(name, checker.getSymbolAtLocation(program.getSourceFile(file)!)!)!
+		);
+	const typeOf = (field: ts.Symbol): ts.Type => checker.getTypeOfSymbol(field).getNonNullableType();
+	const about = (field: ts.Symbol): string =>
+		ts.displayPartsToString(field.getDocumentationComment(checker)).replace(/\s+/g, ' ').replaceAll("''", "`''`");
+	const itemOf = (type: ts.Type): ts.Type | undefined =>
+		checker.isArrayType(type) ? type.getNumberIndexType() : type.getStringIndexType();
+	const fieldsOf = (type: ts.Type): ts.Symbol[] =>
+		type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection) ? type.getProperties() : [];
+	const nameOf = (type: ts.Type): string => {
+		if (type.flags & ts.TypeFlags.Any) throw new Error("A field's type is in a file that PARTS doesn't list.");
+		const item = itemOf(type);
+		if (item) return `${checker.isArrayType(type) ? 'list' : 'map'} of ${nameOf(item)}`;
+		const names = fieldsOf(type).map(({ name }) => name);
+		return names.length > 0 ? `\`{${names.join(', ')}}\`` : checker.typeToString(type).replace('{}', 'anything');
+	};
+	const table = (fields: ts.Symbol[]): string =>
+		[
+			'| Field | Type | Meaning |',
+			'|---|---|---|',
+			...fields.map((one) => `| \`${one.name}\` | ${nameOf(typeOf(one))} | ${about(one)} |`)
+		].join('\n');
+	const inside = (type: ts.Type): ts.Symbol[] => fieldsOf(itemOf(type) ?? type);
+	const section = (name: string, type: ts.Type, text: string): string[] => {
+		const kind = itemOf(type) ? `A ${nameOf(type).split(' ')[0]!}. ` : '';
+		return [`## ${name}`, kind + text, table(inside(type))];
+	};
+	const all = exported(SNAPSHOT, 'Snapshot').getProperties();
+	const plain = all.filter((one) => inside(typeOf(one)).length === 0);
+	return `${[
+		HEAD,
+		table(plain),
+		...all.filter((one) => !plain.includes(one)).flatMap((one) => section(one.name, typeOf(one), about(one))),
+		...section('test', exported(TEST, 'TestFacts'), "Only in incidents: the goal's [test](incidents.md#testing-a-fix).")
+	].join('\n\n')}\n`;
+}

@@ -1,0 +1,49 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, it } from 'vitest';
+import { CHECK_IDS } from '../../src/cli/lessons/checks.ts';
+import { testLanguages } from '../../src/cli/lessons/test.ts';
+import { parseLesson } from '../../src/core/lesson/parse.ts';
+import { parseTranslation } from '../../src/core/lesson/translation/read.ts';
+import { fieldsPage } from './fields-page.ts';
+
+const GUIDE = 'lessons/README.md';
+const PAGES = [GUIDE, ...readdirSync('docs/lessons').map((name) => `docs/lessons/${name}`)];
+const read = (path: string): string => readFileSync(path, 'utf8');
+
+it('lists the fields that goals have today, and explains each of them', async () => {
+	const page = fieldsPage();
+	await expect(page).toMatchFileSnapshot('../../docs/lessons/fields.md');
+	expect(page.split('\n').filter((line) => line.endsWith('|  |'))).toEqual([]);
+});
+
+it('explains each check by its number', () => {
+	expect(read('docs/lessons/testing.md').match(/(?<=^\| )CI-\d+/gm)).toEqual(CHECK_IDS);
+});
+
+it("has an example and its translation that pass a lesson's tests", () => {
+	const example = (file: string): { text: string; file: string } => ({
+		text: /^````markdown\n([^]*?)^````/m.exec(read(file))![1]!,
+		file
+	});
+	const original = { ...example(GUIDE), language: 'en' } as const;
+	const translation = { ...example('docs/lessons/translations.md'), language: 'zh-CN' } as const;
+	const lessons = [
+		parseLesson(original.text, 'a', 'en', GUIDE, { chapter: '' }),
+		parseTranslation(translation, original, 'a', { chapter: '' }, new Map())
+	];
+	expect(testLanguages(lessons, { seeds: 1 }).map(({ problems, warnings }) => [...problems, ...warnings])).toEqual([
+		[],
+		[]
+	]);
+});
+
+it.each(PAGES)('%s is short, and its links lead somewhere', (page) => {
+	expect(read(page).match(/\S*\w\S*/g)!.length).toBeLessThan(2000);
+	const prose = read(page).replace(/`[^`\n]*`/g, '');
+	for (const [link, file, anchor] of prose.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g)) {
+		const target = file ? join(dirname(page), file) : page;
+		expect(existsSync(target), link).toBe(true);
+		if (anchor) expect(read(target).toLowerCase().replaceAll(' ', '-'), link).toContain(`#-${anchor}\n`);
+	}
+});
