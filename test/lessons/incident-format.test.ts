@@ -82,6 +82,10 @@ describe('lesson test', () => {
 		expect(problemsOf(SOURCE)).toBe('');
 	});
 
+	test("counts only the visitors who have failed since a goal's test began", () => {
+		expect(problemsOf(SOURCE.replace('test.code == 0', 'visitors.failed > 0 && test.failed == 0'))).toBe('');
+	});
+
 	test.each([
 		['that: visitors.failing', 'that: swarm.nodes == 9', "the `symptom` isn't there"],
 		['--availability drain', '--availability dry', 'fails in the history'],

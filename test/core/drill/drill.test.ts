@@ -41,6 +41,34 @@ test("what a swarm with one manager can't avoid is no error", () => {
 	expect(found(report)).toEqual(['1 warning single-point-of-failure', '2 warning single-point-of-failure web']);
 });
 
+test.each(['\n', '\r\n'])('.env can use its own variables, and lines that are no settings are skipped: %j', (end) => {
+	const lines = ['V=1.28', 'set -a', 'QUOTE="open', 'TAG=${V}-alpine'];
+	const { runs } = drilled('services:\n  a:\n    image: nginx:${TAG}\n', { read: () => lines.join(end) }, 1);
+	expect(JSON.stringify(runs)).toContain('env TAG=1.28-alpine docker stack deploy');
+});
+
+test('losing the data of a Redis without a volume is only a warning', () => {
+	const { runs } = drilled('services:\n  cache:\n    image: redis\n', {}, 2);
+	expect(runs[1]!.findings).toMatchObject([{ service: 'cache', name: '/data', level: 'warning', line: 3 }]);
+});
+
+test.each([
+	[1, 'stopsFirst', 8],
+	[2, 'allAtOnce', 9]
+])('an update that stops all of %i replicas is blamed on the right setting', (replicas, cause, line) => {
+	const text = `services:
+  web:
+    image: nginx
+    ports: ["80:80"]
+    deploy:
+      replicas: ${replicas}
+      update_config:
+        order: stop-first
+        parallelism: 0
+`;
+	expect(drilled(text, {}, 2).runs[1]!.findings).toMatchObject([{ cause, line, level: 'error' }]);
+});
+
 test('variables come from the environment, then from .env, and are made up last', () => {
 	const text = 'services:\n  a:\n    image: ${IMAGE}:${TAG}\n    ports: ["${PORT:?}:80"]\n    hostname: ${NAME:-a}\n';
 	const report = drilled(

@@ -65,6 +65,20 @@ describe('nginx', () => {
 		expect(status('localhost/once')).toBe('200');
 	});
 
+	test.each([
+		['GET', '', 2],
+		['POST', '', 1],
+		['PATCH', '', 1],
+		['POST', 'proxy_next_upstream timeout non_idempotent;', 2]
+	])('after a timeout, a %s with %j has gone to %i of two servers', (method, setting, servers) => {
+		const { run, write, status } = startSwarm();
+		run(`${WHOAMI} --name app --replicas 2 traefik/whoami`);
+		write('door.conf', `server { location / { ${setting} proxy_read_timeout 1s; proxy_pass http://tasks.app; } }`);
+		run(`${NGINX}; sleep 1`);
+		expect(status(`-X ${method} localhost/?wait=2s`)).toBe('504');
+		expect(run('docker logs door').match(/upstream timed out/g)).toHaveLength(servers);
+	});
+
 	test('gives up on a slow server, logs a client that gives up first, and finishes a request before it stops', () => {
 		const { run, write, status } = startSwarm();
 		run(`${WHOAMI} --name app traefik/whoami`);
