@@ -4,9 +4,10 @@ import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { connectToSocket } from '../../sim/unix-socket.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, ApiStream, StreamChunk } from '../wire/http.ts';
+import { isChunked, MessageReader } from '../../formats/http/message.ts';
 import type { TcpAddress } from './address.ts';
 import { FrameReader } from './frame.ts';
-import { headerOf, headText, isChunked, MessageReader } from './message.ts';
+import { headerOf, headText } from './message.ts';
 
 export interface DialOptions {
 	net: Net;
@@ -146,12 +147,12 @@ function* answer(request: ApiRequest, reader: MessageReader, connection: Connect
 	const head = yield* reader.head();
 	const status = Number(/^HTTP\/1\.[01] (\d{3})/.exec(head?.first ?? '')?.[1] ?? 0);
 	if (!head || status === 0) return undefined;
-	const { headers } = head;
+	const headers = Object.fromEntries(head.headers);
 	if (request.method === 'HEAD' || status === 204 || status === 304) return { status, headers };
-	if (status === 101 || isChunked(headers)) {
+	if (status === 101 || isChunked(head.headers)) {
 		return { status, headers, stream: new WireStream(reader, connection, status !== 101) };
 	}
-	const text = yield* reader.body(head, true);
+	const { text } = yield* reader.body(head.headers, 'response');
 	if (text === '') return { status, headers };
 	if (!headerOf(headers, 'content-type')?.includes('json')) return { status, headers, body: text };
 	try {
@@ -192,7 +193,7 @@ class WireStream implements ApiStream {
 		while (this.waiting.length === 0) {
 			if (this.isAtEnd) return undefined;
 			const text = this.chunked ? yield* this.reader.chunk() : yield* this.reader.some();
-			if (text === undefined || (this.chunked && text === '')) {
+			if (text === undefined) {
 				this.isAtEnd = true;
 				this.connection.close();
 			} else this.waiting = this.frames.read(text);

@@ -49,7 +49,7 @@ export class FrameReader {
 }
 
 /** Where `bytes` bytes after `from` end; undefined when there are not so many. */
-export function indexOfByte(text: string, from: number, bytes: number): number | undefined {
+function indexOfByte(text: string, from: number, bytes: number): number | undefined {
 	let at = from;
 	for (let left = bytes; left > 0;) {
 		if (at >= text.length) return undefined;

@@ -4,8 +4,9 @@ import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { listenOnSocket } from '../../sim/unix-socket.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, ApiStream } from '../wire/http.ts';
+import { chunkOf, MessageReader, type Head, LAST_CHUNK } from '../../formats/http/message.ts';
 import { frame } from './frame.ts';
-import { chunkOf, headerOf, headText, MessageReader, REASONS, type Head } from './message.ts';
+import { headerOf, headText, REASONS } from './message.ts';
 
 /**
  * An API on a TCP port of the simulated network, as HTTP/1.1 in text: for `docker -H tcp://…`, `curl` and whatever
@@ -41,7 +42,7 @@ function* converse(connection: Connection, scope: Scope, handler: ApiHandler): P
 			return 0;
 		}
 		yield* connection.write(wholeAnswer(request, response));
-		if (headerOf(head.headers, 'connection')?.toLowerCase() === 'close') return 0;
+		if (headerOf(request.headers ?? {}, 'connection')?.toLowerCase() === 'close') return 0;
 	}
 }
 
@@ -50,11 +51,11 @@ function* requestOf(head: Head, reader: MessageReader): Process<ApiRequest | und
 	if (!/^(GET|HEAD|POST|PUT|DELETE)$/.test(method) || !path.startsWith('/') || !/^HTTP\/1\.[01]$/.test(version)) {
 		return undefined;
 	}
-	const body = yield* reader.body(head, false);
+	const { text: body } = yield* reader.body(head.headers, 'request');
 	return {
 		method: method as ApiRequest['method'],
 		path,
-		headers: head.headers,
+		headers: Object.fromEntries(head.headers),
 		...(body === '' ? {} : { body })
 	};
 }
@@ -99,7 +100,7 @@ function* carry(
 			if (!chunk) break;
 			yield* connection.write(isHijacked ? frame(chunk) : chunkOf(frame(chunk)));
 		}
-		if (!isHijacked) yield* connection.write('0\r\n\r\n');
+		if (!isHijacked) yield* connection.write(LAST_CHUNK);
 	} finally {
 		stream.close();
 		if (!listener.isOver) listener.kill('SIGKILL');

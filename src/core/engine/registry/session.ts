@@ -1,7 +1,7 @@
 import { base64 } from '../../formats/base64.ts';
 import { readCertificates } from '../../formats/certificate.ts';
 import { byteLength } from '../../sim/files.ts';
-import { askHttp, dial, headerOf, type Header, type HttpAnswer } from '../../formats/http/client.ts';
+import { askHttp, dial, type HttpAnswer } from '../../formats/http/client.ts';
 import { jsonFault } from '../../formats/json-syntax.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
@@ -14,6 +14,7 @@ import type { ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
 import { isInSubnet } from '../networks/ip-address.ts';
 import { reason } from '../../formats/http/server.ts';
+import { headerOf, type Header } from '../../formats/http/message.ts';
 import type { Credentials } from './credentials.ts';
 import { MANIFEST_TYPE, manifestOf, type PushedManifest } from './manifest.ts';
 import { NO_CREDENTIALS, RegistryError, TIMED_OUT, type Lookup, type Manifest } from './registry.ts';

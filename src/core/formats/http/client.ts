@@ -4,8 +4,7 @@ import { grown } from '../../sim/limits.ts';
 import { NetError, type Connection } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { MachineFace } from '../../sim/sys.ts';
-
-export type Header = readonly [name: string, value: string];
+import { parseHeader, type Header } from './message.ts';
 
 export interface HttpQuestion {
 	method: string;
@@ -63,14 +62,4 @@ export function* askHttp(
 		}
 	});
 	return response.problem ?? { status: response.status, headers: response.lines.slice(1).map(parseHeader), body: text };
-}
-
-export function parseHeader(line: string): Header {
-	const colon = line.indexOf(':');
-	return colon < 0 ? [line, ''] : [line.slice(0, colon), line.slice(colon + 1).trim()];
-}
-
-/** @param name in lower case */
-export function headerOf(headers: readonly Header[], name: string): string | undefined {
-	return headers.find(([other]) => other.toLowerCase() === name)?.[1];
 }

@@ -1,11 +1,8 @@
 import { SHORT_MONTHS, SHORT_WEEKDAYS } from '../calendar.ts';
-import { grown } from '../../sim/limits.ts';
 import type { Connection } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import { byteLength } from '../../sim/files.ts';
-
-/** A longer head ends the connection. It's the limit of Go's servers; others have lower ones. */
-const HEAD_MAX = 1 << 20;
+import { MessageReader } from './message.ts';
 
 export interface HttpRequest {
 	method: string;
@@ -75,41 +72,16 @@ export function* serveHttp(
 	respond: (request: HttpRequest) => HttpResponse | Process<HttpResponse>,
 	log?: (request: HttpRequest, response: HttpResponse) => Process<void>
 ): Process {
-	let buffer = '';
+	const reader = new MessageReader(connection);
 	for (;;) {
-		let end = buffer.indexOf('\r\n\r\n');
-		while (end < 0) {
-			const chunk = yield* connection.read();
-			if (chunk === undefined) return 0;
-			buffer += chunk;
-			if (buffer.length > HEAD_MAX && !buffer.includes('\r\n\r\n')) return 0;
-			end = buffer.indexOf('\r\n\r\n');
-		}
-		const head = buffer.slice(0, end).split('\r\n');
-		buffer = buffer.slice(end + 4);
-		const [method = '', target = '', version = ''] = (head[0] ?? '').split(' ');
-		const headers = new Map<string, string>();
-		for (const line of head.slice(1)) {
-			const colon = line.indexOf(':');
-			if (colon > 0) headers.set(line.slice(0, colon).toLowerCase(), line.slice(colon + 1).trim());
-		}
-		const length = Number(headers.get('content-length') ?? 0);
-		for (let bytes = byteLength(buffer); bytes < length;) {
-			const chunk = yield* connection.read();
-			if (chunk === undefined) return 0;
-			buffer = grown(buffer, chunk);
-			bytes += byteLength(chunk);
-		}
-		const isHttp = /^HTTP\/1\.[01]$/.test(version) && method !== '' && target !== '';
-		const request: HttpRequest = {
-			method,
-			target,
-			version,
-			headers,
-			headerLines: head.slice(1),
-			body: buffer.slice(0, length)
-		};
-		buffer = buffer.slice(length);
+		const head = yield* reader.head();
+		if (!head) return 0;
+		const { text: body, isWhole } = yield* reader.body(head.headers, 'request');
+		if (!isWhole && reader.isAtEnd) return 0;
+		const [method = '', target = '', version = ''] = head.first.split(' ');
+		const headers = new Map(head.headers.map(([name, value]) => [name.toLowerCase(), value]));
+		const isHttp = isWhole && /^HTTP\/1\.[01]$/.test(version) && method !== '' && target !== '';
+		const request: HttpRequest = { method, target, version, headers, headerLines: head.lines, body };
 		const given = isHttp ? respond(request) : NOT_HTTP;
 		const response = 'status' in given ? given : yield* given;
 		const closes = !isHttp || headers.get('connection')?.toLowerCase() === 'close' || version === 'HTTP/1.0';

@@ -1,7 +1,7 @@
-import { headerOf, type Header } from '../../formats/http/client.ts';
 import { isInSubnet } from '../../engine/networks/ip-address.ts';
 import { splitTarget } from '../../formats/http/server.ts';
 import { patternOf } from '../common/proxy/pattern.ts';
+import { headerOf, type Header } from '../../formats/http/message.ts';
 
 /** What ACLs can look at. In TCP mode, there's only the connection. */
 export interface Subject {

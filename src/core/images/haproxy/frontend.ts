@@ -1,5 +1,4 @@
 import { byteLength } from '../../sim/files.ts';
-import { headerOf, parseHeader, type Header } from '../../formats/http/client.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import type { Connection } from '../../sim/net.ts';
 import { self, type Process } from '../../sim/process.ts';
@@ -11,6 +10,7 @@ import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { Client } from '../common/proxy/client.ts';
 import { connectTo, endToEnd, forward, passedOn } from '../common/proxy/forward.ts';
 import type { OpenRequests } from '../common/open-requests.ts';
+import { headerOf, parseHeader, type Header } from '../../formats/http/message.ts';
 import type { Subject } from './conditions.ts';
 import type { ProxyConfig } from './config.ts';
 import { ownPage, statisticsPage } from './pages.ts';

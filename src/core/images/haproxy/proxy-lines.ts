@@ -1,5 +1,5 @@
-import type { Header } from '../../formats/http/client.ts';
 import { needMemory } from '../../sim/limits.ts';
+import type { Header } from '../../formats/http/message.ts';
 import { Acls, LineError, sampleOf } from './conditions.ts';
 import { ACTIONS, BIND, OPTIONS, PROXY, SERVER, suggestion, WITHOUT_NOTE } from './keywords.ts';
 import { after, parseMs, type ProxySection, type Rule } from './sections.ts';

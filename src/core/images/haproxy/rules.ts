@@ -1,6 +1,6 @@
-import { headerOf, type Header } from '../../formats/http/client.ts';
 import { splitTarget, type HttpResponse } from '../../formats/http/server.ts';
 import { withoutHeaders } from '../common/proxy/forward.ts';
+import { headerOf, type Header } from '../../formats/http/message.ts';
 import { sampleOf, type Subject } from './conditions.ts';
 import { ownPage } from './pages.ts';
 import { after, type Rule } from './sections.ts';

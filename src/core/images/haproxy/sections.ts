@@ -1,4 +1,4 @@
-import type { Header } from '../../formats/http/client.ts';
+import type { Header } from '../../formats/http/message.ts';
 import type { Condition } from './conditions.ts';
 
 /** A server of a backend. */

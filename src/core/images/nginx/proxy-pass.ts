@@ -1,8 +1,9 @@
 import { isOlder } from '../../era/api-version.ts';
-import { parseHeader, type Header, type HttpAnswer, type HttpQuestion } from '../../formats/http/client.ts';
+import type { HttpAnswer, HttpQuestion } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
 import { endToEnd, forward, passedOn, withoutHeaders, type Failure } from '../common/proxy/forward.ts';
 import { escapeUrl } from '../common/proxy/url.ts';
+import { parseHeader, type Header } from '../../formats/http/message.ts';
 import type { Outcome, Request } from './request.ts';
 import { queryOf } from './static-files.ts';
 import { parseProxyUrl, type Group, type Peer, type ProxyUrl } from './upstreams.ts';

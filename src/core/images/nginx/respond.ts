@@ -1,9 +1,9 @@
 import { absolutePath, byteLength, FileError } from '../../sim/files.ts';
-import type { Header } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
 import { isInSubnet } from '../../engine/networks/ip-address.ts';
 import { httpDate, reason, splitTarget, type HttpResponse } from '../../formats/http/server.ts';
 import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
+import type { Header } from '../../formats/http/message.ts';
 import type { Location } from './config.ts';
 import { systemError } from './error-log.ts';
 import { proxyPass } from './proxy-pass.ts';

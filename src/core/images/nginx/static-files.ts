@@ -1,9 +1,9 @@
 import { FileError } from '../../sim/files.ts';
-import type { Header } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
 import { httpDate } from '../../formats/http/server.ts';
 import { escapeUrl } from '../common/proxy/url.ts';
 import { etagOf } from '../common/web-root.ts';
+import type { Header } from '../../formats/http/message.ts';
 import { systemError } from './error-log.ts';
 import type { Outcome, Request } from './request.ts';
 import { expand } from './variables.ts';

@@ -1,10 +1,10 @@
 import { byteLength } from '../../sim/files.ts';
-import { headerOf } from '../../formats/http/client.ts';
 import { needMemory, nest } from '../../sim/limits.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
 import { entryOf } from '../../sim/table.ts';
 import { logDate } from '../../formats/http/server.ts';
 import { basicCredentials } from '../common/proxy/passwords.ts';
+import { headerOf } from '../../formats/http/message.ts';
 import type { VariableMap } from './config.ts';
 import { WORKER } from './error-log.ts';
 import type { Request } from './request.ts';

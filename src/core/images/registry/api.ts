@@ -1,11 +1,11 @@
 import { byteLength } from '../../sim/files.ts';
-import type { Header } from '../../formats/http/client.ts';
 import { jsonFault } from '../../formats/json-syntax.ts';
 import type { Rng } from '../../sim/rng.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
 import { pushedDigest } from '../../engine/images/reference.ts';
 import { MANIFEST_TYPE, type PushedManifest } from '../../engine/registry/manifest.ts';
 import { splitTarget, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
+import type { Header } from '../../formats/http/message.ts';
 import type { Storage } from './storage.ts';
 
 export interface Server {

@@ -1,7 +1,6 @@
 import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
 import { absolutePath, FileError } from '../../sim/files.ts';
 import { goQuote } from '../../formats/go-quote.ts';
-import type { Header } from '../../formats/http/client.ts';
 import type { Connection } from '../../sim/net.ts';
 import { bcrypt } from '../../formats/password-hash.ts';
 import type { Process } from '../../sim/process.ts';
@@ -16,6 +15,7 @@ import {
 } from '../../formats/http/server.ts';
 import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
 import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
+import type { Header } from '../../formats/http/message.ts';
 import { answer, failure, routeOf, uuid, type Server } from './api.ts';
 import { RegistryLog } from './log.ts';
 import { readSettings, SettingsError, type Settings } from './settings.ts';

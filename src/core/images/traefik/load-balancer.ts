@@ -1,6 +1,5 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { headerOf, type Header } from '../../formats/http/client.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
@@ -10,6 +9,7 @@ import { canonicalHeader, type HttpResponse } from '../../formats/http/server.ts
 import { endToEnd, forward, passedOn, withoutHeaders, type Upstream } from '../common/proxy/forward.ts';
 import { addressesOf } from '../common/proxy/names.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
+import { headerOf, type Header } from '../../formats/http/message.ts';
 import type { Cookie, HealthCheck, LoadBalancer } from './configuration.ts';
 import type { Instance } from './instance.ts';
 import { bare, targetOf, textError, withHeader, type Request } from './request.ts';

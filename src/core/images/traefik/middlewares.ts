@@ -1,10 +1,10 @@
-import { headerOf, type Header } from '../../formats/http/client.ts';
 import { needMemory } from '../../sim/limits.ts';
 import { sleep } from '../../sim/process.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
 import { patternOf } from '../common/proxy/pattern.ts';
+import { headerOf, type Header } from '../../formats/http/message.ts';
 import { TraefikError, type Headers, type IpList, type Middleware } from './configuration.ts';
 import { bare, isAmong, schemeOf, targetOf, withHeader, type Handler, type Request } from './request.ts';
 import { regexFor } from './rules.ts';

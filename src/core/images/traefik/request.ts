@@ -1,9 +1,9 @@
-import { headerOf, type Header } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
 import { isInSubnet } from '../../engine/networks/ip-address.ts';
 import { canonicalHeader, reason, type HttpResponse } from '../../formats/http/server.ts';
 import type { Client } from '../common/proxy/client.ts';
 import { withoutHeaders } from '../common/proxy/forward.ts';
+import { headerOf, type Header } from '../../formats/http/message.ts';
 
 /** A request on its way through a router's middlewares. */
 export interface Request {

@@ -1,8 +1,8 @@
 import { goQuote } from '../../formats/go-quote.ts';
-import { headerOf } from '../../formats/http/client.ts';
 import type { Regex } from '../../formats/regex/regex.ts';
 import { patternOf } from '../common/proxy/pattern.ts';
 import { unescapeUrl } from '../common/proxy/url.ts';
+import { headerOf } from '../../formats/http/message.ts';
 import { attempt, TraefikError } from './configuration.ts';
 import { parseExpression, testOf, type Test } from './expression.ts';
 import { hostnameOf, isAmong, type Request } from './request.ts';

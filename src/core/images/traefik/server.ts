@@ -1,5 +1,4 @@
 import { byteLength } from '../../sim/files.ts';
-import { headerOf, parseHeader, type Header } from '../../formats/http/client.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import type { Connection } from '../../sim/net.ts';
 import { sleep, type Proc, type Process } from '../../sim/process.ts';
@@ -19,6 +18,7 @@ import { Client } from '../common/proxy/client.ts';
 import { withoutHeaders } from '../common/proxy/forward.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { within } from '../common/within.ts';
+import { headerOf, parseHeader, type Header } from '../../formats/http/message.ts';
 import { providerOf, TraefikError, type DynamicConfiguration } from './configuration.ts';
 import { DockerProvider } from './docker-provider.ts';
 import { provideFiles } from './file-provider.ts';

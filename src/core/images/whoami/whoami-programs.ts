@@ -1,6 +1,5 @@
 import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
 import { goJson } from '../../formats/go-json.ts';
-import { parseHeader } from '../../formats/http/client.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import {
 	canonicalHeader,
@@ -12,6 +11,7 @@ import {
 	type HttpResponse
 } from '../../formats/http/server.ts';
 import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { parseHeader, chunkedBody, isChunked } from '../../formats/http/message.ts';
 
 /**
  * A Go program that does not ask for SIGTERM gets the runtime's default: it raises the signal against itself, which a
@@ -171,7 +171,7 @@ function* otherPage(world: ContainerWorld, request: HttpRequest, remote: string,
 	}
 	yield* wait(parameter('wait'));
 	// Go writes these first, and always as HTTP/1.1.
-	const first = ['User-Agent', 'Content-Length'];
+	const first = ['User-Agent', 'Content-Length', 'Transfer-Encoding'];
 	const ordered = [
 		...first.flatMap((each) => headers.filter(([header]) => header === each)),
 		...headers.filter(([header]) => !first.includes(header))
@@ -185,7 +185,8 @@ function* otherPage(world: ContainerWorld, request: HttpRequest, remote: string,
 		`Host: ${host}`,
 		...ordered.map((header) => header.join(': '))
 	];
-	return { body: `${lines.join('\n')}\n\n${body}${env.map((pair) => `${pair.join('=')}\n`).join('')}` };
+	const sent = isChunked(headers) ? chunkedBody(body) : body;
+	return { body: `${lines.join('\n')}\n\n${sent}${env.map((pair) => `${pair.join('=')}\n`).join('')}` };
 }
 
 /** What isn't a duration is ignored. */

@@ -1,6 +1,5 @@
 import { base64 } from '../../formats/base64.ts';
 import { byteLength, FileError, joinPath } from '../../sim/files.ts';
-import { headerOf, parseHeader, type Header } from '../../formats/http/client.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
 import { asJourney } from '../../sim/journey.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
@@ -8,6 +7,7 @@ import { park, Signal, sleep, WaitQueue, type Process } from '../../sim/process.
 import type { Program, Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';
 import { connectToSocket } from '../../sim/unix-socket.ts';
+import { headerOf, parseHeader, type Header, chunkedBody, isChunked } from '../../formats/http/message.ts';
 import { CookieJar } from './cookies.ts';
 import { fileText } from './curl-data.ts';
 import { CurlError, parseCurlOptions, type CurlOptions } from './curl-options.ts';
@@ -413,7 +413,8 @@ class Transfer {
 		const head = [`${method} ${url.path} HTTP/1.1`, ...headers.map(([name, value]) => `${name}: ${value}`)];
 		for (const line of this.isHttp2 ? yield* this.http2Head(method, url, headers) : head) yield* this.tell('>', line);
 		yield* this.tell('>', '');
-		yield* connection.write(`${head.join('\r\n')}\r\n\r\n${body ?? ''}`);
+		const sent = body !== undefined && isChunked(headers) ? chunkedBody(body) : body;
+		yield* connection.write(`${head.join('\r\n')}\r\n\r\n${sent ?? ''}`);
 		this.meter.uploaded(body === undefined ? 0 : byteLength(body));
 	}
 
@@ -429,6 +430,7 @@ class Transfer {
 		const isHost = ([name]: (typeof given)[number]): boolean => name.toLowerCase() === 'host';
 		const own = (...headers: typeof given): typeof given =>
 			headers.filter(([name]) => !given.some(([other]) => other.toLowerCase() === name.toLowerCase()));
+		const hasChunks = isChunked(given.map(([name, value]) => [name, value ?? '']));
 		const all = [
 			...given.filter(isHost).slice(0, 1),
 			...own(
@@ -442,7 +444,10 @@ class Transfer {
 			...given.filter((header) => !isHost(header)),
 			...(body === undefined
 				? []
-				: own(['Content-Length', String(byteLength(body))], ['Content-Type', options.contentType]))
+				: own(
+						['Content-Length', hasChunks ? undefined : String(byteLength(body))],
+						['Content-Type', options.contentType]
+					))
 		];
 		return all.filter((header): header is [string, string] => header[1] !== undefined);
 	}

@@ -1,6 +1,6 @@
 import type { CookieJar } from '../../shell/programs/cookies.ts';
 import { followed, type Url } from '../../shell/programs/url.ts';
-import { askHttp, headerOf, type Header, type HttpAnswer } from '../../formats/http/client.ts';
+import { askHttp, type HttpAnswer } from '../../formats/http/client.ts';
 import { invariant } from '../../sim/invariant.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
 import { asJourney } from '../../sim/journey.ts';
@@ -8,6 +8,7 @@ import { NetError, NO_ROUTE_MS, type Connection, type Host, type Net } from '../
 import { sleep, type Process } from '../../sim/process.ts';
 import { judgeCertificate, startTls } from '../../formats/tls.ts';
 import { routerAddress } from '../cluster-shape.ts';
+import { headerOf, type Header } from '../../formats/http/message.ts';
 import type { PageFailure, PageResult } from './page.ts';
 
 /** As many as Chromium follows. */

@@ -1,9 +1,10 @@
-import { askHttp, type Header, type HttpAnswer, type HttpQuestion } from '../../../formats/http/client.ts';
+import { askHttp, type HttpAnswer, type HttpQuestion } from '../../../formats/http/client.ts';
 import { limitIn } from '../../../sim/limits.ts';
 import { NetError, type Connection } from '../../../sim/net.ts';
 import { Deferred, self, type Process } from '../../../sim/process.ts';
 import { startTls, type Certificate } from '../../../formats/tls.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { Header } from '../../../formats/http/message.ts';
 import type { Client } from './client.ts';
 
 /** Linux gives up on a connection after six retransmissions. */

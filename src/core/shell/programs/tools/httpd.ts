@@ -1,6 +1,4 @@
-import { byteLength, FileError, absolutePath } from '../../../sim/files.ts';
-import { headerOf, parseHeader, type Header } from '../../../formats/http/client.ts';
-import { grown } from '../../../sim/limits.ts';
+import { FileError, absolutePath } from '../../../sim/files.ts';
 import type { Connection } from '../../../sim/net.ts';
 import { park, ProcGroup, self, waitFor, WaitQueue, type Process } from '../../../sim/process.ts';
 import { Pipe, readAll } from '../../../sim/stream.ts';
@@ -10,6 +8,8 @@ import { openText } from '../../descriptors.ts';
 import { Failure, gnuProgram, type Options } from '../options.ts';
 import { quoteArguments } from '../quote.ts';
 import { kernelOf } from '../kernel.ts';
+import { type Header, MessageReader } from '../../../formats/http/message.ts';
+import { httpDate } from '../../../formats/http/server.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
 	html: 'text/html',
@@ -173,23 +173,12 @@ class Exchange {
 
 /** @returns undefined if the client goes away first */
 function* readRequest(connection: Connection): Process<Request | undefined> {
-	let text = '';
-	for (;;) {
-		const end = /\r?\n\r?\n/.exec(text);
-		if (end) {
-			const [first = '', ...lines] = text.slice(0, end.index).split(/\r?\n/);
-			const [method = '', target = '', version = ''] = first.split(' ');
-			const headers = lines.map(parseHeader);
-			const body = text.slice(end.index + end[0].length);
-			if (!(byteLength(body) < Number(headerOf(headers, 'content-length'))))
-				return { method, target, version, headers, body };
-		}
-		const piece = yield* connection.read();
-		if (piece === undefined) return undefined;
-		text = grown(text, piece);
-	}
-}
-
-function httpDate(ms: number): string {
-	return new Date(ms).toUTCString();
+	const reader = new MessageReader(connection);
+	const head = yield* reader.head();
+	if (!head) return undefined;
+	const [method = '', target = '', version = ''] = head.first.split(' ');
+	// Busybox doesn't decode chunks.
+	const length = head.headers.filter(([name]) => name.toLowerCase() === 'content-length');
+	const { text: body, isWhole } = yield* reader.body(length, 'request');
+	return isWhole ? { method, target, version, headers: head.headers, body } : undefined;
 }

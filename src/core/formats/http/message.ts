@@ -1,0 +1,156 @@
+import { byteLength } from '../../sim/files.ts';
+import { grown } from '../../sim/limits.ts';
+import type { Process } from '../../sim/process.ts';
+import { joinBytes, splitBytes } from '../../sim/utf8.ts';
+import { takeBytes } from '../take-bytes.ts';
+
+export type Header = readonly [name: string, value: string];
+
+/** What comes before the body of a request or a response. */
+export interface Head {
+	first: string;
+	/** The header lines as they came. */
+	lines: string[];
+	headers: Header[];
+}
+
+/** A longer head ends the connection. It's the limit of Go's servers; others have lower ones. */
+const HEAD_MAX = 1 << 20;
+export const LAST_CHUNK = '0\r\n\r\n';
+
+type OnText = (text: string) => Process<void>;
+/** undefined if a body is complete. Otherwise the bytes that are known to be missing, which can be 0 between chunks. */
+type Missing = number | undefined;
+
+/** Reads HTTP/1.1 messages from a connection (RFC 9112). Scripts often leave out carriage returns, so they're optional. */
+export class MessageReader {
+	/** The other side has closed the connection. */
+	isAtEnd = false;
+	private buffer = '';
+
+	constructor(private readonly source: { read(): Process<string | undefined> }) {}
+
+	/** The next characters, without taking them. There are fewer if the connection ends first. */
+	*peek(count: number): Process<string> {
+		while (this.buffer.length < count && (yield* this.more()));
+		return this.buffer.slice(0, count);
+	}
+
+	/** @returns undefined if the connection ends first, or the head is too long */
+	*head(): Process<Head | undefined> {
+		const text = yield* this.upTo(/\r?\n\r?\n/);
+		if (text === undefined) return undefined;
+		const [first = '', ...lines] = text.split(/\r?\n/);
+		return { first, lines, headers: lines.filter((line) => line.indexOf(':') > 0).map(parseHeader) };
+	}
+
+	/** Hands over a body as it arrives. Without a length or chunks, a request has none, and a response's ends with the connection. */
+	*streamBody(headers: readonly Header[], kind: 'request' | 'response', onText: OnText): Process<Missing> {
+		if (!isChunked(headers)) return yield* this.take(lengthOf(headers) ?? (kind === 'request' ? 0 : Infinity), onText);
+		for (;;) {
+			const result = yield* this.streamChunk(onText);
+			if (result !== 'more') return result;
+		}
+	}
+
+	/** The same, all at once. */
+	*body(headers: readonly Header[], kind: 'request' | 'response'): Process<{ text: string; isWhole: boolean }> {
+		let text = '';
+		const missing = yield* this.streamBody(headers, kind, function* (part) {
+			text = grown(text, part);
+		});
+		// A chunk can end in the middle of a character.
+		return { text: isChunked(headers) ? joinBytes(text) : text, isWhole: missing === undefined };
+	}
+
+	/** The next chunk of a chunked body; undefined at its end. */
+	*chunk(): Process<string | undefined> {
+		let text = '';
+		yield* this.streamChunk(function* (part) {
+			text = grown(text, part);
+		});
+		return text || undefined;
+	}
+
+	/** Whatever comes next; undefined at the end. */
+	*some(): Process<string | undefined> {
+		if (this.buffer === '') yield* this.more();
+		const text = this.buffer;
+		this.buffer = '';
+		return text || undefined;
+	}
+
+	private *streamChunk(onText: OnText): Process<Missing | 'more'> {
+		const size = Number.parseInt((yield* this.line()) ?? '', 16);
+		if (!(size >= 0)) return 0;
+		if (size > 0) return (yield* this.take(size, onText)) ?? ((yield* this.line()) === '' ? 'more' : 0);
+		// Skips the trailers, up to the empty line.
+		while (yield* this.line());
+		return undefined;
+	}
+
+	private *take(bytes: number, onText: OnText): Process<Missing> {
+		for (let left = bytes; left > 0;) {
+			if ((yield* this.peek(1)) === '') return left === Infinity ? undefined : left;
+			const part = takeBytes(this.buffer, left);
+			if (part === '') {
+				// Only some bytes of the next character belong to it.
+				this.buffer = this.buffer.replace(/^./su, splitBytes);
+				continue;
+			}
+			this.buffer = this.buffer.slice(part.length);
+			left -= byteLength(part);
+			yield* onText(part);
+		}
+		return undefined;
+	}
+
+	private line(): Process<string | undefined> {
+		return this.upTo(/\r?\n/);
+	}
+
+	private *upTo(separator: RegExp): Process<string | undefined> {
+		let found: RegExpExecArray | null;
+		while (!(found = separator.exec(this.buffer)))
+			if (this.buffer.length > HEAD_MAX || !(yield* this.more())) return undefined;
+		const text = this.buffer.slice(0, found.index);
+		this.buffer = this.buffer.slice(found.index + found[0].length);
+		return text;
+	}
+
+	private *more(): Process<boolean> {
+		const text = this.isAtEnd ? undefined : yield* this.source.read();
+		if (text === undefined) this.isAtEnd = true;
+		else this.buffer = grown(this.buffer, text);
+		return !this.isAtEnd;
+	}
+}
+
+export function parseHeader(line: string): Header {
+	const colon = line.indexOf(':');
+	return colon < 0 ? [line, ''] : [line.slice(0, colon), line.slice(colon + 1).trim()];
+}
+
+/** @param name in lower case */
+export function headerOf(headers: readonly Header[], name: string): string | undefined {
+	return headers.find(([other]) => other.toLowerCase() === name)?.[1];
+}
+
+export function isChunked(headers: readonly Header[]): boolean {
+	return /chunked/i.test(headerOf(headers, 'transfer-encoding') ?? '');
+}
+
+/** The bytes of a body, if its headers announce them. */
+export function lengthOf(headers: readonly Header[]): number | undefined {
+	const length = headerOf(headers, 'content-length') ?? '';
+	return /^\d+$/.test(length) && !isChunked(headers) ? Number(length) : undefined;
+}
+
+export function chunkOf(text: string): string {
+	return `${byteLength(text).toString(16)}\r\n${text}\r\n`;
+}
+
+/** A whole body in chunked encoding. */
+export function chunkedBody(text: string): string {
+	return (text && chunkOf(text)) + LAST_CHUNK;
+}
