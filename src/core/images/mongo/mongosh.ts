@@ -2,8 +2,8 @@ import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { inLines } from '../../sim/stream.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
-import { Options, type OptionTable } from '../common/databases/options.ts';
 import { Link } from '../common/databases/wire.ts';
+import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
 import type { Question, Reply } from './server.ts';
 import { MongoShell, Quit, ShellError } from './shell.ts';
 
@@ -18,7 +18,7 @@ const OPTIONS: OptionTable = {
 
 /** @param version of the server in the image @param isOld it's `mongo`, the shell before mongosh */
 export function* runMongosh(world: ContainerWorld, version: string, { isOld = false } = {}): Process<number> {
-	const options = new Options(world.argv, OPTIONS);
+	const options = getopt(world.argv.slice(1), OPTIONS);
 	if (options.unknown !== undefined) {
 		const what = /^--(json|tls|ssl|shell|nodb|retryWrites|api\w*|aws\w*|build-info|help|deep-inspect)/.test(
 			options.unknown

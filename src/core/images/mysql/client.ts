@@ -1,9 +1,9 @@
 import type { Process } from '../../sim/process.ts';
 import { inLines } from '../../sim/stream.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
-import { Options, type OptionTable } from '../common/databases/options.ts';
 import type { Answer } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
+import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
 import { CONNECTION_LONG, CONNECTION_SHORT, MysqlLink } from './connection.ts';
 import { complaintText } from './server.ts';
 import { tableOf, verticalOf } from './layout.ts';
@@ -38,7 +38,7 @@ export function* warnOfPassword(world: ContainerWorld, options: Options, { isMar
 
 /** `mysql` and `mariadb`. */
 export function* runClient(world: ContainerWorld, facts: ClientFacts): Process<number> {
-	const options = new Options(world.argv, OPTIONS);
+	const options = getopt(world.argv.slice(1), OPTIONS);
 	const program = world.argv[0]!;
 	if (options.has('V')) {
 		yield* world.stdout.write(`${program}  Ver ${facts.version} for Linux on x86_64\n`);

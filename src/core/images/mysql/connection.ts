@@ -1,8 +1,8 @@
 import type { Process } from '../../sim/process.ts';
 import { noteIgnored } from '../common/ignored.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
-import type { Options } from '../common/databases/options.ts';
 import { Link, socketPort } from '../common/databases/wire.ts';
+import type { Options } from '../../formats/getopt.ts';
 import type { Question, Reply } from './server.ts';
 
 const PORT = 3306;
@@ -140,7 +140,7 @@ export function addressTowards({ machine: { net, hostname }, addresses }: Contai
 function* passwordOf(world: ContainerWorld, options: Options): Process<string | undefined> {
 	const given = options.value('p');
 	if (given !== '') return given ?? world.env.get('MYSQL_PWD');
-	if (options.given.some(({ letter, isLong }) => letter === 'p' && isLong)) return '';
+	if (options.given.some(({ letter, hasEquals }) => letter === 'p' && hasEquals)) return '';
 	yield* world.stderr.write('Enter password: ');
 	const terminal = world.terminal(0);
 	if (!terminal) return undefined;

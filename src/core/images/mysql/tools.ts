@@ -1,9 +1,9 @@
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
-import { Options, type OptionTable } from '../common/databases/options.ts';
 import { socketPort } from '../common/databases/wire.ts';
 import { quoted } from '../common/sql/tokens.ts';
 import { answers } from '../catalog/waits-for.ts';
 import type { Process } from '../../sim/process.ts';
+import { getopt, type OptionTable } from '../../formats/getopt.ts';
 import { warnOfPassword, type ClientFacts } from './client.ts';
 import { CONNECTION_LONG, CONNECTION_SHORT, MysqlLink } from './connection.ts';
 import { tableOf } from './layout.ts';
@@ -22,7 +22,7 @@ const OTHER_COMMANDS =
 
 /** `mysqladmin` and `mariadb-admin`: ping, create, drop, password, version. A server that refuses the password is alive, too. */
 export function* runAdmin(world: ContainerWorld, facts: ClientFacts): Process<number> {
-	const options = new Options(world.argv, OPTIONS);
+	const options = getopt(world.argv.slice(1), OPTIONS);
 	const program = world.argv[0]!;
 	/** It rings the terminal's bell. */
 	const bell = `\x07${program}`;
@@ -80,7 +80,7 @@ export function* runAdmin(world: ContainerWorld, facts: ClientFacts): Process<nu
 
 /** `mysqlshow` and `mariadb-show`: databases, or the tables of one. */
 export function* runShow(world: ContainerWorld, facts: ClientFacts): Process<number> {
-	const options = new Options(world.argv, OPTIONS);
+	const options = getopt(world.argv.slice(1), OPTIONS);
 	const [database, more] = options.operands;
 	yield* warnOfPassword(world, options, facts);
 	if (more !== undefined) {

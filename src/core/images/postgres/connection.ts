@@ -1,7 +1,7 @@
 import type { Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { Link, type Failure } from '../common/databases/wire.ts';
-import type { Options } from '../common/databases/options.ts';
+import type { Options } from '../../formats/getopt.ts';
 import type { Question, Reply } from './server.ts';
 
 const PORT = 5432;

@@ -2,9 +2,9 @@ import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { inLines } from '../../sim/stream.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
-import { Options, type OptionTable } from '../common/databases/options.ts';
 import type { Answer } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
+import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
 import { listing } from './catalog.ts';
 import { PostgresLink, targetOf, type Target } from './connection.ts';
 import { layOut, type Format } from './layout.ts';
@@ -30,7 +30,7 @@ const SCRIPT_STOPPED = 3;
 
 /** @param version of the image: '18.6' */
 export function* runPsql(world: ContainerWorld, version: string): Process<number> {
-	const options = new Options(world.argv, OPTIONS);
+	const options = getopt(world.argv.slice(1), OPTIONS);
 	const say = (text: string): Process<void> => world.stderr.write(`${text}\n`);
 	if (options.unknown !== undefined) {
 		const isLong = options.unknown.startsWith('--');

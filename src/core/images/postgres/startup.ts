@@ -1,7 +1,6 @@
 import { FileError, type Files } from '../../sim/files.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { noteIgnored, noteReadOnly, unknownVariables } from '../common/ignored.ts';
-import { Options } from '../common/databases/options.ts';
 import {
 	orRefuse,
 	portOf,
@@ -13,6 +12,7 @@ import {
 	type OpenDatabase,
 	type Startup
 } from '../common/databases/startup.ts';
+import { getopt } from '../../formats/getopt.ts';
 import { startPostgres } from './server.ts';
 
 const PORT = 5432;
@@ -117,7 +117,7 @@ function directoryOf({ world, directory }: Startup): string {
 function readOptions({ world, isOfficial }: Startup): number {
 	// --name=value is another way to write -c name=value.
 	const words = world.argv.map((word) => word.replace(/^--(?=.)/, '-c'));
-	const options = new Options(words, { short: 'B:c:d:D:eEFh:ik:lN:p:sS:', long: {} });
+	const options = getopt(words.slice(1), { short: 'B:c:d:D:eEFh:ik:lN:p:sS:', long: {} });
 	const given = options.given.map(({ letter, value }) => (letter === 'c' ? value : `-${letter}=${value}`));
 	const port = given.map((text) => /^(?:port|-p)=(.*)/.exec(text)?.[1]).findLast((value) => value !== undefined);
 	const ignored = given.filter((text) => !/^(port=|-p=|-i=|(listen_addresses|-h)='?(\*|0\.0\.0\.0))/.test(text));

@@ -1,7 +1,7 @@
 import type { Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
-import { Options, type OptionTable } from '../common/databases/options.ts';
 import { answers } from '../catalog/waits-for.ts';
+import { getopt, type OptionTable } from '../../formats/getopt.ts';
 import { placeOf, PostgresLink, targetOf } from './connection.ts';
 import { askPassword } from './psql.ts';
 
@@ -10,7 +10,7 @@ const CONNECTION: OptionTable['long'] = { host: 'h', port: 'p', username: 'U', d
 
 /** Exit codes as in its manual: 0 accepts connections, 2 doesn't answer. */
 export function* runIsReady(world: ContainerWorld): Process<number> {
-	const options = new Options(world.argv, {
+	const options = getopt(world.argv.slice(1), {
 		short: 'd:h:p:U:t:q',
 		long: { ...CONNECTION, quiet: 'q', timeout: 't' }
 	});
@@ -26,7 +26,7 @@ export const runDropdb = statementTool('dropdb', 'drop', 'removal');
 
 function statementTool(program: string, verb: string, noun: string): ContainerProgram['main'] {
 	return function* (world) {
-		const options = new Options(world.argv, { short: 'h:p:U:we', long: { ...CONNECTION, 'if-exists': 'i' } });
+		const options = getopt(world.argv.slice(1), { short: 'h:p:U:we', long: { ...CONNECTION, 'if-exists': 'i' } });
 		const [name] = options.operands;
 		const fail = function* (text: string): Process<number> {
 			yield* world.stderr.write(`${program}: error: ${text}\n`);

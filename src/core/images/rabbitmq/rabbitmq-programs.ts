@@ -1,8 +1,8 @@
 import type { Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
-import { Options } from '../common/databases/options.ts';
 import { Store } from '../common/databases/store.ts';
 import { answers } from '../catalog/waits-for.ts';
+import { getopt } from '../../formats/getopt.ts';
 
 const PORT = 5672;
 const CONNECT_MS = 3_000;
@@ -39,7 +39,7 @@ interface Outcome {
  * client can create one. Compared with RabbitMQ 4.2 (test/testdata/databases).
  */
 export function* runControl(world: ContainerWorld): Process<number> {
-	const options = new Options(world.argv, {
+	const options = getopt(world.argv.slice(1), {
 		short: 'qn:p:t:sl',
 		long: { quiet: 'q', node: 'n', vhost: 'p', timeout: 't', silent: 'q', longnames: 'l' }
 	});

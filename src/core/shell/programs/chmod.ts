@@ -1,8 +1,9 @@
 import { FileError } from '../../sim/files.ts';
 import { work, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown, type Options } from './options.ts';
+import { Failure, gnuProgram, shown } from './options.ts';
 
 /** Applies '755', 'u+x', 'go-w,a+r', '+x' to permission bits; undefined when it is no mode. */
 export function changeMode(mode: number, change: string, umask: number): number | undefined {

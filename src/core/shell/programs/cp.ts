@@ -1,8 +1,9 @@
 import { FileError, parentPath, type Files, type Stat } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown, type Options } from './options.ts';
+import { Failure, gnuProgram, shown } from './options.ts';
 
 /** Where one source goes, as `cp` and `mv` find it. */
 function* eachTarget(

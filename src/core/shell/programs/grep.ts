@@ -2,9 +2,10 @@ import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { regexIfValid, type Regex } from '../../formats/regex/regex.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { complainOf, LineReader, openInput, readFiles } from './input.ts';
 import { isSymlink } from './links.ts';
-import { Failure, gnuProgram, type Options } from './options.ts';
+import { Failure, gnuProgram } from './options.ts';
 import { posixRegex } from '../posix-regex.ts';
 
 function grepLike(name: string, preset: 'E' | 'F' | ''): Program {

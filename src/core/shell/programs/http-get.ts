@@ -7,8 +7,8 @@ import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { startTls, type Certificate } from '../../formats/tls.ts';
 import { readResponse, type HttpResponse } from '../../formats/http/response.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { openInput } from './input.ts';
-import type { Options } from './options.ts';
 import type { Destination } from './resolve.ts';
 import type { Url } from './url.ts';
 

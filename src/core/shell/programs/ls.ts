@@ -4,8 +4,9 @@ import { work, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { formatDate } from '../date-format.ts';
 import { cellWidth } from '../graphemes.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { absolute } from './input.ts';
-import { gnuProgram, shown, type Options } from './options.ts';
+import { gnuProgram, shown } from './options.ts';
 
 interface Entry {
 	name: string;

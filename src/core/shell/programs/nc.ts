@@ -1,8 +1,9 @@
 import { NetError, type Connection } from '../../sim/net.ts';
 import { Deferred, park, sleep, waitFor, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { CONNECT_ERRORS, openConnection } from './http-get.ts';
-import { Failure, gnuProgram, type Options } from './options.ts';
+import { Failure, gnuProgram } from './options.ts';
 import { kernelOf } from './kernel.ts';
 import { quoteArguments } from './quote.ts';
 import { resolve, RESOLVER_ERRORS } from './resolve.ts';

@@ -1,54 +1,21 @@
 import { FileError } from '../../sim/files.ts';
 import { Signal, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
+import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
 
-/** What a program takes, in the manner of getopt(3): 'n:qi?' = -n with a value, -q without, -i with one only if attached. */
-export interface Cli {
+/** A program's options, and its words for wrong ones. */
+export interface Cli extends OptionTable {
 	name: string;
-	short?: string;
-	/** Long name → letter. */
-	long?: Readonly<Record<string, string>>;
-	/** Letters of `long` that take a value and aren't short options. */
-	valued?: string;
 	/** Letters and long names that GNU has and we leave out: told as such. */
 	unsimulated?: string;
 	/** Exit code of a wrong option: 1, but 2 for ls, grep and sort. */
 	usageCode?: number;
-	/** Operands end the options (`xargs`, `env`). */
-	stopsAtOperand?: boolean;
-	/** -5 means -n5 (`head`, `tail`). */
-	numberLetter?: string;
-	/** -1 is an operand (`seq`). */
-	takesNegativeNumbers?: boolean;
 	/** A line before the hint at --help (`grep`). */
 	usage?: string;
 	/** In place of that hint (`sed`). */
 	wholeUsage?: string;
 	/** For --help: mostly one line. */
 	help: string;
-}
-
-export class Options {
-	readonly given: { letter: string; value: string }[] = [];
-	readonly operands: string[] = [];
-
-	has(letter: string): boolean {
-		return this.given.some((option) => option.letter === letter);
-	}
-
-	/** The value given last. */
-	value(letter: string): string | undefined {
-		return this.given.findLast((option) => option.letter === letter)?.value;
-	}
-
-	values(letter: string): string[] {
-		return this.given.filter((option) => option.letter === letter).map((option) => option.value);
-	}
-
-	/** Which of these letters was given last. */
-	last(letters: string): string | undefined {
-		return this.given.findLast((option) => letters.includes(option.letter))?.letter;
-	}
 }
 
 /** Ends a program with a message on its standard error. */
@@ -92,76 +59,24 @@ export function plainProgram(name: string, main: (sys: Sys) => Process<number>):
 
 /** @throws Failure with GNU's words */
 export function parseOptions(cli: Cli, args: readonly string[]): Options {
-	const options = new Options();
+	const unsimulated = cli.unsimulated?.split(' ') ?? [];
+	const options = getopt(args, { ...cli, abbreviates: (typed) => !unsimulated.includes(typed) });
+	if (options.mistakes.length === 0) return options;
+	const { kind, option, word } = options.mistakes[0]!;
 	const code = cli.usageCode ?? 1;
 	const hint = cli.wholeUsage
 		? `\n${cli.wholeUsage}`
 		: `${cli.usage === undefined ? '' : `\n${cli.usage}`}\nTry '${cli.name} --help' for more information.`;
-	const takesValue = (letter: string): boolean =>
-		new RegExp(`${letter.replace(/\W/, '\\$&')}:`).test(cli.short ?? '') || (cli.valued ?? '').includes(letter);
-	const mayTakeValue = (letter: string): boolean => (cli.short ?? '').includes(`${letter}?`);
-	const unsimulated = (cli.unsimulated ?? '').split(' ');
-	for (let i = 0; i < args.length; i++) {
-		const arg = args[i]!;
-		if (arg === '--') {
-			options.operands.push(...args.slice(i + 1));
-			break;
-		}
-		if (arg.startsWith('--')) {
-			const [name, inline] = splitOnce(arg.slice(2));
-			const exact = Object.keys(cli.long ?? {}).filter((known) => known === name);
-			const found = exact.length > 0 ? exact : Object.keys(cli.long ?? {}).filter((known) => known.startsWith(name));
-			if (unsimulated.includes(name)) throw new Failure(`swarmlab does not simulate --${name}`, code);
-			if (found.length === 0) throw new Failure(`unrecognized option '${arg}'${hint}`, code);
-			const letter = cli.long![found[0]!]!;
-			if (!takesValue(letter) && !(mayTakeValue(letter) && inline !== undefined)) {
-				if (inline !== undefined) throw new Failure(`option '--${found[0]}' doesn't allow an argument${hint}`, code);
-				options.given.push({ letter, value: '' });
-				continue;
-			}
-			const value = inline ?? args[++i];
-			if (value === undefined) throw new Failure(`option '--${found[0]}' requires an argument${hint}`, code);
-			options.given.push({ letter, value });
-			continue;
-		}
-		if (arg === '-' || !arg.startsWith('-') || (cli.takesNegativeNumbers && /^-[.\d]/.test(arg))) {
-			if (cli.stopsAtOperand) {
-				options.operands.push(...args.slice(i));
-				break;
-			}
-			options.operands.push(arg);
-			continue;
-		}
-		if (cli.numberLetter && /^-\d+$/.test(arg)) {
-			options.given.push({ letter: cli.numberLetter, value: arg.slice(1) });
-			continue;
-		}
-		for (let j = 1; j < arg.length; j++) {
-			const letter = arg[j]!;
-			if (/[:?]/.test(letter) || !(cli.short ?? '').includes(letter)) {
-				if (unsimulated.includes(letter)) throw new Failure(`swarmlab does not simulate -${letter}`, code);
-				throw new Failure(`invalid option -- '${letter}'${hint}`, code);
-			}
-			if (mayTakeValue(letter)) {
-				options.given.push({ letter, value: arg.slice(j + 1) });
-				break;
-			}
-			if (!takesValue(letter)) {
-				options.given.push({ letter, value: '' });
-				continue;
-			}
-			const value = arg.slice(j + 1) || args[++i];
-			if (value === undefined) throw new Failure(`option requires an argument -- '${letter}'${hint}`, code);
-			options.given.push({ letter, value });
-			break;
-		}
-	}
-	return options;
-}
-
-function splitOnce(text: string): [string, string | undefined] {
-	const equals = text.indexOf('=');
-	return equals < 0 ? [text, undefined] : [text.slice(0, equals), text.slice(equals + 1)];
+	const isLong = word.startsWith('--');
+	const name = isLong ? option.slice(2).split('=', 1)[0]! : option.slice(1);
+	if (kind === 'unknown' && unsimulated.includes(name))
+		throw new Failure(`swarmlab does not simulate ${isLong ? '--' : '-'}${name}`, code);
+	const problem = {
+		unknown: isLong ? `unrecognized option '${option}'` : `invalid option -- '${name}'`,
+		'needs value': isLong ? `option '${option}' requires an argument` : `option requires an argument -- '${name}'`,
+		'takes no value': `option '${option}' doesn't allow an argument`
+	}[kind];
+	throw new Failure(problem + hint, code);
 }
 
 /** GNU puts names that need it in quotes: 'a b'. */

@@ -1,7 +1,8 @@
 import { FileError } from '../../sim/files.ts';
 import type { Sys } from '../../sim/sys.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown, type Options } from './options.ts';
+import { Failure, gnuProgram, shown } from './options.ts';
 
 export const rm = gnuProgram(
 	{

@@ -2,8 +2,9 @@ import { SHORT_MONTHS } from '../../formats/calendar.ts';
 import { FileError, joinPath } from '../../sim/files.ts';
 import { grown } from '../../sim/limits.ts';
 import { readAll } from '../../sim/stream.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { linesOf, openInput } from './input.ts';
-import { Failure, gnuProgram, type Options } from './options.ts';
+import { Failure, gnuProgram } from './options.ts';
 
 interface Key {
 	/** From 1. */

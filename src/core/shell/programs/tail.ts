@@ -5,8 +5,9 @@ import { park, self, sleep, type Process } from '../../sim/process.ts';
 import { readAll, type ReadEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { joinBytes, splitBytes } from '../../sim/utf8.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { absolute, openInput, wholeLinesOf } from './input.ts';
-import { Failure, gnuProgram, shown, type Options } from './options.ts';
+import { Failure, gnuProgram, shown } from './options.ts';
 
 export const tail = gnuProgram(
 	{

@@ -5,8 +5,9 @@ import { readAll } from '../../sim/stream.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { packTree, readTar, unpackTree, writeTar, type TarEntry } from '../../formats/tar.ts';
 import { formatDate } from '../date-format.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, type Options } from './options.ts';
+import { Failure, gnuProgram } from './options.ts';
 
 const HINT = "\nTry 'tar --help' or 'tar --usage' for more information.";
 

@@ -5,6 +5,7 @@ import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { distrustOf, matchingName, type Certificate } from '../../formats/tls.ts';
 import { formatDate } from '../date-format.ts';
+import type { Options } from '../../formats/getopt.ts';
 import {
 	CONNECT_ERRORS,
 	fileNameOf,
@@ -18,7 +19,7 @@ import {
 	type WgetRequest
 } from './http-get.ts';
 import { absolute, openOutput } from './input.ts';
-import { gnuProgram, Failure, type Options } from './options.ts';
+import { gnuProgram, Failure } from './options.ts';
 import type { HttpResponse } from '../../formats/http/response.ts';
 import { resolve, RESOLVER_ERRORS } from './resolve.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from './trust.ts';

@@ -1,8 +1,9 @@
 import { MountError, NFS_PORT, nfsServers, reachPort } from '../../engine/volumes/nfs-client.ts';
-import { Failure, gnuProgram, type Options } from '../../shell/programs/options.ts';
+import { Failure, gnuProgram } from '../../shell/programs/options.ts';
 import { absolutePath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
+import type { Options } from '../../formats/getopt.ts';
 import { choice, inOrder, mistakeIn, valueOf, type Export } from './exports.ts';
 import type { NfsMachine } from './machine-nfs.ts';
 import { NfsService } from './service.ts';

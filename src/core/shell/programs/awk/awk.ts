@@ -5,6 +5,7 @@ import { Signal } from '../../../sim/process.ts';
 import { readAll } from '../../../sim/stream.ts';
 import { openInput } from '../input.ts';
 import { Failure } from '../options.ts';
+import { getopt } from '../../../formats/getopt.ts';
 import { parseAwk } from './parse.ts';
 import { AwkRun, nameOf } from './run.ts';
 import { AWK_USAGE } from './usage.ts';
@@ -65,16 +66,15 @@ function parseArguments(args: readonly string[]): CommandLine {
 		files: [],
 		operands: []
 	};
-	for (let i = 0; i < args.length; i++) {
-		const arg = args[i]!;
-		const letter = arg[1];
-		if (arg === '--' || arg === '-' || !arg.startsWith('-') || letter === undefined) {
-			line.operands.push(...args.slice(arg === '--' ? i + 1 : i));
-			break;
-		}
-		if (!'Ffv'.includes(letter)) throw new Failure(`not an option: ${arg}`, 2);
-		const value = arg.slice(2) || args[++i];
-		if (value === undefined) throw new Failure(`option -${letter} lacks argument`, 2);
+	const { given, operands, mistakes } = getopt(args, { short: 'F:f:v:', stopsAtOperand: true });
+	const [mistake] = mistakes;
+	if (mistake)
+		throw new Failure(
+			mistake.kind === 'unknown' ? `not an option: ${mistake.word}` : `option ${mistake.option} lacks argument`,
+			2
+		);
+	line.operands = operands;
+	for (const { letter, value } of given) {
 		if (letter === 'F') line.separator = value;
 		else if (letter === 'f') line.files.push(value);
 		else if (/^[A-Za-z_]\w*=/.test(value)) line.assignments.push(value);

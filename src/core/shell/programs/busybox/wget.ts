@@ -17,10 +17,11 @@ import {
 	type WgetRequest
 } from '../http-get.ts';
 import { openOutput } from '../input.ts';
-import { Failure, gnuProgram, type Options } from '../options.ts';
+import { Failure, gnuProgram } from '../options.ts';
 import { resolve } from '../resolve.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from '../trust.ts';
 import { followed, parseUrl, type Url } from '../url.ts';
+import type { Options } from '../../../formats/getopt.ts';
 
 const KERNEL_CONNECT_MS = 130_000;
 const REDIRECTS_MAX = 5;

@@ -5,7 +5,8 @@ import { spend, work, type Process } from '../../../sim/process.ts';
 import { readAll } from '../../../sim/stream.ts';
 import type { Program, Sys } from '../../../sim/sys.ts';
 import { LineReader, openInput, wholeLinesOf } from '../input.ts';
-import { Failure, parseOptions, plainProgram, type Cli, type Options } from '../options.ts';
+import { Failure, parseOptions, plainProgram, type Cli } from '../options.ts';
+import type { Options } from '../../../formats/getopt.ts';
 import { corrected, TOO_LARGE, type Filter } from './corrections.ts';
 import { JsonError, JsonReader, printed } from './json.ts';
 

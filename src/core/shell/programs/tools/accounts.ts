@@ -1,6 +1,7 @@
 import type { Files } from '../../../sim/files.ts';
 import type { Program, Sys } from '../../../sim/sys.ts';
-import { Failure, gnuProgram, type Cli, type Options } from '../options.ts';
+import { Failure, gnuProgram, type Cli } from '../options.ts';
+import type { Options } from '../../../formats/getopt.ts';
 
 /** What a Dockerfile asks of adduser or useradd. */
 interface NewUser {

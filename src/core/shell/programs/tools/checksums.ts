@@ -7,7 +7,8 @@ import type { ReadEnd } from '../../../sim/stream.ts';
 import type { Program, Sys } from '../../../sim/sys.ts';
 import { bytesOf } from '../../../sim/utf8.ts';
 import { complainOf, linesOf, openInput, readFiles } from '../input.ts';
-import { Failure, gnuProgram, shownIfOdd, type Options } from '../options.ts';
+import { Failure, gnuProgram, shownIfOdd } from '../options.ts';
+import type { Options } from '../../../formats/getopt.ts';
 
 export const HASHES = { md5, sha1, sha256, sha384, sha512 };
 export type HashName = keyof typeof HASHES;

@@ -5,7 +5,8 @@ import { readAll } from '../../../sim/stream.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { formatDate } from '../../date-format.ts';
 import { absolute, complainOf, openInput, openOperand, wholeLinesOf } from '../input.ts';
-import { Failure, gnuProgram, type Options } from '../options.ts';
+import { Failure, gnuProgram } from '../options.ts';
+import type { Options } from '../../../formats/getopt.ts';
 import { readBytes } from './bytes.ts';
 
 /** GNU diff. Where there are several shortest ways from one file to the other, it may choose another one. */

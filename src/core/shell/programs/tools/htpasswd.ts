@@ -2,7 +2,8 @@ import { bcrypt, BCRYPT_COST_MAX, matchesHash, md5Crypt, shaHash } from '../../.
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { absolute, LineReader, linesOf } from '../input.ts';
-import { Failure, gnuProgram, type Options } from '../options.ts';
+import { Failure, gnuProgram } from '../options.ts';
+import type { Options } from '../../../formats/getopt.ts';
 import { askPassword, randomSalt } from './password.ts';
 
 const USAGE = `Usage:

@@ -1,7 +1,8 @@
 import type { Process } from '../../../sim/process.ts';
 import type { Socket, Sys } from '../../../sim/sys.ts';
-import { Failure, gnuProgram, type Options } from '../options.ts';
+import { Failure, gnuProgram } from '../options.ts';
 import { kernelOf } from '../kernel.ts';
+import type { Options } from '../../../formats/getopt.ts';
 
 /** Which ports are open: ss and netstat. */
 const SERVICES = new Map([

@@ -3,7 +3,7 @@ import type { Process } from '../../../../sim/process.ts';
 import { readAll, type ReadEnd } from '../../../../sim/stream.ts';
 import type { Sys } from '../../../../sim/sys.ts';
 import { openInput, openOutput } from '../../input.ts';
-import { Options } from '../../options.ts';
+import { Options } from '../../../../formats/getopt.ts';
 
 /** One of openssl's commands. Its options are whole words with one dash. */
 export interface Command {

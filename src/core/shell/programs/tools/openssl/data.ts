@@ -8,10 +8,10 @@ import { readAll } from '../../../../sim/stream.ts';
 import type { Sys } from '../../../../sim/sys.ts';
 import { bytesOf, textOf } from '../../../../sim/utf8.ts';
 import { linesOf } from '../../input.ts';
-import type { Options } from '../../options.ts';
 import { readBytes, wrapped } from '../bytes.ts';
 import { digestOf, HASHES, type HashName } from '../checksums.ts';
 import { askPassword, randomSalt } from '../password.ts';
+import type { Options } from '../../../../formats/getopt.ts';
 import { notSimulated, open, OpensslError, randomBytes, save, usageError, type Command } from './command.ts';
 
 /** The commands for random bytes, encodings and hashes. */

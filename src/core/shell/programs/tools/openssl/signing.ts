@@ -25,7 +25,7 @@ import {
 } from '../../../../formats/der.ts';
 import type { Sys } from '../../../../sim/sys.ts';
 import { bytesOf } from '../../../../sim/utf8.ts';
-import type { Options } from '../../options.ts';
+import type { Options } from '../../../../formats/getopt.ts';
 import { notSimulated, randomBytes, usageError } from './command.ts';
 import { encodeExtensions } from './extensions.ts';
 import { encodePublicKey, rsaNumbers } from './keys.ts';

@@ -3,9 +3,9 @@ import { hexOf, pemBlocks, pemOf, unlessDamaged, type Bytes } from '../../../../
 import type { Process } from '../../../../sim/process.ts';
 import type { Sys } from '../../../../sim/sys.ts';
 import { entryOf } from '../../../../sim/table.ts';
-import type { Options } from '../../options.ts';
 import { opensslDate } from '../../trust.ts';
 import { HASHES, type HashName } from '../checksums.ts';
+import type { Options } from '../../../../formats/getopt.ts';
 import { load, notSimulated, OpensslError, save, usageError, type Command } from './command.ts';
 import { readConfig, valueIn, type Config } from './config.ts';
 import { completed, EXTENSIONS, extensionsFrom, showExtension } from './extensions.ts';

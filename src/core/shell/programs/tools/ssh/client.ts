@@ -2,8 +2,8 @@ import { NetError, type Connection } from '../../../../sim/net.ts';
 import type { Process } from '../../../../sim/process.ts';
 import type { Sys } from '../../../../sim/sys.ts';
 import { CONNECT_ERRORS, openConnection } from '../../http-get.ts';
-import type { Options } from '../../options.ts';
 import { resolve, RESOLVER_ERRORS } from '../../resolve.ts';
+import type { Options } from '../../../../formats/getopt.ts';
 import { BANNER, Channel, GREETING } from './channel.ts';
 
 /** Ends ssh with exactly this line and exit code 255. */

@@ -1,7 +1,8 @@
 import { byteLength } from '../../../../sim/files.ts';
 import { self, type Process } from '../../../../sim/process.ts';
 import type { Sys } from '../../../../sim/sys.ts';
-import { gnuProgram, type Options } from '../../options.ts';
+import { gnuProgram } from '../../options.ts';
+import type { Options } from '../../../../formats/getopt.ts';
 import type { Message } from './channel.ts';
 import { logIn, SshError, targetOf } from './client.ts';
 import { collect, store, type Item, type Problem } from './transfer.ts';

@@ -1,7 +1,8 @@
 import { Deferred, self, sleep, type Proc, type Process } from '../../../../sim/process.ts';
 import type { Program, Sys } from '../../../../sim/sys.ts';
 import { Tty } from '../../../tty.ts';
-import { parseOptions, plainProgram, type Cli, type Options } from '../../options.ts';
+import { parseOptions, plainProgram, type Cli } from '../../options.ts';
+import type { Options } from '../../../../formats/getopt.ts';
 import type { Channel, Size } from './channel.ts';
 import { logIn, SshError, targetOf } from './client.ts';
 
