@@ -1,6 +1,8 @@
 import { mapTexts } from '../docker/compose/interpolate.ts';
 import type { Place } from '../docker/compose/place.ts';
 import type { YamlMap } from '../docker/compose/yaml/read.ts';
+import { readDotenv } from '../docker/compose-plugin/project/dotenv.ts';
+import { limitIn } from '../sim/limits.ts';
 import type { Order } from './order.ts';
 import { assumption, type Assumption } from './report.ts';
 
@@ -34,7 +36,7 @@ export interface Variables {
 
 /** Gives each variable without a default a value: from the environment, from `.env`, or one that's made up. */
 export function variablesOf(content: YamlMap, order: Order): Variables {
-	const dotEnv = dotEnvOf(order.read('.env') ?? '');
+	const dotEnv = dotEnvOf(order);
 	const values = new Map<string, string>();
 	const madeUp = new Set<string>();
 	const fromFile: string[] = [];
@@ -105,10 +107,15 @@ function plainValue(name: string): string {
 	return /DOMAIN|HOSTNAME|FQDN/i.test(name) ? `${word}.test` : word;
 }
 
-/** As a shell would read it. */
-function dotEnvOf(text: string): Map<string, string> {
-	const pairs = [...text.matchAll(/^[ \t]*(?:export[ \t]+)?([a-z_]\w*)=(.*)$/gim)];
-	return new Map(
-		pairs.map(([, name, value = '']) => [name!, /^(["'])(.*)\1/.exec(value)?.[2] ?? value.split(' #')[0]!.trim()])
-	);
+/** As Compose reads it. The file may be meant for a shell, so lines that Compose would refuse are skipped. */
+function dotEnvOf(order: Order): Map<string, string> {
+	const found = new Map<string, string>();
+	const text = (order.read('.env') ?? '').replace(/\r\n?/g, '\n');
+	try {
+		readDotenv('.env', text, found, { lookup: (name) => order.variable(name), warn() {} }, 'skip');
+	} catch (error) {
+		// Values can grow beyond all limits. The remaining ones are then made up, and the report says so.
+		if (!limitIn(error)) throw error;
+	}
+	return found;
 }

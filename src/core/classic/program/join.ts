@@ -1,8 +1,9 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
+import { formatDuration } from '../../formats/go-duration.ts';
 import { discoveryOf, durationFlag, open } from './common.ts';
 import type { Run } from './swarm.ts';
-import { formatDuration, isAddress } from './values.ts';
+import { isAddress } from './values.ts';
 
 /** Writes an engine's address into the discovery, again and again, until it is stopped. */
 export function* join(run: Run): Process<number> {
@@ -42,7 +43,10 @@ export function* join(run: Run): Process<number> {
 		const discovery = open(run, url, { heartbeatMs, ttlMs });
 		if (delayMs > 0) {
 			const wait = sys.machine.rng.fork(`join delay at ${sim.now}`).int(delayMs);
-			yield* run.log.write('info', `Add a random delay ${formatDuration(wait)} to avoid synchronized registration`);
+			yield* run.log.write(
+				'info',
+				`Add a random delay ${formatDuration(wait * 1e6)} to avoid synchronized registration`
+			);
 			yield* sleep(wait);
 		}
 		address = addr;
@@ -51,7 +55,7 @@ export function* join(run: Run): Process<number> {
 			const fields = { addr, discovery: url };
 			yield* run.log.write(
 				'info',
-				`Registering on the discovery service every ${formatDuration(heartbeatMs)}...`,
+				`Registering on the discovery service every ${formatDuration(heartbeatMs * 1e6)}...`,
 				fields
 			);
 			yield* logged(run, discovery.register(addr));

@@ -10,10 +10,16 @@ import { fillIn, type Variables } from './variables.ts';
  * @param outer what counts before the file's own variables
  * @throws CliError
  */
-export function readDotenv(path: string, text: string, found: Map<string, string>, outer: Variables): void {
+export function readDotenv(
+	path: string,
+	text: string,
+	found: Map<string, string>,
+	outer: Variables,
+	badLines: 'fail' | 'skip' = 'fail'
+): void {
 	const variables: Variables = { ...outer, lookup: (name) => outer.lookup(name) ?? found.get(name) };
 	try {
-		new Dotenv(text.replace(/^\ufeff/, ''), variables).readInto(found);
+		new Dotenv(text.replace(/^\ufeff/, ''), variables).readInto(found, badLines);
 	} catch (error) {
 		if (error instanceof TemplateFault) throw new CliError(`failed to read ${path}: ${error.message}`);
 		throw error;
@@ -24,22 +30,33 @@ const ESCAPES: Record<string, string> = { a: '\x07', b: '\b', f: '\f', n: '\n', 
 
 class Dotenv {
 	private at = 0;
+	private size = 0;
 
 	constructor(
 		private readonly text: string,
 		private readonly variables: Variables
 	) {}
 
-	readInto(found: Map<string, string>): void {
-		let size = 0;
+	readInto(found: Map<string, string>, badLines: 'fail' | 'skip'): void {
 		for (this.skipComments(); this.at < this.text.length; this.skipComments()) {
-			const name = this.name();
-			// A name alone takes the value that it has outside.
-			const value = this.take(/[=:]/y) === '' ? this.variables.lookup(name) : this.value();
-			if (value === undefined) continue;
-			needMemory((size += value.length));
-			found.set(name, value);
+			const start = this.at;
+			try {
+				this.readSetting(found);
+			} catch (error) {
+				if (badLines === 'fail' || !(error instanceof TemplateFault)) throw error;
+				this.at = start;
+				this.take(/[^\n]*/y);
+			}
 		}
+	}
+
+	private readSetting(found: Map<string, string>): void {
+		const name = this.name();
+		// A name alone takes the value that it has outside.
+		const value = this.take(/[=:]/y) === '' ? this.variables.lookup(name) : this.value();
+		if (value === undefined) return;
+		needMemory((this.size += value.length));
+		found.set(name, value);
 	}
 
 	private skipComments(): void {
