@@ -1,9 +1,10 @@
+import { singleQuoted } from '../core/formats/shell-quote.ts';
+
 /** Where an author's repository has its copy of Swarmlab. */
 export const COPY = '.github/swarmlab.zip';
 
 /** GitHub fills in `${{ … }}` before the shell reads it, so that's split in two. */
-const quoted = (word: string): string =>
-	/^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''").replaceAll('{{', "{''{")}'`;
+const quoted = (word: string): string => (/^[\w./-]+$/.test(word) ? word : singleQuoted(word).replaceAll('{{', "{''{"));
 
 /** What Swarmlab 0.3.0 wrote, and what we write instead. */
 const RETIRED = [

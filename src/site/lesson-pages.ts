@@ -2,9 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Course } from '../core/lesson/course.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
+import { escapeHtml } from '../core/formats/html.ts';
 import { writeEmbedFiles } from './embed-files.ts';
 import { firstScreen } from './first-screen.ts';
-import { escaped, lessonPage } from './lesson-page.ts';
+import { lessonPage } from './lesson-page.ts';
 
 // For the build, which has a copy of this module.
 export { loadLanguages } from '../languages/all.ts';
@@ -39,5 +40,5 @@ export function writeLessonPages(
 const inBrief = (lesson: Lesson): Lesson => ({
 	...lesson,
 	intro: '',
-	steps: [{ ...lesson.steps[0]!, blocks: [{ type: 'html', html: `<p>${escaped(lesson.summary)}</p>` }] }]
+	steps: [{ ...lesson.steps[0]!, blocks: [{ type: 'html', html: `<p>${escapeHtml(lesson.summary)}</p>` }] }]
 });

@@ -1,4 +1,5 @@
-import { CHOOSE_ENGINE, PROGRAM_SCRIPT, quoted } from '../real/shell.ts';
+import { CHOOSE_ENGINE, PROGRAM_SCRIPT } from '../real/shell.ts';
+import { singleQuoted } from '../../core/formats/shell-quote.ts';
 
 /** The machine has no `script` that we can use, which gives a shell a terminal. */
 export const NO_TERMINAL = 'N';
@@ -69,7 +70,7 @@ ${PROGRAM_SCRIPT}
 printf '__swarmlab=%q\\n' "$d" > "$d/.rc"
 cat >> "$d/.rc" <<'SWARMLAB'
 ${RC}
-${prompt === '' ? '' : `PS1=${quoted(prompt)}`}
+${prompt === '' ? '' : `PS1=${singleQuoted(prompt)}`}
 SWARMLAB
 export TERM=xterm-256color BASH_SILENCE_DEPRECATION_WARNING=1
 start="stty cols ${columns} rows ${rows}; SHELL='$BASH' exec '$BASH' --rcfile '$d/.rc' -i"
@@ -84,4 +85,4 @@ fi`;
 
 /** Tells a terminal, and the program in it, how large it is now. The flag for a device is -F on Linux and -f on macOS, so it's neither. */
 export const resizeScript = (tty: string, columns: number, rows: number): string =>
-	`stty cols ${columns} rows ${rows} < ${quoted(tty)}`;
+	`stty cols ${columns} rows ${rows} < ${singleQuoted(tty)}`;

@@ -1,4 +1,4 @@
-import { shellQuote } from '../../core/lesson/export/shell-quote.ts';
+import { shellQuote } from '../../core/formats/shell-quote.ts';
 import { hiddenDockerWords } from './docker-words.ts';
 import {
 	AMOUNT,

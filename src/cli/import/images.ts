@@ -3,7 +3,7 @@ import { RECORDING_VERSION } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';
 import { formedShape } from '../script.ts';
 import { runToEnd } from '../run-to-end.ts';
-import { shellQuote } from '../../core/lesson/export/shell-quote.ts';
+import { shellQuote } from '../../core/formats/shell-quote.ts';
 
 /** An image that everybody can pull in a sandbox, for each of these. Those that are public have their own name. */
 export function pullable(images: readonly string[]): { names: Map<string, string>; notes: string[] } {

@@ -1,12 +1,12 @@
 import type { Config } from '../../core/api/wire/config.ts';
 import type { Network } from '../../core/api/wire/network.ts';
 import type { Service } from '../../core/api/wire/service.ts';
-import { shellQuote } from '../../core/lesson/export/shell-quote.ts';
 import { isWanted } from '../../core/view/task-states.ts';
 import { outcomeOf } from '../../core/world/outcome.ts';
 import { RECORDING_VERSION, type Recording } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';
 import { runToEnd } from '../run-to-end.ts';
+import { shellQuote } from '../../core/formats/shell-quote.ts';
 import { adapted, helpFor, helpNotes, type Help, type Trouble } from './help.ts';
 import { pullable } from './images.ts';
 import type { Machines } from './machines.ts';

@@ -8,8 +8,8 @@ import type {
 	TaskSpec,
 	UpdateConfig
 } from '../../core/api/wire/service.ts';
-import { shellQuote } from '../../core/lesson/export/shell-quote.ts';
 import { constraintsOf } from '../../core/swarm/constraint.ts';
+import { shellQuote } from '../../core/formats/shell-quote.ts';
 
 /** What things are called in the sandbox. */
 export interface SandboxNames {

@@ -10,10 +10,10 @@ import {
 import { request as httpsRequest } from 'node:https';
 import { Duplex } from 'node:stream';
 import type { EventMessage } from '../../core/api/wire/system.ts';
+import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import { parseAddress, sshArguments, type Address, type SshAddress } from './address.ts';
 import { answerTo, type Answers } from './answers.ts';
 import type { Endpoint } from './endpoint.ts';
-import { quoted } from './shell.ts';
 
 const NOT_MODIFIED = 304;
 const NOT_IMPLEMENTED = 501;
@@ -219,7 +219,7 @@ class SshAgent extends Agent {
 
 	override createConnection(): Duplex {
 		const { path } = this.address;
-		const engine = path === '' ? [] : [quoted(`--host=unix://${path}`)];
+		const engine = path === '' ? [] : [singleQuoted(`--host=unix://${path}`)];
 		const child = spawn('ssh', [...sshArguments(this.address), 'docker', ...engine, 'system', 'dial-stdio']);
 		const line = new ProcessStream(child.stdin, child.stdout, () => child.kill());
 		let said = '';

@@ -6,8 +6,9 @@ import { usesFiles } from '../../core/lesson/files/start-files.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { isSamePlace, placeKey, type FilePlace } from '../../core/world/file-inputs.ts';
 import { InputError } from '../../site/input-error.ts';
+import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import type { RealSwarm } from './connect.ts';
-import { environmentFor, quoted, type Ended } from './shell.ts';
+import { environmentFor, type Ended } from './shell.ts';
 
 const PATIENCE_MS = 20_000;
 
@@ -61,17 +62,17 @@ export class RealFiles implements Disks {
 				throw new InputError(
 					`${place.machine} already has a file ${path}. Remove it, or use --reset, which gives it another name`
 				);
-			await this.need(place, `mv ${quoted(path)} ${quoted(`${path}.before-${Date.now()}`)}`);
+			await this.need(place, `mv ${singleQuoted(path)} ${singleQuoted(`${path}.before-${Date.now()}`)}`);
 		}
 		for (const file of files) {
 			await this.need(file, this.writing(file), file.text);
-			if (file.executable) await this.need(file, `chmod +x ${quoted(this.pathOn(file))}`);
+			if (file.executable) await this.need(file, `chmod +x ${singleQuoted(this.pathOn(file))}`);
 		}
 		await this.look();
 	}
 
 	async read(place: FilePlace): Promise<string | undefined> {
-		const { code, stdout } = await this.script(place.machine, `cat ${quoted(this.pathOn(place))}`);
+		const { code, stdout } = await this.script(place.machine, `cat ${singleQuoted(this.pathOn(place))}`);
 		return code === 0 ? stdout : undefined;
 	}
 
@@ -93,7 +94,7 @@ export class RealFiles implements Disks {
 
 	private writing(place: FilePlace): string {
 		const path = this.pathOn(place);
-		return `mkdir -p ${quoted(dirname(path))} && cat > ${quoted(path)}`;
+		return `mkdir -p ${singleQuoted(dirname(path))} && cat > ${singleQuoted(path)}`;
 	}
 
 	private async need(place: FilePlace, script: string, input?: string): Promise<void> {

@@ -1,6 +1,6 @@
 import type { ScriptedImage } from '../../core/world/cluster-shape.ts';
+import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import type { RealSwarm } from './connect.ts';
-import { quoted } from './shell.ts';
 
 /**
  * Gives all machines the images that a lesson describes. Those that nobody can pull are made from busybox: they print, answer and end
@@ -14,7 +14,7 @@ export async function provideImages(swarm: RealSwarm, images: readonly ScriptedI
 				`CMD ${JSON.stringify(['sh', '-c', programOf(image)])}`,
 				...(image.port > 0 ? [`EXPOSE ${image.port}`] : [])
 			];
-			const commit = `docker commit ${changes.map((change) => `--change ${quoted(change)}`).join(' ')} $id ${name}`;
+			const commit = `docker commit ${changes.map((change) => `--change ${singleQuoted(change)}`).join(' ')} $id ${name}`;
 			return `docker image inspect ${name} >/dev/null 2>&1 || docker pull -q ${name} 2>/dev/null || { id=$(docker create busybox) && ${commit} && docker rm $id; }`;
 		})
 	);
@@ -22,20 +22,21 @@ export async function provideImages(swarm: RealSwarm, images: readonly ScriptedI
 }
 
 function programOf({ needs, startsMs, log, port, replies, ends, stops }: ScriptedImage): string {
-	const ready = log.map((line) => `echo ${quoted(line)}`);
+	const ready = log.map((line) => `echo ${singleQuoted(line)}`);
 	const lines = [`trap 'exit ${stops}' TERM`];
 	for (const name of needs?.names ?? []) {
 		const says = needs!.says.replaceAll('{name}', name);
-		lines.push(`nslookup ${name} >/dev/null 2>&1 || { echo ${quoted(says)} >&2; exit ${needs!.code}; }`);
+		lines.push(`nslookup ${name} >/dev/null 2>&1 || { echo ${singleQuoted(says)} >&2; exit ${needs!.code}; }`);
 	}
 	lines.push(...ready.slice(0, -1), `sleep ${startsMs / 1000}`);
 	if (port > 0) {
 		const page = (replies['/'] ?? replies['*'])?.body ?? '';
-		const text = `${quoted(page.trimEnd())} | sed "s/{container}/$(hostname)/g"`;
+		const text = `${singleQuoted(page.trimEnd())} | sed "s/{container}/$(hostname)/g"`;
 		lines.push('mkdir -p /tmp/www', `printf '%s\\n' ${text} > /tmp/www/index.html`, `httpd -p ${port} -h /tmp/www`);
 	}
 	lines.push(...ready.slice(-1));
-	if (ends) lines.push(`sleep ${ends.afterMs / 1000} & wait $!`, `echo ${quoted(ends.says)} >&2`, `exit ${ends.code}`);
+	if (ends)
+		lines.push(`sleep ${ends.afterMs / 1000} & wait $!`, `echo ${singleQuoted(ends.says)} >&2`, `exit ${ends.code}`);
 	else if (port > 0 || startsMs > 0) lines.push('while :; do sleep 3600 & wait $!; done');
 	return lines.join('\n');
 }

@@ -6,9 +6,10 @@ import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import type { Fault } from '../../core/world/fault.ts';
 import { inProject } from '../../site/own-files.ts';
 import { InputError } from '../../site/input-error.ts';
+import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import { hostEndpoint, type Endpoint } from './endpoint.ts';
 import { ran } from './faults.ts';
-import { quoted, type ShellFor } from './shell.ts';
+import type { ShellFor } from './shell.ts';
 
 /** The laboratory's machines. Their addresses are 10.0.0.1 to 10.0.0.6. */
 const NODES = ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2', 'wrk3'];
@@ -66,7 +67,7 @@ export class Lab {
 	}
 
 	readonly shell: ShellFor = (machine, script) => ({
-		argv: [this.script, this.name, 'sh', this.node(machine), `PATH=/run/lab:$PATH exec bash -c ${quoted(script)}`]
+		argv: [this.script, this.name, 'sh', this.node(machine), `PATH=/run/lab:$PATH exec bash -c ${singleQuoted(script)}`]
 	});
 
 	/** Repairs all machines, lets them leave their swarm, and gives them the lesson's names and addresses. */

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import { parseAddress, sshArguments } from './address.ts';
 import type { Endpoint } from './endpoint.ts';
 
@@ -39,7 +40,7 @@ export function shellAt({ host, env }: Endpoint, script: string): ReturnType<She
 	const address = parseAddress(host);
 	if (address.scheme !== 'ssh') return { argv: ['bash', '-c', `${engineScript(env)}${script}`], env };
 	const engine = address.path === '' ? '' : engineScript({ DOCKER_HOST: `unix://${address.path}` });
-	return { argv: ['ssh', ...sshArguments(address), `bash -c ${quoted(`${engine}${script}`)}`] };
+	return { argv: ['ssh', ...sshArguments(address), `bash -c ${singleQuoted(`${engine}${script}`)}`] };
 }
 
 /** Points the docker client to the machine's engine again, after a file such as ~/.bashrc may have chosen another one. */
@@ -49,9 +50,9 @@ export const CHOOSE_ENGINE = 'eval "$SWARMLAB_ENGINE"';
 function engineScript(env: Endpoint['env']): string {
 	const lines = [
 		'unset DOCKER_HOST DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_CERT_PATH',
-		...Object.entries(env).map(([name, value]) => `export ${name}=${quoted(value)}`)
+		...Object.entries(env).map(([name, value]) => `export ${name}=${singleQuoted(value)}`)
 	];
-	return `export SWARMLAB_ENGINE=${quoted(lines.join('; '))}\n${CHOOSE_ENGINE}\n`;
+	return `export SWARMLAB_ENGINE=${singleQuoted(lines.join('; '))}\n${CHOOSE_ENGINE}\n`;
 }
 
 const RECORD = '\x1e';
@@ -121,7 +122,7 @@ for word in ${words.join(' ')}; do
 done
 set -m
 # It would read ~/.bashrc if its input is a socket, and that file may choose another engine.
-__swarmlab=$d PATH=$d:$PATH bash --norc -c ${quoted(lines.join('\n'))} 8>&- <&0 &
+__swarmlab=$d PATH=$d:$PATH bash --norc -c ${singleQuoted(lines.join('\n'))} 8>&- <&0 &
 printf '\\036P %s -\\n' $! >&8
 # Bash would tell how its jobs end.
 exec 2> /dev/null
@@ -271,9 +272,4 @@ function withoutSudo(argv: readonly string[]): string[] {
 	if (!/(^|\/)sudo$/.test(argv[0] ?? '')) return [...argv];
 	const program = argv.findIndex((word, i) => i > 0 && !word.startsWith('-'));
 	return program < 0 ? [...argv] : argv.slice(program);
-}
-
-/** As one word for a shell. */
-export function quoted(text: string): string {
-	return `'${text.replaceAll("'", `'\\''`)}'`;
 }

@@ -3,8 +3,9 @@ import { createInterface } from 'node:readline';
 import type { VisitFailure } from '../../core/trace-events.ts';
 import { VisitCount } from '../../core/world/outside/visit-count.ts';
 import { ANY_MACHINE, type Order, type Stream } from '../../core/world/outside/visitors-order.ts';
+import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import type { RealSwarm } from './connect.ts';
-import { environmentFor, quoted } from './shell.ts';
+import { environmentFor } from './shell.ts';
 
 /** curl's exit codes. */
 const REFUSED = 7;
@@ -66,12 +67,13 @@ export class RealVisitors {
 /** Opens the page once for each machine that it reads, and prints a line about each visit. */
 function scriptFor({ url, timeoutMs, expect }: Stream): string {
 	const [before = '', after] = url.text.split(`//${ANY_MACHINE}`);
-	const target = after === undefined ? quoted(before) : `${quoted(before)}"//$address"${quoted(after)}`;
+	const target =
+		after === undefined ? singleQuoted(before) : `${singleQuoted(before)}"//$address"${singleQuoted(after)}`;
 	const to = /^[\d.]+$/.test(url.host) ? '' : '--connect-to "::$address:"';
 	return `while read -r via address; do {
 	page=$(LC_ALL=C curl -skL --noproxy '*' -m ${timeoutMs / 1000} ${to} -w '\\n%{http_code} %{time_total}' ${target})
 	code=$?
-	[[ \${page%$'\\n'*} == *${quoted(expect)}* ]]
+	[[ \${page%$'\\n'*} == *${singleQuoted(expect)}* ]]
 	echo "$via $code $? $(tail -n 1 <<<"$page")"
 } </dev/null & done`;
 }

@@ -1,6 +1,6 @@
-import { shellQuote } from '../lesson/export/shell-quote.ts';
 import type { VisitFailure } from '../trace-events.ts';
 import { STREAMS_MAX } from '../world/outside/visitors-order.ts';
+import { shellQuote } from '../formats/shell-quote.ts';
 import type { Copy, Steps } from './copy.ts';
 import type { Visits } from './report.ts';
 import type { Site } from './sites.ts';

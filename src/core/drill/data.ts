@@ -1,6 +1,6 @@
-import { shellQuote } from '../lesson/export/shell-quote.ts';
 import { absolutePath } from '../sim/files.ts';
 import type { TaskSummary } from '../trace-events.ts';
+import { shellQuote } from '../formats/shell-quote.ts';
 import type { Copy, Steps } from './copy.ts';
 import { finding, type Finding } from './report.ts';
 import type { DataMount, Service } from './services.ts';

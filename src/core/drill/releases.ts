@@ -1,6 +1,6 @@
-import { shellQuote } from '../lesson/export/shell-quote.ts';
 import { visitReason } from '../view/explain/visit-reason.ts';
 import { isWanted } from '../view/task-states.ts';
+import { shellQuote } from '../formats/shell-quote.ts';
 import { Audience } from './audience.ts';
 import type { Steps } from './copy.ts';
 import { Marks } from './data.ts';

@@ -1,4 +1,9 @@
-/** Text that stays text in a page, also in an attribute. */
+/** For text between tags, in HTML or XML. */
+export function escapeText(text: string): string {
+	return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+}
+
+/** For text anywhere, also in an attribute. */
 export function escapeHtml(text: string): string {
-	return text.replace(/[&<>"']/g, (c) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[c] ?? '&#39;');
+	return escapeText(text).replaceAll('"', '&quot;').replaceAll("'", '&#39;');
 }

@@ -11,6 +11,7 @@ import {
 	type Step
 } from '../lesson/lesson-types.ts';
 import { sha256Hex } from '../formats/sha256.ts';
+import { escapeText } from '../formats/html.ts';
 
 /**
  * What grading needs of a lesson. It's the same in all languages, whatever the text and the diagrams are. The folder `editions`
@@ -114,8 +115,7 @@ export function lessonAsItWas({ fixedSeed, steps, incident, ...start }: Edition,
 
 function bareStep({ goals, commands, waits = [], ...rest }: EditionStep, now: Step | undefined): Step {
 	const textOf = (that: string): string =>
-		(now && checksOf(now).find((check) => check.that === that)?.goal) ??
-		`<code>${that.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</code>`;
+		(now && checksOf(now).find((check) => check.that === that)?.goal) ?? `<code>${escapeText(that)}</code>`;
 	return {
 		...rest,
 		was: [],

@@ -1,4 +1,5 @@
 import { httpDate, type HttpRequest, type HttpResponse } from '../formats/http/server.ts';
+import { escapeText } from '../formats/html.ts';
 import { nameOf } from './addresses.ts';
 
 /** Sites that send visitors of their plain name elsewhere. */
@@ -39,6 +40,5 @@ function contentType(body: string): string {
 }
 
 function page(title: string, text: string): string {
-	const escaped = (words: string): string => words.replace(/&/g, '&amp;').replace(/</g, '&lt;');
-	return `<!doctype html>\n<title>${escaped(title)}</title>\n<p>${escaped(text)}</p>\n`;
+	return `<!doctype html>\n<title>${escapeText(title)}</title>\n<p>${escapeText(text)}</p>\n`;
 }

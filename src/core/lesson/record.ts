@@ -1,7 +1,7 @@
 import { isSamePlace, withWholeFiles } from '../world/file-inputs.ts';
 import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
-import { shellQuote } from './export/shell-quote.ts';
+import { shellQuote } from '../formats/shell-quote.ts';
 import { changeOf, type Edit } from './files/describe-edit.ts';
 import { followEditor } from './files/edits.ts';
 import type { Action } from './lesson-types.ts';

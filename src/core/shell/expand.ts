@@ -3,6 +3,7 @@ import { grown, needMemory, WORD_SIZE } from '../sim/limits.ts';
 import { spend, type Process } from '../sim/process.ts';
 import { regexOf } from '../formats/regex/regex.ts';
 import { CHARACTERS_PER_STEP } from '../sim/stream.ts';
+import { singleQuoted } from '../formats/shell-quote.ts';
 import { ArithmeticError, evaluate, type ArithmeticScope } from './arithmetic.ts';
 import { expandBraces } from './braces.ts';
 import { glob } from './glob.ts';
@@ -587,7 +588,7 @@ export function quoteForShell(value: string): string {
 
 		return `$'${value.replace(/[\\']/g, '\\$&').replace(/[\x00-\x1f\x7f]/g, (c) => escapes[c] ?? `\\${c.charCodeAt(0).toString(8).padStart(3, '0')}`)}'`;
 	}
-	return `'${value.replace(/'/g, "'\\''")}'`;
+	return singleQuoted(value);
 }
 
 function* slice(

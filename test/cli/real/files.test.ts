@@ -7,9 +7,9 @@ import { compareLesson } from '../../../src/cli/real/compare.ts';
 import type { RealSwarm } from '../../../src/cli/real/connect.ts';
 import { hostEndpoint } from '../../../src/cli/real/endpoint.ts';
 import { RealFiles } from '../../../src/cli/real/files.ts';
-import { quoted } from '../../../src/cli/real/shell.ts';
 import { ClusterView } from '../../../src/core/view/cluster.ts';
 import { readLessons } from '../../../src/site/read-lessons.ts';
+import { singleQuoted } from '../../../src/core/formats/shell-quote.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'swarmlab-home-'));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -20,7 +20,7 @@ test("files go into the user's home folder, and never destroy one that's there",
 	const swarm: Pick<RealSwarm, 'machines' | 'view' | 'shell'> = {
 		machines: [{ name: 'mgr1', host: '' }],
 		view: new ClusterView(),
-		shell: (_, script) => ({ argv: ['bash', '-c', `cd ${quoted(home)} && ${script}`] })
+		shell: (_, script) => ({ argv: ['bash', '-c', `cd ${singleQuoted(home)} && ${script}`] })
 	};
 	const atHome = ({ path }: { path: string }): boolean => path.startsWith('/root/');
 	const files = new RealFiles(swarm as RealSwarm, {

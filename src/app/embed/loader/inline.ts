@@ -1,3 +1,5 @@
+import { escapeHtml } from '../../../core/formats/html.ts';
+
 /**
  * Loaded for `isolation="inline"`: the lab isn't a page of another site then, but a document in the element's shadow root that
  * belongs to the page around it. Its files are the same.
@@ -9,8 +11,6 @@ export interface InlineScript {
 	/** @param address of the page that the frame would otherwise open */
 	fill?(frame: HTMLIFrameElement, address: string): Promise<void>;
 }
-
-const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
 
 script.fill = async (frame, address) => {
 	const response = await fetch(address).catch(() => undefined);
@@ -24,7 +24,7 @@ script.fill = async (frame, address) => {
 	const page = await response.text();
 	// The policy of the page around it holds in it, too. So its first script has to be a file, and the nonce is needed there.
 	frame.srcdoc = page
-		.replace('<html', () => `<html data-address="${escaped(address)}"`)
+		.replace('<html', () => `<html data-address="${escapeHtml(address)}"`)
 		.replace(/<script>[^]*?<\/script>/, () => `<base href="${site}" /><script src="${site}embed-frame.js"></script>`)
-		.replace(/<(script|link)\b/g, (tag) => `${tag} nonce="${escaped(script.nonce)}"`);
+		.replace(/<(script|link)\b/g, (tag) => `${tag} nonce="${escapeHtml(script.nonce)}"`);
 };

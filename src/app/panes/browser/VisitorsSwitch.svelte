@@ -1,6 +1,6 @@
 <!-- @component Sends visitors to the page in the Browser tab, stops them, and counts them. -->
 <script lang="ts">
-	import { quoteArguments } from '../../../core/shell/programs/quote.ts';
+	import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 

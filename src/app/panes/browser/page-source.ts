@@ -1,6 +1,5 @@
 import type { PageRequest } from '../../../core/world/world.ts';
-
-const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
+import { escapeText } from '../../../core/formats/html.ts';
 
 /** Keeps the page's own scripts from running, also where the frame has to allow scripts (frame-rights.ts). */
 const POLICY = `<meta http-equiv="Content-Security-Policy" content="script-src 'none'; frame-src 'none'">`;
@@ -12,7 +11,7 @@ const POLICY = `<meta http-equiv="Content-Security-Policy" content="script-src '
 export function frameSource(contentType: string, body: string): string {
 	const style = `${POLICY}<style>:root{color-scheme:light}body{margin:12px;font:14px/1.5 system-ui,sans-serif}pre{margin:0}</style>`;
 	if (/^text\/html\b/i.test(contentType) || /^\s*<(!doctype|html)/i.test(body)) return `${style}${body}`;
-	return `${style}<pre>${body.replace(/[&<>]/g, (sign) => ESCAPES[sign]!)}</pre>`;
+	return `${style}<pre>${escapeText(body)}</pre>`;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { shellQuote } from '../../../core/lesson/export/shell-quote.ts';
+import { shellQuote } from '../../../core/formats/shell-quote.ts';
 
 /** Names that most stack files have. They say nothing about what's in them. */
 const USUAL = /^(?:docker[-_.]?)?(?:compose|stack|swarm)\b|^docker-?$/i;

@@ -14,6 +14,7 @@ import { wantedLanguage } from '../../page/settings/settings.svelte.ts';
 import { CLUSTER_WORDS, textsOf } from '../../page/settings/texts.ts';
 import { AppState } from '../../page/state/app-state.svelte.ts';
 import { Walk } from '../../page/state/walk.svelte.ts';
+import { escapeText } from '../../../core/formats/html.ts';
 import { Link } from './link.svelte.ts';
 import type { FromServer, Whole } from '../../../common/connect-protocol.ts';
 import { RealSource, statusAt } from './real-source.ts';
@@ -160,11 +161,10 @@ export class ConnectState extends AppState {
 
 /** The lesson with a sentence in the place of each fault. */
 function withoutFaults(lesson: Lesson, say: (fault: string) => string): Lesson {
-	const escaped = (text: string): string => text.replace(/&/g, '&amp;').replace(/</g, '&lt;');
 	const steps = lesson.steps.map((step) => ({
 		...step,
 		blocks: step.blocks.map((block) =>
-			block.type === 'fault' ? { type: 'note' as const, html: `<p>${say(escaped(block.text))}</p>` } : block
+			block.type === 'fault' ? { type: 'note' as const, html: `<p>${say(escapeText(block.text))}</p>` } : block
 		),
 		solutions: step.solutions.map((solution) => ({
 			...solution,

@@ -1,7 +1,6 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { shellQuote } from '../../../core/lesson/export/shell-quote.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import { checksOf, commandsOf } from '../../../core/lesson/lesson-types.ts';
 import { withPlainBlanks } from '../../../core/lesson/shell-lines.ts';
@@ -10,6 +9,7 @@ import { InputError } from '../../../site/input-error.ts';
 import { fileError, readInput } from '../../read-input.ts';
 import { counted } from '../report.ts';
 import { testLesson } from '../test.ts';
+import { shellQuote } from '../../../core/formats/shell-quote.ts';
 import { PostAddresses } from './addresses.ts';
 import { readBlocks } from './blocks.ts';
 import { readCode } from './code.ts';

@@ -4,6 +4,7 @@ import { spend, waitFor, type Process } from '../../sim/process.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { DOCKER_DNS } from '../common/proxy/names.ts';
+import { singleQuoted } from '../../formats/shell-quote.ts';
 
 const HOOKS = '/docker-entrypoint.d';
 const ENVSUBST = '20-envsubst-on-templates.sh';
@@ -38,7 +39,7 @@ function* runHook(world: ContainerWorld, path: string): Process {
 		return 0;
 	}
 	yield* say(world, `/docker-entrypoint.sh: Launching ${path}`);
-	return yield* waitFor(world.spawn(`'${path.replaceAll("'", "'\\''")}'`, {}));
+	return yield* waitFor(world.spawn(singleQuoted(path), {}));
 }
 
 /** Only variables that are set are replaced, so $host stays as it is. */

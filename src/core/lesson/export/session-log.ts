@@ -5,8 +5,8 @@ import type { World } from '../../world/world.ts';
 import { changeOf, type Edit } from '../files/describe-edit.ts';
 import { followEditor } from '../files/edits.ts';
 import { shortPath } from '../files/file-names.ts';
+import { commentText } from '../../formats/shell-quote.ts';
 import { withRealValues, type RealPart } from './real-values.ts';
-import { commentText } from './shell-quote.ts';
 import { situationOf, type Situation } from './situation.ts';
 import { screenText } from './screen-text.ts';
 

@@ -1,9 +1,9 @@
 import { shortPath } from '../files/file-names.ts';
+import { commentText, shellQuote } from '../../formats/shell-quote.ts';
 import type { RealPart } from './real-values.ts';
 import type { CommandEntry, FaultEntry, FileEntry, SessionLog } from './session-log.ts';
 import { faultByHand } from './fault-by-hand.ts';
 import { functionsFor } from './script-functions.ts';
-import { commentText, shellQuote } from './shell-quote.ts';
 import { conditionsBetween, type Condition, type Situation } from './situation.ts';
 import type { Titles } from './titles.ts';
 

@@ -2,6 +2,7 @@ import type { Process } from '../../sim/process.ts';
 import { dispatch } from '../command.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { findCommand } from '../lookup.ts';
+import { singleQuoted } from '../../formats/shell-quote.ts';
 import { builtins, KEYWORDS, type Builtin } from './table.ts';
 
 interface Meaning {
@@ -83,8 +84,7 @@ function* describeAll(shell: Interpreter, names: readonly string[], isVerbose: b
 }
 
 export const alias: Builtin = function* (shell, args) {
-	const show = (name: string, value: string): Process<void> =>
-		shell.write(1, `alias ${name}='${value.replace(/'/g, "'\\''")}'\n`);
+	const show = (name: string, value: string): Process<void> => shell.write(1, `alias ${name}=${singleQuoted(value)}\n`);
 	if (args.length === 0 || args[0] === '-p') {
 		for (const [name, value] of [...shell.aliases].sort(([a], [b]) => (a < b ? -1 : 1))) yield* show(name, value);
 		return 0;

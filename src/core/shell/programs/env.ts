@@ -4,7 +4,7 @@ import { loginEnvironment } from '../interpreter.ts';
 import { findCommand, type Found } from '../lookup.ts';
 import { ProgramSys, runProgram } from '../sys.ts';
 import { isName } from '../variables.ts';
-import { quoteArguments } from './quote.ts';
+import { quoteArguments } from '../../formats/shell-quote.ts';
 import { Failure, gnuProgram } from './options.ts';
 
 export const env = gnuProgram(

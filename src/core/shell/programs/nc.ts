@@ -2,10 +2,10 @@ import { NetError, type Connection } from '../../sim/net.ts';
 import { Deferred, park, sleep, waitFor, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';
+import { quoteArguments } from '../../formats/shell-quote.ts';
 import { CONNECT_ERRORS, openConnection } from './http-get.ts';
 import { Failure, gnuProgram } from './options.ts';
 import { kernelOf } from './kernel.ts';
-import { quoteArguments } from './quote.ts';
 import { resolve, RESOLVER_ERRORS } from './resolve.ts';
 
 const KERNEL_CONNECT_MS = 130_000;

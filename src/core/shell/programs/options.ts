@@ -2,6 +2,7 @@ import { FileError } from '../../sim/files.ts';
 import { Signal, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
+import { singleQuoted } from '../../formats/shell-quote.ts';
 
 /** A program's options, and its words for wrong ones. */
 export interface Cli extends OptionTable {
@@ -81,7 +82,7 @@ export function parseOptions(cli: Cli, args: readonly string[]): Options {
 
 /** GNU puts names that need it in quotes: 'a b'. */
 export function shown(name: string): string {
-	return `'${name.replace(/'/g, "'\\''")}'`;
+	return singleQuoted(name);
 }
 
 /** As most messages do: quotes only where they are needed. */

@@ -1,8 +1,8 @@
 import { Deferred, park, ProcGroup, Signal, waitFor, type Process, type SignalName } from '../../sim/process.ts';
 import { findCommand } from '../lookup.ts';
 import { parseSignal } from '../processes.ts';
+import { quoteArguments } from '../../formats/shell-quote.ts';
 import { Failure, gnuProgram } from './options.ts';
-import { quoteArguments } from './quote.ts';
 
 export const timeout = gnuProgram(
 	{

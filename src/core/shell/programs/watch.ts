@@ -4,8 +4,8 @@ import type { Program, Sys } from '../../sim/sys.ts';
 import { EMPTY_READER } from '../descriptors.ts';
 import { formatDate } from '../date-format.ts';
 import { cellWidth, graphemes, visibleText } from '../graphemes.ts';
+import { quoteArguments } from '../../formats/shell-quote.ts';
 import { Failure, parseOptions } from './options.ts';
-import { quoteArguments } from './quote.ts';
 
 const CLI = {
 	name: 'watch',

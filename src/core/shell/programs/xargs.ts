@@ -3,8 +3,8 @@ import { waitFor } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import { EMPTY_READER } from '../descriptors.ts';
 import { findCommand } from '../lookup.ts';
+import { quoteArguments } from '../../formats/shell-quote.ts';
 import { Failure, gnuProgram } from './options.ts';
-import { quoteArguments } from './quote.ts';
 
 export const xargs = gnuProgram(
 	{

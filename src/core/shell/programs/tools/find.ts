@@ -6,7 +6,7 @@ import { entryOf } from '../../../sim/table.ts';
 import { matches } from '../../pattern.ts';
 import { absolute } from '../input.ts';
 import { Failure, plainProgram } from '../options.ts';
-import { quoteArguments } from '../quote.ts';
+import { quoteArguments } from '../../../formats/shell-quote.ts';
 import { walk, type Entry } from './walk.ts';
 
 type Test = (entry: Entry) => Process<boolean>;

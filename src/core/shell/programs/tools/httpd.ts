@@ -6,11 +6,11 @@ import type { Sys } from '../../../sim/sys.ts';
 import { entryOf } from '../../../sim/table.ts';
 import { openText } from '../../descriptors.ts';
 import { Failure, gnuProgram } from '../options.ts';
-import { quoteArguments } from '../quote.ts';
 import { kernelOf } from '../kernel.ts';
 import { type Header, MessageReader } from '../../../formats/http/message.ts';
 import { httpDate } from '../../../formats/http/server.ts';
 import type { Options } from '../../../formats/getopt.ts';
+import { quoteArguments } from '../../../formats/shell-quote.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
 	html: 'text/html',
