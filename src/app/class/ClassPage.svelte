@@ -90,7 +90,7 @@
 	$effect(() => {
 		const wanted = replays;
 		const { language } = settings;
-		untrack(() => roster.replays.want(wanted, (id) => entries.find((entry) => entry.id === id)!.load(language)));
+		untrack(() => roster.replays.schedule(wanted, (id) => entries.find((entry) => entry.id === id)!.load(language)));
 	});
 	let name = $derived(assignment?.class.trim() || roster.plan.name.trim() || commonClass() || t.unnamed);
 

@@ -6,7 +6,7 @@ import { loadEditions } from './editions.ts';
 import type { Replay } from '../../classroom/table/marking.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 
-/** Each has a simulation of its own, and compiles it for itself. */
+/** Each worker loads and compiles its own copy of the simulation. */
 const MOST_WORKERS = 6;
 /** A worker ends a replay by itself, unless a single step of it hangs. */
 const HUNG_MS = 2 * REPLAY_SECONDS * 1000;
@@ -15,11 +15,11 @@ const SHOW_EVERY_MS = 2000;
 
 type Results = ReadonlyMap<Report, Readonly<Record<string, Replayed>>>;
 
-const nothing = (doubt: Doubt): Replayed => ({ done: [], assisted: [], doubts: [doubt], rhythm: [] });
+const unconfirmed = (doubt: Doubt): Replayed => ({ done: [], assisted: [], doubts: [doubt], rhythm: [] });
 
 /** Replays what was handed in, in several workers at once. It goes on while the teacher looks at other pages. */
 export class Replays {
-	/** By report and lesson. It follows every few seconds. */
+	/** By report and lesson. It's updated every few seconds. */
 	results = $state.raw<Results>(new Map());
 	/** While there's something left to do. */
 	progress = $state.raw<{ done: number; of: number } | undefined>();
@@ -32,34 +32,34 @@ export class Replays {
 
 	constructor(private readonly onReplayed: (replay: Replay, replayed: Replayed) => void) {}
 
-	/** Takes a result, which `results` has after the next `want`. */
-	know(report: Report, lesson: string, replayed: Replayed): void {
+	/** Stores a result. The page only sees it in `results` after the next `schedule` or finished replay. */
+	addResult(report: Report, lesson: string, replayed: Replayed): void {
 		this.found.set(report, { ...this.found.get(report), [lesson]: replayed });
 	}
 
-	/** Replays those that haven't been, and forgets any others that were waiting. */
-	want(replays: readonly Replay[], load: (lesson: string) => Promise<Lesson>): void {
+	/** Replaces the queue with those of these replays that have no result yet and aren't running. */
+	schedule(replays: readonly Replay[], load: (lesson: string) => Promise<Lesson>): void {
 		const isRunning = ({ report, lesson }: Replay): boolean =>
 			[...this.running].some((one) => one.report === report && one.lesson === lesson);
 		this.queue = replays.filter((one) => !this.found.get(one.report)?.[one.lesson] && !isRunning(one));
-		this.fill(load);
-		this.tell();
+		this.startWorkers(load);
+		this.publish();
 	}
 
 	clear(): void {
 		for (const worker of this.workers) worker.close();
 		for (const all of [this.workers, this.running, this.found]) all.clear();
 		this.queue = [];
-		this.tell();
+		this.publish();
 	}
 
-	private fill(load: (lesson: string) => Promise<Lesson>): void {
+	private startWorkers(load: (lesson: string) => Promise<Lesson>): void {
 		const most = Math.min(MOST_WORKERS, navigator.hardwareConcurrency || 2);
 		while (this.queue.length > 0 && this.workers.size < most) void this.work(load);
 	}
 
 	private async work(load: (lesson: string) => Promise<Lesson>): Promise<void> {
-		/** Why the worker is of no use any more. */
+		/** Ends the current replay with this doubt, and has the worker replaced. */
 		let end: (doubt: Doubt) => void = () => {};
 		const worker = startWorker(
 			() => {},
@@ -74,28 +74,28 @@ export class Replays {
 			const replayed = await new Promise<Replayed>((resolve) => {
 				end = (doubt) => {
 					isBroken = true;
-					resolve(nothing(doubt));
+					resolve(unconfirmed(doubt));
 				};
 				Promise.all([load(replay.lesson), editions])
 					.then(([lesson, others]) => worker.use('replayed', lesson, replay.seed, replay.attempts, others, SIMULATION))
 					.then(resolve, (error: unknown) => end({ kind: 'failed', message: String(error) }));
 			});
 			clearTimeout(timer);
-			// Otherwise, the result isn't kept, so that a reload tries again.
+			// If the editions couldn't be loaded, the result isn't saved, so that a reload tries again.
 			const isFinal = (await editions) !== 'unavailable';
 			// The table has been cleared.
 			if (!this.running.delete(replay)) return;
-			this.know(replay.report, replay.lesson, replayed);
+			this.addResult(replay.report, replay.lesson, replayed);
 			if (isFinal) this.onReplayed(replay, replayed);
 			this.done++;
-			this.tell();
+			this.publish();
 		}
 		worker.close();
 		this.workers.delete(worker);
-		this.fill(load);
+		this.startWorkers(load);
 	}
 
-	private tell(): void {
+	private publish(): void {
 		const left = this.queue.length + this.running.size;
 		if (left === 0) this.done = 0;
 		this.progress = left > 0 ? { done: this.done, of: this.done + left } : undefined;

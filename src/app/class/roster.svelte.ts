@@ -124,7 +124,7 @@ class Roster {
 		const reports = new Map(this.reports.map((report) => [reportKey(report), report]));
 		for (const entry of entries)
 			if ('replayed' in entry && entry.site === SITE && reports.has(entry.of))
-				this.replays.know(reports.get(entry.of)!, entry.lesson, entry.replayed);
+				this.replays.addResult(reports.get(entry.of)!, entry.lesson, entry.replayed);
 		this.isRestored = true;
 	}
 

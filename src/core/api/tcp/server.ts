@@ -87,7 +87,7 @@ function* carry(
 				if (text === undefined) break;
 				if (isHijacked) yield* stream.write(text);
 			}
-			// The end of what a hijacker types is not yet the end of what it reads.
+			// An attached client can close its input and go on reading.
 			if (isHijacked) stream.closeWrite();
 			else stream.close();
 			return 0;

@@ -40,7 +40,7 @@ export class RegistryError extends ApiError {
 
 /**
  * What stands between a machine and a registry: no connection to the internet, a firewall that swallows everything, no such
- * name, nobody at the port, no TLS, a certificate of unknown origin, nobody who asks, somebody who is not known.
+ * name, nobody at the port, no TLS, a certificate of unknown origin, no login, or a wrong login.
  */
 type Obstacle = 'internet' | 'firewall' | 'registry' | 'port' | 'plain' | 'certificate' | 'credentials' | 'account';
 
@@ -48,7 +48,7 @@ type Obstacle = 'internet' | 'firewall' | 'registry' | 'port' | 'plain' | 'certi
 export interface Client {
 	machine: string;
 	address: string;
-	/** Who is asked for the addresses of registries. */
+	/** The DNS server that resolves the names of registries. */
 	nameServer: () => string;
 	/** Registries that are spoken to without TLS, or with any certificate (daemon.json). */
 	insecure: readonly string[];
@@ -66,9 +66,9 @@ export interface PrivateRegistry {
 	tls?: 'none' | 'unknown';
 }
 
-/** What every world has. */
+/** The login for the private registries. */
 const ACCOUNTS = { learner: 'swarmlab' };
-/** The last belongs to a company. */
+/** Every world has these. The last one is a company's. */
 const PRIVATE_REGISTRIES: readonly PrivateRegistry[] = [
 	{ domain: 'registry:5000', accounts: ACCOUNTS },
 	{ domain: 'registry:5001', tls: 'none' },
@@ -76,7 +76,7 @@ const PRIVATE_REGISTRIES: readonly PrivateRegistry[] = [
 	{ domain: 'registry:5004' },
 	{ domain: 'docker-registry-cn.easemob.com', accounts: ACCOUNTS }
 ];
-/** To who does not say who he is, and to whom it does not know. Source: docker/distribution; the engine 20.10.24. */
+/** A registry's errors for a client that hasn't logged in, and for a wrong name or password. Source: docker/distribution; the engine 20.10.24. */
 export const NO_CREDENTIALS = 'no basic auth credentials';
 export const UNKNOWN_ACCOUNT = 'unauthorized: authentication required';
 export const TIMED_OUT =
@@ -257,7 +257,7 @@ export class Registry {
 		return this.hasPublicImages && isName && !this.others.some((other) => other.domain === domain);
 	}
 
-	/** Whether somebody in this world decides on what is there: a repository, or a neighbour of one by the same author. */
+	/** Whether a lesson defines this repository, or another one of the same author. Then the catalog isn't asked. */
 	private isOwn(name: string): boolean {
 		const author = name.slice(0, name.lastIndexOf('/') + 1);
 		const isShared = author === 'docker.io/library/';
@@ -270,7 +270,7 @@ export class Registry {
 		return [...this.manifests.keys()].filter((key) => key.startsWith(start)).map((key) => key.slice(start.length));
 	}
 
-	/** Asks for an image. The first time that somebody names one that not every world has, the table of them is taken. */
+	/** Asks for an image. The first time that somebody names one that not every world has, the catalog is loaded. */
 	*find(reference: ImageReference, client: Client, credentials?: Credentials): Process<Lookup> {
 		const found = this.lookup(reference, client, credentials);
 		const timeout = 'missing' in found ? timeoutOf(found.missing) : 0;

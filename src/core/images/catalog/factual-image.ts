@@ -14,9 +14,9 @@ import { TOOLS, TOOLS_OF_LANGUAGES } from './tools.ts';
 const SECOND_NS = 1_000_000_000;
 /** Unpacked megabytes where nobody has written them down. */
 const USUAL_MB = { none: 20, busybox: 25, alpine: 80, debian: 350, redhat: 400 } as const;
-/** How much smaller images become when they travel; 2.4 to 3.2 where both sizes are known. */
+/** How much smaller images are when compressed; 2.4 to 3.2 where both sizes are known. */
 const COMPRESSION = 2.8;
-/** The facts have the size of the default tag. For languages, that has compilers which these tags don't: about so many MB travel. */
+/** The facts have the size of the default tag. For languages, that has compilers which these tags don't: these are their compressed MB. */
 const SMALL_TAGS_MB: Readonly<Record<string, { alpine: number; slim?: number }>> = {
 	golang: { alpine: 75 },
 	node: { alpine: 55, slim: 80 },
@@ -37,7 +37,7 @@ const ACCOUNTS: Readonly<Record<string, readonly string[]>> = {
 	zookeeper: ['zookeeper:1000']
 };
 
-/** What an image pushes along with its content. */
+/** What differs between the versions of an image. */
 export type Pushed = Pick<ImageSource, 'tags' | 'content' | 'createdMs'>;
 
 /** An image that does what its facts say, with the programs of its application if we simulate that. */
@@ -90,7 +90,7 @@ function plainCommand(cmd: readonly string[]): string[] {
 /** The name of the program that the image is there for. */
 function mainProgram(facts: ImageFacts, entrypoint: readonly string[], cmd: readonly string[]): string {
 	const own = entrypoint.find((word) => !word.startsWith('-') && !isLauncher(word));
-	// What is no program itself is an argument of the script before it.
+	// If the command begins with an option or a file, it's an argument of the entrypoint script.
 	const isArgument = cmd[0] === undefined || /^-|\.ya?ml$/.test(cmd[0]);
 	const main = own ?? (isArgument ? (entrypoint.findLast(isLauncher) ?? '') : cmd[0]!);
 	return baseName(main)
@@ -132,7 +132,7 @@ function layersOf(facts: ImageFacts, tag: string, isAlpine: boolean, content: st
 	const given = facts.unpackedMbByTag?.[tag] ?? (small === undefined ? facts.unpackedMb : small * COMPRESSION);
 	const unpacked = given ?? (facts.compressedMb === undefined ? usual : facts.compressedMb * COMPRESSION);
 	const compressed = small ?? facts.compressedMb ?? unpacked / COMPRESSION;
-	// Of the distributions themselves, nothing is beneath.
+	// A distribution's own image has no base layer.
 	const isBase = SHELLS.includes(baseName(facts.cmd?.[0] ?? ''));
 	const base = isAlpine || facts.userland === 'alpine' ? ALPINE : facts.userland === 'debian' ? DEBIAN : undefined;
 	if (!base || isBase || unpacked <= base[1] || compressed <= base[0])

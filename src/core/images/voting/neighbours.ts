@@ -12,14 +12,14 @@ export const REDIS = 'redis';
 const DATABASE = { host: 'db', port: 5432, user: 'postgres', password: 'postgres', database: 'postgres' };
 export const REDIS_PORT = 6379;
 export const QUEUE = 'votes';
-/** Of both Redis libraries. */
+/** The timeout of the Redis clients in the vote page and in the worker. */
 const REDIS_TIMEOUT_MS = 5_000;
 export const RETRY_MS = 1_000;
-/** Until its first line. An estimate, like the memory that each part takes. */
+/** How long each part takes from its start to its first log line. It's an estimate, like the memory that each part takes. */
 export const STARTS_MS = 1_000;
 export const MB = 1024 * 1024;
 
-/** Logs a line every second until PostgreSQL lets it in. @returns undefined after so many tries */
+/** Logs a line every second until PostgreSQL lets it in. @returns undefined if all tries have failed */
 export function* waitForDatabase(world: ContainerWorld, tries: number): Process<PostgresLink | undefined> {
 	for (let i = 0; i < tries; i++) {
 		const link = yield* openDatabase(world);
