@@ -130,7 +130,7 @@ const probe = (line: string): ImageSource['config'] => ({
 	healthcheck: { Test: ['CMD-SHELL', line], Interval: 1e9, Timeout: 1e9, Retries: 3 }
 });
 
-export function createRegistry(IMAGES): Registry {
+export function createRegistry(): Registry {
 	const registry = new Registry(IMAGES);
 	registry.add(labImage('crash', ['crash']));
 	registry.add(labImage('crashlater', ['crashlater']));
@@ -201,7 +201,7 @@ export const OVERLAY: Network = {
 export class Lab {
 	readonly sim: Sim;
 	readonly net: Net;
-	readonly registry = createRegistry(IMAGES);
+	readonly registry = createRegistry();
 	readonly machines: TestMachine[] = [];
 	readonly events: TraceEvent[] = [];
 	private requests = 0;

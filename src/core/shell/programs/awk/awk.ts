@@ -73,7 +73,7 @@ function parseArguments(args: readonly string[]): CommandLine {
 			mistake.kind === 'unknown' ? `not an option: ${mistake.word}` : `option ${mistake.option} lacks argument`,
 			2
 		);
-	line.operands = operands;
+	line.operands.push(...operands);
 	for (const { letter, value } of given) {
 		if (letter === 'F') line.separator = value;
 		else if (letter === 'f') line.files.push(value);
