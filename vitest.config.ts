@@ -2,12 +2,13 @@
 import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
-import { LEFT_OUT, LongestFirst } from './test/slowest.ts';
+import { LEFT_OUT } from './test/fixed-set.ts';
+import { LongestFirst } from './test/slowest.ts';
 
 /** These are left to `npm run test:full`: they take long or need other programs, or they read ../shared. */
 const LONG = 'test/**/*.long.test.ts';
 const SHARED = 'test/**/*.shared.test.ts';
-const FULL = [LONG, SHARED];
+const CLIENT_28 = 'test/harness/conformance-28.long.test.ts';
 
 export default defineConfig({
 	plugins: [svelte({ configFile: false })],
@@ -18,6 +19,8 @@ export default defineConfig({
 		expect: { poll: { timeout: 90_000, interval: 50 } },
 		// Vitest would leave one processor to itself, of two.
 		maxWorkers: '100%',
+		// Each process loads the simulation once. A test that changes a global or a module's state has to put it back.
+		isolate: false,
 		// Most of a short run would go into compiling the simulation again.
 		experimental: { fsModuleCache: true },
 		sequence: { sequencer: LongestFirst },
@@ -27,20 +30,13 @@ export default defineConfig({
 		globalSetup: 'test/api-answers/global.ts',
 		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
 		projects: [
-			// Nothing in the core keeps anything between two worlds, so its modules are only read once in each process.
-			{ extends: true, test: { name: 'core', include: ['test/core/**/*.test.ts'], exclude: FULL, isolate: false } },
 			{
 				extends: true,
-				test: {
-					name: 'edges',
-					include: ['test/**/*.test.ts'],
-					exclude: ['test/{core,app,browser}/**', ...FULL],
-					isolate: false
-				}
+				test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: ['test/browser/**', LONG, SHARED] }
 			},
-			{ extends: true, test: { name: 'app', include: ['test/app/**/*.test.ts'], exclude: FULL } },
-			{ extends: true, test: { name: 'long', include: [LONG], exclude: LEFT_OUT } },
-			{ extends: true, test: { name: 'shared', include: [SHARED], exclude: LEFT_OUT } }
+			{ extends: true, test: { name: 'long', include: [LONG], exclude: [CLIENT_28, ...LEFT_OUT] } },
+			{ extends: true, test: { name: 'client-28', include: [CLIENT_28] } },
+			{ extends: true, test: { name: 'shared', include: [SHARED] } }
 		]
 	}
 });

@@ -1,9 +1,9 @@
 import { defineConfig } from 'vitest/config';
-import { LEFT_OUT } from '../slowest.ts';
+import { LEFT_OUT } from '../fixed-set.ts';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
 
 /** What most visitors do. `npm test` runs these, and `npm run test:full` all others. */
-const MAIN_PATHS = ['home', 'lesson', 'terminal', 'reload'].map((name) => `test/browser/${name}.test.ts`);
+const MAIN_PATHS = ['terminal', 'reload'].map((name) => `test/browser/${name}.test.ts`);
 /** Each of these uses both processors by itself. */
 const ALONE = ['play', 'every-step'].map((name) => `test/browser/lessons/${name}.test.ts`);
 

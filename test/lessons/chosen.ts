@@ -1,15 +1,12 @@
-const named = process.env['LESSON']?.split(',');
-const third = process.env['THIRD'];
+import { IS_FIXED_SET, SAMPLES } from '../fixed-set.ts';
 
-/**
- * Whether a slow test plays a lesson. LESSON=id,id names them, and THIRD=N takes every third: CI has no time for more.
- * @param place in the list of lessons
- * @param every for tests that can't even afford a third
- */
-export function isChosen(id: string, place: number, every = 3): boolean {
-	return named?.includes(id) ?? (third === undefined || place % every === Number(third) % every);
+const named = process.env['LESSON']?.split(',');
+
+/** Whether a slow test plays a lesson. It plays all, except in the fixed set or if LESSON=id,id names some. */
+export function isChosen(id: string, sample = SAMPLES.lessons): boolean {
+	return named?.includes(id) ?? (!IS_FIXED_SET || sample.names.includes(id));
 }
 
-export function chosen<T extends { id: string }>(lessons: readonly T[]): T[] {
-	return lessons.filter(({ id }, place) => isChosen(id, place));
+export function chosen<T extends { id: string }>(lessons: readonly T[], sample = SAMPLES.lessons): T[] {
+	return lessons.filter(({ id }) => isChosen(id, sample));
 }

@@ -1,8 +1,6 @@
 // The diagrams agree with the terminal, after each step of all lessons and in random worlds: what they show of nodes, services,
 // tasks and containers is what Docker prints there. SEEDS=7-7 lives through one world; `PRINT=1` shows what's done there.
-// `claims` checks all else that they show against the simulation itself. CLAIMS=app,raft runs only those.
-import { readdirSync } from 'node:fs';
-import { isDeepStrictEqual } from 'node:util';
+// Asking Docker takes time and can reach goals, so these plays aren't those of lessons.test.ts.
 import { afterAll, expect, test } from 'vitest';
 import { lineOf } from '../../src/core/lesson/lesson-types.ts';
 import { isUnnoticed } from '../../src/core/view/machine-mark.ts';
@@ -15,14 +13,11 @@ import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { randomWorld } from './random-world.ts';
 import { ask, rowsOf } from './terminal.ts';
 import { chosen } from './chosen.ts';
-import type { Claims, Compare } from './claims/claims.ts';
+import { diagramChecks, MOST_SHOWN, onlyLooks } from './checkers/diagrams.ts';
 import { guidedLessons } from './guided.ts';
 
 const [FIRST, LAST] = (process.env['SEEDS'] ?? '1-40').split('-').map(Number) as [number, number];
 const tally = { moments: 0, nodes: 0, services: 0, tasks: 0, containers: 0, machines: 0, changing: 0 };
-/** Commands that change nothing. */
-const LOOKS = /^(docker .*\b(ls|ps|info|inspect|logs)\b|curl)/;
-const MOST_SHOWN = 20;
 const shapeOf = (): 'worker' => 'worker';
 const short = (id: string): string => id.slice(0, 12);
 
@@ -139,49 +134,19 @@ function problemsOf(world: World, when: string): string[] {
 	return problems;
 }
 
-const ONLY = process.env['CLAIMS']?.split(',');
-const CLAIMS = await Promise.all(
-	readdirSync('test/lessons/claims')
-		.flatMap((file) => /^(.+)\.claims\.ts$/.exec(file)?.[1] ?? [])
-		.filter((name) => ONLY?.includes(name) ?? true)
-		.map(async (name) => ({ name, ...((await import(`./claims/${name}.claims.ts`)) as { claims: Claims }) }))
-);
-/** It's out of step with the simulation's own timers, so that it meets updates in all their phases. */
-const LOOK_MS = 1733;
-const compared = new Map<string, number>();
-
-/** Checks the claims while time goes by. @returns what checks everything at once */
-function watch(world: World, problems: string[], label = ''): (when: string) => void {
-	const checks = CLAIMS.map(({ name, claims }) => {
-		const compare: Compare = (kind, what, shown, actual) => {
-			compared.set(`${name}: ${kind}`, (compared.get(`${name}: ${kind}`) ?? 0) + 1);
-			if (isDeepStrictEqual(shown, actual)) return;
-			const when = `${label || `step ${world.view.step.number}`}, ${world.sim.now} ms`;
-			problems.push(`${when}, ${what}: ${name} shows ${JSON.stringify(shown)}, but it's ${JSON.stringify(actual)}`);
-		};
-		return claims(world, compare);
-	});
-	const check = (): void => checks.forEach((one) => one());
-	world.sim.root.every(LOOK_MS, check);
-	return (when) => {
-		check();
-		if (!ONLY) problems.push(...problemsOf(world, when));
-	};
-}
-
+const claims = diagramChecks();
 const { files, course } = guidedLessons();
 const lessons = files.filter(({ language }) => language === 'en').map((file) => readLesson(file, course));
 
 test.each(chosen(lessons))('$id', (lesson) => {
 	const play = new LessonPlay(lesson);
 	const problems: string[] = [];
-	const check = watch(play.world, problems);
+	const check = (when: string): number => problems.push(...problemsOf(play.world, when));
 	for (const [index, step] of lesson.steps.entries()) {
 		play.enter(index);
 		for (const action of step.solutions[0]?.actions ?? []) {
 			play.attempt({ actions: [action] });
-			if (action.type !== 'command' || !LOOKS.test(action.text))
-				check(`step ${index + 1}, ${lineOf(action).split('\n')[0]}`);
+			if (!onlyLooks(action)) check(`step ${index + 1}, ${lineOf(action).split('\n')[0]}`);
 		}
 		play.untilDone();
 		check(`step ${index + 1}`);
@@ -192,24 +157,20 @@ test.each(chosen(lessons))('$id', (lesson) => {
 test(`random worlds ${FIRST}-${LAST}`, () => {
 	const problems: string[] = [];
 	for (let seed = FIRST; seed <= LAST; seed++) {
-		let check: (when: string) => void;
+		let checkClaims: () => void;
 		randomWorld(
 			seed,
-			(world) => check(`seed ${seed}, ${world.sim.now} ms`),
-			(world) => (check = watch(world, problems, `seed ${seed}`))
+			(world) => {
+				checkClaims();
+				problems.push(...problemsOf(world, `seed ${seed}, ${world.sim.now} ms`));
+			},
+			(world) => (checkClaims = claims.watch(world, problems, `seed ${seed}`))
 		);
 	}
 	expect(problems.slice(0, MOST_SHOWN)).toEqual([]);
 });
 
 afterAll(() => {
-	console.log(
-		[...compared]
-			.map(([kind, count]) => `${kind}: ${count}`)
-			.sort()
-			.join('\n')
-	);
-	for (const { name } of CLAIMS) expect([...compared.keys()].join()).toContain(`${name}: `);
 	const { moments, nodes, services, tasks, containers, machines, changing } = tally;
 	console.log(
 		`${moments} moments: the diagrams agree with Docker on ${nodes} nodes, ${services} services, ${tasks} tasks, ${containers} containers and the swarm membership of ${machines} machines. ${changing} more were just changing.`

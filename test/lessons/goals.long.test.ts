@@ -2,7 +2,7 @@
 // always ahead: they run the next step's commands before they turn to that step, and again when they're there. The other one
 // runs a step's commands in the wrong order and leaves one out, before they do it right. Whenever a goal is ticked, what it
 // says about containers and ports must be true on the machines themselves, and what it says about the learner must have
-// happened since the step began. `LESSON=pi` plays only some lessons, and `PRINT=1` shows what's done and ticked.
+// happened since the step began. `LESSON=id,id` plays only some lessons, and `PRINT=1` shows what's done and ticked.
 import { afterAll, expect, test } from 'vitest';
 import {
 	checksOf,
@@ -15,6 +15,7 @@ import {
 import { readLesson } from '../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { claimsOf, falseClaims } from './claims.ts';
+import { isChosen } from './chosen.ts';
 import { guidedLessons } from './guided.ts';
 
 const tally = { lessons: 0, goals: 0, ticks: 0, claims: 0, evidence: 0, early: 0, finished: 0, steps: 0 };
@@ -73,7 +74,7 @@ function isAboutLearner({ that }: Check): boolean {
 
 const { files, course } = guidedLessons();
 const lessons = files
-	.filter(({ id, language }) => language === 'en' && id.includes(process.env['LESSON'] ?? ''))
+	.filter(({ id, language }) => language === 'en' && isChosen(id))
 	.map((file) => readLesson(file, course));
 
 test.each(lessons)('$id: a learner who is always ahead', (lesson) => {

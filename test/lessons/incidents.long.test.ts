@@ -1,12 +1,12 @@
 // Plays each cause of the course's incidents once. SEEDS=16 plays that many variants of each.
 import { expect, test } from 'vitest';
 import { testLanguages } from '../../src/cli/lessons/test.ts';
-import { isChosen } from './chosen.ts';
+import { chosen } from './chosen.ts';
 import { incidents } from './incidents.ts';
 
 const seeds = Number(process.env['SEEDS'] ?? 0);
 
-test.each(incidents().filter(({ id }, place) => isChosen(id, place, 6)))(
+test.each(chosen(incidents()))(
 	'$id has its symptom, and only real fixes pass',
 	({ id, languages }) => {
 		const reports = testLanguages(languages, { seeds });

@@ -1,6 +1,6 @@
-// What shows without playing the course's incidents. incidents.long.test.ts plays them.
+// Plays each cause of each incident up to its first fix. incidents.long.test.ts tries the other fixes and the tempting ones.
 import { expect, test } from 'vitest';
-import { lintLanguages } from '../../src/cli/lessons/test.ts';
+import { testLanguages } from '../../src/cli/lessons/test.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { LANGUAGES } from '../../src/languages/table.ts';
 import { readLesson } from '../../src/site/find-lessons.ts';
@@ -20,8 +20,13 @@ test('the course lists its incidents in every language, from the easiest to the 
 	for (const { languages } of all) expect(languages.map(({ language }) => language)).toEqual(LANGUAGES);
 });
 
-test.each(all)('$id passes lint, varies, and leads to lessons that exist', ({ languages }) => {
-	expect(lintLanguages(languages).flatMap(({ problems }) => problems)).toEqual([]);
+test.each(all)('$id passes lint, and each cause has its symptom and a fix', ({ languages }) => {
+	const reports = testLanguages(languages, { seeds: 0, isQuick: true });
+	expect(reports.flatMap(({ problems }) => problems)).toEqual([]);
+	expect(reports[0]!.tally['CI-2']).toBe(languages[0]!.incident!.causes.length);
+});
+
+test.each(all)('$id varies, and leads to lessons that exist', ({ languages }) => {
 	const [written] = languages;
 	const variants = Array.from({ length: 16 }, (_, seed) => variantOf(written!, seed + 1));
 	expect(new Set(variants.map(({ steps }) => JSON.stringify(steps))).size).toBeGreaterThan(3);

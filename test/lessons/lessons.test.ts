@@ -5,7 +5,10 @@ import { LANGUAGES } from '../../src/languages/table.ts';
 import { loadCourse, readLesson } from '../../src/site/find-lessons.ts';
 import { renderReports, renderSteps, renderTally, type LessonReport } from '../../src/cli/lessons/report.ts';
 import { CHECK_IDS, sumOf } from '../../src/cli/lessons/checks.ts';
-import { testLanguages } from '../../src/cli/lessons/test.ts';
+import { causeChecks } from './checkers/causes.ts';
+import { testWith } from './checkers/checked-play.ts';
+import { diagramChecks } from './checkers/diagrams.ts';
+import { guide } from './checkers/guide.ts';
 import { guidedLessons, isIncident } from './guided.ts';
 
 /** Gets every check here. For the others, wrong attempts, other solutions and left-out commands are in attempts.long.test.ts. */
@@ -33,6 +36,7 @@ function renderFloors(floors: ReadonlyMap<string, Counts>): string {
 const { files, course } = guidedLessons();
 const lessons: Lesson[] = files.map((file) => readLesson(file, course));
 const reports: LessonReport[] = [];
+const CHECKERS = [causeChecks().checker, diagramChecks().checker, guide];
 
 describe('every promise of every lesson', () => {
 	test('there are lessons, each in both languages and in the course', () => {
@@ -48,7 +52,8 @@ describe('every promise of every lesson', () => {
 	});
 
 	test.each([...new Set(lessons.map(({ id }) => id))])('%s holds, in every language', (id) => {
-		const own = testLanguages(
+		const own = testWith(
+			CHECKERS,
 			lessons.filter((lesson) => lesson.id === id),
 			id === IN_FULL ? { seeds: 1, mutate: () => true } : { seeds: 0, isQuick: true }
 		);

@@ -1,12 +1,13 @@
 // A learner mistypes one word of a command that a step shows, and goes on. Either the step says how to get on, or it counts
 // as done and the rest of the lesson still works. The cases in wrong-turns.txt say which message a learner must read
-// after other mistakes. `LESSON=pi` plays only some lessons.
+// after other mistakes. `LESSON=id,id` plays only some lessons.
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { plain } from '../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { commandsOf, type Action, type Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { readLesson } from '../../src/site/find-lessons.ts';
+import { isChosen } from './chosen.ts';
 import { guidedLessons } from './guided.ts';
 
 /** What's mistyped in `docker service create`, and what it becomes. */
@@ -115,7 +116,7 @@ function follow(play: LessonPlay, line: string): void {
 
 const { files, course } = guidedLessons();
 const chosen = files
-	.filter(({ id, language }) => language === 'en' && id.includes(process.env['LESSON'] ?? ''))
+	.filter(({ id, language }) => language === 'en' && isChosen(id))
 	.map((file) => readLesson(file, course));
 const lessons = chosen.filter(({ steps }) =>
 	steps.flatMap(commandsOf).some(({ text }) => text.startsWith('docker service create'))
@@ -129,7 +130,7 @@ const turns = readFileSync('test/lessons/wrong-turns.txt', 'utf8')
 		const [id = '', step = ''] = title.split(' ');
 		return { id, step, lines };
 	})
-	.filter(({ id }) => id.includes(process.env['LESSON'] ?? ''));
+	.filter(({ id }) => isChosen(id));
 
 test.each(lessons)('$id: a typo is never a dead end', (lesson) => {
 	expect(problemsOf(lesson)).toEqual([]);

@@ -48,15 +48,16 @@ const place = mkdtempSync(join(tmpdir(), 'swarmlab-courses-'));
 afterAll(() => rmSync(place, { recursive: true }));
 
 describe.each([
-	['0.1.0', 19, 1],
-	['0.2.0', 20, 1],
-	['0.3.0', 55, 6]
-])('the course of %s', (version, count, every) => {
+	['0.1.0', 19],
+	['0.2.0', 20],
+	['0.3.0', 55]
+])('the course of %s', (version, count) => {
 	const { files, course } = findLessons([unpacked(version)]);
 	const ids = [...new Set(files.map(({ id }) => id))];
 	const total = { steps: 0, goals: 0 };
 
-	const played = ids.filter((id, place) => isChosen(id, place, every));
+	// The older courses are short.
+	const played = ids.filter((id) => version < '0.3.0' || isChosen(id));
 
 	test.each(played)('%s can be finished', (id) => {
 		const own = files.filter((file) => file.id === id);

@@ -22,6 +22,8 @@ export interface LessonTestOptions {
 	mutate?: Mutated;
 	/** Leaves out wrong attempts and other solutions, which take most of the time. */
 	isQuick?: boolean;
+	/** Begins the play with the lesson's own seed, for those who want to watch it. */
+	begin?: (lesson: Lesson) => LessonPlay;
 }
 
 /** Plays one lesson and checks everything it promises (see docs/lessons/testing.md). */
@@ -128,9 +130,9 @@ function read(lesson: Lesson, report: LessonReport): void {
 function playThrough(
 	lesson: Lesson,
 	report: LessonReport,
-	{ twins = [], mutate, isQuick }: LessonTestOptions
+	{ twins = [], mutate, isQuick, begin }: LessonTestOptions
 ): boolean {
-	const play = new LessonPlay(lesson);
+	const play = begin?.(lesson) ?? new LessonPlay(lesson);
 	lesson.steps.forEach((step, index) => {
 		play.enter(index);
 		report.checks += checksOf(step).length;

@@ -7,6 +7,7 @@ import { labelsIn } from '../readable.ts';
 import { beside, serveSite } from '../site.ts';
 import { waitForPanes } from '../waits.ts';
 import { chooseDiagram, chooseLanguage } from '../workspace.ts';
+import { SAMPLES } from '../../fixed-set.ts';
 import { isChosen } from '../../lessons/chosen.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 
@@ -32,8 +33,7 @@ const SCREENS: readonly Screen[] = [
 
 const { files, course } = guidedLessons();
 const english = files.filter(({ language }) => language === 'en');
-// In CI, these are other lessons than those that play.test.ts plays.
-const chosen = english.filter(({ id }, i) => isChosen(id, i + 3, 6)).map(({ id }) => id);
+const chosen = english.filter(({ id }) => isChosen(id, SAMPLES.read)).map(({ id }) => id);
 const inLanguages = files.filter(({ id }) => chosen.includes(id)).map((file) => readLesson(file, course));
 const lessons = inLanguages.filter(({ language }) => language === 'en');
 const counts = { lessons: 0, steps: 0, visits: 0, labels: 0, goals: 0, questions: 0, faults: 0 };

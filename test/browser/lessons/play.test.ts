@@ -5,6 +5,7 @@ import { load as loadYaml } from 'js-yaml';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { beside, serveSite } from '../site.ts';
+import { SAMPLES } from '../../fixed-set.ts';
 import { isChosen } from '../../lessons/chosen.ts';
 import { Learner } from './learner.ts';
 import { solve } from './solve.ts';
@@ -20,7 +21,7 @@ const site = serveSite();
 const { files, course } = guidedLessons();
 const ids = [...new Set(files.map(({ id }) => id))];
 /** undefined: all of them. */
-const chosen = ids.filter((id, i) => isChosen(id, i, 6));
+const chosen = ids.filter((id) => isChosen(id, SAMPLES.played));
 const only = chosen.length === ids.length ? undefined : chosen;
 /** LANGUAGE=zh-CN plays in this language what is otherwise played in another. */
 const language = process.env['LANGUAGE'];

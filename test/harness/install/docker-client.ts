@@ -27,6 +27,12 @@ export function dockerClient(program = 'docker'): { version: string; commit: str
 	}
 }
 
+/** Neither Debian nor conda-forge has this version, so it's never installed. @returns undefined if it's on the PATH */
+export function lackOfClient28(): string | undefined {
+	const version = dockerClient()?.version ?? 'none';
+	return version.startsWith('28.2.') ? undefined : `It needs the docker client 28.2 on the PATH, which has ${version}.`;
+}
+
 if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
 	// Debian 13 has a package for the client. In Debian 12, it's part of the engine's package, which we don't start.
 	if (!dockerClient()) aptInstall('docker client', ['docker-cli', 'docker.io']);

@@ -1,5 +1,5 @@
 // What App says about services, their belongings, links, failures and counts.
-import { vi } from 'vitest';
+import { vi, type MockInstance } from 'vitest';
 import { arrange } from '../../../src/app/cluster/diagrams/app/arrange.ts';
 import { overlap } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { Manager } from '../../../src/core/swarm/manager/manager.ts';
@@ -15,9 +15,17 @@ const namesOf = (all: readonly Belonging[], kind: string): string[] =>
 const networksOf = ({ spec }: Service): string[] =>
 	[...(spec.task.networks ?? []), ...(spec.networks ?? [])].map(({ target }) => target);
 
-// An engine only hands out its manager's API, and asking that would take time in the simulation.
-const starts = vi.spyOn(Manager.prototype, 'start');
+let starts: MockInstance<Manager['start']>;
 const managers = new WeakMap<Manager['api'], Manager>();
+
+/**
+ * An engine only hands out its manager's API, and asking that would take time in the simulation.
+ * @returns what ends it
+ */
+export function watchManagers(): () => void {
+	starts = vi.spyOn(Manager.prototype, 'start');
+	return () => starts.mockRestore();
+}
 
 function managerOf(api: Manager['api']): Manager {
 	for (const manager of starts.mock.contexts as Manager[]) managers.set(manager.api, manager);

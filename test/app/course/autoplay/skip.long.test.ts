@@ -7,6 +7,7 @@ import { finishStep, typeActions, type Walked } from '../../../../src/app/course
 import { Timeline } from '../../../../src/app/simulation/session/timeline.ts';
 import { findLessons, readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
+import { isChosen } from '../../../lessons/chosen.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 
 /**
@@ -15,11 +16,10 @@ import { guidedLessons } from '../../../lessons/guided.ts';
  */
 const { files, course } = guidedLessons();
 const withFiles = findLessons(['test/testdata/lessons/with-files']);
-const wanted = process.env['LESSON']?.split(',');
 const lessons = [
 	...files.map((file) => readLesson(file, course)),
 	...withFiles.files.map((file) => readLesson(file, withFiles.course))
-].filter(({ language, id }) => language === 'en' && (!wanted || wanted.includes(id)));
+].filter(({ language, id }) => language === 'en' && isChosen(id));
 
 class Learner {
 	readonly play: LessonPlay;

@@ -15,7 +15,7 @@ export class Guided {
 	readonly notes = new LessonNotes();
 	readonly branches = new Branches();
 
-	constructor(readonly play: LessonPlay) {}
+	constructor(public play: LessonPlay) {}
 
 	get guide(): Guide {
 		const { world, runner, lesson } = this.play;

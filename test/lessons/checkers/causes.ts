@@ -1,0 +1,126 @@
+// Every change to a task, a node or the leader has a cause in the past, and following the causes leads to something that the
+// learner did. What one command did isn't put down to another one that was typed just before or after it.
+import { afterAll, expect } from 'vitest';
+import type { TracedEvent } from '../../../src/core/sim/trace.ts';
+import { explain } from '../../../src/core/view/explain.ts';
+import { reasonsOf } from '../../../src/core/view/reasons.ts';
+import type { World } from '../../../src/core/world/world.ts';
+import type { Checker } from './checked-play.ts';
+
+const NOTHING_YET = { worlds: 0, changes: 0, ofCommands: 0, ofFaults: 0, reasons: 0, luck: 0, found: 0 };
+const CHANGES: readonly TracedEvent['type'][] = [
+	'task.state',
+	'task.gone',
+	'node.state',
+	'node.spec',
+	'service.change',
+	'raft.role'
+];
+
+/** @param since the time when the learner was let in; what happened before began with the world */
+function problemsOf({ sim: { trace } }: World, since: number, tally: typeof NOTHING_YET): string[] {
+	const problems: string[] = [];
+	const events = new Map(trace.kept.map((event) => [event.seq, event]));
+	/** Where the causes of each event lead. */
+	const roots = new Map<number, TracedEvent>();
+	tally.worlds++;
+	for (const event of trace.kept) {
+		const cause = events.get(event.cause);
+		const root = cause ? roots.get(cause.seq)! : event;
+		roots.set(event.seq, root);
+		const problem = (text: string): void => {
+			problems.push(`${event.t} ms, event ${event.seq}, "${explain(event, 'en')}": ${text}`);
+		};
+		if (event.cause !== 0 && (!cause || cause.seq >= event.seq || cause.t > event.t))
+			problem('its cause is not in the past');
+		if (event.t <= since || !CHANGES.includes(event.type)) continue;
+		tally.changes++;
+		if (root.type === 'command') tally.ofCommands++;
+		else if (root.type === 'fault') tally.ofFaults++;
+		else problem(`it leads back to "${explain(root, 'en')}"`);
+		if (!isAbout(event, root)) problem(`it is put down to "${explain(root, 'en')}"`);
+		// Some sentences have their reason in themselves.
+		const isTold = reasonsOf(event, (seq) => events.get(seq)).length > 0 || explain(event, 'en').includes(' because ');
+		if (isTold) tally.reasons++;
+		else if (cause?.type === 'node.state' && event.type === 'node.state') tally.luck++;
+		else problem('the page gives no reason');
+	}
+	return problems;
+}
+
+/** A command about one service changes nothing of another. */
+function isAbout(event: TracedEvent, root: TracedEvent): boolean {
+	if (root.type !== 'command' || !/docker service \w+/.test(root.line)) return true;
+	const service = 'service' in event ? event.service : '';
+	const name = typeof service === 'string' ? service : service.name;
+	return name === '' || new RegExp(`\\b${name}\\b`).test(root.line);
+}
+
+/**
+ * Moments of the lessons at which the page once gave a wrong reason or none: what happens there, and what the learner did
+ * to bring it about. All lines like it have to lead back to that.
+ */
+const FOUND: Readonly<Record<string, readonly (readonly [effect: RegExp, deed: RegExp])[]>> = {
+	'quick-start-swarm': [
+		[/^node1 is (joining|now a worker in) the swarm/, /^You ran docker swarm join .* on node1$/],
+		[/^node1 is now a standalone/, /^You ran docker swarm leave on node1$/]
+	],
+	'deep-dive-networks': [[/^uber-svc\.8 is running/, /^You ran docker service create .*uber-svc/]],
+	'deep-dive-logs': [[/^api\.1 (is|was)/, /^You ran docker service create -d --name api /]],
+	'deep-dive-scale': [
+		[/^web-fe\.\d+ was stopped/, /^You ran docker service (scale web-fe=5|rm web-fe) /],
+		[/^wrk3 was marked Down/, /^You cut the power to wrk3$/],
+		[/^shop\.\d+ is running/, /^You (ran docker service create --name shop|cut the power to wrk3)/]
+	],
+	'deep-dive-services': [[/^wrk1 was marked Down/, /^You cut the power to wrk1$/]],
+	'access-updates': [[/^docker2 rejected/, /^You blocked port 443 on docker2$/]],
+	'deep-dive-updates': [[/^uber-svc\.\d+ was stopped/, /^You ran docker service (update|rollback) /]],
+	'classic-swarm': [[/ lost contact with node-2$/, /^You stopped Docker on node-2$/]],
+	'classic-swarm-later': [
+		[/ lost contact with node-1$/, /^You stopped Docker on node-1$/],
+		[/on laptop became the primary$/, /^You ran pkill swarm on swarm$/]
+	]
+};
+
+/** @returns how often the page was right */
+function checkFound(lesson: string, { sim: { trace } }: World, since: number): number {
+	const events = new Map(trace.kept.map((event) => [event.seq, event]));
+	const rootOf = (event: TracedEvent): TracedEvent => {
+		let root = event;
+		for (let cause = events.get(root.cause); cause; cause = events.get(root.cause)) root = cause;
+		return root;
+	};
+	let count = 0;
+	for (const [effect, deed] of FOUND[lesson] ?? []) {
+		const like = trace.kept.filter((event) => event.t > since && effect.test(explain(event, 'en')));
+		expect.soft(like.length, `${lesson}: ${effect}`).toBeGreaterThan(0);
+		const wrong = like.map((event) => explain(rootOf(event), 'en')).filter((root) => !deed.test(root));
+		expect.soft(wrong, `${lesson}: ${effect}`).toEqual([]);
+		count += like.length;
+	}
+	return count;
+}
+
+/** For one test file, after which it prints its counts. */
+export function causeChecks(): { ofWorld: (world: World, since: number) => string[]; checker: Checker } {
+	const tally = { ...NOTHING_YET };
+	afterAll(() => {
+		const { worlds, changes, ofCommands, ofFaults, reasons, luck, found } = tally;
+		console.log(
+			`${worlds} worlds with ${changes} changes: ${ofCommands} lead back to commands, ${ofFaults} to faults. The page gives reasons for ${reasons}; ${luck} nodes came back by luck, on a network that loses messages. ${found} moments that once had a wrong reason lead back to the right one.`
+		);
+		expect(luck).toBeLessThan(changes / 100);
+	});
+	return {
+		ofWorld: (world, since) => problemsOf(world, since, tally),
+		checker: ({ world, lesson }) => {
+			const since = world.sim.now;
+			return {
+				atEnd() {
+					expect.soft(problemsOf(world, since, tally), 'causes').toEqual([]);
+					tally.found += checkFound(lesson.id, world, since);
+				}
+			};
+		}
+	};
+}

@@ -1,0 +1,61 @@
+import { expect } from 'vitest';
+import { isDeedOf } from '../../../src/app/course/autoplay/deeds.ts';
+import type { Action } from '../../../src/core/lesson/lesson-types.ts';
+import { Guided } from '../../app/page/state/guided.ts';
+import type { Checker } from './checked-play.ts';
+
+function isHidden(learner: Guided, action: Action): boolean {
+	learner.answer();
+	const { step, open } = learner.guide;
+	const blocks = step.blocks.filter((block) =>
+		block.type === 'command'
+			? action.type === 'command' && block.command.text === action.text && block.command.node === action.node
+			: block.type === 'fault' && isDeedOf({ t: 0, step: 0, command: undefined, text: block.text }, action)
+	);
+	return blocks.length > 0 && !blocks.some((block) => open.includes(block));
+}
+
+/**
+ * Whoever follows a step sees all of it, and can go on. This learner waits until the page shows the next command. From the
+ * first wait on, they have a copy of the world to themselves.
+ */
+export const guide: Checker = (play) => {
+	const { id, steps } = play.lesson;
+	const learner = new Guided(play);
+	const hasCopy = (): boolean => learner.play !== play;
+	const waitWhile = (isWaiting: () => boolean, most: number): boolean => {
+		for (let seconds = 0; isWaiting(); seconds += 5) {
+			if (seconds >= most) return false;
+			if (!hasCopy()) learner.play = play.copy();
+			learner.wait(5);
+		}
+		return true;
+	};
+	return {
+		beforeStep(index) {
+			if (hasCopy()) learner.play.enter(index);
+		},
+		beforeAction(action) {
+			const isShown = waitWhile(() => isHidden(learner, action), 120);
+			expect.soft(isShown, `the page shows ${JSON.stringify(action)}`).toBe(true);
+			if (hasCopy()) learner.play.attempt({ actions: [action] });
+		},
+		afterStep(index) {
+			const step = steps[index]!;
+			learner.notes.measured[step.id] = true;
+			if (hasCopy()) learner.play.untilDone();
+			learner.answer();
+			waitWhile(() => !learner.guide.isOver, 60);
+			const { todo, undone, isOver, open } = learner.guide;
+			expect.soft({ todo, undone, isOver }, step.id).toEqual({ todo: undefined, undone: [], isOver: true });
+			const end = step.gates?.find(({ awaited }) => awaited.type === 'branch')?.from ?? step.blocks.length;
+			expect.soft(open.length, step.id).toBe(end);
+		},
+		atEnd() {
+			const gates = steps.flatMap((step) => step.gates ?? []).length;
+			console.log(
+				`${id}: ${steps.length} steps with ${gates} parts that wait${hasCopy() ? ', followed on a copy' : ''}`
+			);
+		}
+	};
+};

@@ -1,0 +1,64 @@
+// Every test runs somewhere, and one that didn't run doesn't count as passed.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { load } from 'js-yaml';
+import { expect, test } from 'vitest';
+import { LEFT_TO_GITHUB, SAMPLES } from './fixed-set.ts';
+import { SUITES } from './suites.ts';
+
+const workflow = readFileSync('.github/workflows/test.yml', 'utf8');
+const { jobs } = load(workflow) as { jobs: { full: { strategy: { matrix: { suite: string[] } } } } };
+const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: { test: string } };
+
+function listed(config: string): { file: string; projectName: string }[] {
+	const words = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', `--config=${config}`, '--json'];
+	const json = execFileSync(process.execPath, words, { encoding: 'utf8', env: { ...process.env, FIXED_SET: '' } });
+	return JSON.parse(json) as ReturnType<typeof listed>;
+}
+
+test('every test file is in `npm test` or in exactly one suite', () => {
+	const commands = [scripts.test, ...Object.values(SUITES).flatMap(({ vitest = [] }) => vitest)].join(' ');
+	const projects = [...commands.matchAll(/--project[ =](\S+)/g)].map(([, name]) => name);
+	const run = ['vitest.config.ts', 'test/browser/vitest.config.ts']
+		.flatMap(listed)
+		.filter(({ projectName }) => projects.includes(projectName));
+	const files = ['src', 'test']
+		.flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)))
+		.filter((file) => file.endsWith('.test.ts'));
+	console.log(`${files.length} test files in ${projects.length} projects`);
+	expect(run.map(({ file }) => relative('.', file)).sort()).toEqual(files.sort());
+	expect(files).toEqual(expect.arrayContaining(LEFT_TO_GITHUB));
+	expect(workflow).toContain('- run: npm test\n');
+});
+
+test.each(Object.entries(SUITES))('GitHub runs all of %s, or says that it leaves it to .ci/run', (name, suite) => {
+	const own = jobs.full.strategy.matrix.suite.filter((line) => line.split(' ').includes(name));
+	if (suite.needs.some((need) => need === 'shared' || need === 'docker-28')) {
+		expect([own, suite.isLeftToGitHub]).toEqual([[], undefined]);
+		expect(workflow).toContain(`Not run here::${name} `);
+		return;
+	}
+	expect(own.length).toBeGreaterThan(0);
+	expect(own.map((line) => /--shard=(\S+)/.exec(line)?.[1] ?? '1/1')).toEqual(
+		own.map((_, i) => `${i + 1}/${own.length}`)
+	);
+});
+
+test('the fixed set names lessons and scripts that exist', () => {
+	const names = Object.values(SAMPLES).flatMap((sample) => sample.names);
+	expect(names.filter((name) => !existsSync(`lessons/${name}`) && !existsSync(`test/conformance/${name}`))).toEqual([]);
+});
+
+test.each([
+	['client-28', 1, /0 of 1 suites passed.*\nNot run: client-28\. It needs .*client 28\.2/],
+	['lab', 1, /0 of 1 suites passed/],
+	['nosuch', 2, /no suite called nosuch/]
+])("without any programs, %s doesn't pass", (name, code, message) => {
+	const { status, stdout, stderr } = spawnSync(process.execPath, ['--import=tsx', 'test/full.ts', name], {
+		encoding: 'utf8',
+		env: { ...process.env, PATH: '/nonexistent' }
+	});
+	expect(stdout + stderr).toMatch(message);
+	expect(status).toBe(code);
+});
