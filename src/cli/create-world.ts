@@ -79,6 +79,7 @@ export function createWorld(options: WorldOptions = {}): World {
 			seed,
 			era: eraNamed(era),
 			cluster: typeof cluster === 'string' ? formedShape(cluster) : looseShape(cluster),
+			missingImages: [],
 			lesson: '',
 			inputs: [],
 			end: 0

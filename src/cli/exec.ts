@@ -223,6 +223,16 @@ class Script {
 
 	private build(cluster: ClusterShape): World {
 		const { seed, era, client } = this.options;
-		return new World({ version: RECORDING_VERSION, seed, era, client, cluster, lesson: '', inputs: [], end: 0 });
+		return new World({
+			version: RECORDING_VERSION,
+			seed,
+			era,
+			client,
+			cluster,
+			missingImages: [],
+			lesson: '',
+			inputs: [],
+			end: 0
+		});
 	}
 }

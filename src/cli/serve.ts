@@ -88,6 +88,7 @@ export async function startServing(argv: readonly string[]): Promise<Serving> {
 		seed,
 		era,
 		cluster,
+		missingImages: [],
 		lesson: '',
 		inputs: [],
 		end: 0

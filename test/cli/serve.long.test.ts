@@ -141,7 +141,7 @@ describe('dockerode', () => {
 		const tags = (await docker.listImages()).flatMap(({ RepoTags }) => RepoTags ?? []);
 		expect(tags).toContain('mine:one');
 		expect(await docker.getImage('mine:one').remove()).toEqual([{ Untagged: 'mine:one' }]);
-		await expect(docker.pull('nosuch/image')).rejects.toMatchObject({ statusCode: 404 });
+		await expect(docker.pull('nosuchimage')).rejects.toMatchObject({ statusCode: 404 });
 	});
 
 	test('reads the logs of a service with a config, frame by frame', async () => {

@@ -12,6 +12,7 @@ export function pullable(images: readonly string[]): { names: Map<string, string
 		seed: 1,
 		era: DEFAULT_ERA,
 		cluster: formedShape('1m0w'),
+		missingImages: [],
 		lesson: '',
 		inputs: [],
 		end: 0

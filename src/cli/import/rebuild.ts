@@ -78,6 +78,7 @@ class Builder {
 			seed,
 			era,
 			cluster: shape,
+			missingImages: [],
 			lesson: '',
 			inputs: [],
 			end: 0

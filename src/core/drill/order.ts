@@ -23,7 +23,7 @@ export interface Order {
 export const USUAL_CLUSTER: ClusterShape = { machines: numberedMachines(3, 2), formed: true, network: DEFAULT_NETWORK };
 
 export function emptySwarm(era: EraId, cluster = USUAL_CLUSTER, seed = 1): Recording {
-	return { version: RECORDING_VERSION, seed, era, cluster, lesson: '', inputs: [], end: 0 };
+	return { version: RECORDING_VERSION, seed, era, cluster, missingImages: [], lesson: '', inputs: [], end: 0 };
 }
 
 /** The drill can't begin. */

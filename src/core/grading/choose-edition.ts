@@ -25,10 +25,12 @@ export function chooseEdition(today: Lesson, others: OtherEditions, { edition, r
 	const all = [today, ...kept.map((one) => lessonAsItWas(one.edition, today))];
 	const index = kept.findIndex(({ name, release }) => (edition === undefined ? release : name === edition));
 	const named = all[index + 1]!;
-	const withStartOf = ({ era, cluster, incident }: Lesson): Lesson => ({
-		...named,
+	const { missingImages: _, ...rest } = named;
+	const withStartOf = ({ era, cluster, missingImages, incident }: Lesson): Lesson => ({
+		...rest,
 		era,
 		cluster,
+		...(missingImages && { missingImages }),
 		...(named.incident && incident && { incident })
 	});
 	// A last try that hasn't reached a goal names no edition.
@@ -41,8 +43,8 @@ export function chooseEdition(today: Lesson, others: OtherEditions, { edition, r
 }
 
 function hasSameStart(recording: Recording, lesson: Lesson): boolean {
-	const start = ({ lesson: id, era, client, commandsTakeTimeFrom, cluster }: Recording): string =>
-		JSON.stringify([id, era, client, commandsTakeTimeFrom, cluster]);
+	const start = ({ lesson: id, era, client, commandsTakeTimeFrom, cluster, missingImages }: Recording): string =>
+		JSON.stringify([id, era, client, commandsTakeTimeFrom, cluster, missingImages]);
 	// Reading puts the keys in the same order.
 	return start(recording) === start(readRecording(JSON.stringify(lessonRecording(lesson))));
 }

@@ -17,7 +17,7 @@ import { escapeText } from '../formats/html.ts';
  * What grading needs of a lesson. It's the same in all languages, whatever the text and the diagrams are. The folder `editions`
  * has these, so a change to their form needs a new `version` there, and a migration.
  */
-export interface Edition extends Pick<Lesson, 'format' | 'era' | 'cluster' | 'goalFiles'> {
+export interface Edition extends Pick<Lesson, 'format' | 'era' | 'cluster' | 'missingImages' | 'goalFiles'> {
 	fixedSeed?: number;
 	steps: EditionStep[];
 	incident?: Pick<Incident, 'variants' | 'history'> & {
@@ -44,11 +44,13 @@ export interface KeptEdition {
 }
 
 export function editionOf(lesson: Lesson): Edition {
-	const { format, era, cluster, goalFiles, seed, seedFixed, steps, incident } = lesson.incident?.written ?? lesson;
+	const { format, era, cluster, missingImages, goalFiles, seed, seedFixed, steps, incident } =
+		lesson.incident?.written ?? lesson;
 	return {
 		format,
 		era,
 		cluster,
+		...(missingImages && { missingImages }),
 		...(goalFiles && { goalFiles }),
 		...(seedFixed && { fixedSeed: seed }),
 		steps: steps.map((step) => editionStep(step, incident !== undefined)),
@@ -89,7 +91,7 @@ export function editionName(lesson: Lesson): string {
 
 /** The lesson as it was. Steps that haven't changed have today's text, and the others only have their goals. */
 export function lessonAsItWas({ fixedSeed, steps, incident, ...start }: Edition, today: Lesson): Lesson {
-	const { incident: todays, goalFiles: _, ...rest } = today;
+	const { incident: todays, goalFiles: _, missingImages: __, ...rest } = today;
 	const known = [...today.steps, ...(todays?.causes.map(({ step }) => step) ?? [])];
 	const restored = (step: EditionStep): Step => {
 		const now = known.find(({ id, was }) => id === step.id || was.includes(step.id));

@@ -163,6 +163,8 @@ export interface Lesson {
 	/** The seed; tests also use other seeds unless `seedFixed` is set. */
 	seed: number;
 	seedFixed: boolean;
+	/** `missing`: repositories that no registry has. */
+	missingImages?: string[];
 	view: DiagramName[];
 	/** The HTML before the first step. */
 	intro: string;

@@ -39,6 +39,7 @@ const FRONT_KEYS = [
 	'seed',
 	'view',
 	'files',
+	'missing',
 	'difficulty',
 	'variants'
 ] as const;
@@ -63,6 +64,9 @@ export function parseLesson(
 	const mistakes = new Mistakes(file, found);
 	return lessonOf(splitLesson(text, mistakes), id, language, mistakes, defaults, glossary);
 }
+
+const isRepository = (name: unknown): name is string =>
+	typeof name === 'string' && /^[a-z\d][a-z\d_./-]*\*?$/.test(name);
 
 type SplitLesson = ReturnType<typeof splitFrontMatter> & { text: string; parts: Part[] };
 
@@ -131,6 +135,15 @@ export function lessonOf(
 		terms: [],
 		chapter: defaults.chapter
 	};
+	if (front['missing'] !== undefined) {
+		const names = [front['missing']].flat();
+		if (names.every(isRepository)) lesson.missingImages = names;
+		else
+			tell(
+				lineOfKey(text, 'missing'),
+				'`missing` takes names of images without tags: `missing: [acme/shop, other/*]`.'
+			);
+	}
 	const isClusterKnown = shape && Object.keys(clusterYaml).every((key) => CLUSTER_KEYS.some((one) => one === key));
 	// Otherwise, every prompt would be a mistake, too.
 	const machines = isClusterKnown ? new Set(cluster.machines.map((m) => m.name)) : undefined;

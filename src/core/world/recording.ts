@@ -24,6 +24,8 @@ export interface Recording {
 	/** Of the docker clients, where it is another one. */
 	client?: EraId;
 	cluster: ClusterShape;
+	/** Repositories that no registry has (`Registry.missing`). A new sandbox has an empty list. Without one, it's `MISSING_UP_TO_0_3_0`. */
+	missingImages?: string[];
 	/** The lesson that was followed, '' in the sandbox. */
 	lesson: string;
 	/** In the order they were given; `t` never falls. */
@@ -204,6 +206,9 @@ export function readRecording(text: string): Recording {
 		era,
 		...client,
 		cluster: shape,
+		...(record['missingImages'] !== undefined && {
+			missingImages: list(record['missingImages'], 'missingImages').map((name) => string(name, 'missingImages'))
+		}),
 		lesson: typeof record['lesson'] === 'string' ? record['lesson'] : '',
 		inputs,
 		end,
@@ -212,9 +217,19 @@ export function readRecording(text: string): Recording {
 }
 
 /** The same machines and the same seed, with nothing done yet. */
-export function beginningOf({ seed, era, client, cluster, lesson }: Recording): Recording {
+export function beginningOf({ seed, era, client, cluster, missingImages, lesson }: Recording): Recording {
 	const version = versionOf({ cluster, inputs: [] });
-	return { version, seed, era, ...(client && { client }), cluster, lesson, inputs: [], end: 0 };
+	return {
+		version,
+		seed,
+		era,
+		...(client && { client }),
+		cluster,
+		...(missingImages && { missingImages }),
+		lesson,
+		inputs: [],
+		end: 0
+	};
 }
 
 function commandTime(record: Record<string, unknown>, end: number): Pick<Recording, 'commandsTakeTimeFrom'> {

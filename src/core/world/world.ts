@@ -30,6 +30,7 @@ import { swarmlabProgram } from './swarmlab-program.ts';
 import { undoProgram } from './undo-program.ts';
 import { outcomeOf } from './outcome.ts';
 import { SWARMLAB_VERSION, versionOf, type Input, type InputAction, type Recording } from './recording.ts';
+import { MISSING_UP_TO_0_3_0 } from './recording-version.ts';
 
 export type { PageRequest, PageResult, RunResult };
 
@@ -90,6 +91,7 @@ export class World {
 		if (!images) this.net.uplink = new Uplink(internet);
 		const registry = new Registry(images ?? IMAGES, undefined, images === undefined, era.epochMs);
 		this.registry = registry;
+		registry.missing = from.missingImages ?? MISSING_UP_TO_0_3_0;
 		// Images are fetched by HTTPS.
 		registry.isOnline = () => this.net.uplink?.isUp ?? true;
 		registry.isReachable = (machine) => !this.net.isBlocked(machine, 'tcp/443');
@@ -239,7 +241,7 @@ export class World {
 
 	/** Everything needed to live through this again, up to now. */
 	recording(): Recording {
-		const { seed, era, client, cluster, lesson, commandsTakeTimeFrom } = this.from;
+		const { seed, era, client, cluster, missingImages, lesson, commandsTakeTimeFrom } = this.from;
 		return {
 			version: versionOf({ cluster, inputs: this.inputs }),
 			madeBy: SWARMLAB_VERSION,
@@ -248,6 +250,7 @@ export class World {
 			era,
 			...(client && { client }),
 			cluster,
+			...(missingImages && { missingImages }),
 			lesson,
 			inputs: [...this.inputs],
 			end: this.sim.now,

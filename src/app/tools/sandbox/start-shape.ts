@@ -81,6 +81,7 @@ export function sandboxRecording({ managers, workers, formed, era, seed }: Sandb
 		seed,
 		era,
 		cluster: { machines: numberedMachines(managers, workers), formed, network: DEFAULT_NETWORK },
+		missingImages: [],
 		lesson: '',
 		inputs: [],
 		end: 0
@@ -94,6 +95,7 @@ function classicRecording(version: Exclude<SwarmKind, 'mode'>, seed: number): Re
 		seed,
 		era: '1.12.0-rc1',
 		cluster: classicShape(version),
+		missingImages: [],
 		lesson: '',
 		inputs: [],
 		end: 0

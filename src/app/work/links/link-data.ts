@@ -79,6 +79,8 @@ interface LinkData {
 	cluster?: PackedCluster;
 	/** `commandsTakeTimeFrom` */
 	c?: number;
+	/** `missingImages` */
+	x?: string[];
 	/** Inputs. */
 	i: PackedInput[];
 	/** Virtual milliseconds from the last input to the end. */
@@ -127,6 +129,7 @@ export function packSession(session: SharedSession, isLessons: boolean): string 
 		v: recording.madeBy ?? '',
 		...start,
 		...(commandsTakeTimeFrom && { c: commandsTakeTimeFrom }),
+		...(recording.missingImages && { x: recording.missingImages }),
 		i: packInputs(inputs, names),
 		e: end - (inputs.at(-1)?.t ?? 0),
 		h: hash,
@@ -147,7 +150,7 @@ export async function unpackSession(
 	text: string,
 	lessonStart: (lesson: string, seed: number | undefined) => Promise<Recording | undefined>
 ): Promise<SharedSession> {
-	const { v, l, m, f, c, i, e, h, o, t, n, a, b, cluster, ...start } = JSON.parse(text) as LinkData;
+	const { v, l, m, f, c, x, i, e, h, o, t, n, a, b, cluster, ...start } = JSON.parse(text) as LinkData;
 	const lesson = l === undefined ? undefined : await lessonStart(l, start.seed);
 	if (l !== undefined && !lesson) throw new LessonMissingError(l);
 	const era = lesson && eraOfSum(lesson, m);
@@ -162,6 +165,7 @@ export async function unpackSession(
 			madeBy: v,
 			...(c && { commandsTakeTimeFrom: c }),
 			cluster: shape,
+			missingImages: x,
 			inputs,
 			...(o && { outcome: o }),
 			end: (inputs.at(-1)?.t ?? 0) + e

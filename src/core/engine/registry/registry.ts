@@ -6,7 +6,14 @@ import { sourceKey } from '../images/layer.ts';
 import type { ContainerProgram } from '../runtime/program.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { mayBePublic } from '../../sim/uplink.ts';
-import { canonicalName, parseReference, pushedDigest, stableHex, type ImageReference } from '../images/reference.ts';
+import {
+	canonicalName,
+	parseReference,
+	pushedDigest,
+	stableHex,
+	type ImageReference,
+	familiarName
+} from '../images/reference.ts';
 import { programOf, type ImageSource, type Platform } from '../images/source.ts';
 import { publicImages } from './late.ts';
 
@@ -129,6 +136,8 @@ export class Registry {
 	isReachable: (machine: string) => boolean = () => true;
 	/** Whether there's a connection to the internet, where nearly all registries are. */
 	isOnline: () => boolean = () => true;
+	/** Repositories that the catalog isn't asked for: 'acme/shop', or 'acme/*' for all that begin like that. */
+	missing: readonly string[] = [];
 	/** How all registries answer: as they should, slowly, or not at all. */
 	state: 'up' | 'slow' | 'down' = 'up';
 	/** How many times longer a download takes while they're slow. */
@@ -264,6 +273,10 @@ export class Registry {
 		return this.closed.has(name) || (!isShared && [...this.closed].some((other) => other.startsWith(author)));
 	}
 
+	private isMissing(name: string): boolean {
+		return this.missing.some((one) => (one.endsWith('*') ? name.startsWith(one.slice(0, -1)) : name === one));
+	}
+
 	/** The tags of a repository, in the order they came. */
 	tagsOf(reference: ImageReference): string[] {
 		const start = `${canonicalName(reference)}:`;
@@ -278,6 +291,7 @@ export class Registry {
 		const isAsked = 'missing' in found && (found.missing === 'repository' || found.missing === 'tag');
 		const name = canonicalName(reference);
 		if (!isAsked || !this.hasPublicImages || !this.isPublic(reference.domain) || this.isOwn(name)) return found;
+		if (this.isMissing(familiarName(reference))) return found;
 		const catalog = yield* publicImages.load();
 		const made = this.madeNames.get(name);
 		if (made) {

@@ -8,11 +8,6 @@ import { standIn } from './stand-in.ts';
 
 const BY_NAME = new Map(FACTS.images.map((facts) => [facts.name, facts]));
 const OFFICIAL = new Set(FACTS.official.split(' '));
-/**
- * Names that Docker Hub doesn't have, and authors of whom the lessons' world has everything:
- * a misspelt name of theirs is one.
- */
-const NOBODY = /^(nosuch|hypriot\/|nigelpoulton\/)/;
 
 const DAY_MS = 86_400_000;
 
@@ -46,7 +41,7 @@ export function findPublicImage(
 	}
 	if (known.length > 0) return 'tag';
 	const isOfficial = reference.domain === 'docker.io' && !name.includes('/');
-	if (isOfficial ? !OFFICIAL.has(name) : NOBODY.test(name)) return 'repository';
+	if (isOfficial && !OFFICIAL.has(name)) return 'repository';
 	const relative = relativeFacts(name, tag, (other) => BY_NAME.get(other));
 	const pushed = { tags: [tag], content: tag, createdMs: Math.trunc(createdMs(tag)) };
 	if (relative) return factualImage(relative.facts, reference, pushed, relative.version);
