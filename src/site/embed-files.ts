@@ -7,7 +7,7 @@ import type { Tree } from '../app/embed/loader/tree.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { textsIn } from '../languages/all.ts';
 import { byLanguage, SOURCE_LANGUAGE, LANGUAGES, type Language } from '../languages/table.ts';
-import { escapeHtml } from '../core/formats/html.ts';
+import { escapeHtml, escapeText } from '../core/formats/html.ts';
 
 /** Of an embed, in pixels. */
 const SIZE = { width: 720, height: 520 };
@@ -190,7 +190,7 @@ function badge(text: string, width: number): string {
 
 function serialize([tag, attributes, ...content]: Tree): string {
 	const given = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeHtml(String(value))}"`);
-	const inside = content.map((part) => (typeof part === 'string' ? escapeHtml(part) : serialize(part)));
+	const inside = content.map((part) => (typeof part === 'string' ? escapeText(part) : serialize(part)));
 	return `<${tag}${given.join('')}>${inside.join('')}</${tag}>`;
 }
 

@@ -12,7 +12,7 @@ import { ClusterView } from '../core/view/cluster.ts';
 import type { MachineMark } from '../core/view/machine-mark.ts';
 import { textsIn } from '../languages/all.ts';
 import { SOURCE_LANGUAGE, ABOUT, LANGUAGES, type Language } from '../languages/table.ts';
-import { escapeHtml } from '../core/formats/html.ts';
+import { escapeHtml, escapeText } from '../core/formats/html.ts';
 import type { FirstScreen } from './first-screen.ts';
 
 /** The page's own scripts. The one that starts the worker is `async`. */
@@ -96,14 +96,14 @@ function firstView(lesson: Lesson, language: Language, course: Course, screen: F
 		.join(' ');
 	return `<div class="first" lang="${language}" id="${language}">
 <header class="first-bar outline-bar">${MARK}<span class="outline-word">swarmlab</span><p>${
-		chapter ? `<span>${escapeHtml(chapter)}</span><i>/</i>` : ''
-	}<strong>${escapeHtml(lesson.title)}</strong></p></header>
+		chapter ? `<span>${escapeText(chapter)}</span><i>/</i>` : ''
+	}<strong>${escapeText(lesson.title)}</strong></p></header>
 <div class="first-page">
 <main class="first-lesson">
 <div class="first-text">
 <p class="first-steps"><span>${cells.join('')}</span>${t.step.of(1, lesson.steps.length)}</p>
 <noscript><p class="note"><span>${t.step.withoutScripts} ${other}</span></p></noscript>
-${lesson.language === language ? '' : `<p class="note">${t.step.notTranslated}</p>`}<h1>${escapeHtml(step.title)}</h1>
+${lesson.language === language ? '' : `<p class="note">${t.step.notTranslated}</p>`}<h1>${escapeText(step.title)}</h1>
 <article lang="${lesson.language}">
 ${[prose(lesson.intro), ...html(step.blocks.filter(isShown)), later && `<noscript>${later}</noscript>`].filter(Boolean).join('\n')}
 </article>
@@ -136,7 +136,7 @@ function terminalHtml({ machines, prompt }: FirstScreen, language: Language): st
 	const tabs = machines.map(({ name, mark }) => `<b>${glyph(mark)}${escapeHtml(name)}</b>`);
 	const others = [...PANE_NAMES.map((pane) => t.panes[pane]), t.editor.tab].map((name) => `<span>${name}</span>`);
 	return `<div class="first-tabs" aria-hidden="true"><p>${[...tabs, ...others].join('')}</p>${icon('more', 16)}</div>
-<div class="first-screen" role="group" data-machine="${escapeHtml(first!.name)}" aria-label="${escapeHtml(t.terminal.label(first!.name))}"><p aria-hidden="true"><b>${escapeHtml(prompt)}</b> <span></span><i> </i><span></span></p></div>`;
+<div class="first-screen" role="group" data-machine="${escapeHtml(first!.name)}" aria-label="${escapeHtml(t.terminal.label(first!.name))}"><p aria-hidden="true"><b>${escapeText(prompt)}</b> <span></span><i> </i><span></span></p></div>`;
 }
 
 /** A block without anything to press. What the live page loads later is left out. */
@@ -155,23 +155,23 @@ function blockHtml(block: Block, lesson: Lesson, language: Language): string {
 		case 'fault':
 			return commandHtml(t.command.fault, icon('bolt', 16), block.text, t.command.act, language);
 		case 'output':
-			return `<pre>${escapeHtml(block.text)}</pre>`;
+			return `<pre>${escapeText(block.text)}</pre>`;
 		case 'file':
 		case 'change': {
 			const { machine, path, lines } = block.type === 'file' ? block.file : block.change;
-			return `<pre>${escapeHtml([`${shortPath(path)} (${machine})`, ...lines].join('\n'))}</pre>`;
+			return `<pre>${escapeText([`${shortPath(path)} (${machine})`, ...lines].join('\n'))}</pre>`;
 		}
 		case 'predict':
 			return `<section><p>${icon('flag', 16)}${t.predict.before}</p><h2>${still(block.ask)}</h2></section>`;
 		case 'figure': {
-			const box = (text: string): string => `<b>${escapeHtml(text)}</b>`;
+			const box = (text: string): string => `<b>${escapeText(text)}</b>`;
 			const ways = block.rows.map(({ label, flow }) => {
 				const parts = flow.map((part) =>
 					typeof part === 'string' ? box(part) : `<span>${part.map(box).join('')}</span>`
 				);
-				return `<div><p>${escapeHtml(label)}</p><div>${parts.join(ARROW)}</div></div>`;
+				return `<div><p>${escapeText(label)}</p><div>${parts.join(ARROW)}</div></div>`;
 			});
-			return `<figure>${ways.join('')}<figcaption>${escapeHtml(block.caption)}</figcaption></figure>`;
+			return `<figure>${ways.join('')}<figcaption>${escapeText(block.caption)}</figcaption></figure>`;
 		}
 		default:
 			return '';
@@ -189,7 +189,7 @@ function commandHtml(name: string, glyph: string, shown: string, hint: string, l
 	// A line may break before an option, but not within one.
 	const pieces = shown
 		.split(/(\s+)/)
-		.map((piece) => (piece.startsWith('-') ? `<i>${escapeHtml(piece)}</i>` : escapeHtml(piece)));
+		.map((piece) => (piece.startsWith('-') ? `<i>${escapeText(piece)}</i>` : escapeText(piece)));
 	return `${rule}<div class="first-command needs-${needed}"${isTall ? ` style="${escapeHtml(TALL)}"` : ''}><span>${glyph}${escapeHtml(name)}</span><code>${pieces.join('')}</code><small>${hint}</small></div>`;
 }
 

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Course } from '../core/lesson/course.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
-import { escapeHtml } from '../core/formats/html.ts';
+import { escapeText } from '../core/formats/html.ts';
 import { writeEmbedFiles } from './embed-files.ts';
 import { firstScreen } from './first-screen.ts';
 import { lessonPage } from './lesson-page.ts';
@@ -40,5 +40,5 @@ export function writeLessonPages(
 const inBrief = (lesson: Lesson): Lesson => ({
 	...lesson,
 	intro: '',
-	steps: [{ ...lesson.steps[0]!, blocks: [{ type: 'html', html: `<p>${escapeHtml(lesson.summary)}</p>` }] }]
+	steps: [{ ...lesson.steps[0]!, blocks: [{ type: 'html', html: `<p>${escapeText(lesson.summary)}</p>` }] }]
 });

@@ -11,7 +11,7 @@ import * as redis from './redis/redis-programs.ts';
 import * as registry from './registry/registry-programs.ts';
 import * as scripted from './scripted/scripted-programs.ts';
 import * as traefik from './traefik/traefik-programs.ts';
-import * as tuDemo from './tu-demo/tu-demo-programs.ts';
+import { runTuDemo } from './tu-demo/tu-demo-programs.ts';
 import * as voting from './voting/voting-programs.ts';
 import * as whoami from './whoami/whoami-programs.ts';
 import * as wordpress from './wordpress/wordpress-programs.ts';
@@ -32,7 +32,7 @@ const CODE: { [Name in Folder]: (typeof APPLICATIONS)[Name]['code']['loaded'] } 
 	registry,
 	scripted,
 	traefik,
-	'tu-demo': tuDemo,
+	'tu-demo': { runTuDemo },
 	voting,
 	whoami,
 	wordpress
