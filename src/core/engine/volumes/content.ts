@@ -53,7 +53,7 @@ function databaseIn(file: FileInode): VolumeContent | undefined {
 	return parsed.get(file)!.content;
 }
 
-/** The formats are those of public-images/databases/store.ts and programs/redis/snapshot.ts. Learners can damage the files. */
+/** The formats are those of images/common/databases/store.ts and images/redis/snapshot.ts. Learners can damage the files. */
 function readDatabase(text: string): VolumeContent | undefined {
 	const [header = ''] = /^REDIS\d*\n/.exec(text) ?? [];
 	let data: unknown;

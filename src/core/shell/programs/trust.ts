@@ -7,7 +7,7 @@ import type { Sys } from '../../sim/sys.ts';
 import type { Certificate, Distrust } from '../../formats/tls.ts';
 import { openInput } from './input.ts';
 
-/** Only has what people have added: everybody trusts the simulated internet's authority (sim/tls.ts). */
+/** Only has what people have added: everybody trusts the simulated internet's authority (formats/tls.ts). */
 export const SYSTEM_BUNDLE = '/etc/ssl/certs/ca-certificates.crt';
 
 /** The authorities in a file; none if it can't be read. */

@@ -1,6 +1,6 @@
 // Runs the commands of a recording on a real engine, and writes what they print:
 //   tsx test/core/engine/containers/record.ts 'COMMAND THAT RUNS ITS ARGUMENT ON A MANAGER NAMED mgr1' FILE...
-// The machine has to run Debian 12, whose own programs stand for the image `debian`. The format is that of public-images/record.ts.
+// The machine has to run Debian 12, whose own programs stand for the image `debian`. The format is that of ../images/catalog/record.ts.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { marked, recordedCommands } from '../../images/catalog/recording.ts';
