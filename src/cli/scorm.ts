@@ -7,7 +7,7 @@ import { filesIn } from '../site/file-list.ts';
 import { InputError } from '../site/input-error.ts';
 import { lessonFiles, withIndex } from '../site/lesson-files.ts';
 import { writeSite } from '../site/write-site.ts';
-import { escapeHtml } from '../core/formats/html.ts';
+import { escapeText } from '../core/formats/html.ts';
 import type { ScormContents } from './scorm-contents.ts';
 
 /** A lesson as a platform lists it. Each has its own status, score and position there. */
@@ -109,4 +109,4 @@ function resource(identifier: string, attributes: string, content: readonly stri
 
 /** XML 1.0 can't hold most control characters, not even escaped, and a platform would refuse the package. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\ufffe\uffff]+/gu;
-const escaped = (text: string): string => escapeHtml(text.replace(UNPRINTABLE, ' '));
+const escaped = (text: string): string => escapeText(text.replace(UNPRINTABLE, ' '));

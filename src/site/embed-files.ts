@@ -7,7 +7,7 @@ import type { Tree } from '../app/embed/loader/tree.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { textsIn } from '../languages/all.ts';
 import { byLanguage, SOURCE_LANGUAGE, LANGUAGES, type Language } from '../languages/table.ts';
-import { escapeHtml, escapeText } from '../core/formats/html.ts';
+import { escapeText } from '../core/formats/html.ts';
 
 /** Of an embed, in pixels. */
 const SIZE = { width: 720, height: 520 };
@@ -189,7 +189,7 @@ function badge(text: string, width: number): string {
 }
 
 function serialize([tag, attributes, ...content]: Tree): string {
-	const given = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeHtml(String(value))}"`);
+	const given = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeText(String(value))}"`);
 	const inside = content.map((part) => (typeof part === 'string' ? escapeText(part) : serialize(part)));
 	return `<${tag}${given.join('')}>${inside.join('')}</${tag}>`;
 }
@@ -197,7 +197,7 @@ function serialize([tag, attributes, ...content]: Tree): string {
 /** https://oembed.com: some editors turn a link into what this says, if the page behind the link names it. */
 function writeOembed(site: string, { id, title, language }: Lesson, address: string): void {
 	const base = address.replace(/\/*$/, '/');
-	const frame = `<iframe src="${escapeHtml(`${base}embed.html?lesson=${encodeURIComponent(id)}`)}" title="${escapeHtml(textsIn(language).page.preview.frame(title))}" width="${SIZE.width}" height="${SIZE.height}" loading="lazy" referrerpolicy="no-referrer" style="border:0;max-width:100%"></iframe>`;
+	const frame = `<iframe src="${escapeText(`${base}embed.html?lesson=${encodeURIComponent(id)}`)}" title="${escapeText(textsIn(language).page.preview.frame(title))}" width="${SIZE.width}" height="${SIZE.height}" loading="lazy" referrerpolicy="no-referrer" style="border:0;max-width:100%"></iframe>`;
 	const answer = {
 		version: '1.0',
 		type: 'rich',
@@ -210,7 +210,7 @@ function writeOembed(site: string, { id, title, language }: Lesson, address: str
 	writeFileSync(join(site, 'embed', `${id}.json`), `${JSON.stringify(answer, undefined, '\t')}\n`);
 	const page = join(site, `${id}.html`);
 	if (!existsSync(page)) return;
-	const link = `<link rel="alternate" type="application/json+oembed" href="${escapeHtml(`${base}embed/${id}.json`)}" title="${escapeHtml(title)}" />`;
+	const link = `<link rel="alternate" type="application/json+oembed" href="${escapeText(`${base}embed/${id}.json`)}" title="${escapeText(title)}" />`;
 	const html = readFileSync(page, 'utf8').replace(
 		/<link rel="alternate" type="application\/json\+oembed"[^>]*>\s*/,
 		''

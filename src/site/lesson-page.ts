@@ -12,7 +12,7 @@ import { ClusterView } from '../core/view/cluster.ts';
 import type { MachineMark } from '../core/view/machine-mark.ts';
 import { textsIn } from '../languages/all.ts';
 import { SOURCE_LANGUAGE, ABOUT, LANGUAGES, type Language } from '../languages/table.ts';
-import { escapeHtml, escapeText } from '../core/formats/html.ts';
+import { escapeText } from '../core/formats/html.ts';
 import type { FirstScreen } from './first-screen.ts';
 
 /** The page's own scripts. The one that starts the worker is `async`. */
@@ -38,14 +38,14 @@ export function lessonPage(
 	screen?: FirstScreen
 ): string {
 	const main = lessons.find(({ language }) => language === SOURCE_LANGUAGE) ?? lessons[0]!;
-	const title = escapeHtml(`${main.title} · Swarmlab`);
-	const summary = escapeHtml(main.summary);
+	const title = escapeText(`${main.title} · Swarmlab`);
+	const summary = escapeText(main.summary);
 	const head = [
 		`<title>${title}</title>`,
 		`<meta name="description" content="${summary}" />`,
 		`<meta property="og:type" content="article" />`,
 		`<meta property="og:site_name" content="Swarmlab" />`,
-		`<meta property="og:title" content="${escapeHtml(main.title)}" />`,
+		`<meta property="og:title" content="${escapeText(main.title)}" />`,
 		`<meta property="og:description" content="${summary}" />`
 	];
 	// Without scripts, a link to a translation shows it and hides those after it.
@@ -59,7 +59,7 @@ export function lessonPage(
 	};
 	replace(
 		/<html lang="en">/,
-		`<html lang="en" data-lesson="${escapeHtml(main.id)}" data-step="${escapeHtml(main.steps[0]!.id)}">`
+		`<html lang="en" data-lesson="${escapeText(main.id)}" data-step="${escapeText(main.steps[0]!.id)}">`
 	);
 	replace(/<meta\s+name="description"[^>]*>\s*/, '');
 	page = page.replace(/<meta name="sandbox-files"[^>]*>\s*/, '');
@@ -133,10 +133,10 @@ function goalsHtml(lesson: Lesson, language: Language): string {
 function terminalHtml({ machines, prompt }: FirstScreen, language: Language): string {
 	const t = textsIn(language).page;
 	const [first] = machines;
-	const tabs = machines.map(({ name, mark }) => `<b>${glyph(mark)}${escapeHtml(name)}</b>`);
+	const tabs = machines.map(({ name, mark }) => `<b>${glyph(mark)}${escapeText(name)}</b>`);
 	const others = [...PANE_NAMES.map((pane) => t.panes[pane]), t.editor.tab].map((name) => `<span>${name}</span>`);
 	return `<div class="first-tabs" aria-hidden="true"><p>${[...tabs, ...others].join('')}</p>${icon('more', 16)}</div>
-<div class="first-screen" role="group" data-machine="${escapeHtml(first!.name)}" aria-label="${escapeHtml(t.terminal.label(first!.name))}"><p aria-hidden="true"><b>${escapeText(prompt)}</b> <span></span><i> </i><span></span></p></div>`;
+<div class="first-screen" role="group" data-machine="${escapeText(first!.name)}" aria-label="${escapeText(t.terminal.label(first!.name))}"><p aria-hidden="true"><b>${escapeText(prompt)}</b> <span></span><i> </i><span></span></p></div>`;
 }
 
 /** A block without anything to press. What the live page loads later is left out. */
@@ -190,7 +190,7 @@ function commandHtml(name: string, glyph: string, shown: string, hint: string, l
 	const pieces = shown
 		.split(/(\s+)/)
 		.map((piece) => (piece.startsWith('-') ? `<i>${escapeText(piece)}</i>` : escapeText(piece)));
-	return `${rule}<div class="first-command needs-${needed}"${isTall ? ` style="${escapeHtml(TALL)}"` : ''}><span>${glyph}${escapeHtml(name)}</span><code>${pieces.join('')}</code><small>${hint}</small></div>`;
+	return `${rule}<div class="first-command needs-${needed}"${isTall ? ` style="${escapeText(TALL)}"` : ''}><span>${glyph}${escapeText(name)}</span><code>${pieces.join('')}</code><small>${hint}</small></div>`;
 }
 
 const TALL =

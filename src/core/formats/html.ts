@@ -1,9 +1,9 @@
-/** For text between tags, in HTML or XML. */
+/** For text between tags or in double quotes, in HTML or XML. */
 export function escapeText(text: string): string {
-	return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+	return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 }
 
-/** For text anywhere, also in an attribute. */
+/** Also escapes apostrophes, as the simulated web applications do. */
 export function escapeHtml(text: string): string {
-	return escapeText(text).replaceAll('"', '&quot;').replaceAll("'", '&#39;');
+	return escapeText(text).replaceAll("'", '&#39;');
 }

@@ -1,4 +1,4 @@
-import { escapeHtml } from '../../../core/formats/html.ts';
+import { escapeText } from '../../../core/formats/html.ts';
 
 /**
  * Loaded for `isolation="inline"`: the lab isn't a page of another site then, but a document in the element's shadow root that
@@ -24,7 +24,7 @@ script.fill = async (frame, address) => {
 	const page = await response.text();
 	// The policy of the page around it holds in it, too. So its first script has to be a file, and the nonce is needed there.
 	frame.srcdoc = page
-		.replace('<html', () => `<html data-address="${escapeHtml(address)}"`)
+		.replace('<html', () => `<html data-address="${escapeText(address)}"`)
 		.replace(/<script>[^]*?<\/script>/, () => `<base href="${site}" /><script src="${site}embed-frame.js"></script>`)
-		.replace(/<(script|link)\b/g, (tag) => `${tag} nonce="${escapeHtml(script.nonce)}"`);
+		.replace(/<(script|link)\b/g, (tag) => `${tag} nonce="${escapeText(script.nonce)}"`);
 };

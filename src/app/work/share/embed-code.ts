@@ -1,5 +1,5 @@
 import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
-import { escapeHtml } from '../../../core/formats/html.ts';
+import { escapeText } from '../../../core/formats/html.ts';
 
 /**
  * The line that embeds a lesson or a sandbox in another page.
@@ -14,7 +14,7 @@ export function embedCode(
 ): string {
 	const managers = shape?.machines.filter(({ role }) => role === 'manager').length ?? 1;
 	const workers = (shape?.machines.length ?? 1) - managers;
-	const what = lesson === undefined ? `cluster="${managers}m${workers}w"` : `lesson="${escapeHtml(lesson)}"`;
+	const what = lesson === undefined ? `cluster="${managers}m${workers}w"` : `lesson="${escapeText(lesson)}"`;
 	const state = link && ` state="${link.replace(/^.*#\/session\//, '')}"`;
 	return `<script async src="${new URL('embed.js', page).href}"></script><swarm-lab ${what}${state}></swarm-lab>`;
 }
