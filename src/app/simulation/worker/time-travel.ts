@@ -2,7 +2,7 @@ import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { History } from './history.ts';
 import type { Host } from './host.ts';
 import type { Look, Past } from './protocol.ts';
-import { Life } from './life.ts';
+import type { Life } from './life.ts';
 import { Standby } from './standby.ts';
 import type { WorldFace } from './world-face.ts';
 import { REPLAY_SLICE_MS, type Pacer } from './pacer.ts';

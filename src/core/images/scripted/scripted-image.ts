@@ -2,7 +2,7 @@ import type { HealthConfig } from '../../api/wire/service.ts';
 import type { SignalName } from '../../sim/process.ts';
 import { type ImageLayer, type ImageSource, PATH } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { PLATFORMS, layers } from '../common/layers.ts';
+import { PLATFORMS } from '../common/layers.ts';
 import { Late } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './scripted-programs.ts';
