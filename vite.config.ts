@@ -52,8 +52,10 @@ export default defineConfig({
 					'first-client': /core\/docker\/main\.ts/,
 					'first-swarm': /membership\/membership\.ts/,
 					'first-api': /daemon\/api\.ts/,
+					// `docker swarm init` doesn't wait for this one.
+					lists: /commands\/first-lists\.ts/,
 					// These come in the background. What applications share with them then costs no request of its own.
-					containers: /engine\/container-code\.ts/,
+					containers: /engine\/container-code\.ts|manager\/control-services\.ts/,
 					'all-programs': /programs\/all-programs\.ts/,
 					catalog: /catalog\/catalog\.ts/,
 					// The client of 1.12 only needs these.

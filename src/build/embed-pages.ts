@@ -19,7 +19,8 @@ const PARTS = [
 	'app/course/lesson/extras.ts'
 ];
 /** The worker, with the parts that it loads in the background. */
-const WORKER = /^assets\/sim-(base|rolldown-runtime|first|containers|tree|services|all-programs|catalog)-[^/]*\.js$/;
+const WORKER =
+	/^assets\/sim-(base|rolldown-runtime|first|lists|containers|tree|services|all-programs|catalog)-[^/]*\.js$/;
 /** The others only load for rare characters. */
 const FIRST_FONTS = /^assets\/mono-[^/]*\.woff2$/;
 

@@ -49,6 +49,7 @@ describe("the worker's parts", () => {
 				'first-client',
 				'first-parser',
 				'first-swarm',
+				'lists',
 				'services',
 				'tree'
 			]);

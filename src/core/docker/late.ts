@@ -1,5 +1,6 @@
 import { Late } from '../sim/late.ts';
 import type { Program } from '../sim/sys.ts';
+import type { Command } from './command.ts';
 import type { DockerOptions } from './connection.ts';
 import type { CommandTree } from './help.ts';
 
@@ -11,6 +12,8 @@ interface Client {
 export const dockerClient = new Late<Client>('the docker client');
 /** The clients of 1.12: v1.12/main.ts. */
 export const oldClient = new Late<Client>('the docker client of 1.12');
+/** `node ls` and `service ls`: commands/first-lists.ts. */
+export const firstLists = new Late<{ FIRST_LISTS: readonly Command[] }>("docker's first lists");
 /** All commands: commands/tree.ts. */
 export const allCommands = new Late<{ COMMAND_TREE: CommandTree }>("docker's commands");
 

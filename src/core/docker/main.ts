@@ -13,7 +13,7 @@ import { EngineClient } from './engine-client.ts';
 import { CliError } from './errors.ts';
 import { FlagError, parseFlags, type FlagValues, type ParsedArguments } from './flags.ts';
 import { commandHelp, groupHelp, topHelp, type CommandTree } from './help.ts';
-import { allCommands } from './late.ts';
+import { allCommands, firstLists } from './late.ts';
 import { runAs } from './run.ts';
 import { isHiddenBySwarm } from './swarm-needs.ts';
 import { LOCAL_HOST } from './values/host.ts';
@@ -39,8 +39,10 @@ export function clientProgram(options: DockerOptions): Required<Program> {
 
 /** All that the client knows, or only the first commands if the words begin with one of them. */
 function* treeFor({ id }: Era, [group, verb]: readonly string[]): Process<CommandTree> {
-	const isFirst = FIRST_COMMANDS.some(({ path }) => path === `${group} ${verb}`);
-	return treeOf(isFirst ? FIRST_COMMANDS : (yield* allCommands.load()).COMMAND_TREE.commands, id);
+	const isMeant = ({ path }: { path: string }): boolean => path === `${group} ${verb}`;
+	if (FIRST_COMMANDS.some(isMeant)) return treeOf(FIRST_COMMANDS, id);
+	const { FIRST_LISTS } = yield* firstLists.load();
+	return treeOf(FIRST_LISTS.some(isMeant) ? FIRST_LISTS : (yield* allCommands.load()).COMMAND_TREE.commands, id);
 }
 
 function* runClient(options: DockerOptions, sys: Sys): Process<number> {

@@ -2,7 +2,7 @@
 import { classicSoftware } from '../classic/late.ts';
 import * as classic from '../classic/software.ts';
 import * as commands from '../docker/commands/tree.ts';
-import { allCommands, dockerClient, oldClient } from '../docker/late.ts';
+import { allCommands, dockerClient, firstLists, oldClient } from '../docker/late.ts';
 import * as old from '../docker/v1.12/main.ts';
 import * as images from '../images/catalog/catalog.ts';
 import { publicImages, registrySession } from '../engine/registry/late.ts';
@@ -32,6 +32,9 @@ import { forEachChild, parse } from 'unbash';
 import { clientProgram } from '../docker/main.ts';
 import { createDaemonApi } from '../engine/daemon/api.ts';
 import { shellParser } from '../shell/parse.ts';
+import * as lists from '../docker/commands/first-lists.ts';
+import * as services from '../swarm/manager/control-services.ts';
+import { serviceControl } from '../swarm/manager/late.ts';
 import { createSwarm } from '../swarm/membership/membership.ts';
 import { swarmMode } from '../swarm/membership/outsider.ts';
 
@@ -39,6 +42,8 @@ shellParser.provide({ parse, forEachChild });
 dockerClient.provide({ clientProgram });
 daemonApi.provide({ createDaemonApi });
 swarmMode.provide({ createSwarm });
+firstLists.provide(lists);
+serviceControl.provide(services);
 containerCode.provide(containerModule);
 allCommands.provide(commands);
 allPrograms.provide(programs);

@@ -1,5 +1,5 @@
 import { classicSoftware } from '../../../core/classic/late.ts';
-import { allCommands, dockerClient, oldClient } from '../../../core/docker/late.ts';
+import { allCommands, dockerClient, firstLists, oldClient } from '../../../core/docker/late.ts';
 import { containerCode, daemonApi } from '../../../core/engine/daemon/late.ts';
 import { publicImages, registrySession } from '../../../core/engine/registry/late.ts';
 import { builder } from '../../../core/engine/build/late.ts';
@@ -14,6 +14,7 @@ import { eraOf } from '../../../core/era/eras.ts';
 import { shellParser } from '../../../core/shell/parse.ts';
 import { allPrograms } from '../../../core/shell/programs/table.ts';
 import type { Late } from '../../../core/sim/late.ts';
+import { serviceControl } from '../../../core/swarm/manager/late.ts';
 import { swarmMode } from '../../../core/swarm/membership/outsider.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { retried } from '../../ui/loading/retried.ts';
@@ -46,6 +47,8 @@ async function loadFirstCommand(): Promise<void> {
 /** The late parts of the simulation (core/sim/late.ts). Each `import()` is a file of the built page. */
 const LOADERS: ReadonlyMap<Late, () => Promise<unknown>> = new Map([
 	...FIRST_COMMAND.map((part): Loader => [part, loadFirstCommand]),
+	loader(firstLists, () => import('../../../core/docker/commands/first-lists.ts')),
+	loader(serviceControl, () => import('../../../core/swarm/manager/control-services.ts')),
 	loader(containerCode, () => import('../../../core/engine/container-code.ts')),
 	loader(allCommands, () => import('../../../core/docker/commands/tree.ts')),
 	loader(allPrograms, () => import('../../../core/shell/programs/all-programs.ts')),
@@ -79,8 +82,8 @@ export function partsOf({
 	const hasClassic = cluster.classic !== undefined || cluster.machines.some(({ services = [] }) => services.length > 0);
 	return {
 		start: [...(hasClassic ? [classicSoftware] : []), ...(cluster.formed ? FIRST_COMMAND : [])],
-		first: [...FIRST_COMMAND, ...(eraOf(client).commandLine === 'mflag' ? [oldClient] : [])],
-		rest: [allCommands, containerCode, allPrograms, publicImages]
+		first: [...FIRST_COMMAND, firstLists, ...(eraOf(client).commandLine === 'mflag' ? [oldClient] : [])],
+		rest: [allCommands, containerCode, serviceControl, allPrograms, publicImages]
 	};
 }
 

@@ -35,6 +35,7 @@ import { rm as contextRm } from './context/rm.ts';
 import { show as contextShow } from './context/show.ts';
 import { update as contextUpdate } from './context/update.ts';
 import { use as contextUse } from './context/use.ts';
+import { FIRST_LISTS } from './first-lists.ts';
 import { FIRST_COMMANDS } from './first-commands.ts';
 import { BUILD_COMMANDS } from './image/build.ts';
 import { history as imageHistory } from './image/history.ts';
@@ -106,6 +107,7 @@ export const COMMAND_TREE: CommandTree = {
 	...OUTLINE,
 	commands: [
 		...FIRST_COMMANDS,
+		...FIRST_LISTS,
 		configCreate,
 		configInspect,
 		configLs,

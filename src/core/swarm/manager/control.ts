@@ -24,7 +24,7 @@ import {
 import { StoreError, type MemoryStore, type WriteTx } from '../store/store.ts';
 import { SwarmError, type LeaderApi, type ManagerStatus } from '../swarm.ts';
 import { newUnlockKey, rotatedTokens } from './bootstrap.ts';
-import { createService, removeService, updateService } from './control-services.ts';
+import { serviceControl } from './late.ts';
 import { createVolume, removeVolume, updateVolume } from './control-volumes.ts';
 import { networkUser, servicesUsing } from './references.ts';
 import type { RaftHost } from './raft-host.ts';
@@ -86,16 +86,21 @@ export class ControlServer implements LeaderApi {
 
 	// ── services ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-	createService(spec: ServiceSpec): Process<Service> {
-		return createService(this.store, this.rng, this.timestamp, spec);
+	*createService(spec: ServiceSpec): Process<Service> {
+		return yield* (yield* serviceControl.load()).createService(this.store, this.rng, this.timestamp, spec);
 	}
 
-	updateService(id: string, version: number, spec: ServiceSpec, rollback: 'none' | 'previous'): Process<Service> {
-		return updateService(this.store, this.timestamp, { id, version, spec, rollback });
+	*updateService(id: string, version: number, spec: ServiceSpec, rollback: 'none' | 'previous'): Process<Service> {
+		return yield* (yield* serviceControl.load()).updateService(this.store, this.timestamp, {
+			id,
+			version,
+			spec,
+			rollback
+		});
 	}
 
-	removeService(id: string): Process<void> {
-		return removeService(this.store, id);
+	*removeService(id: string): Process<void> {
+		return yield* (yield* serviceControl.load()).removeService(this.store, id);
 	}
 
 	createVolume(spec: VolumeSpec): Process<Volume> {
