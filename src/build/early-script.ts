@@ -41,11 +41,12 @@ export function earlyScript(root: string): Plugin {
 					`$& ${sourceOf(children)}`
 				);
 				// Nothing is drawn before the styles are there. Only the few bytes that start the worker are requested before them.
-				const first = [WORKER_START, STYLE].flatMap((tag) => html.match(tag) ?? []).join('');
+				const tags = (kind: RegExp): string => html.match(kind)?.join('') ?? '';
 				const ordered = policy
 					.replace(WORKER_START, '')
 					.replace(STYLE, '')
-					.replace(/<script type="module"/, `${first}$&`);
+					.replace('<script type="module"', `${tags(STYLE)}$&`)
+					.replace('<script>', `${tags(WORKER_START)}$&`);
 				return { html: ordered, tags: [{ tag: 'script', children, injectTo: 'body' }] };
 			}
 		}
