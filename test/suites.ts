@@ -22,7 +22,7 @@ interface Suite {
 const IN_BROWSERS = '--config=test/browser/vitest.config.ts';
 
 export const SUITES: Readonly<Record<string, Suite>> = {
-	long: { needs: ['docker-client', 'docker-29'], vitest: ['--project=long'] },
+	long: { needs: ['docker-client', 'docker-29', 'site'], vitest: ['--project=long'] },
 	'client-28': { needs: ['docker-client', 'docker-28'], vitest: ['--project=client-28'] },
 	shared: { needs: ['shared'], vitest: ['--project=shared'] },
 	browser: {
