@@ -122,8 +122,7 @@ lessons:
     drain: { replicas: ['^manager \| Ready.*Drain', '^web-server\.3 \| docker[12] \| ⟨running⟩'] }
     again: { replicas: ['^web-server\.\d \| docker1 \| ⟨running⟩', '^web-server\.\d \| docker2 \| ⟨running⟩'] }
     publish: { ingress: ['^manager \| 8080 ⟨open⟩ \| ⟨no task⟩$', '\| manager:8080 \| .*⟨no task here⟩'] }
-    cost:
-      { replicas: ['^web-server\.1( \S+)?( #\d)? \| docker[12] \| ⟨shutdown⟩'] }
+    cost: { replicas: ['^web-server\.1( \S+)?( #\d)? \| docker[12] \| ⟨shutdown⟩'] }
     front:
       { ingress: ['\| manager:8080 \| web-server', '\| docker1:8080 \| web-server', '\| docker2:8080 \| web-server'] }
     close: { ingress: ['^manager \| 80 ⟨open⟩'] }
@@ -134,7 +133,11 @@ lessons:
     introduce: { replicas: ['^cache\.2 \| \w+ \| ⟨running⟩'] }
   access-updates:
     start: { replicas: ['^manager \| .*Drain', '^web-update\.3 \| docker[12] \| ⟨running⟩'] }
-    one: { replicas: ['^web-update\.3 2\.2\.32 \| docker[12] \| ⟨running⟩', '^web-update\.3 2\.2\.31 \| docker[12] \| ⟨shutdown⟩'] }
+    one:
+      {
+        replicas:
+          ['^web-update\.3 2\.2\.32 \| docker[12] \| ⟨running⟩', '^web-update\.3 2\.2\.31 \| docker[12] \| ⟨shutdown⟩']
+      }
     typo: { replicas: ['^web-update\.6 2\.2\.32 \| docker[12] \| ⟨running⟩'] }
     fail: { replicas: ['⟨paused⟩', '^web-update\.\d 2\.4\.16 \| docker2 \| ⟨rejected⟩'] }
     rollback: { replicas: ['^web-update\.1 2\.2\.32 \| docker[12] \| ⟨running⟩'] }
