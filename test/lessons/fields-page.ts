@@ -2,7 +2,7 @@
 import ts from 'typescript';
 
 const SNAPSHOT = 'src/core/lesson/snapshot.ts';
-const TEST = 'src/core/lesson/incident/test-fix.ts';
+const TEST = 'src/core/lesson/test-goal.ts';
 /** With these, the compiler needn't read the whole simulation. */
 const PARTS = ['src/core/trace-events.ts', 'src/core/lesson/programs.ts', 'src/core/lesson/visitor-facts.ts'];
 

@@ -1,4 +1,4 @@
-import type { TestFacts } from './incident/test-fix.ts';
+import type { TestFacts } from './test-goal.ts';
 import { unknownWord } from './lesson-error.ts';
 import type { FileFacts, ServiceFacts, Snapshot } from './snapshot.ts';
 
