@@ -1,6 +1,7 @@
 import { unknownWord } from './lesson-error.ts';
 import { SHOWABLE, type Action, type Lesson, type Showable, type Step } from './lesson-types.ts';
 import { fenceNamed } from './fence-names.ts';
+import type { Definitions } from './definitions.ts';
 import { FENCES } from './fences.ts';
 import { isFileFence, readFileFence } from './files/file-fences.ts';
 import { gateProblem } from './gates.ts';
@@ -26,10 +27,11 @@ export class BodyParser {
 		private readonly lesson: Lesson,
 		private readonly mistakes: Mistakes,
 		machines: ReadonlySet<string> | undefined,
-		advised: Advised
+		advised: Advised,
+		definitions: Definitions
 	) {
 		this.shell = new ShellLines(machines, mistakes);
-		this.yaml = new YamlFences(this.markdown, mistakes, advised);
+		this.yaml = new YamlFences(this.markdown, mistakes, advised, definitions);
 	}
 
 	/** @param isIncident the goals of its first step are reached by the solutions of the others */

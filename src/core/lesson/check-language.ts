@@ -1,4 +1,5 @@
 import { Environment, type ASTNode } from '@marcbachmann/cel-js';
+import { registerFunctions, setScope, type Scope } from './check-functions.ts';
 import { ExpressionLimitError, expressionLimitIn, guarded, registerGuards, withinLimits } from './check-limits.ts';
 import { compilePattern, patternProblem } from './check-pattern.ts';
 import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
@@ -10,8 +11,9 @@ import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
 export type Program = (scope: Readonly<Record<string, unknown>>) => unknown;
 
 /** The names that a check can use: the fields of the snapshot, an incident's `test`, and `before`, the snapshot from the start of the step. */
-const CHECK_NAMES = [
+export const CHECK_NAMES = [
 	'time',
+	'clock',
 	'machines',
 	'swarm',
 	'nodes',
@@ -35,6 +37,7 @@ const environment = new Environment({
 	limits: { maxDepth: LESSON_LIMITS.expressionNesting }
 });
 for (const name of CHECK_NAMES) environment.registerVariable(name, 'dyn');
+registerFunctions(environment);
 
 /** Authors can't call the functions in here. */
 const guardedEnvironment = environment.clone({ limits: { maxDepth: 2 * LESSON_LIMITS.expressionNesting } });
@@ -57,6 +60,7 @@ export function compileCheck(expression: string): Program {
 		throw expressionLimitIn(error) ?? new Error(firstLine(error), { cause: error });
 	}
 	return (scope) => {
+		setScope(scope as unknown as Scope);
 		try {
 			return withinLimits(() => parsed(scope));
 		} catch (error) {

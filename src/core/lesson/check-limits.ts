@@ -17,7 +17,8 @@ export function expressionLimitIn(error: unknown): ExpressionLimitError | undefi
 	return limit && new ExpressionLimitError(`${limit.message.replace(/^swarmlab: /, '')}.`);
 }
 
-const TEXT = /[rR]?[bB]?(?:"""[^]*?"""|'''[^]*?'''|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')/;
+/** A string in CEL. */
+export const TEXT = /[rR]?[bB]?(?:"""[^]*?"""|'''[^]*?'''|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')/;
 const TOKEN = new RegExp(`${TEXT.source}|//.*|\\.\\s*(\\w+)\\s*\\(|[()[\\]{},]`, 'g');
 const LOOPS = ['all', 'exists', 'exists_one', 'map', 'filter'];
 
@@ -59,7 +60,7 @@ export function withinLimits(evaluate: () => unknown): unknown {
 	}
 }
 
-function spend(more: number): void {
+export function spend(more: number): void {
 	steps += more;
 	if (steps > LESSON_LIMITS.expressionSteps)
 		reached ??= new ExpressionLimitError(`this expression takes too long. ${limitIs('expressionSteps', 'steps')}`);

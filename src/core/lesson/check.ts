@@ -1,3 +1,4 @@
+import type { Scope } from './check-functions.ts';
 import { compileCheck, type Program } from './check-language.ts';
 import { ExpressionLimitError } from './check-limits.ts';
 import { seenBy } from './earlier-steps.ts';
@@ -26,10 +27,10 @@ export function count(expression: string, now: Snapshot, before: Snapshot): numb
 /** By step, which `before` stands for: the expressions that have reached a limit, and its message. They aren't tried again. */
 const givenUp = new WeakMap<Snapshot, Map<string, string>>();
 
-function evaluate(expression: string, now: Snapshot, before: Snapshot): unknown {
+function evaluate(expression: string, now: Snapshot, before: Snapshot, onWait?: Scope['onWait']): unknown {
 	if (givenUp.get(before)?.has(expression)) return undefined;
 	try {
-		return programOf(expression)({ ...seenBy(expression, now, before), before });
+		return programOf(expression)({ ...seenBy(expression, now, before), before, onWait });
 	} catch (error) {
 		if (!(error instanceof ExpressionLimitError)) throw error;
 		givenUp.set(before, new Map(givenUp.get(before)).set(expression, error.message));
@@ -42,11 +43,26 @@ export interface CheckResult {
 	/** HTML: why the goal isn't reached yet; '' if the lesson gives no reason. */
 	say: string;
 	progress?: { reached: number; wanted: number };
+	/** Only time is missing: the virtual milliseconds at which the goal will be reached if nothing changes. */
+	waitsUntil?: number;
+}
+
+/** An expression that's false only because a wait isn't over becomes true when all waits are taken as over. */
+function outcomeOf(expression: string, now: Snapshot, before: Snapshot): Pick<CheckResult, 'passed' | 'waitsUntil'> {
+	let longest = 0;
+	const isTrue = (areOver: boolean): boolean =>
+		evaluate(expression, now, before, (seconds) => {
+			longest = Math.max(longest, seconds);
+			return areOver;
+		}) === true;
+	const passed = isTrue(false);
+	if (passed || longest === 0 || !isTrue(true)) return { passed };
+	return { passed, waitsUntil: Math.round((now.clock + longest) * 1000) };
 }
 
 export function evaluateCheck(check: Check, now: Snapshot, before: Snapshot): CheckResult {
-	const passed = holds(check.that, now, before);
-	const result: CheckResult = { passed, say: '' };
+	const result: CheckResult = { ...outcomeOf(check.that, now, before), say: '' };
+	const { passed } = result;
 	if (!passed) result.say = check.else.find((e) => e.when === undefined || holds(e.when, now, before))?.say ?? '';
 	if (check.progress) {
 		const wanted = count(check.progress.wanted, now, before);

@@ -3,7 +3,7 @@ import type { Sim } from '../sim/sim.ts';
 import type { ClusterView } from '../view/cluster.ts';
 import type { FileWatch } from './files/file-watch.ts';
 import { programFacts, type ProgramFacts } from './programs.ts';
-import { isUp } from './snapshot.ts';
+import { isUp, type ServiceFacts } from './snapshot.ts';
 
 const PROGRAMS_KEPT = 1000;
 
@@ -22,6 +22,8 @@ export class Evidence {
 	private readonly visits = new Map<number, { from: number; to: number }[]>();
 	/** The fewest running tasks of each service since a step began, by step and service. */
 	private readonly lows = new Map<number, Map<string, number>>();
+	/** By step and service: the most tasks that were running, and that were missing. */
+	private readonly gaps = new Map<string, { isUpdating: boolean; peak: number; most: number }>();
 	/** Visitors, by step and site. */
 	private readonly visitors = new Map<string, { served: number; failed: number }>();
 	private step = -1;
@@ -60,6 +62,10 @@ export class Evidence {
 		});
 	}
 
+	get now(): number {
+		return this.sim.now;
+	}
+
 	/** The learner has turned to a step: everything from the next event on belongs to it. */
 	enter(step: number): void {
 		const now = this.sim.trace.count;
@@ -90,6 +96,17 @@ export class Evidence {
 		for (const name of new Set([...lows.keys(), ...running.keys()]))
 			lows.set(name, Math.min(lows.get(name) ?? (isFirst ? Infinity : 0), running.get(name) ?? 0));
 		return lows;
+	}
+
+	/** Takes note of how many replicas are missing now. Those that have never run, as after scaling up, don't count. */
+	mostDown(name: string, { desired, running, update }: ServiceFacts): number {
+		const key = `${this.step} ${name}`;
+		const last = this.gaps.get(key) ?? { isUpdating: false, peak: 0, most: 0 };
+		const isUpdating = update === 'updating' || update === 'rollback_started';
+		const peak = Math.min(desired, Math.max(last.peak, running));
+		const most = Math.max(isUpdating && !last.isUpdating ? 0 : last.most, peak - running);
+		this.gaps.set(key, { isUpdating, peak, most });
+		return most;
 	}
 
 	/** How many visitors of a site got the page in this step, and how many didn't. */

@@ -24,6 +24,7 @@ const MACHINES: Fields<Each<'machines'>> = {
 	up: true,
 	since: true,
 	swarm: true,
+	node: true,
 	manager: true,
 	containers: true,
 	running: true,
@@ -34,6 +35,7 @@ const MACHINES: Fields<Each<'machines'>> = {
 	volumes: true
 };
 const NODES: Fields<Each<'nodes'>> = {
+	id: true,
 	role: true,
 	availability: true,
 	state: true,
@@ -49,6 +51,7 @@ const SERVICES: Fields<ServiceFacts> = {
 	running: true,
 	outdated: true,
 	fewest: true,
+	mostDown: true,
 	pending: true,
 	failed: true,
 	ports: true,

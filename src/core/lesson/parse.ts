@@ -4,6 +4,7 @@ import { hasEra, unknownEra } from '../era/eras.ts';
 import { adviceFor, type Advice } from './advice.ts';
 import { BodyParser } from './body.ts';
 import { CLUSTER_KEYS, clusterShape } from './cluster-yaml.ts';
+import { readDefinitions } from './definitions.ts';
 import { checkEmphasis } from './emphasis.ts';
 import { filesOfGoals } from './files/goal-files.ts';
 import { readListed } from './files/start-files.ts';
@@ -40,6 +41,7 @@ const FRONT_KEYS = [
 	'view',
 	'files',
 	'missing',
+	'define',
 	'difficulty',
 	'variants'
 ] as const;
@@ -154,8 +156,9 @@ export function lessonOf(
 		return reason;
 	};
 	checkEmphasis(body, bodyLine, tell);
+	const definitions = readDefinitions(front['define'], (key, problem) => tell(lineOfKey(text, key), problem));
 	const before = mistakes.count;
-	new BodyParser(lesson, mistakes, machines, advised).parse(parts, front['difficulty'] !== undefined);
+	new BodyParser(lesson, mistakes, machines, advised, definitions).parse(parts, front['difficulty'] !== undefined);
 	if (lesson.steps.length === 0)
 		fail(bodyLine, 'this lesson has no steps. Start one with a heading: `## Title {#my-step}`.');
 	// An incident would also miss each fence that couldn't be read.

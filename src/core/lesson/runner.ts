@@ -195,6 +195,8 @@ export class LessonRunner {
 			step.checks[index] = { ...result, at: result.passed ? this.sim.now : undefined };
 			if (state.hasMoved || (state.progress && state.progress.reached !== result.progress?.reached))
 				step.checks[index].hasMoved = true;
+			if (result.waitsUntil && result.waitsUntil !== state.waitsUntil)
+				this.sim.after(Math.max(1, result.waitsUntil - this.sim.now), () => this.wake());
 			if (result.passed) this.sim.trace.emit({ type: 'check.pass', step: step.id, index });
 		});
 		const passed = step.checks.map((check) => check.passed);

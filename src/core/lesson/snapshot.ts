@@ -15,8 +15,10 @@ import { visitorFacts, type VisitorFacts } from './visitor-facts.ts';
  * docs/lessons/fields.md is generated from the comments on the fields.
  */
 export interface Snapshot {
-	/** Virtual seconds since the start. */
+	/** Virtual seconds from the start to the last thing that has happened. */
 	time: number;
+	/** Virtual seconds since the start. It also moves while nothing happens. */
+	clock: number;
 	/** All machines by name, in the swarm or not. */
 	machines: Record<
 		string,
@@ -27,6 +29,8 @@ export interface Snapshot {
 			since: number;
 			/** 'inactive', 'pending', 'active', 'error' or 'locked', as in `docker info`. */
 			swarm: string;
+			/** Its node's ID; '' outside a swarm. */
+			node: string;
 			/** It acts as a manager. */
 			manager: boolean;
 			/** Number of its running containers. */
@@ -76,6 +80,8 @@ export interface Snapshot {
 	nodes: Record<
 		string,
 		{
+			/** A machine that joins again gets a new ID. */
+			id: string;
 			/** 'manager' or 'worker'. */
 			role: string;
 			/** 'active', 'pause' or 'drain'. */
@@ -242,6 +248,8 @@ export interface ServiceFacts extends Partial<ServiceSettings> {
 	outdated: number;
 	/** The fewest tasks that were running at any moment of this step; 0 if the service didn't exist all the time. */
 	fewest: number;
+	/** The most replicas that were missing at once in this step. Each update or rollback starts the count again. */
+	mostDown: number;
 	/** Number of tasks that are waiting for a node. */
 	pending: number;
 	/** Failed and rejected tasks that are still in the history. */
@@ -284,6 +292,7 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 		if (!node.hostname) continue;
 		if (nodes[node.hostname] && node.state === 'down') continue;
 		nodes[node.hostname] = {
+			id: node.id,
 			role: node.role,
 			availability: node.availability,
 			state: node.state,
@@ -315,6 +324,7 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 			running: up.length,
 			outdated: up.filter((task) => !versions.isWanted(task)).length,
 			fewest: 0,
+			mostDown: 0,
 			pending: live.filter((task) => task.state === 'new' || task.state === 'pending').length,
 			failed: tasks.filter((task) => task.state === 'failed' || task.state === 'rejected').length,
 			ports: service.ports.map((port) => port.published),
@@ -331,7 +341,10 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 		};
 	}
 	const lows = evidence?.fewest(new Map(Object.entries(services).map(([name, service]) => [name, service.running])));
-	for (const [name, service] of Object.entries(services)) service.fewest = lows?.get(name) ?? 0;
+	for (const [name, service] of Object.entries(services)) {
+		service.fewest = lows?.get(name) ?? 0;
+		service.mostDown = evidence?.mostDown(name, service) ?? 0;
+	}
 	const managers = view.managers();
 	const reachable = managers.filter((name) => {
 		const role = view.rafts.get(name)?.role ?? 'stopped';
@@ -342,6 +355,7 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 	);
 	return {
 		time: view.now / 1000,
+		clock: Math.max(view.now, evidence?.now ?? 0) / 1000,
 		machines: Object.fromEntries(
 			[...view.machines.values()].map((m) => [
 				m.name,
@@ -349,6 +363,7 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 					up: isUp(m),
 					since: evidence?.since(m.name) ?? 0,
 					swarm: m.swarm,
+					node: m.nodeId,
 					manager: m.manager,
 					containers: runningContainers(m).length,
 					running: runningContainers(m).map(({ name, taskId }) => store?.tasks.get(taskId)?.name ?? name),

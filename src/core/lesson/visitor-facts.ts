@@ -14,6 +14,8 @@ export interface VisitorFacts {
 	failing: boolean;
 	/** Virtual seconds at which the outage began. Without one, the time since which nobody has failed. */
 	since: number;
+	/** Seconds for which every visitor has been served; 0 if the last one wasn't. */
+	streak: number;
 	/** The kind of the last failure, such as `no task` or `status`; '' if there was none. */
 	why: string;
 }
@@ -28,12 +30,16 @@ export function visitorFacts(
 		const failing = sites.filter(({ everyMs, tally }) => everyMs > 0 && tally.isFailing);
 		const sinces = (some: readonly VisitorsView[]): number[] => some.map(({ tally }) => tally.since / 1000);
 		const [last] = sites.flatMap(({ lastFailure }) => lastFailure ?? []).sort((a, b) => b.seq - a.seq);
+		const streaks = sites
+			.filter(({ everyMs }) => everyMs > 0)
+			.map(({ inARow, toldAt, lastFailure, tally }) => inARow.now && toldAt - (lastFailure?.t ?? tally.since));
 		return {
 			on: sites.some(({ everyMs }) => everyMs > 0),
 			served: counts.reduce((sum, { served }) => sum + served, 0),
 			failed: counts.reduce((sum, { failed }) => sum + failed, 0),
 			failing: failing.length > 0,
 			since: failing.length > 0 ? Math.min(...sinces(failing)) : Math.max(0, ...sinces(sites)),
+			streak: streaks.length > 0 ? Math.min(...streaks) / 1000 : 0,
 			why: last?.failure.why ?? ''
 		};
 	};

@@ -1,5 +1,6 @@
 import { compileCheck } from './check-language.ts';
 import { ExpressionLimitError } from './check-limits.ts';
+import { writtenOut, type Definitions } from './definitions.ts';
 import { unknownField } from './fields.ts';
 import { nearestWord, unknownKey } from './lesson-error.ts';
 import type { Mistakes } from './mistakes.ts';
@@ -16,7 +17,8 @@ export class YamlBlock {
 		/** Line of the fence. */
 		readonly line: number,
 		allowed: readonly string[],
-		private readonly mistakes: Mistakes
+		private readonly mistakes: Mistakes,
+		private readonly definitions: Definitions = new Map()
 	) {
 		this.values = this.read(allowed);
 	}
@@ -59,15 +61,17 @@ export class YamlBlock {
 	private checked(source: unknown, key: string): string {
 		if (typeof source !== 'string' && typeof source !== 'boolean')
 			return this.fail(key, `\`${key}\` must be an expression, such as \`services.web.running == 2\`.`);
+		let expression;
 		try {
-			compileCheck(String(source));
+			expression = writtenOut(String(source), this.definitions);
+			compileCheck(expression);
 		} catch (error) {
 			if (error instanceof ExpressionLimitError) this.fail(key, error.message);
 			this.fail(key, `there's a mistake in the expression \`${String(source)}\`: ${(error as Error).message}`);
 		}
-		const problem = unknownField(String(source));
+		const problem = unknownField(expression);
 		if (problem) this.fail(key, problem);
-		return String(source);
+		return expression;
 	}
 
 	lineOf(key: string): number {

@@ -1,5 +1,6 @@
 import type { Blocks } from './blocks.ts';
 import { splitChoice } from './choice-text.ts';
+import type { Definitions } from './definitions.ts';
 import { notADuration, parseDuration } from './duration.ts';
 import { EXPERIMENT_IDS } from './experiment/experiment.ts';
 import type { Fence } from './fence.ts';
@@ -27,11 +28,12 @@ export class YamlFences {
 	constructor(
 		private readonly markdown: Markdown,
 		private readonly mistakes: Mistakes,
-		private readonly advised: Advised
+		private readonly advised: Advised,
+		readonly definitions: Definitions
 	) {}
 
 	check({ text, line, step, shell }: Fence): Check {
-		const yaml = new YamlBlock(text, line, CHECK_KEYS, this.mistakes);
+		const yaml = new YamlBlock(text, line, CHECK_KEYS, this.mistakes, this.definitions);
 		const goal = yaml.need('goal', 'tell the learner in one line what to achieve');
 		if (yaml.get('that') === undefined)
 			this.mistakes.fail(
@@ -80,7 +82,7 @@ export class YamlFences {
 
 	/** @param step as it is before this question */
 	predict(text: string, line: number, step: Step): Blocks['predict'] {
-		const yaml = new YamlBlock(text, line, PREDICT_KEYS, this.mistakes);
+		const yaml = new YamlBlock(text, line, PREDICT_KEYS, this.mistakes, this.definitions);
 		const ask = yaml.need('ask');
 		const rows = yaml.list('choices') ?? [];
 		if (rows.length < 2) this.mistakes.fail(line + 1, '`choices` must be a list of at least two answers.');

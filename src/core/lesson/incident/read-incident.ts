@@ -30,7 +30,7 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 		else partsOf(fence).histories.push(actions);
 	},
 	symptom(fence) {
-		const yaml = new YamlBlock(fence.text, fence.line, ['that'], fence.mistakes);
+		const yaml = new YamlBlock(fence.text, fence.line, ['that'], fence.mistakes, fence.yaml.definitions);
 		partsOf(fence).symptom = yaml.expression(yaml.get('that'), 'that');
 	},
 	cause(fence) {

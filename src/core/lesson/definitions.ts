@@ -1,0 +1,83 @@
+// `define` in a lesson's settings names parts of expressions. They're written out while the lesson is read.
+import { CHECK_NAMES, compileCheck } from './check-language.ts';
+import { ExpressionLimitError, TEXT } from './check-limits.ts';
+import { unknownField } from './fields.ts';
+import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
+import { isMap } from './read-yaml.ts';
+
+export type Definitions = ReadonlyMap<string, { parameters: readonly string[]; expression: string }>;
+
+/** A field after a dot is one token, so that it's never taken for a name. */
+const TOKEN = new RegExp(String.raw`${TEXT.source}|//.*|\.\s*\w+|\w+|[^]`, 'g');
+const HEAD = /^([a-zA-Z]\w*)(?:\(([a-zA-Z]\w*(?:, *[a-zA-Z]\w*)*)\))?$/;
+const EXAMPLE = 'such as `isUp: services.web.running > 0` or `isOn(node): services.web.on[node] > 0`';
+
+/** Each definition can use those above it. */
+export function readDefinitions(yaml: unknown, tell: (key: string, problem: string) => void): Definitions {
+	const definitions = new Map<string, { parameters: string[]; expression: string }>();
+	if (yaml !== undefined && !isMap(yaml)) tell('define', `\`define\` takes names with expressions, ${EXAMPLE}.`);
+	for (const [key, source] of Object.entries(isMap(yaml) ? yaml : {})) {
+		const [, name, list] = HEAD.exec(key) ?? [];
+		const parameters = list?.split(/, */) ?? [];
+		if (!name || typeof source !== 'string') tell(key, `\`${key}\` must be a name with an expression, ${EXAMPLE}.`);
+		else if (CHECK_NAMES.some((one) => one === name)) tell(key, `\`${name}\` is a field. Choose another name.`);
+		else {
+			try {
+				const expression = writtenOut(source, definitions);
+				compileCheck(filled(expression, parameters, () => 'time'));
+				const problem = unknownField(expression);
+				if (problem) tell(key, problem);
+				definitions.set(name, { parameters, expression });
+			} catch (error) {
+				tell(key, `there's a mistake in \`${key}\`: ${(error as Error).message}`);
+				definitions.set(name, { parameters, expression: 'time' });
+			}
+		}
+	}
+	return definitions;
+}
+
+/** @throws ExpressionLimitError, or an Error if a name has the wrong number of arguments */
+export function writtenOut(expression: string, definitions: Definitions): string {
+	if (definitions.size === 0) return expression;
+	const tokens = withinLimit(expression).match(TOKEN) ?? [];
+	let next = 0;
+	/** Up to the end of an argument, or else of the expression. */
+	const read = (isArgument: boolean): string => {
+		let [text, depth] = ['', 0];
+		while (next < tokens.length && !(isArgument && depth === 0 && ',)'.includes(tokens[next]!))) {
+			const token = tokens[next++]!;
+			depth += Number('([{'.includes(token)) - Number(')]}'.includes(token));
+			if (!token.startsWith('//')) text = withinLimit(text + (definitions.has(token) ? use(token) : token));
+		}
+		return text.trim();
+	};
+	const use = (name: string): string => {
+		const definition = definitions.get(name)!;
+		const { parameters } = definition;
+		const values: string[] = [];
+		if (tokens[next] === '(') while (['(', ','].includes(tokens[next++]!)) values.push(read(true));
+		if (values.length !== parameters.length || next > tokens.length)
+			throw new Error(
+				`write \`${name}${parameters.length > 0 ? `(${parameters.join(', ')})` : ''}\`, as in \`define\`.`
+			);
+		return grouped(filled(definition.expression, parameters, (i) => values[i]!));
+	};
+	return read(false);
+}
+
+const filled = (expression: string, parameters: readonly string[], valueOf: (index: number) => string): string =>
+	expression.replace(TOKEN, (token) =>
+		parameters.includes(token) ? grouped(valueOf(parameters.indexOf(token))) : token
+	);
+
+/** A path stays as it is, so that its fields can be checked, and so does a text, which may be the name of a file. */
+const grouped = (expression: string): string =>
+	/^(?:'[^']*'|"[^"]*"|(?:[\w.]|\['[^']*'\])+)$/.test(expression) ? expression : `(${expression})`;
+
+function withinLimit(expression: string): string {
+	if (expression.length <= LESSON_LIMITS.expression) return expression;
+	throw new ExpressionLimitError(
+		`this expression is too long when its names are written out. ${limitIs('expression', 'characters')}`
+	);
+}

@@ -1,0 +1,28 @@
+import type { ProgramFacts } from './programs.ts';
+
+const SHELLS = ['sh', 'bash'];
+
+/**
+ * Whether a program fits a pattern such as `mgr1$ docker service ps|inspect web*`. After an optional prompt comes the program's name, and
+ * then arguments that it must have, in any order. One that begins with `!` must be missing.
+ */
+export function fitsPattern({ machine, container, name, args }: ProgramFacts, pattern: string): boolean {
+	const words = pattern.trim().split(/\s+/);
+	const place = words[0]!.endsWith('$') ? words.shift()!.slice(0, -1) : '*';
+	if (![machine, container, container.replace(/\.\d+$/, '')].some((one) => fitsWord(one, place))) return false;
+	const has = (word: string): boolean => args.some((argument) => fitsWord(argument, word));
+	const fitsAs = (names: readonly string[]): boolean =>
+		names.every((one, i) => fitsWord(one, words[i] ?? '')) &&
+		words.slice(names.length).every((word) => (word.startsWith('!') ? !has(word.slice(1)) : has(word)));
+	const script = SHELLS.includes(name) && !args.includes('-c') && args.find((argument) => !argument.startsWith('-'));
+	return fitsAs(name.split(' ')) || (!!script && fitsAs([script.replace(/.*\//, '')]));
+}
+
+/** `|` separates alternatives, and each can begin or end with `*`. */
+function fitsWord(word: string, pattern: string): boolean {
+	return pattern.split('|').some((one) => {
+		const text = one.replace(/^\*|\*$/g, '');
+		if (one.startsWith('*')) return one.endsWith('*') ? word.includes(text) : word.endsWith(text);
+		return one.endsWith('*') ? word.startsWith(text) : word === text;
+	});
+}
