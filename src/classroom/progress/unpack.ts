@@ -29,8 +29,9 @@ export function unpackRecording(text: string): Recording {
 	return readRecording(JSON.stringify({ ...rest, inputs: whole }));
 }
 
-/** Whether a recording is of the lesson's machines; its author may have changed them. It keeps its own files and Docker. */
+/** Whether a recording is of the lesson's machines; its author may have changed them. It keeps its own files, addresses and Docker. */
 export function isOfLesson(recording: Recording, lesson: Lesson): boolean {
-	const start = ({ seed, cluster }: Recording): string => JSON.stringify([seed, { ...cluster, files: undefined }]);
+	const start = ({ seed, cluster }: Recording): string =>
+		JSON.stringify([seed, { ...cluster, files: undefined, network: undefined }]);
 	return start(recording) === start(readRecording(JSON.stringify(lessonRecording(lesson))));
 }

@@ -1,4 +1,4 @@
-import { ERA_IDS, type EraId } from '../../../core/era/era.ts';
+import { ERA_IDS } from '../../../core/era/era.ts';
 import { isFileInput, isSamePlace, type FilePlace } from '../../../core/world/file-inputs.ts';
 import type { Outcome } from '../../../core/world/outcome.ts';
 import { readRecording, RecordingError, type Input, type Recording } from '../../../core/world/recording.ts';
@@ -153,14 +153,14 @@ export async function unpackSession(
 	const { v, l, m, f, c, x, i, e, h, o, t, n, a, b, cluster, ...start } = JSON.parse(text) as LinkData;
 	const lesson = l === undefined ? undefined : await lessonStart(l, start.seed);
 	if (l !== undefined && !lesson) throw new LessonMissingError(l);
-	const era = lesson && eraOfSum(lesson, m);
-	if (lesson && !era) throw new LessonChangedError();
-	const shape = lesson ? { ...lesson.cluster, files: f } : unpackCluster(cluster!);
+	const then = lesson && startOfSum(lesson, m);
+	if (lesson && !then) throw new LessonChangedError();
+	const shape = then ? { ...then.cluster, files: f } : unpackCluster(cluster!);
 	const names = shape.machines.map(({ name }) => name);
 	const inputs = unpackInputs(i, names);
 	const recording = readRecording(
 		JSON.stringify({
-			...(lesson ? { ...lesson, era } : { ...start, lesson: '' }),
+			...(then ?? { ...start, lesson: '' }),
 			version: 1,
 			madeBy: v,
 			...(c && { commandsTakeTimeFrom: c }),
@@ -266,9 +266,14 @@ export function startSum({ seed, era, client, cluster }: Recording): string {
 	return shortSum(sortedJson([seed, era, client, { ...cluster, files: undefined }]));
 }
 
-/** A lesson may have moved to another version of Docker. @returns the one with which it has this sum; undefined if there's none */
-export function eraOfSum(lessonStart: Recording, sum: string | undefined): EraId | undefined {
-	return [lessonStart.era, ...ERA_IDS].find((era) => startSum({ ...lessonStart, era }) === sum);
+/**
+ * A lesson may have moved to another version of Docker, or away from the default addresses.
+ * @returns the start with which it has this sum; undefined if there's none
+ */
+export function startOfSum(today: Recording, sum: string | undefined): Recording | undefined {
+	return [today.cluster, { ...today.cluster, network: DEFAULT_NETWORK }]
+		.flatMap((cluster) => [today.era, ...ERA_IDS].map((era) => ({ ...today, era, cluster })))
+		.find((start) => startSum(start) === sum);
 }
 
 const sameJson = (a: unknown, b: unknown): boolean => sortedJson(a) === sortedJson(b);

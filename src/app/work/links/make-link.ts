@@ -4,7 +4,7 @@ import { fileVersionOf } from '../../simulation/session/file-version.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { Moment } from '../../simulation/worker/protocol.ts';
 import { withFewerSaves } from './fewer-saves.ts';
-import { eraOfSum, packSession, startSum, type SharedMoment } from './link-data.ts';
+import { packSession, startOfSum, startSum, type SharedMoment } from './link-data.ts';
 import { LONGEST_LINK, writeLink } from './link.ts';
 import { promptsOf, quietTimesOf } from './prompts.ts';
 import { shortBranch } from './short-branches.ts';
@@ -63,7 +63,7 @@ async function addressOf(
 			...(lookedAt && { moment: { t: lookedAt.t, seq: Number.isInteger(lookedAt.seq) ? lookedAt.seq : 0 } }),
 			terminals: [terminals.shown, ...terminals.columns.machines.filter((name) => name !== terminals.shown)]
 		},
-		lesson !== undefined && eraOfSum(lessonRecording(lesson), startSum(recording)) !== undefined
+		lesson !== undefined && startOfSum(lessonRecording(lesson), startSum(recording)) !== undefined
 	);
 	return `${siteAddress()}#/session/${await writeLink(data, fileVersionOf({ recording, branches }))}`;
 }
