@@ -51,6 +51,6 @@ export function fieldsPage(): string {
 		HEAD,
 		table(plain),
 		...all.filter((one) => !plain.includes(one)).flatMap((one) => section(one.name, typeOf(one), about(one))),
-		...section('test', exported(TEST, 'TestFacts'), "Only in incidents: the goal's [test](incidents.md#testing-a-fix).")
+		...section('test', exported(TEST, 'TestFacts'), 'Only in incidents, and in goals with a [test](challenges.md).')
 	].join('\n\n')}\n`;
 }

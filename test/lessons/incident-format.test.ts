@@ -116,8 +116,8 @@ test.each([
 
 test("a lesson can't use what only incidents have", () => {
 	const head = '---\ntitle: A\nformat: 1\nsummary: B\nsource: C\n---\n## A {#a}\n' + fence('console', 'mgr1$ ls');
-	for (const more of [fence('history', 'mgr1$ ls'), fence('check', 'goal: A', 'that: test.code == 0')])
-		expect(() => read(head + more)).toThrow('only incidents can have this');
+	expect(() => read(head + fence('history', 'mgr1$ ls'))).toThrow('only incidents can have this');
+	expect(() => read(head + fence('check', 'goal: A', 'that: test.code == 0'))).toThrow('reads `test`, but has none');
 });
 
 describe('a learner who has arrived', () => {

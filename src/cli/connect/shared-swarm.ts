@@ -141,6 +141,7 @@ export class SharedSwarm {
 		if (this.runner) this.runner.state.current = -1;
 		this.swarm.sim.observer = undefined;
 		this.runner = lesson && new LessonRunner(this.swarm.sim, lesson, this.swarm.view);
+		if (this.runner) this.runner.canBeCopied = false;
 		// Nobody can play a real swarm to where a step begins, so all of them can be opened as it is.
 		for (const step of this.runner?.state.steps ?? []) step.visited = true;
 		this.runner?.enter(0);

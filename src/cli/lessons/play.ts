@@ -4,7 +4,11 @@ import { testFix, type FixReport } from '../../core/lesson/incident/test-fix.ts'
 import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import type { Attempt, Lesson } from '../../core/lesson/lesson-types.ts';
 import { playActions, playNow, waitForGoals, type Played } from '../../core/lesson/player.ts';
-import type { LessonRunner } from '../../core/lesson/runner.ts';
+import type { CheckState, LessonRunner } from '../../core/lesson/runner.ts';
+import type { Snapshot } from '../../core/lesson/snapshot.ts';
+import { lostGoals, seemsDone } from '../../core/lesson/step-state.ts';
+import { TEST_MARKS } from '../../core/lesson/test-marks.ts';
+import { testStep, type TestFailure } from '../../core/lesson/test-step.ts';
 import { WorldMachines } from '../../core/lesson/world-machines.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { World } from '../../core/world/whole-world.ts';
@@ -13,6 +17,8 @@ import { World } from '../../core/world/whole-world.ts';
 export class LessonPlay {
 	readonly world: World;
 	readonly runner: LessonRunner;
+	/** The test that the last `untilDone` has failed, with the goals before it and the copy after it. */
+	failure: (TestFailure & { checks: CheckState[]; now: Snapshot; before: Snapshot }) | undefined;
 	private readonly machines: WorldMachines;
 
 	constructor(
@@ -32,6 +38,7 @@ export class LessonPlay {
 	}
 
 	enter(index: number): void {
+		this.failure = undefined;
 		playNow(this.machines.enter(this.lesson.steps[index]!.id));
 	}
 
@@ -56,9 +63,36 @@ export class LessonPlay {
 		return playNow(playActions(actions, this.machines));
 	}
 
-	/** Lets time pass until all goals of the current step are reached. Returns false if that takes too long. */
-	untilDone(): boolean {
-		const { step, state } = this.runner;
-		return playNow(waitForGoals(step, () => state.steps[state.current]!.done, this.machines));
+	/**
+	 * Lets time pass until all goals of the current step are reached, and runs its tests.
+	 * @param where 'here' saves making a copy, but a test leaves this world broken
+	 * @returns false if that takes too long, or a test fails
+	 */
+	untilDone(where: 'copy' | 'here' = 'copy'): boolean {
+		const { runner, machines } = this;
+		const { step } = runner;
+		const state = runner.state.steps[runner.state.current]!;
+		const isReady = (): boolean => seemsDone(state) && lostGoals(step, state).length === 0;
+		this.failure = undefined;
+		if (!playNow(waitForGoals(step, isReady, machines))) return false;
+		if (state.done) return true;
+		playNow(machines.enter(TEST_MARKS.begun));
+		const tested = where === 'here' ? this : this.copy();
+		const checks = [...state.checks];
+		const failure = playNow(testStep(tested.runner, tested.machines));
+		if (failure) this.failure = { ...failure, checks, ...tested.runner.snapshots() };
+		else playNow(machines.enter(TEST_MARKS.passed));
+		return !failure;
+	}
+
+	/** The goals of the current step, with what has been lost, and with the result of a failed test. */
+	get goals(): CheckState[] {
+		const { failure, runner } = this;
+		const state = runner.state.steps[runner.state.current]!;
+		const lost = lostGoals(runner.step, state);
+		return (failure ?? state).checks.map((check, i) => {
+			if (i === failure?.goal) return { passed: false, say: failure.say, at: undefined };
+			return lost.includes(i) ? { ...check, passed: false } : check;
+		});
 	}
 }

@@ -158,7 +158,7 @@ function playThrough(
 			const played = copy.attempt(alternative);
 			report.commands += played.length;
 			report.problems.push(...changesFit(lesson, alternative, played));
-			if (!copy.untilDone())
+			if (!copy.untilDone('here'))
 				report.problems.push(
 					told(lesson, alternative.line, `this alternative solution leaves a goal open: ${open(copy, step, played)}`)
 				);
@@ -225,10 +225,15 @@ function wrongAttempt(
 	report.tally['CI-4'] += 1 + twins.length;
 	const printed = copy.attempt(wrong.attempt);
 	copy.world.sim.runUntil(copy.world.sim.now + 1000);
-	const { checks, done } = copy.runner.state.steps[index]!;
+	const state = copy.runner.state.steps[index]!;
+	const isForTest = checksOf(step).some(
+		({ test, else: reasons }) => test && reasons.some(({ say }) => plain(say).includes(wrong.says))
+	);
+	if (isForTest || state.testRound !== undefined) copy.untilDone('here');
+	const checks = copy.goals;
 	report.commands += printed.length;
 	report.problems.push(...changesFit(lesson, wrong.attempt, printed));
-	if (done)
+	if (state.done)
 		report.problems.push(
 			told(lesson, wrong.attempt.line, 'this `wrong` attempt reaches the goals, so the check is too weak.')
 		);
@@ -317,17 +322,17 @@ export function playSeed(lesson: Lesson, seed: number, report: LessonReport): vo
 }
 
 /** The goals that aren't reached, and below them, why. */
-function open({ runner }: LessonPlay, step: Step, played: readonly Played[]): string {
-	const { checks } = runner.state.steps[runner.state.current]!;
-	const { now, before } = runner.snapshots();
+function open({ runner, goals: checks, failure }: LessonPlay, step: Step, played: readonly Played[]): string {
+	const { now: seen, before } = failure ?? runner.snapshots();
+	const now = { ...seen, ...(failure?.test && { test: failure.test }) };
 	const left = checksOf(step).flatMap((check, i) =>
-		checks[i]!.passed ? [] : [{ ...check, say: plain(checks[i]!.say) }]
+		checks[i]!.passed || (check.test && i !== failure?.goal) ? [] : [{ ...check, say: plain(checks[i]!.say) }]
 	);
 	return [
 		left.map(({ line, that, say }) => `line ${line} \`${that}\`${say && ` (${say})`}`).join('; '),
 		...indented([
 			...left.flatMap(({ that }) => falseParts(that, now, before)),
-			...failedCommands(played),
+			...failedCommands([...played, ...(failure?.played ?? [])]),
 			...taskErrors(now)
 		])
 	].join('\n');

@@ -44,6 +44,8 @@ export interface Comparison {
 	commands: number;
 	seconds: number;
 	differences: Difference[];
+	/** Goals with a `test`, which needs a copy of the cluster. They don't count among `goals`. */
+	untested?: { step: string; what: string }[];
 	/** How many goals need each fact that Docker's API doesn't reveal. */
 	beyond: Record<string, number>;
 	/** Why the lesson couldn't be played to its end; '' if it was. */
@@ -64,7 +66,7 @@ export async function compareLesson(
 		lesson: lesson.id,
 		title: lesson.title,
 		steps: lesson.steps.length,
-		goals: lesson.steps.flatMap(checksOf).length,
+		goals: lesson.steps.flatMap(checksOf).filter(({ test }) => !test).length,
 		reached: 0,
 		simulated: 0,
 		commands: 0,
@@ -133,6 +135,10 @@ async function compareStep(
 		if (!isSameEnd(played.result, ours[i]!.result))
 			add({ what: lineOf(played.action), that: '', real: shown(played.result), simulated: shown(ours[i]!.result) });
 	for (const [i, check] of checksOf(step).entries()) {
+		if (check.test) {
+			(comparison.untested ??= []).push({ step: step.id, what: plain(check.goal) });
+			continue;
+		}
 		const expected = simulated.runner.state.steps[index]!.checks[i]!;
 		const found = checks[i]!;
 		comparison.reached += Number(found.passed);
@@ -147,7 +153,7 @@ async function compareStep(
 
 function countBeyond({ steps }: Lesson): Record<string, number> {
 	const counts: Record<string, number> = {};
-	for (const { that } of steps.flatMap(checksOf)) {
+	for (const { that } of steps.flatMap(checksOf).filter(({ test }) => !test)) {
 		const fact = beyondApi(that)?.fact;
 		if (fact !== undefined) counts[fact] = (counts[fact] ?? 0) + 1;
 	}

@@ -66,6 +66,8 @@ function renderComparison(comparison: Comparison): string {
 	];
 	for (const { step, what, real, simulated: ours } of differences)
 		lines.push(`  ${step}: ${what.replace(/\n/g, '\n    ')}`, `    real:      ${real}`, `    simulated: ${ours}`);
+	for (const { step, what } of comparison.untested ?? [])
+		lines.push(`  ${step}: not tested, because real machines can't be copied: ${what}`);
 	if (problem) lines.push(`  stopped: ${problem}`);
 	return `${lines.join('\n')}\n`;
 }

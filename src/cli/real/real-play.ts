@@ -48,6 +48,7 @@ export class RealPlay implements Machines {
 			(order) => this.visitors.follow(order),
 			new FileWatch(swarm.sim, lesson, this.files)
 		);
+		this.runner.canBeCopied = false;
 		swarm.listen((event) => {
 			const isRoutine = event.type === 'visit' ? !event.isNews : ['check.pass', 'lesson.step'].includes(event.type);
 			if (!isRoutine) this.changedAt = Date.now();

@@ -26,8 +26,8 @@ export interface Edition extends Pick<Lesson, 'format' | 'era' | 'cluster' | 'mi
 }
 
 interface EditionStep extends Pick<Step, 'id' | 'visitors'> {
-	/** Only an incident's goals have a time limit. */
-	goals: (Pick<Check, 'that' | 'test'> & { withinMs?: number })[];
+	/** Only goals that are checked on a copy have a time limit. */
+	goals: (Pick<Check, 'that' | 'holds' | 'test'> & { withinMs?: number })[];
 	/** The solution's commands, which tell whether the page has played the step. */
 	commands: Action[];
 	/** Questions that wait for their answer. Afterwards, the goals are checked again. */
@@ -64,14 +64,16 @@ export function editionOf(lesson: Lesson): Edition {
 	};
 }
 
-function editionStep(step: Step, isTimed: boolean): EditionStep {
+function editionStep(step: Step, isIncident: boolean): EditionStep {
+	const isTimed = isIncident || checksOf(step).some(({ test }) => test);
 	const { id, visitors } = step;
 	const waits = predictionsOf(step).flatMap(({ reveal, afterMs }) => (afterMs > 0 ? { reveal, afterMs } : []));
 	return {
 		id,
 		...(visitors && { visitors }),
-		goals: checksOf(step).map(({ that, test, withinMs }) => ({
+		goals: checksOf(step).map(({ that, holds, test, withinMs }) => ({
 			that,
+			...(holds && { holds }),
 			...(test && { test }),
 			...(isTimed && { withinMs })
 		})),

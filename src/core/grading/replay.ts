@@ -3,9 +3,11 @@ import { MOMENTS } from '../lesson/incident/incident.ts';
 import { playHistory } from '../lesson/incident/offstage.ts';
 import { testFix } from '../lesson/incident/test-fix.ts';
 import { lessonRecording } from '../lesson/lesson-recording.ts';
-import type { Lesson } from '../lesson/lesson-types.ts';
+import { checksOf, type Lesson } from '../lesson/lesson-types.ts';
 import type { Play } from '../lesson/player.ts';
 import type { LessonRunner } from '../lesson/runner.ts';
+import { isMark } from '../lesson/test-marks.ts';
+import { testStep } from '../lesson/test-step.ts';
 import { WorldMachines } from '../lesson/world-machines.ts';
 import { SWARMLAB_VERSION, type Input, type Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
@@ -86,7 +88,7 @@ export function replayAttempts(
 			const found: Found = { done: [], assisted: [], doubts: [] };
 			const play = lesson.incident
 				? replayIncident(fitting.length > 0 ? fitting : [lesson], replayer, own, found)
-				: replayLesson(stageOf(fitting[0] ?? lesson, replayer), own, wanted, found, hasChanged);
+				: replayLesson(fitting[0] ?? lesson, replayer, own, wanted, found, hasChanged);
 			try {
 				while (!play.next().done && !replayer.isOverdue());
 			} finally {
@@ -143,18 +145,21 @@ function stageOf(lesson: Lesson, { createWorld }: Replayer): Stage {
  * @param hasChanged it's another simulation, in which machines may take longer to start, and goals to be reached
  */
 function* replayLesson(
-	{ world, runner, machines }: Stage,
+	lesson: Lesson,
+	replayer: Replayer,
 	{ inputs, end: recordedEnd }: Recording,
 	wanted: readonly string[],
 	result: Found,
 	hasChanged: boolean
 ): Play {
+	const { world, runner, machines } = stageOf(lesson, replayer);
 	const { sim } = world;
 	const delay = Math.max(0, sim.now - (inputs[0]?.t ?? sim.now));
 	if (delay > 0 && !hasChanged) return void result.doubts.push({ kind: 'inputs' });
 	for (const input of inputs) world.plan({ ...input, t: input.t + delay });
 	const end = recordedEnd + delay + (hasChanged ? GRACE_MS : 0);
 	const reached = (): string[] => runner.state.steps.flatMap(({ id, done }) => (done && wanted.includes(id) ? id : []));
+	const judged = new Set<string>();
 	let count = 0;
 	do {
 		yield* machines.wait(Math.max(0, Math.min(LOOK_MS, end - sim.now)));
@@ -162,10 +167,31 @@ function* replayLesson(
 		if (reached().length > count) {
 			count = reached().length;
 			const own = ownSteps(runner.lesson, world.inputs, runner.state);
-			result.done.push(...reached().filter((step) => own.includes(step) && !result.done.includes(step)));
+			for (const step of reached().filter((id) => own.includes(id) && !judged.has(id))) {
+				judged.add(step);
+				if (yield* passesTests(lesson, step, world.inputs, replayer)) result.done.push(step);
+			}
 		}
 		yield;
 	} while (sim.now < end && count < wanted.length);
+}
+
+/** A recording says that a copy has passed a step's tests. They're run again, on a copy of the same moment. */
+function* passesTests(lesson: Lesson, id: string, inputs: readonly Input[], replayer: Replayer): Play<boolean> {
+	if (!lesson.steps.some((step) => step.id === id && checksOf(step).some(({ test }) => test))) return true;
+	let current = '';
+	let begun = -1;
+	for (const [index, input] of inputs.entries()) {
+		if (input.type === 'step' && lesson.steps.some((step) => step.id === input.step)) current = input.step;
+		if (current !== id) continue;
+		if (isMark(input, 'passed')) break;
+		if (isMark(input, 'begun')) begun = index;
+	}
+	if (begun < 0) return false;
+	const { world, runner, machines } = stageOf(lesson, replayer);
+	for (const input of inputs.slice(0, begun + 1)) world.plan(input);
+	yield* machines.wait(inputs[begun]!.t - world.sim.now);
+	return (yield* testStep(runner, machines)) === undefined;
 }
 
 /** A recording has the incident's history, and says when the fix passed its tests. Neither is believed. */

@@ -59,6 +59,7 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 		machine: ({ check }) => ({
 			that: check.that,
 			within: check.withinMs,
+			holds: check.holds,
 			test: check.test,
 			progress: check.progress,
 			else: check.else.map(({ when }) => when)

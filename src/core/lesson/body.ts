@@ -1,5 +1,5 @@
 import { unknownWord } from './lesson-error.ts';
-import { SHOWABLE, type Action, type Lesson, type Showable, type Step } from './lesson-types.ts';
+import { checksOf, SHOWABLE, type Action, type Lesson, type Showable, type Step } from './lesson-types.ts';
 import { fenceNamed } from './fence-names.ts';
 import type { Definitions } from './definitions.ts';
 import { FENCES } from './fences.ts';
@@ -10,6 +10,9 @@ import type { Mistakes } from './mistakes.ts';
 import { splitHeading, type FencePart, type Part } from './parts.ts';
 import { ShellLines } from './shell-lines.ts';
 import { YamlFences, type Advised } from './yaml-fences.ts';
+
+/** Unless it's the name of a list's item. */
+const USES_TEST = /^(?![^]*\(test,)[^]*(?<![\w.'"-])test\.(since|served|failed|output|code)\b/;
 
 /** Parses the text after the front matter: steps, prose and fences. */
 export class BodyParser {
@@ -52,11 +55,11 @@ export class BodyParser {
 		if (!id) this.mistakes.tell(line, 'this step has no ID. Add one to the heading: `## Title {#my-step}`.');
 		else if (this.ids.has(id)) this.mistakes.tell(line, `another step already has the ID \`${id}\`.`);
 		this.ids.add(id);
-		const rest = attributes.replace(/#[a-z0-9-]+|\.challenge\b|(?:covers|show|view|was)="[^"]*"/g, '').trim();
+		const rest = attributes.replace(/#[a-z0-9-]+|\.(?:challenge|setup)\b|(?:covers|show|view|was)="[^"]*"/g, '').trim();
 		if (rest)
 			this.mistakes.tell(
 				line,
-				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, covers="…", show="…", view="…", was="…".`
+				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, covers="…", show="…", view="…", was="…".`
 			);
 		const view = /view="([^"]*)"/.exec(attributes)?.[1];
 		const named = this.lesson.view.find((name) => name === view);
@@ -73,6 +76,7 @@ export class BodyParser {
 			// The title also appears in lists and buttons, which don't format code.
 			title: title.replaceAll('`', ''),
 			challenge: /\.challenge\b/.test(attributes),
+			...(/\.setup\b/.test(attributes) && { isSetup: true }),
 			view: named,
 			...(show.length > 0 && { show }),
 			covers: (/covers="([^"]*)"/.exec(attributes)?.[1] ?? '').split(/\s+/).filter(Boolean),
@@ -149,6 +153,15 @@ export class BodyParser {
 				step.line,
 				`step \`${step.id}\` has a \`check\`, but no commands that reach it. Add a \`console\` or \`solution\` fence.`
 			);
+		if (checks > 0 && checksOf(step).every(({ test }) => test))
+			this.mistakes.tell(
+				step.line,
+				`step \`${step.id}\` also needs a goal without a \`test\`. The tests begin when that one is reached.`
+			);
+		for (const { test, that, else: reasons, line } of checksOf(step)) {
+			if (!test && USES_TEST.test([that, ...reasons.map(({ when }) => when)].join()))
+				this.mistakes.tell(line, 'this goal reads `test`, but has none. Write `test: |`, and the commands below it.');
+		}
 		const problem = gateProblem(step, checks);
 		if (problem) this.mistakes.tell(step.line, `step \`${step.id}\` ${problem}.`);
 		if (step.challenge && !step.ownSolution)

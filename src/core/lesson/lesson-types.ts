@@ -64,7 +64,9 @@ export interface Check {
 	progress?: { reached: string; wanted: string };
 	/** How long a test waits for the goal after the solution, in virtual milliseconds. */
 	withinMs: number;
-	/** In an incident: what's done to a copy of the cluster before the goal is checked there. */
+	/** It's about a state, so it's only reached for as long as it's true. */
+	holds?: true;
+	/** What's done to a copy of the cluster before the goal is checked there. */
 	test?: Action[];
 	line: number;
 }
@@ -118,6 +120,8 @@ export interface Step {
 	was: string[];
 	title: string;
 	challenge: boolean;
+	/** Its commands only prepare the lesson, so the page doesn't make the learner wait for them. */
+	isSetup?: true;
 	/** The diagram to show when this step begins. */
 	view: DiagramName | undefined;
 	/** What the step asks the page to show. */

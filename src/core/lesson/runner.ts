@@ -8,15 +8,18 @@ import type { FileWatch } from './files/file-watch.ts';
 import { momentOf, type MomentName } from './incident/incident.ts';
 import { checksOf, predictionsOf, type Lesson, type Step } from './lesson-types.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
+import { TEST_MARKS } from './test-marks.ts';
 import { isJudged, isKnown, judge, type Verdict } from './verdict.ts';
 
 export interface CheckState extends CheckResult {
-	/** Virtual time at which the goal was reached. It stays reached. */
+	/** Virtual time at which the goal was reached. It stays reached, unless it has `holds`. */
 	at: number | undefined;
 	/** `progress` has changed since the step began. Until then, it doesn't tell what the learner has achieved. */
 	hasMoved?: true;
 	/** Since when a goal isn't true any more that was true when the step was done. `say` has the reason. */
 	lostAt?: number;
+	/** Real machines can't be copied, so it counts without its test. */
+	isUntested?: true;
 }
 
 export interface StepState {
@@ -31,6 +34,8 @@ export interface StepState {
 	/** A command has finished, or a file has changed, since the step began. Before that, there's no point in saying what's missing. */
 	tried: boolean;
 	enteredAt: number;
+	/** Only the tests are left. The number changes whenever they could turn out differently. */
+	testRound?: number;
 }
 
 export interface LessonState {
@@ -40,6 +45,8 @@ export interface LessonState {
 	steps: StepState[];
 	/** In an incident: the virtual time at which each of these first happened. */
 	moments?: Partial<Record<MomentName, number>>;
+	/** Since this virtual time, the world is a copy on which a step is tested. */
+	copiedAt?: number;
 }
 
 /** Events that can change the result of a check. All others are ignored. */
@@ -73,15 +80,20 @@ const WAKING: ReadonlySet<SeenEvent['type']> = new Set([
 
 /**
  * Follows the learner through a lesson. After every event that could matter, it checks the goals of the current step. A goal
- * stays reached once it has been reached, and the trace records when.
+ * without `holds` stays reached, and the trace records when each was first reached. Goals with a `test` are left to `testStep`.
  */
 export class LessonRunner {
 	readonly state: LessonState;
+	/** False for real machines. */
+	canBeCopied = true;
 	/** What each step has seen, and how everything was when it began for the first time. */
 	private readonly evidence: Evidence;
 	private readonly befores = new Map<number, Snapshot>();
 	/** The indexes of the goals that were true when a step was done, by step. Others only had to be true for a while. */
 	private readonly lasting = new Map<StepState, number[]>();
+	/** The goals that the trace has, by step and number. */
+	private readonly traced = new Set<string>();
+	private testRounds = 0;
 	private woken = false;
 	/** When the answer to a prediction can be seen, by step and number. */
 	private readonly judgeAt: Record<string, number> = {};
@@ -99,7 +111,7 @@ export class LessonRunner {
 		this.evidence = new Evidence(sim, view, () => this.state.current >= 0 && this.wake(), files);
 		files?.follow(() => {
 			if (this.state.current < 0) return;
-			this.current.tried = true;
+			this.noteTry();
 			this.wake();
 		});
 		this.state = {
@@ -118,7 +130,7 @@ export class LessonRunner {
 		// `view` must see each event first, so the world subscribes it earlier.
 		sim.trace.listen((event) => {
 			if (!WAKING.has(event.type) || this.state.current < 0) return;
-			if (event.type === 'command.end' || event.type === 'fault') this.current.tried = true;
+			if (event.type === 'command.end' || event.type === 'fault') this.noteTry();
 			this.wake();
 		});
 	}
@@ -136,8 +148,13 @@ export class LessonRunner {
 		return this.state.steps[this.state.current]!;
 	}
 
-	/** Takes a recording's `step` input: the ID of a step, or a moment of an incident. */
+	/** Takes a recording's `step` input: the ID of a step, the mark of a test, or a moment of an incident. */
 	follow(id: string): void {
+		if (id === TEST_MARKS.passed) return this.passTests();
+		if (id === TEST_MARKS.copy) {
+			this.state.copiedAt ??= this.sim.now;
+			return this.onChange();
+		}
 		const moment = momentOf(id);
 		if (!moment || !this.lesson.incident) return this.enter(this.lesson.steps.findIndex((step) => step.id === id));
 		this.state.moments = { [moment]: this.sim.now, ...this.state.moments };
@@ -161,6 +178,7 @@ export class LessonRunner {
 		this.state.current = index;
 		const step = this.current;
 		step.visited = true;
+		delete step.testRound;
 		step.enteredAt = this.sim.now;
 		if (step.checks.length === 0) step.done = true;
 		this.sim.trace.emit({ type: 'lesson.step', lesson: this.lesson.id, step: step.id, number: index + 1 });
@@ -185,20 +203,22 @@ export class LessonRunner {
 		const predictions = predictionsOf(this.step);
 		const isAsked = predictions.some((one, i) => !step.verdicts[i] && isJudged(one));
 		// Later steps are free to change what this one has achieved.
-		const isLeft = this.state.steps[this.state.current + 1]?.visited ?? true;
+		const isLeft = this.state.steps[this.state.current + 1]?.visited ?? !checks.some(({ holds }) => holds);
 		if (step.done && (isLeft || checks.length === 0) && !isAsked) return this.onChange();
 		const { now, before } = this.snapshots();
 		checks.forEach((check, index) => {
 			const state = step.checks[index]!;
-			if (state.passed) return;
+			if (check.test || (state.passed && (step.done || !check.holds))) return;
 			const result = evaluateCheck(check, now, before);
+			if (state.passed && result.passed) return;
 			step.checks[index] = { ...result, at: result.passed ? this.sim.now : undefined };
 			if (state.hasMoved || (state.progress && state.progress.reached !== result.progress?.reached))
 				step.checks[index].hasMoved = true;
 			if (result.waitsUntil && result.waitsUntil !== state.waitsUntil)
 				this.sim.after(Math.max(1, result.waitsUntil - this.sim.now), () => this.wake());
-			if (result.passed) this.sim.trace.emit({ type: 'check.pass', step: step.id, index });
+			if (result.passed) this.tracePass(index);
 		});
+		if (!step.done) this.awaitTests();
 		const passed = step.checks.map((check) => check.passed);
 		step.done = passed.every(Boolean);
 		if (step.done && !isLeft) this.noteLosses(now, before);
@@ -209,14 +229,50 @@ export class LessonRunner {
 		this.onChange();
 	}
 
+	private noteTry(): void {
+		const step = this.current;
+		step.tried = true;
+		if (step.testRound !== undefined) step.testRound = ++this.testRounds;
+	}
+
+	private tracePass(index: number): void {
+		const { id } = this.current;
+		if (!this.traced.has(`${id}/${index}`)) this.sim.trace.emit({ type: 'check.pass', step: id, index });
+		this.traced.add(`${id}/${index}`);
+	}
+
+	/** Notes whether the step's tests are all that's left. */
+	private awaitTests(): void {
+		const step = this.current;
+		const open = checksOf(this.step).filter((_, index) => !step.checks[index]!.passed);
+		if (open.length === 0 || open.some(({ test }) => !test)) delete step.testRound;
+		else if (this.canBeCopied) step.testRound ??= ++this.testRounds;
+		else
+			step.checks = step.checks.map((one) =>
+				one.passed ? one : { passed: true, say: '', at: this.sim.now, isUntested: true }
+			);
+	}
+
+	/** The mark is believed, so the step stays done even if its goals have become stricter since. */
+	private passTests(): void {
+		if (this.state.current < 0 || this.lesson.incident || !checksOf(this.step).some(({ test }) => test)) return;
+		const step = this.current;
+		step.checks = step.checks.map((one) => (one.passed ? one : { passed: true, say: '', at: this.sim.now }));
+		step.done = true;
+		delete step.testRound;
+		for (const index of step.checks.keys()) this.tracePass(index);
+		this.evaluate();
+	}
+
 	private noteLosses(now: Snapshot, before: Snapshot): void {
 		const step = this.current;
-		const results = checksOf(this.step).map((check) => evaluateCheck(check, now, before));
-		const lasting = this.lasting.get(step) ?? results.flatMap(({ passed }, index) => (passed ? [index] : []));
+		const results = checksOf(this.step).map((check) => (check.test ? undefined : evaluateCheck(check, now, before)));
+		const lasting = this.lasting.get(step) ?? results.flatMap((result, index) => (result?.passed ? [index] : []));
 		this.lasting.set(step, lasting);
 		for (const index of lasting) {
 			const { lostAt = this.sim.now, ...state } = step.checks[index]!;
-			const { passed, say } = results[index]!;
+			const { passed, say, waitsUntil } = results[index]!;
+			if (waitsUntil) this.hasWaited(`lost until ${waitsUntil}`, Math.max(1, waitsUntil - this.sim.now));
 			step.checks[index] = { ...state, say, ...(!passed && { lostAt }) };
 		}
 	}

@@ -1,7 +1,7 @@
 import { evaluateCheck } from './check.ts';
 import { playOffstage } from './incident/offstage.ts';
 import type { Check } from './lesson-types.ts';
-import type { Machines, Play } from './player.ts';
+import type { Machines, Play, Played } from './player.ts';
 import type { LessonRunner } from './runner.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -13,7 +13,7 @@ const UPDATING = ['updating', 'rollback_started'];
 /** Virtual time between two looks at a goal. */
 const LOOK_MS = 1000;
 
-/** `test` in an incident's goals: what has happened since this goal's test began. */
+/** `test` in a goal: what has happened since this goal's test began. */
 export interface TestFacts {
 	/** Virtual seconds at which it began. */
 	since: number;
@@ -35,14 +35,19 @@ export function* settle(runner: LessonRunner, machines: Machines): Play<void> {
 	yield* machines.until(() => !isUpdating(), UPDATE_MS);
 }
 
-/** Runs a goal's `test` and waits for the goal to hold. Returns why it doesn't, or nothing. */
+/**
+ * Runs a goal's `test` and waits for the goal to hold. Returns why it doesn't, or nothing.
+ * @param played an empty list, which gets the test's lines with their results
+ */
 export function* testGoal(
 	check: Check,
 	runner: LessonRunner,
-	machines: Machines
+	machines: Machines,
+	played: Played[] = []
 ): Play<{ say: string; test: TestFacts } | undefined> {
 	const start = runner.snapshots().now;
-	const results = (yield* playOffstage(check.test ?? [], machines)).map(({ result }) => result);
+	played.push(...(yield* playOffstage(check.test ?? [], machines)));
+	const results = played.map(({ result }) => result);
 	const factsAt = ({ visitors }: Snapshot): TestFacts => ({
 		since: start.time,
 		served: visitors.served - start.visitors.served,

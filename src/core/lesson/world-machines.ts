@@ -2,6 +2,8 @@ import type { RunResult, World } from '../world/world.ts';
 import { solutionOf, type Lesson, type LessonCommand } from './lesson-types.ts';
 import { COMMAND_LIMIT_MS, playActions, waitForGoals, type Machines, type Play } from './player.ts';
 import type { LessonState } from './runner.ts';
+import { lostGoals, seemsDone } from './step-state.ts';
+import { TEST_MARKS } from './test-marks.ts';
 
 /** Virtual milliseconds between two looks at whether the goals are reached. */
 const LOOK_MS = 250;
@@ -95,6 +97,9 @@ export function* playSteps(
 			onAction();
 			yield* playActions([action], machines);
 		}
-		yield* waitForGoals(step, () => runner.state.steps[index]!.done, machines);
+		const state = runner.state.steps[index]!;
+		yield* waitForGoals(step, () => seemsDone(state) && lostGoals(step, state).length === 0, machines);
+		// `lesson test` has tested the solution.
+		if (state.testRound !== undefined) yield* machines.enter(TEST_MARKS.passed);
 	}
 }

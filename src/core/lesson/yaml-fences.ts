@@ -11,7 +11,7 @@ import type { Mistakes } from './mistakes.ts';
 import { questionId } from './question-id.ts';
 import { YamlBlock } from './yaml-block.ts';
 
-const CHECK_KEYS = ['goal', 'that', 'else', 'within', 'progress', 'test'] as const;
+const CHECK_KEYS = ['goal', 'that', 'else', 'within', 'progress', 'holds', 'test'] as const;
 const ELSE_KEYS = ['when', 'say', 'advice'] as const;
 const EXPERIMENT_KEYS = ['measure', 'caption'] as const;
 const FIGURE_KEYS = ['caption', 'rows'] as const;
@@ -73,6 +73,11 @@ export class YamlFences {
 				wanted: yaml.expression(parts[1], 'progress')
 			};
 		}
+		const holds = yaml.get('holds') ?? false;
+		if (typeof holds !== 'boolean') yaml.fail('holds', '`holds` must be true or false. The expression goes in `that`.');
+		if (holds && yaml.get('test') !== undefined)
+			yaml.fail('holds', "a goal with a `test` is only checked on a copy, so it can't have `holds`.");
+		if (holds) check.holds = true;
 		if (yaml.get('test') !== undefined) {
 			const lines = yaml.need('test', 'write `test: |`, and the commands below it').split('\n');
 			check.test = shell.offstage(lines, yaml.lineOf('test') + 1, step).actions;

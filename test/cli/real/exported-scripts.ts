@@ -126,6 +126,7 @@ async function play(path: string, lab: Lab): Promise<boolean> {
 	try {
 		await prepare(swarm, { ...lesson.cluster, formed: false }, true);
 		const runner = new LessonRunner(swarm.sim, lesson, swarm.view);
+		runner.canBeCopied = false;
 		const run = new ScriptRun(lab, swarm, runner, folder);
 		const began = Date.now();
 		const code = await run.play(script);

@@ -1,5 +1,6 @@
 import { solutionOf, type Action, type Lesson } from '../../../core/lesson/lesson-types.ts';
 import { playActions, waitForGoals } from '../../../core/lesson/player.ts';
+import { seemsDone } from '../../../core/lesson/step-state.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { LessonNotes } from '../../simulation/session/notes.svelte.ts';
 import { environmentBefore, missingActions, missingRepairs } from './left-out.ts';
@@ -20,14 +21,14 @@ export type Walked = Pick<Session, 'stopped' | 'hurry'> & {
 export async function finishStep(session: Walked, lesson: Lesson, index: number): Promise<boolean> {
 	const step = lesson.steps[index];
 	const left = () => leftOver(lesson, index, session.facts);
-	const isDone = (): boolean => (session.facts.lessonState?.steps[index]?.done ?? false) && left().undone.length === 0;
+	const isDone = (): boolean => seemsDone(session.facts.lessonState?.steps[index]) && left().undone.length === 0;
 	if (!step || session.stopped) return false;
 	const { notes } = session;
 	const { timeline, cluster } = session.facts;
 	const since = timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(index + 1))?.t ?? 0;
 	const faults = timeline.moments.filter(({ kind, t }) => kind === 'fault' && t >= since).map(({ text }) => text);
 	const repairs = missingRepairs(step, faults).map((text): Action => ({ type: 'fault', text }));
-	if (isDone()) {
+	if (isDone() && session.facts.lessonState?.steps[index]?.done) {
 		await typeActions(session, left().actions);
 		return true;
 	}

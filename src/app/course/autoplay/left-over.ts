@@ -1,6 +1,7 @@
 import { solutionOf, type Action, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
 import { onlyLooks } from '../../../core/lesson/looks.ts';
 import type { LessonState, StepState } from '../../../core/lesson/runner.ts';
+import { lostGoals } from '../../../core/lesson/step-state.ts';
 import { brokenNow, type Broken } from '../../../core/view/broken.ts';
 import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
 import { isRepair } from '../../../core/view/explain/fault-words.ts';
@@ -31,8 +32,10 @@ export function leftOver(lesson: Lesson, index: number, { cluster, timeline, les
 	const step = lesson.steps[index];
 	const next = lesson.steps[index + 1];
 	const state = lessonState?.steps[index];
-	if (!step || !next || !state?.done || lessonState?.steps[index + 1]?.visited)
+	if (!step || !state?.done || lessonState?.steps[index + 1]?.visited)
 		return { undone: [], actions: [], running: undefined };
+	const lost = lostGoals(step, state);
+	if (!next) return { undone: lost, actions: [], running: undefined };
 	const all = deedsIn(timeline.moments, cluster.commands);
 	const deeds = all.filter((deed) => deed.step === index);
 	const solution = solutionOf(step);
@@ -50,7 +53,7 @@ export function leftOver(lesson: Lesson, index: number, { cluster, timeline, les
 		own.some((deed) => deed.command === command && /\bdocker (?:service|stack|swarm|node)\b/.test(deed.text)) ||
 		solutionOf(next).some((action) => action.type === 'command' && action.node === command.machine);
 	return {
-		undone: undoneGoals(state, own, deeds),
+		undone: [...new Set([...lost, ...undoneGoals(state, own, deeds)])],
 		actions: [...missing, ...repairs],
 		running: cluster.commands.find((command) => command.code === undefined && isInTheWay(command))
 	};

@@ -29,7 +29,7 @@
 	<span class="cell"><Cell state={isReached ? 'reached' : 'goal'} {share} size={20} /></span>
 	<span class="visually-hidden">{isReached ? t.state.done : share > 0 ? t.state.underWay : t.state.todo}</span>
 	<span class="goal">{@html goal}</span>
-	{#if check && isReached}
+	{#if check?.passed && isReached}
 		<button class="at jump" title={t.jump} onclick={() => void app.session?.time.look(check.at ?? 0)}
 			>{formatClock(check.at ?? 0)}</button
 		>

@@ -6,6 +6,7 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import Goal from './Goal.svelte';
+	import { TESTING } from './parts.ts';
 	import { reasonFor } from './reason.ts';
 	import { todoText } from './todo-text.ts';
 
@@ -24,7 +25,12 @@
 	let states = $derived(session.facts.lessonState?.steps[walk.step]?.checks);
 	let isLast = $derived(walk.step === (walk.lesson?.steps.length ?? 0) - 1);
 
-	const isReached = (index: number): boolean => (states?.[index]?.passed ?? false) && !guide.undone.includes(index);
+	let isCopy = $derived(session.facts.presentLesson?.copiedAt !== undefined);
+	let testing = $derived(guide.hasTests || isCopy ? TESTING.now : undefined);
+	let failed = $derived(testing?.stepTestOf(session).failedGoal ?? -1);
+
+	const isReached = (index: number): boolean =>
+		(states?.[index]?.passed === true || index < failed) && index !== failed && !guide.undone.includes(index);
 	let firstOpen = $derived(guide.goals.find((index) => !isReached(index)));
 	/** In the past, a goal may be open that has been reached since. */
 	let isFinished = $derived(guide.isOver && firstOpen === undefined && (checks.length > 0 || isLast));
@@ -35,7 +41,7 @@
 	let isFolded = $derived(compact && unfolded !== guide.step.id);
 	/** Folded, a line that says what to do takes the place of the goals. */
 	let hasLine = $derived(isFinished || guide.todo !== undefined);
-	let canFold = $derived(compact && guide.goals.length > (hasLine && firstOpen === undefined ? 0 : 1));
+	let canFold = $derived(compact && !isCopy && guide.goals.length > (hasLine && firstOpen === undefined ? 0 : 1));
 	let only = $derived(firstOpen ?? (hasLine ? undefined : guide.goals.at(-1)));
 
 	/** Milliseconds after which a command that's still running counts as a try. Most have ended by then. */
@@ -50,11 +56,11 @@
 	let tried = $derived((guide.state?.tried ?? false) || isSlow);
 </script>
 
-{#if guide.goals.length > 0 || hasLine}
+{#if guide.goals.length > 0 || hasLine || isCopy}
 	<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 	<div class="goals" id="goals" class:compact role="group" aria-label={t.title} tabindex={isFolded ? undefined : 0}>
 		<div class="all" class:folds={canFold}>
-			{#if guide.goals.length > 0}
+			{#if guide.goals.length > 0 && !isCopy}
 				<ul hidden={isFolded && only === undefined}>
 					{#each guide.goals as index (`${guide.step.id}/${index}`)}
 						<Goal
@@ -67,6 +73,7 @@
 					{/each}
 				</ul>
 			{/if}
+			{#if testing}<testing.TestStatus {session} {isFolded} />{/if}
 			{#if isFinished}
 				<p class="reached"><Icon name="check" size={18} />{isLast ? t.lessonDone : t.stepDone}</p>
 			{:else if guide.todo}

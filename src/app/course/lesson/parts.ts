@@ -13,3 +13,4 @@ export const PRINT = new Late(async () => {
 	return { PrintLesson };
 });
 export const INCIDENT = new Late(() => import('./incident/incident.ts'));
+export const TESTING = new Late(() => import('./testing/testing.ts'));

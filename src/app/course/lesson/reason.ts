@@ -6,9 +6,9 @@ export function reasonFor(
 	{ facts, begun }: Pick<Session, 'facts' | 'begun'>,
 	lesson: Lesson,
 	step: number,
-	check: number
+	check: number,
+	said = facts.lessonState?.steps[step]?.checks[check]?.say ?? ''
 ): string {
-	const said = facts.lessonState?.steps[step]?.checks[check]?.say ?? '';
 	const spoken = begun?.lesson;
 	if (said === '' || !spoken || spoken.language === lesson.language) return said;
 	const reasonsIn = ({ steps }: Lesson) => (steps[step] && checksOf(steps[step])[check]?.else) ?? [];

@@ -2,6 +2,7 @@ import { createContext, tick } from 'svelte';
 import { diagramsOf, type DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { Language } from '../../../languages/table.ts';
+import { TESTING } from '../../course/lesson/parts.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import { Address } from '../routing/address.ts';
 import type { Route } from '../routing/route.ts';
@@ -92,6 +93,12 @@ export class AppState implements Common {
 		this.saving = new Saving(this.course, this.walk, this.workspace, this.notices);
 		this.saving.onLessonKept = () => this.lessons.offerTwin();
 		this.saving.watchPage();
+		$effect.root(() => {
+			$effect(() => {
+				const { walk } = this;
+				if (walk.lesson && (walk.guide.hasTests || walk.guide.step.isSetup)) TESTING.now?.followStep(walk);
+			});
+		});
 	}
 
 	/**

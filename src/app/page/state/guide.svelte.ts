@@ -44,6 +44,8 @@ export class Guide {
 	readonly state = $derived.by(() => this.session.facts.presentLesson?.steps[this.place.step]);
 	/** All goals have been reached. */
 	readonly isDone = $derived(this.state?.done ?? false);
+	/** Some goals are tested on a copy of the cluster, as soon as the others are reached. */
+	readonly hasTests = $derived.by(() => !this.lesson.incident && checksOf(this.step).some(({ test }) => test));
 
 	/** When the step was first entered in this world. Commands count from then on. */
 	readonly since = $derived.by(() => entryOf(this.present.timeline.moments, this.place.step)?.t ?? Infinity);
@@ -91,7 +93,9 @@ export class Guide {
 	});
 	/** The indexes of the goals to show. */
 	readonly goals = $derived.by(() =>
-		openGoals(this.step, this.hold, this.state?.checks.map(({ passed }) => passed) ?? [])
+		openGoals(this.step, this.hold, this.state?.checks.map(({ passed }) => passed) ?? []).filter(
+			(index) => this.place.isSimulated || !checksOf(this.step)[index]!.test
+		)
 	);
 	/** The first prediction or quiz that's shown and hasn't been answered. */
 	readonly question = $derived.by(() =>
@@ -162,6 +166,7 @@ export class Guide {
 	/** Nothing but time is missing. */
 	private get isWaiting(): boolean {
 		if (!this.place.lesson || this.place.lesson.incident || this.isAsked) return false;
+		if (this.state?.testRound !== undefined) return false;
 		if (this.isDone) return this.todo?.kind === 'result';
 		return this.commands.every(({ code }) => code !== undefined) && this.session.playback.status.now < this.waitsUntil;
 	}

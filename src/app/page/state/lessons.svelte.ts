@@ -1,5 +1,6 @@
 import { nearestWord } from '../../../core/lesson/lesson-error.ts';
 import { diagramsOf, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
+import { entersStep } from '../../../core/lesson/test-marks.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { stepNamed } from '../../course/catalog/step-named.ts';
 import { isEmbedded } from '../routing/address.ts';
@@ -131,8 +132,8 @@ export class Lessons {
 		router.overtake();
 		const session = this.open(lesson, opening.isShared);
 		for (const step of opening.played ?? []) session.notes.played[step] = true;
-		const last = recording.inputs.findLast((input) => input.type === 'step');
-		walk.step = last?.type === 'step' ? stepNamed(lesson, last.step).index : 0;
+		const last = recording.inputs.findLast(entersStep);
+		walk.step = last ? stepNamed(lesson, last.step).index : 0;
 		const step = lesson.steps[walk.step]!;
 		if (step.view) workspace.focus = step.view;
 		router.go({ page: 'lesson', lesson: lesson.id, step: step.id });

@@ -1,4 +1,4 @@
-import { momentOf } from '../../../core/lesson/incident/incident.ts';
+import { entersStep } from '../../../core/lesson/test-marks.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { RecordingError, SWARMLAB_VERSION } from '../../../core/world/recording.ts';
 import { whyUnreadable } from '../../work/saving/recording-file.ts';
@@ -59,7 +59,7 @@ async function open(
 	const { outcome: _, ...beginning } = recording;
 	const [active = ''] = terminals;
 	const isWide = app.settings.layout === 'wide' || app.settings.layout === 'desk';
-	const steps = recording.inputs.flatMap((input) => (input.type === 'step' && !momentOf(input.step) ? input.step : []));
+	const steps = recording.inputs.flatMap((input) => (entersStep(input) ? input.step : []));
 	let end: Moment | undefined;
 	const opened = app.openSession(beginning, {
 		...(lesson && { lesson }),

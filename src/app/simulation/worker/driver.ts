@@ -1,6 +1,7 @@
 import type { Finding } from '../../../core/docker/compose/check.ts';
 import { MOMENTS } from '../../../core/lesson/incident/incident.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
+import { TEST_MARKS, upToMark } from '../../../core/lesson/test-marks.ts';
 import type { PageRequest, PageResult } from '../../../core/world/world.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { HOME, type FilePlace } from '../../../core/world/file-inputs.ts';
@@ -214,6 +215,19 @@ export class Driver {
 		this.pacer.act((world) => world.enterStep(MOMENTS.fixed));
 		this.pacer.frames.flush(true);
 		return true;
+	}
+
+	/** Notes that a step's tests begin or have passed. @returns the recording up to there; undefined if that round is over */
+	async markTest(mark: 'begun' | 'passed', round: number): Promise<Recording | undefined> {
+		const isMarked = this.pacer.act((world) => {
+			const state = this.pacer.lesson?.state;
+			if (state?.steps[state.current]?.testRound !== round) return false;
+			world.enterStep(TEST_MARKS[mark]);
+			return true;
+		});
+		await this.pacer.finishMillisecond();
+		this.pacer.frames.flush(true);
+		return isMarked ? upToMark(this.recording(), mark) : undefined;
 	}
 
 	markDebrief(): void {

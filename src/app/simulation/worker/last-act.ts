@@ -1,5 +1,6 @@
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { arrivalIn } from '../../../core/lesson/incident/incident.ts';
+import { isMark } from '../../../core/lesson/test-marks.ts';
 import { isFileInput, isSamePlace } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 
@@ -37,7 +38,8 @@ export function lastAct({ inputs }: Recording, commands: readonly CommandView[])
 function firstOfChanges(inputs: readonly Input[], place: number): number {
 	const last = inputs[place];
 	if (!last || !isFileInput(last)) return place;
-	const isPart = (input: Input): boolean => (isFileInput(input) ? isSamePlace(input, last) : input.type === 'size');
+	const isPart = (input: Input): boolean =>
+		isFileInput(input) ? isSamePlace(input, last) : input.type === 'size' || isMark(input, 'begun');
 	const from = inputs.slice(0, place).findLastIndex((input) => !isPart(input)) + 1;
 	return inputs.findIndex((input, i) => i >= from && isFileInput(input));
 }

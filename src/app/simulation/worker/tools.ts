@@ -9,6 +9,7 @@ import { testFix, type FixReport } from '../../../core/lesson/incident/test-fix.
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { playNow } from '../../../core/lesson/player.ts';
 import { recordedLesson } from '../../../core/lesson/record.ts';
+import { testStep, type TestFailure } from '../../../core/lesson/test-step.ts';
 import { WorldMachines } from '../../../core/lesson/world-machines.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
@@ -34,6 +35,14 @@ const TOOLS = {
 		const runner = followWorld(world, lesson);
 		world.sim.runUntil(recording.end);
 		return playNow(testFix(runner, new WorldMachines(world)));
+	},
+	/** The same for a lesson's current step. @returns what has failed, with the copy's recording */
+	testStep(lesson: Lesson, recording: Recording): (TestFailure & { copy: Recording }) | undefined {
+		const world = new World(recording);
+		const runner = followWorld(world, lesson);
+		world.sim.runUntil(recording.end);
+		const failure = playNow(testStep(runner, new WorldMachines(world)));
+		return failure && { ...failure, copy: world.recording() };
 	},
 	/** Goes on with this worker's fire drill, up to the next thing to show. */
 	drillOn: async (wish: DrillWish): Promise<DrillNews> => (await retried(() => import('./drilling.ts'))).drillOn(wish),

@@ -1,5 +1,6 @@
 import { isWholeLine } from '../../../core/grading/own-steps.ts';
 import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
+import { entersStep } from '../../../core/lesson/test-marks.ts';
 import { DAY_MS, FILES_VERSION, LONGEST_MS, RecordingError, type Recording } from '../../../core/world/recording.ts';
 import type { PageTexts } from '../../../languages/en/page.ts';
 import { MOST_BRANCHES, MOST_INPUTS } from '../../simulation/session/branched.ts';
@@ -33,7 +34,7 @@ export function playedSteps({ inputs }: Recording): string[] {
 	const played = new Map<string, boolean>();
 	let step = '';
 	for (const input of inputs) {
-		if (input.type === 'step') ({ step } = input);
+		if (entersStep(input)) ({ step } = input);
 		else if (input.type === 'run') played.set(step, played.get(step) ?? true);
 		else if (input.type === 'key') played.set(step, (played.get(step) ?? true) && isWholeLine(input.data));
 	}

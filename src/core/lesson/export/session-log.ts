@@ -1,3 +1,4 @@
+import { TEST_MARKS } from '../test-marks.ts';
 import type { ClusterView } from '../../view/cluster.ts';
 import { isSamePlace, withWholeFiles } from '../../world/file-inputs.ts';
 import type { Recording } from '../../world/recording.ts';
@@ -229,7 +230,8 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 				break;
 			}
 			case 'step':
-				log.entries.push({ type: 'step', step: input.step, at: input.t });
+				if (!Object.values<string>(TEST_MARKS).includes(input.step))
+					log.entries.push({ type: 'step', step: input.step, at: input.t });
 				world.enterStep(input.step);
 				break;
 			default:

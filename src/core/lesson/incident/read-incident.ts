@@ -47,8 +47,6 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 
 /** Safe in HTML, in expressions and on a command line. */
 const WORD = /^[A-Za-z0-9]([\w .:=/-]*[A-Za-z0-9])?$/;
-/** Unless it's the name of a list's item. */
-const USES_TEST = /^(?![^]*\(test,)[^]*(?<![\w.'"-])test\.(since|served|failed|output|code)\b/;
 const IN_REPORT: readonly Block['type'][] = ['html', 'output', 'check', 'hint', 'file'];
 const IN_CAUSE: readonly Block['type'][] = ['html', 'output', 'hint'];
 
@@ -88,10 +86,7 @@ export function readIncident(
 }
 
 function incidentLineIn({ steps }: Lesson): number | undefined {
-	const tested = steps
-		.flatMap(checksOf)
-		.find(({ test, that, else: reasons }) => test ?? USES_TEST.test([that, ...reasons.map(({ when }) => when)].join()));
-	return steps.flatMap((step) => parts.get(step)?.line ?? [])[0] ?? tested?.line;
+	return steps.flatMap((step) => parts.get(step)?.line ?? [])[0];
 }
 
 function readCause(step: Step, fail: Fail): Cause {

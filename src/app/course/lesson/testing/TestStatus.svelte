@@ -1,0 +1,119 @@
+<!-- @component Below a step's goals: how its tests on a copy of the cluster are going, and the way to that copy and back. -->
+<script lang="ts">
+	import { tick } from 'svelte';
+	import { checksOf, lineOf } from '../../../../core/lesson/lesson-types.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { reasonFor } from '../reason.ts';
+	import { stepTestOf } from './step-test.svelte.ts';
+	import { TESTING_WORDS } from './words.ts';
+
+	let { session, isFolded }: { session: Session; isFolded: boolean } = $props();
+	const { settings, walk, workspace } = useApp();
+	const { guide } = walk;
+	let t = $derived(TESTING_WORDS[settings.language].now?.testing);
+	let test = $derived(stepTestOf(session));
+	let checks = $derived(checksOf(guide.step));
+	let tested = $derived(checks.filter((check) => check.test));
+	let isCopy = $derived(session.facts.presentLesson?.copiedAt !== undefined);
+	let failure = $derived(isCopy ? test.watched : typeof test.result === 'object' ? test.result : undefined);
+	let say = $derived(failure ? reasonFor(session, walk.lesson!, walk.step, failure.goal, failure.say) : '');
+	let element: HTMLElement;
+
+	/** Characters at the end of a command's output. */
+	const OUTPUT = 400;
+	let transcript = $derived(
+		(failure?.played ?? [])
+			.flatMap(({ action, result }) => [lineOf(action), (result.stdout + result.stderr).trim().slice(-OUTPUT) || []])
+			.flat()
+			.join('\n')
+	);
+
+	// The goals above can fill all the room there is.
+	$effect(() => {
+		if (failure && !isCopy) element.closest('#goals')?.scrollBy(0, element.offsetTop);
+	});
+
+	async function go(where: 'copy' | 'back'): Promise<void> {
+		if (session.phase !== 'live') return;
+		if (where === 'copy' && settings.layout !== 'phone') workspace.setOpen('timeline', true);
+		await (where === 'copy' ? test.watch() : test.leaveCopy());
+		await tick();
+		// The button has gone, and the goals may have been drawn anew.
+		document.getElementById('test-status')?.focus();
+	}
+</script>
+
+<div id="test-status" role="status" tabindex="-1" bind:this={element}>
+	{#if t && isCopy}
+		<p><b>{t.copy}</b> {@html say}</p>
+		<button class="button primary" onclick={() => void go('back')}>{t.back}</button>
+		{#if transcript}
+			<details open={!isFolded}>
+				<summary>{t.lines}</summary>
+				<pre>{transcript}</pre>
+			</details>
+		{/if}
+	{:else if t && !walk.isSimulated}
+		<p>{t.untested}</p>
+		<ul>
+			{#each tested as { goal }, index (index)}<li>{@html goal}</li>{/each}
+		</ul>
+	{:else if t && failure}
+		<p><b>{checks[failure.goal]?.test ? t.failed : t.didNotLast}</b> {@html say}</p>
+		<button class="button" aria-disabled={test.isRunning} onclick={() => void go('copy')}>{t.watch}</button>
+	{:else if t && test.result === 'crashed' && !test.isRunning}
+		<p>{t.crashed}</p>
+		<button class="button" onclick={() => void test.run()}>{t.again}</button>
+	{:else if t && guide.state?.testRound !== undefined}
+		<p>{t.running}</p>
+	{:else if t && !guide.isDone && !isFolded && checks.slice(-tested.length).every((check) => check.test)}
+		<p>{t.later(tested.length)}</p>
+	{/if}
+</div>
+
+<style>
+	div {
+		display: grid;
+		gap: 0.375rem;
+		grid-template-columns: minmax(0, 1fr);
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+		line-height: 1.45;
+		outline: none;
+	}
+
+	/* It stays there for screen readers, without a gap of its own. */
+	div:not(:has(*)) {
+		position: absolute;
+	}
+
+	b {
+		color: var(--ink);
+		font-weight: 600;
+	}
+
+	button {
+		justify-self: start;
+	}
+
+	ul {
+		padding-left: 1.25rem;
+		list-style: disc;
+	}
+
+	summary {
+		padding: 0.1875rem 0;
+		cursor: pointer;
+	}
+
+	pre {
+		margin: 0;
+		padding: 0.5rem;
+		border-radius: 3px;
+		background: var(--sunk);
+		font: 400 0.75rem/1.5 var(--mono);
+		overflow-wrap: break-word;
+		white-space: pre-wrap;
+	}
+</style>

@@ -1,0 +1,119 @@
+import { untrack } from 'svelte';
+import { isMark, upToMark } from '../../../../core/lesson/test-marks.ts';
+import type { TestFailure } from '../../../../core/lesson/test-step.ts';
+import { isFileInput } from '../../../../core/world/file-inputs.ts';
+import type { Recording } from '../../../../core/world/recording.ts';
+import { deskOf } from '../../../simulation/session/desk.ts';
+import type { Session } from '../../../simulation/session/session.svelte.ts';
+import { useTool } from '../../../simulation/worker-client/client.ts';
+
+type Failure = TestFailure & { copy: Recording };
+
+/** Tests a copy of a session's cluster in another worker, whenever a step has only its tests left. The learner can go on meanwhile. */
+class StepTest {
+	isRunning = $state(false);
+	/** The failed test whose copy is in view. A reload brings back the copy, but not this. */
+	watched = $state.raw<Failure>();
+	private last = $state.raw<{ begun: Session['begun']; round: number; result: Failure | 'crashed' | undefined }>();
+
+	constructor(private readonly session: Session) {}
+
+	/** Why the cluster hasn't passed as it is now. */
+	get result(): Failure | 'crashed' | undefined {
+		return this.isCurrent ? this.last?.result : undefined;
+	}
+
+	/** The index of the goal that has failed. Those before it have passed. */
+	get failedGoal(): number | undefined {
+		return typeof this.result === 'object' ? this.result.goal : undefined;
+	}
+
+	/** Call it in an effect. */
+	runIfDue(): void {
+		const { round, isCurrent, isRunning, session } = this;
+		if (round !== undefined && !isCurrent && !isRunning && !session.time.isInPast) untrack(() => void this.run());
+	}
+
+	async run(): Promise<void> {
+		const { session, round } = this;
+		const { begun } = session;
+		if (round === undefined || this.isRunning) return;
+		this.isRunning = true;
+		try {
+			const recording = await session.call('markTest', 'begun', round);
+			const result = recording && (await useTool('testStep', begun!.lesson!, recording));
+			// An Undo that's under way leads to another cluster than the one that was tested.
+			if (session.begun !== begun || session.time.isChanging) return;
+			if (recording && !result && (await session.call('markTest', 'passed', round))) session.changed();
+			this.last = { begun, round, result };
+		} catch (error) {
+			if (session.begun === begun && !session.stopped) console.error(error);
+			this.last = { begun, round, result: 'crashed' };
+		} finally {
+			this.isRunning = false;
+		}
+	}
+
+	/** Shows the failed test. The copy's recording begins with all of the learner's, so it can take that one's place. */
+	async watch(): Promise<void> {
+		const { session } = this;
+		await session.time.toNow();
+		for (let { result } = this; typeof result === 'object' && !this.isRunning; { result } = this) {
+			const { inputs } = await session.recording();
+			const copied = result.copy.inputs.findIndex((input) => isMark(input, 'copy'));
+			if (inputs.slice(copied).some(({ type }) => type !== 'size')) {
+				await this.run();
+				continue;
+			}
+			this.watched = result;
+			await this.show(result.copy);
+			await session.time.look(result.from);
+			if (!matchMedia('(prefers-reduced-motion: reduce)').matches) session.time.play();
+			return;
+		}
+	}
+
+	/** Goes back to the learner's own cluster. If they've worked on the copy, that's kept as a branch. */
+	async leaveCopy(): Promise<void> {
+		const { time } = this.session;
+		await time.toNow();
+		const present = await time.present();
+		const own = upToMark(present.recording, 'copy');
+		if (!own.inputs.pop()) return;
+		if (present.recording.inputs.slice(own.inputs.length).some((one) => one.type === 'key' || isFileInput(one))) {
+			const seq = present.moments.findLast(({ t }) => t <= own.end)?.seq ?? 0;
+			time.branches.begin({ t: own.end, seq }, time.branches.leave(present));
+		}
+		this.watched = undefined;
+		await this.show(own);
+	}
+
+	private async show(recording: Recording): Promise<void> {
+		const { session } = this;
+		const step = session.facts.presentLesson!.current;
+		// What the other branches share with this one has to be counted anew.
+		session.time.branches.enter({ ...session.time.branches.current, recording, moments: [], clicks: {} });
+		const branches = session.time.branches.kept(recording);
+		const desk = { ...deskOf(session), ...(branches && { branches }) };
+		await session.start(recording, { lesson: session.begun!.lesson!, desk });
+		session.enterStep(step);
+	}
+
+	private get round(): number | undefined {
+		const { facts, phase, stopped } = this.session;
+		const state = facts.presentLesson;
+		if (!state || state.copiedAt !== undefined || phase !== 'live' || stopped) return undefined;
+		return state.steps[state.current]?.testRound;
+	}
+
+	private get isCurrent(): boolean {
+		return this.last?.begun === this.session.begun && this.last?.round === this.round;
+	}
+}
+
+const tests = new WeakMap<Session, StepTest>();
+
+export function stepTestOf(session: Session): StepTest {
+	if (!tests.has(session)) tests.set(session, new StepTest(session));
+	return tests.get(session)!;
+}

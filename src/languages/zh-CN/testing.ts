@@ -1,0 +1,15 @@
+import type { TestingWords } from '../en/testing.ts';
+
+export const testing: TestingWords = {
+	later: (count) => `其他目标达成后，会把你的集群复制一份，用来测试最后 ${count} 个目标。`,
+	running: '正在复制出的集群上测试……',
+	failed: '复制出的集群没有通过测试：',
+	didNotLast: '在复制出的集群上，有一个目标没能保持住：',
+	watch: '看看原因',
+	crashed: '测试没能运行。',
+	again: '再试一次',
+	copy: '你看到的是复制出的集群上的测试，你自己的集群没有变化。',
+	back: '回到你的集群',
+	lines: '测试做了什么',
+	untested: '真实的集群无法复制，所以不会测试这些目标：'
+};
