@@ -7,6 +7,7 @@
 	import type { Report } from '../../classroom/uploads/report.ts';
 	import type { ClassLesson } from '../../classroom/table/standing.ts';
 	import { useWords } from './words.ts';
+	import { shownOrder } from '../../core/lesson/shown-order.ts';
 
 	let { reports, lessons }: { reports: readonly Report[]; lessons: readonly ClassLesson[] } = $props();
 	const settings = useSettings();
@@ -54,12 +55,13 @@
 		</div>
 		{#await loading then lesson}
 			<div class="questions">
-				{#each talliesOf(lesson, reports) as { key, type, step, ask, choices, answered, skipped } (key)}
+				{#each talliesOf(lesson, reports) as { key, type, step, ask, choices, order, answered, skipped } (key)}
 					<article>
 						<small>{t[type](step + 1)} · {t.count(answered, skipped)}</small>
 						<h3 lang={lesson.language}>{@html ask}</h3>
 						<ul>
-							{#each choices as { html, right, names }, i (i)}
+							{#each shownOrder({ choices, order }, lesson, key) as index (index)}
+								{@const { html, right, names } = choices[index]!}
 								<li>
 									<p>
 										<span lang={lesson.language}>{@html html}</span>

@@ -1,4 +1,5 @@
 import type { Choice, Lesson } from '../../core/lesson/lesson-types.ts';
+import type { ChoiceOrder } from '../../core/lesson/shown-order.ts';
 import { answerKey, withAnswersByPrediction, withNewNames } from '../progress/progress.ts';
 import type { Report } from '../uploads/report.ts';
 
@@ -10,6 +11,7 @@ export interface Tally {
 	step: number;
 	ask: string;
 	choices: (Choice & { names: string[] })[];
+	order: ChoiceOrder | undefined;
 	answered: number;
 	skipped: number;
 }
@@ -32,7 +34,7 @@ export function talliesOf({ id, steps }: Pick<Lesson, 'id' | 'steps'>, reports: 
 			const answered = choices.reduce((sum, { names }) => sum + names.length, 0);
 			const skipped = choosing(-1).length;
 			return answered + skipped > 0
-				? { key, type: block.type, step: index, ask: block.ask, choices, answered, skipped }
+				? { key, type: block.type, step: index, ask: block.ask, choices, order: block.order, answered, skipped }
 				: [];
 		})
 	);

@@ -3,6 +3,7 @@ import type { Fence } from './fence.ts';
 import type { FileChange, FilePart } from './files/change.ts';
 import type { Block, Check, Choice, FigureRow, LessonCommand } from './lesson-types.ts';
 import { readQuiz, type Quiz } from './quiz.ts';
+import type { ChoiceOrder } from './shown-order.ts';
 
 /** What there is in a step, by type. Each has a row in `BLOCKS` below, and one in app/course/lesson/blocks.ts for its look. */
 export interface Blocks {
@@ -16,6 +17,7 @@ export interface Blocks {
 		id: string;
 		ask: string;
 		choices: Choice[];
+		order?: ChoiceOrder;
 		/**
 		 * What gives the answer: the index of the check that has to pass, or a CEL expression; -1 for the next command or
 		 * the step's experiment.

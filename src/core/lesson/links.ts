@@ -6,7 +6,7 @@ import { diagramsOf, type Lesson } from './lesson-types.ts';
 /** The Markdown parser for lessons. Links can lead anywhere, but they can't run scripts. */
 export function lessonMarkdown(): ReturnType<typeof MarkdownIt> {
 	const markdown = new MarkdownIt({ html: false, linkify: false, typographer: false });
-	markdown.validateLink = (url) => /^(https?:|#|term:|mark:)/.test(url) || isPicture(url);
+	markdown.validateLink = (url) => /^(https?:|#|term:|mark:|browser:)/.test(url) || isPicture(url);
 	drawLinks(markdown);
 	drawPictures(markdown);
 	return markdown;
@@ -58,8 +58,9 @@ function drawPictures({ renderer, utils }: ReturnType<typeof MarkdownIt>): void 
 }
 
 /**
- * Renders `term:…` links, which explain a term, and `mark:…` links, which highlight something in the diagrams, as buttons,
- * because they don't lead to another page. All other links open in a new tab, so that the learner's machines aren't lost.
+ * Renders `term:…` links, which explain a term, `mark:…` links, which highlight something in the diagrams, and `browser:…`
+ * links, which show the Browser tab, as buttons, because they don't lead to another page.
+ * All other links open in a new tab, so that the learner's machines aren't lost.
  */
 function drawLinks(markdown: ReturnType<typeof MarkdownIt>): void {
 	const { rules, renderToken } = markdown.renderer;
@@ -67,12 +68,14 @@ function drawLinks(markdown: ReturnType<typeof MarkdownIt>): void {
 	rules['link_open'] = (tokens, index, options) => {
 		const token = tokens[index]!;
 		const url = String(token.attrGet('href') ?? '');
-		const [, scheme, target = ''] = /^(term|mark):(.*)$/.exec(url) ?? [];
+		const [, scheme, target = ''] = /^(term|mark|browser):(.*)$/.exec(url) ?? [];
 		closing.push(scheme ? '</button>' : '</a>');
 		if (scheme === 'term')
 			return `<button type="button" class="term" aria-haspopup="dialog" data-term="${markdown.utils.escapeHtml(target)}">`;
 		if (scheme === 'mark')
 			return `<button type="button" class="jump" data-points-at="${markdown.utils.escapeHtml(decodeURIComponent(target))}">`;
+		if (scheme === 'browser')
+			return `<button type="button" class="jump" data-browse="${markdown.utils.escapeHtml(target)}">`;
 		token.attrSet('target', '_blank');
 		token.attrSet('rel', 'noreferrer');
 		return renderToken.call(markdown.renderer, tokens, index, options);

@@ -1,10 +1,12 @@
+import { readOrder } from './choice-order.ts';
 import { splitChoice } from './choice-text.ts';
 import type { Fence } from './fence.ts';
 import type { Choice } from './lesson-types.ts';
 import { questionId } from './question-id.ts';
+import type { ChoiceOrder } from './shown-order.ts';
 import { YamlBlock } from './yaml-block.ts';
 
-const KEYS = ['ask', 'choices', 'id'] as const;
+const KEYS = ['ask', 'choices', 'id', 'order'] as const;
 
 /** A question about what learners have just read or seen. Unlike a prediction's, its answer doesn't depend on their run. */
 export interface Quiz {
@@ -13,6 +15,7 @@ export interface Quiz {
 	ask: string;
 	/** Each of them says why it's right or not. */
 	choices: Choice[];
+	order?: ChoiceOrder;
 }
 
 export function readQuiz({ text, line, step, markdown, mistakes }: Fence): Quiz {
@@ -35,5 +38,5 @@ export function readQuiz({ text, line, step, markdown, mistakes }: Fence): Quiz 
 	const right = choices.filter((choice) => choice.right).length;
 	if (right !== 1)
 		yaml.fail('choices', `a quiz has exactly one right answer, which starts with \`[x]\`. This one has ${right}.`);
-	return { id: questionId(yaml, 'quiz', step), ask: markdown.renderInline(ask), choices };
+	return { id: questionId(yaml, 'quiz', step), ask: markdown.renderInline(ask), choices, ...readOrder(yaml, rows) };
 }

@@ -1,4 +1,5 @@
 import type { Blocks } from './blocks.ts';
+import { readOrder } from './choice-order.ts';
 import { splitChoice } from './choice-text.ts';
 import type { Definitions } from './definitions.ts';
 import { notADuration, parseDuration } from './duration.ts';
@@ -15,7 +16,7 @@ const CHECK_KEYS = ['goal', 'that', 'else', 'within', 'progress', 'holds', 'test
 const ELSE_KEYS = ['when', 'say', 'advice'] as const;
 const EXPERIMENT_KEYS = ['measure', 'caption'] as const;
 const FIGURE_KEYS = ['caption', 'rows'] as const;
-const PREDICT_KEYS = ['ask', 'choices', 'reveal', 'after', 'id'] as const;
+const PREDICT_KEYS = ['ask', 'choices', 'reveal', 'after', 'id', 'order'] as const;
 const CHOICE_KEYS = ['say', 'that'] as const;
 
 type Markdown = ReturnType<typeof lessonMarkdown>;
@@ -103,6 +104,7 @@ export class YamlFences {
 			id: questionId(yaml, 'predict', step),
 			ask: this.markdown.renderInline(ask),
 			choices,
+			...readOrder(yaml, rows),
 			reveal,
 			afterMs: after
 		};

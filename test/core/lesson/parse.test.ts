@@ -159,7 +159,7 @@ describe('what an author can get wrong is told with file, line and what is allow
 		[
 			'a quiz with an unknown key',
 			`${HEAD}## A {#a}\n${fence('quiz', 'ask: x?', 'reveal: 1')}`,
-			'lessons/a-lesson/en.md:11: unknown key `reveal`. Allowed: ask, choices, id.'
+			'lessons/a-lesson/en.md:11: unknown key `reveal`. Allowed: ask, choices, id, order.'
 		],
 		[
 			'a quiz with the ID of a prediction',

@@ -11,11 +11,13 @@
 	import type { BlockProps } from './blocks.ts';
 	import type { Answer } from '../../../classroom/progress/progress.ts';
 	import { answerKey } from '../../../classroom/progress/progress.ts';
+	import { shownOrder } from '../../../core/lesson/shown-order.ts';
 
 	let { session, step, block }: BlockProps<'predict'> = $props();
 	let { ask, choices } = $derived(block);
 	const settings = useSettings();
 	let key = $derived(answerKey(step, block));
+	let order = $derived(shownOrder(block, session.begun?.lesson, key));
 	let answer = $derived(session.notes.answers[key]);
 	let isTold = $derived(answer === undefined && isGivenAway(session, step, block));
 	/** How it turned out; undefined as long as it hasn't happened. */
@@ -25,6 +27,7 @@
 	});
 
 	let t = $derived(settings.t.predict);
+	/** Its place on the page. Answers are stored by their place in the lesson's file. */
 	let chosen = $state(-1);
 	let sure = $state<Answer['sure']>('fairly');
 	let said = $derived(answer ? choices[answer.choice] : undefined);
@@ -78,14 +81,14 @@
 			<p class="head"><Icon name="flag" />{t.before}</p>
 			<h2>{@html ask}</h2>
 			<div class="choices" role="radiogroup" tabindex="-1" aria-label={t.before} data-answers onkeydown={arrow}>
-				{#each choices as choice, i (i)}
+				{#each order as index, i (index)}
 					<button
 						role="radio"
 						aria-checked={chosen === i}
 						tabindex={chosen === i || (chosen < 0 && i === 0) ? 0 : -1}
 						onclick={() => choose(i)}
 					>
-						<AnswerMark index={i} isChosen={chosen === i} /><span>{@html choice.html}</span>
+						<AnswerMark index={i} isChosen={chosen === i} /><span>{@html choices[index]!.html}</span>
 					</button>
 				{/each}
 			</div>
@@ -99,8 +102,10 @@
 				/>
 			</div>
 			<div class="keep">
-				<button class="button primary" aria-disabled={chosen < 0} onclick={() => chosen >= 0 && void keep(chosen)}
-					>{t.keep}</button
+				<button
+					class="button primary"
+					aria-disabled={chosen < 0}
+					onclick={() => chosen >= 0 && void keep(order[chosen]!)}>{t.keep}</button
 				>
 				<button class="button ghost" onclick={() => void keep(-1)}>{t.skip}</button>
 			</div>
@@ -114,7 +119,7 @@
 					{#if said && outcome}<span class="how" class:same={isRight}>{isRight ? t.asItHappened : t.otherWay}</span
 						>{/if}
 				</p>
-				{#if !said}<p class="line">{@html ask}</p>{/if}
+				<p class="line asked">{@html ask}</p>
 				{#if outcome}
 					<dl>
 						{#if said && said !== outcome}
@@ -243,5 +248,10 @@
 
 	.line {
 		padding: 0.625rem 0.75rem;
+	}
+
+	.asked {
+		padding-bottom: 0;
+		font-weight: 600;
 	}
 </style>

@@ -75,7 +75,7 @@ and what links lead to come last. Takes the lesson and the session it was done i
 			<div class="body">
 				{#each step.blocks as block, n (n)}
 					{@const Printed = paperOf(block)}
-					{#if Printed}<Printed {session} {block} printed={printed.get(n)} />{/if}
+					{#if Printed}<Printed {session} {step} {block} printed={printed.get(n)} />{/if}
 				{/each}
 				{#each checksOf(step) as check, n (n)}
 					<p class="goal"><Cell state="goal" size={15} /><span>{@html check.goal}</span></p>

@@ -1,5 +1,6 @@
 // Which parts of a fence are words. Everything else is the same in all languages.
 import { dump } from 'js-yaml';
+import { naturalOrder } from '../choice-order.ts';
 import { splitChoice } from '../choice-text.ts';
 import { fenceNamed } from '../fence-names.ts';
 import { isFileFence } from '../files/file-fences.ts';
@@ -77,6 +78,8 @@ export function withWords(original: FencePart, own: FencePart, there: string, mi
 	if (!keys) return own.text;
 	const yaml = new YamlBlock(own.text, own.line, keys, mistakes);
 	const merged = yamlOf(original);
+	// The original's words decide, so that all languages show the same order.
+	if (Array.isArray(merged['choices'])) merged['order'] ??= naturalOrder(merged['choices']);
 	for (const key of keys) {
 		if (isSayings(key)) merged[key] = withSayings((merged[key] ?? []) as unknown[], yaml, key, there);
 		else if (typeof merged[key] === 'string') merged[key] = yaml.need(key, `translate it from ${there}`);

@@ -1,15 +1,21 @@
 <!-- @component A question on paper with its choices, and a line for the answer. -->
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { answerKey } from '../../../../classroom/progress/progress.ts';
+	import type { BlockOf, Step } from '../../../../core/lesson/lesson-types.ts';
+	import { shownOrder } from '../../../../core/lesson/shown-order.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
 
-	let { block }: { block: { ask: string; choices: readonly { html: string }[] } } = $props();
+	let { session, step, block }: { session: Session; step: Step; block: BlockOf<'predict'> | BlockOf<'quiz'> } =
+		$props();
 	const settings = useSettings();
+	let order = $derived(shownOrder(block, session.begun?.lesson, answerKey(step, block)));
 </script>
 
 <div>
 	<p><strong>{@html block.ask}</strong></p>
 	<ol>
-		{#each block.choices as choice, c (c)}<li>{@html choice.html}</li>{/each}
+		{#each order as index (index)}<li>{@html block.choices[index]!.html}</li>{/each}
 	</ol>
 	<p class="empty">{settings.t.print.yourAnswer}</p>
 </div>

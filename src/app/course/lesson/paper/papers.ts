@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { Block, BlockOf } from '../../../../core/lesson/lesson-types.ts';
+import type { Block, BlockOf, Step } from '../../../../core/lesson/lesson-types.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 import Figure from '../Figure.svelte';
 import Command from './Command.svelte';
@@ -11,6 +11,7 @@ import Text from './Text.svelte';
 /** What a block on paper is given. */
 interface PaperProps<Type extends Block['type']> {
 	session: Session;
+	step: Step;
 	block: BlockOf<Type>;
 	/** What its command has printed. */
 	printed: string | undefined;

@@ -8,11 +8,13 @@
 	import { bringIntoView } from '../scrolling.ts';
 	import type { BlockProps } from '../blocks.ts';
 	import { answerKey } from '../../../../classroom/progress/progress.ts';
+	import { shownOrder } from '../../../../core/lesson/shown-order.ts';
 
 	let { session, step, block }: BlockProps<'quiz'> = $props();
 	const { settings, saving } = useApp();
 	let t = $derived(settings.t.quiz);
 	let key = $derived(answerKey(step, block));
+	let order = $derived(shownOrder(block, session.begun?.lesson, key));
 	let chosen = $derived(session.notes.answers[key]?.choice);
 	let choice = $derived(chosen === undefined ? undefined : block.choices[chosen]);
 
@@ -29,7 +31,7 @@
 		const index = answerOfKey(event, block.choices.length);
 		const buttons = (event.currentTarget as HTMLElement).parentElement?.children;
 		if (index === undefined) return;
-		pick(index);
+		pick(order[index]!);
 		(buttons?.[index] as HTMLElement).focus();
 	}
 </script>
@@ -38,9 +40,9 @@
 	<p class="head"><Icon name="question" />{t.title}</p>
 	<h2>{@html block.ask}</h2>
 	<div class="options" role="group" aria-label={t.title} data-answers>
-		{#each block.choices as { html }, i (i)}
-			<button aria-pressed={chosen === i} onclick={() => pick(i)} onkeydown={digit}>
-				<AnswerMark index={i} isChosen={chosen === i} /><span>{@html html}</span>
+		{#each order as index, i (index)}
+			<button aria-pressed={chosen === index} onclick={() => pick(index)} onkeydown={digit}>
+				<AnswerMark index={i} isChosen={chosen === index} /><span>{@html block.choices[index]!.html}</span>
 			</button>
 		{/each}
 	</div>
