@@ -18,6 +18,8 @@ export interface CheckState extends CheckResult {
 	hasMoved?: true;
 	/** Since when a goal isn't true any more that was true when the step was done. `say` has the reason. */
 	lostAt?: number;
+	/** It has `holds`, and has lost its tick. Text that was waiting for it stays in view. */
+	wasReached?: true;
 	/** Real machines can't be copied, so it counts without its test. */
 	isUntested?: true;
 }
@@ -212,6 +214,7 @@ export class LessonRunner {
 			const result = evaluateCheck(check, now, before);
 			if (state.passed && result.passed) return;
 			step.checks[index] = { ...result, at: result.passed ? this.sim.now : undefined };
+			if (state.passed || state.wasReached) step.checks[index].wasReached = true;
 			if (state.hasMoved || (state.progress && state.progress.reached !== result.progress?.reached))
 				step.checks[index].hasMoved = true;
 			if (result.waitsUntil && result.waitsUntil !== state.waitsUntil)

@@ -99,7 +99,9 @@ export function* playSteps(
 		}
 		const state = runner.state.steps[index]!;
 		yield* waitForGoals(step, () => seemsDone(state) && lostGoals(step, state).length === 0, machines);
+		if (state.testRound === undefined) continue;
 		// `lesson test` has tested the solution.
-		if (state.testRound !== undefined) yield* machines.enter(TEST_MARKS.passed);
+		yield* machines.enter(TEST_MARKS.begun);
+		yield* machines.enter(TEST_MARKS.passed);
 	}
 }

@@ -178,7 +178,7 @@ export class Guide {
 		if (this.isUnfolded || (this.isDone && session.notes.played[step.id])) return true;
 		switch (awaited.type) {
 			case 'goal':
-				return state?.checks[awaited.index]?.passed ?? false;
+				return state?.checks[awaited.index]?.wasReached ?? state?.checks[awaited.index]?.passed ?? false;
 			case 'goals':
 				return this.isDone;
 			case 'command':

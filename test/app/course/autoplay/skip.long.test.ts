@@ -71,7 +71,9 @@ class Learner {
 	}
 
 	isDone(index: number): boolean {
-		return this.play.runner.state.steps[index]!.done;
+		const state = this.play.runner.state.steps[index]!;
+		// The page runs a step's tests by itself.
+		return state.testRound === undefined ? state.done : this.play.untilDone();
 	}
 
 	/** Does what the step shows, in the terminals. */
