@@ -9,6 +9,6 @@ stack-name-required:
   zh-CN: 这次部署失败了。stack 的名字必须是 `shop`。
 
 update-running:
-  when: "!(services.shop_web.update != 'updating' && services.shop_web.running > 0 && services.shop_web.running == services.shop_web.desired && tasks.all(t, t.service != 'shop_web' || t.state != 'running' || (t.running && time - t.since >= 4.0)))"
+  when: "!runningFor('shop_web', 4) || tasksOf('shop_web').exists(t, t.state == 'running' && !t.running)"
   en: The update hasn't finished yet. Keep watching the visitors.
   zh-CN: 更新还没有结束，继续观察访客。

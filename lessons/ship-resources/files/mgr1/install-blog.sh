@@ -1,5 +1,5 @@
 #!/bin/sh
-url=http://10.0.0.1:8082/wp-admin/install.php
+url=http://192.168.1.1:8082/wp-admin/install.php
 echo "Waiting for the blog and its database..."
 for try in $(seq 60); do
   if curl -fs -m 5 "$url?step=2" -d weblog_title="The Tea Blog" -d user_name=admin \
