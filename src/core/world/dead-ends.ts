@@ -38,6 +38,11 @@ const DEAD_ENDS: readonly DeadEnd[] = [
 		advice: 'Swarmlab has no manual pages. Add --help to a command instead, for example: docker service --help'
 	},
 	{
+		begins: /^(ip6?tables-save|(ufw|ip6?tables|nft|firewall-cmd)( .*)? (-[nv]*[LS][nv]*|status|list|--list\S*))( |$)/,
+		advice:
+			'Swarmlab has no firewall rules to list. A blocked port times out, so try it from another machine: nc -zv -w 2 NODE PORT'
+	},
+	{
 		begins: /^(ufw|ip6?tables|nft|firewall-cmd)( |$)/,
 		advice: "Swarmlab's machines start with every port open. To close one, use: fault block NODE PORT"
 	},

@@ -108,6 +108,8 @@ const sentences = {
 		'Swarmlab 里可以这样查看正在运行的程序：ps aux、docker stats',
 	'Swarmlab has no manual pages. Add --help to a command instead, for example: docker service --help':
 		'Swarmlab 里没有 man 手册。可以在命令后面加上 --help，比如：docker service --help',
+	'Swarmlab has no firewall rules to list. A blocked port times out, so try it from another machine: nc -zv -w 2 NODE PORT':
+		'Swarmlab 没有可以查看的防火墙规则。被封的端口会连接超时，可以从另一台机器试一下：nc -zv -w 2 节点 端口',
 	"Swarmlab's machines start with every port open. To close one, use: fault block NODE PORT":
 		'Swarmlab 的机器默认开放所有端口。关闭端口可以用：fault block 节点 端口',
 	"Swarmlab's machines show and set their clocks with: timedatectl, date":
