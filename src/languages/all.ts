@@ -2,23 +2,25 @@ import { WORDS } from '../core/view/words/words.ts';
 import type * as Authoring from './en/authoring.ts';
 import type * as Cluster from './en/cluster.ts';
 import type * as Editor from './en/editor.ts';
+import type * as Incident from './en/incident.ts';
 import type * as Page from './en/page.ts';
 import { LANGUAGES, type Language } from './table.ts';
 
-type Texts = typeof Page & typeof Authoring & typeof Editor;
+type Texts = typeof Page & typeof Authoring & typeof Editor & typeof Incident;
 
 const loaded = new Map<Language, Texts>();
 
 /** For Node, which has no reason to do without any language. The page loads only what it shows (app/page/settings/texts.ts). */
 export async function loadLanguages(): Promise<void> {
 	for (const language of LANGUAGES) {
-		const [{ page }, { authoring }, { cluster }, { editor }] = (await Promise.all([
+		const [{ page }, { authoring }, { cluster }, { editor }, { incident }] = (await Promise.all([
 			import(`./${language}/page.ts`),
 			import(`./${language}/authoring.ts`),
 			import(`./${language}/cluster.ts`),
-			import(`./${language}/editor.ts`)
-		])) as [typeof Page, typeof Authoring, typeof Cluster, typeof Editor];
-		loaded.set(language, { page, authoring, editor });
+			import(`./${language}/editor.ts`),
+			import(`./${language}/incident.ts`)
+		])) as [typeof Page, typeof Authoring, typeof Cluster, typeof Editor, typeof Incident];
+		loaded.set(language, { page, authoring, editor, incident });
 		WORDS[language] = cluster;
 	}
 }

@@ -1,10 +1,13 @@
 // What `swarmlab lesson lint` and `test` check about an incident.
+import { whyFixFailed } from '../../common/fix-failure.ts';
 import { holds } from '../../core/lesson/check.ts';
 import { historyOf } from '../../core/lesson/incident/offstage.ts';
 import type { FixReport } from '../../core/lesson/incident/test-fix.ts';
 import { variantOf } from '../../core/lesson/incident/variant.ts';
-import { checksOf, lineOf, type Attempt, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
+import { checksOf, lineOf, type Attempt, type Lesson } from '../../core/lesson/lesson-types.ts';
 import type { Played } from '../../core/lesson/player.ts';
+import type { Recording } from '../../core/world/recording.ts';
+import { textsIn } from '../../languages/all.ts';
 import { failedCommands, falseParts, indented } from './explain.ts';
 import { changesFit } from './files.ts';
 import { plain, told } from './lint.ts';
@@ -75,23 +78,31 @@ export function testVariant(
 		return holds(lesson.incident!.symptom, now, before);
 	};
 	if (!arrived.until(hasSymptom, SYMPTOM_MS)) return tell(cause.line, "the `symptom` isn't there.");
+	for (const { kind, name } of arrived.runner.belongings?.unknown ?? [])
+		tell(step.line, `\`keep\` lists \`${kind}: ${name}\`, which is missing or empty when the learner arrives.`);
 	const start = arrived.world.recording();
 
-	const tryOut = (attempt: Attempt, play = new LessonPlay(lesson, start)): [FixReport, Played[]] => {
+	const tryOut = (attempt: Attempt, play = new LessonPlay(lesson, start)): [FixReport, Played[], Recording] => {
 		const played = play.attempt(attempt);
 		report.commands += played.length;
 		report.problems.push(...changesFit(lesson, attempt, played));
-		return [play.testFix(), played];
+		const untested = play.world.recording();
+		return [play.testFix(), played, untested];
 	};
 	for (const [nth, solution] of step.solutions.slice(0, isQuick ? 1 : undefined).entries()) {
 		report.tally[nth === 0 ? 'CI-2' : 'CI-3']++;
 		const play = nth === 0 ? arrived : new LessonPlay(lesson, start);
-		const [result, played] = tryOut(solution, play);
-		if (result.isFixed) continue;
+		const [result, played, untested] = tryOut(solution, play);
+		if (result.isFixed) {
+			const hasRemarks = !isQuick && (solution.remarks ?? lesson.incident!.remarks ?? play.runner.belongings);
+			const problem = hasRemarks && remarksProblem(solution, new LessonPlay(lesson, untested));
+			if (problem) tell(solution.line, problem);
+			continue;
+		}
 		const { now, before } = play.runner.snapshots();
 		const tested = { ...now, test: result.test };
-		const parts = indented(falseParts(checksOf(step)[result.passed]!.that, tested, before));
-		tell(solution.line, [`this fix doesn't pass. ${whyNot(step, result, played)}`, ...parts].join('\n'));
+		const parts = result.loss ? [] : indented(falseParts(checksOf(step)[result.passed]!.that, tested, before));
+		tell(solution.line, [`this fix doesn't pass. ${whyNot(lesson, result, played)}`, ...parts].join('\n'));
 	}
 	if (isQuick) return;
 
@@ -110,17 +121,32 @@ export function testVariant(
 				says,
 				attempt: { line }
 			} = own.wrongs[nth]!;
-			const say = checksOf(own)[result.passed]!.else[result.reason]?.say ?? '';
-			if (plain(say).includes(says)) continue;
-			const problem = `this \`wrong\` attempt should show "${says}". ${whyNot(own, { ...result, say }, played)}`;
+			if (sayOf(one, result).includes(says)) continue;
+			const problem = `this \`wrong\` attempt should show "${says}". ${whyNot(one, result, played)}`;
 			report.problems.push(told(one, line, `variant ${seed} (${cause.id}): ${problem}`));
 		}
 	}
 }
 
-function whyNot(step: Step, { passed, say, test }: FixReport, played: readonly Played[]): string {
+function remarksProblem({ remarks = [] }: Attempt, play: LessonPlay): string | undefined {
+	const written = (ids: readonly string[]): string =>
+		ids.length === 0
+			? 'no remark'
+			: `\`${ids
+					.map((id) => `remark=${id}`)
+					.sort()
+					.join(' ')}\``;
+	const found = written(play.findRisks().map(({ id }) => id));
+	return found === written(remarks) ? undefined : `this fix gets ${found}, but its fence has ${written(remarks)}.`;
+}
+
+const sayOf = ({ steps, language }: Lesson, report: FixReport): string =>
+	plain(whyFixFailed(report, steps[0]!, textsIn(language).incident));
+
+function whyNot(lesson: Lesson, report: FixReport, played: readonly Played[]): string {
+	const { passed, test } = report;
 	return [
-		`The goal in line ${checksOf(step)[passed]!.line} says: ${plain(say)}`,
+		`The goal in line ${checksOf(lesson.steps[0]!)[passed]!.line} says: ${sayOf(lesson, report)}`,
 		`  test: ${JSON.stringify({ ...test, output: lastLines(test?.output ?? '') })}`,
 		...indented(failedCommands(played))
 	].join('\n');

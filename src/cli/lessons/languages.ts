@@ -14,6 +14,7 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 		terms: lesson.terms.map(({ id }) => id).sort(),
 		incident: lesson.incident && {
 			...lesson.incident,
+			remarks: lesson.incident.remarks?.map(({ id, test, when }) => ({ id, test, when })),
 			causes: lesson.incident.causes.map(({ history, turn, lesson }) => ({ history, turn, lesson }))
 		},
 		steps: stepsOf(lesson).map((step) => ({

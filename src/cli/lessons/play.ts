@@ -1,5 +1,6 @@
 import { followWorld } from '../../core/lesson/follow-world.ts';
 import { playHistory } from '../../core/lesson/incident/offstage.ts';
+import { findRisks, type Risk } from '../../core/lesson/incident/remarks.ts';
 import { testFix, type FixReport } from '../../core/lesson/incident/test-fix.ts';
 import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import type { Attempt, Lesson } from '../../core/lesson/lesson-types.ts';
@@ -52,6 +53,11 @@ export class LessonPlay {
 	/** Tests an incident's goals in this very world, which is broken afterwards. */
 	testFix(): FixReport {
 		return playNow(testFix(this.runner, this.machines));
+	}
+
+	/** The same for the remarks on a fix. */
+	findRisks(): Risk[] {
+		return playNow(findRisks(this.runner, this.machines));
 	}
 
 	until(isDone: () => boolean, ms: number): boolean {

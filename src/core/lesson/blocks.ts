@@ -59,6 +59,7 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 	check: {
 		read: (fence) => ({ check: fence.yaml.check(fence) }),
 		machine: ({ check }) => ({
+			keep: check.keep,
 			that: check.that,
 			within: check.withinMs,
 			holds: check.holds,

@@ -27,6 +27,8 @@ export const FENCES: Readonly<Record<string, (fence: Fence) => void>> = {
 	...Object.fromEntries(blocks),
 	solution({ step, content, words, line, shell, fail }) {
 		const attempt = shell.attempt(content, line + 1, step);
+		const remarks = words.flatMap((word) => /^remark=(.+)/.exec(word)?.[1] ?? []);
+		if (remarks.length > 0) attempt.remarks = remarks;
 		if (words[0] === 'alt') {
 			step.solutions.push(attempt);
 			return;

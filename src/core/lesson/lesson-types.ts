@@ -5,6 +5,7 @@ import type { FileChange } from './files/change.ts';
 import type { LessonFormat } from './format.ts';
 import type { Gate } from './gates.ts';
 import type { Incident } from './incident/incident.ts';
+import type { Kept } from './incident/keep.ts';
 import type { EraId } from '../era/era.ts';
 import type { ClusterShape } from '../world/cluster-shape.ts';
 import type { FilePlace } from '../world/file-inputs.ts';
@@ -56,6 +57,8 @@ export interface Term {
 export interface Check {
 	/** A single line of HTML. */
 	goal: string;
+	/** In an incident: what has to survive, now and after each later goal's test. */
+	keep?: Kept[];
 	/** A CEL expression over the snapshot (snapshot.ts). */
 	that: string;
 	/** Reasons why the goal isn't reached yet (HTML). The first one whose `when` is true applies; without `when` it always does. */
@@ -107,6 +110,8 @@ export type Action =
 
 export interface Attempt {
 	actions: Action[];
+	/** Of an incident's fix: the IDs of the remarks that it gets. */
+	remarks?: string[];
 	line: number;
 }
 

@@ -5,6 +5,7 @@ import { evaluateCheck, type CheckResult } from './check.ts';
 import { snapshotAtStart } from './earlier-steps.ts';
 import { Evidence } from './evidence.ts';
 import type { FileWatch } from './files/file-watch.ts';
+import type { Belongings } from './incident/belongings.ts';
 import { momentOf, type MomentName } from './incident/incident.ts';
 import { checksOf, predictionsOf, type Lesson, type Step } from './lesson-types.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
@@ -88,6 +89,8 @@ export class LessonRunner {
 	readonly state: LessonState;
 	/** False for real machines. */
 	canBeCopied = true;
+	/** In a world where the fix of an incident with a `keep` can be tested. */
+	belongings: Belongings | undefined;
 	/** What each step has seen, and how everything was when it began for the first time. */
 	private readonly evidence: Evidence;
 	private readonly befores = new Map<number, Snapshot>();

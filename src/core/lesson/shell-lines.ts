@@ -18,6 +18,9 @@ const PROMPT = /^(?:root@([a-z][a-z0-9-]*) ?\$? |([a-z][a-z0-9-]*)\$ )(.*)$/;
 /** `mgr1< set test aaa`: a line to type into the program that the previous command started. */
 const TYPED = /^([a-z][a-z0-9-]*)< (.*)$/;
 
+/** How long `# reboot` leaves the machines off, and waits afterwards. */
+const REBOOT_MS = 5000;
+
 /** With ordinary blanks instead of no-break ones, which come with text copied from a web page or a word processor. */
 export const withPlainBlanks = (line: string): string => line.replaceAll('\u00a0', ' ');
 
@@ -85,6 +88,10 @@ export class ShellLines {
 				} else actions.push({ type: 'wait', ms: this.duration(text, line) });
 				continue;
 			}
+			if (/^# reboot( |$)/.test(raw)) {
+				actions.push(...this.reboot(raw.trim().split(/ +/).slice(2), line));
+				continue;
+			}
 			const [, verb, name] = /^# (change|create) (.*)$/.exec(raw) ?? [];
 			if (name !== undefined) {
 				const diff = content.slice(i + 1);
@@ -121,6 +128,16 @@ export class ShellLines {
 			firstLine,
 			step
 		);
+	}
+
+	/** `# reboot`: these machines, or all, lose power at the same time, and are switched on again. */
+	private reboot(names: string[], line: number): Action[] {
+		if (names.includes('leader')) this.fail(line, "`# reboot` needs a machine's name, because the leader changes.");
+		const machines = names.length > 0 ? names.map((name) => this.machine(name, line)) : [...(this.disks ?? [])];
+		return ['off', 'on'].flatMap((power): Action[] => [
+			...machines.map((name): Action => ({ type: 'fault', text: `power ${power} ${name}` })),
+			{ type: 'wait', ms: REBOOT_MS }
+		]);
 	}
 
 	place(name: string, line: number): FilePlace {

@@ -39,6 +39,7 @@ function fromOutside(visitors: VisitorsView): VisitorsView {
 	const { lastFailure: last, ticks } = visitors;
 	return {
 		...visitors,
+		isVeiled: true,
 		...(last && { lastFailure: { ...last, failure: seen(last.failure) } }),
 		ticks: ticks.map((tick) =>
 			tick.failure ? { ...tick, failure: { ...tick.failure, failure: seen(tick.failure.failure) } } : tick

@@ -14,6 +14,7 @@ export interface VisitorsStrip {
 	recovered: number;
 	/** How long the outage has lasted; without one, how long nobody has failed. */
 	forMs: number;
+	isVeiled?: true;
 	lastFailure: VisitorsView['lastFailure'];
 	/** `place` is from 0 to `MOST_TICKS` - 1. All strips share one time axis, which fills from the left and then moves on. */
 	ticks: (Tick & { place: number; isBeforeStep: boolean })[];
@@ -69,6 +70,7 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 		recovered,
 		forMs: toldAt - tally.since,
 		lastFailure,
+		...(visitors.isVeiled && { isVeiled: true }),
 		ticks,
 		stretches
 	};

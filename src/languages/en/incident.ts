@@ -1,3 +1,6 @@
+import type { Loss } from '../../core/lesson/incident/keep.ts';
+import type { UsualRisk } from '../../core/lesson/incident/remarks.ts';
+
 /** What the page says around an incident. It's loaded with the first one. */
 export const incident = {
 	kind: (difficulty: number): string => `Incident, difficulty ${difficulty} of 3`,
@@ -10,6 +13,42 @@ export const incident = {
 	fixed: "I've fixed it",
 	testing: 'Testing a copy of your cluster…',
 	passed: 'Your fix has passed every test.',
+	recovering:
+		'The tests ran ahead on a copy. Your own cluster is still catching up, so the diagram shows an outage for now.',
+	untested: '(not tested yet)',
+	afterTest: (loss: string): string => `After this test, something was wrong: ${loss}`,
+	lost: {
+		gone: (name): string => `${name} is gone.`,
+		stopped: (name, replicas): string =>
+			replicas > 1
+				? `${name} has fewer than ${replicas} replicas that stay up.`
+				: `${name} isn't running, or doesn't stay up.`,
+		program: (name): string => `${name} is up, but it isn't running its program.`,
+		bypassed: (name): string => `No requests reach ${name} any more.`,
+		content: (name): string => `${name} has lost its original content.`,
+		unused: (name): string => `A service that needs the original ${name} no longer gets it.`,
+		changed: (name): string => `${name} had to stay as it was, but it has been changed.`,
+		data: (name): string => `Some of the original data is missing from the volumes of ${name}.`,
+		idle: (name): string => `${name} can't take tasks.`
+	} satisfies Record<Loss['how'], (name: string, replicas: number) => string>,
+	remarks: 'Your fix works, but leaves a risk',
+	findingRisks: 'Checking whether your fix leaves any risks…',
+	noRisks: 'The tests found no remaining risks in your fix.',
+	risksUnknown: "Swarmlab couldn't check whether your fix leaves any risks.",
+	risks: {
+		'fewer-replicas': (names): string => `You've scaled down ${names}, so a single failure now hurts more.`,
+		'no-healthcheck': (names): string =>
+			`There's no real health check for ${names} any more, so a broken task would keep getting requests.`,
+		'no-limit': (names): string => `You've removed the memory limit of ${names}. A leak could now use up a whole node.`,
+		'no-reservation': (names): string =>
+			`You've removed the memory reservation of ${names}, so the scheduler can now overfill a node.`,
+		'node-unused': (names): string =>
+			`You've left ${names} drained or paused, so the other nodes have to take all new tasks.`,
+		'node-down': (names): string =>
+			`The swarm still lists ${names} as <code>Down</code>. Remove old entries by their ID with <code>docker node rm</code>, so that a real failure stands out. Demote former managers first.`,
+		'even-managers': (names): string =>
+			`The managers are now ${names}. An even number can't survive more failures than one manager fewer could.`
+	} satisfies Record<UsualRisk, (names: string) => string>,
 	notPassed: 'The tests ran on a copy. Your cluster is as you left it.',
 	crashed:
 		"Swarmlab couldn't run the tests. That's our fault. Try again, or save the recording from the menu and send it to us.",
@@ -17,7 +56,7 @@ export const incident = {
 	assisted: 'Marks this incident as assisted',
 	again: 'Start again',
 	another: 'Try another variant',
-	anotherText: 'Other names and nodes, and perhaps another cause',
+	anotherText: 'Other names and nodes, and another cause if there is one',
 	left: { title: 'This is a new variant.', text: 'Your work on the last one is kept.', back: 'Go back to it' },
 	debrief: 'Debrief',
 	cause: (clock: string): string => `It went wrong at ${clock}:`,

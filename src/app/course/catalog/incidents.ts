@@ -12,8 +12,9 @@ export const INCIDENT_WORDS = byLanguage(
 /** Short enough to tell somebody. */
 export const anySeed = (): number => 1 + Math.floor(Math.random() * 9999);
 
-/** The variant of each incident that was opened last. */
-const seeds = new Map<string, number>();
+/** The variants of each incident that have been opened, the latest last. */
+const seeds = new Map<string, number[]>();
+export const openedSeeds = (id: string): number[] => seeds.get(id) ?? [];
 let surprise = '';
 
 /** Any one of these incidents. Its title stays hidden until the debrief. */
@@ -25,10 +26,10 @@ export function chooseSurprise(ids: readonly string[]): string {
 export async function openVariant(
 	written: Lesson,
 	language: Language,
-	seed = seeds.get(written.id) ?? anySeed()
+	seed = openedSeeds(written.id).at(-1) ?? anySeed()
 ): Promise<Lesson> {
 	const { incident: words } = await INCIDENT_WORDS[language].request();
-	seeds.set(written.id, seed);
+	seeds.set(written.id, [...openedSeeds(written.id), seed]);
 	const lesson = variantOf(written, seed);
 	const title = words.surprise;
 	return written.id === surprise ? { ...lesson, title, steps: [{ ...lesson.steps[0]!, title }] } : lesson;

@@ -5,6 +5,8 @@ import { measure } from '../../../core/lesson/experiment/measure.ts';
 import { exportSession, type ExportForm } from '../../../core/lesson/export/export-session.ts';
 import type { Titles } from '../../../core/lesson/export/titles.ts';
 import { followWorld } from '../../../core/lesson/follow-world.ts';
+import { MOMENTS } from '../../../core/lesson/incident/incident.ts';
+import { findRisks, type Risk } from '../../../core/lesson/incident/remarks.ts';
 import { testFix, type FixReport } from '../../../core/lesson/incident/test-fix.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { playNow } from '../../../core/lesson/player.ts';
@@ -43,6 +45,14 @@ const TOOLS = {
 		world.sim.runUntil(recording.end);
 		const failure = playNow(testStep(runner, new WorldMachines(world)));
 		return failure && { ...failure, copy: world.recording() };
+	},
+	/** What an incident's fix has left open, whatever the learner has done since it passed. */
+	findRisks(lesson: Lesson, recording: Recording): Risk[] {
+		const fixed = recording.inputs.findIndex((input) => input.type === 'step' && input.step === MOMENTS.fixed);
+		const world = new World({ ...recording, inputs: recording.inputs.slice(0, fixed) });
+		const runner = followWorld(world, lesson);
+		world.sim.runUntil(recording.inputs[fixed]!.t);
+		return playNow(findRisks(runner, new WorldMachines(world)));
 	},
 	/** Goes on with this worker's fire drill, up to the next thing to show. */
 	drillOn: async (wish: DrillWish): Promise<DrillNews> => (await retried(() => import('./drilling.ts'))).drillOn(wish),

@@ -172,6 +172,14 @@ export class Registry {
 		return source && programOf(source, name);
 	}
 
+	/** The programs of all versions of an image. What's pushed under its name from a machine doesn't count. */
+	programsOf(image: string): ContainerProgram[] {
+		const name = canonicalName(parseReference(image));
+		return [...this.sources.values()].flatMap((source) =>
+			nameOf(source) === name ? Object.values(source.programs) : []
+		);
+	}
+
 	/** Pushes an image; tags that exist move to it. Its repository is the pusher's own. */
 	add(source: ImageSource): void {
 		this.closed.add(this.put(source));

@@ -121,6 +121,10 @@ export class Life {
 	}[] = [];
 	/** The names of the programs that listen. */
 	readonly portOwners = new Map<number, string>();
+	/** Something outside the container has connected to it. */
+	isVisited = false;
+	/** What each process is running, after any `exec`. */
+	private readonly running = new Map<Proc, Runnable>();
 	private lastInside = 1;
 	readonly terminal: ContainerTerminal | undefined;
 	private readonly printing = new Printing();
@@ -446,11 +450,15 @@ export class Life {
 		const serve = fewAtOnce(this.runtime.sim.notes, (connection) =>
 			withinLimits(handler(withAddress(connection, net)), (text) => this.output('stderr', text))
 		);
+		const welcome: typeof serve = (connection) => {
+			this.isVisited = true;
+			return serve(connection);
+		};
 		if (this.spec.hostNetwork) {
 			if (host.isListening(`tcp/${port}`)) throw new ListenError('Address already in use');
-			return host.listen(`tcp/${port}`, this.scope, serve);
+			return host.listen(`tcp/${port}`, this.scope, welcome);
 		}
-		const listener = { scope: this.scope, handler: serve };
+		const listener = { scope: this.scope, handler: welcome };
 		this.listeners.set(port, listener);
 		this.runtime.sim.observer?.listening(this.spec.id, port);
 		const closeLoopback = host.listen(this.loopback(`tcp/${port}`), this.scope, serve);
@@ -556,7 +564,16 @@ export class Life {
 			useMemory: (bytes: number) => this.memoryGroup.hold(proc, bytes),
 			exec: (argv: readonly string[]) => this.become(sys, argv)
 		});
-		return yield* program.main(world);
+		this.running.set(proc, program);
+		try {
+			return yield* program.main(world);
+		} finally {
+			this.running.delete(proc);
+		}
+	}
+
+	isRunning(program: Runnable): boolean {
+		return [...this.running.values()].includes(program);
 	}
 
 	private *become(sys: Sys, argv: readonly string[]): Process<number> {

@@ -1,3 +1,4 @@
+import type { Files } from '../../sim/files.ts';
 import type { FileInode, Inode } from '../../sim/filesystem.ts';
 import type { VolumeContent } from '../../trace-events.ts';
 
@@ -7,6 +8,8 @@ const FIRST_FILES = new Map<string, VolumeContent['unit']>([
 	['ibdata1', 'tables'],
 	['WiredTiger', 'documents']
 ]);
+
+const REDIS_HEADER = /^REDIS\d*\n/;
 
 /** What each file had in it when it was copied from an image. */
 const copied = new WeakMap<FileInode, string>();
@@ -33,6 +36,31 @@ export function contentOf(directory: Inode | undefined): VolumeContent {
 	return { unit: 'files', count: files.length, ...(isOfImage && { isOfImage }) };
 }
 
+/** The same piece by piece, to compare it with a copy: a database's rows, documents or keys, or else the files. */
+export function recordsOf(directory: Inode | undefined): string[] {
+	const { unit } = contentOf(directory);
+	return (directory ? filesIn(directory) : []).flatMap(([name, file]) => {
+		if (unit === 'files') return `${name}\n${file.content}`;
+		if (!databaseIn(file)) return [];
+		const data: unknown = JSON.parse(file.content.replace(REDIS_HEADER, ''));
+		const tables = entriesOf(unit === 'keys' ? data : fieldOf(data, 'databases')).flatMap(([, one]) => entriesOf(one));
+		return tables.flatMap(([key, table]) => {
+			// WordPress's other tables have its settings.
+			if (unit === 'posts' && postsIn(table) === 0) return [];
+			const rows = unit === 'keys' ? [table] : listOf(fieldOf(table, 'rows') ?? table);
+			return rows.map((row) => JSON.stringify([key, row]));
+		});
+	});
+}
+
+/** On the machine's own disk, without following links or mounts. */
+export function inodeAt(files: Files, path: string): Inode | undefined {
+	let inode: Inode | undefined = files.filesystem.root;
+	for (const name of path.split('/').filter((part) => part !== ''))
+		inode = inode?.kind === 'directory' ? inode.entries.get(name) : undefined;
+	return inode;
+}
+
 function filesIn(directory: Inode): [name: string, file: FileInode][] {
 	const files: [string, FileInode][] = [];
 	// A set also visits what's added to it meanwhile.
@@ -55,7 +83,7 @@ function databaseIn(file: FileInode): VolumeContent | undefined {
 
 /** The formats are those of images/common/databases/store.ts and images/redis/snapshot.ts. Learners can damage the files. */
 function readDatabase(text: string): VolumeContent | undefined {
-	const [header = ''] = /^REDIS\d*\n/.exec(text) ?? [];
+	const [header = ''] = REDIS_HEADER.exec(text) ?? [];
 	let data: unknown;
 	try {
 		data = JSON.parse(text.slice(header.length));

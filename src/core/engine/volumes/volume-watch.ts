@@ -3,7 +3,7 @@ import { absolutePath, type Files } from '../../sim/files.ts';
 import type { Filesystem, Inode } from '../../sim/filesystem.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { VolumeKind, VolumeMount } from '../../trace-events.ts';
-import { contentOf, markAsCopied } from './content.ts';
+import { contentOf, inodeAt, markAsCopied } from './content.ts';
 
 /** Changes within this time are told together. */
 const TOGETHER_MS = 200;
@@ -114,9 +114,6 @@ export class VolumeWatch {
 	}
 
 	private at(path: string): Inode | undefined {
-		let inode: Inode | undefined = this.files.filesystem.root;
-		for (const name of path.split('/').filter((part) => part !== ''))
-			inode = inode?.kind === 'directory' ? inode.entries.get(name) : undefined;
-		return inode;
+		return inodeAt(this.files, path);
 	}
 }

@@ -10,10 +10,21 @@ export interface Incident {
 	history: { before: Action[]; after: Action[] };
 	/** A CEL expression that becomes true soon after the learner has arrived. */
 	symptom: string;
+	remarks?: Remark[];
 	/** A variant has only one. */
 	causes: Cause[];
 	/** In a variant: the incident as its author wrote it. */
 	written?: Lesson;
+}
+
+/** What the debrief says if a fix has passed, and `when` is true after the `test`. */
+export interface Remark {
+	id: string;
+	test?: Action[];
+	when: string;
+	/** HTML */
+	say: string;
+	line: number;
 }
 
 /** One of the things that can be wrong. */

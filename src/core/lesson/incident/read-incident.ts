@@ -2,7 +2,8 @@
 import type { Fence } from '../fence.ts';
 import { checksOf, type Action, type Block, type Lesson, type Step } from '../lesson-types.ts';
 import { YamlBlock, type Fail } from '../yaml-block.ts';
-import type { Cause } from './incident.ts';
+import type { Cause, Remark } from './incident.ts';
+import { readKeep } from './keep.ts';
 
 /** What the fences of an incident say about a step. */
 interface Parts {
@@ -11,6 +12,7 @@ interface Parts {
 	histories: Action[][];
 	after: Action[];
 	symptom?: string;
+	remarks?: Remark[];
 	cause?: Pick<Cause, 'spoilers' | 'lesson'>;
 }
 
@@ -32,6 +34,26 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 	symptom(fence) {
 		const yaml = new YamlBlock(fence.text, fence.line, ['that'], fence.mistakes, fence.yaml.definitions);
 		partsOf(fence).symptom = yaml.expression(yaml.get('that'), 'that');
+	},
+	keep(fence) {
+		// That marks the step as part of an incident.
+		partsOf(fence);
+		fence.step.blocks.push({ type: 'check', check: readKeep(fence) });
+	},
+	remark(fence) {
+		const { step, text, line, shell, markdown, mistakes } = fence;
+		const yaml = new YamlBlock(text, line, ['id', 'test', 'when', 'say'], mistakes, fence.yaml.definitions);
+		const remarks = (partsOf(fence).remarks ??= []);
+		const id = yaml.need('id', 'give the remark a name, such as `no-ntp`');
+		if (remarks.some((one) => one.id === id)) yaml.fail('id', `another remark already has the ID \`${id}\`.`);
+		const test = yaml.get('test') === undefined ? undefined : yaml.need('test').split('\n');
+		remarks.push({
+			id,
+			...(test && { test: shell.offstage(test, yaml.lineOf('test') + 1, step).actions }),
+			when: yaml.expression(yaml.get('when'), 'when'),
+			say: markdown.renderInline(yaml.need('say', 'tell the learner which risk is left')),
+			line
+		});
 	},
 	cause(fence) {
 		const yaml = new YamlBlock(fence.text, fence.line, ['spoilers', 'lesson'], fence.mistakes);
@@ -68,18 +90,19 @@ export function readIncident(
 	if (difficulty !== 1 && difficulty !== 2 && difficulty !== 3)
 		return fail(lineOf('difficulty'), '`difficulty` must be 1, 2 or 3.');
 	const [report, ...causes] = lesson.steps as [Step, ...Step[]];
-	const { histories, after, symptom, cause } = partsOf({ step: report, line: report.line });
+	const { histories, after, symptom, remarks, cause } = partsOf({ step: report, line: report.line });
 	const missing = (what: string): never => fail(report.line, `an incident's first step needs ${what}.`);
 	if (checksOf(report).length === 0) missing('a `check` for each goal');
 	if (causes.length === 0) missing('another step below it, for the cause');
 	if (cause || report.solutions.length + report.wrongs.length > 0)
 		fail(report.line, "commands, `cause`, `solution` and `wrong` don't belong in an incident's first step.");
-	allowOnly(IN_REPORT, report, 'text, `history`, `visitors`, `symptom`, `check` and `hint`', fail);
+	allowOnly(IN_REPORT, report, 'text, `history`, `visitors`, `symptom`, `check`, `keep`, `remark` and `hint`', fail);
 	lesson.incident = {
 		difficulty,
 		variants: readVariants(variants ?? [], (problem) => fail(lineOf('variants'), problem)),
 		history: { before: histories.flat(), after },
 		symptom: symptom ?? missing('a `symptom`, such as `that: visitors.failing`'),
+		...(remarks && { remarks }),
 		causes: causes.map((step) => readCause(step, fail))
 	};
 	lesson.steps = [{ ...report, challenge: true }];
@@ -90,13 +113,13 @@ function incidentLineIn({ steps }: Lesson): number | undefined {
 }
 
 function readCause(step: Step, fail: Fail): Cause {
-	const { histories, after, symptom, cause } = partsOf({ step, line: step.line });
+	const { histories, after, symptom, remarks, cause } = partsOf({ step, line: step.line });
 	const missing = (what: string): never => fail(step.line, `the cause \`${step.id}\` needs ${what}.`);
 	allowOnly(IN_CAUSE, step, 'text, `cause`, `history`, `hint`, `solution` and `wrong`', fail);
-	if (symptom !== undefined || after.length > 0 || step.visitors)
+	if (symptom !== undefined || after.length > 0 || step.visitors || remarks)
 		fail(
 			step.line,
-			"all causes share `symptom`, `visitors` and `history after`. Move it to the incident's first step."
+			"all causes share `symptom`, `visitors`, `remark` and `history after`. Move it to the incident's first step."
 		);
 	if (histories.length === 0) missing('a `history` with what went wrong');
 	if (!step.ownSolution) missing('a `solution`');

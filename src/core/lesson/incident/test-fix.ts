@@ -1,7 +1,13 @@
+import { quoteArguments } from '../../formats/shell-quote.ts';
 import { checksOf } from '../lesson-types.ts';
 import type { Machines, Play } from '../player.ts';
 import type { LessonRunner } from '../runner.ts';
 import { settle, testGoal, type TestFacts } from '../test-goal.ts';
+import type { Kept, Loss } from './keep.ts';
+
+/** Virtual time in which what has to survive can come back. */
+const RETURN_MS = 60_000;
+const LOOK_MS = 1000;
 
 export interface FixReport {
 	/** How many goals have passed. The tests end at the first one that fails. */
@@ -13,6 +19,8 @@ export interface FixReport {
 	reason: number;
 	/** What its test has seen. */
 	test?: TestFacts;
+	/** In place of `say`: what hasn't survived. */
+	loss?: Loss;
 }
 
 /**
@@ -20,12 +28,42 @@ export interface FixReport {
  */
 export function* testFix(runner: LessonRunner, machines: Machines): Play<FixReport> {
 	const checks = checksOf(runner.step);
+	const kept: Kept[] = [];
+	if (runner.belongings) yield* restoreVisitors(runner, machines);
 	yield* settle(runner, machines);
 	for (const [index, check] of checks.entries()) {
 		const failure = yield* testGoal(check, runner, machines);
-		if (!failure) continue;
+		if (!failure) {
+			kept.push(...(check.keep ?? []));
+			const loss = yield* findLoss(kept, runner, machines);
+			if (loss) return { passed: index, isFixed: false, say: '', reason: -1, loss };
+			continue;
+		}
 		const reason = check.else.findIndex(({ say }) => say === failure.say);
 		return { passed: index, isFixed: false, reason, ...failure };
 	}
 	return { passed: checks.length, isFixed: true, say: '', reason: -1 };
+}
+
+function* findLoss(kept: readonly Kept[], runner: LessonRunner, machines: Machines): Play<Loss | undefined> {
+	for (let waited = 0; ; waited += LOOK_MS) {
+		const loss = runner.belongings?.firstLoss(kept, runner.snapshots().now);
+		if (!loss || waited >= RETURN_MS) return loss;
+		yield* machines.wait(LOOK_MS);
+		yield;
+	}
+}
+
+/** Learners can send the report's visitors away, make them expect less, or add others. None of that should decide a test. */
+function* restoreVisitors(runner: LessonRunner, machines: Machines): Play {
+	const { now } = runner.snapshots();
+	const node = Object.keys(now.machines).find((name) => now.machines[name]!.up);
+	if (!node || !now.programs.some(({ name, args }) => name === 'visitors' && args.length > 0)) return;
+	yield* machines.run({ node, text: 'visitors off' });
+	for (const order of runner.step.visitors ?? []) {
+		if (order.type === 'off') continue;
+		const { site, everyMs, timeoutMs, expect } = order;
+		const words = [site, `--every=${everyMs}ms`, `--timeout=${timeoutMs}ms`, `--expect=${expect}`];
+		yield* machines.run({ node, text: `visitors ${quoteArguments(words)}` });
+	}
 }

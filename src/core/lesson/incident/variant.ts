@@ -28,13 +28,24 @@ export function variantOf(lesson: Lesson, seed: number): Lesson {
 		incident: {
 			...incident,
 			...vary({ history: incident.history, symptom: incident.symptom, causes: [cause] }),
+			...(incident.remarks && { remarks: vary(incident.remarks) }),
 			written
 		}
 	};
 }
 
+/**
+ * The first seed from `seed` on whose cause hasn't been seen, or else was seen longest ago.
+ * @param seen seeds of variants, the latest last
+ */
+export function seedOfOtherCause(lesson: Lesson, seed: number, seen: readonly number[]): number {
+	const { length } = (lesson.incident?.written ?? lesson).incident!.causes;
+	const lastSeen = (one: number): number => seen.findLastIndex((other) => other % length === one % length);
+	return Array.from({ length }, (_, i) => seed + i).sort((a, b) => lastSeen(a) - lastSeen(b))[0]!;
+}
+
 /** These name parts of a lesson, not things in its cluster. */
-const FIXED_KEYS = new Set(['id', 'type', 'view', 'show', 'lesson']);
+const FIXED_KEYS = new Set(['id', 'type', 'kind', 'view', 'show', 'lesson']);
 
 /** Shuffles each list, and replaces whole words in all texts of some data accordingly. */
 function replacer(variants: readonly string[][], seed: number): <T>(data: T) => T {

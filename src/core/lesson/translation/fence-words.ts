@@ -16,6 +16,8 @@ const KEYS: Readonly<Record<string, readonly string[]>> = {
 	quiz: ['ask', 'choices'],
 	figure: ['caption', 'rows'],
 	experiment: ['caption'],
+	keep: ['goal'],
+	remark: ['say'],
 	cause: ['spoilers']
 };
 const WITH_WORDS = ['prose', 'hint', 'note', 'wrong', ...Object.keys(KEYS)];

@@ -197,7 +197,10 @@ export function summariseChange(change: Change, facts: SummaryFacts): StoreChang
 				object: summariseCluster(change.object)
 			};
 		case 'secret':
-		case 'config':
+		case 'config': {
+			const data = new Unwritten(change.object.spec.data ?? '');
+			return { op: 'put', kind: change.kind, id: change.id, name: nameOf(change.kind, change.object), data };
+		}
 		case 'volume':
 			return { op: 'put', kind: change.kind, id: change.id, name: nameOf(change.kind, change.object) };
 	}

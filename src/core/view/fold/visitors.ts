@@ -7,6 +7,8 @@ export interface VisitorsView {
 	/** 0: they've stopped coming. */
 	everyMs: number;
 	tally: VisitTally;
+	/** In an incident: why they fail isn't told yet. */
+	isVeiled?: true;
 	lastFailure?: { t: number; seq: number; failure: VisitFailure };
 	/** Since the lesson's step began. */
 	failedInStep: number;

@@ -1,7 +1,7 @@
 <!-- @component Below an incident's report: what stays hidden for now, and afterwards the cause, the commands and the visitors. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
+	import { checksOf, solutionOf } from '../../../../core/lesson/lesson-types.ts';
 	import type { Input } from '../../../../core/world/recording.ts';
 	import { lessons } from '../../catalog/site-index.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -13,6 +13,8 @@
 	import { deedsOf, ownDeeds, problemAt, visitorsOf } from './account.ts';
 	import { tryAnother } from './acts.ts';
 	import Deeds from './Deeds.svelte';
+	import { isRecovering } from './recovering.ts';
+	import Remarks from './Remarks.svelte';
 	import { wordsIn } from './words.ts';
 
 	let { session }: { session: Session } = $props();
@@ -26,17 +28,20 @@
 		const { fixed = Infinity, debrief = Infinity } = session.facts.presentLesson?.moments ?? {};
 		return fixed === Infinity ? debrief : fixed;
 	});
+	let fixedAt = $derived(session.facts.presentLesson?.moments?.fixed);
+	let canHaveRisks = $derived(!!lesson.incident!.remarks || checksOf(lesson.steps[0]!).some(({ keep }) => keep));
+	let isCatchingUp = $derived(isRecovering(session));
 	let inputs = $state.raw<readonly Input[]>([]);
 	$effect(() => {
 		if (openedAt < Infinity) void untrack(() => session.recording()).then((recording) => (inputs = recording.inputs));
 	});
-	// These are counted when the debrief opens, and then stand still.
+	// These are counted when the debrief opens, and the visitors once more when their outage ends.
 	let own = $derived(ownDeeds(session.facts.present.cluster, inputs, session.arrival, openedAt));
 	let visitors = $derived.by(() => {
-		void inputs;
+		void [inputs, isCatchingUp];
 		return visitorsOf(session.facts.present.cluster, session.facts.past.events, session.arrival);
 	});
-	let route = $derived(deedsOf(solutionOf(lesson.steps[0]!)));
+	let route = $derived(deedsOf(solutionOf(lesson.steps[0]!), lesson));
 	let taught = $derived(lessons.find(({ id }) => id === cause.lesson.split('/')[0]));
 
 	function rewind(to: number): void {
@@ -75,8 +80,9 @@
 			{#if block.type === 'html'}<div lang={lesson.language}><Prose html={block.html} /></div>
 			{:else if block.type === 'output'}<pre>{block.text}</pre>{/if}
 		{/each}
+		{#if fixedAt !== undefined && canHaveRisks}{#key fixedAt}<Remarks {session} {lesson} />{/key}{/if}
 		<p>{t.cause(formatClock(causeAt))}</p>
-		<Deeds deeds={deedsOf(cause.history.slice(cause.turn))} />
+		<Deeds deeds={deedsOf(cause.history.slice(cause.turn), lesson)} />
 		<p class="rewinds">
 			<button class="button small" onclick={() => rewind(causeAt)}><Icon name="step-back" size={14} />{t.rewind}</button
 			>

@@ -1,11 +1,13 @@
 <!-- @component An incident's goals, with how far the last test of a copy got. -->
 <script lang="ts">
+	import { whyFixFailed } from '../../../../common/fix-failure.ts';
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import Goal from '../Goal.svelte';
 	import { fixTestOf } from './fix-test.svelte.ts';
+	import { isRecovering } from './recovering.ts';
 	import { wordsIn } from './words.ts';
 
 	let { session }: { session: Session } = $props();
@@ -18,7 +20,7 @@
 		!guide.isDone && typeof test.report === 'object' && !test.report.isFixed ? test.report : undefined
 	);
 	/** In the language of the moment. */
-	let say = $derived(failure && (checks[failure.passed]?.else[failure.reason]?.say ?? failure.say));
+	let say = $derived(failure && whyFixFailed(failure, guide.step, t));
 	let status = $derived.by(() => {
 		if (session.phase !== 'live') return t.preparing;
 		if (guide.isDone) return t.passed;
@@ -26,15 +28,20 @@
 		if (test.report === 'crashed') return t.crashed;
 		return failure ? t.notPassed : '';
 	});
+
+	function showFailure(list: HTMLElement): void {
+		const goal = failure && list.children[failure.passed];
+		if (goal) requestAnimationFrame(() => goal.scrollIntoView({ block: 'nearest' }));
+	}
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="goals" id="goals" role="group" aria-label={settings.t.goals.title} tabindex="0" aria-live="polite">
 	<!-- The debrief needs the room. -->
-	<ul hidden={guide.isDone}>
+	<ul hidden={guide.isDone} {@attach showFailure}>
 		{#each checks as { goal }, index (index)}
 			<Goal
-				{goal}
+				goal={failure && index > failure.passed ? `${goal} <small>${t.untested}</small>` : goal}
 				check={undefined}
 				isReached={index < (failure?.passed ?? 0)}
 				say={index === failure?.passed ? (say ?? '') : ''}
@@ -47,6 +54,7 @@
 			{#if guide.isDone}<Icon name="check" size={18} />{/if}{status}
 		</p>
 	{/if}
+	{#if guide.isDone && isRecovering(session)}<p>{t.recovering}</p>{/if}
 </div>
 
 <style>
@@ -74,6 +82,12 @@
 		color: var(--ink-2);
 		font-size: 0.875rem;
 		line-height: 1.45;
+	}
+
+	ul :global(small) {
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+		white-space: nowrap;
 	}
 
 	.reached {

@@ -1,14 +1,15 @@
 // What the debrief tells of a session.
 import { shortPath } from '../../../../core/lesson/files/file-names.ts';
 import { arrivalIn } from '../../../../core/lesson/incident/incident.ts';
-import type { Action } from '../../../../core/lesson/lesson-types.ts';
+import { typable } from '../../../../core/lesson/incident/typable.ts';
+import type { Action, Lesson } from '../../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../../core/view/cluster.ts';
 import { isFileInput } from '../../../../core/world/file-inputs.ts';
 import type { Input } from '../../../../core/world/recording.ts';
 
 /** A command, a fault, or an edit of a file. */
 export interface Deed {
-	/** '' for a fault. */
+	/** '' for a fault or a wait. */
 	machine: string;
 	line?: string;
 	file?: string;
@@ -17,11 +18,13 @@ export interface Deed {
 	code?: number | undefined;
 }
 
-export function deedsOf(actions: readonly Action[]): Deed[] {
-	return actions.flatMap((action): Deed[] => {
+/** An author's lines, as the learner could type them. */
+export function deedsOf(actions: readonly Action[], { cluster }: Lesson): Deed[] {
+	return typable(actions, cluster.machines[0]!.name).flatMap((action, i): Deed[] => {
 		if (action.type === 'command') return [{ machine: action.node, line: action.text }];
 		if (action.type === 'fault') return [{ machine: '', line: `fault ${action.text}` }];
-		if (action.type === 'wait') return [];
+		if (action.type === 'wait')
+			return i < actions.length - 1 ? [{ machine: '', line: `sleep ${action.ms / 1000}` }] : [];
 		const diff = action.lines.filter((line) => /^[+-]/.test(line)).map((line) => `${line[0]!} ${line.slice(1).trim()}`);
 		return [{ machine: action.machine, file: shortPath(action.path), diff }];
 	});

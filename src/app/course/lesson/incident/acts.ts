@@ -1,7 +1,9 @@
+import { seedOfOtherCause } from '../../../../core/lesson/incident/variant.ts';
 import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
-import { anySeed } from '../../catalog/incidents.ts';
+import { anySeed, openedSeeds } from '../../catalog/incidents.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../../page/state/app-state.svelte.ts';
+import { RECORDINGS } from '../../../work/saving/parts.ts';
 import { wordsIn } from './words.ts';
 
 /** Opens the debrief. It has the short route, so that counts as a solution seen. */
@@ -17,7 +19,13 @@ export async function giveUp({ walk, saving, lessons }: AppState, session: Sessi
 export async function tryAnother({ walk, saving, lessons, notices, router, settings }: AppState): Promise<void> {
 	const left = saving.lessonKeeper;
 	left?.now();
-	await router.follow({ page: 'lesson', lesson: walk.lesson!.id, step: String(anySeed()) });
+	const lesson = walk.lesson!;
+	// It's loaded whenever an incident has variants from earlier visits.
+	const stored = saving.worlds
+		.of(lesson.id)
+		.flatMap(({ id }) => RECORDINGS.loaded?.keptRecording(saving.worlds, id)?.seed ?? []);
+	const seed = seedOfOtherCause(lesson, anySeed(), [...stored.reverse(), ...openedSeeds(lesson.id), lesson.seed]);
+	await router.follow({ page: 'lesson', lesson: lesson.id, step: String(seed) });
 	if (!left || !saving.worlds.get(left.id)) return;
 	const { back, ...words } = wordsIn(settings).left;
 	notices.note = { tone: 'plain', ...words, action: { text: back, run: () => lessons.switchTo(left.id) } };

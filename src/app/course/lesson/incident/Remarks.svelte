@@ -1,0 +1,54 @@
+<!-- @component In a debrief: the risks that a fix leaves. They're found on a copy of the cluster as it was when the fix passed. -->
+<script lang="ts">
+	import { untrack } from 'svelte';
+	import { escapeText } from '../../../../core/formats/html.ts';
+	import type { Risk } from '../../../../core/lesson/incident/remarks.ts';
+	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useTool } from '../../../simulation/worker-client/client.ts';
+	import Prose from '../Prose.svelte';
+	import { wordsIn } from './words.ts';
+
+	let { session, lesson }: { session: Session; lesson: Lesson } = $props();
+	const settings = useSettings();
+	let t = $derived(wordsIn(settings));
+	const found = untrack(async () => useTool('findRisks', session.begun!.lesson!, await session.recording()));
+
+	function htmlOf(risk: Risk): string {
+		if (!risk.names) return lesson.incident?.remarks?.find(({ id }) => id === risk.id)?.say ?? '';
+		const names = risk.names.map((name) => `<code>${escapeText(name)}</code>`);
+		return t.risks[risk.id](new Intl.ListFormat(settings.language).format(names));
+	}
+</script>
+
+<div id="remarks" aria-live="polite">
+	{#await found}
+		<p>{t.findingRisks}</p>
+	{:then risks}
+		{#if risks.length > 0}<h3>{t.remarks}</h3>{:else}<p>{t.noRisks}</p>{/if}
+		{#each risks as risk, i (i)}<Prose html="<p>{htmlOf(risk)}</p>" />{/each}
+	{:catch}
+		<p>{t.risksUnknown}</p>
+	{/await}
+</div>
+
+<style>
+	div {
+		display: grid;
+		grid-template-columns: minmax(0, 1fr);
+		gap: 0.375rem;
+		padding-left: 0.625rem;
+		border-left: 2px solid var(--line-2);
+	}
+
+	h3 {
+		margin: 0;
+		font-size: 0.875rem;
+		font-weight: 600;
+	}
+
+	p {
+		color: var(--ink-2);
+	}
+</style>

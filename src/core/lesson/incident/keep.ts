@@ -1,0 +1,65 @@
+// What an incident's report says must survive, as its `keep` fence declares it. belongings.ts checks it.
+import type { Fence } from '../fence.ts';
+import { unknownKey } from '../lesson-error.ts';
+import type { Check } from '../lesson-types.ts';
+import { isMap } from '../read-yaml.ts';
+import { YamlBlock } from '../yaml-block.ts';
+
+/** The kinds of objects, with the types of their options. */
+const KINDS = {
+	service: { replicas: 'number', runs: 'string', visited: 'boolean' },
+	container: { runs: 'string', visited: 'boolean' },
+	data: {},
+	volume: {},
+	file: { exact: 'boolean' },
+	secret: {},
+	config: {},
+	network: {},
+	node: {}
+} as const;
+
+export interface Kept {
+	kind: keyof typeof KINDS;
+	/** For a file, `machine:/path`. For `data`, the name of a service or a container. */
+	name: string;
+	replicas?: number;
+	/** The repository that its program comes from, if that isn't its image's. `anything` leaves the program to other goals. */
+	runs?: string;
+	/** Requests have to reach it. */
+	visited?: boolean;
+	/** Nothing can be added to the file either. */
+	exact?: boolean;
+}
+
+/** How something hasn't survived. */
+export interface Loss extends Kept {
+	how: 'gone' | 'stopped' | 'program' | 'bypassed' | 'content' | 'unused' | 'changed' | 'data' | 'idle';
+}
+
+export function readKeep({ text, line, mistakes, markdown, shell }: Fence): Check {
+	const yaml = new YamlBlock(text, line, ['goal', 'objects'], mistakes);
+	const goal = markdown.renderInline(yaml.need('goal', 'tell the learner in one line what has to survive'));
+	const items = yaml.list('objects') ?? [];
+	if (items.length === 0) yaml.fail('objects', '`objects` must list what has to survive, such as `- service: web`.');
+	const keep = items.map((item, i): Kept => {
+		const kept = readKept(item, (problem) => yaml.failItem('objects', i, problem));
+		if (kept.kind !== 'file') return kept;
+		const { machine, path } = shell.place(kept.name, yaml.lineOf('objects'));
+		return { ...kept, name: `${machine}:${path}` };
+	});
+	return { goal, that: 'true', else: [], withinMs: 0, keep, line };
+}
+
+function readKept(item: unknown, fail: (problem: string) => never): Kept {
+	const kinds = Object.keys(KINDS) as Kept['kind'][];
+	const fields = isMap(item) ? item : {};
+	const kind = kinds.find((one) => typeof fields[one] === 'string');
+	if (!kind) return fail(`each object needs a kind and a name, such as \`service: web\`. Kinds: ${kinds.join(', ')}.`);
+	const { [kind]: name, ...options } = fields;
+	const types: Readonly<Record<string, string>> = KINDS[kind];
+	for (const [key, value] of Object.entries(options)) {
+		if (!Object.hasOwn(types, key)) fail(unknownKey(key, [kind, ...Object.keys(types)]));
+		if (typeof value !== types[key]) fail(`\`${key}\` must be a ${types[key]!}.`);
+	}
+	return { kind, name: String(name), ...options };
+}
