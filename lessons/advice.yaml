@@ -30,6 +30,10 @@ deploy-failed:
   en: Your last deploy failed. Read the error in the terminal, fix the command or the file, and try again on `mgr1`.
   zh-CN: 上一次部署失败了。根据终端里的报错修改命令或文件，然后在 `mgr1` 上重新部署。
 
+test-reboot-failed:
+  en: The test switched the swarm's machines off and on again. Two minutes later, it still wasn't working as it should.
+  zh-CN: 测试把集群的机器全部关机再开机。两分钟过去了，仍然没有恢复正常。
+
 test-deploy-failed:
   when: test.code != 0
   en: Deploying `{file}` failed.

@@ -35,6 +35,7 @@ describe('an incident', () => {
 		await run(page, 'docker stack rm acme', 'Removing service');
 		await press(page, en.fixed);
 		await page.getByText("Some visitors don't get a page").waitFor();
+		expect(await page.locator('#goals li').last().innerText()).toContain(en.untested);
 		await press(page, enPage.timeMachine.undo);
 		await page.locator('#goals .say').waitFor({ state: 'detached' });
 		await run(page, `sed -i 's/per_node: 1/per_node: 2/' ${FILE}; docker stack deploy -c ${FILE} acme`, 'Updating');
@@ -59,6 +60,25 @@ describe('an incident', () => {
 		await chooseLanguage(page, 'zh-CN');
 		await page.getByText(zh.variant(2)).waitFor();
 		await site.picture(page, 'incident/debrief');
+	});
+
+	it('says that the cluster is still catching up, and keeps its remarks after a reload', async () => {
+		const page = await site.open('#/lesson/incident-search-keeps-dying/1');
+		await isReady(page);
+		await page.locator('.visitors [data-menu=visit]').first().waitFor();
+		expect(await page.locator('button[data-menu=visit]').count()).toBe(0);
+		const stack = "$(docker stack ls --format '{{.Name}}')";
+		await run(page, `cd /srv/${stack}; sed -i s/768M/64G/ *.yaml; docker stack deploy -c *.yaml ${stack}`, 'Updating');
+		await run(page, 'echo do""ne', 'done');
+		await press(page, en.fixed);
+		await page.getByText(en.recovering).waitFor();
+		const remark = page.locator('#remarks', { hasText: 'that limit protects nothing' });
+		await remark.waitFor();
+		await site.picture(page, 'incident/remark');
+		await page.reload();
+		await remark.waitFor();
+		await press(page, en.another);
+		await page.getByText(/^Variant \d*[02468]$/).waitFor();
 	});
 
 	it("only has Docker's error above the diagram in the debrief", async () => {

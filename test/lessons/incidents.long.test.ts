@@ -1,6 +1,16 @@
 // Plays each cause of the course's incidents once. SEEDS=16 plays that many variants of each.
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { packSession, unpackSession } from '../../src/app/work/links/link-data.ts';
+import { isOfLesson } from '../../src/classroom/progress/unpack.ts';
+import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { testLanguages } from '../../src/cli/lessons/test.ts';
+import { lessonAsItWas, type KeptEdition } from '../../src/core/grading/edition.ts';
+import { typable } from '../../src/core/lesson/incident/typable.ts';
+import { variantOf } from '../../src/core/lesson/incident/variant.ts';
+import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
+import { solutionOf } from '../../src/core/lesson/lesson-types.ts';
+import { readRecording } from '../../src/core/world/recording.ts';
 import { chosen } from './chosen.ts';
 import { incidents } from './incidents.ts';
 
@@ -16,4 +26,24 @@ test.each(chosen(incidents()))(
 		expect(tally['CI-8']).toBeGreaterThan(0);
 	},
 	1_800_000
+);
+
+test.each(chosen(incidents()))(
+	"$id, begun in its first edition, opens and can be finished with the debrief's commands",
+	async ({ id, languages: [written] }) => {
+		const { edition } = JSON.parse(readFileSync(`editions/${id}.jsonl`, 'utf8').split('\n')[0]!) as KeptEdition;
+		const begun = new LessonPlay(variantOf(lessonAsItWas(edition, written!), 2));
+		begun.begin();
+		const recording = readRecording(JSON.stringify(begun.world.recording()));
+		const today = variantOf(written!, 2);
+		expect(isOfLesson(recording, today)).toBe(true);
+		const link = packSession({ recording, hash: '0', note: '', terminals: [] }, true);
+		const linked = await unpackSession(link, () => Promise.resolve(lessonRecording(today)));
+		expect(linked.recording.cluster).toEqual(recording.cluster);
+
+		const play = new LessonPlay(today, recording);
+		play.attempt({ actions: typable(solutionOf(today.steps[0]!), today.cluster.machines[0]!.name) });
+		expect(play.testFix()).toMatchObject({ isFixed: true });
+	},
+	120_000
 );

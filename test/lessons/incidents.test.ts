@@ -1,7 +1,9 @@
 // Plays each cause of each incident up to its first fix. incidents.long.test.ts tries the other fixes and the tempting ones.
 import { expect, test } from 'vitest';
+import { deedsOf } from '../../src/app/course/lesson/incident/account.ts';
 import { testLanguages } from '../../src/cli/lessons/test.ts';
-import { variantOf } from '../../src/core/lesson/incident/variant.ts';
+import { seedOfOtherCause, variantOf } from '../../src/core/lesson/incident/variant.ts';
+import { checksOf, lineOf, solutionOf } from '../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../src/languages/table.ts';
 import { readLesson } from '../../src/site/find-lessons.ts';
 import { guidedLessons } from './guided.ts';
@@ -36,4 +38,26 @@ test.each(all)('$id varies, and leads to lessons that exist', ({ languages }) =>
 		expect(file, lesson).toBeDefined();
 		if (step) expect(readLesson(file!, course).steps.map((one) => one.id)).toContain(step);
 	}
+});
+
+test.each(all)("$id says what has to survive, reboots, and isn't in the ingress network's range", ({ languages }) => {
+	const { steps, cluster } = languages[0]!;
+	const checks = checksOf(steps[0]!);
+	const keep = checks.findIndex((check) => check.keep);
+	expect(keep).toBeGreaterThanOrEqual(0);
+	const later = checks.slice(keep).flatMap((check) => check.test?.map(lineOf) ?? []);
+	expect(later).toContain(`# fault power on ${cluster.machines[0]!.name}`);
+	expect(cluster.network).toMatch(/^192\.168\./);
+});
+
+test.each(all)('$id has no placeholders in its debriefs, and offers each cause in turn', ({ languages }) => {
+	const written = languages[0]!;
+	const { causes } = written.incident!;
+	const seen: number[] = [];
+	for (const { step, history, turn } of causes) {
+		for (const { line = '' } of deedsOf([...history.slice(turn), ...solutionOf(step)], written))
+			expect(line).not.toMatch(/\{\{(?!json)[a-z]|\|\| true/);
+		seen.push(seedOfOtherCause(variantOf(written, 1), 5829, seen));
+	}
+	expect(new Set(seen.map((seed) => variantOf(written, seed).incident!.causes[0]!.step.id)).size).toBe(causes.length);
 });
