@@ -230,7 +230,7 @@ export type StoreChange =
 	| { op: 'put'; kind: 'task'; object: TaskSummary }
 	| { op: 'put'; kind: 'network'; object: NetworkSummary }
 	| { op: 'put'; kind: 'cluster'; id: string; name: string; object: ClusterSummary }
-	| { op: 'put'; kind: 'secret' | 'config' | 'volume'; id: string; name: string; data?: Unwritten<string> }
+	| { op: 'put'; kind: 'secret' | 'config' | 'volume'; id: string; name: string; data?: NotInJson<string> }
 	| {
 			op: 'delete';
 			kind: 'node' | 'service' | 'task' | 'network' | 'cluster' | 'secret' | 'config' | 'volume';
