@@ -144,9 +144,9 @@ export class LessonRunner {
 		return this.lesson.steps[this.state.current]!;
 	}
 
-	/** The learner hasn't arrived at an incident yet. */
+	/** What happens isn't the learner's doing: they haven't arrived at an incident yet, or it's a test on a copy. */
 	get isInHistory(): boolean {
-		return this.lesson.incident !== undefined && this.state.current < 0;
+		return this.lesson.incident ? this.state.current < 0 : this.state.copiedAt !== undefined;
 	}
 
 	private get current(): StepState {

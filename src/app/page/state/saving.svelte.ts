@@ -114,7 +114,8 @@ export class Saving {
 
 	private noteProgress(): void {
 		const { lesson, session, step } = this.walk;
-		if (!lesson || !session) return;
+		// What happens on a test's copy is neither a try nor a merit.
+		if (!lesson || !session || session.facts.presentLesson?.copiedAt !== undefined) return;
 		const { notes, facts } = session;
 		const ids = lesson.steps.map(({ id }) => id);
 		const own = this.lessonKeeper?.isShared ? this.progress : undefined;

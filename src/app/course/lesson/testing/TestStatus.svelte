@@ -47,7 +47,9 @@
 <div id="test-status" role="status" tabindex="-1" bind:this={element}>
 	{#if t && isCopy}
 		<p><b>{t.copy}</b> {@html say}</p>
-		<button class="button primary" onclick={() => void go('back')}>{t.back}</button>
+		<button class="button primary" aria-disabled={session.phase !== 'live'} onclick={() => void go('back')}
+			>{t.back}</button
+		>
 		{#if transcript}
 			<details open={!isFolded}>
 				<summary>{t.lines}</summary>

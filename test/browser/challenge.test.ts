@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { page as words } from '../../src/languages/en/page.ts';
+import { testing } from '../../src/languages/en/testing.ts';
+import { axe, useSite } from './site.ts';
+
+const site = useSite();
+
+const DEPLOY = 'docker stack deploy --prune -c staff/compose.yaml -c staff/compose.prod.yaml staff';
+
+it("tests a challenge on a copy, shows why it has failed, and leaves the learner's cluster alone", async () => {
+	const page = await site.open('#/lesson/ship-changes/staff');
+	const run = async (line: string): Promise<string> =>
+		(await page.evaluate((text) => window.swarmlab.run(text, { node: 'mgr1' }), line)).stdout;
+	const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+	const goals = page.locator('#goals');
+	const finished = goals.getByText(words.goals.lessonDone);
+	await goals.getByText(testing.later(2)).waitFor();
+	await run(`. staff/.env; export TEA_A TEA_B; ${DEPLOY.replace('prod', 'dev')}`);
+	await run(`${DEPLOY}; docker service rm staff_redis`);
+	await page.evaluate(() => window.swarmlab.speed(10));
+	await goals.getByText('A vote on port 8091 failed').waitFor();
+	await page.evaluate(() => window.swarmlab.speed(1));
+	expect(await finished.count()).toBe(0);
+	await site.picture(page, 'challenge/failed');
+
+	await press(testing.watch);
+	await goals.getByText('curl: (22)').waitFor();
+	expect(await axe(page)).toEqual([]);
+	await site.picture(page, 'challenge/copy');
+	const recorded = async (): Promise<string> => JSON.stringify(await page.evaluate(() => window.swarmlab.recording()));
+	await page.reload();
+	await goals.getByText(testing.copy).waitFor();
+	await expect.poll(recorded).toContain('vote=a');
+	await press(testing.back);
+	await page.getByRole('button', { name: testing.watch }).waitFor();
+	expect(await recorded()).not.toContain('vote=a');
+
+	await run(DEPLOY);
+	await page.evaluate(() => window.swarmlab.speed(10));
+	await finished.waitFor();
+	await page.reload();
+	await finished.waitFor();
+	await run('docker stack rm staff');
+	await finished.waitFor({ state: 'detached' });
+});
+
+it("doesn't make anybody wait for a lesson's set-up", async () => {
+	const page = await site.open('#/lesson/ship-updates');
+	// At this speed, it would take six minutes.
+	await page.locator('#lesson .command > .body').waitFor();
+	await page.evaluate(() => window.swarmlab.speed(0.1));
+	await page.locator('#lesson .command > .body').click();
+	await page.locator('#lesson .command.typed').waitFor();
+	await page.keyboard.press('Enter');
+	await page.locator('#goals').getByText(words.goals.stepDone).waitFor();
+});
