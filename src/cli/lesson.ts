@@ -2,12 +2,13 @@ import { LessonError } from '../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
 import { LESSON_FILES } from '../site/find-lessons.ts';
+import { huntMutants } from './lessons/mutants/hunt.ts';
 import { newLesson } from './lessons/new.ts';
 import { lessonFromPost } from './lessons/post/from-post.ts';
 import { preview } from './lessons/preview.ts';
 import { readAll } from './lessons/read-all.ts';
 import { recordLesson } from './lessons/record.ts';
-import { counted, renderReports, renderSteps, renderTally } from './lessons/report.ts';
+import { counted, renderReports, renderSteps, renderSurvivors, renderTally } from './lessons/report.ts';
 import { REAL_OPTIONS, testForReal } from './real/lesson-test.ts';
 import { lintLanguages, testLanguages } from './lessons/test.ts';
 import { startTranslations } from './lessons/translate.ts';
@@ -27,7 +28,7 @@ export const LESSON_FORMS = [
 
 export const LESSON_OPTIONS: readonly OptionRow[] = [
 	{ name: 'seeds', value: 'N', text: 'test, from: run each solution with seeds 1 to N (default 32)' },
-	{ name: 'mutate', text: "test: also report commands that a solution doesn't need" },
+	{ name: 'mutate', text: 'test: also look for needless commands, and for wrong solutions that pass' },
 	{ name: 'steps', text: 'test, lint: also print the words, commands and minutes of each step' },
 	{ name: 'json', text: 'test, lint: print the reports as JSON' },
 	{
@@ -112,9 +113,10 @@ async function tryLessons(verb: 'test' | 'lint', paths: readonly string[], optio
 	const mutate = options.has('mutate') ? { mutate: () => true } : {};
 	const reports = ids.flatMap((id) => {
 		const own = lessons.filter((given) => given.id === id);
-		return verb === 'lint' || mistakes.length > 0
-			? lintLanguages(own)
-			: testLanguages(own, { seeds: options.count('seeds', SEEDS), ...mutate });
+		if (verb === 'lint' || mistakes.length > 0) return lintLanguages(own);
+		const tested = testLanguages(own, { seeds: options.count('seeds', SEEDS), ...mutate });
+		if (options.has('mutate') && tested[0]!.problems.length === 0) Object.assign(tested[0]!, huntMutants(own[0]!));
+		return tested;
 	});
 	const problems = reports.flatMap((report) => report.problems);
 	if (files.length === 0)
@@ -130,6 +132,7 @@ async function tryLessons(verb: 'test' | 'lint', paths: readonly string[], optio
 		process.stdout.write(`${renderReports(reports)}\n${renderTally(reports)}\n`);
 	if (options.has('steps')) process.stdout.write(`${renderSteps(reports)}\n`);
 	for (const { needless } of reports) for (const text of needless) process.stdout.write(`Note: ${located(text)}\n`);
+	if (verb === 'test' && options.has('mutate')) process.stdout.write(renderSurvivors(reports, located));
 	for (const { warnings } of reports) for (const text of warnings) process.stdout.write(`Warning: ${located(text)}\n`);
 	for (const problem of problems) process.stdout.write(`${located(problem)}\n`);
 	for (const { id, language, path, shown } of files)

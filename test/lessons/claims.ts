@@ -34,9 +34,12 @@ export function claimsOf(expression: string): Claim[] {
 				is: on[4] as '==' | '>=',
 				count: Number(on[5])
 			});
+		const converged = /^converged\('([\w-]+)'(?:, (\d+))?\)$/.exec(part);
+		if (converged)
+			claims.push({ about: 'service', service: converged[1]!, node: '', is: '>=', count: Number(converged[2] ?? 1) });
 		const container = /^'([\w-]+)' in machines\['([\w-]+)'\]\.running$/.exec(part);
 		if (container) claims.push({ about: 'container', container: container[1]!, node: container[2]! });
-		const port = /^nodes\.all\(n, (\d+) in machines\[n\]\.ports\)$/.exec(part);
+		const port = /^(?:nodes\.all\(n, |answers\()(\d+)(?: in machines\[n\]\.ports)?\)$/.exec(part);
 		if (port) claims.push({ about: 'port', port: Number(port[1]) });
 	}
 	return claims;

@@ -69,7 +69,7 @@ class Learner {
 }
 
 function isAboutLearner({ that }: Check): boolean {
-	return /(?<!!)\b(programs|requests|commands|classic\.(refused|answers))\./.test(that);
+	return /(?<!!)\b(programs|requests|commands|classic\.(refused|answers))\.|(?<!!)\b(ran|runs|successes)\(/.test(that);
 }
 
 const { files, course } = guidedLessons();

@@ -18,6 +18,9 @@ export interface LessonReport {
 	minutes: number;
 	/** How often a solution was run without one of its commands. */
 	mutations: number;
+	/** How many solutions with another mistake were tried, and those that reach the goals. They may be right, so the lesson passes. */
+	mutants: number;
+	survivors: string[];
 	covers: string[];
 	/** Each with its file and line. */
 	problems: string[];
@@ -45,6 +48,8 @@ export function newReport(lesson: Lesson): LessonReport {
 		words: 0,
 		minutes: lesson.minutes,
 		mutations: 0,
+		mutants: 0,
+		survivors: [],
 		covers: [...new Set(lesson.steps.flatMap((s) => s.covers))],
 		problems: [],
 		warnings: [],
@@ -114,6 +119,13 @@ export function renderSteps(reports: readonly LessonReport[]): string {
 		['step', ...languages.map((language) => `words ${language}`), 'commands', 'new commands', 'minutes'],
 		...rows
 	]);
+}
+
+export function renderSurvivors(reports: readonly LessonReport[], located: (text: string) => string): string {
+	const lines = reports.flatMap(({ survivors }) => survivors).map((text) => `Passes: ${located(text)}\n`);
+	const tried = reports.reduce((sum, { mutants }) => sum + mutants, 0);
+	const advice = lines.length > 0 ? " If one of them isn't a real solution, make its goal stricter." : '';
+	return `${lines.join('')}${lines.length} of ${counted(tried, 'changed solution')} passed.${advice}\n`;
 }
 
 function table(rows: readonly (readonly string[])[]): string {

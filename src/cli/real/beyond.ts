@@ -2,11 +2,19 @@
 const BEYOND: readonly { pattern: RegExp; fact: string; from: string }[] = [
 	{ pattern: /\bswarm\.term\b/, fact: "the managers' term", from: 'nowhere' },
 	{ pattern: /\br\.(?:node|task|text)\b/, fact: 'which task has answered a request', from: 'nowhere' },
-	{ pattern: /\bvisitors\b/, fact: 'visitors', from: '`curl` on one of the machines' },
+	{ pattern: /\bvisitors\b|\bservedFor\(/, fact: 'visitors', from: '`curl` on one of the machines' },
 	{ pattern: /\bmachines(?:\.\w+|\[[^\]]*\])\.volumes\b/, fact: "what's in a volume", from: 'nowhere' },
 	{ pattern: /\brequests\b/, fact: 'requests to published ports', from: '`curl` and `wget` in our shells' },
-	{ pattern: /\bprograms\b|\bcommands\b/, fact: 'programs and their exit codes', from: 'our shells' },
-	{ pattern: /\.(?:ports|hostPorts)\b/, fact: 'whether a program listens on its port', from: "the task's state" }
+	{
+		pattern: /\bprograms\b|\bcommands\b|\b(?:ran|runs|successes|lastFailed)\(/,
+		fact: 'programs and their exit codes',
+		from: 'our shells'
+	},
+	{
+		pattern: /\.(?:ports|hostPorts)\b|\banswers\(/,
+		fact: 'whether a program listens on its port',
+		from: "the task's state"
+	}
 ];
 
 /** The fact that a goal needs beyond Docker's API, and where we get it from on a real swarm. */

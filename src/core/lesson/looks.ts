@@ -1,11 +1,13 @@
 /** Commands that only show something. A solution may contain them without needing them. */
 const LOOKS: readonly RegExp[] = [
 	/^docker$/,
-	/^docker(?: -\S+ \S+)*(?: \w+)? (?:ls|ps|inspect|info|version|images|logs|events|port|top)\b/,
+	/^docker(?: -\S+ \S+)*(?: \w+)? (?:ls|ps|inspect|info|version|images|logs|events|port|top|stats|df)\b/,
 	/^docker stack (?:config|services)\b/,
 	// Later steps use the variable.
 	/^export /,
 	/^tar -?t/,
+	/^for [^;]*; do curl [^;]*; done$/,
+	/^(?:journalctl|dmesg|df|du|free|grep|ss|netstat)\b[^;>]*$/,
 	/^docker swarm (?:join-token|unlock-key)\b(?!.*--rotate)/,
 	/^(?:curl|wget|ls|cat|ping|dig|nslookup|lsmod|swarm list|sleep \d+(?:; docker (?:-\S+ \S+ )*(?:\w+ )?(?:ps|info|ls)\b.*)?$)/
 ];

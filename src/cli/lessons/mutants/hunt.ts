@@ -1,0 +1,119 @@
+// Looks for wrong solutions that reach a lesson's goals (`lesson test --mutate`).
+import { isDeepStrictEqual } from 'node:util';
+import { variantOf } from '../../../core/lesson/incident/variant.ts';
+import { checksOf, solutionOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
+import { onlyLooks } from '../../../core/lesson/looks.ts';
+import type { Played } from '../../../core/lesson/player.ts';
+import type { Snapshot } from '../../../core/lesson/snapshot.ts';
+import { seemsDone } from '../../../core/lesson/step-state.ts';
+import { told } from '../lint.ts';
+import { LessonPlay } from '../play.ts';
+import { brokenAgain, emptyResults, hollowed } from './damage.ts';
+import { someOf, type Mutant, type Solved } from './mutant.ts';
+import { leftOut, otherOrders, wrongMachines, wrongValues } from './slips.ts';
+
+/** Of each kind. Learners copy the commands of an ordinary step, but write their own for a challenge or an incident. */
+const MOST = { step: 1, challenge: 3 } as const;
+/** Virtual time in which a fix, or damage, takes effect. */
+const EFFECT_MS = 20_000;
+
+export interface Hunt {
+	mutants: number;
+	/** Those that reach the goals, each with its file and line. */
+	survivors: string[];
+}
+
+/** @param lesson one whose solutions work */
+export function huntMutants(lesson: Lesson, isWanted: (step: string) => boolean = () => true): Hunt {
+	const hunt: Hunt = { mutants: 0, survivors: [] };
+	if (lesson.incident) {
+		for (const nth of lesson.incident.causes.keys()) {
+			const play = new LessonPlay(variantOf(lesson, nth + 1));
+			const { id } = play.lesson.incident!.causes[0]!.step;
+			if (!isWanted(id)) continue;
+			play.begin();
+			pass(play);
+			huntStep(play, `cause \`${id}\``, hunt);
+		}
+		return hunt;
+	}
+	const play = new LessonPlay(lesson);
+	for (const [index, step] of lesson.steps.entries()) {
+		play.enter(index);
+		if (isWanted(step.id) && checksOf(step).length > 0) huntStep(play, `step \`${step.id}\``, hunt);
+		else play.attempt({ actions: [...solutionOf(step)] });
+		play.untilDone();
+	}
+	return hunt;
+}
+
+const pass = (play: LessonPlay): unknown => play.attempt({ actions: [{ type: 'wait', ms: EFFECT_MS }] });
+
+/** Until the goals seem reached, but without testing them. */
+function takeEffect(play: LessonPlay): void {
+	const { step, state } = play.runner;
+	const limit = play.lesson.incident ? EFFECT_MS : Math.max(...checksOf(step).map(({ withinMs }) => withinMs));
+	play.until(() => seemsDone(state.steps[state.current]!), limit);
+}
+
+/** Plays the solution in `play`, and each mutant in a world of its own. */
+function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
+	const { lesson, runner } = play;
+	const { actions, line } = runner.step.solutions[0]!;
+	const entry = play.world.recording();
+	const before = runner.snapshots().now;
+	const played = play.attempt({ actions });
+	takeEffect(play);
+	const after = runner.snapshots().now;
+	const effective = played.flatMap(({ action, result }, i) =>
+		result.code !== 0 || action.type === 'wait' || (action.type === 'command' && onlyLooks(action.text)) ? [] : i
+	);
+	for (const mutant of mutantsOf({ actions, effective, before, after }, !!lesson.incident, runner.step.challenge)) {
+		const copy = new LessonPlay(lesson, entry);
+		const own = playMutant(copy, mutant);
+		if (!own) continue;
+		if (mutant.kind === 'other order') {
+			takeEffect(copy);
+			const isAlike = isDeepStrictEqual(outcomeOf(own, copy.runner.snapshots().now), outcomeOf(played, after));
+			// Two commands that don't depend on each other.
+			if (isAlike && !runner.step.challenge && !lesson.incident) continue;
+		}
+		hunt.mutants++;
+		if (isAccepted(copy)) hunt.survivors.push(told(lesson, line, `${name}, ${mutant.kind}: ${mutant.what}`));
+	}
+}
+
+function mutantsOf(solved: Solved, isIncident: boolean, isChallenge: boolean): Mutant[] {
+	const isOwnWork = isIncident || isChallenge;
+	const kinds = [wrongMachines, wrongValues, otherOrders, brokenAgain, emptyResults].map((kind) => kind(solved));
+	// In lessons, a command that can be left out is a problem of its own (mutate.ts).
+	if (isIncident && solved.effective.length > 1) kinds.push(leftOut(solved));
+	if (isOwnWork) kinds.push(hollowed(solved, isIncident));
+	return kinds.flatMap((all) => someOf(all, isOwnWork ? MOST.challenge : MOST.step));
+}
+
+/** @returns undefined if the damage couldn't be done, as with a flag that an old Docker doesn't have */
+function playMutant(play: LessonPlay, { actions, damage }: Mutant): Played[] | undefined {
+	const played = play.attempt({ actions: actions.slice(0, damage) });
+	if (damage === undefined) return played;
+	if (damage === actions.length - 1) takeEffect(play);
+	else pass(play);
+	const rest = play.attempt({ actions: actions.slice(damage) });
+	if (!play.lesson.incident) pass(play);
+	return rest[0]!.result.code === 0 ? [...played, ...rest] : undefined;
+}
+
+/** If a goal has been lost again, the page says so. */
+function isAccepted(play: LessonPlay): boolean {
+	if (play.lesson.incident) return play.testFix().isFixed;
+	return play.goals.every(({ lostAt }) => lostAt === undefined) && play.untilDone('here');
+}
+
+/** What doesn't depend on timing. */
+const outcomeOf = (played: readonly Played[], { services, machines, secrets, configs }: Snapshot): unknown => [
+	played.filter(({ result }) => result.code !== 0).length,
+	Object.fromEntries(Object.entries(services).map(([name, one]) => [name, { ...one, id: '', on: {} }])),
+	Object.values(machines).map(({ up, swarm, manager }) => [up, swarm, manager]),
+	secrets,
+	configs
+];
