@@ -16,7 +16,7 @@
 	import PhoneLayout from './layouts/PhoneLayout.svelte';
 	import SheetLayout from './layouts/SheetLayout.svelte';
 	import Notes from './Notes.svelte';
-	import { CHEAT_SHEET, CLASS_PAGES, COURSE_PAGES, DRILL_PAGE, KEYS_PANEL, SANDBOX_START } from './parts.ts';
+	import { CHEAT_SHEET, CLASS_PAGES, COURSE_PAGES, DRILL_PAGE, KEYS_PANEL, MENUS, SANDBOX_START } from './parts.ts';
 	import { shortcuts } from './shortcuts.ts';
 	import SkipLinks from './SkipLinks.svelte';
 	import Stopped from './Stopped.svelte';
@@ -47,8 +47,9 @@
 	// svelte-ignore state_referenced_locally
 	followLearner(app);
 
-	// The learner may need it next.
+	// The learner may need these next.
 	$effect(() => {
+		if (views) void MENUS.now;
 		if (views && !desk) SMALL_SCREEN.request().catch(() => {});
 	});
 

@@ -8,6 +8,7 @@
 	const app = useApp();
 	const { settings, course, router, walk } = app;
 	let t = $derived(settings.t.top);
+	let kept = $derived(app.saving.allProgress.all());
 	let stages = $derived(
 		course.entries.map(({ chapter }) => {
 			const title = (chapter?.stage ?? chapter)?.title[settings.language];
@@ -21,16 +22,21 @@
 	{@const isHere = router.route.page === 'lesson' && lesson.id === walk.lesson?.id}
 	{#if stages[i] !== stages[i - 1]}<p class="stage">{stages[i]}</p>{/if}
 	{#if head}
+		{@const isDone = head.steps.every(({ id }) => kept[lesson.id]?.done.includes(id))}
 		<button
 			class="row lesson"
 			{role}
 			aria-current={isHere}
 			onclick={() => app.go({ page: 'lesson', lesson: lesson.id, step: '' })}
 		>
-			<Icon name={isHere ? 'chevron-right' : 'lesson'} />
+			<Icon name={isDone ? 'check' : isHere ? 'chevron-right' : 'lesson'} />
 			<span>
 				<strong>{head.title}</strong>
-				<small>{t.steps(head.steps.length)}, {t.minutes(head.minutes)}</small>
+				<small
+					>{isDone ? `${settings.t.contents.cells.done} · ` : ''}{t.steps(head.steps.length)}, {t.minutes(
+						head.minutes
+					)}</small
+				>
 			</span>
 		</button>
 	{/if}

@@ -8,8 +8,7 @@
 	import { useApp } from '../state/app-state.svelte.ts';
 	import { openFile } from '../state/recording-files.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
-	import LessonRows from './LessonRows.svelte';
-	import PageMenu from './PageMenu.svelte';
+	import { MENUS } from './parts.ts';
 
 	const app = useApp();
 	const { settings, router, course, walk, sandboxes } = app;
@@ -47,7 +46,7 @@
 		<strong class="phone-title">{title}</strong>
 	{:else}
 		<span class="rule" aria-hidden="true"></span>
-		<Popover bind:open={titleOpen} label={t.contents} closesOnChoice>
+		<Popover bind:open={titleOpen} label={t.contents} part={MENUS} closesOnChoice>
 			{#snippet trigger(opens)}
 				<button class="title" {@attach opens}>
 					{#if router.route.page === 'lesson' && chapter && settings.layout !== 'sheet'}
@@ -64,7 +63,7 @@
 				><Icon name="sandbox" />{t.sandbox}</button
 			>
 			<hr />
-			<LessonRows role="menuitem" />
+			{#if MENUS.loaded}<MENUS.loaded.LessonRows role="menuitem" />{/if}
 		</Popover>
 	{/if}
 	<div class="tools">
@@ -84,7 +83,7 @@
 				>
 			{/each}
 		{/if}
-		<Popover bind:open={menuOpen} label={t.more} align="end" role="dialog" closesOnChoice>
+		<Popover bind:open={menuOpen} label={t.more} align="end" role="dialog" part={MENUS} closesOnChoice>
 			{#snippet trigger(opens)}
 				{#if phone}
 					<button class="icon-button" aria-label={t.more} data-menu {@attach opens}
@@ -96,7 +95,7 @@
 					>
 				{/if}
 			{/snippet}
-			<PageMenu hasLanguage={!hasLanguages} onopen={() => file.click()} />
+			{#if MENUS.loaded}<MENUS.loaded.PageMenu hasLanguage={!hasLanguages} onopen={() => file.click()} />{/if}
 		</Popover>
 	</div>
 	<input

@@ -11,6 +11,8 @@ export const CLASS_PAGES = new Late(() => import('../../class/ClassPages.svelte'
 export const CHEAT_SHEET = new Late(() => import('../../course/cheat-sheet/CheatSheet.svelte'));
 export const DRILL_PAGE = new Late(() => import('../../tools/drill/DrillPage.svelte'));
 export const SANDBOX_START = new Late(() => import('../../tools/sandbox/Choose.svelte'));
+/** What the top bar's menus hold. */
+export const MENUS = new Late(() => import('./menus.ts'));
 export const KEYS_PANEL = new Late(() => import('./KeysPanel.svelte'));
 
 export const VIEWS: Views = {

@@ -1,0 +1,2 @@
+export { default as LessonRows } from './LessonRows.svelte';
+export { default as PageMenu } from './PageMenu.svelte';
