@@ -1,4 +1,4 @@
-import { solutionOf, type Action, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
+import { checksOf, solutionOf, type Action, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
 import { onlyLooks } from '../../../core/lesson/looks.ts';
 import type { LessonState, StepState } from '../../../core/lesson/runner.ts';
 import { lostGoals } from '../../../core/lesson/step-state.ts';
@@ -149,10 +149,12 @@ export function waitsUntil(step: Step, index: number, { cluster, timeline }: Fac
 	const last = done.findLastIndex((deed) => deed !== undefined);
 	const deed = done[last];
 	if (!deed || (deed.command && deed.command.code !== 0)) return 0;
+	// After an edit, the solution's command can deploy anything. Then only the swarm and the goals know if waiting helps.
+	if (solution.slice(0, last).some((action, i) => action.type === 'change' || (!done[i] && changes(action)))) return 0;
 	const [following, ...rest] = solution.slice(last + 1);
-	const isFinished = solution.every((action, i) => done[i] ?? (action.type === 'wait' || action.type === 'change'));
-	if (isFinished && rest.length === 0) return Infinity;
-	return following?.type === 'wait' ? (deed.command?.endedAt ?? deed.t) + following.ms : 0;
+	const end = (deed.command?.endedAt ?? deed.t) + (following?.type === 'wait' ? following.ms : 0);
+	const isFinished = solution.every((action, i) => done[i] ?? action.type === 'wait');
+	return isFinished && rest.length === 0 ? end + Math.max(0, ...checksOf(step).map(({ withinMs }) => withinMs)) : end;
 }
 
 export { missingRepairs };

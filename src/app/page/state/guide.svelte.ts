@@ -103,9 +103,11 @@ export class Guide {
 			(block) => (block.type === 'quiz' || block.type === 'predict') && !(answerKey(this.step, block) in this.answers)
 		)
 	);
+	/** The index of the last command or fault that has run; -1 for none. */
+	readonly lastAct = $derived(this.acted.at(-1) ?? -1);
 	/** The first command or fault that's shown and comes after those that have run. */
 	readonly nextAct = $derived.by(() => {
-		const last = this.acted.at(-1) ?? -1;
+		const last = this.lastAct;
 		const index = this.step.blocks.findIndex(
 			(block, i) => i > last && (block.type === 'command' || block.type === 'fault') && this.open.includes(block)
 		);
@@ -168,7 +170,9 @@ export class Guide {
 		if (!this.place.lesson || this.place.lesson.incident || this.isAsked) return false;
 		if (this.state?.testRound !== undefined) return false;
 		if (this.isDone) return this.todo?.kind === 'result';
-		return this.commands.every(({ code }) => code !== undefined) && this.session.playback.status.now < this.waitsUntil;
+		const { now } = this.session.playback.status;
+		if (this.state?.checks.some(({ passed, waitsUntil = 0 }) => !passed && now < waitsUntil)) return true;
+		return this.commands.every(({ code }) => code !== undefined) && now < this.waitsUntil;
 	}
 
 	private hasHappened(awaited: Awaited): boolean {

@@ -33,7 +33,7 @@ export function waitsIn(world: Pick<WorldFace, 'view' | 'sim' | 'terminal'>): Wa
 		// Without a leader, Docker gives up after a while.
 		waits.isUnderWay ||= hang ? hang.kind === 'leader' || hang.kind === 'slow' : !isRead;
 	}
-	waits.isUnderWay ||= isElecting(view) || isSettling(view);
+	waits.isUnderWay ||= isElecting(view) || isSettling(world);
 	return waits;
 }
 
@@ -44,24 +44,44 @@ function isElecting(view: ClusterView): boolean {
 	return leader === undefined ? majority !== undefined : !majority?.includes(leader);
 }
 
-/** The leader has yet to notice what has happened to a node, or tasks are on their way. */
-function isSettling(view: ClusterView): boolean {
+/** The leader has yet to notice what has happened to a node, or tasks are starting or stopping. */
+function isSettling({ view, sim }: Pick<WorldFace, 'view' | 'sim'>): boolean {
 	const leader = view.leader()?.machine;
 	const store = view.bestStore();
 	if (leader === undefined || !store) return false;
 	const reached = sidesOf(view).find((side) => side.includes(leader)) ?? [];
 	const isReached = (id: string): boolean => reached.some((name) => view.machine(name).nodeId === id);
-	if ([...store.nodes.values()].some(({ id, state }) => (state === 'ready') !== isReached(id))) return true;
+	const isMisjudged = [...store.nodes.values()].some(({ id, state }) => (state === 'ready') !== isReached(id));
+	// A node behind a closed port, or a locked one, stays down however long one waits.
+	const last =
+		isMisjudged && sim.trace.kept.findLast(({ t, type }) => sim.now - t >= REACTION_MS || UPSETS.includes(type));
+	if (last && sim.now - last.t < REACTION_MS) return true;
+	const isStopping = ({ state, desired, nodeId }: TaskSummary): boolean =>
+		state === 'running' &&
+		(desired === 'shutdown' || desired === 'remove') &&
+		store.nodes.get(nodeId)?.state === 'ready';
+	if ([...store.tasks.values()].some(isStopping)) return true;
 	const isStarting = ({ state, desired }: TaskSummary): boolean =>
 		(desired === 'running' || desired === 'ready') && STARTING.includes(state);
 	const starting = new Set([...store.tasks.values()].filter(isStarting).map(({ serviceId }) => serviceId));
-	return [...store.services.values()].some(
-		(service) =>
-			['updating', 'rollback_started'].includes(service.updateState) ||
-			(starting.has(service.id) && !troubleOf(view, service))
+	const hasNewImage = view.commands.some(
+		({ line, code, endedAt }) => code === 0 && sim.now - endedAt < REACTION_MS && PROVIDES_IMAGE.test(line)
 	);
+	return [...store.services.values()].some((service) => {
+		const isUpdating = ['updating', 'rollback_started'].includes(service.updateState);
+		if (!isUpdating && !starting.has(service.id) && !hasNewImage) return false;
+		const trouble = troubleOf(view, service)?.kind;
+		// An update reacts to tasks that fail, but waits for ever for one that has no node.
+		if (isUpdating) return trouble !== 'placement';
+		return trouble ? trouble === 'image' && hasNewImage : starting.has(service.id);
+	});
 }
 
+/** Virtual milliseconds in which the swarm has reacted to a change, if it ever does. */
+const REACTION_MS = 60_000;
+const UPSETS: readonly SeenEvent['type'][] = ['fault', 'machine', 'engine.swarm', 'raft.role'];
+/** After these, the next try of a rejected task may work. */
+const PROVIDES_IMAGE = /\bdocker (?:\w+ )?(?:build|push|pull|load|tag)\b/;
 const STARTING = ['new', 'pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting'];
 
 /** Whether an event changes a diagram in a way that people notice. */

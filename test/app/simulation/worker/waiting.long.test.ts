@@ -95,6 +95,38 @@ describe('a wait', () => {
 		expect(waitsIn(world).isUnderWay).toBe(false);
 	});
 
+	const web = 'docker service create --name web';
+	it.each([
+		[
+			'an update that no node can take',
+			`${web} nginx`,
+			'docker service update -d --constraint-add node.role==workers web',
+			30,
+			false
+		],
+		[
+			'a task that takes long to stop',
+			`${web} --stop-grace-period 1m alpine sleep 1d`,
+			'docker service scale -d web=0',
+			20,
+			true
+		],
+		[
+			'an image that has just been provided',
+			`docker pull nginx; ${web} -d --replicas 9 mine`,
+			'docker tag nginx mine',
+			1,
+			true
+		]
+	])('knows whether waiting helps with %s', (_, before, line, seconds, helps) => {
+		const world = typed(before);
+		pass(world, 90);
+		expect(waitsIn(world).isUnderWay).toBe(false);
+		world.terminal('mgr1').input(`${line}\r`);
+		pass(world, seconds);
+		expect(waitsIn(world).isUnderWay).toBe(helps);
+	});
+
 	it("isn't ended by yet another try with an image that doesn't exist", () => {
 		const world = typed('docker service create -d --name web ngnix');
 		pass(world, 20);
