@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addressIn } from '../../src/app/panes/browser/address.ts';
+import { addressIn, addressText } from '../../src/app/panes/browser/address.ts';
 
 const MACHINES = [{ name: 'wrk1', address: '10.0.0.2' }];
 
@@ -12,6 +12,13 @@ test.each([
 	expect(addressIn(text, MACHINES, 'mgr1')).toEqual({ ...address, isSecure: false });
 });
 
-test.each(['/about', 'index.html', 'mailto:1@example.org'])('%s is no address', (text) => {
+test.each(['wrk1', 'wrk1:8081/a?b', 'blog.test', 'https://blog.test/a', 'https://wrk1:80'])(
+	'%s is shown as typed',
+	(text) => {
+		expect(addressText(addressIn(text, MACHINES, 'mgr1')!)).toBe(text);
+	}
+);
+
+test.each(['/about', 'two words', 'mailto:1@example.org'])('%s is no address', (text) => {
 	expect(addressIn(text, MACHINES, 'mgr1')).toBeUndefined();
 });

@@ -18,17 +18,25 @@ async function swarm(): Promise<Page> {
 
 const frame = (page: Page) => page.frameLocator('.web iframe');
 
+/** A click selects what's in the bar, so typing replaces it. */
+async function visit(page: Page, address: string): Promise<void> {
+	await page.locator('.web input').blur();
+	await page.locator('.web input').click();
+	await page.keyboard.type(`${address}\n`);
+}
+
 describe('the browser', () => {
 	it('opens a published port on every machine, and says who answered', async () => {
 		const page = await swarm();
 		await page.locator('[role=tab][data-pane=web]').click();
-		await expect.poll(() => page.locator('.web select').nth(2).inputValue()).toBe('8080');
+		await expect.poll(() => page.locator('.web input').inputValue()).toBe('mgr1:8080');
+		expect(await page.locator('.web datalist option').count()).toBe(5);
 		await page.locator('.web form .button').click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
 		await expect
 			.poll(() => page.locator('.web .foot').textContent())
 			.toMatch(/^200\s*request 1, answered by web\.[12] on \w+\s*\d+ ms\s*Send visitors$/);
-		await page.locator('.web select').nth(1).selectOption('wrk2');
+		await visit(page, 'http://wrk2:8080');
 		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('request 2');
 		await page.locator('[role=tab][data-name=ingress]').click();
 		await expect.poll(() => page.locator('.ingress.focus').textContent()).toContain('browser');
@@ -46,9 +54,7 @@ describe('the browser', () => {
 	it('opens a host name, and sends visitors there', async () => {
 		const page = await swarm();
 		await page.locator('[role=tab][data-pane=web]').click();
-		await page.getByLabel('Machine', { exact: true }).selectOption({ label: 'Host name…' });
-		await page.locator('.web .host:focus').fill('blog.test');
-		await page.keyboard.press('Enter');
+		await visit(page, 'blog.test:8080');
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
 		await page.getByRole('button', { name: 'Send visitors' }).click();
 		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/[1-9]\d* served, 0 failed/);
@@ -57,10 +63,9 @@ describe('the browser', () => {
 		expect(await axe(page)).toEqual([]);
 		await page.getByRole('button', { name: 'Stop visitors' }).click();
 		await expect.poll(() => page.locator('.web .foot').textContent()).not.toContain('served');
-		await page.getByLabel('Path').fill('https://10.0.0.2/x');
-		await page.keyboard.press('Enter');
-		await expect.poll(() => page.locator('.web .failed').textContent()).toContain('10.0.0.2 refused the connection');
-		expect(await page.getByLabel('Machine', { exact: true }).inputValue()).toBe('mgr2');
+		await visit(page, 'https://10.0.0.2/x');
+		await expect.poll(() => page.locator('.web .failed').textContent()).toContain('mgr2 refused the connection');
+		expect(await page.locator('.web input').inputValue()).toBe('https://mgr2/x');
 	});
 
 	it('is opened by keyboard, and says why there is no page', async () => {
@@ -77,8 +82,8 @@ describe('the browser', () => {
 		await page.keyboard.type('/missing');
 		await page.keyboard.press('Enter');
 		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('404');
-		await page.locator('.web select').nth(2).selectOption('80');
-		await expect.poll(() => page.locator('.web .failed').textContent()).toMatch(/10\.0\.0\.1 refused the connection/);
+		await visit(page, 'mgr1');
+		await expect.poll(() => page.locator('.web .failed').textContent()).toMatch(/mgr1 refused the connection/);
 		await chooseLanguage(page, 'zh-CN');
 		await expect.poll(() => page.locator('.web .failed').textContent()).toContain('拒绝了连接');
 		await site.picture(page, 'web-refused-zh');
@@ -131,7 +136,7 @@ describe('the browser', () => {
 		await page.locator('.web form .button').click();
 		await frame(page).getByRole('button', { name: 'A' }).click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Thank you');
-		await expect.poll(() => page.locator('.web input').inputValue()).toBe('/vote');
+		await expect.poll(() => page.locator('.web input').inputValue()).toBe('mgr1:8080/vote');
 		await frame(page).getByRole('link', { name: 'back' }).click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Poll');
 	});

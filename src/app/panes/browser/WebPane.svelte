@@ -1,10 +1,9 @@
-<!-- @component A web browser beside the terminals: any machine's address or a host name, a port, and the page that answers there. Takes the session. -->
+<!-- @component A web browser beside the terminals: an address bar with suggestions, and the page that answers there. Takes the session. -->
 <script lang="ts">
-	import { tick } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { addressIn } from './address.ts';
+	import { addressIn, addressText, suggestedAddresses } from './address.ts';
 	import { frameRights } from './frame-rights.ts';
 	import { frameSource, requestOf } from './page-source.ts';
 	import VisitorsSwitch from './VisitorsSwitch.svelte';
@@ -14,22 +13,16 @@
 	let t = $derived(settings.t.web);
 	let web = $derived(session.web);
 	let result = $derived(web.result);
-	let hostField = $state<HTMLInputElement>();
+	const list = $props.id();
+	/** So many suggestions are on the empty page. */
+	const MOST_LINKS = 6;
 
-	/** Ports that are published on some machine, in order; 80 is always one. */
-	let ports = $derived.by(() => {
+	let suggestions = $derived.by(() => {
 		void session.facts.version;
-		const published = [...session.facts.cluster.machines.values()].flatMap((machine) =>
-			machine.ports.map(({ port }) => port)
-		);
-		return [...new Set([...published, web.address.port, 80])].sort((a, b) => a - b);
-	});
-	let firstPort = $derived.by(() => {
-		void session.facts.version;
-		return [...session.facts.cluster.machines.values()].flatMap((machine) => machine.ports)[0]?.port;
+		return suggestedAddresses(session.facts.cluster);
 	});
 	let machine = $derived(web.address.machine || (session.machines[0]?.name ?? ''));
-	let port = $derived(web.chosen ? web.address.port : (firstPort ?? web.address.port));
+	let shown = $derived(web.chosen ? addressText({ ...web.address, machine }) : (suggestions[0] ?? machine));
 
 	/** What answered: the last request of the browser. */
 	let answer = $derived.by(() => {
@@ -39,13 +32,26 @@
 
 	const addressOf = (name: string): string => session.machines.find((known) => known.name === name)?.address ?? name;
 
-	function go(event?: Event): void {
-		event?.preventDefault();
-		const { host, path } = web.address;
-		if (host?.trim() === '') return;
-		// People paste whole addresses into either field.
-		const pasted = [host ?? '', path].map((text) => addressIn(text.trim(), session.machines, machine)).find(Boolean);
-		web.address = pasted ?? { ...web.address, machine, port, path: path.startsWith('/') ? path : `/${path}` };
+	function submit(event: Event): void {
+		event.preventDefault();
+		go(web.draft?.trim() || shown);
+	}
+
+	/** The first click selects everything, as in a real address bar. */
+	function selectAll(event: MouseEvent & { currentTarget: HTMLInputElement }): void {
+		if (document.activeElement === event.currentTarget) return;
+		event.preventDefault();
+		event.currentTarget.focus();
+		event.currentTarget.select();
+	}
+
+	function go(text: string): void {
+		// A path alone stays on this site.
+		const url = text.startsWith('/') ? shown.replace(/\b\/.*/, '') + text : text;
+		const address = addressIn(url, session.machines, machine);
+		if (!address) return void web.load({ url, method: 'GET', body: '' });
+		web.address = address;
+		web.draft = undefined;
 		web.chosen = true;
 		void web.open(web.address.host?.trim() ?? addressOf(web.address.machine)).then(showAddress);
 	}
@@ -54,20 +60,6 @@
 	function showAddress(): void {
 		if (web.loading || !web.result || web.result.failure) return;
 		web.address = addressIn(web.result.url, session.machines, machine) ?? web.address;
-	}
-
-	function choose(name: string): void {
-		const { host: _, ...address } = web.address;
-		web.address = name === '' ? { ...address, host: '' } : { ...address, machine: name };
-		if (name === '') void tick().then(() => hostField?.focus());
-		else go();
-	}
-
-	function chooseScheme(isSecure: boolean): void {
-		const isUsual = port === (isSecure ? 80 : 443);
-		web.address = { ...web.address, isSecure, port: isUsual ? (isSecure ? 443 : 80) : port };
-		web.chosen = true;
-		go();
 	}
 
 	/** Follows links and forms inside the frame, where no script of the page runs, as requests of the simulated network. */
@@ -83,6 +75,7 @@
 				// An address that is none: a browser does nothing either.
 			}
 			if (!request) return;
+			web.draft = undefined;
 			web.address = addressIn(request.url, session.machines, machine) ?? web.address;
 			void web.load(request).then(showAddress);
 		};
@@ -102,86 +95,54 @@
 
 	const hostOf = (url: string): string => {
 		try {
-			return new URL(url).host;
+			const { host, hostname } = new URL(url);
+			return host.replace(hostname, session.machines.find(({ address }) => address === hostname)?.name ?? hostname);
 		} catch {
 			return url;
 		}
 	};
 	/** Visitors come through all machines, whichever one this browser has used. */
 	const siteOf = (url: string): string =>
-		web.address.host === undefined && !web.address.isSecure ? `${port}${web.address.path.replace(/^\/$/, '')}` : url;
+		web.address.host === undefined && !web.address.isSecure
+			? `${web.address.port}${web.address.path.replace(/^\/$/, '')}`
+			: url;
 	let sentence = $derived(
 		result?.failure ? t.failures[result.failure](result.failure === 'no address' ? result.url : hostOf(result.url)) : ''
 	);
 </script>
 
 <div class="web">
-	<form class="bar" onsubmit={go}>
+	<form class="bar" onsubmit={submit}>
 		<button class="icon-button" aria-label={result ? t.reload : t.go} title={result ? t.reload : t.go}
 			><Icon name="again" /></button
 		>
-		<span class="address">
-			<select
-				class="scheme"
-				aria-label={t.scheme}
-				value={web.address.isSecure ? 'https' : 'http'}
-				onchange={(event) => chooseScheme(event.currentTarget.value === 'https')}
-			>
-				<option value="http">http://</option>
-				<option value="https">https://</option>
-			</select>
-			{#if web.address.host !== undefined}
-				<input
-					bind:this={hostField}
-					class="host"
-					aria-label={t.host}
-					placeholder="blog.test"
-					spellcheck="false"
-					autocomplete="off"
-					autocapitalize="off"
-					value={web.address.host}
-					oninput={(event) => (web.address = { ...web.address, host: event.currentTarget.value })}
-				/>
-			{/if}
-			<select
-				aria-label={t.machine}
-				class:folded={web.address.host !== undefined}
-				value={web.address.host === undefined ? machine : ''}
-				onchange={(event) => choose(event.currentTarget.value)}
-			>
-				{#each session.machines as { name, address } (name)}<option value={name} label="{address} {name}"
-						>{address} {name}</option
-					>{/each}
-				<option value="">{t.otherHost}</option>
-			</select>
-			<span aria-hidden="true">:</span>
-			<select
-				class="port"
-				aria-label={t.port}
-				value={port}
-				onchange={(event) => {
-					web.address = { ...web.address, port: Number(event.currentTarget.value) };
-					web.chosen = true;
-					go();
-				}}
-			>
-				{#each ports as number (number)}<option value={number}>{number}</option>{/each}
-			</select>
-			<input
-				aria-label={t.path}
-				spellcheck="false"
-				autocomplete="off"
-				value={web.address.path}
-				oninput={(event) => (web.address = { ...web.address, path: event.currentTarget.value })}
-			/>
-		</span>
+		<input
+			{list}
+			aria-label={t.address}
+			inputmode="url"
+			spellcheck="false"
+			autocomplete="off"
+			autocapitalize="off"
+			bind:value={() => web.draft ?? shown, (text) => (web.draft = text)}
+			onmousedown={selectAll}
+		/>
+		<datalist id={list}>
+			{#each suggestions as value (value)}<option {value}></option>{/each}
+		</datalist>
 		<button class="button small">{t.go}</button>
 	</form>
 	<div class="page" aria-busy={web.loading}>
 		{#if web.loading}
 			<p class="say" role="status">{t.loading}</p>
 		{:else if !result}
-			<p class="say">{t.empty}</p>
+			<div class="say">
+				<p>{t.empty}</p>
+				<p class="suggested">
+					{#each suggestions.slice(0, MOST_LINKS) as address (address)}
+						<button class="button small" onclick={() => go(address)}><code>{address}</code></button>
+					{/each}
+				</p>
+			</div>
 		{:else if result.failure}
 			<div class="say failed" role="status">
 				<Icon name="cross" size={18} />
@@ -231,57 +192,25 @@
 		flex: none;
 	}
 
-	.address {
-		display: flex;
+	.bar > input {
 		flex: 1 1 0;
-		align-items: center;
 		min-width: 0;
 		height: 2rem;
-		padding-left: 0.25rem;
+		padding: 0 0.625rem;
 		border: 1px solid var(--line-2);
 		border-radius: 6px;
 		background: var(--panel);
-		color: var(--ink-2);
-		font: 400 0.8125rem/1 var(--mono);
-	}
-
-	select,
-	input {
-		min-width: 0;
-		height: 100%;
-		border: 0;
-		background: none;
 		color: var(--ink);
-		font: inherit;
-		cursor: pointer;
-	}
-
-	select:focus-visible,
-	input:focus-visible {
+		font: 400 0.8125rem/1 var(--mono);
 		outline-offset: -2px;
 	}
 
-	input {
-		flex: 1;
-		min-width: 3rem;
-		padding: 0 0.375rem;
-		cursor: text;
-	}
-
-	.scheme,
-	.port {
-		flex: none;
-	}
-
-	.host {
-		flex: 0 1 12rem;
-	}
-
-	/* Only its arrow is left, which leads back to the machines. */
-	.folded {
-		flex: none;
-		width: 1.5rem;
-		text-indent: 1.5rem;
+	.suggested {
+		display: flex;
+		flex-wrap: wrap;
+		justify-content: center;
+		gap: 0.5rem;
+		margin-top: 0.75rem;
 	}
 
 	.page {
@@ -337,20 +266,8 @@
 	}
 
 	@media (max-width: 639.98px) {
-		.address {
+		.bar > input {
 			height: 2.75rem;
-		}
-
-		.button {
-			display: none;
-		}
-
-		.scheme {
-			appearance: none;
-		}
-
-		input,
-		select {
 			font-size: 1rem;
 		}
 	}

@@ -20,9 +20,11 @@ const MOST_PAGE = 100_000;
 /** The learner's web browser: what was asked for, and the page that came. */
 export class WebPage {
 	address = $state.raw<Address>({ machine: '', port: 80, path: '/' });
+	/** What has been typed into the bar and not opened yet. */
+	draft = $state<string | undefined>();
 	loading = $state(false);
 	result = $state.raw<PageResult | undefined>();
-	/** Whether the learner has chosen a port; until then the first that is published is offered. */
+	/** Whether the learner has opened an address. Until then, the bar has the first suggestion. */
 	chosen = $state(false);
 	private asked = 0;
 
@@ -67,7 +69,7 @@ export class WebPage {
 	forget(): void {
 		this.asked++;
 		this.loading = false;
-		this.result = undefined;
+		this.result = this.draft = undefined;
 		this.chosen = false;
 		this.address = { machine: '', port: 80, path: '/' };
 	}

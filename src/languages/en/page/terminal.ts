@@ -48,6 +48,7 @@ export const terminal = {
 		insertKey: (machine: string): string => `Insert the unlock key from ${machine}`,
 		insertToken: (machine: string): string => `Insert the token from ${machine}`,
 		open: 'Open terminal',
+		toDiagram: 'Show the diagram',
 		closePeek: 'Close terminal',
 		starting: (machines: number): string => `Starting ${units(machines, 'machine')}…`,
 		replaying: (done: number, commands: number): string => `Replaying commands: ${done} of ${commands}`
@@ -55,16 +56,11 @@ export const terminal = {
 	/** The tabs beside the terminals. */
 	panes: { web: 'Browser' },
 	web: {
-		scheme: 'Protocol',
-		machine: 'Machine',
-		host: 'Host name',
-		otherHost: 'Host name…',
-		port: 'Port',
-		path: 'Path',
+		address: 'Address',
 		go: 'Open',
 		reload: 'Reload',
 		loading: 'Waiting for a response…',
-		empty: 'This browser is on the same network as your machines. Choose a machine and a port, then select Open.',
+		empty: 'This browser is on the same network as your machines. Type an address, such as a machine and a port.',
 		noPage: "This page can't be opened.",
 		pageOf: (host: string): string => `Page from ${host}`,
 		answered: (n: number, task: string, node: string): string => `request ${n}, answered by ${task} on ${node}`,
