@@ -22,4 +22,6 @@ it("shows Swarmlab's notes in the learner's language, and only loads the transla
 	await site.picture(page, 'terminal-notes');
 	await page.reload();
 	await expect.poll(screen).toMatch(shown);
+	await page.evaluate(() => window.swarmlab.fault('power off mgr1'));
+	await expect.poll(screen).toContain('[mgr1：已断电]');
 });

@@ -59,12 +59,12 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 	await page.mouse.wheel(100, 0);
 	await expect.poll(() => scrolled(page)).toBe(100);
 
-	// Beside the editor, more is hidden. In a lower pane, the prompt stays in view.
+	// Beside the editor, the states are shown without scrolling. In a lower pane, the prompt stays in view.
 	await page.locator('[data-files]').click();
 	await page.locator('#editor:focus-within').waitFor();
 	await enterTerminal(page, 'mgr1');
 	await typeLine(page, 'seq 30; docker node ls');
-	await expect.poll(() => cue.textContent()).toContain('MANAGER STATUS');
+	await expect.poll(() => isInView(page, 'MANAGER STATUS')).toBe(true);
 	await prompted(page, 'mgr1');
 	for (const height of [640, 900]) {
 		await page.setViewportSize({ width: 1366, height });
@@ -85,6 +85,9 @@ it("scrolls with a finger in a phone's peek, keeps the names in view, and says h
 	await page.locator('[data-way=down]').waitFor({ state: 'detached' });
 
 	await page.evaluate(() => window.swarmlab.type('clear; docker node ls\r'));
+	await expect.poll(() => isInView(page, 'Leader')).toBe(true);
+	await page.locator('[data-way=left]').tap();
+	await page.evaluate(() => window.swarmlab.type(' '));
 	await expect.poll(() => page.locator('[data-way=right]').textContent()).toContain('AVAILABILITY');
 	expect(await page.locator('.kept-column').count()).toBe(0);
 	const { y } = (await page.locator('.peek .place').boundingBox())!;

@@ -4,6 +4,7 @@ const sentences = {
 	"Swarmlab doesn't simulate {what}, so it has no effect here.": 'Swarmlab 没有模拟这一项，它在这里不起作用：{what}。',
 	"Swarmlab doesn't simulate {what}, so they have no effect here.":
 		'Swarmlab 没有模拟这几项，它们在这里不起作用：{what}。',
+	'[{machine}: no power]': '[{machine}：已断电]',
 
 	// Building and moving images
 	"Swarmlab doesn't simulate building for other platforms, so the image is for {platform}.":

@@ -234,12 +234,23 @@
 		max-height: 100%;
 	}
 
+	/* If the files' names need its room, the text wraps out of view as a whole. */
+	.status::before {
+		content: '';
+		height: 100%;
+	}
+
 	.status {
-		flex: 1 0 auto;
+		display: flex;
+		flex: 1 1 0;
+		flex-wrap: wrap;
+		justify-content: end;
+		height: 1.25rem;
+		overflow: hidden;
 		padding: 0 0.375rem;
 		color: var(--ink-2);
 		font-size: 0.75rem;
-		text-align: right;
+		line-height: 1.25rem;
 		white-space: nowrap;
 	}
 

@@ -7,6 +7,7 @@
 	import type { OpenFile } from '../../simulation/session/open-file.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { useWords } from './words.ts';
+	import { shortPath } from '../../../core/lesson/files/file-names.ts';
 
 	let { files }: { files: OpenFiles } = $props();
 	const settings = useSettings();
@@ -16,8 +17,19 @@
 	/** As much as it takes to tell it from the others. */
 	function labelOf(tab: OpenFile): string {
 		const alike = files.tabs.filter((other) => other !== tab && other.name === tab.name);
-		const path = alike.some(({ machine }) => machine === tab.machine) ? tab.path : tab.name;
+		const path = alike.some(({ machine }) => machine === tab.machine) ? shortEnd(tab, alike) : tab.name;
 		return alike.some(({ machine }) => machine !== tab.machine) ? `${tab.machine}:${path}` : path;
+	}
+
+	/** The shortest end of its path that the others don't have. */
+	function shortEnd({ path }: OpenFile, others: readonly OpenFile[]): string {
+		const ends = shortPath(path)
+			.split('/')
+			.map((_, i, parts) => parts.slice(i).join('/'));
+		return (
+			ends.findLast((end) => others.every((other) => other.path === path || !other.path.endsWith(`/${end}`))) ??
+			shortPath(path)
+		);
 	}
 
 	function show(tab: OpenFile | undefined): void {
@@ -88,9 +100,9 @@
 
 	.name {
 		align-self: stretch;
-		padding: 0 0.875rem;
+		padding: 0 0.5rem;
 		color: var(--ink-2);
-		font: 400 0.8125rem/1 var(--mono);
+		font: 400 0.75rem/1 var(--mono);
 	}
 
 	.name:hover {

@@ -46,6 +46,8 @@ export class Screen {
 	private awaited: { line?: number; quotes: readonly string[] } | undefined;
 	/** What stood at the prompt when it was last read. */
 	private typed = '';
+	/** The number of the last prompt that was read. */
+	private prompts = 0;
 	/** Chunks of output that xterm hasn't drawn yet. */
 	private undrawn = 0;
 	/** Columns that there's room for. */
@@ -266,7 +268,10 @@ export class Screen {
 		const table = widestTable(lines);
 		if (!isWrapped && Math.max(this.room, Math.min(table, MOST_COLUMNS)) !== this.writer.size.columns) this.fit(table);
 		const { awaited } = this;
-		if (!awaited || !edited) return;
+		if (!edited) return;
+		if (edited.text === '' && this.prompts !== this.edited.count) this.viewport.showResult(awaited?.quotes ?? []);
+		this.prompts = this.edited.count;
+		if (!awaited) return;
 		if (edited.text !== '') awaited.line ??= this.edited.count;
 		if (awaited.line === undefined || awaited.line === this.edited.count) return;
 		this.awaited = undefined;

@@ -3,8 +3,8 @@ import type { NoteTranslator } from '../../../languages/note-translator.ts';
 import { byLanguage, type Language } from '../../../languages/table.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 
-/** As core/shell/announcer.ts writes it. */
-const NOTE = /(\x1b\[36m)(Swarmlab[^\x1b]{1,400})(?=\x1b\[39m)/g;
+/** As core/shell/announcer.ts writes it, or core/world/machine.ts when the power is cut. */
+const NOTE = /(\x1b\[(?:36|0)m)(Swarmlab[^\x1b]{1,400}(?=\x1b\[39m)|\[\S+: no power\])/g;
 
 const FILES = import.meta.glob<NoteTranslator>('../../../languages/*/notes.ts', { import: 'notes' });
 const TRANSLATORS = byLanguage((language) => {

@@ -16,6 +16,8 @@ const NOT_FOLLOWED = -1;
 export class Viewport {
 	/** How far it was scrolled sideways to show the cursor; undefined: it's about to be. */
 	private followed: number | undefined;
+	/** From the end of a command until the next key: what the lesson quotes from its output. */
+	private quotes: readonly string[] | undefined;
 	private readonly watchers = new Set<(sight: Sight) => void>();
 
 	constructor(private readonly terminal: Terminal) {
@@ -27,6 +29,15 @@ export class Viewport {
 
 	/** Once the terminal is in the page. */
 	open(element: HTMLElement): void {
+		// What stays in view around a table is only a copy, so whoever wants to select it gets the real rows.
+		element.addEventListener('pointerdown', ({ pointerType, clientY }) => {
+			if (pointerType !== 'mouse' || !this.isAtResult) return;
+			const { kept, keptAroundTable } = this.wideRows(this.widePlace!);
+			const row = Math.floor((clientY - element.getBoundingClientRect().top) / this.cell.height);
+			if (kept[row] === keptAroundTable[row]) return;
+			this.quotes = undefined;
+			this.followCursor();
+		});
 		element.addEventListener(
 			'wheel',
 			(event) => {
@@ -47,9 +58,20 @@ export class Viewport {
 
 	/** Somebody types: the cursor is shown, and followed until they scroll. */
 	showCursor(): void {
-		this.followed = undefined;
+		this.followed = this.quotes = undefined;
 		this.terminal.scrollToBottom();
 		this.followCursor();
+	}
+
+	/** A command has ended. If it has printed a wide table, the columns that matter are shown. */
+	showResult(quotes: readonly string[]): void {
+		this.quotes = quotes;
+		this.followCursor();
+	}
+
+	/** Whether it was scrolled sideways for a table, and not by the learner. */
+	private get isAtResult(): boolean {
+		return this.quotes !== undefined && Boolean(this.followed) && this.followed === this.widePlace?.scrollLeft;
 	}
 
 	/** Moves by a page, or to the next column. @returns false if nothing is ever hidden that way */
@@ -70,6 +92,9 @@ export class Viewport {
 		const tell = (): void => this.tell();
 		place.addEventListener('scroll', tell);
 		this.watchers.add(watcher);
+		// A new place hasn't been scrolled yet.
+		this.followed = undefined;
+		this.followCursor();
 		tell();
 		return () => {
 			place.removeEventListener('scroll', tell);
@@ -100,7 +125,7 @@ export class Viewport {
 			hidden: wide?.hidden.map(({ name }) => name) ?? [],
 			beyond: place ? place.scrollWidth - place.clientWidth - place.scrollLeft : 0,
 			isScrolled: (place?.scrollLeft ?? 0) > 4,
-			kept: wide?.kept ?? []
+			kept: (this.isAtResult ? wide?.keptAroundTable : wide?.kept) ?? []
 		};
 	}
 
@@ -153,7 +178,8 @@ export class Viewport {
 		const { terminal, followed, widePlace: place } = this;
 		if (!place || (followed !== undefined && followed !== place.scrollLeft)) return;
 		const at = (terminal.buffer.active.cursorX + 3) * this.cell.width;
-		if (at < place.clientWidth) place.scrollLeft = 0;
+		if (this.quotes) place.scrollLeft = Math.round(this.wideRows(place).telling(this.quotes) * this.cell.width);
+		else if (at < place.clientWidth) place.scrollLeft = 0;
 		else if (at > place.scrollLeft + place.clientWidth || at < place.scrollLeft)
 			place.scrollLeft = at - place.clientWidth / 2;
 		this.followed = place.scrollLeft;

@@ -1,3 +1,4 @@
+import { PROMPT } from './buffer-lines.ts';
 import { namingColumn, tablesOf, type Column, type Table } from './tables.ts';
 
 /** The part of a wide terminal that's in view, in characters. */
@@ -12,6 +13,9 @@ const MOST_KEPT = 0.45;
 const OVERLAP = 4;
 /** Browsers scroll by whole pixels, so the view may end a little before a character does. */
 const SLACK = 0.3;
+
+/** The columns that people run `node ls`, `service ls` and `stack ps` for. */
+const TELLING = /^(?:NODE|REPLICAS|AVAILABILITY|(?:MANAGER )?STATUS|\w+ STATE)$/;
 
 /** The rows in view of a terminal that's wider than its place: what's hidden of them, and where to scroll to see it. */
 export class WideRows {
@@ -48,6 +52,38 @@ export class WideRows {
 			if (!column || this.span.left <= column.start + SLACK) return '';
 			return text.slice(column.start, column.end).padEnd(column.end - column.start);
 		});
+	}
+
+	/** As `kept`, but whatever doesn't belong to the last table stays as a whole. So the prompt can still be read. */
+	get keptAroundTable(): string[] {
+		const { kept, lastTable } = this;
+		return this.rows.map(({ text, table }, i) =>
+			table === lastTable || !text ? kept[i]! : text.padEnd(this.span.width + OVERLAP)
+		);
+	}
+
+	/**
+	 * Where the view has to begin to show the states in the last command's table, beside the rows' names.
+	 * @param quotes if some of them are headings, those columns are shown instead
+	 */
+	telling(quotes: readonly string[]): number {
+		const table = this.lastTable;
+		if (!table) return 0;
+		const quoted = table.filter(({ name }) => quotes.includes(name));
+		const hasNames = this.keptWidth > 0 && namingColumn(table) !== table[0];
+		const wanted = quoted.length > 0 ? quoted : table.filter(({ name }) => hasNames && TELLING.test(name));
+		if (wanted.length === 0) return 0;
+		const rows = this.rows.filter((row) => row.table === table);
+		const end = Math.max(...rows.map(({ text }) => text.slice(0, wanted.at(-1)!.end).trimEnd().length));
+		const first = table.find(
+			(column) => column === wanted[0] || end <= column.start - this.keptWidth + this.span.width
+		)!;
+		return end <= this.span.width + SLACK ? 0 : Math.max(0, first.start - this.keptWidth);
+	}
+
+	/** undefined if another command has run since. */
+	private get lastTable(): Table | undefined {
+		return this.rows.findLast(({ text, table }) => table ?? (PROMPT.test(text) && text.replace(PROMPT, '')))?.table;
 	}
 
 	/** Where the view begins after a step to the right: at the first hidden column, but not beyond the longest row. */

@@ -25,3 +25,7 @@ it('shows what the step quotes', () => {
 it("doesn't take the next prompt for a quote of the machine's name", () => {
 	expect(rowToShow(printed(...numbers(1, 30)), 12, ['mgr1'])).toBe(0);
 });
+
+it('shows the error at the end of long output', () => {
+	expect(rowToShow(printed(...numbers(1, 29), 'web: Error response from daemon'), 12, ['line 5'])).toBe(20);
+});
