@@ -2,14 +2,18 @@
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { backToTyping } from './back-to-typing.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
 	let words = $derived(settings.t.timeMachine);
 </script>
 
-<button class="button small" title={`${words.toNow} (End)`} onclick={() => void session.time.toNow()}
-	>{words.toNow}</button
+<button
+	class="button small"
+	{@attach backToTyping(session, settings)}
+	title={`${words.toNow} (End)`}
+	onclick={() => void session.time.toNow()}>{words.toNow}</button
 >
 
 <style>

@@ -10,6 +10,7 @@
 	import { TIMELINE_TEXT } from './parts.ts';
 	import Timeline from './Timeline.svelte';
 	import UndoButtons from './UndoButtons.svelte';
+	import { backToTyping } from './back-to-typing.ts';
 
 	interface Props {
 		session: Session;
@@ -29,6 +30,26 @@
 	let idle = $derived(session.phase !== 'live' || session.stopped !== undefined);
 </script>
 
+{#snippet back()}
+	<button
+		class="icon-button"
+		disabled={idle}
+		aria-label={words.back}
+		title={`${words.back} (,)`}
+		onclick={() => void session.time.step(-1)}><Icon name="step-back" /></button
+	>
+{/snippet}
+
+{#snippet forward()}
+	<button
+		class="icon-button"
+		disabled={idle}
+		aria-label={t.step}
+		title={`${t.step} (.)`}
+		onclick={session.playback.stepEvent}><Icon name="step-forward" /></button
+	>
+{/snippet}
+
 <section
 	class="controls"
 	class:compact
@@ -46,35 +67,20 @@
 		</div>
 	{/if}
 	<div class="buttons">
-		{#if !compact || isPast}
-			<button
-				class="icon-button"
-				disabled={idle}
-				aria-label={words.back}
-				title={`${words.back} (,)`}
-				onclick={() => void session.time.step(-1)}><Icon name="step-back" /></button
-			>
-		{/if}
+		{#if !compact}{@render back()}{/if}
 		<button
 			class="button primary play"
+			{@attach backToTyping(session, settings)}
 			disabled={idle}
 			aria-label={playing ? t.pause : t.play}
 			title={`${playing ? t.pause : t.play} (Space)`}
 			onclick={() => (playing ? session.playback.pause() : session.playback.play())}
 			><Icon name={playing ? 'pause' : 'play'} /></button
 		>
-		<!-- Phones have no room for Redo besides. -->
-		{#if !compact || isPast || !session.time.canRedo}
-			<button
-				class="icon-button"
-				disabled={idle}
-				aria-label={t.step}
-				title={`${t.step} (.)`}
-				onclick={session.playback.stepEvent}><Icon name="step-forward" /></button
-			>
-		{/if}
-		{#if !compact}<SpeedControl {session} />{/if}
-		{#if !compact || !isPast}<UndoButtons {session} {idle} />{/if}
+		{#if !compact}{@render forward()}<SpeedControl {session} />{/if}
+		{#if !compact || !isPast}<UndoButtons {session} {idle} />{:else}{@render back()}{/if}
+		<!-- Phones have no room for Redo besides. This comes last, so that Undo stays where it is. -->
+		{#if compact && (isPast || !session.time.canRedo)}{@render forward()}{/if}
 	</div>
 	{#if compact}<time class="small" class:past={isPast}>{formatClock(session.now)}</time>{:else}<span class="line"
 		></span>{/if}

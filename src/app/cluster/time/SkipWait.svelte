@@ -2,15 +2,28 @@
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { backToTyping } from './back-to-typing.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.time);
+	let isOffered = $derived(session.playback.isAwaiting && !session.facts.lookedAt);
+	// It stays under the pointer and under the focus, so that one more press can't land on something else.
+	let isHovered = $state(false);
+	let hasFocus = $state(false);
 </script>
 
-{#if session.playback.isAwaiting && !session.facts.lookedAt}
-	<button class="button small skip-wait" title={t.skipWaitText} onclick={() => void session.playback.skipWait()}
-		>{t.skipWait}<span aria-hidden="true">»</span></button
+{#if isOffered || isHovered || hasFocus}
+	<button
+		class="button small skip-wait"
+		title={t.skipWaitText}
+		aria-disabled={!isOffered}
+		onclick={() => isOffered && void session.playback.skipWait()}
+		onpointerenter={() => (isHovered = true)}
+		onpointerleave={() => (isHovered = false)}
+		onfocus={({ currentTarget }) => (hasFocus = currentTarget.matches(':focus-visible'))}
+		onblur={() => queueMicrotask(() => (hasFocus = false))}
+		{@attach backToTyping(session, settings)}>{t.skipWait}<span aria-hidden="true">»</span></button
 	>
 {/if}
 

@@ -7,6 +7,7 @@
 	import BackToPresent from './BackToPresent.svelte';
 	import SkipWait from './SkipWait.svelte';
 	import UndoButtons from './UndoButtons.svelte';
+	import { backToTyping } from './back-to-typing.ts';
 
 	let { session }: { session: Session } = $props();
 	const { settings, workspace } = useApp();
@@ -38,14 +39,18 @@
 		{#if isPaused}
 			<time>{formatClock(session.now)}</time>
 			<span class="state">{t.paused}</span>
-			<button class="button small primary" title={`${t.play} (Space)`} onclick={session.playback.play}
-				><Icon name="play" size={12} />{t.play}</button
+			<button
+				class="button small primary"
+				{@attach backToTyping(session, settings)}
+				title={`${t.play} (Space)`}
+				onclick={session.playback.play}><Icon name="play" size={12} />{t.play}</button
 			>
 		{:else}
 			{#if speed !== 1 && !idle}
 				<time>{formatClock(session.now)}</time>
 				<button
 					class="button small speed"
+					{@attach backToTyping(session, settings)}
 					title={t.normalSpeed}
 					aria-label={`${speed}×: ${t.normalSpeed}`}
 					onclick={() => session.playback.setSpeed(1)}>{speed}×<Icon name="cross" size={12} /></button

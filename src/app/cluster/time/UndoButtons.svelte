@@ -4,6 +4,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { BRANCHES } from './parts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { backToTyping } from './back-to-typing.ts';
 
 	interface Props {
 		session: Session;
@@ -30,6 +31,7 @@
 	{#if session.time.canRedo}
 		<button
 			class="icon-button redo"
+			{@attach backToTyping(session, settings)}
 			disabled={idle}
 			aria-label={words.redo}
 			title={`${words.redo} (Ctrl+Shift+Z)`}
@@ -57,6 +59,7 @@
 	{#if canUndo || others > 0}
 		<button
 			class="button ghost small undo"
+			{@attach backToTyping(session, settings)}
 			disabled={idle || !canUndo}
 			aria-label={words.undo}
 			title={`${words.undo} (Ctrl+Z)`}
@@ -66,6 +69,7 @@
 {:else}
 	<button
 		class="icon-button"
+		{@attach backToTyping(session, settings)}
 		disabled={idle || !canUndo}
 		aria-label={words.undo}
 		title={`${words.undo} (Ctrl+Z)`}

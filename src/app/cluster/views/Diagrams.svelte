@@ -24,6 +24,8 @@
 	import { VIEWPOINTS } from './parts.ts';
 	import SideDiagrams from './SideDiagrams.svelte';
 	import ViewerNote from './ViewerNote.svelte';
+	import { pointedAt } from '../../simulation/session/pointing.ts';
+	import { scrollToMark } from './scroll-to-mark.ts';
 
 	interface Props {
 		session: Session;
@@ -128,10 +130,29 @@
 		});
 		return () => cancelAnimationFrame(frame);
 	});
+
+	/** The last fault, unless something else has been done since. */
+	let fault = $derived.by(() => {
+		void session.facts.version;
+		const last = session.facts.timeline.moments.at(-1);
+		return last?.kind === 'fault' && !session.isVeiled ? last : undefined;
+	});
+	/** Milliseconds after which a diagram that has just been opened has its marks in place. */
+	const DRAWN_MS = 400;
+	$effect(() => {
+		if (!fault) return;
+		const { text } = fault;
+		const timer = setTimeout(() => {
+			const things = text.split(' ').flatMap((word) => session.selection.names.inText(word));
+			scrollToMark(area.querySelector('.focus')!, pointedAt(things, session.facts.cluster));
+		}, DRAWN_MS);
+		return () => clearTimeout(timer);
+	});
 </script>
 
 <section
 	class="diagrams"
+	class:veiled={session.isVeiled}
 	class:fills={room === undefined}
 	id="diagram"
 	aria-label={settings.t.pane.diagram}
@@ -280,6 +301,11 @@
 		background: linear-gradient(transparent, var(--paper) 70%);
 		color: var(--ink-2);
 		pointer-events: none;
+	}
+
+	/* "Why?" has no answer before an incident's debrief. */
+	.veiled :global(button[data-menu='visit']) {
+		display: none;
 	}
 
 	.broken {

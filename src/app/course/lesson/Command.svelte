@@ -13,6 +13,7 @@
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { LESSON_EXTRAS } from './parts.ts';
 	import { clickKey } from '../catalog/step-run.ts';
+	import CodeLines from '../../ui/widgets/CodeLines.svelte';
 
 	interface Props {
 		session: Session;
@@ -42,8 +43,6 @@
 		void session.facts.version;
 		return emptyBlank(text, node, session.facts.cluster);
 	});
-	/** A browser would break a line behind the hyphens of an option or a name. */
-	let pieces = $derived(shown.split(/(\s+)/));
 	let typed = $derived(session.notes.typed?.key === id);
 	/** While only Docker is stopped, commands still run: one of them may start it again. */
 	let down = $derived(mark.condition === 'off');
@@ -166,9 +165,7 @@
 		onclick={press}
 	>
 		<span class="node"><MachineGlyph {mark} size={15} />{node}</span>
-		<code
-			>{#each pieces as piece, i (i)}{#if piece.includes('-')}<span>{piece}</span>{:else}{piece}{/if}{/each}</code
-		>
+		<code><CodeLines text={shown} /></code>
 		<span class="hint">
 			{#if phase === 'typed'}
 				<!-- With a thumb there is a button for it below. -->
@@ -204,9 +201,10 @@
 						aria-label={`${node}: ${line}. ${t.typeInside}`}
 						onclick={firstClick((event) => answer(line, event))}
 					>
-						<code>{line}</code>{#if !reading && run?.code !== undefined}<Icon name="check" size={13} />{:else}<span
-								class="words">{reading ? t.typeInside : t.afterCommand}</span
-							>{/if}
+						<code><CodeLines text={line} /></code>{#if !reading && run?.code !== undefined}<Icon
+								name="check"
+								size={13}
+							/>{:else}<span class="words">{reading ? t.typeInside : t.afterCommand}</span>{/if}
 					</button>
 				</li>
 			{/each}
@@ -259,11 +257,6 @@
 		overflow-wrap: anywhere;
 		white-space: pre-wrap;
 		user-select: text;
-	}
-
-	code span {
-		display: inline-block;
-		max-width: 100%;
 	}
 
 	.hint {

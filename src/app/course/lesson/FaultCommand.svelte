@@ -8,6 +8,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
+	import CodeWords from '../../ui/widgets/CodeWords.svelte';
 
 	interface Props {
 		session: Session;
@@ -33,7 +34,7 @@
 	aria-label={`${kind}: ${text}. ${done ? formatClock(done.t, false) : t.act}`}
 >
 	<span class="chip" class:repair={isRepair(text)}><Icon name={faultIcon(text)} />{kind}</span>
-	<code>{text}</code>
+	<code><CodeWords {text} /></code>
 	<span class="hint">
 		{#if done}<span class="check"><Icon name="check" size={13} />{formatClock(done.t, false)}</span>
 		{:else}{t.act}{/if}

@@ -3,13 +3,26 @@
 	import type { BlockOf } from '../../../core/lesson/lesson-types.ts';
 
 	let { block }: { block: BlockOf<'figure'> } = $props();
+
+	/** A row that doesn't fit runs downwards. If it wrapped, an arrow would point at nothing. */
+	function turnIfWide(flow: HTMLElement): () => void {
+		const observer = new ResizeObserver(() =>
+			requestAnimationFrame(() => {
+				flow.removeAttribute('data-down');
+				flow.toggleAttribute('data-down', flow.scrollWidth > flow.clientWidth);
+			})
+		);
+		void block;
+		observer.observe(flow);
+		return () => observer.disconnect();
+	}
 </script>
 
 <figure>
 	{#each block.rows as row, i (i)}
 		<div class="way">
 			<p class="label">{row.label}</p>
-			<div class="flow">
+			<div class="flow" {@attach turnIfWide}>
 				{#each row.flow as part, place (place)}
 					{#if place > 0}<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"
 							><path d="M1 6h15M12 2l4 4-4 4" /></svg
@@ -55,7 +68,6 @@
 
 	.flow {
 		display: flex;
-		flex-wrap: wrap;
 		min-width: 0;
 		align-items: center;
 		gap: 0.25rem;
@@ -90,6 +102,25 @@
 	.stack {
 		display: grid;
 		gap: 0.25rem;
+	}
+
+	svg {
+		flex: none;
+	}
+
+	.flow:global([data-down]) {
+		flex-direction: column;
+		gap: 0.375rem;
+	}
+
+	:global([data-down]) svg {
+		rotate: 90deg;
+	}
+
+	:global([data-down]) .stack {
+		display: flex;
+		flex-wrap: wrap;
+		justify-content: center;
 	}
 
 	path {

@@ -23,6 +23,11 @@
 	/** The count may be complete while something else is missing. The goal mustn't look reached then. */
 	let count = $derived(progress && progress.reached < progress.wanted ? progress : undefined);
 	let share = $derived(progress?.wanted ? Math.min(progress.reached, progress.wanted - 1) / progress.wanted : 0);
+	let secondsLeft = $derived(
+		!isReached && check?.waitsUntil !== undefined
+			? Math.max(1, Math.ceil((check.waitsUntil - (app.session?.now ?? 0)) / 1000))
+			: 0
+	);
 </script>
 
 <li {hidden}>
@@ -36,7 +41,9 @@
 	{:else if count}
 		<span class="count">{t.progress(count.reached, count.wanted)}</span>
 	{/if}
-	{#if say !== ''}
+	{#if secondsLeft > 0}
+		<p class="say">{t.waiting(secondsLeft)}</p>
+	{:else if say !== ''}
 		<p class="say"><span>{t.notYet}</span>{@html say}</p>
 	{/if}
 </li>

@@ -14,7 +14,7 @@
 	import { INCIDENT, LESSON_EXTRAS } from './parts.ts';
 	import { pointFromText } from './point-from-text.ts';
 	import Prose from './Prose.svelte';
-	import { bringIntoView, cutQuestion } from './scrolling.ts';
+	import { bringIntoView, cutQuestion, isBelow, nextAction } from './scrolling.ts';
 	import Spoken from './Spoken.svelte';
 	import StepBlocks from './StepBlocks.svelte';
 	import StepProgress from './StepProgress.svelte';
@@ -100,12 +100,30 @@
 		if (question && !untrack(() => guide.nextAct && !guide.isAsked)) bringIntoView(question);
 	});
 
+	// With little room, the text goes on below what has just run, as far as the next thing to do.
+	$effect(() => {
+		if (guide.lastAct < 0 || !voice.isListening || !untrack(() => isCompact)) return;
+		const next = nextAction(pane);
+		if (!next || !isBelow(next, pane.querySelector('.scroll')!)) return;
+		bringIntoView(pane.querySelector('[data-ahead]:not(:empty)') ?? next);
+		bringIntoView(next);
+	});
+
 	/** Words and "Show me" stand in HTML that was made from the lesson's text. */
 	function pressed(event: MouseEvent): void {
-		const button = (event.target as Element).closest<HTMLElement>('[data-term], [data-points-at]');
+		const button = (event.target as Element).closest<HTMLElement>('[data-term], [data-points-at], [data-browse]');
 		const mark = button?.dataset['pointsAt'];
+		const address = button?.dataset['browse'];
 		if (mark) showMark(mark);
+		else if (address !== undefined) showBrowser(address);
 		else if (button) terms.toggle(button);
+	}
+
+	function showBrowser(address: string): void {
+		if (!walk.isSimulated) return;
+		session.web.draft = address || undefined;
+		session.terminals.showPane('web');
+		workspace.showTerminal();
 	}
 
 	/** Brings the diagram into view and rings the marks for a while. */

@@ -1,8 +1,8 @@
 <!-- @component A question before the surprise; afterwards what was said, what happened and why. Never scored. -->
 <script lang="ts">
-	import { tick } from 'svelte';
+	import { tick, untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { isGivenAway, verdictOf } from '../../page/state/happened.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import { answerOfKey } from './answer-keys.ts';
@@ -15,7 +15,7 @@
 
 	let { session, step, block }: BlockProps<'predict'> = $props();
 	let { ask, choices } = $derived(block);
-	const settings = useSettings();
+	const { settings, walk } = useApp();
 	let key = $derived(answerKey(step, block));
 	let order = $derived(shownOrder(block, session.begun?.lesson, key));
 	let answer = $derived(session.notes.answers[key]);
@@ -65,16 +65,29 @@
 		choose((Math.max(0, chosen) + way + choices.length) % choices.length);
 	}
 
-	// The verdict often comes when the question has long been scrolled away.
+	// The verdict often comes when the question has long been scrolled away. The text only goes back there if nothing is left
+	// to do. Otherwise, the bar below the text offers it.
+	let isUnread = $state(false);
 	let isAwaited = false;
 	$effect(() => {
 		const isJudged = verdict !== undefined;
-		if (isJudged && isAwaited) bringIntoView(box);
+		if (isJudged && isAwaited) {
+			if (untrack(() => walk.guide.isDone && !walk.guide.nextAct && !walk.guide.question)) bringIntoView(box);
+			else isUnread = true;
+		}
 		isAwaited = !isJudged && answer !== undefined && session.phase === 'live';
 	});
+
+	function noteReading(result: HTMLElement): () => void {
+		const observer = new IntersectionObserver((entries) => (isUnread &&= entries.at(-1)!.intersectionRatio < 0.5), {
+			threshold: 0.5
+		});
+		observer.observe(result);
+		return () => observer.disconnect();
+	}
 </script>
 
-<div bind:this={box}>
+<div bind:this={box} data-unread={isUnread && verdict ? '' : undefined} {@attach isUnread && noteReading}>
 	{#if !answer && !isTold}
 		<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 		<section class="ask" aria-label={t.before} data-question onkeydown={digit}>

@@ -50,6 +50,10 @@
 		overflow-wrap: anywhere;
 	}
 
+	.prose :global(td code) {
+		overflow-wrap: break-word;
+	}
+
 	.prose :global(code[data-lit]) {
 		outline: 2px solid var(--honey);
 	}

@@ -26,6 +26,9 @@
 		return runsOf(step, session.facts.cluster.commands, since, session.notes.clicks);
 	});
 
+	const nameOf = (block: Block): string =>
+		block.type === 'command' ? block.command.text.replace(/\{\{.*/s, '…') : block.type === 'fault' ? block.text : '';
+
 	function appear(element: HTMLElement): void {
 		if (!voice.isListening) return;
 		bringIntoView(element);
@@ -37,13 +40,18 @@
 	{@const Look = lookOf(block)}
 	<!-- A look that's loaded late is no news, so its place is there before. -->
 	{#if open.includes(block)}
-		<div class="block" {@attach appear}>
+		<div
+			class="block"
+			data-ahead={i > guide.lastAct ? '' : undefined}
+			data-next={i === guide.nextAct?.index ? nameOf(block) : undefined}
+			{@attach appear}
+		>
 			{#if Look}<Look {session} {step} {block} id={`${step.id}/${i}`} {since} run={runs.get(i)} />{/if}
 		</div>
 	{/if}
 {/each}
 {#each guide.repairs as text (text)}
-	<div class="block" {@attach appear}><FaultCommand {session} {text} done={undefined} /></div>
+	<div class="block" data-next={text} {@attach appear}><FaultCommand {session} {text} done={undefined} /></div>
 {/each}
 
 <style>

@@ -1,10 +1,10 @@
-<!-- @component Scrolls a step's text: remembers where the learner was, and says when there's more below. -->
+<!-- @component Scrolls a step's text: remembers where the learner was, and says what's out of view. -->
 <script lang="ts">
 	import { tick, type Snippet } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { bringIntoView, cutQuestion, scrollBy } from './scrolling.ts';
+	import { bringIntoView, cutQuestion, isBelow, keepInView, letGo, nextAction, scrollBy } from './scrolling.ts';
 
 	interface Props {
 		session: Session;
@@ -59,10 +59,18 @@
 	const PADDING = 40;
 	/** The most pixels that a goal's reason takes. */
 	const REASON = 100;
-	let below = $state<'text' | 'answers' | undefined>();
+	let below = $state<'text' | 'answers' | 'question' | 'next' | undefined>();
+	let nextName = $state('');
+	/** A prediction's result that has come while it was out of view. */
+	let unread = $state.raw<Element | null>(null);
 	function lookBelow(): void {
-		const hasMore = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight > PADDING;
-		below = hasMore ? (cutQuestion(scroller) ? 'answers' : 'text') : undefined;
+		if (!scroller) return;
+		const next = nextAction(scroller);
+		nextName = next?.dataset['next'] ?? '';
+		unread = scroller.querySelector('[data-unread]');
+		if (scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight <= PADDING) below = undefined;
+		else if (next && isBelow(next, scroller)) below = nextName ? 'next' : 'question';
+		else below = cutQuestion(scroller) ? 'answers' : 'text';
 	}
 	let hasPressed = false;
 	function pressed(event: MouseEvent): void {
@@ -76,12 +84,20 @@
 			// A reason that appears at a goal mustn't cover the command that has just been pressed.
 			const lost = height - scroller.clientHeight;
 			if (hasPressed && lost > 0 && lost < REASON && scroller.scrollTop > 0 && !below) scroller.scrollTop += lost;
+			if (lost > 0) keepInView();
 			height = scroller.clientHeight;
 			lookBelow();
 		});
 		observer.observe(content);
 		observer.observe(content.parentElement!);
-		return () => observer.disconnect();
+		const marks = new MutationObserver(() => requestAnimationFrame(lookBelow));
+		marks.observe(content, { subtree: true, attributeFilter: ['data-next', 'data-unread'] });
+		for (const type of ['pointerdown', 'wheel', 'focusin'])
+			content.closest('.scroller')!.addEventListener(type, letGo, { passive: true });
+		return () => {
+			observer.disconnect();
+			marks.disconnect();
+		};
 	}
 	function showMore(): void {
 		const question = cutQuestion(scroller);
@@ -97,9 +113,21 @@
 		<div {@attach watchSize}>{@render children()}</div>
 	</div>
 	<!-- Only for the eye: the keyboard and screen readers go through all of the text anyway. -->
-	{#if below}
-		<div class="more-below" aria-hidden="true" onclick={showMore}>
-			{settings.t.step.below[below]}<Icon name="chevron-down" size={14} />
+	{#if below ?? unread}
+		<div class="edge" aria-hidden="true">
+			{#if unread}
+				<div role="presentation" class="result" onclick={() => bringIntoView(unread!)}>
+					<Icon name="flag" size={14} />{settings.t.step.below.result}
+				</div>
+			{/if}
+			{#if below}
+				<div role="presentation" class="more-below" data-below={below} onclick={showMore}>
+					{settings.t.step.below[below]}{#if below === 'next'}<code>{nextName}</code>{/if}<Icon
+						name="chevron-down"
+						size={14}
+					/>
+				</div>
+			{/if}
 		</div>
 	{/if}
 </div>
@@ -124,22 +152,41 @@
 		scroll-padding-bottom: 2.25rem;
 	}
 
-	.more-below {
+	/* As wide as the text, so it's the text's lower edge and hides no part of a line. */
+	.edge {
 		position: absolute;
-		right: 1rem;
-		bottom: 0;
+		inset: auto 0 0;
 		display: flex;
-		align-items: center;
-		gap: 0.25rem;
-		padding: 0.25rem 0.5rem 0.25rem 0.625rem;
-		border: 1px solid var(--line-2);
-		border-bottom: 0;
-		border-radius: 6px 6px 0 0;
-		background: var(--paper);
-		color: var(--ink);
+		gap: 1rem;
+		height: 1.625rem;
+		padding: 0 1.125rem;
+		border-top: 1px solid var(--line);
+		background: var(--panel);
 		font-size: 0.78125rem;
 		white-space: nowrap;
+	}
+
+	.edge > div {
+		display: flex;
+		align-items: center;
+		gap: 0.3125rem;
 		cursor: pointer;
+	}
+
+	.result {
+		font-weight: 600;
+	}
+
+	.more-below {
+		flex: 1;
+		justify-content: end;
+		min-width: 0;
+	}
+
+	code {
+		overflow: hidden;
+		font-weight: 600;
+		text-overflow: ellipsis;
 	}
 
 	@media (max-width: 639.98px) {

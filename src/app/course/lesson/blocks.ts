@@ -8,7 +8,6 @@ import Command from './blocks/Command.svelte';
 import Fault from './blocks/Fault.svelte';
 import Output from './blocks/Output.svelte';
 import Text from './blocks/Text.svelte';
-import Figure from './Figure.svelte';
 
 /** What a block is given. */
 export interface BlockProps<Type extends Block['type']> {
@@ -43,7 +42,7 @@ const LOOKS: { readonly [Type in Block['type']]: Look<Type> | LateLook<Type> | u
 	fault: Fault,
 	hint: undefined,
 	note: Text,
-	figure: Figure,
+	figure: { part: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Figure },
 	experiment: { part: EXPERIMENT, late: () => EXPERIMENT.now?.default },
 	quiz: { part: QUIZ, late: () => QUIZ.now?.default },
 	file: { part: FILE_CARDS, late: () => FILE_CARDS.now?.File },

@@ -1,5 +1,6 @@
 export { default as Busy } from './Busy.svelte';
 export { default as Dialog } from '../../ui/widgets/Dialog.svelte';
+export { default as Figure } from './Figure.svelte';
 export { default as Glossary } from './Glossary.svelte';
 export { default as Hints } from './Hints.svelte';
 export { default as Predict } from './Predict.svelte';

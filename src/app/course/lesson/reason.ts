@@ -1,5 +1,9 @@
 import { checksOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
+import type { CheckResult } from '../../../core/lesson/check.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
+
+/** A goal that's only waiting has nothing wrong with it. */
+const sayOf = (result: CheckResult | undefined): string => (result && !result.waitsUntil ? result.say : '');
 
 /** Why a goal isn't reached, in the language of `lesson`. The world speaks the language that it was started in. */
 export function reasonFor(
@@ -7,7 +11,7 @@ export function reasonFor(
 	lesson: Lesson,
 	step: number,
 	check: number,
-	said = facts.lessonState?.steps[step]?.checks[check]?.say ?? ''
+	said = sayOf(facts.lessonState?.steps[step]?.checks[check])
 ): string {
 	const spoken = begun?.lesson;
 	if (said === '' || !spoken || spoken.language === lesson.language) return said;

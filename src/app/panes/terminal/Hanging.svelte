@@ -1,15 +1,19 @@
 <!-- @component Says why the command in a machine's terminal doesn't end, and offers Ctrl-C. -->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { HANG_NOTE } from './parts.ts';
+	import { WAITING_NOTES } from './parts.ts';
 
 	let { session, machine }: { session: Session; machine: string } = $props();
 	let hang = $derived(session.facts.lookedAt ? undefined : session.playback.status.waits?.hangs[machine]);
+	let paused = $derived.by(() => {
+		void session.facts.version;
+		const isStill = !session.playback.isRunning && !session.facts.lookedAt && !session.stopped;
+		return isStill ? session.terminals.running(machine)?.line : undefined;
+	});
+	let notes = $derived(hang || paused ? WAITING_NOTES.now : undefined);
 </script>
 
 <div class="hanging" role="status">
-	{#if hang}
-		{@const HangNote = HANG_NOTE.now?.default}
-		{#if HangNote}<HangNote {session} {machine} {hang} />{/if}
-	{/if}
+	{#if notes && paused}<notes.PausedNote {session} {machine} line={paused} />
+	{:else if notes && hang}<notes.HangNote {session} {machine} {hang} />{/if}
 </div>

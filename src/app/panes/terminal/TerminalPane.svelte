@@ -76,7 +76,11 @@
 	let small = $derived(touch ? SMALL_SCREEN.now : undefined);
 	let phoneInput = $state<{ focus: () => void }>();
 	function leadToInput({ target }: MouseEvent): void {
-		if (!(target as Element).closest('button')) phoneInput?.focus();
+		if ((target as Element).closest('button')) return;
+		if (phoneInput) phoneInput.focus();
+		// The margins around xterm look like a part of it.
+		else if (hasTerminals && (target as Element).matches('.place, .terminal, .beyond'))
+			terminals.screens.focus((target as Element).closest<HTMLElement>('[data-terminal]')!.dataset['terminal']!);
 	}
 
 	let pane: HTMLElement;

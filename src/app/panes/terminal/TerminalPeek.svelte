@@ -8,7 +8,7 @@
 	import Terminal from './Terminal.svelte';
 	import TerminalNotes from './TerminalNotes.svelte';
 
-	let { session, onclose }: { session: Session; onclose: () => void } = $props();
+	let { session, hasDiagram, onclose }: { session: Session; hasDiagram: boolean; onclose: () => void } = $props();
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.terminal);
 	let machine = $derived(session.terminals.shown);
@@ -22,6 +22,9 @@
 <section class="peek" aria-label={t.label(machine)}>
 	<p>
 		<MachineGlyph mark={markOf(session, machine)} size={15} /><span>{machine}</span>
+		{#if hasDiagram}<button class="button ghost small" onclick={() => workspace.showDiagram()}
+				><Icon name="replicas" />{t.toDiagram}</button
+			>{/if}
 		<button class="icon-button" aria-label={t.open} title={t.open} onclick={enlarge}><Icon name="expand" /></button>
 		<button class="icon-button" aria-label={t.closePeek} title={t.closePeek} onclick={onclose}
 			><Icon name="cross" size={14} /></button
@@ -48,6 +51,10 @@
 		border-bottom: 1px solid var(--line);
 		background: var(--sunk);
 		font: 400 0.8125rem/1 var(--mono);
+	}
+
+	.button {
+		font-family: var(--sans);
 	}
 
 	span {

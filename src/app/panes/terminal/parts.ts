@@ -4,4 +4,4 @@ import { Late } from '../../ui/loading/late.svelte.ts';
 export const SMALL_SCREEN = new Late(() => import('./small-screen.ts'));
 /** The buttons for what's beyond a terminal's edges. */
 export const BEYOND = new Late(() => import('./Beyond.svelte'));
-export const HANG_NOTE = new Late(() => import('./HangNote.svelte'));
+export const WAITING_NOTES = new Late(() => import('./waiting-notes.ts'));

@@ -60,6 +60,7 @@ export const lesson = {
 			input: (program: string, _machine: string): string =>
 				`\`${program}\` is reading what you type. Press Ctrl-D to end the input.`,
 			slow: (program: string, _machine: string): string => `\`${program}\` is still waiting for an answer.`,
+			paused: (program: string): string => `Time is paused, so \`${program}\` is waiting.`,
 			close: 'Hide this note'
 		}
 	},
@@ -68,6 +69,8 @@ export const lesson = {
 		title: 'Goals',
 		/** Said by screen readers before the goal. */
 		state: { todo: 'To do:', underWay: 'In progress:', done: 'Goal reached:' },
+		waiting: (seconds: number): string =>
+			`So far, so good. If nothing changes, you'll reach this goal in ${seconds} s.`,
 		notYet: 'Not yet:',
 		progress: (reached: number, wanted: number): string => `${reached} of ${wanted}`,
 		/** What's left besides the goals. Commands stand between backticks. */
@@ -95,7 +98,13 @@ export const lesson = {
 		notOver: 'Finish this step first, or skip it under "Stuck?".',
 		notOverLast: 'Finish this step first. If you need help, see "Stuck?".',
 		unfold: 'Show the rest of this step now',
-		below: { text: 'More below', answers: 'More answers below' },
+		below: {
+			text: 'More below',
+			answers: 'More answers below',
+			question: 'A question follows',
+			next: 'Next:',
+			result: 'See the result'
+		},
 		stuck: {
 			title: 'Stuck?',
 			undo: 'Undo the last command',

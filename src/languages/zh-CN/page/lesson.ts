@@ -52,6 +52,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 			attached: (program) => `只要容器还在运行，\`${program}\` 就会占用终端。加上 \`-d\` 可以让容器在后台运行。`,
 			input: (program) => `\`${program}\` 正在读取你的输入，按 Ctrl-D 结束输入。`,
 			slow: (program) => `\`${program}\` 还在等待响应。`,
+			paused: (program) => `时间已暂停，所以 \`${program}\` 还在等待。`,
 			close: '隐藏这条说明'
 		}
 	},
@@ -59,6 +60,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		jump: '查看这一时刻',
 		title: '目标',
 		state: { todo: '未完成：', underWay: '进行中：', done: '已达成：' },
+		waiting: (seconds) => `目前一切正常，再保持 ${seconds} 秒就能达成这个目标。`,
 		notYet: '还没完成：',
 		progress: (reached, wanted) => `${reached}/${wanted}`,
 		todo: {
@@ -84,7 +86,13 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		notOver: '先完成这一步，或者在“卡住了？”里跳过它。',
 		notOverLast: '先完成这一步。需要帮助可以打开“卡住了？”。',
 		unfold: '直接显示这一步的其余内容',
-		below: { text: '下面还有', answers: '下面还有选项' },
+		below: {
+			text: '下面还有',
+			answers: '下面还有选项',
+			question: '下面有一个问题',
+			next: '接下来：',
+			result: '查看结果'
+		},
 		stuck: {
 			title: '卡住了？',
 			undo: '撤销上一条命令',

@@ -73,6 +73,7 @@ sides, named, with the cut between them. On request also the log of each manager
 	let { links, taken } = $derived(raftLinks(view, places, peek));
 	let leader = $derived(view.managers.find(({ role }) => role === 'leader'));
 	let footWordings = $derived.by(() => {
+		if (size !== 'peek') return [t.gauge(view.quorum), view.quorum.holds ? t.nobody : t.cannot];
 		if (!leader) return view.quorum.holds ? [t.nobody] : [t.cannot, t.nobody];
 		const leads = `${leader.machine} ${t.role.leader}`;
 		return [t.sub(leader) ? `${leads}${words.comma}${t.sub(leader)}` : leads, leads, leader.machine];

@@ -54,6 +54,8 @@ const SIZES: readonly RingSize[] = [
 	{ radius: 32, depth: 56, air: 22 },
 	{ radius: 29, depth: 42, air: 8 }
 ];
+/** Below a phone's lesson, with a single line about the quorum. */
+const LOWEST: RingSize = { radius: 27, depth: 36, air: 4 };
 const ENLARGED = { from: 560, size: { radius: 46, depth: 170, air: 60 } };
 const SMALL_SIZES: readonly RingSize[] = [30, 26, 22, 18, 14, 10, 7].map((radius) => ({
 	radius,
@@ -81,6 +83,8 @@ export function raftPlaces(view: RaftViewModel, size: DiagramSize, given: Given)
 	if (view.partition && places.height > given.height && heightOfSides(places) <= given.height) {
 		// The sides tell about the quorum, too.
 		places = { ...places, gauge: undefined, height: heightOfSides(places) };
+	} else if (size === 'phone' && !view.partition && !hasLog && places.gauge && places.gauge.y + LINE > given.height) {
+		places = placeMachines(view, LOWEST, false, given, true);
 	}
 	if (!hasLog) return places;
 	const at = beside > 0 ? { x: places.width + 12, y: MARGIN } : { x: 12, y: places.height + MARGIN };
@@ -95,7 +99,13 @@ function sizesFor(view: RaftViewModel, width: number, height: number): readonly 
 	return height >= ENLARGED.from ? [ENLARGED.size, ...SIZES] : SIZES;
 }
 
-function placeMachines(view: RaftViewModel, ring: RingSize, isPeek: boolean, given: Given): RaftPlaces {
+function placeMachines(
+	view: RaftViewModel,
+	ring: RingSize,
+	isPeek: boolean,
+	given: Given,
+	isBrief = isPeek
+): RaftPlaces {
 	const places: RaftPlaces = {
 		width: given.width,
 		height: isPeek ? 4 : MARGIN,
@@ -118,10 +128,12 @@ function placeMachines(view: RaftViewModel, ring: RingSize, isPeek: boolean, giv
 		const names = view.managers.map(({ machine }) => machine);
 		places.height += addRing(places, names, { x: 0, y: places.height, width: given.width }, ring, isPeek);
 	}
-	if (!isPeek) addFoot(places, view, given);
+	if (!isBrief) addFoot(places, view, given);
 	else if (!view.partition) {
 		places.height += 22;
 		places.foot = { x: given.width / 2, y: places.height - 6 };
+		const area = { x: MARGIN, y: places.height, width: given.width - 2 * MARGIN };
+		if (!isPeek) places.height += addStubs(places.workers, stubsOf(view, given.words), area);
 	}
 	return places;
 }

@@ -50,13 +50,22 @@
 	}
 </script>
 
-<FileCard
-	place={change}
-	lines={linesOfChange(change)}
-	{hint}
-	isDone={isThere}
-	problem={isThere ? '' : problem}
-	{remedy}
-	{said}
-	onpress={() => void press()}
-/>
+<div class="change" data-next={isThere ? undefined : shortPath(change.path)}>
+	<FileCard
+		place={change}
+		lines={linesOfChange(change)}
+		{hint}
+		isDone={isThere}
+		problem={isThere ? '' : problem}
+		{remedy}
+		{said}
+		onpress={() => void press()}
+	/>
+</div>
+
+<style>
+	.change {
+		width: 100%;
+		min-width: 0;
+	}
+</style>

@@ -1,6 +1,7 @@
 <!-- @component Lines of a file or of a diff. A long line goes on below its own beginning. -->
 <script lang="ts">
 	import type { ShownLine } from './shown-lines.ts';
+	import CodeWords from '../../../ui/widgets/CodeWords.svelte';
 
 	let { lines }: { lines: readonly ShownLine[] } = $props();
 	const TAGS: Readonly<Record<string, string>> = { '+': 'ins', '-': 'del' };
@@ -9,7 +10,7 @@
 <code translate="no">
 	{#each lines as { mark, indent, text }, i (i)}
 		<svelte:element this={TAGS[mark] ?? 'span'} class="line" style:--hang="{indent + (mark ? 4 : 2)}ch"
-			>{#if mark}<span class="mark">{`${mark} `}</span>{/if}{' '.repeat(indent)}{text}</svelte:element
+			>{#if mark}<span class="mark">{`${mark} `}</span>{/if}{' '.repeat(indent)}<CodeWords {text} /></svelte:element
 		>
 	{/each}
 </code>

@@ -1,11 +1,14 @@
 <!-- @component Sample output of a command, or a sample file. -->
 <script lang="ts">
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
+	import CodeLines from '../../../ui/widgets/CodeLines.svelte';
 
 	let { block }: { block: BlockOf<'output'> } = $props();
+	/** Columns have to stay below each other, so they scroll sideways. */
+	let isTable = $derived(/\S {2,}\S/.test(block.text));
 </script>
 
-<pre>{block.text}</pre>
+<pre>{#if isTable}{block.text}{:else}<CodeLines text={block.text} />{/if}</pre>
 
 <style>
 	pre {

@@ -31,7 +31,24 @@
 		if (session.notes.typed || !peek) isLow = false;
 	});
 
+	/** The last command or fault, if it was in this step. */
+	let act = $derived.by(() => {
+		void session.facts.version;
+		const last = session.facts.timeline.moments.at(-1);
+		return last?.kind === 'step' ? undefined : last;
+	});
+	/** The one whose result the learner is finished with. */
+	let seen: number | undefined;
+	const wentOn = (): void => void (seen = act?.seq);
+
+	/** The end of what the command has printed, while the diagram is in its terminal's place. */
+	let lastLine = $derived.by(() => {
+		const command = act?.kind === 'command' && session.facts.cluster.commands.at(-1);
+		return command ? (session.terminals.printedBy(command)?.trim().split('\n').at(-1) ?? '…') : '';
+	});
+
 	function makeRoom(question: QuestionRoom): void {
+		if (act && act.seq !== seen) return;
 		// Whoever has just asked for a command wants to see it run.
 		if (!peek || session.notes.typed || [...walk.guide.runs.values()].some(({ code }) => code === undefined)) return;
 		if (peek === 'diagram' ? question.isWhole() : question.fits()) return;
@@ -45,14 +62,19 @@
 </script>
 
 <div class="both" style:--share="{share * 100}%" bind:contentRect={box}>
-	<div class="text" use:watchQuestions={{ makeRoom, answered }}>{@render lesson()}</div>
+	<div class="text" use:watchQuestions={{ wentOn, makeRoom, answered }}>{@render lesson()}</div>
 	{#if peek === 'terminal'}
 		{@const small = SMALL_SCREEN.now}
 		<div class="terminal" class:low={isLow}>
-			{#if small}<small.TerminalPeek {session} onclose={close} />{/if}
+			{#if small}<small.TerminalPeek
+					{session}
+					onclose={close}
+					hasDiagram={views !== undefined && workspace.step()?.show.includes('diagram') === true}
+				/>{/if}
 		</div>
 	{:else if peek === 'diagram' && views}
 		<div class="diagram-peek">
+			{#if lastLine}<samp>{lastLine}</samp>{/if}
 			<div class="head">
 				<views.Explanation {session} hasTime={false} hasChain={false}>
 					<button class="icon-button" aria-label={t.open} title={t.open} onclick={() => (workspace.area = 'diagram')}
@@ -97,6 +119,16 @@
 	.diagram-peek {
 		flex: none;
 		border-top: 1px solid var(--line-2);
+	}
+
+	samp {
+		display: block;
+		overflow: hidden;
+		padding: 0.125rem 0.75rem;
+		background: var(--term-bg);
+		font-size: 0.75rem;
+		text-overflow: ellipsis;
+		white-space: nowrap;
 	}
 
 	.head {

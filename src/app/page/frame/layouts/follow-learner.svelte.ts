@@ -3,8 +3,8 @@ import { quotesOf } from '../../../panes/xterm/talked-about.ts';
 import { isDesk } from '../../settings/layout.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 
-/** Commands whose result is what they print. */
-const ONLY_PRINTS = /\s(ls|ps|inspect|logs|info|version|join-token)\b|\b(cat|dig|nslookup|getent)\s/;
+/** Commands that only report their progress. Their result is in the diagram. */
+const ONLY_CHANGES = /^docker (service (create|scale|update|rollback)|node (update|promote|demote))\b[^;|&]*$/;
 
 /** Keeps in view what the learner needs next. That matters most on small screens. Call it while the page is being made. */
 export function followLearner(app: AppState): void {
@@ -44,11 +44,11 @@ function followSteps(app: AppState): void {
 	});
 }
 
-/** After a tap on a command, one sees what it prints, or what it does to the diagram if the step is about that. */
+/** After a tap on a command, one sees what it prints, or the diagram if the step is about that and there's nothing to read. */
 function followCommands(app: AppState): void {
 	const { workspace, walk } = app;
 	/** Which of the session's commands the typed one will be. */
-	let awaited: { index: number; step: string | undefined; hasBegun: boolean } | undefined;
+	let awaited: { index: number; step: string | undefined; hasBegun: boolean; wasStuck?: boolean } | undefined;
 
 	$effect(() => {
 		const { session } = app;
@@ -70,9 +70,12 @@ function followCommands(app: AppState): void {
 		const step = workspace.step();
 		const command = awaited && app.session?.facts.cluster.commands[awaited.index];
 		if (!awaited || !command || awaited.step !== step?.key || !step?.show.includes('diagram')) return;
-		if (command.code) workspace.companion = 'terminal';
-		else if (!awaited.hasBegun && !ONLY_PRINTS.test(command.line)) workspace.companion = 'diagram';
-		awaited = command.code === undefined ? { ...awaited, hasBegun: true } : undefined;
+		const { playing, waits } = app.session!.playback.status;
+		// The terminal says why it's waiting.
+		const isStuck = command.code === undefined && (!playing || waits?.hangs[command.machine]);
+		if (command.code || (isStuck && !awaited.wasStuck)) workspace.companion = 'terminal';
+		else if (!awaited.hasBegun && ONLY_CHANGES.test(command.line)) workspace.companion = 'diagram';
+		awaited = command.code === undefined ? { ...awaited, hasBegun: true, wasStuck: Boolean(isStuck) } : undefined;
 	});
 }
 

@@ -10,6 +10,8 @@ export interface QuestionRoom {
 }
 
 interface Listener {
+	/** The learner scrolls the text, or turns to a question. */
+	wentOn(): void;
 	makeRoom(question: QuestionRoom): void;
 	answered(): void;
 }
@@ -40,6 +42,13 @@ export function watchQuestions(place: HTMLElement, listener: Listener) {
 	const sizes = new ResizeObserver(lookSoon);
 	sizes.observe(place);
 	place.addEventListener('scroll', lookSoon, { capture: true });
+	function goOn({ type, target }: Event): void {
+		if (type === 'click' && !(target as Element).closest(`${QUESTION}, .more-below`)) return;
+		listener.wentOn();
+		lookSoon();
+	}
+	for (const type of ['click', 'wheel', 'touchmove'])
+		place.addEventListener(type, goOn, { passive: true, capture: true });
 	return {
 		destroy() {
 			changes.disconnect();

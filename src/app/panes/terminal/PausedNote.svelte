@@ -1,0 +1,37 @@
+<!-- @component Says that a command is waiting because time is paused, with a button that lets time go on. -->
+<script lang="ts">
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { programName } from '../../simulation/session/program-name.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import Coded from '../../ui/widgets/Coded.svelte';
+
+	let { session, machine, line }: { session: Session; machine: string; line: string } = $props();
+	const settings = useSettings();
+
+	/** Time also stands still for a moment when something is undone. */
+	const MOMENT_MS = 400;
+	let isDue = $state(false);
+	$effect(() => {
+		const timer = setTimeout(() => (isDue = true), MOMENT_MS);
+		return () => clearTimeout(timer);
+	});
+
+	function play(): void {
+		if (!settings.touch) session.terminals.screens.focus(machine);
+		session.playback.play();
+	}
+</script>
+
+{#if isDue}
+	<div class="note">
+		<p><Coded text={settings.t.command.hang.paused(programName(line))} /></p>
+		<button class="button small" onclick={play}>{settings.t.time.play}</button>
+	</div>
+{/if}
+
+<style>
+	p {
+		flex: 1;
+		color: var(--ink);
+	}
+</style>

@@ -1,0 +1,20 @@
+<!-- @component Code that wraps between its words, where a browser would also break at hyphens. A long path wraps after its punctuation. -->
+<script lang="ts">
+	let { text }: { text: string } = $props();
+	const LONGEST_WORD = 26;
+	let pieces = $derived(
+		text.split(/(\s+)/).flatMap((word) => (word.length > LONGEST_WORD ? word.match(/.[^/.:=,(]*[/.:=,(]*/gs)! : word))
+	);
+</script>
+
+{#each pieces as piece, i (i)}{#if /\S/.test(piece)}<span>{piece}</span>{:else}{piece}{/if}{/each}
+
+<style>
+	span {
+		display: inline-block;
+		max-width: 100%;
+		text-indent: 0;
+		vertical-align: top;
+		overflow-wrap: anywhere;
+	}
+</style>
