@@ -10,10 +10,13 @@ import { chooseDiagram, chooseLanguage } from '../workspace.ts';
 import { SAMPLES } from '../../fixed-set.ts';
 import { isChosen } from '../../lessons/chosen.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
+import { PhoneLearner } from './phone-learner.ts';
+import { solve } from './solve.ts';
 
 /**
  * Visits every step in three sizes and both languages. No label in a diagram may be cut off or overlap another, the goals
- * must be in view, and the terminal must have its rows. A diagram is also looked at as its step has left it.
+ * must be in view, and the terminal must have its rows. A diagram is also looked at as its step has left it. Then the
+ * step is played on the phone, where each command's result and the next action must be in view.
  */
 const site = serveSite();
 
@@ -36,7 +39,7 @@ const english = files.filter(({ language }) => language === 'en');
 const chosen = english.filter(({ id }) => isChosen(id, SAMPLES.read)).map(({ id }) => id);
 const inLanguages = files.filter(({ id }) => chosen.includes(id)).map((file) => readLesson(file, course));
 const lessons = inLanguages.filter(({ language }) => language === 'en');
-const counts = { lessons: 0, steps: 0, visits: 0, labels: 0, goals: 0, questions: 0, faults: 0 };
+const counts = { lessons: 0, steps: 0, visits: 0, labels: 0, goals: 0, questions: 0, results: 0, faults: 0 };
 const fewestRows = new Map<Screen, number>();
 
 describe.concurrent('every step can be read in every size', () => {
@@ -55,6 +58,7 @@ async function visit(lesson: Lesson, context: TestContext): Promise<void> {
 	const page = await beside(site, context, `#/lesson/${lesson.id}`, { viewport: PHONE, reducedMotion: 'reduce' });
 	const devtools = await page.context().newCDPSession(page);
 	const faults: string[] = [];
+	const learner = new PhoneLearner(page, context.expect);
 	const before = counts.labels;
 	let language: Language = 'en';
 	let diagramBefore: DiagramName | undefined;
@@ -78,16 +82,21 @@ async function visit(lesson: Lesson, context: TestContext): Promise<void> {
 		await chooseLanguage(page, language);
 		await page.waitForSelector(`#lesson article[lang=${language}]`);
 		for (const screen of SCREENS.toReversed()) await lookAt(step, screen);
+		await solve(learner, lesson, step);
+		await site.picture(page, `lessons/${lesson.id}-phone-${index + 1}`);
+		for (const fault of learner.unseen.splice(0)) faults.push(`${step.id}, played in ${language}: ${fault}`);
 		diagramBefore = step.view ?? lesson.view[0];
 		counts.steps++;
 	}
 	counts.lessons++;
+	counts.results += learner.results;
 	counts.faults += faults.length;
 	context.expect(faults).toEqual([]);
 	context.expect(counts.labels).toBeGreaterThan(before);
+	context.expect(learner.results).toBeGreaterThan(0);
 }
 
-/** Skips the step before, so that its commands are in the terminals. Time stands afterwards. */
+/** The page finishes what's left of the step before. Time stands afterwards. */
 async function goTo(page: Page, lesson: Lesson, index: number): Promise<void> {
 	const { id } = lesson.steps[index]!;
 	if (index > 0) await page.evaluate((hash) => (location.hash = hash), `#/lesson/${lesson.id}/${id}`);

@@ -36,7 +36,7 @@ export class Learner {
 	constructor(
 		readonly page: Page,
 		/** The test's own: where tests run side by side there is no other. */
-		private readonly expect: ExpectStatic,
+		protected readonly expect: ExpectStatic,
 		/** Letter by letter, or a line at once as one pastes it. */
 		private readonly types: 'letters' | 'lines' = 'lines'
 	) {}
@@ -63,7 +63,7 @@ export class Learner {
 	}
 
 	/** Lets time go on or stand, by Space. */
-	private async setPlaying(playing: boolean): Promise<void> {
+	protected async setPlaying(playing: boolean): Promise<void> {
 		if ((await this.page.locator('#time').count()) === 0) await this.toTimeBar();
 		if ((await this.page.locator('.controls').getAttribute('data-playing')) === String(playing)) return;
 		await this.toLesson();
@@ -118,15 +118,23 @@ export class Learner {
 		});
 	}
 
+	/** Presses a command, a fault or a change in the lesson. */
+	async use(button: Locator): Promise<void> {
+		await this.toLesson();
+		await tabTo(this.page, button);
+		await this.page.keyboard.press('Enter');
+	}
+
+	/** Presses a change to a file, and waits until it's made. */
+	async apply(card: Locator): Promise<void> {
+		await this.use(card);
+		await this.until(() => card.locator('.done').waitFor());
+	}
+
 	/** Presses a command of the lesson twice: it is typed, and it runs; then what is typed into its program. */
 	async press(command: Locator, node: string, lines: readonly string[] = []): Promise<void> {
-		const focus = async (target: Locator): Promise<void> => {
-			await this.toLesson();
-			await tabTo(this.page, target);
-			await this.page.keyboard.press('Enter');
-		};
-		await focus(command);
-		await this.runsLine(node, lines, (n) => focus(command.locator('xpath=..').locator('.line').nth(n)));
+		await this.use(command);
+		await this.runsLine(node, lines, (n) => this.use(command.locator('xpath=..').locator('.line').nth(n)));
 	}
 
 	/** Presses Enter once the line stands at the prompt, answers the program, and waits until it has ended. */
@@ -149,7 +157,7 @@ export class Learner {
 	}
 
 	/** How many command lines have ended on a machine. */
-	private ended(node: string): Promise<number> {
+	protected ended(node: string): Promise<number> {
 		return this.page.evaluate(async (name) => {
 			const { commands } = (await window.swarmlab.snapshot()) as { commands: { machine: string }[] };
 			return commands.filter(({ machine }) => machine === name).length;

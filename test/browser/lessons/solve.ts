@@ -2,7 +2,7 @@ import { applyChange } from '../../../src/core/lesson/files/apply-change.ts';
 import type { FileChange } from '../../../src/core/lesson/files/change.ts';
 import type { Lesson, LessonCommand, Step } from '../../../src/core/lesson/lesson-types.ts';
 import type { Snapshot } from '../../../src/core/lesson/snapshot.ts';
-import { screen, tabTo } from '../site.ts';
+import { screen } from '../site.ts';
 import type { Learner } from './learner.ts';
 
 /** What was done with the keyboard, to be counted. */
@@ -44,9 +44,7 @@ export async function solve(
 			const at = take((block) => block.type === 'fault' && block.text === fault);
 			if (at >= 0) {
 				await learner.waitFor(buttons.nth(at));
-				await learner.toLesson();
-				await tabTo(learner.page, buttons.nth(at));
-				await learner.page.keyboard.press('Enter');
+				await learner.use(buttons.nth(at));
 			} else {
 				await learner.command(await someMachine(learner, lesson), `fault ${fault}`);
 			}
@@ -80,10 +78,7 @@ async function change(learner: Learner, { blocks }: Step, wanted: FileChange): P
 	if (at >= 0) {
 		const card = page.locator('#lesson article .file-card .head').nth(at);
 		await learner.waitFor(card);
-		await learner.toLesson();
-		await tabTo(page, card);
-		await page.keyboard.press('Enter');
-		await learner.until(() => card.locator('.done').waitFor());
+		await learner.apply(card);
 		return;
 	}
 	let text: string | undefined;
@@ -126,9 +121,7 @@ async function filled(learner: Learner, { node, text }: LessonCommand): Promise<
 	const asked = row.leader ? (await snapshotOf(learner)).swarm.leader : node;
 	if (row.ask !== undefined) await learner.command(asked, row.ask.replace('NAME', name));
 	const wanted = new RegExp(row.in.replace('NAME', name.replace('.', '\\.')), 'gm');
-	const machines = await learner.page
-		.locator('[role=tab][data-machine]')
-		.evaluateAll((tabs) => tabs.map((tab) => tab.getAttribute('data-machine')!));
+	const machines = Object.keys((await snapshotOf(learner)).machines);
 	for (const machine of [asked, ...machines]) {
 		const found = (await screen(learner.page, machine)).match(wanted)?.at(-1);
 		if (found !== undefined) return text.replace(blank[0], found);

@@ -1,0 +1,132 @@
+import type { Locator } from 'playwright';
+import { keysOf } from '../../../src/core/shell/keys.ts';
+import { screen } from '../site.ts';
+import { pauseClock, waitForAnimations } from '../waits.ts';
+import { Learner } from './learner.ts';
+
+/** The page may need a few frames to show something. */
+const LOOKS = 20;
+
+/** Somebody with a phone. After each command, they look for its result and for the next thing to do, without scrolling. */
+export class PhoneLearner extends Learner {
+	/** What couldn't be seen. */
+	readonly unseen: string[] = [];
+	results = 0;
+
+	override async toLesson(): Promise<void> {
+		await this.page.locator('nav.bottom button').first().dispatchEvent('click');
+	}
+
+	protected override async setPlaying(playing: boolean, speed = 100): Promise<void> {
+		if (!playing) return pauseClock(this.page);
+		await this.page.evaluate((factor) => (window.swarmlab.speed(factor), window.swarmlab.play()), speed);
+		await this.page.waitForSelector('[data-playing=true]');
+	}
+
+	override async predict(number: number): Promise<void> {
+		await this.page
+			.locator('#lesson .choices [role=radio]')
+			.nth(number - 1)
+			.click();
+		await this.page.locator('#lesson .keep .primary').first().click();
+	}
+
+	override async use(fault: Locator): Promise<void> {
+		const text = (await fault.locator('code').textContent())!;
+		await fault.click();
+		await this.page.locator('.diagram-peek .focus > *').first().waitFor();
+		await this.lookFor(`what follows ${text}`, seesNextAction);
+	}
+
+	override async apply(card: Locator): Promise<void> {
+		await card.click();
+		await this.page.locator('.cm-editor').waitFor();
+		await this.toLesson();
+		await card.locator('.done').waitFor();
+		await this.lookFor('what follows a change', seesNextAction);
+	}
+
+	override async press(command: Locator, node: string, lines: readonly string[] = []): Promise<void> {
+		const text = (await command.locator('code').textContent())!;
+		await command.click();
+		await this.expect.poll(() => screen(this.page, node)).not.toMatch(new RegExp(`root@${node} \\$$`));
+		await this.runs(node, text, lines, () => this.page.locator('#lesson .command .below button').click());
+		await this.lookFor(`what follows ${text}`, seesNextAction);
+	}
+
+	override async command(node: string, line: string, lines: readonly string[] = []): Promise<void> {
+		await this.page.locator('nav.bottom button').nth(1).dispatchEvent('click');
+		await this.send(node, line);
+		await this.runs(node, line, lines, () => this.send(node, '\r'));
+		await this.toLesson();
+		await this.lookFor(`what follows ${line}`, seesNextAction);
+	}
+
+	private send(node: string, keys: string): Promise<void> {
+		return this.page.evaluate(([text, name]) => window.swarmlab.type(text, { node: name }), [keys, node] as const);
+	}
+
+	private async runs(node: string, text: string, lines: readonly string[], enter: () => Promise<void>): Promise<void> {
+		const before = await this.ended(node);
+		await this.setPlaying(true, 1);
+		await enter();
+		for (const line of lines) {
+			await this.wait(2000);
+			await this.send(node, keysOf(line));
+		}
+		await this.until(() => this.expect.poll(() => this.ended(node)).toBeGreaterThan(before));
+		await this.lookFor(`the result of ${text}`, seesResult);
+		this.results++;
+	}
+
+	/** It has to stay in view, so it's looked at twice in a row. */
+	private async lookFor(what: string, sees: () => true | string): Promise<void> {
+		let seen: true | string = '';
+		for (let look = 0; look < LOOKS; look++) {
+			const before = seen;
+			await waitForAnimations(this.page);
+			seen = await this.page.evaluate(sees);
+			if (seen === true && before === true) return;
+		}
+		this.unseen.push(`${what}: ${seen}`);
+	}
+}
+
+/** Runs in the page. @returns what's wrong, unless it's true */
+function seesResult(): true | string {
+	const lines = window.swarmlab.screen().split('\n').slice(0, -1);
+	const output = lines.slice(lines.findLastIndex((line) => /^root@\S+ \$ /.test(line)) + 1).map((line) => line.trim());
+	const error = output.slice(-4).findLast((line) => /^(\S+: )?Error\b/.test(line));
+	const rows = document.querySelector<HTMLElement>('.xterm-rows');
+	if (!rows) {
+		const end = document.querySelector('.diagram-peek samp')?.textContent.replace(/\s/g, '');
+		return (!error && Boolean(end) && lines.join('').replace(/\s/g, '').endsWith(end!)) || 'the terminal is closed';
+	}
+	const shown = [...rows.children].map((row) => row.textContent.replaceAll('\u00a0', ' ').trim());
+	if (error && !shown.includes(error)) return 'the error is out of view';
+	// Long output may be shown from its beginning, or from what the step quotes, but not from an earlier command.
+	const isAtEnd = !document.querySelector('[data-way=down]');
+	if (!isAtEnd && shown.slice(1).some((line) => /^root@\S+ \$ \S/.test(line))) return 'an earlier command is in view';
+	if (isAtEnd && !output.every((line) => shown.includes(line))) return 'the output is out of view';
+	const hidden = document.querySelector<HTMLElement>('[data-way=right]')?.title ?? '';
+	const column = /\b(NODE|AVAILABILITY|REPLICAS)\b/.exec(hidden)?.[0];
+	const isTurned = document.querySelector('[data-way=left]');
+	return column && !isTurned && output.some((line) => line.includes(column)) ? `${column} is out of view` : true;
+}
+
+/** Runs in the page. The next action is in view, or the bar below the text names it. Without one, the goals say what's left. */
+function seesNextAction(): true | string {
+	const isInView = (element: Element | null): boolean => {
+		if (!element) return false;
+		const { left, top, bottom, width } = element.getBoundingClientRect();
+		return [top + 12, (top + bottom) / 2, bottom - 12].some((y) =>
+			element.contains(document.elementFromPoint(left + width / 2, y))
+		);
+	};
+	const next = document.querySelector(
+		'#lesson :is(.ask, .block[data-next], [data-ahead] :is([data-question], [data-next]))'
+	);
+	if (!next) return isInView(document.querySelector('#goals, #lesson footer .next')) || 'the goals are out of view';
+	const named = document.querySelector('[data-below=next], [data-below=question]');
+	return isInView(next) || isInView(named) || `out of view: ${next.textContent.slice(0, 60)}`;
+}
