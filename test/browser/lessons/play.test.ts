@@ -136,4 +136,7 @@ async function play(lesson: Lesson, context: TestContext): Promise<void> {
 	counts.lessons++;
 	expect(said, 'the diagrams have something to say').toBeGreaterThan(0);
 	expect(await page.locator('#lesson .progress li svg.done').count()).toBe(lesson.steps.length - 1);
+	await page.locator('header .title').click();
+	const finished = page.locator('header .row.lesson:has(small:has-text("·")) strong');
+	await expect.poll(() => finished.allTextContents(), { message: 'ticked in the menu' }).toEqual([lesson.title]);
 }
