@@ -283,7 +283,7 @@ export class Screen {
 		if (this.isDisposed) return;
 		const { terminal } = this;
 		const row = rowToShow(linesFrom(terminal, cursorRow(terminal) - LOOK_BACK), terminal.rows, quotes);
-		if (row !== undefined) terminal.scrollToLine(row);
+		if (row !== undefined) this.viewport.showRow(row);
 	}
 
 	/** xterm reads out single characters and stops after 20 lines. `Spoken` does it instead. */

@@ -11,6 +11,8 @@ export const LOOK_BACK = 200;
 const WIDE = /[\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60]/g;
 /** No place is ever scrolled this far. */
 const NOT_FOLLOWED = -1;
+/** Each try to scroll draws the terminal again. */
+const MOST_TRIES = 5;
 
 /** The part of a terminal that's in view. xterm scrolls up and down, and the element around it sideways. */
 export class Viewport {
@@ -18,10 +20,14 @@ export class Viewport {
 	private followed: number | undefined;
 	/** From the end of a command until the next key: what the lesson quotes from its output. */
 	private quotes: readonly string[] | undefined;
+	/** The row that should be at the top, until the learner scrolls. Infinity for the end. */
+	private wantedRow: number | undefined;
+	private tries = 0;
 	private readonly watchers = new Set<(sight: Sight) => void>();
 
 	constructor(private readonly terminal: Terminal) {
 		terminal.onRender(() => {
+			this.holdRow();
 			this.followCursor();
 			this.tell();
 		});
@@ -29,6 +35,8 @@ export class Viewport {
 
 	/** Once the terminal is in the page. */
 	open(element: HTMLElement): void {
+		for (const type of ['wheel', 'pointerdown', 'keydown', 'focusin'])
+			element.addEventListener(type, () => (this.wantedRow = undefined), { capture: true, passive: true });
 		// What stays in view around a table is only a copy, so whoever wants to select it gets the real rows.
 		element.addEventListener('pointerdown', ({ pointerType, clientY }) => {
 			if (pointerType !== 'mouse' || !this.isAtResult) return;
@@ -59,8 +67,27 @@ export class Viewport {
 	/** Somebody types: the cursor is shown, and followed until they scroll. */
 	showCursor(): void {
 		this.followed = this.quotes = undefined;
-		this.terminal.scrollToBottom();
+		this.showRow(Infinity);
 		this.followCursor();
+	}
+
+	showRow(row: number): void {
+		this.wantedRow = row;
+		this.tries = 0;
+		this.holdRow();
+	}
+
+	/** After a new size, xterm's scroll bar and its rows can disagree. It then scrolls to another row, and stays there. */
+	private holdRow(): void {
+		const { terminal, wantedRow } = this;
+		const { viewportY, baseY } = terminal.buffer.active;
+		const row = Math.min(wantedRow ?? viewportY, baseY);
+		if (row === viewportY) this.tries = 0;
+		else if (this.tries++ < MOST_TRIES) {
+			// Any movement makes them agree again.
+			terminal.scrollLines(-1);
+			terminal.scrollToLine(row);
+		}
 	}
 
 	/** A command has ended. If it has printed a wide table, the columns that matter are shown. */
@@ -77,6 +104,7 @@ export class Viewport {
 	/** Moves by a page, or to the next column. @returns false if nothing is ever hidden that way */
 	scroll(way: Way): boolean {
 		const { terminal, widePlace } = this;
+		this.wantedRow = undefined;
 		if (way === 'down') terminal.scrollPages(1);
 		else if (way === 'up') terminal.scrollLines(-Math.min(this.above, terminal.rows - 1));
 		else if (widePlace) {

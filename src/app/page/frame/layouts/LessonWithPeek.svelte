@@ -44,7 +44,9 @@
 	/** The end of what the command has printed, while the diagram is in its terminal's place. */
 	let lastLine = $derived.by(() => {
 		const command = act?.kind === 'command' && session.facts.cluster.commands.at(-1);
-		return command ? (session.terminals.printedBy(command)?.trim().split('\n').at(-1) ?? '…') : '';
+		const { terminals } = session;
+		if (!command || command.machine !== terminals.shown) return '';
+		return terminals.lineOf(command.machine) ? terminals.screens.text(command.machine).split('\n').at(-2) : '…';
 	});
 
 	function makeRoom(question: QuestionRoom): void {
