@@ -38,15 +38,21 @@
 	const gap = (words: string): string => (/^\p{Script=Han}/u.test(words) ? '' : ' ');
 </script>
 
+<!-- A browser would break options and names at their hyphens. -->
+{#snippet whole(words: string)}{#each words.split(/([\w.]{0,12}-[\w.-]{1,20})/) as piece, i (i)}{#if i % 2}<span
+				class="word">{piece}</span
+			>{:else}{piece}{/if}{/each}{/snippet}
+
 <div class="sentence" bind:contentRect={room}>
 	<p bind:this={text}>
 		{#if hasTime}<time>{formatClock(told.event.t)}</time>{/if}
-		<strong>{form.causes > 0 ? told.text : shortened(told.text, form.words)}</strong>
+		<strong>{@render whole(form.causes > 0 ? told.text : shortened(told.text, form.words))}</strong>
 		{#if told.causes.length > 0 && form.causes > 0}
 			<span class="because"
 				>{#each told.causes.slice(0, form.causes) as cause, i (cause.event.seq)}{i > 0 ? t.after : t.because}{gap(
 						cause.text
-					)}<button class="jump" onclick={() => oncause(cause.event)}>{shortened(cause.text, form.words)}</button
+					)}<button class="jump" onclick={() => oncause(cause.event)}
+						>{@render whole(shortened(cause.text, form.words))}</button
 					>{/each}</span
 			>
 		{/if}
@@ -77,6 +83,10 @@
 
 	strong {
 		font-weight: 600;
+	}
+
+	.word {
+		white-space: nowrap;
 	}
 
 	.because {
