@@ -152,7 +152,6 @@
 
 <section
 	class="diagrams"
-	class:veiled={session.isVeiled}
 	class:fills={room === undefined}
 	id="diagram"
 	aria-label={settings.t.pane.diagram}
@@ -301,11 +300,6 @@
 		background: linear-gradient(transparent, var(--paper) 70%);
 		color: var(--ink-2);
 		pointer-events: none;
-	}
-
-	/* "Why?" has no answer before an incident's debrief. */
-	.veiled :global(button[data-menu='visit']) {
-		display: none;
 	}
 
 	.broken {
