@@ -26,10 +26,13 @@ it('gives the terminal its rows, opens extras when asked, and always shows the w
 	await page.evaluate(() => window.swarmlab.speed(5));
 	await page.getByRole('button', { name: en.time.normalSpeed }).click();
 	await expect.poll(() => page.locator('.time-tools time').count()).toBe(0);
+	// After a click on these buttons, keys go to the terminal.
+	await page.focus('#diagram');
 	await page.keyboard.press(',');
 	// There's exactly one.
 	await page.getByRole('button', { name: en.timeMachine.toNow }).click();
 
+	await page.focus('#diagram');
 	await page.keyboard.press('m');
 	await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe('time');
 	await openExtra(page, 'log');

@@ -11,7 +11,7 @@ export interface QuestionRoom {
 
 interface Listener {
 	/** The learner scrolls the text, or turns to a question. */
-	wentOn(): void;
+	wentOn?(): void;
 	makeRoom(question: QuestionRoom): void;
 	answered(): void;
 }
@@ -44,7 +44,7 @@ export function watchQuestions(place: HTMLElement, listener: Listener) {
 	place.addEventListener('scroll', lookSoon, { capture: true });
 	function goOn({ type, target }: Event): void {
 		if (type === 'click' && !(target as Element).closest(`${QUESTION}, .more-below`)) return;
-		listener.wentOn();
+		listener.wentOn?.();
 		lookSoon();
 	}
 	for (const type of ['click', 'wheel', 'touchmove'])
