@@ -26,7 +26,7 @@ edit-not-deployed:
   zh-CN: 文件已经改了，但还没有部署。
 
 deploy-failed:
-  when: programs.exists(p, p.name == 'docker stack deploy' && p.code != 0 && p.code != 130 && p.started >= files['{file}'].since && !programs.exists(q, q.name == p.name && q.code == 0 && q.started >= p.started))
+  when: lastFailed('docker stack deploy', files['{file}'].since)
   en: Your last deploy failed. Read the error in the terminal, fix the command or the file, and try again on `mgr1`.
   zh-CN: 上一次部署失败了。根据终端里的报错修改命令或文件，然后在 `mgr1` 上重新部署。
 
@@ -77,7 +77,7 @@ service-failing:
   zh-CN: 有服务启动不了。用 `docker stack ps --no-trunc {stack}` 和 `docker service logs` 查一下原因。
 
 second-swarm:
-  when: programs.exists(p, p.name == 'docker swarm init' && p.code == 0 && p.machine != before.swarm.leader && machines[p.machine].manager && !programs.exists(l, l.machine == p.machine && l.name == 'docker swarm leave' && l.code == 0 && l.started >= p.ended))
+  when: successes('docker swarm init').exists(p, p.machine != before.swarm.leader && machines[p.machine].manager && !ran(p.machine + '$ docker swarm leave', p.ended))
   en: You've run `docker swarm init` on another machine, so it has a swarm of its own. Run `docker swarm leave --force` there, and then join.
   zh-CN: 你在另一台机器上执行了 `docker swarm init`，它自己成了一个集群。在那台机器上执行 `docker swarm leave --force`，再加入。
 
@@ -92,7 +92,7 @@ machine-off:
   zh-CN: 有一台机器断电了。在图中点击它，就可以恢复供电。
 
 run-failed:
-  when: programs.exists(p, p.name == 'docker run' && p.code != 0) && programs.filter(p, p.name == 'docker run').size() >= classic.placed.size() && programs.filter(p, p.name == 'docker run').all(p, p.code != 0 || programs.exists(f, f.name == 'docker run' && f.code != 0 && f.started > p.started))
+  when: lastFailed('docker run') && runs('docker run').size() >= classic.placed.size()
   en: Your last `docker run` failed. Its error message says why, so correct the command and run it again.
   zh-CN: 上一条 `docker run` 失败了。根据报错信息改正命令，再执行一次。
 
