@@ -61,7 +61,7 @@ describe('a command of the lesson', () => {
 		const { stdout } = await page.evaluate(() => window.swarmlab.run('docker swarm join-token -q worker'));
 		await page.locator('[role=tab][data-machine=wrk1]').click();
 		const shown = async (): Promise<string> => (await screen(page, 'wrk1')).replaceAll('\n', '');
-		await expect.poll(shown).toContain(`docker swarm join --token ${stdout.trim()} 10.0.0.1:2377This node joined`);
+		await expect.poll(shown).toContain(`docker swarm join --token ${stdout.trim()} 192.168.1.1:2377This node joined`);
 	});
 
 	it('says which program is waiting for input, offers to quit it, and is typed then', async () => {

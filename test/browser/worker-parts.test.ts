@@ -31,7 +31,7 @@ describe("the worker's parts", () => {
 		await page.evaluate(() => window.swarmlab.ready);
 		await prompted(page, 'mgr1');
 		await type(page, 'docker node ls');
-		await type(page, 'docker swarm init --advertise-addr 10.0.0.1');
+		await type(page, 'docker swarm init --advertise-addr 192.168.1.1');
 		arrive();
 		await shows(page, 'mgr1', /not a swarm manager[^]*Swarm initialized/);
 		// The rest comes by itself, but nothing that only other lessons need.

@@ -114,7 +114,7 @@ lessons:
     doors:
       { ingress: ['⟨no task here⟩'], replicas: ['^probe\S* \| mgr1 \| ⟨running⟩', '^probe\S* \| wrk3 \| ⟨running⟩'] }
   deep-dive-updates:
-    before: { replicas: ['^uber-svc\.12 \| \w+ \| ⟨running⟩'], ingress: ['^1 \| (wrk1|10\.0\.0\.4):80 \| uber-svc'] }
+    before: { replicas: ['^uber-svc\.12 \| \w+ \| ⟨running⟩'], ingress: ['^1 \| (wrk1|192\.168\.1\.4):80 \| uber-svc'] }
     remember: { replicas: ['^uber-svc\.12 v1 \| \w+ \| ⟨running⟩', '^uber-svc\.12 v2 \| \w+ \| ⟨shutdown⟩'] }
     rollback: { replicas: ['^uber-svc\.\d+ v2 \| \w+ \| ⟨running⟩'] }
     quick: { replicas: ['^uber-svc\.12 v\d \| \w+ \| ⟨running⟩'] }
