@@ -22,7 +22,7 @@ function otherValue(value: string): string {
 	const [, digits, unit] = /^(\d+)(.*)/.exec(value) ?? [];
 	if (!digits) return OPPOSITES.find((pair) => pair.includes(value))!.find((one) => one !== value)!;
 	// One second or megabyte more would make no difference.
-	return unit ? `${Number(digits) * 20}${unit}` : String(Number(digits) === 2 ? 1 : Number(digits) + 1);
+	return unit ? `${(Number(digits) || 1) * 20}${unit}` : String(Number(digits) === 2 ? 1 : Number(digits) + 1);
 }
 
 /** One mutant for each place in the solution where the pattern matches. */
