@@ -45,7 +45,7 @@ export const incident = {
 		'node-unused': (names): string =>
 			`You've left ${names} drained or paused, so the other nodes have to take all new tasks.`,
 		'node-down': (names): string =>
-			`The swarm still lists ${names} as <code>Down</code>. Remove old entries by their ID with <code>docker node rm</code>, so that a real failure stands out. Demote former managers first.`,
+			`The swarm still lists ${names} as <code>Down</code>. If an entry is an old one, remove it by its ID with <code>docker node rm</code>, so that a real failure stands out.`,
 		'even-managers': (names): string =>
 			`The managers are now ${names}. An even number can't survive more failures than one manager fewer could.`
 	} satisfies Record<UsualRisk, (names: string) => string>,

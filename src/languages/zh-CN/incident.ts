@@ -37,7 +37,7 @@ export const incident: IncidentWords = {
 		'no-reservation': (names) => `你去掉了 ${names} 的内存预留，调度器可能往一个节点上放太多任务。`,
 		'node-unused': (names) => `${names} 仍处于排空或暂停状态，新任务只能由其他节点承担。`,
 		'node-down': (names) =>
-			`节点列表里还有 ${names} 状态为 <code>Down</code> 的记录。用 <code>docker node rm</code> 按 ID 删除旧记录，真正的故障才容易发现。原来是管理节点的，要先降级。`,
+			`节点列表里还有 ${names} 状态为 <code>Down</code> 的记录。如果是旧记录，就用 <code>docker node rm</code> 按 ID 删除，真正的故障才容易发现。`,
 		'even-managers': (names) => `现在的管理节点是 ${names}，数量是偶数，容错能力并不比少一个时更强。`
 	},
 	notPassed: '测试是在拷贝上做的，你的集群没有变化。',
