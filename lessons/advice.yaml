@@ -30,6 +30,11 @@ deploy-failed:
   en: Your last deploy failed. Read the error in the terminal, fix the command or the file, and try again on `mgr1`.
   zh-CN: 上一次部署失败了。根据终端里的报错修改命令或文件，然后在 `mgr1` 上重新部署。
 
+test-unmanaged:
+  when: "!test.output.startsWith('managed')"
+  en: Even before the reboot, no manager answered `docker node ls`.
+  zh-CN: 还没关机，就已经没有管理节点能响应 `docker node ls` 了。
+
 test-reboot-failed:
   en: The test switched the swarm's machines off and on again. Two minutes later, it still wasn't working as it should.
   zh-CN: 测试把集群的机器全部关机再开机。两分钟过去了，仍然没有恢复正常。
