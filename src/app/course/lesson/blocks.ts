@@ -6,7 +6,6 @@ import { EXPERIMENT, FILE_CARDS, LESSON_EXTRAS, QUIZ } from './parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import Command from './blocks/Command.svelte';
 import Fault from './blocks/Fault.svelte';
-import Output from './blocks/Output.svelte';
 import Text from './blocks/Text.svelte';
 
 /** What a block is given. */
@@ -36,7 +35,7 @@ interface LateLook<Type extends Block['type']> {
 const LOOKS: { readonly [Type in Block['type']]: Look<Type> | LateLook<Type> | undefined } = {
 	html: Text,
 	command: Command,
-	output: Output,
+	output: { part: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Output },
 	check: undefined,
 	predict: { part: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Predict },
 	fault: Fault,

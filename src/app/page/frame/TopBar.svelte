@@ -6,7 +6,6 @@
 	import { openSearch } from '../../course/search/open-search.ts';
 	import Share from '../../work/share/Share.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
-	import { openFile } from '../state/recording-files.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import { MENUS } from './parts.ts';
 
@@ -34,7 +33,7 @@
 	function openChosen(event: Event & { currentTarget: HTMLInputElement }): void {
 		const chosen = event.currentTarget.files?.[0];
 		event.currentTarget.value = '';
-		if (chosen) void openFile(app, chosen);
+		if (chosen) void MENUS.request().then(({ openFile }) => openFile(app, chosen));
 	}
 </script>
 

@@ -70,7 +70,7 @@ function followCommands(app: AppState): void {
 		const step = workspace.step();
 		const command = awaited && app.session?.facts.cluster.commands[awaited.index];
 		if (!awaited || !command || awaited.step !== step?.key || !step?.show.includes('diagram')) return;
-		const { playing, waits } = app.session!.playback.status;
+		const { playing, waits } = app.session.playback.status;
 		// The terminal says why it's waiting.
 		const isStuck = command.code === undefined && (!playing || waits?.hangs[command.machine]);
 		if (command.code || (isStuck && !awaited.wasStuck)) workspace.companion = 'terminal';
