@@ -1,55 +1,9 @@
 import type { Language } from '../../../languages/table.ts';
 import { download } from '../../ui/dom/download.ts';
-import type { Branched } from '../../simulation/session/branched.ts';
 import { fileOf } from '../../work/saving/file-of.ts';
-import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { useTool } from '../../simulation/worker-client/client.ts';
 import type { AppState } from './app-state.svelte.ts';
-
-/** Opens a recording or a progress file; anything else changes nothing. */
-export async function openFile(app: AppState, file: File): Promise<void> {
-	const { course, notices, saving, settings } = app;
-	const t = settings.t.recording;
-	const { loadProgressFile, playedSteps, readRecordingFile, textOfFile, whyUnreadable } = await RECORDINGS.request();
-	const classwork = course.learner && (await app.views.classwork.request());
-	let opened: Branched;
-	try {
-		const text = await textOfFile(file);
-		if (await classwork?.goOnAsOwner(app, text)) return;
-		const loaded = loadProgressFile(text, saving, course.learner);
-		if (loaded) {
-			const { lessons, others } = loaded;
-			const title = settings.t.contents.progressRead(lessons);
-			notices.note = { tone: 'plain', title, text: others.length > 0 ? settings.t.learner.fromOthers(others) : '' };
-			saving.readProgress();
-			return app.go({ page: 'contents' });
-		}
-		opened = readRecordingFile(text);
-	} catch (error) {
-		notices.note = {
-			tone: 'bad',
-			title: t.unreadable(file.name),
-			text: `${whyUnreadable(error, t.why)} ${t.unchanged}`
-		};
-		return;
-	}
-	notices.note = undefined;
-	const { recording, branches } = opened;
-	const entry = course.lessons.find(({ id }) => id === recording.lesson);
-	const lesson = entry && (await course.load(entry.id, settings.language, recording.seed));
-	// Nothing in a recording says who has made it.
-	const isAssigned = lesson !== undefined && course.seedOf(lesson.id) !== undefined;
-	if (isAssigned) {
-		const action = { text: settings.t.share.back, run: () => app.lessons.leaveShared() };
-		notices.note = { tone: 'plain', title: settings.t.learner.notCounted, text: '', action };
-	}
-	await app.openSession(recording, {
-		...(lesson && { lesson }),
-		...(branches && { desk: { branches } }),
-		...(isAssigned ? { isShared: true, played: lesson.steps.map(({ id }) => id) } : { played: playedSteps(recording) })
-	});
-}
 
 export async function saveRecording({ session, settings }: AppState): Promise<void> {
 	if (!session) return;
