@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { plain } from '../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { commandsOf, type Action, type Lesson } from '../../src/core/lesson/lesson-types.ts';
+import { seemsDone } from '../../src/core/lesson/step-state.ts';
 import { readLesson } from '../../src/site/find-lessons.ts';
 import { isChosen } from './chosen.ts';
 import { guidedLessons } from './guided.ts';
@@ -107,7 +108,7 @@ function follow(play: LessonPlay, line: string): void {
 	};
 	if (first === '=>') expect(said).toContain(text);
 	else if (first === 'not') expect(said).not.toContain(text);
-	else if (first === 'done') expect(steps[current]!.done, said).toBe(true);
+	else if (first === 'done') expect(seemsDone(steps[current]) && play.untilDone(), said).toBe(true);
 	else if (first === 'next') play.enter(current + 1);
 	else if (first === 'wait') act({ type: 'wait', ms: parseInt(text) * 1000 });
 	else if (first === 'fault') act({ type: 'fault', text });
