@@ -72,6 +72,7 @@ const SWARM_MODE: readonly Row[] = [
 			"nodes.wrk1.state == 'ready' && services.web.running == 1 && services.web.fewest == 1 && machines.wrk1.containers == 0",
 			"tasks.exists(t, t.node == 'wrk1' && t.state == 'running' && !t.running)",
 			'!machines.wrk1.up && machines.wrk1.since > before.time && nodes.wrk1.since < before.time',
+			'services.web.mostDown == 1 && clock >= time && machines.mgr1.node == nodes.mgr1.id',
 			'before.services.web.running == 2 && before.machines.wrk1.up',
 			// As lessons for 0.1.0 count what has happened in a step.
 			'requests.size() - before.requests.size() == 1 && commands.size() - before.commands.size() == 2',
@@ -97,6 +98,7 @@ const SWARM_MODE: readonly Row[] = [
 		[
 			"visitors.on && !before.visitors.on && visitors.served == 5 && visitors.failed == 3 && visitors.why == 'closed'",
 			'visitors.failing && visitors.since >= before.time && visitors.since < before.time + 1.0 && requests.size() == 0',
+			"visitors.at['80'].streak > 3.5 && visitors.at['80'].streak < 4.5 && visitors.streak == 0",
 			"!visitors.at['80'].failing && visitors.at['80'].why == '' && visitors.at['99'].failed == 3"
 		]
 	],

@@ -21,7 +21,8 @@ function amountOf(choice: string): number {
 /** The `order` of a question that doesn't state one: numbers and durations go by size. */
 export function naturalOrder(rows: readonly unknown[]): 'shuffled' | number[] {
 	const amounts = rows.map((row) => amountOf(String((row as { say?: unknown } | null)?.say ?? row)));
-	if (amounts.some(Number.isNaN)) return 'shuffled';
+	// Two choices come either way round in any case.
+	if (amounts.length < 3 || amounts.some(Number.isNaN)) return 'shuffled';
 	return [...amounts.keys()].sort((a, b) => amounts[a]! - amounts[b]!).map((index) => index + 1);
 }
 
