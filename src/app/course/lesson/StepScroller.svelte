@@ -189,6 +189,15 @@
 		text-overflow: ellipsis;
 	}
 
+	/* A low embed has no line to spare. */
+	@media (max-height: 360px) {
+		.edge {
+			left: auto;
+			max-width: 50%;
+			border-left: 1px solid var(--line);
+		}
+	}
+
 	@media (max-width: 639.98px) {
 		.scroll {
 			padding: 1rem 1.125rem 1.5rem;

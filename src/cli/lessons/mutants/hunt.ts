@@ -53,7 +53,7 @@ const pass = (play: LessonPlay): unknown => play.attempt({ actions: [{ type: 'wa
 function takeEffect(play: LessonPlay): void {
 	const { step, state } = play.runner;
 	const limit = play.lesson.incident ? EFFECT_MS : Math.max(...checksOf(step).map(({ withinMs }) => withinMs));
-	play.until(() => seemsDone(state.steps[state.current]!), limit);
+	play.until(() => seemsDone(state.steps[state.current]), limit);
 }
 
 /** Plays the solution in `play`, and each mutant in a world of its own. */
