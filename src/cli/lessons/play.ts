@@ -24,10 +24,11 @@ export class LessonPlay {
 
 	constructor(
 		readonly lesson: Lesson,
-		recording: Recording = lessonRecording(lesson)
+		recording: Recording = lessonRecording(lesson),
+		commandLimitMs?: number
 	) {
 		this.world = new World(recording);
-		this.machines = new WorldMachines(this.world);
+		this.machines = new WorldMachines(this.world, commandLimitMs);
 		this.runner = followWorld(this.world, lesson);
 		this.world.sim.runUntil(recording.end);
 		if (recording.inputs.length === 0) playNow(this.machines.wait(0));

@@ -13,7 +13,8 @@ const STEPS_AT_ONCE = 64;
 /** A simulated world, whose commands run beside the terminals. Its time only moves while something is played. */
 export class WorldMachines implements Machines {
 	constructor(
-		private readonly world: Pick<World, 'sim' | 'view' | 'run' | 'fault' | 'enterStep' | 'readFile' | 'writeFile'>
+		private readonly world: Pick<World, 'sim' | 'view' | 'run' | 'fault' | 'enterStep' | 'readFile' | 'writeFile'>,
+		private readonly limitMs = COMMAND_LIMIT_MS
 	) {}
 
 	get cluster(): World['view'] {
@@ -27,7 +28,7 @@ export class WorldMachines implements Machines {
 	}
 
 	*run(command: LessonCommand): Play<RunResult> {
-		const stderr = `still running after ${COMMAND_LIMIT_MS / 1000} s`;
+		const stderr = `still running after ${this.limitMs / 1000} s`;
 		return (yield* this.runToEnd(command)) ?? { code: -1, stdout: '', stderr };
 	}
 
@@ -36,7 +37,7 @@ export class WorldMachines implements Machines {
 		const { sim } = this.world;
 		let result: RunResult | undefined;
 		this.world.run(node, text, (ended) => (result = ended), typed);
-		const limit = sim.now + COMMAND_LIMIT_MS;
+		const limit = sim.now + this.limitMs;
 		// Step by step, so that the clock stops when the command ends.
 		while (!result && (sim.awaited || (sim.nextAt() ?? Infinity) <= limit)) {
 			// No step can be made while a part of the simulation is being loaded.

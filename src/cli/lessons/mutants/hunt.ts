@@ -16,6 +16,8 @@ import { leftOut, otherOrders, wrongMachines, wrongValues } from './slips.ts';
 const MOST = { step: 1, challenge: 3 } as const;
 /** Virtual time in which a fix, or damage, takes effect. */
 const EFFECT_MS = 20_000;
+/** How much longer than the whole solution one command may take. */
+const PATIENCE_MS = 90_000;
 
 export interface Hunt {
 	mutants: number;
@@ -68,8 +70,10 @@ function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
 	const effective = played.flatMap(({ action, result }, i) =>
 		result.code !== 0 || action.type === 'wait' || (action.type === 'command' && onlyLooks(action.text)) ? [] : i
 	);
+	// A deploy that waits for a broken service never ends.
+	const limitMs = Math.round((after.clock - before.clock) * 1000) + PATIENCE_MS;
 	for (const mutant of mutantsOf({ actions, effective, before, after }, !!lesson.incident, runner.step.challenge)) {
-		const copy = new LessonPlay(lesson, entry);
+		const copy = new LessonPlay(lesson, entry, limitMs);
 		const own = playMutant(copy, mutant);
 		if (!own) continue;
 		if (mutant.kind === 'other order') {
@@ -94,7 +98,11 @@ function mutantsOf(solved: Solved, isIncident: boolean, isChallenge: boolean): M
 
 /** @returns undefined if the damage couldn't be done, as with a flag that an old Docker doesn't have */
 function playMutant(play: LessonPlay, { actions, damage }: Mutant): Played[] | undefined {
-	const played = play.attempt({ actions: actions.slice(0, damage) });
+	const played: Played[] = [];
+	for (const action of actions.slice(0, damage)) {
+		played.push(...play.attempt({ actions: [action] }));
+		if (played.at(-1)!.result.code < 0) return played;
+	}
 	if (damage === undefined) return played;
 	if (damage === actions.length - 1) takeEffect(play);
 	else pass(play);
