@@ -1,10 +1,15 @@
 import { escapeText } from '../core/formats/html.ts';
+import type { Loss } from '../core/lesson/incident/keep.ts';
 import type { FixReport } from '../core/lesson/incident/test-fix.ts';
 import { checksOf, type Step } from '../core/lesson/lesson-types.ts';
-import type { IncidentWords } from '../languages/en/incident.ts';
+
+interface LossWords {
+	lost: Record<Loss['how'], (name: string, replicas: number) => string>;
+	afterTest: (text: string) => string;
+}
 
 /** HTML: why an incident's fix has failed, in the language of the step and the words. */
-export function whyFixFailed({ passed, reason, say, loss }: FixReport, step: Step, words: IncidentWords): string {
+export function whyFixFailed({ passed, reason, say, loss }: FixReport, step: Step, words: LossWords): string {
 	const check = checksOf(step)[passed];
 	if (!loss) return check?.else[reason]?.say ?? say;
 	const text = words.lost[loss.how](`<code>${escapeText(loss.name)}</code>`, loss.replicas ?? 1);

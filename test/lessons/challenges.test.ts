@@ -42,7 +42,7 @@ const lessonOf = (...fences: string[]): Lesson =>
 const TESTED = lessonOf(RUNS, SURVIVES);
 
 const begin = (lesson: Lesson): Typist =>
-	new Typist(lesson, { name: 'Ops', lessons: ['web'], size: 9, due: 60_000 }, 'Ana').note('web');
+	new Typist(lesson, { name: 'Ops', lessons: ['web'], size: 100, due: 60_000 }, 'Ana').note('web');
 const type = (play: Typist, ...lines: string[]): Typist =>
 	play.type(lines.map((text) => ({ type: 'command', node: 'mgr1', text })));
 const stateOf = ({ runner }: LessonPlay): StepState => runner.state.steps[0]!;

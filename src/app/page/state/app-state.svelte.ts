@@ -2,7 +2,6 @@ import { createContext, tick } from 'svelte';
 import { diagramsOf, type DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { Language } from '../../../languages/table.ts';
-import { TESTING } from '../../course/lesson/parts.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import { Address } from '../routing/address.ts';
 import type { Route } from '../routing/route.ts';
@@ -24,6 +23,7 @@ import { Walk } from './walk.svelte.ts';
 import { Workspace, type ShownStep } from './workspace.svelte.ts';
 
 const LINKS = new Late(() => import('./open-link.ts'));
+const FOLLOWING = new Late(() => import('./follow-step.ts'));
 
 /** Milliseconds in which a slow machine draws a new page. */
 const DRAWN_MS = 300;
@@ -96,7 +96,7 @@ export class AppState implements Common {
 		$effect.root(() => {
 			$effect(() => {
 				const { walk } = this;
-				if (walk.lesson && (walk.guide.hasTests || walk.guide.step.isSetup)) TESTING.now?.followStep(walk);
+				if (walk.lesson && (walk.guide.hasTests || walk.guide.step.isSetup)) FOLLOWING.now?.followStep(walk);
 			});
 		});
 	}

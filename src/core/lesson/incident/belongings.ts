@@ -1,7 +1,6 @@
-import type { Life } from '../../engine/runtime/life.ts';
+import { containersOf, livesOf, mountedRecords, recordsOn, type Life } from '../../world/look-inside.ts';
 import type { World } from '../../world/world.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot.ts';
-import { containersOf, livesOf, mountedRecords, recordsOn } from './containers.ts';
 import type { Kept, Loss } from './keep.ts';
 
 /** Compares an object with what it was. @returns undefined if it has survived */

@@ -5,7 +5,7 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { reasonFor } from '../reason.ts';
-	import { stepTestOf } from './step-test.svelte.ts';
+	import { stepTestOf } from '../../autoplay/step-test.svelte.ts';
 	import { TESTING_WORDS } from './words.ts';
 
 	let { session, isFolded }: { session: Session; isFolded: boolean } = $props();

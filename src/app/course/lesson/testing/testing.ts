@@ -1,17 +1,3 @@
-// What the page does by itself in steps with tests, and in those that only prepare a lesson. It's loaded with the first one.
-import { untrack } from 'svelte';
-import type { Walk } from '../../../page/state/walk.svelte.ts';
-import { hurrySetup } from '../../autoplay/hurry-setup.ts';
-import { stepTestOf } from './step-test.svelte.ts';
-
+// What the goals of a step with tests need. It's loaded with the first one.
+export { stepTestOf } from '../../autoplay/step-test.svelte.ts';
 export { default as TestStatus } from './TestStatus.svelte';
-export { stepTestOf };
-
-/** Call it in an effect. It works while the lesson's text isn't shown, too. */
-export function followStep({ session, guide, isSimulated, isSkipping }: Walk): void {
-	if (!session || !isSimulated || isSkipping) return;
-	stepTestOf(session).runIfDue();
-	if (!guide.step.isSetup) return;
-	const last = guide.step.blocks.findLastIndex(({ type }) => type === 'command');
-	for (const [index, run] of guide.runs) untrack(() => void hurrySetup(session, run, index === last));
-}

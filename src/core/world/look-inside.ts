@@ -1,10 +1,12 @@
 // Looks into a world's containers and volumes. That's no input, and takes no virtual time.
-import type { Life } from '../../engine/runtime/life.ts';
-import { inodeAt, recordsOf } from '../../engine/volumes/content.ts';
-import { dataPath } from '../../engine/volumes/volumes.ts';
-import type { ContainerView } from '../../view/fold/machines.ts';
-import type { Machine } from '../../world/machine.ts';
-import type { World } from '../../world/world.ts';
+import type { Life } from '../engine/runtime/life.ts';
+import { inodeAt, recordsOf } from '../engine/volumes/content.ts';
+import { dataPath } from '../engine/volumes/volumes.ts';
+import type { ContainerView } from '../view/fold/machines.ts';
+import type { Machine } from './machine.ts';
+import type { World } from './world.ts';
+
+export type { Life };
 
 /** A container that's younger may be about to crash again. */
 const STEADY_MS = 2000;

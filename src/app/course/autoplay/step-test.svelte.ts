@@ -1,11 +1,11 @@
 import { untrack } from 'svelte';
-import { isMark, upToMark } from '../../../../core/lesson/test-marks.ts';
-import type { TestFailure } from '../../../../core/lesson/test-step.ts';
-import { isFileInput } from '../../../../core/world/file-inputs.ts';
-import type { Recording } from '../../../../core/world/recording.ts';
-import { deskOf } from '../../../simulation/session/desk.ts';
-import type { Session } from '../../../simulation/session/session.svelte.ts';
-import { useTool } from '../../../simulation/worker-client/client.ts';
+import { isMark, upToMark } from '../../../core/lesson/test-marks.ts';
+import type { TestFailure } from '../../../core/lesson/test-step.ts';
+import { isFileInput } from '../../../core/world/file-inputs.ts';
+import type { Recording } from '../../../core/world/recording.ts';
+import { deskOf } from '../../simulation/session/desk.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import { useTool } from '../../simulation/worker-client/client.ts';
 
 type Failure = TestFailure & { copy: Recording };
 
