@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { extname, join } from 'node:path';
 import { filesIn } from './file-list.ts';
 import { InputError } from './input-error.ts';
 import { inPackage, inProject } from './own-files.ts';
@@ -7,6 +7,7 @@ import { unpacked } from './packed-page.ts';
 
 const PACKED = inPackage('page.br');
 const isPacked = existsSync(PACKED);
+const STYLES = 'first-step.css';
 
 /** Swarmlab's own course: a folder of lessons. */
 export const COURSE = isPacked ? inPackage('../lessons') : inProject('lessons');
@@ -17,7 +18,11 @@ export const COURSE = isPacked ? inPackage('../lessons') : inProject('lessons');
  * @throws InputError if it hasn't been built
  */
 export function builtPage(dist?: string): Map<string, Uint8Array> {
-	if (!dist && isPacked) return unpacked(readFileSync(PACKED));
+	if (!dist && isPacked) {
+		const files = unpacked(readFileSync(PACKED));
+		files.delete(STYLES);
+		return files.set('licenses.txt', readFileSync(inPackage('page-licenses.txt')));
+	}
 	const folder = dist ?? inProject('dist');
 	if (!existsSync(join(folder, 'index.html'))) throw new InputError('build the page first: npm run build');
 	const files = filesIn(folder)
@@ -30,6 +35,13 @@ const isLessonPage = (html: string): boolean => /<html[^>]* data-lesson=/.test(h
 
 /** The styles that only the pages of lessons have. */
 export function lessonPageStyles(): string {
-	const file = isPacked ? inPackage('first-step.css') : inProject('src/app/ui/styles/first-step.css');
-	return readFileSync(file, 'utf8');
+	if (!isPacked) return readFileSync(inProject(`src/app/ui/styles/${STYLES}`), 'utf8');
+	return new TextDecoder().decode(unpacked(readFileSync(PACKED)).get(STYLES));
+}
+
+/** What goes into page.br. The licence notices lie beside it, and files of one type are smaller side by side. */
+export function pageToPack(dist: string): Map<string, Uint8Array> {
+	const files = builtPage(dist).set(STYLES, Buffer.from(lessonPageStyles()));
+	files.delete('licenses.txt');
+	return new Map([...files].sort(([a], [b]) => extname(a).localeCompare(extname(b))));
 }

@@ -1,6 +1,6 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
-import { builtPage } from '../../site/built-page.ts';
+import { pageToPack } from '../../site/built-page.ts';
 import { editionFiles } from '../../site/editions.ts';
 import { packed } from '../../site/packed-page.ts';
 import { simulationName } from '../../site/simulation-name.ts';
@@ -43,11 +43,10 @@ await build({
 writeFileSync('lib/swarmlab.d.ts', declarations());
 writeFileSync('lib/editions.br', packed(editionFiles()));
 writeFileSync('lib/simulation.txt', simulationName());
-cpSync('src/app/ui/styles/first-step.css', 'lib/first-step.css');
 
 // $SWARMLAB_DIST names a page that has just been built.
 const dist = process.env['SWARMLAB_DIST'] ?? 'dist';
 if (!process.env['SWARMLAB_DIST']) await build({ logLevel: 'warn' });
-writeFileSync('lib/page.br', packed(builtPage(dist)));
+writeFileSync('lib/page.br', packed(pageToPack(dist)));
 // Nobody could read them in page.br.
 cpSync(`${dist}/licenses.txt`, 'lib/page-licenses.txt');
