@@ -8,6 +8,8 @@ import { unpacked } from './packed-page.ts';
 const PACKED = inPackage('page.br');
 const isPacked = existsSync(PACKED);
 const STYLES = 'first-step.css';
+/** In the package, it would lead nowhere. */
+const MAP_LINK = /\n\/\/# sourceMappingURL=\S+\n?$/;
 
 /** Swarmlab's own course: a folder of lessons. */
 export const COURSE = isPacked ? inPackage('../lessons') : inProject('lessons');
@@ -43,5 +45,8 @@ export function lessonPageStyles(): string {
 export function pageToPack(dist: string): Map<string, Uint8Array> {
 	const files = builtPage(dist).set(STYLES, Buffer.from(lessonPageStyles()));
 	files.delete('licenses.txt');
+	for (const [name, bytes] of files)
+		if (/^assets\/.*\.js$/.test(name))
+			files.set(name, Buffer.from(new TextDecoder().decode(bytes).replace(MAP_LINK, '')));
 	return new Map([...files].sort(([a], [b]) => extname(a).localeCompare(extname(b))));
 }
