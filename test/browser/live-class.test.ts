@@ -135,7 +135,9 @@ it('without a server, the class page keeps its table, answers and roster, and lo
 	await page.reload();
 	await says(page, 'tbody', t.table.where('Your first swarm', 5));
 	await says(page, '#attendance', `${t.names.missing(1, 2)} Ben Müller`);
-	await votes(page).toEqual(['0', '0', '1']);
+	// The third choice in the file is shown first.
+	await votes(page).toEqual(['1', '0', '0']);
+	expect(await page.locator('#answers article li').first().textContent()).toContain('None');
 	expect(await page.locator('#answers article').textContent()).not.toMatch(/Expected|Jose/);
 	for (const label of [t.answers.showRight, t.answers.showNames]) await page.getByLabel(label).check();
 	for (const text of [t.answers.right, 'Jose Lima']) await says(page, '#answers article', text);
