@@ -54,3 +54,44 @@ it("doesn't make anybody wait for a lesson's set-up", async () => {
 	await page.keyboard.press('Enter');
 	await page.locator('#goals').getByText(words.goals.stepDone).waitFor();
 });
+
+it("gives no tick for a solution that's undone while it's being tested", async () => {
+	const page = await site.open('#/lesson/first-swarm/back');
+	const goals = page.locator('#goals');
+	const finished = goals.getByText(words.goals.lessonDone);
+	await page.getByText('All six').click();
+	await page.evaluate(async () => {
+		await window.swarmlab.fault('power on wrk2');
+		await window.swarmlab.speed(10);
+		await window.swarmlab.run('sleep 30', { node: 'mgr1' });
+	});
+	// A script in the page can't be too late, however fast the test is.
+	const undone = page.evaluate(async (running) => {
+		await new Promise<void>((resolve) => {
+			new MutationObserver(() => {
+				if (document.getElementById('test-status')?.textContent.includes(running)) resolve();
+			}).observe(document.body, { subtree: true, childList: true, characterData: true });
+		});
+		document.querySelector<HTMLElement>('[aria-label^="Undo the last"]')!.click();
+	}, testing.running);
+	await page.evaluate(() => window.swarmlab.run('docker service scale -d web=9', { node: 'mgr1' }));
+	await undone;
+	const redo = page.getByRole('button', { name: words.timeMachine.redo, exact: true });
+	await redo.waitFor();
+	await goals.getByText(testing.later(1)).waitFor();
+	await page.waitForTimeout(3000);
+	expect(await finished.count()).toBe(0);
+	await redo.click();
+	await finished.waitFor();
+});
+
+it('says how long a goal still has to wait', async () => {
+	const page = await site.open('#/lesson/ship-database/name');
+	await page.evaluate(async () => {
+		await window.swarmlab.run('docker service update -d --env-add WORDPRESS_DB_HOST=db shop_blog', { node: 'mgr1' });
+	});
+	const waiting = page.locator('#goals').getByText(/you'll reach this goal in [1-5] s/);
+	await waiting.waitFor();
+	await site.picture(page, 'challenge/waiting');
+	await waiting.waitFor({ state: 'detached' });
+});

@@ -2,6 +2,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { showSwarm } from '../../src/cli/connect/command.ts';
 import { hostEndpoint } from '../../src/cli/real/endpoint.ts';
+import { testing } from '../../src/languages/en/testing.ts';
 import { Engines } from '../cli/real/engines.ts';
 import { FakeEngine, html, swarmAnswers } from '../cli/real/fake-engine.ts';
 import { axe, useSite } from './site.ts';
@@ -97,6 +98,25 @@ describe('a real swarm in the page', () => {
 		);
 		expect(await page.locator('#diagram').innerHTML()).not.toContain('oolong');
 		await site.picture(page, 'connect-app');
+	});
+
+	it("says which goals of a challenge it can't test", async () => {
+		const page = await open();
+		await page.locator('header select').selectOption('first-swarm');
+		const title = page.locator('#lesson h1');
+		for (let now = await title.textContent(); now !== 'Use the machine again'; now = await title.textContent()) {
+			const next = page.locator('#lesson footer .next');
+			if (await next.isEnabled()) await next.click();
+			else {
+				await page.locator('#lesson footer .stuck').click();
+				await page.getByRole('menuitem', { name: /^Skip/ }).click();
+			}
+			await expect.poll(() => title.textContent()).not.toBe(now);
+		}
+		await page.getByText('All six').click();
+		const status = page.locator('#test-status', { hasText: testing.untested });
+		expect(await status.locator('li').textContent()).toBe('The website loads through all three machines');
+		await site.picture(page, 'connect-untested');
 	});
 
 	it('names the requests that a proxy refuses, for as long as it does', async () => {

@@ -61,7 +61,9 @@ describe('the editor', () => {
 		await hasText(page, three);
 		await keyboard.type('00');
 		await page.getByRole('button', { name: /^Undo the last/ }).click();
+		await page.getByRole('button', { name: /^Redo/ }).waitFor();
 		await hasText(page, three);
+		expect(await printed(page, 'cat compose.yaml')).toBe(three);
 
 		// The past shows the file as it was, and typing there begins a branch.
 		await openExtra(page, 'timeline');

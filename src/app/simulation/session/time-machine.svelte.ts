@@ -43,6 +43,11 @@ export class TimeMachine {
 
 	/** Shows the end of a virtual millisecond. If several are asked for at once, the last one counts. */
 	look(t: number, seq?: number): Promise<void> {
+		// A change of the past ends in the present, which would replace this moment.
+		return this.changing?.then(() => this.look(t, seq)) ?? this.lookAtOnce(t, seq);
+	}
+
+	private lookAtOnce(t: number, seq?: number): Promise<void> {
 		// Then there may be no worker to ask.
 		if (this.session.stopped && !this.session.stopped.hasPast) return Promise.resolve();
 		const { isVeiled, arrival } = this.session;
@@ -195,16 +200,19 @@ export class TimeMachine {
 	}
 
 	/** Goes back to just before the last command or fault. @returns false if there was none */
-	undo(): Promise<boolean> {
+	async undo(): Promise<boolean> {
+		// What has just been typed in the editor is the last thing that was done.
+		const saving = this.isInPast ? undefined : this.session.files.save();
+		if (saving) await saving;
 		return this.inTurn(async () => {
 			const { session } = this;
 			const { begun } = session;
 			if (session.stopped) return false;
-			await this.toNow();
+			await this.lookAtOnce(Infinity);
 			const act = await this.source.call('lastAct');
 			if (!act || session.begun !== begun) return false;
 			// It's in view at once; the simulation needs a moment to get there.
-			await this.look(act.t - 1);
+			await this.lookAtOnce(act.t - 1);
 			const left = await this.branchAt(act.t - 1, act.before);
 			this.undone = [...this.undone, left];
 			if (act.typedOn !== undefined) this.source.send({ type: 'input', machine: act.typedOn, text: CLEAR_LINE });
@@ -245,7 +253,7 @@ export class TimeMachine {
 
 	private async enter(branch: Branch): Promise<void> {
 		const { session } = this;
-		await this.toNow();
+		await this.lookAtOnce(Infinity);
 		this.branches.leave(await this.present());
 		this.branches.enter(branch);
 		this.isSwitching = true;

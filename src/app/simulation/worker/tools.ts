@@ -22,6 +22,14 @@ import type { DrillNews, DrillWish } from './drilling.ts';
 import { unpackAttempts } from '../../../classroom/progress/attempts.ts';
 import { loadAllParts } from './parts.ts';
 
+/** A learner's world at the end of its recording. */
+function copyOf(lesson: Lesson, recording: Recording): { world: World; runner: ReturnType<typeof followWorld> } {
+	const world = new World(recording);
+	const runner = followWorld(world, lesson);
+	world.sim.runUntil(recording.end);
+	return { world, runner };
+}
+
 /** What a worker can do without a running world. They make worlds of their own, so the page starts another worker for them. */
 const TOOLS = {
 	/** Measures one world of an experiment. */
@@ -33,25 +41,20 @@ const TOOLS = {
 	},
 	/** Tests an incident's goals on a copy of the learner's world. */
 	testFix(lesson: Lesson, recording: Recording): FixReport {
-		const world = new World(recording);
-		const runner = followWorld(world, lesson);
-		world.sim.runUntil(recording.end);
+		const { world, runner } = copyOf(lesson, recording);
 		return playNow(testFix(runner, new WorldMachines(world)));
 	},
 	/** The same for a lesson's current step. @returns what has failed, with the copy's recording */
 	testStep(lesson: Lesson, recording: Recording): (TestFailure & { copy: Recording }) | undefined {
-		const world = new World(recording);
-		const runner = followWorld(world, lesson);
-		world.sim.runUntil(recording.end);
+		const { world, runner } = copyOf(lesson, recording);
 		const failure = playNow(testStep(runner, new WorldMachines(world)));
 		return failure && { ...failure, copy: world.recording() };
 	},
 	/** What an incident's fix has left open, whatever the learner has done since it passed. */
 	findRisks(lesson: Lesson, recording: Recording): Risk[] {
 		const fixed = recording.inputs.findIndex((input) => input.type === 'step' && input.step === MOMENTS.fixed);
-		const world = new World({ ...recording, inputs: recording.inputs.slice(0, fixed) });
-		const runner = followWorld(world, lesson);
-		world.sim.runUntil(recording.inputs[fixed]!.t);
+		const inputs = recording.inputs.slice(0, fixed);
+		const { world, runner } = copyOf(lesson, { ...recording, inputs, end: recording.inputs[fixed]!.t });
 		return playNow(findRisks(runner, new WorldMachines(world)));
 	},
 	/** Goes on with this worker's fire drill, up to the next thing to show. */
