@@ -66,9 +66,9 @@ function forMachines(lesson: Lesson, swarm: RealSwarm): Lesson {
 	const words = new Map<string, string>();
 	for (const { name, host } of lesson.cluster.machines) {
 		if (!swarm.machines.some((machine) => machine.name === name)) continue;
-		const address = swarm.view.machines.get(name)?.address ?? '';
-		if (/^[\d.]+$/.test(address)) words.set(`${lesson.cluster.network}${host}`, address);
+		// The name comes first, so that it isn't replaced inside the placeholder.
 		words.set(name, swarm.hostname(name));
+		words.set(`${lesson.cluster.network}${host}`, `{{node-address ${name}}}`);
 	}
 	const real = <T extends { text: string }>(command: T): T => ({ ...command, text: realWords(command.text, words) });
 	const steps = lesson.steps.map((step) => ({

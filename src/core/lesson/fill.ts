@@ -6,7 +6,7 @@ import type { ClusterView } from '../view/cluster.ts';
  */
 interface BlankRow {
 	/** What follows the name, for messages; '' for nothing. */
-	argument: '' | 'TASK' | 'SERVICE';
+	argument: '' | 'TASK' | 'SERVICE' | 'MACHINE';
 	/** The value, or '' if there isn't one yet. */
 	value(view: ClusterView, machine: string, argument: string): string;
 }
@@ -17,6 +17,11 @@ const BLANKS: Readonly<Record<string, BlankRow>> = {
 	'unlock-key': { argument: '', value: (view) => view.bestStore()?.swarm?.unlockKey ?? '' },
 	/** The latest token issued by Docker Hub's discovery service, for standalone Swarm. */
 	'cluster-token': { argument: '', value: (view) => view.classic.tokens.at(-1) ?? '' },
+	/** `{{node-address mgr1}}`: its IPv4 address. A real engine only tells it once it's in a swarm. */
+	'node-address': {
+		argument: 'MACHINE',
+		value: (view, _machine, name) => /^[\d.]+$/.exec(view.machines.get(name)?.address ?? '')?.[0] ?? ''
+	},
 	/** `{{task web.1}}`: the container name of the running task, `web.1.<task ID>`. */
 	task: {
 		argument: 'TASK',

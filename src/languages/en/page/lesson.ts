@@ -12,9 +12,11 @@ export const lesson = {
 		/** Another program would take what is typed. */
 		held: (program: string): string => `${program} is waiting for input`,
 		/** In a command, for a value that there isn't yet. */
-		blank: (name: string, argument: string): string => (argument ? `${argument} container` : name.replace('-', ' ')),
+		blank: (name: string, argument: string): string =>
+			argument ? `${argument} ${name === 'node-address' ? 'address' : 'container'}` : name.replace('-', ' '),
 		/** What has to happen before there's a value. */
 		blankNeeds(name: string, argument: string, machine: string): string {
+			if (name === 'node-address') return `type it yourself, with the address of ${argument}`;
 			if (argument) return `${argument} isn't running on ${machine}`;
 			if (name === 'unlock-key') return 'turn on autolock first';
 			return name === 'cluster-token' ? 'run swarm create first' : 'create a swarm first';

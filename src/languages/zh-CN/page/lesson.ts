@@ -17,8 +17,10 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		exit: (code) => `退出码 ${code}`,
 		down: (machine) => `${machine} 已断电`,
 		held: (program) => `${program} 正在等待输入`,
-		blank: (name, argument) => (argument ? `${argument} 的容器` : (BLANKS[name] ?? name)),
+		blank: (name, argument) =>
+			argument ? `${argument} 的${name === 'node-address' ? '地址' : '容器'}` : (BLANKS[name] ?? name),
 		blankNeeds(name, argument, machine) {
+			if (name === 'node-address') return `需要自己输入，并填上 ${argument} 的地址`;
 			if (argument) return `${argument} 没有在 ${machine} 上运行`;
 			if (name === 'unlock-key') return '需要先开启自动锁定';
 			return name === 'cluster-token' ? '需要先执行 swarm create' : '需要先创建集群';
