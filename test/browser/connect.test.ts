@@ -5,7 +5,7 @@ import { hostEndpoint } from '../../src/cli/real/endpoint.ts';
 import { testing } from '../../src/languages/en/testing.ts';
 import { Engines } from '../cli/real/engines.ts';
 import { FakeEngine, html, swarmAnswers } from '../cli/real/fake-engine.ts';
-import { axe, useSite } from './site.ts';
+import { axe, isComplaint, useSite } from './site.ts';
 
 /** The page of `swarmlab connect`, here in front of simulated engines. test/cli/real/connect-page.ts has real ones. */
 const site = useSite();
@@ -26,7 +26,7 @@ async function open(address = shown.address): Promise<Page> {
 	const context = await site.browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	const page = await context.newPage();
 	page.on('console', (message) => {
-		if (['error', 'warning'].includes(message.type())) site.complaints.push(`console: ${message.text()}`);
+		if (isComplaint(message)) site.complaints.push(`console: ${message.text()}`);
 	});
 	page.on('pageerror', (error) => site.complaints.push(`thrown: ${error.stack ?? String(error)}`));
 	await page.goto(address);

@@ -10,7 +10,7 @@ import { startChromium } from './engines/chromium.ts';
 import { startFirefox } from './engines/firefox.ts';
 import type { Visitor } from './engines/visitor.ts';
 import { startWebKit } from './engines/webkit.ts';
-import { axe, DIST, OUTPUT } from './site.ts';
+import { axe, DIST, isComplaint, OUTPUT } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForMachines } from './waits.ts';
 
 /**
@@ -120,7 +120,7 @@ async function openPost(post: keyof typeof POSTS): Promise<Page> {
 	});
 	page = await context.newPage();
 	page.on('console', (message) => {
-		if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
+		if (isComplaint(message)) complaints.push(message.text());
 	});
 	await page.addInitScript(() => {
 		const shifts: number[] = [];

@@ -1,7 +1,15 @@
 import { text as streamText } from 'node:stream/consumers';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { chromium, type Browser, type BrowserContextOptions, type Download, type Locator, type Page } from 'playwright';
+import {
+	chromium,
+	type Browser,
+	type BrowserContextOptions,
+	type ConsoleMessage,
+	type Download,
+	type Locator,
+	type Page
+} from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, inject, type TestContext } from 'vitest';
 // Which Chromium the files share.
 import type {} from './chromium.ts';
@@ -14,6 +22,11 @@ import { waitForPanes, waitForPage, WAIT_TIMEOUT_MS, throttle, waitForAnimations
 export const DIST = resolve(process.env['SWARMLAB_DIST'] ?? 'dist');
 /** Pictures of what was tested, to be looked at. */
 export const OUTPUT = resolve('test/output/browser');
+
+/** Any error or warning on the console, except for xterm's remark that the machine is busy. */
+export const isComplaint = (message: ConsoleMessage): boolean =>
+	['error', 'warning'].includes(message.type()) &&
+	!/^task queue exceeded allotted deadline by \d+ms$/.test(message.text());
 
 /**
  * A built page, served as any static host would, and a Chromium before it. Every test also demands: nothing on the
@@ -52,7 +65,7 @@ export class Site {
 		const page = await context.newPage();
 		await throttle(page);
 		page.on('console', (message) => {
-			if (['error', 'warning'].includes(message.type())) complaints.push(`console: ${message.text()}`);
+			if (isComplaint(message)) complaints.push(`console: ${message.text()}`);
 		});
 		page.on('pageerror', (error) => complaints.push(`thrown: ${error.stack ?? String(error)}`));
 		page.on('response', (response) => {
