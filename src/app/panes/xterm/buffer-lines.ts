@@ -25,7 +25,9 @@ export function linesFrom(terminal: Terminal, from: number, last = cursorRow(ter
 	for (let row = first; row <= last; row++) {
 		const line = buffer.getLine(row);
 		if (!line) break;
-		const text = line.translateToString(!buffer.getLine(row + 1)?.isWrapped);
+		// Beyond its end, the buffer still has rows from before a resize.
+		const goesOn = row + 1 < buffer.length && buffer.getLine(row + 1)!.isWrapped;
+		const text = line.translateToString(!goesOn);
 		if (line.isWrapped && lines.length > 0) lines.at(-1)!.text += text;
 		else lines.push({ text, row });
 	}

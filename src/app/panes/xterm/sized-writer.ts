@@ -7,6 +7,12 @@ import { writeInParts } from './write-in-parts.ts';
 const NEEDS_SIZE = /\r(?![\r\n])|\x08|\x1b\[[\d;]*[@A-PSTXdfr]/;
 
 /**
+ * A line of progress that's too long runs over into the row where the next prompt goes. Unless that row is erased, xterm takes
+ * the prompt for the end of that line. A prompt begins by asking for marks around pastes.
+ */
+const withClearPrompts = (text: string): string => text.replaceAll('\x1b[?2004h', '\x1b[K$&');
+
+/**
  * Writes to a terminal, and gives it its size. Output can be for another size than the terminal has now: after a reload, in
  * somebody's link or in the past. It's drawn at the size that it was printed for, and then wrapped anew.
  */
@@ -56,8 +62,8 @@ export class SizedWriter {
 			this.printedFor = size ?? this.printedFor;
 			if (this.printedFor && NEEDS_SIZE.test(text)) this.plan(this.printedFor);
 			if (i === pieces.length - 1 && isSame(this.planned, this.own))
-				return this.inTurn(() => writeInParts(this.terminal, text, drawn));
-			if (text !== '') this.inTurn(() => writeInParts(this.terminal, text, () => {}));
+				return this.inTurn(() => writeInParts(this.terminal, withClearPrompts(text), drawn));
+			if (text !== '') this.inTurn(() => writeInParts(this.terminal, withClearPrompts(text), () => {}));
 		}
 		this.plan(this.own);
 		this.inTurn(() => this.terminal.write('', drawn));

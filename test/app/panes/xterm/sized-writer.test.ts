@@ -1,6 +1,7 @@
 import xterm, { type Terminal } from '@xterm/xterm';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { linesFrom } from '../../../../src/app/panes/xterm/buffer-lines.ts';
 import { SizedWriter } from '../../../../src/app/panes/xterm/sized-writer.ts';
 import { createWorld } from '../../../../src/app/simulation/worker/create-world.ts';
 import { History } from '../../../../src/app/simulation/worker/history.ts';
@@ -90,4 +91,22 @@ it('the end of a long past still says which size it was printed for', () => {
 	const text = history.textAt('mgr1', 400);
 	expect(text.length).toBeLessThan(300_000);
 	expect(text.slice(0, mark.length)).toBe(mark);
+});
+
+it('begins a new line with the prompt after progress that was too long for its row', async () => {
+	const { terminal, draw } = newScreen({ columns: 30, rows: 3 });
+	const progress = (text: string): string => `\x1b[1A\x1b[2K\r${text}\r\x1b[1B`;
+	await draw('\r\n\r\n' + progress('verify: Waiting 1 seconds to verify that tasks are stable'));
+	await draw(`${progress('verify: Service web converged')}\x1b[?2004h${PROMPT}`);
+	expect(linesOf(terminal)).toEqual(['verify: Service web converged', PROMPT.trim()]);
+});
+
+it('has nothing behind the prompt after the terminal has become wider', async () => {
+	for (let length = 31; length < 150; length += 20) {
+		const { terminal, writer, draw } = newScreen({ columns: 30, rows: 3 });
+		await draw(`${'x'.repeat(length)}\r\n`.repeat(4) + PROMPT);
+		writer.resize({ columns: 150, rows: 3 });
+		await draw('');
+		expect(linesFrom(terminal, 0).at(-1)!.text).toBe(PROMPT);
+	}
 });
