@@ -125,6 +125,7 @@ export function createWorld(recording: Recording): WorldFace {
 			const terminal = terminals.get(name)!;
 			return {
 				isRead: () => false,
+				owesEcho: () => false,
 				input(text) {
 					record({ t: sim.now, type: 'key', machine: name, data: text });
 					for (const sign of text.replace(/\x1b\[20[01]~/g, '')) {

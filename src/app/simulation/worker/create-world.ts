@@ -65,6 +65,12 @@ export function withSizeMarks(world: World, machine: string): ReturnType<WorldFa
 	const terminal = world.terminal(machine);
 	return {
 		...terminal,
+		owesEcho() {
+			const { tty } = world.machine(machine);
+			let isOwed = tty.isAtPrompt;
+			if (isOwed) tty.whenShown(() => (isOwed = false));
+			return isOwed;
+		},
 		onOutput(listener) {
 			let last = '';
 			terminal.onOutput((text) => {

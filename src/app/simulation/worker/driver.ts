@@ -125,9 +125,11 @@ export class Driver {
 			}
 			case 'input':
 				this.pacer.act((world) => world.terminal(message.machine).input(message.text));
+				this.pacer.finishEcho(message.machine);
 				return;
 			case 'resize':
 				this.pacer.act((world) => world.terminal(message.machine).resize(message.columns, message.rows));
+				this.pacer.finishEcho(message.machine);
 				return;
 			default:
 				message satisfies never;

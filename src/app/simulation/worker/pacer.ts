@@ -19,6 +19,8 @@ const RESTING_MS = 500;
 const SKIP_STEP_MS = 50;
 /** The same for looks at what the learner may be waiting for, while nothing happens. */
 const WAITS_MS = 500;
+/** The most virtual milliseconds that an echo may take while time is paused. */
+const ECHO_MS = 50;
 export const SPEEDS = { least: 0.1, most: 100 } as const;
 
 /**
@@ -208,6 +210,13 @@ export class Pacer {
 		this.frames.flush(false);
 		if (this.playing) this.turnIn(0);
 		return result;
+	}
+
+	/** A terminal only sends so much in one millisecond. While time is paused, it gets a few more, or typing wouldn't show. */
+	finishEcho(machine: string): void {
+		if (this.playing || this.opening || this.stopped) return;
+		for (let ms = 0; ms < ECHO_MS && this.world?.terminal(machine).owesEcho(); ms++)
+			this.act(({ sim }) => sim.runUntil(sim.now + 1));
 	}
 
 	makeLife(options: ConstructorParameters<typeof Life>[1]): Life {

@@ -18,6 +18,8 @@ export interface WorldFace {
 		input(text: string): void;
 		resize(columns: number, rows: number): void;
 		isRead(): boolean;
+		/** The shell is at its prompt, but some of the line hasn't been sent yet. */
+		owesEcho(): boolean;
 		onOutput(listener: (text: string) => void): void;
 	};
 	/** Runs a command line beside the terminal; `done` is called at the virtual time it ends. */

@@ -128,6 +128,21 @@ describe('the driver of a world', () => {
 		expect(desk.output('mgr1')).toMatch(/ls$/);
 	});
 
+	it('echoes more while paused than a terminal sends in a millisecond', async () => {
+		const real = new Desk();
+		real.makers = makersOf;
+		await real.driver.start({ recording, playing: true, speed: 1 });
+		real.pass(500);
+		real.driver.pause();
+		const then = real.status.now;
+		real.driver.receive({ type: 'input', machine: 'mgr1', text: `echo ${'x'.repeat(600)} end` });
+		expect(real.output('mgr1')).toMatch(/x end$/);
+		real.driver.receive({ type: 'resize', machine: 'mgr1', columns: 50, rows: 20 });
+		expect(real.output('mgr1')).toMatch(/x end.*x end$/s);
+		real.pass(5000);
+		expect(real.status.now - then).toBeLessThan(10);
+	});
+
 	it('steps to the next thing a learner can see', () => {
 		desk.driver.pause();
 		const events = () => desk.posted.flatMap((message) => (message.type === 'frame' ? message.events : []));
