@@ -141,6 +141,25 @@ describe('the browser', () => {
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Poll');
 	});
 
+	it.for([1440, 390])(
+		"takes the focus from a lesson's link at %i px, so that Enter opens the address",
+		async (width) => {
+			const page = await site.open('#/lesson/first-swarm/service', { viewport: { width, height: 844 } });
+			await page.locator('#lesson .command', { hasText: 'service create' }).waitFor();
+			await page.evaluate(() => window.swarmlab.speed(20));
+			await page.evaluate(() =>
+				window.swarmlab.run('docker service create --name web -p 8080:80 nginx', { node: 'mgr1' })
+			);
+			await page.locator('[data-browse]').press('Enter');
+			await page.waitForSelector(`.web form ${width === 390 ? '.button' : 'input'}:focus`);
+			await page.keyboard.press('Enter');
+			await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
+			if (width > 390) await page.keyboard.press('Tab');
+			await page.keyboard.press('l');
+			await page.waitForSelector('#lesson:focus');
+		}
+	);
+
 	it('fits a phone', async () => {
 		const page = await swarm();
 		await page.setViewportSize({ width: 390, height: 780 });

@@ -122,6 +122,7 @@
 	function showBrowser(address: string): void {
 		if (!walk.isSimulated) return;
 		session.web.draft = address || undefined;
+		session.web.wantsFocus = true;
 		session.terminals.showPane('web');
 		workspace.showTerminal();
 	}

@@ -30,6 +30,15 @@
 		return session.facts.cluster.requests.findLast(({ client }) => client === 'browser');
 	});
 
+	let field: HTMLElement;
+	let goButton: HTMLElement;
+	$effect(() => {
+		if (!web.wantsFocus) return;
+		web.wantsFocus = false;
+		// On a touch screen, the field would bring up a keyboard that covers the page.
+		(settings.touch ? goButton : field).focus();
+	});
+
 	const addressOf = (name: string): string => session.machines.find((known) => known.name === name)?.address ?? name;
 
 	function submit(event: Event): void {
@@ -117,6 +126,7 @@
 			><Icon name="again" /></button
 		>
 		<input
+			bind:this={field}
 			{list}
 			aria-label={t.address}
 			inputmode="url"
@@ -129,7 +139,7 @@
 		<datalist id={list}>
 			{#each suggestions as value (value)}<option {value}></option>{/each}
 		</datalist>
-		<button class="button small">{t.go}</button>
+		<button class="button small" bind:this={goButton}>{t.go}</button>
 	</form>
 	<div class="page" aria-busy={web.loading}>
 		{#if web.loading}

@@ -22,6 +22,8 @@ export class WebPage {
 	address = $state.raw<Address>({ machine: '', port: 80, path: '/' });
 	/** What has been typed into the bar and not opened yet. */
 	draft = $state<string | undefined>();
+	/** A link in the lesson has led here, and the bar hasn't taken the focus yet. */
+	wantsFocus = $state(false);
 	loading = $state(false);
 	result = $state.raw<PageResult | undefined>();
 	/** Whether the learner has opened an address. Until then, the bar has the first suggestion. */
