@@ -6,7 +6,7 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { lookOf } from './blocks.ts';
 	import FaultCommand from './FaultCommand.svelte';
-	import { bringIntoView } from './scrolling.ts';
+	import { showNew } from './scrolling.ts';
 	import type { Voice } from './voice.svelte.ts';
 
 	interface Props {
@@ -31,7 +31,7 @@
 
 	function appear(element: HTMLElement): void {
 		if (!voice.isListening) return;
-		bringIntoView(element);
+		showNew(element);
 		voice.read(element);
 	}
 </script>

@@ -27,6 +27,15 @@ export function bringIntoView(element: Element): void {
 	});
 }
 
+/** Shows a new part of the step, as far as that doesn't push the next thing to do out at the top. */
+export function showNew(element: Element): void {
+	const scroller = element.closest('.scroll');
+	const next = scroller && nextAction(scroller);
+	const top = (one: Element): number => one.getBoundingClientRect().top;
+	if (next && top(next) > top(scroller) && top(next) < top(element)) bringIntoView(next);
+	bringIntoView(element);
+}
+
 /** The text has less room now, because a goal's reason or a terminal has appeared below it. */
 export function keepInView(): void {
 	if (wanted.length === 0) shown.forEach(bringIntoView);

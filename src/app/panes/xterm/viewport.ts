@@ -35,6 +35,7 @@ export class Viewport {
 
 	/** Once the terminal is in the page. */
 	open(element: HTMLElement): void {
+		this.watchReturn(element);
 		for (const type of ['wheel', 'pointerdown', 'keydown', 'focusin'])
 			element.addEventListener(type, () => (this.wantedRow = undefined), { capture: true, passive: true });
 		// What stays in view around a table is only a copy, so whoever wants to select it gets the real rows.
@@ -55,6 +56,25 @@ export class Viewport {
 			},
 			{ capture: true, passive: true }
 		);
+	}
+
+	/**
+	 * If xterm is resized before it knows that it's back in view, its scroll bar keeps the old height, and some rows can't be
+	 * reached. It only measures again after another resize.
+	 */
+	private watchReturn(element: HTMLElement): void {
+		const { terminal } = this;
+		let rowsBefore = terminal.rows;
+		const observer = new IntersectionObserver((entries) => {
+			const { cols, rows } = terminal;
+			if (entries.at(-1)!.isIntersecting && rows !== rowsBefore) {
+				terminal.resize(cols, rows + 1);
+				terminal.resize(cols, rows);
+				this.tries = 0;
+			}
+			rowsBefore = rows;
+		});
+		terminal.loadAddon({ activate: () => observer.observe(element), dispose: () => observer.disconnect() });
 	}
 
 	/** Makes it as wide as so many columns; undefined: as its place. */
