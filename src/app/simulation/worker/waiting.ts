@@ -22,7 +22,9 @@ const TOGETHER_MS = 1000;
 /** But no longer than this after the first one. */
 const BURST_MS = 3000;
 
-export function waitsIn(world: Pick<WorldFace, 'view' | 'sim' | 'terminal'>): Waits {
+export function waitsIn(
+	world: Pick<WorldFace, 'view' | 'sim'> & { terminal(machine: string): { isRead(): boolean } }
+): Waits {
 	const { view, sim } = world;
 	const waits: Waits = { isUnderWay: false, hangs: {} };
 	for (const command of view.commands) {
