@@ -3,11 +3,21 @@ import { DEFAULT_NETWORK, numberedMachines, type ClusterShape } from '../world/c
 import { RECORDING_VERSION, type Recording } from '../world/recording.ts';
 import type { DrillLimits } from './limits.ts';
 
+/** A stack file. */
+export interface Source {
+	name: string;
+	text: string;
+}
+
 /** What to drill, and where. */
 export interface Order {
 	/** Of the stack file, without its folder. */
 	name: string;
 	text: string;
+	/** Further stack files, which are merged into it as with `-c`. */
+	overrides?: readonly Source[];
+	/** Paths for `read`. Their variables are used instead of those in `.env`, and later ones win. */
+	envFiles?: readonly string[];
 	/** The text of a file that the stack file names, by its path as written there; undefined if there's none. */
 	read(path: string): string | undefined;
 	variable(name: string): string | undefined;
@@ -18,6 +28,11 @@ export interface Order {
 	/** The stack's name. Without it, the drill looks for one in the file and on the swarm. */
 	stack?: string;
 }
+
+export const sourcesOf = ({ name, text, overrides = [] }: Pick<Order, 'name' | 'text' | 'overrides'>): Source[] => [
+	{ name, text },
+	...overrides
+];
 
 /** Three managers survive the loss of one, and two workers leave a task somewhere to go. */
 export const USUAL_CLUSTER: ClusterShape = { machines: numberedMachines(3, 2), formed: true, network: DEFAULT_NETWORK };

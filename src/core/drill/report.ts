@@ -1,10 +1,15 @@
 import type { Recording } from '../world/recording.ts';
+import type { Source } from './order.ts';
+import type { Patch } from './patches/patch.ts';
 
 export type Kind =
 	| 'invalid-file'
 	| 'never-starts'
 	| 'no-answer'
 	| 'data-left-behind'
+	| 'data-split'
+	| 'missing-path'
+	| 'needs-manager'
 	| 'update-stuck'
 	| 'update-drops-requests'
 	| 'bad-release-stays'
@@ -91,10 +96,14 @@ export interface Finding extends Facts {
 	cause: Cause;
 	kind: Kind;
 	level: Level;
-	/** From 1. */
+	/** From 1. With several stack files, it counts on through all of them. */
 	line: number;
 	/** IDs; the step is '' for the whole lesson. */
 	lesson: { id: string; step: string };
+	/** The assumptions of the report without which it might not be there. */
+	restsOn?: Assumption[];
+	/** The stack file accepts it, for this reason, which can be ''. */
+	accepted?: string;
 }
 
 export function finding(cause: Cause, level: Level, line: number, facts: Partial<Facts>): Finding {
@@ -172,6 +181,10 @@ export interface Report {
 	/** Those about the file itself, which no run has. */
 	fileFindings: Finding[];
 	assumptions: Assumption[];
+	/** At most one for each service. */
+	patches: Patch[];
+	/** If there are any: the stack files with all of them, and what the drill still finds there. */
+	patched?: { sources: Source[]; findings: Finding[] };
 }
 
 /** A drill that's under way. */
@@ -181,10 +194,12 @@ export interface Progress {
 	test: Test;
 	/** The number of tests. It can shrink: a service that doesn't start isn't tested further. */
 	total: number;
+	/** Once all tests have run: which trial of patches is under way, from 1, and how many of its tests have ended. */
+	trial?: { number: number; ended: number; total: number };
 }
 
 /** Errors first, then by line. Of what several runs have found, the first and worst counts. */
-export function findingsOf({ fileFindings, runs }: Report): Finding[] {
+function allFindingsOf({ fileFindings, runs }: Report): Finding[] {
 	const ofRuns = new Map<string, Finding>();
 	for (const found of runs.flatMap(({ findings }) => findings)) {
 		const key = `${found.kind} ${found.service} ${found.kind === 'data-left-behind' ? found.line : ''}`;
@@ -192,5 +207,11 @@ export function findingsOf({ fileFindings, runs }: Report): Finding[] {
 	}
 	return [...fileFindings, ...ofRuns.values()].sort((a, b) => a.level.localeCompare(b.level) || a.line - b.line);
 }
+
+export const findingsOf = (report: Report): Finding[] =>
+	allFindingsOf(report).filter(({ accepted }) => accepted === undefined);
+
+export const acceptedOf = (report: Report): Finding[] =>
+	allFindingsOf(report).filter(({ accepted }) => accepted !== undefined);
 
 export const hasErrors = (findings: readonly Finding[]): boolean => findings.some(({ level }) => level === 'error');

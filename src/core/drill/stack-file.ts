@@ -11,6 +11,7 @@ import { absolutePath, FileError, Files, parentPath } from '../sim/files.ts';
 import { limitIn } from '../sim/limits.ts';
 import { HOME } from '../world/file-inputs.ts';
 import type { Hiding } from './hiding.ts';
+import type { Hints } from './hints.ts';
 import { DRILL_LIMITS } from './limits.ts';
 import { CannotDrill, type Order } from './order.ts';
 import { assumption, finding, hasErrors, type Assumption, type Finding } from './report.ts';
@@ -26,6 +27,8 @@ export interface StackFile {
 	filled: YamlMap;
 	loaded: ComposeFile;
 	variables: Variables;
+	/** By service, where '' is the whole stack. */
+	hints: ReadonlyMap<string, Hints>;
 	/** It has to be told about everything that's read beside the stack file. */
 	hiding: Hiding;
 	/** The texts of the files that it names, by their paths on the manager. */
@@ -83,6 +86,7 @@ export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: 
 		filled,
 		loaded,
 		variables,
+		hints: new Map(),
 		hiding,
 		files,
 		madeUp,

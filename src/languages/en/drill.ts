@@ -1,5 +1,6 @@
 import type { DrillLimits } from '../../core/drill/limits.ts';
 import type { Cause, Facts, Guess, Outcome, Report, Test, Visits } from '../../core/drill/report.ts';
+import { proof } from './drill-proof.ts';
 import { editor } from './editor.ts';
 
 /** A headline, what happened, and what to do about it. */
@@ -264,6 +265,7 @@ export const drill = {
 	assumptions,
 	outcomes,
 	tests,
+	proof,
 	sentences: (all: readonly string[]): string => all.filter((one) => one !== '').join(' '),
 	visits: ({ served, failed }: Visits): string =>
 		failed === 0 ? "Visitors didn't notice." : `${failed} of ${served + failed} requests failed in the meantime.`,

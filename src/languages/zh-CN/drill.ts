@@ -1,5 +1,6 @@
 import type { Facts } from '../../core/drill/report.ts';
 import type { DrillWords } from '../en/drill.ts';
+import { proof } from './drill-proof.ts';
 import { editor } from './editor.ts';
 
 const quoted = (lead: string, detail: string): string => (detail === '' ? '' : `${lead}：“${detail}”。`);
@@ -244,6 +245,7 @@ export const drill: DrillWords = {
 		power: (service) => `给 \`${service}\` 所在的节点断电`,
 		leader: () => '停止领导者'
 	},
+	proof,
 	sentences: (all) => all.join(''),
 	visits: ({ served, failed }) =>
 		failed === 0 ? '访客没有受到影响。' : `这段时间的 ${served + failed} 个请求中有 ${failed} 个失败。`,

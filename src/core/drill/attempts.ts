@@ -1,0 +1,51 @@
+import { Copy, type Steps } from './copy.ts';
+import { Deployment } from './deploy.ts';
+import { CannotDrill, type Order } from './order.ts';
+import { assumption, type Finding, type Report } from './report.ts';
+import type { Service } from './services.ts';
+import { Setup, type Amendments } from './setup.ts';
+import { sitesNeeding } from './sites.ts';
+import type { StackFile } from './stack-file.ts';
+import type { Stage } from './stage.ts';
+
+const MOST_ATTEMPTS = 4;
+const GIB = 1024 ** 3;
+
+/** Deploys the stack, again and again if something fails that may be the drill's own fault. */
+export function* deploy(order: Order, file: StackFile, services: readonly Service[], report: Report): Steps<Stage> {
+	const empty = yield* Copy.at(order.swarm, '');
+	const store = empty.view.bestStore();
+	if (!store || !empty.view.leader()) throw new CannotDrill('swarm');
+	const nodes = [...store.nodes.values()];
+	const hardware = empty.world.machines.map(({ era }) => era.hardware);
+	Object.assign(report.swarm, {
+		managers: nodes.filter(({ role }) => role === 'manager').length,
+		workers: nodes.filter(({ role }) => role === 'worker').length,
+		cpus: Math.max(...hardware.map(({ cpus }) => cpus)),
+		memory: Math.round(Math.max(...hardware.map(({ memoryBytes }) => memoryBytes)) / GIB)
+	});
+	const amendments: Amendments = { standIns: new Set(), unrouted: new Set() };
+	const size = (): number => amendments.standIns.size + amendments.unrouted.size;
+	/** The next attempt does without these routes, so it can't find them again. */
+	const badRoutes = new Map<string, Finding>();
+	for (let attempt = 1; ; attempt++) {
+		const setup = new Setup(order, file, services, store, amendments);
+		const deployment = new Deployment(setup, file, services);
+		const { run, copy } = yield* deployment.run();
+		const before = size();
+		for (const kind of ['standIns', 'unrouted'] as const)
+			for (const name of deployment.amendments[kind]) amendments[kind].add(name);
+		if (size() > before && attempt < MOST_ATTEMPTS) {
+			for (const found of run.findings)
+				if (found.cause === 'noRoute' && amendments.unrouted.has(found.service)) badRoutes.set(found.service, found);
+			continue;
+		}
+		const { up, sites } = deployment;
+		const unvisited = up.filter((service) => sitesNeeding(service, sites, up).length === 0).map(({ name }) => name);
+		report.runs.push({ ...run, findings: [...run.findings, ...badRoutes.values()] });
+		report.fileFindings.push(...setup.findings);
+		report.assumptions.push(...file.assumptions, ...setup.assumptions, ...deployment.assumptions);
+		if (unvisited.length > 0) report.assumptions.push(assumption('noVisitors', { name: unvisited.join(', ') }));
+		return { copy, file, setup, services: up, sites };
+	}
+}

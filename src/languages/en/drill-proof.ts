@@ -1,0 +1,16 @@
+import type { Proof } from '../../core/drill/patches/patch.ts';
+
+/** What a test has shown when it was repeated with a patch. */
+export function proof({ finding: { kind, service }, before, after }: Proof): string {
+	const { served, failed } = after.visits;
+	const { how, seconds = 0 } = after.outcome ?? {};
+	if (how === 'rolledBack') return `With this change, Swarm rolled the broken release back after ${seconds} s.`;
+	if (kind === 'update-stuck') return 'With this change, the update finished.';
+	if (kind === 'never-starts') return `With this change, \`${service}\` started.`;
+	if (kind === 'needs-manager') return `With this change, \`${service}\` only ran on managers.`;
+	if (kind === 'no-answer') return 'With this change, visitors got the page.';
+	if (how === 'keptRunning') return `With this change, \`${service}\` kept running without that node.`;
+	if (failed < before.visits.failed)
+		return `With this change, ${failed} of ${served + failed} requests failed instead of ${before.visits.failed}.`;
+	return "With this change, the same test didn't find this again.";
+}
