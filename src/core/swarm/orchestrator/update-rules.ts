@@ -16,7 +16,7 @@ export function monitorMs(config: UpdateConfig): number {
 	return config.monitor === undefined ? DEFAULT_MONITOR_MS : milliseconds(config.monitor);
 }
 
-/** How long the whole update is watched after its last slot, so that the watch outlasts a worker's delay. */
+/** After the last slot, how long the update and each of its tasks are watched. It outlasts a worker's delay. */
 export function finalMonitorMs(config: UpdateConfig): number {
 	const delayMs = milliseconds(config.delay ?? 0);
 	return delayMs >= monitorMs(config) ? delayMs + 1_000 : monitorMs(config);

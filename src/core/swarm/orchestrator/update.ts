@@ -60,6 +60,8 @@ class Updater {
 	/** For the trace: what made the tasks outdated. */
 	private readonly cause: number;
 	private readonly queue: Slot[] = [];
+	/** For how long after its start a task's failure counts. It can grow after the last slot. */
+	private monitorMs: number;
 	private dirtySlots = 0;
 	private busyWorkers = 0;
 	/** Tasks made by this update, with the time they were seen running (undefined before). */
@@ -81,6 +83,7 @@ class Updater {
 		private readonly onEnd: () => void
 	) {
 		this.config = updateConfigOf(service);
+		this.monitorMs = monitorMs(this.config);
 		this.cause = changeOf(context.sim.trace, service.id, 'template');
 	}
 
@@ -294,7 +297,7 @@ class Updater {
 		}
 		if (this.failedTasks.has(task.id) || !this.updatedTasks.has(task.id)) return;
 		const runningSince = this.updatedTasks.get(task.id);
-		if (runningSince !== undefined && this.context.sim.now - runningSince > monitorMs(this.config)) return;
+		if (runningSince !== undefined && this.context.sim.now - runningSince > this.monitorMs) return;
 		this.failedTasks.add(task.id);
 		if (!tooManyFailures(this.failedTasks.size, this.dirtySlots, this.config)) return;
 		const outcome = failureOutcome(this.config, isRollingBack(this.service.updateStatus), task.id);
@@ -314,9 +317,10 @@ class Updater {
 
 	private monitor(): void {
 		if (this.ended) return;
+		this.monitorMs = finalMonitorMs(this.config);
 		for (const task of this.unheard.splice(0)) this.onFailure(task);
 		if (this.stopped) return;
-		this.wait('monitor', finalMonitorMs(this.config), () => {
+		this.wait('monitor', this.monitorMs, () => {
 			this.complete();
 			this.end();
 		});

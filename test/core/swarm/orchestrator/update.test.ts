@@ -117,6 +117,13 @@ describe('a rolling update', () => {
 		expect(swarm.running('web').map((task) => task.spec.container!.image)).toEqual(Array(4).fill('web:1'));
 	});
 
+	it.each([15, 30])('goes back after its last task has failed, with a monitor of 15 s and a delay of %i s', (delay) => {
+		const swarm = swarmWith(1);
+		swarm.missingImages.add('web:2');
+		updated(swarm, 'web:2', { failureAction: 'ROLLBACK', monitor: 15 * SECOND, delay: delay * SECOND });
+		expect(Math.abs(secondsUntil(swarm, 'ROLLBACK_STARTED') - delay)).toBeLessThan(2);
+	});
+
 	it('goes on in spite of failures when told to', () => {
 		const swarm = swarmWith(2);
 		swarm.missingImages.add('web:2');
