@@ -32,7 +32,7 @@ await build({
 		minify: true,
 		target: 'node20.19',
 		rolldownOptions: {
-			input: { main: 'src/cli/main.ts', swarmlab: 'src/cli/create-world.ts' },
+			input: { main: 'src/cli/main.ts', swarmlab: 'src/cli/create-world.ts', thread: 'src/cli/drill/thread.ts' },
 			// Only used in the project.
 			external: ['vite', /\/harness\/|\/preview-sources\.ts$/],
 			treeshake: { moduleSideEffects: 'no-external' },

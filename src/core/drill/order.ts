@@ -27,12 +27,20 @@ export interface Order {
 	isOwnSwarm: boolean;
 	/** The stack's name. Without it, the drill looks for one in the file and on the swarm. */
 	stack?: string;
+	/** Only looks for findings, which takes less than half the time. */
+	skipsPatches?: boolean;
 }
 
 export const sourcesOf = ({ name, text, overrides = [] }: Pick<Order, 'name' | 'text' | 'overrides'>): Source[] => [
 	{ name, text },
 	...overrides
 ];
+
+export const withSources = (order: Order, [first, ...overrides]: readonly Source[]): Order => ({
+	...order,
+	...first,
+	overrides
+});
 
 /** Three managers survive the loss of one, and two workers leave a task somewhere to go. */
 export const USUAL_CLUSTER: ClusterShape = { machines: numberedMachines(3, 2), formed: true, network: DEFAULT_NETWORK };

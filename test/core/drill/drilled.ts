@@ -15,6 +15,7 @@ export const orderOf = (text: string, more: Partial<Order> = {}): Order => ({
 	variable: () => undefined,
 	swarm: emptySwarm(DEFAULT_ERA),
 	isOwnSwarm: false,
+	skipsPatches: true,
 	...more
 });
 

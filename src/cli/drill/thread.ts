@@ -1,0 +1,29 @@
+// A thread that takes over some of a drill's tests.
+import { parentPort } from 'node:worker_threads';
+import { examine, hidingFor, noProgress } from '../../core/drill/examine.ts';
+import type { Order } from '../../core/drill/order.ts';
+import '../../core/world/whole-world.ts';
+
+/** A stack to help with. */
+export interface Job {
+	order: Omit<Order, 'read' | 'variable'>;
+	files: Map<string, string | undefined>;
+	variables: Map<string, string | undefined>;
+	/** The number of the next batch, in memory that all threads share. */
+	next: Int32Array;
+}
+
+parentPort?.on('message', ({ order: given, files, variables, next }: Job) => {
+	const order: Order = { ...given, read: (path) => files.get(path), variable: (name) => variables.get(name) };
+	let isOver = false;
+	// The main thread hides the user's values in what it gets.
+	const steps = examine(order, noProgress(order), hidingFor(order), () => ({
+		take: () => Atomics.add(next, 0, 1),
+		give: (batch, runs) => parentPort?.postMessage([batch, runs]),
+		finished(isIdle) {
+			isOver = isIdle;
+			return new Map();
+		}
+	}));
+	while (!steps.next().done && !isOver);
+});

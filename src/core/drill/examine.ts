@@ -1,0 +1,101 @@
+import { eraOf } from '../era/eras.ts';
+import { deploy } from './attempts.ts';
+import type { Steps } from './copy.ts';
+import { Hiding } from './hiding.ts';
+import { whyAccepted } from './hints.ts';
+import { CannotDrill, sourcesOf, type Order, type Source } from './order.ts';
+import { batchesOf, isStuck } from './plan.ts';
+import type { Progress, Run } from './report.ts';
+import { servicesOf } from './services.ts';
+import { readStackFile } from './stack-file.ts';
+import type { Stage } from './stage.ts';
+
+/** The batches of one deployment, as several threads share them. Each thread deploys the stack for itself. */
+export interface Share {
+	/** The number of a batch that nobody has taken yet, from 0. */
+	take(): number;
+	/** Passes on the runs of a batch. */
+	give(batch: number, runs: Run[]): void;
+	/** The batches that others have finished. @param isIdle this thread has none left */
+	finished(isIdle: boolean): ReadonlyMap<number, Run[]>;
+}
+
+/** Asks other threads for help with a stack. @returns undefined if it isn't worth it */
+export type Threads = (sources: Source[], services: number) => Share | undefined;
+
+const TESTS_PER_SERVICE = 3;
+
+export const noProgress = ({ swarm: { era } }: Order): Progress => ({
+	report: {
+		swarm: { managers: 0, workers: 0, cpus: 0, memory: 0, era },
+		runs: [],
+		fileFindings: [],
+		assumptions: [],
+		patches: []
+	},
+	test: { type: 'deploy', service: '' },
+	total: 1
+});
+
+export const hidingFor = (order: Order): Hiding =>
+	new Hiding(
+		sourcesOf(order)
+			.map(({ text }) => text)
+			.join('\n')
+	);
+
+/**
+ * Runs all tests once, and fills in the progress with its report.
+ * @returns the deployment, unless Docker refuses the file
+ * @throws CannotDrill
+ */
+export function* examine(
+	order: Order,
+	progress: Progress,
+	hiding: Hiding,
+	threads?: Threads
+): Steps<Stage | undefined> {
+	const { report } = progress;
+	const era = eraOf(order.swarm.client ?? order.swarm.era);
+	if (era.commandLine === 'mflag') throw new CannotDrill('swarm');
+	const { file, findings } = readStackFile(order, era, hiding);
+	report.fileFindings.push(...findings);
+	if (!file) return undefined;
+	const all = servicesOf(file);
+	progress.total = 2 + TESTS_PER_SERVICE * all.length;
+	const share = threads?.(sourcesOf(order), all.length);
+	const stage = yield* deploy(order, file, all, report);
+	const deployment = [...report.runs];
+	const batches = batchesOf(stage);
+	const results = new Map<number, Run[]>();
+
+	const update = (isIdle = false): void => {
+		for (const [batch, runs] of share?.finished(isIdle) ?? []) results.set(batch, runs);
+		report.runs = [...deployment, ...batches.flatMap((_, batch) => results.get(batch) ?? [])];
+		const tests = TESTS_PER_SERVICE * stage.services.length - report.runs.filter(isStuck).length;
+		progress.total = batches.length === 0 ? 1 : 2 + tests;
+		for (const found of [...report.fileFindings, ...report.runs.flatMap((run) => run.findings)]) {
+			const reason = whyAccepted(file.hints, found);
+			if (reason !== undefined) found.accepted = reason;
+		}
+	};
+	update();
+	const take = (): number => share?.take() ?? results.size;
+	for (let batch = take(); batch < batches.length; batch = take()) {
+		const own: Run[] = [];
+		results.set(batch, own);
+		yield* batches[batch]!({
+			begins: (test) => (progress.test = test),
+			ended(runs) {
+				own.push(...runs);
+				update();
+			}
+		});
+		share?.give(batch, own);
+	}
+	while (results.size < batches.length) {
+		update(true);
+		yield;
+	}
+	return stage;
+}

@@ -1,0 +1,114 @@
+import { Copy, type Steps } from '../copy.ts';
+import { findingsOf, type Cause, type Finding, type Report } from '../report.ts';
+import { servicesOf, type Service } from '../services.ts';
+import type { Stage } from '../stage.ts';
+import type { Edit } from './edits.ts';
+import { healthCheckFor, mayGetCheck } from './health-check.ts';
+
+/** Edits that may remove a finding. They haven't been tested yet. */
+export interface Remedy {
+	finding: Finding;
+	edits: Edit[];
+}
+
+interface Case {
+	service: Service;
+	stage: Stage;
+	finding: Finding;
+	/** Adds a health check, if the service lacks one and we know one that works. */
+	check: Edit[];
+}
+
+const UPDATE = 'deploy.update_config';
+const NEEDS_CHECK: readonly Cause[] = ['stopsFirst', 'allAtOnce', 'notReady', 'proxyLags', 'dropsOthers', 'unnoticed'];
+
+/** A trial only shows harm that's simulated. Whatever else could go wrong has to be ruled out here. */
+const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
+	stopsFirst: (it) => withGentleUpdate(startFirst(it), it),
+	allAtOnce: (it) => withGentleUpdate(oneByOne(it), it),
+	notReady: (it) => (it.check.length > 0 ? [...it.check, ...throughSwarm(it)] : []),
+	proxyLags: (it) => [...it.check, ...throughSwarm(it)],
+	dropsOthers: (it) => [...startFirst(it), ...it.check],
+	updateWaits: stopFirst,
+	updateFails: stopFirst,
+	noRollback: rollBack,
+	unnoticed: (it) => (it.check.length > 0 && isReplaceable(it.service) ? [...it.check, ...rollBack(it)] : []),
+	oneReplica: secondReplica,
+	notReplaced: ({ service }) =>
+		isReplaceable(service) && service.config.ports ? [{ keys: 'deploy.restart_policy.condition', set: 'any' }] : []
+};
+
+/** For the findings that have a safe one. */
+export function* remediesFor(report: Report, stage: Stage): Steps<Remedy[]> {
+	const services = [...stage.services, ...servicesOf(stage.file)];
+	const remedies: Remedy[] = [];
+	let copy: Copy | undefined;
+	for (const finding of findingsOf(report)) {
+		const service = services.find(({ name }) => name === finding.service);
+		if (!service) continue;
+		let check: Edit[] = [];
+		if (NEEDS_CHECK.includes(finding.cause) && mayGetCheck(service, stage)) {
+			copy ??= yield* Copy.at(report.runs[0]!.recording, stage.setup.stack);
+			check = yield* healthCheckFor(service, copy);
+		}
+		const edits = REMEDIES[finding.cause]?.({ service, stage, finding, check }) ?? [];
+		if (edits.length > 0) remedies.push({ finding, edits });
+	}
+	return remedies;
+}
+
+/** Another task, of this release or the one before, can take its place at any time. */
+const isReplaceable = ({ isJob, runsAlone, image, data }: Service): boolean =>
+	!isJob && !runsAlone && !image.database && !data.some(({ matters }) => matters);
+
+const hasHostPort = ({ config }: Service): boolean => config.ports?.some(({ mode }) => mode === 'host') ?? false;
+
+const withGentleUpdate = (edits: Edit[], it: Case): Edit[] =>
+	edits.length > 0 ? [...edits, ...it.check, ...throughSwarm(it)] : [];
+
+/** Whoever has written `stop-first` may have a reason. */
+function startFirst({ service }: Case): Edit[] {
+	if (!isReplaceable(service) || hasHostPort(service) || service.config.deploy?.update_config?.order) return [];
+	return [{ keys: `${UPDATE}.order`, set: 'start-first', since: 4 }];
+}
+
+function stopFirst({ service: { config } }: Case): Edit[] {
+	return (['update_config', 'rollback_config'] as const)
+		.filter((key) => config.deploy?.[key]?.order === 'start-first')
+		.map((key) => ({ keys: `deploy.${key}.order`, set: 'stop-first' }));
+}
+
+function oneByOne(it: Case): Edit[] {
+	const { parallelism = 1 } = it.service.config.deploy?.update_config ?? {};
+	return parallelism === 1 ? startFirst(it) : [{ keys: `${UPDATE}.parallelism`, set: 1 }];
+}
+
+function rollBack({ service }: Case): Edit[] {
+	return isReplaceable(service) ? [{ keys: `${UPDATE}.failure_action`, set: 'rollback' }] : [];
+}
+
+/** Somebody's own program may keep sessions or timers in its memory, unless they say that it needn't be alone. */
+function secondReplica({ service, stage: { file, setup, sites } }: Case): Edit[] {
+	const { name, image, config } = service;
+	const isSimulated = image.knows === 'program' && !setup.standIns.has(name);
+	const onlyServes =
+		isSimulated &&
+		image.volumes.length === 0 &&
+		(config.volumes ?? []).every(({ read_only }) => read_only) &&
+		sites.some((site) => site.service === name);
+	const isSafe = isReplaceable(service) && !service.isGlobal && (onlyServes || file.hints.get(name)?.alone === false);
+	return isSafe ? [{ keys: 'deploy.replicas', set: 2 }] : [];
+}
+
+/** Lets Traefik send to the service's virtual IP. That would end sticky sessions. */
+function throughSwarm({ service: { name, config }, stage: { sites, services } }: Case): Edit[] {
+	const proxy = services.find((one) => sites.some((site) => site.service === name && site.proxy === one.name));
+	const labels = [...(config.deploy?.labels?.keys() ?? [])];
+	if (!proxy?.image.isTraefik || config.deploy?.endpoint_mode === 'dnsrr') return [];
+	if (labels.some((key) => /sticky|lbswarm/i.test(key))) return [];
+	// Traefik renamed its labels in 3.2.2, and refuses a service that has both kinds.
+	const isOld =
+		/:v?(2\b|3\.[01]\b|3\.2\.[01]\b)/.test(proxy.config.image ?? '') ||
+		labels.some((key) => key.startsWith('traefik.docker.'));
+	return [{ keys: 'deploy.labels', add: [`traefik.${isOld ? 'docker' : 'swarm'}.lbswarm=true`] }];
+}

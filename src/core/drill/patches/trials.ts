@@ -1,0 +1,115 @@
+import type { Steps } from '../copy.ts';
+import { CannotDrill, type Source } from '../order.ts';
+import { findingsOf, type Finding, type Report, type Run } from '../report.ts';
+import type { Stage } from '../stage.ts';
+import { edited } from './edits.ts';
+import type { Patch, Proof } from './patch.ts';
+import { remediesFor, type Remedy } from './remedies.ts';
+
+/** Stack files, with what all tests have found in them. */
+export interface Trial {
+	sources: Source[];
+	report: Report;
+	stage: Stage | undefined;
+}
+
+type TryOut = (sources: Source[]) => Steps<Trial>;
+
+/** Each trial is a whole drill. */
+const MOST_TRIALS = 6;
+const MOST_SEARCHES = 3;
+
+/** Finds the remedies that help and break nothing. They're tried together, so most stacks take a single trial. */
+export function* findPatches(original: Trial, tryOut: TryOut): Steps<Pick<Report, 'patches' | 'patched'>> {
+	const remedies: Remedy[] = [];
+	let best = original;
+	// A remedy may have been dropped for another one's fault. The next drill mustn't find what this one could have.
+	for (let i = 0; i < MOST_SEARCHES; i++) {
+		const found = yield* search(best, tryOut);
+		if (!found) break;
+		remedies.push(...found.remedies);
+		best = found.trial;
+		if (!found.hasDropped) break;
+	}
+	if (best === original) return { patches: [] };
+	const patches = [...new Set(remedies.map(({ finding }) => finding.service))].map((service): Patch => {
+		const own = remedies.filter(({ finding }) => finding.service === service);
+		const proofs = findingsOf(original.report)
+			.filter((found) => found.service === service && own.some(({ finding }) => finding.kind === found.kind))
+			.flatMap((found) => proofOf(found, original.report, best.report) ?? []);
+		return { service, sources: applied(original.sources, own), proofs };
+	});
+	return { patches, patched: { sources: best.sources, findings: findingsOf(best.report) } };
+}
+
+function* search(
+	base: Trial,
+	tryOut: TryOut
+): Steps<{ trial: Trial; remedies: Remedy[]; hasDropped: boolean } | undefined> {
+	/** Each remedy that has been thought of, with the report that has its finding. */
+	const origins = new Map<Remedy, Report>();
+	function* newRemedies({ sources, report, stage }: Trial): Steps<Remedy[]> {
+		const isNew = ({ finding: { service, cause }, edits }: Remedy): boolean =>
+			![...origins.keys()].some(({ finding }) => finding.service === service && finding.cause === cause) &&
+			(edited(sources, service, edits)?.some(({ text }, i) => text !== sources[i]!.text) ?? false);
+		const found = stage ? (yield* remediesFor(report, stage)).filter(isNew) : [];
+		for (const remedy of found) origins.set(remedy, report);
+		return found;
+	}
+	let remedies = yield* newRemedies(base);
+	for (let i = 0; i < MOST_TRIALS && remedies.length > 0; i++) {
+		let trial: Trial;
+		try {
+			trial = yield* tryOut(applied(base.sources, remedies));
+		} catch (error) {
+			// The patches have taken the stack beyond a limit.
+			if (error instanceof CannotDrill) return undefined;
+			throw error;
+		}
+		// One fault can hide another, such as in a service that has never started before.
+		const more = yield* newRemedies(trial);
+		const isOpen = ({ finding }: Remedy): boolean => more.some((other) => other.finding.service === finding.service);
+		const useless = remedies.filter((one) => !isOpen(one) && !proofOf(one.finding, origins.get(one)!, trial.report));
+		const dropped = useless.length + more.length > 0 ? useless : harmful(remedies, base.report, trial.report);
+		if (dropped.length + more.length === 0) return { trial, remedies, hasDropped: remedies.length < origins.size };
+		const kept = [...remedies.filter((one) => !dropped.includes(one)), ...more];
+		const patched = kept.filter((one) => origins.get(one) === base.report).map(({ finding }) => finding.service);
+		remedies = kept.filter(({ finding }) => patched.includes(finding.service));
+	}
+	return undefined;
+}
+
+const applied = (sources: Source[], remedies: readonly Remedy[]): Source[] =>
+	remedies.reduce((soFar, { finding, edits }) => edited(soFar, finding.service, edits) ?? soFar, sources);
+
+const isAlike = (a: Finding, b: Finding): boolean => a.service === b.service && a.kind === b.kind;
+
+/** @returns undefined unless the same test has run again, and has gone better */
+function proofOf(finding: Finding, was: Report, now: Report): Proof | undefined {
+	const has = ({ findings }: Run): boolean => findings.some((one) => isAlike(one, finding));
+	const before = was.runs.find(has) ?? was.runs[0]!;
+	const after = now.runs.find(({ type, service }) => type === before.type && service === before.service);
+	if (!after) return undefined;
+	const isGone = !now.runs.some(has) && !now.fileFindings.some((one) => isAlike(one, finding));
+	// A few requests more or less can be chance.
+	const isBetter = finding.kind === 'update-drops-requests' && 1.5 * after.visits.failed <= before.visits.failed;
+	return isGone || isBetter ? { finding, before, after } : undefined;
+}
+
+/** Those that are likeliest to have caused what's new in a report. Remedies for errors come first, so they're dropped last. */
+function harmful(remedies: readonly Remedy[], was: Report, now: Report): Remedy[] {
+	const old = findingsOf(was);
+	const lastFor = ({ service }: Finding): Remedy[] =>
+		remedies.filter((one) => one.finding.service === service).slice(-1);
+	const news = findingsOf(now).filter((found) => {
+		if (old.some((one) => isAlike(one, found) && (one.level === 'error' || found.level === 'warning'))) return false;
+		if (found.level === 'error') return true;
+		// With more tasks, others land on other nodes.
+		if (found.kind === 'single-point-of-failure' && lastFor(found).length === 0) return false;
+		// These had kept the service from its later tests.
+		return !old.some(({ service, kind }) => service === found.service && /never-starts|update-stuck/.test(kind));
+	});
+	if (news.length === 0) return [];
+	const suspects = news.flatMap(lastFor);
+	return suspects.length > 0 ? suspects : remedies.slice(Math.floor(remedies.length / 2));
+}

@@ -1,0 +1,63 @@
+import { Copy, type Steps } from './copy.ts';
+import { nodesToCut, powerCut, stopLeader } from './outages.ts';
+import { brokenRelease, update } from './releases.ts';
+import type { Run, Test } from './report.ts';
+import type { Service } from './services.ts';
+import type { Stage } from './stage.ts';
+
+/** Is told how the tests of a batch are going. */
+export interface Observer {
+	begins(test: Test): void;
+	ended(runs: readonly Run[]): void;
+}
+
+/** Tests that don't depend on any others. So batches can run in any order, and in any thread. */
+export type Batch = (observer: Observer) => Steps<void>;
+
+/** It mustn't depend on the number of processors, or the report would. */
+const SERVICES_PER_BATCH = 5;
+
+/** All tests that follow a deployment. */
+export function batchesOf(deployed: Stage): Batch[] {
+	const { copy, services, setup } = deployed;
+	if (services.length === 0) return [];
+	const recording = copy.world.recording();
+	const unused = [deployed];
+	function* newStage(): Steps<Stage> {
+		return unused.pop() ?? { ...deployed, copy: yield* Copy.at(recording, setup.stack) };
+	}
+	const batches: Batch[] = [];
+	for (let i = 0; i < services.length; i += SERVICES_PER_BATCH)
+		batches.push((observer) => releases(services.slice(i, i + SERVICES_PER_BATCH), newStage, observer));
+	for (const [node, victims] of nodesToCut(copy, services))
+		batches.push(function* (observer) {
+			observer.begins({ type: 'power', service: victims[0]!.name });
+			observer.ended(yield* powerCut(yield* newStage(), node, victims));
+		});
+	batches.push(function* (observer) {
+		observer.begins({ type: 'leader', service: '' });
+		observer.ended([yield* stopLeader(yield* newStage())]);
+	});
+	return batches;
+}
+
+/** Deploying takes longer than most tests. So a copy is used again for as long as the tests leave it unharmed. */
+function* releases(services: readonly Service[], newStage: () => Steps<Stage>, observer: Observer): Steps<void> {
+	let spare: Stage | undefined;
+	const stuck = new Set<Service>();
+	for (const [type, test] of [
+		['update', update],
+		['release', brokenRelease]
+	] as const)
+		for (const service of services.filter((one) => !stuck.has(one))) {
+			observer.begins({ type, service: service.name });
+			const stage: Stage = spare ?? (yield* newStage());
+			const { run, isFine } = yield* test(stage, service);
+			spare = isFine ? stage : undefined;
+			if (isStuck(run)) stuck.add(service);
+			observer.ended([run]);
+		}
+}
+
+/** Then the service gets no broken release. */
+export const isStuck = ({ findings }: Run): boolean => findings.some(({ kind }) => kind === 'update-stuck');
