@@ -62,6 +62,7 @@ export function server(service: Service): ContainerProgram {
 			const question = questionOf(service, world);
 			if (first && question !== 'version' && question !== 'help') return probe(service, world, first.isReady);
 			if (question !== undefined) return yield* answerQuestion(service, world, question);
+			if (isProbe(service, world)) return probe(service, world, false);
 			const problem = unmetNeed(service, world);
 			if (problem) {
 				yield* world.stderr.write(refusalOfOurs(`${service.facts.name} can't start. ${problem.text}`).message);
@@ -80,9 +81,17 @@ export function server(service: Service): ContainerProgram {
 				// Stopped while it was starting.
 				if (error instanceof Signal) return exitCode(service);
 				throw error;
+			} finally {
+				world.memory.delete(SERVER);
 			}
 		}
 	};
+}
+
+/** Whether a command only asks how the server is doing, and never starts one. */
+function isProbe({ running }: Service, { argv }: ContainerWorld): boolean {
+	const check = running.healthcheck?.test.split(' ||')[0];
+	return argv.join(' ') === check || /^-*(health(-?check)?|status|ping)$/.test(argv[1] ?? '');
 }
 
 /** An image's own health check needs no note. */
