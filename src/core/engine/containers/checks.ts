@@ -7,6 +7,7 @@ import { checkMounts } from './mount-checks.ts';
 import { checkResources } from './resources.ts';
 import { checkRestartPolicy } from './restart-policy.ts';
 import { isLinuxSignal } from '../runtime/signals.ts';
+import { capabilityName } from './capabilities.ts';
 
 /** What a container's configuration is checked against. */
 export interface Surroundings {
@@ -85,7 +86,7 @@ function checkHostConfig(request: ContainerCreateRequest, { era, hasContainer }:
 	checkRestartPolicy(host.RestartPolicy, era);
 	for (const name of ['CapAdd', 'CapDrop'] as const)
 		for (const text of host[name] ?? []) {
-			const capability = text.toUpperCase().replace(/^CAP_/, '');
+			const capability = capabilityName(text);
 			refuse(
 				capability !== 'ALL' && !CAPABILITIES.includes(capability),
 				`invalid ${name}: unknown capability: "CAP_${capability}"`

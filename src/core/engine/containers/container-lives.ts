@@ -29,6 +29,7 @@ import { oomReport } from './oom-report.ts';
 import { populateVolumes } from './populate.ts';
 import { mountForRun, RuncMountError, type MountedFiles } from './running-files.ts';
 import { addedGroups, findUser } from './user.ts';
+import { lacksCapability } from './capabilities.ts';
 
 /** Grace between SIGTERM and SIGKILL unless the container says otherwise. */
 const STOP_TIMEOUT_S = 10;
@@ -341,6 +342,7 @@ export class ContainerLives {
 				hostNetwork,
 				published: publishedPorts(record),
 				isPrivileged: record.hostConfig.Privileged === true,
+				lacks: (capability) => lacksCapability(capability, record.hostConfig),
 				firstOpenPort: firstOpenPort(record.hostConfig, hostNetwork, context.era),
 				user,
 				refusedCode: context.era.capabilities.refusedExecCode,

@@ -49,6 +49,7 @@ export interface LifeSpec {
 	/** TCP ports of the container that can be reached from outside. */
 	published: readonly number[];
 	isPrivileged: boolean;
+	lacks: (capability: string) => boolean;
 	/** From here on, users other than root can open ports. */
 	firstOpenPort: number;
 	user: User;
@@ -444,8 +445,8 @@ export class Life {
 
 	private open(port: number, handler: (connection: Connection) => Process<number>, user: User | undefined): () => void {
 		const { host, net } = this.runtime;
-		const isRoot = (user?.uid ?? 0) === 0;
-		if (!isRoot && port < this.spec.firstOpenPort) throw new ListenError('Permission denied');
+		const mayBind = (user?.uid ?? 0) === 0 && !this.spec.lacks('NET_BIND_SERVICE');
+		if (!mayBind && port < this.spec.firstOpenPort) throw new ListenError('Permission denied');
 		if (this.listeners.has(port)) throw new ListenError('Address already in use');
 		const serve = fewAtOnce(this.runtime.sim.notes, (connection) =>
 			withinLimits(handler(withAddress(connection, net)), (text) => this.output('stderr', text))
@@ -556,6 +557,7 @@ export class Life {
 			memory: this.memory,
 			published: this.spec.published,
 			isPrivileged: this.spec.isPrivileged,
+			lacks: this.spec.lacks,
 			containerId: this.spec.id,
 			addresses: () => this.addressList(),
 			listen: (port: number, handler: (connection: Connection) => Process<number>) =>

@@ -22,6 +22,8 @@ export interface ContainerWorld extends Sys {
 	/** The container's TCP ports that are published, also through the routing mesh. */
 	readonly published: readonly number[];
 	readonly isPrivileged: boolean;
+	/** Whether even root lacks a capability here, such as 'CHOWN'. */
+	lacks(capability: string): boolean;
 	/** Only for what it reports to the trace. */
 	readonly containerId: string;
 	/**

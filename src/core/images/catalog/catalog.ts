@@ -1,6 +1,7 @@
 import { isOlder } from '../../era/api-version.ts';
 import type { ImageSource } from '../../engine/images/source.ts';
 import { familiarName, stableHex, type ImageReference } from '../../engine/images/reference.ts';
+import { needingCapabilities } from './capabilities.ts';
 import { FACTS } from './facts.ts';
 import { factualImage } from './factual-image.ts';
 import { likeRedis, relativeFacts } from './relatives.ts';
@@ -37,16 +38,16 @@ export function findPublicImage(
 		const content = versions.get(tag) ?? tag;
 		const same = [...versions].flatMap(([other, version]) => (version === content && other !== tag ? [other] : []));
 		const pushed = { tags: [tag, ...same], content, createdMs: Math.trunc(createdMs(content)) };
-		return known.length > 0 ? otherVersion(known, pushed) : factualImage(facts, reference, pushed);
+		return needingCapabilities(known.length > 0 ? otherVersion(known, pushed) : factualImage(facts, reference, pushed));
 	}
 	if (known.length > 0) return 'tag';
 	const isOfficial = reference.domain === 'docker.io' && !name.includes('/');
 	if (isOfficial && !OFFICIAL.has(name)) return 'repository';
 	const relative = relativeFacts(name, tag, (other) => BY_NAME.get(other));
 	const pushed = { tags: [tag], content: tag, createdMs: Math.trunc(createdMs(tag)) };
-	if (relative) return factualImage(relative.facts, reference, pushed, relative.version);
+	if (relative) return needingCapabilities(factualImage(relative.facts, reference, pushed, relative.version));
 	const redis = likeRedis(reference, pushed);
-	return redis ? otherVersion([redis], pushed) : standIn(reference, pushed);
+	return redis ? needingCapabilities(otherVersion([redis], pushed)) : standIn(reference, pushed);
 }
 
 /** Whether we know that a repository exists, instead of only assuming it. */

@@ -92,6 +92,7 @@ function* serve(world: ContainerWorld, version: string, isInFront: boolean): Pro
 		return 1;
 	}
 	if (!(yield* writePid(world))) return 1;
+	if (!(yield* startChildren(world))) return 0;
 	const isRestart = (signal: SignalName): boolean => signal === 'SIGHUP' || signal === 'SIGUSR1';
 	const proc = yield* self();
 	world.memory.set(RUNNING, (signal: SignalName) => {
@@ -111,6 +112,22 @@ function* serve(world: ContainerWorld, version: string, isInFront: boolean): Pro
 		yield* resume();
 	}
 	return 0;
+}
+
+/** Without SETGID, Apache's children complain and serve as root. If they only lack SETUID, it ends. @returns whether it goes on */
+export function* startChildren(world: ContainerWorld): Process<boolean> {
+	const { files, sim } = world.machine;
+	const alert = (part: string, pid: number, text: string): Process<void> =>
+		world.stderr.write(`[${errorLogDate(sim.wallMs)}] [${part}:alert] [pid ${pid}:tid ${pid}] ${text}\n`);
+	if (files.user.uid !== 0) return true;
+	if (world.lacks('SETGID'))
+		yield* alert('unixd', 8, '(1)Operation not permitted: AH02156: setgid: unable to set group id to Group 33');
+	else if (world.lacks('SETUID')) {
+		yield* alert('unixd', 8, '(1)Operation not permitted: AH02162: setuid: unable to change to uid: 33');
+		yield* alert('core', 1, 'AH00050: Child 8 returned a Fatal error... Apache is exiting!');
+		return false;
+	}
+	return true;
 }
 
 function* writePid({ machine: { files, sim }, stderr }: ContainerWorld): Process<boolean> {

@@ -35,6 +35,7 @@ export class Master {
 	private readonly requests = new OpenRequests();
 	private connections = 0;
 	private worker = WORKER;
+	private hasWorkers = true;
 
 	/** @param load reads the files again. It throws ConfigError. */
 	constructor(
@@ -100,7 +101,15 @@ export class Master {
 
 	private *startWorkers(): Process<void> {
 		yield* this.log('notice', 'start worker processes');
-		yield* this.log('notice', `start worker process ${this.worker++}`);
+		const { world, config } = this;
+		const worker = this.worker++;
+		yield* this.log('notice', `start worker process ${worker}`);
+		const { uid } = config.workerFiles.user;
+		const refused = ['setgid', 'setuid'].find((call) => world.lacks(call.toUpperCase()));
+		this.hasWorkers = refused === undefined || uid === world.machine.files.user.uid;
+		if (this.hasWorkers) return;
+		yield* logError(world, config.main, 'emerg', worker, `${refused}(${uid}) failed (1: Operation not permitted)`);
+		yield* this.log('alert', `worker process ${worker} exited with fatal code 2 and cannot be respawned`);
 	}
 
 	private log(level: Level, text: string): Process<void> {
@@ -140,6 +149,8 @@ export class Master {
 		const { config, world } = this;
 		const port = config.ports.get(number);
 		if (!port) return 0;
+		// The port stays open, but nobody answers.
+		while (!this.hasWorkers) if ((yield* connection.read()) === undefined) return 0;
 		const client = new Client(connection);
 		const visit = { world, client, port: number, number: ++this.connections };
 		if (port.isTls) {

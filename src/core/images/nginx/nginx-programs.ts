@@ -116,13 +116,17 @@ function* serve(world: ContainerWorld, config: Config, options: Options): Proces
 	}
 }
 
-/** This is where nginx fails on a read-only file system, or as another user than root. */
-function makeDirectories({ machine: { files } }: ContainerWorld, config: Config): void {
+/** This is where nginx fails on a read-only file system, as another user than root, or without the capability CHOWN. */
+function makeDirectories(world: ContainerWorld, config: Config): void {
+	const { files } = world.machine;
+	const { uid } = config.workerFiles.user;
 	if (config.main.own('http').length === 0) return;
 	for (const kind of TEMPORARY) {
 		const usual = `/var/cache/nginx/${kind.replace('_body', '')}_temp`;
 		const path = absolutePath(PREFIX, config.http.value(`${kind}_temp_path`) ?? usual);
 		if (!files.exists(path)) withFile('mkdir', path, () => files.mkdir(path, { mode: 0o700 }));
+		if (files.user.uid === 0 && world.lacks('CHOWN') && files.stat(path).uid !== uid)
+			throw new ConfigError(`chown("${path}", ${uid}) failed (1: Operation not permitted)`);
 	}
 }
 

@@ -2,7 +2,7 @@ import { byteLength, type Files } from '../../sim/files.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
 import { escapeHtml } from '../../formats/html.ts';
 import { httpDate, logDate, reason, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import { errorLogDate } from '../httpd/httpd-programs.ts';
+import { errorLogDate, startChildren } from '../httpd/httpd-programs.ts';
 import { noteIgnored, noteReadOnly } from '../common/ignored.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
@@ -72,6 +72,7 @@ export function* runApache(world: ContainerWorld): Process<number> {
 	);
 	yield* log('mpm_prefork:notice', `AH00163: ${APACHE} ${PHP} configured -- resuming normal operations`);
 	yield* log('core:notice', "AH00094: Command line: 'apache2 -D FOREGROUND'");
+	if (!(yield* startChildren(world))) return 1;
 	let signal = yield* world.signal();
 	while (signal === 'SIGHUP' || signal === 'SIGUSR1') signal = yield* world.signal();
 	if (signal === 'SIGWINCH') {

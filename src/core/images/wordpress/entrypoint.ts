@@ -26,6 +26,8 @@ const STATIC_FILES = [
 /** Since then, wp-config.php reads the variables for each request. */
 const READS_VARIABLES_SINCE = '5.7';
 
+const tarFailure = (why: string): string => `tar: ${why}\ntar: Exiting with failure status due to previous errors\n`;
+
 /** Copies WordPress into an empty document root and configures it. Source: docker-entrypoint.sh of docker-library/wordpress. */
 export function* runEntrypoint(world: ContainerWorld, version: string): Process<number> {
 	const argv = world.argv.slice(1);
@@ -35,22 +37,23 @@ export function* runEntrypoint(world: ContainerWorld, version: string): Process<
 				`Swarmlab starts WordPress ${version} as today's image does. The real one connects as root by default, creates its database, and ends if it can't connect.`
 			);
 		try {
-			yield* copy(world, version);
+			if (!(yield* copy(world, version))) return 2;
 			yield* configure(world);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			const name = error.path.replace(`${world.cwd}/`, './');
-			yield* world.stderr.write(
-				`tar: ${name}: Cannot open: ${error.text}\ntar: Exiting with failure status due to previous errors\n`
-			);
+			yield* world.stderr.write(tarFailure(`${name}: Cannot open: ${error.text}`));
 			return 2;
 		}
 	}
 	return yield* world.exec(argv);
 }
 
-function* copy({ machine: { files }, cwd, stderr }: ContainerWorld, version: string): Process<void> {
-	if (files.exists(`${cwd}/index.php`) || files.exists(`${cwd}/${VERSION_FILE}`)) return;
+/** @returns whether it went well */
+function* copy(world: ContainerWorld, version: string): Process<boolean> {
+	const { cwd, stderr } = world;
+	const { files } = world.machine;
+	if (files.exists(`${cwd}/index.php`) || files.exists(`${cwd}/${VERSION_FILE}`)) return true;
 	yield* stderr.write(`WordPress not found in ${cwd} - copying now...\n`);
 	if (files.list(cwd).some((name) => name !== 'wp-content'))
 		yield* stderr.write(`WARNING: ${cwd} is not empty! (copying anyhow)\n`);
@@ -58,7 +61,15 @@ function* copy({ machine: { files }, cwd, stderr }: ContainerWorld, version: str
 	for (const name of STATIC_FILES) create(files, joinPath(cwd, name), `Swarmlab's placeholder for ${name}\n`, cwd);
 	// WordPress leaves out a last '.0'.
 	create(files, `${cwd}/${VERSION_FILE}`, `<?php\n$wp_version = '${version.replace(/^(\d+\.\d+)\.0$/, '$1')}';\n`, cwd);
+	if (files.user.uid === 0 && world.lacks('CHOWN')) {
+		const { uid, gid } = filesOfAccount(files, 'www-data').user;
+		yield* stderr.write(
+			tarFailure(`./index.php: Cannot change ownership to uid ${uid}, gid ${gid}: Operation not permitted`)
+		);
+		return false;
+	}
 	yield* stderr.write(`Complete! WordPress has been successfully copied to ${cwd}\n`);
+	return true;
 }
 
 function* configure({ machine: { files, rng }, cwd, env, stderr }: ContainerWorld): Process<void> {

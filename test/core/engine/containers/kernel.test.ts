@@ -78,7 +78,7 @@ test('options without an effect get a note, and those with one get none', () => 
 	world.run('docker service create --limit-cpu 0.5 --cap-drop ALL --sysctl net.core.somaxconn=9 alpine sleep 600');
 	expect(world.notes().map((note) => /simulate (.*), so/.exec(note)?.[1])).toEqual([
 		'a CPU limit',
-		'dropping capabilities',
+		'dropping capabilities for shell commands and unknown programs',
 		'the sysctl net.core.somaxconn'
 	]);
 });
