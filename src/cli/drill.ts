@@ -1,16 +1,20 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { messageOf, reportText, runLine } from '../core/drill/describe.ts';
-import { drill } from '../core/drill/drill.ts';
 import { DRILL_LIMITS } from '../core/drill/limits.ts';
 import { CannotDrill, emptySwarm, type Order } from '../core/drill/order.ts';
-import { findingsOf, hasErrors, type Report } from '../core/drill/report.ts';
+import { standingOf } from '../core/drill/standing.ts';
+import { reportText } from '../core/drill/terminal-report.ts';
 import { DEFAULT_ERA } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import '../core/world/whole-world.ts';
 import { drill as words } from '../languages/en/drill.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
+import { failsOn } from './drill/fail-on.ts';
+import { asJson } from './drill/json.ts';
+import { runDrill } from './drill/run.ts';
+import { asSarif } from './drill/sarif.ts';
+import { diffOf, readStackFiles, writeStackFiles, type SavedSource } from './drill/stack-files.ts';
+import { lookOf, ProgressLine } from './drill/terminal.ts';
 import { eraNamed, UsageError } from './usage-error.ts';
 import { recordingIn } from './lessons/record.ts';
 import { readInput } from './read-input.ts';
@@ -26,33 +30,86 @@ export const DRILL_OPTIONS: readonly OptionRow[] = [
 	{ name: 'name', value: 'STACK', text: "the stack's name, if the file or the swarm depends on it" },
 	{ name: 'era', value: 'ERA', text: `Docker version (default ${DEFAULT_ERA})` },
 	{ name: 'seed', value: 'N', text: 'seed for the random numbers; the same seed gives the same report (default 1)' },
-	{ name: 'json', text: 'print one JSON object: {findings: [{kind, level, service, line, message}], assumptions}' }
+	{
+		name: 'env-file',
+		value: 'FILE',
+		text: 'take variables from this file instead of .env; if you repeat it, later files win'
+	},
+	{
+		name: 'fail-on',
+		value: 'LIST',
+		text: 'when to exit with 1: error (default), warning, never, or a list such as error,update-stuck'
+	},
+	{ name: 'fix', text: "write the tested patches to the stack files, and report what's left" },
+	{ name: 'diff', text: 'print the tested patches for "git apply"; the report goes to standard error' },
+	{ name: 'no-patches', text: "don't look for patches, which is quicker" },
+	{ name: 'verbose', text: 'also list the accepted findings, the tests and all assumptions' },
+	{
+		name: 'json',
+		text: 'print one JSON object: {findings: [{kind, level, service, file, line, message}], assumptions, …}'
+	},
+	{ name: 'sarif', text: "print SARIF for GitHub's code scanning; the report goes to standard error" }
+];
+
+/** Only one of each group can be given. */
+const EXCLUSIVE = [
+	['json', 'sarif', 'diff'],
+	['no-patches', 'fix'],
+	['no-patches', 'diff']
 ];
 
 /**
- * `swarmlab drill`: tests a stack file on a simulated swarm.
- * @returns 1 if it has found errors
- * @throws UsageError, also for files that can't be read, so that 1 is always about the stack
+ * `swarmlab drill`: tests a stack on a simulated swarm.
+ * @returns 1 if it has found what `--fail-on` names
+ * @throws UsageError, also for files that can't be read or written, so that 1 is always about the stack
  */
-export function drillCommand(argv: readonly string[]): number {
+export async function drillCommand(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, DRILL_OPTIONS);
-	const [path, other] = options.words;
-	if (path === undefined || other !== undefined)
-		throw new UsageError('name one stack file, or - for standard input: swarmlab drill compose.yaml');
+	for (const group of EXCLUSIVE) {
+		const [one, other] = group.filter((name) => options.has(name));
+		if (other !== undefined) throw new UsageError(`use either --${one!} or --${other}`);
+	}
 	try {
-		const isJson = options.has('json');
-		const report = follow(orderOf(path, options), isJson ? () => {} : (text) => process.stdout.write(text));
-		process.stdout.write(
-			isJson ? `${JSON.stringify(asJson(report), undefined, 2)}\n` : reportText(report, path, words)
-		);
-		return hasErrors(findingsOf(report)) ? 1 : 0;
+		return await drillFiles(options);
 	} catch (error) {
 		if (error instanceof CannotDrill) throw new UsageError(words.cannot[error.why](DRILL_LIMITS));
 		throw error instanceof InputError || error instanceof LessonError ? new UsageError(error.message) : error;
 	}
 }
 
-function orderOf(path: string, options: Options): Order {
+async function drillFiles(options: Options): Promise<number> {
+	const { stdout, stderr } = process;
+	const fails = failsOn(options.all('fail-on'));
+	const isFixed = options.has('fix');
+	if (isFixed && options.words.includes('-'))
+		throw new UsageError("--fix can't change standard input. Name the file, or use --diff");
+	const files = readStackFiles(options.words);
+	const pipe = files.find(({ path }) => path === undefined);
+	if (isFixed && pipe) throw new UsageError(`--fix can't change ${pipe.name}, which isn't a regular file. Use --diff`);
+	// A script may be reading both streams as JSON.
+	const line = options.has('json') && !stderr.isTTY ? undefined : new ProgressLine(stderr);
+	const report = await runDrill(orderOf(files, options), (progress) => line?.show(progress)).finally(() => line?.end());
+	if (isFixed && report.patched) writeStackFiles(files, report.patched.sources);
+	const now = standingOf(report, files, isFixed);
+	if (options.has('json')) printJson(asJson(report, files, now));
+	else {
+		const stream = options.has('sarif') || options.has('diff') ? stderr : stdout;
+		stream.write(reportText(report, files, { ...lookOf(stream), isVerbose: options.has('verbose'), isFixed }));
+	}
+	if (options.has('sarif')) printJson(asSarif(files, now));
+	if (options.has('diff') && report.patched) {
+		const { diff, notes } = diffOf(files, report.patched.sources);
+		stdout.write(diff);
+		for (const note of notes) stderr.write(`swarmlab drill: ${note}\n`);
+	}
+	return now.findings.some(fails) ? 1 : 0;
+}
+
+function printJson(value: object): void {
+	process.stdout.write(`${JSON.stringify(value, undefined, 2)}\n`);
+}
+
+function orderOf(files: readonly SavedSource[], options: Options): Order {
 	const isOwnSwarm = options.has('from');
 	const other = ['cluster', 'era', 'seed'].find((option) => options.has(option));
 	if (isOwnSwarm && other !== undefined)
@@ -67,10 +124,15 @@ function orderOf(path: string, options: Options): Order {
 	const stack = options.text('name', '');
 	if (options.has('name') && !/^[a-z0-9][\w-]*$/i.test(stack))
 		throw new UsageError(`"${stack}" isn't a stack's name. Use letters, digits, - and _`);
+	const [first, ...overrides] = files.map(({ name, text }) => ({ name: basename(name), text }));
+	const envFiles = options.all('env-file').map((path) => [resolve(path), readInput(path)] as const);
 	return {
-		name: basename(path),
-		text: readInput(path === '-' ? 0 : path),
-		read: (name) => textBeside(resolve(dirname(path), name)),
+		...first!,
+		overrides,
+		envFiles: envFiles.map(([path]) => path),
+		skipsPatches: options.has('no-patches'),
+		// Docker looks beside the first file, whichever one names the path.
+		read: (name) => new Map(envFiles).get(name) ?? textBeside(resolve(dirname(files[0]!.name), name)),
 		variable: (name) => (Object.hasOwn(process.env, name) ? process.env[name] : undefined),
 		swarm,
 		isOwnSwarm,
@@ -83,28 +145,10 @@ function textBeside(path: string): string | undefined {
 	try {
 		const stat = statSync(path);
 		return stat.isFile() && stat.size <= DRILL_LIMITS.characters ? readInput(path) : undefined;
-	} catch {
+	} catch (error) {
+		// Secrets and mounted files needn't be text, but these do.
+		if (error instanceof InputError && /\.env\b|Dockerfile/.test(basename(path)))
+			process.stderr.write(`swarmlab drill: going on without a file: ${error.message}\n`);
 		return undefined;
 	}
-}
-
-/** Prints each test when it has ended. */
-function follow(order: Order, print: (text: string) => void): Report {
-	const steps = drill(order);
-	for (let printed = 0; ;) {
-		const { done, value } = steps.next();
-		const report = done ? value : value.report;
-		for (; printed < report.runs.length; printed++) print(runLine(report.runs[printed]!, words));
-		if (done) return report;
-	}
-}
-
-function asJson(report: Report): object {
-	return {
-		findings: findingsOf(report).map((found) => {
-			const { kind, level, service, line } = found;
-			return { kind, level, service, line, message: messageOf(found, words) };
-		}),
-		assumptions: report.assumptions.map((one) => words.assumptions[one.guess](one))
-	};
 }

@@ -29,7 +29,7 @@ const COMMANDS: Record<string, CommandRow> = {
 		load: () => import('./exec.ts').then((m) => ({ options: m.EXEC_OPTIONS, run: m.exec }))
 	},
 	drill: {
-		use: 'FILE',
+		use: 'FILE…',
 		text: 'Deploy a stack file on a simulated swarm, break things, and report what your visitors would notice',
 		load: () => import('./drill.ts').then((m) => ({ options: m.DRILL_OPTIONS, run: m.drillCommand }))
 	},

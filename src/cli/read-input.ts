@@ -14,10 +14,14 @@ const REASONS: Readonly<Record<string, string>> = {
  * Reads a text file that the user named, or standard input (0), in any form that editors save it in.
  * @throws InputError
  */
-export function readInput(file: string | 0): string {
+export const readInput = (file: string | 0): string => readWithBytes(file).text;
+
+/** For a file that's written back later. @throws InputError */
+export function readWithBytes(file: string | 0): { text: string; bytes: Uint8Array } {
 	const name = file === 0 ? 'standard input' : file;
 	try {
-		return fileText(bytesOf(file, name));
+		const bytes = bytesOf(file, name);
+		return { text: fileText(bytes), bytes };
 	} catch (error) {
 		if (error instanceof InputError) throw error;
 		if (error instanceof EncodingError) throw new InputError(`${name}:${error.line}: ${error.message}`);

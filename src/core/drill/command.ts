@@ -4,11 +4,11 @@ import { absolutePath, parentPath } from '../sim/files.ts';
 import { Deferred, type Process } from '../sim/process.ts';
 import type { Sys } from '../sim/sys.ts';
 import { seeFile } from '../world/machine-files.ts';
-import { reportText, runLine } from './describe.ts';
 import { drill } from './drill.ts';
 import { DRILL_LIMITS } from './limits.ts';
 import { CannotDrill, emptySwarm, type Order } from './order.ts';
 import { findingsOf, hasErrors } from './report.ts';
+import { reportText } from './terminal-report.ts';
 
 const USAGE = `Usage: swarmlab drill FILE
 
@@ -106,12 +106,10 @@ function* rememberedSteps(shown: string, order: Order): Generator<string, number
 function* printing(shown: string, order: Order): Generator<string, number, void> {
 	const steps = drill(order);
 	try {
-		for (let printed = 0; ;) {
+		for (;;) {
 			const { done, value } = steps.next();
 			const report = done ? value : value.report;
-			const lines = report.runs.slice(printed).map((run) => runLine(run, words));
-			printed = report.runs.length;
-			yield lines.join('') + (done ? reportText(report, shown, words) : '');
+			yield done ? reportText(report, [{ name: shown, text: order.text }]) : '';
 			if (done) return hasErrors(findingsOf(report)) ? 1 : 0;
 		}
 	} catch (error) {

@@ -6,6 +6,8 @@ const LONGEST_DETAIL = 240;
 /** These facts never quote a value: they're keys, names of variables and nodes, made-up values, and the scheduler's words. */
 const OUR_NAMES: readonly (Cause | Guess)[] = ['variable', 'dotEnv', 'noVisitors', 'ignored'];
 const OUR_DETAILS: readonly (Cause | Guess)[] = [
+	'unknownHint',
+	'hintValue',
 	'variable',
 	'missing',
 	'volumeStays',

@@ -4,6 +4,7 @@ import type { Patch } from './patches/patch.ts';
 
 export type Kind =
 	| 'invalid-file'
+	| 'invalid-hint'
 	| 'never-starts'
 	| 'no-answer'
 	| 'data-left-behind'
@@ -21,6 +22,9 @@ export type Level = 'error' | 'warning';
 
 /** Everything that the drill can find, with its kind and the step of the course that teaches it. */
 export const CAUSES = {
+	unknownHint: ['invalid-hint', 'ship-drill/'],
+	hintValue: ['invalid-hint', 'ship-drill/'],
+	hintVersion: ['invalid-file', 'ship-stack/deploy'],
 	invalid: ['invalid-file', 'ship-stack/deploy'],
 	refused: ['never-starts', 'ship-stack/deploy'],
 	noNode: ['never-starts', 'ship-stack/placement'],
@@ -66,6 +70,8 @@ export const CAUSES = {
 } as const satisfies Record<string, readonly [Kind, `${string}/${string}`]>;
 
 export type Cause = keyof typeof CAUSES;
+
+export const KINDS: readonly Kind[] = [...new Set(Object.values(CAUSES).map(([kind]) => kind))].sort();
 
 /** What a sentence of the report can mention. Each one only uses some of it. */
 export interface Facts {

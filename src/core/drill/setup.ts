@@ -73,7 +73,7 @@ export class Setup {
 
 		const own = /^\w[\w.-]*$/.test(order.name) && order.name !== ADAPTED ? order.name : 'compose.yaml';
 		const isChanged = JSON.stringify(this.adapted) !== JSON.stringify(mapTexts(file.content, (text) => text));
-		const written = new Map([...file.files, [`${HOME}/${own}`, order.text]]);
+		const written = new Map([...file.files, [`${HOME}/${own}`, file.text]]);
 		if (isChanged) written.set(`${HOME}/${ADAPTED}`, writeYaml(forWriting(this.adapted) as Map<string, YamlOut>));
 		for (const [path, text] of written) this.files.push({ machine: '', path, text });
 		const sources = [...file.hiding.sources].join(', ');

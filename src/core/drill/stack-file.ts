@@ -1,20 +1,22 @@
-import { pairsIn } from '../docker/commands/env-file.ts';
-import { checkStack } from '../docker/compose/check.ts';
 import { interpolate } from '../docker/compose/interpolate.ts';
-import { loadCompose, parseCompose } from '../docker/compose/load.ts';
+import { parseCompose } from '../docker/compose/load.ts';
 import type { ComposeFile } from '../docker/compose/types.ts';
-import { YamlLines } from '../docker/compose/yaml/lines.ts';
 import { isMap, type Yaml, type YamlMap } from '../docker/compose/yaml/read.ts';
 import { CliError } from '../docker/errors.ts';
 import type { Era } from '../era/era.ts';
 import { absolutePath, FileError, Files, parentPath } from '../sim/files.ts';
 import { limitIn } from '../sim/limits.ts';
 import { HOME } from '../world/file-inputs.ts';
+import { dockerfileHints } from './dockerfile-hints.ts';
 import type { Hiding } from './hiding.ts';
 import type { Hints } from './hints.ts';
 import { DRILL_LIMITS } from './limits.ts';
-import { CannotDrill, type Order } from './order.ts';
-import { assumption, finding, hasErrors, type Assumption, type Finding } from './report.ts';
+import { linesOf } from './lines.ts';
+import { loadParts } from './load-parts.ts';
+import { CannotDrill, sourcesOf, type Order } from './order.ts';
+import { lineFinder, mergedPart, type Part } from './parts.ts';
+import { readHints } from './read-hints.ts';
+import { assumption, finding, type Assumption, type Finding } from './report.ts';
 import { variablesOf, type Variables } from './variables.ts';
 
 /** All made-up secrets are the same, so that a program's password is also its database's. */
@@ -22,6 +24,8 @@ export const MADE_UP = 'made-up-for-the-drill';
 
 /** A stack file that Docker accepts, with what it needs beside it. */
 export interface StackFile {
+	/** Several files are merged into one, as `docker stack config` prints it. */
+	text: string;
 	/** As it's written, and with its variables filled in. */
 	content: YamlMap;
 	filled: YamlMap;
@@ -46,57 +50,51 @@ export interface StackFile {
  * @throws CannotDrill
  */
 export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: StackFile; findings: Finding[] } {
-	const { text } = order;
-	if (text.length > DRILL_LIMITS.characters) throw new CannotDrill('characters');
+	const sources = sourcesOf(order);
+	if (sources.reduce((sum, { text }) => sum + text.length, 0) > DRILL_LIMITS.characters)
+		throw new CannotDrill('characters');
 	const dialect = era.capabilities.compose;
-	const content = orEmpty(() => parseCompose(text, dialect));
-	const variables = variablesOf(content, order);
+	const contents = sources.map(({ text }) => orEmpty(() => parseCompose(text, dialect)));
+	const variables = variablesOf(contents, order);
 	for (const [name, value] of variables.values) if (!variables.madeUp.has(name)) hiding.variable(name, value);
 	const environment = new Map([['HOME', HOME], ...variables.values]);
-	const filled = orEmpty(() => interpolate(content, (name) => environment.get(name)));
-	const { files, madeUp, assumptions } = filesOf(filled, order, hiding);
-	const findings = checkStack(text, `${HOME}/stack`, { era, files: diskWith(files), environment }).flatMap(
-		({ line, service, ...found }): Finding[] => {
-			if (found.kind === 'error') return [finding('invalid', 'error', line, { service, detail: found.message })];
-			if (found.kind === 'unset') return [];
-			return [finding(found.isUsed ? 'restartUsed' : 'ignored', 'warning', line, { service, name: found.key })];
-		}
-	);
-	if (hasErrors(findings)) return { findings };
-	const loading = loadCompose({
-		dialect,
-		files: [{ name: order.name, content }],
-		workingDirectory: HOME,
-		environment,
-		*envFile(path) {
-			return pairsIn(files.get(absolutePath('/', path)) ?? '', path, (name) => environment.get(name));
-		},
-		*warn() {}
-	});
-	// It has nothing to wait for.
-	const loaded = loading.next().value as ComposeFile;
+	const parts = contents.map((content, i): Part => ({
+		...sources[i]!,
+		content,
+		filled: orEmpty(() => interpolate(content, (name) => environment.get(name))),
+		offset: sources.slice(0, i).flatMap(({ text }) => linesOf(text)).length
+	}));
+	const { files, madeUp, assumptions } = filesOf(parts, order, hiding);
+	const { loaded, findings } = loadParts(parts, { era, files: diskWith(files), environment });
+	if (!loaded) return { findings };
 	const services = [...loaded.services.values()];
 	if (services.length === 0) return { findings: [finding('invalid', 'error', 1, {})] };
 	if (services.length > DRILL_LIMITS.services) throw new CannotDrill('services');
 	if (services.reduce((sum, { deploy }) => sum + (deploy?.replicas ?? 1), 0) > DRILL_LIMITS.replicas)
 		throw new CannotDrill('replicas');
-	const lines = new YamlLines(text);
+	const { text, content, filled } = parts.length > 1 ? mergedPart(parts, loaded, dialect) : parts[0]!;
+	const hints = new Map<string, Hints>();
+	for (const [name, { build }] of entriesOf(filled['services']))
+		if (build) hints.set(name, dockerfileHints(build, order));
+	for (const part of parts) findings.push(...readHints(part, [...loaded.services.keys()], hints));
+	const lineAt = lineFinder(parts);
 	const file: StackFile = {
+		text,
 		content,
 		filled,
 		loaded,
 		variables,
-		hints: new Map(),
+		hints,
 		hiding,
 		files,
 		madeUp,
-		lineOf: (service, keys = '', word) => lines.lineOf(['services', service, ...keys.split('.')], word),
+		lineOf: (service, keys = '', word) => lineAt(['services', service, ...keys.split('.')], word),
 		assumptions: [...variables.assumptions, ...assumptions]
 	};
 	return { file, findings };
 }
 
-/** `checkStack` says what's wrong. */
+/** `loadParts` says what's wrong. */
 function orEmpty(read: () => YamlMap): YamlMap {
 	try {
 		return read();
@@ -109,7 +107,11 @@ function orEmpty(read: () => YamlMap): YamlMap {
 export const entriesOf = (value: Yaml | undefined): [string, YamlMap][] =>
 	isMap(value) ? Object.entries(value).filter((entry): entry is [string, YamlMap] => isMap(entry[1])) : [];
 
-function filesOf(filled: YamlMap, order: Order, hiding: Hiding): Pick<StackFile, 'files' | 'madeUp' | 'assumptions'> {
+function filesOf(
+	parts: readonly Part[],
+	order: Order,
+	hiding: Hiding
+): Pick<StackFile, 'files' | 'madeUp' | 'assumptions'> {
 	const files = new Map<string, string>();
 	const madeUp = new Set<string>();
 	const assumptions: Assumption[] = [];
@@ -123,11 +125,11 @@ function filesOf(filled: YamlMap, order: Order, hiding: Hiding): Pick<StackFile,
 		madeUp.add(path);
 		assumptions.push(assumption(kind === 'envFile' ? kind : 'content', { name }));
 	};
-	for (const [, service] of entriesOf(filled['services']))
-		for (const name of [service['env_file']].flat()) take(name, 'envFile', '');
-	for (const [key, { file }] of entriesOf(filled['secrets'])) take(file, 'secret', MADE_UP, key);
+	const all = (section: string): [string, YamlMap][] => parts.flatMap(({ filled }) => entriesOf(filled[section]));
+	for (const [, service] of all('services')) for (const name of [service['env_file']].flat()) take(name, 'envFile', '');
+	for (const [key, { file }] of all('secrets')) take(file, 'secret', MADE_UP, key);
 	// Docker takes no empty config.
-	for (const [, { file }] of entriesOf(filled['configs'])) take(file, 'settings', '\n');
+	for (const [, { file }] of all('configs')) take(file, 'settings', '\n');
 	return { files, madeUp, assumptions };
 }
 

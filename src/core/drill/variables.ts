@@ -35,7 +35,7 @@ export interface Variables {
 }
 
 /** Gives each variable without a default a value: from the environment, from `.env`, or one that's made up. */
-export function variablesOf(content: YamlMap, order: Order): Variables {
+export function variablesOf(contents: readonly YamlMap[], order: Order): Variables {
 	const dotEnv = dotEnvOf(order);
 	const values = new Map<string, string>();
 	const madeUp = new Set<string>();
@@ -52,17 +52,20 @@ export function variablesOf(content: YamlMap, order: Order): Variables {
 	};
 	// What a variable means for Docker says more about its value than its use in a program's settings.
 	for (const isSetting of [false, true])
-		mapTexts(content, (text, _, place) => {
-			if (isSetting !== (!place[0]?.startsWith('x-') ? /^(environment|command|labels)$/.test(place[2] ?? '') : true))
+		for (const content of contents)
+			mapTexts(content, (text, _, place) => {
+				if (isSetting !== (!place[0]?.startsWith('x-') ? /^(environment|command|labels)$/.test(place[2] ?? '') : true))
+					return text;
+				for (const { 1: bare, 2: bareSign, 3: braced, 4: sign = bareSign, index, 0: whole } of text.matchAll(
+					VARIABLE
+				)) {
+					const name = bare ?? braced;
+					if (name === undefined || take(name) || sign?.endsWith('-')) continue;
+					makeUp(name, fitting(name, place, text.slice(0, index), text.slice(index + whole.length), madeUp.size));
+				}
 				return text;
-			for (const { 1: bare, 2: bareSign, 3: braced, 4: sign = bareSign, index, 0: whole } of text.matchAll(VARIABLE)) {
-				const name = bare ?? braced;
-				if (name === undefined || take(name) || sign?.endsWith('-')) continue;
-				makeUp(name, fitting(name, place, text.slice(0, index), text.slice(index + whole.length), madeUp.size));
-			}
-			return text;
-		});
-	for (const name of passedOn(content)) if (!take(name)) makeUp(name, plainValue(name));
+			});
+	for (const name of contents.flatMap(passedOn)) if (!take(name)) makeUp(name, plainValue(name));
 	const assumptions = [
 		...(fromFile.length > 0 ? [assumption('dotEnv', { name: fromFile.join(', ') })] : []),
 		...[...madeUp].map((name) => assumption('variable', { name, detail: values.get(name)! }))
@@ -107,12 +110,16 @@ function plainValue(name: string): string {
 	return /DOMAIN|HOSTNAME|FQDN/i.test(name) ? `${word}.test` : word;
 }
 
+const envFilesOf = ({ envFiles = [] }: Order): readonly string[] => (envFiles.length > 0 ? envFiles : ['.env']);
+
 /** As Compose reads it. The file may be meant for a shell, so lines that Compose would refuse are skipped. */
 function dotEnvOf(order: Order): Map<string, string> {
 	const found = new Map<string, string>();
-	const text = (order.read('.env') ?? '').replace(/\r\n?/g, '\n');
 	try {
-		readDotenv('.env', text, found, { lookup: (name) => order.variable(name), warn() {} }, 'skip');
+		for (const path of envFilesOf(order)) {
+			const text = (order.read(path) ?? '').replace(/\r\n?/g, '\n');
+			readDotenv(path, text, found, { lookup: (name) => order.variable(name), warn() {} }, 'skip');
+		}
 	} catch (error) {
 		// Values can grow beyond all limits. The remaining ones are then made up, and the report says so.
 		if (!limitIn(error)) throw error;

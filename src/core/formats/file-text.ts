@@ -14,13 +14,22 @@ export class EncodingError extends Error {
  * @throws EncodingError
  */
 export function fileText(bytes: Uint8Array): string {
-	const upper = ([0, 1] as const).find((at) => isUtf16(bytes, at));
-	const text = upper === undefined ? textOf(bytes) : fromUtf16(bytes, upper);
-	const lines = text.replace(/^\ufeff/, '').replace(/\r+\n|\r/g, '\n');
+	const lines = exactText(bytes)
+		.replace(/^\ufeff/, '')
+		.replace(/\r+\n|\r/g, '\n');
 	const broken = lines.search(/[\udc80-\udcff]/u);
 	if (broken >= 0) throw new EncodingError(lines.slice(0, broken).split('\n').length);
 	return lines;
 }
+
+/** With its byte order mark and its own line ends. */
+export function exactText(bytes: Uint8Array): string {
+	const upper = upperByteOf(bytes);
+	return upper === undefined ? textOf(bytes) : fromUtf16(bytes, upper);
+}
+
+/** 0 for big-endian UTF-16, 1 for little-endian, and undefined for UTF-8. */
+export const upperByteOf = (bytes: Uint8Array): 0 | 1 | undefined => ([0, 1] as const).find((at) => isUtf16(bytes, at));
 
 /**
  * Whether the text is UTF-16, and each character has its upper byte at `upper` (0 or 1). Without a mark, the first

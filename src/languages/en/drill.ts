@@ -1,5 +1,6 @@
 import type { DrillLimits } from '../../core/drill/limits.ts';
 import type { Cause, Facts, Guess, Outcome, Report, Test, Visits } from '../../core/drill/report.ts';
+import { hintFindings } from './drill-hints.ts';
 import { proof } from './drill-proof.ts';
 import { editor } from './editor.ts';
 
@@ -15,6 +16,7 @@ const LEFT = 'The data was left behind.';
 const STAYED = 'The broken release stayed.';
 
 const findings: Record<Cause, Told> = {
+	...hintFindings,
 	invalid: ({ detail }) =>
 		detail === ''
 			? ['This file has no services.', '', 'List them under `services`.']

@@ -1,5 +1,6 @@
 import type { Facts } from '../../core/drill/report.ts';
 import type { DrillWords } from '../en/drill.ts';
+import { hintFindings } from './drill-hints.ts';
 import { proof } from './drill-proof.ts';
 import { editor } from './editor.ts';
 
@@ -13,6 +14,7 @@ const THINGS: Readonly<Record<string, string>> = { network: '网络', secret: '�
 
 export const drill: DrillWords = {
 	findings: {
+		...hintFindings,
 		invalid: ({ detail }) =>
 			detail === ''
 				? ['这个文件里没有服务。', '', '把服务写在 `services` 下面。']

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { messageOf, reportText, runLine } from '../../../src/core/drill/describe.ts';
+import { messageOf } from '../../../src/core/drill/describe.ts';
 import { ownValuesIn } from '../../../src/core/drill/own-values.ts';
 import { findingsOf, type Report } from '../../../src/core/drill/report.ts';
+import { reportText } from '../../../src/core/drill/terminal-report.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
 import { drill as en } from '../../../src/languages/en/drill.ts';
 import { drill as zh } from '../../../src/languages/zh-CN/drill.ts';
@@ -58,8 +59,9 @@ test('no part of a value reaches the report, wherever it comes from', () => {
 			fc.property(marker, glue, marker, (first, between, second) => {
 				const report = plant(first + between + second);
 				const said = [en, zh].map((words) => [
-					report.runs.map((run) => runLine(run, words)),
-					reportText(report, 'compose.yaml', words)
+					findingsOf(report).map((found) => messageOf(found, words)),
+					report.assumptions.map((one) => words.assumptions[one.guess](one)),
+					reportText(report, [{ name: 'compose.yaml', text: '' }], { isVerbose: true })
 				]);
 				const all = JSON.stringify([said, report], (key, value: unknown) => (key === 'recording' ? '' : value));
 				expect(all).not.toMatch(/[qzj7]{5}/i);

@@ -44,6 +44,8 @@ export interface StackSurroundings {
 	era: Era;
 	files: Files;
 	environment: ReadonlyMap<string, string>;
+	/** The file is deployed together with others, so it needn't be complete. */
+	isPartial?: boolean;
 }
 
 /** Docker stops at the first one. */
@@ -116,8 +118,11 @@ class StackCheck {
 		const found: Finding[] = [];
 		const content = this.parse(this.text);
 		while (found.length < MOST_SCHEMA_ERRORS) {
-			const loaded = attempt(() => finished(loadCompose(this.sources([...before, content]))));
-			if (!(loaded instanceof CliError)) return found.length > 0 ? found : this.deployErrors(loaded);
+			const loaded = tryLoading([...before, content], this.path, this.surroundings);
+			if (!(loaded instanceof CliError))
+				return found.length > 0 || this.surroundings.isPartial
+					? found
+					: deployErrors(loaded, this.surroundings).map((error) => this.error(error));
 			if (loaded instanceof ForbiddenOptions) {
 				found.push(...this.takeForbidden(content, loaded.options));
 				if (found.length > 0 && before.length === 0) continue;
@@ -141,47 +146,9 @@ class StackCheck {
 		);
 	}
 
-	/** What `deploy` does next, without the swarm. */
-	private deployErrors(file: ComposeFile): Finding[] {
-		const { era, files } = this.surroundings;
-		const stack = new StackName('stack');
-		const errors: unknown[] = [];
-		for (const kind of ['secrets', 'configs'] as const)
-			for (const [name, { file: path }] of file[kind])
-				if (path !== undefined && !file[kind].get(name)?.external?.external)
-					errors.push(attempt(() => at([kind, name, 'file'], () => textOnDisk(files, '/', path))));
-		for (const [name, service] of file.services) {
-			if (era.capabilities.compose.versionless) errors.push(attempt(() => checkImage(name, service)));
-			const error = attempt(() =>
-				at(['services', name], () => {
-					checkReferences(service, file, stack);
-					// Only the swarm knows the ID of a credential spec's config.
-					const { credential_spec: _, ...rest } = service;
-					serviceSpec(stack, name, rest, file, [], [], era.capabilities);
-				})
-			);
-			if (error) errors.push(Object.assign(error, { message: `service ${name}: ${error.message}` }));
-		}
-		return errors.filter((error) => error instanceof CliError).map((error) => this.error(error));
-	}
-
 	private error(error: CliError): Finding {
 		const { message } = error;
-		return { kind: 'error', message, ...this.where(placeOf(error), /undefined \w+ "(.*)"/.exec(message)?.[1]) };
-	}
-
-	private sources(contents: readonly YamlMap[]): ComposeSources {
-		const { era, files, environment } = this.surroundings;
-		return {
-			dialect: era.capabilities.compose,
-			files: contents.map((content) => ({ name: this.path, content })),
-			workingDirectory: parentPath(this.path),
-			environment,
-			*envFile(path) {
-				return pairsIn(textOnDisk(files, '/', path), path, (name) => environment.get(name));
-			},
-			*warn() {}
-		};
+		return { kind: 'error', message, ...this.where(placeOf(error), undefinedName(error)) };
 	}
 
 	private unsetVariables(): Finding[] {
@@ -197,6 +164,51 @@ class StackCheck {
 		});
 		return [...found.values()];
 	}
+}
+
+/** What `deploy` refuses once it has loaded the files, without the swarm. */
+export function deployErrors(file: ComposeFile, { era, files }: StackSurroundings): CliError[] {
+	const stack = new StackName('stack');
+	const errors: unknown[] = [];
+	for (const kind of ['secrets', 'configs'] as const)
+		for (const [name, { file: path }] of file[kind])
+			if (path !== undefined && !file[kind].get(name)?.external?.external)
+				errors.push(attempt(() => at([kind, name, 'file'], () => textOnDisk(files, '/', path))));
+	for (const [name, service] of file.services) {
+		if (era.capabilities.compose.versionless) errors.push(attempt(() => checkImage(name, service)));
+		const error = attempt(() =>
+			at(['services', name], () => {
+				checkReferences(service, file, stack);
+				// Only the swarm knows the ID of a credential spec's config.
+				const { credential_spec: _, ...rest } = service;
+				serviceSpec(stack, name, rest, file, [], [], era.capabilities);
+			})
+		);
+		if (error) errors.push(Object.assign(error, { message: `service ${name}: ${error.message}` }));
+	}
+	return errors.filter((error) => error instanceof CliError);
+}
+
+/** The name of the network, volume or the like that an error misses. */
+export const undefinedName = ({ message }: CliError): string | undefined => /undefined \w+ "(.*)"/.exec(message)?.[1];
+
+/** Checks and merges files with the command's own loader. @param path that of the first one */
+export function tryLoading(
+	contents: readonly YamlMap[],
+	path: string,
+	{ era, files, environment }: StackSurroundings
+): ComposeFile | CliError {
+	const sources: ComposeSources = {
+		dialect: era.capabilities.compose,
+		files: contents.map((content) => ({ name: path, content })),
+		workingDirectory: parentPath(path),
+		environment,
+		*envFile(file) {
+			return pairsIn(textOnDisk(files, '/', file), file, (name) => environment.get(name));
+		},
+		*warn() {}
+	};
+	return attempt(() => finished(loadCompose(sources)));
 }
 
 function attempt<T>(run: () => T): T | CliError {

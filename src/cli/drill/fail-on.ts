@@ -1,0 +1,24 @@
+import { KINDS, type Finding } from '../../core/drill/report.ts';
+import { UsageError } from '../usage-error.ts';
+
+/**
+ * Reads the values of `--fail-on`.
+ * @returns whether a finding fails the command
+ * @throws UsageError
+ */
+export function failsOn(values: readonly string[]): (found: Finding) => boolean {
+	const named = new Set(
+		values.length > 0 ? values.flatMap((list) => list.split(',').map((word) => word.trim())) : ['error']
+	);
+	for (const word of named)
+		if (!['error', 'warning', 'never', ...KINDS].includes(word))
+			throw new UsageError(
+				`"${word}" isn't a valid value for --fail-on. Use error, warning, never, or a list with any of these kinds: ${KINDS.join(', ')}`
+			);
+	if (named.has('never')) {
+		if (named.size > 1) throw new UsageError("--fail-on never can't be combined with other values");
+		return () => false;
+	}
+	// A file that Docker refuses hasn't been tested for the other kinds.
+	return ({ level, kind }) => kind === 'invalid-file' || named.has('warning') || named.has(level) || named.has(kind);
+}

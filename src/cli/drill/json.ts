@@ -1,0 +1,46 @@
+import { messageOf } from '../../core/drill/describe.ts';
+import { placeOfLine } from '../../core/drill/lines.ts';
+import type { Source } from '../../core/drill/order.ts';
+import { patchFor, type Patch } from '../../core/drill/patches/patch.ts';
+import type { Standing } from '../../core/drill/standing.ts';
+import { acceptedOf, type Assumption, type Finding, type Report } from '../../core/drill/report.ts';
+import { drill as words } from '../../languages/en/drill.ts';
+
+interface Entry extends Pick<Finding, 'kind' | 'level' | 'service' | 'line'> {
+	file: string;
+	message: string;
+	restsOn?: string[];
+	/** What the test showed with its patch. */
+	proof?: string;
+	/** Why it's accepted. */
+	reason?: string;
+}
+
+const sentenceOf = (one: Assumption): string => words.assumptions[one.guess](one);
+
+export function entryOf(found: Finding, sources: readonly Source[], patches: readonly Patch[]): Entry {
+	const { kind, level, service, restsOn = [], accepted } = found;
+	const { source, line } = placeOfLine(sources, found.line);
+	const proof = patchFor(patches, found)?.proof;
+	return {
+		kind,
+		level,
+		service,
+		file: source.name,
+		line,
+		message: messageOf(found, words),
+		...(restsOn.length > 0 && { restsOn: restsOn.map(sentenceOf) }),
+		...(proof && { proof: words.proof(proof) }),
+		...(accepted !== undefined && { reason: accepted })
+	};
+}
+
+/** @param sources the files as the drill has read them */
+export function asJson(report: Report, sources: readonly Source[], now: Standing): object {
+	return {
+		findings: now.findings.map((found) => entryOf(found, now.sources, now.patches)),
+		accepted: acceptedOf(report).map((found) => entryOf(found, sources, [])),
+		fixed: now.fixed.map((found) => entryOf(found, sources, report.patches)),
+		assumptions: report.assumptions.map(sentenceOf)
+	};
+}

@@ -1,0 +1,82 @@
+import { pathToFileURL } from 'node:url';
+import type { Kind } from '../../core/drill/report.ts';
+import type { Standing } from '../../core/drill/standing.ts';
+import { entryOf } from './json.ts';
+import { pathInside, type SavedSource } from './stack-files.ts';
+
+const RULES: Readonly<Record<Kind, readonly [title: string, description: string]>> = {
+	'invalid-file': ['Docker refuses the stack file', '`docker stack deploy` stops before it creates anything.'],
+	'invalid-hint': [
+		'A hint is mistyped',
+		"The drill couldn't use something under `x-swarmlab`, and went on without it."
+	],
+	'never-starts': ["A service doesn't start", 'The swarm refused it, no node took its tasks, or they kept failing.'],
+	'no-answer': ['Visitors get no page', 'The service was running, but requests to it failed.'],
+	'data-left-behind': ['Data is left behind', "A new task didn't find the data of the task that it replaced."],
+	'data-split': [
+		"Tasks don't share their data safely",
+		'Tasks behind one name have different data, or write to the same database files.'
+	],
+	'missing-path': [
+		'A mounted path may be missing',
+		"Swarm doesn't create or copy the path of a bind mount on a task's node."
+	],
+	'needs-manager': ['A service needs a manager', "It uses the swarm's API, but its tasks can land on workers."],
+	'update-stuck': ['An update gets stuck', "The update to a good release didn't finish."],
+	'update-drops-requests': ['An update drops requests', 'Visitors got errors during the update to a good release.'],
+	'bad-release-stays': ['A broken release stays', "Swarm didn't roll a broken release back."],
+	'single-point-of-failure': [
+		'One node is a single point of failure',
+		'A service or the swarm was down after it had lost one node.'
+	],
+	'missing-on-swarm': [
+		'The swarm lacks something',
+		"The stack needs a network, a secret, a config or a label that isn't there."
+	],
+	'ignored-key': [
+		'Swarm ignores a key',
+		"The key works with Docker Compose, but a stack doesn't use it in the same way."
+	]
+};
+
+/**
+ * SARIF 2.1.0. Accepted findings are left out, because `suppressions` isn't in the subset that GitHub reads.
+ * Its upload action adds the fingerprints.
+ */
+export function asSarif(files: readonly SavedSource[], { findings, sources, patches }: Standing): object {
+	const rules = Object.entries(RULES).map(([id, [title, text]]) => ({
+		id,
+		shortDescription: { text: title },
+		fullDescription: { text },
+		help: {
+			text:
+				id === 'invalid-file' ? text : `${text} To accept this, add \`x-swarmlab: {accept: [${id}]}\` to the service.`
+		}
+	}));
+	const results = findings.map((found) => {
+		const { kind, level, file, line, message, restsOn = [], proof } = entryOf(found, sources, patches);
+		const sentences = [message, ...restsOn.map((one) => `Assumed: ${one}`)];
+		if (proof) sentences.push(`\`swarmlab drill --fix\` has a patch. ${proof}`);
+		const uri = uriOf(files.find(({ name }) => name === file)!);
+		return {
+			ruleId: kind,
+			ruleIndex: rules.findIndex(({ id }) => id === kind),
+			level,
+			// In SARIF, `[text](address)` is a link.
+			message: { text: sentences.join('\n').replaceAll('](', '] (') },
+			locations: [{ physicalLocation: { artifactLocation: { uri }, region: { startLine: line } } }]
+		};
+	});
+	return {
+		$schema: 'https://json.schemastore.org/sarif-2.1.0.json',
+		version: '2.1.0',
+		runs: [{ tool: { driver: { name: 'Swarmlab', rules } }, results }]
+	};
+}
+
+/** GitHub looks for a file from the top of the repository, whichever folder a step runs in. */
+function uriOf({ path }: SavedSource): string {
+	if (path === undefined) return 'stdin';
+	const inside = pathInside(process.env['GITHUB_WORKSPACE'] ?? '.', path) ?? pathInside('.', path);
+	return inside?.split('/').map(encodeURIComponent).join('/') ?? pathToFileURL(path).href;
+}

@@ -1,0 +1,38 @@
+import type { Progress } from '../../core/drill/report.ts';
+import { progressText, type Look } from '../../core/drill/terminal-report.ts';
+
+type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'columns' | 'write'>;
+
+const LOG_EVERY_MS = 10_000;
+const CLEAR_LINE = '\r\x1b[K';
+
+const isScreen = ({ isTTY }: Stream): boolean => isTTY === true && process.env['TERM'] !== 'dumb';
+
+/** As in Node itself, FORCE_COLOR wins over NO_COLOR. */
+export function lookOf(stream: Stream): Look {
+	const { FORCE_COLOR: force, NO_COLOR: no } = process.env;
+	return {
+		width: stream.isTTY ? stream.columns || 80 : undefined,
+		isColored: force ? !['0', 'false'].includes(force) : !no && isScreen(stream)
+	};
+}
+
+/** One line that's redrawn on a terminal. A log gets a new one every ten seconds. */
+export class ProgressLine {
+	private shown = '';
+	private shownAt = Date.now();
+
+	constructor(private readonly stream: Stream) {}
+
+	show(progress: Progress): void {
+		const { stream } = this;
+		const text = progressText(progress);
+		if (text === this.shown || (!isScreen(stream) && Date.now() - this.shownAt < LOG_EVERY_MS)) return;
+		stream.write(isScreen(stream) ? CLEAR_LINE + text.slice(0, (stream.columns || 80) - 1) : `${text}\n`);
+		[this.shown, this.shownAt] = [text, Date.now()];
+	}
+
+	end(): void {
+		if (this.shown !== '' && isScreen(this.stream)) this.stream.write(CLEAR_LINE);
+	}
+}

@@ -1,0 +1,61 @@
+import {
+	checkStack,
+	deployErrors,
+	tryLoading,
+	undefinedName,
+	type StackSurroundings
+} from '../docker/compose/check.ts';
+import { placeOf } from '../docker/compose/place.ts';
+import type { ComposeFile } from '../docker/compose/types.ts';
+import { CliError } from '../docker/errors.ts';
+import { HOME } from '../world/file-inputs.ts';
+import { lineFinder, type Part } from './parts.ts';
+import { HINTS_KEY } from './read-hints.ts';
+import { finding, hasErrors, type Finding } from './report.ts';
+
+const PATH = `${HOME}/stack`;
+
+/** Checks each stack file, and then all of them together. @returns nothing loaded if Docker would refuse them */
+export function loadParts(
+	parts: readonly Part[],
+	surroundings: StackSurroundings
+): { loaded?: ComposeFile; findings: Finding[] } {
+	const findings = parts.flatMap((part) => findingsIn(part, surroundings));
+	if (hasErrors(findings)) return { findings };
+	const load = (some: readonly Part[]): ComposeFile | CliError =>
+		tryLoading(
+			some.map(({ content }) => content),
+			PATH,
+			surroundings
+		);
+	const loaded = load(parts);
+	if (loaded instanceof CliError) {
+		// Each file is fine by itself, so their versions differ.
+		const odd = parts.find((part) => load([parts[0]!, part]) instanceof CliError)!;
+		return {
+			findings: [...findings, finding('invalid', 'error', lineFinder([odd])(['version']), { detail: loaded.message })]
+		};
+	}
+	for (const error of deployErrors(loaded, surroundings)) {
+		const place = placeOf(error);
+		const service = place[0] === 'services' ? (place[1] ?? '') : '';
+		findings.push(
+			finding('invalid', 'error', lineFinder(parts)(place, undefinedName(error)), { service, detail: error.message })
+		);
+	}
+	return hasErrors(findings) ? { findings } : { loaded, findings };
+}
+
+function findingsIn({ text, offset }: Part, surroundings: StackSurroundings): Finding[] {
+	return checkStack(text, PATH, { ...surroundings, isPartial: true }).flatMap(({ service, ...found }) => {
+		const line = offset + found.line;
+		if (found.kind === 'unset') return [];
+		if (found.kind === 'ignored')
+			return finding(found.isUsed ? 'restartUsed' : 'ignored', 'warning', line, { service, name: found.key });
+		// Anywhere else, no version allows it.
+		const isTooOld = ['(root)', `services.${service}`].some(
+			(where) => found.message === `${where} Additional property ${HINTS_KEY} is not allowed`
+		);
+		return finding(isTooOld ? 'hintVersion' : 'invalid', 'error', line, { service, detail: found.message });
+	});
+}

@@ -1,0 +1,133 @@
+import type { Place } from '../docker/compose/place.ts';
+import { isMap, type Yaml } from '../docker/compose/yaml/read.ts';
+import { DurationFault, parseGoDuration } from '../formats/go-duration.ts';
+import { nearestWord } from '../lesson/lesson-error.ts';
+import { absolutePath } from '../sim/files.ts';
+import type { Hints } from './hints.ts';
+import { lineFinder, valueAt, type Part } from './parts.ts';
+import { finding, KINDS, type Finding } from './report.ts';
+
+export const HINTS_KEY = 'x-swarmlab';
+/** The drill gives up on a service that takes much longer. */
+const LONGEST_START_MS = 600_000;
+
+/** Each returns undefined for a value that doesn't fit. */
+const READERS: Readonly<Record<string, (value: Yaml | undefined) => Hints | undefined>> = {
+	job: (value) => ifBoolean(value, (job) => ({ job })),
+	alone: (value) => ifBoolean(value, (alone) => ({ alone })),
+	healthcheck: (value) => ifBoolean(value, (has) => ({ healthcheck: has && {} })),
+	starts(value) {
+		if (typeof value !== 'string') return undefined;
+		try {
+			const startsMs = Math.round(parseGoDuration(value) / 1e6);
+			return startsMs >= 0 && startsMs <= LONGEST_START_MS ? { startsMs } : undefined;
+		} catch (error) {
+			if (error instanceof DurationFault) return undefined;
+			throw error;
+		}
+	},
+	data(value) {
+		const paths = [value].flat();
+		if (!paths.every((path): path is string => typeof path === 'string' && path.startsWith('/'))) return undefined;
+		return { data: paths.map((path) => absolutePath('/', path)) };
+	}
+};
+
+/** A variable's value is always a text. */
+function ifBoolean(value: Yaml | undefined, make: (isOn: boolean) => Hints): Hints | undefined {
+	if (value === true || value === 'true') return make(true);
+	return value === false || value === 'false' ? make(false) : undefined;
+}
+
+/**
+ * Adds what a stack file says under `x-swarmlab` to the hints. A service's own block wins over the one at the top.
+ * @param services the names of those in all stack files
+ * @returns a warning for each hint that it can't use
+ */
+export function readHints(part: Part, services: readonly string[], hints: Map<string, Hints>): Finding[] {
+	const reader = new HintReader(part, hints);
+	reader.checkSpelling('', []);
+	for (const key of reader.keysAt('', [HINTS_KEY], ['services', 'accept'])) {
+		const place = [HINTS_KEY, key];
+		if (key === 'accept') reader.readAccept('', place);
+		else for (const name of reader.keysAt('', place, services)) reader.readService(name, [...place, name]);
+	}
+	for (const name of services) {
+		reader.checkSpelling(name, ['services', name]);
+		reader.readService(name, ['services', name, HINTS_KEY]);
+	}
+	return [...reader.findings.values()];
+}
+
+class HintReader {
+	/** A mistake in an anchor only counts once. */
+	readonly findings = new Map<string, Finding>();
+	private readonly lineOf: (place: Place) => number;
+
+	constructor(
+		private readonly part: Part,
+		private readonly hints: Map<string, Hints>
+	) {
+		this.lineOf = lineFinder([part]);
+	}
+
+	checkSpelling(service: string, place: Place): void {
+		for (const key of Object.keys(valueAt(this.part.content, place) ?? {}))
+			if (key !== HINTS_KEY && nearestWord(key.toLowerCase(), [HINTS_KEY], 2))
+				this.warn('unknownHint', service, [...place, key], [HINTS_KEY]);
+	}
+
+	/** Those keys of a mapping that are allowed. */
+	keysAt(service: string, place: Place, allowed: readonly string[]): string[] {
+		const value = valueAt(this.part.content, place) ?? null;
+		if (value !== null && !isMap(value)) this.warn('hintValue', service, place, allowed);
+		const keys = isMap(value) ? Object.keys(value) : [];
+		for (const key of keys) if (!allowed.includes(key)) this.warn('unknownHint', service, [...place, key], allowed);
+		return keys.filter((key) => allowed.includes(key));
+	}
+
+	readService(service: string, block: Place): void {
+		for (const key of this.keysAt(service, block, [...Object.keys(READERS), 'accept'])) {
+			const place = [...block, key];
+			const hint = READERS[key]?.(valueAt(this.part.filled, place));
+			if (hint) this.add(service, hint);
+			else if (key === 'accept') this.readAccept(service, place);
+			else this.warn('hintValue', service, place);
+		}
+	}
+
+	/** Reasons are printed, so their variables aren't filled in. */
+	readAccept(service: string, place: Place): void {
+		// There's nothing to test in a file that Docker refuses.
+		const allowed = KINDS.filter((kind) => kind !== 'invalid-file');
+		const accept = new Map(this.hints.get(service)?.accept);
+		const value = valueAt(this.part.content, place);
+		for (const [i, item] of [value].flat().entries()) {
+			const outer = Array.isArray(value) ? [...place, String(i)] : place;
+			for (const [name, reason] of isMap(item) ? Object.entries(item) : [[item, null]]) {
+				const kind = allowed.find((one) => one === name);
+				if (typeof name !== 'string') this.warn('hintValue', service, outer, [], 'accept');
+				else if (!kind) this.warn('unknownHint', service, [...outer, name], allowed);
+				else if (typeof reason === 'string') accept.set(kind, reason.trim());
+				else if (reason === null || reason === true) accept.set(kind, '');
+				else this.warn('hintValue', service, [...outer, name], [], 'accept');
+			}
+		}
+		this.add(service, { accept });
+	}
+
+	private add(service: string, hint: Hints): void {
+		this.hints.set(service, { ...this.hints.get(service), ...hint });
+	}
+
+	private warn(
+		cause: 'unknownHint' | 'hintValue',
+		service: string,
+		place: Place,
+		allowed: readonly string[] = [],
+		name = place.at(-1)!
+	): void {
+		const line = this.lineOf(place);
+		this.findings.set(`${line} ${name}`, finding(cause, 'warning', line, { service, name, detail: allowed.join(' ') }));
+	}
+}

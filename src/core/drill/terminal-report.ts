@@ -1,0 +1,210 @@
+import { drill as words } from '../../languages/en/drill.ts';
+import { markOf, messageOf, outcomeOf } from './describe.ts';
+import { changedRows, excerptOf, type Row } from './excerpts.ts';
+import { placeOfLine } from './lines.ts';
+import type { Source } from './order.ts';
+import { patchFor, type Patch } from './patches/patch.ts';
+import { acceptedOf, findingsOf, hasErrors, type Finding, type Progress, type Report, type Run } from './report.ts';
+import { standingOf } from './standing.ts';
+
+export interface Look {
+	/** Of the terminal. Without it, each finding's message is on one line, for editors and `grep`. */
+	width?: number | undefined;
+	isColored?: boolean;
+	/** It also lists the accepted findings, the tests and all assumptions. */
+	isVerbose?: boolean;
+	/** The patches have been written to the files. */
+	isFixed?: boolean;
+}
+
+const STYLES = { plain: '', bold: '1', dim: '2', error: '1;31', warning: '1;33', red: '31', green: '32' } as const;
+type Style = keyof typeof STYLES;
+/** Spans are joined by spaces. */
+type Span = string | readonly [style: Style, text: string];
+const ROW_STYLES: Readonly<Record<Row['sign'], Style>> = { ' ': 'dim', '>': 'plain', '+': 'green', '-': 'red' };
+/** Longer lines are hard to read. */
+const WIDEST = 120;
+
+const some = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
+/** Texts from the file and from logs can have anything in them. */
+const plain = (text: string): string => text.replace(/\p{Cc}+/gu, ' ');
+
+function countsOf(findings: readonly Finding[]): string {
+	const errors = findings.filter(({ level }) => level === 'error').length;
+	return `${some(errors, 'error')} and ${some(findings.length - errors, 'warning')}`;
+}
+
+/** What the drill is doing, in one line. */
+export function progressText({ report, test, total, trial }: Progress): string {
+	if (trial) return `Testing patches, round ${trial.number}: ${trial.ended} of ${trial.total} tests done`;
+	if (test.type === 'deploy' && report.runs.length === 0) return 'Deploying the stack';
+	return `Testing the stack: ${report.runs.length} of ${total} tests done`;
+}
+
+/** The report for a terminal or a pipeline's log. @param sources the stack files, by the names to show */
+export function reportText(report: Report, sources: readonly Source[], look: Look = {}): string {
+	const printer = new Printer(report, sources, report.patches, look);
+	const now = standingOf(report, sources, look.isFixed);
+	const current = new Printer(report, now.sources, now.patches, look);
+	const isMinor = ({ cause }: Finding): boolean => cause === 'ignored';
+	const blocks = [
+		...now.fixed.map((found) => printer.fixed(found)),
+		...now.findings.filter((found) => !isMinor(found)).map((found) => current.finding(found)),
+		current.briefly(now.findings.filter(isMinor)),
+		...(look.isVerbose && report.runs.length > 0 ? printer.details() : []),
+		printer.summary()
+	];
+	return blocks.filter((block) => block !== '').join('\n');
+}
+
+class Printer {
+	/** A patch can remove several findings, and is only shown with the first. */
+	private readonly shown = new Set<Patch>();
+	private readonly width: number;
+
+	constructor(
+		private readonly report: Report,
+		private readonly sources: readonly Source[],
+		private readonly patches: readonly Patch[],
+		private readonly look: Look
+	) {
+		this.width = look.width ? Math.min(look.width, WIDEST) : Infinity;
+	}
+
+	finding(found: Finding): string {
+		const [headline, ...rest] = words.findings[found.cause](found);
+		const { source, line } = placeOfLine(this.sources, found.line);
+		const body = words.sentences(rest);
+		return [
+			this.look.width ? this.head(found, headline) + this.paragraph([body], '  ') : this.head(found, headline, body),
+			this.rows(excerptOf(source, line)),
+			...(found.restsOn ?? []).map((one) =>
+				this.paragraph([['bold', 'Assumed:'], words.assumptions[one.guess](one)], '  ')
+			),
+			this.patch(found)
+		].join('');
+	}
+
+	fixed(found: Finding): string {
+		const [headline] = words.findings[found.cause](found);
+		return (
+			this.paragraph([this.place(found), ['green', 'fixed:'], headline, ['dim', `[${found.kind}]`]]) + this.patch(found)
+		);
+	}
+
+	/** One line each, and the same advice only once. */
+	briefly(findings: readonly Finding[]): string {
+		const lines = findings.map((found) => {
+			const [headline, ...rest] = words.findings[found.cause](found);
+			const isFirst = findings.find(({ name }) => name === found.name) === found;
+			return this.head(found, headline, isFirst ? words.sentences(rest) : '') + this.patch(found);
+		});
+		return lines.join('');
+	}
+
+	details(): string[] {
+		const { report } = this;
+		const accepted = acceptedOf(report).map((found) => {
+			const reason = found.accepted ? `Your reason: ${found.accepted}` : '';
+			return this.paragraph([this.place(found), 'accepted:', messageOf(found, words), `[${found.kind}]`, reason]);
+		});
+		const assumed = [words.swarm(report.swarm), ...report.assumptions.map((one) => words.assumptions[one.guess](one))];
+		return [
+			accepted.join(''),
+			this.paragraph([['bold', 'What the drill tested']]) + report.runs.map((run) => this.test(run)).join(''),
+			this.paragraph([['bold', words.assumed]]) + assumed.map((text) => this.paragraph([text], '- ')).join('')
+		];
+	}
+
+	summary(): string {
+		const { report, look } = this;
+		const { runs, patches, patched, assumptions } = report;
+		const findings = findingsOf(report);
+		const accepted = acceptedOf(report).length;
+		const style = hasErrors(findings) ? 'error' : findings.length > 0 ? 'warning' : 'green';
+		const verdict =
+			runs.length === 0
+				? `${words.refused}: ${countsOf(findings)}.`
+				: findings.length + accepted === 0
+					? `${words.verdict(runs.length, runs.length)}.`
+					: `The drill ran ${some(runs.length, 'test')} and found ${countsOf(findings)}.`;
+		const lines: Span[][] = [
+			[[style, verdict], accepted > 0 ? `You've accepted ${some(accepted, 'other finding')}.` : '']
+		];
+		if (patched) {
+			const count = some(patches.length, 'tested patch', 'tested patches');
+			const left = countsOf(standingOf(report, this.sources, true).findings);
+			lines.push([`${look.isFixed ? 'Applied' : '--fix applies'} ${count}. That leaves ${left}.`]);
+		}
+		// The swarm itself is an assumption, too.
+		if (!look.isVerbose && runs.length > 0)
+			lines.push([['dim', `--verbose lists the tests and ${some(assumptions.length + 1, 'assumption')}.`]]);
+		return lines.map((spans) => this.paragraph(spans)).join('');
+	}
+
+	private place(found: Finding): string {
+		const { source, line } = placeOfLine(this.sources, found.line);
+		return `${source.name}:${line}:`;
+	}
+
+	/** In the form that editors and pipelines know from compilers. */
+	private head(found: Finding, headline: string, body = ''): string {
+		const { level, kind } = found;
+		return this.paragraph([this.place(found), [level, `${level}:`], ['bold', headline], body, ['dim', `[${kind}]`]]);
+	}
+
+	private patch(found: Finding): string {
+		const { patch, proof } = patchFor(this.patches, found) ?? {};
+		if (!patch || !proof) return '';
+		const told = (title: string): string => this.paragraph([['green', title], words.proof(proof)], '  ');
+		if (this.shown.has(patch)) return told(`The patch for \`${patch.service}\` above fixes this, too.`);
+		this.shown.add(patch);
+		const changes = changedRows(this.sources, patch.sources).map(
+			({ name, rows }) =>
+				(this.sources.length > 1 ? this.paragraph([['dim', `In ${name}:`]], '  ') : '') + this.rows(rows)
+		);
+		return told('Patch:') + changes.join('');
+	}
+
+	private test(run: Run): string {
+		const mark = markOf(run);
+		const kinds = [...new Set(run.findings.map(({ kind }) => kind))].join(', ');
+		const label = mark === 'passed' && kinds !== '' ? 'Accepted' : words.marks[mark];
+		const lead = label.padEnd(9);
+		const text = `${words.tests[run.type](run.service)}: ${kinds || outcomeOf(run, words)}`;
+		const lines = this.paragraph([text], lead, ' '.repeat(lead.length));
+		return this.paint(mark === 'passed' ? 'green' : mark, label) + lines.slice(label.length);
+	}
+
+	private rows(rows: readonly Row[]): string {
+		const lines = rows.map(({ sign, number = '', text }) => {
+			const line = plain(`  ${sign} ${String(number).padStart(4)} | ${text}`).trimEnd();
+			// People copy the lines of a patch, so those stay whole.
+			const most = sign === '+' ? Infinity : Math.min(this.width, WIDEST);
+			return `${this.paint(ROW_STYLES[sign], line.length > most ? `${line.slice(0, most - 1)}…` : line)}\n`;
+		});
+		return lines.join('');
+	}
+
+	/** Wraps at spaces. @param lead begins the first line, and `indent` the others */
+	private paragraph(spans: readonly Span[], lead = '', indent = '  '): string {
+		let column = lead.length;
+		let isFirst = true;
+		const pieces = spans.map((span) => {
+			const [style, text] = typeof span === 'string' ? (['plain', span] as const) : span;
+			const wrapped = (plain(text).match(/[^ ]+/g) ?? []).map((word) => {
+				const gap = isFirst ? '' : column + 1 + word.length > this.width ? `\n${indent}` : ' ';
+				column = (gap.startsWith('\n') ? indent.length : column + gap.length) + word.length;
+				isFirst = false;
+				return gap + word;
+			});
+			return this.paint(style, wrapped.join(''));
+		});
+		return isFirst ? '' : `${lead}${pieces.join('')}\n`;
+	}
+
+	/** Line by line, because pagers and pipelines forget the colour at the end of each. */
+	private paint(style: Style, text: string): string {
+		return this.look.isColored && style !== 'plain' ? text.replace(/\S.*/g, `\x1b[${STYLES[style]}m$&\x1b[0m`) : text;
+	}
+}
