@@ -2,19 +2,6 @@ import { expect } from 'vitest';
 
 /** Cases that Swarmlab still gets wrong. */
 const OPEN: readonly string[] = [
-	'drill/false-guessed-tag.yml',
-	'drill/false-host-localhost.yml',
-	'drill/false-https-backend.yml',
-	'drill/false-known-image-healthcheck.yml',
-	'drill/false-labels-used-up.yml',
-	'drill/false-one-shot-as-server.yml',
-	'drill/false-own-image-healthcheck.yml',
-	'drill/false-rollback-not-seen.yml',
-	'drill/miss-cap-drop.yml',
-	'drill/miss-global-database.yml',
-	'drill/miss-no-volume.yml',
-	'drill/miss-relative-bind.yml',
-	'drill/miss-socket-on-worker.yml',
 	'machines/dev-tcp.txt',
 	'machines/downloads.txt',
 	'machines/restart-on-overlay.txt',

@@ -47,13 +47,30 @@ export class Audience {
 	}
 
 	isServed({ address }: Site): boolean {
-		const last = this.visits.filter((visit) => visit.address === address).slice(-IN_A_ROW);
+		const last = this.lastAt(address);
 		return last.length === IN_A_ROW && last.every(({ failure }) => !failure);
 	}
 
 	/** Gives the sites some time to recover. @returns whether they have */
 	*recover(limitMs: number): Steps<boolean> {
 		return yield* this.copy.until(() => this.sites.every((site) => this.isServed(site)), limitMs);
+	}
+
+	/** Waits for one more visitor at each site, and then for as long as a proxy may need to notice a change. */
+	*lookAgain(proxyMs: number): Steps<void> {
+		const { now } = this.copy;
+		const hasCome = ({ address }: Site): boolean =>
+			this.visits.some((visit) => visit.address === address && visit.t >= now);
+		yield* this.copy.until(() => this.sites.every(hasCome), proxyMs);
+		if (this.sites.some(({ proxy }) => proxy !== '')) yield* this.recover(proxyMs);
+	}
+
+	isFailing(): boolean {
+		return this.sites.some(({ address }) => this.lastAt(address).some(({ failure }) => failure));
+	}
+
+	private lastAt(address: string): Visit[] {
+		return this.visits.filter((visit) => visit.address === address).slice(-IN_A_ROW);
 	}
 
 	/** Stops counting. The visitors keep coming, for whoever goes on from the recording. */

@@ -8,6 +8,11 @@ import type { StackFile } from './stack-file.ts';
 
 const CAUSES = { volume: 'volumeStays', bind: 'folderStays', anonymous: 'noVolume' } as const;
 
+export function lineOfMount(file: StackFile, { name, config }: Service, mount: DataMount): number {
+	const index = config.volumes?.findIndex(({ target }) => target === mount.target) ?? -1;
+	return file.lineOf(name, index < 0 ? 'image' : `volumes.${index}`);
+}
+
 /** Leaves a file wherever a service's tasks keep data, and looks for it in the tasks that replace them. */
 export class Marks {
 	/** The node of each task that has got one, by its name. */
@@ -31,12 +36,18 @@ export class Marks {
 		for (const { task, mount, path } of this.places()) {
 			const node = copy.nodeOf(task);
 			if (!nodes.has(task.name) || copy.world.readFile(node, path) === this.text) continue;
-			const index = service.config.volumes?.findIndex(({ target }) => target === mount.target) ?? -1;
-			const line = file.lineOf(service.name, index < 0 ? 'image' : `volumes.${index}`);
+			const line = lineOfMount(file, service, mount);
 			const facts = { service: service.name, node, name: mount.source || mount.target, detail: nodes.get(task.name)! };
-			lost.set(mount, finding(CAUSES[mount.type], mount.matters ? 'error' : 'warning', line, facts));
+			// Replicas that each have a volume of unknown use may not need what's in it.
+			const isLoss = mount.matters && (nodes.size === 1 || (mount.isCertain && !service.mayReplicate));
+			lost.set(mount, finding(CAUSES[mount.type], isLoss ? 'error' : 'warning', line, facts));
 		}
-		return [...lost.values()];
+		// One constraint keeps it with all its volumes, so they're one finding.
+		const all = [...lost.values()].sort((a, b) => a.level.localeCompare(b.level));
+		return [true, false].flatMap((isAnonymous) => {
+			const [first, ...others] = all.filter(({ cause }) => (cause === 'noVolume') === isAnonymous);
+			return first ? [{ ...first, count: others.length }] : [];
+		});
 	}
 
 	private places(): { task: TaskSummary; mount: DataMount; path: string }[] {

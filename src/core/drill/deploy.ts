@@ -1,11 +1,15 @@
+import { capabilitiesToAdd } from '../images/catalog/capabilities.ts';
 import type { TaskSummary } from '../trace-events.ts';
 import { visitReason } from '../view/explain/visit-reason.ts';
 import { STREAMS_MAX } from '../world/outside/visitors-order.ts';
 import { Audience } from './audience.ts';
+import { checkCopies } from './copies.ts';
 import { Copy, type Steps } from './copy.ts';
 import { fillDatabase } from './data.ts';
+import { doubted, variablesIn } from './doubts.ts';
 import { assumption, finding, outcome, type Assumption, type Cause, type Finding, type Run } from './report.ts';
-import { checkOf, type Service } from './services.ts';
+import { settingsOf } from './roles.ts';
+import { checkOf, networksOf, type Service } from './services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
 import type { Amendments, Setup } from './setup.ts';
 import { portSites, proxiedPort, routesTo, type Site } from './sites.ts';
@@ -15,6 +19,7 @@ import { MADE_UP, type StackFile } from './stack-file.ts';
 const STEADY_MS = 8000;
 /** Traefik asks for the services every 15 seconds. */
 const ANSWER_MS = 20_000;
+const UNREACHABLE = /host|resolve|connect|ENOTFOUND|EAI_AGAIN|getaddrinfo|bad address|error: 50\d/i;
 
 /** The first test: deploys the stack, waits for it, and finds out where visitors get a page. */
 export class Deployment {
@@ -45,6 +50,7 @@ export class Deployment {
 			this.up = services.filter((service) => standings.get(service) === 'up');
 			for (const service of services)
 				if (!['up', 'done'].includes(standings.get(service)!)) findings.push(yield* this.whyNotUp(copy, service));
+			findings.push(...checkCopies(copy, this.file, services));
 		} else findings.push(this.refusal(copy, stderr));
 		const tasks = this.up.flatMap(({ name }) => copy.running(name));
 		const seconds = Math.round((Math.max(from, ...tasks.map(({ stateAt }) => stateAt)) - from) / 1000);
@@ -56,7 +62,18 @@ export class Deployment {
 			? undefined
 			: outcome('started', { count: tasks.length, seconds });
 		const recording = copy.world.recording();
-		return { copy, run: { type: 'deploy', service: '', outcome: started, findings, visits, recording, from } };
+		return {
+			copy,
+			run: {
+				type: 'deploy',
+				service: '',
+				outcome: started,
+				findings: doubted(setup, [...findings, ...setup.averted]),
+				visits,
+				recording,
+				from
+			}
+		};
 	}
 
 	private refusal(copy: Copy, stderr: string): Finding {
@@ -84,9 +101,15 @@ export class Deployment {
 		const failed = tasks.findLast(hasFailed);
 		if (!failed) return found('stillStarting', '');
 		const { err } = failed;
+		if (variablesIn(this.file, name, 'image').length > 0 && image.knows === 'missing')
+			this.amendments.standIns.add(name);
 		if (/No such image|pull access|manifest/.test(err)) return found('noImage', 'image', err);
 		const isUnhealthy = copy.isUnhealthy(failed);
 		const output = /non-zero exit|^$/.test(err) ? yield* outputOf(copy, failed, isUnhealthy) : err;
+		const { image: reference = '', user = '', cap_add: capAdd = [], cap_drop: capDrop = [] } = service.config;
+		const lacking = capabilitiesToAdd({ image: reference, user, capAdd, capDrop });
+		if (lacking.length > 0 && /not permitted|permission denied/i.test(output))
+			return { ...found('noCapability', 'cap_drop', telling(output)), name: lacking.join(', ') };
 		const isKilled = !isUnhealthy && err.includes('(137)');
 		if (!isKilled && this.isOurFault(service, output, isUnhealthy) && !this.setup.standIns.has(name))
 			this.amendments.standIns.add(name);
@@ -100,7 +123,8 @@ export class Deployment {
 	}
 
 	/** Whether a program may only have failed because the drill has guessed, or because Swarmlab doesn't simulate enough of it. */
-	private isOurFault({ name, image, config }: Service, output: string, isUnhealthy: boolean): boolean {
+	private isOurFault(service: Service, output: string, isUnhealthy: boolean): boolean {
+		const { name, image, config } = service;
 		const { madeUp, values } = this.file.variables;
 		if (/does not simulate|doesn't simulate/.test(output)) return true;
 		if (image.knows === 'facts' && /not found|no such file|can't open|cannot find/i.test(output)) return true;
@@ -108,9 +132,28 @@ export class Deployment {
 		if (image.knows === 'facts' && isUnhealthy && !/refused|connect/i.test(output)) return true;
 		if (this.setup.guessed.has(name) && !/(curl|wget|sh)"?: (command |executable file )?not found/.test(output))
 			return true;
+		// No version of a database starts without its password.
+		const lacksSetting = image.needs.some((names) => !names.some((one) => config.environment?.has(one)));
+		const keys = ['image', 'command', 'entrypoint', 'healthcheck.test', 'user', 'environment'];
+		if (!lacksSetting && variablesIn(this.file, name, ...keys).length > 0) return true;
+		if (UNREACHABLE.test(output) && this.lacksOther(service, output)) return true;
 		if (config.secrets && /certificate|PEM/.test(output)) return true;
 		return [MADE_UP, ...[...madeUp].map((variable) => values.get(variable)!)].some(
 			(value) => value.length > 3 && output.includes(value)
+		);
+	}
+
+	/** It names a service that has a finding of its own, that's only a stand-in, or that may be outside the stack. */
+	private lacksOther(service: Service, output: string): boolean {
+		const settings = settingsOf(service.config);
+		const words = new Set(`${output} ${settings}`.split(/[^\w-]+/));
+		const isLacking = (other: Service): boolean =>
+			other !== service && words.has(other.name) && (!this.up.includes(other) || this.setup.standIns.has(other.name));
+		if (/localhost|127\.0\.0\.1/.test(lastLine(output))) return false;
+		return (
+			this.services.some(isLacking) ||
+			networksOf(service).some((network) => this.file.loaded.networks.get(network)?.external?.external) ||
+			/(host\w*=|@|:\/\/|upstream ")[\w-]+\.\w/i.test(`${settings} ${output}`)
 		);
 	}
 
@@ -153,16 +196,16 @@ export class Deployment {
 		const status = failure && 'status' in failure && failure.status >= 400 ? failure.status : 0;
 		const facts = { service: name, name: address.replace(/^\d+$/, ':$&'), detail: failure ? visitReason(failure) : '' };
 		const isOwnAnswer = failure && 'who' in failure && failure.who.startsWith(`${setup.stack}_${name}.`);
-		const doubted = [proxy, name].find((one) => setup.guessed.has(one) && !setup.standIns.has(one));
+		const suspect = [proxy, name].find((one) => setup.guessed.has(one) && !setup.standIns.has(one));
 		if (proxy !== '' && proxiedPort(service) !== undefined) amendments.unrouted.add(name);
-		if (doubted !== undefined && (doubted === proxy || status < 500)) amendments.standIns.add(doubted);
+		if (suspect !== undefined && (suspect === proxy || status < 500)) amendments.standIns.add(suspect);
 		else if (status === 401 || (isOwnAnswer && status >= 400 && status < 500))
 			this.assumptions.push(assumption('noPage', { ...facts, count: status }));
 		else if (proxy !== '' && !isOwnAnswer) {
 			const keys = service.config.deploy?.labels ? 'deploy.labels' : 'labels';
 			this.findings.push(finding('noRoute', 'warning', file.lineOf(name, keys), facts));
 		} else if (failure?.why === 'not listening') {
-			const level = image.knows === 'program' && image.database === undefined ? 'error' : 'warning';
+			const level = image.knows === 'program' && image.database === undefined && !service.isTool ? 'error' : 'warning';
 			this.findings.push(finding('wrongPort', level, file.lineOf(name, 'ports'), facts));
 		} else this.findings.push(finding('badAnswer', 'warning', file.lineOf(name), facts));
 	}

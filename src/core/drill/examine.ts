@@ -61,7 +61,7 @@ export function* examine(
 	const { file, findings } = readStackFile(order, era, hiding);
 	report.fileFindings.push(...findings);
 	if (!file) return undefined;
-	const all = servicesOf(file);
+	const all = servicesOf(file, order.read);
 	progress.total = 2 + TESTS_PER_SERVICE * all.length;
 	const share = threads?.(sourcesOf(order), all.length);
 	const stage = yield* deploy(order, file, all, report);

@@ -4,7 +4,7 @@ import type { Assumption, Cause, Finding, Guess, Report } from './report.ts';
 const LONGEST_DETAIL = 240;
 
 /** These facts never quote a value: they're keys, names of variables and nodes, made-up values, and the scheduler's words. */
-const OUR_NAMES: readonly (Cause | Guess)[] = ['variable', 'dotEnv', 'noVisitors', 'ignored'];
+const OUR_NAMES: readonly (Cause | Guess)[] = ['variable', 'dotEnv', 'noVisitors', 'ignored', 'noCapability'];
 const OUR_DETAILS: readonly (Cause | Guess)[] = [
 	'unknownHint',
 	'hintValue',
@@ -12,11 +12,12 @@ const OUR_DETAILS: readonly (Cause | Guess)[] = [
 	'missing',
 	'volumeStays',
 	'folderStays',
+	'sameFiles',
 	'noNode',
 	'updateWaits'
 ];
 /** Their detail is a line of a log, which can have any length. */
-const LOGGED: readonly (Cause | Guess)[] = ['refused', 'unhealthy', 'exits'];
+const LOGGED: readonly (Cause | Guess)[] = ['refused', 'unhealthy', 'exits', 'noCapability'];
 
 /** Keeps whatever the drill has read outside the stack file out of its report, whatever it's called. */
 export class Hiding {
@@ -70,7 +71,8 @@ export class Hiding {
 
 	/** Changes what's new in a report. Its recordings need the real values. */
 	clean({ runs, fileFindings, assumptions }: Report): void {
-		for (const facts of [...runs.flatMap(({ findings }) => findings), ...fileFindings, ...assumptions]) {
+		const found = [...runs.flatMap(({ findings }) => findings), ...fileFindings];
+		for (const facts of [...found, ...found.flatMap(({ restsOn = [] }) => restsOn), ...assumptions]) {
 			if (this.cleaned.has(facts)) continue;
 			this.cleaned.add(facts);
 			const what = 'cause' in facts ? facts.cause : facts.guess;

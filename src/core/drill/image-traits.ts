@@ -4,6 +4,7 @@ import { applicationOf, IMAGES } from '../images/table.ts';
 import { findPublicImage } from '../images/catalog/catalog.ts';
 import { FACTS, type ImageFacts } from '../images/catalog/facts.ts';
 import { likeRedis, relativeFacts } from '../images/catalog/relatives.ts';
+import { nearestWord } from '../lesson/lesson-error.ts';
 
 /** What Swarmlab knows about an image. */
 export interface ImageTraits {
@@ -20,11 +21,35 @@ export interface ImageTraits {
 	isTraefik: boolean;
 	/** Where it keeps its data. */
 	volumes: readonly string[];
+	/** Those of them for which the simulated image has no `VOLUME`. */
+	inContainer: readonly string[];
+	/** No registry has it, and it isn't a misspelling, so it was probably built on the spot. */
+	isLocal?: boolean;
+	healthcheck?: ImageFacts['healthcheck'];
 	/** For each group of variables of which it needs one, their names. */
 	needs: readonly (readonly string[])[];
 }
 
-const OTHER_DATABASES = /(^|\/)(elasticsearch(-oss)?|couchdb|couchbase|clickhouse|influxdb|neo4j|solr|minio)$/;
+const OTHER_DATABASES = /(^|\/)(elasticsearch(-oss)?|couchdb|couchbase|clickhouse|influxdb|neo4j|solr|minio|consul)$/;
+/** Programs with state for which the catalog has no volume, by the last part of the image's name. */
+const STATE: readonly (readonly [name: RegExp, path: string, isDatabase: boolean])[] = [
+	[/^elasticsearch(-oss)?$/, '/usr/share/elasticsearch/data', true],
+	[/^opensearch$/, '/usr/share/opensearch/data', true],
+	[/^cockroach(db)?$/, '/cockroach/cockroach-data', true],
+	[/^clickhouse-server$/, '/var/lib/clickhouse', true],
+	[/^qdrant$/, '/qdrant/storage', true],
+	[/^meilisearch$/, '/meili_data', true],
+	[/^scylla$/, '/var/lib/scylla', true],
+	[/^(minio|rethinkdb)$/, '/data', true],
+	[/^postgres(ql)?$/, '/var/lib/postgresql/data', true],
+	[/^(mysql(-server)?|mariadb)$/, '/var/lib/mysql', true],
+	[/^cp-kafka$/, '/var/lib/kafka/data', true],
+	[/^cp-zookeeper$/, '/var/lib/zookeeper/data', true],
+	[/^grafana(-oss|-enterprise)?$/, '/var/lib/grafana', false],
+	[/^(gitea|forgejo)$/, '/data', false],
+	[/^uptime-kuma$/, '/app/data', false],
+	[/^n8n$/, '/home/node/.n8n', false]
+];
 /** How long we suppose that an unknown program takes until it's listening. */
 export const UNKNOWN_START_MS = 3000;
 const UNKNOWN: ImageTraits = {
@@ -34,12 +59,29 @@ const UNKNOWN: ImageTraits = {
 	database: undefined,
 	isTraefik: false,
 	volumes: [],
+	inContainer: [],
 	needs: []
 };
 
 const factsNamed = (name: string): ImageFacts | undefined => FACTS.images.find((facts) => facts.name === name);
 
 export function traitsOf(image: string): ImageTraits {
+	const traits = catalogTraits(image);
+	const last = image.replace(/^.*\//, '').replace(/[:@].*/, '');
+	const [, path, isDatabase] = STATE.find(([name]) => name.test(last)) ?? [];
+	if (path === undefined || traits.volumes.length > 0) return traits;
+	return { ...traits, volumes: [path], inContainer: [path], database: isDatabase ? 'other' : undefined };
+}
+
+/** One letter is wrong, or two have changed places. */
+function isMisspelt(name: string): boolean {
+	const names = FACTS.images.map((facts) => facts.name);
+	const letters = (text = ''): string => [...text].sort().join('');
+	if (/^(mongodb|postgresql|nodejs|apache2?)$/.test(name)) return true;
+	return nearestWord(name, names, 1) !== undefined || letters(nearestWord(name, names, 2)) === letters(name);
+}
+
+function catalogTraits(image: string): ImageTraits {
 	const reference = referenceOf(image);
 	if (!reference) return { ...UNKNOWN, knows: 'missing' };
 	const name = familiarName(reference);
@@ -48,6 +90,7 @@ export function traitsOf(image: string): ImageTraits {
 	const isRedis = likeRedis(reference, { tags: [tag], content: tag, createdMs: 0 }) !== undefined;
 	const general = factsNamed(isRedis ? 'redis' : name) ?? relativeFacts(name, tag, factsNamed)?.facts;
 	const isThere = own.some(({ tags }) => tags.includes(tag)) || typeof findPublicImage(reference, own, 0) !== 'string';
+	if (!isThere && !general && own.length === 0 && !isMisspelt(name)) return { ...UNKNOWN, isLocal: true };
 	if (!isThere) return { ...UNKNOWN, knows: 'missing' };
 	if (!general) return own.length > 0 ? { ...UNKNOWN, knows: 'program', startsMs: 1000 } : UNKNOWN;
 	const facts = { ...general, ...general.variants?.find(({ tags }) => new RegExp(tags).test(tag)) };
@@ -62,6 +105,8 @@ export function traitsOf(image: string): ImageTraits {
 		database,
 		isTraefik: name === 'traefik' && !/^v?1\b/.test(tag),
 		volumes: facts.volumes ?? [],
+		inContainer: [],
+		healthcheck: facts.healthcheck,
 		needs: (facts.needs ?? []).flatMap(({ oneOf }) => (oneOf ? [oneOf] : []))
 	};
 }
@@ -69,7 +114,9 @@ export function traitsOf(image: string): ImageTraits {
 function databaseOf({ name, like = name, speaks, volumes }: ImageFacts): ImageTraits['database'] {
 	if (speaks === 'postgres' || speaks === 'mysql' || speaks === 'redis') return speaks;
 	if (like === 'mongo') return 'mongo';
-	return OTHER_DATABASES.test(name) || (speaks === 'tcp' && volumes) ? 'other' : undefined;
+	return OTHER_DATABASES.test(name) || (speaks === 'tcp' && volumes && !/^(docker$|zabbix)/.test(name))
+		? 'other'
+		: undefined;
 }
 
 function referenceOf(image: string): ImageReference | undefined {

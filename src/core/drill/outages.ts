@@ -2,10 +2,11 @@ import { Audience } from './audience.ts';
 import type { Copy, Steps } from './copy.ts';
 import { Marks } from './data.ts';
 import { whyWaiting } from './deploy.ts';
+import { doubted } from './doubts.ts';
 import { finding, hasErrors, outcome, type Cause, type Finding, type Level, type Run } from './report.ts';
 import type { Service } from './services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
-import { sitesNeeding } from './sites.ts';
+import { hasOwnSite, sitesNeeding } from './sites.ts';
 import { Gaps, type Stage } from './stage.ts';
 
 /** By then, the managers have elected a leader and given up on a silent node. */
@@ -76,7 +77,7 @@ class Loss {
 		return victims.map((service, i) => {
 			const { name } = service;
 			const seconds = gaps.seconds(service);
-			const findings = this.marks[i]!.lost(file);
+			const findings = doubted(stage.setup, this.marks[i]!.lost(file));
 			const isBack = copy.running(name).length > 0;
 			// Its tasks elsewhere have failed, or its new ones do, and it isn't the only one that has lost that node.
 			const other = this.onlyThere.find((one) => one !== service)?.name;
@@ -88,10 +89,30 @@ class Loss {
 			const weakness = isBack ? whyDown(service, seconds, this.replicas[i]!) : whyNotBack(stage, service, wasNoticed);
 			if (weakness && !hasErrors(findings)) {
 				const [cause, level, keys] = weakness;
-				findings.push(finding(cause, level, file.lineOf(name, keys), { service: name, node, seconds }));
+				findings.push(
+					...doubted(stage.setup, [finding(cause, level, file.lineOf(name, keys), { service: name, node, seconds })])
+				);
 			}
 			return { seconds, findings };
 		});
+	}
+
+	/** Nothing moves without a leader. So the node comes back and is drained, to see whether data would follow its tasks. */
+	*drain(): Steps<Finding[]> {
+		const { stage, node, victims } = this;
+		const { copy, file, setup } = stage;
+		const hasData = victims.some(({ data }) => data.some(({ type }) => type !== 'anonymous'));
+		if (copy.view.leader() || !hasData || copy.world.machines.length === 1) return [];
+		copy.world.fault(`power on ${node}`);
+		yield* copy.until(() => copy.view.leader() !== undefined, NOTICED_MS);
+		yield* copy.wait(RECOVER_MS);
+		yield* copy.run(`docker node update --availability drain ${node}`);
+		yield* copy.wait(RECOVER_MS);
+		yield* settle(copy, victims);
+		return doubted(
+			setup,
+			this.marks.flatMap((marks) => marks.lost(file))
+		);
 	}
 }
 
@@ -105,6 +126,9 @@ export function* powerCut(stage: Stage, node: string, victims: readonly Service[
 	yield* copy.wait(2000);
 	copy.world.fault(`power off ${node}`);
 	const results = yield* loss.follow(audience);
+	const visits = victims.map((service) => audience.summary(sitesOf(service)));
+	for (const found of yield* loss.drain())
+		results[victims.findIndex(({ name }) => name === found.service)]!.findings.push(found);
 	const recording = copy.world.recording();
 	return victims.map((service, i): Run => {
 		const { seconds, findings } = results[i]!;
@@ -113,7 +137,7 @@ export function* powerCut(stage: Stage, node: string, victims: readonly Service[
 			service: service.name,
 			outcome: findings.length > 0 ? undefined : outcome(seconds > 0 ? 'cameBack' : 'keptRunning', { node, seconds }),
 			findings,
-			visits: audience.summary(sitesOf(service)),
+			visits: visits[i]!,
 			recording,
 			from,
 			stopped: node
@@ -158,17 +182,19 @@ function whyDown({ runsAlone }: Service, seconds: number, replicas: number): Wea
 	return replicas === 1 ? ['oneReplica', 'warning', 'deploy.replicas'] : ['oneNode', 'warning', 'deploy.placement'];
 }
 
-function whyNotBack({ copy, setup }: Stage, service: Service, hasLeader: boolean): Weakness {
-	const { name, config, data, runsAlone } = service;
+function whyNotBack({ copy, sites }: Stage, service: Service, hasLeader: boolean): Weakness {
+	const { name, config, data, isTool } = service;
+	const isMissed = !isTool && hasOwnSite(service, sites);
 	if (!hasLeader) return ['noLeader', 'warning', ''];
 	const waiting = copy.tasks(name).find(isWaiting)?.err;
 	const keys = whyWaiting(waiting ?? '', 'noNode')[1];
-	if (waiting === undefined && !service.isGlobal) return ['notReplaced', 'error', 'deploy.restart_policy'];
+	if (waiting === undefined && !service.isGlobal)
+		return ['notReplaced', isMissed && config.deploy?.restart_policy ? 'error' : 'warning', 'deploy.restart_policy'];
 	// Its next task won't get an anonymous volume back, even on that node.
 	if (data.length > 0 && data.every(({ type }) => type === 'anonymous')) return ['nowhereElse', 'warning', keys];
-	if (runsAlone || data.length > 0) return ['staysWithData', 'warning', keys];
-	// It may need that very machine, and how many nodes have a label was our guess.
+	if (data.length > 0) return ['staysWithData', 'warning', keys];
+	// It may need that very machine. Only several replicas show that it was meant to survive this.
 	const isTied =
 		config.volumes?.some(({ type }) => type === 'bind') || config.ports?.some(({ mode }) => mode === 'host');
-	return ['nowhereElse', isTied || setup.labelled.has(name) ? 'warning' : 'error', keys];
+	return ['nowhereElse', isTied || !isMissed || (config.deploy?.replicas ?? 1) === 1 ? 'warning' : 'error', keys];
 }

@@ -9,6 +9,8 @@ export interface Placement {
 	/** The labels that nodes need, with the first service that asks for each. */
 	labels: { label: string; nodes: string[]; service: string }[];
 	assumptions: Assumption[];
+	/** For each service, the nodes that its own constraints allow. */
+	allowed: Map<string, NodeSummary[]>;
 }
 
 const MACHINE_KEYS = ['node.hostname', 'node.id', 'node.ip'];
@@ -20,10 +22,20 @@ export function placementOf(services: readonly Service[], all: readonly NodeSumm
 		.filter(({ state, availability }) => state === 'ready' && availability === 'active')
 		.sort((a, b) => b.role.localeCompare(a.role) || a.hostname.localeCompare(b.hostname));
 	const hosts = new Map<string, string>();
-	const placement: Placement = { constraints: new Map(), labels: [], assumptions: [] };
+	const placement: Placement = { constraints: new Map(), labels: [], assumptions: [], allowed: new Map() };
 	const wishes = new Map<Service, Constraint[]>();
 
-	const adapted = (constraint: Constraint, others: readonly Constraint[]): Constraint[] => {
+	const givenTo = ({ config }: Service): Constraint[] => constraintsOf(config.deploy?.placement?.constraints);
+	/** The nodes that could be meant by a name or a label which these services ask for. */
+	const suiting = (users: readonly Service[]): NodeSummary[] => {
+		const fitting = nodes.filter((node) =>
+			users.every((user) => fits(node, wishes.get(user) ?? givenTo(user).filter(({ key }) => key === 'node.role')))
+		);
+		const managers = fitting.filter(({ role }) => role === 'manager');
+		return users.some(({ needsManager }) => needsManager) && managers.length > 0 ? managers : fitting;
+	};
+
+	const adapted = (constraint: Constraint): Constraint[] => {
 		const { op, value } = constraint;
 		const key = constraint.key.toLowerCase();
 		if (key.startsWith('engine.labels.') && !isOwnSwarm)
@@ -38,7 +50,9 @@ export function placementOf(services: readonly Service[], all: readonly NodeSumm
 		if (short) return [{ key: 'node.hostname', op, value: short.hostname }];
 		if (op === '!=' || (isOwnSwarm && key !== 'node.id')) return [constraint];
 		if (!hosts.has(value)) {
-			const fitting = nodes.filter((node) => fits(node, others));
+			const fitting = suiting(
+				services.filter((user) => givenTo(user).some((one) => textOf(one) === textOf(constraint)))
+			);
 			const node = (fitting.find(({ hostname }) => ![...hosts.values()].includes(hostname)) ?? fitting[0])?.hostname;
 			if (node === undefined) return [constraint];
 			hosts.set(value, node);
@@ -46,41 +60,71 @@ export function placementOf(services: readonly Service[], all: readonly NodeSumm
 		}
 		return [{ key: 'node.hostname', op, value: hosts.get(value)! }];
 	};
-	for (const service of services) {
-		const given = constraintsOf(service.config.deploy?.placement?.constraints);
-		const own = given.flatMap((constraint) => adapted(constraint, given));
-		wishes.set(service, own);
-		if (own.map(textOf).join() !== given.map(textOf).join()) placement.constraints.set(service.name, own.map(textOf));
-	}
+	for (const service of services) wishes.set(service, givenTo(service).flatMap(adapted));
 
 	const labels = new Map(nodes.map((node) => [node, new Map(Object.entries(node.labels?.value ?? {}))]));
-	for (const [service, own] of wishes) {
-		const wanted = own.filter(({ key, op }) => op === '==' && key.startsWith(NODE_LABEL_PREFIX));
-		const nameOf = ({ key }: Constraint): string => key.slice(NODE_LABEL_PREFIX.length);
-		const has = (node: NodeSummary, label: Constraint): boolean =>
-			constraintMatches(label, [labels.get(node)!.get(nameOf(label)) ?? '']);
-		for (const label of wanted) {
-			if (nodes.some((node) => has(node, label))) continue;
-			const users = services.filter((other) => wishes.get(other)!.some((one) => textOf(one) === textOf(label)));
+	const has = (node: NodeSummary, label: Constraint): boolean =>
+		constraintMatches(label, [labels.get(node)!.get(nameOf(label)) ?? '']);
+	const meeting = (own: readonly Constraint[]): NodeSummary[] =>
+		nodes.filter((node) => fits(node, own) && own.filter(isLabel).every((label) => has(node, label)));
+	const lacking = [...wishes.values()]
+		.flat()
+		.filter((one) => isLabel(one) && one.op === '==' && meeting([one]).length === 0);
+	const invented = [...new Map(lacking.map((label) => [textOf(label), label])).values()].map((label) => ({
+		label,
+		users: services.filter((user) => wishes.get(user)!.some((one) => textOf(one) === textOf(label)))
+	}));
+	// Each label gets one node before any gets another, and those with the least choice go first.
+	const byChoice = [...invented].sort((a, b) => suiting(a.users).length - suiting(b.users).length);
+	for (let round = 0; round < nodes.length; round++)
+		for (const { label, users } of byChoice.filter(({ users }) => round < nodesFor(users))) {
+			const wanted = users.flatMap((user) => wishes.get(user)!.filter(isLabel));
 			const rank = (node: NodeSummary): number =>
 				labels.get(node)!.size - 100 * wanted.filter((other) => has(node, other)).length;
-			const values = new Set([...wishes.values()].flat().flatMap((one) => (one.key === label.key ? one.value : [])));
-			const chosen = nodes
-				.filter((node) => !labels.get(node)!.has(nameOf(label)))
-				.filter((node) => users.every((user) => fits(node, wishes.get(user)!)))
-				.sort((a, b) => rank(a) - rank(b))
-				.slice(0, Math.min(nodesFor(users), Math.max(1, Math.floor(nodes.length / values.size))));
-			if (chosen.length === 0) continue;
-			for (const node of chosen) labels.get(node)!.set(nameOf(label), label.value);
-			placement.labels.push({
-				label: `${nameOf(label)}=${label.value}`,
-				nodes: chosen.map(({ hostname }) => hostname),
-				service: service.name
-			});
+			const [node] = suiting(users)
+				.filter((one) => !labels.get(one)!.has(nameOf(label)))
+				.sort((a, b) => rank(a) - rank(b));
+			if (node) labels.get(node)!.set(nameOf(label), label.value);
 		}
+	for (const { label, users } of invented) {
+		const chosen = meeting([label]).map(({ hostname }) => hostname);
+		if (chosen.length > 0)
+			placement.labels.push({ label: `${nameOf(label)}=${label.value}`, nodes: chosen, service: users[0]!.name });
+	}
+
+	for (const [i, service] of services.entries()) {
+		let own = wishes.get(service)!;
+		const ours = own.filter((one) => lacking.includes(one));
+		const spare = suiting([service]);
+		const isPossible = ours.every(({ key, value }) =>
+			own.every((one) => one.key !== key || constraintMatches(one, [value]))
+		);
+		// The labels need more nodes than this swarm has, so one node stands for several.
+		if (!isOwnSwarm && ours.length > 0 && isPossible && meeting(own).length === 0 && spare.length > 0) {
+			const node = spare[i % spare.length]!.hostname;
+			own = [{ key: 'node.hostname', op: '==', value: node }];
+			placement.assumptions.push(
+				assumption('host', { name: ours.map(textOf).join(', '), node, service: service.name })
+			);
+		}
+		const allowed = meeting(own);
+		placement.allowed.set(service.name, allowed);
+		// Otherwise, everything behind a proxy would fail for this one reason.
+		if (service.needsManager && allowed.some(({ role }) => role === 'worker')) {
+			own = [
+				...(allowed.some(({ role }) => role === 'manager') ? own : []),
+				{ key: 'node.role', op: '==', value: 'manager' }
+			];
+			placement.assumptions.push(assumption('onManager', { service: service.name }));
+		}
+		if (own.map(textOf).join() !== givenTo(service).map(textOf).join())
+			placement.constraints.set(service.name, own.map(textOf));
 	}
 	return placement;
 }
+
+const isLabel = ({ key }: Constraint): boolean => key.startsWith(NODE_LABEL_PREFIX);
+const nameOf = ({ key }: Constraint): string => key.slice(NODE_LABEL_PREFIX.length);
 
 /** A label that pins data is on one node. Any other is on enough nodes to lose one. */
 function nodesFor(users: readonly Service[]): number {
@@ -96,7 +140,7 @@ function nodesFor(users: readonly Service[]): number {
 function fits({ role, hostname }: NodeSummary, constraints: readonly Constraint[]): boolean {
 	return constraints.every((constraint) => {
 		if (constraint.key === 'node.role') return constraintMatches(constraint, [role]);
-		return constraint.key !== 'node.hostname' || constraint.op === '==' || constraintMatches(constraint, [hostname]);
+		return constraint.key !== 'node.hostname' || constraintMatches(constraint, [hostname]);
 	});
 }
 

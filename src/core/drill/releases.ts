@@ -2,9 +2,11 @@ import { visitReason } from '../view/explain/visit-reason.ts';
 import { isWanted } from '../view/task-states.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
 import { Audience } from './audience.ts';
+import { watchOverlap } from './copies.ts';
 import type { Steps } from './copy.ts';
 import { Marks } from './data.ts';
 import { whyWaiting } from './deploy.ts';
+import { doubted, resting, standInOf } from './doubts.ts';
 import { finding, outcome, type Cause, type Finding, type Level, type Run } from './report.ts';
 import { checkOf, type Service } from './services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
@@ -29,17 +31,22 @@ export function* update(stage: Stage, service: Service): Steps<Result> {
 	const audience = yield* invite(stage, service, 500);
 	const marks = new Marks(copy, service);
 	const gaps = new Gaps(copy, [service]);
+	const overlaps = watchOverlap(copy, file, service);
 	const state = yield* rollOut(stage, service, '--env-add DRILL_RELEASE=2');
 	const seconds = Math.round((Math.max(from, ...copy.running(name).map(({ stateAt }) => stateAt)) - from) / 1000);
 	const findings: Finding[] = [];
+	const overlap = overlaps();
 	let isFine = false;
 	if (state === 'completed') {
 		isFine = yield* recover(stage, audience);
-		findings.push(...marks.lost(file));
+		findings.push(...overlap, ...marks.lost(file));
 		if (audience.summary().failed > 0) findings.push(whyDropped(stage, service, audience, gaps.seconds(service)));
 		// It may have left something broken that only some visitors run into.
 		isFine &&= !findings.some(({ cause }) => cause === 'dropsOthers');
-	} else findings.push(whyStuck(stage, service, from));
+	} else {
+		yield* audience.lookAgain(RECOVER_MS);
+		findings.push(whyStuck(stage, service, from, isHarmed(service, audience) ? 'error' : 'warning'));
+	}
 	gaps.stop();
 	audience.close();
 	const gap = gaps.seconds(service);
@@ -48,7 +55,7 @@ export function* update(stage: Stage, service: Service): Steps<Result> {
 		type: 'update',
 		service: name,
 		outcome: findings.length > 0 ? undefined : outcome(gap > 0 ? 'gap' : 'updated', facts),
-		findings,
+		findings: doubted(stage.setup, findings),
 		visits: audience.summary(),
 		recording: copy.world.recording(),
 		from
@@ -65,6 +72,7 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 	const { name } = service;
 	const from = copy.now;
 	const hasCheck = copy.running(name).some((task) => copy.containerOf(task)?.health !== undefined);
+	const replicas = copy.running(name).length;
 	const script = hasCheck || hasOwnSite(service, sites) ? 'exec sleep 86400' : 'exit 1';
 	const audience = yield* invite(stage, service, 1500);
 	const state = yield* rollOut(stage, service, `--entrypoint ${shellQuote(`sh -c "${script}"`)}`);
@@ -74,6 +82,7 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 	const isFine = isBack && (yield* recover(stage, audience));
 	if (!isBack) {
 		yield* copy.wait(3000);
+		yield* audience.lookAgain(RECOVER_MS);
 		const hasNoticed = copy.tasks(name).some((task) => task.createdAt >= from && hasFailed(task));
 		const rollsBack = copy.service(name)?.settings?.value.onFailure === 'rollback';
 		const [cause, keys]: [Cause, string] = state.startsWith('rollback')
@@ -83,23 +92,38 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 				: hasCheck
 					? ['passesCheck', 'healthcheck']
 					: ['unnoticed', ''];
-		// A new version may have converted the data, so many people would rather not roll a database back unattended.
-		const level = service.runsAlone || service.image.database ? 'warning' : 'error';
+		// A new version may have converted the data, so rolling it back unattended can do harm.
+		const hasData = service.image.database !== undefined && cause !== 'rollbackFails' && !rollsBack;
+		const level = !service.runsAlone && isHarmed(service, audience) ? 'error' : 'warning';
 		const good = copy.running(name).filter(({ createdAt }) => createdAt < from).length;
-		findings.push(finding(cause, level, file.lineOf(name, keys), { service: name, count: good }));
+		const found = finding(hasData ? 'manualRollback' : cause, level, file.lineOf(name, keys), {
+			service: name,
+			count: good
+		});
+		// If the image has a check of its own, Swarm stops after the first tasks. That's no help if those were all that it had.
+		const { order, parallelism = 1 } = service.config.deploy?.update_config ?? {};
+		const losesAll = !rollsBack && order !== 'start-first' && (parallelism === 0 || parallelism >= replicas);
+		const mayHaveCheck =
+			service.image.knows === 'nothing' && service.hints.healthcheck === undefined && !service.config.healthcheck;
+		findings.push(
+			resting(found, cause === 'unnoticed' && mayHaveCheck && !losesAll ? standInOf(stage.setup, name) : [])
+		);
 	}
 	audience.close();
 	const run: Run = {
 		type: 'release',
 		service: name,
 		outcome: isBack ? outcome('rolledBack', { service: name, seconds }) : undefined,
-		findings,
+		findings: doubted(stage.setup, findings),
 		visits: audience.summary(),
 		recording: copy.world.recording(),
 		from
 	};
 	return { run, isFine };
 }
+
+/** Visitors are still getting errors. */
+const isHarmed = ({ isTool }: Service, audience: Audience): boolean => !isTool && audience.isFailing();
 
 /** Visitors come less often if the update will take minutes. */
 function* invite({ copy, sites, services }: Stage, service: Service, everyMs: number): Steps<Audience> {
@@ -130,7 +154,7 @@ function* recover({ copy, services }: Stage, audience: Audience): Steps<boolean>
 	return (yield* audience.recover(RECOVER_MS)) && [...standings.values()].every((standing) => standing === 'up');
 }
 
-function whyStuck({ copy, file }: Stage, service: Service, from: number): Finding {
+function whyStuck({ copy, file }: Stage, service: Service, from: number, level: Level): Finding {
 	const { name } = service;
 	const tasks = copy.tasks(name).filter(({ createdAt }) => createdAt >= from);
 	const order = 'deploy.update_config.order';
@@ -138,7 +162,7 @@ function whyStuck({ copy, file }: Stage, service: Service, from: number): Findin
 	const waiting = tasks.find(isWaiting)?.err;
 	if (waiting !== undefined) {
 		const keys = startsFirst ? order : whyWaiting(waiting, 'noNode')[1];
-		return finding('updateWaits', 'error', file.lineOf(name, keys), { service: name, detail: waiting });
+		return finding('updateWaits', level, file.lineOf(name, keys), { service: name, detail: waiting });
 	}
 	const failed = tasks.find(hasFailed);
 	if (!failed)
@@ -147,10 +171,10 @@ function whyStuck({ copy, file }: Stage, service: Service, from: number): Findin
 			seconds: LIMIT_MS / 1000
 		});
 	const keys = startsFirst && service.runsAlone ? order : copy.isUnhealthy(failed) ? 'healthcheck' : '';
-	return finding('updateFails', 'error', file.lineOf(name, keys), { service: name, detail: failed.err });
+	return finding('updateFails', level, file.lineOf(name, keys), { service: name, detail: failed.err });
 }
 
-function whyDropped({ copy, file, setup }: Stage, service: Service, audience: Audience, gap: number): Finding {
+function whyDropped({ copy, file }: Stage, service: Service, audience: Audience, gap: number): Finding {
 	const { name, config } = service;
 	const failures = audience.visits.flatMap(({ failure }) => failure ?? []);
 	const tasks = copy.running(name);
@@ -158,18 +182,17 @@ function whyDropped({ copy, file, setup }: Stage, service: Service, audience: Au
 	const wasEarly = failures.some((failure) => failure.why === 'not listening');
 	const isProxied = audience.sites.some(({ service: behind, proxy }) => behind === name && proxy !== '');
 	const choose = (): [Cause, Level, keys: string] => {
-		if (service.runsAlone || service.image.database) return ['needsDowntime', 'warning', ''];
+		if (service.runsAlone) return ['needsDowntime', 'warning', ''];
 		// Two tasks can't have the same port of a node.
 		if (config.ports?.some(({ mode }) => mode === 'host')) return ['needsDowntime', 'warning', 'ports'];
 		if (gap > 0 && tasks.length === 1) return ['stopsFirst', 'error', 'deploy.update_config.order'];
 		if (gap > 0) return ['allAtOnce', 'error', 'deploy.update_config.parallelism'];
-		// An image that we don't know may have a health check of its own.
-		if (wasEarly && !hasCheck) return ['notReady', setup.standIns.has(name) ? 'warning' : 'error', ''];
+		if (wasEarly && !hasCheck) return ['notReady', 'error', ''];
 		if (wasEarly) return ['readyTooSoon', 'error', 'healthcheck'];
 		return isProxied ? ['proxyLags', 'error', 'deploy.labels'] : ['dropsOthers', 'error', ''];
 	};
 	const [cause, level, keys] = choose();
-	return finding(cause, level, file.lineOf(name, keys), {
+	return finding(cause, service.isTool ? 'warning' : level, file.lineOf(name, keys), {
 		service: name,
 		count: failures.length,
 		total: audience.visits.length,

@@ -31,6 +31,8 @@ export const CAUSES = {
 	noRoom: ['never-starts', 'ship-resources/fit'],
 	portTaken: ['never-starts', 'ship-proxy/address'],
 	noImage: ['never-starts', 'ship-images/push'],
+	localImage: ['never-starts', 'ship-images/push'],
+	noCapability: ['never-starts', 'ship-database/logs'],
 	rejected: ['never-starts', 'ship-stack/look'],
 	unhealthy: ['never-starts', 'ship-updates/health'],
 	outOfMemory: ['never-starts', 'ship-resources/measure'],
@@ -43,6 +45,12 @@ export const CAUSES = {
 	volumeStays: ['data-left-behind', 'ship-data/pin'],
 	folderStays: ['data-left-behind', 'ship-data/bind'],
 	noVolume: ['data-left-behind', 'ship-data/volume'],
+	separateCopies: ['data-split', 'ship-data/nfs'],
+	ownCopies: ['data-split', 'ship-data/nfs'],
+	sameFiles: ['data-split', 'ship-updates/single'],
+	overlaps: ['data-split', 'ship-updates/single'],
+	localPath: ['missing-path', 'ship-data/bind'],
+	onWorker: ['needs-manager', 'ship-proxy/traefik'],
 	updateWaits: ['update-stuck', 'ship-updates/order'],
 	updateFails: ['update-stuck', 'ship-updates/health'],
 	updateSlow: ['update-stuck', 'ship-updates/release'],
@@ -56,6 +64,7 @@ export const CAUSES = {
 	noRollback: ['bad-release-stays', 'ship-updates/rollback'],
 	unnoticed: ['bad-release-stays', 'ship-updates/health'],
 	passesCheck: ['bad-release-stays', 'ship-updates/staff'],
+	manualRollback: ['bad-release-stays', 'ship-updates/single'],
 	rollbackFails: ['bad-release-stays', 'ship-updates/rollback'],
 	oneReplica: ['single-point-of-failure', 'ship-stack/replicas'],
 	oneNode: ['single-point-of-failure', 'ship-resources/spread'],
@@ -130,6 +139,8 @@ export type Guess =
 	| 'label'
 	| 'host'
 	| 'constraint'
+	| 'swarm'
+	| 'onManager'
 	| 'shared'
 	| 'logging'
 	| 'unknownImage'
@@ -204,14 +215,29 @@ export interface Progress {
 	trial?: { number: number; ended: number; total: number };
 }
 
+/** What else goes wrong with a service for the same reason. */
+const CONSEQUENCES: Partial<Record<Cause, readonly Cause[]>> = {
+	separateCopies: ['volumeStays', 'folderStays'],
+	sameFiles: ['exits', 'unhealthy', 'updateFails'],
+	volumeStays: ['oneReplica', 'oneNode'],
+	folderStays: ['oneReplica', 'oneNode']
+};
+
+const follows = (found: Finding, other: Finding): boolean =>
+	found.service === other.service &&
+	(other.level === 'error' || found.level === 'warning') &&
+	(CONSEQUENCES[other.cause]?.includes(found.cause) ?? false);
+
 /** Errors first, then by line. Of what several runs have found, the first and worst counts. */
 function allFindingsOf({ fileFindings, runs }: Report): Finding[] {
 	const ofRuns = new Map<string, Finding>();
 	for (const found of runs.flatMap(({ findings }) => findings)) {
-		const key = `${found.kind} ${found.service} ${found.kind === 'data-left-behind' ? found.line : ''}`;
+		const key = `${found.kind} ${found.service} ${found.cause === 'noVolume' || found.cause === 'localImage'}`;
 		if (ofRuns.get(key)?.level !== 'error' && (found.level === 'error' || !ofRuns.has(key))) ofRuns.set(key, found);
 	}
-	return [...fileFindings, ...ofRuns.values()].sort((a, b) => a.level.localeCompare(b.level) || a.line - b.line);
+	const all = [...ofRuns.values()];
+	const causes = all.filter((found) => !all.some((other) => follows(found, other)));
+	return [...fileFindings, ...causes].sort((a, b) => a.level.localeCompare(b.level) || a.line - b.line);
 }
 
 export const findingsOf = (report: Report): Finding[] =>

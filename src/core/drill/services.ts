@@ -1,6 +1,8 @@
 import type { ServiceConfig, ServiceVolumeConfig, VolumeConfig } from '../docker/compose/types.ts';
 import { emptyMap, isMap, type YamlMap } from '../docker/compose/yaml/read.ts';
+import type { Hints } from './hints.ts';
 import { traitsOf, type ImageTraits } from './image-traits.ts';
+import { isClient, isTool, looksLikeJob, mayReplicate, needsManager, settingsOf, worksAlone } from './roles.ts';
 import { entriesOf, type StackFile } from './stack-file.ts';
 
 /** A place where a service keeps something that it would miss. */
@@ -11,6 +13,10 @@ export interface DataMount {
 	type: 'volume' | 'bind' | 'anonymous';
 	/** False for caches, and for folders that it may only be reading. */
 	matters: boolean;
+	/** The image, its owner or the path says that data is written there. */
+	isCertain: boolean;
+	/** Its name is a template that gives each task another one. */
+	isPerTask?: boolean;
 }
 
 /** A service of the stack, as the drill sees it. */
@@ -25,13 +31,25 @@ export interface Service {
 	isGlobal: boolean;
 	/** Only what's on the node's own disk. */
 	data: DataMount[];
-	/** It has data that only one task can use at a time, so it can't avoid a gap when that task is replaced. */
+	/** What's on storage that all nodes share. */
+	shared: DataMount[];
+	/** A second task would split its data or do its work twice, so it can't avoid a gap when a task is replaced. */
 	runsAlone: boolean;
+	/** Its pages are for operators, so no visitor is harmed while it's down. */
+	isTool: boolean;
+	needsManager: boolean;
+	/** Its tasks seem to form a cluster of their own. */
+	mayReplicate: boolean;
+	hints: Hints;
 }
 
 /** Containers mount these to look at the machine. */
 const SYSTEM = /^\/(?:$|(?:bin|boot|dev|etc|lib|proc|run|sbin|sys|tmp|usr|var\/(?:lib\/docker|log|run))(?:\/|$))/;
-const DISPOSABLE = /(^|[/_.-])(cache|caches|tmp|temp|logs?)([/_.-]|$)/i;
+const DISPOSABLE = /(^|[/_.-])(cache|caches|tmp|temp|logs?|node_modules|static(files)?|sock(ets?)?)([/_.-]|$)/i;
+const PRECIOUS = /upload|media|attachment|sqlite|acme|letsencrypt/i;
+const DATABASE_PATH = /^\/(var\/(lib\/(mysql|postgresql)|opt\/mssql)|data\/db|usr\/share\/elasticsearch\/data)(\/|$)/;
+/** What they hold is usually on its way to somewhere else. */
+const PASSING = /redis|valkey|rabbitmq|kafka|zookeeper|mosquitto|consul/;
 const SHARED_PATH = /(^|[/_.-])(nfs|gluster|ceph|efs|juicefs|moosefs|seaweed|shared?([/_.-]|$))/i;
 
 export const isSystemPath = (path: string): boolean => SYSTEM.test(path);
@@ -45,47 +63,118 @@ export function isSharedVolume({ driver = 'local', driver_opts: options }: Volum
 }
 
 /** In the order of the file. */
-export function servicesOf(file: StackFile): Service[] {
+export function servicesOf(file: StackFile, read: (path: string) => string | undefined): Service[] {
 	return entriesOf(file.filled['services']).map(([name, written]) => {
 		const config = file.loaded.services.get(name)!;
-		const { mode = 'replicated', replicas = 1, restart_policy: restart } = config.deploy ?? {};
-		const known = traitsOf(config.image ?? '');
-		const image: ImageTraits = 'build' in written ? { ...traitsOf('own/image'), knows: 'nothing' } : known;
-		const data = dataOf(config, image, file);
+		const hints = file.hints.get(name) ?? {};
+		const { mode = 'replicated', replicas = 1, restart_policy: restart, labels } = config.deploy ?? {};
+		const settings = [settingsOf(config), ...settingFiles(config, written, file, read)].join('\n');
+		const image = imageOf(config, 'build' in written, hints);
 		const isGlobal = mode.startsWith('global');
-		const isOneOff = image.knows === 'nothing' && restart?.condition === 'none' && !config.ports && data.length === 0;
-		const hasOwnData = image.database !== undefined || data.some(({ matters }) => matters);
+		const isCache =
+			image.database === 'redis' &&
+			!/appendonly\W+yes/.test(settings) &&
+			(DISPOSABLE.test(name) || /allkeys-/.test(settings));
+		const mounts = mountsOf(config, image, hints, file)
+			// An agent on each node keeps notes about that node.
+			.filter(({ isCertain }) => isCertain || !isGlobal)
+			.map((mount) => (isCache && !hints.data ? { ...mount, matters: false } : mount));
+		const isShared = ({ type, source }: DataMount): boolean =>
+			type === 'bind' ? isSharedPath(source) : isSharedVolume(file.loaded.volumes.get(source));
+		const hasState = mounts.some((mount) => mount.matters || (mount.isCertain && mount.type === 'anonymous'));
+		const isVisited =
+			config.ports !== undefined || [...(labels?.keys() ?? [])].some((key) => /rule$|port$|^caddy/.test(key));
+		const isOneOff = image.knows === 'nothing' && restart?.condition === 'none' && !hasState;
+		const isServer = image.database !== undefined && !config.command && !config.entrypoint;
+		const seemsJob = !isVisited && !isServer && (isOneOff || looksLikeJob(name, config));
+		const seemsAlone = (isGlobal || replicas === 1) && (hasState || worksAlone(name, config, settings));
 		return {
 			name,
 			config,
 			written,
 			image,
-			isJob: mode.endsWith('-job') || isOneOff,
+			isJob: mode.endsWith('-job') || (hints.job ?? seemsJob),
 			isGlobal,
-			data: isGlobal ? [] : data,
-			runsAlone: hasOwnData && (isGlobal || replicas === 1)
+			data: mounts.filter((mount) => !isShared(mount)),
+			shared: mounts.filter(isShared),
+			runsAlone: hints.alone ?? (image.database !== undefined || seemsAlone),
+			isTool: isTool(name, config),
+			needsManager: needsManager(config, settings),
+			mayReplicate: image.database !== undefined && mayReplicate(config, settings),
+			hints
 		};
 	});
 }
 
-function dataOf({ volumes = [] }: ServiceConfig, image: ImageTraits, file: StackFile): DataMount[] {
-	const isItsOwn = (target: string): boolean => image.volumes.some((path) => isIn(path, target) || isIn(target, path));
+/** The source of each mount, before Docker has made it absolute. */
+export const sourcesIn = (written: YamlMap): string[] =>
+	[written['volumes'] ?? []].flat().map((entry) => String(isMap(entry) ? entry['source'] : entry).split(':')[0]!);
+
+/** The texts of its configs and mounted files, without comments. */
+function settingFiles(
+	config: ServiceConfig,
+	written: YamlMap,
+	file: StackFile,
+	read: (path: string) => string | undefined
+): string[] {
+	const configs = (config.configs ?? []).map(({ source = '' }) =>
+		file.files.get(file.loaded.configs.get(source)?.file ?? '')
+	);
+	const mounted = sourcesIn(written).map((path) => (path.startsWith('.') ? read(path) : undefined));
+	return [...configs, ...mounted].map((text = '') => text.replace(/#.*/g, ''));
+}
+
+function imageOf(config: ServiceConfig, isBuilt: boolean, hints: Hints): ImageTraits {
+	const known = traitsOf(isBuilt ? 'own/image' : (config.image ?? ''));
+	const image = { ...known, startsMs: hints.startsMs ?? known.startsMs };
+	const isAgent = /consul/.test(config.image ?? '') && !/\bserver\b/.test(settingsOf(config));
+	if (image.database && (isClient(config) || isAgent)) return { ...image, database: undefined, volumes: [] };
+	if (image.knows !== 'nothing') return image;
+	const files = (config.volumes ?? []).flatMap(({ target = '', read_only }) =>
+		!read_only && DATABASE_PATH.test(target) ? [target] : []
+	);
+	const volumes = [...new Set([...image.volumes, ...(hints.volumes ?? []), ...files])];
+	return { ...image, volumes, database: image.database ?? (files.length > 0 ? 'other' : undefined) };
+}
+
+function mountsOf(config: ServiceConfig, image: ImageTraits, hints: Hints, file: StackFile): DataMount[] {
+	const { volumes = [] } = config;
+	const settings = settingsOf(config);
+	const paths =
+		hints.data ?? image.volumes.filter((path) => !DISPOSABLE.test(path) && !/.\/conf|^\/etc|gradle/.test(path));
+	const overlap = (one: string, other: string): boolean => isIn(one, other) || isIn(other, one);
+	// A database can be told to use another folder.
+	const moved = [
+		...settings.matchAll(/(?:PGDATA|data[-_]?dir|dbpath|--dir|--store|path\.data|tsdb\.path|server)[= ](\/\S+)/gi)
+	];
+	const own = hints.data === undefined && paths.length > 0 && moved[0] ? [moved[0][1]!] : paths;
+	const isLoss =
+		hints.data !== undefined ||
+		(image.database !== undefined && image.knows !== 'nothing' && !PASSING.test(config.image ?? ''));
 	const mountOf = ({ type, source = '', target = '', read_only }: ServiceVolumeConfig): DataMount[] => {
-		if (read_only) return [];
-		const matters = !DISPOSABLE.test(source) && !DISPOSABLE.test(target);
-		if (type === 'volume' && source === '') return [{ target, source, type: 'anonymous', matters: isItsOwn(target) }];
+		const isOwn = own.some((path) => overlap(path, target));
+		if (read_only || (hints.data && !isOwn)) return [];
+		const matters = hints.data !== undefined || (!DISPOSABLE.test(source) && !DISPOSABLE.test(target));
+		// Only a proxy that gets certificates writes to their folder. Others read it.
+		const isCertain = isOwn || (PRECIOUS.test(target) && (image.knows === 'nothing' || image.isTraefik));
+		const isPerTask = /\{\{.*\.Task\./.test(file.loaded.volumes.get(source)?.name ?? source);
+		const mount = { target, source, matters, isCertain, isPerTask };
 		if (type === 'volume')
-			return isSharedVolume(file.loaded.volumes.get(source)) ? [] : [{ target, source, type, matters }];
-		if (type !== 'bind' || isSystemPath(source) || isSharedPath(source) || looksLikeFile(source)) return [];
-		if (isItsOwn(target)) return [{ target, source, type, matters }];
-		return image.knows === 'nothing' ? [{ target, source, type, matters: matters && /data|upload/i.test(target) }] : [];
+			return [source === '' ? { ...mount, type: 'anonymous', matters: isOwn } : { ...mount, type }];
+		if (type !== 'bind' || (isSystemPath(source) && !isOwn) || looksLikeFile(source)) return [];
+		if (isCertain) return [{ ...mount, type }];
+		return image.knows === 'nothing' ? [{ ...mount, type, matters: matters && /data/i.test(target) }] : [];
 	};
-	// Redis is often only a cache.
-	const anonymous = (image.database ? image.volumes : [])
-		.filter((path) => !DISPOSABLE.test(path) && !/config/.test(path))
-		.filter((path) => !volumes.some(({ target = '' }) => isIn(path, target) || isIn(target, path)))
-		.map((target): DataMount => ({ target, source: '', type: 'anonymous', matters: image.database !== 'redis' }));
-	return [...volumes.flatMap(mountOf), ...anonymous];
+	const mounted = volumes.flatMap(mountOf);
+	// Another vendor's image of a program may keep its data somewhere else.
+	if (!hints.data && !hints.volumes && image.inContainer.length > 0 && mounted.some(({ matters }) => matters))
+		return mounted;
+	const anonymous = own
+		.filter(
+			(path) => !volumes.some(({ target = '' }) => overlap(path, target) && (target === path || !looksLikeFile(target)))
+		)
+		.map((target): DataMount => ({ target, source: '', type: 'anonymous', matters: isLoss, isCertain: true }));
+	return [...mounted, ...anonymous];
 }
 
 const isIn = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder.replace(/\/$/, '')}/`);

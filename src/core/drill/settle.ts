@@ -7,6 +7,7 @@ import type { Service } from './services.ts';
 export type Standing = 'up' | 'done' | 'starting' | 'stuck';
 
 const LIMIT_MS = 900_000;
+const JOB_MS = 120_000;
 /** After its program should be listening. */
 const MARGIN_MS = 2000;
 /** For a task that no node takes. */
@@ -52,11 +53,13 @@ function standingOf(copy: Copy, service: Service, calmSince: number, steadyMs: n
 	const isTimer = (service.config.deploy?.restart_policy?.delay ?? 0) >= TIMER_NS;
 	const last = tasks.findLast(({ state }) => isEnded(state));
 	const hasFinished = last?.state === 'complete' && !copy.isUnhealthy(last);
-	if (hasFinished && (live.length === 0 || isTimer) && !service.config.ports) return 'done';
+	if (hasFinished && (live.length === 0 || isTimer) && (service.isJob || !service.config.ports)) return 'done';
 
 	const startsMs = Math.max(steadyMs, service.image.startsMs + MARGIN_MS);
 	const running = copy.running(service.name).filter(isWanted);
 	const steady = running.filter(({ stateAt }) => now - stateAt >= startsMs);
+	// It may be waiting for something that the drill doesn't have.
+	if (service.isJob && running.some(({ stateAt }) => now - stateAt >= JOB_MS)) return 'done';
 	const wanted = service.isGlobal ? Math.max(1, live.length) : summary.replicas;
 	const isChanging = /^(updating|rollback_started)$/.test(summary.updateState);
 	if (steady.length >= wanted && !isChanging && !service.isJob) return 'up';

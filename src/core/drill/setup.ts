@@ -3,6 +3,7 @@ import { mapTexts } from '../docker/compose/interpolate.ts';
 import { isMap, type Yaml, type YamlMap } from '../docker/compose/yaml/read.ts';
 import { writeYaml, type YamlOut } from '../docker/compose/yaml/write.ts';
 import { absolutePath, parentPath } from '../sim/files.ts';
+import type { NodeSummary } from '../trace-events.ts';
 import type { StoreView } from '../view/fold/stores.ts';
 import type { MachineShape, ScriptedImage } from '../world/cluster-shape.ts';
 import { HOME } from '../world/file-inputs.ts';
@@ -12,10 +13,19 @@ import type { Order } from './order.ts';
 import { OWN_VALUES } from './own-values.ts';
 import { placementOf } from './placement.ts';
 import { assumption, finding, type Assumption, type Facts, type Finding } from './report.ts';
-import { isSharedPath, isSharedVolume, isSystemPath, looksLikeFile, mapAt, type Service } from './services.ts';
-import { likelyPort, proxiedPort } from './sites.ts';
+import {
+	checkOf,
+	isSharedPath,
+	isSharedVolume,
+	isSystemPath,
+	looksLikeFile,
+	mapAt,
+	sourcesIn,
+	type Service
+} from './services.ts';
+import { labelsToChange, likelyPort, proxiedPort } from './sites.ts';
 import { entriesOf, MADE_UP, type StackFile } from './stack-file.ts';
-import { standIn } from './stand-ins.ts';
+import { builtInCheck, standIn } from './stand-ins.ts';
 
 /** What earlier attempts have shown, by the names of services. */
 export interface Amendments {
@@ -28,6 +38,8 @@ export interface Amendments {
 const STORAGE = 'storage';
 const EXPORTS = '/srv/nfs';
 const FIRST_OWN_PORT = 28_000;
+/** Beside the stack file, or in somebody's home. */
+const OWN_PATH = /^([.~]|\$\{?(PWD|HOME)\b|\/(home|Users)\/)/;
 const SCRIPT = 'drill-deploy.sh';
 const ADAPTED = 'drill.yaml';
 
@@ -42,8 +54,12 @@ export class Setup {
 	readonly standIns = new Map<string, number>();
 	/** Services that have got a file or a folder with made-up content. */
 	readonly guessed = new Set<string>();
-	/** Services whose nodes were chosen by a label that the drill has added. */
-	readonly labelled = new Set<string>();
+	/** For each service, the guesses that have chosen its nodes. */
+	readonly placed = new Map<string, Assumption[]>();
+	/** The guess about the number and the size of the nodes, unless they're the user's own. */
+	readonly size: Assumption[];
+	/** What would have kept tasks from working on some of their nodes, if the drill hadn't seen to it. */
+	readonly averted: Finding[] = [];
 	readonly stack: string;
 	readonly swarm: Recording;
 	readonly deploy: string;
@@ -56,13 +72,14 @@ export class Setup {
 	/** @param store of the swarm, before anything is done to it */
 	constructor(
 		private readonly order: Order,
-		private readonly file: StackFile,
-		private readonly services: readonly Service[],
+		readonly file: StackFile,
+		readonly services: readonly Service[],
 		private readonly store: StoreView,
 		amendments: Amendments
 	) {
 		this.adapted = mapTexts(file.content, (text) => text);
 		this.nodes = [...store.nodes.values()].filter(({ state }) => state === 'ready').map(({ hostname }) => hostname);
+		this.size = order.isOwnSwarm ? [] : [assumption('swarm', { count: this.nodes.length })];
 		const texts = [JSON.stringify(file.filled), ...file.files.values()];
 		this.addPaths(texts);
 		this.stack = order.stack ?? this.likelyName(texts.join('\n'));
@@ -144,7 +161,7 @@ export class Setup {
 	}
 
 	private addLabels(): void {
-		const { constraints, labels, assumptions } = placementOf(
+		const { constraints, labels, assumptions, allowed } = placementOf(
 			this.services,
 			[...this.store.nodes.values()],
 			this.order.isOwnSwarm
@@ -155,10 +172,45 @@ export class Setup {
 			const commands = nodes.map((node) => `docker node update --label-add ${shellQuote(label)} ${node}`);
 			const line = this.file.lineOf(service, 'deploy.placement.constraints');
 			this.create('label', { name: label, node: nodes.join(', '), service }, line, commands);
-			const key = `labels.${label.split('=')[0]!.replace(/^engine\.labels\./, '')}`;
-			for (const { name, config } of this.services)
-				if (config.deploy?.placement?.constraints?.some((text) => text.includes(key))) this.labelled.add(name);
 		}
+		for (const service of this.services) {
+			const own = (service.config.deploy?.placement?.constraints ?? []).map((text) =>
+				text.replace(/\s/g, '').replace('==', '=')
+			);
+			const isItsOwn = ({ guess, name, service: user }: Assumption): boolean =>
+				(guess === 'label' || guess === 'host') && (user === service.name || own.some((text) => text.endsWith(name)));
+			this.placed.set(service.name, this.assumptions.filter(isItsOwn));
+			if (service.config.deploy?.replicas !== 0) this.checkNodes(service, allowed.get(service.name)!);
+		}
+	}
+
+	private checkNodes(
+		{ name, config, written, needsManager, isTool, image }: Service,
+		nodes: readonly NodeSummary[]
+	): void {
+		const { file, averted } = this;
+		const workers = nodes.filter(({ role }) => role === 'worker');
+		if (needsManager && workers[0]) {
+			const isHarmful = workers.length === nodes.length || (!isTool && config.ports !== undefined);
+			const line = file.lineOf(name, 'deploy.placement.constraints');
+			averted.push(
+				finding('onWorker', isHarmful ? 'error' : 'warning', line, { service: name, node: workers[0].hostname })
+			);
+		}
+		// Whoever names a node has probably prepared it.
+		if (nodes.length < 2 || this.placed.get(name)!.length > 0) return;
+		if (image.isLocal)
+			averted.push(
+				finding('localImage', 'warning', file.lineOf(name, 'image'), { service: name, name: config.image! })
+			);
+		const sources = sourcesIn(written);
+		const unfilled = sourcesIn(this.written(name));
+		const [first, ...others] = [...sources.keys()].filter(
+			(i) => config.volumes?.[i]?.type === 'bind' && [sources[i], unfilled[i]].some((path = '') => OWN_PATH.test(path))
+		);
+		if (first === undefined) return;
+		const facts = { service: name, name: sources[first]!, count: others.length, total: nodes.length };
+		averted.push(finding('localPath', 'warning', file.lineOf(name, `volumes.${first}`), facts));
 	}
 
 	/** Swarm doesn't create what a bind mount names. @param texts gets those of the files */
@@ -188,8 +240,7 @@ export class Setup {
 		for (const { name, config, written, data } of this.services)
 			for (const [i, { type, source = '', target }] of (config.volumes ?? []).entries()) {
 				if (type !== 'bind' || !source.startsWith('/')) continue;
-				const entry = (written['volumes'] as Yaml[])[i];
-				const asWritten = String(isMap(entry) ? entry['source'] : entry).split(':')[0]!;
+				const asWritten = sourcesIn(written)[i]!;
 				const isData = data.some((mount) => mount.target === target && mount.matters);
 				add(absolutePath('/', source), asWritten, isData ? undefined : name);
 			}
@@ -234,16 +285,36 @@ export class Setup {
 	}
 
 	private adapt(service: Service, { standIns, unrouted }: Amendments, texts: string): void {
-		const { name, config, image } = service;
+		const { name, config, image, hints } = service;
 		const written = this.written(name);
 		const facts = { service: name, name: config.image ?? '' };
-		if (image.knows === 'nothing' || standIns.has(name)) {
+		// Only a stand-in can start or be checked in the way that a hint says.
+		const isStandIn =
+			image.knows === 'nothing' || standIns.has(name) || hints.startsMs !== undefined || Boolean(hints.healthcheck);
+		if (isStandIn) {
 			const port = likelyPort(service, texts);
 			this.standIns.set(name, port);
 			this.images.push(standIn(service, port, written));
 			if ('build' in service.written) this.assume('built', facts);
-			const guess = standIns.has(name) ? 'cannotRun' : service.isJob ? 'unknownJob' : 'unknownImage';
-			this.assume(guess, { ...facts, count: port, seconds: image.startsMs / 1000 });
+			const guess = service.isJob ? 'unknownJob' : image.knows !== 'nothing' ? 'cannotRun' : 'unknownImage';
+			this.assume(guess, {
+				...facts,
+				count: port,
+				seconds: image.startsMs / 1000,
+				total: Number(checkOf(service) !== '' || builtInCheck(service) !== undefined)
+			});
+		}
+		// An anonymous volume lasts as long as the container's own files, and the drill can leave its mark there.
+		for (const { type, target } of service.data) {
+			const isDeclared = !isStandIn && image.volumes.includes(target) && !image.inContainer.includes(target);
+			if (type === 'anonymous' && !isDeclared && !config.volumes?.some((mount) => mount.target === target))
+				written['volumes'] = [written['volumes'] ?? [], target].flat();
+		}
+		for (const [key, value] of labelsToChange(service, isStandIn)) {
+			const deploy = mapAt(written, 'deploy');
+			const text = value.split('$').join('$$');
+			if (Array.isArray(deploy['labels'])) deploy['labels'].push(`${key}=${text}`);
+			else mapAt(deploy, 'labels')[key] = text;
 		}
 		if (config.env_file?.some((path) => this.file.madeUp.has(absolutePath(HOME, path)))) {
 			this.guessed.add(name);

@@ -51,9 +51,22 @@ export function likelyPort(service: Service, texts: string): number {
 	);
 	const checked = /(?:localhost|127\.0\.0\.1):(\d+)/.exec(checkOf(service));
 	const ports = webPorts(service).map(({ target }) => target);
-	const found = proxiedPort(service) ?? ports.find((port) => port !== 443) ?? Number(mentioned?.[2] ?? checked?.[1]);
+	const exposed = service.hints.ports ?? [];
+	const published = ports.find((port) => exposed.includes(port)) ?? ports.find((port) => port !== 443);
+	const found = proxiedPort(service) ?? published ?? Number(mentioned?.[2] ?? checked?.[1] ?? exposed[0]);
 	return found > 0 && found < 65_536 ? found : 80;
 }
+
+/** Visitors come from outside, where `localhost` and the owner's addresses don't lead to the swarm. */
+const reachable = (rule: string): string => rule.replace(/(?<=[`"])(localhost|\d+(\.\d+){3})(?=[`"])/g, '$1.test');
+
+/** Traefik's labels that need other values in the drill. A stand-in only speaks plain HTTP. */
+export const labelsToChange = ({ config }: Service, isStandIn: boolean): [string, string][] =>
+	[...(config.deploy?.labels ?? [])].flatMap(([key, value]): [string, string][] => {
+		const isScheme = isStandIn && /^traefik\..*\.server\.scheme$/i.test(key);
+		const wanted = isScheme ? 'http' : /^traefik\..*\.rule$/i.test(key) ? reachable(value) : value;
+		return wanted === value ? [] : [[key, wanted]];
+	});
 
 /** The addresses at which Traefik may have a route to a service, the likeliest first. */
 export function routesTo(service: Service, proxy: Service): Site[] {
@@ -61,7 +74,7 @@ export function routesTo(service: Service, proxy: Service): Site[] {
 	const rule = labels.find(([key]) => /^traefik\.http\.routers\..*\.rule$/i.test(key))?.[1];
 	if (rule === undefined || service === proxy || labels.some((label) => label.join('=') === 'traefik.enable=false'))
 		return [];
-	const host = /\bHost\([`"]([\w.-]+)/.exec(rule)?.[1] ?? 'site.test';
+	const host = /\bHost\([`"]([\w.-]+)/.exec(reachable(rule))?.[1] ?? 'site.test';
 	const path = /\bPath(?:Prefix)?\([`"](\/[\w./-]*)/.exec(rule)?.[1] ?? '';
 	const ports = webPorts(proxy).filter(({ published }) => published > 0);
 	const entrances = ports.filter(({ target }) => target !== TRAEFIK_DASHBOARD || ports.length === 1).slice(0, 2);
@@ -88,7 +101,7 @@ export function portSites(
 		.filter(({ target }) => only === undefined || target === only)
 		.slice(0, 3)
 		.map(({ published, target }) => ({
-			address: target === 443 ? addressOf('site.test', published, target, '') : String(published),
+			address: target === 443 && only === undefined ? addressOf('site.test', published, target, '') : String(published),
 			service: service.name,
 			proxy: ''
 		}));

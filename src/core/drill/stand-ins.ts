@@ -3,8 +3,8 @@ import type { ScriptedImage } from '../world/cluster-shape.ts';
 import { checkOf, mapAt, type Service } from './services.ts';
 
 const JOB_MS = 2000;
-/** Checks that succeed whatever the program does. */
-const ALWAYS_PASSES = /^(true|exit 0|echo|\/bin\/true|ls|test -[def]|\[ -[def])\b[^|&;]*(\|\| exit 1)?$/;
+/** Checks that succeed whatever the program does. One that looks for a file doesn't, since the program may write that. */
+const ALWAYS_PASSES = /^(true|exit 0|echo|\/bin\/true)\b[^|&;>]*(\|\| exit 1)?$|\|\| (true|exit 0)$/;
 
 /**
  * Puts an image of ours in the place of one that Swarmlab can't run. It takes its time to start, and then answers every request.
@@ -20,10 +20,12 @@ export function standIn(service: Service, port: number, written: YamlMap): Scrip
 	const tag = `port-${port}`;
 	written['image'] = `${name}:${tag}`;
 	for (const key of ['command', 'entrypoint', 'user', 'working_dir', 'stop_signal']) delete written[key];
-	const check = checkOf(service);
+	const { healthcheck: own } = service.config;
+	const probe = (check: string): string => (ALWAYS_PASSES.test(check) ? 'true' : `curl -fs http://127.0.0.1:${port}/`);
+	const builtIn = service.isJob ? undefined : builtInCheck(service);
 	if (service.isJob) delete written['healthcheck'];
-	else if (check !== '' || (service.config.healthcheck && !service.config.healthcheck.test))
-		mapAt(written, 'healthcheck')['test'] = ALWAYS_PASSES.test(check) ? 'true' : `curl -fs http://127.0.0.1:${port}/`;
+	else if (checkOf(service) !== '' || (own && !own.test && !own.disable))
+		mapAt(written, 'healthcheck')['test'] = probe(checkOf(service));
 	return {
 		name,
 		tags: [tag],
@@ -34,6 +36,21 @@ export function standIn(service: Service, port: number, written: YamlMap): Scrip
 		replies: { '*': { status: 200, type: 'text/plain', body: `A stand-in for ${service.name}, in {container}\n` } },
 		access: '',
 		stops: 0,
+		...(builtIn && {
+			health: {
+				Test: ['CMD-SHELL', probe(builtIn.test?.slice(1).join(' ') ?? '')],
+				Interval: builtIn.interval ?? 0,
+				Timeout: builtIn.timeout ?? 0,
+				StartPeriod: builtIn.start_period ?? 0,
+				Retries: builtIn.retries ?? 0
+			}
+		}),
 		...(service.isJob && { ends: { afterMs: JOB_MS, says: '', code: 0 } })
 	};
+}
+
+export function builtInCheck({ hints, image }: Service): Service['config']['healthcheck'] {
+	if (hints.healthcheck !== undefined || !image.healthcheck) return hints.healthcheck || undefined;
+	const { interval = 0, timeout = 0, startPeriod = 0, retries = 0 } = image.healthcheck;
+	return { interval: interval * 1e9, timeout: timeout * 1e9, start_period: startPeriod * 1e9, retries };
 }

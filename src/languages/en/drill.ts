@@ -12,6 +12,7 @@ const quoted = (lead: string, detail: string): string => (detail === '' ? '' : `
 const notUp = ({ service, count, total }: Facts): string =>
 	count === 0 ? `\`${service}\` never started.` : `Only ${count} of the ${total} tasks of \`${service}\` started.`;
 const dropped = ({ count, total }: Facts): string => `${count} of ${total} requests failed.`;
+const likewise = (count: number): string => (count === 0 ? '' : ` The same goes for ${some(count, 'other path')}.`);
 const LEFT = 'The data was left behind.';
 const STAYED = 'The broken release stayed.';
 
@@ -41,6 +42,16 @@ const findings: Record<Cause, Told> = {
 		notUp(facts),
 		`No registry has \`${facts.name}\`.`,
 		"Check the name and the tag. If it's your own image, push it to a registry and use that name."
+	],
+	localImage: ({ service, name }) => [
+		`\`${service}\` can only start on nodes that already have its image.`,
+		`No registry has \`${name}\`, so the drill took it for one that you build yourself.`,
+		'Push it to a registry and use that name, or load it on every node.'
+	],
+	noCapability: (facts) => [
+		notUp(facts),
+		`Its image needs capabilities that \`cap_drop\` takes away. ${quoted('Its log says', facts.detail)}`.trim(),
+		`Add \`cap_add: [${facts.name}]\`, or use an image that doesn't start as root.`
 	],
 	rejected: (facts) => [notUp(facts), quoted('Its node says', facts.detail), ''],
 	unhealthy: (facts) => [
@@ -79,25 +90,55 @@ const findings: Record<Cause, Told> = {
 		`Requests to ${name} failed: ${detail}.`,
 		"Check how it reaches other services. If it needs something outside this stack, the drill can't test it with visitors."
 	],
-	volumeStays: ({ service, node, name, detail }) => [
+	volumeStays: ({ service, node, name, detail, count }) => [
 		LEFT,
-		`\`${service}\` started on ${node} without what it had in the volume \`${name}\` on ${detail}.`,
-		'Pin it to one node with a placement constraint, or use shared storage.'
+		`\`${service}\` started on ${node} without what it had in the volume \`${name}\` on ${detail}.${likewise(count)}`,
+		'Pin it to the node that has the data today (`docker service ps` shows which), with a constraint on `node.hostname` or a label. If it has to survive the loss of that node, move the data to shared storage instead.'
 	],
-	folderStays: ({ service, node, name, detail }) => [
+	folderStays: ({ service, node, name, detail, count }) => [
 		LEFT,
-		`\`${service}\` started on ${node} without what it had in \`${name}\` on ${detail}.`,
-		'Unless all nodes share that folder, pin the service to one node with a placement constraint.'
+		`\`${service}\` started on ${node} without what it had in \`${name}\` on ${detail}.${likewise(count)}`,
+		'Pin it to the node that has the data today. If all nodes share that folder, accept this finding under `x-swarmlab`.'
 	],
-	noVolume: ({ service, name }) => [
+	noVolume: ({ service, name, count }) => [
 		LEFT,
-		`The new task of \`${service}\` started with an empty \`${name}\`, because each task gets its own anonymous volume.`,
-		'To keep the data, mount a named volume there and pin the service to one node.'
+		`The new task of \`${service}\` started without what the old one had in \`${name}\`, because no named volume is mounted there.${likewise(count)}`,
+		"To keep the data, copy it into a named volume, mount that there, and pin the service to that node. If you don't need it, say `x-swarmlab: {data: []}`."
+	],
+	separateCopies: ({ service, name, count }) => [
+		`\`${service}\` has ${count} separate copies of its data.`,
+		`Its tasks answer to one name, but they don't see each other's \`${name}\`.`,
+		"Run one task, pinned to the node whose copy you want to keep. Plain files can go on shared storage instead, but a database's can't be shared. If that isn't data, list the paths that are in `x-swarmlab.data`."
+	],
+	ownCopies: ({ service, name, count }) => [
+		`\`${service}\` has ${count} separate copies of its data.`,
+		`Its tasks don't see each other's \`${name}\`. They seem to form a cluster, which the drill can't test.`,
+		'If they do replicate their data, accept this finding under `x-swarmlab`.'
+	],
+	sameFiles: ({ service, name, detail }) => [
+		"Two servers are using one database's files.",
+		`${service === detail ? `Several tasks of \`${service}\`` : `\`${detail}\` and \`${service}\``} got the same \`${name}\`. Either one locks the other out, or they corrupt the data.`,
+		"Run only one task on those files. A second server needs its own volume and the database's own replication."
+	],
+	overlaps: ({ service, name }) => [
+		"Two servers were using one database's files.",
+		`The new task of \`${service}\` started while the old one still had \`${name}\` open, which can corrupt the data.`,
+		'Set `update_config.order` to `stop-first`.'
+	],
+	localPath: ({ service, name, count, total }) => [
+		`\`${name}\` may only exist on the machine that you deploy from.`,
+		`\`${service}\` can run on ${total} nodes, and a node without that path rejects its task.${likewise(count)}`,
+		'Use `configs` for settings, and put code into the image. Otherwise, pin the service to a node that has the path.'
+	],
+	onWorker: ({ service, node }) => [
+		`\`${service}\` only works on a manager.`,
+		`It reads the swarm's state through the Docker socket, but it can be placed on a worker such as ${node}, which refuses those requests.`,
+		'Give it the constraint `node.role == manager`.'
 	],
 	updateWaits: ({ service, detail }) => [
 		`The update of \`${service}\` got stuck.`,
 		quoted('The new task has nowhere to run', detail),
-		'`start-first` needs room for one more task. Leave that room, or use `stop-first` with several replicas.'
+		'`start-first` needs room for one more task. Leave that room, or use `stop-first`.'
 	],
 	updateFails: ({ service, detail }) => [
 		`The update of \`${service}\` didn't finish.`,
@@ -141,8 +182,8 @@ const findings: Record<Cause, Told> = {
 	],
 	needsDowntime: (facts) => [
 		dropped(facts),
-		`\`${facts.service}\` has to stop before its new task can take over its data or its port.`,
-		"A stack file can't avoid that, so update it at a quiet time."
+		`\`${facts.service}\` has to stop before its new task can take over its data, its work or its port.`,
+		'Update it at a quiet time. If two of its tasks can safely run at once, say `x-swarmlab: {alone: false}`.'
 	],
 	noRollback: ({ service, count }) => [
 		STAYED,
@@ -159,6 +200,11 @@ const findings: Record<Cause, Told> = {
 		`It never answered, but it passed the health check of \`${service}\`.`,
 		'Make the check send a real request.'
 	],
+	manualRollback: ({ service }) => [
+		STAYED,
+		`Swarm didn't roll \`${service}\` back.`,
+		'For a database, that can be the safer choice, since a new version may have converted its files. Make a backup before you update it, and watch the update.'
+	],
 	rollbackFails: ({ service }) => [
 		STAYED,
 		`Swarm began to roll \`${service}\` back, but couldn't finish.`,
@@ -167,7 +213,7 @@ const findings: Record<Cause, Told> = {
 	oneReplica: ({ service, node, seconds }) => [
 		`\`${service}\` was down for ${seconds} s.`,
 		`Its only task was on ${node}, and Swarm had to start another one.`,
-		'Run at least two replicas.'
+		'Run at least two replicas, if they can work side by side. If not, say `x-swarmlab: {alone: true}`.'
 	],
 	oneNode: ({ service, node, seconds }) => [
 		`\`${service}\` was down for ${seconds} s.`,
@@ -182,7 +228,7 @@ const findings: Record<Cause, Told> = {
 	nowhereElse: ({ service, node }) => [
 		`\`${service}\` is down for as long as ${node} is off.`,
 		'No other node can take it.',
-		'Let it run on at least two nodes.'
+		'Unless it needs that very machine, let its constraints allow another node.'
 	],
 	notReplaced: ({ service, node }) => [
 		`\`${service}\` didn't come back.`,
@@ -209,7 +255,7 @@ const findings: Record<Cause, Told> = {
 };
 
 const assumptions: Record<Guess, (facts: Facts) => string> = {
-	variable: ({ name, detail }) => `\`${name}\` isn't set, so the drill used \`${detail}\`.`,
+	variable: ({ name, detail }) => `\`${name}\` isn't set, so the drill used \`${detail}\`. You can set it in \`.env\`.`,
 	dotEnv: ({ name }) =>
 		`You export the values from \`.env\` before you deploy (${name}). \`docker stack deploy\` doesn't read that file.`,
 	envFile: ({ name }) =>
@@ -223,13 +269,16 @@ const assumptions: Record<Guess, (facts: Facts) => string> = {
 	label: ({ name, node }) => `The label \`${name}\` is on ${node}. The drill added it.`,
 	host: ({ name, node }) => `${node} stands for your node \`${name}\`.`,
 	constraint: ({ name }) => `All nodes meet \`${name}\`.`,
+	swarm: ({ count }) =>
+		`Your swarm is like the drill's, which has ${some(count, 'node')}. To test yours, use \`--cluster\` or \`--from\`.`,
+	onManager: ({ service }) => `The drill kept \`${service}\` on a manager, so that it could test the rest.`,
 	shared: ({ name, node }) =>
 		`\`${name}\` is shared storage that never fails. The drill used NFS on the extra machine ${node}.`,
 	logging: ({ service, name }) => `The log driver \`${name}\` works. The drill ran \`${service}\` without it.`,
-	unknownImage: ({ service, name, count, seconds }) =>
-		`Swarmlab doesn't know \`${name}\`, so \`${service}\` ran a stand-in. It listens on port ${count} after ${seconds} s, has no built-in health check, and needs no other service.`,
+	unknownImage: ({ service, name, count, seconds, total }) =>
+		`Swarmlab doesn't know \`${name}\`, so \`${service}\` ran a stand-in. It listens on port ${count} after ${seconds} s, ${total > 0 ? 'answers its' : 'has no built-in'} health check, and needs no other service. You can correct that with \`starts\`, \`healthcheck\` or \`job\` under \`x-swarmlab\`.`,
 	unknownJob: ({ service, name }) =>
-		`Swarmlab doesn't know \`${name}\`, so \`${service}\` ran a stand-in that succeeds after a few seconds.`,
+		`\`${service}\` is a one-off task, so a stand-in for \`${name}\` succeeded after a few seconds. If it should keep running, say \`x-swarmlab: {job: false}\`.`,
 	built: ({ name }) => `You've built and pushed \`${name}\`, and every node can pull it.`,
 	cannotRun: ({ service, name, count, seconds }) =>
 		`\`${name}\` needs files, settings or tools that the drill doesn't have, so \`${service}\` ran a stand-in. It listens on port ${count} after ${seconds} s.`,

@@ -8,6 +8,7 @@ const quoted = (lead: string, detail: string): string => (detail === '' ? '' : `
 const notUp = ({ service, count, total }: Facts): string =>
 	count === 0 ? `\`${service}\` 一直没能启动。` : `\`${service}\` 的 ${total} 个任务只启动了 ${count} 个。`;
 const dropped = ({ count, total }: Facts): string => `${total} 个请求中有 ${count} 个失败。`;
+const likewise = (count: number): string => (count === 0 ? '' : `另有 ${count} 个路径也是这样。`);
 const LEFT = '数据没有跟过来。';
 const STAYED = '有问题的版本留在了线上。';
 const THINGS: Readonly<Record<string, string>> = { network: '网络', secret: '机密', config: '配置', label: '标签' };
@@ -39,6 +40,16 @@ export const drill: DrillWords = {
 			notUp(facts),
 			`镜像仓库里没有 \`${facts.name}\`。`,
 			'检查名称和标签。如果是你自己的镜像，先推送到镜像仓库，再使用推送后的名称。'
+		],
+		localImage: ({ service, name }) => [
+			`\`${service}\` 只能在已有镜像的节点上启动。`,
+			`镜像仓库里没有 \`${name}\`，演练把它当成了你自己构建的镜像。`,
+			'把它推送到镜像仓库并使用推送后的名称，或者在每个节点上导入它。'
+		],
+		noCapability: (facts) => [
+			notUp(facts),
+			`镜像需要的权限被 \`cap_drop\` 去掉了。${quoted('日志里写着', facts.detail)}`,
+			`加上 \`cap_add: [${facts.name}]\`，或者换一个不以 root 启动的镜像。`
 		],
 		rejected: (facts) => [notUp(facts), quoted('节点的报错是', facts.detail), ''],
 		unhealthy: (facts) => [
@@ -77,25 +88,55 @@ export const drill: DrillWords = {
 			quoted(`发往 ${name} 的请求失败了`, detail),
 			'检查它连接其他服务的设置。如果它依赖这个 stack 以外的系统，演练就无法用访客测试它。'
 		],
-		volumeStays: ({ service, node, name, detail }) => [
+		volumeStays: ({ service, node, name, detail, count }) => [
 			LEFT,
-			`\`${service}\` 在 ${node} 上重新启动了，而卷 \`${name}\` 里的数据还在 ${detail} 上。`,
-			'用放置约束把它固定在一个节点上，或者使用共享存储。'
+			`\`${service}\` 在 ${node} 上重新启动了，而卷 \`${name}\` 里的数据还在 ${detail} 上。${likewise(count)}`,
+			'先用 `docker service ps` 查出数据现在在哪个节点，再用 `node.hostname` 或标签约束把服务固定在那里。如果失去这个节点后还得继续运行，就把数据迁到共享存储。'
 		],
-		folderStays: ({ service, node, name, detail }) => [
+		folderStays: ({ service, node, name, detail, count }) => [
 			LEFT,
-			`\`${service}\` 在 ${node} 上重新启动了，而 \`${name}\` 里的数据还在 ${detail} 上。`,
-			'如果这个目录不是所有节点共享的，就用放置约束把服务固定在一个节点上。'
+			`\`${service}\` 在 ${node} 上重新启动了，而 \`${name}\` 里的数据还在 ${detail} 上。${likewise(count)}`,
+			'把它固定在现在存放数据的节点上。如果所有节点共享这个目录，就在 `x-swarmlab` 里接受这个问题。'
 		],
-		noVolume: ({ service, name }) => [
+		noVolume: ({ service, name, count }) => [
 			LEFT,
-			`每个任务都会得到一个新的匿名卷，所以 \`${service}\` 的新任务启动时，\`${name}\` 是空的。`,
-			'要保住数据，就在这里挂载命名卷，并把服务固定在一个节点上。'
+			`\`${name}\` 没有挂载命名卷，所以 \`${service}\` 的新任务拿不到旧任务存在那里的内容。${likewise(count)}`,
+			'要保住数据，先把它复制到命名卷，挂载到这里，再把服务固定在那个节点上。如果不需要这些数据，写上 `x-swarmlab: {data: []}`。'
+		],
+		separateCopies: ({ service, name, count }) => [
+			`\`${service}\` 的数据分成了 ${count} 份。`,
+			`这些任务共用一个服务名，却看不到彼此的 \`${name}\`。`,
+			'选定要保留的那份数据，只在那个节点上运行一个任务。普通文件也可以放到共享存储，数据库文件则不能共用。如果这里存的不是数据，就在 `x-swarmlab.data` 里列出真正的数据路径。'
+		],
+		ownCopies: ({ service, name, count }) => [
+			`\`${service}\` 的数据分成了 ${count} 份。`,
+			`这些任务看不到彼此的 \`${name}\`。它们似乎自己组成了集群，演练无法验证这一点。`,
+			'如果它们确实会互相复制数据，就在 `x-swarmlab` 里接受这个问题。'
+		],
+		sameFiles: ({ service, name, detail }) => [
+			'两个数据库进程在使用同一份文件。',
+			`${service === detail ? `\`${service}\` 的多个任务` : `\`${detail}\` 和 \`${service}\` `}挂载了同一个 \`${name}\`。要么其中一个拿不到锁，要么数据被写坏。`,
+			'一份文件只给一个任务用。第二个实例需要单独的卷，并通过数据库自己的复制功能同步。'
+		],
+		overlaps: ({ service, name }) => [
+			'两个数据库进程同时使用了同一份文件。',
+			`旧任务还在使用 \`${name}\`，\`${service}\` 的新任务就启动了，数据可能因此损坏。`,
+			'把 `update_config.order` 设为 `stop-first`。'
+		],
+		localPath: ({ service, name, count, total }) => [
+			`\`${name}\` 可能只存在于你执行部署的机器上。`,
+			`\`${service}\` 可以在 ${total} 个节点上运行，没有这个路径的节点会拒绝它的任务。${likewise(count)}`,
+			'配置文件改用 `configs`，代码放进镜像；或者把服务固定在有这个路径的节点上。'
+		],
+		onWorker: ({ service, node }) => [
+			`\`${service}\` 只有在管理节点上才能工作。`,
+			`它通过 Docker 套接字读取集群状态，却可能被调度到 ${node} 这样的工作节点，而工作节点会拒绝这类查询。`,
+			'给它加上约束 `node.role == manager`。'
 		],
 		updateWaits: ({ service, detail }) => [
 			`\`${service}\` 的更新卡住了。`,
 			quoted('没有节点能运行新任务', detail),
-			'`start-first` 需要多容纳一个任务。留出余量，或者改用 `stop-first` 并运行多个副本。'
+			'`start-first` 需要多容纳一个任务。留出余量，或者改用 `stop-first`。'
 		],
 		updateFails: ({ service, detail }) => [
 			`\`${service}\` 的更新没有完成。`,
@@ -139,8 +180,8 @@ export const drill: DrillWords = {
 		],
 		needsDowntime: (facts) => [
 			dropped(facts),
-			`\`${facts.service}\` 必须先停止，新任务才能接手它的数据或端口。`,
-			'只改 stack 文件避免不了，最好在访问量小的时候更新。'
+			`\`${facts.service}\` 必须先停止，新任务才能接手它的数据、工作或端口。`,
+			'最好在访问量小的时候更新。如果两个任务可以同时运行，写上 `x-swarmlab: {alone: false}`。'
 		],
 		noRollback: ({ service, count }) => [
 			STAYED,
@@ -157,6 +198,11 @@ export const drill: DrillWords = {
 			`新版本从不响应请求，却通过了 \`${service}\` 的健康检查。`,
 			'让健康检查发送真正的请求。'
 		],
+		manualRollback: ({ service }) => [
+			STAYED,
+			`Swarm 没有回滚 \`${service}\`。`,
+			'对数据库来说这可能更稳妥，因为新版本也许已经转换了数据文件。更新前先备份，更新时留意结果。'
+		],
 		rollbackFails: ({ service }) => [
 			STAYED,
 			`Swarm 开始回滚 \`${service}\`，但没能完成。`,
@@ -165,7 +211,7 @@ export const drill: DrillWords = {
 		oneReplica: ({ service, node, seconds }) => [
 			`\`${service}\` 中断了 ${seconds} 秒。`,
 			`它唯一的任务在 ${node} 上，Swarm 只能另外启动一个。`,
-			'至少运行两个副本。'
+			'如果多个任务可以同时工作，就至少运行两个副本；否则写上 `x-swarmlab: {alone: true}`。'
 		],
 		oneNode: ({ service, node, seconds }) => [
 			`\`${service}\` 中断了 ${seconds} 秒。`,
@@ -180,7 +226,7 @@ export const drill: DrillWords = {
 		nowhereElse: ({ service, node }) => [
 			`${node} 断电期间，\`${service}\` 一直不可用。`,
 			'其他节点都不能运行它。',
-			'至少让两个节点可以运行它。'
+			'除非它离不开这台机器，否则放宽约束，让别的节点也能接手。'
 		],
 		notReplaced: ({ service, node }) => [
 			`\`${service}\` 没有恢复。`,
@@ -206,7 +252,7 @@ export const drill: DrillWords = {
 		restartUsed: () => ['`restart` 在 Swarm 里只有部分生效。', '', editor.restartUsed]
 	},
 	assumptions: {
-		variable: ({ name, detail }) => `\`${name}\` 没有设置，演练使用了 \`${detail}\`。`,
+		variable: ({ name, detail }) => `\`${name}\` 没有设置，演练使用了 \`${detail}\`。你可以在 \`.env\` 里设置它。`,
 		dotEnv: ({ name }) => `你会在部署前导出 \`.env\` 里的变量（${name}）。\`docker stack deploy\` 不会读取这个文件。`,
 		envFile: ({ name }) => `演练拿不到 \`${name}\`，假定必需的设置都写在里面。`,
 		content: ({ name }) => `演练拿不到 \`${name}\`，用占位内容代替了它。`,
@@ -217,12 +263,15 @@ export const drill: DrillWords = {
 		label: ({ name, node }) => `${node} 带有标签 \`${name}\`，这是演练时加上的。`,
 		host: ({ name, node }) => `用 ${node} 代表你的节点 \`${name}\`。`,
 		constraint: ({ name }) => `所有节点都满足 \`${name}\`。`,
+		swarm: ({ count }) =>
+			`你的集群和演练用的一样，有 ${count} 个节点。要测试自己的集群，用 \`--cluster\` 或 \`--from\`。`,
+		onManager: ({ service }) => `为了继续测试其他部分，演练把 \`${service}\` 放在了管理节点上。`,
 		shared: ({ name, node }) => `\`${name}\` 是不会出故障的共享存储。演练用另一台机器 ${node} 上的 NFS 代替了它。`,
 		logging: ({ service, name }) => `日志驱动 \`${name}\` 可以正常工作。演练运行 \`${service}\` 时没有使用它。`,
-		unknownImage: ({ service, name, count, seconds }) =>
-			`Swarmlab 不了解 \`${name}\`，所以 \`${service}\` 运行的是替身：启动 ${seconds} 秒后监听 ${count} 端口，不自带健康检查，也不依赖其他服务。`,
+		unknownImage: ({ service, name, count, seconds, total }) =>
+			`Swarmlab 不了解 \`${name}\`，所以 \`${service}\` 运行的是替身：启动 ${seconds} 秒后监听 ${count} 端口，${total > 0 ? '会响应' : '不自带'}健康检查，不依赖其他服务。可以用 \`x-swarmlab\` 里的 \`starts\`、\`healthcheck\` 或 \`job\` 更正。`,
 		unknownJob: ({ service, name }) =>
-			`Swarmlab 不了解 \`${name}\`，所以 \`${service}\` 运行的是替身，几秒后就会成功退出。`,
+			`\`${service}\` 是一次性任务，\`${name}\` 的替身几秒后就成功退出了。如果它应该持续运行，写上 \`x-swarmlab: {job: false}\`。`,
 		built: ({ name }) => `你已经构建并推送了 \`${name}\`，每个节点都能拉取。`,
 		cannotRun: ({ service, name, count, seconds }) =>
 			`演练缺少 \`${name}\` 需要的文件、设置或工具，所以 \`${service}\` 运行的是替身：启动 ${seconds} 秒后监听 ${count} 端口。`,

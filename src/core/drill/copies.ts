@@ -1,0 +1,72 @@
+// Which tasks have which copy of a service's data.
+import type { TaskSummary } from '../trace-events.ts';
+import { isWanted } from '../view/task-states.ts';
+import type { Copy } from './copy.ts';
+import { lineOfMount } from './data.ts';
+import { finding, type Finding } from './report.ts';
+import type { DataMount, Service } from './services.ts';
+import type { StackFile } from './stack-file.ts';
+
+/** The same for two tasks if they see the same files there. */
+function placeOf(copy: Copy, service: Service, mount: DataMount, task: TaskSummary): string {
+	if (mount.type === 'anonymous') return task.id;
+	const owner = mount.isPerTask ? task.name : '';
+	return `${service.shared.includes(mount) ? '' : copy.nodeOf(task)} ${mount.source} ${owner}`;
+}
+
+/** What only one server may open at a time. */
+const databaseFiles = ({ image, data, shared }: Service): DataMount[] =>
+	image.database ? [...data, ...shared].filter(({ isCertain }) => isCertain) : [];
+
+/** Finds data that's in several places behind one name, and databases that have more than one server. */
+export function checkCopies(copy: Copy, file: StackFile, services: readonly Service[]): Finding[] {
+	const opened = new Map<string, string>();
+	return services.flatMap((service): Finding[] => {
+		const { name, data, image, mayReplicate } = service;
+		if (service.isJob) return [];
+		// The last task of each slot, since one that finds the files locked keeps failing.
+		const placed = copy.tasks(name).filter((task) => task.nodeId !== '' && (isWanted(task) || task.state === 'failed'));
+		const tasks = [...new Map(placed.map((task) => [task.name, task])).values()];
+		for (const mount of databaseFiles(service))
+			for (const task of tasks) {
+				const place = placeOf(copy, service, mount, task);
+				const other = opened.get(`${image.database} ${place}`);
+				opened.set(`${image.database} ${place}`, name);
+				if (other === undefined) continue;
+				const facts = { service: name, name: mount.source, detail: other };
+				return [finding('sameFiles', mount.matters ? 'error' : 'warning', lineOfMount(file, service, mount), facts)];
+			}
+		const countOf = (mount: DataMount): number =>
+			new Set(copy.running(name).map((task) => placeOf(copy, service, mount, task))).size;
+		const split = data.filter((mount) => (mount.matters || (image.database && mount.isCertain)) && countOf(mount) > 1);
+		const mount = split.find(({ isCertain }) => isCertain) ?? split[0];
+		if (!mount) return [];
+		const level = mount.matters && mount.isCertain && !mayReplicate && !mount.isPerTask ? 'error' : 'warning';
+		const line = file.lineOf(name, service.isGlobal ? 'deploy.mode' : 'deploy.replicas');
+		const facts = { service: name, name: mount.source || mount.target, count: countOf(mount) };
+		return [finding(mayReplicate ? 'ownCopies' : 'separateCopies', level, line, facts)];
+	});
+}
+
+/** Watches for a new task of a database that starts on files which the old one still has open. @returns stops watching */
+export function watchOverlap(copy: Copy, file: StackFile, service: Service): () => Finding[] {
+	const { name } = service;
+	const mounts = databaseFiles(service);
+	let found: Finding[] = [];
+	const stop = copy.world.sim.trace.listen(({ type }) => {
+		if (type !== 'container' && type !== 'task.state') return;
+		for (const mount of mounts) {
+			const live = copy.tasks(name).filter((task) => copy.containerOf(task)?.state === 'running');
+			if (new Set(live.map((task) => `${task.name} ${placeOf(copy, service, mount, task)}`)).size === live.length)
+				continue;
+			// Redis only overwrites the last moments' changes.
+			const level = mount.matters && service.image.database !== 'redis' ? 'error' : 'warning';
+			const line = file.lineOf(name, 'deploy.update_config.order');
+			found = [finding('overlaps', level, line, { service: name, name: mount.source })];
+		}
+	});
+	return () => {
+		stop();
+		return found;
+	};
+}

@@ -1,0 +1,74 @@
+import type { Assumption, Cause, Finding, Guess } from './report.ts';
+import type { Service } from './services.ts';
+import type { Setup } from './setup.ts';
+import type { StackFile } from './stack-file.ts';
+
+const STAND_INS: readonly Guess[] = ['unknownImage', 'unknownJob', 'cannotRun'];
+
+/** The made-up variables under some keys of a service, or in the whole file if there's no such service. */
+export function variablesIn(file: StackFile, service: string, ...keys: string[]): Assumption[] {
+	const at = (path: string[]): unknown =>
+		path.reduce<unknown>((value, key) => (value as Record<string, unknown> | undefined)?.[key], file.content);
+	const parts = service === '' ? file.content : keys.map((key) => at(['services', service, ...key.split('.')]));
+	const used = [...JSON.stringify(parts).matchAll(/\$\{?(\w+)/g)].map(([, name]) => name);
+	return file.assumptions.filter(({ guess, name }) => guess === 'variable' && used.includes(name));
+}
+
+export const standInOf = ({ assumptions }: Setup, name: string): Assumption[] =>
+	assumptions.filter(({ guess, service }) => service === name && STAND_INS.includes(guess));
+
+/** A finding that rests on a guess is never an error. */
+export const resting = (found: Finding, guesses: readonly Assumption[]): Finding =>
+	guesses.length === 0
+		? found
+		: { ...found, level: 'warning', restsOn: [...new Set([...(found.restsOn ?? []), ...guesses])] };
+
+/** Adds to each finding the guesses without which it might not be there. */
+export const doubted = (setup: Setup, findings: readonly Finding[]): Finding[] =>
+	findings.map((found) => {
+		const service = setup.services.find(({ name }) => name === found.service);
+		if (service) return resting(found, guessesBehind(found, service, setup));
+		return found.cause === 'refused' ? resting(found, variablesIn(setup.file, '')) : found;
+	});
+
+function guessesBehind(found: Finding, { name, hints, config }: Service, setup: Setup): Assumption[] {
+	const variables = (...keys: string[]): Assumption[] => variablesIn(setup.file, name, ...keys);
+	const standIn = standInOf(setup, name);
+	const start = hints.startsMs === undefined ? standIn : [];
+	const nodes = [...(setup.placed.get(name) ?? []), ...variables('deploy.placement', 'deploy.mode')];
+	const tasks = variables('deploy.replicas', 'deploy.mode');
+	const updates = [...tasks, ...variables('deploy.update_config')];
+	const room = [...nodes, ...tasks, ...setup.size];
+	const index = config.volumes?.findIndex(({ source }) => source === found.name) ?? -1;
+	// That's where people mount their file servers.
+	const mounted = setup.assumptions.filter(
+		(one) => one.guess === 'path' && one.name === found.name && /^\/(mnt|media|net)\//.test(one.name)
+	);
+	const folder = found.name.startsWith('/') ? [...mounted, ...variables(`volumes.${index}`)] : [];
+	const guesses: Partial<Record<Cause, Assumption[]>> = {
+		refused: variables('ports', 'deploy', 'networks', 'volumes', 'image'),
+		noNode: found.detail.includes('max replicas') ? room : nodes,
+		noRoom: [...room, ...variables('deploy.resources')],
+		portTaken: room,
+		rejected: variables('volumes', 'networks', 'user'),
+		unhealthy: [...start, ...variables('healthcheck')],
+		outOfMemory: [...standIn, ...variables('deploy.resources')],
+		exits: standIn,
+		ends: hints.job ? [] : standIn,
+		wrongPort: [...standIn, ...variables('ports', 'command')],
+		volumeStays: nodes,
+		folderStays: [...nodes, ...folder],
+		separateCopies: [...tasks, ...folder],
+		sameFiles: [...tasks, ...nodes],
+		updateWaits: nodes,
+		updateFails: start,
+		stopsFirst: updates,
+		allAtOnce: updates,
+		notReady: hints.healthcheck === false ? start : standIn,
+		readyTooSoon: start,
+		dropsOthers: standIn,
+		noRollback: updates,
+		nowhereElse: nodes.filter(({ guess }) => guess !== 'host')
+	};
+	return guesses[found.cause] ?? [];
+}

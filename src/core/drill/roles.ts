@@ -1,0 +1,80 @@
+// What a service is for, as far as its name, its image and its command show. Hints overrule these guesses.
+import type { ServiceConfig } from '../docker/compose/types.ts';
+
+const word = (choices: string): RegExp => new RegExp(`(?<![a-z])(${choices})(?![a-z])`, 'i');
+
+const MIGRATES = word(
+	'migrat(e|or|ions?)|flyway|liquibase|dbmate|alembic|seed(er|s)?|collectstatic|loaddata|createsuperuser|db[: ](prepare|setup|create|upgrade|init|push)'
+);
+const SETS_UP = word(
+	'init(db|iali[sz]er?)?|setup|bootstrap|provision(er)?|configurator|create\\w*|install(er)?|fixtures|restore|one-?(off|shot)'
+);
+const KEEPS_RUNNING = word('serve|server|runserver|start|worker|[gu]+[nv]icorn|daemon|while|infinity|tail -f');
+const SCHEDULES = word(
+	'(celery)?beat|schedul(er|e)|cron(d|jobs?|tab)?|supercronic|ofelia|clock(work)?|watchtower|shepherd|autoscaler|certbot|acme|backups?|bot|singleton'
+);
+const GETS_CERTIFICATES = /\bacme[.:\]]|_ACME_|--acme\b/i;
+const TOOLS = word(
+	'visualizer|portainer|swarmpit|cadvisor|exporter|prometheus|alertmanager|pushgateway|grafana|loki|promtail|tempo|jaeger(tracing)?|zipkin|otel|opentelemetry|kibana|logstash|fluentd?|telegraf|netdata|dozzle|unsee|karma|adminer|phpmyadmin|pgadmin|pgweb|mongo-express|redis-?(commander|insight)|kafka-ui|kafdrop|flower|mail(hog|pit|catcher|dev)|socket-proxy|swarm-(listener|dashboard)'
+);
+const LISTS_SERVICES = word(
+	'caddy-docker-proxy|visualizer|swarm-(cronjob|listener|dashboard|cd)|shepherd|gantry|swarmpit/swarmpit|portainer/portainer|dockercloud/haproxy'
+);
+const ASKS_MANAGER =
+	/providers[._]swarm(?!=false)|swarmmode(?!\W+false)|^\s+swarm:|dockerswarm_sd_configs|\bdocker (service|node|stack) |^(SERVICES|TASKS|NODES)=1$/im;
+const JOINS_OTHERS =
+	/galera|wsrep|repl_?set|replica(tion|of|_set)|slaveof|patroni|repmgr|cluster|seeds?[_=]|\bjoin\b|peer|tasks\.|ZOO_SERVERS|ZOOKEEPER_|quorum|\{\d+\.\.\.\d+\}|\.Task\.Slot/i;
+const CLIENTS = word(
+	'psql|pg_dump(all)?|pg_restore|(mysql|mariadb|mongo)(-?dump|admin|sh|restore|import|(?= +-))|redis-cli|sentinel|cqlsh|curl|kafka-topics'
+);
+const SERVERS = /entrypoint\.sh|(^|exec |[;&] *)postgres\b|\b(mysqld|mariadbd|mongod|redis-server(?!.*sentinel))\b/m;
+
+const commandOf = ({ entrypoint, command }: ServiceConfig): string =>
+	[...(entrypoint ?? []), ...(command ?? [])].join(' ');
+
+/** Without its registry and its tag. */
+const repositoryOf = ({ image = '' }: ServiceConfig): string =>
+	image.replace(/^[^/]*[.:][^/]*\//, '').replace(/[:@].*/, '');
+
+const namesOf = (name: string, config: ServiceConfig): string => `${name} ${repositoryOf(config).split('/').at(-1)!}`;
+
+/** Its command and its variables, each on a line. */
+export const settingsOf = (config: ServiceConfig): string =>
+	[commandOf(config), ...[...(config.environment ?? [])].map((pair) => pair.join('='))].join('\n');
+
+/** For a service that visitors don't reach. */
+export function looksLikeJob(name: string, config: ServiceConfig): boolean {
+	// In `migrate && serve`, only the last command counts.
+	const commands = commandOf(config).split(/&&|;|\n/);
+	const last = (commands.findLast((one) => !/^\s*(echo\b|exit\b|$)/.test(one)) ?? '').replace(/ --?\w\S*/g, '');
+	if (config.deploy?.labels?.has('swarm.cronjob.schedule')) return true;
+	if (KEEPS_RUNNING.test(last)) return false;
+	const mayEnd = (config.deploy?.restart_policy?.condition ?? 'any') !== 'any';
+	const texts = `${namesOf(name, config)} ${last}`;
+	if (mayEnd) return MIGRATES.test(texts) || SETS_UP.test(name);
+	return MIGRATES.test(last) || /migrat/i.test(name);
+}
+
+/** It has a database's image for the sake of its tools. */
+export const isClient = (config: ServiceConfig): boolean =>
+	CLIENTS.test(commandOf(config)) && !SERVERS.test(commandOf(config));
+
+/** A second task would do the same work again. @param settings also those in its files */
+export const worksAlone = (name: string, config: ServiceConfig, settings: string): boolean =>
+	SCHEDULES.test(`${namesOf(name, config)} ${commandOf(config)}`) ||
+	/celery.* -B\b/.test(commandOf(config)) ||
+	(repositoryOf(config).includes('traefik') && GETS_CERTIFICATES.test(settings));
+
+/** Its pages are for operators. */
+export const isTool = (name: string, config: ServiceConfig): boolean => TOOLS.test(`${name} ${repositoryOf(config)}`);
+
+/** It asks its node's Docker for things that only a manager knows. */
+export function needsManager(config: ServiceConfig, settings: string): boolean {
+	const hasSocket = config.volumes?.some(({ source = '' }) => /^(\/var)?\/run(\/docker\.sock|\/)?$/.test(source));
+	if (!hasSocket || /(endpoint|-H|DOCKER_HOST)\W+tcp:|CADDY_DOCKER_MODE=server/i.test(settings)) return false;
+	return LISTS_SERVICES.test(repositoryOf(config)) || ASKS_MANAGER.test(settings);
+}
+
+/** Its tasks may copy their data to each other, which isn't simulated. */
+export const mayReplicate = (config: ServiceConfig, settings: string): boolean =>
+	JOINS_OTHERS.test(`${repositoryOf(config)} ${config.hostname ?? ''} ${settings}`);
