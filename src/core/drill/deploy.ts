@@ -1,8 +1,8 @@
-import { capabilitiesToAdd } from '../images/catalog/capabilities.ts';
 import type { TaskSummary } from '../trace-events.ts';
 import { visitReason } from '../view/explain/visit-reason.ts';
 import { STREAMS_MAX } from '../world/outside/visitors-order.ts';
 import { Audience } from './audience.ts';
+import { lackingCapabilities } from './capabilities.ts';
 import { checkCopies } from './copies.ts';
 import { Copy, type Steps } from './copy.ts';
 import { fillDatabase } from './data.ts';
@@ -106,10 +106,8 @@ export class Deployment {
 		if (/No such image|pull access|manifest/.test(err)) return found('noImage', 'image', err);
 		const isUnhealthy = copy.isUnhealthy(failed);
 		const output = /non-zero exit|^$/.test(err) ? yield* outputOf(copy, failed, isUnhealthy) : err;
-		const { image: reference = '', user = '', cap_add: capAdd = [], cap_drop: capDrop = [] } = service.config;
-		const lacking = capabilitiesToAdd({ image: reference, user, capAdd, capDrop });
-		if (lacking.length > 0 && /not permitted|permission denied/i.test(output))
-			return { ...found('noCapability', 'cap_drop', telling(output)), name: lacking.join(', ') };
+		const lacking = yield* lackingCapabilities(copy, this.setup, service, failed);
+		if (lacking) return lacking;
 		const isKilled = !isUnhealthy && err.includes('(137)');
 		if (!isKilled && this.isOurFault(service, output, isUnhealthy) && !this.setup.standIns.has(name))
 			this.amendments.standIns.add(name);
@@ -137,6 +135,9 @@ export class Deployment {
 		const keys = ['image', 'command', 'entrypoint', 'healthcheck.test', 'user', 'environment'];
 		if (!lacksSetting && variablesIn(this.file, name, ...keys).length > 0) return true;
 		if (UNREACHABLE.test(output) && this.lacksOther(service, output)) return true;
+		// The drill copies files without their owners and modes.
+		const binds = (config.volumes ?? []).filter(({ type }) => type === 'bind');
+		if (/permission denied/i.test(output) && binds.some(({ target = '' }) => output.includes(target))) return true;
 		if (config.secrets && /certificate|PEM/.test(output)) return true;
 		return [MADE_UP, ...[...madeUp].map((variable) => values.get(variable)!)].some(
 			(value) => value.length > 3 && output.includes(value)
@@ -184,7 +185,11 @@ export class Deployment {
 				const site = sites.find((one) => audience.isServed(one));
 				const callsOthers = service.image.knows === 'program' && !setup.standIns.has(service.name);
 				if (site) this.sites.push({ ...site, callsOthers });
-				else this.noAnswer(service, sites[0]!, audience);
+				else {
+					const lacking = yield* lackingCapabilities(copy, setup, service, copy.running(service.name)[0]);
+					if (lacking) this.findings.push(lacking);
+					else this.noAnswer(service, sites[0]!, audience);
+				}
 			}
 		}
 	}

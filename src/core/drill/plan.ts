@@ -60,4 +60,5 @@ function* releases(services: readonly Service[], newStage: () => Steps<Stage>, o
 }
 
 /** Then the service gets no broken release. */
-export const isStuck = ({ findings }: Run): boolean => findings.some(({ kind }) => kind === 'update-stuck');
+export const isStuck = ({ type, findings }: Run): boolean =>
+	type === 'update' && findings.some(({ kind }) => kind === 'update-stuck' || kind === 'never-starts');

@@ -2,6 +2,7 @@ import { visitReason } from '../view/explain/visit-reason.ts';
 import { isWanted } from '../view/task-states.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
 import { Audience } from './audience.ts';
+import { lackingCapabilities } from './capabilities.ts';
 import { watchOverlap } from './copies.ts';
 import type { Steps } from './copy.ts';
 import { Marks } from './data.ts';
@@ -45,7 +46,8 @@ export function* update(stage: Stage, service: Service): Steps<Result> {
 		isFine &&= !findings.some(({ cause }) => cause === 'dropsOthers');
 	} else {
 		yield* audience.lookAgain(RECOVER_MS);
-		findings.push(whyStuck(stage, service, from, isHarmed(service, audience) ? 'error' : 'warning'));
+		const lacking = yield* lackingCapabilities(copy, stage.setup, service, copy.tasks(name).findLast(hasFailed));
+		findings.push(lacking ?? whyStuck(stage, service, from, isHarmed(service, audience) ? 'error' : 'warning'));
 	}
 	gaps.stop();
 	audience.close();

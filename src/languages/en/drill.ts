@@ -49,7 +49,7 @@ const findings: Record<Cause, Told> = {
 		'Push it to a registry and use that name, or load it on every node.'
 	],
 	noCapability: (facts) => [
-		notUp(facts),
+		`\`${facts.service}\` can't start properly.`,
 		`Its image needs capabilities that \`cap_drop\` takes away. ${quoted('Its log says', facts.detail)}`.trim(),
 		`Add \`cap_add: [${facts.name}]\`, or use an image that doesn't start as root.`
 	],

@@ -47,7 +47,7 @@ export const drill: DrillWords = {
 			'把它推送到镜像仓库并使用推送后的名称，或者在每个节点上导入它。'
 		],
 		noCapability: (facts) => [
-			notUp(facts),
+			`\`${facts.service}\` 无法正常启动。`,
 			`镜像需要的权限被 \`cap_drop\` 去掉了。${quoted('日志里写着', facts.detail)}`,
 			`加上 \`cap_add: [${facts.name}]\`，或者换一个不以 root 启动的镜像。`
 		],

@@ -1,6 +1,6 @@
 import { Copy, type Steps } from '../copy.ts';
 import { findingsOf, type Cause, type Finding, type Report } from '../report.ts';
-import { servicesOf, type Service } from '../services.ts';
+import type { Service } from '../services.ts';
 import type { Stage } from '../stage.ts';
 import type { Edit } from './edits.ts';
 import { healthCheckFor, mayGetCheck } from './health-check.ts';
@@ -40,7 +40,7 @@ const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
 
 /** For the findings that have a safe one. */
 export function* remediesFor(report: Report, stage: Stage): Steps<Remedy[]> {
-	const services = [...stage.services, ...servicesOf(stage.file)];
+	const { services } = stage.setup;
 	const remedies: Remedy[] = [];
 	let copy: Copy | undefined;
 	for (const finding of findingsOf(report)) {
