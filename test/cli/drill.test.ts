@@ -15,22 +15,30 @@ function saved(name: string, content: string | Buffer): string {
 
 const STUCK = 'test/testdata/drill/update-stuck.yaml';
 
-test('errors have their file and line, and make it exit with 1', async () => {
-	const { code, stdout } = await swarmlab('drill', STUCK);
+test('findings have their file and line, and --fail-on lets a warning fail', async () => {
+	const { code, stdout } = await swarmlab(
+		'drill',
+		STUCK,
+		'--fail-on',
+		'error,update-stuck',
+		'--verbose',
+		'--no-patches'
+	);
 	expect(code).toBe(1);
-	expect(stdout).toMatch(/^Passed +Deployed the stack: Both tasks were running after \d+ s\.\nError +Updated `web`/);
-	expect(stdout).toMatch(new RegExp(`^${STUCK}:15: error: The update of \`web\` got stuck.*\\[update-stuck\\]$`, 'm'));
-	expect(stdout).toMatch(/Your stack got through 3 of 4 tests\. 1 error, 0 warnings\.\n$/);
+	expect(stdout).toMatch(/^Passed +Deployed the stack: Both tasks were running after \d+ s\.\nWarning +Updated `web`/m);
+	expect(stdout).toMatch(new RegExp(`^${STUCK}:15: warning: The update of \`web\` got stuck.*\\[update-stuck\\]\n`));
+	expect(stdout).toMatch(/The drill ran 4 tests and found 0 errors and 1 warning\.\n$/);
 });
 
 test('--cluster changes what happens', async () => {
-	const { code, stdout } = await swarmlab('drill', STUCK, '--cluster', '1m1w', '--json');
-	expect(code).toBe(1);
+	const { code, stdout } = await swarmlab('drill', STUCK, '--cluster', '1m1w', '--json', '--no-patches');
+	expect(code).toBe(0);
 	expect(JSON.parse(stdout).findings).toEqual([
 		{
 			kind: 'never-starts',
-			level: 'error',
+			level: 'warning',
 			service: 'web',
+			file: STUCK,
 			line: 13,
 			message: expect.stringContaining('Only 1 of the 2 tasks of `web` started.')
 		}
@@ -65,17 +73,23 @@ secrets:
   key: {external: true}
 `
 	);
-	const { stdout } = await swarmlab('drill', stack, '--from', from);
-	expect(stdout).toMatch(/^Passed +Deployed the stack/);
+	const { stdout } = await swarmlab('drill', stack, '--from', from, '--verbose', '--no-patches');
+	expect(stdout).toMatch(/^Passed +Deployed the stack/m);
 	expect(stdout).toContain('shop.yaml:5: warning: Your swarm has no secret `key`.');
-	expect(stdout).toContain('shop.yaml:8: error: `web` is down for as long as wrk2 is off.');
+	expect(stdout).toContain('shop.yaml:8: warning: `web` is down for as long as wrk2 is off.');
 	const beside = await swarmlab('drill', stack, '--from', from, '--name', 'other');
 	expect(beside.stdout).toMatch(/shop\.yaml:4: error: The swarm refused the stack.*port '80' is already in use/);
 });
 
 test.for([
 	[[], 'name one stack file'],
-	[[STUCK, STUCK], 'name one stack file'],
+	[[STUCK, `./${STUCK}`], 'Name each stack file once'],
+	[['-', '--fix'], "--fix can't change standard input"],
+	[[STUCK, '--fix', '--no-patches'], 'either --no-patches or --fix'],
+	[[STUCK, '--json', '--sarif'], 'either --json or --sarif'],
+	[[STUCK, '--fail-on', 'errors'], 'Use error, warning, never, or a list'],
+	[[STUCK, '--fail-on', 'never,error'], "can't be combined"],
+	[[STUCK, '--env-file', 'nosuch.env'], "can't read nosuch.env"],
 	[['nosuch.yaml'], "can't read nosuch.yaml: no such file"],
 	[[STUCK, '--cluster', 'big'], "isn't a cluster size"],
 	[[STUCK, '--from', 'package.json'], "isn't a Swarmlab recording"],

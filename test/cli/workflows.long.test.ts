@@ -18,6 +18,7 @@ it.each<readonly [string, string]>([
 	...readdirSync('.github/workflows').map(
 		(name) => [name, readFileSync(join('.github/workflows', name), 'utf8')] as const
 	),
+	['the workflow for the drill', /```yaml\n(name:[^`]*)/.exec(readFileSync('docs/drill.md', 'utf8'))![1]!],
 	['the workflow for the course', pagesWorkflow([])],
 	["the workflow for an author's lessons", pagesWorkflow(["./it's: my #1", '--course'])]
 ])('%s passes actionlint', (_, text) => {

@@ -8,6 +8,7 @@ const OUR_NAMES: readonly (Cause | Guess)[] = ['variable', 'dotEnv', 'noVisitors
 const OUR_DETAILS: readonly (Cause | Guess)[] = [
 	'unknownHint',
 	'hintValue',
+	'dotEnv',
 	'variable',
 	'missing',
 	'volumeStays',

@@ -52,10 +52,9 @@ function findingsIn({ text, offset }: Part, surroundings: StackSurroundings): Fi
 		if (found.kind === 'unset') return [];
 		if (found.kind === 'ignored')
 			return finding(found.isUsed ? 'restartUsed' : 'ignored', 'warning', line, { service, name: found.key });
-		// Anywhere else, no version allows it.
-		const isTooOld = ['(root)', `services.${service}`].some(
-			(where) => found.message === `${where} Additional property ${HINTS_KEY} is not allowed`
-		);
-		return finding(isTooOld ? 'hintVersion' : 'invalid', 'error', line, { service, detail: found.message });
+		const [where, rest] = found.message.split(` Additional property ${HINTS_KEY} `);
+		const isInPlace = where === '(root)' || where === `services.${service}`;
+		const cause = rest === undefined ? 'invalid' : isInPlace ? 'hintVersion' : 'hintPlace';
+		return finding(cause, 'error', line, { service, detail: found.message });
 	});
 }

@@ -117,7 +117,9 @@ class HintReader {
 	}
 
 	private add(service: string, hint: Hints): void {
-		this.hints.set(service, { ...this.hints.get(service), ...hint });
+		const before = this.hints.get(service);
+		// `healthcheck: true` says less than the Dockerfile does.
+		if (!hint.healthcheck || !before?.healthcheck) this.hints.set(service, { ...before, ...hint });
 	}
 
 	private warn(

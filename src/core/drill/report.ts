@@ -24,6 +24,7 @@ export type Level = 'error' | 'warning';
 export const CAUSES = {
 	unknownHint: ['invalid-hint', 'ship-drill/'],
 	hintValue: ['invalid-hint', 'ship-drill/'],
+	hintPlace: ['invalid-file', 'ship-stack/deploy'],
 	hintVersion: ['invalid-file', 'ship-stack/deploy'],
 	invalid: ['invalid-file', 'ship-stack/deploy'],
 	refused: ['never-starts', 'ship-stack/deploy'],

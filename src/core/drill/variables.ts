@@ -66,8 +66,9 @@ export function variablesOf(contents: readonly YamlMap[], order: Order): Variabl
 				return text;
 			});
 	for (const name of contents.flatMap(passedOn)) if (!take(name)) makeUp(name, plainValue(name));
+	const fileNames = envFilesOf(order).map((path) => path.split(/[\\/]/).at(-1));
 	const assumptions = [
-		...(fromFile.length > 0 ? [assumption('dotEnv', { name: fromFile.join(', ') })] : []),
+		...(fromFile.length > 0 ? [assumption('dotEnv', { name: fromFile.join(', '), detail: fileNames.join(', ') })] : []),
 		...[...madeUp].map((name) => assumption('variable', { name, detail: values.get(name)! }))
 	];
 	return { values, madeUp, assumptions };

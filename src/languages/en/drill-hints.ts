@@ -10,7 +10,7 @@ const VALUES: Readonly<Record<string, string>> = {
 
 /** Findings about what's under `x-swarmlab`. */
 export const hintFindings: Record<
-	'unknownHint' | 'hintValue' | 'hintVersion',
+	'unknownHint' | 'hintValue' | 'hintPlace' | 'hintVersion',
 	(facts: Facts) => readonly [headline: string, happened: string, advice: string]
 > = {
 	unknownHint: ({ name, detail }) => [
@@ -24,6 +24,11 @@ export const hintFindings: Record<
 		detail === ''
 			? (VALUES[name] ?? 'Write `true` or `false`.')
 			: `Write a mapping with any of these keys: ${listed(detail)}.`
+	],
+	hintPlace: () => [
+		'Docker refuses `x-swarmlab` here.',
+		'',
+		'Put it in the service, beside `image`, or at the top of the file.'
 	],
 	hintVersion: () => [
 		'Docker refuses `x-swarmlab` with this `version`.',

@@ -256,8 +256,8 @@ const findings: Record<Cause, Told> = {
 
 const assumptions: Record<Guess, (facts: Facts) => string> = {
 	variable: ({ name, detail }) => `\`${name}\` isn't set, so the drill used \`${detail}\`. You can set it in \`.env\`.`,
-	dotEnv: ({ name }) =>
-		`You export the values from \`.env\` before you deploy (${name}). \`docker stack deploy\` doesn't read that file.`,
+	dotEnv: ({ name, detail }) =>
+		`You export the values from \`${detail}\` before you deploy (${name}). \`docker stack deploy\` doesn't read that file.`,
 	envFile: ({ name }) =>
 		`The drill doesn't have \`${name}\`. It assumed that the file has the settings that are required.`,
 	content: ({ name }) => `The drill doesn't have \`${name}\`, so it made up the content.`,

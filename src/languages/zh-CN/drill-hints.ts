@@ -15,6 +15,11 @@ export const hintFindings: typeof english = {
 		SKIPPED,
 		detail === '' ? (VALUES[name] ?? '只能写 `true` 或 `false`。') : `这里要写键值对，可用的键有：${listed(detail)}。`
 	],
+	hintPlace: () => [
+		'Docker 不允许把 `x-swarmlab` 写在这里。',
+		'',
+		'把它写在服务里，和 `image` 同级，或者写在文件顶层。'
+	],
 	hintVersion: () => [
 		'在这个 `version` 下，Docker 不接受 `x-swarmlab`。',
 		'`x-` 开头的键从 3.4 起才能写在文件顶层，从 3.7 起才能写在服务里。',

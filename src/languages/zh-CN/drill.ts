@@ -253,7 +253,8 @@ export const drill: DrillWords = {
 	},
 	assumptions: {
 		variable: ({ name, detail }) => `\`${name}\` 没有设置，演练使用了 \`${detail}\`。你可以在 \`.env\` 里设置它。`,
-		dotEnv: ({ name }) => `你会在部署前导出 \`.env\` 里的变量（${name}）。\`docker stack deploy\` 不会读取这个文件。`,
+		dotEnv: ({ name, detail }) =>
+			`你会在部署前导出 \`${detail}\` 里的变量（${name}）。\`docker stack deploy\` 不会读取这个文件。`,
 		envFile: ({ name }) => `演练拿不到 \`${name}\`，假定必需的设置都写在里面。`,
 		content: ({ name }) => `演练拿不到 \`${name}\`，用占位内容代替了它。`,
 		path: ({ name }) => `每个节点上都有各自的 \`${name}\`。Swarm 不会创建它，也不会复制它。`,

@@ -90,7 +90,9 @@ class Dotenv {
 		}
 		const inside = this.text.slice(start + 1, this.at++);
 		if (quote === "'") return inside.replaceAll("\\'", "'");
-		const unescaped = inside.replace(/\\([abfnrtv$"\\])/g, (_, letter: string) => ESCAPES[letter] ?? letter);
+		const unescaped = inside.replace(/\\([abfnrtv$"\\]|0[0-3][0-7]{2})/g, (_, code: string) =>
+			code.length > 1 ? String.fromCharCode(parseInt(code, 8)) : (ESCAPES[code] ?? code)
+		);
 		return fillIn(unescaped, this.variables);
 	}
 

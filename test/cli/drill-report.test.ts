@@ -1,0 +1,93 @@
+import { stripVTControlCharacters } from 'node:util';
+import { afterEach, expect, test, vi } from 'vitest';
+import { failsOn } from '../../src/cli/drill/fail-on.ts';
+import { lookOf } from '../../src/cli/drill/terminal.ts';
+import { assumption, finding, type Report, type Run } from '../../src/core/drill/report.ts';
+import { reportText } from '../../src/core/drill/terminal-report.ts';
+import { emptySwarm } from '../../src/core/drill/order.ts';
+import { DEFAULT_ERA } from '../../src/core/era/era.ts';
+
+afterEach(() => vi.unstubAllEnvs());
+
+const TEXT = 'services:\n  web:\n    environment: [PASSWORD=hunter2]\n    deploy:\n      replicas: 1 # \x1b[2J\n';
+const sources = [{ name: 'a.yaml', text: TEXT }];
+const patched = [{ name: 'a.yaml', text: TEXT.replace('1 #', '2 #') }];
+const [used, unused] = [assumption('network', { name: 'edge' }), assumption('secret', { name: 'key' })];
+const error = finding('stopsFirst', 'error', 5, { service: 'web', count: 16, total: 80 });
+const warning = { ...finding('noRollback', 'warning', 4, { service: 'web' }), restsOn: [used] };
+const accepted = { ...finding('ignored', 'warning', 2, { name: 'build' }), accepted: 'For Compose.' };
+const before: Run = {
+	type: 'update',
+	service: 'web',
+	outcome: undefined,
+	findings: [error, warning],
+	visits: { served: 64, failed: 16, strip: [] },
+	recording: emptySwarm(DEFAULT_ERA),
+	from: 0
+};
+const after: Run = { ...before, findings: [], visits: { served: 80, failed: 0, strip: [] } };
+const report: Report = {
+	swarm: { managers: 3, workers: 2, cpus: 2, memory: 2, era: DEFAULT_ERA },
+	runs: [before],
+	fileFindings: [accepted],
+	assumptions: [used, unused],
+	patches: [{ service: 'web', sources: patched, proofs: [{ finding: error, before, after }] }],
+	patched: { sources: patched, findings: [warning] }
+};
+
+test('findings come first, with their lines and patches, and the counts agree', () => {
+	const text = reportText(report, sources);
+	expect(text).toMatch(/^a\.yaml:5: error: 16 of 80 requests failed\. .*\]\n +2 \| +web:\n +4 \| +deploy:\n +> +5 \|/);
+	expect(text).toMatch(
+		/0 of 80 requests failed instead of 16\.\n.*\n.*\n +- +5 \| +replicas: 1.*\n +\+ +\| +replicas: 2/
+	);
+	expect(text.match(/^a\.yaml:\d+: \w+/gm)).toEqual(['a.yaml:5: error', 'a.yaml:4: warning']);
+	expect(text).toContain("found 1 error and 1 warning. You've accepted 1 other finding.");
+	expect(text).toContain('That leaves 0 errors and 1 warning.');
+	for (const absent of ['hunter2', '\x1b']) expect(text).not.toContain(absent);
+});
+
+test('the rest is folded away, unless a finding rests on it', () => {
+	const shown = (isVerbose: boolean): string[] =>
+		['`edge`', '`key`', 'For Compose.', 'Updated `web`'].filter((one) =>
+			reportText(report, sources, { isVerbose }).includes(one)
+		);
+	expect(shown(false)).toEqual(['`edge`']);
+	expect(shown(true)).toHaveLength(4);
+});
+
+test.for([40, 80])('it fits %i columns, with whole words, in colour or not', (width) => {
+	const look = { width, isVerbose: true };
+	const text = reportText(report, sources, look);
+	expect(text.split('\n').filter((line) => line.length > width)).toEqual([]);
+	expect(text.split(/\s+/).sort()).toEqual(reportText(report, sources, { isVerbose: true }).split(/\s+/).sort());
+	const colored = reportText(report, sources, { ...look, isColored: true });
+	expect(colored).toContain('\x1b[1;31merror:\x1b[0m');
+	expect(stripVTControlCharacters(colored)).toBe(text);
+});
+
+test.for<[boolean, object, boolean]>([
+	[true, {}, true],
+	[false, {}, false],
+	[true, { NO_COLOR: '1' }, false],
+	[true, { TERM: 'dumb' }, false],
+	[true, { FORCE_COLOR: '0' }, false],
+	[false, { FORCE_COLOR: '1' }, true]
+])('terminal: %s, with %j, has colour: %s', ([isTTY, variables, isColored]) => {
+	for (const [name, value] of Object.entries({ NO_COLOR: '', FORCE_COLOR: '', TERM: 'xterm', ...variables }))
+		vi.stubEnv(name, value);
+	expect(lookOf({ isTTY, columns: 70, write: () => true })).toEqual({ isColored, width: isTTY ? 70 : undefined });
+});
+
+test.for<[string[], boolean[]]>([
+	[[], [true, false, true]],
+	[['warning'], [true, true, true]],
+	[['never'], [false, false, false]],
+	[['bad-release-stays'], [false, true, true]],
+	[
+		['no-answer, error', 'bad-release-stays'],
+		[true, true, true]
+	]
+])('--fail-on %j', ([values, failing]) => {
+	expect([error, warning, finding('invalid', 'error', 1, {})].map(failsOn(values))).toEqual(failing);
+});

@@ -1,0 +1,171 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { messageOf } from '../../../src/core/drill/describe.ts';
+import { Hiding } from '../../../src/core/drill/hiding.ts';
+import { placeOfLine } from '../../../src/core/drill/lines.ts';
+import type { Order } from '../../../src/core/drill/order.ts';
+import { readStackFile } from '../../../src/core/drill/stack-file.ts';
+import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
+import { eraOf } from '../../../src/core/era/eras.ts';
+import { drill as en } from '../../../src/languages/en/drill.ts';
+import { drill as zh } from '../../../src/languages/zh-CN/drill.ts';
+import { orderOf } from './drilled.ts';
+
+const read = (text: string, more: Partial<Order> = {}): ReturnType<typeof readStackFile> =>
+	readStackFile(orderOf(text, more), eraOf(DEFAULT_ERA), new Hiding(text));
+const beside = (files: Record<string, string>): Partial<Order> => ({ read: (path) => files[path] });
+const APP = 'services:\n  app:\n    image: me/app\n';
+
+describe('hints', () => {
+	test("the manual's example", () => {
+		const { file, findings } = read(/```yaml\n(services:[^`]*)/.exec(readFileSync('docs/drill.md', 'utf8'))![1]!);
+		expect(findings).toEqual([]);
+		const accept = new Map([['single-point-of-failure', 'Only our own team uses it.']]);
+		expect(Object.fromEntries(file!.hints)).toEqual({
+			'': { accept: new Map([['ignored-key', '']]) },
+			api: { healthcheck: {}, startsMs: 40_000, data: ['/srv/uploads'], accept },
+			migrate: { job: true }
+		});
+	});
+
+	test("the nearest and latest one wins, and a reason doesn't show a variable's value", () => {
+		const text = `${APP}    x-swarmlab: {job: false, alone: true, accept: {no-answer: $V}}
+x-swarmlab: {services: {app: {job: true, starts: $V}}}`;
+		const overrides = [{ name: 'b', text: 'x-swarmlab: {services: {app: {alone: false, accept: data-split}}}' }];
+		expect(read(text, { overrides, variable: () => '1m30s' }).file!.hints.get('app')).toEqual({
+			job: false,
+			alone: false,
+			startsMs: 90_000,
+			accept: new Map(Object.entries({ 'no-answer': '$V', 'data-split': '' }))
+		});
+	});
+
+	test.for<[string, number, string]>([
+		['    x-swarmlab:\n      jbo: true', 5, '`job`'],
+		['    x-swarmlab:\n      constructor: true', 5, '`job`'],
+		['    x-swarmlab:\n      job: maybe', 5, '`false`'],
+		['    x-swarmlab:\n      starts: 40', 5, '`40s`'],
+		['    x-swarmlab:\n      starts: 2h', 5, '10'],
+		['    x-swarmlab:\n      data: [files]', 5, '/srv/files'],
+		['    x-swarmlab:\n      accept:\n        - no-answer\n        - data-lost', 7, '`data-left-behind`'],
+		['    x-swarmlab:\n      accept:\n        no-answer: false', 6, '[ignored-key]'],
+		['    x-swarmlab: job', 4, '`starts`'],
+		['    x-swarm-lab: {job: true}', 4, '`x-swarmlab`'],
+		['x-swarmlab:\n  job: true', 5, '`services`'],
+		['x-swarmlab:\n  services:\n    ap: {job: true}', 6, '`app`']
+	])("%j gets its line and what's allowed", ([hint, line, allowed]) => {
+		const { file, findings } = read(APP + hint);
+		expect(file).toBeDefined();
+		expect(findings).toMatchObject([{ kind: 'invalid-hint', level: 'warning', line }]);
+		for (const words of [en, zh]) expect(messageOf(findings[0]!, words)).toContain(allowed);
+	});
+
+	// As `docker stack config` of Docker 28.2.2 has it.
+	test.for<[string, number[]]>([
+		['3.3', [4, 5]],
+		['3.4', [4]],
+		['3.6', [4]],
+		['3.7', []],
+		['3', []]
+	])('version %s refuses the lines %j', ([version, lines]) => {
+		const { findings } = read(`${APP}    x-swarmlab: {}\nx-swarmlab: {}\nversion: "${version}"`);
+		expect(findings).toMatchObject(lines.map((line) => ({ cause: 'hintVersion', kind: 'invalid-file', line })));
+	});
+
+	test('one in the wrong place is told where it belongs', () => {
+		const { findings } = read(`${APP}    deploy:\n      x-swarmlab: {}`);
+		expect(findings).toMatchObject([{ kind: 'invalid-file', line: 5 }]);
+		expect(messageOf(findings[0]!, en)).toContain('beside `image`');
+	});
+});
+
+const DOCKERFILE = `ARG BASE=node:22
+FROM $BASE AS base
+ARG PORT=3000
+ENV FILES=/srv/files
+EXPOSE $PORT 53/udp
+FROM base AS Dev
+EXPOSE 9229
+HEALTHCHECK NONE
+FROM base
+VOLUME ["$FILES/"]
+HEALTHCHECK --interval=5s \\
+  CMD ["./check"]
+`;
+const LAST = { ports: [3000], volumes: ['/srv/files'], healthcheck: { test: ['CMD', './check'], interval: 5e9 } };
+
+test.for<[string, object]>([
+	['app/', LAST],
+	['{context: app, args: {PORT: 81}}', { ...LAST, ports: [81] }],
+	['{context: app, target: dev}', { ports: [3000, 9229], healthcheck: false }],
+	['{context: app, target: base}', { ports: [3000], healthcheck: false }],
+	['{context: app, target: base, args: [BASE=me/base]}', { ports: [3000] }],
+	['app\n    x-swarmlab: {healthcheck: false}', { ...LAST, healthcheck: false }],
+	['app\n    x-swarmlab: {healthcheck: true}', LAST],
+	['{context: app, target: nosuch}', {}],
+	['{context: app, dockerfile: broken}', {}],
+	['elsewhere', {}]
+])('the Dockerfile of build: %s', ([build, hints]) => {
+	const files = beside({ 'app/Dockerfile': DOCKERFILE, 'app/broken': 'FORM x' });
+	expect(read(`${APP}    build: ${build}`, files).file!.hints.get('app')).toEqual(hints);
+});
+
+describe('variables', () => {
+	const valueOf = (more: Partial<Order>): string | undefined =>
+		read(`${APP}    environment: [V]`, more).file!.variables.values.get('V');
+
+	test.for([
+		['export V = a b # comment', 'a b'],
+		['V=a#b', 'a#b'],
+		['V="a # \\"b\\"\\n" # comment', 'a # "b"\n'],
+		["A=1\nV='$A\nb'", '$A\nb'],
+		['A=1\r\nV=${B:-${C:-$A}}-${A:+set}\r\n', '1-set'],
+		['V="\\$A $$A"', '$A $A'],
+		['V="\\0101"', 'A'],
+		['V: a', 'a']
+	])('.env has %j', ([text, value]) => expect(valueOf(beside({ '.env': text! }))).toBe(value));
+
+	test('named files replace .env, later ones build on earlier ones, and the environment wins', () => {
+		const order = { ...beside({ '.env': 'B=no', a: 'A=1\nV=no', b: 'V=$A$B' }), envFiles: ['a', 'b'] };
+		expect(valueOf(order)).toBe('1');
+		expect(valueOf({ ...order, variable: () => 'shell' })).toBe('shell');
+	});
+});
+
+describe('several files', () => {
+	const BASE = `${APP}    command: echo $$HOME $V\n    volumes:\n      - ./conf:/conf\n    deploy:\n      replicas: 2\n`;
+	const both = (text: string) => {
+		const overrides = [{ name: 'b', text }];
+		const place = (counted: number): string => {
+			const { source, line } = placeOfLine([{ name: 'a', text: BASE }, ...overrides], counted);
+			return `${source.name}:${line}`;
+		};
+		return { ...read(BASE, { overrides, variable: () => 'p$w' }), place };
+	};
+
+	test('are merged into one that means the same, and keys keep their lines', () => {
+		const { file, place } = both('services:\n  app:\n    volumes:\n      - /srv:/data\n    deploy:\n      replicas: 3');
+		expect(file!.loaded.services.get('app')).toMatchObject({
+			command: ['echo', '$HOME', 'p$w'],
+			deploy: { replicas: 3 }
+		});
+		expect(read(file!.text).file!.loaded).toEqual(file!.loaded);
+		expect(file!.text).toContain('source: ./conf');
+		const keys = [[''], ['image'], ['healthcheck'], ['deploy.replicas'], ['volumes', './conf'], ['volumes', '/srv']];
+		expect(keys.map(([key, word]) => place(file!.lineOf('app', key, word))).join(' ')).toBe('a:2 a:3 a:2 b:6 a:6 b:4');
+	});
+
+	test.for([
+		['services:\n  app:\n    imag: x', 'b:3', 'Additional property imag'],
+		['services:\n  app:\n    networks:\n      - nosuch', 'b:4', 'undefined network'],
+		['services:\n  other: {}', 'b:2', 'no image'],
+		['\nversion: "3.8"', 'b:2', 'version mismatched'],
+		['services:\n  app:\n    links: [app]', 'b:3', 'ignores `links`'],
+		['services:\n  app: a: b', 'b:2', 'mapping values']
+	])('%j has a finding at %s', ([text, where, said]) => {
+		const { findings, place } = both(text!);
+		expect(findings.map((found) => [place(found.line), messageOf(found, en)])).toEqual([
+			[where, expect.stringContaining(said!)]
+		]);
+	});
+});
