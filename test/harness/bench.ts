@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -288,21 +288,25 @@ async function asShipped(): Promise<typeof InNode> {
 }
 
 /** @returns path of the bundle; it's inside node_modules, so that it finds the packages it imports */
-async function bundled(name: string): Promise<string> {
+async function bundled(name: string, others: Record<string, string> = {}): Promise<string> {
 	const outDir = resolve(`node_modules/.cache/swarmlab-bench/${name}`);
 	await build({
 		configFile: false,
 		logLevel: 'error',
 		publicDir: false,
 		build: {
-			ssr: join(import.meta.dirname, `bench/${name}.ts`),
+			ssr: true,
 			outDir,
 			emptyOutDir: true,
 			target: 'es2023',
-			rolldownOptions: { output: { entryFileNames: `${name}.mjs` } }
+			rolldownOptions: {
+				input: { [name]: join(import.meta.dirname, `bench/${name}.ts`), ...others },
+				output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' }
+			}
 		}
 	});
-	return join(outDir, `${name}.mjs`);
+	writeFileSync(join(outDir, 'package.json'), '{ "type": "module" }');
+	return join(outDir, `${name}.js`);
 }
 
 async function scaleCosts(): Promise<ScaleCost[]> {
@@ -319,11 +323,15 @@ async function timeMachineCost(): Promise<TimeMachineCost> {
 }
 
 async function drillFigures(): Promise<Figure[]> {
-	const output = execFileSync(process.execPath, [await bundled('drill')], { encoding: 'utf8' });
-	const { seconds, cpuSeconds } = JSON.parse(output) as { seconds: number; cpuSeconds: number };
+	const program = await bundled('drill', { thread: 'src/cli/drill/thread.ts' });
+	const timeOf = (...words: string[]): { seconds: number; cpuSeconds: number } =>
+		JSON.parse(execFileSync(process.execPath, [program, ...words], { encoding: 'utf8' })) as ReturnType<typeof timeOf>;
+	const [five, alone, together] = [timeOf(), timeOf('fifty', 'alone'), timeOf('fifty')];
 	return [
-		{ what: 'drill a stack of five services', value: seconds, unit: 's', ...atMost(10, seconds) },
-		{ what: 'the same, on all processors together', value: cpuSeconds, unit: 's' }
+		{ what: 'drill five services, with their patches', value: five.seconds, unit: 's', ...atMost(10, five.seconds) },
+		{ what: 'the same, on all processors together', value: five.cpuSeconds, unit: 's' },
+		{ what: 'drill fifty services, without patches', value: together.seconds, unit: 's' },
+		{ what: 'the same, compared with one thread', value: together.seconds / alone.seconds, unit: '×' }
 	];
 }
 

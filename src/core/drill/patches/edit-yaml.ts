@@ -97,6 +97,7 @@ class Editor {
 	private replace(node: ParsedNode, value: Value): string {
 		if (isSeq(node) && Array.isArray(value) && value.length > node.items.length)
 			return this.append(node, value.slice(node.items.length));
+		if (isSeq(node) && Array.isArray(value) && node.items.length === 1) return this.replace(node.items[0]!, value[0]!);
 		const [from, to] = node.range;
 		if (from === to) return this.splice(this.blankBefore(from), this.blankBefore(from), ` ${inFlow(value)}`);
 		const isSingleQuoted = this.text[from] === "'" && typeof value === 'string';

@@ -30,7 +30,7 @@ export function edited(sources: readonly Source[], service: string, edits: reado
 function editText(text: string, path: readonly string[], edit: Edit): string | undefined {
 	const old = valueAt(contentOf(text), path) ?? [];
 	// A variable is the owner's way to choose.
-	if ('set' in edit) return typeof old === 'string' && old.includes('$') ? undefined : setValue(text, path, edit.set);
+	if ('set' in edit) return JSON.stringify(old).includes('$') ? undefined : setValue(text, path, edit.set);
 	if (Array.isArray(old)) return setValue(text, path, [...old, ...edit.add.filter((entry) => !old.includes(entry))]);
 	return edit.add.reduce<string | undefined>((soFar, entry) => {
 		const [key = '', value = ''] = entry.split('=');

@@ -1,6 +1,8 @@
 import { Copy, type Steps } from '../copy.ts';
 import { findingsOf, type Cause, type Finding, type Report } from '../report.ts';
+import { settingsOf } from '../roles.ts';
 import type { Service } from '../services.ts';
+import { hasOwnSite } from '../sites.ts';
 import type { Stage } from '../stage.ts';
 import type { Edit } from './edits.ts';
 import { healthCheckFor, mayGetCheck } from './health-check.ts';
@@ -29,10 +31,13 @@ const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
 	notReady: (it) => (it.check.length > 0 ? [...it.check, ...throughSwarm(it)] : []),
 	proxyLags: (it) => [...it.check, ...throughSwarm(it)],
 	dropsOthers: (it) => [...startFirst(it), ...it.check],
+	noCapability: ({ finding }) => [{ keys: 'cap_add', add: finding.name.split(', ') }],
+	onWorker: onManagers,
+	overlaps: stopFirst,
 	updateWaits: stopFirst,
 	updateFails: stopFirst,
 	noRollback: rollBack,
-	unnoticed: (it) => (it.check.length > 0 && isReplaceable(it.service) ? [...it.check, ...rollBack(it)] : []),
+	unnoticed: (it) => (it.check.length > 0 && mayRollBack(it) ? [...it.check, ...rollBack(it)] : []),
 	oneReplica: secondReplica,
 	notReplaced: ({ service }) =>
 		isReplaceable(service) && service.config.ports ? [{ keys: 'deploy.restart_policy.condition', set: 'any' }] : []
@@ -83,20 +88,39 @@ function oneByOne(it: Case): Edit[] {
 	return parallelism === 1 ? startFirst(it) : [{ keys: `${UPDATE}.parallelism`, set: 1 }];
 }
 
-function rollBack({ service }: Case): Edit[] {
-	return isReplaceable(service) ? [{ keys: `${UPDATE}.failure_action`, set: 'rollback' }] : [];
+/** Swarm takes a task that ends for a failure, so it would roll back a one-off task that we haven't recognised. */
+function mayRollBack({ service, stage }: Case): boolean {
+	const { config, hints } = service;
+	const mayEnd = (config.deploy?.restart_policy?.condition ?? 'any') !== 'any';
+	const isServer = hints.job === false || config.ports !== undefined || hasOwnSite(service, stage.sites);
+	// The old release may not understand the new tables.
+	const migrates = /migrat/i.test(settingsOf(config));
+	return isReplaceable(service) && (isServer || !mayEnd) && !migrates;
+}
+
+function rollBack(it: Case): Edit[] {
+	return mayRollBack(it) ? [{ keys: `${UPDATE}.failure_action`, set: 'rollback' }] : [];
+}
+
+/** Its data, or the address that visitors use, may be on a worker today. */
+function onManagers({ service }: Case): Edit[] {
+	const { constraints = [] } = service.config.deploy?.placement ?? {};
+	const isTied = hasHostPort(service) || service.data.some(({ type }) => type !== 'anonymous');
+	if (isTied || constraints.some((one) => !one.startsWith('node.role'))) return [];
+	return [{ keys: 'deploy.placement.constraints', set: ['node.role == manager'] }];
 }
 
 /** Somebody's own program may keep sessions or timers in its memory, unless they say that it needn't be alone. */
-function secondReplica({ service, stage: { file, setup, sites } }: Case): Edit[] {
+function secondReplica({ service, stage: { setup, sites } }: Case): Edit[] {
 	const { name, image, config } = service;
 	const isSimulated = image.knows === 'program' && !setup.standIns.has(name);
 	const onlyServes =
 		isSimulated &&
+		!service.isTool &&
 		image.volumes.length === 0 &&
 		(config.volumes ?? []).every(({ read_only }) => read_only) &&
 		sites.some((site) => site.service === name);
-	const isSafe = isReplaceable(service) && !service.isGlobal && (onlyServes || file.hints.get(name)?.alone === false);
+	const isSafe = isReplaceable(service) && !service.isGlobal && (onlyServes || service.hints.alone === false);
 	return isSafe ? [{ keys: 'deploy.replicas', set: 2 }] : [];
 }
 

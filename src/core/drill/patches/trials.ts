@@ -106,6 +106,8 @@ function harmful(remedies: readonly Remedy[], was: Report, now: Report): Remedy[
 		if (found.level === 'error') return true;
 		// With more tasks, others land on other nodes.
 		if (found.kind === 'single-point-of-failure' && lastFor(found).length === 0) return false;
+		// A short gap is the price of safe data.
+		if (found.cause === 'needsDowntime' && lastFor(found)[0]?.finding.cause === 'overlaps') return false;
 		// These had kept the service from its later tests.
 		return !old.some(({ service, kind }) => service === found.service && /never-starts|update-stuck/.test(kind));
 	});
