@@ -56,6 +56,18 @@ test('the rest is folded away, unless a finding rests on it', () => {
 	expect(shown(true)).toHaveLength(4);
 });
 
+test('a terminal gets the advice for similar warnings once, and a pipe a whole message for each', () => {
+	const fileFindings = [2, 3, 4].flatMap((line) => [
+		finding('ignored', 'warning', line, { name: 'links' }),
+		finding('unknownHint', 'warning', line, { name: `hint${line}`, detail: 'job' })
+	]);
+	const many = { ...report, runs: [after], fileFindings };
+	const text = reportText(many, sources, { width: 120 });
+	expect(text.match(/`(hint\d|job|links)`/g)).toEqual(['`hint2`', '`job`', '`hint3`', '`hint4`', '`links`']);
+	expect(text).toContain('And 2 more: a.yaml:3, a.yaml:4');
+	expect(reportText(many, sources).match(/^a\.yaml:\d: warning: .*`(job|links)`/gm)).toHaveLength(6);
+});
+
 test.for([40, 80])('it fits %i columns, with whole words, in colour or not', (width) => {
 	const look = { width, isVerbose: true };
 	const text = reportText(report, sources, look);

@@ -7,9 +7,8 @@ const STAND_INS: readonly Guess[] = ['unknownImage', 'unknownJob', 'cannotRun'];
 
 /** The made-up variables under some keys of a service, or in the whole file if there's no such service. */
 export function variablesIn(file: StackFile, service: string, ...keys: string[]): Assumption[] {
-	const at = (path: string[]): unknown =>
-		path.reduce<unknown>((value, key) => (value as Record<string, unknown> | undefined)?.[key], file.content);
-	const parts = service === '' ? file.content : keys.map((key) => at(['services', service, ...key.split('.')]));
+	const parts =
+		service === '' ? file.writtenAt([]) : keys.map((key) => file.writtenAt(['services', service, ...key.split('.')]));
 	const used = [...JSON.stringify(parts).matchAll(/\$\{?(\w+)/g)].map(([, name]) => name);
 	return file.assumptions.filter(({ guess, name }) => guess === 'variable' && used.includes(name));
 }

@@ -20,7 +20,31 @@ export interface Part extends Source {
 }
 
 export const valueAt = (value: Yaml | undefined, place: Place): Yaml | undefined =>
-	place.reduce((outer, key) => (isMap(outer) ? outer[key] : undefined), value);
+	place.reduce(
+		(outer, key) => (isMap(outer) ? outer[key] : Array.isArray(outer) ? outer[Number(key)] : undefined),
+		value
+	);
+
+/** What the files say at a place of the merged stack, before their variables are filled in. */
+export function writtenAt(parts: readonly Part[], merged: YamlMap, place: Place): Yaml[] {
+	// Merging sorts the mounts, so they're recognised by their targets.
+	const isMount = parts.length > 1 && place.length === 4 && place[2] === 'volumes';
+	const targetOf = (mount: Yaml | undefined): Yaml | undefined =>
+		typeof mount === 'string' ? mount.split(':', 2).at(-1) : valueAt(mount, ['target']);
+	const values = parts.flatMap(({ content, filled }) => {
+		const outer = place.slice(0, -1);
+		const index =
+			isMount &&
+			[valueAt(filled, outer)]
+				.flat()
+				.map(targetOf)
+				.lastIndexOf(targetOf(valueAt(merged, place)));
+		const value = valueAt(content, isMount ? [...outer, String(index)] : place);
+		return value === undefined ? [] : [value];
+	});
+	// Lists and mappings add up, and anything else is replaced.
+	return isMount || typeof values.at(-1) !== 'object' ? values.slice(-1) : values;
+}
 
 /** Finds the line of a key in the last file that sets it. If none does, it's that of the nearest key above it. */
 export function lineFinder(parts: readonly Part[]): (place: Place, word?: string) => number {

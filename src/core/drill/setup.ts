@@ -204,7 +204,9 @@ export class Setup {
 				finding('localImage', 'warning', file.lineOf(name, 'image'), { service: name, name: config.image! })
 			);
 		const sources = sourcesIn(written);
-		const unfilled = sourcesIn(this.written(name));
+		const unfilled = sourcesIn({
+			volumes: sources.map((_, i) => file.writtenAt(['services', name, 'volumes', `${i}`])[0] ?? '')
+		});
 		const [first, ...others] = [...sources.keys()].filter(
 			(i) => config.volumes?.[i]?.type === 'bind' && [sources[i], unfilled[i]].some((path = '') => OWN_PATH.test(path))
 		);

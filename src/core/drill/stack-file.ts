@@ -14,7 +14,7 @@ import { DRILL_LIMITS } from './limits.ts';
 import { linesOf } from './lines.ts';
 import { loadParts } from './load-parts.ts';
 import { CannotDrill, sourcesOf, type Order } from './order.ts';
-import { lineFinder, mergedPart, type Part } from './parts.ts';
+import { lineFinder, mergedPart, writtenAt, type Part } from './parts.ts';
 import { readHints } from './read-hints.ts';
 import { assumption, finding, type Assumption, type Finding } from './report.ts';
 import { variablesOf, type Variables } from './variables.ts';
@@ -29,6 +29,8 @@ export interface StackFile {
 	/** As it's written, and with its variables filled in. */
 	content: YamlMap;
 	filled: YamlMap;
+	/** What the files say at a place, with its variables. Merging takes those out of `content`. */
+	writtenAt(place: readonly string[]): Yaml[];
 	loaded: ComposeFile;
 	variables: Variables;
 	/** By service, where '' is the whole stack. */
@@ -82,6 +84,7 @@ export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: 
 		text,
 		content,
 		filled,
+		writtenAt: (place) => writtenAt(parts, filled, place),
 		loaded,
 		variables,
 		hints,

@@ -11,7 +11,7 @@ export interface Look {
 	/** Of the terminal. Without it, each finding's message is on one line, for editors and `grep`. */
 	width?: number | undefined;
 	isColored?: boolean;
-	/** It also lists the accepted findings, the tests and all assumptions. */
+	/** It shows each finding in full, and lists the accepted findings, the tests and all assumptions. */
 	isVerbose?: boolean;
 	/** The patches have been written to the files. */
 	isFixed?: boolean;
@@ -34,6 +34,21 @@ function countsOf(findings: readonly Finding[]): string {
 	return `${some(errors, 'error')} and ${some(findings.length - errors, 'warning')}`;
 }
 
+type Group = [first: Finding, ...others: Finding[]];
+
+function grouped(findings: readonly Finding[], keyOf: (found: Finding) => unknown): Group[] {
+	const groups = new Map<unknown, Group>();
+	for (const found of findings) {
+		const group = groups.get(keyOf(found));
+		if (group) group.push(found);
+		else groups.set(keyOf(found), [found]);
+	}
+	return [...groups.values()];
+}
+
+/** Warnings that agree in this only need to be explained once. */
+const gistOf = (found: Finding): string => JSON.stringify([found.cause, words.findings[found.cause](found)[2]]);
+
 /** What the drill is doing, in one line. */
 export function progressText({ report, test, total, trial }: Progress): string {
 	if (trial) return `Testing patches, round ${trial.number}: ${trial.ended} of ${trial.total} tests done`;
@@ -47,10 +62,17 @@ export function reportText(report: Report, sources: readonly Source[], look: Loo
 	const now = standingOf(report, sources, look.isFixed);
 	const current = new Printer(report, now.sources, now.patches, look);
 	const isMinor = ({ cause }: Finding): boolean => cause === 'ignored';
+	const explained = grouped(
+		now.findings.filter((found) => !isMinor(found)),
+		(found) => (found.level === 'error' || look.isVerbose ? found : gistOf(found))
+	);
+	const minor = grouped(now.findings.filter(isMinor), (found) => (look.width && !look.isVerbose ? found.name : found));
 	const blocks = [
 		...now.fixed.map((found) => printer.fixed(found)),
-		...now.findings.filter((found) => !isMinor(found)).map((found) => current.finding(found)),
-		current.briefly(now.findings.filter(isMinor)),
+		...explained.map(
+			([first, ...others]) => current.finding(first) + others.map((found) => current.repeated(found, first)).join('')
+		),
+		minor.map((group) => current.briefly(group)).join(''),
 		...(look.isVerbose && report.runs.length > 0 ? printer.details() : []),
 		printer.summary()
 	];
@@ -78,9 +100,7 @@ class Printer {
 		return [
 			this.look.width ? this.head(found, headline) + this.paragraph([body], '  ') : this.head(found, headline, body),
 			this.rows(excerptOf(source, line)),
-			...(found.restsOn ?? []).map((one) =>
-				this.paragraph([['bold', 'Assumed:'], words.assumptions[one.guess](one)], '  ')
-			),
+			this.assumed(found),
 			this.patch(found)
 		].join('');
 	}
@@ -92,14 +112,20 @@ class Printer {
 		);
 	}
 
-	/** One line each, and the same advice only once. */
-	briefly(findings: readonly Finding[]): string {
-		const lines = findings.map((found) => {
-			const [headline, ...rest] = words.findings[found.cause](found);
-			const isFirst = findings.find(({ name }) => name === found.name) === found;
-			return this.head(found, headline, isFirst ? words.sentences(rest) : '') + this.patch(found);
-		});
-		return lines.join('');
+	/** A warning whose advice has just been given. */
+	repeated(found: Finding, first: Finding): string {
+		const [headline, happened, advice] = words.findings[found.cause](found);
+		const body = this.look.width ? happened : words.sentences([happened, advice]);
+		return this.head(found, headline, body) + this.assumed(found, first) + this.patch(found);
+	}
+
+	/** The same message for several lines, without an excerpt. */
+	briefly(group: Group): string {
+		const [first, ...others] = group;
+		const [headline, ...rest] = words.findings[first.cause](first);
+		const places = others.map((found) => this.place(found).slice(0, -1)).join(', ');
+		const more = others.length > 0 ? this.paragraph([['dim', `And ${others.length} more: ${places}`]], '  ') : '';
+		return this.head(first, headline, words.sentences(rest)) + more + group.map((found) => this.patch(found)).join('');
 	}
 
 	details(): string[] {
@@ -151,6 +177,17 @@ class Printer {
 	private head(found: Finding, headline: string, body = ''): string {
 		const { level, kind } = found;
 		return this.paragraph([this.place(found), [level, `${level}:`], ['bold', headline], body, ['dim', `[${kind}]`]]);
+	}
+
+	/** @param above a finding whose assumptions needn't be repeated */
+	private assumed(found: Finding, above?: Finding): string {
+		const [own = [], said = []] = [found, above].map((one) =>
+			one?.restsOn?.map((facts) => words.assumptions[facts.guess](facts))
+		);
+		return own
+			.filter((text) => !said.includes(text))
+			.map((text) => this.paragraph([['bold', 'Assumed:'], text], '  '))
+			.join('');
 	}
 
 	private patch(found: Finding): string {

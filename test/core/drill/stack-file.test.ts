@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/describe.ts';
+import { variablesIn } from '../../../src/core/drill/doubts.ts';
 import { Hiding } from '../../../src/core/drill/hiding.ts';
 import { placeOfLine } from '../../../src/core/drill/lines.ts';
 import type { Order } from '../../../src/core/drill/order.ts';
@@ -153,6 +154,21 @@ describe('several files', () => {
 		expect(file!.text).toContain('source: ./conf');
 		const keys = [[''], ['image'], ['healthcheck'], ['deploy.replicas'], ['volumes', './conf'], ['volumes', '/srv']];
 		expect(keys.map(([key, word]) => place(file!.lineOf('app', key, word))).join(' ')).toBe('a:2 a:3 a:2 b:6 a:6 b:4');
+	});
+
+	test('a made-up variable is still known as a guess, unless a later file replaces it', () => {
+		const text = `${APP}    user: $WHO\n    volumes: ["$DATA:/z", "$OLD:/m"]\n    deploy: {replicas: $N}`;
+		const { file } = read(text, {
+			overrides: [{ name: 'b', text: `${APP}    user: me\n    volumes: [/m:/m, /a:/a]` }]
+		});
+		const keys = ['deploy.replicas', 'user', 'volumes.0', 'volumes.1', 'volumes.2'];
+		expect(keys.map((key) => variablesIn(file!, 'app', key).map(({ name }) => name))).toEqual([
+			['N'],
+			[],
+			[],
+			[],
+			['DATA']
+		]);
 	});
 
 	test.for([
