@@ -136,6 +136,7 @@ function orderOf(files: readonly SavedSource[], options: Options): Order {
 		variable: (name) => (Object.hasOwn(process.env, name) ? process.env[name] : undefined),
 		swarm,
 		isOwnSwarm,
+		isOwnCount: options.has('cluster'),
 		...(stack !== '' && { stack })
 	};
 }

@@ -47,6 +47,15 @@ test('findings come first, with their lines and patches, and the counts agree', 
 	for (const absent of ['hunter2', '\x1b']) expect(text).not.toContain(absent);
 });
 
+test("after --fix, a finding that's still there isn't called fixed", () => {
+	const heads = (findings: Report['fileFindings']): unknown =>
+		reportText({ ...report, patched: { sources: patched, findings } }, sources, { isFixed: true }).match(
+			/(?<=^a\.yaml:)\d: \w+/gm
+		);
+	expect(heads([])).toEqual(['5: fixed', '4: fixed']);
+	expect(heads([error, warning])).toEqual(['5: improved', '5: error', '4: warning']);
+});
+
 test('the rest is folded away, unless a finding rests on it', () => {
 	const shown = (isVerbose: boolean): string[] =>
 		['`edge`', '`key`', 'For Compose.', 'Updated `web`'].filter((one) =>

@@ -32,11 +32,11 @@ test('findings have their file and line, and --fail-on lets a warning fail', asy
 
 test('--cluster changes what happens', async () => {
 	const { code, stdout } = await swarmlab('drill', STUCK, '--cluster', '1m1w', '--json', '--no-patches');
-	expect(code).toBe(0);
+	expect(code).toBe(1);
 	expect(JSON.parse(stdout).findings).toEqual([
 		{
 			kind: 'never-starts',
-			level: 'warning',
+			level: 'error',
 			service: 'web',
 			file: STUCK,
 			line: 13,

@@ -37,7 +37,7 @@ function guessesBehind(found: Finding, { name, hints, config }: Service, setup: 
 	const nodes = [...(setup.placed.get(name) ?? []), ...variables('deploy.placement', 'deploy.mode')];
 	const tasks = variables('deploy.replicas', 'deploy.mode');
 	const updates = [...tasks, ...variables('deploy.update_config')];
-	const room = [...nodes, ...tasks, ...setup.size];
+	const room = [...nodes, ...tasks, ...setup.count];
 	const index = config.volumes?.findIndex(({ source }) => source === found.name) ?? -1;
 	// That's where people mount their file servers.
 	const mounted = setup.assumptions.filter(
@@ -47,7 +47,7 @@ function guessesBehind(found: Finding, { name, hints, config }: Service, setup: 
 	const guesses: Partial<Record<Cause, Assumption[]>> = {
 		refused: variables('ports', 'deploy', 'networks', 'volumes', 'image'),
 		noNode: found.detail.includes('max replicas') ? room : nodes,
-		noRoom: [...room, ...variables('deploy.resources')],
+		noRoom: [...room, ...setup.size, ...variables('deploy.resources')],
 		portTaken: room,
 		rejected: variables('volumes', 'networks', 'user'),
 		unhealthy: [...start, ...variables('healthcheck')],

@@ -25,6 +25,8 @@ export interface Order {
 	swarm: Recording;
 	/** It's a copy of the user's swarm, so its nodes are the real ones. */
 	isOwnSwarm: boolean;
+	/** The user has chosen the number of nodes, so that's no guess. */
+	isOwnCount?: boolean;
 	/** The stack's name. Without it, the drill looks for one in the file and on the swarm. */
 	stack?: string;
 	/** Only looks for findings, which takes less than half the time. */

@@ -58,6 +58,8 @@ export class Setup {
 	readonly placed = new Map<string, Assumption[]>();
 	/** The guess about the number and the size of the nodes, unless they're the user's own. */
 	readonly size: Assumption[];
+	/** The same, where only their number matters. */
+	readonly count: Assumption[];
 	/** What would have kept tasks from working on some of their nodes, if the drill hadn't seen to it. */
 	readonly averted: Finding[] = [];
 	readonly stack: string;
@@ -80,6 +82,7 @@ export class Setup {
 		this.adapted = mapTexts(file.content, (text) => text);
 		this.nodes = [...store.nodes.values()].filter(({ state }) => state === 'ready').map(({ hostname }) => hostname);
 		this.size = order.isOwnSwarm ? [] : [assumption('swarm', { count: this.nodes.length })];
+		this.count = order.isOwnCount ? [] : this.size;
 		const texts = [JSON.stringify(file.filled), ...file.files.values()];
 		this.addPaths(texts);
 		this.stack = order.stack ?? this.likelyName(texts.join('\n'));

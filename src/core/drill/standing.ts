@@ -1,5 +1,5 @@
 import type { Source } from './order.ts';
-import { patchFor, type Patch } from './patches/patch.ts';
+import type { Patch } from './patches/patch.ts';
 import { findingsOf, type Finding, type Report } from './report.ts';
 
 /** How things stand when a command ends. */
@@ -16,10 +16,15 @@ export interface Standing {
 export function standingOf(report: Report, sources: readonly Source[], isFixed = false): Standing {
 	const { patches, patched } = report;
 	if (!isFixed || !patched) return { sources, findings: findingsOf(report), patches, fixed: [] };
+	const findings = patched.findings.filter(({ accepted }) => accepted === undefined);
+	// A patch can remove more than it was made for, or only lessen a finding.
+	const isGone = ({ service, kind }: Finding): boolean =>
+		patches.some((patch) => patch.service === service) &&
+		!findings.some((left) => left.service === service && left.kind === kind);
 	return {
 		sources: sources.map(({ name }, i) => ({ name, text: patched.sources[i]!.text })),
-		findings: patched.findings.filter(({ accepted }) => accepted === undefined),
+		findings,
 		patches: [],
-		fixed: findingsOf(report).filter((found) => patchFor(patches, found))
+		fixed: findingsOf(report).filter(isGone)
 	};
 }

@@ -67,8 +67,15 @@ export function reportText(report: Report, sources: readonly Source[], look: Loo
 		(found) => (found.level === 'error' || look.isVerbose ? found : gistOf(found))
 	);
 	const minor = grouped(now.findings.filter(isMinor), (found) => (look.width && !look.isVerbose ? found.name : found));
+	const improved = findingsOf(report).filter(
+		(found) =>
+			look.isFixed &&
+			patchFor(report.patches, found) &&
+			!now.fixed.some(({ service, kind }) => service === found.service && kind === found.kind)
+	);
 	const blocks = [
-		...now.fixed.map((found) => printer.fixed(found)),
+		...now.fixed.map((found) => printer.changed(found, 'fixed')),
+		...improved.map((found) => printer.changed(found, 'improved')),
 		...explained.map(
 			([first, ...others]) => current.finding(first) + others.map((found) => current.repeated(found, first)).join('')
 		),
@@ -105,10 +112,11 @@ class Printer {
 		].join('');
 	}
 
-	fixed(found: Finding): string {
+	changed(found: Finding, how: 'fixed' | 'improved'): string {
 		const [headline] = words.findings[found.cause](found);
 		return (
-			this.paragraph([this.place(found), ['green', 'fixed:'], headline, ['dim', `[${found.kind}]`]]) + this.patch(found)
+			this.paragraph([this.place(found), ['green', `${how}:`], headline, ['dim', `[${found.kind}]`]]) +
+			this.patch(found)
 		);
 	}
 
@@ -194,7 +202,7 @@ class Printer {
 		const { patch, proof } = patchFor(this.patches, found) ?? {};
 		if (!patch || !proof) return '';
 		const told = (title: string): string => this.paragraph([['green', title], words.proof(proof)], '  ');
-		if (this.shown.has(patch)) return told(`The patch for \`${patch.service}\` above fixes this, too.`);
+		if (this.shown.has(patch)) return told(`The patch for \`${patch.service}\` above also covers this.`);
 		this.shown.add(patch);
 		const changes = changedRows(this.sources, patch.sources).map(
 			({ name, rows }) =>
