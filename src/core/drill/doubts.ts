@@ -30,7 +30,7 @@ export const doubted = (setup: Setup, findings: readonly Finding[]): Finding[] =
 		return found.cause === 'refused' ? resting(found, variablesIn(setup.file, '')) : found;
 	});
 
-function guessesBehind(found: Finding, { name, hints, config }: Service, setup: Setup): Assumption[] {
+function guessesBehind(found: Finding, { name, hints, config, mayReplicate }: Service, setup: Setup): Assumption[] {
 	const variables = (...keys: string[]): Assumption[] => variablesIn(setup.file, name, ...keys);
 	const standIn = standInOf(setup, name);
 	const start = hints.startsMs === undefined ? standIn : [];
@@ -54,11 +54,12 @@ function guessesBehind(found: Finding, { name, hints, config }: Service, setup: 
 		outOfMemory: [...standIn, ...variables('deploy.resources')],
 		exits: standIn,
 		ends: hints.job ? [] : standIn,
-		wrongPort: [...standIn, ...variables('ports', 'command')],
+		wrongPort: [...standIn, ...variables('ports', 'command', 'deploy.labels', 'environment')],
 		volumeStays: nodes,
 		folderStays: [...nodes, ...folder],
 		separateCopies: [...tasks, ...folder],
-		sameFiles: [...tasks, ...nodes],
+		// With the label on more nodes, replicas would split their data instead.
+		sameFiles: found.detail === name && !mayReplicate ? tasks : [...tasks, ...nodes],
 		updateWaits: nodes,
 		updateFails: start,
 		stopsFirst: updates,

@@ -129,8 +129,9 @@ const nameOf = ({ key }: Constraint): string => key.slice(NODE_LABEL_PREFIX.leng
 /** A label that pins data is on one node. Any other is on enough nodes to lose one. */
 function nodesFor(users: readonly Service[]): number {
 	const pinned = users.filter(({ data }) => data.length > 0);
-	const apart = (pinned.length > 0 ? pinned : users).map(({ config: { deploy, ports = [] } }) => {
-		const perNode = ports.some(({ mode }) => mode === 'host') ? 1 : deploy?.placement?.max_replicas_per_node;
+	const apart = (pinned.length > 0 ? pinned : users).map(({ mayReplicate, config: { deploy, ports = [] } }) => {
+		const perNode =
+			mayReplicate || ports.some(({ mode }) => mode === 'host') ? 1 : deploy?.placement?.max_replicas_per_node;
 		return Math.ceil((deploy?.replicas ?? 1) / (perNode || Infinity));
 	});
 	return Math.max(1, ...apart) + (pinned.length > 0 ? 0 : 1);

@@ -15,8 +15,10 @@ const SCHEDULES = word(
 );
 const GETS_CERTIFICATES = /\bacme[.:\]]|_ACME_|--acme\b/i;
 const TOOLS = word(
-	'visualizer|portainer|swarmpit|cadvisor|exporter|prometheus|alertmanager|pushgateway|grafana|loki|promtail|tempo|jaeger(tracing)?|zipkin|otel|opentelemetry|kibana|logstash|fluentd?|telegraf|netdata|dozzle|unsee|karma|adminer|phpmyadmin|pgadmin|pgweb|mongo-express|redis-?(commander|insight)|kafka-ui|kafdrop|flower|mail(hog|pit|catcher|dev)|socket-proxy|swarm-(listener|dashboard)'
+	'visualizer|portainer|swarmpit|cadvisor|exporter|prometheus|alertmanager|pushgateway|grafana|loki|promtail|tempo|jaeger(tracing)?|zipkin|otel|opentelemetry|kibana|logstash|fluentd?|telegraf|netdata|dozzle|cerebro|dejavu|chronograf|glances|akhq|dbgate|cloudbeaver|bull-?board|swagger-ui|registry-ui|alloy|seq|unsee|karma|adminer|phpmyadmin|pgadmin|pgweb|mongo-express|redis-?(commander|insight)|kafka-ui|kafdrop|flower|mail(hog|pit|catcher|dev)|socket-proxy|swarm-(listener|dashboard)'
 );
+/** Of Logstash, Kibana, Alertmanager and Jaeger, which people often build into images of their own. */
+const TOOL_PORTS = [5044, 5601, 9093, 16_686];
 const LISTS_SERVICES = word(
 	'caddy-docker-proxy|visualizer|swarm-(cronjob|listener|dashboard|cd)|shepherd|gantry|swarmpit/swarmpit|portainer/portainer|dockercloud/haproxy'
 );
@@ -66,7 +68,9 @@ export const worksAlone = (name: string, config: ServiceConfig, settings: string
 	(repositoryOf(config).includes('traefik') && GETS_CERTIFICATES.test(settings));
 
 /** Its pages are for operators. */
-export const isTool = (name: string, config: ServiceConfig): boolean => TOOLS.test(`${name} ${repositoryOf(config)}`);
+export const isTool = (name: string, config: ServiceConfig): boolean =>
+	TOOLS.test(`${name} ${repositoryOf(config)}`) ||
+	(config.ports ?? []).some(({ target = 0 }) => TOOL_PORTS.includes(target));
 
 /** It asks its node's Docker for things that only a manager knows. */
 export function needsManager(config: ServiceConfig, settings: string): boolean {

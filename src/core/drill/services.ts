@@ -54,7 +54,7 @@ const SHARED_PATH = /(^|[/_.-])(nfs|gluster|ceph|efs|juicefs|moosefs|seaweed|sha
 
 export const isSystemPath = (path: string): boolean => SYSTEM.test(path);
 export const isSharedPath = (path: string): boolean => !isSystemPath(path) && SHARED_PATH.test(path);
-export const looksLikeFile = (path: string): boolean => /[^/]\.(?!d$)\w+$|\/Caddyfile$/.test(path);
+export const looksLikeFile = (path: string): boolean => /[^/]\.(?!d$)\w+$|\/(Caddyfile|\.env|\.ht\w+)$/.test(path);
 
 /** Whether every node would get the same data: from a server, or through a plugin. */
 export function isSharedVolume({ driver = 'local', driver_opts: options }: VolumeConfig = {}): boolean {
@@ -71,13 +71,15 @@ export function servicesOf(file: StackFile, read: (path: string) => string | und
 		const settings = [settingsOf(config), ...settingFiles(config, written, file, read)].join('\n');
 		const image = imageOf(config, 'build' in written, hints);
 		const isGlobal = mode.startsWith('global');
+		const watchesNode = config.volumes?.some(({ source = '' }) => isSystemPath(source) && !source.startsWith('/etc/'));
+		const isAgent = isGlobal && (watchesNode === true || isTool(name, config));
 		const isCache =
 			image.database === 'redis' &&
 			!/appendonly\W+yes/.test(settings) &&
 			(DISPOSABLE.test(name) || /allkeys-/.test(settings));
 		const mounts = mountsOf(config, image, hints, file)
 			// An agent on each node keeps notes about that node.
-			.filter(({ isCertain }) => isCertain || !isGlobal)
+			.filter(({ isCertain }) => isCertain || !isAgent)
 			.map((mount) => (isCache && !hints.data ? { ...mount, matters: false } : mount));
 		const isShared = ({ type, source }: DataMount): boolean =>
 			type === 'bind' ? isSharedPath(source) : isSharedVolume(file.loaded.volumes.get(source));
@@ -87,7 +89,9 @@ export function servicesOf(file: StackFile, read: (path: string) => string | und
 		const isOneOff = image.knows === 'nothing' && restart?.condition === 'none' && !hasState;
 		const isServer = image.database !== undefined && !config.command && !config.entrypoint;
 		const seemsJob = !isVisited && !isServer && (isOneOff || looksLikeJob(name, config));
-		const seemsAlone = (isGlobal || replicas === 1) && (hasState || worksAlone(name, config, settings));
+		// Whoever spells that out for their own program may know that it can't run twice.
+		const stopsFirst = image.knows === 'nothing' && config.deploy?.update_config?.order === 'stop-first';
+		const seemsAlone = (isGlobal || replicas === 1) && (hasState || stopsFirst || worksAlone(name, config, settings));
 		return {
 			name,
 			config,

@@ -40,6 +40,7 @@ const EXPORTS = '/srv/nfs';
 const FIRST_OWN_PORT = 28_000;
 /** Beside the stack file, or in somebody's home. */
 const OWN_PATH = /^([.~]|\$\{?(PWD|HOME)\b|\/(home|Users)\/)/;
+const OWN_SETTINGS = /^\/(tmp|usr|etc)\/(?!localtime|timezone|hostname)/;
 const SCRIPT = 'drill-deploy.sh';
 const ADAPTED = 'drill.yaml';
 
@@ -224,7 +225,8 @@ export class Setup {
 		const add = (path: string, name: string, user?: string): void => {
 			// Only a relative path is on the user's own computer.
 			const text = name.startsWith('.') ? this.order.read(name) : undefined;
-			if (user !== undefined && text === undefined && !isSystemPath(path)) this.guessed.add(user);
+			if (user !== undefined && text === undefined && (!isSystemPath(path) || OWN_SETTINGS.test(path)))
+				this.guessed.add(user);
 			if (lines.has(path)) return;
 			const quoted = shellQuote(path);
 			if (isSharedPath(path) && !looksLikeFile(path)) {
@@ -242,8 +244,10 @@ export class Setup {
 			this.file.hiding.settings(name, text);
 			for (const machine of this.nodes) this.files.push({ machine, path, text });
 		};
-		for (const { name, config, written, data } of this.services)
+		for (const { name, config, written, data, image } of this.services)
 			for (const [i, { type, source = '', target }] of (config.volumes ?? []).entries()) {
+				// On the real swarm, it may have been filled with settings, certificates or code.
+				if (type === 'volume' && source !== '' && !image.database && !image.isTraefik) this.guessed.add(name);
 				if (type !== 'bind' || !source.startsWith('/')) continue;
 				const asWritten = sourcesIn(written)[i]!;
 				const isData = data.some((mount) => mount.target === target && mount.matters);

@@ -1,24 +1,32 @@
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/describe.ts';
 import { emptySwarm, USUAL_CLUSTER, type Order } from '../../../src/core/drill/order.ts';
-import { CAUSES, findingsOf, type Cause, type Finding, type Guess, type Level } from '../../../src/core/drill/report.ts';
+import {
+	CAUSES,
+	findingsOf,
+	type Cause,
+	type Finding,
+	type Guess,
+	type Level
+} from '../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { drill as words } from '../../../src/languages/en/drill.ts';
 import { drilled, stackText } from './drilled.ts';
 
 const stack = (...services: string[]): string =>
-	`services:\n${services.map((keys, i) => `  ${'abc'[i]!}: {${keys}}\n`).join('')}volumes: {v: {}, w: {}, nfs: {driver: nfs}}\n`;
+	`services:\n${services.map((keys, i) => `  ${'abc'[i]!}: {${keys}}\n`).join('')}volumes: {one: {}, two: {}, nfs: {driver: nfs}}\n`;
 
 const WEB = 'image: nginx:1.28, ports: ["80:80"]';
 const OWN = 'image: acme/shop, ports: ["80:80"]';
 const POSTGRES = 'image: postgres:16, environment: {POSTGRES_PASSWORD: x}';
-const DB = `${POSTGRES}, volumes: ["v:/var/lib/postgresql/data"]`;
-const MYSQL = 'image: mysql:8.4, environment: {MYSQL_ROOT_PASSWORD: x}, volumes: ["v:/var/lib/mysql"]';
+const DB = `${POSTGRES}, volumes: ["one:/var/lib/postgresql/data"]`;
+const MYSQL = 'image: mysql:8.4, environment: {MYSQL_ROOT_PASSWORD: x}, volumes: ["one:/var/lib/mysql"]';
 const PINNED = 'placement: {constraints: [node.hostname == wrk1]}';
 const CHECK = 'healthcheck: {test: "curl -f localhost", interval: 2s}';
 const NO_CHECK = 'healthcheck: {test: "true", interval: 1s}';
 const FIRST = 'update_config: {order: start-first}';
-const TRAEFIK = 'image: traefik:v3.3, command: [--providers.swarm], ports: ["80:80"], volumes: ["/var/run/docker.sock:/var/run/docker.sock"]';
+const TRAEFIK =
+	'image: traefik:v3.3, command: [--providers.swarm], ports: ["80:80"], volumes: ["/var/run/docker.sock:/var/run/docker.sock"]';
 const routed = (name: string): string =>
 	`labels: ["traefik.http.routers.${name}.rule=Host(\`${name}.test\`)", traefik.http.services.${name}.loadbalancer.server.port=80]`;
 const GREEDY = stack(`${WEB}, deploy: {resources: {reservations: {memory: 64G}}}`);
@@ -54,39 +62,80 @@ const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<
 	stillStarting: ['warning', 'the times', stack(`${WEB}, ${CHECK.replace('2s', '1h')}`)],
 	wrongPort: ['error', 'Publish the port', stack('image: nginx, ports: ["80:81"]')],
 	noRoute: ['warning', 'under `deploy`', stack(TRAEFIK, `image: nginx, ${routed('b')}`)],
-	badAnswer: ['warning', 'other services', stack('image: wordpress:6, ports: ["80:80"], environment: {WORDPRESS_DB_HOST: db}')],
+	badAnswer: [
+		'warning',
+		'other services',
+		stack('image: wordpress:6, ports: ["80:80"], environment: {WORDPRESS_DB_HOST: db}')
+	],
 	volumeStays: ['error', 'has the data today', stack(DB)],
-	folderStays: ['error', 'has the data today', stack(DB.replace('v:', '/srv/db:'))],
+	folderStays: ['error', 'has the data today', stack(DB.replace('one:', '/srv/db:'))],
 	noVolume: ['error', 'copy it into a named volume', stack(POSTGRES)],
 	separateCopies: ['error', 'whose copy you want', stack(`${DB}, deploy: {replicas: 2}`)],
-	ownCopies: ['warning', 'If they do replicate', stack('image: acme/galera, volumes: ["v:/var/lib/mysql"], deploy: {replicas: 3}')],
+	ownCopies: [
+		'warning',
+		'If they do replicate',
+		stack('image: acme/galera, volumes: ["one:/var/lib/mysql"], deploy: {replicas: 3}')
+	],
 	sameFiles: ['error', 'only one task', stack(`${MYSQL}, deploy: {replicas: 2, ${PINNED}}`)],
 	overlaps: ['error', '`stop-first`', stack(`${DB}, deploy: {${PINNED}, ${FIRST}}`)],
 	localPath: ['warning', '`configs`', stack(`${OWN}, volumes: ["./a.toml:/a.toml"]`)],
 	onWorker: ['error', 'node.role == manager', stack(TRAEFIK)],
 	updateWaits: ['warning', 'Leave that room', stackText('update-stuck.yaml')],
-	updateFails: ['warning', 'stop-first', stack(`image: alpine, command: sh -c "mkdir /v/lock && sleep 9999", volumes: ["v:/v"], deploy: {${PINNED}, ${FIRST}}`)],
+	updateFails: [
+		'warning',
+		'stop-first',
+		stack(
+			`image: alpine, command: sh -c "mkdir /v/lock && sleep 9999", volumes: ["one:/v"], deploy: {${PINNED}, ${FIRST}}`
+		)
+	],
 	updateSlow: ['warning', 'Shorten', stack('image: nginx, deploy: {replicas: 2, update_config: {delay: 1h}}')],
 	stopsFirst: ['error', '`start-first`', stack(OWN)],
 	allAtOnce: ['error', 'fewer tasks', stack(`${WEB}, deploy: {replicas: 2, update_config: {parallelism: 2}}`)],
-	notReady: ['error', 'Add a health check', stack(`${OWN}, deploy: {${FIRST}}, x-swarmlab: {starts: 9s, healthcheck: false}`)],
+	notReady: [
+		'error',
+		'Add a health check',
+		stack(`${OWN}, deploy: {${FIRST}}, x-swarmlab: {starts: 9s, healthcheck: false}`)
+	],
 	readyTooSoon: ['error', 'real request', stack(`${OWN}, ${NO_CHECK}, deploy: {${FIRST}}, x-swarmlab: {starts: 9s}`)],
 	proxyLags: ['error', 'lbswarm', stackText('behind-traefik.yaml')],
-	dropsOthers: ['error', 'its service name',
-		`${stack(`${WEB}, configs: [{source: c, target: /etc/nginx/conf.d/default.conf}]`, `image: nginx, ${CHECK}, deploy: {endpoint_mode: dnsrr, ${FIRST}}`)}configs: {c: {file: c.conf}}`,
-		{ read: (path) => (path === 'c.conf' ? 'server { location / { proxy_pass http://b; } }' : undefined) }],
+	dropsOthers: [
+		'error',
+		'its service name',
+		`${stack(`${WEB}, configs: [{source: c, target: /etc/nginx/conf.d/default.conf}]`, `image: traefik/whoami, deploy: {endpoint_mode: dnsrr, ${FIRST}}`)}configs: {c: {file: c.conf}}`,
+		{ read: (path) => (path === 'c.conf' ? 'server { location / { proxy_pass http://b; } }' : undefined) }
+	],
 	needsDowntime: ['warning', 'quiet time', stack(`${OWN}, x-swarmlab: {alone: true}`)],
 	noRollback: ['error', '`rollback`', stack(`${WEB}, ${CHECK}`)],
 	unnoticed: ['error', 'Add a health check', stack(WEB)],
 	passesCheck: ['error', 'real request', stack(`${WEB}, ${NO_CHECK}`)],
 	manualRollback: ['warning', 'Make a backup', stack(DB)],
-	rollbackFails: ['warning', '`rollback_config`', stack(`image: alpine, command: sh -c "echo >> /v/n; [ $$(wc -l < /v/n) -lt 3 ] && sleep 9999", volumes: ["v:/v"], deploy: {${PINNED}, update_config: {failure_action: rollback}}`)],
+	rollbackFails: [
+		'warning',
+		'`rollback_config`',
+		stack(
+			`image: alpine, command: sh -c "(mkdir /v/1 || mkdir /v/2) && sleep 9999", volumes: ["one:/v"], deploy: {${PINNED}, update_config: {failure_action: rollback}}`
+		)
+	],
 	oneReplica: ['warning', 'if they can work side by side', stack(WEB)],
-	oneNode: ['warning', 'Spread', stack(`image: alpine, command: sleep 6, deploy: {restart_policy: {condition: none}, resources: {reservations: {cpus: '2'}}, ${PINNED}}`, `${WEB}, deploy: {replicas: 2, resources: {reservations: {cpus: '0.1'}}, placement: {constraints: [node.role == worker]}}`)],
+	oneNode: [
+		'warning',
+		'Spread',
+		stack(
+			`image: alpine, command: sleep 6, deploy: {restart_policy: {condition: none}, resources: {reservations: {cpus: '2'}}, ${PINNED}}`,
+			`${WEB}, deploy: {replicas: 2, resources: {reservations: {cpus: '0.1'}}, placement: {constraints: [node.role == worker]}}`
+		)
+	],
 	staysWithData: ['warning', 'Keep backups', stack(`${DB}, deploy: {${PINNED}}`)],
 	nowhereElse: ['error', 'another node', stack(`${WEB}, deploy: {replicas: 2, ${PINNED}}`)],
 	notReplaced: ['error', '`restart_policy`', stack(`${WEB}, deploy: {restart_policy: {condition: none}}`)],
-	needsOther: ['warning', 'only this one', stack(`image: nginx, deploy: {${PINNED}}`, 'image: nginx, healthcheck: {test: "curl -m 1 a", interval: 2s}, deploy: {mode: global, placement: {constraints: [node.role == worker]}}')],
+	needsOther: [
+		'warning',
+		'only this one',
+		stack(
+			`image: nginx, deploy: {${PINNED}}`,
+			'image: nginx, healthcheck: {test: "curl -m 1 a", interval: 2s}, deploy: {mode: global, placement: {constraints: [node.role == worker]}}'
+		)
+	],
 	noLeader: ['warning', 'three managers', stack(WEB), ONE_MANAGER],
 	missing: ['warning', 'Create it', `${stack(WEB)}networks: {default: {external: true, name: edge}}`, OWN_SWARM],
 	ignored: ['warning', 'restart_policy', stack(`${WEB}, restart: always`)],
@@ -107,22 +156,38 @@ test.for<[Cause, Guess, string]>([
 	['ends', 'unknownJob', stack('image: acme/shop, command: rake db:migrate')],
 	['unnoticed', 'unknownImage', stack(`${OWN}, deploy: {replicas: 2}`)],
 	['separateCopies', 'variable', stack(`${DB}, deploy: {replicas: $N}`)],
-	['folderStays', 'variable', stack(DB.replace('v:', '$DATA:'))],
-	['folderStays', 'path', stack(DB.replace('v:', '/mnt/pool/db:'))]
+	['folderStays', 'variable', stack(DB.replace('one:', '$DATA:'))],
+	['folderStays', 'path', stack(DB.replace('one:', '/mnt/pool/db:'))]
 ])('%s is a warning if it rests on the guess %s', ([cause, guess, text]) => {
 	expect(findingIn(text, cause)).toMatchObject({ level: 'warning', restsOn: [{ guess }] });
 });
 
 test.for<[string, string, string[]]>([
-	['two volumes that lack one constraint', stack('image: acme/a, volumes: ["v:/a", "w:/b"]'), ['error volumeStays', 'warning noRollback']],
+	[
+		'two volumes that lack one constraint',
+		stack('image: acme/a, volumes: ["one:/a", "two:/b"]'),
+		['error volumeStays', 'warning noRollback']
+	],
 	['a paused update with old tasks', stack(`${WEB}, ${CHECK}, deploy: {replicas: 2}`), ['warning noRollback']],
 	['a scheduler', stack('image: acme/a, command: celery beat'), ['warning noRollback']],
-	['a dashboard', stack('image: adminer, ports: ["80:8080"]'), ['warning stopsFirst', 'warning unnoticed', 'warning oneReplica']],
+	[
+		'a dashboard',
+		stack('image: adminer, ports: ["80:8080"]'),
+		['warning stopsFirst', 'warning unnoticed', 'warning oneReplica']
+	],
 	['state in the container', stack('image: grafana/grafana'), ['warning noVolume', 'warning noRollback']],
 	['a hint about data', stack('image: acme/a, x-swarmlab: {data: [/srv/a]}'), ['error noVolume', 'warning noRollback']],
 	['a hint that there is none', stack(`${DB}, x-swarmlab: {data: []}`), ['warning manualRollback']],
-	['a hint about a check', stack(`${OWN}, x-swarmlab: {healthcheck: true}, deploy: {replicas: 2, update_config: {failure_action: rollback}}`), []],
-	['two servers on shared storage', stack(`${DB.replace('v:', 'nfs:')}, deploy: {replicas: 2}`), ['error sameFiles', 'warning manualRollback']]
+	[
+		'a hint about a check',
+		stack(`${OWN}, x-swarmlab: {healthcheck: true}, deploy: {replicas: 2, update_config: {failure_action: rollback}}`),
+		[]
+	],
+	[
+		'two servers on shared storage',
+		stack(`${DB.replace('one:', 'nfs:')}, deploy: {replicas: 2}`),
+		['error sameFiles', 'warning manualRollback']
+	]
 ])('all findings for %s', ([, text, all]) => {
 	expect(findingsOf(drilled(text)).map(({ level, cause }) => `${level} ${cause}`)).toEqual(all);
 });
@@ -134,11 +199,15 @@ test('a proxy on a worker is one finding, however many sites it has', () => {
 });
 
 test('a label can have more values than the swarm has nodes', () => {
-	const zones = [1, 2, 3].map((n) => `image: nginx, deploy: {placement: {constraints: [node.role == worker, node.labels.z == ${n}]}}`);
+	const zones = [1, 2, 3].map(
+		(n) => `image: nginx, deploy: {placement: {constraints: [node.role == worker, node.labels.z == ${n}]}}`
+	);
 	expect(findingsOf(drilled(stack(...zones), {}, 1))).toEqual([]);
 });
 
 test('data on the only manager is left behind when that node is drained', () => {
-	const findings = findingsOf(drilled(stack(...['v', 'w', '/srv/c'].map((source) => DB.replace('v:', `${source}:`))), ONE_MANAGER));
+	const findings = findingsOf(
+		drilled(stack(...['one', 'two', '/srv/c'].map((source) => DB.replace('one:', `${source}:`))), ONE_MANAGER)
+	);
 	expect(findings.filter(({ kind }) => kind === 'data-left-behind')).toHaveLength(3);
 });

@@ -18,17 +18,24 @@ test('each kind that a run can show has a stack file', () => {
 	const kinds = new Set(FILES.flatMap((name) => expected(stackText(name))).map((one) => one.split(' ')[2]));
 	console.log(`${FILES.length} stack files with ${kinds.size} kinds`);
 	const others = new Set(Object.values(CAUSES).flatMap(([kind]) => (kinds.has(kind) ? [] : kind)));
-	expect([...others]).toEqual(['invalid-file', 'missing-on-swarm']);
+	expect([...others]).toEqual(['invalid-hint', 'invalid-file', 'missing-on-swarm']);
 });
 
 test.for([1, 2])('a well-built blog with a pinned database has no error, with seed %i', (seed) => {
 	const report = drilled(stackText('well-built.yml'), { swarm: emptySwarm('29', undefined, seed) });
-	expect(found(report)).toEqual(['15 warning single-point-of-failure db', '9 warning update-drops-requests db']);
+	expect(found(report)).toEqual([
+		'15 warning single-point-of-failure db',
+		'3 warning data-left-behind blog',
+		'9 warning update-drops-requests db'
+	]);
 });
 
 test('a stack full of things that only its owner has starts, and the report lists each guess', () => {
 	const report = drilled(stackText('from-the-field.yml'), {}, 1);
-	expect(report.runs[0]!.findings).toEqual([]);
+	expect(report.runs[0]!.findings.map(({ cause, name }) => `${cause} ${name}`)).toEqual([
+		'localPath ./certs',
+		'localPath ./'
+	]);
 	const guesses = report.assumptions.map(({ guess, name, service }) => `${guess} ${name || service}`);
 	expect(guesses).toEqual(
 		expect.arrayContaining([

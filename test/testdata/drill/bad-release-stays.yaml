@@ -8,5 +8,5 @@ services:
       start_period: 20s
     deploy:
       replicas: 2
-      update_config: # error bad-release-stays web
+      update_config: # warning bad-release-stays web
         order: start-first

@@ -9,7 +9,7 @@ services:
     image: redis:8-alpine
     deploy:
       resources:
-        reservations: # error never-starts greedy
+        reservations: # warning never-starts greedy
           memory: 512G
   who:
     image: traefik/whoami

@@ -12,5 +12,5 @@ services:
         constraints: [node.role == worker]
         max_replicas_per_node: 1
       update_config:
-        order: start-first # error update-stuck web
+        order: start-first # warning update-stuck web
         failure_action: rollback
