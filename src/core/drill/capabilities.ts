@@ -1,7 +1,7 @@
 import { capabilitiesToAdd } from '../images/catalog/capabilities.ts';
 import type { TaskSummary } from '../trace-events.ts';
 import type { Copy, Steps } from './copy.ts';
-import { resting } from './doubts.ts';
+import { resting } from './resting.ts';
 import { finding, type Finding } from './report.ts';
 import type { Service } from './services.ts';
 import type { Setup } from './setup.ts';

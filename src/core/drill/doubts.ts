@@ -1,4 +1,5 @@
 import type { Assumption, Cause, Finding, Guess } from './report.ts';
+import { madeUpIn, resting } from './resting.ts';
 import type { Service } from './services.ts';
 import type { Setup } from './setup.ts';
 import type { StackFile } from './stack-file.ts';
@@ -9,18 +10,11 @@ const STAND_INS: readonly Guess[] = ['unknownImage', 'unknownJob', 'cannotRun'];
 export function variablesIn(file: StackFile, service: string, ...keys: string[]): Assumption[] {
 	const parts =
 		service === '' ? file.writtenAt([]) : keys.map((key) => file.writtenAt(['services', service, ...key.split('.')]));
-	const used = [...JSON.stringify(parts).matchAll(/\$\{?(\w+)/g)].map(([, name]) => name);
-	return file.assumptions.filter(({ guess, name }) => guess === 'variable' && used.includes(name));
+	return madeUpIn(JSON.stringify(parts), file.assumptions);
 }
 
 export const standInOf = ({ assumptions }: Setup, name: string): Assumption[] =>
 	assumptions.filter(({ guess, service }) => service === name && STAND_INS.includes(guess));
-
-/** A finding that rests on a guess is never an error. */
-export const resting = (found: Finding, guesses: readonly Assumption[]): Finding =>
-	guesses.length === 0
-		? found
-		: { ...found, level: 'warning', restsOn: [...new Set([...(found.restsOn ?? []), ...guesses])] };
 
 /** Adds to each finding the guesses without which it might not be there. */
 export const doubted = (setup: Setup, findings: readonly Finding[]): Finding[] =>

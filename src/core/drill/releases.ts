@@ -7,8 +7,9 @@ import { watchOverlap } from './copies.ts';
 import type { Steps } from './copy.ts';
 import { Marks } from './data.ts';
 import { whyWaiting } from './deploy.ts';
-import { doubted, resting, standInOf } from './doubts.ts';
+import { doubted, standInOf } from './doubts.ts';
 import { finding, outcome, type Cause, type Finding, type Level, type Run } from './report.ts';
+import { resting } from './resting.ts';
 import { checkOf, type Service } from './services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
 import { hasOwnSite, sitesNeeding } from './sites.ts';
@@ -181,7 +182,8 @@ function whyDropped({ copy, file }: Stage, service: Service, audience: Audience,
 	const failures = audience.visits.flatMap(({ failure }) => failure ?? []);
 	const tasks = copy.running(name);
 	const hasCheck = tasks.some((task) => copy.containerOf(task)?.health !== undefined);
-	const wasEarly = failures.some((failure) => failure.why === 'not listening');
+	// Otherwise, the errors would have ended once the new tasks were listening.
+	const wasEarly = !audience.isFailing() && failures.some((failure) => failure.why === 'not listening');
 	const isProxied = audience.sites.some(({ service: behind, proxy }) => behind === name && proxy !== '');
 	const choose = (): [Cause, Level, keys: string] => {
 		if (service.runsAlone) return ['needsDowntime', 'warning', ''];

@@ -225,9 +225,10 @@ const CONSEQUENCES: Partial<Record<Cause, readonly Cause[]>> = {
 };
 
 const follows = (found: Finding, other: Finding): boolean =>
-	found.service === other.service &&
-	(other.level === 'error' || found.level === 'warning') &&
-	(CONSEQUENCES[other.cause]?.includes(found.cause) ?? false);
+	(found.cause === 'noLeader' && other.cause === 'noLeader' && found.service !== '' && other.service === '') ||
+	(found.service === other.service &&
+		(other.level === 'error' || found.level === 'warning') &&
+		(CONSEQUENCES[other.cause]?.includes(found.cause) ?? false));
 
 /** Errors first, then by line. Of what several runs have found, the first and worst counts. */
 function allFindingsOf({ fileFindings, runs }: Report): Finding[] {

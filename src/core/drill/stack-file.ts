@@ -8,6 +8,7 @@ import { absolutePath, FileError, Files, parentPath } from '../sim/files.ts';
 import { limitIn } from '../sim/limits.ts';
 import { HOME } from '../world/file-inputs.ts';
 import { dockerfileHints } from './dockerfile-hints.ts';
+import { madeUpIn, resting } from './resting.ts';
 import type { Hiding } from './hiding.ts';
 import type { Hints } from './hints.ts';
 import { DRILL_LIMITS } from './limits.ts';
@@ -68,7 +69,14 @@ export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: 
 	}));
 	const { files, madeUp, assumptions } = filesOf(parts, order, hiding);
 	const { loaded, findings } = loadParts(parts, { era, files: diskWith(files), environment });
-	if (!loaded) return { findings };
+	if (!loaded) {
+		const lines = sources.flatMap(({ text }) => linesOf(text));
+		const guessesIn = ({ cause, detail, line }: Finding): Assumption[] =>
+			cause === 'invalid' && !/Additional property|interpolation format/.test(detail)
+				? madeUpIn(lines[line - 1] ?? '', variables.assumptions)
+				: [];
+		return { findings: findings.map((found) => resting(found, guessesIn(found))) };
+	}
 	const services = [...loaded.services.values()];
 	if (services.length === 0) return { findings: [finding('invalid', 'error', 1, {})] };
 	if (services.length > DRILL_LIMITS.services) throw new CannotDrill('services');

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/describe.ts';
+import { drill } from '../../../src/core/drill/drill.ts';
 import { emptySwarm, USUAL_CLUSTER, type Order } from '../../../src/core/drill/order.ts';
 import {
 	CAUSES,
@@ -11,7 +12,7 @@ import {
 } from '../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { drill as words } from '../../../src/languages/en/drill.ts';
-import { drilled, stackText } from './drilled.ts';
+import { drilled, orderOf, stackText } from './drilled.ts';
 
 const stack = (...services: string[]): string =>
 	`services:\n${services.map((keys, i) => `  ${'abc'[i]!}: {${keys}}\n`).join('')}volumes: {one: {}, two: {}, nfs: {driver: nfs}}\n`;
@@ -34,18 +35,23 @@ const HOST_PORTS = stack('image: nginx, ports: [{target: 80, published: 80, mode
 const OWN_SWARM = { isOwnSwarm: true };
 const ONE_MANAGER = { swarm: emptySwarm('29', { ...USUAL_CLUSTER, machines: numberedMachines(1, 2) }) };
 
-/** Most causes show in the first test. */
-function findingIn(text: string, cause: Cause, more: Partial<Order> = {}): Finding | undefined {
-	const isEarly = /never|no-answer|missing|manager|ignored|invalid/.test(CAUSES[cause][0]);
-	const findings = findingsOf(drilled(text, more, isEarly ? 1 : Infinity));
-	expect(findings.map((one) => one.cause)).toContain(cause);
-	return findings.find((one) => one.cause === cause);
+/** Stops as soon as it's found. */
+function findingIn(text: string, cause: Cause, more: Partial<Order> = {}): Finding {
+	const steps = drill(orderOf(text, more));
+	for (;;) {
+		const { done, value } = steps.next();
+		const findings = findingsOf(done ? value : value.report);
+		const found = findings.find((one) => one.cause === cause);
+		if (found) return found;
+		if (done) expect.fail(`It only found: ${findings.map((one) => `${one.cause} ${one.service}`).join(', ')}`);
+	}
 }
 
 const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<Order>]> = {
 	invalid: ['error', 'under `services`', 'services: {}'],
 	unknownHint: ['warning', '`job`', stack(`${WEB}, x-swarmlab: {jbo: true}`)],
 	hintValue: ['warning', '`40s`', stack(`${WEB}, x-swarmlab: {starts: soon}`)],
+	hintPlace: ['error', 'x-swarmlab', stack(`${WEB}, deploy: {x-swarmlab: {job: true}}`)],
 	hintVersion: ['error', '"3.7"', `version: "3.3"\n${stack(`${WEB}, x-swarmlab: {job: true}`)}`],
 	refused: ['error', 'already in use', stack(WEB, WEB)],
 	noNode: ['error', 'Loosen', stack(`${WEB}, deploy: {placement: {constraints: [node.role == master]}}`)],
@@ -101,8 +107,8 @@ const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<
 	dropsOthers: [
 		'error',
 		'its service name',
-		`${stack(`${WEB}, configs: [{source: c, target: /etc/nginx/conf.d/default.conf}]`, `image: traefik/whoami, deploy: {endpoint_mode: dnsrr, ${FIRST}}`)}configs: {c: {file: c.conf}}`,
-		{ read: (path) => (path === 'c.conf' ? 'server { location / { proxy_pass http://b; } }' : undefined) }
+		`${stack(`${WEB}, configs: [{source: c, target: /etc/nginx/conf.d/default.conf}]`, `image: nginx, ${CHECK}, deploy: {${FIRST}}`)}configs: {c: {file: c.conf}}`,
+		{ read: (path) => (path === 'c.conf' ? 'server { location / { proxy_pass http://tasks.b; } }' : undefined) }
 	],
 	needsDowntime: ['warning', 'quiet time', stack(`${OWN}, x-swarmlab: {alone: true}`)],
 	noRollback: ['error', '`rollback`', stack(`${WEB}, ${CHECK}`)],
@@ -144,12 +150,13 @@ const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<
 
 test.for(Object.keys(CAUSES) as Cause[])('%s has its level and its advice', (cause) => {
 	const [level, advice, text, more] = CASES[cause];
-	const found = findingIn(text, cause, more)!;
+	const found = findingIn(text, cause, more);
 	expect(found.level).toBe(level);
 	expect(messageOf(found, words)).toContain(advice);
 });
 
 test.for<[Cause, Guess, string]>([
+	['invalid', 'variable', stack('image: nginx, ports: ["80:80/$PROTOCOL"]')],
 	['noRoom', 'swarm', GREEDY],
 	['portTaken', 'swarm', HOST_PORTS],
 	['unhealthy', 'unknownImage', stack(`${OWN}, ${CHECK.replace('2s', '1s, retries: 1')}`)],

@@ -38,7 +38,7 @@ test('it tells its progress in small steps', () => {
 test("what a swarm with one manager can't avoid is no error", () => {
 	const swarm = emptySwarm('28.2', { ...USUAL_CLUSTER, machines: numberedMachines(1, 0) });
 	const report = drilled(stackText('update-drops-requests.repaired.yaml'), { swarm });
-	expect(found(report)).toEqual(['1 warning single-point-of-failure', '2 warning single-point-of-failure web']);
+	expect(found(report)).toEqual(['1 warning single-point-of-failure']);
 });
 
 test.each(['\n', '\r\n'])('.env can use its own variables, and lines that are no settings are skipped: %j', (end) => {
