@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'vite';
 import { findLessons, readLesson } from '../site/find-lessons.ts';
 import type * as LessonPages from '../site/lesson-pages.ts';
@@ -19,8 +20,11 @@ export function lessonPages(folder: string, address: string | undefined): Plugin
 			async handler({ dir }) {
 				// It has the whole simulation, which Vite would otherwise load whenever it reads its configuration.
 				const code = await bundled(resolve('src/site/lesson-pages.ts'), { target: 'node20' });
-				const script = `data:text/javascript;base64,${Buffer.from(code).toString('base64')}`;
-				const { loadLanguages, writeLessonPages } = (await import(script)) as typeof LessonPages;
+				// Libraries that call `require` only work in a real file.
+				const script = resolve(dir!, 'lesson-pages.mjs');
+				writeFileSync(script, code);
+				const loading = import(pathToFileURL(script).href).finally(() => rmSync(script));
+				const { loadLanguages, writeLessonPages } = (await loading) as typeof LessonPages;
 				await loadLanguages();
 				const { files, course } = findLessons([resolve(folder)]);
 				const lessons = files.map((file) => readLesson(file, course));
