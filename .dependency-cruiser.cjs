@@ -68,7 +68,8 @@ const APP = [
 		'cluster/faults',
 		'panes/editor'
 	],
-	['cluster/time', 'panes/terminal', 'course/lesson', 'tools/drill'],
+	['tools/drill'],
+	['cluster/time', 'panes/terminal', 'course/lesson'],
 	['class', 'cluster/views', 'page/offline'],
 	['work/share', 'course/contents'],
 	['page/frame'],

@@ -158,8 +158,9 @@ it("the fire drill tests a post's stack file, shows a run, and comes back", asyn
 	const frame = page.frameLocator('iframe');
 	await frame.locator('main[data-state="done"]').waitFor();
 	expect(await frame.locator('.advice a').first().getAttribute('href')).toMatch(/^\.\/#\/lesson\/ship-/);
+	await frame.getByText(drillPage.tests).click();
 	await frame.locator('[data-test="power web"] .watch').click();
-	await frame.locator('[data-mark]').first().waitFor();
+	await frame.locator('[data-machine]').first().waitFor();
 	await page.screenshot({ path: join(OUTPUT, 'embed drill run.png') });
 	await frame.getByRole('button', { name: drillPage.back }).click();
 	await frame.locator('[data-test="power web"]').waitFor();

@@ -1,120 +1,123 @@
 import { drill as words } from '../../languages/en/drill.ts';
-import type { EraId } from '../era/era.ts';
 import { absolutePath, parentPath } from '../sim/files.ts';
-import { Deferred, type Process } from '../sim/process.ts';
+import { Deferred, sleep, type Process } from '../sim/process.ts';
+import type { Sim } from '../sim/sim.ts';
 import type { Sys } from '../sim/sys.ts';
-import { seeFile } from '../world/machine-files.ts';
-import { drill } from './drill.ts';
+import type { FilePlace } from '../world/file-inputs.ts';
+import { saveFile, seeFile } from '../world/machine-files.ts';
+import type { World } from '../world/world.ts';
 import { DRILL_LIMITS } from './limits.ts';
-import { CannotDrill, emptySwarm, type Order } from './order.ts';
-import { findingsOf, hasErrors } from './report.ts';
+import { CannotDrill, type Source } from './order.ts';
+import { blueprintOf } from './own-swarm.ts';
+import { rememberedDrill, type Drilling } from './remembered.ts';
+import { hasErrors, type Report } from './report.ts';
+import { standingOf } from './standing.ts';
 import { reportText } from './terminal-report.ts';
+import { unifiedDiff } from './unified-diff.ts';
 
-const USAGE = `Usage: swarmlab drill FILE
+const USAGE = `Usage: swarmlab drill [OPTIONS] FILE
 
-Tests a stack file on copies of a swarm with three managers and two workers. Your own machines aren't touched.
-The other commands and options are only in the package that you can install on your own computer.
+Tests a stack file on copies of your swarm. Your own services aren't touched.
+
+  --fix      write the tested patches to the file
+  --diff     print them; the report goes to standard error
+  --verbose  also list the tests and all assumptions
+
+The other commands and options are only in the package for your own computer.
 `;
-/** The virtual time that a step of the drill takes, which is about its real time. */
-const STEP_MS = 5;
-const MOST_REMEMBERED = 8;
+const FLAGS = ['--fix', '--diff', '--verbose'];
+/**
+ * The virtual time that a small stack takes, however many steps its drill has. Recordings have the next command soon after, so this
+ * mustn't grow.
+ */
+const DRILL_MS = 2000;
+const STEPS_PER_MS = 3;
+const CLEAR_LINE = '\r\x1b[K';
 
-/** What a drill has printed at each step, and its exit code. */
-interface Transcript {
-	texts: string[];
-	code: number;
+/** A drill that has ended in a world, for the page to show. */
+export interface Drilled extends FilePlace {
+	at: number;
+	source: Source;
+	report: Report;
 }
 
-/** Undo and the time machine live through the same command again. So each drill is kept with all that it has asked its machine. */
-const remembered: {
-	key: string;
-	asked: [ask: 'read' | 'variable', name: string, answer: string | undefined][];
-	was: Transcript;
-}[] = [];
+const lastDrills = new WeakMap<Sim, Drilled>();
+export const lastDrill = (sim: Sim): Drilled | undefined => lastDrills.get(sim);
 
 /** `swarmlab drill` on a simulated machine. */
-export function* drillCommand(sys: Sys, era: EraId): Process<number> {
-	const [, command, name, other] = sys.argv;
+export function* drillCommand(sys: Sys, world: World): Process<number> {
+	const has = (flag: string): boolean => sys.argv.includes(flag);
+	const [, command, name, other] = sys.argv.filter((word) => !FLAGS.includes(word));
 	if (command !== 'drill' || name === undefined || name.startsWith('-') || other !== undefined) {
-		const isAsked = sys.argv.includes('--help');
-		yield* (isAsked ? sys.stdout : sys.stderr).write(USAGE);
-		return isAsked ? 0 : 2;
+		yield* (has('--help') ? sys.stdout : sys.stderr).write(USAGE);
+		return has('--help') ? 0 : 2;
 	}
+	const { files, hostname } = sys.machine;
 	const path = absolutePath(sys.cwd, name);
 	const textAt = (place: string): string | undefined => {
-		const file = seeFile(sys.machine.files, place);
+		const file = seeFile(files, place);
 		return file.kind === 'text' ? file.text : undefined;
 	};
-	const text = textAt(path)?.replace(/^\ufeff/, '');
-	if (text === undefined) {
-		yield* sys.stderr.write(`swarmlab drill: can't read ${name}: no such text file\n`);
-		return 2;
-	}
-	const steps = rememberedSteps(name, {
+	const saved = textAt(path);
+	if (saved === undefined) return yield* fail(sys, `can't read ${name}: no such text file`);
+	const text = saved.replace(/^\ufeff/, '');
+	const request = {
 		name: path.slice(path.lastIndexOf('/') + 1),
 		text,
-		read: (beside) => textAt(absolutePath(parentPath(path), beside)),
-		variable: (variable) => sys.env.get(variable),
-		swarm: emptySwarm(era),
-		isOwnSwarm: false
-	});
-	// The drill's steps run outside this process, or its limits would count for their worlds.
-	for (let step = steps.next(); ;) {
-		if (step.done) return step.value;
-		if (step.value !== '') yield* sys.stdout.write(step.value);
-		const next = new Deferred<IteratorResult<string, number>>();
-		const timer = sys.machine.sim.after(STEP_MS, () => next.resolve(steps.next()));
+		read: (beside: string) => textAt(absolutePath(parentPath(path), beside)),
+		variable: (variable: string) => sys.env.get(variable)
+	};
+	const report = yield* follow(sys, rememberedDrill(request, yield* blueprintOf(world, text)));
+	if (report instanceof CannotDrill) return yield* fail(sys, words.cannot[report.why](DRILL_LIMITS));
+	const source = { name, text };
+	lastDrills.set(world.sim, { machine: hostname, path, at: world.sim.now, source, report });
+
+	const { patched } = report;
+	const isFixed = has('--fix');
+	if (isFixed && patched) {
+		if (textAt(path) !== saved) return yield* fail(sys, `${name} has changed during the drill, so it wasn't patched`);
+		const refusal = saveFile(
+			world.machine(hostname),
+			path,
+			saved.replace(text, () => patched.sources[0]!.text)
+		);
+		if (refusal) return yield* fail(sys, `can't write ${name}: ${refusal.text}`);
+	}
+	const width = sys.terminal(has('--diff') ? 2 : 1)?.columns;
+	const look = {
+		width,
+		isColored: width !== undefined && !sys.env.get('NO_COLOR'),
+		isVerbose: has('--verbose'),
+		isFixed
+	};
+	yield* (has('--diff') ? sys.stderr : sys.stdout).write(reportText(report, [source], look));
+	if (has('--diff') && patched) yield* sys.stdout.write(unifiedDiff([source], patched.sources));
+	return hasErrors(standingOf(report, [source], isFixed).findings) ? 1 : 0;
+}
+
+function* fail(sys: Sys, message: string): Process<number> {
+	yield* sys.stderr.write(`swarmlab drill: ${message}\n`);
+	return 2;
+}
+
+/** Takes a drill's steps as virtual time goes by, and shows its progress on a terminal. */
+function* follow(sys: Sys, drilling: Drilling): Process<Report | CannotDrill> {
+	const { sim } = sys.machine;
+	const end = sim.now + DRILL_MS;
+	const terminal = sys.terminal(2);
+	for (let count = 0, shown = ''; ; count++) {
+		// The steps run outside this process, or its limits would count for their worlds.
+		const next = new Deferred<ReturnType<Drilling['next']>>();
+		const timer = sim.after(count % STEPS_PER_MS === 0 ? 1 : 0, () => next.resolve(drilling.next()));
 		try {
-			step = yield* next.wait();
+			const { done, value } = yield* next.wait();
+			if (done && 'runs' in value && value.runs.length > 1 && sim.now < end) yield* sleep(end - sim.now);
+			const line = done || !terminal ? '' : value.slice(0, terminal.columns - 1);
+			if (line !== shown) yield* sys.stderr.write(CLEAR_LINE + line);
+			if (done) return value;
+			shown = line;
 		} finally {
 			timer.cancel();
 		}
-	}
-}
-
-function* rememberedSteps(shown: string, order: Order): Generator<string, number, void> {
-	// The process itself takes the first step.
-	yield '';
-	const key = JSON.stringify([shown, order.swarm.era, order.text]);
-	const known = remembered.find(
-		(one) => one.key === key && one.asked.every(([ask, name, was]) => order[ask](name) === was)
-	);
-	if (known) {
-		yield* known.was.texts;
-		return known.was.code;
-	}
-	const asked: (typeof remembered)[number]['asked'] = [];
-	const noting = (ask: 'read' | 'variable') => (name: string) => {
-		const answer = order[ask](name);
-		asked.push([ask, name, answer]);
-		return answer;
-	};
-	const texts: string[] = [];
-	const steps = printing(shown, { ...order, read: noting('read'), variable: noting('variable') });
-	for (;;) {
-		const { done, value } = steps.next();
-		if (done) {
-			remembered.unshift({ key, asked, was: { texts, code: value } });
-			remembered.length = Math.min(remembered.length, MOST_REMEMBERED);
-			return value;
-		}
-		texts.push(value);
-		yield value;
-	}
-}
-
-function* printing(shown: string, order: Order): Generator<string, number, void> {
-	const steps = drill(order);
-	try {
-		for (;;) {
-			const { done, value } = steps.next();
-			const report = done ? value : value.report;
-			yield done ? reportText(report, [{ name: shown, text: order.text }]) : '';
-			if (done) return hasErrors(findingsOf(report)) ? 1 : 0;
-		}
-	} catch (error) {
-		if (!(error instanceof CannotDrill)) throw error;
-		yield `swarmlab drill: ${words.cannot[error.why](DRILL_LIMITS)}\n`;
-		return 2;
 	}
 }

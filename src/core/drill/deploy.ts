@@ -7,6 +7,7 @@ import { checkCopies } from './copies.ts';
 import { Copy, type Steps } from './copy.ts';
 import { fillDatabase } from './data.ts';
 import { doubted, variablesIn } from './doubts.ts';
+import { awayFromHome, sendHome } from './homes.ts';
 import { assumption, finding, outcome, type Assumption, type Cause, type Finding, type Run } from './report.ts';
 import { settingsOf } from './roles.ts';
 import { checkOf, networksOf, type Service } from './services.ts';
@@ -46,10 +47,12 @@ export class Deployment {
 		const from = copy.now;
 		const { code, stderr } = yield* copy.run(`cd; ${setup.deploy}`);
 		if (code === 0) {
+			yield* sendHome(copy, services, setup.order.homes);
 			const standings = yield* settle(copy, services, STEADY_MS);
 			this.up = services.filter((service) => standings.get(service) === 'up');
 			for (const service of services)
 				if (!['up', 'done'].includes(standings.get(service)!)) findings.push(yield* this.whyNotUp(copy, service));
+			findings.push(...awayFromHome(copy, this.file, this.up, setup.order.homes));
 			findings.push(...checkCopies(copy, this.file, services));
 		} else findings.push(this.refusal(copy, stderr));
 		const tasks = this.up.flatMap(({ name }) => copy.running(name));

@@ -1,5 +1,5 @@
 import type { DrillWords } from '../../languages/en/drill.ts';
-import { hasErrors, type Finding, type Report, type Run } from './report.ts';
+import { hasErrors, type Finding, type Run } from './report.ts';
 
 /** What happened and what to do about it. Names and keys are in backticks. */
 export function messageOf(found: Finding, words: DrillWords): string {
@@ -17,10 +17,4 @@ export function outcomeOf({ outcome, visits, type }: Run, words: DrillWords): st
 export function markOf({ findings }: Pick<Run, 'findings'>): 'passed' | 'warning' | 'error' {
 	const open = findings.filter(({ accepted }) => accepted === undefined);
 	return hasErrors(open) ? 'error' : open.length > 0 ? 'warning' : 'passed';
-}
-
-export function verdictOf(report: Report, words: DrillWords): string {
-	const { runs } = report;
-	if (runs.length === 0) return words.refused;
-	return words.verdict(runs.filter((run) => markOf(run) !== 'error').length, runs.length);
 }

@@ -29,6 +29,8 @@ export interface Order {
 	isOwnCount?: boolean;
 	/** The stack's name. Without it, the drill looks for one in the file and on the swarm. */
 	stack?: string;
+	/** The nodes on which the user's swarm has each service's data today. The one that's in use comes first. */
+	homes?: readonly { service: string; nodes: readonly string[] }[];
 	/** Only looks for findings, which takes less than half the time. */
 	skipsPatches?: boolean;
 }

@@ -1,5 +1,7 @@
 import { constraintMatches, constraintsOf, NODE_LABEL_PREFIX, type Constraint } from '../swarm/constraint.ts';
 import type { NodeSummary } from '../trace-events.ts';
+import { homesOf } from './homes.ts';
+import type { Order } from './order.ts';
 import { assumption, type Assumption } from './report.ts';
 import type { Service } from './services.ts';
 
@@ -16,7 +18,11 @@ export interface Placement {
 const MACHINE_KEYS = ['node.hostname', 'node.id', 'node.ip'];
 
 /** Makes the nodes fit the constraints, as far as they name things that only the user's own swarm has. */
-export function placementOf(services: readonly Service[], all: readonly NodeSummary[], isOwnSwarm: boolean): Placement {
+export function placementOf(
+	services: readonly Service[],
+	all: readonly NodeSummary[],
+	{ isOwnSwarm, homes }: Order
+): Placement {
 	// Workers come first, since that's where people put their data.
 	const nodes = all
 		.filter(({ state, availability }) => state === 'ready' && availability === 'active')
@@ -79,8 +85,9 @@ export function placementOf(services: readonly Service[], all: readonly NodeSumm
 	for (let round = 0; round < nodes.length; round++)
 		for (const { label, users } of byChoice.filter(({ users }) => round < nodesFor(users))) {
 			const wanted = users.flatMap((user) => wishes.get(user)!.filter(isLabel));
+			const isHome = ({ hostname }: NodeSummary): boolean => users.some((user) => homesOf(user, homes)[0] === hostname);
 			const rank = (node: NodeSummary): number =>
-				labels.get(node)!.size - 100 * wanted.filter((other) => has(node, other)).length;
+				labels.get(node)!.size - 50 * Number(isHome(node)) - 100 * wanted.filter((other) => has(node, other)).length;
 			const [node] = suiting(users)
 				.filter((one) => !labels.get(one)!.has(nameOf(label)))
 				.sort((a, b) => rank(a) - rank(b));

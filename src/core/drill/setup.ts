@@ -74,7 +74,7 @@ export class Setup {
 
 	/** @param store of the swarm, before anything is done to it */
 	constructor(
-		private readonly order: Order,
+		readonly order: Order,
 		readonly file: StackFile,
 		readonly services: readonly Service[],
 		private readonly store: StoreView,
@@ -168,7 +168,7 @@ export class Setup {
 		const { constraints, labels, assumptions, allowed } = placementOf(
 			this.services,
 			[...this.store.nodes.values()],
-			this.order.isOwnSwarm
+			this.order
 		);
 		this.assumptions.push(...assumptions);
 		for (const [name, own] of constraints) mapAt(mapAt(this.written(name), 'deploy'), 'placement')['constraints'] = own;

@@ -6,6 +6,8 @@ import type { Process } from './process.ts';
  * for all worlds. Node has every part from the start (world/whole-world.ts); the page loads them in app/simulation/worker/parts.ts.
  */
 export class Late<Part extends object = object> {
+	/** A world has asked for it before it was there. */
+	wasMissed = false;
 	private part: Part | undefined;
 
 	/** @param name for messages */
@@ -21,6 +23,7 @@ export class Late<Part extends object = object> {
 
 	/** If it isn't there yet, the whole world stands still until it is. So no run depends on when it arrives. */
 	*load(): Process<Part> {
+		this.wasMissed ||= !this.isThere;
 		if (!this.isThere) yield { call: 'await', part: this };
 		return this.loaded;
 	}

@@ -59,7 +59,8 @@ export function boxCells(box: AppBox, language: Language): string[] {
 		return volume ? `${called} (${app.stored(machines, volumes.facts(volume))})` : called;
 	};
 	const lists = [box.ports, box.networks, box.belongings.map(told)].map((all) => all.join(comma));
-	return [box.name, box.image, box.kind === 'container' ? '' : `${box.running}/${box.wanted}`, ...lists];
+	const name = [box.name, ...(box.findings ?? []).map(({ text }) => text)].join(comma);
+	return [name, box.image, box.kind === 'container' ? '' : `${box.running}/${box.wanted}`, ...lists];
 }
 
 export function calledIn({ boxes, hasVisitors }: AppViewModel, key: string, language: Language): string {

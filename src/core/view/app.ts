@@ -54,6 +54,8 @@ export interface AppBox {
 	/** Of a folded stack: the number of its services, and whether requests between them are failing. */
 	members: number;
 	hidesFailure: boolean;
+	/** What a fire drill has found, in the reader's language. */
+	findings?: readonly { text: string; isError: boolean }[];
 	seq: number | undefined;
 }
 

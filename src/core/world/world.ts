@@ -109,7 +109,7 @@ export class World {
 			(where) => this.sim.trace.emit({ type: 'undo', where })
 		);
 		// Beside the standalone Swarm, it would change what Tab makes of `swa` in recordings.
-		const drill = from.cluster.classic === undefined ? [swarmlabProgram(from.era)] : [];
+		const drill = from.cluster.classic === undefined ? [swarmlabProgram(this)] : [];
 		this.machines = from.cluster.machines.map((shape, i) => {
 			// A machine is not there because another one is.
 			this.sim.trace.cause = 0;

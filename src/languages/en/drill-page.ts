@@ -1,4 +1,4 @@
-import type { Test } from '../../core/drill/report.ts';
+import type { Kind, Test } from '../../core/drill/report.ts';
 import { units } from './page/phrases.ts';
 
 const doing: Record<Test['type'], (service: string) => string> = {
@@ -9,6 +9,24 @@ const doing: Record<Test['type'], (service: string) => string> = {
 	leader: () => 'stopping the leader'
 };
 
+/** Short enough for a box of the App diagram. */
+const kinds: Record<Kind, string> = {
+	'invalid-file': 'invalid file',
+	'invalid-hint': 'invalid hint',
+	'never-starts': "doesn't start",
+	'no-answer': "doesn't answer",
+	'data-left-behind': 'data left behind',
+	'data-split': 'data is split or shared',
+	'missing-path': 'missing path',
+	'needs-manager': 'needs a manager',
+	'update-stuck': 'update gets stuck',
+	'update-drops-requests': 'update drops requests',
+	'bad-release-stays': 'bad release stays',
+	'single-point-of-failure': 'single point of failure',
+	'missing-on-swarm': 'missing on your swarm',
+	'ignored-key': 'ignored key'
+};
+
 /** What the fire drill's page says around the report. It's loaded with that page, and with the search. */
 export const drillPage = {
 	title: 'A fire drill for your stack',
@@ -17,9 +35,10 @@ export const drillPage = {
 	does: [
 		'Swarmlab deploys your stack on copies of a simulated swarm, and sends visitors to it.',
 		'It updates each service, and then rolls out a broken release.',
-		"It cuts the power to each service's node, and stops the leader."
+		"It cuts the power to each service's node, and stops the leader.",
+		'Where it knows a safe remedy, it tests that, too, and offers it as a patch.'
 	],
-	how: 'Paste your stack file, or open it together with the files that it names, such as `.env` and configs. Everything stays in your browser.',
+	how: 'Paste your stack file, or open it together with the files that it names, such as `.env`, Dockerfiles and configs. Everything stays in your browser.',
 	example: 'Try it with an example',
 	pipeline: 'To do the same in a pipeline, run',
 
@@ -27,6 +46,7 @@ export const drillPage = {
 	paste: 'Paste your stack file here.',
 	open: 'Open…',
 	notOpened: "That file couldn't be opened.",
+	add: (path: string): string => `Add ${path}…`,
 	remove: (name: string): string => `Remove ${name}`,
 	swarm: 'Swarm',
 	size: (managers: number, workers: number): string => `${units(managers, 'manager')}, ${units(workers, 'worker')}`,
@@ -38,6 +58,9 @@ export const drillPage = {
 	loading: 'Loading the simulation…',
 	doing,
 	step: (number: number, total: number, what: string): string => `Test ${Math.min(number, total)} of ${total}: ${what}`,
+	trying: (round: number, ended: number, total: number): string =>
+		`Now it's testing patches. Round ${round}: ${ended} of ${units(total, 'test')} done.`,
+	notTried: 'You stopped it before it had tested its patches.',
 	stopped: 'You stopped the drill',
 	stoppedAfter: (tests: number): string =>
 		tests === 0 ? 'No test had finished.' : `${units(tests, 'test')} had finished.`,
@@ -47,7 +70,41 @@ export const drillPage = {
 		`That isn't your stack's fault. If you're online and it happens again, it's a bug in Swarmlab: ${why}`,
 	outdated: "You've changed the file since this report. Run the drill again to see what that does.",
 
-	tests: 'Tests',
+	counts: (errors: number, warnings: number): string =>
+		`${errors === 0 ? 'no errors' : units(errors, 'error')} and ${warnings === 0 ? 'no warnings' : units(warnings, 'warning')}`,
+	found: (counts: string): string => `The drill found ${counts}`,
+	ran: (tests: number, managers: number, workers: number): string =>
+		`It ran ${units(tests, 'test')} on copies of a swarm with ${units(managers, 'manager')} and ${units(workers, 'worker')}.`,
+	restsOn: 'Assumed:',
+	accepted: "Findings that you've accepted",
+	reason: 'Your reason:',
+	counted: (title: string, count: number): string => `${title} (${count})`,
+	openReport: 'Open the report',
+	close: 'Close',
+
+	leaves: (patches: number, counts: string): string =>
+		`${patches === 1 ? 'The patch below leaves' : `Together, the ${patches} patches below leave`} ${counts}.`,
+	patch: (service: string): string => `A tested patch for \`${service}\`.`,
+	samePatch: (service: string): string => `The patch for \`${service}\` above helps here, too.`,
+	apply: 'Apply',
+	applyAll: 'Apply all',
+	undo: 'Undo',
+	undoAll: 'Undo all',
+	ofPatch: (action: string, service: string): string => `${action} the patch for ${service}`,
+	applied: 'Applied to your file.',
+	editedSince: "You've edited this part of the file since. Run the drill again for a patch that fits.",
+	notApplied: "The file couldn't be changed.",
+
+	yourStack: 'Your stack',
+	kinds,
+	onBox: (level: string, kind: string): string => `${level}: ${kind}`,
+	beforeAndAfter: 'The test before and after',
+	before: 'Before',
+	after: 'After',
+	drawing: 'Replaying the test…',
+	notDrawn: "This diagram couldn't be drawn.",
+
+	tests: 'What the drill tested',
 	did: 'What we did',
 	happened: 'What happened',
 	visitors: 'Visitors',
@@ -55,11 +112,11 @@ export const drillPage = {
 	warning: 'Warning:',
 	line: (line: number): string => `Line ${line}`,
 	lesson: (title: string): string => `Lesson: ${title}`,
-	inFile: 'In the file',
 	watch: 'Watch',
 	watchThis: (test: string): string => `Watch: ${test}`,
 	watching: (test: string): string => `Fire drill: ${test}.`,
 	takeOver: 'Drag the timeline to any moment, or type a command to take over from there.',
+	backToSwarm: 'Back to your swarm',
 	back: 'Back to the report'
 };
 

@@ -326,7 +326,6 @@ export const drill = {
 			? `Your stack got through all ${total} tests`
 			: `Your stack got through ${passed} of ${some(total, 'test')}`,
 	refused: "This file can't be deployed",
-	counts: (errors: number, warnings: number): string => `${some(errors, 'error')}, ${some(warnings, 'warning')}.`,
 	assumed: 'What the drill assumed',
 	swarm: ({ managers, workers, cpus, memory, era }: Report['swarm']): string =>
 		`The swarm has ${some(managers, 'manager')} and ${some(workers, 'worker')} with Docker ${era}. A node has up to ${some(cpus, 'CPU')} and ${memory} GiB of memory.`,

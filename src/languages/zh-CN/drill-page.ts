@@ -7,9 +7,10 @@ export const drillPage: DrillPageWords = {
 	does: [
 		'Swarmlab 把你的 stack 部署到模拟集群的多份拷贝上，并让访客来访问。',
 		'它会逐个更新服务，再发布一个有问题的版本。',
-		'它还会给每个服务所在的节点断电，并停止领导者。'
+		'它还会给每个服务所在的节点断电，并停止领导者。',
+		'如果有稳妥的改法，它会先测试一遍，再作为补丁交给你。'
 	],
-	how: '粘贴你的 stack 文件，或者连同它引用的 `.env`、配置等文件一起打开。所有内容都只会留在你的浏览器里。',
+	how: '粘贴你的 stack 文件，或者连同它引用的 `.env`、Dockerfile、配置等文件一起打开。所有内容都只会留在你的浏览器里。',
 	example: '用示例试一试',
 	pipeline: '要在流水线里做同样的演练，执行',
 
@@ -17,6 +18,7 @@ export const drillPage: DrillPageWords = {
 	paste: '把 stack 文件粘贴到这里。',
 	open: '打开…',
 	notOpened: '打不开这个文件。',
+	add: (path) => `添加 ${path}…`,
 	remove: (name) => `移除 ${name}`,
 	swarm: '集群',
 	size: (managers, workers) => `${managers} 个管理节点，${workers} 个工作节点`,
@@ -34,6 +36,8 @@ export const drillPage: DrillPageWords = {
 		leader: () => '停止领导者'
 	},
 	step: (number, total, what) => `第 ${Math.min(number, total)} 项，共 ${total} 项：${what}`,
+	trying: (round, ended, total) => `正在测试补丁。第 ${round} 轮：共 ${total} 项，已完成 ${ended} 项。`,
+	notTried: '演练已停止，补丁还没有测试完。',
 	stopped: '演练已停止',
 	stoppedAfter: (tests) => (tests === 0 ? '还没有测试完成。' : `已完成 ${tests} 项测试。`),
 	refused: '这个 stack 太大了',
@@ -41,7 +45,54 @@ export const drillPage: DrillPageWords = {
 	ourFault: (why) => `这不是你的 stack 的问题。如果网络正常，重试后仍然如此，那就是 Swarmlab 的 bug：${why}`,
 	outdated: '生成这份报告后，你又修改了文件。再演练一次，看看效果如何。',
 
-	tests: '测试',
+	counts: (errors, warnings) => `${errors} 个错误、${warnings} 个警告`,
+	found: (counts) => `演练发现了 ${counts}`,
+	ran: (tests, managers, workers) =>
+		`共做了 ${tests} 项测试，所用的集群拷贝有 ${managers} 个管理节点和 ${workers} 个工作节点。`,
+	restsOn: '前提假设：',
+	accepted: '你已接受的问题',
+	reason: '你的理由：',
+	counted: (title, count) => `${title}（${count}）`,
+	openReport: '打开报告',
+	close: '关闭',
+
+	leaves: (patches, counts) => `应用下面的 ${patches} 个补丁后，还剩 ${counts}。`,
+	patch: (service) => `\`${service}\` 有一个测试过的补丁。`,
+	samePatch: (service) => `上面 \`${service}\` 的补丁对这个问题也有效。`,
+	apply: '应用',
+	applyAll: '全部应用',
+	undo: '撤销',
+	undoAll: '全部撤销',
+	ofPatch: (action, service) => `${action} ${service} 的补丁`,
+	applied: '已写入你的文件。',
+	editedSince: '演练之后你改过这部分内容。再演练一次，就能得到对应的补丁。',
+	notApplied: '没能修改文件。',
+
+	yourStack: '你的 stack',
+	kinds: {
+		'invalid-file': '文件无效',
+		'invalid-hint': '提示写错了',
+		'never-starts': '无法启动',
+		'no-answer': '没有响应',
+		'data-left-behind': '数据留在原处',
+		'data-split': '数据分散或被同时写入',
+		'missing-path': '路径不存在',
+		'needs-manager': '需要管理节点',
+		'update-stuck': '更新卡住',
+		'update-drops-requests': '更新时请求失败',
+		'bad-release-stays': '有问题的版本没回滚',
+		'single-point-of-failure': '单点故障',
+		'missing-on-swarm': '集群里缺少资源',
+		'ignored-key': '配置项被忽略'
+	},
+	onBox: (level, kind) => `${level}：${kind}`,
+	beforeAndAfter: '对比修改前后的测试',
+	before: '修改前',
+	after: '修改后',
+	drawing: '正在重放测试…',
+	notDrawn: '没能画出这张图。',
+
+	tests: '演练做了哪些测试',
 	did: '做了什么',
 	happened: '结果如何',
 	visitors: '访客',
@@ -49,10 +100,10 @@ export const drillPage: DrillPageWords = {
 	warning: '警告：',
 	line: (line) => `第 ${line} 行`,
 	lesson: (title) => `课程：${title}`,
-	inFile: '文件本身的问题',
 	watch: '回放',
 	watchThis: (test) => `回放：${test}`,
 	watching: (test) => `故障演练：${test}。`,
 	takeOver: '可以把时间线拖到任意时刻，也可以输入命令，从那一刻接手。',
+	backToSwarm: '返回你的集群',
 	back: '返回报告'
 };

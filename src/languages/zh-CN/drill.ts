@@ -305,7 +305,6 @@ export const drill: DrillWords = {
 	verdict: (passed, total) =>
 		passed === total ? `你的 stack 通过了全部 ${total} 项测试` : `你的 stack 通过了 ${total} 项测试中的 ${passed} 项`,
 	refused: '这个文件无法部署',
-	counts: (errors, warnings) => `${errors} 个错误，${warnings} 个警告。`,
 	assumed: '演练做了哪些假设',
 	swarm: ({ managers, workers, cpus, memory, era }) =>
 		`集群有 ${managers} 个管理节点和 ${workers} 个工作节点，运行 Docker ${era}。每个节点最多有 ${cpus} 个 CPU 和 ${memory} GiB 内存。`,

@@ -1,5 +1,13 @@
 import { acceptCompletion, autocompletion, completionStatus, type CompletionSource } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap, indentLess, indentMore, insertTab } from '@codemirror/commands';
+import {
+	defaultKeymap,
+	history,
+	historyKeymap,
+	indentLess,
+	indentMore,
+	insertTab,
+	isolateHistory
+} from '@codemirror/commands';
 import { bracketMatching, indentUnit } from '@codemirror/language';
 import { setDiagnostics, type Diagnostic } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
@@ -112,6 +120,16 @@ export class TextEditor {
 			changes: { from: at, to: at + remove, insert },
 			annotations: [fromOutside.of(true), Transaction.addToHistory.of(false)],
 			filter: false
+		});
+	}
+
+	/** As if it were typed, in one step that Undo takes back. */
+	change(text: string): void {
+		const { at, remove, insert } = changeBetween(this.view.state.doc.toString(), text);
+		this.view.dispatch({
+			changes: { from: at, to: at + remove, insert },
+			annotations: isolateHistory.of('full'),
+			effects: EditorView.scrollIntoView(at)
 		});
 	}
 

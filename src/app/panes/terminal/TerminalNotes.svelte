@@ -5,6 +5,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Hanging from './Hanging.svelte';
 	import { markOf, troubleOf } from './marks.ts';
+	import { DRILL_REPORT } from './parts.ts';
 	import PastNote from './PastNote.svelte';
 	import PunctuationNote from './PunctuationNote.svelte';
 	import { tokenOffer } from './token-offer.ts';
@@ -18,6 +19,11 @@
 	let trouble = $derived(troubleOf(mark, t));
 	/** Phones offer it above their input box. */
 	let offer = $derived(isActive && !settings.touch ? tokenOffer(session, machine, t) : undefined);
+	let drill = $derived.by(() => {
+		void session.facts.version;
+		const last = session.facts.cluster.commands.findLast((command) => command.machine === machine);
+		return last?.code !== undefined && /swarmlab +drill/.test(last.line) && last;
+	});
 
 	function insertToken(): void {
 		terminals.insertToken(machine);
@@ -30,6 +36,8 @@
 <Hanging {session} {machine} />
 {#if trouble}
 	<p class="condition"><MachineGlyph {mark} size={15} />{machine}, {trouble}</p>
+{:else if drill && DRILL_REPORT.now}
+	<DRILL_REPORT.now.default {session} command={drill} />
 {:else if offer}
 	<button class="button small insert" onclick={insertToken}
 		>{offer.label}<span class="key" aria-hidden="true">F2</span></button

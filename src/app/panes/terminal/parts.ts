@@ -5,3 +5,4 @@ export const SMALL_SCREEN = new Late(() => import('./small-screen.ts'));
 /** The buttons for what's beyond a terminal's edges. */
 export const BEYOND = new Late(() => import('./Beyond.svelte'));
 export const WAITING_NOTES = new Late(() => import('./waiting-notes.ts'));
+export const DRILL_REPORT = new Late(() => import('../../tools/drill/ReportButton.svelte'));

@@ -1,6 +1,9 @@
 import { drill } from '../../../core/drill/drill.ts';
-import { CannotDrill, emptySwarm, USUAL_CLUSTER } from '../../../core/drill/order.ts';
+import { hidingFor } from '../../../core/drill/examine.ts';
+import { CannotDrill, emptySwarm, USUAL_CLUSTER, type Order } from '../../../core/drill/order.ts';
 import type { Progress, Report } from '../../../core/drill/report.ts';
+import { readStackFile } from '../../../core/drill/stack-file.ts';
+import { eraOf } from '../../../core/era/eras.ts';
 import { DEFAULT_ERA } from '../../../core/era/era.ts';
 import { numberedMachines } from '../../../core/world/cluster-shape.ts';
 
@@ -8,43 +11,62 @@ import { numberedMachines } from '../../../core/world/cluster-shape.ts';
 export interface DrillWish {
 	name: string;
 	text: string;
-	/** The texts of other files. Browsers only tell their names, not their folders. */
+	/** The texts of other files. Browsers only tell their names, so they only have a path if they were `wanted`. */
 	beside: [name: string, text: string][];
 	managers: number;
 	workers: number;
 }
 
-export type DrillNews =
+export type DrillNews = { wanted: string[] } & (
 	| { state: 'running'; progress: Progress }
 	| { state: 'done'; report: Report }
-	| { state: 'refused'; why: CannotDrill['why'] };
+	| { state: 'refused'; why: CannotDrill['why'] }
+);
 
 /** The drill of this worker. */
 let steps: ReturnType<typeof drill> | undefined;
 let told = '';
+/** Paths of Dockerfiles that weren't opened, and of files that share their name with one in another folder. */
+let wanted: string[] = [];
 
-/** Begins a drill, or goes on with it, until a test begins or ends. The page stops it by ending the worker. */
-export function drillOn({ name, text, beside, managers, workers }: DrillWish): DrillNews {
+const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+const plain = (path: string): string => path.replace(/^(\.\/)+/, '');
+
+function begin({ name, text, beside, managers, workers }: DrillWish): ReturnType<typeof drill> {
 	const files = new Map(beside);
-	steps ??= drill({
+	const named = new Set<string>();
+	const order: Order = {
 		name,
 		text,
-		read: (path) => files.get(path.slice(path.lastIndexOf('/') + 1)),
+		read: (path) => void named.add(plain(path)),
 		variable: () => undefined,
 		swarm: emptySwarm(DEFAULT_ERA, { ...USUAL_CLUSTER, machines: numberedMachines(managers, workers) }),
 		isOwnSwarm: false
-	});
+	};
+	readStackFile(order, eraOf(DEFAULT_ERA), hidingFor(order));
+	// The drill always asks for this one.
+	named.delete('.env');
+	const isShared = (path: string): boolean => [...named].filter((one) => nameOf(one) === nameOf(path)).length > 1;
+	const read = (path: string): string | undefined =>
+		files.get(plain(path)) ?? (isShared(path) ? undefined : files.get(nameOf(path)));
+	wanted = [...named].filter((path) => read(path) === undefined && (isShared(path) || /dockerfile/i.test(path)));
+	return drill({ ...order, read });
+}
+
+/** Begins a drill, or goes on with it, until a test begins or ends. The page stops it by ending the worker. */
+export function drillOn(wish: DrillWish): DrillNews {
 	try {
+		steps ??= begin(wish);
 		for (;;) {
 			const { done, value } = steps.next();
-			if (done) return { state: 'done', report: value };
-			const news = `${value.report.runs.length} ${value.test.type} ${value.test.service}`;
+			if (done) return { state: 'done', report: value, wanted };
+			const news = JSON.stringify([value.report.runs.length, value.test, value.trial]);
 			if (news === told) continue;
 			told = news;
-			return { state: 'running', progress: value };
+			return { state: 'running', progress: value, wanted };
 		}
 	} catch (error) {
-		if (error instanceof CannotDrill) return { state: 'refused', why: error.why };
+		if (error instanceof CannotDrill) return { state: 'refused', why: error.why, wanted };
 		throw error;
 	}
 }

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../core/docker/compose/check.ts';
+import type { Drilled } from '../../../core/drill/command.ts';
 import { MOMENTS } from '../../../core/lesson/incident/incident.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { TEST_MARKS, upToMark } from '../../../core/lesson/test-marks.ts';
@@ -189,6 +190,12 @@ export class Driver {
 	/** Whether a machine's terminal is waiting for a command. Those that run beside it don't count. */
 	isAtPrompt(machine: string): boolean {
 		return this.pacer.theWorld().disk(machine).isAtPrompt;
+	}
+
+	/** The last `swarmlab drill` that has ended. */
+	async lastDrill(): Promise<Drilled | undefined> {
+		const { lastDrill } = await retried(() => import('../../../core/drill/command.ts'));
+		return lastDrill(this.pacer.theWorld().sim);
 	}
 
 	/** What `docker stack deploy` would make of a text in this place; undefined if the machine's client has no stacks. */

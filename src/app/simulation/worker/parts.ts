@@ -68,7 +68,7 @@ const LOADERS: ReadonlyMap<Late, () => Promise<unknown>> = new Map([
 	loader(outsideCode, () => import('../../../core/world/outside/outside.ts')),
 	// Its worlds can't wait for a part.
 	loader(drillCode, async () => {
-		await loadParts([...LOADERS.keys()].filter((part) => part !== drillCode));
+		await loadAllButDrill();
 		return import('../../../core/drill/command.ts');
 	})
 ]);
@@ -95,4 +95,4 @@ export async function loadParts(parts: readonly Late[]): Promise<void> {
 	await Promise.all(parts.map(loadPart));
 }
 
-export const loadAllParts = (): Promise<void> => loadParts([...LOADERS.keys()]);
+export const loadAllButDrill = (): Promise<void> => loadParts([...LOADERS.keys()].filter((part) => part !== drillCode));

@@ -41,8 +41,8 @@ function simulate(endpoint?: Endpoint, after = later): () => void {
 		},
 		call: (name, given) => Reflect.apply(driver[name], driver, given) as unknown,
 		async use(name, given) {
-			const { loadTools } = await retried(() => import('./tools.ts'));
-			return Reflect.apply((await loadTools())[name], undefined, given) as unknown;
+			const { runTool } = await retried(() => import('./tools.ts'));
+			return runTool(name, given);
 		}
 	};
 	expose(api, endpoint);

@@ -1,3 +1,4 @@
+import type { Run } from '../../../core/drill/report.ts';
 import { REPLAY_SECONDS, type Replayed } from '../../../core/grading/attempt.ts';
 import type { OtherEditions } from '../../../core/grading/choose-edition.ts';
 import { replayAttempts } from '../../../core/grading/replay.ts';
@@ -14,13 +15,14 @@ import { recordedLesson } from '../../../core/lesson/record.ts';
 import { testStep, type TestFailure } from '../../../core/lesson/test-step.ts';
 import { WorldMachines } from '../../../core/lesson/world-machines.ts';
 import type { Recording } from '../../../core/world/recording.ts';
+import { drillCode } from '../../../core/world/swarmlab-program.ts';
 import { World } from '../../../core/world/world.ts';
 import type { Authoring } from '../../../languages/en/authoring.ts';
 import type { Language } from '../../../languages/table.ts';
 import { retried } from '../../ui/loading/retried.ts';
 import type { DrillNews, DrillWish } from './drilling.ts';
 import { unpackAttempts } from '../../../classroom/progress/attempts.ts';
-import { loadAllParts } from './parts.ts';
+import { loadAllButDrill, loadPart } from './parts.ts';
 
 /** A learner's world at the end of its recording. */
 function copyOf(lesson: Lesson, recording: Recording): { world: World; runner: ReturnType<typeof followWorld> } {
@@ -29,6 +31,8 @@ function copyOf(lesson: Lesson, recording: Recording): { world: World; runner: R
 	world.sim.runUntil(recording.end);
 	return { world, runner };
 }
+
+const drillPictures = () => retried(() => import('../../../core/drill/pictures.ts'));
 
 /** What a worker can do without a running world. They make worlds of their own, so the page starts another worker for them. */
 const TOOLS = {
@@ -59,6 +63,10 @@ const TOOLS = {
 	},
 	/** Goes on with this worker's fire drill, up to the next thing to show. */
 	drillOn: async (wish: DrillWish): Promise<DrillNews> => (await retried(() => import('./drilling.ts'))).drillOn(wish),
+	/** The diagrams of a drill's report. */
+	appPicture: async (run: Run, stackText: string) => (await drillPictures()).appPicture(run, stackText),
+	rolloutPicture: async (run: Run, service: string, stackText: string) =>
+		(await drillPictures()).rolloutPicture(run, service, stackText),
 	/** What a learner has done in a lesson, by the recordings that they've handed in. */
 	replayed(lesson: Lesson, seed: number, attempts: unknown, editions: OtherEditions, simulation: string): Replayed {
 		const limit = performance.now() + REPLAY_SECONDS * 1000;
@@ -76,8 +84,17 @@ const TOOLS = {
 
 export type Tools = typeof TOOLS;
 
-/** Their worlds are lived through at once, so they can't wait for a part. */
-export async function loadTools(): Promise<Tools> {
-	await loadAllParts();
-	return TOOLS;
+/**
+ * Their worlds are lived through at once, so they can't wait for a part. The drill is large and few of them run it, so those begin
+ * again once it's there.
+ */
+export async function runTool(name: keyof Tools, given: readonly unknown[]): Promise<unknown> {
+	await loadAllButDrill();
+	const run = async (): Promise<unknown> => await Reflect.apply(TOOLS[name], undefined, given);
+	if (drillCode.isThere) return run();
+	const first = run();
+	await first.catch(() => {});
+	if (!drillCode.wasMissed) return first;
+	await loadPart(drillCode);
+	return run();
 }

@@ -1,29 +1,36 @@
 <!-- @component The fire drill: a stack file, and beside it what happened when it was tested. -->
 <script lang="ts">
 	import { tick } from 'svelte';
-	import { verdictOf } from '../../../core/drill/describe.ts';
 	import { DRILL_LIMITS } from '../../../core/drill/limits.ts';
-	import { findingsOf } from '../../../core/drill/report.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { drilling } from './drilling.svelte.ts';
 	import { EXAMPLE } from './example.ts';
 	import Results from './Results.svelte';
 	import Said from './Said.svelte';
 	import StackPane from './StackPane.svelte';
+	import { verdictOf } from './verdict.ts';
+	import { watch } from './watch.ts';
 	import { WORDS, type Words } from './words.ts';
 
-	const settings = useSettings();
+	const app = useApp();
+	const { settings } = app;
 	let pane = $state<StackPane>();
 	let heading = $state<HTMLElement>();
 	/** The language before stays until the new one is there, so that the editor keeps its history. */
 	let last: Words | undefined;
 	let words = $derived((last = WORDS[settings.language].now ?? last));
 	let { state: now, report, progress } = $derived(drilling);
+	let trial = $derived(progress?.trial);
 
 	let [title, lead] = $derived.by(() => {
 		if (!words) return ['', ''];
 		const { drill, drillPage: t } = words;
 		const done = report?.runs.length ?? 0;
+		if (trial && report && (now === 'running' || now === 'stopped'))
+			return [
+				verdictOf(report, words)[0],
+				now === 'running' ? t.trying(trial.number, trial.ended, trial.total) : t.notTried
+			];
 		if (now === 'running')
 			return [
 				t.running,
@@ -33,9 +40,7 @@
 		if (now === 'failed') return [t.failed, t.ourFault(drilling.failure)];
 		if (now === 'refused') return [t.refused, drill.cannot[drilling.refusal](DRILL_LIMITS)];
 		if (now === 'idle' || !report) return [t.title, t.summary];
-		const findings = findingsOf(report);
-		const errors = findings.filter(({ level }) => level === 'error').length;
-		return [verdictOf(report, drill), drill.counts(errors, findings.length - errors)];
+		return verdictOf(report, words);
 	});
 
 	async function start(): Promise<void> {
@@ -61,12 +66,27 @@
 				<p class="lead"><Said text={lead} /></p>
 			</div>
 			{#if now === 'running'}
-				<progress aria-label={t.running} max={progress?.total ?? 1} value={report?.runs.length ?? 0}></progress>
+				<progress
+					aria-label={t.running}
+					max={(trial ?? progress)?.total ?? 1}
+					value={trial?.ended ?? report?.runs.length ?? 0}
+				></progress>
 			{:else if drilling.isOutdated}
 				<p class="note current">{t.outdated}</p>
 			{/if}
 			{#if report}
-				<Results {report} {words} online={(line) => pane?.showLine(line)} />
+				<Results
+					shown={{
+						report,
+						words,
+						source: drilling.drilled,
+						text: drilling.file.text,
+						isRunning: now === 'running',
+						showLine: (line) => pane?.showLine(line),
+						write: (text) => pane?.write(text),
+						watch: (run) => void watch(run, app, words)
+					}}
+				/>
 			{:else if now === 'idle'}
 				<ul>
 					{#each t.does as line (line)}<li>{line}</li>{/each}

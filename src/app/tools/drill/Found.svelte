@@ -1,60 +1,121 @@
-<!-- @component A finding: what happened, the line that it's about, what to do, and where the course teaches that. -->
+<!-- @component A finding: what happened, its lines in the file, what it rests on, and what to do about it. -->
 <script lang="ts">
+	import { excerptOf } from '../../../core/drill/excerpts.ts';
+	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import type { Finding } from '../../../core/drill/report.ts';
 	import { isEmbedded } from '../../page/routing/address.ts';
 	import { writeRoute } from '../../page/routing/route.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { movedLine } from './moved-line.ts';
+	import Remedy from './Remedy.svelte';
+	import Rows from './Rows.svelte';
 	import Said from './Said.svelte';
-	import type { Words } from './words.ts';
+	import type { ShownReport } from './shown-report.ts';
+	import TestMark from './TestMark.svelte';
+	import WatchButton from './WatchButton.svelte';
 
-	let { found, words, online }: { found: Finding; words: Words; online: (line: number) => void } = $props();
+	let { found, shown }: { found: Finding; shown: ShownReport } = $props();
 	const { course, settings } = useApp();
-	let t = $derived(words.drillPage);
-	let [headline, happened, advice] = $derived(words.drill.findings[found.cause](found));
+	let { report, source, words } = $derived(shown);
+	let { drill, drillPage: t } = $derived(words);
+	let [headline, happened, advice] = $derived(drill.findings[found.cause](found));
+	let rows = $derived(excerptOf(source, found.line));
+	let run = $derived(report.runs.find(({ findings }) => findings.includes(found)));
+	let remedy = $derived(patchFor(report.patches, found));
 	// A site can have other lessons than ours.
 	let lesson = $derived(course.lessons.find(({ id }) => id === found.lesson.id));
 </script>
 
-<div data-kind={found.kind} data-level={found.level}>
-	<p>
-		{#if found.level === 'warning'}{t.warning}{/if} <strong><Said text={headline} /></strong>
-		<Said text={happened} />
-	</p>
-	<p class="advice">
-		<button onclick={() => online(found.line)}>{t.line(found.line)}</button>
-		<Said text={advice} />
-		{#if lesson}
-			<a href={(isEmbedded ? './' : '') + writeRoute({ page: 'lesson', lesson: lesson.id, step: found.lesson.step })}
-				>{t.lesson(lesson.title[settings.language])}</a
+<li data-kind={found.kind} data-level={found.level}>
+	<div class="head">
+		<TestMark mark={found.level} label={drill.marks[found.level]} />
+		<h2>
+			{#if found.level === 'warning'}<span aria-hidden="true">{t.warning}</span>{/if}
+			<Said text={headline} />
+		</h2>
+		<div class="buttons">
+			<code>{found.kind}</code>
+			<button class="button small" onclick={() => shown.showLine(movedLine(found.line, source, shown.text))}
+				>{t.line(found.line)}</button
 			>
-		{/if}
-	</p>
-</div>
+			{#if run}<WatchButton {run} {shown} />{/if}
+		</div>
+	</div>
+	<div class="body">
+		<div>
+			<p><Said text={happened} /></p>
+			<p class="advice">
+				<Said text={advice} />
+				{#if lesson}
+					<a
+						href={(isEmbedded ? './' : '') + writeRoute({ page: 'lesson', lesson: lesson.id, step: found.lesson.step })}
+						>{t.lesson(lesson.title[settings.language])}</a
+					>
+				{/if}
+			</p>
+			{#each found.restsOn ?? [] as one, i (i)}<p>
+					<b>{t.restsOn}</b>
+					<Said text={drill.assumptions[one.guess](one)} />
+				</p>{/each}
+			{#if found.accepted}<p><b>{t.reason}</b> {found.accepted}</p>{/if}
+		</div>
+		{#if rows.length > 0}<Rows {rows} />{/if}
+	</div>
+	{#if remedy}<div class="body"><Remedy {...remedy} {shown} /></div>{/if}
+</li>
 
 <style>
-	strong {
+	li {
+		padding: 0.75rem 0;
+		border-bottom: 1px solid var(--line);
+	}
+
+	.head,
+	.buttons {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.25rem 0.5rem;
+	}
+
+	h2 {
+		flex: 1 1 15rem;
+		font-size: 0.9375rem;
 		font-weight: 650;
+	}
+
+	h2 span {
+		font-weight: 400;
+	}
+
+	code {
+		color: var(--ink-2);
+		font-size: 0.75rem;
+	}
+
+	.body {
+		display: grid;
+		grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
+		align-items: start;
+		gap: 0.5rem 0.75rem;
+		margin: 0.5rem 0 0 1.625rem;
 	}
 
 	.advice {
 		color: var(--ink-2);
 	}
 
-	button {
-		min-height: 1.5rem;
-		margin-right: 0.25rem;
-		padding: 0 0.375rem;
-		border-radius: 4px;
-		background: var(--honey-soft);
-		color: var(--ink);
+	b {
 		font-weight: 600;
-	}
-
-	button:hover {
-		text-decoration: underline;
 	}
 
 	a {
 		text-decoration: underline;
+	}
+
+	@media (max-width: 799.98px) {
+		.body {
+			margin-left: 0;
+		}
 	}
 </style>

@@ -37,6 +37,8 @@
 		if (!settings.touch) editor?.focus();
 	}
 
+	export const write = (changed: string): void => editor?.change(changed);
+
 	onMount(() => {
 		const made = (editor = new TextEditor(place, text, undefined));
 		return () => made.close();
@@ -62,7 +64,8 @@
 		untrack(() => editor)?.show(shown);
 	});
 
-	async function take(files: readonly File[]): Promise<void> {
+	/** @param path that the stack file has for it, if it was asked for */
+	async function take(files: readonly File[], path?: string): Promise<void> {
 		const given = await readGiven(files, settings.t.givenFiles);
 		const problem =
 			'problem' in given
@@ -70,11 +73,10 @@
 				: given.files.some((file) => file.text.length > LARGEST_FILE) && words.editor.tooLong;
 		if (problem) notices.note = { tone: 'bad', title: t.notOpened, text: problem };
 		if (problem || !('files' in given)) return;
+		if (path !== undefined) return given.files[0] && drilling.putBeside({ ...given.files[0], name: path });
 		const before = text;
 		drilling.take(given.files);
-		if (before === '' || text === before) return;
-		// As if it were typed, so that Undo brings back what was there.
-		editor?.run((view) => (view.dispatch({ changes: { from: 0, to: before.length, insert: text } }), true));
+		if (before !== '' && text !== before) write(text);
 	}
 
 	/** Before the editor gets it, which would put the files' texts where the pointer is. */
@@ -120,6 +122,11 @@
 				aria-label={t.remove(file.name)}
 				onclick={() => (drilling.beside = drilling.beside.filter((other) => other !== file))}
 				>{file.name}<Icon name="cross" size={12} /></button
+			>
+		{/each}
+		{#each drilling.wanted.filter((path) => !drilling.beside.some(({ name }) => name === path)) as path (path)}
+			<button class="button ghost small" onclick={async () => take(await pickFiles(), path)}
+				><Icon name="open" />{t.add(path)}</button
 			>
 		{/each}
 	</div>

@@ -30,12 +30,14 @@ class Drilling {
 	progress = $state.raw<Progress>();
 	refusal = $state<CannotDrill['why']>('swarm');
 	failure = $state('');
-	/** The text that the report is about. */
-	private drilled = $state('');
+	/** The file that the report is about. */
+	drilled = $state.raw(this.file);
+	/** Paths in the stack file that a file's name alone doesn't settle. */
+	wanted = $state.raw<readonly string[]>([]);
 	private client: WorkerClient | undefined;
 
 	get isOutdated(): boolean {
-		return this.report !== undefined && this.drilled !== this.file.text;
+		return this.report !== undefined && this.drilled.text !== this.file.text;
 	}
 
 	edit(text: string, name = this.file.name): void {
@@ -46,17 +48,21 @@ class Drilling {
 	/** A stack file takes the place of the one that's there, and all others are kept beside it. */
 	take(files: readonly GivenFile[]): void {
 		const [name] = stackFiles(files);
-		const isOnlyFile = this.file.text.trim() === '' && files.length === 1;
+		const isOnlyFile =
+			this.file.text.trim() === '' && files.length === 1 && !/dockerfile|\.env\b/i.test(files[0]!.name);
 		const stack = files.find((file) => file.name === name) ?? (isOnlyFile ? files[0] : undefined);
 		if (stack) this.edit(stack.text, stack.name);
-		const others = files.filter((file) => file !== stack);
-		this.beside = [...this.beside.filter((old) => !others.some((file) => file.name === old.name)), ...others];
+		for (const file of files) if (file !== stack) this.putBeside(file);
+	}
+
+	putBeside(file: GivenFile): void {
+		this.beside = [...this.beside.filter(({ name }) => name !== file.name), file];
 	}
 
 	async start(): Promise<void> {
 		this.end('running');
 		this.report = this.progress = undefined;
-		this.drilled = this.file.text;
+		this.drilled = { ...this.file };
 		const [managers, workers] = SWARMS[this.swarm]!;
 		const beside = this.beside.map(({ name, text }): [string, string] => [name, text]);
 		const wish = { ...this.file, beside, managers, workers };
@@ -70,6 +76,7 @@ class Drilling {
 		while (this.client === client) {
 			const news = await client.use('drillOn', wish).catch(fail);
 			if (!news || this.client !== client) return;
+			this.wanted = news.wanted;
 			if (news.state === 'refused') this.refusal = news.why;
 			else this.report = news.state === 'done' ? news.report : news.progress.report;
 			if (news.state === 'running') this.progress = news.progress;

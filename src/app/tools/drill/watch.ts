@@ -9,6 +9,7 @@ export async function watch(run: Run, app: AppState, { drill, drillPage }: Words
 	const managers = recording.cluster.machines.filter(({ role }) => role === 'manager');
 	// The terminal of one that's still there at the end.
 	const active = (managers.find(({ name }) => name !== run.stopped) ?? managers[0]!).name;
+	const { route } = app.router;
 	app.workspace.setOpen('timeline', true);
 	// As with a link, it doesn't take the place of one of the user's own sandboxes.
 	const opened = app.openSession(recording, { isShared: true, desk: { columns: { machines: [active], active } } });
@@ -18,10 +19,10 @@ export async function watch(run: Run, app: AppState, { drill, drillPage }: Words
 		title: drillPage.watching(drill.tests[run.type](run.service).replaceAll('`', '')),
 		text: drillPage.takeOver,
 		action: {
-			text: drillPage.back,
+			text: route.page === 'drill' ? drillPage.back : drillPage.backToSwarm,
 			run() {
 				app.notices.note = undefined;
-				app.go({ page: 'drill' });
+				app.go(route);
 			}
 		}
 	};

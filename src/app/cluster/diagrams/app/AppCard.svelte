@@ -54,7 +54,13 @@ Networks are outlined if requests are failing because of them. Takes an `AppBox`
 		aria-label={label}
 	>
 		{#if box.kind === 'stack'}<rect class="body behind" x="3" y="3" {width} {height} rx="6" />{/if}
-		<rect class="body" class:failing={box.hidesFailure || box.error !== ''} {width} {height} rx="6" />
+		<rect
+			class="body"
+			class:failing={box.hidesFailure || box.error !== '' || box.findings?.some(({ isError }) => isError)}
+			{width}
+			{height}
+			rx="6"
+		/>
 		<rect class="ring" x="-3" y="-3" width={width + 6} height={height + 6} rx="8" />
 		{#if card.tab.width > 0}
 			<g class="tab" transform={translate({ x: -card.tab.width, y: place.tabY - card.tab.height / 2 })}>
@@ -154,8 +160,15 @@ Networks are outlined if requests are failing because of them. Takes an `AppBox`
 		fill: var(--ink-2);
 	}
 
-	.facts {
+	.facts,
+	.warning,
+	.error {
 		font-family: var(--sans);
+	}
+
+	.error {
+		fill: var(--bad-ink);
+		font-weight: 500;
 	}
 
 	.tally {

@@ -78,6 +78,15 @@ export function structureOf({ boxes, links, stacks }: AppViewModel): string {
 	return JSON.stringify([
 		stacks,
 		links.map(({ key }) => key),
-		boxes.map((box) => [box.key, box.stack, box.image, box.wanted, box.ports, box.networks, box.belongings])
+		boxes.map((box) => [
+			box.key,
+			box.stack,
+			box.image,
+			box.wanted,
+			box.ports,
+			box.networks,
+			box.belongings,
+			box.findings
+		])
 	]);
 }

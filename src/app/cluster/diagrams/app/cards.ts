@@ -9,7 +9,7 @@ export type Detail = 'image' | 'networks' | 'belongings' | 'name';
 
 /** What's written in a box, and where. */
 export interface Card extends Extent {
-	lines: { text: string; x: number; y: number; look: 'name' | 'image' | 'belonging' | 'facts' }[];
+	lines: { text: string; x: number; y: number; look: 'name' | 'image' | 'belonging' | 'facts' | 'error' | 'warning' }[];
 	networks: { name: string; lines: string[]; x: number; y: number; width: number; height: number }[];
 	icons: { of: Belonging; y: number }[];
 	/** The tab with its published ports. */
@@ -32,7 +32,11 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 	const write = (texts: string[], look: Card['lines'][number]['look'], of?: Belonging): void => {
 		for (const text of texts) {
 			const x = PAD + (of ? ICON : 0);
-			const width = textWidth(text, look === 'name' ? 12.5 : 11, look === 'facts' ? 'sans' : 'mono');
+			const width = textWidth(
+				text,
+				look === 'name' ? 12.5 : 11,
+				['facts', 'error', 'warning'].includes(look) ? 'sans' : 'mono'
+			);
 			card.height += look === 'name' ? LINE + 2 : LINE;
 			card.lines.push({ text, x, y: card.height - 3.5, look });
 			card.width = Math.max(card.width, x + width + PAD);
@@ -57,6 +61,10 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 		}
 		const more = box.belongings.length - MOST_BELONGINGS;
 		if (more > 0) write([words.volumes.more(more)], 'facts');
+	}
+	for (const { text, isError } of box.findings ?? []) {
+		card.height += 3;
+		write(wrap(text, inner, 11), isError ? 'error' : 'warning');
 	}
 	return { ...card, width: Math.ceil(card.width), height: Math.max(card.height + 5, card.tab.height + 4) };
 }

@@ -1,0 +1,37 @@
+<!-- @component Applies patches to the file, or takes them back. -->
+<script lang="ts">
+	import type { Patch } from '../../../core/drill/patches/patch.ts';
+	import { firstClick } from '../../ui/dom/first-click.ts';
+	import { offerOf } from './apply-patch.ts';
+	import type { ShownReport } from './shown-report.ts';
+
+	let { patches, shown }: { patches: readonly Patch[]; shown: ShownReport } = $props();
+	let t = $derived(shown.words.drillPage);
+	let offer = $derived(offerOf(patches, shown.text, shown.source.text, shown.report));
+	let isAll = $derived(patches.length > 1);
+	let label = $derived(offer?.isApplied ? (isAll ? t.undoAll : t.undo) : isAll ? t.applyAll : t.apply);
+</script>
+
+<div>
+	<button
+		class="button small"
+		class:primary={offer?.isApplied === false}
+		aria-disabled={!offer}
+		aria-label={isAll ? undefined : t.ofPatch(label, patches[0]!.service)}
+		onclick={firstClick(() => offer && shown.write(offer.text))}>{label}</button
+	>
+	<span role="status">{offer ? (offer.isApplied ? t.applied : '') : t.editedSince}</span>
+</div>
+
+<style>
+	div {
+		display: flex;
+		align-items: center;
+		gap: 0.625rem;
+		color: var(--ink-2);
+	}
+
+	button {
+		flex: none;
+	}
+</style>

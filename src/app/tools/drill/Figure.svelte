@@ -1,0 +1,77 @@
+<!-- @component A diagram of a run with its title, once a worker has replayed the run. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
+	import { PICTURE } from './pictures.ts';
+	import type { Words } from './words.ts';
+
+	interface Props {
+		name: 'app' | 'rollout';
+		title: string;
+		view: Promise<unknown>;
+		words: Words;
+		/** More buttons. */
+		children?: Snippet;
+	}
+
+	let { name, title, view, words, children }: Props = $props();
+	const settings = useSettings();
+	const titleId = $props.id();
+	let asText = $derived(settings.asText);
+	let picture = $derived(PICTURE.now);
+</script>
+
+<figure data-picture={name} aria-labelledby={titleId}>
+	<div class="head">
+		<strong id={titleId}>{title}</strong>
+		<button class="button ghost small" aria-pressed={asText} onclick={() => (asText = !asText)}
+			><Icon name={asText ? 'check' : 'list'} />{settings.t.diagram.asText}</button
+		>
+		{@render children?.()}
+	</div>
+	<div class="picture">
+		{#await view}
+			<p>{words.drillPage.drawing}</p>
+		{:then ready}
+			{#if picture}<picture.default {name} view={ready} {asText} />{/if}
+		{:catch}
+			<p>{words.drillPage.notDrawn}</p>
+		{/await}
+	</div>
+</figure>
+
+<style>
+	figure {
+		min-width: 0;
+		margin: 0;
+	}
+
+	.head {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.25rem;
+		margin-bottom: 0.25rem;
+	}
+
+	strong {
+		margin-right: auto;
+		font-weight: 650;
+	}
+
+	.picture {
+		position: relative;
+		min-height: 9rem;
+		overflow-x: auto;
+		border: 1px solid var(--line);
+		border-radius: 6px;
+		background: var(--paper);
+		overflow-wrap: normal;
+	}
+
+	p {
+		padding: 0.75rem;
+		color: var(--ink-2);
+	}
+</style>

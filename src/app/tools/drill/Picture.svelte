@@ -1,0 +1,26 @@
+<!-- @component A diagram that stands still, or its text version. -->
+<script lang="ts">
+	import { partsOf } from '../../cluster/diagrams/diagram-table.ts';
+	import Shown from '../../cluster/diagrams/frame/Shown.svelte';
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
+
+	let { name, view, asText }: { name: 'app' | 'rollout'; view: unknown; asText: boolean } = $props();
+	const settings = useSettings();
+	let language = $derived(settings.language);
+	let paper = $derived(partsOf(name)?.paper);
+	const ignore = (): void => {};
+</script>
+
+{#if paper && CLUSTER_WORDS[language].now}
+	<Shown
+		form={asText ? 'text' : 'full'}
+		narrow={settings.layout === 'phone'}
+		onpick={ignore}
+		twin={() => paper.twin(view, language)}
+	>
+		{#snippet drawn(size)}
+			<paper.Drawn {view} {size} {language} now={0} speed={1} playing={false} onfocus={ignore} onmenu={ignore} />
+		{/snippet}
+	</Shown>
+{/if}

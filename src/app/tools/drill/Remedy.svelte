@@ -1,0 +1,65 @@
+<!-- @component The patch for a finding, with the same test before and after it. -->
+<script lang="ts">
+	import { changedRows } from '../../../core/drill/excerpts.ts';
+	import type { Patch, Proof } from '../../../core/drill/patches/patch.ts';
+	import ApplyButton from './ApplyButton.svelte';
+	import Figure from './Figure.svelte';
+	import Fold from './Fold.svelte';
+	import { rolloutOf } from './pictures.ts';
+	import Rows from './Rows.svelte';
+	import Said from './Said.svelte';
+	import type { ShownReport } from './shown-report.ts';
+	import WatchButton from './WatchButton.svelte';
+
+	let { patch, proof, shown }: { patch: Patch; proof: Proof; shown: ShownReport } = $props();
+	let { report, source, words } = $derived(shown);
+	let t = $derived(words.drillPage);
+	/** A patch can remove several findings, and is only shown with the first. */
+	let isFirst = $derived(patch.proofs[0] === proof);
+	let service = $derived(patch.service);
+</script>
+
+<div class="remedy" data-patch={isFirst ? service : undefined}>
+	<p>
+		<strong><Said text={isFirst ? t.patch(service) : t.samePatch(service)} /></strong>
+		<Said text={words.drill.proof(proof)} />
+	</p>
+	{#if isFirst}
+		{#each changedRows([source], patch.sources) as { name, rows } (name)}<Rows {rows} />{/each}
+		<ApplyButton patches={[patch]} {shown} />
+	{/if}
+	<Fold
+		within={source}
+		name="{service} {proof.finding.cause}"
+		title={t.beforeAndAfter}
+		startsOpen={isFirst && report.patches[0] === patch}
+	>
+		<div class="pair">
+			{#each ['before', 'after'] as const as when (when)}
+				{@const run = proof[when]}
+				<Figure name="rollout" title={t[when]} view={rolloutOf(run, service, source.text)} {words}
+					><WatchButton {run} {shown} /></Figure
+				>
+			{/each}
+		</div>
+	</Fold>
+</div>
+
+<style>
+	.remedy {
+		display: grid;
+		grid-template-columns: minmax(0, 1fr);
+		gap: 0.375rem;
+	}
+
+	strong {
+		color: var(--ok-ink);
+		font-weight: 650;
+	}
+
+	.pair {
+		display: grid;
+		grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr));
+		gap: 0.75rem;
+	}
+</style>

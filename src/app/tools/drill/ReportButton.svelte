@@ -1,0 +1,125 @@
+<!-- @component After `swarmlab drill` in a terminal: opens the same report in a dialog, where patches go to the machine's file. -->
+<script lang="ts">
+	import type { Drilled } from '../../../core/drill/command.ts';
+	import type { Run } from '../../../core/drill/report.ts';
+	import type { CommandView } from '../../../core/view/cluster.ts';
+	import { isEmbedded } from '../../page/routing/address.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import Results from './Results.svelte';
+	import { verdictOf } from './verdict.ts';
+	import { watch } from './watch.ts';
+	import { WORDS } from './words.ts';
+
+	let { session, command }: { session: Session; command: CommandView } = $props();
+	const app = useApp();
+	const titleId = $props.id();
+	let words = $derived(WORDS[app.settings.language].now);
+	let drilled = $state.raw<Drilled>();
+	/** The file as it is now, while the dialog is open. */
+	let text = $state<string>();
+	let dialog = $state<HTMLDialogElement>();
+
+	$effect(() => {
+		const { at } = command;
+		session.call('lastDrill').then(
+			(last) => (drilled = last && last.at >= at ? last : undefined),
+			// The simulation has stopped, and the page says so.
+			() => {}
+		);
+	});
+	$effect(() => dialog?.showModal());
+
+	const read = async (): Promise<string> => (await session.files.read(drilled!.machine, drilled!.path)) ?? '';
+
+	async function write(wanted: string): Promise<void> {
+		const { machine, path } = drilled!;
+		const refusal = (await read()) === text && (await session.files.write(machine, path, wanted));
+		if (refusal) {
+			dialog?.close();
+			app.notices.note = { tone: 'bad', title: words!.drillPage.notApplied, text: `${path}: ${refusal.text}` };
+		}
+		const now = await read();
+		if (dialog?.open) text = now;
+	}
+
+	function showLine(line: number): void {
+		dialog?.close();
+		session.files.open(drilled!.machine, drilled!.path, [line]);
+		if (!app.settings.touch) session.files.show();
+	}
+
+	function watchRun(run: Run): void {
+		dialog?.close();
+		void watch(run, app, words!);
+	}
+</script>
+
+{#if words && drilled && !session.facts.lookedAt}
+	{@const t = words.drillPage}
+	<button class="button small primary open" aria-haspopup="dialog" onclick={async () => (text = await read())}
+		>{t.openReport}</button
+	>
+	{#if text !== undefined}
+		{@const [title, lead] = verdictOf(drilled.report, words)}
+		<!-- The page's own keys, such as Ctrl-Z, would act behind it. -->
+		<dialog
+			bind:this={dialog}
+			aria-labelledby={titleId}
+			onclose={() => (text = undefined)}
+			onkeydown={(event) => event.stopPropagation()}
+		>
+			<div class="head">
+				<h2 id={titleId}>{title}</h2>
+				<button class="button" onclick={() => dialog?.close()}>{t.close}</button>
+			</div>
+			<p>{lead}</p>
+			<Results
+				shown={{
+					...drilled,
+					text,
+					words,
+					isRunning: false,
+					showLine,
+					write: (wanted) => void write(wanted),
+					watch: isEmbedded ? undefined : watchRun
+				}}
+			/>
+		</dialog>
+	{/if}
+{/if}
+
+<style>
+	.open {
+		align-self: start;
+	}
+
+	dialog {
+		width: 64rem;
+		max-width: calc(100vw - 1rem);
+		padding: 0 min(1.5rem, 3vw) 1.25rem;
+		background: var(--panel);
+		font: 400 0.875rem/1.45 var(--sans);
+		overflow-wrap: anywhere;
+		overscroll-behavior: contain;
+		pointer-events: auto;
+		scroll-padding-top: 4.5rem;
+	}
+
+	.head {
+		position: sticky;
+		z-index: 1;
+		top: 0;
+		display: grid;
+		grid-template-columns: minmax(0, 1fr) auto;
+		align-items: center;
+		gap: 0.75rem;
+		padding: 0.875rem 0 0.5rem;
+		background: var(--panel);
+	}
+
+	p {
+		margin-bottom: 0.5rem;
+		color: var(--ink-2);
+	}
+</style>

@@ -1,0 +1,17 @@
+<!-- @component Opens a test's run, where there's room for that. -->
+<script lang="ts">
+	import type { Run } from '../../../core/drill/report.ts';
+	import { firstClick } from '../../ui/dom/first-click.ts';
+	import type { ShownReport } from './shown-report.ts';
+
+	let { run, shown }: { run: Run; shown: ShownReport } = $props();
+	let { drill, drillPage: t } = $derived(shown.words);
+</script>
+
+{#if shown.watch}
+	<button
+		class="button small watch"
+		aria-label={t.watchThis(drill.tests[run.type](run.service).replaceAll('`', ''))}
+		onclick={firstClick(() => shown.watch?.(run))}>{t.watch}</button
+	>
+{/if}

@@ -1,0 +1,10 @@
+import type { Source } from '../../../core/drill/order.ts';
+import { changesOf } from '../../../core/drill/patches/diff.ts';
+
+/** Where a line of the drilled file is after patches and edits. */
+export function movedLine(line: number, source: Source, text: string): number {
+	const hunk = changesOf([source], [{ ...source, text }], 0)[0]?.hunks.findLast(({ oldStart }) => oldStart <= line);
+	if (!hunk) return line;
+	const beyond = line - hunk.oldStart - hunk.oldLines;
+	return beyond < 0 ? hunk.newStart : hunk.newStart + hunk.newLines + beyond;
+}

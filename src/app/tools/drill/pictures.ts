@@ -1,0 +1,34 @@
+import type { Run } from '../../../core/drill/report.ts';
+import type { AppViewModel } from '../../../core/view/app.ts';
+import type { RolloutViewModel } from '../../../core/view/rollout.ts';
+import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
+import { Late } from '../../ui/loading/late.svelte.ts';
+
+export const PICTURE = new Late(() => import('./Picture.svelte'));
+
+/** One worker replays the runs for all pictures, and ends when none is waited for. */
+let shared: { client: WorkerClient; failed: Promise<never>; users: number } | undefined;
+
+async function inWorker<View>(ask: (client: WorkerClient) => Promise<View>): Promise<View> {
+	if (!shared) {
+		let fail: (message: string) => void;
+		const failed = new Promise<never>((_, reject) => (fail = (message) => reject(new Error(message))));
+		shared = { client: startWorker(() => {}, fail!), failed, users: 0 };
+	}
+	const own = shared;
+	own.users++;
+	try {
+		return await Promise.race([ask(own.client), own.failed]);
+	} finally {
+		if (--own.users === 0) {
+			own.client.close();
+			shared = undefined;
+		}
+	}
+}
+
+export const appOf = (deployment: Run, stackText: string): Promise<AppViewModel> =>
+	inWorker((client) => client.use('appPicture', deployment, stackText));
+
+export const rolloutOf = (run: Run, service: string, stackText: string): Promise<RolloutViewModel> =>
+	inWorker((client) => client.use('rolloutPicture', run, service, stackText));

@@ -1,0 +1,19 @@
+import { acceptedOf, findingsOf, type Finding, type Report } from '../../../core/drill/report.ts';
+import type { Words } from './words.ts';
+
+export function countsOf(findings: readonly Finding[]): [errors: number, warnings: number] {
+	const errors = findings.filter(({ level }) => level === 'error').length;
+	return [errors, findings.length - errors];
+}
+
+/** The heading of a finished report, and the sentence below it. It counts findings, since one of them can fail several tests. */
+export function verdictOf(report: Report, { drill, drillPage: t }: Words): [title: string, lead: string] {
+	const { runs, swarm } = report;
+	const findings = findingsOf(report);
+	if (runs.length === 0) return [drill.refused, ''];
+	const isClean = findings.length + acceptedOf(report).length === 0;
+	return [
+		isClean ? drill.verdict(runs.length, runs.length) : t.found(t.counts(...countsOf(findings))),
+		t.ran(runs.length, swarm.managers, swarm.workers)
+	];
+}

@@ -1,0 +1,64 @@
+import { isWanted } from '../view/task-states.ts';
+import type { Copy, Steps } from './copy.ts';
+import type { Order } from './order.ts';
+import { finding, type Finding } from './report.ts';
+import type { DataMount, Service } from './services.ts';
+import { hasFailed, isWaiting } from './settle.ts';
+import type { StackFile } from './stack-file.ts';
+
+const PLACED_MS = 120_000;
+
+const localData = ({ data }: Service): DataMount | undefined =>
+	data.find(({ type, matters }) => matters && type !== 'anonymous');
+
+/** The nodes on which the user's swarm has the data of a service with a single task. */
+export function homesOf(service: Service, homes: Order['homes'] = []): readonly string[] {
+	const isSingle = !service.isGlobal && !service.isJob && (service.config.deploy?.replicas ?? 1) === 1;
+	return isSingle && localData(service) ? (homes.find((one) => one.service === service.name)?.nodes ?? []) : [];
+}
+
+/**
+ * Starts services that have just been deployed where their data is, if their constraints allow it. Swarm leaves a task where it is
+ * when a constraint is removed.
+ */
+export function* sendHome(copy: Copy, services: readonly Service[], homes: Order['homes']): Steps<void> {
+	for (const service of services) {
+		const [home] = homesOf(service, homes);
+		if (home === undefined) continue;
+		const wanted = () => copy.tasks(service.name).filter(isWanted);
+		yield* copy.until(() => wanted().some((task) => task.nodeId !== '' || isWaiting(task)), PLACED_MS);
+		if (wanted().some((task) => isWaiting(task) || copy.nodeOf(task) === home)) continue;
+		const change = (how: 'add' | 'rm') =>
+			copy.run(`docker service update -d --constraint-${how} node.hostname==${home} ${copy.nameOf(service.name)}`);
+		const isDecided = (): boolean =>
+			copy.tasks(service.name).some(hasFailed) ||
+			wanted().some((task) => isWaiting(task) || (task.state === 'running' && copy.nodeOf(task) === home));
+		yield* change('add');
+		yield* copy.until(isDecided, PLACED_MS);
+		yield* change('rm');
+	}
+}
+
+/** Deploying the file would take these services away from their data. */
+export function awayFromHome(
+	copy: Copy,
+	file: StackFile,
+	services: readonly Service[],
+	homes: Order['homes']
+): Finding[] {
+	return services.flatMap((service) => {
+		const { name, config } = service;
+		const nodes = homesOf(service, homes);
+		const [task] = copy.running(name);
+		if (!task || nodes.length === 0 || nodes.includes(copy.nodeOf(task))) return [];
+		const { type, source } = localData(service)!;
+		// A label can still be moved before the deployment, and then the file is right.
+		const isByLabel = config.deploy?.placement?.constraints?.some((text) => text.includes('node.labels.'));
+		return finding(
+			type === 'bind' ? 'folderStays' : 'volumeStays',
+			isByLabel ? 'warning' : 'error',
+			file.lineOf(name, 'deploy.placement.constraints'),
+			{ service: name, node: copy.nodeOf(task), name: source, detail: nodes[0]! }
+		);
+	});
+}

@@ -1,0 +1,124 @@
+import type { VisitFailure } from '../trace-events.ts';
+import { appView, type AppViewModel } from '../view/app.ts';
+import type { ClusterView } from '../view/cluster.ts';
+import { groupBy } from '../view/group-by.ts';
+import { rolloutView, type Rollout, type RolloutViewModel } from '../view/rollout.ts';
+import { withoutStack } from '../view/stacks.ts';
+import { World } from '../world/world.ts';
+import { wordsOf } from './masks.ts';
+import { ownValuesIn } from './own-values.ts';
+import type { Run } from './report.ts';
+
+type Shown = (text: string) => string;
+
+/** What Swarm and the drill add to names. */
+const OUR_WORDS = 'stack default latest host udp stand in port';
+
+/** A run with the user's own values can have them anywhere. So its pictures only keep the words that the stack file has. */
+function shownOf({ recording }: Run, stackText: string): Shown {
+	if (ownValuesIn(recording) === '') return (text) => text;
+	const open = new Set(wordsOf(`${stackText} ${OUR_WORDS}`));
+	return (text) =>
+		text
+			.replace(/[\p{L}\p{N}]+/gu, (word) => (open.has(word.toLowerCase()) ? word : '*'))
+			.replace(/\*[^\p{L}\p{N}]*\*/gu, '*');
+}
+
+function endOf({ recording }: Run): ClusterView {
+	const { sim, view } = new World(recording);
+	sim.runUntil(recording.end);
+	return view;
+}
+
+/** The stack once it has been deployed. It has no failures, because the findings tell those. */
+export function appPicture(deployment: Run, stackText: string): AppViewModel {
+	const view = appView(endOf(deployment));
+	const shown = shownOf(deployment, stackText);
+	const all = (texts: readonly string[]): string[] => [...new Set(texts.map(shown))];
+	const keys = new Map(view.boxes.map(({ key, kind }, i) => [key, kind === 'outside' ? key : `${kind} ${i}`]));
+	return {
+		inSwarm: view.inSwarm,
+		hasVisitors: true,
+		stacks: all(view.stacks),
+		unused: [],
+		trips: [],
+		boxes: view.boxes.map((box) => ({
+			...box,
+			key: keys.get(box.key)!,
+			name: box.short,
+			stack: shown(box.stack),
+			image: box.image.startsWith('stand-in/') ? '' : shown(box.image),
+			error: '',
+			updateState: '',
+			tasks: box.tasks.map((task) => ({ ...task, name: withoutStack({ name: task.name, stack: box.stack }) })),
+			ports: all(box.ports),
+			networks: all(box.networks),
+			belongings: box.belongings.map(({ volume, ...one }) => ({
+				...one,
+				name: shown(one.name),
+				...(volume && {
+					volume: { ...volume, name: shown(volume.name), users: all(volume.users), lastUser: shown(volume.lastUser) }
+				})
+			}))
+		})),
+		links: view.links
+			.filter(({ to }) => to !== '')
+			.map(({ from, to, basis, names, passed }, i) => ({
+				key: String(i),
+				from: keys.get(from)!,
+				to: keys.get(to)!,
+				basis,
+				names: all(names),
+				passed,
+				failed: 0,
+				isFailing: false
+			}))
+	};
+}
+
+/** What a test did to a service. */
+export function rolloutPicture(run: Run, service: string, stackText: string): RolloutViewModel {
+	const cluster = endOf(run);
+	const name = [...(cluster.bestStore()?.services.values() ?? [])].find((one) => withoutStack(one) === service)?.name;
+	const at = (t: number): Rollout | undefined =>
+		rolloutView(cluster, run.recording.end, { service: name, at: t }).rollout;
+	let rollout = at(run.recording.end);
+	// Later episodes are the drill's own repairs.
+	while (rollout?.earlier !== undefined && rollout.earlier >= run.from) rollout = at(rollout.earlier);
+	const isOwn = rollout?.service.name === name;
+	return {
+		isHidden: false,
+		services: [],
+		rollout: rollout && isOwn ? cleaned(rollout, service, shownOf(run, stackText)) : undefined
+	};
+}
+
+function cleaned(rollout: Rollout, name: string, shown: Shown): Rollout {
+	const { service, culprit, update, rows, visitors } = rollout;
+	const bar = <Bar extends { version: string; error: string }>(one: Bar): Bar => ({
+		...one,
+		version: shown(one.version),
+		error: shown(one.error)
+	});
+	const reason = (failure: VisitFailure): VisitFailure => {
+		// A number can't be masked, so the reason is a more general one.
+		if ('port' in failure && shown(String(failure.port)) === '*') return { why: 'no page', who: name };
+		const texts = Object.entries(failure).filter(([key]) => ['who', 'to', 'service', 'text'].includes(key));
+		return { ...failure, ...Object.fromEntries(texts.map(([key, text]) => [key, shown(String(text))])) };
+	};
+	return {
+		...rollout,
+		isLive: false,
+		service: { ...service, name },
+		culprit: culprit && bar(culprit),
+		update: update && { ...update, old: update.old.map(shown), wanted: shown(update.wanted) },
+		rows: rows.map((row) => ({ ...row, bars: row.bars.map(bar) })),
+		visitors: [...groupBy(visitors, ({ site }) => shown(site))].flatMap(([site, alike]) =>
+			alike.map((row, i) => ({
+				...row,
+				site: alike.length > 1 ? `${site} (${i + 1})` : site,
+				failures: row.failures.map((one) => ({ ...one, failure: reason(one.failure) }))
+			}))
+		)
+	};
+}

@@ -1,0 +1,71 @@
+import { drill } from './drill.ts';
+import { CannotDrill, type Order } from './order.ts';
+import { build, type Blueprint } from './own-swarm.ts';
+import type { Report } from './report.ts';
+import { progressText } from './terminal-report.ts';
+
+type Request = Omit<Order, keyof Blueprint>;
+/** It yields what it's doing. */
+export type Drilling = Generator<string, Report | CannotDrill, void>;
+
+interface Memory {
+	key: string;
+	asked: [ask: 'read' | 'variable', name: string, answer: string | undefined][];
+	steps: string[];
+	result: Report | CannotDrill;
+}
+
+const MOST_REMEMBERED = 24;
+const memories: Memory[] = [];
+
+/** Undo and the time machine live through the same command again. So each drill is kept with all that it has asked its machine. */
+export function* rememberedDrill(request: Request, blueprint: Blueprint): Drilling {
+	const key = JSON.stringify([request, blueprint]);
+	const known = memories.find(
+		(one) => one.key === key && one.asked.every(([ask, name, was]) => request[ask](name) === was)
+	);
+	if (known) {
+		yield* known.steps;
+		return known.result;
+	}
+	const asked: Memory['asked'] = [];
+	// Each trial of patches asks again, and must get the same answer.
+	const noting = (ask: 'read' | 'variable') => (name: string) => {
+		const earlier = asked.find((one) => one[0] === ask && one[1] === name);
+		if (!earlier) asked.push([ask, name, request[ask](name)]);
+		return (earlier ?? asked.at(-1)!)[2];
+	};
+	const steps: string[] = [];
+	const drilling = newDrill({ ...request, read: noting('read'), variable: noting('variable') }, blueprint);
+	for (;;) {
+		const { done, value } = drilling.next();
+		if (done) {
+			memories.unshift({ key, asked, steps, result: value });
+			memories.length = Math.min(memories.length, MOST_REMEMBERED);
+			return value;
+		}
+		steps.push(value);
+		yield value;
+	}
+}
+
+function* newDrill(request: Request, blueprint: Blueprint): Drilling {
+	try {
+		const swarm = yield* telling(build(blueprint), () => 'Copying your swarm');
+		return yield* telling(drill({ ...request, ...blueprint, swarm }), progressText);
+	} catch (error) {
+		if (error instanceof CannotDrill) return error;
+		throw error;
+	}
+}
+
+function* telling<Step, Result>(
+	steps: Generator<Step, Result, void>,
+	textOf: (step: Step) => string
+): Generator<string, Result, void> {
+	for (;;) {
+		const step = steps.next();
+		if (step.done) return step.value;
+		yield textOf(step.value);
+	}
+}
