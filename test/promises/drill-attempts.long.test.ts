@@ -1,0 +1,34 @@
+// These were typed when `swarmlab drill` had five machines of its own and no patches: two with 0.3.0, and two in the edition after it.
+// Each command follows the one before without a pause.
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { unpackAttempts } from '../../src/classroom/progress/attempts.ts';
+import { seededLesson } from '../../src/core/grading/attempt.ts';
+import { replayAttempts } from '../../src/core/grading/replay.ts';
+import { followWorld } from '../../src/core/lesson/follow-world.ts';
+import { World } from '../../src/core/world/whole-world.ts';
+import { keptEditions } from '../../src/site/editions.ts';
+import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+
+const { files, course } = findLessons(['lessons/ship-drill/en.md']);
+const lesson = readLesson(files[0]!, course);
+const attempts = unpackAttempts(JSON.parse(readFileSync('test/testdata/attempts/ship-drill.json', 'utf8')))!;
+const STEPS = ['start', 'drill', 'pass'];
+
+it.each([0, 1, 2, 3])('confirms all steps of the earlier hand-in %i', (index) => {
+	const attempt = attempts[index]!;
+	const replayed = replayAttempts(lesson, attempt.recording.seed, [attempt], {
+		createWorld: (beginning) => new World(beginning),
+		isOverdue: () => false,
+		editions: keptEditions(lesson.id)
+	});
+	expect(replayed).toMatchObject({ done: STEPS, doubts: [] });
+});
+
+it.each([2, 3])("gives recording %i its ticks in today's lesson", (index) => {
+	const { recording } = attempts[index]!;
+	const world = new World(recording);
+	const runner = followWorld(world, seededLesson(lesson, recording.seed));
+	world.sim.runUntil(recording.end);
+	expect(runner.state.steps.flatMap(({ id, done }) => (done ? id : []))).toEqual(STEPS);
+});
