@@ -74,6 +74,7 @@ class Updater {
 	private unwatch: (() => void) | undefined;
 	/** No further slots; the workers finish theirs. */
 	private stopped = false;
+	private isMonitoring = false;
 	private ended = false;
 
 	constructor(
@@ -302,7 +303,10 @@ class Updater {
 		if (!tooManyFailures(this.failedTasks.size, this.dirtySlots, this.config)) return;
 		const outcome = failureOutcome(this.config, isRollingBack(this.service.updateStatus), task.id);
 		if (outcome.action === 'none') return;
-		this.stopped = true;
+		// Upstream pauses a rollback that it's told to roll back, but doesn't stop: it still monitors it, and completes it.
+		const completes = outcome.action === 'pause' && this.config.failureAction === 'ROLLBACK';
+		const { isMonitoring } = this;
+		this.stopped = !completes || isMonitoring;
 		this.queue.length = 0;
 		const after = (service: Service): Service | undefined =>
 			outcome.action === 'pause' ? paused(service, outcome.message) : rolledBack(service, outcome.message);
@@ -311,12 +315,14 @@ class Updater {
 			const { trace } = this.context.sim;
 			trace.cause = changeOf(trace, task.id);
 			this.writeStatus(outcome.action === 'pause' ? 'update paused' : 'roll back', after);
-			if (this.busyWorkers === 0) this.end();
+			if (completes && isMonitoring) this.complete();
+			if (this.stopped && this.busyWorkers === 0) this.end();
 		});
 	}
 
 	private monitor(): void {
 		if (this.ended) return;
+		this.isMonitoring = true;
 		this.monitorMs = finalMonitorMs(this.config);
 		for (const task of this.unheard.splice(0)) this.onFailure(task);
 		if (this.stopped) return;

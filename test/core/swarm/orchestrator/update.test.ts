@@ -124,6 +124,20 @@ describe('a rolling update', () => {
 		expect(Math.abs(secondsUntil(swarm, 'ROLLBACK_STARTED') - delay)).toBeLessThan(2);
 	});
 
+	// Seen with Docker 20.10.
+	it('pauses a failing rollback that should be rolled back, and then calls it completed', () => {
+		const swarm = swarmWith(3);
+		swarm.updateService('web', (spec) => ({
+			...spec,
+			rollback: { ...CONFIG, failureAction: 'ROLLBACK', delay: 2 * SECOND }
+		}));
+		swarm.run(1_000);
+		swarm.missingImages.add('web:1').add('web:2');
+		updated(swarm, 'web:2', { failureAction: 'ROLLBACK', parallelism: 0, delay: SECOND });
+		expect(secondsUntil(swarm, 'ROLLBACK_PAUSED')).toBeLessThan(10);
+		expect(secondsUntil(swarm, 'COMPLETED')).toBeCloseTo(7, 0);
+	});
+
 	it('goes on in spite of failures when told to', () => {
 		const swarm = swarmWith(2);
 		swarm.missingImages.add('web:2');
