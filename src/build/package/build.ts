@@ -1,4 +1,5 @@
 import { cpSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { build, type Plugin } from 'vite';
 import { pageToPack } from '../../site/built-page.ts';
 import { editionFiles } from '../../site/editions.ts';
@@ -24,6 +25,8 @@ await build({
 	publicDir: false,
 	logLevel: 'warn',
 	plugins: [withoutCrypto, licenses()],
+	// Its build for Node calls `require`, which web pages don't have.
+	resolve: { alias: { yaml: resolve('node_modules/yaml/browser/index.js') } },
 	ssr: { noExternal: true },
 	build: {
 		ssr: true,

@@ -1,11 +1,10 @@
-import { Copy, type Steps } from '../copy.ts';
 import { findingsOf, type Cause, type Finding, type Report } from '../report.ts';
 import { settingsOf } from '../roles.ts';
-import type { Service } from '../services.ts';
+import { isSystemPath, type Service } from '../services.ts';
 import { hasOwnSite } from '../sites.ts';
 import type { Stage } from '../stage.ts';
 import type { Edit } from './edits.ts';
-import { healthCheckFor, mayGetCheck } from './health-check.ts';
+import { healthCheckFor, servingImage } from './health-check.ts';
 
 /** Edits that may remove a finding. They haven't been tested yet. */
 export interface Remedy {
@@ -22,7 +21,8 @@ interface Case {
 }
 
 const UPDATE = 'deploy.update_config';
-const NEEDS_CHECK: readonly Cause[] = ['stopsFirst', 'allAtOnce', 'notReady', 'proxyLags', 'dropsOthers', 'unnoticed'];
+/** Other programs may keep sessions or timers in their memory. */
+const STATELESS = /^(nginx|httpd|\w+\/whoami|dockersamples\/examplevotingapp_vote)(:|$)/;
 
 /** A trial only shows harm that's simulated. Whatever else could go wrong has to be ruled out here. */
 const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
@@ -44,27 +44,24 @@ const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
 };
 
 /** For the findings that have a safe one. */
-export function* remediesFor(report: Report, stage: Stage): Steps<Remedy[]> {
-	const { services } = stage.setup;
-	const remedies: Remedy[] = [];
-	let copy: Copy | undefined;
-	for (const finding of findingsOf(report)) {
-		const service = services.find(({ name }) => name === finding.service);
-		if (!service) continue;
-		let check: Edit[] = [];
-		if (NEEDS_CHECK.includes(finding.cause) && mayGetCheck(service, stage)) {
-			copy ??= yield* Copy.at(report.runs[0]!.recording, stage.setup.stack);
-			check = yield* healthCheckFor(service, copy);
-		}
-		const edits = REMEDIES[finding.cause]?.({ service, stage, finding, check }) ?? [];
-		if (edits.length > 0) remedies.push({ finding, edits });
-	}
-	return remedies;
-}
+export const remediesFor = (report: Report, stage: Stage): Remedy[] =>
+	findingsOf(report).flatMap((finding) => {
+		const service = stage.setup.services.find(({ name }) => name === finding.service);
+		const edits =
+			service && REMEDIES[finding.cause]?.({ service, stage, finding, check: healthCheckFor(service, stage) });
+		return edits?.length ? { finding, edits } : [];
+	});
+
+const canWrite = ({ config }: Service): boolean =>
+	(config.volumes ?? []).some(({ source = '', read_only }) => source !== '' && !read_only && !isSystemPath(source));
 
 /** Another task, of this release or the one before, can take its place at any time. */
-const isReplaceable = ({ isJob, runsAlone, image, data }: Service): boolean =>
-	!isJob && !runsAlone && !image.database && !data.some(({ matters }) => matters);
+function isReplaceable(service: Service): boolean {
+	const { isJob, runsAlone, image, data, isGlobal, hints } = service;
+	// What a global service writes isn't counted as data, but it may be.
+	const hasData = data.some(({ matters }) => matters) || (isGlobal && !hints.data && canWrite(service));
+	return !isJob && !runsAlone && !image.database && !hasData;
+}
 
 const hasHostPort = ({ config }: Service): boolean => config.ports?.some(({ mode }) => mode === 'host') ?? false;
 
@@ -110,16 +107,8 @@ function onManagers({ service }: Case): Edit[] {
 	return [{ keys: 'deploy.placement.constraints', set: ['node.role == manager'] }];
 }
 
-/** Somebody's own program may keep sessions or timers in its memory, unless they say that it needn't be alone. */
-function secondReplica({ service, stage: { setup, sites } }: Case): Edit[] {
-	const { name, image, config } = service;
-	const isSimulated = image.knows === 'program' && !setup.standIns.has(name);
-	const onlyServes =
-		isSimulated &&
-		!service.isTool &&
-		image.volumes.length === 0 &&
-		(config.volumes ?? []).every(({ read_only }) => read_only) &&
-		sites.some((site) => site.service === name);
+function secondReplica({ service, stage }: Case): Edit[] {
+	const onlyServes = STATELESS.test(servingImage(service, stage)) && !canWrite(service);
 	const isSafe = isReplaceable(service) && !service.isGlobal && (onlyServes || service.hints.alone === false);
 	return isSafe ? [{ keys: 'deploy.replicas', set: 2 }] : [];
 }

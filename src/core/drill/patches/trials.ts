@@ -34,8 +34,10 @@ export function* findPatches(original: Trial, tryOut: TryOut): Steps<Pick<Report
 	if (best === original) return { patches: [] };
 	const patches = [...new Set(remedies.map(({ finding }) => finding.service))].map((service): Patch => {
 		const own = remedies.filter(({ finding }) => finding.service === service);
+		// These can go as a side effect. Others could go by chance, because a task has landed elsewhere.
+		const kinds = ['update-drops-requests', 'bad-release-stays', ...own.map(({ finding }) => finding.kind)];
 		const proofs = findingsOf(original.report)
-			.filter((found) => found.service === service && own.some(({ finding }) => finding.kind === found.kind))
+			.filter((found) => found.service === service && kinds.includes(found.kind))
 			.flatMap((found) => proofOf(found, original.report, best.report) ?? []);
 		return { service, sources: applied(original.sources, own), proofs };
 	});
@@ -48,15 +50,15 @@ function* search(
 ): Steps<{ trial: Trial; remedies: Remedy[]; hasDropped: boolean } | undefined> {
 	/** Each remedy that has been thought of, with the report that has its finding. */
 	const origins = new Map<Remedy, Report>();
-	function* newRemedies({ sources, report, stage }: Trial): Steps<Remedy[]> {
+	function newRemedies({ sources, report, stage }: Trial): Remedy[] {
 		const isNew = ({ finding: { service, cause }, edits }: Remedy): boolean =>
 			![...origins.keys()].some(({ finding }) => finding.service === service && finding.cause === cause) &&
 			(edited(sources, service, edits)?.some(({ text }, i) => text !== sources[i]!.text) ?? false);
-		const found = stage ? (yield* remediesFor(report, stage)).filter(isNew) : [];
+		const found = stage ? remediesFor(report, stage).filter(isNew) : [];
 		for (const remedy of found) origins.set(remedy, report);
 		return found;
 	}
-	let remedies = yield* newRemedies(base);
+	let remedies = newRemedies(base);
 	for (let i = 0; i < MOST_TRIALS && remedies.length > 0; i++) {
 		let trial: Trial;
 		try {
@@ -67,7 +69,7 @@ function* search(
 			throw error;
 		}
 		// One fault can hide another, such as in a service that has never started before.
-		const more = yield* newRemedies(trial);
+		const more = newRemedies(trial);
 		const isOpen = ({ finding }: Remedy): boolean => more.some((other) => other.finding.service === finding.service);
 		const useless = remedies.filter((one) => !isOpen(one) && !proofOf(one.finding, origins.get(one)!, trial.report));
 		const dropped = useless.length + more.length > 0 ? useless : harmful(remedies, base.report, trial.report);
