@@ -29,7 +29,12 @@ async function screenshot(argv: readonly string[]): Promise<void> {
 	const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
 	try {
 		for (const colorScheme of ['light', 'dark'] as const) {
-			const context = await browser.newContext({ viewport: SIZE, locale: 'en-US', colorScheme, deviceScaleFactor: 2 });
+			const context = await browser.newContext({
+				viewport: SIZE,
+				locale: 'en-US',
+				colorScheme,
+				deviceScaleFactor: 1.5
+			});
 			await context.addInitScript(KEEP_NAMES);
 			const page = await context.newPage();
 			await page.goto(`${site.origin}/#/lesson/first-swarm/scale`);
