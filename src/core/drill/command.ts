@@ -90,7 +90,9 @@ export function* drillCommand(sys: Sys, world: World): Process<number> {
 		isVerbose: has('--verbose'),
 		isFixed
 	};
-	yield* (has('--diff') ? sys.stderr : sys.stdout).write(reportText(report, [source], look));
+	// In the page's terminal, dim text has too little contrast, and grey has enough.
+	const printed = reportText(report, [source], look).replaceAll('\x1b[2m', '\x1b[90m');
+	yield* (has('--diff') ? sys.stderr : sys.stdout).write(printed);
 	if (has('--diff') && patched) yield* sys.stdout.write(unifiedDiff([source], patched.sources));
 	return hasErrors(standingOf(report, [source], isFixed).findings) ? 1 : 0;
 }

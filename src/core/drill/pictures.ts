@@ -89,16 +89,21 @@ export function rolloutPicture(run: Run, service: string, stackText: string): Ro
 	return {
 		isHidden: false,
 		services: [],
-		rollout: rollout && isOwn ? cleaned(rollout, service, shownOf(run, stackText)) : undefined
+		rollout:
+			rollout && isOwn
+				? cleaned(rollout, service, shownOf(run, stackText), ownValuesIn(run.recording) !== '')
+				: undefined
 	};
 }
 
-function cleaned(rollout: Rollout, name: string, shown: Shown): Rollout {
+function cleaned(rollout: Rollout, name: string, shown: Shown, hasOwnValues: boolean): Rollout {
 	const { service, culprit, update, rows, visitors } = rollout;
+	const label = (version: string): string => version.replace(/^[^#]+/, shown);
 	const bar = <Bar extends { version: string; error: string }>(one: Bar): Bar => ({
 		...one,
-		version: shown(one.version),
-		error: shown(one.error)
+		version: label(one.version),
+		// A program can print a password that's also a word of the file.
+		error: one.error && hasOwnValues ? '*' : one.error
 	});
 	const reason = (failure: VisitFailure): VisitFailure => {
 		// A number can't be masked, so the reason is a more general one.
@@ -111,7 +116,7 @@ function cleaned(rollout: Rollout, name: string, shown: Shown): Rollout {
 		isLive: false,
 		service: { ...service, name },
 		culprit: culprit && bar(culprit),
-		update: update && { ...update, old: update.old.map(shown), wanted: shown(update.wanted) },
+		update: update && { ...update, old: update.old.map(label), wanted: label(update.wanted) },
 		rows: rows.map((row) => ({ ...row, bars: row.bars.map(bar) })),
 		visitors: [...groupBy(visitors, ({ site }) => shown(site))].flatMap(([site, alike]) =>
 			alike.map((row, i) => ({

@@ -76,6 +76,7 @@ export const drillPage = {
 	ran: (tests: number, managers: number, workers: number): string =>
 		`It ran ${units(tests, 'test')} on copies of a swarm with ${units(managers, 'manager')} and ${units(workers, 'worker')}.`,
 	restsOn: 'Assumed:',
+	ignored: 'Warnings about keys that Swarm ignores',
 	accepted: "Findings that you've accepted",
 	reason: 'Your reason:',
 	counted: (title: string, count: number): string => `${title} (${count})`,
@@ -105,6 +106,7 @@ export const drillPage = {
 	notDrawn: "This diagram couldn't be drawn.",
 
 	tests: 'What the drill tested',
+	sameFinding: 'If several tests ran into the same problem, it counts as one finding.',
 	did: 'What we did',
 	happened: 'What happened',
 	visitors: 'Visitors',

@@ -50,6 +50,7 @@ export const drillPage: DrillPageWords = {
 	ran: (tests, managers, workers) =>
 		`共做了 ${tests} 项测试，所用的集群拷贝有 ${managers} 个管理节点和 ${workers} 个工作节点。`,
 	restsOn: '前提假设：',
+	ignored: '警告：Swarm 会忽略的配置项',
 	accepted: '你已接受的问题',
 	reason: '你的理由：',
 	counted: (title, count) => `${title}（${count}）`,
@@ -93,6 +94,7 @@ export const drillPage: DrillPageWords = {
 	notDrawn: '没能画出这张图。',
 
 	tests: '演练做了哪些测试',
+	sameFinding: '几项测试遇到同一个问题时，只算一次。',
 	did: '做了什么',
 	happened: '结果如何',
 	visitors: '访客',

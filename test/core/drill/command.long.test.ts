@@ -95,6 +95,8 @@ secrets: {key: {name: "\${NAME}", external: true}}
 			.sort()
 			.join()
 	).toBe('api,api,api,web,web,web');
-	expect(rollouts[0]!.visitors[0]!.failed).toBeGreaterThan(0);
+	const { visits } = runs.find(({ service }) => service === 'web')!;
+	expect(visits.failed).toBeGreaterThan(0);
+	expect(rollouts.find(({ service }) => service.name === 'web')!.visitors).toMatchObject([{ failed: visits.failed }]);
 	expect(JSON.stringify([app, rollouts])).not.toMatch(/hunter2|\b48213\b|alpine/);
 });

@@ -128,8 +128,7 @@ export class TextEditor {
 		const { at, remove, insert } = changeBetween(this.view.state.doc.toString(), text);
 		this.view.dispatch({
 			changes: { from: at, to: at + remove, insert },
-			annotations: isolateHistory.of('full'),
-			effects: EditorView.scrollIntoView(at)
+			annotations: isolateHistory.of('full')
 		});
 	}
 

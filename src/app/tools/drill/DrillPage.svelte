@@ -71,8 +71,6 @@
 					max={(trial ?? progress)?.total ?? 1}
 					value={trial?.ended ?? report?.runs.length ?? 0}
 				></progress>
-			{:else if drilling.isOutdated}
-				<p class="note current">{t.outdated}</p>
 			{/if}
 			{#if report}
 				<Results
@@ -95,6 +93,7 @@
 				{#if drilling.file.text.trim() === ''}<button class="button" onclick={tryExample}>{t.example}</button>{/if}
 			{/if}
 			<p class="pipeline">{t.pipeline} <code>swarmlab drill compose.yaml</code></p>
+			{#if now !== 'running' && drilling.isOutdated}<p class="note current">{t.outdated}</p>{/if}
 		</div>
 	</main>
 {/if}
@@ -111,7 +110,8 @@
 	.report {
 		position: relative;
 		overflow: auto;
-		padding: 1.5rem 2.25rem 2.5rem;
+		padding: 1.5rem 2.25rem 1rem;
+		scroll-padding-bottom: 5rem;
 		font-size: 0.875rem;
 		line-height: 1.45;
 		overflow-wrap: anywhere;
@@ -148,6 +148,14 @@
 		list-style: disc;
 	}
 
+	/* Above the findings, it would move Apply away from under the pointer. */
+	.note {
+		position: sticky;
+		bottom: 0;
+		margin-top: 1rem;
+		border: 1px solid var(--line-2);
+	}
+
 	.pipeline {
 		margin-top: 1.75rem;
 		color: var(--ink-3);
@@ -157,6 +165,7 @@
 		main {
 			position: relative;
 			display: block;
+			scroll-padding-bottom: 5rem;
 			overflow: auto;
 		}
 

@@ -94,6 +94,11 @@
 		align-self: start;
 	}
 
+	/* At the terminal's edge, it covers the least of the report. */
+	:global(.place > div.notes):has(> .open) {
+		max-width: none;
+	}
+
 	dialog {
 		width: 64rem;
 		max-width: calc(100vw - 1rem);

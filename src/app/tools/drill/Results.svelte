@@ -1,5 +1,6 @@
 <!-- @component The findings and the stack that they're about. What's accepted, tested and assumed is folded away. -->
 <script lang="ts">
+	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import { acceptedOf, findingsOf, type Finding } from '../../../core/drill/report.ts';
 	import ApplyButton from './ApplyButton.svelte';
 	import Fold from './Fold.svelte';
@@ -16,6 +17,11 @@
 	let { runs, patches, patched, assumptions } = $derived(report);
 	let findings = $derived(findingsOf(report));
 	let accepted = $derived(acceptedOf(report));
+	/** A file that was written for Compose can have dozens of ignored keys, which would bury the rest. */
+	let ignored = $derived.by(() => {
+		const all = findings.filter((found) => found.cause === 'ignored' && !patchFor(patches, found));
+		return all.length > 2 ? all : [];
+	});
 
 	/** New findings come in between, and mustn't take the place of the one with the focus. */
 	const keyed = (all: readonly Finding[]) =>
@@ -34,7 +40,10 @@
 		{#if patches.length > 1}<ApplyButton {patches} {shown} />{/if}
 	</div>
 {/if}
-{@render list(findings)}
+{@render list(findings.filter((found) => !ignored.includes(found)))}
+{#if ignored.length > 0}
+	<Fold within={source} name="ignored" title={t.counted(t.ignored, ignored.length)}>{@render list(ignored)}</Fold>
+{/if}
 {#if runs.length > 0 && !shown.isRunning}<div class="part"><StackFigure {shown} {findings} /></div>{/if}
 <div class="part">
 	{#if accepted.length > 0}

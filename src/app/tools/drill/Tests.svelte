@@ -11,6 +11,7 @@
 	let { drill, drillPage: t } = $derived(shown.words);
 </script>
 
+<p>{t.sameFinding}</p>
 <div class="row-of head" aria-hidden="true">
 	<span class="did">{t.did}</span><span class="happened">{t.happened}</span><span class="visits">{t.visitors}</span>
 </div>

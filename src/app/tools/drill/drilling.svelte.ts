@@ -52,6 +52,7 @@ class Drilling {
 			this.file.text.trim() === '' && files.length === 1 && !/dockerfile|\.env\b/i.test(files[0]!.name);
 		const stack = files.find((file) => file.name === name) ?? (isOnlyFile ? files[0] : undefined);
 		if (stack) this.edit(stack.text, stack.name);
+		this.wanted = [];
 		for (const file of files) if (file !== stack) this.putBeside(file);
 	}
 
