@@ -2,7 +2,7 @@
 import type { TaskSummary } from '../trace-events.ts';
 import { isWanted } from '../view/task-states.ts';
 import type { Copy } from './copy.ts';
-import { lineOfMount } from './data.ts';
+import { lineOfMount, nameOfMount } from './data.ts';
 import { finding, type Finding } from './report.ts';
 import type { DataMount, Service } from './services.ts';
 import type { StackFile } from './stack-file.ts';
@@ -33,7 +33,7 @@ export function checkCopies(copy: Copy, file: StackFile, services: readonly Serv
 				const other = opened.get(`${image.database} ${place}`);
 				opened.set(`${image.database} ${place}`, name);
 				if (other === undefined) continue;
-				const facts = { service: name, name: mount.source, detail: other };
+				const facts = { service: name, name: nameOfMount(service, mount), detail: other };
 				return [finding('sameFiles', mount.matters ? 'error' : 'warning', lineOfMount(file, service, mount), facts)];
 			}
 		const countOf = (mount: DataMount): number =>
@@ -43,7 +43,7 @@ export function checkCopies(copy: Copy, file: StackFile, services: readonly Serv
 		if (!mount) return [];
 		const level = mount.matters && mount.isCertain && !mayReplicate && !mount.isPerTask ? 'error' : 'warning';
 		const line = file.lineOf(name, service.isGlobal ? 'deploy.mode' : 'deploy.replicas');
-		const facts = { service: name, name: mount.source || mount.target, count: countOf(mount) };
+		const facts = { service: name, name: nameOfMount(service, mount), count: countOf(mount) };
 		return [finding(mayReplicate ? 'ownCopies' : 'separateCopies', level, line, facts)];
 	});
 }
@@ -62,7 +62,7 @@ export function watchOverlap(copy: Copy, file: StackFile, service: Service): () 
 			// Redis only overwrites the last moments' changes.
 			const level = mount.matters && service.image.database !== 'redis' ? 'error' : 'warning';
 			const line = file.lineOf(name, 'deploy.update_config.order');
-			found = [finding('overlaps', level, line, { service: name, name: mount.source })];
+			found = [finding('overlaps', level, line, { service: name, name: nameOfMount(service, mount) })];
 		}
 	});
 	return () => {

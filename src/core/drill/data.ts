@@ -3,7 +3,7 @@ import type { TaskSummary } from '../trace-events.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
 import type { Copy, Steps } from './copy.ts';
 import { finding, type Finding } from './report.ts';
-import type { DataMount, Service } from './services.ts';
+import { sourcesIn, type DataMount, type Service } from './services.ts';
 import type { StackFile } from './stack-file.ts';
 
 const CAUSES = { volume: 'volumeStays', bind: 'folderStays', anonymous: 'noVolume' } as const;
@@ -11,6 +11,12 @@ const CAUSES = { volume: 'volumeStays', bind: 'folderStays', anonymous: 'noVolum
 export function lineOfMount(file: StackFile, { name, config }: Service, mount: DataMount): number {
 	const index = config.volumes?.findIndex(({ target }) => target === mount.target) ?? -1;
 	return file.lineOf(name, index < 0 ? 'image' : `volumes.${index}`);
+}
+
+/** As the file has it, so a relative path stays relative. */
+export function nameOfMount({ config: { volumes = [] }, written }: Service, mount: DataMount): string {
+	if (mount.type === 'anonymous') return mount.target;
+	return sourcesIn(written)[volumes.findIndex(({ target }) => target === mount.target)]!;
 }
 
 /** Leaves a file wherever a service's tasks keep data, and looks for it in the tasks that replace them. */
@@ -37,7 +43,7 @@ export class Marks {
 			const node = copy.nodeOf(task);
 			if (!nodes.has(task.name) || copy.world.readFile(node, path) === this.text) continue;
 			const line = lineOfMount(file, service, mount);
-			const facts = { service: service.name, node, name: mount.source || mount.target, detail: nodes.get(task.name)! };
+			const facts = { service: service.name, node, name: nameOfMount(service, mount), detail: nodes.get(task.name)! };
 			// Replicas that each have a volume of unknown use may not need what's in it.
 			const isLoss = mount.matters && (nodes.size === 1 || (mount.isCertain && !service.mayReplicate));
 			lost.set(mount, finding(CAUSES[mount.type], isLoss ? 'error' : 'warning', line, facts));

@@ -38,6 +38,10 @@ function guessesBehind(found: Finding, { name, hints, config, mayReplicate }: Se
 		(one) => one.guess === 'path' && one.name === found.name && /^\/(mnt|media|net)\//.test(one.name)
 	);
 	const folder = found.name.startsWith('/') ? [...mounted, ...variables(`volumes.${index}`)] : [];
+	// Its settings may name the folder that does have a volume.
+	const unread = setup.file.assumptions.filter(
+		({ guess }) => setup.guessed.has(name) && (guess === 'envFile' || guess === 'content')
+	);
 	const guesses: Partial<Record<Cause, Assumption[]>> = {
 		refused: variables('ports', 'deploy', 'networks', 'volumes', 'image'),
 		noNode: found.detail.includes('max replicas') ? room : nodes,
@@ -49,6 +53,7 @@ function guessesBehind(found: Finding, { name, hints, config, mayReplicate }: Se
 		exits: standIn,
 		ends: hints.job ? [] : standIn,
 		wrongPort: [...standIn, ...variables('ports', 'command', 'deploy.labels', 'environment')],
+		noVolume: hints.data === undefined && config.volumes?.some(({ type }) => type === 'volume') ? unread : [],
 		volumeStays: nodes,
 		folderStays: [...nodes, ...folder],
 		separateCopies: [...tasks, ...folder],

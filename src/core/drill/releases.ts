@@ -109,7 +109,10 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 		const mayHaveCheck =
 			service.image.knows === 'nothing' && service.hints.healthcheck === undefined && !service.config.healthcheck;
 		findings.push(
-			resting(found, cause === 'unnoticed' && mayHaveCheck && !losesAll ? standInOf(stage.setup, name) : [])
+			resting(
+				{ ...found, total: Number(mayHaveCheck && losesAll) },
+				cause === 'unnoticed' && mayHaveCheck && !losesAll ? standInOf(stage.setup, name) : []
+			)
 		);
 	}
 	audience.close();

@@ -11,14 +11,15 @@ const SETS_UP = word(
 );
 const KEEPS_RUNNING = word('serve|server|runserver|start|worker|[gu]+[nv]icorn|daemon|while|infinity|tail -f');
 const SCHEDULES = word(
-	'(celery)?beat|schedul(er|e)|cron(d|jobs?|tab)?|supercronic|ofelia|clock(work)?|watchtower|shepherd|autoscaler|certbot|acme|backups?|bot|singleton'
+	'(celery)?beat|schedul(er|e)|cron(d|jobs?|tab)?|supercronic|ofelia|clock(work)?|watchtower|shepherd|autoscaler|certbot|acme|backups?|bot|singleton|vault|zabbix-(server|proxy)'
 );
 const GETS_CERTIFICATES = /\bacme[.:\]]|_ACME_|--acme\b/i;
 const TOOLS = word(
-	'visualizer|portainer|swarmpit|cadvisor|exporter|prometheus|alertmanager|pushgateway|grafana|loki|promtail|tempo|jaeger(tracing)?|zipkin|otel|opentelemetry|kibana|logstash|fluentd?|telegraf|netdata|dozzle|cerebro|dejavu|chronograf|glances|akhq|dbgate|cloudbeaver|bull-?board|swagger-ui|registry-ui|alloy|seq|unsee|karma|adminer|phpmyadmin|pgadmin|pgweb|mongo-express|redis-?(commander|insight)|kafka-ui|kafdrop|flower|mail(hog|pit|catcher|dev)|socket-proxy|swarm-(listener|dashboard)'
+	'visualizer|portainer|swarmpit|cadvisor|exporter|prometheus|alertmanager|pushgateway|grafana|loki|promtail|tempo|jaeger(tracing)?|zipkin|otel|opentelemetry|kibana|logstash|fluentd?|telegraf|netdata|dozzle|zabbix|nagios|icinga|graylog|sonarqube|jenkins|cerebro|dejavu|chronograf|glances|akhq|dbgate|cloudbeaver|bull-?board|swagger-ui|registry-ui|alloy|seq|unsee|karma|adminer|phpmyadmin|pgadmin|pgweb|mongo-express|redis-?(commander|insight)|kafka-ui|kafdrop|flower|mail(hog|pit|catcher|dev)|socket-proxy|swarm-(listener|dashboard)'
 );
 /** Of Logstash, Kibana, Alertmanager and Jaeger, which people often build into images of their own. */
 const TOOL_PORTS = [5044, 5601, 9093, 16_686];
+const FOR_STAFF = word('admin|agent|monitor(ing)?|metrics|dev|staging|debug|mock');
 const LISTS_SERVICES = word(
 	'caddy-docker-proxy|visualizer|swarm-(cronjob|listener|dashboard|cd)|shepherd|gantry|swarmpit/swarmpit|portainer/portainer|dockercloud/haproxy'
 );
@@ -69,6 +70,7 @@ export const worksAlone = (name: string, config: ServiceConfig, settings: string
 
 /** Its pages are for operators. */
 export const isTool = (name: string, config: ServiceConfig): boolean =>
+	FOR_STAFF.test(name) ||
 	TOOLS.test(`${name} ${repositoryOf(config)}`) ||
 	(config.ports ?? []).some(({ target = 0 }) => TOOL_PORTS.includes(target));
 

@@ -77,15 +77,18 @@ export function servicesOf(file: StackFile, read: (path: string) => string | und
 			image.database === 'redis' &&
 			!/appendonly\W+yes/.test(settings) &&
 			(DISPOSABLE.test(name) || /allkeys-/.test(settings));
-		const mounts = mountsOf(config, image, hints, file)
+		const mounts = mountsOf(config, image, hints, file, settings)
 			// An agent on each node keeps notes about that node.
 			.filter(({ isCertain }) => isCertain || !isAgent)
 			.map((mount) => (isCache && !hints.data ? { ...mount, matters: false } : mount));
 		const isShared = ({ type, source }: DataMount): boolean =>
 			type === 'bind' ? isSharedPath(source) : isSharedVolume(file.loaded.volumes.get(source));
 		const hasState = mounts.some((mount) => mount.matters || (mount.isCertain && mount.type === 'anonymous'));
-		const isVisited =
-			config.ports !== undefined || [...(labels?.keys() ?? [])].some((key) => /rule$|port$|^caddy/.test(key));
+		const isProxied = [...(labels?.keys() ?? [])].some((key) => /rule$|port$|^caddy/.test(key));
+		const isVisited = config.ports !== undefined || isProxied;
+		// Visitors wouldn't know which ones Swarm has picked.
+		const hasRandomPorts =
+			!isProxied && image.knows === 'nothing' && config.ports?.every(({ published }) => !published) === true;
 		const isOneOff = image.knows === 'nothing' && restart?.condition === 'none' && !hasState;
 		const isServer = image.database !== undefined && !config.command && !config.entrypoint;
 		const seemsJob = !isVisited && !isServer && (isOneOff || looksLikeJob(name, config));
@@ -102,7 +105,7 @@ export function servicesOf(file: StackFile, read: (path: string) => string | und
 			data: mounts.filter((mount) => !isShared(mount)),
 			shared: mounts.filter(isShared),
 			runsAlone: hints.alone ?? (image.database !== undefined || seemsAlone),
-			isTool: isTool(name, config),
+			isTool: isTool(name, config) || hasRandomPorts,
 			needsManager: needsManager(config, settings),
 			mayReplicate: image.database !== undefined && mayReplicate(config, settings),
 			hints
@@ -141,17 +144,25 @@ function imageOf(config: ServiceConfig, isBuilt: boolean, hints: Hints): ImageTr
 	return { ...image, volumes, database: image.database ?? (files.length > 0 ? 'other' : undefined) };
 }
 
-function mountsOf(config: ServiceConfig, image: ImageTraits, hints: Hints, file: StackFile): DataMount[] {
+function mountsOf(
+	config: ServiceConfig,
+	image: ImageTraits,
+	hints: Hints,
+	file: StackFile,
+	settings: string
+): DataMount[] {
 	const { volumes = [] } = config;
-	const settings = settingsOf(config);
 	const paths =
 		hints.data ?? image.volumes.filter((path) => !DISPOSABLE.test(path) && !/.\/conf|^\/etc|gradle/.test(path));
 	const overlap = (one: string, other: string): boolean => isIn(one, other) || isIn(other, one);
 	// A database can be told to use another folder.
 	const moved = [
-		...settings.matchAll(/(?:PGDATA|data[-_]?dir|dbpath|--dir|--store|path\.data|tsdb\.path|server)[= ](\/\S+)/gi)
+		...settings.matchAll(
+			/(?:PGDATA|data[-_]?dir(?:ectory)?|dbpath|(?:--|^)dir|--store|path\.data|tsdb\.path|(?:^|minio )server)[=: ]+["']?(\/[\w./-]+)/gim
+		)
 	];
-	const own = hints.data === undefined && paths.length > 0 && moved[0] ? [moved[0][1]!] : paths;
+	const targets = volumes.flatMap(({ target = '' }) => (moved.some(([, path]) => isIn(path!, target)) ? [target] : []));
+	const own = hints.data === undefined && paths.length > 0 && targets.length > 0 ? targets : paths;
 	const isLoss =
 		hints.data !== undefined ||
 		(image.database !== undefined && image.knows !== 'nothing' && !PASSING.test(config.image ?? ''));
@@ -178,7 +189,9 @@ function mountsOf(config: ServiceConfig, image: ImageTraits, hints: Hints, file:
 			(path) => !volumes.some(({ target = '' }) => overlap(path, target) && (target === path || !looksLikeFile(target)))
 		)
 		.map((target): DataMount => ({ target, source: '', type: 'anonymous', matters: isLoss, isCertain: true }));
-	return [...mounted, ...anonymous];
+	// If a database's files aren't in its volume, that's mounted in the wrong place and has nothing to lose.
+	const isMisplaced = isLoss && anonymous.length > 0;
+	return [...mounted.filter(({ isCertain }) => isCertain || !isMisplaced), ...anonymous];
 }
 
 const isIn = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder.replace(/\/$/, '')}/`);

@@ -190,9 +190,11 @@ const findings: Record<Cause, Told> = {
 		`Swarm noticed that it failed, but didn't roll \`${service}\` back. ${count === 0 ? 'No good task was left.' : `${some(count, 'old task')} kept running.`}`,
 		'Set `update_config.failure_action` to `rollback`.'
 	],
-	unnoticed: ({ service }) => [
+	unnoticed: ({ service, total }) => [
 		STAYED,
-		`It didn't work, but Swarm took the update of \`${service}\` for a success.`,
+		total > 0
+			? `It took the place of every good task of \`${service}\`, and nothing brought them back.`
+			: `It didn't work, but Swarm took the update of \`${service}\` for a success.`,
 		'Add a health check, and set `update_config.failure_action` to `rollback`.'
 	],
 	passesCheck: ({ service }) => [

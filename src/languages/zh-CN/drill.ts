@@ -188,9 +188,11 @@ export const drill: DrillWords = {
 			`Swarm 发现更新失败了，但没有回滚 \`${service}\`。${count === 0 ? '正常的任务一个也没剩下。' : `还有 ${count} 个旧任务在运行。`}`,
 			'把 `update_config.failure_action` 设为 `rollback`。'
 		],
-		unnoticed: ({ service }) => [
+		unnoticed: ({ service, total }) => [
 			STAYED,
-			`新版本无法工作，Swarm 却以为 \`${service}\` 更新成功了。`,
+			total > 0
+				? `它替换了 \`${service}\` 所有正常的任务，之后也没有回滚。`
+				: `新版本无法工作，Swarm 却以为 \`${service}\` 更新成功了。`,
 			'加上健康检查，并把 `update_config.failure_action` 设为 `rollback`。'
 		],
 		passesCheck: ({ service }) => [

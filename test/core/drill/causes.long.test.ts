@@ -176,6 +176,21 @@ test.for<[string, string, string[]]>([
 		['error volumeStays', 'warning noRollback']
 	],
 	['a paused update with old tasks', stack(`${WEB}, ${CHECK}, deploy: {replicas: 2}`), ['warning noRollback']],
+	[
+		'a volume in the wrong place',
+		stack(`${POSTGRES}, volumes: ["one:/data/db"]`),
+		['error noVolume', 'warning manualRollback']
+	],
+	[
+		'a folder that has been moved',
+		stack(`${POSTGRES.replace('x}', 'x, PGDATA: /pg/16}')}, volumes: ["one:/pg"]`),
+		['error volumeStays', 'warning manualRollback']
+	],
+	[
+		'a random port',
+		stack('image: acme/a, ports: ["3000"]'),
+		['warning stopsFirst', 'warning unnoticed', 'warning oneReplica']
+	],
 	['a scheduler', stack('image: acme/a, command: celery beat'), ['warning noRollback']],
 	[
 		'a dashboard',
