@@ -76,7 +76,7 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 	const from = copy.now;
 	const hasCheck = copy.running(name).some((task) => copy.containerOf(task)?.health !== undefined);
 	const replicas = copy.running(name).length;
-	const script = hasCheck || hasOwnSite(service, sites) ? 'exec sleep 86400' : 'exit 1';
+	const script = hasCheck || hasOwnSite(service, sites) ? 'exec sleep 86400' : 'sleep 1; exit 1';
 	const audience = yield* invite(stage, service, 1500);
 	const state = yield* rollOut(stage, service, `--entrypoint ${shellQuote(`sh -c "${script}"`)}`);
 	const seconds = Math.round((copy.now - from) / 1000);
@@ -88,13 +88,16 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 		yield* audience.lookAgain(RECOVER_MS);
 		const hasNoticed = copy.tasks(name).some((task) => task.createdAt >= from && hasFailed(task));
 		const rollsBack = copy.service(name)?.settings?.value.onFailure === 'rollback';
-		const [cause, keys]: [Cause, string] = state.startsWith('rollback')
-			? ['rollbackFails', 'deploy.rollback_config']
-			: hasNoticed && !rollsBack
-				? ['noRollback', 'deploy.update_config.failure_action']
-				: hasCheck
-					? ['passesCheck', 'healthcheck']
-					: ['unnoticed', ''];
+		// Then a failed rollback is rolled back in turn, and ends as if the update had succeeded.
+		const rollsForward = service.config.deploy?.rollback_config?.failure_action === 'rollback';
+		const [cause, keys]: [Cause, string] =
+			state.startsWith('rollback') || (hasNoticed && rollsBack && rollsForward)
+				? ['rollbackFails', 'deploy.rollback_config']
+				: hasNoticed && !rollsBack
+					? ['noRollback', 'deploy.update_config.failure_action']
+					: hasCheck
+						? ['passesCheck', 'healthcheck']
+						: ['unnoticed', ''];
 		// A new version may have converted the data, so rolling it back unattended can do harm.
 		const hasData = service.image.database !== undefined && cause !== 'rollbackFails' && !rollsBack;
 		const level = !service.runsAlone && isHarmed(service, audience) ? 'error' : 'warning';

@@ -230,6 +230,13 @@ const follows = (found: Finding, other: Finding): boolean =>
 		(other.level === 'error' || found.level === 'warning') &&
 		(CONSEQUENCES[other.cause]?.includes(found.cause) ?? false));
 
+/** A mistake in an anchor is in every service that uses it, and a file that only extends another one lacks all its images. */
+const repeats = (found: Finding, other: Finding): boolean =>
+	found.cause === 'invalid' &&
+	other.cause === 'invalid' &&
+	found.service !== other.service &&
+	(found.line === other.line || [found, other].every(({ detail }) => detail.endsWith('no image specified')));
+
 /** Errors first, then by line. Of what several runs have found, the first and worst counts. */
 function allFindingsOf({ fileFindings, runs }: Report): Finding[] {
 	const ofRuns = new Map<string, Finding>();
@@ -239,7 +246,8 @@ function allFindingsOf({ fileFindings, runs }: Report): Finding[] {
 	}
 	const all = [...ofRuns.values()];
 	const causes = all.filter((found) => !all.some((other) => follows(found, other)));
-	return [...fileFindings, ...causes].sort((a, b) => a.level.localeCompare(b.level) || a.line - b.line);
+	const ofFile = fileFindings.filter((found, i) => !fileFindings.slice(0, i).some((other) => repeats(found, other)));
+	return [...ofFile, ...causes].sort((a, b) => a.level.localeCompare(b.level) || a.line - b.line);
 }
 
 export const findingsOf = (report: Report): Finding[] =>

@@ -13,6 +13,9 @@ const KEEPS_RUNNING = word('serve|server|runserver|start|worker|[gu]+[nv]icorn|d
 const SCHEDULES = word(
 	'(celery)?beat|schedul(er|e)|cron(d|jobs?|tab)?|supercronic|ofelia|clock(work)?|watchtower|shepherd|autoscaler|certbot|acme|backups?|bot|singleton|vault|zabbix-(server|proxy)'
 );
+const STORES = word(
+	'db|database|mysql|mariadb|postgres(ql)?|mongo(db)?|redis|memcached|etcd|nats|rabbit(mq)?|kafka|broker|mqtt'
+);
 const GETS_CERTIFICATES = /\bacme[.:\]]|_ACME_|--acme\b/i;
 const TOOLS = word(
 	'visualizer|portainer|swarmpit|cadvisor|exporter|prometheus|alertmanager|pushgateway|grafana|loki|promtail|tempo|jaeger(tracing)?|zipkin|otel|opentelemetry|kibana|logstash|fluentd?|telegraf|netdata|dozzle|zabbix|nagios|icinga|graylog|sonarqube|jenkins|cerebro|dejavu|chronograf|glances|akhq|dbgate|cloudbeaver|bull-?board|swagger-ui|registry-ui|alloy|seq|unsee|karma|adminer|phpmyadmin|pgadmin|pgweb|mongo-express|redis-?(commander|insight)|kafka-ui|kafdrop|flower|mail(hog|pit|catcher|dev)|socket-proxy|swarm-(listener|dashboard)'
@@ -21,7 +24,7 @@ const TOOLS = word(
 const TOOL_PORTS = [5044, 5601, 9093, 16_686];
 const FOR_STAFF = word('admin|agent|monitor(ing)?|metrics|dev|staging|debug|mock');
 const LISTS_SERVICES = word(
-	'caddy-docker-proxy|visualizer|swarm-(cronjob|listener|dashboard|cd)|shepherd|gantry|swarmpit/swarmpit|portainer/portainer|dockercloud/haproxy'
+	'caddy-docker-proxy|visualizer|swarm-(cronjob|listener|dashboard|exporter|cd)|shepherd|gantry|swarmpit/swarmpit|portainer/portainer|dockercloud/haproxy'
 );
 const ASKS_MANAGER =
 	/providers[._]swarm(?!=false)|swarmmode(?!\W+false)|^\s+swarm:|dockerswarm_sd_configs|\bdocker (service|node|stack) |^(SERVICES|TASKS|NODES)=1$/im;
@@ -62,9 +65,10 @@ export function looksLikeJob(name: string, config: ServiceConfig): boolean {
 export const isClient = (config: ServiceConfig): boolean =>
 	CLIENTS.test(commandOf(config)) && !SERVERS.test(commandOf(config));
 
-/** A second task would do the same work again. @param settings also those in its files */
+/** A second task would do the same work again, or have another state. @param settings also those in its files */
 export const worksAlone = (name: string, config: ServiceConfig, settings: string): boolean =>
 	SCHEDULES.test(`${namesOf(name, config)} ${commandOf(config)}`) ||
+	(STORES.test(namesOf(name, config)) && !isTool(name, config) && !/app|api|web|demo/.test(name)) ||
 	/celery.* -B\b/.test(commandOf(config)) ||
 	(repositoryOf(config).includes('traefik') && GETS_CERTIFICATES.test(settings));
 

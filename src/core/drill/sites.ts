@@ -52,7 +52,10 @@ export function likelyPort(service: Service, texts: string): number {
 	const checked = /(?:localhost|127\.0\.0\.1):(\d+)/.exec(checkOf(service));
 	const ports = webPorts(service).map(({ target }) => target);
 	const exposed = service.hints.ports ?? [];
-	const published = ports.find((port) => exposed.includes(port)) ?? ports.find((port) => port !== 443);
+	const published =
+		ports.find((port) => exposed.includes(port)) ??
+		ports.find((port) => port === 80) ??
+		ports.find((port) => port !== 443);
 	const found = proxiedPort(service) ?? published ?? Number(mentioned?.[2] ?? checked?.[1] ?? exposed[0]);
 	return found > 0 && found < 65_536 ? found : 80;
 }

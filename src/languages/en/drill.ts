@@ -21,7 +21,13 @@ const findings: Record<Cause, Told> = {
 	invalid: ({ detail }) =>
 		detail === ''
 			? ['This file has no services.', '', 'List them under `services`.']
-			: ['Docker refuses this file.', quoted('It says', detail), ''],
+			: [
+					'Docker refuses this file.',
+					quoted('It says', detail),
+					detail.endsWith('no image specified')
+						? 'Each service needs an `image`. If this file extends another one, drill them together.'
+						: ''
+				],
 	refused: ({ detail }) => ['The swarm refused the stack.', quoted('Docker says', detail), ''],
 	noNode: (facts) => [
 		notUp(facts),

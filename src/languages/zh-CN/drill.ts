@@ -19,7 +19,13 @@ export const drill: DrillWords = {
 		invalid: ({ detail }) =>
 			detail === ''
 				? ['这个文件里没有服务。', '', '把服务写在 `services` 下面。']
-				: ['Docker 不接受这个文件。', quoted('报错是', detail), ''],
+				: [
+						'Docker 不接受这个文件。',
+						quoted('报错是', detail),
+						detail.endsWith('no image specified')
+							? '每个服务都需要 `image`。如果这个文件是对另一个文件的补充，就把它们放在一起演练。'
+							: ''
+					],
 		refused: ({ detail }) => ['集群拒绝了这个 stack。', quoted('Docker 的报错是', detail), ''],
 		noNode: (facts) => [
 			notUp(facts),

@@ -191,6 +191,7 @@ test.for<[string, string, string[]]>([
 		stack('image: acme/a, ports: ["3000"]'),
 		['warning stopsFirst', 'warning unnoticed', 'warning oneReplica']
 	],
+	['a file that extends another', stack('hostname: a', 'hostname: b'), ['error invalid']],
 	['a scheduler', stack('image: acme/a, command: celery beat'), ['warning noRollback']],
 	[
 		'a dashboard',

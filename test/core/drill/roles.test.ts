@@ -22,6 +22,7 @@ test.for([
 	['a: {image: acme/a, command: php artisan schedule:work}', 'runsAlone'],
 	['app_cron: {image: acme/a}', 'runsAlone'],
 	['app_cron: {image: acme/a, x-swarmlab: {alone: false}}', ''],
+	['database: {image: acme/a}', 'runsAlone'],
 	['a: {image: cockroachdb/cockroach}', 'runsAlone'],
 	['a: {image: traefik, command: --certificatesresolvers.le.acme.email=a@b.test}', 'runsAlone'],
 	[`a: {image: "traefik:v2.11", command: --providers.docker.swarmMode=true, ${SOCKET}}`, 'needsManager'],
