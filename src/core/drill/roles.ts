@@ -68,7 +68,10 @@ export const isClient = (config: ServiceConfig): boolean =>
 /** A second task would do the same work again, or have another state. @param settings also those in its files */
 export const worksAlone = (name: string, config: ServiceConfig, settings: string): boolean =>
 	SCHEDULES.test(`${namesOf(name, config)} ${commandOf(config)}`) ||
-	(STORES.test(namesOf(name, config)) && !isTool(name, config) && !/app|api|web|demo/.test(name)) ||
+	(STORES.test(namesOf(name, config)) &&
+		!isClient(config) &&
+		!isTool(name, config) &&
+		!/app|api|web|demo/.test(name)) ||
 	/celery.* -B\b/.test(commandOf(config)) ||
 	(repositoryOf(config).includes('traefik') && GETS_CERTIFICATES.test(settings));
 

@@ -130,7 +130,7 @@ test('on a simulated machine, it reads the files there, and a replay takes just 
 	world.run(`mkdir app; echo 'services: {job: ${job}}' > app/compose.yaml; echo CODE=0 > app/job.env`);
 	expect(world.run('swarmlab drill app/compose.yaml')).toMatchObject({
 		code: 0,
-		stdout: expect.stringMatching(/^Passed/)
+		stdout: expect.stringMatching(/^Your stack got through 1 of 1 test/)
 	});
 	const failed = world.run('echo CODE=3 > app/job.env; swarmlab drill app/compose.yaml');
 	expect(failed.stdout).toContain('app/compose.yaml:1: error: `job` never started. It keeps exiting with code 3.');
