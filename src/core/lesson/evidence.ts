@@ -43,7 +43,7 @@ export class Evidence {
 				return (code) => {
 					tellFiles?.(code);
 					this.ended.push({ ...facts, code, ended: sim.now / 1000 });
-					if (this.ended.length > PROGRAMS_KEPT) this.ended.shift();
+					if (this.ended.length > PROGRAMS_KEPT) this.forgetOne();
 					onEnd();
 				};
 			},
@@ -124,5 +124,11 @@ export class Evidence {
 
 	isListening(container: string, port: number): boolean {
 		return this.ports.get(container)?.has(port) === true;
+	}
+
+	/** Health checks go on for ever, and mustn't push out what the learner has run on a machine. */
+	private forgetOne(): void {
+		const inside = this.ended.findIndex(({ container }) => container !== '');
+		this.ended.splice(inside >= 0 && inside < PROGRAMS_KEPT / 2 ? inside : 0, 1);
 	}
 }
