@@ -142,6 +142,6 @@ export function resultOf(
 		history: after
 			.filter((task) => !isOld(task))
 			.sort((a, b) => since(a.CreatedAt) - since(b.CreatedAt))
-			.map(({ Slot = 0, CreatedAt, Status }) => [Slot, since(CreatedAt), Status.State, since(Status.Timestamp)])
+			.map(({ Slot = 0, CreatedAt, Status }) => [Slot, since(CreatedAt), Status.State ?? '', since(Status.Timestamp)])
 	};
 }
