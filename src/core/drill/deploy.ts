@@ -171,6 +171,12 @@ export class Deployment {
 				sites: own.length > 0 ? own : proxies.flatMap((proxy) => routesTo(service, proxy)).slice(0, 3)
 			};
 		});
+		// nginx keeps running after all its workers have failed. Apache only complains, and works.
+		for (const { service, sites } of candidates) {
+			if (sites.length > 0 || !service.image.isWeb) continue;
+			const lacking = yield* lackingCapabilities(copy, setup, service, copy.running(service.name)[0]);
+			if (lacking?.detail.includes('[emerg]')) this.findings.push(lacking);
+		}
 		const open = candidates.filter(({ sites }) => sites.length > 0);
 		while (open.length > 0) {
 			const batch: typeof open = [];

@@ -9,6 +9,9 @@ const MIGRATES = word(
 const SETS_UP = word(
 	'init(db|iali[sz]er?)?|setup|bootstrap|provision(er)?|configurator|create\\w*|install(er)?|fixtures|restore|one-?(off|shot)'
 );
+/** Clients that send something to a store and end. */
+const ASKS_ONCE =
+	/^(\S*sh)?\s*(\S*\/)?(psql|pg_restore|mongo(sh|restore|import)|cqlsh|kafka-topics|(mc )?mb|mc (policy|anonymous))\b/;
 const KEEPS_RUNNING = word('serve|server|runserver|start|worker|[gu]+[nv]icorn|daemon|while|infinity|tail -f');
 const SCHEDULES = word(
 	'(celery)?beat|schedul(er|e)|cron(d|jobs?|tab)?|supercronic|ofelia|clock(work)?|watchtower|shepherd|autoscaler|certbot|acme|backups?|bot|singleton|vault|zabbix-(server|proxy)'
@@ -18,7 +21,7 @@ const STORES = word(
 );
 const GETS_CERTIFICATES = /\bacme[.:\]]|_ACME_|--acme\b/i;
 const TOOLS = word(
-	'visualizer|portainer|swarmpit|cadvisor|exporter|prometheus|alertmanager|pushgateway|grafana|loki|promtail|tempo|jaeger(tracing)?|zipkin|otel|opentelemetry|kibana|logstash|fluentd?|telegraf|netdata|dozzle|zabbix|nagios|icinga|graylog|sonarqube|jenkins|cerebro|dejavu|chronograf|glances|akhq|dbgate|cloudbeaver|bull-?board|swagger-ui|registry-ui|alloy|seq|unsee|karma|adminer|phpmyadmin|pgadmin|pgweb|mongo-express|redis-?(commander|insight)|kafka-ui|kafdrop|flower|mail(hog|pit|catcher|dev)|socket-proxy|swarm-(listener|dashboard)'
+	'visualizer|portainer|swarmpit|cadvisor|exporter|prometheus|alertmanager|pushgateway|grafana|loki|promtail|tempo|jaeger(tracing)?|zipkin|otel|opentelemetry|kibana|logstash|fluentd?|telegraf|netdata|dozzle|zabbix|nagios|icinga|graylog|sonarqube|jenkins|cerebro|dejavu|chronograf|glances|akhq|dbgate|cloudbeaver|bull-?board|swagger-ui|registry-ui|alloy|seq|unsee|karma|adminer|phpmyadmin|pgadmin|pgweb|mongo-express|redis-?(commander|insight)|kafka-ui|kafdrop|flower|mail(hog|pit|catcher|dev)|certbot|(acme|http)-challenge|socket-proxy|swarm-(listener|dashboard)'
 );
 /** Of Logstash, Kibana, Alertmanager and Jaeger, which people often build into images of their own. */
 const TOOL_PORTS = [5044, 5601, 9093, 16_686];
@@ -57,7 +60,7 @@ export function looksLikeJob(name: string, config: ServiceConfig): boolean {
 	if (KEEPS_RUNNING.test(last)) return false;
 	const mayEnd = (config.deploy?.restart_policy?.condition ?? 'any') !== 'any';
 	const texts = `${namesOf(name, config)} ${last}`;
-	if (mayEnd) return MIGRATES.test(texts) || SETS_UP.test(name);
+	if (mayEnd) return MIGRATES.test(texts) || SETS_UP.test(name) || ASKS_ONCE.test(last);
 	return MIGRATES.test(last) || /migrat/i.test(name);
 }
 

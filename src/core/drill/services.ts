@@ -153,7 +153,8 @@ function mountsOf(
 ): DataMount[] {
 	const { volumes = [] } = config;
 	const paths =
-		hints.data ?? image.volumes.filter((path) => !DISPOSABLE.test(path) && !/.\/conf|^\/etc|gradle/.test(path));
+		hints.data ??
+		image.volumes.filter((path) => !DISPOSABLE.test(path) && !/.\/conf|^\/etc|gradle|lib\/docker$/.test(path));
 	const overlap = (one: string, other: string): boolean => isIn(one, other) || isIn(other, one);
 	// A database can be told to use another folder.
 	const moved = [

@@ -297,6 +297,8 @@ export class Setup {
 		const { name, config, image, hints } = service;
 		const written = this.written(name);
 		const facts = { service: name, name: config.image ?? '' };
+		// Swarmlab doesn't simulate proxies for Docker's socket, so Traefik may not learn its routes.
+		if (image.isTraefik && /endpoint\W+(tcp:|http:\S+:2375)/i.test(texts)) this.guessed.add(name);
 		// Only a stand-in can start or be checked in the way that a hint says.
 		const isStandIn =
 			image.knows === 'nothing' || standIns.has(name) || hints.startsMs !== undefined || Boolean(hints.healthcheck);

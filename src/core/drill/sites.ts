@@ -61,7 +61,7 @@ export function likelyPort(service: Service, texts: string): number {
 }
 
 /** Visitors come from outside, where `localhost` and the owner's addresses don't lead to the swarm. */
-const reachable = (rule: string): string => rule.replace(/(?<=[`"])(localhost|\d+(\.\d+){3})(?=[`"])/g, '$1.test');
+const reachable = (rule: string): string => rule.replace(/(?<=[`"])(localhost|\d+(\.\d+){3})(?=[`"])/g, 'site.$1.test');
 
 /** Traefik's labels that need other values in the drill. A stand-in only speaks plain HTTP. */
 export const labelsToChange = ({ config }: Service, isStandIn: boolean): [string, string][] =>

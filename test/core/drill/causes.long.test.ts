@@ -192,6 +192,16 @@ test.for<[string, string, string[]]>([
 		['warning stopsFirst', 'warning unnoticed', 'warning oneReplica']
 	],
 	['a file that extends another', stack('hostname: a', 'hostname: b'), ['error invalid']],
+	[
+		'the Docker client',
+		stack('image: docker:27-cli, command: sleep infinity'),
+		['warning noRollback', 'warning oneReplica']
+	],
+	[
+		'a helper for certificates',
+		stack('image: acme/http-challenge, ports: ["80:80"]'),
+		['warning stopsFirst', 'warning unnoticed', 'warning oneReplica']
+	],
 	['a scheduler', stack('image: acme/a, command: celery beat'), ['warning noRollback']],
 	[
 		'a dashboard',
@@ -219,6 +229,25 @@ test('a proxy on a worker is one finding, however many sites it has', () => {
 	const proxy = `${TRAEFIK}, deploy: {placement: {constraints: [node.role == worker]}}`;
 	const sites = ['b', 'c'].map((name) => `image: nginx, deploy: {${routed(name)}}`);
 	expect(findingsOf(drilled(stack(proxy, ...sites), {}, 1))).toMatchObject([{ cause: 'onWorker' }]);
+});
+
+test.for([
+	['a rule for a loopback address', TRAEFIK, routed('b').replace('b.test', '127.0.0.1')],
+	['a socket proxy', TRAEFIK.replace('--providers.swarm', '"--providers.swarm.endpoint=tcp://c:2375"'), routed('b')]
+] as const)('visitors get their page from Traefik with %s', ([, traefik, labels]) => {
+	const proxy = `${traefik}, deploy: {placement: {constraints: [node.role == manager]}}`;
+	const report = drilled(
+		stack(proxy, `image: nginx, deploy: {${labels}}`, 'image: tecnativa/docker-socket-proxy'),
+		{},
+		1
+	);
+	expect(findingsOf(report)).toEqual([]);
+	expect(report.runs[0]!.visits.served).toBeGreaterThan(0);
+});
+
+test('a web server without visitors needs its capabilities too', () => {
+	const report = drilled(stack('image: nginx, cap_drop: [SETUID]', 'image: httpd, cap_drop: [ALL]'), {}, 1);
+	expect(findingsOf(report)).toMatchObject([{ cause: 'noCapability', name: 'SETUID' }]);
 });
 
 test('a label can have more values than the swarm has nodes', () => {

@@ -36,7 +36,9 @@ export class DockerClient {
 
 	/** @throws TraefikError */
 	*get<T>(path: string, filters?: Record<string, string[]>): Process<T> {
-		return (yield* this.request(path, filters)).body as T;
+		const { body } = yield* this.request(path, filters);
+		if (typeof body === 'object' && body !== null) return body as T;
+		throw new TraefikError(`swarmlab does not simulate Docker's API at ${this.endpoint}`);
 	}
 
 	/** @throws TraefikError */
