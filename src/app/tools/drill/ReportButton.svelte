@@ -90,13 +90,30 @@
 {/if}
 
 <style>
-	.open {
-		align-self: start;
+	/* It's in the free strip below the terminal's rows, beside the reminder of how to leave. */
+	:global(.place > div.notes):has(> .open) {
+		inset-block: 0.25rem 0;
 	}
 
-	/* At the terminal's edge, it covers the least of the report. */
-	:global(.place > div.notes):has(> .open) {
-		max-width: none;
+	button.open {
+		position: absolute;
+		bottom: 1px;
+		left: 11rem;
+		min-height: 1.5rem;
+		padding-block: 0;
+		white-space: nowrap;
+	}
+
+	@media (pointer: coarse) {
+		button.open {
+			left: 0;
+		}
+
+		.open::before {
+			position: absolute;
+			inset: calc(1.5rem - var(--hit)) 0 0;
+			content: '';
+		}
 	}
 
 	dialog {
