@@ -62,7 +62,7 @@ it("gives no tick for a solution that's undone while it's being tested", async (
 	await page.getByText('All six').click();
 	await page.evaluate(async () => {
 		await window.swarmlab.fault('power on wrk2');
-		await window.swarmlab.speed(10);
+		window.swarmlab.speed(10);
 		await window.swarmlab.run('sleep 30', { node: 'mgr1' });
 	});
 	// A script in the page can't be too late, however fast the test is.
