@@ -59,7 +59,8 @@ class Learner {
 		};
 		tally.ticks++;
 		if (process.env['PRINT']) console.log(`  ticked: ${check.goal}`);
-		const claims = claimsOf(check.that);
+		// A test's containers only ever ran on a copy of these machines.
+		const claims = check.test ? [] : claimsOf(check.that);
 		tally.claims += claims.length;
 		for (const claim of falseClaims(this.play.world, claims)) problem(`ticked, but ${claim}`);
 		if (!isAboutLearner(check)) return;
@@ -68,8 +69,11 @@ class Learner {
 	}
 }
 
+/** What they mustn't have done doesn't count. A name from `define` is in parentheses here. */
 function isAboutLearner({ that }: Check): boolean {
-	return /(?<!!)\b(programs|requests|commands|classic\.(refused|answers))\.|(?<!!)\b(ran|runs|successes)\(/.test(that);
+	return /(?<!!\(?)\b(programs|requests|commands|classic\.(refused|answers))\.|(?<!!\(?)\b(ran|runs|successes)\(/.test(
+		that
+	);
 }
 
 const { files, course } = guidedLessons();
