@@ -1,4 +1,5 @@
 import { drill as words } from '../../languages/en/drill.ts';
+import { groupBy } from '../view/group-by.ts';
 import { markOf, messageOf, outcomeOf } from './describe.ts';
 import { changedRows, excerptOf, type Row } from './excerpts.ts';
 import { placeOfLine } from './lines.ts';
@@ -36,15 +37,8 @@ function countsOf(findings: readonly Finding[]): string {
 
 type Group = [first: Finding, ...others: Finding[]];
 
-function grouped(findings: readonly Finding[], keyOf: (found: Finding) => unknown): Group[] {
-	const groups = new Map<unknown, Group>();
-	for (const found of findings) {
-		const group = groups.get(keyOf(found));
-		if (group) group.push(found);
-		else groups.set(keyOf(found), [found]);
-	}
-	return [...groups.values()];
-}
+const grouped = (findings: readonly Finding[], keyOf: (found: Finding) => unknown): Group[] =>
+	[...groupBy(findings, keyOf).values()] as Group[];
 
 /** Warnings that agree in this only need to be explained once. */
 const gistOf = (found: Finding): string => JSON.stringify([found.cause, words.findings[found.cause](found)[2]]);

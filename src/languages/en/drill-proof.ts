@@ -8,7 +8,6 @@ export function proof({ finding: { kind, service }, before, after }: Proof): str
 	if (kind === 'update-stuck') return 'With this change, the update finished.';
 	if (kind === 'never-starts') return `With this change, \`${service}\` started.`;
 	if (kind === 'needs-manager') return `With this change, \`${service}\` only ran on managers.`;
-	if (kind === 'no-answer') return 'With this change, visitors got the page.';
 	if (how === 'keptRunning') return `With this change, \`${service}\` kept running without that node.`;
 	if (failed < before.visits.failed)
 		return `With this change, ${failed} of ${served + failed} requests failed instead of ${before.visits.failed}.`;

@@ -7,7 +7,6 @@ export function proof({ finding: { kind, service }, before, after }: Proof): str
 	if (kind === 'update-stuck') return '修改后，更新顺利完成了。';
 	if (kind === 'never-starts') return `修改后，\`${service}\` 启动成功了。`;
 	if (kind === 'needs-manager') return `修改后，\`${service}\` 只在管理节点上运行。`;
-	if (kind === 'no-answer') return '修改后，访客能打开页面了。';
 	if (how === 'keptRunning') return `修改后，少了一个节点，\`${service}\` 也照常运行。`;
 	if (failed < before.visits.failed)
 		return `修改后，${served + failed} 个请求中有 ${failed} 个失败，之前是 ${before.visits.failed} 个。`;
