@@ -6,7 +6,7 @@ import type { Edit } from './edits.ts';
 // A check that fails in production takes the service down, and the simulation gives old tags the tools of new ones. So these are
 // the images that we're sure of. None of them has a check of its own.
 const HAS_CURL =
-	/^(nginx($|:(latest|stable|mainline|alpine|1(?!\.)|1\.(19|[2-9]\d)))|(wordpress|php)(:|$)|dockersamples\/examplevotingapp_(vote|result)(:latest)?$)/;
+	/^(nginx(?!.*slim)($|:(latest|stable|mainline|alpine|1(?!\.)|1\.(19|[2-9]\d)))|(wordpress|php)(:|$)|dockersamples\/examplevotingapp_(vote|result)(:latest)?$)/;
 const HAS_WGET = /^((nginx|httpd):.*alpine|caddy(:|$))/;
 
 /** The image's name without Docker Hub's prefixes; '' unless its program has really served visitors here. */

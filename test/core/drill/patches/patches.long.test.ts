@@ -49,6 +49,7 @@ test.each([
 	['a database', stackText('data-left-behind.yaml'), /./],
 	['an image from before it had curl', stackOf('image: nginx:1.15', 'ports: ["80:80"]'), /healthcheck/],
 	['a global service that writes files', stackOf(OWN, 'volumes: [/srv/git:/git]', 'deploy: {mode: global}'), /./],
+	['a slim image, which has no curl', stackOf('image: nginx:1.27-alpine-slim', 'ports: ["80:80"]'), /curl/],
 	['a scheduler', stackOf(OWN, 'command: celery beat'), /./],
 	['a task that may be meant to end', stackOf(OWN, 'deploy: {restart_policy: {condition: on-failure}}'), /./],
 	['a server that migrates first', stackOf(OWN, 'command: sh -c "./migrate && ./serve"'), /./],
