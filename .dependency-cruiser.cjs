@@ -91,9 +91,10 @@ const TOP = {
 	common: ['core', 'languages'],
 	classroom: ['core', 'languages', 'common'],
 	app: ['core', 'languages', 'common', 'classroom'],
-	site: ['core', 'languages', 'common', 'app'],
-	build: ['core', 'languages', 'app', 'site'],
-	cli: ['core', 'languages', 'common', 'classroom', 'site']
+	clone: [],
+	site: ['core', 'languages', 'common', 'app', 'clone'],
+	build: ['core', 'languages', 'app', 'site', 'clone'],
+	cli: ['core', 'languages', 'common', 'classroom', 'site', 'clone']
 };
 const topRules = Object.entries(TOP).map(([folder, allowed]) => ({
 	name: `${folder} imports only ${allowed.join(', ')}`,

@@ -2,11 +2,11 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import supportedBrowsers from 'browserslist-to-esbuild';
 import { defineConfig } from 'vite';
 import { compressedCopies } from './src/build/compressed-copies.ts';
+import { coursePlugins } from './src/build/course.ts';
 import { earlyScript } from './src/build/early-script.ts';
 import { earlyHelpers, earlyWorker } from './src/build/early-worker.ts';
 import { embedPages } from './src/build/embed-pages.ts';
 import { essayPages } from './src/build/essay-pages.ts';
-import { lessonPages } from './src/build/lesson-pages.ts';
 import { lessons } from './src/build/lessons.ts';
 import { licenses, notePackages } from './src/build/licenses.ts';
 import { sandboxFiles } from './src/build/sandbox-files.ts';
@@ -24,12 +24,15 @@ function languageOf(module: string | null): string {
 	return tag === undefined ? '' : `texts-${tag}-`;
 }
 
+const course = coursePlugins('lessons', process.env['SWARMLAB_URL']);
+
 export default defineConfig({
 	root: 'src',
 	base: './',
 	publicDir: '../public',
 	plugins: [
 		lessons('lessons'),
+		course.data,
 		startTexts('src/languages'),
 		earlyWorker(),
 		serviceWorker('src'),
@@ -39,7 +42,7 @@ export default defineConfig({
 		embedPages(),
 		essayPages('lessons'),
 		licenses(),
-		lessonPages('lessons', process.env['SWARMLAB_URL']),
+		course.pages,
 		process.env['SWARMLAB_COMPRESS'] === '1' && compressedCopies()
 	],
 	worker: {

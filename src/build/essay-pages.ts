@@ -8,7 +8,7 @@ import { bundled } from './bundled.ts';
 
 const SCRIPT = 'essay.js';
 
-/** Builds the script in the head of essays. During a preview, it also serves their pages, which lesson-pages.ts writes otherwise. */
+/** Builds the script in the head of essays. During a preview, it also serves their pages, which course.ts writes otherwise. */
 export function essayPages(folder: string): Plugin {
 	let compile: () => Promise<string>;
 	async function contentOf(name: string, server: ViteDevServer): Promise<string | undefined> {

@@ -3,21 +3,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Plugin, ViteDevServer } from 'vite';
 import { FILES_FOLDER } from '../core/lesson/files/start-files.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { writeFileList } from '../site/file-list.ts';
 import { typeOf } from '../site/file-server.ts';
 import { lessonFiles, withIndex, withPictures, type LessonFiles } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
 import { lessonsWithStills } from '../site/stills/with-stills.ts';
 import { findLessons, lessonsWith, readEdited, SETTLING_MS } from '../site/find-lessons.ts';
 
-/**
- * Puts the lessons into the page that Vite builds or serves, as `swarmlab site` does. If an author has made a mistake, the build
- * stops with its file and line; during a preview, the message appears on top of the page.
- */
+/** Puts the lessons into the page that Vite serves during a preview. An author's mistake appears on top of the page. */
 export function lessons(folder: string): Plugin {
 	const root = resolve(folder);
 	let known: Promise<LessonFiles> | undefined;
-	let built = '';
 	const current = (): Promise<LessonFiles> => {
 		if (known) return known;
 		const { lessons, essays, course } = readLessons([root]);
@@ -25,20 +20,8 @@ export function lessons(folder: string): Plugin {
 	};
 	return {
 		name: 'swarmlab-lessons',
-		buildStart() {
-			known = undefined;
-		},
+		apply: 'serve',
 		transformIndexHtml: async (page) => withIndex(page, (await current()).index),
-		async generateBundle() {
-			for (const [fileName, source] of (await current()).files) this.emitFile({ type: 'asset', fileName, source });
-		},
-		writeBundle({ dir }) {
-			built = dir!;
-		},
-		closeBundle() {
-			// By now, all other plugins have written their files.
-			if (built) writeFileList(built);
-		},
 		configureServer(server) {
 			server.watcher.add(root);
 			// Vite only calls `handleHotUpdate` for files that have changed.

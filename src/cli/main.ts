@@ -1,3 +1,4 @@
+import { SWARMLAB_VERSION } from '../core/world/recording-version.ts';
 import { loadLanguages } from '../languages/all.ts';
 import { InputError } from '../site/input-error.ts';
 import type { OptionRow } from './arguments.ts';
@@ -130,6 +131,10 @@ const PROJECT_COMMANDS: Record<string, CommandRow> = {
 /** The `swarmlab` command. @returns the exit code */
 export async function main(argv: readonly string[]): Promise<number> {
 	const [name = '', ...rest] = argv;
+	if (name === '--version') {
+		process.stdout.write(`swarmlab ${SWARMLAB_VERSION}\n`);
+		return 0;
+	}
 	if (!isInProject && Object.hasOwn(PROJECT_COMMANDS, name)) {
 		process.stderr.write(`swarmlab ${name}: this command tests Swarmlab itself. Run it in a clone of the project.\n`);
 		return 1;
@@ -158,7 +163,7 @@ function usage(): string {
 	const list = (commands: Record<string, CommandRow>): string =>
 		columns(Object.entries(commands).map(([name, { use, text }]) => [`${name} ${use}`, text]));
 	const ours = isInProject ? `\nFor working on Swarmlab itself:\n${list(PROJECT_COMMANDS)}` : '';
-	return `Usage: swarmlab COMMAND\n\nCommands:\n${list(COMMANDS)}${ours}\nRun "swarmlab COMMAND --help" to see a command's options.\n`;
+	return `Usage: swarmlab COMMAND\n\nCommands:\n${list(COMMANDS)}${ours}\nRun "swarmlab COMMAND --help" to see a command's options, or "swarmlab --version" to see the version.\n`;
 }
 
 function help(name: string, { use, text }: CommandRow, { forms, options }: Command): string {

@@ -1,18 +1,18 @@
 #!/usr/bin/env node
-// The `swarmlab` command. The package comes with plain JavaScript. In the project, tsx compiles the sources on the way in.
+// The `swarmlab` command. The package comes with plain JavaScript. In a clone, the sources are compiled after each edit.
 // Node.js 12 has to be able to read this file, to say that it's too old: no `?.`, `??` or top-level `await`.
 async function run() {
 	const { existsSync } = await import('node:fs');
 	const { enableCompileCache } = await import('node:module');
 	const isInProject = existsSync(new URL('main.ts', import.meta.url));
-	if (isInProject) (await import('tsx/esm/api')).register();
 	// Newer versions of Node can keep what they've compiled, for the next time.
-	else if (enableCompileCache) enableCompileCache();
+	if (enableCompileCache) enableCompileCache();
 	// After `swarmlab exec | head`, nobody wants the rest.
 	process.stdout.on('error', (error) => {
 		if (error.code !== 'EPIPE') throw error;
 	});
-	const { main } = await import(isInProject ? './main.ts' : '../../lib/main.js');
+	const clone = isInProject && (await import('../clone/compile.mjs'));
+	const { main } = await import(clone ? (await clone.compile('src/cli/main.ts')).href : '../../lib/main.js');
 	process.exitCode = await main(process.argv.slice(2));
 }
 

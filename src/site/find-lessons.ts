@@ -124,9 +124,15 @@ function joined(first: Course, second: Course): Course {
 
 /**
  * @param found as for `parseLesson`
+ * @param checked the `shown` paths of files that have been read without mistakes. A translation doesn't check those again
  * @throws LessonError
  */
-export function readLesson(file: LessonFile, course: Course, found?: LessonError[]): Lesson {
+export function readLesson(
+	file: LessonFile,
+	course: Course,
+	found?: LessonError[],
+	checked?: ReadonlySet<string>
+): Lesson {
 	const folder = dirname(file.path);
 	const own = textOf(file);
 	const original = readOriginal(file, own);
@@ -135,8 +141,9 @@ export function readLesson(file: LessonFile, course: Course, found?: LessonError
 		...(course.defaults.get(file.id) ?? NO_COURSE),
 		...(mayUseAdvice(text) && { advice: readAdvice(folder) })
 	};
+	const isChecked = checked?.has(complete) ?? false;
 	const parsed = original
-		? parseTranslation(own, original, file.id, defaults, course.glossary, found)
+		? parseTranslation(own, { ...original, isChecked }, file.id, defaults, course.glossary, found)
 		: parseLesson(text, file.id, file.language, file.shown, defaults, course.glossary, found);
 	const mistakes = new Mistakes(complete, found);
 	const saved = savedFiles(folder, shown);

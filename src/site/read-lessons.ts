@@ -21,7 +21,12 @@ export function readLessons(paths: readonly string[]): { lessons: ReadLesson[]; 
 	const ids = [...new Set(files.map(({ id }) => id))];
 	// With several folders, the last one is usually somebody else's course.
 	const withChapter = inChapters(course, ids, paths.length > 1);
-	const read = (file: ReadLesson['file']): ReadLesson => ({ file, lesson: readLesson(file, withChapter) });
+	const checked = new Set<string>();
+	const read = (file: ReadLesson['file']): ReadLesson => {
+		const lesson = readLesson(file, withChapter, undefined, checked);
+		checked.add(file.shown);
+		return { file, lesson };
+	};
 	return { lessons: files.map(read), essays: essays.map(read), course: withChapter };
 }
 

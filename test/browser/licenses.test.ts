@@ -8,6 +8,7 @@ import { page as chinese } from '../../src/languages/zh-CN/page.ts';
 import { filesIn } from '../../src/site/file-list.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 import { DIST, useSite } from './site.ts';
+import { version } from '../../package.json';
 
 const site = useSite();
 const read = (name: string): string => readFileSync(join(DIST, name), 'utf8');
@@ -41,10 +42,11 @@ it('sites and SCORM packages have the notices', async () => {
 it.each([
 	['en-US', 1440, 'light', en],
 	['zh-CN', 390, 'dark', chinese]
-] as const)('the menu opens them in %s', async (locale, width, colorScheme, { top }) => {
+] as const)('the menu shows the version, and opens them in %s', async (locale, width, colorScheme, { top }) => {
 	const page = await site.open('#/contents', { locale, colorScheme, viewport: { width, height: 844 } });
 	await page.locator('[data-menu]').click();
 	await page.getByRole('link', { name: top.licenses }).focus();
+	expect(await page.locator('.page-menu').innerText()).toContain(`Swarmlab ${version}`);
 	await site.picture(page, `licenses/${locale}`);
 	const [opened] = await Promise.all([page.context().waitForEvent('page'), page.keyboard.press('Enter')]);
 	await opened.getByText('SIL Open Font License').waitFor();

@@ -1,3 +1,5 @@
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import { resolve } from 'node:path';
 import { vi } from 'vitest';
 import { main } from '../../src/cli/main.ts';
 
@@ -15,4 +17,9 @@ export async function swarmlab(...argv: string[]): Promise<{ code: number; stdou
 	} finally {
 		for (const spy of spies) spy.mockRestore();
 	}
+}
+
+/** Runs `swarmlab` in a process of its own, as it's run in a clone. */
+export function spawnSwarmlab(argv: readonly string[], cwd = '.'): SpawnSyncReturns<string> {
+	return spawnSync(process.execPath, [resolve('src/cli/swarmlab.mjs'), ...argv], { cwd, encoding: 'utf8' });
 }

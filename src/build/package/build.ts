@@ -44,7 +44,7 @@ await build({
 				drawing: 'src/site/stills/drawing.ts'
 			},
 			// Only used in the project.
-			external: ['vite', '@sveltejs/vite-plugin-svelte', /\/harness\/|\/preview-sources\.ts$/],
+			external: ['vite', '@sveltejs/vite-plugin-svelte', /\/harness\/|\/clone\/\w+\.mjs$|\/preview-sources\.ts$/],
 			treeshake: { moduleSideEffects: 'no-external' },
 			output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' }
 		}

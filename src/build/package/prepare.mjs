@@ -24,7 +24,10 @@ const isGlobalFromGit = isGlobal && basename(process.cwd()).startsWith('git-clon
 // Only the second npm has this variable. The first one runs this script again, before it packs the clone.
 const isTooEarly = isGlobalFromGit && env._PACOTE_NO_PREPARE_;
 
-if (env.npm_package_resolved && !isTooEarly) {
+// In a clone, npx first installs a link to that clone. The command then compiles what it needs by itself.
+const isNpxInClone = env.npm_command === 'exec' && realpathSync(env.npm_config_local_prefix) === realpathSync('.');
+
+if (env.npm_package_resolved && !isTooEarly && !isNpxInClone) {
 	if (isGlobalFromGit) removeLinkToClone();
 	const [major, minor] = process.versions.node.split('.').map(Number);
 	if (major < 20 || (major === 20 && minor < 19)) {

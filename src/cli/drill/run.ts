@@ -95,7 +95,7 @@ class Pool {
 
 	private start(): Worker {
 		const here = import.meta.url;
-		// In the project, a new thread has to load tsx for itself.
+		// In the project, a new thread has to compile its code first.
 		const entry = new URL(here.endsWith('.ts') ? 'thread-from-source.mjs' : 'thread.js', here);
 		return new Worker(entry)
 			.on('message', ([batch, runs]: [number, Run[]]) => this.finished.set(batch, runs))

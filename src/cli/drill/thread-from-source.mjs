@@ -1,5 +1,4 @@
-// Starts thread.ts in the project, where tsx compiles the sources on the way in.
-import { register } from 'tsx/esm/api';
+// Starts thread.ts in a clone, where it has to be compiled first.
+import { compile } from '../../clone/compile.mjs';
 
-register();
-await import('./thread.ts');
+await import((await compile('src/cli/drill/thread.ts')).href);

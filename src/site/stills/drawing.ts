@@ -8,6 +8,7 @@ import { writeFigureFrames } from '../figure-frames.ts';
 export { loadLanguages } from '../../languages/all.ts';
 export { writeLessonPages } from '../lesson-pages.ts';
 export { withStills } from './lesson-stills.ts';
+export { playFigures } from './still.ts';
 export { essayPages };
 
 /** Writes the pages that begin with stills next to a site's index.html. */

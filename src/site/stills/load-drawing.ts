@@ -1,5 +1,4 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inPackage, inProject } from '../own-files.ts';
@@ -14,10 +13,10 @@ export const SVELTE_FOR_STILLS = {
 
 let loading: Promise<typeof Drawing> | undefined;
 
-/** Node can't import components. The package has them compiled, and in the project, that takes a few seconds. */
+/** Node can't import components. The package has them compiled, and in the project, that takes a few seconds after each edit. */
 export function loadDrawing(): Promise<typeof Drawing> {
 	const packed = inPackage('drawing.js');
-	return (loading ??= existsSync(packed) ? load(packed) : compile());
+	return (loading ??= existsSync(packed) ? load(packed) : compileDrawing().then(load));
 }
 
 async function load(script: string): Promise<typeof Drawing> {
@@ -26,10 +25,13 @@ async function load(script: string): Promise<typeof Drawing> {
 	return drawing;
 }
 
-async function compile(): Promise<typeof Drawing> {
-	const [{ build }, { svelte }] = await Promise.all([import('vite'), import('@sveltejs/vite-plugin-svelte')]);
-	const outDir = mkdtempSync(join(tmpdir(), 'swarmlab-drawing-'));
-	try {
+/** @returns the path of the compiled script. This only works in a clone. */
+export async function compileDrawing(): Promise<string> {
+	const { cachedBuild } = await import('../../clone/cache.mjs');
+	// Svelte's runtime differs between a preview and a build.
+	const name = `drawing-${process.env['NODE_ENV'] ?? 'production'}`;
+	const folder = await cachedBuild(name, ['src'], async (outDir) => {
+		const [{ build }, { svelte }] = await Promise.all([import('vite'), import('@sveltejs/vite-plugin-svelte')]);
 		await build({
 			configFile: false,
 			root: inProject('.'),
@@ -44,10 +46,8 @@ async function compile(): Promise<typeof Drawing> {
 				rolldownOptions: { output: { codeSplitting: false, entryFileNames: 'drawing.mjs' } }
 			}
 		});
-		return await load(join(outDir, 'drawing.mjs'));
-	} finally {
-		rmSync(outDir, { recursive: true });
-	}
+	});
+	return join(folder, 'drawing.mjs');
 }
 
 /** A still never starts the worker, which would otherwise be built a second time. */

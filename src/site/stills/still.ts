@@ -5,10 +5,11 @@ import Picture from '../../app/course/figure/Picture.svelte';
 import { loadPicture } from '../../app/course/figure/load-picture.ts';
 import type { Still } from '../../app/course/figure/still.ts';
 import type { FigureRun } from '../../core/lesson/figure/figure-run.ts';
-import type { Figure } from '../../core/lesson/figure/figure.ts';
+import { figuresOf, type Figure } from '../../core/lesson/figure/figure.ts';
 import { outcomeOf } from '../../core/lesson/figure/outcome.ts';
 import { playFigure } from '../../core/lesson/figure/play-now.ts';
 import { scriptOf, startSetting } from '../../core/lesson/figure/settings.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import type { Language } from '../../languages/table.ts';
 import { onlyPicture, withoutComments } from './only-picture.ts';
@@ -36,6 +37,11 @@ function endingOf(figure: Figure): Ending {
 		endings.set(key, { cluster: run.world.view, now: run.world.sim.now, facts: run.facts() });
 	}
 	return endings.get(key)!;
+}
+
+/** Plays the figures of these lessons, so that their stills only have to be drawn later. */
+export function playFigures(lessons: readonly Lesson[]): void {
+	for (const lesson of lessons) figuresOf(lesson).forEach(endingOf);
 }
 
 /** Plays a figure's first setting, and draws how it ends. */

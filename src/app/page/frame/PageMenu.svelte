@@ -1,6 +1,7 @@
 <!-- @component What the top bar's menu holds: other pages, files, the look, and what the cluster was started with. -->
 <script lang="ts">
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
+	import { SWARMLAB_VERSION } from '../../../core/world/recording-version.ts';
 	import { ABOUT, LANGUAGES } from '../../../languages/table.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
@@ -100,10 +101,9 @@
 	{/if}
 	<button class="row" onclick={() => (workspace.keysOpen = true)}><Icon name="keyboard" />{t.keys}</button>
 	<a class="row" href="licenses.txt" target="_blank"><Icon name="sheet" />{t.licenses}</a>
-	{#if chip}
-		<hr />
-		<p class="chip">{chip}</p>
-	{/if}
+	<hr />
+	{#if chip}<p class="chip">{chip}</p>{/if}
+	<p class="version">Swarmlab {SWARMLAB_VERSION}</p>
 	{#if settings.touch}
 		<hr />
 		<LessonRows />
@@ -129,7 +129,8 @@
 		margin-left: auto;
 	}
 
-	.chip {
+	.chip,
+	.version {
 		padding: 0.125rem 0.625rem;
 		color: var(--ink-2);
 		font-size: 0.75rem;

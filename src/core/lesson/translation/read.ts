@@ -41,7 +41,7 @@ export function missingOriginal({ text, file }: LessonText, original: Language):
 /** As `parseLesson`, for a translation that only has words. @throws LessonError, also for a mistake in the original */
 export function parseTranslation(
 	translation: LessonText,
-	original: LessonText,
+	original: LessonText & { isChecked?: boolean },
 	id: string,
 	defaults: LessonDefaults,
 	glossary: Glossary,
@@ -54,7 +54,7 @@ export function parseTranslation(
 	if (theirs.front['original'] !== undefined)
 		mistakes.fail(lineOfKey(text, 'original'), `${name} is a translation, too. Name the file that has the commands.`);
 	// Mistakes in commands and goals are reported with the original's lines.
-	lessonOf(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
+	if (!original.isChecked) lessonOf(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
 	const own = splitLesson(text, mistakes);
 	for (const key of Object.keys(own.front).filter((one) => !KEYS.includes(one)))
 		mistakes.tell(

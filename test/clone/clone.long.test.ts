@@ -1,0 +1,81 @@
+// The real launchers, in a clone with a tiny command and a tiny page.
+import { execFile } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { bin, scripts, version } from '../../package.json';
+import { fingerprint } from '../../src/clone/fingerprint.mjs';
+import { spawnSwarmlab } from '../cli/swarmlab.ts';
+
+let clone: string;
+
+/** Gives all files the same mtime, as unpacking an archive can. */
+function write(name: string, text: string): void {
+	mkdirSync(dirname(join(clone, name)), { recursive: true });
+	writeFileSync(join(clone, name), text);
+	utimesSync(join(clone, name), 1e9, 1e9);
+}
+
+async function run(line: string, settings: NodeJS.ProcessEnv = {}): Promise<string> {
+	const [program = '', ...words] = line.split(' ');
+	const env = { PATH: process.env['PATH'], HOME: clone, npm_config_offline: 'true', ...settings };
+	return (await promisify(execFile)(program, words, { cwd: clone, env })).stdout.trim();
+}
+
+const command = (): Promise<string> => run('node src/cli/swarmlab.mjs');
+const setWord = (word: string): void => write('src/core/word.ts', `export const word: string = '${word}';`);
+
+beforeEach(() => {
+	clone = mkdtempSync(join(tmpdir(), 'swarmlab-clone-'));
+	for (const name of ['src/clone', 'src/cli/swarmlab.mjs', 'src/build/package/prepare.mjs'])
+		cpSync(name, join(clone, name), { recursive: true });
+	mkdirSync(join(clone, 'node_modules'));
+	for (const name of ['node_modules/rolldown', 'node_modules/vite']) symlinkSync(resolve(name), join(clone, name));
+	write('package.json', JSON.stringify({ name: 'swarmlab', version, type: 'module', bin, scripts }));
+	write('src/cli/main.ts', "import { word } from '../core/word.ts'; export const main = () => (console.log(word), 0);");
+	setWord('one');
+});
+afterEach(() => rmSync(clone, { recursive: true }));
+
+test('the command is compiled once, also if two calls start together', async () => {
+	expect(await Promise.all([command(), command()])).toEqual(['one', 'one']);
+	rmSync(join(clone, 'node_modules/rolldown'));
+	expect(await command()).toBe('one');
+});
+
+test('the command never runs stale code', async () => {
+	expect(await command()).toBe('one');
+	setWord('two');
+	expect(await command()).toBe('two');
+	setWord("'");
+	await expect(command()).rejects.toThrow('word.ts');
+	write('elsewhere.ts', "export const word = 'three';");
+	write('src/core/word.ts', "export * from '../../elsewhere.ts';");
+	await expect(command()).rejects.toThrow("elsewhere.ts wouldn't be noticed");
+});
+
+test("npx doesn't build the package first, which would fail here", async () => {
+	expect(await run('npx --no-install swarmlab')).toBe('one');
+});
+
+test('the site is only built again if its sources, its settings or its files have changed', async () => {
+	async function isBuilt(flags = '', settings: NodeJS.ProcessEnv = {}): Promise<boolean> {
+		const before = fingerprint([join(clone, 'dist')]);
+		await run(`node src/clone/update-site.mjs ${flags}`, settings);
+		return fingerprint([join(clone, 'dist')]) !== before;
+	}
+	write('index.html', '<p>Hello</p>');
+	expect([await isBuilt(), await isBuilt('--maps'), await isBuilt()]).toEqual([true, true, false]);
+	write('lessons/new/en.md', '');
+	expect(await isBuilt()).toBe(true);
+	write('dist/index.html', '');
+	await isBuilt();
+	expect(readFileSync(join(clone, 'dist/index.html'), 'utf8')).toContain('Hello');
+	expect(await isBuilt('', { SWARMLAB_URL: 'https://example.org' })).toBe(true);
+});
+
+test("the real command prints the package's version", () => {
+	expect(spawnSwarmlab(['--version'])).toMatchObject({ status: 0, stdout: `swarmlab ${version}\n`, stderr: '' });
+});
