@@ -28,7 +28,7 @@ stop() {
 start() {
 	curl -s -m 2 --unix-socket /run/docker.sock http://docker/_ping >/dev/null && return
 	rm -f /run/docker.pid
-	SSL_CERT_FILE=/etc/docker/hub-ca.pem setsid dockerd --host unix:///run/docker.sock --storage-driver overlay2 </dev/null >>/run/dockerd.log 2>&1 &
+	SSL_CERT_FILE=/etc/docker/hub-ca.pem setsid dockerd --host unix:///run/docker.sock --storage-driver overlay2 $(cat /run/lab/options) </dev/null >>/run/dockerd.log 2>&1 &
 	for i in $(seq 300); do
 		curl -s -m 2 --unix-socket /run/docker.sock http://docker/_ping >/dev/null && return
 		sleep 0.1
@@ -174,6 +174,8 @@ export class Lab {
 		for (const name of ['service', 'systemctl']) writeFileSync(join(programs, name), SERVICE, { mode: 0o755 });
 		const machine = [...this.nodes].find(([, own]) => own === node)?.[0];
 		const own = machine === undefined ? [] : this.addresses(machine);
+		// A lesson's machine has one address. With the lab's own beside it, a plain `docker swarm init` couldn't choose.
+		writeFileSync(join(programs, 'options'), own[1] ? `--swarm-default-advertise-addr ${own[1]}` : '');
 		const hosts = this.shape.machines.map(({ name, host }) => `${this.shape.network}${host} ${name}`);
 		writeFileSync(
 			join(this.folder, node, 'hosts'),

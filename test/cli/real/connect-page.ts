@@ -13,8 +13,11 @@ import { Lab } from '../../../src/cli/real/lab.ts';
 import { prepare } from '../../../src/cli/real/prepare.ts';
 import { formedShape } from '../../../src/cli/script.ts';
 import { TestTab } from '../connect/page.ts';
+import { loadLanguages } from '../../../src/languages/all.ts';
 
 const PATIENCE_MS = 120_000;
+
+await loadLanguages();
 const lab = new Lab(process.argv[2] ?? '');
 const shape = formedShape('3m3w');
 const endpoints = await lab.prepare(shape);

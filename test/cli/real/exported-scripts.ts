@@ -17,7 +17,8 @@ import { Lab } from '../../../src/cli/real/lab.ts';
 import { prepare } from '../../../src/cli/real/prepare.ts';
 
 /** Their goals only need what the lab can do. */
-const LESSONS = ['lessons/first-swarm', 'lessons/deep-dive-services', 'lessons/deep-dive-lock'];
+/** Their goals don't need the routing mesh, which carries no traffic in a lab without IPVS. */
+const LESSONS = ['lessons/deep-dive-services', 'lessons/deep-dive-lock'];
 /** Until we've read what the script has printed before it runs a command. */
 const ARRIVAL_MS = 50;
 
