@@ -68,7 +68,8 @@ const COLUMNS = {
 	skipped: 'Steps skipped',
 	verdict: 'Verdict',
 	points: 'Points',
-	of: 'Out of'
+	of: 'Out of',
+	number: 'Student number'
 };
 
 /** A CSV's rows by the name in their first column, with the columns that `expected` has for them. */
