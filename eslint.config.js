@@ -18,7 +18,6 @@ export default tseslint.config(
 			'node_modules/',
 			'test/output/',
 			'test/promises/0.2.0/',
-			'test/app/stand-in/*.svelte',
 			'**/*.cjs',
 			'eslint.config.js'
 		]
@@ -28,8 +27,7 @@ export default tseslint.config(
 	{
 		languageOptions: {
 			parserOptions: {
-				project: ['./src/core/tsconfig.json', './src/tsconfig.json', './tsconfig.json'],
-				extraFileExtensions: ['.svelte']
+				project: ['./src/core/tsconfig.json', './src/tsconfig.json', './tsconfig.json']
 			}
 		},
 		rules: {
@@ -57,7 +55,6 @@ export default tseslint.config(
 	},
 	{
 		files: ['**/*.svelte', '**/*.svelte.ts'],
-		languageOptions: { parserOptions: { parser: tseslint.parser } },
 		rules: {
 			// What a template's loop hands out has no type here; svelte-check, which knows it, checks those.
 			'@typescript-eslint/no-unsafe-argument': 'off',
@@ -71,6 +68,14 @@ export default tseslint.config(
 			'svelte/prefer-svelte-reactivity': 'off',
 			'svelte/no-useless-mustaches': 'off'
 		}
+	},
+	{ files: ['**/*.svelte.ts'], languageOptions: { parser: tseslint.parser } },
+	{
+		files: ['**/*.svelte'],
+		languageOptions: { parserOptions: { parser: tseslint.parser, extraFileExtensions: ['.svelte'] } },
+		// With types, the parser rebuilds the page's program for each component, which takes minutes. svelte-check checks
+		// their types anyway, so the rules that need types are left to `FULL=1 npm run lint`.
+		extends: [process.env.FULL === '1' ? {} : tseslint.configs.disableTypeChecked]
 	},
 	{
 		// Tests read recorded JSON, whose shape is what they test.

@@ -2,17 +2,19 @@
 import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
-import { LEFT_OUT } from './test/fixed-set.ts';
+import { nativeModules } from './test/native-modules.ts';
+import { REPORTING } from './test/run-log.ts';
 import { LongestFirst } from './test/slowest.ts';
 
-/** These are left to `npm run test:full`: they take long or need other programs, or they read ../shared. */
+/** `npm test` leaves these to `.ci/run`: they take long or need other programs, or they read ../shared. */
 const LONG = 'test/**/*.long.test.ts';
 const SHARED = 'test/**/*.shared.test.ts';
 const CLIENT_28 = 'test/harness/conformance-28.long.test.ts';
 
 export default defineConfig({
-	plugins: [svelte({ configFile: false })],
+	plugins: [nativeModules(), svelte({ configFile: false })],
 	test: {
+		...REPORTING,
 		// Only ends tests that hang: a busy machine can be many times slower.
 		testTimeout: 600_000,
 		// What the page comes to show is waited for, however busy the processors are.
@@ -34,7 +36,7 @@ export default defineConfig({
 				extends: true,
 				test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: ['test/browser/**', LONG, SHARED] }
 			},
-			{ extends: true, test: { name: 'long', include: [LONG], exclude: [CLIENT_28, ...LEFT_OUT] } },
+			{ extends: true, test: { name: 'long', include: [LONG], exclude: [CLIENT_28] } },
 			{ extends: true, test: { name: 'client-28', include: [CLIENT_28] } },
 			{ extends: true, test: { name: 'shared', include: [SHARED] } }
 		]

@@ -1,14 +1,13 @@
-// `npm run test:full -- [SUITE…]`: everything that `npm test` leaves out, or the suites that are named. It runs what it can,
-// and only exits with 0 if all of them have run and passed.
-//   --fixed      only the fixed set (fixed-set.ts)
-//   --built      the site has been built already
+// `npm run test:full -- [SUITE…]`: all tests with all their lessons, seeds and sizes, or the suites that are named. It runs what
+// it can, and only exits with 0 if all of them have run and passed.
+//   --fixed      what `.ci/run` runs after `npm test`: all other test files, with fixed samples (tiers.ts)
+//   --built      use the site in dist, even if the sources have changed
 //   --shard=1/4  only that part of the files of each suite that Vitest runs
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { LEFT_TO_GITHUB, SAMPLES } from './fixed-set.ts';
 import { lackOfClient28 } from './harness/install/docker-client.ts';
 import { NEEDS, SUITES, type Need } from './suites.ts';
 
@@ -23,9 +22,13 @@ if (unknown !== undefined) {
 	process.exit(2);
 }
 const chosen = all.filter((name) =>
-	named.length > 0 ? named.includes(name) : !(options.fixed && SUITES[name]!.isLeftToGitHub)
+	named.length > 0 ? named.includes(name) : !(options.fixed && SUITES[name]!.isOnlyInFull)
 );
-process.env['FIXED_SET'] = options.fixed ? '1' : '';
+process.env['FULL'] = options.fixed ? '' : '1';
+
+/** A line for each suite, for the summary of `.ci/run`. */
+const STAGES = 'test/output/stages.tsv';
+mkdirSync('test/output', { recursive: true });
 
 /** What the running suite has written to standard error. The end of it is repeated if it fails: that's all one sees of a long log. */
 let errors = '';
@@ -33,15 +36,10 @@ const REPEATED_LINES = 50;
 /** The lab's exit code on a computer where it can't run. */
 const NO_LAB = 3;
 
-/**
- * @param log takes what it prints, which otherwise is shown at once
- * @returns its exit code
- */
-function run(line: readonly string[], log?: string[]): Promise<number> {
-	const [program = '', ...words] = line;
-	const child = spawn(program, words, { stdio: ['ignore', log ? 'pipe' : 'inherit', 'pipe'] });
-	if (log) for (const stream of [child.stdout, child.stderr]) stream?.on('data', (data) => log.push(String(data)));
-	else child.stderr?.on('data', (data) => (errors += String(data))).pipe(process.stderr, { end: false });
+/** @returns the program's exit code */
+function run([program = '', ...words]: readonly string[]): Promise<number> {
+	const child = spawn(program, words, { stdio: ['ignore', 'inherit', 'pipe'] });
+	child.stderr.on('data', (data) => (errors += String(data))).pipe(process.stderr, { end: false });
 	return new Promise((resolve) => {
 		child.on('error', () => resolve(1));
 		child.on('close', (code) => resolve(code ?? 1));
@@ -51,7 +49,7 @@ function run(line: readonly string[], log?: string[]): Promise<number> {
 async function provide(need: Need): Promise<boolean> {
 	if (need === 'shared') return existsSync('../shared');
 	if (need === 'docker-28') return lackOfClient28() === undefined;
-	if (need === 'site') return options.built ?? (await run(['npx', 'vite', 'build', '--logLevel', 'warn'])) === 0;
+	if (need === 'site') return options.built ?? (await run(['node', 'src/clone/update-site.mjs', '--maps'])) === 0;
 	return (await run(['npx', 'tsx', `test/harness/install/${need}.ts`])) === 0;
 }
 
@@ -68,26 +66,23 @@ async function packAndInstall(): Promise<number> {
 	}
 }
 
-const labLog: string[] = [];
-let lab: Promise<number> | undefined;
-
-/** Real engines don't do the same every time: a difference counts if it shows twice. */
-async function playInLab(): Promise<number> {
-	const line = ['timeout', '300', 'npx', 'tsx', 'test/cli/real/lab.ts', 'lessons/deep-dive-services'];
-	const code = await run(line, labLog);
-	if (code === 0 || code === NO_LAB) return code;
-	labLog.push('\nDIFFERENT. Once more, on fresh engines:\n');
-	return run(line, labLog);
-}
+let packageTest: Promise<number> | undefined;
 
 function runSuite(name: string): Promise<number> {
-	const { vitest } = SUITES[name]!;
-	if (vitest) return run(['npx', 'vitest', 'run', ...vitest, ...(options.shard ? [`--shard=${options.shard}`] : [])]);
-	// The lab mostly waits, so it runs beside the package.
-	if (chosen.includes('lab')) lab ??= playInLab();
-	if (name === 'package') return packAndInstall();
+	const { vitest, inLab } = SUITES[name]!;
+	// These two suites mostly use one core each, so they run side by side.
+	if (name === 'shared' && chosen.includes('package') && missing.size === 0) packageTest = packAndInstall();
+	if (vitest)
+		return run([
+			'node',
+			'node_modules/vitest/vitest.mjs',
+			'run',
+			...vitest,
+			...(options.shard ? [`--shard=${options.shard}`] : [])
+		]);
+	if (inLab) return run(['timeout', '30m', 'npx', 'tsx', 'test/cli/real/lab.ts', ...inLab]);
+	if (name === 'package') return packageTest ?? packAndInstall();
 	if (name === 'package-from-git') return install(`git+file://${process.cwd()}`);
-	if (name === 'lab') return lab!.finally(() => console.log((errors = labLog.join(''))));
 	throw new Error(`Nothing runs the suite ${name}.`);
 }
 
@@ -102,6 +97,7 @@ for (const need of new Set(chosen.flatMap((name) => SUITES[name]!.needs)))
 	if (!(await provide(need))) missing.add(need);
 
 const seconds = (): number => Math.round(process.uptime());
+if (options.fixed) appendFileSync(STAGES, `${seconds()}\tinstalling programs\n`);
 const passed: string[] = [];
 const problems: string[] = [];
 for (const name of chosen) {
@@ -114,16 +110,11 @@ for (const name of chosen) {
 	console.log(`\n== ${name} (at ${start} s)`);
 	errors = '';
 	const code = await runSuite(name);
+	if (options.fixed) appendFileSync(STAGES, `${seconds() - start}\t${name}${code === 0 ? '' : ' (failed)'}\n`);
 	if (code === 0) passed.push(`${name} (${seconds() - start} s)`);
-	else problems.push(`${name === 'lab' && code === NO_LAB ? 'Not run' : 'Failed'}: ${name}${lastErrors()}`);
+	else problems.push(`${SUITES[name]!.inLab && code === NO_LAB ? 'Not run' : 'Failed'}: ${name}${lastErrors()}`);
 }
 
-if (options.fixed) {
-	console.log('\nLeft to GitHub, or to `npm run test:full`:');
-	console.log(`- suites: ${all.filter((name) => SUITES[name]!.isLeftToGitHub).join(', ')}`);
-	console.log(`- ${LEFT_TO_GITHUB.length} files: ${LEFT_TO_GITHUB.join(', ')}`);
-	for (const { of, names } of Object.values(SAMPLES)) console.log(`- ${of}: all but ${names.join(', ')}`);
-}
 console.log(`\n${passed.length} of ${chosen.length} suites passed in ${seconds()} s: ${passed.join(', ') || 'none'}`);
 for (const problem of problems) console.log(problem);
 if (problems.length > 0) process.exitCode = 1;

@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 /** These begin first, so that the processors end together. */
 const SLOWEST = [
 	'lessons/lessons',
-	'lessons/incidents',
+	'lessons/lessons.long',
 	'harness/conformance.long',
 	'core/limits/oversized.long',
 	'lessons/attempts.long',
@@ -13,7 +13,10 @@ const SLOWEST = [
 	'lessons/seeds.long',
 	'lessons/goals.long',
 	'lessons/typos.long',
-	'harness/random-clusters.shared'
+	'harness/random-clusters.shared',
+	'browser/offline',
+	'browser/embed',
+	'browser/new-language'
 ];
 
 /** A process only keeps its modules for files of the same project, so those stay together. */

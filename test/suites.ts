@@ -16,12 +16,17 @@ interface Suite {
 	needs: readonly Need[];
 	/** The options that choose its files, if Vitest runs it. */
 	vitest?: readonly string[];
-	isLeftToGitHub?: true;
+	/** What it runs in the lab: lessons, or a script with its arguments. */
+	inLab?: readonly string[];
+	/** `.ci/run` leaves it out. It has no test files of its own, or only those of `npm test`. */
+	isOnlyInFull?: true;
 }
 
 const IN_BROWSERS = '--config=test/browser/vitest.config.ts';
 
 export const SUITES: Readonly<Record<string, Suite>> = {
+	quick: { needs: ['site'], vitest: ['--project=quick'], isOnlyInFull: true },
+	'browser-main': { needs: ['chromium', 'site'], vitest: [IN_BROWSERS, '--project=main'], isOnlyInFull: true },
 	long: { needs: ['docker-client', 'docker-29', 'site'], vitest: ['--project=long'] },
 	'client-28': { needs: ['docker-client', 'docker-28'], vitest: ['--project=client-28'] },
 	shared: { needs: ['shared'], vitest: ['--project=shared'] },
@@ -31,6 +36,14 @@ export const SUITES: Readonly<Record<string, Suite>> = {
 	},
 	'browser-lessons': { needs: ['chromium', 'site'], vitest: [IN_BROWSERS, '--project=alone'] },
 	package: { needs: ['chromium', 'site'] },
-	'package-from-git': { needs: ['chromium'], isLeftToGitHub: true },
-	lab: { needs: [] }
+	'package-from-git': { needs: ['chromium'], isOnlyInFull: true },
+	lab: { needs: [], inLab: ['lessons/deep-dive-services'], isOnlyInFull: true },
+	'lab-connect': { needs: ['site'], inLab: ['test/cli/real/connect-page.ts'], isOnlyInFull: true },
+	'lab-import': { needs: [], inLab: ['test/cli/real/imported-swarm.ts'], isOnlyInFull: true },
+	'lab-export': { needs: [], inLab: ['test/cli/real/exported-scripts.ts'], isOnlyInFull: true },
+	'lab-shop': {
+		needs: ['docker-29'],
+		inLab: ['test/cli/real/shop/play.ts', 'test/output/shop.json', 'lessons/ship-stack'],
+		isOnlyInFull: true
+	}
 };

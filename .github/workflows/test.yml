@@ -40,7 +40,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run check
-      - run: npm run lint
+      - run: FULL=1 npm run lint
       - run: npm run layers
       - run: npm run unused
       - run: npm run build
@@ -58,12 +58,13 @@ jobs:
     # As root on Debian, the tests install the programs that they need. The lab also makes namespaces, and mounts overlays in /tmp.
     container:
       image: node:20-bookworm
-      options: --init --shm-size=2g ${{ matrix.suite == 'lab' && '--privileged --volume /tmp' || '' }}
+      options: --init --shm-size=2g ${{ startsWith(matrix.suite, 'lab') && '--privileged --volume /tmp' || '' }}
     strategy:
       fail-fast: false
       matrix:
-        # test/suites.test.ts checks that no file is left out.
+        # test/suites.long.test.ts checks that no file is left out.
         suite:
+          - quick browser-main
           - long --shard=1/4
           - long --shard=2/4
           - long --shard=3/4
@@ -75,12 +76,13 @@ jobs:
           - browser-lessons --shard=1/2
           - browser-lessons --shard=2/2
           - package package-from-git
-          - lab
+          - lab lab-connect lab-import lab-export
+          - lab-shop
     steps:
       - uses: actions/checkout@v7
       # The checkout belongs to the runner's user, and a test installs the package from it.
       - run: git config --system --add safe.directory '*'
-      - if: startsWith(matrix.suite, 'long')
+      - if: startsWith(matrix.suite, 'long') || matrix.suite == 'lab-shop'
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

@@ -14,7 +14,7 @@ import { waitForPage } from './waits.ts';
 import { chooseLanguage, clusterChip } from './workspace.ts';
 
 /** Assignments: from the teacher's link to the marks. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 function lessonNamed(id: string): Lesson {
 	const { files, course } = findLessons([`lessons/${id}`]);
@@ -56,6 +56,7 @@ async function openLesson(page: Page, hash: string): Promise<void> {
 }
 
 async function run(page: Page, machine: string, line: string): Promise<void> {
+	await page.evaluate(() => window.swarmlab.speed(10));
 	await enterTerminal(page, machine);
 	await typeLine(page, line);
 }

@@ -7,7 +7,7 @@ import { waitForAnimations } from './waits.ts';
 import { chooseDiagram, fromMore } from './workspace.ts';
 
 /** Everything that can be broken by hand, with mouse, keyboard and finger, and repaired again. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const t = en.breaking;
 
 async function raft(options: BrowserContextOptions = {}): Promise<Page> {

@@ -3,7 +3,7 @@ import { page as words } from '../../src/languages/en/page.ts';
 import { testing } from '../../src/languages/en/testing.ts';
 import { axe, useSite } from './site.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 
 const DEPLOY = 'docker stack deploy --prune -c staff/compose.yaml -c staff/compose.prod.yaml staff';
 

@@ -13,7 +13,9 @@ declare module 'vitest' {
 export async function setup(project: TestProject): Promise<() => Promise<void>> {
 	const executablePath = findHeadlessChromium();
 	if (executablePath === undefined) throw new Error('no Chromium: install one, or name it in $CHROMIUM');
-	const server = await chromium.launchServer({ executablePath, args: [...CHROMIUM_FLAGS], host: '127.0.0.1' });
+	// Without a graphics card, Chromium would emulate one.
+	const args = [...CHROMIUM_FLAGS, '--disable-gpu', '--disable-software-rasterizer'];
+	const server = await chromium.launchServer({ executablePath, args, host: '127.0.0.1' });
 	project.provide('chromium', server.wsEndpoint());
 	return () => server.close();
 }

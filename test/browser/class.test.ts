@@ -14,9 +14,11 @@ import type { Progress } from '../../src/classroom/progress/progress.ts';
 import { axe, textOf, useSite } from './site.ts';
 import { waitForAnimations, waitForPage } from './waits.ts';
 import { fromMenu } from './workspace.ts';
+import { widthsFor } from './looks.ts';
+import { byTier } from '../tiers.ts';
 
 /** Classes: the teacher's page, the class link, and several learners on one computer. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 interface GivenFile {
 	name: string;
@@ -371,7 +373,7 @@ it('the class pages have nothing serious for axe, at any size and in both langua
 		);
 		await expect.poll(() => rows(page).count()).toBe(12);
 		for (const colorScheme of ['light', 'dark'] as const) {
-			for (const width of [1440, 1024, 390]) {
+			for (const width of widthsFor([1440, 1024, 390], colorScheme, locale)) {
 				await page.emulateMedia({ colorScheme });
 				await page.setViewportSize({ width, height: 900 });
 				for (const hash of ['#/class', '#/class/name=Networks&lessons=first-swarm.access-mesh']) {
@@ -388,5 +390,5 @@ it('the class pages have nothing serious for axe, at any size and in both langua
 		await page.context().close();
 	}
 	console.log(`class pages: axe looked ${looks} times`);
-	expect(looks).toBe(24);
+	expect(looks).toBe(byTier(12, 24));
 });

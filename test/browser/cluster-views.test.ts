@@ -249,7 +249,7 @@ describe('the lesson', () => {
 		expect(await page.locator('.paper h2').count()).toBe(15 + 1);
 		expect(await page.locator('.paper .command').count()).toBeGreaterThanOrEqual(18);
 		expect(await page.locator('.paper p.goal').count()).toBe(18);
-		expect(await page.locator('.paper .answer').count()).toBe(5);
+		expect(await page.locator('.paper .answer').count()).toBe(6);
 		expect(await page.locator('.page').isVisible()).toBe(false);
 		await page.emulateMedia({ media: 'screen' });
 		await expect.poll(() => page.locator('.paper').count()).toBe(0);

@@ -4,7 +4,7 @@ import { pauseClock } from './waits.ts';
 import { enterTerminal, isFocused, prompted, screen, shows, typeLine, useSite } from './site.ts';
 
 /** Commands of the lesson: the first click types, the second runs; so does Enter. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 describe('a command of the lesson', () => {
 	it('is typed into the terminal it is for by the first click, and runs at the second', async () => {

@@ -3,9 +3,10 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { waitForAnimations } from './waits.ts';
 import { axe, enterTerminal, textOf, typeLine, useSite, shows } from './site.ts';
 import { chooseLanguage, clusterChip } from './workspace.ts';
+import { widthsFor } from './looks.ts';
 
 /** The course's contents: how far one is, the way back, and progress as a file. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 const cells = (page: Awaited<ReturnType<typeof site.open>>, lesson: string): Promise<(string | null)[]> =>
 	page
@@ -113,7 +114,7 @@ describe('the contents', () => {
 		}
 		let looks = 0;
 		for (const colorScheme of ['light', 'dark'] as const) {
-			for (const width of [1440, 1024, 390]) {
+			for (const width of widthsFor([1440, 1024, 390], colorScheme)) {
 				await page.emulateMedia({ colorScheme });
 				await page.setViewportSize({ width, height: 860 });
 				await waitForAnimations(page);

@@ -14,6 +14,7 @@ import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { readLesson } from '../../src/site/find-lessons.ts';
 import { useSite } from './site.ts';
 import { guidedLessons } from '../lessons/guided.ts';
+import { byTier } from '../tiers.ts';
 
 /**
  * One recording of a whole lesson, lived through twice in Node and twice in Chromium, by the very worker that is shipped. All
@@ -224,7 +225,7 @@ function randomCommands(era: StageEra): Recording {
 		'down() { if true; then for i in 1; do down; done; fi; }; down',
 		"awk 'function f(n) { while (1) if (1) { return 1 + (2 * (3 + f(n))) } } BEGIN { f(1) }'"
 	];
-	for (const line of [...deep, ...Array.from({ length: 250 }, () => commandLine(rng, era))]) {
+	for (const line of [...deep, ...Array.from({ length: byTier(60, 250) }, () => commandLine(rng, era))]) {
 		// These would take long, or leave nothing to type into.
 		if (/\b(while|until|yes|exit|exec|fault|poweroff|halt|shutdown|systemctl|leave)\b/.test(line)) continue;
 		for (const keys of [`\x1b[200~${line}\x1b[201~\r`, '\x03']) {

@@ -6,7 +6,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { drillPage as zh } from '../../src/languages/zh-CN/drill-page.ts';
 import { axe, enterTerminal, prompted, shows, typeLine, useSite } from './site.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 const stack = (name: string): string => readFileSync(`test/testdata/drill/${name}`, 'utf8');
 
 async function choose(page: Page, button: string, files: Record<string, string>): Promise<void> {

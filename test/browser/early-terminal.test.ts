@@ -3,14 +3,10 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { hasWebKit } from '../harness/install/firefox-webkit.ts';
 import { TYPES } from '../harness/static-site.ts';
-import { startChromium } from './engines/chromium.ts';
-import { startFirefox } from './engines/firefox.ts';
-import type { Visitor } from './engines/visitor.ts';
-import { startWebKit } from './engines/webkit.ts';
 import { DIST, useSite } from './site.ts';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
+import { browsers } from './engines/browsers.ts';
 
 /** A lesson's page takes keys before anything else has loaded. None of them may get lost, doubled or out of order. */
 const LESSON = 'first-swarm.html';
@@ -55,13 +51,7 @@ function paste(text: string): void {
 	document.activeElement!.dispatchEvent(new ClipboardEvent('paste', options));
 }
 
-const BROWSERS: [name: string, start: () => Promise<Visitor>][] = [
-	['Chromium', startChromium],
-	['Firefox', startFirefox]
-];
-if (hasWebKit) BROWSERS.push(['WebKitGTK', startWebKit]);
-
-it.each(BROWSERS)('runs what was typed while it was loading, in %s', async (_name, start) => {
+it.each(browsers('Chromium'))('runs what was typed while it was loading, in %s', async (_name, start) => {
 	hold();
 	const visitor = await start();
 	try {

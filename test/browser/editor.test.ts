@@ -6,7 +6,7 @@ import { page as zhPage } from '../../src/languages/zh-CN/page.ts';
 import { axe, enterTerminal, shows, textOf, typeLine, useSite } from './site.ts';
 import { openExtra } from './workspace.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 const LESSON = '#/lesson/first-swarm/scale';
 const STACK = 'services:\n  site:\n    image: nginx\n    deploy:\n      replicas: 2';
 

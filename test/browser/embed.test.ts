@@ -4,14 +4,12 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { chromium, type Browser, type Frame, type Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, inject, it } from 'vitest';
-import { hasWebKit } from '../harness/install/firefox-webkit.ts';
 import { NONCE, serveBlog, serveLab, type Served } from './blog/blog.ts';
-import { startChromium } from './engines/chromium.ts';
 import { startFirefox } from './engines/firefox.ts';
 import type { Visitor } from './engines/visitor.ts';
-import { startWebKit } from './engines/webkit.ts';
 import { axe, DIST, isComplaint, OUTPUT } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForMachines } from './waits.ts';
+import { browsers } from './engines/browsers.ts';
 
 /**
  * Lessons embedded in a blog post: another origin, a strict policy, long text and a light theme with serifs. Each of the
@@ -618,13 +616,7 @@ it("is what the page's Share menu gives to copy", async () => {
 		.toBe(POSTS.one.replace('LAB', lab.origin));
 });
 
-const ENGINES: Readonly<Record<string, () => Promise<Visitor>>> = {
-	Chromium: startChromium,
-	Firefox: startFirefox,
-	...(hasWebKit && { WebKit: startWebKit })
-};
-
-describe.each(Object.entries(ENGINES))('in %s', (name, start) => {
+describe.each(browsers('Chromium'))('in %s', (name, start) => {
 	let visitor: Visitor;
 	beforeAll(async () => {
 		visitor = await start();

@@ -1,13 +1,11 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasWebKit } from '../harness/install/firefox-webkit.ts';
 import { serveStatic, type StaticSite } from '../harness/static-site.ts';
-import { startChromium } from './engines/chromium.ts';
-import { Firefox, startFirefox } from './engines/firefox.ts';
+import { Firefox } from './engines/firefox.ts';
 import type { Visitor } from './engines/visitor.ts';
-import { startWebKit } from './engines/webkit.ts';
 import { DIST, OUTPUT } from './site.ts';
+import { ALL_BROWSERS } from './engines/browsers.ts';
 
 /**
  * What every visitor does first, in the three engines that browsers have: open a lesson, run its commands, look at the
@@ -135,14 +133,8 @@ async function takeMainPath(visitor: Visitor): Promise<void> {
 	await answers(visitor, heading).toBe('Poll');
 }
 
-const BROWSERS: [name: string, start: () => Promise<Visitor>][] = [
-	['Chromium', startChromium],
-	['Firefox', startFirefox]
-];
-if (hasWebKit) BROWSERS.push(['WebKitGTK', startWebKit]);
-
 describe('the main path', () => {
-	it.each(BROWSERS)('works in %s', async (name, start) => {
+	it.each(ALL_BROWSERS)('works in %s', async (name, start) => {
 		const begun = performance.now();
 		const visitor = await start();
 		const started = performance.now();

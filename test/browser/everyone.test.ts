@@ -5,7 +5,7 @@ import { enterTerminal, inTerminal, prompted, screen, shows, startSandbox, tabTo
 import { listenTo } from './waits.ts';
 
 /** What people need who have a phone, no mouse, a screen reader, a small screen or a projector. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const AT = '#/lesson/pi-swarm-mode/version';

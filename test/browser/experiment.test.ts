@@ -10,7 +10,7 @@ import { Learner } from './lessons/learner.ts';
 import { isFocused, tabTo, useSite } from './site.ts';
 
 /** Experiments: begun and stopped without a mouse, drawn and told, with the numbers that Node measures. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const { files, course } = findLessons(['lessons']);
 const lesson = readLesson(
 	files.find(({ id, language }) => id === 'deep-dive-managers' && language === 'en')!,

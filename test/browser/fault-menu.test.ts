@@ -7,7 +7,7 @@ import { centre, PHONE } from './touch.ts';
 import { waitForAnimations, waitVirtual } from './waits.ts';
 
 /** Every fault from a machine's menu, with the keyboard alone, and values that people choose themselves. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const t = en.breaking;
 
 async function sandbox(options: BrowserContextOptions = {}): Promise<Page> {

@@ -7,6 +7,7 @@ import { DIST } from './site.ts';
 /** Lines for a terminal that run into the bugs of the faulty site. On the real one, they print a word. */
 export const BUGS = {
 	hangs: 'x=hangs; echo ${x@U}',
+	throws: 'x=throws; echo ${x@U}',
 	/** The browser reports an error of the worker, which never answers again. */
 	dies: 'x=dies; echo ${x@U}'
 };
@@ -16,6 +17,7 @@ const PLANTED = `{
 	const { toUpperCase } = String.prototype;
 	String.prototype.toUpperCase = function () {
 		if (this === 'hangs') for (;;);
+		if (this === 'throws') throw new Error('planted');
 		if (this === 'dies') for (reportError(new Error('planted')); ; );
 		return toUpperCase.call(this);
 	};

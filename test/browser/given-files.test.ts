@@ -8,7 +8,7 @@ import { givenFiles } from '../../src/languages/en/page/given-files.ts';
 import { enterTerminal, prompted, startSandbox, typeLine, useSite } from './site.ts';
 
 /** Files that people drop onto a terminal, or choose. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 const STACK =
 	'services:\r\n  web:\r\n    image: nginx\r\n    configs: [page]\r\nconfigs:\r\n  page:\r\n    file: ./page.html\r\n';

@@ -6,7 +6,7 @@ import { enterTerminal, prompted, typeLine, useSite } from './site.ts';
 import { pauseClock } from './waits.ts';
 
 /** The two lessons in which learners go back and try something else. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 async function openStep(lesson: string, step: string): Promise<Page> {
 	const page = await site.open(`#/lesson/${lesson}`);

@@ -14,7 +14,7 @@ import { WAIT_TIMEOUT_MS, waitForPage } from './waits.ts';
 import { chooseLanguage } from './workspace.ts';
 
 /** An assignment from the learner's side: what things cost, and handing in. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const PLAN: ClassPlan = {
 	name: 'Networks',
 	title: 'Week 3',

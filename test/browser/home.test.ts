@@ -10,6 +10,8 @@ import { incidents } from '../lessons/incidents.ts';
 import { axe, isFocused, startSandbox, tabTo, useSite } from './site.ts';
 import { listenTo, waitForAnimations, waitVirtual } from './waits.ts';
 import { clusterChip, openExtra } from './workspace.ts';
+import { widthsFor } from './looks.ts';
+import { byTier } from '../tiers.ts';
 
 /** The start page and the search. */
 const site = useSite();
@@ -61,7 +63,7 @@ describe('the start page', () => {
 		const last = loadCourse('lessons')
 			.chapters.findLast(({ stage }) => !stage?.optional)!
 			.lessons.at(-1);
-		const play = new LessonPlay(variantOf(incidents().find(({ id }) => id === last)!.languages[0]!, 1));
+		const play = new LessonPlay(variantOf(incidents((id) => id === last)[0]!.languages[0]!, 1));
 		play.begin();
 		play.attempt(play.lesson.steps[0]!.solutions[0]!);
 		play.world.enterStep(MOMENTS.fixed);
@@ -254,7 +256,7 @@ it('the start page and the search have nothing serious for axe, at any size and 
 	for (const locale of ['en-US', 'zh-CN']) {
 		const page = await site.open('', { locale });
 		for (const colorScheme of ['light', 'dark'] as const) {
-			for (const width of [1440, 1024, 390]) {
+			for (const width of widthsFor([1440, 1024, 390], colorScheme, locale)) {
 				await page.emulateMedia({ colorScheme });
 				await page.setViewportSize({ width, height: 900 });
 				for (const part of ['home', 'search']) {
@@ -276,5 +278,5 @@ it('the start page and the search have nothing serious for axe, at any size and 
 		await page.context().close();
 	}
 	console.log(`start page and search: axe looked ${looks} times`);
-	expect(looks).toBe(24);
+	expect(looks).toBe(byTier(12, 24));
 });

@@ -4,7 +4,7 @@ import { incident as en } from '../../src/languages/en/incident.ts';
 import { page as enPage } from '../../src/languages/en/page.ts';
 import { incident as zh } from '../../src/languages/zh-CN/incident.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
-import { chosen } from '../lessons/chosen.ts';
+import { isChosen } from '../lessons/chosen.ts';
 import { incidents } from '../lessons/incidents.ts';
 import { axe, enterTerminal, shows, typeLine, useSite } from './site.ts';
 import { chooseLanguage } from './workspace.ts';
@@ -116,7 +116,7 @@ describe('an incident', () => {
 		expect(await variant.innerText()).toBe(first);
 	});
 
-	const causes = chosen(incidents()).flatMap(({ id, languages: [written] }) =>
+	const causes = incidents(isChosen).flatMap(({ id, languages: [written] }) =>
 		written!.incident!.causes.map((_, i) => ({ id, lesson: variantOf(written!, i + 1) }))
 	);
 

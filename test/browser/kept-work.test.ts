@@ -10,7 +10,7 @@ import { fromMenu } from './workspace.ts';
 import { waitForMachines, waitForPage } from './waits.ts';
 
 /** Nothing is lost between two tabs, or on the way into a link, a file or another page. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const run = (page: Pick<Page, 'evaluate'>, command: string): Promise<string> =>
 	page.evaluate(async (line) => (await window.swarmlab.run(line)).stdout, command);
 /** The page stores everything when another tab is chosen. */

@@ -4,11 +4,13 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { waitForPage } from './waits.ts';
 import { axe, enterTerminal, isFocused, screen, startSandbox, tabTo, useSite } from './site.ts';
 import { chooseLanguage, fromMenu, fromMore, openExtra } from './workspace.ts';
+import { widthsFor } from './looks.ts';
+import { byTier } from '../tiers.ts';
 
 /** Every width, both grounds, both languages: nothing out of reach, with or without a mouse. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
-const WIDTHS = [1440, 1024, 800, 390, 320] as const;
+const WIDTHS = byTier([1024, 800, 320], [1440, 1024, 800, 390, 320]);
 const AT = '#/lesson/pi-swarm-mode/scale';
 
 /** Elements that stick out of the window sideways although nothing lets one scroll to them. */
@@ -102,7 +104,7 @@ describe('both grounds', () => {
 			const found: string[] = [];
 			let looks = 0;
 			for (const colorScheme of ['light', 'dark'] as const) {
-				for (const width of [1440, 800, 390]) {
+				for (const width of widthsFor([1440, 800, 390], colorScheme)) {
 					for (const hash of ['#/sandbox', AT]) {
 						const page = await site.open(hash, { colorScheme, viewport: { width, height: 900 } });
 						found.push(...(await axe(page)).map((what) => `${hash} ${colorScheme} ${width}: ${what}`));

@@ -6,6 +6,7 @@ import { Learner, type DiagramKey } from './lessons/learner.ts';
 import { solve } from './lessons/solve.ts';
 import { axe, screen, tabTo, useSite } from './site.ts';
 import { guidedLessons } from '../lessons/guided.ts';
+import { byTier } from '../tiers.ts';
 
 /**
  * A learner without a mouse goes through the whole Pi lesson: predictions, commands, Next. Every goal must be reached, and
@@ -17,6 +18,8 @@ const lesson: Lesson = readLesson(
 	files.find(({ id, language }) => id === 'pi-swarm-mode' && language === 'en')!,
 	course
 );
+
+const WITH_AXE = ['init', 'any-node', 'leave', ...byTier([], ['version', 'scale', 'back'])];
 
 /** A learner who remembers where the tasks were running. */
 class PiLearner extends Learner {
@@ -183,7 +186,7 @@ describe('the Pi lesson, by keyboard alone', () => {
 				await AFTER[step.id]?.(learner);
 				await learner.toLesson();
 				await site.picture(page, `lesson-${String(index + 1).padStart(2, '0')}-${step.id}`);
-				if (['version', 'init', 'any-node', 'scale', 'leave', 'back'].includes(step.id)) {
+				if (WITH_AXE.includes(step.id)) {
 					for (const colorScheme of ['dark', 'light'] as const) {
 						await page.emulateMedia({ colorScheme });
 						serious.push(...(await axe(page)).map((what) => `${step.id} ${colorScheme}: ${what}`));

@@ -40,7 +40,7 @@ const site = useSite(() => {
 	for (const name of ['node_modules', 'editions', 'LICENSE', 'tsconfig.base.json'])
 		symlinkSync(resolve(name), join(project, name));
 	addLanguage(join(project, 'src/languages'));
-	execFileSync('npx', ['vite', 'build', '--logLevel', 'error'], {
+	execFileSync('npx', ['vite', 'build', '--logLevel', 'error', '--sourcemap', 'false'], {
 		cwd: project,
 		env: { ...process.env, NODE_ENV: 'production' }
 	});

@@ -11,18 +11,20 @@ import { offline } from '../../src/languages/en/page/offline.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { writeFileList } from '../../src/site/file-list.ts';
 import { serveFolder, typeOf } from '../../src/site/file-server.ts';
-import { hasWebKit } from '../harness/install/firefox-webkit.ts';
-import { startFirefox } from './engines/firefox.ts';
-import type { Visitor } from './engines/visitor.ts';
-import { startWebKit } from './engines/webkit.ts';
 import { DIST, enterTerminal, OUTPUT, prompted, shows, typeLine } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from './waits.ts';
 import { chooseLanguage, fromMenu } from './workspace.ts';
+import { browsers } from './engines/browsers.ts';
+import { readLessons } from '../../src/site/read-lessons.ts';
+import { writeSite } from '../../src/site/write-site.ts';
+import { shortenFileList } from './short-file-list.ts';
 
 /** What browsers store of the site: everything works without a network, and updates wait until somebody wants them. */
 const NOTE = '.page > .note';
-const OTHERS: [name: string, start: () => Promise<Visitor>][] = [['Firefox', startFirefox]];
-if (hasWebKit) OTHERS.push(['WebKitGTK', startWebKit]);
+
+/** Storing a site is most of each test, so only one of them takes the whole course, and few take all assets. */
+const LESSONS = ['first-swarm', 'deep-dive-managers', 'deep-dive-scale', 'pi-swarm-mode'];
+const smallSite = mkdtempSync(join(tmpdir(), 'swarmlab-small-'));
 
 let browser: Browser;
 let host: string;
@@ -35,9 +37,15 @@ let requested: string[];
 let changed: (path: string, content: Buffer) => string | Buffer | undefined;
 
 beforeAll(async () => {
+	const { lessons, course } = readLessons(LESSONS.map((id) => `lessons/${id}`));
+	writeSite(smallSite, lessons, course);
+	shortenFileList(smallSite);
 	browser = await chromium.connect(inject('chromium'));
 });
-afterAll(() => browser.close());
+afterAll(async () => {
+	await browser.close();
+	rmSync(smallSite, { recursive: true });
+});
 
 beforeEach(async () => {
 	host = mkdtempSync(join(tmpdir(), 'swarmlab-offline-'));
@@ -46,6 +54,11 @@ beforeEach(async () => {
 	({ server, address } = await serveFolder(host, 0, sendChanged));
 	context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
+	// The page waits for an idle moment before each of its hundreds of files. The tests with their own browser keep that pace.
+	await context.addInitScript(() => {
+		window.requestIdleCallback = (run) => window.setTimeout(() => run({ didTimeout: false, timeRemaining: () => 50 }));
+		window.cancelIdleCallback = (id) => clearTimeout(id);
+	});
 	requested = [];
 	context.on('request', (request) => requested.push(request.url()));
 });
@@ -55,11 +68,10 @@ afterEach(async () => {
 	rmSync(host, { recursive: true });
 });
 
-function publish(path: string): void {
+function publish(path: string, site = smallSite): void {
 	const folder = join(host, path);
-	mkdirSync(folder, { recursive: true });
-	cpSync(DIST, folder, { recursive: true });
-	writeFileList(folder);
+	rmSync(folder, { recursive: true, force: true });
+	cpSync(site, folder, { recursive: true });
 }
 
 function disconnect(): void {
@@ -101,6 +113,7 @@ function publishNext(path: string): void {
 		);
 	}
 	writeFileList(folder);
+	shortenFileList(folder);
 }
 
 async function open(path: string): Promise<Page> {
@@ -138,6 +151,7 @@ it("doesn't suggest a reload before the site is stored, unless its server answer
 });
 
 it("stores the reader's language first, and no previews", async () => {
+	publish('some/path', DIST);
 	await context.addInitScript(() => localStorage.setItem('swarmlab.language', '"zh-CN"'));
 	const page = await open('some/path/first-swarm.html');
 	await expect.poll(() => stored(page)).toBe(1);
@@ -182,6 +196,7 @@ describe('after one visit', () => {
 	});
 
 	it('everything works without a network, also what was never opened', async () => {
+		writeFileList(join(host, 'some/path'));
 		const page = await open('some/path/');
 		// The first visit doesn't wait for what it doesn't need.
 		expect(requested.filter((url) => /files\.json|service-worker/.test(url))).toEqual([]);
@@ -214,7 +229,7 @@ describe('after one visit', () => {
 		expect(requested.filter((url) => !url.startsWith(address) && !/^(data|blob):/.test(url))).toEqual([]);
 	});
 
-	it.each(OTHERS)('it works in %s, too', async (_, start) => {
+	it.each(browsers('Firefox'))('it works in %s, too', async (_, start) => {
 		const visitor = await start();
 		try {
 			await visitor.open(`${address}some/path/#/lesson/pi-swarm-mode/version`);
@@ -250,6 +265,7 @@ describe('after one visit', () => {
 
 describe('an update', () => {
 	it('waits until the learner wants it, and open tabs keep their files', async () => {
+		writeFileList(join(host, 'some/path'));
 		const page = await open('some/path/#/lesson/pi-swarm-mode/version');
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'docker version');

@@ -4,7 +4,7 @@ import { shows, startSandbox, useSite } from './site.ts';
 import { openExtra } from './workspace.ts';
 
 /** window.swarmlab: every documented call, on the real simulation. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 describe('window.swarmlab', () => {
 	it('has what is documented and nothing else', async () => {

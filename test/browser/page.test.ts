@@ -1,27 +1,14 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Page } from 'playwright';
-import { build } from 'vite';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
-import { axe, isFocused, screen, shows, useSite } from './site.ts';
+import { isFocused, screen, shows, useSite } from './site.ts';
 import { waitForPanes, waitForAnimations } from './waits.ts';
 import { chooseLanguage, fromMenu } from './workspace.ts';
+import { BUGS, faultySite } from './faulty-site.ts';
 
-// The built page with a simple replacement for the simulation (test/app/stand-in/world.ts), so any failure here is the page's fault.
-const out = mkdtempSync(join(tmpdir(), 'swarmlab-page-'));
-afterAll(() => rmSync(out, { recursive: true }));
-const site = useSite(async () => {
-	process.env['STAND_IN_DIAGRAMS'] = '1';
-	await build({
-		configFile: 'test/app/stand-in/vite.config.ts',
-		logLevel: 'error',
-		build: { outDir: out, emptyOutDir: true }
-	});
-	return out;
-});
+// Small things all over the page. Until a test types one of its BUGS, the faulty site is the real one.
+const site = useSite(faultySite()).withoutMotion();
 
 /** Starts the sandbox with its default settings: three managers and two workers. */
 async function startSandbox(page: Page): Promise<void> {
@@ -31,28 +18,6 @@ async function startSandbox(page: Page): Promise<void> {
 }
 
 describe('the lesson', () => {
-	it('types a command at the first click and runs it at the second', async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version');
-		const command = page.locator('.command .body').first();
-		await command.click();
-		await expect.poll(() => screen(page, 'pi6')).toBe('root@pi6 $ docker version');
-		expect(await command.textContent()).toContain(en.command.again);
-		await command.click();
-		await expect.poll(() => command.textContent()).toMatch(/docker version\s*\d\d:\d\d/);
-		await shows(page, 'pi6', /docker version\n[^]*\nroot@pi6 \$$/);
-	});
-
-	it('runs it with Enter too, by keyboard alone, and keeps the focus on the command', async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version');
-		const command = page.locator('.command .body').first();
-		await command.focus();
-		await page.keyboard.press('Enter');
-		await expect.poll(() => screen(page, 'pi6')).toContain('docker version');
-		await page.keyboard.press('Enter');
-		await expect.poll(() => command.textContent()).toMatch(/\d\d:\d\d/);
-		expect(await command.evaluate((element) => element === document.activeElement)).toBe(true);
-	});
-
 	it('switches language in the middle and loses nothing', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await page.locator('.command .body').first().click();
@@ -101,7 +66,7 @@ describe('the sandbox', () => {
 	it('breaks a machine from its menu by one key, shows the command, and gives the focus back', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page);
-		const mark = page.locator('.focus g[aria-label=wrk2]');
+		const mark = page.locator('.focus [data-machine=wrk2]').first();
 		await mark.click();
 		await page.locator('[role=menu]').waitFor();
 		await page.keyboard.press('ArrowDown');
@@ -113,55 +78,13 @@ describe('the sandbox', () => {
 		await expect.poll(() => isFocused(mark)).toBe(true);
 	});
 
-	it('keeps what it has when a recording cannot be read, and says why', async () => {
-		const page = await site.open('#/sandbox');
-		await startSandbox(page);
-		await page.evaluate(() => window.swarmlab.type('kept', { node: 'mgr1' }));
-		for (const [text, why] of [
-			['{"version":9,"inputs":[]}', 'version 9'],
-			['not json', en.recording.why.json],
-			['{"version":1,"inputs":[],"cluster":{}}', '"era"']
-		]) {
-			await page.setInputFiles('input[type=file]', {
-				name: 'bad.json',
-				mimeType: 'application/json',
-				buffer: Buffer.from(text!)
-			});
-			await expect.poll(() => page.locator('.page > .note').textContent()).toContain(why);
-		}
-		await expect.poll(() => screen(page, 'mgr1')).toBe('root@mgr1 $ kept');
-	});
-
-	it('opens the recording it saved', async () => {
-		const page = await site.open('#/sandbox');
-		await startSandbox(page);
-		await page.evaluate(() => window.swarmlab.type('echo once\r', { node: 'mgr2' }));
-		await expect.poll(() => screen(page, 'mgr2')).toMatch(/\n.*\$$/);
-		const recording = await page.evaluate(() => window.swarmlab.recording());
-		await page.setInputFiles('input[type=file]', {
-			name: 'saved.json',
-			mimeType: 'application/json',
-			buffer: Buffer.from(JSON.stringify(recording))
-		});
-		// A world that is just being replaced answers nobody any more: ask again.
-		const inputs = () =>
-			page.evaluate(() =>
-				Promise.race([
-					window.swarmlab.recording().then(({ inputs }) => inputs.length),
-					new Promise<undefined>((given) => setTimeout(given, 500))
-				])
-			);
-		await expect.poll(inputs).toBe(recording.inputs.length);
-		await expect.poll(() => screen(page, 'mgr2')).toContain('echo once');
-	});
-
 	it('says that the simulation stopped, and goes back to where it stood', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page);
-		await page.evaluate(() => window.swarmlab.type('throw\r', { node: 'mgr1' }));
+		await page.evaluate((line) => window.swarmlab.type(`${line}\r`, { node: 'mgr1' }), BUGS.throws);
 		await expect
 			.poll(() => page.locator('.stopped').textContent())
-			.toMatch(/stopped at 00:0\d\.\d\. You haven't lost anything/);
+			.toMatch(/stopped at \d\d:\d\d\.\d\. You haven't lost anything/);
 	});
 });
 
@@ -184,7 +107,7 @@ describe('the page', () => {
 		await expect.poll(() => page.locator('.time-tools .state').textContent()).toBe('paused');
 		const now = await page.evaluate(() => window.swarmlab.now);
 		await page.keyboard.press('.');
-		await expect.poll(() => page.evaluate(() => window.swarmlab.now)).toBeGreaterThanOrEqual(now);
+		await expect.poll(() => page.evaluate(() => window.swarmlab.now)).toBeGreaterThan(now);
 	});
 
 	it('moves the terminal’s edge with arrow keys and refits it, until a double click', async () => {
@@ -242,23 +165,5 @@ describe('the page', () => {
 		await chooseLanguage(page, 'zh-CN');
 		await expect.poll(() => page.locator('.page > .note').textContent()).toContain(zhCN.storageRefused);
 		await context.close();
-	});
-
-	it('has nothing serious for axe to find, on four pages and both grounds', async () => {
-		let counted = 0;
-		for (const colorScheme of ['light', 'dark'] as const) {
-			for (const [hash, viewport] of [
-				['#/lesson/pi-swarm-mode/version', { width: 1440, height: 900 }],
-				['#/sandbox', { width: 1440, height: 900 }],
-				['#/lesson/pi-swarm-mode/version', { width: 390, height: 844 }],
-				['#/lesson/pi-swarm-mode/version', { width: 800, height: 1000 }]
-			] as const) {
-				const page = await site.open(hash, { colorScheme, viewport });
-				expect(await axe(page), `${hash} ${colorScheme}`).toEqual([]);
-				counted++;
-				await page.context().close();
-			}
-		}
-		expect(counted).toBe(8);
 	});
 });

@@ -24,7 +24,7 @@ import { screen, textOf, useSite } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from './waits.ts';
 import { clusterChip } from './workspace.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-promises-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -14,7 +14,7 @@ import { EXPECTED, fixture, LINKS, readFixture, summaryOf, type Summary } from '
 import { screen, shows, textOf, useSite } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from './waits.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-promises-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 

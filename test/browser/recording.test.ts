@@ -10,7 +10,7 @@ import { enterTerminal, prompted, screen, shows, startSandbox, textOf, typeLine,
 import { fromMenu } from './workspace.ts';
 
 /** Recordings as files: what was saved lives again to the byte, and a bad file changes nothing. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 async function openFile(page: Page, name: string, text: string | Buffer): Promise<void> {
 	await page.setInputFiles('input[type=file]', { name, mimeType: 'application/json', buffer: Buffer.from(text) });
@@ -115,7 +115,7 @@ describe('a file that another program has saved again', () => {
 
 	it('opens all the same', async () => {
 		const page = await site.open('#/sandbox');
-		// Every way is read by the same code as in saved-files.test.ts. Starting a world for each would take minutes.
+		// Every way is read by the same code as in saved-files.long.test.ts. Starting a world for each would take minutes.
 		const progress = writeProgressFile({
 			'deep-dive-logs': { step: 'one', done: ['one'], assisted: [], answers: {} }
 		});

@@ -6,7 +6,7 @@ import { pauseClock, waitForPage, waitVirtual } from './waits.ts';
 import { fromMenu } from './workspace.ts';
 
 /** Nobody loses work: whatever was on the page is there again after a reload, and in a page that's opened later. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const title = (page: Page): Promise<string | null> => page.locator('#lesson h1').textContent();
 
 async function reload(page: Page): Promise<void> {

@@ -6,11 +6,10 @@ import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, 
 import { clusterChip, fromMenu, openExtra } from './workspace.ts';
 
 /** The sandbox with three managers and two workers: what breaks, what goes on, and what the page says of it. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 async function swarm(speed = 5): Promise<Page> {
-	const page = await site.open('#/lesson/pi-swarm-mode/before');
-	await fromMenu(page, en.top.sandbox);
+	const page = await site.open('#/sandbox');
 	await startSandbox(page, 3, 2);
 	await page.evaluate((factor) => window.swarmlab.speed(factor), speed);
 	return page;
@@ -122,7 +121,9 @@ describe('a new sandbox', () => {
 
 describe('three managers and two workers', () => {
 	it('are one click from the lesson and answer as Docker does', async () => {
-		const page = await swarm(1);
+		const page = await site.open('#/lesson/pi-swarm-mode/before');
+		await fromMenu(page, en.top.sandbox);
+		await startSandbox(page, 3, 2);
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'docker node ls');
 		await prompted(page, 'mgr1');

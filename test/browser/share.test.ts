@@ -4,16 +4,12 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { share } from '../../src/languages/en/page/share.ts';
 import { packSession, unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink, writeLink } from '../../src/app/work/links/link.ts';
-import { hasWebKit } from '../harness/install/firefox-webkit.ts';
-import { startChromium } from './engines/chromium.ts';
-import { startFirefox } from './engines/firefox.ts';
-import type { Visitor } from './engines/visitor.ts';
-import { startWebKit } from './engines/webkit.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite } from './site.ts';
 import { pauseClock } from './waits.ts';
+import { browsers } from './engines/browsers.ts';
 
 /** Links that carry a session. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const NOTE = '.page > .note';
 const CLIPBOARD = { permissions: ['clipboard-read', 'clipboard-write'] };
 
@@ -69,12 +65,6 @@ async function pauseAtArrival(): Promise<string> {
 	return window.swarmlab.hash();
 }
 
-const ENGINES: [name: string, start: () => Promise<Visitor>][] = [
-	['Chromium', startChromium],
-	['Firefox', startFirefox]
-];
-if (hasWebKit) ENGINES.push(['WebKitGTK', startWebKit]);
-
 describe('a link to a session', () => {
 	it('has room for fifteen commands in 2 kB, and ends at the same trace in every engine', async () => {
 		const page = await site.open('#/sandbox', CLIPBOARD);
@@ -95,7 +85,7 @@ describe('a link to a session', () => {
 		expect(link.length).toBeLessThan(2000);
 		expect(link).toMatch(new RegExp(`^${site.origin}/#/session/1/[\\w-]+[^-_]$`));
 
-		for (const [name, start] of ENGINES) {
+		for (const [name, start] of browsers('Firefox')) {
 			const visitor = await start();
 			try {
 				await visitor.open(link);

@@ -4,7 +4,7 @@ import { WAIT_TIMEOUT_MS, waitForAnimations, waitForPage } from './waits.ts';
 import { chooseDiagram } from './workspace.ts';
 
 /** What keeps the page's tasks short, and its start early. How long they take is measured by `npm run bench`. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 /** How often a width was read after the browser had laid out the page, and whose were read at other times. */
 interface Reads {

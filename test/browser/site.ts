@@ -17,6 +17,7 @@ import type {} from './chromium.ts';
 import type {} from '../../src/app/api/window-swarmlab.ts';
 import { serveStatic, type StaticSite } from '../harness/static-site.ts';
 import { waitForPanes, waitForPage, WAIT_TIMEOUT_MS, throttle, waitForAnimations } from './waits.ts';
+import { IS_FULL } from '../tiers.ts';
 
 /** Where the built site is; $SWARMLAB_DIST names another one. */
 export const DIST = resolve(process.env['SWARMLAB_DIST'] ?? 'dist');
@@ -41,6 +42,14 @@ export class Site {
 	/** What nobody should have to read; a test that provokes some takes it out. */
 	complaints: string[] = [];
 
+	private reducedMotion: 'reduce' | 'no-preference' = 'no-preference';
+
+	/** For files that aren't about what moves: their pages don't spend time on animations, except in a full run. */
+	withoutMotion(): this {
+		if (!IS_FULL) this.reducedMotion = 'reduce';
+		return this;
+	}
+
 	get origin(): string {
 		return this.served.origin;
 	}
@@ -55,6 +64,7 @@ export class Site {
 		const context = await this.browser.newContext({
 			viewport: { width: 1440, height: 900 },
 			locale: 'en-US',
+			reducedMotion: this.reducedMotion,
 			...options
 		});
 		context.on('request', (request) => {
@@ -79,12 +89,12 @@ export class Site {
 		return page;
 	}
 
-	/** Picture of the page for those who look at what was tested; in CI nobody does, and there are hundreds. */
+	/** Takes a picture of the page, if PICTURES=1 asks for them. There are hundreds. */
 	async picture(page: Page, name: string): Promise<void> {
-		if (!process.env['CI']) await this.pictureOf(page, name);
+		if (process.env['PICTURES']) await this.pictureOf(page, name);
 	}
 
-	/** The same, in CI too: of what failed. */
+	/** Takes a picture in any case, such as of a failure. */
 	async pictureOf(page: Page, name: string): Promise<void> {
 		const path = join(OUTPUT, `${name}.png`);
 		mkdirSync(dirname(path), { recursive: true });
@@ -181,7 +191,8 @@ export async function inTerminal(page: Page): Promise<void> {
  */
 export async function typeLine(page: Page, line: string): Promise<void> {
 	await inTerminal(page);
-	await page.keyboard.type(line);
+	// Each key is a round trip to the browser. lesson.test.ts always presses single keys.
+	await (IS_FULL ? page.keyboard.type(line) : page.keyboard.insertText(line));
 	await page.waitForFunction(
 		(typed) => window.swarmlab.screen().replace(/\s/g, '').endsWith(typed),
 		line.replace(/\s/g, '')
@@ -247,6 +258,7 @@ let axeSource: string | undefined;
 /** What axe-core finds serious or critical on the page as it is: rule and element. */
 export async function axe(page: Page): Promise<string[]> {
 	// Colours that are still fading don't count. Reduced motion keeps the running simulation from starting new animations.
+	const wasReduced = await page.evaluate(() => matchMedia('(prefers-reduced-motion: reduce)').matches);
 	await page.emulateMedia({ reducedMotion: 'reduce' });
 	await waitForAnimations(page);
 	axeSource ??= readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
@@ -258,15 +270,15 @@ export async function axe(page: Page): Promise<string[]> {
 			nodes: { html: string; failureSummary: string }[];
 		}
 		const { violations } = await (
-			window as unknown as { axe: { run(): Promise<{ violations: Violation[] }> } }
-		).axe.run();
+			window as unknown as { axe: { run(options: object): Promise<{ violations: Violation[] }> } }
+		).axe.run({ resultTypes: ['violations'] });
 		return violations
 			.filter(({ impact }) => impact === 'serious' || impact === 'critical')
 			.flatMap(({ id, nodes }) =>
 				nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 200)}\n${failureSummary}`)
 			);
 	});
-	await page.emulateMedia({ reducedMotion: null });
+	if (!wasReduced) await page.emulateMedia({ reducedMotion: null });
 	return found;
 }
 

@@ -4,7 +4,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, typeLine, useSite } from './site.ts';
 
 /** The terminal as fingers know it: interrupts, pastes, completion, history, wide characters. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 async function atPrompt(): Promise<Page> {
 	const page = await site.open('#/lesson/pi-swarm-mode/before');

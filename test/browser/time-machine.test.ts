@@ -9,7 +9,7 @@ import { pauseClock, waitForPage, waitVirtual } from './waits.ts';
 import { openExtra } from './workspace.ts';
 
 /** Looking back, undoing, and branches: in the sandbox and in lessons. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 const bar = (page: Page) => page.getByRole('slider', { name: timeMachine.slider });
 const value = (page: Page): Promise<string | null> => bar(page).getAttribute('aria-valuetext');

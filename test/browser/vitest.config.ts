@@ -1,14 +1,20 @@
 import { defineConfig } from 'vitest/config';
-import { LEFT_OUT } from '../fixed-set.ts';
+import { nativeModules } from '../native-modules.ts';
+import { REPORTING } from '../run-log.ts';
+import { LongestFirst } from '../slowest.ts';
 import { WAIT_TIMEOUT_MS } from './waits.ts';
+import { byTier } from '../tiers.ts';
 
-/** What most visitors do. `npm test` runs these, and `npm run test:full` all others. */
-const MAIN_PATHS = ['terminal', 'reload'].map((name) => `test/browser/${name}.test.ts`);
-/** Each of these uses both processors by itself. */
+/** A whole lesson. `npm test` runs this file, and `.ci/run` all others. */
+const MAIN_PATHS = ['test/browser/lesson.test.ts'];
+/** In a full run, each of these uses both processors by itself. */
 const ALONE = ['play', 'every-step'].map((name) => `test/browser/lessons/${name}.test.ts`);
 
 export default defineConfig({
+	plugins: [nativeModules()],
 	test: {
+		...REPORTING,
+		sequence: { sequencer: LongestFirst },
 		root: '.',
 		globalSetup: 'test/browser/chromium.ts',
 		setupFiles: 'test/languages/setup.ts',
@@ -27,14 +33,15 @@ export default defineConfig({
 				test: {
 					name: 'others',
 					include: ['test/browser/**/*.test.ts'],
-					exclude: [...MAIN_PATHS, ...ALONE, ...LEFT_OUT],
-					maxWorkers: 2,
-					sequence: { groupOrder: 0 }
+					exclude: [...MAIN_PATHS, ...ALONE],
+					// Pages often wait for a clock, so two cores carry three.
+					maxWorkers: 3,
+					sequence: { groupOrder: 1 }
 				}
 			},
 			{
 				extends: true,
-				test: { name: 'alone', include: ALONE, maxWorkers: 1, sequence: { groupOrder: 1 } }
+				test: { name: 'alone', include: ALONE, maxWorkers: byTier(2, 1), sequence: { groupOrder: 2 } }
 			}
 		]
 	}

@@ -4,7 +4,7 @@ import { axe, startSandbox, tabTo, useSite } from './site.ts';
 import { chooseLanguage } from './workspace.ts';
 
 /** The browser pane: pages of services on any node's address, and why there is none. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 async function swarm(): Promise<Page> {
 	const page = await site.open('#/sandbox');

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { axe, enterTerminal, prompted, screen, shows, typeLine, useSite } from './site.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 
 it('a terminal that widens for a table leaves the row whole that is being printed', async () => {
 	const page = await site.open('#/lesson/first-swarm');

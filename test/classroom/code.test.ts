@@ -4,11 +4,11 @@ import { checksumOf, signedFile } from '../../src/classroom/progress/checksum.ts
 import { codesIn, readCode, writeCode } from '../../src/classroom/progress/code.ts';
 import { readProgressFile, type Signature } from '../../src/classroom/progress/progress-file.ts';
 import type { Progress } from '../../src/classroom/progress/progress.ts';
-import { readLesson } from '../../src/site/find-lessons.ts';
 import { guidedLessons } from '../lessons/guided.ts';
+import { courseLesson } from '../lessons/course.ts';
 
-const { files, course } = guidedLessons();
-const steps = new Map(files.map((file) => [file.id, readLesson(file, course).steps.map(({ id }) => id)]));
+const { files } = guidedLessons();
+const steps = new Map(files.map((file) => [file.id, courseLesson(file).steps.map(({ id }) => id)]));
 const signature: Signature = {
 	learner: { id: '00af31', name: '李娜 (Nana)' },
 	class: 'Networks',

@@ -1,9 +1,11 @@
 import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
 // Where answers are kept.
 import type {} from '../api-answers/global.ts';
+import { compile } from '../../src/clone/compile.mjs';
 
 export const CORPUS = 'test/conformance';
 /** A difference is one that is seen in every play. */
@@ -16,10 +18,10 @@ interface FileResult {
 	problems: string[];
 }
 
-export function conformance(argv: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<Ended> {
+export async function conformance(argv: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<Ended> {
+	// Their engines' answers are held against Docker's description like all others.
+	const command = [fileURLToPath(await compile('test/api-answers/overheard.ts')), 'conformance', ...argv];
 	return new Promise((resolve) => {
-		// Their engines' answers are held against Docker's description like all others.
-		const command = ['test/api-answers/overheard.mjs', 'conformance', ...argv];
 		execFile(
 			process.execPath,
 			command,

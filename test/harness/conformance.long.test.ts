@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { IS_FIXED_SET, SAMPLES } from '../fixed-set.ts';
+import { byTier, SAMPLES } from '../tiers.ts';
 import { compareWith, conformance, CORPUS } from './compare-clients.ts';
 import { CLIENT_29, hasClient29 } from './install/docker-29.ts';
 
@@ -12,7 +12,7 @@ compareWith('the client 29', {
 		: 'The client 29 is missing. `npx tsx test/harness/install/docker-29.ts` installs it.',
 	flags: [`--docker=${CLIENT_29}`],
 	olderEngines: ['1.12.3', '19.03', '28.2'],
-	only: IS_FIXED_SET ? SAMPLES.scripts.names : undefined
+	only: byTier(SAMPLES.client29, undefined)
 });
 
 test('a difference is shown and ends with 1', async () => {

@@ -4,8 +4,9 @@ import { CommandGame } from './fuzz/command-game.ts';
 import { telltale } from './fuzz/findings.ts';
 import { playGame, type Game, type Move } from './fuzz/play.ts';
 import { RequestGame } from './fuzz/request-game.ts';
+import { byTier } from '../tiers.ts';
 
-const SLICE = Number(process.env['RUNS'] ?? 300);
+const SLICE = Number(process.env['RUNS'] ?? byTier(300, 3000));
 const SEED = Number(process.env['SEED'] ?? 1);
 
 test.each([

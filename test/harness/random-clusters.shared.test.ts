@@ -1,4 +1,4 @@
-// Random clusters from 300 seeds: commands, faults and repairs, while the invariants of test/harness/fuzz/cluster are checked. A
+// Random clusters: commands, faults and repairs, while the invariants of test/harness/fuzz/cluster are checked. A
 // recording, played again, gives the same trace. SEEDS=7-7 tries one seed; `npx --no-install swarmlab fuzz cluster` also makes failures shorter.
 //
 // Do the invariants notice mistakes? Each of the bugs in test/harness/fuzz/cluster/seeded-bugs is one line of the simulation, and has
@@ -13,8 +13,9 @@ import { deedText } from './fuzz/cluster/plan.ts';
 import { buildBuggySimulation, withSwitch, type BuggySimulation } from './fuzz/cluster/seeded-bugs/build.ts';
 import { SEEDED_BUGS } from './fuzz/cluster/seeded-bugs/bugs.ts';
 import { hunt } from './fuzz/cluster/seeded-bugs/hunt.ts';
+import { byTier } from '../tiers.ts';
 
-const [FIRST, LAST] = (process.env['SEEDS'] ?? '1-300').split('-').map(Number) as [number, number];
+const [FIRST, LAST] = (process.env['SEEDS'] ?? byTier('1-100', '1-300')).split('-').map(Number) as [number, number];
 /** How many of them are also replayed. */
 const REPLAYED = 1 / 15;
 

@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 import { causeChecks } from './checkers/causes.ts';
 import { randomWorld } from './random-world.ts';
+import { byTier } from '../tiers.ts';
 
-const [FIRST, LAST] = (process.env['SEEDS'] ?? '1-200').split('-').map(Number) as [number, number];
+const [FIRST, LAST] = (process.env['SEEDS'] ?? byTier('1-60', '1-200')).split('-').map(Number) as [number, number];
 const causes = causeChecks();
 
 test(`random worlds ${FIRST}-${LAST}`, () => {

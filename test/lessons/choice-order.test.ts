@@ -4,14 +4,14 @@ import { naturalOrder, readOrder } from '../../src/core/lesson/choice-order.ts';
 import { Mistakes } from '../../src/core/lesson/mistakes.ts';
 import { shownOrder } from '../../src/core/lesson/shown-order.ts';
 import { YamlBlock } from '../../src/core/lesson/yaml-block.ts';
-import { readLesson } from '../../src/site/find-lessons.ts';
 import { guidedLessons } from './guided.ts';
+import { courseLesson } from './course.ts';
 
-const { files, course } = guidedLessons();
+const { files } = guidedLessons();
 const questionsIn = (language: string) =>
 	files
 		.filter((file) => file.language === language)
-		.map((file) => readLesson(file, course))
+		.map(courseLesson)
 		.flatMap((lesson) =>
 			lesson.steps.flatMap((step) =>
 				step.blocks.flatMap((block) =>

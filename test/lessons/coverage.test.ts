@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { checksOf } from '../../src/core/lesson/lesson-types.ts';
-import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+import { findLessons } from '../../src/site/find-lessons.ts';
 import { coverageRows, isSkill, syllabusSkills } from './coverage.ts';
+import { courseLesson } from './course.ts';
 
 /** Articles that have their lessons: every row of coverage.yaml must be taught. */
 const ARTICLES = ['pi-swarm-mode', 'swarm-mode-quick-start', 'deep-dive', 'classic-swarm', 'accessing-services'];
-const { files, course } = findLessons(['lessons']);
-const lessons = files.map((file) => readLesson(file, course));
+const { files } = findLessons(['lessons']);
+const lessons = files.map(courseLesson);
 
 test.each(ARTICLES)('every row of coverage.yaml for %s is taught by some step', (article) => {
 	const rows = coverageRows('lessons/coverage.yaml', article);

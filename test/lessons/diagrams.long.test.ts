@@ -8,15 +8,16 @@ import { raftView } from '../../src/core/view/raft.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
 import { STATES, stateOf } from '../../src/core/view/words/common.ts';
 import type { World } from '../../src/core/world/world.ts';
-import { readLesson } from '../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { randomWorld } from './random-world.ts';
 import { ask, rowsOf } from './terminal.ts';
 import { chosen } from './chosen.ts';
 import { diagramChecks, MOST_SHOWN, onlyLooks } from './checkers/diagrams.ts';
 import { guidedLessons } from './guided.ts';
+import { courseLesson } from './course.ts';
+import { byTier } from '../tiers.ts';
 
-const [FIRST, LAST] = (process.env['SEEDS'] ?? '1-40').split('-').map(Number) as [number, number];
+const [FIRST, LAST] = (process.env['SEEDS'] ?? byTier('1-12', '1-40')).split('-').map(Number) as [number, number];
 const tally = { moments: 0, nodes: 0, services: 0, tasks: 0, containers: 0, machines: 0, changing: 0 };
 const shapeOf = (): 'worker' => 'worker';
 const short = (id: string): string => id.slice(0, 12);
@@ -135,8 +136,8 @@ function problemsOf(world: World, when: string): string[] {
 }
 
 const claims = diagramChecks();
-const { files, course } = guidedLessons();
-const lessons = files.filter(({ language }) => language === 'en').map((file) => readLesson(file, course));
+const { files } = guidedLessons();
+const lessons = files.filter(({ language }) => language === 'en').map(courseLesson);
 
 test.each(chosen(lessons))('$id', (lesson) => {
 	const play = new LessonPlay(lesson);

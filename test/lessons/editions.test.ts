@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { editionName, editionOf, lessonAsItWas } from '../../src/core/grading/edition.ts';
 import { editionFiles, keptEditions } from '../../src/site/editions.ts';
-import { readLessons } from '../../src/site/read-lessons.ts';
+import { COURSE, courseLesson } from './course.ts';
 
-const lessons = readLessons(['lessons']).lessons.map(({ lesson }) => lesson);
+const lessons = COURSE.files.map(courseLesson);
 const byId = new Map(lessons.map((lesson) => [lesson.id, lesson]));
 
 it("today's edition of each lesson is kept, and is the same in all languages", () => {

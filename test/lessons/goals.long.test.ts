@@ -12,11 +12,11 @@ import {
 	type Lesson,
 	type LessonCommand
 } from '../../src/core/lesson/lesson-types.ts';
-import { readLesson } from '../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { claimsOf, falseClaims } from './claims.ts';
 import { isChosen } from './chosen.ts';
 import { guidedLessons } from './guided.ts';
+import { courseLesson } from './course.ts';
 
 const tally = { lessons: 0, goals: 0, ticks: 0, claims: 0, evidence: 0, early: 0, finished: 0, steps: 0 };
 
@@ -76,10 +76,8 @@ function isAboutLearner({ that }: Check): boolean {
 	);
 }
 
-const { files, course } = guidedLessons();
-const lessons = files
-	.filter(({ id, language }) => language === 'en' && isChosen(id))
-	.map((file) => readLesson(file, course));
+const { files } = guidedLessons();
+const lessons = files.filter(({ id, language }) => language === 'en' && isChosen(id)).map(courseLesson);
 
 test.each(lessons)('$id: a learner who is always ahead', (lesson) => {
 	const learner = new Learner(lesson);

@@ -1,9 +1,9 @@
-import { findLessons } from '../../src/site/find-lessons.ts';
+import { COURSE } from './course.ts';
 
 export const isIncident = ({ id }: { id: string }): boolean => id.startsWith('incident-');
 
-/** The course without its incidents, which have no steps to follow. incidents.test.ts plays those. */
-export function guidedLessons(): Omit<ReturnType<typeof findLessons>, 'essays'> {
-	const { files, course } = findLessons(['lessons']);
+/** The course without its incidents, which have no steps to follow. incidents.long.test.ts plays those. */
+export function guidedLessons(): Omit<typeof COURSE, 'essays'> {
+	const { files, course } = COURSE;
 	return { files: files.filter((file) => !isIncident(file)), course };
 }

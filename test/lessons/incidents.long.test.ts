@@ -1,4 +1,4 @@
-// Plays each cause of the course's incidents once. SEEDS=16 plays that many variants of each.
+// Plays each cause of each incident up to its first fix, and the chosen incidents with all attempts. SEEDS=16 plays that many variants of each.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../src/app/work/links/link-data.ts';
@@ -15,6 +15,12 @@ import { chosen } from './chosen.ts';
 import { incidents } from './incidents.ts';
 
 const seeds = Number(process.env['SEEDS'] ?? 0);
+
+test.each(incidents())('$id passes lint, and each cause has its symptom and a fix', ({ languages }) => {
+	const reports = testLanguages(languages, { seeds: 0, isQuick: true });
+	expect(reports.flatMap(({ problems }) => problems)).toEqual([]);
+	expect(reports[0]!.tally['CI-2']).toBe(languages[0]!.incident!.causes.length);
+});
 
 test.each(chosen(incidents()))(
 	'$id has its symptom, and only real fixes pass',

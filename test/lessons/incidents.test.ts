@@ -1,13 +1,12 @@
-// Plays each cause of each incident up to its first fix. incidents.long.test.ts tries the other fixes and the tempting ones.
+// How the incidents are written. incidents.long.test.ts plays them.
 import { expect, test } from 'vitest';
 import { deedsOf } from '../../src/app/course/lesson/incident/account.ts';
-import { testLanguages } from '../../src/cli/lessons/test.ts';
 import { seedOfOtherCause, variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { checksOf, lineOf, solutionOf } from '../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../src/languages/table.ts';
-import { readLesson } from '../../src/site/find-lessons.ts';
 import { guidedLessons } from './guided.ts';
 import { incidents } from './incidents.ts';
+import { courseLesson } from './course.ts';
 
 const all = incidents();
 const { files, course } = guidedLessons();
@@ -22,12 +21,6 @@ test('the course lists its incidents in every language, from the easiest to the 
 	for (const { languages } of all) expect(languages.map(({ language }) => language)).toEqual(LANGUAGES);
 });
 
-test.each(all)('$id passes lint, and each cause has its symptom and a fix', ({ languages }) => {
-	const reports = testLanguages(languages, { seeds: 0, isQuick: true });
-	expect(reports.flatMap(({ problems }) => problems)).toEqual([]);
-	expect(reports[0]!.tally['CI-2']).toBe(languages[0]!.incident!.causes.length);
-});
-
 test.each(all)('$id varies, and leads to lessons that exist', ({ languages }) => {
 	const [written] = languages;
 	const variants = Array.from({ length: 16 }, (_, seed) => variantOf(written!, seed + 1));
@@ -36,7 +29,7 @@ test.each(all)('$id varies, and leads to lessons that exist', ({ languages }) =>
 		const [id, step] = lesson.split('/');
 		const file = files.find((one) => one.id === id);
 		expect(file, lesson).toBeDefined();
-		if (step) expect(readLesson(file!, course).steps.map((one) => one.id)).toContain(step);
+		if (step) expect(courseLesson(file!).steps.map((one) => one.id)).toContain(step);
 	}
 });
 

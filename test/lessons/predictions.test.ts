@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { predictionsOf, type Lesson, type Prediction } from '../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../src/languages/table.ts';
-import { readLesson } from '../../src/site/find-lessons.ts';
 import { plain } from '../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { warningsOf } from '../../src/cli/lessons/warnings.ts';
 import { leaksOf } from './leaks.ts';
 import { guidedLessons } from './guided.ts';
+import { courseLesson } from './course.ts';
 
-const { files, course } = guidedLessons();
-const lessons = files.map((file) => readLesson(file, course));
+const { files } = guidedLessons();
+const lessons = files.map(courseLesson);
 
 interface Question {
 	lesson: Lesson;

@@ -2,17 +2,18 @@ import { expect, test } from 'vitest';
 import { newReport } from '../../src/cli/lessons/report.ts';
 import { playSeed } from '../../src/cli/lessons/test.ts';
 import { SOURCE_LANGUAGE } from '../../src/languages/table.ts';
-import { readLesson } from '../../src/site/find-lessons.ts';
 import { chosen } from './chosen.ts';
 import { guidedLessons } from './guided.ts';
+import { courseLesson } from './course.ts';
+import { byTier } from '../tiers.ts';
 
 /** `lesson test` plays 32; CI has time for these. lessons.test.ts plays seed 1 and the lesson's own. */
-const SEEDS = Number(process.env['SEEDS'] ?? 4);
+const SEEDS = Number(process.env['SEEDS'] ?? byTier(2, 8));
 
-const { files, course } = guidedLessons();
+const { files } = guidedLessons();
 const lessons = files
 	.filter(({ language }) => language === SOURCE_LANGUAGE)
-	.map((file) => readLesson(file, course))
+	.map(courseLesson)
 	.filter(({ seedFixed }) => !seedFixed);
 
 test(`there are ${lessons.length} lessons for any seed`, () => expect(lessons.length).toBeGreaterThan(0));

@@ -6,7 +6,8 @@ import { readAll } from '../../src/cli/lessons/read-all.ts';
 import { lintLanguages } from '../../src/cli/lessons/test.ts';
 import { startTranslations } from '../../src/cli/lessons/translate.ts';
 import { checksOf, commandsOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { findLessons, lessonsWith, readEdited, readLesson, readOriginal } from '../../src/site/find-lessons.ts';
+import { findLessons, lessonsWith, readEdited, readOriginal } from '../../src/site/find-lessons.ts';
+import { courseLesson } from './course.ts';
 
 const ORIGINAL = `---
 format: 1
@@ -197,13 +198,11 @@ describe('a translation that only has words', () => {
 	});
 
 	it('is what the whole course has, and all of them fit', () => {
-		const { files, course } = findLessons(['lessons']);
+		const { files } = findLessons(['lessons']);
 		const translations = files.filter(({ language }) => language !== 'en');
 		expect(translations.filter((file) => !readOriginal(file))).toEqual([]);
 		expect(
-			translations.flatMap(
-				(file) => readLesson(file, course).misfits?.map((one) => ({ file: file.shown, ...one })) ?? []
-			)
+			translations.flatMap((file) => courseLesson(file).misfits?.map((one) => ({ file: file.shown, ...one })) ?? [])
 		).toEqual([]);
 		console.log(`${translations.length} translations`);
 		expect(translations.length).toBeGreaterThan(0);

@@ -7,9 +7,9 @@ import { plain } from '../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { commandsOf, type Action, type Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { seemsDone } from '../../src/core/lesson/step-state.ts';
-import { readLesson } from '../../src/site/find-lessons.ts';
 import { isChosen } from './chosen.ts';
 import { guidedLessons } from './guided.ts';
+import { courseLesson } from './course.ts';
 
 /** What's mistyped in `docker service create`, and what it becomes. */
 const TYPOS: Readonly<Record<string, readonly [RegExp, string]>> = {
@@ -115,10 +115,8 @@ function follow(play: LessonPlay, line: string): void {
 	else act({ type: 'command', node: first.replace('$', ''), text });
 }
 
-const { files, course } = guidedLessons();
-const chosen = files
-	.filter(({ id, language }) => language === 'en' && isChosen(id))
-	.map((file) => readLesson(file, course));
+const { files } = guidedLessons();
+const chosen = files.filter(({ id, language }) => language === 'en' && isChosen(id)).map(courseLesson);
 const lessons = chosen.filter(({ steps }) =>
 	steps.flatMap(commandsOf).some(({ text }) => text.startsWith('docker service create'))
 );

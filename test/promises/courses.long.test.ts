@@ -56,8 +56,8 @@ describe.each([
 	const ids = [...new Set(files.map(({ id }) => id))];
 	const total = { steps: 0, goals: 0 };
 
-	// The older courses are short.
-	const played = ids.filter((id) => version < '0.3.0' || isChosen(id));
+	// The oldest course is always played as a whole. Later ones have most of its lessons.
+	const played = ids.filter((id) => version === '0.1.0' || isChosen(id));
 
 	test.each(played)('%s can be finished', (id) => {
 		const own = files.filter((file) => file.id === id);

@@ -8,10 +8,11 @@ import { replicasView } from '../../src/core/view/replicas.ts';
 import { WORDS } from '../../src/core/view/words/words.ts';
 import { World } from '../../src/core/world/whole-world.ts';
 import { writeEmbedFiles } from '../../src/site/embed-files.ts';
-import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+import { findLessons } from '../../src/site/find-lessons.ts';
+import { courseLesson } from '../lessons/course.ts';
 
-const { files, course } = findLessons(['lessons']);
-const lessons = files.map((file) => readLesson(file, course));
+const { files } = findLessons(['lessons']);
+const lessons = files.map(courseLesson);
 
 function newSite(): string {
 	const site = mkdtempSync(join(tmpdir(), 'swarmlab-embed-'));

@@ -2,16 +2,16 @@ import type { Page } from 'playwright';
 import { afterAll, describe, it, type TestContext } from 'vitest';
 import { checksOf, type DiagramName, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
 import type { Language } from '../../../src/languages/table.ts';
-import { readLesson } from '../../../src/site/find-lessons.ts';
 import { labelsIn } from '../readable.ts';
 import { beside, serveSite } from '../site.ts';
 import { waitForPanes } from '../waits.ts';
 import { chooseDiagram, chooseLanguage } from '../workspace.ts';
-import { SAMPLES } from '../../fixed-set.ts';
+import { SAMPLES } from '../../tiers.ts';
 import { isChosen } from '../../lessons/chosen.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 import { PhoneLearner } from './phone-learner.ts';
 import { solve } from './solve.ts';
+import { courseLesson } from '../../lessons/course.ts';
 
 /**
  * Visits every step in three sizes and both languages. No label in a diagram may be cut off or overlap another, the goals
@@ -34,10 +34,10 @@ const SCREENS: readonly Screen[] = [
 	{ width: 1440, height: 900, rows: 18 }
 ];
 
-const { files, course } = guidedLessons();
+const { files } = guidedLessons();
 const english = files.filter(({ language }) => language === 'en');
 const chosen = english.filter(({ id }) => isChosen(id, SAMPLES.read)).map(({ id }) => id);
-const inLanguages = files.filter(({ id }) => chosen.includes(id)).map((file) => readLesson(file, course));
+const inLanguages = files.filter(({ id }) => chosen.includes(id)).map(courseLesson);
 const lessons = inLanguages.filter(({ language }) => language === 'en');
 const counts = { lessons: 0, steps: 0, visits: 0, labels: 0, goals: 0, questions: 0, results: 0, faults: 0 };
 const fewestRows = new Map<Screen, number>();

@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it, type TestContext } from 'vitest';
 import { load as loadYaml } from 'js-yaml';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { readLesson } from '../../../src/site/find-lessons.ts';
 import { beside, serveSite } from '../site.ts';
-import { SAMPLES } from '../../fixed-set.ts';
+import { SAMPLES } from '../../tiers.ts';
 import { isChosen } from '../../lessons/chosen.ts';
 import { Learner } from './learner.ts';
 import { solve } from './solve.ts';
 import { diagramsTell, inLanguage, type Claims } from './told.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
+import { courseLesson } from '../../lessons/course.ts';
 
 /**
  * Every lesson is played to its end through the built page, with the keyboard alone: questions are answered, commands
@@ -18,7 +18,7 @@ import { guidedLessons } from '../../lessons/guided.ts';
  * One language each, in turn, and both for one; the Pi lesson is played in English by lesson.test.ts.
  */
 const site = serveSite();
-const { files, course } = guidedLessons();
+const { files } = guidedLessons();
 const ids = [...new Set(files.map(({ id }) => id))];
 /** undefined: all of them. */
 const chosen = ids.filter((id) => isChosen(id, SAMPLES.played));
@@ -42,7 +42,7 @@ const plays: Lesson[] = files
 		if (language !== undefined) return file.language === language;
 		return file.id === IN_BOTH || (file.language === 'zh-CN') === IN_CHINESE.has(file.id);
 	})
-	.map((file) => readLesson(file, course));
+	.map(courseLesson);
 const { words, lessons: claims } = loadYaml(readFileSync(join(import.meta.dirname, 'claims.yaml'), 'utf8')) as Claims;
 const counts = {
 	lessons: 0,

@@ -6,6 +6,7 @@ import { handedIn, Typist } from '../../harness/typist.ts';
 import { markTexts as t } from '../../../src/languages/en/class/marks.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { downloadOf, LAYOUTS, marksFor, PLAN, zipOf, type Files, type Layout } from './platforms.ts';
+import { byTier } from '../../tiers.ts';
 
 const { files, course } = findLessons(['lessons/first-swarm']);
 const lesson = readLesson(files[0]!, course);
@@ -67,7 +68,7 @@ it.each(Object.keys(LAYOUTS) as Layout[])('no honest learner is accused or missi
 		learners += rows.length;
 	});
 	const seed = Number(process.env['SEED'] ?? layout.length);
-	await fc.assert(property, { seed, numRuns: Number(process.env['SEEDS'] ?? 3), endOnFailure: true });
+	await fc.assert(property, { seed, numRuns: Number(process.env['SEEDS'] ?? byTier(1, 6)), endOnFailure: true });
 	console.log(`${layout}: ${learners} honest learners`);
 	expect(learners).toBeGreaterThan(0);
 });

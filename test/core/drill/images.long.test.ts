@@ -5,12 +5,13 @@ import { messageOf } from '../../../src/core/drill/describe.ts';
 import { findingsOf } from '../../../src/core/drill/report.ts';
 import { drill as words } from '../../../src/languages/en/drill.ts';
 import { drilled } from './drilled.ts';
+import { byTier } from '../../tiers.ts';
 
 const SETS = Object.entries(
 	JSON.parse(readFileSync('test/field/images-by-stack.json', 'utf8')) as Record<string, string[]>
 );
-/** All of them take more than a minute. ALL_IMAGE_SETS=1 runs them. */
-const CHOSEN = SETS.filter((_, i) => process.env['ALL_IMAGE_SETS'] === '1' || i % 3 === 0);
+/** All of them take more than a minute. */
+const CHOSEN = SETS.filter((_, i) => i % byTier(6, 1) === 0);
 
 test.for(CHOSEN)('%s', ([, images]) => {
 	const services = images.map((image, i) => `  s${i}:\n    image: ${image}\n    ports: ["${8000 + i}:80"]\n`);

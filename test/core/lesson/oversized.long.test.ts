@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { compile } from '../../../src/clone/compile.mjs';
 
 const ALIASES = "the aliases up to here stand for too much text. Swarmlab's limit is 1,000,000 characters.";
 const STEPS = "open swarmlab: line 9: this expression takes too long. Swarmlab's limit is 5,000,000 steps.";
@@ -47,16 +48,12 @@ const TOLD: Readonly<Record<string, string>> = {
 test(
 	'an oversized lesson is read, or its author is told the file, the line and the limit',
 	{ timeout: 180_000 },
-	() => {
-		const script = fileURLToPath(new URL('./oversized-lessons.ts', import.meta.url));
-		const { stdout, stderr, status } = spawnSync(
-			process.execPath,
-			['--max-old-space-size=400', '--import', 'tsx', script],
-			{
-				encoding: 'utf8',
-				timeout: 170_000
-			}
-		);
+	async () => {
+		const script = fileURLToPath(await compile('test/core/lesson/oversized-lessons.ts'));
+		const { stdout, stderr, status } = spawnSync(process.execPath, ['--max-old-space-size=400', script], {
+			encoding: 'utf8',
+			timeout: 170_000
+		});
 		expect(status, stderr).toBe(0);
 		const told = stdout.trim().split('\n');
 		console.log(`${told.length} oversized lessons`);

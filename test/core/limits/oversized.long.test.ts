@@ -1,20 +1,20 @@
 // Nothing that people type can stop the simulation: each line ends as it should, within the caps, and the machine still answers.
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { bundle } from '../../harness/bundle.ts';
+import { compile } from '../../../src/clone/compile.mjs';
 import { CappedProcess } from '../../harness/capped.ts';
 import { CASES } from './cases.ts';
 import type { Played } from './player.ts';
+import { byTier } from '../../tiers.ts';
 
-const { file, remove } = await bundle(join(import.meta.dirname, 'player.ts'));
+const file = await compile(join(import.meta.dirname, 'player.ts'));
 const player = new CappedProcess<string, Played>(file, { megabytes: 1024, seconds: 120 });
-afterAll(() => {
-	player.close();
-	remove();
-});
+afterAll(() => player.close());
 
-describe.each(Object.entries(CASES))('%s', (kind, cases) => {
-	afterAll(() => console.log(`${kind}: ${cases.length} oversized lines`));
+describe.each(Object.entries(CASES))('%s', (kind, all) => {
+	// Lines of these two kinds run until they reach a limit, which takes seconds.
+	const cases = ['MEMORY', 'LOOPS'].includes(kind) ? all.filter((_, i) => i % byTier(3, 1) === 0) : all;
+	afterAll(() => console.log(`${kind}: ${cases.length} of ${all.length} oversized lines`));
 
 	test.each(cases.map(([line, outcome]) => ({ name: line.slice(0, 80), line, outcome })))(
 		'$name',

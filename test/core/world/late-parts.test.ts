@@ -9,7 +9,8 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/clust
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
 import { APPLICATIONS } from '../../../src/core/images/table.ts';
-import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
+import { findLessons } from '../../../src/site/find-lessons.ts';
+import { courseLesson } from '../../lessons/course.ts';
 
 const startOf = (era: EraId): Recording => ({
 	version: RECORDING_VERSION,
@@ -155,10 +156,10 @@ test("a solution's command runs to its end, although its parts come late", () =>
 });
 
 test('a world can be made with the parts that the page loads for its start', () => {
-	const { files, course } = findLessons(['lessons']);
+	const { files } = findLessons(['lessons']);
 	const ofLessons = files
 		.filter(({ language }) => language === 'en')
-		.map((file) => lessonRecording(readLesson(file, course)));
+		.map((file) => lessonRecording(courseLesson(file)));
 	const usual = startOf('29');
 	const withFiles = Object.entries({
 		'/etc/exports': '/root *(rw)\n',

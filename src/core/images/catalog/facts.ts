@@ -1,4 +1,4 @@
-import table from './facts.json';
+import table from './facts.json' with { type: 'json' };
 
 /** A condition without which a program doesn't start. */
 export interface Need {

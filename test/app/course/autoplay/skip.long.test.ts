@@ -9,15 +9,16 @@ import { findLessons, readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { isChosen } from '../../../lessons/chosen.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
+import { courseLesson } from '../../../lessons/course.ts';
 
 /**
  * A learner skips a step, and the next one works with the commands that it shows. Every second step is skipped in one life of a
  * lesson, and the others in the next. They're left untouched, or in the middle of their commands.
  */
-const { files, course } = guidedLessons();
+const { files } = guidedLessons();
 const withFiles = findLessons(['test/testdata/lessons/with-files']);
 const lessons = [
-	...files.map((file) => readLesson(file, course)),
+	...files.map(courseLesson),
 	...withFiles.files.map((file) => readLesson(file, withFiles.course))
 ].filter(({ language, id }) => language === 'en' && isChosen(id));
 

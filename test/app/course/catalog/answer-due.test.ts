@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { answerDueAt } from '../../../../src/app/course/catalog/answer-due.ts';
 import { answerKey } from '../../../../src/classroom/progress/progress.ts';
 import { checksOf, predictionsOf } from '../../../../src/core/lesson/lesson-types.ts';
-import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
+import { courseLesson } from '../../../lessons/course.ts';
 
 test('a step is over once it has said how its questions turned out', () => {
-	const { files, course } = guidedLessons();
-	const steps = files.flatMap((file) => readLesson(file, course).steps);
+	const { files } = guidedLessons();
+	const steps = files.flatMap((file) => courseLesson(file).steps);
 	let late = 0;
 	for (const step of steps) {
 		const [prediction] = predictionsOf(step);
@@ -25,11 +25,9 @@ test('a step is over once it has said how its questions turned out', () => {
 });
 
 test('a step is not over while a command runs whose end tells the answer, unless it takes too long', () => {
-	const { files, course } = guidedLessons();
-	const step = readLesson(
-		files.find(({ id, language }) => id === 'deep-dive-managers' && language === 'en')!,
-		course
-	).steps[0]!;
+	const { files } = guidedLessons();
+	const step = courseLesson(files.find(({ id, language }) => id === 'deep-dive-managers' && language === 'en')!)
+		.steps[0]!;
 	const [prediction] = predictionsOf(step);
 	const checks = checksOf(step).map(() => ({ passed: true, say: '', at: 1000 }));
 	const answers = { [answerKey(step, prediction!)]: { choice: 0 } };

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { checksOf, predictionsOf, type Block, type Step } from '../../../../src/core/lesson/lesson-types.ts';
 import { openBlocks } from '../../../../src/app/course/catalog/open-blocks.ts';
 import { answerKey } from '../../../../src/classroom/progress/progress.ts';
-import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
+import { courseLesson } from '../../../lessons/course.ts';
 
-const { files, course } = guidedLessons();
-const steps: Step[] = files.flatMap((file) => readLesson(file, course).steps);
+const { files } = guidedLessons();
+const steps: Step[] = files.flatMap((file) => courseLesson(file).steps);
 
 /** What `after` waits for is tested in state/guide.test.ts. */
 const happened = (): boolean => true;

@@ -8,9 +8,9 @@ import { cheatSheet as en } from '../../../../src/languages/en/cheat-sheet.ts';
 import { byLanguage, type Language } from '../../../../src/languages/table.ts';
 import { cheatSheet as zhCN } from '../../../../src/languages/zh-CN/cheat-sheet.ts';
 import { lessonFiles } from '../../../../src/site/lesson-files.ts';
-import { readLessons } from '../../../../src/site/read-lessons.ts';
+import { wholeCourse } from '../../../lessons/course.ts';
 
-const { lessons, course } = readLessons(['lessons']);
+const { lessons, course } = wholeCourse();
 const { index, files } = lessonFiles(lessons, course);
 const read = (address: string): unknown => JSON.parse(files.get(address) as string);
 const entries = byLanguage((language) =>

@@ -3,12 +3,13 @@ import { Search, type Marked } from '../../../../src/app/course/search/search.ts
 import { stem } from '../../../../src/app/course/search/words.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES, type Language } from '../../../../src/languages/table.ts';
-import { findLessons, readLesson } from '../../../../src/site/find-lessons.ts';
+import { findLessons } from '../../../../src/site/find-lessons.ts';
 import { searchIndex } from '../../../../src/site/search-index.ts';
+import { courseLesson } from '../../../lessons/course.ts';
 
 const { files, course } = findLessons(['lessons']);
 const lessonsIn = (language: Language): Lesson[] =>
-	files.filter((file) => file.language === language).map((file) => readLesson(file, course));
+	files.filter((file) => file.language === language).map(courseLesson);
 const indexes = Object.fromEntries(
 	LANGUAGES.map((language) => [language, searchIndex(lessonsIn(language), course.glossary, language)])
 ) as Record<Language, ReturnType<typeof searchIndex>>;

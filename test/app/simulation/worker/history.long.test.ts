@@ -11,6 +11,7 @@ import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { twinsOf } from '../../../lessons/claims/twins.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
+import { byTier } from '../../../tiers.ts';
 
 /** Somebody works, then looks back at any moment, and everything is as it was then. */
 const SEED = Number(process.env['SEED'] ?? 1);
@@ -22,7 +23,7 @@ const LIVES = [
 	'access-updates',
 	'ship-stack'
 ];
-const MOMENTS = 200;
+const MOMENTS = byTier(60, 200);
 /** So many of them are gone back to as well, which simulates everything up to there. */
 const BRANCHES = 12;
 

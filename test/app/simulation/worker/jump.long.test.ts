@@ -3,16 +3,16 @@ import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
-import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { chosen } from '../../../lessons/chosen.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
+import { courseLesson } from '../../../lessons/course.ts';
 
 /**
  * Going to a step plays the steps before it. The page does it in slices of real time and a headless play in one go; both must
  * live through the same run, so that what a lesson's tests have shown holds for whoever jumps.
  */
-const { files, course } = guidedLessons();
+const { files } = guidedLessons();
 
 /** Jumps differ in how far they go: one into the middle, and one to the last step, which passes through all others. */
 function jumpsOf({ steps }: Lesson): number[] {
@@ -38,7 +38,7 @@ async function jump(lesson: Lesson, index: number): Promise<Driver> {
 	return driver;
 }
 
-it.each(chosen(files.map((file) => readLesson(file, course)).filter(({ language }) => language === 'en')))(
+it.each(chosen(files.map(courseLesson).filter(({ language }) => language === 'en')))(
 	'going to a step of $id in the page is the run that its tests play',
 	async (lesson) => {
 		const play = new LessonPlay(lesson);
@@ -59,10 +59,7 @@ it.each(chosen(files.map((file) => readLesson(file, course)).filter(({ language 
 );
 
 it('keeps a fault for the machines as they are after the jump', async () => {
-	const lesson = readLesson(
-		files.find(({ id, language }) => id === 'first-swarm' && language === 'en')!,
-		course
-	);
+	const lesson = courseLesson(files.find(({ id, language }) => id === 'first-swarm' && language === 'en')!);
 	const { inputs, end } = (await jump(lesson, 2)).recording();
 	const driver = createDriver();
 	void driver.start({ recording: lessonRecording(lesson), lesson, step: 2, playing: false, speed: 1 });

@@ -7,8 +7,8 @@ import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/core/world/whole-world.ts';
-import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
+import { courseLesson } from '../../../lessons/course.ts';
 
 const recording: Recording = {
 	version: 1,
@@ -137,9 +137,9 @@ describe('a wait', () => {
 	});
 
 	it('is skipped in a few steps, up to the goal, and the run is the same as without skipping', async () => {
-		const { files, course } = guidedLessons();
+		const { files } = guidedLessons();
 		const file = files.find(({ id, language }) => id === 'deep-dive-managers' && language === 'en')!;
-		const lesson = readLesson(file, course);
+		const lesson = courseLesson(file);
 		const step = lesson.steps.findIndex(({ id }) => id === 'heal');
 		let status: Status | undefined;
 		let doneAt: number | undefined;

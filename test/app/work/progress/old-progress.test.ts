@@ -1,15 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readProgressFile } from '../../../../src/classroom/progress/progress-file.ts';
-import { findLessons, readLesson } from '../../../../src/site/find-lessons.ts';
+import { findLessons } from '../../../../src/site/find-lessons.ts';
+import { courseLesson } from '../../../lessons/course.ts';
 
 // A learner of Swarmlab 0.1.0 who has finished every lesson up to its last step: nothing of that may get lost.
 const FILE = new URL('../../../testdata/progress.json', import.meta.url);
 
 test('progress saved by version 0.1.0 still belongs to steps and questions of the lessons', () => {
 	const progress = readProgressFile(readFileSync(FILE, 'utf8')) ?? {};
-	const { files, course } = findLessons(['lessons']);
-	const lessons = new Map(files.map((file) => readLesson(file, course)).map((lesson) => [lesson.id, lesson]));
+	const { files } = findLessons(['lessons']);
+	const lessons = new Map(files.map(courseLesson).map((lesson) => [lesson.id, lesson]));
 	let steps = 0;
 	for (const [id, { step, done, answers }] of Object.entries(progress)) {
 		const known = lessons.get(id)?.steps ?? [];

@@ -11,6 +11,7 @@ import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
 import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
+import { byTier } from '../../../tiers.ts';
 
 /**
  * Somebody works, and the page is reloaded at any moment: between two keys, while a command runs, in the middle of a fault. What
@@ -18,7 +19,7 @@ import { guidedLessons } from '../../../lessons/guided.ts';
  */
 const SEED = Number(process.env['SEED'] ?? 1);
 const LIVES = ['pi-swarm-mode', 'classic-swarm', 'deep-dive-build', 'quick-start-services', 'access-updates'];
-const MOMENTS = 40;
+const MOMENTS = byTier(12, 40);
 
 interface Moment {
 	stored: string;

@@ -8,13 +8,13 @@ import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { compressedCopies } from '../../src/build/compressed-copies.ts';
 import { byLanguage, preferredLanguage } from '../../src/languages/table.ts';
 import { lessonPage } from '../../src/site/lesson-page.ts';
-import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
+import { findLessons } from '../../src/site/find-lessons.ts';
+import { courseLesson } from '../lessons/course.ts';
 
 const index = readFileSync('src/index.html', 'utf8');
 const css = readFileSync('src/app/ui/styles/first-step.css', 'utf8');
 const { files, course } = findLessons(['lessons']);
-const lessonsOf = (id: string): Lesson[] =>
-	files.filter((file) => file.id === id).map((file) => readLesson(file, course));
+const lessonsOf = (id: string): Lesson[] => files.filter((file) => file.id === id).map(courseLesson);
 
 it('gives each lesson a small page with its first step in both languages, but without answers', () => {
 	for (const id of new Set(files.map((file) => file.id))) {

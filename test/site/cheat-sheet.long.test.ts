@@ -11,10 +11,10 @@ import { commandsIn } from '../../src/site/cheat-sheet/commands.ts';
 import { keysIn } from '../../src/site/cheat-sheet/stack-keys.ts';
 import { lessonFiles } from '../../src/site/lesson-files.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
+import { wholeCourse } from '../lessons/course.ts';
 
 /** The sheets that a site with these lessons gets. */
-function siteOf(folder: string): { lessons: Lesson[]; sheets: CheatSheet[] } {
-	const { lessons, course } = readLessons([folder]);
+function siteOf({ lessons, course }: ReturnType<typeof wholeCourse>): { lessons: Lesson[]; sheets: CheatSheet[] } {
 	const { index, files, shown } = lessonFiles(lessons, course);
 	const sheets = LANGUAGES.map((language) => JSON.parse(files.get(index.cheatSheet[language]) as string) as CheatSheet);
 	return { lessons: shown, sheets };
@@ -27,7 +27,7 @@ function sheetOf(files: Record<string, string>): CheatSheet {
 		mkdirSync(dirname(join(folder, name)), { recursive: true });
 		writeFileSync(join(folder, name), text);
 	}
-	return siteOf(folder).sheets[0]!;
+	return siteOf(readLessons([folder])).sheets[0]!;
 }
 
 const fence = (kind: string, ...lines: string[]): string => ['```' + kind, ...lines, '```'].join('\n');
@@ -203,7 +203,7 @@ describe("the sheet of an author's lessons", () => {
 });
 
 describe("the course's sheet", () => {
-	const { lessons, sheets } = siteOf('lessons');
+	const { lessons, sheets } = siteOf(wholeCourse());
 
 	/** What a step types or writes, and the files that it names. */
 	function textOf(lesson: Lesson, step: Step): string {

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
-import { LEFT_TO_GITHUB, SAMPLES } from './fixed-set.ts';
+import { SAMPLES } from './tiers.ts';
 import { SUITES } from './suites.ts';
 
 const workflow = readFileSync('.github/workflows/test.yml', 'utf8');
@@ -13,12 +13,13 @@ const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { script
 
 function listed(config: string): { file: string; projectName: string }[] {
 	const words = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', `--config=${config}`, '--json'];
-	const json = execFileSync(process.execPath, words, { encoding: 'utf8', env: { ...process.env, FIXED_SET: '' } });
+	const json = execFileSync(process.execPath, words, { encoding: 'utf8' });
 	return JSON.parse(json) as ReturnType<typeof listed>;
 }
 
-test('every test file is in `npm test` or in exactly one suite', () => {
-	const commands = [scripts.test, ...Object.values(SUITES).flatMap(({ vitest = [] }) => vitest)].join(' ');
+test('`.ci/run` runs every test file exactly once', () => {
+	const suites = Object.values(SUITES).filter(({ isOnlyInFull }) => !isOnlyInFull);
+	const commands = [scripts.test, ...suites.flatMap(({ vitest = [] }) => vitest)].join(' ');
 	const projects = [...commands.matchAll(/--project[ =](\S+)/g)].map(([, name]) => name);
 	const run = ['vitest.config.ts', 'test/browser/vitest.config.ts']
 		.flatMap(listed)
@@ -28,14 +29,13 @@ test('every test file is in `npm test` or in exactly one suite', () => {
 		.filter((file) => file.endsWith('.test.ts'));
 	console.log(`${files.length} test files in ${projects.length} projects`);
 	expect(run.map(({ file }) => relative('.', file)).sort()).toEqual(files.sort());
-	expect(files).toEqual(expect.arrayContaining(LEFT_TO_GITHUB));
 	expect(workflow).toContain('- run: npm test\n');
 });
 
 test.each(Object.entries(SUITES))('GitHub runs all of %s, or says that it leaves it to .ci/run', (name, suite) => {
 	const own = jobs.full.strategy.matrix.suite.filter((line) => line.split(' ').includes(name));
 	if (suite.needs.some((need) => need === 'shared' || need === 'docker-28')) {
-		expect([own, suite.isLeftToGitHub]).toEqual([[], undefined]);
+		expect([own, suite.isOnlyInFull]).toEqual([[], undefined]);
 		expect(workflow).toContain(`Not run here::${name} `);
 		return;
 	}
@@ -45,8 +45,19 @@ test.each(Object.entries(SUITES))('GitHub runs all of %s, or says that it leaves
 	);
 });
 
-test('the fixed set names lessons and scripts that exist', () => {
-	const names = Object.values(SAMPLES).flatMap((sample) => sample.names);
+test('each script for the lab is in a suite', () => {
+	const forLab = readdirSync('test/cli/real', { recursive: true, encoding: 'utf8' })
+		.map((name) => `test/cli/real/${name}`)
+		.filter((file) => file.endsWith('.ts') && readFileSync(file, 'utf8').includes(`npm run lab -- ${file}`));
+	expect(forLab.sort()).toEqual(
+		Object.values(SUITES)
+			.flatMap(({ inLab }) => inLab?.filter((word) => word.endsWith('.ts')) ?? [])
+			.sort()
+	);
+});
+
+test('the samples name lessons and scripts that exist', () => {
+	const names = Object.values(SAMPLES).flat();
 	expect(names.filter((name) => !existsSync(`lessons/${name}`) && !existsSync(`test/conformance/${name}`))).toEqual([]);
 });
 

@@ -1,5 +1,0 @@
-import Boxes from './Boxes.svelte';
-
-export function diagramComponent(): typeof Boxes {
-	return Boxes;
-}

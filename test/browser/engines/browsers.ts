@@ -1,0 +1,20 @@
+import { hasWebKit } from '../../harness/install/firefox-webkit.ts';
+import { byTier } from '../../tiers.ts';
+import { startChromium } from './chromium.ts';
+import { startFirefox } from './firefox.ts';
+import type { Visitor } from './visitor.ts';
+import { startWebKit } from './webkit.ts';
+
+export const ALL_BROWSERS: [name: string, start: () => Promise<Visitor>][] = [
+	['Chromium', startChromium],
+	['Firefox', startFirefox]
+];
+if (hasWebKit) ALL_BROWSERS.push(['WebKitGTK', startWebKit]);
+
+/** One browser on every commit, and all of them in a full run. engines.test.ts always takes all. */
+export function browsers(usual: 'Chromium' | 'Firefox'): typeof ALL_BROWSERS {
+	return byTier(
+		ALL_BROWSERS.filter(([name]) => name === usual),
+		ALL_BROWSERS
+	);
+}

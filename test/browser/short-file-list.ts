@@ -1,0 +1,20 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** The chunks for the start page and a lesson's first commands. */
+const USED =
+	/^assets\/(index|spare|worker|course-pages|keep-site|live-screens|addon|cluster-views|texts-en-cluster|extras|sim-(first|lists|tree|services|containers|all-programs|catalog|more-tools))-/;
+const withoutHash = (name: string): string => name.replace(/-[\w-]{8}\.\w+$/, '');
+
+/** Takes most assets out of a site's files.json, so that browsers store it quickly. They can still be loaded from the server. */
+export function shortenFileList(site: string): void {
+	const read = (name: string): string => readFileSync(join(site, name), 'utf8');
+	const files = Object.entries(JSON.parse(read('files.json')) as Record<string, string>);
+	const used = new Set(files.map(([name]) => name).filter((name) => USED.test(name)));
+	for (const name of used)
+		for (const [, imported] of read(name).matchAll(/(?:from|import)"\.\/([^"]+\.js)"/g)) used.add(`assets/${imported}`);
+	// A chunk's styles have its name, with another hash.
+	const names = new Set([...used].map(withoutHash));
+	const listed = files.filter(([name]) => !name.startsWith('assets/') || names.has(withoutHash(name)));
+	writeFileSync(join(site, 'files.json'), JSON.stringify(Object.fromEntries(listed)));
+}

@@ -1,0 +1,19 @@
+import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
+import { findLessons, readLesson, type LessonFile } from '../../src/site/find-lessons.ts';
+import type { readLessons } from '../../src/site/read-lessons.ts';
+
+/** The files of Swarmlab's own course. */
+export const COURSE = findLessons(['lessons']);
+
+const parsed = new Map<string, Lesson>();
+
+/** A lesson of the course. Each process parses it once, and each caller gets a copy that it may change. */
+export function courseLesson(file: LessonFile): Lesson {
+	if (!parsed.has(file.path)) parsed.set(file.path, readLesson(file, COURSE.course));
+	return structuredClone(parsed.get(file.path)!);
+}
+
+/** What `readLessons` gives for the course, without the essays. */
+export function wholeCourse(): Omit<ReturnType<typeof readLessons>, 'essays'> {
+	return { lessons: COURSE.files.map((file) => ({ file, lesson: courseLesson(file) })), course: COURSE.course };
+}

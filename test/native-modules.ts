@@ -1,0 +1,64 @@
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { transformSync } from 'rolldown/utils';
+import type { Plugin } from 'vitest/config';
+import { CACHE } from '../src/clone/cache.mjs';
+import { fingerprint, PROJECT, TOOLS } from '../src/clone/fingerprint.mjs';
+import { filesIn } from '../src/site/file-list.ts';
+
+/** These folders only import each other and packages, and need nothing from Vite. */
+const FOLDERS = ['src/core', 'src/common', 'src/languages'];
+const COMPILED = join(CACHE, 'modules');
+const STAMPS = join(COMPILED, 'stamps.json');
+
+const compiledPath = (source: string): string => join(COMPILED, source.replace(/\.ts$/, '.mjs'));
+
+/**
+ * Lets Node load the simulation as ordinary modules. Vitest's own runner turns each use of an import into a call of a getter,
+ * which makes the simulation a third slower. Watch mode does without, because Vitest only watches what it runs itself.
+ */
+export function nativeModules(): Plugin | false {
+	if (!process.argv.some((word) => word === 'run' || word === '--run')) return false;
+	const sources = new Set(
+		FOLDERS.flatMap((folder) => filesIn(join(PROJECT, folder)).map((name) => join(folder, name))).filter((name) =>
+			/\.(ts|json)$/.test(name)
+		)
+	);
+	compileChanged(sources);
+	return {
+		name: 'swarmlab-native-modules',
+		enforce: 'pre',
+		resolveId(id, importer) {
+			if (!importer || !id.endsWith('.ts')) return undefined;
+			const source = id.startsWith('/src/') ? join('.', id) : relative(PROJECT, resolve(dirname(importer), id));
+			return sources.has(source) ? compiledPath(source) : undefined;
+		}
+	};
+}
+
+function compileChanged(sources: ReadonlySet<string>): void {
+	const tools = fingerprint([...TOOLS, 'test/native-modules.ts']);
+	const old = (existsSync(STAMPS) ? JSON.parse(readFileSync(STAMPS, 'utf8')) : {}) as Record<string, string>;
+	const stamps = Object.fromEntries([...sources].map((source) => [source, tools + fingerprint([source])]));
+	for (const source of Object.keys(old)) if (!sources.has(source)) rmSync(compiledPath(source), { force: true });
+	for (const source of sources) if (old[source] !== stamps[source]) compileFile(source);
+	write(STAMPS, JSON.stringify(stamps));
+}
+
+function compileFile(source: string): void {
+	const [from, to] = [join(PROJECT, source), compiledPath(source)];
+	const text = readFileSync(from, 'utf8');
+	if (source.endsWith('.json')) return write(to, text);
+	const { code, map, errors } = transformSync(from, text, { target: 'node20.19', sourcemap: true });
+	if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
+	const renamed = code.replace(/((?:from |import |import\()["`]\.[^"`\n]*)\.ts(?=["`])/g, '$1.mjs');
+	write(`${to}.map`, JSON.stringify({ ...map, sources: [relative(dirname(to), from)] }));
+	write(to, `${renamed}//# sourceMappingURL=${basename(to)}.map\n`);
+}
+
+/** Replaces a file in one step, because another run may be reading it. */
+function write(path: string, text: string): void {
+	mkdirSync(dirname(path), { recursive: true });
+	writeFileSync(`${path}.${process.pid}`, text);
+	renameSync(`${path}.${process.pid}`, path);
+}

@@ -1,0 +1,40 @@
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { UserConsoleLog } from 'vitest';
+import type { Reporter, TestModule, Vitest } from 'vitest/node';
+
+/** A line for each file that has run: its seconds and its path. `.ci/run` empties it first, and lists the slowest at the end. */
+const TIMES = 'test/output/times.tsv';
+const LOGS = 'test/output/logs';
+
+/** For whole runs: it keeps what each test file has printed, such as its counts, and how long it took. */
+class RunLog implements Reporter {
+	private vitest!: Vitest;
+	private readonly printed = new Map<string, string>();
+
+	onInit(vitest: Vitest): void {
+		this.vitest = vitest;
+	}
+
+	onUserConsoleLog({ taskId = '', content }: UserConsoleLog): void {
+		const file = this.vitest.state.idMap.get(taskId)?.file.filepath ?? '';
+		this.printed.set(file, (this.printed.get(file) ?? '') + content);
+	}
+
+	onTestModuleEnd(file: TestModule): void {
+		const { duration, collectDuration, setupDuration } = file.diagnostic();
+		const log = join(LOGS, file.relativeModuleId.replace(/^test\/(.*)\.test\.ts$/, '$1.log'));
+		const tests = [...file.children.allTests()].map(
+			(test) => `${Math.round(test.diagnostic()?.duration ?? 0)} ms\t${test.result().state}\t${test.fullName}\n`
+		);
+		mkdirSync(dirname(log), { recursive: true });
+		writeFileSync(log, `${this.printed.get(file.moduleId) ?? ''}\n${tests.join('')}`);
+		const seconds = (duration + collectDuration + setupDuration) / 1000;
+		appendFileSync(TIMES, `${seconds.toFixed(1)}\t${file.relativeModuleId}\n`);
+	}
+}
+
+/** `npm test` and the suites only show failures and totals. If you run Vitest yourself, you see what the tests print. */
+export const REPORTING = /^test(:full)?$/.test(process.env['npm_lifecycle_event'] ?? '')
+	? { reporters: ['minimal', new RunLog()] }
+	: {};
