@@ -11,7 +11,7 @@ compareWith('the client 29', {
 		? undefined
 		: 'The client 29 is missing. `npx tsx test/harness/install/docker-29.ts` installs it.',
 	flags: [`--docker=${CLIENT_29}`],
-	olderEngines: ['1.12.3', '19.03', '28.2'],
+	olderEngines: byTier(['28.2'], ['1.12.3', '19.03', '28.2']),
 	only: byTier(SAMPLES.client29, undefined)
 });
 

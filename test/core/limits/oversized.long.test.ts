@@ -13,7 +13,7 @@ afterAll(() => player.close());
 
 describe.each(Object.entries(CASES))('%s', (kind, all) => {
 	// Lines of these two kinds run until they reach a limit, which takes seconds.
-	const cases = ['MEMORY', 'LOOPS'].includes(kind) ? all.filter((_, i) => i % byTier(3, 1) === 0) : all;
+	const cases = ['MEMORY', 'LOOPS'].includes(kind) ? all.filter((_, i) => i % byTier(6, 1) === 0) : all;
 	afterAll(() => console.log(`${kind}: ${cases.length} of ${all.length} oversized lines`));
 
 	test.each(cases.map(([line, outcome]) => ({ name: line.slice(0, 80), line, outcome })))(
