@@ -90,6 +90,20 @@ it('applies tested patches and takes them back, and keeps what has been typed si
 	await expect.poll(() => edited(page)).toBe(`${text}    init: true`);
 });
 
+it('says a warning once for all its services, and names the hint that allows its patch', async () => {
+	const page = await site.open('#/drill');
+	const text = 'services:\n  a: {image: example.com/a}\n  b: {image: example.com/b}\n';
+	await choose(page, t.open, { 'compose.yaml': text });
+	await expect.poll(() => edited(page)).toBe(text);
+	await page.getByRole('button', { name: t.run }).click();
+	await ended(page);
+	const stayed = page.locator('[data-kind=bad-release-stays]');
+	expect(await stayed.textContent()).toMatch(/Suggestion:.*rollback: true/s);
+	await stayed.getByText(t.sameWarning(['b'])).press('Enter');
+	await expect.poll(() => stayed.count()).toBe(2);
+	expect(await axe(page)).toEqual([]);
+});
+
 it('asks which Dockerfile is whose', async () => {
 	const page = await site.open('#/drill');
 	const text =

@@ -1,8 +1,11 @@
 import { stripVTControlCharacters } from 'node:util';
 import { afterEach, expect, test, vi } from 'vitest';
 import { failsOn } from '../../src/cli/drill/fail-on.ts';
+import { asJson } from '../../src/cli/drill/json.ts';
+import { asSarif } from '../../src/cli/drill/sarif.ts';
 import { lookOf } from '../../src/cli/drill/terminal.ts';
 import { assumption, finding, type Report, type Run } from '../../src/core/drill/report.ts';
+import { standingOf } from '../../src/core/drill/standing.ts';
 import { reportText } from '../../src/core/drill/terminal-report.ts';
 import { emptySwarm } from '../../src/core/drill/order.ts';
 import { DEFAULT_ERA } from '../../src/core/era/era.ts';
@@ -65,7 +68,7 @@ test('the rest is folded away, unless a finding rests on it', () => {
 	expect(shown(true)).toHaveLength(4);
 });
 
-test('a terminal gets the advice for similar warnings once, and a pipe a whole message for each', () => {
+test('a terminal gets the advice for similar warnings once, and a pipe a whole message for each that differs', () => {
 	const fileFindings = [2, 3, 4].flatMap((line) => [
 		finding('ignored', 'warning', line, { name: 'links' }),
 		finding('unknownHint', 'warning', line, { name: `hint${line}`, detail: 'job' })
@@ -74,7 +77,39 @@ test('a terminal gets the advice for similar warnings once, and a pipe a whole m
 	const text = reportText(many, sources, { width: 120 });
 	expect(text.match(/`(hint\d|job|links)`/g)).toEqual(['`hint2`', '`job`', '`hint3`', '`hint4`', '`links`']);
 	expect(text).toContain('And 2 more: a.yaml:3, a.yaml:4');
-	expect(reportText(many, sources).match(/^a\.yaml:\d: warning: .*`(job|links)`/gm)).toHaveLength(6);
+	expect(reportText(many, sources).match(/^a\.yaml:\d: warning: .*`(job|links)`/gm)).toHaveLength(4);
+	expect(reportText(many, sources, { isVerbose: true }).match(/: warning: /g)).toHaveLength(6);
+});
+
+const stayed: Report = {
+	...report,
+	runs: [after],
+	fileFindings: [
+		{ ...finding('noRollback', 'warning', 2, { service: 'a' }), conditions: ['rollback'] },
+		{ ...finding('noRollback', 'warning', 3, { service: 'b' }), conditions: ['rollback'] },
+		finding('manualRollback', 'warning', 4, { service: 'db' })
+	]
+};
+
+test.for([undefined, 120])('the same warning for several services is said once, at width %s', (width) => {
+	const text = reportText(stayed, sources, { width }).replace(/\s+/g, ' ');
+	for (const once of [
+		'The broken release stayed',
+		'rollback: true',
+		'`b` (a.yaml:3)',
+		'`db` (a.yaml:4)',
+		'Make a backup',
+		'2 suggestions'
+	])
+		expect(text.split(once), once).toHaveLength(2);
+});
+
+test('JSON names the hint of a suggestion, and SARIF doubles its braces', () => {
+	const now = standingOf(stayed, sources);
+	expect(asJson(stayed, sources, now)).toHaveProperty('findings.1.suggestion.hints', { rollback: true });
+	const sarif = JSON.stringify(asSarif([{ ...sources[0]!, bytes: new Uint8Array(), path: undefined }], now));
+	expect(sarif).toContain('{{rollback: true}}');
+	expect(sarif).toContain('{{accept: [no-answer]}}');
 });
 
 test.for([40, 80])('it fits %i columns, with whole words, in colour or not', (width) => {

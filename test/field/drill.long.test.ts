@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { swarmlab } from '../cli/swarmlab.ts';
 
-const STACKS = readdirSync('test/field/drill')
-	.filter((name) => name.endsWith('.yml'))
-	.map((name) => `test/field/drill/${name}`);
+const STACKS = ['test/field/drill', 'test/field/patches'].flatMap((folder) =>
+	readdirSync(folder)
+		.filter((name) => name.endsWith('.yml'))
+		.map((name) => `${folder}/${name}`)
+);
 
 test.for(STACKS)('%s', async (path, { onTestFinished }) => {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-field-'));
@@ -17,9 +19,14 @@ test.for(STACKS)('%s', async (path, { onTestFinished }) => {
 	const { stdout, stderr } = await swarmlab('drill', join(folder, 'stack.yml'), '--json');
 	const { findings } = JSON.parse(stdout) as { findings: Record<'kind' | 'service' | 'level', string>[] };
 
-	const rules = [...readFileSync(path, 'utf8').matchAll(/^# (must[\w-]*): (\S+) ?(\S*)/gm)];
+	const original = readFileSync(path, 'utf8');
+	if (original.includes('# must-not-patch')) await swarmlab('drill', join(folder, 'stack.yml'), '--fix');
+	const patched = readFileSync(join(folder, 'stack.yml'), 'utf8');
+
+	const rules = [...original.matchAll(/^# (must[\w-]*): (\S+) ?(\S*)/gm)];
 	const wrong = rules.filter(([, rule = '', kind = '', service = '']) => {
 		if (rule === 'must-not-print') return (stdout + stderr).includes(kind);
+		if (rule === 'must-not-patch') return patched.split(kind).length !== original.split(kind).length;
 		const isFound = findings
 			.filter(({ level }) => level === 'error' || !rule.endsWith('-error'))
 			.some((one) => ['*', one.kind].includes(kind) && ['*', one.service].includes(service));

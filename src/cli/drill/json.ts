@@ -2,6 +2,7 @@ import { messageOf } from '../../core/drill/describe.ts';
 import { placeOfLine } from '../../core/drill/lines.ts';
 import type { Source } from '../../core/drill/order.ts';
 import { patchFor, type Patch } from '../../core/drill/patches/patch.ts';
+import { CONDITION_HINTS, isSuggestion } from '../../core/drill/patches/suggestion.ts';
 import type { Standing } from '../../core/drill/standing.ts';
 import { acceptedOf, type Assumption, type Finding, type Report } from '../../core/drill/report.ts';
 import { drill as words } from '../../languages/en/drill.ts';
@@ -12,6 +13,8 @@ interface Entry extends Pick<Finding, 'kind' | 'level' | 'service' | 'line'> {
 	restsOn?: string[];
 	/** What the test showed with its patch. */
 	proof?: string;
+	/** Why its advice isn't a patch, and the hints that confirm those conditions. */
+	suggestion?: { conditions: string[]; hints: Record<string, boolean> };
 	/** Why it's accepted. */
 	reason?: string;
 }
@@ -19,9 +22,15 @@ interface Entry extends Pick<Finding, 'kind' | 'level' | 'service' | 'line'> {
 const sentenceOf = (one: Assumption): string => words.assumptions[one.guess](one);
 
 export function entryOf(found: Finding, sources: readonly Source[], patches: readonly Patch[]): Entry {
-	const { kind, level, service, restsOn = [], accepted } = found;
+	const { kind, level, service, restsOn = [], conditions = [], accepted } = found;
 	const { source, line } = placeOfLine(sources, found.line);
 	const proof = patchFor(patches, found)?.proof;
+	const suggestion = {
+		conditions: conditions.map((condition) => words.conditions[condition]),
+		hints: Object.fromEntries(
+			conditions.map((condition) => CONDITION_HINTS[condition]).filter((hint) => hint !== undefined)
+		)
+	};
 	return {
 		kind,
 		level,
@@ -31,6 +40,7 @@ export function entryOf(found: Finding, sources: readonly Source[], patches: rea
 		message: messageOf(found, words),
 		...(restsOn.length > 0 && { restsOn: restsOn.map(sentenceOf) }),
 		...(proof && { proof: words.proof(proof) }),
+		...(isSuggestion(found, patches) && { suggestion }),
 		...(accepted !== undefined && { reason: accepted })
 	};
 }

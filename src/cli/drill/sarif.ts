@@ -39,6 +39,9 @@ const RULES: Readonly<Record<Kind, readonly [title: string, description: string]
 	]
 };
 
+/** In SARIF's messages, `{0}` is a placeholder, and `[text](address)` is a link. */
+const literal = (text: string): { text: string } => ({ text: text.replace(/[{}]/g, '$&$&').replaceAll('](', '] (') });
+
 /**
  * SARIF 2.1.0. Accepted findings are left out, because `suppressions` isn't in the subset that GitHub reads.
  * Its upload action adds the fingerprints.
@@ -48,10 +51,9 @@ export function asSarif(files: readonly SavedSource[], { findings, sources, patc
 		id,
 		shortDescription: { text: title },
 		fullDescription: { text },
-		help: {
-			text:
-				id === 'invalid-file' ? text : `${text} To accept this, add \`x-swarmlab: {accept: [${id}]}\` to the service.`
-		}
+		help: literal(
+			id === 'invalid-file' ? text : `${text} To accept this, add \`x-swarmlab: {accept: [${id}]}\` to the service.`
+		)
 	}));
 	const results = findings.map((found) => {
 		const { kind, level, file, line, message, restsOn = [], proof } = entryOf(found, sources, patches);
@@ -62,8 +64,7 @@ export function asSarif(files: readonly SavedSource[], { findings, sources, patc
 			ruleId: kind,
 			ruleIndex: rules.findIndex(({ id }) => id === kind),
 			level,
-			// In SARIF, `[text](address)` is a link.
-			message: { text: sentences.join('\n').replaceAll('](', '] (') },
+			message: literal(sentences.join('\n')),
 			locations: [{ physicalLocation: { artifactLocation: { uri }, region: { startLine: line } } }]
 		};
 	});

@@ -45,9 +45,6 @@ export function* deploy(order: Order, file: StackFile, services: readonly Servic
 		report.runs.push({ ...run, findings: [...run.findings, ...badRoutes.values()] });
 		report.fileFindings.push(...setup.findings);
 		report.assumptions.push(...file.assumptions, ...setup.assumptions, ...deployment.assumptions);
-		report.assumptions.push(
-			...setup.size.filter((guess) => run.findings.some(({ restsOn }) => restsOn?.includes(guess)))
-		);
 		if (unvisited.length > 0) report.assumptions.push(assumption('noVisitors', { name: unvisited.join(', ') }));
 		return { copy, file, setup, services: up, sites };
 	}

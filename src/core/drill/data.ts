@@ -9,13 +9,15 @@ import type { StackFile } from './stack-file.ts';
 const CAUSES = { volume: 'volumeStays', bind: 'folderStays', anonymous: 'noVolume' } as const;
 
 export function lineOfMount(file: StackFile, { name, config }: Service, mount: DataMount): number {
+	const setting = mount.file?.setting;
+	if (setting !== undefined) return file.lineOf(name, setting === 'command' ? setting : 'environment', setting);
 	const index = config.volumes?.findIndex(({ target }) => target === mount.target) ?? -1;
 	return file.lineOf(name, index < 0 ? 'image' : `volumes.${index}`);
 }
 
 /** As the file has it, so a relative path stays relative. */
 export function nameOfMount({ config: { volumes = [] }, written }: Service, mount: DataMount): string {
-	if (mount.type === 'anonymous') return mount.target;
+	if (mount.type === 'anonymous') return mount.file?.setting ?? mount.target;
 	return sourcesIn(written)[volumes.findIndex(({ target }) => target === mount.target)]!;
 }
 
@@ -43,7 +45,8 @@ export class Marks {
 			const node = copy.nodeOf(task);
 			if (!nodes.has(task.name) || copy.world.readFile(node, path) === this.text) continue;
 			const line = lineOfMount(file, service, mount);
-			const facts = { service: service.name, node, name: nameOfMount(service, mount), detail: nodes.get(task.name)! };
+			const detail = mount.type === 'anonymous' ? (mount.file?.written ?? '') : nodes.get(task.name)!;
+			const facts = { service: service.name, node, name: nameOfMount(service, mount), detail };
 			// Replicas that each have a volume of unknown use may not need what's in it.
 			const isLoss = mount.matters && (nodes.size === 1 || (mount.isCertain && !service.mayReplicate));
 			lost.set(mount, finding(CAUSES[mount.type], isLoss ? 'error' : 'warning', line, facts));

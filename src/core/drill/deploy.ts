@@ -211,6 +211,12 @@ export class Deployment {
 		const facts = { service: name, name: address.replace(/^\d+$/, ':$&'), detail: failure ? visitReason(failure) : '' };
 		const isOwnAnswer = failure && 'who' in failure && failure.who.startsWith(`${setup.stack}_${name}.`);
 		const suspect = [proxy, name].find((one) => setup.guessed.has(one) && !setup.standIns.has(one));
+		// Simulated programs answer with 501 where Swarmlab lacks a feature, such as nginx's FastCGI.
+		const unsimulated = isOwnAnswer || proxy === '' ? name : proxy;
+		if (status === 501 && !setup.standIns.has(unsimulated)) {
+			amendments.standIns.add(unsimulated);
+			return;
+		}
 		if (proxy !== '' && proxiedPort(service) !== undefined) amendments.unrouted.add(name);
 		if (suspect !== undefined && (suspect === proxy || status < 500)) amendments.standIns.add(suspect);
 		else if (status === 401 || (isOwnAnswer && status >= 400 && status < 500))

@@ -1,9 +1,16 @@
 import type { DrillWords } from '../../languages/en/drill.ts';
 import { hasErrors, type Finding, type Run } from './report.ts';
 
+/** A finding's sentences. Its advice always comes with the conditions under which it's safe. */
+export function sentencesOf(found: Finding, words: DrillWords): [headline: string, happened: string, advice: string] {
+	const [headline, happened, advice] = words.findings[found.cause](found);
+	const conditions = (found.conditions ?? []).map((condition) => words.conditions[condition]);
+	return [headline, happened, words.sentences([advice, ...conditions])];
+}
+
 /** What happened and what to do about it. Names and keys are in backticks. */
 export function messageOf(found: Finding, words: DrillWords): string {
-	return words.sentences(words.findings[found.cause](found));
+	return words.sentences(sentencesOf(found, words));
 }
 
 /** What a run has to say besides its findings. */

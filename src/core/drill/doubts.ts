@@ -24,7 +24,8 @@ export const doubted = (setup: Setup, findings: readonly Finding[]): Finding[] =
 		return found.cause === 'refused' ? resting(found, variablesIn(setup.file, '')) : found;
 	});
 
-function guessesBehind(found: Finding, { name, hints, config, mayReplicate }: Service, setup: Setup): Assumption[] {
+function guessesBehind(found: Finding, service: Service, setup: Setup): Assumption[] {
+	const { name, hints, config, image, isGlobal, mayReplicate } = service;
 	const variables = (...keys: string[]): Assumption[] => variablesIn(setup.file, name, ...keys);
 	const standIn = standInOf(setup, name);
 	const start = hints.startsMs === undefined ? standIn : [];
@@ -32,6 +33,11 @@ function guessesBehind(found: Finding, { name, hints, config, mayReplicate }: Se
 	const tasks = variables('deploy.replicas', 'deploy.mode');
 	const updates = [...tasks, ...variables('deploy.update_config')];
 	const room = [...nodes, ...tasks, ...setup.count];
+	// With a single manager or a single worker, such a constraint pins the service.
+	const mayPin = config.deploy?.placement?.constraints?.some((text) => /node\.role|!=/i.test(text));
+	const spread = mayPin ? setup.count : [];
+	const hasVolume = service.data.some(({ type }) => type !== 'anonymous');
+	const size = config.deploy?.resources?.reservations ? setup.size : [];
 	const index = config.volumes?.findIndex(({ source }) => source === found.name) ?? -1;
 	// That's where people mount their file servers.
 	const mounted = setup.assumptions.filter(
@@ -54,12 +60,14 @@ function guessesBehind(found: Finding, { name, hints, config, mayReplicate }: Se
 		ends: hints.job ? [] : standIn,
 		wrongPort: [...standIn, ...variables('ports', 'command', 'deploy.labels', 'environment')],
 		noVolume: hints.data === undefined && config.volumes?.some(({ type }) => type === 'volume') ? unread : [],
-		volumeStays: nodes,
-		folderStays: [...nodes, ...folder],
-		separateCopies: [...tasks, ...folder],
+		volumeStays: [...nodes, ...spread],
+		folderStays: [...nodes, ...spread, ...folder],
+		// On one node, a database's replicas would share their files instead, and those without a volume would still be apart.
+		separateCopies: [...tasks, ...folder, ...(isGlobal || (!image.database && hasVolume) ? spread : [])],
 		// With the label on more nodes, replicas would split their data instead.
 		sameFiles: found.detail === name && !mayReplicate ? tasks : [...tasks, ...nodes],
-		updateWaits: nodes,
+		onWorker: variables('deploy.placement'),
+		updateWaits: [...room, ...size],
 		updateFails: start,
 		stopsFirst: updates,
 		allAtOnce: updates,
@@ -67,7 +75,9 @@ function guessesBehind(found: Finding, { name, hints, config, mayReplicate }: Se
 		readyTooSoon: start,
 		dropsOthers: standIn,
 		noRollback: updates,
-		nowhereElse: nodes.filter(({ guess }) => guess !== 'host')
+		unnoticed: variables('healthcheck'),
+		passesCheck: variables('healthcheck'),
+		nowhereElse: [...nodes.filter(({ guess }) => guess !== 'host'), ...tasks, ...(mayPin ? size : [])]
 	};
 	return guesses[found.cause] ?? [];
 }

@@ -4,8 +4,9 @@ import type { Steps } from './copy.ts';
 import { Hiding } from './hiding.ts';
 import { whyAccepted } from './hints.ts';
 import { CannotDrill, sourcesOf, type Order, type Source } from './order.ts';
+import { openConditions } from './patches/conditions.ts';
 import { batchesOf, isStuck } from './plan.ts';
-import type { Progress, Run } from './report.ts';
+import type { Assumption, Progress, Run } from './report.ts';
 import { servicesOf } from './services.ts';
 import { readStackFile } from './stack-file.ts';
 import type { Stage } from './stage.ts';
@@ -24,6 +25,8 @@ export interface Share {
 export type Threads = (sources: Source[], services: number) => Share | undefined;
 
 const TESTS_PER_SERVICE = 3;
+
+const isSwarm = ({ guess }: Assumption): boolean => guess === 'swarm';
 
 export const noProgress = ({ swarm: { era } }: Order): Progress => ({
 	report: {
@@ -77,6 +80,11 @@ export function* examine(
 		for (const found of [...report.fileFindings, ...report.runs.flatMap((run) => run.findings)]) {
 			const reason = whyAccepted(file.hints, found);
 			if (reason !== undefined) found.accepted = reason;
+			const service = all.find(({ name }) => name === found.service);
+			const conditions = service ? openConditions(found.cause, service, stage) : [];
+			if (conditions.length > 0) found.conditions = conditions;
+			if (found.restsOn?.some(isSwarm) && !report.assumptions.some(isSwarm))
+				report.assumptions.push(...stage.setup.size);
 		}
 	};
 	update();

@@ -47,7 +47,7 @@ export function changedRows(before: readonly Source[], after: readonly Source[])
 	return changesOf(before, after, Infinity).map(({ index, hunks }) => {
 		let number = 0;
 		const rows = hunks
-			.flatMap(({ lines }) => lines.filter((line) => !line.startsWith('\\')))
+			.flatMap(({ lines }) => lines)
 			.map((line): Row => {
 				const sign = line[0] as Row['sign'];
 				return { sign, number: sign === '+' ? undefined : ++number, text: line.slice(1) };

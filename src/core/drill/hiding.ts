@@ -4,7 +4,14 @@ import type { Assumption, Cause, Finding, Guess, Report } from './report.ts';
 const LONGEST_DETAIL = 240;
 
 /** These facts never quote a value: they're keys, names of variables and nodes, made-up values, and the scheduler's words. */
-const OUR_NAMES: readonly (Cause | Guess)[] = ['variable', 'dotEnv', 'noVisitors', 'ignored', 'noCapability'];
+const OUR_NAMES: readonly (Cause | Guess)[] = [
+	'variable',
+	'dotEnv',
+	'noVisitors',
+	'ignored',
+	'noCapability',
+	'proxyLags'
+];
 const OUR_DETAILS: readonly (Cause | Guess)[] = [
 	'unknownHint',
 	'hintValue',
@@ -20,6 +27,12 @@ const OUR_DETAILS: readonly (Cause | Guess)[] = [
 /** Their detail is a line of a log, which can have any length. */
 const LOGGED: readonly (Cause | Guess)[] = ['refused', 'unhealthy', 'exits', 'noCapability'];
 
+/** The host and port to which a proxy's settings send requests. An address with a user or a password doesn't match. */
+const UPSTREAM =
+	/(?:^|[{;])\s*(?:(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass|server|reverse_proxy)\s+(?:\w+:\/\/)?(?!\S*@)([\w.-]+(?::\d+)?)(?=[\s/;$]|$)/g;
+/** nginx's own words around such a host. Most of its settings have some of them, as in `Host $host`. */
+const UPSTREAM_ERROR = 'nginx: [emerg] host not found in upstream /etc/nginx/conf.d/default.conf';
+
 /** Keeps whatever the drill has read outside the stack file out of its report, whatever it's called. */
 export class Hiding {
 	/** The names of those variables and files. */
@@ -27,12 +40,14 @@ export class Hiding {
 	/** Only variables can get into the name of an image, a volume or the like. A program can print anything. */
 	private readonly inNames: Masks;
 	private readonly inDetails: Masks;
+	/** Words that are no secret, even if they're a part of a value. */
+	private readonly open: Set<string>;
 	private readonly cleaned = new WeakSet<Finding | Assumption>();
 
 	constructor(private readonly stackText: string) {
-		const open = new Set(wordsOf(stackText));
-		this.inNames = new Masks(open);
-		this.inDetails = new Masks(open);
+		this.open = new Set(wordsOf(stackText));
+		this.inNames = new Masks(new Set(this.open));
+		this.inDetails = new Masks(this.open);
 	}
 
 	variable(name: string, value: string): void {
@@ -59,6 +74,8 @@ export class Hiding {
 	settings(path: string, text: string): void {
 		const file = this.source(path);
 		for (const line of text.split('\n')) {
+			for (const [, host] of line.matchAll(UPSTREAM))
+				for (const word of wordsOf(`${host!} ${UPSTREAM_ERROR}`)) this.open.add(word);
 			const values = /^\s*#/.test(line)
 				? line.replace(/\b[A-Z]?[a-z]+\b/g, '')
 				: line.replace(/^\s*[a-z_-]+[ \t=]/, '');

@@ -7,6 +7,8 @@ export interface Hints {
 	job?: boolean;
 	/** Two of its tasks must never run at once. */
 	alone?: boolean;
+	/** The previous release still works after a newer one has run, so Swarm may roll back by itself. */
+	rollback?: boolean;
 	/** The image's own health check, where missing times are Docker's defaults; false if it has none. */
 	healthcheck?: NonNullable<ServiceConfig['healthcheck']> | false;
 	/** From the start of its container until it's listening. */

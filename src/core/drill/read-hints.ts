@@ -15,6 +15,7 @@ const LONGEST_START_MS = 600_000;
 const READERS: Readonly<Record<string, (value: Yaml | undefined) => Hints | undefined>> = {
 	job: (value) => ifBoolean(value, (job) => ({ job })),
 	alone: (value) => ifBoolean(value, (alone) => ({ alone })),
+	rollback: (value) => ifBoolean(value, (rollback) => ({ rollback })),
 	healthcheck: (value) => ifBoolean(value, (has) => ({ healthcheck: has && {} })),
 	starts(value) {
 		if (typeof value !== 'string') return undefined;

@@ -12,7 +12,7 @@ import { finding, outcome, type Cause, type Finding, type Level, type Run } from
 import { resting } from './resting.ts';
 import { checkOf, type Service } from './services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
-import { hasOwnSite, sitesNeeding } from './sites.ts';
+import { balancerLabel, hasOwnSite, sitesNeeding } from './sites.ts';
 import { Gaps, type Stage } from './stage.ts';
 
 /** @param isFine the stack is as good as before, so the next test can go on with this copy */
@@ -99,10 +99,11 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 						? ['passesCheck', 'healthcheck']
 						: ['unnoticed', ''];
 		// A new version may have converted the data, so rolling it back unattended can do harm.
-		const hasData = service.image.database !== undefined && cause !== 'rollbackFails' && !rollsBack;
-		const level = !service.runsAlone && isHarmed(service, audience) ? 'error' : 'warning';
+		const mayRollBack = service.hints.rollback ?? service.image.database === undefined;
+		const isManual = !mayRollBack && cause !== 'rollbackFails' && !rollsBack;
+		const level = !service.runsAlone && !isManual && isHarmed(service, audience) ? 'error' : 'warning';
 		const good = copy.running(name).filter(({ createdAt }) => createdAt < from).length;
-		const found = finding(hasData ? 'manualRollback' : cause, level, file.lineOf(name, keys), {
+		const found = finding(isManual ? 'manualRollback' : cause, level, file.lineOf(name, keys), {
 			service: name,
 			count: good
 		});
@@ -183,7 +184,12 @@ function whyStuck({ copy, file }: Stage, service: Service, from: number, level: 
 	return finding('updateFails', level, file.lineOf(name, keys), { service: name, detail: failed.err });
 }
 
-function whyDropped({ copy, file }: Stage, service: Service, audience: Audience, gap: number): Finding {
+function whyDropped(
+	{ copy, file, sites, services }: Stage,
+	service: Service,
+	audience: Audience,
+	gap: number
+): Finding {
 	const { name, config } = service;
 	const failures = audience.visits.flatMap(({ failure }) => failure ?? []);
 	const tasks = copy.running(name);
@@ -204,6 +210,7 @@ function whyDropped({ copy, file }: Stage, service: Service, audience: Audience,
 	const [cause, level, keys] = choose();
 	return finding(cause, service.isTool ? 'warning' : level, file.lineOf(name, keys), {
 		service: name,
+		name: cause === 'proxyLags' ? balancerLabel(service, sites, services) : '',
 		count: failures.length,
 		total: audience.visits.length,
 		seconds: gap,

@@ -108,6 +108,9 @@ export const factsOf = (given: Partial<Facts>): Facts => ({
 	...given
 });
 
+/** Why a remedy is only suggested: something that the author has to confirm, provide or do. */
+export type Condition = 'overlap' | 'rollback' | 'server' | 'check' | 'room' | 'version' | 'byHand';
+
 export interface Finding extends Facts {
 	cause: Cause;
 	kind: Kind;
@@ -118,6 +121,8 @@ export interface Finding extends Facts {
 	lesson: { id: string; step: string };
 	/** The assumptions of the report without which it might not be there. */
 	restsOn?: Assumption[];
+	/** What keeps its advice from becoming a patch. It's never empty. */
+	conditions?: Condition[];
 	/** The stack file accepts it, for this reason, which can be ''. */
 	accepted?: string;
 }

@@ -16,6 +16,9 @@ const KEEPS_RUNNING = word('serve|server|runserver|start|worker|[gu]+[nv]icorn|d
 const SCHEDULES = word(
 	'(celery)?beat|schedul(er|e)|cron(d|jobs?|tab)?|supercronic|ofelia|clock(work)?|watchtower|shepherd|autoscaler|certbot|acme|backups?|bot|singleton|vault|zabbix-(server|proxy)'
 );
+/** A variable that switches scheduled work on, such as `ENABLE_SCHEDULER=true`. */
+const ENABLES_SCHEDULE =
+	/^(?!\w*(DISABLE|SKIP)|(\w*_)?NO_)(\w*_)?(SCHEDULER|CRON(JOBS?)?|BEAT)(_\w*)?=(true|1|yes|on)$/im;
 const STORES = word(
 	'db|database|mysql|mariadb|postgres(ql)?|mongo(db)?|redis|memcached|etcd|nats|rabbit(mq)?|kafka|broker|mqtt'
 );
@@ -64,6 +67,14 @@ export function looksLikeJob(name: string, config: ServiceConfig): boolean {
 	return MIGRATES.test(last) || /migrat/i.test(name);
 }
 
+/** Whether a service starts its image's own server, at most with other options. */
+export const runsUsualProgram = (config: ServiceConfig): boolean =>
+	/^($|-|(\S*\/)?(nginx|httpd|httpd-foreground|traefik|whoami)( |$))/.test(commandOf(config));
+
+/** Whether a service's command is a script or a tool, rather than a server. */
+export const runsScript = (config: ServiceConfig): boolean =>
+	!runsUsualProgram(config) && !SERVERS.test(commandOf(config)) && !KEEPS_RUNNING.test(commandOf(config));
+
 /** It has a database's image for the sake of its tools. */
 export const isClient = (config: ServiceConfig): boolean =>
 	CLIENTS.test(commandOf(config)) && !SERVERS.test(commandOf(config));
@@ -75,6 +86,7 @@ export const worksAlone = (name: string, config: ServiceConfig, settings: string
 		!isClient(config) &&
 		!isTool(name, config) &&
 		!/app|api|web|demo/.test(name)) ||
+	ENABLES_SCHEDULE.test(settingsOf(config)) ||
 	/celery.* -B\b/.test(commandOf(config)) ||
 	(repositoryOf(config).includes('traefik') && GETS_CERTIFICATES.test(settings));
 

@@ -1,8 +1,19 @@
 import type { ServiceConfig, ServiceVolumeConfig, VolumeConfig } from '../docker/compose/types.ts';
 import { emptyMap, isMap, type YamlMap } from '../docker/compose/yaml/read.ts';
+import { absolutePath } from '../sim/files.ts';
+import { databaseFilesOf, type DatabaseFile } from './database-files.ts';
 import type { Hints } from './hints.ts';
 import { traitsOf, type ImageTraits } from './image-traits.ts';
-import { isClient, isTool, looksLikeJob, mayReplicate, needsManager, settingsOf, worksAlone } from './roles.ts';
+import {
+	isClient,
+	isTool,
+	looksLikeJob,
+	mayReplicate,
+	needsManager,
+	runsScript,
+	settingsOf,
+	worksAlone
+} from './roles.ts';
 import { entriesOf, type StackFile } from './stack-file.ts';
 
 /** A place where a service keeps something that it would miss. */
@@ -17,6 +28,8 @@ export interface DataMount {
 	isCertain: boolean;
 	/** Its name is a template that gives each task another one. */
 	isPerTask?: boolean;
+	/** Set if it's a database file that no mount covers. */
+	file?: DatabaseFile;
 }
 
 /** A service of the stack, as the drill sees it. */
@@ -77,7 +90,7 @@ export function servicesOf(file: StackFile, read: (path: string) => string | und
 			image.database === 'redis' &&
 			!/appendonly\W+yes/.test(settings) &&
 			(DISPOSABLE.test(name) || /allkeys-/.test(settings));
-		const mounts = mountsOf(config, image, hints, file, settings)
+		const mounts = withDatabaseFiles(mountsOf(config, image, hints, file, settings), config, hints)
 			// An agent on each node keeps notes about that node.
 			.filter(({ isCertain }) => isCertain || !isAgent)
 			.map((mount) => (isCache && !hints.data ? { ...mount, matters: false } : mount));
@@ -89,7 +102,8 @@ export function servicesOf(file: StackFile, read: (path: string) => string | und
 		// Visitors wouldn't know which ones Swarm has picked.
 		const hasRandomPorts =
 			!isProxied && image.knows === 'nothing' && config.ports?.every(({ published }) => !published) === true;
-		const isOneOff = image.knows === 'nothing' && restart?.condition === 'none' && !hasState;
+		const isOwnTask = image.knows === 'nothing' && !image.database && !(hasState && config.healthcheck);
+		const isOneOff = restart?.condition === 'none' && (isOwnTask || runsScript(config));
 		const isServer = image.database !== undefined && !config.command && !config.entrypoint;
 		const seemsJob = !isVisited && !isServer && (isOneOff || looksLikeJob(name, config));
 		// Whoever spells that out for their own program may know that it can't run twice.
@@ -193,6 +207,22 @@ function mountsOf(
 	// If a database's files aren't in its volume, that's mounted in the wrong place and has nothing to lose.
 	const isMisplaced = isLoss && anonymous.length > 0;
 	return [...mounted.filter(({ isCertain }) => isCertain || !isMisplaced), ...anonymous];
+}
+
+/** Adds the first database file that's outside all mounts, and so only lasts as long as its container. */
+function withDatabaseFiles(mounts: DataMount[], config: ServiceConfig, hints: Hints): DataMount[] {
+	if (hints.data) return mounts;
+	const folders = [...mounts, ...(config.volumes ?? [])].map(({ target = '' }) => target);
+	const isCovered = ({ paths }: DatabaseFile): boolean =>
+		folders.some((folder) => paths.length === 0 || paths.some((path) => isIn(path, folder)));
+	const file = databaseFilesOf(config).find(
+		(one) => !isCovered(one) && !DISPOSABLE.test(`${one.setting}/${one.written}`)
+	);
+	if (!file) return mounts;
+	const target = file.paths[0] ?? absolutePath('/', file.written);
+	// A volume of unknown use was probably meant for that file, and may be empty.
+	const others = mounts.map((mount) => (file.isSqlite && !mount.isCertain ? { ...mount, matters: false } : mount));
+	return [{ target, source: '', type: 'anonymous', matters: file.isSqlite, isCertain: true, file }, ...others];
 }
 
 const isIn = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder.replace(/\/$/, '')}/`);

@@ -82,7 +82,8 @@ export class Setup {
 	) {
 		this.adapted = mapTexts(file.content, (text) => text);
 		this.nodes = [...store.nodes.values()].filter(({ state }) => state === 'ready').map(({ hostname }) => hostname);
-		this.size = order.isOwnSwarm ? [] : [assumption('swarm', { count: this.nodes.length })];
+		const managers = [...store.nodes.values()].filter(({ role }) => role === 'manager').length;
+		this.size = order.isOwnSwarm ? [] : [assumption('swarm', { count: managers, total: this.nodes.length })];
 		this.count = order.isOwnCount ? [] : this.size;
 		const texts = [JSON.stringify(file.filled), ...file.files.values()];
 		this.addPaths(texts);

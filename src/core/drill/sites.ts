@@ -125,3 +125,14 @@ export function sitesNeeding(service: Service, sites: readonly Site[], all: read
 	const neighbours = all.filter((other) => networksOf(other).some((network) => own.includes(network)));
 	return sites.filter((site) => site.callsOthers && neighbours.some(({ name }) => name === site.service));
 }
+
+/** The label that makes Traefik send requests to a service's virtual IP; '' if the service isn't behind Traefik. */
+export function balancerLabel({ name, config }: Service, sites: readonly Site[], all: readonly Service[]): string {
+	const proxy = all.find((one) => sites.some((site) => site.service === name && site.proxy === one.name));
+	if (!proxy?.image.isTraefik) return '';
+	// Traefik renamed its labels in 3.2.2, and refuses a service that has both kinds.
+	const isOld =
+		/:v?(2\b|3\.[01]\b|3\.2\.[01]\b)/.test(proxy.config.image ?? '') ||
+		[...(config.deploy?.labels?.keys() ?? [])].some((key) => key.startsWith('traefik.docker.'));
+	return `traefik.${isOld ? 'docker' : 'swarm'}.lbswarm=true`;
+}

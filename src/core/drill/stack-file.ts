@@ -1,3 +1,4 @@
+import { tryLoading } from '../docker/compose/check.ts';
 import { interpolate } from '../docker/compose/interpolate.ts';
 import { parseCompose } from '../docker/compose/load.ts';
 import type { ComposeFile } from '../docker/compose/types.ts';
@@ -14,7 +15,7 @@ import type { Hints } from './hints.ts';
 import { DRILL_LIMITS } from './limits.ts';
 import { linesOf } from './lines.ts';
 import { loadParts } from './load-parts.ts';
-import { CannotDrill, sourcesOf, type Order } from './order.ts';
+import { CannotDrill, sourcesOf, type Order, type Source } from './order.ts';
 import { lineFinder, mergedPart, writtenAt, type Part } from './parts.ts';
 import { readHints } from './read-hints.ts';
 import { assumption, finding, type Assumption, type Finding } from './report.ts';
@@ -33,6 +34,8 @@ export interface StackFile {
 	/** What the files say at a place, with its variables. Merging takes those out of `content`. */
 	writtenAt(place: readonly string[]): Yaml[];
 	loaded: ComposeFile;
+	/** Loads another version of the stack files with the same variables and files; undefined if Docker would refuse it. */
+	load(sources: readonly Source[]): ComposeFile | undefined;
 	variables: Variables;
 	/** By service, where '' is the whole stack. */
 	hints: ReadonlyMap<string, Hints>;
@@ -68,7 +71,8 @@ export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: 
 		offset: sources.slice(0, i).flatMap(({ text }) => linesOf(text)).length
 	}));
 	const { files, madeUp, assumptions } = filesOf(parts, order, hiding);
-	const { loaded, findings } = loadParts(parts, { era, files: diskWith(files), environment });
+	const surroundings = { era, files: diskWith(files), environment };
+	const { loaded, findings } = loadParts(parts, surroundings);
 	if (!loaded) {
 		const lines = sources.flatMap(({ text }) => linesOf(text));
 		const guessesIn = ({ cause, detail, line }: Finding): Assumption[] =>
@@ -94,6 +98,12 @@ export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: 
 		filled,
 		writtenAt: (place) => writtenAt(parts, filled, place),
 		loaded,
+		load(others) {
+			const parsed = others.map((other) => orEmpty(() => parseCompose(other.text, dialect)));
+			if (parsed.some((one) => !isMap(one))) return undefined;
+			const result = tryLoading(parsed, `${HOME}/stack`, surroundings);
+			return result instanceof CliError ? undefined : result;
+		},
 		variables,
 		hints,
 		hiding,

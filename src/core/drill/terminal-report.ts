@@ -1,11 +1,12 @@
 import { drill as words } from '../../languages/en/drill.ts';
-import { groupBy } from '../view/group-by.ts';
-import { markOf, messageOf, outcomeOf } from './describe.ts';
+import { markOf, messageOf, outcomeOf, sentencesOf } from './describe.ts';
 import { changedRows, excerptOf, type Row } from './excerpts.ts';
 import { placeOfLine } from './lines.ts';
 import type { Source } from './order.ts';
 import { patchFor, type Patch } from './patches/patch.ts';
+import { isSuggestion } from './patches/suggestion.ts';
 import { acceptedOf, findingsOf, hasErrors, type Finding, type Progress, type Report, type Run } from './report.ts';
+import { grouped, warningKey, type Group } from './same-warnings.ts';
 import { standingOf } from './standing.ts';
 
 export interface Look {
@@ -35,13 +36,10 @@ function countsOf(findings: readonly Finding[]): string {
 	return `${some(errors, 'error')} and ${some(findings.length - errors, 'warning')}`;
 }
 
-type Group = [first: Finding, ...others: Finding[]];
-
-const grouped = (findings: readonly Finding[], keyOf: (found: Finding) => unknown): Group[] =>
-	[...groupBy(findings, keyOf).values()] as Group[];
-
 /** Warnings that agree in this only need to be explained once. */
-const gistOf = (found: Finding): string => JSON.stringify([found.cause, words.findings[found.cause](found)[2]]);
+const gistOf = (found: Finding): string => JSON.stringify([found.cause, sentencesOf(found, words)[2]]);
+
+const isSaidOnce = (found: Finding): boolean => warningKey(found) !== found;
 
 /** What the drill is doing, in one line. */
 export function progressText({ report, test, total, trial }: Progress): string {
@@ -58,9 +56,10 @@ export function reportText(report: Report, sources: readonly Source[], look: Loo
 	const isMinor = ({ cause }: Finding): boolean => cause === 'ignored';
 	const explained = grouped(
 		now.findings.filter((found) => !isMinor(found)),
-		(found) => (found.level === 'error' || look.isVerbose ? found : gistOf(found))
+		(found) =>
+			found.level === 'error' || look.isVerbose ? found : isSaidOnce(found) ? warningKey(found) : gistOf(found)
 	);
-	const minor = grouped(now.findings.filter(isMinor), (found) => (look.width && !look.isVerbose ? found.name : found));
+	const minor = grouped(now.findings.filter(isMinor), (found) => (look.isVerbose ? found : found.name));
 	const improved = findingsOf(report).filter(
 		(found) =>
 			look.isFixed &&
@@ -71,7 +70,11 @@ export function reportText(report: Report, sources: readonly Source[], look: Loo
 		...now.fixed.map((found) => printer.changed(found, 'fixed')),
 		...improved.map((found) => printer.changed(found, 'improved')),
 		...explained.map(
-			([first, ...others]) => current.finding(first) + others.map((found) => current.repeated(found, first)).join('')
+			([first, ...others]) =>
+				current.finding(first) +
+				(isSaidOnce(first)
+					? current.likewise(others, first)
+					: others.map((found) => current.repeated(found, first)).join(''))
 		),
 		minor.map((group) => current.briefly(group)).join(''),
 		...(look.isVerbose && report.runs.length > 0 ? printer.details() : []),
@@ -95,7 +98,7 @@ class Printer {
 	}
 
 	finding(found: Finding): string {
-		const [headline, ...rest] = words.findings[found.cause](found);
+		const [headline, ...rest] = sentencesOf(found, words);
 		const { source, line } = placeOfLine(this.sources, found.line);
 		const body = words.sentences(rest);
 		return [
@@ -107,7 +110,7 @@ class Printer {
 	}
 
 	changed(found: Finding, how: 'fixed' | 'improved'): string {
-		const [headline] = words.findings[found.cause](found);
+		const [headline] = sentencesOf(found, words);
 		return (
 			this.paragraph([this.place(found), ['green', `${how}:`], headline, ['dim', `[${found.kind}]`]]) +
 			this.patch(found)
@@ -116,9 +119,22 @@ class Printer {
 
 	/** A warning whose advice has just been given. */
 	repeated(found: Finding, first: Finding): string {
-		const [headline, happened, advice] = words.findings[found.cause](found);
+		const [headline, happened, advice] = sentencesOf(found, words);
 		const body = this.look.width ? happened : words.sentences([happened, advice]);
 		return this.head(found, headline, body) + this.assumed(found, first) + this.patch(found);
+	}
+
+	/** The other services that have the same warning, with whatever is different about their advice. */
+	likewise(others: readonly Finding[], first: Finding): string {
+		const groups = grouped([first, ...others], gistOf).map((group) => group.filter((found) => found !== first));
+		const blocks = groups.map((group, i) => {
+			if (!group[0]) return '';
+			const services = group.map((found) => `\`${found.service}\` (${this.place(found).slice(0, -1)})`).join(', ');
+			const advice = i === 0 ? '' : sentencesOf(group[0], words)[2];
+			const details = group.map((found) => this.assumed(found, first) + this.patch(found));
+			return this.paragraph([['bold', 'Also for'], `${services}.`, advice], '  ') + details.join('');
+		});
+		return blocks.join('');
 	}
 
 	/** The same message for several lines, without an excerpt. */
@@ -164,6 +180,10 @@ class Printer {
 			const left = countsOf(standingOf(report, this.sources, true).findings);
 			lines.push([`${look.isFixed ? 'Applied' : '--fix applies'} ${count}. That leaves ${left}.`]);
 		}
+		const now = standingOf(report, this.sources, look.isFixed);
+		const suggestions = now.findings.filter((found) => isSuggestion(found, now.patches)).length;
+		if (suggestions > 0)
+			lines.push([`--fix leaves ${some(suggestions, 'suggestion')} to you. The findings say what to check first.`]);
 		// The swarm itself is an assumption, too.
 		if (!look.isVerbose && runs.length > 0)
 			lines.push([['dim', `--verbose lists the tests and ${some(assumptions.length + 1, 'assumption')}.`]]);

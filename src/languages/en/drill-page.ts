@@ -86,6 +86,8 @@ export const drillPage = {
 	leaves: (patches: number, counts: string): string =>
 		`${patches === 1 ? 'The patch below leaves' : `Together, the ${patches} patches below leave`} ${counts}.`,
 	patch: (service: string): string => `A tested patch for \`${service}\`.`,
+	sameWarning: (services: readonly string[]): string => `The same warning for ${services.join(', ')}`,
+	suggestion: 'Suggestion:',
 	samePatch: (service: string): string => `The patch for \`${service}\` above helps here, too.`,
 	apply: 'Apply',
 	applyAll: 'Apply all',

@@ -1,5 +1,5 @@
 import type { DrillLimits } from '../../core/drill/limits.ts';
-import type { Cause, Facts, Guess, Outcome, Report, Test, Visits } from '../../core/drill/report.ts';
+import type { Cause, Condition, Facts, Guess, Outcome, Report, Test, Visits } from '../../core/drill/report.ts';
 import { hintFindings } from './drill-hints.ts';
 import { proof } from './drill-proof.ts';
 import { editor } from './editor.ts';
@@ -106,11 +106,18 @@ const findings: Record<Cause, Told> = {
 		`\`${service}\` started on ${node} without what it had in \`${name}\` on ${detail}.${likewise(count)}`,
 		'Pin it to the node that has the data today. If all nodes share that folder, accept this finding under `x-swarmlab`.'
 	],
-	noVolume: ({ service, name, count }) => [
-		LEFT,
-		`The new task of \`${service}\` started without what the old one had in \`${name}\`, because no named volume is mounted there.${likewise(count)}`,
-		"To keep the data, copy it into a named volume, mount that there, and pin the service to that node. If you don't need it, say `x-swarmlab: {data: []}`."
-	],
+	noVolume: ({ service, name, detail, count }) =>
+		detail !== ''
+			? [
+					LEFT,
+					`The new task of \`${service}\` started without the database file \`${detail}\`, which \`${name}\` puts outside any volume.${likewise(count)}`,
+					"Before the next update, back the file up from the running container. Put it into a named volume, change the path to match, and pin the service to that node. If it isn't data, list the paths that are in `x-swarmlab.data`."
+				]
+			: [
+					LEFT,
+					`The new task of \`${service}\` started without what the old one had in \`${name}\`, because no named volume is mounted there.${likewise(count)}`,
+					"To keep the data, copy it into a named volume, mount that there, and pin the service to that node. If you don't need it, say `x-swarmlab: {data: []}`."
+				],
 	separateCopies: ({ service, name, count }) => [
 		`\`${service}\` has ${count} separate copies of its data.`,
 		`Its tasks answer to one name, but they don't see each other's \`${name}\`.`,
@@ -179,7 +186,7 @@ const findings: Record<Cause, Told> = {
 	proxyLags: (facts) => [
 		dropped(facts),
 		`Traefik kept sending requests to tasks of \`${facts.service}\` that had stopped.`,
-		'Add the label `traefik.swarm.lbswarm=true` (before Traefik 3.2.2: `traefik.docker.lbswarm=true`), so that Swarm picks the task.'
+		`Add the label \`${facts.name}\`, so that Swarm picks the task. That needs a virtual IP, and it ends sticky sessions.`
 	],
 	dropsOthers: (facts) => [
 		dropped(facts),
@@ -211,7 +218,7 @@ const findings: Record<Cause, Told> = {
 	manualRollback: ({ service }) => [
 		STAYED,
 		`Swarm didn't roll \`${service}\` back.`,
-		'For a database, that can be the safer choice, since a new version may have converted its files. Make a backup before you update it, and watch the update.'
+		'That can be the safer choice, since a new version may have converted its data. Make a backup before you update it, and watch the update.'
 	],
 	rollbackFails: ({ service }) => [
 		STAYED,
@@ -221,7 +228,7 @@ const findings: Record<Cause, Told> = {
 	oneReplica: ({ service, node, seconds }) => [
 		`\`${service}\` was down for ${seconds} s.`,
 		`Its only task was on ${node}, and Swarm had to start another one.`,
-		'Run at least two replicas, if they can work side by side. If not, say `x-swarmlab: {alone: true}`.'
+		'Run at least two replicas, if they can work side by side.'
 	],
 	oneNode: ({ service, node, seconds }) => [
 		`\`${service}\` was down for ${seconds} s.`,
@@ -262,6 +269,22 @@ const findings: Record<Cause, Told> = {
 	restartUsed: () => ['Swarm only follows part of `restart`.', '', editor.restartUsed]
 };
 
+/** These follow a finding's advice. */
+const conditions: Record<Condition, string> = {
+	overlap:
+		"That's only safe if an old and a new task can run at once, which often isn't so for programs that migrate a database or schedule work. If they can, allow the patch with `x-swarmlab: {alone: false}`. If not, say `alone: true`.",
+	rollback:
+		'A rollback is only safe if the old release still works after the new one has migrated its data, so check its upgrade guide. If it does, allow the patch with `x-swarmlab: {rollback: true}`. If not, say `rollback: false`.',
+	server:
+		"Don't do this to a one-off task, or Swarm will run it again. If it's meant to keep running, say `x-swarmlab: {job: false}`.",
+	check:
+		'A patch needs a health check first: write one, or say `x-swarmlab: {healthcheck: true}` if the image has its own.',
+	room: "On the smallest swarm that fits this file, its host ports, reservations or `max_replicas_per_node` would leave no room for the new task. So there's no patch: only make this change if your nodes have that room.",
+	version: 'Before you add a hint to a service, raise `version` to `"3.7"`.',
+	byHand:
+		"You'll have to make this change yourself, because the drill can't do it without touching a variable or other parts of the file."
+};
+
 const assumptions: Record<Guess, (facts: Facts) => string> = {
 	variable: ({ name, detail }) => `\`${name}\` isn't set, so the drill used \`${detail}\`. You can set it in \`.env\`.`,
 	dotEnv: ({ name, detail }) =>
@@ -277,8 +300,8 @@ const assumptions: Record<Guess, (facts: Facts) => string> = {
 	label: ({ name, node }) => `The label \`${name}\` is on ${node}. The drill added it.`,
 	host: ({ name, node }) => `${node} stands for your node \`${name}\`.`,
 	constraint: ({ name }) => `All nodes meet \`${name}\`.`,
-	swarm: ({ count }) =>
-		`Your swarm is like the drill's, which has ${some(count, 'node')}. To test yours, use \`--cluster\` or \`--from\`.`,
+	swarm: ({ count, total }) =>
+		`Your swarm is like the drill's, which has ${some(count, 'manager')} and ${some(total - count, 'worker')}. To test yours, use \`--cluster\` or \`--from\`.`,
 	onManager: ({ service }) => `The drill kept \`${service}\` on a manager, so that it could test the rest.`,
 	shared: ({ name, node }) =>
 		`\`${name}\` is shared storage that never fails. The drill used NFS on the extra machine ${node}.`,
@@ -321,6 +344,7 @@ const tests: Record<Test['type'], (service: string) => string> = {
 /** What the fire drill says, in the page and in terminals. Names and keys are in backticks. */
 export const drill = {
 	findings,
+	conditions,
 	assumptions,
 	outcomes,
 	tests,

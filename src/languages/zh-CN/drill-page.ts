@@ -59,6 +59,8 @@ export const drillPage: DrillPageWords = {
 
 	leaves: (patches, counts) => `应用下面的 ${patches} 个补丁后，还剩 ${counts}。`,
 	patch: (service) => `\`${service}\` 有一个测试过的补丁。`,
+	sameWarning: (services) => `${services.join('、')} 也有同样的警告`,
+	suggestion: '建议：',
 	samePatch: (service) => `上面 \`${service}\` 的补丁对这个问题也有效。`,
 	apply: '应用',
 	applyAll: '全部应用',

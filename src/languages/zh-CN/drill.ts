@@ -104,11 +104,18 @@ export const drill: DrillWords = {
 			`\`${service}\` 在 ${node} 上重新启动了，而 \`${name}\` 里的数据还在 ${detail} 上。${likewise(count)}`,
 			'把它固定在现在存放数据的节点上。如果所有节点共享这个目录，就在 `x-swarmlab` 里接受这个问题。'
 		],
-		noVolume: ({ service, name, count }) => [
-			LEFT,
-			`\`${name}\` 没有挂载命名卷，所以 \`${service}\` 的新任务拿不到旧任务存在那里的内容。${likewise(count)}`,
-			'要保住数据，先把它复制到命名卷，挂载到这里，再把服务固定在那个节点上。如果不需要这些数据，写上 `x-swarmlab: {data: []}`。'
-		],
+		noVolume: ({ service, name, detail, count }) =>
+			detail !== ''
+				? [
+						LEFT,
+						`\`${name}\` 指定的数据库文件 \`${detail}\` 不在任何卷里，所以 \`${service}\` 的新任务找不到它。${likewise(count)}`,
+						'下次更新前，先从运行中的容器里备份这个文件，放进命名卷，改好路径，再把服务固定在那个节点上。如果它不用保留，就在 `x-swarmlab.data` 里列出真正存数据的路径。'
+					]
+				: [
+						LEFT,
+						`\`${name}\` 没有挂载命名卷，所以 \`${service}\` 的新任务拿不到旧任务存在那里的内容。${likewise(count)}`,
+						'要保住数据，先把它复制到命名卷，挂载到这里，再把服务固定在那个节点上。如果不需要这些数据，写上 `x-swarmlab: {data: []}`。'
+					],
 		separateCopies: ({ service, name, count }) => [
 			`\`${service}\` 的数据分成了 ${count} 份。`,
 			`这些任务共用一个服务名，却看不到彼此的 \`${name}\`。`,
@@ -177,7 +184,7 @@ export const drill: DrillWords = {
 		proxyLags: (facts) => [
 			dropped(facts),
 			`\`${facts.service}\` 的旧任务已经停止，Traefik 还在向它们转发请求。`,
-			'加上标签 `traefik.swarm.lbswarm=true`（Traefik 3.2.2 之前是 `traefik.docker.lbswarm=true`），改由 Swarm 选择任务。'
+			`加上标签 \`${facts.name}\`，改由 Swarm 选择任务。这要求服务有虚拟 IP，而且会话保持会失效。`
 		],
 		dropsOthers: (facts) => [
 			dropped(facts),
@@ -209,7 +216,7 @@ export const drill: DrillWords = {
 		manualRollback: ({ service }) => [
 			STAYED,
 			`Swarm 没有回滚 \`${service}\`。`,
-			'对数据库来说这可能更稳妥，因为新版本也许已经转换了数据文件。更新前先备份，更新时留意结果。'
+			'这样可能更稳妥，因为新版本也许已经转换了数据。更新前先备份，更新时留意结果。'
 		],
 		rollbackFails: ({ service }) => [
 			STAYED,
@@ -219,7 +226,7 @@ export const drill: DrillWords = {
 		oneReplica: ({ service, node, seconds }) => [
 			`\`${service}\` 中断了 ${seconds} 秒。`,
 			`它唯一的任务在 ${node} 上，Swarm 只能另外启动一个。`,
-			'如果多个任务可以同时工作，就至少运行两个副本；否则写上 `x-swarmlab: {alone: true}`。'
+			'如果多个任务可以同时工作，就至少运行两个副本。'
 		],
 		oneNode: ({ service, node, seconds }) => [
 			`\`${service}\` 中断了 ${seconds} 秒。`,
@@ -259,6 +266,17 @@ export const drill: DrillWords = {
 		ignored: ({ name }) => [`Swarm 会忽略 \`${name}\`。`, '', editor.instead[name] ?? ''],
 		restartUsed: () => ['`restart` 在 Swarm 里只有部分生效。', '', editor.restartUsed]
 	},
+	conditions: {
+		overlap:
+			'前提是新旧任务可以同时运行，而会迁移数据库或执行定时任务的程序往往不行。确认可以，就写上 `x-swarmlab: {alone: false}` 来启用补丁；不行就写 `alone: true`。',
+		rollback:
+			'新版本迁移过数据后，旧版本还能正常工作，回滚才安全，请先查看它的升级指南。确认可以，就写上 `x-swarmlab: {rollback: true}` 来启用补丁；不行就写 `rollback: false`。',
+		server: '一次性任务不要这样改，否则 Swarm 会再执行它一遍。如果它应该持续运行，写上 `x-swarmlab: {job: false}`。',
+		check: '有了健康检查才能提供补丁：你可以自己写一个；如果镜像自带，就写上 `x-swarmlab: {healthcheck: true}`。',
+		room: '如果集群刚好够运行这个文件，主机端口、资源预留或 `max_replicas_per_node` 会让新任务无处可去，所以这里没有补丁。确认节点有余量后再自己修改。',
+		version: '在服务里写提示之前，先把 `version` 提高到 `"3.7"`。',
+		byHand: '这一处需要你自己修改，因为自动修改会影响变量或文件里的其他内容。'
+	},
 	assumptions: {
 		variable: ({ name, detail }) => `\`${name}\` 没有设置，演练使用了 \`${detail}\`。你可以在 \`.env\` 里设置它。`,
 		dotEnv: ({ name, detail }) =>
@@ -272,8 +290,8 @@ export const drill: DrillWords = {
 		label: ({ name, node }) => `${node} 带有标签 \`${name}\`，这是演练时加上的。`,
 		host: ({ name, node }) => `用 ${node} 代表你的节点 \`${name}\`。`,
 		constraint: ({ name }) => `所有节点都满足 \`${name}\`。`,
-		swarm: ({ count }) =>
-			`你的集群和演练用的一样，有 ${count} 个节点。要测试自己的集群，用 \`--cluster\` 或 \`--from\`。`,
+		swarm: ({ count, total }) =>
+			`你的集群和演练用的一样，有 ${count} 个管理节点和 ${total - count} 个工作节点。要测试自己的集群，用 \`--cluster\` 或 \`--from\`。`,
 		onManager: ({ service }) => `为了继续测试其他部分，演练把 \`${service}\` 放在了管理节点上。`,
 		shared: ({ name, node }) => `\`${name}\` 是不会出故障的共享存储。演练用另一台机器 ${node} 上的 NFS 代替了它。`,
 		logging: ({ service, name }) => `日志驱动 \`${name}\` 可以正常工作。演练运行 \`${service}\` 时没有使用它。`,

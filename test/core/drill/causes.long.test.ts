@@ -163,6 +163,8 @@ test.for<[Cause, Guess, string]>([
 	['ends', 'unknownJob', stack('image: acme/shop, command: rake db:migrate')],
 	['unnoticed', 'unknownImage', stack(`${OWN}, deploy: {replicas: 2}`)],
 	['separateCopies', 'variable', stack(`${DB}, deploy: {replicas: $N}`)],
+	['volumeStays', 'swarm', stack(`${DB}, deploy: {placement: {constraints: [node.role == worker]}}`)],
+	['separateCopies', 'swarm', stack(`${DB}, deploy: {mode: global, placement: {constraints: [node.role != worker]}}`)],
 	['folderStays', 'variable', stack(DB.replace('one:', '$DATA:'))],
 	['folderStays', 'path', stack(DB.replace('one:', '/mnt/pool/db:'))]
 ])('%s is a warning if it rests on the guess %s', ([cause, guess, text]) => {
@@ -262,4 +264,19 @@ test('data on the only manager is left behind when that node is drained', () => 
 		drilled(stack(...['one', 'two', '/srv/c'].map((source) => DB.replace('one:', `${source}:`))), ONE_MANAGER)
 	);
 	expect(findings.filter(({ kind }) => kind === 'data-left-behind')).toHaveLength(3);
+});
+
+function withNginx(location: string): Finding[] {
+	const text = `${stack(`${WEB}, configs: [{source: c, target: /etc/nginx/conf.d/default.conf}]`, 'image: php:8.3-fpm')}configs: {c: {file: c.conf}}`;
+	const settings = `server {\n location / {\n  proxy_set_header Host $host;\n  ${location};\n }\n}`;
+	return findingsOf(drilled(text, { read: (path) => (path === 'c.conf' ? settings : undefined) }, 1));
+}
+
+test("FastCGI isn't simulated, and that's no finding", () => {
+	expect(withNginx('fastcgi_pass b:9000')).toEqual([]);
+});
+
+test("the host that nginx can't find isn't hidden, but a password beside it is", () => {
+	expect(withNginx('proxy_pass http://backend:3000')[0]!.detail).toContain('host not found in upstream "backend');
+	expect(JSON.stringify(withNginx('proxy_pass http://hunter2:1234@backend'))).not.toContain('hunter2');
 });

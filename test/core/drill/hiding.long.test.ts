@@ -84,6 +84,13 @@ test.for<[string, Record<string, string>, string]>([
 	expect(messageOf(findingsOf(withFiles(text, files))[0]!, en)).toContain(said);
 });
 
+test("the path of a database file stays hidden if it's from an env_file", () => {
+	const read = (path: string): string | undefined => (path === './f' ? 'DB=sqlite:////qzjqzj/a.db' : undefined);
+	const findings = findingsOf(drilled(stack('image: acme/a, env_file: ./f'), { read }, 2));
+	expect(findings).toMatchObject([{ cause: 'noVolume', name: 'DB' }]);
+	expect(JSON.stringify(findings)).not.toContain('qzj');
+});
+
 test("the command that deploys the stack doesn't show values", () => {
 	const { inputs } = withFiles(USES[1]!, { '.env': 'V=hunter2' }).runs[0]!.recording;
 	expect(inputs.filter((input) => JSON.stringify(input).includes('hunter2'))).toMatchObject([{ type: 'file' }]);

@@ -41,7 +41,9 @@ function begin({ name, text, beside, managers, workers }: DrillWish): ReturnType
 		read: (path) => void named.add(plain(path)),
 		variable: () => undefined,
 		swarm: emptySwarm(DEFAULT_ERA, { ...USUAL_CLUSTER, machines: numberedMachines(managers, workers) }),
-		isOwnSwarm: false
+		isOwnSwarm: false,
+		// The size that the page starts with is only a guess.
+		isOwnCount: managers + workers !== USUAL_CLUSTER.machines.length
 	};
 	readStackFile(order, eraOf(DEFAULT_ERA), hidingFor(order));
 	// The drill always asks for this one.

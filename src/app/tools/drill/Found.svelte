@@ -1,7 +1,10 @@
 <!-- @component A finding: what happened, its lines in the file, what it rests on, and what to do about it. -->
 <script lang="ts">
+	import type { Snippet } from 'svelte';
+	import { sentencesOf } from '../../../core/drill/describe.ts';
 	import { excerptOf } from '../../../core/drill/excerpts.ts';
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
+	import { isSuggestion } from '../../../core/drill/patches/suggestion.ts';
 	import type { Finding } from '../../../core/drill/report.ts';
 	import { isEmbedded } from '../../page/routing/address.ts';
 	import { writeRoute } from '../../page/routing/route.ts';
@@ -14,11 +17,11 @@
 	import TestMark from './TestMark.svelte';
 	import WatchButton from './WatchButton.svelte';
 
-	let { found, shown }: { found: Finding; shown: ShownReport } = $props();
+	let { found, shown, children }: { found: Finding; shown: ShownReport; children?: Snippet } = $props();
 	const { course, settings } = useApp();
 	let { report, source, words } = $derived(shown);
 	let { drill, drillPage: t } = $derived(words);
-	let [headline, happened, advice] = $derived(drill.findings[found.cause](found));
+	let [headline, happened, advice] = $derived(sentencesOf(found, drill));
 	let rows = $derived(excerptOf(source, found.line));
 	let run = $derived(report.runs.find(({ findings }) => findings.includes(found)));
 	let remedy = $derived(patchFor(report.patches, found));
@@ -45,6 +48,7 @@
 		<div>
 			<p><Said text={happened} /></p>
 			<p class="advice">
+				{#if isSuggestion(found, report.patches)}<b>{t.suggestion}</b>{/if}
 				<Said text={advice} />
 				{#if lesson}
 					<a
@@ -62,6 +66,7 @@
 		{#if rows.length > 0}<Rows {rows} />{/if}
 	</div>
 	{#if remedy}<div class="body"><Remedy {...remedy} {shown} /></div>{/if}
+	{@render children?.()}
 </li>
 
 <style>

@@ -2,6 +2,7 @@
 <script lang="ts">
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import { acceptedOf, findingsOf, type Finding } from '../../../core/drill/report.ts';
+	import { grouped, warningKey } from '../../../core/drill/same-warnings.ts';
 	import ApplyButton from './ApplyButton.svelte';
 	import Fold from './Fold.svelte';
 	import Found from './Found.svelte';
@@ -24,13 +25,28 @@
 	});
 
 	/** New findings come in between, and mustn't take the place of the one with the focus. */
-	const keyed = (all: readonly Finding[]) =>
-		new Map(all.map((found) => [[found.cause, found.service, found.line, found.name, found.detail].join(), found]));
+	const keyOf = ({ cause, service, line, name, detail }: Finding): string =>
+		[cause, service, line, name, detail].join();
+	/** A warning is said once for all its services, but a patch is never folded away. */
+	const groupsOf = (all: readonly Finding[], folds: boolean) =>
+		grouped([...new Map(all.map((found) => [keyOf(found), found])).values()], (found) =>
+			folds && !patchFor(patches, found) ? warningKey(found) : found
+		);
 </script>
 
-{#snippet list(all: readonly Finding[])}
+{#snippet list(all: readonly Finding[], folds = false)}
 	{#if all.length > 0}<ol>
-			{#each keyed(all) as [key, found] (key)}<Found {found} {shown} />{/each}
+			{#each groupsOf(all, folds) as [found, ...others] (keyOf(found))}
+				<Found {found} {shown}>
+					{#if others.length > 0}
+						<div class="others">
+							<Fold within={source} name={keyOf(found)} title={t.sameWarning(others.map(({ service }) => service))}
+								>{@render list(others)}</Fold
+							>
+						</div>
+					{/if}
+				</Found>
+			{/each}
 		</ol>{/if}
 {/snippet}
 
@@ -40,7 +56,10 @@
 		{#if patches.length > 1}<ApplyButton {patches} {shown} />{/if}
 	</div>
 {/if}
-{@render list(findings.filter((found) => !ignored.includes(found)))}
+{@render list(
+	findings.filter((found) => !ignored.includes(found)),
+	true
+)}
 {#if ignored.length > 0}
 	<Fold within={source} name="ignored" title={t.counted(t.ignored, ignored.length)}>{@render list(ignored)}</Fold>
 {/if}
@@ -71,6 +90,10 @@
 	ol {
 		margin-top: 0.75rem;
 		border-top: 1px solid var(--line);
+	}
+
+	.others {
+		margin-left: 1.625rem;
 	}
 
 	.part {

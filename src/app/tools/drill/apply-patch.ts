@@ -1,7 +1,11 @@
+import { FAILSAFE_SCHEMA, load, mergeTag, YAMLException } from 'js-yaml';
+import { differences } from '../../../core/drill/patches/differences.ts';
 import type { Patch } from '../../../core/drill/patches/patch.ts';
 import type { Report } from '../../../core/drill/report.ts';
 
-const VERSION = /^["']?version["']?:.*/m;
+const VERSION = /^(["']?version["']?:|[ \t]+"version": *"3\b).*/m;
+/** Scalars are read as text, so that long numbers are compared exactly. */
+const AS_WRITTEN = { schema: FAILSAFE_SCHEMA.withTags(mergeTag) };
 
 const versionOf = (text: string): string => VERSION.exec(text)?.[0] ?? '';
 const minorOf = (text: string): number => Number(/\d\.(\d+)/.exec(versionOf(text))?.[1] ?? 0);
@@ -12,7 +16,9 @@ const depthOf = (line: string): number => (/^\s*(#|$)/.test(line) ? Infinity : l
 function around(text: string, service: string): [before: string[], own: string[], after: string[]] | undefined {
 	const lines = text.split('\n');
 	const isKey = (line: string, key: string): boolean => line.replace(/["'\s]/g, '').startsWith(`${key}:`);
-	const top = lines.findIndex((line) => depthOf(line) === 0 && isKey(line, 'services'));
+	// In JSON, even the top-level keys are indented.
+	const margin = Math.min(...lines.filter((line) => isKey(line, 'services')).map(depthOf));
+	const top = lines.findIndex((line) => depthOf(line) === margin && isKey(line, 'services'));
 	const depth =
 		lines
 			.slice(top + 1)
@@ -25,6 +31,26 @@ function around(text: string, service: string): [before: string[], own: string[]
 	return [lines.slice(0, start), lines.slice(start, end), lines.slice(end)];
 }
 
+/**
+ * Whether going from `text` to `result` only changes the keys that differ between `from` and `to`, none of which has been edited.
+ * Through an anchor, an edit elsewhere in the file can reach a patched service, and the other way round.
+ */
+function isSameChange(texts: readonly [text: string, result: string, from: string, to: string]): boolean {
+	try {
+		const [text, result, from, to] = texts.map((one) => load(one, AS_WRITTEN));
+		const keysBetween = (a: unknown, b: unknown): string[] =>
+			differences(a, b).flatMap((place) => (place[0] === 'version' ? [] : JSON.stringify(place)));
+		const named = keysBetween(from, to);
+		return (
+			keysBetween(text, result).every((key) => named.includes(key)) &&
+			!keysBetween(from, text).some((key) => named.includes(key))
+		);
+	} catch (error) {
+		if (error instanceof YAMLException) return false;
+		throw error;
+	}
+}
+
 /** Makes the change between two texts in a third. @returns undefined if the service has been edited there */
 function carried(text: string, from: string, to: string, service: string): string | undefined {
 	if (text === from) return to;
@@ -32,7 +58,8 @@ function carried(text: string, from: string, to: string, service: string): strin
 	if (!now || !old || !wanted || now[1].join('\n') !== old[1].join('\n')) return undefined;
 	const swapped = ([before, , after]: typeof now): string => [...before, ...wanted[1], ...after].join('\n');
 	if (withVersionOf(to, swapped(old)) !== to) return undefined;
-	return minorOf(to) > Math.max(minorOf(from), minorOf(text)) ? withVersionOf(to, swapped(now)) : swapped(now);
+	const result = minorOf(to) > Math.max(minorOf(from), minorOf(text)) ? withVersionOf(to, swapped(now)) : swapped(now);
+	return isSameChange([text, result, from, to]) ? result : undefined;
 }
 
 /** What a click does: it applies those that are still open, or else takes all of them back. */

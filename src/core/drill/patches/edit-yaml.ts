@@ -1,12 +1,17 @@
 // Changes one value in a YAML text. `yaml` says where everything is. Printing its document would reformat other lines, so
 // only the new text is put in.
 import { isAlias, isMap, isScalar, isSeq, parseDocument, stringify, visit } from 'yaml';
-import type { Document, ParsedNode, YAMLMap, YAMLSeq } from 'yaml';
+import type { Document, ParsedNode, Scalar, YAMLMap, YAMLSeq } from 'yaml';
 
 export type Value = string | number | boolean | null | Value[] | { [key: string]: Value };
 
-/** Docker reads YAML 1.1, which has `<<`. */
-const OPTIONS = { version: '1.1', merge: true, logLevel: 'silent' } as const;
+type Collection = YAMLMap.Parsed | YAMLSeq.Parsed;
+
+/** Scalars are read as text, so that `03:30`, `0440` and long numbers are compared as the author wrote them. */
+const parse = (text: string): Document.Parsed =>
+	parseDocument(text, { schema: 'failsafe', customTags: ['null'], merge: true, logLevel: 'silent' });
+/** New values are quoted wherever YAML 1.1 needs it, which older Docker clients read. */
+const PRINTING = { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false } as const;
 /** Docker's loader has already refused files whose aliases explode. */
 const ANY_ALIASES = { maxAliasCount: -1 };
 
@@ -16,9 +21,22 @@ const isObject = (value: Value | undefined): value is Record<string, Value> =>
 export const valueAt = (value: Value | undefined, path: readonly string[]): Value | undefined =>
 	path.reduce((within, key) => (isObject(within) && Object.hasOwn(within, key) ? within[key] : undefined), value);
 
-/** undefined if `yaml` can't read it. */
+/** A text block that ends the file without a line end. Docker's value then has none either, but `yaml` adds one. */
+function unfinishedBlock(text: string, document = parse(text)): Scalar | undefined {
+	let found: Scalar | undefined;
+	visit(document, {
+		Scalar(_, node) {
+			if (node.type?.startsWith('BLOCK') && node.range![1] === text.length && !/\n *$/.test(text)) found = node;
+		}
+	});
+	return found;
+}
+
+/** A file's values, with numbers and booleans as text; undefined if `yaml` can't read it. */
 export function contentOf(text: string): Value | undefined {
-	const document = parseDocument(text, OPTIONS);
+	const document = parse(text);
+	const block = unfinishedBlock(text, document);
+	if (block) block.value = String(block.value).replace(/\n$/, '');
 	try {
 		return document.errors.length > 0 ? undefined : (document.toJS(ANY_ALIASES) as Value);
 	} catch {
@@ -35,7 +53,11 @@ const withValue = (within: Value | undefined, [key, ...rest]: readonly string[],
 /** The order of keys doesn't count. */
 const canonical = (value: Value | undefined): string =>
 	JSON.stringify(value, (_, one: Value) =>
-		isObject(one) ? Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1))) : one
+		isObject(one)
+			? Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1)))
+			: typeof one === 'object'
+				? one
+				: String(one)
 	);
 
 /** @returns undefined if that can't be done without changing any other value */
@@ -45,77 +67,166 @@ export function setValue(text: string, path: readonly string[], value: Value): s
 	const wanted = withValue(before, path, value);
 	let edited: string | undefined = text;
 	// An anchor or an alias on the way takes a step of its own.
-	for (let step = 0; step <= 2 * path.length && edited !== undefined; step++) {
+	for (let step = 0; step <= 3 * path.length && edited !== undefined; step++) {
 		const content = contentOf(edited);
 		if (content === undefined) break;
 		if (canonical(content) === canonical(wanted)) return edited;
-		edited = new Editor(edited).stepTowards(wanted, path);
+		edited = new Editor(edited).stepTowards(path, value);
 	}
 	return undefined;
 }
 
-const inFlow = (value: Value): string =>
-	stringify([value], {
-		...OPTIONS,
-		collectionStyle: 'flow',
-		flowCollectionPadding: false,
-		lineWidth: 0,
-		aliasDuplicateObjects: false
-	})
-		.trim()
-		.slice(1, -1);
+/** The value that a mapping itself has for a key. */
+const ownNode = (map: YAMLMap.Parsed, key: string): ParsedNode | undefined =>
+	map.items.find((pair) => isScalar(pair.key) && pair.key.source === key)?.value ?? undefined;
+
+const isBlock = (node: ParsedNode): node is Collection & { flow: false } => (isMap(node) || isSeq(node)) && !node.flow;
+
+/** Moves all lines but the first to the right, or to the left if `by` is negative. */
+const shifted = (text: string, by: number): string =>
+	text.replace(/\n( *)(?=.)/g, (_, spaces: string) => `\n${' '.repeat(Math.max(0, spaces.length + by))}`);
 
 class Editor {
 	private readonly document: Document.Parsed;
 	private readonly newline: string;
+	private readonly isJson: boolean;
 	/** Spaces per level. */
 	private indent = 2;
 
 	constructor(private readonly text: string) {
-		this.document = parseDocument(text, OPTIONS);
+		this.document = parse(text);
+		this.isJson = /^\s*\{\s*"/.test(text);
 		this.newline = /\r?\n/.exec(text)?.[0] ?? '\n';
 	}
 
-	stepTowards(content: Value, path: readonly string[]): string | undefined {
+	stepTowards(path: readonly string[], value: Value): string | undefined {
 		let map = this.document.contents;
 		for (const [depth, key] of path.entries()) {
 			if (!isMap(map)) return undefined;
-			const wanted = valueAt(content, path.slice(0, depth + 1))!;
-			const node: ParsedNode | null | undefined = map.items.find(
-				(pair) => isScalar(pair.key) && pair.key.source === key
-			)?.value;
-			// `<<` only merges one level, so whatever the key has inherited is written out with it.
-			if (!node) return this.append(map, { [key]: wanted });
-			if (depth === path.length - 1 || isScalar(node)) return this.replace(node, wanted);
-			if (isMap(node) && !node.flow) this.indent = this.columnOf(node) - this.columnOf(map);
+			const wanted = withValue(undefined, path.slice(depth + 1), value);
+			const node = ownNode(map, key);
+			if (!node) {
+				// `<<` only merges one level, so a new key would hide all that it has inherited.
+				const inherited = this.resolved(this.inheritedNode(map, key));
+				return isMap(inherited) || isSeq(inherited)
+					? this.insert(map, `${key}:${this.copyOf(inherited, map)}`)
+					: this.append(map, { [key]: wanted });
+			}
+			const target = this.resolved(node);
+			if (isAlias(node) && isSeq(target)) return this.replaceAlias(node, this.copyOf(target, map));
+			if (depth === path.length - 1 || isScalar(target)) return this.replace(node, wanted);
+			if (isBlock(node)) this.indent = this.columnOf(node) - this.columnOf(map);
 			if (isAlias(node) || this.isShared(node)) return this.unshare(node, map);
 			map = node;
 		}
 		return undefined;
 	}
 
-	private replace(node: ParsedNode, value: Value): string {
+	private resolved(node: ParsedNode | undefined): ParsedNode | undefined {
+		return isAlias(node) ? (node.resolve(this.document) as ParsedNode | undefined) : node;
+	}
+
+	/** The value that a mapping gets through `<<`. The first source that has the key wins. */
+	private inheritedNode(map: YAMLMap.Parsed, key: string): ParsedNode | undefined {
+		const merged = this.resolved(ownNode(map, '<<'));
+		for (const item of isSeq(merged) ? merged.items : [merged]) {
+			const source = this.resolved(item);
+			const node = isMap(source) && (ownNode(source, key) ?? this.inheritedNode(source, key));
+			if (node) return node;
+		}
+		return undefined;
+	}
+
+	/** The author's text for a collection, in a form that can follow a key's colon in `parent`. */
+	private copyOf(node: Collection, parent: YAMLMap.Parsed): string {
+		if (isMap(node) && node.anchor) return ` *${node.anchor}`;
+		if (parent.flow) return ` ${this.copyInFlow(node)}`;
+		const [from] = node.range;
+		let copy = this.text.slice(from, node.flow ? this.endOf(node) : this.lineEnd(this.endOf(node)));
+		// Later aliases must still lead to the original, so the copy has no anchors.
+		const anchors: number[] = [];
+		visit(node, {
+			Value: (_, { anchor, range }) => {
+				if (anchor) anchors.unshift(this.text.lastIndexOf(`&${anchor}`, range![0]) - from);
+			}
+		});
+		for (const at of anchors) if (at >= 0) copy = copy.slice(0, at) + copy.slice(at).replace(/^\S+ */, '');
+		const column = this.columnOf(parent) + this.indent;
+		return node.flow ? ` ${shifted(copy, column)}` : this.lineAt(column) + shifted(copy, column - this.columnOf(node));
+	}
+
+	private copyInFlow(node: ParsedNode | null): string {
+		if (!node) return '';
+		if (isSeq(node)) return `[${node.items.map((item) => this.copyInFlow(item)).join(', ')}]`;
+		if (isMap(node))
+			return `{${node.items.map(({ key, value }) => `${this.copyInFlow(key)}: ${this.copyInFlow(value)}`).join(', ')}}`;
+		const written = this.text.slice(node.range[0], node.range[1]);
+		const needsQuotes = isScalar(node) && (node.tag !== undefined || /\n|^(?!["']).*[,?[\]{}]/.test(written));
+		return needsQuotes ? JSON.stringify(node.source) : written;
+	}
+
+	private replaceAlias({ range: [from, to] }: ParsedNode, copy: string): string {
+		// A comment after the alias stays on the key's line.
+		const end = copy.startsWith(this.newline) ? this.lineEnd(to) : to;
+		return this.splice(this.blankBefore(from), end, this.text.slice(to, end) + copy);
+	}
+
+	private replace(node: ParsedNode, value: Value): string | undefined {
 		if (isSeq(node) && Array.isArray(value) && value.length > node.items.length)
 			return this.append(node, value.slice(node.items.length));
 		if (isSeq(node) && Array.isArray(value) && node.items.length === 1) return this.replace(node.items[0]!, value[0]!);
+		// Replacing several lines would drop the comments between them.
+		if (isBlock(node)) return undefined;
 		const [from, to] = node.range;
-		if (from === to) return this.splice(this.blankBefore(from), this.blankBefore(from), ` ${inFlow(value)}`);
-		const isSingleQuoted = this.text[from] === "'" && typeof value === 'string';
-		return this.splice(from, to, isSingleQuoted ? `'${value.replaceAll("'", "''")}'` : inFlow(value));
+		if (from === to) return this.splice(this.blankBefore(from), this.blankBefore(from), ` ${this.inFlow(value)}`);
+		if (typeof value === 'string' && this.text[from] === "'")
+			return this.splice(from, to, `'${value.replaceAll("'", "''")}'`);
+		return this.splice(from, to, this.text[from] === '"' ? JSON.stringify(value) : this.inFlow(value));
+	}
+
+	private inFlow(value: Value): string {
+		if (this.isJson) return JSON.stringify(value);
+		return stringify([value], { ...PRINTING, collectionStyle: 'flow', flowCollectionPadding: false })
+			.trim()
+			.slice(1, -1);
 	}
 
 	/** @param more a mapping or a list, like the collection */
-	private append(collection: YAMLMap.Parsed | YAMLSeq.Parsed, more: Value): string {
+	private append(collection: Collection, more: Value): string {
+		if (!collection.flow) {
+			const lines = stringify(more, { ...PRINTING, indent: this.indent }).trimEnd();
+			return this.insert(collection, lines.replaceAll('\n', this.lineAt(this.columnOf(collection))));
+		}
+		const lineStart = /^.[ \t]*(\r?\n[ \t]*)[^\s\]}]/.exec(this.text.slice(collection.range[0]))?.[1];
+		if (!this.isJson || lineStart === undefined) return this.insert(collection, this.inFlow(more).slice(1, -1));
+		const step = /\n([ \t]+)"/.exec(this.text)?.[1] ?? '  ';
+		const entries = JSON.stringify(more, undefined, step).slice(1, -2);
+		return this.insert(collection, entries.replaceAll(`\n${step}`, lineStart), ',');
+	}
+
+	/** Adds entries to a collection. Their lines are already indented, except for the first. */
+	private insert(collection: Collection, entries: string, comma = ', '): string {
 		const last = this.lastIn(collection);
 		if (collection.flow) {
 			const at = last ? this.endOf(last) : collection.range[0] + 1;
-			return this.splice(at, at, `${last ? ', ' : ''}${inFlow(more).slice(1, -1)}`);
+			// Docker would take a comma right after a colon for a part of the key.
+			return this.splice(at, at, (this.text[at - 1] === ':' ? ' ' : '') + (last ? comma : '') + entries);
 		}
-		const lines = stringify(more, { ...OPTIONS, indent: this.indent, lineWidth: 0, aliasDuplicateObjects: false })
-			.trimEnd()
-			.split('\n');
+		const lineStart = this.lineAt(this.columnOf(collection));
+		if (isMap(collection) && this.endsInOpenText(collection)) {
+			const [lastKey] = collection.items.at(-1)!.key.range;
+			return this.splice(lastKey, lastKey, entries + lineStart);
+		}
 		const at = this.lineEnd(this.endOf(collection));
-		return this.splice(at, at, lines.map((line) => this.lineAt(this.columnOf(collection)) + line).join(''));
+		const result = this.splice(at, at, lineStart + entries);
+		return at === this.text.length && unfinishedBlock(result) ? result + this.newline : result;
+	}
+
+	/** Whether a new line after the node would change a text block: one that keeps its empty lines, or has no last line end. */
+	private endsInOpenText(node: ParsedNode): boolean {
+		if (isBlock(node)) return this.endsInOpenText(this.lastIn(node)!);
+		const written = this.text.slice(node.range[0], node.range[1]);
+		return /^[|>]/.test(written) && (/^.\d?\+/.test(written) || !written.endsWith('\n'));
 	}
 
 	/** Puts a mapping that others use under `<<`, so that keys beside it only count here. */
@@ -124,7 +235,7 @@ class Editor {
 		const to = this.endOf(node);
 		const shared = this.text.slice(from, to);
 		if (parent.flow) return this.splice(from, to, `{<<: ${shared} }`);
-		const deeper = shared.replace(/\n(?=.)/g, `\n${' '.repeat(this.indent)}`);
+		const deeper = shifted(shared, this.indent);
 		return this.splice(this.blankBefore(from), to, `${this.lineAt(this.columnOf(parent) + this.indent)}<<: ${deeper}`);
 	}
 
@@ -134,7 +245,7 @@ class Editor {
 		return isUsed;
 	}
 
-	private lastIn(collection: YAMLMap.Parsed | YAMLSeq.Parsed): ParsedNode | undefined {
+	private lastIn(collection: Collection): ParsedNode | undefined {
 		if (isSeq(collection)) return collection.items.at(-1);
 		const pair = collection.items.at(-1);
 		return pair?.value ?? pair?.key;
@@ -142,7 +253,7 @@ class Editor {
 
 	/** Without the comments and empty lines after it, which usually belong to what follows. */
 	private endOf(node: ParsedNode): number {
-		const last = (isMap(node) || isSeq(node)) && !node.flow && this.lastIn(node);
+		const last = isBlock(node) && this.lastIn(node);
 		return last ? this.endOf(last) : this.blankBefore(node.range[1]);
 	}
 

@@ -1,10 +1,11 @@
 import { findingsOf, type Cause, type Finding, type Report } from '../report.ts';
-import { settingsOf } from '../roles.ts';
-import { isSystemPath, type Service } from '../services.ts';
-import { hasOwnSite } from '../sites.ts';
+import type { Service } from '../services.ts';
+import { balancerLabel } from '../sites.ts';
 import type { Stage } from '../stage.ts';
 import type { Edit } from './edits.ts';
-import { healthCheckFor, servingImage } from './health-check.ts';
+import { healthCheckFor } from './health-check.ts';
+import { writableMounts } from './known-safe.ts';
+import { usesHostPorts } from './room.ts';
 
 /** Edits that may remove a finding. They haven't been tested yet. */
 export interface Remedy {
@@ -21,10 +22,9 @@ interface Case {
 }
 
 const UPDATE = 'deploy.update_config';
-/** Other programs may keep sessions or timers in their memory. */
-const STATELESS = /^(nginx|httpd|\w+\/whoami|dockersamples\/examplevotingapp_vote)(:|$)/;
+const ROLL_BACK: Edit = { keys: `${UPDATE}.failure_action`, set: 'rollback' };
 
-/** A trial only shows harm that's simulated. Whatever else could go wrong has to be ruled out here. */
+/** A trial only shows harm that's simulated. Whatever else could go wrong has to be ruled out here, or in conditions.ts. */
 const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
 	stopsFirst: (it) => withGentleUpdate(startFirst(it), it),
 	allAtOnce: (it) => withGentleUpdate(oneByOne(it), it),
@@ -36,41 +36,39 @@ const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
 	overlaps: stopFirst,
 	updateWaits: stopFirst,
 	updateFails: stopFirst,
-	noRollback: rollBack,
-	unnoticed: (it) => (it.check.length > 0 && mayRollBack(it) ? [...it.check, ...rollBack(it)] : []),
-	oneReplica: secondReplica,
+	noRollback: () => [ROLL_BACK],
+	unnoticed: ({ check }) => (check.length > 0 ? [...check, ROLL_BACK] : []),
+	oneReplica: ({ service }) =>
+		isReplaceable(service) && !service.isGlobal ? [{ keys: 'deploy.replicas', set: 2 }] : [],
 	notReplaced: ({ service }) =>
-		isReplaceable(service) && service.config.ports ? [{ keys: 'deploy.restart_policy.condition', set: 'any' }] : []
+		isReplaceable(service) ? [{ keys: 'deploy.restart_policy.condition', set: 'any' }] : []
 };
 
 /** For the findings that have a safe one. */
 export const remediesFor = (report: Report, stage: Stage): Remedy[] =>
 	findingsOf(report).flatMap((finding) => {
+		if (finding.conditions) return [];
 		const service = stage.setup.services.find(({ name }) => name === finding.service);
 		const edits =
 			service && REMEDIES[finding.cause]?.({ service, stage, finding, check: healthCheckFor(service, stage) });
 		return edits?.length ? { finding, edits } : [];
 	});
 
-const canWrite = ({ config }: Service): boolean =>
-	(config.volumes ?? []).some(({ source = '', read_only }) => source !== '' && !read_only && !isSystemPath(source));
-
-/** Another task, of this release or the one before, can take its place at any time. */
+/** A task on another node can take its place without leaving data behind. */
 function isReplaceable(service: Service): boolean {
 	const { isJob, runsAlone, image, data, isGlobal, hints } = service;
 	// What a global service writes isn't counted as data, but it may be.
-	const hasData = data.some(({ matters }) => matters) || (isGlobal && !hints.data && canWrite(service));
+	const hasData =
+		data.some(({ matters }) => matters) || (isGlobal && !hints.data && writableMounts(service).length > 0);
 	return !isJob && !runsAlone && !image.database && !hasData;
 }
-
-const hasHostPort = ({ config }: Service): boolean => config.ports?.some(({ mode }) => mode === 'host') ?? false;
 
 const withGentleUpdate = (edits: Edit[], it: Case): Edit[] =>
 	edits.length > 0 ? [...edits, ...it.check, ...throughSwarm(it)] : [];
 
 /** Whoever has written `stop-first` may have a reason. */
 function startFirst({ service }: Case): Edit[] {
-	if (!isReplaceable(service) || hasHostPort(service) || service.config.deploy?.update_config?.order) return [];
+	if (!isReplaceable(service) || service.config.deploy?.update_config?.order) return [];
 	return [{ keys: `${UPDATE}.order`, set: 'start-first', since: 4 }];
 }
 
@@ -85,43 +83,19 @@ function oneByOne(it: Case): Edit[] {
 	return parallelism === 1 ? startFirst(it) : [{ keys: `${UPDATE}.parallelism`, set: 1 }];
 }
 
-/** Swarm takes a task that ends for a failure, so it would roll back a one-off task that we haven't recognised. */
-function mayRollBack({ service, stage }: Case): boolean {
-	const { config, hints } = service;
-	const mayEnd = (config.deploy?.restart_policy?.condition ?? 'any') !== 'any';
-	const isServer = hints.job === false || config.ports !== undefined || hasOwnSite(service, stage.sites);
-	// The old release may not understand the new tables.
-	const migrates = /migrat/i.test(settingsOf(config));
-	return isReplaceable(service) && (isServer || !mayEnd) && !migrates;
-}
-
-function rollBack(it: Case): Edit[] {
-	return mayRollBack(it) ? [{ keys: `${UPDATE}.failure_action`, set: 'rollback' }] : [];
-}
-
 /** Its data, or the address that visitors use, may be on a worker today. */
-function onManagers({ service }: Case): Edit[] {
+function onManagers({ service, stage }: Case): Edit[] {
 	const { constraints = [] } = service.config.deploy?.placement ?? {};
-	const isTied = hasHostPort(service) || service.data.some(({ type }) => type !== 'anonymous');
+	const isTied = usesHostPorts(service, stage.setup) || service.data.some(({ type }) => type !== 'anonymous');
 	if (isTied || constraints.some((one) => !one.startsWith('node.role'))) return [];
 	return [{ keys: 'deploy.placement.constraints', set: ['node.role == manager'] }];
 }
 
-function secondReplica({ service, stage }: Case): Edit[] {
-	const onlyServes = STATELESS.test(servingImage(service, stage)) && !canWrite(service);
-	const isSafe = isReplaceable(service) && !service.isGlobal && (onlyServes || service.hints.alone === false);
-	return isSafe ? [{ keys: 'deploy.replicas', set: 2 }] : [];
-}
-
 /** Lets Traefik send to the service's virtual IP. That would end sticky sessions. */
-function throughSwarm({ service: { name, config }, stage: { sites, services } }: Case): Edit[] {
-	const proxy = services.find((one) => sites.some((site) => site.service === name && site.proxy === one.name));
-	const labels = [...(config.deploy?.labels?.keys() ?? [])];
-	if (!proxy?.image.isTraefik || config.deploy?.endpoint_mode === 'dnsrr') return [];
-	if (labels.some((key) => /sticky|lbswarm/i.test(key))) return [];
-	// Traefik renamed its labels in 3.2.2, and refuses a service that has both kinds.
-	const isOld =
-		/:v?(2\b|3\.[01]\b|3\.2\.[01]\b)/.test(proxy.config.image ?? '') ||
-		labels.some((key) => key.startsWith('traefik.docker.'));
-	return [{ keys: 'deploy.labels', add: [`traefik.${isOld ? 'docker' : 'swarm'}.lbswarm=true`] }];
+function throughSwarm({ service, stage: { sites, services } }: Case): Edit[] {
+	const { labels, endpoint_mode: mode } = service.config.deploy ?? {};
+	const label = balancerLabel(service, sites, services);
+	if (label === '' || mode === 'dnsrr' || [...(labels?.keys() ?? [])].some((key) => /sticky|lbswarm/i.test(key)))
+		return [];
+	return [{ keys: 'deploy.labels', add: [label] }];
 }

@@ -1,8 +1,8 @@
 import type { Steps } from '../copy.ts';
 import { CannotDrill, type Source } from '../order.ts';
-import { findingsOf, type Finding, type Report, type Run } from '../report.ts';
+import { findingsOf, hasErrors, type Finding, type Report, type Run } from '../report.ts';
 import type { Stage } from '../stage.ts';
-import { edited } from './edits.ts';
+import { checkedEdits } from './checked-edits.ts';
 import type { Patch, Proof } from './patch.ts';
 import { remediesFor, type Remedy } from './remedies.ts';
 
@@ -39,7 +39,7 @@ export function* findPatches(original: Trial, tryOut: TryOut): Steps<Pick<Report
 		const proofs = findingsOf(original.report)
 			.filter((found) => found.service === service && kinds.includes(found.kind))
 			.flatMap((found) => proofOf(found, original.report, best.report) ?? []);
-		return { service, sources: applied(original.sources, own), proofs };
+		return { service, sources: applied(original, own), proofs };
 	});
 	return { patches, patched: { sources: best.sources, findings: findingsOf(best.report) } };
 }
@@ -51,10 +51,14 @@ function* search(
 	/** Each remedy that has been thought of, with the report that has its finding. */
 	const origins = new Map<Remedy, Report>();
 	function newRemedies({ sources, report, stage }: Trial): Remedy[] {
-		const isNew = ({ finding: { service, cause }, edits }: Remedy): boolean =>
-			![...origins.keys()].some(({ finding }) => finding.service === service && finding.cause === cause) &&
-			(edited(sources, service, edits)?.some(({ text }, i) => text !== sources[i]!.text) ?? false);
-		const found = stage ? remediesFor(report, stage).filter(isNew) : [];
+		if (!stage) return [];
+		const found = remediesFor(report, stage).filter(({ finding, edits }) => {
+			const { service, cause } = finding;
+			const after = checkedEdits(stage.file, sources, service, edits);
+			if (!after) finding.conditions = ['byHand'];
+			const isKnown = [...origins.keys()].some((one) => one.finding.service === service && one.finding.cause === cause);
+			return !isKnown && after?.some(({ text }, i) => text !== sources[i]!.text);
+		});
 		for (const remedy of found) origins.set(remedy, report);
 		return found;
 	}
@@ -62,7 +66,7 @@ function* search(
 	for (let i = 0; i < MOST_TRIALS && remedies.length > 0; i++) {
 		let trial: Trial;
 		try {
-			trial = yield* tryOut(applied(base.sources, remedies));
+			trial = yield* tryOut(applied(base, remedies));
 		} catch (error) {
 			// The patches have taken the stack beyond a limit.
 			if (error instanceof CannotDrill) return undefined;
@@ -81,8 +85,11 @@ function* search(
 	return undefined;
 }
 
-const applied = (sources: Source[], remedies: readonly Remedy[]): Source[] =>
-	remedies.reduce((soFar, { finding, edits }) => edited(soFar, finding.service, edits) ?? soFar, sources);
+const applied = ({ sources, stage }: Trial, remedies: readonly Remedy[]): Source[] =>
+	remedies.reduce(
+		(soFar, { finding, edits }) => checkedEdits(stage!.file, soFar, finding.service, edits) ?? soFar,
+		sources
+	);
 
 const isAlike = (a: Finding, b: Finding): boolean => a.service === b.service && a.kind === b.kind;
 
@@ -95,7 +102,19 @@ function proofOf(finding: Finding, was: Report, now: Report): Proof | undefined 
 	const isGone = !now.runs.some(has) && !now.fileFindings.some((one) => isAlike(one, finding));
 	// A few requests more or less can be chance.
 	const isBetter = finding.kind === 'update-drops-requests' && 1.5 * after.visits.failed <= before.visits.failed;
-	return isGone || isBetter ? { finding, before, after } : undefined;
+	// A broken release may still stay, but now the old tasks serve every visitor.
+	const isHarmless =
+		finding.kind === 'bad-release-stays' &&
+		after.visits.served > 0 &&
+		after.visits.failed === 0 &&
+		!after.findings.some(({ restsOn }) => restsOn);
+	return isGone || (isLowered(finding, now) ? isHarmless : isBetter) ? { finding, before, after } : undefined;
+}
+
+/** Whether an error is still in a report, but only as a warning. */
+function isLowered(finding: Finding, now: Report): boolean {
+	const left = findingsOf(now).filter((one) => isAlike(one, finding));
+	return finding.level === 'error' && left.length > 0 && !hasErrors(left);
 }
 
 /** Those that are likeliest to have caused what's new in a report. Remedies for errors come first, so they're dropped last. */
@@ -113,6 +132,8 @@ function harmful(remedies: readonly Remedy[], was: Report, now: Report): Remedy[
 		// These had kept the service from its later tests.
 		return !old.some(({ service, kind }) => service === found.service && /never-starts|update-stuck/.test(kind));
 	});
+	// A pipeline would turn green, although visitors or data are still harmed.
+	news.push(...old.filter((found) => isLowered(found, now) && !proofOf(found, was, now)));
 	if (news.length === 0) return [];
 	const suspects = news.flatMap(lastFor);
 	return suspects.length > 0 ? suspects : remedies.slice(Math.floor(remedies.length / 2));

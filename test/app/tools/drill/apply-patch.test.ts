@@ -38,3 +38,28 @@ it('keeps edits elsewhere, and leaves an edited service alone', () => {
 it('follows lines that a patch has moved', () => {
 	expect([1, 4, 5, 8].map((line) => movedLine(line, sources(DRILLED)[0]!, BOTH))).toEqual([1, 4, 6, 9]);
 });
+
+function offered(now: string, drilled: string, patched: string): string | undefined {
+	const patches = [{ service: 'a', sources: sources(patched), proofs: [] }];
+	return offerOf(patches, now, drilled, { patches })?.text;
+}
+
+it("doesn't bring back an inherited value that has been edited since", () => {
+	const drilled = 'x-a: &a\n  deploy: {labels: {id: 123456789012345678}}\nservices:\n  a:\n    <<: *a\n';
+	const patched = `${drilled}    deploy: {labels: {id: 123456789012345678}, replicas: 2}\n`;
+	expect(offered(`# Mine\n${drilled}`, drilled, patched)).toBe(`# Mine\n${patched}`);
+	expect(offered(drilled.replace('678}', '679}'), drilled, patched)).toBeUndefined();
+});
+
+it("doesn't patch a service that another one has begun to inherit from", () => {
+	const drilled = 'services:\n  a: &a\n    image: nginx\n';
+	expect(offered(`${drilled}  b: *a\n`, drilled, drilled + A)).toBeUndefined();
+});
+
+it('keeps edits elsewhere in a JSON file', () => {
+	const json = (version: string, more: object, image: string): string =>
+		JSON.stringify({ version, services: { a: { image: 'nginx', ...more }, b: { image } } }, undefined, 2);
+	expect(offered(json('3.3', {}, 'new'), json('3.3', {}, 'old'), json('3.7', { init: true }, 'old'))).toBe(
+		json('3.7', { init: true }, 'new')
+	);
+});

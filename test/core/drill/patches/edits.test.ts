@@ -102,11 +102,54 @@ const CASES: [string, Edit, string][] = [
  services:
    web:
      <<: *app
++    deploy: {labels: {"on": "yes", cpus: '0.50'}, replicas: 2}`
+	],
+	[
+		'inherited values that look like numbers',
+		REPLICAS,
+		`
+ x-app: &app
+   deploy:
+     labels:
+       at: 03:30 # at night
+       channel: &id 123456789012345678
+ services:
+   web:
+     <<: *app
 +    deploy:
 +      labels:
-+        "on": "yes"
-+        cpus: "0.50"
++        at: 03:30 # at night
++        channel: 123456789012345678
 +      replicas: 2`
+	],
+	[
+		'JSON',
+		ORDER,
+		`
+ {
+   "services": {
+     "web": {
+-      "image": "nginx"
++      "image": "nginx",
++      "deploy": {
++        "update_config": {
++          "order": "start-first"
++        }
++      }
+     }
+   }
+ }`
+	],
+	[
+		'a text block without a last line end',
+		REPLICAS,
+		`
+ services:
+   web:
++    deploy:
++      replicas: 2
+     command: |
+       sleep 1`
 	],
 	[
 		'an anchor that another service uses',
@@ -157,6 +200,11 @@ test.each(CASES)('an edit keeps the rest of a file with %s', (_, edit, diff) => 
 		expect(textsAfter([without('+')], edit)).toEqual([without('-')]);
 		expect(textsAfter([without('-')], edit)).toEqual([without('-')]);
 	}
+});
+
+test('a text block that is copied to the end of the file keeps its last line end', () => {
+	const text = 'x-a: &a\n  deploy:\n    replicas: 1\n    labels:\n      a: |\n        b\nservices:\n  web:\n    <<: *a';
+	expect(textsAfter([text], REPLICAS)![0]).toMatch(/replicas: 2\n.*\n +a: \|\n +b\n$/);
 });
 
 test("leaves variables alone, and values that aren't only this service's", () => {
