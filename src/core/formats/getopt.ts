@@ -26,6 +26,8 @@ interface Mistake {
 export class Options {
 	readonly given: { letter: string; value: string; hasEquals?: boolean }[] = [];
 	readonly operands: string[] = [];
+	/** How many options came before each operand, up to `--`. */
+	readonly givenBefore: number[] = [];
 	readonly mistakes: Mistake[] = [];
 
 	/** The first option that the table doesn't have. */
@@ -61,6 +63,7 @@ export function getopt(args: readonly string[], table: OptionTable): Options {
 		if (word.startsWith('--')) readLong(word, rest, table, options);
 		else if (!/^-./s.test(word) || (table.takesNegativeNumbers && /^-[.\d]/.test(word))) {
 			options.operands.push(word);
+			options.givenBefore.push(options.given.length);
 			if (table.stopsAtOperand) break;
 		} else if (table.numberLetter && /^-\d+$/.test(word))
 			options.given.push({ letter: table.numberLetter, value: word.slice(1) });

@@ -2,7 +2,7 @@ import { FileError, parentPath, type Files, type Stat } from '../../sim/files.ts
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';
-import { absolute } from './input.ts';
+import { absolute, LineReader } from './input.ts';
 import { Failure, gnuProgram, shown } from './options.ts';
 
 /** Where one source goes, as `cp` and `mv` find it. */
@@ -22,20 +22,36 @@ function* eachTarget(
 			1
 		);
 	}
+	if (options.values('t').length > 1) throw new Failure('multiple target directories specified', 1);
+	if (options.has('T') && operands.length > 2)
+		throw new Failure(`extra operand ${shown(operands[2]!)}\nTry '${name} --help' for more information.`, 1);
 	const target = directory ?? operands.pop()!;
 	const isDirectory = isDirectoryAt(sys, target);
 	if ((operands.length > 1 || directory !== undefined) && !isDirectory) {
 		const exists = files.exists(absolute(sys, target));
 		throw new Failure(`target ${shown(target)}: ${exists ? 'Not a directory' : 'No such file or directory'}`, 1);
 	}
+	const answers = new LineReader(sys.stdin);
 	let code = 0;
+	/** The sources of the files that this command has written. */
+	const written = new Map<string, string>();
 	for (const source of operands) {
 		const shownTo =
 			isDirectory && !options.has('T')
 				? `${target.replace(/(?<=.)\/+$/, '')}/${source.replace(/\/+$/, '').replace(/^.*\//, '')}`.replace('//', '/')
 				: target;
-		const problem = act(source, shownTo, shownTo);
+		const isFile = typeof statOf(sys, source) !== 'string' && !isDirectoryAt(sys, source);
+		const overwrites = isFile && !options.has('n') && typeof statOf(sys, shownTo) !== 'string';
+		if (overwrites && options.last(name === 'mv' ? 'if' : 'i') === 'i') {
+			yield* sys.stderr.write(`${name}: overwrite ${shown(shownTo)}? `);
+			if (!/^y/i.test((yield* answers.next()) ?? '')) continue;
+		}
+		const problem =
+			overwrites && (written.get(shownTo) ?? source) !== source && !sys.machine.hasBusybox
+				? `will not overwrite just-created ${shown(shownTo)} with ${shown(source)}`
+				: act(source, shownTo, shownTo);
 		if (problem === undefined) {
+			written.set(shownTo, source);
 			if (options.has('v'))
 				yield* sys.stdout.write(`${name === 'mv' ? 'renamed ' : ''}${shown(source)} -> ${shown(shownTo)}\n`);
 			continue;
@@ -64,12 +80,13 @@ export const cp = gnuProgram(
 			recursive: 'r',
 			archive: 'a',
 			force: 'f',
+			interactive: 'i',
 			verbose: 'v',
 			'no-clobber': 'n',
 			'target-directory': 't',
 			'no-target-directory': 'T'
 		},
-		unsimulated: 'b i l s u x Z backup link symbolic-link update interactive parents sparse',
+		unsimulated: 'b l s u x Z backup link symbolic-link update parents sparse',
 		help: 'Usage: cp [OPTION]... SOURCE... DEST'
 	},
 	function* (sys, options) {
@@ -84,7 +101,7 @@ export const cp = gnuProgram(
 			if (typeof there !== 'string') {
 				if (sys.machine.files.isSame(absolute(sys, from), absolute(sys, to)))
 					return `${shown(from)} and ${shown(to)} are the same file`;
-				if (options.has('n')) return '';
+				if (options.has('n') && source.kind !== 'directory') return '';
 				if (there.kind === 'directory' && source.kind !== 'directory')
 					return `cannot overwrite directory ${shown(to)} with non-directory ${shown(from)}`;
 				if (there.kind !== 'directory' && source.kind === 'directory')
@@ -97,7 +114,11 @@ export const cp = gnuProgram(
 				) {
 					return `cannot copy a directory, ${shown(from)}, into itself, ${shown(to)}`;
 				}
-				return copyTree(sys, from, to, { keeps: options.has('a') || options.has('p'), follows: true });
+				return copyTree(sys, from, to, {
+					keeps: options.has('a') || options.has('p'),
+					follows: true,
+					spares: options.has('n')
+				});
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				return `cannot create regular file ${shown(to)}: ${error.text}`;
@@ -107,15 +128,21 @@ export const cp = gnuProgram(
 );
 
 /**
- * @param how `keeps` times, modes and owners; `follows` symbolic links instead of copying them
+ * @param how `keeps` times, modes and owners; `follows` symbolic links instead of copying them; `spares` files that exist
  * @returns what went wrong first
  */
-function copyTree(sys: Sys, from: string, to: string, how: { keeps: boolean; follows: boolean }): string | undefined {
+function copyTree(
+	sys: Sys,
+	from: string,
+	to: string,
+	how: { keeps: boolean; follows: boolean; spares?: boolean }
+): string | undefined {
 	const { files, hasBusybox } = sys.machine;
 	let failure = `${cannot(sys)} stat ${shown(from)}`;
 	try {
 		const [source, target] = [absolute(sys, from), absolute(sys, to)];
 		const stat = files.stat(source, { follow: how.follows });
+		if (how.spares && stat.kind !== 'directory' && files.exists(target)) return undefined;
 		if (!files.fits(target)) throw new FileError('ENOSPC', to);
 		if (stat.kind === 'directory') {
 			failure = `${cannot(sys)} create directory ${shown(to)}`;
@@ -160,17 +187,29 @@ export const mv = gnuProgram(
 	{
 		name: 'mv',
 		short: 'fvnt:Ti',
-		long: { force: 'f', verbose: 'v', 'no-clobber': 'n', 'target-directory': 't', 'no-target-directory': 'T' },
-		unsimulated: 'b i u Z backup update interactive',
+		long: {
+			force: 'f',
+			interactive: 'i',
+			verbose: 'v',
+			'no-clobber': 'n',
+			'target-directory': 't',
+			'no-target-directory': 'T'
+		},
+		unsimulated: 'b u Z backup update',
 		help: 'Usage: mv [OPTION]... SOURCE... DEST'
 	},
 	function* (sys, options) {
 		return yield* eachTarget(sys, options, (from, to) => {
 			const source = statOf(sys, from, false);
 			if (typeof source === 'string') return `${cannot(sys)} stat ${shown(from)}: ${source}`;
+			if (to.endsWith('/') && source.kind !== 'directory')
+				return `cannot move ${shown(from)} to ${shown(to)}: Not a directory`;
 			const there = statOf(sys, to, false);
 			if (typeof there !== 'string') {
-				if (there.inode === source.inode && sys.machine.files.isSame(absolute(sys, from), absolute(sys, to)))
+				if (
+					(there.inode === source.inode || there.kind === 'file') &&
+					sys.machine.files.isSame(absolute(sys, from), absolute(sys, to))
+				)
 					return `${shown(from)} and ${shown(to)} are the same file`;
 				if (options.has('n')) return '';
 				if (there.kind === 'directory' && source.kind !== 'directory')

@@ -95,6 +95,8 @@ export const shuf = gnuProgram(
 		help: 'Usage: shuf [OPTION]... [FILE]'
 	},
 	function* (sys, options) {
+		if (!options.has('e') && options.operands.length > 1)
+			throw new Failure(`extra operand ‘${options.operands[1]}’\nTry 'shuf --help' for more information.`, 1);
 		const { text, code } = options.has('e')
 			? { text: options.operands.join('\n'), code: 0 }
 			: yield* readFiles(sys, options.operands);

@@ -1,3 +1,5 @@
+import type { Options } from '../../formats/getopt.ts';
+import type { Sys } from '../../sim/sys.ts';
 import { absolutePath, FileError, type Files } from '../../sim/files.ts';
 import { absolute } from './input.ts';
 import { Failure, gnuProgram, shown } from './options.ts';
@@ -5,33 +7,79 @@ import { Failure, gnuProgram, shown } from './options.ts';
 export const ln = gnuProgram(
 	{
 		name: 'ln',
-		short: 'sfnv',
-		long: { symbolic: 's', force: 'f', verbose: 'v' },
-		unsimulated: 'b d i L P r t T',
-		help: 'Usage: ln [OPTION]... TARGET LINK_NAME'
+		short: 'sfnvt:T',
+		long: {
+			symbolic: 's',
+			force: 'f',
+			verbose: 'v',
+			'no-dereference': 'n',
+			'target-directory': 't',
+			'no-target-directory': 'T'
+		},
+		unsimulated: 'b d i L P r backup interactive relative',
+		help: 'Usage: ln [OPTION]... TARGET LINK_NAME, or ln [OPTION]... TARGET... DIRECTORY'
 	},
 	function* (sys, options) {
-		const [target, given] = options.operands;
-		if (target === undefined) throw new Failure("missing file operand\nTry 'ln --help' for more information.", 1);
+		const links = plannedLinks(sys, options);
 		if (!options.has('s')) throw new Failure('swarmlab does not simulate hard links', 1);
-		let name = given ?? target.replace(/^.*\//, '');
-		try {
-			const { files } = sys.machine;
-			const isLink = (): boolean => isSymlink(files, absolute(sys, name));
-			if (files.isDirectory(absolute(sys, name)) && !(options.has('n') && isLink()))
-				name = `${name.replace(/\/$/, '')}/${target.replace(/^.*\//, '')}`;
-			if (options.has('f') && (files.exists(absolute(sys, name)) || isLink())) files.unlink(absolute(sys, name));
-			files.symlink(target, absolute(sys, name));
-			if (options.has('v')) yield* sys.stdout.write(`${shown(name)} -> ${shown(target)}\n`);
-		} catch (error) {
-			if (!(error instanceof FileError)) throw error;
-			const subject = sys.machine.hasBusybox ? name : `failed to create symbolic link ${shown(name)}`;
-			yield* sys.stderr.write(`ln: ${subject}: ${error.text}\n`);
-			return 1;
+		let code = 0;
+		for (const [target, name] of links) {
+			const problem = makeLink(sys, target, name, options.has('f'));
+			if (problem !== undefined) {
+				yield* sys.stderr.write(`ln: ${problem}\n`);
+				code = 1;
+			} else if (options.has('v')) yield* sys.stdout.write(`${shown(name)} -> ${shown(target)}\n`);
 		}
-		return 0;
+		return code;
 	}
 );
+
+/** With more than two operands, the last one has to be a directory. */
+function plannedLinks(sys: Sys, options: Options): [target: string, name: string][] {
+	const { files } = sys.machine;
+	const targets = [...options.operands];
+	const [first, second, extra] = targets;
+	const hint = "\nTry 'ln --help' for more information.";
+	if (first === undefined) throw new Failure(`missing file operand${hint}`, 1);
+	if (options.has('T')) {
+		if (options.has('t')) throw new Failure('cannot combine --target-directory and --no-target-directory', 1);
+		if (second === undefined) throw new Failure(`missing destination file operand after ${shown(first)}${hint}`, 1);
+		if (extra !== undefined) throw new Failure(`extra operand ${shown(extra)}${hint}`, 1);
+		return [[first, second]];
+	}
+	const place = options.value('t') ?? (second === undefined ? '.' : targets.pop()!);
+	const path = place && absolute(sys, place);
+	if (path && files.isDirectory(path) && !(options.has('n') && isSymlink(files, path)))
+		return targets.map((target) => [
+			target,
+			`${place.replace(/\/$/, '')}/${target.split('/').findLast(Boolean) ?? ''}`
+		]);
+	if (targets.length === 1 && !options.has('t')) return [[first, place]];
+	throw new Failure(
+		`target ${shown(place)}: ${path && files.exists(path) ? 'Not a directory' : 'No such file or directory'}`,
+		1
+	);
+}
+
+/** @returns what went wrong */
+function makeLink(sys: Sys, target: string, name: string, replaces: boolean): string | undefined {
+	const { files, hasBusybox } = sys.machine;
+	try {
+		const path = absolute(sys, name);
+		if (replaces && isSymlink(files, path)) files.unlink(path);
+		else if (replaces && files.exists(path)) {
+			if (files.isDirectory(path)) return `${name}: cannot overwrite directory`;
+			if (!hasBusybox && files.isSame(absolute(sys, target), path))
+				return `${shown(target)} and ${shown(name)} are the same file`;
+			files.unlink(path);
+		}
+		files.symlink(target, path);
+		return undefined;
+	} catch (error) {
+		if (!(error instanceof FileError)) throw error;
+		return `${hasBusybox ? name : `failed to create symbolic link ${shown(name)}`}: ${error.text}`;
+	}
+}
 
 export function isSymlink(files: Files, path: string): boolean {
 	try {

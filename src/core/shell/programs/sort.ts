@@ -42,6 +42,8 @@ export const sort = gnuProgram(
 		help: 'Usage: sort [OPTION]... [FILE]...'
 	},
 	function* (sys, options) {
+		if (options.has('c') && options.operands.length > 1)
+			throw new Failure(`extra operand '${options.operands[1]}' not allowed with -c`, 2);
 		const keys = options.values('k').map(parseKey);
 		const separator = options.value('t');
 		if (separator !== undefined && separator.length !== 1)

@@ -1,5 +1,5 @@
 import { accountNames, type AccountKind } from '../../formats/accounts.ts';
-import { byteLength, FileError } from '../../sim/files.ts';
+import { byteLength, FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
@@ -41,15 +41,7 @@ const gnuTar = gnuProgram(
 		if (modes.length > 1) {
 			throw new Failure(`You may not specify more than one '-Acdtrux', '--delete' or '--test-label' option${HINT}`, 2);
 		}
-		const base = absolute(sys, options.value('C') ?? '.');
-		if (!sys.machine.files.isDirectory(base)) {
-			throw new Failure(
-				`${options.value('C')}: Cannot open: No such file or directory\ntar: Error is not recoverable: exiting now`,
-				2
-			);
-		}
-		if (options.has('c')) return yield* create(sys, options, base);
-		return yield* unpack(sys, options, base);
+		return yield* options.has('c') ? create(sys, options) : unpack(sys, options, directoryOf(sys, options));
 	}
 );
 
@@ -59,12 +51,31 @@ export const tar: Program = {
 	*run(sys) {
 		const [name = 'tar', first, ...rest] = sys.argv;
 		const isOldStyle = first !== undefined && !first.startsWith('-') && /^[a-zA-Z]+$/.test(first);
-		const argv = isOldStyle ? [name, `-${first}`, ...rest] : sys.argv;
+		// In `tar cfz FILE`, the letters take their values from the words that follow, in order.
+		const letters = isOldStyle
+			? [...first].flatMap((letter) => [`-${letter}`, ...rest.splice(0, Number('fC'.includes(letter)))])
+			: [];
+		const argv = isOldStyle ? [name, ...letters, ...rest] : sys.argv;
 		return yield* gnuTar.run(Object.create(sys, { argv: { value: argv } }) as Sys);
 	}
 };
 
-function* create(sys: Sys, options: Options, base: string): Process<number> {
+/** Each -C leads on from the one before it. @param count how many of the options apply; all by default */
+function directoryOf(sys: Sys, options: Options, count?: number): string {
+	let directory = sys.cwd;
+	for (const { letter, value } of options.given.slice(0, count)) {
+		if (letter !== 'C') continue;
+		directory = joinPath(directory, value);
+		if (value === '' || !sys.machine.files.isDirectory(directory))
+			throw new Failure(
+				`${value}: Cannot open: No such file or directory\ntar: Error is not recoverable: exiting now`,
+				2
+			);
+	}
+	return directory;
+}
+
+function* create(sys: Sys, options: Options): Process<number> {
 	const { files } = sys.machine;
 	if (options.operands.length === 0) throw new Failure(`Cowardly refusing to create an empty archive${HINT}`, 2);
 	const members: TarEntry[] = [];
@@ -73,7 +84,8 @@ function* create(sys: Sys, options: Options, base: string): Process<number> {
 	const toTerminal = options.value('f') === undefined || options.value('f') === '-';
 	if (toTerminal && sys.terminal(1)) throw refusal('write archive contents to');
 	let code = 0;
-	for (const operand of options.operands) {
+	for (const [i, operand] of options.operands.entries()) {
+		const base = directoryOf(sys, options, options.givenBefore[i]);
 		if (operand.startsWith('/')) yield* sys.stderr.write("tar: Removing leading `/' from member names\n");
 		const path = operand.startsWith('/') ? operand : `${base}/${operand}`;
 		try {

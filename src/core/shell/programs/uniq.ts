@@ -19,7 +19,9 @@ export const uniq = gnuProgram(
 		help: 'Usage: uniq [OPTION]... [INPUT [OUTPUT]]'
 	},
 	function* (sys, options) {
-		const [path = '-', target] = options.operands;
+		const [path = '-', output, extra] = options.operands;
+		if (extra !== undefined) throw new Failure(`extra operand ‘${extra}’\nTry 'uniq --help' for more information.`, 1);
+		const target = output === '-' ? undefined : output;
 		const keyOf = (line: string): string => {
 			let key = line;
 			for (let i = Number(options.value('f') ?? 0); i > 0; i--) key = key.replace(/^\s*\S*/, '');

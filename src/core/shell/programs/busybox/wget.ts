@@ -41,7 +41,8 @@ export const wget = gnuProgram(
 		help: 'Usage: wget [-cqS] [--spider] [-O FILE] URL...'
 	},
 	function* (sys, options) {
-		const [text] = options.operands;
+		const [text, extra] = options.operands;
+		if (extra !== undefined) throw new Failure('swarmlab does not simulate several URLs; run wget once for each', 1);
 		const first = text === undefined ? undefined : parseUrl(text);
 		if (!first) throw new Failure(text === undefined ? 'missing URL' : `not an http or ftp url: ${text}`, 1);
 		let url = first;

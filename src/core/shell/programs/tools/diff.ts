@@ -61,7 +61,14 @@ export const cmp = gnuProgram(
 		help: 'Usage: cmp [OPTION]... FILE1 [FILE2]'
 	},
 	function* (sys, options) {
-		const [first, second = '-'] = options.operands;
+		const [first, second = '-', skip] = options.operands;
+		if (skip !== undefined)
+			throw new Failure(
+				/^\d/.test(skip)
+					? 'swarmlab does not simulate skipping bytes'
+					: `invalid --ignore-initial value '${skip}'\ncmp: Try 'cmp --help' for more information.`,
+				2
+			);
 		if (first === undefined)
 			throw new Failure("missing operand after 'cmp'\ncmp: Try 'cmp --help' for more information.", 2);
 		const a = yield* readBytes(openOperand(sys, first, 2));
