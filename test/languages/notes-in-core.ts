@@ -10,6 +10,7 @@ const ignored = (what: string): string => `Swarmlab doesn't simulate ${what}, so
 /** The functions that tell notes, as `file function`, with the argument that has the words, and the notes that they become. */
 const CALLS: readonly [call: RegExp, argument: number, notes: (words: string) => string[]][] = [
 	[/notes\.tell$/, 0, (text) => [text]],
+	[/login\.ts printNote$/, 1, (text) => [text]],
 	[/notes\.ignored$/, 0, (what) => [ignored(what)]],
 	[/ noteIgnored$/, 1, (what) => [ignored(`${what} §`), ignored(`${what}s §, § and §`).replace('it has', 'they have')]],
 	[/compose-plugin.* (this|session)\.ignored$/, 0, (what) => [ignored(`Compose's ${what}`)]],

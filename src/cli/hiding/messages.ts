@@ -23,6 +23,7 @@ const PHRASES = [
 	'invalid (?:mount target|bind mount source), must be an absolute path|no matching entries in (?:passwd|group) file',
 	'failed to initialize logging driver|error while mounting volume|failed to mount local volume',
 	String.raw`Error starting userland proxy|listen (?:tcp|udp)[46]? (?:0\.0\.0\.0|\[::\]):\d{1,5}|bind|address already in use`,
+	String.raw`failed to set up container networking|failed to bind host port 0\.0\.0\.0:\d{1,5}/(?:tcp|udp)`,
 	String.raw`Bind for 0\.0\.0\.0:\d{1,5} failed|port is already allocated|connect|connection refused`,
 	'no such file or directory|permission denied|no space left on device|context deadline exceeded|unknown'
 ];

@@ -203,11 +203,12 @@ export class Engine {
 
 	/** SIGHUP. Source: dockerd's reference, "Configuration reload behavior". @returns what's wrong with the file */
 	reload(): string | undefined {
-		const { config, era, registryClient, sim } = this.daemon!.context;
+		const { config, era, host, registryClient, sim } = this.daemon!.context;
 		try {
 			const { debug, labels, liveRestore, insecureRegistries, registryMirrors, unread } = this.readConfig(era);
 			Object.assign(config, { debug, labels, liveRestore, insecureRegistries, registryMirrors });
 			Object.assign(registryClient, { insecure: insecureRegistries });
+			host.onDescriptionChange?.();
 			for (const key of unread) sim.notes.ignored(`the setting ${key} in daemon.json`);
 			return undefined;
 		} catch (error) {

@@ -122,6 +122,8 @@ const CAPABILITIES = {
 	strictNetworks: { since: '28.2' },
 	/** Lists of networks have no field for their containers (29.0). */
 	leanNetworks: { since: '29' },
+	/** What opens a published port. Each has its own words for one that's in use. */
+	portBinder: valued<'proxy' | 'driver' | 'allocator'>('allocator', { '28.2': 'driver', '20.10': 'proxy' }),
 	/** Networks get an IPv6 subnet without asking for one. */
 	ipv6Pools: { since: '28.2' },
 
@@ -132,7 +134,7 @@ const CAPABILITIES = {
 	/** daemon.json is checked together with the daemon's flags. */
 	mergedConfig: { since: '28.2' },
 	/** The kernel's control groups that the distribution of the time uses. */
-	cgroups: valued<1 | 2>(2, { '20.10': 1 }),
+	cgroups: valued<1 | 2>(2, { '19.03': 1 }),
 	/** The engine can send logs to Logentries. */
 	logentries: { until: '20.10' },
 	/** `docker info` lists IPv6's loopback address among the insecure registries. */

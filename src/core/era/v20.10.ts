@@ -44,7 +44,7 @@ export const v20_10: Era = {
 		'io.containerd.runtime.v1.linux': { path: 'runc' },
 		runc: { path: 'runc' }
 	},
-	securityOptions: ['name=seccomp,profile=default'],
+	securityOptions: ['name=apparmor', 'name=seccomp,profile=default', 'name=cgroupns'],
 	epochMs: Date.UTC(2026, 10, 20, 21, 0, 0),
 	raft: { heartbeatTick: 1, electionTick: 10, snapshotInterval: 10_000, logEntriesForSlowFollowers: 500 },
 	ingressSubnet: '10.0.0.0/24',

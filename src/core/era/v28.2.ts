@@ -48,7 +48,7 @@ export const v28_2: Era = {
 		]
 	},
 	runtimes: { 'io.containerd.runc.v2': { path: 'runc' }, runc: { path: 'runc' } },
-	securityOptions: ['name=seccomp,profile=builtin', 'name=cgroupns'],
+	securityOptions: ['name=apparmor', 'name=seccomp,profile=builtin', 'name=cgroupns'],
 	epochMs: Date.UTC(2025, 5, 16, 9, 0, 0),
 	raft: { heartbeatTick: 1, electionTick: 10, snapshotInterval: 10_000, logEntriesForSlowFollowers: 500 },
 	ingressSubnet: '10.0.0.0/24',

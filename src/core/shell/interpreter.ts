@@ -3,7 +3,7 @@ import { limitIn } from '../sim/limits.ts';
 import { nested, park, pause, ProcGroup, Signal, spend, work, type Process, type SignalName } from '../sim/process.ts';
 import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';
-import type { MachineFace } from '../sim/sys.ts';
+import { hostnameOf, type MachineFace } from '../sim/sys.ts';
 import { needProcess, withinLimits } from '../sim/within-limits.ts';
 import { openText, releaseDescriptors, shareDescriptors, type Descriptors } from './descriptors.ts';
 import type { History } from './history.ts';
@@ -59,6 +59,8 @@ const KILLED = 137;
  */
 export class Interpreter {
 	readonly machine: MachineFace;
+	/** Bash reads the hostname once, so only a new shell has a new name in its prompt. */
+	readonly hostname: string;
 	readonly scope: Scope;
 	readonly rng: Rng;
 	variables: Variables;
@@ -126,6 +128,7 @@ export class Interpreter {
 
 	constructor(options: InterpreterOptions) {
 		this.machine = options.machine;
+		this.hostname = hostnameOf(this.machine);
 		this.scope = options.scope;
 		this.rng = options.machine.rng;
 		this.descriptors = options.descriptors;
@@ -162,7 +165,7 @@ export class Interpreter {
 		for (const [name, value] of [
 			['BASH', '/bin/bash'],
 			['BASH_VERSION', '5.2.15(1)-release'],
-			['HOSTNAME', this.machine.hostname],
+			['HOSTNAME', this.hostname],
 			['HOSTTYPE', 'x86_64'],
 			['MACHTYPE', 'x86_64-pc-linux-gnu'],
 			['OSTYPE', 'linux-gnu'],

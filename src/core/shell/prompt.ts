@@ -26,9 +26,9 @@ export function* expandPrompt(shell: Interpreter, text: string, commandNumber: n
 			case 'e':
 				return '\x1b';
 			case 'h':
-				return machine.hostname.replace(/\..*/, '');
+				return shell.hostname.replace(/\..*/, '');
 			case 'H':
-				return machine.hostname;
+				return shell.hostname;
 			case 'j':
 				return String(shell.jobs.all().length);
 			case 'n':

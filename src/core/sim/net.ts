@@ -93,6 +93,14 @@ export class Host {
 	publicAddress: string | undefined;
 	/** Its name, also where it was found by its public address, and is named after that. */
 	readonly machine: string;
+	/** The name in its kernel, which `hostname NAME` changes. `name` and `machine` never change. */
+	hostname: string;
+	/** Called when its hostname or its engine's labels may have changed. */
+	onDescriptionChange: (() => void) | undefined;
+	/** The address of its default gateway. */
+	router: string | undefined;
+	/** What an address is to its Docker networks: its own on a bridge, someone else's there, or part of an overlay. */
+	roleOf: ((address: string) => 'gateway' | 'bridged' | 'overlay' | undefined) | undefined;
 	/** Of the cards on which one has been set. */
 	readonly mtus = new Map<string, number>();
 	readonly firewall = new Firewall();
@@ -124,7 +132,7 @@ export class Host {
 		/** Somewhere on the internet: how far away it is. */
 		readonly distant?: { distanceMs: number; hops: number }
 	) {
-		this.machine = name;
+		this.machine = this.hostname = name;
 	}
 
 	/** Takes one-way messages of a protocol until the scope ends. */
@@ -159,6 +167,11 @@ export class Host {
 
 	isListening(port: string): boolean {
 		return this.listeners.has(port);
+	}
+
+	/** Whether any socket has this port ('tcp/2377', 'udp/4789'), so that binding it fails. */
+	isBound(port: string): boolean {
+		return [this.listeners, this.listenersBehind, this.messageHandlers].some((open) => open.has(port));
 	}
 }
 
@@ -281,7 +294,8 @@ export class Net {
 		if (from !== undefined && isOwnAddress(nameOrAddress)) return this.hosts.get(from);
 		const named = this.hosts.get(nameOrAddress);
 		if (named) return named;
-		for (const host of this.hosts.values()) if (host.address === nameOrAddress) return host;
+		for (const host of this.hosts.values())
+			if (host.address === nameOrAddress || host.hostname === nameOrAddress) return host;
 		return undefined;
 	}
 

@@ -110,7 +110,11 @@ export interface ListedProcess {
 
 /** What a machine offers to every program on it. */
 export interface MachineFace {
+	/** Identifies it on the network and in the trace, and never changes. Programs print `hostnameOf` instead. */
 	readonly hostname: string;
+	/** The name in a machine's kernel. Only machines can be renamed. */
+	readonly currentHostname?: string | undefined;
+	rename?(name: string): void;
 	readonly address: string;
 	readonly sim: Sim;
 	readonly net: Net;
@@ -144,6 +148,9 @@ export interface MachineFace {
 	/** In a container: `proc` has a handler for a signal now, or none any more. */
 	handles?(proc: Proc, signal: SignalName, isHandled: boolean): void;
 }
+
+/** The name that gethostname(2) returns. */
+export const hostnameOf = (machine: MachineFace): string => machine.currentHostname ?? machine.hostname;
 
 /** One running program's world: file descriptors, environment, directory. */
 export interface Sys {

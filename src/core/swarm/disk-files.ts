@@ -1,5 +1,5 @@
 import { base64, fromBase64 } from '../formats/base64.ts';
-import type { Files } from '../sim/files.ts';
+import { FileError, type Files } from '../sim/files.ts';
 import type { FileInode } from '../sim/filesystem.ts';
 import { createSwarmDisk, type SwarmDisk } from './disk.ts';
 
@@ -120,9 +120,15 @@ export class DiskFiles {
 		private readonly onLogRemoved = () => {}
 	) {}
 
-	/** The daemon starts: takes what was restored, and forgets what is lost. */
+	/** The daemon starts: creates the folder, takes what was restored, and forgets what is lost. */
 	load(): void {
 		delete this.disk.isLogDamaged;
+		try {
+			this.files.mkdir(ROOT, { parents: true, mode: 0o700 });
+		} catch (error) {
+			// Outside a swarm, we can do without the folder.
+			if (!(error instanceof FileError)) throw error;
+		}
 		for (const part of PARTS) {
 			const path = `${ROOT}/${part.path}`;
 			const inode = this.live.get(path);

@@ -60,6 +60,8 @@ export interface Resources {
 
 export interface NodeDescription {
 	hostname: string;
+	/** Not in SwarmKit: the trace's name for the machine, if it has been renamed. */
+	machine?: string;
 	platform: { architecture: string; os: string };
 	resources: Resources;
 	engine: {

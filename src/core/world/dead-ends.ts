@@ -10,10 +10,10 @@ interface DeadEnd {
 export const MISSING_ON_MACHINES: ReadonlySet<string> = new Set(
 	`ab adduser ansible ansible-playbook arp at b2sum base32 bc blkid brctl bridge btop bunzip2 bzip2 cal certbot chattr
 	chpasswd chronyc chroot cksum comm conntrack containerd csplit ctr dockerd ed emacs ethtool expand
-	factor fallocate fdisk file firewall-cmd flock fmt fuser gcc getopt git gpg groupadd groups gunzip gzip hey hostnamectl htop
-	iconv ifconfig install iostat iperf iperf3 ip6tables ipvsadm join killall last ldd locale logger logrotate
+	factor fallocate fdisk file firewall-cmd flock fmt fuser gcc getopt git gpg groupadd groups gunzip gzip hey htop
+	iconv ifconfig install iostat iperf iperf3 ip6tables ipvsadm join last ldd locale logger logrotate
 	lsb_release lsblk lscpu lsns lsof make man mkcert mkfifo mkfs mkfs.ext4 mknod mkswap more mtr ncat newgrp nft nice nmap
-	gpasswd ipset newgrp nohup nsenter numfmt passwd patch perl pgrep pidof pip pip3 pr pstree pwgen python python3 renice route rsync runc screen script
+	gpasswd ipset newgrp nohup nsenter numfmt passwd patch perl pip pip3 pr pstree pwgen python python3 renice route rsync runc screen script
 	setsid sftp shred socat split ssh-add ssh-agent ssh-copy-id ssh-keygen ssh-keyscan strace strings stress stress-ng su
 	swapoff swapon sync sysctl tc tmux tracepath traceroute tree truncate tty unlink unshare unzip
 	useradd userdel usermod uuidgen vmstat w whereis who wrk xz yq zcat zip`.split(/\s+/)
@@ -45,6 +45,11 @@ const DEAD_ENDS: readonly DeadEnd[] = [
 	{
 		begins: /^(ip6tables|ipset|nft|firewall-cmd|(systemctl .*|service) firewalld\S*)( |$)/,
 		advice: "Swarmlab's machines have a firewall for IPv4. Try: ufw status, iptables -S"
+	},
+	{
+		begins:
+			/^(\/etc\/init\.d\/\S+|invoke-rc\.d|update-rc\.d|rc-service|rc-update|chkconfig|initctl|runlevel|dockerd)( |$)/,
+		advice: "Swarmlab's machines run Docker with systemd. Use systemctl, for example: systemctl restart docker"
 	},
 	{
 		begins: /^(chronyc|ntpdate|ntpq|hwclock)( |$)/,

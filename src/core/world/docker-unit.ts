@@ -1,3 +1,4 @@
+import type { SignalName } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { DaemonCommand } from '../engine/daemon/config.ts';
@@ -41,6 +42,10 @@ export interface DaemonFace {
 	stop(): void;
 	/** It is gone at once. */
 	kill(): void;
+	/** Reads daemon.json again. @returns what's wrong with it */
+	reload(): string | undefined;
+	/** Writes /run/docker.pid, or removes it for 0. */
+	setPidFile(pid: number): void;
 	/** A start was tried, well or not. */
 	tried(): void;
 }
@@ -80,6 +85,7 @@ export class DockerUnit {
 	boot(): void {
 		this.settings = { launch: () => ({ line: this.usualLine }), restartMs: RESTART_MS };
 		this.pid = this.sinceMs = 0;
+		this.daemon.setPidFile(0);
 		this.isWaiting = false;
 		this.resetFailed();
 	}
@@ -124,9 +130,14 @@ export class DockerUnit {
 		this.daemon.stop();
 	}
 
-	/** Somebody has ended the daemon behind systemd's back. */
-	signalled(isKilled: boolean): void {
-		if (isKilled) {
+	/** Sends a signal to the running daemon. @returns false if its effect isn't simulated */
+	signal(name: SignalName): boolean {
+		if (!/HUP|KILL|TERM|INT/.test(name)) return false;
+		if (name === 'SIGHUP') {
+			this.dockerd('Got signal to reload configuration, reloading from: /etc/docker/daemon.json');
+			const fault = this.daemon.reload();
+			if (fault !== undefined) this.logError(fault.replace(/^unable to configure .*?: /, ''), '');
+		} else if (name === 'SIGKILL') {
 			this.say(`${UNIT}: Main process exited, code=killed, status=9/KILL`, 4);
 			this.daemon.kill();
 			this.planRestart();
@@ -134,10 +145,12 @@ export class DockerUnit {
 			this.signalledAt = this.wishes;
 			this.daemon.stop();
 		}
+		return true;
 	}
 
 	/** The daemon has stopped in good order. */
 	stopped(): void {
+		this.daemon.setPidFile(0);
 		this.sinceMs = this.sim.wallMs;
 		this.say(`${UNIT}: ${this.style.namesUnit ? 'Deactivated successfully' : 'Succeeded'}.`);
 		if (this.signalledAt === this.wishes) this.planRestart();
@@ -175,6 +188,7 @@ export class DockerUnit {
 		if (fault === undefined) {
 			this.sinceMs = this.sim.wallMs;
 			this.isFailed = false;
+			this.daemon.setPidFile(this.pid);
 			this.dockerd('API listen on /run/docker.sock');
 			this.say(`Started ${this.name}.`);
 			return true;

@@ -3,7 +3,6 @@ import type { Engine } from '../engine/engine.ts';
 import { bridgeName, macOf, parseSubnet, toAddress } from '../engine/networks/ip-address.ts';
 import type { Era } from '../era/era.ts';
 import type { Files } from '../sim/files.ts';
-import { nameServerOf } from '../formats/name-server.ts';
 import type { Connection, Datagram, Host, Net } from '../sim/net.ts';
 import { cardsOf, USUAL_MTU } from '../sim/packet.ts';
 import { runningProc, type Process } from '../sim/process.ts';
@@ -43,14 +42,11 @@ export class MachineKernel implements Kernel {
 	}
 
 	*interfaces(): Process<NetworkInterface[]> {
-		const { engine, host, files } = this.machine;
-		// Without a public address, the router is also the name server.
-		const router =
-			host.publicAddress?.replace(/\d+$/, (last) => (last === '1' ? '254' : '1')) ?? nameServerOf(files) ?? '';
+		const { engine, host } = this.machine;
 		const all = cardsOf(host).map(([name, address], i): NetworkInterface => ({
 			...link(i + 2, name, address, 24),
 			kind: 'card',
-			gateway: i === 0 ? router : '',
+			gateway: i === 0 ? (host.router ?? '') : '',
 			mtu: host.mtus.get(name) ?? USUAL_MTU
 		}));
 		const networks = engine.backend?.networks;
@@ -160,8 +156,7 @@ export class MachineKernel implements Kernel {
 
 	private open(key: string, program: string, register: (key: string) => () => void): (() => void) | string {
 		const { host } = this.machine;
-		if ([host.listeners, host.listenersBehind, host.messageHandlers].some((open) => open.has(key)))
-			return 'Address already in use';
+		if (host.isBound(key)) return 'Address already in use';
 		const started = processesOf(this.machine)
 			.all()
 			.find(({ proc }) => proc === runningProc());

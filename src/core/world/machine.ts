@@ -11,7 +11,7 @@ import type { DiscoveryService } from '../classic/services/table.ts';
 import type { DockerOptions } from '../docker/connection.ts';
 import { composeProgram, dockerProgram } from '../docker/late.ts';
 import { MissingProgram } from '../shell/programs/missing.ts';
-import { busyboxPrograms, inetutils, packageManagers, shellPrograms } from '../shell/programs/table.ts';
+import { busyboxPrograms, inetutils, packageManagers, processFinders, shellPrograms } from '../shell/programs/table.ts';
 import { startLoginShell, type ShellState } from '../shell/shell.ts';
 import { UNOPENED_SIZE } from '../shell/terminal-size.ts';
 import { Tty } from '../shell/tty.ts';
@@ -36,7 +36,7 @@ import { DockerUnit, type DaemonFace } from './docker-unit.ts';
 import { Journal } from './journal.ts';
 import { MachineKernel } from './kernel.ts';
 import { MachineClock } from './machine-clock.ts';
-import { saveFile } from './machine-files.ts';
+import { saveFile, seeFile } from './machine-files.ts';
 import { machineTools } from './machine-tools.ts';
 import { MachineNfs } from './nfs/machine-nfs.ts';
 import { packageTools } from './packages/late.ts';
@@ -46,6 +46,8 @@ import { MachineSystemd } from './systemd/machine-systemd.ts';
 import { usualCommand } from './systemd/unit-files.ts';
 import { systemdStyle } from './systemd-style.ts';
 import { bootFirewall, firewallPrograms } from './firewall/late.ts';
+import { cleanHostname, hostnameIn } from '../formats/hostname.ts';
+import { noteUnknownAddress } from '../sim/unknown-address.ts';
 
 export interface MachineOptions {
 	sim: Sim;
@@ -71,6 +73,7 @@ export interface MachineOptions {
 }
 
 const SOCKET = '/var/run/docker.sock';
+const PID_FILE = '/run/docker.pid';
 /** Leaves the screen of nano or watch; elsewhere the cursor stays where it is. The cursor is shown, and pastes are plain. */
 const LEAVE_SCREEN = '\x1b7\x1b[?1049l\x1b[?25h\x1b[?2004l';
 /** How long `reboot` leaves a machine off. */
@@ -143,6 +146,9 @@ export class Machine implements MachineFace {
 		this.rng = sim.rng.fork(shape.name);
 		this.host = net.attach(shape.name, address);
 		this.files = new Files(sim, diskTree(shape, this.era, options.neighbours));
+		// Without a public address, the router is also the name server.
+		this.host.router =
+			this.host.publicAddress?.replace(/\d+$/, (last) => (last === '1' ? '254' : '1')) ?? nameServerOf(this.files);
 		for (const { path, text, executable } of options.files)
 			if (!saveFile(this, path, text) && executable) this.files.chmod(path, 0o755);
 		this.swarmFiles = new DiskFiles(this.files, this.swarmDisk, () => {
@@ -150,7 +156,8 @@ export class Machine implements MachineFace {
 			if (!this.isOn || !this.engine.isUp)
 				sim.trace.emit({ type: 'raft.load', where: shape.name, snapshot: 0, commit: 0, entries: [] });
 		});
-		for (const program of [...shellPrograms, ...options.programs]) this.programs.set(program.name, program);
+		for (const program of [...shellPrograms, ...processFinders, ...options.programs])
+			this.programs.set(program.name, program);
 		const style = systemdStyle(this.era.hardware.operatingSystem);
 		const journal = new Journal(sim, this.files, shape.name, style);
 		this.unit = new DockerUnit(sim, () => this.scope, this.daemonFace(), journal, style, usualCommand(shape));
@@ -197,6 +204,7 @@ export class Machine implements MachineFace {
 				if (text.startsWith('unix:///')) return dialSocket(machine.files, text.slice('unix://'.length));
 				if (text.startsWith('ssh://')) return dialSsh(machine, text);
 				const address = text.startsWith('tcp://') ? parseAddress(text) : undefined;
+				if (address) noteUnknownAddress(machine.net, address.host);
 				const nameServer = (): string | undefined => nameServerOf(machine.files);
 				return address && dialTcp({ net: machine.net, from: machine.hostname, address, nameServer });
 			}
@@ -229,6 +237,26 @@ export class Machine implements MachineFace {
 	advise(words: readonly string[], code: number): void {
 		const advice = adviceAbout(words, code, (this.options.clientEra ?? this.options.era).capabilities);
 		if (advice !== undefined) this.sim.notes.tell(advice);
+	}
+
+	get currentHostname(): string {
+		return this.host.hostname;
+	}
+
+	/** The name in /etc/hostname, which the machine takes when it boots; '' if there's none. */
+	get staticHostname(): string {
+		const file = seeFile(this.files, '/etc/hostname');
+		return file.kind === 'text' ? cleanHostname(hostnameIn(file.text)) : '';
+	}
+
+	rename(name: string): void {
+		if (name === this.host.hostname) return;
+		this.host.hostname = name;
+		this.host.onDescriptionChange?.();
+		if (name !== this.hostname)
+			this.sim.notes.tell(
+				`Swarmlab's tabs, diagrams and faults still call this machine ${this.hostname}. Docker will call it ${name}.`
+			);
 	}
 
 	programNames(): string[] {
@@ -330,6 +358,11 @@ export class Machine implements MachineFace {
 			start: (command) => {
 				machine.host.heardBy = machine.sim.trace.cause;
 				return machine.engine.start(command, machine.era);
+			},
+			reload: () => machine.engine.reload(),
+			setPidFile(pid) {
+				if (pid) saveFile(machine, PID_FILE, String(pid));
+				else if (seeFile(machine.files, PID_FILE).kind === 'text') machine.files.unlink(PID_FILE);
 			},
 			tried: () => machine.tell()
 		};
@@ -434,6 +467,7 @@ export class Machine implements MachineFace {
 		const { sim, net, era } = this;
 		this.scope = sim.root.child(`${this.hostname} ${++this.starts}`, sim);
 		this.unit.journal.boots.push({ ms: sim.wallMs, t: sim.now });
+		this.rename(this.staticHostname || this.hostname);
 		const scope = this.scope;
 		const table = new Map(
 			[...shellPrograms, ...packageManagers, redisCliProgram, this.tcpdump].map((program) => [program.name, program])

@@ -26,6 +26,24 @@ const sentences = {
 	"Swarmlab boots without {path}. If a line of /etc/fstab fails on a real machine and doesn't say nofail, the machine stops in emergency mode.":
 		'Swarmlab 跳过 {path} 继续启动。在真实的机器上，如果 /etc/fstab 的某一行挂载失败，又没有写 nofail，机器会停在紧急模式。',
 
+	// Guides that were written for other machines
+	"Swarmlab has no machine with the address {address}. If it's from a guide, use one of these instead: {choices}":
+		'Swarmlab 里没有地址为 {address} 的机器。如果这个地址来自教程，请换成这里的地址：{choices}',
+	"Swarmlab has no machine with the address {address}. If it's from a guide, run docker swarm leave --force here, and try again with one of these: {choices}":
+		'Swarmlab 里没有地址为 {address} 的机器。如果这个地址来自教程，先在本机执行 docker swarm leave --force，再换成这里的地址重试：{choices}',
+	'Swarmlab moves this manager to its new address. Real Docker keeps the old one in its list of managers and in the join command, so restore a real swarm at the address that it had.':
+		'Swarmlab 会让这个管理节点改用新地址。真实的 Docker 在管理节点列表和加入命令里仍然保留旧地址，所以恢复真实的集群时，要使用原来的地址。',
+	"Swarmlab's machine {machine} has no interface {name}. To list its interfaces, use: ip addr":
+		'Swarmlab 的机器 {machine} 没有网卡 {name}。查看它的网卡：ip addr',
+	"Swarmlab's tabs, diagrams and faults still call this machine {machine}. Docker will call it {name}.":
+		'Swarmlab 的标签页、图和故障命令仍然把这台机器叫作 {machine}，Docker 会使用新名字 {name}。',
+	"Swarmlab's machines run Docker with systemd. Use systemctl, for example: systemctl restart docker":
+		'Swarmlab 的机器用 systemd 管理 Docker。请使用 systemctl，例如：systemctl restart docker',
+	"Swarmlab only simulates registries, so don't enter a real password or token. Everything you type is saved with your work, including in links and recordings that you share.":
+		'Swarmlab 里的镜像仓库都是模拟的，请不要输入真实的密码或令牌。你输入的所有内容都会被保存，也会包含在你分享的链接和录制文件里。',
+	'Swarmlab has no accounts on public registries, so every login fails there. You can pull without one. To practise, log in to registry:5000 as learner, with the password swarmlab.':
+		'Swarmlab 里没有公共镜像仓库的账号，所以登录总会失败，但不登录也能拉取镜像。想练习登录，可以使用 registry:5000，用户名是 learner，密码是 swarmlab。',
+
 	// Building and moving images
 	"Swarmlab doesn't simulate building for other platforms, so the image is for {platform}.":
 		'Swarmlab 不模拟跨平台构建，所以这个镜像的平台是 {platform}。',
@@ -41,6 +59,8 @@ const sentences = {
 		'Swarmlab 里没有 Docker Hub 等公共镜像仓库的账号。可以推送到对所有人开放的 registry:5004，或者用 registry:3 镜像自己搭一个。',
 
 	// Containers, networks and volumes
+	"Swarmlab lets this task take port 22. On a real machine, you'd have to move sshd to another port first.":
+		'Swarmlab 允许这个任务占用 22 端口。在真实的机器上，需要先把 sshd 改到其他端口。',
 	'Swarmlab only publishes TCP. Ports for UDP and SCTP are listed, but nothing travels through them.':
 		'Swarmlab 只能发布 TCP 端口。UDP 和 SCTP 端口会显示在列表里，但不会传输数据。',
 	'Swarmlab ignores the MTU {mtu}. On a real swarm, no container could join this network.':

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ApiHandler, ApiResponse } from '../../../src/core/api/wire/http.ts';
 import { Files } from '../../../src/core/sim/files.ts';
 import { sleep } from '../../../src/core/sim/process.ts';
+import { withoutLoginWarning } from '../../harness/login-warning.ts';
 import { ALL_CASES } from './real-client/all-cases.ts';
 import { decodedAuth, withTimes, type Answer, type Case, type RecordedRun } from './real-client/cases.ts';
 import { runDocker } from './replay.ts';
@@ -80,7 +81,7 @@ function replayCase(entry: Case, recorded: readonly RecordedRun[]): RecordedRun[
 			command,
 			nowMs,
 			stdout: outcome.stdout,
-			stderr: outcome.stderr,
+			stderr: withoutLoginWarning(outcome.stderr),
 			exit: outcome.code,
 			requests,
 			files: changed

@@ -49,7 +49,7 @@ test.each([
 });
 
 test("root isn't told to be root", () => {
-	expect(smallSwarm().text('hostname boss 2>&1 || true')).toContain('does not simulate renaming');
+	expect(smallSwarm().text('hostname boss 2>&1; hostname')).toBe('boss\n');
 });
 
 test('a service can mount what every real machine has', () => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { EraId } from '../../../src/core/era/era.ts';
 import type { MachineShape } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
+import { withoutLoginWarning } from '../../harness/login-warning.ts';
 
 const MACHINES: MachineShape[] = [
 	{ name: 'moby', role: 'manager', host: 2 },
@@ -39,7 +40,7 @@ test('a private registry gives nothing without credentials, and to workers only 
 	create('');
 	expect(run('moby', 'docker service ls')).toContain('0/1');
 	expect(run('moby', 'docker service ps redis')).toContain('"No such image: docker-registr…"');
-	expect(run('moby', login)).toBe('Login Succeeded\n');
+	expect(withoutLoginWarning(run('moby', login))).toBe('Login Succeeded\n');
 	run('moby', 'docker service rm redis');
 	create('');
 	expect(run('moby', 'docker service ls')).toContain('0/1');
@@ -90,7 +91,7 @@ test('a machine without ip_vs opens no published port, yet its tasks serve the p
 
 test('what is typed reaches the program that the command has started', () => {
 	const run = cluster();
-	expect(run('moby', 'docker login docker-registry-cn.easemob.com', ['learner', 'swarmlab'])).toBe(
+	expect(withoutLoginWarning(run('moby', 'docker login docker-registry-cn.easemob.com', ['learner', 'swarmlab']))).toBe(
 		'Username: learner\nPassword: \nLogin Succeeded\n'
 	);
 	run(

@@ -2,6 +2,7 @@ import { HeadlessShell } from '../../../src/core/shell/shell.ts';
 import { Tty } from '../../../src/core/shell/tty.ts';
 import type { WriteEnd } from '../../../src/core/sim/stream.ts';
 import type { World } from '../../../src/core/world/world.ts';
+import { withoutLoginWarning } from '../login-warning.ts';
 import { LIMIT_MS, schedule, STILL_RUNNING, TERMINAL, type Line, type Outcome, type Side } from './side.ts';
 
 /** Our own docker command line, in our own shell. */
@@ -58,7 +59,7 @@ export class OurSide implements Side {
 			shown = outcome.stdout.length;
 			sim.runUntil(sim.now + 1);
 		}
-		return Promise.resolve(outcome);
+		return Promise.resolve({ ...outcome, stdout: withoutLoginWarning(outcome.stdout) });
 	}
 
 	close(): void {}

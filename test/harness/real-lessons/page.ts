@@ -21,14 +21,21 @@ Lessons that aren't listed aren't confirmed on real Docker. Neither are incident
 services. The exceptions are gateway-timeout, lost-on-the-new-worker and out-of-the-crate, and the error for a damaged Raft log ends differently.
 [“Go live” and its incidents](go-live.md) have a page of their own.
 
+Where the lab differs from an ordinary Debian server, Swarmlab follows the server. Its machines have cgroup v2 and list AppArmor, and
+\`docker swarm init --force-new-cluster\` finds their address. In the lab, that fails if the ingress network has the machines' range.
+
+Each lesson was played as it was at the time. Goals that it has gained since then aren't confirmed.
+
 `;
 
 /** docs/real-docker.md */
 export function realLessonsPage(results: readonly Comparison[]): string {
-	const sum = (key: 'goals' | 'reached' | 'simulated' | 'commands'): number =>
-		results.reduce((total, one) => total + one[key], 0);
-	const rows = results.map(({ lesson, goals, reached, simulated, commands, differences, problem }) =>
-		row(lesson, goals, simulated, reached, commands, problem ? `${differences.length}, stopped` : differences.length)
+	const rows = results.map(({ lesson, goals, reached, differences, problem }) =>
+		row(
+			lesson,
+			reached === goals ? 'all' : `all but ${goals - reached}`,
+			problem ? `${differences.length}, stopped` : differences.length
+		)
 	);
 	const all = results.flatMap(({ lesson, differences }) => differences.map((one) => ({ lesson, ...one })));
 	const groups = [...REASONS, UNEXPLAINED].map((reason) => ({
@@ -37,9 +44,8 @@ export function realLessonsPage(results: readonly Comparison[]): string {
 	}));
 	return (
 		HEAD +
-		'| Lesson | Goals | Reached in the simulation | Reached on real Docker | Commands | Differences |\n| --- | ---: | ---: | ---: | ---: | ---: |\n' +
+		'| Lesson | Goals reached on real Docker | Differences |\n| --- | --- | ---: |\n' +
 		rows.join('') +
-		row('**Total**', sum('goals'), sum('simulated'), sum('reached'), sum('commands'), all.length) +
 		'\n## What differs, and why\n' +
 		groups
 			.filter(({ own }) => own.length > 0)
@@ -84,14 +90,12 @@ function beyond(results: readonly Comparison[]): string {
 	const counts = new Map<string, number>();
 	for (const one of results)
 		for (const [fact, count] of Object.entries(one.beyond)) counts.set(fact, (counts.get(fact) ?? 0) + count);
-	const rows = [...counts].sort((a, b) => b[1] - a[1]).map(([fact, count]) => row(fact, count));
+	const rows = [...counts].sort((a, b) => b[1] - a[1]).map(([fact]) => `- ${fact}\n`);
 	return `
 ## Goals that need more than Docker's API
 
 Most goals are about facts that any engine tells. These need something else:
 
-| Fact | Goals |
-| --- | ---: |
 ${rows.join('')}
 Programs and requests are known from the shells in which the commands run, and \`curl\` sends the visitors. Everything else is in
 [src/cli/real](../src/cli/real/README.md).

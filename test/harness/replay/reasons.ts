@@ -7,7 +7,25 @@ interface Reason {
 	lines: RegExp;
 }
 
+/** These lines can differ together with those of any other reason. */
+const LAB_KERNEL: Reason = {
+	why: 'The recorded machines have cgroup v1, and neither systemd nor AppArmor. Ours are ordinary Debian servers.',
+	command: /docker (info|(container )?inspect)/,
+	lines: /^[-+] +(Cgroup (Driver|Version): \w+|apparmor|cgroupns|"(CgroupnsMode|AppArmorProfile)": "[\w-]*",)$/
+};
+
 const REASONS: readonly Reason[] = [
+	{
+		why: 'The recorded eth0 is a veth in the range of ingress, so Docker finds no address. A server’s is a device (moby, resolveSystemAddr).',
+		command: /^backup 4[89] /,
+		lines:
+			/^- (--stderr|--exit 1|Error .*(system's IP address|not a swarm manager))|^\+ ($|Swarm initialized|To add a| +docker swarm join|ID |<25>)/
+	},
+	{
+		why: 'The recorded daemon was in its first run. After a restart, it shows the default bridge’s gateway too.',
+		command: /^networks 7 /,
+		lines: /"(Subnet|Gateway)": "172\.17\./
+	},
 	{
 		why: 'The kernel of the recorded machines has no IP_VS, so the routing mesh refuses connections and virtual IPs don’t respond.',
 		command: /wget .*http:\/\/10\.0\.0\.\d:(80|8081)\/|exec \w+ (ping|sh) .*/,
@@ -225,6 +243,9 @@ function isOnlyFurther(command: string, lines: readonly string[]): boolean {
 /** @returns undefined if we don't know the reason */
 export function reasonFor(command: string, difference: string): string | undefined {
 	const lines = difference.split('\n');
+	const others = LAB_KERNEL.command.test(command) ? lines.filter((line) => !LAB_KERNEL.lines.test(line)) : lines;
+	if (others.length === 0) return LAB_KERNEL.why;
+	if (others.length < lines.length) return reasonFor(command, others.join('\n'))?.concat(' ', LAB_KERNEL.why);
 	if (isOnlyFurther(command, lines))
 		return 'The recorded machine was busy with four such swarms, so its tasks hadn’t progressed as far, or were further along.';
 	return REASONS.find((reason) => reason.command.test(command) && lines.every((line) => reason.lines.test(line)))?.why;

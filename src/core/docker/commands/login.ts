@@ -40,8 +40,13 @@ export const login: Command = {
 	*run(context) {
 		const { flags, config } = context;
 		const { explainsLogin, warnsOfPasswords } = context.era.capabilities;
-		const given = yield* givenCredentials(context);
 		const server = registryAddress(context.args[0] ?? '');
+		if (mayBeReal(server))
+			yield* printNote(
+				context,
+				"Swarmlab only simulates registries, so don't enter a real password or token. Everything you type is saved with your work, including in links and recordings that you share."
+			);
+		const given = yield* givenCredentials(context);
 		let answer: LoginAnswer | undefined;
 		let auth: AuthConfig = given;
 		const kept = config.authOf(server);
@@ -69,6 +74,17 @@ export const login: Command = {
 		return 0;
 	}
 };
+
+/** Whether the learner may have a real account on this registry. */
+function mayBeReal(server: string): boolean {
+	const host = server.replace(/:\d+$/, '');
+	return server === HUB || (/\.[a-z]{2,}$/i.test(host) && !/(^|\.)(example(\.\w+)?|test|localhost)$/.test(host));
+}
+
+/** Unlike the notes of sim/notes.ts, this one comes every time, and before the prompt. The page translates lines of this colour. */
+function* printNote(context: CommandContext, text: string): Process<void> {
+	yield* context.warn(context.sys.terminal(2) ? `\x1b[36m${text}\x1b[39m` : text);
+}
 
 function unencrypted(isToday: boolean, path: string): string {
 	const [found, link] = isToday

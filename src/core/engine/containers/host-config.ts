@@ -32,7 +32,7 @@ function defaults(era: Era): HostConfig {
 		VolumesFrom: null,
 		CapAdd: null,
 		CapDrop: null,
-		CgroupnsMode: 'host',
+		CgroupnsMode: era.capabilities.cgroups === 2 ? 'private' : 'host',
 		Dns: null,
 		DnsOptions: null,
 		DnsSearch: null,

@@ -34,6 +34,9 @@ export interface NetworkAttacher {
 
 /** Containers on networks: addresses come and go, ports of the machine open and close. */
 export class ContainerNetworking {
+	/** Published UDP and SCTP ports, such as 'udp/53'. They carry nothing, but only one container can have each. */
+	private readonly otherPorts = new Set<string>();
+
 	constructor(
 		private readonly context: EngineContext,
 		private readonly networks: Networks,
@@ -215,21 +218,45 @@ export class ContainerNetworking {
 		record.bindings = {};
 	}
 
-	/** The port of another container, or one that something else holds. Source: moby portmapper. */
+	/** Refuses a port that another container has, or that a program such as dockerd is listening on. Source: moby portmapper. */
 	refuseTakenPorts(record: ContainerRecord): void {
-		for (const bindings of Object.values(record.hostConfig.PortBindings ?? {})) {
-			for (const { HostPort } of bindings ?? []) {
+		const { host, era, rng, sim } = this.context;
+		if (/^(host|none)$/.test(record.hostConfig.NetworkMode ?? '')) return;
+		for (const [target, bindings] of Object.entries(record.hostConfig.PortBindings ?? {})) {
+			const [, protocol = 'tcp'] = target.split('/');
+			for (const { HostIp, HostPort } of bindings ?? []) {
 				const port = Number(HostPort);
-				if (port === 0 || !this.context.host.isListening(`tcp/${port}`)) continue;
-				const what = `driver failed programming external connectivity on endpoint ${record.name} (${this.context.rng.hex(64)})`;
-				const why = this.ports.isTaken(port)
-					? `Bind for 0.0.0.0:${port} failed: port is already allocated`
-					: `Error starting userland proxy: listen tcp4 0.0.0.0:${port}: bind: address already in use`;
-				record.error = `${what}: ${why}`;
+				const key = `${protocol}/${port}`;
+				const isAllocated = protocol === 'tcp' ? this.ports.isTaken(port) : this.otherPorts.has(key);
+				if (!isAllocated && !host.isBound(key)) continue;
+				// Stacks that publish SSH are written for servers whose own sshd has moved, and ours can't move.
+				if (key === 'tcp/22' && taskOf(record) !== '' && !host.isListening(key)) {
+					sim.notes.tell(
+						"Swarmlab lets this task take port 22. On a real machine, you'd have to move sshd to another port first."
+					);
+					continue;
+				}
+				const address = `${HostIp || '0.0.0.0'}:${port}`;
+				const what = `driver failed programming external connectivity on endpoint ${record.name} (${rng.hex(64)})`;
+				const why = isAllocated
+					? `Bind for ${address} failed: port is already allocated`
+					: `${this.bindFailure(record, address, target, protocol)}: address already in use`;
+				record.error = `${era.capabilities.portBinder === 'proxy' ? '' : 'failed to set up container networking: '}${what}: ${why}`;
 				record.exitCode = 128;
 				throw new ApiError('system', record.error);
 			}
 		}
+	}
+
+	/** Sources: Docker 20.10.24; moby 28.2.2 drivers/bridge/port_mapping_linux.go, and 29.5.2 portallocator/osallocator_linux.go. */
+	private bindFailure(record: ContainerRecord, address: string, target: string, protocol: string): string {
+		const { portBinder } = this.context.era.capabilities;
+		if (portBinder === 'proxy') return `Error starting userland proxy: listen ${protocol}4 ${address}: bind`;
+		if (portBinder === 'allocator') return `failed to bind host port ${address}/${protocol}`;
+		const bridge =
+			record.networks.map((wish) => this.networkOf(wish)).find((one) => one?.driver === 'bridge') ??
+			this.networks.named(GATEWAY_BRIDGE);
+		return `failed to bind host port for ${address}:${bridge ? `${this.networks.freeAddress(bridge)}:` : ''}${target}`;
 	}
 
 	publishPorts(record: ContainerRecord, life: Life): void {
@@ -250,7 +277,12 @@ export class ContainerNetworking {
 			const everywhere = this.context.era.capabilities.ipv6Ports ? ['0.0.0.0', '::'] : ['0.0.0.0'];
 			const addresses = address ? [address] : everywhere;
 			record.bindings[target] = addresses.map((HostIp) => ({ HostIp, HostPort: String(port) }));
-			if (!target.endsWith('/tcp')) notes.tell(NO_UDP);
+			if (!target.endsWith('/tcp')) {
+				const key = `${target.split('/')[1]}/${port}`;
+				this.otherPorts.add(key);
+				life.scope.onEnd(() => this.otherPorts.delete(key));
+				notes.tell(NO_UDP);
+			}
 			if (!bridge || !target.endsWith('/tcp')) continue;
 			this.ports.publish(
 				{

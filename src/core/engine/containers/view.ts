@@ -160,7 +160,7 @@ export function inspect(
 		Platform: 'linux',
 		MountLabel: '',
 		ProcessLabel: '',
-		AppArmorProfile: '',
+		AppArmorProfile: appArmorProfile(record, era),
 		ExecIDs: record.execIds.length > 0 ? [...record.execIds] : null,
 		HostConfig: { ...record.hostConfig },
 		...storageOf(record, era),
@@ -236,4 +236,12 @@ function portSummaries(record: ContainerRecord): PortSummary[] {
 
 function byPort(a: string, b: string): number {
 	return parseInt(a, 10) - parseInt(b, 10) || (a < b ? -1 : 1);
+}
+
+/** The profile is only shown; nothing enforces it. Source: moby daemon/container_linux.go, saveAppArmorConfig. */
+function appArmorProfile({ hostConfig, status }: ContainerRecord, era: Era): string {
+	const options = (hostConfig['SecurityOpt'] ?? []) as string[];
+	const asked = options.findLast((option) => /^apparmor[=:]/.test(option))?.slice('apparmor='.length);
+	const isApplied = status !== 'created' && era.securityOptions?.some((option) => option.endsWith('apparmor'));
+	return asked ?? (isApplied ? (hostConfig['Privileged'] ? 'unconfined' : 'docker-default') : '');
 }

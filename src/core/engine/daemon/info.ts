@@ -78,7 +78,7 @@ export function systemInfo(
 		MemoryLimit: !onSdCard,
 		SwapLimit: !onSdCard,
 		// Later engines leave them out when they are false.
-		...(kernelMemory ? { KernelMemory: true, KernelMemoryTCP: true } : {}),
+		...(kernelMemory ? { KernelMemory: cgroups === 1, KernelMemoryTCP: cgroups === 1 } : {}),
 		CpuCfsPeriod: true,
 		CpuCfsQuota: true,
 		CPUShares: true,

@@ -33,7 +33,7 @@ export function createSystem(
 			const all = containers.all();
 			const paused = all.filter(({ status }) => status === 'paused').length;
 			const running = all.filter((record) => isRunning(record) || record.leftBehind === 'lost').length - paused;
-			const info = systemInfo(context.era, context.sim, context.where, daemonId, {
+			const info = systemInfo(context.era, context.sim, context.host.hostname, daemonId, {
 				running,
 				paused,
 				stopped: all.length - running - paused,
@@ -87,7 +87,10 @@ export function createSystem(
 					: connectionFault(isHub ? 'docker.io' : server, missing, context.era.id, context.registryClient);
 			if (fault !== undefined) throw new ApiError('system', fault);
 			const host = server === '' || server.includes('docker.io') ? 'registry-1.docker.io' : server;
-			// Nobody here has an account at Docker Hub.
+			if (missing === 'hub')
+				context.sim.notes.tell(
+					'Swarmlab has no accounts on public registries, so every login fails there. You can pull without one. To practise, log in to registry:5000 as learner, with the password swarmlab.'
+				);
 			throw missing === 'hub'
 				? new ApiError('unauthorized', `Get "https://${host}/v2/": unauthorized: incorrect username or password`)
 				: new ApiError('unauthorized', `login attempt to https://${server}/v2/ failed with status: 401 Unauthorized`);

@@ -163,9 +163,24 @@ export class Ingress {
 				this.servers.set(key, server);
 			}
 			if (server.tasks.update(backends)) this.traceBackends(server);
-			if (!server.close && !this.context.host.isListening(`tcp/${port}`)) server.close = this.listen(server);
 		}
+		this.assignPorts();
 		this.tracePorts();
+	}
+
+	/**
+	 * A removed service keeps its virtual server until its last container has stopped, so two can have the same port. Each
+	 * appends a rule that marks the port's packets, and the last mark counts. Source: configureFWMark.
+	 */
+	private assignPorts(): void {
+		const newest = new Map([...this.servers.values()].map((server) => [server.port, server]));
+		for (const server of this.servers.values()) {
+			if (newest.get(server.port) !== server) {
+				server.close?.();
+				server.close = undefined;
+			} else if (!server.close && !this.context.host.isListening(`tcp/${server.port}`))
+				server.close = this.listen(server);
+		}
 	}
 
 	private backend(endpoint: KnownEndpoint, target: number): Backend | undefined {

@@ -106,6 +106,14 @@ export class Networks implements NetworkBackend {
 	) {
 		context.host.isEncrypted = (address) =>
 			this.overlayList().some(({ options, subnet }) => 'encrypted' in options && isInSubnet(address, subnet));
+		context.host.roleOf = (address) => {
+			// The ingress network often has the same range as the machines.
+			const network = this.everything().find(
+				({ subnet, ingress }) => subnet && !ingress && isInSubnet(address, subnet)
+			);
+			if (network?.driver !== 'bridge') return network && 'overlay';
+			return network.gateway === address ? 'gateway' : 'bridged';
+		};
 		if (disk.networks.size === 0) {
 			this.add({ name: 'none', driver: 'null' });
 			this.add({ name: 'host', driver: 'host' });
@@ -443,7 +451,7 @@ export class Networks implements NetworkBackend {
 	}
 
 	/** The lowest free one: bridges do not hand out serially. */
-	private freeAddress(network: EngineNetwork): string {
+	freeAddress(network: EngineNetwork): string {
 		if (network.subnet === '') return '';
 		const { first, last } = givenAway(network.subnet, network.ipam?.IPRange);
 		const reserved = [network.gateway, ...Object.values(network.ipam?.AuxiliaryAddresses ?? {})].map(toNumber);
@@ -481,11 +489,10 @@ export class Networks implements NetworkBackend {
 }
 
 /** What the user gave is shown as given, without what was chosen. Source: moby daemon/network.go, buildIpamResources. */
-function ipamView({ name, subnet, gateway, ipam }: EngineNetwork): IpamConfig[] {
+function ipamView({ subnet, gateway, ipam }: EngineNetwork): IpamConfig[] {
 	if (ipam) return [ipam];
 	if (subnet === '') return [];
-	// The default bridge does not tell its gateway.
-	return [name === 'bridge' ? { Subnet: subnet } : { Subnet: subnet, Gateway: gateway }];
+	return [{ Subnet: subnet, Gateway: gateway }];
 }
 
 /** Not modelled: IPv6. */

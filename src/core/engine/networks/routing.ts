@@ -9,7 +9,7 @@ import { destinationOf, RoundRobin } from './ingress.ts';
 import type { NetworkService } from '../../api/wire/network.ts';
 import { remoteEndpointId } from '../tasks/attachment.ts';
 import { separatesContainers } from './network-options.ts';
-import { isInSubnet } from './ip-address.ts';
+import { isInSubnet, toNumber } from './ip-address.ts';
 import type { EngineNetwork, Networks } from './networks.ts';
 import { stableHex } from '../images/reference.ts';
 
@@ -140,6 +140,8 @@ export class Routing {
 			return { kind: 'host', machine: where, port: `bridge/${address}:${plainPort}`, source, container };
 		}
 		if (!this.hasWayOut(record)) return { kind: 'no network' };
+		if (host.roleOf?.(address) === 'gateway' || (port === 'icmp' && address === host.router))
+			return { kind: 'host', machine: where, port, inside: this.networks.wayOut(record) };
 		const machine = net.leadsOut(address) ? address : net.find(address, where)?.name;
 		return machine === undefined
 			? { kind: 'silence' }
@@ -170,6 +172,11 @@ export class Routing {
 		const key = `vxlan/${address}:${port}`;
 		if (host.isListening(`vxlan/${address}:icmp`))
 			return { kind: 'host', machine: where, port: key, source, container: this.localDestination(address, network) };
+		// The overlay's gateway and this machine's load balancer answer pings, and have no open ports. If a machine has
+		// the same address, a connection is reported as an overlap instead.
+		const isLocal = address === network.gateway || network.endpoints.isTaken(toNumber(address));
+		if (isLocal && (port === 'icmp' || !this.context.net.find(address)))
+			return { kind: 'host', machine: where, port: key, source };
 		const here = this.gossip
 			.known()
 			.flatMap((endpoint) =>

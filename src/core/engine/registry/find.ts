@@ -6,6 +6,7 @@ import type { Credentials } from './credentials.ts';
 import type { Lookup } from './registry.ts';
 import type { RegistrySession } from './session.ts';
 import { registrySession } from './late.ts';
+import { noteUnknownAddress } from '../../sim/unknown-address.ts';
 
 /** Asks the registry that a reference names, whether it's outside or on a machine. */
 export function* findImage(
@@ -27,6 +28,7 @@ export function* sessionWith(
 ): Process<RegistrySession | undefined> {
 	const address = addressOf(context, domain.replace(/:\d+$/, ''));
 	if (address === undefined) return undefined;
+	noteUnknownAddress(context.net, address);
 	const code = yield* registrySession.load();
 	return new code.RegistrySession(context, domain, address, credentials);
 }

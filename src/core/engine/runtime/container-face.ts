@@ -25,6 +25,10 @@ export class ContainerFace implements MachineFace {
 		this.rng = life.runtime.rng;
 	}
 
+	get currentHostname(): string | undefined {
+		return this.life.spec.hostNetwork ? this.net.find(this.hostname)?.hostname : undefined;
+	}
+
 	get hasBusybox(): boolean {
 		return this.life.spec.image.userland === 'busybox';
 	}

@@ -493,7 +493,9 @@ export class Life {
 			return serve(connection);
 		};
 		if (this.spec.hostNetwork) {
-			if (host.isListening(`tcp/${port}`)) throw new ListenError('Address already in use');
+			// As with published ports, a container may take the place of sshd, which can't be moved here.
+			if (port === 22 ? host.isListening('tcp/22') : host.isBound(`tcp/${port}`))
+				throw new ListenError('Address already in use');
 			return host.listen(`tcp/${port}`, this.scope, welcome);
 		}
 		const listener = { scope: this.scope, handler: welcome };

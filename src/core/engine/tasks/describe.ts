@@ -10,13 +10,14 @@ function labelsOf(labels: readonly string[]): Record<string, string> {
 }
 
 /** What a node tells the swarm of itself. */
-export function describeMachine({ era, where, config }: EngineContext): NodeDescription {
+export function describeMachine({ era, where, host, config }: EngineContext): NodeDescription {
 	const { hardware, engine } = era;
 	const ofType = (type: string, names: readonly string[]): { type: string; name: string }[] =>
 		names.map((name) => ({ type, name }));
 	const plugins = builtInPlugins(era);
 	return {
-		hostname: where,
+		hostname: host.hostname,
+		...(host.hostname !== where && { machine: where }),
 		platform: { architecture: hardware.architecture, os: engine.os },
 		resources: {
 			nanoCpus: hardware.cpus * 1e9,

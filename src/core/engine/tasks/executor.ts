@@ -24,7 +24,6 @@ export class EngineExecutor implements Executor {
 	/** Of the user's own containers; set by the composition. */
 	attachments: Attachments | undefined;
 	/** It stays the same as long as the daemon runs, and each task asks for it. */
-	private description: NodeDescription | undefined;
 
 	constructor(
 		readonly context: EngineContext,
@@ -34,7 +33,7 @@ export class EngineExecutor implements Executor {
 	) {}
 
 	describe(): NodeDescription {
-		return (this.description ??= describeMachine(this.context));
+		return describeMachine(this.context);
 	}
 
 	configure(node: NodeAssignment): void {

@@ -1,6 +1,6 @@
-import { NetError } from '../../sim/net.ts';
+import { NetError, type Net } from '../../sim/net.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
-import type { Program, Sys } from '../../sim/sys.ts';
+import { hostnameOf, type Program, type Sys } from '../../sim/sys.ts';
 import { kernelOf } from './kernel.ts';
 import { interfaceTo, isLocal } from './route.ts';
 import { Failure, parseOptions } from './options.ts';
@@ -123,8 +123,7 @@ function* probe(run: Run, limitMs: number): Process<void> {
 	const { sys, dialect, name, to, size, isQuiet, statistics } = run;
 	const { net, hostname } = sys.machine;
 	const sequence = statistics.sent - 1 + dialect.first;
-	const time =
-		to.machine === undefined ? 'nobody' : yield* net.ping(hostname, to.machine, limitMs, 'icmp', { bytes: size });
+	const time = yield* echo(run, limitMs);
 	if (time === 'nobody') return yield* unreachable(run, sequence, limitMs);
 	if (time === undefined) return;
 	// Within one machine the packet only passes the kernel.
@@ -138,6 +137,16 @@ function* probe(run: Run, limitMs: number): Process<void> {
 	if (!isQuiet) yield* sys.stdout.write(dialect.reply({ name: from, address, size, sequence, ms, ttl }));
 }
 
+/** Sends one echo request. Besides other hosts, a machine reaches its router and the containers on its own bridges. */
+function* echo({ sys, to, size }: Run, limitMs: number): ReturnType<Net['ping']> {
+	const { net, hostname, rng } = sys.machine;
+	const own = net.find(hostname);
+	const bridged = `bridge/${to.address}:icmp`;
+	if (own?.isListening(bridged)) return yield* net.ping(hostname, hostname, limitMs, bridged, { bytes: size });
+	if (to.address === own?.router && !net.obstacle(hostname, to.address, 'icmp')) return rng.between(0.3, 1);
+	return to.machine === undefined ? 'nobody' : yield* net.ping(hostname, to.machine, limitMs, 'icmp', { bytes: size });
+}
+
 /** Nobody answers the ARP request: after three seconds the own kernel says so, of all packets that wait by then. */
 function* unreachable(run: Run, sequence: number, limitMs: number): Process<void> {
 	const { sys, dialect, size, isQuiet, statistics, unanswered } = run;
@@ -146,7 +155,7 @@ function* unreachable(run: Run, sequence: number, limitMs: number): Process<void
 	const due = unanswered[0]!.sentAt + ARP_MS;
 	if (due - sim.now > limitMs) return yield* sleep(limitMs);
 	yield* sleep(due - sim.now);
-	const own = { name: sys.machine.hostname, address: sys.machine.address };
+	const own = { name: hostnameOf(sys.machine), address: sys.machine.address };
 	for (const packet of unanswered.splice(0)) {
 		statistics.errors++;
 		if (!isQuiet) yield* sys.stdout.write(dialect.unreachable(own, packet.sequence, size));

@@ -1,5 +1,6 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
+import { noteUnknownAddress } from '../../sim/unknown-address.ts';
 
 /** Where a name or an address leads. */
 export interface Destination {
@@ -42,17 +43,19 @@ export function* resolve(
 		const address = isAddress ? name : name === 'localhost' ? '127.0.0.1' : host.address;
 		return { machine: host.name, address, addresses: [address] };
 	}
-	if (isAddress) return { machine: net.leadsOut(name) ? name : undefined, address: name, addresses: [name] };
-	const listed = addressInHosts(sys, name);
-	if (listed !== undefined) {
-		return { machine: net.find(listed, hostname)?.name, address: listed, addresses: [listed] };
+	const address = isAddress ? name : addressInHosts(sys, name);
+	if (address !== undefined) {
+		noteUnknownAddress(net, address);
+		const isOwn = net.find(hostname)?.roleOf?.(address) === 'gateway';
+		const other = net.find(address, hostname)?.name ?? (isAddress && net.leadsOut(address) ? address : undefined);
+		return { machine: isOwn ? hostname : other, address, addresses: [address] };
 	}
 	for (let i = 0; i < TRIES; i++) {
 		const found = yield* net.lookup(name, hostname);
 		if (found === 'failure') return 'temporary failure';
 		if (found !== 'no answer') {
-			const [address] = found;
-			return address === undefined ? 'unknown' : { machine: address, address, addresses: found };
+			const [first] = found;
+			return first === undefined ? 'unknown' : { machine: first, address: first, addresses: found };
 		}
 		yield* sleep(Math.min(leftMs, timeoutMs));
 		if (leftMs <= timeoutMs) return 'timed out';

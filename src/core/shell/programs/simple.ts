@@ -1,8 +1,10 @@
 import { accountNames } from '../../formats/accounts.ts';
 import type { Process } from '../../sim/process.ts';
-import type { Program, Sys, User } from '../../sim/sys.ts';
+import { hostnameOf, type Program, type Sys, type User } from '../../sim/sys.ts';
 import { findCommand } from '../lookup.ts';
 import { Failure, gnuProgram } from './options.ts';
+import { absolute } from './input.ts';
+import { hostnameIn, isHostname } from '../../formats/hostname.ts';
 
 /** Programs of a few lines each. */
 
@@ -35,27 +37,47 @@ export const clear: Program = {
 export const hostname = gnuProgram(
 	{
 		name: 'hostname',
-		short: 'iIfsd',
-		long: { 'ip-address': 'i', 'all-ip-addresses': 'I', fqdn: 'f', long: 'f', short: 's', domain: 'd' },
-		unsimulated: 'a A y F b',
-		help: 'Usage: hostname [-i|-I|-f|-s]'
+		short: 'iIfsdbF:',
+		long: {
+			'ip-address': 'i',
+			'all-ip-addresses': 'I',
+			fqdn: 'f',
+			long: 'f',
+			short: 's',
+			domain: 'd',
+			boot: 'b',
+			file: 'F'
+		},
+		unsimulated: 'a A y',
+		help: 'Usage: hostname [-i|-I|-f|-s|-d], or hostname NAME, or hostname -F FILE'
 	},
 	function* (sys, options) {
-		if (options.operands.length > 0 && !sys.machine.processes)
-			throw new Failure('swarmlab does not simulate renaming a machine', 1);
-		if (options.operands.length > 0) throw new Failure('you must be root to change the host name', 1);
+		const file = options.value('F');
+		const wanted = file === undefined ? options.operands[0] : hostnameIn(sys.machine.files.read(absolute(sys, file)));
+		if (wanted !== undefined) {
+			if (options.operands.length > 1 || options.last('iIfsd')) {
+				yield* sys.stderr.write('Usage: hostname [-b] {hostname|-F file}         set host name (from file)\n');
+				return 255;
+			}
+			if (!sys.machine.rename) throw new Failure('you must be root to change the host name', 1);
+			if (!isHostname(wanted))
+				throw new Failure(wanted.length > 64 ? 'name too long' : 'the specified hostname is invalid', 1);
+			sys.machine.rename(wanted);
+			return 0;
+		}
 		const { hostname: name, address } = sys.machine;
+		const [short, ...domain] = hostnameOf(sys.machine).split('.');
 		const all =
 			sys.machine.interfaces?.().map((one) => one.address) ??
 			[sys.machine.net.find(name)?.publicAddress ?? [], address].flat();
 		yield* sys.stdout.write(
 			options.has('d')
-				? '\n'
+				? `${domain.join('.')}\n`
 				: options.has('i')
 					? `${address}\n`
 					: options.has('I')
 						? `${all.join(' ')} \n`
-						: `${name}\n`
+						: `${options.has('s') ? short : hostnameOf(sys.machine)}\n`
 		);
 		return 0;
 	}
@@ -144,7 +166,7 @@ function systemFacts(sys: Sys): Record<string, string> {
 	const machine = read('arch', 'x86_64');
 	return {
 		s: 'Linux',
-		n: sys.machine.hostname,
+		n: hostnameOf(sys.machine),
 		r: read('osrelease', '6.1.0-26-amd64'),
 		v: read('version', '#1 SMP PREEMPT_DYNAMIC Debian 6.1.112-1 (2024-09-30)'),
 		m: machine,

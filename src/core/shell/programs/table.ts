@@ -54,6 +54,14 @@ const viewers = (['crontab', 'less', 'pkill', 'ps', 'top', 'uptime', 'vi', 'vim'
 	}
 }));
 
+/** Only on machines. In containers, health checks would look for workers and process titles that we don't simulate. */
+export const processFinders = (['killall', 'pgrep', 'pidof'] as const).map((name): Program => ({
+	name,
+	*run(sys) {
+		return yield* (yield* viewersCode.load())[name].run(sys);
+	}
+}));
+
 /** What every machine has. */
 export const shellPrograms = [...programs('usual'), ...tools('usual'), ...viewers, jq];
 /** Commands of images with busybox (alpine, busybox) that differ from Debian's. */

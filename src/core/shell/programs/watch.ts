@@ -1,6 +1,6 @@
 import { ProcGroup, Signal, sleep, waitFor, type Process } from '../../sim/process.ts';
 import { Pipe, readAll } from '../../sim/stream.ts';
-import type { Program, Sys } from '../../sim/sys.ts';
+import { hostnameOf, type Program, type Sys } from '../../sim/sys.ts';
 import { EMPTY_READER } from '../descriptors.ts';
 import { formatDate } from '../date-format.ts';
 import { cellWidth, graphemes, visibleText } from '../graphemes.ts';
@@ -98,7 +98,7 @@ function screen(sys: Sys, command: string, seconds: number, hasTitle: boolean, o
 }
 
 function title(sys: Sys, command: string, seconds: number, width: number): string {
-	const right = `${sys.machine.hostname}: ${formatDate(sys.machine.sim.wallMs, '%c')}`;
+	const right = `${hostnameOf(sys.machine)}: ${formatDate(sys.machine.sim.wallMs, '%c')}`;
 	const left = `Every ${seconds.toFixed(1)}s: `;
 	if (width < right.length) return '';
 	if (width < right.length + left.length) return right.padStart(width);

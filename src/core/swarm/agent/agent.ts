@@ -6,7 +6,7 @@ import type { Sim, Timer } from '../../sim/sim.ts';
 import { canShakeHands, handshakeError } from '../ca/validity.ts';
 import type { SwarmDisk } from '../disk.ts';
 import type { AttachmentRequest } from '../manager/resource-allocator.ts';
-import type { SwarmNode, Task, TaskStatus } from '../objects.ts';
+import type { NodeDescription, SwarmNode, Task, TaskStatus } from '../objects.ts';
 import { SwarmError } from '../swarm.ts';
 import type { Executor } from './controller.ts';
 import {
@@ -30,6 +30,8 @@ const RPC_TIMEOUT_MS = 5000;
 const SESSION_TIMEOUT_MS = RPC_TIMEOUT_MS + 50;
 /** moby daemon/cluster/cluster.go, swarmRequestTimeout */
 const DAEMON_TIMEOUT_MS = 20_000;
+/** How often an agent checks whether its node's description has changed. */
+const DESCRIBE_MS = 20_000;
 const BACKOFF_MS = 100;
 const BACKOFF_MAX_MS = 8000;
 
@@ -59,7 +61,6 @@ export interface AgentOptions {
  * session never stops a container.
  *
  * Source: swarmkit agent/agent.go, session.go, reporter.go.
- * Not modelled: the check every 20 s whether the node's description has changed.
  */
 export class Agent {
 	/** Settled with the first session. */
@@ -68,6 +69,8 @@ export class Agent {
 	private session:
 		{ id: string; manager: string; over: Deferred<boolean>; scope: Scope; logs: LogPublisher } | undefined;
 	private attempts = 0;
+	/** The description that the current session began with. */
+	private described: NodeDescription | undefined;
 	/** For the log: why the session has ended. */
 	private why = '';
 	private beatTimer: Timer | undefined;
@@ -94,6 +97,21 @@ export class Agent {
 	start(): void {
 		this.worker.start();
 		this.options.scope.spawn(this.run(), { name: 'agent' });
+		this.watchDescription();
+	}
+
+	/** A new description reaches the managers with a new session. Checks that can't find a change aren't scheduled. */
+	private watchDescription(): void {
+		const { sim, scope, host, executor } = this.options;
+		const startedAt = sim.now;
+		host.onDescriptionChange = () => {
+			if (scope.isEnded) return;
+			scope.after(DESCRIBE_MS - ((sim.now - startedAt) % DESCRIBE_MS), () => {
+				if (JSON.stringify(executor.describe()) === JSON.stringify(this.described)) return;
+				this.why = 'rpc error: code = Canceled desc = context canceled';
+				this.session?.over.resolve(true);
+			});
+		};
 	}
 
 	// ── Session ──────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -152,7 +170,7 @@ export class Agent {
 			nodeId,
 			machine: host.name,
 			addr: this.options.address ?? host.address,
-			description: executor.describe(),
+			description: (this.described = executor.describe()),
 			via: manager,
 			attempt: this.attempts
 		};

@@ -2,6 +2,7 @@ import { changeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { RaftHost } from '../manager/raft-host.ts';
 import type { SwarmNode } from '../objects.ts';
+import { machineOf } from '../machine-name.ts';
 
 /** swarmkit manager/role_manager.go, roleReconcileInterval */
 const RETRY_MS = 5000;
@@ -50,7 +51,7 @@ export function startRoleManager(context: LeaderContext, raft: RaftHost): void {
 	};
 
 	const setRole = (nodeId: string, role: SwarmNode['role']): void => {
-		const hostname = store.get('node', nodeId)?.description?.hostname ?? nodeId.slice(0, 5);
+		const hostname = machineOf(store.get('node', nodeId)) ?? nodeId.slice(0, 5);
 		store.update(
 			`${role === 'MANAGER' ? 'promote' : 'demote'} ${hostname}`,
 			(tx) => {

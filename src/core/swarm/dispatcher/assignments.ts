@@ -2,6 +2,7 @@ import type { NodeAssignment } from '../agent/controller.ts';
 import type { Config, Network, Secret, Task } from '../objects.ts';
 import type { ReadTx } from '../store/store.ts';
 import { isAfter, isAtLeast, isBefore } from '../task-state.ts';
+import { machineOf } from '../machine-name.ts';
 
 /** What one agent has been sent, so that only differences are sent again. */
 export interface SentAssignments {
@@ -85,7 +86,7 @@ function nodeAssignment(store: ReadTx, nodeId: string, sent: SentAssignments): N
 	}
 	const peers = store.all('node').flatMap((node) => {
 		if (node.status.state === 'DOWN' || !node.description) return [];
-		return [{ nodeId: node.id, hostname: node.description.hostname, address: node.status.addr ?? '' }];
+		return [{ nodeId: node.id, hostname: machineOf(node)!, address: node.status.addr ?? '' }];
 	});
 	return {
 		nodeId,

@@ -14,6 +14,7 @@ import { SwarmError } from '../swarm.ts';
 import { isAtLeast, isBefore, isAtMost } from '../task-state.ts';
 import { isSameButStatus, nextAssignments, type SentAssignments } from './assignments.ts';
 import type { AgentPush, Beat, ManagerAddress, SessionRequest, StateReport, StatusRequest } from './protocol.ts';
+import { machineOf } from '../machine-name.ts';
 
 const BATCH_MS = 100;
 /** An assignment is sent this long after the last change of it … */
@@ -470,7 +471,7 @@ export function orphanTasks(tx: WriteTx, nodeId: string, timestamp: string, mess
 }
 
 function hostname(node: SwarmNode | undefined): string {
-	return node?.description?.hostname ?? node?.id.slice(0, 5) ?? '';
+	return machineOf(node) ?? node?.id.slice(0, 5) ?? '';
 }
 
 function isReadyAs(node: SwarmNode, request: SessionRequest): boolean {

@@ -30,6 +30,7 @@ import { networkUser, servicesUsing } from './references.ts';
 import type { RaftHost } from './raft-host.ts';
 import { invalid, required, validateConfigSpec, validateSecretSpec } from './validate-name.ts';
 import { validateNetworkSpec } from './validate-network.ts';
+import { machineOf } from '../machine-name.ts';
 
 /**
  * SwarmKit's control API on the leader: checks what is asked, then one transaction. Reading is from the leader's store.
@@ -146,7 +147,7 @@ export class ControlServer implements LeaderApi {
 	}
 
 	*removeNode(id: string, force: boolean): Process<void> {
-		const hostname = this.store.get('node', id)?.description?.hostname ?? 'node';
+		const hostname = machineOf(this.store.get('node', id)) ?? 'node';
 		yield* commit(this.store, `rm ${hostname}`, (tx) => {
 			const node = tx.get('node', id);
 			if (!node) throw new SwarmError('NotFound', `node ${id} not found`);
@@ -329,7 +330,7 @@ function withoutData<K extends Kind>(kind: K, object: Tables[K]): Tables[K] {
 }
 
 function nodeLabel(node: SwarmNode | undefined, spec: NodeSpec): string {
-	const hostname = node?.description?.hostname ?? 'node';
+	const hostname = machineOf(node) ?? 'node';
 	if (!node || spec.desiredRole === node.spec.desiredRole) {
 		if (node && spec.availability !== node.spec.availability) return `${spec.availability.toLowerCase()} ${hostname}`;
 		return `node ${hostname}`;

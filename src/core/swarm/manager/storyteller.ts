@@ -15,6 +15,7 @@ import {
 	summariseTask,
 	type SummaryFacts
 } from './summarise.ts';
+import { machineOf } from '../machine-name.ts';
 
 /**
  * Transactions that some leader has told already. All managers of a world share the entry by reference; a leader that
@@ -199,7 +200,7 @@ export class Storyteller implements SummaryFacts {
 	/** Whether the node's machine has joined again since, as another node. */
 	private former({ description, meta }: SwarmNode): { isFormer?: true } {
 		const isLater = (other: SwarmNode): boolean =>
-			other.description?.hostname === description?.hostname &&
+			machineOf(other) === (description?.machine ?? description?.hostname) &&
 			Date.parse(other.meta.createdAt) > Date.parse(meta.createdAt);
 		return description?.hostname && this.store.all('node').some(isLater) ? { isFormer: true } : {};
 	}
@@ -265,7 +266,7 @@ export class Storyteller implements SummaryFacts {
 	}
 
 	private machineOf(nodeId: string | undefined): string {
-		return (nodeId && this.store.get('node', nodeId)?.description?.hostname) || '';
+		return (nodeId && machineOf(this.store.get('node', nodeId))) || '';
 	}
 }
 

@@ -24,6 +24,7 @@ import { templateOf, templateOfTask } from '../orchestrator/template.ts';
 import type { Change } from '../store/store.ts';
 import { stateName } from '../task-state.ts';
 import { serviceSettings } from './service-settings.ts';
+import { machineOf } from '../machine-name.ts';
 
 /** What the summaries need to know beyond the object itself. */
 export interface SummaryFacts {
@@ -38,7 +39,7 @@ export interface SummaryFacts {
 export function summariseNode(node: SwarmNode): NodeSummary {
 	return {
 		id: node.id,
-		hostname: node.description?.hostname ?? '',
+		hostname: machineOf(node) ?? '',
 		role: node.role === 'MANAGER' ? 'manager' : 'worker',
 		availability: node.spec.availability.toLowerCase() as NodeSummary['availability'],
 		state: node.status.state.toLowerCase() as NodeSummary['state'],

@@ -4,6 +4,7 @@ import { cardsOf } from '../../sim/packet.ts';
 import { isPublicAddress } from '../../sim/uplink.ts';
 import { hostOf, SWARM_PORT } from '../manager/address.ts';
 import { SwarmError } from '../swarm.ts';
+import { noteUnknownAddress } from '../../sim/unknown-address.ts';
 
 const BAD_ADVERTISE =
 	'advertise address must be a non-zero IP address or network interface (with optional port number)';
@@ -33,13 +34,17 @@ export function resolveListenAddr(addr: string, own: Host): string {
 	return `${address}:${port}`;
 }
 
-export function ambiguity(own: Host): string {
+function ambiguity(own: Host): string {
 	const both = cardsOf(own)
 		.map(([card, address]) => `${address} on ${card}`)
 		.join(' and ');
 	return `could not choose an IP address to advertise since this system has multiple addresses on different interfaces (${both})`;
 }
 
+/**
+ * The default is the address of the machine's only network device, even if one of Docker's networks has the same range.
+ * Source: moby daemon/cluster/listen_addr_linux.go, resolveSystemAddr.
+ */
 export function resolveAdvertiseAddr(addr: string, own: Host): string {
 	if (addr === '' && own.publicAddress) throw badRequest(ambiguity(own));
 	const { host, port } = split(addr || own.address);
@@ -66,6 +71,14 @@ export function resolveDataPathAddr(addr: string | undefined, own: Host): { data
 	const dataPathAddr = addressOf(addr, own);
 	if (dataPathAddr === undefined || dataPathAddr === '0.0.0.0') throw badRequest(BAD_DATA_PATH);
 	return { dataPathAddr };
+}
+
+/** Explains an address or an interface in an option that was probably copied from other machines. */
+export function noteForeignAddress(addr: string, own: Host, net: Net, purpose?: 'swarm'): void {
+	const { host } = split(addr);
+	noteUnknownAddress(net, host, purpose);
+	if (/^(eth|en[opsx]|wl|bond)\w+$/.test(host) && addressOf(host, own) === undefined)
+		net.sim.notes.tell(`Swarmlab's machine ${own.name} has no interface ${host}. To list its interfaces, use: ip addr`);
 }
 
 function split(addr: string): { host: string; port: string } {

@@ -16,23 +16,23 @@ import {
 	type Swarm,
 	type SwarmInfo
 } from '../swarm.ts';
-import { contains, parseAddress, parsePrefix } from '../allocator/address.ts';
 import { forgetPeers, membersOf } from '../manager/force-new-cluster.ts';
 import {
 	badRequest,
-	ambiguity,
 	hasAddress,
 	resolveDataPathAddr,
 	checkDataPathPort,
 	checkPools,
 	checkRemoteName,
 	joiningAddr,
+	noteForeignAddress,
 	resolveAdvertiseAddr,
 	resolveListenAddr
 } from './addresses.ts';
 import { NodeRunner } from './node-runner.ts';
 import type { SwarmOptions } from './options.ts';
 import * as texts from './texts.ts';
+import { noteUnknownAddress } from '../../sim/unknown-address.ts';
 
 /** moby daemon/cluster/cluster.go: how long init and join wait for the node to be ready. */
 const READY_TIMEOUT_MS = 20_000;
@@ -54,7 +54,7 @@ export function createSwarm(options: SwarmOptions, hasTold = false): Swarm {
  * The daemon's side of swarm mode: takes init, join and leave, and keeps a node running for what the disk says.
  *
  * Source: moby daemon/cluster/{cluster,swarm,noderunner}.go.
- * Not modelled: several addresses on a machine.
+ * Not modelled: several addresses on one interface.
  */
 class Membership implements Swarm {
 	private runner: NodeRunner | undefined;
@@ -69,7 +69,7 @@ class Membership implements Swarm {
 	private isReturning = false;
 	/** The daemon creates a swarm, and isn't active yet. */
 	private isCreating = false;
-	/** A manager was stopped for a new cluster that then had no address. Only a restart of the daemon starts it again. */
+	/** A manager was stopped for a new cluster whose request was then refused. Only a restart of the daemon starts it again. */
 	private isStranded = false;
 	/** Starts and stops of this daemon's node, so that no two of them roll the same dice. */
 	private runs = 0;
@@ -215,16 +215,8 @@ class Membership implements Swarm {
 	*init(request: InitRequest): Process<string> {
 		if (request.forceNewCluster && this.record) return yield* this.forceNewCluster(request, this.record);
 		if (this.record || this.runner) throw texts.notAvailable(texts.ALREADY_MEMBER);
-		const { host, disk, era, rng, sim } = this.options;
-		const listenAddr = resolveListenAddr(request.listenAddr, host);
-		const advertiseAddr = resolveAdvertiseAddr(request.advertiseAddr, host);
-		const dataPath = resolveDataPathAddr(request.dataPathAddr, host);
-		// Only a given pool makes the mask matter.
-		if (request.defaultAddressPool) checkPools(request.defaultAddressPool, request.subnetSize);
-		checkDataPathPort(request.dataPathPort);
-		const problem = host.publicAddress && addressProblem(request, host);
-		if (problem) throw badRequest(problem);
-		this.checkListening(listenAddr);
+		const { disk, era, rng, sim } = this.options;
+		const addresses = this.checkInit(request);
 		this.options.net.tunnelPort = request.dataPathPort || 4789;
 		const dice = rng.fork(`init at ${sim.now}`);
 		const rootDigest = newRootDigest(dice);
@@ -236,9 +228,7 @@ class Membership implements Swarm {
 			role: 'MANAGER',
 			certificateEndsMs: sim.wallMs + DEFAULT_EXPIRY_MS,
 			rootDigest,
-			listenAddr,
-			advertiseAddr,
-			...dataPath,
+			...addresses,
 			joinAddrs: [],
 			token: '',
 			wishesManager: true,
@@ -266,16 +256,16 @@ class Membership implements Swarm {
 	/**
 	 * A manager goes on alone: it stops, forgets the other members of its Raft cluster, and leads what is left.
 	 *
-	 * The address is looked for only after the node was stopped; when there is none, it stays so.
+	 * Docker only checks the request after it has stopped the manager, so a refused request leaves the manager stopped.
 	 * Source: moby daemon/cluster/swarm.go, Init.
 	 */
 	private *forceNewCluster(request: InitRequest, record: NodeRecord): Process<string> {
-		const { address, host, disk, rng, sim } = this.options;
+		const { disk, rng, sim } = this.options;
 		// A node that couldn't start isn't a manager, whatever its certificate says.
-		if (record.role !== 'MANAGER' || this.isStranded || this.error !== '') throw texts.notAvailable(texts.NO_MANAGER);
+		if (record.role !== 'MANAGER' || this.isStranded || this.isLocked || this.error !== '')
+			throw texts.notAvailable(texts.NO_MANAGER);
 		const { runner } = this;
 		this.starting?.cancel();
-		const isHidden = this.isOverlayAddress(address);
 		const wasReady = runner?.ready.isSettled ?? false;
 		runner?.stop('forced to begin a new cluster');
 		this.runner = undefined;
@@ -284,34 +274,43 @@ class Membership implements Swarm {
 		const dice = rng.fork(`force new cluster at ${sim.now}`);
 		yield* sleep(dice.between(...INIT_MS) + (wasReady ? STOP_ALONE_MS : 0));
 		this.isStarting = false;
-		const problem = isHidden || host.publicAddress ? addressProblem(request, host) : undefined;
-		if (problem !== undefined) {
+		const formerAddr = record.advertiseAddr;
+		try {
+			Object.assign(record, { dataPathAddr: undefined }, this.checkInit(request));
+		} catch (error) {
 			this.isStranded = true;
 			this.tell();
-			throw new SwarmError('docker', problem, 400);
+			throw error;
 		}
-		record.listenAddr = resolveListenAddr(request.listenAddr, host);
-		record.advertiseAddr = resolveAdvertiseAddr(request.advertiseAddr, host);
-		record.dataPathAddr = resolveDataPathAddr(request.dataPathAddr, host).dataPathAddr;
+		if (record.advertiseAddr !== formerAddr)
+			sim.notes.tell(
+				'Swarmlab moves this manager to its new address. Real Docker keeps the old one in its list of managers and in the join command, so restore a real swarm at the address that it had.'
+			);
 		record.availability = request.availability;
 		record.remotes = [];
-		this.isLocked = false;
 		if (disk.raft) forgetPeers(disk.raft, record);
 		const again = this.run();
 		yield* again.ready.wait(READY_TIMEOUT_MS);
 		return record.nodeId;
 	}
 
-	/** An address of the machine that also lies in one of the swarm's networks counts as that network's. */
-	private isOverlayAddress(address: string): boolean {
-		const networks = this.runner?.manager?.store.all('network') ?? [];
-		const own = parseAddress(address);
-		return networks.some((network) =>
-			(network.ipam?.configs ?? []).some(({ subnet }) => {
-				const prefix = parsePrefix(subnet);
-				return prefix !== undefined && own !== undefined && contains(prefix, own);
-			})
-		);
+	/** Checks a request in the order of moby's Init. @returns the new manager's addresses */
+	private checkInit(request: InitRequest): Pick<NodeRecord, 'listenAddr' | 'advertiseAddr' | 'dataPathAddr'> {
+		const { host, net } = this.options;
+		// Leaving would destroy the swarm that --force-new-cluster is meant to rescue, so the note doesn't suggest it then.
+		for (const own of [request.advertiseAddr, request.listenAddr, request.dataPathAddr ?? ''])
+			noteForeignAddress(own, host, net, request.forceNewCluster ? undefined : 'swarm');
+		const listenAddr = resolveListenAddr(request.listenAddr, host);
+		const advertiseAddr = resolveAdvertiseAddr(request.advertiseAddr, host);
+		const dataPath = resolveDataPathAddr(request.dataPathAddr, host);
+		// With a foreign address to advertise, Docker needs a local one too, and can't choose between two interfaces.
+		if (host.publicAddress && hostOf(listenAddr) === '0.0.0.0' && !hasAddress(host, hostOf(advertiseAddr)))
+			throw badRequest(texts.NO_LISTEN_ADDRESS);
+		// Only a given pool makes the mask matter.
+		if (request.defaultAddressPool) checkPools(request.defaultAddressPool, request.subnetSize);
+		checkDataPathPort(request.dataPathPort);
+		this.checkListening(listenAddr);
+		return { listenAddr, advertiseAddr, ...dataPath };
 	}
 
 	/** A manager that cannot listen stops at once. */
@@ -325,10 +324,11 @@ class Membership implements Swarm {
 				500
 			);
 		}
-		if (host === '0.0.0.0' || hasAddress(this.options.host, host) || host.startsWith('127.')) return;
+		const isOwn = host === '0.0.0.0' || hasAddress(this.options.host, host) || host.startsWith('127.');
+		if (isOwn && (this.record || !this.options.host.isListening(`tcp/${port}`))) return;
 		throw new SwarmError(
 			'docker',
-			`manager stopped: failed to listen on remote API address: listen tcp ${listenAddr}: bind: cannot assign requested address`,
+			`manager stopped: failed to listen on remote API address: listen tcp ${listenAddr}: bind: ${isOwn ? 'address already in use' : 'cannot assign requested address'}`,
 			500
 		);
 	}
@@ -339,6 +339,8 @@ class Membership implements Swarm {
 		if (this.record || this.runner) throw texts.notAvailable(texts.ALREADY_MEMBER);
 		const { disk, net, host, era } = this.options;
 		if (request.remoteAddrs.length === 0) throw badRequest('at least 1 RemoteAddr is required to join');
+		for (const remote of request.remoteAddrs) noteUnknownAddress(net, hostOf(remote), 'swarm');
+		for (const own of [request.advertiseAddr, request.listenAddr]) noteForeignAddress(own, host, net, 'swarm');
 		const listenAddr = resolveListenAddr(request.listenAddr, host);
 		const advertiseAddr = joiningAddr(request.advertiseAddr, host, net.resolve(hostOf(request.remoteAddrs[0]!))[0]);
 		const dataPath = resolveDataPathAddr(request.dataPathAddr, host);
@@ -455,11 +457,4 @@ function* waitForEither(runner: NodeRunner, timeoutMs: number): Process<'ready' 
 	const outcome = yield* either.wait(timeoutMs);
 	if (!outcome) runner.onOutcome(undefined);
 	return outcome ?? 'timeout';
-}
-
-/** What Docker says if it needs the machine's own address, and can't tell it from its other one, or those of its networks. */
-function addressProblem({ advertiseAddr, listenAddr }: InitRequest, own: SwarmOptions['host']): string | undefined {
-	if (advertiseAddr === '') return own.publicAddress ? ambiguity(own) : texts.NO_ADDRESS;
-	if (hasAddress(own, hostOf(resolveAdvertiseAddr(advertiseAddr, own)))) return undefined;
-	return hostOf(resolveListenAddr(listenAddr, own)) === '0.0.0.0' ? texts.NO_LISTEN_ADDRESS : undefined;
 }

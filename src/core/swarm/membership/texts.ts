@@ -16,7 +16,6 @@ export const LEAVE_LOCKED =
 	'Swarm is encrypted and locked. Please unlock it first or use `--force` to ignore this message.';
 export const JOIN_TIMEOUT =
 	'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
-export const NO_ADDRESS = "could not find the system's IP address";
 export const NO_LISTEN_ADDRESS =
 	"must specify a listening address because the address to advertise is not recognized as a system address, and a system's IP address to use could not be uniquely identified";
 export const EXPIRED = 'Swarm certificates have expired. To replace them, leave the swarm and join again.';

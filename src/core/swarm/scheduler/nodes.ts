@@ -1,6 +1,7 @@
 import type { GenericResource, PortConfig, Resources, SwarmNode, Task } from '../objects.ts';
 import { isAfter, isAtMost } from '../task-state.ts';
 import { claim, consume, reclaim } from './generic-resources.ts';
+import { machineOf } from '../machine-name.ts';
 
 /** A node with this many failures in the window is chosen last. */
 export const MAX_FAILURES = 5;
@@ -34,7 +35,7 @@ export class NodeInfo {
 
 	/** Machine, as traces name it. */
 	get name(): string {
-		return this.node.description?.hostname ?? this.node.id;
+		return machineOf(this.node) ?? this.node.id;
 	}
 
 	/** The node object changed: resources are counted anew. */

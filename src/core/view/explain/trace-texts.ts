@@ -33,7 +33,7 @@ export type Failure =
 export function failure(err: string): Failure {
 	const code = /non-zero exit \((-?\d+)\)/.exec(err)?.[1];
 	if (code !== undefined) return { kind: 'exit', code };
-	const port = /:(\d+): bind: address already in use/.exec(err)?.[1];
+	const port = / [\d.]+:(\d+)\S* (?:bind: )?address already in use/.exec(err)?.[1];
 	if (port !== undefined) return { kind: 'port in use', port };
 	const image = /^No such image: (\S+)$/.exec(err)?.[1];
 	if (image !== undefined) return { kind: 'no image', image: errorText(image) };

@@ -17,7 +17,7 @@ export function machineProcesses(
 	const rows: KernelProcess[] = [{ pid: 1, parent: 0, name: 'systemd', command: '/sbin/init' }];
 	if (hasDaemon) rows.push({ ...CONTAINERD, pid: CONTAINERD_PID, command: '/usr/bin/containerd' });
 	if (engine.isUp) {
-		const signal = (name: SignalName): unknown => /KILL|TERM|INT/.test(name) && unit.signalled(name === 'SIGKILL');
+		const signal = (name: SignalName): boolean => unit.signal(name);
 		rows.push({ ...DOCKERD, pid: unit.pid, command: unit.commandLine, startedMs: unit.sinceMs, signal });
 	}
 	const shim = isOlder(era.engine.apiVersion, '1.41') ? 'containerd-shim' : '/usr/bin/containerd-shim-runc-v2';

@@ -9,6 +9,8 @@ import { linkOf, OWN_FOLDER, UNIT_FOLDER, unitFiles } from './unit-files.ts';
 
 export const systemdCode = new Late<typeof Code>('systemd');
 
+const NAMES = ['hostnamectl', 'init', 'service', 'systemctl', 'telinit'] as const;
+
 /** Such a world needs the code before it's made. */
 export const startsWithUnits = ({ files = [] }: ClusterShape): boolean =>
 	files.some(({ path }) => path.includes('/systemd/'));
@@ -19,7 +21,7 @@ export class MachineSystemd {
 	private manager: Manager | undefined;
 
 	constructor(private readonly machine: Machine) {
-		this.programs = ['service', 'systemctl'].map((name) => ({
+		this.programs = NAMES.map((name) => ({
 			name,
 			run: (sys) => this.run(sys, name),
 			*complete(_machine, words) {
@@ -28,9 +30,9 @@ export class MachineSystemd {
 		}));
 	}
 
-	*run(sys: Sys, name = 'systemctl'): Process<number> {
+	*run(sys: Sys, name: (typeof NAMES)[number] = 'systemctl'): Process<number> {
 		const code = yield* systemdCode.load();
-		return yield* (name === 'service' ? code.service : code.systemctl)(this.loaded()).run(sys);
+		return yield* code[name](this.loaded(), name).run(sys);
 	}
 
 	/** @param isFirst the world is being made, and can't wait */

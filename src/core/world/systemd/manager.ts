@@ -27,6 +27,8 @@ export class Manager {
 	private readonly definitions = new Map<UnitName, Definition>();
 	/** The socket is open without a daemon, and the first client starts one. */
 	private isListening = false;
+	/** The last daemon that was stopped without its socket. */
+	private stoppedPid: number | undefined;
 	private hasContainerd: boolean;
 
 	constructor(readonly machine: Machine) {
@@ -83,7 +85,19 @@ export class Manager {
 		);
 	}
 
+	/** Whether a real docker.socket would still be open. Ours stops with Docker, because lessons rely on Docker staying stopped. */
+	get wouldListen(): boolean {
+		return this.stoppedPid === this.machine.unit.pid && this.state(SOCKET) === 'inactive' && !this.refusal(UNIT);
+	}
+
+	noteSocket(): void {
+		this.machine.sim.notes.tell(
+			'Swarmlab stops docker.socket together with Docker. On a real machine, it stays open, and the next docker command starts Docker again.'
+		);
+	}
+
 	*activate(): Process<void> {
+		if (this.wouldListen) this.noteSocket();
 		if (this.isListening && this.state(UNIT) === 'inactive') yield* this.start(UNIT);
 	}
 
@@ -135,6 +149,8 @@ export class Manager {
 	*stop(name: UnitName): Process<void> {
 		const { unit } = this.machine;
 		if (name === CONTAINERD) return void (this.hasContainerd = false);
+		if (name === SOCKET) this.stoppedPid = undefined;
+		else if (this.state(SOCKET) === 'active') this.stoppedPid = unit.pid;
 		this.isListening = false;
 		unit.stop();
 		while (unit.daemon.isStopping) yield* sleep(LOOK_MS);

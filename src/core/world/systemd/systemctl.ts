@@ -9,8 +9,11 @@ import type { Manager } from './manager.ts';
 import { OTHER_UNITS, OTHER_VERBS, UNSIMULATED_UNITS } from './other-units.ts';
 import { UNIT_NAMES } from './unit-files.ts';
 import { VERBS } from './verbs.ts';
+import { powerTarget } from './runlevels.ts';
 
+export { hostnamectl } from './hostnamectl.ts';
 export { Manager } from './manager.ts';
+export { telinit as init, telinit } from './runlevels.ts';
 
 const ALL_VERBS = [
 	...Object.keys(VERBS),
@@ -22,21 +25,25 @@ const ALL_VERBS = [
 ].sort();
 const SERVICE_VERBS = ['start', 'stop', 'restart', 'reload', 'status'];
 const UNSIMULATED_VERBS =
-	/^((list|set|unset|get|show|import|add|log|service|try)-.+|is-system-running|kill|clean|freeze|thaw|isolate|preset(-all)?|link|bind|cancel|default|rescue|emergency|kexec|suspend|hibernate|help|force-reload|condrestart)$/;
+	/^((list|set|unset|get|show|import|add|log|service|try)-.+|is-system-running|clean|freeze|thaw|isolate|preset(-all)?|link|bind|cancel|default|rescue|emergency|kexec|suspend|hibernate|help|force-reload|condrestart)$/;
 
 const CLI: Cli = {
 	name: 'systemctl',
-	short: 'afiln:p:P:qt:S:',
+	short: 'afiln:p:P:qs:t:S:',
+	valued: 'W',
 	// prettier-ignore
 	long: {
 		all: 'a', force: 'f', full: 'l', lines: 'n', property: 'p', quiet: 'q', type: 't', state: 'S', failed: 'F', now: 'N', value: 'V',
+		signal: 's', 'kill-who': 'W', 'kill-whom': 'W',
 		'no-legend': 'L', 'no-reload': 'R', 'no-pager': 'i', 'no-ask-password': 'i', 'no-block': 'i', 'no-wall': 'i', plain: 'i', system: 'i'
 	},
-	unsimulated: 'h H M o r s T user global runtime root signal output wait version reverse dry-run host',
+	unsimulated: 'h H M o r T user global runtime root output wait version reverse dry-run host',
 	help: `systemctl [OPTIONS...] COMMAND [UNIT...]\n\nCommands:\n  ${ALL_VERBS.join('\n  ')}`
 };
 
 export function completions(words: readonly string[]): string[] {
+	if (words[0] === 'hostnamectl') return words.length === 1 ? ['hostname', 'set-hostname', 'status'] : [];
+	if (words[0]?.endsWith('init')) return [];
 	if (words[0] !== 'service') return words.length === 1 ? ALL_VERBS : ['docker'];
 	return [['docker'], SERVICE_VERBS][words.length - 1] ?? [];
 }
@@ -44,7 +51,8 @@ export function completions(words: readonly string[]): string[] {
 export function systemctl(manager: Manager): Program {
 	return gnuProgram(CLI, function* (sys, options) {
 		const [verb = 'list-units', ...names] = options.operands;
-		if (/^(poweroff|halt|reboot)$/.test(verb)) return yield* sys.machine.program(verb)!.run(sys);
+		const shutdown = powerTarget(sys, /^(start|isolate)$/.test(verb) ? (names[0] ?? '') : `${verb}.target`);
+		if (shutdown) return yield* shutdown;
 		if (/^daemon-re(load|exec)$/.test(verb)) manager.readUnits();
 		else if (/^list-unit(s|-files)$/.test(verb)) yield* sys.stdout.write(unitList(manager, options));
 		else if (verb === 'reset-failed' && names.length === 0) manager.machine.unit.resetFailed();
@@ -84,7 +92,7 @@ function* forUnits(
 	verb: string,
 	words: readonly string[]
 ): Process<number> {
-	const { machine } = manager;
+	const { machine, wouldListen } = manager;
 	const codes: number[] = [];
 	for (const word of words) {
 		const full = /\.(service|socket|target|mount|timer)$/.test(word) ? word : `${word}.service`;
@@ -102,6 +110,12 @@ function* forUnits(
 			yield* sys.stderr.write(`systemctl: swarmlab does not simulate ${verb} for ${full}\n`);
 			codes.push(1);
 		} else codes.push(yield* notFound(sys, options, verb, full));
+	}
+	if (manager.wouldListen && !wouldListen) {
+		if (machine.unit.style.namesUnit && !options.has('q'))
+			yield* sys.stderr.write(`Warning: Stopping ${UNIT}, but it can still be activated by:\n  docker.socket\n`);
+		// A script may be setting up an incident. Its note waits until a client finds the socket closed.
+		if (sys.terminal(2)) manager.noteSocket();
 	}
 	if (manager.state(UNIT) === 'active' && manager.state('containerd.service') !== 'active')
 		machine.sim.notes.ignored('stopping containerd while Docker is running');

@@ -8,6 +8,7 @@ import { changeLinks, enablementOf } from './enablement.ts';
 import type { Manager } from './manager.ts';
 import { propertiesOf, status } from './status.ts';
 import { OWN_FOLDER, type UnitName } from './unit-files.ts';
+import { parseSignal } from '../../shell/processes.ts';
 
 /** One verb for one of Docker's units. */
 export interface Call {
@@ -26,6 +27,7 @@ export const VERBS: Readonly<Record<string, (call: Call) => Process<number>>> = 
 	reload,
 	'reload-or-restart': (call) =>
 		call.name === UNIT && call.manager.state(UNIT) === 'active' ? reload(call) : job(call),
+	kill,
 	enable: relink,
 	disable: relink,
 	reenable: relink,
@@ -37,10 +39,7 @@ export const VERBS: Readonly<Record<string, (call: Call) => Process<number>>> = 
 	edit: ({ sys, manager, name, options }) => edit(sys, manager, name, options.has('l')),
 	*status(call) {
 		const { sys, manager, name, options } = call;
-		if (name === 'docker.socket' && manager.state(name) === 'inactive')
-			sys.machine.sim.notes.tell(
-				'Swarmlab stops docker.socket together with Docker. On a real machine, it stays open, and the next docker command starts Docker again.'
-			);
+		if (name === 'docker.socket' && manager.state(name) === 'inactive') manager.noteSocket();
 		yield* warnIfChanged(call);
 		yield* sys.stdout.write(yield* status(manager, name, Number(options.value('n') ?? 10)));
 		return manager.state(name) === 'active' ? 0 : 3;
@@ -85,7 +84,8 @@ export const VERBS: Readonly<Record<string, (call: Call) => Process<number>>> = 
 	}
 };
 
-function* answer({ sys, options, verb }: Call, state: string, otherwise: number): Process<number> {
+function* answer({ sys, manager, name, options, verb }: Call, state: string, otherwise: number): Process<number> {
+	if (name === 'docker.socket' && manager.wouldListen) manager.noteSocket();
 	if (!options.has('q')) yield* sys.stdout.write(`${state}\n`);
 	return verb === `is-${state}` ? 0 : otherwise;
 }
@@ -117,7 +117,7 @@ function* job(call: Call): Process<number> {
 /** It only sends SIGHUP, so it succeeds whatever the daemon makes of its file. */
 function* reload(call: Call): Process<number> {
 	const { sys, manager, name } = call;
-	const { unit, engine } = manager.machine;
+	const { unit } = manager.machine;
 	if (name !== UNIT || !unit.daemon.isUp) {
 		yield* sys.stderr.write(
 			name === UNIT
@@ -128,9 +128,21 @@ function* reload(call: Call): Process<number> {
 	}
 	yield* warnIfChanged(call);
 	unit.say(`Reloading ${unit.name}...`);
-	const fault = engine.reload();
-	if (fault !== undefined) unit.logError(fault.replace(/^unable to configure .*?: /, ''), '');
+	unit.signal('SIGHUP');
 	unit.say(`Reloaded ${unit.name}.`);
+	return 0;
+}
+
+/** Signals the unit's main process. */
+function* kill({ sys, manager, name, options }: Call): Process<number> {
+	const text = options.value('s') ?? 'TERM';
+	const signal = parseSignal(text);
+	if (!signal) {
+		yield* sys.stderr.write(`Failed to parse signal string "${text}".\n`);
+		return 1;
+	}
+	if (manager.state(name) === 'active' && !(name === UNIT && manager.machine.unit.signal(signal)))
+		sys.machine.sim.notes.ignored('sending this signal to this process');
 	return 0;
 }
 

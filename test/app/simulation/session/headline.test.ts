@@ -34,10 +34,15 @@ test('a failed health check stays with its output, until the check passes', () =
 	expect(lineOf(story.do('docker service update -d --health-cmd true api'))).toMatch(/^api\.1 is running/);
 });
 
+test('a failed --force-new-cluster stays in the line', () => {
+	const story = Story.swarm(1, 0).do('docker swarm init --force-new-cluster --advertise-addr nope', 15);
+	expect(lineOf(story)).toMatch(/--force-new-cluster.* failed on mgr1/);
+});
+
 test.each([
 	['ship-secrets', 'rotate', /login/],
 	['ship-updates', 'rollback', /rolled back/],
-	['deep-dive-backup', 'force', /--force-new-cluster failed on mgr2/]
+	['deep-dive-backup', 'force', /^mgr2 is back in the swarm because .*--force-new-cluster/]
 ])('%s, %s: the line comes to rest on %s', (id, last, expected) => {
 	const { files, course } = findLessons([`lessons/${id}`]);
 	const play = new LessonPlay(readLesson(files[0]!, course));

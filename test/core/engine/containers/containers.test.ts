@@ -352,7 +352,7 @@ describe('what the user does wrong', () => {
 		const response = lab.api(machine, 'POST', `/containers/${id}/start`);
 		expect(response.status).toBe(500);
 		expect(message(response)).toMatch(
-			/^driver failed programming external connectivity on endpoint two \([0-9a-f]{64}\): Bind for 0\.0\.0\.0:8088 failed: port is already allocated$/
+			/^failed to set up container networking: driver failed programming external connectivity on endpoint two \([0-9a-f]{64}\): Bind for 0\.0\.0\.0:8088 failed: port is already allocated$/
 		);
 	});
 

@@ -22,7 +22,9 @@ test.each(['service docker', 'systemctl'])(
 		};
 		const unit = (verb: string): string =>
 			words === 'systemctl' ? `systemctl ${verb} docker` : `service docker ${verb}`;
-		expect(run(unit('stop'))).toBe('0');
+		expect(run(unit('stop'))).toBe(
+			'Warning: Stopping docker.service, but it can still be activated by:\n  docker.socket\n0'
+		);
 		expect(run('docker ps')).toContain('Is the docker daemon running?');
 		expect(run(unit('status'))).toMatch(/Active: inactive \(dead\)[^]*\n3$/);
 		expect(run(unit('start'))).toBe('0');

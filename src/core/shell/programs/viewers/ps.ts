@@ -1,7 +1,5 @@
 import { getopt } from '../../../formats/getopt.ts';
-import { regexIfValid } from '../../../formats/regex/regex.ts';
-import { parseSignal, signalProcess } from '../../processes.ts';
-import { Failure, parseOptions, plainProgram } from '../options.ts';
+import { Failure, plainProgram } from '../options.ts';
 import { ProgramSys } from '../../sys.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { processTable } from './process-table.ts';
@@ -112,19 +110,3 @@ function forest(rows: readonly Listed[], isPlain: boolean): Listed[] {
 			]);
 	return rows.filter((row) => !rows.some((other) => isChild(row, other))).flatMap((row) => [row, ...below(row, '')]);
 }
-
-export const pkill = plainProgram('pkill', function* (sys) {
-	const signal = sys.argv[1]?.startsWith('-') ? parseSignal(sys.argv[1].slice(1)) : undefined;
-	const cli = { name: 'pkill', short: 'fx', unsimulated: 'c e i n o u U P t F signal help', usageCode: 2, help: '' };
-	const options = parseOptions(cli, sys.argv.slice(signal === undefined ? 1 : 2));
-	const [text] = options.operands;
-	if (text === undefined)
-		throw new Failure("no matching criteria specified\nTry `pkill --help' for more information.", 2);
-	const pattern = regexIfValid(options.has('x') ? `^(${text})$` : text);
-	if (!pattern) throw new Failure('regex error: Invalid regular expression', 2);
-	const found = (yield* processTable(sys.machine)).filter(
-		({ name, command }) => !/^(sudo )?pkill/.test(command) && pattern.test(options.has('f') ? command : name)
-	);
-	for (const row of found) signalProcess(sys.machine, row, signal ?? 'SIGTERM');
-	return found.length > 0 ? 0 : 1;
-});
