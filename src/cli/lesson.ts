@@ -3,7 +3,7 @@ import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
-import { LESSON_FILES } from '../site/find-lessons.ts';
+import { languageOfName, LESSON_FILES } from '../site/find-lessons.ts';
 import { huntMutants } from './lessons/mutants/hunt.ts';
 import { newLesson } from './lessons/new.ts';
 import { lessonFromPost } from './lessons/post/from-post.ts';
@@ -149,7 +149,7 @@ async function tryLessons(verb: 'test' | 'lint', paths: readonly string[], optio
 	for (const { warnings } of reports) for (const text of warnings) process.stdout.write(`Warning: ${located(text)}\n`);
 	for (const problem of problems) process.stdout.write(`${located(problem)}\n`);
 	for (const { id, language, path, shown } of files)
-		if (!path.endsWith(`${language}.md`) && !lessons.some((one) => one.id === id))
+		if (languageOfName(path) !== language && !lessons.some((one) => one.id === id))
 			process.stdout.write(
 				`If it's a blog post, turn it into a lesson first: npx --no-install swarmlab lesson from ${shown}\n`
 			);

@@ -6,7 +6,7 @@ import { COURSE } from '../site/built-page.ts';
 import { filesIn } from '../site/file-list.ts';
 import { InputError } from '../site/input-error.ts';
 import { isInProject } from './project.ts';
-import { COPY, pagesWorkflow, upToDate } from './site-workflow.ts';
+import { COPY, pagesWorkflow, updatedWorkflow } from './site-workflow.ts';
 
 const WORKFLOWS = '.github/workflows';
 const WORKFLOW = 'swarmlab.yml';
@@ -32,9 +32,10 @@ export function setUpPages(paths: readonly string[], withCourse: boolean): strin
 	const zip = ownCopy();
 	mkdirSync(folder, { recursive: true });
 	writeFileSync(copy, zip);
-	if (existsSync(workflow) && upToDate(readFileSync(workflow, 'utf8')) !== text)
+	const updated = existsSync(workflow) ? updatedWorkflow(readFileSync(workflow, 'utf8'), text) : text;
+	if (updated === undefined)
 		return `Updated ${copy}.\n${workflow} has other lessons or your own changes, so it stays as it is. To get a new one, delete it and run this again.\n`;
-	writeFileSync(workflow, text);
+	writeFileSync(workflow, updated);
 	return `Wrote ${workflow}, and ${copy} with the Swarmlab that it runs.
 1. In your repository on GitHub, open Settings > Pages, and choose "GitHub Actions" as the source.
 2. Commit both files and your lessons, and push them to the default branch.

@@ -16,9 +16,15 @@ const RETIRED = [
 	['deploy-pages@v4', 'deploy-pages@v5']
 ] as const;
 
-/** A workflow with today's versions, so that an older one of ours isn't taken for the author's own. */
-export const upToDate = (text: string): string =>
-	RETIRED.reduce((result, [old, now]) => result.replace(old, now), text.replaceAll('\r\n', '\n'));
+/**
+ * Brings a workflow that we wrote up to date, with the line endings that it has.
+ * @returns undefined if it has other lessons or the author's own changes
+ */
+export function updatedWorkflow(saved: string, today: string): string | undefined {
+	const updated = RETIRED.reduce((result, [old, now]) => result.replace(old, now), saved.replaceAll('\r\n', '\n'));
+	if (updated !== today) return undefined;
+	return saved.includes('\r\n') ? today.replaceAll('\n', '\r\n') : today;
+}
 
 /** The workflow for an author's repository. @param words what comes after `swarmlab site` */
 export function pagesWorkflow(words: readonly string[]): string {

@@ -14,12 +14,32 @@ import { Mistakes } from '../core/lesson/mistakes.ts';
 import { parseLesson, type LessonDefaults } from '../core/lesson/parse.ts';
 import { missingOriginal, originalOf, parseTranslation, type LessonText } from '../core/lesson/translation/read.ts';
 import { EncodingError, fileText } from '../core/formats/file-text.ts';
-import { ABOUT, isLanguage, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../languages/table.ts';
+import { ABOUT, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../languages/table.ts';
 import { InputError } from './input-error.ts';
 import { savedFiles } from './lesson-folder.ts';
 
 /** The names that a lesson's files can have. */
 export const LESSON_FILES = LANGUAGES.map((language) => `${language}.md`);
+
+/** The language that a file's name stands for. Windows and macOS ignore case, so `EN.MD` and `zh-cn.md` count everywhere. */
+export const languageOfName = (path: string): Language | undefined =>
+	LANGUAGES.find((language) => `${language}.md`.toLowerCase() === basename(path).toLowerCase());
+
+/** The path of a file in a folder, in whatever case its name is written; undefined if there's none. */
+export function fileIn(folder: string, name: string): string | undefined {
+	const names = namesIn(folder);
+	const found = names.includes(name) ? name : names.find((one) => one.toLowerCase() === name.toLowerCase());
+	return found && join(folder, found);
+}
+
+function namesIn(folder: string): string[] {
+	try {
+		return readdirSync(folder);
+	} catch {
+		// Callers also try files, and neighbouring folders that they aren't allowed to read.
+		return [];
+	}
+}
 
 export interface LessonFile {
 	id: string;
@@ -34,10 +54,10 @@ const NO_COURSE: LessonDefaults = { chapter: '' };
 
 /** Reads course.yaml and glossary.yaml in a folder of lessons; both may be missing. @throws LessonError */
 export function loadCourse(folder: string): Course {
-	const file = join(folder, 'course.yaml');
-	const course = existsSync(file) ? parseCourse(readText(file), shown(file)) : noCourse();
-	const terms = join(folder, 'glossary.yaml');
-	return existsSync(terms) ? { ...course, glossary: parseGlossary(readText(terms), shown(terms)) } : course;
+	const file = fileIn(folder, 'course.yaml');
+	const course = file ? parseCourse(readText(file), shown(file)) : noCourse();
+	const terms = fileIn(folder, 'glossary.yaml');
+	return terms ? { ...course, glossary: parseGlossary(readText(terms), shown(terms)) } : course;
 }
 
 function noCourse(): Course {
@@ -58,7 +78,7 @@ export function findLessons(paths: readonly string[]): { files: LessonFile[]; es
 		if (!statSync(path).isDirectory()) {
 			const file = singleFile(path);
 			if (!files.some(({ id, language }) => id === file.id && language === file.language)) files.push(file);
-			course = joined(course, loadCourse(dirname(LESSON_FILES.includes(basename(path)) ? dirname(path) : path)));
+			course = joined(course, loadCourse(dirname(languageOfName(path) ? dirname(path) : path)));
 			continue;
 		}
 		const folders = hasLesson(path)
@@ -71,8 +91,8 @@ export function findLessons(paths: readonly string[]): { files: LessonFile[]; es
 		const known = new Set(files.map(({ id }) => id));
 		for (const folder of folders.filter((one) => !known.has(basename(one)))) {
 			for (const language of LANGUAGES) {
-				const file = join(folder, `${language}.md`);
-				if (!existsSync(file)) continue;
+				const file = fileIn(folder, `${language}.md`);
+				if (!file) continue;
 				files.push({ id: basename(folder), language, path: file, shown: shown(file) });
 				if (folder !== path) unnamed.add(files.at(-1)!);
 			}
@@ -94,7 +114,8 @@ function singleFile(path: string): LessonFile {
 		throw new InputError(`${shown(path)} isn't a lesson. Name a Markdown file, or the folder of a lesson.`);
 	const name = basename(path, extname(path));
 	const place = { path, shown: shown(path) };
-	if (isLanguage(name)) return { id: basename(dirname(path)), language: name, ...place };
+	const language = languageOfName(`${name}.md`);
+	if (language) return { id: basename(dirname(path)), language, ...place };
 	return { id: name, language: languageOfText(readText(path)), ...place };
 }
 
@@ -156,7 +177,7 @@ export function readLesson(
 	const lesson = mistakes.recover(() => withStartFiles(parsed, saved)) ?? parsed;
 	const texts = [text, ...(lesson.cluster.files ?? []).map((one) => one.text)];
 	const images = [dirname(folder), folder]
-		.flatMap((place) => mistakes.recover(() => readImages(join(place, 'images.yaml'))) ?? [])
+		.flatMap((place) => mistakes.recover(() => readImages(fileIn(place, 'images.yaml'))) ?? [])
 		.filter(({ name }) => texts.some((one) => one.includes(name)));
 	return withSuppliedFigures(images.length === 0 ? lesson : { ...lesson, cluster: { ...lesson.cluster, images } });
 }
@@ -167,8 +188,8 @@ const textOf = ({ path, language, shown: file }: LessonFile): LessonText => ({ t
 export function readOriginal(file: LessonFile, own = textOf(file)): LessonText | undefined {
 	const language = originalOf(own);
 	if (!language) return undefined;
-	const path = join(dirname(file.path), `${language}.md`);
-	return existsSync(path) ? { text: readText(path), language, file: shown(path) } : missingOriginal(own, language);
+	const path = fileIn(dirname(file.path), `${language}.md`);
+	return path ? { text: readText(path), language, file: shown(path) } : missingOriginal(own, language);
 }
 
 /** The lessons that have changed with this file: the one that it is and its translations, or all languages of the one whose machines get it. */
@@ -193,17 +214,17 @@ export function readEdited(file: LessonFile, course: Course, savedPath: string):
 }
 
 function readAdvice(folder: string): Advice {
-	const files = ADVICE_FILES.map((name) => join(folder, name)).filter((file) => existsSync(file));
+	const files = ADVICE_FILES.flatMap((name) => fileIn(join(folder, dirname(name)), basename(name)) ?? []);
 	return new Map(files.flatMap((file) => [...parseAdvice(readText(file), shown(file))]));
 }
 
-function readImages(file: string): ScriptedImage[] {
-	return existsSync(file) ? parseImages(readText(file), shown(file)) : [];
+function readImages(file: string | undefined): ScriptedImage[] {
+	return file ? parseImages(readText(file), shown(file)) : [];
 }
 
 /** Whether it's the folder of a single lesson. */
 export function hasLesson(folder: string): boolean {
-	return LANGUAGES.some((language) => existsSync(join(folder, `${language}.md`)));
+	return namesIn(folder).some(languageOfName);
 }
 
 /** The text of a lesson or of one of the YAML files, in any form that editors save it in. @throws LessonError */

@@ -2,7 +2,7 @@ import { relative, resolve } from 'node:path';
 import type { Course } from '../core/lesson/course.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { byLanguage, ABOUT } from '../languages/table.ts';
-import { findLessons, hasLesson, loadCourse, readLesson, readText, LESSON_FILES } from './find-lessons.ts';
+import { fileIn, findLessons, hasLesson, loadCourse, readLesson, readText, LESSON_FILES } from './find-lessons.ts';
 import type { ReadLesson } from './lesson-files.ts';
 
 /**
@@ -41,7 +41,7 @@ function inChapters(course: Course, ids: readonly string[], isFirst: boolean): C
 }
 
 function missingLesson(folder: string, id: string): LessonError {
-	const file = resolve(folder, 'course.yaml');
+	const file = fileIn(folder, 'course.yaml')!;
 	const lines = readText(file).split('\n');
 	const line = lines.findIndex((text) => text.split(/[^a-z0-9-]+/).includes(id)) + 1;
 	return new LessonError(

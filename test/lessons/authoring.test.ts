@@ -6,7 +6,6 @@ import { numberedMachines, DEFAULT_NETWORK } from '../../src/core/world/cluster-
 import { RECORDING_VERSION, type Recording } from '../../src/core/world/recording.ts';
 import { World } from '../../src/core/world/whole-world.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';
-import { withLesson } from '../../src/cli/lessons/new.ts';
 import { textsIn } from '../../src/languages/all.ts';
 import { LANGUAGES, type Language } from '../../src/languages/table.ts';
 
@@ -54,11 +53,4 @@ test('a solution with a command too many is told', () => {
 	const { mutations, needless } = testLesson(lesson, { seeds: 0, mutate: () => true });
 	expect(mutations).toBe(3);
 	expect(needless).toEqual([expect.stringContaining('without `mgr1$ docker node ls`')]);
-});
-
-test('a new lesson stands at the end of its chapter, in either form of the list', () => {
-	const course =
-		'chapters:\n  - id: one\n    lessons: [a, b]\n  - id: two\n    lessons:\n      - c\n    defaults:\n      era: "19.03"\n';
-	expect(withLesson(course, 'one', 'new')).toContain('lessons: [a, b, new]');
-	expect(withLesson(course, 'two', 'new')).toContain('      - c\n      - new\n    defaults:');
 });

@@ -6,8 +6,9 @@ import { skeleton, type SkeletonStep } from '../../core/lesson/skeleton.ts';
 import { writeTranslation } from '../../core/lesson/translation/write.ts';
 import { textsIn } from '../../languages/all.ts';
 import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../languages/table.ts';
-import { readText } from '../../site/find-lessons.ts';
+import { fileIn, readText } from '../../site/find-lessons.ts';
 import { InputError } from '../../site/input-error.ts';
+import { withLesson } from './course-edit.ts';
 
 const FOLDER = 'lessons';
 /** Placeholder: authors put the URL of their source here. */
@@ -37,7 +38,7 @@ export function newLesson(id: string, chapter: string, original: Language = SOUR
 		);
 	const folder = join(FOLDER, id);
 	if (existsSync(folder)) throw new InputError(`${folder} already exists. Choose another ID for the new lesson.`);
-	const course = join(FOLDER, 'course.yaml');
+	const course = fileIn(FOLDER, 'course.yaml') ?? join(FOLDER, 'course.yaml');
 	const added = existsSync(course) || chapter ? addToCourse(course, id, chapter) : '';
 	mkdirSync(folder, { recursive: true });
 	const settings = { source: SOURCE, minutes: 10, era: DEFAULT_ERA, cluster: '{ managers: 3, workers: 2 }' };
@@ -60,31 +61,22 @@ export function newLesson(id: string, chapter: string, original: Language = SOUR
 /** @returns what to say about it */
 function addToCourse(course: string, id: string, chapter: string): string {
 	if (!existsSync(course)) throw new InputError(`there's no ${course}, so there are no chapters. Leave out --chapter.`);
-	const text = readText(course);
-	const { chapters } = parseCourse(text, course);
+	const { chapters } = parseCourse(readText(course), course);
+	if (chapters.length === 0) throw new InputError(`${course} has no chapters. Add one for the new lesson.`);
+	const listed = chapters.find(({ lessons }) => lessons.includes(id));
+	if (listed) return `. The chapter ${listed.id} in ${course} already lists the lesson`;
 	const into = chapter || (chapters.findLast(({ stage }) => !stage?.optional) ?? chapters.at(-1)!).id;
-	if (!chapters.some((known) => known.id === into))
+	const index = chapters.findIndex((known) => known.id === into);
+	if (index < 0)
 		throw new InputError(
 			`${course} has no chapter \`${into}\`. Available chapters: ${chapters.map((known) => known.id).join(', ')}.`
 		);
-	const newline = readFileSync(course).includes('\r\n') ? '\r\n' : '\n';
-	writeFileSync(course, withLesson(text, into, id).replaceAll('\n', newline));
+	const changed = withLesson(readFileSync(course), index, id);
+	if (!changed)
+		throw new InputError(
+			`can't add the lesson to ${course} without changing something else, so nothing was written. Add \`${id}\` to the chapter ${into} yourself, and run this again.`
+		);
+	writeFileSync(course, changed);
 	const others = chapter ? '' : ` (use --chapter to choose another: ${chapters.map((known) => known.id).join(', ')})`;
 	return `, and added the lesson to the chapter ${into} in ${course}${others}`;
-}
-
-/** Adds a lesson to the end of a chapter in course.yaml, and leaves the rest of the file as it is. */
-export function withLesson(text: string, chapter: string, id: string): string {
-	const lines = text.split('\n');
-	const begin = lines.findIndex((line) => line.trim() === `- id: ${chapter}`);
-	const at = lines.findIndex((line, i) => i > begin && /^\s*lessons:/.test(line));
-	const inline = /^(\s*lessons: \[)(.*)\]\s*$/.exec(lines[at]!);
-	if (inline) lines[at] = `${inline[1]!}${inline[2]!.trim() ? `${inline[2]!}, ` : ''}${id}]`;
-	else {
-		let last = at;
-		while (/^\s*- [a-z0-9-]+$/.test(lines[last + 1] ?? '')) last++;
-		const indent = /^\s*/.exec(lines[last]!)![0];
-		lines.splice(last + 1, 0, `${last === at ? `${indent}  ` : indent}- ${id}`);
-	}
-	return lines.join('\n');
 }

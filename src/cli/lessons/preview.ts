@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { essayPageName } from '../../site/essay/page-name.ts';
 import { InputError } from '../../site/input-error.ts';
 import { isInProject } from '../project.ts';
-import { findLessons, LESSON_FILES } from '../../site/find-lessons.ts';
+import { findLessons, languageOfName } from '../../site/find-lessons.ts';
 
 /**
  * Serves the page with one lesson open and shows every change as it's saved. Runs until Ctrl-C.
@@ -12,7 +12,7 @@ import { findLessons, LESSON_FILES } from '../../site/find-lessons.ts';
  */
 export async function preview(given: string, port: number): Promise<number> {
 	const path = existsSync(given) ? given : join('lessons', given);
-	const folder = LESSON_FILES.includes(basename(path)) ? dirname(path) : path;
+	const folder = languageOfName(path) ? dirname(path) : path;
 	const all = dirname(resolve(folder));
 	const id = basename(resolve(folder));
 	const { files, essays } = findLessons([existsSync(all) ? all : 'lessons']);

@@ -1,14 +1,22 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeTranslation } from '../../core/lesson/translation/write.ts';
 import { LANGUAGES, type Language } from '../../languages/table.ts';
-import { findLessons, LESSON_FILES, readLesson, readOriginal, readText } from '../../site/find-lessons.ts';
+import {
+	fileIn,
+	findLessons,
+	languageOfName,
+	LESSON_FILES,
+	readLesson,
+	readOriginal,
+	readText
+} from '../../site/find-lessons.ts';
 import { InputError } from '../../site/input-error.ts';
 
 /** Writes the translations that lessons lack, with the original's words in them. @returns what to do next */
 export function startTranslations(path: string, only: Language | undefined): string {
 	const { files, course } = findLessons([path]);
-	const originals = files.filter((file) => file.path.endsWith(`${file.language}.md`) && !readOriginal(file));
+	const originals = files.filter((file) => languageOfName(file.path) && !readOriginal(file));
 	if (originals.length === 0)
 		throw new InputError(`${path} has no lesson to translate. Name a folder with ${LESSON_FILES.join(' or ')}.`);
 	// Stops at a mistake, before anything is written.
@@ -17,7 +25,7 @@ export function startTranslations(path: string, only: Language | undefined): str
 	for (const file of originals) {
 		for (const language of only ? [only] : LANGUAGES) {
 			const target = join(dirname(file.shown), `${language}.md`);
-			if (existsSync(target)) continue;
+			if (fileIn(dirname(file.path), `${language}.md`)) continue;
 			writeFileSync(target, writeTranslation(readText(file.path), file.language));
 			created += `Created ${target}.\n`;
 		}

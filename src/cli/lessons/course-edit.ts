@@ -1,0 +1,73 @@
+// Adds a lesson to course.yaml by inserting text, so that the author's comments, quotes and layout stay.
+import { isDeepStrictEqual } from 'node:util';
+import { isMap, isScalar, isSeq, parseDocument, stringify, type Node, type YAMLMap } from 'yaml';
+import { exactText, fileText, upperByteOf } from '../../core/formats/file-text.ts';
+import { Mistakes } from '../../core/lesson/mistakes.ts';
+import { readYaml } from '../../core/lesson/read-yaml.ts';
+
+interface Edit {
+	from: number;
+	to?: number;
+	text: string;
+}
+
+/**
+ * Adds a lesson to the end of a chapter, in the file's own encoding and line endings.
+ * @param chapter the chapter's index
+ * @returns undefined if that would change anything else, as when two chapters share a list
+ */
+export function withLesson(course: Uint8Array, chapter: number, id: string): Uint8Array | undefined {
+	const text = exactText(course);
+	// The parser doesn't know a lone CR as a line end. The replacement keeps all offsets.
+	const source = text.replace(/\r(?!\n)/g, '\n');
+	const node = parseDocument(source).getIn(['chapters', chapter], true);
+	const edit = isMap(node) ? editOf(node as YAMLMap<Node, Node | null>, source, id) : undefined;
+	if (!edit) return undefined;
+	const inserted = edit.text.replace('\n', /\r*\n|\r/.exec(text)?.[0] ?? '\n');
+	const upper = upperByteOf(course);
+	const changed = Buffer.from(
+		text.slice(0, edit.from) + inserted + text.slice(edit.to ?? edit.from),
+		upper === undefined ? 'utf8' : 'utf16le'
+	);
+	if (upper === 0) changed.swap16();
+	const expected = dataOf(course)!;
+	(expected.chapters[chapter]!.lessons ??= []).push(id);
+	return isDeepStrictEqual(dataOf(changed), expected) ? changed : undefined;
+}
+
+function editOf(chapter: YAMLMap<Node, Node | null>, source: string, id: string): Edit | undefined {
+	const pairOf = (name: string): (typeof chapter.items)[number] | undefined =>
+		chapter.items.find(({ key }) => isScalar(key) && key.value === name);
+	const below = (node: Node, alignedWith: Node, line: string): Edit => {
+		const [start, end] = [alignedWith.range![0], node.range![1]];
+		const indent = ' '.repeat(start - source.lastIndexOf('\n', start) - 1);
+		return { from: end + source.slice(end).search(/[\r\n]|$/), text: `\n${indent}${line}` };
+	};
+	const isJson = /^\s*\{\s*"/.test(source);
+	const written = (word: string): string => (isJson ? JSON.stringify(word) : stringify(word).trim());
+	const item = written(id);
+	const list = pairOf('lessons')?.value;
+	if (isSeq<Node>(list)) {
+		const last = list.items.at(-1);
+		if (!last) return { from: list.range![0] + 1, text: item };
+		return list.flow ? { from: last.range![1], text: `, ${item}` } : below(last, list, `- ${item}`);
+	}
+	if (isScalar(list) && list.value === null) {
+		const [from, to] = list.range!;
+		return from < to
+			? { from, to, text: `[${item}]` }
+			: { from: source.lastIndexOf(':', from) + 1, text: ` [${item}]` };
+	}
+	const name = pairOf('id');
+	if (list || !name?.value) return undefined;
+	const entry = `${written('lessons')}: [${item}]`;
+	return chapter.flow ? { from: name.value.range![1], text: `, ${entry}` } : below(name.value, name.key, entry);
+}
+
+/** The course as Swarmlab reads it, with a copy for each alias. @returns undefined if it isn't valid YAML */
+function dataOf(course: Uint8Array): { chapters: { lessons?: string[] | null }[] } | undefined {
+	const mistakes = new Mistakes('', []);
+	return mistakes.recover(
+		() => JSON.parse(JSON.stringify(readYaml(fileText(course), mistakes.fail))) as ReturnType<typeof dataOf>
+	);
+}
