@@ -83,7 +83,7 @@ jobs:
       # The checkout belongs to the runner's user, and a test installs the package from it.
       - run: git config --system --add safe.directory '*'
       - if: startsWith(matrix.suite, 'long') || matrix.suite == 'lab-shop'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: npm ci
