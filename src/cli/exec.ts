@@ -1,11 +1,12 @@
-import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
+import { lineOf, type LessonCommand } from '../core/lesson/lesson-types.ts';
+import { COMMAND_LIMIT_MS, UNENDED } from '../core/lesson/player.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { DEFAULT_ERA, type EraId } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { isAside } from '../core/trace-events.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
-import { MAKE_WAY_MS } from '../core/world/run-queue.ts';
+import { MAKE_WAY_MS, type RunResult } from '../core/world/run-queue.ts';
 import { World } from '../core/world/whole-world.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
@@ -13,8 +14,8 @@ import { eraNamed, UsageError } from './usage-error.ts';
 import { bugLine } from './bug-line.ts';
 import { recordingIn } from './lessons/record.ts';
 import { readInput } from './read-input.ts';
-import { runToEnd } from './run-to-end.ts';
-import { formedShape, parseScript, unknownMachine, type ScriptStep } from './script.ts';
+import { playStep } from './play-script.ts';
+import { formedShape, parseScript, type ScriptStep } from './script.ts';
 
 export const EXEC_OPTIONS: readonly OptionRow[] = [
 	{
@@ -127,57 +128,32 @@ class Script {
 	}
 
 	private step(step: ScriptStep): boolean {
-		switch (step.type) {
-			case 'problem':
-				return this.complain(step.line, step.text);
-			case 'warning':
-				this.complain(step.line, `warning: ${step.text}`);
-				return true;
-			case 'cluster':
-				if (this.world)
-					return this.complain(step.line, 'the cluster already exists. Choose it once, before the first command.');
-				this.world = this.build(step.shape);
-				return true;
-			case 'wait': {
-				const { sim } = this.theWorld();
-				sim.runUntil(sim.now + step.ms);
-				this.printNotes();
-				this.printTrace();
-				return true;
-			}
-			case 'fault':
-				return this.fault(step.text, step.line);
-			case 'command':
-				return this.command(step.machine, step.command, step.line);
-			default:
-				// Only `swarmlab conformance` uses these; exec has no terminals.
-				return true;
+		if (step.type === 'cluster') {
+			if (this.world)
+				return this.complain(step.line, 'the cluster already exists. Choose it once, before the first command.');
+			this.world = this.build(step.shape);
+			return true;
 		}
-	}
-
-	private fault(words: string, line: number): boolean {
-		const world = this.theWorld();
-		const { error } = world.fault(words);
-		if (error !== undefined) return this.complain(line, error);
-		world.sim.runUntil(world.sim.now);
-		if (!this.options.json) process.stdout.write(`# fault ${words}\n`);
+		const t = step.type === 'command' ? this.theWorld().sim.now : 0;
+		const { played, problem } = playStep(step, () => this.theWorld(), this.options.name);
+		if (problem !== undefined) return this.complain(step.line, problem);
+		if (played.length === 0) return true;
+		const { action, result } = played[0]!;
+		if (action.type === 'command') this.printCommand(action, result, t);
+		else if (step.type !== 'wait' && !this.options.json)
+			process.stdout.write(`${step.type === 'fault' ? lineOf(action) : step.source}\n`);
 		this.printNotes();
 		this.printTrace();
 		return true;
 	}
 
-	private command(machine: string, command: string, line: number): boolean {
-		const world = this.theWorld();
-		if (!world.machines.some((m) => m.hostname === machine))
-			return this.complain(line, unknownMachine(machine, world.machines));
-		const t = world.sim.now;
-		const result = runToEnd(world, machine, command);
+	private printCommand({ node: machine, text: command }: LessonCommand, result: RunResult, t: number): void {
 		this.commands++;
-		const { code, stdout, stderr } = result ?? {
-			code: -1,
-			stdout: '',
-			stderr: `swarmlab: still running after ${COMMAND_LIMIT_MS / 1000} virtual seconds. The next command on ${machine} waits for it, and stops it after ${MAKE_WAY_MS / 1000}.\n`
-		};
+		const { code, stdout } = result;
+		const stderr =
+			code === UNENDED
+				? `swarmlab: still running after ${COMMAND_LIMIT_MS / 1000} virtual seconds. The next command on ${machine} waits for it, and stops it after ${MAKE_WAY_MS / 1000}.\n`
+				: result.stderr;
 		if (this.options.json) {
 			process.stdout.write(`${JSON.stringify({ machine, command, code, stdout, stderr, t })}\n`);
 		} else {
@@ -185,9 +161,6 @@ class Script {
 			if (!/(^|\n)$/.test(stdout + stderr)) process.stdout.write('\n');
 			if (code !== 0) process.stdout.write(`# exit ${code}\n`);
 		}
-		this.printNotes();
-		this.printTrace();
-		return true;
 	}
 
 	private printNotes(): void {

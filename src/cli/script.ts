@@ -1,5 +1,12 @@
 import { notADuration, parseDuration } from '../core/lesson/duration.ts';
-import { isIncomplete, withPlainBlanks } from '../core/lesson/shell-lines.ts';
+import { nearMiss } from '../core/lesson/script/near-miss.ts';
+import {
+	ignoredComment,
+	readScript,
+	WERE_COMMENTS,
+	type ScriptLine,
+	type Statement
+} from '../core/lesson/script/read-script.ts';
 import {
 	classicShape,
 	DEFAULT_NETWORK,
@@ -10,92 +17,61 @@ import {
 } from '../core/world/cluster-shape.ts';
 import { DAY_MS, LONGEST_MS, MACHINE_NAME } from '../core/world/recording.ts';
 import { UsageError } from './usage-error.ts';
-import { nearMiss } from './near-miss.ts';
 
-/** One step of a script. `swarmlab exec` and `swarmlab conformance` run the steps in order. */
-export type ScriptStep = { line: number } & (
+type Parsed =
+	| Statement
 	| { type: 'cluster'; shape: ClusterShape }
-	| { type: 'wait'; ms: number }
-	| { type: 'fault'; text: string }
 	/** These three apply to the next command: run it on a terminal, interrupt it, type keys. */
 	| { type: 'tty' }
 	| { type: 'interrupt'; ms: number }
 	| { type: 'keys'; ms: number; text: string }
 	/** Applies to the rest of the file: skip it for docker clients older than this version. */
 	| { type: 'since'; version: string }
-	| { type: 'command'; machine: string; command: string }
 	| { type: 'warning'; text: string }
 	/** `isCluster`: the line should have chosen the machines, so nothing after it makes sense. */
-	| { type: 'problem'; text: string; isCluster?: true }
-);
+	| { type: 'problem'; text: string; isCluster?: true };
 
-const PROMPT = /^(?:root@([a-z][a-z0-9-]*) ?\$? |([a-z][a-z0-9-]*)\$(?: |$))(.*)$/;
-const DIRECTIVE = /^#( ?)(cluster|machines|classic|wait|fault|tty|interrupt|keys|since)(?:\s+(.*))?$/;
+/** One step of a script file. With `mayBeComment`, whatever is wrong with the line is only a warning. */
+export type ScriptStep = Parsed & { line: number; source: string; mayBeComment: boolean };
 
-/**
- * Reads a script. Commands have a prompt (`mgr1$ docker node ls`); an incomplete command continues on the next line.
- * Directives start with #:
- * - `# cluster 3m3w`, `# machines a b c` or `# classic rc1` (the machines of standalone Swarm) choose the cluster;
- * - `# wait 30s` and `# fault stop mgr1` happen between commands;
- * - `# tty`, `# interrupt 5s` and `# keys 1s exit\r` apply to the next command;
- * - `# since 28.2` applies to the rest of the file.
- *
- * Any other line that starts with # is a comment. If it looks like a misspelt directive, there's a warning. Lines can be
- * indented, and blanks at their end don't count.
- */
+/** Reads a script file (docs/scripts.md). Blanks at the end of its lines don't count. */
 export function parseScript(text: string): ScriptStep[] {
-	const lines = text.split('\n').map((line) => withPlainBlanks(line).trimEnd());
-	const steps: ScriptStep[] = [];
-	for (let i = 0; i < lines.length; i++) {
-		const line = i + 1;
-		const indent = /^\s*/.exec(lines[i]!)![0];
-		const content = lines[i]!.slice(indent.length);
-		if (content === '') continue;
-		if (content.startsWith('#')) {
-			steps.push(...parseComment(content).map((step) => ({ line, ...step })));
-			continue;
-		}
-		const prompt = PROMPT.exec(content);
-		if (!prompt) {
-			const shown = content.length > 60 ? `${content.slice(0, 60)}…` : content;
-			steps.push({
-				line,
-				type: 'problem',
-				text: `commands need a prompt such as \`mgr1$ \`, and comments start with #. This line has neither: ${shown}`
-			});
-			continue;
-		}
-		let command = prompt[3]!;
-		while (isIncomplete(command) && i + 1 < lines.length) command += `\n${continuation(lines[++i]!, indent)}`;
-		steps.push({ line, type: 'command', machine: prompt[1] ?? prompt[2]!, command });
-	}
-	return steps;
+	const lines = text.split('\n').map((line) => line.trimEnd());
+	const steps = readScript(lines, (i) => i + 1).flatMap((one): ScriptStep[] => {
+		const { line, source } = one;
+		const hasDiff = one.type === 'change' && one.diff.length > 0;
+		const mayBeComment = !hasDiff && WERE_COMMENTS.some((name) => source.startsWith(`# ${name}`));
+		const step = stepOf(one);
+		return step ? [{ ...step, line, source, mayBeComment }] : [];
+	});
+	// A title such as `# reboot test` mustn't start the default cluster before the script has chosen its own.
+	const cluster = steps.findIndex(({ type }) => type === 'cluster');
+	return steps.map((step, i) =>
+		i < cluster && step.mayBeComment ? { ...step, type: 'problem', text: "there's no cluster yet." } : step
+	);
 }
 
-/** A line that continues a command, without the command's indentation and the prompt `> `. */
-function continuation(line: string, indent: string): string {
-	return (line.startsWith(indent) ? line.slice(indent.length) : line).replace(/^> /, '');
+/** @returns undefined for a comment, such as `# create the service` */
+function stepOf(line: ScriptLine): Parsed | undefined {
+	if (line.type === 'setting') return parseSetting(line.name, line.words);
+	if (line.type === 'near miss') return { type: 'warning', text: ignoredComment(line.meant) };
+	if (line.type === 'wait' && line.ms > LONGEST_MS) return tooLong(line.source.split(/\s+/).at(line.until ? -1 : 2)!);
+	if (line.type !== 'change' || line.diff.length > 0) return line;
+	if (!nearMiss(line.source)) return undefined;
+	return {
+		type: 'problem',
+		text: "the file's lines are missing below it. Begin new ones with `+`, and removed ones with `-`."
+	};
 }
 
-type Parsed = ScriptStep extends infer S ? (S extends { line: number } ? Omit<S, 'line'> : never) : never;
-
-/** A line that starts with #. @returns no steps for a comment */
-function parseComment(text: string): Parsed[] {
-	const directive = DIRECTIVE.exec(text);
-	if (!directive) {
-		const meant = nearMiss(text);
-		return meant === undefined
-			? []
-			: [{ type: 'warning', text: `this line is ignored because it's a comment. Did you mean \`${meant}\`?` }];
-	}
-	const [, space, name, words = ''] = directive;
-	const step = parseDirective(name!, words.trim());
-	return space === ' '
-		? [step]
-		: [{ type: 'warning', text: `write a space after the #: \`# ${text.slice(1)}\`` }, step];
+function tooLong(duration: string): Parsed {
+	return {
+		type: 'problem',
+		text: `\`${duration}\` is too long. The simulation runs for ${LONGEST_MS / DAY_MS} days at most.`
+	};
 }
 
-function parseDirective(name: string, words: string): Parsed {
+function parseSetting(name: string, words: string): Parsed {
 	switch (name) {
 		case 'cluster':
 			return clusterStep(() => formedShape(words));
@@ -108,8 +84,6 @@ function parseDirective(name: string, words: string): Parsed {
 				text: '`# classic` needs the version of standalone Swarm: rc1 or 1.2.5',
 				isCluster: true
 			};
-		case 'fault':
-			return { type: 'fault', text: words };
 		case 'tty':
 			return { type: 'tty' };
 		case 'since':
@@ -118,13 +92,8 @@ function parseDirective(name: string, words: string): Parsed {
 			const [duration = '', ...rest] = words.split(' ');
 			const ms = parseDuration(duration);
 			if (ms === undefined) return { type: 'problem', text: notADuration(duration) };
-			if (ms > LONGEST_MS)
-				return {
-					type: 'problem',
-					text: `\`${duration}\` is too long. The simulation runs for ${LONGEST_MS / DAY_MS} days at most.`
-				};
-			if (name === 'keys') return keys(ms, rest.join(' '));
-			return { type: name as 'wait' | 'interrupt', ms };
+			if (ms > LONGEST_MS) return tooLong(duration);
+			return name === 'keys' ? keys(ms, rest.join(' ')) : { type: 'interrupt', ms };
 		}
 	}
 }

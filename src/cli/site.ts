@@ -12,6 +12,7 @@ import { scormContents } from './scorm-contents.ts';
 import { setUpPages } from './site-pages.ts';
 import { COURSE } from '../site/built-page.ts';
 import { serveFolder, untilStopped } from '../site/file-server.ts';
+import type { ReadLesson } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
 import { writeDrawnSite } from '../site/write-site.ts';
 
@@ -59,23 +60,24 @@ export async function site(argv: readonly string[]): Promise<number> {
 	try {
 		const paths = own.length === 0 || options.has('course') ? [...own, COURSE] : own;
 		const { lessons, essays, course } = readLessons(paths);
-		if (lessons.length === 0)
+		if (lessons.length + essays.length === 0)
 			throw new InputError(
 				`no lessons found in ${own.join(', ')}. A lesson is a folder with ${LESSON_FILES.join(' or ')}.`
 			);
-		for (const { file, lesson } of lessons)
-			for (const { line, problem } of lesson.misfits ?? [])
+		for (const { file, lesson } of [...lessons, ...essays])
+			for (const { line, problem } of [...(lesson.misfits ?? []), ...(lesson.warnings ?? [])])
 				process.stderr.write(`Warning: ${file.shown}:${line}: ${problem}\n`);
 		await writeDrawnSite(folder, { lessons, essays, course }, url);
 		if (options.has('pages')) {
 			process.stdout.write(setUpPages(own, options.has('course')));
 			return 0;
 		}
-		const count = new Set(lessons.map(({ lesson }) => lesson.id)).size;
 		if (out !== undefined) {
 			cpSync(folder, out, { recursive: true });
-			process.stdout.write(`Wrote a site with ${count} ${count === 1 ? 'lesson' : 'lessons'} to ${out}.\n`);
-			if (url !== undefined)
+			process.stdout.write(
+				`Wrote a site with ${lessons.length > 0 ? counted(lessons, 'lesson') : counted(essays, 'essay')} to ${out}.\n`
+			);
+			if (url !== undefined && lessons.length > 0)
 				process.stdout.write(
 					howToEmbed(out, url, own.length > 0 ? lessons[0]!.lesson.id : course.chapters[0]!.lessons[0]!)
 				);
@@ -99,6 +101,11 @@ export async function site(argv: readonly string[]): Promise<number> {
 	} finally {
 		rmSync(folder, { recursive: true });
 	}
+}
+
+function counted(files: readonly ReadLesson[], noun: string): string {
+	const { size } = new Set(files.map(({ lesson }) => lesson.id));
+	return `${size} ${noun}${size === 1 ? '' : 's'}`;
 }
 
 /** Browsers only check the hash of another site's script with CORS, and without that, they don't run it at all. */

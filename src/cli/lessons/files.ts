@@ -1,6 +1,6 @@
 // What `swarmlab lesson test` checks about the files that steps show and change.
 import { numbersOf } from '../../core/lesson/files/find-lines.ts';
-import type { Attempt, Lesson, Step } from '../../core/lesson/lesson-types.ts';
+import { lineOf, type Attempt, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { Played } from '../../core/lesson/player.ts';
 import { told } from './lint.ts';
 import type { LessonPlay } from './play.ts';
@@ -21,11 +21,13 @@ export function unusedChanges(lesson: Lesson): string[] {
 	});
 }
 
-/** Changes of an attempt that couldn't be made. */
-export function changesFit(lesson: Lesson, { line }: Attempt, played: readonly Played[]): string[] {
+/** Reports each change of an attempt that couldn't be made, and each `# until` that stayed false. */
+export function failedDirectives(lesson: Lesson, { line }: Attempt, played: readonly Played[]): string[] {
 	return played
-		.filter(({ action, result }) => action.type === 'change' && result.code !== 0)
-		.map(({ result }) => told(lesson, line, `${result.stderr}.`));
+		.filter(({ action, result }) => (action.type === 'change' || action.type === 'wait') && result.code !== 0)
+		.map(({ action, result }) =>
+			told(lesson, line, `${action.type === 'wait' ? `\`${lineOf(action)}\`: ` : ''}${result.stderr}.`)
+		);
 }
 
 /**

@@ -9,7 +9,7 @@ import type { Played } from '../../core/lesson/player.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { textsIn } from '../../languages/all.ts';
 import { failedCommands, falseParts, indented } from './explain.ts';
-import { changesFit } from './files.ts';
+import { failedDirectives } from './files.ts';
 import { plain, told } from './lint.ts';
 import { LessonPlay } from './play.ts';
 import type { LessonReport } from './report.ts';
@@ -85,7 +85,7 @@ export function testVariant(
 	const tryOut = (attempt: Attempt, play = new LessonPlay(lesson, start)): [FixReport, Played[], Recording] => {
 		const played = play.attempt(attempt);
 		report.commands += played.length;
-		report.problems.push(...changesFit(lesson, attempt, played));
+		report.problems.push(...failedDirectives(lesson, attempt, played));
 		const untested = play.world.recording();
 		return [play.testFix(), played, untested];
 	};

@@ -14,10 +14,9 @@ import { World } from '../../core/world/whole-world.ts';
 import { textsIn } from '../../languages/all.ts';
 import { SOURCE_LANGUAGE } from '../../languages/table.ts';
 import { InputError } from '../../site/input-error.ts';
+import { playStep } from '../play-script.ts';
 import { readInput } from '../read-input.ts';
-import { formedShape, parseScript, unknownMachine } from '../script.ts';
-
-const COMMAND_LIMIT_MS = 600_000;
+import { formedShape, parseScript } from '../script.ts';
 
 /**
  * Turns a recording from the page, or a script for `swarmlab exec`, into the Markdown of a first draft.
@@ -64,37 +63,10 @@ function scriptRecording(text: string, file: string): Recording {
 		end: 0
 	});
 	for (const step of steps) {
-		switch (step.type) {
-			case 'cluster':
-				break;
-			case 'warning':
-				process.stderr.write(`${file}:${step.line}: warning: ${step.text}\n`);
-				break;
-			case 'wait':
-				world.sim.runUntil(world.sim.now + step.ms);
-				break;
-			case 'fault': {
-				const { error } = world.fault(step.text);
-				if (error) throw new LessonError(file, step.line, error);
-				world.sim.runUntil(world.sim.now);
-				break;
-			}
-			case 'command': {
-				if (!world.machines.some(({ hostname }) => hostname === step.machine))
-					throw new LessonError(file, step.line, unknownMachine(step.machine, world.machines));
-				let ended = false;
-				world.run(step.machine, step.command, () => (ended = true));
-				const limit = world.sim.now + COMMAND_LIMIT_MS;
-				while (!ended && world.sim.now < limit && world.sim.step());
-				break;
-			}
-			default:
-				throw new LessonError(
-					file,
-					step.line,
-					step.type === 'problem' ? step.text : `a lesson can't contain \`# ${step.type}\`.`
-				);
-		}
+		if (['tty', 'interrupt', 'keys', 'since'].includes(step.type))
+			throw new LessonError(file, step.line, `a lesson can't contain \`# ${step.type}\`.`);
+		const { problem } = playStep(step, () => world, file);
+		if (problem !== undefined) throw new LessonError(file, step.line, problem);
 	}
 	world.sim.runUntil(world.sim.now + 1000);
 	return world.recording();

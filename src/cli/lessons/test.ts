@@ -3,7 +3,7 @@ import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/
 import type { Played } from '../../core/lesson/player.ts';
 import { failedCommands, falseParts, indented, taskErrors } from './explain.ts';
 import { testFigures } from './figures.ts';
-import { changesFit, shownLines, unusedChanges } from './files.ts';
+import { failedDirectives, shownLines, unusedChanges } from './files.ts';
 import { lintIncident, testVariant } from './incident.ts';
 import { compareLanguages } from './languages.ts';
 import { lintLesson, plain, told } from './lint.ts';
@@ -166,7 +166,7 @@ function playThrough(
 			const copy = jump();
 			const played = copy.attempt(alternative);
 			report.commands += played.length;
-			report.problems.push(...changesFit(lesson, alternative, played));
+			report.problems.push(...failedDirectives(lesson, alternative, played));
 			if (!copy.untilDone('here'))
 				report.problems.push(
 					told(lesson, alternative.line, `this alternative solution leaves a goal open: ${open(copy, step, played)}`)
@@ -190,7 +190,7 @@ function solve(play: LessonPlay, index: number, report: LessonReport): Played[] 
 	const step = lesson.steps[index]!;
 	const played = play.attempt(step.solutions[0]!);
 	report.commands += played.length;
-	report.problems.push(...changesFit(lesson, step.solutions[0]!, played));
+	report.problems.push(...failedDirectives(lesson, step.solutions[0]!, played));
 	report.tally['CI-2'] += checksOf(step).length;
 	report.tally['CI-7']++;
 	if (!play.untilDone())
@@ -241,7 +241,7 @@ function wrongAttempt(
 	if (isForTest || state.testRound !== undefined) copy.untilDone('here');
 	const checks = copy.goals;
 	report.commands += printed.length;
-	report.problems.push(...changesFit(lesson, wrong.attempt, printed));
+	report.problems.push(...failedDirectives(lesson, wrong.attempt, printed));
 	if (state.done)
 		report.problems.push(
 			told(lesson, wrong.attempt.line, 'this `wrong` attempt reaches the goals, so the check is too weak.')

@@ -21,7 +21,8 @@ export function warningsOf(lesson: Lesson): string[] {
 			...oddPatterns(step)
 		].map((warning) => told(lesson, step.line, `step \`${step.id}\`: ${warning}`))
 	);
-	return [...outdated.map(({ line, problem }) => told(lesson, line, problem)), ...guesses];
+	const ofLines = [...outdated, ...(lesson.warnings ?? [])];
+	return [...ofLines.map(({ line, problem }) => told(lesson, line, problem)), ...guesses];
 }
 
 /** Text below the commands that answer a question usually says what they do. */

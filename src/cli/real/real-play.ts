@@ -11,6 +11,7 @@ import {
 	type Played
 } from '../../core/lesson/player.ts';
 import { LessonRunner, type StepState } from '../../core/lesson/runner.ts';
+import { conditionOn } from '../../core/lesson/script/condition.ts';
 import type { RunResult } from '../../core/world/world.ts';
 import { InputError } from '../../site/input-error.ts';
 import type { RealSwarm } from './connect.ts';
@@ -123,6 +124,11 @@ export class RealPlay implements Machines {
 	}
 
 	/** Gives up early if nothing changes any more. */
+	*condition(expression: string): Play<() => boolean> {
+		yield this.look();
+		return conditionOn(this.cluster, expression);
+	}
+
 	*until(isDone: () => boolean, ms: number): Play {
 		const end = Date.now() + ms;
 		this.changedAt = Date.now();

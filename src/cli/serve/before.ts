@@ -1,9 +1,9 @@
-import { COMMAND_LIMIT_MS } from '../../core/lesson/player.ts';
+import { COMMAND_LIMIT_MS, UNENDED } from '../../core/lesson/player.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import type { World } from '../../core/world/world.ts';
 import { UsageError } from '../usage-error.ts';
-import { runToEnd } from '../run-to-end.ts';
-import { unknownMachine, type ScriptStep } from '../script.ts';
+import { playStep } from '../play-script.ts';
+import type { ScriptStep } from '../script.ts';
 import type { Published } from './served-world.ts';
 
 /** 'swarm:4000=3375' @throws UsageError */
@@ -43,21 +43,12 @@ export function playFirst(world: World, steps: readonly ScriptStep[], name: stri
 		const fail = (problem: string): never => {
 			throw new UsageError(`${name}:${step.line}: ${problem}`);
 		};
-		if (step.type === 'problem') fail(step.text);
-		if (step.type === 'warning') process.stderr.write(`${name}:${step.line}: warning: ${step.text}\n`);
-		if (step.type === 'wait') world.sim.runUntil(world.sim.now + step.ms);
-		if (step.type === 'fault') {
-			const { error } = world.fault(step.text);
-			if (error !== undefined) fail(error);
-		}
-		if (step.type === 'command') succeed(world, step.machine, step.command, fail);
+		const { played, problem } = playStep(step, () => world, name);
+		if (problem !== undefined) fail(problem);
+		if (step.type !== 'command') continue;
+		const { code } = played[0]!.result;
+		if (code === UNENDED)
+			fail(`this command is still running after ${COMMAND_LIMIT_MS / 60_000} virtual minutes: ${step.text}`);
+		if (code !== 0) fail(`this command failed with exit code ${code}: ${step.text}`);
 	}
-}
-
-function succeed(world: World, machine: string, command: string, fail: (problem: string) => never): void {
-	if (!world.machines.some((known) => known.hostname === machine)) fail(unknownMachine(machine, world.machines));
-	const result = runToEnd(world, machine, command);
-	if (!result)
-		return fail(`this command is still running after ${COMMAND_LIMIT_MS / 60_000} virtual minutes: ${command}`);
-	if (result.code !== 0) fail(`this command failed with exit code ${result.code}: ${command}`);
 }

@@ -8,7 +8,7 @@ import { gateProblem } from './gates.ts';
 import { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
 import { splitHeading, type FencePart, type Part } from './parts.ts';
-import { ShellLines } from './shell-lines.ts';
+import { ScriptFences } from './script/script-fences.ts';
 import { YamlFences, type Advised } from './yaml-fences.ts';
 
 /** Unless it's the name of a list's item. */
@@ -17,7 +17,7 @@ const USES_TEST = /^(?![^]*\(test,)[^]*(?<![\w.'"-])test\.(since|served|failed|o
 /** Parses the text after the front matter: steps, prose and fences. */
 export class BodyParser {
 	private readonly markdown = lessonMarkdown();
-	private readonly shell: ShellLines;
+	private readonly shell: ScriptFences;
 	private readonly yaml: YamlFences;
 	private step: Step | undefined;
 	private readonly ids = new Set<string>();
@@ -33,7 +33,7 @@ export class BodyParser {
 		advised: Advised,
 		definitions: Definitions
 	) {
-		this.shell = new ShellLines(machines, mistakes);
+		this.shell = new ScriptFences(machines, mistakes, { definitions });
 		this.yaml = new YamlFences(this.markdown, mistakes, advised, definitions);
 	}
 

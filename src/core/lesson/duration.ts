@@ -1,8 +1,11 @@
-/** '30s', '500ms', '2m' → virtual milliseconds; undefined if the text isn't a duration. */
+const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const PART = /(\d+(?:\.\d+)?)(ms|s|m|h)/gy;
+
+/** '30s', '500ms', '1m30s' → virtual milliseconds; undefined if the text isn't a duration. */
 export function parseDuration(text: string): number | undefined {
-	const match = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(text.trim());
-	if (!match) return undefined;
-	return Number(match[1]) * { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }[match[2] as 'ms' | 's' | 'm' | 'h'];
+	const parts = [...text.trim().matchAll(PART)];
+	if (parts.length === 0 || text.trim().replace(PART, '') !== '') return undefined;
+	return parts.reduce((ms, [, number, unit]) => ms + Number(number) * UNIT_MS[unit as keyof typeof UNIT_MS], 0);
 }
 
 /** What to tell the author of a text that isn't a duration. */

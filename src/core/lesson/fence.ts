@@ -1,7 +1,7 @@
 import type { Lesson, Step } from './lesson-types.ts';
 import type { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
-import type { ShellLines } from './shell-lines.ts';
+import type { ScriptFences } from './script/script-fences.ts';
 import type { Fail } from './yaml-block.ts';
 import type { YamlFences } from './yaml-fences.ts';
 
@@ -17,7 +17,7 @@ export interface Fence {
 	/** Line of the opening fence. */
 	line: number;
 	markdown: ReturnType<typeof lessonMarkdown>;
-	shell: ShellLines;
+	shell: ScriptFences;
 	yaml: YamlFences;
 	fail: Fail;
 	mistakes: Mistakes;

@@ -105,7 +105,8 @@ export interface FigureRow {
 export type Action =
 	| ({ type: 'command' } & LessonCommand)
 	| { type: 'fault'; text: string }
-	| { type: 'wait'; ms: number }
+	/** `until` is an expression that ends the wait early. It's a mistake if that stays false, except with `mayRunOut`. */
+	| { type: 'wait'; ms: number; until?: string; mayRunOut?: true }
 	| ({ type: 'change' } & FileChange);
 
 export interface Attempt {
@@ -188,7 +189,11 @@ export interface Lesson {
 	incident?: Incident;
 	/** A text with figures, which has a page of its own and is no part of the course. */
 	isEssay?: true;
+	/** The network that its machines had in an earlier edition, if that was another one. Sites add it for the page's API. */
+	formerNetwork?: string;
 	misfits?: Misfit[];
+	/** Lines of its scripts that may not do what the author meant. */
+	warnings?: { line: number; problem: string }[];
 	/** ID of the chapter in course.yaml. */
 	chapter: string;
 }
@@ -215,5 +220,7 @@ export const solutionOf = (step: Step): readonly Action[] => step.solutions[0]?.
 export function lineOf(action: Action): string {
 	if (action.type === 'command') return `${action.node}$ ${action.text}`;
 	if (action.type === 'change') return `# ${action.isNew ? 'create' : 'change'} ${action.machine}:${action.path}`;
-	return action.type === 'fault' ? `# fault ${action.text}` : `# wait ${action.ms / 1000}s`;
+	if (action.type === 'fault') return `# fault ${action.text}`;
+	if (action.until === undefined) return `# wait ${action.ms / 1000}s`;
+	return `# until ${action.until}${action.mayRunOut ? ` within ${action.ms / 1000}s` : ''}`;
 }

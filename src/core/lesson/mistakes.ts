@@ -2,6 +2,9 @@ import { LessonError } from './lesson-error.ts';
 
 /** What happens to the mistakes in a file. Usually, the first one is thrown. With a list, they're added to it, and reading goes on. */
 export class Mistakes {
+	/** What may be a mistake, but doesn't keep the file from being used: one message for each line. */
+	readonly warnings = new Map<number, string>();
+
 	constructor(
 		readonly file: string,
 		private readonly list?: LessonError[]
@@ -20,6 +23,10 @@ export class Mistakes {
 	readonly tell = (line: number, problem: string): void => {
 		this.recover(() => this.fail(line, problem));
 	};
+
+	warn(line: number, problem: string): void {
+		this.warnings.set(line, problem);
+	}
 
 	/** @returns undefined if the part can't be read */
 	recover<Part>(read: () => Part): Part | undefined {

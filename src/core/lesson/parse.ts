@@ -173,5 +173,7 @@ export function lessonOf(
 		mistakes.recover(() => {
 			lesson.listedFiles = readListed(front['files'], (problem) => fail(lineOfKey(text, 'files'), problem));
 		});
+	if (mistakes.warnings.size > 0)
+		lesson.warnings = [...mistakes.warnings].map(([line, problem]) => ({ line, problem }));
 	return lesson;
 }

@@ -28,10 +28,14 @@ export interface Machines {
 	wait(ms: number): Play;
 	/** Lets time pass until the goals are reached, but for no more than `ms`. */
 	until(isDone: () => boolean, ms: number): Play;
+	/** Prepares the test for an `# until`. The page has to load the expression language first. */
+	condition(expression: string): Play<() => boolean>;
 }
 
 /** A command that is still running after this much time won't end by itself. */
 export const COMMAND_LIMIT_MS = 600_000;
+/** The exit code in the result of such a command. */
+export const UNENDED = -1;
 
 export interface Played {
 	action: Action;
@@ -53,11 +57,22 @@ function* playAction(action: Action, machines: Machines): Play<RunResult> {
 		case 'fault':
 			return resultOf(yield* machines.fault(action.text));
 		case 'wait':
+			if (action.until !== undefined)
+				return yield* waitUntil(yield* machines.condition(action.until), action, machines);
 			yield* machines.wait(action.ms);
 			return resultOf(undefined);
 		case 'change':
 			return resultOf(yield* changeFile(action, machines));
 	}
+}
+
+export function* waitUntil(
+	isDone: () => boolean,
+	{ ms, mayRunOut }: Extract<Action, { type: 'wait' }>,
+	machines: Machines
+): Play<RunResult> {
+	yield* machines.until(isDone, ms);
+	return resultOf(mayRunOut || isDone() ? undefined : `it's still false after ${ms / 1000} s`);
 }
 
 /** Nothing happens if the change is already there. @returns why it can't be made, if it can't */

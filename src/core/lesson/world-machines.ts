@@ -1,7 +1,8 @@
 import type { RunResult, World } from '../world/world.ts';
 import { solutionOf, type Lesson, type LessonCommand } from './lesson-types.ts';
-import { COMMAND_LIMIT_MS, playActions, waitForGoals, type Machines, type Play } from './player.ts';
+import { COMMAND_LIMIT_MS, playActions, UNENDED, waitForGoals, type Machines, type Play } from './player.ts';
 import type { LessonState } from './runner.ts';
+import { conditionOn } from './script/condition.ts';
 import { lostGoals, seemsDone } from './step-state.ts';
 import { TEST_MARKS } from './test-marks.ts';
 
@@ -29,7 +30,7 @@ export class WorldMachines implements Machines {
 
 	*run(command: LessonCommand): Play<RunResult> {
 		const stderr = `still running after ${this.limitMs / 1000} s`;
-		return (yield* this.runToEnd(command)) ?? { code: -1, stdout: '', stderr };
+		return (yield* this.runToEnd(command)) ?? { code: UNENDED, stdout: '', stderr };
 	}
 
 	/** @returns undefined if it's still running */
@@ -69,6 +70,10 @@ export class WorldMachines implements Machines {
 		const { sim } = this.world;
 		const end = sim.now + ms;
 		while (!sim.runUntil(end, () => true)) yield;
+	}
+
+	*condition(expression: string): Play<() => boolean> {
+		return conditionOn(this.cluster, expression);
 	}
 
 	*until(isDone: () => boolean, ms: number): Play {

@@ -1,9 +1,7 @@
-import { compileCheck } from './check-language.ts';
-import { ExpressionLimitError } from './check-limits.ts';
-import { writtenOut, type Definitions } from './definitions.ts';
-import { unknownField } from './fields.ts';
+import type { Definitions } from './definitions.ts';
 import { nearestWord, unknownKey } from './lesson-error.ts';
 import type { Mistakes } from './mistakes.ts';
+import { checkedExpression } from './read-expression.ts';
 import { isMap, readYaml } from './read-yaml.ts';
 
 export type Fail = (line: number, problem: string) => never;
@@ -80,20 +78,12 @@ export class YamlBlock {
 	private checked(source: unknown, key: string, line: number): string {
 		if (typeof source !== 'string' && typeof source !== 'boolean')
 			return this.mistakes.fail(line, `\`${key}\` must be an expression, such as \`services.web.running == 2\`.`);
-		let expression;
-		try {
-			expression = writtenOut(String(source), this.definitions);
-			compileCheck(expression, this.names);
-		} catch (error) {
-			if (error instanceof ExpressionLimitError) this.mistakes.fail(line, error.message);
-			return this.mistakes.fail(
-				line,
-				`there's a mistake in the expression \`${String(source)}\`: ${(error as Error).message}`
-			);
-		}
-		const problem = unknownField(expression);
-		if (problem) this.mistakes.fail(line, problem);
-		return expression;
+		return checkedExpression(
+			String(source),
+			(problem) => this.mistakes.fail(line, problem),
+			this.definitions,
+			this.names
+		);
 	}
 
 	lineOf(key: string): number {

@@ -1,7 +1,7 @@
 import type { EraId } from '../../../src/core/era/era.ts';
 import { eraOf } from '../../../src/core/era/eras.ts';
 import { parseDuration } from '../../../src/core/lesson/duration.ts';
-import { isIncomplete } from '../../../src/core/lesson/shell-lines.ts';
+import { isIncomplete } from '../../../src/core/lesson/script/command-lines.ts';
 import {
 	classicShape,
 	DEFAULT_NETWORK,

@@ -3,6 +3,7 @@ import { eraOf } from '../../../src/core/era/eras.ts';
 import type { ClusterShape } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
+import { playStep } from '../../../src/cli/play-script.ts';
 import { formedShape, type ScriptStep } from '../../../src/cli/script.ts';
 import { OurSide } from './our-side.ts';
 import { isPlainDocker, type RecordedCommand } from './recorded-command.ts';
@@ -65,13 +66,12 @@ export async function runScript(steps: readonly ScriptStep[], options: Conforman
 					theSides(step.shape);
 					break;
 				case 'wait':
-					for (const { world } of theSides()) world.sim.runUntil(world.sim.now + step.ms);
-					break;
 				case 'fault':
+				case 'reboot':
+				case 'change':
 					for (const { world } of theSides()) {
-						const { error } = world.fault(step.text);
-						if (error !== undefined) result.problems.push(`line ${step.line}: ${error}`);
-						world.sim.runUntil(world.sim.now);
+						const { problem } = playStep(step, () => world, 'script');
+						if (problem !== undefined) result.problems.push(`line ${step.line}: ${problem}`);
 					}
 					break;
 				case 'tty':
@@ -87,7 +87,8 @@ export async function runScript(steps: readonly ScriptStep[], options: Conforman
 					isSkipping = isOlder(options.clientVersion, step.version);
 					break;
 				case 'command': {
-					const line: Line = { ...next, machine: step.machine, command: step.command };
+					const line: Line = { ...next, machine: step.node, command: step.text };
+					if (step.typed) result.problems.push(`line ${step.line}: use \`# keys\` to type into the real client`);
 					next = { tty: false, keys: [] };
 					if (isSkipping) {
 						result.skipped++;

@@ -152,7 +152,7 @@ export function waitsUntil(step: Step, index: number, { cluster, timeline }: Fac
 	// After an edit, the solution's command can deploy anything. Then only the swarm and the goals know if waiting helps.
 	if (solution.slice(0, last).some((action, i) => action.type === 'change' || (!done[i] && changes(action)))) return 0;
 	const [following, ...rest] = solution.slice(last + 1);
-	const end = (deed.command?.endedAt ?? deed.t) + (following?.type === 'wait' ? following.ms : 0);
+	const end = (deed.command?.endedAt ?? deed.t) + (following?.type === 'wait' && !following.until ? following.ms : 0);
 	const isFinished = solution.every((action, i) => done[i] ?? action.type === 'wait');
 	return isFinished && rest.length === 0 ? end + Math.max(0, ...checksOf(step).map(({ withinMs }) => withinMs)) : end;
 }

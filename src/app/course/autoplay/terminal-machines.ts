@@ -5,6 +5,9 @@ import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
 import type { RunResult } from '../../../core/world/run-queue.ts';
 import type { Stage } from '../../simulation/session/session.svelte.ts';
 import { awaited, playInRealTime } from '../../../common/real-time.ts';
+import { Late } from '../../ui/loading/late.svelte.ts';
+
+const CONDITION = new Late(() => import('../../../core/lesson/script/condition.ts'));
 
 /** A program that still runs after this much virtual time is waiting for the learner. */
 const PATIENCE_MS = 60_000;
@@ -75,6 +78,11 @@ class TerminalMachines implements Machines {
 
 	*wait(ms: number): Play {
 		yield this.stage.until(() => false, ms);
+	}
+
+	*condition(expression: string): Play<() => boolean> {
+		const { conditionOn } = yield* awaited(CONDITION.request());
+		return conditionOn(this.cluster, expression);
 	}
 
 	*until(isDone: () => boolean, ms: number): Play {

@@ -145,7 +145,7 @@ export class FigurePlayback {
 	private open(presses: readonly string[], from: number): void {
 		const { play, buttons } = scriptOf(this.figure, this.setting);
 		const actions = presses.length > 0 ? buttons[presses.at(-1)!]! : play;
-		const least = actions.reduce((sum, one) => sum + (one.type === 'wait' ? one.ms : 0), from);
+		const least = actions.reduce((sum, one) => sum + (one.type === 'wait' && !one.until ? one.ms : 0), from);
 		this.act = { number: presses.length, from, known: from, least };
 		if (presses.length === 0) this.from = from;
 		this.now = from;

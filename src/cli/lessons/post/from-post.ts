@@ -3,7 +3,7 @@ import { basename, dirname, extname, join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import { checksOf, commandsOf } from '../../../core/lesson/lesson-types.ts';
-import { withPlainBlanks } from '../../../core/lesson/shell-lines.ts';
+import { withPlainBlanks } from '../../../core/lesson/script/command-lines.ts';
 import { hasLesson, languageOfText } from '../../../site/find-lessons.ts';
 import { InputError } from '../../../site/input-error.ts';
 import { fileError, readInput } from '../../read-input.ts';

@@ -9,7 +9,7 @@ import { Mistakes } from '../../../core/lesson/mistakes.ts';
 import { playActions, playNow } from '../../../core/lesson/player.ts';
 import type { ProgramFacts } from '../../../core/lesson/programs.ts';
 import { actionOf } from '../../../core/lesson/record.ts';
-import { ShellLines } from '../../../core/lesson/shell-lines.ts';
+import { ScriptFences } from '../../../core/lesson/script/script-fences.ts';
 import { linesOf, type SkeletonPart } from '../../../core/lesson/skeleton.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot.ts';
 import { WorldMachines } from '../../../core/lesson/world-machines.ts';
@@ -233,7 +233,7 @@ export class Rehearsal {
 	}
 
 	private run(action: Action): RunResult {
-		if (action.type === 'command') new ShellLines(undefined, this.mistakes).console(linesOf(action), 1);
+		if (action.type === 'command') new ScriptFences(undefined, this.mistakes).console(linesOf(action), 1);
 		const isSlow = action.type === 'command' && SLOW.test(action.text);
 		return playNow(
 			playActions([action], new WorldMachines(this.play.world, PATIENCE_MS[isSlow ? 'slow' : 'usual']))

@@ -1,5 +1,5 @@
 // Tells commands from prompts, comments and output.
-import { isIncomplete } from '../../../core/lesson/shell-lines.ts';
+import { isIncomplete } from '../../../core/lesson/script/command-lines.ts';
 import { LESSON_LIMITS } from '../../../core/lesson/lesson-limits.ts';
 import { MISSING_ON_MACHINES } from '../../../core/world/dead-ends.ts';
 import { sample, type Piece } from './pieces.ts';

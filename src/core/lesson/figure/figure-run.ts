@@ -3,9 +3,9 @@ import type { RunResult, World } from '../../world/world.ts';
 import { snapshotAtStart } from '../earlier-steps.ts';
 import { Evidence } from '../evidence.ts';
 import { playOffstage } from '../incident/offstage.ts';
-import { resultOf, type Play } from '../player.ts';
+import { waitUntil, type Play } from '../player.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot.ts';
-import type { Figure, FigureAction, Script, Setting, Until } from './figure.ts';
+import type { Figure, FigureAction, Script, Setting } from './figure.ts';
 import { isTrue, type FigureFacts } from './outcome.ts';
 import { dialsOf, scriptOf } from './settings.ts';
 import { TypingMachines } from './typing-machines.ts';
@@ -105,17 +105,17 @@ export class FigureRun {
 		this.since = this.world.sim.now;
 		this.reached = [];
 		for (const action of actions) {
-			const result =
-				action.type === 'until' ? yield* this.until(action) : (yield* playOffstage([action], this.machines))[0]!.result;
+			const result = yield* this.resultOf(action);
 			this.played.push({ action, result, isSetup: this.isSetup });
 		}
 	}
 
-	private *until({ that, ms, mayRunOut }: Until): Play<RunResult> {
-		const isDone = (): boolean => isTrue(that, this.figure, this.facts());
-		yield* this.machines.until(isDone, ms);
+	private *resultOf(action: FigureAction): Play<RunResult> {
+		if (action.type !== 'wait' || action.until === undefined)
+			return (yield* playOffstage([action], this.machines))[0]!.result;
+		const result = yield* waitUntil(() => isTrue(action.until, this.figure, this.facts()), action, this.machines);
 		this.reached.push(this.seconds);
-		return resultOf(mayRunOut || isDone() ? undefined : `it's still false after ${ms / 1000} s`);
+		return result;
 	}
 
 	/** `fewest` and `mostDown` only know of the moments at which the services were looked at. */

@@ -35,16 +35,8 @@ export type Control = Dial | Button;
 /** The index of each dial's position, by its name. */
 export type Setting = Readonly<Record<string, number>>;
 
-/** `# until`. With `mayRunOut`, the author has said how long to wait, so it's no mistake if it never becomes true. */
-export interface Until {
-	type: 'until';
-	that: string;
-	ms: number;
-	mayRunOut?: true;
-}
-
 /** `line` is the one in the Markdown file. */
-export type FigureAction = (Action | Until) & { line: number };
+export type FigureAction = Action & { line: number };
 
 /** What happens with one setting. */
 export interface Script {

@@ -12,7 +12,7 @@ import { YamlBlock } from '../yaml-block.ts';
 import type { Figure } from './figure.ts';
 import { namesOf } from './outcome.ts';
 import { readControls } from './read-controls.ts';
-import { ScriptReader } from './read-script.ts';
+import { SettingReader } from './read-setting.ts';
 import { dialsOf, piecesOf, settingsOf } from './settings.ts';
 
 const KEYS = [
@@ -79,6 +79,7 @@ export function readFigure(
 	const figure = own.recover(() =>
 		figureIn(new FigureYaml(withQuotes(text), line, KEYS, own, definitions), lesson, own, taken)
 	);
+	for (const warning of own.warnings) mistakes.warn(...warning);
 	// The lines are read once for each setting, but each is reported once.
 	const told = found.filter((one, i) => found.findIndex((other) => other.line === one.line) === i);
 	const last = figure ? undefined : told.pop();
@@ -107,7 +108,7 @@ function figureIn(yaml: YamlBlock, lesson: Surroundings, mistakes: Mistakes, tak
 	if (!lines.setup && !lines.play && lines.controls.length === 0)
 		yaml.fail('play', 'a figure needs `play` with commands, `rows` of boxes, or something to `measure`.');
 	yaml.names = namesOf(lines);
-	const scripts = settingsOf(lines).map((one) => new ScriptReader(yaml, lines, one, mistakes).read(lesson.cluster));
+	const scripts = settingsOf(lines).map((one) => new SettingReader(yaml, lines, one, mistakes).read(lesson.cluster));
 	for (const name of idleDials(lines, yaml))
 		mistakes.tell(
 			yaml.lineWith('controls', `${name}:`),

@@ -1,9 +1,9 @@
 // An author's mistakes that only show when a figure is played.
 import { lineOf } from '../lesson-types.ts';
+import { UNENDED } from '../player.ts';
 import type { FigureRun, PlayedLine } from './figure-run.ts';
 import type { Figure, RunMistake } from './figure.ts';
 import { isTrue, valueOf, worded, type FigureFacts } from './outcome.ts';
-import { UNENDED } from './typing-machines.ts';
 
 /** Of what a failed command has printed. */
 const LINES_SHOWN = 8;
@@ -46,8 +46,8 @@ function isUnexpected({ action, result, isSetup }: PlayedLine, { figure, script 
 
 function failureOf({ action, result: { code, stdout, stderr } }: PlayedLine): RunMistake {
 	const { line } = action;
-	if (action.type === 'until')
-		return { line, that: action.that, problem: `${stderr}. If that's intended, add \`within\` and a duration.` };
+	if (action.type === 'wait' && action.until !== undefined)
+		return { line, that: action.until, problem: `${stderr}. If that's intended, add \`within\` and a duration.` };
 	if (stderr) return { line, problem: `\`${lineOf(action)}\`: ${stderr}` };
 	const printed = stdout.split('\n').filter(Boolean).slice(-LINES_SHOWN);
 	return {

@@ -4,11 +4,9 @@ import { BEFORE_TYPING_MS } from '../../world/run-queue.ts';
 import type { RunResult, World } from '../../world/world.ts';
 import { screenText } from '../export/screen-text.ts';
 import type { LessonCommand } from '../lesson-types.ts';
-import { COMMAND_LIMIT_MS, type Play } from '../player.ts';
+import { COMMAND_LIMIT_MS, UNENDED, type Play } from '../player.ts';
 import { WorldMachines } from '../world-machines.ts';
 
-/** The exit code of a command that hasn't ended by itself. */
-export const UNENDED = -1;
 /** A terminal that has no prompt after this long is busy or frozen. */
 const PROMPT_MS = 10_000;
 const MOST_CHARACTERS = 1_000_000;

@@ -8,10 +8,15 @@ export const shortPath = (path: string): string => (path.startsWith(`${HOME}/`) 
  * Reads `compose.yaml`, `/srv/shop/compose.yaml` or `wrk1:/etc/hosts`. Without a machine, it's on the first one, and
  * without a slash at the start, it's in the home folder.
  */
-export function placeOf(name: string, machines: readonly string[], fail: (problem: string) => never): FilePlace {
+export function placeOf(
+	name: string,
+	machines: readonly string[],
+	fail: (problem: string) => never,
+	owner = 'lesson'
+): FilePlace {
 	const [, machine = machines[0]!, given = ''] = /^(?:([^:/]+):)?(?:~\/|\.\/)?([^]*)$/.exec(name)!;
 	if (!machines.includes(machine))
-		fail(unknownWord(`there's no machine \`${machine}\` in this lesson`, machine, machines));
+		fail(unknownWord(`there's no machine \`${machine}\` in this ${owner}`, machine, machines));
 	const path = given.startsWith('/') ? given : `${HOME}/${given}`;
 	const names = path.split('/').slice(1);
 	if (names.some((one) => ['', '.', '..'].includes(one) || /[\\\p{Cc}]/u.test(one)))

@@ -24,7 +24,7 @@ export function deedsOf(actions: readonly Action[], { cluster }: Lesson): Deed[]
 		if (action.type === 'command') return [{ machine: action.node, line: action.text }];
 		if (action.type === 'fault') return [{ machine: '', line: `fault ${action.text}` }];
 		if (action.type === 'wait')
-			return i < actions.length - 1 ? [{ machine: '', line: `sleep ${action.ms / 1000}` }] : [];
+			return i < actions.length - 1 && !action.until ? [{ machine: '', line: `sleep ${action.ms / 1000}` }] : [];
 		const diff = action.lines.filter((line) => /^[+-]/.test(line)).map((line) => `${line[0]!} ${line.slice(1).trim()}`);
 		return [{ machine: action.machine, file: shortPath(action.path), diff }];
 	});

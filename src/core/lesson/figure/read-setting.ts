@@ -1,24 +1,20 @@
 // Fills in one setting of the controls, and reads the cluster and the lines that this gives.
 import type { ClusterShape } from '../../world/cluster-shape.ts';
-import { FAULT_VERBS, FaultError, parseFault } from '../../world/fault.ts';
+import { FaultError, parseFault } from '../../world/fault.ts';
 import { CLUSTER_KEYS, clusterShape } from '../cluster-yaml.ts';
-import { notADuration, parseDuration } from '../duration.ts';
-import { nearestWord, unknownKey, unknownWord, type LessonError } from '../lesson-error.ts';
+import { unknownKey, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
-import { Mistakes } from '../mistakes.ts';
+import type { Mistakes } from '../mistakes.ts';
 import { isMap } from '../read-yaml.ts';
-import { ShellLines } from '../shell-lines.ts';
+import { ScriptFences } from '../script/script-fences.ts';
 import type { YamlBlock } from '../yaml-block.ts';
-import type { Figure, FigureAction, Script, Setting, Until } from './figure.ts';
+import type { Figure, FigureAction, Script, Setting } from './figure.ts';
 import { dialsOf, filled, piecesOf } from './settings.ts';
 
-/** How long `# until` waits, unless it says `within`. */
-const UNTIL_MS = 180_000;
-const DIRECTIVES = ['fault', 'wait', 'until', 'reboot', 'change', 'create'];
 /** Go templates have a few words that stand alone. */
 const UNFILLED = /\{\{ *(?!(?:end|else|println|break|continue)\b)([a-zA-Z]\w*) *\}\}/;
 
-export class ScriptReader {
+export class SettingReader {
 	constructor(
 		private readonly yaml: YamlBlock,
 		private readonly figure: Pick<Figure, 'controls' | 'setup' | 'play'>,
@@ -81,27 +77,14 @@ export class ScriptReader {
 				.split('\n')
 				.map((part) => ({ part, line }));
 		});
-		const starts: { line: number; from: number; own?: Until[] }[] = [];
-		const found: LessonError[] = [];
-		const inner = new Mistakes(mistakes.file, found);
-		const attempt = inner.recover(() =>
-			new ShellLines(machines, inner).offstage(
-				lines.map(({ part }) => part),
-				0,
-				{ blocks: [] },
-				(part, at, from) => {
-					const { line } = lines[at]!;
-					const own = this.directive(part, line);
-					starts.push({ line, from, ...(own && { own }) });
-					return own !== undefined;
-				}
-			)
-		);
-		for (const { line, problem } of found)
-			mistakes.tell(lines[line]?.line ?? first, problem.replace('in this lesson', 'in this figure'));
-		const actions = starts.flatMap(({ line, from, own }, i) =>
-			(own ?? attempt?.actions.slice(from, starts[i + 1]?.from) ?? []).map((action) => ({ ...action, line }))
-		);
+		const fences = new ScriptFences(machines, mistakes, {
+			owner: 'figure',
+			hasLeader: true,
+			condition: (source, line) => yaml.expression(source, 'until', line)
+		});
+		const parts = lines.map(({ part }) => part);
+		const read = mistakes.recover(() => fences.actions(parts, (i) => lines[i]!.line)) ?? [];
+		const actions = read.map(({ action, line }) => ({ ...action, line }));
 		for (const one of actions) if (one.type === 'fault') this.checkFault(one.text, [...machines], one.line);
 		if (actions.reduce((sum, one) => sum + ('ms' in one ? one.ms : 0), 0) > LESSON_LIMITS.figureMinutes * 60_000)
 			mistakes.tell(first, `these lines wait for too long. ${limitIs('figureMinutes', 'minutes')}`);
@@ -116,25 +99,5 @@ export class ScriptReader {
 			if (!(error instanceof FaultError)) throw error;
 			this.mistakes.tell(line, error.message);
 		}
-	}
-
-	/** @returns undefined for the lines that a solution can have, too */
-	private directive(text: string, line: number): Until[] | undefined {
-		const [, word, rest = ''] = /^# (\S+)(.*)$/.exec(text) ?? [];
-		if (word === undefined || (word !== 'until' && DIRECTIVES.includes(word))) return undefined;
-		if (word !== 'until') {
-			// Anything else is a comment.
-			if (
-				(/^[a-z]/.test(word) && (nearestWord(word, [...DIRECTIVES, 'sleep'], 2) || FAULT_VERBS.includes(word))) ||
-				/^wait \d\w*$/i.test(word + rest)
-			)
-				this.mistakes.tell(line, unknownWord(`a line can't begin with \`# ${word}\``, word, DIRECTIVES));
-			return [];
-		}
-		const [, source = rest, within] = /^(.*) within ([\w.]+) *$/.exec(rest) ?? [];
-		const ms = within === undefined ? UNTIL_MS : parseDuration(within);
-		if (ms === undefined) this.mistakes.tell(line, notADuration(within!));
-		const that = this.yaml.expression(source.trim(), 'until', line);
-		return [{ type: 'until', that, ms: ms ?? 0, ...(within !== undefined && { mayRunOut: true }) }];
 	}
 }

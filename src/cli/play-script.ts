@@ -1,0 +1,80 @@
+import { readDiff } from '../core/lesson/files/file-fences.ts';
+import { placeOf } from '../core/lesson/files/file-names.ts';
+import { playOffstage } from '../core/lesson/incident/offstage.ts';
+import type { Action } from '../core/lesson/lesson-types.ts';
+import { playNow, type Played } from '../core/lesson/player.ts';
+import { checkedCondition } from '../core/lesson/read-expression.ts';
+import { nearMiss } from '../core/lesson/script/near-miss.ts';
+import { changeAction, rebootActions } from '../core/lesson/script/read-script.ts';
+import { WorldMachines } from '../core/lesson/world-machines.ts';
+import type { World } from '../core/world/world.ts';
+import { unknownMachine, type ScriptStep } from './script.ts';
+
+class UnusableLine extends Error {}
+
+function fail(problem: string): never {
+	throw new UnusableLine(problem);
+}
+
+/**
+ * Plays one step of a script file, and prints its warnings. The caller handles `# cluster`.
+ * @param getWorld is only called if the step needs the world, because `# cluster` may still follow
+ * @param name of the script, for messages
+ * @returns what was played, and why the line can't be used, if it can't. A command that fails is no such problem
+ */
+export function playStep(
+	step: ScriptStep,
+	getWorld: () => World,
+	name: string
+): { played: Played[]; problem?: string } {
+	const warn = (text: string): void => void process.stderr.write(`${name}:${step.line}: warning: ${text}\n`);
+	let actions: Action[] = [];
+	try {
+		actions = actionsOf(step, getWorld, warn);
+	} catch (error) {
+		if (!(error instanceof UnusableLine)) throw error;
+		if (!step.mayBeComment) return { played: [], problem: error.message };
+		warn(`\`${step.source}\` is taken as a comment, because ${error.message.split('\n')[0]!}`);
+	}
+	const played = actions.length > 0 ? playNow(playOffstage(actions, new WorldMachines(getWorld()))) : [];
+	const problem = played.find(({ action, result }) => action.type !== 'command' && result.code !== 0)?.result.stderr;
+	if (problem === undefined) return { played };
+	if (!step.mayBeComment) return { played, problem };
+	warn(`\`${step.source}\`: ${problem}`);
+	return { played };
+}
+
+/** @throws UnusableLine */
+function actionsOf(step: ScriptStep, getWorld: () => World, warn: (text: string) => void): Action[] {
+	const machines = (): string[] => getWorld().machines.map(({ hostname }) => hostname);
+	const known = (name: string): string =>
+		machines().includes(name) ? name : fail(unknownMachine(name, getWorld().machines));
+	switch (step.type) {
+		case 'command':
+			if (step.node !== 'leader') known(step.node);
+			return [step];
+		case 'fault':
+			return [step];
+		case 'wait':
+			if (step.until !== undefined) checkedCondition(step.until, fail);
+			return [step];
+		case 'reboot':
+			return rebootActions(step.machines.length > 0 ? step.machines.map(known) : machines());
+		case 'change': {
+			const place = placeOf(step.file, machines(), fail, 'cluster');
+			const change = readDiff(place, step.diff, step.line, (_, problem) => fail(problem));
+			return [changeAction(change, step.isNew, fail)];
+		}
+		case 'problem':
+			return fail(step.text);
+		case 'warning':
+			warn(step.text);
+			return [];
+		case 'cluster':
+			return [];
+		default:
+			if (nearMiss(step.source))
+				warn(`this line is ignored, because \`# ${step.type}\` only works in \`swarmlab conformance\`.`);
+			return [];
+	}
+}

@@ -1,0 +1,36 @@
+import { compileCheck } from './check-language.ts';
+import { ExpressionLimitError, TEXT } from './check-limits.ts';
+import { writtenOut, type Definitions } from './definitions.ts';
+import { unknownField } from './fields.ts';
+
+type Fail = (problem: string) => never;
+
+/**
+ * Checks an author's expression, and returns it with its definitions written out.
+ * @param names what it can use besides the snapshot
+ */
+export function checkedExpression(
+	source: string,
+	fail: Fail,
+	definitions: Definitions,
+	names: readonly string[] = []
+): string {
+	let expression;
+	try {
+		expression = writtenOut(source, definitions);
+		compileCheck(expression, names);
+	} catch (error) {
+		if (error instanceof ExpressionLimitError) return fail(error.message);
+		return fail(`there's a mistake in the expression \`${source}\`: ${(error as Error).message}`);
+	}
+	const problem = unknownField(expression);
+	return problem ? fail(problem) : expression;
+}
+
+/** Checks the expression of an `# until` outside of a figure. Nothing follows files or programs for it. */
+export function checkedCondition(source: string, fail: Fail, definitions: Definitions = new Map()): string {
+	const expression = checkedExpression(source, fail, definitions);
+	const code = expression.replace(new RegExp(TEXT.source, 'g'), '');
+	const name = /(?<![\w.])(files|test|programs|ran|runs|successes|lastFailed)\b/.exec(code)?.[1];
+	return name ? fail(`\`# until\` looks at the cluster, so it can't use \`${name}\`.`) : expression;
+}

@@ -1,0 +1,212 @@
+import { parse as parseShell } from 'unbash';
+import { LIMITS } from '../../sim/limits.ts';
+import { FAULT_VERBS } from '../../world/fault.ts';
+import { isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
+import type { Definitions } from '../definitions.ts';
+import type { FileChange } from '../files/change.ts';
+import { readDiff } from '../files/file-fences.ts';
+import { placeOf, shortPath } from '../files/file-names.ts';
+import { blankProblem } from '../fill.ts';
+import { nearestWord, unknownWord } from '../lesson-error.ts';
+import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
+import type { Action, Attempt, Block, Step } from '../lesson-types.ts';
+import type { Mistakes } from '../mistakes.ts';
+import { checkedCondition } from '../read-expression.ts';
+import {
+	addTypedLine,
+	isIncomplete,
+	isTypedLine,
+	promptedCommand,
+	wholeCommand,
+	withPlainBlanks
+} from './command-lines.ts';
+import { nearMiss } from './near-miss.ts';
+import { changeAction, DIRECTIVES, ignoredComment, readScript, rebootActions, type ScriptLine } from './read-script.ts';
+
+interface Options {
+	/** What the fences are part of, for messages. */
+	owner?: 'lesson' | 'figure';
+	/** Whether `leader$` can be a prompt. */
+	hasLeader?: boolean;
+	definitions?: Definitions;
+	/** Replaces the check of an `# until`'s expression. It returns the expression with its definitions written out. */
+	condition?: (source: string, line: number) => string;
+}
+
+/** Reads the fences that contain commands, and checks them against the lesson. */
+export class ScriptFences {
+	constructor(
+		/** The lesson's machines. If its `cluster` has a mistake, this is undefined, and any name is accepted. */
+		private readonly machines: ReadonlySet<string> | undefined,
+		private readonly mistakes: Mistakes,
+		private readonly options: Options = {}
+	) {}
+
+	private fail(line: number, problem: string): never {
+		return this.mistakes.fail(line, problem);
+	}
+
+	/** Reads commands and the sample output between them. An incomplete command continues on the next line, as in bash. */
+	console(written: string[], firstLine: number): Block[] {
+		const content = written.map(withPlainBlanks);
+		const blocks: Block[] = [];
+		let output: string[] = [];
+		const flush = (): void => {
+			if (output.join('').trim()) blocks.push({ type: 'output', text: output.join('\n').replace(/(?<!\n)\n+$/, '') });
+			output = [];
+		};
+		for (let i = 0; i < content.length; i++) {
+			const line = firstLine + i;
+			const start = promptedCommand(content[i]!);
+			if (start) {
+				flush();
+				const node = this.machine(start.node, line);
+				const { text, last } = wholeCommand(start.text, content, i, (...size) => this.checkSize(...size, line));
+				i = last;
+				this.mistakes.recover(() => this.checkCommand(text, line));
+				blocks.push({ type: 'command', command: { node, text }, line });
+			} else if (isTypedLine(content[i]!)) {
+				const problem = addTypedLine(content[i]!, blocks.findLast((block) => block.type === 'command')?.command);
+				if (problem) this.fail(line, problem);
+			} else output.push(content[i]!);
+		}
+		flush();
+		if (!blocks.some((b) => b.type === 'command'))
+			this.fail(
+				firstLine - 1,
+				'this `console` fence has no commands. Commands start with a prompt, such as `mgr1$ docker node ls`.'
+			);
+		return blocks;
+	}
+
+	/** Reads a solution or a wrong attempt. @param step as it is above the fence */
+	attempt(written: string[], firstLine: number, step: Pick<Step, 'blocks'>): Attempt {
+		const before = this.mistakes.count;
+		const actions = this.actions(written, (i) => firstLine + i, step.blocks).map(({ action }) => action);
+		if (actions.length === 0 && this.mistakes.count === before) this.fail(firstLine - 1, 'this fence has no commands.');
+		return { actions, line: firstLine - 1 };
+	}
+
+	/** Reads what happens without the learner, where `leader$` can be the prompt. */
+	offstage(written: string[], firstLine: number, step: Pick<Step, 'blocks'>): Attempt {
+		const fences = new ScriptFences(this.machines, this.mistakes, { ...this.options, hasLeader: true });
+		return fences.attempt(written, firstLine, step);
+	}
+
+	/** @param above the step's blocks, whose changes `# change` can stand for */
+	actions(
+		written: string[],
+		lineAt: (index: number) => number,
+		above: readonly Block[] = []
+	): { action: Action; line: number }[] {
+		const shown = above.flatMap((block) => (block.type === 'change' ? [block.change] : []));
+		return readScript(written, lineAt, (...size) => this.checkSize(...size)).flatMap((one) =>
+			this.actionsOf(one, shown).map((action) => ({ action, line: one.line }))
+		);
+	}
+
+	private actionsOf({ line, source, ...content }: ScriptLine, shown: FileChange[]): Action[] {
+		const { mistakes } = this;
+		switch (content.type) {
+			case 'command':
+				this.machine(content.node, line);
+				mistakes.recover(() => this.checkCommand(content.text, line));
+				return [content];
+			case 'fault':
+				this.checkFault(content.text, line);
+				return [content];
+			case 'wait':
+				return [content.until === undefined ? content : { ...content, until: this.condition(content.until, line) }];
+			case 'reboot': {
+				const named = content.machines.map((name) => this.machine(name, line));
+				return rebootActions(named.length > 0 ? named : [...(this.machines ?? [])]);
+			}
+			case 'change': {
+				const { file, diff, isNew } = content;
+				// `# create the service` is a comment.
+				if (diff.length === 0 && /\s/.test(file) && !shown.some(({ path }) => file.includes(shortPath(path))))
+					return [];
+				const place = this.place(file, line);
+				const change =
+					diff.length > 0 ? readDiff(place, diff, line, mistakes.fail) : this.takeShown(place, line, shown);
+				return [changeAction(change, isNew, (problem) => this.fail(line, problem))];
+			}
+			case 'setting':
+				if (nearMiss(source))
+					mistakes.warn(line, `this line is ignored, because \`# ${content.name}\` only works in script files.`);
+				return [];
+			case 'near miss': {
+				const word = /^# ([a-z]\S*)/.exec(source)?.[1];
+				if (word !== undefined && nearestWord(word, DIRECTIVES, 2))
+					mistakes.tell(line, unknownWord(`a line can't begin with \`# ${word}\``, word, DIRECTIVES));
+				else mistakes.warn(line, ignoredComment(content.meant));
+				return [];
+			}
+			case 'warning':
+				mistakes.warn(line, content.text);
+				return [];
+			case 'problem':
+				mistakes.tell(line, content.text);
+				return [];
+		}
+	}
+
+	private condition(source: string, line: number): string {
+		const { condition, definitions } = this.options;
+		return condition?.(source, line) ?? checkedCondition(source, (problem) => this.fail(line, problem), definitions);
+	}
+
+	place(name: string, line: number): FilePlace {
+		const machines = [...(this.machines ?? name.split(':'))];
+		return placeOf(name, machines, (problem) => this.fail(line, problem), this.options.owner);
+	}
+
+	/** Takes the next change to a file out of those that the step shows. */
+	private takeShown(place: FilePlace, line: number, shown: FileChange[]): FileChange {
+		const at = shown.findIndex((change) => isSamePlace(change, place));
+		if (at < 0)
+			this.fail(line, "the step shows no more changes to this file above. Write the change's lines below this one.");
+		return shown.splice(at, 1)[0]!;
+	}
+
+	private checkSize(text: string, continuations: number, line: number): void {
+		if (text.length > LESSON_LIMITS.commandCharacters)
+			this.fail(line, `this command is too long. ${limitIs('commandCharacters', 'characters')}`);
+		if (continuations >= LESSON_LIMITS.commandLines)
+			this.fail(line, `this command is too long; is a quote missing? ${limitIs('commandLines', 'lines')}`);
+	}
+
+	private machine(name: string, line: number): string {
+		const { owner = 'lesson', hasLeader } = this.options;
+		const known = [...(this.machines ?? [name]), ...(hasLeader ? ['leader'] : [])];
+		if (!known.includes(name))
+			this.mistakes.tell(
+				line,
+				`there's no machine \`${name}\` in this ${owner}. Available machines: ${known.join(', ')}.`
+			);
+		return name;
+	}
+
+	private checkCommand(text: string, line: number): void {
+		if (isIncomplete(text)) this.fail(line, `this command is incomplete; is a quote or a bracket missing? ${text}`);
+		const error = parseShell(text).errors?.[0];
+		if (error?.message.includes('nesting depth'))
+			this.fail(line, `this command is nested too deeply. Swarmlab's limit is ${LIMITS.nesting} levels.`);
+		if (error) this.fail(line, `this command has a syntax error: ${error.message}.`);
+		// In quotes, comments and heredocs, punctuation is only text.
+		const wide = /[“”‘’]/u.exec(text) ?? /[—–：（）；，]/u.exec(text.replace(/"[^"]*"|'[^']*'|\s#.*|<<[^]*/g, ''));
+		if (wide)
+			this.fail(
+				line,
+				`this command contains \`${wide[0]}\`, which a shell doesn't understand. Use the plain ASCII character instead.`
+			);
+		const blank = blankProblem(text);
+		if (blank) this.fail(line, blank);
+	}
+
+	checkFault(text: string, line: number): void {
+		const verb = text.split(/\s+/)[0]!;
+		if (!FAULT_VERBS.includes(verb))
+			this.mistakes.tell(line, unknownWord(`unknown fault \`${verb}\``, verb, FAULT_VERBS));
+	}
+}
