@@ -27,3 +27,10 @@ export function otherEditions(lesson: Lesson): KeptEdition[] {
 	const others = all.filter(({ name }) => name !== editionName(lesson));
 	return others.length < all.length ? others : [];
 }
+
+/** Adds `formerNetwork` to a lesson of the course whose machines have moved. */
+export function withFormerNetwork(lesson: Lesson): Lesson {
+	const networks = otherEditions(lesson).map(({ edition }) => edition.cluster.network);
+	const formerNetwork = networks.find((network) => network !== lesson.cluster.network);
+	return formerNetwork ? { ...lesson, formerNetwork } : lesson;
+}

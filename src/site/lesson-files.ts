@@ -8,7 +8,7 @@ import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { SOURCE_LANGUAGE, byLanguage, inLanguage, type Language } from '../languages/table.ts';
 import { cheatSheet } from './cheat-sheet/cheat-sheet.ts';
-import { otherEditions } from './editions.ts';
+import { otherEditions, withFormerNetwork } from './editions.ts';
 import { checkLinks } from './essay/check-links.ts';
 import { essayPageName } from './essay/page-name.ts';
 import { readText, type LessonFile } from './find-lessons.ts';
@@ -112,7 +112,7 @@ export function withIndex(page: string, index: SiteIndex): string {
 
 /** The page has no use for what only `swarmlab lesson` and the build read. */
 const forPage = (lesson: Lesson): Lesson => ({
-	...lesson,
+	...withFormerNetwork(lesson),
 	steps: lesson.steps.map((step) => ({
 		...step,
 		blocks: step.blocks.map((block) => ('early' in block ? { ...block, early: undefined } : block)),

@@ -2,6 +2,7 @@ import { tick } from 'svelte';
 import { RECORDINGS } from '../work/saving/parts.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
+import { MovedAddresses } from './moved-addresses.ts';
 
 export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	const session = (): Session => {
@@ -17,6 +18,12 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 			);
 		}
 		return wanted;
+	};
+	let moved: { begun: Session['begun']; addresses: MovedAddresses } | undefined;
+	const addresses = (): MovedAddresses => {
+		const { begun, shape } = session();
+		if (!moved || moved.begun !== begun) moved = { begun, addresses: new MovedAddresses(shape, begun?.lesson) };
+		return moved.addresses;
 	};
 	const isHome = (): boolean => app.router.route.page === 'home';
 	let opening: Promise<void> | undefined;
@@ -35,13 +42,20 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	};
 	window.swarmlab = {
 		ready,
-		run: (command, options) => inWorld(() => session().run(machine(options?.node), command)),
+		run: (command, options) =>
+			inWorld(async () => {
+				const own = addresses();
+				const translated = own.command(command);
+				const result = await session().run(machine(options?.node), translated);
+				if (translated === command) return result;
+				return { ...result, stdout: own.output(result.stdout), stderr: own.output(result.stderr) };
+			}),
 		type: (text, options) =>
 			inWorld(async () => {
 				const name = machine(options?.node);
 				session().terminals.show(name);
 				await tick();
-				session().terminals.screens.type(name, text);
+				session().terminals.screens.type(name, addresses().keys(name, text));
 			}),
 		screen: (node) => (isHome() ? '' : session().terminals.screens.text(machine(node))),
 		fault: (text) =>

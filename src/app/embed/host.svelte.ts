@@ -1,4 +1,5 @@
 import { checksOf } from '../../core/lesson/lesson-types.ts';
+import { MovedAddresses } from '../api/moved-addresses.ts';
 import { isTelling } from '../simulation/session/story-events.ts';
 import { triesOf } from '../simulation/session/tries.ts';
 import { preferredLanguage } from '../../languages/table.ts';
@@ -183,10 +184,11 @@ async function play(app: EmbedState, code: string): Promise<void> {
 	const { session } = app;
 	if (!session) return;
 	const { typeActions } = await PLAYING.request();
+	const addresses = new MovedAddresses(session.shape, session.begun?.lesson);
 	const known = commandsIn(code).map(({ node, text }) => ({
 		type: 'command' as const,
 		node: machineNamed(session.machines, node)?.name ?? session.terminals.shown,
-		text
+		text: addresses.command(text)
 	}));
 	await typeActions(session, known);
 }
