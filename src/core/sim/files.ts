@@ -12,7 +12,7 @@ import {
 } from './filesystem.ts';
 import { isAllowed, isInGroup, isReadOnly, MountTree, type Credentials, type Mount } from './mounts.ts';
 import { spend, type WaitQueue } from './process.ts';
-import { memoized } from './memo.ts';
+import { normalPath, parentPath, segments } from './paths.ts';
 
 /** What can go wrong with a path. The texts are those of strerror(3). */
 const FILE_ERROR_TEXT = {
@@ -581,33 +581,7 @@ function isSpecial({ kind }: Inode): boolean {
 	return kind === 'device' || kind === 'socket';
 }
 
-/** '/a/../b' from '/c' and '../b': absolute, without '.', '..' (taken lexically, as `cd` does) and doubled slashes. */
-export function absolutePath(directory: string, path: string): string {
-	return normalPath(path.startsWith('/') ? path : `${directory}/${path}`);
-}
-
-/** Absolute but otherwise as given: '..' and a trailing slash keep their meaning for the disk. */
-export function joinPath(directory: string, path: string): string {
-	return path.startsWith('/') ? path : directory === '/' ? `/${path}` : `${directory}/${path}`;
-}
-
-const normalPath = memoized((path: string): string => {
-	const names: string[] = [];
-	for (const name of segments(path)) {
-		if (name === '..') names.pop();
-		else names.push(name);
-	}
-	return '/' + names.join('/');
-});
-
-const segments = memoized((path: string): readonly string[] =>
-	path.split('/').filter((name) => name !== '' && name !== '.')
-);
-
-export function parentPath(path: string): string {
-	const trimmed = path.replace(/\/+$/, '');
-	return trimmed.slice(0, trimmed.lastIndexOf('/') + 1) || '/';
-}
+export { absolutePath, joinPath, parentPath } from './paths.ts';
 
 function byCodeUnit(a: string, b: string): number {
 	return a < b ? -1 : a > b ? 1 : 0;
