@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -109,4 +109,22 @@ it("says what's wrong with the arguments or with the course", async () => {
 	expect(code).toBe(1);
 	expect(stderr).toMatch(/course\.yaml:3: the course lists the lesson `lost`/);
 	expect(readFileSync('package.json', 'utf8')).toContain('"name": "swarmlab"');
+});
+
+it('finds files whatever the case of their names', () => {
+	const root = folder(
+		{ one: 'One' },
+		{ 'COURSE.YAML': 'chapters:\n  - { id: all, lessons: [one] }\n', 'one/zh-cn.md': lesson('一') }
+	);
+	renameSync(join(root, 'one/en.md'), join(root, 'one/EN.MD'));
+	expect(entriesOf([root])).toMatchObject([
+		{ chapter: { id: 'all' }, languages: { en: { title: 'One' }, 'zh-CN': { title: '一' } } }
+	]);
+});
+
+it('writes a site for a folder that only has an essay', async () => {
+	const root = folder({ thoughts: 'Thoughts\nkind: essay' });
+	const { stdout } = await swarmlab('site', root, '--out', join(root, 'site'), '--url', 'https://example.org');
+	expect(stdout).toContain('Wrote a site with 1 essay');
+	expect(readFileSync(join(root, 'site/thoughts.html'), 'utf8')).toContain('Hello.');
 });

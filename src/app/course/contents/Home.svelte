@@ -53,7 +53,7 @@
 					<a class="button primary" href="#/lesson/{goOn.lesson}">{t.begin}<Icon name="chevron-right" /></a>
 				{/if}
 			</section>
-		{:else if !next}<p class="card current">{t.finished}</p>{/if}
+		{:else if !next && stages.length > 0}<p class="card current">{t.finished}</p>{/if}
 		<Route {stages} {next} hasStart={!goOn} />
 	</div>
 
