@@ -90,7 +90,9 @@ export default defineConfig({
 					shapes: /sandbox\/start-shape\.ts/,
 					// Helpers that all languages use. In the diagrams' file, one failed request could keep the texts from ever loading.
 					phrases: /core\/view\/(words\/|explain\/|networks\.ts)/,
-					'cluster-views': /views\/cluster-views\.ts/
+					'cluster-views': /views\/cluster-views\.ts/,
+					// Vim's keys use CodeMirror, too, which would otherwise get a file without a name of its own.
+					'text-editor': /editor\/text-editor\.ts/
 				})
 			}
 		}

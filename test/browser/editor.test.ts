@@ -89,6 +89,38 @@ describe('the editor', () => {
 		expect([await textOf(download), await printed(page, 'cat compose.yaml')]).toEqual(['# past!', '# past!']);
 	});
 
+	it("has Vim's keys for `vi`, also through ssh and after a reload", async () => {
+		const page = await site.open('#/lesson/first-swarm');
+		const { keyboard } = page;
+		const vim = async (typed: string, command: string): Promise<void> => {
+			await inText(page);
+			await keyboard.type(typed);
+			await keyboard.press('Escape');
+			await keyboard.type(command);
+		};
+		const saved = (): Promise<string> => printed(page, 'ssh wrk1 cat /tmp/compose.yaml');
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'ssh wrk1');
+		await shows(page, 'mgr1', 'root@wrk1');
+		await typeLine(page, 'cd /tmp; vim compose.yaml && wc -l compose.yaml');
+		await vim(`i${STACK}`, ':q\n');
+		await page.getByText('E37: No write since last change').waitFor();
+		expect(await axe(page)).toEqual([]);
+		await page.reload();
+		await hasText(page, STACK);
+		expect(await saved()).toBe('');
+		await vim('', ':wq\n');
+		await shows(page, 'mgr1', '5 compose.yaml');
+
+		// The terminal has the keyboard again.
+		await keyboard.type('vi +3 compose.yaml; wc -l copy\n');
+		await vim('ddGdddd', ':w copy\n');
+		await page.getByText('"copy" 2L').waitFor();
+		await vim('', 'ZQ');
+		await shows(page, 'mgr1', '2 copy');
+		expect(await saved()).toBe(`${STACK}\n`);
+	});
+
 	it('takes a file from Windows on a phone, and says in Chinese what is wrong with it', async () => {
 		const page = await site.open(LESSON, {
 			viewport: { width: 390, height: 844 },

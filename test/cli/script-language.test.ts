@@ -56,9 +56,7 @@ test('`exec` obeys every directive', async () => {
 
 test('so does a solution', () => {
 	const lesson = lessonWith('solution', SCRIPT);
-	expect(new LessonPlay(lesson, 1).attempt(lesson.steps[0]!.solutions[0]!).at(-1)!.result.stdout).toContain(
-		LAST_OUTPUT
-	);
+	expect(new LessonPlay(lesson).attempt(lesson.steps[0]!.solutions[0]!).at(-1)!.result.stdout).toContain(LAST_OUTPUT);
 	expect(warningsOf(lesson)).toEqual([]);
 });
 

@@ -190,6 +190,18 @@ describe('a recording', () => {
 	}
 	const OWN = COMPOSE.replace('redis', 'redis:alpine').replace('replicas: 2', 'replicas: 3');
 
+	test('has what was saved in `vi` once, and no command that would wait for keys', () => {
+		const play = atScale();
+		play.world.terminal('mgr1').input('vi notes\r');
+		wait(play, 1000);
+		play.world.writeFile('mgr1', 'notes', 'from the editor\n');
+		wait(play, 1000);
+		play.world.terminal('mgr1').input(':q\r');
+		wait(play, 1000);
+		const script = exported(play.world.recording(), 'sh');
+		expect(script.match(/from the editor|vi notes/g)).toEqual(['from the editor']);
+	});
+
 	test("works without the lesson's folder", () => {
 		const recording = readRecording(JSON.stringify(solutionRecording(lesson, false)));
 		const world = new World(recording);

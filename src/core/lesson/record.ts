@@ -65,6 +65,7 @@ export function recordedLesson(recording: Recording, world: World, words: Record
 			ended.endedAt = sim.now;
 			editors.get(ended)?.((edit) => {
 				if (edit) ended.action = actionOf(edit);
+				else moments.splice(moments.indexOf(ended), 1);
 			});
 		}
 	});

@@ -20,5 +20,5 @@ export function versionOf({ cluster, inputs }: Pick<Recording, 'cluster' | 'inpu
 /** Up to 0.3.0, every world refused these images. Recordings and lessons that have no list of their own may depend on that. */
 export const MISSING_UP_TO_0_3_0: readonly string[] = ['nosuch*', 'hypriot/*', 'nigelpoulton/*'];
 
-/** The version in package.json. Raise both with every release. */
-export const SWARMLAB_VERSION = '0.4.0';
+/** Swarmlab's version. It has to equal `version` in package.json. */
+export const SWARMLAB_VERSION = '0.5.0';

@@ -159,8 +159,12 @@ const sentences = {
 		'Swarmlab 有两个编辑器。可以打开页面上的“文件”标签页，也可以在终端里用：nano 文件名',
 	"Swarmlab doesn't simulate most of the files in /proc and /sys.": 'Swarmlab 没有模拟 /proc 和 /sys 里的大部分文件。',
 	'Swarmlab has one pager. To read a file, use: less FILE': 'Swarmlab 里只有一个分页程序。查看文件可以用：less 文件名',
-	"Swarmlab doesn't have vi. Press Enter to use nano instead: Ctrl+O saves, and Ctrl+X exits.":
-		'Swarmlab 里没有 vi。按回车改用 nano：Ctrl+O 保存，Ctrl+X 退出。',
+	"Swarmlab opens the file in its editor, with Vim's keys. Type :wq there to save it and come back.":
+		'Swarmlab 会在编辑器里打开这个文件，按键和 Vim 一样。在那里输入 :wq，即可保存并回到终端。',
+	"Swarmlab's vi only takes one file and +LINE, so its other arguments have no effect here.":
+		'Swarmlab 的 vi 只接受一个文件和“+行号”，其他参数在这里不起作用。',
+	"Swarmlab's vi needs the name of a file, and doesn't work in containers. Press Enter to use nano instead: Ctrl+O saves, and Ctrl+X exits.":
+		'Swarmlab 的 vi 需要指定文件名，而且不能在容器里使用。按回车改用 nano：Ctrl+O 保存，Ctrl+X 退出。',
 	"Swarmlab's programs take no processor time, so the load is always 0.":
 		'Swarmlab 里的程序不占用处理器时间，所以负载总是 0。',
 	"Swarmlab's tcpdump shows one line per packet, without its contents. It leaves out DNS, ARP, ICMP errors, image downloads, and most of TCP's acknowledgements and retries.":

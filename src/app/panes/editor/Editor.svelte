@@ -50,6 +50,7 @@
 	let status = $derived.by(() => {
 		if (!file || text === undefined || (file.refusal && draft !== undefined)) return '';
 		if (session.facts.lookedAt) return file.seen?.kind === 'missing' ? t.notThereYet : t.asItWas;
+		if (file.vi && (draft !== undefined || file.seen?.kind === 'missing')) return t.notWritten;
 		if (draft !== undefined) return t.saving;
 		const { machine } = file;
 		if (file.seen?.kind === 'missing') return isNarrow ? t.isNewShort : t.isNew(machine);

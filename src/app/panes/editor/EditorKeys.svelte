@@ -2,11 +2,12 @@
 <script lang="ts">
 	import { startCompletion } from '@codemirror/autocomplete';
 	import { indentLess, indentMore, redo, undo } from '@codemirror/commands';
+	import type { Command } from '@codemirror/view';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { TextEditor } from './text-editor.ts';
 	import { useWords } from './words.ts';
 
-	let { editor }: { editor: TextEditor } = $props();
+	let { editor, vimKey }: { editor: TextEditor; vimKey: ((key: string) => Command) | undefined } = $props();
 	const words = useWords();
 	let t = $derived(words().phoneKeys);
 
@@ -19,18 +20,25 @@
 	] as const;
 	const SIGNS = [':', '-', '"'];
 
+	function press(sign: string): void {
+		if (!vimKey || !editor.run(vimKey(sign))) editor.type(sign);
+	}
+
 	/** The focus stays in the text, or the keyboard would close. */
 	const keepFocus = (event: Event): void => event.preventDefault();
 </script>
 
 <div class="keys" role="group" aria-label={t.name}>
-	{#each COMMANDS as [name, command, icon] (name)}
+	{#if vimKey}
+		<button type="button" onmousedown={keepFocus} onclick={() => editor.run(vimKey('<Esc>'))}>Esc</button>
+	{/if}
+	{#each COMMANDS.filter(([name]) => !vimKey || name !== 'suggest') as [name, command, icon] (name)}
 		<button type="button" aria-label={t[name]} onmousedown={keepFocus} onclick={() => editor.run(command)}>
 			<Icon name={icon} />
 		</button>
 	{/each}
 	{#each SIGNS as sign (sign)}
-		<button type="button" onmousedown={keepFocus} onclick={() => editor.type(sign)}>{sign}</button>
+		<button type="button" onmousedown={keepFocus} onclick={() => press(sign)}>{sign}</button>
 	{/each}
 </div>
 

@@ -12,7 +12,7 @@
 </script>
 
 <script lang="ts">
-	import { onMount, untrack } from 'svelte';
+	import { onMount, tick, untrack } from 'svelte';
 	import { eraOf } from '../../../core/era/eras.ts';
 	import { LARGEST_FILE } from '../../../core/world/file-inputs.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -21,6 +21,7 @@
 	import EditorKeys from './EditorKeys.svelte';
 	import { isStackFile, kindOf } from './file-kind.ts';
 	import { oddCharacters } from './odd-characters.ts';
+	import { VIM } from './parts.ts';
 	import ProblemList from './ProblemList.svelte';
 	import { problemsOf, type Problem } from './problems.ts';
 	import { TextEditor } from './text-editor.ts';
@@ -46,6 +47,20 @@
 	/** With the text that they were found in. */
 	let checked = $state.raw<{ text: string; problems: Problem[]; isStack: boolean }>();
 
+	let isVi = $derived(file.vi !== undefined);
+	let vim = $derived(isVi ? VIM.now : undefined);
+	let vimKeys = $derived(vim?.vimKeys({ files: session.files, file, quit: () => void quitVi() }));
+
+	async function quitVi(): Promise<void> {
+		const { files, terminals } = session;
+		files.discard(file);
+		const terminal = files.quitVi(file) ?? terminals.shown;
+		if (files.tabs.length === 1) files.hide();
+		terminals.show(terminal);
+		await tick();
+		if (!settings.touch) terminals.screens.focus(terminal);
+	}
+
 	onMount(() => {
 		const made = (editor = new TextEditor(place, text, left.get(file)));
 		return () => {
@@ -63,19 +78,20 @@
 			placeholder: t.placeholder,
 			phrases: t.phrases,
 			completion: stackCompletion(file.path, eraOf(client).capabilities.compose.newest, t.ignoredShort),
+			vim: vimKeys,
 			allows: (length) => length <= LARGEST_FILE || (ontoolong(), false),
-			onType: (typed) => session.files.type(file, typed),
+			onType: (typed) => session.files.type(file, vim?.withLastNewline(typed) ?? typed),
 			onSave: () => session.files.saveNow()
 		});
 	});
 
 	$effect(() => {
-		editor?.show(text);
+		editor?.show(vim?.withoutLastNewline(text) ?? text);
 		editor?.mark(file.marked);
 	});
 
 	$effect(() => {
-		if (!editor || !session.files.wantsKeys) return;
+		if (!editor || !session.files.wantsKeys || (isVi && !vim)) return;
 		session.files.wantsKeys = false;
 		editor.focus();
 	});
@@ -120,14 +136,14 @@
 </script>
 
 <div class="text" bind:this={place} onfocusout={() => queueMicrotask(() => session.files.saveNow())}></div>
-<p class="hint" class:visually-hidden={settings.touch} id={hintId}>{t.leave}</p>
+<p class="hint" class:visually-hidden={settings.touch && !isVi} id={hintId}>{isVi ? t.vimKeys : t.leave}</p>
 <ProblemList
 	problems={checked?.problems ?? []}
 	isStack={checked?.isStack ?? false}
 	onchoose={({ line }) => editor?.goTo(line)}
 	onreplace={replace}
 />
-{#if settings.touch && editor}<EditorKeys {editor} />{/if}
+{#if settings.touch && editor}<EditorKeys {editor} vimKey={vim?.vimKey} />{/if}
 
 <style>
 	.text {

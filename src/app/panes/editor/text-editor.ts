@@ -40,6 +40,8 @@ export interface EditorSettings {
 	placeholder: string;
 	phrases: Record<string, string>;
 	completion: CompletionSource;
+	/** Vim's keys. They replace the suggestions, whose list would take Esc and Enter. */
+	vim: Extension | undefined;
 	/** @returns false to refuse a text, because it's too long */
 	allows(length: number): boolean;
 	onType(text: string): void;
@@ -89,7 +91,7 @@ export class TextEditor {
 		const extensions = [
 			LANGUAGES[given.kind],
 			placeholder(given.placeholder),
-			autocompletion({ override: [given.completion], icons: false }),
+			given.vim ?? autocompletion({ override: [given.completion], icons: false }),
 			keymap.of([
 				{ key: 'Tab', run: (view) => acceptCompletion(view) || indent(view), shift: indentLess },
 				{ key: 'Mod-s', run: save },
@@ -173,9 +175,11 @@ export class TextEditor {
 		this.focus();
 	}
 
-	run(command: Command): void {
-		command(this.view);
+	/** @returns whether the command has done anything */
+	run(command: Command): boolean {
+		// The command may move the focus on, to Vim's command line.
 		this.focus();
+		return command(this.view);
 	}
 
 	focus(): void {

@@ -1,3 +1,4 @@
+import { VI_QUIT, viRequestAfter, type ViRequest } from '../../../core/shell/vi-mark.ts';
 import { fullPath, isSamePlace, type FilePlace } from '../../../core/world/file-inputs.ts';
 import type { Refusal } from '../../../core/world/machine-files.ts';
 import { OpenFile } from './open-file.svelte.ts';
@@ -35,6 +36,8 @@ export class OpenFiles {
 	private newsTimer: ReturnType<typeof setTimeout> | undefined;
 	/** Grows with everything that's written, which makes answers to earlier reads stale. */
 	private writes = 0;
+	/** The file that `vi` waits for in each machine's terminal. */
+	private readonly viRequests = new Map<string, ViRequest | undefined>();
 
 	constructor(
 		private readonly session: Session,
@@ -55,10 +58,12 @@ export class OpenFiles {
 	/** @returns why it couldn't be saved */
 	async write(machine: string, path: string, text: string): Promise<Refusal | undefined> {
 		const place = { machine, path: fullPath(path) };
+		const replaced = this.tabOf(place)?.draft;
 		await this.save();
 		const refusal = await this.put(place, text);
 		const tab = this.tabOf(place);
-		if (tab && !refusal) tab.draft = undefined;
+		// After `:w`, typing can go on before the answer is here.
+		if (tab && !refusal && (!tab.vi || tab.draft === replaced)) tab.draft = undefined;
 		return refusal;
 	}
 
@@ -78,13 +83,37 @@ export class OpenFiles {
 		this.reveal();
 	}
 
+	/** Looks for the beginning and end of `vi` in a terminal's output. */
+	followVi(terminal: string, output: string): void {
+		const before = this.viRequests.get(terminal);
+		const request = viRequestAfter(output, before);
+		if (request === before) return;
+		this.viRequests.set(terminal, request);
+		if (this.session.phase !== 'live') return;
+		for (const tab of this.tabs) if (tab.vi === before) tab.vi = undefined;
+		this.openForVi(request);
+		// If `vi` has ended in its terminal, what was typed in the editor isn't lost.
+		this.saveNow();
+	}
+
+	/** Ends the `vi` that waits for a file. A draft that's left is saved like any other. @returns the machine of its terminal */
+	quitVi(tab: OpenFile): string | undefined {
+		const [terminal] = [...this.viRequests].find(([, request]) => request && request === tab.vi) ?? [];
+		tab.vi = undefined;
+		// Ctrl+U clears any keys that were typed before the editor was there.
+		if (terminal) this.session.input(terminal, `\x15${VI_QUIT}\r`);
+		return terminal;
+	}
+
 	hide(): void {
+		if (this.shown) this.quitVi(this.shown);
 		this.isOpen = false;
 		this.session.changed(false);
 	}
 
 	/** @returns false if it has changes that can't be saved: then it stays open */
 	async close(tab: OpenFile): Promise<boolean> {
+		this.quitVi(tab);
 		if (!this.session.facts.lookedAt) await this.save();
 		if (tab.draft !== undefined) return false;
 		const at = this.tabs.indexOf(tab);
@@ -112,7 +141,8 @@ export class OpenFiles {
 		}, SAVE_MS);
 		if (!session.facts.lookedAt || tab.isBranching) return;
 		tab.isBranching = true;
-		void this.save()?.then(() => (tab.isBranching = false));
+		const branching = tab.vi ? session.time.here().catch(() => {}) : this.save();
+		void branching?.then(() => (tab.isBranching = false));
 	}
 
 	/** Gives up what couldn't be saved. */
@@ -128,7 +158,7 @@ export class OpenFiles {
 
 	/** To be called before anything else is done. @returns undefined if there's nothing to wait for */
 	save(): Promise<void> | undefined {
-		if (!this.saving && this.tabs.every(({ draft }) => draft === undefined)) return undefined;
+		if (!this.saving && this.tabs.every(({ draft, vi }) => draft === undefined || vi)) return undefined;
 		const saving = (this.saving?.then(() => this.saveDrafts()) ?? this.saveDrafts()).finally(() => {
 			if (this.saving === saving) this.saving = undefined;
 		});
@@ -170,6 +200,7 @@ export class OpenFiles {
 		this.tabs = (kept?.tabs ?? []).filter(isThere).map((tab) => new OpenFile(tab, tab.draft));
 		this.shown = this.tabs[kept?.shown ?? 0];
 		this.isOpen = kept?.isOpen ?? false;
+		for (const request of this.viRequests.values()) this.openForVi(request);
 		this.mayHaveChanged();
 		this.saveNow();
 	}
@@ -177,8 +208,16 @@ export class OpenFiles {
 	forget(): void {
 		this.writes++;
 		this.hasSaved = false;
+		this.viRequests.clear();
 		this.tabs = [];
 		this.shown = undefined;
+	}
+
+	private openForVi(request: ViRequest | undefined): void {
+		if (!request || !this.session.machines.some(({ name }) => name === request.machine)) return;
+		this.open(request.machine, request.path, request.line > 1 ? [request.line] : []);
+		this.shown!.vi = request;
+		this.wantsKeys = true;
 	}
 
 	private tabOf(place: FilePlace): OpenFile | undefined {
@@ -195,7 +234,7 @@ export class OpenFiles {
 	private async saveDrafts(): Promise<void> {
 		for (const tab of this.tabs) {
 			const { draft } = tab;
-			if (draft === undefined || !this.tabs.includes(tab)) continue;
+			if (draft === undefined || tab.vi || !this.tabs.includes(tab)) continue;
 			try {
 				tab.refusal = await this.put(tab, draft);
 				if (!tab.refusal && tab.draft === draft) tab.draft = undefined;

@@ -1,3 +1,4 @@
+import type { ViRequest } from '../../../core/shell/vi-mark.ts';
 import type { FilePlace } from '../../../core/world/file-inputs.ts';
 import type { Refusal, SeenFile } from '../../../core/world/machine-files.ts';
 
@@ -15,6 +16,8 @@ export class OpenFile implements FilePlace {
 	refusal = $state.raw<Refusal | undefined>();
 	/** Numbers of the lines that are marked, from 1. */
 	marked = $state.raw<readonly number[]>([]);
+	/** Set while `vi` waits for this file. Then the editor has Vim's keys, and only `:w` saves the draft. */
+	vi = $state.raw<ViRequest | undefined>();
 
 	constructor({ machine, path }: FilePlace, draft?: string) {
 		this.machine = machine;

@@ -145,6 +145,7 @@ export class Session {
 			frame: (...frame) => this.take(...frame),
 			output: (machine, text) => {
 				this.terminals.write(machine, text, this.phase === 'live');
+				this.files.followVi(machine, text);
 				this.files.mayHaveChanged();
 			},
 			recorded: (first, inputs) => {
@@ -294,6 +295,7 @@ export class Session {
 		for (const [machine, text] of Object.entries(past.output)) this.terminals.screens.rewrite(machine, text);
 		this.hasOtherSizes = true;
 		this.showPresent();
+		for (const [machine, text] of Object.entries(past.output)) this.files.followVi(machine, text);
 		// The learner goes on with the step that they're reading.
 		if (past.lesson && step >= 0 && past.lesson.current !== step) void this.call('enterStep', step);
 		this.changed();

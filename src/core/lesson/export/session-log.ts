@@ -164,6 +164,7 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 			running.delete(event.id);
 			editors.get(event.id)?.((edit) => {
 				if (edit) log.entries[log.entries.indexOf(entry)] = { ...saved(edit), before: entry.before };
+				else log.entries.splice(log.entries.indexOf(entry), 1);
 			});
 		}
 	});

@@ -1,4 +1,4 @@
-import { fullPath, type FilePlace } from '../../world/file-inputs.ts';
+import { fullPath, isFileInput, isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
 import { diskOf } from '../../world/machine-files.ts';
 import type { World } from '../../world/world.ts';
 import type { Edit } from './describe-edit.ts';
@@ -7,7 +7,8 @@ const IN_EDITOR = /^\s*(?:sudo +)?(?:nano|vim?) +([\w./~-]+)\s*$/;
 
 /**
  * Tells what a command such as `nano compose.yaml` has done to its file. The keys that were typed are of no use to anybody else.
- * @returns undefined for other commands. Otherwise, call it when the command has ended
+ * @returns undefined for other commands. Otherwise, call it when the command has ended. There's no edit if nothing
+ * has changed, or if `vi` has used the page's editor, whose saves are inputs of their own
  */
 export function followEditor(
 	world: World,
@@ -22,5 +23,12 @@ export function followEditor(
 		void world.sim.after(0, () => then(world.readFile(machine, place.path)));
 	let before: string | undefined;
 	read((text) => (before = text));
-	return (done) => read((text) => done(text === undefined || text === before ? undefined : { ...place, before, text }));
+	const inputs = world.inputs.length;
+	const isSavedByPage = (): boolean =>
+		!/\bnano /.test(line) &&
+		world.inputs.slice(inputs).some((input) => isFileInput(input) && isSamePlace(input, place));
+	return (done) =>
+		read((text) =>
+			done(text === undefined || text === before || isSavedByPage() ? undefined : { ...place, before, text })
+		);
 }

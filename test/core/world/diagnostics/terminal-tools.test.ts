@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { viRequestAfter } from '../../../../src/core/shell/vi-mark.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/core/world/whole-world.ts';
@@ -33,6 +34,17 @@ test('less pages through a pipe, searches, and wraps long lines', () => {
 	expect(press("printf '%090d\\n' 1 > long; less +G long\r")).toBe(`${'0'.repeat(80)}|0000000001|~|~|~|(END)`);
 	press('q');
 	expect(press('less long | wc -c\r')).toContain('91|');
+});
+
+test("vi asks for the page's editor until it ends, except in a container", () => {
+	const request = viRequestAfter(press("vi +2 'a; b'\r"), undefined);
+	expect(request).toEqual({ machine: 'mgr1', folder: '/root', path: '/root/a; b', line: 2 });
+	expect(viRequestAfter(press('x'), request)).toBe(request);
+	expect(viRequestAfter(press('\x03'), request)).toBeUndefined();
+	const inContainer = press('docker run -it alpine vi a\r', 20);
+	expect(inContainer).toContain('Run nano a instead?');
+	expect(viRequestAfter(inContainer, undefined)).toBeUndefined();
+	press('n\r', 5);
 });
 
 test('vi offers nano', () => {

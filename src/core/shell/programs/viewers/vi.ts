@@ -1,25 +1,43 @@
+import { joinPath } from '../../../sim/files.ts';
+import type { Process } from '../../../sim/process.ts';
 import type { Program, Sys } from '../../../sim/sys.ts';
+import { VI_END, VI_QUIT, viMark } from '../../vi-mark.ts';
 import { MissingProgram } from '../missing.ts';
 import { allPrograms } from '../table.ts';
 
-/** There's no vi, so it offers nano. It asks first, because vi's keys would end up in the file. */
+const ERASE_LAST_LINE = '\x1b[A\x1b[2K';
+
+/**
+ * Has the page open a file in its editor, with Vim's keys, and waits until that's closed. Meanwhile it offers nano: the editor
+ * can't reach a container's files, and stored recordings have answers to this question.
+ */
 export const vi: Program = {
 	name: 'vi',
 	*run(sys) {
-		const name = sys.argv[0]!.replace(/^.*\//, '');
-		if (!sys.terminal(0) || !sys.terminal(1)) return yield* new MissingProgram(name).run(sys);
-		const argv = [
-			'nano',
-			...sys.argv
-				.slice(1)
-				.filter((word) => !/^[-+]/.test(word))
-				.slice(-1)
-		];
-		sys.machine.sim.notes.tell(
-			"Swarmlab doesn't have vi. Press Enter to use nano instead: Ctrl+O saves, and Ctrl+X exits."
+		const { machine, cwd } = sys;
+		const [program = '', ...words] = sys.argv;
+		if (!sys.terminal(0) || !sys.terminal(1)) return yield* new MissingProgram(program.replace(/^.*\//, '')).run(sys);
+		const file = words.findLast((word) => !/^[-+]/.test(word));
+		const line = words.find((word) => /^\+\d{1,9}$/.test(word));
+		const path = joinPath(cwd, file ?? '.');
+		const isContainer = machine.signalFirst !== undefined;
+		const usesEditor = !isContainer && !machine.files.isDirectory(path);
+		// Ordinary notes would wait until the question has been answered.
+		const note = (text: string): Process<void> => sys.stdout.write(`\x1b[36m${text}\x1b[39m\n`);
+		yield* note(
+			usesEditor
+				? "Swarmlab opens the file in its editor, with Vim's keys. Type :wq there to save it and come back."
+				: "Swarmlab's vi needs the name of a file, and doesn't work in containers. Press Enter to use nano instead: Ctrl+O saves, and Ctrl+X exits."
 		);
-		yield* sys.stdout.write(`Run ${argv.join(' ')} instead? [Y/n] `);
-		if (!/^(y|yes)?$/i.test(((yield* sys.stdin.read()) ?? 'n').trim())) return 1;
+		if (words.some((word) => word !== file && word !== line))
+			yield* note("Swarmlab's vi only takes one file and +LINE, so its other arguments have no effect here.");
+		const mark = usesEditor ? viMark({ machine: machine.hostname, path, folder: cwd, line: Number(line ?? 1) }) : '';
+		const argv = file === undefined ? ['nano'] : ['nano', file];
+		yield* sys.stdout.write(`${mark}Run ${argv.join(' ')} instead? [Y/n] `);
+		const answer = ((yield* sys.stdin.read()) ?? 'n').trim();
+		yield* sys.stdout.write(answer === VI_QUIT ? VI_END + ERASE_LAST_LINE : VI_END);
+		if (answer === VI_QUIT) return 0;
+		if (!/^(y|yes)?$/i.test(answer)) return 1;
 		const { nano } = (yield* allPrograms.load()).PROGRAMS.usual;
 		return yield* nano.run(Object.assign(Object.create(sys) as Sys, { argv }));
 	}
