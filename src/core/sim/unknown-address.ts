@@ -25,7 +25,7 @@ export function noteUnknownAddress(net: Net, address: string, purpose?: 'swarm')
 		.join(', ');
 	notes.tell(
 		purpose
-			? `Swarmlab has no machine with the address ${address}. If it's from a guide, run docker swarm leave --force here, and try again with one of these: ${choices}`
+			? `Swarmlab has no machine with the address ${address}. If it's from a guide, use one of these instead: ${choices}. To undo this attempt first, use: docker swarm leave --force`
 			: `Swarmlab has no machine with the address ${address}. If it's from a guide, use one of these instead: ${choices}`
 	);
 }

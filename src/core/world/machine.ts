@@ -17,7 +17,7 @@ import { UNOPENED_SIZE } from '../shell/terminal-size.ts';
 import { Tty } from '../shell/tty.ts';
 import { withClock } from '../sim/clock.ts';
 import { Files } from '../sim/files.ts';
-import { nameServerOf } from '../formats/name-server.ts';
+import { addressInHosts, nameServerOf } from '../formats/name-server.ts';
 import type { Host, Net } from '../sim/net.ts';
 import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';
@@ -515,6 +515,7 @@ export class Machine implements MachineFace {
 					address: this.address,
 					era: this.era,
 					executor: parts.executor,
+					addressInHosts: (name) => addressInHosts(this.files, name),
 					onStoreChange: parts.onStoreChange,
 					onPanic: (why, fields) => this.panicked(why, fields),
 					logError: (text, fields) => this.unit.logError(text, fields),

@@ -57,7 +57,20 @@ export function powerPrograms(power: PowerFace): Program[] {
 			return 0;
 		}
 	};
-	return [atOnce('poweroff', false), atOnce('halt', false), atOnce('reboot', true), shutdown];
+	return [atOnce('poweroff', false), atOnce('halt', false), atOnce('reboot', true), shutdown].map(withHelp);
+}
+
+/** Asking for help mustn't switch the machine off. */
+function withHelp(program: Program): Program {
+	const { name } = program;
+	return {
+		name,
+		*run(sys) {
+			if (!sys.argv.includes('--help')) return yield* program.run(sys);
+			yield* sys.stdout.write(`${name} ${name === 'shutdown' ? '[-h|-r|-c] [TIME]' : '[-f]'}\n`);
+			return 0;
+		}
+	};
 }
 
 /** Of `now`, minutes such as `+5` or `5`, and times of the day such as `23:30`. */

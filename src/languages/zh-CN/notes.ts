@@ -29,8 +29,8 @@ const sentences = {
 	// Guides that were written for other machines
 	"Swarmlab has no machine with the address {address}. If it's from a guide, use one of these instead: {choices}":
 		'Swarmlab 里没有地址为 {address} 的机器。如果这个地址来自教程，请换成这里的地址：{choices}',
-	"Swarmlab has no machine with the address {address}. If it's from a guide, run docker swarm leave --force here, and try again with one of these: {choices}":
-		'Swarmlab 里没有地址为 {address} 的机器。如果这个地址来自教程，先在本机执行 docker swarm leave --force，再换成这里的地址重试：{choices}',
+	"Swarmlab has no machine with the address {address}. If it's from a guide, use one of these instead: {choices}. To undo this attempt first, use: docker swarm leave --force":
+		'Swarmlab 里没有地址为 {address} 的机器。如果这个地址来自教程，请换成这里的地址：{choices}。重试之前，可以先撤销这次操作：docker swarm leave --force',
 	'Swarmlab moves this manager to its new address. Real Docker keeps the old one in its list of managers and in the join command, so restore a real swarm at the address that it had.':
 		'Swarmlab 会让这个管理节点改用新地址。真实的 Docker 在管理节点列表和加入命令里仍然保留旧地址，所以恢复真实的集群时，要使用原来的地址。',
 	"Swarmlab's machine {machine} has no interface {name}. To list its interfaces, use: ip addr":

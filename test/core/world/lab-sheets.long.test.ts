@@ -143,6 +143,7 @@ test('gateways answer those who have a route to them', () => {
 	expect(answering('docker exec $(docker ps -qf name=task)', all)).toBe(all.replace(' 10.0.0.254', ''));
 	expect(answering('docker run --network shut alpine', `10.9.0.1 ${all}`)).toBe('10.9.0.1');
 	expect(answering('', '172.17.0.2')).toBe('172.17.0.2');
+	expect(answering('docker run --add-host machine:host-gateway alpine', 'machine')).toBe('machine');
 	expect(run('curl -s 172.17.0.1:82')).toContain('Welcome');
 	expect(run('docker exec $(docker ps -qf name=task) wget -qO- 172.18.0.1:82')).toContain('Welcome');
 	expect(notes()).toEqual([]);
@@ -210,4 +211,16 @@ test.each([
 	run('docker swarm leave --force');
 	expect(publish('2377:80')).toMatch(/^\w{64}\n$/);
 	expect(run('docker swarm init')).toContain('listen tcp 0.0.0.0:2377: bind: address already in use');
+});
+
+test('a worker joins by a name in its /etc/hosts', () => {
+	const { run } = startMachines('29', { workers: 1, formed: false });
+	const token = run('docker swarm init >/dev/null; docker swarm join-token -q worker').trim();
+	expect(run(`echo 10.0.0.1 manager >> /etc/hosts; docker swarm join --token ${token} manager:2377`, 'wrk1')).toContain(
+		'joined'
+	);
+});
+
+test("reboot --help doesn't reboot", () => {
+	expect(startMachines('29').run('reboot --help; sleep 10; hostname')).toBe('reboot [-f]\nmgr1\n');
 });

@@ -375,7 +375,8 @@ export class ContainerLives {
 		record.isOomKilled = false;
 		record.pid = life.pid;
 		record.startedMs = sim.wallMs;
-		if (!joined) writeHosts(record, hostAddresses(record, life), context.era);
+		if (!joined)
+			writeHosts(record, hostAddresses(record, life), context.era, this.containers.networks.extraHosts(record));
 		this.trace(record, 'running', mounts);
 		this.setStatus(record, 'running');
 		this.event(record, 'start');

@@ -97,9 +97,14 @@ const HOSTS: readonly string[] = [
 const LONG_HOSTS = HOSTS.map((line) => line.replace(/^f[ef]00::/, (address) => `${address}0`));
 
 /** /etc/hosts as it is when the container runs. */
-export function writeHosts(record: ContainerRecord, addresses: readonly string[], era: Era): void {
+export function writeHosts(
+	record: ContainerRecord,
+	addresses: readonly string[],
+	era: Era,
+	extraHosts: readonly string[]
+): void {
 	const own = addresses.map((address) => `${address}\t${record.config.Hostname}\n`);
-	const extra = (record.hostConfig.ExtraHosts ?? []).map((entry) => {
+	const extra = extraHosts.map((entry) => {
 		const colon = entry.indexOf(':');
 		return `${entry.slice(colon + 1)}\t${entry.slice(0, colon)}\n`;
 	});

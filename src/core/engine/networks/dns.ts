@@ -25,7 +25,7 @@ export interface NameSources {
  */
 export function resolveName(asked: string, record: ContainerRecord, sources: NameSources): string[] {
 	if (asked === record.config.Hostname) return addressesOf(record);
-	for (const entry of record.hostConfig.ExtraHosts ?? []) {
+	for (const entry of sources.networks.extraHosts(record)) {
 		if (entry.startsWith(`${asked}:`)) return [entry.slice(asked.length + 1)];
 	}
 	const name = asked.toLowerCase().replace(/\.$/, '');

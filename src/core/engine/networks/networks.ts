@@ -210,6 +210,13 @@ export class Networks implements NetworkBackend {
 		return endpoint;
 	}
 
+	/** A container's `--add-host` entries, with the default bridge's address in place of `host-gateway`. */
+	extraHosts({ hostConfig }: ContainerRecord): string[] {
+		return (hostConfig.ExtraHosts ?? []).map((entry) =>
+			entry.replace(/:host-gateway$/, `:${this.named('bridge')!.gateway}`)
+		);
+	}
+
 	/** The bridge between a container and its machine. */
 	wayOut({ id, networks }: ContainerRecord): Inside | undefined {
 		const own = networks.map(({ networkId = '' }) => this.disk.networks.get(networkId));

@@ -7,6 +7,7 @@ import type { Lookup } from './registry.ts';
 import type { RegistrySession } from './session.ts';
 import { registrySession } from './late.ts';
 import { noteUnknownAddress } from '../../sim/unknown-address.ts';
+import { addressInHosts } from '../../formats/name-server.ts';
 
 /** Asks the registry that a reference names, whether it's outside or on a machine. */
 export function* findImage(
@@ -37,10 +38,6 @@ export function* sessionWith(
 function addressOf({ net, files }: EngineContext, host: string): string | undefined {
 	if (isIpAddress(host)) return host;
 	if (/(^|\.)localhost$/.test(host)) return '127.0.0.1';
-	for (const line of files.exists('/etc/hosts') ? files.read('/etc/hosts').split('\n') : []) {
-		const [address = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
-		if (names.includes(host) && isIpAddress(address)) return address;
-	}
 	const machine = net.find(host);
-	return machine && !machine.distant ? machine.address : undefined;
+	return addressInHosts(files, host) ?? (machine && !machine.distant ? machine.address : undefined);
 }

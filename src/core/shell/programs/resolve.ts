@@ -1,6 +1,7 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { noteUnknownAddress } from '../../sim/unknown-address.ts';
+import { addressInHosts } from '../../formats/name-server.ts';
 
 /** Where a name or an address leads. */
 export interface Destination {
@@ -43,7 +44,7 @@ export function* resolve(
 		const address = isAddress ? name : name === 'localhost' ? '127.0.0.1' : host.address;
 		return { machine: host.name, address, addresses: [address] };
 	}
-	const address = isAddress ? name : addressInHosts(sys, name);
+	const address = isAddress ? name : addressInHosts(sys.machine.files, name);
 	if (address !== undefined) {
 		noteUnknownAddress(net, address);
 		const isOwn = net.find(hostname)?.roleOf?.(address) === 'gateway';
@@ -62,13 +63,4 @@ export function* resolve(
 		leftMs -= timeoutMs;
 	}
 	return 'temporary failure';
-}
-
-function addressInHosts({ machine: { files } }: Pick<Sys, 'machine'>, name: string): string | undefined {
-	if (!files.exists('/etc/hosts')) return undefined;
-	for (const line of files.read('/etc/hosts').split('\n')) {
-		const [address, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
-		if (address && names.includes(name)) return address;
-	}
-	return undefined;
 }

@@ -339,12 +339,16 @@ class Membership implements Swarm {
 		if (this.record || this.runner) throw texts.notAvailable(texts.ALREADY_MEMBER);
 		const { disk, net, host, era } = this.options;
 		if (request.remoteAddrs.length === 0) throw badRequest('at least 1 RemoteAddr is required to join');
-		for (const remote of request.remoteAddrs) noteUnknownAddress(net, hostOf(remote), 'swarm');
+		const remotes = request.remoteAddrs.map((remote) => {
+			const name = hostOf(remote);
+			return net.find(name, host.name) ? remote : remote.replace(name, this.options.addressInHosts?.(name) ?? name);
+		});
+		for (const remote of remotes) noteUnknownAddress(net, hostOf(remote), 'swarm');
 		for (const own of [request.advertiseAddr, request.listenAddr]) noteForeignAddress(own, host, net, 'swarm');
 		const listenAddr = resolveListenAddr(request.listenAddr, host);
-		const advertiseAddr = joiningAddr(request.advertiseAddr, host, net.resolve(hostOf(request.remoteAddrs[0]!))[0]);
+		const advertiseAddr = joiningAddr(request.advertiseAddr, host, net.resolve(hostOf(remotes[0]!))[0]);
 		const dataPath = resolveDataPathAddr(request.dataPathAddr, host);
-		for (const remote of request.remoteAddrs) checkRemoteName(net, remote, host.name);
+		for (const remote of remotes) checkRemoteName(net, remote, host.name);
 		if (era.capabilities.joinTokens && request.token !== '' && !parseToken(request.token)) {
 			throw new SwarmError('docker', texts.BAD_TOKEN, 500);
 		}
@@ -357,7 +361,7 @@ class Membership implements Swarm {
 			listenAddr,
 			advertiseAddr,
 			...dataPath,
-			joinAddrs: request.remoteAddrs.map((addr) => withPort(addr)),
+			joinAddrs: remotes.map((addr) => withPort(addr)),
 			token: request.token,
 			wishesManager: request.manager ?? false,
 			availability: request.availability,

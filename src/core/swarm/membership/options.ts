@@ -19,6 +19,8 @@ export interface SwarmOptions {
 	hostname: string;
 	/** The machine's IP address. */
 	address: string;
+	/** Looks a name up in the machine's /etc/hosts. */
+	addressInHosts?: (name: string) => string | undefined;
 	era: Era;
 	executor: Executor;
 	/** Told of every transaction that this machine's manager applies. */
