@@ -111,7 +111,8 @@ export class Firewall {
 	}
 }
 
-function matches(wanted: string, value: string | number): boolean {
+/** Whether a value fits one field of a Match. */
+export function matches(wanted: string, value: string | number): boolean {
 	if (wanted.startsWith('!')) return !matches(wanted.slice(1), value);
 	return wanted.split(',').some((one) => {
 		const [first = '', last] = one.split(/[:/]/);

@@ -105,6 +105,8 @@ export class Host {
 	readonly mtus = new Map<string, number>();
 	readonly firewall = new Firewall();
 	readonly taps = new Set<Tap>();
+	/** The version of the Docker engine that last ran on this host. */
+	engineVersion: string | undefined;
 	/** Whether an address is on an encrypted overlay network. */
 	isEncrypted: ((address: string) => boolean) | undefined;
 	/** @internal */ readonly messageHandlers = new Map<string, { scope: Scope; handler: MessageHandler }>();

@@ -52,6 +52,11 @@ const DEAD_ENDS: readonly DeadEnd[] = [
 		advice: "Swarmlab's machines run Docker with systemd. Use systemctl, for example: systemctl restart docker"
 	},
 	{
+		begins: /^nmap( |$)/,
+		advice:
+			"Swarmlab has no nmap. List a machine's ports with ss -tuln, and try them from another one with: nc -zv -w 1 ADDRESS PORT…"
+	},
+	{
 		begins: /^(chronyc|ntpdate|ntpq|hwclock)( |$)/,
 		advice: "Swarmlab's machines show and set their clocks with: timedatectl, date"
 	},

@@ -193,6 +193,12 @@ const sentences = {
 		'Swarmlab 构建时连不上真实的互联网。先在你的电脑上下载这些文件，把文件夹拖到这个终端上，再改用它的路径。',
 	"Swarmlab's machines show their addresses and routes with: ip addr, ip route":
 		'Swarmlab 的机器用这些命令显示地址和路由：ip addr、ip route',
+	"Swarmlab lets this encrypted network work, but real nodes with Docker 28.2.2 can't exchange encrypted traffic with most other versions, including 29.5.2. Give all nodes the same version.":
+		'Swarmlab 里这个加密网络可以正常通信，但真实的 Docker 28.2.2 节点与包括 29.5.2 在内的大多数版本之间，加密流量是不通的。请让所有节点使用同一个版本。',
+	'Swarmlab upgrades Docker as if nftables were installed. On a server without it, apt-get upgrade holds Docker 29 back. This works on both: apt-get install docker-ce docker-ce-cli containerd.io':
+		'Swarmlab 按已安装 nftables 的情况升级 Docker。服务器上没有它时，apt-get upgrade 会跳过 Docker 29。这条命令在两种情况下都有效：apt-get install docker-ce docker-ce-cli containerd.io',
+	"Swarmlab has no nmap. List a machine's ports with ss -tuln, and try them from another one with: nc -zv -w 1 ADDRESS PORT…":
+		'Swarmlab 没有 nmap。先用 ss -tuln 列出机器的端口，再从另一台机器连接：nc -zv -w 1 ADDRESS PORT…',
 	"Swarmlab's machines always have ufw. To turn it off, use: ufw disable":
 		'Swarmlab 的机器始终带有 ufw。要关闭它，运行：ufw disable',
 	"Swarmlab has no git, and can't reach the real internet. Clone the repository on your computer, and drop its folder on this terminal.":

@@ -54,3 +54,13 @@ export function noteLeftOut({ driver, options, ipv6 }: Settings, { sim: { notes 
 			`Swarmlab doesn't simulate the size of packets. Between real machines with an MTU of ${USUAL_MTU}, large packets would get lost on this network.`
 		);
 }
+
+/** Warns if the engines on an encrypted overlay can't really talk to each other. Source: Docker's release notes for 29.2.1. */
+export function noteMixedEncryption({ options, gateway }: EngineNetwork, net: Net): void {
+	if (!('encrypted' in options)) return;
+	const versions = new Set(net.all().flatMap((host) => (host.isEncrypted?.(gateway) ? host.engineVersion : [])));
+	if (versions.size > 1 && versions.has('28.2.2'))
+		net.sim.notes.tell(
+			"Swarmlab lets this encrypted network work, but real nodes with Docker 28.2.2 can't exchange encrypted traffic with most other versions, including 29.5.2. Give all nodes the same version."
+		);
+}

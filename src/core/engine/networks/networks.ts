@@ -21,7 +21,7 @@ import type { EngineContext } from '../engine-context.ts';
 import { Endpoints, type NetworkEndpoint } from './endpoints.ts';
 import { checkAuxiliary, checkBeforePool, checkIpam, givenAway } from './ipam-config.ts';
 import { bridgeName, isInSubnet, macOf, parseSubnet, toAddress, toNumber } from './ip-address.ts';
-import { noteLeftOut } from './network-options.ts';
+import { noteLeftOut, noteMixedEncryption } from './network-options.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { Inside } from '../../sim/packet.ts';
@@ -104,6 +104,7 @@ export class Networks implements NetworkBackend {
 		private readonly context: EngineContext,
 		private readonly disk: NetworkDisk
 	) {
+		context.host.engineVersion = context.era.engine.version;
 		context.host.isEncrypted = (address) =>
 			this.overlayList().some(({ options, subnet }) => 'encrypted' in options && isInSubnet(address, subnet));
 		context.host.roleOf = (address) => {
@@ -177,6 +178,7 @@ export class Networks implements NetworkBackend {
 		};
 		this.overlays.set(overlay.id, overlay);
 		noteLeftOut(overlay, this.context.net);
+		noteMixedEncryption(overlay, this.context.net);
 		return overlay;
 	}
 

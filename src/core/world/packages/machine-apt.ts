@@ -46,7 +46,16 @@ export class MachineApt extends Apt {
 	}
 
 	protected override *upgrade(): Process<number> {
-		return yield* this.carryOut(this.outdated().filter(({ name }) => !this.catalog.installed.get(name)?.isHeld));
+		const packages = this.outdated().filter(({ name }) => !this.catalog.installed.get(name)?.isHeld);
+		// Docker 29 adds a dependency on nftables. Source: docker-ce-packaging, deb/common/control.
+		const needsNftables = packages.some(({ name, version }) => name === 'docker-ce' && version.startsWith('5:29.'));
+		const { argv } = this.sys;
+		const addsPackages = this.command !== 'upgrade' || argv[0]!.endsWith('apt') || argv.includes('--with-new-pkgs');
+		if (needsNftables && !addsPackages)
+			this.machine.sim.notes.tell(
+				'Swarmlab upgrades Docker as if nftables were installed. On a server without it, apt-get upgrade holds Docker 29 back. This works on both: apt-get install docker-ce docker-ce-cli containerd.io'
+			);
+		return yield* this.carryOut(packages);
 	}
 
 	protected override *configure(name: string): Process<void> {

@@ -1,3 +1,4 @@
+import { matches } from '../../../sim/firewall.ts';
 import { isIpAddress } from '../../../sim/ip-address.ts';
 import type { NetworkInterface, Program, Sys } from '../../../sim/sys.ts';
 import { interfaceTo, isLocal, isNeighbour } from '../route.ts';
@@ -73,6 +74,9 @@ export function ipProgram(isBusybox: boolean): Program {
 			if (refusal) yield* sys.stderr.write(refusal[0]);
 			return refusal?.[1] ?? 0;
 		}
+		const isInRange = addressFilter(
+			object === 'address' && rest.includes('to') ? (rest.splice(rest.indexOf('to'), 2)[1] ?? '') : '0.0.0.0/0'
+		);
 		const filters = rest.filter((word) => word !== 'dev' && word !== 'up').join(' ');
 		const isGlobal = filters.includes('scope global');
 		const device = filters.replace(/ ?scope global ?/, '');
@@ -92,9 +96,23 @@ export function ipProgram(isBusybox: boolean): Program {
 			);
 			return 1;
 		}
-		yield* sys.stdout.write(chosen.map((each) => describe(each, object === 'address', style)).join(''));
+		yield* sys.stdout.write(
+			chosen
+				.filter(isInRange)
+				.map((each) => describe(each, object === 'address', style))
+				.join('')
+		);
 		return 0;
 	});
+}
+
+/** The filter of `ip address show to 10.0.0.0/24`. */
+function addressFilter(range: string): (link: NetworkInterface) => boolean {
+	const [start = '', length = '32'] = range.split(/\/(.*)/);
+	const first = [...start.split('.'), '0', '0', '0'].slice(0, 4).join('.');
+	if (!isIpAddress(first) || !/^\d+$/.test(length) || Number(length) > 32)
+		throw new Failure(`any valid prefix is expected rather than "${range}".`, 1);
+	return ({ address }) => matches(`${first}/${length}`, address);
 }
 
 /** `dev eth1 mtu 1400`, in any order. */
