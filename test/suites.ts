@@ -41,6 +41,7 @@ export const SUITES: Readonly<Record<string, Suite>> = {
 	'lab-connect': { needs: ['site'], inLab: ['test/cli/real/connect-page.ts'], isOnlyInFull: true },
 	'lab-import': { needs: [], inLab: ['test/cli/real/imported-swarm.ts'], isOnlyInFull: true },
 	'lab-export': { needs: [], inLab: ['test/cli/real/exported-scripts.ts'], isOnlyInFull: true },
+	'lab-firewall': { needs: [], inLab: ['test/cli/real/firewall/scan.ts'], isOnlyInFull: true },
 	'lab-shop': {
 		needs: ['docker-29'],
 		inLab: ['test/cli/real/shop/play.ts', 'test/output/shop.json', 'lessons/ship-stack'],

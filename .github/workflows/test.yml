@@ -76,7 +76,7 @@ jobs:
           - browser-lessons --shard=1/2
           - browser-lessons --shard=2/2
           - package package-from-git
-          - lab lab-connect lab-import lab-export
+          - lab lab-connect lab-import lab-export lab-firewall
           - lab-shop
     steps:
       - uses: actions/checkout@v7

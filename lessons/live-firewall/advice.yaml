@@ -10,5 +10,5 @@ shop-failing:
 
 redis-closed-inside:
   when: "!test.output.contains('PONG')"
-  en: The reports can't reach Redis at `srv1:6379` any more. Keep the port published, and only close it on `eth0`.
-  zh-CN: 报表程序连不上 `srv1:6379` 的 Redis 了。端口要继续发布，只在 `eth0` 上关闭。
+  en: The reports can't reach Redis at `srv1:6379` any more. Keep the port published, and leave it open to the private network.
+  zh-CN: 报表程序连不上 `srv1:6379` 的 Redis 了。端口要继续发布，并且对内网保持开放。

@@ -1,6 +1,6 @@
 services:
   web:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     networks: [proxy]
     configs:
       - { source: page, target: /usr/share/nginx/html/index.html }

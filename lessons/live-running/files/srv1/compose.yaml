@@ -1,6 +1,6 @@
 services:
   web:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     environment:
       # Don't copy this: a real key belongs in a secret.
       PAYMENT_KEY: tea-4711

@@ -1,6 +1,7 @@
 #!/bin/bash
+# Sets up this lesson's servers. Don't run it on your own.
 cd ~
-for node in srv1 srv2 srv3; do ssh $node bash < firewall.sh > /dev/null; done
+for node in srv1 srv2 srv3; do ssh $node bash < firewall.sh > /dev/null || exit; done
 ssh storage 'mkdir -p /srv/certs && exportfs -ra'
 for name in proxy admin; do
   docker network inspect $name >/dev/null 2>&1 || docker network create -d overlay $name

@@ -1,6 +1,6 @@
 services:
   server:
-    image: registry:2
+    image: registry:3
     ports:
       - "5000:5000"
     volumes:
