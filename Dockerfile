@@ -8,6 +8,6 @@ COPY . .
 ARG SWARMLAB_URL
 RUN npm run build && if [ -d versions ]; then cp -R versions/. dist; fi
 
-FROM nginx:1.28-alpine
+FROM nginx:1.30-alpine
 COPY deploy/nginx.conf /etc/nginx/conf.d/default.conf
 COPY --from=build /swarmlab/dist /usr/share/nginx/html

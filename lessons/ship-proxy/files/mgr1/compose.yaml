@@ -1,6 +1,6 @@
 services:
   web:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     configs:
       - source: home
         target: /usr/share/nginx/html/index.html

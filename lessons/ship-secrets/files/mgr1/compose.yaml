@@ -21,7 +21,7 @@ services:
       MARIADB_PASSWORD: oolong
     networks: [back]
   hours:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     ports:
       - "8084:80"
     networks: [front]

@@ -121,7 +121,7 @@ const TRAEFIK = `# The command that deploys this stack is waiting in the termina
 # http://blog.localhost in the Browser tab.
 services:
   proxy:
-    image: traefik:v3.6
+    image: traefik:v3.7
     command:
       - --entrypoints.web.address=:80
       - --providers.swarm.exposedbydefault=false

@@ -6,7 +6,7 @@ cache=$1
 export DOCKER_HOST=$2
 entrypoints=$(dirname "$(readlink -f "$0")")/entrypoints
 debian=$cache/root
-docker image inspect traefik:v3.6 >/dev/null 2>&1 && exit
+docker image inspect traefik:v3.7 >/dev/null 2>&1 && exit
 
 [ -d "$debian" ] || {
 	command -v mmdebstrap >/dev/null || apt-get install -y -qq mmdebstrap
@@ -48,16 +48,17 @@ mkdir -p "$files"/{etc/nginx/conf.d,usr/share/nginx/html,var/lib/nginx,var/log/n
 echo '<h1>Welcome to nginx!</h1>' >"$files/usr/share/nginx/html/index.html"
 echo 'error_log stderr; events {} http { include mime.types; access_log /dev/stdout; include conf.d/*.conf; }' >"$files/etc/nginx/nginx.conf"
 echo 'server { listen 80; root /usr/share/nginx/html; }' >"$files/etc/nginx/conf.d/default.conf"
-finish nginx:1.28-alpine nginx 'CMD ["nginx", "-g", "daemon off;"]' 'EXPOSE 80'
-stop_signal nginx:1.28-alpine SIGQUIT
+finish nginx:1.30-alpine nginx 'CMD ["nginx", "-g", "daemon off;"]' 'EXPOSE 80'
+stop_signal nginx:1.30-alpine SIGQUIT
 
 begin
 take /usr/bin/redis-server /usr/bin/redis-cli
 finish redis:8-alpine redis 'CMD ["redis-server"]' 'EXPOSE 6379' 'VOLUME /data' 'WORKDIR /data'
 
 begin
+# Debian's registry 2.8 stands in for version 3.
 take /usr/bin/docker-registry
-finish registry:2 registry 'EXPOSE 5000' 'VOLUME /var/lib/registry'
+finish registry:3 registry 'EXPOSE 5000' 'VOLUME /var/lib/registry'
 
 begin
 take '/usr/bin/mariadb /usr/bin/mariadb-admin /usr/bin/mariadb-install-db /usr/bin/my_print_defaults /usr/sbin/mariadbd /usr/share/mysql'
@@ -84,4 +85,4 @@ stop_signal httpd:2.4-alpine SIGWINCH
 begin
 cp "$cache/conda/bin/traefik" "$files/usr/local/bin"
 take /bin/true /lib/x86_64-linux-gnu/lib{resolv.so.2,pthread.so.0,dl.so.2}
-finish traefik:v3.6 traefik 'EXPOSE 80'
+finish traefik:v3.7 traefik 'EXPOSE 80'

@@ -1,4 +1,4 @@
-FROM nginx:1.28-alpine
+FROM nginx:1.30-alpine
 COPY default.conf /etc/nginx/conf.d/
 COPY load-prices.sh /docker-entrypoint.d/40-load-prices.sh
 RUN chmod +x /docker-entrypoint.d/40-load-prices.sh

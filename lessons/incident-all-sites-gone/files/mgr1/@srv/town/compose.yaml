@@ -1,6 +1,6 @@
 services:
   library:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     configs:
       - source: library
         target: /usr/share/nginx/html/index.html
@@ -11,7 +11,7 @@ services:
         - traefik.http.routers.library.rule=Host(`library.test`)
         - traefik.http.services.library.loadbalancer.server.port=80
   pool:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     configs:
       - source: pool
         target: /usr/share/nginx/html/index.html

@@ -1,6 +1,6 @@
 services:
   screen:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     ports:
       - { target: 80, published: 8080, mode: host }
     volumes:

@@ -1,6 +1,6 @@
 services:
   server:
-    image: registry:2
+    image: registry:3
     environment:
       REGISTRY_AUTH: htpasswd
       REGISTRY_AUTH_HTPASSWD_REALM: acme

@@ -1,6 +1,6 @@
 services:
   site:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     ports: ["8080:80"]
     volumes:
       - archive:/usr/share/nginx/html:ro

@@ -1,6 +1,6 @@
 services:
   menu:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     ports:
       - "80:80"
     deploy:

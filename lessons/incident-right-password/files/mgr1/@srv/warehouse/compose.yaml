@@ -1,6 +1,6 @@
 services:
   api:
-    image: nginx:1.28-alpine
+    image: nginx:1.30-alpine
     ports: ["7000:80"]
     volumes:
       - /srv/warehouse:/warehouse:ro
