@@ -55,7 +55,7 @@ export function parseScript(text: string): ScriptStep[] {
 function stepOf(line: ScriptLine): Parsed | undefined {
 	if (line.type === 'setting') return parseSetting(line.name, line.words);
 	if (line.type === 'near miss') return { type: 'warning', text: ignoredComment(line.meant) };
-	if (line.type === 'wait' && line.ms > LONGEST_MS) return tooLong(line.source.split(/\s+/).at(line.until ? -1 : 2)!);
+	if (line.type === 'wait' && line.ms > LONGEST_MS) return tooLong(line.source.split(/\s+/).findLast(parseDuration)!);
 	if (line.type !== 'change' || line.diff.length > 0) return line;
 	if (!nearMiss(line.source)) return undefined;
 	return {

@@ -75,6 +75,7 @@ test.each([
 	["# until ran('ls')", "can't use `ran`"],
 	['# change compose.yaml', 'lines are missing'],
 	['# power off wrk1', 'Did you mean `# fault power off wrk1`?'],
+	['# wait 1m 30s', 'Did you mean `# wait 1m30s`?'],
 	['# sleep 5', 'Did you mean `# wait 5s`?'],
 	['# interrupt 5s', 'only works in `swarmlab conformance`']
 ])('%j gets a warning from `exec`, which goes on', async (line, warning) => {

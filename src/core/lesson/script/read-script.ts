@@ -93,6 +93,12 @@ function missingPrompt(source: string): string {
 function readComment(source: string): Content[] {
 	const [, space, name = '', words = ''] = /^#( ?)([a-z]+)(?:\s+(.*))?$/.exec(source) ?? [];
 	const isDirective = DIRECTIVES.includes(name) || SETTINGS.includes(name);
+	const [first = '', second = ''] = words.split(' ');
+	if (name === 'wait' && parseDuration(second) !== undefined && parseDuration(first) !== undefined)
+		return [
+			{ type: 'warning', text: `only \`${first}\` counts. Did you mean \`# wait ${first}${second}\`?` },
+			readDirective(name, words)
+		];
 	if (isDirective && space) return [readDirective(name, words)];
 	if (isDirective && !WERE_COMMENTS.includes(name))
 		return [
