@@ -104,6 +104,12 @@ test.for([undefined, 120])('the same warning for several services is said once, 
 		expect(text.split(once), once).toHaveLength(2);
 });
 
+test('after --fix, JSON names the keys that have changed', () => {
+	expect(asJson(report, sources, standingOf(report, sources, true))).toHaveProperty('changed', [
+		{ file: 'a.yaml', keys: ['services.web.deploy.replicas'] }
+	]);
+});
+
 test('JSON names the hint of a suggestion, and SARIF doubles its braces', () => {
 	const now = standingOf(stayed, sources);
 	expect(asJson(stayed, sources, now)).toHaveProperty('findings.1.suggestion.hints', { rollback: true });

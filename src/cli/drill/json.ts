@@ -1,6 +1,8 @@
 import { messageOf } from '../../core/drill/describe.ts';
 import { placeOfLine } from '../../core/drill/lines.ts';
 import type { Source } from '../../core/drill/order.ts';
+import { differences } from '../../core/drill/patches/differences.ts';
+import { contentOf } from '../../core/drill/patches/edit-yaml.ts';
 import { patchFor, type Patch } from '../../core/drill/patches/patch.ts';
 import { CONDITION_HINTS, isSuggestion } from '../../core/drill/patches/suggestion.ts';
 import type { Standing } from '../../core/drill/standing.ts';
@@ -47,10 +49,17 @@ export function entryOf(found: Finding, sources: readonly Source[], patches: rea
 
 /** @param sources the files as the drill has read them */
 export function asJson(report: Report, sources: readonly Source[], now: Standing): object {
+	const changed = sources.flatMap(({ name, text }, i) => {
+		const after = now.sources[i]!.text;
+		return after === text
+			? []
+			: { file: name, keys: differences(contentOf(text), contentOf(after)).map((place) => place.join('.')) };
+	});
 	return {
 		findings: now.findings.map((found) => entryOf(found, now.sources, now.patches)),
 		accepted: acceptedOf(report).map((found) => entryOf(found, sources, [])),
 		fixed: now.fixed.map((found) => entryOf(found, sources, report.patches)),
+		...(changed.length > 0 && { changed }),
 		assumptions: report.assumptions.map(sentenceOf)
 	};
 }

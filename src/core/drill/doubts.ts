@@ -53,9 +53,12 @@ function guessesBehind(found: Finding, service: Service, setup: Setup): Assumpti
 		noNode: found.detail.includes('max replicas') ? room : nodes,
 		noRoom: [...room, ...setup.size, ...variables('deploy.resources')],
 		portTaken: room,
-		rejected: variables('volumes', 'networks', 'user'),
+		rejected: /range of CPUs/i.test(found.detail) ? setup.size : variables('volumes', 'networks', 'user'),
 		unhealthy: [...start, ...variables('healthcheck')],
-		outOfMemory: [...standIn, ...variables('deploy.resources')],
+		outOfMemory: [
+			...standIn,
+			...(config.deploy?.resources?.limits?.memory ? variables('deploy.resources') : setup.size)
+		],
 		exits: standIn,
 		ends: hints.job ? [] : standIn,
 		wrongPort: [...standIn, ...variables('ports', 'command', 'deploy.labels', 'environment')],

@@ -109,7 +109,7 @@ export const factsOf = (given: Partial<Facts>): Facts => ({
 });
 
 /** Why a remedy is only suggested: something that the author has to confirm, provide or do. */
-export type Condition = 'overlap' | 'rollback' | 'server' | 'check' | 'room' | 'version' | 'byHand';
+export type Condition = 'overlap' | 'rollback' | 'server' | 'check' | 'data' | 'room' | 'version' | 'byHand';
 
 export interface Finding extends Facts {
 	cause: Cause;

@@ -279,6 +279,7 @@ const conditions: Record<Condition, string> = {
 		"Don't do this to a one-off task, or Swarm will run it again. If it's meant to keep running, say `x-swarmlab: {job: false}`.",
 	check:
 		'A patch needs a health check first: write one, or say `x-swarmlab: {healthcheck: true}` if the image has its own.',
+	data: "There's no patch, because a second task would either share its data files or start without them on another node. If those aren't data, list the paths that are in `x-swarmlab.data`.",
 	room: "On the smallest swarm that fits this file, its host ports, reservations or `max_replicas_per_node` would leave no room for the new task. So there's no patch: only make this change if your nodes have that room.",
 	version: 'Before you add a hint to a service, raise `version` to `"3.7"`.',
 	byHand:

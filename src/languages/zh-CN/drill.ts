@@ -273,6 +273,7 @@ export const drill: DrillWords = {
 			'新版本迁移过数据后，旧版本还能正常工作，回滚才安全，请先查看它的升级指南。确认可以，就写上 `x-swarmlab: {rollback: true}` 来启用补丁；不行就写 `rollback: false`。',
 		server: '一次性任务不要这样改，否则 Swarm 会再执行它一遍。如果它应该持续运行，写上 `x-swarmlab: {job: false}`。',
 		check: '有了健康检查才能提供补丁：你可以自己写一个；如果镜像自带，就写上 `x-swarmlab: {healthcheck: true}`。',
+		data: '第二个任务要么和它共用数据文件，要么在别的节点上找不到数据，所以这里没有补丁。如果那些文件不用保留，就在 `x-swarmlab.data` 里列出真正存数据的路径。',
 		room: '如果集群刚好够运行这个文件，主机端口、资源预留或 `max_replicas_per_node` 会让新任务无处可去，所以这里没有补丁。确认节点有余量后再自己修改。',
 		version: '在服务里写提示之前，先把 `version` 提高到 `"3.7"`。',
 		byHand: '这一处需要你自己修改，因为自动修改会影响变量或文件里的其他内容。'

@@ -158,6 +158,7 @@ test.for(Object.keys(CAUSES) as Cause[])('%s has its level and its advice', (cau
 test.for<[Cause, Guess, string]>([
 	['invalid', 'variable', stack('image: nginx, ports: ["80:80/$PROTOCOL"]')],
 	['noRoom', 'swarm', GREEDY],
+	['rejected', 'swarm', stack(`${WEB}, deploy: {resources: {limits: {cpus: '4'}}}`)],
 	['portTaken', 'swarm', HOST_PORTS],
 	['unhealthy', 'unknownImage', stack(`${OWN}, ${CHECK.replace('2s', '1s, retries: 1')}`)],
 	['ends', 'unknownJob', stack('image: acme/shop, command: rake db:migrate')],

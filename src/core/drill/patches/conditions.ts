@@ -6,7 +6,7 @@ import { hasOwnSite } from '../sites.ts';
 import type { Stage } from '../stage.ts';
 import { builtInCheck } from '../stand-ins.ts';
 import { healthCheckFor, servingImage } from './health-check.ts';
-import { isKnownSafe, writableMounts } from './known-safe.ts';
+import { hasLocalData, isKnownSafe, writableMounts } from './known-safe.ts';
 import { fitsOneNode, hasRoom, MOST_EXTRA_TASKS } from './room.ts';
 import { CONDITION_HINTS } from './suggestion.ts';
 
@@ -26,6 +26,7 @@ const showsReadiness = (service: Service, stage: Stage): boolean =>
 const startFirst: Needs = (service, stage) => ({
 	overlap: mayOverlap(service, stage),
 	check: showsReadiness(service, stage),
+	data: !hasLocalData(service),
 	room: hasRoom(service, stage.setup, 1)
 });
 
@@ -49,7 +50,7 @@ const NEEDS: Partial<Record<Cause, Needs>> = {
 	// Updating one task at a time also runs two releases side by side, but needs no room.
 	allAtOnce: (service, stage) => ({
 		...startFirst(service, stage),
-		...((service.config.deploy?.update_config?.parallelism ?? 1) !== 1 && { room: true })
+		...((service.config.deploy?.update_config?.parallelism ?? 1) !== 1 && { data: true, room: true })
 	}),
 	oneReplica(service, stage) {
 		// A second node might lack files that the drill has made up.
@@ -57,6 +58,7 @@ const NEEDS: Partial<Record<Cause, Needs>> = {
 		return {
 			overlap: service.hints.alone === false || (onlyServes && mayOverlap(service, stage)),
 			check: showsReadiness(service, stage),
+			data: !hasLocalData(service),
 			room: hasRoom(service, stage.setup, MOST_EXTRA_TASKS)
 		};
 	},

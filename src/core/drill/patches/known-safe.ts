@@ -24,3 +24,10 @@ export function isKnownSafe(service: Service, { guessed }: Setup): boolean {
 	// Settings that the drill hasn't read may tell Traefik to get certificates.
 	return !guessed.has(name) && writableMounts(service).every((path) => looksLikeFile(path) && !path.endsWith('.json'));
 }
+
+/** Whether a task on another node would lack the service's data. What a global service writes isn't counted as data, but it may be. */
+export function hasLocalData(service: Service): boolean {
+	const { image, data, isGlobal, hints } = service;
+	const mayWrite = isGlobal && !hints.data && writableMounts(service).length > 0;
+	return image.database !== undefined || data.some(({ matters }) => matters) || mayWrite;
+}

@@ -4,7 +4,7 @@ import { balancerLabel } from '../sites.ts';
 import type { Stage } from '../stage.ts';
 import type { Edit } from './edits.ts';
 import { healthCheckFor } from './health-check.ts';
-import { writableMounts } from './known-safe.ts';
+import { hasLocalData } from './known-safe.ts';
 import { usesHostPorts } from './room.ts';
 
 /** Edits that may remove a finding. They haven't been tested yet. */
@@ -38,10 +38,9 @@ const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
 	updateFails: stopFirst,
 	noRollback: () => [ROLL_BACK],
 	unnoticed: ({ check }) => (check.length > 0 ? [...check, ROLL_BACK] : []),
-	oneReplica: ({ service }) =>
-		isReplaceable(service) && !service.isGlobal ? [{ keys: 'deploy.replicas', set: 2 }] : [],
+	oneReplica: ({ service }) => (!service.isGlobal ? [{ keys: 'deploy.replicas', set: 2 }] : []),
 	notReplaced: ({ service }) =>
-		isReplaceable(service) ? [{ keys: 'deploy.restart_policy.condition', set: 'any' }] : []
+		!service.runsAlone && !hasLocalData(service) ? [{ keys: 'deploy.restart_policy.condition', set: 'any' }] : []
 };
 
 /** For the findings that have a safe one. */
@@ -54,21 +53,12 @@ export const remediesFor = (report: Report, stage: Stage): Remedy[] =>
 		return edits?.length ? { finding, edits } : [];
 	});
 
-/** A task on another node can take its place without leaving data behind. */
-function isReplaceable(service: Service): boolean {
-	const { isJob, runsAlone, image, data, isGlobal, hints } = service;
-	// What a global service writes isn't counted as data, but it may be.
-	const hasData =
-		data.some(({ matters }) => matters) || (isGlobal && !hints.data && writableMounts(service).length > 0);
-	return !isJob && !runsAlone && !image.database && !hasData;
-}
-
 const withGentleUpdate = (edits: Edit[], it: Case): Edit[] =>
 	edits.length > 0 ? [...edits, ...it.check, ...throughSwarm(it)] : [];
 
 /** Whoever has written `stop-first` may have a reason. */
 function startFirst({ service }: Case): Edit[] {
-	if (!isReplaceable(service) || service.config.deploy?.update_config?.order) return [];
+	if (service.config.deploy?.update_config?.order) return [];
 	return [{ keys: `${UPDATE}.order`, set: 'start-first', since: 4 }];
 }
 

@@ -96,6 +96,7 @@ test.for([
 	['stopsFirst', 'check', stackOf(OWN, 'ports: ["80:80"]', 'x-swarmlab: {alone: false}')],
 	['noRollback', 'rollback', stackOf('image: nginx', 'build: .')],
 	['noRollback', 'rollback', stackOf('image: nginx', 'command: sleep infinity')],
+	['stopsFirst', 'data', stackOf(...CHECKED, 'volumes: [/srv/a:/data]', 'x-swarmlab: {alone: false}')],
 	['stopsFirst', 'room', stackOf(...WEB, 'deploy: {resources: {reservations: {memory: 1G}}}')],
 	['noRollback', 'byHand', stackOf('image: nginx', 'deploy: {update_config: {failure_action: "${ACTION:-pause}"}}')]
 ] as const)('the remedy for %s is a suggestion with the conditions: %s', ([cause, conditions, text]) => {
