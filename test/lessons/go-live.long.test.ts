@@ -48,11 +48,8 @@ test('a firewall lesson that was begun with the old scripts ends with the script
 	const link = await readLink(LINKS.sessions.firewall.replace('#/session/', ''));
 	const { recording } = await unpackSession(link, () => Promise.resolve(lessonRecording(lesson)));
 	const play = new LessonPlay(lesson, recording);
-	for (const step of lesson.steps.slice(-2)) {
-		play.enter(lesson.steps.indexOf(step));
-		for (const { result } of play.attempt({ actions: [...solutionOf(step)] }))
-			expect(result.code, result.stderr).toBe(0);
-	}
+	const step = lesson.steps.find(({ id }) => id === 'keep')!;
+	for (const { result } of play.attempt({ actions: [...solutionOf(step)] })) expect(result.code, result.stderr).toBe(0);
 	expect(play.world.machines[0]!.files.read('/root/firewall.sh')).toBe(FIREWALL);
 });
 

@@ -70,7 +70,9 @@ export const claims: Claims = (world, compare) => {
 				({ publishedPort }) => publishedPort || []
 			);
 			compare('ports', `the ports of ${name}`, sorted(ports.map((port) => parseInt(port))), sorted(published));
-			const on = networksOf(service)
+			// After an update, a service stays on its old network until the allocator has released its virtual IP.
+			const withAddress = (service.endpoint?.virtualIps ?? []).map(({ networkId }) => networkId);
+			const on = [...new Set([...networksOf(service), ...withAddress])]
 				.flatMap((one) => store.get('network', one) ?? [])
 				.filter(({ spec }) => !spec.ingress);
 			compare(

@@ -71,7 +71,7 @@ ufw default deny incoming >/dev/null
 ufw --force enable
 ufw status numbered | grep -E '(ALLOW|LIMIT) IN' | grep -Fv "$run" | tac |
   while read -r line; do
-    echo "Deleting $line"
+    echo "Deleting old rule $line"
     ufw --force delete "$(echo "${line%%]*}" | tr -dc 0-9)" >/dev/null
   done
 if command -v systemctl >/dev/null; then systemctl enable --quiet ufw; fi

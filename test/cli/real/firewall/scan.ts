@@ -5,7 +5,7 @@ import { attempt, reboot, rentServers, run, SERVERS, STRANGER, upload, type Serv
 
 const SCRIPT = readFileSync('lessons/live-running/files/srv1/firewall.sh', 'utf8');
 const FIRST_LESSON = 'lessons/live-firewall/files/srv1';
-const [first, second] = SERVERS;
+const [first, second, third] = SERVERS;
 
 /** Ports 700x are the server's own, 600x the routing mesh's, 80 and 500x a container's with IPv6, and 808x in host mode. */
 const TCP_PORTS = '22,80,2222,2377,5001,6001,7001,7946,8081,22022';
@@ -99,6 +99,9 @@ function everywhere(script: string): void {
 const rules = (): string => run(second.machine, 'iptables -S; ip6tables -S; cat /etc/ufw/after{,6}.rules');
 
 rentServers();
+// The third server gets its firewall before it joins the swarm.
+upload(third.machine, 'firewall.sh', SCRIPT);
+run(third.machine, './firewall.sh');
 upload(first.machine, 'everywhere.sh', readFileSync(`${FIRST_LESSON}/everywhere.sh`, 'utf8'));
 run(
 	first.machine,
