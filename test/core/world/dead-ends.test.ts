@@ -23,7 +23,7 @@ const TYPED: [line: string, answer: string, note: string | undefined][] = [
 	['more x', 'more: swarmlab does not simulate this command', 'less FILE'],
 	['echo x | gzip | wc -c', 'gzip: swarmlab does not simulate this command', undefined],
 	['sh -c "rsync a b" 2> /dev/null; echo "[$?]"', '[127]', "Swarmlab doesn't have rsync"],
-	['apt-get update -qq; apt-get install -y curl git gnupg vim && dpkg -l gnupg', 'ii  gnupg', ': git, vim'],
+	['apt-get update -qq; apt-get install -y curl git gnupg vim tmux && dpkg -l gnupg', 'ii  gnupg', ': git, tmux'],
 	['apt-get install -y htop; echo "[$?]"', '[100]', undefined],
 	['sudo grep dockerd /var/log/syslog', 'No such file', 'journalctl -u docker'],
 	['cat /proc/mounts', 'ext4', undefined],

@@ -20,6 +20,7 @@ runc|1.1.5+ds1-1+deb12u1|amd64|2709960|8633|0||
 software-properties-common|0.99.30-4.1~deb12u1|all|62100|450|0||
 tini|0.19.0-1+b3|amd64|267204|731|0||
 ufw|0.36.2-1|all|167940|857|0||
+vim|2:9.0.1378-2+deb12u2|amd64|1567756|3650|0||
 `);
 
 /** Guides remove these first. They're never installed here. */
