@@ -41,7 +41,7 @@ export interface EditorSettings {
 	phrases: Record<string, string>;
 	completion: CompletionSource;
 	/** Vim's keys. They replace the suggestions, whose list would take Esc and Enter. */
-	vim: Extension | undefined;
+	vim?: Extension | undefined;
 	/** @returns false to refuse a text, because it's too long */
 	allows(length: number): boolean;
 	onType(text: string): void;
