@@ -1,7 +1,7 @@
 // Turns three of the lab's machines into rented Debian servers, and a fourth into a stranger on their "internet".
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { singleQuoted } from '../../../../src/core/formats/shell-quote.ts';
 
 export interface Server {
@@ -26,13 +26,13 @@ const namespaceOf = (machine: string): string => `rl-${name}-${machine}`;
 
 function lab(...words: string[]): void {
 	const env = { ...process.env, DOCKERD_OPTS: '--experimental --ip6tables' };
-	execFileSync('test/lab/lab.sh', [name, ...words], { env, stdio: 'inherit' });
+	execFileSync(resolve('test/lab/lab.sh'), [name, ...words], { env, stdio: 'inherit' });
 }
 
 /** Runs a script inside a machine's namespaces. */
 export function attempt(machine: string, script: string): { isOk: boolean; output: string } {
 	const words = [name, 'sh', machine, `exec bash -ec ${singleQuoted(script)} 2>&1`];
-	const { status, stdout } = spawnSync('test/lab/lab.sh', words, { encoding: 'utf8', timeout: 300_000 });
+	const { status, stdout } = spawnSync(resolve('test/lab/lab.sh'), words, { encoding: 'utf8', timeout: 300_000 });
 	return { isOk: status === 0, output: stdout.trim() };
 }
 
