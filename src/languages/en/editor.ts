@@ -28,7 +28,8 @@ export const editor = {
 	textOf: (path: string, machine: string): string => `${path} on ${machine}`,
 	placeholder: 'Type or paste here.',
 	leave: 'To leave the editor, press Esc and then Tab.',
-	vimKeys: 'Press i to type. Then press Esc, and type :wq to save and quit, or :q! to discard your changes.',
+	vimKeys: (save: string, discard: string): string =>
+		`Press i to type. Then press Esc, and type ${save} to save and quit, or ${discard} to discard your changes.`,
 	notWritten: 'Save with :w',
 	phoneKeys: {
 		name: 'Editing keys',

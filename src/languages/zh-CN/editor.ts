@@ -9,7 +9,7 @@ export const editor: EditorWords = {
 	textOf: (path, machine) => `${machine} 上的 ${path}`,
 	placeholder: '在这里输入或粘贴。',
 	leave: '先按 Esc，再按 Tab，即可离开编辑器。',
-	vimKeys: '按 i 开始输入。写完后按 Esc，输入 :wq 保存并退出，或输入 :q! 放弃修改。',
+	vimKeys: (save, discard) => `按 i 开始输入。写完后按 Esc，输入 ${save} 保存并退出，或输入 ${discard} 放弃修改。`,
 	notWritten: '用 :w 保存',
 	phoneKeys: {
 		name: '编辑按键',

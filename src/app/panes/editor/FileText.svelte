@@ -136,7 +136,9 @@
 </script>
 
 <div class="text" bind:this={place} onfocusout={() => queueMicrotask(() => session.files.saveNow())}></div>
-<p class="hint" class:visually-hidden={settings.touch && !isVi} id={hintId}>{isVi ? t.vimKeys : t.leave}</p>
+<p class="hint" class:visually-hidden={settings.touch && !isVi} id={hintId}>
+	{isVi ? t.vimKeys(':wq', ':q!') : t.leave}
+</p>
 <ProblemList
 	problems={checked?.problems ?? []}
 	isStack={checked?.isStack ?? false}
