@@ -186,11 +186,11 @@ it("a phone's input box gets the shell's history and completion, where they can 
 	const press = (name: string) => page.locator('#terminal').getByRole('button', { name, exact: true }).tap();
 	const holds = (text: string) => expect.poll(() => field.inputValue()).toBe(text);
 	await prompted(page, 'pi6');
-	await field.fill('hostna');
+	await field.fill('whoa');
 	await press('Tab');
-	await holds('hostname ');
+	await holds('whoami ');
 	await press(en.terminal.send);
-	await shows(page, 'pi6', /^pi6$/m);
+	await shows(page, 'pi6', /^root$/m);
 	await field.fill('echo web＝5');
 	await press(en.terminal.fixPunctuation);
 	await holds('echo web=5');
@@ -200,7 +200,7 @@ it("a phone's input box gets the shell's history and completion, where they can 
 	await press(en.terminal.earlier);
 	await holds('echo web=5');
 	await press(en.terminal.earlier);
-	await holds('hostname ');
+	await holds('whoami ');
 	await press(en.terminal.later);
 	await holds('echo web=5');
 	await field.fill('echo web=6');
