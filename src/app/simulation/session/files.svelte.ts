@@ -11,7 +11,8 @@ const NEWS_MS = 150;
 
 /** What's stored of the editor. The files themselves come back with the replay, except for what couldn't be saved. */
 export interface KeptFiles {
-	tabs: (FilePlace & { draft?: string })[];
+	/** `vi` keeps a draft unsaved after a reload. The terminal's output can come too late for that. */
+	tabs: (FilePlace & { draft?: string; vi?: ViRequest | undefined })[];
 	shown: number;
 	isOpen: boolean;
 }
@@ -188,7 +189,7 @@ export class OpenFiles {
 	kept(): KeptFiles {
 		const { tabs, shown, isOpen } = this;
 		return {
-			tabs: tabs.map(({ machine, path, draft }) => ({ machine, path, ...(draft !== undefined && { draft }) })),
+			tabs: tabs.map(({ machine, path, draft, vi }) => ({ machine, path, vi, ...(draft !== undefined && { draft }) })),
 			shown: shown ? tabs.indexOf(shown) : -1,
 			isOpen
 		};
@@ -197,7 +198,7 @@ export class OpenFiles {
 	/** The machines are there. */
 	takeUp(kept: KeptFiles | undefined): void {
 		const isThere = ({ machine }: FilePlace): boolean => this.session.machines.some(({ name }) => name === machine);
-		this.tabs = (kept?.tabs ?? []).filter(isThere).map((tab) => new OpenFile(tab, tab.draft));
+		this.tabs = (kept?.tabs ?? []).filter(isThere).map((tab) => new OpenFile(tab, tab.draft, tab.vi));
 		this.shown = this.tabs[kept?.shown ?? 0];
 		this.isOpen = kept?.isOpen ?? false;
 		for (const request of this.viRequests.values()) this.openForVi(request);

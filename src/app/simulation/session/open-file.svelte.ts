@@ -19,10 +19,11 @@ export class OpenFile implements FilePlace {
 	/** Set while `vi` waits for this file. Then the editor has Vim's keys, and only `:w` saves the draft. */
 	vi = $state.raw<ViRequest | undefined>();
 
-	constructor({ machine, path }: FilePlace, draft?: string) {
+	constructor({ machine, path }: FilePlace, draft?: string, vi?: ViRequest) {
 		this.machine = machine;
 		this.path = path;
 		this.draft = draft;
+		this.vi = vi;
 	}
 
 	get name(): string {
