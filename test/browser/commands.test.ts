@@ -143,6 +143,8 @@ describe('a learner who has misspelt an image', () => {
 		await page.locator('#lesson .stuck').click();
 		await page.getByRole('menuitem', { name: en.step.stuck.undo }).click();
 		await expect.poll(() => screen(page, 'mgr1')).not.toContain('ngnix');
+		// The terminal changes before the undo is over, and its end forgets which card was clicked.
+		await page.getByRole('button', { name: /^Redo/ }).waitFor();
 
 		const command = page.locator('.command .body').first();
 		await command.click();

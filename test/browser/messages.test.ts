@@ -26,6 +26,9 @@ async function open(hash = '#/lesson/deep-dive-managers', options = {}): Promise
 it('shows an election, an arrow for each message, and the same as text', async () => {
 	const page = await open();
 	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/^mgr1 sent mgr2 a heartbeat\. It took/));
+	// Other messages would push the votes out of view within a second.
+	for (const name of [words.topics.entries, words.topics.heartbeats, words.topics.requests])
+		await page.getByRole('button', { name, exact: true }).click();
 	await page.evaluate(() => window.swarmlab.speed(5));
 	await fault(page, 'power off mgr1');
 	const vote = /^mgr\d gave mgr\d its vote in term \d+\. It took/;
@@ -33,8 +36,7 @@ it('shows an election, an arrow for each message, and the same as text', async (
 	await pauseClock(page);
 
 	// Only votes, without answers: the others are gone, and those to mgr1 end in a cross.
-	for (const name of [words.topics.entries, words.topics.heartbeats, words.topics.requests, words.answers])
-		await page.getByRole('button', { name, exact: true }).click();
+	await page.getByRole('button', { name: words.answers, exact: true }).click();
 	const requests = await labels(page);
 	expect(requests.filter((label) => !/ asked mgr\d for its vote in term/.test(label))).toEqual([]);
 	const lost = page.locator(`${ARROWS}[data-fate=lost]`);
