@@ -59,6 +59,8 @@ describe('the network', () => {
 	it('is cut by a line drawn with the mouse, once the two sides are confirmed', async () => {
 		const page = await raft();
 		const [from, to] = await lineBelowFirst(page);
+		// A press on mgr3 or its timer's ring doesn't begin a line, so this one begins well clear of them.
+		from.x -= 100;
 		await page.mouse.move(from.x, from.y);
 		await page.mouse.down();
 		await page.mouse.move((from.x + to.x) / 2, to.y, { steps: 4 });
