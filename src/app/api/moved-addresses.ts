@@ -32,7 +32,7 @@ export class MovedAddresses {
 		);
 	}
 
-	/** Gives the output of a translated command the addresses that its program uses. */
+	/** Translates the addresses in a command's output back to the network that the caller used. */
 	output(text: string): string {
 		return this.other ? this.replaced(text, this.network, this.other) : text;
 	}

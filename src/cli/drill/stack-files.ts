@@ -6,6 +6,7 @@ import { unifiedDiff } from '../../core/drill/unified-diff.ts';
 import { exactText, upperByteOf } from '../../core/formats/file-text.ts';
 import { InputError } from '../../site/input-error.ts';
 import { fileError, readWithBytes } from '../read-input.ts';
+import { inEncodingOf } from '../same-encoding.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** A stack file, by the name that the user gave. Its text has no byte order mark, and its lines end with \n. */
@@ -44,9 +45,7 @@ function inFormOf({ bytes, text }: SavedSource, changed: string): string {
 }
 
 function encoded(file: SavedSource, changed: string): Buffer {
-	const upper = upperByteOf(file.bytes);
-	const bytes = Buffer.from(inFormOf(file, changed), upper === undefined ? 'utf8' : 'utf16le');
-	return upper === 0 ? bytes.swap16() : bytes;
+	return inEncodingOf(file.bytes, inFormOf(file, changed));
 }
 
 /** A path from a folder, with slashes; undefined if it leads out of it. */

@@ -1,9 +1,10 @@
 // Adds a lesson to course.yaml by inserting text, so that the author's comments, quotes and layout stay.
 import { isDeepStrictEqual } from 'node:util';
 import { isMap, isScalar, isSeq, parseDocument, stringify, type Node, type YAMLMap } from 'yaml';
-import { exactText, fileText, upperByteOf } from '../../core/formats/file-text.ts';
+import { exactText, fileText } from '../../core/formats/file-text.ts';
 import { Mistakes } from '../../core/lesson/mistakes.ts';
 import { readYaml } from '../../core/lesson/read-yaml.ts';
+import { inEncodingOf } from '../same-encoding.ts';
 
 interface Edit {
 	from: number;
@@ -24,12 +25,7 @@ export function withLesson(course: Uint8Array, chapter: number, id: string): Uin
 	const edit = isMap(node) ? editOf(node as YAMLMap<Node, Node | null>, source, id) : undefined;
 	if (!edit) return undefined;
 	const inserted = edit.text.replace('\n', /\r*\n|\r/.exec(text)?.[0] ?? '\n');
-	const upper = upperByteOf(course);
-	const changed = Buffer.from(
-		text.slice(0, edit.from) + inserted + text.slice(edit.to ?? edit.from),
-		upper === undefined ? 'utf8' : 'utf16le'
-	);
-	if (upper === 0) changed.swap16();
+	const changed = inEncodingOf(course, text.slice(0, edit.from) + inserted + text.slice(edit.to ?? edit.from));
 	const expected = dataOf(course)!;
 	(expected.chapters[chapter]!.lessons ??= []).push(id);
 	return isDeepStrictEqual(dataOf(changed), expected) ? changed : undefined;

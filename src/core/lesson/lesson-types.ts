@@ -189,7 +189,7 @@ export interface Lesson {
 	incident?: Incident;
 	/** A text with figures, which has a page of its own and is no part of the course. */
 	isEssay?: true;
-	/** The network that its machines had in an earlier edition, if that was another one. Sites add it for the page's API. */
+	/** The network of the lesson's machines before they moved. The site's build sets this for app/api/moved-addresses.ts. */
 	formerNetwork?: string;
 	misfits?: Misfit[];
 	/** Lines of its scripts that may not do what the author meant. */

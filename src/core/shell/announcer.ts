@@ -1,3 +1,4 @@
+import { inNoteColour } from '../sim/notes.ts';
 import type { Scope } from '../sim/scope.ts';
 
 /** How long a program must have left the cursor alone before it's taken to print line by line. */
@@ -35,7 +36,7 @@ export class Announcer {
 	) {}
 
 	announce(line: string): void {
-		this.waiting += `\x1b[36m${line}\x1b[39m\r\n`;
+		this.waiting += `${inNoteColour(line)}\r\n`;
 		if (this.abovePrompt) this.abovePrompt(this.take());
 		else this.watch();
 	}

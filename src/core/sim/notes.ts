@@ -2,6 +2,9 @@
 const NOTES_MAX = 500;
 const LENGTH_MAX = 400;
 
+/** Colours a note for a terminal. The page finds the notes to translate by this colour. */
+export const inNoteColour = (text: string): string => `\x1b[36m${text}\x1b[39m`;
+
 /**
  * What Swarmlab says in its own voice when a program goes on without something that it was given. A program on any machine
  * can have a note, and it's shown in the terminal where the learner is (`World.showNote`). The page translates it there, so a new

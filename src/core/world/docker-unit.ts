@@ -44,7 +44,7 @@ export interface DaemonFace {
 	kill(): void;
 	/** Reads daemon.json again. @returns what's wrong with it */
 	reload(): string | undefined;
-	/** Writes /run/docker.pid, or removes it for 0. */
+	/** Writes /run/docker.pid, or removes that file if `pid` is 0. */
 	setPidFile(pid: number): void;
 	/** A start was tried, well or not. */
 	tried(): void;

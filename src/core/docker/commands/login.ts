@@ -1,3 +1,4 @@
+import { inNoteColour } from '../../sim/notes.ts';
 import { type Command } from '../command.ts';
 import { HUB, hostOf, type AuthConfig } from '../config-file.ts';
 import type { CommandContext } from '../context.ts';
@@ -81,9 +82,9 @@ function mayBeReal(server: string): boolean {
 	return server === HUB || (/\.[a-z]{2,}$/i.test(host) && !/(^|\.)(example(\.\w+)?|test|localhost)$/.test(host));
 }
 
-/** Unlike the notes of sim/notes.ts, this one comes every time, and before the prompt. The page translates lines of this colour. */
+/** Unlike the notes of sim/notes.ts, this one comes every time, and before the prompt. */
 function* printNote(context: CommandContext, text: string): Process<void> {
-	yield* context.warn(context.sys.terminal(2) ? `\x1b[36m${text}\x1b[39m` : text);
+	yield* context.warn(context.sys.terminal(2) ? inNoteColour(text) : text);
 }
 
 function unencrypted(isToday: boolean, path: string): string {

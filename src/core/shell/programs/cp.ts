@@ -72,6 +72,16 @@ function isDirectoryAt(sys: Sys, path: string): boolean {
 	}
 }
 
+/** The long options that both `cp` and `mv` have. */
+const SHARED_OPTIONS = {
+	force: 'f',
+	interactive: 'i',
+	verbose: 'v',
+	'no-clobber': 'n',
+	'target-directory': 't',
+	'no-target-directory': 'T'
+};
+
 export const cp = gnuProgram(
 	{
 		name: 'cp',
@@ -79,12 +89,7 @@ export const cp = gnuProgram(
 		long: {
 			recursive: 'r',
 			archive: 'a',
-			force: 'f',
-			interactive: 'i',
-			verbose: 'v',
-			'no-clobber': 'n',
-			'target-directory': 't',
-			'no-target-directory': 'T'
+			...SHARED_OPTIONS
 		},
 		unsimulated: 'b l s u x Z backup link symbolic-link update parents sparse',
 		help: 'Usage: cp [OPTION]... SOURCE... DEST'
@@ -187,14 +192,7 @@ export const mv = gnuProgram(
 	{
 		name: 'mv',
 		short: 'fvnt:Ti',
-		long: {
-			force: 'f',
-			interactive: 'i',
-			verbose: 'v',
-			'no-clobber': 'n',
-			'target-directory': 't',
-			'no-target-directory': 'T'
-		},
+		long: SHARED_OPTIONS,
 		unsimulated: 'b u Z backup update',
 		help: 'Usage: mv [OPTION]... SOURCE... DEST'
 	},

@@ -27,7 +27,7 @@ export class Manager {
 	private readonly definitions = new Map<UnitName, Definition>();
 	/** The socket is open without a daemon, and the first client starts one. */
 	private isListening = false;
-	/** The last daemon that was stopped without its socket. */
+	/** The PID of the last dockerd that was stopped while docker.socket was active. */
 	private stoppedPid: number | undefined;
 	private hasContainerd: boolean;
 

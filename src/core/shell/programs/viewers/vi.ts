@@ -1,3 +1,4 @@
+import { inNoteColour } from '../../../sim/notes.ts';
 import { joinPath } from '../../../sim/files.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Program, Sys } from '../../../sim/sys.ts';
@@ -23,7 +24,7 @@ export const vi: Program = {
 		const isContainer = machine.signalFirst !== undefined;
 		const usesEditor = !isContainer && !machine.files.isDirectory(path);
 		// Ordinary notes would wait until the question has been answered.
-		const note = (text: string): Process<void> => sys.stdout.write(`\x1b[36m${text}\x1b[39m\n`);
+		const note = (text: string): Process<void> => sys.stdout.write(`${inNoteColour(text)}\n`);
 		yield* note(
 			usesEditor
 				? "Swarmlab opens the file in its editor, with Vim's keys. Type :wq there to save it and come back."
