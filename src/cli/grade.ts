@@ -6,14 +6,13 @@ import { rowsOf } from '../classroom/table/rows.ts';
 import { cutOf } from '../classroom/cut-link.ts';
 import { assignmentOf, readPlan } from '../classroom/class-plan.ts';
 import { plainName, type Assignment } from '../core/grading/assignment.ts';
-import { REPLAY_SECONDS } from '../core/grading/attempt.ts';
 import { classTexts } from '../languages/en/class.ts';
 import { COURSE } from '../site/built-page.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
 import { Course } from './grade/course.ts';
-import { gradescopeFailure, gradescopeResults, uploaderIn } from './grade/gradescope.ts';
+import { gradescopeFailure, gradescopeResults, gradescopeUngraded, uploaderIn } from './grade/gradescope.ts';
 import { readHandedIn } from './grade/handed-in.ts';
 import { marksText, printable } from './grade/marks-text.ts';
 import { replayAll } from './grade/replays.ts';
@@ -29,27 +28,35 @@ export const GRADE_OPTIONS: readonly OptionRow[] = [
 	{ name: 'csv', value: 'FILE', text: 'also write the marks for a spreadsheet' },
 	{ name: 'gradescope', value: 'FILE', text: "also write Gradescope's results.json, for one learner" },
 	{ name: 'metadata', value: 'FILE', text: "Gradescope's submission_metadata.json, to check whose file it is" },
-	{ name: 'seconds', value: 'N', text: `how long one learner's lesson can take to replay (default ${REPLAY_SECONDS})` }
+	{
+		name: 'seconds',
+		value: 'N',
+		text: "limit the replay of one learner's lesson by time, instead of by simulated work"
+	}
 ];
 
-/** `swarmlab grade` @returns 0, whatever the verdicts are @throws UsageError, InputError */
-export function grade(argv: readonly string[]): number {
+/** What a shell reports after Ctrl+C. */
+const INTERRUPTED = 130;
+
+/** `swarmlab grade` @returns 0, whatever the verdicts are, unless it's interrupted @throws UsageError, InputError */
+export async function grade(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, GRADE_OPTIONS);
 	if (!options.has('gradescope')) return gradeWith(options);
 	const results = options.text('gradescope', '');
 	// It stays if the process is killed.
-	write(results, gradescopeFailure('Grading was stopped before it had finished.'));
+	write(results, gradescopeUngraded(['Grading was stopped before it had finished.']));
 	try {
-		return gradeWith(options);
+		return await gradeWith(options);
 	} catch (error) {
-		write(results, gradescopeFailure(error instanceof Error ? error.message : String(error)));
+		const isRefused = error instanceof UsageError || error instanceof InputError;
+		write(results, isRefused ? gradescopeFailure(error.message) : gradescopeUngraded([String(error)]));
 		throw error;
 	}
 }
 
-function gradeWith(options: Options): number {
+async function gradeWith(options: Options): Promise<number> {
 	if (options.words.length === 0) throw new UsageError('name the files, folders or zip files that were handed in');
-	const seconds = options.count('seconds', REPLAY_SECONDS, 1);
+	const seconds = options.has('seconds') ? options.count('seconds', 1, 1) : undefined;
 	const own = options.has('assignment') ? assignmentIn(options.text('assignment', '')) : undefined;
 	if (options.has('gradescope') && !own)
 		throw new UsageError("--gradescope needs --assignment, or else each learner's file would say what's graded");
@@ -68,7 +75,13 @@ function gradeWith(options: Options): number {
 	const newest = rows.map(({ report }) => report);
 	const begun = course.ids.filter((id) => newest.some((report) => report.lessons[id]));
 	const lessons = (assignment?.lessons ?? begun).map((id) => course.lesson(id));
-	const replayed = replayAll(assignment ? replaysOf(assignment, lessons, newest) : [], course, seconds);
+	const replays = assignment ? replaysOf(assignment, lessons, newest) : [];
+	const interruption = new AbortController();
+	const interrupt = (): void => interruption.abort();
+	process.on('SIGINT', interrupt);
+	const replayed = await replayAll(replays, course, seconds, interruption.signal).finally(() =>
+		process.off('SIGINT', interrupt)
+	);
 	const marked = markAll(assignment, lessons, rows, (report) => replayed.get(report) ?? {});
 
 	if (assignment) process.stdout.write(heading(assignment, own !== undefined));
@@ -78,11 +91,11 @@ function gradeWith(options: Options): number {
 			options.text('csv', ''),
 			classCsv(marked, lessons, assignment?.class ?? '', classTexts, assignment !== undefined)
 		);
-	// Without the metadata, one learner's files from two browsers are two rows.
-	const [best] = marked.toSorted((a, b) => b.mark.points - a.mark.points);
+	// Without the metadata, one learner's files from two browsers are two rows. One that isn't graded yet may be the better one.
+	const [best] = marked.toSorted((a, b) => (b.mark.points ?? b.mark.outOf) - (a.mark.points ?? a.mark.outOf));
 	if (isForOne) write(options.text('gradescope', ''), gradescopeResults(best?.mark, lessons, refused));
 	else if (marked.length === 0) throw new InputError('there is no progress file or code in what you named');
-	return 0;
+	return interruption.signal.aborted ? INTERRUPTED : 0;
 }
 
 /** @throws UsageError */

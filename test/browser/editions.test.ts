@@ -79,11 +79,11 @@ it("earlier editions aren't in the offline copy, and nobody is accused while the
 	const teacher = await site.open('#/class');
 	await teacher.route('**/first-swarm/editions-*', (route) => route.fulfill({ body: 'Please log in to the Wi-Fi' }));
 	await teacher.locator('main input[type=file]').first().setInputFiles(FILE);
-	await row(teacher).getByText('10 of 20').waitFor();
+	await row(teacher).getByText('? of 20').waitFor();
 	await teacher.locator('progress').waitFor({ state: 'detached' });
 	expect(await row(teacher).innerText()).not.toContain(t.marks.verdicts.mismatch);
 	await row(teacher).getByRole('button').first().click();
-	await teacher.locator('dialog').getByText(t.marks.findings.edition('Rewritten')).waitFor();
+	await teacher.locator('dialog').getByText(t.marks.findings.offline('Rewritten')).waitFor();
 	await teacher.unrouteAll();
 	await teacher.reload();
 	await row(teacher).getByText('20 of 20').waitFor();

@@ -1,11 +1,15 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { csvParse } from 'd3';
 import { strToU8, zipSync } from 'fflate';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import { writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
+import { DAY_MS } from '../../src/core/world/recording.ts';
+import { classTexts } from '../../src/languages/en/class.ts';
 import { markTexts as t } from '../../src/languages/en/class/marks.ts';
-import { handedIn, Typist } from '../harness/typist.ts';
+import { handedIn, Typist, withPause } from '../harness/typist.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { swarmlab } from './swarmlab.ts';
 
@@ -41,7 +45,7 @@ function folder(given: Readonly<Record<string, string | Uint8Array>>): string {
 
 /** What's printed about each learner: the line with the name, and the findings below it. */
 function rowsIn(stdout: string): Record<string, string[]> {
-	const rows = [...stdout.matchAll(/^(\S.*?) +([\d.]+ of \d+|\d+ ticked) {2}(.*)\n((?: {4}.*\n)*)/gm)];
+	const rows = [...stdout.matchAll(/^(\S.*?) +([\d.?]+ of \d+|\d+ ticked) {2}(.*)\n((?: {4}.*\n)*)/gm)];
 	return Object.fromEntries(
 		rows.map(([, verdict, points, name, findings]) => [name!, [verdict!, points!, ...(findings!.match(/\S.*/g) ?? [])]])
 	);
@@ -127,6 +131,67 @@ it('opens the files and codes of 0.2.0 as not verified', async () => {
 			expect(row).toContain(t.findings.plain);
 		}
 	}
+});
+
+describe("a replay that's cut short", () => {
+	const away = (days: number): string => handedIn(PLAN, 'Ana Lima', [withPause(anasWork, days * DAY_MS)]);
+	const bens = handedIn(PLAN, 'Ben', [work('Ben')]);
+	const UNGRADED = ['Not graded yet', '? of 10'];
+	const BEN = ['Verified', `${STEP} of 10`];
+
+	it('by --seconds leaves its cells empty, and the others their marks', async () => {
+		const path = folder({ 'ana.json': away(30), 'ben.json': bens });
+		const csv = join(path, 'marks.csv');
+		const { code, stdout } = await swarmlab('grade', path, '--seconds', '4', '--csv', csv);
+		expect([code, rowsIn(stdout)]).toEqual([0, { 'Ana Lima': [...UNGRADED, t.findings.slow(title)], Ben: BEN }]);
+		const columns = [
+			t.points,
+			t.csv.pointsIn(title),
+			classTexts.csv.done,
+			classTexts.csv.of(title, lesson.steps.length)
+		];
+		expect(csvParse(readFileSync(csv, 'utf8')).map((row) => columns.map((column) => row[column]).join())).toEqual([
+			',,,',
+			`${STEP},${STEP},1,1`
+		]);
+	});
+
+	it('by the limit has no score in Gradescope', async () => {
+		const path = folder({ 'ana.json': away(30) });
+		const out = join(folder({}), 'results.json');
+		expect((await swarmlab('grade', path, '--assignment', LINK, '--gradescope', out)).code).toBe(0);
+		expect(JSON.parse(readFileSync(out, 'utf8'))).toEqual({
+			output: expect.stringContaining(t.findings.long(title, 30)) as string,
+			output_format: 'text',
+			extra_data: { verdict: 'ungraded' }
+		});
+	});
+
+	it("by the end of its thread doesn't affect the others", async () => {
+		// The shorter one is replayed first.
+		const spy = vi.spyOn(Worker.prototype, 'postMessage').mockImplementationOnce(function (this: Worker) {
+			void this.terminate();
+		});
+		const { stdout } = await swarmlab('grade', folder({ 'ana.json': anas, 'ben.json': bens })).finally(() =>
+			spy.mockRestore()
+		);
+		expect(rowsIn(stdout)).toEqual({
+			'Ana Lima': ['Verified', '10 of 10'],
+			Ben: [...UNGRADED, expect.stringContaining('the thread exited')]
+		});
+	});
+
+	it('by Ctrl+C is still listed', async () => {
+		const others = process.listeners('SIGINT');
+		const running = swarmlab('grade', folder({ 'ana.json': away(6) }));
+		const interrupt = await vi.waitUntil(
+			() => process.listeners('SIGINT').find((one) => !others.includes(one)),
+			30_000
+		);
+		interrupt('SIGINT');
+		const { code, stdout } = await running;
+		expect([code, rowsIn(stdout)]).toEqual([130, { 'Ana Lima': [...UNGRADED, t.findings.stopped(title)] }]);
+	});
 });
 
 describe("Gradescope's results", () => {

@@ -14,9 +14,8 @@ it("the manual's run_autograder leaves results even if swarmlab can't start", ()
 	const ended = spawnSync('bash', ['-c', script!.replace(/\/autograder|\/opt\/swarmlab/g, folder)], {
 		encoding: 'utf8'
 	});
-	expect(ended).toMatchObject({ status: 0, stderr: expect.stringContaining('bin/swarmlab') });
+	expect(ended).toMatchObject({ status: 0, stderr: expect.stringMatching(/failed to run command .swarmlab/) });
 	expect(JSON.parse(readFileSync(join(folder, 'results/results.json'), 'utf8'))).toEqual({
-		score: 0,
 		output: expect.stringContaining("hasn't been graded")
 	});
 });

@@ -11,6 +11,7 @@ import { ownSteps } from '../../src/core/grading/own-steps.ts';
 import { MOMENTS } from '../../src/core/lesson/incident/incident.ts';
 import { solutionOf, type Action, type Lesson, type LessonCommand } from '../../src/core/lesson/lesson-types.ts';
 import { COMMAND_LIMIT_MS, playActions, playNow, resultOf, type Play } from '../../src/core/lesson/player.ts';
+import { entersStep } from '../../src/core/lesson/test-marks.ts';
 import { WorldMachines } from '../../src/core/lesson/world-machines.ts';
 import { keysOf } from '../../src/core/shell/keys.ts';
 import { createRng, type Rng } from '../../src/core/sim/rng.ts';
@@ -90,6 +91,14 @@ class Hands extends WorldMachines {
 		yield* this.until(hasEnded, COMMAND_LIMIT_MS);
 		return resultOf(undefined);
 	}
+}
+
+/** The attempt as if the learner had been away before its last step. */
+export function withPause(attempt: Attempt, ms: number, afterInputs = 0): Attempt {
+	const { recording } = attempt;
+	const from = recording.inputs.findLastIndex(entersStep) + afterInputs;
+	const inputs = recording.inputs.map((input, i) => (i < from ? input : { ...input, t: input.t + ms }));
+	return { ...attempt, recording: { ...recording, inputs, end: recording.end + ms } };
 }
 
 /** The file that the page would save, with a tick for each step that the attempts claim. */

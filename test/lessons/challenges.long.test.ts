@@ -9,6 +9,7 @@ import { replayAttempts } from '../../src/core/grading/replay.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../src/core/lesson/parse.ts';
+import { playNow } from '../../src/core/lesson/player.ts';
 import type { StepState } from '../../src/core/lesson/runner.ts';
 import { TEST_MARKS } from '../../src/core/lesson/test-marks.ts';
 import { readRecording } from '../../src/core/world/recording.ts';
@@ -104,11 +105,12 @@ describe('a goal with a `test`', () => {
 
 describe('grading', () => {
 	const graded = (attempt: Attempt, today = TESTED, ...earlier: Lesson[]): string[] =>
-		replayAttempts(today, attempt.recording.seed, [attempt], {
-			createWorld: (beginning) => new World(beginning),
-			isOverdue: () => false,
-			editions: earlier.map((one) => ({ version: 1, name: editionName(one), edition: editionOf(one) }))
-		}).done;
+		playNow(
+			replayAttempts(today, attempt.recording.seed, [attempt], {
+				createWorld: (beginning) => new World(beginning),
+				editions: earlier.map((one) => ({ version: 1, name: editionName(one), edition: editionOf(one) }))
+			})
+		).done;
 
 	it('repeats the test at the moment that has passed', () => {
 		const play = type(begin(TESTED), FRAGILE);

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { unpackAttempts } from '../../src/classroom/progress/attempts.ts';
 import { seededLesson } from '../../src/core/grading/attempt.ts';
 import { replayAttempts } from '../../src/core/grading/replay.ts';
+import { playNow } from '../../src/core/lesson/player.ts';
 import { followWorld } from '../../src/core/lesson/follow-world.ts';
 import { World } from '../../src/core/world/whole-world.ts';
 import { keptEditions } from '../../src/site/editions.ts';
@@ -17,11 +18,12 @@ const STEPS = ['start', 'drill', 'pass'];
 
 it.each([0, 1, 2, 3])('confirms all steps of the earlier hand-in %i', (index) => {
 	const attempt = attempts[index]!;
-	const replayed = replayAttempts(lesson, attempt.recording.seed, [attempt], {
-		createWorld: (beginning) => new World(beginning),
-		isOverdue: () => false,
-		editions: keptEditions(lesson.id)
-	});
+	const replayed = playNow(
+		replayAttempts(lesson, attempt.recording.seed, [attempt], {
+			createWorld: (beginning) => new World(beginning),
+			editions: keptEditions(lesson.id)
+		})
+	);
 	expect(replayed).toMatchObject({ done: STEPS, doubts: [] });
 });
 

@@ -2,6 +2,7 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { keyOf } from '../../core/grading/assignment.ts';
+	import type { Lesson } from '../../core/lesson/lesson-types.ts';
 	import { download } from '../ui/dom/download.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import { COURSE_TITLES, headOf, lessons as entries } from '../course/catalog/site-index.ts';
@@ -22,6 +23,7 @@
 	import PlanEditor from './PlanEditor.svelte';
 	import { reportKey } from '../../classroom/uploads/report-keys.ts';
 	import { MOST_BYTES } from '../../classroom/uploads/report.ts';
+	import { isWorthRetrying } from './replays.svelte.ts';
 	import { roster } from './roster.svelte.ts';
 	import { commonAssignment, markAll, replaysOf } from '../../classroom/table/marking.ts';
 	import NotCounted from './NotCounted.svelte';
@@ -88,10 +90,18 @@
 		const ready = rows.filter(({ report }) => !waiting.has(report));
 		return markAll(assignment, shown, ready, (report) => results.get(report) ?? {}).map(asBefore);
 	});
+	let isReplaying = $derived(roster.replays.progress !== undefined);
+	let ungraded = $derived(standings.filter(({ mark }) => mark.points === undefined).length);
+	let canRetry = $derived(
+		replays.some(({ report, lesson }) => {
+			const replayed = roster.replays.results.get(report)?.[lesson];
+			return replayed && isWorthRetrying(replayed);
+		})
+	);
+	const loadLesson = (id: string): Promise<Lesson> => entries.find((entry) => entry.id === id)!.load(settings.language);
 	$effect(() => {
 		const wanted = replays;
-		const { language } = settings;
-		untrack(() => roster.replays.schedule(wanted, (id) => entries.find((entry) => entry.id === id)!.load(language)));
+		untrack(() => roster.replays.schedule(wanted, loadLesson));
 	});
 	let name = $derived(assignment?.class.trim() || roster.plan.name.trim() || commonClass() || t.unnamed);
 
@@ -211,9 +221,7 @@
 				<button class="button" aria-expanded={panel === one} onclick={() => toggle(one)}>{titles[one]}</button>
 			{/each}
 			{#if standings.length > 0}
-				<button class="button" disabled={roster.replays.progress !== undefined} onclick={saveCsv}
-					><Icon name="save" />{t.saveCsv}</button
-				>
+				<button class="button" disabled={isReplaying} onclick={saveCsv}><Icon name="save" />{t.saveCsv}</button>
 			{/if}
 			<button class="button primary" onclick={() => fileButton.click()}><Icon name="open" />{t.addFiles}</button>
 		</div>
@@ -298,7 +306,16 @@
 				{@const { done, of } = roster.replays.progress}
 				<label><progress value={done} max={of}></progress>{t.marks.replaying(done, of)}</label>
 			{/if}
-			<p class="visually-hidden" role="status">{roster.replays.progress ? '' : t.marks.ready}</p>
+			<p class:visually-hidden={isReplaying || ungraded === 0} role="status">
+				{isReplaying ? '' : ungraded > 0 ? t.marks.ungraded(ungraded) : t.marks.ready}
+			</p>
+			{#if isReplaying || canRetry}
+				<button
+					class="button"
+					onclick={() => (isReplaying ? roster.replays.stop() : roster.replays.retry(replays, loadLesson))}
+					>{isReplaying ? t.marks.stop : t.marks.again}</button
+				>
+			{/if}
 		</section>
 	{/if}
 

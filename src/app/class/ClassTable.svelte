@@ -34,7 +34,7 @@
 		learner: () => 0,
 		solutions: (a, b) => a.assisted - b.assisted,
 		last: (a, b) => a.lastAt - b.lastAt,
-		points: (a, b) => a.mark.points - b.mark.points,
+		points: (a, b) => (a.mark.points ?? -1) - (b.mark.points ?? -1),
 		verdict: (a, b) => VERDICTS.indexOf(b.mark.verdict) - VERDICTS.indexOf(a.mark.verdict)
 	};
 	let rows = $derived.by(() => {
@@ -167,7 +167,9 @@
 					{#each lessons as { id }, i (id)}
 						{@const states = standing.lessons[i]}
 						<td>
-							{#if states}
+							{#if mark.lessons[i]?.isCutShort}
+								<span aria-hidden="true">?</span><span class="visually-hidden">{words.marks.verdicts.ungraded}</span>
+							{:else if states}
 								<StepCells
 									steps={states}
 									label={t.cell(countIn(states, 'done', 'assisted'), states.length, countIn(states, 'assisted'))}

@@ -49,7 +49,7 @@
 	</p>
 	<div class="verdict">
 		<Verdict verdict={mark.verdict} />
-		{#if assignment}<strong>{t.total(mark.points, mark.outOf)}</strong>{/if}
+		{#if assignment && mark.points !== undefined}<strong>{t.total(mark.points, mark.outOf)}</strong>{/if}
 	</div>
 	<ul class="findings">
 		{#each mark.findings as finding, i (i)}<li>{findingText(finding, lessons, t)}</li>{:else}<li>
@@ -64,7 +64,11 @@
 				{@const own = attempts[i]!}
 				<li>
 					<h3>{title}</h3>
-					<p>{t.total(points, LESSON_POINTS)} · {t.steps(done.length, steps, assisted.length)}</p>
+					<p>
+						{points === undefined
+							? t.verdicts.ungraded
+							: `${t.total(points, LESSON_POINTS)} · ${t.steps(done.length, steps, assisted.length)}`}
+					</p>
 					{#each own as attempt, n (n)}
 						{@const text = own.length > 1 ? t.watch.nth(n + 1) : t.watch.one}
 						<button class="button small" aria-label="{text}: {title}" onclick={() => open(id, attempt)}

@@ -30,6 +30,7 @@
 	let form = $state({ verdict: marked.mark.verdict, points: marked.mark.points, note: row.correction?.note ?? '' });
 	// svelte-ignore state_referenced_locally
 	let hasOwnPoints = row.correction?.points !== undefined;
+	let verdicts = $derived(VERDICTS.toReversed().filter((one) => one !== 'ungraded' || marked.mark.verdict === one));
 	let partner = $state('');
 	let partners = $derived(rows.filter(({ key }) => key !== row.key));
 	let others = $derived(
@@ -59,8 +60,7 @@
 		<label>
 			<span>{words.verdict}</span>
 			<select bind:value={form.verdict} onchange={followVerdict}>
-				{#each VERDICTS.toReversed() as verdict (verdict)}<option value={verdict}>{words.verdicts[verdict]}</option
-					>{/each}
+				{#each verdicts as verdict (verdict)}<option value={verdict}>{words.verdicts[verdict]}</option>{/each}
 			</select>
 		</label>
 		{#if assignment}
@@ -68,12 +68,12 @@
 				<span>{words.points}</span>
 				<input
 					type="number"
-					required
+					required={form.verdict !== 'ungraded'}
 					min="0"
 					max={calculated.outOf}
 					step="0.01"
 					bind:value={form.points}
-					oninput={() => (hasOwnPoints = true)}
+					oninput={(event) => (hasOwnPoints = event.currentTarget.value !== '')}
 				/>
 			</label>
 		{/if}

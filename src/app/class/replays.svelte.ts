@@ -1,21 +1,23 @@
-import { REPLAY_SECONDS, type Doubt, type Replayed } from '../../core/grading/attempt.ts';
+import { unconfirmed, type Doubt, type Replayed } from '../../core/grading/attempt.ts';
+import { cutsShort } from '../../core/grading/marks.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { SIMULATION } from '../course/catalog/site-index.ts';
 import { startWorker, type WorkerClient } from '../simulation/worker-client/client.ts';
 import { loadEditions } from './editions.ts';
 import type { Replay } from '../../classroom/table/marking.ts';
+import { Watchdog } from '../../classroom/table/watchdog.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 
 /** Each worker loads and compiles its own copy of the simulation. */
 const MOST_WORKERS = 6;
-/** A worker ends a replay by itself, unless a single step of it hangs. */
-const HUNG_MS = 2 * REPLAY_SECONDS * 1000;
 /** Working out all marks again takes the page a moment. */
 const SHOW_EVERY_MS = 2000;
 
 type Results = ReadonlyMap<Report, Readonly<Record<string, Replayed>>>;
 
-const unconfirmed = (doubt: Doubt): Replayed => ({ done: [], assisted: [], doubts: [doubt], rhythm: [] });
+/** Whether a replay was cut short by something else than the limit of work, which would give the same result again. */
+export const isWorthRetrying = ({ doubts }: Replayed): boolean =>
+	doubts.some((doubt) => cutsShort(doubt) && doubt.kind !== 'long' && doubt.kind !== 'busy');
 
 /** Replays what was handed in, in several workers at once. It goes on while the teacher looks at other pages. */
 export class Replays {
@@ -29,12 +31,15 @@ export class Replays {
 	private readonly workers = new Set<WorkerClient>();
 	private done = 0;
 	private shownAt = 0;
+	/** `found` has results that `results` doesn't. */
+	private hasNews = false;
 
 	constructor(private readonly onReplayed: (replay: Replay, replayed: Replayed) => void) {}
 
 	/** Stores a result. The page only sees it in `results` after the next `schedule` or finished replay. */
 	addResult(report: Report, lesson: string, replayed: Replayed): void {
 		this.found.set(report, { ...this.found.get(report), [lesson]: replayed });
+		this.hasNews = true;
 	}
 
 	/** Replaces the queue with those of these replays that have no result yet and aren't running. */
@@ -46,10 +51,26 @@ export class Replays {
 		this.publish();
 	}
 
-	clear(): void {
+	/** Leaves all unfinished replays as "not graded yet". */
+	stop(): void {
+		for (const { report, lesson } of [...this.running, ...this.queue])
+			this.addResult(report, lesson, unconfirmed({ kind: 'stopped' }));
 		for (const worker of this.workers) worker.close();
-		for (const all of [this.workers, this.running, this.found]) all.clear();
+		for (const all of [this.workers, this.running]) all.clear();
 		this.queue = [];
+		this.publish();
+	}
+
+	/** Like `schedule`, but also for the replays that were stopped or have failed. */
+	retry(replays: readonly Replay[], load: (lesson: string) => Promise<Lesson>): void {
+		for (const [report, lessons] of this.found)
+			this.found.set(report, Object.fromEntries(Object.entries(lessons).filter(([, one]) => !isWorthRetrying(one))));
+		this.schedule(replays, load);
+	}
+
+	clear(): void {
+		this.stop();
+		this.found.clear();
 		this.publish();
 	}
 
@@ -70,21 +91,37 @@ export class Replays {
 			const replay = this.queue.shift()!;
 			this.running.add(replay);
 			const editions = loadEditions(replay.lesson);
-			const timer = setTimeout(() => end({ kind: 'slow' }), HUNG_MS);
+			const watchdog = new Watchdog((message) => end({ kind: 'failed', message }));
 			const replayed = await new Promise<Replayed>((resolve) => {
 				end = (doubt) => {
 					isBroken = true;
 					resolve(unconfirmed(doubt));
 				};
 				Promise.all([load(replay.lesson), editions])
-					.then(([lesson, others]) => worker.use('replayed', lesson, replay.seed, replay.attempts, others, SIMULATION))
+					.then(async ([lesson, others]) => {
+						for (;;) {
+							const result = await worker.use(
+								'continueReplay',
+								lesson,
+								replay.seed,
+								replay.attempts,
+								others,
+								SIMULATION
+							);
+							if (result) return result;
+							watchdog.noteProgress();
+							// The results of other workers mustn't wait for this one.
+							this.publish();
+						}
+					})
 					.then(resolve, (error: unknown) => end({ kind: 'failed', message: String(error) }));
 			});
-			clearTimeout(timer);
-			// If the editions couldn't be loaded, the result isn't saved, so that a reload tries again.
-			const isFinal = (await editions) !== 'unavailable';
-			// The table has been cleared.
-			if (!this.running.delete(replay)) return;
+			watchdog.stop();
+			// A result that may be better next time isn't saved, so that a reload tries again.
+			const isFinal = (await editions) !== 'unavailable' && !isWorthRetrying(replayed);
+			// Grading has been stopped, or the table has been cleared.
+			if (!this.workers.has(worker)) return;
+			this.running.delete(replay);
 			this.addResult(replay.report, replay.lesson, replayed);
 			if (isFinal) this.onReplayed(replay, replayed);
 			this.done++;
@@ -99,7 +136,8 @@ export class Replays {
 		const left = this.queue.length + this.running.size;
 		if (left === 0) this.done = 0;
 		this.progress = left > 0 ? { done: this.done, of: this.done + left } : undefined;
-		if (left > 0 && performance.now() - this.shownAt < SHOW_EVERY_MS) return;
+		if (left > 0 && (!this.hasNews || performance.now() - this.shownAt < SHOW_EVERY_MS)) return;
+		this.hasNews = false;
 		this.shownAt = performance.now();
 		this.results = new Map(this.found);
 	}

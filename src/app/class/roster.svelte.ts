@@ -36,8 +36,6 @@ class Roster {
 	isUnkept = $state(false);
 
 	readonly replays = new Replays(({ report, lesson }, replayed) => {
-		// These may go better next time.
-		if (replayed.doubts.some(({ kind }) => kind === 'slow' || kind === 'failed')) return;
 		const of = reportKey(report);
 		this.watch(keepEntries([{ key: `replayed ${lesson} ${of}`, of, lesson, replayed, site: SITE }]));
 	});

@@ -41,6 +41,7 @@ await build({
 				main: 'src/cli/main.ts',
 				swarmlab: 'src/cli/create-world.ts',
 				thread: 'src/cli/drill/thread.ts',
+				'grade-thread': 'src/cli/grade/thread.ts',
 				drawing: 'src/site/stills/drawing.ts'
 			},
 			// Only used in the project.

@@ -55,23 +55,25 @@ export function classCsv(
 			standing.lastAt === 0 ? '' : dateOf(standing.lastAt),
 			lesson?.title ?? '',
 			lesson?.steps[at!.step]?.title ?? '',
-			standing.done,
+			mark.lessons.some(({ isCutShort }) => isCutShort) ? '' : standing.done,
 			standing.assisted,
 			standing.skipped,
 			standing.tries,
 			report.state === 'intact' ? t.csv.no : report.state === 'edited' ? t.csv.yes : t.csv.unknown,
 			typed(sourceOf(report, t)),
-			...standing.lessons.map(
-				(steps) => (steps ?? []).filter((state) => state === 'done' || state === 'assisted').length
+			...standing.lessons.map((steps, n) =>
+				mark.lessons[n]?.isCutShort
+					? ''
+					: (steps ?? []).filter((state) => state === 'done' || state === 'assisted').length
 			),
 			t.marks.verdicts[mark.verdict],
 			typed(mark.findings.map((finding) => findingText(finding, lessons, t.marks)).join(' ')),
 			...(hasPoints
 				? [
 						report.savedAt === 0 ? '' : dateOf(report.savedAt),
-						mark.points,
+						mark.points ?? '',
 						mark.outOf,
-						...mark.lessons.map(({ points }) => points)
+						...mark.lessons.map(({ points }) => points ?? '')
 					]
 				: []),
 			...extras.map(({ cells }) => cells[i]!)

@@ -18,8 +18,13 @@ export function findingText(finding: Finding, lessons: readonly ClassLesson[], {
 		case 'edition':
 		case 'simulation':
 		case 'seed':
+		case 'busy':
 		case 'slow':
+		case 'stopped':
+		case 'offline':
 			return t[finding.kind](title);
+		case 'long':
+			return t.long(title, finding.days);
 		case 'missed':
 		case 'unrecorded':
 			return t[finding.kind](title, finding.steps);
@@ -49,12 +54,14 @@ export function changeTexts({ row, mark, calculated }: Marked, { changes: t, ver
 	const { made, correction, key } = row;
 	const changes = [
 		mark.verdict !== calculated.verdict && t.verdict(verdicts[calculated.verdict]),
-		mark.points !== calculated.points && t.points(calculated.points)
+		mark.points !== calculated.points &&
+			mark.points !== undefined &&
+			(calculated.points === undefined ? t.ownPoints : t.points(calculated.points))
 	];
 	const all = [
 		made && t[made],
 		...changes,
-		correction && !changes.some(Boolean) && t.confirmed,
+		correction && mark.points !== undefined && !changes.some(Boolean) && t.confirmed,
 		correction && correction.of !== key && t.newFile,
 		correction?.note
 	];

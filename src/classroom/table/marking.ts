@@ -6,6 +6,7 @@ import { withNewNames, type Progress } from '../progress/progress.ts';
 import { accountKey } from '../uploads/accounts.ts';
 import { hashesOf } from '../uploads/report-keys.ts';
 import type { Report } from '../uploads/report.ts';
+import type { Correction } from './decisions.ts';
 import type { Row } from './rows.ts';
 import { standingOf, type ClassLesson, type Marked } from './standing.ts';
 
@@ -32,7 +33,7 @@ export function commonAssignment(reports: readonly Report[]): Assignment | undef
 	return commonest(commonest(named, keyOf), JSON.stringify)[0];
 }
 
-/** What has to be replayed before these reports can be marked. */
+/** What has to be replayed before these reports can be marked. The shortest come first, so that they don't wait for a long one. */
 export function replaysOf(
 	assignment: Assignment,
 	lessons: readonly ClassLesson[],
@@ -46,7 +47,14 @@ export function replaysOf(
 				const seed = assignedSeed(assignment, report.name, lesson);
 				return attempts === undefined ? [] : { report, lesson, seed, attempts };
 			})
-		);
+		)
+		.sort((a, b) => lengthOf(a) - lengthOf(b));
+}
+
+/** The virtual milliseconds that a replay's recordings claim to have. They haven't been checked yet. */
+function lengthOf({ attempts }: Replay): number {
+	const all = (Array.isArray(attempts) ? attempts : []) as ({ recording?: { end?: unknown } } | null)[];
+	return all.reduce((sum, one) => sum + (typeof one?.recording?.end === 'number' ? one.recording.end : 0), 0);
 }
 
 /** @param replayed the results of `replaysOf`, by lesson */
@@ -69,11 +77,18 @@ export function markAll(
 	return marksOf(graded, lessons, submissions).map((calculated, i) => {
 		const row = rows[i]!;
 		const { report, correction } = row;
-		const judged = correction ? withVerdict(calculated, correction.verdict) : calculated;
-		const mark = { ...judged, points: correction?.points ?? judged.points };
+		const mark = correction ? corrected(calculated, correction) : calculated;
 		const shown = isFor(graded, report) ? confirmed(submissions[i]!.lessons, lessons, mark) : report.lessons;
 		return { ...standingOf({ ...report, lessons: shown }, lessons), report, row, mark, calculated };
 	});
+}
+
+/** A row is "not graded yet" exactly as long as it has no points, from its replays or from the teacher. */
+function corrected(calculated: Mark, correction: Correction): Mark {
+	const judged = correction.verdict === 'ungraded' ? calculated : withVerdict(calculated, correction.verdict);
+	const points = correction.points ?? judged.points;
+	if (points === undefined) return { ...judged, verdict: 'ungraded' };
+	return { ...judged, points, verdict: judged.verdict === 'ungraded' ? 'partly' : judged.verdict };
 }
 
 function withTodaysSteps({ lessons: all }: Report, lessons: readonly ClassLesson[]): Record<string, Progress> {
@@ -88,7 +103,9 @@ function confirmed(
 	mark: Mark
 ): Record<string, Progress> {
 	const entries = lessons.flatMap(({ id }, i): [string, Progress][] => {
-		const { done, assisted } = mark.lessons[i]!;
+		const { done, assisted, isCutShort } = mark.lessons[i]!;
+		// Where a replay was cut short says nothing about where the learner is.
+		if (isCutShort && claimed[id]) return [[id, claimed[id]]];
 		const own = claimed[id] ?? (done.length > 0 ? { step: '', assisted: [], answers: {} } : undefined);
 		return own ? [[id, { ...own, done, assisted: [...own.assisted, ...assisted] }]] : [];
 	});

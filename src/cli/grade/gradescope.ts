@@ -23,10 +23,19 @@ export function uploaderIn(path: string): (report: Report) => Report {
 	throw new InputError(`${path} isn't Gradescope's submission_metadata.json: it has no users with names`);
 }
 
-/** The text of results.json if grading itself has failed. Without one, Gradescope can't tell the learner anything. */
+/** The text of results.json if the options or the upload can't be used. Without one, Gradescope can't tell the learner anything. */
 export function gradescopeFailure(reason: string): string {
 	const output = `Swarmlab couldn't grade this submission, so this isn't your mark. Show this message to your teacher.\n${reason}`;
 	return `${JSON.stringify({ score: 0, output, output_format: 'text', extra_data: { verdict: 'error' }, tests: [] }, null, '\t')}\n`;
+}
+
+/**
+ * The text of results.json if a replay was cut short. The format has no way to say that, and any score would be taken for the mark.
+ * So there's none, and there are no tests, whose scores would be added up.
+ */
+export function gradescopeUngraded(reasons: readonly string[]): string {
+	const output = [`${t.verdicts.ungraded}. Show this message to your teacher.`, ...reasons].join('\n');
+	return `${JSON.stringify({ output, output_format: 'text', extra_data: { verdict: 'ungraded' } }, null, '\t')}\n`;
 }
 
 /**
@@ -38,8 +47,10 @@ export function gradescopeResults(
 	lessons: readonly ClassLesson[],
 	refused: readonly Refused[]
 ): string {
+	const findings = mark?.findings.map((finding) => findingText(finding, lessons, t)) ?? [];
+	if (mark && mark.points === undefined) return gradescopeUngraded(findings);
 	const output = mark
-		? [t.verdicts[mark.verdict], ...mark.findings.map((finding) => findingText(finding, lessons, t))]
+		? [t.verdicts[mark.verdict], ...findings]
 		: ['No progress file could be read.', ...refused.map(refusalText)];
 	const tests = lessons.map(({ title, steps }, i) => {
 		const { done = [], assisted = [], steps: of = steps.length, points = 0 } = mark?.lessons[i] ?? {};

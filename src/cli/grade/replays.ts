@@ -1,35 +1,108 @@
+import { availableParallelism, totalmem } from 'node:os';
+import { Worker } from 'node:worker_threads';
 import type { Replay } from '../../classroom/table/marking.ts';
+import { Watchdog } from '../../classroom/table/watchdog.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
-import { unpackAttempts } from '../../classroom/progress/attempts.ts';
-import type { Replayed } from '../../core/grading/attempt.ts';
-import { replayAttempts } from '../../core/grading/replay.ts';
-import type { Recording } from '../../core/world/recording.ts';
-import { World } from '../../core/world/whole-world.ts';
+import { unconfirmed, type Doubt, type Replayed } from '../../core/grading/attempt.ts';
 import { otherEditions } from '../../site/editions.ts';
 import { simulationName } from '../../site/simulation-name.ts';
 import type { Course } from './course.ts';
+import type { Job } from './thread.ts';
 
-export function replayAll(
+/** Memory to allow for each thread. A container can see many more processors than it has memory for. */
+const THREAD_BYTES = 400e6;
+
+/**
+ * Replays on all processors. Each thread takes the next replay as soon as it's free.
+ * @param signal stops it. Replays that haven't finished by then get the doubt `stopped`.
+ */
+export async function replayAll(
 	replays: readonly Replay[],
 	course: Course,
-	seconds: number
-): Map<Report, Record<string, Replayed>> {
-	const results = new Map<Report, Record<string, Replayed>>();
+	seconds: number | undefined,
+	signal: AbortSignal
+): Promise<Map<Report, Record<string, Replayed>>> {
+	const lessons = new Map(
+		[...new Set(replays.map(({ lesson }) => lesson))].map((id) => {
+			const lesson = course.lesson(id);
+			return [id, { lesson, editions: otherEditions(lesson), simulation: simulationName() }];
+		})
+	);
 	const show = (text: string): unknown => process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`);
-	const createWorld = (beginning: Recording): World => new World(beginning);
-	for (const [i, { report, lesson, seed, attempts }] of replays.entries()) {
-		show(`Replaying ${i + 1} of ${replays.length}`);
-		const written = course.lesson(lesson);
-		const limit = performance.now() + seconds * 1000;
-		const isOverdue = (): boolean => performance.now() > limit;
-		const replayed = replayAttempts(written, seed, unpackAttempts(attempts), {
-			createWorld,
-			isOverdue,
-			editions: otherEditions(written),
-			simulation: simulationName()
-		});
-		results.set(report, { ...results.get(report), [lesson]: replayed });
-	}
+	const finished = new Map<Replay, Replayed>();
+	const showProgress = (): unknown => show(`Replayed ${finished.size} of ${replays.length}. Ctrl+C skips the rest.`);
+	const queue = [...replays];
+	const threads = Array.from({ length: threadCount() }, () => new ReplayThread());
+	signal.addEventListener('abort', () => threads.forEach((thread) => thread.end({ kind: 'stopped' })));
+	showProgress();
+	await Promise.all(
+		threads.map(async (thread) => {
+			while (queue.length > 0 && !signal.aborted) {
+				const replay = queue.shift()!;
+				const { lesson, seed, attempts } = replay;
+				finished.set(replay, await thread.replay({ ...lessons.get(lesson)!, seed, attempts, seconds }));
+				showProgress();
+			}
+			thread.end({ kind: 'stopped' });
+		})
+	);
 	show('');
+	const results = new Map<Report, Record<string, Replayed>>();
+	for (const replay of replays) {
+		const replayed = finished.get(replay) ?? unconfirmed({ kind: 'stopped' });
+		results.set(replay.report, { ...results.get(replay.report), [replay.lesson]: replayed });
+	}
 	return results;
+}
+
+function threadCount(): number {
+	const bytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+	return Math.max(1, Math.min(availableParallelism(), Math.floor(bytes / THREAD_BYTES)));
+}
+
+/** A worker that starts when it's needed. If it crashes, hangs or runs out of memory, the next replay gets a new one. */
+class ReplayThread {
+	private worker: Worker | undefined;
+	private current: { resolve: (replayed: Replayed) => void; watchdog: Watchdog } | undefined;
+
+	replay(job: Job): Promise<Replayed> {
+		return new Promise((resolve) => {
+			this.current = { resolve, watchdog: new Watchdog((message) => this.end({ kind: 'failed', message })) };
+			try {
+				(this.worker ??= this.start()).postMessage(job);
+			} catch (error) {
+				this.end({ kind: 'failed', message: String(error) });
+			}
+		});
+	}
+
+	/** Ends the worker. A replay that's running gets this doubt. */
+	end(doubt: Doubt): void {
+		void this.worker?.terminate();
+		this.worker = undefined;
+		this.finish(unconfirmed(doubt));
+	}
+
+	private finish(replayed: Replayed): void {
+		this.current?.watchdog.stop();
+		this.current?.resolve(replayed);
+		this.current = undefined;
+	}
+
+	private start(): Worker {
+		const here = import.meta.url;
+		// In a clone, a new thread has to compile its code first.
+		const worker = new Worker(new URL(here.endsWith('.ts') ? 'thread-from-source.mjs' : 'grade-thread.js', here));
+		const fail = (message: string): void => {
+			if (worker === this.worker) this.end({ kind: 'failed', message });
+		};
+		return worker
+			.on('message', (replayed: Replayed | undefined) => {
+				if (worker !== this.worker) return;
+				if (replayed) this.finish(replayed);
+				else this.current?.watchdog.noteProgress();
+			})
+			.on('error', (error) => fail(String(error)))
+			.on('exit', (code) => fail(`the thread exited with ${code}`));
+	}
 }

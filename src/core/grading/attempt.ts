@@ -28,8 +28,17 @@ export type Doubt =
 	| { kind: 'edition' }
 	/** It was made with another version of the simulation, and this one doesn't confirm it. */
 	| { kind: 'simulation' }
+	/** The recordings ask for far more than the limit of work: so many virtual days. */
+	| { kind: 'long'; days: number }
+	/** The replay has reached the limit of work. */
+	| { kind: 'busy' }
+	/** The replay has taken more real time than the teacher has allowed. */
 	| { kind: 'slow' }
-	/** Our own code has thrown. */
+	/** The teacher has stopped the replay. */
+	| { kind: 'stopped' }
+	/** The lesson's earlier editions couldn't be loaded. */
+	| { kind: 'offline' }
+	/** Our own code has thrown, or its worker has crashed or hung. */
 	| { kind: 'failed'; message: string };
 
 /** What the replays of one learner's lesson have shown. */
@@ -45,8 +54,8 @@ export interface Replayed {
 	rhythm: string[];
 }
 
-/** Real seconds that callers give one learner's lesson. The course's longest takes a few. */
-export const REPLAY_SECONDS = 120;
+/** The result of a replay that has shown nothing. */
+export const unconfirmed = (doubt: Doubt): Replayed => ({ done: [], assisted: [], doubts: [doubt], rhythm: [] });
 
 /** The lesson as a learner with this seed gets it. */
 export const seededLesson = (lesson: Lesson, seed: number): Lesson =>

@@ -6,7 +6,16 @@ import type { Finding, Submission } from './submission.ts';
 export const LESSON_POINTS = 10;
 
 /** From the gravest to the best. */
-export const VERDICTS = ['copied', 'damaged', 'forged', 'unverified', 'mismatch', 'partly', 'verified'] as const;
+export const VERDICTS = [
+	'copied',
+	'damaged',
+	'forged',
+	'unverified',
+	'ungraded',
+	'mismatch',
+	'partly',
+	'verified'
+] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
 export interface GradedLesson {
@@ -26,12 +35,16 @@ const VERDICT_OF: Readonly<Record<Finding['kind'], Verdict>> = {
 	seed: 'unverified',
 	plain: 'unverified',
 	assignment: 'unverified',
+	long: 'ungraded',
+	busy: 'ungraded',
+	slow: 'ungraded',
+	stopped: 'ungraded',
+	offline: 'ungraded',
+	failed: 'ungraded',
 	machines: 'mismatch',
 	missed: 'mismatch',
 	edition: 'partly',
 	simulation: 'partly',
-	slow: 'partly',
-	failed: 'partly',
 	unrecorded: 'partly',
 	otherName: 'verified',
 	namesake: 'verified',
@@ -47,7 +60,10 @@ export interface LessonMark {
 	assisted: string[];
 	/** How many steps the learner's edition of the lesson has. */
 	steps: number;
-	points: number;
+	/** Its replay hasn't finished, so the learner may have done more than `done`. */
+	isCutShort: boolean;
+	/** undefined: not graded yet. */
+	points: number | undefined;
 }
 
 export interface Mark {
@@ -56,7 +72,8 @@ export interface Mark {
 	findings: Finding[];
 	/** In the order of the graded lessons. */
 	lessons: LessonMark[];
-	points: number;
+	/** undefined as long as a lesson isn't graded. */
+	points: number | undefined;
 	outOf: number;
 }
 
@@ -66,6 +83,9 @@ const verdictOf = (findings: readonly Finding[]): Verdict =>
 
 /** Whether the steps that a replay has confirmed give points. */
 const isCounted = (verdict: Verdict): boolean => rank(verdict) > rank('unverified');
+
+/** Whether a finding says that a replay hasn't finished. */
+export const cutsShort = ({ kind }: Pick<Finding, 'kind'>): boolean => VERDICT_OF[kind] === 'ungraded';
 
 /** Whether nothing in the file can be believed. */
 export const isRejected = (verdict: Verdict): boolean => rank(verdict) < rank('unverified');
@@ -105,11 +125,14 @@ export function withVerdict(
 	{ findings, lessons }: { findings: Finding[]; lessons: Confirmed[] },
 	verdict: Verdict
 ): Mark {
-	const marks = lessons.map(({ done, assisted, steps }) => {
-		const points = isCounted(verdict) && steps > 0 ? pointsFor(done.length - assisted.length, steps) : 0;
-		return { done, assisted, steps, points };
+	const marks = lessons.map((lesson): LessonMark => {
+		const { done, assisted, steps, isCutShort } = lesson;
+		if (!isCounted(verdict) || steps === 0) return { ...lesson, points: 0 };
+		return { ...lesson, points: isCutShort ? undefined : pointsFor(done.length - assisted.length, steps) };
 	});
-	return { verdict, findings, lessons: marks, points: totalOf(marks), outOf: lessons.length * LESSON_POINTS };
+	const graded = marks.flatMap(({ points }) => (points === undefined ? [] : { points }));
+	const points = graded.length === marks.length ? totalOf(graded) : undefined;
+	return { verdict, findings, lessons: marks, points, outOf: lessons.length * LESSON_POINTS };
 }
 
 function findingsOf(assignment: Assignment, lessons: readonly GradedLesson[], submission: Submission): Finding[] {
@@ -144,7 +167,7 @@ function confirmedIn({ id, steps }: GradedLesson, { lessons, replayed }: Submiss
 	const all = replayed[id]?.steps ?? steps.map((step) => step.id);
 	const done = all.filter((step) => replayed[id]?.done.includes(step));
 	const assisted = done.filter((step) => [lessons[id], replayed[id]].some((one) => one?.assisted.includes(step)));
-	return { done, assisted, steps: all.length };
+	return { done, assisted, steps: all.length, isCutShort: replayed[id]?.doubts.some(cutsShort) ?? false };
 }
 
 const rounded = (points: number): number => Math.round(points * 100) / 100;

@@ -1,20 +1,19 @@
-import { followWorld } from '../lesson/follow-world.ts';
 import { MOMENTS } from '../lesson/incident/incident.ts';
 import { playHistory } from '../lesson/incident/offstage.ts';
 import { testFix } from '../lesson/incident/test-fix.ts';
-import { lessonRecording } from '../lesson/lesson-recording.ts';
 import { checksOf, type Lesson } from '../lesson/lesson-types.ts';
 import type { Play } from '../lesson/player.ts';
 import type { LessonRunner } from '../lesson/runner.ts';
-import { isMark } from '../lesson/test-marks.ts';
+import { entersStep, isMark } from '../lesson/test-marks.ts';
 import { testStep } from '../lesson/test-step.ts';
-import { WorldMachines } from '../lesson/world-machines.ts';
-import { SWARMLAB_VERSION, type Input, type Recording } from '../world/recording.ts';
+import { DAY_MS, SWARMLAB_VERSION, type Input, type Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
-import { onLessonsMachines, stepId, type Attempt, type Replayed } from './attempt.ts';
+import { onLessonsMachines, stepId, unconfirmed, type Attempt, type Doubt, type Replayed } from './attempt.ts';
 import { chooseEdition, type OtherEditions } from './choose-edition.ts';
 import { ownSteps } from './own-steps.ts';
 import { rhythmOf } from './rhythm.ts';
+import { Stages, type Stage } from './stages.ts';
+import { replayEnd, WORK_LIMIT, type WorkLimit } from './work-limit.ts';
 
 /** Virtual milliseconds between two looks at whether there's anything left to confirm. */
 const LOOK_MS = 1000;
@@ -30,8 +29,10 @@ type Found = Pick<Replayed, 'done' | 'assisted' | 'doubts'>;
 
 export interface Replayer {
 	createWorld(beginning: Recording): World;
-	/** The replays have had their time. A few bytes can ask for days of simulation. */
-	isOverdue(): boolean;
+	/** Default: `WORK_LIMIT`. */
+	limit?: WorkLimit;
+	/** Whether the real time is up that the teacher has allowed. */
+	isOverdue?(): boolean;
 	/** The name of the simulation that `createWorld` runs. */
 	simulation?: string;
 	editions?: OtherEditions;
@@ -44,13 +45,13 @@ export interface Replayer {
  * @param seed what `assignedSeed` gives this learner
  * @param attempts undefined if they can't be read
  */
-export function replayAttempts(
+export function* replayAttempts(
 	written: Lesson,
 	seed: number,
 	attempts: readonly Attempt[] | undefined,
 	replayer: Replayer
-): Replayed {
-	if (!attempts) return { done: [], assisted: [], doubts: [{ kind: 'unreadable' }], rhythm: [] };
+): Play<Replayed> {
+	if (!attempts) return unconfirmed({ kind: 'unreadable' });
 	const result: Replayed = {
 		done: [],
 		assisted: [],
@@ -62,6 +63,15 @@ export function replayAttempts(
 	/** The steps that attempts claim, each with the excuse if it isn't confirmed. */
 	const claimed = new Map<string, Excuse>();
 	const graded: { steps: string[]; isKnown: boolean }[] = [];
+	const { limit = WORK_LIMIT } = replayer;
+	const stages = new Stages((beginning) => replayer.createWorld(beginning));
+	const totalMs = attempts.reduce((sum, one) => sum + (one.done.length > 0 ? replayEnd(one.recording, limit) : 0), 0);
+	/** Why a replay couldn't get to a step, by the step's ID. */
+	const cutShort = new Map<string, Doubt>();
+	const exhausted = (): Doubt | undefined => {
+		if (stages.events > limit.events) return { kind: 'busy' };
+		return replayer.isOverdue?.() ? { kind: 'slow' } : undefined;
+	};
 	try {
 		for (const attempt of attempts) {
 			const { recording } = attempt;
@@ -84,14 +94,26 @@ export function replayAttempts(
 				const isVisited = indexOf(own.inputs, lesson.incident ? MOMENTS.fixed : step) >= 0;
 				claimed.set(todays(step), isVisited || !isKnown ? excuse : undefined);
 			}
-			if (wanted.length === 0 || replayer.isOverdue()) continue;
+			if (wanted.length === 0) continue;
+			const end = replayEnd(own, limit);
+			const isShortened = end < own.end;
+			const inputs = own.inputs.filter(({ t }) => t <= end);
+			const tooLong: Doubt = { kind: 'long', days: Math.round(Math.max(own.end, totalMs) / DAY_MS) };
+			const isOutOfReach = isShortened && wanted.some((step) => indexOf(inputs, step) < 0);
+			let stop = isOutOfReach || totalMs > limit.totalMs ? tooLong : exhausted();
 			const found: Found = { done: [], assisted: [], doubts: [] };
 			const play = lesson.incident
-				? replayIncident(fitting.length > 0 ? fitting : [lesson], replayer, own, found)
-				: replayLesson(fitting[0] ?? lesson, replayer, own, wanted, found, hasChanged);
+				? replayIncident(fitting.length > 0 ? fitting : [lesson], stages, inputs, found)
+				: replayLesson(fitting[0] ?? lesson, stages, { inputs, end }, wanted, found, hasChanged);
 			try {
-				while (!play.next().done && !replayer.isOverdue());
+				while (!stop && !play.next().done) {
+					stages.trimTraces();
+					yield;
+					stop = exhausted();
+				}
+				if (stop || isShortened) for (const step of wanted) cutShort.set(todays(step), stop ?? tooLong);
 			} finally {
+				stages.closeAll();
 				done.push(...new Set(found.done.map(todays)));
 				assisted.push(...found.assisted.map(todays));
 				// Other machines take another time to start, so early inputs prove nothing there.
@@ -100,7 +122,8 @@ export function replayAttempts(
 		}
 		const missed = [...claimed].filter(([step]) => !done.includes(step)).map(([, excuse]) => excuse);
 		const steps = missed.filter((excuse) => !excuse).length;
-		if (missed.length > 0 && replayer.isOverdue()) doubts.push({ kind: 'slow' });
+		const [, cut] = [...cutShort].find(([step]) => !done.includes(step)) ?? [];
+		if (cut) doubts.push(cut);
 		else {
 			if (steps > 0) doubts.push({ kind: 'missed', steps });
 			if (missed.includes('simulation')) doubts.push({ kind: 'simulation' });
@@ -117,7 +140,8 @@ export function replayAttempts(
 		.at(-1);
 	if (!best) return result;
 	// An unknown edition may also have had fewer steps than today's.
-	if (shareOf(best) < 1 && graded.some(({ isKnown }) => !isKnown)) doubts.push({ kind: 'edition' });
+	if (shareOf(best) < 1 && graded.some(({ isKnown }) => !isKnown))
+		doubts.push({ kind: replayer.editions === 'unavailable' ? 'offline' : 'edition' });
 	return { ...result, steps: best };
 }
 
@@ -128,78 +152,108 @@ function isSameSimulation({ recording, simulation = SIMULATION_OF_0_3_0 }: Attem
 const indexOf = (inputs: readonly Input[], step: string): number =>
 	inputs.findIndex((input) => input.type === 'step' && input.step === step);
 
-/** A new world of the teacher's lesson. */
-interface Stage {
-	world: World;
-	runner: LessonRunner;
-	machines: WorldMachines;
-}
-
-function stageOf(lesson: Lesson, { createWorld }: Replayer): Stage {
-	const world = createWorld(lessonRecording(lesson));
-	return { world, runner: followWorld(world, lesson), machines: new WorldMachines(world) };
-}
-
 /**
  * It ends as soon as there's nothing left to confirm.
  * @param hasChanged it's another simulation, in which machines may take longer to start, and goals to be reached
  */
 function* replayLesson(
 	lesson: Lesson,
-	replayer: Replayer,
-	{ inputs, end: recordedEnd }: Recording,
+	stages: Stages,
+	recorded: Pick<Recording, 'inputs' | 'end'>,
 	wanted: readonly string[],
 	result: Found,
 	hasChanged: boolean
 ): Play {
-	const { world, runner, machines } = stageOf(lesson, replayer);
+	const { world, runner, machines } = stages.open(lesson);
 	const { sim } = world;
-	const delay = Math.max(0, sim.now - (inputs[0]?.t ?? sim.now));
+	const delay = Math.max(0, sim.now - (recorded.inputs[0]?.t ?? sim.now));
 	if (delay > 0 && !hasChanged) return void result.doubts.push({ kind: 'inputs' });
-	for (const input of inputs) world.plan({ ...input, t: input.t + delay });
-	const end = recordedEnd + delay + (hasChanged ? GRACE_MS : 0);
+	const inputs = recorded.inputs.map((input) => ({ ...input, t: input.t + delay }));
 	const reached = (): string[] => runner.state.steps.flatMap(({ id, done }) => (done && wanted.includes(id) ? id : []));
 	const judged = new Set<string>();
 	let count = 0;
-	do {
-		yield* machines.wait(Math.max(0, Math.min(LOOK_MS, end - sim.now)));
-		// It may be stopped at any time.
-		if (reached().length > count) {
-			count = reached().length;
-			const own = ownSteps(runner.lesson, world.inputs, runner.state);
-			for (const step of reached().filter((id) => own.includes(id) && !judged.has(id))) {
-				judged.add(step);
-				if (yield* passesTests(lesson, step, world.inputs, replayer)) result.done.push(step);
+
+	function* confirmUntil(end: number): Play {
+		do {
+			yield* machines.wait(Math.max(0, Math.min(LOOK_MS, end - sim.now)));
+			// It may be stopped at any time.
+			if (reached().length > count) {
+				count = reached().length;
+				const own = ownSteps(runner.lesson, world.inputs, runner.state);
+				for (const step of reached().filter((id) => own.includes(id) && !judged.has(id))) {
+					judged.add(step);
+					if (yield* passesTests(lesson, step, world.inputs, stages)) result.done.push(step);
+				}
 			}
+			yield;
+		} while (sim.now < end && count < wanted.length);
+	}
+
+	// A copy costs another replay of everything. If only the last step's test is left, it can break this world instead.
+	const last = wanted.at(-1)!;
+	const { begun, passed } = testMarks(lesson, last, inputs);
+	const endsWithTest =
+		hasTests(lesson, last) && begun >= 0 && passed >= 0 && !inputs.slice(begun, passed).some(entersStep);
+	if (endsWithTest) {
+		for (const input of inputs.slice(0, begun + 1)) world.plan(input);
+		yield* confirmUntil(inputs[begun]!.t);
+		if (wanted.every((step) => step === last || judged.has(step))) {
+			const isOwn = isOwnOncePassed(runner, last, inputs, inputs[passed]!.t);
+			if (isOwn && (yield* testStep(runner, machines)) === undefined) result.done.push(last);
+			return;
 		}
-		yield;
-	} while (sim.now < end && count < wanted.length);
+	}
+	for (const input of inputs.slice(endsWithTest ? begun + 1 : 0)) world.plan(input);
+	yield* confirmUntil(recorded.end + delay + (hasChanged ? GRACE_MS : 0));
 }
 
-/** A recording says that a copy has passed a step's tests. They're run again, on a copy of the same moment. */
-function* passesTests(lesson: Lesson, id: string, inputs: readonly Input[], replayer: Replayer): Play<boolean> {
-	if (!lesson.steps.some((step) => step.id === id && checksOf(step).some(({ test }) => test))) return true;
+/** Whether a step counts as the learner's own work if its tests pass at this virtual time. */
+function isOwnOncePassed({ lesson, state }: LessonRunner, id: string, inputs: readonly Input[], at: number): boolean {
+	const steps = state.steps.map((step) =>
+		step.id === id ? { ...step, done: true, checks: step.checks.map((check) => ({ ...check, at })) } : step
+	);
+	return ownSteps(
+		lesson,
+		inputs.filter(({ t }) => t <= at),
+		{ ...state, steps }
+	).includes(id);
+}
+
+const hasTests = ({ steps }: Lesson, id: string): boolean =>
+	steps.some((step) => step.id === id && checksOf(step).some(({ test }) => test));
+
+/** The indexes of the inputs at which a step's tests first passed, and at which that try began; -1 if there's none. */
+function testMarks(lesson: Lesson, id: string, inputs: readonly Input[]): { begun: number; passed: number } {
 	let current = '';
 	let begun = -1;
 	for (const [index, input] of inputs.entries()) {
 		if (input.type === 'step' && lesson.steps.some((step) => step.id === input.step)) current = input.step;
 		if (current !== id) continue;
-		if (isMark(input, 'passed')) break;
+		if (isMark(input, 'passed')) return { begun, passed: index };
 		if (isMark(input, 'begun')) begun = index;
 	}
+	return { begun, passed: -1 };
+}
+
+/** A recording says that a copy has passed a step's tests. They're run again, on a copy of the same moment. */
+function* passesTests(lesson: Lesson, id: string, inputs: readonly Input[], stages: Stages): Play<boolean> {
+	if (!hasTests(lesson, id)) return true;
+	const { begun } = testMarks(lesson, id, inputs);
 	if (begun < 0) return false;
-	const { world, runner, machines } = stageOf(lesson, replayer);
+	const { world, runner, machines } = stages.open(lesson);
 	for (const input of inputs.slice(0, begun + 1)) world.plan(input);
 	yield* machines.wait(inputs[begun]!.t - world.sim.now);
-	return (yield* testStep(runner, machines)) === undefined;
+	const failure = yield* testStep(runner, machines);
+	stages.close(world);
+	return failure === undefined;
 }
 
 /** A recording has the incident's history, and says when the fix passed its tests. Neither is believed. */
-function* replayIncident(lessons: readonly Lesson[], replayer: Replayer, { inputs }: Recording, result: Found): Play {
+function* replayIncident(lessons: readonly Lesson[], stages: Stages, inputs: readonly Input[], result: Found): Play {
 	const { id } = lessons[0]!.steps[0]!;
 	const [arrival, fixed] = [indexOf(inputs, id), indexOf(inputs, MOMENTS.fixed)];
 	if (arrival < 0 || fixed < arrival) return;
-	const { world, runner, machines } = yield* afterHistory(lessons, replayer, inputs.slice(0, arrival), result);
+	const { world, runner, machines } = yield* afterHistory(lessons, stages, inputs.slice(0, arrival), result);
 	const { lesson } = runner;
 	const delay = Math.max(0, world.sim.now - inputs[arrival]!.t);
 	for (const input of inputs.slice(arrival, fixed + 1)) world.plan({ ...input, t: input.t + delay });
@@ -214,13 +268,13 @@ function* replayIncident(lessons: readonly Lesson[], replayer: Replayer, { input
 /** Plays the history of the lesson that has the recorded one, or else that of the first. */
 function* afterHistory(
 	lessons: readonly Lesson[],
-	replayer: Replayer,
+	stages: Stages,
 	recorded: readonly Input[],
 	result: Found
 ): Play<Stage> {
 	let first: Stage | undefined;
 	for (const lesson of lessons) {
-		const stage = stageOf(lesson, replayer);
+		const stage = stages.open(lesson);
 		yield* playHistory(lesson, stage.machines);
 		if (textOf(stage.world.inputs) === textOf(recorded)) return stage;
 		first ??= stage;

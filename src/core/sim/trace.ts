@@ -85,6 +85,8 @@ export class Trace {
 	readonly latest = new Map<string, number>();
 	/** Kept events in order, without the noise. */
 	readonly kept: TracedEvent[] = [];
+	/** How many events `dropKept` has removed from the start of `kept`. */
+	dropped = 0;
 	/** `after`: how many kept events came before it. */
 	readonly remarks: { remark: Remark; t: number; after: number }[] = [];
 	/** How many were emitted, with the noise and without the asides. */
@@ -123,7 +125,13 @@ export class Trace {
 	}
 
 	remark(remark: Remark): void {
-		this.remarks.push({ remark, t: this.clock.now, after: this.kept.length });
+		this.remarks.push({ remark, t: this.clock.now, after: this.dropped + this.kept.length });
+	}
+
+	/** Frees the kept events, in a world that nobody looks at. `hash` and `share` are meaningless afterwards. */
+	dropKept(): void {
+		this.dropped += this.kept.length;
+		this.kept.length = 0;
 	}
 
 	/** Notes the words of an error, for an incident's debrief. */

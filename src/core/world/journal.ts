@@ -53,9 +53,20 @@ export class Journal {
 		return (this.daemonLog ??= new code.DaemonLog(this.sim, this)).entries(since);
 	}
 
+	/** Works out dockerd's lines from the trace so far, so that those events can be dropped. */
+	catchUp(): void {
+		(this.daemonLog ??= new diagnosticsCode.loaded.DaemonLog(this.sim, this)).readTrace();
+	}
+
 	write(entry: Omit<JournalEntry, 'ms' | 't' | 'after' | 'fields'> & { fields?: JournalEntry['fields'] }): void {
 		const { wallMs: ms, now: t, trace } = this.sim;
-		const kept: JournalEntry = { fields: {}, ...entry, ms, t, after: trace.kept.length + trace.remarks.length };
+		const kept: JournalEntry = {
+			fields: {},
+			...entry,
+			ms,
+			t,
+			after: trace.dropped + trace.kept.length + trace.remarks.length
+		};
 		this.entries.push(kept);
 		if (this.entries.length > LINES_KEPT * 1.25) this.entries = this.entries.slice(-LINES_KEPT);
 		if (this.style.syslogFile !== undefined) this.files.append(this.style.syslogFile, `${this.line(kept)}\n`);

@@ -5,12 +5,16 @@ import { assignedSeed } from '../../../src/core/grading/assignment.ts';
 import type { Attempt, Replayed } from '../../../src/core/grading/attempt.ts';
 import { editionName, editionOf } from '../../../src/core/grading/edition.ts';
 import { replayAttempts, type Replayer } from '../../../src/core/grading/replay.ts';
+import { MOST_TRACED } from '../../../src/core/grading/stages.ts';
+import { NO_WORK_LIMIT, WORK_LIMIT } from '../../../src/core/grading/work-limit.ts';
 import { MOMENTS } from '../../../src/core/lesson/incident/incident.ts';
 import { solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
+import { playNow } from '../../../src/core/lesson/player.ts';
+import { TEST_MARKS } from '../../../src/core/lesson/test-marks.ts';
 import { DAY_MS, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
-import { Typist } from '../../harness/typist.ts';
+import { Typist, withPause } from '../../harness/typist.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { simulationName } from '../../../src/site/simulation-name.ts';
 
@@ -45,11 +49,10 @@ function replayed(
 	const read = unpackAttempts(JSON.parse(JSON.stringify(attempts.map(packAttempt))));
 	const replayer = {
 		createWorld: (beginning: Recording) => new World(beginning),
-		isOverdue: () => false,
 		simulation: simulationName(),
 		...more
 	};
-	const { rhythm: _, ...result } = replayAttempts(lesson, seed, read, replayer);
+	const { rhythm: _, ...result } = playNow(replayAttempts(lesson, seed, read, replayer));
 	return result;
 }
 
@@ -160,7 +163,7 @@ describe('a lesson', () => {
 	it('is stopped when it has had its time, and keeps what was confirmed', () => {
 		const endless = edited(claiming(ana().solve(0, 1)), { end: 59 * DAY_MS });
 		let looks = 0;
-		expect(replayed([endless], LESSON, { isOverdue: () => ++looks > 500 })).toMatchObject({
+		expect(replayed([endless], LESSON, { limit: NO_WORK_LIMIT, isOverdue: () => ++looks > 500 })).toMatchObject({
 			done: ['create'],
 			doubts: [{ kind: 'slow' }]
 		});
@@ -171,6 +174,82 @@ describe('a lesson', () => {
 			throw new Error('a bug');
 		};
 		expect(replayed([honest], LESSON, { createWorld }).doubts).toEqual([{ kind: 'failed', message: 'Error: a bug' }]);
+	});
+});
+
+describe('the limit of work', () => {
+	/** Replays, and keeps the worlds that it took. */
+	function watched(attempts: Attempt[], lesson = LESSON, more: Partial<Replayer> = {}) {
+		const worlds: World[] = [];
+		const createWorld = (beginning: Recording): World => {
+			worlds.push(new World(beginning));
+			return worlds.at(-1)!;
+		};
+		const result = replayed(attempts, lesson, { createWorld, ...more });
+		return { ...result, worlds, events: worlds.reduce((sum, { sim }) => sum + sim.steps, 0) };
+	}
+	const within = (events: number): Partial<Replayer> => ({ limit: { ...WORK_LIMIT, events } });
+	const tested = (name: string): string =>
+		step(name, `mgr1$ docker service create -d --name ${name} nginx`, `'${name}' in services`) +
+		`\n\`\`\`check\ngoal: It scales\ntest: |\n  mgr1$ docker service scale -d ${name}=2\nthat: services.${name}.running == 2\nelse: [{ say: No. }]\n\`\`\`\n`;
+	const CHALLENGES = lessonWith(0, tested('one'), tested('two'));
+
+	it('counts the copies, and needs none for the last test', () => {
+		const { kept } = ana(CHALLENGES).solve();
+		const { done, worlds, events } = watched([kept], CHALLENGES);
+		expect([done, worlds.length]).toEqual([['one', 'two'], 2]);
+		expect(replayed([kept], CHALLENGES, within(events)).doubts).toEqual([]);
+		expect(replayed([kept], CHALLENGES, within(worlds[0]!.sim.steps)).doubts).toEqual([{ kind: 'busy' }]);
+	});
+
+	it("doesn't count a last test whose solution the page has played", () => {
+		const skipped = ana(CHALLENGES).solve(0, 1).note('two');
+		skipped.attempt({ actions: [...solutionOf(CHALLENGES.steps[1]!)] });
+		skipped.note(TEST_MARKS.begun).note(TEST_MARKS.passed);
+		expect(replayed([claiming(skipped, ['one', 'two'])], CHALLENGES).done).toEqual(['one']);
+	});
+
+	it('begins to replay a long weekend, and refuses weeks at once', () => {
+		expect(replayed([withPause(honest, 4 * DAY_MS)], LESSON, within(3000)).doubts).toEqual([{ kind: 'busy' }]);
+		for (const attempts of [
+			[withPause(honest, 30 * DAY_MS)],
+			Array.from({ length: 10 }, () => withPause(honest, 3 * DAY_MS))
+		]) {
+			const { doubts, events } = watched(attempts);
+			expect([doubts, events]).toEqual([[{ kind: 'long', days: 30 }], 0]);
+		}
+		const { doubts, worlds } = watched([withPause(honest, 30 * DAY_MS, 1)]);
+		expect(doubts).toEqual([{ kind: 'long', days: 30 }]);
+		expect(worlds[0]!.sim.now).toBeLessThan(15 * 60_000);
+	});
+
+	it("ignores time that the mark doesn't need", () => {
+		const end = 59 * DAY_MS;
+		const inputs = [...honest.recording.inputs, { t: end, type: 'key', machine: 'mgr1', data: 'l' } as const];
+		for (const attempts of [
+			[edited(honest, { end })],
+			[edited(honest, { end, inputs })],
+			[withPause(honest, 30 * DAY_MS), honest]
+		])
+			expect(replayed(attempts)).toMatchObject({ done: ALL, doubts: [] });
+	});
+
+	it('keeps the trace of a crash loop short, and the journal complete', () => {
+		const typist = ana()
+			.solve(0, 2)
+			.type([
+				{ type: 'command', node: 'mgr1', text: 'docker service create -d --replicas 4 alpine false' },
+				{ type: 'wait', ms: 240_000 },
+				{ type: 'command', node: 'mgr1', text: 'journalctl -u docker > /root/log' }
+			])
+			.solve(2);
+		const { done, worlds } = watched([typist.kept]);
+		expect(done).toEqual(ALL);
+		expect(typist.world.sim.trace.kept.length).toBeGreaterThan(MOST_TRACED);
+		expect(worlds[0]!.sim.trace.kept.length).toBeLessThan(MOST_TRACED);
+		const log = typist.world.readFile('mgr1', '/root/log');
+		expect(log).toContain('non-zero exit');
+		expect(worlds[0]!.readFile('mgr1', '/root/log')).toBe(log);
 	});
 });
 

@@ -1,7 +1,4 @@
 import type { Run } from '../../../core/drill/report.ts';
-import { REPLAY_SECONDS, type Replayed } from '../../../core/grading/attempt.ts';
-import type { OtherEditions } from '../../../core/grading/choose-edition.ts';
-import { replayAttempts } from '../../../core/grading/replay.ts';
 import { measure } from '../../../core/lesson/experiment/measure.ts';
 import { exportSession, type ExportForm } from '../../../core/lesson/export/export-session.ts';
 import type { Titles } from '../../../core/lesson/export/titles.ts';
@@ -21,7 +18,7 @@ import type { Authoring } from '../../../languages/en/authoring.ts';
 import type { Language } from '../../../languages/table.ts';
 import { retried } from '../../ui/loading/retried.ts';
 import type { DrillNews, DrillWish } from './drilling.ts';
-import { unpackAttempts } from '../../../classroom/progress/attempts.ts';
+import { continueReplay } from './grading.ts';
 import { unpackRecording } from '../../../classroom/progress/unpack.ts';
 import { loadAllButDrill, loadPart } from './parts.ts';
 
@@ -69,15 +66,7 @@ const TOOLS = {
 	rolloutPicture: async (run: Run, service: string, stackText: string) =>
 		(await drillPictures()).rolloutPicture(run, service, stackText),
 	/** What a learner has done in a lesson, by the recordings that they've handed in. */
-	replayed(lesson: Lesson, seed: number, attempts: unknown, editions: OtherEditions, simulation: string): Replayed {
-		const limit = performance.now() + REPLAY_SECONDS * 1000;
-		return replayAttempts(lesson, seed, unpackAttempts(attempts), {
-			editions,
-			simulation,
-			createWorld: (beginning) => new World(beginning),
-			isOverdue: () => performance.now() > limit
-		});
-	},
+	continueReplay,
 	/** @param packed recordings of other lessons, as they're stored */
 	ownFiles: async (recording: Recording, packed: readonly string[]) =>
 		(await retried(() => import('./own-files.ts'))).ownFiles([

@@ -39,11 +39,10 @@ export class DaemonLog implements LogWriter {
 		this.where = journal.hostname;
 	}
 
-	/** Its lines among the journal's own. */
-	entries(since: number): JournalEntry[] {
-		const { kept, remarks } = this.sim.trace;
+	readTrace(): void {
+		const { kept, dropped, remarks } = this.sim.trace;
 		for (;;) {
-			const [event, next] = [kept[this.events], remarks[this.remarks]];
+			const [event, next] = [kept[this.events - dropped], remarks[this.remarks]];
 			if (next && next.after <= this.events) {
 				this.passTime(next.t);
 				this.remarks++;
@@ -56,6 +55,11 @@ export class DaemonLog implements LogWriter {
 				for (const topic of this.topics) topic.event(event);
 			} else break;
 		}
+	}
+
+	/** Its lines among the journal's own. */
+	entries(since: number): JournalEntry[] {
+		this.readTrace();
 		this.passTime(this.sim.now);
 		const recent = (all: JournalEntry[]): JournalEntry[] => all.slice(all.findLastIndex(({ t }) => t < since) + 1);
 		return [...recent(this.lines).slice(-LINES_KEPT), ...recent(this.journal.entries)].sort(

@@ -4,11 +4,12 @@ import { list, units } from '../page/phrases.ts';
 export const markTexts = {
 	verdict: 'Verdict',
 	points: 'Points',
-	outOf: (points: number, of: number): string => `${points} of ${of}`,
+	outOf: (points: number | undefined, of: number): string => `${points ?? '?'} of ${of}`,
 	verdicts: {
 		verified: 'Verified',
 		partly: 'Partly verified',
 		mismatch: "Doesn't match",
+		ungraded: 'Not graded yet',
 		unverified: 'Not verified',
 		forged: 'Forged',
 		damaged: 'Damaged',
@@ -47,10 +48,17 @@ export const markTexts = {
 			`"${title}" has changed since this was recorded, and the version that the learner had isn't available here. Only steps that today's version confirms are counted. Grade the file with the learner's version, or set the points yourself.`,
 		simulation: (title: string): string =>
 			`Swarmlab's simulation has changed since "${title}" was recorded, and can't replay all of it. Only confirmed steps are counted. Grade the file with the learner's version of Swarmlab, or set the points yourself.`,
+		long: (title: string, days: number): string =>
+			`"${title}" has ${units(days, 'day')} of recordings, which is more than Swarmlab replays. Set the points yourself, or lift the limit with "swarmlab grade --seconds".`,
+		busy: (title: string): string =>
+			`Replaying "${title}" takes more work than a whole weekend in any lesson of the course, so it was stopped. Set the points yourself, or lift the limit with "swarmlab grade --seconds".`,
 		slow: (title: string): string =>
-			`Replaying "${title}" took too long and was stopped. Only the steps up to then count. To give it more time, use "swarmlab grade --seconds".`,
+			`Replaying "${title}" took longer than --seconds allows. Grade it again with more time, or without that option.`,
+		stopped: (title: string): string => `Grading was stopped before "${title}" had been replayed. Grade it again.`,
+		offline: (title: string): string =>
+			`The earlier versions of "${title}" couldn't be loaded. Check your connection, and grade it again.`,
 		failed: (title: string, message: string): string =>
-			`Swarmlab failed while replaying "${title}", so steps may be missing. That isn't the learner's fault. (${message})`,
+			`Swarmlab failed while replaying "${title}". That isn't the learner's fault. Grade it again, or set the points yourself. (${message})`,
 		loaded: (names: readonly string[]): string => `Some of the progress was loaded from somebody else: ${list(names)}.`,
 		loadedEdited: 'Some of the progress was loaded from an edited file.'
 	},
@@ -61,6 +69,9 @@ export const markTexts = {
 	source: (file: string, time: string): string => `${file}, saved ${time}`,
 	replaying: (done: number, of: number): string => `Replayed ${done} of ${units(of, 'recorded lesson')}`,
 	ready: 'The marks are ready.',
+	stop: 'Stop grading',
+	again: 'Grade the rest',
+	ungraded: (n: number): string => `${n === 1 ? "One row isn't" : `${n} rows aren't`} graded yet.`,
 	byFiles: "The lessons and the due date are those that most files name. Check that they're the ones you set.",
 	gradeOther: (title: string): string => `Grade "${title}" instead`,
 	missing: (names: readonly string[]): string =>
@@ -94,6 +105,7 @@ export const markTexts = {
 	changes: {
 		verdict: (text: string): string => `The verdict was changed from "${text}".`,
 		points: (before: number): string => `The points were changed from ${before}.`,
+		ownPoints: 'The points were set without a complete replay.',
 		confirmed: 'The mark was confirmed.',
 		newFile: 'That was decided for another file than the one that counts now. Does it still hold?',
 		merged: 'This row was merged with another.',

@@ -3,11 +3,12 @@ import type { MarkTexts } from '../../en/class/marks.ts';
 export const markTexts: MarkTexts = {
 	verdict: '核验结果',
 	points: '得分',
-	outOf: (points, of) => `${points}/${of}`,
+	outOf: (points, of) => `${points ?? '?'}/${of}`,
 	verdicts: {
 		verified: '已核验',
 		partly: '部分核验',
 		mismatch: '与重放不符',
+		ungraded: '尚未评分',
 		unverified: '未核验',
 		forged: '伪造',
 		damaged: '已损坏',
@@ -41,8 +42,15 @@ export const markTexts: MarkTexts = {
 			`录制之后“${title}”改过，这里没有学员当时用的版本，只计入了现在的版本能确认的步骤。可以用学员当时的版本批改，也可以自己给分。`,
 		simulation: (title) =>
 			`录制“${title}”之后，Swarmlab 的模拟有了变化，无法完整重放，只计入了已确认的步骤。可以用学员当时的 Swarmlab 版本批改，也可以自己给分。`,
-		slow: (title) => `重放“${title}”用时太长，已经中止，只计入此前的步骤。可以用“swarmlab grade --seconds”延长时限。`,
-		failed: (title, message) => `Swarmlab 重放“${title}”时出错，可能漏掉了一些步骤。这不是学员的问题。（${message}）`,
+		long: (title, days) =>
+			`“${title}”的录制长达 ${days} 天，超出了重放上限。可以自己给分，也可以用“swarmlab grade --seconds”取消上限。`,
+		busy: (title) =>
+			`重放“${title}”的计算量比任何一节内置课程开着过一个周末还大，已经中止。可以自己给分，也可以用“swarmlab grade --seconds”取消上限。`,
+		slow: (title) => `重放“${title}”超过了 --seconds 设定的时间。延长时间或去掉这个选项，再批改一次。`,
+		stopped: (title) => `停止批改时，“${title}”还没有重放完，需要重新批改。`,
+		offline: (title) => `无法加载“${title}”的旧版本。检查网络后再批改一次。`,
+		failed: (title, message) =>
+			`Swarmlab 重放“${title}”时出错，这不是学员的问题。可以重新批改，也可以自己给分。（${message}）`,
 		loaded: (names) => `部分进度是从别人那里载入的：${names.join('、')}。`,
 		loadedEdited: '部分进度是从改动过的文件载入的。'
 	},
@@ -52,6 +60,9 @@ export const markTexts: MarkTexts = {
 	source: (file, time) => `${file}，保存时间：${time}`,
 	replaying: (done, of) => `已重放 ${done}/${of} 份课程记录`,
 	ready: '成绩已算好。',
+	stop: '停止批改',
+	again: '继续批改',
+	ungraded: (n) => `还有 ${n} 行尚未评分。`,
 	byFiles: '课程和截止时间取自多数文件。核对一下是不是你布置的。',
 	gradeOther: (title) => `改为批改“${title}”`,
 	missing: (names) => `这个网站上没有 ${names.join('、')}，得分里不含这部分。`,
@@ -83,6 +94,7 @@ export const markTexts: MarkTexts = {
 	changes: {
 		verdict: (text) => `核验结果已修改，原为“${text}”。`,
 		points: (before) => `得分已修改，原为 ${before} 分。`,
+		ownPoints: '重放没有完成，得分由教师给出。',
 		confirmed: '成绩已确认。',
 		newFile: '当时看的不是现在计分的这个文件。这个决定还适用吗？',
 		merged: '这一行是合并而来的。',

@@ -1,0 +1,36 @@
+// A thread that replays one learner's lesson at a time. It answers with undefined while it's making progress, and then with the result.
+import { parentPort } from 'node:worker_threads';
+import { unpackAttempts } from '../../classroom/progress/attempts.ts';
+import { REPORT_EVERY_MS } from '../../classroom/table/watchdog.ts';
+import type { OtherEditions } from '../../core/grading/choose-edition.ts';
+import { replayAttempts } from '../../core/grading/replay.ts';
+import { NO_WORK_LIMIT } from '../../core/grading/work-limit.ts';
+import type { Lesson } from '../../core/lesson/lesson-types.ts';
+import { World } from '../../core/world/whole-world.ts';
+
+export interface Job {
+	lesson: Lesson;
+	editions: OtherEditions;
+	simulation: string;
+	seed: number;
+	attempts: unknown;
+	/** A limit of real time, which replaces the limit of work. */
+	seconds: number | undefined;
+}
+
+parentPort?.on('message', ({ lesson, editions, simulation, seed, attempts, seconds }: Job) => {
+	const begun = performance.now();
+	const play = replayAttempts(lesson, seed, unpackAttempts(attempts), {
+		createWorld: (beginning) => new World(beginning),
+		editions,
+		simulation,
+		...(seconds !== undefined && { limit: NO_WORK_LIMIT, isOverdue: () => performance.now() - begun > seconds * 1000 })
+	});
+	for (let reportedAt = begun; ;) {
+		const { done, value } = play.next();
+		if (done) return parentPort?.postMessage(value);
+		if (performance.now() - reportedAt < REPORT_EVERY_MS) continue;
+		reportedAt = performance.now();
+		parentPort?.postMessage(undefined);
+	}
+});
