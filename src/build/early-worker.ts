@@ -5,7 +5,8 @@ const SPARE = 'app/simulation/worker-client/spare.ts';
 
 /**
  * Starts the simulation's worker with a small script that runs before the page's own. A module only runs once all its imports
- * are loaded and compiled; meanwhile, another processor can do the same with the worker's.
+ * are loaded and compiled; meanwhile, another processor can do the same with the worker's. It also names the worker's file for the
+ * script in index.html.
  */
 export function earlyWorker(): Plugin {
 	let base = '/';
@@ -16,13 +17,19 @@ export function earlyWorker(): Plugin {
 		},
 		transformIndexHtml: {
 			order: 'post',
-			handler(_html, { bundle }) {
+			handler(html, { bundle }) {
 				const chunk = Object.values(bundle ?? {}).find((file) => file.type === 'chunk' && file.name === 'spare');
 				if (bundle && !chunk) throw new Error(`${SPARE} has become no file of its own`);
 				const src = `${base}${chunk?.fileName ?? SPARE}`;
-				return [
-					{ tag: 'script', attrs: { type: 'module', async: true, fetchpriority: 'high', src }, injectTo: 'head' }
-				];
+				const worker = chunk?.type === 'chunk' && /worker-[\w-]+\.js/.exec(chunk.code)?.[0];
+				if (chunk && !worker) throw new Error(`${SPARE} doesn't name the worker's file`);
+				const meta = worker ? `<meta name="worker" content="${base}assets/${worker}" />` : '';
+				return {
+					html: html.replace(/(?=<script>)/, meta),
+					tags: [
+						{ tag: 'script', attrs: { type: 'module', async: true, fetchpriority: 'high', src }, injectTo: 'head' }
+					]
+				};
 			}
 		}
 	};

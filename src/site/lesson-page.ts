@@ -71,7 +71,12 @@ export function lessonPage(
 	);
 	// Compiling them would take the processors from the first layout. app/panes/xterm/early/early-script.ts adds them after it.
 	const scripts = `<template id="scripts">${page.match(SCRIPTS)?.join('') ?? ''}</template>`;
+	// The connection has nothing else to do until then, so they're downloaded behind the styles.
+	const preloads = [...scripts.matchAll(/(?:src|href)="([^"]*)"/g)]
+		.filter(([, file]) => !index.includes(`fetchpriority="high" src="${file}"`))
+		.map(([, file]) => `<link rel="preload" as="script" crossorigin fetchpriority="low" href="${file}">`);
 	replace(SCRIPTS, '');
+	replace(/(?=<\/head>)/, preloads.join(''));
 	replace(
 		/<div id="app">[^]*<\/div>(?=\s*<(?:script|\/body)>)/,
 		`<div id="app">\n${views.join('\n')}\n</div>\n${scripts}`

@@ -28,8 +28,8 @@ const startOf = (era: EraId): Recording => ({
  * @returns names of the parts in the order they were awaited
  */
 function live(start: Recording, lines: readonly string[], meanwhile = ''): string[] {
-	const { first, rest } = partsOf(start);
-	const missing = new Set([...first, ...rest, ...Object.values(APPLICATIONS).map(({ code }) => code)]);
+	const { first, next, rest } = partsOf(start);
+	const missing = new Set([...first, ...next, ...rest, ...Object.values(APPLICATIONS).map(({ code }) => code)]);
 	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
 		return !missing.has(this);
 	});
@@ -70,7 +70,8 @@ test.each(['28.2', '19.03', '1.12.3'] as const)(
 		const start = startOf(era);
 		const awaited = live(start, ['docker swarm init', 'docker node ls', 'docker service ls']);
 		expect(awaited.length).toBeGreaterThan(0);
-		expect(partsOf(start).first.map(({ name }) => name)).toEqual(expect.arrayContaining(awaited));
+		const { first, next } = partsOf(start);
+		expect([...first, ...next].map(({ name }) => name)).toEqual(expect.arrayContaining(awaited));
 	}
 );
 
@@ -135,8 +136,8 @@ test('a world whose driver loads nothing says which part is missing, instead of 
 
 test("a solution's command runs to its end, although its parts come late", () => {
 	const start = startOf('28.2');
-	const { first, rest } = partsOf(start);
-	const missing = new Set([...first, ...rest]);
+	const { first, next, rest } = partsOf(start);
+	const missing = new Set([...first, ...next, ...rest]);
 	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
 		return !missing.has(this);
 	});

@@ -4,7 +4,14 @@
  */
 import script from '../worker/worker.ts?worker&url';
 
-const { dataset } = document.documentElement;
+interface Spare {
+	worker: Worker;
+	failure?: ErrorEvent;
+}
+
+/** On a lesson's page, the script in index.html has begun the first worker. */
+const root: HTMLElement & { spare?: Spare } = document.documentElement;
+const { dataset } = root;
 /** Other pages need no simulation at first, so their own files come before it. */
 const opensWorld =
 	'embed' in dataset ||
@@ -12,8 +19,9 @@ const opensWorld =
 		(!location.hash.startsWith('#/')
 			? 'lesson' in dataset
 			: /^#\/(lesson|from|session|sandbox\/run)\b/.test(location.hash)));
-let isPutOff = !opensWorld;
-let spare = isPutOff ? undefined : begin();
+let isPutOff = !opensWorld && !root.spare;
+let spare = isPutOff ? undefined : (root.spare ?? begin());
+delete root.spare;
 
 /** Begins the first worker, unless that has happened. */
 export function beginSpare(): void {
@@ -32,14 +40,14 @@ export function takeWorker(onFailure: (message: string) => void): Worker {
 	spare = undefined;
 	isPutOff = false;
 	worker.onerror = (event) => onFailure(messageOf(event));
-	if (failure !== undefined) queueMicrotask(() => onFailure(failure));
+	if (failure !== undefined) queueMicrotask(() => onFailure(messageOf(failure)));
 	return worker;
 }
 
-function begin(): { worker: Worker; failure?: string } {
+function begin(): Spare {
 	const worker = new Worker(script, { type: 'module', name: 'swarmlab' });
-	const begun: { worker: Worker; failure?: string } = { worker };
-	worker.onerror = (event) => (begun.failure = messageOf(event));
+	const begun: Spare = { worker };
+	worker.onerror = (event) => (begun.failure = event);
 	return begun;
 }
 

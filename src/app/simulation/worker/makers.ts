@@ -5,24 +5,26 @@ import { loadPart, loadParts, partsOf } from './parts.ts';
 import type { Start } from './protocol.ts';
 import type { Makers, WorldFace } from './world-face.ts';
 
-/** If no command has ended after so many real milliseconds, the page has had time to load its own parts. */
+/** If no command has ended so many real milliseconds after its code has arrived, the page has had time to load its own parts. */
 const UNUSED_MS = 3000;
 
 /** Loads what this start needs. @returns makes its worlds, and what follows its lesson where there is one */
 export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<Makers> {
-	const { start, first, rest } = partsOf(recording);
+	const { start, first, next, rest } = partsOf(recording);
 	// A replay would come to wait for one part after the other.
 	const hasPast = step > 0 || recording.inputs.length > 0 || lesson?.incident !== undefined;
-	const needed = loadParts(hasPast ? [...start, ...first, ...rest] : start);
+	const needed = loadParts(hasPast ? [...start, ...first, ...next, ...rest] : start);
 	// If a part fails to load, the command that needs it requests it again.
-	const coming = loadParts(first).catch(() => {});
+	const coming = loadParts(first)
+		.then(() => loadParts(next))
+		.catch(() => {});
 	const watch = lesson?.goalFiles && (await retried(() => import('../../../core/lesson/files/file-watch.ts')));
 	await needed;
 	return {
 		world(other = recording) {
 			const world = createWorld(other);
 			if (!rest.every(({ isThere }) => isThere))
-				Promise.all([coming, firstAnswer(world)])
+				Promise.all([coming, firstAnswer(world, coming)])
 					.then(() => loadParts(rest))
 					.catch(() => {});
 			return world;
@@ -41,9 +43,9 @@ export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<
 	};
 }
 
-function firstAnswer({ sim }: WorldFace): Promise<void> {
+function firstAnswer({ sim }: WorldFace, coming: Promise<void>): Promise<void> {
 	return new Promise((resolve) => {
-		setTimeout(resolve, UNUSED_MS);
+		void coming.then(() => setTimeout(resolve, UNUSED_MS));
 		sim.trace.listen(({ type }) => type === 'command.end' && resolve());
 	});
 }

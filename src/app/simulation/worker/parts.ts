@@ -86,12 +86,12 @@ const LOADERS: ReadonlyMap<Late, () => Promise<unknown>> = new Map([
 	})
 ]);
 
-/** When the world of this recording needs which parts: before it's made, for its first command, and perhaps later. */
+/** When the world of this recording needs which parts: before it's made, for its first command, for the usual next ones, and perhaps later. */
 export function partsOf({
 	era,
 	client = era,
 	cluster
-}: Recording): Record<'start' | 'first' | 'rest', readonly Late[]> {
+}: Recording): Record<'start' | 'first' | 'next' | 'rest', readonly Late[]> {
 	const hasClassic = cluster.classic !== undefined || cluster.machines.some(({ services = [] }) => services.length > 0);
 	// Machines read these when they boot, and a world that's being made can't wait.
 	const hasFile = (pattern: RegExp): boolean => cluster.files?.some(({ path }) => pattern.test(path)) ?? false;
@@ -104,7 +104,8 @@ export function partsOf({
 			...(hasFile(/^\/etc\/(ufw|iptables)\b/) ? [firewallCode] : []),
 			...(cluster.formed ? FIRST_COMMAND : [])
 		],
-		first: [...FIRST_COMMAND, firstLists, ...(eraOf(client).commandLine === 'mflag' ? [oldClient] : [])],
+		first: [...FIRST_COMMAND, ...(eraOf(client).commandLine === 'mflag' ? [oldClient] : [])],
+		next: [firstLists],
 		rest: [allCommands, containerCode, serviceControl, allPrograms, publicImages]
 	};
 }

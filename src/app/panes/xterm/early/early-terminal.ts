@@ -65,6 +65,10 @@ export class EarlyTerminal {
 		return this.successor !== undefined;
 	}
 
+	get hasCommand(): boolean {
+		return this.line.isRunning && this.line.first.trim() !== '';
+	}
+
 	/** The prompt, and the first line after it. */
 	get firstLine(): string {
 		return `${this.screen.querySelector('b')!.textContent} ${this.line.first}`.trimEnd();

@@ -14,6 +14,9 @@ function findEarly(): EarlyTerminal | undefined {
 	return [...document.querySelectorAll<EarlyScreen>('.first-screen')].find(({ early }) => early)?.early;
 }
 
+/** Whether a command has been entered, and is waiting for the live terminal. */
+export const hasEarlyCommand = (): boolean => findEarly()?.hasCommand ?? false;
+
 /**
  * Leaves only the terminal of a lesson's page in view, exactly over the pane of the live one. It can't be moved within the
  * page: it would lose the focus, and what an input method composes.
