@@ -1,5 +1,6 @@
 import type { BrowserContextOptions, Locator, Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
+import { breaking as t } from '../../src/languages/en/cluster/breaking.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { startSandbox, useSite } from './site.ts';
 import { dragFinger } from './touch.ts';
@@ -8,7 +9,6 @@ import { chooseDiagram, fromMore } from './workspace.ts';
 
 /** Everything that can be broken by hand, with mouse, keyboard and finger, and repaired again. */
 const site = useSite().withoutMotion();
-const t = en.breaking;
 
 async function raft(options: BrowserContextOptions = {}): Promise<Page> {
 	const page = await site.open('#/sandbox', options);

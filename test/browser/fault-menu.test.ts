@@ -1,14 +1,14 @@
 import type { BrowserContextOptions, Locator, Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
+import { breaking as t } from '../../src/languages/en/cluster/breaking.ts';
 import { page as en } from '../../src/languages/en/page.ts';
-import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
+import { breaking as zh } from '../../src/languages/zh-CN/cluster/breaking.ts';
 import { isFocused, startSandbox, useSite } from './site.ts';
 import { centre, PHONE } from './touch.ts';
 import { waitForAnimations, waitVirtual } from './waits.ts';
 
 /** Every fault from a machine's menu, with the keyboard alone, and values that people choose themselves. */
 const site = useSite().withoutMotion();
-const t = en.breaking;
 
 async function sandbox(options: BrowserContextOptions = {}): Promise<Page> {
 	const page = await site.open('#/sandbox', options);
@@ -215,7 +215,6 @@ describe('a value of your own', () => {
 
 	it('is chosen with a finger, in Chinese', async () => {
 		const page = await sandbox({ ...PHONE, locale: 'zh-CN' });
-		const zh = zhCN.breaking;
 		await page.locator('.bottom button', { hasText: '图' }).tap();
 		const worker = page.locator('.focus [data-machine=wrk1]').first();
 		// The first tap lets it speak.

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
+import { seenBy } from '../../src/languages/en/cluster/seen-by.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { waitForPage } from './waits.ts';
 import { axe, enterTerminal, isFocused, screen, startSandbox, tabTo, useSite } from './site.ts';
@@ -120,7 +121,7 @@ describe('both grounds', () => {
 							await fromMore(page, /^\s*mgr2/);
 							found.push(...(await axe(page)).map((what) => `everything open ${colorScheme}: ${what}`));
 							looks++;
-							expect(await page.locator('.believes').textContent()).toContain(en.seenBy.as('mgr2'));
+							expect(await page.locator('.believes').textContent()).toContain(seenBy.as('mgr2'));
 							await page.getByRole('button', { name: en.diagram.asText }).click();
 							found.push(...(await axe(page)).map((what) => `as text ${colorScheme}: ${what}`));
 							looks++;

@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { sum } from 'd3';
 import { chromium, type Browser, type BrowserContext, type Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
+import { keys } from '../../src/languages/en/keys.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { offline } from '../../src/languages/en/page/offline.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
@@ -280,7 +281,7 @@ describe('an update', () => {
 		expect(await page.locator(NOTE).getAttribute('role')).toBe('status');
 		// This part of the old version hasn't been loaded yet, and the server doesn't have it any more.
 		await fromMenu(page, en.top.keys);
-		await expect.poll(() => page.getByRole('heading', { name: en.keys.title }).count()).toBe(1);
+		await expect.poll(() => page.getByRole('heading', { name: keys.title }).count()).toBe(1);
 		await page.keyboard.press('Escape');
 
 		await page.reload();

@@ -6,6 +6,12 @@ import { classTexts as classesEn } from '../../src/languages/en/class.ts';
 import { connect as connectEn } from '../../src/languages/en/connect.ts';
 import { elsewhere as elsewhereEn } from '../../src/languages/en/elsewhere.ts';
 import { editor as editorEn } from '../../src/languages/en/editor.ts';
+import { breaking as breakingEn } from '../../src/languages/en/cluster/breaking.ts';
+import { breaking as breakingZhCN } from '../../src/languages/zh-CN/cluster/breaking.ts';
+import { keys as keysEn } from '../../src/languages/en/keys.ts';
+import { keys as keysZhCN } from '../../src/languages/zh-CN/keys.ts';
+import { seenBy as seenByEn } from '../../src/languages/en/cluster/seen-by.ts';
+import { seenBy as seenByZhCN } from '../../src/languages/zh-CN/cluster/seen-by.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { preview as previewEn } from '../../src/languages/en/preview.ts';
 import { preview as previewZhCN } from '../../src/languages/zh-CN/preview.ts';
@@ -59,6 +65,9 @@ function strings(value: unknown, path = ''): Map<string, string> {
 // CodeMirror has its own English phrases.
 const english = strings({
 	...en,
+	breaking: breakingEn,
+	keys: keysEn,
+	seenBy: seenByEn,
 	branches: branchesEn,
 	preview: previewEn,
 	connect: connectEn,
@@ -69,6 +78,9 @@ const english = strings({
 });
 const chinese = strings({
 	...zhCN,
+	breaking: breakingZhCN,
+	keys: keysZhCN,
+	seenBy: seenByZhCN,
 	branches: branchesZhCN,
 	preview: previewZhCN,
 	connect: connectZhCN,
@@ -79,7 +91,7 @@ const chinese = strings({
 });
 /** May be the same in both, or empty where a language needs no such word. */
 const SAME =
-	/^\.(product|diagramNames\.raft\.\d|sandbox\.(docker|kind)|recording\.fileName|contents\.progressFile|(keys\.groups\.\d+\.rows|editor\.keys)\.\d+\.0|sandbox\.examples\.(wordpress|traefik)\.title)$/;
+	/^\.(product|diagramNames\.raft\.\d|sandbox\.(docker|kind)|recording\.fileName|contents\.progressFile|keys\.groups\.\d+\.rows\.\d+\.0|sandbox\.examples\.(wordpress|traefik)\.title)$/;
 
 it(`says the same ${english.size} things in both languages`, () => {
 	expect(english.size).toBeGreaterThan(150);

@@ -9,7 +9,7 @@
 	import { LESSON_EXTRAS } from '../course/lesson/parts.ts';
 	import { followLearner } from '../page/frame/layouts/follow-learner.svelte.ts';
 	import LessonWithPeek from '../page/frame/layouts/LessonWithPeek.svelte';
-	import { DRILL_PAGE, KEYS_PANEL } from '../page/frame/parts.ts';
+	import { DRILL_PAGE, KEYS_PANEL, KEYS_WORDS } from '../page/frame/parts.ts';
 	import { shortcuts } from '../page/frame/shortcuts.ts';
 	import { PLAYING } from '../course/autoplay/parts.ts';
 	import type { Area } from '../work/saving/desk.ts';
@@ -142,7 +142,8 @@
 
 {#if workspace.keysOpen}
 	{@const keys = KEYS_PANEL.now}
-	{#if keys}<keys.default />{/if}
+	{@const words = KEYS_WORDS[settings.language].now}
+	{#if keys && words}<keys.default t={words.keys} />{/if}
 {/if}
 
 <style>

@@ -1,5 +1,6 @@
 import { clock } from '../../core/view/words/common.ts';
 import { app } from './cluster/app.ts';
+import { breaking } from './cluster/breaking.ts';
 import { brokenText } from './cluster/broken.ts';
 import { classic } from './cluster/classic.ts';
 import { events } from './cluster/events.ts';
@@ -11,6 +12,7 @@ import { networks } from './cluster/networks.ts';
 import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
 import { rollout } from './cluster/rollout.ts';
+import { seenBy } from './cluster/seen-by.ts';
 import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
 
@@ -35,6 +37,8 @@ export const cluster = {
 	networks,
 	app,
 	classic,
+	seenBy,
+	breaking,
 	broken: brokenText,
 	events,
 	/** How a cause refers to what its effect has just named (core/view/explain.ts). */

@@ -1,4 +1,3 @@
-import { breaking } from './page/breaking.ts';
 import { contents } from './page/contents.ts';
 import { diagrams } from './page/diagrams.ts';
 import { editor } from './page/editor.ts';
@@ -6,7 +5,6 @@ import { copyEmbed, embed } from './page/embed.ts';
 import { exportTexts } from './page/export.ts';
 import { frame } from './page/frame.ts';
 import { givenFiles } from './page/given-files.ts';
-import { keys } from './page/keys.ts';
 import { learnerTexts } from './page/learner.ts';
 import { lesson } from './page/lesson.ts';
 import { offline } from './page/offline.ts';
@@ -27,13 +25,11 @@ export const page = {
 	...terminal,
 	...sandbox,
 	...contents,
-	breaking,
 	editor,
 	embed,
 	copyEmbed,
 	saveAs: exportTexts,
 	givenFiles,
-	keys,
 	learner: learnerTexts,
 	offline,
 	share,

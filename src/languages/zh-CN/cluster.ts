@@ -1,6 +1,7 @@
 import { clock } from '../../core/view/words/common.ts';
 import type { Words } from '../en/cluster.ts';
 import { app } from './cluster/app.ts';
+import { breaking } from './cluster/breaking.ts';
 import { brokenText } from './cluster/broken.ts';
 import { classic } from './cluster/classic.ts';
 import { events } from './cluster/events.ts';
@@ -12,6 +13,7 @@ import { networks } from './cluster/networks.ts';
 import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
 import { rollout } from './cluster/rollout.ts';
+import { seenBy } from './cluster/seen-by.ts';
 import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
 
@@ -34,6 +36,8 @@ export const cluster: Words = {
 	networks,
 	app,
 	classic,
+	seenBy,
+	breaking,
 	broken: brokenText,
 	events,
 	refers: {

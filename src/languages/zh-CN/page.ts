@@ -1,5 +1,4 @@
 import type { PageTexts } from '../en/page.ts';
-import { breaking } from './page/breaking.ts';
 import { contents } from './page/contents.ts';
 import { diagrams } from './page/diagrams.ts';
 import { editor } from './page/editor.ts';
@@ -7,7 +6,6 @@ import { copyEmbed, embed } from './page/embed.ts';
 import { exportTexts } from './page/export.ts';
 import { frame } from './page/frame.ts';
 import { givenFiles } from './page/given-files.ts';
-import { keys } from './page/keys.ts';
 import { learnerTexts } from './page/learner.ts';
 import { lesson } from './page/lesson.ts';
 import { offline } from './page/offline.ts';
@@ -28,13 +26,11 @@ export const page: PageTexts = {
 	...terminal,
 	...sandbox,
 	...contents,
-	breaking,
 	editor,
 	embed,
 	copyEmbed,
 	saveAs: exportTexts,
 	givenFiles,
-	keys,
 	learner: learnerTexts,
 	offline,
 	share,

@@ -10,7 +10,7 @@
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.breaking);
+	let t = $derived(WORDS[settings.language].breaking);
 	let open = $state(false);
 	let broken = $derived.by(() => {
 		void session.facts.version;

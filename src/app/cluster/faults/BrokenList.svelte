@@ -7,7 +7,7 @@
 
 	let { session, onrepaired = () => {} }: { session: Session; onrepaired?: () => void } = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.breaking);
+	let t = $derived(WORDS[settings.language].breaking);
 	let broken = $derived.by(() => {
 		void session.facts.version;
 		return brokenNow(session.facts.cluster);

@@ -1,5 +1,6 @@
 <!-- @component Lies over a diagram while the network is being cut: a line across the drawing, with mouse or finger, has the machines on its two sides lose contact. -->
 <script lang="ts">
+	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { machinePlaces, sidesOfLine, throughBox, type Line, type Point } from './sides.ts';
@@ -16,7 +17,7 @@
 
 	let { session, drawing, start, onclose }: Props = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.breaking);
+	let t = $derived(WORDS[settings.language].breaking);
 	// svelte-ignore state_referenced_locally
 	const box = drawing.getBoundingClientRect();
 	// svelte-ignore state_referenced_locally

@@ -1,5 +1,6 @@
 <!-- @component The menu of a task or a volume: what it is, and rows that type a command to look at it. The foot shows that command. -->
 <script lang="ts">
+	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { Snippet } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { IconName } from '../../ui/icons/icons.ts';
@@ -47,7 +48,7 @@
 	}: Props = $props();
 	const uid = $props.id();
 	const app = useApp();
-	let t = $derived(app.settings.t.breaking.look);
+	let t = $derived(WORDS[app.settings.language].breaking.look);
 	const isOffered = useOfferedTerminals();
 	let looks = $derived(
 		session.machines.some(({ name }) => isOffered(name))

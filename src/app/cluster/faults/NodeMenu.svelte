@@ -1,5 +1,6 @@
 <!-- @component The menu of a machine: open its terminal, repair what's broken, break something else. Or the menu of a link. The foot shows the very command. -->
 <script lang="ts">
+	import { WORDS } from '../../../core/view/words/words.ts';
 	import { onMount } from 'svelte';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -25,7 +26,7 @@
 	const app = useApp();
 	const { settings } = app;
 	let t = $derived(settings.t.fault);
-	let own = $derived(settings.t.breaking);
+	let own = $derived(WORDS[settings.language].breaking);
 	let isOpen = true;
 	let error = $state('');
 	let isSplitting = $state(false);

@@ -1,5 +1,6 @@
 <!-- @component The two sides of a network that's about to be cut: as drawn with a line, or to be chosen. Nothing happens before it's confirmed. -->
 <script lang="ts">
+	import { WORDS } from '../../../core/view/words/words.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -18,7 +19,7 @@
 
 	let { session, side, isChosen = false, at, onclose }: Props = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.breaking);
+	let t = $derived(WORDS[settings.language].breaking);
 	let dialog: HTMLDialogElement;
 	let splitButton: HTMLButtonElement;
 	let error = $state('');

@@ -16,7 +16,7 @@
 	const settings = useSettings();
 	const isOffered = useOfferedTerminals();
 	let t = $derived(settings.t.fault);
-	let own = $derived(settings.t.breaking);
+	let own = $derived(WORDS[settings.language].breaking);
 	let words = $derived(WORDS[settings.language].replicas);
 	// svelte-ignore state_referenced_locally
 	const id = mark.getAttribute('data-task');

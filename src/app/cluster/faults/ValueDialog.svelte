@@ -1,5 +1,6 @@
 <!-- @component How long, how much or how far: the value of a fault, typed or chosen with a slider. Shows the very command. -->
 <script lang="ts">
+	import { WORDS } from '../../../core/view/words/words.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -7,7 +8,7 @@
 
 	let { session, fault, onclose }: { session: Session; fault: ValueFault; onclose: () => void } = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.breaking.value);
+	let t = $derived(WORDS[settings.language].breaking.value);
 	let dialog: HTMLDialogElement;
 	let field: HTMLInputElement;
 	// svelte-ignore state_referenced_locally
@@ -84,7 +85,9 @@
 		<p class="command"><span>$</span> <code>fault {command ?? `${fault.words} …`}</code></p>
 		{#if error}<p class="error" role="alert">{error}</p>{/if}
 		<div class="buttons">
-			<button type="button" class="button" onclick={() => dialog.close()}>{settings.t.breaking.cancel}</button>
+			<button type="button" class="button" onclick={() => dialog.close()}
+				>{WORDS[settings.language].breaking.cancel}</button
+			>
 			<button class="button primary">{t.cause}</button>
 		</div>
 	</form>

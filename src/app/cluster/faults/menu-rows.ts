@@ -3,7 +3,7 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { IconName } from '../../ui/icons/icons.ts';
 import { actsOf, type Act } from './node-acts.ts';
 import type { ValueFault } from './values.ts';
-import type { BreakingTexts } from '../../../languages/en/page/breaking.ts';
+import type { BreakingTexts } from '../../../languages/en/cluster/breaking.ts';
 
 /** What a menu shows: the machine's faults, its links to choose from, one link, or what there's no room for. */
 export type Page = 'machine' | 'links' | 'more' | { a: string; b: string };

@@ -4,7 +4,7 @@ import { shortId } from '../../../core/view/explain/names.ts';
 import { conditionOf, markOfMachine } from '../../../core/view/machine-mark.ts';
 import type { TaskMark } from '../../../core/view/replicas.ts';
 import type { VolumeMark } from '../../../core/view/volumes.ts';
-import type { Obstacle } from '../../../languages/en/page/breaking.ts';
+import type { Obstacle } from '../../../languages/en/cluster/breaking.ts';
 import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 
 /** A command that looks at something and changes nothing, with a machine on which it works; or why there's none. */

@@ -11,7 +11,7 @@
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.seenBy);
+	let t = $derived(WORDS[settings.language].seenBy);
 	let viewer = $derived(viewerOf(session.selection.seenBy, session.facts.cluster));
 	let rows = $derived.by(() => {
 		void session.facts.version;

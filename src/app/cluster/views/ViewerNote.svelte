@@ -1,12 +1,13 @@
 <!-- @component Says that the diagrams only show what one manager believes, and leads back. -->
 <script lang="ts">
+	import { WORDS } from '../../../core/view/words/words.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
 	let { session, viewer }: { session: Session; viewer: string } = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.seenBy);
+	let t = $derived(WORDS[settings.language].seenBy);
 	let isStopped = $derived.by(() => {
 		void session.facts.version;
 		return session.facts.cluster.rafts.get(viewer)?.role === 'stopped';

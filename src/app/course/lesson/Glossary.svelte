@@ -31,7 +31,7 @@
 			</div>
 		{/each}
 	</dl>
-	<button class="button" onclick={() => dialog.close()}>{settings.t.keys.close}</button>
+	<button class="button" onclick={() => dialog.close()}>{settings.t.explanation.close}</button>
 </dialog>
 
 <style>

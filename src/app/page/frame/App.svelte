@@ -16,7 +16,16 @@
 	import PhoneLayout from './layouts/PhoneLayout.svelte';
 	import SheetLayout from './layouts/SheetLayout.svelte';
 	import Notes from './Notes.svelte';
-	import { CHEAT_SHEET, CLASS_PAGES, COURSE_PAGES, DRILL_PAGE, KEYS_PANEL, MENUS, SANDBOX_START } from './parts.ts';
+	import {
+		CHEAT_SHEET,
+		CLASS_PAGES,
+		COURSE_PAGES,
+		DRILL_PAGE,
+		KEYS_PANEL,
+		KEYS_WORDS,
+		MENUS,
+		SANDBOX_START
+	} from './parts.ts';
 	import { shortcuts } from './shortcuts.ts';
 	import SkipLinks from './SkipLinks.svelte';
 	import Stopped from './Stopped.svelte';
@@ -121,7 +130,8 @@
 {/if}
 {#if workspace.keysOpen}
 	{@const keys = KEYS_PANEL.now}
-	{#if keys}<keys.default />{/if}
+	{@const words = KEYS_WORDS[settings.language].now}
+	{#if keys && words}<keys.default t={words.keys} />{/if}
 {/if}
 {#if workspace.search}<workspace.search.Dialog typed={workspace.search.typed} />{/if}
 <Announcements />

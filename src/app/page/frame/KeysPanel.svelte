@@ -1,11 +1,11 @@
 <!-- @component All keys of the page, and the switch for single letters. -->
 <script lang="ts">
+	import type { KeysTexts } from '../../../languages/en/keys.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
 
+	let { t }: { t: KeysTexts } = $props();
 	const { settings, workspace } = useApp();
-	let t = $derived(settings.t.keys);
-	let groups = $derived([...t.groups, { title: settings.t.editor.name, rows: settings.t.editor.keys }]);
 	let dialog: HTMLDialogElement;
 
 	$effect(() => dialog.showModal());
@@ -20,7 +20,7 @@
 		>
 	</header>
 	<div class="groups">
-		{#each groups as { title, rows } (title)}
+		{#each t.groups as { title, rows } (title)}
 			<table>
 				<caption>{title}</caption>
 				<tbody>

@@ -1,3 +1,5 @@
+import type { KeysTexts } from '../../../languages/en/keys.ts';
+import { byLanguage } from '../../../languages/table.ts';
 import { CLUSTER_VIEWS } from '../../cluster/views/parts.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 import { partsFor } from '../../course/lesson/blocks.ts';
@@ -14,6 +16,9 @@ export const SANDBOX_START = new Late(() => import('../../tools/sandbox/Choose.s
 /** What the top bar's menus hold. */
 export const MENUS = new Late(() => import('./menus.ts'));
 export const KEYS_PANEL = new Late(() => import('./KeysPanel.svelte'));
+export const KEYS_WORDS = byLanguage(
+	(language) => new Late(() => import(`../../../languages/${language}/keys.ts`) as Promise<{ keys: KeysTexts }>)
+);
 
 export const VIEWS: Views = {
 	classwork: new Late(() => import('../../class/classwork.ts')),

@@ -31,16 +31,6 @@ export const diagrams = {
 		term: (n: number): string => `term ${n}`,
 		request: (n: number): string => `request ${n}`
 	},
-	seenBy: {
-		label: 'Point of view',
-		swarm: 'Everything',
-		swarmText: "What's really going on, even if no manager knows it yet",
-		as: (machine: string): string => `This is how ${machine} sees the cluster.`,
-		asText: (machine: string): string =>
-			`The diagrams only show what ${machine} has stored itself or heard from other nodes.`,
-		asDown: (machine: string): string => `${machine} is down, so the diagrams show the last state it knew about.`,
-		back: 'Show everything'
-	},
 	explanation: {
 		because: 'because',
 		after: ' after',

@@ -2,12 +2,5 @@
 export const editor = {
 	/** On its tab. */
 	tab: 'Files',
-	name: 'Editor',
-	keys: [
-		['Esc Tab', 'Leave the editor'],
-		['Tab', 'Indent; with Shift, outdent'],
-		['Ctrl+Space', 'Suggest keys and values in a stack file'],
-		['Ctrl+F', 'Find and replace'],
-		['Ctrl+Z', 'Undo your typing']
-	] as [keys: string, what: string][]
+	name: 'Editor'
 };

@@ -1,6 +1,6 @@
 import type { PageTexts } from '../../en/page.ts';
 
-export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'seenBy' | 'explanation' | 'fault' | 'time'> = {
+export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'explanation' | 'fault' | 'time'> = {
 	diagramNames: {
 		replicas: ['副本', '副本'],
 		raft: ['Raft', 'Raft'],
@@ -23,15 +23,6 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'seenBy' | '
 		focus: (name) => `切换到：${name}`,
 		term: (n) => `任期 ${n}`,
 		request: (n) => `请求 ${n}`
-	},
-	seenBy: {
-		label: '视角',
-		swarm: '全局',
-		swarmText: '集群的真实情况，包括管理节点还不知道的',
-		as: (machine) => `这是 ${machine} 眼中的集群。`,
-		asText: (machine) => `图示只显示 ${machine} 自己保存的数据，以及它从其他节点得知的情况。`,
-		asDown: (machine) => `${machine} 没有运行，图示显示的是它停止前了解到的情况。`,
-		back: '回到全局视角'
 	},
 	explanation: {
 		because: '因为',

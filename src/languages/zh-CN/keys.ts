@@ -1,5 +1,5 @@
-import { DIAGRAM_KEYS } from '../../../core/lesson/lesson-types.ts';
-import type { KeysTexts } from '../../en/page/keys.ts';
+import { DIAGRAM_KEYS } from '../../core/lesson/lesson-types.ts';
+import type { KeysTexts } from '../en/keys.ts';
 
 export const keys: KeysTexts = {
 	title: '键盘快捷键',
@@ -44,6 +44,16 @@ export const keys: KeysTexts = {
 				['Ctrl+Shift+C', '复制选中的内容，或上一条命令的输出'],
 				['Ctrl+V', '粘贴'],
 				['F2', '插入其他终端显示的令牌或加入命令']
+			]
+		},
+		{
+			title: '编辑器',
+			rows: [
+				['Esc Tab', '离开编辑器'],
+				['Tab', '增加缩进；加 Shift 减少缩进'],
+				['Ctrl+Space', '在 stack 文件中补全键和值'],
+				['Ctrl+F', '查找和替换'],
+				['Ctrl+Z', '撤销输入']
 			]
 		}
 	],

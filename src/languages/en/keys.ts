@@ -1,4 +1,4 @@
-import { DIAGRAM_KEYS } from '../../../core/lesson/lesson-types.ts';
+import { DIAGRAM_KEYS } from '../../core/lesson/lesson-types.ts';
 
 /** A heading, and rows of keys with what they do. */
 type Group = { title: string; rows: [keys: string, does: string][] };
@@ -42,6 +42,16 @@ const groups: Group[] = [
 			['Ctrl+Shift+C', 'Copy what you selected, or the last output'],
 			['Ctrl+V', 'Paste'],
 			['F2', 'Insert a token or join command from another terminal']
+		]
+	},
+	{
+		title: 'Editor',
+		rows: [
+			['Esc Tab', 'Leave the editor'],
+			['Tab', 'Indent; with Shift, outdent'],
+			['Ctrl+Space', 'Suggest keys and values in a stack file'],
+			['Ctrl+F', 'Find and replace'],
+			['Ctrl+Z', 'Undo your typing']
 		]
 	}
 ];

@@ -1,4 +1,4 @@
-import type { BreakingTexts } from '../../en/page/breaking.ts';
+import type { BreakingTexts } from '../../en/cluster/breaking.ts';
 
 export const breaking: BreakingTexts = {
 	back: '返回',
