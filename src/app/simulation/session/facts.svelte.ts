@@ -22,9 +22,6 @@ export interface LookedAt extends Folded {
 	lesson: LessonState | undefined;
 }
 
-/** Real milliseconds between two pictures of a replay. Drawing takes the processor from the simulation. */
-const REPLAY_DRAW_MS = 3000;
-
 type Watcher = (events: readonly SeenEvent[]) => void;
 
 const empty = (): Folded => ({ cluster: new ClusterView(), timeline: new Timeline() });
@@ -70,8 +67,7 @@ export class Facts {
 		return this.lookedAt ? this.lookedAt.lesson : this.presentLesson;
 	}
 
-	take(events: readonly SeenEvent[], lesson: LessonState | undefined, isReplaying = false): void {
-		const hasPicture = this.present.cluster.machines.size > 0;
+	take(events: readonly SeenEvent[], lesson: LessonState | undefined): void {
 		for (const event of events) {
 			if (event.type === 'lesson.step') {
 				const { rollouts, journeys, visitors } = this.present.cluster;
@@ -86,7 +82,7 @@ export class Facts {
 		if (lesson) this.presentLesson = lesson;
 		if (events.length === 0) return;
 		this.hasNews ||= !events.every(isNoise);
-		this.redraws.request(this.hasNews, isReplaying && hasPicture ? REPLAY_DRAW_MS : 0);
+		this.redraws.request(this.hasNews);
 	}
 
 	/** Tells every batch of events, for what moves in the diagrams. @returns how to stop */

@@ -452,7 +452,7 @@ export class Session {
 	}
 
 	private take(...[status, events, lesson, printed]: Parameters<SourceListener['frame']>): void {
-		this.facts.take(events, lesson, this.phase === 'starting' && status.replaying !== undefined);
+		this.facts.take(events, lesson);
 		this.selection.take(events);
 		this.playback.take(status);
 		this.terminals.takeReaders(status.read);

@@ -17,11 +17,10 @@ export class Redraws {
 	/**
 	 * Draws as soon as the page has had its rest.
 	 * @param isMuch it gets a task of its own, even if the page needs no rest
-	 * @param leastMs it waits at least so long, unless somebody calls `catchUp`
 	 */
-	request(isMuch: boolean, leastMs = 0): void {
+	request(isMuch: boolean): void {
 		if (this.timer !== undefined) return;
-		const rest = Math.max(leastMs, this.nextAt - performance.now());
+		const rest = this.nextAt - performance.now();
 		if (rest <= 0 && !isMuch) void this.measure();
 		else this.timer = setTimeout(() => void this.measure(), rest);
 	}
