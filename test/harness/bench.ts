@@ -16,6 +16,7 @@ import type { TimeMachineCost } from './bench/time-machine.ts';
 import { clockError, firstPrompt, interrupts, keyToGlyph, replacing } from './bench/in-browser.ts';
 import { gradingCost, SUBMISSIONS, type GradingCost } from './bench/grading.ts';
 import { loadTable, pageLoads } from './bench/loads.ts';
+import { hiddenCost, sessionCost, type SessionCost } from './bench/long-session.ts';
 import { otherVersion } from './bench/other-version.ts';
 import { fileSizes, type FileSize } from './bench/sizes.ts';
 import { costsOf, hourOfVisitors, jumpToLastStep, type Cost } from './bench/speed.ts';
@@ -37,6 +38,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'essay', text: 'only measure the essay, with all of its figures played' },
 	{ name: 'page', text: 'only measure how the page loads and rests' },
 	{ name: 'speed', text: "only measure an hour of visitors, and a jump to a lesson's last step" },
+	{ name: 'long', text: 'only measure lessons that have been open for 10 and 100 minutes, and a hidden tab' },
 	{ name: 'answers', text: 'only measure how soon the first lesson answers' },
 	{
 		name: 'grading',
@@ -46,9 +48,9 @@ const OPTIONS: readonly OptionRow[] = [
 	{
 		name: 'against',
 		value: 'COMMIT',
-		text: 'compare the answers and the speed with another commit, or with a built site'
+		text: 'compare the answers, the speed and long lessons with another commit, or with a built site'
 	},
-	{ name: 'quick', text: 'leave out how the page rests' },
+	{ name: 'quick', text: 'leave out how the page rests, and long lessons' },
 	{ name: 'only', value: 'NAME', text: 'with --page, only measure the pages whose name contains this' }
 ];
 
@@ -146,9 +148,11 @@ async function bench(argv: readonly string[]): Promise<void> {
 	}
 	const against = options.text('against', '');
 	const sites = against === '' ? [dist] : [dist, otherVersion(against)];
-	if (options.has('speed')) {
+	if (options.has('speed') || options.has('long')) {
 		const browser = await launchChromium();
-		const figures = await speedFigures(browser, sites, options.count('loads', 5, 1)).finally(() => browser.close());
+		const figures = await (
+			options.has('long') ? longFigures(browser, sites) : speedFigures(browser, sites, options.count('loads', 5, 1))
+		).finally(() => browser.close());
 		process.stdout.write(
 			`${options.has('json') ? JSON.stringify({ figures }, undefined, '\t') : figureLines(figures)}\n`
 		);
@@ -258,6 +262,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 			{ what: `test the Pi lesson (32 seeds, ${tested.commands} commands)`, value: tested.test, unit: 'ms' },
 			...diagrams.flatMap(diagramFigures),
 			...(await speedFigures(browser, sites, options.count('loads', 5, 1))),
+			...(options.has('quick') ? [] : await longFigures(browser, sites)),
 			...essayFigures(await essayCost(browser, dist)),
 			...drilled,
 			...gradingFigures(grading),
@@ -374,6 +379,52 @@ async function speedFigures(browser: Browser, sites: readonly string[], times: n
 			"jump to ship-updates' last step",
 			await costsOf(sites, times, (site) => jumpToLastStep(browser, site))
 		)
+	];
+}
+
+/** What a long lesson is measured by, and the most that each may be of 9d972808's. */
+const LONG_FIGURES: readonly [key: keyof SessionCost, what: string, unit: string, share?: number][] = [
+	['undo', 'undo', 's', 0.15],
+	['check', 'check', 's'],
+	['visible', 'reload, work visible', 's', 0.3],
+	['reload', 'reload, cluster ready', 's'],
+	['memory', 'memory', 'MB']
+];
+
+async function longFigures(browser: Browser, [site, otherSite]: readonly string[]): Promise<Figure[]> {
+	const figures: Figure[] = [];
+	for (const lesson of ['ship-updates', 'live-running']) {
+		const checks: number[] = [];
+		for (const minutes of [10, 100]) {
+			const own = await sessionCost(browser, site!, lesson, minutes);
+			const other = otherSite && (await sessionCost(browser, otherSite, lesson, minutes));
+			checks.push(own.check);
+			for (const [key, what, unit, share] of LONG_FIGURES) {
+				figures.push({ what: `${lesson}, ${minutes} minutes: ${what}`, value: own[key], unit });
+				if (!other) continue;
+				const value = own[key] / other[key];
+				const limit = key === 'memory' && minutes === 100 ? 1 : share;
+				figures.push({
+					what: 'the same, compared with the other version',
+					value,
+					unit: '×',
+					...(limit && atMost(limit, value))
+				});
+			}
+		}
+		const value = checks[1]! / checks[0]!;
+		figures.push({
+			what: `${lesson}: the later check compared with the earlier`,
+			value,
+			unit: '×',
+			...atMost(1.3, value)
+		});
+	}
+	const { added, cpu } = await hiddenCost(browser, site!);
+	return [
+		...figures,
+		{ what: 'what a hidden tab adds to a recording', value: added, unit: 's', ...atMost(120, added) },
+		{ what: 'its use of a processor afterwards', value: cpu, unit: '%', ...atMost(0.1, cpu) }
 	];
 }
 

@@ -2,10 +2,12 @@ import { tick } from 'svelte';
 import { RECORDINGS } from '../work/saving/parts.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
+import { noteActivity } from '../ui/dom/attendance.ts';
 import { MovedAddresses } from './moved-addresses.ts';
 
 export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	const session = (): Session => {
+		noteActivity();
 		if (!app.session) throw new Error('swarmlab: no machines are running yet');
 		return app.session;
 	};

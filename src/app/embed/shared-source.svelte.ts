@@ -64,6 +64,8 @@ export function sharedSource(name: string, source: Source): Source {
 	let told: Told[] = [];
 	let machines = createPromise<MachineInfo[]>();
 	let isFirst = true;
+	/** The frames that somebody is using; '' is this one. The cluster only rests when there are none. */
+	const attended = new SvelteSet(['']);
 	const tell = (one: Told): void => {
 		const last = told.at(-1);
 		// Most of what's told are frames in which only time has passed.
@@ -83,6 +85,7 @@ export function sharedSource(name: string, source: Source): Source {
 	});
 	channel.onmessage = async ({ data }: MessageEvent<Message>) => {
 		if (data.type === 'join') {
+			void answer('setAttended', [true], data.from);
 			const known = await machines.promise;
 			post({ type: 'past', to: data.from, machines: known, told });
 		} else if (data.type === 'seen') {
@@ -92,7 +95,7 @@ export function sharedSource(name: string, source: Source): Source {
 		else if (data.type === 'call') {
 			const { from: to, id } = data;
 			try {
-				const value = await answer(data.name, data.given);
+				const value = await answer(data.name, data.given, to);
 				post({ type: 'answer', to, id, value });
 			} catch (error) {
 				post({ type: 'answer', to, id, error: String(error) });
@@ -110,8 +113,13 @@ export function sharedSource(name: string, source: Source): Source {
 		machines.resolve(started);
 		return started;
 	}
-	async function answer(name: CallName, given: readonly unknown[]): Promise<unknown> {
+	async function answer(name: CallName, given: readonly unknown[], from = ''): Promise<unknown> {
 		if (name === 'start') return start(given);
+		if (name === 'setAttended') {
+			if (given[0]) attended.add(from);
+			else attended.delete(from);
+			return source.call(name, attended.size > 0);
+		}
 		// The other frames would still have what comes after a branch. So whatever is done in the past is done now, and nothing is
 		// undone.
 		if (name === 'lastAct') return undefined;

@@ -1,7 +1,7 @@
 import type { World } from '../world/world.ts';
 import { watchFiles } from './files/file-watch.ts';
-import { Belongings } from './incident/belongings.ts';
-import { checksOf, type Lesson } from './lesson-types.ts';
+import { watchBelongings } from './incident/belongings.ts';
+import type { Lesson } from './lesson-types.ts';
 import { LessonRunner } from './runner.ts';
 
 /** Follows a lesson in a world whose inputs are still to come. */
@@ -16,10 +16,6 @@ export function followWorld(world: World, lesson: Lesson): LessonRunner {
 		files
 	);
 	world.onStep((id) => runner.follow(id));
-	const kept = lesson.steps.flatMap(checksOf).flatMap(({ keep = [] }) => keep);
-	if (kept.length > 0) {
-		const belongings = (runner.belongings = new Belongings(world, kept));
-		world.onStep(() => runner.isInHistory || belongings.note());
-	}
+	watchBelongings(world, runner);
 	return runner;
 }

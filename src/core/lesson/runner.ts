@@ -151,6 +151,12 @@ export class LessonRunner {
 		return this.lesson.incident ? this.state.current < 0 : this.state.copiedAt !== undefined;
 	}
 
+	/** The current step can only be finished by a test on a copy. */
+	get expectsTest(): boolean {
+		if (this.state.current < 0 || this.isInHistory || this.current.done) return false;
+		return this.lesson.incident !== undefined || checksOf(this.step).some(({ test }) => test);
+	}
+
 	private get current(): StepState {
 		return this.state.steps[this.state.current]!;
 	}

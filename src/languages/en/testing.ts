@@ -3,6 +3,17 @@ export const testing = {
 	later: (count: number): string =>
 		`${count === 1 ? 'The last goal is' : `The last ${count} goals are`} tested on a copy of your cluster once you've reached the rest.`,
 	running: 'Testing a copy of your cluster…',
+	activities: {
+		copy: (): string => 'Making the copy…',
+		settle: (): string => 'Letting your last change take effect…',
+		reboot: (machines: string): string => `Rebooting ${machines}…`,
+		powerOff: (machines: string): string => `Cutting the power to ${machines}…`,
+		fault: (): string => 'Seeing how it copes with a fault…',
+		deploy: (): string => 'Deploying the stack…',
+		update: (): string => 'Updating a service…',
+		request: (machine: string): string => `Sending requests from ${machine}…`,
+		command: (machine: string): string => `Running a command on ${machine}…`
+	},
 	failed: 'A test on a copy of your cluster has failed:',
 	didNotLast: "On a copy of your cluster, a goal didn't last:",
 	watch: 'Watch why',

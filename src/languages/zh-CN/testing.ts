@@ -3,6 +3,17 @@ import type { TestingWords } from '../en/testing.ts';
 export const testing: TestingWords = {
 	later: (count) => `其他目标达成后，会把你的集群复制一份，用来测试最后 ${count} 个目标。`,
 	running: '正在复制出的集群上测试……',
+	activities: {
+		copy: () => '正在复制集群……',
+		settle: () => '正在等你最后的改动生效……',
+		reboot: (machines) => `正在重启 ${machines}……`,
+		powerOff: (machines) => `正在切断 ${machines} 的电源……`,
+		fault: () => '正在看它能不能扛住故障……',
+		deploy: () => '正在部署 stack……',
+		update: () => '正在更新服务……',
+		request: (machine) => `正在从 ${machine} 发送请求……`,
+		command: (machine) => `正在 ${machine} 上运行命令……`
+	},
 	failed: '复制出的集群没有通过测试：',
 	didNotLast: '在复制出的集群上，有一个目标没能保持住：',
 	watch: '看看原因',

@@ -15,13 +15,18 @@ export async function withoutOffline(page: Page): Promise<void> {
 	});
 }
 
-/** The addresses of the steps of the lesson whose page this is. */
-export async function stepsOf(page: Page, dist: string): Promise<string[]> {
+/** The lesson whose page this is. */
+export async function lessonOf(page: Page, dist: string): Promise<Lesson> {
 	const id = await page.getAttribute('html', 'data-lesson');
 	const { lessons } = JSON.parse((await page.textContent('#site-index'))!) as SiteIndex;
 	const { files } = lessons.find((lesson) => lesson.id === id)!;
-	const { steps } = JSON.parse(readFileSync(join(dist, files.en!), 'utf8')) as Lesson;
-	return steps.map((step) => `#/lesson/${id!}/${step.id}`);
+	return JSON.parse(readFileSync(join(dist, files.en!), 'utf8')) as Lesson;
+}
+
+/** The addresses of its steps. */
+export async function stepsOf(page: Page, dist: string): Promise<string[]> {
+	const { id, steps } = await lessonOf(page, dist);
+	return steps.map((step) => `#/lesson/${id}/${step.id}`);
 }
 
 /** Plays a lesson up to its last step, and then shows each step with its diagram. @param dist the built site */

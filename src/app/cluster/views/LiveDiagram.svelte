@@ -24,7 +24,7 @@
 		return name === 'app' || name === 'ingress' ? drawn.version + session.facts.traffic : drawn.version;
 	});
 	let speed = $derived(session.playback.pace);
-	let playing = $derived(session.playback.status.playing);
+	let playing = $derived(session.playback.status.playing && !session.playback.status.resting);
 	let images = $derived(workspace.isOpen('images'));
 	let log = $derived(workspace.isOpen('log'));
 	let beliefs = $derived(workspace.isOpen('beliefs'));

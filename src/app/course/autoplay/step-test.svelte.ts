@@ -5,11 +5,10 @@ import { isFileInput } from '../../../core/world/file-inputs.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { deskOf } from '../../simulation/session/desk.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { useTool } from '../../simulation/worker-client/client.ts';
 
 type Failure = TestFailure & { copy: Recording };
 
-/** Tests a copy of a session's cluster in another worker, whenever a step has only its tests left. The learner can go on meanwhile. */
+/** Tests a copy of a session's cluster whenever a step has only its tests left. The learner can go on meanwhile. */
 class StepTest {
 	isRunning = $state(false);
 	/** The failed test whose copy is in view. A reload brings back the copy, but not this. */
@@ -40,14 +39,14 @@ class StepTest {
 		if (round === undefined || this.isRunning) return;
 		this.isRunning = true;
 		try {
-			const recording = await session.call('markTest', 'begun', round);
-			const result = recording && (await useTool('testStep', begun!.lesson!, recording));
+			const result = await session.call('testStep', round);
 			// An Undo that's under way leads to another cluster than the one that was tested.
 			if (session.begun !== begun || session.time.isChanging) return;
-			if (recording && !result && (await session.call('markTest', 'passed', round))) session.changed();
-			this.last = { begun, round, result };
+			if (result === 'passed' && (await session.call('markTest', 'passed', round))) session.changed();
+			this.last = { begun, round, result: result === 'passed' ? undefined : result };
 		} catch (error) {
-			if (session.begun === begun && !session.stopped) console.error(error);
+			if (session.begun !== begun || session.time.isChanging) return;
+			if (!session.stopped) console.error(error);
 			this.last = { begun, round, result: 'crashed' };
 		} finally {
 			this.isRunning = false;

@@ -30,7 +30,8 @@
 	let failed = $derived(testing?.stepTestOf(session).failedGoal ?? -1);
 
 	const isReached = (index: number): boolean =>
-		(states?.[index]?.passed === true || index < failed) && index !== failed && !guide.undone.includes(index);
+		guide.preview?.reached.includes(index) ??
+		((states?.[index]?.passed === true || index < failed) && index !== failed && !guide.undone.includes(index));
 	let firstOpen = $derived(guide.goals.find((index) => !isReached(index)));
 	/** In the past, a goal may be open that has been reached since. */
 	let isFinished = $derived(guide.isOver && firstOpen === undefined && (checks.length > 0 || isLast));
@@ -53,7 +54,7 @@
 		const timer = setTimeout(() => (isSlow = true), RUNNING_MS);
 		return () => clearTimeout(timer);
 	});
-	let tried = $derived((guide.state?.tried ?? false) || isSlow);
+	let tried = $derived(!guide.preview && ((guide.state?.tried ?? false) || isSlow));
 </script>
 
 {#if guide.goals.length > 0 || hasLine || isCopy}

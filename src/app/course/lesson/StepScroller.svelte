@@ -20,6 +20,7 @@
 
 	/** Every step begins at its top; after a reload, or a look elsewhere, it's where the learner left it. */
 	let shown = '';
+	let isComplete = $derived(session.phase === 'live' || session.preview?.step !== undefined);
 	$effect(() => {
 		const key = here;
 		if (shown !== '' && shown !== key) {
@@ -27,10 +28,10 @@
 			session.notes.scroll = 0;
 			// Scrolling lays out the new step, which the next frame does anyway.
 			requestAnimationFrame(() => scroller?.scrollTo(0, 0));
-		} else if (session.phase === 'live' && shown === '' && session.notes.scroll > 0) {
+		} else if (isComplete && shown === '' && session.notes.scroll > 0) {
 			void tick().then(() => restoreScroll(session.notes.scroll, RESTORING_MS / RESTORE_EVERY_MS));
 		}
-		if (session.phase === 'live') shown = key;
+		if (isComplete) shown = key;
 	});
 	/** Goals, answers and fonts arrive after the machines, and the step is shorter without them. So it's tried for a while. */
 	const RESTORING_MS = 5000;
@@ -48,7 +49,7 @@
 		// The last event can come after the lesson has gone.
 		if (!scroller) return;
 		lookBelow();
-		if (shown === '' || session.phase !== 'live') return;
+		if (shown === '' || !isComplete) return;
 		if (restoring !== undefined && Math.abs(scroller.scrollTop - restoring) < 1) return;
 		// The learner scrolls.
 		restoring = undefined;

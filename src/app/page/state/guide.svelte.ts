@@ -14,6 +14,7 @@ import { holdOf, isAfterGoals, openBlocks, openGoals } from '../../course/catalo
 import { runsOf } from '../../course/catalog/step-run.ts';
 import { LEFT_OVER } from '../../course/autoplay/parts.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
+import type { StepPreview } from '../../simulation/session/preview.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { actsDone, entryOf, hasBranched, isGivenAway, verdictOf } from './happened.ts';
 
@@ -42,6 +43,11 @@ export class Guide {
 
 	readonly step = $derived.by(() => this.lesson.steps[this.place.step] ?? this.lesson.steps[0]!);
 	readonly state = $derived.by(() => this.session.facts.presentLesson?.steps[this.place.step]);
+	/** How the step looked before a reload, while the cluster is catching up. */
+	readonly preview = $derived.by(() => {
+		const stored = this.session.preview?.step;
+		return stored?.id === this.step.id ? stored : undefined;
+	});
 	/** All goals have been reached. */
 	readonly isDone = $derived(this.state?.done ?? false);
 	/** Some goals are tested on a copy of the cluster, as soon as the others are reached. */
@@ -86,16 +92,19 @@ export class Guide {
 	readonly isAsked = $derived(this.hold !== undefined && !('awaited' in this.hold));
 	/** The blocks to show. */
 	readonly open = $derived.by<readonly Block[]>(() => {
-		const { step } = this;
+		const { step, preview } = this;
+		if (preview) return step.blocks.filter((_, index) => preview.blocks.includes(index));
 		const open = openBlocks(step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited));
 		const closing: readonly Block[] = this.isSettled ? [] : closingOf(step);
 		return open.filter((block) => !closing.includes(block));
 	});
 	/** The indexes of the goals to show. */
-	readonly goals = $derived.by(() =>
-		openGoals(this.step, this.hold, this.state?.checks.map(({ passed }) => passed) ?? []).filter(
-			(index) => this.place.isSimulated || !checksOf(this.step)[index]!.test
-		)
+	readonly goals = $derived.by(
+		() =>
+			this.preview?.goals.filter((index) => checksOf(this.step)[index]) ??
+			openGoals(this.step, this.hold, this.state?.checks.map(({ passed }) => passed) ?? []).filter(
+				(index) => this.place.isSimulated || !checksOf(this.step)[index]!.test
+			)
 	);
 	/** The first prediction or quiz that's shown and hasn't been answered. */
 	readonly question = $derived.by(() =>
@@ -163,6 +172,12 @@ export class Guide {
 		if (!session) return;
 		session.notes.queued = {};
 		session.playback.isStepWaiting = () => this.isWaiting;
+	}
+
+	toPreview(): StepPreview {
+		const { step, open, goals, state, undone } = this;
+		const reached = goals.filter((index) => state?.checks[index]?.passed && !undone.includes(index));
+		return { id: step.id, blocks: open.map((block) => step.blocks.indexOf(block)), goals, reached };
 	}
 
 	/** Nothing but time is missing. */

@@ -31,7 +31,7 @@ export class Saving {
 
 	constructor(
 		private readonly course: Pick<Course, 'lessons' | 'stepsOf' | 'seedOf'>,
-		private readonly walk: Pick<Walk, 'lesson' | 'session' | 'step'>,
+		private readonly walk: Pick<Walk, 'lesson' | 'session' | 'step' | 'guide'>,
 		private readonly workspace: Pick<Workspace, 'focus'>,
 		private readonly notices: Pick<Notices, 'noticeRefusal'>
 	) {
@@ -103,7 +103,12 @@ export class Saving {
 		const state = () => {
 			const own = session.kept();
 			const step = session === walk.session ? (walk.lesson?.steps[walk.step]?.id ?? '') : '';
-			return own && { ...own, desk: { ...own.desk, focus: workspace.focus, step } };
+			if (!own) return undefined;
+			const preview = {
+				...own.desk.preview,
+				...(step && session.phase === 'live' && { step: walk.guide.toPreview() })
+			};
+			return { ...own, desk: { ...own.desk, focus: workspace.focus, step, preview } };
 		};
 		const keeper = new Keeper(this.worlds, state, kept, onKeep, isShared);
 		session.onChange = () => keeper.changed();

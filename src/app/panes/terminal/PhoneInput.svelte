@@ -20,7 +20,7 @@
 	let field: HTMLInputElement;
 
 	const line = new InputLine((keys) => terminals.screens.type(machine, keys));
-	let atPrompt = $derived(terminals.lineOf(machine));
+	let atPrompt = $derived(session.preview ? undefined : terminals.lineOf(machine));
 	$effect(() => {
 		const text = atPrompt?.text;
 		untrack(() => line.follow(text));

@@ -12,7 +12,7 @@
 	import FirstPrompt from './FirstPrompt.svelte';
 	import { takeDroppedFiles } from './given/take-files.ts';
 	import { PANES } from './panes.ts';
-	import { SMALL_SCREEN } from './parts.ts';
+	import { CATCHING_UP, SMALL_SCREEN } from './parts.ts';
 	import PastNote from './PastNote.svelte';
 	import Starting from './Starting.svelte';
 	import TerminalColumn from './TerminalColumn.svelte';
@@ -51,6 +51,13 @@
 		const isNewSandbox = begun && !begun.lesson && begun.recording.inputs.length === 0;
 		if (session.phase === 'starting' && !touch && !isEmbedded && isNewSandbox) prompted = begun;
 	});
+
+	/** It stays a little longer than the session's, until the live terminals take the keys. */
+	let preview = $state.raw<Session['preview']>();
+	$effect(() => {
+		if (session.phase === 'starting') preview = session.preview;
+	});
+	let CatchingUp = $derived(preview && !session.stopped ? CATCHING_UP.now?.default : undefined);
 
 	let box = $state.raw<DOMRectReadOnly | undefined>();
 	let editor = $derived.by((): 'closed' | 'beside' | 'instead' | undefined => {
@@ -98,7 +105,7 @@
 		<!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
 		<div class="screen" role="tabpanel" aria-label={label} onclick={leadToInput}>
 			{#if session.phase === 'starting'}
-				<Starting {session} />
+				{#if !CatchingUp}<Starting {session} />{/if}
 			{:else if editor === 'instead'}
 				{@const Editor = EDITOR_PANE.now?.default}
 				<div class="instead">
@@ -114,13 +121,16 @@
 					</TerminalColumn>
 				{/each}
 			{/if}
+			{#if CatchingUp && preview}
+				<CatchingUp {session} {preview} machines={columns} {hasTerminals} onend={() => (preview = undefined)} />
+			{/if}
 			{#if prompted && prompted === session.begun && !session.stopped}
 				{@const [first] = prompted.recording.cluster.machines}
 				<FirstPrompt machine={first!.name} onend={() => (prompted = undefined)} />
 			{/if}
 		</div>
 		<Copied {terminals} />
-		{#if small && hasTerminals}<small.PhoneInput {session} bind:this={phoneInput} />{/if}
+		{#if small && (hasTerminals || CatchingUp)}<small.PhoneInput {session} bind:this={phoneInput} />{/if}
 	</div>
 </section>
 

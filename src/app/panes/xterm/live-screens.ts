@@ -137,6 +137,11 @@ export class LiveScreens {
 		if (isShown) terminal.focus();
 	}
 
+	/** The end of each terminal's text, by machine. */
+	lastRows(): Record<string, string> {
+		return Object.fromEntries([...this.screens].map(([machine, screen]) => [machine, screen.lastRows]));
+	}
+
 	/** A new world: blank screens, same places. */
 	clear(): void {
 		this.isStarting = true;

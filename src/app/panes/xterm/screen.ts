@@ -22,6 +22,8 @@ import { LOOK_BACK, SCROLLBAR, Viewport } from './viewport.ts';
 const SCROLLBACK = 5000;
 /** No table makes a terminal wider than this. */
 const MOST_COLUMNS = 400;
+/** Characters. The browser's storage has to hold them beside the recordings. */
+const MOST_STORED = 3000;
 
 /** What all terminals of a world have in common. */
 interface Shared {
@@ -69,10 +71,12 @@ export class Screen {
 		this.edited = new EditedLines(terminal);
 		terminal.registerLinkProvider({ provideLinks: (row, callback) => callback(linksIn(terminal, row, listener)) });
 		terminal.onData((text) => {
+			// xterm answers the queries in replayed output, but the recording has those answers already.
+			if (shared.isStarting) return;
 			if (text !== '\r') this.awaited = undefined;
 			// A screen reader hears what the shell prints.
 			const isDrawn = this.undrawn === 0 && !this.writer.isBusy;
-			if (isDrawn && !shared.isStarting && !shared.look.reader) this.echo.type(text);
+			if (isDrawn && !shared.look.reader) this.echo.type(text);
 			this.send(text);
 		});
 		handleKeys(terminal, {
@@ -245,6 +249,13 @@ export class Screen {
 			lines.push(buffer.getLine(buffer.baseY + row)?.translateToString(true) ?? '');
 		}
 		return lines.join('\n').trimEnd();
+	}
+
+	/** The same with the space behind a prompt, and short enough to be stored for each machine. */
+	get lastRows(): string {
+		const rows = this.text.split('\n');
+		while (rows.join('').length > MOST_STORED) rows.shift();
+		return rows.join('\n').replace(/[$#]$/, '$& ');
 	}
 
 	/** Looks at what was printed: for the line that's being edited, wide tables and tokens, and to read it out. */

@@ -97,7 +97,10 @@ export class Screens {
 	}
 
 	focus(machine: string): void {
-		this.do((live) => live.focus(machine));
+		// After a reload, a preview takes the keys until the cluster has caught up.
+		const preview = document.querySelector<HTMLElement>(`[data-preview="${CSS.escape(machine)}"] textarea`);
+		if (preview) preview.focus();
+		else this.do((live) => live.focus(machine));
 	}
 
 	type(machine: string, text: string): void {
@@ -131,6 +134,10 @@ export class Screens {
 
 	text(machine: string): string {
 		return this.ready?.of(machine).text ?? '';
+	}
+
+	lastRows(): Record<string, string> {
+		return this.ready?.lastRows() ?? {};
 	}
 
 	clear(): void {

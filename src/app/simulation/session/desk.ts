@@ -3,6 +3,7 @@ import type { Columns } from './columns.ts';
 import type { KeptFiles } from './files.svelte.ts';
 import type { KeptNotes } from './notes.svelte.ts';
 import { PANE_NAMES, type PaneName } from './pane-names.ts';
+import type { Preview } from './preview.ts';
 import type { Session } from './session.svelte.ts';
 import type { KeptPage } from './web-page.svelte.ts';
 
@@ -19,6 +20,8 @@ export interface SessionDesk extends KeptPanes {
 	files: KeptFiles;
 	/** Other courses that the session has taken. */
 	branches?: KeptBranches;
+	/** Only for a world that's continued from the storage. */
+	preview?: Preview;
 }
 
 export function deskOf({ terminals, web, notes, playback, files }: Session): SessionDesk {

@@ -7,6 +7,7 @@ import type { Refusal } from '../../../core/world/machine-files.ts';
 import { outcomeOf } from '../../../core/world/outcome.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { ScreenLook } from '../../panes/xterm/screens.ts';
+import { noteActivity, watchAttendance } from '../../ui/dom/attendance.ts';
 import type { Source, SourceListener } from '../worker-client/source.ts';
 import type { Pulse } from '../worker-client/watchdog.ts';
 import type { Call, Moment, Past, RunResult, Stopped } from '../worker/protocol.ts';
@@ -16,6 +17,7 @@ import { Facts } from './facts.svelte.ts';
 import { OpenFiles } from './files.svelte.ts';
 import { LessonNotes } from './notes.svelte.ts';
 import { Playback } from './playback.svelte.ts';
+import type { Preview } from './preview.ts';
 import { RecordingCopy } from './recording-copy.ts';
 import { Selection } from './selection.svelte.ts';
 import { suspectIn, type Suspect } from './suspect.ts';
@@ -68,6 +70,8 @@ export interface Stage {
 	isOver(): boolean;
 }
 
+const namesOf = (machines: readonly { name: string }[]): string[] => machines.map(({ name }) => name);
+
 /** One simulated world in the page: starts it, gives it the learner's inputs, and passes what it tells on to its parts. */
 export class Session {
 	readonly facts = new Facts();
@@ -86,6 +90,8 @@ export class Session {
 	machines = $state.raw<MachineInfo[]>([]);
 	phase = $state<'starting' | 'live'>('starting');
 	stopped = $state.raw<Halt | undefined>();
+	/** Set while a stored world is catching up. */
+	preview = $state.raw<Preview | undefined>();
 	/** What the world was started from. */
 	begun = $state.raw<{ recording: Recording; lesson?: Lesson } | undefined>();
 	/** What it's made of. */
@@ -114,6 +120,7 @@ export class Session {
 	private life = 0;
 	private recorded: RecordingCopy | undefined;
 	private readonly stopListening: () => void;
+	private readonly stopWatching = watchAttendance((isAttended) => void this.call('setAttended', isAttended));
 
 	constructor(
 		private readonly source: Source,
@@ -179,6 +186,7 @@ export class Session {
 	async start(recording: Recording, options: StartOptions = {}): Promise<void> {
 		const { lesson, step, desk, onReplayed, crashedAfter } = (this.options = options);
 		const { playback, terminals } = this;
+		noteActivity();
 		const life = this.forget();
 		const isPlaying = desk?.playing ?? options.playing ?? true;
 		const isReplay = (this.isTouched = recording.inputs.length > 0);
@@ -187,6 +195,8 @@ export class Session {
 		const pace = playback.begin(isPlaying, desk?.speed ?? (isSameLesson ? playback.speed : 1), isReplay);
 		this.begun = { recording, ...(lesson && { lesson }) };
 		const recorded = (this.recorded = new RecordingCopy(recording));
+		this.preview = isReplay ? desk?.preview : undefined;
+		if (this.preview) terminals.open(namesOf(recording.cluster.machines), desk?.columns);
 		if (desk?.branches) this.time.branches.takeUp(desk.branches, recording);
 		if (crashedAfter !== undefined) {
 			this.stop({ at: 0, message: 'The page ended while the simulation was busy.', cause: 'crash' }, crashedAfter);
@@ -205,8 +215,10 @@ export class Session {
 			if (life !== this.life) return;
 		}
 		this.machines = machines;
-		const names = machines.map(({ name }) => name);
-		terminals.open(names, desk?.columns ?? (isSameLesson ? terminals.columns : undefined));
+		if (!this.preview)
+			terminals.open(namesOf(machines), desk?.columns ?? (isSameLesson ? terminals.columns : undefined));
+		const keys = this.preview?.keys ?? [];
+		this.preview = undefined;
 		if (desk?.web) {
 			this.web.takeUp(desk.web);
 			terminals.pane = paneOf(desk);
@@ -216,6 +228,8 @@ export class Session {
 		this.files.takeUp(desk?.files);
 		terminals.screens.announce();
 		playback.goLive(isPlaying, isReplay);
+		for (const { machine, text } of keys) this.input(machine, text);
+		if (keys.length > 0) terminals.show(terminals.shown);
 		await this.copyRecording(recorded);
 		this.onRisk();
 	}
@@ -260,7 +274,8 @@ export class Session {
 			...recorded.withTyped(this.playback.status.now),
 			...(outcome && { outcome })
 		};
-		return { recording, desk: this.desk(recording) };
+		const preview = this.preview ?? (this.phase === 'live' && !this.time.isInPast ? this.terminals.preview() : {});
+		return { recording, desk: { ...this.desk(recording), preview } };
 	}
 
 	/** Something has changed that's stored. */
@@ -319,7 +334,10 @@ export class Session {
 	}
 
 	private type(machine: string, text: string): void {
-		// Until the machines are where the learner left them, nobody can type.
+		if (this.preview && !this.stopped) {
+			(this.preview.keys ??= []).push({ machine, text });
+			return this.changed();
+		}
 		if (this.phase === 'starting' || this.stopped) return;
 		if (this.time.isInPast) {
 			// If it can't begin a branch, the simulation has stopped, and the page says so.
@@ -381,6 +399,7 @@ export class Session {
 			until: (isTrue, ms) => playback.until(isTrue, ms, isOver),
 			isOver
 		};
+		noteActivity();
 		return playback.hurry(() => play(stage), isOver);
 	}
 
@@ -392,6 +411,7 @@ export class Session {
 
 	close(): void {
 		this.stopListening();
+		this.stopWatching();
 		this.source.close();
 		this.terminals.screens.dispose();
 	}

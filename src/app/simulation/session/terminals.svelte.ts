@@ -8,6 +8,7 @@ import type { PrintedBy } from '../worker/protocol.ts';
 import { closeColumn, nextColumn, showIn, split, type Columns } from './columns.ts';
 import type { Facts } from './facts.svelte.ts';
 import type { PaneName } from './pane-names.ts';
+import type { Preview } from './preview.ts';
 import { programName } from './program-name.ts';
 
 /** Ctrl+E and Ctrl+U. */
@@ -180,6 +181,13 @@ export class Terminals {
 		const { cluster } = this.facts;
 		const plain = await plainText(text);
 		if (this.facts.cluster === cluster) this.printed = { ...this.printed, [`${machine} ${id}`]: plain };
+	}
+
+	preview(): Preview {
+		return {
+			texts: this.screens.lastRows(),
+			hasFocus: Boolean(document.activeElement?.closest('[data-terminal]'))
+		};
 	}
 
 	forget(): void {

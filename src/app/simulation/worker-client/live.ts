@@ -9,6 +9,7 @@ const WITHOUT_WORKER: Partial<Record<CallName, unknown>> = {
 	play: undefined,
 	pause: undefined,
 	setSpeed: undefined,
+	setAttended: undefined,
 	stepEvent: undefined,
 	enterStep: undefined
 };
@@ -82,6 +83,7 @@ function watchWorker(
 	function hear(message: FromWorker): void {
 		hasSpoken = true;
 		watchdog.hear(message);
+		if (message.type === 'frame') watchdog.setResting(message.status.resting ?? false);
 		if (message.type === 'started') {
 			const begun = awaited.shift();
 			if (begun !== 'world') begun?.();

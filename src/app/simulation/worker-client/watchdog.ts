@@ -31,7 +31,7 @@ export class Watchdog {
 	private isMaking = false;
 	private isAsked = false;
 	private lateTimer: ReturnType<typeof setTimeout> | undefined;
-	private readonly ticker = setInterval(() => this.tick(), TICK_MS);
+	private ticker: ReturnType<typeof setInterval> | undefined = setInterval(() => this.tick(), TICK_MS);
 
 	constructor(
 		private readonly watched: Watched,
@@ -52,8 +52,15 @@ export class Watchdog {
 		if (type === 'recorded') this.ask();
 	}
 
+	/** A resting worker can't hang, and asking it would wake it up. */
+	setResting(isResting: boolean): void {
+		if (isResting) this.stop();
+		else this.ticker ??= setInterval(() => this.tick(), TICK_MS);
+	}
+
 	stop(): void {
 		clearInterval(this.ticker);
+		this.ticker = undefined;
 		clearTimeout(this.lateTimer);
 	}
 

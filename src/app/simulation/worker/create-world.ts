@@ -40,6 +40,7 @@ export function createWorld(recording: Recording): WorldFace {
 	const { cluster } = recording;
 	return {
 		sim: world.sim,
+		inside: world,
 		view: world.view,
 		machines: cluster.machines.map((shape) => ({
 			name: shape.name,

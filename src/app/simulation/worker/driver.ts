@@ -1,8 +1,10 @@
 import type { Finding } from '../../../core/docker/compose/check.ts';
 import type { Drilled } from '../../../core/drill/command.ts';
 import { MOMENTS } from '../../../core/lesson/incident/incident.ts';
+import type { FixReport } from '../../../core/lesson/incident/test-fix.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { TEST_MARKS, upToMark } from '../../../core/lesson/test-marks.ts';
+import { TEST_MARKS } from '../../../core/lesson/test-marks.ts';
+import type { TestFailure } from '../../../core/lesson/test-step.ts';
 import type { PageRequest, PageResult } from '../../../core/world/world.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { HOME, type FilePlace } from '../../../core/world/file-inputs.ts';
@@ -16,6 +18,8 @@ import type { Makers, WorldFace } from './world-face.ts';
 import { jump, replay } from './fast-forward.ts';
 import { Pacer } from './pacer.ts';
 import { TimeTravel } from './time-travel.ts';
+
+const loadTests = () => retried(() => import('./test-copy.ts'));
 
 /** What the page can ask of its simulation. It calls each public method by its name (`Source.call`). */
 export class Driver {
@@ -92,6 +96,11 @@ export class Driver {
 		this.pacer.setSpeed(speed);
 	}
 
+	/** While nobody's there, the cluster rests. That's no input, so it doesn't change what happens afterwards. */
+	setAttended(isAttended: boolean): void {
+		this.pacer.setAttended(isAttended);
+	}
+
 	stepEvent(): void {
 		this.pacer.stepEvent();
 	}
@@ -161,7 +170,11 @@ export class Driver {
 		while (this.pacer.opening) await this.pacer.opening;
 		return new Promise((resolve, reject) => {
 			const done = this.pacer.act((world) => {
-				give(world, resolve);
+				this.pacer.awaitedResults++;
+				give(world, (result) => {
+					this.pacer.awaitedResults--;
+					resolve(result);
+				});
 				return true;
 			});
 			if (!done) reject(new Error(this.pacer.stopped?.message ?? 'the simulation has stopped'));
@@ -215,6 +228,28 @@ export class Driver {
 			const id = this.script?.steps[index]?.id;
 			if (id !== undefined && this.pacer.lesson && this.pacer.lesson.state.current !== index) world.enterStep(id);
 		});
+		// If this fails, the test requests it again.
+		if (this.pacer.lesson?.expectsTest) loadTests().catch(() => {});
+	}
+
+	/** Tests an incident's goals on a copy. @returns the report, and the recording that it's about */
+	async testFix(): Promise<{ report: FixReport; tested: Recording }> {
+		const { testCopy, testFix } = await loadTests();
+		await this.pacer.finishMillisecond();
+		const tested = this.recording();
+		const report = await testCopy(this.past.takeCopy(), testFix, this.pacer, this.host);
+		this.past.follow();
+		return { report, tested };
+	}
+
+	/** Tests the current step on a copy. @returns a failure with the copy's recording; undefined if that round is over */
+	async testStep(round: number): Promise<'passed' | (TestFailure & { copy: Recording }) | undefined> {
+		const { testCopy, testStep } = await loadTests();
+		if (this.pacer.replaying || !(await this.markTest('begun', round))) return undefined;
+		const copy = this.past.takeCopy();
+		const failure = await testCopy(copy, testStep, this.pacer, this.host);
+		this.past.follow();
+		return failure ? { ...failure, copy: copy.world.recording() } : 'passed';
 	}
 
 	/** Notes that this recording has passed an incident's tests. @returns false if the world has gone on since */
@@ -226,8 +261,8 @@ export class Driver {
 		return true;
 	}
 
-	/** Notes that a step's tests begin or have passed. @returns the recording up to there; undefined if that round is over */
-	async markTest(mark: 'begun' | 'passed', round: number): Promise<Recording | undefined> {
+	/** Notes that a step's tests begin or have passed. @returns false if that round is over */
+	async markTest(mark: 'begun' | 'passed', round: number): Promise<boolean> {
 		const isMarked = this.pacer.act((world) => {
 			const state = this.pacer.lesson?.state;
 			if (state?.steps[state.current]?.testRound !== round) return false;
@@ -236,7 +271,7 @@ export class Driver {
 		});
 		await this.pacer.finishMillisecond();
 		this.pacer.frames.flush(true);
-		return isMarked ? upToMark(this.recording(), mark) : undefined;
+		return isMarked ?? false;
 	}
 
 	markDebrief(): void {

@@ -13,11 +13,11 @@ export const FRAME_MS = 16;
 const CLOCK_MS = 100;
 /** The same when time goes faster than real time. */
 const FAST_CLOCK_MS = 33;
-/** When nothing but the time and heartbeats has been told for so long, the page rests. */
-const REST_MS = 20_000;
+/** When nothing but the time and heartbeats has been told for so long, the page is idle. */
+const IDLE_MS = 20_000;
 /** Between such frames when nothing else has been told for a while. Most of what an idle page costs is drawing its clock. */
 const CALM = [
-	{ afterMs: REST_MS, clockMs: 5000 },
+	{ afterMs: IDLE_MS, clockMs: 5000 },
 	{ afterMs: 2000, clockMs: 1000 }
 ] as const;
 /** Characters a terminal may be behind before time waits for it. */
@@ -88,8 +88,8 @@ export class Frames {
 		return false;
 	}
 
-	get isResting(): boolean {
-		return this.host.clock() - this.lastNews > REST_MS;
+	get isIdle(): boolean {
+		return this.host.clock() - this.lastNews > IDLE_MS;
 	}
 
 	/** Real milliseconds until the page's clock shows another time. */

@@ -7,6 +7,8 @@ export interface Host {
 	/** Calls `run` after `ms` real milliseconds, unless the returned function is called before. */
 	after(ms: number, run: () => void): () => void;
 	post(message: FromWorker): void;
+	/** A phone, or a computer with little memory. */
+	isSmallDevice?: boolean;
 }
 
 /** A browser's timers. */

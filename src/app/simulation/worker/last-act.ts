@@ -15,7 +15,7 @@ export interface LastAct {
 }
 
 /** The last command or fault, or all changes to a file since then. @param commands those that have begun */
-export function lastAct({ inputs }: Recording, commands: readonly CommandView[]): LastAct | undefined {
+export function lastAct({ inputs }: Pick<Recording, 'inputs'>, commands: readonly CommandView[]): LastAct | undefined {
 	const command = commands.findLast(({ line }) => line !== 'undo');
 	const isAct = (input: Input): boolean => {
 		if (input.type === 'fault' || isFileInput(input)) return true;

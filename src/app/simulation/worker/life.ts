@@ -1,7 +1,8 @@
+import type { LessonRunner } from '../../../core/lesson/runner.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { History } from './history.ts';
-import type { LessonFace, Makers, WorldFace } from './world-face.ts';
+import type { Makers, WorldFace } from './world-face.ts';
 
 /** Whoever is told what happens in a world. */
 export interface Hearer {
@@ -13,7 +14,7 @@ export interface Hearer {
 /** One world with its lesson and its history. */
 export class Life {
 	readonly world: WorldFace;
-	readonly lesson: LessonFace | undefined;
+	readonly lesson: LessonRunner | undefined;
 	/** Without one, it repeats what another one lives through, which has the history of both. */
 	history: History | undefined;
 	private hearer: Hearer | undefined;
@@ -50,7 +51,6 @@ export class Life {
 		this.lesson = makers.lesson(world, () => {
 			if (this.lesson) this.history?.noteLesson(sim.now, this.lesson.state);
 		});
-		world.onStep((id) => this.lesson?.follow(id));
 	}
 
 	/** From now on somebody hears of what happens; undefined: nobody does any more. */

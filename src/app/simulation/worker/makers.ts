@@ -19,6 +19,7 @@ export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<
 		.then(() => loadParts(next))
 		.catch(() => {});
 	const watch = lesson?.goalFiles && (await retried(() => import('../../../core/lesson/files/file-watch.ts')));
+	const belongings = lesson?.incident && (await retried(() => import('../../../core/lesson/incident/belongings.ts')));
 	await needed;
 	return {
 		world(other = recording) {
@@ -29,16 +30,20 @@ export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<
 					.catch(() => {});
 			return world;
 		},
-		lesson: (world, onChange) =>
-			lesson &&
-			new LessonRunner(
+		lesson(world, onChange) {
+			if (!lesson) return undefined;
+			const runner = new LessonRunner(
 				world.sim,
 				lesson,
 				world.view,
 				onChange,
 				(order) => world.sendVisitors(order),
 				watch?.watchFiles(lesson, world, (machine) => world.disk(machine).files)
-			),
+			);
+			world.onStep((id) => runner.follow(id));
+			belongings?.watchBelongings(world.inside!, runner);
+			return runner;
+		},
 		load: loadPart
 	};
 }

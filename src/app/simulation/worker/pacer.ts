@@ -1,11 +1,13 @@
-import type { LessonState } from '../../../core/lesson/runner.ts';
+import type { LessonRunner, LessonState } from '../../../core/lesson/runner.ts';
+import type { TestActivity } from '../../../core/lesson/test-activity.ts';
+import { hasAskedWait } from './asked-waits.ts';
 import { FRAME_MS, Frames } from './frames.ts';
 import type { Host } from './host.ts';
 import type { Status, Stopped } from './protocol.ts';
 import { Life } from './life.ts';
 import { Stall } from './stall.ts';
 import { Skip, waitsIn, type Waits } from './waiting.ts';
-import type { LessonFace, Makers, WorldFace } from './world-face.ts';
+import type { Makers, WorldFace } from './world-face.ts';
 
 /** Real milliseconds after which a slice of simulation lets messages in. */
 const SLICE_MS = 8;
@@ -13,8 +15,8 @@ const SLICE_MS = 8;
 export const REPLAY_SLICE_MS = 50;
 /** Real milliseconds of arrears that are made up for; what is older is dropped (a laptop that slept). */
 const ARREARS_MS = 250;
-/** Real milliseconds by which something may be shown late on a resting page. Waking up for each heartbeat costs more than simulating it. */
-const RESTING_MS = 500;
+/** Real milliseconds by which something may be shown late on an idle page. Waking up for each heartbeat costs more than simulating it. */
+const IDLE_DELAY_MS = 500;
 /** Virtual milliseconds between two looks at whether a skipped wait is over. */
 const SKIP_STEP_MS = 50;
 /** The same for looks at what the learner may be waiting for, while nothing happens. */
@@ -39,7 +41,12 @@ export class Pacer {
 	/** Set while a world is being replayed, or its first steps are being played. */
 	opening: Promise<unknown> | undefined;
 	replaying: { done: number; of: number } | undefined;
+	testing: TestActivity | undefined;
 	stopped: Stopped | undefined;
+	/** Whether anybody is using the page. */
+	isAttended = true;
+	/** How many results of the world in view the page is waiting for. */
+	awaitedResults = 0;
 	/** Counts the worlds, so that work on an old one can tell that it has been replaced. */
 	generation = 0;
 	/** Virtual time `anchorNow` was to be shown at real time `anchorWall`. */
@@ -69,7 +76,7 @@ export class Pacer {
 		return this.life?.world;
 	}
 
-	get lesson(): LessonFace | undefined {
+	get lesson(): LessonRunner | undefined {
 		return this.life?.lesson;
 	}
 
@@ -77,6 +84,7 @@ export class Pacer {
 	leave(): void {
 		this.life?.tell(undefined);
 		this.life = this.skip = this.waits = undefined;
+		this.awaitedResults = 0;
 	}
 
 	play(): void {
@@ -91,6 +99,20 @@ export class Pacer {
 		this.skip = undefined;
 		this.playing = false;
 		this.frames.flush(true);
+	}
+
+	setAttended(isAttended: boolean): void {
+		this.catchUp();
+		this.isAttended = isAttended;
+		this.anchor();
+		this.turn();
+		if (isAttended) this.onProgress();
+	}
+
+	/** Time stands still, because nobody's there and nothing has been asked for. */
+	private get isResting(): boolean {
+		if (this.isAttended || !this.world || this.replaying || this.skip || this.testing) return false;
+		return !this.playing || !hasAskedWait(this.world, this.awaitedResults > 0);
 	}
 
 	setSpeed(speed: number): void {
@@ -159,7 +181,7 @@ export class Pacer {
 		const isThere = this.catchUp();
 		if (isThere && this.playing) this.onProgress();
 		this.frames.flush(false);
-		if (this.stopped || !this.playing || this.frames.isBehind()) return;
+		if (this.stopped || !this.playing || this.isResting || this.frames.isBehind()) return;
 		this.turnIn(isThere ? Math.max(FRAME_MS / 2, this.untilNext(world)) : 0);
 	}
 
@@ -167,7 +189,7 @@ export class Pacer {
 	private untilNext({ sim }: WorldFace): number {
 		const due = this.anchorNow + (this.host.clock() - this.anchorWall) * this.speed;
 		const untilEvent = ((sim.nextAt() ?? Infinity) - due) / this.speed;
-		return Math.min(Math.max(untilEvent, this.frames.isResting ? RESTING_MS : 0), this.frames.untilClock());
+		return Math.min(Math.max(untilEvent, this.frames.isIdle ? IDLE_DELAY_MS : 0), this.frames.untilClock());
 	}
 
 	/**
@@ -177,7 +199,7 @@ export class Pacer {
 	private catchUp(): boolean {
 		const world = this.world;
 		if (!world || this.stopped) return true;
-		if (!this.playing || this.frames.isBehind() || world.sim.awaited) {
+		if (!this.playing || this.isResting || this.frames.isBehind() || world.sim.awaited) {
 			this.anchor();
 			return true;
 		}
@@ -244,7 +266,9 @@ export class Pacer {
 			waiting: this.frames.isBehind(),
 			read: this.world?.machines.map(({ name }) => name).filter((name) => this.world?.terminal(name).isRead()) ?? [],
 			...(this.replaying ? { replaying: this.replaying } : this.world && { waits: this.waitsIn(this.world) }),
-			...(this.skip && { skipping: true })
+			...(this.skip && { skipping: true }),
+			...(this.isResting && { resting: true }),
+			...(this.testing && { testing: this.testing })
 		};
 	}
 

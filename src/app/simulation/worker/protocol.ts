@@ -1,5 +1,6 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { LessonState } from '../../../core/lesson/runner.ts';
+import type { TestActivity } from '../../../core/lesson/test-activity.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { Driver } from './driver.ts';
@@ -57,6 +58,10 @@ export interface Status {
 	waits?: Waits;
 	/** A wait is being skipped. */
 	skipping?: true;
+	/** Nobody's there, so time stands still although `playing` may be true. */
+	resting?: true;
+	/** A copy of the cluster is being tested. */
+	testing?: TestActivity;
 	/** Replaying inputs to get somewhere: how many of how many. */
 	replaying?: { done: number; of: number };
 }

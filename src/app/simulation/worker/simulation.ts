@@ -28,7 +28,9 @@ function simulate(endpoint?: Endpoint, after = later): () => void {
 	const driver = new Driver(makersOf, {
 		clock: () => performance.now(),
 		after,
-		post: (message) => sender?.post(message)
+		post: (message) => sender?.post(message),
+		isSmallDevice:
+			/Mobi|Android/.test(navigator.userAgent) || ((navigator as { deviceMemory?: number }).deviceMemory ?? 8) < 4
 	});
 
 	const api: WorkerApi = {

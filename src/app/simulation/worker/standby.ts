@@ -1,14 +1,17 @@
 import type { Host } from './host.ts';
 import type { Life } from './life.ts';
 
-/** Real milliseconds for which a moment has to be looked at before a world sets out for it. */
-const REST_MS = 150;
+/** Real milliseconds for which a moment has to be looked at before a follower sets out for it. */
+const AIM_DELAY_MS = 150;
+/** Real milliseconds between an input and the followers' work, so that its answer comes first. */
+const FOLLOW_DELAY_MS = 500;
 const SLICE_MS = 8;
 /** Between two slices: the page asks for other moments in the meantime, and the world in view comes first. */
-const PAUSE_MS = { wanted: 1, otherwise: 24 } as const;
-/** Most events from one world to the next, while `MOST` are enough for that: a computer lives through them in a quarter of a second. */
-const GAP = 4000;
-const MOST = 12;
+const PAUSE_MS = { wanted: 1, otherwise: 12 } as const;
+/** Without a new input, followers only wake up after this many steps of the simulation. */
+const BATCH_STEPS = 500;
+/** The most followers while somebody looks around in the past. */
+const MOST = 4;
 
 interface Follower {
 	life: Life;
@@ -16,61 +19,67 @@ interface Follower {
 	given: number;
 }
 
+const timeOf = ({ life }: Follower): number => life.world.sim.now;
+
 /**
- * There's no way back in a simulation. So other worlds live through the same inputs as the one in view, at a distance, spread
- * over its past. If the learner goes on from an earlier moment, the nearest one before it only has to make up for the rest, and
- * takes the place of the one in view.
+ * A simulation can't be rewound or copied. So a few followers replay the inputs of the world in view in the background, and wait
+ * where they're likely to be needed. Undo, a branch or a test takes the nearest one, which only has to simulate the rest.
  */
 export class Standby {
-	/** The latest first. */
 	private followers: Follower[] = [];
 	/** The moment that's looked at. */
 	private goal: number | undefined;
-	/** Events of the world in view when the others were last spread over its past. */
-	private spreadAt = 0;
+	/** How far the world in view had got when all followers were last in their places. */
+	private placedAt: { steps: number; inputs: number } | undefined;
+	private hasFailed = false;
+	/** The virtual time of a new world. Forming a swarm takes a few seconds. */
 	private begunAt = 0;
 	private cancel: (() => void) | undefined;
 
 	/**
-	 * @param present the one in view
-	 * @param begin makes another one without any inputs
+	 * @param present the world in view
+	 * @param begin makes another world without any inputs
+	 * @param places the virtual times at which followers should wait, the most important first; undefined: leave them alone
 	 */
 	constructor(
 		private readonly present: () => Life | undefined,
 		private readonly begin: () => Life,
+		private readonly places: () => readonly number[] | undefined,
 		private readonly host: Host
 	) {}
 
-	/** Somebody looks at a moment: a world should soon be there. */
+	/** Somebody looks at a moment: a follower should soon be there. */
 	aim(t: number): void {
 		this.goal = t;
-		this.after(REST_MS);
+		this.placedAt = undefined;
+		this.after(AIM_DELAY_MS);
 	}
 
 	/** Nobody looks at the past, and the world in view has gone on. */
 	follow(): void {
-		const isAimed = this.goal !== undefined;
+		const { placedAt } = this;
+		const world = this.present()?.world;
 		this.goal = undefined;
-		const events = this.present()?.world.sim.trace.kept.length ?? 0;
-		if (isAimed || (!this.cancel && events - this.spreadAt > GAP / 4)) this.after(PAUSE_MS.otherwise);
+		if (!world || this.cancel || this.hasFailed) return;
+		if (placedAt?.inputs !== world.inputs.length || world.sim.steps - placedAt.steps >= BATCH_STEPS)
+			this.after(FOLLOW_DELAY_MS);
 	}
 
-	/** Virtual time that the world has reached from which somebody goes on at `t`. */
+	/** The virtual time of the nearest follower before `t`. */
 	reached(t: number): number {
 		return this.before(t)?.life.world.sim.now ?? 0;
 	}
 
-	/** Lives on for a while. @returns whether a world is there */
+	/** Simulates for `ms` real milliseconds. @returns whether a follower has reached `t` */
 	advance(t: number, ms: number): boolean {
 		this.stop();
-		const begun = this.host.clock();
-		return this.live(this.before(t) ?? this.add(), t, () => this.host.clock() - begun >= ms);
+		return this.run(this.before(t) ?? this.add(), t, ms);
 	}
 
 	/**
-	 * Lives on for a slice, towards the moment that's looked at by now.
-	 * @param asked counts if none is
-	 * @returns the world that's there, once there is one. It stays a follower
+	 * Simulates one slice, towards the moment that's looked at by now.
+	 * @param asked the moment to use if none is looked at
+	 * @returns the world at that moment, once there is one. It stays a follower
 	 */
 	visit(asked: number): Life | undefined {
 		const t = this.goal ?? asked;
@@ -79,29 +88,37 @@ export class Standby {
 		return this.advance(t, SLICE_MS) ? this.before(t)?.life : undefined;
 	}
 
-	/** The world that's at `t`. The others go on as its followers. */
+	/** Hands over the follower at `t` as the new world in view. The earlier ones go on as its followers. */
 	take(t: number): Life | undefined {
 		this.stop();
 		const taken = this.before(t);
 		if (!taken) return undefined;
 		const { world } = taken.life;
 		world.dropPlanned(t);
-		this.followers = this.followers.filter((one) => one !== taken && one.life.world.sim.now <= t);
+		this.followers = this.followers.filter((one) => one !== taken && timeOf(one) <= t);
 		for (const follower of this.followers) {
 			follower.life.world.dropPlanned(t);
 			follower.given = Math.min(follower.given, world.inputs.length);
 		}
-		this.goal = undefined;
-		this.spreadAt = 0;
+		this.goal = this.placedAt = undefined;
 		return taken.life;
+	}
+
+	/** Hands over the latest follower, with all inputs so far. Once it has run up to the present, it's a copy of the world in view. */
+	takeCopy(): Life {
+		const copy = this.before(Infinity) ?? this.add();
+		this.giveInputs(copy, Infinity);
+		this.followers = this.followers.filter((one) => one !== copy);
+		this.placedAt = undefined;
+		return copy.life;
 	}
 
 	/** Another session begins. */
 	drop(): void {
 		this.stop();
 		this.followers = [];
-		this.goal = undefined;
-		this.spreadAt = 0;
+		this.goal = this.placedAt = undefined;
+		this.hasFailed = false;
 	}
 
 	private after(ms: number): void {
@@ -121,51 +138,59 @@ export class Standby {
 				if (!this.spread()) this.after(PAUSE_MS.otherwise);
 			} else if (!this.advance(this.goal, SLICE_MS)) this.after(PAUSE_MS.wanted);
 		} catch {
-			// Nobody has asked for them yet. If somebody does, it's tried again, and the page says what's wrong.
+			// Nobody has asked for a follower yet. If somebody does, it's tried again, and the page says what's wrong.
 			this.drop();
-			this.spreadAt = Infinity;
+			this.hasFailed = true;
 		}
 	}
 
-	/** Lets the one that's farthest behind its place live on for a while. @returns whether all are in their places */
+	/** Simulates one slice for the most important place that has no follower yet. @returns whether there's nothing left to do */
 	private spread(): boolean {
-		const sim = this.present()?.world.sim;
-		if (!sim) return true;
-		const events = sim.trace.kept.length;
-		const count = Math.min(MOST, Math.ceil(events / GAP) - 1);
-		const begun = this.host.clock();
-		for (let i = 0; i < count; i++) {
-			const follower = this.followers[i] ?? this.add();
-			const { kept } = follower.life.world.sim.trace;
-			const place = (events * (count - i)) / (count + 1);
-			if (kept.length >= place - GAP / 4) continue;
-			this.live(follower, sim.now - 1, () => kept.length >= place || this.host.clock() - begun >= SLICE_MS);
-			return false;
+		const world = this.present()?.world;
+		const places = world && this.places();
+		if (!places) return true;
+		let free = this.followers;
+		let vacant = 0;
+		for (const [rank, place] of places.entries()) {
+			// A new follower has to replay everything. Only the first place is worth that while others could still be used.
+			const mayAdd = rank === 0 || this.followers.length < places.length;
+			const follower = this.before(place, free) ?? (mayAdd ? this.add() : undefined);
+			if (!follower) vacant++;
+			else if (!this.run(follower, place, SLICE_MS)) return false;
+			free = free.filter((one) => one !== follower);
 		}
-		this.spreadAt = events;
+		const surplus = free.slice(vacant);
+		this.followers = this.followers.filter((one) => !surplus.includes(one));
+		this.placedAt = { steps: world.sim.steps, inputs: world.inputs.length };
 		return true;
 	}
 
-	private before(t: number): Follower | undefined {
-		return this.followers.find(({ life }) => life.world.sim.now <= Math.max(t, this.begunAt));
+	/** The nearest follower that hasn't passed `t`. */
+	private before(t: number, among = this.followers): Follower | undefined {
+		return among.filter((one) => timeOf(one) <= Math.max(t, this.begunAt)).sort((a, b) => timeOf(b) - timeOf(a))[0];
 	}
 
 	private add(): Follower {
 		const follower = { life: this.begin(), given: 0 };
-		this.begunAt = follower.life.world.sim.now;
-		this.followers.push(follower);
+		this.begunAt = timeOf(follower);
+		this.followers = [...this.followers.slice(0, MOST - 1), follower];
 		return follower;
 	}
 
-	private live(follower: Follower, t: number, enough: () => boolean): boolean {
-		const { world } = follower.life;
-		const present = this.present()?.world;
-		if (present) {
-			for (const input of present.inputs.slice(follower.given)) world.plan(input);
-			follower.given = present.inputs.length;
-		}
-		const isThere = world.sim.now > t || world.sim.runUntil(t, enough);
-		if (present) world.sim.trace.share(present.sim.trace);
+	private giveInputs(follower: Follower, upTo: number): void {
+		const inputs = this.present()?.world.inputs ?? [];
+		while (follower.given < inputs.length && inputs[follower.given]!.t <= upTo)
+			follower.life.world.plan(inputs[follower.given++]!);
+	}
+
+	/** @returns whether the follower has reached `t` within `ms` real milliseconds */
+	private run(follower: Follower, t: number, ms: number): boolean {
+		const { sim } = follower.life.world;
+		const begun = this.host.clock();
+		this.giveInputs(follower, t);
+		const isThere = sim.now > t || sim.runUntil(t, () => this.host.clock() - begun >= ms);
+		const present = this.present();
+		if (present) sim.trace.share(present.world.sim.trace);
 		return isThere;
 	}
 }

@@ -4,11 +4,10 @@ import type { Host } from './host.ts';
 import type { Look, Past } from './protocol.ts';
 import type { Life } from './life.ts';
 import { Standby } from './standby.ts';
+import { standbyPlaces } from './standby-places.ts';
 import type { WorldFace } from './world-face.ts';
 import { REPLAY_SLICE_MS, type Pacer } from './pacer.ts';
 
-/** Events after which it could take long to live through everything again. */
-const MANY_EVENTS = 4000;
 /** The page can go on from the moment that it shows, instead of getting all of the next one, if it's so many events away. */
 const MOST_STEPS = 2000;
 
@@ -16,18 +15,24 @@ const MOST_STEPS = 2000;
 export class TimeTravel {
 	/** The two branches that were compared last, besides the one in view. */
 	private others: { life: Life; of: number }[] = [];
-	/** Made when there's a past worth going back to. */
-	private standby: Standby | undefined;
+	private readonly standby: Standby;
 
 	constructor(
 		private readonly pacer: Pacer,
 		private readonly host: Host
-	) {}
+	) {
+		this.standby = new Standby(
+			() => pacer.life,
+			() => this.beginning(false),
+			() => this.places(),
+			host
+		);
+	}
 
 	/** Drops all that belongs to the last session. */
 	clear(): void {
 		this.others = [];
-		this.standby?.drop();
+		this.standby.drop();
 	}
 
 	/** Shows a moment of the past. Time stands still in the meantime. */
@@ -36,7 +41,7 @@ export class TimeTravel {
 		this.pacer.pause();
 		const { now } = this.pacer.theWorld().sim;
 		const t = Math.min(at, now);
-		if (t < now) this.theStandby().aim(t);
+		if (t < now) this.standby.aim(t);
 		const events = since !== undefined && since <= t ? history.between(since, t, MOST_STEPS) : undefined;
 		return {
 			t,
@@ -57,7 +62,7 @@ export class TimeTravel {
 		this.host.post({ type: 'started' });
 		if (this.pacer.opening) throw new Error('another world is being started');
 		const generation = ++this.pacer.generation;
-		const standby = this.theStandby();
+		const { standby } = this;
 		if (at >= this.pacer.theWorld().sim.now) await this.pacer.finishMillisecond();
 		const { inputs } = this.pacer.theWorld();
 		const of = inputs.filter(({ t }) => t <= at).length;
@@ -90,6 +95,7 @@ export class TimeTravel {
 		life.tell(this.pacer.frames);
 		this.pacer.life = life;
 		this.pacer.anchor();
+		this.follow();
 		return {
 			t: world.sim.now,
 			seq: world.sim.trace.count,
@@ -134,7 +140,7 @@ export class TimeTravel {
 			while (this.pacer.opening) await this.pacer.opening;
 			const world = this.pacer.theWorld();
 			if (at >= world.sim.now || this.pacer.replaying) return world;
-			const there = this.theStandby().visit(at);
+			const there = this.standby.visit(at);
 			if (there) return there.world;
 			await this.pacer.rest();
 		}
@@ -142,15 +148,20 @@ export class TimeTravel {
 
 	/** The world in view has gone on: so should those that follow it. */
 	follow(): void {
-		if (this.standby || this.pacer.theWorld().sim.trace.kept.length > MANY_EVENTS) this.theStandby().follow();
+		this.standby.follow();
 	}
 
-	private theStandby(): Standby {
-		return (this.standby ??= new Standby(
-			() => this.pacer.life,
-			() => this.beginning(false),
-			this.host
-		));
+	/** A world that becomes a copy of the one in view when it has run up to the present. */
+	takeCopy(): Life {
+		return this.standby.takeCopy();
+	}
+
+	private places(): number[] | undefined {
+		const { pacer } = this;
+		if (pacer.replaying || pacer.testing || pacer.stopped || !pacer.isAttended) return undefined;
+		const { world, lesson } = pacer.theLife();
+		const isSmallDevice = this.host.isSmallDevice ?? false;
+		return standbyPlaces(world, { expectsTest: lesson?.expectsTest ?? false, isSmallDevice });
 	}
 
 	/** The world in view once more, before any input. */

@@ -5,11 +5,9 @@ import type { Titles } from '../../../core/lesson/export/titles.ts';
 import { followWorld } from '../../../core/lesson/follow-world.ts';
 import { MOMENTS } from '../../../core/lesson/incident/incident.ts';
 import { findRisks, type Risk } from '../../../core/lesson/incident/remarks.ts';
-import { testFix, type FixReport } from '../../../core/lesson/incident/test-fix.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { playNow } from '../../../core/lesson/player.ts';
 import { recordedLesson } from '../../../core/lesson/record.ts';
-import { testStep, type TestFailure } from '../../../core/lesson/test-step.ts';
 import { WorldMachines } from '../../../core/lesson/world-machines.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { drillCode } from '../../../core/world/swarmlab-program.ts';
@@ -22,14 +20,6 @@ import { continueReplay } from './grading.ts';
 import { unpackRecording } from '../../../classroom/progress/unpack.ts';
 import { loadAllButDrill, loadPart } from './parts.ts';
 
-/** A learner's world at the end of its recording. */
-function copyOf(lesson: Lesson, recording: Recording): { world: World; runner: ReturnType<typeof followWorld> } {
-	const world = new World(recording);
-	const runner = followWorld(world, lesson);
-	world.sim.runUntil(recording.end);
-	return { world, runner };
-}
-
 const drillPictures = () => retried(() => import('../../../core/drill/pictures.ts'));
 
 /** What a worker can do without a running world. They make worlds of their own, so the page starts another worker for them. */
@@ -41,22 +31,13 @@ const TOOLS = {
 		const texts: unknown = await retried(() => import(`../../../languages/${language}/authoring.ts`));
 		return recordedLesson(recording, new World(recording), (texts as { authoring: Authoring }).authoring.recorded);
 	},
-	/** Tests an incident's goals on a copy of the learner's world. */
-	testFix(lesson: Lesson, recording: Recording): FixReport {
-		const { world, runner } = copyOf(lesson, recording);
-		return playNow(testFix(runner, new WorldMachines(world)));
-	},
-	/** The same for a lesson's current step. @returns what has failed, with the copy's recording */
-	testStep(lesson: Lesson, recording: Recording): (TestFailure & { copy: Recording }) | undefined {
-		const { world, runner } = copyOf(lesson, recording);
-		const failure = playNow(testStep(runner, new WorldMachines(world)));
-		return failure && { ...failure, copy: world.recording() };
-	},
 	/** What an incident's fix has left open, whatever the learner has done since it passed. */
 	findRisks(lesson: Lesson, recording: Recording): Risk[] {
 		const fixed = recording.inputs.findIndex((input) => input.type === 'step' && input.step === MOMENTS.fixed);
 		const inputs = recording.inputs.slice(0, fixed);
-		const { world, runner } = copyOf(lesson, { ...recording, inputs, end: recording.inputs[fixed]!.t });
+		const world = new World({ ...recording, inputs });
+		const runner = followWorld(world, lesson);
+		world.sim.runUntil(recording.inputs[fixed]!.t);
 		return playNow(findRisks(runner, new WorldMachines(world)));
 	},
 	/** Goes on with this worker's fire drill, up to the next thing to show. */

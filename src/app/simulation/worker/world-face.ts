@@ -2,15 +2,17 @@ import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { Late } from '../../../core/sim/late.ts';
 import type { Sim } from '../../../core/sim/sim.ts';
-import type { LessonState } from '../../../core/lesson/runner.ts';
+import type { LessonRunner } from '../../../core/lesson/runner.ts';
 import type { Order } from '../../../core/world/outside/visitors-order.ts';
-import type { PageRequest, PageResult } from '../../../core/world/world.ts';
+import type { PageRequest, PageResult, World } from '../../../core/world/world.ts';
 import type { Disk, Refusal } from '../../../core/world/machine-files.ts';
 import type { RunResult } from './protocol.ts';
 
 /** What the worker needs of a simulated world (core/world). */
 export interface WorldFace {
 	readonly sim: Sim;
+	/** For an incident's tests, which look inside containers and volumes. */
+	readonly inside?: World;
 	/** Everything traced so far, as facts. */
 	readonly view: ClusterView;
 	readonly machines: readonly { name: string; address: string; role: 'manager' | 'worker' }[];
@@ -47,14 +49,6 @@ export interface WorldFace {
 	snapshot(): unknown;
 }
 
-/** What the worker needs of a lesson under way (core/lesson/runner.ts). */
-export interface LessonFace {
-	readonly state: LessonState;
-	readonly isInHistory: boolean;
-	/** A `step` input has taken effect. */
-	follow(id: string): void;
-}
-
 /** How one start's world and lesson are made, when everything needed for it is there. */
 export interface Makers {
 	/**
@@ -63,10 +57,10 @@ export interface Makers {
 	 */
 	world(recording?: Recording): WorldFace;
 	/**
-	 * undefined in the sandbox
+	 * Follows the lesson's steps in a world; undefined in the sandbox.
 	 * @param onChange called when its goals have been checked
 	 */
-	lesson(world: WorldFace, onChange: () => void): LessonFace | undefined;
+	lesson(world: WorldFace, onChange: () => void): LessonRunner | undefined;
 	/** Loads a part that a world is waiting for. */
 	load(part: Late): Promise<void>;
 }

@@ -8,7 +8,7 @@ import type { FromServer } from '../../../common/connect-protocol.ts';
 export const statusAt = (now: number): Status => ({ now, playing: true, speed: 1, waiting: false, read: [] });
 
 /** Nobody can stop real time or undo anything, and the page turns to steps by itself. */
-const IGNORED: readonly CallName[] = ['play', 'pause', 'setSpeed', 'stepEvent', 'enterStep', 'lastAct'];
+const IGNORED: readonly CallName[] = ['play', 'pause', 'setSpeed', 'setAttended', 'stepEvent', 'enterStep', 'lastAct'];
 
 /** A real swarm, in the place of a simulated world. */
 export class RealSource implements Source {

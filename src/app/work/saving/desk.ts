@@ -16,7 +16,7 @@ export interface Desk extends SessionDesk {
 export function readDesk(text: string | undefined): Partial<Desk> {
 	try {
 		const value: unknown = JSON.parse(text ?? '{}');
-		return typeof value === 'object' && value !== null ? value : {};
+		return typeof value === 'object' && value !== null ? { preview: {}, ...value } : {};
 	} catch {
 		return {};
 	}

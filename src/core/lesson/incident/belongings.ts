@@ -1,5 +1,7 @@
 import { containersOf, livesOf, mountedRecords, recordsOn, type Life } from '../../world/look-inside.ts';
 import type { World } from '../../world/world.ts';
+import { checksOf } from '../lesson-types.ts';
+import type { LessonRunner } from '../runner.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot.ts';
 import type { Kept, Loss } from './keep.ts';
 
@@ -15,6 +17,14 @@ interface Arrival {
 
 /** Notes what an object contains. @returns undefined if there's no such object, or nothing in it */
 type Noter = (kept: Kept, arrival: Arrival) => Comparison | undefined;
+
+/** Prepares a new world for the tests of `keep`. The runner has to follow the world's steps already. */
+export function watchBelongings(world: World, runner: LessonRunner): void {
+	const kept = runner.lesson.steps.flatMap(checksOf).flatMap(({ keep = [] }) => keep);
+	if (kept.length === 0) return;
+	const belongings = (runner.belongings = new Belongings(world, kept));
+	world.onStep(() => runner.isInHistory || belongings.note());
+}
 
 /** Remembers what the objects of `keep` contain when the learner arrives, and finds out later whether they've survived. */
 export class Belongings {

@@ -51,6 +51,7 @@ export const terminal = {
 		toDiagram: 'Show the diagram',
 		closePeek: 'Close terminal',
 		starting: (machines: number): string => `Starting ${units(machines, 'machine')}…`,
+		catchingUp: "Your cluster is catching up. What you type runs when it's ready.",
 		replaying: (done: number, commands: number): string => `Replaying commands: ${done} of ${commands}`
 	},
 	/** The tabs beside the terminals. */

@@ -47,6 +47,7 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes' | 'web'> = {
 		toDiagram: '查看图示',
 		closePeek: '关闭终端',
 		starting: (machines) => `正在启动 ${machines} 台机器…`,
+		catchingUp: '正在恢复集群。现在输入的内容会在恢复后执行。',
 		replaying: (done, commands) => `正在重放命令（${done}/${commands}）`
 	},
 	panes: { web: '浏览器' },

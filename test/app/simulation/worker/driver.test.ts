@@ -2,58 +2,15 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { Late } from '../../../../src/core/sim/late.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
-// Otherwise, parts would still be loading when this file ends, and would fail for the next ones.
-import '../../../../src/core/world/whole-world.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
-import type { FromWorker, Start, Status } from '../../../../src/app/simulation/worker/protocol.ts';
+import type { FromWorker, Start } from '../../../../src/app/simulation/worker/protocol.ts';
 import type { Makers } from '../../../../src/app/simulation/worker/world-face.ts';
 import { createWorld } from '../../stand-in/world.ts';
+import { Desk } from './desk.ts';
 
 const standInMakers = ({ recording }: Start): Promise<Makers> =>
 	Promise.resolve({ world: () => createWorld(recording), lesson: () => undefined, load: () => Promise.resolve() });
-
-/** The driver before a real clock that the test moves by hand. */
-class Desk {
-	now = 0;
-	posted: FromWorker[] = [];
-	wakings = 0;
-	private timers: { at: number; run: () => void }[] = [];
-	makers: (start: Start) => Makers | Promise<Makers> = standInMakers;
-	readonly driver = new Driver((start) => this.makers(start), {
-		clock: () => this.now,
-		after: (ms, run) => {
-			const timer = { at: this.now + ms, run };
-			this.timers.push(timer);
-			return () => (this.timers = this.timers.filter((other) => other !== timer));
-		},
-		post: (message) => this.posted.push(structuredClone(message))
-	});
-
-	/** Lets real milliseconds pass. */
-	pass(ms: number): void {
-		const end = this.now + ms;
-		for (;;) {
-			const next = this.timers.filter(({ at }) => at <= end).sort((a, b) => a.at - b.at)[0];
-			if (!next) break;
-			this.timers = this.timers.filter((timer) => timer !== next);
-			this.now = Math.max(this.now, next.at) + 0.25;
-			this.wakings++;
-			next.run();
-		}
-		this.now = end;
-	}
-
-	get status() {
-		return this.posted.findLast((message) => message.type === 'frame')?.status as Status;
-	}
-
-	output(machine: string): string {
-		return this.posted
-			.map((message) => (message.type === 'output' && message.machine === machine ? message.text : ''))
-			.join('');
-	}
-}
 
 const recording: Recording = {
 	version: 1,
@@ -68,7 +25,7 @@ const recording: Recording = {
 describe('the driver of a world', () => {
 	let desk: Desk;
 	beforeEach(async () => {
-		desk = new Desk();
+		desk = new Desk(standInMakers);
 		await desk.driver.start({ recording, playing: true, speed: 1 });
 	});
 
@@ -131,7 +88,7 @@ describe('the driver of a world', () => {
 	});
 
 	it('echoes more while paused than a terminal sends in a millisecond', async () => {
-		const real = new Desk();
+		const real = new Desk(standInMakers);
 		real.makers = makersOf;
 		await real.driver.start({ recording, playing: true, speed: 1 });
 		real.pass(500);
@@ -194,7 +151,7 @@ describe('the driver of a world', () => {
 
 	it('stops a world that works on one millisecond for half a minute, but not one that is only slow', async () => {
 		for (const delay of [0, 1]) {
-			const own = new Desk();
+			const own = new Desk(standInMakers);
 			const world = createWorld(recording);
 			const work = (): void => {
 				own.now += 10;
@@ -214,7 +171,7 @@ describe('the driver of a world', () => {
 	describe('waits for a part of the simulation', () => {
 		/** A world that needs a part after 100 ms. */
 		async function waiting(load: () => Promise<void>, part: Late): Promise<Desk> {
-			const own = new Desk();
+			const own = new Desk(standInMakers);
 			const world = createWorld(recording);
 			world.sim.canWait = true;
 			world.sim.after(100, () => world.sim.standStill(part, () => {}));
@@ -226,7 +183,7 @@ describe('the driver of a world', () => {
 
 		it('and has told the page once of the key that needs it', async () => {
 			const part = new Late('a table');
-			const own = new Desk();
+			const own = new Desk(standInMakers);
 			const world = createWorld(recording);
 			let arrive = (): void => {};
 			world.sim.canWait = true;
@@ -275,7 +232,7 @@ describe('the driver of a world', () => {
 		});
 
 		it("and says so if it's missing from the start", async () => {
-			const own = new Desk();
+			const own = new Desk(standInMakers);
 			own.makers = () => Promise.reject(new Error('Failed to fetch'));
 			expect(await own.driver.start({ recording, playing: true, speed: 1 })).toEqual([]);
 			expect(own.posted.at(-1)).toMatchObject({ stopped: { cause: 'file' } });
@@ -312,7 +269,7 @@ describe('the driver of a world', () => {
 		const recording = desk.driver.recording();
 		const hash = desk.driver.hash();
 		expect(recording.inputs).toHaveLength(3);
-		const other = new Desk();
+		const other = new Desk(standInMakers);
 		const started = other.driver.start({ recording, playing: false, speed: 1 });
 		while (other.status === undefined || other.status.now < recording.end) {
 			other.pass(50);

@@ -1,97 +1,88 @@
 import { expect, it } from 'vitest';
-import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
 import { createRng } from '../../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
-import type { Input, Recording } from '../../../../src/core/world/recording.ts';
+import type { Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/core/world/whole-world.ts';
+import { Desk } from './desk.ts';
 
-/** Going back in a long session: other worlds follow the one in view, so nothing is lived through from the beginning. */
-const MINUTES = 8;
-const BRANCHES = 4;
 const COMMANDS = [
-	'docker service create -d --name web --replicas 6 nginx',
-	'docker service scale -d web=10',
+	'docker service create -d --name web --replicas 3 nginx',
+	'docker service scale -d web=5',
 	'docker node ls',
-	'docker service update -d --image nginx:alpine web',
-	'docker service scale -d web=3',
+	'fault power off wrk1',
+	'fault power on wrk1',
 	'docker service rm web'
 ];
-
-const inputs = Array.from({ length: MINUTES * 4 }, (_, n): Input => {
-	const t = 5000 + n * 15_000;
-	if (n % 20 === 19) return { t, type: 'fault', text: n % 40 === 19 ? 'power off wrk1' : 'power on wrk1' };
-	return { t, type: 'key', machine: 'mgr1', data: `${COMMANDS[n % COMMANDS.length]!}\r` };
-});
 const recording: Recording = {
 	version: 1,
 	seed: 3,
 	era: '28.2',
 	cluster: { machines: numberedMachines(3, 2), formed: true, network: DEFAULT_NETWORK },
 	lesson: '',
-	inputs,
-	end: MINUTES * 60_000
+	inputs: [],
+	end: 0
 };
 
-it(`goes back to ${BRANCHES} moments of ${MINUTES} minutes, and goes on from there`, async () => {
-	let made = 0;
-	let now = 0;
-	const pending = new Set<NodeJS.Immediate>();
-	const driver = new Driver(
-		async (start) => {
-			const makers = await makersOf(start);
-			return {
-				...makers,
-				world(other) {
-					made++;
-					return makers.world(other);
-				}
-			};
-		},
-		{
-			clock: () => now++,
-			after(_ms, run) {
-				const timer = setImmediate(() => {
-					pending.delete(timer);
-					run();
-				});
-				pending.add(timer);
-				return () => {
-					pending.delete(timer);
-					clearImmediate(timer);
-				};
-			},
-			post: () => {}
-		}
-	);
-	const settled = async (): Promise<void> => {
-		do await new Promise((resolve) => void setImmediate(resolve));
-		while (pending.size > 0);
-	};
-	await driver.start({ recording, playing: false, speed: 1 });
-	await settled();
-	expect(made).toBeGreaterThan(2);
-
-	const rng = createRng(7);
-	let end = recording.end;
-	let expected = [...inputs];
-	for (let i = 0; i < BRANCHES; i++) {
-		const at = end - 1 - rng.int(60_000);
-		const before = made;
-		const past = await driver.branch(at);
-		expect(past.t).toBe(at);
-		expect(made, 'no world begins from the beginning').toBe(before);
-		expected = expected.filter(({ t }) => t <= at);
-		// Something new is done, which the others must hear of.
-		void driver.run('mgr1', `docker service ls # ${i}`);
-		expected.push({ t: at, type: 'run', machine: 'mgr1', command: `docker service ls # ${i}`, n: i + 1 });
-		await settled();
-		const moment = await driver.moment();
-		expect(moment.recording.inputs).toEqual(expected);
-		const again = new World(moment.recording);
-		again.sim.runUntil(moment.recording.end);
-		expect(again.sim.trace.hash()).toBe(moment.hash);
-		end = moment.recording.end;
+/** A healthy cluster, with three minutes after each of three commands. */
+async function quietSession(isSmallDevice = false): Promise<Desk> {
+	const desk = new Desk(undefined, isSmallDevice);
+	await desk.driver.start({ recording, playing: true, speed: 1 });
+	for (const line of COMMANDS.slice(0, 3)) {
+		desk.type('mgr1', `${line}\r`);
+		desk.pass(180_000);
 	}
-	console.log(`${BRANCHES} branches of ${inputs.length} inputs, with ${made} worlds`);
+	return desk;
+}
+
+/** @returns the steps that it has simulated */
+async function undo(desk: Desk): Promise<number> {
+	desk.driver.pause();
+	const { steps } = desk;
+	const act = desk.driver.lastAct()!;
+	await desk.answer(desk.driver.branch(act.t - 1, act.before));
+	return desk.steps - steps;
+}
+
+async function expectSameAsReplay(desk: Desk): Promise<void> {
+	const moment = await desk.answer(desk.driver.moment());
+	const { sim } = new World(moment.recording);
+	sim.runUntil(moment.recording.end);
+	expect(sim.trace.hash()).toBe(moment.hash);
+}
+
+it('undoes two commands without simulating anything, with three followers', async () => {
+	const desk = await quietSession();
+	expect([await undo(desk), await undo(desk), desk.worlds.length]).toEqual([0, 0, 4]);
+	await expectSameAsReplay(desk);
+});
+
+it("doesn't replay the pause before a command that's undone at once, also with a phone's two followers", async () => {
+	const desk = await quietSession(true);
+	desk.type('mgr1', 'docker service rm web\r');
+	desk.pass(100);
+	expect(await undo(desk)).toBeLessThan(600);
+	expect(desk.worlds.length).toBe(3);
+	await expectSameAsReplay(desk);
+});
+
+it('is the same run as a replay, wherever commands, looks, branches and undos interrupt the followers', async () => {
+	const desk = await quietSession();
+	const rng = createRng(7);
+	const rounds = 16;
+	desk.tick = 1;
+	for (let round = 0; round < rounds; round++) {
+		desk.driver.play();
+		desk.type('mgr1', `${COMMANDS[rng.int(COMMANDS.length)]!}\r`);
+		desk.pass(100 + rng.int(round % 2 === 0 ? 1000 : 30_000));
+		const { inputs, end } = desk.driver.recording();
+		const at = end - 1 - rng.int(30_000);
+		if (round % 3 > 0) desk.driver.look({ at, machines: [] });
+		desk.pass(rng.int(300));
+		if (round % 3 === 1) {
+			await desk.answer(desk.driver.branch(at));
+			expect(desk.driver.recording().inputs).toEqual(inputs.filter(({ t }) => t <= at));
+		} else await undo(desk);
+		await expectSameAsReplay(desk);
+	}
+	console.log(`${rounds} branches, with ${desk.worlds.length} worlds`);
 });

@@ -6,6 +6,7 @@
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import Goal from '../Goal.svelte';
+	import TestActivity from '../testing/TestActivity.svelte';
 	import { fixTestOf } from './fix-test.svelte.ts';
 	import { isRecovering } from './recovering.ts';
 	import { wordsIn } from './words.ts';
@@ -54,6 +55,7 @@
 			{#if guide.isDone}<Icon name="check" size={18} />{/if}{status}
 		</p>
 	{/if}
+	{#if test.isRunning}<TestActivity {session} />{/if}
 	{#if guide.isDone && isRecovering(session)}<p>{t.recovering}</p>{/if}
 </div>
 

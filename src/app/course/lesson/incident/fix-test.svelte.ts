@@ -1,8 +1,7 @@
 import type { FixReport } from '../../../../core/lesson/incident/test-fix.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
-import { useTool } from '../../../simulation/worker-client/client.ts';
 
-/** "I've fixed it": tests a copy of a session's cluster in another worker. */
+/** "I've fixed it": tests a copy of a session's cluster. */
 class FixTest {
 	isRunning = $state(false);
 	private last = $state.raw<{ begun: Session['begun']; report: FixReport | 'crashed' }>();
@@ -26,8 +25,11 @@ class FixTest {
 			const report = await this.test(begun);
 			if (report) this.last = { begun, report };
 		} catch (error) {
-			console.error(error);
-			this.last = { begun, report: 'crashed' };
+			// An Undo or a restart ends the test.
+			if (session.begun === begun && !session.time.isChanging) {
+				console.error(error);
+				this.last = { begun, report: 'crashed' };
+			}
 		}
 		this.isRunning = false;
 		if (wasPlaying && session.begun === begun) session.playback.play();
@@ -39,11 +41,10 @@ class FixTest {
 		while (session.begun === begun) {
 			await session.files.save();
 			session.playback.pause();
-			const { recording } = await session.call('moment');
-			const report = await useTool('testFix', begun!.lesson!, recording);
+			const { report, tested } = await session.call('testFix');
 			if (session.begun !== begun) break;
 			if (!report.isFixed) return report;
-			if (!(await session.call('markFixed', recording))) continue;
+			if (!(await session.call('markFixed', tested))) continue;
 			session.changed();
 			return report;
 		}

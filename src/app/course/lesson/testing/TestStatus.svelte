@@ -6,6 +6,7 @@
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { reasonFor } from '../reason.ts';
 	import { stepTestOf } from '../../autoplay/step-test.svelte.ts';
+	import TestActivity from './TestActivity.svelte';
 	import { TESTING_WORDS } from './words.ts';
 
 	let { session, isFolded }: { session: Session; isFolded: boolean } = $props();
@@ -69,6 +70,7 @@
 		<button class="button" onclick={() => void test.run()}>{t.again}</button>
 	{:else if t && guide.state?.testRound !== undefined}
 		<p>{t.running}</p>
+		<TestActivity {session} />
 	{:else if t && !guide.isDone && !isFolded && checks.slice(-tested.length).every((check) => check.test)}
 		<p>{t.later(tested.length)}</p>
 	{/if}

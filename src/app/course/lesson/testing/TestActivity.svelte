@@ -1,0 +1,24 @@
+<!-- @component What a running test is trying. It changes too quickly to be read out. -->
+<script lang="ts">
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { TESTING_WORDS } from './words.ts';
+
+	let { session }: { session: Session } = $props();
+	const settings = useSettings();
+	let text = $derived.by(() => {
+		const words = TESTING_WORDS[settings.language].now?.testing.activities;
+		const activity = session.playback.status.testing;
+		return activity && words?.[activity.kind](new Intl.ListFormat(settings.language).format(activity.machines));
+	});
+</script>
+
+<div id="test-activity" aria-live="off">{text}</div>
+
+<style>
+	div {
+		min-height: 1lh;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+	}
+</style>

@@ -1,0 +1,78 @@
+<!-- @component Covers the terminals after a reload with their earlier text, and shows how far the cluster has caught up. -->
+<script lang="ts">
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import type { Preview } from '../../simulation/session/preview.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import PreviewScreen from './PreviewScreen.svelte';
+
+	interface Props {
+		session: Session;
+		preview: Preview;
+		machines: readonly string[];
+		/** False if the editor or another pane takes their place. */
+		hasTerminals: boolean;
+		onend: () => void;
+	}
+
+	let { session, preview, machines, hasTerminals, onend }: Props = $props();
+	const settings = useSettings();
+
+	const LOOK_MS = 20;
+	let isOver = $state(false);
+	$effect(() => {
+		if (session.phase !== 'live') return;
+		const { screens } = session.terminals;
+		const timer = setInterval(() => (isOver = !hasTerminals || machines.every((one) => screens.isOpen(one))), LOOK_MS);
+		return () => clearInterval(timer);
+	});
+
+	/** A screen only ends once a key that's half typed is complete. */
+	let ended = $state<Record<string, true>>({});
+	$effect(() => {
+		if (isOver && machines.every((machine) => ended[machine])) onend();
+	});
+</script>
+
+<div id="catching-up">
+	<div class="screens">
+		{#each machines as machine (machine)}
+			<PreviewScreen {session} {machine} {preview} {isOver} onend={() => (ended[machine] = true)} />
+		{/each}
+	</div>
+	<label>
+		<progress value={session.playback.status.now} max={session.begun?.recording.end}></progress>
+		{settings.t.terminal.catchingUp}
+	</label>
+</div>
+
+<style>
+	#catching-up {
+		position: absolute;
+		z-index: 10;
+		inset: 0;
+		display: flex;
+		flex-direction: column;
+		background: var(--term-bg);
+	}
+
+	.screens {
+		display: flex;
+		flex: 1;
+		min-height: 0;
+	}
+
+	label {
+		display: flex;
+		align-items: center;
+		gap: 0.625rem;
+		padding: 0.25rem 0.75rem;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+	}
+
+	progress {
+		flex: none;
+		width: min(25%, 10rem);
+		accent-color: var(--solid);
+	}
+</style>

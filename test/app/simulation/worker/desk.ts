@@ -1,0 +1,80 @@
+import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
+import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import type { FromWorker, Start, Status } from '../../../../src/app/simulation/worker/protocol.ts';
+import type { Makers, WorldFace } from '../../../../src/app/simulation/worker/world-face.ts';
+// Otherwise, parts would still be loading when a test file ends, and would fail for the next ones.
+import '../../../../src/core/world/whole-world.ts';
+
+/** A driver with a real clock that the test moves by hand. */
+export class Desk {
+	now = 0;
+	/** Milliseconds that each look at the clock takes. With 0, no slice ever ends early. */
+	tick = 0;
+	posted: FromWorker[] = [];
+	wakings = 0;
+	/** Every world that has been made. */
+	readonly worlds: WorldFace[] = [];
+	readonly driver: Driver;
+	private timers: { at: number; run: () => void }[] = [];
+
+	constructor(
+		public makers: (start: Start) => Makers | Promise<Makers> = makersOf,
+		isSmallDevice = false
+	) {
+		const counting = async (start: Start): Promise<Makers> => {
+			const own = await this.makers(start);
+			return { ...own, world: (other) => this.worlds[this.worlds.push(own.world(other)) - 1]! };
+		};
+		this.driver = new Driver(counting, {
+			clock: () => (this.now += this.tick),
+			after: (ms, run) => {
+				const timer = { at: this.now + ms, run };
+				this.timers.push(timer);
+				return () => (this.timers = this.timers.filter((other) => other !== timer));
+			},
+			post: (message) => this.posted.push(structuredClone(message)),
+			isSmallDevice
+		});
+	}
+
+	/** Lets real milliseconds pass. */
+	pass(ms: number): void {
+		const end = this.now + ms;
+		for (;;) {
+			const next = this.timers.filter(({ at }) => at <= end).sort((a, b) => a.at - b.at)[0];
+			if (!next) break;
+			this.timers = this.timers.filter((timer) => timer !== next);
+			this.now = Math.max(this.now, next.at) + 0.25;
+			this.wakings++;
+			next.run();
+		}
+		this.now = this.tick > 0 ? Math.max(this.now, end) : end;
+	}
+
+	/** Runs the timers that are due until a call has its answer. */
+	async answer<T>(call: Promise<T>): Promise<T> {
+		const isPending = Symbol();
+		const turn = (): Promise<symbol> => new Promise((resolve) => setImmediate(resolve, isPending));
+		while ((await Promise.race([call, turn()])) === isPending) this.pass(0);
+		return call;
+	}
+
+	type(machine: string, text: string): void {
+		this.driver.receive({ type: 'input', machine, text });
+	}
+
+	/** The work of all worlds together. */
+	get steps(): number {
+		return this.worlds.reduce((sum, { sim }) => sum + sim.steps, 0);
+	}
+
+	get status(): Status {
+		return this.posted.findLast((message) => message.type === 'frame')?.status as Status;
+	}
+
+	output(machine: string): string {
+		return this.posted
+			.map((message) => (message.type === 'output' && message.machine === machine ? message.text : ''))
+			.join('');
+	}
+}

@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest';
+import { followWorld } from '../../../../src/core/lesson/follow-world.ts';
+import { testFix } from '../../../../src/core/lesson/incident/test-fix.ts';
+import { variantOf } from '../../../../src/core/lesson/incident/variant.ts';
+import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts';
+import { solutionOf, type Lesson } from '../../../../src/core/lesson/lesson-types.ts';
+import { playNow } from '../../../../src/core/lesson/player.ts';
+import { upToMark } from '../../../../src/core/lesson/test-marks.ts';
+import { testStep } from '../../../../src/core/lesson/test-step.ts';
+import { WorldMachines } from '../../../../src/core/lesson/world-machines.ts';
+import type { Recording } from '../../../../src/core/world/recording.ts';
+import { World } from '../../../../src/core/world/whole-world.ts';
+import { COURSE, courseLesson } from '../../../lessons/course.ts';
+import { Desk } from './desk.ts';
+
+const lessonNamed = (name: string): Lesson =>
+	courseLesson(COURSE.files.find(({ id, language }) => id === name && language === 'en')!);
+
+/** The copy that a teacher's replay tests. */
+function replayed(lesson: Lesson, recording: Recording) {
+	const world = new World(recording);
+	const runner = followWorld(world, lesson);
+	world.sim.runUntil(recording.end);
+	return { world, runner, machines: new WorldMachines(world) };
+}
+
+const hashes = (desk: Desk): string[] => desk.worlds.map(({ sim }) => sim.trace.hash());
+
+it("tests a challenge on a copy that's ready, says what it's trying, and runs as a teacher's replay does", async () => {
+	const lesson = lessonNamed('live-running');
+	const step = lesson.steps.findIndex(({ challenge }) => challenge);
+	const desk = new Desk();
+	await desk.driver.start({ recording: lessonRecording(lesson), lesson, step, playing: true, speed: 10 });
+	for (const action of solutionOf(lesson.steps[step]!)) {
+		if (action.type === 'command') void desk.driver.run(action.node, action.text);
+		do desk.pass(action.type === 'wait' ? action.ms / 10 : 200);
+		while (desk.worlds[0]!.view.commands.some(({ code }) => code === undefined));
+	}
+	desk.pass(6000);
+	desk.driver.pause();
+	const round = desk.driver.look({ at: Infinity, machines: [] }).lesson!.steps[step]!.testRound!;
+	const { steps } = desk;
+	desk.tick = 8;
+	expect(await desk.answer(desk.driver.testStep(round))).toBe('passed');
+
+	const { world, runner, machines } = replayed(lesson, upToMark(desk.driver.recording(), 'begun'));
+	const replay = world.sim.steps;
+	expect(desk.driver.hash(), "the learner's world").toBe(world.sim.trace.hash());
+	playNow(testStep(runner, machines));
+	expect(hashes(desk)).toContain(world.sim.trace.hash());
+	expect(desk.steps - steps - (world.sim.steps - replay), 'steps besides the test').toBeLessThan(replay / 10);
+	const told = desk.posted.flatMap((message) => (message.type === 'frame' && message.status.testing) || []);
+	expect(told).toContainEqual({ kind: 'reboot', machines: ['srv1', 'srv2', 'srv3'] });
+});
+
+it("gives an incident the report of a teacher's replay, and stops its test for another world", async () => {
+	const lesson = variantOf(lessonNamed('incident-complaints-at-every-release'), 1);
+	const start = { recording: lessonRecording(lesson), lesson, playing: false, speed: 1 };
+	const desk = new Desk();
+	await desk.driver.start(start);
+	desk.pass(1000);
+	const made = desk.worlds.length;
+	const { report, tested } = await desk.driver.testFix();
+	expect(desk.worlds.length).toBe(made);
+	const { world, runner, machines } = replayed(lesson, tested);
+	expect(report).toEqual(playNow(testFix(runner, machines)));
+	expect(hashes(desk)).toContain(world.sim.trace.hash());
+
+	desk.tick = 8;
+	const second = desk.driver.testFix().catch(String);
+	await expect.poll(() => desk.status.testing).toBeDefined();
+	await desk.driver.start({ recording: start.recording, playing: false, speed: 1 });
+	expect(await desk.answer(second)).toContain('another world');
+});

@@ -1,0 +1,190 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Browser, CDPSession, Page } from 'playwright';
+import { applyChange } from '../../../src/core/lesson/files/apply-change.ts';
+import { solutionOf, type Action } from '../../../src/core/lesson/lesson-types.ts';
+import { serveStatic } from '../static-site.ts';
+import { freshPage } from './fresh-page.ts';
+import { lessonOf } from './whole-lesson.ts';
+
+/** What a learner waits for at a lesson's challenge, in seconds. */
+export interface SessionCost {
+	/** From Ctrl+Z until the next command has ended. */
+	undo: number;
+	check: number;
+	/** From a reload until the step and the terminal's text are there. */
+	visible: number;
+	/** From a reload until commands run. */
+	reload: number;
+	/** The heaps of the page and its workers after a garbage collection, in MB. */
+	memory: number;
+}
+
+const PATIENCE_MS = 600_000;
+/** Below this share of a processor, the page has finished its work in the background. */
+const QUIET = 0.08;
+
+/**
+ * Plays a lesson up to its challenge, and solves that. Half of the time goes into the steps before it, and half into thinking.
+ * Pauses pass at a hundred times the speed, so the page gets the real time afterwards that it would have had during them.
+ */
+export function sessionCost(browser: Browser, dist: string, id: string, minutes: number): Promise<SessionCost> {
+	return inLesson(browser, dist, id, async (page, system) => {
+		const { steps } = await lessonOf(page, dist);
+		const challenge = steps.findIndex((step) => step.challenge);
+		for (let index = 1; index <= challenge; index++) {
+			await passUntil(page, (minutes * 30_000 * index) / challenge);
+			// The page types the commands of a step that's skipped.
+			await page.evaluate((hash) => (location.hash = hash), `#/lesson/${id}/${steps[index]!.id}`);
+			await page.locator('#lesson h1', { hasText: steps[index]!.title }).waitFor();
+		}
+		await passUntil(page, minutes * 60_000);
+		await settle(page, system);
+		const memory = await heaps(system);
+
+		await page.evaluate(() => window.swarmlab.type('docker service ls\r'));
+		await sleep(2000);
+		const undo = await page.evaluate(async () => {
+			const begun = performance.now();
+			document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true, bubbles: true }));
+			await window.swarmlab.run('true');
+			return (performance.now() - begun) / 1000;
+		});
+		await settle(page, system);
+
+		const checking = checkTime(page);
+		await page.evaluate(() => window.swarmlab.speed(10));
+		for (const action of solutionOf(steps[challenge]!)) await play(page, action);
+		const check = await checking;
+
+		await page.evaluate(() => window.swarmlab.type('echo my-$((6*7))\r'));
+		const text = page.locator('#terminal', { hasText: 'my-42' });
+		await text.waitFor();
+		await page.reload({ waitUntil: 'commit' });
+		const visible = await page.waitForFunction(
+			() =>
+				document.querySelector('#lesson h1') &&
+				document.getElementById('terminal')?.innerText.includes('my-42') &&
+				performance.now() / 1000
+		);
+		const reload = await page.evaluate(() => window.swarmlab.ready.then(() => performance.now() / 1000));
+		return { undo, check, visible: Number(await visible.jsonValue()), reload, memory };
+	});
+}
+
+/** Hides a lesson with visitors for three minutes. @returns the seconds that its recording grew by, and the use of a processor at the end, in % */
+export function hiddenCost(browser: Browser, dist: string): Promise<{ added: number; cpu: number }> {
+	return inLesson(browser, dist, 'ship-updates', async (page, system) => {
+		const end = (): Promise<number> => page.evaluate(async () => (await window.swarmlab.recording()).end);
+		await page.evaluate(() => window.swarmlab.goto(4));
+		const before = await end();
+		// A browser that's remote-controlled never hides its pages.
+		await page.evaluate(() => {
+			Object.defineProperty(document, 'hidden', { value: true });
+			document.dispatchEvent(new Event('visibilitychange'));
+		});
+		await sleep(150_000);
+		const cpu = 100 * (await cpuShare(system, 30_000));
+		return { added: ((await end()) - before) / 1000, cpu };
+	});
+}
+
+async function inLesson<Result>(
+	browser: Browser,
+	dist: string,
+	id: string,
+	measure: (page: Page, system: CDPSession) => Promise<Result>
+): Promise<Result> {
+	const site = await serveStatic(dist);
+	return freshPage(
+		browser,
+		false,
+		() => {},
+		async ({ page, system }) => {
+			page.setDefaultTimeout(PATIENCE_MS);
+			// Without a graphics card, animations would take the processors from what is measured.
+			await page.emulateMedia({ reducedMotion: 'reduce' });
+			await page.goto(`${site.origin}/${id}.html`);
+			await page.locator('.xterm-rows').waitFor();
+			return measure(page, system);
+		}
+	).finally(() => site.close());
+}
+
+async function passUntil(page: Page, t: number): Promise<void> {
+	await page.evaluate(() => window.swarmlab.speed(100));
+	await page.waitForFunction((end) => window.swarmlab.now >= end, t, { polling: 50 });
+	await page.evaluate(() => window.swarmlab.speed(1));
+}
+
+async function cpuShare(system: CDPSession, ms: number): Promise<number> {
+	const used = async (): Promise<number> =>
+		(await system.send('SystemInfo.getProcessInfo')).processInfo.reduce(
+			(sum, { type, cpuTime }) => sum + (type === 'renderer' ? cpuTime : 0),
+			0
+		);
+	const before = await used();
+	await sleep(ms);
+	return ((await used()) - before) / (ms / 1000);
+}
+
+async function settle(page: Page, system: CDPSession): Promise<void> {
+	await page.evaluate(() => window.swarmlab.pause());
+	while ((await cpuShare(system, 2000)) > QUIET);
+	await page.evaluate(() => window.swarmlab.play());
+}
+
+async function play(page: Page, action: Action): Promise<void> {
+	const run = (node: string, line: string) =>
+		page.evaluate(([where, command]) => window.swarmlab.run(command!, { node: where! }), [node, line]);
+	if (action.type === 'command') await run(action.node, action.text);
+	else if (action.type === 'fault') await page.evaluate((text) => window.swarmlab.fault(text), action.text);
+	else if (action.type === 'wait') await sleep(action.ms / 10);
+	else {
+		const applied = applyChange(action, (await run(action.machine, `cat ${action.path}`)).stdout);
+		if (applied.is !== 'new') throw new Error(`can't change ${action.path}`);
+		await run(action.machine, `echo ${Buffer.from(applied.text).toString('base64')} | base64 -d > ${action.path}`);
+	}
+}
+
+/** Seconds for which the page says that it's testing, the last time before the step is done. */
+function checkTime(page: Page): Promise<number> {
+	return page.evaluate(
+		() =>
+			new Promise<number>((resolve) => {
+				let since = NaN;
+				const timer = setInterval(() => {
+					if (document.querySelector('#goals p.reached')) {
+						clearInterval(timer);
+						resolve((performance.now() - since) / 1000);
+					} else if (document.getElementById('test-status')?.textContent.includes('Testing a copy'))
+						since ||= performance.now();
+					else if (document.querySelector('#test-status button')) since = NaN;
+				}, 10);
+			})
+	);
+}
+
+async function heaps(system: CDPSession): Promise<number> {
+	let bytes = 0;
+	for (const { url, targetId } of (await system.send('Target.getTargets')).targetInfos) {
+		if (!url.startsWith('http')) continue;
+		// Playwright has no DevTools session for a worker.
+		const { sessionId } = await system.send('Target.attachToTarget', { targetId });
+		const send = (method: string): Promise<{ usedSize: number }> =>
+			new Promise((resolve, reject) => {
+				system.on('Target.receivedMessageFromTarget', function hear({ message }) {
+					const { id, result } = JSON.parse(message) as { id?: number; result: { usedSize: number } };
+					if (id === undefined) return;
+					system.off('Target.receivedMessageFromTarget', hear);
+					resolve(result);
+				});
+				system
+					.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) })
+					.catch(reject);
+			});
+		await send('HeapProfiler.collectGarbage');
+		bytes += (await send('Runtime.getHeapUsage')).usedSize;
+		await system.send('Target.detachFromTarget', { sessionId });
+	}
+	return bytes / 1e6;
+}
