@@ -5,7 +5,6 @@ import { evaluateCheck, type CheckResult } from './check.ts';
 import { snapshotAtStart } from './earlier-steps.ts';
 import { Evidence } from './evidence.ts';
 import type { FileWatch } from './files/file-watch.ts';
-import { Glance } from './glance.ts';
 import type { Belongings } from './incident/belongings.ts';
 import { momentOf, type MomentName } from './incident/incident.ts';
 import { checksOf, predictionsOf, type Lesson, type Step } from './lesson-types.ts';
@@ -221,8 +220,7 @@ export class LessonRunner {
 		// Later steps are free to change what this one has achieved.
 		const isLeft = this.state.steps[this.state.current + 1]?.visited ?? !checks.some(({ holds }) => holds);
 		if (step.done && (isLeft || checks.length === 0) && !isAsked) return this.onChange();
-		const now = new Glance(this.view, this.evidence);
-		const before = this.befores.get(this.state.current)!;
+		const { now, before } = this.snapshots();
 		checks.forEach((check, index) => {
 			const state = step.checks[index]!;
 			if (check.test || (state.passed && (step.done || !check.holds))) return;

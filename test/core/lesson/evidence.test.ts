@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { Evidence } from '../../../src/core/lesson/evidence.ts';
-import { Glance } from '../../../src/core/lesson/glance.ts';
-import { CLUSTER, type ClusterFacts } from '../../../src/core/lesson/snapshot.ts';
+import { CLUSTER, takeSnapshot, type ClusterFacts } from '../../../src/core/lesson/snapshot.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
@@ -33,8 +32,8 @@ it('never gives goals outdated facts about the cluster', () => {
 		world.run('mgr1', line, () => {});
 		for (const end = sim.now + 20_000; sim.now < end; looks++) {
 			made.add(evidence.fact('services'));
-			const glance = new Glance(view, evidence);
-			expect(JSON.stringify(names.map((name) => glance[name]))).toBe(
+			const snapshot = takeSnapshot(view, evidence);
+			expect(JSON.stringify(names.map((name) => snapshot[name]))).toBe(
 				JSON.stringify(names.map((name) => CLUSTER[name](view, evidence)))
 			);
 			sim.step();
