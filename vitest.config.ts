@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
+import { IN_BROWSER, MAIN_PATHS } from './test/browser/settings.ts';
 import { nativeModules } from './test/native-modules.ts';
 import { REPORTING } from './test/run-log.ts';
 import { LongestFirst } from './test/slowest.ts';
@@ -11,8 +12,10 @@ const LONG = 'test/**/*.long.test.ts';
 const SHARED = 'test/**/*.shared.test.ts';
 const CLIENT_28 = 'test/harness/conformance-28.long.test.ts';
 
+const native = nativeModules();
+
 export default defineConfig({
-	plugins: [nativeModules(), svelte({ configFile: false })],
+	plugins: [native, svelte({ configFile: false })],
 	test: {
 		...REPORTING,
 		// Only ends tests that hang: a busy machine can be many times slower.
@@ -32,6 +35,8 @@ export default defineConfig({
 		globalSetup: 'test/api-answers/global.ts',
 		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
 		projects: [
+			// The lesson in Chromium leaves a core idle, so `npm test` runs it next to the quick tests.
+			{ plugins: [native], test: { ...IN_BROWSER, name: 'page', include: MAIN_PATHS, maxWorkers: '100%' } },
 			{
 				extends: true,
 				test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: ['test/browser/**', LONG, SHARED] }

@@ -30,16 +30,18 @@ process.env['FULL'] = options.fixed ? '' : '1';
 const STAGES = 'test/output/stages.tsv';
 mkdirSync('test/output', { recursive: true });
 
-/** What the running suite has written to standard error. The end of it is repeated if it fails: that's all one sees of a long log. */
-let errors = '';
+/** What each suite has written to standard error. The end of it is repeated if it fails: that's all one sees of a long log. */
+const errors = new Map<string, string>();
 const REPEATED_LINES = 50;
 /** The lab's exit code on a computer where it can't run. */
 const NO_LAB = 3;
 
 /** @returns the program's exit code */
-function run([program = '', ...words]: readonly string[]): Promise<number> {
+function run([program = '', ...words]: readonly string[], suite = ''): Promise<number> {
 	const child = spawn(program, words, { stdio: ['ignore', 'inherit', 'pipe'] });
-	child.stderr.on('data', (data) => (errors += String(data))).pipe(process.stderr, { end: false });
+	child.stderr
+		.on('data', (data) => errors.set(suite, (errors.get(suite) ?? '') + String(data)))
+		.pipe(process.stderr, { end: false });
 	return new Promise((resolve) => {
 		child.on('error', () => resolve(1));
 		child.on('close', (code) => resolve(code ?? 1));
@@ -54,40 +56,43 @@ async function provide(need: Need): Promise<boolean> {
 }
 
 /** Installs Swarmlab in an empty folder, as people do. */
-const install = (from: string): Promise<number> => run(['npx', 'tsx', 'test/cli/installed.ts', from]);
+const install = (from: string, suite: string): Promise<number> =>
+	run(['npx', 'tsx', 'test/cli/installed.ts', from], suite);
 
 async function packAndInstall(): Promise<number> {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-pack-'));
 	try {
-		const code = await run(['env', 'SWARMLAB_DIST=dist', 'npm', 'pack', '--silent', '--pack-destination', folder]);
-		return code || (await install(join(folder, readdirSync(folder)[0]!)));
+		const code = await run(
+			['env', 'SWARMLAB_DIST=dist', 'npm', 'pack', '--silent', '--pack-destination', folder],
+			'package'
+		);
+		return code || (await install(join(folder, readdirSync(folder)[0]!), 'package'));
 	} finally {
 		rmSync(folder, { recursive: true });
 	}
 }
 
-let packageTest: Promise<number> | undefined;
-
 function runSuite(name: string): Promise<number> {
 	const { vitest, inLab } = SUITES[name]!;
-	// These two suites mostly use one core each, so they run side by side.
-	if (name === 'shared' && chosen.includes('package') && missing.size === 0) packageTest = packAndInstall();
 	if (vitest)
-		return run([
-			'node',
-			'node_modules/vitest/vitest.mjs',
-			'run',
-			...vitest,
-			...(options.shard ? [`--shard=${options.shard}`] : [])
-		]);
-	if (inLab) return run(['timeout', '30m', 'npx', 'tsx', 'test/cli/real/lab.ts', ...inLab]);
-	if (name === 'package') return packageTest ?? packAndInstall();
-	if (name === 'package-from-git') return install(`git+file://${process.cwd()}`);
+		return run(
+			[
+				'node',
+				'node_modules/vitest/vitest.mjs',
+				'run',
+				...vitest,
+				...(options.shard ? [`--shard=${options.shard}`] : [])
+			],
+			name
+		);
+	if (inLab) return run(['timeout', '30m', 'npx', 'tsx', 'test/cli/real/lab.ts', ...inLab], name);
+	if (name === 'package') return packAndInstall();
+	if (name === 'package-from-git') return install(`git+file://${process.cwd()}`, name);
 	throw new Error(`Nothing runs the suite ${name}.`);
 }
 
-function lastErrors(): string {
-	const lines = errors.trim().split('\n');
+function lastErrors(suite: string): string {
+	const lines = (errors.get(suite) ?? '').trim().split('\n');
 	const earlier = lines.slice(0, -REPEATED_LINES).filter((line) => line.includes('FAIL'));
 	return [...earlier, ...lines.slice(-REPEATED_LINES)].map((line) => `\n  ${line.slice(0, 200)}`).join('');
 }
@@ -98,6 +103,7 @@ for (const need of new Set(chosen.flatMap((name) => SUITES[name]!.needs)))
 
 const seconds = (): number => Math.round(process.uptime());
 if (options.fixed) appendFileSync(STAGES, `${seconds()}\tinstalling programs\n`);
+const started = new Map<string, Promise<number>>();
 const passed: string[] = [];
 const problems: string[] = [];
 for (const name of chosen) {
@@ -108,11 +114,12 @@ for (const name of chosen) {
 	}
 	const start = seconds();
 	console.log(`\n== ${name} (at ${start} s)`);
-	errors = '';
-	const code = await runSuite(name);
+	for (const other of chosen)
+		if (SUITES[other]!.startsWith === name && missing.size === 0) started.set(other, runSuite(other));
+	const code = await (started.get(name) ?? runSuite(name));
 	if (options.fixed) appendFileSync(STAGES, `${seconds() - start}\t${name}${code === 0 ? '' : ' (failed)'}\n`);
 	if (code === 0) passed.push(`${name} (${seconds() - start} s)`);
-	else problems.push(`${SUITES[name]!.inLab && code === NO_LAB ? 'Not run' : 'Failed'}: ${name}${lastErrors()}`);
+	else problems.push(`${SUITES[name]!.inLab && code === NO_LAB ? 'Not run' : 'Failed'}: ${name}${lastErrors(name)}`);
 }
 
 console.log(`\n${passed.length} of ${chosen.length} suites passed in ${seconds()} s: ${passed.join(', ') || 'none'}`);

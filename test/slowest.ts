@@ -13,10 +13,19 @@ const SLOWEST = [
 	'lessons/seeds.long',
 	'lessons/goals.long',
 	'lessons/typos.long',
+	'core/drill/patches/patches.long',
+	'replay/replay.long',
+	'field/drill.long',
+	'core/swarm/update-grid/update-grid.long',
+	'harness/capped.long',
 	'harness/random-clusters.shared',
 	'browser/offline',
 	'browser/embed',
-	'browser/new-language'
+	'browser/new-language',
+	'browser/large-cluster',
+	'browser/challenge',
+	'browser/save-as',
+	'browser/checklist'
 ];
 
 /** A process only keeps its modules for files of the same project, so those stay together. */

@@ -18,6 +18,8 @@ interface Suite {
 	vitest?: readonly string[];
 	/** What it runs in the lab: lessons, or a script with its arguments. */
 	inLab?: readonly string[];
+	/** An earlier suite that it runs next to, because it would leave a core idle by itself. */
+	startsWith?: string;
 	/** `.ci/run` leaves it out. It has no test files of its own, or only those of `npm test`. */
 	isOnlyInFull?: true;
 }
@@ -28,14 +30,14 @@ export const SUITES: Readonly<Record<string, Suite>> = {
 	quick: { needs: ['site'], vitest: ['--project=quick'], isOnlyInFull: true },
 	'browser-main': { needs: ['chromium', 'site'], vitest: [IN_BROWSERS, '--project=main'], isOnlyInFull: true },
 	long: { needs: ['docker-client', 'docker-29', 'site'], vitest: ['--project=long'] },
-	'client-28': { needs: ['docker-client', 'docker-28'], vitest: ['--project=client-28'] },
+	'client-28': { needs: ['docker-client', 'docker-28'], vitest: ['--project=client-28'], startsWith: 'long' },
 	shared: { needs: ['shared'], vitest: ['--project=shared'] },
 	browser: {
 		needs: ['chromium', 'firefox-webkit', 'docker-client', 'site'],
 		vitest: [IN_BROWSERS, '--project=others']
 	},
 	'browser-lessons': { needs: ['chromium', 'site'], vitest: [IN_BROWSERS, '--project=alone'] },
-	package: { needs: ['chromium', 'site'] },
+	package: { needs: ['chromium', 'site'], startsWith: 'shared' },
 	'package-from-git': { needs: ['chromium'], isOnlyInFull: true },
 	lab: { needs: [], inLab: ['lessons/deep-dive-services'], isOnlyInFull: true },
 	'lab-connect': { needs: ['site'], inLab: ['test/cli/real/connect-page.ts'], isOnlyInFull: true },

@@ -2,11 +2,9 @@ import { defineConfig } from 'vitest/config';
 import { nativeModules } from '../native-modules.ts';
 import { REPORTING } from '../run-log.ts';
 import { LongestFirst } from '../slowest.ts';
-import { WAIT_TIMEOUT_MS } from './waits.ts';
+import { IN_BROWSER, MAIN_PATHS } from './settings.ts';
 import { byTier } from '../tiers.ts';
 
-/** A whole lesson. `npm test` runs this file, and `.ci/run` all others. */
-const MAIN_PATHS = ['test/browser/lesson.test.ts'];
 /** In a full run, each of these uses both processors by itself. */
 const ALONE = ['play', 'every-step'].map((name) => `test/browser/lessons/${name}.test.ts`);
 
@@ -16,16 +14,7 @@ export default defineConfig({
 		...REPORTING,
 		sequence: { sequencer: LongestFirst },
 		root: '.',
-		globalSetup: 'test/browser/chromium.ts',
-		setupFiles: 'test/languages/setup.ts',
-		// Lessons are played side by side, as many as two processors can draw.
-		maxConcurrency: 3,
-		expect: { poll: { timeout: WAIT_TIMEOUT_MS, interval: 50 } },
-		testTimeout: 300_000,
-		hookTimeout: 120_000,
-		// Playwright and the lessons are read once in each process.
-		isolate: false,
-		experimental: { fsModuleCache: true },
+		...IN_BROWSER,
 		projects: [
 			{ extends: true, test: { name: 'main', include: MAIN_PATHS, maxWorkers: 2, sequence: { groupOrder: 0 } } },
 			{
