@@ -15,7 +15,7 @@ import { SEEDED_BUGS } from './fuzz/cluster/seeded-bugs/bugs.ts';
 import { hunt } from './fuzz/cluster/seeded-bugs/hunt.ts';
 import { byTier } from '../tiers.ts';
 
-const [FIRST, LAST] = (process.env['SEEDS'] ?? byTier('1-100', '1-300')).split('-').map(Number) as [number, number];
+const [FIRST, LAST] = (process.env['SEEDS'] ?? byTier('1-45', '1-300')).split('-').map(Number) as [number, number];
 /** How many of them are also replayed. */
 const REPLAYED = 1 / 15;
 

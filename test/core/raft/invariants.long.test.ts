@@ -13,8 +13,11 @@ import { Checker, Violation } from './checker.ts';
 import { Cluster, drawFaults } from './cluster.ts';
 import type { Breakage, Faults } from './cluster.ts';
 import { Host, settle } from './host.ts';
+import { byTier } from '../../tiers.ts';
 
-const SEEDS = Number(process.env['SEEDS'] ?? 600);
+const SEEDS = Number(process.env['SEEDS'] ?? byTier(200, 600));
+/** How many seeds it may take to catch a planted mistake. */
+const MOST_TRIES = Math.max(1200, SEEDS * 2);
 const ROUNDS = 200;
 
 function run(seed: number, breakage?: Breakage, more?: Partial<Faults>): Cluster {
@@ -71,7 +74,7 @@ test.each<[string, Breakage]>([
 	['a host that sends before it writes', { sendsBeforeWriting: true }],
 	['a host that does not write the vote', { forgetsVote: true }]
 ])('canary: %s is caught', (_, breakage) => {
-	for (let seed = 1; seed <= SEEDS * 2; seed++) {
+	for (let seed = 1; seed <= MOST_TRIES; seed++) {
 		try {
 			run(seed, breakage, OFTEN);
 		} catch (error) {
@@ -81,7 +84,7 @@ test.each<[string, Breakage]>([
 			return;
 		}
 	}
-	throw new Error(`${SEEDS * 2} seeds did not catch it`);
+	throw new Error(`${MOST_TRIES} seeds did not catch it`);
 });
 
 /** Figure 8: counts the copies of entries of earlier terms. */
