@@ -12,7 +12,7 @@ import { enterTerminal, prompted, shows, startSandbox, textOf, typeLine, useSite
 import { fromMenu } from './workspace.ts';
 
 /** An author at the page: what was played becomes a lesson, and a lesson that is written on is shown as it is saved. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const folder = mkdtempSync(join(tmpdir(), 'lessons-'));
 let server: ChildProcess | undefined;
 afterAll(() => {

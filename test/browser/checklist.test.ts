@@ -5,7 +5,7 @@ import { stepFiles as en } from '../../src/languages/en/page/step-files.ts';
 import { stepFiles as zhCN } from '../../src/languages/zh-CN/page/step-files.ts';
 import { axe, prompted, useSite } from './site.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 
 it.each([
 	['en-US', 1440, 'light', en.checklist],

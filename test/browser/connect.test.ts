@@ -8,7 +8,7 @@ import { FakeEngine, html, swarmAnswers } from '../cli/real/fake-engine.ts';
 import { axe, isComplaint, useSite } from './site.ts';
 
 /** The page of `swarmlab connect`, here in front of simulated engines. test/cli/real/connect-page.ts has real ones. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const engines = new Engines(['mgr1', 'wrk1', 'wrk2'], 5);
 let shown: Awaited<ReturnType<typeof showSwarm>>;
 

@@ -2,14 +2,15 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { chromium, type Browser, type Frame, type Page } from 'playwright';
-import { afterAll, afterEach, beforeAll, describe, expect, inject, it } from 'vitest';
+import type { Browser, Frame, Page } from 'playwright';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { NONCE, serveBlog, serveLab, type Served } from './blog/blog.ts';
 import { startFirefox } from './engines/firefox.ts';
 import type { Visitor } from './engines/visitor.ts';
 import { axe, DIST, isComplaint, OUTPUT } from './site.ts';
-import { WAIT_TIMEOUT_MS, waitForMachines } from './waits.ts';
+import { waitForMachines } from './waits.ts';
 import { browsers } from './engines/browsers.ts';
+import { connectToChromium, LITTLE_MOTION } from './shared-browser.ts';
 
 /**
  * Lessons embedded in a blog post: another origin, a strict policy, long text and a light theme with serifs. Each of the
@@ -90,7 +91,7 @@ beforeAll(async () => {
 	writeFileSync(join(folder, 'storage.html'), STORAGE);
 	lab = await serveLab(folder);
 	blog = await serveBlog(lab.origin, POSTS);
-	browser = await chromium.connect(inject('chromium'));
+	browser = await connectToChromium(LITTLE_MOTION);
 });
 afterEach(async () => {
 	for (const context of browser.contexts()) await context.close();
@@ -107,7 +108,6 @@ let complaints: string[] = [];
 
 async function openPost(post: keyof typeof POSTS): Promise<Page> {
 	const context = await browser.newContext({ viewport: { width: 1024, height: 800 }, locale: 'en-US' });
-	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	foreign = [];
 	complaints = [];
 	lab.requested.length = 0;

@@ -31,7 +31,7 @@ const site = useSite(async () => {
 		await promisify(execFile)(process.execPath, [COMMAND, ...words], { cwd: root });
 	}
 	return join(root, 'public');
-});
+}).withoutMotion();
 
 it('embeds the lesson in a page on another origin, without CORS headers', async () => {
 	const tag = /^<script.*/m.exec(MANUAL)![0].replace('https://swarmlab.example', site.origin);

@@ -14,14 +14,17 @@ import { widthsFor } from './looks.ts';
 import { byTier } from '../tiers.ts';
 
 /** The start page and the search. */
-const site = useSite();
+const site = useSite().withoutMotion();
+
+/** The swarm on the start page only plays by itself with this. */
+const MOVING = { reducedMotion: 'no-preference' } as const;
 
 const heading = (page: Page) => expect.poll(() => page.locator('#lesson h1').textContent());
 const results = (page: Page) => page.locator('dialog .results a');
 
 describe('the start page', () => {
 	it('shows a newcomer the route, and leads to the first lesson, the contents and the sandbox', async () => {
-		const page = await site.open('');
+		const page = await site.open('', MOVING);
 		expect(await page.title()).toContain(en.contents.title);
 		const stages = new Set(loadCourse('lessons').chapters.map((chapter) => (chapter.stage ?? chapter).title.en));
 		expect(await page.locator('.route h2').allTextContents()).toEqual([...stages]);
@@ -78,7 +81,7 @@ describe('the start page', () => {
 
 	it('has the way to the first lesson on the first screen of a phone, and simulates nothing out of view', async () => {
 		for (const locale of ['en-US', 'zh-CN']) {
-			const page = await site.open('', { locale, viewport: { width: 360, height: 640 }, hasTouch: true });
+			const page = await site.open('', { ...MOVING, locale, viewport: { width: 360, height: 640 }, hasTouch: true });
 			const start = (await page.locator('.route .primary').boundingBox())!;
 			expect(start.y + start.height).toBeLessThan(640);
 			const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
@@ -157,7 +160,7 @@ describe('the swarm on the start page', () => {
 	const running = (page: Page) => expect.poll(() => page.locator('.demo [data-task][data-state=running]').count());
 
 	it('loses a machine, heals, stops, and can be played again', async () => {
-		const page = await site.open('');
+		const page = await site.open('', MOVING);
 		const said = await listenTo(page, '.demo figcaption');
 		await page.waitForSelector('.demo[data-scene=healed][data-playing=false]');
 		const { unnoticed, replacing, healed } = en.home.demo;

@@ -9,7 +9,7 @@ import { incidents } from '../lessons/incidents.ts';
 import { axe, enterTerminal, shows, typeLine, useSite } from './site.ts';
 import { chooseLanguage } from './workspace.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 /** Its stack is called acme, and it allows one replica per node. */
 const VARIANT = '#/lesson/incident-old-prices/2';
 const FILE = '/srv/acme/compose.yaml';

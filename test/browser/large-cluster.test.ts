@@ -4,7 +4,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { axe, inTerminal, startSandbox, tabTo, useSite } from './site.ts';
 
 /** The largest sandbox with 1,000 tasks: it must agree with the terminal, be usable by keyboard, and only draw what changes. */
-const site = useSite();
+const site = useSite().withoutMotion();
 const REPLICAS = 1000;
 
 const run = async (page: Page, command: string): Promise<string> =>
@@ -59,7 +59,8 @@ it('shows 1,000 tasks on 32 nodes as the terminal lists them, and only draws tho
 	expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
 	await site.picture(page, 'large-cluster');
 
-	// Every element that a drained node makes the page change, in the large picture.
+	// Every element that a drained node makes the page change, in the large picture and with its animations.
+	await page.emulateMedia({ reducedMotion: 'no-preference' });
 	await page.evaluate(() => {
 		const touched = new Set<Element>();
 		const observer = new MutationObserver((changes) => {
@@ -92,6 +93,8 @@ it('shows 1,000 tasks on 32 nodes as the terminal lists them, and only draws tho
 	expect(touched).toBeLessThanOrEqual(3 * moved);
 
 	// All tasks at once. `npm run bench` measures whether the page still reacts while they change.
+	await page.emulateMedia({ reducedMotion: site.reducedMotion });
+	await page.evaluate(() => window.swarmlab.speed(5));
 	await run(page, 'docker service update --detach --force --update-parallelism 0 web');
 	await expect
 		.poll(() => run(page, 'docker service inspect --format "{{.UpdateStatus.State}}" web'), { interval: 500 })
@@ -99,6 +102,8 @@ it('shows 1,000 tasks on 32 nodes as the terminal lists them, and only draws tho
 	await expect
 		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
 		.toBe(REPLICAS);
+
+	await page.evaluate(() => window.swarmlab.speed(1));
 
 	// By keyboard: into the picture, to a task, its name, its menu, and back.
 	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();

@@ -5,15 +5,16 @@ import { chromium, type Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
 import { NEVER_CHANGES } from '../../src/common/site-files.ts';
 import { signedFile } from '../../src/classroom/progress/checksum.ts';
-import { CHROMIUM_FLAGS, findHeadlessChromium } from '../harness/install/chromium.ts';
+import { findHeadlessChromium } from '../harness/install/chromium.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { playClass } from '../cli/class/play-class.ts';
 import { startClass } from '../cli/class/running.ts';
 import { axe, enterTerminal, prompted, shows, typeLine, useSite } from './site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from './waits.ts';
+import { TEST_FLAGS } from './chromium.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 const press = (page: Page, name: string): Promise<void> =>
 	page.getByRole('button', { name, exact: true }).first().click();
 const says = (page: Page, selector: string, text: string): Promise<void> =>
@@ -25,7 +26,7 @@ it('a teacher follows two learners over plain http, brings them to a step, and l
 	const file = join(folder, 'class.jsonl');
 	const argv = ['lessons/first-swarm', 'lessons/access-mesh', '--file', file, '--address', 'room.test'];
 	// Under this name, loopback is as insecure for the browser as a laptop in the room.
-	const args = [...CHROMIUM_FLAGS, '--no-proxy-server', '--host-resolver-rules=MAP room.test 127.0.0.1'];
+	const args = [...TEST_FLAGS, '--no-proxy-server', '--host-resolver-rules=MAP room.test 127.0.0.1'];
 	const browser = await chromium.launch({ executablePath: findHeadlessChromium()!, args });
 	let server = await startClass(...argv, '--name', 'Networks');
 	onTestFinished(async () => {
@@ -34,7 +35,11 @@ it('a teacher follows two learners over plain http, brings them to a step, and l
 		rmSync(folder, { recursive: true });
 	});
 	const open = async (address: string, loaded = new Set<string>()): Promise<Page> => {
-		const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+		const page = await browser.newPage({
+			reducedMotion: site.reducedMotion,
+			viewport: { width: 1440, height: 900 },
+			locale: 'en-US'
+		});
 		page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 		page.on('pageerror', (error) => site.complaints.push(String(error)));
 		page.on('requestfinished', (request) => loaded.add(new URL(request.url()).pathname.slice(1)));

@@ -6,7 +6,7 @@ import { EXPECTED, readFixture } from '../promises/fixtures.ts';
 import { useSite } from './site.ts';
 import { waitForPage } from './waits.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 
 const engineOf = (page: Page): Promise<string> =>
 	page.evaluate(async () => (await window.swarmlab.run('docker info -f {{.ServerVersion}}')).stdout.trim());

@@ -2,8 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { dump, load } from 'js-yaml';
 import { afterAll, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
+import { hasLesson } from '../../src/site/find-lessons.ts';
+import { IS_FULL } from '../tiers.ts';
 import { useSite } from './site.ts';
 
 /** A copy of the project gets a third language, as src/languages/README.md describes it: English in ⟦brackets⟧. */
@@ -34,18 +37,30 @@ function addLanguage(languages: string): void {
 	writeFileSync(join(languages, 'table.ts'), `import { about as pseudo } from './${TAG}/about.ts';\n${row}`);
 }
 
+/** Much of a build goes into the lessons, and these tests only open the first one. */
+function keepFirstChapter(lessons: string): void {
+	const file = join(lessons, 'course.yaml');
+	const course = load(readFileSync(file, 'utf8')) as { chapters: { lessons: string[] }[] };
+	const first = course.chapters[0]!;
+	writeFileSync(file, dump({ ...course, chapters: [first] }));
+	for (const entry of readdirSync(lessons, { withFileTypes: true }))
+		if (entry.isDirectory() && hasLesson(join(lessons, entry.name)) && !first.lessons.includes(entry.name))
+			rmSync(join(lessons, entry.name), { recursive: true });
+}
+
 const site = useSite(() => {
 	for (const name of ['src', 'lessons', 'public', 'package.json', 'vite.config.ts'])
 		cpSync(name, join(project, name), { recursive: true });
 	for (const name of ['node_modules', 'editions', 'LICENSE', 'tsconfig.base.json'])
 		symlinkSync(resolve(name), join(project, name));
 	addLanguage(join(project, 'src/languages'));
+	if (!IS_FULL) keepFirstChapter(join(project, 'lessons'));
 	execFileSync('npx', ['vite', 'build', '--logLevel', 'error', '--sourcemap', 'false'], {
 		cwd: project,
 		env: { ...process.env, NODE_ENV: 'production' }
 	});
 	return join(project, 'dist');
-});
+}).withoutMotion();
 
 it('a browser in the new language gets it everywhere, with English lessons until they are translated', async () => {
 	const page = await site.open('#/lesson/first-swarm', { locale: TAG });

@@ -357,8 +357,7 @@ describe('a host that changes files', () => {
 		await expect.poll(() => stored(page)).toBe(1);
 		// The host's script doesn't make this page look like another version.
 		await page.goto(`${address}some/path/index.html`);
-		await waitForPage(page);
-		await page.waitForRequest(/files\.json/);
+		await Promise.all([page.waitForRequest(/files\.json/), waitForPage(page)]);
 
 		// A cache on the way still has a page of the version before.
 		const old = readFileSync(join(host, 'some/path/first-swarm.html'));

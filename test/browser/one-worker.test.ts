@@ -1,11 +1,12 @@
-import { chromium, type Browser, type CDPSession, type Frame, type Page } from 'playwright';
-import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
+import type { Browser, CDPSession, Frame, Page } from 'playwright';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { Recording } from '../../src/core/world/recording.ts';
 import { World } from '../../src/core/world/whole-world.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { serveBlog, serveLab, type Served } from './blog/blog.ts';
 import { BUGS, faultySite } from './faulty-site.ts';
-import { WAIT_TIMEOUT_MS, waitForMachines } from './waits.ts';
+import { waitForMachines } from './waits.ts';
+import { connectToChromium, LITTLE_MOTION } from './shared-browser.ts';
 
 /** All labs of a page share one worker, and each of them behaves as if it were alone. */
 const eager = (options: string): string => `<swarm-lab ${options} loading="eager"></swarm-lab>`;
@@ -25,7 +26,7 @@ let page: Page;
 beforeAll(async () => {
 	lab = await serveLab(copySite());
 	blog = await serveBlog(lab.origin, POSTS);
-	browser = await chromium.connect(inject('chromium'));
+	browser = await connectToChromium(LITTLE_MOTION);
 	system = await browser.newBrowserCDPSession();
 });
 afterEach(async () => {
@@ -40,9 +41,9 @@ afterAll(async () => {
 async function openPost(post: keyof typeof POSTS): Promise<Frame[]> {
 	// All labs are in view, so none of them stands still.
 	const context = await browser.newContext({ viewport: { width: 1024, height: 4000 }, locale: 'en-US' });
-	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	page = await context.newPage();
 	await page.goto(`${blog.origin}/${post}`);
+	await expect.poll(() => page.locator('iframe').count()).toBe(await page.locator('swarm-lab').count());
 	const frames: Frame[] = [];
 	for (const element of await page.locator('iframe').elementHandles()) {
 		const frame = (await element.contentFrame())!;

@@ -8,7 +8,9 @@ import { clusterChip, fromMenu, openExtra } from './workspace.ts';
 /** The sandbox with three managers and two workers: what breaks, what goes on, and what the page says of it. */
 const site = useSite().withoutMotion();
 
-async function swarm(speed = 5): Promise<Page> {
+const SPEED = 5;
+
+async function swarm(speed = SPEED): Promise<Page> {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 3, 2);
 	await page.evaluate((factor) => window.swarmlab.speed(factor), speed);
@@ -80,7 +82,9 @@ async function saysThatTheQuorumIsLost(page: Page, node: string): Promise<void> 
 	const deadline = 'Error response from daemon: rpc error: code = DeadlineExceeded desc = context deadline exceeded';
 	// If the first call comes within a second of the stops, the simulated manager lets the second one hang, too.
 	await typeIn(page, node, 'sleep 3; docker node ls');
+	await page.evaluate(() => window.swarmlab.speed(25));
 	await shows(page, node, new RegExp(`${wrapped(noLeader).source}|${wrapped(deadline).source}`));
+	await page.evaluate((factor) => window.swarmlab.speed(factor), SPEED);
 	await typeIn(page, node, 'clear; docker node ls');
 	await shows(page, node, wrapped(noLeader));
 }

@@ -42,7 +42,7 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 	expect(size.width, diagram).toBeGreaterThan(300);
 	// A row of machines with one task each is the lowest that there is.
 	expect(size.height, diagram).toBeGreaterThan(80);
-	await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
+	if (process.env['PICTURES']) await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
 	await other.close();
 	await page.keyboard.press('Escape');
 	return svg;
@@ -56,6 +56,8 @@ describe('"Save as"', () => {
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'docker service create --name web --replicas 3 -p 80:80 nginx');
 		await prompted(page, 'mgr1');
+		// At a higher speed, the page draws all the time.
+		await page.evaluate(() => window.swarmlab.speed(1));
 		await page.getByRole('button', { name: en.top.share }).click();
 		await page.getByRole('button', { name: exportTexts.saveAs }).click();
 
@@ -71,7 +73,11 @@ describe('"Save as"', () => {
 		await page.keyboard.press('Escape');
 		for (const diagram of ['replicas', 'raft', 'ingress', 'messages'] as const)
 			expect(await drawing(page, diagram), diagram).toContain('mgr1</text>');
-		await page.evaluate(() => window.swarmlab.run('docker service create --quiet --name web2 -p 81:80 nginx'));
+		await page.evaluate(async () => {
+			window.swarmlab.speed(10);
+			await window.swarmlab.run('docker service create --quiet --name web2 -p 81:80 nginx');
+			window.swarmlab.speed(1);
+		});
 		for (const diagram of ['app', 'rollout'] as const)
 			expect(await drawing(page, diagram), diagram).toMatch(/<text[^>]*>web/);
 		const networks = await drawing(page, 'networks');

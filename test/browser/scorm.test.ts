@@ -58,7 +58,7 @@ const site = useSite(async () => {
 <script src="scorm12.min.js"></script><script src="lms.js"></script>`
 	);
 	return out;
-});
+}).withoutMotion();
 
 it('a package lists all of its files', () => {
 	const python =

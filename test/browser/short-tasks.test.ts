@@ -55,7 +55,7 @@ it.each([
 });
 
 it("the sandbox's files are requested before the page's script has arrived", async () => {
-	const page = await site.browser.newPage({ locale: 'en-US' });
+	const page = await site.browser.newPage({ locale: 'en-US', reducedMotion: 'no-preference' });
 	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	site.served.requested.length = 0;
 	const requested = (): string[] => site.served.requested.filter((path) => path.includes('/Choose-'));
@@ -73,7 +73,7 @@ it("the sandbox's files are requested before the page's script has arrived", asy
 });
 
 it("the sandbox's form needs three files of its own, and its worker starts after it, once", async () => {
-	const page = await site.browser.newPage({ locale: 'en-US' });
+	const page = await site.browser.newPage({ locale: 'en-US', reducedMotion: 'no-preference' });
 	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	await page.addInitScript(() => {
 		const hadForm: boolean[] = [];

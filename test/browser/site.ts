@@ -1,23 +1,14 @@
 import { text as streamText } from 'node:stream/consumers';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import {
-	chromium,
-	type Browser,
-	type BrowserContextOptions,
-	type ConsoleMessage,
-	type Download,
-	type Locator,
-	type Page
-} from 'playwright';
-import { afterAll, afterEach, beforeAll, expect, inject, type TestContext } from 'vitest';
-// Which Chromium the files share.
-import type {} from './chromium.ts';
+import type { Browser, BrowserContextOptions, ConsoleMessage, Download, Locator, Page } from 'playwright';
+import { afterAll, afterEach, beforeAll, expect, type TestContext } from 'vitest';
 // What window.swarmlab is, for all tests of the page.
 import type {} from '../../src/app/api/window-swarmlab.ts';
 import { serveStatic, type StaticSite } from '../harness/static-site.ts';
-import { waitForPanes, waitForPage, WAIT_TIMEOUT_MS, throttle, waitForAnimations } from './waits.ts';
+import { waitForPanes, waitForPage, throttle, waitForAnimations } from './waits.ts';
 import { IS_FULL } from '../tiers.ts';
+import { connectToChromium, LITTLE_MOTION, type Motion } from './shared-browser.ts';
 
 /** Where the built site is; $SWARMLAB_DIST names another one. */
 export const DIST = resolve(process.env['SWARMLAB_DIST'] ?? 'dist');
@@ -42,11 +33,11 @@ export class Site {
 	/** What nobody should have to read; a test that provokes some takes it out. */
 	complaints: string[] = [];
 
-	private reducedMotion: 'reduce' | 'no-preference' = 'no-preference';
+	reducedMotion: Motion = 'no-preference';
 
 	/** For files that aren't about what moves: their pages don't spend time on animations, except in a full run. */
 	withoutMotion(): this {
-		if (!IS_FULL) this.reducedMotion = 'reduce';
+		this.reducedMotion = LITTLE_MOTION;
 		return this;
 	}
 
@@ -64,7 +55,6 @@ export class Site {
 		const context = await this.browser.newContext({
 			viewport: { width: 1440, height: 900 },
 			locale: 'en-US',
-			reducedMotion: this.reducedMotion,
 			...options
 		});
 		context.on('request', (request) => {
@@ -74,7 +64,6 @@ export class Site {
 		});
 		// Otherwise, each page would store the whole site (offline.test.ts).
 		await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
-		context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 		const page = await context.newPage();
 		await throttle(page);
 		page.on('console', (message) => {
@@ -124,7 +113,7 @@ export function serveSite(prepare: () => Promise<string> | string = builtSite): 
 	const site = new Site();
 	beforeAll(async () => {
 		site.served = await serveStatic(await prepare());
-		site.browser = await chromium.connect(inject('chromium'));
+		site.browser = await connectToChromium(site.reducedMotion);
 	}, BUILD_TIMEOUT_MS);
 	afterAll(async () => {
 		await site.browser?.close();
@@ -269,16 +258,22 @@ export async function axe(page: Page): Promise<string[]> {
 			impact: string;
 			nodes: { html: string; failureSummary: string }[];
 		}
-		const { violations } = await (
-			window as unknown as { axe: { run(options: object): Promise<{ violations: Violation[] }> } }
-		).axe.run({ resultTypes: ['violations'] });
+		interface Axe {
+			_audit: { rules: { id: string; impact: string }[] };
+			run(options: object): Promise<{ violations: Violation[] }>;
+		}
+		const { axe } = window as unknown as { axe: Axe };
+		// A finding has the impact of its rule, so these rules can't find anything serious.
+		const mild = axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
+		const rules = Object.fromEntries(mild.map(({ id }) => [id, { enabled: false }]));
+		const { violations } = await axe.run({ resultTypes: ['violations'], rules });
 		return violations
 			.filter(({ impact }) => impact === 'serious' || impact === 'critical')
 			.flatMap(({ id, nodes }) =>
 				nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 200)}\n${failureSummary}`)
 			);
 	});
-	if (!wasReduced) await page.emulateMedia({ reducedMotion: null });
+	if (!wasReduced) await page.emulateMedia({ reducedMotion: 'no-preference' });
 	return found;
 }
 
