@@ -61,16 +61,22 @@ it('lays out the first step before its scripts take the processors', async () =>
 	page.on('request', (request) =>
 		scripts.push(...(/(index|live-screens)-.*\.js$/.exec(request.url())?.slice(1) ?? []))
 	);
-	// Nothing is laid out without the styles. The worker needs a script of its own, so it's the last to be requested.
+	// Nothing is laid out without the styles.
 	const worker = page.waitForEvent('worker');
+	const download = page.waitForRequest('**/index-*.js');
 	let early: string[] | undefined;
+	let compiled: number | undefined;
 	await page.route('**/index-*.css', async (route) => {
-		await worker;
+		await Promise.all([worker, download]);
 		early = [...scripts];
+		compiled ??= await page.evaluate(
+			() => document.querySelectorAll('script[src*="/index-"], link[rel=modulepreload]').length
+		);
 		await route.continue();
 	});
 	await page.goto(`${site.origin}/first-swarm.html`);
 	expect(await page.evaluate(() => 'swarmlab' in window), 'there when the page has loaded').toBe(true);
-	expect(early).toEqual([]);
+	expect(early, 'downloaded meanwhile').toEqual(['index']);
+	expect(compiled, 'tags that would compile it').toBe(0);
 	expect(scripts.toSorted()).toEqual(['index', 'live-screens']);
 });
