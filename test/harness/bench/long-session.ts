@@ -49,11 +49,13 @@ export function sessionCost(browser: Browser, dist: string, id: string, minutes:
 			await window.swarmlab.run('true');
 			return (performance.now() - begun) / 1000;
 		});
-		await settle(page, system);
 
 		const checking = checkTime(page);
 		await page.evaluate(() => window.swarmlab.speed(10));
-		for (const action of solutionOf(steps[challenge]!)) await play(page, action);
+		for (const action of solutionOf(steps[challenge]!)) {
+			await settle(page, system);
+			await play(page, action);
+		}
 		const check = await checking;
 
 		await page.evaluate(() => window.swarmlab.type('echo my-$((6*7))\r'));
@@ -158,7 +160,7 @@ function checkTime(page: Page): Promise<number> {
 						resolve((performance.now() - since) / 1000);
 					} else if (document.getElementById('test-status')?.textContent.includes('Testing a copy'))
 						since ||= performance.now();
-					else if (document.querySelector('#test-status button')) since = NaN;
+					else if (document.querySelector('#test-status p')) since = NaN;
 				}, 10);
 			})
 	);

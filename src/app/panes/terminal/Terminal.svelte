@@ -1,6 +1,6 @@
 <!-- @component The screen of one machine: an xterm that fits its place in the same frame. Its children are notes, which float over it. -->
 <script lang="ts">
-	import type { Snippet } from 'svelte';
+	import { untrack, type Snippet } from 'svelte';
 	import { TERMINAL } from '../xterm/parts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { takeOver } from '../xterm/early/take-over.ts';
@@ -25,7 +25,6 @@
 		const label = settings.t.terminal.label(machine);
 		const show = (): void => {
 			screens.show(machine, place, label);
-			takeOver(machine, screens);
 			isShown = true;
 		};
 		if (screens.isOpen(machine)) return show();
@@ -40,6 +39,10 @@
 		};
 		timer = setTimeout(next);
 		return () => clearTimeout(timer);
+	});
+
+	$effect(() => {
+		if (isShown && session.phase === 'live') untrack(() => takeOver(machine, session.terminals.screens));
 	});
 
 	let sight = $state.raw<Sight | undefined>();
@@ -73,7 +76,7 @@
 	});
 </script>
 
-<div class="place" bind:contentRect={box}>
+<div class="place" inert={session.phase === 'starting'} bind:contentRect={box}>
 	<div
 		class="terminal"
 		style:--beyond="{sight?.beyond ?? 0}px"

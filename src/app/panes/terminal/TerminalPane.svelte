@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { EDITOR_PANE } from '../editor/parts.ts';
 	import { SUGGESTIONS } from '../../tools/sandbox/parts.ts';
-	import { dropEarlyPage } from '../xterm/early/take-over.ts';
+	import { dropEarlyPage, earlyMachine } from '../xterm/early/take-over.ts';
 	import { PANE_NAMES, type PaneName } from '../../simulation/session/pane-names.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
@@ -72,6 +72,8 @@
 			? terminals.columns.machines.filter((name) => name === terminals.shown)
 			: terminals.columns.machines
 	);
+	/** Its terminal opens behind the first prompt, while the worker is still loading. */
+	let early = $derived(session.phase === 'starting' && session.begun?.lesson && !session.stopped && earlyMachine());
 	let label = $derived(
 		editor === 'instead' ? t.editor.tab : terminals.pane ? t.panes[terminals.pane] : t.terminal.label(terminals.shown)
 	);
@@ -104,7 +106,7 @@
 		{#if session.facts.lookedAt && terminals.pane && editor !== 'instead'}<PastNote {session} />{/if}
 		<!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
 		<div class="screen" role="tabpanel" aria-label={label} onclick={leadToInput}>
-			{#if session.phase === 'starting'}
+			{#if session.phase === 'starting' && !early}
 				{#if !CatchingUp}<Starting {session} />{/if}
 			{:else if editor === 'instead'}
 				{@const Editor = EDITOR_PANE.now?.default}
@@ -115,7 +117,7 @@
 				{@const Pane = PANES[terminals.pane].now?.default}
 				{#if Pane}<Pane {session} />{/if}
 			{:else}
-				{#each columns as machine (machine)}
+				{#each early ? [early] : columns as machine (machine)}
 					<TerminalColumn {session} {machine} hasHead={columns.length > 1}>
 						{#if Suggestions && machine === terminals.shown}<Suggestions {session} />{/if}
 					</TerminalColumn>

@@ -14,6 +14,9 @@ function findEarly(): EarlyTerminal | undefined {
 	return [...document.querySelectorAll<EarlyScreen>('.first-screen')].find(({ early }) => early)?.early;
 }
 
+/** The machine whose first prompt covers the place of its live terminal. */
+export const earlyMachine = (): string | undefined => findEarly()?.machine;
+
 /** Whether a command has been entered, and is waiting for the live terminal. */
 export const hasEarlyCommand = (): boolean => findEarly()?.hasCommand ?? false;
 
