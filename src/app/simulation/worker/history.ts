@@ -1,7 +1,7 @@
 import type { LessonState } from '../../../core/lesson/runner.ts';
 import { lastSizeMark } from '../../../core/shell/size-mark.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
-import { isAside } from '../../../core/trace-events.ts';
+import { isAside, type JourneyReport } from '../../../core/trace-events.ts';
 import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';
 import { revived } from '../../../core/view/revive.ts';
 
@@ -16,6 +16,8 @@ const MOST_STRETCHES = 96;
 const NOISY_STRETCHES = 48;
 /** Characters of a terminal that are shown of the past. */
 const MOST_TEXT = 256 * 1024;
+/** Different routes of requests that are remembered in order to share them. */
+const MOST_ROUTES = 200;
 const OTHER_SCREEN = { enter: '\x1b[?1049h', leave: '\x1b[?1049l' } as const;
 
 interface Stretch {
@@ -38,11 +40,13 @@ export class History {
 	private readonly output = new Map<string, Chunk[]>();
 	/** How the lesson stood, as JSON. */
 	private lessons: { t: number; text: string }[] = [];
+	private readonly routes = new Map<string, Pick<JourneyReport, 'way' | 'host' | 'hops'>>();
 
 	/** @param view what the world knows of itself; it has seen every event that's added here */
 	constructor(private readonly view: ClusterView) {}
 
 	add(event: SeenEvent): void {
+		if (event.type === 'journey') this.shareRoute(event);
 		const last = this.stretches.at(-1)!;
 		last.events.push(event);
 		// It doesn't move the view's clock, by which stretches are found.
@@ -67,6 +71,15 @@ export class History {
 			);
 		history.lessons = this.lessons.filter((state) => state.t <= t).map((state) => ({ ...state }));
 		return history;
+	}
+
+	/** Visitors take the same few routes for hours. A copy for each of them would be most of the history's memory. */
+	private shareRoute(journey: JourneyReport): void {
+		const { way, host, hops } = journey;
+		const key = way + JSON.stringify(hops);
+		if (this.routes.size > MOST_ROUTES) this.routes.clear();
+		if (!this.routes.has(key)) this.routes.set(key, { way, host, hops });
+		Object.assign(journey, this.routes.get(key));
 	}
 
 	/** So many tasks are in a copy of the cluster. */
