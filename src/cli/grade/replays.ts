@@ -11,6 +11,8 @@ import type { Job } from './thread.ts';
 
 /** Memory to allow for each thread. A container can see many more processors than it has memory for. */
 const THREAD_BYTES = 400e6;
+/** Starting a thread takes a second, so a process that grades again gets the same ones. */
+const idleThreads: ReplayThread[] = [];
 
 /**
  * Replays on all processors. Each thread takes the next replay as soon as it's free.
@@ -32,7 +34,7 @@ export async function replayAll(
 	const finished = new Map<Replay, Replayed>();
 	const showProgress = (): unknown => show(`Replayed ${finished.size} of ${replays.length}. Ctrl+C skips the rest.`);
 	const queue = [...replays];
-	const threads = Array.from({ length: threadCount() }, () => new ReplayThread());
+	const threads = Array.from({ length: threadCount() }, () => idleThreads.pop() ?? new ReplayThread());
 	signal.addEventListener('abort', () => threads.forEach((thread) => thread.end({ kind: 'stopped' })));
 	showProgress();
 	await Promise.all(
@@ -43,9 +45,9 @@ export async function replayAll(
 				finished.set(replay, await thread.replay({ ...lessons.get(lesson)!, seed, attempts, seconds }));
 				showProgress();
 			}
-			thread.end({ kind: 'stopped' });
 		})
 	);
+	idleThreads.push(...threads.toReversed());
 	show('');
 	const results = new Map<Report, Record<string, Replayed>>();
 	for (const replay of replays) {
@@ -70,6 +72,7 @@ class ReplayThread {
 			this.current = { resolve, watchdog: new Watchdog((message) => this.end({ kind: 'failed', message })) };
 			try {
 				(this.worker ??= this.start()).postMessage(job);
+				this.worker.ref();
 			} catch (error) {
 				this.end({ kind: 'failed', message: String(error) });
 			}
@@ -84,6 +87,8 @@ class ReplayThread {
 	}
 
 	private finish(replayed: Replayed): void {
+		// An idle worker doesn't keep the process alive.
+		this.worker?.unref();
 		this.current?.watchdog.stop();
 		this.current?.resolve(replayed);
 		this.current = undefined;
