@@ -3,8 +3,9 @@ import { followWorld } from '../../../../src/core/lesson/follow-world.ts';
 import { testFix } from '../../../../src/core/lesson/incident/test-fix.ts';
 import { variantOf } from '../../../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts';
-import { solutionOf, type Lesson } from '../../../../src/core/lesson/lesson-types.ts';
+import { checksOf, solutionOf, type Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { playNow } from '../../../../src/core/lesson/player.ts';
+import { rebootActions } from '../../../../src/core/lesson/script/read-script.ts';
 import { upToMark } from '../../../../src/core/lesson/test-marks.ts';
 import { testStep } from '../../../../src/core/lesson/test-step.ts';
 import { WorldMachines } from '../../../../src/core/lesson/world-machines.ts';
@@ -27,16 +28,18 @@ function replayed(lesson: Lesson, recording: Recording) {
 const hashes = (desk: Desk): string[] => desk.worlds.map(({ sim }) => sim.trace.hash());
 
 it("tests a challenge on a copy that's ready, says what it's trying, and runs as a teacher's replay does", async () => {
-	const lesson = lessonNamed('live-running');
+	const lesson = lessonNamed('first-swarm');
 	const step = lesson.steps.findIndex(({ challenge }) => challenge);
+	checksOf(lesson.steps[step]!)
+		.at(-1)!
+		.test!.push(...rebootActions(['wrk1', 'wrk2']));
 	const desk = new Desk();
 	await desk.driver.start({ recording: lessonRecording(lesson), lesson, step, playing: true, speed: 10 });
 	for (const action of solutionOf(lesson.steps[step]!)) {
 		if (action.type === 'command') void desk.driver.run(action.node, action.text);
-		do desk.pass(action.type === 'wait' ? action.ms / 10 : 200);
-		while (desk.worlds[0]!.view.commands.some(({ code }) => code === undefined));
+		if (action.type === 'fault') void desk.driver.fault(action.text);
+		desk.pass(60_000);
 	}
-	desk.pass(6000);
 	desk.driver.pause();
 	const round = desk.driver.look({ at: Infinity, machines: [] }).lesson!.steps[step]!.testRound!;
 	const { steps } = desk;
@@ -50,7 +53,7 @@ it("tests a challenge on a copy that's ready, says what it's trying, and runs as
 	expect(hashes(desk)).toContain(world.sim.trace.hash());
 	expect(desk.steps - steps - (world.sim.steps - replay), 'steps besides the test').toBeLessThan(replay / 10);
 	const told = desk.posted.flatMap((message) => (message.type === 'frame' && message.status.testing) || []);
-	expect(told).toContainEqual({ kind: 'reboot', machines: ['srv1', 'srv2', 'srv3'] });
+	expect(told).toContainEqual({ kind: 'reboot', machines: ['wrk1', 'wrk2'] });
 });
 
 it("gives an incident the report of a teacher's replay, and stops its test for another world", async () => {
