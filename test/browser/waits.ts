@@ -23,11 +23,13 @@ export async function waitForPage(page: Page): Promise<void> {
 
 /** Waits until the terminal and the diagram have content. A page may have only one of them, or none. */
 export async function waitForPanes(page: Page): Promise<void> {
-	await page.waitForFunction(() =>
-		[
-			['#terminal', '.xterm-rows'],
-			['#diagram', '.focus > *']
-		].every(([pane, content]) => !document.querySelector(pane!) || document.querySelector(`${pane} ${content}`))
+	await page.waitForFunction(
+		() =>
+			!document.getElementById('catching-up') &&
+			[
+				['#terminal', '.xterm-rows'],
+				['#diagram', '.focus > *']
+			].every(([pane, content]) => !document.querySelector(pane!) || document.querySelector(`${pane} ${content}`))
 	);
 }
 

@@ -1,8 +1,8 @@
 <!-- @component Covers the terminals after a reload with their earlier text, and shows how far the cluster has caught up. -->
 <script lang="ts">
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import type { Preview } from '../../simulation/session/preview.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import CatchUpBar from './CatchUpBar.svelte';
 	import PreviewScreen from './PreviewScreen.svelte';
 
 	interface Props {
@@ -15,7 +15,6 @@
 	}
 
 	let { session, preview, machines, hasTerminals, onend }: Props = $props();
-	const settings = useSettings();
 
 	const LOOK_MS = 20;
 	let isOver = $state(false);
@@ -39,10 +38,7 @@
 			<PreviewScreen {session} {machine} {preview} {isOver} onend={() => (ended[machine] = true)} />
 		{/each}
 	</div>
-	<label>
-		<progress value={session.playback.status.now} max={session.begun?.recording.end}></progress>
-		{settings.t.terminal.catchingUp}
-	</label>
+	<CatchUpBar {session} />
 </div>
 
 <style>
@@ -59,20 +55,5 @@
 		display: flex;
 		flex: 1;
 		min-height: 0;
-	}
-
-	label {
-		display: flex;
-		align-items: center;
-		gap: 0.625rem;
-		padding: 0.25rem 0.75rem;
-		color: var(--ink-2);
-		font-size: 0.8125rem;
-	}
-
-	progress {
-		flex: none;
-		width: min(25%, 10rem);
-		accent-color: var(--solid);
 	}
 </style>

@@ -76,7 +76,7 @@
 	});
 </script>
 
-<div class="place" inert={session.phase === 'starting'} bind:contentRect={box}>
+<div class="place" style:visibility={session.phase === 'starting' ? 'hidden' : undefined} bind:contentRect={box}>
 	<div
 		class="terminal"
 		style:--beyond="{sight?.beyond ?? 0}px"

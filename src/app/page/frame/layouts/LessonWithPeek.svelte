@@ -3,6 +3,7 @@
 	import type { Snippet } from 'svelte';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
+	import CatchUpBar from '../../../panes/terminal/CatchUpBar.svelte';
 	import { SMALL_SCREEN } from '../../../panes/terminal/parts.ts';
 	import { beginsWithDiagram } from './follow-learner.svelte.ts';
 	import type { Panes } from './panes.ts';
@@ -65,7 +66,9 @@
 
 <div class="both" style:--share="{share * 100}%" bind:contentRect={box}>
 	<div class="text" use:watchQuestions={{ wentOn, makeRoom, answered }}>{@render lesson()}</div>
-	{#if peek === 'terminal'}
+	{#if session.preview && !session.stopped}
+		<CatchUpBar {session} />
+	{:else if peek === 'terminal'}
 		{@const small = SMALL_SCREEN.now}
 		<div class="terminal" class:low={isLow}>
 			{#if small}<small.TerminalPeek
