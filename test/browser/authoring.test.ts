@@ -9,6 +9,7 @@ import { page as en } from '../../src/languages/en/page.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';
 import { enterTerminal, prompted, shows, startSandbox, textOf, typeLine, useSite } from './site.ts';
+import { waitVirtual } from './waits.ts';
 import { fromMenu } from './workspace.ts';
 
 /** An author at the page: what was played becomes a lesson, and a lesson that is written on is shown as it is saved. */
@@ -32,6 +33,8 @@ describe('an author', () => {
 		await typeLine(page, 'docker service scale --detach web=2');
 		await expect.poll(() => page.locator('.focus [data-task][data-state=running]').count()).toBe(2);
 		await prompted(page, 'mgr1');
+		// A short pause doesn't become a wait.
+		await waitVirtual(page, 6000);
 		await typeLine(page, 'fault power off wrk2');
 		await shows(page, 'mgr1', 'wrk2');
 		await expect.poll(() => page.locator('[role=tab][data-machine=wrk2]').getAttribute('aria-label')).not.toBe('wrk2');

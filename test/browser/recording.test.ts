@@ -19,10 +19,16 @@ async function openFile(page: Page, name: string, text: string | Buffer): Promis
 /** Stops the clock, then everything about this moment. */
 async function moment(page: Page): Promise<{ recording: Recording; hash: string }> {
 	await pauseClock(page);
-	const hash = await page.evaluate(() => window.swarmlab.hash());
-	await page.waitForTimeout(150);
-	expect(await page.evaluate(() => window.swarmlab.hash())).toBe(hash);
-	return { recording: await page.evaluate(() => window.swarmlab.recording()), hash };
+	const look = () => page.evaluate(() => Promise.all([window.swarmlab.recording(), window.swarmlab.hash()]));
+	for (;;) {
+		const [recording, hash] = await look();
+		await page.waitForTimeout(500);
+		const [later, laterHash] = await look();
+		// A diagram that grows resizes the terminal, and drawing its prompt again takes virtual time.
+		if (later.inputs.slice(recording.inputs.length).some(({ type }) => type === 'size')) continue;
+		expect(laterHash).toBe(hash);
+		return { recording, hash };
+	}
 }
 
 async function sandbox(): Promise<Page> {
@@ -55,6 +61,8 @@ describe('a saved recording', () => {
 		const other = await site.open('#/sandbox');
 		await openFile(other, 'saved.json', text);
 		await shows(other, 'mgr2', 'docker no');
+		// The text is there before the replay has ended, and pausing doesn't stop a replay.
+		await other.locator('.xterm-rows').waitFor();
 		const again = await moment(other);
 		// The other page goes on from there, and its screens may have another size: what it has done is a recording too.
 		expect(again.recording.inputs.slice(0, recording.inputs.length)).toEqual(recording.inputs);
