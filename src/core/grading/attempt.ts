@@ -28,7 +28,7 @@ export type Doubt =
 	| { kind: 'edition' }
 	/** It was made with another version of the simulation, and this one doesn't confirm it. */
 	| { kind: 'simulation' }
-	/** The recordings ask for far more than the limit of work: so many virtual days. */
+	/** The recordings ask for far more than the limit of work. `days` is their length in virtual time. */
 	| { kind: 'long'; days: number }
 	/** The replay has reached the limit of work. */
 	| { kind: 'busy' }

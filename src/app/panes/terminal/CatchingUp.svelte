@@ -25,7 +25,7 @@
 		return () => clearInterval(timer);
 	});
 
-	/** A screen only ends once a key that's half typed is complete. */
+	/** The machines whose preview has handed over the keyboard. Each waits for its input method to finish. */
 	let ended = $state<Record<string, true>>({});
 	$effect(() => {
 		if (isOver && machines.every((machine) => ended[machine])) onend();

@@ -19,9 +19,9 @@
 	const settings = useSettings();
 	let label = $derived(settings.t.terminal.label(machine));
 	let text = $derived(preview.texts?.[machine] ?? `root@${machine} $ `);
-	/** Text and prompts in turn. */
+	/** The text, split at its prompts. Those have the odd indexes. */
 	let pieces = $derived(text.split(/^(\S+@\S+ [$#])(?= |$)/m));
-	/** Anything else may be asking for a password. */
+	/** Keys are only shown at the shell's prompt, because a program may be asking for a password. */
 	let isAtPrompt = $derived(pieces.length > 1 && !pieces.at(-1)!.includes('\n'));
 
 	let screen: HTMLElement;

@@ -52,7 +52,7 @@
 		if (session.phase === 'starting' && !touch && !isEmbedded && isNewSandbox) prompted = begun;
 	});
 
-	/** It stays a little longer than the session's, until the live terminals take the keys. */
+	/** The session's preview, kept until the live terminals take the keys. */
 	let preview = $state.raw<Session['preview']>();
 	$effect(() => {
 		if (session.phase === 'starting') preview = session.preview;
@@ -72,7 +72,7 @@
 			? terminals.columns.machines.filter((name) => name === terminals.shown)
 			: terminals.columns.machines
 	);
-	/** Its terminal opens behind the first prompt, while the worker is still loading. */
+	/** The machine whose terminal opens behind the first prompt while the worker is still loading. */
 	let early = $derived(session.phase === 'starting' && session.begun?.lesson && !session.stopped && earlyMachine());
 	let label = $derived(
 		editor === 'instead' ? t.editor.tab : terminals.pane ? t.panes[terminals.pane] : t.terminal.label(terminals.shown)

@@ -251,7 +251,7 @@ export class Screen {
 		return lines.join('\n').trimEnd();
 	}
 
-	/** The same with the space behind a prompt, and short enough to be stored for each machine. */
+	/** The visible text with the space behind its last prompt, short enough to be stored for each machine. */
 	get lastRows(): string {
 		const rows = this.text.split('\n');
 		while (rows.join('').length > MOST_STORED) rows.shift();

@@ -90,7 +90,7 @@ export class Session {
 	machines = $state.raw<MachineInfo[]>([]);
 	phase = $state<'starting' | 'live'>('starting');
 	stopped = $state.raw<Halt | undefined>();
-	/** Set while a stored world is catching up. */
+	/** What the page shows while a stored world is catching up. */
 	preview = $state.raw<Preview | undefined>();
 	/** What the world was started from. */
 	begun = $state.raw<{ recording: Recording; lesson?: Lesson } | undefined>();

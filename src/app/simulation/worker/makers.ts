@@ -5,7 +5,7 @@ import { loadPart, loadParts, partsOf } from './parts.ts';
 import type { Start } from './protocol.ts';
 import type { Makers, WorldFace } from './world-face.ts';
 
-/** If no command has ended so many real milliseconds after its code has arrived, the page has had time to load its own parts. */
+/** Real milliseconds that the background parts wait for a first answer, once the first command's code has arrived. */
 const UNUSED_MS = 3000;
 
 /** Loads what this start needs. @returns makes its worlds, and what follows its lesson where there is one */
