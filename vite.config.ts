@@ -1,6 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import supportedBrowsers from 'browserslist-to-esbuild';
-import { defineConfig, type Rolldown } from 'vite';
+import { defineConfig } from 'vite';
 import { compressedCopies } from './src/build/compressed-copies.ts';
 import { coursePlugins } from './src/build/course.ts';
 import { earlyScript } from './src/build/early-script.ts';
@@ -14,16 +14,9 @@ import { serviceWorker } from './src/build/service-worker.ts';
 import { startTexts } from './src/build/start-texts.ts';
 
 /** Files of a bundle. Each has the modules that match and all that they import, except for what a file before it has. */
-const chunks = (files: Readonly<Record<string, RegExp>>, ...before: Rolldown.CodeSplittingGroup[]) => ({
-	groups: [...before, ...Object.entries(files).map(([name, test]) => ({ name, test }))]
+const chunks = (files: Readonly<Record<string, RegExp>>) => ({
+	groups: Object.entries(files).map(([name, test]) => ({ name, test }))
 });
-
-/** Svelte's entry imports all of its modules, so those that only late parts use would be in the page's first script. */
-const LATE_SVELTE = {
-	name: 'svelte-late',
-	test: /svelte\/src\/internal\/client\/(.*\/)?(transitions|loop|timing|svelte-element|svelte-head)\.js/,
-	includeDependenciesRecursively: false
-};
 
 /** All languages have files with the same names, so those begin with the language: texts-zh-CN-page. */
 function languageOf(module: string | null): string {
@@ -87,24 +80,20 @@ export default defineConfig({
 		rolldownOptions: {
 			// Svelte and the worker are plugins, so they always take most of the time.
 			checks: { pluginTimings: false },
-			treeshake: { moduleSideEffects: [{ test: LATE_SVELTE.test, sideEffects: false }] },
 			output: {
 				chunkFileNames: ({ facadeModuleId }) => `assets/${languageOf(facadeModuleId)}[name]-[hash].js`,
-				codeSplitting: chunks(
-					{
-						spare: /worker-client\/spare\.ts/,
-						// With small modules that several parts use, which would each cost a request.
-						index: /app\/main\.ts|copy-text\.ts|widgets\/Dialog\.svelte|sandbox\/(example-names|open-stack)\.ts/,
-						// The sandbox's form and the swarm on the start page share it.
-						shapes: /sandbox\/start-shape\.ts/,
-						// Helpers that all languages use. In the diagrams' file, one failed request could keep the texts from ever loading.
-						phrases: /core\/view\/(words\/|explain\/|networks\.ts)/,
-						'cluster-views': /views\/cluster-views\.ts/,
-						// Vim's keys use CodeMirror, too, which would otherwise get a file without a name of its own.
-						'text-editor': /editor\/text-editor\.ts/
-					},
-					LATE_SVELTE
-				)
+				codeSplitting: chunks({
+					spare: /worker-client\/spare\.ts/,
+					// With small modules that several parts use, which would each cost a request.
+					index: /app\/main\.ts|copy-text\.ts|widgets\/Dialog\.svelte|sandbox\/(example-names|open-stack)\.ts/,
+					// The sandbox's form and the swarm on the start page share it.
+					shapes: /sandbox\/start-shape\.ts/,
+					// Helpers that all languages use. In the diagrams' file, one failed request could keep the texts from ever loading.
+					phrases: /core\/view\/(words\/|explain\/|networks\.ts)/,
+					'cluster-views': /views\/cluster-views\.ts/,
+					// Vim's keys use CodeMirror, too, which would otherwise get a file without a name of its own.
+					'text-editor': /editor\/text-editor\.ts/
+				})
 			}
 		}
 	},
