@@ -269,7 +269,7 @@ export type HopFailure =
 	/** Nothing is published on that port of the machine. */
 	| 'closed'
 	| 'no task'
-	/** The receiver's machine is off, frozen, cut off or behind a firewall. */
+	/** The receiver's machine is off, frozen or cut off, or a firewall is in the way (`Hop.firewall`). */
 	| 'unreachable'
 	| 'not listening'
 	/** The receiver had stopped. */
@@ -291,6 +291,19 @@ export type HopFailure =
 	| 'content'
 	| 'no answer';
 
+/** What a machine's firewall did with a connection. */
+export interface FirewallVerdict {
+	machine: string;
+	action: 'drop' | 'reject' | 'pass';
+	/** The chain whose rule or policy stopped it, or else the one that could have: 'DOCKER-USER', 'INPUT'. All of ufw's are 'ufw'. */
+	chain: string;
+	/** The network interface: 'eth0'. */
+	card: string;
+	/** As on the wire: between containers on two machines, that's the tunnel's 4789/udp, or ESP. */
+	protocol: string;
+	port: number;
+}
+
 /** One connection on a request's way. */
 export interface Hop {
 	from: Party;
@@ -311,6 +324,8 @@ export interface Hop {
 	status: number;
 	/** Only where it went wrong, not on the hops before. A request may succeed all the same, if somebody tries again. */
 	failure?: HopFailure;
+	/** Set if a firewall stopped the connection, or let the learner's own one in at a public address. */
+	firewall?: FirewallVerdict;
 }
 
 /** A request from its sender to the last one who worked on it. */
@@ -319,10 +334,10 @@ export interface JourneyReport {
 	way: string;
 	/** How many have gone this way since the step began, with this one. 0: it's still waiting for an answer. */
 	count: number;
-	/** 'command': curl or wget, on a machine or in a container. 'program': any other connection that a container opens. */
+	/** 'command': curl or wget anywhere, or nc, telnet or redis-cli on a machine. 'program': any other connection that a container opens. */
 	by: 'visitor' | 'browser' | 'command' | 'program';
 	from: Party;
-	/** '' for a program. */
+	/** '' for a plain connection. */
 	url: string;
 	/** The Host header without its port, or else the name that was asked for. */
 	host: string;

@@ -1,4 +1,6 @@
 import type { Hop, JourneyReport } from '../trace-events.ts';
+import type { Rule } from './firewall.ts';
+import type { Flow } from './packet.ts';
 import type { Connection, Net, NetError } from './net.ts';
 import type { Process } from './process.ts';
 import type { Sim } from './sim.ts';
@@ -37,6 +39,9 @@ interface Progress {
 	isCut?: true;
 	/** A packet was too large for the link between the two machines. */
 	isTooLarge?: true;
+	/** The connection's packets, and the firewall rule that stopped the first one. */
+	flow?: Flow;
+	stoppedBy?: Rule | undefined;
 	/** Why the program at the far end has turned it down. */
 	refusal?: 'refused login' | 'no proxy route' | 'no server';
 }
@@ -108,6 +113,17 @@ export function* asJourney<R>(
 		waiting.cancel();
 		journey.end();
 	}
+}
+
+/** Makes a journey of a plain connection, which ends once it's open. A container's net reports its connections by itself. */
+export function asConnection(net: Net, connecting: Process<Connection>): Process<Connection> {
+	return 'outside' in net ? connecting : asJourney(net, 'command', '', connecting);
+}
+
+/** Notes in the current journey that a connection's first packet has met the firewalls. */
+export function noteFirstPacket({ trace }: Sim, flow: Flow, stoppedBy: Rule | undefined): void {
+	const leg = journeyOf(trace)?.legs.findLast(({ key }) => key === flow.key);
+	if (leg && 'state' in leg && !leg.flow) Object.assign(leg, { flow, stoppedBy });
 }
 
 /** The program that has just got a request turns it down. */

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../trace-events.ts';
 import { Firewall, type Rule } from './firewall.ts';
 import { isOwnAddress } from './ip-address.ts';
 import { invariant } from './invariant.ts';
-import { travel, type Departure } from './journey.ts';
+import { noteFirstPacket, travel, type Departure } from './journey.ts';
 import {
 	filter,
 	isVxlan,
@@ -695,6 +695,7 @@ export class Net {
 					this.persist(back, () => done.resolve(rule?.isProhibited ? 'unreachable' : 'refused'));
 			};
 			const rule = filter({ flow, isNew: true, flags: 'S' }, true);
+			if (host.firewall.isUsed || flow.client.host.firewall.isUsed) noteFirstPacket(this.sim, flow, rule);
 			// Containers never hear that their tunnel was rejected.
 			if (rule) return rule.target === 'REJECT' && !isVxlan(port) ? refuse() : undefined;
 			const answer = { flow, isReply: true, flags: entry ? 'S.' : 'R.' };

@@ -16,6 +16,7 @@ function fromOutside(journey: JourneyView): JourneyView[] {
 	const { by, from, host, site, status } = journey;
 	if (from.kind === 'container') return [];
 	const hop: Hop = { ...journey.hops[0]! };
+	delete hop.firewall;
 	const hasFailed = journey.failedAt !== undefined;
 	if (hasFailed) hop.failure = status >= 400 ? 'status' : status > 0 ? 'content' : 'no answer';
 	const way = [by, from.name, site, host, hop.to?.name, hop.port, status, hasFailed].join(' ');

@@ -1,7 +1,7 @@
 import type { ConnectionLeg, Destination, Journey, Leg } from '../sim/journey.ts';
 import type { Net } from '../sim/net.ts';
-import { lastNumberIn } from '../sim/packet.ts';
-import type { Hop, HopFailure, Party, ServiceSummary, TraceEvent } from '../trace-events.ts';
+import { filter, lastNumberIn } from '../sim/packet.ts';
+import type { FirewallVerdict, Hop, HopFailure, Party, ServiceSummary, TraceEvent } from '../trace-events.ts';
 import type { ClusterView } from '../view/cluster.ts';
 import { memoized } from '../sim/memo.ts';
 
@@ -19,6 +19,9 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 	const { by, visit, isOver } = journey;
 	const all = legs.map((leg, i): Hop => {
 		const hop = hopOf(leg, view);
+		if (by === 'command' && journey.url === '' && 'state' in leg) hop.isAnswered ||= leg.state === 'connected';
+		const firewall = 'state' in leg ? verdictOn(leg, by) : undefined;
+		if (firewall) hop.firewall = firewall;
 		// A published port only passes on what happens behind it.
 		const isPassedOn = leg.kind === 'machine' && legs[i + 1]?.rule !== undefined;
 		const failure = isOver && !isPassedOn ? obstacleOn(leg, hop, net, view) : undefined;
@@ -145,7 +148,37 @@ function meantBy(leg: Leg, from: Party, view: ClusterView): ServiceSummary | und
 	return own ?? (named.length === 1 ? named[0] : undefined);
 }
 
+function verdictOn({ flow, stoppedBy, state }: ConnectionLeg, by: Journey['by']): FirewallVerdict | undefined {
+	if (!flow) return undefined;
+	const { client, server, protocol } = flow;
+	const rule =
+		state === 'answered' ? undefined : (stoppedBy ?? filter({ flow }, false) ?? filter({ flow, isReply: true }, false));
+	const verdict = (
+		{ host, card }: typeof server,
+		action: FirewallVerdict['action'],
+		chain: string
+	): FirewallVerdict => {
+		// ufw closes ports with the policy of INPUT.
+		const isUfw =
+			chain.startsWith('ufw') ||
+			(chain === 'INPUT' &&
+				!rule?.match.protocol &&
+				Boolean(host.firewall.chains.get('ufw-before-input')?.rules.length));
+		return { machine: host.machine, action, chain: isUfw ? 'ufw' : chain, card, protocol, port: server.port };
+	};
+	if (!rule) {
+		const isPublic = server.host.firewall.isUsed && server.address === server.host.publicAddress;
+		return isPublic && by !== 'visitor' ? verdict(server, 'pass', server.inside ? 'DOCKER-USER' : 'INPUT') : undefined;
+	}
+	const action = rule.target === 'REJECT' ? 'reject' : 'drop';
+	for (const end of [server, client])
+		for (const [name, { rules, policy }] of end.host.firewall.chains)
+			if (policy === rule || rules.includes(rule)) return verdict(end, action, name);
+	return undefined;
+}
+
 function obstacleOn(leg: Leg, hop: Hop, net: Net, view: ClusterView): HopFailure | undefined {
+	if (hop.firewall && hop.firewall.action !== 'pass') return 'unreachable';
 	if ('state' in leg) return obstacleAt(leg, net, view);
 	if (leg.kind === 'no route' && leg.isOverlap) return 'overlap';
 	const meant = leg.kind === 'no task' ? undefined : meantBy(leg, hop.from, view);
@@ -161,7 +194,8 @@ function obstacleAt(leg: ConnectionLeg, net: Net, view: ClusterView): HopFailure
 	if (leg.isTooLarge) return 'too large';
 	if (refusal || state === 'answered') return refusal;
 	const there = view.machines.get(machine);
-	if (!net.canReach(from, machine) || there?.paused || net.obstacle(from, machine, key)) return 'unreachable';
+	if (!net.canReach(from, machine) || there?.paused || (!leg.flow && net.obstacle(from, machine, key)))
+		return 'unreachable';
 	if (leg.kind === 'machine') return state === 'refused' ? 'closed' : undefined;
 	const container = [...(there?.containers.values() ?? [])].find(
 		({ taskId, name }) => name === leg.name || (taskId !== '' && taskId === leg.taskId)

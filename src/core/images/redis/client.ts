@@ -1,3 +1,4 @@
+import { asConnection } from '../../sim/journey.ts';
 import { NetError, type Connection } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import { inLines, readAll } from '../../sim/stream.ts';
@@ -58,7 +59,7 @@ export function* runRedisCli(sys: Sys): Process<number> {
 			yield* say(`Could not connect to Redis at ${host}:${port}: Name or service not known`);
 			return 1;
 		}
-		connection = yield* net.connect(hostname, to, `tcp/${port}`);
+		connection = yield* asConnection(net, net.connect(hostname, to, `tcp/${port}`));
 	} catch (error) {
 		if (!(error instanceof NetError)) throw error;
 		yield* say(

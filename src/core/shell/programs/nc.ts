@@ -1,3 +1,4 @@
+import { asConnection } from '../../sim/journey.ts';
 import { NetError, type Connection } from '../../sim/net.ts';
 import { Deferred, park, sleep, waitFor, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
@@ -192,7 +193,7 @@ function* connect(
 		const isUdp = options.has('u');
 		const connection = isUdp
 			? openUdp(sys, to, Number(port))
-			: yield* openConnection(sys, { port: Number(port) }, to, timeoutMs);
+			: yield* asConnection(sys.machine.net, openConnection(sys, { port: Number(port) }, to, timeoutMs));
 		const probes = isUdp && (dialect.hasExec ? options.has('z') : isTold);
 		if (probes && (yield* isRefused(connection, Number(options.value('w') ?? 3)))) return undefined;
 		const service = `${isUdp ? 'udp' : 'tcp'}/${(!isUdp && !options.has('n') && nameOfPort(Number(port))) || '*'}`;

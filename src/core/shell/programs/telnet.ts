@@ -1,3 +1,4 @@
+import { asConnection } from '../../sim/journey.ts';
 import { NetError, type Connection } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
@@ -27,7 +28,8 @@ export const telnet: Program = {
 		let connection: Connection;
 		try {
 			if (destination.machine === undefined) throw new NetError('unreachable');
-			connection = yield* sys.machine.net.connect(sys.machine.hostname, destination.machine, `tcp/${port}`);
+			const { net, hostname } = sys.machine;
+			connection = yield* asConnection(net, net.connect(hostname, destination.machine, `tcp/${port}`));
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
 			yield* sys.stderr.write(`telnet: Unable to connect to remote host: ${CONNECT_ERRORS[error.kind]}\n`);

@@ -11,7 +11,7 @@ One request from its client through ports, proxies and the routing mesh to the t
 	import Empty from '../frame/Empty.svelte';
 	import { sizeOfWhole } from '../frame/size.svelte.ts';
 	import { Stage } from '../frame/stage.svelte.ts';
-	import IngressCaption from './IngressCaption.svelte';
+	import IngressChoice from './IngressChoice.svelte';
 	import IngressFlight from './IngressFlight.svelte';
 	import IngressLane from './IngressLane.svelte';
 	import IngressStop from './IngressStop.svelte';
@@ -41,8 +41,8 @@ One request from its client through ports, proxies and the routing mesh to the t
 		if (peek) return inBrief(view, { width, height }, t);
 		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 		const rows = all ? view.rows : some(view.rows, MOST_LANES, ({ machine }) => touched.has(machine));
-		// The caption's room is kept free from the start.
-		const free = { width, height: height - (width < 900 ? 84 : 66) };
+		// Room for the list of requests is reserved from the start.
+		const free = { width, height: height - 34 };
 		return (size === 'phone' && flight ? undefined : inLanes(view, rows, free, t)) ?? onRail(view, width, t);
 	});
 </script>
@@ -77,7 +77,7 @@ One request from its client through ports, proxies and the routing mesh to the t
 				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
 			>
 		{/if}
-		{#if !peek}<IngressCaption {view} {language} namesPorts={places.hasHiddenPorts} {onshow} />{/if}
+		{#if !peek}<IngressChoice {view} {language} namesPorts={places.hasHiddenPorts} {onshow} />{/if}
 	</div>
 {/if}
 

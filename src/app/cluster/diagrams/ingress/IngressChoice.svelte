@@ -1,0 +1,89 @@
+<!-- @component Lets the learner choose which request or port the Ingress diagram shows. -->
+<script lang="ts">
+	import type { IngressViewModel, PublishedPort } from '../../../../core/view/ingress.ts';
+	import { WORDS } from '../../../../core/view/words/words.ts';
+	import type { Language } from '../../../../languages/table.ts';
+
+	interface Props {
+		view: IngressViewModel;
+		language: Language;
+		/** The picture has no room for all of them. */
+		namesPorts: boolean;
+		onshow: ((key: string) => void) | undefined;
+	}
+
+	let { view, language, namesPorts, onshow }: Props = $props();
+	let { ingress: t, comma, clock } = $derived(WORDS[language]);
+	let { flight, ports, stages, last } = $derived(view);
+	let portAt = $derived(
+		ports.findIndex(({ port, service }) => port === stages[0]?.port && service === stages[1]?.name)
+	);
+	const portText = ({ port, service, target }: PublishedPort): string => `${port} → ${service}:${target}`;
+</script>
+
+<div class="choice page-sized">
+	{#if namesPorts}<p>{t.table.ports} · {ports.map(portText).join(comma)}</p>{/if}
+	{#if onshow && last.length + ports.length > 1}
+		<select
+			aria-label={t.choose}
+			value={flight?.key ?? ports[portAt]?.key}
+			onchange={({ currentTarget }) => onshow(currentTarget.value)}
+		>
+			{#if last.length > 0}
+				<optgroup label={t.table.caption}>
+					{#each last as one (one.key)}
+						<option value={one.key}
+							>{one.site ? `${t.client(one)} → ${one.site}` : `${clock(one.t)} ${one.address}`}{one.failure
+								? ' ✕'
+								: ''}</option
+						>
+					{/each}
+				</optgroup>
+			{/if}
+			<optgroup label={t.table.ports}>
+				{#each ports as port, i (i)}<option value={port.key}>{portText(port)}</option>{/each}
+			</optgroup>
+		</select>
+	{/if}
+</div>
+
+<style>
+	.choice {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		justify-content: end;
+		gap: 0.25rem 1rem;
+		padding: 0.125rem 0.75rem 0.375rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		line-height: 1.125rem;
+	}
+
+	p {
+		flex: 1 1 20rem;
+		overflow-wrap: anywhere;
+	}
+
+	select {
+		max-width: 100%;
+		min-height: 1.5rem;
+		padding: 0 0.25rem;
+		border: 1px solid var(--line-2);
+		border-radius: 4px;
+		background: var(--panel);
+		color: var(--ink);
+		font: inherit;
+	}
+
+	@media (pointer: coarse) {
+		select {
+			min-height: var(--hit);
+		}
+	}
+
+	/* In a figure, it couldn't be used. */
+	:global(figure [inert]) select {
+		display: none;
+	}
+</style>
