@@ -141,3 +141,11 @@ run-start-script:
   when: "!has(services.{service})"
   en: "`{service}` doesn't exist. Run `./start.sh` on `mgr1`."
   zh-CN: "`{service}` 不存在。在 `mgr1` 上执行 `./start.sh`。"
+
+looked-too-early:
+  en: You looked too early to see the result. Look again now.
+  zh-CN: 你刚才看得太早，还看不到结果。现在再看一次。
+
+output-lacks-result:
+  en: The output didn't show what this step is about. Compare your command with the step's, and run it again.
+  zh-CN: 刚才的输出里没有这一步要看的内容。对照这一步给出的命令，再执行一次。

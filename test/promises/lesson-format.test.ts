@@ -30,6 +30,7 @@ const SWARM_MODE: readonly Row[] = [
 			'time > before.time + 10.0 && time < before.time + 120.0',
 			"machines.size() == 2 && machines.mgr1.up && machines.mgr1.swarm == 'active' && machines.mgr1.since == 0.0",
 			'!machines.wrk1.firewall && machines.wrk1.closed == [] && machines.wrk1.exposed.size() == 4',
+			'machines.wrk1.blocked == []',
 			"machines.mgr1.manager && !machines.wrk1.manager && machines.wrk1.logDriver == 'json-file'",
 			"machines.wrk1.containers == 2 && machines.wrk1.running.exists(name, name in ['web.1', 'web.2'])",
 			"machines.wrk1.era == '28.2'",

@@ -1,3 +1,4 @@
+import { snapshotFor } from '../../core/lesson/check.ts';
 import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { Played } from '../../core/lesson/player.ts';
@@ -340,7 +341,7 @@ function open({ runner, goals: checks, failure }: LessonPlay, step: Step, played
 	return [
 		left.map(({ line, that, say }) => `line ${line} \`${that}\`${say && ` (${say})`}`).join('; '),
 		...indented([
-			...left.flatMap(({ that }) => falseParts(that, now, before)),
+			...left.flatMap((check) => falseParts(check.that, snapshotFor(check, now, before), before)),
 			...failedCommands([...played, ...(failure?.played ?? [])]),
 			...taskErrors(now)
 		])

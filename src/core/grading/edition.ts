@@ -27,7 +27,7 @@ export interface Edition extends Pick<Lesson, 'format' | 'era' | 'cluster' | 'mi
 
 interface EditionStep extends Pick<Step, 'id' | 'visitors'> {
 	/** Only goals that are checked on a copy have a time limit. */
-	goals: (Pick<Check, 'that' | 'holds' | 'test' | 'keep'> & { withinMs?: number })[];
+	goals: (Pick<Check, 'that' | 'while' | 'holds' | 'test' | 'keep'> & { withinMs?: number })[];
 	/** The solution's commands, which tell whether the page has played the step. */
 	commands: Action[];
 	/** Questions that wait for their answer. Afterwards, the goals are checked again. */
@@ -71,8 +71,9 @@ function editionStep(step: Step, isIncident: boolean): EditionStep {
 	return {
 		id,
 		...(visitors && { visitors }),
-		goals: checksOf(step).map(({ that, holds, test, keep, withinMs }) => ({
+		goals: checksOf(step).map(({ that, while: moment, holds, test, keep, withinMs }) => ({
 			that,
+			...(moment && { while: moment }),
 			...(holds && { holds }),
 			...(test && { test }),
 			...(keep && { keep }),

@@ -9,7 +9,13 @@ import type { ChoiceOrder } from './shown-order.ts';
 /** What there is in a step, by type. Each has a row in `BLOCKS` below, and one in app/course/lesson/blocks.ts for its look. */
 export interface Blocks {
 	html: { html: string };
-	command: { command: LessonCommand; /** line in the Markdown file */ line: number };
+	command: {
+		command: LessonCommand;
+		/** line in the Markdown file */
+		line: number;
+		/** The step expects this command to fail or to be refused, so that isn't the learner's mistake. */
+		isMeantToFail?: true;
+	};
 	/** Sample output of the previous command. */
 	output: { text: string };
 	check: { check: Check };
@@ -66,6 +72,7 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 		machine: ({ check }) => ({
 			keep: check.keep,
 			that: check.that,
+			while: check.while,
 			within: check.withinMs,
 			holds: check.holds,
 			test: check.test,

@@ -1,6 +1,7 @@
 // Ideas that many goals need, as functions for their expressions. docs/lessons/functions.md explains them to authors.
 import type { Environment } from '@marcbachmann/cel-js';
 import { spend } from './check-limits.ts';
+import { hasPrinted } from './program-output.ts';
 import { fitsPattern } from './program-pattern.ts';
 import type { ProgramFacts } from './programs.ts';
 import type { ServiceFacts, Snapshot } from './snapshot.ts';
@@ -92,6 +93,12 @@ const successes = (patterns: Patterns, since?: Amount): ProgramFacts[] =>
 const lastFailed = (patterns: Patterns, since?: Amount): boolean =>
 	![0, INTERRUPTED].includes(runs(patterns, since).at(-1)?.code ?? 0);
 
+function printed(which: Patterns | ProgramFacts, text: string, since: Amount = 0): boolean {
+	const programs = typeof which === 'string' || Array.isArray(which) ? runs(which) : [which];
+	spend(programs.length * text.length);
+	return programs.some((program) => program?.started >= since && hasPrinted(program, text));
+}
+
 function isOver(secondsLeft: number): boolean {
 	return Math.round(secondsLeft * 1000) <= 0 || (scope.onWait?.(secondsLeft) ?? false);
 }
@@ -125,6 +132,7 @@ const FUNCTIONS: Readonly<Record<string, (...values: never[]) => unknown>> = {
 	'answers(dyn): bool': answers,
 	'ran(dyn, dyn?): bool': (patterns: Patterns, since?: Amount) => successes(patterns, since).length > 0,
 	'lastFailed(dyn, dyn?): bool': lastFailed,
+	'printed(dyn, string, dyn?): bool': printed,
 	'runs(dyn, dyn?): dyn': runs,
 	'successes(dyn, dyn?): dyn': successes,
 	'servedFor(dyn, dyn?): bool': servedFor,

@@ -1,6 +1,7 @@
 import type { Scope } from './check-functions.ts';
 import { compileCheck, type Program } from './check-language.ts';
 import { ExpressionLimitError } from './check-limits.ts';
+import { Periods } from './check-while.ts';
 import { looksBack, seenBy } from './earlier-steps.ts';
 import type { Check } from './lesson-types.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -89,16 +90,35 @@ function outcomeOf(expression: string, now: Snapshot, before: Snapshot): Pick<Ch
 	return { passed, waitsUntil: Math.round((now.clock + longest) * 1000) };
 }
 
+/** By step and condition: when a goal's `while` was true. */
+const periodsOfSteps = new WeakMap<Snapshot, Map<string, Periods>>();
+
+/** The snapshot that a goal's `that` and `progress` read. Each call also records whether the goal's `while` is true now. */
+export function snapshotFor({ while: condition }: Check, now: Snapshot, before: Snapshot): Snapshot {
+	if (condition === undefined) return now;
+	const known = periodsOfSteps.get(before) ?? periodsOfSteps.set(before, new Map()).get(before)!;
+	const periods = known.get(condition) ?? known.set(condition, new Periods()).get(condition)!;
+	const { passed, waitsUntil } = outcomeOf(condition, now, before);
+	periods.record(now.clock, passed ? now.clock : waitsUntil && waitsUntil / 1000);
+	return periods.restrict(now);
+}
+
 export function evaluateCheck(check: Check, now: Snapshot, before: Snapshot): CheckResult {
-	const result: CheckResult = Object.assign(outcomeOf(check.that, now, before), { say: '' });
+	const counted = snapshotFor(check, now, before);
+	const result: CheckResult = Object.assign(outcomeOf(check.that, counted, before), { say: '' });
 	const { passed } = result;
 	if (!passed) result.say = check.else.find((e) => e.when === undefined || holds(e.when, now, before))?.say ?? '';
 	if (check.progress) {
-		const wanted = count(check.progress.wanted, now, before);
-		result.progress = { reached: Math.min(wanted, count(check.progress.reached, now, before)), wanted };
+		const wanted = count(check.progress.wanted, counted, before);
+		result.progress = { reached: Math.min(wanted, count(check.progress.reached, counted, before)), wanted };
 	}
 	if (!givenUp.has(before)) return result;
-	const expressions = [check.that, ...check.else.map(({ when }) => when), ...Object.values(check.progress ?? {})];
+	const expressions = [
+		check.that,
+		check.while,
+		...check.else.map(({ when }) => when),
+		...Object.values(check.progress ?? {})
+	];
 	const limit = expressions.map((one) => givenUp.get(before)?.get(one ?? '')).find(Boolean);
 	if (limit && !passed) result.say = `swarmlab: line ${check.line}: ${limit}`;
 	return result;

@@ -2,6 +2,7 @@ import type { Observer } from '../sim/observer.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { ClusterView, SeenEvent } from '../view/cluster.ts';
 import type { FileWatch } from './files/file-watch.ts';
+import { saveOutput } from './program-output.ts';
 import { programFacts, type ProgramFacts } from './programs.ts';
 import { CLUSTER, isUp, type ClusterFacts, type ServiceFacts } from './snapshot.ts';
 
@@ -55,9 +56,11 @@ export class Evidence {
 				const facts = programFacts(view, program);
 				const seq = sim.trace.count + 1;
 				const tellFiles = files?.started(program);
-				return (code) => {
+				return (code, output) => {
 					tellFiles?.(code);
-					this.ended.push({ program: { ...facts, code, ended: sim.now / 1000 }, seq });
+					const ended = { ...facts, code, ended: sim.now / 1000 };
+					if (output !== undefined) saveOutput(ended, output);
+					this.ended.push({ program: ended, seq });
 					this.knownPrograms = undefined;
 					if (this.ended.length > PROGRAMS_KEPT) this.forgetOne();
 					onEnd();

@@ -5,7 +5,7 @@ import { figuresOf } from './figure/figure.ts';
 import { figureKind, readFigure } from './figure/read-figure.ts';
 import { readGate } from './gates.ts';
 import { INCIDENT_FENCES } from './incident/read-incident.ts';
-import type { Block } from './lesson-types.ts';
+import type { Block, BlockOf } from './lesson-types.ts';
 
 const sample = ({ step, text }: Fence): void => {
 	step.blocks.push({ type: 'output', text });
@@ -23,8 +23,15 @@ const blocks = Object.entries(BLOCKS).flatMap(([type, { read }]) => {
 
 /** The names that can follow three backticks, and how each kind of fence is read. */
 export const FENCES: Readonly<Record<string, (fence: Fence) => void>> = {
-	console({ step, content, line, shell }) {
-		step.blocks.push(...shell.console(content, line + 1));
+	console({ step, content, words, line, shell, fail }) {
+		const read = shell.console(content, line + 1);
+		const commands = read.filter((block) => block.type === 'command');
+		const numbers = words.flatMap((word) => /^fails=(.*)/.exec(word)?.[1]!.split(',') ?? []);
+		const numbered = (number: string): BlockOf<'command'> =>
+			commands[Number(number) - 1] ??
+			fail(line, `\`fails\` takes the numbers of this fence's commands, from 1 to ${commands.length}.`);
+		for (const command of words.includes('fails') ? commands : numbers.map(numbered)) command.isMeantToFail = true;
+		step.blocks.push(...read);
 	},
 	...Object.fromEntries(blocks),
 	figure({ lesson, step, text, line, yaml, mistakes }) {

@@ -32,6 +32,7 @@ const MACHINES: Fields<Each<'machines'>> = {
 	ports: true,
 	firewall: true,
 	exposed: true,
+	blocked: true,
 	closed: true,
 	hostPorts: true,
 	images: true,

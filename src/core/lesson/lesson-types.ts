@@ -61,6 +61,8 @@ export interface Check {
 	keep?: Kept[];
 	/** A CEL expression over the snapshot (snapshot.ts). */
 	that: string;
+	/** A CEL expression. `that` and `progress` only see the programs and requests from moments at which it was true. */
+	while?: string;
 	/** Reasons why the goal isn't reached yet (HTML). The first one whose `when` is true applies; without `when` it always does. */
 	else: { when?: string; say: string }[];
 	/** For goals that count something: two CEL expressions, how many so far and how many in total. */

@@ -31,6 +31,6 @@ export function checkedExpression(
 export function checkedCondition(source: string, fail: Fail, definitions: Definitions = new Map()): string {
 	const expression = checkedExpression(source, fail, definitions);
 	const code = expression.replace(new RegExp(TEXT.source, 'g'), '');
-	const name = /(?<![\w.])(files|test|programs|ran|runs|successes|lastFailed)\b/.exec(code)?.[1];
+	const name = /(?<![\w.])(files|test|programs|ran|runs|successes|lastFailed|printed)\b/.exec(code)?.[1];
 	return name ? fail(`\`# until\` looks at the cluster, so it can't use \`${name}\`.`) : expression;
 }

@@ -51,6 +51,8 @@ export interface Snapshot {
 			closed: string[];
 			/** Those that they leave open to any address on eth0. */
 			exposed: string[];
+			/** The ports that the fault `block` has closed on it. */
+			blocked: number[];
 			/** The engine's default, for containers that don't choose their own. */
 			logDriver: string;
 			/** The version of its Docker, as a lesson's `era` names it. Upgrading with apt changes it. */
@@ -348,6 +350,7 @@ export const CLUSTER: {
 					firewall: view.faults.firewalls?.[m.name]?.isOn ?? false,
 					closed: view.faults.firewalls?.[m.name]?.closed ?? [],
 					exposed: view.faults.firewalls?.[m.name]?.exposed ?? ['2377/tcp', '7946/tcp', '7946/udp', '4789/udp'],
+					blocked: view.faults.ports.filter(({ machine }) => machine === m.name).map(({ port }) => parseInt(port)),
 					logDriver: m.logDriver,
 					era: m.era,
 					volumes: Object.fromEntries(

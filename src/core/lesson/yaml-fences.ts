@@ -12,7 +12,7 @@ import type { Mistakes } from './mistakes.ts';
 import { questionId } from './question-id.ts';
 import { YamlBlock } from './yaml-block.ts';
 
-const CHECK_KEYS = ['goal', 'that', 'else', 'within', 'progress', 'holds', 'test'] as const;
+const CHECK_KEYS = ['goal', 'that', 'while', 'else', 'within', 'progress', 'holds', 'test'] as const;
 const ELSE_KEYS = ['when', 'say', 'advice'] as const;
 const EXPERIMENT_KEYS = ['measure', 'caption'] as const;
 const FIGURE_KEYS = ['caption', 'rows'] as const;
@@ -79,6 +79,11 @@ export class YamlFences {
 		if (holds && yaml.get('test') !== undefined)
 			yaml.fail('holds', "a goal with a `test` is only checked on a copy, so it can't have `holds`.");
 		if (holds) check.holds = true;
+		if (yaml.get('while') !== undefined) {
+			if (yaml.get('test') !== undefined)
+				yaml.fail('while', "a goal with a `test` is only checked on a copy, so it can't have `while`.");
+			check.while = yaml.expression(yaml.get('while'), 'while');
+		}
 		if (yaml.get('test') !== undefined) {
 			const lines = yaml.need('test', 'write `test: |`, and the commands below it').split('\n');
 			check.test = shell.offstage(lines, yaml.lineOf('test') + 1, step).actions;

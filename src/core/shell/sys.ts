@@ -1,4 +1,5 @@
 import { FileError } from '../sim/files.ts';
+import { appendOutput } from '../sim/observer.ts';
 import type { Proc, ProcGroup, Process } from '../sim/process.ts';
 import type { ReadEnd, WriteEnd } from '../sim/stream.ts';
 import type { MachineFace, Program, Sys, TerminalControl } from '../sim/sys.ts';
@@ -8,8 +9,9 @@ import { Interpreter } from './interpreter.ts';
 import { processesOf } from './processes.ts';
 
 /** Runs a program in the calling process, and tells the machine about it. */
-export function* runProgram(program: Program, sys: Sys): Process<number> {
+export function* runProgram(program: Program, sys: ProgramSys): Process<number> {
 	const ended = sys.machine.started?.(sys.argv, sys.cwd);
+	if (ended) sys.output = '';
 	let code = 130;
 	try {
 		code = yield* program.run(sys);
@@ -18,7 +20,7 @@ export function* runProgram(program: Program, sys: Sys): Process<number> {
 		yield* tellFullDisk(error, sys.argv[0] ?? program.name, sys.stderr);
 		return (code = 1);
 	} finally {
-		ended?.(code);
+		ended?.(code, sys.output);
 	}
 }
 
@@ -42,6 +44,8 @@ export class ProgramSys implements Sys {
 	readonly stderr: WriteEnd;
 	/** @internal for programs that are shells themselves */
 	readonly shell: Interpreter;
+	/** What the program has written to stdout and stderr; undefined if no observer needs it. */
+	output: string | undefined;
 
 	constructor(
 		shell: Interpreter,
@@ -109,7 +113,10 @@ export class ProgramSys implements Sys {
 		if (!file?.writer) return CLOSED_WRITER;
 		const { writer } = file;
 		return {
-			write: (text: string): Process<void> => writer.write(text),
+			write: (text: string): Process<void> => {
+				if (this.output !== undefined) this.output = appendOutput(this.output, text);
+				return writer.write(text);
+			},
 			close: () => {
 				if (descriptors.get(fd) !== file) return;
 				descriptors.delete(fd);

@@ -3,8 +3,8 @@
  * what somebody has really done, however they typed it. Nothing in the simulation depends on it.
  */
 export interface Observer {
-	/** A shell starts a program, or `docker exec` does. The returned function is called with the exit code. */
-	started(program: StartedProgram): (code: number) => void;
+	/** A shell starts a program, or `docker exec` does. */
+	started(program: StartedProgram): ProgramEnded;
 	/** A program in a container starts to listen on a port. */
 	listening(container: string, port: number): void;
 }
@@ -16,3 +16,12 @@ export interface StartedProgram {
 	argv: readonly string[];
 	cwd: string;
 }
+
+/** Takes a program's exit code, and the end of what it has printed. On real machines, the output is unknown. */
+export type ProgramEnded = (code: number, output?: string) => void;
+
+const OUTPUT_KEPT = 20_000;
+
+/** Adds to a program's output, and drops its beginning when it grows long. */
+export const appendOutput = (output: string, text: string): string =>
+	output.length + text.length > 2 * OUTPUT_KEPT ? (output + text).slice(-OUTPUT_KEPT) : output + text;

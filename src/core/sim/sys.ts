@@ -1,3 +1,4 @@
+import type { ProgramEnded } from './observer.ts';
 import type { Files } from './files.ts';
 import type { Connection, Datagram, Net } from './net.ts';
 import type { Proc, ProcGroup, Process, SignalName } from './process.ts';
@@ -130,8 +131,8 @@ export interface MachineFace {
 	setTime?(wallMs: number): void;
 	/** Told of each command that has ended, in case there's something to say about it. */
 	advise?(words: readonly string[], code: number): void;
-	/** Tells the observer (observer.ts) that a program starts here. The returned function takes its exit code. */
-	started?(argv: readonly string[], cwd: string): ((code: number) => void) | undefined;
+	/** Tells the observer (observer.ts) that a program starts here. */
+	started?(argv: readonly string[], cwd: string): ProgramEnded | undefined;
 	/** In a container: who its programs run as, unless it's root. */
 	readonly user?: User;
 	/** In a container: its processes, and its interfaces besides loopback. */

@@ -1,3 +1,4 @@
+import type { ProgramEnded } from '../sim/observer.ts';
 import type { Era } from '../era/era.ts';
 import { eraOf } from '../era/eras.ts';
 import { createEngineDisk, Engine } from '../engine/engine.ts';
@@ -225,7 +226,7 @@ export class Machine implements MachineFace {
 		return this.programs.get(name) ?? (MISSING_ON_MACHINES.has(name) ? new MissingProgram(name) : undefined);
 	}
 
-	started(argv: readonly string[], cwd: string): ((code: number) => void) | undefined {
+	started(argv: readonly string[], cwd: string): ProgramEnded | undefined {
 		// Told now, because `tail -f` never ends.
 		if (argv.some((word) => /^\/var\/log\/(syslog|messages|daemon\.log)/.test(word)))
 			this.sim.notes.tell(

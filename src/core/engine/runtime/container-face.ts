@@ -1,3 +1,4 @@
+import type { ProgramEnded } from '../../sim/observer.ts';
 import type { Files } from '../../sim/files.ts';
 import type { Datagram, Net } from '../../sim/net.ts';
 import type { Proc, SignalName } from '../../sim/process.ts';
@@ -43,7 +44,7 @@ export class ContainerFace implements MachineFace {
 		return this.life.commonProgram(name);
 	}
 
-	started(argv: readonly string[], cwd: string): ((code: number) => void) | undefined {
+	started(argv: readonly string[], cwd: string): ProgramEnded | undefined {
 		const { runtime, spec } = this.life;
 		return this.sim.observer?.started({ machine: runtime.host.name, container: spec.id, argv, cwd });
 	}

@@ -1,3 +1,4 @@
+import { appendOutput } from '../../sim/observer.ts';
 import { Budget } from '../../sim/budget.ts';
 import type { Files } from '../../sim/files.ts';
 import { LIMITS } from '../../sim/limits.ts';
@@ -262,16 +263,19 @@ export class Life {
 		if (!this.spec.files.isDirectory(spec.cwd) && !this.spec.image.anyTool)
 			throw new NoExecutableError(`chdir to cwd ("${spec.cwd}") set in config.json failed: no such file or directory`);
 		const printing = new Printing();
-		const terminal = spec.tty
-			? this.createTerminal(spec.size, (text) => spec.output('stdout', text), printing)
-			: undefined;
+		let printed = '';
+		const output: ExecSpec['output'] = (stream, text) => {
+			printed = appendOutput(printed, text);
+			return spec.output(stream, text);
+		};
+		const terminal = spec.tty ? this.createTerminal(spec.size, (text) => output('stdout', text), printing) : undefined;
 		const pipe = spec.stdin && !terminal ? new Pipe() : undefined;
 		const world = this.world({
 			argv: spec.argv,
 			env: spec.env,
 			cwd: spec.cwd,
 			stdin: terminal?.reader ?? pipe?.reader ?? emptyInput(),
-			output: spec.output,
+			output,
 			terminal,
 			user: spec.user
 		});
@@ -284,7 +288,7 @@ export class Life {
 			group,
 			budget: this.newBudget()
 		});
-		if (ended) proc.onExit(ended);
+		if (ended) proc.onExit((code) => ended(code, printed));
 		const entry = {
 			proc,
 			pid: this.runtime.pid(),

@@ -30,8 +30,8 @@ export function filesOfGoals({ steps, cluster, incident }: Lesson, fail: Fail): 
 	read(steps[0]!.line, [incident?.symptom]);
 	for (const { line, when } of incident?.remarks ?? []) read(line, [when]);
 	for (const step of steps) {
-		for (const { line, that, progress, else: reasons } of checksOf(step))
-			read(line, [that, progress?.reached, progress?.wanted, ...reasons.map(({ when }) => when)]);
+		for (const { line, that, while: moment, progress, else: reasons } of checksOf(step))
+			read(line, [that, moment, progress?.reached, progress?.wanted, ...reasons.map(({ when }) => when)]);
 		for (const { reveal, choices } of predictionsOf(step))
 			read(step.line, [reveal, ...choices.map(({ that }) => that)]);
 	}

@@ -1,0 +1,28 @@
+// A program's output is no field of `programs`, because it's unknown on real machines.
+import type { ProgramFacts } from './programs.ts';
+
+const outputs = new WeakMap<ProgramFacts, string>();
+
+export function saveOutput(program: ProgramFacts, output: string): void {
+	outputs.set(program, output);
+}
+
+/**
+ * Whether a line of the program's output contains the text, in which `*` stands for anything and `|` separates alternatives.
+ * If the output is unknown, the learner gets the benefit of the doubt.
+ */
+export function hasPrinted(program: ProgramFacts, text: string): boolean {
+	const lines = outputs.get(program)?.split('\n');
+	if (!lines) return true;
+	const alternatives = text.split('|').map((one) => one.split('*'));
+	return lines.some((line) => line.trim() !== '' && alternatives.some((parts) => containsInOrder(line, parts)));
+}
+
+function containsInOrder(line: string, parts: readonly string[]): boolean {
+	let from = 0;
+	return parts.every((part) => {
+		const at = line.indexOf(part, from);
+		from = at + part.length;
+		return at >= 0;
+	});
+}
