@@ -48,6 +48,29 @@ export interface NotInJson<T> {
 	readonly value: T;
 }
 
+/** The firewall rule that stops a new connection. */
+export interface PortBlock {
+	/** 'ufw', or a chain of iptables such as 'DOCKER-USER'. */
+	by: string;
+	/** False if the rule drops packets silently. */
+	rejects: boolean;
+	/** The event that made the rule; 0 if there's none. */
+	seq: number;
+}
+
+/** What a machine's firewall does with new connections to one port. */
+export interface PortAccess {
+	/** 0 for ESP, which has no ports. */
+	port: number;
+	protocol: string;
+	/** What stops a stranger on eth0. */
+	outside: PortBlock | undefined;
+	/** What stops at least one other node, on the private interface if there is one. */
+	neighbours: PortBlock | undefined;
+	/** Set if Docker forwards the port. `bypasses` names what would stop a stranger if it didn't: 'ufw'. */
+	published?: { boundTo: string | undefined; bypasses: string | undefined };
+}
+
 export interface PortSummary {
 	protocol: 'tcp' | 'udp' | 'sctp';
 	target: number;
@@ -429,7 +452,9 @@ export type TraceEvent =
 	/** A fault as typed, clicked or scripted ('stop mgr1'). `leader` is the machine that the word 'leader' in it meant. */
 	| { type: 'fault'; text: string; leader?: string }
 	| { type: 'net.partition'; sides: string[][] }
-	/** The network works normally again, or only its parts are joined. */
+	/** A machine's place on the internet, and what its firewall lets in. `ports` is empty while it's off or has never had rules. */
+	| { type: 'net.access'; where: string; publicAddress: string | undefined; isOutside: boolean; ports: PortAccess[] }
+	/** ufw or iptables has changed a machine's rules. */
 	| {
 			type: 'net.firewall';
 			where: string;
@@ -442,6 +467,7 @@ export type TraceEvent =
 			/** Those that `fault block` still closes. */
 			blocked: number[];
 	  }
+	/** The network works normally again, or only its parts are joined. */
 	| { type: 'net.heal'; only?: 'partition' }
 	/** The cluster loses its connection to the internet, or gets it back. */
 	| { type: 'net.uplink'; isUp: boolean }
@@ -824,6 +850,7 @@ const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
 	'life',
 	'error',
 	'journey',
+	'net.access',
 	'service.pause',
 	'image.list',
 	'image.registry',

@@ -91,6 +91,11 @@ export class ClusterView {
 		this.version++;
 		foldImages(this.images, event);
 		if (event.type === 'journey') foldJourney(this.journeys, event);
+		if (event.type === 'net.access') {
+			const { where, publicAddress, isOutside, ports } = event;
+			Object.assign(this.machine(where), { publicAddress, isOutside });
+			this.faults = { ...this.faults, access: { ...this.faults.access, [where]: ports } };
+		}
 		// Goals read `now`, and they mustn't depend on what only diagrams are told.
 		if (isAside(event)) return;
 		this.now = event.t;

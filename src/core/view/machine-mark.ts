@@ -47,7 +47,7 @@ export function markMachine(
 	const condition = conditionOf(view, name);
 	return {
 		machine: name,
-		shape: node ? node.role : shapeOf(name),
+		shape: node ? node.role : machine?.isOutside ? 'worker' : shapeOf(name),
 		leader: isLeader && condition === 'up' && !(node && isFormer(view, name, node)),
 		condition,
 		away: awayOf(view, name, node),

@@ -1,6 +1,7 @@
 import type { VisitFailure } from '../trace-events.ts';
 import { believedBy } from './believed.ts';
 import type { ClusterView } from './cluster.ts';
+import { noFaults } from './fold/faults.ts';
 import { noImages } from './fold/images.ts';
 import type { VisitorsView } from './fold/visitors.ts';
 import { veiledJourneys } from './veiled-journeys.ts';
@@ -21,6 +22,7 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	}));
 	return Object.assign(Object.create(Object.getPrototypeOf(view) as object) as ClusterView, believed, {
 		rollouts: undefined,
+		faults: noFaults(),
 		images: noImages(),
 		stores,
 		journeys: veiledJourneys(view.journeys),

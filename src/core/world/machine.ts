@@ -46,6 +46,7 @@ import { dialSsh, listenForSsh } from './ssh.ts';
 import { MachineSystemd } from './systemd/machine-systemd.ts';
 import { usualCommand } from './systemd/unit-files.ts';
 import { systemdStyle } from './systemd-style.ts';
+import { reportAccess } from '../sim/access.ts';
 import { bootFirewall, firewallPrograms } from './firewall/late.ts';
 import { cleanHostname, hostnameIn } from '../formats/hostname.ts';
 import { noteUnknownAddress } from '../sim/unknown-address.ts';
@@ -547,6 +548,7 @@ export class Machine implements MachineFace {
 			...(logDriver === undefined || logDriver === 'json-file' ? {} : { logDriver }),
 			era: this.era.id
 		});
+		reportAccess(this.net, this.host);
 	}
 }
 

@@ -9,6 +9,7 @@ import { Net } from '../sim/net.ts';
 import type { Process } from '../sim/process.ts';
 import { Sim, type Timer } from '../sim/sim.ts';
 import type { Program } from '../sim/sys.ts';
+import { reportAccess } from '../sim/access.ts';
 import { Uplink } from '../sim/uplink.ts';
 import { ClusterView } from '../view/cluster.ts';
 import { IMAGES } from '../images/table.ts';
@@ -90,6 +91,9 @@ export class World {
 			? new hostingCode.loaded.HostedNet(this.sim, from.cluster, this.byName, this.view)
 			: new Net(this.sim);
 		this.sim.trace.reportJourney = (journey) => reportJourney(journey, this.net, this.view);
+		this.net.onChange.add(() => {
+			for (const { host } of this.byName.values()) reportAccess(this.net, host);
+		});
 		this.givenTexts = new GivenTexts(from.cluster);
 		// Other images than Docker Hub's are all there are, and then nothing else of the internet is there either.
 		if (!images) this.net.uplink = new Uplink(createInternet(this.sim.notes));

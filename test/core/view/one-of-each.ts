@@ -258,6 +258,7 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		left: { where: 'wrk1', content: { unit: 'posts', count: 3 } }
 	})),
 	{ type: 'image.list', where: 'wrk1', images: [] },
+	{ type: 'net.access', where: 'mgr1', publicAddress: undefined, isOutside: false, ports: [] },
 	{ type: 'image.registry', container: 'c1', images: [] },
 	...(['pushed', 'pulled'] as const).map((how): TraceEvent => ({
 		type: 'image.transfer',

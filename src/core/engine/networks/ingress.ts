@@ -1,3 +1,4 @@
+import { reportAccess } from '../../sim/access.ts';
 import { journeyOf, travel, type Destination } from '../../sim/journey.ts';
 import { NetError, type Connection, type Opening } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
@@ -262,6 +263,7 @@ export class Ingress {
 	}
 
 	private tracePorts(): void {
+		reportAccess(this.context.net, this.context.host);
 		const ingress = [...this.servers.values()].map(({ port, service, serviceId }) => ({
 			port,
 			protocol: 'tcp',

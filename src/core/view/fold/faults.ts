@@ -1,3 +1,4 @@
+import type { PortAccess } from '../../trace-events.ts';
 import type { SeenEvent } from '../cluster.ts';
 import { machinesOf } from '../explain/fault-words.ts';
 
@@ -19,6 +20,8 @@ export interface FaultsView {
 	ports: { machine: string; port: string }[];
 	/** By machine: what ufw and iptables have made of its firewall. */
 	firewalls?: Record<string, { isOn: boolean; closed: string[]; exposed: string[] }>;
+	/** By machine: which ports its firewall lets in, for the diagrams. */
+	access?: Record<string, PortAccess[]>;
 	registry: 'up' | 'slow' | 'down';
 	/** How many times longer downloads take, if somebody has chosen that. */
 	slowness?: number | undefined;

@@ -4,6 +4,10 @@ import type { VolumeView } from './volumes.ts';
 export interface MachineView {
 	name: string;
 	address: string;
+	/** If the machine has a public address, that's on eth0, and `address` is on eth1. */
+	publicAddress?: string | undefined;
+	/** True for a computer on the internet, such as the learner's laptop. */
+	isOutside?: boolean;
 	power: 'on' | 'off';
 	paused: boolean;
 	/** 'none' on a machine without an engine. */

@@ -1,3 +1,4 @@
+import { reportAccess } from '../../sim/access.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { dockerChains } from './docker-chains.ts';
 import type { FirewallMachine } from './late.ts';
@@ -44,5 +45,6 @@ export function changeRules<T>(table: Table, work: () => T, isBoot = false): T {
 		if (policy && (isWorse || policy.by === 0)) policy.by = seq;
 	}
 	if (isWorse || closed.length + blocked.length < wasClosed.length + wasBlocked.length) net.noteRules(seq, isWorse);
+	reportAccess(net, host);
 	return result;
 }

@@ -1,10 +1,10 @@
+import { STRANGER } from '../../sim/access.ts';
 import type { Host, Net } from '../../sim/net.ts';
 import type { FirewallMachine } from './late.ts';
 import { cardsOf } from '../../sim/packet.ts';
 
 /** A worker that has sent a manager nothing for so long has no session with it. */
 const SESSION_MS = 20_000;
-const STRANGER = '192.0.2.1';
 const swarmPorts = (net: Net): string[] => ['2377/tcp', '7946/tcp', '7946/udp', `${net.tunnelPort}/udp`];
 
 const isManager = (host: Host): boolean => host.listenersBehind.has('tcp/2377');

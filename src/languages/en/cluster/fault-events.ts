@@ -44,7 +44,11 @@ const REGISTRIES = {
 	down: "the image registries aren't answering"
 } as const;
 
-export const faultEvents: Pick<Sentences, 'machine.disk' | 'machine.clock' | 'net.registry' | 'net.firewall'> = {
+export const faultEvents: Pick<
+	Sentences,
+	'machine.disk' | 'machine.clock' | 'net.registry' | 'net.firewall' | 'net.access'
+> = {
+	'net.access': ({ where }) => `the open ports of ${where} changed`,
 	'net.firewall': ({ where, closed }) =>
 		closed.length > 0 ? `${where}'s firewall is blocking ${closed.join(', ')}` : `${where}'s firewall has new rules`,
 	'machine.disk': ({ where, isFull }) => (isFull ? `${where}'s disk is full` : `${where}'s disk has free space again`),

@@ -34,7 +34,11 @@ function length(ms: number): string {
 
 const REGISTRIES = { up: '镜像仓库恢复正常', slow: '镜像仓库响应缓慢', down: '镜像仓库没有响应' } as const;
 
-export const faultEvents: Pick<Sentences, 'machine.disk' | 'machine.clock' | 'net.registry' | 'net.firewall'> = {
+export const faultEvents: Pick<
+	Sentences,
+	'machine.disk' | 'machine.clock' | 'net.registry' | 'net.firewall' | 'net.access'
+> = {
+	'net.access': ({ where }) => `${where} 开放的端口变了`,
 	'net.firewall': ({ where, closed }) =>
 		closed.length > 0 ? `${where} 的防火墙拦住了 ${closed.join('、')}` : `${where} 的防火墙规则已更新`,
 	'machine.disk': ({ where, isFull }) => (isFull ? `${where} 的磁盘已满` : `${where} 的磁盘又有可用空间了`),

@@ -1,0 +1,65 @@
+import type { PortAccess, PortBlock } from '../trace-events.ts';
+import { Host, type Net } from './net.ts';
+import { cardsOf, filter, type Flow, type Inside } from './packet.ts';
+
+/** An address on the internet that no rule is meant for. */
+export const STRANGER = '192.0.2.1';
+
+const lastReports = new WeakMap<Host, string>();
+
+/** Tells the diagrams which networks a machine is on and what its firewall lets in, if that has changed. */
+export function reportAccess(net: Net, host: Host): void {
+	const { name: where, publicAddress, isOutside, firewall } = host;
+	if (!firewall.isUsed && !publicAddress && !isOutside) return;
+	const ports = firewall.isUsed && host.isUp ? probePorts(net, host) : [];
+	const report = JSON.stringify(ports);
+	if (report === lastReports.get(host)) return;
+	lastReports.set(host, report);
+	net.sim.trace.emit({ type: 'net.access', where, publicAddress, isOutside, ports });
+}
+
+/** Tries SSH, the swarm's ports and all published ones, with packets that aren't counted or captured. */
+function probePorts(net: Net, host: Host): PortAccess[] {
+	const cards = cardsOf(host);
+	const neighbours = net.all().filter((peer) => peer !== host && !peer.isOutside);
+	const nodes = neighbours.filter((peer) => peer.isBound('tcp/7946'));
+	const visitor = host.publicAddress ? STRANGER : host.address.replace(/\d+$/, '254');
+	const targets = new Map<string, Inside | undefined>();
+	for (const key of ['tcp/22', 'tcp/2377', `udp/${net.tunnelPort}`, 'tcp/7946', 'udp/7946', 'esp/0'])
+		targets.set(key, undefined);
+	for (const [key, { handler }] of host.listeners)
+		if (typeof handler === 'object' && handler.inside) targets.set(key, handler.inside());
+	return [...targets].map(([key, inside]) => {
+		const [protocol, port] = [key.slice(0, 3) as Flow['protocol'], Number(key.slice(4))];
+		const probe = (source: string, [card, address]: [string, string], behind?: Inside): PortBlock | undefined => {
+			const flow: Flow = {
+				protocol,
+				key,
+				client: { host: new Host(source, source), card, address: source, port: key === 'udp/7946' ? port : 49152 },
+				server: {
+					host,
+					card,
+					address,
+					port: port || net.tunnelPort,
+					inside: (behind?.boundTo ?? address) === address ? behind : undefined
+				}
+			};
+			const rule = filter({ flow, isNew: true }, false) ?? filter({ flow, isReply: true }, false);
+			if (!rule) return undefined;
+			const { chains } = host.firewall;
+			const [chain] = [...chains].find(([, { rules, policy }]) => policy === rule || rules.includes(rule))!;
+			// ufw's default is the policy of the kernel's chain.
+			const isUfw = chain.startsWith('ufw-') || (rule === chains.get('INPUT')!.policy && chains.has('ufw-user-input'));
+			return { by: isUfw ? 'ufw' : chain, rejects: rule.target === 'REJECT', seq: rule.by };
+		};
+		return {
+			port,
+			protocol,
+			outside: probe(visitor, cards[0]!, inside),
+			neighbours: (nodes.length > 0 ? nodes : neighbours)
+				.map(({ address }) => probe(address, cards.at(-1)!, inside))
+				.find(Boolean),
+			...(inside && { published: { boundTo: inside.boundTo, bypasses: probe(visitor, cards[0]!)?.by } })
+		};
+	});
+}
