@@ -262,14 +262,15 @@ export type StoreChange =
 			id: string;
 	  };
 
-/** Why a visitor didn't get the page. `who` is a task or a container. */
+/** Why a request failed. `who` is a task or a container. */
 export type VisitFailure =
-	| { why: 'closed'; port: number }
+	| { why: 'closed'; port: number; machine?: string }
 	| { why: 'no task'; service: string }
-	| { why: 'unreachable'; machine: string }
+	| { why: 'unreachable'; machine: string; firewall?: FirewallVerdict }
 	| { why: 'not listening'; who: string; port: number }
 	| { why: 'too large'; from: string; machine: string }
 	| { why: 'unknown name' | 'no route' | 'overlap'; who: string; to: string }
+	| { why: 'no common network' | 'no proxy route' | 'no server'; who: string; to: string }
 	| { why: 'status'; who: string; status: number }
 	| { why: 'refused login'; who: string; to: string; status: number }
 	| { why: 'content'; who: string; text: string }
@@ -370,6 +371,8 @@ export interface JourneyReport {
 	hops: Hop[];
 	/** The index of the hop that made it fail; left out if it hasn't failed. */
 	failedAt?: number;
+	/** Only the application's log has the reason, and the learner of a lesson hasn't read any logs yet. Sentences leave it out. */
+	isLeftToLogs?: true;
 	status: number;
 	/** The beginning of the reply. */
 	text: string;
@@ -504,6 +507,8 @@ export type TraceEvent =
 	  }
 	/** A command line begins and ends in the shell of a machine. */
 	| { type: 'command'; where: string; id: number; line: string }
+	/** One of several commands on the line with this `id` begins. */
+	| { type: 'command.part'; where: string; id: number; line: string }
 	| { type: 'command.end'; where: string; id: number; line: string; code: number; ms: number }
 	// ── lesson ─────────────────────────────────────────────────────────────────────────────────────────────────────
 	/** Somebody wants to go back to before the last command or fault. */
@@ -749,7 +754,10 @@ export type TraceEvent =
 			/** 0 if no response came. */
 			status: number;
 			ms: number;
+			/** For goals and scripts. It's part of the hashes in people's links, so it can't get more precise. */
 			failure?: VisitFailure;
+			/** The reason that the page shows (view/request-account.ts). A real swarm's visits only have `failure`. */
+			reason?: NotInJson<VisitFailure>;
 			/** It's the first visit, or an outage begins or ends with it. */
 			isNews?: true;
 			/** With this visit. */
@@ -849,6 +857,7 @@ export const isRoutine = ({ by, from, count }: JourneyReport): boolean =>
 const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
 	'life',
 	'error',
+	'command.part',
 	'journey',
 	'net.access',
 	'service.pause',

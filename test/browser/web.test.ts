@@ -33,11 +33,11 @@ describe('the browser', () => {
 		expect(await page.locator('.web datalist option').count()).toBe(5);
 		await page.locator('.web form .button').click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
-		await expect
-			.poll(() => page.locator('.web .foot').textContent())
-			.toMatch(/^200\s*request 1, answered by web\.[12] on \w+\s*\d+ ms\s*Send visitors$/);
+		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/^200\s*\d+ ms\s*Send visitors$/);
 		await visit(page, 'http://wrk2:8080');
-		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('request 2');
+		await expect
+			.poll(() => page.locator('#explanation').textContent())
+			.toMatch(/web\.[12] on \w+ answered your request to 10\.0\.0\.5:8080/);
 		await page.locator('[role=tab][data-name=ingress]').click();
 		await expect.poll(() => page.locator('.ingress.focus').textContent()).toContain('browser');
 		const asked = () => page.locator('.ingress.focus .port:has(.chosen)').getAttribute('data-machine');
@@ -57,12 +57,12 @@ describe('the browser', () => {
 		await visit(page, 'blog.test:8080');
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
 		await page.getByRole('button', { name: 'Send visitors' }).click();
-		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/[1-9]\d* served, 0 failed/);
+		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/[1-9]\d* requests succeeded/);
 		await page.evaluate(() => window.swarmlab.run('docker service scale -d web=0'));
-		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/served, [1-9]\d* failed/);
+		await expect.poll(() => page.locator('.web .foot').textContent()).toMatch(/[1-9]\d* of \d+ requests failed/);
 		expect(await axe(page)).toEqual([]);
 		await page.getByRole('button', { name: 'Stop visitors' }).click();
-		await expect.poll(() => page.locator('.web .foot').textContent()).not.toContain('served');
+		await expect.poll(() => page.locator('.web .foot').textContent()).not.toContain('failed');
 		await visit(page, 'https://10.0.0.2/x');
 		await expect.poll(() => page.locator('.web .failed').textContent()).toContain('mgr2 refused the connection');
 		expect(await page.locator('.web input').inputValue()).toBe('https://mgr2/x');

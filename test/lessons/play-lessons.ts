@@ -5,6 +5,7 @@ import { causeChecks } from './checkers/causes.ts';
 import { testWith } from './checkers/checked-play.ts';
 import { diagramChecks } from './checkers/diagrams.ts';
 import { guide } from './checkers/guide.ts';
+import { accountChecks } from './checkers/one-account.ts';
 import { COURSE, courseLesson } from './course.ts';
 import { guidedLessons } from './guided.ts';
 
@@ -50,7 +51,7 @@ function renderFloors(floors: ReadonlyMap<string, Counts>): string {
  */
 export function playLessons(ids: readonly string[]): LessonReport[] {
 	const reports: LessonReport[] = [];
-	const checkers = [causeChecks().checker, diagramChecks().checker, guide];
+	const checkers = [causeChecks().checker, diagramChecks().checker, accountChecks(), guide];
 	afterAll(() => console.log(`\n${renderReports(reports)}\n${renderSteps(reports)}\n${renderTally(reports)}`));
 
 	test.each(ids)('%s holds, in every language', (id) => {

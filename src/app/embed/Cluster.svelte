@@ -36,6 +36,10 @@
 		{#if shown === 'diagram' || (shown === 'both' && !isEditing)}
 			<div class="bar"><DiagramTabs names={app.panels} /></div>
 			{#if views && box}<views.Diagrams {session} {room} hasBar={false} onmachine={app.onmachine} />{/if}
+			{#if views && !session.isVeiled}
+				{@const { cluster, version, traffic } = session.facts}
+				<views.RequestSentence {cluster} version={version + traffic} language={app.settings.language} />
+			{/if}
 		{/if}
 		{#if shown !== 'diagram'}
 			<TerminalPane {session} isEmbedded offered={app.offered} hasFiles={!app.options.readonly} />
@@ -65,7 +69,7 @@
 		flex: 1;
 	}
 
-	.both > :global(.diagrams + .pane) {
+	.both > :global(.diagrams ~ .pane) {
 		border-top: 1px solid var(--line);
 	}
 </style>

@@ -30,9 +30,8 @@ export function visitorFacts(
 		const failing = sites.filter(({ everyMs, tally }) => everyMs > 0 && tally.isFailing);
 		const sinces = (some: readonly VisitorsView[]): number[] => some.map(({ tally }) => tally.since / 1000);
 		const [last] = sites
-			.map(({ lastFailure }) => lastFailure)
-			.filter((one) => one !== undefined)
-			.sort((a, b) => b.seq - a.seq);
+			.filter(({ lastFailure }) => lastFailure)
+			.sort((a, b) => b.lastFailure!.seq - a.lastFailure!.seq);
 		const streaks = sites
 			.filter(({ everyMs }) => everyMs > 0)
 			.map(({ inARow, toldAt, lastFailure, tally }) => inARow.now && toldAt - (lastFailure?.t ?? tally.since));
@@ -43,7 +42,7 @@ export function visitorFacts(
 			failing: failing.length > 0,
 			since: failing.length > 0 ? Math.min(...sinces(failing)) : Math.max(0, ...sinces(sites)),
 			streak: streaks.length > 0 ? Math.min(...streaks) / 1000 : 0,
-			why: last?.failure.why ?? ''
+			why: last?.recordedFailure?.why ?? ''
 		};
 	};
 	const all = [...view.visitors.values()];

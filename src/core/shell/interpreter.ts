@@ -8,6 +8,7 @@ import { needProcess, withinLimits } from '../sim/within-limits.ts';
 import { openText, releaseDescriptors, shareDescriptors, type Descriptors } from './descriptors.ts';
 import type { History } from './history.ts';
 import { Jobs, type Job } from './jobs.ts';
+import { partsOfLine, type LineParts } from './line-parts.ts';
 import { DEFAULT_PATH } from './lookup.ts';
 import { endOfFileMessage, mayEnd, parsed, shellParser, type Until } from './parse.ts';
 import { DUMPING, processesOf, SIGNAL_TEXT, type ProcessEntry } from './processes.ts';
@@ -123,6 +124,8 @@ export class Interpreter {
 	readonly tty: Tty | undefined;
 	hasJobControl: boolean;
 	isTraced: boolean;
+	/** The traced line that's running, if it has several commands. */
+	tracedLine: { id: number; parts: LineParts } | undefined;
 	history: History | undefined;
 	readonly startedAt: number;
 
@@ -335,6 +338,8 @@ export class Interpreter {
 			// Nothing but the learner leads to it, whatever happened while the shell was waiting for the line.
 			trace.cause = 0;
 			trace.emit({ type: 'command', where, id, line });
+			const parts = partsOfLine(script, source);
+			this.tracedLine = parts && { id, parts };
 		}
 		// Unless it gets to an end by itself, the machine has lost its power.
 		let isCutOff = true;

@@ -17,6 +17,9 @@ export interface RunOptions {
 /** Runs one node of the syntax tree and returns its status. */
 export function* runNode(shell: Interpreter, node: PipelineNode | AndOr, options: RunOptions = {}): Process<number> {
 	const outer = shell.substitutedFds;
+	const { tracedLine, machine } = shell;
+	const line = tracedLine?.parts.get(node);
+	if (line) machine.sim.trace.emit({ type: 'command.part', where: machine.hostname, id: tracedLine!.id, line });
 	let status: number;
 	try {
 		status = yield* runAny(shell, node, options);

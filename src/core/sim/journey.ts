@@ -73,6 +73,8 @@ export class Journey {
 	readonly publicNames: string[] = [];
 	readonly begunAt: number;
 	isOver = false;
+	/** What the trace was last told about it. */
+	report: JourneyReport | undefined;
 	/** Visitors judge for themselves whether they've got their page. */
 	visit: { site: string; isServed: boolean } | undefined;
 

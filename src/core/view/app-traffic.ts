@@ -3,6 +3,8 @@ import { emptyBox, emptyLink, OUTSIDE, shareNetwork, type AppBox, type AppLink }
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
 import type { JourneyView } from './fold/journeys.ts';
+import { visitCounts } from './fold/visitors.ts';
+import { groupBy } from './group-by.ts';
 import { shortImage } from './versions.ts';
 
 export interface AppFailure {
@@ -16,8 +18,9 @@ export interface AppFailure {
 	/** What the receiver answered, and what the first sender got in the end; 0 for no HTTP status. */
 	status: number;
 	outcome: number;
-	/** How many requests have failed here for this reason since the step began. */
+	/** Of the requests like this one since the step began, wherever they failed. For visitors, these are the strip's counts. */
 	count: number;
+	total: number;
 	/** That of the visitors, unless it's only a port. */
 	site: string;
 	/** The machine of a proxy without a route, if it isn't a manager. */
@@ -66,7 +69,7 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 
 	const journeys = [...view.journeys.ways.values()].sort((a, b) => a.seq - b.seq);
 	const latest = new Map(journeys.map((journey) => [sourceOf(journey), journey]));
-	const counts = new Map<string, number>();
+	const sources = groupBy(journeys, sourceOf);
 	return journeys.map((journey) => {
 		const taken = new Map<AppLink, Passage>();
 		for (const passage of passagesOf(journey, view, boxes, routes)) {
@@ -78,10 +81,10 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 			const { failure: why, hop } = passage;
 			link[why ? 'failed' : 'passed'] += journey.count;
 			if (!why) continue;
-			const reason = `${link.key} ${why} ${journey.status}`;
-			counts.set(reason, (counts.get(reason) ?? 0) + journey.count);
 			const isFailing = isCurrent(passage, journey, latest.get(sourceOf(journey))!, view, boxes);
-			if (link.isFailing && !isFailing) continue;
+			// A single request doesn't take the place of the visitors who are failing here.
+			if (link.isFailing && (!isFailing || (link.failure?.seq !== undefined && journey.site === ''))) continue;
+			const { failed, total } = countsOf(sources.get(sourceOf(journey))!, view);
 			link.isFailing = isFailing;
 			link.failure = {
 				why,
@@ -91,7 +94,8 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 				network: why === 'no route' ? foreignNetwork(hop.name, boxes.get(link.from)!, view) : '',
 				status: hop.status,
 				outcome: journey.status,
-				count: counts.get(reason)!,
+				count: failed,
+				total,
 				site: /^\d*$/.test(journey.site) ? '' : journey.site.replace(/^http:\/\//, ''),
 				worker:
 					why === 'no proxy route' && view.machines.get(hop.to!.machine)?.manager === false ? hop.to!.machine : '',
@@ -106,6 +110,13 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 		}));
 		return { seq: journey.seq, legs };
 	});
+}
+
+function countsOf(ways: readonly JourneyView[], view: ClusterView): { failed: number; total: number } {
+	const site = view.visitors.get(ways[0]!.site);
+	if (site) return visitCounts([site]);
+	const sum = (some: readonly JourneyView[]): number => some.reduce((total, { count }) => total + count, 0);
+	return { failed: sum(ways.filter(({ failedAt }) => failedAt !== undefined)), total: sum(ways) };
 }
 
 /** Requests with the same source are attempts at the same thing. */

@@ -20,6 +20,8 @@ export type SeenEvent = TraceEvent & Stamp & { isHistory?: true };
 
 export interface CommandView {
 	id: number;
+	/** The number of its event. */
+	seq: number;
 	machine: string;
 	line: string;
 	at: number;
@@ -64,6 +66,8 @@ export class ClusterView {
 	partitionAt = 0;
 	/** What else is broken on purpose. A new object with every change. */
 	faults: FaultsView = noFaults();
+	/** The number of the last event that broke or repaired something on purpose. */
+	lastFaultSeq = 0;
 	/** The connection to the internet. */
 	isOnline = true;
 	/** When a task that waits out its service's restart delay may start, by its ID. */
@@ -153,13 +157,16 @@ export class ClusterView {
 				foldVisit(this.visitors, event);
 				return;
 			case 'lesson.step':
-				if (event.number !== this.step.number) for (const site of this.visitors.values()) site.failedInStep = 0;
+				if (event.number !== this.step.number) for (const site of this.visitors.values()) site.beforeStep = site.tally;
 				if (event.number !== this.step.number) this.journeys = { ...noJourneys(), links: this.journeys.links };
 				if (event.number !== this.step.number) this.step = { number: event.number, at: event.t, seq: event.seq };
 				return;
 			case 'net.partition':
 				this.partition = event.sides;
 				this.partitionAt = event.t;
+				return;
+			case 'fault':
+				this.lastFaultSeq = event.seq;
 				return;
 			case 'net.uplink':
 				this.isOnline = event.isUp;
@@ -175,6 +182,7 @@ export class ClusterView {
 			case 'command':
 				this.commands.push({
 					id: event.id,
+					seq: event.seq,
 					machine: event.where,
 					line: event.line,
 					at: event.t,

@@ -19,7 +19,7 @@ export function explain(event: SeenEvent, language: Language): string {
 }
 
 /** Words of ours that a clause may begin with; names keep their small letter. */
-const OPENER = /^(?=(?:you|somebody|the|an?|container|request|visitors) )./;
+const OPENER = /^(?=(?:your?|somebody|the|an?|container|request|visitors) )./;
 
 function clause(event: SeenEvent, language: Language): string {
 	const text = (WORDS[language].events[event.type] as (event: TraceEvent) => string)(event);

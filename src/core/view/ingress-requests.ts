@@ -70,9 +70,12 @@ function typicalVisit(ways: readonly JourneyView[], everyMs: number, view: Clust
 /** Whether a service or a machine on its way has changed since, so that it might end differently now. */
 export function isPast({ hops, t }: JourneyView, view: ClusterView): boolean {
 	const services = [...(view.bestStore()?.services.values() ?? [])];
+	const tasks = [...(view.bestStore()?.tasks.values() ?? [])];
 	return hops.some(({ to, service, port, failure, isAnswered }) => {
 		const id = services.find(({ name }) => name === service)?.id ?? '';
 		if ((view.changedAt.get(id) ?? 0) > t) return true;
+		if (failure === 'no task')
+			return tasks.some((task) => task.serviceId === id && task.state === 'running' && task.stateAt > t);
 		const machine = view.machines.get(to?.machine ?? '');
 		if (!to || !machine) return false;
 		if (failure === 'closed') return !machine.hasLostPorts && machine.ports.some((open) => open.port === port);
@@ -93,8 +96,8 @@ export function pathOf({ hops, failedAt }: JourneyView): Hop[] {
 	return [hops[0]!, ...path];
 }
 
-/** Of other clients than curl, wget and the browser, and of a real swarm, there's only what the published port has seen. */
-function asJourney(request: RequestView): JourneyView {
+/** Of clients that report no journey, and of a real swarm, there's only what the published port has seen. */
+export function asJourney(request: RequestView): JourneyView {
 	const { n, at, client, to, port, service, rule, order, task, taskId, node, status, ms, text, stage } = request;
 	const machine = (name: string): Party => ({ kind: 'machine', name, machine: name, taskId: '', service: '' });
 	const outcome = { isAnswered: stage === 'answered', status };

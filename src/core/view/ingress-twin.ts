@@ -1,4 +1,5 @@
 import type { Language } from '../../languages/table.ts';
+import { explain } from './explain.ts';
 import { isOpen, type Flight, type IngressViewModel } from './ingress.ts';
 import type { TextTwin, TwinTable } from './twin.ts';
 import { WORDS } from './words/words.ts';
@@ -6,15 +7,15 @@ import { WORDS } from './words/words.ts';
 /** What became of a request, and then each hop that takes some explaining. */
 export function storyOf(flight: Flight, language: Language): { headline: string; details: string[] } {
 	const words = WORDS[language].ingress;
-	const { path, failure, isWaiting } = flight;
+	const { path, event } = flight;
 	const hops = path.slice(1).filter(({ to }) => to);
 	return {
-		headline: failure ? words.failed(flight, failure) : isWaiting ? words.waiting(flight) : words.answered(flight),
+		headline: explain(event, language) + WORDS[language].stop,
 		details: [...hops.map(words.hop), flight.isPast ? words.hasChanged : ''].filter((text) => text !== '')
 	};
 }
 
-export function portSentences({ ports, rows }: IngressViewModel, language: Language): string[] {
+function portSentences({ ports, rows }: IngressViewModel, language: Language): string[] {
 	const nodes = rows.filter(({ nodeId }) => nodeId !== '').length;
 	return ports.map((port) =>
 		WORDS[language].ingress.published(port, port.nodes.filter(({ state }) => isOpen(state)).length, nodes)

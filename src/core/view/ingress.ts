@@ -1,5 +1,6 @@
 import type { Hop, HopFailure, Party } from '../trace-events.ts';
-import type { ClusterView } from './cluster.ts';
+import type { ClusterView, SeenEvent } from './cluster.ts';
+import { currentRequest } from './current-request.ts';
 import type { JourneyView } from './fold/journeys.ts';
 import { groupBy } from './group-by.ts';
 import { failureOf, isPast, pathOf, portRequests } from './ingress-requests.ts';
@@ -40,7 +41,9 @@ export interface PublishedPort {
 
 export interface Flight extends Pick<JourneyView, 'by' | 'from' | 'site' | 'status' | 'text' | 'ms' | 't'> {
 	key: string;
-	/** Its number in the explanation line, if it has one. */
+	/** What the sentence about it is made from. */
+	event: SeenEvent;
+	/** Its number in the timeline, if it has one. */
 	n: number | undefined;
 	/** 'shop.test', 'wrk1:8080' */
 	address: string;
@@ -85,8 +88,6 @@ export interface Stop {
 	task?: TaskMark;
 }
 
-/** So long the learner's own request stays in view although visitors keep coming. */
-const OWN_FIRST_MS = 30_000;
 /** What people and lessons send requests with. */
 const CLIENTS = /\b(?:curl|wget|redis-cli|telnet|nc|ab)\b/;
 
@@ -97,8 +98,8 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 	const { services, columns } = replicasView(view, shapeOf);
 	const { ways, recent, visits } = portRequests(view);
 	const last = [...visits, ...recent].map((journey) => flightOf(journey, view));
-	const own = last[visits.length];
-	const usual = own && visits.every(({ t }) => t - own.t < (own.isPast ? 0 : OWN_FIRST_MS)) ? own : last[0];
+	const current = currentRequest(view);
+	const usual = last.find(({ key }) => key === `request ${current?.seq}`) ?? last[0];
 	const published = services.flatMap(({ name, ports }) =>
 		ports
 			.filter(({ protocol, published: port }) => protocol === 'tcp' && port > 0)
@@ -177,6 +178,7 @@ function flightOf(journey: JourneyView, view: ClusterView): Flight {
 	const failure = failureOf(journey);
 	return {
 		key: isVisitor ? `site ${site}` : `request ${seq}`,
+		event: (failure && view.visitors.get(site)?.typicalFailure?.visit) ?? { cause: 0, ...journey, type: 'journey' },
 		n: request?.n,
 		by,
 		from: named(from),
@@ -192,7 +194,11 @@ function flightOf(journey: JourneyView, view: ClusterView): Flight {
 		text,
 		ms,
 		t,
-		seq: isVisitor ? failure && view.visitors.get(site)?.lastFailure?.seq : (request?.seqs.at(-1) ?? seq)
+		seq: isVisitor
+			? failure && view.visitors.get(site)?.lastFailure?.seq
+			: request && !request.isFollowed
+				? request.seqs.at(-1)
+				: seq
 	};
 }
 

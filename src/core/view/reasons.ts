@@ -21,7 +21,6 @@ const REASONS: Partial<Record<Type, readonly Type[]>> = {
 	'task.gone': [...DEEDS, 'service.change', 'node.state', 'task.state'],
 	restart: [...DEEDS, 'node.spec', 'node.state', 'task.state'],
 	'raft.role': [...DEEDS, 'node.spec', 'raft.role'],
-	'ingress.reply': ['ingress.balance'],
 	'classic.manager': [...DEEDS, 'discovery.key'],
 	'classic.engine': [...DEEDS, 'classic.manager'],
 	'discovery.key': [...DEEDS, 'classic.agent'],
@@ -45,7 +44,9 @@ const REASONS: Partial<Record<Type, readonly Type[]>> = {
 	// A fault says it all.
 	machine: ['command'],
 	'scheduler.wait': [],
+	'ingress.reply': [],
 	'ingress.fail': [],
+	journey: [],
 	visit: [],
 	health: [],
 	volume: [],
@@ -68,7 +69,7 @@ const STEPS = 5;
 export function reasonsOf(event: SeenEvent, find: Find): SeenEvent[] {
 	const nearest = reasonOf(event, find);
 	if (!nearest) return [];
-	const deed = isDeed(nearest) || nearest.type === 'ingress.balance' ? undefined : rootDeedOf(nearest, find);
+	const deed = isDeed(nearest) ? undefined : rootDeedOf(nearest, find);
 	return deed ? [nearest, deed] : [nearest];
 }
 
@@ -152,9 +153,6 @@ function isReason(cause: SeenEvent, event: SeenEvent, find: Find): boolean {
 			if (event.role === 'leader') return cause.role === 'candidate';
 			// Nobody becomes a follower because of their own election.
 			return event.role === 'follower' && cause.role !== 'follower' && cause.where !== event.where;
-		case 'ingress.balance':
-			// A proxy answers after its own request has been answered.
-			return event.type === 'ingress.reply' && cause.n === event.n;
 		case 'discovery.key':
 			return cause.op === 'expired' || cause.op === 'deleted';
 		default:

@@ -20,5 +20,6 @@ function fromOutside(journey: JourneyView): JourneyView[] {
 	const hasFailed = journey.failedAt !== undefined;
 	if (hasFailed) hop.failure = status >= 400 ? 'status' : status > 0 ? 'content' : 'no answer';
 	const way = [by, from.name, site, host, hop.to?.name, hop.port, status, hasFailed].join(' ');
-	return [{ ...journey, way, hops: [hop], ...(hasFailed && { failedAt: 0 }) }];
+	const { isLeftToLogs: _, ...seen } = journey;
+	return [{ ...seen, way, hops: [hop], ...(hasFailed && { failedAt: 0 }) }];
 }

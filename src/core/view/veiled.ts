@@ -32,19 +32,21 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 
 function fromOutside(visitors: VisitorsView): VisitorsView {
 	const who = visitors.site;
-	const seen = (failure: VisitFailure): VisitFailure =>
+	const seen = ({ failure, status }: NonNullable<VisitorsView['lastFailure']>): VisitFailure =>
 		failure.why === 'status' || failure.why === 'content' || failure.why === 'slow'
 			? { ...failure, who }
-			: failure.why === 'refused login' && failure.status >= 400
-				? { why: 'status', who, status: failure.status }
+			: status >= 400
+				? { why: 'status', who, status }
 				: { why: 'no page', who };
 	const { lastFailure: last, ticks } = visitors;
 	return {
 		...visitors,
 		isVeiled: true,
-		...(last && { lastFailure: { ...last, failure: seen(last.failure) } }),
+		recordedFailure: undefined,
+		typicalFailure: undefined,
+		...(last && { lastFailure: { ...last, failure: seen(last) } }),
 		ticks: ticks.map((tick) =>
-			tick.failure ? { ...tick, failure: { ...tick.failure, failure: seen(tick.failure.failure) } } : tick
+			tick.failure ? { ...tick, failure: { ...tick.failure, failure: seen(tick.failure) } } : tick
 		)
 	};
 }

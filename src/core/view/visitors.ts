@@ -1,17 +1,25 @@
-import type { VisitTally } from '../trace-events.ts';
 import type { ClusterView } from './cluster.ts';
-import { MOST_TICKS, type Tick, type VisitorsView } from './fold/visitors.ts';
+import { MOST_TICKS, visitCounts, type Tick, type VisitCounts, type VisitorsView } from './fold/visitors.ts';
+
+/** 'flaky': some are served between the failures. 'recovering': an outage seems to be ending. */
+type VisitorsState = 'stopped' | 'waiting' | 'served' | 'failing' | 'flaky' | 'recovering';
+
+/** So many of the last ticks decide whether an outage is total. */
+const RECENT_TICKS = 10;
+
+export function visitorsState({ everyMs, tally, inARow, ticks }: VisitorsView): VisitorsState {
+	if (everyMs === 0) return 'stopped';
+	if (!tally.isFailing) return tally.served === 0 ? 'waiting' : 'served';
+	// With one broken replica of several, a few are always served between two failures.
+	if (inARow.now > Math.max(2, inARow.most)) return 'recovering';
+	return inARow.most > 0 && ticks.slice(-RECENT_TICKS).some(({ served }) => served > 0) ? 'flaky' : 'failing';
+}
 
 /** The requests of a site's visitors over time. */
 export interface VisitorsStrip {
 	site: string;
-	/** They haven't been stopped. */
-	areComing: boolean;
-	tally: VisitTally;
-	/** Since the lesson's step began. */
-	failedInStep: number;
-	/** How many in a row have been served, if an outage seems to be ending; else 0. */
-	recovered: number;
+	state: VisitorsState;
+	counts: VisitCounts;
 	/** How long the outage has lasted; without one, how long nobody has failed. */
 	forMs: number;
 	isVeiled?: true;
@@ -48,12 +56,10 @@ export function visitorsStrips({ visitors, now, step }: ClusterView): VisitorsSt
 }
 
 function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt: number): VisitorsStrip {
-	const { site, everyMs, tally, failedInStep, inARow, lastFailure, tickMs, toldAt } = visitors;
+	const { site, tally, lastFailure, tickMs, toldAt } = visitors;
 	const ticks = visitors.ticks
 		.map((tick) => ({ ...tick, place: placeOf(tick.n * tickMs), isBeforeStep: (tick.n + 1) * tickMs <= stepAt }))
 		.filter(({ place }) => place >= 0);
-	// With one broken replica of several, a few are always served between two failures.
-	const recovered = tally.isFailing && inARow.now > Math.max(2, inARow.most) ? inARow.now : 0;
 	const stretches: Stretch[] = [];
 	for (const { n, place, served, failed, failure } of ticks) {
 		const stretch = stretches.at(-1);
@@ -64,10 +70,8 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 	}
 	return {
 		site,
-		areComing: everyMs > 0,
-		tally,
-		failedInStep,
-		recovered,
+		state: visitorsState(visitors),
+		counts: visitCounts([visitors]),
 		forMs: toldAt - tally.since,
 		lastFailure,
 		...(visitors.isVeiled && { isVeiled: true }),

@@ -68,10 +68,23 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 		hops
 	} as Extract<TraceEvent, { type: 'journey' }>;
 	if (failedAt !== undefined) event.failedAt = failedAt;
+	if (failedAt !== undefined && isLeftToLogs(hops[failedAt]!, status, view)) event.isLeftToLogs = true;
 	event.status = status;
 	event.text = status > 0 ? gistOf(answer) : '';
 	event.ms = net.sim.now - journey.begunAt;
+	journey.report = event;
 	net.sim.trace.emit(event);
+}
+
+/** An application that has a wrong address only answers with 500. Lessons let learners find the reason where they would in reality. */
+function isLeftToLogs({ from, failure }: Hop, status: number, { step, commands }: ClusterView): boolean {
+	const hasWrongAddress = from.kind === 'container' && (failure === 'unknown name' || failure === 'overlap');
+	return (
+		hasWrongAddress &&
+		status === 500 &&
+		step.number > 0 &&
+		!commands.some(({ line, code }) => code !== 1 && / logs /.test(line))
+	);
 }
 
 /** Of a visitor who was redirected, only the last request. */

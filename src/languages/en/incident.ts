@@ -71,8 +71,7 @@ export const incident = {
 	edit: (file: string): string => `Edit ${file}`,
 	visitors: 'What visitors went through',
 	allServed: (site: string, served: number): string => `${site}: all requests succeeded (${served}).`,
-	someFailed: (site: string, failed: number, all: number, yours: number): string =>
-		`${site}: ${failed} of ${all} requests failed${yours === failed ? '' : `, ${yours} of them after you took over`}.`,
+	someFailed: (site: string, failed: number, all: number): string => `${site}: ${failed} of ${all} requests failed.`,
 	lastFailure: (clock: string): string => `The last one failed at ${clock}.`,
 	learn: 'Learn more in'
 };

@@ -61,8 +61,7 @@ export const incident: IncidentWords = {
 	edit: (file) => `编辑 ${file}`,
 	visitors: '访客受到的影响',
 	allServed: (site, served) => `${site}：${served} 个请求全部成功。`,
-	someFailed: (site, failed, all, yours) =>
-		`${site}：${all} 个请求中有 ${failed} 个失败${yours === failed ? '' : `，其中 ${yours} 个发生在你接手之后`}。`,
+	someFailed: (site, failed, all) => `${site}：${all} 个请求中有 ${failed} 个失败。`,
 	lastFailure: (clock) => `最后一次失败是在 ${clock}。`,
 	learn: '相关课程：'
 };

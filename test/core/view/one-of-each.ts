@@ -125,6 +125,7 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		why
 	})),
 	{ type: 'command', where: 'mgr1', id: 1, line: 'docker node ls' },
+	{ type: 'command.part', where: 'mgr1', id: 1, line: 'docker node ls' },
 	{ type: 'command.end', where: 'mgr1', id: 1, line: 'docker node ls', code: 1, ms: 30 },
 	{ type: 'lesson.step', lesson: 'pi', step: 'init', number: 1 },
 	{ type: 'undo', where: 'mgr1' },

@@ -1,11 +1,13 @@
-<!-- @component One line about the last thing that happened (or the mark under the pointer): when, what, and because of what. -->
+<!-- @component One sentence about the learner's last action, about what's failing now, or about the mark under the pointer. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
+	import type { SeenEvent } from '../../../core/view/cluster.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
+	import { currentEvent } from './current-event.ts';
 	import { storyOf } from './explained.ts';
 	import Sentence from './Sentence.svelte';
 
@@ -21,8 +23,6 @@
 	let { session, hasTime = true, hasChain = true, children }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.explanation);
-	let event = $derived(session.isVeiled ? undefined : (session.selection.held ?? session.selection.latest));
-	let told = $derived(event && storyOf(session.facts.past).explain(event, settings.language));
 	let open = $state(false);
 
 	/** The pointer is moving over the line: once it rests there, the line goes on. */
@@ -40,6 +40,23 @@
 	}
 	let hasFocus = $state(false);
 	let isInUse = $derived(isHovered || hasFocus);
+	let shown: SeenEvent | undefined;
+	let event = $derived.by(() => {
+		const {
+			facts,
+			selection: { held, latest }
+		} = session;
+		if (session.isVeiled) return undefined;
+		if (held) return held;
+		if (facts.lookedAt && latest?.t === facts.lookedAt.t) return latest;
+		if (isInUse && shown && !facts.lookedAt) return shown;
+		void [facts.version, facts.beats];
+		const current = currentEvent(latest, facts.cluster, facts.past);
+		// The same object keeps the sentence from being measured again with every heartbeat.
+		if (JSON.stringify(current) !== JSON.stringify(shown)) shown = current;
+		return shown;
+	});
+	let told = $derived(event && storyOf(session.facts.past).explain(event, settings.language));
 	$effect(() => {
 		session.selection.useLine(isInUse);
 		return () => session.selection.useLine(false);
@@ -96,7 +113,7 @@
 					</div>
 				</Popover>
 			{/if}
-		{:else}
+		{:else if session.isVeiled || !session.selection.latest}
 			<p class="nothing">{session.isVeiled ? t.veiled : t.nothing}</p>
 		{/if}
 	</div>

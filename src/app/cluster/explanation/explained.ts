@@ -20,12 +20,26 @@ export interface Explained {
 export class Story extends StoryEvents {
 	explain(event: SeenEvent, language: Language): Explained {
 		let before = event;
-		const causes = reasonsOf(event, (seq) => this.find(seq)).map((cause) => {
-			const text = explainCause(cause, before, language);
-			before = cause;
-			return { event: cause, text };
-		});
+		const causes = reasonsOf(event, (seq) => this.find(seq))
+			.filter((cause) => !isEarlierAttempt(cause, event))
+			.map((cause) => {
+				const text = explainCause(this.narrowed(cause, event), before, language);
+				before = cause;
+				return { event: cause, text };
+			});
 		return { event, text: explain(event, language), causes, hasStory: causes.length > 0 || this.hasStory(event) };
+	}
+
+	/** If `cause` is a line of several commands, narrows it to the one that led to `effect`. */
+	private narrowed(cause: SeenEvent, effect: SeenEvent): SeenEvent {
+		if (cause.type !== 'command' || !/[;&|\n]/.test(cause.line)) return cause;
+		// The commands of a line share one chain of causes, so the last call to Docker on it tells them apart.
+		let link = effect;
+		while (link.type !== 'api.request' && link.cause > cause.seq) link = this.find(link.cause) ?? cause;
+		const part = this.events.findLast(
+			(one) => one.type === 'command.part' && one.id === cause.id && one.seq < link.seq
+		);
+		return part?.type === 'command.part' ? { ...cause, line: part.line } : cause;
 	}
 
 	private hasStory(event: SeenEvent): boolean {
@@ -38,9 +52,19 @@ export class Story extends StoryEvents {
 	chain(event: SeenEvent, language: Language): { event: SeenEvent; text: string }[] {
 		return chain(this.events, event.seq).flatMap((seq) => {
 			const link = this.find(seq);
-			return link ? [{ event: link, text: explain(link, language) }] : [];
+			return link ? [{ event: link, text: explain(this.narrowed(link, event), language) }] : [];
 		});
 	}
+}
+
+/** A task isn't running because an earlier attempt to start it went wrong. */
+function isEarlierAttempt(cause: SeenEvent, effect: SeenEvent): boolean {
+	const isRunning = effect.type === 'task.state' && effect.task.state === 'running';
+	return (
+		isRunning &&
+		cause.type === 'task.state' &&
+		(cause.task.state === 'rejected' || (cause.task.name !== effect.task.name && effect.task.slot > 0))
+	);
 }
 
 /** Tells these events, also those that are added later. */

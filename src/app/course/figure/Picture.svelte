@@ -4,6 +4,7 @@
 	import { diagramComponent, type DiagramProps } from '../../cluster/diagrams/diagram.ts';
 	import { providePlaces, Size } from '../../cluster/diagrams/frame/size.svelte.ts';
 	import { NARROW_BELOW } from '../../cluster/diagrams/frame/still.ts';
+	import RequestSentence from '../../cluster/explanation/RequestSentence.svelte';
 
 	interface Props
 		extends
@@ -54,6 +55,11 @@
 			onpick={ignore}
 			onmenu={ignore}
 		/>
+		{#if !asText && (figure.view === 'ingress' || figure.view === 'app')}<RequestSentence
+				{cluster}
+				{version}
+				{language}
+			/>{/if}
 	</div>{/if}
 
 <style>

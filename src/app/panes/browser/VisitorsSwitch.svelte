@@ -1,18 +1,23 @@
 <!-- @component Sends visitors to the page in the Browser tab, stops them, and counts them. -->
 <script lang="ts">
 	import { quoteArguments } from '../../../core/formats/shell-quote.ts';
+	import { visitCounts } from '../../../core/view/fold/visitors.ts';
+	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
 	let { session, site }: { session: Session; site: string } = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.web.visitors);
+	const bare = (address: string): string => address.replace(/^https?:\/\/|\/$/g, '');
 	let coming = $derived.by(() => {
 		// Visitors who are served only count as beats.
 		void [session.facts.version, session.facts.beats];
-		return [...session.facts.cluster.visitors.values()].filter(({ everyMs }) => everyMs > 0).map(({ tally }) => tally);
+		return [...session.facts.cluster.visitors.values()].filter(({ everyMs }) => everyMs > 0);
 	});
-	const sum = (key: 'served' | 'failed'): number => coming.reduce((total, tally) => total + tally[key], 0);
+	/** The visitors of the page in view. Those of other sites have their own strips. */
+	let counted = $derived(coming.length === 1 ? coming : coming.filter((one) => bare(one.site) === bare(site)));
 
 	function toggle(): void {
 		const machine = [...session.facts.cluster.machines.values()].find(({ power, paused }) => power === 'on' && !paused);
@@ -23,7 +28,9 @@
 </script>
 
 <span class="visitors">
-	{#if coming.length > 0}<span>{t.count(sum('served'), sum('failed'))}</span>{/if}
+	{#if counted.length > 0 && CLUSTER_WORDS[settings.language].now}<span
+			>{WORDS[settings.language].visitors.count(visitCounts(counted))}</span
+		>{/if}
 	<button class="button small" onclick={toggle}>{coming.length > 0 ? t.stop : t.send}</button>
 </span>
 

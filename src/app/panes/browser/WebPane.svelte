@@ -3,9 +3,10 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { addressIn, addressText, suggestedAddresses } from './address.ts';
+	import { addressIn, addressText, suggestedAddresses, withLogin } from './address.ts';
 	import { frameRights } from './frame-rights.ts';
 	import { frameSource, requestOf } from './page-source.ts';
+	import SignIn from './SignIn.svelte';
 	import VisitorsSwitch from './VisitorsSwitch.svelte';
 
 	let { session }: { session: Session } = $props();
@@ -24,11 +25,8 @@
 	let machine = $derived(web.address.machine || (session.machines[0]?.name ?? ''));
 	let shown = $derived(web.chosen ? addressText({ ...web.address, machine }) : (suggestions[0] ?? machine));
 
-	/** What answered: the last request of the browser. */
-	let answer = $derived.by(() => {
-		void session.facts.version;
-		return session.facts.cluster.requests.findLast(({ client }) => client === 'browser');
-	});
+	/** The page whose request for a password the learner has cancelled. */
+	let cancelled = $state.raw<typeof result>();
 
 	let field: HTMLElement;
 	let goButton: HTMLElement;
@@ -63,6 +61,16 @@
 		web.draft = undefined;
 		web.chosen = true;
 		void web.open(web.address.host?.trim() ?? addressOf(web.address.machine)).then(showAddress);
+	}
+
+	function signIn(user: string, password: string): void {
+		goButton.focus();
+		void web.load({ url: withLogin(result!.url, user, password), method: 'GET', body: '' }).then(showAddress);
+	}
+
+	function cancelSignIn(): void {
+		goButton.focus();
+		cancelled = result;
 	}
 
 	/** Where redirects have led. */
@@ -158,6 +166,8 @@
 				<Icon name="cross" size={18} />
 				<p><strong>{t.noPage}</strong> {sentence}</p>
 			</div>
+		{:else if result.wantsLogin && cancelled !== result}
+			<SignIn host={hostOf(result.url)} onsubmit={signIn} oncancel={cancelSignIn} />
 		{:else}
 			<iframe
 				title={t.pageOf(hostOf(result.url))}
@@ -170,7 +180,6 @@
 	{#if result && !web.loading}
 		<p class="foot">
 			{#if result.status > 0}<code>{result.status}</code>{/if}
-			{#if answer?.task && !result.failure}<span>{t.answered(answer.n, answer.task, answer.node)}</span>{/if}
 			<span>{t.took(result.ms)}</span>
 			{#if result.distrust}<span>{t.distrust[result.distrust]}</span>{/if}
 			<VisitorsSwitch {session} site={siteOf(result.url)} />

@@ -34,11 +34,28 @@ export function addressText({ machine, host = machine, isSecure, port, path }: A
 	return `${isSecure ? 'https://' : ''}${host}${port === (isSecure ? 443 : 80) ? '' : `:${port}`}${path === '/' ? '' : path}`;
 }
 
-/** The named sites that have had visitors, then each published port on each machine. */
-export function suggestedAddresses({ machines, visitors }: Pick<ClusterView, 'machines' | 'visitors'>): string[] {
-	const named = [...visitors.keys()].filter((site) => /^[a-z]/i.test(site)).map((site) => site.replace('http://', ''));
-	const published = [...machines.values()].flatMap(({ name, ports }) =>
-		ports.map(({ port }) => addressText({ machine: name, port, isSecure: port === 443, path: '/' }))
+/** A URL with a user name and a password. Only the characters that would end them early are escaped. */
+export function withLogin(url: string, user: string, password: string): string {
+	const login = `${user}:${password}`.replace(/[%@/?#]/g, encodeURIComponent);
+	return url.replace('://', () => `://${login}@`);
+}
+
+/** The usual ports of SSH, mail, databases and queues, which have no pages. */
+const NOT_HTTP = [22, 25, 1433, 3306, 5432, 5672, 6379, 11211, 27017];
+
+/** The sites that have had visitors, then each published web port on each machine. */
+export function suggestedAddresses(view: ClusterView): string[] {
+	const sites = [...view.visitors.keys()];
+	const named = sites.filter((site) => /^[a-z]/i.test(site)).map((site) => site.replace('http://', ''));
+	const others = [...(view.bestStore()?.services.values() ?? [])]
+		.flatMap(({ ports }) => ports)
+		.flatMap(({ target, published }) => (NOT_HTTP.includes(target) ? published : []));
+	const rank = (port: number): number => sites.findIndex((site) => Number.parseInt(site) === port);
+	const published = [...view.machines.values()].flatMap(({ name, ports }) =>
+		ports
+			.filter(({ port, protocol }) => protocol === 'tcp' && !others.includes(port))
+			.sort((a, b) => rank(b.port) - rank(a.port))
+			.map(({ port }) => addressText({ machine: name, port, isSecure: port === 443, path: '/' }))
 	);
 	return [...new Set([...named, ...published])];
 }

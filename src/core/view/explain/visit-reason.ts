@@ -1,20 +1,32 @@
-import type { VisitFailure } from '../../trace-events.ts';
+import type { FirewallVerdict, VisitFailure } from '../../trace-events.ts';
 
-/** Why a visitor failed, in English, which terminals speak in every language. */
+function firewallReason({ machine, action, chain, protocol, port }: FirewallVerdict): string {
+	const what =
+		protocol === 'esp' ? 'encrypted traffic (ESP)' : `port ${port}${protocol === 'tcp' ? '' : `/${protocol}`}`;
+	return `the firewall on ${machine} (${chain}) ${action}s ${what}`;
+}
+
+/** Why a request failed, in English, which terminals speak in every language. */
 export function visitReason(failure: VisitFailure): string {
 	switch (failure.why) {
 		case 'closed':
-			return `port ${failure.port} was closed`;
+			return `port ${failure.port} was closed${failure.machine ? ` on ${failure.machine}` : ''}`;
 		case 'no task':
 			return `${failure.service} had no running task`;
 		case 'unreachable':
-			return `${failure.machine} couldn't be reached`;
+			return failure.firewall ? firewallReason(failure.firewall) : `${failure.machine} couldn't be reached`;
 		case 'not listening':
 			return `${failure.who} wasn't listening on port ${failure.port}`;
 		case 'unknown name':
 			return `${failure.who} couldn't resolve ${failure.to}`;
 		case 'no route':
 			return `${failure.who} couldn't reach ${failure.to}`;
+		case 'no common network':
+			return `${failure.who} and ${failure.to} had no network in common`;
+		case 'no proxy route':
+			return `${failure.who} had no route for ${failure.to}`;
+		case 'no server':
+			return `${failure.who} had no working server for ${failure.to}`;
 		case 'overlap':
 			return `${failure.who} looked for ${failure.to} on an overlay network`;
 		case 'too large':

@@ -21,7 +21,7 @@ export function logVisit(logs: Map<string, VisitLog>, event: Extract<SeenEvent, 
 	const log = logs.get(site) ?? { served: [], failures: [], isServing: false };
 	logs.set(site, log);
 	const isFirst = tally.served + tally.failed === 1;
-	if (failure) log.failures.push({ t, ms, seq, failure });
+	if (failure) log.failures.push({ t, ms, seq, failure: event.reason?.value ?? failure });
 	else if (log.isServing && !isFirst) log.served.at(-1)!.to = t;
 	else log.served.push({ from: t, to: t });
 	log.isServing = !failure;

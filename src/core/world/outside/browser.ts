@@ -11,11 +11,12 @@ const OWN_NAMES = /\.(test|example|localhost|local|lan|internal|home\.arpa)$|(^|
 /**
  * The learner's own web browser. Names such as `blog.test` lead to the cluster, as if they were in the computer's hosts file.
  *
- * Not modelled: scripts, caches, images, and asking for a password. A page is one request.
+ * Not modelled: scripts, caches and images. A page is one request.
  */
 export class Browser {
 	private readonly computer: Computer;
 	private readonly cookies: CookieJar;
+	private readonly logins = new Map<string, string>();
 
 	constructor(net: Net, network: string) {
 		this.cookies = new CookieJar(net.sim);
@@ -24,11 +25,13 @@ export class Browser {
 	}
 
 	*open({ url: text, method, body }: PageRequest): Process<PageResult> {
-		const { computer, cookies } = this;
+		const { computer, cookies, logins } = this;
 		const url = parseUrl(text.trim());
 		if (!url) return noPage(text, 'no address', 0);
+		if (url.user !== undefined) logins.set(url.origin, url.user);
 		return yield* computer.load(url, method === 'POST' ? body : undefined, {
 			cookies,
+			logins,
 			machineOf: ({ host, port }) => (OWN_NAMES.test(host) ? computer.entrance(port, 0) : undefined)
 		});
 	}

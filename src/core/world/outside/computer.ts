@@ -1,5 +1,6 @@
 import type { CookieJar } from '../../shell/programs/cookies.ts';
 import { followed, type Url } from '../../shell/programs/url.ts';
+import { base64 } from '../../formats/base64.ts';
 import { askHttp, type HttpAnswer } from '../../formats/http/client.ts';
 import { invariant } from '../../sim/invariant.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
@@ -22,6 +23,8 @@ const keyOf = memoized((port: number): string => `tcp/${port}`);
 /** What differs between those who open pages. */
 export interface Habits {
 	cookies: CookieJar;
+	/** 'name:password' by origin. */
+	logins?: ReadonlyMap<string, string>;
 	/** Chooses among the addresses of a name. */
 	turn?: number;
 	/** Where a name leads that's no machine's. */
@@ -88,6 +91,7 @@ export class Computer {
 					contentType,
 					body: answer.body,
 					ms: sim.now - begun,
+					...(status === 401 && /^basic\b/i.test(headerOf(headers, 'www-authenticate') ?? '') && { wantsLogin: true }),
 					...(distrust && { distrust })
 				};
 			}
@@ -100,7 +104,7 @@ export class Computer {
 	private *exchange(
 		url: Url,
 		form: string | undefined,
-		{ cookies, machineOf, turn = 0 }: Habits
+		{ cookies, logins, machineOf, turn = 0 }: Habits
 	): Process<(HttpAnswer & Pick<PageResult, 'distrust'>) | PageFailure> {
 		const { net } = this;
 		if (url.scheme !== 'http' && url.scheme !== 'https') return 'no address';
@@ -129,6 +133,8 @@ export class Computer {
 				['User-Agent', AGENT],
 				['Accept', 'text/html,*/*;q=0.8']
 			];
+			const login = logins?.get(url.origin);
+			if (login !== undefined) headers.push(['Authorization', `Basic ${base64(login)}`]);
 			if (pairs.length > 0) headers.push(['Cookie', pairs.join('; ')]);
 			if (form !== undefined) headers.push(['Content-Type', 'application/x-www-form-urlencoded']);
 			const method = form === undefined ? 'GET' : 'POST';

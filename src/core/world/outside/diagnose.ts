@@ -39,6 +39,9 @@ export function servicesOn({ legs }: Journey, view: ClusterView): string[] {
 export function diagnose(visit: Visit): Finding {
 	const { legs } = visit.journey;
 	const containers = legs.filter((leg) => leg.kind === 'container');
+	// Whoever waits behind a link that loses packets isn't to blame.
+	const lossy = containers.findLast(({ isTooLarge }) => isTooLarge);
+	if (lossy) return obstacleAt(lossy, visit)!;
 	for (const [i, leg] of [...legs.entries()].reverse()) {
 		const sender = legs
 			.slice(0, i)

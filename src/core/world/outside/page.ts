@@ -22,6 +22,8 @@ export interface PageResult {
 	/** Virtual milliseconds it took. */
 	ms: number;
 	failure?: PageFailure;
+	/** The site asks for a user name and a password (HTTP Basic). They're sent as part of the next URL. */
+	wantsLogin?: true;
 	/** Why a real browser would warn about the server's certificate. */
 	distrust?: Distrust | 'wrong name';
 }

@@ -44,9 +44,9 @@ export function* visitorsCommand({ argv, stdout, stderr, machine }: Sys, visitor
 
 const time = (ms: number): string => formatDuration(ms * 1e6);
 
-function report({ site, everyMs, tally, lastFailure }: VisitorsView, now: number): string {
+function report({ site, everyMs, tally, lastFailure, recordedFailure }: VisitorsView, now: number): string {
 	const since = (t: number): string => time(Math.round((now - t) / 1000) * 1000);
 	const state = everyMs === 0 ? ', stopped' : tally.isFailing ? `, failing for ${since(tally.since)}` : '';
-	const last = lastFailure ? `  last failure, ${since(lastFailure.t)} ago: ${visitReason(lastFailure.failure)}\n` : '';
+	const last = lastFailure ? `  last failure, ${since(lastFailure.t)} ago: ${visitReason(recordedFailure!)}\n` : '';
 	return `${site}: ${tally.served} served, ${tally.failed} failed${state}\n${last}`;
 }

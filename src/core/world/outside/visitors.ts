@@ -4,6 +4,8 @@ import { Journey } from '../../sim/journey.ts';
 import type { Net } from '../../sim/net.ts';
 import { andThen } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
+import { Unwritten } from '../../sim/unwritten.ts';
+import { reasonOfVisit } from '../../view/request-account.ts';
 import type { ClusterView } from '../../view/cluster.ts';
 import { Computer, noPage } from './computer.ts';
 import { diagnose, servicesOn } from './diagnose.ts';
@@ -121,7 +123,7 @@ export class Visitors {
 				via,
 				status: page.status,
 				ms: page.ms,
-				...(found && { failure: found.failure }),
+				...(found && { failure: found.failure, reason: new Unwritten(reasonOfVisit(journey.report, found.failure)) }),
 				...counted
 			})
 		);

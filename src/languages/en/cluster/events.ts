@@ -208,6 +208,7 @@ export const events: Sentences = {
 	'net.recv': ({ from, to }) => `${to} received a message from ${from}`,
 	'net.drop': ({ from, to, why }) => `a message from ${from} to ${to} was lost because ${DROPPED[why]}`,
 	command: ({ where, line }) => `you ran ${commandText(line)} on ${where}`,
+	'command.part': ({ where, line }) => `you ran ${commandText(line)} on ${where}`,
 	'command.end': ({ where, line, code }) =>
 		`${commandText(line)} ${code === 0 ? 'finished' : 'failed'} on ${where}${code === 0 ? '' : ` with exit code ${code}`}`,
 	undo: () => 'you asked to undo the last command or fault',

@@ -36,12 +36,10 @@ export const ingress = {
 		title: 'No swarm yet',
 		text: 'The routing mesh only works in a swarm. Run docker swarm init to create one.'
 	},
-	noRequests: 'Send a request with curl to see which way it takes.',
 	nothingPublished: 'No service has published a port yet.',
 	outside: 'outside',
 	heads: { client: 'Request to', port: 'Port', other: 'Other port' },
 	container: (image: string): string => `${image} container`,
-	unpublished: (port: number): string => `No service publishes port ${port}.`,
 	rules: { ingress: 'routing mesh', host: 'host mode', container: 'docker run -p', '': '' },
 	onPort: (port: number): string => `port ${port}`,
 	answers: (n: number): string => `${count(n, 'request')} answered`,
@@ -56,8 +54,6 @@ export const ingress = {
 		if (by === 'visitor' || by === 'browser') return by;
 		return from.kind === 'container' ? from.name : program || 'client';
 	},
-	tally: (requests: number, failures: number): string =>
-		`${count(requests, 'request')}${failures > 0 ? `, ${failures} failed` : ''}`,
 	total: (requests: number, failures: number): string =>
 		`There ${requests === 1 ? 'has' : 'have'} been ${count(requests, 'request')}${failures > 0 ? `, and ${failures} failed` : ''}.`,
 	published({ service, port, target, mode }: PublishedPort, open: number, nodes: number): string {
@@ -66,39 +62,6 @@ export const ingress = {
 		return mode === 'host'
 			? `Port ${port} is only open on the nodes that are running ${service}, and leads to its port ${target}.`
 			: `Port ${port} is open on ${where} and leads to port ${target} of ${service}.`;
-	},
-	waiting: ({ path }: Flight): string => `The request is waiting for an answer from ${receiver(path.at(-1)!)}.`,
-	answered({ path, hadReplica, address }: Flight): string {
-		const last = path.findLast(({ status }) => status > 0) ?? path.at(-1)!;
-		const { from, to, service, rule } = last;
-		if (last !== path[1] || !to || rule === 'container') return `${receiver(last)} answered the request to ${address}.`;
-		if (to.machine === from.machine) return `${from.name} answered with its own ${service} task.`;
-		return hadReplica
-			? `${from.name} had its own ${service} task, but it was the turn of ${receiver(last)}.`
-			: `${from.name} had no ${service} task, but it still answered.`;
-	},
-	failed({ path, address }: Flight, failure: HopFailure): string {
-		const hop = path.at(-1)!;
-		const [from, to] = [hop.from.name, receiver(hop)];
-		const why = {
-			closed: `port ${hop.port} was closed on ${hop.to?.name}`,
-			'no task': `${to} had no running task`,
-			unreachable: `${from} couldn't reach ${to}`,
-			'not listening': `${to} wasn't listening on port ${hop.port}`,
-			overlap: `${from} looked for ${to} on an overlay network`,
-			'too large': `large packets got lost between ${from} and ${to}`,
-			ended: `${to} had stopped`,
-			'no common network': `${from} and ${to} had no network in common`,
-			'unknown name': `${from} couldn't resolve ${hop.name}`,
-			'no route': `${from} had no route to ${to}`,
-			'no proxy route': `${to} had no route for ${address}`,
-			'no server': `${to} had no working server to pass it to`,
-			'refused login': `${to} refused the login from ${from}`,
-			status: `${to} answered with status ${hop.status}`,
-			content: `${to} sent the wrong page`,
-			'no answer': `${to} didn't answer`
-		}[failure];
-		return `The request failed because ${why}.`;
 	},
 	hop(hop: Hop): string {
 		const { from, to, rule, order = [] } = hop;

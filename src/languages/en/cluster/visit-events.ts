@@ -1,12 +1,38 @@
 import type { Sentences } from '../../../core/view/explain.ts';
 import { visitReason } from '../../../core/view/explain/visit-reason.ts';
+import { shownReason } from '../../../core/view/fold/visitors.ts';
+import { accountOf } from '../../../core/view/request-account.ts';
+
+/** A site can be just a port: '8080', '8080/shop'. */
+export const siteName = (site: string): string => (/^\d+(\/|$)/.test(site) ? `port ${site}` : site);
 
 export const visitEvents: Pick<Sentences, 'visitors' | 'visit' | 'journey'> = {
-	journey: ({ from, host, count, failedAt }) =>
-		`a request from ${from.name} to ${host} ${count === 0 ? 'was waiting for an answer' : failedAt === undefined ? 'got through' : 'failed'}`,
-	visitors: ({ site, everyMs }) => `visitors ${everyMs > 0 ? 'started' : 'stopped'} coming to ${site}`,
-	visit({ site, failure, tally }) {
-		if (failure) return `a visitor couldn't open ${site} because ${visitReason(failure)}`;
-		return `visitors can open ${site}${tally.failed > 0 ? ' again' : ''}`;
+	journey(journey) {
+		const { outcome, sender, address, status, receiver, via, reason, passed } = accountOf(journey);
+		const { by, url } = journey;
+		const kind = url === '' && status === 0 ? 'connection' : 'request';
+		const request = sender
+			? `the ${kind} from ${sender} to ${address}`
+			: `${by === 'visitor' ? "a visitor's" : 'your'} ${kind} to ${address}`;
+		const who =
+			receiver?.kind === 'container' ? `${receiver.name} on ${receiver.machine}` : (receiver?.name ?? address);
+		const withStatus = status >= 300 ? ` with status ${status}` : '';
+		if (outcome === 'waiting') return `${request} is waiting for an answer`;
+		if (outcome === 'failed') return `${request} failed${withStatus}${reason ? ` because ${visitReason(reason)}` : ''}`;
+		const mesh = via ? ' through the routing mesh' : '';
+		if (outcome === 'answered') return `${who} answered ${request}${withStatus || mesh}`;
+		const reached = receiver?.kind === 'container' ? `reached ${who}` : 'got through';
+		if (!passed) return `${request} ${reached}${mesh}`;
+		const { chain, machine, port } = passed;
+		const why = chain === 'DOCKER-USER' ? `no ${chain} rule on ${machine} drops` : `the firewall on ${machine} allows`;
+		return `${request} ${reached} because ${why} port ${port}`;
+	},
+	visitors: ({ site, everyMs }) => `visitors ${everyMs > 0 ? 'started' : 'stopped'} coming to ${siteName(site)}`,
+	visit(visit) {
+		const [site, reason] = [siteName(visit.site), shownReason(visit)];
+		if (reason?.why === 'status')
+			return `${reason.who} answered a visitor's request to ${site} with status ${reason.status}`;
+		if (reason) return `a visitor's request to ${site} failed because ${visitReason(reason)}`;
+		return `visitors can reach ${site}${visit.tally.failed > 0 ? ' now' : ''}`;
 	}
 };

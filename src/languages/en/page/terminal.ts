@@ -64,7 +64,13 @@ export const terminal = {
 		empty: 'This browser is on the same network as your machines. Type an address, such as a machine and a port.',
 		noPage: "This page can't be opened.",
 		pageOf: (host: string): string => `Page from ${host}`,
-		answered: (n: number, task: string, node: string): string => `request ${n}, answered by ${task} on ${node}`,
+		signIn: {
+			title: (host: string): string => `Sign in to ${host}`,
+			user: 'User name',
+			password: 'Password',
+			submit: 'Sign in',
+			cancel: 'Cancel'
+		},
 		took: (ms: number): string => (ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`),
 		distrust: {
 			'self-signed': 'A real browser would warn you: the certificate is self-signed.',
@@ -76,8 +82,7 @@ export const terminal = {
 		},
 		visitors: {
 			send: 'Send visitors',
-			stop: 'Stop visitors',
-			count: (served: number, failed: number): string => `${served} served, ${failed} failed`
+			stop: 'Stop visitors'
 		},
 		failures: {
 			refused: (host: string): string => `${host} refused the connection.`,

@@ -194,6 +194,7 @@ export const events: Sentences = {
 	'net.recv': ({ from, to }) => `${to} 收到了 ${from} 的消息`,
 	'net.drop': ({ from, to, why }) => `${from} 发给 ${to} 的消息丢失了，因为${DROPPED[why]}`,
 	command: ({ where, line }) => `你在 ${where} 上执行了 ${commandText(line)}`,
+	'command.part': ({ where, line }) => `你在 ${where} 上执行了 ${commandText(line)}`,
 	'command.end': ({ where, line, code }) =>
 		`${where} 上的 ${commandText(line)} 执行${code === 0 ? '完毕' : `失败，退出码为 ${code}`}`,
 	undo: () => '你要撤销上一条命令或故障',

@@ -9,12 +9,10 @@ export const ingress: Words['ingress'] = {
 	noTask: '没有任务',
 	noService: { title: '还没有发布端口', text: '用 --publish 创建一个服务，就能在这里看到请求怎样到达它的任务。' },
 	noSwarm: { title: '还没有集群', text: '有了集群才有路由网格。执行 docker swarm init 可以创建一个集群。' },
-	noRequests: '用 curl 发一个请求，就能看到它经过的路径。',
 	nothingPublished: '还没有服务发布端口。',
 	outside: '集群外',
 	heads: { client: '请求地址', port: '端口', other: '其他端口' },
 	container: (image) => `${image} 容器`,
-	unpublished: (port) => `没有服务发布 ${port} 端口。`,
 	rules: { ingress: '路由网格', host: 'host 模式', container: 'docker run -p', '': '' },
 	onPort: (port) => `${port} 端口`,
 	answers: (n) => `响应了 ${n} 个请求`,
@@ -46,47 +44,13 @@ export const ingress: Words['ingress'] = {
 		if (by === 'visitor' || by === 'browser') return by === 'visitor' ? '访客' : '浏览器';
 		return from.kind === 'container' ? from.name : program || '客户端';
 	},
-	tally: (requests, failures) => `${requests} 个请求${failures > 0 ? `，${failures} 个失败` : ''}`,
-	total: (requests, failures) => `共有 ${ingress.tally(requests, failures)}。`,
+	total: (requests, failures) => `共有 ${requests} 个请求${failures > 0 ? `，${failures} 个失败` : ''}。`,
 	published({ service, port, target, mode }, open, nodes) {
 		const where =
 			open < nodes ? ` ${nodes} 个节点中的 ${open} 个` : nodes === 1 ? '唯一的节点' : `全部 ${nodes} 个节点`;
 		return mode === 'host'
 			? `${port} 端口只在运行 ${service} 的节点上开放，转发到它的 ${target} 端口。`
 			: `${port} 端口在${where}上开放，转发到 ${service} 的 ${target} 端口。`;
-	},
-	waiting: ({ path }) => `请求还在等待 ${receiver(path.at(-1)!)} 响应。`,
-	answered({ path, hadReplica, address }) {
-		const last = path.findLast(({ status }) => status > 0) ?? path.at(-1)!;
-		const { from, to, service, rule } = last;
-		if (last !== path[1] || !to || rule === 'container') return `${receiver(last)} 响应了发往 ${address} 的请求。`;
-		if (to.machine === from.machine) return `${from.name} 用自己的 ${service} 任务响应了请求。`;
-		return hadReplica
-			? `${from.name} 自己也有 ${service} 任务，但这次轮到了 ${receiver(last)}。`
-			: `${from.name} 上没有 ${service} 任务，但照样能响应。`;
-	},
-	failed({ path, address }, failure) {
-		const hop = path.at(-1)!;
-		const [from, to] = [hop.from.name, receiver(hop)];
-		const why = {
-			closed: `${hop.to?.name} 没有开放 ${hop.port} 端口`,
-			'no task': `${to} 没有运行中的任务`,
-			unreachable: `${from} 连不上 ${to}`,
-			'not listening': `${to} 没有监听 ${hop.port} 端口`,
-			overlap: `${from} 把 ${to} 当成了覆盖网络里的地址`,
-			'too large': `${from} 和 ${to} 之间丢失了较大的数据包`,
-			ended: `${to} 已经停止`,
-			'no common network': `${from} 和 ${to} 没有共同的网络`,
-			'unknown name': `${from} 无法解析 ${hop.name}`,
-			'no route': `${from} 没有通往 ${to} 的路由`,
-			'no proxy route': `${to} 没有匹配 ${address} 的路由`,
-			'no server': `${to} 没有可用的后端`,
-			'refused login': `${to} 拒绝了 ${from} 的登录`,
-			status: `${to} 返回了状态码 ${hop.status}`,
-			content: `${to} 返回的页面内容不对`,
-			'no answer': `${to} 没有响应`
-		}[failure];
-		return `请求失败了，因为 ${why}。`;
 	},
 	hop(hop) {
 		const { from, to, rule, order = [] } = hop;

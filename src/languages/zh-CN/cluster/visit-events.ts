@@ -1,20 +1,36 @@
-import type { VisitFailure } from '../../../core/trace-events.ts';
+import type { FirewallVerdict, VisitFailure } from '../../../core/trace-events.ts';
 import type { Sentences } from '../../../core/view/explain.ts';
+import { shownReason } from '../../../core/view/fold/visitors.ts';
+import { accountOf } from '../../../core/view/request-account.ts';
+
+function firewallReason({ machine, action, chain, protocol, port }: FirewallVerdict): string {
+	const what =
+		protocol === 'esp' ? '加密流量（ESP）' : `发往 ${port}${protocol === 'tcp' ? '' : `/${protocol}`} 端口的数据包`;
+	return `${machine} 的防火墙（${chain}）${action === 'drop' ? '丢弃' : '拒绝'}了${what}`;
+}
+
+export const siteName = (site: string): string => (/^\d+(\/|$)/.test(site) ? `端口 ${site}` : ` ${site}`);
 
 export function reason(failure: VisitFailure): string {
 	switch (failure.why) {
 		case 'closed':
-			return `${failure.port} 端口没有开放`;
+			return `${failure.machine ? `${failure.machine} 的 ` : ''}${failure.port} 端口没有开放`;
 		case 'no task':
 			return `${failure.service} 没有正在运行的任务`;
 		case 'unreachable':
-			return `${failure.machine} 无法连接`;
+			return failure.firewall ? firewallReason(failure.firewall) : `${failure.machine} 无法连接`;
 		case 'not listening':
 			return `${failure.who} 没有监听 ${failure.port} 端口`;
 		case 'unknown name':
 			return `${failure.who} 无法解析 ${failure.to}`;
 		case 'no route':
 			return `${failure.who} 连不上 ${failure.to}`;
+		case 'no common network':
+			return `${failure.who} 和 ${failure.to} 没有共同的网络`;
+		case 'no proxy route':
+			return `${failure.who} 没有匹配 ${failure.to} 的路由`;
+		case 'no server':
+			return `${failure.who} 没有能处理 ${failure.to} 的后端`;
 		case 'overlap':
 			return `${failure.who} 把 ${failure.to} 当成了覆盖网络里的地址`;
 		case 'too large':
@@ -35,11 +51,27 @@ export function reason(failure: VisitFailure): string {
 }
 
 export const visitEvents: Pick<Sentences, 'visitors' | 'visit' | 'journey'> = {
-	journey: ({ from, host, count, failedAt }) =>
-		`${from.name} 发往 ${host} 的请求${count === 0 ? '还在等待响应' : failedAt === undefined ? '成功了' : '失败了'}`,
-	visitors: ({ site, everyMs }) => `访客${everyMs > 0 ? '开始' : '不再'}访问 ${site}`,
-	visit({ site, failure, tally }) {
-		if (failure) return `有访客打不开 ${site}，因为 ${reason(failure)}`;
-		return `访客${tally.failed > 0 ? '又' : ''}能正常打开 ${site}${tally.failed > 0 ? ' 了' : ''}`;
+	journey(journey) {
+		const { outcome, sender, address, status, receiver, via, reason: failure, passed } = accountOf(journey);
+		const { by, url } = journey;
+		const from = sender ? `${sender} ` : by === 'visitor' ? '访客' : '你';
+		const request = `${from}对 ${address} 的${url === '' && status === 0 ? '连接' : '请求'}`;
+		const who =
+			receiver?.kind === 'container' ? `${receiver.machine} 上的 ${receiver.name}` : (receiver?.name ?? address);
+		const withStatus = status >= 300 ? `（状态码 ${status}）` : '';
+		if (outcome === 'waiting') return `${request}还在等待响应`;
+		if (outcome === 'failed') return `${request}失败了${withStatus}${failure ? `，因为 ${reason(failure)}` : ''}`;
+		const mesh = via ? '通过路由网格' : '';
+		if (outcome === 'answered') return `${who} ${mesh}响应了${sender ? ' ' : ''}${request}${withStatus}`;
+		if (!passed) return `${request}${mesh}到达了 ${who}`;
+		const { chain, machine, port } = passed;
+		return `${request}到达了 ${who}，因为 ${machine} 的${chain === 'DOCKER-USER' ? ` ${chain} 链没有拦截` : '防火墙放行了'} ${port} 端口`;
+	},
+	visitors: ({ site, everyMs }) => `访客${everyMs > 0 ? '开始' : '不再'}访问${siteName(site)}`,
+	visit(visit) {
+		const [site, failure] = [siteName(visit.site), shownReason(visit)];
+		if (failure?.why === 'status') return `访客访问${site} 时，${reason(failure)}`;
+		if (failure) return `有访客访问${site} 失败，因为 ${reason(failure)}`;
+		return visit.tally.failed > 0 ? `访客现在能正常访问${site} 了` : `访客能正常访问${site}`;
 	}
 };

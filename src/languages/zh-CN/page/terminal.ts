@@ -59,7 +59,7 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes' | 'web'> = {
 		empty: '这个浏览器和你的机器在同一个网络里。在地址栏输入地址，比如机器名加端口。',
 		noPage: '无法打开这个页面。',
 		pageOf: (host) => `来自 ${host} 的页面`,
-		answered: (n, task, node) => `请求 ${n}，由 ${node} 上的 ${task} 响应`,
+		signIn: { title: (host) => `登录 ${host}`, user: '用户名', password: '密码', submit: '登录', cancel: '取消' },
 		took: (ms) => (ms < 1000 ? `${ms} 毫秒` : `${(ms / 1000).toFixed(1)} 秒`),
 		distrust: {
 			'self-signed': '真实的浏览器会发出警告：证书是自签名的。',
@@ -71,8 +71,7 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes' | 'web'> = {
 		},
 		visitors: {
 			send: '模拟访客',
-			stop: '停止访客',
-			count: (served, failed) => `成功 ${served} 次，失败 ${failed} 次`
+			stop: '停止访客'
 		},
 		failures: {
 			refused: (host) => `${host} 拒绝了连接。`,

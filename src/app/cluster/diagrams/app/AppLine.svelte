@@ -26,7 +26,9 @@
 			app.link(calledIn(view, link.from, language), calledIn(view, link.to, language)),
 			...link.names,
 			all > 0 ? app.requests(all) : app.basis[link.basis],
-			...(link.isFailing && link.failure ? [app.failed(link.failure.count, all), app.reason(link.failure)] : [])
+			...(link.isFailing && link.failure
+				? [app.failed(link.failure.count, link.failure.total), app.reason(link.failure)]
+				: [])
 		].join(comma);
 	});
 </script>

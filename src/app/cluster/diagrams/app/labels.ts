@@ -63,10 +63,10 @@ export function linkLabels(links: readonly AppLink[], places: Places, words: Wor
 			: as(look, look === 'name' ? wrapName(text, width, 11) : wrap(text, width, 11, 'sans', 600));
 
 	for (const link of links) {
-		const { failure, isFailing, failed, passed } = link;
+		const { failure, isFailing } = link;
 		if (!failure || !isFailing) continue;
 		const reason = (width: number): Line[] => wrapped('reason', words.app.reason(failure), width);
-		const count = words.app.failed(failure.count, failed + passed);
+		const count = words.app.failed(failure.count, failure.total);
 		if (!put(link, [1], (width) => [...reason(width), ...wrapped('count', count, width)])) put(link, [1, -1], reason);
 	}
 	for (const link of sort(links, ({ isFailing }) => !isFailing)) {

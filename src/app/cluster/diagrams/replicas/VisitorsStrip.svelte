@@ -83,7 +83,7 @@ Those of earlier steps are grey. Takes a `VisitorsStrip`.
 	{/key}
 	<p class="status page-sized">
 		{#if stressed}<strong>{stressed}</strong>{/if}{status}
-		{#if strip.lastFailure && !strip.isVeiled && (strip.failedInStep > 0 || strip.tally.isFailing)}
+		{#if strip.lastFailure && !strip.isVeiled && strip.counts.failed > 0}
 			<button
 				data-menu="visit"
 				data-seq={strip.lastFailure.seq}

@@ -13,7 +13,6 @@
 	import { deedsOf, ownDeeds, problemAt, visitorsOf } from './account.ts';
 	import { tryAnother } from './acts.ts';
 	import Deeds from './Deeds.svelte';
-	import { isRecovering } from './recovering.ts';
 	import Remarks from './Remarks.svelte';
 	import { wordsIn } from './words.ts';
 
@@ -30,16 +29,15 @@
 	});
 	let fixedAt = $derived(session.facts.presentLesson?.moments?.fixed);
 	let canHaveRisks = $derived(!!lesson.incident!.remarks || checksOf(lesson.steps[0]!).some(({ keep }) => keep));
-	let isCatchingUp = $derived(isRecovering(session));
 	let inputs = $state.raw<readonly Input[]>([]);
 	$effect(() => {
 		if (openedAt < Infinity) void untrack(() => session.recording()).then((recording) => (inputs = recording.inputs));
 	});
-	// These are counted when the debrief opens, and the visitors once more when their outage ends.
+	// The learner's commands are counted when the debrief opens.
 	let own = $derived(ownDeeds(session.facts.present.cluster, inputs, session.arrival, openedAt));
 	let visitors = $derived.by(() => {
-		void [inputs, isCatchingUp];
-		return visitorsOf(session.facts.present.cluster, session.facts.past.events, session.arrival);
+		void [session.facts.version, session.facts.traffic];
+		return visitorsOf(session.facts.present.cluster);
 	});
 	let route = $derived(deedsOf(solutionOf(lesson.steps[0]!), lesson));
 	let taught = $derived(lessons.find(({ id }) => id === cause.lesson.split('/')[0]));
@@ -100,9 +98,9 @@
 		</div>
 
 		{#if visitors.length > 0}<h3>{t.visitors}</h3>{/if}
-		{#each visitors as { site, served, failed, sinceArrival, lastFailure } (site)}
+		{#each visitors as { site, failed, total, lastFailure } (site)}
 			<p>
-				{failed === 0 ? t.allServed(site, served) : t.someFailed(site, failed, served + failed, sinceArrival)}
+				{failed === 0 ? t.allServed(site, total) : t.someFailed(site, failed, total)}
 				{lastFailure === undefined ? '' : t.lastFailure(formatClock(lastFailure))}
 			</p>
 		{/each}

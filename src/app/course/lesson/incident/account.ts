@@ -4,6 +4,7 @@ import { arrivalIn } from '../../../../core/lesson/incident/incident.ts';
 import { typable } from '../../../../core/lesson/incident/typable.ts';
 import type { Action, Lesson } from '../../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../../core/view/cluster.ts';
+import { visitCounts } from '../../../../core/view/fold/visitors.ts';
 import { isFileInput } from '../../../../core/world/file-inputs.ts';
 import type { Input } from '../../../../core/world/recording.ts';
 
@@ -45,25 +46,18 @@ export function ownDeeds({ commands }: ClusterView, inputs: readonly Input[], fr
 
 export interface Suffered {
 	site: string;
-	served: number;
 	failed: number;
-	/** Of those that failed: after the learner had arrived. */
-	sinceArrival: number;
+	total: number;
 	lastFailure: number | undefined;
 }
 
-/** The visitors of each site. Served ones aren't among the events, so those are counted until now. */
-export function visitorsOf({ visitors }: ClusterView, events: readonly SeenEvent[], arrival: number): Suffered[] {
-	return [...visitors.values()].map(({ site, tally }) => {
-		const failures = events.filter((event) => event.type === 'visit' && event.site === site && event.failure);
-		return {
-			site,
-			served: tally.served,
-			failed: Math.max(tally.failed, failures.length),
-			sinceArrival: failures.filter(({ t }) => t >= arrival).length,
-			lastFailure: failures.at(-1)?.t
-		};
-	});
+/** The visitors of each site, counted as everywhere else on the page. */
+export function visitorsOf({ visitors }: ClusterView): Suffered[] {
+	return [...visitors.values()].map((one) => ({
+		site: one.site,
+		...visitCounts([one]),
+		lastFailure: one.lastFailure?.t
+	}));
 }
 
 const CHANGES: readonly SeenEvent['type'][] = ['service.change', 'object.change', 'node.spec', 'engine.swarm', 'fault'];

@@ -1,0 +1,24 @@
+<!-- @component The explanation line's sentence about requests, for embeds and figures, which have no such line. -->
+<script lang="ts">
+	import type { ClusterView } from '../../../core/view/cluster.ts';
+	import { requestSentence } from '../../../core/view/current-request.ts';
+	import type { Language } from '../../../languages/table.ts';
+
+	let { cluster, version, language }: { cluster: ClusterView; version: number; language: Language } = $props();
+	let text = $derived.by(() => {
+		void version;
+		return requestSentence(cluster, language);
+	});
+</script>
+
+{#if text}<p class="request-sentence page-sized">{text}</p>{/if}
+
+<style>
+	p {
+		flex: none;
+		margin: 0;
+		padding: 0.25rem 0.75rem;
+		font: 400 0.8125rem/1.125rem var(--sans);
+		overflow-wrap: anywhere;
+	}
+</style>

@@ -1,0 +1,70 @@
+<!-- @component Asks for a user name and a password, as browsers do when a site wants HTTP Basic authentication. -->
+<script lang="ts">
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+
+	interface Props {
+		host: string;
+		onsubmit: (user: string, password: string) => void;
+		oncancel: () => void;
+	}
+
+	let { host, onsubmit, oncancel }: Props = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.web.signIn);
+	let user = $state('');
+	let password = $state('');
+
+	function submit(event: Event): void {
+		event.preventDefault();
+		onsubmit(user, password);
+	}
+
+	/** The form only takes the focus from the browser itself: the learner may be typing elsewhere by now. */
+	function takeFocus(field: HTMLElement): void {
+		if (document.activeElement?.contains(field) || field.closest('.web')?.contains(document.activeElement))
+			field.focus();
+	}
+</script>
+
+<form aria-label={t.title(host)} onsubmit={submit}>
+	<p>{t.title(host)}</p>
+	<label
+		>{t.user}<input bind:value={user} autocomplete="off" autocapitalize="off" spellcheck="false" use:takeFocus /></label
+	>
+	<label>{t.password}<input bind:value={password} type="password" autocomplete="off" /></label>
+	<button class="button small">{t.submit}</button>
+	<button class="button ghost small" type="button" onclick={oncancel}>{t.cancel}</button>
+</form>
+
+<style>
+	form {
+		display: flex;
+		flex-wrap: wrap;
+		place-content: start;
+		align-items: end;
+		gap: 0.5rem;
+		padding: 1rem;
+		overflow: auto;
+	}
+
+	p {
+		width: 100%;
+		font-weight: 600;
+	}
+
+	label {
+		display: grid;
+		gap: 0.125rem;
+	}
+
+	input {
+		width: 10rem;
+		min-height: max(1.75rem, var(--hit));
+		padding: 0 0.5rem;
+		border: 1px solid var(--line-2);
+		border-radius: 4px;
+		background: var(--panel);
+		color: var(--ink);
+		font: inherit;
+	}
+</style>

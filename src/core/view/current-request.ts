@@ -1,0 +1,69 @@
+import type { Language } from '../../languages/table.ts';
+import type { ClusterView, CommandView, SeenEvent } from './cluster.ts';
+import { explain } from './explain.ts';
+import type { VisitorsView } from './fold/visitors.ts';
+import type { JourneyView } from './fold/journeys.ts';
+import { asJourney, isPast } from './ingress-requests.ts';
+import { visitorsState } from './visitors.ts';
+
+/** A command that neither changes anything nor sends a request. */
+const LOOKS =
+	/^\s*(sudo )?(docker( \w+)? (ls|ps|services|inspect|logs|info|images|version)|cat|ls|cd|pwd|clear|grep|head|tail|wc|sort|jq|sleep|journalctl|ufw status|iptables -[nv]*[SL]\w*|visitors\s*$)(\s[^>]*)?$/;
+/** A Docker command in which the learner runs a program of their own. */
+const ENTERS_CONTAINER = /\bdocker\b.*\b(exec|run|attach)\b/;
+/** Virtual milliseconds for which the learner's own request stays in view although visitors keep coming. */
+const OWN_FIRST_MS = 30_000;
+
+/** The last command with which the learner did more than look around. */
+export const lastAction = ({ commands }: ClusterView): CommandView | undefined =>
+	commands.findLast(
+		({ line }) =>
+			!line
+				.replaceAll('2>&1', '')
+				.split(/[;&|\n]+/)
+				.every((part) => LOOKS.test(part))
+	);
+
+/** The learner's last request, until they do something else or its outcome no longer holds. */
+export function currentRequest(view: ClusterView): Extract<SeenEvent, { type: 'journey' }> | undefined {
+	const action = lastAction(view);
+	const line = action?.line ?? '';
+	const begunAt = ({ t, ms }: JourneyView): number => t - ms;
+	const isDuring = (t: number): boolean => action !== undefined && (action.code === undefined || t <= action.endedAt);
+	// Health checks, certificate authorities and Docker itself send requests, too.
+	const isOwn = (one: JourneyView): boolean =>
+		one.by === 'browser' ||
+		one.from.kind === 'machine' ||
+		(one.from.kind === 'container' &&
+			ENTERS_CONTAINER.test(line) &&
+			isDuring(begunAt(one)) &&
+			(line.includes(one.host) || !/^(localhost|127\.)/.test(one.host)));
+	const unfollowed = view.requests.findLast(
+		({ isFollowed, client, at }) =>
+			!isFollowed && client === action?.machine && isDuring(at) && !/\bdocker\b|\.sh\b/.test(line)
+	);
+	const request = [...view.journeys.recent.filter(isOwn), ...(unfollowed ? [asJourney(unfollowed)] : [])]
+		.sort((a, b) => begunAt(a) - begunAt(b))
+		.at(-1);
+	if (!request || request.seq < Math.max(view.step.seq, view.lastFaultSeq, action?.seq ?? 0) || isPast(request, view))
+		return undefined;
+	const isOvertaken = [...view.visitors.values()].some((site) => {
+		const state = visitorsState(site);
+		if (state === 'stopped') return false;
+		const hasTurned = site.tally.since > request.t && (state === 'served') !== (request.failedAt === undefined);
+		return hasTurned || (request.count > 0 && site.toldAt - request.t >= OWN_FIRST_MS);
+	});
+	return isOvertaken ? undefined : { cause: 0, ...request, type: 'journey' };
+}
+
+/** The site whose visitors are failing now. */
+export const failingSite = ({ visitors }: ClusterView): VisitorsView | undefined =>
+	[...visitors.values()].findLast((site) => ['failing', 'flaky'].includes(visitorsState(site)));
+
+/** The sentence about the current request, or else about the visitors who are failing; '' if there's neither. */
+export function requestSentence(view: ClusterView, language: Language): string {
+	const request = currentRequest(view);
+	if (request) return explain(request, language);
+	const failure = failingSite(view)?.typicalFailure;
+	return failure ? explain(failure.visit, language) : '';
+}

@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest';
+import { suggestedAddresses } from '../../../../src/app/panes/browser/address.ts';
+import { veiled } from '../../../../src/core/view/veiled.ts';
+import { visitorsStrips } from '../../../../src/core/view/visitors.ts';
+import { WORDS } from '../../../../src/core/view/words/words.ts';
+import { Story } from '../../../core/view/story.ts';
+import { watchScreen } from '../../../lessons/checkers/screen.ts';
+
+function withWeb() {
+	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 -p 80:80 nginx');
+	const read = watchScreen(story.world);
+	const after = (line: string, seconds = 3): string => {
+		story.do(line, seconds);
+		return read().line;
+	};
+	return { world: story.world, after };
+}
+
+test('a request stays while you look around, and goes when you do something else', () => {
+	const { after } = withWeb();
+	const line = after('curl mgr1/nope');
+	expect(line).toMatch(/^web\.\d on \w+ answered your request to mgr1 with status 404$/);
+	expect(after('docker service ps web | grep Running')).toBe(line);
+	expect(after('curl mrg1')).toBe('');
+	expect(after('curl mgr1:81')).toBe('Your request to mgr1:81 failed because port 81 was closed on mgr1');
+	expect(after('fault power off wrk1')).toBe('You cut the power to wrk1');
+});
+
+test('names the firewall that stops a plain connection', () => {
+	const { after } = withWeb();
+	expect(after('nc -z wrk1 80')).toMatch(/^Your connection to wrk1:80 reached web\.\d/);
+	expect(after('wrk1$ iptables -I DOCKER-USER -p tcp --dport 80 -j DROP')).toBe('');
+	expect(after('nc -z -w 2 wrk1 80')).toBe(
+		'Your connection to wrk1:80 failed because the firewall on wrk1 (DOCKER-USER) drops port 80'
+	);
+});
+
+test.each(['echo a > b; CMD', 'docker node ls && CMD && docker service ls', 'CMD; sleep 1; docker ps', 'false || CMD'])(
+	'names the command that mattered in: %s',
+	(line) => {
+		const command = 'docker service scale -d web=3';
+		expect(withWeb().after(line.replace('CMD', command), 15)).toContain(`because you ran ${command} on mgr1`);
+	}
+);
+
+test("a health check's request isn't the learner's", () => {
+	const { after } = withWeb();
+	expect(after('docker run -d --name own --health-cmd "curl localhost" --health-interval 1s nginx', 9)).toMatch(
+		/^Container own started/
+	);
+	expect(after('docker exec own curl nosuch')).toBe(
+		"The request from own to nosuch failed because own couldn't resolve nosuch"
+	);
+});
+
+test("an incident's strip says that only some visitors fail, but not why", () => {
+	const { after, world } = withWeb();
+	after('docker exec $(docker ps -q) rm /usr/share/nginx/html/index.html');
+	expect(after('visitors 80', 10)).toMatch(/^web\.\d answered a visitor's request to port 80 with status 40\d$/);
+	const [strip] = visitorsStrips(veiled(world.view));
+	expect(WORDS.en.visitors.sentence(strip!)).toMatch(
+		/^Visitors to port 80\. Failing now and then: \d+ of 20 requests failed\.$/
+	);
+});
+
+test('the browser suggests the visited port first, and no database', () => {
+	const { after, world } = withWeb();
+	after('docker service create -d -p 70:6379 redis; docker service create -d -p 90:80 nginx; visitors 90', 30);
+	expect(suggestedAddresses(world.view)).toEqual(['mgr1:90', 'mgr1', 'wrk1:90', 'wrk1']);
+});

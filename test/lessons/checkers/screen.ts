@@ -1,0 +1,53 @@
+import { currentEvent } from '../../../src/app/cluster/explanation/current-event.ts';
+import { Story } from '../../../src/app/cluster/explanation/explained.ts';
+import { Headline } from '../../../src/app/simulation/session/headline.ts';
+import { appView } from '../../../src/core/view/app.ts';
+import type { SeenEvent } from '../../../src/core/view/cluster.ts';
+import { visitCounts } from '../../../src/core/view/fold/visitors.ts';
+import { ingressView, type Flight } from '../../../src/core/view/ingress.ts';
+import { visitorsStrips } from '../../../src/core/view/visitors.ts';
+import { WORDS } from '../../../src/core/view/words/words.ts';
+import type { World } from '../../../src/core/world/world.ts';
+
+/** What the page says about requests, in English. */
+export interface Screen {
+	/** The explanation line, and the event that it's about. */
+	line: string;
+	event: SeenEvent | undefined;
+	/** The request in the Ingress diagram. */
+	flight: Flight | undefined;
+	/** The text beside each site's strip. */
+	strips: Map<string, string>;
+	/** The Browser tab's count; '' without visitors. */
+	browser: string;
+	/** The counts on the App diagram's links where visitors are failing. */
+	app: string[];
+}
+
+/** @returns a function that reads the screen at the present moment */
+export function watchScreen({ sim, view }: World): () => Screen {
+	const past = new Story(sim.trace.kept);
+	const headline = new Headline();
+	const words = WORDS.en;
+	let taken = 0;
+	return () => {
+		for (; taken < past.events.length; taken++) headline.take(past.events[taken]!, past);
+		const event = currentEvent(headline.event, view, past);
+		const told = event && past.explain(event, 'en');
+		const coming = [...view.visitors.values()].filter(({ everyMs }) => everyMs > 0);
+		const counts = visitCounts(coming);
+		const links = counts.failed > 0 ? appView(view).links : [];
+		return {
+			event,
+			line: told ? [told.text, ...told.causes.map(({ text }) => text)].join(' because ') : '',
+			get flight() {
+				return ingressView(view, () => 'worker').flight;
+			},
+			strips: new Map(visitorsStrips(view).map((strip) => [strip.site, words.visitors.status(strip).join('')])),
+			browser: coming.length > 0 ? words.visitors.count(counts) : '',
+			app: links.flatMap(({ isFailing, failure }) =>
+				isFailing && failure?.seq ? words.app.failed(failure.count, failure.total) : []
+			)
+		};
+	};
+}
