@@ -371,6 +371,8 @@ export interface JourneyReport {
 	hops: Hop[];
 	/** The index of the hop that made it fail; left out if it hasn't failed. */
 	failedAt?: number;
+	/** The service whose port was closed because it had no running task. */
+	idleService?: string;
 	/** Only the application's log has the reason, and the learner of a lesson hasn't read any logs yet. Sentences leave it out. */
 	isLeftToLogs?: true;
 	status: number;

@@ -46,7 +46,7 @@ const answeringHop = ({ hops, status }: JourneyReport): Hop =>
 
 /** Why a request failed. It's undefined if the request succeeded, or if all we know is that the expected answer didn't come. */
 export function reasonOf(journey: JourneyReport): VisitFailure | undefined {
-	const { hops, failedAt, status, host, isLeftToLogs } = journey;
+	const { hops, failedAt, status, host, isLeftToLogs, idleService } = journey;
 	const hop = hops[failedAt ?? -1];
 	if (!hop) return undefined;
 	const { failure: why, port, firewall, from } = hop;
@@ -55,7 +55,7 @@ export function reasonOf(journey: JourneyReport): VisitFailure | undefined {
 	if (isLeftToLogs) return { why: 'status', who: sender, status };
 	switch (why) {
 		case 'closed':
-			return { why, port, machine };
+			return idleService ? { why: 'no task', service: idleService } : { why, port, machine };
 		case 'no task':
 			return { why, service: hop.service };
 		case 'unreachable':

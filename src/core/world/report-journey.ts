@@ -69,11 +69,23 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 	} as Extract<TraceEvent, { type: 'journey' }>;
 	if (failedAt !== undefined) event.failedAt = failedAt;
 	if (failedAt !== undefined && isLeftToLogs(hops[failedAt]!, status, view)) event.isLeftToLogs = true;
+	const idle = failedAt !== undefined && idleServiceAt(hops[failedAt]!, view);
+	if (idle) event.idleService = idle;
 	event.status = status;
 	event.text = status > 0 ? gistOf(answer) : '';
 	event.ms = net.sim.now - journey.begunAt;
 	journey.report = event;
 	net.sim.trace.emit(event);
+}
+
+function idleServiceAt({ failure, port }: Hop, view: ClusterView): string | undefined {
+	const store = view.bestStore();
+	if (failure !== 'closed' || !store) return undefined;
+	const service = [...store.services.values()].find(({ ports }) => ports.some(({ published }) => published === port));
+	const isRunning = [...store.tasks.values()].some(
+		({ serviceId, state, desired }) => serviceId === service?.id && state === 'running' && desired === state
+	);
+	return isRunning ? undefined : service?.name;
 }
 
 /** An application that has a wrong address only answers with 500. Lessons let learners find the reason where they would in reality. */

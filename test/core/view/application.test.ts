@@ -189,7 +189,7 @@ it("a blog is shown with its stack and its posts, and a visitor who misses them 
 	story.do('visitors / --every 5s --expect "Hello world"', 10).do(`fault power off ${first}`, 180);
 	const [strip] = modelOf(story).visitors;
 	expect(strip!.lastFailure!.failure.why).toBe('content');
-	const chain = story.chain("A visitor couldn't");
+	const chain = story.chain("A visitor's request");
 	expect(chain[0]).toContain('cut the power');
 	expect(chain.at(-2)).toContain('site_db.1 left its data');
 
@@ -240,13 +240,15 @@ describe('the strip of visitors', () => {
 
 	it('has every request, and the reason for those that failed', () => {
 		const [strip] = modelOf(outage().story).visitors;
-		const { ticks, tally, stretches } = strip!;
-		expect(ticks.reduce((sum, { served }) => sum + served, 0)).toBe(tally.served);
-		expect(ticks.reduce((sum, { failed }) => sum + failed, 0)).toBe(tally.failed);
+		const { ticks, counts, stretches } = strip!;
+		expect(ticks.reduce((sum, { served }) => sum + served, 0)).toBe(counts.total - counts.failed);
+		expect(ticks.reduce((sum, { failed }) => sum + failed, 0)).toBe(counts.failed);
 		const reasons = stretches.map(({ failure }) => failure?.failure.why ?? 'served');
 		expect([reasons[0], reasons.at(-1)]).toEqual(['served', 'served']);
 		expect(reasons).toContain('no task');
-		expect(WORDS.en.visitors.status(strip!).join('')).toBe(`Requests succeed again, after ${tally.failed} failed`);
+		expect(WORDS.en.visitors.status(strip!).join('')).toBe(
+			`Working again: ${counts.failed} of ${counts.total} requests failed`
+		);
 	});
 
 	it('looks the same when the page only hears of a few of those who were served', () => {
@@ -263,7 +265,7 @@ describe('the strip of visitors', () => {
 		story.do('true', 60);
 		expect(story.world.view.visitors.get('80')!.ticks).toHaveLength(MOST_TICKS);
 		expect(modelOf(story).visitors[0]!.ticks.at(-1)!.place).toBe(MOST_TICKS - 1);
-		expect(modelOf(story.do('visitors off', 30)).visitors).toMatchObject([{ areComing: false }]);
+		expect(modelOf(story.do('visitors off', 30)).visitors).toMatchObject([{ state: 'stopped' }]);
 		expect(modelOf(story.do('true', 40).do('true', 1)).visitors).toEqual([]);
 	});
 });

@@ -155,8 +155,10 @@ describe('ingress', () => {
 		expect(flight.path.map(({ to }) => to?.name)).toEqual(['mgr1', 'web-fe.4']);
 		expect(flight.isWaiting).toBe(true);
 		const answered = ingress('ingress-answered').flight!;
-		expect(storyOf(answered, 'en').headline).toBe('mgr1 had no web-fe task, but it still answered.');
-		expect(storyOf(answered, 'zh-CN').headline).toBe('mgr1 上没有 web-fe 任务，但照样能响应。');
+		expect(storyOf(answered, 'en').headline).toBe(
+			'web-fe.4 on wrk3 answered your request to mgr1:8080 through the routing mesh.'
+		);
+		expect(storyOf(answered, 'zh-CN').headline).toBe('wrk3 上的 web-fe.4 通过路由网格响应了你对 mgr1:8080 的请求。');
 	});
 
 	it('says whose turn it was', () => {
@@ -167,11 +169,9 @@ describe('ingress', () => {
 
 	it('says why a request failed', () => {
 		expect(storyOf(ingress('refused').flight!, 'en').headline).toBe(
-			'The request failed because port 9090 was closed on mgr3.'
+			'Your connection to mgr3:9090 failed because port 9090 was closed on mgr3.'
 		);
-		expect(storyOf(ingress('timed-out').flight!, 'en').headline).toBe(
-			"The request failed because wrk2:8080 didn't answer."
-		);
+		expect(storyOf(ingress('timed-out').flight!, 'en').headline).toBe('Your connection to wrk2:8080 failed.');
 	});
 
 	it('in host mode the port is open only where a task is', () => {

@@ -82,7 +82,9 @@ test('strips share their time axis, and say at once that requests succeed again'
 	const said = Array.from({ length: 80 }, () =>
 		WORDS.en.visitors.status(view(story.do('', 0.5)).visitors[0]!).join('')
 	);
-	expect(said.join()).toMatch(/Failing for.*The last \d requests succeeded.*Requests succeed again/);
+	expect(said[0]).toMatch(/^Failing for/);
+	const [, failed, total] = /Working again: (\d+) of (\d+)/.exec(said.join())!;
+	expect(Number(total) - Number(failed)).toBe(3);
 });
 
 test('a registry says when a tag has moved on from what a service is running', () => {

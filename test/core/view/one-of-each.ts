@@ -320,7 +320,16 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		url: 'http://wrk1/',
 		host: 'wrk1',
 		site: '',
-		hops: [],
+		hops: [
+			{
+				from: { kind: 'machine', name: 'mgr1', machine: 'mgr1', taskId: '', service: '' },
+				service: '',
+				name: 'web',
+				port: 80,
+				isAnswered: true,
+				status: 200
+			}
+		],
 		status: 200,
 		text: '',
 		ms: 3

@@ -43,16 +43,17 @@ test('an earlier request is told as the past once other tasks could answer', () 
 	const after = ingress(story).flight!;
 	expect(after.isPast).toBe(true);
 	const { headline, details } = storyOf(after, 'en');
-	expect(headline).toMatch(/^mgr1 had its own web task, but|^mgr1 answered/);
+	expect(headline).toMatch(/^web\.\d on \w+ answered your request/);
 	expect(details.join(' ')).toMatch(/of 6 in its rotation.* has changed since/);
 });
 
-test('the only task was not next in any rotation', () => {
+test('the choice of a task is not the reason for its answer', () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web -p 80:80 nginx');
 	story.do('wrk1$ curl -s 10.0.0.1', 1);
-	expect(story.lines('web.1 on').join('\n')).toMatch(
-		/answered request 1 .* because it was the only web task that could answer/
-	);
+	expect(story.lines('web.1 on')).toEqual([
+		'web.1 on wrk1 answered request 1 with status 200',
+		'web.1 on wrk1 answered your request to 10.0.0.1 through the routing mesh'
+	]);
 });
 
 test('commands for other engines are no requests to services', () => {

@@ -72,7 +72,9 @@ test('a request that nobody answered is shown as such as soon as its client give
 	story.do('fault block wrk1 4789', 1).do('curl -m 3 http://10.0.0.1', 3.2);
 	const view = ingressView(story.world.view, shapeOf);
 	expect(view.flight).toMatchObject({ isWaiting: false, failure: 'unreachable' });
-	expect(ingressTwin(view, 'en').sentence).toContain("The request failed because mgr1 couldn't reach web.1 on wrk1.");
+	expect(ingressTwin(view, 'en').sentence).toContain(
+		'Your request to 10.0.0.1 failed because the firewall on wrk1 (INPUT) drops port 4789/udp.'
+	);
 	expect(ingressTwin(view, 'en').sentence).not.toMatch(/answered/);
 });
 

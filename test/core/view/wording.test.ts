@@ -74,9 +74,7 @@ test('a proxy answers because it was asked, not because a task behind it was nex
 		.do('curl -s localhost:8000');
 	const replies = story.lines('').filter((line) => / answered request \d+ with status 200/.test(line));
 	expect(replies).toEqual([
-		expect.stringMatching(
-			/^web\.\d on \w+ answered request 2 with status 200 because it was next in the rotation on wrk1$/
-		),
+		expect.stringMatching(/^web\.\d on \w+ answered request 2 with status 200$/),
 		'lb on mgr1 answered request 1 with status 200'
 	]);
 	expect(story.chain('lb on mgr1 answered')).toContain('mgr1 passed request 1 to its own container');
@@ -98,7 +96,9 @@ test('a request that a firewall drops on the way never reached the task', () => 
 	expect(flight()).toMatchObject({ status: 200, failure: undefined });
 	story.do('fault block wrk1 4789', 1);
 	expect(flight()).toMatchObject({ failure: 'unreachable' });
-	expect(storyOf(flight(), 'en').headline).toBe("The request failed because mgr1 couldn't reach web.1 on wrk1.");
+	expect(storyOf(flight(), 'en').headline).toBe(
+		'Your request to localhost failed because the firewall on wrk1 (INPUT) drops port 4789/udp.'
+	);
 });
 
 test('a machine that starts again is back in its swarm', () => {
@@ -132,7 +132,7 @@ test('a published port that leads to the wrong port of the container says so', (
 	const flight = ingressView(story.world.view, shapeOf).flight!;
 	expect(flight.path.map(({ failure }) => failure)).toEqual([undefined, 'not listening']);
 	expect(storyOf(flight, 'en').headline).toBe(
-		"The request failed because web.1 on wrk1 wasn't listening on port 8080."
+		"Your request to localhost failed because web.1 wasn't listening on port 8080."
 	);
 });
 

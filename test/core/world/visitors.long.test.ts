@@ -62,7 +62,7 @@ describe('a rolling update of an image that starts slowly', () => {
 		const failures = failuresOf(without);
 		expect(failures).toHaveLength(lossy.failed);
 		for (const { says, story } of failures) {
-			expect(says).toMatch(/^A visitor couldn't open 8080 because web\.\d wasn't listening on port 80$/);
+			expect(says).toMatch(/^A visitor's request to port 8080 failed because web\.\d wasn't listening on port 80$/);
 			expect(story[0]).toContain('docker service update');
 		}
 	});

@@ -62,8 +62,8 @@ export const claims: Claims = (world, compare) => {
 				compare('current failures', `a failure on ${task.node}`, isShown, true);
 			}
 		}
-		for (const strip of visitors.filter(({ areComing, tally }) => areComing && !tally.isFailing)) {
-			const shown = /(\d+) failed/.exec(WORDS.en.visitors.status(strip).join(''))?.[1] ?? 0;
+		for (const strip of visitors.filter(({ state }) => state !== 'stopped')) {
+			const shown = /(\d+) of \d+ requests? failed/.exec(WORDS.en.visitors.status(strip).join(''))?.[1] ?? 0;
 			compare('counts of failed visits', strip.site, Number(shown), failedVisits.get(strip.site) ?? 0);
 		}
 	};

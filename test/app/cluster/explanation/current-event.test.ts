@@ -68,3 +68,10 @@ test('the browser suggests the visited port first, and no database', () => {
 	after('docker service create -d -p 70:6379 redis; docker service create -d -p 90:80 nginx; visitors 90', 30);
 	expect(suggestedAddresses(world.view)).toEqual(['mgr1:90', 'mgr1', 'wrk1:90', 'wrk1']);
 });
+
+test('a service without tasks is the reason, for you and for visitors', () => {
+	const { after } = withWeb();
+	after('docker service scale -d web=0', 20);
+	expect(after('curl mgr1')).toBe('Your request to mgr1 failed because web had no running task');
+	expect(after('visitors 80')).toBe("A visitor's request to port 80 failed because web had no running task");
+});

@@ -12,6 +12,7 @@ const ran = (machine: string, line: string, at: number): CommandView => ({
 	id: at,
 	machine,
 	line,
+	seq: 0,
 	hadDocker: true,
 	at,
 	code: 0,
