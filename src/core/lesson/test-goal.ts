@@ -1,3 +1,4 @@
+import type { ClusterView } from '../view/cluster.ts';
 import { evaluateCheck } from './check.ts';
 import { playOffstage } from './incident/offstage.ts';
 import type { Check } from './lesson-types.ts';
@@ -36,7 +37,7 @@ export function* settle(runner: LessonRunner, machines: Machines): Play<void> {
 }
 
 /**
- * Runs a goal's `test` and waits for the goal to hold. Returns why it doesn't, or nothing.
+ * Runs a goal's `test` and waits for the goal to hold. Returns why it doesn't and when that showed, or nothing.
  * @param played an empty list, which gets the test's lines with their results
  */
 export function* testGoal(
@@ -44,9 +45,13 @@ export function* testGoal(
 	runner: LessonRunner,
 	machines: Machines,
 	played: Played[] = []
-): Play<{ say: string; test: TestFacts } | undefined> {
+): Play<{ say: string; test: TestFacts; at: number } | undefined> {
 	const start = runner.snapshots().now;
-	played.push(...(yield* playOffstage(check.test ?? [], machines)));
+	const commands: EndedCommand[] = [];
+	for (const action of check.test ?? []) {
+		played.push(...(yield* playOffstage([action], machines)));
+		if (action.type === 'command') commands.push({ code: played.at(-1)!.result.code, at: runner.view.now });
+	}
 	const results = played.map(({ result }) => result);
 	const factsAt = ({ visitors }: Snapshot): TestFacts => ({
 		since: start.time,
@@ -60,8 +65,32 @@ export function* testGoal(
 		const seen = { ...now, test: factsAt(now) };
 		const { passed, say } = evaluateCheck(check, seen, before);
 		if (passed) return undefined;
-		if (waited >= check.withinMs) return { say, test: seen.test };
+		if (waited >= check.withinMs)
+			return {
+				say,
+				test: seen.test,
+				at: failedAt(check, seen.test, commands, runner.view) ?? Math.round(now.time * 1000)
+			};
 		yield* machines.wait(LOOK_MS);
 		yield;
 	}
+}
+
+interface EndedCommand {
+	code: number;
+	at: number;
+}
+
+/** When the visit or command that a goal asks about failed. By the end of the test, the cluster may have recovered. */
+function failedAt(
+	{ that }: Check,
+	test: TestFacts,
+	commands: readonly EndedCommand[],
+	view: ClusterView
+): number | undefined {
+	if (test.failed > 0 && that.includes('test.failed'))
+		return Math.max(...[...view.visitors.values()].map(({ lastFailure }) => lastFailure?.t ?? 0));
+	return /test\.(code|output)/.test(that)
+		? (commands.find(({ code }) => code !== 0) ?? commands.at(-1))?.at
+		: undefined;
 }

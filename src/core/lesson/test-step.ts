@@ -12,6 +12,8 @@ export interface TestFailure {
 	say: string;
 	/** Virtual milliseconds from which it's worth watching. */
 	from: number;
+	/** Virtual milliseconds at which the failure can be seen. */
+	at: number;
 	/** What the goal's test has done and seen. */
 	played: Played[];
 	test?: TestFacts;
@@ -30,7 +32,7 @@ export function* testStep(runner: LessonRunner, machines: WorldMachines): Play<T
 	yield* machines.enter(TEST_MARKS.copy);
 	yield* settle(runner, machines);
 	if (!(yield* waitForGoals(runner.step, () => firstOpen() < 0, machines)))
-		return { goal: firstOpen(), say: state.checks[firstOpen()]!.say, from: begun, played: [] };
+		return { goal: firstOpen(), say: state.checks[firstOpen()]!.say, from: begun, at: now(), played: [] };
 	for (const [goal, check] of checks.entries()) {
 		if (!check.test) continue;
 		const from = now();

@@ -19,7 +19,7 @@ export const testing = {
 	watch: 'Watch why',
 	crashed: "The test couldn't be run.",
 	again: 'Try again',
-	copy: "You're watching the test on a copy. Your own cluster is as you left it.",
+	copy: 'This copy stops where the test failed. Your own cluster is as you left it.',
 	back: 'Back to your cluster',
 	lines: 'What the test did',
 	untested: "A real swarm can't be copied, so this isn't tested:"

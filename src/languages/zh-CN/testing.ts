@@ -19,7 +19,7 @@ export const testing: TestingWords = {
 	watch: '看看原因',
 	crashed: '测试没能运行。',
 	again: '再试一次',
-	copy: '你看到的是复制出的集群上的测试，你自己的集群没有变化。',
+	copy: '这是复制出的集群，会停在测试失败的那一刻。你自己的集群没有变化。',
 	back: '回到你的集群',
 	lines: '测试做了什么',
 	untested: '真实的集群无法复制，所以不会测试这些目标：'

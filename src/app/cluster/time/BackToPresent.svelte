@@ -1,4 +1,4 @@
-<!-- @component The way back from the past. -->
+<!-- @component The way back from the past. A test's copy has its own way back, below the goals. -->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -9,12 +9,12 @@
 	let words = $derived(settings.t.timeMachine);
 </script>
 
-<button
-	class="button small"
-	{@attach backToTyping(session, settings)}
-	title={`${words.toNow} (End)`}
-	onclick={() => void session.time.toNow()}>{words.toNow}</button
->
+{#if !session.facts.isCopy}<button
+		class="button small"
+		{@attach backToTyping(session, settings)}
+		title={`${words.toNow} (End)`}
+		onclick={() => void session.time.toNow()}>{words.toNow}</button
+	>{/if}
 
 <style>
 	button {

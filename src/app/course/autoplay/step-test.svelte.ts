@@ -4,7 +4,11 @@ import type { TestFailure } from '../../../core/lesson/test-step.ts';
 import { isFileInput } from '../../../core/world/file-inputs.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { deskOf } from '../../simulation/session/desk.ts';
+import type { StepPreview } from '../../simulation/session/preview.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
+
+/** Virtual milliseconds that are played before the failure, at most. */
+const LEAD_IN_MS = 10_000;
 
 type Failure = TestFailure & { copy: Recording };
 
@@ -24,7 +28,11 @@ class StepTest {
 
 	/** The index of the goal that has failed. Those before it have passed. */
 	get failedGoal(): number | undefined {
-		return typeof this.result === 'object' ? this.result.goal : undefined;
+		return typeof this.result === 'object'
+			? this.result.goal
+			: this.session.facts.isCopy
+				? this.watched?.goal
+				: undefined;
 	}
 
 	/** Call it in an effect. */
@@ -53,8 +61,11 @@ class StepTest {
 		}
 	}
 
-	/** Shows the failed test. The copy's recording begins with all of the learner's, so it can take that one's place. */
-	async watch(): Promise<void> {
+	/**
+	 * Shows the test, and pauses at its failure. The copy's recording begins with all of the learner's, so it can take that one's place.
+	 * @param look how the step stays on the screen during the replay
+	 */
+	async watch(look?: StepPreview): Promise<void> {
 		const { session } = this;
 		await session.time.toNow();
 		for (let { result } = this; typeof result === 'object' && !this.isRunning; { result } = this) {
@@ -65,15 +76,18 @@ class StepTest {
 				continue;
 			}
 			this.watched = result;
-			await this.show(result.copy);
-			await session.time.look(result.from);
-			if (!matchMedia('(prefers-reduced-motion: reduce)').matches) session.time.play();
+			const { outcome: _, ...copy } = result.copy;
+			const end = result.at;
+			await this.show({ ...copy, end, inputs: copy.inputs.filter(({ t }, i) => i <= copied || t < end) }, false, look);
+			if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+			await session.time.look(Math.max(result.from, end - LEAD_IN_MS));
+			session.time.play();
 			return;
 		}
 	}
 
 	/** Goes back to the learner's own cluster. If they've worked on the copy, that's kept as a branch. */
-	async leaveCopy(): Promise<void> {
+	async leaveCopy(look?: StepPreview): Promise<void> {
 		const { time } = this.session;
 		await time.toNow();
 		const present = await time.present();
@@ -84,16 +98,21 @@ class StepTest {
 			time.branches.begin({ t: own.end, seq }, time.branches.leave(present));
 		}
 		this.watched = undefined;
-		await this.show(own);
+		await this.show(own, true, look);
 	}
 
-	private async show(recording: Recording): Promise<void> {
+	private async show(recording: Recording, playing: boolean, look: StepPreview | undefined): Promise<void> {
 		const { session } = this;
 		const step = session.facts.presentLesson!.current;
 		// What the other branches share with this one has to be counted anew.
 		session.time.branches.enter({ ...session.time.branches.current, recording, moments: [], clicks: {} });
 		const branches = session.time.branches.kept(recording);
-		const desk = { ...deskOf(session), ...(branches && { branches }) };
+		const desk = {
+			...deskOf(session),
+			playing,
+			...(look && { preview: { ...session.terminals.preview(), step: look } }),
+			...(branches && { branches })
+		};
 		await session.start(recording, { lesson: session.begun!.lesson!, desk });
 		session.enterStep(step);
 	}

@@ -120,7 +120,7 @@ export class Saving {
 	private noteProgress(): void {
 		const { lesson, session, step } = this.walk;
 		// What happens on a test's copy is neither a try nor a merit.
-		if (!lesson || !session || session.facts.presentLesson?.copiedAt !== undefined) return;
+		if (!lesson || !session || session.facts.isCopy) return;
 		const { notes, facts } = session;
 		const ids = lesson.steps.map(({ id }) => id);
 		const own = this.lessonKeeper?.isShared ? this.progress : undefined;

@@ -31,7 +31,8 @@
 	}
 </script>
 
-{#if isActive && session.facts.lookedAt}<PastNote {session} />{/if}
+{#if isActive && session.facts.isCopy}<div class="note">{t.ofCopy}</div>
+{:else if isActive && session.facts.lookedAt}<PastNote {session} />{/if}
 <PunctuationNote {session} {machine} />
 <Hanging {session} {machine} />
 {#if trouble}

@@ -54,6 +54,11 @@ export class Facts {
 	});
 	private readonly watchers = new Set<Watcher>();
 
+	/** This is the copy on which a step was tested, not the learner's own cluster. */
+	get isCopy(): boolean {
+		return this.presentLesson?.copiedAt !== undefined;
+	}
+
 	/** The cluster at the moment in view. */
 	get cluster(): ClusterView {
 		return (this.lookedAt ?? this.present).cluster;

@@ -40,7 +40,7 @@ export function* testFix(runner: LessonRunner, machines: Machines): Play<FixRepo
 			continue;
 		}
 		const reason = check.else.findIndex(({ say }) => say === failure.say);
-		return { passed: index, isFixed: false, reason, ...failure };
+		return { passed: index, isFixed: false, reason, say: failure.say, test: failure.test };
 	}
 	return { passed: checks.length, isFixed: true, say: '', reason: -1 };
 }

@@ -4,6 +4,7 @@ export const terminal = {
 	terminal: {
 		label: (machine: string): string => `${machine} terminal`,
 		/** Esc and Tab are highlighted. */
+		ofCopy: "These are your own commands. The test's are listed below the goals.",
 		leave: 'Esc Esc, then Tab to leave',
 		newOutput: 'new output',
 		down: 'down',

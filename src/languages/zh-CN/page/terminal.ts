@@ -4,6 +4,7 @@ import { list } from './phrases.ts';
 export const terminal: Pick<PageTexts, 'terminal' | 'panes' | 'web'> = {
 	terminal: {
 		label: (machine) => `${machine} 的终端`,
+		ofCopy: '这里是你自己的命令。测试运行的命令列在目标下方。',
 		leave: '按两次 Esc 再按 Tab 离开',
 		newOutput: '有新输出',
 		down: 'Docker 已停止',

@@ -16,7 +16,7 @@
 	let test = $derived(stepTestOf(session));
 	let checks = $derived(checksOf(guide.step));
 	let tested = $derived(checks.filter((check) => check.test));
-	let isCopy = $derived(session.facts.presentLesson?.copiedAt !== undefined);
+	let isCopy = $derived(session.facts.isCopy);
 	let failure = $derived(isCopy ? test.watched : typeof test.result === 'object' ? test.result : undefined);
 	let say = $derived(failure ? reasonFor(session, walk.lesson!, walk.step, failure.goal, failure.say) : '');
 	let element: HTMLElement;
@@ -37,8 +37,9 @@
 
 	async function go(where: 'copy' | 'back'): Promise<void> {
 		if (session.phase !== 'live') return;
-		if (where === 'copy' && settings.layout !== 'phone') workspace.setOpen('timeline', true);
-		await (where === 'copy' ? test.watch() : test.leaveCopy());
+		if (where === 'copy') workspace.showDiagram();
+		const look = guide.toPreview();
+		await (where === 'copy' ? test.watch(look) : test.leaveCopy(look));
 		await tick();
 		// The button has gone, and the goals may have been drawn anew.
 		document.getElementById('test-status')?.focus();
