@@ -99,4 +99,9 @@ it("scrolls with a finger in a phone's peek, keeps the names in view, and says h
 	const kept = async (): Promise<string[]> =>
 		(await page.locator('.kept-column .cell').allTextContents()).map((text) => text.trim());
 	await expect.poll(kept).toEqual(['HOSTNAME', 'mgr1']);
+
+	// An error wraps even after that table, and a full-width colon is pointed out.
+	await page.evaluate(() => window.swarmlab.type('docker service create -p 7000：7000 nginx\r'));
+	await page.locator('.punctuation').waitFor();
+	await expect.poll(() => page.locator('.place > .terminal').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
 });

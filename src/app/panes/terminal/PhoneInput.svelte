@@ -54,7 +54,7 @@
 		{ label: 'Tab', press: () => line.edit('\t') },
 		{ label: '↑', name: t.earlier, press: () => line.edit(UP) },
 		{ label: '↓', name: t.later, press: () => line.edit(DOWN) },
-		...['|', '-', '=', '/'].map((sign) => ({ label: sign, press: () => put(sign) })),
+		...['|', '-', '=', '/', ':'].map((sign) => ({ label: sign, press: () => put(sign) })),
 		{ label: '^C', press: () => line.end('\x03') }
 	]);
 

@@ -1,7 +1,7 @@
 <!-- @component Explains punctuation in a command that the shell doesn't understand, and offers to replace it. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { explainTraps, plainPunctuation } from '../xterm/punctuation.ts';
+	import { explainTraps, findTraps, plainPunctuation } from '../xterm/punctuation.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
@@ -17,6 +17,16 @@
 	});
 	/** It doesn't come back with each further letter, but with the next command. */
 	let isDismissed = $derived(sentence === undefined);
+
+	// A line that arrives together with its Enter, as from a phone's keyboard, never stands at the prompt.
+	let failed = $derived.by(() => {
+		void session.facts.version;
+		const last = session.facts.cluster.commands.findLast((one) => one.machine === machine);
+		return last?.code ? last.line : '';
+	});
+	$effect(() => {
+		if (findTraps(failed).length > 0) terminals.checkPunctuation(machine, failed);
+	});
 
 	function fix(): void {
 		terminals.replaceLine(machine, plainPunctuation(command!));

@@ -200,7 +200,10 @@ export class Screen {
 		const size = this.fitter.proposeDimensions();
 		if (!size || !Number.isFinite(size.cols) || !Number.isFinite(size.rows)) return;
 		this.room = size.cols;
-		table ??= widestTable(linesFrom(terminal, cursorRow(terminal) - LOOK_BACK).map(({ text }) => text));
+		table ??= widestTable(
+			linesFrom(terminal, cursorRow(terminal) - LOOK_BACK).map(({ text }) => text),
+			this.room
+		);
 		const columns = Math.max(size.cols, Math.min(table, MOST_COLUMNS));
 		viewport.setWidth(columns > size.cols ? columns : undefined);
 		if (this.writer.resize({ columns, rows: size.rows }))
@@ -275,8 +278,8 @@ export class Screen {
 		const token = findToken(lines);
 		if (token) listener.token(machine, token);
 		// More of this line is to come.
-		const isWrapped = terminal.buffer.active.getLine(cursorRow(terminal))?.isWrapped;
-		const table = widestTable(lines);
+		const isWrapped = !edited && terminal.buffer.active.getLine(cursorRow(terminal))?.isWrapped;
+		const table = widestTable(lines, this.room);
 		if (!isWrapped && Math.max(this.room, Math.min(table, MOST_COLUMNS)) !== this.writer.size.columns) this.fit(table);
 		const { awaited } = this;
 		if (!edited) return;

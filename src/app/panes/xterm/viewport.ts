@@ -1,14 +1,13 @@
 import type { Terminal } from '@xterm/xterm';
 import { cursorRow, PROMPT } from './buffer-lines.ts';
 import type { Sight, Way } from './sight.ts';
+import { WIDE } from './tables.ts';
 import { WideRows } from './wide-rows.ts';
 
 /** Pixels; xterm takes it from the ruler's width, which the bar shares. */
 export const SCROLLBAR = 10;
 /** Rows above the cursor, or above the visible ones, in which tables and prompts are looked for. */
 export const LOOK_BACK = 200;
-/** Characters that take two cells. */
-const WIDE = /[\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60]/g;
 /** No place is ever scrolled this far. */
 const NOT_FOLLOWED = -1;
 /** Each try to scroll draws the terminal again. */

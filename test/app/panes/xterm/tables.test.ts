@@ -60,7 +60,20 @@ it('shows every character on the way to the right, and gets back to the start', 
 
 it('knows how wide the widest table is, and takes long sentences for none', () => {
 	const error = `Error response from daemon: ${'x'.repeat(300)}`;
-	expect(widestTable([error, 'root@mgr1 $ docker ps', ''])).toBe(0);
+	expect(widestTable([error, 'root@mgr1 $ docker ps', ''], 80)).toBe(0);
 	const table = [`ID             NAME        IMAGE`, `r1d2kuiu0wv4   web.1       ${'y'.repeat(120)}   `];
-	expect(widestTable([error, ...table, 'root@mgr1 $ '])).toBe(27 + 120);
+	expect(widestTable([error, 'root@mgr1 $ docker ps', ...table, 'root@mgr1 $ ls', 'app'], 80)).toBe(27 + 120);
+});
+
+it('lets errors and commands wrap after a wide table', () => {
+	const table = ['ID             NAME', `r1d2kuiu0wv4   ${'y'.repeat(120)}`];
+	const error = `Error response from daemon: ${'x'.repeat(60)}`;
+	const cases = [
+		[...table, 'root@mgr1 $ docker login', error],
+		[...table, error],
+		[error, ...table],
+		[...table, `root@mgr1 $ ${'x'.repeat(80)}`],
+		[...table, 'root@mgr1 $ top', '字'.repeat(50)]
+	];
+	expect(cases.map((lines) => widestTable(lines, 80))).toEqual([0, 0, 0, 0, 0]);
 });
