@@ -8,7 +8,7 @@ const site = useSite();
 it('shows with the key 6 where requests fail, folds a stack by keyboard, and says the same as text', async () => {
 	const page = await site.open('#/lesson/ship-secrets/repair');
 	await page.locator('#lesson h1').focus();
-	await page.keyboard.press('6');
+	await page.keyboard.press('Alt+6');
 	const app = page.locator('.focus .app');
 	const link = app.locator('[data-link="service shop_blog > service shop_db"]');
 	await expect.poll(() => link.textContent()).toContain('Login refused');
@@ -28,7 +28,7 @@ it('shows with the key 6 where requests fail, folds a stack by keyboard, and say
 	await app.locator('[data-box=shop_db]').waitFor();
 
 	await page.locator('#lesson h1').focus();
-	await page.keyboard.press('x');
+	await page.keyboard.press('Alt+x');
 	expect(await page.locator('.focus .twin').textContent()).toContain("doesn't accept its user name or password");
 });
 

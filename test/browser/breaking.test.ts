@@ -187,14 +187,14 @@ it('disks, clocks, ports and registries break by the menu of a machine, and are 
 
 	// The list opens with a key, and stands in the text version, too.
 	await page.focus('#diagram');
-	await page.keyboard.press('b');
+	await page.keyboard.press('Alt+b');
 	const list = page.getByRole('dialog', { name: t.broken });
 	await list.getByRole('button', { name: t.repairThis('Port 7946 on wrk1 is blocked') }).click();
 	await expect.poll(() => list.locator('li').count()).toBe(3);
 	await site.picture(page, 'breaking-list');
 	await page.keyboard.press('Escape');
 	await page.focus('#diagram');
-	await page.keyboard.press('x');
+	await page.keyboard.press('Alt+x');
 	await expect.poll(() => page.locator('.focus .broken li').count()).toBe(3);
 	await page.locator('.focus .broken').getByRole('button', { name: t.repairAll }).click();
 	await expect.poll(() => broken(page).count()).toBe(0);

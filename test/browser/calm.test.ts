@@ -21,19 +21,19 @@ it('gives the terminal its rows, opens extras when asked, and always shows the w
 
 	await page.evaluate(() => window.swarmlab.run('docker swarm init'));
 	await page.focus('#diagram');
-	await page.keyboard.press(' ');
+	await page.keyboard.press('Alt+p');
 	await page.locator('.time-tools').getByRole('button', { name: en.time.play }).click();
 	await page.evaluate(() => window.swarmlab.speed(5));
 	await page.getByRole('button', { name: en.time.normalSpeed }).click();
 	await expect.poll(() => page.locator('.time-tools time').count()).toBe(0);
 	// After a click on these buttons, keys go to the terminal.
 	await page.focus('#diagram');
-	await page.keyboard.press(',');
+	await page.keyboard.press('Alt+,');
 	// There's exactly one.
 	await page.getByRole('button', { name: en.timeMachine.toNow }).click();
 
 	await page.focus('#diagram');
-	await page.keyboard.press('m');
+	await page.keyboard.press('Alt+m');
 	await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe('time');
 	await openExtra(page, 'log');
 	await openExtra(page, 'peeks');

@@ -25,6 +25,9 @@ it("tests a challenge on a copy, shows why it has failed, and leaves the learner
 
 	await press(testing.watch);
 	await goals.getByText('curl: (22)').waitFor();
+	await page.locator('#time-status', { hasText: words.live.paused }).waitFor();
+	expect(await page.getByRole('button', { name: /^(Back to|Go on from)/ }).allInnerTexts()).toEqual([testing.back]);
+	expect(await goals.locator('[data-reached]').count()).toBeGreaterThan(0);
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'challenge/copy');
 	const recorded = async (): Promise<string> => JSON.stringify(await page.evaluate(() => window.swarmlab.recording()));

@@ -72,12 +72,12 @@ describe('terminals', () => {
 		await page.focus('#diagram');
 		const height = () => page.locator('#diagram').evaluate((element) => element.clientHeight);
 		const before = await height();
-		await page.keyboard.press('f');
+		await page.keyboard.press('Alt+z');
 		await expect.poll(height).toBeGreaterThan(before + 200);
 		expect(await page.locator('#terminal').count()).toBe(0);
 		await page.keyboard.press('Escape');
 		await expect.poll(height).toBe(before);
-		await page.keyboard.press('t');
+		await page.keyboard.press('Alt+t');
 		await page.keyboard.press('5');
 		await expect
 			.poll(() => page.evaluate(() => document.activeElement?.getAttribute('aria-label')))
@@ -187,9 +187,9 @@ describe('the lesson', () => {
 	it('shows where to look: rings the mark for four seconds', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/join');
 		await page.locator('#lesson').focus();
-		await page.keyboard.press('h');
-		await page.keyboard.press('h');
-		await page.keyboard.press('2');
+		await page.keyboard.press('Alt+h');
+		await page.keyboard.press('Alt+h');
+		await page.keyboard.press('Alt+2');
 		const show = page.getByRole('button', { name: 'Show me' });
 		await show.focus();
 		// From here on, the page's timers only run when they're told to.
@@ -212,7 +212,7 @@ describe('the lesson', () => {
 			'Create a swarm',
 			'Add the second machine'
 		]) {
-			await page.keyboard.press(']');
+			await page.keyboard.press('Alt+]');
 			await expect.poll(() => page.locator('h1').textContent()).toBe(title);
 		}
 		await page.goto('about:blank');

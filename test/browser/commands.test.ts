@@ -18,7 +18,7 @@ describe('a command of the lesson', () => {
 		expect(await command.textContent()).toContain(en.command.again);
 		await command.click();
 		await shows(page, 'pi1', 'This node joined a Swarm as a worker.');
-		await expect.poll(() => command.textContent()).toMatch(/\d\d:\d\d/);
+		await expect.poll(() => command.getAttribute('aria-label')).toMatch(/\. done$/);
 		// The click has moved the focus to that terminal.
 		await typeLine(page, 'hostname');
 		await shows(page, 'pi1', /hostname\npi1\n/);

@@ -22,7 +22,7 @@ describe('the editor', () => {
 		const { keyboard } = page;
 		const problems = page.getByRole('list', { name: en.problems });
 		await page.locator('#lesson h1, #lesson h2').first().click();
-		await keyboard.press('o');
+		await keyboard.press('Alt+o');
 		await page.locator('#editor input:focus').press('Enter');
 		await inText(page);
 

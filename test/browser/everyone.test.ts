@@ -158,7 +158,7 @@ describe('without a mouse', () => {
 	it('] and [ keep the focus in the lesson, and it can be seen', async () => {
 		const page = await site.open(AT);
 		await page.locator('.command .body').first().focus();
-		for (const key of [']', ']', '[']) {
+		for (const key of ['Alt+]', 'Alt+]', 'Alt+[']) {
 			const title = await page.locator('#lesson h1').textContent();
 			await page.keyboard.press(key);
 			await expect.poll(() => page.locator('#lesson h1').textContent()).not.toBe(title);

@@ -71,9 +71,9 @@ async function reach(page: Page): Promise<void> {
 	await learner.predictAll();
 	if (gates.some(({ from }) => from <= blocks.findIndex(({ type }) => type === 'experiment'))) {
 		// A step that has been skipped shows everything.
-		await page.keyboard.press(']');
+		await page.keyboard.press('Alt+]');
 		await expect.poll(() => heading.textContent()).not.toBe(title);
-		await page.keyboard.press('[');
+		await page.keyboard.press('Alt+[');
 		await expect.poll(() => heading.textContent()).toBe(title);
 	}
 	// The plot's code is loaded when a step needs it.

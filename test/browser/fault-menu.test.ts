@@ -98,7 +98,7 @@ describe('with the keyboard alone', () => {
 			await expect.poll(async () => (await faults(page)).at(-1)).toBe(fault);
 			await expect.poll(() => broken(page).textContent(), { message: fault }).toBe('1');
 			await page.focus('#diagram');
-			await page.keyboard.press('b');
+			await page.keyboard.press('Alt+b');
 			const repair = page.getByRole('dialog', { name: t.broken }).getByRole('button', { name: t.repair }).first();
 			await repair.focus();
 			await page.keyboard.press('Enter');

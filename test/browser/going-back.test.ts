@@ -17,7 +17,7 @@ async function openStep(lesson: string, step: string): Promise<Page> {
 }
 
 const title = (page: Page): Promise<string | null> => page.locator('#lesson h1').textContent();
-const reached = (page: Page): Promise<number> => page.locator('#lesson li .at').count();
+const reached = (page: Page): Promise<number> => page.locator('#lesson li[data-reached]').count();
 
 /** Clicks a command of the lesson, and presses Enter in the terminal that it's typed into. */
 async function runCommand(page: Page, text: string): Promise<void> {

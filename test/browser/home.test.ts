@@ -205,7 +205,7 @@ describe('the search', () => {
 
 	it('opens with a slash, finds a step while one types, and opens it with Enter', async () => {
 		const page = await site.open('');
-		await page.keyboard.press('/');
+		await page.keyboard.press('Alt+/');
 		await page.keyboard.type('leaked token');
 		await expect.poll(() => results(page).first().textContent()).toContain('Replace a leaked token');
 		expect(await results(page).first().locator('mark').first().textContent()).toMatch(/leaked|token/);
@@ -249,7 +249,7 @@ describe('the search', () => {
 				() => performance.getEntriesByType('resource').filter(({ name }) => name.includes('/lessons/search-')).length
 			);
 		expect(await loaded()).toBe(0);
-		await page.keyboard.press('/');
+		await page.keyboard.press('Alt+/');
 		await expect.poll(loaded).toBe(1);
 	});
 });
@@ -264,7 +264,7 @@ it('the start page and the search have nothing serious for axe, at any size and 
 				await page.setViewportSize({ width, height: 900 });
 				for (const part of ['home', 'search']) {
 					if (part === 'search') {
-						await page.keyboard.press('/');
+						await page.keyboard.press('Alt+/');
 						await page.locator('dialog input').fill(locale === 'en-US' ? 'leader' : '领导者');
 						await results(page).first().waitFor();
 					}

@@ -237,7 +237,7 @@ describe('without a mouse', () => {
 		await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.xterm') != null)).toBe(true);
 	});
 
-	it('single keys switch diagrams, text, terminals and steps, and rest while a terminal is typed in', async () => {
+	it('shortcuts need Alt, and other typing goes to the terminal', async () => {
 		const page = await site.open(AT);
 		await page.locator('#lesson').focus();
 		const selected = () => page.locator('.diagrams [role=tab][aria-selected=true]').getAttribute('data-name');
@@ -246,22 +246,39 @@ describe('without a mouse', () => {
 			['3', 'ingress'],
 			['1', 'replicas']
 		] as const) {
-			await page.keyboard.press(key);
+			await page.keyboard.press(`Alt+${key}`);
 			await expect.poll(selected).toBe(name);
 		}
-		await page.keyboard.press('x');
+		await page.keyboard.press('Alt+x');
 		await expect.poll(() => page.locator('.focus table').count()).toBeGreaterThan(0);
-		await page.keyboard.press('x');
-		await page.keyboard.press('?');
+		await page.keyboard.press('Alt+x');
+		await page.keyboard.press('Alt+?');
 		await expect.poll(() => page.locator('dialog[open]').count()).toBe(1);
 		await page.keyboard.press('Escape');
 		await page.locator('#lesson').focus();
-		await page.keyboard.press('t');
+		await page.keyboard.press('Alt+t');
 		await page.keyboard.press('2');
 		await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.xterm') != null)).toBe(true);
 		await page.keyboard.type('2x?');
 		await expect.poll(() => screen(page, 'pi1')).toBe('root@pi1 $ 2x?');
 		expect(await selected()).toBe('replicas');
+		const description = await page.locator('.xterm textarea:focus').getAttribute('aria-describedby');
+		expect(await page.locator(`#${description}`).textContent()).toContain('Esc Esc');
+
+		// A card dismisses the shell's question, and the letters after it aren't shortcuts.
+		await page.locator('#lesson .keep .ghost').click();
+		const card = page.locator('#lesson .command .body').first();
+		const machine = (await card.locator('.node').innerText()).trim();
+		await page.evaluate((node) => window.swarmlab.type('\x15\t\t', { node }), machine);
+		await expect.poll(() => screen(page, machine)).toContain('(y or n)');
+		await card.press('Enter');
+		await card.press('Enter');
+		await card.locator('.check').waitFor();
+		await page.keyboard.type('docker network ls\n');
+		await expect.poll(() => screen(page, machine)).toContain('NETWORK ID');
+		expect(await page.locator('#editor').count()).toBe(0);
+		await card.press('Alt+p');
+		await expect.poll(() => page.locator('#time-status').textContent()).toBe('Time is paused.');
 	});
 
 	it('arrows walk the marks of a diagram, one tab stop in all', async () => {

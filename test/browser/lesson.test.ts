@@ -137,7 +137,7 @@ async function switchLanguages(learner: PiLearner): Promise<void> {
 		recording: await page.evaluate(() => window.swarmlab.recording()),
 		screens: [await screen(page, 'pi6'), await screen(page, 'pi1')],
 		step: await page.evaluate(() => location.hash),
-		reached: await page.locator('.goals li .at').allTextContents(),
+		reached: await page.locator('.goals li[data-reached]').allTextContents(),
 		boxes: [...(await learner.running())]
 	});
 	const before = await state();

@@ -18,7 +18,7 @@ const fault = (page: Page, text: string): Promise<void> => page.evaluate((words)
 async function open(hash = '#/lesson/deep-dive-managers', options = {}): Promise<Page> {
 	const page = await site.open(hash, options);
 	await page.locator('#lesson h1').focus();
-	await page.keyboard.press('4');
+	await page.keyboard.press('Alt+4');
 	await page.waitForSelector(ARROWS);
 	return page;
 }
@@ -61,7 +61,7 @@ it('shows an election, an arrow for each message, and the same as text', async (
 	await expect.poll(() => page.locator('#explanation').innerText()).toContain(sentence);
 
 	await page.locator('#lesson h1').focus();
-	await page.keyboard.press('x');
+	await page.keyboard.press('Alt+x');
 	const rows = await page.locator('.focus .twin tbody tr').allInnerTexts();
 	expect(rows).toHaveLength(requests.length);
 	for (const row of rows) expect(row).toMatch(/^00:\d\d\.\d{3}\s+mgr\d\s+mgr\d\s+vote request\s+(arrived|lost)/);

@@ -8,7 +8,7 @@ const site = useSite();
 it('shows the overlay networks with the key 5: as a picture, with the arrow keys, and as text', async () => {
 	const page = await site.open('#/lesson/access-discovery/ping');
 	await page.locator('#lesson h1').focus();
-	await page.keyboard.press('5');
+	await page.keyboard.press('Alt+5');
 	await page.waitForSelector('[role=tab][data-name=networks][aria-selected=true]');
 	await expect.poll(() => page.locator('.focus [data-network=web] [data-address]').count()).toBe(4);
 	const addresses = await page.locator('.focus [data-network=web] [data-address] span').allTextContents();
@@ -16,11 +16,11 @@ it('shows the overlay networks with the key 5: as a picture, with the arrow keys
 	await page.keyboard.press('ArrowDown');
 	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-mark'))).toMatch(/^(service|task) /);
 	await page.locator('#lesson h1').focus();
-	await page.keyboard.press('x');
+	await page.keyboard.press('Alt+x');
 	const text = await page.locator('.focus .twin').textContent();
 	for (const address of addresses) expect(text).toContain(address);
 	await site.picture(page, 'networks-text');
-	await page.keyboard.press('x');
+	await page.keyboard.press('Alt+x');
 	await site.picture(page, 'networks');
 });
 

@@ -103,10 +103,10 @@ describe('the page', () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page);
 		await page.focus('#diagram');
-		await page.keyboard.press(' ');
+		await page.keyboard.press('Alt+p');
 		await expect.poll(() => page.locator('.time-tools .state').textContent()).toBe('paused');
 		const now = await page.evaluate(() => window.swarmlab.now);
-		await page.keyboard.press('.');
+		await page.keyboard.press('Alt+.');
 		await expect.poll(() => page.evaluate(() => window.swarmlab.now)).toBeGreaterThan(now);
 	});
 

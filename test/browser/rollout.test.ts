@@ -7,7 +7,7 @@ const site = useSite();
 it('shows an update over time with the key 7, and takes the time machine to its moments', async () => {
 	const page = await site.open('#/lesson/ship-updates/health');
 	await page.locator('#lesson h1').focus();
-	await page.keyboard.press('7');
+	await page.keyboard.press('Alt+7');
 	await page.evaluate(() => window.swarmlab.speed(10));
 	const picture = page.locator('.focus .rollout');
 	await expect.poll(() => picture.textContent()).toMatch(/shop_web: Update completed[^]*no later changes/);
@@ -38,7 +38,7 @@ it('shows an update over time with the key 7, and takes the time machine to its 
 	await page.locator('button[title$="(End)"]').click();
 	await page.waitForSelector('button[title$="(End)"]', { state: 'detached' });
 	await page.locator('#lesson h1').focus();
-	await page.keyboard.press('x');
+	await page.keyboard.press('Alt+x');
 	await expect.poll(() => page.locator('.focus .twin').textContent()).toContain('bank.1');
 });
 

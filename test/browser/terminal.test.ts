@@ -163,7 +163,7 @@ describe('typing', () => {
 
 		// The list of shortcuts begins at its top, also where it doesn't fit.
 		await page.setViewportSize({ width: 700, height: 500 });
-		await page.locator('#lesson').press('?');
+		await page.locator('#lesson').press('Alt+?');
 		await page.getByRole('dialog').getByText('Shift+← →').waitFor();
 		const scrolling = await page
 			.getByRole('dialog')

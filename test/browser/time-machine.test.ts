@@ -75,7 +75,7 @@ describe('looking back', () => {
 		const at = await now(page);
 		// A power cut has no cause in the swarm, but the last thing that happened before has one.
 		await page.locator('#time').focus();
-		await page.keyboard.press(',');
+		await page.keyboard.press('Alt+,');
 		await expect.poll(() => now(page)).toBeLessThan(at);
 		const effect = await now(page);
 		await page.locator('#explanation button.jump').first().click();
@@ -101,13 +101,13 @@ describe('looking back', () => {
 		const told = new Set<string | null>();
 		for (let i = 0; i < 5; i++) {
 			const last = await value(page);
-			await page.keyboard.press(',');
+			await page.keyboard.press('Alt+,');
 			await expect.poll(() => value(page)).not.toBe(last);
 			told.add(await value(page));
 		}
 		expect(told.size).toBe(5);
 		const back = await now(page);
-		await page.keyboard.press('.');
+		await page.keyboard.press('Alt+.');
 		await expect.poll(() => now(page)).toBeGreaterThanOrEqual(back);
 		await page.keyboard.press('Escape');
 		await isPast(page, false);
@@ -123,21 +123,16 @@ describe('looking back', () => {
 		await waitVirtual(page, 200);
 	});
 
-	it('shows the goals of that moment in a lesson, and goes to the moment of a goal', async () => {
+	it('shows the goals of that moment in a lesson', async () => {
 		const page = await site.open('#/lesson/first-swarm/service');
 		await openExtra(page, 'timeline');
 		await page.evaluate(() => window.swarmlab.run('docker service create --detach --name web nginx', { node: 'mgr1' }));
-		const goal = page.locator('#lesson li .at').first();
-		await goal.waitFor();
-		await waitVirtual(page, 1500);
-		await goal.click();
-		await isPast(page, true);
-		await expect.poll(() => page.locator('#lesson li .at').count()).toBe(1);
+		await expect.poll(() => page.locator('#lesson li[data-reached]').count()).toBe(1);
 		await bar(page).focus();
 		await page.keyboard.press('Home');
-		await expect.poll(() => page.locator('#lesson li .at').count()).toBe(0);
+		await expect.poll(() => page.locator('#lesson li[data-reached]').count()).toBe(0);
 		await page.keyboard.press('End');
-		await expect.poll(() => page.locator('#lesson li .at').count()).toBe(1);
+		await expect.poll(() => page.locator('#lesson li[data-reached]').count()).toBe(1);
 	});
 });
 

@@ -42,7 +42,7 @@ describe('the clock', () => {
 			seen = await now(page);
 		}
 		await page.locator('#time').focus();
-		await page.keyboard.press('.');
+		await page.keyboard.press('Alt+.');
 		await expect.poll(() => now(page)).toBeGreaterThan(seen);
 		expect(await page.locator('.clock span').textContent()).toBe('paused');
 	});

@@ -155,7 +155,7 @@ describe('the browser', () => {
 			await page.keyboard.press('Enter');
 			await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
 			if (width > 390) await page.keyboard.press('Tab');
-			await page.keyboard.press('l');
+			await page.keyboard.press('Alt+l');
 			await page.waitForSelector('#lesson:focus');
 		}
 	);

@@ -10,7 +10,7 @@
 	import { followLearner } from '../page/frame/layouts/follow-learner.svelte.ts';
 	import LessonWithPeek from '../page/frame/layouts/LessonWithPeek.svelte';
 	import { DRILL_PAGE, KEYS_PANEL, KEYS_WORDS } from '../page/frame/parts.ts';
-	import { shortcuts } from '../page/frame/shortcuts.ts';
+	import { shortcutName, shortcuts } from '../page/frame/shortcuts.ts';
 	import { PLAYING } from '../course/autoplay/parts.ts';
 	import type { Area } from '../work/saving/desk.ts';
 	import { provideApp } from '../page/state/app-state.svelte.ts';
@@ -35,7 +35,7 @@
 		restUnseen(app, isSeen);
 	});
 	// svelte-ignore state_referenced_locally
-	const onkey = shortcuts(app);
+	const onkey = shortcuts(app, () => app.typedInto.length > 0);
 	let t = $derived(settings.t.embed);
 	let { session, lesson, options } = $derived(app);
 	let views = $derived(viewsFor(session, settings.language));
@@ -72,7 +72,7 @@
 
 	function key(event: KeyboardEvent): void {
 		// There's no search here, and the page around may have one.
-		if (event.key !== '/') onkey(event);
+		if (shortcutName(event) !== '/' || !(event.altKey || isDrill || !session)) onkey(event);
 	}
 
 	/** Links in the lesson lead out of the frame: it has no address bar and no way back. */
@@ -103,7 +103,7 @@
 	<Announcements />
 	<Header {app}>
 		{#if session && views && !hasTimeBar}<views.SkipWait {session} />
-			{#if session.facts.lookedAt}
+			{#if session.facts.lookedAt && !session.facts.isCopy}
 				<button class="button small" onclick={() => void session.time.toNow()}>{settings.t.timeMachine.toNow}</button>
 			{/if}{/if}
 		{#if !isNarrow}{@render tabs()}{/if}

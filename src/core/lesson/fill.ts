@@ -80,9 +80,16 @@ export function showCommand(
 	return text.replace(BLANK, (blank, name: string, argument = '') => {
 		const value = fillCommand(blank, machine, view);
 		if (value === blank && wordsFor) return `‹${wordsFor(name, String(argument))}›`;
-		return value !== blank && value.length > 44 ? `${value.slice(0, 16)}…${value.slice(-8)}` : value;
+		return value === blank ? value : shorten(value);
 	});
 }
+
+/** The command to show once it has run as `line`. Its placeholders may have other values by now. */
+export function showRun(text: string, line: string): string {
+	return text.search(BLANK) < 0 ? text : line.replace(/\S+/g, (word) => (text.includes(word) ? word : shorten(word)));
+}
+
+const shorten = (value: string): string => (value.length > 44 ? `${value.slice(0, 16)}…${value.slice(-8)}` : value);
 
 /** Whether a line that ran is this command, with any values for its placeholders. The amount of whitespace doesn't matter. */
 export function isSameCommand(line: string, text: string): boolean {

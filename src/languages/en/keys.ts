@@ -7,26 +7,26 @@ const groups: Group[] = [
 	{
 		title: 'Lesson and diagrams',
 		rows: [
-			['[ ]', 'Previous or next step'],
+			['Alt+[ ]', 'Previous or next step'],
 			['Enter', 'On a command: type it, then run it'],
 			['1–4', 'In a question: choose an answer'],
-			['H', 'Show the next hint'],
-			[DIAGRAM_KEYS, 'Switch to another diagram'],
-			['X', 'Show diagrams as text'],
-			['B', "Show what's broken"],
-			['F', 'Maximize the diagram or terminal, Esc to restore'],
-			['L D M E', 'Go to the lesson, diagram, timeline or explanation'],
-			['O', 'Open the editor'],
-			['/', 'Search lessons and the glossary'],
-			['?', 'Show keyboard shortcuts']
+			['Alt+H', 'Show the next hint'],
+			[`Alt+${DIAGRAM_KEYS}`, 'Switch to another diagram'],
+			['Alt+X', 'Show diagrams as text'],
+			['Alt+B', "Show what's broken"],
+			['Alt+Z', 'Maximize the diagram or terminal, Esc to restore'],
+			['Alt+L G M W', 'Go to the lesson, diagram, timeline or explanation'],
+			['Alt+O', 'Open the editor'],
+			['Alt+/', 'Search lessons and the glossary'],
+			['Alt+?', 'Show keyboard shortcuts']
 		]
 	},
 	{
 		title: 'Time',
 		rows: [
-			['Space', 'Play or pause'],
-			[',', 'Go to the previous event'],
-			['.', 'Go to the next event'],
+			['Alt+P', 'Play or pause'],
+			['Alt+,', 'Go to the previous event'],
+			['Alt+.', 'Go to the next event'],
 			['Ctrl+Z', 'Undo the last command or fault; with Shift, redo it'],
 			['End or Esc', 'Go back to the present']
 		]
@@ -34,7 +34,7 @@ const groups: Group[] = [
 	{
 		title: 'Terminal',
 		rows: [
-			['T, then 1–9', "Open a machine's terminal"],
+			['Alt+T, then 1–9', "Open a machine's terminal"],
 			['Esc Esc, then Tab', 'Leave the terminal'],
 			['Ctrl+C', 'Stop a running command'],
 			['Shift+← →', 'Scroll a wide table'],
@@ -58,8 +58,9 @@ const groups: Group[] = [
 
 export const keys = {
 	title: 'Keyboard shortcuts',
-	single: "Single-letter shortcuts don't work while you're typing in a text field, a terminal or the editor.",
-	enabled: 'Single-letter shortcuts',
+	single:
+		'In a lesson or sandbox, what you type goes to the terminal. Shortcuts with Alt (Option on a Mac) work outside text fields, the terminal and the editor.',
+	enabled: 'Use / and ? without Alt on pages that have no terminal',
 	groups,
 	close: 'Close'
 };

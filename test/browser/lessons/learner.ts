@@ -44,7 +44,7 @@ export class Learner {
 	/** Puts the focus into the lesson. */
 	async toLesson(): Promise<void> {
 		await this.outOfTerminal();
-		await this.page.keyboard.press('l');
+		await this.page.keyboard.press('Alt+l');
 		await this.page.waitForFunction(() => document.activeElement?.id === 'lesson');
 	}
 
@@ -55,19 +55,19 @@ export class Learner {
 		for (const key of ['Escape', 'Escape', 'Shift+Tab']) await this.page.keyboard.press(key);
 	}
 
-	/** M opens it, and puts the focus there. */
+	/** Alt+M opens it, and puts the focus there. */
 	private async toTimeBar(): Promise<void> {
 		await this.outOfTerminal();
-		await this.page.keyboard.press('m');
+		await this.page.keyboard.press('Alt+m');
 		await this.page.waitForFunction(() => document.activeElement?.id === 'time');
 	}
 
-	/** Lets time go on or stand, by Space. */
+	/** Lets time go on or stand, by Alt+P. */
 	protected async setPlaying(playing: boolean): Promise<void> {
 		if ((await this.page.locator('#time').count()) === 0) await this.toTimeBar();
 		if ((await this.page.locator('.controls').getAttribute('data-playing')) === String(playing)) return;
 		await this.toLesson();
-		await this.page.keyboard.press(' ');
+		await this.page.keyboard.press('Alt+p');
 		await this.page.waitForSelector(`.controls[data-playing=${playing}]`);
 	}
 
@@ -88,13 +88,13 @@ export class Learner {
 		return this.setPlaying(true);
 	}
 
-	/** Goes to a machine's terminal by T and its number. */
+	/** Goes to a machine's terminal by Alt+T and its number. */
 	async toTerminal(node: string): Promise<void> {
 		await this.outOfTerminal();
 		const digit = await this.page
 			.locator('[role=tab][data-machine]')
 			.evaluateAll((tabs, name) => 1 + tabs.findIndex((tab) => tab.getAttribute('data-machine') === name), node);
-		await this.page.keyboard.press('t');
+		await this.page.keyboard.press('Alt+t');
 		await this.page.keyboard.press(String(digit));
 		await this.page.waitForFunction(() => document.activeElement?.closest('.xterm') != null);
 	}
@@ -218,7 +218,7 @@ export class Learner {
 
 	async look(name: DiagramKey): Promise<void> {
 		await this.outOfTerminal();
-		await this.page.keyboard.press(DIAGRAM_KEYS[name]);
+		await this.page.keyboard.press(`Alt+${DIAGRAM_KEYS[name]}`);
 		await this.page.waitForSelector(`[role=tab][data-name=${name}][aria-selected=true]`);
 	}
 
@@ -227,7 +227,7 @@ export class Learner {
 		const { page } = this;
 		await this.outOfTerminal();
 		const before = await page.locator('[role=tab][data-name][aria-selected=true]').getAttribute('data-name');
-		await page.keyboard.press('x');
+		await page.keyboard.press('Alt+x');
 		await page.waitForSelector('.focus .twin');
 		const twins = {} as Record<Name, Twin>;
 		for (const name of names) {
@@ -243,7 +243,7 @@ export class Learner {
 				};
 			});
 		}
-		await page.keyboard.press('x');
+		await page.keyboard.press('Alt+x');
 		await page.waitForSelector('.focus .twin', { state: 'detached' });
 		await this.look(before as DiagramKey);
 		return twins;
@@ -283,7 +283,7 @@ export class Learner {
 		return this.page.locator('.goals li').evaluateAll((goals) =>
 			goals.map((goal) => ({
 				text: goal.textContent.replace(/\s+/g, ' ').trim(),
-				reached: goal.querySelector('.at') !== null
+				reached: goal.hasAttribute('data-reached')
 			}))
 		);
 	}

@@ -30,7 +30,7 @@
 		{#snippet trigger(opens)}
 			<button
 				class="button ghost small alarm"
-				title="{t.count(count)} (B)"
+				title="{t.count(count)} (Alt+B)"
 				aria-label={t.count(count)}
 				data-key="B"
 				{@attach opens}><Icon name="bolt" /><span>{count}</span></button

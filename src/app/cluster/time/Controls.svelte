@@ -35,7 +35,7 @@
 		class="icon-button"
 		disabled={idle}
 		aria-label={words.back}
-		title={`${words.back} (,)`}
+		title={`${words.back} (Alt+,)`}
 		onclick={() => void session.time.step(-1)}><Icon name="step-back" /></button
 	>
 {/snippet}
@@ -45,7 +45,7 @@
 		class="icon-button"
 		disabled={idle}
 		aria-label={t.step}
-		title={`${t.step} (.)`}
+		title={`${t.step} (Alt+.)`}
 		onclick={session.playback.stepEvent}><Icon name="step-forward" /></button
 	>
 {/snippet}
@@ -73,7 +73,7 @@
 			{@attach backToTyping(session, settings)}
 			disabled={idle}
 			aria-label={playing ? t.pause : t.play}
-			title={`${playing ? t.pause : t.play} (Space)`}
+			title={`${playing ? t.pause : t.play} (Alt+P)`}
 			onclick={() => (playing ? session.playback.pause() : session.playback.play())}
 			><Icon name={playing ? 'pause' : 'play'} /></button
 		>

@@ -42,7 +42,7 @@
 			<button
 				class="button small primary"
 				{@attach backToTyping(session, settings)}
-				title={`${t.play} (Space)`}
+				title={`${t.play} (Alt+P)`}
 				onclick={session.playback.play}><Icon name="play" size={12} />{t.play}</button
 			>
 		{:else}
@@ -65,7 +65,7 @@
 		aria-expanded={isOpen}
 		disabled={session.isVeiled}
 		aria-label={t.timeline}
-		title={`${t.timeline} (M)`}
+		title={`${t.timeline} (Alt+M)`}
 		onclick={() => workspace.setOpen('timeline', !isOpen)}
 		>{t.timeline}<span class:turned={isOpen}><Icon name="chevron-down" size={14} /></span></button
 	>

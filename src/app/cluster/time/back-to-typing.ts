@@ -5,7 +5,7 @@ import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /**
  * For buttons that people click between two commands. The keyboard stays where they were writing, or goes to the terminal. On
- * the button, their next letters would be the page's shortcuts.
+ * the button, Enter would press it again, and ↑ wouldn't bring back a command.
  */
 export function backToTyping({ terminals }: Session, settings: Pick<Settings, 'touch'>): Attachment<HTMLElement> {
 	return (button) =>

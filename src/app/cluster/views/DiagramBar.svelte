@@ -52,14 +52,14 @@
 			class="button ghost small text"
 			aria-pressed={settings.asText}
 			aria-label={t.asText}
-			title={`${t.asText} (X)`}
+			title={`${t.asText} (Alt+X)`}
 			onclick={() => settings.setAsText(!settings.asText)}><Icon name="list" /><span>{t.asText}</span></button
 		>
 		{#if workspace.enlarged === 'diagram'}
 			<button
 				class="icon-button"
 				aria-label={settings.t.pane.shrink}
-				title={`${settings.t.pane.shrink} (F)`}
+				title={`${settings.t.pane.shrink} (Alt+Z)`}
 				onclick={() => (workspace.enlarged = undefined)}><Icon name="shrink" /></button
 			>
 		{/if}

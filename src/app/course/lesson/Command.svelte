@@ -1,7 +1,7 @@
 <!-- @component A command of the lesson: a click types it into its machine's terminal, the next one (or Enter) runs it. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { emptyBlank, fillCommand, showCommand } from '../../../core/lesson/fill.ts';
+	import { emptyBlank, fillCommand, showCommand, showRun } from '../../../core/lesson/fill.ts';
 	import { keysOf } from '../../../core/shell/keys.ts';
 	import type { CommandView } from '../../../core/view/cluster.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
@@ -10,7 +10,6 @@
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { LESSON_EXTRAS } from './parts.ts';
 	import { clickKey } from '../catalog/step-run.ts';
 	import CodeLines from '../../ui/widgets/CodeLines.svelte';
@@ -24,26 +23,27 @@
 		/** Lines for the program that the command starts. */
 		typedLines?: readonly string[] | undefined;
 		run: CommandView | undefined;
+		isMeantToFail?: boolean | undefined;
 	}
 
-	let { session, id, node, text, typedLines = [], run }: Props = $props();
+	let { session, id, node, text, typedLines = [], run, isMeantToFail }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.command);
+	let typed = $derived(session.notes.typed?.key === id);
 	let mark = $derived.by(() => {
 		void session.facts.version;
 		return markOfMachine(session.facts.cluster, node, session.shapeOf(node));
 	});
-	/** What differs from world to world (a token) is filled in as soon as it is there; shown in short, typed in full. */
+	/** What differs from world to world (a token) is filled in as soon as it is there; shown in short, typed in full. After a run, the card keeps that run's values. */
 	let shown = $derived.by(() => {
 		void session.facts.version;
-		return showCommand(text, node, session.facts.cluster, t.blank);
+		return run && !typed ? showRun(text, run.line) : showCommand(text, node, session.facts.cluster, t.blank);
 	});
 	/** Something else has to happen before the command is complete. */
 	let blank = $derived.by(() => {
 		void session.facts.version;
 		return emptyBlank(text, node, session.facts.cluster);
 	});
-	let typed = $derived(session.notes.typed?.key === id);
 	/** While only Docker is stopped, commands still run: one of them may start it again. */
 	let down = $derived(mark.condition === 'off');
 	/** A program that reads what is typed on the machine, so the command can't run there. */
@@ -60,8 +60,8 @@
 	let isQueued = $derived(session.notes.queued[node] === id);
 	/** It was clicked while the terminal was busy. */
 	let isEarly = $state(false);
-	/** After a restart, the machines need a moment. */
-	let isFree = $derived(running === undefined && session.phase === 'live');
+	/** After a restart or an Undo, the machines need a moment. */
+	let isFree = $derived(running === undefined && session.phase === 'live' && !session.time.isChanging);
 	let ready = $derived(settings.touch ? t.tap : t.click);
 	let phase = $derived.by(() => {
 		if (reader !== undefined) return run && run.code === undefined ? 'running' : 'held';
@@ -95,8 +95,10 @@
 							: phase === 'ready'
 								? ready
 								: run?.code
-									? t.exit(run.code)
-									: formatClock(run?.endedAt ?? 0, false)
+									? isMeantToFail
+										? t.failedAsPlanned
+										: t.exit(run.code)
+									: t.done
 	);
 
 	/** A program that the command started reads there; each line goes to it at once. */
@@ -107,9 +109,13 @@
 		return session.terminals.running(node)?.line.includes(program) === true;
 	});
 
-	function answer(line: string, event: MouseEvent): void {
+	/** For each line that was clicked, the run that got it. */
+	let sentTo = $state<Record<number, number | undefined>>({});
+
+	function answer(index: number, event: MouseEvent): void {
+		sentTo[index] = run?.id;
 		session.terminals.show(node);
-		session.input(node, keysOf(line));
+		session.input(node, keysOf(typedLines[index]!));
 		// The button is disabled as soon as the program ends, and letters typed after it were meant for the shell.
 		if (event.detail > 0 && !settings.touch) session.terminals.screens.focus(node);
 	}
@@ -176,8 +182,8 @@
 					>
 				{/if}
 			{:else if phase === 'ran' && run}
-				{#if run.code}<span class="exit">{t.exit(run.code)}</span>{:else}<span class="check"
-						><Icon name="check" size={13} />{formatClock(run.endedAt, false)}</span
+				{#if run.code}<span class:exit={!isMeantToFail}>{said}</span>{:else}<span class="check"
+						><Icon name="check" size={13} /></span
 					>{/if}
 			{:else}
 				<span class="words">{said}</span>
@@ -199,12 +205,12 @@
 						class="line"
 						disabled={!reading}
 						aria-label={`${node}: ${line}. ${t.typeInside}`}
-						onclick={firstClick((event) => answer(line, event))}
+						onclick={firstClick((event) => answer(i, event))}
 					>
-						<code><CodeLines text={line} /></code>{#if !reading && run?.code !== undefined}<Icon
+						<code><CodeLines text={line} /></code>{#if run && sentTo[i] === run.id}<Icon
 								name="check"
 								size={13}
-							/>{:else}<span class="words">{reading ? t.typeInside : t.afterCommand}</span>{/if}
+							/>{:else if reading || !run}<span class="words">{reading ? t.typeInside : t.afterCommand}</span>{/if}
 					</button>
 				</li>
 			{/each}

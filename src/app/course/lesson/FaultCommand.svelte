@@ -7,7 +7,6 @@
 	import { faultIcon } from '../../cluster/faults/fault-icon.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { formatClock } from '../../ui/widgets/clock.ts';
 	import CodeWords from '../../ui/widgets/CodeWords.svelte';
 
 	interface Props {
@@ -29,14 +28,11 @@
 	}
 </script>
 
-<button
-	onclick={firstClick(() => void press())}
-	aria-label={`${kind}: ${text}. ${done ? formatClock(done.t, false) : t.act}`}
->
+<button onclick={firstClick(() => void press())} aria-label={`${kind}: ${text}. ${done ? t.done : t.act}`}>
 	<span class="chip" class:repair={isRepair(text)}><Icon name={faultIcon(text)} />{kind}</span>
 	<code><CodeWords {text} /></code>
 	<span class="hint">
-		{#if done}<span class="check"><Icon name="check" size={13} />{formatClock(done.t, false)}</span>
+		{#if done}<span class="check"><Icon name="check" size={13} /></span>
 		{:else}{t.act}{/if}
 	</span>
 </button>

@@ -1,9 +1,8 @@
-<!-- @component One goal of a step: an empty cell, a part of it, or a green one with the time; why not yet, once something was tried. -->
+<!-- @component One goal of a step: an empty cell, a part of it, or a green one; why not yet, once something was tried. -->
 <script lang="ts">
 	import type { CheckState } from '../../../core/lesson/runner.ts';
 	import Cell from '../../ui/icons/Cell.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { formatClock } from '../../ui/widgets/clock.ts';
 
 	interface Props {
 		/** HTML of one line. */
@@ -30,15 +29,11 @@
 	);
 </script>
 
-<li {hidden}>
+<li {hidden} data-reached={isReached ? '' : undefined}>
 	<span class="cell"><Cell state={isReached ? 'reached' : 'goal'} {share} size={20} /></span>
 	<span class="visually-hidden">{isReached ? t.state.done : share > 0 ? t.state.underWay : t.state.todo}</span>
 	<span class="goal">{@html goal}</span>
-	{#if check?.passed && isReached}
-		<button class="at jump" title={t.jump} onclick={() => void app.session?.time.look(check.at ?? 0)}
-			>{formatClock(check.at ?? 0)}</button
-		>
-	{:else if count}
+	{#if count}
 		<span class="count">{t.progress(count.reached, count.wanted)}</span>
 	{/if}
 	{#if secondsLeft > 0}
@@ -70,21 +65,9 @@
 		font-weight: 600;
 	}
 
-	.at,
 	.count {
 		color: var(--ink-3);
-		font: 400 0.75rem/1.6875 var(--mono);
-	}
-
-	.at {
-		padding: 0;
-		border: 0;
-		background: none;
-		color: var(--ink-2);
-	}
-
-	.count {
-		font-weight: 600;
+		font: 600 0.75rem/1.6875 var(--mono);
 	}
 
 	.say {

@@ -12,7 +12,7 @@
 
 	interface Props {
 		session: Session;
-		/** There's little room, so only one goal is shown until the learner asks for all. */
+		/** There's little room, so only one open goal is shown until the learner asks for all. */
 		compact?: boolean;
 	}
 
@@ -25,13 +25,15 @@
 	let states = $derived(session.facts.lessonState?.steps[walk.step]?.checks);
 	let isLast = $derived(walk.step === (walk.lesson?.steps.length ?? 0) - 1);
 
-	let isCopy = $derived(session.facts.presentLesson?.copiedAt !== undefined);
+	let isCopy = $derived(session.facts.isCopy);
 	let testing = $derived(guide.hasTests || isCopy ? TESTING.now : undefined);
 	let failed = $derived(testing?.stepTestOf(session).failedGoal ?? -1);
 
 	const isReached = (index: number): boolean =>
-		guide.preview?.reached.includes(index) ??
-		((states?.[index]?.passed === true || index < failed) && index !== failed && !guide.undone.includes(index));
+		isCopy && failed >= 0
+			? index < failed || (index > failed && !checks[index]!.test)
+			: (guide.preview?.reached.includes(index) ??
+				((states?.[index]?.passed === true || index < failed) && index !== failed && !guide.undone.includes(index)));
 	let firstOpen = $derived(guide.goals.find((index) => !isReached(index)));
 	/** In the past, a goal may be open that has been reached since. */
 	let isFinished = $derived(guide.isOver && firstOpen === undefined && (checks.length > 0 || isLast));
@@ -39,11 +41,15 @@
 
 	/** The step whose goals the learner has unfolded. */
 	let unfolded = $state<string>();
-	let isFolded = $derived(compact && unfolded !== guide.step.id);
+	let isFolded = $derived(unfolded !== guide.step.id);
 	/** Folded, a line that says what to do takes the place of the goals. */
 	let hasLine = $derived(isFinished || guide.todo !== undefined);
-	let canFold = $derived(compact && !isCopy && guide.goals.length > (hasLine && firstOpen === undefined ? 0 : 1));
-	let only = $derived(firstOpen ?? (hasLine ? undefined : guide.goals.at(-1)));
+	/** The goals that stay in view while the list is folded. */
+	let kept = $derived(guide.goals.filter((index) => !isReached(index)).slice(0, compact || isCopy ? 1 : undefined));
+	let shown = $derived(isFolded ? kept : guide.goals);
+	let canFold = $derived(kept.length < guide.goals.length);
+	/** The button gets a row of its own, unless room is short or "Step complete" says the same. */
+	let hasSummary = $derived(compact ? kept.length === 0 && !hasLine : !isFinished);
 
 	/** Milliseconds after which a command that's still running counts as a try. Most have ended by then. */
 	const RUNNING_MS = 1500;
@@ -59,22 +65,45 @@
 
 {#if guide.goals.length > 0 || hasLine || isCopy}
 	<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-	<div class="goals" id="goals" class:compact role="group" aria-label={t.title} tabindex={isFolded ? undefined : 0}>
-		<div class="all" class:folds={canFold}>
-			{#if guide.goals.length > 0 && !isCopy}
-				<ul hidden={isFolded && only === undefined}>
+	<div
+		class="goals"
+		id="goals"
+		class:compact
+		role="group"
+		aria-label={t.title}
+		tabindex={isFolded && compact ? undefined : 0}
+	>
+		{#if canFold}
+			<button
+				class="fold"
+				class:corner={!hasSummary}
+				aria-expanded={!isFolded}
+				onclick={() => (unfolded = isFolded ? guide.step.id : undefined)}
+			>
+				{#if hasSummary}
+					{t.reached(reached, guide.goals.length)}
+				{:else}
+					<span class="visually-hidden">{t.title}</span>
+					{reached}/{guide.goals.length}
+				{/if}
+				<Icon name="chevron-down" size={14} />
+			</button>
+		{/if}
+		<div class="all" class:folds={canFold && !hasSummary}>
+			{#if guide.goals.length > 0}
+				<ul hidden={shown.length === 0}>
 					{#each guide.goals as index (`${guide.step.id}/${index}`)}
 						<Goal
 							goal={checks[index]!.goal}
-							check={states?.[index]}
+							check={isCopy ? undefined : states?.[index]}
 							isReached={isReached(index)}
-							say={tried && index === firstOpen ? reasonFor(session, walk.lesson!, walk.step, index) : ''}
-							hidden={isFolded && index !== only}
+							say={tried && !isCopy && index === firstOpen ? reasonFor(session, walk.lesson!, walk.step, index) : ''}
+							hidden={!shown.includes(index)}
 						/>
 					{/each}
 				</ul>
 			{/if}
-			{#if testing}<testing.TestStatus {session} {isFolded} />{/if}
+			{#if testing}<testing.TestStatus {session} isFolded={isFolded && compact} />{/if}
 			{#if isFinished}
 				<p class="reached"><Icon name="check" size={18} />{isLast ? t.lessonDone : t.stepDone}</p>
 			{:else if guide.todo}
@@ -84,12 +113,6 @@
 				</p>
 			{/if}
 		</div>
-		{#if canFold}
-			<button class="fold" aria-expanded={!isFolded} onclick={() => (unfolded = isFolded ? guide.step.id : undefined)}>
-				<span class="visually-hidden">{t.title}</span>
-				{reached}/{guide.goals.length}<Icon name="chevron-down" size={14} />
-			</button>
-		{/if}
 	</div>
 {/if}
 
@@ -143,17 +166,29 @@
 	}
 
 	.fold {
-		position: absolute;
-		top: 0;
-		right: 0.375rem;
 		display: flex;
 		align-items: center;
+		gap: 0.25rem;
+		min-height: 1.5rem;
+		margin: -0.25rem 0 0.25rem;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+	}
+
+	.corner {
+		position: absolute;
+		top: 0.25rem;
+		right: 0.375rem;
 		gap: 0.125rem;
 		min-height: 2.25rem;
+		margin: 0;
 		padding: 0 0.5rem;
-		color: var(--ink-2);
 		font: 400 0.75rem/1 var(--mono);
 		outline-offset: -2px;
+	}
+
+	.compact .corner {
+		top: 0;
 	}
 
 	.fold[aria-expanded='false'] > :global(svg) {

@@ -13,7 +13,7 @@
 	import { answerKey } from '../../../classroom/progress/progress.ts';
 	import { shownOrder } from '../../../core/lesson/shown-order.ts';
 
-	let { session, step, block }: BlockProps<'predict'> = $props();
+	let { session, step, block, id }: BlockProps<'predict'> = $props();
 	let { ask, choices } = $derived(block);
 	const { settings, walk } = useApp();
 	let key = $derived(answerKey(step, block));
@@ -65,29 +65,20 @@
 		choose((Math.max(0, chosen) + way + choices.length) % choices.length);
 	}
 
-	// The verdict often comes when the question has long been scrolled away. The text only goes back there if nothing is left
-	// to do. Otherwise, the bar below the text offers it.
-	let isUnread = $state(false);
+	// By the time of the verdict, the question has often been scrolled away. So it moves below the command that answered it.
 	let isAwaited = false;
 	$effect(() => {
 		const isJudged = verdict !== undefined;
 		if (isJudged && isAwaited) {
-			if (untrack(() => walk.guide.isDone && !walk.guide.nextAct && !walk.guide.question)) bringIntoView(box);
-			else isUnread = true;
+			const lastAct = untrack(() => walk.guide.lastAct);
+			if (lastAct > step.blocks.indexOf(block)) session.notes.verdictsBelow[id] = lastAct;
+			else bringIntoView(box);
 		}
 		isAwaited = !isJudged && answer !== undefined && session.phase === 'live';
 	});
-
-	function noteReading(result: HTMLElement): () => void {
-		const observer = new IntersectionObserver((entries) => (isUnread &&= entries.at(-1)!.intersectionRatio < 0.5), {
-			threshold: 0.5
-		});
-		observer.observe(result);
-		return () => observer.disconnect();
-	}
 </script>
 
-<div bind:this={box} data-unread={isUnread && verdict ? '' : undefined} {@attach isUnread && noteReading}>
+<div bind:this={box}>
 	{#if !answer && !isTold}
 		<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 		<section class="ask" aria-label={t.before} data-question onkeydown={digit}>

@@ -26,6 +26,16 @@
 		return runsOf(step, session.facts.cluster.commands, since, session.notes.clicks);
 	});
 
+	/** The blocks in their order on the page. A verdict goes back to its question's place if its command is undone. */
+	let placed = $derived(
+		step.blocks
+			.map((block, i) => {
+				const below = block.type === 'predict' ? session.notes.verdictsBelow[`${step.id}/${i}`] : undefined;
+				return { block, i, place: below !== undefined && below <= guide.lastAct ? below + 0.5 : i };
+			})
+			.sort((a, b) => a.place - b.place)
+	);
+
 	const nameOf = (block: Block): string =>
 		block.type === 'command' ? block.command.text.replace(/\{\{.*/s, '…') : block.type === 'fault' ? block.text : '';
 
@@ -36,13 +46,13 @@
 	}
 </script>
 
-{#each step.blocks as block, i (`${step.id}/${i}`)}
+{#each placed as { block, i, place } (`${step.id}/${i}/${place}`)}
 	{@const Look = lookOf(block)}
 	<!-- A look that's loaded late is no news, so its place is there before. -->
 	{#if open.includes(block)}
 		<div
 			class="block"
-			data-ahead={i > guide.lastAct ? '' : undefined}
+			data-ahead={place > guide.lastAct ? '' : undefined}
 			data-next={i === guide.nextAct?.index ? nameOf(block) : undefined}
 			{@attach appear}
 		>

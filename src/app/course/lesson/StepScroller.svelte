@@ -62,13 +62,10 @@
 	const REASON = 100;
 	let below = $state<'text' | 'answers' | 'question' | 'next' | undefined>();
 	let nextName = $state('');
-	/** A prediction's result that has come while it was out of view. */
-	let unread = $state.raw<Element | null>(null);
 	function lookBelow(): void {
 		if (!scroller) return;
 		const next = nextAction(scroller);
 		nextName = next?.dataset['next'] ?? '';
-		unread = scroller.querySelector('[data-unread]');
 		if (scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight <= PADDING) below = undefined;
 		else if (next && isBelow(next, scroller)) below = nextName ? 'next' : 'question';
 		else below = cutQuestion(scroller) ? 'answers' : 'text';
@@ -92,7 +89,7 @@
 		observer.observe(content);
 		observer.observe(content.parentElement!);
 		const marks = new MutationObserver(() => requestAnimationFrame(lookBelow));
-		marks.observe(content, { subtree: true, attributeFilter: ['data-next', 'data-unread'] });
+		marks.observe(content, { subtree: true, attributeFilter: ['data-next'] });
 		for (const type of ['pointerdown', 'wheel', 'focusin'])
 			content.closest('.scroller')!.addEventListener(type, letGo, { passive: true });
 		return () => {
@@ -114,21 +111,14 @@
 		<div {@attach watchSize}>{@render children()}</div>
 	</div>
 	<!-- Only for the eye: the keyboard and screen readers go through all of the text anyway. -->
-	{#if below ?? unread}
+	{#if below}
 		<div class="edge" aria-hidden="true">
-			{#if unread}
-				<div role="presentation" class="result" onclick={() => bringIntoView(unread!)}>
-					<Icon name="flag" size={14} />{settings.t.step.below.result}
-				</div>
-			{/if}
-			{#if below}
-				<div role="presentation" class="more-below" data-below={below} onclick={showMore}>
-					{settings.t.step.below[below]}{#if below === 'next'}<code>{nextName}</code>{/if}<Icon
-						name="chevron-down"
-						size={14}
-					/>
-				</div>
-			{/if}
+			<div role="presentation" class="more-below" data-below={below} onclick={showMore}>
+				{settings.t.step.below[below]}{#if below === 'next'}<code>{nextName}</code>{/if}<Icon
+					name="chevron-down"
+					size={14}
+				/>
+			</div>
 		</div>
 	{/if}
 </div>
@@ -172,10 +162,6 @@
 		align-items: center;
 		gap: 0.3125rem;
 		cursor: pointer;
-	}
-
-	.result {
-		font-weight: 600;
 	}
 
 	.more-below {

@@ -1,5 +1,5 @@
 /**
- * The answer that a key chooses while the focus is in a question: a digit names it. Elsewhere, digits choose a diagram, so
+ * The answer that a key chooses while the focus is in a question: a digit names it. Elsewhere, digits go to the terminal, so
  * they're only shown at the answers then.
  */
 export function answerOfKey(event: KeyboardEvent, count: number): number | undefined {

@@ -27,12 +27,13 @@ export function bringIntoView(element: Element): void {
 	});
 }
 
-/** Shows a new part of the step, as far as that doesn't push the next thing to do out at the top. */
+/** Shows a new part of the step, as far as that doesn't push a new verdict or the next thing to do out at the top. */
 export function showNew(element: Element): void {
 	const scroller = element.closest('.scroll');
 	const next = scroller && nextAction(scroller);
 	const top = (one: Element): number => one.getBoundingClientRect().top;
 	if (next && top(next) > top(scroller) && top(next) < top(element)) bringIntoView(next);
+	shown.filter((one) => one.matches('[data-ahead]:has(.kept)')).forEach(bringIntoView);
 	bringIntoView(element);
 }
 

@@ -23,6 +23,17 @@
 		return last ? t.command.caused(isRepair(last.text), last.text) : '';
 	});
 
+	/** Undo and tests stop time for a moment, which isn't worth announcing. */
+	const PAUSE_MS = 500;
+	let isInView = $derived(session?.phase === 'live' && ['lesson', 'sandbox'].includes(app.router.route.page));
+	let isPaused = $derived(!session?.playback.isRunning);
+	let time = $state<'paused' | 'resumed'>();
+	$effect(() => {
+		const next = isInView ? (isPaused ? 'paused' : 'resumed') : undefined;
+		const timer = setTimeout(() => (time = next === 'resumed' && !time ? undefined : next), PAUSE_MS);
+		return () => clearTimeout(timer);
+	});
+
 	let ended = $state('');
 	$effect(() => {
 		void session?.facts.version;
@@ -33,6 +44,8 @@
 </script>
 
 <p class="visually-hidden" role="status">{ended}</p>
+<p class="visually-hidden" aria-live="polite" id="time-status">{time && t.live[time]}</p>
+<p hidden id="leave-terminal">{t.terminal.leave}</p>
 <p class="visually-hidden" aria-live="polite">{fault}</p>
 <div class="visually-hidden" aria-live="polite" id="spoken">
 	{#if session?.terminals.spoken.text}

@@ -1,4 +1,4 @@
-<!-- @component All keys of the page, and the switch for single letters. -->
+<!-- @component All keys of the page, and the switch for those without Alt. -->
 <script lang="ts">
 	import type { KeysTexts } from '../../../languages/en/keys.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

@@ -69,7 +69,7 @@
 		<button
 			class={phone ? 'icon-button' : 'button ghost'}
 			aria-label={settings.t.search.title}
-			title={`${settings.t.search.title} (/)`}
+			title={`${settings.t.search.title} (Alt+/)`}
 			onclick={() => void openSearch(app)}
 			>{#if phone}<Icon name="search" size={20} />{:else}{t.search}{/if}</button
 		>

@@ -3,8 +3,10 @@ import { diagramOfKey } from '../../../core/lesson/lesson-types.ts';
 import { CLUSTER_VIEWS, viewsFor } from '../../cluster/views/parts.ts';
 import { openSearch } from '../../course/search/open-search.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
+import { typingToTerminal } from './typing.ts';
 
-const ids = { L: 'lesson', D: 'diagram', M: 'time', E: 'explanation' } as const;
+// Alt+D, Alt+E and Alt+F stay free for the browser's address bar and menu, and Alt+Space for the window's menu.
+const ids = { L: 'lesson', G: 'diagram', M: 'time', W: 'explanation' } as const;
 
 type Pane = (typeof ids)[keyof typeof ids];
 
@@ -30,47 +32,51 @@ function open({ workspace, session }: AppState, pane: Pane): void {
 	}
 }
 
-/** Single keys of the whole page. They act only where nothing is being written. */
-export function shortcuts(app: AppState): (event: KeyboardEvent) => void {
-	/** T was pressed: a digit names the terminal. */
-	let terminalNext = false;
+/**
+ * Handles the keys that are pressed outside fields. Beside a cluster, shortcuts need Alt, and typing goes to the terminal.
+ * @param hasTerminal false if the reader may only watch
+ */
+export function shortcuts(app: AppState, hasTerminal = (): boolean => true): (event: KeyboardEvent) => void {
+	const type = typingToTerminal(app);
+	/** Alt+T was pressed, so the next digit chooses a terminal. */
+	let isChoosingTerminal = false;
 	return (event) => {
-		if (event.key === 'Escape' && app.workspace.enlarged && !isWriting(event.target)) {
-			app.workspace.enlarged = undefined;
-			return;
-		}
-		if (isUndo(event) && !isWriting(event.target) && app.session) {
-			event.preventDefault();
-			void (event.shiftKey ? app.session.time.redo() : app.session.time.undo());
-			return;
-		}
-		if (
-			!app.settings.singleKeys ||
-			event.defaultPrevented ||
-			event.ctrlKey ||
-			event.metaKey ||
-			event.altKey ||
-			isWriting(event.target)
-		)
-			return;
-		if (document.querySelector('dialog[open], [role=menu]')) return;
-		if (act(event)) event.preventDefault();
+		if (!isWriting(event.target) && handle(event)) event.preventDefault();
 	};
 
-	function act(event: KeyboardEvent): boolean {
-		const { session } = app;
-		const onControl = (event.target as Element).closest?.('button, a, summary, [role=radio], [role=tab]') != null;
-		const wanted = terminalNext;
-		terminalNext = false;
-		if (wanted && /^[1-9]$/.test(event.key)) {
-			const machine = session?.machines[Number(event.key) - 1];
-			if (machine) app.openTerminal(machine.name);
-			return machine !== undefined;
+	function handle(event: KeyboardEvent): boolean {
+		const { session, workspace } = app;
+		const { key, altKey, ctrlKey, metaKey } = event;
+		if (key === 'Escape' && workspace.enlarged) {
+			workspace.enlarged = undefined;
+			return false;
 		}
-		const key = event.key.length === 1 ? event.key.toUpperCase() : event.key;
+		if (isUndo(event) && session) {
+			void (event.shiftKey ? session.time.redo() : session.time.undo());
+			return true;
+		}
+		// Windows reports AltGr, which types characters such as ~, as Ctrl+Alt.
+		const isAltGraph = ctrlKey && event.getModifierState('AltGraph');
+		if (event.defaultPrevented || metaKey || (ctrlKey && !isAltGraph) || key === 'Shift') return false;
+		if (document.querySelector('dialog[open], [role=menu]')) return false;
+		const name = shortcutName(event);
+		if (!session || !['lesson', 'sandbox'].includes(app.router.route.page))
+			return (altKey || app.settings.singleKeys) && '/?'.includes(name) && act(name);
+		const machine = isChoosingTerminal ? session.machines[Number(name) - 1] : undefined;
+		isChoosingTerminal = false;
+		if (machine) {
+			app.openTerminal(machine.name);
+			return true;
+		}
+		if ((altKey && !isAltGraph) || key === 'End' || key === 'Escape') return act(name, event.target as Element);
+		return hasTerminal() && type(event);
+	}
+
+	function act(key: string, target?: Element): boolean {
+		const { session } = app;
 		switch (key) {
-			case ' ':
-				if (!session || onControl) return false;
+			case 'P':
+				if (!session) return false;
 				if (session.playback.isRunning) session.playback.pause();
 				else session.playback.play();
 				return true;
@@ -95,10 +101,10 @@ export function shortcuts(app: AppState): (event: KeyboardEvent) => void {
 			case 'X':
 				app.settings.setAsText(!app.settings.asText);
 				return true;
-			case 'F':
+			case 'Z':
 				app.workspace.enlarged = app.workspace.enlarged
 					? undefined
-					: (event.target as Element).closest?.('#terminal')
+					: target?.closest?.('#terminal')
 						? 'terminal'
 						: 'diagram';
 				return true;
@@ -108,7 +114,7 @@ export function shortcuts(app: AppState): (event: KeyboardEvent) => void {
 				session.files.show();
 				return true;
 			case 'T':
-				terminalNext = true;
+				isChoosingTerminal = true;
 				return true;
 			case 'H':
 				if (!app.workspace.onHint && app.workspace.step()) flushSync(() => open(app, 'lesson'));
@@ -121,9 +127,9 @@ export function shortcuts(app: AppState): (event: KeyboardEvent) => void {
 				return broken !== null;
 			}
 			case 'L':
-			case 'D':
+			case 'G':
 			case 'M':
-			case 'E':
+			case 'W':
 				goTo(app, ids[key]);
 				return true;
 			case '/':
@@ -141,9 +147,27 @@ export function shortcuts(app: AppState): (event: KeyboardEvent) => void {
 	}
 }
 
+const PUNCTUATION: Readonly<Record<string, string>> = {
+	Comma: ',',
+	Period: '.',
+	Slash: '/',
+	BracketLeft: '[',
+	BracketRight: ']'
+};
+
+/** Names a key by its character. With a Mac's Option key or another alphabet, that's the character on a US keyboard. */
+export function shortcutName({ key, code, shiftKey, altKey }: KeyboardEvent): string {
+	if (/^[a-z\d,./?[\]]$/i.test(key)) return key.toUpperCase();
+	if (!altKey) return key;
+	return code === 'Slash' && shiftKey ? '?' : (PUNCTUATION[code] ?? code.replace(/^(Key|Digit)/, ''));
+}
+
 /** A field, a terminal, or something that has keys of its own. */
 function isWriting(target: EventTarget | null): boolean {
-	return target instanceof Element && target.closest('input, textarea, select, [contenteditable], .xterm') !== null;
+	return (
+		target instanceof Element &&
+		target.closest('input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable], .xterm') !== null
+	);
 }
 
 /** Ctrl+Z, or ⌘Z; with Shift, it's Redo. */

@@ -148,7 +148,7 @@ export class AppState implements Common {
 		if (!session) return;
 		session.terminals.show(machine);
 		workspace.showTerminal();
-		// Don't wait for the next frame: until the terminal has the focus, typed letters work as single-key shortcuts.
+		// Don't wait for the next frame: the learner may already be typing.
 		void tick().then(() => session.terminals.screens.focus(machine));
 	}
 

@@ -14,22 +14,10 @@
 	const words = useWords();
 	let t = $derived(words());
 
-	/** As much as it takes to tell it from the others. */
-	function labelOf(tab: OpenFile): string {
-		const alike = files.tabs.filter((other) => other !== tab && other.name === tab.name);
-		const path = alike.some(({ machine }) => machine === tab.machine) ? shortEnd(tab, alike) : tab.name;
-		return alike.some(({ machine }) => machine !== tab.machine) ? `${tab.machine}:${path}` : path;
-	}
-
-	/** The shortest end of its path that the others don't have. */
-	function shortEnd({ path }: OpenFile, others: readonly OpenFile[]): string {
-		const ends = shortPath(path)
-			.split('/')
-			.map((_, i, parts) => parts.slice(i).join('/'));
-		return (
-			ends.findLast((end) => others.every((other) => other.path === path || !other.path.endsWith(`/${end}`))) ??
-			shortPath(path)
-		);
+	/** The path as the lesson's cards show it, and the machine if another one has the same file open. */
+	function labelOf({ machine, path }: OpenFile): string {
+		const isAmbiguous = files.tabs.some((other) => other.path === path && other.machine !== machine);
+		return (isAmbiguous ? `${machine}:` : '') + shortPath(path);
 	}
 
 	function show(tab: OpenFile | undefined): void {

@@ -31,7 +31,7 @@
 </script>
 
 {#if isEnlarged && !settings.touch}
-	<button class="icon-button" aria-label={t.pane.shrink} title={`${t.pane.shrink} (F)`} onclick={toggleSize}
+	<button class="icon-button" aria-label={t.pane.shrink} title={`${t.pane.shrink} (Alt+Z)`} onclick={toggleSize}
 		><Icon name="shrink" /></button
 	>
 {/if}
@@ -61,7 +61,7 @@
 		{/if}
 		<button class="row" role="menuitem" onclick={choose(toggleSize)}
 			><Icon name={isEnlarged ? 'shrink' : 'expand'} />{isEnlarged ? t.pane.shrink : t.pane.enlarge}<kbd
-				aria-hidden="true">F</kbd
+				aria-hidden="true">Alt+Z</kbd
 			></button
 		>
 	{/if}

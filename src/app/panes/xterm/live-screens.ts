@@ -102,7 +102,7 @@ export class LiveScreens {
 			const screen = this.of(machine);
 			screen.open(place);
 			if (this.awaited !== machine) return screen.drawCursor();
-			// Keys may be waiting. Without the focus they'd be shortcuts, and their command needs the terminal's size.
+			// Keys may be waiting, and their command needs the terminal's size.
 			screen.fit();
 			this.focus(machine);
 		};
@@ -121,6 +121,7 @@ export class LiveScreens {
 		const screen = this.of(machine);
 		if (screen.open(place)) screen.drawCursor();
 		screen.terminal.textarea?.setAttribute('aria-label', label);
+		screen.terminal.textarea?.setAttribute('aria-describedby', 'leave-terminal');
 		screen.fit();
 		if (this.awaited === machine) this.focus(machine);
 	}

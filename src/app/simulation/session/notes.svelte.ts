@@ -10,6 +10,7 @@ export interface Measured {
 /** Everything that a reload brings back. */
 const KEPT = [
 	'answers',
+	'verdictsBelow',
 	'measured',
 	'experiments',
 	'hints',
@@ -25,6 +26,8 @@ export type KeptNotes = Pick<LessonNotes, (typeof KEPT)[number] | 'scroll'>;
 export class LessonNotes {
 	/** By `answerKey`. */
 	answers = $state<Record<string, Answer>>({});
+	/** For each prediction ('step/index of its block'), the index of the command or fault that its verdict is shown below. */
+	verdictsBelow = $state<Record<string, number>>({});
 	/** Steps whose experiment was done to its end: it shows what was predicted. */
 	measured = $state<Record<string, true>>({});
 	/** By step ID and what it measures: 'quorum/agreement'. */
@@ -94,7 +97,8 @@ export class LessonNotes {
 	/** Forgets one step, to start it again. */
 	forget(step: string): void {
 		for (const notes of [this.hints, this.entered, this.measured, this.played, this.skipped]) delete notes[step];
-		for (const key of Object.keys(this.answers)) if (key.startsWith(`${step}/`)) delete this.answers[key];
+		for (const notes of [this.answers, this.verdictsBelow])
+			for (const key of Object.keys(notes)) if (key.startsWith(`${step}/`)) delete notes[key];
 		const others = Object.entries(this.experiments).filter(([key]) => !key.startsWith(`${step}/`));
 		this.experiments = Object.fromEntries(others);
 		// The machines begin anew, and commands are counted again.

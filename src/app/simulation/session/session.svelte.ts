@@ -21,7 +21,7 @@ import type { Preview } from './preview.ts';
 import { RecordingCopy } from './recording-copy.ts';
 import { Selection } from './selection.svelte.ts';
 import { suspectIn, type Suspect } from './suspect.ts';
-import { Terminals } from './terminals.svelte.ts';
+import { CLEAR_LINE, Terminals } from './terminals.svelte.ts';
 import { TimeMachine } from './time-machine.svelte.ts';
 import { WebPage } from './web-page.svelte.ts';
 
@@ -347,6 +347,9 @@ export class Session {
 			);
 			return;
 		}
+		// "Display all 230 possibilities?" would swallow the beginning of the new line. Ctrl+G dismisses it.
+		if (text.startsWith(CLEAR_LINE) && this.terminals.screens.line(machine).endsWith('(y or n)'))
+			this.type(machine, '\x07');
 		this.time.forgetUndone();
 		// Ctrl+C and Ctrl+U clear the line, with the command that a lesson has typed into it.
 		if (/[\x03\x15]/.test(text) && this.notes.typed?.machine === machine) this.notes.typed = undefined;

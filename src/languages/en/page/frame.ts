@@ -69,6 +69,8 @@ export const frame = {
 	storageFull:
 		"There's no more room for this page in your browser's storage. Your latest work will be lost when you close the page, unless you save a recording.",
 	live: {
+		paused: 'Time is paused.',
+		resumed: 'Time is running again.',
 		noLeader: "The swarm has no leader, so it can't be changed right now.",
 		goal: (goal: string): string => `Goal reached: ${goal}`,
 		ended: (machine: string, code: number): string => `The command on ${machine} finished with exit code ${code}.`

@@ -7,6 +7,8 @@ export const lesson = {
 		/** ↵ is drawn as a key. */
 		again: 'click again or press ↵ to run',
 		running: 'running…',
+		done: 'done',
+		failedAsPlanned: 'failed, as expected',
 		exit: (code: number): string => `exit ${code}`,
 		down: (machine: string): string => `${machine} has no power`,
 		/** Another program would take what is typed. */
@@ -67,7 +69,7 @@ export const lesson = {
 		}
 	},
 	goals: {
-		jump: 'Show this moment',
+		reached: (count: number, all: number): string => `${count} of ${all} ${all === 1 ? 'goal' : 'goals'} reached`,
 		title: 'Goals',
 		/** Said by screen readers before the goal. */
 		state: { todo: 'To do:', underWay: 'In progress:', done: 'Goal reached:' },
@@ -104,8 +106,7 @@ export const lesson = {
 			text: 'More below',
 			answers: 'More answers below',
 			question: 'A question follows',
-			next: 'Next:',
-			result: 'See the result'
+			next: 'Next:'
 		},
 		stuck: {
 			title: 'Stuck?',

@@ -4,6 +4,8 @@ export const stepFiles = {
 	open: 'Open the file',
 	apply: 'click to apply',
 	create: 'click to create',
+	added: 'Add:',
+	removed: 'Remove:',
 	applied: 'applied',
 	created: 'created',
 	/** For screen readers, after a click. */

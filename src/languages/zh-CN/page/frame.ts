@@ -72,6 +72,8 @@ export const frame: Pick<
 	storageRefused: '浏览器不允许本页面保存数据。离开前，记得把进度保存为文件。',
 	storageFull: '浏览器留给本页面的存储空间已满。关闭页面后，最近的操作会丢失，需要的话，可以先保存录制。',
 	live: {
+		paused: '时间已暂停。',
+		resumed: '时间已恢复。',
 		noLeader: '集群没有领导者，暂时无法修改。',
 		goal: (goal) => `目标已达成：${goal}`,
 		ended: (machine, code) => `${machine} 上的命令已结束，退出码为 ${code}。`

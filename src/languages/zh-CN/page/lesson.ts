@@ -14,6 +14,8 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		tap: '点按输入',
 		again: '再点一次或按 ↵ 运行',
 		running: '运行中…',
+		done: '已运行',
+		failedAsPlanned: '失败，符合预期',
 		exit: (code) => `退出码 ${code}`,
 		down: (machine) => `${machine} 已断电`,
 		held: (program) => `${program} 正在等待输入`,
@@ -59,7 +61,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		}
 	},
 	goals: {
-		jump: '查看这一时刻',
+		reached: (count, all) => `${all} 个目标，已达成 ${count} 个`,
 		title: '目标',
 		state: { todo: '未完成：', underWay: '进行中：', done: '已达成：' },
 		waiting: (seconds) => `目前一切正常，再保持 ${seconds} 秒就能达成这个目标。`,
@@ -92,8 +94,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 			text: '下面还有',
 			answers: '下面还有选项',
 			question: '下面有一个问题',
-			next: '接下来：',
-			result: '查看结果'
+			next: '接下来：'
 		},
 		stuck: {
 			title: '卡住了？',

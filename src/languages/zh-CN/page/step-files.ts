@@ -5,6 +5,8 @@ export const stepFiles: PageTexts['stepFiles'] = {
 	open: '打开文件',
 	apply: '点击应用修改',
 	create: '点击创建',
+	added: '添加：',
+	removed: '删除：',
 	applied: '已应用',
 	created: '已创建',
 	saved: (file, machine) => `${file} 已保存到 ${machine}。`,

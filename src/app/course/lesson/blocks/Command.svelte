@@ -6,4 +6,12 @@
 	let { session, block, id, run }: BlockProps<'command'> = $props();
 </script>
 
-<Command {session} {id} node={block.command.node} text={block.command.text} typedLines={block.command.typed} {run} />
+<Command
+	{session}
+	{id}
+	node={block.command.node}
+	text={block.command.text}
+	typedLines={block.command.typed}
+	{run}
+	isMeantToFail={block.isMeantToFail}
+/>

@@ -1,17 +1,30 @@
 <!-- @component Lines of a file or of a diff. A long line goes on below its own beginning. -->
 <script lang="ts">
 	import type { ShownLine } from './shown-lines.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
 	import CodeWords from '../../../ui/widgets/CodeWords.svelte';
 
 	let { lines }: { lines: readonly ShownLine[] } = $props();
-	const TAGS: Readonly<Record<string, string>> = { '+': 'ins', '-': 'del' };
+	const settings = useSettings();
+	/** Changes have icons in a margin, because a minus sign would look like the dash of a YAML list. */
+	const CHANGES: Readonly<Record<string, { tag: string; icon: 'add' | 'cross'; word: 'added' | 'removed' }>> = {
+		'+': { tag: 'ins', icon: 'add', word: 'added' },
+		'-': { tag: 'del', icon: 'cross', word: 'removed' }
+	};
 </script>
 
 <code translate="no">
 	{#each lines as { mark, indent, text }, i (i)}
-		<svelte:element this={TAGS[mark] ?? 'span'} class="line" style:--hang="{indent + (mark ? 4 : 2)}ch"
-			>{#if mark}<span class="mark">{`${mark} `}</span>{/if}{' '.repeat(indent)}<CodeWords {text} /></svelte:element
-		>
+		{@const change = CHANGES[mark]}
+		<svelte:element this={change?.tag ?? 'span'} class="line">
+			{#if mark}
+				<span class="mark" role={change && 'img'} aria-label={change && settings.t.stepFiles[change.word]}
+					>{#if change}<Icon name={change.icon} size={11} />{:else}{mark}{/if}</span
+				>
+			{/if}
+			<span class="text" style:--hang="{indent + 2}ch">{' '.repeat(indent)}<CodeWords {text} /></span>
+		</svelte:element>
 	{/each}
 </code>
 
@@ -19,22 +32,35 @@
 	code {
 		display: block;
 		padding: 0.375rem 0;
-		font: 400 0.8125rem/1.5 var(--mono);
+		font: 400 0.75rem/1.6 var(--mono);
 		overflow-wrap: anywhere;
 	}
 
 	.line {
-		display: block;
-		min-height: 1.5em;
-		padding: 0 0.75rem 0 calc(0.75rem + var(--hang));
+		display: flex;
+		min-height: 1lh;
 		text-decoration: none;
+	}
+
+	.text {
+		min-width: 0;
+		padding: 0 0.25rem 0 calc(0.5rem + var(--hang));
 		text-indent: calc(-1 * var(--hang));
 		white-space: pre-wrap;
 	}
 
 	.mark {
-		font-weight: 600;
+		display: grid;
+		flex: none;
+		grid-template-rows: 1lh;
+		place-items: center;
+		width: 1.25rem;
+		border-right: 1px solid var(--line-2);
 		user-select: none;
+	}
+
+	del .text :global(span) {
+		text-decoration: line-through;
 	}
 
 	ins.line {

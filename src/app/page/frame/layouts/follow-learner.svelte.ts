@@ -1,4 +1,5 @@
 import { tick, untrack } from 'svelte';
+import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
 import { quotesOf } from '../../../panes/xterm/talked-about.ts';
 import { isDesk } from '../../settings/layout.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
@@ -12,6 +13,7 @@ export function followLearner(app: AppState): void {
 	followCommands(app);
 	followFaults(app);
 	followFiles(app);
+	closeUnusedEditor(app);
 }
 
 /** Pixels that a phone needs to show the diagram and enough of the text. */
@@ -88,6 +90,22 @@ function followFiles(app: AppState): void {
 		const requests = session?.files.requests ?? 0;
 		if (session === seen.session && requests > seen.requests) untrack(() => workspace.showTerminal());
 		seen = { session, requests };
+	});
+}
+
+/** Gives the terminal its room back when the learner turns to a step that changes no file. The editor keeps its tabs. */
+function closeUnusedEditor(app: AppState): void {
+	const key = $derived(app.workspace.step()?.key);
+	$effect(() => {
+		if (key === undefined) return;
+		untrack(() => {
+			const { session, walk } = app;
+			if (session?.phase !== 'live' || !session.files.isOpen || walk.lesson?.incident) return;
+			const { step } = walk.guide;
+			const isNeeded = [...step.blocks, ...solutionOf(step)].some(({ type }) => type === 'change');
+			const isInUse = session.files.tabs.some(({ vi, draft, refusal }) => vi ?? (draft !== undefined && refusal));
+			if (!isNeeded && !isInUse) session.files.hide();
+		});
 	});
 }
 
