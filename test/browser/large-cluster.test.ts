@@ -1,6 +1,7 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
+import { sandbox as sandboxWords } from '../../src/languages/en/sandbox.ts';
 import { axe, inTerminal, startSandbox, tabTo, useSite } from './site.ts';
 
 /** The largest sandbox with 1,000 tasks: it must agree with the terminal, be usable by keyboard, and only draw what changes. */
@@ -40,7 +41,7 @@ it('says which numbers of workers are possible, and starts nothing else', async 
 	const start = page.locator('.go .button');
 	for (const impossible of ['26', '-1', 'ten', '']) {
 		await field.fill(impossible);
-		await expect.poll(() => page.locator('#workers-text').textContent()).toBe(en.sandbox.workersError(25));
+		await expect.poll(() => page.locator('#workers-text').textContent()).toBe(sandboxWords.start.workersError(25));
 		expect(await start.isDisabled(), impossible).toBe(true);
 	}
 	await field.fill('25');

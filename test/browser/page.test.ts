@@ -1,6 +1,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
+import { sandbox as sandboxWords } from '../../src/languages/en/sandbox.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 import { isFocused, screen, shows, useSite } from './site.ts';
 import { waitForPanes, waitForAnimations } from './waits.ts';
@@ -59,7 +60,7 @@ describe('the sandbox', () => {
 		const page = await site.open('#/sandbox');
 		await page.click('#sandbox-settings summary');
 		await page.fill('#seed', '1e9');
-		expect(await page.locator('#seed-text').textContent()).toBe(en.sandbox.seedError);
+		expect(await page.locator('#seed-text').textContent()).toBe(sandboxWords.start.seedError);
 		expect(await page.locator('.go .button').isDisabled()).toBe(true);
 	});
 

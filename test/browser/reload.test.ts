@@ -1,6 +1,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
+import { sandbox as sandboxWords } from '../../src/languages/en/sandbox.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from './site.ts';
 import { pauseClock, waitForPage, waitVirtual } from './waits.ts';
 import { fromMenu } from './workspace.ts';
@@ -87,15 +88,21 @@ describe('a sandbox', () => {
 		await page.goBack();
 		const list = page.locator('section[aria-labelledby=sandboxes]');
 		await expect.poll(() => list.locator('li').count()).toBe(2);
-		await tabTo(page, list.getByRole('button', { name: en.sandboxes.renameOne(en.sandboxes.unnamed(1)) }));
+		await tabTo(
+			page,
+			list.getByRole('button', { name: sandboxWords.stored.renameOne(sandboxWords.stored.unnamed(1)) })
+		);
 		await page.keyboard.press('Enter');
 		await page.keyboard.type('My first one');
 		await page.keyboard.press('Enter');
 		await expect.poll(() => list.textContent()).toContain('My first one');
 		await reload(page);
-		await tabTo(page, list.getByRole('button', { name: en.sandboxes.removeOne(en.sandboxes.unnamed(2)) }));
+		await tabTo(
+			page,
+			list.getByRole('button', { name: sandboxWords.stored.removeOne(sandboxWords.stored.unnamed(2)) })
+		);
 		await page.keyboard.press('Enter');
-		await page.getByRole('dialog').getByRole('button', { name: en.sandboxes.remove }).press('Enter');
+		await page.getByRole('dialog').getByRole('button', { name: sandboxWords.stored.remove }).press('Enter');
 		await expect.poll(() => list.locator('li').count()).toBe(1);
 		await site.picture(page, 'sandboxes');
 		await tabTo(page, list.locator('[data-world]'));

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
+import { sandbox as sandboxWords } from '../../src/languages/en/sandbox.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from './site.ts';
 import { clusterChip, fromMenu, openExtra } from './workspace.ts';
 
@@ -94,7 +95,7 @@ describe('a new sandbox', () => {
 
 	it('starts five machines with one click, and suggests stacks, whose command it only types', async () => {
 		const page = await site.open('#/sandbox');
-		await page.getByRole('button', { name: en.sandbox.go }).click();
+		await page.getByRole('button', { name: sandboxWords.start.go }).click();
 		await prompted(page, 'mgr1');
 		expect(await page.locator('[role=tab][data-machine]').count()).toBe(5);
 		expect(await page.locator('#suggestions').innerText()).toContain('nano');
@@ -111,7 +112,7 @@ describe('a new sandbox', () => {
 		const page = await site.open('#/sandbox');
 		const choose = async (name: string, buffer: Buffer): Promise<void> => {
 			const dialog = page.waitForEvent('filechooser');
-			await page.getByRole('button', { name: en.sandbox.own }).click();
+			await page.getByRole('button', { name: sandboxWords.start.own }).click();
 			await (await dialog).setFiles({ name, mimeType: 'text/plain', buffer });
 		};
 		await choose('logo.png', readFileSync('public/favicon-32.png'));

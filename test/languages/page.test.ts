@@ -8,6 +8,8 @@ import { elsewhere as elsewhereEn } from '../../src/languages/en/elsewhere.ts';
 import { editor as editorEn } from '../../src/languages/en/editor.ts';
 import { breaking as breakingEn } from '../../src/languages/en/cluster/breaking.ts';
 import { breaking as breakingZhCN } from '../../src/languages/zh-CN/cluster/breaking.ts';
+import { sandbox as sandboxEn } from '../../src/languages/en/sandbox.ts';
+import { sandbox as sandboxZhCN } from '../../src/languages/zh-CN/sandbox.ts';
 import { keys as keysEn } from '../../src/languages/en/keys.ts';
 import { keys as keysZhCN } from '../../src/languages/zh-CN/keys.ts';
 import { seenBy as seenByEn } from '../../src/languages/en/cluster/seen-by.ts';
@@ -67,6 +69,8 @@ const english = strings({
 	...en,
 	breaking: breakingEn,
 	keys: keysEn,
+	sandbox: { ...en.sandbox, ...sandboxEn.start },
+	sandboxes: sandboxEn.stored,
 	seenBy: seenByEn,
 	branches: branchesEn,
 	preview: previewEn,
@@ -80,6 +84,8 @@ const chinese = strings({
 	...zhCN,
 	breaking: breakingZhCN,
 	keys: keysZhCN,
+	sandbox: { ...zhCN.sandbox, ...sandboxZhCN.start },
+	sandboxes: sandboxZhCN.stored,
 	seenBy: seenByZhCN,
 	branches: branchesZhCN,
 	preview: previewZhCN,

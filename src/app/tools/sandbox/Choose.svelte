@@ -9,10 +9,11 @@
 	import Sandboxes from './Sandboxes.svelte';
 	import StackChoice from './StackChoice.svelte';
 	import { forStacks, parseWorkers, recordingOf, USUAL_CHOICE } from './start-shape.ts';
+	import { SANDBOX_WORDS } from './words.ts';
 
 	const app = useApp();
 	const { settings, sandboxes } = app;
-	let t = $derived(settings.t.sandbox);
+	let t = $derived(SANDBOX_WORDS[settings.language].start);
 	let choice = $state({ ...USUAL_CHOICE });
 	let workers = $derived(parseWorkers(choice.workersText) ?? 0);
 	let recording = $derived(recordingOf(choice));

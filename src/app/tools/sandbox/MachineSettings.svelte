@@ -14,10 +14,11 @@
 		WORKER_COUNTS,
 		type Choice
 	} from './start-shape.ts';
+	import { SANDBOX_WORDS } from './words.ts';
 
 	let { choice = $bindable() }: { choice: Choice } = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.sandbox);
+	let t = $derived(SANDBOX_WORDS[settings.language].start);
 	let workers = $derived(parseWorkers(choice.workersText));
 	let seed = $derived(parseSeed(choice.seedText));
 </script>

@@ -2,10 +2,11 @@
 <script lang="ts">
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { SANDBOX_WORDS } from './words.ts';
 
 	let { managers, workers, formed }: { managers: number; workers: number; formed: boolean } = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.sandbox);
+	let t = $derived(SANDBOX_WORDS[settings.language].start);
 	let quorum = $derived(Math.floor(managers / 2) + 1);
 	let ring = $derived(
 		Array.from({ length: managers }, (_, i) => {

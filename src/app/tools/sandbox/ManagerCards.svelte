@@ -3,10 +3,11 @@
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { MANAGER_COUNTS } from './start-shape.ts';
+	import { SANDBOX_WORDS } from './words.ts';
 
 	let { managers = $bindable() }: { managers: number } = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.sandbox);
+	let t = $derived(SANDBOX_WORDS[settings.language].start);
 </script>
 
 <fieldset>

@@ -6,10 +6,11 @@
 	import Dialog from '../../ui/widgets/Dialog.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
+	import { SANDBOX_WORDS } from './words.ts';
 
 	const app = useApp();
 	const { settings, saving } = app;
-	let t = $derived(settings.t.sandboxes);
+	let t = $derived(SANDBOX_WORDS[settings.language].stored);
 	let worlds = $state.raw(saving.worlds.of(''));
 	/** ID of the one that's getting another name, and what is typed. */
 	let renaming = $state('');

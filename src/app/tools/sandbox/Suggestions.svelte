@@ -7,10 +7,11 @@
 	import { EXAMPLE_NAMES } from './example-names.ts';
 	import { openStack, type Stack } from './open-stack.ts';
 	import { hasStacks } from './start-shape.ts';
+	import { SANDBOX_WORDS } from './words.ts';
 
 	let { session }: { session: Session } = $props();
 	const app = useApp();
-	let t = $derived(app.settings.t.sandbox);
+	let t = $derived(SANDBOX_WORDS[app.settings.language].start);
 	let isHidden = $state(false);
 	let isWanted = $derived.by(() => {
 		void session.facts.version;

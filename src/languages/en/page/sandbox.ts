@@ -1,61 +1,10 @@
 import type { OutcomeDifference } from '../../../core/world/outcome.ts';
-import { units } from './phrases.ts';
 
 export const sandbox = {
 	sandbox: {
-		title: 'Sandbox',
-		lead: 'Start your own swarm and try whatever you like.',
-		settings: 'Change the machines',
-		withStack: 'Or start with an application',
-		examples: {
-			website: { title: 'Website', text: 'Three nginx replicas with a health check.' },
-			wordpress: { title: 'WordPress', text: 'A blog and its database, with a secret and a volume.' },
-			voting: { title: 'Voting app', text: "Docker's sample app: five services on two networks." },
-			traefik: { title: 'Traefik', text: 'One proxy that routes requests to two sites.' }
-		},
-		own: 'Open your own compose file',
-		ownStays: 'It stays in your browser.',
 		notOpened: "The file couldn't be opened.",
-		suggestions: 'Suggestions',
-		tryOne: 'Try a stack:',
-		howToEdit: (tab: string): string => `To edit a file, open the ${tab} tab, or run`,
-		hide: 'Hide the suggestions',
 		anew: 'New sandbox',
-		kind: 'Swarm',
-		kinds: { mode: 'Swarm mode', rc1: 'Classic 2014', '1.2.5': 'Classic 2016' },
-		clientOnly: 'no Docker',
-		managers: 'Managers',
-		survives: ['tolerates no failures', 'tolerates 1 failure', 'tolerates 2 failures', 'tolerates 3 failures'],
-		workers: 'Workers',
-		otherNumber: 'Or another number',
-		upTo: (most: number): string => `up to ${most}`,
-		workersError: (most: number): string => `Enter a whole number from 0 to ${most}.`,
-		start: 'Start with',
-		formed: 'A swarm',
-		apart: 'Separate hosts',
-		docker: 'Docker',
-		seed: 'Seed',
-		seedText: 'The same seed always gives you the same simulation.',
-		seedError: 'Enter a whole number from 0 to 4294967295.',
-		go: 'Start sandbox',
-		gone: "This sandbox isn't stored in this browser any more.",
-		needed: (needed: number, of: number): string => `Quorum: ${needed} of ${of} managers`,
-		preview: (managers: number, workers: number): string =>
-			`${units(managers, 'manager')} and ${units(workers, 'worker')}`
-	},
-	sandboxes: {
-		title: 'Your last sandboxes',
-		unnamed: (machines: number): string => `Sandbox with ${units(machines, 'machine')}`,
-		running: 'open now',
-		about: (machines: number, clock: string): string => `${units(machines, 'machine')}, ran for ${clock}`,
-		name: 'Name of the sandbox',
-		keepName: 'Save name',
-		rename: 'Rename',
-		renameOne: (name: string): string => `Rename ${name}`,
-		remove: 'Delete',
-		removeOne: (name: string): string => `Delete ${name}`,
-		removeTitle: (name: string): string => `Delete "${name}"?`,
-		removeText: "You can't undo this. To keep a copy, open the sandbox and save a recording first."
+		gone: "This sandbox isn't stored in this browser any more."
 	},
 	recording: {
 		unreadable: (file: string): string => `${file} couldn't be opened.`,

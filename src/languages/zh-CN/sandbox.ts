@@ -1,0 +1,55 @@
+import type { SandboxWords } from '../en/sandbox.ts';
+
+export const sandbox: SandboxWords = {
+	start: {
+		title: '沙盒',
+		lead: '启动一个属于你自己的集群，想试什么都可以。',
+		settings: '调整机器配置',
+		withStack: '或者从一个应用开始',
+		examples: {
+			website: { title: '网站', text: '3 个 nginx 副本，带健康检查。' },
+			wordpress: { title: 'WordPress', text: '博客和它的数据库，用到了 secret 和数据卷。' },
+			voting: { title: '投票应用', text: 'Docker 的示例应用：5 个服务，2 个网络。' },
+			traefik: { title: 'Traefik', text: '一个代理，把请求转发给两个网站。' }
+		},
+		own: '打开自己的 Compose 文件',
+		ownStays: '文件只会留在你的浏览器里。',
+		suggestions: '建议',
+		tryOne: '试试这些 stack：',
+		howToEdit: (tab) => `要编辑文件，可以打开“${tab}”标签页，或者执行`,
+		hide: '隐藏建议',
+		kind: 'Swarm',
+		kinds: { mode: 'Swarm 模式', rc1: '经典版 2014', '1.2.5': '经典版 2016' },
+		clientOnly: '没有 Docker',
+		managers: '管理节点',
+		survives: ['不能容忍故障', '可容忍 1 个故障', '可容忍 2 个故障', '可容忍 3 个故障'],
+		workers: '工作节点',
+		otherNumber: '或输入其他数量',
+		upTo: (most) => `最多 ${most} 个`,
+		workersError: (most) => `输入 0 到 ${most} 之间的整数。`,
+		start: '初始状态',
+		formed: '已组成集群',
+		apart: '独立主机',
+		docker: 'Docker',
+		seed: '种子',
+		seedText: '使用相同的种子，模拟过程也会完全相同。',
+		seedError: '输入 0 到 4294967295 之间的整数。',
+		go: '启动沙盒',
+		needed: (needed, of) => `法定人数：${needed}/${of}`,
+		preview: (managers, workers) => `${managers} 个管理节点，${workers} 个工作节点`
+	},
+	stored: {
+		title: '最近的沙盒',
+		unnamed: (machines) => `${machines} 台机器的沙盒`,
+		running: '正在使用',
+		about: (machines, clock) => `${machines} 台机器，运行了 ${clock}`,
+		name: '沙盒名称',
+		keepName: '保存名称',
+		rename: '重命名',
+		renameOne: (name) => `重命名“${name}”`,
+		remove: '删除',
+		removeOne: (name) => `删除“${name}”`,
+		removeTitle: (name) => `删除“${name}”？`,
+		removeText: '删除后无法恢复。如果想留一份，可以先打开这个沙盒并保存录制。'
+	}
+};
