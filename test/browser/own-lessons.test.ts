@@ -71,6 +71,8 @@ it("applies a step's change to a file, unless the learner's own lines are in the
 		page.evaluate((command) => window.swarmlab.run(command).then(({ stdout }) => stdout), line);
 	const card = page.locator('.file-card');
 	const own = await run("sed -i 's/replicas: 2/replicas: 7/; s/^ */&&/' compose.yaml; cat compose.yaml");
+	expect(await card.locator('del').ariaSnapshot()).toContain(en.stepFiles.removed);
+	expect((await card.locator('del').textContent())?.trim()).toBe('replicas: 2');
 	const head = card.getByRole('button', { name: 'compose.yaml' });
 	await head.click();
 	await expect.poll(() => card.innerText()).toContain(en.stepFiles.misfit.differs('compose.yaml'));
@@ -90,6 +92,14 @@ it("applies a step's change to a file, unless the learner's own lines are in the
 		await page.waitForURL(`**/${step}`);
 	}
 	expect(await run("cat extra/ports.yaml; docker service ls --format '{{.Ports}}'")).toMatch(/6379:6379[^]*6379->6379/);
+
+	// The editor stays for steps that change a file, and makes way in the first one, which doesn't.
+	expect(await page.locator('#editor').isVisible()).toBe(true);
+	for (const step of ['second', 'scale', 'deploy']) {
+		await page.locator('#lesson .back').click();
+		await page.waitForURL(`**/${step}`);
+	}
+	await page.locator('#editor').waitFor({ state: 'hidden' });
 });
 
 it('has a start page, contents, a search and a page for each lesson', async () => {

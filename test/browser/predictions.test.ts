@@ -12,7 +12,7 @@ it('an answer keeps the focus where it was, and the verdict is announced when it
 	await learner.toLesson();
 	const steps = await page.locator('#lesson article').textContent();
 	expect(steps).not.toContain(en.predict.happened);
-	// Elsewhere, a digit chooses a diagram, so the answers don't show one.
+	// Elsewhere, a digit goes to the terminal, so the answers don't show one.
 	expect(await page.locator('.choices .key:visible').count()).toBe(0);
 	await tabTo(page, page.locator('.choices [role=radio]').first());
 	expect(await page.locator('.choices .key:visible').count()).toBe(3);
@@ -21,8 +21,6 @@ it('an answer keeps the focus where it was, and the verdict is announced when it
 	const kept = page.locator('#lesson .kept');
 	expect(await isFocused(kept)).toBe(true);
 	expect(await kept.locator('dl').count()).toBe(0);
-	// A region that's read aloud must exist before its text changes.
-	const region = await kept.locator('[aria-live=polite]').elementHandle();
 	await tabTo(page, page.locator('#lesson button:has(> .chip)'));
 	await page.keyboard.press('Enter');
 	await expect
@@ -30,6 +28,8 @@ it('an answer keeps the focus where it was, and the verdict is announced when it
 		.toContain(en.command.caused(false, 'power off leader'));
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await expect.poll(() => kept.locator('dl').count()).toBe(1);
-	expect(await region.textContent()).toContain(en.predict.why);
+	await expect.poll(() => page.locator('#lesson-news').textContent()).toContain(en.predict.why);
+	// The verdict has moved below the fault, which still has the focus.
+	expect(await page.locator('.block:has(button:focus > .chip) + .block .kept').count()).toBe(1);
 	expect(await axe(page)).toEqual([]);
 });

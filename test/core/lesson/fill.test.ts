@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blankProblem, fillCommand, isSameCommand, showCommand } from '../../../src/core/lesson/fill.ts';
+import { blankProblem, fillCommand, isSameCommand, showCommand, showRun } from '../../../src/core/lesson/fill.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/core/world/whole-world.ts';
 
@@ -54,4 +54,11 @@ test('a blank that does not exist is told with those that do', () => {
 	expect(blankProblem('echo {{manger-token}}')).toContain('{{manager-token}}');
 	expect(blankProblem('docker ps --format {{worker-token}}')).toBeUndefined();
 	expect(blankProblem("docker inspect -f '{{range .A}}{{json .}}{{end}}' {{container web}}")).toBeUndefined();
+});
+
+test('a command that has run keeps the values that it ran with', () => {
+	expect(showRun('docker exec {{container web}} ls', 'docker exec 0123456789ab ls')).toBe(
+		'docker exec 0123456789ab ls'
+	);
+	expect(showRun('echo {{worker-token}}', `echo SWMTKN-1-${'a'.repeat(70)}`)).toBe('echo SWMTKN-1-aaaaaaa…aaaaaaaa');
 });
