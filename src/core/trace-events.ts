@@ -169,6 +169,8 @@ export interface ServiceSettings {
 	stopSignal: string;
 	/** 'any', 'on-failure' or 'none'. */
 	restart: string;
+	/** How often a task is restarted; 0 for no limit. */
+	maxAttempts: number;
 	/** As given with `--log-opt`. */
 	logOptions: Record<string, string>;
 }

@@ -1,6 +1,7 @@
 // What `swarmlab lesson lint` and `test` check about an incident.
 import { whyFixFailed } from '../../common/fix-failure.ts';
 import { holds } from '../../core/lesson/check.ts';
+import { mistakeOf } from '../../core/lesson/incident/mistake.ts';
 import { historyOf } from '../../core/lesson/incident/offstage.ts';
 import type { FixReport } from '../../core/lesson/incident/test-fix.ts';
 import { variantOf } from '../../core/lesson/incident/variant.ts';
@@ -21,7 +22,7 @@ const LASTING = /^(cd|export|source|\.|set) /;
 
 export function lintIncident(lesson: Lesson): string[] {
 	const causes = lesson.incident?.causes ?? [];
-	const problems = causes.flatMap(({ step, spoilers }, seed) => {
+	const problems = causes.flatMap(({ step, spoilers, mistake }, seed) => {
 		const variant = variantOf(lesson, seed);
 		const report = variant.steps[0]!;
 		const shown = [
@@ -34,6 +35,7 @@ export function lintIncident(lesson: Lesson): string[] {
 			...spoilers
 				.filter((word) => shown.some((text) => text.includes(word.toLowerCase())))
 				.map((word) => `the incident's ID, title, summary, report or goals give it away with \`${word}\`.`),
+			...(mistake && !mistakeOf(variant) ? ["its `mistake` isn't in an earlier `history` or in a file."] : []),
 			...(step.solutions.length < 2 ? ['it needs a `solution alt`, to show that other fixes count.'] : []),
 			...(step.wrongs.length === 0 ? ['it needs a `wrong` fence with a tempting fix.'] : []),
 			...(report.blocks.filter(({ type }) => type === 'hint').length < 2
@@ -81,6 +83,8 @@ export function testVariant(
 	for (const { kind, name } of arrived.runner.belongings?.unknown ?? [])
 		tell(step.line, `\`keep\` lists \`${kind}: ${name}\`, which is missing or empty when the learner arrives.`);
 	const start = arrived.world.recording();
+	for (const { kind, name } of arrived.emptyClues())
+		tell(cause.line, `a clue for \`${kind}: ${name}\` shows nothing. Check its names, and its \`match\`.`);
 
 	const tryOut = (attempt: Attempt, play = new LessonPlay(lesson, start)): [FixReport, Played[], Recording] => {
 		const played = play.attempt(attempt);

@@ -1,4 +1,6 @@
 import { followWorld } from '../../core/lesson/follow-world.ts';
+import { takeReadings } from '../../core/lesson/incident/clues.ts';
+import type { Clue } from '../../core/lesson/incident/incident.ts';
 import { playHistory } from '../../core/lesson/incident/offstage.ts';
 import { findRisks, type Risk } from '../../core/lesson/incident/remarks.ts';
 import { testFix, type FixReport } from '../../core/lesson/incident/test-fix.ts';
@@ -59,6 +61,13 @@ export class LessonPlay {
 	/** The same for the remarks on a fix. */
 	findRisks(): Risk[] {
 		return playNow(findRisks(this.runner, this.machines));
+	}
+
+	/** Reads the clues of an incident's cause, and returns those that show nothing. */
+	emptyClues(): Clue[] {
+		const empty: Clue[] = [];
+		playNow(takeReadings(this.lesson, this.machines, (clue) => empty.push(clue)));
+		return empty;
 	}
 
 	until(isDone: () => boolean, ms: number): boolean {

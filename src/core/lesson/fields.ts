@@ -90,6 +90,7 @@ const SERVICES: Fields<ServiceFacts> = {
 	grace: true,
 	stopSignal: true,
 	restart: true,
+	maxAttempts: true,
 	logOptions: true
 };
 const TASKS: Fields<Item<'tasks'>> = {

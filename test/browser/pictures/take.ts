@@ -1,8 +1,9 @@
 // The picture test: `npx tsx test/browser/pictures/take.ts [BUILT_SITE [FOLDER [LESSON/STEP…]]]` saves a screenshot of the diagram in
 // each situation. Show them to somebody who doesn't know the answers, and ask "What's going on, and why?"
+// INCIDENT/CAUSE takes the debrief of any cause. WINDOW=1366x768, LOCALE=zh-CN and THEME=dark change the page.
 import { join, resolve } from 'node:path';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import { MOMENTS } from '../../../src/core/lesson/incident/incident.ts';
+import { arrivalIn, MOMENTS } from '../../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from '../../harness/static-site.ts';
@@ -19,7 +20,9 @@ function recordingOf({ at, isUnsolved }: Omit<Situation, 'answer'>): Recording {
 	const lesson = readLesson(files[0]!, course);
 	if (lesson.incident) {
 		const variants = lesson.incident.causes.map((_, seed) => variantOf(lesson, seed));
-		const play = new LessonPlay(variants.find(({ incident }) => incident!.causes[0]!.step.id === name)!);
+		const causes = variants.map(({ incident }) => incident!.causes[0]!.step.id);
+		if (!causes.includes(name!)) throw new Error(`${id} has these causes: ${causes.join(', ')}`);
+		const play = new LessonPlay(variants[causes.indexOf(name!)]!);
 		play.begin();
 		play.until(() => false, READING_MS);
 		const recording = play.world.recording();
@@ -48,8 +51,8 @@ const [site, browser] = await Promise.all([serveStatic(resolve(dist)), launchChr
 try {
 	for (const [i, situation] of (others.length > 0 ? others.map((at) => ({ at })) : SITUATIONS).entries()) {
 		const recording = recordingOf(situation);
-		const viewport = { width: 1440, height: 900 };
-		const page = await browser.newPage({ viewport, locale: 'en-US', reducedMotion: 'reduce', serviceWorkers: 'block' });
+		const [width = 1440, height = 900] = process.env['WINDOW']?.split('x').map(Number) ?? [];
+		const page = await browser.newPage({ viewport: { width, height }, locale: process.env['LOCALE'] ?? 'en-US', colorScheme: process.env['THEME'] === 'dark' ? 'dark' : 'light', reducedMotion: 'reduce', serviceWorkers: 'block' });
 		page.setDefaultTimeout(120_000);
 		await page.addInitScript(KEEP_NAMES);
 		await page.goto(`${site.origin}/#/contents`);
@@ -62,6 +65,7 @@ try {
 		await page.waitForSelector('#diagram [data-mark]');
 		await page.waitForFunction((end) => window.swarmlab.now >= end, recording.end);
 		await page.evaluate(() => window.swarmlab.ready.then(() => window.swarmlab.pause()));
+		if (arrivalIn(recording.inputs) >= 0) await page.waitForSelector('#clues[aria-busy=false]', { state: 'attached' });
 		// What has changed is outlined for two seconds.
 		await page.waitForTimeout(2500);
 		// A name would give the answer away.

@@ -82,6 +82,7 @@
 	const NARROW = 480;
 	let narrow = $derived(settings.touch || (place.width > 0 && place.width < NARROW));
 	const head = new Size(0, 40);
+	const foot = new Size();
 
 	/** What's drawn while steps are played for the learner doesn't count. */
 	let isSettled = $derived(session.phase === 'live' && !walk.isSkipping);
@@ -94,6 +95,7 @@
 			settings.asText,
 			settings.scale,
 			head.width,
+			foot.height,
 			workspace.isOpen('images'),
 			workspace.isOpen('log'),
 			workspace.isOpen('beliefs')
@@ -113,7 +115,7 @@
 	});
 	/** Pixels that two small diagrams need above each other. */
 	const PEEKS_HEIGHT = 340;
-	let most = $derived(room === undefined ? undefined : Math.max(0, room - head.height));
+	let most = $derived(room === undefined ? undefined : Math.max(0, room - head.height - foot.height));
 	let height = $derived(most && Math.min(most, Math.max(held, hasPeeks ? PEEKS_HEIGHT * settings.scale : 0)));
 	const pixels = (value: number | undefined): string | undefined => (value === undefined ? undefined : `${value}px`);
 
@@ -164,7 +166,6 @@
 			</DiagramBar>
 		{/if}
 		{#if viewer}<ViewerNote {session} {viewer} />{/if}
-		{#if isDebrief && hasBar && !viewer && INCIDENT.now}<INCIDENT.now.FirstErrors {session} />{/if}
 	</div>
 	<div
 		class="area"
@@ -213,6 +214,9 @@
 			{#if content.hasMore}<div class="below"><Icon name="chevron-down" size={14} /></div>{/if}
 		</div>
 		{#if hasPeeks}<SideDiagrams {session} {drawn} />{/if}
+	</div>
+	<div use:foot.observe>
+		{#if isDebrief && hasBar && !viewer && drawing && INCIDENT.now}<INCIDENT.now.Clues {session} diagram={drawing} />{/if}
 	</div>
 </section>
 {#if menu}

@@ -3,7 +3,8 @@ import { measure } from '../../../core/lesson/experiment/measure.ts';
 import { exportSession, type ExportForm } from '../../../core/lesson/export/export-session.ts';
 import type { Titles } from '../../../core/lesson/export/titles.ts';
 import { followWorld } from '../../../core/lesson/follow-world.ts';
-import { MOMENTS } from '../../../core/lesson/incident/incident.ts';
+import { takeReadings, type Reading } from '../../../core/lesson/incident/clues.ts';
+import { arrivalIn, MOMENTS } from '../../../core/lesson/incident/incident.ts';
 import { findRisks, type Risk } from '../../../core/lesson/incident/remarks.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { playNow } from '../../../core/lesson/player.ts';
@@ -39,6 +40,14 @@ const TOOLS = {
 		const runner = followWorld(world, lesson);
 		world.sim.runUntil(recording.inputs[fixed]!.t);
 		return playNow(findRisks(runner, new WorldMachines(world)));
+	},
+	/** The settings behind an incident, as they were when the learner arrived. */
+	takeReadings(lesson: Lesson, recording: Recording): Reading[] {
+		const arrival = arrivalIn(recording.inputs);
+		const world = new World({ ...recording, inputs: recording.inputs.slice(0, arrival) });
+		const machines = new WorldMachines(world);
+		world.sim.runUntil(recording.inputs[arrival]!.t);
+		return playNow(takeReadings(lesson, machines));
 	},
 	/** Goes on with this worker's fire drill, up to the next thing to show. */
 	drillOn: async (wish: DrillWish): Promise<DrillNews> => (await retried(() => import('./drilling.ts'))).drillOn(wish),

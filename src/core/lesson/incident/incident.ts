@@ -38,6 +38,24 @@ export interface Cause {
 	spoilers: string[];
 	/** What teaches it: `lesson` or `lesson/step`; '' if nothing does. */
 	lesson: string;
+	clues?: Clue[];
+	/** Part of an earlier command, edit or file that was the real mistake. The action at `turn` only revealed it. */
+	mistake?: string;
+}
+
+/** Something that the debrief shows at an object of its diagram: settings, a file, or the output of a command. */
+export interface Clue {
+	kind: 'service' | 'node' | 'network';
+	name: string;
+	settings: string[];
+	file?: string;
+	run?: string;
+	/** The machine for `file` and `run`. The default is the node itself, or else the leader. */
+	on?: string;
+	/** If there are any, only lines with one of these texts are shown. */
+	match: string[];
+	/** Shown in place of the path or the command. */
+	as?: string;
 }
 
 /** An incident's recording notes these moments as `step` inputs. No step can have such an ID. */

@@ -4,6 +4,7 @@ import { checksOf, type Action, type Block, type Lesson, type Step } from '../le
 import { YamlBlock, type Fail } from '../yaml-block.ts';
 import type { Cause, Remark } from './incident.ts';
 import { readKeep } from './keep.ts';
+import { readClues } from './read-clues.ts';
 
 /** What the fences of an incident say about a step. */
 interface Parts {
@@ -13,7 +14,7 @@ interface Parts {
 	after: Action[];
 	symptom?: string;
 	remarks?: Remark[];
-	cause?: Pick<Cause, 'spoilers' | 'lesson'>;
+	cause?: Pick<Cause, 'spoilers' | 'lesson' | 'clues' | 'mistake'>;
 }
 
 const parts = new WeakMap<Step, Parts>();
@@ -56,14 +57,16 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 		});
 	},
 	cause(fence) {
-		const yaml = new YamlBlock(fence.text, fence.line, ['spoilers', 'lesson'], fence.mistakes);
+		const yaml = new YamlBlock(fence.text, fence.line, ['spoilers', 'lesson', 'clues', 'mistake'], fence.mistakes);
 		const spoilers = (yaml.list('spoilers') ?? []).map(String).filter(Boolean);
 		if (spoilers.length === 0)
 			yaml.fail('spoilers', '`spoilers` must list the words that would give this cause away, such as `[firewall]`.');
 		const lesson = yaml.get('lesson') === undefined ? '' : String(yaml.get('lesson'));
 		if (!/^([\w.-]+(\/[a-z0-9-]+)?)?$/.test(lesson))
 			yaml.fail('lesson', '`lesson` must name a lesson or one of its steps, such as `ship-updates/order`.');
-		partsOf(fence).cause = { spoilers, lesson };
+		const clues = readClues(yaml);
+		const mistake = yaml.get('mistake') === undefined ? '' : yaml.need('mistake', 'quote a part of its line');
+		partsOf(fence).cause = { spoilers, lesson, ...(clues.length > 0 && { clues }), ...(mistake && { mistake }) };
 	}
 };
 

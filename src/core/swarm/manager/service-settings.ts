@@ -31,6 +31,7 @@ export function serviceSettings({ annotations, task, update }: ServiceSpec): Ser
 		grace: (container?.stopGracePeriod ?? 10 * SECOND) / SECOND,
 		stopSignal: container?.stopSignal ?? '',
 		restart: RESTARTS[restart?.condition ?? 'ANY'],
+		maxAttempts: restart?.maxAttempts ?? 0,
 		logOptions: { ...logDriver?.options }
 	};
 }

@@ -1,6 +1,7 @@
 <!-- @component Below an incident's report: what stays hidden for now, and afterwards the cause, the commands and the visitors. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
+	import { mistakeOf } from '../../../../core/lesson/incident/mistake.ts';
 	import { checksOf, solutionOf } from '../../../../core/lesson/lesson-types.ts';
 	import type { Input } from '../../../../core/world/recording.ts';
 	import { lessons } from '../../catalog/site-index.ts';
@@ -22,6 +23,7 @@
 	let t = $derived(wordsIn(settings));
 	let lesson = $derived(walk.lesson!);
 	let cause = $derived(lesson.incident!.causes[0]!);
+	let mistake = $derived(mistakeOf(lesson));
 	let causeAt = $derived(session.facts.presentLesson?.moments?.cause ?? 0);
 	let openedAt = $derived.by(() => {
 		const { fixed = Infinity, debrief = Infinity } = session.facts.presentLesson?.moments ?? {};
@@ -79,7 +81,14 @@
 			{:else if block.type === 'output'}<pre>{block.text}</pre>{/if}
 		{/each}
 		{#if fixedAt !== undefined && canHaveRisks}{#key fixedAt}<Remarks {session} {lesson} />{/key}{/if}
-		<p>{t.cause(formatClock(causeAt))}</p>
+		{#if mistake?.type === 'line'}
+			<p>{t.mistakeIn(mistake.path, mistake.machine)}</p>
+			<Deeds deeds={[{ machine: '', line: mistake.text }]} />
+		{:else if mistake}
+			<p>{t.mistake}</p>
+			<Deeds deeds={deedsOf([mistake], lesson)} />
+		{/if}
+		<p>{(mistake ? t.trigger : t.cause)(formatClock(causeAt))}</p>
 		<Deeds deeds={deedsOf(cause.history.slice(cause.turn), lesson)} />
 		<p class="rewinds">
 			<button class="button small" onclick={() => rewind(causeAt)}><Icon name="step-back" size={14} />{t.rewind}</button

@@ -1,0 +1,27 @@
+import type { Reading } from '../../../../core/lesson/incident/clues.ts';
+import type { Setting } from '../../../../core/view/settings.ts';
+import type { ReportedError } from './errors.ts';
+
+/** All that a debrief attaches to one object of its diagram. */
+export interface Tag extends Pick<Reading, 'kind' | 'name'> {
+	settings: Setting[];
+	error?: ReportedError;
+}
+
+/** A task's error belongs to its service, and Docker's own to its machine. */
+export function tagsOf(readings: readonly Reading[], errors: readonly ReportedError[]): Tag[] {
+	const tags = new Map<string, Tag>();
+	const tagOf = (kind: Tag['kind'], name: string): Tag => {
+		const tag = tags.get(`${kind} ${name}`) ?? { kind, name, settings: [] };
+		tags.set(`${kind} ${name}`, tag);
+		return tag;
+	};
+	for (const { kind, name, key, value } of readings) tagOf(kind, name).settings.push({ key, value });
+	for (const error of errors) {
+		// A deployment that Docker refuses is about the secret or config that the error names.
+		const named = readings.find(({ key }) => /^(secret|config) /.test(key) && error.text.includes(key));
+		const service = error.task.replace(/\.\d+$/, '') || named?.name;
+		(service ? tagOf('service', service) : tagOf('node', error.machine)).error = error;
+	}
+	return [...tags.values()];
+}

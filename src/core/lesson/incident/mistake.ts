@@ -1,0 +1,25 @@
+import type { Action, Lesson } from '../lesson-types.ts';
+import { historyOf } from './offstage.ts';
+
+/** A line that a file had from the start. */
+interface FileLine {
+	type: 'line';
+	machine: string;
+	path: string;
+	text: string;
+}
+
+/** Finds a variant's `mistake`: in the history before things went wrong, or else in the files that it started with. */
+export function mistakeOf(lesson: Lesson): Action | FileLine | undefined {
+	const { mistake } = lesson.incident!.causes[0]!;
+	if (mistake === undefined) return undefined;
+	const hasIt = (text: string): boolean => text.includes(mistake);
+	const action = historyOf(lesson)[0].findLast((one) =>
+		one.type === 'change' ? one.lines.some(hasIt) : one.type !== 'wait' && hasIt(one.text)
+	);
+	if (action) return action;
+	const file = lesson.cluster.files?.find(({ text }) => hasIt(text));
+	if (!file) return undefined;
+	const lines = file.text.split('\n');
+	return { type: 'line', machine: file.machine, path: file.path, text: (lines.find(hasIt) ?? mistake).trim() };
+}
