@@ -98,7 +98,7 @@ it('follows a slider and a button in quick succession, on a phone', async () => 
 	await button(figure, "Cut wrk1's power").click();
 	await reaches(figure, 'ended');
 	expect(await text(figure, '.result')).toBe(inNode('spread', { replicas: 3 }, ['cut']));
-	expect(await text(figure, 'ol[translate]')).toContain(`--replicas 6 nginx # ${zhCN.fault} power off wrk1`);
+	expect(await text(figure, 'ol[translate]')).toContain('--replicas 6 nginx wrk1 断电。');
 	expect(await figure.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'figure/phone');

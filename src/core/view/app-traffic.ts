@@ -6,6 +6,7 @@ import type { JourneyView } from './fold/journeys.ts';
 import { visitCounts } from './fold/visitors.ts';
 import { groupBy } from './group-by.ts';
 import { shortImage } from './versions.ts';
+import { isTraefik } from './wiring.ts';
 
 export interface AppFailure {
 	why: HopFailure;
@@ -164,7 +165,7 @@ function passagesOf(
 		if (to === '') return [{ from, to, name: isToMachine ? `:${hop.port}` : hop.name, hop, failure }];
 		const box = boxes.get(to)!;
 		if (box.kind === 'container' && hop.rule) box.ports = [...new Set([...box.ports, `${first.port}`])].sort(byName);
-		const name = from === OUTSIDE ? '' : nameOf(first, host);
+		const name = from === OUTSIDE ? '' : nameOf(first, host, boxes.get(from)!);
 		if (failure !== 'no proxy route' && failure !== 'no server') return [{ from, to, name, hop, failure }];
 		// It has reached the proxy. What's missing is the next hop.
 		const route = routes.find((one) => one.from === to && one.names.includes(host));
@@ -176,8 +177,9 @@ function passagesOf(
 }
 
 /** A proxy that connects to a task's address has chosen it by the request's host. */
-function nameOf({ name, port }: Hop, host: string): string {
-	if (IP_ADDRESS.test(name)) return IP_ADDRESS.test(host) || !host.includes('.') ? '' : host;
+function nameOf({ name, port, to }: Hop, host: string, sender: AppBox): string {
+	if (IP_ADDRESS.test(name) && to?.kind !== 'machine')
+		return !isTraefik(sender) || IP_ADDRESS.test(host) || !host.includes('.') ? '' : host;
 	return port > 0 ? `${name}:${port}` : name;
 }
 

@@ -1,13 +1,15 @@
 import type { Language } from '../../languages/table.ts';
 import { OUTSIDE, shareNetwork, type AppBox, type AppLink, type AppViewModel, type Belonging } from './app.ts';
 import { groupBy } from './group-by.ts';
+import { settingText } from './settings.ts';
 import type { TextTwin, TwinTable } from './twin.ts';
 import { WORDS } from './words/words.ts';
 
-/** A sentence below the picture. */
+/** A sentence of the text version. */
 export interface AppNote {
 	text: string;
-	isFailure: boolean;
+	/** The picture can't show it, so it's written below. */
+	isCaption: boolean;
 }
 
 const MOST_NOTES = 6;
@@ -58,8 +60,11 @@ export function boxCells(box: AppBox, language: Language): string[] {
 		const called = `${app.kinds[kind]} ${volume?.kind === 'anonymous' ? volumes.anonymous : name}`;
 		return volume ? `${called} (${app.stored(machines, volumes.facts(volume))})` : called;
 	};
-	const lists = [box.ports, box.networks, box.belongings.map(told)].map((all) => all.join(comma));
-	const name = [box.name, ...(box.findings ?? []).map(({ text }) => text)].join(comma);
+	const ports = box.ports.map((port) => (box.blockedPorts.includes(port) ? `${port} (${app.blocked})` : port));
+	const lists = [ports, box.networks, box.belongings.map(told)].map((all) => all.join(comma));
+	const name = [box.name, ...box.settings.map(settingText), ...(box.findings ?? []).map(({ text }) => text)].join(
+		comma
+	);
 	return [name, box.image, box.kind === 'container' ? '' : `${box.running}/${box.wanted}`, ...lists];
 }
 
@@ -97,7 +102,9 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 	});
 	const earlier = view.links
 		.filter(({ failure, isFailing }) => failure && !isFailing)
-		.sort((a, b) => b.failed - a.failed);
+		.sort((a, b) => b.failed - a.failed)
+		.slice(0, failures.length > 0 ? 0 : 1)
+		.map((link) => failureOf(link, view, language));
 	const isGuess = ({ basis, passed, failed }: AppLink): boolean =>
 		(basis === 'label' || basis === 'variable') && passed + failed === 0;
 	const causes = [
@@ -116,14 +123,14 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 		...(view.unused.length > 0
 			? [words.unused(view.unused.map(({ kind, name }) => `${words.kinds[kind]} ${name}`))]
 			: []),
-		...earlier.slice(0, failures.length > 0 ? 0 : 1).map((link) => failureOf(link, view, language)),
+		...earlier,
 		...(view.links.some(isGuess) ? [words.dotted] : []),
 		...(view.stacks.length <= 1 && failures.length === 0 && services.some(isUnlinked)
 			? neighbourhoods(services, language)
 			: [])
 	];
 	return [...new Set([...failures.slice(0, 1), ...causes.slice(0, 1), ...failures, ...causes, ...others])].map(
-		(text) => ({ text, isFailure: failures.includes(text) })
+		(text) => ({ text, isCaption: failures.length === 0 && others.includes(text) && !earlier.includes(text) })
 	);
 }
 

@@ -1,9 +1,12 @@
 import type { ServiceSummary, TaskSummary } from '../trace-events.ts';
+import { addLinkSettings } from './app-settings.ts';
 import { addTraffic, type AppFailure, type Trip } from './app-traffic.ts';
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
+import { blockedFromOutside } from './firewall.ts';
 import { groupBy } from './group-by.ts';
 import { isRunning, runningTasks } from './running.ts';
+import { decidingSettings, type Setting } from './settings.ts';
 import { withoutStack } from './stacks.ts';
 import { isEnded } from './task-states.ts';
 import { shortImage } from './versions.ts';
@@ -45,9 +48,13 @@ export interface AppBox {
 	wanted: number;
 	/** While tasks are missing: the last error of one. */
 	error: string;
+	/** The settings that keep its tasks from running, or make its requests fail. */
+	settings: Setting[];
 	updateState: string;
 	/** The published ones: '80', '53/udp', '443 host'. */
 	ports: string[];
+	/** The `ports` that a firewall closes to the outside on every machine. */
+	blockedPorts: string[];
 	/** Their names, without ingress, on which services can't find each other. */
 	networks: string[];
 	belongings: Belonging[];
@@ -65,6 +72,8 @@ export interface Belonging {
 	/** Of a volume, if that's known: where it is, and what's in it on each of these machines. */
 	machines: string[];
 	volume?: VolumeMark;
+	/** Of a secret: its service is at one end of a refused login. */
+	isSuspect?: true;
 }
 
 export interface AppLink {
@@ -105,6 +114,7 @@ export function appView(view: ClusterView): AppViewModel {
 		const box = {
 			...boxOf(service, view),
 			...tasksOf(service, tasks.get(service.id) ?? [], view.seenBy === '' ? running : undefined),
+			settings: decidingSettings(service, tasks.get(service.id) ?? []),
 			belongings: [...named('secret', secrets), ...named('config', configs), ...volumesOf(service, mounts, volumes)]
 		};
 		boxes.set(box.key, box);
@@ -114,6 +124,8 @@ export function appView(view: ClusterView): AppViewModel {
 	}
 	const trips = addTraffic(view, boxes, links);
 	const all = [...links.values()].filter((link) => !isGone(link, boxes)).sort((a, b) => byName(a.key, b.key));
+	for (const box of boxes.values()) box.blockedPorts = box.ports.filter((port) => isPortBlocked(port, view));
+	for (const link of all) addLinkSettings(link, boxes, view);
 	if (!all.some(({ from }) => from === OUTSIDE)) boxes.delete(OUTSIDE);
 	const unused = (kind: 'secrets' | 'configs'): string[] =>
 		[...(store?.[kind].values() ?? [])].filter((name) => wirings.every((one) => one && !one[kind].includes(name)));
@@ -143,8 +155,10 @@ export function emptyBox(key: string, kind: AppBox['kind'], name: string): AppBo
 		running: 0,
 		wanted: 0,
 		error: '',
+		settings: [],
 		updateState: '',
 		ports: [],
+		blockedPorts: [],
 		networks: [],
 		belongings: [],
 		members: 0,
@@ -160,6 +174,21 @@ export function emptyLink(from: string, to: string, name: string): AppLink {
 }
 
 export const shareNetwork = (a: AppBox, b: AppBox): boolean => a.networks.some((name) => b.networks.includes(name));
+
+function isPortBlocked(label: string, view: ClusterView): boolean {
+	const port = parseInt(label);
+	const blocked = label.includes('/') ? [] : blockedFromOutside(view, port).map(({ machine }) => machine);
+	const publishers = [...view.machines.values()].filter(
+		({ ports, hasLostPorts }) => !hasLostPorts && ports.some((one) => one.port === port)
+	);
+	return blocked.length > 0 && publishers.every(({ name }) => blocked.includes(name));
+}
+
+/** Whether a link comes from outside, and firewalls block all ports that it could lead to. */
+export function isBlocked({ from, to }: AppLink, { boxes }: AppViewModel): boolean {
+	const box = from === OUTSIDE ? boxes.find(({ key }) => key === to) : undefined;
+	return !!box?.ports.length && box.blockedPorts.length === box.ports.length;
+}
 
 /** Requests have taken it, but its port has been closed since, or its ends have been put on different networks. */
 function isGone({ from, to, basis, isFailing }: AppLink, boxes: ReadonlyMap<string, AppBox>): boolean {

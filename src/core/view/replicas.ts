@@ -8,6 +8,7 @@ import { groupBy } from './group-by.ts';
 import type { ImagesView } from './images.ts';
 import { conditionOf, isUnnoticed, markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { isRunning, runningContainers, runningTasks } from './running.ts';
+import { decidingSettings, fullNetworkOf, type FullNetwork, type Setting } from './settings.ts';
 import { shortNames } from './stacks.ts';
 import { isEnded, isWanted } from './task-states.ts';
 import { isUpdating, shortImage, Versions } from './versions.ts';
@@ -55,6 +56,12 @@ export interface ServiceBand {
 	listed: number;
 	/** The managers list tasks as running that aren't. */
 	isUnnoticed: boolean;
+	/** What `docker service ls` counts, if tasks on nodes that are down hide missing ones there; else 0. */
+	counted: number;
+	/** The settings that keep its tasks from running. */
+	settings: Setting[];
+	/** The network on which its new tasks can't get an address. */
+	fullNetwork: FullNetwork | undefined;
 	/** One for each wanted slot, in slot order. */
 	slots: SlotCell[];
 	update: UpdateProgress | undefined;
@@ -102,6 +109,18 @@ export interface NodeColumn {
 
 /** All that's drawn as a box on a node, without its history. */
 export const boxesOf = ({ tasks, containers }: NodeColumn): TaskMark[] => [...tasks, ...containers];
+
+/** What tasks without a node are waiting for. The scheduler only sees a task once it's pending. */
+export function awaitedBy(tasks: readonly TaskMark[], { services }: ReplicasViewModel): 'node' | 'address' | 'unknown' {
+	if (tasks.every(({ state }) => state === 'pending')) return 'node';
+	return tasks.every((task) => fullNetworkFor(task, services)) ? 'address' : 'unknown';
+}
+
+export const fullNetworkFor = (
+	{ state, service }: TaskMark,
+	services: readonly ServiceBand[]
+): FullNetwork | undefined =>
+	state === 'new' ? services.find(({ name }) => name === service)?.fullNetwork : undefined;
 
 export interface TaskMark {
 	id: string;
@@ -482,6 +501,10 @@ function bandOf(
 	});
 	const ids = new Set((index.tasks.get(service.id) ?? []).map(({ id }) => id));
 	const listed = marks.filter((mark) => ids.has(mark.id) && mark.listed === 'running' && !isOnDownNode(mark));
+	const all = index.tasks.get(service.id) ?? [];
+	const counted = all.filter(({ state }) => state === 'running').length;
+	// Before Docker 20.10, the client left those nodes out.
+	const countsDownNodes = parseInt(view.machines.get(view.leader()?.machine ?? '')?.era ?? '') >= 20;
 	const updated = slots.filter((cell) => cell.isUpdated).length;
 	return {
 		id: service.id,
@@ -496,6 +519,12 @@ function bandOf(
 		running: slots.filter((cell) => cell.running).length,
 		listed: listed.length,
 		isUnnoticed: listed.some(({ lost }) => lost === 'unnoticed'),
+		counted: countsDownNodes && isReplicated && listed.length < Math.min(counted, service.replicas) ? counted : 0,
+		settings: decidingSettings(service, all),
+		fullNetwork:
+			service.settings && own.some(({ state }) => state === 'new')
+				? fullNetworkOf(service, view.bestStore()!)
+				: undefined,
 		slots,
 		update:
 			updating && (versions.matter || service.updateState !== 'updating')

@@ -9,6 +9,8 @@ export interface Setting {
 	value: string;
 }
 
+export const settingText = ({ key, value }: Setting): string => `${key}: ${value}`;
+
 const amount = ({ cpus, memory }: ResourceAmount): string =>
 	[cpus && `cpus ${cpus}`, memory && `memory ${Math.round(memory)}M`].filter(Boolean).join(', ');
 

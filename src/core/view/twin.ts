@@ -1,6 +1,7 @@
 import type { Language } from '../../languages/table.ts';
 import type { RaftViewModel } from './raft.ts';
 import type { ReplicasViewModel, ServiceBand } from './replicas.ts';
+import { settingText } from './settings.ts';
 import { isWanted } from './task-states.ts';
 import {
 	applicationSentences,
@@ -165,6 +166,15 @@ export function replicasTwin(view: ReplicasViewModel, language: Language): TextT
 		...visitorTables(view, words)
 	);
 	const marks = nodes.map(({ mark }) => mark);
-	const sentences = [words.replicas.sentence(view, used, marks), ...applicationSentences(view, volumes, words)];
+	const causes = view.services.flatMap((band) => [
+		...band.settings.map((setting) => `${band.name}${words.comma}${settingText(setting)}${words.stop}`),
+		...(band.fullNetwork ? [`${words.replicas.full(band.fullNetwork)}${words.stop}`] : []),
+		...(band.counted ? [words.replicas.counted(band)] : [])
+	]);
+	const sentences = [
+		words.replicas.sentence(view, used, marks),
+		...causes,
+		...applicationSentences(view, volumes, words)
+	];
 	return { sentence: sentences.join(words.space), tables };
 }

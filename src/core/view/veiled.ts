@@ -1,10 +1,11 @@
-import type { VisitFailure } from '../trace-events.ts';
+import type { ServiceSummary, VisitFailure } from '../trace-events.ts';
 import { believedBy } from './believed.ts';
 import type { ClusterView } from './cluster.ts';
 import { noFaults } from './fold/faults.ts';
 import { noImages } from './fold/images.ts';
 import type { VisitorsView } from './fold/visitors.ts';
 import { veiledJourneys } from './veiled-journeys.ts';
+import { wiringOf } from './wiring.ts';
 
 /**
  * The cluster as an incident shows it before the debrief: what the managers know, and what visitors see. Errors and settings
@@ -17,7 +18,7 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	const believed = believedBy(view, viewer ?? view.leader()?.machine ?? running ?? managers[0] ?? '');
 	const stores = mapped(believed.stores, (store) => ({
 		...store,
-		services: mapped(store.services, ({ updateConfig: _, rollbackConfig: __, settings: ___, ...service }) => service),
+		services: mapped(store.services, withoutSettings),
 		tasks: mapped(store.tasks, (task) => ({ ...task, err: '' }))
 	}));
 	return Object.assign(Object.create(Object.getPrototypeOf(view) as object) as ClusterView, believed, {
@@ -28,6 +29,13 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 		journeys: veiledJourneys(view.journeys),
 		visitors: mapped(view.visitors, fromOutside)
 	});
+}
+
+/** A service keeps the names of its secrets, configs and mounts, because it would seem to have lost them otherwise. */
+function withoutSettings(whole: ServiceSummary): ServiceSummary {
+	const { updateConfig: _, rollbackConfig: __, settings: ___, ...service } = whole;
+	const wiring = wiringOf(whole, []);
+	return wiring ? { ...service, wiring } : service;
 }
 
 function fromOutside(visitors: VisitorsView): VisitorsView {

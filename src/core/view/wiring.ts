@@ -49,16 +49,16 @@ function servicesCalled(host: string, client: ServiceSummary, all: readonly Serv
 
 const isOn = ({ networks = [] }: ServiceSummary, network: string): boolean => networks.some(({ id }) => id === network);
 
-function addressesIn({ env }: ServiceSettings): { host: string; port: string }[] {
+export function addressesIn({ env }: ServiceSettings): { key: string; host: string; port: string }[] {
 	return Object.entries(env).flatMap(([name, value]) =>
 		(ADDRESS.test(name) ? value.split(value.includes('@') ? /\s+/ : /[\s,]+/) : []).flatMap((part) => {
 			const [, host, port = ''] = URL_HOST.exec(part) ?? PLAIN_HOST.exec(part) ?? [];
-			return host ? { host, port } : [];
+			return host ? { key: name, host, port } : [];
 		})
 	);
 }
 
-const isTraefik = ({ image }: { image: string }): boolean => /(^|\/)traefik([:@]|$)/.test(image);
+export const isTraefik = ({ image }: { image: string }): boolean => /(^|\/)traefik([:@]|$)/.test(image);
 
 function proxiesOf(
 	service: ServiceSummary,

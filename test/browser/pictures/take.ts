@@ -52,7 +52,13 @@ try {
 	for (const [i, situation] of (others.length > 0 ? others.map((at) => ({ at })) : SITUATIONS).entries()) {
 		const recording = recordingOf(situation);
 		const [width = 1440, height = 900] = process.env['WINDOW']?.split('x').map(Number) ?? [];
-		const page = await browser.newPage({ viewport: { width, height }, locale: process.env['LOCALE'] ?? 'en-US', colorScheme: process.env['THEME'] === 'dark' ? 'dark' : 'light', reducedMotion: 'reduce', serviceWorkers: 'block' });
+		const page = await browser.newPage({
+			viewport: { width, height },
+			locale: process.env['LOCALE'] ?? 'en-US',
+			colorScheme: process.env['THEME'] === 'dark' ? 'dark' : 'light',
+			reducedMotion: 'reduce',
+			serviceWorkers: 'block'
+		});
 		page.setDefaultTimeout(120_000);
 		await page.addInitScript(KEEP_NAMES);
 		await page.goto(`${site.origin}/#/contents`);

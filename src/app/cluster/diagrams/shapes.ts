@@ -13,6 +13,8 @@ export function shapesOf(machines: Machines): ShapeOf {
 }
 
 function shapesIn(machines: Machines): ShapeOf {
+	// A lone machine is just a server until it starts a swarm.
+	if (machines.length === 1) return () => 'worker';
 	const roles = new Map(machines.map(({ name, role }) => [name, role]));
 	return (machine) => roles.get(machine) ?? 'worker';
 }

@@ -216,7 +216,10 @@
 		{#if hasPeeks}<SideDiagrams {session} {drawn} />{/if}
 	</div>
 	<div use:foot.observe>
-		{#if isDebrief && hasBar && !viewer && drawing && INCIDENT.now}<INCIDENT.now.Clues {session} diagram={drawing} />{/if}
+		{#if isDebrief && hasBar && !viewer && drawing && INCIDENT.now}<INCIDENT.now.Clues
+				{session}
+				diagram={drawing}
+			/>{/if}
 	</div>
 </section>
 {#if menu}

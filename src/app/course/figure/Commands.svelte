@@ -11,17 +11,24 @@
 
 {#if lines.length > 0}
 	<ol aria-label={words.commands} translate="no">
-		{#each lines as { lead, isChosen, pieces }, i (i)}
-			<li>
-				<span class="lead"
-					>{#if isChosen}<mark>{lead}</mark>{:else}{lead}{/if}</span
-				>
-				<span class="line"
-					>{#each pieces as { text, control }, k (k)}{#if control}<mark><CodeWords {text} /></mark>{:else}<CodeWords
-								{text}
-							/>{/if}{/each}</span
-				>
-			</li>
+		{#each lines as { lead, isChosen, isEvent, pieces }, i (i)}
+			{#if isEvent}
+				{@const { text, control } = pieces[0]!}
+				<li class="event" translate="yes">
+					{#if control}<mark>{text}</mark>{:else}{text}{/if}
+				</li>
+			{:else}
+				<li>
+					<span class="lead"
+						>{#if isChosen}<mark>{lead}</mark>{:else}{lead}{/if}</span
+					>
+					<span class="line"
+						>{#each pieces as { text, control }, k (k)}{#if control}<mark><CodeWords {text} /></mark>{:else}<CodeWords
+									{text}
+								/>{/if}{/each}</span
+					>
+				</li>
+			{/if}
 		{/each}
 	</ol>
 {/if}
@@ -37,6 +44,11 @@
 	li {
 		display: flex;
 		gap: 0.6em;
+	}
+
+	.event {
+		color: var(--ink);
+		font: 400 0.8125rem/1.2rem var(--sans);
 	}
 
 	.lead {

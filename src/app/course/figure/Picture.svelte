@@ -5,6 +5,7 @@
 	import { providePlaces, Size } from '../../cluster/diagrams/frame/size.svelte.ts';
 	import { NARROW_BELOW } from '../../cluster/diagrams/frame/still.ts';
 	import RequestSentence from '../../cluster/explanation/RequestSentence.svelte';
+	import Heartbeats from './Heartbeats.svelte';
 
 	interface Props
 		extends
@@ -38,6 +39,7 @@
 </script>
 
 {#if Diagram}<div class:drawn={!asText}>
+		{#if figure.show.includes('heartbeats')}<Heartbeats {cluster} {now} {width} {language} {asText} />{/if}
 		<Diagram
 			{cluster}
 			{version}

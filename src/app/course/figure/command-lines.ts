@@ -1,12 +1,14 @@
 import type { Figure } from '../../../core/lesson/figure/figure.ts';
 import { dialsOf, shownLines, type Piece } from '../../../core/lesson/figure/settings.ts';
-import { isRepair } from '../../../core/view/explain/fault-words.ts';
 import type { FigureWords } from '../../../languages/en/figure.ts';
 import type { Choices } from './choices.ts';
+import { eventInWords } from './event-words.ts';
 
 interface CommandLine {
-	/** A prompt, the word for a fault, or '' if the line continues the one above. */
+	/** A prompt; '' for an event, or if the line continues the one above. */
 	lead: string;
+	/** The line is a sentence about something that happens, such as a fault. */
+	isEvent?: true;
 	/** A control has chosen it. */
 	isChosen: boolean;
 	pieces: Piece[];
@@ -29,11 +31,18 @@ export function commandLines(figure: Figure, { setting, presses }: Choices, word
 
 function lineOf(pieces: Piece[], words: FigureWords): CommandLine {
 	const whole = pieces.map(({ text }) => text).join('');
-	const [head = '', prompt] = /^(?:([\w.-]+\$)|# fault) +/.exec(whole) ?? [];
-	const isFault = head !== '' && !prompt;
+	const event = eventInWords(whole, words);
+	if (event)
+		return {
+			lead: '',
+			isChosen: false,
+			isEvent: true,
+			pieces: [{ ...pieces.find(({ control }) => control), text: event }]
+		};
+	const [head = '', prompt = ''] = /^([\w.-]+\$) +/.exec(whole) ?? [];
 	let skipped = head.length;
 	return {
-		lead: isFault ? `# ${words[isRepair(whole.slice(head.length)) ? 'repair' : 'fault']}` : (prompt ?? ''),
+		lead: prompt,
 		isChosen: head !== '' && pieces[0]!.control !== undefined,
 		pieces: pieces.flatMap((piece) => {
 			const text = piece.text.slice(Math.max(0, skipped));

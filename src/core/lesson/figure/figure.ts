@@ -50,7 +50,7 @@ export interface Figure {
 	id: string;
 	caption: string;
 	view: DiagramName;
-	show: Showable[];
+	show: (Showable | 'heartbeats')[];
 	era: EraId;
 	seed: number;
 	missingImages?: string[];

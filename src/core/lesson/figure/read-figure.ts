@@ -123,7 +123,9 @@ function figureIn(yaml: YamlBlock, lesson: Surroundings, mistakes: Mistakes, tak
 		id,
 		caption,
 		view: among('view', String(yaml.get('view') ?? diagrams[0]), diagrams),
-		show: (String(yaml.get('show') ?? '').match(/[^\s,]+/g) ?? []).map((word) => among('show', word, SHOWABLE)),
+		show: (String(yaml.get('show') ?? '').match(/[^\s,]+/g) ?? []).map((word) =>
+			among('show', word, [...SHOWABLE, 'heartbeats'] as const)
+		),
 		era: era as EraId,
 		seed,
 		...(lesson.missingImages && { missingImages: lesson.missingImages }),

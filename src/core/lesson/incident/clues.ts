@@ -72,7 +72,10 @@ function serviceSettings({ settings, image, networks = [] }: ServiceSummary, key
 	if (key === 'aliases')
 		return networks
 			.filter(({ aliases }) => aliases.length > 0)
-			.map(({ id, aliases }) => ({ key: `networks.${store.networks.get(id)?.name}.aliases`, value: aliases.join(', ') }));
+			.map(({ id, aliases }) => ({
+				key: `networks.${store.networks.get(id)?.name}.aliases`,
+				value: aliases.join(', ')
+			}));
 	if (!settings) return [];
 	if (key.includes('.')) return entriesOf(key, settings.value[key.startsWith('labels.') ? 'labels' : 'env']);
 	return [{ key, value: SETTINGS[key as SettingKey](settings.value) }];

@@ -25,6 +25,8 @@ export interface Rollouts {
 	lives: Map<string, TaskLife>;
 	/** By node ID: when the leader `where` expects to hear from it, and when it gives up. */
 	heartbeats: Map<string, { where: string; due: number; until: number }>;
+	/** When each node's latest heartbeats arrived, and how soon the next was due, by node ID. */
+	lastHeartbeats: Map<string, { t: number; dueMs: number }[]>;
 	visits: Map<string, VisitLog>;
 }
 
@@ -51,6 +53,7 @@ export const noRollouts = (): Rollouts => ({
 	services: new Map(),
 	lives: new Map(),
 	heartbeats: new Map(),
+	lastHeartbeats: new Map(),
 	visits: new Map()
 });
 
@@ -200,6 +203,11 @@ function foldLifeEvent(rollouts: Rollouts, event: EventOf<'life'>): void {
 		return;
 	}
 	const { where } = event;
+	// A new leader starts with a longer timer, before it has heard from the node.
+	if (event.what === 'heartbeat' && event.ms === 3 * event.dueMs) {
+		const earlier = rollouts.lastHeartbeats.get(event.nodeId)?.filter((beat) => t - beat.t < 60_000) ?? [];
+		rollouts.lastHeartbeats.set(event.nodeId, [...earlier, { t, dueMs: event.dueMs }]);
+	}
 	if (event.what === 'heartbeat')
 		rollouts.heartbeats.set(event.nodeId, { where, due: t + event.dueMs, until: t + event.ms });
 	else if (event.what === 'peer dropped') {

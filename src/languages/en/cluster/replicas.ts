@@ -1,6 +1,7 @@
 import { errorText } from '../../../core/view/explain/trace-texts.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas.ts';
+import type { FullNetwork } from '../../../core/view/settings.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
 import { alike, STATES } from '../../../core/view/words/common.ts';
 import { machine } from './machine.ts';
@@ -33,6 +34,8 @@ export const replicas = {
 	ofStack: (name: string): string => `Services of the stack ${name}`,
 	/** Behind it, where the managers haven't noticed yet. */
 	listed: ({ listed, wanted }: ServiceBand): string => `The managers still list ${listed} of ${wanted} as running.`,
+	counted: ({ counted, wanted }: ServiceBand): string =>
+		`docker service ls says ${counted}/${wanted}: it counts tasks on nodes that are down.`,
 	ports: (band: ServiceBand): string =>
 		band.ports
 			.map(
@@ -66,7 +69,14 @@ export const replicas = {
 	earlier: (n: number): string => count(n, 'older task'),
 	showHistory: 'Show history',
 	hideHistory: 'Hide history',
-	waiting: 'Waiting for a node',
+	waiting: { node: 'Waiting for a node', address: 'Waiting for an IP address', unknown: 'Not scheduled yet' },
+	full: ({ name, subnet, services, tasks, nodes }: FullNetwork): string =>
+		`${name} (subnet ${subnet}) is full: ${count(services, 'service')}, ${count(tasks, 'task')} and ${count(nodes, 'node')} have an address each`,
+	heartbeats: {
+		title: (seconds: number): string => `Heartbeats in the last ${seconds} s (× is a missed one)`,
+		lane: (machine: string, seconds: number, missed: number): string =>
+			`${machine}'s last heartbeat arrived ${seconds} s ago${missed > 0 ? `, and it has missed ${missed}` : ''}.`
+	},
 	/** In tables: as `docker service ps` prints it. */
 	state: { ...STATES, lost: 'Unknown', missing: 'Missing' },
 	/** As `docker ps` prints it. */

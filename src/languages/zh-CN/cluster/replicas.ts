@@ -27,6 +27,7 @@ export const replicas: Words['replicas'] = {
 	stack: 'Stack',
 	ofStack: (name: string): string => `Stack ${name} 的服务`,
 	listed: ({ listed, wanted }: ServiceBand): string => `管理节点仍显示 ${listed}/${wanted} 运行中。`,
+	counted: ({ counted, wanted }) => `docker service ls 显示 ${counted}/${wanted}，因为它把下线节点上的任务也算在内。`,
 	ports: (band: ServiceBand): string =>
 		band.ports
 			.map(
@@ -58,7 +59,14 @@ export const replicas: Words['replicas'] = {
 	earlier: (n: number): string => `${n} 个旧任务`,
 	showHistory: '显示历史',
 	hideHistory: '隐藏历史',
-	waiting: '等待分配节点',
+	waiting: { node: '等待分配节点', address: '等待分配 IP 地址', unknown: '尚未调度' },
+	full: ({ name, subnet, services, tasks, nodes }) =>
+		`${name}（子网 ${subnet}）已满：${services} 个服务、${tasks} 个任务和 ${nodes} 个节点各占一个地址`,
+	heartbeats: {
+		title: (seconds) => `最近 ${seconds} 秒的心跳（× 表示没有收到）`,
+		lane: (machine, seconds, missed) =>
+			`上一次收到 ${machine} 的心跳是在 ${seconds} 秒前${missed > 0 ? `，之后有 ${missed} 次没有收到` : ''}。`
+	},
 	state: { ...STATES, lost: '未知', missing: '缺失' },
 	health: { starting: '等待健康检查', healthy: '健康', unhealthy: '不健康' },
 	states(task: TaskMark, now: number, isNew: boolean): string[] {

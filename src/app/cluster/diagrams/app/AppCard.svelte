@@ -65,10 +65,16 @@ Networks are outlined if requests are failing because of them. Takes an `AppBox`
 		{#if card.tab.width > 0}
 			<g class="tab" transform={translate({ x: -card.tab.width, y: place.tabY - card.tab.height / 2 })}>
 				<rect width={card.tab.width} height={card.tab.height} rx="3" />
-				{#each card.tab.lines as line, i (i)}<text x={card.tab.width / 2} y={(i + 1) * LINE - 0.5}>{line}</text>{/each}
+				{#each card.tab.lines as line, i (i)}<text
+						class:blocked={box.blockedPorts.includes(line)}
+						x={card.tab.width / 2}
+						y={(i + 1) * LINE - 0.5}>{line}</text
+					>{/each}
 			</g>
 		{/if}
-		{#each card.lines as { text, look, x, y }, i (i)}<text class={look} {x} {y}>{text}</text>{/each}
+		{#each card.lines as { text, look, x, y, width: length }, i (i)}
+			{#if look === 'setting'}<rect class="marker" x={x - 2} y={y - 10.5} width={length + 4} height={LINE} />{/if}
+			<text class={look} {x} {y}>{text}</text>{/each}
 		{#if hasCells}
 			{#each box.tasks as { id, name, state }, i (id)}
 				<g
@@ -92,7 +98,7 @@ Networks are outlined if requests are failing because of them. Takes an `AppBox`
 			<text class="tally" x={width - PAD - (box.kind === 'stack' ? 10 : 0)} y="17">{box.running}/{box.wanted}</text>
 		{/if}
 		{#each card.networks as network (network.name)}
-			<g class="network" class:wrong={isWrong(network.name)} transform={translate(network)}>
+			<g class="network" data-network={network.name} class:wrong={isWrong(network.name)} transform={translate(network)}>
 				<rect width={network.width} height={network.height} rx="8" />
 				{#each network.lines as line, i (i)}<text x="5" y={(i + 1) * LINE - 2.5}>{line}</text>{/each}
 			</g>
@@ -169,6 +175,18 @@ Networks are outlined if requests are failing because of them. Takes an `AppBox`
 	.error {
 		fill: var(--bad-ink);
 		font-weight: 500;
+	}
+
+	.marker {
+		fill: var(--honey-soft);
+	}
+
+	.setting {
+		font-weight: 600;
+	}
+
+	.blocked {
+		text-decoration: line-through;
 	}
 
 	.tally {

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { symbol, symbolTimes } from 'd3';
 	import { calledIn } from '../../../../core/view/app-twin.ts';
-	import type { AppLink, AppViewModel } from '../../../../core/view/app.ts';
+	import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
 	import { WORDS } from '../../../../core/view/words/words.ts';
 	import type { Language } from '../../../../languages/table.ts';
 	import { translate } from '../motion.ts';
@@ -20,11 +20,13 @@
 	let { link, view, way, labels, language }: Props = $props();
 	const CROSS = symbol(symbolTimes, 70)();
 	let all = $derived(link.passed + link.failed);
+	let hasWall = $derived(isBlocked(link, view));
 	let name = $derived.by(() => {
 		const { app, comma } = WORDS[language];
 		return [
 			app.link(calledIn(view, link.from, language), calledIn(view, link.to, language)),
 			...link.names,
+			...(hasWall ? [app.blocked] : []),
 			all > 0 ? app.requests(all) : app.basis[link.basis],
 			...(link.isFailing && link.failure
 				? [app.failed(link.failure.count, link.failure.total), app.reason(link.failure)]
@@ -43,7 +45,9 @@
 		aria-label={name}
 	>
 		<title>{name}</title>
-		{#if link.isFailing}
+		{#if hasWall}
+			<path class="wall" d="M-12-9h10v18h-10zM-12-3h10M-12 3h10M-7-9v6M-7 3v6" />
+		{:else if link.isFailing}
 			<circle class="gap" cx="-8" r="7.5" />
 			<path class="cross" d={CROSS} transform="translate(-8)" />
 		{:else}
@@ -68,6 +72,12 @@
 
 	.failing path {
 		stroke: var(--bad);
+	}
+
+	.wall {
+		fill: var(--panel);
+		stroke: var(--ink);
+		stroke-width: 1.3;
 	}
 
 	.gap {

@@ -1,6 +1,6 @@
 <!-- @component
-Visitors, ports, proxies and services in the order of a request, inside their stacks. Below them, a few sentences say what's failing
-and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
+Visitors, ports, proxies and services in the order of a request, inside their stacks. A caption only has what the picture
+can't show. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 -->
 <script lang="ts">
 	import { max } from 'd3';
@@ -40,7 +40,7 @@ and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 	let words = $derived(WORDS[language]);
 	let isPhone = $derived(size === 'phone' || room.width < 480);
 	let noteLines = $derived(room.width < 700 ? 3 : 2);
-	let mapHeight = $derived(room.height - noteLines * NOTE.line - 10);
+	let mapHeight = $derived(room.height - NOTE.line - 10);
 	// A link to nobody is only drawn while it's failing.
 	let whole = $derived({ ...view, links: view.links.filter(({ to, isFailing }) => to !== '' || isFailing) });
 	let structure = $derived(structureOf(whole));
@@ -54,11 +54,13 @@ and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 		);
 	});
 	let shown = $derived(withFolded(whole, places.folded));
-	let labels = $derived(linkLabels(shown.links, places, words));
+	let labels = $derived(linkLabels(shown, places, words));
 	let bottom = $derived(Math.max(places.height, max([...labels.values()].flat(), ({ y }) => y + 3) ?? 0));
 	let caption = $derived(captionOf(notes, room.width - 2 * NOTE.margin, isPhone ? 5 : noteLines, words));
-	/** In a picture that scrolls, the caption comes first. It keeps its room, so that the boxes stay where they are. */
-	let above = $derived(places.height > room.height ? Math.max(2, caption.length) * NOTE.line + 4 : 0);
+	/** In a picture that scrolls, the caption comes first. */
+	let above = $derived(
+		places.height > room.height && caption.length > 0 ? Math.max(2, caption.length) * NOTE.line + 4 : 0
+	);
 	let height = $derived(bottom + (above || caption.length * NOTE.line + 2) + 7);
 </script>
 
@@ -81,10 +83,8 @@ and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 				<AppStack {name} {places} {words} ontoggle={(isOpen) => chosen.set(name, isOpen)} />
 			{/each}
 		</g>
-		{#each caption as { text, isFailure }, i (i)}
-			<text class="note" class:failure={isFailure} x={NOTE.margin} y={(above ? 0 : bottom) + (i + 1) * NOTE.line + 1}
-				>{text}</text
-			>
+		{#each caption as text, i (i)}
+			<text class="note" x={NOTE.margin} y={(above ? 0 : bottom) + (i + 1) * NOTE.line + 1}>{text}</text>
 		{/each}
 	</Drawing>
 </div>
@@ -103,10 +103,6 @@ and why. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 	.note {
 		fill: var(--ink-2);
 		font: 500 12px/1 var(--sans);
-	}
-
-	.failure {
-		fill: var(--bad-ink);
 	}
 
 	.app :global([data-mark]) {

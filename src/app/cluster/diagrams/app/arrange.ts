@@ -86,6 +86,8 @@ export function structureOf({ boxes, links, stacks }: AppViewModel): string {
 			box.ports,
 			box.networks,
 			box.belongings,
+			box.error,
+			box.settings,
 			box.findings
 		])
 	]);

@@ -1,5 +1,7 @@
 import { max } from 'd3';
 import type { AppBox, Belonging } from '../../../../core/view/app.ts';
+import { errorText } from '../../../../core/view/explain/trace-texts.ts';
+import { settingText } from '../../../../core/view/settings.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
@@ -9,7 +11,13 @@ export type Detail = 'image' | 'networks' | 'belongings' | 'name';
 
 /** What's written in a box, and where. */
 export interface Card extends Extent {
-	lines: { text: string; x: number; y: number; look: 'name' | 'image' | 'belonging' | 'facts' | 'error' | 'warning' }[];
+	lines: {
+		text: string;
+		x: number;
+		y: number;
+		width: number;
+		look: 'setting' | 'name' | 'image' | 'belonging' | 'facts' | 'error' | 'warning';
+	}[];
 	networks: { name: string; lines: string[]; x: number; y: number; width: number; height: number }[];
 	icons: { of: Belonging; y: number }[];
 	/** The tab with its published ports. */
@@ -38,7 +46,7 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 				['facts', 'error', 'warning'].includes(look) ? 'sans' : 'mono'
 			);
 			card.height += look === 'name' ? LINE + 2 : LINE;
-			card.lines.push({ text, x, y: card.height - 3.5, look });
+			card.lines.push({ text, x, y: card.height - 3.5, width, look });
 			card.width = Math.max(card.width, x + width + PAD);
 		}
 	};
@@ -55,13 +63,24 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 			card.height += 2;
 			card.icons.push({ of: one, y: card.height + LINE / 2 });
 			const name = one.volume?.kind === 'anonymous' ? words.volumes.anonymous : one.name;
-			write(wrapName(name, inner - ICON, 11), 'belonging', one);
+			write(wrapName(name, inner - ICON, 11), one.isSuspect ? 'setting' : 'belonging', one);
 			if (one.volume)
 				write(wrap(words.app.stored(one.machines, words.volumes.facts(one.volume)), inner - ICON, 11), 'facts', one);
 		}
 		const more = box.belongings.length - MOST_BELONGINGS;
 		if (more > 0) write([words.volumes.more(more)], 'facts');
 	}
+	for (const setting of box.settings) {
+		card.height += 3;
+		const whole = settingText(setting);
+		const parts = textWidth(whole, 11, 'mono') <= inner ? [whole] : [`${setting.key}:`, setting.value];
+		write(
+			parts.flatMap((part) => wrapName(part, inner, 11)),
+			'setting'
+		);
+	}
+	// The text version has the details that follow in long errors.
+	if (box.error) write(wrap(errorText(box.error).replace(/^(.{14,}?)(: | \(\D| ").*/, '$1'), inner, 11), 'error');
 	for (const { text, isError } of box.findings ?? []) {
 		card.height += 3;
 		write(wrap(text, inner, 11), isError ? 'error' : 'warning');

@@ -1,6 +1,6 @@
 import { max, sort } from 'd3';
 import type { AppNote } from '../../../../core/view/app-twin.ts';
-import type { AppLink } from '../../../../core/view/app.ts';
+import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 import { boxAround, takeSpot, type Box } from '../layout/boxes.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
@@ -22,7 +22,8 @@ const MOST_NAMES = 2;
 const SHIFTS = [0, 5, 12];
 
 /** Names above their links, and failures or counts below. Failures choose first; what finds no room is left out. */
-export function linkLabels(links: readonly AppLink[], places: Places, words: Words): Map<string, LinkLabel[]> {
+export function linkLabels(view: AppViewModel, places: Places, words: Words): Map<string, LinkLabel[]> {
+	const { links } = view;
 	const labels = new Map(links.map(({ key }): [string, LinkLabel[]] => [key, []]));
 	const taken: Box[] = [
 		...[...places.boxes.values()].flatMap((box) => [
@@ -43,7 +44,7 @@ export function linkLabels(links: readonly AppLink[], places: Places, words: Wor
 		const way = places.ways.get(link.key)!;
 		const lines = linesIn(way.label.right - way.label.left - 8);
 		const extent = { width: max(lines, widthOf) ?? 0, height: lines.length * LINE };
-		const clear = extent.height / 2 + (link.isFailing ? 7 : 4);
+		const clear = extent.height / 2 + (isBlocked(link, view) ? 9 : link.isFailing ? 7 : 4);
 		const spots = sides
 			.flatMap((side) =>
 				SHIFTS.map((shift) => ({ x: middleOf(way, extent.width), y: way.label.y + side * (clear + shift) }))
@@ -64,7 +65,8 @@ export function linkLabels(links: readonly AppLink[], places: Places, words: Wor
 
 	for (const link of links) {
 		const { failure, isFailing } = link;
-		if (!failure || !isFailing) continue;
+		if (isBlocked(link, view)) put(link, [1, -1], (width) => wrapped('reason', words.app.blocked, width - 12));
+		if (!failure || !isFailing || isBlocked(link, view)) continue;
 		const reason = (width: number): Line[] => wrapped('reason', words.app.reason(failure), width);
 		const count = words.app.failed(failure.count, failure.total);
 		if (!put(link, [1], (width) => [...reason(width), ...wrapped('count', count, width)])) put(link, [1, -1], reason);
@@ -91,13 +93,10 @@ function middleOf({ label: { left, right }, end, heading }: Way, width: number):
 }
 
 /** Whole notes in about `most` lines. The text version has the others. */
-export function captionOf(notes: readonly AppNote[], width: number, most: number, words: Words): AppNote[] {
-	const linesOf = (some: readonly AppNote[]): AppNote[] =>
-		[true, false].flatMap((isFailure) => {
-			const texts = some.filter((note) => note.isFailure === isFailure).map(({ text }) => text);
-			return wrap(texts.join(words.space), width, 12).map((text) => ({ text, isFailure }));
-		});
+export function captionOf(notes: readonly AppNote[], width: number, most: number, words: Words): string[] {
+	const texts = notes.flatMap(({ text, isCaption }) => (isCaption ? text : []));
+	const linesOf = (count: number): string[] => wrap(texts.slice(0, count).join(words.space), width, 12);
 	let count = 1;
-	while (count < notes.length && linesOf(notes.slice(0, count + 1)).length <= most) count++;
-	return linesOf(notes.slice(0, count));
+	while (count < texts.length && linesOf(count + 1).length <= most) count++;
+	return linesOf(count);
 }

@@ -156,7 +156,7 @@ Takes a `ReplicasViewModel`.
 		{/each}
 		{#each places.waiting as [reason, place] (reason)}
 			<ReplicasNode node={undefined} {place} {words} reduced={stage.reduced} />
-			{@render boxes(place, t.waiting)}
+			{@render boxes(place, place.head.labels[0]!.text)}
 		{/each}
 		{#each places.registries as rows (rows.key)}
 			{#if details}<details.ImageList {rows} isRegistry />{/if}

@@ -4,7 +4,7 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 -->
 <script lang="ts">
 	import { groupBy } from '../../../../core/view/group-by.ts';
-	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import { awaitedBy, type ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import { replicasTwin } from '../../../../core/view/twin.ts';
 	import { WORDS } from '../../../../core/view/words/words.ts';
 	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
@@ -117,8 +117,9 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 				</g>
 			{/each}
 			{#if grid.waiting}
-				<text x={grid.waiting.x} y={grid.waiting.y - 8}>{t.waiting}</text>
-				<g role="group" aria-label={t.waiting} transform={translate(grid.waiting)}>
+				{@const title = t.waiting[awaitedBy(shown.waiting, shown)]}
+				<text x={grid.waiting.x} y={grid.waiting.y - 8}>{title}</text>
+				<g role="group" aria-label={title} transform={translate(grid.waiting)}>
 					<GridTasks cells={cells.get(undefined) ?? []} {words} patterns={uid} />
 				</g>
 			{/if}

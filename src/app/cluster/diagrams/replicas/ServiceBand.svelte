@@ -3,6 +3,7 @@ A service above the columns: its swatch, a cell for each slot it wants, filled w
 -->
 <script lang="ts">
 	import type { ServiceBand } from '../../../../core/view/replicas.ts';
+	import { settingText } from '../../../../core/view/settings.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import { serviceLook } from '../glyphs/service-look.ts';
 
@@ -70,7 +71,10 @@ A service above the columns: its swatch, a cell for each slot it wants, filled w
 			</svg>
 		{/if}
 		<span class="what">{facts.filter((fact) => fact !== '').join(words.comma)}</span>
-		{#if band.isUnnoticed && !peek}<span>{t.listed(band)}</span>{/if}
+		{#if !peek}
+			{#each band.settings as setting (setting.key)}<mark>{settingText(setting)}</mark>{/each}
+			{#if band.isUnnoticed || band.counted}<span>{(band.counted ? t.counted : t.listed)(band)}</span>{/if}
+		{/if}
 	</div>
 </div>
 
@@ -100,6 +104,14 @@ A service above the columns: its swatch, a cell for each slot it wants, filled w
 	.what {
 		overflow-wrap: anywhere;
 		color: var(--ink-2);
+	}
+
+	mark {
+		padding: 0 0.25rem;
+		background: var(--honey-soft);
+		color: var(--ink);
+		font: 600 0.75rem/1.5 var(--mono);
+		overflow-wrap: anywhere;
 	}
 
 	.fill {

@@ -1,4 +1,11 @@
-import { boxesOf, type NodeColumn, type ReplicasViewModel, type TaskMark } from '../../../../core/view/replicas.ts';
+import {
+	awaitedBy,
+	boxesOf,
+	fullNetworkFor,
+	type NodeColumn,
+	type ReplicasViewModel,
+	type TaskMark
+} from '../../../../core/view/replicas.ts';
 import { errorText } from '../../../../core/view/explain/trace-texts.ts';
 import { groupBy } from '../../../../core/view/group-by.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
@@ -134,8 +141,13 @@ function place(view: ReplicasViewModel, frame: Frame, way: Arrangement, given: G
 		y += height + (isRows ? BOX.gap + 1 : GAP);
 	}
 	const waiting = new Map<string, PlacedColumn>();
-	for (const [reason, tasks] of groupBy(view.waiting, ({ err }) => errorText(err))) {
-		const placed = placeWaiting(tasks, reason, y, given);
+	const words = given.words.replicas;
+	const reasonOf = (task: TaskMark): string => {
+		const network = fullNetworkFor(task, view.services);
+		return network ? words.full(network) : errorText(task.err);
+	};
+	for (const [reason, tasks] of groupBy(view.waiting, reasonOf)) {
+		const placed = placeWaiting(tasks, words.waiting[awaitedBy(tasks, view)], reason, y, given);
 		waiting.set(reason, placed);
 		y += placed.height + GAP;
 	}
@@ -190,9 +202,9 @@ function placeColumn(
 	};
 }
 
-function placeWaiting(tasks: TaskMark[], reason: string, y: number, given: Given): PlacedColumn {
+function placeWaiting(tasks: TaskMark[], title: string, reason: string, y: number, given: Given): PlacedColumn {
 	const width = given.width - 2 * MARGIN;
-	const head = waitingHead(given.words.replicas.waiting, reason, width);
+	const head = waitingHead(title, reason, width);
 	const way = arrangements(tasks, width - 2 * PAD, Infinity)[0]!;
 	const { placed, bottom } = placeTasks(tasks, way, { x: MARGIN + PAD, y: y + Math.max(HEAD.height, head.height) });
 	const box = { x: MARGIN, y, width, height: bottom - y + PAD - BOX.gap };

@@ -26,6 +26,11 @@ function errorIn(event: SeenEvent): ReportedError | undefined {
  */
 export function firstErrors(events: readonly SeenEvent[], from: number, to: number): ReportedError[] {
 	const errors = events.flatMap((event) => (event.t >= from && event.t <= to && errorIn(event)) || []);
-	const byService = groupBy(errors.filter(({ text }) => text), ({ task }) => task.replace(/\.\d+$/, ''));
-	return [...byService.values()].slice(0, MOST).map((all) => all.find(({ task, machine }) => !task || machine === all.at(-1)!.machine)!);
+	const byService = groupBy(
+		errors.filter(({ text }) => text),
+		({ task }) => task.replace(/\.\d+$/, '')
+	);
+	return [...byService.values()]
+		.slice(0, MOST)
+		.map((all) => all.find(({ task, machine }) => !task || machine === all.at(-1)!.machine)!);
 }

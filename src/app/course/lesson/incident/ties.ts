@@ -33,7 +33,11 @@ const TURN = 6;
  * @returns '' if the mark is scrolled out of view
  */
 export function tieOf(mark: Element, tag: Element, diagram: Element): string {
-	const [from, to, frame] = [mark, tag, diagram].map((one) => one.getBoundingClientRect()) as [DOMRect, DOMRect, DOMRect];
+	const [from, to, frame] = [mark, tag, diagram].map((one) => one.getBoundingClientRect()) as [
+		DOMRect,
+		DOMRect,
+		DOMRect
+	];
 	const top = Math.min(from.bottom + 1, to.top - TURN - 4);
 	if (top < Math.max(frame.top, from.top) || from.right < frame.left || from.left > frame.right) return '';
 	const labels = [...diagram.querySelectorAll('text, [data-mark^=task], [data-mark^=service], button')]

@@ -1,0 +1,29 @@
+import { machinesOf } from '../../../core/view/explain/fault-words.ts';
+import type { FigureWords } from '../../../languages/en/figure.ts';
+
+/** Describes a line of a script that isn't a command: `# fault power off wrk2` becomes "wrk2 loses power." */
+export function eventInWords(line: string, words: FigureWords): string | undefined {
+	const [, text] = /^# (?:fault +)?(.*)/.exec(line.trim()) ?? [];
+	const [verb = '', ...rest] = text?.match(/\{\{.*?\}\}|\||[^\s|]+/g) ?? [];
+	const named = rest.map((word) =>
+		word === 'leader' ? words.leader : word.replace(/\{\{node (.*)\}\}/, (_, service: string) => words.nodeOf(service))
+	);
+	if (verb === 'partition') {
+		const sides: string[][] = [[]];
+		for (const word of named) {
+			if (word === '|') sides.push([]);
+			else sides.at(-1)!.push(word);
+		}
+		return words.partition(sides.map(words.machines));
+	}
+	if (verb === 'reboot' && named.length > 0) return words.reboot(words.machines(named));
+	const events: Partial<Record<string, string>> = words.events;
+	const [first = '', second = ''] = named;
+	const forms = [second && `${verb} ${first} _`, `${verb} ${first}`, `${verb} _ ${second}`, first && `${verb} _`, verb];
+	const values = { first, second, pair: words.machines(machinesOf(first)) };
+	return forms
+		.map((form) => events[form])
+		.find(Boolean)
+		?.replace(/\{(\w+)\}/g, (_, name: keyof typeof values) => values[name])
+		.replace(/^(a|the) /, (article) => article[0]!.toUpperCase() + article.slice(1));
+}
