@@ -81,15 +81,17 @@ describe('an incident', () => {
 		await page.getByText(/^Variant \d*[02468]$/).waitFor();
 	});
 
-	it("only has Docker's error above the diagram in the debrief", async () => {
+	it("only has Docker's error and the setting in the diagram of the debrief", async () => {
 		const page = await site.open('#/lesson/incident-dark-screens');
 		await isReady(page);
 		await page.waitForSelector('#diagram [data-mark]');
 		const diagram = (): Promise<string> => page.locator('#diagram').innerHTML();
-		expect(await diagram()).not.toContain('does not exist');
+		expect(await diagram()).not.toMatch(/does not exist|<mark/);
 		await press(page, enPage.step.stuck.title);
 		await page.getByRole('menuitem', { name: en.giveUp }).click();
 		await page.locator('#diagram samp', { hasText: 'bind source path does not exist' }).waitFor();
+		await page.locator('#diagram mark', { hasText: '/pages:/usr/share/nginx/html' }).first().waitFor();
+		await page.locator('#clues path[d^=M]').waitFor();
 		await site.picture(page, 'incident/error');
 		await run(page, 'docker service rm $(docker service ls -q); echo do""ne', 'done');
 		await expect.poll(diagram).not.toContain('does not exist');

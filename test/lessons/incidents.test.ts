@@ -1,6 +1,7 @@
 // How the incidents are written. incidents.long.test.ts plays them.
 import { expect, test } from 'vitest';
 import { deedsOf } from '../../src/app/course/lesson/incident/account.ts';
+import { mistakeOf } from '../../src/core/lesson/incident/mistake.ts';
 import { seedOfOtherCause, variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { checksOf, lineOf, solutionOf } from '../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../src/languages/table.ts';
@@ -53,4 +54,12 @@ test.each(all)('$id has no placeholders in its debriefs, and offers each cause i
 		seen.push(seedOfOtherCause(variantOf(written, 1), 5829, seen));
 	}
 	expect(new Set(seen.map((seed) => variantOf(written, seed).incident!.causes[0]!.step.id)).size).toBe(causes.length);
+});
+
+test.each([
+	['incident-no-votes', 'constraints: [node.role == worker]'],
+	['incident-three-of-five', '--subnet 10.20.0.0/28']
+])('the debrief of %s names the mistake, and not only what revealed it', (id, text) => {
+	const mistake = mistakeOf(variantOf(all.find((one) => one.id === id)!.languages[0]!, 0));
+	expect(mistake).toHaveProperty('text', expect.stringContaining(text));
 });

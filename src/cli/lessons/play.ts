@@ -66,7 +66,7 @@ export class LessonPlay {
 	/** Reads the clues of an incident's cause, and returns those that show nothing. */
 	emptyClues(): Clue[] {
 		const empty: Clue[] = [];
-		playNow(takeReadings(this.lesson, this.machines, (clue) => empty.push(clue)));
+		playNow(takeReadings(this.lesson.incident!.causes[0]!.clues ?? [], this.machines, (clue) => empty.push(clue)));
 		return empty;
 	}
 

@@ -47,7 +47,7 @@ const TOOLS = {
 		const world = new World({ ...recording, inputs: recording.inputs.slice(0, arrival) });
 		const machines = new WorldMachines(world);
 		world.sim.runUntil(recording.inputs[arrival]!.t);
-		return playNow(takeReadings(lesson, machines));
+		return playNow(takeReadings(lesson.incident!.causes[0]!.clues ?? [], machines));
 	},
 	/** Goes on with this worker's fire drill, up to the next thing to show. */
 	drillOn: async (wish: DrillWish): Promise<DrillNews> => (await retried(() => import('./drilling.ts'))).drillOn(wish),

@@ -2,7 +2,6 @@
 import type { ServiceSummary } from '../../trace-events.ts';
 import type { StoreView } from '../../view/fold/stores.ts';
 import { decidingSettings, SETTINGS, type Setting, type SettingKey } from '../../view/settings.ts';
-import type { Lesson } from '../lesson-types.ts';
 import type { Machines, Play } from '../player.ts';
 import type { Clue } from './incident.ts';
 import { playOffstage } from './offstage.ts';
@@ -16,7 +15,7 @@ export interface Reading extends Setting, Pick<Clue, 'kind' | 'name'> {}
  * @param onEmpty called for a clue whose object, file or output is missing
  */
 export function* takeReadings(
-	lesson: Lesson,
+	clues: readonly Clue[],
 	machines: Machines,
 	onEmpty: (clue: Clue) => void = () => {}
 ): Play<Reading[]> {
@@ -29,7 +28,7 @@ export function* takeReadings(
 		).map((setting): Reading => ({ kind: 'service', name: service.name, ...setting }))
 	);
 	const readings: Reading[] = [];
-	for (const clue of lesson.incident?.causes[0]!.clues ?? []) {
+	for (const clue of clues) {
 		const settings =
 			clue.settings.length > 0
 				? clue.settings.flatMap((key) => (store ? settingsOf(clue, key, store) : []))

@@ -16,6 +16,16 @@ it.each([
 	expect(errors).toEqual([expect.stringMatching(expected)]);
 });
 
+it("a service's error is from the machine where it's failing now", () => {
+	const { world } = Story.swarm(1, 1)
+		.do(`${CREATE} --constraint node.role==worker registry:5004/none:v1`, 10)
+		.do(
+			'docker service update -d --update-parallelism 0 --constraint-rm node.role==worker --constraint-add node.role==manager app',
+			20
+		);
+	expect(firstErrors(world.sim.trace.kept, 0, Infinity)).toMatchObject([{ machine: 'mgr1' }]);
+});
+
 it('a debrief has no error for a service that was only updated', () => {
 	const { world } = Story.swarm(1, 1).do(`${CREATE} nginx`, 60).do('docker service update -d --force app', 60);
 	expect(firstErrors(world.sim.trace.kept, 0, Infinity)).toEqual([]);

@@ -47,15 +47,18 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 				const rest = tag.settings.filter(({ key, value }) => !isShown(`${key}: ${value}`, marks));
 				return { ...tag, settings: rest, marks, left };
 			})
-			.filter((tag) => tag.settings.length > 0 || tag.error)
-			.sort((a, b) => a.left - b.left);
+			.filter((tag) => tag.settings.length > 0 || tag.errors.length > 0)
+			.sort((a, b) => Number(!a.marks[0]) - Number(!b.marks[0]) || a.left - b.left);
 		await tick();
 		if (!list) return;
 		const items = [...list.children] as HTMLElement[];
+		const taken: number[] = [];
 		const paths = items.map((item, i) => {
 			const mark = shown[i]?.marks[0];
 			// A line to a later row would cross the first one.
-			return mark && item.offsetTop === items[0]!.offsetTop && !list!.scrollTop ? tieOf(mark, item, diagram) : '';
+			return mark && item.offsetTop === items[0]!.offsetTop && !list!.scrollTop
+				? tieOf(mark, item, diagram, taken)
+				: '';
 		});
 		const { x, y } = list.getBoundingClientRect();
 		ties = { path: paths.join(''), x, y };
@@ -90,18 +93,19 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 		<!-- A list that scrolls has to be reached by keyboard. -->
 		<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 		<ul bind:this={list} aria-label={t.clues} tabindex="0" style:--indent="{shown[0]!.left}px" onscroll={arrange}>
-			{#each shown as { kind, name, settings: lines, error } (`${kind} ${name}`)}
+			{#each shown as { kind, name, settings: lines, errors: reported } (`${kind} ${name}`)}
 				<li>
 					<p class="object">{t.objects[kind]} <strong>{name}</strong> <span>{t.atArrival}</span></p>
 					{#each lines as { key, value } (key)}
 						<p translate="no">
-							{key}{key.startsWith('$ ') ? ' →' : ':'}
-							<mark class:lines={value.includes('\n')}>{value || t.notSet}</mark>
+							{#if /^[\w.-]+$/.test(key) && !value.includes('\n')}<mark>{key}: {value || t.notSet}</mark>{:else}
+								{key}{key.startsWith('$ ') ? ' →' : ':'}
+								<mark class:lines={value.includes('\n')}>{value || t.notSet}</mark>{/if}
 						</p>
 					{/each}
-					{#if error}
+					{#each reported as error (error.task)}
 						<p><b>{t.reported(error.task || 'Docker', error.machine)}</b> <samp lang="en">{error.text}</samp></p>
-					{/if}
+					{/each}
 				</li>
 			{/each}
 		</ul>

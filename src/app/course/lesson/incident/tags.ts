@@ -5,23 +5,23 @@ import type { ReportedError } from './errors.ts';
 /** All that a debrief attaches to one object of its diagram. */
 export interface Tag extends Pick<Reading, 'kind' | 'name'> {
 	settings: Setting[];
-	error?: ReportedError;
+	errors: ReportedError[];
 }
 
-/** A task's error belongs to its service, and Docker's own to its machine. */
+/** A task's error belongs to its service, and Docker's own to its machine, unless the cause is only about services. */
 export function tagsOf(readings: readonly Reading[], errors: readonly ReportedError[]): Tag[] {
 	const tags = new Map<string, Tag>();
 	const tagOf = (kind: Tag['kind'], name: string): Tag => {
-		const tag = tags.get(`${kind} ${name}`) ?? { kind, name, settings: [] };
+		const tag = tags.get(`${kind} ${name}`) ?? { kind, name, settings: [], errors: [] };
 		tags.set(`${kind} ${name}`, tag);
 		return tag;
 	};
 	for (const { kind, name, key, value } of readings) tagOf(kind, name).settings.push({ key, value });
 	for (const error of errors) {
-		// A deployment that Docker refuses is about the secret or config that the error names.
-		const named = readings.find(({ key }) => /^(secret|config) /.test(key) && error.text.includes(key));
-		const service = error.task.replace(/\.\d+$/, '') || named?.name;
-		(service ? tagOf('service', service) : tagOf('node', error.machine)).error = error;
+		const isAboutMachine = readings.some(({ kind }) => kind === 'node');
+		const service =
+			error.task.replace(/\.\d+$/, '') || (isAboutMachine ? '' : readings.find(({ kind }) => kind === 'service')?.name);
+		(service ? tagOf('service', service) : tagOf('node', error.machine)).errors.push(error);
 	}
 	return [...tags.values()];
 }

@@ -3,7 +3,7 @@ import type { ClusterView } from '../../../../core/view/cluster.ts';
 import type { Tag } from './tags.ts';
 
 /** The marks that stand for a tag's object, the most telling kind first. */
-export function marksOf({ kind, name, error }: Tag, diagram: Element, cluster: ClusterView): Element[] {
+export function marksOf({ kind, name, errors }: Tag, diagram: Element, cluster: ClusterView): Element[] {
 	const all = (selector: string): Element[] => [...diagram.querySelectorAll(selector)];
 	if (kind === 'network') return all(`[data-network="${CSS.escape(name)}"]`);
 	if (kind === 'node')
@@ -12,10 +12,14 @@ export function marksOf({ kind, name, error }: Tag, diagram: Element, cluster: C
 	const id = [...(store?.services.values() ?? [])].find((service) => service.name === name)?.id;
 	const failed = all('[data-task]:is([data-state=failed], [data-state=rejected])').filter(
 		(mark) =>
-			mark.getAttribute('data-machine') === error?.machine &&
+			mark.getAttribute('data-machine') === errors[0]?.machine &&
 			store?.tasks.get(mark.getAttribute('data-task')!)?.serviceId === id
 	);
-	return [...failed.slice(-1), ...all(`[data-mark="service ${id}"]`)];
+	// In Rollout, the service's own mark is only the title.
+	const lives = all(`.chart:has([data-mark="service ${id}"]) [data-mark^=task]`).sort(
+		(a, b) => a.getBoundingClientRect().bottom - b.getBoundingClientRect().bottom
+	);
+	return [...failed.slice(-1), ...lives.slice(-1), ...all(`[data-mark="service ${id}"]`)];
 }
 
 /** Whether one of the marks already shows this text, however it's wrapped. */
@@ -30,9 +34,10 @@ const TURN = 6;
 
 /**
  * A path from a mark down to its tag, in the window's coordinates. It takes the way that crosses the fewest labels, and passes behind those.
+ * @param taken the x of earlier lines, which this one avoids and is added to
  * @returns '' if the mark is scrolled out of view
  */
-export function tieOf(mark: Element, tag: Element, diagram: Element): string {
+export function tieOf(mark: Element, tag: Element, diagram: Element, taken: number[]): string {
 	const [from, to, frame] = [mark, tag, diagram].map((one) => one.getBoundingClientRect()) as [
 		DOMRect,
 		DOMRect,
@@ -46,9 +51,11 @@ export function tieOf(mark: Element, tag: Element, diagram: Element): string {
 		.sort((a, b) => a.top - b.top);
 	const crossed = (x: number): DOMRect[] => labels.filter(({ left, right }) => left - 3 < x && x < right + 3);
 	const end = (x: number): number => Math.max(to.left + 12, Math.min(to.right - 12, x));
-	const cost = (x: number): number => crossed(x).length * 200 + Math.abs(end(x) - x);
+	const cost = (x: number): number =>
+		crossed(x).length * 200 + (taken.some((other) => Math.abs(other - x) < 2 * STEP) ? 400 : 0) + Math.abs(end(x) - x);
 	let x = from.left + Math.min(2 * STEP, from.width / 2);
 	for (let next = x; next < Math.min(from.right, frame.right) - STEP; next += STEP) if (cost(next) < cost(x)) x = next;
+	taken.push(x);
 	let path = `M${x - 4} ${top + 5}l4-5 4 5M${x} ${top}`;
 	let y = top;
 	for (const label of crossed(x)) {

@@ -32,11 +32,13 @@
 	let shared = $derived(height - (linesBox ? linesBox.height + 1 : LINE * settings.scale));
 	let highest = $derived(shared - (BAR + LEAST_DIAGRAM) * settings.scale);
 	let chosen = $derived(workspace.enlarged ? undefined : settings.terminalHeight);
+	/** In an incident's debrief, the diagram matters more than the terminal. */
+	let terminalShare = $derived(session.begun?.lesson?.incident && !session.isVeiled ? 0.5 : 1);
 	/** undefined: the diagram fills what's left. */
 	let room = $derived(
 		workspace.enlarged || chosen
 			? undefined
-			: Math.max(BAR * settings.scale, shared - leastTerminal(height, settings.scale))
+			: Math.max(BAR * settings.scale, shared - leastTerminal(height, settings.scale) * terminalShare)
 	);
 	let guess = $derived(diagramAtStart(workspace.focus, session.shape));
 </script>
