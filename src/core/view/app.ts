@@ -114,7 +114,7 @@ export function appView(view: ClusterView): AppViewModel {
 		const box = {
 			...boxOf(service, view),
 			...tasksOf(service, tasks.get(service.id) ?? [], view.seenBy === '' ? running : undefined),
-			settings: decidingSettings(service, tasks.get(service.id) ?? []),
+			settings: decidingSettings(service, tasks.get(service.id) ?? [], view),
 			belongings: [...named('secret', secrets), ...named('config', configs), ...volumesOf(service, mounts, volumes)]
 		};
 		boxes.set(box.key, box);

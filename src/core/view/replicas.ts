@@ -520,7 +520,7 @@ function bandOf(
 		listed: listed.length,
 		isUnnoticed: listed.some(({ lost }) => lost === 'unnoticed'),
 		counted: countsDownNodes && isReplicated && listed.length < Math.min(counted, service.replicas) ? counted : 0,
-		settings: decidingSettings(service, all),
+		settings: decidingSettings(service, all, view),
 		fullNetwork:
 			service.settings && own.some(({ state }) => state === 'new')
 				? fullNetworkOf(service, view.bestStore()!)

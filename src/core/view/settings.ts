@@ -1,5 +1,6 @@
 // Which of a service's settings explain its trouble. Diagrams show them at the service, with their keys in a stack file.
 import type { ResourceAmount, ServiceSettings, ServiceSummary, TaskSummary } from '../trace-events.ts';
+import type { ClusterView } from './cluster.ts';
 import type { StoreView } from './fold/stores.ts';
 import { isEnded, isWanted } from './task-states.ts';
 
@@ -46,7 +47,7 @@ const ERRORS: [RegExp, SettingKey][] = [
  * The settings that keep tasks from running. There are none while all tasks are running, or if the settings aren't known.
  * @param tasks all of the service's, oldest first
  */
-export function decidingSettings(service: ServiceSummary, tasks: readonly TaskSummary[]): Setting[] {
+export function decidingSettings(service: ServiceSummary, tasks: readonly TaskSummary[], view: ClusterView): Setting[] {
 	const settings = service.settings?.value;
 	if (!settings) return [];
 	const waiting = tasks.filter((task) => isWanted(task) && task.state !== 'running' && task.state !== 'complete');
@@ -59,7 +60,16 @@ export function decidingSettings(service: ServiceSummary, tasks: readonly TaskSu
 	const failed = [...abandoned, ...tasks.filter(({ id }) => replaced.has(id))].filter(
 		({ specVersion }) => specVersion === service.specVersion
 	);
-	const errors = [...new Set([...waiting, ...failed].map(({ err }) => err))];
+	// A program that exits cleanly when it's stopped for being unhealthy leaves no error.
+	const errorOf = ({ err, nodeId, containerId }: TaskSummary): string =>
+		containerId &&
+		view.seenBy === '' &&
+		view.machines.get(view.machineOfNode(nodeId))?.containers.get(containerId)?.health === 'unhealthy'
+			? 'unhealthy container'
+			: err;
+	const errors = [
+		...new Set([...waiting, ...failed.filter(({ state }) => state !== 'shutdown' && isEnded(state))].map(errorOf))
+	];
 	const has = (pattern: RegExp): boolean => errors.some((error) => pattern.test(error));
 	const keys = ERRORS.flatMap(([pattern, key]) => (has(pattern) ? key : []));
 	if (service.updateState === 'updating' && settings.order === 'start-first' && has(/max replicas|insufficient|in use/))

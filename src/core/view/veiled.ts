@@ -18,6 +18,8 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	const believed = believedBy(view, viewer ?? view.leader()?.machine ?? running ?? managers[0] ?? '');
 	const stores = mapped(believed.stores, (store) => ({
 		...store,
+		secrets: new Map(),
+		configs: new Map(),
 		services: mapped(store.services, withoutSettings),
 		tasks: mapped(store.tasks, (task) => ({ ...task, err: '' }))
 	}));
@@ -31,11 +33,11 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	});
 }
 
-/** A service keeps the names of its secrets, configs and mounts, because it would seem to have lost them otherwise. */
+/** A service keeps the names of its mounts, because it would seem to have lost them otherwise. */
 function withoutSettings(whole: ServiceSummary): ServiceSummary {
 	const { updateConfig: _, rollbackConfig: __, settings: ___, ...service } = whole;
 	const wiring = wiringOf(whole, []);
-	return wiring ? { ...service, wiring } : service;
+	return wiring ? { ...service, wiring: { ...wiring, secrets: [], configs: [] } } : service;
 }
 
 function fromOutside(visitors: VisitorsView): VisitorsView {

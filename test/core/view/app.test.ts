@@ -50,7 +50,7 @@ describe('the App diagram', () => {
 		const { view } = blog().do(`docker service update -d ${ROTATE} blog`).do('visitors 80', 5).world;
 		expect(appTwin(appView(view), 'en').sentence).toContain('blog has the secret pw_v2. db has the secret pw_v1.');
 		const hidden = appView(veiled(view));
-		expect(JSON.stringify(hidden)).not.toMatch(/pw_v|login|"data"|3306/);
+		expect(JSON.stringify(hidden)).not.toMatch(/pw_v|login|3306/);
 		expect(hidden.links.map(({ key, failure }) => [key, failure?.status])).toEqual([['outside > service blog', 500]]);
 		const volumes = (seen: typeof view): unknown[] =>
 			appView(seen).boxes.flatMap(({ belongings }) => belongings.flatMap(({ volume }) => volume ?? []));

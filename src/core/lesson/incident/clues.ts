@@ -24,7 +24,8 @@ export function* takeReadings(
 	const inferred = [...(store?.services.values() ?? [])].flatMap((service) =>
 		decidingSettings(
 			service,
-			tasks.filter(({ serviceId }) => serviceId === service.id)
+			tasks.filter(({ serviceId }) => serviceId === service.id),
+			machines.cluster
 		).map((setting): Reading => ({ kind: 'service', name: service.name, ...setting }))
 	);
 	const readings: Reading[] = [];
