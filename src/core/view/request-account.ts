@@ -92,6 +92,6 @@ export function reasonOf(journey: JourneyReport): VisitFailure | undefined {
 export function reasonOfVisit(journey: JourneyReport | undefined, recorded: VisitFailure): VisitFailure {
 	const reason = journey && reasonOf(journey);
 	if (!reason) return recorded;
-	const isSymptom = ['no proxy route', 'no server', 'no route', 'status'].includes(reason.why);
+	const isSymptom = ['no proxy route', 'no server', 'no route', 'unknown name', 'status'].includes(reason.why);
 	return isSymptom && ['no task', 'ended', 'unreachable'].includes(recorded.why) ? recorded : reason;
 }

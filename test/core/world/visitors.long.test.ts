@@ -31,7 +31,7 @@ function failuresOf(world: Cluster): { says: string; story: string[] }[] {
 		.filter((event) => event.type === 'visit' && event.failure)
 		.map((event) => {
 			expect(event.cause).toBeGreaterThan(0);
-			expect(explain(event, 'zh-CN')).toMatch(/^有访客打不开 .*，因为 /);
+			expect(explain(event, 'zh-CN')).toMatch(/^有访客访问.* 失败，因为 |^访客访问.* 返回了状态码/);
 			return { says: sentence(event.seq), story: chain(events, event.seq).map(sentence) };
 		});
 }
@@ -89,10 +89,10 @@ describe('a failure has its cause', () => {
 
 	test.each([
 		['fault power off wrk1', /wrk1 couldn't be reached|app had no running task/, /power off wrk1/],
-		['fault block mgr1 4789', /wrk1 couldn't be reached/, /block mgr1 4789/],
+		['fault block mgr1 4789', /the firewall on mgr1 \(INPUT\) drops port 4789\/udp/, /block mgr1 4789/],
 		['docker service scale -d app=0', /app had no running task/, /service scale/],
 		['docker service rm app', /app had no running task|app\.1 had stopped/, /service rm app/],
-		['docker service rm front', /front had no running task/, /service rm front/],
+		['docker service rm front', /port 80 was closed|front had no running task/, /service rm front/],
 		[
 			'docker service update -d --args "--port 81" app',
 			/app\.1 wasn't listening on port 80|app had no running/,
@@ -100,12 +100,12 @@ describe('a failure has its cause', () => {
 		],
 		[
 			'docker service update -d --network-rm back app',
-			/front\.1 couldn't resolve app|app had no running/,
+			/front\.1 and app had no network in common|app had no running/,
 			/service update/
 		],
 		[
 			'docker service update -d --image httpd app',
-			/app\.1 answered with status 404|app had no running/,
+			/app\.1 answered .* with status 404|app had no running/,
 			/service update/
 		]
 	])('%s', (command, says, cause) => {
