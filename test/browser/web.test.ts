@@ -37,7 +37,7 @@ describe('the browser', () => {
 		await visit(page, 'http://wrk2:8080');
 		await expect
 			.poll(() => page.locator('#explanation').textContent())
-			.toMatch(/web\.[12] on \w+ answered your request to 10\.0\.0\.5:8080/);
+			.toMatch(/web\.[12] on \w+ answered your request to wrk2:8080/);
 		await page.locator('[role=tab][data-name=ingress]').click();
 		await expect.poll(() => page.locator('.ingress.focus').textContent()).toContain('browser');
 		const asked = () => page.locator('.ingress.focus .port:has(.chosen)').getAttribute('data-machine');

@@ -22,8 +22,10 @@ export interface RequestAccount {
 }
 
 export function accountOf(journey: JourneyReport): RequestAccount {
-	const { hops, host, status, count, failedAt, url, by, from } = journey;
+	const { hops, status, count, failedAt, url, by, from } = journey;
 	const first = hops[0]!;
+	// The Browser tab shows machines by name, although it sends their addresses.
+	const host = by === 'browser' && /^[\d.]+$/.test(journey.host) ? first.name : journey.host;
 	const last = answeringHop(journey);
 	const found = reasonOf(journey);
 	const reason = found?.why === 'status' ? undefined : found;

@@ -197,7 +197,7 @@ it("a blog is shown with its stack and its posts, and a visitor who misses them 
 	expect(en.sentence).toMatch(/The site stack has the services site_\w+ and site_\w+\./);
 	expect(en.sentence).toContain(`The site_data volume on ${first} has 1 post, and isn't in use.`);
 	expect(en.sentence).toMatch(/Visitors to \/\. Failing for .*: \d+ of \d+ requests failed/);
-expect(en.tables.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells)).join()).toContain('contain "Hello world"');
+	expect(en.tables.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells)).join()).toContain('contain "Hello world"');
 	expect(en.tables.map(({ caption }) => caption)).toEqual(['Tasks', 'Nodes', 'Services', 'Volumes', 'Visitors to /']);
 	expect(zh.sentence).toContain(`${first} 上的数据卷 site_data 里有 1 篇文章，目前没有容器使用。`);
 	expect(zh.tables.map(({ rows }) => rows.length)).toEqual(en.tables.map(({ rows }) => rows.length));

@@ -92,7 +92,7 @@ describe('a failure has its cause', () => {
 		['fault block mgr1 4789', /the firewall on mgr1 \(INPUT\) drops port 4789\/udp/, /block mgr1 4789/],
 		['docker service scale -d app=0', /app had no running task/, /service scale/],
 		['docker service rm app', /app had no running task|app\.1 had stopped/, /service rm app/],
-		['docker service rm front', /port 80 was closed|front had no running task/, /service rm front/],
+		['docker service rm front', /port 80 was closed on mgr1/, /service rm front/],
 		[
 			'docker service update -d --args "--port 81" app',
 			/app\.1 wasn't listening on port 80|app had no running/,

@@ -57,7 +57,7 @@
 			onpick={ignore}
 			onmenu={ignore}
 		/>
-		{#if !asText && (figure.view === 'ingress' || figure.view === 'app')}<RequestSentence
+		{#if !asText && figure.results.length === 0 && (figure.view === 'ingress' || figure.view === 'app')}<RequestSentence
 				{cluster}
 				{version}
 				{language}

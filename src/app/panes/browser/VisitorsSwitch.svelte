@@ -3,6 +3,7 @@
 	import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 	import { visitCounts } from '../../../core/view/fold/visitors.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
+	import { visitorsSecond } from '../../../core/view/visitors-second.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -11,9 +12,18 @@
 	const settings = useSettings();
 	let t = $derived(settings.t.web.visitors);
 	const bare = (address: string): string => address.replace(/^https?:\/\/|\/$/g, '');
+	// The count moves on together with the strip's, so that both show the same number.
+	let second = $derived.by(() => {
+		const {
+			facts,
+			now,
+			playback: { pace, status }
+		} = session;
+		void facts.version;
+		return visitorsSecond({ cluster: facts.cluster, now, speed: pace, playing: status.playing && !status.resting });
+	});
 	let coming = $derived.by(() => {
-		// Visitors who are served only count as beats.
-		void [session.facts.version, session.facts.beats];
+		void [session.facts.version, second];
 		return [...session.facts.cluster.visitors.values()].filter(({ everyMs }) => everyMs > 0);
 	});
 	/** The visitors of the page in view. Those of other sites have their own strips. */

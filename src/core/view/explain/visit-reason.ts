@@ -1,5 +1,8 @@
 import type { FirewallVerdict, VisitFailure } from '../../trace-events.ts';
 
+/** A site can be just a port: '8080', '8080/shop'. In an open incident, it also stands in for `who`. */
+export const siteName = (site: string): string => (/^\d+(\/|$)/.test(site) ? `port ${site}` : site);
+
 function firewallReason({ machine, action, chain, protocol, port }: FirewallVerdict): string {
 	const what =
 		protocol === 'esp' ? 'encrypted traffic (ESP)' : `port ${port}${protocol === 'tcp' ? '' : `/${protocol}`}`;
@@ -34,14 +37,14 @@ export function visitReason(failure: VisitFailure): string {
 		case 'refused login':
 			return `${failure.to} refused the login from ${failure.who}`;
 		case 'status':
-			return `${failure.who} answered with status ${failure.status}`;
+			return `${siteName(failure.who)} answered with status ${failure.status}`;
 		case 'content':
-			return `the page from ${failure.who} didn't contain "${failure.text}"`;
+			return `the page from ${siteName(failure.who)} didn't contain "${failure.text}"`;
 		case 'ended':
 			return `${failure.who} had stopped`;
 		case 'slow':
-			return `${failure.who} didn't answer in time`;
+			return `${siteName(failure.who)} didn't answer in time`;
 		case 'no page':
-			return `${failure.who} didn't send a page`;
+			return `${siteName(failure.who)} didn't send a page`;
 	}
 }

@@ -1,10 +1,7 @@
 import type { Sentences } from '../../../core/view/explain.ts';
-import { visitReason } from '../../../core/view/explain/visit-reason.ts';
+import { siteName, visitReason } from '../../../core/view/explain/visit-reason.ts';
 import { shownReason } from '../../../core/view/fold/visitors.ts';
 import { accountOf } from '../../../core/view/request-account.ts';
-
-/** A site can be just a port: '8080', '8080/shop'. */
-export const siteName = (site: string): string => (/^\d+(\/|$)/.test(site) ? `port ${site}` : site);
 
 export const visitEvents: Pick<Sentences, 'visitors' | 'visit' | 'journey'> = {
 	journey(journey) {

@@ -1,9 +1,8 @@
-import { visitReason } from '../../../core/view/explain/visit-reason.ts';
+import { siteName, visitReason } from '../../../core/view/explain/visit-reason.ts';
 import type { VisitCounts } from '../../../core/view/fold/visitors.ts';
 import type { Stretch, VisitorsStrip } from '../../../core/view/visitors.ts';
 import { clock } from '../../../core/view/words/common.ts';
 import { count, lasting } from './phrases.ts';
-import { siteName } from './visit-events.ts';
 
 export const visitors = {
 	title: 'Visitors',

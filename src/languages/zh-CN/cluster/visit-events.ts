@@ -38,15 +38,15 @@ export function reason(failure: VisitFailure): string {
 		case 'refused login':
 			return `${failure.to} 拒绝了 ${failure.who} 的登录`;
 		case 'status':
-			return `${failure.who} 返回了状态码 ${failure.status}`;
+			return `${siteName(failure.who).trim()} 返回了状态码 ${failure.status}`;
 		case 'content':
-			return `${failure.who} 返回的页面里没有“${failure.text}”`;
+			return `${siteName(failure.who).trim()} 返回的页面里没有“${failure.text}”`;
 		case 'ended':
 			return `${failure.who} 已经停止`;
 		case 'slow':
-			return `${failure.who} 响应超时`;
+			return `${siteName(failure.who).trim()} 响应超时`;
 		case 'no page':
-			return `${failure.who} 没有返回页面`;
+			return `${siteName(failure.who).trim()} 没有返回页面`;
 	}
 }
 

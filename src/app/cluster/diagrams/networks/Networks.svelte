@@ -6,7 +6,7 @@
 	import { WORDS } from '../../../../core/view/words/words.ts';
 	import { sizeOfWhole } from '../frame/size.svelte.ts';
 	import ReplicasVisitors from '../replicas/ReplicasVisitors.svelte';
-	import { visitorsSecond } from '../replicas/visitors-second.ts';
+	import { visitorsSecond } from '../../../../core/view/visitors-second.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
 	import Shown from '../frame/Shown.svelte';

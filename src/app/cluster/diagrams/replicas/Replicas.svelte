@@ -6,7 +6,7 @@
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
 	import { shapesOf } from '../shapes.ts';
 	import { IMAGES } from '../parts.ts';
-	import { visitorsSecond } from './visitors-second.ts';
+	import { visitorsSecond } from '../../../../core/view/visitors-second.ts';
 	import Shown from '../frame/Shown.svelte';
 
 	let {
