@@ -45,12 +45,7 @@ function probePorts(net: Net, host: Host): PortAccess[] {
 				}
 			};
 			const rule = filter({ flow, isNew: true }, false) ?? filter({ flow, isReply: true }, false);
-			if (!rule) return undefined;
-			const { chains } = host.firewall;
-			const [chain] = [...chains].find(([, { rules, policy }]) => policy === rule || rules.includes(rule))!;
-			// ufw's default is the policy of the kernel's chain.
-			const isUfw = chain.startsWith('ufw-') || (rule === chains.get('INPUT')!.policy && chains.has('ufw-user-input'));
-			return { by: isUfw ? 'ufw' : chain, rejects: rule.target === 'REJECT', seq: rule.by };
+			return rule && { by: host.firewall.chainOf(rule)!, rejects: rule.target === 'REJECT', seq: rule.by };
 		};
 		return {
 			port,

@@ -79,6 +79,15 @@ export class Firewall {
 		return last.target === 'ACCEPT' ? undefined : last;
 	}
 
+	/** The chain that has a rule, if this firewall has it. All of ufw's are 'ufw', and so is its default, the policy of INPUT. */
+	chainOf(rule: Rule): string | undefined {
+		for (const [name, { rules, policy }] of this.chains) {
+			if (policy === rule) return name === 'INPUT' && this.chains.has('ufw-user-input') ? 'ufw' : name;
+			if (rules.includes(rule)) return name.replace(/^ufw-.*/, 'ufw');
+		}
+		return undefined;
+	}
+
 	/** `fault block`. Port 443 is also closed on the way to the internet, and for containers. */
 	block(port: number, by: number): void {
 		this.unblock(port);

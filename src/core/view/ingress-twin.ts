@@ -17,9 +17,13 @@ export function storyOf(flight: Flight, language: Language): { headline: string;
 
 function portSentences({ ports, rows }: IngressViewModel, language: Language): string[] {
 	const nodes = rows.filter(({ nodeId }) => nodeId !== '').length;
-	return ports.map((port) =>
-		WORDS[language].ingress.published(port, port.nodes.filter(({ state }) => isOpen(state)).length, nodes)
-	);
+	const { ingress: words, space } = WORDS[language];
+	return ports.map((port) => {
+		const open = port.nodes.filter(({ state }) => isOpen(state));
+		const blocked = open.filter(({ gate }) => gate && gate.action !== 'pass').map(({ machine }) => machine);
+		const sentence = words.published(port, open.length, nodes);
+		return blocked.length > 0 ? sentence + space + words.access.blockedOn(blocked) : sentence;
+	});
 }
 
 /** The Ingress diagram as text. */
@@ -47,16 +51,33 @@ export function ingressTwin(view: IngressViewModel, language: Language): TextTwi
 			caption: table.ports,
 			head: table.portHead,
 			rows: view.ports.flatMap(({ port, nodes }, index) =>
-				nodes.map(({ machine, state, tasks }, i) => ({
+				nodes.map(({ machine, state, tasks, gate }) => ({
 					key: index === 0 ? machine : `${machine} ${index}`,
 					cells: [
 						machine,
-						`${port} ${table.portState[state]}`,
+						gate && isOpen(state) ? words.access.gate(gate) : `${port} ${table.portState[state]}`,
 						tasks.map(({ name }) => name).join(', ') || words.noTask
 					],
-					seq: view.rows[i]!.seq
+					seq: view.rows.find((mark) => mark.machine === machine)?.seq
 				}))
 			)
+		},
+		{
+			caption: words.access.caption,
+			head: words.access.head,
+			rows: view.rows.flatMap(({ machine, seq }) => {
+				const { cards = [], labels = [] } = view.access[machine] ?? {};
+				return cards.map((card) => ({
+					key: `${machine} ${card.name}`,
+					cells: [
+						[machine, ...labels].join(' '),
+						words.access.networks[card.network],
+						`${card.name} ${card.address}`,
+						words.access.rules(card)
+					],
+					seq
+				}));
+			})
 		},
 		{
 			caption: table.answers,

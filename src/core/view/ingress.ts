@@ -1,8 +1,10 @@
 import type { Hop, HopFailure, Party } from '../trace-events.ts';
 import type { ClusterView, SeenEvent } from './cluster.ts';
 import { currentRequest } from './current-request.ts';
+import { blockedFromOutside } from './firewall.ts';
 import type { JourneyView } from './fold/journeys.ts';
 import { groupBy } from './group-by.ts';
+import { accessOf, gatesOf, type Gate, type MachineAccess } from './ingress-access.ts';
 import { failureOf, isPast, pathOf, portRequests } from './ingress-requests.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
 import { replicasView, type NodeColumn, type TaskMark } from './replicas.ts';
@@ -10,8 +12,10 @@ import { isWanted } from './task-states.ts';
 
 /** What the Ingress diagram shows; its text twin is made from the same object. Counts are since the step began. */
 export interface IngressViewModel {
-	/** The nodes, and other machines that the request in view has touched. */
+	/** The nodes, rented servers, and other machines that the request in view has touched. */
 	rows: MachineMark[];
+	/** Their networks and firewalls, by machine, where there's something to show. */
+	access: Record<string, MachineAccess>;
 	/** Every port that a service publishes. */
 	ports: PublishedPort[];
 	/** The request in view. */
@@ -35,8 +39,8 @@ export interface PublishedPort {
 	target: number;
 	service: string;
 	mode: 'ingress' | 'host';
-	/** In the order of `rows`. */
-	nodes: { machine: string; state: PortState; tasks: TaskMark[] }[];
+	/** In the order of `rows`, without computers on the internet. */
+	nodes: { machine: string; state: PortState; tasks: TaskMark[]; gate: Gate | undefined }[];
 }
 
 export interface Flight extends Pick<JourneyView, 'by' | 'from' | 'site' | 'status' | 'text' | 'ms' | 't'> {
@@ -86,6 +90,7 @@ export interface Stop {
 	/** Requests that it has answered. A task goes on with the count of those before it in its slot. */
 	count: number;
 	task?: TaskMark;
+	gate?: Gate | undefined;
 }
 
 /** What people and lessons send requests with. */
@@ -114,22 +119,39 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 	const isPortWanted = published.some(({ key }) => key === wanted);
 	const flight = isPortWanted ? undefined : (last.find(({ key }) => key === wanted) ?? usual);
 	const nodes = nodesOf(columns, flight, view);
+	const rows = nodes.map(({ mark }) => mark);
+	const machines = rows.map(({ machine }) => machine);
+	const gates = new Map(published.map(({ port }) => [port, gatesOf(port, machines, view)]));
 	const ports = published.map((port): PublishedPort => ({
 		...port,
-		nodes: nodes.map(({ mark: { machine }, tasks }) => ({
-			machine,
-			state: stateOf(port, machine, view),
-			tasks: tasks.filter((task) => task.service === port.service && isShown(task))
-		}))
+		nodes: nodes
+			.filter(({ mark }) => !view.machines.get(mark.machine)?.isOutside)
+			.map(({ mark: { machine }, tasks }) => ({
+				machine,
+				state: stateOf(port, machine, view),
+				gate: gates.get(port.port)!.get(machine),
+				tasks: tasks.filter((task) => task.service === port.service && isShown(task))
+			}))
 	}));
 	const stages = flight
 		? stagesOf(flight, ports, nodes, view)
-		: idleStages(ports.find(({ key }) => key === wanted) ?? ports[0], nodes);
+		: idleStages(
+				ports.find(({ key }) => key === wanted) ??
+					ports.find(({ port }) => blockedFromOutside(view, port).length > 0) ??
+					ports[0],
+				nodes
+			);
+	const entrance = stages.find(({ kind }) => kind === 'port');
+	if (entrance && (!flight || flight.from.kind === 'outside' || view.machines.get(flight.from.machine)?.isOutside)) {
+		const inFront = gatesOf(entrance.port, machines, view);
+		for (const stop of entrance.stops) stop.gate = inFront.get(stop.machine);
+	}
 	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
 	countAnswers(stages, ways);
 	const total = (some: JourneyView[]): number => some.reduce((sum, { count }) => sum + count, 0);
 	return {
-		rows: nodes.map(({ mark }) => mark),
+		rows,
+		access: accessOf(rows, view),
 		ports,
 		flight,
 		stages,
@@ -145,7 +167,9 @@ const isShown = (task: TaskMark): boolean => isWanted(task) && (task.lost === ''
 /** A machine that left and came back is two nodes, but has its ports only once. */
 function nodesOf(columns: readonly NodeColumn[], flight: Flight | undefined, view: ClusterView): NodeColumn[] {
 	const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
-	const shown = columns.filter(({ mark }) => mark.nodeId !== '' || touched.has(mark.machine));
+	const shown = columns.filter(
+		({ mark }) => mark.nodeId !== '' || touched.has(mark.machine) || view.machines.get(mark.machine)?.publicAddress
+	);
 	return [...groupBy(shown, ({ mark }) => mark.machine)].map(
 		([machine, same]) => same.find(({ mark }) => mark.nodeId === view.machines.get(machine)?.nodeId) ?? same.at(-1)!
 	);

@@ -182,23 +182,24 @@ function verdictOn({ flow, stoppedBy, state }: ConnectionLeg, by: Journey['by'])
 		{ host, card }: typeof server,
 		action: FirewallVerdict['action'],
 		chain: string
-	): FirewallVerdict => {
-		// ufw closes ports with the policy of INPUT.
-		const isUfw =
-			chain.startsWith('ufw') ||
-			(chain === 'INPUT' &&
-				!rule?.match.protocol &&
-				Boolean(host.firewall.chains.get('ufw-before-input')?.rules.length));
-		return { machine: host.machine, action, chain: isUfw ? 'ufw' : chain, card, protocol, port: server.port };
-	};
+	): FirewallVerdict => ({ machine: host.machine, action, chain, card, protocol, port: server.port });
 	if (!rule) {
 		const isPublic = server.host.firewall.isUsed && server.address === server.host.publicAddress;
-		return isPublic && by !== 'visitor' ? verdict(server, 'pass', server.inside ? 'DOCKER-USER' : 'INPUT') : undefined;
+		return isPublic && by !== 'visitor'
+			? verdict(
+					server,
+					'pass',
+					server.inside
+						? 'DOCKER-USER'
+						: server.host.firewall.chainOf(server.host.firewall.chains.get('INPUT')!.policy!)!
+				)
+			: undefined;
 	}
 	const action = rule.target === 'REJECT' ? 'reject' : 'drop';
-	for (const end of [server, client])
-		for (const [name, { rules, policy }] of end.host.firewall.chains)
-			if (policy === rule || rules.includes(rule)) return verdict(end, action, name);
+	for (const end of [server, client]) {
+		const chain = end.host.firewall.chainOf(rule);
+		if (chain) return verdict(end, action, chain);
+	}
 	return undefined;
 }
 

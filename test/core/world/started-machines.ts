@@ -9,6 +9,7 @@ export interface StartedMachines {
 	wait(seconds: number): void;
 	/** What Swarmlab has said in its own voice. */
 	notes(): string[];
+	view: World['view'];
 }
 
 /** Managers mgr1, mgr2 … and workers wrk1, wrk2 …, as one swarm unless `formed` is false. */
@@ -39,6 +40,7 @@ export function startMachines(
 			while (output === undefined) world.sim.step();
 			return output;
 		},
+		view: world.view,
 		notes: () => world.sim.notes.all(),
 		wait: (seconds) => void world.sim.runUntil(world.sim.now + seconds * 1000)
 	};

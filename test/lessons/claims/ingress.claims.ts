@@ -4,6 +4,7 @@ import type { Process } from '../../../src/core/sim/process.ts';
 import { ingressView, isOpen } from '../../../src/core/view/ingress.ts';
 import type { World } from '../../../src/core/world/world.ts';
 import type { Claims } from './claims.ts';
+import { firewallClaims } from './firewalls.ts';
 
 interface Wire {
 	from: string;
@@ -73,7 +74,9 @@ function tap({ net, sim, view }: World): Wire[] {
 export const claims: Claims = (world, compare) => {
 	const wires = tap(world);
 	const { view, sim } = world;
+	const checkFirewalls = firewallClaims(world, compare);
 	return () => {
+		checkFirewalls();
 		const { ports, stages, flight } = ingressView(view, () => 'worker');
 		const services = [...(view.bestStore()?.services.values() ?? [])];
 		const published = services.flatMap((one) =>

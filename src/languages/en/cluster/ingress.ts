@@ -1,4 +1,5 @@
 import type { Hop, HopFailure } from '../../../core/trace-events.ts';
+import type { Card, Gate } from '../../../core/view/ingress-access.ts';
 import type { Flight, PublishedPort } from '../../../core/view/ingress.ts';
 import { count } from './phrases.ts';
 
@@ -25,7 +26,30 @@ const REASONS: Record<HopFailure, string> = {
 	'no answer': 'no answer'
 };
 
+const access = {
+	firewall: 'Firewall',
+	onInternet: 'on the internet',
+	fromOutside: 'from outside',
+	betweenNodes: 'between servers',
+	bothCards: ['eth0 is public', 'eth1 is private'] as [string, string],
+	networks: { public: 'Public network', private: 'Private network', local: 'Local network' },
+	open: (ports: readonly string[]): string => `open: ${ports.join(' ') || 'none'}`,
+	closed: (ports: readonly string[]): string => `blocked: ${ports.join(' ') || 'none'}`,
+	swarmOpen: 'swarm ports open',
+	rules: ({ open, closed }: Card): string =>
+		open.length + closed.length > 0 ? `${access.open(open)}; ${access.closed(closed)}` : 'no firewall',
+	verdict: (action: Gate['action'], port: number | string): string =>
+		action === 'pass' ? `lets ${port} through` : `${action}s ${port}`,
+	bypasses: (chain: string): string => `${chain} is bypassed`,
+	gate: ({ chain, action, port, bypasses }: Gate): string =>
+		`${chain || 'The firewall'} ${access.verdict(action, port)} from outside${bypasses ? `, bypassing ${bypasses}` : ''}`,
+	blockedOn: (machines: readonly string[]): string => `A firewall blocks it from outside on ${machines.join(', ')}.`,
+	caption: 'Networks and firewalls',
+	head: ['Machine', 'Network', 'Interface', 'Ports']
+};
+
 export const ingress = {
+	access,
 	name: 'Ingress diagram',
 	noTask: 'no task',
 	noService: {

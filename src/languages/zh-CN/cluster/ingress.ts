@@ -4,7 +4,29 @@ import type { Words } from '../../en/cluster.ts';
 const receiver = ({ to, port, service, name }: Hop): string =>
 	!to ? service || name : to.kind === 'machine' ? `${to.name}:${port}` : `${to.machine} 上的 ${to.name}`;
 
+const access: Words['ingress']['access'] = {
+	firewall: '防火墙',
+	onInternet: '在互联网上',
+	fromOutside: '来自外部',
+	betweenNodes: '服务器之间',
+	bothCards: ['eth0 接公网', 'eth1 接内网'],
+	networks: { public: '公网', private: '内网', local: '局域网' },
+	open: (ports) => `放行：${ports.join(' ') || '无'}`,
+	closed: (ports) => `拦截：${ports.join(' ') || '无'}`,
+	swarmOpen: '集群端口已放行',
+	rules: ({ open, closed }) =>
+		open.length + closed.length > 0 ? `${access.open(open)}；${access.closed(closed)}` : '没有防火墙',
+	verdict: (action, port) => `${{ pass: '放行', drop: '丢弃', reject: '拒绝' }[action]} ${port}`,
+	bypasses: (chain) => `不经过 ${chain}`,
+	gate: ({ chain, action, port, bypasses }) =>
+		`${chain ? `${chain} ` : '防火墙'}${access.verdict(action, port)} 端口的外部请求${bypasses ? `，绕过了 ${bypasses}` : ''}`,
+	blockedOn: (machines) => `${machines.join('、')} 的防火墙不允许从外部访问它。`,
+	caption: '网络和防火墙',
+	head: ['机器', '网络', '网卡', '端口']
+};
+
 export const ingress: Words['ingress'] = {
+	access,
 	name: '路由网格图',
 	noTask: '没有任务',
 	noService: { title: '还没有发布端口', text: '用 --publish 创建一个服务，就能在这里看到请求怎样到达它的任务。' },

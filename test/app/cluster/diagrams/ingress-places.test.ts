@@ -2,10 +2,12 @@ import { expect, test } from 'vitest';
 import { inLanes } from '../../../../src/app/cluster/diagrams/ingress/lanes.ts';
 import { inBrief, onRail } from '../../../../src/app/cluster/diagrams/ingress/rail.ts';
 import { overlap } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
+import { ingressTwin } from '../../../../src/core/view/ingress-twin.ts';
 import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress.ts';
 import { ingress as words } from '../../../../src/languages/en/cluster/ingress.ts';
 import { viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';
+import { startMachines } from '../../../core/world/started-machines.ts';
 
 /** @param chosen the task that answers each request, from 0 */
 function mesh(workers: number, replicas: number, chosen: readonly number[]): IngressViewModel {
@@ -47,4 +49,35 @@ test('tasks use the room that there is, and bars are to scale', () => {
 test('the small form lists the stops of the request', () => {
 	const { labels } = inBrief(mesh(1, 1, [0]), { width: 244, height: 120 }, words);
 	expect(labels.map(({ text }) => text)).toEqual(['client ← 200', 'mgr1:8080', 'web.1 on wrk1']);
+});
+
+test('a request ends at the firewall that drops it, and passes the one that Docker bypasses', () => {
+	const { run, view } = startMachines('29', {
+		machines: [
+			{ name: 'laptop', role: 'manager', host: 9, outside: true },
+			{ name: 'mgr1', role: 'manager', host: 1, public: '203.0.113.1' }
+		]
+	});
+	const tryPort = (width: number) => {
+		run('curl -m 1 203.0.113.1:8080', 'laptop');
+		const model = ingressView(view, () => 'manager');
+		const text = JSON.stringify(ingressTwin(model, 'en'));
+		return { ...inLanes(model, model.rows, { width, height: 230 }, words)!, text };
+	};
+	run('docker service create --name web -p 8080:80 nginx');
+	const bare = tryPort(960);
+	expect(bare.gates).toEqual([]);
+	expect(bare.lanes.map(({ mark }) => mark?.shape)).toEqual(['worker', 'manager']);
+	run('ufw allow 22; ufw enable');
+	const open = tryPort(960);
+	expect(open.text).toContain('DOCKER-USER lets 8080 through from outside, bypassing ufw');
+	expect(open.text).toContain('"eth0 203.0.113.1","open: 22 8080; blocked: 2377 4789 7946"');
+	expect(open.hops[0]!.end.x).toBeGreaterThan(open.gates[0]!.x + open.gates[0]!.width);
+	run('iptables -I DOCKER-USER -i eth0 -j DROP');
+	for (const width of [700, 960]) {
+		const { gates, hops, stops } = tryPort(width);
+		expect(gates.map(({ lines }) => lines)).toEqual([['DOCKER-USER', 'drops 8080']]);
+		expect(hops.at(-1)!.end.x).toBeLessThan(gates[0]!.x);
+		expect(stops.filter((stop) => overlap(stop, gates[0]!))).toEqual([]);
+	}
 });

@@ -2,6 +2,7 @@
 import { BlockList } from 'node:net';
 import { expect, test } from 'vitest';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
+import { accessTo } from '../../../../src/core/view/firewall.ts';
 import { startMachines } from '../started-machines.ts';
 
 const PORTS = [22, 2377, 7946, 8080, 8081, 8082, 9000, 9001];
@@ -92,7 +93,7 @@ test('in random worlds, ss and iptables predict what nc gets', () => {
 	const counts = new Map<string, number>();
 	for (let seed = 1; seed <= 6; seed++) {
 		const rng = createRng(seed);
-		const { run, wait } = startMachines(seed % 2 ? '29' : '20.10', { workers: 2 });
+		const { run, wait, view } = startMachines(seed % 2 ? '29' : '20.10', { workers: 2 });
 		run('docker service create --name mesh -p 8080:80 --constraint node.role==manager nginx');
 		run('docker run -d --name published -p 8081:80 nginx; docker run -d --name local -p 127.0.0.1:8082:8082 nginx');
 		run('docker run -d --name direct --net host busybox httpd -f -p 9000');
@@ -100,13 +101,20 @@ test('in random worlds, ss and iptables predict what nc gets', () => {
 			run(`${randomChange(rng)}; ${randomChange(rng)}`);
 			wait(2);
 			const [sockets, listed] = [run('ss -tlnp'), run('iptables -S').replace(/^-A DOCKER .* 8082 .*/m, '')];
+			const missed = new Set<number>();
 			for (const [client, address] of Object.entries(CLIENTS)) {
 				const got = run(`nc -zv -w 1 10.0.0.1 ${PORTS.join(' ')}`, client).match(/succeeded|refused|timed out/g)!;
 				expect(got, `seed ${seed}, ${client}\n${sockets}${listed}`).toEqual(
 					PORTS.map((port) => predict(sockets, listed, address, port))
 				);
 				for (const outcome of got) counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
+				for (const [i, port] of PORTS.entries()) if (got[i] !== 'succeeded') missed.add(port);
 			}
+			// The diagrams agree about every port that something listens on.
+			for (const port of [22, 2377, 7946, 8080, 8081].filter((one) => sockets.includes(`:${one} `)))
+				expect(Boolean(accessTo(view, 'mgr1', port)?.neighbours), `seed ${seed}, ${port}\n${listed}`).toBe(
+					missed.has(port)
+				);
 		}
 	}
 	console.log('connections as predicted:', counts);

@@ -3,6 +3,7 @@ One request from its client through ports, proxies and the routing mesh to the t
 `IngressViewModel`.
 -->
 <script lang="ts">
+	import { groupBy } from '../../../../core/view/group-by.ts';
 	import { ingressTwin } from '../../../../core/view/ingress-twin.ts';
 	import type { IngressViewModel } from '../../../../core/view/ingress.ts';
 	import { WORDS } from '../../../../core/view/words/words.ts';
@@ -13,6 +14,7 @@ One request from its client through ports, proxies and the routing mesh to the t
 	import { Stage } from '../frame/stage.svelte.ts';
 	import IngressChoice from './IngressChoice.svelte';
 	import IngressFlight from './IngressFlight.svelte';
+	import IngressGate from './IngressGate.svelte';
 	import IngressLane from './IngressLane.svelte';
 	import IngressStop from './IngressStop.svelte';
 	import { inLanes } from './lanes.ts';
@@ -45,6 +47,16 @@ One request from its client through ports, proxies and the routing mesh to the t
 		const free = { width, height: height - 34 };
 		return (size === 'phone' && flight ? undefined : inLanes(view, rows, free, t)) ?? onRail(view, width, t);
 	});
+	/** Each machine with its ports and tasks, so that screen readers take them together. */
+	let groups = $derived.by(() => {
+		const lanes = new Map(places.lanes.map((lane) => [lane.mark?.machine ?? t.outside, lane]));
+		const stops = groupBy(places.stops, ({ stop }) => stop.machine || t.outside);
+		return [...new Set([...lanes.keys(), ...stops.keys()])].map((name) => ({
+			name,
+			lane: lanes.get(name),
+			stops: stops.get(name) ?? []
+		}));
+	});
 </script>
 
 {#if view.stages.length === 0}
@@ -61,15 +73,27 @@ One request from its client through ports, proxies and the routing mesh to the t
 				{onfocus}
 				{onmenu}
 			>
-				{#each places.lanes as lane (lane.mark?.machine ?? '')}<IngressLane {lane} {words} />{/each}
-				{#each places.traffic as link, i (i)}<path class="traffic" d={link.d} stroke-width={link.width} />{/each}
-				{#each places.stops as place (place.stop.key)}
-					<IngressStop {place} {flight} hasLane={places.lanes.length > 0} {words} />
+				{#each groups as { name, lane, stops } (name)}
+					<g role="group" aria-label={name}>
+						{#if lane}<IngressLane {lane} access={view.access[name]} {words} />{/if}
+						{#each stops as place (place.stop.key)}<IngressStop
+								{place}
+								{flight}
+								hasLane={lane !== undefined}
+								{words}
+							/>{/each}
+					</g>
 				{/each}
-				{#each places.labels as { text, kind, x, y }, i (i)}<text class={kind} class:past={flight?.isPast} {x} {y}
-						>{text}</text
-					>{/each}
+				{#if places.wire}<path class="wire" d={places.wire} />{/if}
+				{#each places.traffic as link, i (i)}<path class="traffic" d={link.d} stroke-width={link.width} />{/each}
+				<!-- Column heads make no sense when they're read out in a row, and the marks' own labels say the same. -->
+				<g aria-hidden={places.lanes.length > 0}>
+					{#each places.labels as { text, kind, x, y }, i (i)}<text class={kind} class:past={flight?.isPast} {x} {y}
+							>{text}</text
+						>{/each}
+				</g>
 				{#if flight}<IngressFlight {flight} hops={places.hops} moves={stage.moves(speed) && playing && !peek} />{/if}
+				{#each places.gates as place, i (i)}<IngressGate {place} />{/each}
 			</Drawing>
 		</div>
 		{#if places.lanes.length > 0 && view.rows.length > MOST_LANES}
@@ -102,6 +126,14 @@ One request from its client through ports, proxies and the routing mesh to the t
 		font-weight: 400;
 	}
 
+	.wire {
+		fill: none;
+		stroke: var(--ink-2);
+		stroke-width: 2;
+		pointer-events: none;
+	}
+
+	.blocked,
 	.reason:not(.past) {
 		fill: var(--bad-ink);
 	}

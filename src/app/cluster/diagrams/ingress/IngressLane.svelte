@@ -1,17 +1,29 @@
 <!-- @component A machine as a lane across the Ingress diagram. -->
 <script lang="ts">
+	import type { MachineAccess } from '../../../../core/view/ingress-access.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import { nodeLook } from '../glyphs/node-look.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
+	import { LANE_LINE } from './lane-texts.ts';
 	import { NAME_X } from './lanes.ts';
 	import type { Places } from './places.ts';
 
-	let { lane, words }: { lane: Places['lanes'][number]; words: Words } = $props();
-	let { mark, x, y, width, height } = $derived(lane);
+	let { lane, access, words }: { lane: Places['lanes'][number]; access: MachineAccess | undefined; words: Words } =
+		$props();
+	let { mark, texts, x, y, width, height, farX } = $derived(lane);
+	let t = $derived(words.ingress.access);
+	let details = $derived([
+		...(access?.labels ?? []),
+		...(access?.cards ?? []).flatMap((card) => [
+			`${t.networks[card.network]} ${card.name} ${card.address}`,
+			t.rules(card)
+		])
+	]);
+	const baseline = (line: number, lines: number): number => height / 2 + 4 + (line - (lines - 1) / 2) * LANE_LINE;
 </script>
 
-{#if mark}
+{#if mark && texts}
 	<g
 		class="lane"
 		transform="translate({x} {y})"
@@ -19,15 +31,26 @@
 		data-machine={mark.machine}
 		data-seq={mark.seq}
 		role="graphics-symbol"
-		aria-label={words.machine.label(mark)}
+		aria-label={[words.machine.label(mark), ...details].join(words.comma)}
 	>
 		<NodeSheet {width} {height} look={nodeLook(mark)} />
 		<g transform="translate({NAME_X / 2} {height / 2})"><Machine {mark} r={7} /></g>
-		<text class="name" x={NAME_X} y={height / 2 - 2.5}>{mark.machine}</text>
-		<text class="address" x={NAME_X} y={height / 2 + 11}>{mark.address}</text>
+		<g aria-hidden="true">
+			<text class="name" x={NAME_X} y={baseline(0, texts.near.length + 1)}
+				>{mark.machine}{#if texts.labels}<tspan class="address" dx="7">{texts.labels}</tspan>{/if}</text
+			>
+			{#each texts.near as { text, kind }, i (i)}<text
+					class={kind}
+					x={NAME_X}
+					y={baseline(i + 1, texts.near.length + 1)}>{text}</text
+				>{/each}
+			{#each texts.far as { text, kind }, i (i)}<text class={kind} x={farX - x} y={baseline(i, texts.far.length)}
+					>{text}</text
+				>{/each}
+		</g>
 	</g>
 {:else}
-	<text x={x + NAME_X} y={y + height / 2 + 4}>{words.ingress.outside}</text>
+	<text aria-hidden="true" x={x + NAME_X} y={y + height / 2 + 4}>{words.ingress.outside}</text>
 {/if}
 
 <style>
@@ -48,5 +71,15 @@
 
 	.address {
 		font: 400 11px/1 var(--mono);
+	}
+
+	.open {
+		font-size: 11px;
+	}
+
+	.closed {
+		fill: var(--bad-ink);
+		font-size: 11px;
+		font-weight: 600;
 	}
 </style>

@@ -17,7 +17,8 @@
 
 	let { place, flight, hasLane, words }: Props = $props();
 	let { stop, kind, label, x, y, width, height, bar } = $derived(place);
-	let { task, machine, isAbsent } = $derived(stop);
+	let { task, machine, isAbsent, gate } = $derived(stop);
+	let isBlocked = $derived(gate !== undefined && gate.action !== 'pass');
 	let t = $derived(words.ingress);
 	let look = $derived(task && serviceLook(task.order));
 	let mark = $derived.by(() => {
@@ -27,7 +28,11 @@
 	});
 	let said = $derived.by(() => {
 		if (kind === 'client') return [label, flight && t.answerOf(flight)];
-		if (kind === 'port') return [`${machine}:${stop.name}`, t.table.portState[isAbsent ? 'none' : 'open']];
+		if (kind === 'port')
+			return [
+				`${machine}:${stop.name}`,
+				gate && (isBlocked || !isAbsent) ? t.access.gate(gate) : t.table.portState[isAbsent ? 'none' : 'open']
+			];
 		return [stop.name, machine, task && words.replicas.state[task.state], stop.count > 0 && t.answers(stop.count)];
 	});
 </script>
@@ -35,6 +40,7 @@
 <g
 	class="stop {kind} {task ? taskLook(task) : ''}"
 	class:absent={isAbsent}
+	class:blocked={isBlocked}
 	transform="translate({x} {y})"
 	style:--service={look?.fill}
 	style:--soft={look?.soft}
@@ -46,7 +52,7 @@
 	role="graphics-symbol"
 	aria-label={said.filter(Boolean).join(words.comma)}
 >
-	{#if stop.isChosen && kind !== 'client' && !flight?.isPast}
+	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked}
 		<rect class="chosen" x="-2" y="-2" width={width + 4} height={height + 4} rx="5.5" />
 	{/if}
 	<rect class="box" {width} {height} rx={kind === 'client' ? height / 2 : 4} />
@@ -55,10 +61,10 @@
 			><StateIcon state={task.state} health={task.health} /></g
 		>
 	{/if}
-	<text x={task ? STOP.afterIcon : STOP.inset} y={kind === 'tasks' ? 14 : 15}>{label}</text>
+	<text aria-hidden="true" x={task ? STOP.afterIcon : STOP.inset} y={kind === 'tasks' ? 14 : 15}>{label}</text>
 	{#if stop.count > 0}
 		<rect class="bar" x="3" y={height - 4.5} width={bar} height="3" />
-		<text class="count" x={width - 6} y="14">{countText(stop)}</text>
+		<text aria-hidden="true" class="count" x={width - 6} y="14">{countText(stop)}</text>
 	{/if}
 	<rect class="ring" x="-3.5" y="-3.5" width={width + 7} height={height + 7} rx="6" />
 </g>
@@ -127,6 +133,16 @@
 	}
 
 	.port.absent text {
+		text-decoration: line-through;
+	}
+
+	.port.blocked .box {
+		fill: var(--bad-soft);
+		stroke: var(--bad-ink);
+	}
+
+	.port.blocked text {
+		fill: var(--bad-ink);
 		text-decoration: line-through;
 	}
 

@@ -1,5 +1,6 @@
 import { curveBumpX, line, linkHorizontal, max, scaleLinear, sum } from 'd3';
 import { groupBy } from '../../../../core/view/group-by.ts';
+import type { Gate } from '../../../../core/view/ingress-access.ts';
 import {
 	isOpen,
 	type IngressViewModel,
@@ -11,15 +12,19 @@ import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth, wrap } from '../layout/text.ts';
+import { LANE_LINE, laneTexts, linesWidth } from './lane-texts.ts';
 import {
 	barScale,
 	clientLabel,
+	endsAtGate,
 	headOf,
 	LINE,
 	NOTE_PX,
+	reasonOf,
 	some,
 	STOP,
 	stopWidth,
+	type PlacedGate,
 	type PlacedHop,
 	type PlacedStop,
 	type Places
@@ -29,6 +34,7 @@ const MARGIN = 12;
 const HEADS = 36;
 const GAP = { least: 36, most: 150, other: 14, lanes: 3 };
 const LANE = { least: 30, most: 52 };
+const GATE = { height: 30, gap: 16 };
 const PITCH = STOP.height + STOP.gap;
 /** Tasks above each other on one machine. */
 const MOST_LINES = 8;
@@ -61,6 +67,8 @@ interface Column {
 	inner: number;
 	width: number;
 	reason: string[];
+	/** Room for the firewall to the left of the stops; 0 if there's none. It isn't part of `width`. */
+	lead: number;
 }
 
 /**
@@ -73,19 +81,54 @@ export function inLanes(
 	room: Extent,
 	words: Words['ingress']
 ): Places | undefined {
+	const hasAccess = Object.keys(view.access).length > 0;
+	return layOut(view, rows, room, words, true) ?? (hasAccess ? layOut(view, rows, room, words, false) : undefined);
+}
+
+/** @param hasFarEnd whether the private network gets a column of its own */
+function layOut(
+	view: IngressViewModel,
+	rows: readonly MachineMark[],
+	room: Extent,
+	words: Words['ingress'],
+	hasFarEnd: boolean
+): Places | undefined {
 	const known = new Set(view.rows.map(({ machine }) => machine));
 	const laneOf = ({ machine }: Pick<Stop, 'machine'>): string => (known.has(machine) ? machine : '');
 	const hasOutside = view.stages.some(({ stops }) => stops.some((stop) => laneOf(stop) === ''));
-	const marks = [...(hasOutside ? [undefined] : []), ...rows];
-	const names = max(rows, ({ machine, address }) =>
-		Math.max(textWidth(machine, 12, 'mono'), textWidth(address, 11, 'mono'))
+	const isOutside = (mark: MachineMark | undefined): boolean => !mark || Boolean(view.access[mark.machine]?.isOutside);
+	const marks = [
+		...(hasOutside ? [undefined] : []),
+		...rows.filter(isOutside),
+		...rows.filter((mark) => !isOutside(mark))
+	];
+	const texts = marks.map((mark) => mark && laneTexts(mark, view.access[mark.machine], hasFarEnd, words.access));
+	const names = max(
+		texts,
+		(own, i) =>
+			own && Math.max(textWidth(`${marks[i]!.machine} ${own.labels}`.trim(), 12, 'mono'), linesWidth(own.near))
 	);
+	const isRented = Object.values(view.access).some(({ cards }) => cards[0]?.network === 'public');
+	const farHead: Column['head'] = [
+		isRented ? words.access.networks.private : words.access.firewall,
+		words.access.betweenNodes
+	];
+	const farLines = texts.flatMap((own) => own?.far ?? []);
+	const far = farLines.length > 0 ? Math.ceil(Math.max(linesWidth(farLines), headWidth(farHead))) : 0;
+	const farX = room.width - MARGIN - 8 - far;
 	const left = MARGIN + NAME_X + (names ?? 50) + 18;
-	const free = room.width - left - MARGIN - 8;
+	const free = farX - left - (far > 0 ? 26 : 0);
 	const grouped = view.stages.map(({ stops }) => groupBy(stops, laneOf));
 	const fullest = marks.map((mark) => max(grouped, (byLane) => byLane.get(mark?.machine ?? '')?.length) ?? 1);
+	const isGated = view.stages.some(({ stops }) => stops.some(({ gate }) => gate));
+	const lowest = texts.map((own, i) =>
+		Math.max(
+			isGated && !isOutside(marks[i]) ? GATE.height + 6 : LANE.least,
+			own ? Math.max(1 + own.near.length, own.far.length) * LANE_LINE + 4 : 0
+		)
+	);
 	const heightsFor = (lines: number): number[] =>
-		fullest.map((n) => Math.max(LANE.least, Math.min(n, lines) * PITCH + 3));
+		fullest.map((n, i) => Math.max(lowest[i]!, Math.min(n, lines) * PITCH + 3));
 	const spareFor = (lines: number): number =>
 		room.height - HEADS - sum(heightsFor(lines)) - marks.length * GAP.lanes - 4;
 	let lines = MOST_LINES;
@@ -101,8 +144,8 @@ export function inLanes(
 			const box = max(stage.stops, (stop) => stopWidth(stage, stop, labelOf(stop))) ?? 60;
 			const inner = across * (box + STOP.gap) - STOP.gap + (across < needed ? MORE_WIDTH : 0);
 			const reason =
-				flight?.failure && i === flight.path.length
-					? wrap(words.reasons[flight.failure], REASON_WIDTH, 12, 'sans', 600)
+				flight?.failure && i === flight.path.length && !endsAtGate(view, i)
+					? wrap(reasonOf(flight, words), REASON_WIDTH, 12, 'sans', 600)
 					: [];
 			const head = headOf(stage, words);
 			// A head may reach into the gap behind it.
@@ -117,10 +160,12 @@ export function inLanes(
 				across,
 				inner,
 				reason,
+				lead: max(stage.stops, ({ gate }) => gate && gateWidth(gate, words) + GATE.gap) ?? 0,
 				width: Math.max(inner + beside, headWidth(head) - overhang)
 			};
 		});
-	const widthOf = (columns: Column[]): number => sum(columns, ({ width }) => width) + (columns.length - 1) * GAP.least;
+	const widthOf = (columns: Column[]): number =>
+		sum(columns, ({ lead, width }) => lead + width) + (columns.length - 1) * GAP.least;
 	const columns = firstFitting(columnsFor, (tried) => widthOf(tried) <= free);
 	if (!columns) return undefined;
 
@@ -138,6 +183,7 @@ export function inLanes(
 		width: room.width,
 		height: HEADS,
 		lanes: [],
+		gates: [],
 		stops: [],
 		labels: [],
 		traffic: [],
@@ -146,20 +192,38 @@ export function inLanes(
 	};
 	const air = Math.max(0, Math.floor(spareFor(lines) / marks.length));
 	for (const [i, least] of heightsFor(lines).entries()) {
-		const height = marks[i] ? Math.min(least + air, Math.max(LANE.most, least + 6)) : least;
-		places.lanes.push({ mark: marks[i], x: MARGIN, y: places.height, width: room.width - 2 * MARGIN, height });
+		const height = isOutside(marks[i]) ? least : Math.min(least + air, Math.max(LANE.most, least + 6));
+		places.lanes.push({
+			mark: marks[i],
+			texts: texts[i],
+			farX,
+			x: MARGIN,
+			y: places.height,
+			width: room.width - 2 * MARGIN,
+			height
+		});
 		places.height += height + GAP.lanes;
 	}
 	places.height += 4;
-	const xs = columns.map((_, i) => Math.round(left + sum(columns.slice(0, i), ({ width }) => width + gap)));
-	for (const [i, column] of columns.entries()) placeColumn(column, xs[i]!, lines, places, words);
+	if (far > 0) placeHead(farHead, farX, places);
+	if (isRented) {
+		const { networks, fromOutside, bothCards } = words.access;
+		placeHead(hasFarEnd ? [networks.public, fromOutside] : bothCards, MARGIN + NAME_X, places);
+		const ys = places.lanes.filter((lane) => lane.texts?.far.length).map(({ y, height }) => y + height / 2);
+		places.wire = ys.map((y) => `M${farX - 16} ${ys[0]}V${y}h10`).join('');
+	}
+	const xs = columns.map((column, i) =>
+		Math.round(left + column.lead + sum(columns.slice(0, i), ({ lead, width }) => lead + width + gap))
+	);
+	for (const [i, column] of columns.entries()) placeColumn(column, xs[i]!, lines, places, words, isOutside);
 	for (const [i, column] of beside.entries())
 		placeColumn(
 			column,
 			left + free + GAP.other - sum(beside.slice(i), ({ width }) => width + GAP.other),
 			1,
 			places,
-			words
+			words,
+			isOutside
 		);
 	placeLinks(view, columns, xs, places);
 	return places;
@@ -182,13 +246,28 @@ function firstFitting(
 const headWidth = ([title, note]: [string, string]): number =>
 	Math.max(textWidth(title, 12, 'sans', 600), textWidth(note, NOTE_PX));
 
+function placeHead([title, note]: Column['head'], x: number, { labels }: Places): void {
+	labels.push({ text: title, kind: 'head', x, y: 15 }, { text: note, kind: 'note', x, y: 16 + LINE });
+}
+
+const gateLines = ({ chain, action, port }: Gate, { access }: Words['ingress']): PlacedGate['lines'] => [
+	chain || 'INPUT',
+	access.verdict(action, port)
+];
+
+function gateWidth(gate: Gate, words: Words['ingress']): number {
+	const [chain, verdict] = gateLines(gate, words);
+	return Math.ceil(Math.max(80, textWidth(chain, 11, 'mono'), textWidth(verdict, NOTE_PX, 'sans', 600))) + 14;
+}
+
 function otherPort({ key, port, service, target, mode, nodes }: PublishedPort, words: Words['ingress']): Column {
 	const name = String(port);
-	const stops = nodes.map(({ machine, state }): Stop => ({
+	const stops = nodes.map(({ machine, state, gate }): Stop => ({
 		key: `${key} ${machine}`,
 		machine,
 		name,
 		isAbsent: !isOpen(state),
+		gate,
 		isChosen: false,
 		count: 0
 	}));
@@ -205,19 +284,36 @@ function otherPort({ key, port, service, target, mode, nodes }: PublishedPort, w
 		across: 1,
 		inner: box,
 		width: Math.max(box, headWidth(head)),
-		reason: []
+		reason: [],
+		lead: 0
 	};
 }
 
-function placeColumn(column: Column, x: number, lines: number, places: Places, words: Words['ingress']): void {
-	const { stage, head, box, across, inner } = column;
+function placeColumn(
+	column: Column,
+	x: number,
+	lines: number,
+	places: Places,
+	words: Words['ingress'],
+	isOutside: (mark: MachineMark | undefined) => boolean
+): void {
+	const { stage, head, box, across, inner, lead } = column;
 	const { labels } = places;
-	labels.push({ text: head[0], kind: 'head', x, y: 15 }, { text: head[1], kind: 'note', x, y: 16 + LINE });
+	placeHead(head, x, places);
+	if (lead > 0) {
+		const bypassed = stage.stops.find(({ gate }) => gate?.bypasses)?.gate?.bypasses;
+		placeHead([words.access.firewall, bypassed ? words.access.bypasses(bypassed) : 'eth0'], x - lead, places);
+	}
 	const barOf = barScale(stage, box);
 	for (const { mark, y, height } of places.lanes) {
 		const all = column.byLane.get(mark?.machine ?? '') ?? [];
 		const shown = some(all, lines * across, ({ isChosen }) => isChosen);
 		const middle = y + height / 2;
+		const gate = lead > 0 ? all[0]?.gate : undefined;
+		if (gate) {
+			const at = { x: x - lead, y: Math.round(middle - GATE.height / 2) };
+			places.gates.push({ gate, lines: gateLines(gate, words), ...at, width: lead - GATE.gap, height: GATE.height });
+		}
 		const top = Math.round(middle - (Math.min(lines, shown.length) * PITCH - STOP.gap) / 2);
 		for (const [i, stop] of shown.entries()) {
 			const at = { x: x + Math.floor(i / lines) * (box + STOP.gap), y: top + (i % lines) * PITCH };
@@ -238,12 +334,13 @@ function placeColumn(column: Column, x: number, lines: number, places: Places, w
 				x: x + inner - MORE_WIDTH + 5,
 				y: middle + 4
 			});
-		if (all.length === 0 && mark && stage.isService)
+		if (all.length === 0 && !isOutside(mark) && stage.isService)
 			labels.push({ text: words.noTask, kind: 'note', x: x + 2, y: middle + 4 });
 	}
 }
 
-function placeLinks({ flight, traffic }: IngressViewModel, columns: Column[], xs: number[], places: Places): void {
+function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], places: Places): void {
+	const { flight, traffic } = view;
 	const placed = new Map(places.stops.map((one) => [one.stop.key, one]));
 	const middle = ({ y, height }: PlacedStop): number => y + height / 2;
 	const isInRow = (one: PlacedStop, side: 1 | -1): boolean =>
@@ -253,8 +350,10 @@ function placeLinks({ flight, traffic }: IngressViewModel, columns: Column[], xs
 		for (const link of traffic) {
 			const [from, to] = [placed.get(link.from), placed.get(link.to)];
 			if (!from || !to || (from.stop.isChosen && to.stop.isChosen)) continue;
-			const d = linkHorizontal()({ source: [from.x + from.width, middle(from)], target: [to.x, middle(to)] })!;
-			places.traffic.push({ d, width: widthOf(link.count) });
+			if (to.stop.gate && to.stop.gate.action !== 'pass') continue;
+			const { lead } = columns.find(({ stage }) => stage.stops.includes(to.stop))!;
+			const d = linkHorizontal()({ source: [from.x + from.width, middle(from)], target: [to.x - lead, middle(to)] })!;
+			places.traffic.push({ d: lead > 0 ? `${d}h${lead}` : d, width: widthOf(link.count) });
 		}
 	}
 	const ends = columns.map(({ stage }) => {
@@ -269,6 +368,7 @@ function placeLinks({ flight, traffic }: IngressViewModel, columns: Column[], xs
 		const yOf = (one: PlacedStop, side: 1 | -1, shift: number): number =>
 			isInRow(one, side) ? one.y + one.height + STOP.gap / 2 : middle(one) + shift;
 		const x = xs[i + 1]!;
+		const entrance = x - columns[i + 1]!.lead;
 		const pointsAt = (shift: number): Xy[] => {
 			const [y1, y2] = [yOf(from, 1, shift), to ? yOf(to, -1, shift) : middle(from)];
 			// Two curves that only differ in height would touch where they're steep.
@@ -276,8 +376,8 @@ function placeLinks({ flight, traffic }: IngressViewModel, columns: Column[], xs
 			return [
 				[from.x + from.width, y1],
 				[xs[i]! + columns[i]!.inner + aside, y1],
-				[x - 16 + aside, y2],
-				[to?.stop.isChosen ? to.x - 3 : x - 8, y2]
+				[entrance - 16 + aside, y2],
+				[endsAtGate(view, i + 1) ? entrance - 2 : to?.stop.isChosen ? to.x - 3 : x - 8, y2]
 			];
 		};
 		const points = pointsAt(isAnswered ? -3 : 0);

@@ -1,15 +1,20 @@
 import { max, scaleLinear } from 'd3';
-import type { Flight, Stage, Stop } from '../../../../core/view/ingress.ts';
+import { isBlocked, type Gate } from '../../../../core/view/ingress-access.ts';
+import type { Flight, IngressViewModel, Stage, Stop } from '../../../../core/view/ingress.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';
 import type { Point } from '../motion.ts';
+import type { LaneTexts } from './lane-texts.ts';
 
 /** Where everything of the Ingress diagram is: in lanes (lanes.ts), or from top to bottom (rail.ts). */
 export interface Places extends Extent {
 	/** Without a mark, it's the world outside. */
-	lanes: (Box & { mark: MachineMark | undefined })[];
+	lanes: (Box & { mark: MachineMark | undefined; texts: LaneTexts | undefined; farX: number })[];
+	gates: PlacedGate[];
+	/** The path of the private network that joins the lanes. */
+	wire?: string;
 	stops: PlacedStop[];
 	labels: Label[];
 	traffic: { d: string; width: number }[];
@@ -27,9 +32,14 @@ export interface PlacedStop extends Box {
 	bar: number;
 }
 
+export interface PlacedGate extends Box {
+	gate: Gate;
+	lines: [chain: string, verdict: string];
+}
+
 export interface Label extends Point {
 	text: string;
-	kind: 'head' | 'note' | 'reason';
+	kind: 'head' | 'note' | 'reason' | 'blocked';
 }
 
 export interface PlacedHop {
@@ -61,6 +71,21 @@ export function barScale({ stops }: Stage, width: number): (count: number) => nu
 /** 'curl ← 200' */
 export function clientLabel(flight: Flight, words: Words['ingress']): string {
 	return `${words.client(flight)}${flight.status > 0 ? ` ← ${flight.status}` : ''}`;
+}
+
+/** Why a request has failed, in a few words: 'port closed', 'srv2: ufw drops 4789'. */
+export function reasonOf({ path, failure }: Flight, words: Words['ingress']): string {
+	const hop = path.at(-1)!;
+	if (!isBlocked(hop)) return failure ? words.reasons[failure] : '';
+	const { machine, chain, action, protocol, port } = hop.firewall!;
+	return `${machine}: ${chain} ${words.access.verdict(action, protocol === 'esp' ? 'ESP' : port)}`;
+}
+
+/** Whether the firewall that's drawn in front of this stage has stopped the request in view. */
+export function endsAtGate({ flight, stages }: IngressViewModel, stage: number): boolean {
+	const hop = flight?.path[stage - 1];
+	const { gate } = stages[stage]!.stops.find(({ isChosen }) => isChosen) ?? {};
+	return hop !== undefined && isBlocked(hop) && gate !== undefined && gate.action !== 'pass';
 }
 
 /** What a stage is, and a detail. */

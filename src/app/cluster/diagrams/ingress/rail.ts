@@ -1,13 +1,17 @@
 import { linkVertical, max, pairs, scalePoint } from 'd3';
+import { groupBy } from '../../../../core/view/group-by.ts';
 import type { Flight, IngressViewModel, Stop } from '../../../../core/view/ingress.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { firstThatFits, wrapName } from '../layout/text.ts';
+import { portsLine } from './lane-texts.ts';
 import {
 	barScale,
 	clientLabel,
+	endsAtGate,
 	headOf,
 	LINE,
+	reasonOf,
 	some,
 	STOP,
 	stopWidth,
@@ -22,12 +26,23 @@ const MARGIN = 10;
 const MOST_STOPS = 6;
 
 /** For narrow screens: the stages from top to bottom, with the request on a rail beside them. */
-export function onRail({ stages, flight, ports }: IngressViewModel, width: number, words: Words['ingress']): Places {
+export function onRail(view: IngressViewModel, width: number, words: Words['ingress']): Places {
+	const { stages, flight, ports, access } = view;
 	const free = width - LEFT - MARGIN;
 	const hasHiddenPorts = ports.some(
 		({ port }) => !stages.some((stage) => stage.kind === 'port' && stage.port === port)
 	);
-	const places: Places = { width, height: 4, lanes: [], stops: [], labels: [], traffic: [], hops: [], hasHiddenPorts };
+	const places: Places = {
+		width,
+		height: 4,
+		lanes: [],
+		gates: [],
+		stops: [],
+		labels: [],
+		traffic: [],
+		hops: [],
+		hasHiddenPorts
+	};
 	const write = (whole: string, kind: Label['kind']): void => {
 		for (const text of wrapName(whole, free, 12, 'sans', 600))
 			places.labels.push({ text, kind, x: LEFT, y: (places.height += LINE + 1) });
@@ -40,7 +55,7 @@ export function onRail({ stages, flight, ports }: IngressViewModel, width: numbe
 				.join(stage.kind === 'client' ? ' ' : ' · '),
 			'head'
 		);
-		if (flight?.failure && i === flight.path.length) write(words.reasons[flight.failure], 'reason');
+		if (flight?.failure && i === flight.path.length && !endsAtGate(view, i)) write(reasonOf(flight, words), 'reason');
 		const labelOf = ({ name, machine, task }: Stop): string => {
 			const own =
 				stage.kind === 'client' ? clientLabel(flight!, words) : task ? (task.slot > 0 ? `#${task.slot}` : '') : name;
@@ -67,8 +82,29 @@ export function onRail({ stages, flight, ports }: IngressViewModel, width: numbe
 		places.height += Math.ceil(shown.length / across) * dy + 6;
 		if (shown.length === 0) write(words.noTask, 'note');
 		else if (shown.length < stage.stops.length) write(`+${stage.stops.length - shown.length}`, 'note');
+		const gated = stage.stops.filter(({ gate }) => gate);
+		for (const [text, same] of groupBy(gated, ({ gate }) => words.access.gate(gate!)))
+			write(
+				`${same.map(({ machine }) => machine).join(' ')}: ${text}`,
+				same[0]!.gate!.action === 'pass' ? 'note' : 'blocked'
+			);
+		if (gated.length > 0) places.height += 6;
 		return y;
 	});
+	const cards = Object.entries(access).flatMap(([machine, { cards: own, labels }]) =>
+		own.map((card, i) => ({ ...card, owner: [machine, ...(i === 0 ? labels : [])].join(' ') }))
+	);
+	for (const [title, same] of groupBy(cards, ({ network }) => words.access.networks[network])) {
+		places.height += 4;
+		write(title, 'head');
+		for (const card of same) {
+			const line = portsLine(card, words.access);
+			write(
+				[card.owner, card.address, line?.text ?? []].flat().join(' · '),
+				line?.kind === 'closed' ? 'blocked' : 'note'
+			);
+		}
+	}
 	return { ...places, height: places.height + 6, hops: flight ? hopsBetween(ys, flight) : [] };
 }
 
@@ -79,7 +115,7 @@ export function inBrief({ flight, ports }: IngressViewModel, room: Extent, words
 		? [
 				[clientLabel(flight, words)],
 				...flight.path.map((hop) => [words.receiver(hop), hop.to?.name ?? '', hop.to?.machine ?? '']),
-				...(flight.failure ? [[words.reasons[flight.failure]]] : [])
+				...(flight.failure ? [[reasonOf(flight, words)]] : [])
 			]
 		: ports.map(({ port, service, target }) => [
 				`${port} → ${service}:${target}`,
@@ -98,7 +134,17 @@ export function inBrief({ flight, ports }: IngressViewModel, room: Extent, words
 		y: ys[i]! + 4
 	}));
 	const hops = flight ? hopsBetween(ys, flight) : [];
-	return { width: room.width, height, lanes: [], stops: [], labels, traffic: [], hops, hasHiddenPorts: false };
+	return {
+		width: room.width,
+		height,
+		lanes: [],
+		gates: [],
+		stops: [],
+		labels,
+		traffic: [],
+		hops,
+		hasHiddenPorts: false
+	};
 }
 
 function hopsBetween(ys: readonly number[], { path }: Flight): PlacedHop[] {

@@ -1,0 +1,56 @@
+import { max } from 'd3';
+import type { Card, MachineAccess } from '../../../../core/view/ingress-access.ts';
+import type { MachineMark } from '../../../../core/view/machine-mark.ts';
+import type { Words } from '../../../../languages/en/cluster.ts';
+import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
+
+export interface LaneLine {
+	text: string;
+	kind: 'address' | 'open' | 'closed';
+}
+
+/** What a lane says about its machine: below the name, and at the far end, where the other nodes connect. */
+export interface LaneTexts {
+	labels: string;
+	near: LaneLine[];
+	far: LaneLine[];
+}
+
+export const LANE_LINE = 13;
+const MOST_WIDTH = 170;
+
+/** @param hasFarEnd false if the lane is too narrow, so that everything goes below the name */
+export function laneTexts(
+	mark: MachineMark,
+	access: MachineAccess | undefined,
+	hasFarEnd: boolean,
+	words: Words['ingress']['access']
+): LaneTexts {
+	const lines = (text: string, kind: LaneLine['kind']): LaneLine[] =>
+		wrap(text, MOST_WIDTH, 11).map((line) => ({ text: line, kind }));
+	const linesOf = (card: Card): LaneLine[] => {
+		const own = card.network === 'local' ? [] : lines(`${card.name} ${card.address}`, 'address');
+		const ports = portsLine(card, words);
+		return ports ? [...own, ...lines(ports.text, ports.kind)] : own;
+	};
+	const { cards = [], labels = [], isOutside } = access ?? {};
+	const near = cards.filter(({ network }) => network === 'public').flatMap(linesOf);
+	const far = cards.filter(({ network }) => network !== 'public').flatMap(linesOf);
+	if (isOutside) near.push({ text: words.onInternet, kind: 'open' });
+	else if (cards.every(({ network }) => network === 'local')) near.push({ text: mark.address, kind: 'address' });
+	return {
+		labels: firstThatFits([labels.join(' '), `${labels[0]} …`, '…'], MOST_WIDTH - 40, 11, 'mono'),
+		near: hasFarEnd ? near : [...near, ...far],
+		far: hasFarEnd ? far : []
+	};
+}
+
+export const linesWidth = (lines: readonly LaneLine[]): number =>
+	max(lines, ({ text, kind }) => textWidth(text, 11, kind === 'address' ? 'mono' : 'sans', 600)) ?? 0;
+
+/** The ports that matter on an interface: on the internet the open ones, and between nodes the blocked ones. */
+export function portsLine({ network, open, closed }: Card, words: Words['ingress']['access']): LaneLine | undefined {
+	if (open.length + closed.length === 0) return undefined;
+	if (network === 'public') return { text: words.open(open), kind: 'open' };
+	return closed.length > 0 ? { text: words.closed(closed), kind: 'closed' } : { text: words.swarmOpen, kind: 'open' };
+}

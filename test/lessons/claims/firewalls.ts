@@ -1,0 +1,58 @@
+// The firewalls in Ingress against the way that the network takes for real connections between the world's machines.
+import type { Host } from '../../../src/core/sim/net.ts';
+import { cardsOf } from '../../../src/core/sim/packet.ts';
+import { blockedFromOutside } from '../../../src/core/view/firewall.ts';
+import { ingressView, isOpen } from '../../../src/core/view/ingress.ts';
+import { veiled } from '../../../src/core/view/veiled.ts';
+import type { Claims } from './claims.ts';
+
+export const firewallClaims: Claims = (world, compare) => () => {
+	const { net, view } = world;
+	if (!net.all().some(({ firewall, publicAddress }) => firewall.isUsed || publicAddress)) return;
+	const { rows, access, ports } = ingressView(view, () => 'worker');
+	const stranger = net.all().find(({ isOutside, distant }) => isOutside && !distant);
+	for (const { machine } of rows) {
+		const { host, isOn } = world.machine(machine);
+		if (!isOn || host.isOutside) continue;
+		// The sender is given by its address, which leaves its own firewall out.
+		const stops = (from: Host, key: string, address: string): boolean =>
+			net.obstacle(from.address, machine, key, { address }) !== undefined;
+		const cards = access[machine]?.cards ?? [];
+		if (host.publicAddress)
+			compare(
+				'interfaces',
+				machine,
+				cards.map(({ name, address }) => [name, address]),
+				cardsOf(host)
+			);
+		const nodes = net.all().filter((peer) => peer !== host && peer.isBound('tcp/7946'));
+		const published = ports.filter((one) => one.nodes.some((node) => node.machine === machine && isOpen(node.state)));
+		for (const [name, address] of cardsOf(host)) {
+			const senders = address === host.publicAddress ? (stranger ? [stranger] : []) : nodes;
+			if (senders.length === 0) continue;
+			const closed = cards.find((card) => card.name === name)?.closed ?? [];
+			for (const key of [
+				`udp/${net.tunnelPort}`,
+				...[22, 2377, 7946, ...published.map(({ port }) => port)].map((port) => `tcp/${port}`)
+			]) {
+				const [protocol, port] = key.split('/');
+				const isShown = closed.includes(port!) || closed.includes(`${port}/${protocol}`);
+				compare(
+					'firewall verdicts',
+					`${machine} ${name} ${key}`,
+					isShown,
+					senders.some((from) => stops(from, key, address))
+				);
+			}
+		}
+		if (!stranger) continue;
+		for (const { port, nodes: all } of published) {
+			const { action = 'pass' } = all.find((node) => node.machine === machine)!.gate ?? {};
+			const isListed = blockedFromOutside(view, port).some((block) => block.machine === machine);
+			const isStopped = stops(stranger, `tcp/${port}`, host.publicAddress ?? host.address);
+			compare('gates', `${machine}:${port}`, [action !== 'pass', isListed], [isStopped, isStopped]);
+		}
+	}
+	const hidden = JSON.stringify(ingressView(veiled(view), () => 'worker'));
+	compare('veiled pictures', 'rules in an open incident', /"(gate|firewall)":|"closed":\["/.test(hidden), false);
+};
