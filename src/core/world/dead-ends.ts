@@ -57,6 +57,26 @@ const DEAD_ENDS: readonly DeadEnd[] = [
 			"Swarmlab has no nmap. List a machine's ports with ss -tuln, and try them from another one with: nc -zv -w 1 ADDRESS PORT…"
 	},
 	{
+		begins: /^(tracepath6?|traceroute6?|tcptraceroute|mtr)( |$)/,
+		advice:
+			"Swarmlab can't trace routes. To see the next hop, use: ip route get ADDRESS. To try a packet size, use: ping -M do -s BYTES HOST"
+	},
+	{
+		begins: /^(ethtool|brctl|bridge)( |$)/,
+		advice: "Swarmlab's machines show their interfaces and bridges with: ip link, docker network ls"
+	},
+	{ begins: /^(lsof|fuser)( |$)/, advice: "Swarmlab's machines show which program has which port with: ss -tulnp" },
+	{ begins: /^(ncat|socat|iperf3?)( |$)/, advice: 'Swarmlab can test a connection with: nc -zv HOST PORT, ping HOST' },
+	{
+		begins: /^(arp|conntrack|tshark|ipvsadm)( |$)/,
+		advice: 'Swarmlab can show you where packets go with: tcpdump -ni any'
+	},
+	{ begins: /^(ab|hey|wrk)( |$)/, advice: 'Swarmlab can send a stream of requests with: visitors PORT' },
+	{
+		begins: /^(iostat|vmstat|lsblk|lscpu|pstree)( |$)/,
+		advice: "Swarmlab's machines show their resources with: df -h, free -m, nproc, ps aux, docker stats"
+	},
+	{
 		begins: /^(chronyc|ntpdate|ntpq|hwclock)( |$)/,
 		advice: "Swarmlab's machines show and set their clocks with: timedatectl, date"
 	},

@@ -74,6 +74,7 @@ export function diskTree(
 		'/usr/lib/': {},
 		'/lib': { target: 'usr/lib' },
 		...(!shape.system && {
+			'/etc/apt/preferences.d/': {},
 			'/etc/apt/sources.list.d/': {},
 			'/etc/apt/trusted.gpg.d/': {},
 			'/etc/apt/keyrings/': {},

@@ -197,6 +197,22 @@ const sentences = {
 		'Swarmlab 里这个加密网络可以正常通信，但真实的 Docker 28.2.2 节点与包括 29.5.2 在内的大多数版本之间，加密流量是不通的。请让所有节点使用同一个版本。',
 	'Swarmlab upgrades Docker as if nftables were installed. On a server without it, apt-get upgrade holds Docker 29 back. This works on both: apt-get install docker-ce docker-ce-cli containerd.io':
 		'Swarmlab 按已安装 nftables 的情况升级 Docker。服务器上没有它时，apt-get upgrade 会跳过 Docker 29。这条命令在两种情况下都有效：apt-get install docker-ce docker-ce-cli containerd.io',
+	"Swarmlab can't trace routes. To see the next hop, use: ip route get ADDRESS. To try a packet size, use: ping -M do -s BYTES HOST":
+		'Swarmlab 不能跟踪路由。查看下一跳：ip route get ADDRESS。测试数据包大小：ping -M do -s BYTES HOST',
+	"Swarmlab's machines show their interfaces and bridges with: ip link, docker network ls":
+		'在 Swarmlab 的机器上查看网卡和网桥：ip link、docker network ls',
+	"Swarmlab's machines show which program has which port with: ss -tulnp":
+		'在 Swarmlab 的机器上查看哪个程序占用了哪个端口：ss -tulnp',
+	'Swarmlab can test a connection with: nc -zv HOST PORT, ping HOST':
+		'在 Swarmlab 里测试连接：nc -zv HOST PORT、ping HOST',
+	'Swarmlab can show you where packets go with: tcpdump -ni any': '在 Swarmlab 里查看数据包的去向：tcpdump -ni any',
+	'Swarmlab can send a stream of requests with: visitors PORT': '在 Swarmlab 里持续发送请求：visitors PORT',
+	"Swarmlab's machines show their resources with: df -h, free -m, nproc, ps aux, docker stats":
+		'在 Swarmlab 的机器上查看资源：df -h、free -m、nproc、ps aux、docker stats',
+	'apt ignores {path}. The name must end in .pref, or have no extension.':
+		'apt 会忽略 {path}。文件名必须以 .pref 结尾，或者不带扩展名。',
+	'Swarmlab skips a pin in {path}. It only simulates "Pin: origin HOST" and, for named packages, "Pin: version PATTERN", without regular expressions.':
+		'Swarmlab 跳过了 {path} 里的一条 pin。它只模拟“Pin: origin HOST”和针对具体软件包的“Pin: version PATTERN”，不支持正则表达式。',
 	"Swarmlab has no nmap. List a machine's ports with ss -tuln, and try them from another one with: nc -zv -w 1 ADDRESS PORT…":
 		'Swarmlab 没有 nmap。先用 ss -tuln 列出机器的端口，再从另一台机器连接：nc -zv -w 1 ADDRESS PORT…',
 	"Swarmlab's machines always have ufw. To turn it off, use: ufw disable":

@@ -20,6 +20,8 @@ const TYPED: [line: string, answer: string, note: string | undefined][] = [
 	['kubectl get nodes', 'bash: kubectl: command not found', undefined],
 	['sudo emacs stack.yml', 'emacs: swarmlab does not simulate this command', 'nano FILE'],
 	['help', 'These shell commands are defined internally.', 'docker --help'],
+	['tracepath mgr1', 'tracepath: swarmlab does not simulate', 'ping -M do'],
+	['lsof -i', 'lsof: swarmlab does not simulate', 'ss -tulnp'],
 	['more x', 'more: swarmlab does not simulate this command', 'less FILE'],
 	['echo x | gzip | wc -c', 'gzip: swarmlab does not simulate this command', undefined],
 	['sh -c "rsync a b" 2> /dev/null; echo "[$?]"', '[127]', "Swarmlab doesn't have rsync"],

@@ -6,20 +6,25 @@ import { isOlder, readStatus, setStatus, type Installed } from '../../shell/prog
 import { withDependencies, type Package } from '../../shell/programs/packages/package-table.ts';
 import type { Machine } from '../machine.ts';
 import { DEBIAN_DOCKER, dockerPackages } from './docker-packages.ts';
+import { Preferences } from './preferences.ts';
 import { DOCKER_LIST, readSources, releaseOf, SOURCES, type Release } from './sources.ts';
 
 /** The only version that isn't Docker's own build. */
 const DEBIAN_ERA = eraOf('20.10');
+/** Below this priority, apt never replaces a package with an older version. */
+const DOWNGRADE_PRIORITY = 1000;
 const described = new WeakSet<Machine>();
 
 /** Which packages a machine has, and which it can get. */
 export class Catalog {
 	readonly release: Release;
+	readonly preferences: Preferences;
 	/** All that Docker's repository has, the newest first. It has nothing that's newer than the world. */
 	readonly ofDocker: readonly Package[];
 
 	constructor(private readonly machine: Machine) {
 		const { newestEra } = machine;
+		this.preferences = new Preferences(machine);
 		this.release = releaseOf(machine.era.hardware.operatingSystem);
 		const isOffered = ({ id }: Era): boolean =>
 			id === newestEra.id ? id !== DEBIAN_ERA.id : atLeast(id, '28.2') && atLeast(newestEra.id, id);
@@ -48,18 +53,53 @@ export class Catalog {
 		];
 	}
 
-	/** The newest version of each package. */
+	/** Every version that's available or installed, the newest first, with its priority. */
+	ranked(
+		name: string,
+		installed = this.installed
+	): { version: string; entry: Package | undefined; priority: number }[] {
+		const now = installed.get(name)?.version;
+		const entries = new Map<string, Package | undefined>(this.versions(name).map((entry) => [entry.version, entry]));
+		if (now !== undefined && !entries.has(now)) entries.set(now, undefined);
+		return [...entries].map(([version, entry]) => ({
+			version,
+			entry,
+			priority: this.preferences.priority(name, version, entry, version === now)
+		}));
+	}
+
+	/** The version that apt would choose: the newest of those with the highest priority. */
+	candidate(name: string, installed = this.installed): { version: string; entry: Package | undefined } | undefined {
+		const now = installed.get(name)?.version ?? '';
+		return this.ranked(name, installed)
+			.filter(({ version, priority }) => priority >= (isOlder(version, now) ? DOWNGRADE_PRIORITY : 1))
+			.sort((a, b) => b.priority - a.priority)[0];
+	}
+
+	/** The candidate of each package. */
 	candidates(): Map<string, Package> {
+		const { installed } = this;
 		const all = [...DEBIAN_PACKAGES.values(), ...DEBIAN_DOCKER.values(), ...this.ofDocker];
-		return new Map(all.flatMap(({ name }) => this.versions(name).slice(0, 1)).map((entry) => [entry.name, entry]));
+		return new Map(
+			all.flatMap(({ name }) => this.candidate(name, installed)?.entry ?? []).map((entry) => [entry.name, entry])
+		);
 	}
 
 	upgrades(): Package[] {
-		return [...this.installed].flatMap(([name, { version }]) =>
-			this.versions(name)
-				.slice(0, 1)
-				.filter((entry) => isOlder(version, entry.version))
-		);
+		return this.changes((now, next) => isOlder(now, next));
+	}
+
+	/** Packages that a pin takes back to an older version. */
+	downgrades(): Package[] {
+		return this.changes((now, next) => isOlder(next, now));
+	}
+
+	private changes(isWanted: (now: string, next: string) => boolean): Package[] {
+		const { installed } = this;
+		return [...installed].flatMap(([name, { version }]) => {
+			const entry = this.candidate(name, installed)?.entry;
+			return entry && isWanted(version, entry.version) ? entry : [];
+		});
 	}
 
 	/** Which Docker an installed package contains. */

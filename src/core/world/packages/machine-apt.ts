@@ -21,6 +21,8 @@ export class MachineApt extends Apt {
 	}
 
 	override *run(): Process<number> {
+		if (this.catalog.preferences.mistake && /install|remove|purge|upgrade/.test(this.command))
+			return yield* this.fail(this.catalog.preferences.mistake);
 		const { mistake } = readSources(this.machine.files);
 		return mistake === undefined
 			? yield* super.run()
@@ -46,7 +48,9 @@ export class MachineApt extends Apt {
 	}
 
 	protected override *upgrade(): Process<number> {
-		const packages = this.outdated().filter(({ name }) => !this.catalog.installed.get(name)?.isHeld);
+		const packages = [...this.outdated(), ...this.catalog.downgrades()].filter(
+			({ name }) => !this.catalog.installed.get(name)?.isHeld
+		);
 		// Docker 29 adds a dependency on nftables. Source: docker-ce-packaging, deb/common/control.
 		const needsNftables = packages.some(({ name, version }) => name === 'docker-ce' && version.startsWith('5:29.'));
 		const { argv } = this.sys;
@@ -103,7 +107,8 @@ export class MachineApt extends Apt {
 		const chosen = new Map<string, Package>();
 		const errors: string[] = [];
 		for (const word of words) {
-			const [name = '', pattern = '*'] = word.split('=');
+			const [name = '', given] = word.split('=');
+			const pattern = given ?? this.catalog.candidate(name)?.version ?? '';
 			const versions = this.catalog.versions(name);
 			const installed = this.versionOf(name);
 			const entry = versions.find(({ version }) => matches(version, pattern));
@@ -112,12 +117,12 @@ export class MachineApt extends Apt {
 			else if (entry && installed === undefined && this.sys.argv.includes('--only-upgrade'))
 				yield* this.say(`Skipping ${name}, it is not installed and only upgrades are requested.\n`);
 			else if (entry) chosen.set(name, entry);
-			else if (versions.length > 0 || installed !== undefined) {
+			else if (given !== undefined && (versions.length > 0 || installed !== undefined)) {
 				errors.push(`Version '${pattern}' for '${name}' was not found`);
 				this.machine.sim.notes.tell(
 					'Swarmlab only has the versions of Docker that it simulates. To list them, use: apt-cache madison docker-ce'
 				);
-			} else if (/^docker-ce(-cli)?$/.test(name)) {
+			} else if (versions.length > 0 || /^docker-ce(-cli)?$/.test(name)) {
 				yield* this.say(
 					`Package ${name} is not available, but is referred to by another package.\nThis may mean that the package is missing, has been obsoleted, or\nis only available from another source\n\n`
 				);

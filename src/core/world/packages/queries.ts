@@ -24,23 +24,26 @@ export function* aptCache(sys: Sys, catalog: Catalog): Process<number> {
 	for (const name of names) {
 		const versions = catalog.versions(name);
 		if (versions.length === 0 && !catalog.isForDocker(name)) yield* refusePackages(sys, [name]);
-		else if (verb === 'policy') yield* sys.stdout.write(policy(name, versions, catalog.installed.get(name)?.version));
+		else if (verb === 'policy') yield* sys.stdout.write(policy(name, catalog));
 		else
 			for (const entry of versions)
 				yield* sys.stdout.write(`${name.padStart(10)} | ${entry.version.padStart(10)} | ${indexOf(entry)}\n`);
 	}
-	return 0;
+	const { mistake } = catalog.preferences;
+	if (mistake) yield* sys.stderr.write(`E: ${mistake}\n`);
+	return mistake ? FAILED : 0;
 }
 
-function policy(name: string, versions: readonly Package[], installed: string | undefined): string {
-	const status = '        100 /var/lib/dpkg/status\n';
-	const rows = versions.map((entry) => {
-		const row = `${entry.version} 500\n        500 ${indexOf(entry)}\n`;
-		return entry.version === installed ? ` *** ${row}${status}` : `     ${row}`;
+function policy(name: string, catalog: Catalog): string {
+	const installed = catalog.installed.get(name)?.version;
+	const rows = catalog.ranked(name).map(({ version, entry, priority }) => {
+		const archive = entry
+			? `${String(catalog.preferences.archivePriority(entry)).padStart(11)} ${indexOf(entry)}\n`
+			: '';
+		const row = `${version} ${priority}\n${archive}`;
+		return version === installed ? ` *** ${row}        100 /var/lib/dpkg/status\n` : `     ${row}`;
 	});
-	if (installed !== undefined && !versions.some(({ version }) => version === installed))
-		rows.push(` *** ${installed} 100\n${status}`);
-	return `${name}:\n  Installed: ${installed ?? '(none)'}\n  Candidate: ${versions[0]?.version ?? installed ?? '(none)'}\n  Version table:\n${rows.join('')}`;
+	return `${name}:\n  Installed: ${installed ?? '(none)'}\n  Candidate: ${catalog.candidate(name)?.version ?? '(none)'}\n  Version table:\n${rows.join('')}`;
 }
 
 export function* aptList(sys: Sys, catalog: Catalog): Process<number> {
@@ -58,12 +61,14 @@ export function* aptList(sys: Sys, catalog: Catalog): Process<number> {
 		const now = installed.get(name)?.version;
 		const versions = catalog.versions(name);
 		if (versions.length === 0) yield* sys.stdout.write(`${name}/now ${now} amd64 [installed,local]\n`);
-		for (const [i, { version, origin, architecture }] of versions.entries()) {
-			const isShown = has(/^(-a|--all-versions)$/) || (has(/^(-i|--installed)$/) ? version === now : i === 0);
+		const next = catalog.candidate(name)?.version ?? now;
+		const isUpgradable = upgrades.includes(name);
+		for (const { version, origin, architecture } of versions) {
+			const isShown = has(/^(-a|--all-versions)$/) || (has(/^(-i|--installed)$/) ? version === now : version === next);
 			const mark =
 				version === now
-					? ` [installed${i > 0 ? `,upgradable to: ${versions[0]!.version}` : ''}]`
-					: i === 0 && now
+					? ` [installed${isUpgradable ? `,upgradable to: ${next}` : ''}]`
+					: version === next && isUpgradable
 						? ` [upgradable from: ${now}]`
 						: '';
 			const suite = `${origin ? catalog.release.codename : 'oldstable'}${version === now ? ',now' : ''}`;

@@ -90,3 +90,25 @@ test('a guide leaves a machine that has Docker as it is, and Docker can be remov
 	run(INSTALL);
 	expect(run('docker ps -aq --no-trunc')).toBe(id);
 });
+
+// The outcomes are those of apt 2.6.1 with two versions of a package.
+test('pins decide which version apt installs', () => {
+	const run = server('28.2');
+	const pin = (rule: string, priority: number, packages = 'docker-ce*'): string =>
+		run(
+			`printf 'Package: ${packages}\\r\\nPin: ${rule}\\nPin-Priority: ${priority}\\n' > /etc/apt/preferences.d/docker; apt-cache policy docker-ce`
+		);
+	run('apt-get update');
+	expect(pin('version 28.*', 1001)).toContain('Candidate: 5:29');
+	expect(pin('version *', 50)).toContain('Candidate: 5:29');
+	expect(pin('origin "download.docker.com"', 1, '*')).toMatch(/Candidate: 5:28.*\*\*\* \S+ 100\n/s);
+	expect(pin('version *', 0)).toContain('E: No priority (or zero) specified for pin');
+	expect(pin('version *', -1)).toContain('Candidate: (none)');
+	expect(run('apt-get install docker-ce')).toContain("Package 'docker-ce' has no installation candidate");
+	expect(pin('version 5:28.*', 1001)).toMatch(/\*\*\* 5:28\S+ 1001\n/);
+	expect(run(`apt-get upgrade -y; apt-get install -y docker-ce; ${VERSIONS}`)).toContain('28.2.2 28.2.2');
+	expect(run(`apt-get install -y 'docker-ce=5:29*'; ${VERSIONS}`)).toContain('28.2.2 29.5.2');
+	expect(pin('version 5:28.*', 999)).toContain('Candidate: 5:29');
+	expect(pin('version 5:28.*', 1000)).toContain('Candidate: 5:28');
+	expect(run('apt-get upgrade -y')).toContain('1 downgraded');
+});
