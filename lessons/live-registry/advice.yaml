@@ -1,4 +1,14 @@
 remote-deploy-failed:
   when: lastFailed('docker stack deploy', files['{file}'].since)
-  en: Your last deploy failed. Run it on `laptop` with `--context live`, and read the error. A secret or config with new content needs a new name.
-  zh-CN: 上一次部署失败了。要在 `laptop` 上加 `--context live` 执行，并留意报错。secret 或 config 的内容变了，就需要换个名字。
+  en: Your last deploy failed. Run it on `laptop` with `--context live`, and read the error.
+  zh-CN: 上一次部署失败了。要在 `laptop` 上加 `--context live` 执行，并留意报错。
+
+content-changed:
+  when: lastDeploySaid('only updates to Labels')
+  en: A secret or config can't be changed. To deploy its new content, give it a new `name` in the file.
+  zh-CN: secret 和 config 不能修改。要部署新的内容，就在文件里给它指定新的 `name`。
+
+network-going:
+  when: lastDeploySaid('network*_default not found')
+  en: Docker was still removing the old stack's network. Wait a few seconds, and deploy again.
+  zh-CN: 刚才 Docker 还在删除旧 stack 的网络。等几秒再部署一次。
