@@ -49,7 +49,7 @@ export function loadParts(
 function findingsIn({ text, offset }: Part, surroundings: StackSurroundings): Finding[] {
 	return checkStack(text, PATH, { ...surroundings, isPartial: true }).flatMap(({ service, ...found }) => {
 		const line = offset + found.line;
-		if (found.kind === 'unset') return [];
+		if (found.kind === 'unset' || found.kind === 'misread') return [];
 		if (found.kind === 'ignored')
 			return finding(found.isUsed ? 'restartUsed' : 'ignored', 'warning', line, { service, name: found.key });
 		const [where, rest] = found.message.split(` Additional property ${HINTS_KEY} `);

@@ -82,6 +82,14 @@ export const editor = {
 	ignored: (key: string, advice: string): string => `Swarm ignores ${key}. ${advice}`.trim(),
 	ignoredShort: 'Swarm ignores this',
 	instead,
+	misread: {
+		constraint: (key: string): string =>
+			`Swarm doesn't know ${key}, so no node can run this service. Use node.labels.NAME (with an s), node.role, node.hostname, node.id, node.platform.os, node.platform.arch or engine.labels.NAME.`,
+		spread: (key: string): string =>
+			`Swarm ignores this preference, because ${key} isn't a label. Use node.labels.NAME (with an s) or engine.labels.NAME.`,
+		drive: (name: string): string =>
+			`Docker reads ${name}: as a Windows drive, not as a volume. Give the volume a name with at least two characters.`
+	},
 	restartUsed:
 		"Docker says that it ignores restart, but on-failure does become the restart policy. It's clearer to use deploy.restart_policy.",
 	unset: (variable: string, machine: string): string =>

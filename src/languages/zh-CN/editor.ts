@@ -75,6 +75,13 @@ export const editor: EditorWords = {
 		ipv4_address: '任务不能有固定地址，改用服务名访问。',
 		ipv6_address: '任务不能有固定地址，改用服务名访问。'
 	},
+	misread: {
+		constraint: (key) =>
+			`Swarm 不认识 ${key}，所以没有节点能运行这个服务。可以使用 node.labels.名称（labels 带 s）、node.role、node.hostname、node.id、node.platform.os、node.platform.arch 或 engine.labels.名称。`,
+		spread: (key) =>
+			`${key} 不是标签，Swarm 会忽略这条偏好。应该写成 node.labels.名称（labels 带 s）或 engine.labels.名称。`,
+		drive: (name) => `Docker 会把 ${name}: 当成 Windows 盘符，而不是卷名。卷名至少要有两个字符。`
+	},
 	restartUsed: 'Docker 会提示忽略了 restart，但 on-failure 实际上会成为重启策略。写成 deploy.restart_policy 更清楚。',
 	unset: (variable, machine) =>
 		`${machine} 的终端里没有导出 ${variable}，它会被替换成空值。docker stack deploy 不读取 .env 文件。`,

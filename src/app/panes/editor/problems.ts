@@ -42,6 +42,10 @@ export function problemsOf(
 function problemOf(finding: Finding, machine: string, t: EditorWords): Problem {
 	const { line } = finding;
 	if (finding.kind === 'unset') return { line, level: 'note', docker: '', text: t.unset(finding.variable, machine) };
+	if (finding.kind === 'misread') {
+		const { cause, word } = finding;
+		return { line, level: cause === 'spread' ? 'note' : 'error', docker: '', text: t.misread[cause](word) };
+	}
 	if (finding.kind === 'ignored') {
 		const text = finding.isUsed ? t.restartUsed : t.ignored(finding.key, t.instead[finding.key] ?? '');
 		return { line, level: 'note', docker: '', text };

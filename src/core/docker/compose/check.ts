@@ -18,6 +18,7 @@ import {
 	SyntaxFault,
 	type ComposeSources
 } from './load.ts';
+import { misreadValues, type Misread } from './misread.ts';
 import { checkReferences } from './objects.ts';
 import { at, placeOf, type Place } from './place.ts';
 import { StackName } from './stack-name.ts';
@@ -36,6 +37,7 @@ export type Finding = {
 	| { kind: 'ignored'; key: string; isSilent: boolean; isUsed: boolean }
 	/** A variable without a value or a default, which becomes ''. */
 	| { kind: 'unset'; variable: string }
+	| ({ kind: 'misread' } & Misread)
 );
 
 /** Where `docker stack deploy` would run. */
@@ -89,7 +91,17 @@ class StackCheck {
 			...how,
 			...this.where(place)
 		}));
-		return [...(base && this.errors([base]).length === 0 ? [] : errors), ...ignored, ...this.unsetVariables()];
+		const misread = misreadValues(this.content).map(({ place, ...what }): Finding => ({
+			kind: 'misread',
+			...what,
+			...this.where(place)
+		}));
+		return [
+			...(base && this.errors([base]).length === 0 ? [] : errors),
+			...ignored,
+			...misread,
+			...this.unsetVariables()
+		];
 	}
 
 	private parse(text: string): YamlMap {

@@ -158,3 +158,26 @@ it('every beginning of a file can be checked and completed, and findings stay in
 	console.log(`${text.length + 1} beginnings`);
 	expect(check(`a: ${'['.repeat(5000)}${']'.repeat(5000)}`)).toMatchObject([{ kind: 'error', line: 1 }]);
 });
+
+it("points at values that Docker accepts, but that can't work", () => {
+	const text = `${WEB}    volumes:
+      - d:/data #!
+      - ./d:/other
+      - C:/site:/site
+    deploy:
+      placement:
+        constraints:
+          - node.labels.db == true
+          - node.label.db == true #!
+          - Node.Role != manager
+          - node.name != wrk1 #!
+        preferences:
+          - spread: node.labels.zone
+          - spread: zone #!
+`;
+	const found = manager()
+		.check(text)
+		.filter((finding) => finding.kind === 'misread');
+	expect(found.map(({ line }) => line)).toEqual(markedLines(text));
+	expect(found.map(({ word }) => word)).toEqual(['d', 'node.label.db', 'node.name', 'zone']);
+});
