@@ -149,3 +149,21 @@ looked-too-early:
 output-lacks-result:
   en: The output didn't show what this step is about. Compare your command with the step's, and run it again.
   zh-CN: 刚才的输出里没有这一步要看的内容。对照这一步给出的命令，再执行一次。
+
+look-again-later:
+  en: It's too early to see the result. Finish the earlier part of this step, wait until it has taken effect, and then look again.
+  zh-CN: 现在还看不到结果。先完成这一步前面的操作，等它生效之后再看一次。
+
+other-error:
+  en: Your command failed for another reason than the one this step is about. Check its spelling, and run it again.
+  zh-CN: 命令失败了，但不是这一步要演示的原因。检查拼写，再执行一次。
+
+label-constraint-misspelled:
+  when: services.{service}.constraints.exists(c, c.matches('(?i)^(nodes?[.])?lab') && !c.matches('(?i)^node[.]labels[.]'))
+  en: A constraint of `{service}` is misspelled, so no node can meet it. A label's key starts with `node.labels.`, with an s. Correct it, and redeploy.
+  zh-CN: "`{service}` 的一条约束拼错了，没有节点能满足它。标签要以 `node.labels.` 开头，labels 带 s。改正后重新部署。"
+
+volume-read-as-drive:
+  when: services.{service}.mounts.exists(m, m.target.matches('^[a-zA-Z]:'))
+  en: Docker reads a single letter before a colon as a Windows drive, so the task can't start. Give the volume a longer name, and redeploy.
+  zh-CN: Docker 把冒号前的单个字母当成了 Windows 盘符，所以任务无法启动。给卷换一个长一点的名字，再重新部署。

@@ -18,6 +18,8 @@ export const SAMPLES = {
 		'incident-complaints-at-every-release',
 		'incident-no-leader'
 	],
+	/** Lessons whose commands are run too early or mistyped, to find false ticks. */
+	slipped: ['deep-dive-networks', 'quick-start-pitfalls'],
 	/** Lessons that are played in the page, besides the Raspberry Pi lesson. */
 	played: ['ship-changes'],
 	/** Lessons that are read in every size. */

@@ -4,21 +4,17 @@
 // says about containers and ports must be true on the machines themselves, and what it says about the learner must have
 // happened since the step began. `LESSON=id,id` plays only some lessons, and `PRINT=1` shows what's done and ticked.
 import { afterAll, expect, test } from 'vitest';
-import {
-	checksOf,
-	lineOf,
-	type Attempt,
-	type Check,
-	type Lesson,
-	type LessonCommand
-} from '../../src/core/lesson/lesson-types.ts';
+import { checksOf, lineOf, type Attempt, type Lesson, type LessonCommand } from '../../src/core/lesson/lesson-types.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
+import { SAMPLES } from '../tiers.ts';
 import { claimsOf, falseClaims } from './claims.ts';
 import { isChosen } from './chosen.ts';
+import { findFalseTicks, isAboutLearner } from './false-ticks.ts';
 import { guidedLessons } from './guided.ts';
 import { courseLesson } from './course.ts';
 
 const tally = { lessons: 0, goals: 0, ticks: 0, claims: 0, evidence: 0, early: 0, finished: 0, steps: 0 };
+let slips = 0;
 
 /** A learner, and everything they've typed since the step began. */
 class Learner {
@@ -69,13 +65,6 @@ class Learner {
 	}
 }
 
-/** What they mustn't have done doesn't count. A name from `define` is in parentheses here. */
-function isAboutLearner({ that }: Check): boolean {
-	return /(?<!!\(?)\b(programs|requests|commands|classic\.(refused|answers))\.|(?<!!\(?)\b(ran|runs|successes)\(/.test(
-		that
-	);
-}
-
 const { files } = guidedLessons();
 const lessons = files.filter(({ id, language }) => language === 'en' && isChosen(id)).map(courseLesson);
 
@@ -109,7 +98,21 @@ test.each(lessons)('$id: a learner who mixes up commands', (lesson) => {
 	expect(learner.problems).toEqual([]);
 });
 
+/** These goals only say that something has answered, and it has, whatever became of the answer. */
+const TRUE_ANYWAY = ['quick-start-pitfalls restart, goal 1: mistyped', 'ship-images registry, goal 2: mistyped'];
+const slipped = files
+	.filter(({ id, language }) => language === 'en' && isChosen(id, SAMPLES.slipped))
+	.map(courseLesson);
+
+test.each(slipped)('$id: a look that is too early or mistyped ticks nothing', (lesson) => {
+	const found = findFalseTicks(lesson);
+	slips += found.slips;
+	expect(found.falseTicks.filter((one) => !TRUE_ANYWAY.some((known) => one.startsWith(known)))).toEqual([]);
+	if (SAMPLES.slipped.includes(lesson.id)) expect(found.slips).toBeGreaterThan(0);
+});
+
 afterAll(() => {
+	console.log(`${slips} looks in ${slipped.length} lessons were too early, mistyped, or lacked an earlier command.`);
 	console.log(
 		`${tally.lessons} lessons with ${tally.goals} goals, ticked ${tally.ticks} times. ${tally.claims} claims about containers and ports and ${tally.evidence} about the learner were compared with what had happened. The learner who mixes up commands finished ${tally.finished} of ${tally.steps} steps.`
 	);

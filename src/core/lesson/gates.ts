@@ -1,5 +1,6 @@
 import type { Fence } from './fence.ts';
 import type { Step } from './lesson-types.ts';
+import { checkedExpression } from './read-expression.ts';
 
 /** What has to happen before the rest of a step is shown. */
 export type Awaited =
@@ -8,6 +9,8 @@ export type Awaited =
 	| { type: 'goals' }
 	/** The command or fault in the block with this index has run. */
 	| { type: 'command'; block: number }
+	/** This expression has been true. If it isn't when the goals are reached, the page asks for the command or fault in `block`. */
+	| { type: 'result'; that: string; block: number }
 	/** The page has said how the prediction in this block turned out. */
 	| { type: 'prediction'; block: number }
 	/** The learner has gone back in time, and started a branch there. */
@@ -19,14 +22,14 @@ export interface Gate {
 	awaited: Awaited;
 }
 
-const ALLOWED = '`goals`, `goal 1`, `command`, `prediction` or `branch`';
+const ALLOWED = '`goals`, `goal 1`, `command`, `prediction`, `branch`, or `that` and an expression';
 
 export function readGate(fence: Fence): void {
 	const { step } = fence;
 	(step.gates ??= []).push({ from: step.blocks.length, awaited: awaitedIn(fence) });
 }
 
-function awaitedIn({ step, words, text, line, fail }: Fence): Awaited {
+function awaitedIn({ step, words, text, line, fail, yaml }: Fence): Awaited {
 	const said = [...words, text].join(' ').trim();
 	const above = (what: string, ...types: string[]): number => {
 		const block = step.blocks.findLastIndex(({ type }) => types.includes(type));
@@ -35,6 +38,14 @@ function awaitedIn({ step, words, text, line, fail }: Fence): Awaited {
 	if (said === 'goals' || said === 'branch') return { type: said };
 	if (said === 'command') return { type: said, block: above('the command or fault', 'command', 'fault') };
 	if (said === 'prediction') return { type: said, block: above('the prediction', 'predict') };
+	if (/^that\s/.test(said)) {
+		const that = checkedExpression(
+			said.slice('that'.length).trim(),
+			(problem) => fail(line, problem),
+			yaml.definitions
+		);
+		return { type: 'result', that, block: above('the result of the command or fault', 'command', 'fault') };
+	}
 	const number = /^goal\s+([1-9]\d*)$/.exec(said)?.[1];
 	if (!number) return fail(line, `\`after\` has to say what the rest of the step waits for: ${ALLOWED}.`);
 	return { type: 'goal', index: Number(number) - 1 };

@@ -210,6 +210,10 @@ export function predictionsOf(step: Step): Prediction[] {
 	return step.blocks.filter((block) => block.type === 'predict');
 }
 
+/** The expressions that parts of a step wait for. */
+export const awaitedResultsOf = ({ gates = [] }: Step): string[] =>
+	gates.flatMap(({ awaited }) => (awaited.type === 'result' ? awaited.that : []));
+
 /** The commands that a step shows, in order. */
 export function commandsOf(step: Step): LessonCommand[] {
 	return step.blocks.flatMap((block) => (block.type === 'command' ? [block.command] : []));

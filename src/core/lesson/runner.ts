@@ -1,13 +1,13 @@
 import type { ClusterView, SeenEvent } from '../view/cluster.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { Order } from '../world/outside/visitors-order.ts';
-import { evaluateCheck, type CheckResult } from './check.ts';
+import { evaluateCheck, holds as isTrue, type CheckResult } from './check.ts';
 import { snapshotAtStart } from './earlier-steps.ts';
 import { Evidence } from './evidence.ts';
 import type { FileWatch } from './files/file-watch.ts';
 import type { Belongings } from './incident/belongings.ts';
 import { momentOf, type MomentName } from './incident/incident.ts';
-import { checksOf, predictionsOf, type Lesson, type Step } from './lesson-types.ts';
+import { awaitedResultsOf, checksOf, predictionsOf, type Lesson, type Step } from './lesson-types.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 import { TEST_MARKS } from './test-marks.ts';
 import { isJudged, isKnown, judge, type Verdict } from './verdict.ts';
@@ -32,6 +32,8 @@ export interface StepState {
 	checks: CheckState[];
 	/** How the step's predictions turned out, in order; undefined as long as the run hasn't given the answer. */
 	verdicts: (Verdict | undefined)[];
+	/** The expressions of the step's `after` fences that have been true. */
+	results?: string[];
 	/** All goals are reached; a step without goals is done once it has been visited. */
 	done: boolean;
 	/** A command has finished, or a file has changed, since the step began. Before that, there's no point in saying what's missing. */
@@ -216,7 +218,8 @@ export class LessonRunner {
 		const step = this.current;
 		const checks = checksOf(this.step);
 		const predictions = predictionsOf(this.step);
-		const isAsked = predictions.some((one, i) => !step.verdicts[i] && isJudged(one));
+		const awaited = awaitedResultsOf(this.step).filter((that) => !step.results?.includes(that));
+		const isAsked = awaited.length > 0 || predictions.some((one, i) => !step.verdicts[i] && isJudged(one));
 		// Later steps are free to change what this one has achieved.
 		const isLeft = this.state.steps[this.state.current + 1]?.visited ?? !checks.some(({ holds }) => holds);
 		if (step.done && (isLeft || checks.length === 0) && !isAsked) return this.onChange();
@@ -238,6 +241,7 @@ export class LessonRunner {
 		const passed = step.checks.map((check) => check.passed);
 		step.done = passed.every(Boolean);
 		if (step.done && !isLeft) this.noteLosses(now, before);
+		for (const that of awaited) if (isTrue(that, now, before)) step.results = [...(step.results ?? []), that];
 		predictions.forEach((one, i) => {
 			if (!step.verdicts[i] && isKnown(one, passed, now, before) && this.hasWaited(`${step.id}/${i}`, one.afterMs))
 				step.verdicts[i] = judge(one, now, before);

@@ -4,6 +4,8 @@ import type { Action } from '../../../src/core/lesson/lesson-types.ts';
 import { Guided } from '../../app/page/state/guided.ts';
 import type { Checker } from './checked-play.ts';
 
+const INTERRUPTED = 130;
+
 function isHidden(learner: Guided, action: Action): boolean {
 	learner.answer();
 	const { step, open } = learner.guide;
@@ -39,6 +41,16 @@ export const guide: Checker = (play) => {
 			const isShown = waitWhile(() => isHidden(learner, action), 120);
 			expect.soft(isShown, `the page shows ${JSON.stringify(action)}`).toBe(true);
 			if (hasCopy()) learner.play.attempt({ actions: [action] });
+		},
+		afterAction(action) {
+			const { world, runner } = learner.play;
+			if (action.type !== 'command') return;
+			const cards = runner.step.blocks
+				.filter((block) => block.type === 'command')
+				.filter(({ command }) => command.text === action.text && command.node === action.node);
+			if (cards.length === 0 || [0, INTERRUPTED].includes(world.view.commands.at(-1)?.code ?? 0)) return;
+			const isMarked = cards.some(({ isMeantToFail }) => isMeantToFail);
+			expect.soft(isMarked, `${runner.step.id}: \`${action.text}\` fails, so its fence needs \`fails\``).toBe(true);
 		},
 		afterStep(index) {
 			const step = steps[index]!;

@@ -148,7 +148,7 @@ export class Guide {
 		if (this.isAsked) return { kind: 'question' };
 		if (!this.isDone || this.undone.length > 0) return undefined;
 		if (leftOver?.running) return { kind: 'running', command: leftOver.running };
-		if (hold && 'awaited' in hold && hold.awaited.type !== 'branch') return this.todoBeforeMore();
+		if (hold && 'awaited' in hold && hold.awaited.type !== 'branch') return this.todoBeforeMore(hold.awaited);
 		if (!this.isSettled && checksOf(this.step).length > 0) return { kind: 'result' };
 		// What the step doesn't show is typed for the learner when they go on.
 		const action = leftOver?.actions.find((one) => one.type === 'fault' || this.shows(one));
@@ -200,6 +200,8 @@ export class Guide {
 				return state?.checks[awaited.index]?.wasReached ?? state?.checks[awaited.index]?.passed ?? false;
 			case 'goals':
 				return this.isDone;
+			case 'result':
+				return state?.results?.includes(awaited.that) ?? false;
 			case 'command':
 				return this.acted.some((index) => index >= awaited.block);
 			case 'prediction': {
@@ -211,8 +213,8 @@ export class Guide {
 	}
 
 	/** What brings the text that's held back. */
-	private todoBeforeMore(): Todo {
-		const block = this.nextAct?.block;
+	private todoBeforeMore(awaited: Awaited): Todo {
+		const block = awaited.type === 'result' ? this.step.blocks[awaited.block] : this.nextAct?.block;
 		const running = this.commands.find(({ code }) => code === undefined);
 		if (running) return { kind: 'running', command: running };
 		if (block?.type === 'command') return { kind: 'run', action: { type: 'command', ...block.command } };

@@ -1,6 +1,6 @@
 // Goals name the files that they read, so only those have to be watched.
 import type { FilePlace } from '../../world/file-inputs.ts';
-import { checksOf, predictionsOf, type Lesson } from '../lesson-types.ts';
+import { awaitedResultsOf, checksOf, predictionsOf, type Lesson } from '../lesson-types.ts';
 import type { Fail } from '../yaml-block.ts';
 import { placeOf } from './file-names.ts';
 
@@ -30,6 +30,7 @@ export function filesOfGoals({ steps, cluster, incident }: Lesson, fail: Fail): 
 	read(steps[0]!.line, [incident?.symptom]);
 	for (const { line, when } of incident?.remarks ?? []) read(line, [when]);
 	for (const step of steps) {
+		read(step.line, awaitedResultsOf(step));
 		for (const { line, that, while: moment, progress, else: reasons } of checksOf(step))
 			read(line, [that, moment, progress?.reached, progress?.wanted, ...reasons.map(({ when }) => when)]);
 		for (const { reveal, choices } of predictionsOf(step))

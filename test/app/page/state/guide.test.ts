@@ -185,3 +185,33 @@ it("a goal's count only tells something once it has moved", () => {
 	learner.type('mgr1', CREATE);
 	expect(learner.guide.state?.checks[0]).toMatchObject({ hasMoved: true, progress: { reached: 4 } });
 });
+
+it('asks a learner who looked too early to look again, and only then explains the output', () => {
+	const look = 'docker service ls';
+	const result = fence('after', `that printed('${look}', 'web*1/1')`);
+	const learner = begin(create, fence('console', `mgr1$ ${look}`), result, 'B', isRunning);
+	learner.type('mgr1', look, 1);
+	learner.type('mgr1', CREATE, 40);
+	expect(textOf(learner)).toBe('');
+	expect(learner.guide.todo).toMatchObject({ kind: 'run', action: { text: look } });
+	learner.type('mgr1', look, 1);
+	expect([textOf(learner), learner.guide.isOver]).toEqual(['B', true]);
+});
+
+it('only counts what was run while the condition of a goal was true', () => {
+	const learner = begin(
+		fence('console', 'mgr1$ docker node ls'),
+		fence('check', 'goal: G', 'while: 4789 in machines.wrk1.blocked', "that: printed('docker node ls', 'wrk1*Ready')")
+	);
+	const isDoneAfter = (line: string): boolean => {
+		learner.type('mgr1', line, 1);
+		return learner.guide.isDone;
+	};
+	expect(isDoneAfter('docker node ls')).toBe(false);
+	learner.fault('block wrk1 4789');
+	expect(isDoneAfter('docker node ls -q')).toBe(false);
+	learner.fault('heal');
+	expect(isDoneAfter('docker node ls')).toBe(false);
+	learner.fault('block wrk1 4789');
+	expect(isDoneAfter('docker node list | grep wrk1')).toBe(true);
+});
