@@ -58,7 +58,7 @@ describe('what an author can get wrong is told with file, line and what is allow
 		[
 			'an unknown key of a check',
 			`${HEAD}## Step {#one}\n${fence('check', 'goal: x', 'than: "true"')}`,
-			'lessons/a-lesson/en.md:11: unknown key `than`. Did you mean `that`? Allowed: goal, that, else, within, progress, holds, test.'
+			'lessons/a-lesson/en.md:11: unknown key `than`. Did you mean `that`? Allowed: goal, that, while, else, within, progress, holds, test.'
 		],
 		[
 			'a check that is no expression',
