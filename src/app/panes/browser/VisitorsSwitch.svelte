@@ -11,7 +11,8 @@
 	let { session, site }: { session: Session; site: string } = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.web.visitors);
-	const bare = (address: string): string => address.replace(/^https?:\/\/|\/$/g, '');
+	/** A site's host or port, without its scheme and path. */
+	const hostOf = (address: string): string => address.replace(/^https?:\/\//, '').split('/')[0] || '80';
 	// The count moves on together with the strip's, so that both show the same number.
 	let second = $derived.by(() => {
 		const {
@@ -27,7 +28,10 @@
 		return [...session.facts.cluster.visitors.values()].filter(({ everyMs }) => everyMs > 0);
 	});
 	/** The visitors of the page in view. Those of other sites have their own strips. */
-	let counted = $derived(coming.length === 1 ? coming : coming.filter((one) => bare(one.site) === bare(site)));
+	let counts = $derived.by(() => {
+		const own = coming.find((one) => one.site === site) ?? coming.find((one) => hostOf(one.site) === hostOf(site));
+		return own && visitCounts([own]);
+	});
 
 	function toggle(): void {
 		const machine = [...session.facts.cluster.machines.values()].find(({ power, paused }) => power === 'on' && !paused);
@@ -38,8 +42,7 @@
 </script>
 
 <span class="visitors">
-	{#if counted.length > 0 && CLUSTER_WORDS[settings.language].now}<span
-			>{WORDS[settings.language].visitors.count(visitCounts(counted))}</span
+	{#if counts && CLUSTER_WORDS[settings.language].now}<span>{WORDS[settings.language].visitors.count(counts)}</span
 		>{/if}
 	<button class="button small" onclick={toggle}>{coming.length > 0 ? t.stop : t.send}</button>
 </span>
