@@ -78,9 +78,10 @@ export function calledIn({ boxes, hasVisitors }: AppViewModel, key: string, lang
 function failureOf({ failure, failed, isFailing, from, to }: AppLink, view: AppViewModel, language: Language): string {
 	if (!failure) return '';
 	const { app, space } = WORDS[language];
-	const [sender, receiver] = [from, to].map((key) => view.boxes.find((box) => box.key === key));
-	if (!isFailing) return app.earlier(failure, failed, receiver?.name ?? failure.name);
-	return `${app.failure(failure, sender!, receiver)}${space}${app.outcome(failure)}`;
+	const receiver = to === '' ? failure.name : calledIn(view, to, language);
+	if (!isFailing) return app.earlier(failure, failed, receiver);
+	const why = [app.reason(failure), failure.network].filter(Boolean).join(space);
+	return app.failure(app.link(calledIn(view, from, language), receiver), why, app.failed(failure.count, failure.total));
 }
 
 /** What's worth saying about the application, the most important first. */
@@ -110,10 +111,8 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 	const causes = [
 		...view.links.flatMap(({ from, to, isFailing, failure }) => {
 			const ends = [from, to].flatMap((key) => serviceOf(key) ?? []);
-			if (isFailing && failure?.worker && ends.length > 1) return words.onWorker(ends[0]!.name, failure.worker);
 			return isFailing && failure?.why === 'refused login' ? secretsOf(ends, language) : [];
 		}),
-		...services.flatMap((box) => leftData(box, language)),
 		...ambiguous(view, language)
 	];
 	const isUnlinked = ({ key }: AppBox): boolean => !view.links.some(({ from, to }) => from === key || to === key);
@@ -141,17 +140,6 @@ function secretsOf(boxes: readonly AppBox[], language: Language): string[] {
 		return secrets.length > 0 ? app.hasSecrets(name, secrets) : [];
 	});
 	return sentences.length > 0 ? [sentences.join(space)] : [];
-}
-
-/** It's using an empty volume, while another one has data. */
-function leftData({ name, belongings }: AppBox, language: Language): string[] {
-	const { app, volumes } = WORDS[language];
-	const all = belongings.flatMap(({ volume }) => volume ?? []);
-	const filled = all.filter(({ hasData, content }) => hasData && content.rows !== 0);
-	if (filled.some(({ users }) => users.length > 0)) return [];
-	const empty = all.find(({ users }) => users.length > 0);
-	const left = filled.find((one) => one.name === empty?.name) ?? filled[0];
-	return empty && left ? [app.leftData(name, empty.machine, left.machine, volumes.content(left.content))] : [];
 }
 
 /** One name has led to several services. */

@@ -3,6 +3,7 @@
 // INCIDENT/CAUSE takes the debrief of any cause. WINDOW=1366x768, LOCALE=zh-CN and THEME=dark change the page.
 import { join, resolve } from 'node:path';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
+import { holds } from '../../../src/core/lesson/check.ts';
 import { arrivalIn, MOMENTS } from '../../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
@@ -10,6 +11,7 @@ import { KEEP_NAMES, launchChromium, serveStatic } from '../../harness/static-si
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { SITUATIONS, type Situation } from './situations.ts';
 
+const SYMPTOM_MS = 30_000;
 const READING_MS = 10_000;
 /** After the goals are reached. */
 const LOOKING_MS = 3000;
@@ -24,6 +26,10 @@ function recordingOf({ at, isUnsolved }: Omit<Situation, 'answer'>): Recording {
 		if (!causes.includes(name!)) throw new Error(`${id} has these causes: ${causes.join(', ')}`);
 		const play = new LessonPlay(variants[causes.indexOf(name!)]!);
 		play.begin();
+		play.until(() => {
+			const { now, before } = play.runner.snapshots();
+			return holds(play.lesson.incident!.symptom, now, before);
+		}, SYMPTOM_MS);
 		play.until(() => false, READING_MS);
 		const recording = play.world.recording();
 		const { inputs, end } = recording;

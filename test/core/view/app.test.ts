@@ -46,6 +46,14 @@ describe('the App diagram', () => {
 		expect(failing(story.do('docker service rollback -d blog', 45))).toEqual([]);
 	});
 
+	it('calls a link to a published port by its address, and not by the site that visitors asked for', () => {
+		const story = Story.swarm(1, 0)
+			.do('docker run -d -p 3306:3306 -e MARIADB_ROOT_PASSWORD=x mariadb:11.4')
+			.do('docker run -d --name blog -p 80:80 -e WORDPRESS_DB_HOST=10.0.0.1 wordpress:6.8', 90)
+			.do("curl -H 'Host: blog.test' 10.0.0.1", 5);
+		expect(linksOf(story).flatMap(({ names }) => names)).toEqual(['10.0.0.1:3306']);
+	});
+
 	it("keeps an incident's secret, and what managers can't know", () => {
 		const { view } = blog().do(`docker service update -d ${ROTATE} blog`).do('visitors 80', 5).world;
 		expect(appTwin(appView(view), 'en').sentence).toContain('blog has the secret pw_v2. db has the secret pw_v1.');

@@ -1,6 +1,5 @@
 import type { HopFailure } from '../../../core/trace-events.ts';
 import type { AppFailure } from '../../../core/view/app-traffic.ts';
-import type { AppBox } from '../../../core/view/app.ts';
 import type { Words } from '../../en/cluster.ts';
 import { list, listSome } from './phrases.ts';
 
@@ -26,9 +25,6 @@ const REASONS: Record<HopFailure, string> = {
 const reason = ({ why, status, network }: AppFailure): string =>
 	network ? '用错了网络' : why === 'status' ? `${REASONS.status} ${status}` : REASONS[why];
 
-const isOn = ({ name, networks }: AppBox): string =>
-	networks.length > 0 ? `${name} 只接入了 ${list(networks)}` : `${name} 没有接入任何网络`;
-
 export const app: Words['app'] = {
 	name: '应用图',
 	empty: { title: '还没有服务', text: '可以启动一个应用的所有服务。' },
@@ -45,56 +41,13 @@ export const app: Words['app'] = {
 	failed: (n, all) => (n === all ? `${n} 次失败` : `${n}/${all} 次失败`),
 	link: (from, to) => `${from} → ${to}`,
 	reason,
-	failure({ why, name, port, machine, network, status, site }, sender, receiver) {
-		const from = sender.name ? `${sender.name} ` : '客户端';
-		const to = receiver?.name ?? (machine || name);
-		switch (why) {
-			case 'closed':
-				return `${machine} 的 ${port} 端口没有开放。`;
-			case 'no task':
-				return `${to} 没有正在运行的任务，无法处理请求。`;
-			case 'unreachable':
-				return `发往 ${receiver?.name ?? name} 的请求到不了 ${machine}。`;
-			case 'not listening':
-				return `${to} 正在运行，但里面没有程序监听 ${port} 端口。`;
-			case 'overlap':
-				return `${from} 连不上地址为 ${name} 的机器：它所在的覆盖网络用了同一个网段。`;
-			case 'too large':
-				return `${machine} 上的 ${to} 可以连上，但较大的数据包在机器之间丢失了。`;
-			case 'ended':
-				return `请求发给了 ${to} 一个已经停止的容器。`;
-			case 'no common network':
-				return `${from}连不上 ${to}：${receiver && sender.kind === 'service' ? `${isOn(sender)}，而 ${isOn(receiver)}` : '两者不在同一个网络里'}。`;
-			case 'unknown name':
-				return `${from}要连接“${name}”，但它所在的网络里没有这个名称。`;
-			case 'no route':
-				return network
-					? `${from}想通过 ${network} 连接 ${to}，但 ${isOn(sender)}。`
-					: `${from}正在连接 ${name}，但这个地址没有响应。`;
-			case 'no proxy route':
-				return `${receiver ? `${to} 的标签里写了路由，但 ` : ''}${from}没有 ${name} 的路由。`;
-			case 'no server':
-				return `${from}没有能处理 ${name} 的后端。`;
-			case 'refused login':
-				return `${from}连上了 ${to}，但用户名或密码被拒绝。`;
-			case 'status':
-				return `${to} ${site && `对 ${site} `}返回了 ${status} 错误。`;
-			case 'content':
-				return `${to} 有响应，但不是${site && ` ${site} 的`}访客想看的页面。`;
-			case 'no answer':
-				return `发往 ${to} 的请求没有得到响应。`;
-		}
-	},
-	outcome: ({ count, outcome, why }) =>
-		`${count} 次请求失败${outcome >= 400 && why !== 'status' ? `，状态码 ${outcome}` : ''}。`,
+	failure: (link, why, counts) => `${link}：${why}（${counts}）。`,
 	earlier: (failure, n, to) =>
 		`此前有 ${n} 次发往 ${to} 的请求失败（${n > failure.count ? '最后一次：' : ''}${reason(failure)}）。`,
 	hasSecrets: (name, secrets) => `${name} 使用的 secret 是 ${listSome(secrets).trimEnd()}。`,
-	onWorker: (name, machine) => `${name} 运行在工作节点 ${machine} 上，而只有管理节点才能列出服务和标签。`,
 	short: ({ name, running, wanted, error }) => `${name} 需要 ${wanted} 个任务，${running} 个正在运行：“${error}”。`,
 	apart: (from, to) => `按照配置，${from.name} 要连接 ${to.name}，但两者不在同一个网络里。`,
 	ambiguous: (from, name, all) => `${from} 发往 ${name} 的请求到了不同的服务：${listSome(all).trimEnd()}。`,
-	leftData: (name, here, there, content) => `${name} 在 ${here} 上的卷里没有数据，${there} 上的旧卷里还有 ${content}。`,
 	update: {
 		updating: (name) => `${name} 正在更新，部分任务可能还在使用旧配置。`,
 		paused: (name) => `${name} 的更新已暂停，部分任务可能还在使用旧配置。`,

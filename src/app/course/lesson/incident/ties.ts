@@ -10,7 +10,7 @@ export function marksOf({ kind, name, errors }: Tag, diagram: Element, cluster: 
 		return all(`:is([data-mark^=node], [data-mark^=manager], [data-mark^=worker])[data-machine="${CSS.escape(name)}"]`);
 	const store = cluster.bestStore();
 	const id = [...(store?.services.values() ?? [])].find((service) => service.name === name)?.id;
-	const failed = all('[data-task]:is([data-state=failed], [data-state=rejected])').filter(
+	const tasks = all('[data-task]').filter(
 		(mark) =>
 			mark.getAttribute('data-machine') === errors[0]?.machine &&
 			store?.tasks.get(mark.getAttribute('data-task')!)?.serviceId === id
@@ -19,7 +19,7 @@ export function marksOf({ kind, name, errors }: Tag, diagram: Element, cluster: 
 	const lives = all(`.chart:has([data-mark="service ${id}"]) [data-mark^=task]`).sort(
 		(a, b) => a.getBoundingClientRect().bottom - b.getBoundingClientRect().bottom
 	);
-	return [...failed.slice(-1), ...lives.slice(-1), ...all(`[data-mark="service ${id}"]`)];
+	return [...tasks.slice(-1), ...lives.slice(-1), ...all(`[data-mark="service ${id}"]`)];
 }
 
 /** Whether one of the marks already shows this text, however it's wrapped. */
