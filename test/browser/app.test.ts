@@ -12,7 +12,9 @@ it('shows with the key 6 where requests fail, folds a stack by keyboard, and say
 	const app = page.locator('.focus .app');
 	const link = app.locator('[data-link="service shop_blog > service shop_db"]');
 	await expect.poll(() => link.textContent()).toContain('Login refused');
-	expect(await app.locator('[data-box=shop_blog]').textContent()).toContain('db_password_v2');
+	expect(await app.locator('[data-box=shop_blog] .setting').allTextContents()).toEqual([
+		expect.stringContaining('db_password_v2')
+	]);
 	await app.locator('.dot.reply').first().waitFor();
 	expect(await labelFaults(page)).toEqual([]);
 	expect(await axe(page)).toEqual([]);
@@ -29,7 +31,7 @@ it('shows with the key 6 where requests fail, folds a stack by keyboard, and say
 
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+x');
-	expect(await page.locator('.focus .twin').textContent()).toContain("doesn't accept its user name or password");
+	expect(await page.locator('.focus .twin').textContent()).toContain('From shop_blog to shop_db: Login refused');
 });
 
 it.each(['app', 'ingress'] as const)('%s goes on counting while all visitors are served', async (name) => {

@@ -49,11 +49,13 @@ export function appPicture(deployment: Run, stackText: string): AppViewModel {
 			stack: shown(box.stack),
 			image: box.image.startsWith('stand-in/') ? '' : shown(box.image),
 			error: '',
+			settings: [],
+			blockedPorts: [],
 			updateState: '',
 			tasks: box.tasks.map((task) => ({ ...task, name: withoutStack({ name: task.name, stack: box.stack }) })),
 			ports: all(box.ports),
 			networks: all(box.networks),
-			belongings: box.belongings.map(({ volume, ...one }) => ({
+			belongings: box.belongings.map(({ volume, isSuspect: _, ...one }) => ({
 				...one,
 				name: shown(one.name),
 				...(volume && {

@@ -65,11 +65,6 @@ export interface Attached {
 	seq: number | undefined;
 }
 
-/** Sides are called A, B and so on, as in the Raft diagram. */
-export function letterOf(side: number): string {
-	return String.fromCharCode(65 + side);
-}
-
 export function networksView(view: ClusterView, shapeOf: ShapeOf): NetworksViewModel {
 	const store = view.bestStore();
 	const { columns, inSwarm, isOld } = replicasView(view, shapeOf);

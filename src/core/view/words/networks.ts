@@ -1,5 +1,10 @@
 import type { Attached, NetworkMark, NetworkService } from '../networks.ts';
 
+/** Sides are called A, B and so on, as in the Raft diagram. */
+export function letterOf(side: number): string {
+	return String.fromCharCode(65 + side);
+}
+
 interface Table {
 	caption: string;
 	head: string[];

@@ -1,4 +1,3 @@
-import { letterOf } from '../../../core/view/networks.ts';
 import { MOST_NODES, type NetworksWords } from '../../../core/view/words/networks.ts';
 import { count, list } from './phrases.ts';
 

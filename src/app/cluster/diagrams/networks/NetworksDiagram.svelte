@@ -4,7 +4,8 @@ from it. Containers on the same line can reach each other, so a split network ha
 with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 -->
 <script lang="ts">
-	import { letterOf, type Attached, type NetworkMark, type NetworksViewModel } from '../../../../core/view/networks.ts';
+	import type { Attached, NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
+	import { letterOf } from '../../../../core/view/words/networks.ts';
 	import { attachedTo, networksTwin, optionsOf, stateOf } from '../../../../core/view/networks-twin.ts';
 	import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
 	import { WORDS } from '../../../../core/view/words/words.ts';
