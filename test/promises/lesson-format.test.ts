@@ -146,7 +146,7 @@ const SWARM_MODE: readonly Row[] = [
 			'services.set.reserved.cpus == 0.25 && services.set.reserved.memory == 0 && services.set.limit.memory == 1024',
 			"services.set.healthcheck == 'true' && tasks.exists(t, t.service == 'set' && t.health == 'healthy')",
 			"services.set.order == 'start-first' && services.set.onFailure == 'rollback' && services.set.monitor == 6",
-			"services.set.grace == 60 && services.set.stopSignal == 'SIGINT' && services.set.restart == 'on-failure'",
+			"services.set.grace == 60 && services.set.stopSignal == 'SIGINT' && services.set.maxAttempts == 0 && services.set.restart == 'on-failure'",
 			"services.set.logOptions == {'max-size': '1m'} && services.set.stack == '' && services.a_a.stack == 'a'"
 		]
 	],
