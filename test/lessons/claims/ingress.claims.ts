@@ -48,6 +48,11 @@ function tap({ net, sim, view }: World): Wire[] {
 		wires.push(wire);
 		try {
 			const connection = yield* connect(from, to, key, timeoutMs, passage);
+			// A plain connection counts as soon as it's accepted.
+			const isPlain = view.commands.some(
+				({ line, code }) => code === undefined && /(^|; )(nc|telnet|redis-cli) /.test(line)
+			);
+			if (isPlain && view.visitors.size === 0) Object.assign(wire, { state: 'answered', answeredAt: sim.now });
 			const hear = (text: string | undefined): string | undefined => {
 				if (text && !text.startsWith('\x16')) {
 					wire.state = 'answered';
