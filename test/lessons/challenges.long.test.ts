@@ -145,3 +145,12 @@ it('continues saved machines and links of a lesson that has moved to other addre
 	const opened = await unpackSession(link, () => Promise.resolve(lessonRecording(moved)));
 	expect(opened.recording.cluster.network).toBe('10.0.0.');
 });
+
+it.each([
+	['a state', SURVIVES, 15],
+	['a command', SURVIVES.replace('docker kill $(docker ps -q)', 'sleep 3; false'), 3]
+])('knows when the test of %s failed, so that "Watch why" can stop there', (_, goal, seconds) => {
+	const play = type(begin(lessonOf(RUNS, goal)), FRAGILE);
+	expect(play.untilDone()).toBe(false);
+	expect(Math.floor((play.failure!.at - play.failure!.from) / 1000)).toBe(seconds);
+});

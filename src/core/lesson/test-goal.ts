@@ -37,7 +37,7 @@ export function* settle(runner: LessonRunner, machines: Machines): Play<void> {
 }
 
 /**
- * Runs a goal's `test` and waits for the goal to hold. Returns why it doesn't and when that showed, or nothing.
+ * Runs a goal's `test` and waits for the goal to hold. Returns why it doesn't, or nothing.
  * @param played an empty list, which gets the test's lines with their results
  */
 export function* testGoal(
@@ -45,7 +45,7 @@ export function* testGoal(
 	runner: LessonRunner,
 	machines: Machines,
 	played: Played[] = []
-): Play<{ say: string; test: TestFacts; at: number } | undefined> {
+): Play<{ say: string; test: TestFacts; at: number | undefined } | undefined> {
 	const start = runner.snapshots().now;
 	const commands: EndedCommand[] = [];
 	for (const action of check.test ?? []) {
@@ -69,7 +69,7 @@ export function* testGoal(
 			return {
 				say,
 				test: seen.test,
-				at: failedAt(check, seen.test, commands, runner.view) ?? Math.round(now.time * 1000)
+				at: failedAt(check, seen.test, commands, runner.view)
 			};
 		yield* machines.wait(LOOK_MS);
 		yield;
@@ -90,7 +90,6 @@ function failedAt(
 ): number | undefined {
 	if (test.failed > 0 && that.includes('test.failed'))
 		return Math.max(...[...view.visitors.values()].map(({ lastFailure }) => lastFailure?.t ?? 0));
-	return /test\.(code|output)/.test(that)
-		? (commands.find(({ code }) => code !== 0) ?? commands.at(-1))?.at
-		: undefined;
+	if (test.code !== 0 && that.includes('test.code')) return commands.find(({ code }) => code !== 0)?.at;
+	return that.includes('test.output') ? commands.at(-1)?.at : undefined;
 }

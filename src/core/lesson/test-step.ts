@@ -26,19 +26,18 @@ export interface TestFailure {
 export function* testStep(runner: LessonRunner, machines: WorldMachines): Play<TestFailure | undefined> {
 	const checks = checksOf(runner.step);
 	const state = runner.state.steps[runner.state.current]!;
-	const now = (): number => Math.round(runner.snapshots().now.time * 1000);
 	const firstOpen = (): number => checks.findIndex(({ test }, i) => !test && !state.checks[i]!.passed);
-	const begun = now();
+	const begun = machines.now;
 	yield* machines.enter(TEST_MARKS.copy);
 	yield* settle(runner, machines);
 	if (!(yield* waitForGoals(runner.step, () => firstOpen() < 0, machines)))
-		return { goal: firstOpen(), say: state.checks[firstOpen()]!.say, from: begun, at: now(), played: [] };
+		return { goal: firstOpen(), say: state.checks[firstOpen()]!.say, from: begun, at: machines.now, played: [] };
 	for (const [goal, check] of checks.entries()) {
 		if (!check.test) continue;
-		const from = now();
+		const from = machines.now;
 		const played: Played[] = [];
 		const failure = yield* testGoal(check, runner, machines, played);
-		if (failure) return { goal, from, played, ...failure };
+		if (failure) return { goal, from, played, ...failure, at: failure.at ?? machines.now };
 	}
 	return undefined;
 }

@@ -18,6 +18,10 @@ export class WorldMachines implements Machines {
 		private readonly limitMs = COMMAND_LIMIT_MS
 	) {}
 
+	get now(): number {
+		return this.world.sim.now;
+	}
+
 	get cluster(): World['view'] {
 		return this.world.view;
 	}

@@ -43,6 +43,7 @@
 	}
 
 	.text {
+		flex: 1;
 		min-width: 0;
 		padding: 0 0.25rem 0 calc(0.5rem + var(--hang));
 		text-indent: calc(-1 * var(--hang));
