@@ -30,7 +30,7 @@
 		data-mark="node {mark.machine}"
 		data-machine={mark.machine}
 		data-seq={mark.seq}
-		role="graphics-symbol"
+		role="img"
 		aria-label={[words.machine.label(mark), ...details].join(words.comma)}
 	>
 		<NodeSheet {width} {height} look={nodeLook(mark)} />

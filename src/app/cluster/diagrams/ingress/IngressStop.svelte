@@ -49,7 +49,7 @@
 	data-port={kind === 'port' && !isAbsent ? stop.name : undefined}
 	data-machine={kind === 'client' ? undefined : machine}
 	data-seq={kind === 'client' ? flight?.seq : task?.seq}
-	role="graphics-symbol"
+	role="img"
 	aria-label={said.filter(Boolean).join(words.comma)}
 >
 	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked}
