@@ -23,7 +23,6 @@
 	import LiveDiagram from './LiveDiagram.svelte';
 	import { VIEWPOINTS } from './parts.ts';
 	import SideDiagrams from './SideDiagrams.svelte';
-	import ViewerNote from './ViewerNote.svelte';
 	import { pointedAt } from '../../simulation/session/pointing.ts';
 	import { scrollToMark } from './scroll-to-mark.ts';
 
@@ -165,7 +164,7 @@
 				{#if hasFaults && BREAKING.now}<BREAKING.now.BrokenButton {session} />{/if}
 			</DiagramBar>
 		{/if}
-		{#if viewer}<ViewerNote {session} {viewer} />{/if}
+		{#if viewer && VIEWPOINTS.now}<VIEWPOINTS.now.ViewerNote {session} {viewer} />{/if}
 	</div>
 	<div
 		class="area"

@@ -1,5 +1,4 @@
-import { letterOf } from '../../../core/view/words/networks.ts';
-import { MOST_NODES, type NetworksWords } from '../../../core/view/words/networks.ts';
+import { letterOf, MOST_NODES, type NetworksWords } from '../../../core/view/words/networks.ts';
 import { count, list } from './phrases.ts';
 
 const listSome = (names: readonly string[]): string =>
