@@ -67,7 +67,7 @@ export function findFalseTicks(lesson: Lesson): { slips: number; falseTicks: str
 		const earlier: Played[] = [];
 		for (const action of solutionOf(step)) {
 			const open = checksOf(step).flatMap((check, i) => (isAboutLearner(check) && !play.goals[i]!.passed ? i : []));
-			const intended = play.attempt({ actions: [action, { type: 'wait', ms: 1 }] })[0]!;
+			const intended = play.attempt({ actions: [action, { type: 'wait', ms: 20 }] })[0]!;
 			const ticked = open.filter((i) => play.goals[i]!.passed);
 			const slips = ticked.length > 0 && action.type === 'command' && isLook(intended) ? slipsOf(earlier, action) : [];
 			for (const { name, actions, look } of slips) {
