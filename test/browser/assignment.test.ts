@@ -7,6 +7,7 @@ import { handedIn, Typist } from '../harness/typist.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { incident as incidentWords } from '../../src/languages/en/incident.ts';
 import { page as en } from '../../src/languages/en/page.ts';
+import { share as shareWords } from '../../src/languages/en/share.ts';
 import { classTexts as chinese } from '../../src/languages/zh-CN/class.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { axe, enterTerminal, shows, textOf, typeLine, useSite } from './site.ts';
@@ -247,7 +248,7 @@ it("a recording that's opened doesn't count for an assignment, even with the lea
 	await openFile(ben, JSON.stringify(new Typist(LESSON, PLAN, 'Ben').solve(0, 2).kept.recording));
 	await ben.getByText(en.learner.notCounted).waitFor();
 	await shows(ben, 'mgr1', 'Swarm initialized');
-	await press(ben, en.share.back);
+	await press(ben, shareWords.back);
 	await atStep(ben, 0);
 	const file = JSON.parse(await handIn(ben)) as { attempts: object; lessons: Record<string, { done: string[] }> };
 	expect([file.attempts, file.lessons[LESSON.id]?.done ?? []]).toEqual([{}, []]);
@@ -260,7 +261,7 @@ it("a learner's link opens their machines for anybody", async () => {
 	await shows(ana, 'mgr1', 'Swarm initialized');
 	await ana.context().grantPermissions(['clipboard-read', 'clipboard-write']);
 	await press(ana, en.top.share);
-	await ana.getByRole('button', { name: en.share.copy }).click();
+	await ana.getByRole('button', { name: shareWords.copy }).click();
 	await ana.getByRole('dialog').getByText('Link copied').first().waitFor();
 	const link = await ana.evaluate(() => navigator.clipboard.readText());
 	await ana.keyboard.press('Escape');

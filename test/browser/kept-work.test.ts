@@ -4,6 +4,7 @@ import { writePlan } from '../../src/classroom/class-plan.ts';
 import { classTexts } from '../../src/languages/en/class.ts';
 import { branches } from '../../src/languages/en/branches.ts';
 import { page as en } from '../../src/languages/en/page.ts';
+import { share as shareWords } from '../../src/languages/en/share.ts';
 import { serveBlog } from './blog/blog.ts';
 import { prompted, shows, startSandbox, textOf, useSite } from './site.ts';
 import { fromMenu } from './workspace.ts';
@@ -69,7 +70,7 @@ it('puts all branches of a sandbox into its link, its recording and its embed co
 	await fromMenu(page, en.top.save);
 	const buffer = Buffer.from(await textOf(await download));
 	await page.getByRole('button', { name: en.top.share }).click();
-	const link = await copied(en.share.copy, 'Link copied');
+	const link = await copied(shareWords.copy, 'Link copied');
 	const code = await copied(en.copyEmbed.copy, en.copyEmbed.copied);
 
 	const hasBoth = async (other: Page): Promise<void> => {

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
-import { share } from '../../src/languages/en/page/share.ts';
+import { share } from '../../src/languages/en/share.ts';
 import { packSession, unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink, writeLink } from '../../src/app/work/links/link.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite } from './site.ts';

@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { branches } from '../../src/languages/en/branches.ts';
-import { share } from '../../src/languages/en/page/share.ts';
+import { share } from '../../src/languages/en/share.ts';
 import { timeMachine } from '../../src/languages/en/page/time-machine.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite } from './site.ts';
 import { pauseClock, waitForPage, waitVirtual } from './waits.ts';

@@ -10,6 +10,8 @@ import { breaking as breakingEn } from '../../src/languages/en/cluster/breaking.
 import { breaking as breakingZhCN } from '../../src/languages/zh-CN/cluster/breaking.ts';
 import { sandbox as sandboxEn } from '../../src/languages/en/sandbox.ts';
 import { sandbox as sandboxZhCN } from '../../src/languages/zh-CN/sandbox.ts';
+import { share as shareEn } from '../../src/languages/en/share.ts';
+import { share as shareZhCN } from '../../src/languages/zh-CN/share.ts';
 import { keys as keysEn } from '../../src/languages/en/keys.ts';
 import { keys as keysZhCN } from '../../src/languages/zh-CN/keys.ts';
 import { seenBy as seenByEn } from '../../src/languages/en/cluster/seen-by.ts';
@@ -69,6 +71,7 @@ const english = strings({
 	...en,
 	breaking: breakingEn,
 	keys: keysEn,
+	share: shareEn,
 	sandbox: { ...en.sandbox, ...sandboxEn.start },
 	sandboxes: sandboxEn.stored,
 	seenBy: seenByEn,
@@ -84,6 +87,7 @@ const chinese = strings({
 	...zhCN,
 	breaking: breakingZhCN,
 	keys: keysZhCN,
+	share: shareZhCN,
 	sandbox: { ...zhCN.sandbox, ...sandboxZhCN.start },
 	sandboxes: sandboxZhCN.stored,
 	seenBy: seenByZhCN,

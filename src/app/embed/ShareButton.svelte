@@ -6,6 +6,7 @@
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
 	import { LINK_MAKER } from '../work/links/parts.ts';
+	import { SHARE_WORDS } from '../work/share/words.ts';
 
 	const app = useApp() as EmbedState;
 	const { settings, notices } = app;
@@ -14,7 +15,7 @@
 	async function copy(): Promise<void> {
 		const session = app.session!;
 		const { linkTo, LONGEST_LINK } = await LINK_MAKER.request();
-		const words = settings.t.share;
+		const words = SHARE_WORDS[settings.language];
 		const number = new Intl.NumberFormat(settings.language);
 		const moment = await session.call('moment');
 		const link = await linkTo(session, moment, '');

@@ -11,7 +11,7 @@ export function addLinkSettings(link: AppLink, boxes: ReadonlyMap<string, AppBox
 	const [sender, receiver] = [boxes.get(link.from), boxes.get(link.to)];
 	const add = (box: AppBox | undefined, find: (service: ServiceSummary) => Setting[]): void => {
 		const service = box && view.bestStore()?.services.get(box.id);
-		if (!service?.settings) return;
+		if (!box || !service?.settings) return;
 		box.settings.push(...find(service).filter(({ key }) => !box.settings.some((known) => known.key === key)));
 	};
 	const { why, name, network, worker } = failure;

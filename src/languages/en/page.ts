@@ -10,7 +10,6 @@ import { lesson } from './page/lesson.ts';
 import { offline } from './page/offline.ts';
 import { predictions } from './page/predictions.ts';
 import { sandbox } from './page/sandbox.ts';
-import { share } from './page/share.ts';
 import { stepFiles } from './page/step-files.ts';
 import { stepLinkTexts } from './page/step-link.ts';
 import { terminal } from './page/terminal.ts';
@@ -32,7 +31,6 @@ export const page = {
 	givenFiles,
 	learner: learnerTexts,
 	offline,
-	share,
 	stepFiles,
 	stepLink: stepLinkTexts,
 	timeMachine

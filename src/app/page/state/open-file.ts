@@ -1,6 +1,7 @@
 import type { Branched } from '../../simulation/session/branched.ts';
 import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { AppState } from './app-state.svelte.ts';
+import { SHARE_WORDS } from '../../work/share/words.ts';
 
 /** Opens a recording or a progress file; anything else changes nothing. */
 export async function openFile(app: AppState, file: File): Promise<void> {
@@ -36,7 +37,7 @@ export async function openFile(app: AppState, file: File): Promise<void> {
 	// Nothing in a recording says who has made it.
 	const isAssigned = lesson !== undefined && course.seedOf(lesson.id) !== undefined;
 	if (isAssigned) {
-		const action = { text: settings.t.share.back, run: () => app.lessons.leaveShared() };
+		const action = { text: SHARE_WORDS[settings.language].back, run: () => app.lessons.leaveShared() };
 		notices.note = { tone: 'plain', title: settings.t.learner.notCounted, text: '', action };
 	}
 	await app.openSession(recording, {

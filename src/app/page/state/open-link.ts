@@ -14,6 +14,7 @@ import {
 	type SharedSession
 } from '../../work/links/link-data.ts';
 import { LinkError, MOST_MEGABYTES, readLink } from '../../work/links/link.ts';
+import { SHARE_WORDS } from '../../work/share/words.ts';
 
 /**
  * Reads a link. @returns what opens its session; undefined if that's impossible, and then the page says why
@@ -33,7 +34,7 @@ export async function sessionFrom(link: string, app: AppState): Promise<(() => P
 		return () => open(shared, lesson, app);
 	} catch (error) {
 		if (isTold) return undefined;
-		const t = app.settings.t.share;
+		const t = SHARE_WORDS[app.settings.language];
 		const text = `${why(error, app)} ${app.settings.t.recording.unchanged}`;
 		app.notices.note = { tone: 'bad', title: t.unreadable, text };
 		return undefined;
@@ -41,7 +42,7 @@ export async function sessionFrom(link: string, app: AppState): Promise<(() => P
 }
 
 function why(error: unknown, app: AppState): string {
-	const t = app.settings.t.share;
+	const t = SHARE_WORDS[app.settings.language];
 	if (error instanceof LinkError && error.kind === 'newer') return t.newer(String(error.version));
 	if (error instanceof LinkError && error.kind === 'large') return t.large(MOST_MEGABYTES);
 	if (error instanceof LessonMissingError) return t.lessonGone(error.lesson);
@@ -55,7 +56,7 @@ async function open(
 	lesson: Lesson | undefined,
 	app: AppState
 ) {
-	const t = app.settings.t.share;
+	const t = SHARE_WORDS[app.settings.language];
 	const { outcome: _, ...beginning } = recording;
 	const [active = ''] = terminals;
 	const isWide = app.settings.layout === 'wide' || app.settings.layout === 'desk';

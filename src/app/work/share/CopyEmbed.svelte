@@ -5,6 +5,7 @@
 	import { fittingLink, LONGEST_LINK } from '../links/make-link.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { embedCode } from './embed-code.ts';
+	import { SHARE_WORDS } from './words.ts';
 
 	let { close: _close }: { close: () => void } = $props();
 	const app = useApp();
@@ -44,7 +45,7 @@
 {#if isCopied === false}
 	<input readonly value={code} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />
 {/if}
-{#if lack}<p>{settings.t.share.embedLacks[lack]}</p>{/if}
+{#if lack}<p>{SHARE_WORDS[settings.language].embedLacks[lack]}</p>{/if}
 
 <style>
 	p {

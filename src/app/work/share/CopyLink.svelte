@@ -7,12 +7,13 @@
 	import { LONGEST_LINK, SHORT_LINK } from '../links/link.ts';
 	import { fittingLink } from '../links/make-link.ts';
 	import { saveRecording } from '../../page/state/recording-files.ts';
+	import { SHARE_WORDS } from './words.ts';
 
 	let { close }: { close: () => void } = $props();
 	const app = useApp();
 	const { settings } = app;
 	const session = app.session!;
-	let t = $derived(settings.t.share);
+	let t = $derived(SHARE_WORDS[settings.language]);
 	let number = $derived(new Intl.NumberFormat(settings.language));
 
 	/** The link leads to the moment in which the menu was opened. */

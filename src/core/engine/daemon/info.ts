@@ -2,7 +2,7 @@ import type { SystemInfo, VersionResponse } from '../../api/wire/system.ts';
 import type { Era } from '../../era/era.ts';
 import { SHORT_MONTHS } from '../../formats/calendar.ts';
 import type { Sim } from '../../sim/sim.ts';
-import { genericToApi } from '../cluster/convert/task-spec.ts';
+import { genericToApi } from '../cluster/convert/generic.ts';
 import type { DaemonConfig } from './config.ts';
 import { twoDigits } from '../../formats/http/server.ts';
 

@@ -5,7 +5,7 @@ import type { TlsInfo } from '../../../api/wire/swarm.ts';
 import type { NodeDescription, NodeSpec, SwarmNode } from '../../../swarm/objects.ts';
 import type { ManagerStatus } from '../../../swarm/swarm.ts';
 import { annotationsFromApi, labelsToApi, metaToApi } from './meta.ts';
-import { genericToApi } from './task-spec.ts';
+import { genericToApi } from './generic.ts';
 
 /**
  * Source: moby daemon/cluster/convert/node.go, NodeFromGRPC.

@@ -1,15 +1,9 @@
 import { compact, listOrNone, mapOrNone, nonEmpty, nonZero } from '../../../api/compact.ts';
 import { ApiError } from '../../../api/error.ts';
 import type * as api from '../../../api/wire/service.ts';
-import type {
-	GenericResource,
-	NetworkTarget,
-	Placement,
-	Resources,
-	RestartPolicy,
-	TaskSpec
-} from '../../../swarm/objects.ts';
+import type { NetworkTarget, Placement, Resources, RestartPolicy, TaskSpec } from '../../../swarm/objects.ts';
 import { containerSpecFromApi, containerSpecToApi } from './container-spec.ts';
+import { genericFromApi, genericToApi } from './generic.ts';
 import { driverFromApi, driverToApi } from './meta.ts';
 import { entryOf } from '../../../sim/table.ts';
 
@@ -101,22 +95,6 @@ function resourcesFromApi(resources: ApiResources): NonNullable<TaskSpec['resour
 			: undefined,
 		swapBytes: resources.SwapBytes ?? undefined,
 		memorySwappiness: resources.MemorySwappiness ?? undefined
-	});
-}
-
-export function genericToApi(resource: GenericResource): api.GenericResource {
-	const { namedResourceSpec: named, discreteResourceSpec: discrete } = resource;
-	return compact<api.GenericResource>({
-		NamedResourceSpec: named && { Kind: named.kind, Value: named.value },
-		DiscreteResourceSpec: discrete && { Kind: discrete.kind, Value: discrete.value }
-	});
-}
-
-function genericFromApi(resource: api.GenericResource): GenericResource {
-	const { NamedResourceSpec: named, DiscreteResourceSpec: discrete } = resource;
-	return compact<GenericResource>({
-		namedResourceSpec: named && { kind: named.Kind, value: named.Value },
-		discreteResourceSpec: discrete && { kind: discrete.Kind, value: discrete.Value }
 	});
 }
 

@@ -5,7 +5,8 @@ import { stateName } from '../../../swarm/task-state.ts';
 import { labelsToApi, metaToApi, versionToApi } from './meta.ts';
 import { swarmNetworkToApi } from './network.ts';
 import { portToApi } from './service.ts';
-import { genericToApi, taskSpecToApi } from './task-spec.ts';
+import { genericToApi } from './generic.ts';
+import { taskSpecToApi } from './task-spec.ts';
 
 /**
  * Source: moby daemon/cluster/convert/task.go, TaskFromGRPC.

@@ -1,4 +1,4 @@
-import type { ShareWords } from '../../en/page/share.ts';
+import type { ShareWords } from '../en/share.ts';
 
 export const share: ShareWords = {
 	mayHavePasswords: '这次演练里可能有你的密码。',
