@@ -3,7 +3,6 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { drillPage as t } from '../../src/languages/en/drill-page.ts';
 import { page as en } from '../../src/languages/en/page.ts';
-import { share as shareWords } from '../../src/languages/en/share.ts';
 import { drillPage as zh } from '../../src/languages/zh-CN/drill-page.ts';
 import { axe, enterTerminal, prompted, shows, typeLine, useSite } from './site.ts';
 
@@ -141,7 +140,7 @@ it('hides a password from .env, and warns before its run is shared, also after a
 	const warns = async (): Promise<void> => {
 		await prompted(page, 'mgr1');
 		await page.getByRole('button', { name: en.top.share, exact: true }).click();
-		await page.getByRole('alert').getByText(shareWords.ownValues('WORD')).waitFor();
+		await page.getByRole('alert').getByText(en.recording.ownValues('WORD')).waitFor();
 	};
 	await warns();
 	expect(await axe(page)).toEqual([]);

@@ -6,7 +6,7 @@
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
 	import { LINK_MAKER } from '../work/links/parts.ts';
-	import { SHARE_WORDS } from '../work/share/words.ts';
+	import { SHARE_WORDS } from '../work/links/words.ts';
 
 	const app = useApp() as EmbedState;
 	const { settings, notices } = app;

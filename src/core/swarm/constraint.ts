@@ -70,10 +70,6 @@ export function labelOf(node: SwarmNode, key: string): string | undefined {
 	return undefined;
 }
 
-/** Swarm accepts a constraint with any other key, but no node ever meets it. */
-export const isKnownKey = (key: string): boolean =>
-	/^(node\.(id|hostname|ip|role|platform\.(os|arch))|(node|engine)\.labels\..+)$/i.test(key);
-
 function nodeMatchesOne(constraint: Constraint, node: SwarmNode): boolean {
 	const { key } = constraint;
 	const matches = (value: string | undefined): boolean => constraintMatches(constraint, [value ?? '']);

@@ -80,8 +80,10 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 		}
 		for (const [link, passage] of taken) {
 			const { failure: why, hop } = passage;
-			link[why ? 'failed' : 'passed'] += journey.count;
-			if (!why) continue;
+			// A site that asks the learner for a password is working as it should. The explanation line gives the status.
+			const asksForLogin = why === 'status' && hop.status === 401 && journey.site === '';
+			link[why && !asksForLogin ? 'failed' : 'passed'] += journey.count;
+			if (!why || asksForLogin) continue;
 			const isFailing = isCurrent(passage, journey, latest.get(sourceOf(journey))!, view, boxes);
 			// A single request doesn't take the place of the visitors who are failing here.
 			if (link.isFailing && (!isFailing || (link.failure?.seq !== undefined && journey.site === ''))) continue;

@@ -1,8 +1,5 @@
 /** What the Share menu says, and what the page says about a link that it was opened with. */
 export const share = {
-	mayHavePasswords: 'This run may contain your passwords.',
-	ownValues: (names: string): string =>
-		`Anyone who gets it as a link or a file can read ${names}. To share it safely, run the drill again with only the stack file.`,
 	note: 'Note (optional)',
 	copy: 'Copy link',
 	about: (size: string, clock: string): string => `${size}, opens at ${clock}`,

@@ -1,8 +1,6 @@
 import type { ShareWords } from '../en/share.ts';
 
 export const share: ShareWords = {
-	mayHavePasswords: '这次演练里可能有你的密码。',
-	ownValues: (names) => `拿到链接或文件的人都能看到 ${names} 的内容。如果要分享，只用 stack 文件重新演练一次。`,
 	note: '留言（可选）',
 	copy: '复制链接',
 	about: (size, clock) => `${size}，打开后位于 ${clock}`,

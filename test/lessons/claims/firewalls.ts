@@ -11,7 +11,8 @@ export const firewallClaims: Claims = (world, compare) => () => {
 	if (!net.all().some(({ firewall, publicAddress }) => firewall.isUsed || publicAddress)) return;
 	const { rows, access, ports } = ingressView(view, () => 'worker');
 	const stranger = net.all().find(({ isOutside, distant }) => isOutside && !distant);
-	for (const { machine } of rows) {
+	// A node that hasn't reported its name yet has a row under its ID.
+	for (const { machine } of rows.filter((row) => view.machines.has(row.machine))) {
 		const { host, isOn } = world.machine(machine);
 		if (!isOn || host.isOutside) continue;
 		// The sender is given by its address, which leaves its own firewall out.

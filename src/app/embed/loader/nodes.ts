@@ -36,12 +36,12 @@ export function drawNodes(nodes: readonly PreviewNode[]): Tree {
 
 /** @param isFormed whether the machines are a swarm from the start, which the first manager leads */
 export function nodesOf(
-	machines: readonly { name: string; role: 'manager' | 'worker' }[],
+	machines: readonly { name: string; role: 'manager' | 'worker'; outside?: true }[],
 	isFormed: boolean
 ): PreviewNode[] {
 	const leader = machines.find(({ role }) => role === 'manager');
 	return machines.map((machine) => {
-		const isManager = machine.role === 'manager';
+		const isManager = machine.role === 'manager' && !machine.outside;
 		const state = machine === leader ? 'Ready, Leader' : isManager ? 'Ready, Reachable' : 'Ready';
 		return { name: machine.name, isManager, state: isFormed ? state : '' };
 	});

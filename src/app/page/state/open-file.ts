@@ -1,7 +1,7 @@
 import type { Branched } from '../../simulation/session/branched.ts';
 import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { AppState } from './app-state.svelte.ts';
-import { SHARE_WORDS } from '../../work/share/words.ts';
+import { SHARE_WORDS } from '../../work/links/words.ts';
 
 /** Opens a recording or a progress file; anything else changes nothing. */
 export async function openFile(app: AppState, file: File): Promise<void> {

@@ -14,7 +14,7 @@ import {
 	type SharedSession
 } from '../../work/links/link-data.ts';
 import { LinkError, MOST_MEGABYTES, readLink } from '../../work/links/link.ts';
-import { SHARE_WORDS } from '../../work/share/words.ts';
+import { SHARE_WORDS } from '../../work/links/words.ts';
 
 /**
  * Reads a link. @returns what opens its session; undefined if that's impossible, and then the page says why

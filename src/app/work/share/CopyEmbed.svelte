@@ -5,7 +5,7 @@
 	import { fittingLink, LONGEST_LINK } from '../links/make-link.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { embedCode } from './embed-code.ts';
-	import { SHARE_WORDS } from './words.ts';
+	import { SHARE_WORDS } from '../links/words.ts';
 
 	let { close: _close }: { close: () => void } = $props();
 	const app = useApp();

@@ -7,7 +7,7 @@
 	import { LONGEST_LINK, SHORT_LINK } from '../links/link.ts';
 	import { fittingLink } from '../links/make-link.ts';
 	import { saveRecording } from '../../page/state/recording-files.ts';
-	import { SHARE_WORDS } from './words.ts';
+	import { SHARE_WORDS } from '../links/words.ts';
 
 	let { close }: { close: () => void } = $props();
 	const app = useApp();

@@ -2,10 +2,9 @@
 <script lang="ts">
 	import { ownValuesIn } from '../../../core/drill/own-values.ts';
 	import type { AppState } from '../../page/state/app-state.svelte.ts';
-	import { SHARE_WORDS } from './words.ts';
 
 	let { app }: { app: AppState } = $props();
-	let t = $derived(SHARE_WORDS[app.settings.language]);
+	let t = $derived(app.settings.t.recording);
 	let recording = $derived(app.session?.begun?.recording);
 	let names = $derived(recording ? ownValuesIn(recording) : '');
 </script>

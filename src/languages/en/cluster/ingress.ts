@@ -12,7 +12,7 @@ const REASONS: Record<HopFailure, string> = {
 	'no task': 'no running task',
 	unreachable: 'unreachable',
 	'not listening': 'nobody listening',
-	overlap: 'addresses overlap',
+	overlap: 'address unreachable',
 	'too large': 'packet too large',
 	ended: 'had stopped',
 	'no common network': 'no common network',

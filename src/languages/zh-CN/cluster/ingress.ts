@@ -46,7 +46,7 @@ export const ingress: Words['ingress'] = {
 		'no task': '没有运行中的任务',
 		unreachable: '无法连接',
 		'not listening': '没有程序监听',
-		overlap: '地址重叠',
+		overlap: '地址不可达',
 		'too large': '数据包过大',
 		ended: '已经停止',
 		'no common network': '没有共同的网络',
