@@ -106,6 +106,11 @@ wrong-terminal:
   en: Your last command failed on another machine. Switch to the `mgr1` terminal.
   zh-CN: 上一条命令是在别的机器上执行的，没有成功。切换到 `mgr1` 的终端。
 
+not-restarted:
+  when: (services['{service}'].restart != 'any' || services['{service}'].maxAttempts > 0) && tasksOf('{service}').exists(t, t.state in ['failed', 'complete']) && tasksOf('{service}').filter(t, t.desired in ['ready', 'running']).size() < services['{service}'].desired
+  en: A `{service}` container has stopped, and the service's restart policy doesn't allow a new one. Recreate the service without the `--restart-…` options.
+  zh-CN: "`{service}` 的一个容器停止了，但服务的重启策略不允许启动新容器。去掉 `--restart-…` 选项，重新创建服务。"
+
 containers-starting:
   en: The containers are still starting.
   zh-CN: 容器还在启动。
