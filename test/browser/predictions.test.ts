@@ -33,3 +33,20 @@ it('an answer keeps the focus where it was, and the verdict is announced when it
 	expect(await page.locator('.block:has(button:focus > .chip) + .block .kept').count()).toBe(1);
 	expect(await axe(page)).toEqual([]);
 });
+
+it('a command that ran too early has no check mark while the step asks for it', async () => {
+	const page = await site.open('#/lesson/deep-dive-lock/restart');
+	await page.locator('#lesson').getByRole('button', { name: en.predict.skip, exact: true }).click();
+	const cards = page.locator('#lesson .command');
+	const run = async (text: string): Promise<void> => {
+		const card = cards.filter({ hasText: text });
+		await card.locator('> .body').click();
+		await card.locator('.again').waitFor();
+		await page.keyboard.press('Enter');
+		await card.locator('.check').waitFor();
+	};
+	await run('docker node ls');
+	await run('service docker restart');
+	await expect.poll(() => page.locator('#lesson').textContent()).toContain('Before you go on');
+	expect(await cards.filter({ hasText: 'docker node ls' }).locator('.check').count()).toBe(0);
+});

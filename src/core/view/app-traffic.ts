@@ -51,12 +51,19 @@ const IP_ADDRESS = /^[\d.]+$/;
 /** Counts the step's requests on `links`. It adds the links and the plain containers that only requests tell of. */
 export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links: Map<string, AppLink>): Trip[] {
 	const routes = [...links.values()].filter(({ basis }) => basis === 'label').map((link) => ({ ...link }));
-	const linkOf = ({ from, to, name }: Passage, { t }: JourneyView): AppLink => {
+	const journeys = [...view.journeys.ways.values()].sort((a, b) => a.seq - b.seq);
+	const latest = new Map(journeys.map((journey) => [sourceOf(journey), journey]));
+	const linkOf = ({ from, to, name }: Passage, { t, site }: JourneyView): AppLink => {
 		const fresh = emptyLink(from, to, name);
 		const link = links.get(fresh.key) ?? fresh;
 		links.set(link.key, link);
 		// After a change, the name may lead elsewhere.
-		const isOld = link.basis !== 'requests' && t < (view.changedAt.get(boxes.get(to)?.id ?? '') ?? 0);
+		const hasChanged = (key: string): boolean => t < (view.changedAt.get(boxes.get(key)?.id ?? '') ?? 0);
+		const haveVisitorsLeft = (latest.get(site)?.t ?? t) - t > RECOVERED_AFTER * (view.visitors.get(site)?.everyMs ?? 0);
+		const isOld =
+			link.basis !== 'requests' &&
+			(hasChanged(to) ||
+				routes.some((route) => route.names.includes(name) && (haveVisitorsLeft || hasChanged(route.to))));
 		if (name !== '' && !isOld && !link.names.some((known) => known.startsWith(name)))
 			link.names = [...link.names.filter((known) => !name.startsWith(`${known}:`)), name].sort(byName);
 		return link;
@@ -68,8 +75,6 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 				.filter(({ to }) => to !== '')
 				.forEach((passage) => linkOf(passage, journey));
 
-	const journeys = [...view.journeys.ways.values()].sort((a, b) => a.seq - b.seq);
-	const latest = new Map(journeys.map((journey) => [sourceOf(journey), journey]));
 	const sources = groupBy(journeys, sourceOf);
 	return journeys.map((journey) => {
 		const taken = new Map<AppLink, Passage>();

@@ -1,6 +1,6 @@
 import type { Hop, HopFailure, Party } from '../trace-events.ts';
 import type { ClusterView, SeenEvent } from './cluster.ts';
-import { currentRequest } from './current-request.ts';
+import { currentRequest, lastAction } from './current-request.ts';
 import { blockedFromOutside } from './firewall.ts';
 import type { JourneyView } from './fold/journeys.ts';
 import { groupBy } from './group-by.ts';
@@ -104,7 +104,9 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 	const { ways, recent, visits } = portRequests(view);
 	const last = [...visits, ...recent].map((journey) => flightOf(journey, view));
 	const current = currentRequest(view);
-	const usual = last.find(({ key }) => key === `request ${current?.seq}`) ?? last[0];
+	const usual =
+		last.find(({ key }) => key === `request ${current?.seq}`) ??
+		(last[0] && isOldFailure(last[0], view) ? undefined : last[0]);
 	const published = services.flatMap(({ name, ports }) =>
 		ports
 			.filter(({ protocol, published: port }) => protocol === 'tcp' && port > 0)
@@ -161,6 +163,12 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 		failures: total(ways.filter(failureOf))
 	};
 }
+
+/** A failure that may have been fixed is only drawn on request. Ports of plain containers aren't known, so any action may have opened one. */
+const isOldFailure = (flight: Flight, view: ClusterView): boolean =>
+	flight.by !== 'visitor' &&
+	flight.failure !== undefined &&
+	(flight.isPast || (flight.failure === 'closed' && (lastAction(view)?.at ?? 0) > flight.t));
 
 const isShown = (task: TaskMark): boolean => isWanted(task) && (task.lost === '' || task.lost === 'unnoticed');
 

@@ -54,6 +54,24 @@ describe('the App diagram', () => {
 		expect(linksOf(story).flatMap(({ names }) => names)).toEqual(['10.0.0.1:3306']);
 	});
 
+	it("takes a host off the wrong service's link when its labels are corrected", () => {
+		const port = (name: string): string => `traefik.http.services.${name}.loadbalancer.server.port`;
+		const create = 'docker service create -d --network front';
+		const site = (name: string): string =>
+			`${create} --name ${name} -l 'traefik.http.routers.${name}.rule=Host("${name}.test")' -l ${port('shop')}=80 traefik/whoami`;
+		const story = Story.swarm(1, 0)
+			.do(`docker network create -d overlay front; ${site('shop')}; ${site('poll')}`)
+			.do(
+				`${create} --name proxy -p 80:80 --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock traefik:v3.4 --providers.swarm`,
+				60
+			)
+			.do("for i in 1 2; do curl -H 'Host: poll.test' localhost; done", 2);
+		const names = (): unknown => linksOf(story).find(({ to }) => to === 'service shop')?.names;
+		expect(names()).toEqual(['poll.test', 'shop.test']);
+		story.do(`docker service update -d --label-rm ${port('shop')} --label-add ${port('poll')}=80 poll`);
+		expect(names()).toEqual(['shop.test']);
+	});
+
 	it("keeps an incident's secret, and what managers can't know", () => {
 		const { view } = blog().do(`docker service update -d ${ROTATE} blog`).do('visitors 80', 5).world;
 		expect(appTwin(appView(view), 'en').sentence).toContain('blog has the secret pw_v2. db has the secret pw_v1.');

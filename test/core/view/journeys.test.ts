@@ -36,6 +36,15 @@ test('a request through HAProxy is one request, and every published port is show
 	expect(ingress(story.world.view)).toMatchObject({ requests: 5, failures: 3 });
 });
 
+test.each(['docker service update -d --publish-add 80:80 web', 'docker run -d -p 80:80 nginx'])(
+	'a port is no longer drawn as closed after %s',
+	(command) => {
+		const story = Story.swarm(1, 0).do(`${CREATE} --name web nginx`).do('curl localhost', 1).do('docker ps', 1);
+		expect(ingress(story.world.view).flight?.failure).toBe('closed');
+		expect(ingress(story.do(command).world.view)).toMatchObject({ flight: undefined, last: [{ failure: 'closed' }] });
+	}
+);
+
 test('a request is followed through Traefik, and fails where it fails', () => {
 	const labels =
 		"-l 'traefik.http.routers.a.rule=Host(`shop.test`)' -l traefik.http.services.a.loadbalancer.server.port=80";
@@ -48,7 +57,10 @@ test('a request is followed through Traefik, and fails where it fails', () => {
 	expect(ask('other.test')).toBe('mgr1 > wrk1 > proxy.1 (no proxy route)');
 	expect(ask('shop.test')).toMatch(/^mgr1 > wrk1 > proxy.1 > [\d.]+ \(no common network\)$/);
 	story.do('docker service update -d --network-add front --network-rm back shop', 60);
-	expect(ingress(story.world.view).flight).toMatchObject({ address: 'shop.test', isPast: true });
+	expect(ingress(story.world.view)).toMatchObject({
+		flight: undefined,
+		last: [{ address: 'shop.test', isPast: true }, {}]
+	});
 	expect(ask('shop.test')).toBe('mgr1 > wrk1 > proxy.1 > shop.1');
 	const inside = (url: string): string => lastWay(story.do(`docker exec $(docker ps -q) wget -qO- ${url}`, 3));
 	expect(inside('http://shop')).toBe('proxy.1 > shop.1');

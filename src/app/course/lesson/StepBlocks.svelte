@@ -26,6 +26,17 @@
 		return runsOf(step, session.facts.cluster.commands, since, session.notes.clicks);
 	});
 
+	/** The command that the step still asks for. If it ran too early, its card has no check mark. */
+	let askedFor = $derived.by(() => {
+		const action = guide.todo?.kind === 'run' ? guide.todo.action : undefined;
+		return (
+			action?.type === 'command' &&
+			open.findLast(
+				(one) => one.type === 'command' && one.command.text === action.text && one.command.node === action.node
+			)
+		);
+	});
+
 	/** The blocks in their order on the page. A verdict goes back to its question's place if its command is undone. */
 	let placed = $derived(
 		step.blocks
@@ -56,7 +67,14 @@
 			data-next={i === guide.nextAct?.index ? nameOf(block) : undefined}
 			{@attach appear}
 		>
-			{#if Look}<Look {session} {step} {block} id={`${step.id}/${i}`} {since} run={runs.get(i)} />{/if}
+			{#if Look}<Look
+					{session}
+					{step}
+					{block}
+					id={`${step.id}/${i}`}
+					{since}
+					run={block === askedFor && runs.get(i)?.code === 0 ? undefined : runs.get(i)}
+				/>{/if}
 		</div>
 	{/if}
 {/each}

@@ -16,7 +16,7 @@ export const images = {
 	label: (image: ImageName, where: string): string =>
 		`${where} has the image ${imageName(image)}, ${image.digest === '' ? "which hasn't been pushed" : `with digest ${shortDigest(image)}`}.`,
 	behind: ({ service, image }: RegistryMark['behind'][number]): string =>
-		`${service} is running a different ${image.tag} than the registry has: @${shortDigest(image)}.`,
+		`${service} is running @${shortDigest(image)}, not the registry's ${image.tag}.`,
 	head: ['Image', 'Where', 'Digest']
 };
 

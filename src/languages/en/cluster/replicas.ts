@@ -69,7 +69,7 @@ export const replicas = {
 	earlier: (n: number): string => count(n, 'older task'),
 	showHistory: 'Show history',
 	hideHistory: 'Hide history',
-	waiting: { node: 'Waiting for a node', address: 'Waiting for an IP address', unknown: 'Not scheduled yet' },
+	waiting: { node: 'Waiting for a node', address: 'Waiting for an IP address', unknown: 'Not scheduled' },
 	full: ({ name, subnet, services, tasks, nodes }: FullNetwork): string =>
 		`${name} (subnet ${subnet}) is full: ${count(services, 'service')}, ${count(tasks, 'task')} and ${count(nodes, 'node')} have an address each`,
 	heartbeats: {

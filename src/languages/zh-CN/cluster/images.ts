@@ -14,7 +14,7 @@ export const images: Words['images'] = {
 	where: ({ name, machine }: RegistryMark): string => (machine === '' ? name : `${machine} 上的 ${name}`),
 	label: (image: ImageName, where: string): string =>
 		`${where} 有镜像 ${imageName(image)}，${image.digest === '' ? '还没有推送' : `摘要是 ${shortDigest(image)}`}。`,
-	behind: ({ service, image }) => `${service} 运行的 ${image.tag} 和仓库里的不同：@${shortDigest(image)}。`,
+	behind: ({ service, image }) => `${service} 运行的是 @${shortDigest(image)}，不是仓库里的 ${image.tag}。`,
 	head: ['镜像', '位置', '摘要']
 };
 

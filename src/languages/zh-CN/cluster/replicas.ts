@@ -59,7 +59,7 @@ export const replicas: Words['replicas'] = {
 	earlier: (n: number): string => `${n} 个旧任务`,
 	showHistory: '显示历史',
 	hideHistory: '隐藏历史',
-	waiting: { node: '等待分配节点', address: '等待分配 IP 地址', unknown: '尚未调度' },
+	waiting: { node: '等待分配节点', address: '等待分配 IP 地址', unknown: '未调度' },
 	full: ({ name, subnet, services, tasks, nodes }) =>
 		`${name}（子网 ${subnet}）已满：${services} 个服务、${tasks} 个任务和 ${nodes} 个节点各占一个地址`,
 	heartbeats: {
