@@ -43,3 +43,10 @@ it('a container that ends after a flood has shown all of it', () => {
 	const type = terminal();
 	expect(type('docker run -t alpine seq 1 3000\r')).toMatch(/\n2999\n3000\nroot@mgr1 \$ $/);
 });
+
+it('a container that ends before its terminal is resized still shows its error', () => {
+	const type = terminal();
+	type('docker pull -q mariadb:11.4\r');
+	expect(type('docker run --rm -it mariadb:11.4 mariadb -h db\r')).toContain("Unknown server host 'db'");
+	expect(type('docker run -it alpine cat nope\r')).toContain('No such file');
+});

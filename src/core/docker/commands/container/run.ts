@@ -175,7 +175,12 @@ function* starting(context: CommandContext, id: string): Process<void> {
 export function* resize(context: CommandContext, id: string, path = `/containers/${id}/resize`, by = 0): Process<void> {
 	const terminal = context.sys.terminal(1);
 	if (!terminal) return;
-	yield* context.engine.post(path, { h: String(terminal.rows + by), w: String(terminal.columns + by) });
+	try {
+		yield* context.engine.post(path, { h: String(terminal.rows + by), w: String(terminal.columns + by) });
+	} catch (error) {
+		// The container may have ended already. Docker's client carries on, and shows its output.
+		if (!(error instanceof CliError)) throw error;
+	}
 }
 
 /** What goes wrong before the container runs: 127 for a command that is not there, 126 for one that may not run, else 125. */
