@@ -167,8 +167,11 @@ function isReason(cause: SeenEvent, event: SeenEvent, find: Find): boolean {
 function endedByItself(event: Extract<SeenEvent, { type: 'container' }>, find: Find): boolean {
 	if (event.state !== 'exited') return false;
 	let cause = find(event.cause);
-	while (cause && !isDeed(cause) && cause.type !== 'container' && cause.type !== 'task.state')
+	while (cause && !isDeed(cause) && cause.type !== 'container' && cause.type !== 'task.state') {
+		if (cause.type === 'api.request' && cause.seq === event.cause && /containers.*\/start$/.test(cause.path))
+			return true;
 		cause = find(cause.cause);
+	}
 	return cause !== undefined && !isDeed(cause);
 }
 

@@ -46,7 +46,7 @@
 			facts,
 			selection: { held, latest }
 		} = session;
-		if (session.isVeiled) return undefined;
+		if (session.isVeiled || (session.phase === 'starting' && session.preview)) return undefined;
 		if (held) return held;
 		if (facts.lookedAt && latest?.t === facts.lookedAt.t) return latest;
 		if (isInUse && shown && !facts.lookedAt) return shown;

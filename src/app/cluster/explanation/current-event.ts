@@ -29,7 +29,8 @@ export function currentEvent(
 /** The headline, or the event before it if that says more. It's undefined once it's out of date. */
 function newsOf(headline: SeenEvent | undefined, view: ClusterView, past: StoryEvents): SeenEvent | undefined {
 	if (!headline) return undefined;
-	const since = Math.max(lastAction(view)?.seq ?? 0, view.lastFaultSeq - 1);
+	const action = lastAction(view);
+	const since = Math.max(action?.seq ?? 0, view.lastFaultSeq - 1);
 	const isMinor = (event: SeenEvent): boolean => isPlumbing(event) || isAfterthought(event, since, past);
 	let news = headline;
 	if (isMinor(headline)) {
@@ -39,6 +40,14 @@ function newsOf(headline: SeenEvent | undefined, view: ClusterView, past: StoryE
 		if (before && before.seq > since) news = before;
 		else if (isPlumbing(headline)) return undefined;
 	}
+	// A step that sends its visitors away would sound like an outage.
+	if (news.type === 'visitors' && news.everyMs === 0 && reasonsOf(news, (seq) => past.find(seq)).length === 0)
+		return undefined;
+	// A refused deploy has often created a network or a config first.
+	if (news.type === 'object.change' && news.seq > since && action?.code === 1)
+		return past.events.findLast(
+			(one) => one.type === 'command.end' && one.id === action.id && one.where === action.machine
+		);
 	if (news.type === 'visit') {
 		const site = view.visitors.get(news.site);
 		if (news.failure || !site || visitorsState(site) !== 'served') return undefined;

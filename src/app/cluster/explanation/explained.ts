@@ -20,8 +20,13 @@ export interface Explained {
 export class Story extends StoryEvents {
 	explain(event: SeenEvent, language: Language): Explained {
 		let before = event;
-		const causes = reasonsOf(event, (seq) => this.find(seq))
-			.filter((cause) => !isEarlierAttempt(cause, event))
+		const reasons = reasonsOf(event, (seq) => this.find(seq));
+		// The command behind a rejected task isn't what got its replacement running.
+		const isRetry = reasons.some(
+			(one) => one.type === 'task.state' && one.task.state === 'rejected' && isEarlierAttempt(one, event)
+		);
+		const causes = reasons
+			.filter((cause) => !isRetry && !isEarlierAttempt(cause, event))
 			.map((cause) => {
 				const text = explainCause(this.narrowed(cause, event), before, language);
 				before = cause;

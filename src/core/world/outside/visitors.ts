@@ -115,7 +115,11 @@ export class Visitors {
 		journey.end();
 		if (isServed) stream.services = servicesOn(journey, view);
 		const counted = stream.count.add(isServed, now, page.ms);
-		const found = isServed ? undefined : diagnose({ net, view, journey, page, via, expect, services: stream.services });
+		const blame = (services: Running['services']): ReturnType<typeof diagnose> =>
+			diagnose({ net, view, journey, page, via, expect, services });
+		const found = isServed ? undefined : blame(stream.services);
+		// A wrong page is about who sent it, not about the service that used to answer.
+		const shown = found && page.status === 200 ? blame([]) : undefined;
 		trace.because(found ? found.cause || stream.begun : 0, () =>
 			trace.emit({
 				type: 'visit',
@@ -123,7 +127,10 @@ export class Visitors {
 				via,
 				status: page.status,
 				ms: page.ms,
-				...(found && { failure: found.failure, reason: new Unwritten(reasonOfVisit(journey.report, found.failure)) }),
+				...(found && {
+					failure: found.failure,
+					reason: new Unwritten(reasonOfVisit(journey.report, (shown ?? found).failure))
+				}),
 				...counted
 			})
 		);

@@ -30,6 +30,6 @@ export const visitEvents: Pick<Sentences, 'visitors' | 'visit' | 'journey'> = {
 		if (reason?.why === 'status')
 			return `${reason.who} answered a visitor's request to ${site} with status ${reason.status}`;
 		if (reason) return `a visitor's request to ${site} failed because ${visitReason(reason)}`;
-		return `visitors can reach ${site}${visit.tally.failed > 0 ? ' now' : ''}`;
+		return visit.tally.failed > 0 ? `the visitors' requests to ${site} succeed now` : `visitors can reach ${site}`;
 	}
 };

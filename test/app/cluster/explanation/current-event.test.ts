@@ -81,3 +81,39 @@ test('a service without tasks is the reason, for you and for visitors', () => {
 	expect(after('curl mgr1')).toBe('Your request to mgr1 failed because web had no running task');
 	expect(after('visitors 80')).toBe("A visitor's request to port 80 failed because web had no running task");
 });
+
+test("a refused deploy isn't reported as the network that it created", () => {
+	const file = `echo 'services: {a: {image: nginx, ports: ["80:80"]}}' > a.yaml`;
+	const { after } = withWeb();
+	after(file);
+	expect(after('docker stack deploy -c a.yaml a')).toMatch(/^docker stack deploy .* failed on mgr1/);
+});
+
+test("a wrong page isn't blamed on the service that used to have the port", () => {
+	const { after } = withWeb();
+	after('visitors 80 --expect nginx');
+	after('docker service rm web');
+	expect(after('docker service create -d --name other -p 80:80 traefik/whoami', 40)).toMatch(/page from other\.1/);
+});
+
+test("a repaired task isn't running because of the command with the typo", () => {
+	const story = Story.swarm(3, 2).do('docker service create -d --name agent --mode global reddis', 3);
+	const { line } = watchScreen(story.do('docker service update -d --image redis agent', 60).world)();
+	expect(line).toMatch(/^agent is running/);
+	expect(line).not.toContain('reddis');
+});
+
+test.each(['', '-d'])("a container doesn't exit because of docker run %s", (flags) => {
+	const { after } = withWeb();
+	expect(after(`docker run ${flags} --name lb haproxy`, 30)).toBe('Container lb exited on mgr1 with code 1');
+	expect(after('docker run -d --name own nginx; docker stop own', 30)).toContain('because you ran docker stop own');
+});
+
+test('only says that visitors have stopped if the learner stopped them', () => {
+	const { after, world } = withWeb();
+	after('visitors 80');
+	expect(after('visitors off')).toMatch(/^Visitors stopped/);
+	const { trace } = world.sim;
+	trace.because(0, () => trace.emit({ type: 'visitors', site: '80', everyMs: 0 }));
+	expect(after('ls')).toBe('');
+});
