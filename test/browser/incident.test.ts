@@ -91,7 +91,10 @@ describe('an incident', () => {
 		await page.getByRole('menuitem', { name: en.giveUp }).click();
 		await page.locator('#diagram samp', { hasText: 'bind source path does not exist' }).waitFor();
 		await page.locator('#diagram mark', { hasText: '/pages:/usr/share/nginx/html' }).first().waitFor();
-		await page.locator('#clues path[d^=M]').waitFor();
+		await page.locator('#clues circle').nth(1).waitFor();
+		expect(await page.locator('#clues svg text').allTextContents()).toEqual(
+			await page.locator('#clues li i').allTextContents()
+		);
 		await site.picture(page, 'incident/error');
 		await run(page, 'docker service rm $(docker service ls -q); echo do""ne', 'done');
 		await expect.poll(diagram).not.toContain('does not exist');

@@ -14,6 +14,8 @@ export interface VolumeMark {
 	hasData: boolean;
 	/** It has never had any data. */
 	isNew: boolean;
+	/** It has data, and so has a volume of the same name on another machine, but they don't share it. */
+	isLocalCopy?: true;
 	/** Names of the tasks and containers that are using it. */
 	users: string[];
 	/** The task that has used it last; '' for none. */
@@ -33,7 +35,26 @@ export function volumesOn(view: ClusterView, where: string, services: readonly S
 		const users = usersOf(machine, name).map((container) => taskOfContainer(container) || container.name);
 		const order = services.find((service) => service.name === lastUser.replace(/\.\d+$/, ''))?.order;
 		const seq = (isNew ? view.seqOf(`empty ${where} ${name}`) : undefined) ?? changed;
-		return { machine: where, name, kind, content, hasData: hasData(content), isNew, users, lastUser, order, seq };
+		const isLocalCopy =
+			kind === 'named' &&
+			hasData(content) &&
+			[...view.machines.values()].some((other) => {
+				const namesake = other !== machine && other.volumes.get(name);
+				return namesake && hasData(namesake.content);
+			});
+		return {
+			machine: where,
+			name,
+			kind,
+			content,
+			hasData: hasData(content),
+			isNew,
+			...(isLocalCopy && { isLocalCopy }),
+			users,
+			lastUser,
+			order,
+			seq
+		};
 	});
 	return marks
 		.filter(({ kind, hasData, users }) => hasData || users.length > 0 || (kind !== 'anonymous' && kind !== 'bind'))

@@ -41,6 +41,16 @@ function database(options: string, command: string): { story: Story; first: stri
 }
 
 describe('volumes', () => {
+	it("say that they aren't shared if two nodes have data under one name", () => {
+		const write = 'docker run --rm -v data:/data alpine sh -c "hostname > /data/name"';
+		const story = Story.swarm(1, 1).do(write, 20);
+		expect(volumesOf(story.world.view)).toEqual(['mgr1 named filled: 1 file, not in use']);
+		story.do(`wrk1$ ${write}`, 20);
+		expect(volumesOf(story.world.view)).toEqual(
+			['mgr1', 'wrk1'].map((node) => `${node} named filled: not shared, 1 file, not in use`)
+		);
+	});
+
 	it("show that a database's table has stayed on the node that lost power, and the explanation says why", () => {
 		const { story, first, second } = database(`--mount src=data,dst=/var/lib/postgresql/data ${POSTGRES}`, TABLE);
 		const before = story.world.sim.now;

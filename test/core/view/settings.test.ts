@@ -80,3 +80,11 @@ test("a debrief's clues are read from the cluster", () => {
 	expect(readings.map(settingText)).toEqual(['stop_grace_period: 7s', 'a.b: c', 'limits: ', '/tmp/list: 2\n12']);
 	expect(empty).toEqual(['typo']);
 });
+
+test("a debrief leaves out a service's settings if the cause is on a machine", () => {
+	const { world } = Story.swarm(1, 0).do(`${CREATE} --constraint node.role==worker nginx`, 2);
+	const keysOf = (clues: Clue[]): string[] =>
+		playNow(takeReadings(clues, new WorldMachines(world))).map(({ key }) => key);
+	expect(keysOf([])).toEqual(['constraints']);
+	expect(keysOf([{ kind: 'node', name: 'mgr1', settings: ['role'], match: [] }])).toEqual(['role']);
+});

@@ -21,7 +21,9 @@ export function* takeReadings(
 ): Play<Reading[]> {
 	const store = machines.cluster.bestStore();
 	const tasks = [...(store?.tasks.values() ?? [])];
-	const inferred = [...(store?.services.values() ?? [])].flatMap((service) =>
+	// If the cause is on a machine, a service's trouble only follows from it.
+	const isAboutMachines = clues.length > 0 && clues.every(({ kind }) => kind === 'node');
+	const inferred = (store && !isAboutMachines ? [...store.services.values()] : []).flatMap((service) =>
 		decidingSettings(
 			service,
 			tasks.filter(({ serviceId }) => serviceId === service.id),

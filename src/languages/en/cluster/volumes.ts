@@ -25,7 +25,12 @@ export const volumes = {
 	/** Beside its name: what's in it, and what else there is to know. */
 	facts(volume: VolumeMark): string {
 		const isNew = volume.isNew && volume.kind !== 'bind' && volume.kind !== 'shared';
-		const facts = [volume.kind === 'shared' && 'NFS', isNew && 'new', content(volume.content)];
+		const facts = [
+			volume.kind === 'shared' && 'NFS',
+			volume.isLocalCopy === true && 'not shared',
+			isNew && 'new',
+			content(volume.content)
+		];
 		return [...facts, volume.users.length === 0 && 'not in use'].filter((fact) => fact !== false).join(', ');
 	},
 	use: ({ users, lastUser }: VolumeMark): string =>
@@ -33,7 +38,7 @@ export const volumes = {
 	more: (n: number): string => `${n} more`,
 	label(volume: VolumeMark): string {
 		const { name, kind, machine } = volume;
-		const what = `${called(name, kind)} on ${machine}${kind === 'shared' ? ', which is shared over NFS,' : ''}`;
+		const what = `${called(name, kind)} on ${machine}${kind === 'shared' ? ', which is shared over NFS,' : volume.isLocalCopy ? ", which isn't shared," : ''}`;
 		const use = volume.users.length > 0 ? `is used by ${list(volume.users)}` : "isn't in use";
 		return `${what.charAt(0).toUpperCase()}${what.slice(1)} has ${content(volume.content)}, and ${use}.`;
 	},

@@ -36,14 +36,19 @@ export const volumes: Words['volumes'] = {
 	content,
 	facts(volume: VolumeMark): string {
 		const isNew = volume.isNew && volume.kind !== 'bind' && volume.kind !== 'shared';
-		const facts = [volume.kind === 'shared' && 'NFS', isNew && '新建', content(volume.content)];
+		const facts = [
+			volume.kind === 'shared' && 'NFS',
+			volume.isLocalCopy === true && '不共享',
+			isNew && '新建',
+			content(volume.content)
+		];
 		return [...facts, volume.users.length === 0 && '未使用'].filter((fact) => fact !== false).join('，');
 	},
 	use: ({ users, lastUser }: VolumeMark): string =>
 		users.length > 0 ? `${list(users)} 正在使用` : `未使用${lastUser && `，上次由 ${lastUser} 使用`}`,
 	more: (n: number): string => `另有 ${n} 个`,
-	label({ name, kind, machine, users, content: inIt }: VolumeMark): string {
-		return `${machine} 上的${holds(name, kind, inIt)}，${users.length > 0 ? `${list(users)} 正在使用` : '目前没有容器使用'}。`;
+	label({ name, kind, machine, users, isLocalCopy, content: inIt }: VolumeMark): string {
+		return `${machine} 上的${holds(name, kind, inIt)}，${isLocalCopy ? '不与其他节点共享，' : ''}${users.length > 0 ? `${list(users)} 正在使用` : '目前没有容器使用'}。`;
 	},
 	many: (all: number, withData: number): string =>
 		`共有 ${all} 个数据卷，${withData === 0 ? '都没有数据' : `其中 ${withData} 个有数据`}。`,

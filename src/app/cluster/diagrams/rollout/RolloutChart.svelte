@@ -109,7 +109,7 @@
 			<path class="grid" d={places.grid.map((x) => `M${x} ${top}V${bottom}`).join('')} />
 			{#each places.brackets as bracket, i (i)}<WaitBracket {bracket} />{/each}
 			{#each places.flags as { x, y, state }, i (i)}
-				<path class="pole" class:alarm={isAlarm(state)} d="M{x} {y - 9}V{bottom}" />
+				<path class="pole" class:alarm={isAlarm(state)} d={places.labels.lineAt(x, y - 9, bottom)} />
 			{/each}
 			{#each places.bars as { bar, place } (bar.id)}
 				<TaskLife
@@ -134,7 +134,7 @@
 					<rect class="ring" x={left - 3} y={y - 9} width={right - left + 6} height="18" rx="4" />
 				</g>
 			{/each}
-			{#if rollout.isLive}<path class="now" d="M{right} {top}V{bottom + 2}" />{/if}
+			{#if rollout.isLive}<path class="now" d={places.labels.lineAt(right, top, bottom + 2)} />{/if}
 			{#each places.flags as { t, state, y, tag } (`${t} ${state}`)}
 				{#if tag}
 					<g

@@ -46,6 +46,19 @@ export class Labels {
 		return false;
 	}
 
+	/** The path of a vertical line, with gaps where it would cross a label. */
+	lineAt(x: number, top: number, bottom: number): string {
+		const crossed = this.placed.filter((label) => label.x - 2 < x && x < label.x + widthOf(label.text) + 2);
+		let path = '';
+		let from = top;
+		for (const { y } of [...crossed.sort((a, b) => a.y - b.y), { y: Infinity }]) {
+			const to = Math.min(bottom, y - LINE / 2);
+			if (to > from) path += `M${x} ${from}V${to}`;
+			from = Math.max(from, y + LINE / 2);
+		}
+		return path;
+	}
+
 	/** Exactly there, or not at all. */
 	putAt(text: string, x: number, y: number, tone: Label['tone']): boolean {
 		return this.put([text], [x, x + widthOf(text)], y, tone);

@@ -1,5 +1,5 @@
 <!-- @component
-While a debrief's diagram shows the problem: the settings that decide it and the first errors, on tags that are tied to their objects.
+While a debrief's diagram shows the problem: the settings that decide it and the first errors, on tags. A tag and its outlined object have the same letter.
 -->
 <script lang="ts">
 	import { tick, untrack } from 'svelte';
@@ -9,8 +9,8 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 	import { useTool } from '../../../simulation/worker-client/client.ts';
 	import { untouchedUntil } from './account.ts';
 	import { firstErrors } from './errors.ts';
+	import { BADGE_RADIUS, isShown, marksOf, outlineOf, textBoxesIn, type Outline } from './outlines.ts';
 	import { tagsOf, type Tag } from './tags.ts';
-	import { isShown, marksOf, tieOf } from './ties.ts';
 	import { wordsIn } from './words.ts';
 
 	let { session, diagram }: { session: Session; diagram: HTMLElement } = $props();
@@ -34,8 +34,12 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 	let tags = $derived(showsProblem && readings ? tagsOf(readings === 'failed' ? [] : readings, errors) : []);
 
 	let shown = $state.raw<(Tag & { marks: Element[]; left: number })[]>([]);
-	let ties = $state.raw({ path: '', x: 0, y: 0 });
+	let outlines = $state.raw<(Outline & { letter: string })[]>([]);
+	let corner = $state.raw({ x: 0, y: 0 });
 	let list = $state<HTMLElement>();
+
+	/** Numbers would look like counts or like the slots of tasks. */
+	const letterOf = (index: number): string => String.fromCharCode(65 + index);
 
 	/** Puts the tags in the order of their objects, without what the diagram already says. */
 	async function arrange(): Promise<void> {
@@ -51,17 +55,16 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 			.sort((a, b) => Number(!a.marks[0]) - Number(!b.marks[0]) || a.left - b.left);
 		await tick();
 		if (!list) return;
-		const items = [...list.children] as HTMLElement[];
-		const taken: number[] = [];
-		const paths = items.map((item, i) => {
-			const mark = shown[i]?.marks[0];
-			// A line to a later row would cross the first one.
-			return mark && item.offsetTop === items[0]!.offsetTop && !list!.scrollTop
-				? tieOf(mark, item, diagram, taken)
-				: '';
-		});
-		const { x, y } = list.getBoundingClientRect();
-		ties = { path: paths.join(''), x, y };
+		const frame = diagram.getBoundingClientRect();
+		corner = list.getBoundingClientRect();
+		frame.height = Math.min(frame.height, corner.y - frame.y);
+		const texts = textBoxesIn(diagram);
+		outlines = shown.flatMap(({ marks }, i) =>
+			marks.flatMap((mark) => {
+				const outline = outlineOf(mark, frame, texts);
+				return outline ? { ...outline, letter: letterOf(i) } : [];
+			})
+		);
 	}
 
 	$effect(() => {
@@ -77,6 +80,8 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 		const [changes, sizes] = [new MutationObserver(soon), new ResizeObserver(soon)];
 		changes.observe(diagram, { subtree: true, childList: true, attributeFilter: ['transform', 'height'] });
 		sizes.observe(diagram);
+		// The area around the diagram can shrink by itself, which moves the tags.
+		sizes.observe(diagram.closest('section') ?? diagram);
 		diagram.addEventListener('scroll', soon, true);
 		return () => {
 			clearTimeout(timer);
@@ -89,13 +94,24 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 
 <div id="clues" aria-busy={!readings}>
 	{#if shown.length > 0}
-		<svg aria-hidden="true"><path d={ties.path} transform="translate({-ties.x} {-ties.y})" /></svg>
+		<svg aria-hidden="true"
+			><g transform="translate({-corner.x} {-corner.y})">
+				{#each outlines as { box }, i (i)}<rect {...box} rx="6" />{/each}
+				{#each outlines as { badge: { x, y }, letter }, i (i)}
+					<circle cx={x} cy={y} r={BADGE_RADIUS} />
+					<text {x} y={y + 4}>{letter}</text>
+				{/each}
+			</g></svg
+		>
 		<!-- A list that scrolls has to be reached by keyboard. -->
 		<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-		<ul bind:this={list} aria-label={t.clues} tabindex="0" style:--indent="{shown[0]!.left}px" onscroll={arrange}>
-			{#each shown as { kind, name, settings: lines, errors: reported } (`${kind} ${name}`)}
+		<ul bind:this={list} aria-label={t.clues} tabindex="0" style:--indent="{shown[0]!.left}px">
+			{#each shown as { kind, name, marks, settings: lines, errors: reported }, i (`${kind} ${name}`)}
 				<li>
-					<p class="object">{t.objects[kind]} <strong>{name}</strong> <span>{t.atArrival}</span></p>
+					<p class="object">
+						{#if marks.length > 0}<i aria-hidden="true">{letterOf(i)}</i>{/if}
+						{t.objects[kind]} <strong>{name}</strong> <span>{t.atArrival}</span>
+					</p>
 					{#each lines as { key, value } (key)}
 						<p translate="no">
 							{#if /^[\w.-]+$/.test(key) && !value.includes('\n')}<mark>{key}: {value || t.notSet}</mark>{:else}
@@ -125,10 +141,30 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 		width: 1px;
 		height: 1px;
 		overflow: visible;
+		fill: var(--ink);
+		pointer-events: none;
+	}
+
+	rect {
 		fill: none;
 		stroke: var(--ink);
 		stroke-width: 1.4;
-		pointer-events: none;
+	}
+
+	text {
+		fill: var(--paper);
+		font: 600 11px var(--sans);
+		text-anchor: middle;
+	}
+
+	i {
+		display: inline-block;
+		width: 1rem;
+		border-radius: 50%;
+		background: var(--ink);
+		color: var(--paper);
+		font: 600 0.6875rem/1rem var(--sans);
+		text-align: center;
 	}
 
 	ul {
@@ -136,7 +172,7 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 		align-items: flex-start;
 		gap: 0.5rem;
 		max-height: 24vh;
-		padding: 0.5rem 0.75rem 0.375rem 0.25rem;
+		padding: 0.25rem 0.75rem 0.25rem 0.25rem;
 		overflow: auto;
 		outline-offset: -2px;
 	}
@@ -147,7 +183,12 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 		flex: 0 10000 calc(var(--indent) - 0.75rem);
 	}
 
+	/* Settings share a line where they fit, which leaves more height for the diagram. */
 	li {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: baseline;
+		column-gap: 1rem;
 		min-width: 10rem;
 		padding: 0.1875rem 0.5rem 0.25rem;
 		border: 1px solid var(--ink);
