@@ -271,6 +271,7 @@ export type VisitFailure =
 	| { why: 'unreachable'; machine: string; firewall?: FirewallVerdict }
 	| { why: 'not listening'; who: string; port: number }
 	| { why: 'too large'; from: string; machine: string }
+	| { why: 'certificate'; who: string }
 	| { why: 'unknown name' | 'no route' | 'overlap'; who: string; to: string }
 	| { why: 'no common network' | 'no proxy route' | 'no server'; who: string; to: string }
 	| { why: 'status'; who: string; status: number }
@@ -308,6 +309,7 @@ export type HopFailure =
 	| 'overlap'
 	/** Small packets get through, but not those of full size. */
 	| 'too large'
+	| 'certificate'
 	/** The receiver is a proxy that has no route for the host and path, or no working server behind that route. */
 	| 'no proxy route'
 	| 'no server'

@@ -137,7 +137,9 @@ async function switchLanguages(learner: PiLearner): Promise<void> {
 		recording: await page.evaluate(() => window.swarmlab.recording()),
 		screens: [await screen(page, 'pi6'), await screen(page, 'pi1')],
 		step: await page.evaluate(() => location.hash),
-		reached: await page.locator('.goals li[data-reached]').allTextContents(),
+		reached: await page
+			.locator('.goals li')
+			.evaluateAll((goals) => goals.map((one) => one.hasAttribute('data-reached'))),
 		boxes: [...(await learner.running())]
 	});
 	const before = await state();

@@ -37,6 +37,8 @@ interface Progress {
 	answer?: string;
 	/** The far end has hung up without an answer. Whoever it was waiting for isn't to blame. */
 	isCut?: true;
+	/** The server has sent its certificate to a client that wants a page. */
+	hasCertificate?: true;
 	/** A packet was too large for the link between the two machines. */
 	isTooLarge?: true;
 	/** The connection's packets, and the firewall rule that stopped the first one. */
@@ -170,6 +172,7 @@ export function* travel(trace: Trace, to: Departure & Target, connecting: Proces
 		return hear(text);
 	};
 	const hear = (text: string | undefined): string | undefined => {
+		if (text && isGreeting(text) && journey.url !== '') leg.hasCertificate = true;
 		if (!text || journey.isOver || leg.status > 0 || isGreeting(text)) return text;
 		leg.state = 'answered';
 		leg.answer ??= text;

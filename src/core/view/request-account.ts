@@ -79,6 +79,7 @@ export function reasonOf(journey: JourneyReport): VisitFailure | undefined {
 			return { why, who: sender, to: receiver, status };
 		case 'status':
 			return { why, who: receiver, status };
+		case 'certificate':
 		case 'ended':
 			return { why, who: receiver };
 		default:

@@ -219,6 +219,7 @@ function obstacleAt(leg: ConnectionLeg, net: Net, view: ClusterView): HopFailure
 	const { from, machine, key, state, refusal } = leg;
 	if (leg.isTooLarge) return 'too large';
 	if (refusal || state === 'answered') return refusal;
+	if (leg.hasCertificate && leg.question === undefined && !leg.isCut) return 'certificate';
 	const there = view.machines.get(machine);
 	if (!net.canReach(from, machine) || there?.paused || (!leg.flow && net.obstacle(from, machine, key)))
 		return 'unreachable';

@@ -151,7 +151,9 @@
 	});
 </script>
 
+<!-- While the cluster catches up, the diagrams would show earlier moments as if they were the present. -->
 <section
+	style:visibility={session.preview && 'hidden'}
 	class="diagrams"
 	class:fills={room === undefined}
 	id="diagram"

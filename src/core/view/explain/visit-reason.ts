@@ -32,6 +32,8 @@ export function visitReason(failure: VisitFailure): string {
 			return `${failure.who} had no working server for ${failure.to}`;
 		case 'overlap':
 			return `${failure.who} looked for ${failure.to} on an overlay network`;
+		case 'certificate':
+			return `the client didn't accept the certificate from ${failure.who}`;
 		case 'too large':
 			return `large packets got lost between ${failure.from} and ${failure.machine}`;
 		case 'refused login':

@@ -9,6 +9,7 @@ const REASONS: Record<HopFailure, string> = {
 	unreachable: 'Node unreachable',
 	'not listening': 'Nobody listening',
 	overlap: 'Address unreachable',
+	certificate: 'Certificate refused',
 	'too large': 'Packet too large',
 	ended: 'Task stopped',
 	'no common network': 'No network in common',

@@ -13,6 +13,7 @@ const REASONS: Record<HopFailure, string> = {
 	unreachable: 'unreachable',
 	'not listening': 'nobody listening',
 	overlap: 'address unreachable',
+	certificate: 'certificate refused',
 	'too large': 'packet too large',
 	ended: 'had stopped',
 	'no common network': 'no common network',

@@ -9,6 +9,7 @@ const REASONS: Record<HopFailure, string> = {
 	unreachable: '节点不可达',
 	'not listening': '端口无人监听',
 	overlap: '地址不可达',
+	certificate: '证书不受信任',
 	'too large': '数据包过大',
 	ended: '任务已停止',
 	'no common network': '不在同一网络',

@@ -47,6 +47,7 @@ export const ingress: Words['ingress'] = {
 		unreachable: '无法连接',
 		'not listening': '没有程序监听',
 		overlap: '地址不可达',
+		certificate: '证书不受信任',
 		'too large': '数据包过大',
 		ended: '已经停止',
 		'no common network': '没有共同的网络',

@@ -33,6 +33,8 @@ export function reason(failure: VisitFailure): string {
 			return `${failure.who} 没有能处理 ${failure.to} 的后端`;
 		case 'overlap':
 			return `${failure.who} 把 ${failure.to} 当成了覆盖网络里的地址`;
+		case 'certificate':
+			return `客户端不信任 ${failure.who} 的证书`;
 		case 'too large':
 			return `${failure.from} 和 ${failure.machine} 之间丢失了较大的数据包`;
 		case 'refused login':

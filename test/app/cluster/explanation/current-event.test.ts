@@ -117,3 +117,28 @@ test('only says that visitors have stopped if the learner stopped them', () => {
 	trace.because(0, () => trace.emit({ type: 'visitors', site: '80', everyMs: 0 }));
 	expect(after('ls')).toBe('');
 });
+
+test("a refused certificate is a reason, and asking for a password isn't a failure", () => {
+	const { after, world } = withWeb();
+	const labels = [
+		'routers.web.rule=PathPrefix(`/`)',
+		'routers.web.tls=true',
+		'routers.web.middlewares=login',
+		'middlewares.login.basicauth.users=ops:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=',
+		'services.web.loadbalancer.server.port=80'
+	];
+	after(`docker service update -d ${labels.map((label) => `--label-add 'traefik.http.${label}'`).join(' ')} web`);
+	const socket = '--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock --constraint node.role==manager';
+	after(
+		`docker service create -d --name proxy -p 443:443 ${socket} traefik:v3.7 --providers.swarm --entrypoints.tls.address=:443`,
+		60
+	);
+	const failures = (): unknown[] =>
+		appView(world.view).links.flatMap((link) => (link.isFailing ? link.failure?.why : []));
+	expect(after('curl https://wrk1')).toBe(
+		"Your request to wrk1 failed because the client didn't accept the certificate from proxy.1"
+	);
+	expect(failures()).toEqual(['certificate']);
+	expect(after('curl -k https://wrk1')).toContain('with status 401');
+	expect(failures()).toEqual([]);
+});
