@@ -54,8 +54,8 @@
 		{ label: 'Tab', press: () => line.edit('\t') },
 		{ label: '↑', name: t.earlier, press: () => line.edit(UP) },
 		{ label: '↓', name: t.later, press: () => line.edit(DOWN) },
-		...['|', '-', '=', '/', ':'].map((sign) => ({ label: sign, press: () => put(sign) })),
-		{ label: '^C', press: () => line.end('\x03') }
+		{ label: '^C', press: () => line.end('\x03') },
+		...['-', '=', '/', ':', '|'].map((sign) => ({ label: sign, press: () => put(sign) }))
 	]);
 
 	export function focus(): void {
@@ -233,10 +233,12 @@
 	/* From edge to edge, so that each of the eight keys is as wide as a thumb. */
 	.keys {
 		display: grid;
-		grid-auto-columns: 1fr;
+		grid-auto-columns: minmax(44px, 1fr);
 		grid-auto-flow: column;
 		margin: 0 -0.75rem;
 		border-block: 1px solid var(--line);
+		overflow-x: auto;
+		scrollbar-width: none;
 	}
 
 	.cap {
