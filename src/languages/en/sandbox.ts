@@ -1,24 +1,14 @@
 import { units } from './page/phrases.ts';
 
-/** The sandbox's start page and its suggestions. */
+/** The sandbox's start page. */
 export const sandbox = {
 	start: {
 		title: 'Sandbox',
 		lead: 'Start your own swarm and try whatever you like.',
 		settings: 'Change the machines',
 		withStack: 'Or start with an application',
-		examples: {
-			website: { title: 'Website', text: 'Three nginx replicas with a health check.' },
-			wordpress: { title: 'WordPress', text: 'A blog and its database, with a secret and a volume.' },
-			voting: { title: 'Voting app', text: "Docker's sample app: five services on two networks." },
-			traefik: { title: 'Traefik', text: 'One proxy that routes requests to two sites.' }
-		},
 		own: 'Open your own compose file',
 		ownStays: 'It stays in your browser.',
-		suggestions: 'Suggestions',
-		tryOne: 'Try a stack:',
-		howToEdit: (tab: string): string => `To edit a file, open the ${tab} tab, or run`,
-		hide: 'Hide the suggestions',
 		kind: 'Swarm',
 		kinds: { mode: 'Swarm mode', rc1: 'Classic 2014', '1.2.5': 'Classic 2016' },
 		clientOnly: 'no Docker',

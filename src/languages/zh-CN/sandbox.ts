@@ -6,18 +6,8 @@ export const sandbox: SandboxWords = {
 		lead: '启动一个属于你自己的集群，想试什么都可以。',
 		settings: '调整机器配置',
 		withStack: '或者从一个应用开始',
-		examples: {
-			website: { title: '网站', text: '3 个 nginx 副本，带健康检查。' },
-			wordpress: { title: 'WordPress', text: '博客和它的数据库，用到了 secret 和数据卷。' },
-			voting: { title: '投票应用', text: 'Docker 的示例应用：5 个服务，2 个网络。' },
-			traefik: { title: 'Traefik', text: '一个代理，把请求转发给两个网站。' }
-		},
 		own: '打开自己的 Compose 文件',
 		ownStays: '文件只会留在你的浏览器里。',
-		suggestions: '建议',
-		tryOne: '试试这些 stack：',
-		howToEdit: (tab) => `要编辑文件，可以打开“${tab}”标签页，或者执行`,
-		hide: '隐藏建议',
 		kind: 'Swarm',
 		kinds: { mode: 'Swarm 模式', rc1: '经典版 2014', '1.2.5': '经典版 2016' },
 		clientOnly: '没有 Docker',

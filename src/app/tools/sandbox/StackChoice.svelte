@@ -18,8 +18,8 @@
 		{#each EXAMPLE_NAMES as name (name)}
 			<li>
 				<button data-example={name} {disabled} onclick={firstClick(() => onchoose(name))}>
-					<strong>{t.examples[name].title}</strong>
-					<span>{t.examples[name].text}</span>
+					<strong>{settings.t.sandbox.examples[name].title}</strong>
+					<span>{settings.t.sandbox.examples[name].text}</span>
 				</button>
 			</li>
 		{/each}

@@ -7,11 +7,10 @@
 	import { EXAMPLE_NAMES } from './example-names.ts';
 	import { openStack, type Stack } from './open-stack.ts';
 	import { hasStacks } from './start-shape.ts';
-	import { SANDBOX_WORDS } from './words.ts';
 
 	let { session }: { session: Session } = $props();
 	const app = useApp();
-	let t = $derived(SANDBOX_WORDS[app.settings.language].start);
+	let t = $derived(app.settings.t.sandbox);
 	let isHidden = $state(false);
 	let isWanted = $derived.by(() => {
 		void session.facts.version;
