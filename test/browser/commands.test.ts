@@ -103,8 +103,13 @@ describe('a command of the lesson', () => {
 			await page.evaluate((on) => window.swarmlab.run('docker info', { node: on }), node);
 		await command.click();
 		await command.click();
-		await expect.poll(() => command.textContent()).toContain('exit 1');
+		await expect.poll(() => command.textContent()).toContain('failed, as expected');
+		expect(await command.locator('.exit').count()).toBe(0);
 		await shows(page, 'pi1', /Error response from daemon: .*manager/);
+		// A failure that the step doesn't intend has its exit code.
+		await page.evaluate(() => window.swarmlab.fault('stop pi1'));
+		await page.evaluate(() => window.swarmlab.run('docker info', { node: 'pi1' }));
+		await expect.poll(() => page.locator('.command .exit').allTextContents()).toEqual(['exit 1']);
 	});
 
 	it('types a loop of several words as one line', async () => {
