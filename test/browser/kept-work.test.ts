@@ -71,7 +71,7 @@ it('puts all branches of a sandbox into its link, its recording and its embed co
 	const buffer = Buffer.from(await textOf(await download));
 	await page.getByRole('button', { name: en.top.share }).click();
 	const link = await copied(shareWords.copy, 'Link copied');
-	const code = await copied(en.copyEmbed.copy, en.copyEmbed.copied);
+	const code = await copied(shareWords.copyEmbed.copy, shareWords.copyEmbed.copied);
 
 	const hasBoth = async (other: Page): Promise<void> => {
 		await shows(other, 'mgr1', 'echo second');

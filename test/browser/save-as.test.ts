@@ -5,7 +5,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import type { DiagramName } from '../../src/core/lesson/lesson-types.ts';
 import { page as en } from '../../src/languages/en/page.ts';
-import { exportTexts } from '../../src/languages/en/page/export.ts';
+import { share } from '../../src/languages/en/share.ts';
 import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSite } from './site.ts';
 import { chooseDiagram } from './workspace.ts';
 
@@ -26,8 +26,8 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 	const [diagram] = en.diagramNames[name];
 	await chooseDiagram(page, name);
 	await page.getByRole('button', { name: en.top.share }).click();
-	await page.getByRole('button', { name: exportTexts.saveAs }).click();
-	const svg = await saved(page, exportTexts.svg(diagram));
+	await page.getByRole('button', { name: share.saveAs.saveAs }).click();
+	const svg = await saved(page, share.saveAs.svg(diagram));
 	writeFileSync(join(OUTPUT, `${diagram}.svg`), svg);
 	expect(svg).not.toMatch(/ opacity="0"|var\(|light-dark|class=|style=|NaN|undefined|foreignObject|color\(/);
 	// As an image, it has nothing but itself, and the browser refuses it if it isn't valid.
@@ -59,16 +59,16 @@ describe('"Save as"', () => {
 		// At a higher speed, the page draws all the time.
 		await page.evaluate(() => window.swarmlab.speed(1));
 		await page.getByRole('button', { name: en.top.share }).click();
-		await page.getByRole('button', { name: exportTexts.saveAs }).click();
+		await page.getByRole('button', { name: share.saveAs.saveAs }).click();
 
-		const script = await saved(page, exportTexts.sh);
+		const script = await saved(page, share.saveAs.sh);
 		expect(spawnSync('bash', ['-n'], { input: script, encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
 		expect(script).toContain("run mgr1 'docker service create --name web --replicas 3 -p 80:80 nginx'");
-		const markdown = await saved(page, exportTexts.md);
+		const markdown = await saved(page, share.saveAs.md);
 		expect(markdown).toContain('3/3: running');
-		const cast = await saved(page, exportTexts.cast);
+		const cast = await saved(page, share.saveAs.cast);
 		expect(JSON.parse(cast.split('\n')[0]!)).toMatchObject({ version: 2 });
-		expect(await saved(page, exportTexts.png(en.diagramNames.replicas[0]))).toMatch(/^.PNG/);
+		expect(await saved(page, share.saveAs.png(en.diagramNames.replicas[0]))).toMatch(/^.PNG/);
 
 		await page.keyboard.press('Escape');
 		for (const diagram of ['replicas', 'raft', 'ingress', 'messages'] as const)
@@ -86,7 +86,7 @@ describe('"Save as"', () => {
 
 	it("saves a lesson's boxes with their caption", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/before');
-		await page.getByRole('button', { name: exportTexts.picture }).click();
+		await page.getByRole('button', { name: share.saveAs.picture }).click();
 		const [download] = await Promise.all([
 			page.waitForEvent('download'),
 			page.getByRole('menuitem', { name: 'SVG' }).click()

@@ -3,7 +3,7 @@ import type { ClusterView, CommandView, SeenEvent } from './cluster.ts';
 import { explain } from './explain.ts';
 import type { VisitorsView } from './fold/visitors.ts';
 import type { JourneyView } from './fold/journeys.ts';
-import { asJourney, isPast } from './ingress-requests.ts';
+import { asJourney, isPast } from './request-journey.ts';
 import { visitorsState } from './visitors.ts';
 
 /** A command that neither changes anything nor sends a request. */

@@ -1,8 +1,8 @@
-import type { Hop, HopFailure, Party } from '../trace-events.ts';
+import type { Hop, HopFailure } from '../trace-events.ts';
 import type { ClusterView } from './cluster.ts';
 import type { JourneyView } from './fold/journeys.ts';
-import type { RequestView } from './fold/requests.ts';
 import { groupBy } from './group-by.ts';
+import { asJourney, isPast } from './request-journey.ts';
 
 /** The requests to ports of machines since the step began. */
 export interface PortRequests {
@@ -67,24 +67,6 @@ function typicalVisit(ways: readonly JourneyView[], everyMs: number, view: Clust
 	return alike.sort((a, b) => (a.way < b.way ? -1 : 1))[0] ?? model;
 }
 
-/** Whether a service or a machine on its way has changed since, so that it might end differently now. */
-export function isPast({ hops, t }: JourneyView, view: ClusterView): boolean {
-	const services = [...(view.bestStore()?.services.values() ?? [])];
-	const tasks = [...(view.bestStore()?.tasks.values() ?? [])];
-	return hops.some(({ to, service, port, failure, isAnswered }) => {
-		const id = services.find(({ name }) => name === service)?.id ?? '';
-		if ((view.changedAt.get(id) ?? 0) > t) return true;
-		if (failure === 'no task')
-			return tasks.some((task) => task.serviceId === id && task.state === 'running' && task.stateAt > t);
-		const machine = view.machines.get(to?.machine ?? '');
-		if (!to || !machine) return false;
-		if (failure === 'closed') return !machine.hasLostPorts && machine.ports.some((open) => open.port === port);
-		if (!isAnswered) return false;
-		const task = view.bestStore()?.tasks.get(to.taskId);
-		return machine.power === 'off' || (to.taskId !== '' && task?.state !== 'running');
-	});
-}
-
 /** The hops that lead from the sender to the failure, or else to the last one who was asked. */
 export function pathOf({ hops, failedAt }: JourneyView): Hop[] {
 	const path: Hop[] = [];
@@ -94,51 +76,4 @@ export function pathOf({ hops, failedAt }: JourneyView): Hop[] {
 		at = hops.slice(0, at).findLastIndex(({ to }) => to?.name === from.name && to.machine === from.machine);
 	}
 	return [hops[0]!, ...path];
-}
-
-/** Of clients that report no journey, and of a real swarm, there's only what the published port has seen. */
-export function asJourney(request: RequestView): JourneyView {
-	const { n, at, client, to, port, service, rule, order, task, taskId, node, status, ms, text, stage } = request;
-	const machine = (name: string): Party => ({ kind: 'machine', name, machine: name, taskId: '', service: '' });
-	const outcome = { isAnswered: stage === 'answered', status };
-	const hops: Hop[] = [{ from: machine(client), to: machine(to), service: '', name: to, port, ...outcome }];
-	if (rule !== '') {
-		const name = task || (request.refusedBy?.task ?? service);
-		const receiver: Party = { kind: 'container', name, machine: node, taskId, service };
-		const target = request.refusedBy?.port ?? 0;
-		hops.push({
-			from: machine(to),
-			...(node && { to: receiver }),
-			service,
-			rule,
-			name: '',
-			port: target,
-			order,
-			...outcome
-		});
-	}
-	const failure = reasonOf(request);
-	if (failure) hops.at(-1)!.failure = failure;
-	return {
-		way: String(n),
-		count: outcome.isAnswered || failure ? 1 : 0,
-		by: 'command',
-		from: machine(client),
-		url: '',
-		host: to,
-		site: '',
-		hops,
-		...(failure && { failedAt: hops.length - 1 }),
-		status,
-		text,
-		ms,
-		t: at + ms,
-		seq: request.seqs[0]!
-	};
-}
-
-function reasonOf({ failure, refusedBy, status }: RequestView): HopFailure | undefined {
-	if (failure === '') return status >= 400 ? 'status' : undefined;
-	if (failure === 'refused') return refusedBy ? 'not listening' : 'closed';
-	return failure === 'no task' ? failure : 'no answer';
 }

@@ -7,7 +7,6 @@ export const sandbox = {
 		lead: 'Start your own swarm and try whatever you like.',
 		settings: 'Change the machines',
 		withStack: 'Or start with an application',
-		own: 'Open your own compose file',
 		ownStays: 'It stays in your browser.',
 		kind: 'Swarm',
 		kinds: { mode: 'Swarm mode', rc1: 'Classic 2014', '1.2.5': 'Classic 2016' },

@@ -1,5 +1,23 @@
 /** What the Share menu says, and what the page says about a link that it was opened with. */
 export const share = {
+	saveAs: {
+		saveAs: 'Save as…',
+		sh: 'Script for real machines (.sh)',
+		md: 'Transcript (.md)',
+		cast: 'Terminal recording for asciinema (.cast)',
+		svg: (diagram: string): string => `${diagram} diagram (.svg)`,
+		png: (diagram: string): string => `${diagram} diagram (.png)`,
+		picture: 'Save this picture',
+		working: 'Getting the file ready…',
+		saved: (file: string): string => `Saved as ${file}.`,
+		failed: "The file couldn't be created. Try again in a moment."
+	},
+	copyEmbed: {
+		copy: 'Copy embed code',
+		help: 'Paste it into a blog post or any other web page.',
+		copied: 'Embed code copied.',
+		notCopied: "Your browser didn't copy it. Copy it from this field:"
+	},
 	note: 'Note (optional)',
 	copy: 'Copy link',
 	about: (size: string, clock: string): string => `${size}, opens at ${clock}`,

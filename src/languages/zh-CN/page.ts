@@ -2,8 +2,7 @@ import type { PageTexts } from '../en/page.ts';
 import { contents } from './page/contents.ts';
 import { diagrams } from './page/diagrams.ts';
 import { editor } from './page/editor.ts';
-import { copyEmbed, embed } from './page/embed.ts';
-import { exportTexts } from './page/export.ts';
+import { embed } from './page/embed.ts';
 import { frame } from './page/frame.ts';
 import { givenFiles } from './page/given-files.ts';
 import { learnerTexts } from './page/learner.ts';
@@ -27,8 +26,6 @@ export const page: PageTexts = {
 	...contents,
 	editor,
 	embed,
-	copyEmbed,
-	saveAs: exportTexts,
 	givenFiles,
 	learner: learnerTexts,
 	offline,

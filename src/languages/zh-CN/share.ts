@@ -1,6 +1,24 @@
 import type { ShareWords } from '../en/share.ts';
 
 export const share: ShareWords = {
+	saveAs: {
+		saveAs: '另存为…',
+		sh: '在真实机器上执行的脚本（.sh）',
+		md: '命令和输出（.md）',
+		cast: 'asciinema 终端录像（.cast）',
+		svg: (diagram) => `“${diagram}”图（.svg）`,
+		png: (diagram) => `“${diagram}”图（.png）`,
+		picture: '保存这张图',
+		working: '正在生成文件…',
+		saved: (file) => `已保存为 ${file}。`,
+		failed: '无法生成文件，可以稍后再试。'
+	},
+	copyEmbed: {
+		copy: '复制嵌入代码',
+		help: '粘贴到博客文章或其他网页里即可。',
+		copied: '嵌入代码已复制。',
+		notCopied: '浏览器没有完成复制，可以从这里手动复制：'
+	},
 	note: '留言（可选）',
 	copy: '复制链接',
 	about: (size, clock) => `${size}，打开后位于 ${clock}`,

@@ -5,6 +5,7 @@
 	import type { PictureFormat } from '../../ui/pictures/save-picture.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import { SHARING } from '../figure/parts.ts';
+	import { SHARE_WORDS } from '../../work/links/words.ts';
 
 	let {
 		picture,
@@ -12,7 +13,7 @@
 		notes = []
 	}: { picture: HTMLElement | undefined; caption: string; notes?: readonly string[] } = $props();
 	const settings = useSettings();
-	let t = $derived(settings.t.saveAs);
+	let t = $derived(SHARE_WORDS[settings.language].saveAs);
 	let open = $state(false);
 	let hasFailed = $state(false);
 

@@ -25,7 +25,9 @@
 		{/each}
 	</ul>
 	<p>
-		<button class="button" {disabled} onclick={firstClick(() => onchoose('own'))}><Icon name="open" />{t.own}</button>
+		<button class="button" {disabled} onclick={firstClick(() => onchoose('own'))}
+			><Icon name="open" />{settings.t.sandbox.own}</button
+		>
 		<a class="button" href="#/drill"><Icon name="bolt" />{settings.t.top.drill}</a>
 		<span>{t.ownStays}</span>
 	</p>

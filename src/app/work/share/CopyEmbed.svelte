@@ -10,7 +10,7 @@
 	let { close: _close }: { close: () => void } = $props();
 	const app = useApp();
 	const { settings, router, walk } = app;
-	let t = $derived(settings.t.copyEmbed);
+	let t = $derived(SHARE_WORDS[settings.language].copyEmbed);
 	const { session } = app;
 	const lesson = router.route.page === 'lesson' ? walk.lesson?.id : undefined;
 	let code = $state('');

@@ -20,13 +20,4 @@ export const embed = {
 		`There's no machine called ${unknown.join(' or ')}. This lab has ${machines.join(', ')}.`
 };
 
-/** In the Share menu. */
-export const copyEmbed = {
-	copy: 'Copy embed code',
-	help: 'Paste it into a blog post or any other web page.',
-	copied: 'Embed code copied.',
-	notCopied: "Your browser didn't copy it. Copy it from this field:"
-};
-
 export type EmbedMessages = typeof embed;
-export type CopyEmbedMessages = typeof copyEmbed;

@@ -8,6 +8,7 @@ export const sandbox = {
 			voting: { title: 'Voting app', text: "Docker's sample app: five services on two networks." },
 			traefik: { title: 'Traefik', text: 'One proxy that routes requests to two sites.' }
 		},
+		own: 'Open your own compose file',
 		suggestions: 'Suggestions',
 		tryOne: 'Try a stack:',
 		howToEdit: (tab: string): string => `To edit a file, open the ${tab} tab, or run`,

@@ -1,4 +1,4 @@
-import type { CopyEmbedMessages, EmbedMessages } from '../../en/page/embed.ts';
+import type { EmbedMessages } from '../../en/page/embed.ts';
 
 export const embed: EmbedMessages = {
 	reset: '重置',
@@ -15,11 +15,4 @@ export const embed: EmbedMessages = {
 	stopped: '模拟出错，已经停止。点击“重置”可以重新开始。',
 	notCounted: '你可以随意操作，但学习平台不会记录这一次的成绩。',
 	noMachine: (unknown, machines) => `没有名为 ${unknown.join('、')} 的机器。本实验的机器有：${machines.join('、')}。`
-};
-
-export const copyEmbed: CopyEmbedMessages = {
-	copy: '复制嵌入代码',
-	help: '粘贴到博客文章或其他网页里即可。',
-	copied: '嵌入代码已复制。',
-	notCopied: '浏览器没有完成复制，可以从这里手动复制：'
 };

@@ -8,6 +8,7 @@ export const sandbox: Pick<PageTexts, 'sandbox' | 'recording' | 'otherTab' | 'st
 			voting: { title: '投票应用', text: 'Docker 的示例应用：5 个服务，2 个网络。' },
 			traefik: { title: 'Traefik', text: '一个代理，把请求转发给两个网站。' }
 		},
+		own: '打开自己的 Compose 文件',
 		suggestions: '建议',
 		tryOne: '试试这些 stack：',
 		howToEdit: (tab) => `要编辑文件，可以打开“${tab}”标签页，或者执行`,
