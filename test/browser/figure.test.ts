@@ -7,7 +7,6 @@ import { figuresOf, type Setting } from '../../src/core/lesson/figure/figure.ts'
 import { outcomeOf } from '../../src/core/lesson/figure/outcome.ts';
 import { playFigure } from '../../src/core/lesson/figure/play-now.ts';
 import { figure as en } from '../../src/languages/en/figure.ts';
-import { figure as zhCN } from '../../src/languages/zh-CN/figure.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 import { axe, shows, textOf, useSite } from './site.ts';

@@ -22,6 +22,7 @@ const REASONS: Record<HopFailure, RegExp> = {
 	'no route': /reach|had stopped/,
 	overlap: /overlay network/,
 	'too large': /large packets/,
+	certificate: /certificate/,
 	'no proxy route': /no route/,
 	'no server': /no working server/,
 	'refused login': /login/,

@@ -238,7 +238,7 @@
 			padding: 0;
 			overflow: visible;
 			font-size: var(--small);
-			line-height: 1.16;
+			line-height: 1.12;
 		}
 
 		main :global(:focus-visible) {

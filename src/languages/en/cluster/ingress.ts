@@ -41,7 +41,7 @@ const access = {
 		open.length + closed.length > 0 ? `${access.open(open)}; ${access.closed(closed)}` : 'no firewall',
 	verdict: (action: Gate['action'], port: number | string): string =>
 		action === 'pass' ? `lets ${port} through` : `${action}s ${port}`,
-	bypasses: (chain: string): string => `${chain} is bypassed`,
+	bypasses: (chain: string): string => `this port skips ${chain}`,
 	gate: ({ chain, action, port, bypasses }: Gate): string =>
 		`${chain || 'The firewall'} ${access.verdict(action, port)} from outside${bypasses ? `, bypassing ${bypasses}` : ''}`,
 	blockedOn: (machines: readonly string[]): string => `A firewall blocks it from outside on ${machines.join(', ')}.`,

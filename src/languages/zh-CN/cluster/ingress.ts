@@ -17,7 +17,7 @@ const access: Words['ingress']['access'] = {
 	rules: ({ open, closed }) =>
 		open.length + closed.length > 0 ? `${access.open(open)}；${access.closed(closed)}` : '没有防火墙',
 	verdict: (action, port) => `${{ pass: '放行', drop: '丢弃', reject: '拒绝' }[action]} ${port}`,
-	bypasses: (chain) => `不经过 ${chain}`,
+	bypasses: (chain) => `此端口绕过 ${chain}`,
 	gate: ({ chain, action, port, bypasses }) =>
 		`${chain ? `${chain} ` : '防火墙'}${access.verdict(action, port)} 端口的外部请求${bypasses ? `，绕过了 ${bypasses}` : ''}`,
 	blockedOn: (machines) => `${machines.join('、')} 的防火墙不允许从外部访问它。`,

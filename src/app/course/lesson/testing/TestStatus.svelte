@@ -72,7 +72,9 @@
 	{:else if t && guide.state?.testRound !== undefined}
 		<p>{t.running}</p>
 		<TestActivity {session} />
-	{:else if t && !guide.isDone && !isFolded && checks.slice(-tested.length).every((check) => check.test)}
+	{:else if t && guide.step.challenge && !guide.isDone && !isFolded && checks
+			.slice(-tested.length)
+			.every((check) => check.test)}
 		<p>{t.later(tested.length)}</p>
 	{/if}
 </div>
