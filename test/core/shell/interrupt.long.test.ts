@@ -222,8 +222,9 @@ test('commands are traced with their line, code and duration', () => {
 	const events = terminal.machine.sim.trace.kept.filter((event) => event.type.startsWith('command'));
 	expect(events).toMatchObject([
 		{ type: 'command', where: 'pi6', line: 'sleep 2; false' },
+		{ type: 'command.part', line: 'sleep 2' },
+		{ type: 'command.part', line: 'false' },
 		{ type: 'command.end', where: 'pi6', line: 'sleep 2; false', code: 1, ms: 2000 }
 	]);
-	expect(events[0]).toHaveProperty('id', events[0]!.seq);
-	expect(events[1]).toHaveProperty('id', events[0]!.seq);
+	for (const event of events) expect(event).toHaveProperty('id', events[0]!.seq);
 });
