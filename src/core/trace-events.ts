@@ -60,7 +60,7 @@ export interface PortBlock {
 
 /** What a machine's firewall does with new connections to one port. */
 export interface PortAccess {
-	/** 0 for ESP, which has no ports. */
+	/** The port number; 0 for ESP, which has no ports. */
 	port: number;
 	protocol: string;
 	/** What stops a stranger on eth0. */

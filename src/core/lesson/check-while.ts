@@ -5,7 +5,7 @@ import type { Snapshot } from './snapshot.ts';
 export class Periods {
 	private readonly periods: { from: number; to: number }[] = [];
 
-	/** @param trueFrom when the condition is true if nothing changes: `clock`, the end of a wait, or undefined for never */
+	/** Records that the condition holds from `trueFrom` on: now (`clock`), at the end of a wait, or never (undefined). */
 	record(clock: number, trueFrom: number | undefined): void {
 		if ((this.periods.at(-1)?.from ?? 0) > clock) this.periods.pop();
 		const last = this.periods.at(-1);

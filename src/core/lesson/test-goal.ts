@@ -81,7 +81,7 @@ interface EndedCommand {
 	at: number;
 }
 
-/** When the visit or command that a goal asks about failed. By the end of the test, the cluster may have recovered. */
+/** The time of the failed visit or command that a goal is about. By the end of the test, the cluster may have recovered. */
 function failedAt(
 	{ that }: Check,
 	test: TestFacts,
