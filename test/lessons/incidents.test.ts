@@ -1,6 +1,7 @@
 // How the incidents are written. incidents.long.test.ts plays them.
 import { expect, test } from 'vitest';
 import { deedsOf } from '../../src/app/course/lesson/incident/account.ts';
+import { eventsOf } from '../../src/core/lesson/incident/events.ts';
 import { mistakeOf } from '../../src/core/lesson/incident/mistake.ts';
 import { seedOfOtherCause, variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { checksOf, lineOf, solutionOf } from '../../src/core/lesson/lesson-types.ts';
@@ -62,4 +63,13 @@ test.each([
 ])('the debrief of %s names the mistake, and not only what revealed it', (id, text) => {
 	const mistake = mistakeOf(variantOf(all.find((one) => one.id === id)!.languages[0]!, 0));
 	expect(mistake).toHaveProperty('text', expect.stringContaining(text));
+});
+
+test.each([
+	['incident-half-moved', /swarm leave.*swarm leave/],
+	['incident-missing-worker', /ca --rotate.*setup.sh/],
+	['incident-nothing-changed', /deploy.sh.*registry off.*deploy.sh.*deploy.sh/]
+])("the second cause of %s lists the events that the cluster doesn't show any more", (id, order) => {
+	const variant = variantOf(all.find((one) => one.id === id)!.languages[0]!, 1);
+	expect(eventsOf(variant).map(lineOf).join()).toMatch(order);
 });

@@ -1,6 +1,7 @@
 // What `swarmlab lesson lint` and `test` check about an incident.
 import { whyFixFailed } from '../../common/fix-failure.ts';
 import { holds } from '../../core/lesson/check.ts';
+import { eventsOf } from '../../core/lesson/incident/events.ts';
 import { mistakeOf } from '../../core/lesson/incident/mistake.ts';
 import { historyOf } from '../../core/lesson/incident/offstage.ts';
 import type { FixReport } from '../../core/lesson/incident/test-fix.ts';
@@ -36,6 +37,9 @@ export function lintIncident(lesson: Lesson): string[] {
 				.filter((word) => shown.some((text) => text.includes(word.toLowerCase())))
 				.map((word) => `the incident's ID, title, summary, report or goals give it away with \`${word}\`.`),
 			...(mistake && !mistakeOf(variant) ? ["its `mistake` isn't in an earlier `history` or in a file."] : []),
+			...(variant.incident!.causes[0]!.events ?? [])
+				.filter((quote) => eventsOf(variant, [quote]).length === 0)
+				.map((quote) => `\`events\` quotes \`${quote}\`, but no command or fault in a \`history\` contains that.`),
 			...(step.solutions.length < 2 ? ['it needs a `solution alt`, to show that other fixes count.'] : []),
 			...(step.wrongs.length === 0 ? ['it needs a `wrong` fence with a tempting fix.'] : []),
 			...(report.blocks.filter(({ type }) => type === 'hint').length < 2

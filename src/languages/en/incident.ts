@@ -67,6 +67,7 @@ export const incident = {
 	clues: 'The settings and errors behind the problem',
 	cluesUnknown: "Swarmlab couldn't read the settings behind this problem.",
 	objects: { service: 'Service', node: 'Machine', network: 'Network' },
+	beforeArrival: 'Before you took over:',
 	atArrival: '(when you took over)',
 	notSet: 'not set',
 	reported: (who: string, machine: string): string => `${who} on ${machine}:`,

@@ -57,6 +57,7 @@ export const incident: IncidentWords = {
 	clues: '与故障有关的配置和报错',
 	cluesUnknown: 'Swarmlab 没能读出与这次故障有关的配置。',
 	objects: { service: '服务', node: '机器', network: '网络' },
+	beforeArrival: '你接手之前：',
 	atArrival: '（你接手时）',
 	notSet: '未设置',
 	reported: (who, machine) => `${machine} 上的 ${who}：`,

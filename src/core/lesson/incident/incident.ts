@@ -41,6 +41,8 @@ export interface Cause {
 	clues?: Clue[];
 	/** Part of an earlier command, edit or file that was the real mistake. The action at `turn` only revealed it. */
 	mistake?: string;
+	/** Parts of the history's commands and faults that the diagram lists, because the cluster no longer shows them. */
+	events?: string[];
 }
 
 /** Something that the debrief shows at an object of its diagram: settings, a file, or the output of a command. */

@@ -14,7 +14,7 @@ interface Parts {
 	after: Action[];
 	symptom?: string;
 	remarks?: Remark[];
-	cause?: Pick<Cause, 'spoilers' | 'lesson' | 'clues' | 'mistake'>;
+	cause?: Pick<Cause, 'spoilers' | 'lesson' | 'clues' | 'mistake' | 'events'>;
 }
 
 const parts = new WeakMap<Step, Parts>();
@@ -57,7 +57,12 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 		});
 	},
 	cause(fence) {
-		const yaml = new YamlBlock(fence.text, fence.line, ['spoilers', 'lesson', 'clues', 'mistake'], fence.mistakes);
+		const yaml = new YamlBlock(
+			fence.text,
+			fence.line,
+			['spoilers', 'lesson', 'clues', 'mistake', 'events'],
+			fence.mistakes
+		);
 		const spoilers = (yaml.list('spoilers') ?? []).map(String).filter(Boolean);
 		if (spoilers.length === 0)
 			yaml.fail('spoilers', '`spoilers` must list the words that would give this cause away, such as `[firewall]`.');
@@ -66,7 +71,15 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 			yaml.fail('lesson', '`lesson` must name a lesson or one of its steps, such as `ship-updates/order`.');
 		const clues = readClues(yaml);
 		const mistake = yaml.get('mistake') === undefined ? '' : yaml.need('mistake', 'quote a part of its line');
-		partsOf(fence).cause = { spoilers, lesson, ...(clues.length > 0 && { clues }), ...(mistake && { mistake }) };
+		const events = yaml.list('events')?.map(String);
+		if (yaml.get('events') !== undefined && !events) yaml.fail('events', '`events` must be a list.');
+		partsOf(fence).cause = {
+			spoilers,
+			lesson,
+			...(clues.length > 0 && { clues }),
+			...(mistake && { mistake }),
+			...(events && { events })
+		};
 	}
 };
 

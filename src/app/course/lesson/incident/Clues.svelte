@@ -4,10 +4,11 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 <script lang="ts">
 	import { tick, untrack } from 'svelte';
 	import type { Reading } from '../../../../core/lesson/incident/clues.ts';
+	import { eventsOf } from '../../../../core/lesson/incident/events.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useTool } from '../../../simulation/worker-client/client.ts';
-	import { untouchedUntil } from './account.ts';
+	import { deedsOf, untouchedUntil } from './account.ts';
 	import { firstErrors } from './errors.ts';
 	import { BADGE_RADIUS, isShown, marksOf, outlineOf, textBoxesIn, type Outline } from './outlines.ts';
 	import { tagsOf, type Tag } from './tags.ts';
@@ -24,6 +25,10 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 		(found) => (readings = found),
 		() => (readings = 'failed')
 	);
+	let earlier = $derived.by(() => {
+		const lesson = session.begun?.lesson;
+		return lesson?.incident ? deedsOf(eventsOf(lesson), lesson) : [];
+	});
 	let moments = $derived(session.facts.presentLesson?.moments);
 	let errors = $derived(firstErrors(session.facts.past.events, moments?.cause ?? 0, session.arrival));
 	let until = $derived.by(() => {
@@ -126,6 +131,14 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 			{/each}
 		</ul>
 	{/if}
+	{#if showsProblem && earlier.length > 0}
+		<p class="earlier">
+			<span class="object">{t.beforeArrival}</span>
+			<span translate="no"
+				>{earlier.map(({ machine, line }) => (machine ? `${machine}$ ${line}` : line)).join(' → ')}</span
+			>
+		</p>
+	{/if}
 	{#if showsProblem && readings === 'failed'}<p class="object">{t.cluesUnknown}</p>{/if}
 </div>
 
@@ -205,6 +218,10 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 	.object {
 		color: var(--ink-2);
 		font-family: var(--sans);
+	}
+
+	.earlier {
+		padding: 0 0.75rem 0.25rem;
 	}
 
 	strong {
