@@ -1,9 +1,13 @@
-<!-- @component Code that wraps between its words, where a browser would also break at hyphens. A long path wraps after its punctuation. -->
+<!-- @component Code that wraps between its words, where a browser would also break at hyphens. A long setting wraps before its value, and a long key or path after its punctuation. -->
 <script lang="ts">
 	let { text }: { text: string } = $props();
 	const LONGEST_WORD = 26;
+	const cutLong = (piece: RegExp) => (word: string) => (word.length > LONGEST_WORD ? word.match(piece)! : word);
 	let pieces = $derived(
-		text.split(/(\s+)/).flatMap((word) => (word.length > LONGEST_WORD ? word.match(/.[^/.:=,(]*[/.:=,(]*/gs)! : word))
+		text
+			.split(/(\s+)/)
+			.flatMap(cutLong(/.[^=]*=*/gs))
+			.flatMap(cutLong(/.[^/.:=,(]*[/.:=,(]*/gs))
 	);
 </script>
 
