@@ -15,6 +15,7 @@ export function withFolded(view: AppViewModel, stacks: readonly string[]): AppVi
 			running: total(members, 'running'),
 			wanted: total(members, 'wanted'),
 			ports: members.flatMap(({ ports }) => ports),
+			partlyBlocked: members.flatMap(({ partlyBlocked }) => partlyBlocked),
 			blockedPorts: members.flatMap(({ blockedPorts }) => blockedPorts),
 			hidesFailure: moved.some(({ from, to, isFailing }) => isFailing && from === key && to === key),
 			seq: first.seq

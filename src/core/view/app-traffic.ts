@@ -22,6 +22,8 @@ export interface AppFailure {
 	/** Of the requests like this one since the step began, wherever they failed. For visitors, these are the strip's counts. */
 	count: number;
 	total: number;
+	/** How many of those `count` failures were on this link and had this reason. */
+	share: number;
 	/** That of the visitors, unless it's only a port. */
 	site: string;
 	/** The machine of a proxy without a route, if it isn't a manager. */
@@ -76,6 +78,7 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 				.forEach((passage) => linkOf(passage, journey));
 
 	const sources = groupBy(journeys, sourceOf);
+	const failuresByReason = new Map<string, number>();
 	return journeys.map((journey) => {
 		const taken = new Map<AppLink, Passage>();
 		for (const passage of passagesOf(journey, view, boxes, routes)) {
@@ -89,10 +92,14 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 			const asksForLogin = why === 'status' && hop.status === 401 && journey.site === '';
 			link[why && !asksForLogin ? 'failed' : 'passed'] += journey.count;
 			if (!why || asksForLogin) continue;
+			const reason = `${sourceOf(journey)} ${link.key} ${why} ${why === 'status' ? hop.status : ''}`;
+			const alike = (failuresByReason.get(reason) ?? 0) + journey.count;
+			failuresByReason.set(reason, alike);
 			const isFailing = isCurrent(passage, journey, latest.get(sourceOf(journey))!, view, boxes);
 			// A single request doesn't take the place of the visitors who are failing here.
 			if (link.isFailing && (!isFailing || (link.failure?.seq !== undefined && journey.site === ''))) continue;
-			const { failed, total } = countsOf(sources.get(sourceOf(journey))!, view);
+			const ways = sources.get(sourceOf(journey))!;
+			const { failed, total } = countsOf(ways, view);
 			link.isFailing = isFailing;
 			link.failure = {
 				why,
@@ -104,6 +111,8 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 				outcome: journey.status,
 				count: failed,
 				total,
+				// If all failures are alike, their number is the strip's.
+				share: alike < failuresOn(ways) ? alike : failed,
 				site: /^\d*$/.test(journey.site) ? '' : journey.site.replace(/^http:\/\//, ''),
 				worker:
 					why === 'no proxy route' && view.machines.get(hop.to!.machine)?.manager === false ? hop.to!.machine : '',
@@ -123,9 +132,12 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 function countsOf(ways: readonly JourneyView[], view: ClusterView): { failed: number; total: number } {
 	const site = view.visitors.get(ways[0]!.site);
 	if (site) return visitCounts([site]);
-	const sum = (some: readonly JourneyView[]): number => some.reduce((total, { count }) => total + count, 0);
-	return { failed: sum(ways.filter(({ failedAt }) => failedAt !== undefined)), total: sum(ways) };
+	return { failed: failuresOn(ways), total: requestsOn(ways) };
 }
+
+const requestsOn = (ways: readonly JourneyView[]): number => ways.reduce((total, { count }) => total + count, 0);
+const failuresOn = (ways: readonly JourneyView[]): number =>
+	requestsOn(ways.filter(({ failedAt }) => failedAt !== undefined));
 
 /** Requests with the same source are attempts at the same thing. */
 function sourceOf({ site, from, host, hops }: JourneyView): string {

@@ -60,7 +60,11 @@ export function boxCells(box: AppBox, language: Language): string[] {
 		const called = `${app.kinds[kind]} ${volume?.kind === 'anonymous' ? volumes.anonymous : name}`;
 		return volume ? `${called} (${app.stored(machines, volumes.facts(volume))})` : called;
 	};
-	const ports = box.ports.map((port) => (box.blockedPorts.includes(port) ? `${port} (${app.blocked})` : port));
+	const ports = box.ports.map((port) => {
+		const some = box.partlyBlocked.find((one) => one.port === port);
+		if (some) return app.partlyBlocked(port, some.machines);
+		return box.blockedPorts.includes(port) ? `${port} (${app.blocked})` : port;
+	});
 	const lists = [ports, box.networks, box.belongings.map(told)].map((all) => all.join(comma));
 	const name = [box.name, ...box.settings.map(settingText), ...(box.findings ?? []).map(({ text }) => text)].join(
 		comma
@@ -81,7 +85,7 @@ function failureOf({ failure, failed, isFailing, from, to }: AppLink, view: AppV
 	const receiver = to === '' ? failure.name : calledIn(view, to, language);
 	if (!isFailing) return app.earlier(failure, failed, receiver);
 	const why = [app.reason(failure), failure.network].filter(Boolean).join(space);
-	return app.failure(app.link(calledIn(view, from, language), receiver), why, app.failed(failure.count, failure.total));
+	return app.failure(app.link(calledIn(view, from, language), receiver), why, app.failed(failure));
 }
 
 /** What's worth saying about the application, the most important first. */

@@ -55,6 +55,8 @@ export interface AppBox {
 	ports: string[];
 	/** The `ports` that a firewall closes to the outside on every machine. */
 	blockedPorts: string[];
+	/** The `ports` that only some machines close to the outside, with those machines. */
+	partlyBlocked: { port: string; machines: string[] }[];
 	/** Their names, without ingress, on which services can't find each other. */
 	networks: string[];
 	belongings: Belonging[];
@@ -124,7 +126,7 @@ export function appView(view: ClusterView): AppViewModel {
 	}
 	const trips = addTraffic(view, boxes, links);
 	const all = [...links.values()].filter((link) => !isGone(link, boxes)).sort((a, b) => byName(a.key, b.key));
-	for (const box of boxes.values()) box.blockedPorts = box.ports.filter((port) => isPortBlocked(port, view));
+	for (const box of boxes.values()) addBlockedPorts(box, view);
 	for (const link of all) addLinkSettings(link, boxes, view);
 	if (!all.some(({ from }) => from === OUTSIDE)) boxes.delete(OUTSIDE);
 	const unused = (kind: 'secrets' | 'configs'): string[] =>
@@ -159,6 +161,7 @@ export function emptyBox(key: string, kind: AppBox['kind'], name: string): AppBo
 		updateState: '',
 		ports: [],
 		blockedPorts: [],
+		partlyBlocked: [],
 		networks: [],
 		belongings: [],
 		members: 0,
@@ -175,13 +178,17 @@ export function emptyLink(from: string, to: string, name: string): AppLink {
 
 export const shareNetwork = (a: AppBox, b: AppBox): boolean => a.networks.some((name) => b.networks.includes(name));
 
-function isPortBlocked(label: string, view: ClusterView): boolean {
-	const port = parseInt(label);
-	const blocked = label.includes('/') ? [] : blockedFromOutside(view, port).map(({ machine }) => machine);
-	const publishers = [...view.machines.values()].filter(
-		({ ports, hasLostPorts }) => !hasLostPorts && ports.some((one) => one.port === port)
-	);
-	return blocked.length > 0 && publishers.every(({ name }) => blocked.includes(name));
+function addBlockedPorts(box: AppBox, view: ClusterView): void {
+	for (const label of box.ports.filter((one) => !one.includes('/'))) {
+		const port = parseInt(label);
+		const machines = blockedFromOutside(view, port).map(({ machine }) => machine);
+		if (machines.length === 0) continue;
+		const publishers = [...view.machines.values()].filter(
+			({ ports, hasLostPorts }) => !hasLostPorts && ports.some((one) => one.port === port)
+		);
+		if (publishers.every(({ name }) => machines.includes(name))) box.blockedPorts.push(label);
+		else box.partlyBlocked.push({ port: label, machines });
+	}
 }
 
 /** Whether a link comes from outside, and firewalls block all ports that it could lead to. */

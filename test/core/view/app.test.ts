@@ -72,6 +72,24 @@ describe('the App diagram', () => {
 		expect(names()).toEqual(['shop.test']);
 	});
 
+	it('names the machines that block a port, unless all of them do', () => {
+		const drop = 'iptables -I DOCKER-USER -i eth0 -j DROP';
+		const story = Story.swarm(1, 1).do('docker service create -d --name web -p 80:80 nginx').do(drop, 1);
+		const ports = (view = story.world.view): unknown => appTwin(appView(view), 'en').tables[0]!.rows[0]!.cells[3];
+		expect([ports(), ports(veiled(story.world.view))]).toEqual(['80 (only blocked on mgr1)', '80']);
+		story.do(`ssh wrk1 ${drop}`, 2);
+		expect(ports()).toBe('80 (Blocked by a firewall)');
+	});
+
+	it("doesn't blame the latest reason for earlier failures", () => {
+		const story = Story.swarm(1, 0).do('docker service create -d --name web --replicas 0 -p 80:80 nginx', 5);
+		const sentence = (): string => appTwin(appView(story.world.view), 'en').sentence;
+		story.do('for i in 1 2 3; do curl 10.0.0.1; done', 5);
+		expect(sentence()).toContain('(3 failed)');
+		story.do('docker service scale -d web=1').do('curl 10.0.0.1/a; curl 10.0.0.1/a', 2);
+		expect(sentence()).toContain('Error 404 (2 of 5 failures)');
+	});
+
 	it("keeps an incident's secret, and what managers can't know", () => {
 		const { view } = blog().do(`docker service update -d ${ROTATE} blog`).do('visitors 80', 5).world;
 		expect(appTwin(appView(view), 'en').sentence).toContain('blog has the secret pw_v2. db has the secret pw_v1.');

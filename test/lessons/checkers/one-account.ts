@@ -66,7 +66,8 @@ function checkScreen(screen: Screen, world: World, check: Check): void {
 		if (event.failure && marks.length > 0) check('line and diagrams have one reason', fits(line, marks), marks);
 	}
 	if (strips.size !== 1 || browser === '') return;
-	const failedIn = (text: string): number => Number(/(\d+)(?: of \d+)?(?: requests?)? failed/.exec(text)?.[1] ?? 0);
+	const failedIn = (text: string): number =>
+		Number(/(\d+)(?:(?: of \d+)?(?: requests?)? failed| failures)/.exec(text)?.[1] ?? 0);
 	const [strip = ''] = strips.values();
 	if (/failed|^All/.test(strip))
 		check('strip and Browser count alike', failedIn(strip) === failedIn(browser), [strip, browser]);

@@ -45,9 +45,7 @@ export function watchScreen({ sim, view }: World): () => Screen {
 			},
 			strips: new Map(visitorsStrips(view).map((strip) => [strip.site, words.visitors.status(strip).join('')])),
 			browser: coming.length > 0 ? words.visitors.count(counts) : '',
-			app: links.flatMap(({ isFailing, failure }) =>
-				isFailing && failure?.seq ? words.app.failed(failure.count, failure.total) : []
-			)
+			app: links.flatMap(({ isFailing, failure }) => (isFailing && failure?.seq ? words.app.failed(failure) : []))
 		};
 	};
 }

@@ -39,6 +39,8 @@ export const app = {
 	empty: { title: 'No services yet', text: 'starts the services of an application.' },
 	outside: (hasVisitors: boolean): string => (hasVisitors ? 'Visitors' : 'Clients'),
 	blocked: 'Blocked by a firewall',
+	partlyBlocked: (port: string, machines: readonly string[]): string =>
+		`${port} (only blocked on ${listSome(machines)})`,
 	nobody: 'nobody',
 	stack: 'Stack',
 	folded: (services: number): string => `stack of ${count(services, 'service')}`,
@@ -48,12 +50,13 @@ export const app = {
 	stored: (machines: readonly string[], facts: string): string =>
 		`on ${machines.length > 2 ? count(machines.length, 'node') : list(machines)}: ${facts}`,
 	requests: (n: number): string => count(n, 'request'),
-	failed: (n: number, all: number): string => (n === all ? `${n} failed` : `${n} of ${all} failed`),
+	failed: ({ count: n, total, share }: AppFailure): string =>
+		share < n ? `${share} of ${n} failures` : n === total ? `${n} failed` : `${n} of ${total} failed`,
 	link: (from: string, to: string): string => `From ${from} to ${to}`,
 	reason,
 	failure: (link: string, why: string, counts: string): string => `${link}: ${why} (${counts}).`,
 	earlier: (failure: AppFailure, n: number, to: string): string =>
-		`Earlier, ${count(n, 'request')} to ${to} failed (${n > failure.count ? 'last reason: ' : ''}${reason(failure).toLowerCase()}).`,
+		`Earlier, ${count(n, 'request')} to ${to} failed (${n > failure.share ? 'last reason: ' : ''}${reason(failure).toLowerCase()}).`,
 	hasSecrets: (name: string, secrets: readonly string[]): string =>
 		`${name} has the ${secrets.length > 1 ? 'secrets' : 'secret'} ${listSome(secrets)}.`,
 	short: ({ name, running, wanted, error }: AppBox): string =>

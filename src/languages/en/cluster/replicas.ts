@@ -65,7 +65,7 @@ export const replicas = {
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`${update.updated} of ${wanted} updated${update.underWay > 0 ? `, ${update.underWay} in progress` : ''}`,
 	/** Explains a label such as 'v3 #2'. */
-	numbered: '#: same tag, another version',
+	numbered: '#: changed settings or build',
 	earlier: (n: number): string => count(n, 'older task'),
 	showHistory: 'Show history',
 	hideHistory: 'Hide history',

@@ -31,6 +31,7 @@ export const app: Words['app'] = {
 	empty: { title: '还没有服务', text: '可以启动一个应用的所有服务。' },
 	outside: (hasVisitors) => (hasVisitors ? '访客' : '客户端'),
 	blocked: '被防火墙拦截',
+	partlyBlocked: (port, machines) => `${port}（只有 ${listSome(machines)} 拦截）`,
 	nobody: '无',
 	stack: 'Stack',
 	folded: (services) => `stack，${services} 个服务`,
@@ -39,12 +40,13 @@ export const app: Words['app'] = {
 	kinds: { secret: 'secret', config: 'config', volume: '挂载' },
 	stored: (machines, facts) => `${machines.length > 2 ? `${machines.length} 个节点` : list(machines)}：${facts}`,
 	requests: (n) => `${n} 次请求`,
-	failed: (n, all) => (n === all ? `${n} 次失败` : `${n}/${all} 次失败`),
+	failed: ({ count: n, total, share }) =>
+		share < n ? `${n} 次失败中占 ${share} 次` : n === total ? `${n} 次失败` : `${n}/${total} 次失败`,
 	link: (from, to) => `${from} → ${to}`,
 	reason,
 	failure: (link, why, counts) => `${link}：${why}（${counts}）。`,
 	earlier: (failure, n, to) =>
-		`此前有 ${n} 次发往 ${to} 的请求失败（${n > failure.count ? '最后一次：' : ''}${reason(failure)}）。`,
+		`此前有 ${n} 次发往 ${to} 的请求失败（${n > failure.share ? '最后一次：' : ''}${reason(failure)}）。`,
 	hasSecrets: (name, secrets) => `${name} 使用的 secret 是 ${listSome(secrets).trimEnd()}。`,
 	short: ({ name, running, wanted, error }) => `${name} 需要 ${wanted} 个任务，${running} 个正在运行：“${error}”。`,
 	apart: (from, to) => `按照配置，${from.name} 要连接 ${to.name}，但两者不在同一个网络里。`,

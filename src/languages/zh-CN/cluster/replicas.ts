@@ -55,7 +55,7 @@ export const replicas: Words['replicas'] = {
 	},
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`已更新 ${update.updated}/${wanted}${update.underWay > 0 ? `，${update.underWay} 个正在更新` : ''}`,
-	numbered: '# 用来区分标签相同的版本',
+	numbered: '# 表示配置或镜像内容有变化',
 	earlier: (n: number): string => `${n} 个旧任务`,
 	showHistory: '显示历史',
 	hideHistory: '隐藏历史',

@@ -28,9 +28,7 @@
 			...link.names,
 			...(hasWall ? [app.blocked] : []),
 			all > 0 ? app.requests(all) : app.basis[link.basis],
-			...(link.isFailing && link.failure
-				? [app.failed(link.failure.count, link.failure.total), app.reason(link.failure)]
-				: [])
+			...(link.isFailing && link.failure ? [app.failed(link.failure), app.reason(link.failure)] : [])
 		].join(comma);
 	});
 </script>

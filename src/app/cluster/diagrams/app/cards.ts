@@ -79,6 +79,8 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 			'setting'
 		);
 	}
+	for (const { port, machines } of box.partlyBlocked)
+		write(wrap(words.app.partlyBlocked(port, machines), inner, 11), 'warning');
 	// The text version has the details that follow in long errors.
 	if (box.error) write(wrap(errorText(box.error).replace(/^(.{14,}?)(: | \(\D| ").*/, '$1'), inner, 11), 'error');
 	for (const { text, isError } of box.findings ?? []) {

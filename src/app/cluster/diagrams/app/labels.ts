@@ -68,7 +68,7 @@ export function linkLabels(view: AppViewModel, places: Places, words: Words): Ma
 		if (isBlocked(link, view)) put(link, [1, -1], (width) => wrapped('reason', words.app.blocked, width - 12));
 		if (!failure || !isFailing || isBlocked(link, view)) continue;
 		const reason = (width: number): Line[] => wrapped('reason', words.app.reason(failure), width);
-		const count = words.app.failed(failure.count, failure.total);
+		const count = words.app.failed(failure);
 		if (!put(link, [1], (width) => [...reason(width), ...wrapped('count', count, width)])) put(link, [1, -1], reason);
 	}
 	for (const link of sort(links, ({ isFailing }) => !isFailing)) {
