@@ -6,7 +6,9 @@ import { readLink } from '../../src/app/work/links/link.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { singleQuoted } from '../../src/core/formats/shell-quote.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
-import { solutionOf } from '../../src/core/lesson/lesson-types.ts';
+import { commandsOf, solutionOf } from '../../src/core/lesson/lesson-types.ts';
+import { ingressTwin } from '../../src/core/view/ingress-twin.ts';
+import { ingressView } from '../../src/core/view/ingress.ts';
 import { startMachines } from '../core/world/started-machines.ts';
 import { LINKS, readFixture } from '../promises/fixtures-9d972808.ts';
 import { COURSE, courseLesson } from './course.ts';
@@ -51,6 +53,50 @@ test('a firewall lesson that was begun with the old scripts ends with the script
 	const step = lesson.steps.find(({ id }) => id === 'keep')!;
 	for (const { result } of play.attempt({ actions: [...solutionOf(step)] })) expect(result.code, result.stderr).toBe(0);
 	expect(play.world.machines[0]!.files.read('/root/firewall.sh')).toBe(FIREWALL);
+});
+
+test("the firewall lesson doesn't give the open database away, and its votes show that ESP is blocked", () => {
+	const lesson = courseLesson(COURSE.files.find(({ id, language }) => id === 'live-firewall' && language === 'en')!);
+	const play = new LessonPlay(lesson);
+	const ingress = (): string =>
+		JSON.stringify(
+			ingressTwin(
+				ingressView(play.world.view, () => 'manager'),
+				'en'
+			)
+		);
+	const ANSWER = /6379 (is )?open|open: 22 80 6379|DOCKER-USER|bypassing/;
+	for (const [index, step] of lesson.steps.entries()) {
+		play.enter(index);
+		if (index <= 3) expect.soft(ingress(), step.id).not.toMatch(ANSWER);
+		if (step.challenge) break;
+		play.attempt({ actions: [...solutionOf(step)] });
+		play.untilDone();
+		if (index === 3 || index === 4) expect(ingress(), step.id).toMatch(ANSWER);
+	}
+	const challenge = lesson.steps.at(-1)!;
+	const cards = commandsOf(challenge).map((command) => ({ type: 'command' as const, ...command }));
+	const vote = (): string =>
+		play
+			.attempt({ actions: cards })
+			.map(({ result }) => result.stdout + result.stderr)
+			.join('');
+	expect(vote()).toBe('200\n200\n200\n');
+	play.attempt(challenge.wrongs.at(-1)!.attempt);
+	play.until(() => false, 90_000);
+	expect(vote()).toContain('timed out');
+});
+
+test.each([
+	['live-domain', 'ship-proxy'],
+	['live-registry', 'ship-images']
+])('%s links to %s by its title', (from, to) => {
+	const targets = COURSE.files.filter(({ id }) => id === to);
+	expect(targets).not.toEqual([]);
+	for (const file of targets)
+		expect(readFileSync(`lessons/${from}/${file.language}.md`, 'utf8')).toContain(
+			`[${courseLesson(file).title}](#/lesson/${to})`
+		);
 });
 
 test('notes say where a real upgrade from Docker 28.2.2 goes differently', () => {

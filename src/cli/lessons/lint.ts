@@ -105,7 +105,9 @@ function linksOf(step: Step, lesson: Lesson, tally: Tally): string[] {
 	tally['CI-11'] += links.length + pictures.length + [...html.matchAll(/data-(?:term|points-at)=/g)].length;
 	const lost = links.filter(
 		(href) =>
-			!/^https?:\/\/[^/]+/.test(href) && !lesson.steps.some(({ id }) => href === `#${id}`) && !isEssayLink(href, lesson)
+			!/^(https?:\/\/|#\/lesson\/)[^/]+/.test(href) &&
+			!lesson.steps.some(({ id }) => href === `#${id}`) &&
+			!isEssayLink(href, lesson)
 	);
 	return [
 		...lost.map(

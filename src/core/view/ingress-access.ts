@@ -13,6 +13,8 @@ export interface Card {
 	/** Such as '22', '7946/udp' or 'ESP'. Both lists are empty if the firewall stops nothing on any interface. */
 	open: string[];
 	closed: string[];
+	/** True if `open` only lists what ufw allows, without the ports that bypass it. */
+	isUfwOnly: boolean;
 }
 
 export interface MachineAccess {
@@ -33,8 +35,30 @@ export interface Gate {
 	bypasses: string | undefined;
 }
 
+/**
+ * Whether the diagram keeps to ufw's own rules. In a lesson, learners find out by themselves that a rented server's published
+ * ports bypass ufw. So it's only drawn once they've tried such a port from outside in this step, or have blocked one.
+ */
+export function hidesBypass(view: ClusterView): boolean {
+	if (view.step.number === 0) return false;
+	const ports = [...view.machines.values()].flatMap(
+		({ name, publicAddress }) => (publicAddress && view.faults.access?.[name]) || []
+	);
+	if (ports.some(({ published, outside }) => published && outside)) return false;
+	const bypassing = ports.filter(({ published }) => published?.bypasses === 'ufw').map(({ port }) => port);
+	const isTried = [...view.journeys.ways.values(), ...view.journeys.recent].some(
+		({ from, hops }) =>
+			(from.kind === 'outside' || view.machines.get(from.machine)?.isOutside) && bypassing.includes(hops[0]!.port)
+	);
+	return bypassing.length > 0 && !isTried;
+}
+
 /** By machine. Only those that are on the internet, share a private network or block a port have an entry. */
-export function accessOf(rows: readonly MachineMark[], view: ClusterView): Record<string, MachineAccess> {
+export function accessOf(
+	rows: readonly MachineMark[],
+	view: ClusterView,
+	isBypassHidden: boolean
+): Record<string, MachineAccess> {
 	const found: Record<string, MachineAccess> = {};
 	if (view.seenBy !== '') return found;
 	const store = view.bestStore();
@@ -47,9 +71,13 @@ export function accessOf(rows: readonly MachineMark[], view: ClusterView): Recor
 		if (!isRented && !isFiltering) continue;
 		const card = (network: Card['network'], name: string, own: string): Card => {
 			const side = network === 'public' ? 'outside' : 'neighbours';
-			const here = ports.filter(({ published }) => isFiltering && (published?.boundTo ?? own) === own);
+			const isUfwOnly =
+				isBypassHidden && network === 'public' && ports.some(({ published }) => published?.bypasses === 'ufw');
+			const here = ports
+				.filter(({ published }) => isFiltering && (published?.boundTo ?? own) === own)
+				.filter((one) => !isBypassHidden || !one.published?.bypasses || one[side]);
 			const [open, closed] = [portNames(here, (one) => !one[side]), portNames(here, (one) => Boolean(one[side]))];
-			return { network, name, address: own, open, closed };
+			return { network, name, address: own, open, closed, isUfwOnly };
 		};
 		const cards = publicAddress
 			? [card('public', 'eth0', publicAddress), card('private', 'eth1', address)]

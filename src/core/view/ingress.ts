@@ -4,7 +4,7 @@ import { currentRequest, lastAction } from './current-request.ts';
 import { blockedFromOutside } from './firewall.ts';
 import type { JourneyView } from './fold/journeys.ts';
 import { groupBy } from './group-by.ts';
-import { accessOf, gatesOf, type Gate, type MachineAccess } from './ingress-access.ts';
+import { accessOf, gatesOf, hidesBypass, type Gate, type MachineAccess } from './ingress-access.ts';
 import { failureOf, pathOf, portRequests } from './ingress-requests.ts';
 import { isPast } from './request-journey.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
@@ -124,7 +124,9 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 	const nodes = nodesOf(columns, flight, view);
 	const rows = nodes.map(({ mark }) => mark);
 	const machines = rows.map(({ machine }) => machine);
-	const gates = new Map(published.map(({ port }) => [port, gatesOf(port, machines, view)]));
+	const isBypassHidden = !isPortWanted && hidesBypass(view);
+	const gated = isBypassHidden ? [] : machines;
+	const gates = new Map(published.map(({ port }) => [port, gatesOf(port, gated, view)]));
 	const ports = published.map((port): PublishedPort => ({
 		...port,
 		nodes: nodes
@@ -146,7 +148,7 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 			);
 	const entrance = stages.find(({ kind }) => kind === 'port');
 	if (entrance && (!flight || flight.from.kind === 'outside' || view.machines.get(flight.from.machine)?.isOutside)) {
-		const inFront = gatesOf(entrance.port, machines, view);
+		const inFront = gatesOf(entrance.port, gates.has(entrance.port) ? gated : machines, view);
 		for (const stop of entrance.stops) stop.gate = inFront.get(stop.machine);
 	}
 	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
@@ -154,7 +156,7 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 	const total = (some: JourneyView[]): number => some.reduce((sum, { count }) => sum + count, 0);
 	return {
 		rows,
-		access: accessOf(rows, view),
+		access: accessOf(rows, view, isBypassHidden),
 		ports,
 		flight,
 		stages,

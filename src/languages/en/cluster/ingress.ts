@@ -34,11 +34,12 @@ const access = {
 	betweenNodes: 'between servers',
 	bothCards: ['eth0 is public', 'eth1 is private'] as [string, string],
 	networks: { public: 'Public network', private: 'Private network', local: 'Local network' },
-	open: (ports: readonly string[]): string => `open: ${ports.join(' ') || 'none'}`,
+	open: (ports: readonly string[], isUfwOnly: boolean): string =>
+		`${isUfwOnly ? 'ufw allows' : 'open'}: ${ports.join(' ') || 'none'}`,
 	closed: (ports: readonly string[]): string => `blocked: ${ports.join(' ') || 'none'}`,
 	swarmOpen: 'swarm ports open',
-	rules: ({ open, closed }: Card): string =>
-		open.length + closed.length > 0 ? `${access.open(open)}; ${access.closed(closed)}` : 'no firewall',
+	rules: ({ open, closed, isUfwOnly }: Card): string =>
+		open.length + closed.length > 0 ? `${access.open(open, isUfwOnly)}; ${access.closed(closed)}` : 'no firewall',
 	verdict: (action: Gate['action'], port: number | string): string =>
 		action === 'pass' ? `lets ${port} through` : `${action}s ${port}`,
 	bypasses: (chain: string): string => `this port skips ${chain}`,
@@ -86,7 +87,7 @@ export const ingress = {
 		const where = open < nodes ? `${open} of ${count(nodes, 'node')}` : all;
 		return mode === 'host'
 			? `Port ${port} is only open on the nodes that are running ${service}, and leads to its port ${target}.`
-			: `Port ${port} is open on ${where} and leads to port ${target} of ${service}.`;
+			: `Port ${port} is published on ${where} and leads to port ${target} of ${service}.`;
 	},
 	hop(hop: Hop): string {
 		const { from, to, rule, order = [] } = hop;
@@ -114,7 +115,7 @@ export const ingress = {
 		answers: 'Requests per task',
 		answerHead: ['Task', 'Node', 'Answered'],
 		portState: {
-			open: 'open',
+			open: 'published',
 			host: 'open, on this node only',
 			'host-elsewhere': 'open on other nodes only',
 			none: 'closed'

@@ -11,11 +11,11 @@ const access: Words['ingress']['access'] = {
 	betweenNodes: '服务器之间',
 	bothCards: ['eth0 接公网', 'eth1 接内网'],
 	networks: { public: '公网', private: '内网', local: '局域网' },
-	open: (ports) => `放行：${ports.join(' ') || '无'}`,
+	open: (ports, isUfwOnly) => `${isUfwOnly ? 'ufw ' : ''}放行：${ports.join(' ') || '无'}`,
 	closed: (ports) => `拦截：${ports.join(' ') || '无'}`,
 	swarmOpen: '集群端口已放行',
-	rules: ({ open, closed }) =>
-		open.length + closed.length > 0 ? `${access.open(open)}；${access.closed(closed)}` : '没有防火墙',
+	rules: ({ open, closed, isUfwOnly }) =>
+		open.length + closed.length > 0 ? `${access.open(open, isUfwOnly)}；${access.closed(closed)}` : '没有防火墙',
 	verdict: (action, port) => `${{ pass: '放行', drop: '丢弃', reject: '拒绝' }[action]} ${port}`,
 	bypasses: (chain) => `此端口绕过 ${chain}`,
 	gate: ({ chain, action, port, bypasses }) =>
@@ -73,7 +73,7 @@ export const ingress: Words['ingress'] = {
 			open < nodes ? ` ${nodes} 个节点中的 ${open} 个` : nodes === 1 ? '唯一的节点' : `全部 ${nodes} 个节点`;
 		return mode === 'host'
 			? `${port} 端口只在运行 ${service} 的节点上开放，转发到它的 ${target} 端口。`
-			: `${port} 端口在${where}上开放，转发到 ${service} 的 ${target} 端口。`;
+			: `${port} 端口在${where}上发布，转发到 ${service} 的 ${target} 端口。`;
 	},
 	hop(hop) {
 		const { from, to, rule, order = [] } = hop;
@@ -102,6 +102,6 @@ export const ingress: Words['ingress'] = {
 		portHead: ['节点', '端口', '任务'],
 		answers: '各任务响应的请求数',
 		answerHead: ['任务', '节点', '响应次数'],
-		portState: { open: '开放', host: '开放，仅本节点', 'host-elsewhere': '只在其他节点开放', none: '关闭' }
+		portState: { open: '已发布', host: '开放，仅本节点', 'host-elsewhere': '只在其他节点开放', none: '关闭' }
 	}
 };

@@ -49,8 +49,11 @@ export const linesWidth = (lines: readonly LaneLine[]): number =>
 	max(lines, ({ text, kind }) => textWidth(text, 11, kind === 'address' ? 'mono' : 'sans', 600)) ?? 0;
 
 /** The ports that matter on an interface: on the internet the open ones, and between nodes the blocked ones. */
-export function portsLine({ network, open, closed }: Card, words: Words['ingress']['access']): LaneLine | undefined {
+export function portsLine(
+	{ network, open, closed, isUfwOnly }: Card,
+	words: Words['ingress']['access']
+): LaneLine | undefined {
 	if (open.length + closed.length === 0) return undefined;
-	if (network === 'public') return { text: words.open(open), kind: 'open' };
+	if (network === 'public') return { text: words.open(open, isUfwOnly), kind: 'open' };
 	return closed.length > 0 ? { text: words.closed(closed), kind: 'closed' } : { text: words.swarmOpen, kind: 'open' };
 }
