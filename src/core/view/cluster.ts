@@ -15,7 +15,7 @@ import { foldVersions, type KnownVersions } from './fold/versions.ts';
 import { foldVisit, type VisitorsView } from './fold/visitors.ts';
 import { foldVolume, noteUser } from './fold/volumes.ts';
 
-/** `isHistory`: a command or fault from before the learner arrived at an incident. */
+/** `isHistory`: a command, fault or request of a test, or from before the learner arrived at an incident. */
 export type SeenEvent = TraceEvent & Stamp & { isHistory?: true };
 
 export interface CommandView {

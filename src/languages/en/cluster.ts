@@ -24,7 +24,8 @@ export const cluster = {
 	/** Between two sentences. */
 	space: ' ',
 	/** A sentence about what the learner did, if it was somebody else. */
-	bySomebody: (text: string): string => text.replace(/^you /, 'somebody '),
+	bySomebody: (text: string): string =>
+		text.replace(/^you /, 'somebody ').replace(/\byour (?=request|connection)/, 'a '),
 	machine,
 	raft,
 	replicas,

@@ -23,7 +23,7 @@ export const cluster: Words = {
 	comma: '，',
 	stop: '。',
 	space: '',
-	bySomebody: (text) => text.replace(/^你/, '有人'),
+	bySomebody: (text) => text.replace('你对 ', '对 ').replace(/^你/, '有人'),
 	machine,
 	raft,
 	replicas,

@@ -100,7 +100,7 @@ describe('a failure has its cause', () => {
 		],
 		[
 			'docker service update -d --network-rm back app',
-			/front\.1 and app had no network in common|app had no running/,
+			/front\.1 and app had no user-defined network in common|app had no running/,
 			/service update/
 		],
 		[

@@ -32,7 +32,19 @@ export class Story extends StoryEvents {
 				before = cause;
 				return { event: cause, text };
 			});
-		return { event, text: explain(event, language), causes, hasStory: causes.length > 0 || this.hasStory(event) };
+		return {
+			event,
+			text: explain(this.attributed(event), language),
+			causes,
+			hasStory: causes.length > 0 || this.hasStory(event)
+		};
+	}
+
+	/** Marks a request as somebody else's if the command before it was a test's, or part of an incident's history. */
+	private attributed(event: SeenEvent): SeenEvent {
+		if (event.type !== 'journey' || event.by !== 'command') return event;
+		const command = this.events.findLast((one) => one.type === 'command' && one.seq < event.seq);
+		return command?.isHistory ? { ...event, isHistory: true } : event;
 	}
 
 	/** If `cause` is a line of several commands, narrows it to the one that led to `effect`. */
@@ -57,7 +69,7 @@ export class Story extends StoryEvents {
 	chain(event: SeenEvent, language: Language): { event: SeenEvent; text: string }[] {
 		return chain(this.events, event.seq).flatMap((seq) => {
 			const link = this.find(seq);
-			return link ? [{ event: link, text: explain(this.narrowed(link, event), language) }] : [];
+			return link ? [{ event: link, text: explain(this.attributed(this.narrowed(link, event)), language) }] : [];
 		});
 	}
 }

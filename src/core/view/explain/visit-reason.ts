@@ -25,7 +25,7 @@ export function visitReason(failure: VisitFailure): string {
 		case 'no route':
 			return `${failure.who} couldn't reach ${failure.to}`;
 		case 'no common network':
-			return `${failure.who} and ${failure.to} had no network in common`;
+			return `${failure.who} and ${failure.to} had no user-defined network in common`;
 		case 'no proxy route':
 			return `${failure.who} had no route for ${failure.to}`;
 		case 'no server':

@@ -26,7 +26,7 @@ export function reason(failure: VisitFailure): string {
 		case 'no route':
 			return `${failure.who} 连不上 ${failure.to}`;
 		case 'no common network':
-			return `${failure.who} 和 ${failure.to} 没有共同的网络`;
+			return `${failure.who} 和 ${failure.to} 没有共同的自定义网络`;
 		case 'no proxy route':
 			return `${failure.who} 没有匹配 ${failure.to} 的路由`;
 		case 'no server':

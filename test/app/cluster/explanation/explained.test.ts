@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isUrgent } from '../../../../src/app/cluster/explanation/explained.ts';
+import { isUrgent, Story as Sentences } from '../../../../src/app/cluster/explanation/explained.ts';
 import { commandText } from '../../../../src/core/view/explain/trace-texts.ts';
 import { Story } from '../../../core/view/story.ts';
 
@@ -16,4 +16,17 @@ test('a power cut, a lost node and a new leader end what the pointer only rests 
 	const { world } = Story.swarm(3, 1).do('docker service create -d --name web nginx').do('fault power off mgr1', 60);
 	const urgent = world.sim.trace.kept.filter((event) => event.t > 30_000 && isUrgent(event));
 	expect(urgent.map(({ type }) => type)).toEqual(['fault', 'machine', 'raft.role', 'node.state']);
+});
+
+test("a test's request isn't called the learner's", () => {
+	const { world } = Story.swarm(1, 0).do('docker run -d -p 80:80 nginx', 30).do('curl mgr1').do('curl mgr1:81');
+	const own = [...world.sim.trace.kept];
+	const tested = own.map((event) => (event.type === 'command' ? { ...event, isHistory: true as const } : event));
+	const requests = own.filter(({ type }) => type === 'journey');
+	expect(requests.length).toBeGreaterThan(1);
+	for (const request of requests)
+		for (const language of ['en', 'zh-CN'] as const) {
+			expect(new Sentences(own).explain(request, language).text).toMatch(/your|你/i);
+			expect(new Sentences(tested).explain(request, language).text).not.toMatch(/your|你/i);
+		}
 });
