@@ -45,6 +45,7 @@ const SWARM_MODE: readonly Row[] = [
 			"services.web.desired == 2 && services.web.running == 2 && services.web.on == {'mgr1': 1, 'wrk1': 1}",
 			"services.web.fewest == 0 && !has(before.services.web) && services.web.update == ''",
 			"services.web.ports == [80] && services.web.publish == ['ingress'] && services.each.publish == ['host']",
+			"services.each.targets['81'] == 80",
 			'services.web.parallelism == 2 && services.web.delay == 3 && services.web.rollbackParallelism == 4',
 			"services.web.logDriver == 'local' && services.each.logDriver == ''",
 			"services.web.networks == [] && services.waiting.networks == ['back']",

@@ -61,6 +61,7 @@ const SERVICES: Fields<ServiceFacts> = {
 	pending: true,
 	failed: true,
 	ports: true,
+	targets: true,
 	on: true,
 	update: true,
 	parallelism: true,

@@ -272,6 +272,8 @@ export interface ServiceFacts extends Partial<ServiceSettings> {
 	failed: number;
 	/** Published port numbers. */
 	ports: number[];
+	/** The container's port for each published port: `targets['8080'] == 80`. */
+	targets: Record<string, number>;
 	/** Number of running tasks by machine, with a key for every node in the swarm. */
 	on: Record<string, number>;
 	/** The state of its last update, such as 'updating', 'paused', 'completed' or 'rollback_completed'. */
@@ -432,6 +434,7 @@ export const CLUSTER: {
 				pending: live.filter((task) => task.state === 'new' || task.state === 'pending').length,
 				failed: tasks.filter((task) => task.state === 'failed' || task.state === 'rejected').length,
 				ports: service.ports.map((port) => port.published),
+				targets: Object.fromEntries(service.ports.map((port) => [port.published, port.target])),
 				on,
 				update: service.updateState,
 				parallelism: service.updateConfig?.parallelism ?? 1,
