@@ -48,12 +48,15 @@ interface Passage {
 
 /** A link has recovered when so many visitors have come without failing there. */
 const RECOVERED_AFTER = 6;
+const USES_NAMES = /\b(?:ping|nslookup|dig|getent|curl|wget|nc|telnet|redis-cli) /;
 const IP_ADDRESS = /^[\d.]+$/;
 
 /** Counts the step's requests on `links`. It adds the links and the plain containers that only requests tell of. */
 export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links: Map<string, AppLink>): Trip[] {
 	const routes = [...links.values()].filter(({ basis }) => basis === 'label').map((link) => ({ ...link }));
-	const journeys = [...view.journeys.ways.values()].sort((a, b) => a.seq - b.seq);
+	const journeys = [...view.journeys.ways.values()]
+		.filter((one) => !isOldTypo(one, view))
+		.sort((a, b) => a.seq - b.seq);
 	const latest = new Map(journeys.map((journey) => [sourceOf(journey), journey]));
 	const linkOf = ({ from, to, name }: Passage, { t, site }: JourneyView): AppLink => {
 		const fresh = emptyLink(from, to, name);
@@ -127,6 +130,14 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 		}));
 		return { seq: journey.seq, legs };
 	});
+}
+
+/** Whether the learner typed a name that doesn't exist, and has tried something else since. */
+function isOldTypo({ site, host, hops, t }: JourneyView, { commands }: ClusterView): boolean {
+	if (site !== '' || hops[0]!.failure !== 'unknown name') return false;
+	const tries = commands.filter(({ line }) => USES_NAMES.test(line));
+	const own = tries.findLast(({ at }) => at <= t);
+	return own !== undefined && own !== tries.at(-1) && own.line.split(/[^\w.-]+/).includes(host);
 }
 
 function countsOf(ways: readonly JourneyView[], view: ClusterView): { failed: number; total: number } {

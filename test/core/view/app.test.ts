@@ -90,6 +90,16 @@ describe('the App diagram', () => {
 		expect(sentence()).toContain('Error 404 (2 of 5 failures)');
 	});
 
+	it('forgets a mistyped name at the next try', () => {
+		const ping = 'docker exec {{container web}} ping -c 1';
+		const story = Story.swarm(1, 0)
+			.do('docker network create -d overlay back; docker service create -d --name web --network back nginx:alpine')
+			.do(`${ping} wbe`, 5)
+			.do('docker service ls', 1);
+		expect(failing(story)).toEqual(['service web > ? wbe: unknown name']);
+		expect(linksOf(story.do(`${ping} web`, 5))).toEqual([]);
+	});
+
 	it("keeps an incident's secret, and what managers can't know", () => {
 		const { view } = blog().do(`docker service update -d ${ROTATE} blog`).do('visitors 80', 5).world;
 		expect(appTwin(appView(view), 'en').sentence).toContain('blog has the secret pw_v2. db has the secret pw_v1.');
