@@ -95,6 +95,8 @@ export interface LifeBar {
 export interface VisitorsRow extends Pick<VisitLog, 'served' | 'failures'> {
 	site: string;
 	failed: number;
+	/** Earlier failures of this episode have moved out of view, and aren't counted. */
+	isPartial: boolean;
 	/** The task at whose end most of them failed, after they had been waiting. */
 	cutBy: string | undefined;
 	/** The picture has come to rest, but they're failing now. */
@@ -266,6 +268,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 					served,
 					failures,
 					failed,
+					isPartial: log!.failures.some(({ t }) => t >= start && t < from),
 					cutBy: cutBy(failures, bars),
 					isFailingNow: isLater && everyMs > 0 && tally.isFailing
 				}

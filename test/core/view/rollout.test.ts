@@ -35,6 +35,20 @@ describe('the Rollout diagram', () => {
 		expect(said(story.do('docker service rollback -d web', 40))).toContain('Rolled back on request');
 	});
 
+	it('turns around when a rollback is rolled back', () => {
+		const story = web().do('docker service update -d --image nginx:latest web', 60);
+		story.do('docker service rollback -d web', 6).do('docker service rollback -d web', 60);
+		expect(viewOf(story).rollout!.update).toMatchObject({ old: ['alpine'], wanted: 'latest' });
+	});
+
+	it('says which failed requests it counts when the first rounds of a restart loop are out of view', () => {
+		const story = Story.swarm(1, 0).do('docker service create -d --name loop -p 8080:80 alpine false', 1);
+		const after = (line: string, seconds: number): string =>
+			JSON.stringify(rolloutTwin(viewOf(story.do(line, seconds)), 'en'));
+		expect(after('visitors 8080', 15)).toContain('requests failed"');
+		expect(after('true', 120)).toContain('requests failed in the time shown');
+	});
+
 	it('names the settings that an update changes, and the tasks that scaling down has stopped', () => {
 		const story = web().do('docker service update -d --replicas 2 --limit-memory 64M --env-add PW=oolong web', 40);
 		expect(said(story)).toContain('changes environment and limits');

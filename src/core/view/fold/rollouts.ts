@@ -140,9 +140,13 @@ function serviceIn({ services }: Rollouts, id: string): ServiceLife {
 const isPaused = ({ updateState }: ServiceLife): boolean => updateState.endsWith('paused');
 
 function foldService(known: ServiceLife, service: ServiceSummary, t: number): void {
-	if (known.latest && known.latest.specVersion !== service.specVersion) known.before = known.latest;
+	const { latest } = known;
+	const hasNewSpec = latest !== undefined && latest.specVersion !== service.specVersion;
+	if (hasNewSpec) known.before = latest;
 	known.latest = service;
-	if (service.updateState !== known.updateState && service.updateState !== '')
+	// A rollback during a rollback changes the direction, but not the state.
+	const isReversed = hasNewSpec && service.updateState === 'rollback_started';
+	if (isReversed || (service.updateState !== known.updateState && service.updateState !== ''))
 		append(known.milestones, { t, service, before: known.before ?? service });
 	known.updateState = service.updateState;
 	// A paused update's delays run on, but nothing follows them.

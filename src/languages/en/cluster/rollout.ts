@@ -111,8 +111,8 @@ export const rollout = {
 	now: 'now',
 	settled: 'no later changes',
 	tick: (ms: number, inMinutes: boolean): string => (inMinutes ? `${ms / 60_000}${THIN}min` : seconds(ms)),
-	failed: ({ failed, isFailingNow }: VisitorsRow): string =>
-		`${failed === 0 ? 'No requests' : count(failed, 'request')} failed${isFailingNow ? (failed > 0 ? ', and more later' : ', but they do now') : ''}`,
+	failed: ({ failed, isPartial, isFailingNow }: VisitorsRow): string =>
+		`${failed === 0 ? 'No requests' : count(failed, 'request')} failed${isPartial ? ' in the time shown' : ''}${isFailingNow ? (failed > 0 ? ', and more later' : ', but they do now') : ''}`,
 	leftOut: (rows: number): string => `${count(rows, "more replica isn't", "more replicas aren't")} shown`,
 	look: (time: string): string => `Go back to ${time}`,
 	tables: {

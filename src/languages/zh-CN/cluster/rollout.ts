@@ -106,8 +106,8 @@ export const rollout: Words['rollout'] = {
 	now: '现在',
 	settled: '此后没有变化',
 	tick: (ms, inMinutes) => (inMinutes ? `${ms / 60_000} 分` : seconds(ms)),
-	failed: ({ failed, isFailingNow }) =>
-		`${failed === 0 ? '没有' : `${failed} 个`}请求失败${isFailingNow ? (failed > 0 ? '，现在仍有失败' : '，但现在有') : ''}`,
+	failed: ({ failed, isPartial, isFailingNow }) =>
+		`${isPartial ? '图中时段：' : ''}${failed === 0 ? '没有' : `${failed} 个`}请求失败${isFailingNow ? (failed > 0 ? '，现在仍有失败' : '，但现在有') : ''}`,
 	leftOut: (rows) => `另有 ${rows} 个副本没有显示`,
 	look: (time) => `回到 ${time}`,
 	tables: {
