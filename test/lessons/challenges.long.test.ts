@@ -25,7 +25,7 @@ const SURVIVES = fence(
 	'check',
 	'goal: Survives',
 	'test: |',
-	'  leader$ docker kill $(docker ps -q)',
+	'  leader$ docker kill {{container web}}',
 	'  # wait 15s',
 	'that: test.code == 0 && services.web.running == 1',
 	'within: 0s',
@@ -70,6 +70,7 @@ describe('a goal with a `test`', () => {
 		const { testRound } = stateOf(play);
 		expect(play.untilDone()).toBe(false);
 		expect(play.failure).toMatchObject({ goal: 1, say: 'It stayed down.' });
+		expect(play.failure!.played[0]!.action).toHaveProperty('text', expect.stringMatching(/^docker kill \w{12}$/));
 		expect(play.runner.snapshots().now.services['web']!.running).toBe(1);
 		type(play, 'docker service update --restart-condition any web');
 		expect(stateOf(play).testRound).toBeGreaterThan(testRound!);
@@ -148,7 +149,7 @@ it('continues saved machines and links of a lesson that has moved to other addre
 
 it.each([
 	['a state', SURVIVES, 15],
-	['a command', SURVIVES.replace('docker kill $(docker ps -q)', 'sleep 3; false'), 3]
+	['a command', SURVIVES.replace('docker kill {{container web}}', 'sleep 3; false'), 3]
 ])('knows when the test of %s failed, so that "Watch why" can stop there', (_, goal, seconds) => {
 	const play = type(begin(lessonOf(RUNS, goal)), FRAGILE);
 	expect(play.untilDone()).toBe(false);

@@ -84,9 +84,14 @@ export function showCommand(
 	});
 }
 
-/** The command to show once it has run as `line`. Its placeholders may have other values by now. */
+/**
+ * The command to show once it has run as `line`. Its placeholders may have other values by now. They're kept if the line has no ID or
+ * token, because then the learner has guessed a value.
+ */
 export function showRun(text: string, line: string): string {
-	return text.search(BLANK) < 0 ? text : line.replace(/\S+/g, (word) => (text.includes(word) ? word : shorten(word)));
+	return text.search(BLANK) < 0 || !/[a-z\d]{12}|SWM/.test(line)
+		? text
+		: line.replace(/\S+/g, (word) => (text.includes(word) ? word : shorten(word)));
 }
 
 const shorten = (value: string): string => (value.length > 44 ? `${value.slice(0, 16)}…${value.slice(-8)}` : value);

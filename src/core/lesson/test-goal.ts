@@ -1,8 +1,9 @@
 import type { ClusterView } from '../view/cluster.ts';
 import { evaluateCheck } from './check.ts';
-import { playOffstage } from './incident/offstage.ts';
+import { fillCommand } from './fill.ts';
+import { placed } from './incident/offstage.ts';
 import type { Check } from './lesson-types.ts';
-import type { Machines, Play, Played } from './player.ts';
+import { playActions, type Machines, type Play, type Played } from './player.ts';
 import type { LessonRunner } from './runner.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -48,8 +49,11 @@ export function* testGoal(
 ): Play<{ say: string; test: TestFacts; at: number | undefined } | undefined> {
 	const start = runner.snapshots().now;
 	const commands: EndedCommand[] = [];
-	for (const action of check.test ?? []) {
-		played.push(...(yield* playOffstage([action], machines)));
+	for (const written of check.test ?? []) {
+		const action = { ...placed(written, machines.cluster) };
+		// Learners read the lines of a failed test, so those have values in place of placeholders.
+		if (action.type === 'command') action.text = fillCommand(action.text, action.node, machines.cluster);
+		played.push(...(yield* playActions([action], machines)));
 		if (action.type === 'command') commands.push({ code: played.at(-1)!.result.code, at: runner.view.now });
 	}
 	const results = played.map(({ result }) => result);

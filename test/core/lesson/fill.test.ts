@@ -56,6 +56,10 @@ test('a blank that does not exist is told with those that do', () => {
 	expect(blankProblem("docker inspect -f '{{range .A}}{{json .}}{{end}}' {{container web}}")).toBeUndefined();
 });
 
+test("a guessed value doesn't replace a command's placeholder", () => {
+	expect(showRun('docker logs {{container web}}', 'docker logs web')).toBe('docker logs {{container web}}');
+});
+
 test('a command that has run keeps the values that it ran with', () => {
 	expect(showRun('docker exec {{container web}} ls', 'docker exec 0123456789ab ls')).toBe(
 		'docker exec 0123456789ab ls'

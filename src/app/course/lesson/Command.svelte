@@ -37,7 +37,8 @@
 	/** What differs from world to world (a token) is filled in as soon as it is there; shown in short, typed in full. After a run, the card keeps that run's values. */
 	let shown = $derived.by(() => {
 		void session.facts.version;
-		return run && !typed ? showRun(text, run.line) : showCommand(text, node, session.facts.cluster, t.blank);
+		const hasRun = run && !typed && (!run.code || isMeantToFail);
+		return showCommand(hasRun ? showRun(text, run.line) : text, node, session.facts.cluster, t.blank);
 	});
 	/** Something else has to happen before the command is complete. */
 	let blank = $derived.by(() => {

@@ -13,7 +13,8 @@ export function* playOffstage(actions: readonly Action[], machines: Machines): P
 	return played;
 }
 
-function placed(action: Action, view: ClusterView): Action {
+/** The action with the names of machines in place of `leader` and `{{node SERVICE}}`. */
+export function placed(action: Action, view: ClusterView): Action {
 	if (action.type !== 'command' && action.type !== 'fault') return action;
 	const text = action.text.replace(/\{\{node ([\w.-]+)\}\}/g, (blank, name: string) => nodeOf(name, view) ?? blank);
 	if (action.type === 'fault' || view.machines.has(action.node)) return { ...action, text };
