@@ -14,6 +14,7 @@ const SWARM: Fields<Snapshot['swarm']> = {
 	reachable: true,
 	leader: true,
 	quorum: true,
+	split: true,
 	term: true,
 	autolock: true,
 	workerToken: true,

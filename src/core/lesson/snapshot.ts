@@ -77,6 +77,8 @@ export interface Snapshot {
 		leader: string;
 		/** There's a leader, and most managers are reachable. */
 		quorum: boolean;
+		/** The fault `partition` has split the network. It's always false on real machines. */
+		split: boolean;
 		/** Raft's term. */
 		term: number;
 		/** Managers need a key after a restart. */
@@ -378,6 +380,7 @@ export const CLUSTER: {
 			reachable: reachable.length,
 			leader: leader?.machine ?? '',
 			quorum: leader !== undefined && reachable.length > managers.length / 2,
+			split: view.partition.length > 0,
 			term: leader?.term ?? 0,
 			autolock: store?.swarm?.autolock ?? false,
 			workerToken: store?.swarm?.workerToken ?? '',
