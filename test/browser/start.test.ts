@@ -5,7 +5,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { DIST, useSite } from './site.ts';
-import { WAIT_TIMEOUT_MS } from './waits.ts';
+import { WAIT_TIMEOUT_MS, waitForAnimations, waitForPage } from './waits.ts';
 
 /** If the page can't start, it says why and what to do, in both languages. */
 const site = useSite();
@@ -130,4 +130,30 @@ it('goes on without the diagrams if they never arrive, and says so', async () =>
 	await page.evaluate(() => window.swarmlab.type('hostname\r'));
 	await expect.poll(() => page.evaluate(() => window.swarmlab.screen())).toMatch(/hostname\n\w+/);
 	expect(await page.locator('#start-problem').count()).toBe(0);
+});
+
+it('lets you leave a lesson while the next step and a hint are still loading', async () => {
+	const page = await blankPage();
+	page.on('pageerror', (error) => site.complaints.push(String(error)));
+	let release = (): void => {};
+	const released = new Promise<void>((resolve) => (release = resolve));
+	const held: string[] = [];
+	await page.route(/\/assets\/(finish-step|extras)-.{8}\.js/, async (route) => {
+		held.push(route.request().url());
+		await released;
+		await route.continue();
+	});
+	await page.goto(`${site.origin}/#/lesson/first-swarm`);
+	await waitForPage(page);
+	await page.getByRole('button', { name: en.step.hint, exact: true }).click();
+	await page.evaluate(() => window.swarmlab.type('docker swarm init\r'));
+	await page.getByRole('button', { name: /^Next: / }).click();
+	await expect.poll(() => held.length).toBe(2);
+	await page.evaluate(() => void (location.hash = '#/contents'));
+	await page.locator('#lesson').waitFor({ state: 'detached' });
+	release();
+	for (const url of held) await page.addScriptTag({ url, type: 'module' });
+	await waitForAnimations(page);
+	expect(await page.locator('h1').textContent()).toBe(en.contents.title);
+	expect(new URL(page.url()).hash).toBe('#/contents');
 });

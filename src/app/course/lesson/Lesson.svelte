@@ -34,8 +34,9 @@
 	let isAtEnd = $derived(
 		incident ? session.phase === 'live' && !session.isVeiled : step === lesson.steps.at(-1) && guide.isDone
 	);
-	let pane: HTMLElement;
-	let heading: HTMLElement;
+	// Both elements are null once the learner has left, which can happen during any `await`.
+	let pane: HTMLElement | null;
+	let heading: HTMLElement | null;
 	let terms: Terms;
 
 	/** Below this height in pixels, several goals would leave too little for the text. */
@@ -48,7 +49,7 @@
 		lessons.resumeAt = undefined;
 		await walk.walkTo(index);
 		await tick();
-		if (isForward) heading.focus({ preventScroll: true });
+		if (isForward) heading?.focus({ preventScroll: true });
 	}
 
 	// What appears later in the step mustn't have to be loaded then.
@@ -68,6 +69,7 @@
 		await LESSON_EXTRAS.request().catch(() => {});
 		session.notes[what][id] = Math.min(most, (session.notes[what][id] ?? 0) + 1);
 		await tick();
+		if (!pane) return;
 		const last = [...pane.querySelectorAll(what === 'hints' ? '.ladder > .hint' : '.solution > .line')].at(-1);
 		if (!last) return;
 		bringIntoView(last);
@@ -96,13 +98,13 @@
 	let ended = $derived([...guide.runs.values()].filter(({ code }) => code !== undefined).length);
 	$effect(() => {
 		void size?.height;
-		const question = ended > 0 && voice.isListening ? cutQuestion(pane.querySelector('.scroll')!) : undefined;
+		const question = pane && ended > 0 && voice.isListening ? cutQuestion(pane.querySelector('.scroll')!) : undefined;
 		if (question && !untrack(() => guide.nextAct && !guide.isAsked)) bringIntoView(question);
 	});
 
 	// With little room, the text goes on below what has just run, as far as the next thing to do.
 	$effect(() => {
-		if (guide.lastAct < 0 || !voice.isListening || !untrack(() => isCompact)) return;
+		if (!pane || guide.lastAct < 0 || !voice.isListening || !untrack(() => isCompact)) return;
 		const next = nextAction(pane);
 		if (!next || !isBelow(next, pane.querySelector('.scroll')!)) return;
 		bringIntoView(pane.querySelector('[data-ahead]:not(:empty)') ?? next);
@@ -144,7 +146,7 @@
 
 	function unfold(): void {
 		guide.isUnfolded = true;
-		pane.focus({ preventScroll: true });
+		pane?.focus({ preventScroll: true });
 	}
 </script>
 

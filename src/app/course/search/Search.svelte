@@ -86,6 +86,7 @@
 		const before = term?.id;
 		term = shown;
 		await tick();
+		if (!dialog) return;
 		if (shown) dialog.querySelector('h2')?.focus();
 		else (dialog.querySelector<HTMLElement>(`[data-term="${before}"]`) ?? field)?.focus();
 	}

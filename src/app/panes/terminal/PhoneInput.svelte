@@ -67,7 +67,7 @@
 		const at = field.selectionStart ?? text.length;
 		line.text = text.slice(0, at) + sign + text.slice(field.selectionEnd ?? at);
 		field.focus();
-		requestAnimationFrame(() => field.setSelectionRange(at + 1, at + 1));
+		requestAnimationFrame(() => field?.setSelectionRange(at + 1, at + 1));
 	}
 
 	function insertToken(): void {

@@ -197,7 +197,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 			scrolled();
 		}
 		await tick();
-		const mark = scroller.querySelector<SVGElement>(`[data-mark="message ${focused}"]`);
+		const mark = scroller?.querySelector<SVGElement>(`[data-mark="message ${focused}"]`);
 		if (mark) mark.tabIndex = -1;
 		mark?.focus({ preventScroll: true });
 		left = undefined;

@@ -5,13 +5,13 @@
 
 	let { session, views }: Omit<Panes, 'lesson'> = $props();
 	const { workspace } = useApp();
-	let bar: HTMLElement;
+	let bar: HTMLElement | null;
 
 	/** The button that was pressed is gone, so the one that has taken its place gets the focus. */
 	async function passFocus(event: MouseEvent): Promise<void> {
 		if (!(event.target as Element).closest('.opens, .close')) return;
 		await new Promise(requestAnimationFrame);
-		bar.querySelector<HTMLElement>('.opens, .close')?.focus();
+		bar?.querySelector<HTMLElement>('.opens, .close')?.focus();
 	}
 </script>
 
