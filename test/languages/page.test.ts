@@ -8,6 +8,8 @@ import { elsewhere as elsewhereEn } from '../../src/languages/en/elsewhere.ts';
 import { editor as editorEn } from '../../src/languages/en/editor.ts';
 import { breaking as breakingEn } from '../../src/languages/en/cluster/breaking.ts';
 import { breaking as breakingZhCN } from '../../src/languages/zh-CN/cluster/breaking.ts';
+import { demo as demoEn } from '../../src/languages/en/demo.ts';
+import { demo as demoZhCN } from '../../src/languages/zh-CN/demo.ts';
 import { sandbox as sandboxEn } from '../../src/languages/en/sandbox.ts';
 import { sandbox as sandboxZhCN } from '../../src/languages/zh-CN/sandbox.ts';
 import { share as shareEn } from '../../src/languages/en/share.ts';
@@ -71,6 +73,7 @@ const english = strings({
 	...en,
 	breaking: breakingEn,
 	keys: keysEn,
+	demo: demoEn,
 	share: shareEn,
 	sandbox: { ...en.sandbox, ...sandboxEn.start },
 	sandboxes: sandboxEn.stored,
@@ -87,6 +90,7 @@ const chinese = strings({
 	...zhCN,
 	breaking: breakingZhCN,
 	keys: keysZhCN,
+	demo: demoZhCN,
 	share: shareZhCN,
 	sandbox: { ...zhCN.sandbox, ...sandboxZhCN.start },
 	sandboxes: sandboxZhCN.stored,

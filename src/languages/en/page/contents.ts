@@ -41,14 +41,6 @@ export const contents = {
 			`${units(lessons, 'lesson')}, ${minutes < 60 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} h`}`,
 		done: (done: number, of: number): string => `${done} of ${units(of, 'lesson')} completed`,
 		all: 'All lessons',
-		demo: {
-			title: 'Watch a swarm heal',
-			again: 'Replay',
-			healthy: "Three machines are running six replicas of a web server. Let's cut the power to wrk2.",
-			unnoticed: "wrk2 is off, and two replicas are gone. The manager hasn't noticed yet.",
-			replacing: 'The manager has given up on wrk2, and is replacing its replicas on the other machines.',
-			healed: 'All six replicas are running again, and nobody had to type a command.'
-		},
 		sandbox: 'Sandbox',
 		sandboxFor: 'Already know Docker Swarm?',
 		sandboxLead: 'Choose your own machines and try anything you like, without a lesson.',

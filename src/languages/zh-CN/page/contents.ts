@@ -41,14 +41,6 @@ export const contents: Pick<PageTexts, 'contents' | 'home' | 'search' | 'resume'
 			`${lessons} 课，${minutes < 60 ? `${minutes} 分钟` : `约 ${Math.round(minutes / 30) / 2} 小时`}`,
 		done: (done, of) => `已完成 ${done}/${of} 课`,
 		all: '全部课程',
-		demo: {
-			title: '看集群自动恢复',
-			again: '重播',
-			healthy: '三台机器上运行着 Web 服务器的 6 个副本。接下来切断 wrk2 的电源。',
-			unnoticed: 'wrk2 断电了，副本少了 2 个。管理节点还没有发现。',
-			replacing: '管理节点判定 wrk2 已经宕机，正在其他机器上补齐副本。',
-			healed: '副本恢复到了 6 个，全程没有人输入任何命令。'
-		},
 		sandbox: '沙盒',
 		sandboxFor: '已经熟悉 Docker Swarm？',
 		sandboxLead: '自己选择机器，想试什么就试什么，没有课程步骤。',

@@ -9,13 +9,14 @@ still while nobody sees it. With reduced motion it waits for Play.
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { CLUSTER_WORDS } from '../../../page/settings/texts.ts';
 	import type { DemoSwarm } from './demo-swarm.svelte.ts';
+	import { DEMO_WORDS } from './words.ts';
 
 	const DIAGRAM = new Late(() => import('./DemoDiagram.svelte'));
 	/** Somebody who knows where they're going has left by then. */
 	const WAIT_MS = 800;
 
 	const settings = useSettings();
-	let t = $derived(settings.t.home.demo);
+	let t = $derived(DEMO_WORDS[settings.language]);
 	const { connection } = navigator as { connection?: { saveData?: boolean } };
 	const mayLoad = navigator.onLine && !connection?.saveData;
 	let isWanted = $state(mayLoad && !matchMedia('(prefers-reduced-motion: reduce)').matches);

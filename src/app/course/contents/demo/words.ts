@@ -1,0 +1,6 @@
+import type { DemoWords } from '../../../../languages/en/demo.ts';
+import { byLanguage } from '../../../../languages/table.ts';
+
+const FILES = import.meta.glob<DemoWords>('../../../../languages/*/demo.ts', { eager: true, import: 'demo' });
+
+export const DEMO_WORDS = byLanguage((language) => FILES[`../../../../languages/${language}/demo.ts`]!);
