@@ -26,6 +26,7 @@ export default defineConfig({
 		maxWorkers: '100%',
 		// Each process loads the simulation once. A test that changes a global or a module's state has to put it back.
 		isolate: false,
+		execArgv: ['--require', resolve('test/optimize-later.cjs')],
 		// Most of a short run would go into compiling the simulation again.
 		experimental: { fsModuleCache: true },
 		sequence: { sequencer: LongestFirst },

@@ -13,9 +13,12 @@ declare module 'vitest' {
 /** Most pages are closed before optimizing their code has paid off, and no core is free to do it on the side. */
 const OPTIMIZE_LATER = '--js-flags=--invocation-count-for-maglev=5000 --invocation-count-for-turbofan=30000';
 
+/** Frames are put together in the browser's own process, which saves messages between processes. */
+const FEWER_PROCESSES = '--in-process-gpu';
+
 /** Without a graphics card, Chromium would emulate one. */
 const NO_GPU = ['--disable-gpu', '--disable-software-rasterizer'];
-export const TEST_FLAGS = [...CHROMIUM_FLAGS, ...NO_GPU, ...byTier([OPTIMIZE_LATER], [])];
+export const TEST_FLAGS = [...CHROMIUM_FLAGS, ...NO_GPU, ...byTier([OPTIMIZE_LATER, FEWER_PROCESSES], [])];
 
 /** One Chromium for all files: each connects to it, and has pages of its own. */
 export async function setup(project: TestProject): Promise<() => Promise<void>> {
