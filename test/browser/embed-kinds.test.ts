@@ -81,6 +81,17 @@ it.each(['embed', 'embed-live'])('so does a plain frame with %s.html', async (fi
 	await expect.poll(() => errors.join()).toContain('no lesson called "frist-swarm"');
 });
 
+it('a link to another lesson opens that lesson on the full site', async () => {
+	const page = await openPost(
+		'<iframe src="LAB/embed-live.html?lesson=live-domain" width="900" height="600"></iframe>'
+	);
+	const title = 'One proxy for several stacks';
+	const link = page.frameLocator('iframe').getByRole('link', { name: title });
+	const [tab] = await Promise.all([page.context().waitForEvent('page'), link.click()]);
+	await tab.locator('#lesson h1').waitFor();
+	await expect.poll(() => tab.title()).toContain(title);
+});
+
 /** Runs in the page. @returns the texts in these previews that leave their place or touch another one */
 function unreadable(previews: Element[]): string[] {
 	return previews.flatMap((preview) => {

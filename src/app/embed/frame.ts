@@ -143,8 +143,15 @@ function signStyles(): void {
 	};
 }
 
+/** A frame only shows its own lesson, so links to other lessons lead to the full site. */
+function redirectLessonLink({ target }: Event): void {
+	const link = target instanceof Element && target.closest<HTMLAnchorElement>('a[target=_blank][href^="#/lesson/"]');
+	if (link) link.href = new URL(`./${link.hash}`, asked).href;
+}
+
 setPolicy();
 signStyles();
+for (const type of ['pointerdown', 'click', 'contextmenu']) addEventListener(type, redirectLessonLink, true);
 const storage = searchParams.has('progress') && !isDrill ? createKept() : createMemory(new Map());
 passOnChoices(storage);
 Object.defineProperty(window, 'localStorage', { value: storage });
