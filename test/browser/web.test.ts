@@ -40,7 +40,9 @@ describe('the browser', () => {
 			.toMatch(/web\.[12] on \w+ answered your request to wrk2:8080/);
 		await page.locator('[role=tab][data-name=ingress]').click();
 		await expect.poll(() => page.locator('.ingress.focus').textContent()).toContain('browser');
-		expect(await page.locator('.ingress.focus').ariaSnapshot()).toMatch(/group "mgr1":\n.*\n +- img "mgr1:\d+, open"/);
+		expect(await page.locator('.ingress.focus').ariaSnapshot()).toMatch(
+			/group "mgr1":\n.*\n +- img "mgr1:\d+, published"/
+		);
 		const asked = () => page.locator('.ingress.focus .port:has(.chosen)').getAttribute('data-machine');
 		await expect.poll(asked).toBe('wrk2');
 		await page.getByLabel('Request or port to show').selectOption({ index: 1 });

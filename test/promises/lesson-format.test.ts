@@ -155,7 +155,8 @@ const SWARM_MODE: readonly Row[] = [
 		'stuck-update',
 		['mgr1$ docker service update -d --reserve-cpu 99 set', '# wait 10s'],
 		['services.set.outdated == 1 && services.set.running == 1 && before.services.set.outdated == 0']
-	]
+	],
+	['split', ['# fault partition mgr1 | wrk1'], ['swarm.split && !before.swarm.split']]
 ];
 
 const CLASSIC_CLUSTER = `era: "1.12.3"
@@ -222,7 +223,8 @@ function fieldsOf(value: unknown, isMap = false): string[] {
 		'volumes',
 		'env',
 		'labels',
-		'logOptions'
+		'logOptions',
+		'targets'
 	];
 	return Object.entries(value).flatMap(([name, inner]) =>
 		isMap || Array.isArray(value) ? fieldsOf(inner) : [name, ...fieldsOf(inner, maps.includes(name))]
