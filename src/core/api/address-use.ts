@@ -1,3 +1,4 @@
+import { ipToNumber, subnetContaining, type Subnet } from '../sim/ip-address.ts';
 import type { IpamConfig, NetworkStatus } from './wire/network.ts';
 
 /**
@@ -10,33 +11,24 @@ export function addressUse(configs: readonly IpamConfig[], taken: readonly strin
 		if (!isIpv4(Subnet)) return [];
 		const subnet = spanOf(Subnet);
 		const range = spanOf(IPRange || Subnet);
-		const given = [Gateway, ...Object.values(AuxiliaryAddresses), ...taken].filter(isIpv4).map(numberOf);
+		const given = [Gateway, ...Object.values(AuxiliaryAddresses), ...taken]
+			.filter(isIpv4)
+			.map((address) => ipToNumber(address.split('/')[0]!));
 		// The default bridge doesn't always name its gateway.
 		const gateway = Gateway === '' ? [subnet.first + 1] : [];
 		const used = [...new Set([subnet.first, subnet.last, ...gateway, ...given])];
-		const usedIn = ({ first, last }: Span): number => used.filter((each) => each >= first && each <= last).length;
+		const usedIn = ({ first, last }: Subnet): number => used.filter((each) => each >= first && each <= last).length;
 		const available = range.last - range.first + 1 - usedIn(range);
 		return [[Subnet, { IPsInUse: usedIn(subnet), DynamicIPsAvailable: available }] as const];
 	});
 	return { IPAM: subnets.length > 0 ? { Subnets: Object.fromEntries(subnets) } : {} };
 }
 
-interface Span {
-	first: number;
-	last: number;
-}
-
 function isIpv4(text: string): boolean {
 	return text !== '' && !text.includes(':');
 }
 
-function spanOf(subnet: string): Span {
-	const size = 2 ** (32 - Number(subnet.split('/')[1]));
-	const first = Math.floor(numberOf(subnet) / size) * size;
-	return { first, last: first + size - 1 };
-}
-
-function numberOf(address: string): number {
-	const parts = address.split('/')[0]!.split('.');
-	return parts.reduce((sum, part) => sum * 256 + Number(part), 0);
+function spanOf(cidr: string): Subnet {
+	const [address = '', prefix] = cidr.split('/');
+	return subnetContaining(address, Number(prefix));
 }

@@ -1,3 +1,5 @@
+import { isSameSubnet } from './ip-address.ts';
+
 /** What rules can ask about a packet, by the names of iptables. `in` and `out` are interfaces. */
 export type Header = Record<
 	'protocol' | 'source' | 'destination' | 'in' | 'out' | 'ctstate' | 'ctdir' | 'ctorigdst',
@@ -127,8 +129,6 @@ export function matches(wanted: string, value: string | number): boolean {
 		const [first = '', last] = one.split(/[:/]/);
 		if (typeof value === 'number') return value >= Number(first) && value <= Number(last ?? first);
 		if (last === undefined) return one.endsWith('+') ? value.startsWith(one.slice(0, -1)) : one === value;
-		const network = (address: string): number =>
-			Math.floor(address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0) / 2 ** (32 - Number(last)));
-		return network(first) === network(value);
+		return isSameSubnet(first, value, Number(last));
 	});
 }

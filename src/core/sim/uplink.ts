@@ -1,3 +1,4 @@
+import { isDottedQuad } from './ip-address.ts';
 import type { Connection } from './net.ts';
 import type { Process } from './process.ts';
 
@@ -44,5 +45,5 @@ export function isPublicAddress(address: string): boolean {
 	const [a = 0, b = 0] = address.split('.').map(Number);
 	const isPrivate = a === 10 || (a === 172 && b >= 16 && b < 32) || (a === 192 && b === 168);
 	const isReserved = a === 0 || a === 127 || (a === 169 && b === 254) || (a === 100 && b >= 64 && b < 128) || a >= 224;
-	return /^\d{1,3}(\.\d{1,3}){3}$/.test(address) && !isPrivate && !isReserved;
+	return isDottedQuad(address) && !isPrivate && !isReserved;
 }

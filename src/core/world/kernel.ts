@@ -1,6 +1,7 @@
 import { containerCode } from '../engine/daemon/late.ts';
 import type { Engine } from '../engine/engine.ts';
-import { bridgeName, macOf, parseSubnet, toAddress } from '../engine/networks/ip-address.ts';
+import { numberToIp, parseSubnet } from '../sim/ip-address.ts';
+import { bridgeName, macOf } from '../engine/networks/ip-address.ts';
 import type { Era } from '../era/era.ts';
 import type { Files } from '../sim/files.ts';
 import type { Connection, Datagram, Host, Net } from '../sim/net.ts';
@@ -56,7 +57,7 @@ export class MachineKernel implements Kernel {
 			const name = bridgeName({ id: Id, options: Options ?? {} });
 			const { first, prefix } = parseSubnet(Subnet);
 			const isDown = Object.keys((yield* networks!.find(Id))[0]?.Containers ?? {}).length === 0;
-			all.push({ ...link(all.length + 2, name, Gateway || toAddress(first + 1), prefix), kind: 'bridge', isDown });
+			all.push({ ...link(all.length + 2, name, Gateway || numberToIp(first + 1), prefix), kind: 'bridge', isDown });
 		}
 		return all;
 	}
@@ -171,14 +172,14 @@ export class MachineKernel implements Kernel {
 
 function link(index: number, name: string, address: string, prefix: number): NetworkInterface {
 	const { first, last } = parseSubnet(`${address}/${prefix}`);
-	const subnet = `${toAddress(first)}/${prefix}`;
+	const subnet = `${numberToIp(first)}/${prefix}`;
 	return {
 		index,
 		name,
 		address,
 		prefix,
 		subnet,
-		broadcast: toAddress(last),
+		broadcast: numberToIp(last),
 		mac: macOf(address),
 		mtu: USUAL_MTU,
 		gateway: ''

@@ -1,3 +1,4 @@
+import { isCanonicalIpAddress } from '../../sim/ip-address.ts';
 import { ValueError } from '../errors.ts';
 import { parseDurationNs } from '../format/go-values.ts';
 import { cutPair } from './csv.ts';
@@ -82,8 +83,7 @@ const SYSCTLS = [
 ];
 
 function isIpAddress(text: string): boolean {
-	const octets = text.split('.');
-	if (octets.length === 4) return octets.every((octet) => /^(0|[1-9]\d{0,2})$/.test(octet) && Number(octet) <= 255);
+	if (text.split('.').length === 4) return isCanonicalIpAddress(text);
 	const groups = text.split(':');
 	const isShort = text.includes('::');
 	return (

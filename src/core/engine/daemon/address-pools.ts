@@ -1,4 +1,4 @@
-import { parseSubnet, toAddress } from '../networks/ip-address.ts';
+import { numberToIp, parseSubnet } from '../../sim/ip-address.ts';
 
 /** A range from which networks of this machine get their subnets: `default-address-pools`. */
 export interface AddressPool {
@@ -22,7 +22,7 @@ export function subnetsOf(pools: readonly AddressPool[], own: string): string[] 
 	return (pools.length > 0 ? pools : usual).flatMap(({ base, size }) => {
 		const { first, prefix } = parseSubnet(base);
 		const count = Math.min(256, 2 ** (size - prefix));
-		return Array.from({ length: count }, (_, i) => `${toAddress(first + i * 2 ** (32 - size))}/${size}`);
+		return Array.from({ length: count }, (_, i) => `${numberToIp(first + i * 2 ** (32 - size))}/${size}`);
 	});
 }
 

@@ -1,4 +1,4 @@
-import { toNumber } from './ip-address.ts';
+import { ipToNumber } from '../../sim/ip-address.ts';
 
 /** One attachment to a network: of a container, or of the machine's own load balancer. */
 export interface NetworkEndpoint {
@@ -34,7 +34,7 @@ export class Endpoints extends Map<string, NetworkEndpoint> {
 
 	private count(endpoint: NetworkEndpoint | undefined, change: 1 | -1): void {
 		if (!endpoint || endpoint.address === '') return;
-		const address = toNumber(endpoint.address);
+		const address = ipToNumber(endpoint.address);
 		const users = (this.users.get(address) ?? 0) + change;
 		if (users > 0) this.users.set(address, users);
 		else this.users.delete(address);

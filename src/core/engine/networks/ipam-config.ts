@@ -1,8 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { IpamConfig, NetworkCreateRequest } from '../../api/wire/network.ts';
 import type { Era } from '../../era/era.ts';
-import { isIpAddress } from '../../sim/ip-address.ts';
-import { isInSubnet, parseSubnet, toAddress } from './ip-address.ts';
+import { isInSubnet, isIpAddress, numberToIp, parseSubnet } from '../../sim/ip-address.ts';
 
 /**
  * Looked at before any driver is asked, for networks of one machine and of the swarm.
@@ -71,7 +70,7 @@ function maskedSubnet(subnet: string): string | undefined {
 	if (isIpv6(subnet)) return /^[0-9a-fA-F:.]+\/\d{1,3}$/.test(subnet) ? subnet : undefined;
 	const [address = '', length = '', ...rest] = subnet.split('/');
 	if (rest.length > 0 || !isIpAddress(address) || !/^\d{1,2}$/.test(length) || Number(length) > 32) return undefined;
-	return `${toAddress(parseSubnet(subnet).first)}/${Number(length)}`;
+	return `${numberToIp(parseSubnet(subnet).first)}/${Number(length)}`;
 }
 
 /**

@@ -20,7 +20,8 @@ import { subnetsOf } from '../daemon/address-pools.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { Endpoints, type NetworkEndpoint } from './endpoints.ts';
 import { checkAuxiliary, checkBeforePool, checkIpam, givenAway } from './ipam-config.ts';
-import { bridgeName, isInSubnet, macOf, parseSubnet, toAddress, toNumber } from './ip-address.ts';
+import { ipToNumber, isInSubnet, numberToIp, parseSubnet } from '../../sim/ip-address.ts';
+import { bridgeName, macOf } from './ip-address.ts';
 import { noteLeftOut, noteMixedEncryption } from './network-options.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { draw, TIMING } from '../timings.ts';
@@ -451,7 +452,7 @@ export class Networks implements NetworkBackend {
 
 	private givenSubnet(subnet: string, gateway = '', range = ''): { subnet: string; gateway: string } {
 		if (this.usedPools().some((pool) => overlaps(pool, subnet))) throw poolOverlaps();
-		return { subnet, gateway: gateway === '' ? toAddress(givenAway(subnet, range).first) : gateway };
+		return { subnet, gateway: gateway === '' ? numberToIp(givenAway(subnet, range).first) : gateway };
 	}
 
 	private usedPools(): string[] {
@@ -463,9 +464,9 @@ export class Networks implements NetworkBackend {
 	freeAddress(network: EngineNetwork): string {
 		if (network.subnet === '') return '';
 		const { first, last } = givenAway(network.subnet, network.ipam?.IPRange);
-		const reserved = [network.gateway, ...Object.values(network.ipam?.AuxiliaryAddresses ?? {})].map(toNumber);
+		const reserved = [network.gateway, ...Object.values(network.ipam?.AuxiliaryAddresses ?? {})].map(ipToNumber);
 		for (let number = first; number <= last; number++) {
-			if (!network.endpoints.isTaken(number) && !reserved.includes(number)) return toAddress(number);
+			if (!network.endpoints.isTaken(number) && !reserved.includes(number)) return numberToIp(number);
 		}
 		throw new ApiError(
 			'system',

@@ -9,7 +9,7 @@ import { destinationOf, RoundRobin } from './ingress.ts';
 import type { NetworkService } from '../../api/wire/network.ts';
 import { remoteEndpointId } from '../tasks/attachment.ts';
 import { separatesContainers } from './network-options.ts';
-import { isInSubnet, toNumber } from './ip-address.ts';
+import { ipToNumber, isInSubnet } from '../../sim/ip-address.ts';
 import type { EngineNetwork, Networks } from './networks.ts';
 import { stableHex } from '../images/reference.ts';
 
@@ -174,7 +174,7 @@ export class Routing {
 			return { kind: 'host', machine: where, port: key, source, container: this.localDestination(address, network) };
 		// The overlay's gateway and this machine's load balancer answer pings, and have no open ports. If a machine has
 		// the same address, a connection is reported as an overlap instead.
-		const isLocal = address === network.gateway || network.endpoints.isTaken(toNumber(address));
+		const isLocal = address === network.gateway || network.endpoints.isTaken(ipToNumber(address));
 		if (isLocal && (port === 'icmp' || !this.context.net.find(address)))
 			return { kind: 'host', machine: where, port: key, source };
 		const here = this.gossip

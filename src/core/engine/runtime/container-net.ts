@@ -1,4 +1,4 @@
-import { isOwnAddress } from '../../sim/ip-address.ts';
+import { isDottedQuad, isOwnAddress } from '../../sim/ip-address.ts';
 import { Journey, journeyOf, travel, type Departure, type Leg, type Destination } from '../../sim/journey.ts';
 import { Host, Net, NetError, NO_ROUTE_MS, type Connection, type Passage } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
@@ -71,7 +71,7 @@ export class ContainerNet extends Net {
 
 	override find(name: string): Host | undefined {
 		if (name === this.hostname || isOwnAddress(name)) return new Host(this.hostname, '127.0.0.1');
-		if (/^(\d{1,3}\.){3}\d{1,3}$/.test(name)) {
+		if (isDottedQuad(name)) {
 			const distant = this.outside.leadsOut(name) ? this.outside.find(name)?.distant : undefined;
 			// The machine is one more router on the way.
 			return new Host(name, name, false, distant && { ...distant, hops: distant.hops + 1 });

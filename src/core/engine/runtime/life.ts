@@ -20,7 +20,8 @@ import type { KernelProcess, ListedProcess, MachineFace, NetworkInterface, Progr
 import { fileErrorLine, needProcess, withinLimits } from '../../sim/within-limits.ts';
 import { fewAtOnce } from './few-at-once.ts';
 import { ContainerNet, type ContainerRoutes } from './container-net.ts';
-import { macOf, parseSubnet, toAddress } from '../networks/ip-address.ts';
+import { numberToIp, parseSubnet } from '../../sim/ip-address.ts';
+import { macOf } from '../networks/ip-address.ts';
 import { ListenError, type ContainerWorld } from './program.ts';
 import { baseName, findExecutable, NoExecutableError, type Executable, type Runnable } from './executable.ts';
 import { MemoryGroup } from './memory.ts';
@@ -364,7 +365,7 @@ export class Life {
 				address,
 				prefix,
 				subnet,
-				broadcast: toAddress(last),
+				broadcast: numberToIp(last),
 				mac: macOf(address),
 				mtu,
 				gateway: address === wayOut ? gateway : ''

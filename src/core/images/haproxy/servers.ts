@@ -1,6 +1,5 @@
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { ipToNumber, isIpAddress } from '../../sim/ip-address.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { toNumber } from '../../engine/networks/ip-address.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import {
 	connectTo,
@@ -90,7 +89,7 @@ export class Backend {
 		const able = all.length > 1 ? all.filter((server) => server !== avoided) : all;
 		const { balance } = this.section;
 		if (balance === 'first') return able[0];
-		if (balance === 'source') return able[toNumber(clientAddress) % able.length];
+		if (balance === 'source') return able[ipToNumber(clientAddress) % able.length];
 		const least = able.reduce((count, { open }) => Math.min(count, open), Infinity);
 		return this.turns.choose(
 			balance === 'leastconn' ? able.filter(({ open }) => open === least) : able,

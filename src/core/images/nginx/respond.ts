@@ -1,6 +1,6 @@
 import { absolutePath, byteLength, FileError } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
-import { isInSubnet } from '../../engine/networks/ip-address.ts';
+import { isInSubnet } from '../../sim/ip-address.ts';
 import { httpDate, reason, splitTarget, type HttpResponse } from '../../formats/http/server.ts';
 import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
 import type { Header } from '../../formats/http/message.ts';

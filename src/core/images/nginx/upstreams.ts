@@ -1,6 +1,5 @@
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { ipToNumber, isIpAddress } from '../../sim/ip-address.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { toNumber } from '../../engine/networks/ip-address.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { addressesOf, askNameServer } from '../common/proxy/names.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
@@ -71,7 +70,7 @@ export class Group {
 		let peers = regular.length > 0 ? regular : usable;
 		if (peers.length === 0) return undefined;
 		// It only looks at the first three bytes.
-		if (this.settings.own('ip_hash').length > 0) return peers[(toNumber(clientAddress) >>> 8) % peers.length];
+		if (this.settings.own('ip_hash').length > 0) return peers[(ipToNumber(clientAddress) >>> 8) % peers.length];
 		if (this.settings.own('least_conn').length > 0) {
 			const least = Math.min(...peers.map(({ open }) => open));
 			peers = peers.filter(({ open }) => open === least);

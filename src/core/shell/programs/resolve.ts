@@ -1,3 +1,4 @@
+import { isDottedQuad } from '../../sim/ip-address.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { noteUnknownAddress } from '../../sim/unknown-address.ts';
@@ -38,7 +39,7 @@ export function* resolve(
 	const { net, hostname, hasBusybox = false } = sys.machine;
 	const timeoutMs = hasBusybox ? TIMEOUT_MS / 2 : TIMEOUT_MS;
 	let leftMs = limitMs;
-	const isAddress = /^\d{1,3}(\.\d{1,3}){3}$/.test(name);
+	const isAddress = isDottedQuad(name);
 	const host = net.find(name, hostname);
 	if (host) {
 		const address = isAddress ? name : name === 'localhost' ? '127.0.0.1' : host.address;

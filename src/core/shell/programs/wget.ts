@@ -1,3 +1,4 @@
+import { isDottedQuad } from '../../sim/ip-address.ts';
 import { byteLength } from '../../sim/files.ts';
 import { asJourney } from '../../sim/journey.ts';
 import { NetError } from '../../sim/net.ts';
@@ -133,7 +134,7 @@ function* attemptOnce({
 	const sayBriefly = function* (words: string): Process<void> {
 		if (isBrief(options)) yield* sys.stderr.write(words);
 	};
-	const isName = !/^\d{1,3}(\.\d{1,3}){3}$/.test(url.host);
+	const isName = !isDottedQuad(url.host);
 	if (isName) yield* say(`Resolving ${url.host} (${url.host})... `);
 	const to = yield* resolve(sys, url.host, options.has('T') ? timeoutMs : undefined);
 	const isUnknown = typeof to === 'string';

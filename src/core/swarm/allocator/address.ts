@@ -1,3 +1,5 @@
+import { ipToNumber, isCanonicalIpAddress, numberToIp } from '../../sim/ip-address.ts';
+
 /** An IP address as a number. */
 export interface Address {
 	family: 4 | 6;
@@ -22,7 +24,7 @@ export function parseAddress(text: string): Address | undefined {
 }
 
 export function formatAddress({ family, value }: Address): string {
-	if (family === 4) return [24n, 16n, 8n, 0n].map((shift) => (value >> shift) & 0xffn).join('.');
+	if (family === 4) return numberToIp(Number(value & 0xffffffffn));
 	const groups = Array.from({ length: 8 }, (_, i) => (value >> BigInt(112 - 16 * i)) & 0xffffn);
 	const run = longestZeros(groups);
 	if (run.length < 2) return groups.map((group) => group.toString(16)).join(':');
@@ -60,14 +62,7 @@ export function overlaps(a: Prefix, b: Prefix): boolean {
 }
 
 function parseV4(text: string): Address | undefined {
-	const parts = text.split('.');
-	if (parts.length !== 4) return undefined;
-	let value = 0n;
-	for (const part of parts) {
-		if (!/^(0|[1-9]\d{0,2})$/.test(part) || Number(part) > 255) return undefined;
-		value = (value << 8n) | BigInt(part);
-	}
-	return { family: 4, value };
+	return isCanonicalIpAddress(text) ? { family: 4, value: BigInt(ipToNumber(text)) } : undefined;
 }
 
 function parseV6(text: string): Address | undefined {

@@ -1,6 +1,5 @@
-import { isInSubnet } from '../../engine/networks/ip-address.ts';
+import { isInSubnet, isIpAddress } from '../../sim/ip-address.ts';
 import { Failure } from '../../shell/programs/options.ts';
-import { isIpAddress } from '../../sim/ip-address.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { End, Frame } from './capture.ts';
 

@@ -1,4 +1,4 @@
-import { isInSubnet } from '../../engine/networks/ip-address.ts';
+import { isInSubnet } from '../../sim/ip-address.ts';
 import { endsOf, filter, type Flow, type Packet } from '../../sim/packet.ts';
 import type { NetworkInterface } from '../../sim/sys.ts';
 

@@ -1,4 +1,4 @@
-import { isInSubnet } from '../../engine/networks/ip-address.ts';
+import { isInSubnet } from '../../sim/ip-address.ts';
 import type { ContainerFace } from '../../engine/runtime/container-face.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { kernelOf } from '../../shell/programs/kernel.ts';

@@ -1,7 +1,6 @@
-import { parseSubnet, toAddress, toNumber } from '../../engine/networks/ip-address.ts';
+import { formatSubnet, ipToNumber, isIpAddress, subnetContaining } from '../../sim/ip-address.ts';
 import { nameOfPort, parsePort } from '../../formats/port-names.ts';
 import type { Header, Rule } from '../../sim/firewall.ts';
-import { isIpAddress } from '../../sim/ip-address.ts';
 import { entryOf } from '../../sim/table.ts';
 import { badUsage, unsimulated } from './refusal.ts';
 
@@ -57,10 +56,14 @@ const ICMP_TYPES: Readonly<Record<string, string>> = {
 /** '10.0.0.7/255.255.255.0' → '10.0.0.0/24' @throws Refusal */
 export function readNetwork(text: string): string {
 	const [address = '', mask = '32'] = text === '0/0' ? ['0.0.0.0', '0'] : text.split(/\/(.*)/);
-	const prefix = isIpAddress(mask) ? 32 - Math.log2(2 ** 32 - toNumber(mask)) : /^\d+$/.test(mask) ? Number(mask) : NaN;
+	const prefix = isIpAddress(mask)
+		? 32 - Math.log2(2 ** 32 - ipToNumber(mask))
+		: /^\d+$/.test(mask)
+			? Number(mask)
+			: NaN;
 	if (!Number.isInteger(prefix) || prefix > 32) throw badUsage(`invalid mask \`${mask}' specified`);
 	if (!isIpAddress(address)) throw badUsage(`host/network \`${address}' not found`);
-	return `${toAddress(parseSubnet(`${address}/${prefix}`).first)}/${prefix}`;
+	return formatSubnet(subnetContaining(address, prefix));
 }
 
 function readRange(text: string): string {

@@ -1,5 +1,4 @@
-import { isInSubnet } from '../../engine/networks/ip-address.ts';
-import { isIpAddress, isOwnAddress } from '../../sim/ip-address.ts';
+import { isInSubnet, isIpAddress, isOwnAddress } from '../../sim/ip-address.ts';
 import { journeyOf } from '../../sim/journey.ts';
 import { Host, Net, NetError, type Connection, type Link, type MessageNote, type Passage } from '../../sim/net.ts';
 import { isVxlan, portOf, USUAL_MTU, type Flow, type Packet } from '../../sim/packet.ts';

@@ -1,6 +1,6 @@
 import { absolutePath } from '../../sim/files.ts';
 import type { Host } from '../../sim/net.ts';
-import { toNumber } from '../../engine/networks/ip-address.ts';
+import { ipToNumber, isSameSubnet } from '../../sim/ip-address.ts';
 import { matches } from '../../shell/pattern.ts';
 import { EXPORTS_FILE } from './machine-nfs.ts';
 
@@ -83,8 +83,7 @@ export function isFor({ client }: Export, { name, address }: Host): boolean {
 	const [, network, mask] = /^(\d+\.\d+\.\d+\.\d+)\/([\d.]+)$/.exec(client) ?? [];
 	if (network === undefined || mask === undefined) return client === address || matches(name, client);
 	const prefix = mask.includes('.')
-		? toNumber(mask).toString(2).replaceAll('0', '').length
+		? ipToNumber(mask).toString(2).replaceAll('0', '').length
 		: Math.min(32, Number(mask));
-	const blockOf = (text: string): number => Math.floor(toNumber(text) / 2 ** (32 - prefix));
-	return blockOf(address) === blockOf(network);
+	return isSameSubnet(address, network, prefix);
 }

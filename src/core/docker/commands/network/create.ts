@@ -1,3 +1,4 @@
+import { isSameSubnet } from '../../../sim/ip-address.ts';
 import type { Era } from '../../../era/era.ts';
 import { exactArgs, type Command } from '../../command.ts';
 import { isOlder } from '../../../era/api-version.ts';
@@ -132,8 +133,7 @@ function isInside(network: string, address: string): boolean {
 		throw new CliError(`${what}invalid CIDR address: ${text}`);
 	}
 	const [base, bits] = network.split('/');
-	const size = 2 ** (32 - Number(bits));
-	return Math.floor(numberOf(base!) / size) === Math.floor(numberOf(address.split('/')[0]!) / size);
+	return isSameSubnet(base!, address.split('/')[0]!, Number(bits));
 }
 
 /** Of IPv4 the four parts and the length of the prefix are looked at. */
@@ -142,8 +142,4 @@ function isAddress(text: string): boolean {
 	const [address = '', bits] = text.split('/');
 	const parts = address.split('.');
 	return parts.length === 4 && parts.every((part) => part !== '' && Number(part) < 256) && Number(bits) <= 32;
-}
-
-function numberOf(address: string): number {
-	return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 }
