@@ -42,8 +42,7 @@ const SPEAKING = {
 const layerRules = Object.entries(CORE).map(([room, allowed]) => ({
 	name: `core/${room} imports only ${['trace-events', ...allowed].join(', ')}`,
 	severity: 'error',
-	// That file provides all late parts, and one of them makes worlds of its own.
-	from: { path: `^src/core/${room}/`, pathNot: '^src/core/world/whole-world\\.ts$' },
+	from: { path: `^src/core/${room}/` },
 	to: {
 		path: '^src/',
 		pathNot: [`^src/core/(${[room, ...allowed].join('|')})/`, '^src/core/trace-events\\.ts$', ...(SPEAKING[room] ?? [])]

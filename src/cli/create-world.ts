@@ -3,7 +3,7 @@ import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
 import { notADuration, parseDuration } from '../core/lesson/duration.ts';
 import { takeSnapshot, type Snapshot } from '../core/lesson/snapshot.ts';
 import { readRecording, RECORDING_VERSION, type Recording as SavedRecording } from '../core/world/recording.ts';
-import { World as SimulatedWorld, type RunResult } from '../core/world/whole-world.ts';
+import { World as SimulatedWorld, type RunResult } from '../common/eager-world.ts';
 import { quoteArguments } from '../core/formats/shell-quote.ts';
 import { eraNamed } from './usage-error.ts';
 import { runToEnd } from './run-to-end.ts';

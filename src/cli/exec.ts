@@ -7,7 +7,7 @@ import { isAside } from '../core/trace-events.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
 import { MAKE_WAY_MS, type RunResult } from '../core/world/run-queue.ts';
-import { World } from '../core/world/whole-world.ts';
+import { World } from '../common/eager-world.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
 import { eraNamed, UsageError } from './usage-error.ts';

@@ -5,7 +5,7 @@ import { titlesOf, type Titles } from '../core/lesson/export/titles.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { BRANCHED_VERSION, type Recording } from '../core/world/recording.ts';
-import { World } from '../core/world/whole-world.ts';
+import { World } from '../common/eager-world.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
 import { UsageError } from './usage-error.ts';

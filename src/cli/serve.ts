@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { DEFAULT_ERA, type EraId } from '../core/era/era.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { RECORDING_VERSION } from '../core/world/recording.ts';
-import { World } from '../core/world/whole-world.ts';
+import { World } from '../common/eager-world.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
 import { eraNamed } from './usage-error.ts';

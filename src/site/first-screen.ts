@@ -1,7 +1,7 @@
 import { lessonRecording } from '../core/lesson/lesson-recording.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { markOfMachine, type MachineMark } from '../core/view/machine-mark.ts';
-import { World } from '../core/world/whole-world.ts';
+import { World } from '../common/eager-world.ts';
 
 /** What a lesson's terminals show when it opens. */
 export interface FirstScreen {

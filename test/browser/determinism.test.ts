@@ -7,7 +7,7 @@ import { LessonRunner } from '../../src/core/lesson/runner.ts';
 import { createRng } from '../../src/core/sim/rng.ts';
 import { isNoise, type TracedEvent } from '../../src/core/sim/trace.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { commandLine } from '../harness/fuzz/command-lines.ts';
 import { createStage, type StageEra } from '../harness/fuzz/stage.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';

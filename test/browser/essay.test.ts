@@ -2,6 +2,7 @@ import type { BrowserContextOptions, Page } from 'playwright';
 import { expect, test } from 'vitest';
 import { figuresOf } from '../../src/core/lesson/figure/figure.ts';
 import { outcomeOf } from '../../src/core/lesson/figure/outcome.ts';
+import '../../src/common/eager-world.ts';
 import { playFigure } from '../../src/core/lesson/figure/play-now.ts';
 import { essayPageName } from '../../src/site/essay/page-name.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';

@@ -4,7 +4,7 @@ import { experiment as experimentWords } from '../../src/languages/en/experiment
 import { runsOfExperiment, type ExperimentId, type Reading } from '../../src/core/lesson/experiment/experiment.ts';
 import { measure } from '../../src/core/lesson/experiment/measure.ts';
 import { summarise } from '../../src/core/lesson/experiment/summary.ts';
-import '../../src/core/world/whole-world.ts';
+import '../../src/common/eager-world.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { Learner } from './lessons/learner.ts';
 import { isFocused, tabTo, useSite } from './site.ts';

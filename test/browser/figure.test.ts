@@ -5,6 +5,7 @@ import type { BrowserContextOptions, Locator, Page } from 'playwright';
 import { afterAll, expect, it } from 'vitest';
 import { figuresOf, type Setting } from '../../src/core/lesson/figure/figure.ts';
 import { outcomeOf } from '../../src/core/lesson/figure/outcome.ts';
+import '../../src/common/eager-world.ts';
 import { playFigure } from '../../src/core/lesson/figure/play-now.ts';
 import { figure as en } from '../../src/languages/en/figure.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';

@@ -1,7 +1,7 @@
 import type { Browser, CDPSession, Frame, Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { serveBlog, serveLab, type Served } from './blog/blog.ts';
 import { BUGS, faultySite } from './faulty-site.ts';

@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../src/languages/en/page.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { writeProgressFile } from '../../src/classroom/progress/progress-file.ts';
 import { OLD_ENCODINGS, WAYS } from '../saved-ways.ts';
 import { waitVirtual, pauseClock } from './waits.ts';

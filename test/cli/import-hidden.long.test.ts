@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runToEnd } from '../../src/cli/run-to-end.ts';
 import { readRecording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { Engines } from './real/engines.ts';
 import { swarmlab } from './swarmlab.ts';
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../../src/core/api/wire/node.ts';
 import type { Service, ServiceSpec } from '../../src/core/api/wire/service.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { machinesOf } from '../../src/cli/import/machines.ts';
 import { serviceCommand } from '../../src/cli/import/service-command.ts';
 import { runToEnd } from '../../src/cli/run-to-end.ts';

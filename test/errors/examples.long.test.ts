@@ -6,7 +6,7 @@ import { TypingMachines } from '../../src/core/lesson/figure/typing-machines.ts'
 import type { LessonCommand } from '../../src/core/lesson/lesson-types.ts';
 import { playActions, playNow, UNENDED } from '../../src/core/lesson/player.ts';
 import { readRecording } from '../../src/core/world/recording.ts';
-import { World, type RunResult } from '../../src/core/world/whole-world.ts';
+import { World, type RunResult } from '../../src/common/eager-world.ts';
 import { readErrors } from '../../src/site/errors/read-errors.ts';
 
 const entries = readErrors('lessons', 'en');

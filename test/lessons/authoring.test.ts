@@ -4,7 +4,7 @@ import { recordedLesson } from '../../src/core/lesson/record.ts';
 import { lineOf } from '../../src/core/lesson/lesson-types.ts';
 import { numberedMachines, DEFAULT_NETWORK } from '../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';
 import { textsIn } from '../../src/languages/all.ts';
 import { LANGUAGES, type Language } from '../../src/languages/table.ts';

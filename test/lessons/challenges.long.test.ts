@@ -13,7 +13,7 @@ import { playNow } from '../../src/core/lesson/player.ts';
 import type { StepState } from '../../src/core/lesson/runner.ts';
 import { TEST_MARKS } from '../../src/core/lesson/test-marks.ts';
 import { readRecording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { Typist } from '../harness/typist.ts';
 
 const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```\n\n'].join('\n');

@@ -14,7 +14,7 @@ import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../src/core/lesson/parse.ts';
 import { recordedLesson } from '../../src/core/lesson/record.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { textsIn } from '../../src/languages/all.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
 

@@ -1,7 +1,7 @@
 import { createRng, type Rng } from '../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 
 const STEPS = 9;
 

@@ -4,7 +4,7 @@ import { projectFolder, type FolderFile } from '../../src/core/lesson/export/fol
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { addressOf, type ClusterShape } from '../../src/core/world/cluster-shape.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import type { RunResult } from '../../src/core/world/world.ts';
 import { folder as words } from '../../src/languages/en/folder.ts';
 

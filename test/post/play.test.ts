@@ -3,7 +3,7 @@ import { WorldTerminals } from '../../src/cli/post/world-terminals.ts';
 import { playNow } from '../../src/core/lesson/player.ts';
 import { viMark, viRequestAfter } from '../../src/core/shell/vi-mark.ts';
 import { readRecording } from '../../src/core/world/recording.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { playAction, type PlayedAction } from '../../src/post/play/play-action.ts';
 import { movedMachines, postRecording } from '../../src/post/play/shape.ts';
 import type { PostCluster, PostCommand } from '../../src/post/post-types.ts';

@@ -7,7 +7,7 @@ import { seededLesson } from '../../src/core/grading/attempt.ts';
 import { replayAttempts } from '../../src/core/grading/replay.ts';
 import { playNow } from '../../src/core/lesson/player.ts';
 import { followWorld } from '../../src/core/lesson/follow-world.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { keptEditions } from '../../src/site/editions.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 

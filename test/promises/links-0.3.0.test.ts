@@ -6,7 +6,7 @@ import { makersOf } from '../../src/app/simulation/worker/makers.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
-import '../../src/core/world/whole-world.ts';
+import '../../src/common/eager-world.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { LINKS } from './fixtures-0.3.0.ts';
 

@@ -6,7 +6,7 @@ import type { PreviewData } from '../../src/app/embed/loader/preview.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
 import { WORDS } from '../../src/core/view/words/words.ts';
-import { World } from '../../src/core/world/whole-world.ts';
+import { World } from '../../src/common/eager-world.ts';
 import { writeEmbedFiles } from '../../src/site/embed-files.ts';
 import { findLessons } from '../../src/site/find-lessons.ts';
 import { courseLesson } from '../lessons/course.ts';

@@ -5,7 +5,7 @@ import { drill } from '../../core/drill/drill.ts';
 import type { Share } from '../../core/drill/examine.ts';
 import { withSources, type Order, type Source } from '../../core/drill/order.ts';
 import type { Progress, Report, Run } from '../../core/drill/report.ts';
-import '../../core/world/whole-world.ts';
+import '../../common/eager-world.ts';
 import type { Job } from './thread.ts';
 
 /** A thread has to load the simulation and deploy the stack before it's of any use. */

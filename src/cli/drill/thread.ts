@@ -2,7 +2,7 @@
 import { parentPort } from 'node:worker_threads';
 import { examine, hidingFor, noProgress } from '../../core/drill/examine.ts';
 import type { Order } from '../../core/drill/order.ts';
-import '../../core/world/whole-world.ts';
+import '../../common/eager-world.ts';
 
 /** A stack to help with. */
 export interface Job {

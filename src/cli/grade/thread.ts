@@ -6,7 +6,7 @@ import type { OtherEditions } from '../../core/grading/choose-edition.ts';
 import { replayAttempts } from '../../core/grading/replay.ts';
 import { NO_WORK_LIMIT } from '../../core/grading/work-limit.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { World } from '../../core/world/whole-world.ts';
+import { World } from '../../common/eager-world.ts';
 
 export interface Job {
 	lesson: Lesson;

@@ -1,6 +1,6 @@
 import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { RECORDING_VERSION } from '../../core/world/recording.ts';
-import { World } from '../../core/world/whole-world.ts';
+import { World } from '../../common/eager-world.ts';
 import { formedShape } from '../script.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { shellQuote } from '../../core/formats/shell-quote.ts';

@@ -4,7 +4,7 @@ import type { Service } from '../../core/api/wire/service.ts';
 import { isWanted } from '../../core/view/task-states.ts';
 import { outcomeOf } from '../../core/world/outcome.ts';
 import { RECORDING_VERSION, type Recording } from '../../core/world/recording.ts';
-import { World } from '../../core/world/whole-world.ts';
+import { World } from '../../common/eager-world.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { shellQuote } from '../../core/formats/shell-quote.ts';
 import { adapted, helpFor, helpNotes, type Help, type Trouble } from './help.ts';

@@ -3,6 +3,7 @@ import { ExpressionLimitError } from '../../core/lesson/check-limits.ts';
 import type { FigureRun } from '../../core/lesson/figure/figure-run.ts';
 import { figuresOf, type Figure, type Setting } from '../../core/lesson/figure/figure.ts';
 import { isTrue, outcomeOf, valueOf } from '../../core/lesson/figure/outcome.ts';
+import '../../common/eager-world.ts';
 import { playFigure } from '../../core/lesson/figure/play-now.ts';
 import { mistakesOf, resultMistakes } from '../../core/lesson/figure/run-mistakes.ts';
 import { dialsOf, settingsOf } from '../../core/lesson/figure/settings.ts';

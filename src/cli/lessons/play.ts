@@ -14,7 +14,7 @@ import { TEST_MARKS } from '../../core/lesson/test-marks.ts';
 import { testStep, type TestFailure } from '../../core/lesson/test-step.ts';
 import { WorldMachines } from '../../core/lesson/world-machines.ts';
 import type { Recording } from '../../core/world/recording.ts';
-import { World } from '../../core/world/whole-world.ts';
+import { World } from '../../common/eager-world.ts';
 
 /** A lesson with a world of its own, without the page. Virtual time only moves while one of its methods is running. */
 export class LessonPlay {

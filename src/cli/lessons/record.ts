@@ -10,7 +10,7 @@ import {
 	RECORDING_VERSION,
 	type Recording
 } from '../../core/world/recording.ts';
-import { World } from '../../core/world/whole-world.ts';
+import { World } from '../../common/eager-world.ts';
 import { textsIn } from '../../languages/all.ts';
 import { SOURCE_LANGUAGE } from '../../languages/table.ts';
 import { InputError } from '../../site/input-error.ts';

@@ -4,7 +4,7 @@ import { takeSnapshot } from '../../core/lesson/snapshot.ts';
 import type { ServiceSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import { troubleOf } from '../../core/view/hangs.ts';
-import { World } from '../../core/world/whole-world.ts';
+import { World } from '../../common/eager-world.ts';
 import { playAction, type PlayedAction } from '../../post/play/play-action.ts';
 import { isSettled, isUpdating, SETTLING_MS } from '../../post/play/settled.ts';
 import { movedMachines, postRecording } from '../../post/play/shape.ts';

@@ -3,7 +3,7 @@ import type { Process } from './process.ts';
 
 /**
  * A part of the simulation's code that the page loads after the rest, because the first commands don't need it. It's the same
- * for all worlds. Node has every part from the start (world/whole-world.ts); the page loads them in app/simulation/worker/parts.ts.
+ * for all worlds. Node has every part from the start (common/eager-world.ts); the page loads them in app/simulation/worker/parts.ts.
  */
 export class Late<Part extends object = object> {
 	/** A world has asked for it before it was there. */
@@ -30,7 +30,7 @@ export class Late<Part extends object = object> {
 
 	/** For code that can't wait. Whoever makes the world has to load it before. */
 	get loaded(): Part {
-		invariant(this.part, 'a part that nobody has loaded; import World from world/whole-world.ts', this.name);
+		invariant(this.part, 'a part that nobody has loaded; import World from common/eager-world.ts', this.name);
 		return this.part;
 	}
 }

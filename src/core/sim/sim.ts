@@ -94,7 +94,7 @@ export class Sim {
 
 	/** @internal Stops everything in the middle of a step; `goOn` is the rest of it. */
 	standStill(part: Late, goOn: () => void): void {
-		invariant(this.canWait, 'a part that nobody has loaded; import World from world/whole-world.ts', part.name);
+		invariant(this.canWait, 'a part that nobody has loaded; import World from common/eager-world.ts', part.name);
 		this.standing = { part, rest: new Item(this.now, false, 0, goOn, undefined, this.trace.cause, this.trace.journey) };
 	}
 

@@ -7,6 +7,7 @@ import type { Still } from '../../app/course/figure/still.ts';
 import type { FigureRun } from '../../core/lesson/figure/figure-run.ts';
 import { figuresOf, type Figure } from '../../core/lesson/figure/figure.ts';
 import { outcomeOf } from '../../core/lesson/figure/outcome.ts';
+import '../../common/eager-world.ts';
 import { playFigure } from '../../core/lesson/figure/play-now.ts';
 import { scriptOf, startSetting } from '../../core/lesson/figure/settings.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';

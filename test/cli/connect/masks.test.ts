@@ -9,7 +9,7 @@ import { isSameCommand } from '../../../src/core/lesson/fill.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { readLessons } from '../../../src/site/read-lessons.ts';
 
 const cluster = formedShape('1m1w');

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { looseShape, formedShape } from '../../../src/cli/script.ts';
 import { ServedWorld } from '../../../src/cli/serve/served-world.ts';
 import { WallClock } from '../../../src/cli/serve/wall-clock.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readRecording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { importSwarm } from '../../../src/cli/import.ts';
 import { connect } from '../../../src/cli/real/connect.ts';
 import { Lab } from '../../../src/cli/real/lab.ts';

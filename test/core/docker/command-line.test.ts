@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import '../../../src/core/world/whole-world.ts';
+import '../../../src/common/eager-world.ts';
 import type { ApiHandler, ApiRequest, StreamChunk } from '../../../src/core/api/wire/http.ts';
 import { dockerProgram } from '../../../src/core/docker/late.ts';
 import { LEFT_OUT } from '../../../src/core/docker/commands/left-out.ts';

@@ -1,4 +1,4 @@
-import '../../../src/core/world/whole-world.ts';
+import '../../../src/common/eager-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, StreamChunk } from '../../../src/core/api/wire/http.ts';
 import { dockerProgram } from '../../../src/core/docker/late.ts';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';

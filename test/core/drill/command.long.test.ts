@@ -5,7 +5,7 @@ import { appPicture, rolloutPicture } from '../../../src/core/drill/pictures.ts'
 import { findingsOf } from '../../../src/core/drill/report.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World, type RunResult } from '../../../src/core/world/whole-world.ts';
+import { World, type RunResult } from '../../../src/common/eager-world.ts';
 
 const redis = (constraint = ''): string =>
 	`services:\n  db:\n    image: redis:8-alpine\n    volumes: [data:/data]\n    deploy: {placement: {constraints: [${constraint}]}}\nvolumes: {data: }\n`;

@@ -8,7 +8,7 @@ import { CAUSES, finding, type Cause } from '../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { outcomeOf } from '../../../src/core/world/outcome.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { drill as en } from '../../../src/languages/en/drill.ts';
 import { drill as zh } from '../../../src/languages/zh-CN/drill.ts';
 import { drilled, expected, found, orderOf, stackText } from './drilled.ts';

@@ -3,7 +3,7 @@ import { drill } from '../../../src/core/drill/drill.ts';
 import { emptySwarm, type Order } from '../../../src/core/drill/order.ts';
 import { findingsOf, type Report } from '../../../src/core/drill/report.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
-import '../../../src/core/world/whole-world.ts';
+import '../../../src/common/eager-world.ts';
 
 export const STACKS = 'test/testdata/drill';
 export const stackText = (name: string): string => readFileSync(`${STACKS}/${name}`, 'utf8');

@@ -1,4 +1,4 @@
-import '../../../src/core/world/whole-world.ts';
+import '../../../src/common/eager-world.ts';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import type { Era } from '../../../src/core/era/era.ts';
 import { createEngineDisk, Engine, type EngineDisk } from '../../../src/core/engine/engine.ts';

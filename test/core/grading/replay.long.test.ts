@@ -13,7 +13,7 @@ import { parseLesson } from '../../../src/core/lesson/parse.ts';
 import { playNow } from '../../../src/core/lesson/player.ts';
 import { TEST_MARKS } from '../../../src/core/lesson/test-marks.ts';
 import { DAY_MS, type Recording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { Typist, withPause } from '../../harness/typist.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { simulationName } from '../../../src/site/simulation-name.ts';

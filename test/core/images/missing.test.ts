@@ -6,7 +6,7 @@ import { lessonRecording } from '../../../src/core/lesson/lesson-recording.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
 import { beginningOf, readRecording, type Recording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { run } from '../../harness/replay/play.ts';
 
 const FORMER = ['nosuchcorp/app', 'hypriot/rpi-busybox-httpd', 'nigelpoulton/ddd-book'];

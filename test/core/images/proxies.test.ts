@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_ERA, type EraId } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 /** A manager and a worker, with the network `front`. */
 function startSwarm(era: EraId = DEFAULT_ERA) {

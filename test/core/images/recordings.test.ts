@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { recordedCommands } from './catalog/recording.ts';
 import { comparable, givenFiles, isDefinition, RECORDINGS } from './recorded.ts';
 

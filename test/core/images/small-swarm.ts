@@ -2,7 +2,7 @@ import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines, type ScriptedImage } from '../../../src/core/world/cluster-shape.ts';
 import type { PageResult } from '../../../src/core/world/outside/page.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { run } from '../../harness/replay/play.ts';
 
 export interface SmallSwarm {

@@ -4,7 +4,7 @@ import { Evidence } from '../../../src/core/lesson/evidence.ts';
 import { CLUSTER, takeSnapshot, type ClusterFacts } from '../../../src/core/lesson/snapshot.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 it('never gives goals outdated facts about the cluster', () => {
 	const cluster = { machines: numberedMachines(3, 0), formed: true, network: DEFAULT_NETWORK };

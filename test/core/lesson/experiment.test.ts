@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import '../../../src/core/world/whole-world.ts';
+import '../../../src/common/eager-world.ts';
 import { runsOfExperiment } from '../../../src/core/lesson/experiment/experiment.ts';
 import { measure } from '../../../src/core/lesson/experiment/measure.ts';
 import { summarise } from '../../../src/core/lesson/experiment/summary.ts';

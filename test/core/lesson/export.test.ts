@@ -5,7 +5,7 @@ import { screenText } from '../../../src/core/lesson/export/screen-text.ts';
 import { sessionLog } from '../../../src/core/lesson/export/session-log.ts';
 import { FAULT_USAGE } from '../../../src/core/world/fault.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { formedShape } from '../../../src/cli/script.ts';
 
 function recordingOf(inputs: Input[], end: number): Recording {

@@ -7,7 +7,7 @@ import { scriptOf, shownLines, startSetting } from '../../../src/core/lesson/fig
 import type { LessonError } from '../../../src/core/lesson/lesson-error.ts';
 import { Mistakes } from '../../../src/core/lesson/mistakes.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 const GOOD = `caption: A service.
 cluster: { managers: 1, workers: {{n}} }

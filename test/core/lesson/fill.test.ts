@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { blankProblem, fillCommand, isSameCommand, showCommand, showRun } from '../../../src/core/lesson/fill.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 function world(): World {
 	return new World({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseImages } from '../../../src/core/lesson/images.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { smallSwarm } from '../images/small-swarm.ts';
 
 const TABLE = `

@@ -1,4 +1,4 @@
-import '../../../src/core/world/whole-world.ts';
+import '../../../src/common/eager-world.ts';
 import { Files, type FileTree } from '../../../src/core/sim/files.ts';
 import { Net } from '../../../src/core/sim/net.ts';
 import type { Rng } from '../../../src/core/sim/rng.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 it('stty, tput and $COLUMNS know how large the terminal is, also after it has changed', () => {
 	const world = new World({

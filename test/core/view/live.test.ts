@@ -5,7 +5,7 @@ import { replicasView } from '../../../src/core/view/replicas.ts';
 import { explain } from '../../../src/core/view/explain.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 /** A swarm that forms by itself, and commands on its first manager, each followed by half a minute. */
 function after(...commands: string[]) {

@@ -7,7 +7,7 @@ import { chain, explain, explainCause } from '../../../src/core/view/explain.ts'
 import { reasonsOf } from '../../../src/core/view/reasons.ts';
 import { DEFAULT_NETWORK, numberedMachines, type ClusterShape } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 /** A world that something happens in, told as the explanation line tells it. */
 export class Story {

@@ -5,7 +5,7 @@ import type { TracedEvent } from '../../../src/core/sim/trace.ts';
 import { explain } from '../../../src/core/view/explain.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 const formedWorld = (seed: number, managers: number): World =>
 	new World({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 /** A manager and two workers; each command runs to its end, then some virtual seconds pass. */
 function cluster(): (machine: string, command: string, seconds?: number) => string {

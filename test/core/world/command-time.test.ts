@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 // Goal: a docker command takes as long as a real one, so the next one sees its effects. A service with a published port
 // shows whether that's true: the allocator writes to it a few milliseconds after it was created. A client that read the

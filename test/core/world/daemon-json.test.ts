@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { startMachines } from './started-machines.ts';
 
 /** One manager, and what its command lines print, errors included. */

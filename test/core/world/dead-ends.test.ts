@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { adviceAbout } from '../../../src/core/world/dead-ends.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 /** What people type, what the shell answers, and Swarmlab's note. */
 const TYPED: [line: string, answer: string, note: string | undefined][] = [

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 const MACHINES = ['manager1', 'worker1', 'worker2'] as const;
 type Machine = (typeof MACHINES)[number];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 // Forming a swarm takes virtual seconds before anybody can look. What is typed into a terminal must stand behind a prompt.
 it.each([true, false])('every terminal begins with its prompt (machines already one swarm: %s)', (formed) => {

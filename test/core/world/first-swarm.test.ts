@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { World, type RunResult } from '../../../src/core/world/whole-world.ts';
+import { World, type RunResult } from '../../../src/common/eager-world.ts';
 
 /** Two Pis of the first release candidate, as in the article. */
 function twoPis(seed: number): { world: World; run: (machine: string, command: string) => RunResult } {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseProxyConfig } from '../../../src/core/images/haproxy/config.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 const CONFIG = `defaults
   mode http

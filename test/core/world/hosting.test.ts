@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { clusterShape } from '../../../src/core/lesson/cluster-yaml.ts';
 import { readRecording, RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { run as play } from '../../harness/replay/play.ts';
 
 const MACHINES = {

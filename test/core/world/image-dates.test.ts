@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ERA_IDS } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 test.each(ERA_IDS)('with Docker %s no image is from the future', (era) => {
 	const cluster = { machines: numberedMachines(1, 0), formed: false, network: DEFAULT_NETWORK };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { InvariantWatch } from '../../../src/core/world/invariants.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 function smallWorld(managers: number): { world: World; watch: InvariantWatch; run: (line: string) => void } {
 	const cluster = { machines: numberedMachines(managers, 0), formed: true, network: DEFAULT_NETWORK };

@@ -1,7 +1,7 @@
 // Other ways to write what test/field/coursework does. Gateways, ports, renaming and recovery were compared with Docker 20.10.24.
 import { describe, expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { startMachines } from './started-machines.ts';
 
 const NODES = 'docker node ls --format "{{.Hostname}} {{.Status}}"';

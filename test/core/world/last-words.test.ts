@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 /** A terminal in which images have been pulled. Each call types something and returns what appears in the next seconds. */
 function terminal(): (keys: string) => string {

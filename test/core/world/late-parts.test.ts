@@ -7,7 +7,7 @@ import { WorldMachines } from '../../../src/core/lesson/world-machines.ts';
 import { Late } from '../../../src/core/sim/late.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { APPLICATIONS } from '../../../src/core/images/table.ts';
 import { findLessons } from '../../../src/site/find-lessons.ts';
 import { courseLesson } from '../../lessons/course.ts';

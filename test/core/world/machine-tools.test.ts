@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { smallSwarm } from '../images/small-swarm.ts';
 
 /** The messages of ssh and scp are those of OpenSSH 9.2; the columns of ss, netstat and ip are from a real swarm. */

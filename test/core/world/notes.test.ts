@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { Screen } from '../shell/screen-model.ts';
 
 const NOTE = "Swarmlab doesn't simulate this, so it has no effect here.";

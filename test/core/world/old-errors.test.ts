@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 /** What a command prints on the only machine of a swarm. */
 function errorOf(era: EraId, command: string): string {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { readRecording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 // Goal: recordings that people saved with Swarmlab 0.1.0 still open and end the same way.
 // Method: testdata/recordings has such recordings, each with the output of some commands at its end, as 0.1.0 printed it.

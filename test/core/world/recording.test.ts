@@ -8,7 +8,7 @@ import {
 	SWARMLAB_VERSION,
 	type Recording
 } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 const CREATE = 'docker service create -d --name web -p 8080:80 --replicas 2 nginx';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clusterShape } from '../../../src/core/lesson/cluster-yaml.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { run } from '../../harness/replay/play.ts';
 
 test('the largest cluster runs a service with 3,000 replicas', { timeout: 600_000 }, () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 test('versions of an image share their base, which is only pulled once', () => {
 	const world = new World({

@@ -1,7 +1,7 @@
 import type { EraId } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines, type MachineShape } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 export interface StartedMachines {
 	/** Runs a command to its end. @returns what it prints, on both streams */

@@ -5,7 +5,7 @@ import { parseLesson } from '../../../src/core/lesson/parse.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { chain, explain } from '../../../src/core/view/explain.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 type Cluster = ReturnType<typeof createWorld>;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 test('a terminal is read while telnet looks for input, and not any more when it has ended', () => {
 	const world = new World({

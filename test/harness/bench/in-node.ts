@@ -4,7 +4,7 @@ import { Trace, type TracedEvent } from '../../../src/core/sim/trace.ts';
 import { ClusterView } from '../../../src/core/view/cluster.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { testLesson } from '../../../src/cli/lessons/test.ts';
 import { median } from './figures.ts';

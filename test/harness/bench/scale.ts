@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 
 /** What a cluster of some size costs. Times are seconds on the processor. */
 export interface ScaleCost {

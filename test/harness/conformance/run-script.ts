@@ -2,7 +2,7 @@ import type { EraId } from '../../../src/core/era/era.ts';
 import { eraOf } from '../../../src/core/era/eras.ts';
 import type { ClusterShape } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { playStep } from '../../../src/cli/play-script.ts';
 import { formedShape, type ScriptStep } from '../../../src/cli/script.ts';
 import { OurSide } from './our-side.ts';

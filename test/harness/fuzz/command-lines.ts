@@ -1,4 +1,4 @@
-import '../../../src/core/world/whole-world.ts';
+import '../../../src/common/eager-world.ts';
 import type { Command, Flag } from '../../../src/core/docker/command.ts';
 import { COMMAND_TREE } from '../../../src/core/docker/commands/tree.ts';
 import { oldTree } from '../../../src/core/docker/v1.12/tree.ts';

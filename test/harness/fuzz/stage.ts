@@ -3,7 +3,7 @@ import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { InvariantWatch } from '../../../src/core/world/invariants.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { pick } from './words.ts';
 
 /** A running swarm that has one of everything, for random commands and requests. */

@@ -1,7 +1,7 @@
 import { eraOf } from '../../../src/core/era/eras.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
-import { World } from '../../../src/core/world/whole-world.ts';
+import { World } from '../../../src/common/eager-world.ts';
 import { laboratoryImages, loadImages } from './laboratory.ts';
 
 /** The six recorded machines with their images. If `formed`, they're already a swarm. */

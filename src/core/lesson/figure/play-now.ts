@@ -1,10 +1,10 @@
-import { World } from '../../world/whole-world.ts';
+import { World } from '../../world/world.ts';
 import { playNow } from '../player.ts';
 import { figureRecording, FigureRun } from './figure-run.ts';
 import type { Figure } from './figure.ts';
 import { startSetting } from './settings.ts';
 
-/** Plays a figure to its end, and then presses these buttons. It brings the whole simulation along, so it's not for the page. */
+/** Plays a figure to its end, and then presses the given buttons. All lazy modules must already be loaded. */
 export function playFigure(figure: Figure, setting = startSetting(figure), presses: readonly string[] = []): FigureRun {
 	const run = new FigureRun(figure, setting, new World(figureRecording(figure, setting)));
 	playNow(run.setUp());

@@ -4,7 +4,7 @@ import { looksAtTask, looksAtVolume, type Look } from '../../../../src/app/clust
 import { replicasView, type TaskMark } from '../../../../src/core/view/replicas.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 /** The commands in the menus of tasks and volumes are run, on the machine that the menu chooses. */
 

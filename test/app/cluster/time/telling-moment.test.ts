@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Branch } from '../../../../src/app/simulation/session/branches.svelte.ts';
 import { tellingMoment } from '../../../../src/app/cluster/time/branches/telling-moment.ts';
 import { factsOf } from '../../../../src/core/view/compare.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { Story } from '../../../core/view/story.ts';
 
 /** A swarm with four managers in which each fault is followed by so many seconds. */

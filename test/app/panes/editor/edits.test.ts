@@ -15,7 +15,7 @@ import { createRng } from '../../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { withWholeFiles } from '../../../../src/core/world/file-inputs.ts';
 import { readRecording, type Input, type Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { page } from '../../../../src/languages/en/page.ts';
 
 /** Edits are inputs like any other. */

@@ -8,7 +8,7 @@ import { History } from '../../../../src/app/simulation/worker/history.ts';
 import { sizeMark, type TerminalSize } from '../../../../src/core/shell/size-mark.ts';
 import { ClusterView } from '../../../../src/core/view/cluster.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
-import '../../../../src/core/world/whole-world.ts';
+import '../../../../src/common/eager-world.ts';
 
 const PROMPT = 'root@mgr1 $ ';
 const LEFT = '\x1b[D';

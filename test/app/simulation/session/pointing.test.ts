@@ -8,7 +8,7 @@ import {
 } from '../../../../src/app/simulation/session/pointing.ts';
 import { createWorld } from '../../../../src/app/simulation/worker/create-world.ts';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
-import '../../../../src/core/world/whole-world.ts';
+import '../../../../src/common/eager-world.ts';
 import type { RunResult } from '../../../../src/app/simulation/worker/protocol.ts';
 
 const recording = sandboxRecording({ managers: 1, workers: 2, formed: true, era: '28.2', seed: 7 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 // Otherwise, parts would still be loading when this file ends, and would fail for the next ones.
-import '../../../../src/core/world/whole-world.ts';
+import '../../../../src/common/eager-world.ts';
 import { RecordingCopy } from '../../../../src/app/simulation/session/recording-copy.ts';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
 import { recordingBefore, suspectIn } from '../../../../src/app/simulation/session/suspect.ts';
 import type { Input, Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 const EMPTY = sandboxRecording({ managers: 1, workers: 1, formed: false, era: '28.2', seed: 7 });
 const keys = (t: number, ...all: string[]): Input[] => all.map((data) => ({ t, type: 'key', machine: 'mgr1', data }));

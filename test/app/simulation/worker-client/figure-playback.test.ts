@@ -6,7 +6,7 @@ import { outcomeOf } from '../../../../src/core/lesson/figure/outcome.ts';
 import { playFigure } from '../../../../src/core/lesson/figure/play-now.ts';
 import { takeSnapshot } from '../../../../src/core/lesson/snapshot.ts';
 import { ClusterView } from '../../../../src/core/view/cluster.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 let worker: Figures;
 vi.mock('../../../../src/app/simulation/worker-client/figure-worker.ts', () => ({

@@ -3,7 +3,7 @@ import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
 import type { FromWorker, Start, Status } from '../../../../src/app/simulation/worker/protocol.ts';
 import type { Makers, WorldFace } from '../../../../src/app/simulation/worker/world-face.ts';
 // Otherwise, parts would still be loading when a test file ends, and would fail for the next ones.
-import '../../../../src/core/world/whole-world.ts';
+import '../../../../src/common/eager-world.ts';
 
 /** A driver with a real clock that the test moves by hand. */
 export class Desk {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ownFiles } from '../../../../src/app/simulation/worker/own-files.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 function typed(lesson: string, line: string): Recording {
 	const cluster = { machines: numberedMachines(1, 0), formed: false, network: DEFAULT_NETWORK };

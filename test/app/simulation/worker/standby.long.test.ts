@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createRng } from '../../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { Desk } from './desk.ts';
 
 const COMMANDS = [

@@ -10,7 +10,7 @@ import { upToMark } from '../../../../src/core/lesson/test-marks.ts';
 import { testStep } from '../../../../src/core/lesson/test-step.ts';
 import { WorldMachines } from '../../../../src/core/lesson/world-machines.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { COURSE, courseLesson } from '../../../lessons/course.ts';
 import { Desk } from './desk.ts';
 

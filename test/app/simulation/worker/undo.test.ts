@@ -4,7 +4,7 @@ import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Input, Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 /** Undoing while time is paused, when everything happens in the same millisecond. */
 const EMPTY: Recording = {

@@ -6,7 +6,7 @@ import { Skip, waitsIn } from '../../../../src/app/simulation/worker/waiting.ts'
 import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { courseLesson } from '../../../lessons/course.ts';
 

@@ -7,7 +7,7 @@ import { recordingOf, USUAL_CHOICE } from '../../../../src/app/tools/sandbox/sta
 import { playNow } from '../../../../src/core/lesson/player.ts';
 import { takeSnapshot } from '../../../../src/core/lesson/snapshot.ts';
 import { WorldMachines } from '../../../../src/core/lesson/world-machines.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 /** What's on the pages that the file's first lines name, in their order. */
 const PAGES: Readonly<Record<ExampleName, readonly RegExp[]>> = {

@@ -8,7 +8,7 @@ import { readRecordingFile } from '../../../../src/app/simulation/session/branch
 import { fileOf } from '../../../../src/app/work/saving/file-of.ts';
 import type { KeptBranch, KeptBranches } from '../../../../src/app/simulation/session/branches.svelte.ts';
 import { readRecording, type Input, type Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 const EMPTY = sandboxRecording({ managers: 1, workers: 0, formed: false, era: '28.2', seed: 7 });
 const typed = (from: number, text: string): Input[] =>

@@ -14,7 +14,7 @@ import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';

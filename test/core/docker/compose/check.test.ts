@@ -4,7 +4,7 @@ import { suggestions } from '../../../../src/core/docker/compose/suggest.ts';
 import type { EraId } from '../../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { diskOf } from '../../../../src/core/world/machine-files.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 const PATH = '/root/compose.yaml';
 const WEB = 'services:\n  web:\n    image: nginx\n';

@@ -2,7 +2,7 @@ import type { ScriptedImage } from '../../../../src/core/images/scripted/scripte
 import { DEFAULT_ERA, type EraId } from '../../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { run } from '../../../harness/replay/play.ts';
 
 interface Machines {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { viRequestAfter } from '../../../../src/core/shell/vi-mark.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 const cluster = { machines: numberedMachines(1, 0), formed: false, network: DEFAULT_NETWORK };
 const world = new World({ version: RECORDING_VERSION, seed: 1, era: '29', cluster, lesson: '', inputs: [], end: 0 });

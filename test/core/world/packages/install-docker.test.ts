@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EraId } from '../../../../src/core/era/era.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 /** One machine in a world of Docker 29. @returns runs a command there */
 function server(installed: false | EraId): (command: string) => string {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 
 test.each(['service docker', 'systemctl'])(
 	'the daemon stops and starts by %s, which waits until it is done',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { startMachines } from '../started-machines.ts';
 
 const FOLDER = '/etc/systemd/system/docker.service.d';

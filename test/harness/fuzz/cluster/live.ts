@@ -1,7 +1,7 @@
 import { DEFAULT_ERA } from '../../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { UNLOCK_KEY, WORKER_TOKEN } from './commands.ts';
 import type { Invariant, Problem } from './invariants.ts';
 import type { Plan } from './plan.ts';

@@ -1,7 +1,7 @@
 import { overhear } from '../../../../src/core/api/overhear.ts';
 import { isNoise, type TracedEvent } from '../../../../src/core/sim/trace.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
-import { World } from '../../../../src/core/world/whole-world.ts';
+import { World } from '../../../../src/common/eager-world.ts';
 import { thrown } from '../findings.ts';
 import { AgreedStore } from './agreed-store.ts';
 import { listenToAnswers } from './api-answers.ts';

@@ -1,7 +1,7 @@
 import type { Dialect } from '../../../../src/core/classic/dialect.ts';
 import { classicShape, type ClusterShape } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
-import { World, type RunResult } from '../../../../src/core/world/whole-world.ts';
+import { World, type RunResult } from '../../../../src/common/eager-world.ts';
 
 /** The output of a command that's still running. */
 const PATIENCE_MS = 180_000;

@@ -1,4 +1,4 @@
-import '../../../../src/core/world/whole-world.ts';
+import '../../../../src/common/eager-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../../../src/core/api/wire/http.ts';
 import { dockerProgram } from '../../../../src/core/docker/late.ts';
 import type { Era } from '../../../../src/core/era/era.ts';

@@ -1,4 +1,4 @@
-import '../../../../src/core/world/whole-world.ts';
+import '../../../../src/common/eager-world.ts';
 import { createRng } from '../../../../src/core/sim/rng.ts';
 import type { Process } from '../../../../src/core/sim/process.ts';
 import { Sim } from '../../../../src/core/sim/sim.ts';

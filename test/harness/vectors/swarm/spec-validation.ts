@@ -1,4 +1,4 @@
-import '../../../../src/core/world/whole-world.ts';
+import '../../../../src/common/eager-world.ts';
 import { validateClusterSpec } from '../../../../src/core/swarm/manager/control.ts';
 import {
 	validateAnnotations,

@@ -1,0 +1,80 @@
+import { classicSoftware } from '../core/classic/late.ts';
+import { buildPlugin } from '../core/docker/build-plugin/late.ts';
+import { composePlugin } from '../core/docker/compose-plugin/late.ts';
+import { allCommands, dockerClient, firstLists, oldClient } from '../core/docker/late.ts';
+import { builder } from '../core/engine/build/late.ts';
+import { containerCode, daemonApi } from '../core/engine/daemon/late.ts';
+import { publicImages, registrySession } from '../core/engine/registry/late.ts';
+import { APPLICATIONS } from '../core/images/table.ts';
+import { shellParser } from '../core/shell/parse.ts';
+import { jqCode } from '../core/shell/programs/jq/late.ts';
+import { allPrograms } from '../core/shell/programs/table.ts';
+import { moreTools } from '../core/shell/programs/tools/late.ts';
+import { viewersCode } from '../core/shell/programs/viewers/late.ts';
+import type { Late } from '../core/sim/late.ts';
+import { serviceControl } from '../core/swarm/manager/late.ts';
+import { swarmMode } from '../core/swarm/membership/outsider.ts';
+import { diagnosticsCode } from '../core/world/diagnostics/late.ts';
+import { firewallCode } from '../core/world/firewall/late.ts';
+import { hostingCode } from '../core/world/hosting/late.ts';
+import { nfsCode } from '../core/world/nfs/late.ts';
+import { outsideCode } from '../core/world/outside/late.ts';
+import { packageCode } from '../core/world/packages/late.ts';
+import { drillCode } from '../core/world/swarmlab-program.ts';
+import { systemdCode } from '../core/world/systemd/machine-systemd.ts';
+
+/** Pairs a lazy module with its import, so that the compiler checks that their types match. */
+const entry = <Exports extends object>(
+	module: Late<Exports>,
+	load: () => Promise<Exports>
+): [Late, () => Promise<object>] => [module, load];
+
+/**
+ * All lazy modules of the simulation, each with the function that imports it. The worker loads them on demand.
+ * After changing this list, run `npm run lazy-modules` to regenerate eager-world.ts, which imports them statically.
+ */
+export const LAZY_MODULES: ReadonlyMap<Late, () => Promise<object>> = new Map([
+	entry(shellParser, () => import('unbash').then(({ parse, forEachChild }) => ({ parse, forEachChild }))),
+	entry(dockerClient, () => import('../core/docker/main.ts')),
+	entry(swarmMode, () => import('../core/swarm/membership/membership.ts')),
+	entry(daemonApi, () => import('../core/engine/daemon/api.ts')),
+	entry(firstLists, () => import('../core/docker/commands/first-lists.ts')),
+	entry(serviceControl, () => import('../core/swarm/manager/control-services.ts')),
+	entry(containerCode, () => import('../core/engine/container-code.ts')),
+	entry(allCommands, () => import('../core/docker/commands/tree.ts')),
+	entry(allPrograms, () => import('../core/shell/programs/all-programs.ts')),
+	entry(publicImages, () => import('../core/images/catalog/catalog.ts')),
+	entry(oldClient, () => import('../core/docker/v1.12/main.ts')),
+	entry(classicSoftware, () => import('../core/classic/software.ts')),
+	entry(registrySession, () => import('../core/engine/registry/session.ts')),
+	entry(builder, () => import('../core/engine/build/builder.ts')),
+	entry(composePlugin, () => import('../core/docker/compose-plugin/compose.ts')),
+	entry(moreTools, () => import('../core/shell/programs/tools/more-tools.ts')),
+	entry(jqCode, () => import('../core/shell/programs/jq/jq.ts')),
+	entry(diagnosticsCode, () => import('../core/world/diagnostics/diagnostics.ts')),
+	entry(packageCode, () => import('../core/world/packages/package-programs.ts')),
+	entry(systemdCode, () => import('../core/world/systemd/systemctl.ts')),
+	entry(viewersCode, () => import('../core/shell/programs/viewers/viewers.ts')),
+	entry(nfsCode, () => import('../core/world/nfs/nfs-programs.ts')),
+	entry(firewallCode, () => import('../core/world/firewall/firewall-programs.ts')),
+	entry(buildPlugin, () => import('../core/docker/build-plugin/build-command.ts')),
+	entry(hostingCode, () => import('../core/world/hosting/hosted-net.ts')),
+	entry(outsideCode, () => import('../core/world/outside/outside.ts')),
+	entry(drillCode, () => import('../core/drill/command.ts')),
+	entry(APPLICATIONS.haproxy.code, () => import('../core/images/haproxy/haproxy-programs.ts')),
+	entry(APPLICATIONS.httpd.code, () => import('../core/images/httpd/httpd-programs.ts')),
+	entry(APPLICATIONS.mongo.code, () => import('../core/images/mongo/mongo-programs.ts')),
+	entry(APPLICATIONS.mysql.code, () => import('../core/images/mysql/mysql-programs.ts')),
+	entry(APPLICATIONS.nginx.code, () => import('../core/images/nginx/nginx-programs.ts')),
+	entry(APPLICATIONS.postgres.code, () => import('../core/images/postgres/postgres-programs.ts')),
+	entry(APPLICATIONS.rabbitmq.code, () => import('../core/images/rabbitmq/rabbitmq-programs.ts')),
+	entry(APPLICATIONS.redis.code, () => import('../core/images/redis/redis-programs.ts')),
+	entry(APPLICATIONS.registry.code, () => import('../core/images/registry/registry-programs.ts')),
+	entry(APPLICATIONS.scripted.code, () => import('../core/images/scripted/scripted-programs.ts')),
+	entry(APPLICATIONS.traefik.code, () => import('../core/images/traefik/traefik-programs.ts')),
+	entry(APPLICATIONS['tu-demo'].code, () => import('../core/images/tu-demo/tu-demo-programs.ts')),
+	entry(APPLICATIONS.visualizer.code, () => import('../core/images/visualizer/visualizer-programs.ts')),
+	entry(APPLICATIONS.voting.code, () => import('../core/images/voting/voting-programs.ts')),
+	entry(APPLICATIONS.whoami.code, () => import('../core/images/whoami/whoami-programs.ts')),
+	entry(APPLICATIONS.wordpress.code, () => import('../core/images/wordpress/wordpress-programs.ts'))
+]);
