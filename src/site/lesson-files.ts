@@ -15,7 +15,6 @@ import { essayPageName } from './essay/page-name.ts';
 import { readText, type LessonFile } from './find-lessons.ts';
 import { readyPlans } from './ready-plans/ready-plans.ts';
 import { searchIndex } from './search-index.ts';
-import { simulationName } from './simulation-name.ts';
 
 /** A lesson in one of its languages, as its author wrote it and as the page gets it. */
 export interface ReadLesson {
@@ -99,8 +98,7 @@ export function lessonFiles(
 					minutes
 				}))
 			)
-		}),
-		simulation: simulationName()
+		})
 	};
 	return { index, shown, files };
 }

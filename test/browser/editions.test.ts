@@ -8,7 +8,7 @@ import type { Attempts } from '../../src/classroom/progress/progress-file.ts';
 import { editionName } from '../../src/core/grading/edition.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
-import { simulationName } from '../../src/site/simulation-name.ts';
+import { SIMULATION_NAME } from '../../src/core/grading/simulation-name.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 import { fixture, LINKS } from '../promises/fixtures-0.3.0.ts';
 import { asAnUpdate, rewriteFirstLesson } from '../promises/rewritten-lesson.ts';
@@ -52,7 +52,7 @@ it('a learner who goes on after the update keeps her marks, and the teacher watc
 	expect((JSON.parse(text) as { attempts: Attempts }).attempts['first-swarm']!.at(-1)).toMatchObject({
 		done: ['service'],
 		edition: editionName(readLessons([lessons]).lessons[0]!.lesson),
-		simulation: simulationName()
+		simulation: SIMULATION_NAME
 	});
 	await ana.context().close();
 

@@ -16,7 +16,7 @@ import { WorldMachines } from '../../src/core/lesson/world-machines.ts';
 import { keysOf } from '../../src/core/shell/keys.ts';
 import { createRng, type Rng } from '../../src/core/sim/rng.ts';
 import type { RunResult, World } from '../../src/core/world/world.ts';
-import { simulationName } from '../../src/site/simulation-name.ts';
+import { SIMULATION_NAME } from '../../src/core/grading/simulation-name.ts';
 
 /** How long somebody looks at a step before they begin, and at what a program says before typing to it. */
 const READING_MS = 20_000;
@@ -63,7 +63,7 @@ export class Typist extends LessonPlay {
 			recording: this.world.recording(),
 			done: ownSteps(this.lesson, this.world.inputs, this.runner.state),
 			edition: editionName(this.lesson),
-			simulation: simulationName()
+			simulation: SIMULATION_NAME
 		};
 	}
 }

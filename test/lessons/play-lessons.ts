@@ -7,6 +7,7 @@ import { diagramChecks } from './checkers/diagrams.ts';
 import { errorOffers } from './checkers/error-offers.ts';
 import { guide } from './checkers/guide.ts';
 import { accountChecks } from './checkers/one-account.ts';
+import { sameTrace } from './checkers/same-trace.ts';
 import { COURSE, courseLesson } from './course.ts';
 import { guidedLessons } from './guided.ts';
 
@@ -52,7 +53,7 @@ function renderFloors(floors: ReadonlyMap<string, Counts>): string {
  */
 export function playLessons(ids: readonly string[]): LessonReport[] {
 	const reports: LessonReport[] = [];
-	const checkers = [causeChecks().checker, diagramChecks().checker, accountChecks(), errorOffers, guide];
+	const checkers = [causeChecks().checker, diagramChecks().checker, accountChecks(), errorOffers, guide, sameTrace];
 	afterAll(() => console.log(`\n${renderReports(reports)}\n${renderSteps(reports)}\n${renderTally(reports)}`));
 
 	test.each(ids)('%s holds, in every language', (id) => {

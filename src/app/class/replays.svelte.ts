@@ -1,7 +1,6 @@
 import { unconfirmed, type Doubt, type Replayed } from '../../core/grading/attempt.ts';
 import { cutsShort } from '../../core/grading/marks.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { SIMULATION } from '../course/catalog/site-index.ts';
 import { startWorker, type WorkerClient } from '../simulation/worker-client/client.ts';
 import { loadEditions } from './editions.ts';
 import type { Replay } from '../../classroom/table/marking.ts';
@@ -100,14 +99,7 @@ export class Replays {
 				Promise.all([load(replay.lesson), editions])
 					.then(async ([lesson, others]) => {
 						for (;;) {
-							const result = await worker.use(
-								'continueReplay',
-								lesson,
-								replay.seed,
-								replay.attempts,
-								others,
-								SIMULATION
-							);
+							const result = await worker.use('continueReplay', lesson, replay.seed, replay.attempts, others);
 							if (result) return result;
 							watchdog.noteProgress();
 							// The results of other workers mustn't wait for this one.

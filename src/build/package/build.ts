@@ -5,7 +5,6 @@ import { build, type Plugin } from 'vite';
 import { pageToPack } from '../../site/built-page.ts';
 import { editionFiles } from '../../site/editions.ts';
 import { packed } from '../../site/packed-page.ts';
-import { simulationName } from '../../site/simulation-name.ts';
 import { SVELTE_FOR_STILLS, withoutWorker } from '../../site/stills/load-drawing.ts';
 import { licenses } from '../licenses.ts';
 import { declarations } from './declarations.ts';
@@ -53,7 +52,6 @@ await build({
 });
 writeFileSync('lib/swarmlab.d.ts', declarations());
 writeFileSync('lib/editions.br', packed(editionFiles()));
-writeFileSync('lib/simulation.txt', simulationName());
 
 // $SWARMLAB_DIST names a page that has just been built.
 const dist = process.env['SWARMLAB_DIST'] ?? 'dist';

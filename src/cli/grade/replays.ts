@@ -5,7 +5,6 @@ import { Watchdog } from '../../classroom/table/watchdog.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 import { unconfirmed, type Doubt, type Replayed } from '../../core/grading/attempt.ts';
 import { otherEditions } from '../../site/editions.ts';
-import { simulationName } from '../../site/simulation-name.ts';
 import type { Course } from './course.ts';
 import type { Job } from './thread.ts';
 
@@ -27,7 +26,7 @@ export async function replayAll(
 	const lessons = new Map(
 		[...new Set(replays.map(({ lesson }) => lesson))].map((id) => {
 			const lesson = course.lesson(id);
-			return [id, { lesson, editions: otherEditions(lesson), simulation: simulationName() }];
+			return [id, { lesson, editions: otherEditions(lesson) }];
 		})
 	);
 	const show = (text: string): unknown => process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`);

@@ -11,19 +11,17 @@ import { World } from '../../common/eager-world.ts';
 export interface Job {
 	lesson: Lesson;
 	editions: OtherEditions;
-	simulation: string;
 	seed: number;
 	attempts: unknown;
 	/** A limit of real time, which replaces the limit of work. */
 	seconds: number | undefined;
 }
 
-parentPort?.on('message', ({ lesson, editions, simulation, seed, attempts, seconds }: Job) => {
+parentPort?.on('message', ({ lesson, editions, seed, attempts, seconds }: Job) => {
 	const begun = performance.now();
 	const play = replayAttempts(lesson, seed, unpackAttempts(attempts), {
 		createWorld: (beginning) => new World(beginning),
 		editions,
-		simulation,
 		...(seconds !== undefined && { limit: NO_WORK_LIMIT, isOverdue: () => performance.now() - begun > seconds * 1000 })
 	});
 	for (let reportedAt = begun; ;) {

@@ -6,12 +6,13 @@ import type { Play } from '../lesson/player.ts';
 import type { LessonRunner } from '../lesson/runner.ts';
 import { entersStep, isMark } from '../lesson/test-marks.ts';
 import { testStep } from '../lesson/test-step.ts';
-import { DAY_MS, SWARMLAB_VERSION, type Input, type Recording } from '../world/recording.ts';
+import { DAY_MS, type Input, type Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
 import { onLessonsMachines, stepId, unconfirmed, type Attempt, type Doubt, type Replayed } from './attempt.ts';
 import { chooseEdition, type OtherEditions } from './choose-edition.ts';
 import { ownSteps } from './own-steps.ts';
 import { rhythmOf } from './rhythm.ts';
+import { SIMULATION_NAME } from './simulation-name.ts';
 import { Stages, type Stage } from './stages.ts';
 import { replayEnd, WORK_LIMIT, type WorkLimit } from './work-limit.ts';
 
@@ -19,8 +20,6 @@ import { replayEnd, WORK_LIMIT, type WorkLimit } from './work-limit.ts';
 const LOOK_MS = 1000;
 /** How much longer a recording of another simulation is played. */
 const GRACE_MS = 30_000;
-/** That release's attempts name no simulation. This is the last `simulationName` that's known to replay them the same way. */
-const SIMULATION_OF_0_3_0 = 'c205e43e73';
 
 /** What has changed since an attempt was made, so that it may fail through no fault of the learner's. */
 type Excuse = 'edition' | 'simulation' | undefined;
@@ -33,8 +32,6 @@ export interface Replayer {
 	limit?: WorkLimit;
 	/** Whether the real time is up that the teacher has allowed. */
 	isOverdue?(): boolean;
-	/** The name of the simulation that `createWorld` runs. */
-	simulation?: string;
 	editions?: OtherEditions;
 }
 
@@ -87,7 +84,7 @@ export function* replayAttempts(
 			const counted = attempt.done.map((step) => stepId(lesson, step));
 			const wanted = ids.filter((step) => counted.includes(step) && !done.includes(todays(step)));
 			const own = onLessonsMachines(recording, fitting[0] ?? lesson);
-			const hasChanged = fitting.length > 0 && !isSameSimulation(attempt, replayer);
+			const hasChanged = fitting.length > 0 && attempt.simulation !== SIMULATION_NAME;
 			const excuse = !isKnown ? 'edition' : hasChanged ? 'simulation' : undefined;
 			for (const step of wanted) {
 				// No change to the simulation explains a step that the learner has never been at.
@@ -143,10 +140,6 @@ export function* replayAttempts(
 	if (shareOf(best) < 1 && graded.some(({ isKnown }) => !isKnown))
 		doubts.push({ kind: replayer.editions === 'unavailable' ? 'offline' : 'edition' });
 	return { ...result, steps: best };
-}
-
-function isSameSimulation({ recording, simulation = SIMULATION_OF_0_3_0 }: Attempt, replayer: Replayer): boolean {
-	return recording.madeBy === SWARMLAB_VERSION && simulation === (replayer.simulation ?? simulation);
 }
 
 const indexOf = (inputs: readonly Input[], step: string): number =>

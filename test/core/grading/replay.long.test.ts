@@ -16,7 +16,6 @@ import { DAY_MS, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { Typist, withPause } from '../../harness/typist.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
-import { simulationName } from '../../../src/site/simulation-name.ts';
 
 const step = (id: string, command: string, that: string): string =>
 	`## ${id} {#${id}}\n\n\`\`\`console\n${command}\n\`\`\`\n\n\`\`\`check\ngoal: Done\nthat: "${that}"\nelse: [{ say: Not yet. }]\n\`\`\`\n`;
@@ -49,7 +48,6 @@ function replayed(
 	const read = unpackAttempts(JSON.parse(JSON.stringify(attempts.map(packAttempt))));
 	const replayer = {
 		createWorld: (beginning: Recording) => new World(beginning),
-		simulation: simulationName(),
 		...more
 	};
 	const { rhythm: _, ...result } = playNow(replayAttempts(lesson, seed, read, replayer));
@@ -62,6 +60,8 @@ const edited = (attempt: Attempt, change: Partial<Recording>): Attempt => ({
 	...attempt,
 	recording: { ...attempt.recording, ...change }
 });
+/** The same attempt with the simulation name of release 9d972808. */
+const earlier = (attempt: Attempt): Attempt => ({ ...attempt, simulation: '91f6ad5ae2' });
 const having = (...lessons: Lesson[]): Partial<Replayer> => ({
 	editions: lessons.map((lesson) => ({ version: 1, name: editionName(lesson), edition: editionOf(lesson) }))
 });
@@ -316,12 +316,18 @@ describe('after an update', () => {
 	});
 
 	it("another simulation explains goals that aren't reached, but not other machines or steps that were never opened", () => {
-		const later = { simulation: 'later' };
 		const idle = claiming(ana().solve(0, 1).note('scale'), ['create', 'scale']);
-		expect(replayed([idle], LESSON, later)).toMatchObject({ done: ['create'], doubts: [{ kind: 'simulation' }] });
+		expect(replayed([earlier(idle)])).toMatchObject({ done: ['create'], doubts: [{ kind: 'simulation' }] });
 		expect(replayed([idle]).doubts).toEqual([{ kind: 'missed', steps: 1 }]);
-		expect(replayed([claiming(ana().solve(0, 1))], LESSON, later).doubts).toEqual([{ kind: 'missed', steps: 2 }]);
-		expect(replayed([edited(honest, { era: '20.10' })], LESSON, later).doubts).toEqual([{ kind: 'machines' }]);
+		expect(replayed([earlier(claiming(ana().solve(0, 1)))]).doubts).toEqual([{ kind: 'missed', steps: 2 }]);
+		expect(replayed([earlier(edited(honest, { era: '20.10' }))]).doubts).toEqual([{ kind: 'machines' }]);
+	});
+
+	it("a new version excuses nothing if the simulation's name is the same", () => {
+		const idle = edited(claiming(ana().solve(0, 1).note('scale'), ['create', 'scale']), { madeBy: '0.3.0' });
+		const { simulation: _, ...unnamed } = idle;
+		expect(replayed([idle]).doubts).toEqual([{ kind: 'missed', steps: 1 }]);
+		expect(replayed([unnamed]).doubts).toEqual([{ kind: 'simulation' }]);
 	});
 
 	it('machines that start more slowly and goals that take longer cost nothing', () => {
@@ -331,7 +337,7 @@ describe('after an update', () => {
 			return world;
 		};
 		const hasty = edited(honest, { end: honest.recording.inputs.at(-1)!.t });
-		expect(replayed([hasty], LESSON, { simulation: 'later', createWorld })).toMatchObject({ done: ALL, doubts: [] });
+		expect(replayed([earlier(hasty)], LESSON, { createWorld })).toMatchObject({ done: ALL, doubts: [] });
 	});
 });
 

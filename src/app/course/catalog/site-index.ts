@@ -35,8 +35,6 @@ export interface SiteIndex {
 	/** `CheatSheet` */
 	cheatSheet: Texts;
 	essays?: Record<Language, { page: string; title: string; minutes: number }[]>;
-	/** What `simulationName` gives. */
-	simulation: string;
 }
 
 /** An address for each language. */
@@ -81,8 +79,6 @@ const text = typeof document === 'undefined' ? undefined : document.getElementBy
 const index = text ? (JSON.parse(text) as SiteIndex) : undefined;
 
 export const ESSAYS = index?.essays;
-
-export const SIMULATION = index?.simulation ?? '';
 
 /** Every lesson, in the course's order. Where a translation is missing, another language takes its place. */
 export const lessons: readonly LessonEntry[] = (index?.lessons ?? []).map(({ chapter, files, ...lesson }) => ({

@@ -18,14 +18,12 @@ export function continueReplay(
 	lesson: Lesson,
 	seed: number,
 	attempts: unknown,
-	editions: OtherEditions,
-	simulation: string
+	editions: OtherEditions
 ): Replayed | undefined {
 	const play =
 		unfinished ??
 		replayAttempts(lesson, seed, unpackAttempts(attempts), {
 			editions,
-			simulation,
 			createWorld: (beginning) => new World(beginning)
 		});
 	unfinished = undefined;

@@ -3,7 +3,7 @@ import type { Attempt } from '../../../core/grading/attempt.ts';
 import { editionName } from '../../../core/grading/edition.ts';
 import { ownSteps } from '../../../core/grading/own-steps.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { SIMULATION } from '../../course/catalog/site-index.ts';
+import { SIMULATION_NAME } from '../../../core/grading/simulation-name.ts';
 import { sameInputs } from '../../simulation/session/branches.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { packAttempt, unpackAttempts, type KeptAttempt } from '../../../classroom/progress/attempts.ts';
@@ -39,7 +39,7 @@ export function keepSession(
 	const recording = session.kept()?.recording;
 	if (recording?.seed !== (lesson.seedFixed ? lesson.seed : seed)) return;
 	const done = ownSteps(lesson, recording.inputs, state).filter((step) => !notes.played[step]);
-	keepAttempt(worlds, lesson.id, seed, { recording, done, edition: editionName(lesson), simulation: SIMULATION });
+	keepAttempt(worlds, lesson.id, seed, { recording, done, edition: editionName(lesson), simulation: SIMULATION_NAME });
 }
 
 export function keepAttempt(worlds: KeptWorlds, lesson: string, seed: number, attempt: Attempt): void {
