@@ -15,7 +15,7 @@ export const UNARY_TESTS = new Set(
 export const BINARY_TESTS = new Set('= == != < > -eq -ne -lt -le -gt -ge -nt -ot -ef'.split(' '));
 const ARITHMETIC_TESTS = new Set(['-eq', '-ne', '-lt', '-le', '-gt', '-ge']);
 
-/** [[ … ]] */
+/** Evaluates a `[[ … ]]` expression. */
 export function* evaluateConditional(shell: Interpreter, node: TestExpression): Process<boolean> {
 	switch (node.type) {
 		case 'TestLogical':
@@ -76,12 +76,12 @@ export function testUnary(shell: Interpreter, operator: string, operand: string)
 	}
 }
 
-/** Undefined for the operators that don't depend on the user. */
+/** Evaluates the permission and ownership tests (-r, -w, -x, -O, -G). Returns undefined for other operators. */
 function testRights({ machine, cwd }: Interpreter, operator: string, operand: string, stat: Stat): boolean | undefined {
 	const { files, hasBusybox = false } = machine;
 	const path = joinPath(cwd, operand);
 	if (operator === '-r') return files.may(path, 'read');
-	// Busybox doesn't ask the kernel, so it doesn't know what's mounted read-only.
+	// BusyBox doesn't call access(2), so for root it reports even files on read-only mounts as writable.
 	if (operator === '-w') return files.may(path, 'write') || (hasBusybox && files.user.uid === 0);
 	if (operator === '-x') return files.may(path, 'execute');
 	if (operator === '-O') return stat.uid === files.user.uid;
@@ -115,7 +115,7 @@ function testFile(operator: string, stat: Stat): boolean {
 		case '-R':
 			return false;
 		default:
-			// -a and -e
+			// -a and -e only test that the file exists.
 			return true;
 	}
 }

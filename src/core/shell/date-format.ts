@@ -2,7 +2,10 @@ import { MONTHS, SHORT_MONTHS, SHORT_WEEKDAYS, WEEKDAYS } from '../formats/calen
 
 const DAY_MS = 86_400_000;
 
-/** strftime(3) with GNU date's flags (%-d %_H %^a), in UTC and the C locale. Nanoseconds are those of a millisecond clock. */
+/**
+ * Formats a time like strftime(3), in UTC and the C locale. Supports GNU date's flags, as in `%-d`. `%N` has
+ * millisecond precision.
+ */
 export function formatDate(ms: number, format: string): string {
 	return format.replace(/%([-_0^#+]*)(\d*)(:{0,3}z|.)/gs, (whole, flags: string, width: string, directive: string) => {
 		const field = fieldOf(new Date(ms), ms, directive);
@@ -128,7 +131,7 @@ function fieldOf(date: Date, ms: number, directive: string): Field | undefined {
 	}
 }
 
-/** ISO 8601: the week belongs to the year of its Thursday. */
+/** Returns the ISO 8601 week number and year. A week belongs to the year that contains its Thursday. */
 function isoWeek(date: Date): { year: number; week: number } {
 	const thursday = new Date(date.getTime() + (4 - (date.getUTCDay() || 7)) * DAY_MS);
 	const start = Date.UTC(thursday.getUTCFullYear(), 0, 1);

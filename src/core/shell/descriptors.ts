@@ -7,8 +7,8 @@ import { pause, Signal, work, type Process } from '../sim/process.ts';
 import type { MachineFace, TerminalControl } from '../sim/sys.ts';
 
 /**
- * An open file description: what several descriptors (0, 1, 2 …) of several processes may share. It is closed when
- * the last holder lets go. Text that `read` took too much of can be put back for the next reader.
+ * A POSIX open file description, which file descriptors of several processes can share. It is reference-counted, and
+ * closes when the last reference is released.
  */
 export class OpenFile {
 	private holders = 1;
@@ -49,7 +49,7 @@ export class OpenFile {
 		if (--this.holders === 0) this.onClose?.();
 	}
 
-	/** Gives text back to the next reader. */
+	/** Pushes text back, so that the next read returns it first. */
 	unread(text: string): void {
 		this.putBack = text + this.putBack;
 	}
@@ -82,7 +82,7 @@ export function openPipe(): { readEnd: OpenFile; writeEnd: OpenFile } {
 	};
 }
 
-/** Text to be read, as of a here-document. */
+/** Opens a string for reading, for example the body of a here-document. */
 export function openText(text: string): OpenFile {
 	let rest: string | undefined = text === '' ? undefined : text;
 	const take = (): string | undefined => {
@@ -103,7 +103,7 @@ export function openText(text: string): OpenFile {
 
 export type OpenMode = 'read' | 'write' | 'append' | 'both';
 
-/** Opens a path; /dev/null and its like are made here. Throws FileError. */
+/** Opens a file or a device such as /dev/null. Throws a FileError on failure. */
 export function openPath(
 	machine: MachineFace,
 	cwd: string,
@@ -130,7 +130,7 @@ export function openPath(
 	return new OpenFile({ writer, ...(mode === 'both' ? { reader: new FileReader(inode) } : {}) });
 }
 
-/** What a read from /dev/zero or /dev/urandom costs (budget.ts). */
+/** CPU steps charged for each read from /dev/zero or /dev/urandom. */
 const STEPS_OF_DEVICE = 32;
 
 function openDevice(machine: MachineFace, path: string, device: string, own: Descriptors): OpenFile {
@@ -149,7 +149,7 @@ function openDevice(machine: MachineFace, path: string, device: string, own: Des
 	const make = (): string | undefined => {
 		if (device === 'null') return undefined;
 		if (device === 'zero' || device === 'full') return '\0'.repeat(4096);
-		// Bytes above 0x7f travel as U+DC80…U+DCFF.
+		// Bytes above 0x7f are encoded as the code points U+DC80 to U+DCFF.
 		return Array.from({ length: 256 }, () => machine.rng.int(256))
 			.map((byte) => String.fromCharCode(byte < 128 ? byte : 0xdc00 + byte))
 			.join('');
@@ -169,7 +169,7 @@ function openDevice(machine: MachineFace, path: string, device: string, own: Des
 
 const FILE_CHUNK = 65536;
 
-/** Reads on from where it stopped; what is appended later is seen. */
+/** Reads a file sequentially, including content that is appended after opening. */
 class FileReader implements ReadEnd {
 	private position = 0;
 	constructor(private readonly inode: FileInode) {}
@@ -190,8 +190,8 @@ class FileReader implements ReadEnd {
 }
 
 /**
- * Files and /dev/null never make a writer wait. Whoever writes without end has to give the others, and ^C, a turn all the
- * same: one after so many characters.
+ * Yields to the scheduler after every 4096 characters written. Writes to files and /dev/null never block, so an endless
+ * writer would otherwise starve other processes and ignore Ctrl-C.
  */
 class Turns {
 	private characters = 0;
@@ -205,7 +205,10 @@ class Turns {
 	}
 }
 
-/** Takes everything at once: /dev/null when nobody is behind it. */
+/**
+ * A writer that regularly yields to other processes. Forwards text to the given writer, or discards it if there is
+ * none.
+ */
 export class Bottomless implements WriteEnd {
 	private readonly turns = new Turns();
 
@@ -234,7 +237,7 @@ class FileWriter implements WriteEnd {
 	*write(text: string): Process<void> {
 		yield* this.turns.after(text);
 		const { content } = this.inode;
-		// As with `ulimit -f`.
+		// Exceeding the file size limit raises SIGXFSZ, as with `ulimit -f`.
 		if (content.length + text.length > LIMITS.file) throw new Signal('SIGXFSZ');
 		if (!this.inode.filesystem.hasRoom(text.length)) throw new FileError('ENOSPC', 'write error');
 		if (this.isAppend || this.position === content.length) {
@@ -250,17 +253,20 @@ class FileWriter implements WriteEnd {
 	close(): void {}
 }
 
-/** Files that are longer than this only hold text that was written in whole characters, or binary data. */
+/**
+ * Maximum file length for which appending repairs a split UTF-8 character. Inspecting the end of a string copies it,
+ * which is too slow for long files.
+ */
 const LONGEST_JOINED = 1 << 16;
 
-/** Appends text, which may begin with the rest of a character. Looking at the end of a long file costs a copy of it. */
+/** Appends `text` to `content`, rejoining a UTF-8 character whose bytes were split across the two. */
 function joinAtEnd(content: string, text: string): string {
 	if (!/^[\udc80-\udcbf]/.test(text) || content.length > LONGEST_JOINED) return content + text;
 	const begun = /[\udc80-\udcff]{1,3}$/u.exec(content.slice(-4))?.[0] ?? '';
 	return begun === '' ? content + text : content.slice(0, -begun.length) + joinBytes(begun + text);
 }
 
-/** For descriptors that are closed: `>&-`. */
+/** The writer for a descriptor that was closed with `>&-`. */
 export const CLOSED_WRITER: WriteEnd = {
 	*write() {
 		throw new Signal('SIGPIPE');

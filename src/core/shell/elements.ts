@@ -1,10 +1,10 @@
 import { WORD_SIZE } from '../sim/limits.ts';
 
-/** The elements of an indexed array, which can have gaps. They're listed in the order of their indices. */
+/** The elements of a bash indexed array, which can be sparse. Iteration is in index order. */
 export class Elements {
 	/** One more than the highest index. */
 	end = 0;
-	/** The memory that they take. */
+	/** Estimated memory use of the elements, in bytes. */
 	memory = 0;
 	private byIndex = new Map<number, string>();
 	private isSorted = true;

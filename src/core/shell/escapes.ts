@@ -1,6 +1,6 @@
 import { joinBytes } from '../sim/utf8.ts';
 
-/** Escapes of `echo -e` and of %b: \n \t \\ \e \0nnn \xHH \uHHHH; \c ends the output. */
+/** Decodes the backslash escapes of `echo -e` and printf's `%b`. `stops` is true if `\c` ended the output. */
 export function unescape(text: string): { text: string; stops: boolean } {
 	let out = '';
 	for (let i = 0; i < text.length; i++) {
@@ -32,7 +32,7 @@ export function unescape(text: string): { text: string; stops: boolean } {
 	return { text: joinBytes(out), stops: false };
 }
 
-/** Escapes in a format of printf: as above, but octal is \nnn. */
+/** Decodes the backslash escapes in a printf format. Unlike in `echo -e`, octal escapes need no leading zero. */
 export function unescapeFormat(text: string): { text: string; stops: boolean } {
 	return unescape(
 		text.replace(/\\(\\|([0-7]{1,3}))/g, (whole, _, octal: string | undefined) =>
@@ -55,7 +55,7 @@ const SIMPLE: Readonly<Record<string, string>> = {
 	'"': '"'
 };
 
-/** Bytes above 0x7f travel as U+DC80…U+DCFF (see sim/stream.ts). */
+/** Converts a byte to a character. Bytes above 0x7f are encoded as U+DC80 to U+DCFF (see sim/stream.ts). */
 function byteCharacter(byte: number): string {
 	return String.fromCharCode(byte < 128 ? byte : 0xdc00 + byte);
 }

@@ -16,17 +16,17 @@ import { isName } from './variables.ts';
 
 interface Piece {
 	text: string;
-	/** Safe from splitting and globbing. */
+	/** True if the text is protected from word splitting and globbing. */
 	isQuoted: boolean;
 }
 
-/** Collects the fields that one word becomes. */
+/** Collects the fields that result from expanding one word. */
 class Fields {
 	readonly done: Piece[][] = [];
 	private current: Piece[] | undefined;
 	private size = 0;
 
-	/** `ifs` undefined: no splitting, everything is one field. */
+	/** @param ifs The field separators, or undefined to disable word splitting. */
 	constructor(readonly ifs: string | undefined) {}
 
 	add(text: string, isQuoted: boolean): void {
@@ -36,7 +36,7 @@ class Fields {
 		(this.current ??= []).push({ text, isQuoted });
 	}
 
-	/** The result of an unquoted expansion: split by IFS (POSIX 2.6.5). */
+	/** Adds the result of an unquoted expansion, splitting it at IFS characters (POSIX 2.6.5). */
 	addSplit(text: string): void {
 		const { ifs } = this;
 		if (ifs === undefined || ifs === '') return this.add(text, false);
@@ -58,7 +58,7 @@ class Fields {
 		this.add(text.slice(start), false);
 	}
 
-	/** Ends the current field; `force` makes an empty one where there is none. */
+	/** Ends the current field. If no field was started, `force` adds an empty field. */
 	end(force = false): void {
 		if (this.current) this.done.push(this.current);
 		else if (force) {
@@ -69,11 +69,11 @@ class Fields {
 	}
 }
 
-/** Where a part stands. */
+/** The quoting context in which part of a word is expanded. */
 interface Place {
-	/** Within double quotes or a here-document. */
+	/** True inside double quotes or a here-document. */
 	inQuotes: boolean;
-	/** Unquoted text is split too: it is the operand of ${x:-a b}. */
+	/** True if literal text is also split into fields, as in the default value of `${x:-a b}`. */
 	splitsText?: boolean;
 }
 
@@ -82,7 +82,7 @@ const STEPS_OF_PARSING = 4;
 const BARE: Place = { inQuotes: false };
 const QUOTED: Place = { inQuotes: true };
 
-/** Words of a command → its arguments: braces, tilde, parameters, commands, arithmetic, splitting, globs, quotes. */
+/** Expands a command's words into its arguments, applying all of bash's expansions, word splitting and globbing. */
 export function* expandWords(shell: Interpreter, words: readonly Word[]): Process<string[]> {
 	const out: string[] = [];
 	let size = 0;
@@ -105,18 +105,18 @@ export function* expandWords(shell: Interpreter, words: readonly Word[]): Proces
 	return out;
 }
 
-/** A word that stays one text: assignments, redirections, case, here-strings. */
+/** Expands a word to a single string, without splitting or globbing. Used for assignments, `case` and here-strings. */
 export function* expandText(shell: Interpreter, word: Word, options: { isAssignment?: boolean } = {}): Process<string> {
 	if (!word.parts && !/[\\~]/.test(word.text)) return word.text;
 	return textOf(yield* expandPieces(shell, word, BARE, options.isAssignment));
 }
 
-/** A word as a pattern: what is quoted in it is behind backslashes. */
+/** Expands a word into a glob pattern. Quoted characters are escaped with backslashes. */
 export function* expandPattern(shell: Interpreter, word: Word): Process<string> {
 	return patternOf(yield* expandPieces(shell, word, BARE));
 }
 
-/** A word as a regular expression of [[ =~ ]]: what is quoted in it is literal. */
+/** Expands a word into a regular expression for `[[ =~ ]]`. Quoted characters match literally. */
 export function* expandRegex(shell: Interpreter, word: Word): Process<string> {
 	const pieces = yield* expandPieces(shell, word, BARE);
 	return pieces
@@ -124,7 +124,7 @@ export function* expandRegex(shell: Interpreter, word: Word): Process<string> {
 		.join('');
 }
 
-/** The text of a here-document. */
+/** Expands the body of a here-document. */
 export function* expandHereDocument(shell: Interpreter, node: HereDoc): Process<string> {
 	const untab = node.operator === '<<-';
 	if (node.delimiter?.quoted) return untab ? node.body.text.replace(/^\t+/gm, '') : node.body.text;
@@ -149,7 +149,10 @@ export function* expandHereDocument(shell: Interpreter, node: HereDoc): Process<
 	return textOf(fields.done[0] ?? []);
 }
 
-/** Parameters, commands and arithmetic within a text in which quotes mean nothing: prompts, arithmetic. */
+/**
+ * Expands parameters, commands and arithmetic in `text`, treating quotes as ordinary characters. Used for prompts and
+ * arithmetic expressions.
+ */
 export function* expandString(shell: Interpreter, text: string): Process<string> {
 	if (!/[$`\\]/.test(text)) return text;
 	spend(STEPS_OF_PARSING);
@@ -161,7 +164,10 @@ export function* expandString(shell: Interpreter, text: string): Process<string>
 	return (yield* expandHereDocument(shell, node)).replace(/\n$/, '');
 }
 
-/** Evaluates an arithmetic expression as written. @throws ShellError with bash's text */
+/**
+ * Expands and evaluates an arithmetic expression.
+ * @throws ShellError if the expression is invalid.
+ */
 export function* evaluateArithmetic(shell: Interpreter, text: string): Process<bigint> {
 	const expanded = (yield* expandString(shell, text)).replace(/"/g, '');
 	return evaluateExpanded(shell, expanded);
@@ -190,7 +196,7 @@ function arithmeticScope(shell: Interpreter): ArithmeticScope {
 	};
 }
 
-/** Words before any other expansion; `{a,b}` makes several of one. */
+/** Applies brace expansion to a word, and parses the resulting words. */
 function bracesOf(word: Word): Word[] {
 	if (!word.text.includes('{') || !word.parts?.some((part) => part.type === 'BraceExpansion')) return [word];
 	const texts = expandBraces(word.text);
@@ -251,7 +257,7 @@ function* expandWord(
 	}
 }
 
-/** Plain text as written: backslashes quote, ~ leads home. */
+/** Adds unquoted literal text, handling tilde expansion and backslash escapes. */
 function addLiteral(
 	shell: Interpreter,
 	text: string,
@@ -344,7 +350,7 @@ function* expandPart(shell: Interpreter, part: WordPart, fields: Fields, place: 
 
 const EMPTY_SCRIPT: ParsedScript = { type: 'Script', pos: 0, end: 0, shebang: undefined, commands: [] };
 
-/** What a parameter holds; `list` for $@ $* and whole arrays. */
+/** The value of a parameter. `list` is set for `$@`, `$*` and whole arrays. */
 type Values = { list: undefined; value: string | undefined } | { list: '@' | '*'; values: string[] };
 
 function elementOf(shell: Interpreter, name: string, index: number): string | undefined {
@@ -574,7 +580,7 @@ function* applyOperation(
 	}
 }
 
-/** As bash writes a value back: 'a b'. */
+/** Quotes a value like bash: with single quotes, or with `$'…'` if it contains control characters. */
 export function quoteForShell(value: string): string {
 	if (/[\x00-\x1f\x7f]/.test(value)) {
 		const escapes: Record<string, string> = {
@@ -603,7 +609,7 @@ function* slice(
 		return sliceArray(shell, name, values.list, offset, length);
 	const items = values.list === undefined ? charactersOf(values.value ?? '') : values.values;
 	if (values.list !== undefined && (name === '@' || name === '*')) {
-		// Positional parameters count from 1; offset 0 brings $0 in.
+		// Positional parameters start at 1, so offset 0 includes $0.
 		values.values.unshift(shell.name);
 		if (operation.offset.text.trim() === '') offset = 1;
 	}
@@ -620,7 +626,7 @@ function* slice(
 	return values.list === undefined ? { list: undefined, value: cut.join('') } : { list: values.list, values: cut };
 }
 
-/** Something that has an index for each character. */
+/** Returns the text in a form that can be indexed by code point. Only text with surrogate pairs needs an array. */
 function charactersOf(text: string): string | string[] {
 	return /[\ud800-\udbff]/.test(text) ? characterList(text) : text;
 }
@@ -630,7 +636,10 @@ function characterList(text: string): string[] {
 	return [...text];
 }
 
-/** Of an array the offset counts indices, the length elements. */
+/**
+ * Implements `${array[@]:offset:length}`. Arrays can be sparse: `offset` is an index, but `length` counts existing
+ * elements.
+ */
 function sliceArray(
 	shell: Interpreter,
 	name: string,

@@ -4,12 +4,12 @@ import { isPattern, matches, unquotePattern } from './pattern.ts';
 
 const STEPS_OF_DIRECTORY = 30;
 
-/** Names that match a path pattern (quoted characters behind backslashes), sorted by code unit; none when nothing does. */
+/** Returns the sorted paths that match a glob pattern. Backslashes in the pattern escape special characters. */
 export function glob(files: Files, cwd: string, pattern: string): string[] {
 	const isAbsolute = pattern.startsWith('/');
 	const names = pattern.split('/').filter((name, i) => name !== '' || i > 0);
 	let found = [isAbsolute ? '/' : ''];
-	// Links to directories can multiply what's found on each level.
+	// Limit the work, because symlinks to directories can multiply the matches at each level.
 	const steps = new StepCounter();
 	names.forEach((name, i) => {
 		const isLast = i === names.length - 1;

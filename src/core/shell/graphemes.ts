@@ -1,26 +1,29 @@
-/** Made when it's needed: the first one takes 20 ms. */
+/** Created lazily, because constructing the first Intl.Segmenter takes 20 ms. */
 let segmenter: Intl.Segmenter | undefined;
 
-/** The segmenter's time grows with the square of a text's length, so it gets this many code units at once. */
+/** Number of code units to segment at a time. Intl.Segmenter takes quadratic time on long strings. */
 const PIECE = 256;
 
-/** What a reader takes for one character: 'e' with its accent, a flag, a family. */
+/** Splits text into grapheme clusters (user-perceived characters), such as a letter with its accent. */
 export function graphemes(text: string): string[] {
-	// ASCII is by far the most common.
+	// Fast path for ASCII.
 	if (/^[^\x80-\uffff]*$/.test(text) && !text.includes('\r\n')) return [...text];
 	segmenter ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
 	const all: string[] = [];
 	for (let at = 0; at < text.length;) {
 		const end = at + PIECE + (text.codePointAt(at + PIECE - 1)! > 0xffff ? 1 : 0);
 		const parts = Array.from(segmenter.segment(text.slice(at, end)), (part) => part.segment);
-		// The last one may go on in the next piece.
+		// The last grapheme may continue in the next chunk, so segment it again with that chunk.
 		at = end - (end < text.length && parts.length > 1 ? parts.pop()!.length : 0);
 		all.push(...parts);
 	}
 	return all;
 }
 
-/** Ranges of code points that take two cells: East Asian Wide and Fullwidth, and emoji (Unicode 11 as xterm has it). */
+/**
+ * Ranges of code points that are two cells wide: East Asian Wide, Fullwidth and emoji. Matches xterm.js's Unicode 11
+ * tables.
+ */
 const WIDE: readonly (readonly [number, number])[] = [
 	[0x1100, 0x115f],
 	[0x231a, 0x231b],
@@ -110,7 +113,7 @@ const WIDE: readonly (readonly [number, number])[] = [
 	[0x30000, 0x3fffd]
 ];
 
-/** Cells of a terminal, as wcwidth(3): code point by code point, since that is how xterm draws. */
+/** Returns the width of `text` in terminal cells. Like xterm.js, it measures each code point separately. */
 export function cellWidth(text: string): number {
 	let cells = 0;
 	for (const character of text) {
@@ -135,12 +138,12 @@ function isWide(code: number): boolean {
 	return false;
 }
 
-/** Without the sequences that colour and move: what remains to be seen. */
+/** Strips escape sequences and readline's prompt markers from text. */
 export function visibleText(text: string): string {
 	return text.replace(/\x1b\[[0-9;?]*[A-Za-z]|\x1b\][^\x07]*\x07|[\x01\x02]/g, '');
 }
 
-/** Control characters appear as ^X, and so does a tab. */
+/** Converts a control character, including tab, to caret notation (^X). Other characters are unchanged. */
 export function visibleEcho(character: string): string {
 	const code = character.charCodeAt(0);
 	if (code < 0x20) return `^${String.fromCharCode(code + 64)}`;

@@ -2,12 +2,12 @@ import type { Files } from '../sim/files.ts';
 import { limitLine, LIMITS } from '../sim/limits.ts';
 
 const FILE = '/root/.bash_history';
-/** HISTSIZE */
+/** Maximum number of history entries, which is bash's default HISTSIZE. */
 const LINES_MAX = 500;
 
 /**
- * What was typed, oldest first. It is kept in ~/.bash_history on the machine's disk, written at once (bash writes it
- * when it ends), so that a terminal opened later knows it.
+ * The command history, oldest first. Unlike bash, we write ~/.bash_history after every command, so that newly opened
+ * terminals have the full history.
  */
 export class History {
 	readonly lines: string[];
@@ -34,7 +34,7 @@ export class History {
 		this.save();
 	}
 
-	/** @param number from 1, as `history` prints it. */
+	/** Removes the entry with this 1-based number. Returns false if there is no such entry. */
 	removeAt(number: number): boolean {
 		if (!(number >= 1 && number <= this.lines.length)) return false;
 		this.lines.splice(number - 1, 1);
@@ -48,7 +48,7 @@ export class History {
 	}
 }
 
-/** An entry of several lines takes one line of the file. */
+/** Replaces newlines, so that a multi-line entry takes one line in the history file. */
 function fold(line: string): string {
 	return line.replace(/\n/g, '\u2028');
 }
@@ -60,8 +60,8 @@ function unfold(line: string): string {
 export type HistoryExpansion = { text: string; isChanged: boolean } | { error: string };
 
 /**
- * `!!`, `!$`, `!n`, `!-n`, `!text` before a line is parsed. Source: bash(1), HISTORY EXPANSION.
- * Not modelled: word designators other than $, modifiers, ^a^b^.
+ * Expands `!!`, `!$`, `!n`, `!-n` and `!text` in a line. Other word designators, modifiers and `^a^b^` aren't
+ * supported. Source: bash(1), HISTORY EXPANSION.
  */
 export function expandHistory(line: string, lines: readonly string[]): HistoryExpansion {
 	let out = '';
@@ -82,7 +82,7 @@ export function expandHistory(line: string, lines: readonly string[]): HistoryEx
 		}
 		if (c === '"') inDouble = !inDouble;
 		const designator = c === '!' ? /^!(!|\$|-?\d+|[^\s=(;&|"'!$\d-][^\s;&|"':]*)/.exec(line.slice(i)) : null;
-		// ${!x}, $! and [!a] are no events.
+		// The `!` in `${!x}`, `$!` and `[!a]` isn't a history reference.
 		if (!designator || /[$[{]/.test(line[i - 1] ?? '')) {
 			out += c;
 			continue;

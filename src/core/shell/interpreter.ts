@@ -18,113 +18,112 @@ import { installHandlers, runsExitTrapOn } from './traps.ts';
 import { Tty } from './tty.ts';
 import { ReadonlyError, Variables } from './variables.ts';
 
-/** How messages begin: `bash: `, `bash: line 3: `, `./x.sh: line 3: `. */
+/** The prefix of error messages: `bash: ` for 'interactive', and `bash: line 3: ` for 'line'. */
 export type MessageStyle = 'interactive' | 'line';
 
-/** Whose words and habits it has. The language is always bash's. */
+/** The shell whose messages and signal handling we imitate. All dialects accept bash's syntax. */
 export type Dialect = 'bash' | 'dash' | 'ash';
 
 export interface InterpreterOptions {
 	machine: MachineFace;
-	/** Owner of the processes it starts. */
+	/** The scope that owns the interpreter's child processes. */
 	scope: Scope;
-	/** 0, 1 and 2; the interpreter takes them over and releases them in the end. */
+	/** The initial file descriptors. The interpreter takes ownership, and releases them when it exits. */
 	descriptors: Descriptors;
 	environment?: ReadonlyMap<string, string>;
 	cwd?: string;
-	/** $0 */
+	/** The value of `$0`. */
 	name?: string;
 	positional?: readonly string[];
 	style?: MessageStyle;
-	/** By default that of `sh` if this is its name, and otherwise bash. */
+	/** Defaults to the dialect that `name` implies (see `dialectOf`). */
 	dialect?: Dialect;
-	/** Where its own processes belong; a shell with job control makes one for each job. */
+	/** The process group for child processes. With job control, each job gets a new group instead. */
 	group?: ProcGroup | undefined;
-	/** Set for a shell with job control. */
+	/** The controlling terminal. Setting it enables job control. */
 	tty?: Tty | undefined;
 	pid?: number;
 	parentPid?: number;
-	/** Emit 'command' and 'command.end'. */
+	/** True to emit the 'command' and 'command.end' trace events. */
 	isTraced?: boolean;
 }
 
-/** Real bash only stops when it runs out of memory. */
+/** Maximum nesting depth of functions and `eval`. Real bash recurses until it runs out of memory. */
 const NESTING_MAX = 200;
 const STEPS_OF_STATEMENT = 4;
-/** The exit code of a program that was killed: 128 and the number of SIGKILL. */
+/** Exit code of a process that was killed by SIGKILL (128 + 9). */
 const KILLED = 137;
 
 /**
- * A bash: what it remembers, and the running of text. The syntax tree is run by run.ts, words are expanded by
- * expand.ts; both get the interpreter as their first argument. One instance is one process; `fork` makes a subshell.
+ * Holds the state of one bash process and runs scripts in it. run.ts executes the syntax tree, and expand.ts expands
+ * words. Use `fork` to create a subshell.
  */
 export class Interpreter {
 	readonly machine: MachineFace;
-	/** Bash reads the hostname once, so only a new shell has a new name in its prompt. */
+	/** The hostname at startup. Like bash, we read it once, so a change only shows in the prompts of new shells. */
 	readonly hostname: string;
 	readonly scope: Scope;
 	readonly rng: Rng;
 	variables: Variables;
 	functions = new Map<string, { node: FunctionNode; source: string }>();
 	aliases = new Map<string, string>();
-	/** Those that are being replaced right now, so that `alias ls='ls -F'` ends. */
+	/** The aliases currently being expanded. Prevents infinite recursion in `alias ls='ls -F'`. */
 	readonly expandingAliases = new Set<string>();
 	descriptors: Descriptors;
 	cwd: string;
-	/** $0 */
+	/** The value of `$0`. */
 	name: string;
-	/** $1 … */
+	/** The positional parameters, starting with `$1`. */
 	positional: string[];
-	/** $$, which a subshell keeps. */
+	/** The value of `$$`. Subshells inherit it from their parent. */
 	readonly pid: number;
-	/** The process that this interpreter really is. */
+	/** The PID of this process (`$BASHPID`). It differs from `pid` in a subshell. */
 	ownPid: number;
 	readonly parentPid: number;
 	lastStatus = 0;
 	lastBackgroundPid: number | undefined;
-	/** Statuses of the last pipeline. */
 	jobs = new Jobs();
-	/** Long names of `set -o` options and the few of `shopt` that matter. */
+	/** The long names of the enabled `set -o` and `shopt` options. */
 	options = new Set<string>();
-	/** What `trap` has set: SIGINT, EXIT … → commands. */
+	/** The commands registered with `trap`, keyed by signal name or EXIT. */
 	traps = new Map<string, string>();
-	/** Signals whose traps run after the present command (traps.ts). */
+	/** Signals whose traps will run once the current command finishes. */
 	pendingSignals = new Set<SignalName>();
-	/** While a trap runs: what `exit` ends with, unless it's given a number. */
+	/** The value of `$?` before the running trap began. A plain `exit` inside the trap uses this status. */
 	statusBeforeTrap: number | undefined;
-	/** In `wait` or `read`. */
+	/** True while the shell is blocked in `wait` or `read`. */
 	isWaiting = false;
-	/** Its process ends with it: it's a script or a subshell. */
+	/** True if the process exits when this interpreter finishes, as for a script or subshell. */
 	isProcess = false;
-	/** With -c, it becomes its last command instead of starting it. */
+	/** True if the shell replaces itself with its last command instead of forking, as `bash -c` does. */
 	becomesLast = false;
-	/** That command, once it has been read. */
+	/** The syntax node of the script's last command. Only set if `execsLastCommand` is true. */
 	lastCommand: object | undefined;
 	readonly dialect: Dialect;
 	umask = 0o022;
-	/** The text that positions of the syntax tree point into. */
+	/** The source text that the syntax tree's offsets refer to. */
 	source = '';
-	/** Line number of its first line. */
+	/** The line number at which `source` starts. */
 	firstLine = 1;
-	/** Where in the text the command now running begins. */
+	/** Offset of the running command in `source`. */
 	position = 0;
 	style: MessageStyle;
-	/** Before a message in place of `name`: bash writes `bash: -c: line 1:` for syntax errors of -c. */
+	/** Extra prefix for syntax errors, such as the `-c: ` in `bash: -c: line 1:`. */
 	syntaxPrefix = '';
 	/** The file that `source` is running. */
 	sourcedFile: string | undefined;
 	loopDepth = 0;
-	/** Functions and sourced files that are running. */
+	/** Number of active function calls and sourced files. `return` is only valid if this is positive. */
 	returnDepth = 0;
 	functionDepth = 0;
 	nesting = 0;
-	/** Within a condition `set -e` does nothing. */
+	/** Number of enclosing conditions. `set -e` is ignored while this is positive. */
 	conditionDepth = 0;
 	readonly group: ProcGroup | undefined;
 	readonly tty: Tty | undefined;
 	hasJobControl: boolean;
 	isTraced: boolean;
-	/** The traced line that's running, if it has several commands. */
+	/** The trace ID and commands of the running line. Only set for lines with several commands. */
 	tracedLine: { id: number; parts: LineParts } | undefined;
 	history: History | undefined;
 	readonly startedAt: number;
@@ -188,7 +187,7 @@ export class Interpreter {
 		this.bindComputed();
 	}
 
-	/** RANDOM and its like ask the interpreter they belong to. */
+	/** Binds dynamic variables such as RANDOM and LINENO to this interpreter. */
 	private bindComputed(): void {
 		const { computed } = this.variables;
 		computed.set('RANDOM', () => String(this.rng.int(32768)));
@@ -198,7 +197,10 @@ export class Interpreter {
 		computed.set('BASHPID', () => String(this.ownPid));
 	}
 
-	/** A subshell: a copy that changes nothing here. Its descriptors are shared; `spawnSubshell` releases them. */
+	/**
+	 * Creates a subshell with a copy of this shell's state. The subshell shares the open files, and `spawnSubshell`
+	 * releases them when it exits.
+	 */
 	fork(): Interpreter {
 		needProcess();
 		const copy = Object.create(Interpreter.prototype) as Interpreter;
@@ -227,7 +229,7 @@ export class Interpreter {
 		return this.firstLine + (this.source.slice(0, this.position).match(/\n/g)?.length ?? 0);
 	}
 
-	/** Letters of $-. */
+	/** Returns the value of `$-`: the letters of the enabled options. */
 	optionLetters(): string {
 		const letters: [string, string][] = [
 			['allexport', 'a'],
@@ -240,12 +242,12 @@ export class Interpreter {
 		return ['h', ...set, ...(this.hasJobControl ? ['i', 'm'] : []), 'B', ...(this.hasJobControl ? ['H'] : [])].join('');
 	}
 
-	/** Writes to a descriptor; what is written to a closed one is lost. */
+	/** Writes to a file descriptor. If the descriptor is closed, the text is discarded. */
 	*write(fd: number, text: string): Process<void> {
 		if (text !== '') yield* this.descriptors.get(fd)?.writer?.write(text) ?? nothing();
 	}
 
-	/** An error message of the shell itself: `bash: text`. */
+	/** Prints an error on stderr with the shell's prefix, as in `bash: text`. */
 	*complain(text: string): Process<void> {
 		yield* this.write(2, `${this.prefix()}${text}\n`);
 	}
@@ -255,19 +257,19 @@ export class Interpreter {
 		if (this.style === 'interactive' || (this.dialect === 'ash' && this.syntaxPrefix !== ''))
 			return `${this.name.replace(/^-/, '')}: `;
 		if (this.sourcedFile !== undefined) return `${this.sourcedFile}: line ${this.line()}: `;
-		// In a function of `bash -c` bash takes 'environment' for the name of its file.
+		// Inside a function, `bash -c` reports the file name as 'environment'.
 		return `${this.functionDepth > 0 && this.syntaxPrefix !== '' ? 'environment' : this.name}: line ${this.line()}: `;
 	}
 
-	/** What an interactive bash says when it ends. sh says nothing, neither busybox's nor Debian's. */
+	/** Returns the text that an interactive shell prints on exit. `sh` prints nothing, on both BusyBox and Debian. */
 	farewell(): string {
 		if (this.name.startsWith('-')) return 'logout\n';
 		return this.name === 'sh' ? '' : 'exit\n';
 	}
 
 	/**
-	 * Runs a whole text, command by command as bash reads it: line by line until a command is complete.
-	 * @returns the last status. Throws Jump('exit') only when `exits` is false.
+	 * Runs a script and returns its last exit status. Like bash, it reads lines until a command is complete, and runs
+	 * that command before parsing further.
 	 */
 	*runText(text: string): Process<number> {
 		const lines = text.split('\n');
@@ -325,7 +327,7 @@ export class Interpreter {
 		if (text !== undefined && message.includes('near unexpected')) yield* this.write(2, `${prefix}\`${text}'\n`);
 	}
 
-	/** Runs one complete command. @returns false when an error of the shell ended it. */
+	/** Runs one parsed command line. Returns false if a shell error aborted it. */
 	*runParsed(script: ParsedScript, source: string): Process<boolean> {
 		if (script.commands.length === 0) return true;
 		const outer = { source: this.source, position: this.position };
@@ -335,13 +337,13 @@ export class Interpreter {
 		const id = trace.count + 1;
 		const where = this.machine.hostname;
 		if (this.isTraced) {
-			// Nothing but the learner leads to it, whatever happened while the shell was waiting for the line.
+			// A typed command is a root event in the trace, so clear any cause left over from waiting for input.
 			trace.cause = 0;
 			trace.emit({ type: 'command', where, id, line });
 			const parts = partsOfLine(script, source);
 			this.tracedLine = parts && { id, parts };
 		}
-		// Unless it gets to an end by itself, the machine has lost its power.
+		// Stays true if the command neither returns nor throws, which happens when the machine loses power.
 		let isCutOff = true;
 		try {
 			yield* this.runStatements(script.commands);
@@ -382,7 +384,7 @@ export class Interpreter {
 		return this.lastStatus;
 	}
 
-	/** Runs what `trap` has set for a signal or EXIT; false when nothing is set. */
+	/** Runs the trap for a signal or EXIT. Returns false if no trap is set. */
 	*handleTrap(name: SignalName | 'EXIT'): Process<boolean> {
 		const commands = this.traps.get(name);
 		if (commands === undefined) return false;
@@ -399,7 +401,7 @@ export class Interpreter {
 		return true;
 	}
 
-	/** Runs text within this shell: `eval`, traps, aliases. */
+	/** Runs text in the current shell. Used for `eval`, `source`, traps and aliases. */
 	*evaluate(text: string): Process<number> {
 		const outer = { source: this.source, firstLine: this.firstLine, position: this.position, isTraced: this.isTraced };
 		this.isTraced = false;
@@ -410,7 +412,7 @@ export class Interpreter {
 		}
 	}
 
-	/** Ends endless recursion. */
+	/** Calls `run` one nesting level deeper. Throws at NESTING_MAX to stop infinite recursion. */
 	*deeper<T>(what: string, run: () => Process<T>): Process<T> {
 		if (this.nesting >= NESTING_MAX)
 			throw new ShellError(`${what}: maximum function nesting level exceeded (${NESTING_MAX})`);
@@ -422,7 +424,10 @@ export class Interpreter {
 		}
 	}
 
-	/** As the last act of a process: maps exit and errors to a status, runs the EXIT trap, releases descriptors. */
+	/**
+	 * Calls `run` as the main function of a process. Converts `exit` and errors to an exit status, runs the EXIT trap,
+	 * and releases the descriptors.
+	 */
 	*asProcess(run: () => Process<number>): Process<number> {
 		this.isProcess = true;
 		let ending: Signal | undefined;
@@ -460,7 +465,7 @@ export class Interpreter {
 		return withinLimits(run(), (text) => this.write(2, text));
 	}
 
-	/** Starts a forked interpreter as a process of its own. */
+	/** Starts a forked interpreter in a new process. */
 	spawnSubshell(
 		child: Interpreter,
 		group: ProcGroup | undefined,
@@ -475,7 +480,8 @@ export class Interpreter {
 			group,
 			pid: child.ownPid
 		});
-		// A process that is killed before its first turn has no `finally` to do it.
+		// Also release the descriptors here, because a process that is killed before it starts never runs its `finally`
+		// block.
 		entry.proc.onExit(() => releaseDescriptors(child.descriptors));
 		return entry;
 	}
@@ -484,14 +490,14 @@ export class Interpreter {
 		return [...this.descriptors.values()].some((file) => file.terminal instanceof Tty) ? 'pts/0' : '?';
 	}
 
-	/** A group for a job of the foreground: its own with job control, else the shell's. */
+	/** Returns the process group for a foreground job: a new group with job control, otherwise the shell's group. */
 	jobGroup(): ProcGroup | undefined {
 		return this.hasJobControl ? new ProcGroup() : this.group;
 	}
 
 	/**
-	 * Waits for processes of the foreground. A SIGINT that reaches the shell meanwhile counts only if the last of them
-	 * died of it too (bash jobs.c, wait_for).
+	 * Waits for a foreground job and returns its exit status. A SIGINT only interrupts the shell if it also killed the
+	 * job's last process. Source: bash jobs.c, wait_for.
 	 */
 	*waitForeground(processes: readonly ProcessEntry[], group: ProcGroup | undefined, command: string): Process<number> {
 		const tty = this.hasJobControl ? this.tty : undefined;
@@ -504,7 +510,7 @@ export class Interpreter {
 						yield* park(proc.exited);
 					} catch (error) {
 						if (!(error instanceof Signal) || error.signal !== 'SIGINT') throw error;
-						// Nobody is waited for any more: the signal came between two programs, and is the shell's.
+						// All children had already exited when the signal arrived, so the shell must handle it.
 						if (processes.every((process) => process.proc.isOver)) throw error;
 						interrupted = error;
 					}
@@ -541,18 +547,18 @@ export class Interpreter {
 		this.lastStatus = 0;
 	}
 
-	/** The descriptors of `<(…)` and `>(…)` in the commands that are running. */
+	/** The descriptors opened by process substitutions in the running commands. */
 	substitutedFds: readonly number[] = [];
 
-	/** Status of the last $(…) of the command being expanded: what a bare assignment returns. */
+	/** Exit status of the current command's last `$(…)`. A command that only assigns variables returns this status. */
 	substitutionStatus: number | undefined;
 
-	/** A piece of the program as it was typed, in one line where it was one. */
+	/** Returns the source text of a syntax node. */
 	textOf(node: { pos: number; end: number }): string {
 		return this.source.slice(node.pos, node.end).trim();
 	}
 
-	/** Jobs that ended since the last prompt, as lines. */
+	/** Returns a status line for each newly finished job, and marks those jobs as reported. */
 	finishedJobs(): string[] {
 		return this.jobs
 			.all()
@@ -569,7 +575,7 @@ export class Interpreter {
 	}
 }
 
-/** @param program 'sh', '/bin/bash' */
+/** Returns the dialect for a shell's name or path, such as 'sh' or '/bin/bash'. */
 export function dialectOf(machine: MachineFace, program: string): Dialect {
 	if (!/(^|\/)(a|da)?sh$/.test(program)) return 'bash';
 	return machine.hasBusybox ? 'ash' : 'dash';

@@ -1,14 +1,14 @@
 import type { ProcGroup } from '../sim/process.ts';
 import { SIGNAL_TEXT, type ProcessEntry } from './processes.ts';
 
-/** A pipeline in the background. */
+/** A pipeline that runs in the background. */
 export interface Job {
 	id: number;
-	/** As it was typed, without the &. */
+	/** The command's source text, without the trailing `&`. */
 	command: string;
 	processes: readonly ProcessEntry[];
 	group: ProcGroup;
-	/** Whether the user has been told that it is over. */
+	/** True once the shell has reported that the job finished. */
 	isReported: boolean;
 }
 
@@ -35,7 +35,7 @@ export class Jobs {
 		this.list = this.list.filter((other) => other !== job);
 	}
 
-	/** '%1', '%%', '%+', '%-', '%name' or, with `bare`, '1'. */
+	/** Finds a job by its spec: `%1`, `%%`, `%+`, `%-` or `%name`. The leading `%` is optional. */
 	find(spec: string): Job | undefined {
 		const name = spec.replace(/^%/, '');
 		if (name === '' || name === '%' || name === '+') return this.current();
@@ -52,13 +52,13 @@ export class Jobs {
 		return this.ranked().at(-2) ?? this.current();
 	}
 
-	/** Those that still run count before those that are over. */
+	/** Returns the running jobs, or all jobs if none is running. */
 	private ranked(): Job[] {
 		const running = this.list.filter((job) => !isOver(job));
 		return running.length > 0 ? running : [...this.list];
 	}
 
-	/** `[1]+  Running                 sleep 10 &` (column widths from bash 5.2). */
+	/** Formats a job's line for the `jobs` builtin, with the column widths of bash 5.2. */
 	line(job: Job, options: { withPid?: boolean } = {}): string {
 		const mark = job === this.current() ? '+' : job === this.previous() ? '-' : ' ';
 		const state = stateOf(job);

@@ -1,6 +1,6 @@
 import { graphemes } from './graphemes.ts';
 
-/** One key: a character, or what it means to the line editor. */
+/** A decoded terminal input: typed text, pasted text, or a named key such as 'enter'. */
 export type Key = { kind: 'text'; text: string } | { kind: 'paste'; text: string } | { kind: 'key'; name: string };
 
 const PASTE_START = '\x1b[200~';
@@ -35,7 +35,7 @@ const SEQUENCES: Readonly<Record<string, string>> = {
 	'\x1b[Z': 'back-tab'
 };
 
-/** Cuts what xterm sends into keys; keeps the beginning of a sequence until the rest is there. */
+/** Decodes terminal input into keys. Incomplete escape sequences are buffered until the rest arrives. */
 export class KeyDecoder {
 	private pending = '';
 
@@ -50,36 +50,36 @@ export class KeyDecoder {
 		this.pending += text;
 	}
 
-	/** Turns what's pending into plain characters: pasted text loses its brackets, and arrow keys are dropped. */
+	/** Converts the buffered input to plain characters, removing paste markers and keys such as the arrows. */
 	flatten(): void {
 		if (!/[\x1b\n\x08]/.test(this.pending)) return;
 		const text = this.feed('').map(textOf).join('');
 		this.pending = text + this.pending;
 	}
 
-	/** What was fed and not used yet; the decoder forgets it. */
+	/** Removes and returns the input that hasn't been decoded yet. */
 	takePending(): string {
 		const rest = this.pending;
 		this.pending = '';
 		return rest;
 	}
 
-	/** The next whole key of what's pending. */
+	/** Decodes the next key, or returns undefined if the buffer holds no complete key. */
 	next(): Key | undefined {
 		const { pending } = this;
 		if (pending === '') return undefined;
-		// Nobody types this much at once, and drawing the line after each character would take too long.
+		// Treat a long run of text as one key, because redrawing the line after each character would be too slow.
 		const run = /^[^\x00-\x1f\x7f]{1000,}/.exec(pending)?.[0];
 		if (run !== undefined) return this.take(run.length, { kind: 'text', text: run });
 		if (pending.startsWith('\x1b')) return this.escape();
 		const first = graphemes(pending.slice(0, 32))[0]!;
 		const code = first.charCodeAt(0);
 		if (code >= 0x20 && code !== 0x7f) {
-			// A high surrogate alone: its other half is still to come.
+			// Wait for the second half of a surrogate pair.
 			if (first.length === 1 && code >= 0xd800 && code < 0xdc00 && pending.length === 1) return undefined;
 			return this.take(first.length, { kind: 'text', text: first });
 		}
-		// \r\n together counts once.
+		// Treat \r\n as a single Enter.
 		const length = first === '\r\n' ? 2 : 1;
 		return this.take(length, { kind: 'key', name: controlName(first[0]!) });
 	}
@@ -109,7 +109,7 @@ export class KeyDecoder {
 	}
 }
 
-/** A key as it was typed. */
+/** Converts a key back to its input characters. Keys that are escape sequences become ''. */
 function textOf(key: Key): string {
 	if (key.kind !== 'key') return key.text;
 	if (key.name === 'enter') return '\r';
@@ -133,11 +133,11 @@ function controlName(c: string): string {
 	}
 }
 
-/** A line as it is typed: `^C` is that key alone, anything else ends with Enter. */
+/** Returns the keystrokes that type `line` and press Enter. A line such as `^C` becomes just that control key. */
 export function keysOf(line: string): string {
 	const control = /^\^([@-_])$/.exec(line)?.[1];
 	if (control === undefined) return `${line}\r`;
 	const key = String.fromCharCode(control.charCodeAt(0) - 64);
-	// telnet reads lines: its escape character takes effect with the next one.
+	// Add Enter after Ctrl-], because telnet only sees its escape character once the line is complete.
 	return control === ']' ? `${key}\r` : key;
 }

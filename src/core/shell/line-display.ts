@@ -5,18 +5,18 @@ interface Place {
 	column: number;
 }
 
-/** Characters with the places they stand at, counted from the start of the prompt's last line. */
+/** The screen position of each character, relative to the start of the prompt's last line. */
 interface Layout {
 	characters: string[];
 	places: Place[];
-	/** Characters too wide for what was left of their row: a blank cell stays at its end. */
+	/** Indices of wide characters that didn't fit at the end of a row, and left a blank cell there. */
 	wrapped: Set<number>;
 	end: Place;
 }
 
 /**
- * Draws a line being edited over as many rows as it needs, sending only what changed: the redisplay of readline.
- * Everything is relative to the cursor, so it works wherever on the screen the prompt happens to be.
+ * Draws the line being edited, sending only the changes, like readline's redisplay. All cursor movement is relative, so
+ * the prompt can be anywhere on the screen.
  */
 export class LineDisplay {
 	private prompt = '';
@@ -28,7 +28,7 @@ export class LineDisplay {
 		private readonly columns: () => number
 	) {}
 
-	/** Writes a prompt at the cursor, which stands at the left margin, and starts an empty line behind it. */
+	/** Draws the prompt and starts an empty input line. The cursor must be at the left margin. */
 	start(prompt: string): void {
 		const lines = prompt.split('\n');
 		this.prompt = lines.at(-1)!;
@@ -38,7 +38,7 @@ export class LineDisplay {
 		if (this.cursor.column === 0 && visibleText(this.prompt) !== '') this.show(' \r');
 	}
 
-	/** Shows a text with the cursor before its character `index` (in code units). */
+	/** Updates the display to show `text`, with the cursor at `index` (in code units). */
 	refresh(text: string, index: number): void {
 		const next = this.layout(text);
 		let same = 0;
@@ -57,14 +57,14 @@ export class LineDisplay {
 		this.moveTo(next.places[at] ?? next.end);
 	}
 
-	/** Another prompt in place of the one shown, as Ctrl-R needs it. */
+	/** Replaces the displayed prompt, for example during a Ctrl-R search. */
 	replacePrompt(prompt: string): void {
 		this.moveTo({ row: 0, column: 0 });
 		this.show('\x1b[J');
 		this.start(prompt);
 	}
 
-	/** Puts whole lines above the prompt's last line, and draws the rest again as it was. */
+	/** Inserts complete lines above the prompt's last line, then redraws the prompt and input. */
 	showAbove(lines: string): void {
 		const { shown, cursor } = this;
 		this.moveTo({ row: 0, column: 0 });
@@ -74,13 +74,13 @@ export class LineDisplay {
 		this.moveTo(cursor);
 	}
 
-	/** Leaves the line as it is and goes to the row below it. */
+	/** Moves the cursor to a new row below the input. */
 	finish(): void {
 		this.moveTo(this.shown.end);
 		this.show('\r\n');
 	}
 
-	/** After the terminal was resized it has wrapped the rows anew: draws all of it again. */
+	/** Redraws the prompt and input after a resize, because the terminal has rewrapped the rows. */
 	resized(text: string, index: number): void {
 		const now = this.layout(text);
 		const at = now.places[graphemes(text.slice(0, index)).length] ?? now.end;
@@ -91,7 +91,9 @@ export class LineDisplay {
 		this.refresh(text, index);
 	}
 
-	/** At the left margin of an empty row: writes prompt and line again (after a list of completions, after ^L). */
+	/**
+	 * Draws the prompt and input from scratch, for example after Ctrl-L. The cursor must be at the start of an empty row.
+	 */
 	redraw(prompt: string, text: string, index: number): void {
 		this.start(prompt);
 		this.refresh(text, index);
@@ -106,7 +108,7 @@ export class LineDisplay {
 			if (layout.wrapped.has(i)) out += '\x1b[K';
 			out += character === '\n' ? '\x1b[K\r\n' : visibleEcho(character);
 		}
-		// At the right margin the terminal waits with the wrap; a blank and \r bring it about.
+		// Terminals defer wrapping at the right margin, so force the wrap with a space and \r.
 		if (layout.end.column === 0 && layout.characters.length > from && layout.characters.at(-1) !== '\n') out += ' \r';
 		return out;
 	}
