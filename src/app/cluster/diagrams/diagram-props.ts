@@ -1,25 +1,33 @@
 import type { Language } from '../../../languages/table.ts';
 
-/** Large with everything, small at the side, or for a narrow screen. */
+/**
+ * The size at which a diagram is drawn: 'focus' is full size, 'peek' is a thumbnail, and 'phone' is for narrow screens.
+ */
 export type DiagramSize = 'focus' | 'peek' | 'phone';
 
-/** What every drawn diagram is given. View models come whole: they are replaced, not changed. */
+/** Props of every component that draws a view model. The view model is replaced on each change, and never mutated. */
 export interface DrawnProps<View> {
 	view: View;
-	/** Virtual milliseconds. */
+	/** The current virtual time, in ms. */
 	now: number;
-	/** Virtual seconds for each real one; from 10 on nothing travels. */
+	/** Virtual seconds per real second. Animations are turned off at a speed of 10 or more. */
 	speed: number;
 	playing: boolean;
 	size: DiagramSize;
 	language: Language;
-	/** A mark is under the pointer or has the focus: the event that explains it; undefined: none is. */
+	/**
+	 * Called when an element is hovered or focused, with the sequence number of the trace event that explains it. Called
+	 * with undefined when the pointer or focus leaves.
+	 */
 	onfocus: (seq: number | undefined) => void;
-	/** Its menu is asked for; the focus goes back to `mark`. */
+	/** Called to open a machine's menu. The focus returns to `mark` when the menu closes. */
 	onmenu: (machine: string, mark: Element) => void;
 }
 
-/** How much of it has room for the eye: a slower clock changes texts about time less often. */
+/**
+ * Rounds the virtual time down to a multiple of 500 ms (100 ms in slow motion), so that labels with times change slowly
+ * enough to read.
+ */
 export function wholeSeconds(now: number, speed: number): number {
 	const grain = speed >= 1 ? 500 : 100;
 	return Math.floor(now / grain) * grain;

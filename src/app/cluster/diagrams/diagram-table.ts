@@ -16,41 +16,47 @@ import { Late } from '../../ui/loading/late.svelte.ts';
 import type { DiagramProps } from './diagram.ts';
 
 interface DiagramRow {
-	/** Drawn like those in ui/icons/icons.ts. */
+	/** SVG path of the diagram's icon, in the same format as ui/icons/icons.ts. */
 	icon: string;
-	/** What draws it. Most readers only see the first three. */
+	/** The components that render the diagram. Most diagrams are loaded lazily, because most users never open them. */
 	parts: DiagramParts | Late<DiagramParts>;
 }
 
 export interface DiagramParts {
-	/** Shows it on the page: large, small, or as text. */
+	/** The component that renders the diagram on the page, at any size or as text. */
 	Page: Component<DiagramProps>;
-	/** undefined: it isn't printed. */
+	/** How to print the diagram, or undefined if it can't be printed. */
 	paper: Paper | undefined;
 }
 
-/** A diagram at one moment, to be printed with its text version's sentence. */
+/** The functions and the component that are needed to print a snapshot of a diagram with a one-sentence summary. */
 export interface Paper<View = unknown> {
 	view(cluster: ClusterView, shapeOf: ShapeOf): View;
-	/** Whether it shows anything yet. */
+	/** Returns true if the view model has anything to draw. */
 	isFilled(view: View): boolean;
 	twin(view: View, language: Language): TextTwin;
 	Drawn: Component<DrawnProps<View>>;
 }
 
-/** Only a diagram itself knows its view model. */
+/** Erases the view model's type, so that all diagrams fit into one table. */
 export const paper = <View>(parts: Paper<View>): Paper => parts as unknown as Paper;
 
 const unprinted = (load: () => Promise<{ default: DiagramParts['Page'] }>): Late<DiagramParts> =>
 	new Late(async () => ({ Page: (await load()).default, paper: undefined }));
 
-/** Any lesson may print it, for the steps in which requests were sent. */
+/**
+ * The lazily loaded Ingress diagram. It's exported because any lesson's printout may need it for steps that send
+ * requests.
+ */
 export const INGRESS = new Late<DiagramParts>(async () => {
 	const { Page, print } = await import('./ingress/ingress.ts');
 	return { Page, paper: paper(print) };
 });
 
-/** Every diagram. Its key, and its place among the tabs, are in core/lesson/lesson-types.ts, and its name is among the texts. */
+/**
+ * All diagrams, by key. The keys and the order of the tabs are defined in core/lesson/lesson-types.ts, and the display
+ * names in src/languages.
+ */
 export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 	replicas: {
 		icon: ICONS.replicas,
@@ -119,7 +125,9 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 	}
 };
 
-/** undefined until they've been loaded: whatever reads this is drawn again then. */
+/**
+ * Returns a diagram's components, or undefined while they're loading. Reactive callers run again when loading finishes.
+ */
 export function partsOf(name: DiagramName): DiagramParts | undefined {
 	const { parts } = DIAGRAMS[name];
 	return parts instanceof Late ? parts.now : parts;

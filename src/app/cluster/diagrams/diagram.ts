@@ -4,42 +4,51 @@ import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Language } from '../../../languages/table.ts';
 import { partsOf } from './diagram-table.ts';
 
-/** What every diagram is given. */
+/** Props of every diagram's top-level component. */
 export interface DiagramProps {
-	/** Changed in place: read it whenever `version` has grown. */
+	/** The cluster state. It's mutated in place, so read it again whenever `version` increases. */
 	cluster: ClusterView;
 	version: number;
-	/** Virtual milliseconds. */
+	/** The current virtual time, in ms. */
 	now: number;
-	/** Virtual seconds for each real one; from 10 on nothing travels. */
+	/** Virtual seconds per real second. Animations are turned off at a speed of 10 or more. */
 	speed: number;
 	playing: boolean;
-	/** Large, wide but low, small and simplified at the side, or as table and sentence. */
+	/**
+	 * How to render the diagram: at full size ('full'), as a wide strip ('low'), as a thumbnail ('peek'), or as tables
+	 * ('text').
+	 */
 	form: 'full' | 'low' | 'peek' | 'text';
-	/** There is room for rows only. */
+	/** True if the panel is so narrow that the diagram must use its phone layout. */
 	narrow: boolean;
 	language: Language;
-	/** Machines in the order of the world, with the shape they have while in no swarm. */
+	/** All simulated machines, in order. `role` selects the shape of a machine's icon while it isn't in a swarm. */
 	machines: readonly { name: string; address: string; role: 'manager' | 'worker' }[];
-	/** Replicas also shows the images on nodes and in registries. */
+	/** True if the Replicas diagram should also show the images on nodes and in registries. */
 	images?: boolean;
-	/** Raft also shows its log. */
+	/** True if the Raft diagram should also show each manager's log. */
 	log?: boolean;
-	/** Raft also shows what each manager believes. */
+	/** True if the Raft diagram should also show each manager's own view of the cluster. */
 	beliefs?: boolean;
-	/** Tells every batch of events as it arrives, for what moves. Returns how to stop. */
+	/** Subscribes to new batches of trace events, for animations. Returns a function that unsubscribes. */
 	watch: (watcher: (events: readonly SeenEvent[]) => void) => () => void;
-	/** A mark is under the pointer or has focus: the explanation line speaks of this event. undefined: of none. */
+	/**
+	 * Called when an element is hovered or focused, with the sequence number of the trace event to explain. Called with
+	 * undefined when the pointer or focus leaves.
+	 */
 	onpick: (seq: number | undefined) => void;
-	/** Enter, click or Shift+F10 on a machine: its menu opens at `mark`, which gets the focus back. */
+	/**
+	 * Called on click, Enter or Shift+F10 to open a machine's menu next to `mark`. The focus returns to `mark` when the
+	 * menu closes.
+	 */
 	onmenu: (machine: string, mark: Element) => void;
-	/** The lesson's step in the present, while `cluster` may be in the past. */
+	/** Returns the lesson's current step, even while `cluster` shows an earlier time. */
 	presentStep?: () => number;
-	/** Takes the time machine to a moment. */
+	/** Called to seek to the virtual time `t`. */
 	onlook?: ((t: number) => void) | undefined;
 }
 
-/** The component of a diagram, once it has been loaded. */
+/** Returns a diagram's top-level component, or undefined while it's loading. */
 export function diagramComponent(name: DiagramName): Component<DiagramProps> | undefined {
 	return partsOf(name)?.Page;
 }

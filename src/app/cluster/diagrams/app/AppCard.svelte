@@ -1,6 +1,7 @@
-<!-- @component
-A service with its tasks, ports, networks, secrets, configs and volumes; or a plain container, a folded stack, or the visitors.
-Networks are outlined if requests are failing because of them. Takes an `AppBox`.
+<!--
+	@component Draws one box of the App diagram: a service, a plain container, a collapsed stack or the simulated
+	visitors. A service's box lists its tasks, ports, networks, secrets, configs and volumes, and highlights any network
+	that makes requests fail.
 -->
 <script lang="ts">
 	import { boxCells } from '../../../../core/view/app-twin.ts';

@@ -1,4 +1,7 @@
-<!-- @component The App diagram in the form for its size: a map, a list, or what would fill it. Takes an `AppViewModel`. -->
+<!--
+	@component Draws the App diagram as a map, or as a list if it's a thumbnail. Shows a hint if nothing has been
+	deployed yet.
+-->
 <script lang="ts">
 	import { sort } from 'd3';
 	import { appNotes, appSentence } from '../../../../core/view/app-twin.ts';

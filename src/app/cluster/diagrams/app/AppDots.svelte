@@ -1,4 +1,4 @@
-<!-- @component A sample of the requests that have just been made: a filled dot on its way out, and a hollow one for the reply. -->
+<!-- @component Animates a sample of the latest requests. A filled dot is a request, and a hollow dot is its reply. -->
 <script lang="ts">
 	import { create, easeLinear } from 'd3';
 	import { untrack } from 'svelte';
@@ -10,7 +10,7 @@
 
 	interface Flight {
 		seq: number;
-		/** The same for all on the same links. */
+		/** Identifies the route. Requests that follow the same links have the same value. */
 		route: string;
 		stretches: Stretch[];
 	}
@@ -39,7 +39,7 @@
 	}
 
 	function fly(dot: SVGCircleElement, { seq, stretches }: Flight) {
-		// Paths outside the page can be measured without laying it out.
+		// Use detached path elements, because measuring them doesn't force a page layout.
 		const paths = stretches.map(({ d }) => create<SVGPathElement>('svg:path').attr('d', d).node()!);
 		const lengths = paths.map((path) => path.getTotalLength());
 		const step = (t: number): void => {

@@ -1,4 +1,7 @@
-<!-- @component A link: dotted until a request has taken it, and with a cross while requests are failing there. Takes an `AppLink`. -->
+<!--
+	@component Draws a link between two boxes. The line is dotted until a request has used it, and ends in a cross while
+	requests are failing.
+-->
 <script lang="ts">
 	import { symbol, symbolTimes } from 'd3';
 	import { calledIn } from '../../../../core/view/app-twin.ts';

@@ -1,6 +1,6 @@
-<!-- @component
-Visitors, ports, proxies and services in the order of a request, inside their stacks. A caption only has what the picture
-can't show. A click on a stack folds it or opens it. Takes an `AppViewModel`.
+<!--
+	@component Draws simulated visitors, ports, proxies and services in the order that a request passes through them,
+	grouped by stack. Clicking a stack collapses or expands it.
 -->
 <script lang="ts">
 	import { max } from 'd3';
@@ -41,7 +41,7 @@ can't show. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 	let isPhone = $derived(size === 'phone' || room.width < 480);
 	let noteLines = $derived(room.width < 700 ? 3 : 2);
 	let mapHeight = $derived(room.height - NOTE.line - 10);
-	// A link to nobody is only drawn while it's failing.
+	// A link without a target is only drawn while its requests are failing.
 	let whole = $derived({ ...view, links: view.links.filter(({ to, isFailing }) => to !== '' || isFailing) });
 	let structure = $derived(structureOf(whole));
 	let places = $derived.by(() => {
@@ -57,7 +57,7 @@ can't show. A click on a stack folds it or opens it. Takes an `AppViewModel`.
 	let labels = $derived(linkLabels(shown, places, words));
 	let bottom = $derived(Math.max(places.height, max([...labels.values()].flat(), ({ y }) => y + 3) ?? 0));
 	let caption = $derived(captionOf(notes, room.width - 2 * NOTE.margin, isPhone ? 5 : noteLines, words));
-	/** In a picture that scrolls, the caption comes first. */
+	/** If the diagram has to scroll, put the caption above it instead of below. */
 	let above = $derived(
 		places.height > room.height && caption.length > 0 ? Math.max(2, caption.length) * NOTE.line + 4 : 0
 	);

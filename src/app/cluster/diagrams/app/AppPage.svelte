@@ -1,4 +1,4 @@
-<!-- @component The application, as the page shows it: large, small or as text, from the facts of the cluster. -->
+<!-- @component Builds the App diagram's view model from the cluster state, and renders it as a drawing or as text. -->
 <script lang="ts">
 	import { appTwin } from '../../../../core/view/app-twin.ts';
 	import { appView } from '../../../../core/view/app.ts';

@@ -1,4 +1,7 @@
-<!-- @component The button that folds a stack or opens it: the title of its outline, or its whole box. It keeps the focus in between. -->
+<!--
+	@component The button that collapses or expands a stack. It covers the title of an expanded stack, or the whole box
+	of a collapsed stack. Both states use the same element, so toggling doesn't lose the focus.
+-->
 <script lang="ts">
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import { translate } from '../motion.ts';

@@ -9,18 +9,19 @@ import { MARGIN, STACK, type Places } from './places.ts';
 import { GUTTER, inRows } from './rows.ts';
 
 export interface Arrangement extends Places {
-	/** The stacks that are drawn as one box. */
+	/** Names of the collapsed stacks, each of which is drawn as a single box. */
 	folded: string[];
 }
 
-/** With more boxes than this, stacks are folded before anything else is tried. */
+/** If the diagram has more boxes than this, only one stack is expanded by default. */
 const MANY = 12;
-/** Boxes get narrower if their links would have less room. */
+/** Preferred gap between columns, in px. If the gap would be smaller, the boxes are made narrower. */
 const GOOD_GAP = 84;
 
 /**
- * The most telling arrangement that fits into the room. If none does, the place scrolls.
- * @param chosen whether a stack is open, if the reader has said so
+ * Returns the most detailed layout that fits the available space. If none fits, returns the most compact one, and the
+ * panel scrolls.
+ * @param chosen the stacks that the user has expanded (true) or collapsed (false)
  */
 export function arrange(
 	view: AppViewModel,
@@ -69,11 +70,14 @@ export function arrange(
 	return tried!;
 }
 
-/** Of the words at the top of a stack's outline. */
+/** Returns the width of a stack's title, in px. */
 export const titleWidth = (stack: string, words: Words): number =>
 	textWidth(`${words.app.stack} `, 11) + textWidth(stack, 11.5, 'mono') + 4;
 
-/** All that an arrangement depends on. Counts and the states of tasks aren't part of it. */
+/**
+ * Returns a cache key that changes whenever the layout must be recomputed. Request counts and task states don't affect
+ * it.
+ */
 export function structureOf({ boxes, links, stacks }: AppViewModel): string {
 	return JSON.stringify([
 		stacks,

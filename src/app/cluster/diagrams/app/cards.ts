@@ -6,10 +6,13 @@ import type { Words } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 
-/** How much a box says, from the most to the least. Each leaves out what the one before is named after. */
+/**
+ * Level of detail of a box, from highest to lowest. 'image' shows everything, 'networks' omits the image, 'belongings'
+ * also omits the networks, and 'name' also omits secrets, configs and volumes.
+ */
 export type Detail = 'image' | 'networks' | 'belongings' | 'name';
 
-/** What's written in a box, and where. */
+/** The texts and icons inside a box, with their positions. */
 export interface Card extends Extent {
 	lines: {
 		text: string;
@@ -20,14 +23,14 @@ export interface Card extends Extent {
 	}[];
 	networks: { name: string; lines: string[]; x: number; y: number; width: number; height: number }[];
 	icons: { of: Belonging; y: number }[];
-	/** The tab with its published ports. */
+	/** The tab at the side of the box that lists the published ports. */
 	tab: Extent & { lines: string[] };
 }
 
 export const PAD = 8;
 export const LINE = 14;
 export const CELL_PITCH = 13;
-/** With more tasks, a box has their number. */
+/** Maximum number of task cells in a box. A service with more tasks shows a count instead. */
 export const MOST_CELLS = 5;
 const ICON = 20;
 const MOST_BELONGINGS = 5;
@@ -81,7 +84,7 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 	}
 	for (const { port, machines } of box.partlyBlocked)
 		write(wrap(words.app.partlyBlocked(port, machines), inner, 11), 'warning');
-	// The text version has the details that follow in long errors.
+	// Show only the first part of a long error. The diagram's text alternative has the full message.
 	if (box.error) write(wrap(errorText(box.error).replace(/^(.{14,}?)(: | \(\D| ").*/, '$1'), inner, 11), 'error');
 	for (const { text, isError } of box.findings ?? []) {
 		card.height += 3;
@@ -90,7 +93,10 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 	return { ...card, width: Math.ceil(card.width), height: Math.max(card.height + 5, card.tab.height + 4) };
 }
 
-/** There's room for one more task, which an update may start first. */
+/**
+ * Returns the width of a box's task cells or task count. Reserves one extra cell, because a start-first update
+ * temporarily adds a task.
+ */
 function tasksWidth({ kind, wanted }: AppBox): number {
 	if (kind === 'container') return 0;
 	if (kind === 'stack') return 22 + textWidth(`${wanted}/${wanted}`, 11, 'mono');

@@ -5,9 +5,12 @@ import type { Card } from './cards.ts';
 import { MARGIN, outlinesOf, STACK, type PlacedBox, type Places, type Way } from './places.ts';
 import { ranksOf } from './ranks.ts';
 
-/** Between two columns. It doesn't depend on the labels there, so a failure doesn't move anything. */
+/**
+ * Gaps between columns, in px. They don't depend on the link labels, so the layout stays the same when an error label
+ * appears.
+ */
 const GAP = { entrance: 24, least: 44, tight: 70, ample: 120, most: 190 };
-/** The straight end of a link, which has the arrow or the cross. */
+/** Minimum length, in px, of the straight end of a link, where the arrow or cross is drawn. */
 const TIP = 12;
 const STUB = 44;
 const curve = line<Point>(
@@ -15,7 +18,7 @@ const curve = line<Point>(
 	({ y }) => y
 ).curve(curveBumpX);
 
-/** From left to right, spread over `width` if that's enough. */
+/** Lays out the boxes in columns from left to right, and spreads them over `width` if they fit. */
 export function inColumns(
 	view: AppViewModel,
 	cards: ReadonlyMap<string, Card>,
@@ -31,9 +34,9 @@ export function inColumns(
 	const edge = MARGIN + STACK.side;
 	const spare = width - 2 * edge - sum(columns, (one) => one.width + one.tab);
 	const endsOpen = view.links.some(({ from, to }) => to === '' && stop(from).column === columns.length - 1);
-	// If there's enough room, some is kept for a link to nobody after the last column.
+	// Reserve a gap after the last column if a link without a target ends there, or if there's space to spare.
 	const gaps = columns.length - (endsOpen || spare / columns.length >= GAP.ample ? 0 : 1);
-	// Links from outside have no names, so they're the first to get shorter.
+	// When space is tight, shorten the links from outside the cluster first, because they have no name labels.
 	const isTight = cards.has(OUTSIDE) && gaps > 1 && spare / gaps < GAP.tight;
 	const share = isTight ? (spare - GAP.entrance) / (gaps - 1) : spare / Math.max(1, gaps);
 	const gap = Math.floor(Math.max(GAP.least, Math.min(GAP.most, share)));
@@ -54,7 +57,7 @@ export function inColumns(
 		})
 	);
 
-	// The links on one side of a box are spread over it, in the order of where they lead.
+	// Spread the links evenly along each side of a box, sorted by the vertical position of their other end.
 	const headingOf = ({ from, to }: AppLink): number => (to === '' || stop(to).column > stop(from).column ? 1 : -1);
 	const ends = view.links.flatMap((link) => {
 		const { from, to } = link;

@@ -2,13 +2,16 @@ import type { Trip } from '../../../../core/view/app-traffic.ts';
 import type { AppBox } from '../../../../core/view/app.ts';
 import type { Arrangement } from './arrange.ts';
 
-/** A dot's way along one link. */
+/** The part of a request's animation that follows one link. */
 export interface Stretch {
 	d: string;
 	isReply: boolean;
 }
 
-/** Out and back. A service that asks two others has the first reply before it asks the second. */
+/**
+ * Returns the path segments of a request and its replies, in animation order. If a service calls two others, the first
+ * reply comes before the second call.
+ */
 export function stretchesOf({ legs }: Trip, boxes: readonly AppBox[], { ways, folded }: Arrangement): Stretch[] {
 	const drawnAs = (key: string): string => {
 		const stack = boxes.find((box) => box.key === key)?.stack ?? '';

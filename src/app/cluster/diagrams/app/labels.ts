@@ -7,7 +7,7 @@ import { textWidth, wrap, wrapName } from '../layout/text.ts';
 import { titleWidth } from './arrange.ts';
 import { STACK, type Places, type Way } from './places.ts';
 
-/** A line of text beside a link, by its middle. */
+/** A line of text beside a link. `x` is the centre of the text. */
 export interface LinkLabel {
 	text: string;
 	look: 'name' | 'reason' | 'count';
@@ -18,10 +18,13 @@ export interface LinkLabel {
 type Line = Pick<LinkLabel, 'text' | 'look'>;
 const LINE = 13;
 const MOST_NAMES = 2;
-/** How far a label may move away from its line. */
+/** Extra distances between a label and its link, in px, that are tried in order until the label fits. */
 const SHIFTS = [0, 5, 12];
 
-/** Names above their links, and failures or counts below. Failures choose first; what finds no room is left out. */
+/**
+ * Positions the labels of all links: names above the line, and failures or request counts below it. Failures are placed
+ * first, and labels that don't fit are omitted.
+ */
 export function linkLabels(view: AppViewModel, places: Places, words: Words): Map<string, LinkLabel[]> {
 	const { links } = view;
 	const labels = new Map(links.map(({ key }): [string, LinkLabel[]] => [key, []]));
@@ -57,7 +60,7 @@ export function linkLabels(view: AppViewModel, places: Places, words: Words): Ma
 		return true;
 	};
 	const as = (look: Line['look'], texts: string[]): Line[] => texts.map((text) => ({ text, look }));
-	/** Words and counts that are too long for the room aren't broken. */
+	/** Omit a label if wrapping it would break a word or a request count. */
 	const wrapped = (look: Line['look'], text: string, width: number): Line[] =>
 		(look === 'count' ? [text] : (text.match(/\w+/g) ?? [])).some((word) => widthOf({ text: word, look }) > width)
 			? []
@@ -86,13 +89,13 @@ export function linkLabels(view: AppViewModel, places: Places, words: Words): Ma
 
 const widthOf = ({ text, look }: Line): number => textWidth(text, 11, look === 'name' ? 'mono' : 'sans', 600);
 
-/** Near the link's end, where it's level. */
+/** Returns the x coordinate of a label's centre. Labels go near the end of their link, where the line is horizontal. */
 function middleOf({ label: { left, right }, end, heading }: Way, width: number): number {
 	const half = width / 2 + Math.min(11, (right - left - width) / 2);
 	return Math.max(left + half, Math.min(right - half, end.x - heading * 8));
 }
 
-/** Whole notes in about `most` lines. The text version has the others. */
+/** Returns the caption's lines: as many complete notes as fit within the line limit, but at least one. */
 export function captionOf(notes: readonly AppNote[], width: number, most: number, words: Words): string[] {
 	const texts = notes.flatMap(({ text, isCaption }) => (isCaption ? text : []));
 	const linesOf = (count: number): string[] => wrap(texts.slice(0, count).join(words.space), width, 12);

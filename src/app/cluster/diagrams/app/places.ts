@@ -4,9 +4,12 @@ import type { Box, Extent } from '../layout/boxes.ts';
 import type { Point } from '../motion.ts';
 import type { Card } from './cards.ts';
 
-/** Where everything is that doesn't change with each request. */
+/**
+ * Positions of the App diagram's boxes, links and stacks. Link labels are placed separately, because they change with
+ * each request.
+ */
 export interface Places extends Extent {
-	/** By key. */
+	/** The positioned boxes, indexed by `AppBox.key`. */
 	boxes: Map<string, PlacedBox>;
 	ways: Map<string, Way>;
 	stacks: (Box & { name: string })[];
@@ -14,19 +17,19 @@ export interface Places extends Extent {
 
 export interface PlacedBox extends Box {
 	card: Card;
-	/** The middle of the tab with its ports, from its top. */
+	/** Distance from the top of the box to the centre of the tab that lists its ports. */
 	tabY: number;
 }
 
-/** The line of a link. */
+/** The geometry of a link between two boxes. */
 export interface Way {
 	d: string;
-	/** Where its arrow is, and whether that points to the right (1) or to the left (-1). */
+	/** Position of the arrowhead. It points right if `heading` is 1, and left if `heading` is -1. */
 	end: Point;
 	heading: number;
-	/** It comes from below, so there's more room above it. */
+	/** True if the link curves upwards to its target, which leaves more space for a label above the line. */
 	isRising?: boolean;
-	/** Its label is close to this stretch, which is free of boxes. */
+	/** A horizontal range without boxes, along which the link's labels can be placed. */
 	label: { left: number; right: number; y: number };
 }
 

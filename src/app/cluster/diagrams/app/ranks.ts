@@ -3,27 +3,29 @@ import { group, least, sort } from 'd3';
 import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
 import type { Card } from './cards.ts';
 
-/** A column, and a height in it. */
 interface Stop {
 	column: number;
 	y: number;
 }
 
 export interface Ranks {
-	/** Their middles, by key. */
+	/** The centre of each box, indexed by `AppBox.key`. */
 	boxes: Map<string, Stop>;
-	/** Where a link crosses the columns between its ends. */
+	/** Returns the points at which a link crosses the columns between its source and its target. */
 	passes(from: string, to: string): Stop[];
 }
 
 type Pair = [from: string, to: string];
-/** Up to so many boxes, it's quick to try several alignments and take the lowest. */
+/** With at most this many boxes, layout is fast enough to try several dagre alignments and pick the most compact. */
 const FEW = 8;
-/** Most changes, such as another width, lead to the same graph. */
+/** Cache of dagre's results. Most changes, such as a resize, produce the same input graph. */
 const known = new Map<string, Ranks>();
 const CACHED = 40;
 
-/** Lets dagre arrange the boxes. It gets a new graph in sorted order, so the result doesn't depend on earlier moments. */
+/**
+ * Assigns a column and a vertical position to each box, using dagre. The graph is rebuilt in sorted order each time, so
+ * the result doesn't depend on earlier layouts.
+ */
 export function ranksOf(view: AppViewModel, cards: ReadonlyMap<string, Card>, perRow: number): Ranks {
 	const linked = view.links.flatMap(({ from, to }): Pair[] => (to === '' ? [] : [[from, to]]));
 	const pairs = sort([...linked, ...neighbours(view.boxes, linked, perRow)], String);
@@ -48,7 +50,7 @@ function laidOut(view: AppViewModel, cards: ReadonlyMap<string, Card>, pairs: re
 	});
 	const graph = least(graphs, (one) => one.graph().height! + (one.graph().align ? 12 : 0))!;
 	const columns = sort(new Set(view.boxes.map(({ key }) => graph.node(key).x!)));
-	// dagre tends to put the first name at the bottom.
+	// Flip the y axis, because dagre tends to put the first node at the bottom.
 	const stopAt = ({ x = 0, y = 0 }: Pick<NodeLabel, 'x' | 'y'>): Stop => ({ column: columns.indexOf(x), y: -y });
 	return {
 		boxes: new Map(view.boxes.map(({ key }) => [key, stopAt(graph.node(key))])),
@@ -61,8 +63,9 @@ function laidOut(view: AppViewModel, cards: ReadonlyMap<string, Card>, pairs: re
 }
 
 /**
- * Edges that aren't drawn, for boxes without links, which would all be in one column. Such a box goes behind one that could be
- * using it, so it can usually stay there when the first request arrives. The others form rows.
+ * Returns invisible edges that stop dagre from putting all unlinked boxes in one column.
+ * An unlinked box is placed after a likely caller, so it rarely has to move when its first request arrives. Boxes
+ * without a likely caller are chained into rows.
  */
 function neighbours(boxes: readonly AppBox[], linked: readonly Pair[], perRow: number): Pair[] {
 	const pairs: Pair[] = [];
@@ -81,7 +84,7 @@ function neighbours(boxes: readonly AppBox[], linked: readonly Pair[], perRow: n
 			else row = row.length + 1 < perRow ? [...row, key] : [];
 		}
 	}
-	// The visitors have the first column to themselves.
+	// Reserve the first column for the simulated visitors, by linking their box to every box that has no incoming edge.
 	const outside = boxes.find(({ kind }) => kind === 'outside');
 	const firsts = inside.filter(({ key }) => ![...linked, ...pairs].some(([, to]) => to === key));
 	return outside ? [...pairs, ...firsts.map(({ key }): Pair => [outside.key, key])] : pairs;

@@ -4,7 +4,7 @@ import type { Point } from '../motion.ts';
 import type { Card } from './cards.ts';
 import { MARGIN, outlinesOf, STACK, type PlacedBox, type Places, type Way } from './places.ts';
 
-/** The share of the width that's left of the boxes, for the links and their labels. */
+/** Fraction of the diagram's width that is reserved on the left for links and their labels. */
 export const GUTTER = 0.42;
 const LINK_PITCH = 32;
 const elbow = line<Point>(
@@ -12,7 +12,10 @@ const elbow = line<Point>(
 	({ y }) => y
 ).curve(curveStepBefore);
 
-/** For phones: one box below the other, in the order of a request. Each sender's links run down a lane on the left. */
+/**
+ * Lays out the boxes vertically for phones, in the order that a request reaches them. Each caller's links run down a
+ * separate lane on the left.
+ */
 export function inRows(view: AppViewModel, cards: ReadonlyMap<string, Card>, width: number): Places {
 	const x = Math.round(width * GUTTER);
 	const wide = Math.max(width - x - MARGIN - STACK.side, max(cards.values(), (card) => card.width) ?? 0);

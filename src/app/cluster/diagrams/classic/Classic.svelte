@@ -1,4 +1,7 @@
-<!-- @component The standalone Swarm, as the page shows it: large, small or as text, from the facts of the cluster. -->
+<!--
+	@component Builds the standalone Swarm diagram's view model from the cluster state, and renders it as a drawing or as
+	text.
+-->
 <script lang="ts">
 	import { classicViewModel } from '../../../../core/view/classic-diagram.ts';
 	import { classicTwin } from '../../../../core/view/classic-twin.ts';
@@ -8,7 +11,7 @@
 	import Shown from '../frame/Shown.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
-	/** What has come to its end is shown a while longer. */
+	/** The view model depends on the time, because finished requests stay visible for a while. */
 	let moment = $derived(wholeSeconds(now, speed));
 	let view = $derived.by(() => {
 		void version;

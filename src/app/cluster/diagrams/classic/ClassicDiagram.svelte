@@ -1,6 +1,6 @@
-<!-- @component
-The standalone Swarm as its time drew it: client, Swarm, Docker nodes; requests fly from the left to the right and back. Nodes that no
-manager knows stand there dashed. Takes a `ClassicViewModel`.
+<!--
+	@component Draws standalone Swarm in three columns: clients, managers and Docker nodes. Requests move from left to
+	right and back. Nodes that no manager has discovered have a dashed outline.
 -->
 <script lang="ts">
 	import type { ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
@@ -29,7 +29,7 @@ manager knows stand there dashed. Takes a `ClassicViewModel`.
 	}: DrawnProps<ClassicViewModel> = $props();
 	const uid = $props.id();
 	const stage = new Stage();
-	/** The line about the last request. Its room is kept free from the start. */
+	/** Height, in px, reserved for the line that describes the latest request. */
 	const LAST = 38;
 	// svelte-ignore state_referenced_locally
 	const room = sizeOfWhole(size, 1040, 400);

@@ -1,4 +1,4 @@
-<!-- @component A Docker node as a row: its machine, how Swarm sees it, its agent, its containers. Takes a `ClassicNode` and its place. -->
+<!-- @component Draws a node of standalone Swarm as a row, with its name, status, agent and containers. -->
 <script lang="ts">
 	import type { ClassicNode } from '../../../../core/view/classic-diagram.ts';
 	import type { ClassicWords } from '../../../../core/view/words/classic.ts';
@@ -32,10 +32,13 @@
 	});
 	let shown = $derived(node.name || words.unnamed);
 	let nameWidth = $derived(textWidth(shown, 13, 'mono'));
-	/** The address has a line of its own. In a lower row, it's behind the name if there's room. */
+	/**
+	 * True if the row is tall enough to show the address on its own line. Otherwise the address follows the name, if it
+	 * fits.
+	 */
 	let isHigh = $derived(place.height > 58);
 	let isAddressBeside = $derived(!isHigh && size === 'focus' && place.width >= 440);
-	/** Where the containers' bars begin. */
+	/** Width of the row's header, in px. The containers are drawn to the right of it. */
 	let head = $derived(
 		size === 'phone' ? place.width : Math.min(place.width, Math.max(124, nameWidth + (isAddressBeside ? 136 : 0)) + 44)
 	);
@@ -54,7 +57,7 @@
 	});
 	let middle = $derived(place.y + place.height / 2);
 	let barsEnd = $derived(bars.shown.reduce((end, { x, width }) => Math.max(end, x + width + 6), 0));
-	/** On a phone, containers are only counted. */
+	/** On phones, show the number of containers instead of drawing them. */
 	let count = $derived(size === 'phone' && node.containers.length > 0 ? `${node.containers.length} ▪` : '');
 </script>
 
@@ -92,7 +95,7 @@
 			>
 		{/if}
 		{#if node.hasAgent}
-			<!-- A flag: somebody registers this address. -->
+			<!-- The flag icon shows that a `swarm join` agent is registering this node's address. -->
 			<path class="agent" d="M{place.x + place.width - 18} {place.y + 16}v-10h8l-2.5 3 2.5 3h-8" />
 		{/if}
 		{#if count}

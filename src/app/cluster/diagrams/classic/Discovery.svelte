@@ -1,4 +1,6 @@
-<!-- @component What discovery holds, as the page shows it: large, small or as text, from the facts of the cluster. -->
+<!--
+	@component Builds the Discovery diagram's view model from the cluster state, and renders it as a drawing or as text.
+-->
 <script lang="ts">
 	import { discoveryViewModel } from '../../../../core/view/classic-discovery.ts';
 	import { discoveryTwin } from '../../../../core/view/classic-twin.ts';
@@ -8,7 +10,7 @@
 	import Shown from '../frame/Shown.svelte';
 
 	let { cluster, version, now, speed, form, narrow, language, onpick }: DiagramProps = $props();
-	/** What is left of a life is said in whole seconds. */
+	/** A rounded time is enough, because the remaining TTLs are shown in whole seconds. */
 	let moment = $derived(wholeSeconds(now, speed));
 	let view = $derived.by(() => {
 		void version;

@@ -1,6 +1,6 @@
-<!-- @component
-The places where addresses are kept: for each its keys with what is left of their lives, who writes into it, and which managers read it
-and how. Takes a `DiscoveryViewModel`.
+<!--
+	@component Lists standalone Swarm's discovery backends. For each backend, it shows the keys with their remaining
+	TTLs, the agents that write to it, and the managers that read it.
 -->
 <script lang="ts">
 	import type { DiscoveryEntry, DiscoveryViewModel } from '../../../../core/view/classic-discovery.ts';
@@ -232,7 +232,7 @@ and how. Takes a `DiscoveryViewModel`.
 		outline-offset: -2px;
 	}
 
-	/* Who writes and who reads goes beside the entries. */
+	/* In a wide panel, show the writers and readers beside the entries. */
 	@container (min-width: 54rem) {
 		section {
 			display: grid;

@@ -1,6 +1,6 @@
-<!-- @component
-One request on its way through the standalone Swarm: its line piece by piece, lettered, its number where it is; hollow and dashed on the
-way back. While time runs each piece is drawn once, one after the other.
+<!--
+	@component Draws the path of one request through standalone Swarm. Each hop has a letter, the response is dashed, and
+	a badge with the request's number moves along the path.
 -->
 <script lang="ts">
 	import { letteredWays, type FlightWay } from './classic-places.ts';
@@ -8,29 +8,29 @@ way back. While time runs each piece is drawn once, one after the other.
 	import { tween } from '../tween.ts';
 
 	interface Props {
-		/** What of it is shown: the number stands on the last. */
+		/** The hops to draw. The badge with the request's number is placed on the last hop. */
 		ways: readonly FlightWay[];
 		number: number;
-		/** Its answer is an error: a cross stands in place of its number. */
+		/** True if the response is an error. The badge then shows a cross instead of the request's number. */
 		failed?: boolean;
-		/** Only its line is drawn, because a newer request is on its way, too. */
+		/** True to draw the line without labels, because a newer request is also in flight. */
 		isPlain?: boolean;
 		moves: boolean;
 		reduced: boolean;
 		peek: boolean;
 		uid: string;
 		label: string;
-		/** What tests and the explanation find it by. */
+		/** Values of the data attributes that tests and the explanation line use to find this request. */
 		marks: { flight: number; seq: number | undefined; status: number };
 	}
 
 	let { ways, number, failed = false, isPlain = false, moves, reduced, peek, uid, label, marks }: Props = $props();
 	let last = $derived(ways.at(-1));
 	let lettered = $derived(peek || isPlain ? [] : letteredWays(ways));
-	/** Half the height of the number's ball, which gets wider for more than two digits. */
+	/** Half the height of the request's badge, in px. */
 	let r = $derived(peek ? 8.5 : 11);
 	let reach = $derived(failed ? r : Math.max(r, String(number).length * 4 + 2));
-	/** Until when the pieces before are being drawn: those that come later wait for their turn. */
+	/** The time at which the queued hop animations end. New hops wait until then, so that they're drawn one at a time. */
 	let busyUntil = 0;
 
 	function turn(): number {
@@ -41,14 +41,14 @@ way back. While time runs each piece is drawn once, one after the other.
 
 	function enter(element: SVGElement, { way }: { way: FlightWay }) {
 		const delay = moves ? turn() : 0;
-		// The way back is dashed, and dashes cannot be drawn from their beginning.
+		// The response fades in instead of being traced, because the tracing animation doesn't work on a dashed line.
 		draw(element.querySelector<SVGElement>('.line')!, { moves: moves && !way.isBack, delay });
 		appear(element, { moves: moves && way.isBack, delay });
 		for (const sign of element.querySelectorAll<SVGElement>('.hop'))
 			appear(sign, { moves, delay: delay + TIMES.hop * 0.6 });
 	}
 
-	/** The number follows the line: along each piece that is new, to its place on the last. */
+	/** Svelte action that moves the request's badge along each new hop, and leaves it near the end of the last hop. */
 	function ride(element: SVGElement, given: { ways: readonly FlightWay[]; moves: boolean }) {
 		let done = given.moves ? 0 : given.ways.length;
 		let mine = 0;

@@ -1,4 +1,7 @@
-<!-- @component How Swarm finds a node, as the page shows it: large, small or as text, from the facts of the cluster. -->
+<!--
+	@component Builds the view model of standalone Swarm's scheduler from the cluster state, and renders it as a drawing
+	or as text.
+-->
 <script lang="ts">
 	import { scheduleViewModel } from '../../../../core/view/classic-schedule.ts';
 	import { scheduleTwin } from '../../../../core/view/classic-twin.ts';
@@ -7,7 +10,9 @@
 	import Shown from '../frame/Shown.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
-	/** A decision chosen from the list stays in view until a newer one comes. */
+	/**
+	 * The scheduling decision that the user selected from the list. It's shown until the scheduler makes a new decision.
+	 */
 	let chosen = $state.raw<{ seq: number; of: number } | undefined>();
 	let view = $derived.by(() => {
 		void version;

@@ -1,6 +1,6 @@
-<!-- @component
-How Swarm finds a node: the request, a column for each filter, the strategy's score, the node; a line for each node that ends where a
-filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
+<!--
+	@component Shows how standalone Swarm chose a node for a container. Each filter is a column, and each node is a line
+	that ends at the filter that rejected it. Recent decisions are listed beside the drawing.
 -->
 <script lang="ts">
 	import type { ScheduleViewModel } from '../../../../core/view/classic-schedule.ts';
@@ -15,7 +15,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 	import ScheduleRow from './ScheduleRow.svelte';
 
 	interface Props extends DrawnProps<ScheduleViewModel> {
-		/** Another decision is to be drawn. */
+		/** Called when the user selects a scheduling decision from the list. */
 		onshow?: (seq: number) => void;
 	}
 
@@ -31,7 +31,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 		onshow = () => {}
 	}: Props = $props();
 	const stage = new Stage();
-	/** The lines above and below the picture. */
+	/** Total height, in px, of the text above and below the drawing. */
 	const AROUND = 92;
 	// svelte-ignore state_referenced_locally
 	const room = sizeOfWhole(size, 1040, 400);
@@ -42,7 +42,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 	let moves = $derived(stage.moves(speed));
 	let sentence = $derived(scheduleTwin(view, language).sentence);
 	let decision = $derived(view.decision);
-	/** 0: the list of decisions is below the picture. */
+	/** Width of the list of decisions, or 0 if the list isn't shown beside the drawing. */
 	let listWidth = $derived(peek || width < 760 ? 0 : 200);
 	let places = $derived(
 		decision &&
@@ -203,7 +203,7 @@ filter stops it. Beside it the last decisions. Takes a `ScheduleViewModel`.
 		background: var(--panel);
 	}
 
-	/* As high as the picture, however many decisions there are. */
+	/* Keep the list as tall as the drawing, regardless of the number of decisions. */
 	.wide .list {
 		contain: size;
 		overflow-y: auto;

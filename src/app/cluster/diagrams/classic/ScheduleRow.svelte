@@ -1,4 +1,7 @@
-<!-- @component A node's way through the filters to its score: a disc with a check where it passed, a cross where it was stopped. -->
+<!--
+	@component Draws one node's result in a scheduling decision: a check mark for each filter that it passed, followed by
+	its score, or by a cross if it was rejected.
+-->
 <script lang="ts">
 	import type { DecisionRow } from '../../../../core/view/classic-schedule.ts';
 	import { number } from '../../../../core/view/words/classic.ts';

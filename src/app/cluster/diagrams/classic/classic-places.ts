@@ -10,13 +10,13 @@ export interface ClassicPlaces {
 	width: number;
 	height: number;
 	headY: number;
-	/** Middle of each column. */
+	/** The x coordinate of each column's centre. */
 	heads: { client: number; swarm: number; nodes: number };
 	clients: Map<string, Box>;
-	/** Middle of each hexagon, by address. */
+	/** The centre of each manager's hexagon, indexed by the manager's address. */
 	managers: Map<string, Point>;
 	r: number;
-	/** By address. */
+	/** The box of each node, indexed by the node's address. */
 	nodes: Map<string, Box>;
 }
 
@@ -26,12 +26,12 @@ const ROW = {
 	peek: { least: 18, most: 30, gap: 5 }
 };
 
-/** Two lines of words below a manager. */
+/** Height, in px, of the two-line label below a manager. */
 const UNDER = 40;
 
 /**
- * Client, Swarm, nodes: three columns; nodes as rows, in the order of their machines.
- * @param room its height is the most that the picture should take
+ * Lays out the clients, managers and nodes of standalone Swarm in three columns, with one row per node.
+ * @param space the available width and the maximum height
  */
 export function classicPlaces(
 	view: Pick<ClassicViewModel, 'clients' | 'managers' | 'nodes'>,
@@ -67,7 +67,8 @@ export function classicPlaces(
 	const clientY = spread(view.clients, Math.min(clientHeight + 26, (height - top) / Math.max(1, view.clients.length)));
 	const addresses = view.managers.map(({ address }) => address);
 	const managerY = spread(addresses, managerPitch);
-	// With their words, several managers fill the column. A single one is level with the client.
+	// Shift the managers up to make space for their labels. A single manager stays level with the client if its label
+	// fits.
 	const lift = peek || (managers === 1 && middle + r + UNDER <= height) ? 0 : UNDER / 2 - 6;
 	return {
 		width,
@@ -91,27 +92,30 @@ export function classicPlaces(
 	};
 }
 
-/** One leg of a request as it's drawn. */
+/** The geometry of one hop of a request. */
 export interface FlightWay {
 	key: string;
 	letter: string;
 	path: string;
 	from: Point;
 	letterAt: Point;
-	/** Where the request's number comes to rest, and how much of the path is left from there. */
+	/** The position at which the request's badge stops. */
 	ballAt: Point;
 	rest: number;
-	/** Back to the client. */
+	/** True if this hop is the response to the client. */
 	isBack: boolean;
 }
 
-/** The ways whose letters can be read: those that aren't under the request's number, or under another letter. */
+/** Returns the hops whose letters can be drawn without overlapping the request's badge or another letter. */
 export function letteredWays(ways: readonly FlightWay[]): FlightWay[] {
 	const taken = ways.slice(-1).map(({ ballAt }) => boxAround(ballAt, { width: 20, height: 20 }));
 	return ways.filter(({ letterAt }) => takeSpot([letterAt], { width: 15, height: 15 }, taken));
 }
 
-/** Lines of one request; `order` keeps those of several apart. Legs whose end is not drawn are left out. */
+/**
+ * Returns the paths of a request's hops, skipping hops to machines that aren't drawn.
+ * @param order the request's index, used to offset the lines of concurrent requests
+ */
 export function legWays(
 	flight: ClassicFlight,
 	places: ClassicPlaces,
@@ -128,7 +132,7 @@ export function legWays(
 		const line = lineOf(leg, to);
 		if (!line) continue;
 		const [from, end] = line;
-		// The number stops short of the mark that it goes to, so that it doesn't cover its name.
+		// Stop the badge short of the destination, so that it doesn't cover the destination's name.
 		const rest = Math.min(24, Math.abs(end.x - from.x) / 2);
 		const ballAt = { x: end.x - Math.sign(end.x - from.x) * rest, y: end.y };
 		ways.push({

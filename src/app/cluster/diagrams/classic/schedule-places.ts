@@ -6,28 +6,35 @@ import { textWidth, wrapName } from '../layout/text.ts';
 export interface SchedulePlaces {
 	width: number;
 	height: number;
-	/** The names of the filters are in one line, take turns in two lines, or stand upright: whichever fits first. */
+	/**
+	 * How the filter names are arranged: on one line, alternating between two lines, or rotated. The first style that
+	 * fits is used.
+	 */
 	heads: 'level' | 'staggered' | 'upright';
 	headY: number;
-	/** Where the columns end. */
+	/** The y coordinate of the columns' bottom edge. */
 	bottom: number;
-	/** With the lines of the container's name and of its image. */
+	/**
+	 * The box for the requested container, with its name and image wrapped into lines. Undefined in thumbnails and on
+	 * phones.
+	 */
 	request: (Box & { name: string[]; image: string[] }) | undefined;
-	/** Where the rows' lines begin. */
+	/** The x coordinate at which each node's horizontal line starts. */
 	start: number;
-	/** Middle of each filter's column. */
+	/** The x coordinate of the centre of each filter's column. */
 	filters: number[];
 	column: number;
 	score: { x: number; width: number };
 	node: { x: number; width: number };
-	/** Middle of each row, by node. */
+	/** The y coordinate of each row's centre, indexed by node name. */
 	rows: Map<string, number>;
 	rowHeight: number;
 }
 
 /**
- * Request, a column for each filter, the strategy's score, the node: from left to right.
- * @param room its height is the most that the picture should take
+ * Lays out a scheduling decision from left to right: the request, one column per filter, the scores, and the node
+ * names.
+ * @param space the available width and the maximum height
  */
 export function schedulePlaces(
 	decision: Pick<DecisionModel, 'filters' | 'rows' | 'container' | 'image'>,

@@ -1,5 +1,6 @@
-<!-- @component
-What every drawn diagram stands on: an SVG with its name, a sentence for those who do not see it, one tab stop for all its marks.
+<!--
+	@component The root SVG element of every diagram. It has a name and a description for screen readers, and is a single
+	tab stop.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
@@ -8,11 +9,11 @@ What every drawn diagram stands on: an SVG with its name, a sentence for those w
 
 	interface Props extends Pick<DrawnProps<unknown>, 'onfocus'> {
 		name: string;
-		/** What it shows now. */
+		/** A one-sentence description of the diagram's current state, for screen readers. */
 		sentence: string;
 		width: number;
 		height: number;
-		/** At the side it is a picture only: its marks are no stops. */
+		/** True if the diagram is a thumbnail, which can't be focused with the keyboard. */
 		peek: boolean;
 		onmenu?: DrawnProps<unknown>['onmenu'];
 		/** Colours of the service that is drawn. */

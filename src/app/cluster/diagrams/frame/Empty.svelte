@@ -1,4 +1,4 @@
-<!-- @component What a diagram says while it has nothing to draw: one sentence, and what would fill it. -->
+<!-- @component The placeholder for a diagram that has nothing to draw yet. It can suggest a command to run. -->
 <script lang="ts">
 	let {
 		title,

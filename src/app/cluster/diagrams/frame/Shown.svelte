@@ -1,4 +1,4 @@
-<!-- @component A diagram as the page wants it: drawn large, small or for a narrow screen, or as text. -->
+<!-- @component Renders either a diagram's drawing at the appropriate size, or its text alternative. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { TextTwin as Twin } from '../../../../core/view/twin.ts';
@@ -7,7 +7,7 @@
 	import type { DiagramSize } from '../diagram-props.ts';
 
 	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onpick'> {
-		/** Made only where it is read. */
+		/** Builds the diagram's text alternative. It's only called while the text is shown. */
 		twin: () => Twin;
 		drawn: Snippet<[size: DiagramSize]>;
 	}

@@ -1,11 +1,14 @@
-<!-- @component A small diagram that's a list: as many whole items as fit into its place, and the number of the others. -->
+<!--
+	@component A diagram thumbnail in the form of a list. It shows as many items as fit, followed by a count of the
+	remaining items.
+-->
 <script lang="ts" generics="Item">
 	import type { Snippet } from 'svelte';
 	import { sizeOfWhole } from './size.svelte.ts';
 
 	interface Props {
 		items: readonly Item[];
-		/** In a place that's wide enough for each item's lines. */
+		/** Height of one item, in px, if its text doesn't wrap. */
 		itemHeight: number;
 		label: string;
 		item: Snippet<[Item]>;
@@ -14,7 +17,7 @@
 	let { items, itemHeight, label, item }: Props = $props();
 	const LINE = 17;
 	const room = sizeOfWhole('peek', 244, 165);
-	/** In a narrow place, an item may need another line. */
+	/** In a narrow panel, allow one extra line per item, because the text may wrap. */
 	let pitch = $derived(itemHeight + (room.width < 240 ? LINE : 0));
 	let shown = $derived(
 		items.length * pitch <= room.height ? items : items.slice(0, Math.max(1, Math.floor((room.height - LINE) / pitch)))

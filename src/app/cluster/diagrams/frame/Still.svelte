@@ -1,4 +1,7 @@
-<!-- @component A diagram that the build has drawn. It needs no script to choose its form, or to fit into a smaller place. -->
+<!--
+	@component Shows a diagram that was rendered at build time. CSS selects the wide or narrow version and scales it, so
+	no JavaScript is needed.
+-->
 <script lang="ts">
 	import { STILL_WIDTHS, type StillPicture } from './still.ts';
 

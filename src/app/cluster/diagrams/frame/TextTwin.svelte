@@ -1,4 +1,4 @@
-<!-- @component A diagram as text: its sentence and real tables, made from the same object as the picture. Takes a `TextTwin`. -->
+<!-- @component Renders a diagram's text alternative as a summary sentence and HTML tables. -->
 <script lang="ts">
 	import type { TextTwin } from '../../../../core/view/twin.ts';
 	import TwinRows from './TwinRows.svelte';
@@ -9,7 +9,7 @@
 <div class="twin page-sized">
 	<p class="sentence">{twin.sentence}</p>
 	{#each twin.tables as table (table.caption)}
-		<!-- A wide table scrolls sideways, by keyboard too. -->
+		<!-- The wrapper is focusable so that keyboard users can scroll a wide table sideways. -->
 		<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 		<div class="table" role="region" aria-label={table.caption} tabindex="0">
 			<table>
@@ -43,7 +43,7 @@
 		overflow-x: auto;
 	}
 
-	/* Collapsed borders would be worked out for all rows whenever one changes. */
+	/* Avoid border-collapse, which makes the browser recompute the borders of all rows whenever one row changes. */
 	table {
 		width: 100%;
 		border-spacing: 0;

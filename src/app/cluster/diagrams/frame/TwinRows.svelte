@@ -1,4 +1,4 @@
-<!-- @component The rows of a table in a diagram's text. -->
+<!-- @component Renders the rows of a table in a diagram's text alternative, a few rows per frame. -->
 <script lang="ts">
 	import type { TextTwin } from '../../../../core/view/twin.ts';
 	import { inPortions } from './in-portions.svelte.ts';

@@ -1,4 +1,4 @@
-/** Does something in a task of its own, once the browser has drawn the next frame. */
+/** Runs a callback in a separate task after the browser has painted the next frame. */
 export function afterFrame(act: () => void): void {
 	requestAnimationFrame(() => setTimeout(act));
 }

@@ -2,13 +2,13 @@ import { afterFrame } from './after-frame.ts';
 import { nextPortion, type Portion } from './portion.ts';
 import { hasPlace } from './size.svelte.ts';
 
-/** A list of so many items is short. */
+/** Lists with at most this many items are rendered at once, without batching. */
 const SHORT = 50;
 
 /**
- * For hundreds of marks or rows: drawing them all at once would hold up the keys, so they follow what's wanted within a few
- * frames. Short lists and paper are never behind. Call it while a component is being made.
- * @param most items that are made or changed between two frames
+ * Spreads the updates of a long list over several frames, so that rendering doesn't delay keyboard input. Short lists
+ * and printed diagrams are updated at once. Must be called during component initialisation.
+ * @param limit the maximum number of items to add or change per frame
  */
 export function inPortions<Item extends object>(
 	wanted: () => ReadonlyMap<string, Item>,
