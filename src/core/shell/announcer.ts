@@ -1,28 +1,28 @@
 import { inNoteColour } from '../sim/notes.ts';
 import type { Scope } from '../sim/scope.ts';
 
-/** How long a program must have left the cursor alone before it's taken to print line by line. */
+/** If a program hasn't moved the cursor up for this long, we assume that it prints line by line and doesn't redraw. */
 const CALM_MS = 1500;
 const MOVES_CURSOR = /\x1b\[[\d;]*[AFH]/;
 const SEQUENCES = /\x1b\[[\d;?]*[A-Za-z]/g;
-/** Enough of a text to find its last character behind such sequences. */
+/** Number of trailing characters to search for the last printed character, which escape sequences may follow. */
 const TAIL = 64;
-/** With h or l after it, programs such as nano and watch enter and leave a screen of their own. */
+/** Escape sequence that enters (with suffix `h`) or leaves (`l`) the alternate screen, which nano and watch use. */
 const OTHER_SCREEN = '\x1b[?1049';
 
-/** What an announcer needs of its terminal. */
+/** The terminal operations that an Announcer uses. */
 interface Screen {
 	show(text: string): void;
-	/** No program has taken over the keys, as `docker exec -it` does. */
+	/** Returns false while a program such as `docker exec -it` has the terminal in raw mode. */
 	isCanonical(): boolean;
 }
 
 /**
- * Puts lines that no program has printed on a terminal, where they don't get in the way: above the prompt, or between two lines
- * of a command that doesn't draw.
+ * Prints Swarmlab's own messages on a terminal without disturbing other output. A message appears above the prompt, or
+ * between two lines of a running command's output.
  */
 export class Announcer {
-	/** Set by the line editor while it's reading: shows text above the line. */
+	/** Prints text above the prompt. Only set while the line editor is reading a line. */
 	abovePrompt: ((text: string) => void) | undefined;
 	private waiting = '';
 	private isAtLineStart = true;
@@ -41,7 +41,10 @@ export class Announcer {
 		else this.watch();
 	}
 
-	/** Learns what the terminal shows. @returns the same; a container's terminal gets what's waiting after its last whole line */
+	/**
+	 * Tracks the cursor and screen state from outgoing text, and returns the text to display. In raw mode, pending
+	 * messages are inserted after the last complete line.
+	 */
 	pass(text: string): string {
 		const last = text.slice(-TAIL).replace(SEQUENCES, '').at(-1);
 		if (last !== undefined) this.isAtLineStart = last === '\n' || last === '\r';
@@ -53,7 +56,7 @@ export class Announcer {
 		return end === 0 ? text : text.slice(0, end) + this.take() + text.slice(end);
 	}
 
-	/** Shows what's waiting, on a line of its own. */
+	/** Prints the pending messages, starting on a new line. */
 	flush(): void {
 		if (this.waiting !== '') this.screen.show(`${this.isAtLineStart ? '' : '\r\n'}${this.take()}`);
 	}

@@ -1,20 +1,20 @@
 import { nest } from '../sim/limits.ts';
 import { StepCounter } from '../sim/within-limits.ts';
 
-/** What an expression may read and change. */
+/** Gives an arithmetic expression access to the shell's variables. */
 export interface ArithmeticScope {
 	get(name: string, index: number | undefined): string | undefined;
 	set(name: string, index: number | undefined, value: string): void;
 }
 
-/** bash's message: `1+: syntax error: operand expected (error token is "+")`. */
+/** An invalid arithmetic expression. The message has the same format as bash's. */
 export class ArithmeticError extends Error {
 	override name = 'ArithmeticError';
 }
 
-/** How deep variables may name other variables (bash: 1024). */
+/** Recursion limit for variables whose values refer to other variables. Bash's limit is 1024. */
 const DEPTH_MAX = 64;
-/** Of a variable that's named by another one, which can double the work on each level. */
+/** CPU steps charged for each nested variable reference, because each level of nesting can double the work. */
 const STEPS_OF_VARIABLE = 4;
 
 /**
@@ -53,14 +53,14 @@ const ASSIGNMENTS = new Set(['=', '+=', '-=', '*=', '/=', '%=', '<<=', '>>=', '&
 
 class Evaluator {
 	private position = 0;
-	/** Start of the token read last: where bash says the error is. */
+	/** Offset of the previous token, which bash quotes in some error messages. */
 	private lastStart = 0;
 	private token: { type: 'operator' | 'number' | 'name' | 'end' | 'junk'; text: string; start: number } = {
 		type: 'end',
 		text: '',
 		start: 0
 	};
-	/** In the branch not taken nothing is assigned or divided. */
+	/** Greater than zero while parsing a short-circuited branch, in which assignments and divisions are skipped. */
 	private skipping = 0;
 
 	constructor(
@@ -183,7 +183,7 @@ class Evaluator {
 		const operand = nest(() => this.unary());
 		if (operator === '++' || operator === '--') {
 			const change = operator === '++' ? 1n : -1n;
-			// Before a number they are two signs.
+			// Before a number, `++` and `--` are just two signs, so the value doesn't change.
 			return operand.place ? { value: this.store(operand.place, operand.value + change) } : operand;
 		}
 		const { value } = operand;
@@ -224,7 +224,7 @@ class Evaluator {
 		this.fail('syntax error: operand expected');
 	}
 
-	/** `[…]` right after a name. */
+	/** Evaluates the `[index]` that follows a variable name, or returns undefined if there is no subscript. */
 	private subscript(): number | undefined {
 		if (this.text[this.position] !== '[') return undefined;
 		let depth = 0;
@@ -302,7 +302,7 @@ class Evaluator {
 		}
 	}
 
-	/** By squaring, wrapped at each step, so that 9**9**9 does not take for ever. */
+	/** Exponentiates by squaring. Each step wraps to 64 bits, which keeps huge powers such as 9**9**9 fast. */
 	private raise(base: bigint, exponent: bigint): bigint {
 		let result = 1n;
 		for (let b = base, e = exponent; e > 0n; e >>= 1n) {

@@ -26,7 +26,10 @@ export function* assign(shell: Interpreter, assignment: Assignment): Process<voi
 	shell.variables.set(name, yield* valueOf(shell, assignment));
 }
 
-/** `(a b [5]=c d)`: a subscript says where the count goes on. */
+/**
+ * Assigns an array literal such as `(a b [5]=c d)`. After an explicit index, numbering continues from the highest
+ * index.
+ */
 export function* assignElements(
 	shell: Interpreter,
 	name: string,

@@ -2,9 +2,8 @@ import { needMemory, nest, WORD_SIZE } from '../sim/limits.ts';
 import { StepCounter } from '../sim/within-limits.ts';
 
 /**
- * Brace expansion on a word as it is written: a{b,c} → ab ac, {1..5} → 1 2 3 4 5, {a..e..2} → a c e.
- * Quotes, escapes and ${…} are left alone. A word without any comes back as it is.
- * Source: bash(1), Brace Expansion.
+ * Expands braces in a word: `a{b,c}` becomes `ab ac`, and `{1..3}` becomes `1 2 3`. Quoted text and `${…}` are left
+ * unchanged. Source: bash(1), Brace Expansion.
  */
 export function expandBraces(word: string): string[] {
 	const steps = new StepCounter();
@@ -32,7 +31,7 @@ export function expandBraces(word: string): string[] {
 	return expand(word);
 }
 
-/** The next index at or after `i` that is not within quotes, an escape or an expansion. */
+/** Returns the first index at or after `i` that is outside of quotes, escapes and expansions. */
 function skipQuoted(word: string, i: number): number {
 	for (;;) {
 		const c = word[i];
@@ -87,7 +86,7 @@ function readGroup(word: string, open: number): { parts: string[]; end: number }
 	return undefined;
 }
 
-/** bash leaves a longer sequence as it is. */
+/** Maximum length of a sequence such as `{1..5}`. Bash doesn't expand longer sequences. */
 const SEQUENCE_MAX = 2 ** 31 - 3;
 
 function sequence(text: string): string[] | undefined {

@@ -17,7 +17,10 @@ import { dropHandlers, untilSignal } from './traps.ts';
 
 type Assigned = readonly [name: string, value: string];
 
-/** Runs a simple command: aliases, words, redirections, assignments, then a function, a builtin or a program. */
+/**
+ * Runs a simple command. Expands aliases and words, applies redirections and assignments, and then calls the function,
+ * builtin or program.
+ */
 export function* runCommand(shell: Interpreter, node: Command, options: RunOptions): Process<number> {
 	const aliased = aliasOf(shell, node);
 	if (aliased !== undefined) return yield* runAlias(shell, node, aliased);
@@ -63,7 +66,7 @@ export function* runCommand(shell: Interpreter, node: Command, options: RunOptio
 	}
 }
 
-/** Finds and runs what a command word names. */
+/** Runs the function, builtin or program called `name`, searching in that order. */
 export function* dispatch(
 	shell: Interpreter,
 	name: string,
@@ -83,7 +86,7 @@ export function* dispatch(
 		return yield* name === 'wait' || name === 'read' ? untilSignal(shell, running) : running;
 	} catch (error) {
 		if (defined) throw error;
-		// Busybox's shell doesn't say which builtin it was.
+		// BusyBox's shell omits the builtin's name from write errors.
 		const writer = shell.machine.hasBusybox ? shell.name : `${shell.prefix()}${name}`;
 		yield* tellFullDisk(error, writer, { write: (text) => shell.write(2, text) });
 		return 1;
@@ -95,7 +98,7 @@ export function* dispatch(
 function find(shell: Interpreter, name: string, assigned: readonly Assigned[]): Found {
 	const path = assigned.find(([key]) => key === 'PATH')?.[1] ?? shell.variables.get('PATH');
 	const found = findCommand(shell.machine, name, shell.cwd, path);
-	// Without a PATH every name is a path.
+	// If PATH is empty, bash treats the name as a file path, which changes the error message.
 	return found.kind === 'failure' && !path && !name.includes('/')
 		? { ...found, text: 'No such file or directory' }
 		: found;
@@ -165,7 +168,10 @@ function* runFound(
 	return yield* shell.waitForeground([entry], group, text);
 }
 
-/** Each program stays in memory behind the one that replaces it, so a script that runs itself for ever gets processes instead. */
+/**
+ * Maximum number of times that a process can `exec` in place. Replaced programs stay in memory, so after this limit we
+ * fork instead.
+ */
 const REPLACEMENTS_MAX = 100;
 const replacements = new WeakMap<Proc, number>();
 
@@ -174,22 +180,25 @@ function mayReplace(proc: Proc): boolean {
 	return replacements.get(proc)! <= REPLACEMENTS_MAX;
 }
 
-/** Linux's limits on the arguments and the environment of a program, in all and for each. Source: execve(2). */
+/** Linux's size limits for arguments and environment, in bytes: in total, and per string. Source: execve(2). */
 const ARG_MAX = 2 << 20;
 const MAX_ARG_STRLEN = 128 << 10;
 
 function isTooLong(words: readonly string[]): boolean {
-	// Each one also takes a pointer and a zero byte.
+	// Each string takes 9 extra bytes: an 8-byte pointer and the terminating NUL.
 	return (
 		words.some(({ length }) => length >= MAX_ARG_STRLEN) ||
 		words.reduce((sum, { length }) => sum + length + 9, 0) > ARG_MAX
 	);
 }
 
-/** A program such as `timeout` passes all of them on, and the next one may do so again. */
+/**
+ * CPU steps charged per argument. This bounds the cost of long chains of wrappers such as `timeout`, which each copy
+ * the arguments.
+ */
 const STEPS_OF_ARGUMENT = 2;
 
-/** Runs a program or a script in the process of this (forked) shell. */
+/** Runs a program or script in the shell's own process, without forking. */
 function* runHere(
 	shell: Interpreter,
 	found: Exclude<Found, { kind: 'failure' }>,
@@ -224,7 +233,7 @@ function* runHere(
 	return yield* script.asProcess(() => script.runText(found.content));
 }
 
-/** `exec`: with a command the shell becomes it, without one its redirections stay. */
+/** Implements `exec`. With a command, replaces the shell. Without a command, makes the redirections permanent. */
 function* runExec(shell: Interpreter, args: readonly string[], redirects: readonly Redirection[]): Process<number> {
 	if (redirects.length > 0 && !(yield* applyRedirectsForGood(shell, redirects))) {
 		if (shell.hasJobControl) return 1;
@@ -237,7 +246,8 @@ function* runExec(shell: Interpreter, args: readonly string[], redirects: readon
 		if (shell.hasJobControl) return found.code;
 		throw new Jump('exit', found.code);
 	}
-	// It only matters for the first process of a container, which gets the signals.
+	// Only replace the process if it is a container's PID 1, because the new program must receive the container's
+	// signals.
 	const replaces = shell.isProcess && shell.ownPid === 1;
 	const status = yield* runFound(shell, found, args, [], args.join(' '), { replaces });
 	throw new Jump('exit', status);
@@ -247,7 +257,7 @@ function* redirected(shell: Interpreter, redirects: readonly Redirection[]): Pro
 	return redirects.length === 0 ? () => {} : yield* applyRedirects(shell, redirects);
 }
 
-/** What a word stands for: most only for themselves. */
+/** Expands a word, with a fast path for plain literals. */
 function* expanded(shell: Interpreter, word: Word): Process<string[]> {
 	if (!word.parts && !/[\\~]/.test(word.text)) return [word.text];
 	return yield* expandWords(shell, [word]);
@@ -277,12 +287,15 @@ function* expandArguments(
 	return { words, arrays };
 }
 
-/** As `set -x` and `printf %q` would show a word. */
+/** Quotes a word if it contains special characters, for the output of `set -x`. */
 export function quoteIfNeeded(word: string): string {
 	return /^[\w@%+=:,./-]+$/.test(word) ? word : quoteForShell(word);
 }
 
-/** The text an alias puts in place of the command word; aliases count in interactive shells only. */
+/**
+ * Returns the alias text for the command's name, or undefined if no alias applies. Only interactive shells expand
+ * aliases.
+ */
 function aliasOf(shell: Interpreter, node: Command): string | undefined {
 	if (shell.style !== 'interactive' || !node.name || shell.aliases.size === 0) return undefined;
 	const value = shell.aliases.get(node.name.text);

@@ -4,7 +4,7 @@ import { builtins, KEYWORDS } from './builtins/table.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { Completion } from './line.ts';
 
-/** What could stand at the cursor: commands, files, variables, or what the program itself offers. */
+/** Returns the tab completions at the cursor: commands, files, variables, or candidates supplied by the program. */
 export function* complete(shell: Interpreter, line: string, cursor: number): Process<Completion> {
 	const { words, word, start, isRedirect } = splitCommand(line.slice(0, cursor));
 	const variable = /\$(\{?)(\w*)$/.exec(word);
@@ -21,7 +21,7 @@ export function* complete(shell: Interpreter, line: string, cursor: number): Pro
 	const program = actual.length > 0 && !isRedirect ? shell.machine.program(actual[0]!) : undefined;
 	if (program?.complete) {
 		const offered = yield* program.complete(shell.machine, actual, word);
-		// A program knows what may follow; only where it offers nothing there may be a file.
+		// Prefer the program's own completions, and fall back to file names if there are none.
 		if (offered.length > 0 || word.startsWith('-')) return plain(start, [...new Set(offered)].sort());
 	}
 	return files(shell, word, start, words[0] === 'cd' || words[0] === 'rmdir', words.length === 0 && !isRedirect);
@@ -31,7 +31,7 @@ function plain(start: number, candidates: string[]): Completion {
 	return { start, candidates, labels: candidates };
 }
 
-/** The command as the program will see it: without `sudo`, an alias replaced. */
+/** Strips a leading `sudo` from the command and expands its alias, if any. */
 function actualWords(shell: Interpreter, words: readonly string[]): string[] {
 	const [name, ...rest] = words[0] === 'sudo' ? words.slice(1) : words;
 	const alias = name === undefined ? undefined : shell.aliases.get(name);
@@ -100,14 +100,14 @@ function unquote(word: string): string {
 }
 
 interface CommandSoFar {
-	/** Complete words before the one under the cursor, without their quotes. */
+	/** The unquoted words before the word under the cursor. */
 	words: string[];
 	word: string;
 	start: number;
 	isRedirect: boolean;
 }
 
-/** The simple command that the cursor is in, cut into words. */
+/** Splits the last simple command in `text` into words. */
 function splitCommand(text: string): CommandSoFar {
 	let words: string[] = [];
 	let word = '';
@@ -158,7 +158,7 @@ function splitCommand(text: string): CommandSoFar {
 		} else {
 			begin(i);
 			word += c;
-			// $( opens a command of its own.
+			// `$(` starts a new command, so discard the words so far.
 			if (word.endsWith('$(')) words = [];
 		}
 	}

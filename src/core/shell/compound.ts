@@ -22,7 +22,7 @@ import { runNode } from './run.ts';
 import { Jump, ShellError } from './shell-error.ts';
 import { isName } from './variables.ts';
 
-/** Runs what isn't a simple command. */
+/** Runs any node other than a simple command, such as a pipeline, loop or function definition. */
 export function* runCompound(shell: Interpreter, node: Exclude<PipelineNode | AndOr, Command>): Process<number> {
 	switch (node.type) {
 		case 'AndOr':
@@ -60,7 +60,7 @@ function* runAndOr(shell: Interpreter, node: AndOr): Process<number> {
 	return status;
 }
 
-/** Where `set -e` does not end the shell. */
+/** Calls `run` with `set -e` suspended, as bash does for conditions. */
 export function* inCondition(shell: Interpreter, run: () => Process<number>): Process<number> {
 	shell.conditionDepth++;
 	try {
@@ -81,14 +81,14 @@ function* runPipeline(shell: Interpreter, node: Pipeline): Process<number> {
 	return isNegated ? (status === 0 ? 1 : 0) : status;
 }
 
-/** Programs cost no processor time here, so all of it is waiting. */
+/** Formats the output of `time`. User and system time are always zero, because CPU time isn't simulated. */
 function timeReport(ms: number, isPosix: boolean): string {
 	const seconds = (ms / 1000).toFixed(isPosix ? 2 : 3);
 	if (isPosix) return `real ${seconds}\nuser 0.00\nsys 0.00\n`;
 	return `\nreal\t${Math.floor(ms / 60000)}m${((ms % 60000) / 1000).toFixed(3)}s\nuser\t0m0.000s\nsys\t0m0.000s\n`;
 }
 
-/** All stages run at once, each in a subshell of its own (bash without lastpipe). */
+/** Runs the stages of a pipeline concurrently, each in its own subshell (like bash without `lastpipe`). */
 function* runStages(shell: Interpreter, node: Pipeline): Process<number> {
 	const group = shell.jobGroup() ?? new ProcGroup();
 	const command = shell.textOf(node);
@@ -168,7 +168,7 @@ function* runIf(shell: Interpreter, node: If): Process<number> {
 	return node.else ? yield* shell.runList(node.else) : 0;
 }
 
-/** Runs a loop's body once. @returns whether the loop goes on. */
+/** Runs one iteration of a loop's body. Returns false if the body called `break`. */
 function* runBody(shell: Interpreter, body: While['body']): Process<boolean> {
 	shell.loopDepth++;
 	try {

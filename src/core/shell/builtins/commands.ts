@@ -7,9 +7,9 @@ import { builtins, KEYWORDS, type Builtin } from './table.ts';
 
 interface Meaning {
 	kind: 'alias' | 'keyword' | 'function' | 'builtin' | 'file';
-	/** As `type` says it. */
+	/** The description that `type` prints. */
 	sentence: string;
-	/** As `command -v` says it. */
+	/** The description that `command -v` prints. */
 	short: string;
 }
 
@@ -124,7 +124,7 @@ export const unalias: Builtin = function* (shell, args) {
 	return status;
 };
 
-/** Programs are found anew each time, so there is nothing to remember. */
+/** The `hash` builtin. The table is always empty, because we don't cache command paths. */
 export const hash: Builtin = function* (shell, args) {
 	if (args.length === 0) yield* shell.write(1, 'hash: hash table empty\n');
 	return 0;

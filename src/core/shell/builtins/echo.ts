@@ -1,7 +1,7 @@
 import { unescape } from '../escapes.ts';
 import type { Builtin } from './table.ts';
 
-/** What `echo` prints for its arguments. */
+/** Returns the text that `echo` prints for these arguments. */
 export function echoText(args: readonly string[]): string {
 	let newline = true;
 	let escapes = false;

@@ -10,7 +10,7 @@ A star (*) next to a name means that the command is disabled.
 
 `;
 
-/** The forms that bash lists, in its order. */
+/** The synopsis of each builtin, in the order of bash's `help`. */
 const FORMS = `job_spec [&]
 (( expression ))
 . filename [arguments]

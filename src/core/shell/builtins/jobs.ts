@@ -71,7 +71,7 @@ export const fg: Builtin = function* (shell, args) {
 export const bg: Builtin = function* (shell, args) {
 	const job = yield* controlled(shell, 'bg', args[0]);
 	if (!job) return 1;
-	// Nothing is ever stopped here, so it runs already.
+	// Stopping jobs isn't simulated, so the job must already be running.
 	yield* shell.complain(`bg: job ${job.id} already in background`);
 	return 0;
 };
@@ -135,7 +135,7 @@ export const kill: Builtin = function* (shell, args) {
 	return status;
 };
 
-/** `kill -l`: all of them, or the name of a number or an exit code, or the number of a name. */
+/** Implements `kill -l`. Lists all signals, or converts the given signals between names and numbers. */
 function* listSignals(shell: Interpreter, asked: readonly string[]): Process<number> {
 	const cells = SIGNALS.map((name, i) => `${String(i + 1).padStart(2)}) ${name}${i % 5 === 4 ? '\n' : '\t'}`);
 	if (asked.length === 0) yield* shell.write(1, `${cells.join('')}\n`);
@@ -151,7 +151,7 @@ function* listSignals(shell: Interpreter, asked: readonly string[]): Process<num
 	return 0;
 }
 
-/** @returns what went wrong. */
+/** Sends a signal to one PID or job. Returns an error message, or undefined on success. */
 function* killOne(shell: Interpreter, target: string, signal: SignalName | 0): Process<string | undefined> {
 	if (target.startsWith('%')) {
 		const job = shell.jobs.find(target);
@@ -161,7 +161,7 @@ function* killOne(shell: Interpreter, target: string, signal: SignalName | 0): P
 	}
 	if (!/^-?\d+$/.test(target)) return `${target}: arguments must be process or job IDs`;
 	const pid = Math.abs(Number(target));
-	// An interactive shell ignores SIGTERM and survives its own SIGINT.
+	// The shell is signalling itself. Like bash, an interactive shell ignores SIGTERM.
 	if (pid === shell.ownPid && pid !== 1) {
 		if (signal === 0 || (shell.hasJobControl && signal === 'SIGTERM')) return undefined;
 		if (runningProc()?.intercept?.(signal) || !(isFatal(signal) || shell.traps.has(signal))) return undefined;
@@ -174,7 +174,7 @@ function* killOne(shell: Interpreter, target: string, signal: SignalName | 0): P
 	const entry = processesOf(shell.machine).find(pid);
 	if (!entry) return (yield* signalOther(shell.machine, pid, signal)) ? undefined : `(${target}) - No such process`;
 	if (signal === 0) return undefined;
-	// A job's processes belong together: the subshell and what it runs.
+	// If the process belongs to a job, signal the whole group, so that a subshell ends together with its commands.
 	const { proc } = entry;
 	const group = shell.jobs.all().find((job) => job.group === proc.group)?.group;
 	for (const member of group && !proc.intercept ? [...group.members] : [proc]) sendSignal(member, signal);

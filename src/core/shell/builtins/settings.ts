@@ -3,7 +3,7 @@ import { parseSignal } from '../processes.ts';
 import { installHandlers } from '../traps.ts';
 import type { Builtin } from './table.ts';
 
-/** Letter of `set` → long name. Those that change nothing here are remembered all the same. */
+/** Maps the option letters of `set` to long names. Options that we don't simulate are still stored. */
 const OPTIONS: Readonly<Record<string, string>> = {
 	a: 'allexport',
 	b: 'notify',
@@ -38,7 +38,7 @@ const LONG = [
 ].sort();
 const SIMULATED = new Set([
 	'allexport',
-	// These two only matter for traps that are refused.
+	// `errtrace` and `functrace` are safe to accept, because they only affect traps that we reject.
 	'errtrace',
 	'functrace',
 	'errexit',
@@ -169,7 +169,7 @@ export const shift: Builtin = function* (shell, args) {
 	return 0;
 };
 
-/** What can be caught: EXIT and the signals of sim/process.ts. */
+/** The `trap` builtin. Supports EXIT and the signals defined in sim/process.ts. */
 export const trap: Builtin = function* (shell, args) {
 	const rest = args[0] === '--' ? args.slice(1) : args;
 	if (rest.length === 0 || rest[0] === '-p') {

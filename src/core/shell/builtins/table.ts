@@ -21,10 +21,10 @@ import { test } from './test.ts';
 import { printf, read } from './text.ts';
 import { declare, exportVariables, letArithmetic, local, readonly, unset } from './variables.ts';
 
-/** A command that is part of the shell. `args` are without the name. */
+/** A command that is built into the shell. `args` doesn't include the command name. */
 export type Builtin = (shell: Interpreter, args: readonly string[], name: string) => Process<number>;
 
-/** bash has these too; we say so instead of 'command not found'. */
+/** Bash builtins that print "swarmlab does not simulate this builtin" instead of "command not found". */
 const NOT_SIMULATED = [
 	'bind',
 	'caller',

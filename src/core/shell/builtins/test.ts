@@ -7,7 +7,7 @@ class TestError extends Error {
 	override name = 'TestError';
 }
 
-/** `test` and `[`. Source of the rules for 0 to 4 arguments: POSIX test, bash(1). */
+/** The `test` and `[` builtins. The special rules for up to four arguments follow POSIX and bash(1). */
 export const test: Builtin = function* (shell, args, name) {
 	let operands = args;
 	if (name === '[') {
@@ -66,7 +66,7 @@ function binary(shell: Interpreter, left: string, operator: string, right: strin
 	return testBinary(shell, left, operator, right);
 }
 
-/** More than four arguments: -o binds weaker than -a, then ! and parentheses. */
+/** Evaluates longer `test` expressions. Precedence from lowest to highest: -o, -a, !, parentheses. */
 class Parser {
 	private position = 0;
 	constructor(

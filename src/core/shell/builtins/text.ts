@@ -35,7 +35,7 @@ interface ReadOptions {
 	isRaw: boolean;
 	isSilent: boolean;
 	delimiter: string;
-	/** Characters to read at most; `-N` ignores the delimiter. */
+	/** Maximum number of characters to read, set by `-n` or `-N`. */
 	count: number | undefined;
 	isExact: boolean;
 	timeoutMs: number | undefined;
@@ -132,7 +132,7 @@ function* readWith(shell: Interpreter, file: OpenFile, options: ReadOptions): Pr
 	}
 }
 
-/** Reads up to the delimiter, and gives back what came after it. */
+/** Reads up to the delimiter. Any text after the delimiter is pushed back for the next read. */
 function* readLine(shell: Interpreter, file: OpenFile, options: ReadOptions): Process<{ text: string; code: number }> {
 	let text = '';
 	const deadline = options.timeoutMs === undefined ? undefined : shell.machine.sim.now + options.timeoutMs;
@@ -151,7 +151,9 @@ function* readLine(shell: Interpreter, file: OpenFile, options: ReadOptions): Pr
 	}
 }
 
-/** A read with a time limit: looks every 10 ms, since not every source can be waited for. */
+/**
+ * Reads a chunk, or returns 'timeout' at the deadline. Polls every 10 ms, because not all readers can signal new data.
+ */
 function* readBefore(shell: Interpreter, file: OpenFile, deadline: number): Process<string | undefined> {
 	for (;;) {
 		const text = file.reader!.poll();
@@ -172,7 +174,7 @@ function findEnd(text: string, options: ReadOptions): { at: number; after: numbe
 		: undefined;
 }
 
-/** Splits a line by IFS; the last name takes the rest. A backslash keeps the next character from splitting. */
+/** Splits a line at IFS characters and assigns the fields to `names`. The last variable gets the rest of the line. */
 function assignFields(shell: Interpreter, line: string, names: readonly string[], options: ReadOptions): void {
 	needMemory(line.length * ITEM_SIZE);
 	spend(line.length / 8);

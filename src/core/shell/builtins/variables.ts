@@ -5,7 +5,7 @@ import { ShellError } from '../shell-error.ts';
 import { isName, ReadonlyError, type Variable } from '../variables.ts';
 import type { Builtin } from './table.ts';
 
-/** As `declare -p` writes it: "a b" in double quotes. */
+/** Quotes a value the way `declare -p` does. */
 function doubleQuoted(value: string): string {
 	return /[\x00-\x1f\x7f]/.test(value) ? quoteForShell(value) : `"${value.replace(/[\\"$`]/g, '\\$&')}"`;
 }
@@ -28,7 +28,10 @@ function* listed(shell: Interpreter, wanted: (variable: Variable) => boolean): P
 	return 0;
 }
 
-/** Assigns `name=value`, `name+=value` or only declares `name`; false when the name is none. */
+/**
+ * Handles an argument of the form `name`, `name=value` or `name+=value`. Returns false if the name is invalid or
+ * read-only.
+ */
 function* assignArgument(
 	shell: Interpreter,
 	builtin: string,
