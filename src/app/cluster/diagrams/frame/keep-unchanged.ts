@@ -1,8 +1,8 @@
 import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
 
 /**
- * Every event makes a new view, in which most tasks are what they were. Those keep their old objects here, because Svelte
- * only draws a mark again if it's given another object.
+ * Returns a copy of `view` that reuses the objects of `before` for unchanged tasks and columns. Svelte compares objects
+ * by identity, so only the changed tasks are rendered again.
  */
 export function keepUnchanged(before: ReplicasViewModel | undefined, view: ReplicasViewModel): ReplicasViewModel {
 	if (!before) return view;
@@ -29,7 +29,7 @@ function keepColumn(before: NodeColumn | undefined, column: NodeColumn, tasks: T
 	return isSame ? before : { ...column, mark, tasks };
 }
 
-/** @returns `before` if the two have the same fields */
+/** Returns `before` if it's deeply equal to `after`, and otherwise `after`. */
 export function same<T extends object>(before: T | undefined, after: T): T {
 	return before && isEqual(before, after) ? before : after;
 }

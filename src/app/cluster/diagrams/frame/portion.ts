@@ -1,17 +1,20 @@
 import { same } from './keep-unchanged.ts';
 
 export interface Portion<Item> {
-	/** What to draw now, in the wanted order. Items that have to wait are as they were, or are left out if they're new. */
+	/**
+	 * The items to render now, in their final order. Deferred items keep their old value, or are omitted if they're new.
+	 */
 	items: Map<string, Item>;
-	/** How many are new or have changed. */
+	/** Number of items that this batch adds or changes. */
 	changed: number;
-	/** Index of the first one that has to wait. */
+	/** Index of the first deferred item, or undefined if all items are up to date. */
 	next: number | undefined;
 }
 
 /**
- * Takes so many items from how they're drawn to how they're wanted. Those that aren't wanted any more are dropped at once.
- * @param from index at which it begins, so that items that keep changing don't hold up those after them
+ * Applies up to `limit` of the additions and changes that turn `drawn` into `wanted`. Removals are always applied at
+ * once.
+ * @param from the index to resume at, so that frequently changing items don't starve later items
  */
 export function nextPortion<Item extends object>(
 	drawn: ReadonlyMap<string, Item>,

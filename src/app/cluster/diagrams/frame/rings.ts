@@ -3,10 +3,10 @@ import type { Pointed } from '../../../simulation/session/pointing.ts';
 const SVG = 'http://www.w3.org/2000/svg';
 
 /**
- * Puts a ring around the marks that are pointed at, in every diagram within `root`. A diagram says which mark is whose by
- * `data-mark` ("task ID", "service ID", "node …", "manager …", "worker …") with `data-machine`; its ring for the focus, `.ring`, gives the
- * ring its shape. Rows of a text twin (`data-row`) and cells, of which there may be a thousand, only get an attribute.
- * @returns how many marks have a ring now
+ * Highlights the given tasks, services and machines in all diagrams inside `root`, and clears earlier highlights.
+ * Elements are matched by `data-mark` and `data-machine`, and get a copy of their focus ring. Table rows and grid
+ * cells, which can number in the thousands, only get the `data-pointed` attribute.
+ * @returns the number of highlighted elements
  */
 export function ring(root: Element, pointed: Pointed | undefined): number {
 	for (const old of root.querySelectorAll('.pointed-ring')) old.remove();
@@ -23,7 +23,8 @@ function markPointed(root: Element, pointed: Pointed, keep: (element: Element) =
 	let count = 0;
 	const marks = [...root.querySelectorAll<SVGGraphicsElement>('[data-mark]')];
 	const own = marks.filter(({ dataset }) => isPointed(dataset['mark'] ?? '', dataset['machine'], pointed));
-	// A diagram that draws no nodes has what's on them.
+	// If nothing matched, the diagram may not draw nodes, so highlight the elements that belong to those machines
+	// instead.
 	for (const mark of own.length > 0
 		? own
 		: marks.filter(({ dataset }) => pointed.machines.has(dataset['machine'] ?? ''))) {
@@ -34,7 +35,7 @@ function markPointed(root: Element, pointed: Pointed, keep: (element: Element) =
 		}
 		const shape = mark.querySelector<SVGGraphicsElement>('.ring') ?? boxOf(mark);
 		const parent = shape.parentNode ?? mark;
-		// The wider line below shows on both sides: the outline that makes the ring legible on light ground.
+		// Draw the ring on top of a wider outline, so that it stays visible on a light background.
 		for (const kind of ['outline', 'fill']) {
 			const copy = shape.cloneNode() as SVGGraphicsElement;
 			copy.setAttribute('class', `pointed-ring ${kind}`);

@@ -1,14 +1,15 @@
 interface Given {
-	/** Whether it can be reached by keyboard at all. */
+	/** True if the diagram is a tab stop. If false, no event listeners are installed. */
 	stop: boolean;
 	onfocus: (seq: number | undefined) => void;
 	onmenu: (machine: string, mark: Element) => void;
 }
 
 /**
- * Makes a diagram one tab stop: the marks in it, `[data-mark]`, are reached by arrow keys, each to the nearest in that
- * direction. `data-seq` is what explains a mark, `data-machine` whose menu it has. Tasks (`data-task`) and marks with
- * `data-menu` have a menu of their own, also without a machine.
+ * Svelte action that implements a roving tabindex: the diagram is a single tab stop, and the arrow keys move the focus
+ * between its `[data-mark]` elements.
+ * Hovering over or focusing an element passes its `data-seq` to `onfocus`. Activating an element that has
+ * `data-machine`, `data-task` or `data-menu` calls `onmenu`.
  */
 export function roving(root: HTMLElement | SVGElement, given: Given) {
 	let { onfocus, onmenu } = given;
@@ -48,7 +49,8 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 		if (ctrlKey || altKey || metaKey) return;
 		const mark = markOf(event.target);
 		if (key === 'Enter' || key === ' ' || key === 'ContextMenu' || (key === 'F10' && shiftKey)) {
-			// Enter on a fold or a button of the diagram is that button's.
+			// Let ordinary buttons inside the diagram handle the key themselves. Space only activates elements with the
+			// button role.
 			if (!mark || (key === ' ' && mark.role !== 'button')) return;
 			const machine = machineOf(mark);
 			if (machine === undefined) return;
@@ -74,16 +76,19 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 		onmenu(machine, mark);
 	}
 
-	/** Before the browser gives the focus away: it goes to the mark itself. */
+	/** Makes the pressed element focusable, so that the browser focuses it instead of the diagram's root. */
 	function press(event: Event): void {
 		const mark = markOf(event.target);
 		if (mark) mark.tabIndex = -1;
 	}
 
-	/** Where the pointer was last. */
+	/** The pointer's last position, as "x y". */
 	let at = '';
 	let rest: ReturnType<typeof setTimeout> | undefined;
-	/** What the pointer is moved over speaks. When a mark moves under a pointer that rests, that isn't news, and a rest isn't a question. */
+	/**
+	 * Reports the element under the pointer. Events without pointer movement are ignored, because they're caused by an
+	 * element moving under the pointer.
+	 */
 	function over(event: Event): void {
 		const { clientX, clientY } = event as PointerEvent;
 		if (at === `${clientX} ${clientY}`) return;
@@ -119,12 +124,15 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 	};
 }
 
-/** A pointer that has rested on a mark for so long isn't asking about it any more. */
+/** A hover ends automatically after the pointer has stayed on one element for this many ms. */
 const REST_MS = 6000;
 
 type Marked = (HTMLElement | SVGElement) & { dataset: DOMStringMap };
 
-/** '' for a mark that has a menu but no machine; undefined for one without a menu. */
+/**
+ * Returns the name of the element's machine. Returns '' if the element has a menu but no machine, and undefined if it
+ * has no menu.
+ */
 function machineOf({ dataset }: Marked): string | undefined {
 	return dataset['machine'] || ('task' in dataset || 'menu' in dataset ? '' : undefined);
 }
@@ -136,7 +144,10 @@ const WAYS: Readonly<Record<string, readonly [number, number]>> = {
 	ArrowDown: [0, 1]
 };
 
-/** Nearest mark in a direction; what lies off the line counts double. */
+/**
+ * Returns the nearest element in the given direction. Sideways distance counts double, to prefer elements that are
+ * straight ahead.
+ */
 function nearest(from: Marked, marks: Marked[], [dx, dy]: readonly [number, number]): Marked | undefined {
 	const centre = (mark: Marked) => {
 		const box = mark.getBoundingClientRect();

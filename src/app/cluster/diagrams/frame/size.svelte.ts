@@ -1,24 +1,27 @@
 import { getContext, setContext } from 'svelte';
 import type { DiagramSize } from '../diagram-props.ts';
 
-/** The place in which a diagram of each size is drawn. Its width is 0 until the browser has laid it out. */
+/**
+ * Returns the dimensions of the panel that holds diagrams of the given size. The width is 0 until the browser has laid
+ * out the panel.
+ */
 type Places = (size: DiagramSize) => Size;
 const PLACES = Symbol();
-/** If a frame has taken so many milliseconds, an element's new size is drawn in a task of its own. */
+/** If the current frame has already taken this many ms, a size change is deferred to a separate task. */
 const BUSY_MS = 12;
 
 /**
- * How large an element is, in whole pixels and without scroll bars. `bind:clientWidth` would lay out the page in the task that
- * has made the element. This waits for the next frame, and still knows it before anything is painted. Only a later
- * change may be a frame behind.
+ * The reactive size of an element, in whole pixels and excluding scroll bars.
+ * Unlike `bind:clientWidth`, this class doesn't force a layout when the element is created. The first measurement still
+ * arrives before the first paint, but later changes may lag by one frame.
  */
 export class Size {
 	width: number;
 	height: number;
 
 	/**
-	 * Takes a guess, which holds until it's measured.
-	 * @param isUrgent there may be no next frame, as on paper
+	 * `width` and `height` are estimates that are used until the element has been measured.
+	 * @param isImmediate true to measure synchronously, because there may be no next frame (when printing, for example)
 	 */
 	constructor(
 		width = 0,
@@ -29,7 +32,7 @@ export class Size {
 		this.height = $state(height);
 	}
 
-	/** For `use:`, on the element. */
+	/** Svelte action that starts measuring the element. */
 	observe = (element: Element) => {
 		let timer: ReturnType<typeof setTimeout> | undefined;
 		let canWait = false;
@@ -53,31 +56,40 @@ export class Size {
 	};
 }
 
-/** Tells the diagrams in a component where they're drawn. Call it while the component is being made. */
+/**
+ * Makes the panel sizes available to all diagrams inside the current component. Must be called during component
+ * initialisation.
+ */
 export function providePlaces(places: Places): void {
 	setContext(PLACES, places);
 }
 
-/** Whether the component that's being made is drawn in such a place. On paper, it isn't. */
+/** Returns true if an ancestor component has called `providePanelSizes`. Printed diagrams have no such ancestor. */
 export function hasPlace(): boolean {
 	return getContext<Places | undefined>(PLACES) !== undefined;
 }
 
-/** The size of a part of a diagram, from a guess. Where nobody provides places, it's measured at once. */
+/**
+ * Creates a size tracker for part of a diagram, starting from an estimated size. Outside a diagram panel, it measures
+ * synchronously.
+ */
 export function sizeOfPart(width: number, height: number): Size {
 	return new Size(width, height, !hasPlace());
 }
 
-/** The room that a whole diagram has. */
+/** The space available to a diagram, in px. */
 export interface Room {
 	readonly width: number;
-	/** The most that it may take. It should only take what its content needs. */
+	/** The maximum height. A diagram should be no taller than its content needs. */
 	readonly height: number;
-	/** For `use:`, on the diagram's root. It only measures the width. */
+	/** Svelte action that measures the width of the diagram's root element. */
 	observe: Size['observe'];
 }
 
-/** Its place is usually known, so the diagram needn't be drawn twice. Without a place, the height stays the guess. */
+/**
+ * Returns the space available to a diagram. It starts from the size of the enclosing panel, which avoids a second
+ * render after measuring. `width` and `height` are the defaults if there's no panel.
+ */
 export function sizeOfWhole(size: DiagramSize, width: number, height: number): Room {
 	const place = getContext<Places | undefined>(PLACES)?.(size);
 	const root = sizeOfPart(0, 0);

@@ -1,15 +1,18 @@
-/** Whether a diagram may move: not off screen, not on a hidden page, not where less motion is asked for. */
+/**
+ * Decides whether a diagram may animate. Animations are off while the diagram is off screen, the page is hidden, or the
+ * user prefers reduced motion.
+ */
 export class Stage {
 	reduced = $state(false);
 	private hidden = $state(false);
 	private onScreen = $state(true);
 
-	/** From 10× on states change in place. */
+	/** Returns true if the diagram may animate. At 10× speed or more, changes are shown without animation. */
 	moves(speed: number): boolean {
 		return !this.reduced && !this.hidden && this.onScreen && speed < 10;
 	}
 
-	/** For `use:`, on the diagram's element. */
+	/** Svelte action that tracks the diagram's visibility and the user's motion preference. */
 	observe = (element: Element) => {
 		const query = matchMedia('(prefers-reduced-motion: reduce)');
 		const follow = (): void => {

@@ -1,13 +1,13 @@
-/** A diagram at one moment, as HTML that the build has made (site/stills). */
+/** A snapshot of a diagram, rendered to HTML at build time by site/stills. */
 export interface StillPicture {
 	wide: string;
 	narrow: string;
-	/** Its text version. */
+	/** The diagram's text alternative. */
 	text: string;
 }
 
-/** The pixels that its two forms are laid out for. */
+/** Widths, in px, of the wide and narrow versions of a prerendered diagram. */
 export const STILL_WIDTHS = { wide: 798, narrow: 356 } as const;
 
-/** With fewer pixels, a figure's diagram has its form for phones. Still.svelte's styles have this number, too. */
+/** A figure that is narrower than this many px uses the phone layout. Keep in sync with the CSS in Still.svelte. */
 export const NARROW_BELOW = 600;

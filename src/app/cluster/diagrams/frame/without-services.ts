@@ -1,7 +1,7 @@
 import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 
-/** What the Replicas diagram says where it has no services to show. */
+/** Returns the title that the Replicas diagram shows when there are no services. */
 export function titleWithoutServices(view: ReplicasViewModel, t: Words['replicas']): string {
 	if (view.inSwarm) return t.noServices.title;
 	return view.abandoned.length > 0 ? t.abandoned(view.abandoned) : t.noSwarm;

@@ -1,4 +1,7 @@
-<!-- @component A volume: filled if it has data, hollow if it hasn't. It's 14 × 16 px around 0,0 of an SVG. Takes a `VolumeMark`. -->
+<!--
+	@component The icon of a volume: filled if the volume has data, and hollow otherwise. It's 14 × 16 px and centred on
+	the origin.
+-->
 <script lang="ts">
 	import type { VolumeMark } from '../../../../core/view/volumes.ts';
 	import { serviceLook } from './service-look.ts';

@@ -1,6 +1,7 @@
-<!-- @component
-A machine by its shape: hexagon for a manager, square for a worker. The leader is filled and has a second hexagon; what is down
-is dashed and crossed; paused has two strokes; a bolt at its side means that a fault has broken something else. Takes the radius of the hexagon; stands around 0,0 of an SVG.
+<!--
+	@component The icon of a machine, centred on the origin: a hexagon for a manager, or a square for a worker. The
+	leader is filled and has a double outline. A cross means down, two bars mean paused, and a lightning badge means any
+	other fault.
 -->
 <script lang="ts">
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
@@ -10,11 +11,11 @@ is dashed and crossed; paused has two strokes; a bolt at its side means that a f
 	interface Props {
 		mark: Pick<MachineMark, 'shape' | 'condition' | 'leader' | 'troubles'>;
 		r: number;
-		/** Dashed: it asks for votes. */
+		/** True if the manager is a Raft candidate, which is drawn with a dashed outline. */
 		candidate?: boolean;
-		/** Pattern of what cannot be reached by the view in use. */
+		/** SVG fill for hatching the machine. Set if the machine is unreachable from the selected viewpoint. */
 		hatch?: string | undefined;
-		/** A ring for the focus. */
+		/** True to include a focus ring. */
 		ring?: boolean;
 	}
 

@@ -1,4 +1,7 @@
-<!-- @component A message: a circle with its letter; filled a request, hollow with + or − an answer, dashed and crossed a lost one. -->
+<!--
+	@component The icon of a Raft message: a circle with a letter for the message type. Requests are filled, responses
+	are hollow with + or −, and lost messages are crossed out.
+-->
 <script lang="ts">
 	import type { MessageView } from '../../../../core/view/fold/messages.ts';
 

@@ -1,6 +1,6 @@
-<!-- @component
-The sheet that a node's name and contents are on, with its outlines for the focus and for a change. It goes straight into the
-element that has `data-mark` and `outlineChange`.
+<!--
+	@component The background of a node, with its focus ring and change highlight. Must be a direct child of the element
+	that has `data-mark` and `use:outlineChange`.
 -->
 <script lang="ts">
 	import type { NodeLook } from './node-look.ts';

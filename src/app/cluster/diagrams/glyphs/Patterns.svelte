@@ -1,4 +1,7 @@
-<!-- @component Hatching and the services' patterns, for one picture; `id` sets them apart from those of another. -->
+<!--
+	@component Defines the SVG patterns for hatching and for services. `id` is a prefix that keeps the pattern IDs unique
+	on the page.
+-->
 <script lang="ts">
 	let { id }: { id: string } = $props();
 </script>

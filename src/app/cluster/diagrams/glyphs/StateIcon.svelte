@@ -1,9 +1,11 @@
-<!-- @component The state of a task in 12 px: how full the circle is tells how far it has come; a cross, a square, a check how it ended.
-With a health check, it's a heart: hollow until the check has passed, then filled. A warning sign means that it has failed. -->
+<!--
+	@component A 12 px icon for a task's state. A circle fills up while the task starts, and a cross, square or check
+	mark shows how it ended. Tasks with a health check show a heart, or a warning sign if they're unhealthy.
+-->
 <script lang="ts" module>
 	import { arc } from 'd3';
 
-	/** A share of a full circle, clockwise from its top. */
+	/** Generates the path of a pie slice for a fraction between 0 and 1, clockwise from the top. */
 	const pie = arc<number>()
 		.innerRadius(0)
 		.outerRadius(3.6)

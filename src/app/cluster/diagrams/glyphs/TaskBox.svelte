@@ -1,6 +1,6 @@
-<!-- @component
-A task: its service's bar and pattern, its state as an icon, its name, its version while versions matter, and its state in words
-where there's room. A plain container is grey, and has no bar. Its top left corner is at 0,0 of an SVG. Takes a `PlacedTask`.
+<!--
+	@component Draws a task as a box with its service's colour, a state icon and its name, plus its version and state
+	text if they fit. Plain containers are grey. The top left corner is at the origin.
 -->
 <script lang="ts">
 	import { BOX, tagWidth, type PlacedTask } from '../replicas/task-boxes.ts';
@@ -13,10 +13,10 @@ where there's room. A plain container is grey, and has no bar. Its top left corn
 		place: Pick<PlacedTask, 'width' | 'height' | 'name' | 'state'> & {
 			task: Pick<PlacedTask['task'], 'state' | 'lost' | 'health' | 'order' | 'version' | 'isNewVersion' | 'isPlain'>;
 		};
-		/** Its state in words, from the longest wording to the shortest. */
+		/** Alternative texts for the task's state, from longest to shortest. The first text that fits is shown. */
 		states: readonly string[];
 		isNew: boolean;
-		/** Of the picture's patterns. */
+		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}
 
@@ -29,7 +29,7 @@ where there's room. A plain container is grey, and has no bar. Its top left corn
 	let bar = $derived(`M4 .6H6V${height - 0.6}H4a3.4 3.4 0 0 1-3.4-3.4V4A3.4 3.4 0 0 1 4 .6z`);
 	let nameEnd = $derived(BOX.name + Math.max(...name.map((line) => textWidth(line, BOX.namePx, 'mono'))));
 	let isBelow = $derived(place.state === 'below');
-	/** Where version and state begin. */
+	/** Start position of the version tag and the state text. */
 	let at = $derived(isBelow ? { x: BOX.inset, y: height - 7.5 } : { x: nameEnd + BOX.space, y: BASELINE });
 	let tag = $derived(at.x + tagWidth(task) <= width ? tagWidth(task) : 0);
 	let stateFrom = $derived(at.x + (tag && tag + BOX.space));

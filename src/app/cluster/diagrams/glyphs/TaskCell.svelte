@@ -1,7 +1,7 @@
-<!-- @component
-A task among hundreds. While it's starting its cell fills up; a running one is filled with its service's colour and pattern; a sign
-says how it ended. With a label, the colour is a bar at the left. There may be thousands, so its elements are always the same few.
-Its top left corner is at 0,0 of an SVG. Takes a `TaskMark`.
+<!--
+	@component Draws a task as a small cell in the grid for large clusters, with its top left corner at the origin. The
+	cell fills with its service's colour as the task starts. Because there may be thousands of cells, each uses a small,
+	fixed set of SVG elements.
 -->
 <script lang="ts">
 	import type { TaskMark } from '../../../../core/view/replicas.ts';
@@ -11,7 +11,7 @@ Its top left corner is at 0,0 of an SVG. Takes a `TaskMark`.
 	interface Props {
 		task: TaskMark;
 		places: Omit<TaskPlaces, 'perRow'>;
-		/** Of the picture's patterns. */
+		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}
 

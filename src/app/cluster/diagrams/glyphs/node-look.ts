@@ -1,6 +1,9 @@
 import { isUnnoticed, type MachineMark } from '../../../../core/view/machine-mark.ts';
 
-/** 'apart': it's not in the swarm. 'far': it is, but the swarm can't count on it. */
+/**
+ * The style of a node's background. 'apart' is for machines outside the swarm, and 'far' is for nodes that are down or
+ * unreachable.
+ */
 export type NodeLook = 'usual' | 'apart' | 'far' | 'failed';
 
 export function nodeLook(mark: MachineMark): NodeLook {

@@ -1,14 +1,17 @@
-/** Hue and pattern of a service, by order of creation: five of each, then the same patterns in grey. */
+/**
+ * The colour and pattern of a service, assigned in order of creation. After the first five services, the patterns
+ * repeat in grey.
+ */
 export interface ServiceLook {
-	/** CSS colour of its bar, and the soft one of its running tasks. */
+	/** CSS colour of the service's bar. `soft` is a paler shade for the background of running tasks. */
 	fill: string;
 	soft: string;
-	/** Name of the pattern over the bar; '' for plain. */
+	/** Name of the pattern drawn over the service's bar, or '' for a solid colour. */
 	pattern: '' | 'slanted' | 'upright' | 'dots' | 'rising';
 }
 
 const PATTERNS = ['', 'slanted', 'upright', 'dots', 'rising'] as const;
-/** The second blue comes late, because it's close to the first. */
+/** --d4 comes before --d3, because --d3 is a blue that is easy to confuse with --d1. */
 const HUES = ['--d1', '--d2', '--d4', '--d3', '--d5'] as const;
 
 export function serviceLook(order: number): ServiceLook {

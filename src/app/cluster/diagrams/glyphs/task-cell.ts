@@ -6,25 +6,28 @@ import { taskLook, type TaskLook } from './task-look.ts';
 
 type Shown = Pick<TaskMark, 'state' | 'lost' | 'health' | 'stopping' | 'version' | 'isNewVersion'>;
 
-/** 'old': it's running, but the update of its service is going to replace it. 'stopping': it has been told to stop. */
+/**
+ * The style of a task's cell. 'old' is a running task that a service update will replace, and 'stopping' is a task that
+ * is being shut down.
+ */
 export type CellLook = TaskLook | 'old' | 'stopping';
 
-/** A task as a cell: all that its few elements need. Paths that aren't wanted are empty. */
+/** The SVG paths and colours needed to draw a task's cell. Unused paths are empty strings. */
 export interface CellShape {
 	look: CellLook;
-	/** Nothing of it has the service's colour. */
+	/** True if no part of the cell is filled with the service's colour. */
 	isEmpty: boolean;
 	body: string;
-	/** The part with the service's colour and pattern: it grows while the task starts. */
+	/** Path of the area that is filled with the service's colour and pattern. The area grows as the task starts. */
 	part: string;
 	fill: string;
-	/** Of the whole cell; '' for the usual one of its look. */
+	/** Background colour of the cell, or '' to use the default from the CSS. */
 	ground: string;
-	/** '' for a plain service. */
+	/** Name of the service's pattern, or '' for a solid colour. */
 	pattern: string;
 	sign: string;
 	signTransform: string;
-	/** Name or slot, where there's room for them. */
+	/** The task's name or slot number, or '' if neither fits. */
 	label: string;
 }
 
@@ -67,7 +70,7 @@ const SHARE: Readonly<Record<string, number>> = {
 	running: 1
 };
 
-// Within the outline, from the foot up.
+// Returns the path that fills the bottom `share` (0 to 1) of a cell, inside its border.
 function partOf(share: number, width: number, height: number, radius: number): string {
 	const edge = height > 6 ? 0.55 : 0.3;
 	const high = (height - 2 * edge) * share;
@@ -80,7 +83,7 @@ function box(x: number, y: number, width: number, height: number, r: number): st
 	return `M${round(x + r)} ${round(y)}h${w}a${r} ${r} 0 0 1 ${r} ${r}v${h}a${r} ${r} 0 0 1 ${-r} ${r}h${-w}a${r} ${r} 0 0 1 ${-r} ${-r}v${-h}a${r} ${r} 0 0 1 ${r} ${-r}z`;
 }
 
-// In a square of 12 × 12.
+// SVG paths of the state symbols, each drawn in a 12 × 12 square.
 const CHECK = 'M3 6.3 5.2 8.5 9.2 3.8';
 const CROSS = 'M3.4 3.4l5.2 5.2M8.6 3.4 3.4 8.6';
 const SLASH = 'M3 9 9 3';

@@ -1,7 +1,7 @@
 import type { TaskMark } from '../../../../core/view/replicas.ts';
 import { isEnded } from '../../../../core/view/task-states.ts';
 
-/** How a task's box is drawn: outline and fill by what it has come to. */
+/** The style of a task's box, which depends on the task's state. */
 export type TaskLook = 'coming' | 'running' | 'over' | 'failed' | 'ghost' | 'plain';
 
 export function taskLook({
@@ -18,12 +18,15 @@ export function taskLook({
 	return state === 'running' ? 'running' : 'coming';
 }
 
-/** A new task has a ring for so long, in real milliseconds. */
+/** How long a new task is highlighted, in real ms. */
 const NEW_MS = 2400;
-/** At higher speeds, that would take in tasks that are minutes old. */
+/**
+ * Caps the speed factor for highlighting new tasks. Without the cap, tasks that are minutes old would count as new at
+ * high speeds.
+ */
 const FASTEST = 4;
 
-/** It has just started. */
+/** Returns true if the task started recently enough to be highlighted. */
 export function isNewTask(task: TaskMark, now: number, speed: number): boolean {
 	if (task.isPlain || task.stopping || (task.state !== 'running' && task.state !== 'starting')) return false;
 	return now - task.since < NEW_MS * Math.min(FASTEST, Math.max(1, speed));

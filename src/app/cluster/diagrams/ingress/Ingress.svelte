@@ -1,4 +1,6 @@
-<!-- @component Ingress, as the page shows it: large, small or as text, from the facts of the cluster. -->
+<!--
+	@component Builds the Ingress diagram's view model from the cluster state, and renders it as a drawing or as text.
+-->
 <script lang="ts">
 	import { ingressTwin } from '../../../../core/view/ingress-twin.ts';
 	import { ingressView } from '../../../../core/view/ingress.ts';
@@ -9,7 +11,10 @@
 
 	let { cluster, version, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps =
 		$props();
-	/** What was chosen from the list stays in view until the learner sends a request or begins a step. */
+	/**
+	 * The request or port selected from the list. It's shown until the learner sends another request or starts another
+	 * lesson step.
+	 */
 	let chosen = $state.raw<{ key: string; when: string } | undefined>();
 	const when = (): string => `${cluster.step.number} ${cluster.requestCount}`;
 	let view = $derived.by(() => {

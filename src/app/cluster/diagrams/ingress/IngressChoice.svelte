@@ -7,7 +7,7 @@
 	interface Props {
 		view: IngressViewModel;
 		language: Language;
-		/** The picture has no room for all of them. */
+		/** True to list the published ports as text, because they don't all fit into the drawing. */
 		namesPorts: boolean;
 		onshow: ((key: string) => void) | undefined;
 	}
@@ -82,7 +82,7 @@
 		}
 	}
 
-	/* In a figure, it couldn't be used. */
+	/* Hide the drop-down in figures that aren't interactive. */
 	:global(figure [inert]) select {
 		display: none;
 	}

@@ -1,6 +1,6 @@
-<!-- @component
-One request from its client through ports, proxies and the routing mesh to the task that answers, and back. Takes an
-`IngressViewModel`.
+<!--
+	@component Draws the path of one request and its response: from the client through ports, proxies and the routing
+	mesh to a task.
 -->
 <script lang="ts">
 	import { groupBy } from '../../../../core/view/group-by.ts';
@@ -22,7 +22,7 @@ One request from its client through ports, proxies and the routing mesh to the t
 	import { inBrief, onRail } from './rail.ts';
 
 	interface Props extends DrawnProps<IngressViewModel> {
-		/** Another request or port is chosen. Without it, there's no choice. */
+		/** Called when the user selects another request or port. If undefined, the drop-down is hidden. */
 		onshow?: (key: string) => void;
 	}
 
@@ -37,17 +37,17 @@ One request from its client through ports, proxies and the routing mesh to the t
 	let t = $derived(words.ingress);
 	let peek = $derived(size === 'peek');
 	let { flight } = $derived(view);
-	/** Of a large cluster, all nodes were asked for. */
+	/** True if the user has chosen to show all nodes of a large cluster. */
 	let all = $state(false);
 	let places = $derived.by(() => {
 		if (peek) return inBrief(view, { width, height }, t);
 		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 		const rows = all ? view.rows : some(view.rows, MOST_LANES, ({ machine }) => touched.has(machine));
-		// Room for the list of requests is reserved from the start.
+		// Always reserve space for the drop-down list of requests, even before it appears.
 		const free = { width, height: height - 34 };
 		return (size === 'phone' && flight ? undefined : inLanes(view, rows, free, t)) ?? onRail(view, width, t);
 	});
-	/** Each machine with its ports and tasks, so that screen readers take them together. */
+	/** Group ports and tasks by machine, so that screen readers announce them together. */
 	let groups = $derived.by(() => {
 		const lanes = new Map(places.lanes.map((lane) => [lane.mark?.machine ?? t.outside, lane]));
 		const stops = groupBy(places.stops, ({ stop }) => stop.machine || t.outside);
@@ -86,7 +86,9 @@ One request from its client through ports, proxies and the routing mesh to the t
 				{/each}
 				{#if places.wire}<path class="wire" d={places.wire} />{/if}
 				{#each places.traffic as link, i (i)}<path class="traffic" d={link.d} stroke-width={link.width} />{/each}
-				<!-- Column heads make no sense when they're read out in a row, and the marks' own labels say the same. -->
+				<!--
+					Hide the column headings from screen readers, because each element's own label has the same information.
+				-->
 				<g aria-hidden={places.lanes.length > 0}>
 					{#each places.labels as { text, kind, x, y }, i (i)}<text class={kind} class:past={flight?.isPast} {x} {y}
 							>{text}</text

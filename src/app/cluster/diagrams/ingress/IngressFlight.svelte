@@ -1,4 +1,6 @@
-<!-- @component The way of a request, and dashed that of its reply. A filled dot travels there, and a hollow one back. -->
+<!--
+	@component Draws a request's path as a solid line and its reply as a dashed line, and animates a dot along both.
+-->
 <script lang="ts">
 	import { easeLinear, easeSinInOut } from 'd3';
 	import { untrack } from 'svelte';
@@ -44,7 +46,7 @@
 		return rest;
 	});
 
-	// The next visitor on this way only gets a dot once the last one is back.
+	// Animate a repeated request only if the previous animation has finished.
 	$effect(() => {
 		void [key, endedAt];
 		if (mayMove && !stop) untrack(() => flight.isPast || travel());

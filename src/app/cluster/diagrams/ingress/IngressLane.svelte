@@ -1,4 +1,4 @@
-<!-- @component A machine as a lane across the Ingress diagram. -->
+<!-- @component Draws a machine as a horizontal lane across the Ingress diagram. -->
 <script lang="ts">
 	import type { MachineAccess } from '../../../../core/view/ingress-access.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';

@@ -1,4 +1,7 @@
-<!-- @component A client, a port or a task. A task has the number of its answers, also as a bar. Those on the request's way have a ring. -->
+<!--
+	@component Draws a client, port or task in the Ingress diagram, highlighted if the displayed request passes through
+	it. A task also shows how many requests it has answered.
+-->
 <script lang="ts">
 	import type { Flight } from '../../../../core/view/ingress.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
@@ -10,7 +13,7 @@
 	interface Props {
 		place: PlacedStop;
 		flight: Flight | undefined;
-		/** Without lanes, a port stands for its machine. */
+		/** True if the machine is drawn as a lane. If false, the box of its port represents the machine. */
 		hasLane: boolean;
 		words: Words;
 	}

@@ -9,7 +9,10 @@ export interface LaneLine {
 	kind: 'address' | 'open' | 'closed';
 }
 
-/** What a lane says about its machine: below the name, and at the far end, where the other nodes connect. */
+/**
+ * The texts in a machine's lane. `near` is shown below the machine's name, and `far` at the right end, next to the
+ * private network.
+ */
 export interface LaneTexts {
 	labels: string;
 	near: LaneLine[];
@@ -19,7 +22,10 @@ export interface LaneTexts {
 export const LANE_LINE = 13;
 const MOST_WIDTH = 170;
 
-/** @param hasFarEnd false if the lane is too narrow, so that everything goes below the name */
+/**
+ * Returns the node labels, addresses and firewall summaries to show in a machine's lane.
+ * @param hasFarEnd false if the lane is too narrow for text at its right end, so all text goes below the name
+ */
 export function laneTexts(
 	mark: MachineMark,
 	access: MachineAccess | undefined,
@@ -48,7 +54,10 @@ export function laneTexts(
 export const linesWidth = (lines: readonly LaneLine[]): number =>
 	max(lines, ({ text, kind }) => textWidth(text, 11, kind === 'address' ? 'mono' : 'sans', 600)) ?? 0;
 
-/** The ports that matter on an interface: on the internet the open ones, and between nodes the blocked ones. */
+/**
+ * Summarises the firewall of a network interface: the open ports of a public interface, or the blocked ports of a
+ * private interface.
+ */
 export function portsLine(
 	{ network, open, closed, isUfwOnly }: Card,
 	words: Words['ingress']['access']

@@ -36,19 +36,25 @@ const GAP = { least: 36, most: 150, other: 14, lanes: 3 };
 const LANE = { least: 30, most: 52 };
 const GATE = { height: 30, gap: 16 };
 const PITCH = STOP.height + STOP.gap;
-/** Tasks above each other on one machine. */
+/** Maximum number of tasks stacked vertically in one machine's lane. */
 const MOST_LINES = 8;
 const MORE_WIDTH = 32;
 const REASON_WIDTH = 104;
-/** With more links than this, they'd hide the request in view. */
+/**
+ * Maximum number of background traffic links. If there are more, none are drawn, because they'd obscure the displayed
+ * request.
+ */
 const MOST_TRAFFIC = 30;
-/** Where a machine's name begins in its lane. */
+/** Offset of the machine's name from the left edge of its lane, in px. */
 export const NAME_X = 30;
 
 type Naming = (stop: Stop) => string;
 type Xy = [number, number];
 
-/** From the longest to the shortest. The service's name is above them anyway. */
+/**
+ * Label formats for a task, from longest to shortest. The shortest omits the service name, which is also in the column
+ * heading.
+ */
 const NAMINGS: readonly Naming[] = [
 	({ name }) => name,
 	({ name, task }) => task?.shortName ?? name,
@@ -60,20 +66,22 @@ interface Column {
 	head: [string, string];
 	labelOf: Naming;
 	byLane: Map<string, Stop[]>;
-	/** The width of a stop, and how many are side by side. */
+	/** `box` is the width of one box in px, and `across` is the number of boxes side by side. */
 	box: number;
 	across: number;
-	/** Of the stops; and with the head and a failure's reason. */
+	/** `inner` is the width of the column's boxes. `width` also covers the heading and any failure message. */
 	inner: number;
 	width: number;
 	reason: string[];
-	/** Room for the firewall to the left of the stops; 0 if there's none. It isn't part of `width`. */
+	/**
+	 * Width reserved for the firewall to the left of the column, or 0 if there's no firewall. Not included in `width`.
+	 */
 	lead: number;
 }
 
 /**
- * A lane for each machine and a column for each stage, so a request changes lanes when it changes machines.
- * @returns undefined if the room is too narrow for that
+ * Lays out the Ingress diagram with one horizontal lane per machine, and one column per stage of the request.
+ * @returns the layout, or undefined if the available space is too narrow
  */
 export function inLanes(
 	view: IngressViewModel,
@@ -85,7 +93,10 @@ export function inLanes(
 	return layOut(view, rows, room, words, true) ?? (hasAccess ? layOut(view, rows, room, words, false) : undefined);
 }
 
-/** @param hasFarEnd whether the private network gets a column of its own */
+/**
+ * Computes the lane layout, or returns undefined if it doesn't fit.
+ * @param hasFarEnd true to give the private network its own column at the right end
+ */
 function layOut(
 	view: IngressViewModel,
 	rows: readonly MachineMark[],
@@ -148,7 +159,7 @@ function layOut(
 					? wrap(reasonOf(flight, words), REASON_WIDTH, 12, 'sans', 600)
 					: [];
 			const head = headOf(stage, words);
-			// A head may reach into the gap behind it.
+			// A column heading may extend into the gap to its right.
 			const overhang = i < view.stages.length - 1 ? GAP.least - 10 : 0;
 			const beside = max(reason, (text) => textWidth(text, 12, 'sans', 600) + 10) ?? 0;
 			return {
@@ -229,7 +240,7 @@ function layOut(
 	return places;
 }
 
-/** Names get shorter before any task is left out. */
+/** Returns the most detailed set of columns that fits. Tries shorter task names before it omits any tasks. */
 function firstFitting(
 	columnsFor: (naming: Naming, mostAcross: number) => Column[],
 	fits: (columns: Column[]) => boolean
@@ -364,14 +375,14 @@ function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], pla
 	places.hops = (flight?.path ?? []).flatMap(({ isAnswered }, i): PlacedHop[] => {
 		const [from, to] = [ends[i], ends[i + 1]];
 		if (!from) return [];
-		// To get past its neighbours, a link runs below them.
+		// If another box is in the way, route the link below that row of boxes.
 		const yOf = (one: PlacedStop, side: 1 | -1, shift: number): number =>
 			isInRow(one, side) ? one.y + one.height + STOP.gap / 2 : middle(one) + shift;
 		const x = xs[i + 1]!;
 		const entrance = x - columns[i + 1]!.lead;
 		const pointsAt = (shift: number): Xy[] => {
 			const [y1, y2] = [yOf(from, 1, shift), to ? yOf(to, -1, shift) : middle(from)];
-			// Two curves that only differ in height would touch where they're steep.
+			// Also offset the request and reply curves horizontally, because otherwise they'd touch in their steep sections.
 			const aside = Math.abs(shift) - shift * Math.sign(y2 - y1);
 			return [
 				[from.x + from.width, y1],

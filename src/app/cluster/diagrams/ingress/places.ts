@@ -8,19 +8,22 @@ import { textWidth } from '../layout/text.ts';
 import type { Point } from '../motion.ts';
 import type { LaneTexts } from './lane-texts.ts';
 
-/** Where everything of the Ingress diagram is: in lanes (lanes.ts), or from top to bottom (rail.ts). */
+/**
+ * Positions of all elements of the Ingress diagram. Computed by lanes.ts, or by rail.ts for narrow screens and
+ * thumbnails.
+ */
 export interface Places extends Extent {
-	/** Without a mark, it's the world outside. */
+	/** One lane per machine. A lane whose `mark` is undefined represents everything outside the cluster. */
 	lanes: (Box & { mark: MachineMark | undefined; texts: LaneTexts | undefined; farX: number })[];
 	gates: PlacedGate[];
-	/** The path of the private network that joins the lanes. */
+	/** SVG path of the private network that connects the machines' lanes. */
 	wire?: string;
 	stops: PlacedStop[];
 	labels: Label[];
 	traffic: { d: string; width: number }[];
-	/** Of the request in view. */
+	/** The hops of the displayed request. */
 	hops: PlacedHop[];
-	/** Published ports that have found no room. */
+	/** True if some published ports didn't fit into the drawing. */
 	hasHiddenPorts: boolean;
 }
 
@@ -28,7 +31,7 @@ export interface PlacedStop extends Box {
 	stop: Stop;
 	kind: Stage['kind'];
 	label: string;
-	/** The length of the bar for its count. */
+	/** Length, in px, of the bar that shows the request count. */
 	bar: number;
 }
 
@@ -44,10 +47,10 @@ export interface Label extends Point {
 
 export interface PlacedHop {
 	d: string;
-	/** The way of the reply, in the same direction; '' if none came. */
+	/** SVG path of the reply, drawn in the same direction as the request, or '' if there was no reply. */
 	back: string;
 	end: Point;
-	/** In degrees. */
+	/** Rotation of the arrowhead, in degrees. */
 	heading: number;
 }
 
@@ -57,23 +60,26 @@ export const NOTE_PX = 11.5;
 
 export const countText = ({ count }: Stop): string => (count > 0 ? `×${count}` : '');
 
-/** There's room for two digits from the start, so that the first requests move nothing. */
+/**
+ * Returns the width of a client, port or task box. Task boxes reserve space for a two-digit count, so the first
+ * requests don't change the layout.
+ */
 export function stopWidth({ kind }: Stage, stop: Stop, label: string): number {
 	const count = kind === 'tasks' ? 6 + 6.6 * Math.max(3, countText(stop).length) : 0;
 	return Math.ceil((stop.task ? STOP.afterIcon : STOP.inset) + textWidth(label, STOP.px, 'mono') + count + STOP.inset);
 }
 
-/** From a count to the length of its bar, in boxes of that width. */
+/** Returns a scale that maps a request count to a bar length, for boxes of the given width. */
 export function barScale({ stops }: Stage, width: number): (count: number) => number {
 	return scaleLinear([0, Math.max(1, max(stops, ({ count }) => count) ?? 0)], [0, width - 6]);
 }
 
-/** 'curl ← 200' */
+/** Returns the client's name and the response's HTTP status, such as 'curl ← 200'. */
 export function clientLabel(flight: Flight, words: Words['ingress']): string {
 	return `${words.client(flight)}${flight.status > 0 ? ` ← ${flight.status}` : ''}`;
 }
 
-/** Why a request has failed, in a few words: 'port closed', 'srv2: ufw drops 4789'. */
+/** Returns a short reason for a request's failure, such as 'port closed' or 'srv2: ufw drops 4789'. */
 export function reasonOf({ path, failure }: Flight, words: Words['ingress']): string {
 	const hop = path.at(-1)!;
 	if (!isBlocked(hop)) return failure ? words.reasons[failure] : '';
@@ -81,14 +87,14 @@ export function reasonOf({ path, failure }: Flight, words: Words['ingress']): st
 	return `${machine}: ${chain} ${words.access.verdict(action, protocol === 'esp' ? 'ESP' : port)}`;
 }
 
-/** Whether the firewall that's drawn in front of this stage has stopped the request in view. */
+/** Returns true if the displayed request was blocked by the firewall in front of the given stage. */
 export function endsAtGate({ flight, stages }: IngressViewModel, stage: number): boolean {
 	const hop = flight?.path[stage - 1];
 	const { gate } = stages[stage]!.stops.find(({ isChosen }) => isChosen) ?? {};
 	return hop !== undefined && isBlocked(hop) && gate !== undefined && gate.action !== 'pass';
 }
 
-/** What a stage is, and a detail. */
+/** Returns the title and subtitle of a stage's column. */
 export function headOf(stage: Stage, words: Words['ingress']): [title: string, note: string] {
 	const { kind, name, port, rule, image } = stage;
 	if (kind === 'client') return [words.heads.client, name];
@@ -96,7 +102,10 @@ export function headOf(stage: Stage, words: Words['ingress']): [title: string, n
 	return [name, image ? words.container(image) : port > 0 ? words.onPort(port) : ''];
 }
 
-/** So many at most, in their order, and among them all that are needed. */
+/**
+ * Shortens `items` to `limit` entries, preserving their order. Items that match `isNeeded` are always kept, even beyond
+ * the limit.
+ */
 export function some<Item>(items: readonly Item[], most: number, isNeeded: (item: Item) => boolean): Item[] {
 	let spare = most - items.filter(isNeeded).length;
 	return items.filter((item) => isNeeded(item) || spare-- > 0);

@@ -25,7 +25,10 @@ const LEFT = 36;
 const MARGIN = 10;
 const MOST_STOPS = 6;
 
-/** For narrow screens: the stages from top to bottom, with the request on a rail beside them. */
+/**
+ * Lays out the Ingress diagram for narrow screens. The stages run from top to bottom, and the request is a vertical
+ * line to their left.
+ */
 export function onRail(view: IngressViewModel, width: number, words: Words['ingress']): Places {
 	const { stages, flight, ports, access } = view;
 	const free = width - LEFT - MARGIN;
@@ -108,7 +111,10 @@ export function onRail(view: IngressViewModel, width: number, words: Words['ingr
 	return { ...places, height: places.height + 6, hops: flight ? hopsBetween(ys, flight) : [] };
 }
 
-/** For the side: a line for each stop of the request, or else for each published port. */
+/**
+ * Lays out the Ingress thumbnail, with one line of text per hop of the request. If there's no request, lists the
+ * published ports instead.
+ */
 export function inBrief({ flight, ports }: IngressViewModel, room: Extent, words: Words['ingress']): Places {
 	const x = flight ? LEFT : 12;
 	const all = flight

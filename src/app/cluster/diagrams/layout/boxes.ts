@@ -6,7 +6,7 @@ export interface Extent {
 	height: number;
 }
 
-/** Its point is the upper left corner. */
+/** A rectangle whose top left corner is at `x`, `y`. */
 export interface Box extends Point, Extent {}
 
 export function boxAround({ x, y }: Point, { width, height }: Extent): Box {
@@ -21,7 +21,10 @@ export function overlap(a: Box, b: Box): boolean {
 	return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-/** The first of `spots` at which a mark covers nothing that's `taken`. The mark is then added to `taken`. */
+/**
+ * Returns the first of `spots` where a box of the given size overlaps nothing in `taken`, and adds that box to `taken`.
+ * Returns undefined if no spot is free.
+ */
 export function takeSpot(spots: readonly Point[], mark: Extent, taken: Box[]): Point | undefined {
 	const spot = spots.find((one) => !taken.some((box) => overlap(boxAround(one, mark), box)));
 	if (spot) taken.push(boxAround(spot, mark));

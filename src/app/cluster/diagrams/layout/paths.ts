@@ -7,7 +7,7 @@ const through = () =>
 		({ y }) => y
 	);
 
-/** A path through points. */
+/** Generates an SVG path that connects points with straight lines. */
 export const straight = through();
-/** The same in curves that are level at each point. */
+/** Generates an SVG path that connects points with curves that are horizontal at each point. */
 export const curved = through().curve(curveBumpX);

@@ -1,5 +1,3 @@
-/** Widths of text before it is drawn: measured where there is a page, estimated where there is none. */
-
 type Face = 'mono' | 'sans';
 type Weight = 500 | 600;
 
@@ -13,12 +11,15 @@ const measured = new Map<string, number>();
 
 let sansWidth = typeof document === 'undefined' ? undefined : measure;
 
-/** For diagrams that are drawn without a page, but shown in one. */
+/** Replaces the function that measures sans-serif text. Used when diagrams are prerendered without a DOM. */
 export function measureWith(width: typeof measure): void {
 	sansWidth = width;
 }
 
-/** How wide `text` is at `px`. A cell of the typewriter face is 0.6 em, whether it has been loaded or not. */
+/**
+ * Returns the width of `text` at font size `px`. Sans-serif text is measured if possible, and estimated otherwise.
+ * Monospace characters always count as 0.6 em, so the result doesn't depend on whether the font has loaded.
+ */
 export function textWidth(text: string, px: number, face: Face = 'sans', weight: Weight = 500): number {
 	if (face === 'sans' && sansWidth) return sansWidth(text, px, weight);
 	let ems = 0;
@@ -32,7 +33,7 @@ export function textWidth(text: string, px: number, face: Face = 'sans', weight:
 }
 
 function measure(text: string, px: number, weight: number): number {
-	// The family follows the language, so it belongs to the key.
+	// Include the language in the cache key, because the font family depends on it.
 	const key = `${document.documentElement.lang} ${weight} ${px} ${text}`;
 	const known = measured.get(key);
 	if (known !== undefined) return known;
@@ -45,7 +46,10 @@ function measure(text: string, px: number, weight: number): number {
 	return width;
 }
 
-/** Asks once for each language: the browser first has to work out the styles of everything that's being drawn. */
+/**
+ * Returns the page's sans-serif font family. Cached per language, because getComputedStyle forces a style
+ * recalculation.
+ */
 function sansFamily(): string {
 	const root = document.documentElement;
 	const family = families.get(root.lang) ?? getComputedStyle(root).getPropertyValue('--sans');
@@ -53,7 +57,7 @@ function sansFamily(): string {
 	return family;
 }
 
-/** A label is whole or absent: the first of `wordings` that fits into `width`, or '' if none does. */
+/** Returns the first of `wordings` that fits into `width`, or '' if none does. Labels are never truncated. */
 export function firstThatFits(
 	wordings: readonly string[],
 	width: number,
@@ -64,7 +68,7 @@ export function firstThatFits(
 	return wordings.find((wording) => textWidth(wording, px, face, weight) <= width) ?? '';
 }
 
-/** Breaks a sentence into lines of `width`: after a clause if that takes no more lines, else between any words. */
+/** Wraps text into lines no wider than `width`. Prefers to break at punctuation, unless that needs more lines. */
 export function wrap(text: string, width: number, px: number, face: Face = 'sans', weight: Weight = 500): string[] {
 	const words = text.match(/(?:[^\s\u2e80-\uffef]+|（?[\u2e80-\uffef])[，。：；、）]*\s*/g) ?? [];
 	const lines = fillLines(words, width, px, face, weight);
@@ -74,7 +78,7 @@ export function wrap(text: string, width: number, px: number, face: Face = 'sans
 	return byClause.length <= lines.length ? byClause : lines;
 }
 
-/** Breaks a name into lines of `width`, after one of `_-./:` if possible. No character is left out. */
+/** Wraps a name into lines no wider than `width`, breaking after one of `_-./:` if possible. */
 export function wrapName(name: string, width: number, px: number, face: Face = 'mono', weight: Weight = 500): string[] {
 	return fillLines(name.split(/(?<=[-_./: ])/), width, px, face, weight);
 }

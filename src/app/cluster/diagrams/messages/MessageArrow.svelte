@@ -1,4 +1,7 @@
-<!-- @component A message as an arrow: an answer is dashed, one that didn't arrive ends early. Its letter is drawn above all arrows. Takes an `Arrow`. -->
+<!--
+	@component Draws a Raft message as an arrow. Responses are dashed, and undelivered messages stop short of their
+	destination.
+-->
 <script lang="ts">
 	import { hasMissed } from '../../../../core/view/messages.ts';
 	import { straight } from '../layout/paths.ts';
@@ -77,7 +80,7 @@
 		fill: var(--kind);
 	}
 
-	/* Easier to point at. */
+	/* An invisible, wider stroke makes the arrow easier to hover over. */
 	.around {
 		stroke: transparent;
 		stroke-width: 12;

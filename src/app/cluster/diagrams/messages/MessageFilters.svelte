@@ -1,4 +1,4 @@
-<!-- @component Which messages to show: by what they're about, whether they're answers, and by machine. -->
+<!-- @component Controls that filter Raft messages by topic and by machine, and show or hide responses. -->
 <script lang="ts">
 	import { MESSAGE_TOPICS, type MessageFilter, type MessageTopic } from '../../../../core/view/messages.ts';
 	import { WORDS } from '../../../../core/view/words/words.ts';
@@ -77,7 +77,7 @@
 		background: var(--hover);
 	}
 
-	/* Struck through, so that colour isn't the only difference. */
+	/* Strike through inactive filters, so that their state isn't shown by colour alone. */
 	[aria-pressed='false'] {
 		color: var(--ink-2);
 		text-decoration: line-through;

@@ -1,4 +1,6 @@
-<!-- @component Messages between the managers, as the page shows them: as arrows or as text, with a filter above both. -->
+<!--
+	@component Shows the Raft messages between managers as a sequence diagram or as text, below the filter controls.
+-->
 <script lang="ts">
 	import { messagesTwin } from '../../../../core/view/messages-twin.ts';
 	import { ALL_MESSAGES, messagesView, type MessageFilter } from '../../../../core/view/messages.ts';
@@ -10,7 +12,7 @@
 
 	let { cluster, version, form, narrow, language, machines, onpick, onmenu }: DiagramProps = $props();
 	let chosen = $state.raw<MessageFilter | undefined>();
-	/** Line after line, heartbeats would hide everything else. */
+	/** The text view hides heartbeats by default, because they'd fill most of the table. */
 	const WITHOUT_HEARTBEATS: MessageFilter = {
 		...ALL_MESSAGES,
 		topics: new Set([...ALL_MESSAGES.topics].filter((topic) => topic !== 'heartbeats'))
@@ -50,7 +52,7 @@
 		max-height: 100%;
 	}
 
-	/* The table is longer than its place. */
+	/* Allow the table to grow taller than the panel. */
 	.text {
 		max-height: none;
 	}
