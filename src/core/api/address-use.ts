@@ -2,9 +2,9 @@ import { ipToNumber, subnetContaining, type Subnet } from '../sim/ip-address.ts'
 import type { IpamConfig, NetworkStatus } from './wire/network.ts';
 
 /**
- * How many addresses of each IPv4 subnet are taken. The first and the last one always are, and so is the gateway.
- * Source: moby daemon/libnetwork/ipams/defaultipam, allocationStatus.
- * @param taken with or without the length of the prefix
+ * Counts the used and available addresses in each IPv4 subnet. The first address, the last address and the gateway
+ * always count as used. Source: moby daemon/libnetwork/ipams/defaultipam, allocationStatus.
+ * @param taken the allocated addresses, with or without a prefix length
  */
 export function addressUse(configs: readonly IpamConfig[], taken: readonly string[]): NetworkStatus {
 	const subnets = configs.flatMap(({ Subnet = '', IPRange, Gateway = '', AuxiliaryAddresses = {} }) => {
@@ -14,7 +14,7 @@ export function addressUse(configs: readonly IpamConfig[], taken: readonly strin
 		const given = [Gateway, ...Object.values(AuxiliaryAddresses), ...taken]
 			.filter(isIpv4)
 			.map((address) => ipToNumber(address.split('/')[0]!));
-		// The default bridge doesn't always name its gateway.
+		// The default bridge doesn't always specify a gateway, so assume the first host address.
 		const gateway = Gateway === '' ? [subnet.first + 1] : [];
 		const used = [...new Set([subnet.first, subnet.last, ...gateway, ...given])];
 		const usedIn = ({ first, last }: Subnet): number => used.filter((each) => each >= first && each <= last).length;

@@ -1,9 +1,9 @@
 /**
- * What an older API version neither sends nor sees, in one place. Backends speak the newest words; here they become
- * those of the client's version and of the engine's era.
+ * The versions that a request or response is adjusted for. Backends always use the newest API version, and this file
+ * converts bodies to and from older versions.
  *
- * Sources: moby api/server/router/{swarm,image,network}/… (adjustForAPIVersion and the like), docs/api/version-history.md;
- * for 1.12 engine-api's types of June 2016.
+ * Sources: moby api/server/router/{swarm,image,network}/… (adjustForAPIVersion and similar functions),
+ * docs/api/version-history.md; for Docker 1.12, engine-api's types of June 2016.
  */
 import type { Era } from '../era/era.ts';
 import { isIn, reworded, type Dates, type Message } from '../era/rows.ts';
@@ -13,19 +13,19 @@ import { isUserDefinedNetwork } from './wire/predefined-networks.ts';
 import { isOlder, type ApiVersion } from '../era/api-version.ts';
 
 export interface Audience {
-	/** Version the request was made in. */
+	/** API version of the request. */
 	version: ApiVersion;
-	/** Header `version` of service create and update; '' for clients that do not send it. */
+	/** The `version` header of a service create or update request, or '' if the client didn't send it. */
 	clientVersion: string;
 	era: Era;
 }
 
 type Json = Record<string, unknown>;
 
-/** `since` and `until` are versions of the engine. */
+/** A version-dependent change to a request or response body. `since` and `until` are engine versions. */
 interface Adjustment extends Dates {
 	resource: Resource;
-	/** For which clients; without it, for all. */
+	/** Returns true if the adjustment applies to this client. By default, it applies to all clients. */
 	when?(audience: Audience): boolean;
 	change(body: Json, audience: Audience): void;
 }
@@ -34,7 +34,7 @@ export function adjustAnswer(resource: Resource | undefined, body: unknown, audi
 	return adjust(ANSWERS, resource, body, audience);
 }
 
-/** gRPC's codes, which were numbers until 2017. */
+/** Numeric gRPC status codes. Until 2017, error messages showed the number instead of the name. */
 const CODES: Readonly<Record<string, number>> = {
 	Unknown: 2,
 	InvalidArgument: 3,
@@ -48,7 +48,10 @@ const CODES: Readonly<Record<string, number>> = {
 	Unavailable: 14
 };
 
-/** Sources for 1.12: moby issues 27208 and 29087; swarmkit's validateEndpointSpec; moby api/server/middleware/version.go */
+/**
+ * Error messages that differ between Docker versions. Sources for 1.12: moby issues 27208 and 29087, swarmkit's
+ * validateEndpointSpec, and moby api/server/middleware/version.go.
+ */
 const ERRORS: readonly Message[] = [
 	{
 		until: '1.12.3',
@@ -67,7 +70,7 @@ const ERRORS: readonly Message[] = [
 		then: 'network-scoped aliases are only supported for user-defined networks'
 	},
 	{ since: '29', today: /^Bad parameters: you must/, then: 'You must' },
-	// Ports were published in one way only.
+	// Docker 1.12 had only one publish mode, so its message doesn't name the mode.
 	{ until: '1.12.3', today: /port published with ingress mode can't be used/, then: "ports can't be used" },
 	{
 		until: '1.12.3',
@@ -76,7 +79,7 @@ const ERRORS: readonly Message[] = [
 	}
 ];
 
-/** An error as the engine of its era words it. */
+/** Rewrites an error message to match the given Docker version. */
 export function adjustError({ kind, message }: ApiError, era: Era): ApiError {
 	return new ApiError(kind, reworded(era.id, message, ERRORS));
 }
@@ -85,7 +88,7 @@ export function adjustRequest(resource: Resource | undefined, body: unknown, aud
 	return adjust(REQUESTS, resource, body, audience);
 }
 
-/** @param body may be changed: it is a copy */
+/** Applies all matching adjustments to `body`, in place. */
 function adjust(
 	rows: readonly Adjustment[],
 	resource: Resource | undefined,
@@ -102,15 +105,18 @@ function adjust(
 
 const api = (before: ApiVersion) => (audience: Audience) => isOlder(audience.version, before);
 const apiFrom = (first: ApiVersion) => (audience: Audience) => !isOlder(audience.version, first);
-/** Service create and update go by the client's own header, which only some clients send. */
+/**
+ * Matches clients whose `version` header is older than `before`. Service create and update check this header, which
+ * only some clients send.
+ */
 const clientApi = (before: ApiVersion) => (audience: Audience) =>
 	audience.clientVersion !== '' && isOlder(audience.clientVersion, before);
 
 const REQUESTS: readonly Adjustment[] = [
 	{ resource: 'swarmInit', when: api('1.39'), change: (body) => drop(body, 'DefaultAddrPool', 'SubnetSize') },
 	{ resource: 'swarmInit', when: api('1.40'), change: (body) => drop(body, 'DataPathPort') },
-	// An engine reads only the fields it knows: what a newer client says beside them is not kept, and so does not make
-	// tasks look outdated when the client sends back what it was shown.
+	// Drop the fields that Docker 1.12 doesn't support. If we stored them, tasks would look outdated as soon as a client
+	// sent back the spec without them.
 	{ resource: 'serviceSpec', until: '1.12.3', change: firstServiceSpec },
 	{
 		resource: 'serviceSpec',
@@ -146,7 +152,7 @@ const REQUESTS: readonly Adjustment[] = [
 	}
 ];
 
-/** Go's zero time, which 1.12 printed where nothing had happened. */
+/** Go's zero time, which Docker 1.12 returns for unset timestamps. */
 const ZERO_TIME = '0001-01-01T00:00:00Z';
 
 const ANSWERS: readonly Adjustment[] = [
@@ -170,7 +176,7 @@ const ANSWERS: readonly Adjustment[] = [
 		change: (info) => drop(at(info, 'Swarm'), 'Cluster', 'NodeAddr')
 	},
 	{ resource: 'info', since: '1.12.3', change: (info) => drop(at(info, 'Swarm'), 'CACertHash') },
-	// Until 1.44, a container's ID and hostname were among its aliases.
+	// Up to API 1.44, a container's network aliases included its ID and hostname.
 	{ resource: 'container', since: '28.2', when: api('1.45'), change: allAliases },
 	{ resource: 'container', since: '29', change: leanContainer },
 	{ resource: 'container', when: api('1.48'), change: (container) => drop(container, 'ImageManifestDescriptor') },
@@ -182,9 +188,10 @@ const ANSWERS: readonly Adjustment[] = [
 	},
 	{ resource: 'containerSummary', when: api('1.52'), change: (container) => drop(container, 'Health') },
 	{ resource: 'network', since: '29', change: (network) => reorder(network, ['Containers', 'Services', 'Status']) },
-	// EnableIPv4 came with API 1.48.
+	// EnableIPv4 was added in API 1.48.
 	{ resource: 'network', until: '20.10', change: (network) => drop(network, 'EnableIPv4') },
-	// Source: engine-api of docker/docker v1.12.3, types.Volume; daemon/config.go, whose list of labels stays nil.
+	// Sources: docker/docker v1.12.3, engine-api's types.Volume and daemon/config.go (which leaves an empty label list
+	// nil).
 	{
 		resource: 'volume',
 		until: '1.12.3',
@@ -214,7 +221,7 @@ const ANSWERS: readonly Adjustment[] = [
 		when: apiFrom('1.45'),
 		change: (image) => drop(image, 'Container', 'ContainerConfig')
 	},
-	// An image without a name was given one until 1.42, and has an empty list of names from 1.43 on.
+	// Untagged images are listed as `<none>:<none>` up to API 1.42. From 1.43 on, they have an empty tag list.
 	{
 		resource: 'imageSummary',
 		when: api('1.43'),
@@ -247,7 +254,7 @@ const ANSWERS: readonly Adjustment[] = [
 		since: '29',
 		change: (version) => reorder(version, ['Components', 'GitCommit', 'GoVersion', 'KernelVersion', 'BuildTime'])
 	},
-	// From 1.50 on an image's config has what an OCI image has, and only what is set.
+	// From API 1.50 on, an image's config only includes non-empty OCI fields.
 	{ resource: 'image', when: apiFrom('1.50'), change: (image) => ociConfig(at(image, 'Config')) },
 	{
 		resource: 'info',
@@ -267,7 +274,7 @@ const ANSWERS: readonly Adjustment[] = [
 		when: apiFrom('1.42'),
 		change: (usage) => {
 			drop(usage, 'BuilderSize');
-			// A verbose response from 1.52 on has none of these lists.
+			// Only replace null: from API 1.52 on, a verbose response omits this field.
 			if (usage['BuildCache'] === null) usage['BuildCache'] = [];
 		}
 	},
@@ -278,11 +285,13 @@ const ANSWERS: readonly Adjustment[] = [
 			adjustAnswer('containerSummary', usage['Containers'] ?? at(usage, 'ContainerUsage')['Items'], audience);
 		}
 	},
-	// Generated without omitempty from 25.0 on.
+	// Since Docker 25.0, `Warnings` is present even if there are no warnings.
 	{ resource: 'serviceCreated', since: '28.2', change: (created) => void (created['Warnings'] ??= null) }
 ];
 
-/** What a container's config had besides; and empty values. Source: moby's docs/api/version-history.md, 1.50. */
+/**
+ * Removes container-only fields and empty values from an image config. Source: moby docs/api/version-history.md, 1.50.
+ */
 function ociConfig(config: Json): void {
 	drop(config, 'Hostname', 'Domainname', 'AttachStdin', 'AttachStdout', 'AttachStderr', 'Tty', 'OpenStdin');
 	drop(config, 'StdinOnce', 'Image');
@@ -296,8 +305,9 @@ function leanImage(image: Json): void {
 }
 
 /**
- * Only older clients still get the default bridge's address next to the networks, and only if the container is on it.
- * Source: moby daemon/server/router/container/inspect.go.
+ * Converts a container inspect response to Docker 29's format. The top-level address fields remain only for clients
+ * before API 1.52, and only if the container is on the default bridge. Source: moby
+ * daemon/server/router/container/inspect.go.
  */
 function leanContainer(container: Json, { version }: Audience): void {
 	const settings = at(container, 'NetworkSettings');
@@ -344,7 +354,7 @@ function firstService(service: Json, audience: Audience): void {
 	const endpoint = at(service, 'Endpoint');
 	firstPorts(endpoint);
 	firstPorts(at(endpoint, 'Spec'));
-	// How an update goes was told from 1.12.0-rc2 on.
+	// UpdateStatus was added in 1.12.0-rc2.
 	if (!audience.era.capabilities.joinTokens) return drop(service, 'UpdateStatus');
 	service['UpdateStatus'] = { StartedAt: ZERO_TIME, CompletedAt: ZERO_TIME, ...at(service, 'UpdateStatus') };
 	reorder(service['UpdateStatus'] as Json, ['State', 'StartedAt', 'CompletedAt', 'Message']);
@@ -375,7 +385,7 @@ function firstTaskSpec(template: Json): void {
 	);
 }
 
-/** Every port was published by the mesh, and nobody had to say so. */
+/** Removes `PublishMode`, because Docker 1.12 published every port through the routing mesh. */
 function firstPorts(endpoint: Json): void {
 	for (const port of (endpoint['Ports'] as Json[] | undefined) ?? []) drop(port, 'PublishMode');
 }
@@ -405,7 +415,7 @@ function firstSwarm(swarm: Json): void {
 	dropIfEmpty(spec, 'TaskDefaults');
 }
 
-/** The object at a path inside `body`; an empty one (not attached) where there is none. */
+/** Returns the nested object at `path`, or a new empty object if the path doesn't exist. */
 function at(body: Json, ...path: string[]): Json {
 	let object = body;
 	for (const key of path) {

@@ -13,7 +13,7 @@ import { taskRoutes } from './routes/tasks.ts';
 import { unmodelledRoutes } from './routes/unmodelled.ts';
 import { volumeRoutes } from './routes/volumes.ts';
 
-/** Everything an engine answers, some of it only to say that it is left out. */
+/** All API routes, including those that only return a "not simulated" error. */
 export const ROUTES: readonly Route[] = [
 	...systemRoutes,
 	...containerRoutes,

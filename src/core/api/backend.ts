@@ -15,33 +15,39 @@ import type { Swarm, SwarmInfo, SwarmInitRequest, SwarmJoinRequest, SwarmSpec } 
 import type { Task } from './wire/task.ts';
 
 /**
- * What an engine offers to the routes. Everything is asked in the newest API's words (adjust.ts translates for older
- * clients), and answered by JSON values that belong to the caller: give fresh objects, never your own state.
+ * The engine operations that the API routes call. Backends always use the newest API version; adjust.ts converts for
+ * older clients. Callers may modify the results, so return fresh objects.
  *
- * What the user did wrong is an ApiError (error.ts) with Docker's exact text. `filters` are checked for their keys by
- * the backend with `acceptFilters` (filters.ts): `Invalid filter 'foo'`.
+ * User errors are thrown as ApiError, with Docker's exact message. Backends validate filter keys with
+ * `validateFilters`.
  */
 export interface Backend {
 	readonly system: SystemBackend;
 	readonly containers: ContainerBackend;
 	readonly images: ImageBackend;
 	readonly making: ImageMakingBackend;
-	/** The networks of this engine alone; the routes put the swarm's beside them. */
+	/** This engine's local networks. The routes merge them with the swarm's networks. */
 	readonly networks: NetworkBackend;
 	readonly volumes: VolumeBackend;
-	/** engine/cluster/cluster.ts */
+	/** Implemented in engine/cluster/cluster.ts. */
 	readonly swarm: SwarmBackend;
 }
 
 export interface SystemBackend {
-	/** Without `Swarm`, which the route adds. */
+	/** Returns the system info without the `Swarm` field, which the route adds. */
 	info(): Process<Omit<system.SystemInfo, 'Swarm'>>;
 	version(): Process<system.VersionResponse>;
-	/** A stream of EventMessage as lines of JSON. Ends at `until`; without it never. Times: seconds since 1970, fractions allowed. */
-	/** @param options `isLean`: without `status`, `id` and `from` */
+	/**
+	 * Streams events as JSON lines. The stream ends at `until`, if set. Times are Unix timestamps in seconds, and may be
+	 * fractional.
+	 */
+	/** If `isLean` is true, events omit the `status`, `id` and `from` fields. */
 	events(options: { since?: number; until?: number; filters: Filters; isLean?: boolean }): Process<ApiStream>;
 	diskUsage(): Process<system.DiskUsage>;
-	/** {username, password, serveraddress}. @throws ApiError */
+	/**
+	 * Logs in to a registry. `auth` has the keys username, password and serveraddress.
+	 * @throws ApiError
+	 */
 	login(auth: Record<string, string>): Process<{ Status: string; IdentityToken: string }>;
 }
 
@@ -49,11 +55,11 @@ export interface LogOptions {
 	stdout: boolean;
 	stderr: boolean;
 	follow: boolean;
-	/** Seconds since 1970; undefined: from the beginning, to the end. */
+	/** `since` and `until` are optional time bounds, as Unix timestamps in seconds. */
 	since?: number;
 	until?: number;
 	timestamps: boolean;
-	/** Last lines; undefined: all. */
+	/** Number of lines to return from the end of the log, or undefined for all lines. */
 	tail?: number;
 	details: boolean;
 }
@@ -63,14 +69,17 @@ export interface AttachOptions {
 	stdin: boolean;
 	stdout: boolean;
 	stderr: boolean;
-	/** What was printed before, first. */
+	/** True to send the container's earlier output first. */
 	logs: boolean;
 }
 
-/** Something that will be known later: the answer's head is sent at once, its body when it comes. */
+/**
+ * A result that isn't available yet. The response headers are sent immediately, and the body follows when the result is
+ * ready.
+ */
 export interface Pending<T> {
 	result(): Process<T>;
-	/** The client has gone. */
+	/** Called when the client disconnects. */
 	cancel(): void;
 }
 
@@ -87,41 +96,43 @@ export interface ContainerBackend {
 		request: container.ContainerCreateRequest,
 		platform: string
 	): Process<container.ContainerCreateResponse>;
-	/** @returns false when it runs already (304) */
+	/** Starts a container. Returns false if it's already running (status 304). */
 	start(id: string): Process<boolean>;
-	/** @param options timeout in seconds before SIGKILL. @returns false when it is stopped already (304) */
+	/** Stops a container, with SIGKILL after `timeout` seconds. Returns false if it's already stopped (status 304). */
 	stop(id: string, options: { signal?: string; timeout?: number }): Process<boolean>;
 	restart(id: string, options: { signal?: string; timeout?: number }): Process<void>;
-	/** @param signal name or number as given; '' for SIGKILL */
+	/** @param signal the signal's name or number, or '' for SIGKILL */
 	kill(id: string, signal: string): Process<void>;
 	pause(id: string): Process<void>;
 	unpause(id: string): Process<void>;
 	rename(id: string, name: string): Process<void>;
 	update(id: string, request: container.ContainerUpdateRequest): Process<{ Warnings: string[] | null }>;
 	remove(id: string, options: { force: boolean; volumes: boolean; link: boolean }): Process<void>;
-	/** With a terminal chunks are 'raw'. */
+	/** Streams a container's logs. If the container has a TTY, the chunks are of kind 'raw'. */
 	logs(id: string, options: LogOptions): Process<ApiStream>;
 	attach(id: string, options: AttachOptions): Process<ApiStream>;
-	/** Registers at once (a container that is removed later still answers). */
+	/**
+	 * Starts waiting for the condition immediately, so the result is available even if the container is removed later.
+	 */
 	wait(
 		id: string,
 		condition: 'not-running' | 'next-exit' | 'removed'
 	): Process<Pending<container.ContainerWaitResponse>>;
-	/** @param psArgs '' for '-ef' */
+	/** @param psArgs the arguments for `ps`, or '' for the default, '-ef' */
 	top(id: string, psArgs: string): Process<container.ContainerTopResponse>;
-	/** Samples as lines of JSON, one a second; exactly one when `stream` is false. */
+	/** Streams one JSON line of statistics per second, or a single line if `stream` is false. */
 	stats(id: string, options: { stream: boolean; oneShot: boolean }): Process<ApiStream>;
 	changes(id: string): Process<container.FilesystemChange[]>;
-	/** Of a path in the container, links not followed. */
+	/** Returns information about a path in the container, without following symlinks. */
 	archiveStat(id: string, path: string): Process<container.PathStat>;
-	/** A tar archive as a text stream (sim/stream.ts). */
+	/** Reads a path in the container as a tar archive, encoded as a string (see sim/stream.ts). */
 	readArchive(id: string, path: string): Process<{ stat: container.PathStat; archive: string }>;
 	writeArchive(id: string, path: string, archive: string, options: { noOverwriteDirNonDir: boolean }): Process<void>;
 	resize(id: string, size: { height: number; width: number }): Process<void>;
 	prune(filters: Filters): Process<container.ContainerPruneResponse>;
 	/** @returns the exec's ID */
 	execCreate(id: string, request: container.ExecCreateRequest): Process<string>;
-	/** @returns its streams, or undefined when it was started detached */
+	/** Starts an exec instance and returns its stream, or undefined if it's detached. */
 	execStart(execId: string, request: container.ExecStartRequest): Process<ApiStream | undefined>;
 	execInspect(execId: string): Process<container.ExecInspect>;
 	execResize(execId: string, size: { height: number; width: number }): Process<void>;
@@ -131,21 +142,22 @@ export interface ImageListOptions {
 	all: boolean;
 	digests: boolean;
 	filters: Filters;
-	/** With the platforms of each image, if the store keeps them apart. */
+	/** True to list each image's platform manifests, if the image store supports them. */
 	manifests?: boolean;
 }
 
 export interface ImageBackend {
 	list(options: ImageListOptions): Process<image.ImageSummary[]>;
-	/** @param platform as JSON, '' for any */
+	/** @param platform a JSON-encoded platform, or '' for any platform */
 	inspect(name: string, platform: string): Process<image.ImageInspect>;
 	history(name: string, platform: string): Process<image.ImageHistoryItem[]>;
 	/**
-	 * Lines of JsonMessage. What goes wrong before the first line is an ApiError, later an `error` line.
-	 * @param reference as the client sent it; tag '' for all tags
+	 * Pulls an image and streams the progress as JsonMessage lines. Failures throw an ApiError before the stream starts,
+	 * and produce an `error` line afterwards.
+	 * @param tag the tag to pull, or '' for all tags
 	 */
 	pull(reference: string, tag: string, registryAuth: string, platform: string): Process<ApiStream>;
-	/** Lines of JsonMessage; tag '' for all tags. */
+	/** Pushes an image and streams the progress as JsonMessage lines. An empty `tag` pushes all tags. */
 	push(name: string, tag: string, registryAuth: string, platform: string): Process<ApiStream>;
 	tag(name: string, repository: string, tag: string): Process<void>;
 	remove(
@@ -154,38 +166,47 @@ export interface ImageBackend {
 	): Process<image.ImageDeleteItem[]>;
 	prune(filters: Filters): Process<image.ImagePruneResponse>;
 	pruneBuildCache(all: boolean, filters: Filters): Process<BuildPruneResponse>;
-	/** Asks the registry. */
+	/** Fetches an image's descriptor and platforms from its registry. */
 	distribution(name: string, registryAuth: string): Process<image.DistributionInspect>;
 }
 
-/** Images that are made of containers and archives; archives are text streams (sim/stream.ts). */
+/** Builds, commits, imports and exports images. Archives are encoded as strings (see sim/stream.ts). */
 export interface ImageMakingBackend {
-	/** @param archive the build context. @returns lines of BuildMessage */
+	/** Builds an image from the build context in `archive`, and streams BuildMessage lines. */
 	build(archive: string, options: BuildOptions): Process<ApiStream>;
 	/** @returns the image's ID */
 	commit(container: string, work: image.ImageWork & { author: string; pause: boolean }): Process<string>;
 	export(container: string): Process<string>;
-	/** @param source '-' for the archive that is sent. @returns lines of JsonMessage */
+	/**
+	 * Imports a filesystem as an image, and streams JsonMessage lines.
+	 * @param source a URL, or '-' to use `archive`
+	 */
 	import(source: string, archive: string, work: image.ImageWork & { platform: string }): Process<ApiStream>;
-	/** @param platform as JSON, '' for any */
+	/** @param platform a JSON-encoded platform, or '' for any platform */
 	save(names: readonly string[], platform: string): Process<string>;
-	/** @returns lines of JsonMessage */
+	/** Loads images from an archive, and streams the progress as JsonMessage lines. */
 	load(archive: string, isQuiet: boolean, platform: string): Process<ApiStream>;
 }
 
 export interface NetworkBackend {
-	/** Filters are applied by the route, after the swarm's networks were put beside these. */
+	/** Lists this engine's networks. The route adds the swarm's networks and applies the filters. */
 	list(): Process<network.Network[]>;
 	/**
-	 * Networks on this engine that `term` may mean, best first: full ID, name, ID prefix. Overlay networks with tasks
-	 * on this engine are among them (with Containers and Peers). Empty when there is none: the route says so.
+	 * Returns this engine's networks that match `term` by full ID, name or ID prefix, in that order. Includes overlay
+	 * networks that have tasks on this engine.
 	 */
 	find(term: string): Process<network.Network[]>;
-	/** Services that engines on an overlay of this engine tell of, for `?verbose=true`. @param id full ID */
+	/**
+	 * Returns the services on an overlay network, for `?verbose=true`.
+	 * @param id the network's full ID
+	 */
 	services(id: string): Process<Record<string, network.NetworkService>>;
-	/** Called for local scope only. @throws ApiError `could not find plugin foo in v1 plugin registry…`, `network with name x already exists` … */
+	/**
+	 * Creates a network with local scope.
+	 * @throws ApiError if, for example, the driver is unknown or the name is taken
+	 */
 	create(request: network.NetworkCreateRequest): Process<network.NetworkCreateResponse>;
-	/** @param id full ID of a network of `list` */
+	/** @param id the network's full ID */
 	remove(id: string): Process<void>;
 	connect(id: string, container: string, endpoint: Partial<network.EndpointSettings> | undefined): Process<void>;
 	disconnect(id: string, container: string, force: boolean): Process<void>;
@@ -208,10 +229,13 @@ export interface ServiceUpdateOptions {
 	queryRegistry: boolean;
 }
 
-/** moby daemon/cluster: what stands between the API and SwarmKit's manager. */
+/** Connects the API routes to SwarmKit, like moby's daemon/cluster. */
 export interface SwarmBackend {
 	info(): Process<SwarmInfo>;
-	/** 'inactive', 'active/worker', 'active/manager', 'pending', 'error', 'locked': header of /_ping. */
+	/**
+	 * Returns the `Swarm` header for /_ping: 'inactive', 'active/worker', 'active/manager', 'pending', 'error' or
+	 * 'locked'.
+	 */
 	status(): Process<string>;
 	/** @returns the node's ID */
 	init(request: SwarmInitRequest): Process<string>;
@@ -239,7 +263,7 @@ export interface SwarmBackend {
 	): Process<ServiceCreateResponse>;
 	updateService(id: string, spec: ServiceSpec, options: ServiceUpdateOptions): Process<ServiceUpdateResponse>;
 	removeService(id: string): Process<void>;
-	/** Of services, or of tasks. */
+	/** Streams the logs of the selected services and tasks. */
 	logs(selector: { services: string[]; tasks: string[] }, options: LogOptions): Process<ApiStream>;
 
 	tasks(filters: Filters): Process<Task[]>;
@@ -256,18 +280,21 @@ export interface SwarmBackend {
 	updateConfig(id: string, version: number, spec: ConfigSpec): Process<void>;
 	removeConfig(id: string): Process<void>;
 
-	/** Cluster (CSI) volumes; the routes put the engine's own beside them. */
+	/** Lists the cluster (CSI) volumes. The routes merge them with the engine's local volumes. */
 	volumes(): Process<volume.Volume[]>;
 	volume(id: string): Process<volume.Volume>;
 	createVolume(request: volume.VolumeCreateRequest): Process<volume.Volume>;
 	updateVolume(id: string, version: number, request: volume.VolumeUpdateRequest): Process<void>;
 	removeVolume(id: string, force: boolean): Process<void>;
 
-	/** Networks of the swarm as the manager knows them; [] on a node that is no manager. */
+	/** Lists the swarm's networks. Returns an empty list if this node isn't a manager. */
 	networks(): Process<network.Network[]>;
-	/** Full ID, exact name, ID prefix. */
+	/** Finds a network by full ID, exact name or ID prefix. */
 	network(id: string): Process<network.Network>;
-	/** What the swarm has given to services, tasks and nodes on a network; undefined where this node can't tell. */
+	/**
+	 * Returns the addresses allocated to services, tasks and nodes on a network, or undefined if this node can't look
+	 * them up.
+	 */
 	addressesOn(networkId: string): Process<string[] | undefined>;
 	createNetwork(request: network.NetworkCreateRequest): Process<string>;
 	removeNetwork(id: string): Process<void>;

@@ -2,16 +2,16 @@ import { park, WaitQueue, type Process } from '../sim/process.ts';
 import type { ApiStream, StreamChunk } from './wire/http.ts';
 
 export interface ChunkStreamOptions {
-	/** Default: no. */
+	/** True if the stream is attached to a TTY. Defaults to false. */
 	isTerminal?: boolean;
-	/** Receives what the client writes (hijacked streams). Default: thrown away. */
+	/** Receives the client's input on a hijacked connection. By default, input is discarded. */
 	onWrite?: (text: string) => Process<void>;
 	onCloseWrite?: () => void;
-	/** The client has gone: stop producing. */
+	/** Called when the client closes the stream, so that the producer can stop. */
 	onClose?: () => void;
 }
 
-/** The engine's end of an ApiStream: push chunks in, the client reads them out. */
+/** A buffered ApiStream. The engine pushes chunks, and the client reads them. */
 export class ChunkStream implements ApiStream {
 	private readonly chunks: StreamChunk[] = [];
 	private readonly changed = new WaitQueue();
@@ -24,7 +24,7 @@ export class ChunkStream implements ApiStream {
 		return this.options.isTerminal ?? false;
 	}
 
-	/** Chunks the client has not read yet. */
+	/** Number of chunks that the client hasn't read yet. */
 	get backlog(): number {
 		return this.chunks.length;
 	}
@@ -33,7 +33,7 @@ export class ChunkStream implements ApiStream {
 		return this.closed;
 	}
 
-	/** @returns false when the client has gone */
+	/** Appends a chunk. Returns false if the client has closed the stream. */
 	push(kind: StreamChunk['kind'], text: string): boolean {
 		if (this.closed) return false;
 		if (text !== '' && !this.ended) {
@@ -47,12 +47,12 @@ export class ChunkStream implements ApiStream {
 		return this.push('raw', JSON.stringify(value) + '\n');
 	}
 
-	/** Waits until the client has read all but `atMost` chunks, or has gone. For producers that must not run ahead. */
+	/** Provides backpressure: waits until at most `atMost` chunks are unread, or the client closes the stream. */
 	*drain(atMost = 0): Process<void> {
 		while (this.chunks.length > atMost && !this.closed) yield* park(this.changed);
 	}
 
-	/** No more will come. */
+	/** Ends the stream. The client can still read the buffered chunks. */
 	end(): void {
 		this.ended = true;
 		this.changed.notifyAll();

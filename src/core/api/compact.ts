@@ -1,17 +1,17 @@
 type Loose<T> = { [K in keyof T]: T[K] | undefined };
 
-/** The same object without the keys that are undefined: what Go's `omitempty` leaves out. Keeps the order of keys. */
+/** Copies an object without its undefined properties, preserving the key order. Used to imitate Go's `omitempty`. */
 export function compact<T extends object>(object: Loose<T>): T {
 	const result: Record<string, unknown> = {};
 	for (const key in object) if (object[key] !== undefined) result[key] = object[key];
 	return result as T;
 }
 
-/** A copy that shares nothing, as if it had gone over the wire: undefined keys are dropped. */
+/** Deep-copies a value. Like a JSON round trip, this drops undefined properties. */
 export function copyJson<T>(value: T): T {
 	if (value === null || typeof value !== 'object') return value;
 	if (Array.isArray(value)) return value.map(copyJson) as T;
-	// Every answer of every engine comes through here, so it saves what it can.
+	// This is a hot path for all API responses, so avoid recursive calls for primitives.
 	const result: Record<string, unknown> = {};
 	for (const key in value) {
 		const item: unknown = value[key];
@@ -20,7 +20,7 @@ export function copyJson<T>(value: T): T {
 	return result as T;
 }
 
-/** Go's zero values are left out of its JSON. */
+/** Converts zero to undefined, to imitate Go's `omitempty`. */
 export const nonZero = (value: number | undefined): number | undefined => (value ? value : undefined);
 export const nonEmpty = (value: string | undefined): string | undefined => (value ? value : undefined);
 export const listOrNone = <T>(list: readonly T[] | null | undefined): T[] | undefined =>
@@ -29,14 +29,14 @@ export const mapOrNone = (
 	map: Readonly<Record<string, string>> | null | undefined
 ): Record<string, string> | undefined => (map && Object.keys(map).length > 0 ? sortKeys(map) : undefined);
 
-/** Go prints maps sorted by key. */
+/** Copies a map with its keys sorted, because Go serialises maps in key order. */
 export function sortKeys<T>(map: Readonly<Record<string, T>>): Record<string, T> {
 	const result: Record<string, T> = {};
 	for (const key of Object.keys(map).sort(compareBytes)) result[key] = map[key]!;
 	return result;
 }
 
-/** Go compares strings by their bytes; for the text of names and IDs code points are the same. */
+/** Compares strings by code unit. For ASCII names and IDs, this matches Go's byte order. */
 export function compareBytes(a: string, b: string): number {
 	return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -1,7 +1,4 @@
-/**
- * What the user did wrong, as Docker says it. The router makes `{"message": …}` of it; the status follows from the kind.
- * Kinds are moby's errdefs.
- */
+/** The error categories of moby's errdefs package. The category determines the HTTP status. */
 export type ApiErrorKind =
 	| 'notModified'
 	| 'invalid'

@@ -3,8 +3,8 @@ import { ApiError } from './error.ts';
 import type { Filters } from './wire/filters.ts';
 
 /**
- * Refuses keys that the list does not know.
- * Source of the wordings: a real Docker 20.10.24; moby 28 api/types/filters/errors.go.
+ * Throws an ApiError if a filter key isn't in `accepted`. Sources of the message: a real Docker 20.10.24; moby 28
+ * api/types/filters/errors.go.
  */
 export function acceptFilters(era: Era, filters: Filters, accepted: readonly string[]): void {
 	const word = era.capabilities.lowerCaseErrors ? 'invalid' : 'Invalid';
@@ -14,10 +14,10 @@ export function acceptFilters(era: Era, filters: Filters, accepted: readonly str
 }
 
 /**
- * A filter that is true or false; undefined when it is not asked for.
- * @param isStrict 1 and 0 are no answers
+ * Returns the value of a boolean filter, or undefined if it isn't set. Sources: moby v20.10.24
+ * daemon/images/image_prune.go; v28.2.2 api/types/filters/parse.go, GetBoolOrDefault.
+ * @param isStrict true to accept only 'true' and 'false', not '1' and '0'
  * @throws ApiError (400)
- * Source: moby v20.10.24 daemon/images/image_prune.go; v28.2.2 api/types/filters/parse.go, GetBoolOrDefault.
  */
 export function truthOf(era: Era, filters: Filters, key: string, isStrict = false): boolean | undefined {
 	const given = filters[key] ?? [];
@@ -29,19 +29,19 @@ export function truthOf(era: Era, filters: Filters, key: string, isStrict = fals
 	throw new ApiError('invalid', `${word} filter '${key}=[${given.join(' ')}]'`);
 }
 
-/** Whether one of the wanted values is exactly `value`; true when the key is not asked for. */
+/** Returns true if the filter `key` is unset, or one of its values equals `value`. */
 export function matchExact(filters: Filters, key: string, value: string): boolean {
 	const wanted = filters[key];
 	return wanted === undefined || wanted.length === 0 || wanted.includes(value);
 }
 
-/** Whether one of the wanted values is a part of `value` at its beginning. */
+/** Returns true if the filter `key` is unset, or one of its values is a prefix of `value`. */
 export function matchPrefix(filters: Filters, key: string, value: string): boolean {
 	const wanted = filters[key];
 	return wanted === undefined || wanted.length === 0 || wanted.some((prefix) => value.startsWith(prefix));
 }
 
-/** All wanted `label` filters hold: 'key' is there, 'key=value' is equal. */
+/** Returns true if `labels` matches every label filter. A filter has the form 'name' or 'name=value'. */
 export function matchLabels(filters: Filters, key: string, labels: Readonly<Record<string, string>>): boolean {
 	for (const wanted of filters[key] ?? []) {
 		const at = wanted.indexOf('=');

@@ -1,14 +1,13 @@
 import type { ApiRequest, ApiResponse } from './wire/http.ts';
 
-/** Hears an answer before it leaves the engine, and gives it on: the same, or one whose stream it listens to. */
+/** Observes a response before it's sent. Returns the same response, or a copy with a wrapped stream. */
 export type Listener = (request: ApiRequest, response: ApiResponse, apiVersion: string) => ApiResponse;
 
 let listener: Listener | undefined;
 
 /**
- * From now on every answer of every engine is heard. Nobody listens but the tests, which hold all answers against
- * Docker's description: they make engines in too many ways to hand each of them a listener.
- * @returns who has listened so far
+ * Sets a hook that sees every API response, and returns the previous hook. Tests use it to validate responses against
+ * Docker's API specification. It's global because tests create engines in many different ways.
  */
 export function overhear(by: Listener | undefined): Listener | undefined {
 	const before = listener;
@@ -16,7 +15,10 @@ export function overhear(by: Listener | undefined): Listener | undefined {
 	return before;
 }
 
-/** @param apiVersion the engine's own */
+/**
+ * Passes a response through the hook, if one is set.
+ * @param apiVersion the engine's API version
+ */
 export function heard(request: ApiRequest, response: ApiResponse, apiVersion: string): ApiResponse {
 	return listener ? listener(request, response, apiVersion) : response;
 }

@@ -4,7 +4,7 @@ import { compareBytes } from './compact.ts';
 import { ApiError } from './error.ts';
 import type { Filters } from './wire/filters.ts';
 
-/** The part of an address behind '?'. */
+/** A parsed URL query string. */
 export class Query {
 	private readonly values = new Map<string, string[]>();
 
@@ -41,7 +41,10 @@ export class Query {
 		return !['', '0', 'no', 'false', 'none'].includes(this.get(key).trim().toLowerCase());
 	}
 
-	/** A switch that is read as strconv.ParseBool reads it. @throws ApiError */
+	/**
+	 * Parses a boolean parameter like Go's strconv.ParseBool.
+	 * @throws ApiError
+	 */
 	strictFlag(key: string, isExplained = false): boolean {
 		const text = this.get(key);
 		if (text === '') return false;
@@ -52,7 +55,10 @@ export class Query {
 		return /^[1tT]/.test(text);
 	}
 
-	/** @throws ApiError as Go's strconv words it */
+	/**
+	 * Parses an integer parameter, or returns undefined if it's missing.
+	 * @throws ApiError with the message of Go's strconv.Atoi
+	 */
 	integer(key: string): number | undefined {
 		const text = this.get(key);
 		if (text === '') return undefined;
@@ -63,21 +69,21 @@ export class Query {
 	}
 
 	/**
-	 * Version of the object that an update starts from.
-	 * @throws ApiError `invalid service version 'x': …`
+	 * Parses the `version` parameter, which is the object version that an update is based on.
+	 * @throws ApiError if it isn't a number
 	 */
 	version(kind: string): number {
 		const text = this.get('version');
 		if (/^\d+$/.test(text)) return Number(text);
-		// Of these the engine does not say what it was given.
+		// For secrets and configs, Docker's message doesn't include the invalid value.
 		if (kind === 'secret' || kind === 'config') throw new ApiError('invalid', `invalid ${kind} version`);
 		const why = `strconv.ParseUint: parsing "${text}": invalid syntax`;
 		throw new ApiError('invalid', `invalid ${kind} version '${text}': ${why}`);
 	}
 
 	/**
-	 * Seconds since 1970, with a fraction.
-	 * Source: moby api/types/time/timestamp.go, ParseTimestamps ("<seconds>.<nanoseconds>").
+	 * Parses a Unix timestamp of the form "<seconds>.<nanoseconds>". Source: moby api/types/time/timestamp.go,
+	 * ParseTimestamps.
 	 */
 	seconds(key: string): number | undefined {
 		const text = this.get(key);
@@ -89,8 +95,9 @@ export class Query {
 	}
 
 	/**
-	 * @param kind of the error: engines up to 20.10 call it their own on most routes
-	 * @throws ApiError when it is no JSON of one of the two forms (wire/filters.ts)
+	 * Parses the JSON in the `filters` parameter (see wire/filters.ts).
+	 * @param kind the error kind for invalid filters in Docker 20.10 and older, where it depends on the route
+	 * @throws ApiError
 	 */
 	filters(kind: 'invalid' | 'system' = 'system'): Filters {
 		const text = this.get('filters');

@@ -2,10 +2,10 @@ import type { Scope } from '../sim/scope.ts';
 import { ChunkStream } from './chunk-stream.ts';
 import type { ApiStream } from './wire/http.ts';
 
-/** Chunks that may wait between an engine and its client. */
+/** Maximum number of chunks buffered between the engine and its client. */
 const BACKLOG = 16;
 
-/** A stream carried by a process of the daemon, so that it ends when the daemon does. */
+/** Forwards a stream through a process in the daemon's scope, so that the stream ends when the daemon stops. */
 export function relay(scope: Scope, inner: ApiStream): ApiStream {
 	const outer = new ChunkStream({
 		onWrite: (text) => inner.write(text),

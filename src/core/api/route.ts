@@ -6,36 +6,42 @@ import type { Query } from './query.ts';
 import { isOlder, type ApiVersion } from '../era/api-version.ts';
 import type { ApiRequest, ApiResponse, ApiStream } from './wire/http.ts';
 
-/** One call as a handler sees it. */
+/** The parsed request that is passed to a route handler. */
 export interface Call {
 	readonly backend: Backend;
 	readonly era: Era;
-	/** Version the client speaks: of the path, else the engine's own. */
+	/** The API version in the request path. Defaults to the engine's API version. */
 	readonly version: ApiVersion;
-	/** Parts of the path, decoded. */
+	/** URL-decoded path parameters. */
 	readonly params: Readonly<Record<string, string>>;
 	readonly query: Query;
-	/** A header of the request, '' when it is absent; names in any case. */
+	/** Returns a request header, or '' if it's absent. The name is case-insensitive. */
 	header(name: string): string;
-	/** JSON body, in the newest API's words. @throws ApiError when there is none */
+	/**
+	 * Returns the decoded JSON body, adjusted for the request's API version.
+	 * @throws ApiError if the body is missing or invalid
+	 */
 	json<T>(): T;
-	/** A body that is no JSON; '' when there is none. */
+	/** Returns the raw request body, or '' if there is none. */
 	text(): string;
 }
 
 export interface Route {
 	method: ApiRequest['method'];
-	/** After the version: '/services/:id/update'; ':name*' takes slashes too. */
+	/**
+	 * Path pattern without the version prefix, such as '/services/:id/update'. A parameter like ':name*' also matches
+	 * slashes.
+	 */
 	path: string;
-	/** Engines whose own API version is at least this have it. */
+	/** The engine API version that added this route. */
 	since?: ApiVersion;
-	/** Engines whose own API version is older than this have it. */
+	/** The engine API version that removed this route. */
 	until?: ApiVersion;
-	/** Docker has it, no engine here does it: it answers 501. */
+	/** True if the route exists in Docker but isn't simulated. It responds with status 501. */
 	leftOut?: true;
-	/** What the answer's body is, for adjust.ts; a list of them is adjusted one by one. */
+	/** Resource type of the response body, which selects the version adjustments in adjust.ts. */
 	answers?: Resource;
-	/** What the request's body is, for adjust.ts. */
+	/** Resource type of the request body, which selects the version adjustments in adjust.ts. */
 	takes?: Resource;
 	/** The Go struct that the body is read into. */
 	body?: BodyName;
@@ -64,7 +70,7 @@ export function json(status: number, body: unknown): ApiResponse {
 	return { status, headers: { 'Content-Type': 'application/json' }, body };
 }
 
-/** 200 without a body, as swarm join, node update … answer. */
+/** Creates a response without a body. */
 export function empty(status = 200): ApiResponse {
 	return { status, headers: {} };
 }
@@ -73,7 +79,7 @@ export function streaming(stream: ApiStream, headers: Record<string, string> = {
 	return { status: 200, headers, stream };
 }
 
-/** What containers printed. */
+/** Creates a response that streams container logs. */
 export function printed(stream: ApiStream, call: Pick<Call, 'era' | 'version'>): ApiResponse {
 	return streaming(
 		stream,
@@ -81,7 +87,7 @@ export function printed(stream: ApiStream, call: Pick<Call, 'era' | 'version'>):
 	);
 }
 
-/** The connection stops being HTTP: attach and exec. */
+/** Creates a response that upgrades the connection to a raw stream, for attach and exec. */
 export function hijacked(stream: ApiStream, { version }: Pick<Call, 'version'>): ApiResponse {
 	return {
 		status: 101,
@@ -91,7 +97,7 @@ export function hijacked(stream: ApiStream, { version }: Pick<Call, 'version'>):
 }
 
 /**
- * From API 1.42 on the type tells whether there are frames to be taken apart.
+ * Returns the content type for container output. From API 1.42 on, it indicates whether the stream is multiplexed.
  *
  * Source: moby daemon/server/router/container/{container_routes,exec}.go, router/swarm/helpers.go.
  */

@@ -26,25 +26,32 @@ export interface ApiOptions {
 	readonly backend: Backend;
 	readonly era: Era;
 	readonly sim: Sim;
-	/** Machine of this engine, for the trace. */
+	/** Name of the engine's machine, used in trace events. */
 	readonly where: string;
-	/** The daemon's: requests under way end with it, as connections do. Without it they run in the client's process. */
+	/**
+	 * The daemon's scope. Pending requests are aborted when it ends. If omitted, requests run in the client's process.
+	 */
 	readonly scope?: Scope;
-	/** Has all routes (all-routes.ts), and what the backend needs for them. */
+	/** The lazy module with the complete route table (all-routes.ts) and the backend code for those routes. */
 	readonly all: Pick<Late<{ ROUTES: readonly Route[] }>, 'load'>;
 }
 
-/** Status 0: no answer. Without a body nobody listens; with one it is the client's whole error text. */
+/** Returned when the daemon isn't running. Status 0 means that no HTTP response arrived. */
 const NOBODY_LISTENS: ApiResponse = { status: 0, headers: {} };
 
-/** The daemon went away before it answered. */
+/**
+ * Creates the result for a request that was aborted because the daemon stopped. The body is the client's complete error
+ * message.
+ */
 function connectionClosed({ method, path }: ApiRequest): ApiResponse {
 	const verb = method[0]! + method.slice(1).toLowerCase();
 	const url = `http://%2Fvar%2Frun%2Fdocker.sock${path}`;
 	return { status: 0, headers: {}, body: `error during connect: ${verb} "${url}": EOF` };
 }
 
-/** These answer without waiting for the others. No other route has one of their paths. */
+/**
+ * Routes that are available without loading the lazy route table. Their paths must not overlap with any other route.
+ */
 const FIRST_ROUTES: readonly Route[] = [
 	...systemRoutes,
 	...swarmRoutes,
@@ -58,7 +65,7 @@ interface CompiledRoute extends Route {
 	names: string[];
 }
 
-/** An engine's API as its unix socket offers it. */
+/** Creates the request handler for an engine's Unix socket. */
 export function createApi(options: ApiOptions): ApiHandler {
 	const { era, sim, scope, where } = options;
 	const compiled = (routes: readonly Route[]): CompiledRoute[] =>
@@ -82,7 +89,7 @@ export function createApi(options: ApiOptions): ApiHandler {
 		if (isTraced) {
 			const { method } = request;
 			sim.trace.emit({ type: 'api.response', where, id, status: response.status, method, path: request.path });
-			// Clients look for what isn't there all the time, and they go on without an image's digest.
+			// Don't record 404s and failed digest lookups as errors, because clients expect them and carry on.
 			if (response.status >= 400 && response.status !== 404 && !path.includes('/distribution/'))
 				sim.trace.error(where, (response.body as { message?: string } | undefined)?.message ?? '');
 		}
@@ -106,7 +113,7 @@ export function createApi(options: ApiOptions): ApiHandler {
 		try {
 			return yield* answered.wait();
 		} finally {
-			// The client went away first.
+			// Cancel the request if the client was interrupted before the response.
 			if (!proc.isOver) proc.kill('SIGKILL');
 		}
 	};
@@ -135,10 +142,10 @@ function* handle(
 	const { era, backend } = options;
 	const headers = commonHeaders(era);
 	const { version, isAsked, path, query } = parsePath(era, request.path);
-	// There is a route for this method of every path (moby api/server/router/system/system.go).
+	// Docker accepts OPTIONS on every path (moby api/server/router/system/system.go).
 	if ((request.method as string) === 'OPTIONS') return { status: 200, headers };
 	const found = yield* find(request.method, path);
-	// Nothing that the daemon puts around its routes is around the page that is not there.
+	// Docker's middleware doesn't run for unknown paths, so omit the common headers.
 	if (!found) return failure(request, new ApiError('notFound', 'page not found'), {});
 	// Before API 1.24 errors were plain text (moby api/server/errorhandler.go).
 	const isPlain = isAsked && isOlder(version, '1.24');
@@ -184,12 +191,12 @@ function failure(
 	if (kind === 'notModified') return { status, headers };
 	const type = isPlain ? 'text/plain; charset=utf-8' : 'application/json';
 	const answer = { status, headers: { ...headers, 'Content-Type': type } };
-	// Who asks for a head alone gets no words.
+	// Responses to HEAD requests have no body.
 	if (method === 'HEAD') return answer;
 	return { ...answer, body: isPlain ? `${message}\n` : { message } };
 }
 
-/** Every answer has them. */
+/** Returns the headers that the daemon adds to the responses of all routes. */
 function commonHeaders(era: Era): Record<string, string> {
 	const server = { Server: `Docker/${era.engine.version} (${era.engine.os})` };
 	if (!era.capabilities.versionHeaders) return server;
@@ -204,7 +211,7 @@ function headerOf(request: ApiRequest, name: string): string {
 
 interface Address {
 	version: string;
-	/** The version is the path's own. */
+	/** True if the path had a version prefix. */
 	isAsked: boolean;
 	path: string;
 	query: string;
@@ -220,10 +227,10 @@ function parsePath(era: Era, full: string): Address {
 		: { version: era.engine.apiVersion, isAsked: false, path, query };
 }
 
-/** Source: moby api/server/middleware/version.go of each era. */
+/** Throws if the engine doesn't support the API version. Source: moby api/server/middleware/version.go. */
 function checkVersion(era: Era, version: string): void {
 	const { apiVersion, minApiVersion } = era.engine;
-	// Before engines said so themselves the oldest was 1.12.
+	// Engines that don't report a minimum API version accept 1.12 and newer.
 	const oldest = minApiVersion || '1.12';
 	if (isOlder(version, oldest)) {
 		throw new ApiError(

@@ -1,18 +1,18 @@
 import { goStruct, goType } from './go-names.ts';
 import { SHAPES, type BodyName } from './shapes.ts';
 
-/** A body that is no value of the Go type that the engine reads it into. */
+/** Thrown when a request body doesn't match the Go type that it's decoded into. */
 export class DecodeError extends Error {
 	override name = 'DecodeError';
 }
 
 type Json = Record<string, unknown>;
 
-/** Where a value stands: the struct whose field holds it, and its whole path. */
+/** The location of a value in the request body, for error messages. */
 interface Place {
 	struct: string;
 	path: string;
-	/** A value of the field's map: its type is its own, not the field's. */
+	/** True for a map element. Errors then name the element's type instead of the field's type. */
 	isInner?: true;
 }
 
@@ -24,10 +24,8 @@ const RANGES: Readonly<Record<string, readonly [number, number]>> = {
 };
 
 /**
- * What Go's encoding/json makes of a body: fields in any case, null where nothing is, and an error for a value of another
- * type. Fields that nobody knows stay; nobody reads them.
- * Source of the wordings and of what is taken: what a real Docker 20.10.24 answers.
- * @param value may be changed: it is a copy
+ * Decodes a request body in place, like Go's encoding/json: field names are case-insensitive, and values of the wrong
+ * type are rejected. Unknown fields are kept. Source: responses of a real Docker 20.10.24.
  * @throws DecodeError
  */
 export function decodeBody(value: unknown, name: BodyName): unknown {
@@ -55,7 +53,7 @@ function struct(value: unknown, name: string, place: Place): Json {
 	return value;
 }
 
-/** @returns undefined for a null that leaves the zero value */
+/** Decodes a value as the given Go type. Returns undefined if the value is null and the type can't be nil. */
 function decode(value: unknown, type: string, place: Place): unknown {
 	if (value === null) return /^[[m*s]/.test(type) && type !== 'string' ? null : undefined;
 	if (type === '!string') return decode(value, 'string', place);
@@ -70,14 +68,14 @@ function decode(value: unknown, type: string, place: Place): unknown {
 		const inner = type.slice('map[string]'.length);
 		for (const key of Object.keys(value)) {
 			const decoded = decode(value[key], inner, { ...place, isInner: true });
-			// Only a pointer may be nothing; a struct{} is not one.
+			// Keep null only for pointers. `*Empty` stands for Go's struct{}, which can't be nil.
 			value[key] = decoded === null && inner.startsWith('*') && inner !== '*Empty' ? null : (decoded ?? zeroOf(inner));
 		}
 		return value;
 	}
 	if (type === 'strslice') {
 		if (Array.isArray(value)) {
-			// What is no list of texts is tried as one text.
+			// If the value isn't a string array, Docker tries to decode it as a string, so the error names that type.
 			if (value.some((item) => typeof item !== 'string' && item !== null)) throw mismatch(value, place, 'string');
 			return decode(value, '[]string', place);
 		}
@@ -99,7 +97,7 @@ function decode(value: unknown, type: string, place: Place): unknown {
 	return value;
 }
 
-/** Go keeps bytes as base64. The place of the first wrong one is told. */
+/** Validates a base64-encoded []byte. Like Go, reports the offset of the first invalid byte. */
 function bytes(value: unknown, place: Place): string {
 	if (typeof value !== 'string') throw mismatch(value, place, '[]uint8');
 	const text = value.replace(/[\r\n]/g, '');
@@ -110,7 +108,7 @@ function bytes(value: unknown, place: Place): string {
 	throw new DecodeError(`illegal base64 data at input byte ${at}`);
 }
 
-/** null in a list or map of Go's is its zero value. */
+/** Returns the zero value of a Go type, which replaces null in slices and maps. */
 function zeroOf(type: string): unknown {
 	if (type === 'string') return '';
 	if (type === 'bool') return false;

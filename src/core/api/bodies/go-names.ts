@@ -1,6 +1,6 @@
 /**
- * What Go calls the structs of shapes.ts, where that is not `swarm.` and the name there.
- * Source: the refusals of a real Docker 20.10.24.
+ * Go's qualified names for the structs in shapes.ts. Unlisted structs are in package `swarm`. Source: error messages of
+ * a real Docker 20.10.24.
  */
 const STRUCTS: Readonly<Record<string, string>> = {
 	ContainerConfigWrapper: 'runconfig.ContainerConfigWrapper',
@@ -29,7 +29,7 @@ const STRUCTS: Readonly<Record<string, string>> = {
 	Empty: 'struct {}'
 };
 
-/** Fields whose type has a name of its own in Go. */
+/** The Go types that error messages show for these fields, instead of the types in shapes.ts. */
 const FIELDS: Readonly<Record<string, string>> = {
 	'HostConfig.PortBindings': 'nat.PortMap',
 	'ContainerConfigWrapper.ExposedPorts': 'nat.PortSet',
@@ -49,17 +49,20 @@ const FIELDS: Readonly<Record<string, string>> = {
 	'Mount.Type': 'mount.Type'
 };
 
-/** The type of a value as Go's errors name it. @param place of the field: 'Mount.Type'; '' for a whole body */
+/**
+ * Returns a type's name as it appears in Go's error messages.
+ * @param place the qualified field name, such as 'Mount.Type', or '' for the whole body
+ */
 export function goType(type: string, place: string): string {
 	const parts = /^((?:\[\]|map\[string\])*)[*!]?([A-Z]\w*)$/.exec(type.replace(/^!/, ''));
-	// An item of a list or a map is named by its own type, the whole by the field's.
+	// FIELDS names the type of a whole slice or map, so don't use it for a single element.
 	const isItem = parts?.[1] === '';
 	if (!isItem && place in FIELDS) return FIELDS[place]!;
 	if (!parts) return type.replaceAll(/[*!]/g, '');
 	return `${parts[1]!}${STRUCTS[parts[2]!] ?? `swarm.${parts[2]!}`}`;
 }
 
-/** The struct that holds a field, as Go's errors name it. */
+/** Returns a struct's unqualified name, as it appears in Go's error messages. */
 export function goStruct(name: string, path: string): string {
 	if (name === 'FileTarget')
 		return path.includes('.Secrets.') ? 'SecretReferenceFileTarget' : 'ConfigReferenceFileTarget';

@@ -5,9 +5,9 @@ import { ApiError } from '../error.ts';
 import { decodeBody, DecodeError } from './decode.ts';
 import type { BodyName } from './shapes.ts';
 
-/** Bodies that engines up to 20.10 take for a mistake of their own when they are no JSON. */
+/** For these request bodies, Docker 20.10 and older answer invalid JSON with status 500 instead of 400. */
 const BLAMED_ON_ENGINE: readonly (BodyName | undefined)[] = ['ContainerConfigWrapper', 'ContainerUpdate', 'AuthConfig'];
-/** What engines up to 20.10 look at the content type of; later ones do of everything. */
+/** Docker 20.10 and older check the Content-Type only for these request bodies. Newer versions always check it. */
 const TYPE_CHECKED: readonly (BodyName | undefined)[] = [
 	'ContainerConfigWrapper',
 	'ContainerUpdate',
@@ -20,9 +20,8 @@ const TYPE_CHECKED: readonly (BodyName | undefined)[] = [
 ];
 
 /**
- * The body of a request as the engine reads it.
- * Source of the wordings: a real Docker 20.10.24; moby api/server/httputils/httputils.go, ReadJSON, for what
- * came before them later.
+ * Parses and decodes a JSON request body. Sources of the error messages: a real Docker 20.10.24, and for newer
+ * versions, ReadJSON in moby api/server/httputils/httputils.go.
  * @throws ApiError
  */
 export function readBody(body: unknown, contentType: string, name: BodyName | undefined, era: Era): unknown {
@@ -38,7 +37,7 @@ export function readBody(body: unknown, contentType: string, name: BodyName | un
 	if (typeof body === 'string') {
 		const { fault, end, after } = firstJson(body);
 		if (fault !== undefined) throw bad(fault.replace('unexpected end of JSON input', 'unexpected EOF'));
-		// What follows the first value was not looked at.
+		// Older engines ignore anything after the first JSON value.
 		if (after !== undefined && strictJson) throw bad(after);
 		value = JSON.parse(body.slice(0, end));
 	} else value = copyJson(body);

@@ -1,7 +1,8 @@
 /**
- * What requests are made of: Go's structs with their fields and types, as an engine decodes them. Made from Docker's
- * description of API 1.50; where it is at odds with what engines read (Healthcheck; unsigned numbers) they win
- * (what it answers). `strslice` is a list that may be a single text; `!` is a value that is there though it was not sent.
+ * The Go structs that request bodies are decoded into, one per line. `strslice` accepts a string or an array of
+ * strings. `!` marks a field that gets its zero value if it's missing.
+ *
+ * Based on Docker's API 1.50 specification, corrected where real engines differ (Healthcheck, unsigned numbers).
  */
 const STRUCTS = `
 ServiceSpec: Name string, Labels map[string]string, TaskTemplate !TaskSpec, Mode !ServiceMode, UpdateConfig *UpdateConfig, RollbackConfig *UpdateConfig, Networks []*NetworkAttachmentConfig, EndpointSpec *EndpointSpec
@@ -92,7 +93,7 @@ ExecStartCheck: Detach bool, Tty bool, ConsoleSize []uint64
 AuthConfig: username string, password string, email string, serveraddress string
 `;
 
-/** Name of a struct that a whole body is. */
+/** Name of the top-level Go struct of a request body. */
 export type BodyName =
 	| 'ServiceSpec'
 	| 'InitRequest'
@@ -113,7 +114,7 @@ export type BodyName =
 	| 'ExecStartCheck'
 	| 'AuthConfig';
 
-/** Struct → field → type in Go's words. */
+/** Maps each struct name to its fields and their Go types. */
 export const SHAPES: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
 	STRUCTS.trim()
 		.split('\n')

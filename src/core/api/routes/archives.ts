@@ -6,7 +6,7 @@ import type { PathStat } from '../wire/container.ts';
 
 const PATH = '/containers/:id*/archive';
 
-/** Files of a container as tar archives: `docker cp`. Source: moby api/server/router/container/copy.go. */
+/** Routes for `docker cp`, which transfers files as tar archives. Source: moby api/server/router/container/copy.go. */
 export const archiveRoutes: readonly Route[] = [
 	{
 		method: 'HEAD',
@@ -38,7 +38,10 @@ export const archiveRoutes: readonly Route[] = [
 	}
 ];
 
-/** @throws ApiError (400). Source of the words, without their space: moby api/server/httputils/form.go. */
+/**
+ * Returns the required `path` parameter. The missing space in the error message matches moby
+ * api/server/httputils/form.go.
+ */
 function pathOf(query: Query): string {
 	const path = query.get('path');
 	if (path === '') throw new ApiError('invalid', 'bad parameter: pathcannot be empty');

@@ -3,7 +3,7 @@ import { ApiError } from '../error.ts';
 import type { Query } from '../query.ts';
 import { json, streaming, type Route } from '../route.ts';
 
-/** Parameters that would change the result. */
+/** Build parameters that aren't simulated. We reject them, because ignoring them would give a wrong result. */
 const NOT_MODELLED = ['remote', 'squash', 'outputs', 'session'];
 
 /** Source: moby api/server/router/build. */
@@ -49,7 +49,10 @@ export const buildRoutes: readonly Route[] = [
 	}
 ];
 
-/** A JSON object of texts. A name without a value counts as not given. @throws ApiError (400) */
+/**
+ * Parses a query parameter that contains a JSON object. Entries whose value isn't a string are skipped.
+ * @throws ApiError (400)
+ */
 function pairs(query: Query, name: string, what: string): Map<string, string> {
 	const text = query.get(name) || '{}';
 	const fault = jsonFault(text);

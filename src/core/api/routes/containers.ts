@@ -128,7 +128,8 @@ export const containerRoutes: readonly Route[] = [
 		*handler({ backend, era, params, query }) {
 			const condition = query.get('condition');
 			const known = CONDITIONS.find((each) => each === condition);
-			// Older engines take what they do not know for the first. Source: moby v20.10.24 and v28.2.2 container_routes.go.
+			// Older engines treat an unknown condition as 'not-running'. Source: moby v20.10.24 and v28.2.2
+			// container_routes.go.
 			if (!known && condition !== '' && era.capabilities.strictQueries)
 				throw new ApiError('invalid', `invalid condition: "${condition}"`);
 			const pending = yield* backend.containers.wait(params['id']!, known ?? CONDITIONS[0]);
@@ -180,7 +181,9 @@ export const containerRoutes: readonly Route[] = [
 	}
 ];
 
-/** POST /containers/ID/NAME → 204, or 304 when it did nothing. */
+/**
+ * Creates the route POST /containers/ID/`name`. It responds with 304 if `run` returns false, and with 204 otherwise.
+ */
 function action(name: string, run: (call: Call) => Process<boolean | void>): Route {
 	return {
 		method: 'POST',
@@ -207,7 +210,10 @@ function size(query: Call['query']): { height: number; width: number } {
 	return { height: height!, width: width! };
 }
 
-/** The head of the answer is sent at once: the client knows that it will not miss the exit. */
+/**
+ * Wraps a pending wait result in a stream, so that the headers are sent immediately. Once the client has the headers,
+ * it can't miss the container's exit.
+ */
 function waiting(pending: Pending<ContainerWaitResponse>): ApiStream {
 	let isRead = false;
 	return {

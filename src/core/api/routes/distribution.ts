@@ -1,6 +1,9 @@
 import { json, type Route } from '../route.ts';
 
-/** What `service create` asks for. Source: moby api/server/router/distribution. */
+/**
+ * The route that `docker service create` uses to resolve an image's digest. Source: moby
+ * api/server/router/distribution.
+ */
 export const distributionRoutes: readonly Route[] = [
 	{
 		method: 'GET',

@@ -144,7 +144,10 @@ function imageWork(query: Query, comment: string): ImageWork {
 	};
 }
 
-/** As JSON; older clients sent it without being heard. @throws ApiError (400) */
+/**
+ * Returns the JSON-encoded `platform` parameter, which is ignored before API 1.48.
+ * @throws ApiError (400)
+ */
 function platformOf(query: Query, version: ApiVersion): string {
 	if (isOlder(version, '1.48')) return '';
 	if (query.all('platform').length > 1) throw new ApiError('invalid', 'multiple platform parameters not supported');

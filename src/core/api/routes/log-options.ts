@@ -3,9 +3,9 @@ import { ApiError } from '../error.ts';
 import type { Query } from '../query.ts';
 
 /**
- * What `logs` of a container, service or task asks for.
- * @param blame of services and tasks the engine takes the error for its own
- * @throws ApiError when neither stream is wanted. Source: moby api/server/router/container/container_routes.go.
+ * Parses the query of a container, service or task logs request. Source: moby
+ * api/server/router/container/container_routes.go.
+ * @param errorKind the kind of ApiError to throw if neither stdout nor stderr is selected
  */
 export function logOptions(query: Query, blame: 'invalid' | 'system' = 'invalid'): LogOptions {
 	const stdout = query.flag('stdout');
@@ -13,7 +13,7 @@ export function logOptions(query: Query, blame: 'invalid' | 'system' = 'invalid'
 	if (!stdout && !stderr) throw new ApiError(blame, 'Bad parameters: you must choose at least one stream');
 	const since = query.seconds('since');
 	const until = query.seconds('until');
-	// What is no number means all lines.
+	// A non-numeric `tail` selects all lines.
 	const tail = /^\d+$/.test(query.get('tail')) ? Number(query.get('tail')) : undefined;
 	return {
 		stdout,
