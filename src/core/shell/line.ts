@@ -9,38 +9,38 @@ import type { Tty } from './tty.ts';
 export type LineResult = { kind: 'line'; text: string } | { kind: 'end' } | { kind: 'interrupt' };
 
 export interface Completion {
-	/** Where the word that is completed begins, in the line. */
+	/** Offset in the line of the word being completed. */
 	start: number;
-	/** Candidates for the whole word, sorted. One that ends in '/' or '=' goes on without a blank. */
+	/** Sorted replacements for the whole word. No space is appended after a candidate that ends in '/' or '='. */
 	candidates: string[];
-	/** What a list shows: names without their directory. */
+	/** The text to display for each candidate, such as a file name without its directory. */
 	labels: string[];
 }
 
 export interface LineSource {
-	/** Older lines, oldest first. */
+	/** Previously entered lines, oldest first. */
 	history: readonly string[];
 	complete: (line: string, cursor: number) => Process<Completion>;
 }
 
-/** With more candidates readline asks first. */
+/** Like readline, ask for confirmation before listing more than this many completions. */
 const ASKS_FROM = 100;
 export const BRACKETED_PASTE_ON = '\x1b[?2004h';
 const BRACKETED_PASTE_OFF = '\x1b[?2004l\r';
 const BELL = '\x07';
 
 /**
- * Reads one line with editing, history, search and completion: the emacs mode of readline, with its key bindings and
- * its screen codes. A new instance for each line; what was killed (Ctrl-K, Ctrl-W) lasts in `KillRing`.
+ * Reads one line with editing, history, search and completion, imitating readline's emacs mode. Create a new instance
+ * for each line. State that persists between lines is in `KillRing`.
  */
 export class LineEditor {
 	private text = '';
-	/** Code units before the cursor, always between graphemes. */
+	/** Cursor offset in code units. Always on a grapheme boundary. */
 	private cursor = 0;
 	private readonly display: LineDisplay;
-	/** Position in history; its length means the new line. */
+	/** Index of the displayed history entry, or `history.length` for the new line. */
 	private place: number;
-	/** Lines of history changed while this one is edited, the new line last. */
+	/** Unsaved edits to history entries and to the new line, keyed by history index. */
 	private readonly drafts = new Map<number, string>();
 	private undo: { text: string; cursor: number }[] = [];
 	private lastKey = '';
@@ -49,7 +49,7 @@ export class LineEditor {
 		{ query: string; at: number; failed: boolean; before: { text: string; cursor: number; place: number } } | undefined;
 	private result: LineResult | undefined;
 	private asking: string[] | undefined;
-	/** The last Tab changed the line, so the next one does not list yet. */
+	/** True if the last Tab changed the line. In that case, the next Tab doesn't list the candidates yet. */
 	private hasCompleted = false;
 
 	constructor(
@@ -91,7 +91,7 @@ export class LineEditor {
 			announcer.abovePrompt = undefined;
 			this.tty.show(BRACKETED_PASTE_OFF);
 			restore();
-			// Typed ahead while nothing was echoed: it waits for who reads next.
+			// Keep any type-ahead as plain text for the next reader.
 			this.decoder.flatten();
 		}
 	}
@@ -227,8 +227,6 @@ export class LineEditor {
 		this.result = { kind: 'line', text: this.text };
 	}
 
-	// ── text ──────────────────────────────────────────────────────────────────────────────────────────────────────
-
 	private insert(text: string): void {
 		if (this.lastEdit !== 'insert' || /\s/.test(text)) this.remember('insert');
 		this.insertText(text);
@@ -317,8 +315,6 @@ export class LineEditor {
 		this.cursor = end;
 	}
 
-	// ── history ───────────────────────────────────────────────────────────────────────────────────────────────────
-
 	private lineAt(place: number): string {
 		return this.drafts.get(place) ?? this.source.history[place] ?? '';
 	}
@@ -339,9 +335,7 @@ export class LineEditor {
 		this.insertText(word);
 	}
 
-	// ── incremental search ────────────────────────────────────────────────────────────────────────────────────────
-
-	/** @returns true when the key ended the search and still has to be obeyed. */
+	/** Handles a key during a Ctrl-R search. Returns true if the key ended the search and still needs normal handling. */
 	private searchKey(key: Key): boolean {
 		const search = this.search!;
 		if (key.kind === 'text' || key.kind === 'paste') {
@@ -367,7 +361,7 @@ export class LineEditor {
 		return false;
 	}
 
-	/** Looks backwards from a place for a line that holds the query. */
+	/** Searches the history backwards from index `from` for a line that contains the query. */
 	private find(from: number): void {
 		const search = this.search!;
 		if (search.query === '') return;
@@ -390,8 +384,6 @@ export class LineEditor {
 		this.display.replacePrompt(`(${failed ? 'failed ' : ''}reverse-i-search)\`${query}': `);
 		this.display.refresh(this.text, this.cursor);
 	}
-
-	// ── completion ────────────────────────────────────────────────────────────────────────────────────────────────
 
 	private *completeWord(): Process<void> {
 		const { start, candidates, labels } = yield* this.source.complete(this.text, this.cursor);
@@ -443,7 +435,7 @@ export class LineEditor {
 
 const KILLS = new Set(['ctrl-k', 'ctrl-u', 'ctrl-w', 'alt-d', 'alt-backspace', 'kill-word']);
 
-/** readline's list: columns of one width, filled downwards. */
+/** Formats completions like readline: in equally wide columns, filled from top to bottom. */
 function padded(labels: readonly string[], width: number): string {
 	const cell = Math.max(...labels.map(cellWidth)) + 2;
 	const count = Math.max(1, Math.floor(width / cell));
@@ -458,7 +450,7 @@ function padded(labels: readonly string[], width: number): string {
 	return text;
 }
 
-/** What was cut, and the last search: they outlive a line. */
+/** Stores the last cut text and the last search query across lines. */
 export class KillRing {
 	lastSearch = '';
 	private text = '';
@@ -467,13 +459,15 @@ export class KillRing {
 		return this.text;
 	}
 
-	/** With a direction the cut follows another and is joined to it. */
+	/**
+	 * Stores cut text. For consecutive cuts, `joins` appends ('forward') or prepends ('backward') it to the previous
+	 * text.
+	 */
 	add(text: string, joins: 'forward' | 'backward' | undefined): void {
 		this.text = joins === 'forward' ? this.text + text : joins === 'backward' ? text + this.text : text;
 	}
 }
 
-/** The longest beginning that all share. */
 function commonPrefix(candidates: readonly string[]): string {
 	let prefix = candidates[0] ?? '';
 	for (const candidate of candidates) {

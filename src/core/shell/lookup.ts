@@ -3,7 +3,7 @@ import { programInFile } from '../sim/installed-program.ts';
 import { shebangOf } from '../formats/shebang.ts';
 import type { MachineFace, Program } from '../sim/sys.ts';
 
-/** Where the programs of the table are: a path in one of these names them. */
+/** Directories that appear to contain the simulated programs, although no files exist for them. */
 const PROGRAM_DIRECTORIES = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 const HOME_DIRECTORY = '/usr/bin';
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -13,14 +13,15 @@ export type Found =
 	| { kind: 'script'; path: string; content: string; interpreter?: { program: Program; words: string[] } }
 	| { kind: 'failure'; code: 126 | 127; text: string };
 
-/** Finds what a command word names, as execvp(3) would along PATH. */
+/** Looks up a command in PATH, like execvp(3). */
 export function findCommand(machine: MachineFace, name: string, cwd: string, path: string | undefined): Found {
 	if (name.includes('/')) return atPath(machine, joinPath(cwd, name));
 	let refused: Found | undefined;
 	let program: Program | undefined;
 	for (const directory of (path ?? '').split(':')) {
 		const hasPrograms = PROGRAM_DIRECTORIES.includes(directory.replace(/(?<=.)\/+$/, ''));
-		// A file in any of those directories comes first, since it may have replaced the program.
+		// After finding a simulated program, keep searching the standard directories, because an installed file overrides
+		// it.
 		if (program && !hasPrograms) break;
 		if (hasPrograms) program ??= machine.program(name);
 		const file = joinPath(cwd, `${directory || '.'}/${name}`);
@@ -33,11 +34,14 @@ export function findCommand(machine: MachineFace, name: string, cwd: string, pat
 	return refused ?? { kind: 'failure', code: 127, text: 'command not found' };
 }
 
-/** @param isInterpreter of a script; that it's a script itself isn't simulated */
+/**
+ * Resolves an absolute path to a program or script.
+ * @param isInterpreter True if the path came from a `#!` line. Nested `#!` lines aren't followed.
+ */
 function atPath(machine: MachineFace, file: string, isInterpreter = false): Found {
 	const slash = file.lastIndexOf('/');
 	const kind = kindOf(machine, file);
-	// Whether the user can read a script is its interpreter's problem.
+	// Read as root, because the script's interpreter checks the read permission later.
 	const content = kind === 'file' ? machine.files.as({ uid: 0, gid: 0 }).read(file) : '';
 	if (kind !== 'directory' && content === '') {
 		const program = PROGRAM_DIRECTORIES.includes(file.slice(0, slash))
@@ -53,7 +57,7 @@ function atPath(machine: MachineFace, file: string, isInterpreter = false): Foun
 	const shebang = isInterpreter ? undefined : shebangOf(content);
 	if (!shebang) return { kind: 'script', path: file, content };
 	const { interpreter, argument } = shebang;
-	// env becomes the program that it's given.
+	// For `#!/usr/bin/env NAME`, run NAME directly.
 	const named = interpreter.endsWith('/env') && argument !== undefined ? machine.program(argument) : undefined;
 	if (named) return { kind: 'script', path: file, content, interpreter: { program: named, words: [argument!] } };
 	const found = atPath(machine, joinPath('/', interpreter), true);

@@ -3,26 +3,31 @@ import { Late } from '../sim/late.ts';
 import { LimitError } from '../sim/limits.ts';
 import { spend } from '../sim/process.ts';
 
-/** A prompt doesn't need it. Whoever is about to run a script or a line loads it first. */
+/**
+ * The bash parser. It loads lazily so that the first prompt appears sooner, and callers must load it before parsing.
+ */
 export const shellParser = new Late<{ parse: typeof parse; forEachChild: typeof forEachChild }>("bash's parser");
 
 export type Parsed =
 	| { status: 'complete'; script: ParsedScript; source: string }
-	/** More lines are needed. */
+	/** The command is incomplete and needs more lines. */
 	| {
 			status: 'incomplete';
-			/** What it waits for: a quote such as `"`, the word of a here-document, or the end of a command. */ until: Until;
+			/** The missing input: a closing quote, a here-document delimiter, or the rest of the command. */ until: Until;
 	  }
 	| {
 			status: 'error';
-			/** Without the shell's name: "syntax error near unexpected token `fi'". */ message: string;
+			/** Bash's error message, without the `bash: ` prefix. */ message: string;
 			pos: number;
 	  };
 
 export type Until =
 	{ what: 'quote'; mark: string } | { what: 'heredoc'; word: string } | { what: 'line' } | { what: 'command' };
 
-/** Parses complete commands; says whether more lines are needed, or which token bash would not take. @throws LimitError */
+/**
+ * Parses shell source, and reports whether it is complete, needs more lines, or has a syntax error.
+ * @throws LimitError if it is nested too deeply.
+ */
 export function parsed(source: string): Parsed {
 	spend(source.length / PARSED_PER_STEP);
 	if (endsInBackslash(source) && !endsInSingleQuotesOrComment(source))
@@ -44,10 +49,14 @@ export function parsed(source: string): Parsed {
 
 const PARSED_PER_STEP = 16;
 
-/** Whether a command can be complete after one more line. Parsing a long one again after each line would take quadratic time. */
+/**
+ * Returns true if `line` might complete the command. This quick check avoids reparsing after every line, which would
+ * take quadratic time.
+ */
 export function mayEnd(until: Until, line: string, lineBefore: string): boolean {
 	if (until.what === 'heredoc') return line.replace(/^\t+/, '') === until.word;
-	// A simple command closes nothing, so it only ends what was left open with `|` or `&&`.
+	// A line of plain words can't close a block. It can only complete the command if the previous line ended in an
+	// operator such as `|`.
 	return (
 		until.what !== 'command' ||
 		/[;&|()<>{}[\]'"`\\]|\b(?:fi|done|esac)\b/.test(line) ||
@@ -62,7 +71,7 @@ function endsInBackslash(source: string): boolean {
 	return (end - start) % 2 === 1;
 }
 
-/** Source that has to be one command list (a word in pieces, an alias): whatever is wrong with it is ignored. */
+/** Parses generated source, such as the result of brace expansion, ignoring syntax errors. */
 export function parseLoosely(source: string): ParsedScript {
 	return shellParser.loaded.parse(source);
 }
@@ -74,12 +83,15 @@ interface Mistake {
 
 const isTooDeep = ({ message }: Mistake): boolean => message.endsWith('nesting depth exceeded');
 
-/** Whether `{ }` is empty or not yet closed: lateError and the error about the missing brace tell. */
+/**
+ * Returns true for the parser's errors about an empty `{ }` or `( )`. The group may just be unfinished, so these are
+ * checked separately.
+ */
 function isEmptyBody(error: Mistake): boolean {
 	return error.message === 'expected command in brace group' || error.message === 'expected command in subshell';
 }
 
-/** The first error that no further line could mend, in bash's words. */
+/** Returns the first error that more input couldn't fix, with bash's message. */
 function firstWrong(source: string, errors: readonly Mistake[], before: number): Mistake | undefined {
 	const end = source.trimEnd().length;
 	for (const [i, error] of errors.entries()) {
@@ -87,14 +99,14 @@ function firstWrong(source: string, errors: readonly Mistake[], before: number):
 		if (pos >= before || isEmptyBody(error) || message.startsWith('unterminated')) continue;
 		const missing = /^expected '(do|then|in)'/.exec(message)?.[1];
 		if (missing !== undefined) {
-			// The parser has taken the token that bash would not: it stands right before the place of the error.
+			// The parser has already consumed the token that bash rejects, so that token is just before the error position.
 			const closes = errors[i + 1]?.message ?? '';
 			const isOpen = missing === 'in' || / to close /.test(closes);
 			const isWrong = !isOpen || (missing === 'in' || closes.endsWith("'for'") ? pos <= end : false);
 			if (!isWrong) continue;
 			return { message: near(tokenBefore(source, pos)), pos: Math.max(0, pos - 1) };
 		}
-		// These cannot wait for another line: bash takes the newline for the token it did not expect.
+		// These errors are fatal even at the end of the input, where bash reports an unexpected newline.
 		const isFinal =
 			pos < end ||
 			/^unexpected token|^expected redirect target$|^expected word after|test operator$|three arithmetic/.test(message);
@@ -120,7 +132,7 @@ function markOf(message: string): string {
 
 const TOKEN = /;;&|;;|;&|&&|\|\||\|&|&>>|&>|<<<|<<-|<<|<&|<>|>>|>&|>\||[;&|<>()]/y;
 
-/** The token of bash's grammar at a place: an operator, a word as it is written, or 'newline'. */
+/** Returns the bash token at offset `from`: an operator, a raw word, or 'newline'. */
 function tokenAt(source: string, from: number): string {
 	let at = from;
 	while (source[at] === ' ' || source[at] === '\t') at++;
@@ -145,7 +157,7 @@ function messageFor(source: string, error: Mistake, following: Mistake | undefin
 		return words.length === 1 ? 'conditional binary operator expected' : 'syntax error in conditional expression';
 	}
 	if (error.message.includes('three arithmetic')) return 'syntax error: arithmetic expression required';
-	// `echo (a)`: after a name a parenthesis may open a function, so bash stumbles over what is inside.
+	// Bash reads `echo (a)` as the start of a function definition, so it reports `a` as the unexpected token.
 	const call = /(^|[;&|(]|\b(?:do|then|else|if|while|until)\s)\s*[\w./-]+\s*\(\s*([^\s()]+)\s*\)$/.exec(
 		source.slice(0, error.pos + 1)
 	);
@@ -153,7 +165,7 @@ function messageFor(source: string, error: Mistake, following: Mistake | undefin
 	return near(token);
 }
 
-/** What the parser lets pass and bash does not: empty bodies, and mistakes within $(…). */
+/** Finds errors that bash reports but the earlier checks miss: empty groups, and syntax errors inside `$(…)`. */
 function lateError(source: string, script: ParsedScript): Mistake | undefined {
 	let found: Mistake | undefined;
 	const visit = (node: SyntaxNode): void => {
@@ -187,7 +199,7 @@ function openHereDocument(script: ParsedScript): string | undefined {
 	return word;
 }
 
-/** A backslash at the end continues the line, but not within '…' or after #. */
+/** Returns true if the source ends inside single quotes or a comment, where a backslash doesn't continue the line. */
 function endsInSingleQuotesOrComment(source: string): boolean {
 	let quote = '';
 	for (let i = 0; i < source.length; i++) {
@@ -207,7 +219,7 @@ function endsInSingleQuotesOrComment(source: string): boolean {
 	return quote === "'";
 }
 
-/** bash's message when the text ends before the command does. */
+/** Returns bash's error message for input that ends in the middle of a command. */
 export function endOfFileMessage(until: Until): string {
 	return until.what === 'quote'
 		? `unexpected EOF while looking for matching \`${until.mark}'`

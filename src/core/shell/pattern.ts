@@ -4,12 +4,12 @@ import { StepCounter } from '../sim/within-limits.ts';
 import { POSIX_CLASSES } from './posix-regex.ts';
 import { entryOf } from '../sim/table.ts';
 
-/** In a pattern a backslash makes the next character plain. */
+/** Escapes special characters, so that the text matches literally in a shell pattern. */
 export function quotePattern(text: string): string {
 	return text.replace(/[\\*?[\]()|!@+]/g, '\\$&');
 }
 
-/** Whether a text, with quoted characters behind backslashes, would be a pattern at all. */
+/** Returns true if the text contains unescaped wildcards. */
 export function isPattern(text: string): boolean {
 	return /[*?[]|[@+!]\(/.test(text.replace(/\\./gs, ''));
 }
@@ -19,18 +19,21 @@ export function unquotePattern(text: string): string {
 }
 
 interface MatchOptions {
-	/** '*' stops at '/', and a leading dot has to be written: for file names. */
+	/** True if a leading dot must be matched explicitly, as in file name globbing. */
 	isFileName?: boolean;
 	ignoreCase?: boolean;
 }
 
-/** Whether a whole text matches a shell pattern (* ? […] and the extended @(…) ?(…) *(…) +(…) !(…)). */
+/** Returns true if the whole text matches a shell pattern. Supports extended globs such as `@(a|b)`. */
 export function matches(text: string, pattern: string, options: MatchOptions = {}): boolean {
 	if (options.isFileName && text.startsWith('.') && !/^\\?\./.test(pattern)) return false;
 	return regexOf(`^(?:${patternSource(pattern)})$`, options.ignoreCase ? 'siu' : 'su').test(text);
 }
 
-/** The regular expression a pattern stands for, unanchored. `lazy`: the shortest match, as ${x#…} wants it. */
+/**
+ * Converts a shell pattern to the source of an unanchored regular expression. With `lazy`, `*` matches as little as
+ * possible.
+ */
 export function patternSource(pattern: string, lazy = false): string {
 	let source = '';
 	const closing = closings(pattern);
@@ -69,7 +72,7 @@ export function patternSource(pattern: string, lazy = false): string {
 	return source;
 }
 
-/** `${x#pattern}`, and the same with ##, % and %%. */
+/** Removes a matching prefix or suffix, as in `${x#pattern}`. The operator is `#`, `##`, `%` or `%%`. */
 export function withoutMatch(value: string, pattern: string, operator: string): string {
 	const isPrefix = operator.startsWith('#');
 	const isShortest = operator.length === 1;
@@ -79,7 +82,8 @@ export function withoutMatch(value: string, pattern: string, operator: string): 
 	}
 	if (!/[@?*+!]\(/.test(pattern))
 		return value.slice(regexOf(`^(?:${patternSource(pattern, isShortest)})`, 'su').exec(value)?.[0].length ?? 0);
-	// Among alternatives, the first one that matches isn't always the shortest or the longest.
+	// Try each prefix length in turn, because a regex picks the first alternative that matches, not the shortest or
+	// longest.
 	const whole = regexOf(`^(?:${patternSource(pattern)})$`, 'su');
 	const steps = new StepCounter();
 	for (let n = 0; n <= value.length; n++) {
@@ -94,7 +98,7 @@ function escape(c: string): string {
 	return c.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&').replace('\\-', '-');
 }
 
-/** For each `(`, where its `)` is. */
+/** Maps the index of each `(` to the index of its matching `)`. */
 function closings(pattern: string): Map<number, number> {
 	const found = new Map<number, number>();
 	const open: number[] = [];
@@ -123,7 +127,7 @@ function alternatives(text: string): string[] {
 	return parts;
 }
 
-/** `[[:word:]]` is bash's own. */
+/** The POSIX character classes, plus bash's `[[:word:]]` extension. */
 const CLASSES: Readonly<Record<string, string>> = { ...POSIX_CLASSES, word: '\\w' };
 
 export function bracketSource(pattern: string, open: number): { source: string; end: number } | undefined {
@@ -150,14 +154,14 @@ export function bracketSource(pattern: string, open: number): { source: string; 
 		}
 		const to = memberAt(pattern, i + 1);
 		i = to.end;
-		// A range backwards has nobody in it.
+		// A reversed range such as `z-a` matches nothing.
 		if (from.character.codePointAt(0)! <= to.character.codePointAt(0)!)
 			body += `${classEscape(from.character)}-${classEscape(to.character)}`;
 	}
 	return undefined;
 }
 
-/** A character of a bracket, behind a backslash or not. */
+/** Reads one character of a bracket expression, which may be escaped with a backslash. */
 function memberAt(pattern: string, at: number): { character: string; end: number } {
 	const start = pattern[at] === '\\' && at + 1 < pattern.length ? at + 1 : at;
 	const character = String.fromCodePoint(pattern.codePointAt(start)!);

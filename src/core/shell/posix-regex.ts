@@ -1,7 +1,7 @@
 import { Failure } from './programs/options.ts';
 import { entryOf } from '../sim/table.ts';
 
-/** The insides of a bracket that POSIX's character classes stand for, in the C locale. */
+/** Maps each POSIX character class to its regex character ranges in the C locale. */
 export const POSIX_CLASSES: Readonly<Record<string, string>> = {
 	alpha: 'A-Za-z',
 	digit: '0-9',
@@ -17,14 +17,14 @@ export const POSIX_CLASSES: Readonly<Record<string, string>> = {
 	graph: '\\x21-\\x7e'
 };
 
-/** The largest count in braces, as in glibc. */
+/** Maximum repetition count in `{n,m}`, as in glibc. */
 const RE_DUP_MAX = 32_767;
 
 /**
- * A POSIX regular expression, basic or extended, with GNU's additions (\w \b \< \+ \?), as one of JavaScript.
- * @param options.isStrict a closing parenthesis alone is an error in extended expressions too (sed; not grep)
- * @throws Failure with grep's words
- * Source: POSIX 9.3, 9.4; grep(1). Not modelled: collating elements; the leftmost-longest rule for alternatives.
+ * Converts a POSIX basic or extended regular expression, with GNU extensions, to JavaScript syntax. Collating elements
+ * and leftmost-longest matching aren't supported. Source: POSIX 9.3, 9.4; grep(1).
+ * @param options.isStrict True to reject an unmatched `)` even in extended syntax, as sed does.
+ * @throws Failure with grep's error message.
  */
 export function posixRegex(pattern: string, isExtended: boolean, { isStrict = false } = {}): string {
 	let out = '';
@@ -66,7 +66,7 @@ export function posixRegex(pattern: string, isExtended: boolean, { isStrict = fa
 			}
 			groups--;
 		}
-		// In a basic expression * is plain at the start, ^ and $ away from the ends.
+		// In basic syntax, a leading `*` is literal, and `^` and `$` are only anchors at the start and end.
 		if (operator === '*' && atStart && !isExtended) out += '\\*';
 		else if ('*+?'.includes(operator) && atStart) continue;
 		else if (operator === '^' && !isExtended && !atStart) out += '\\^';

@@ -8,16 +8,16 @@ import { quoteForShell } from './expand.ts';
 
 export interface Formatted {
 	output: string;
-	/** Messages without the program's name. */
+	/** Error messages, without the program name prefix. */
 	errors: string[];
-	/** The format itself is wrong: nothing more is printed. */
+	/** True if an invalid format stopped the output. */
 	isBroken?: boolean;
 }
 
-/** printf(1): the format is used again while arguments remain. */
+/** Formats arguments like printf(1), reusing the format until all arguments are consumed. */
 export function formatPrintf(format: string, args: readonly string[], wallMs: number): Formatted {
 	const result: Formatted = { output: '', errors: [] };
-	// The next one is the last, because `shift` takes longer in a long list.
+	// Reverse the arguments so that we can use `pop`, because `shift` is slow on long arrays.
 	const rest = [...args].reverse();
 	let before: number;
 	do before = rest.length;
@@ -27,7 +27,7 @@ export function formatPrintf(format: string, args: readonly string[], wallMs: nu
 
 const DIRECTIVE = /%(?:(%)|([-+ 0#]*)(\*|\d+)?(?:\.(\*|-?\d*))?(?:[hlLjzt]{1,2})?(\([^)]*\)T|.)?)/gs;
 
-/** @returns false when output ends here. */
+/** Applies the format once. Returns false if `\c` or an invalid directive stopped the output. */
 function formatOnce(format: string, args: string[], result: Formatted, wallMs: number): boolean {
 	let last = 0;
 	for (const match of format.matchAll(DIRECTIVE)) {
@@ -60,7 +60,7 @@ function formatOnce(format: string, args: string[], result: Formatted, wallMs: n
 			!left &&
 			/^[diouxXeEfFgG]$/.test(conversion!) &&
 			!(shape.precision !== undefined && /[diouxX]/.test(conversion!));
-		// Widths count bytes, as in C.
+		// As in C, the field width is measured in bytes.
 		const blanks = ' '.repeat(Math.max(0, pad - byteLength(text)));
 		if (left) result.output += text + blanks;
 		else if (zero) {

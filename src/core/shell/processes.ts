@@ -2,20 +2,20 @@ import { isFatal, SIGNAL_NUMBER, type Proc, type ProcGroup, type Process, type S
 import type { Scope } from '../sim/scope.ts';
 import type { KernelProcess, MachineFace } from '../sim/sys.ts';
 
-/** One row of `ps`. */
+/** An entry in a machine's process table. */
 export interface ProcessEntry {
 	pid: number;
 	parentPid: number;
-	/** As `ps -f` shows it. */
+	/** The command line that `ps -f` shows. */
 	command: string;
-	/** Virtual milliseconds. */
+	/** Start time in virtual milliseconds. */
 	startedAt: number;
-	/** 'pts/0' or '?'. */
+	/** The terminal name: 'pts/0', or '?' if the process has no terminal. */
 	terminal: string;
 	proc: Proc;
 }
 
-/** Process numbers of one machine. Only what shells start has one. */
+/** Assigns PIDs to the processes that shells start on one machine, and tracks them until they exit. */
 class ProcessTable {
 	private nextPid = 1001;
 	private readonly entries = new Map<number, ProcessEntry>();
@@ -48,7 +48,7 @@ class ProcessTable {
 		return this.entries.get(pid);
 	}
 
-	/** By number. */
+	/** Returns all processes, sorted by PID. */
 	all(): ProcessEntry[] {
 		return [...this.entries.values()].sort((a, b) => a.pid - b.pid);
 	}
@@ -65,7 +65,7 @@ export function processesOf(machine: MachineFace): ProcessTable {
 	return table;
 }
 
-/** What a shell says of a process that a signal ended (strsignal(3)). */
+/** The message that a shell prints when a signal kills a process. Source: strsignal(3). */
 export const SIGNAL_TEXT: Readonly<Record<SignalName, string>> = {
 	SIGHUP: 'Hangup',
 	SIGINT: 'Interrupt',
@@ -100,16 +100,19 @@ export const SIGNAL_TEXT: Readonly<Record<SignalName, string>> = {
 	SIGSYS: 'Bad system call'
 };
 
-/** Those whose death leaves a core (signal(7)). */
+/** Signals whose default action dumps core. Source: signal(7). */
 // prettier-ignore
 export const DUMPING: ReadonlySet<SignalName> = new Set<SignalName>([
 	'SIGQUIT', 'SIGILL', 'SIGTRAP', 'SIGABRT', 'SIGBUS', 'SIGFPE', 'SIGSEGV', 'SIGXCPU', 'SIGXFSZ', 'SIGSYS'
 ]);
 
-/** In the order of their numbers. */
+/** All signal names, ordered by signal number. */
 export const SIGNALS = Object.keys(SIGNAL_NUMBER) as readonly SignalName[];
 
-/** 'TERM', 'sigterm' or '15' → 'SIGTERM'; 0 asks only whether the process is there. */
+/**
+ * Parses a signal such as 'TERM', 'sigterm' or '15'. Returns 0 for the null signal, and undefined if the text is
+ * invalid.
+ */
 export function parseSignal(text: string): SignalName | 0 | undefined {
 	if (text === '0') return 0;
 	if (/^\d+$/.test(text)) return SIGNALS[Number(text) - 1];
@@ -117,7 +120,7 @@ export function parseSignal(text: string): SignalName | 0 | undefined {
 	return SIGNALS.find((signal) => signal === name);
 }
 
-/** As kill(2). A signal that doesn't end a process only reaches a trap. */
+/** Sends a signal, like kill(2). A non-fatal signal has no effect unless the process handles it. */
 export function sendSignal(proc: Proc, signal: SignalName): void {
 	if (isFatal(signal)) proc.kill(signal);
 	else if (/STOP|TSTP|TTIN|TTOU/.test(signal)) proc.scope.sim.notes.ignored(`stopping a process with ${signal}`);
@@ -130,7 +133,7 @@ export function signalProcess(machine: MachineFace, process: KernelProcess, sign
 		machine.sim.notes.ignored('sending this signal to this process');
 }
 
-/** Signals a process that no shell has started. @returns whether it's there */
+/** Signals a process that wasn't started by a shell, such as a daemon. Returns false if the PID doesn't exist. */
 export function* signalOther(machine: MachineFace, pid: number, signal: SignalName | 0): Process<boolean> {
 	const found = machine.kernel && (yield* machine.kernel.processes()).find((one) => one.pid === pid);
 	if (found) signalProcess(machine, found, signal);

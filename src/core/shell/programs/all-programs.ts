@@ -64,7 +64,7 @@ import { wc } from './wc.ts';
 import { wget } from './wget.ts';
 import { xargs } from './xargs.ts';
 
-/** The code for each name in table.ts. */
+/** The implementations of the programs named in table.ts. */
 export const PROGRAMS: ProgramTable = {
 	usual: {
 		awk,

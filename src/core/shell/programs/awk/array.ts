@@ -6,7 +6,10 @@ const sizeOf = (key: string, value: Value): number =>
 	key.length +
 	(typeof value === 'string' ? value.length : typeof value === 'object' ? value.text.length : 0);
 
-/** An array; `for (k in a)` walks through it as mawk's hash table lies (hash.c: FNV-1a, 64 lists, the newest first). */
+/**
+ * An awk array. Keys are iterated in the same order as in mawk's hash table: FNV-1a, 64 buckets, newest first. Source:
+ * mawk hash.c.
+ */
 export class AwkArray {
 	private readonly own = new Map<string, Value>();
 	private size = 0;
@@ -15,7 +18,7 @@ export class AwkArray {
 		return this.own;
 	}
 
-	/** @throws LimitError */
+	/** @throws LimitError if the array would exceed the memory limit. */
 	set(key: string, value: Value): void {
 		if (this.own.has(key)) this.size -= sizeOf(key, this.own.get(key));
 		needMemory((this.size += sizeOf(key, value)));

@@ -22,7 +22,7 @@ interface CommandLine {
 	readonly operands: string[];
 }
 
-/** mawk 1.3.4, the awk of Debian 12. */
+/** Imitates mawk 1.3.4, the default awk of Debian 12. */
 export const awk: Program = { name: 'awk', run: (sys) => runAwk(sys) };
 export const mawk: Program = { name: 'mawk', run: (sys) => runAwk(sys) };
 

@@ -87,7 +87,10 @@ export function* runBuiltin(run: AwkRun, name: string, args: readonly Expression
 	}
 }
 
-/** As mawk 1.3.4 20200120 counts: both numbers cut to whole ones, and a start before the text makes it longer. */
+/**
+ * Implements `substr` with the quirks of mawk 1.3.4 20200120: both numbers are truncated, and a negative start
+ * increases the length.
+ */
 function substring(text: string, from: number, length: number): string {
 	const start = Math.trunc(from);
 	let count = Math.trunc(length);

@@ -5,7 +5,7 @@ import { numberOf, textOfValue, type Value } from './values.ts';
 
 const DIRECTIVE = /%([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d*))?(?:[hlL]{1,2})?([a-zA-Z%])/g;
 
-/** Arguments are missing; what came before is printed. */
+/** Thrown when printf runs out of arguments. `done` holds the output so far, which is still printed. */
 export class FormatFailure extends Failure {
 	constructor(
 		message: string,
@@ -16,8 +16,8 @@ export class FormatFailure extends Failure {
 }
 
 /**
- * printf of awk.
- * @throws FormatFailure
+ * Formats values for awk's `printf` and `sprintf`.
+ * @throws FormatFailure if there are too few arguments.
  */
 export function formatAwk(what: 'printf' | 'sprintf', format: string, args: readonly Value[], convfmt: string): string {
 	let next = 0;
@@ -77,7 +77,7 @@ function converted(match: RegExpExecArray, take: () => Value, convfmt: string, w
 	}
 }
 
-/** Towards zero, within 64 bits. */
+/** Truncates a number towards zero, and clamps it to the signed 64-bit range. */
 function wholeNumber(value: number): bigint {
 	if (Number.isNaN(value)) return -(2n ** 63n);
 	const most = 2n ** 63n - 1n;

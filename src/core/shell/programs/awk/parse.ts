@@ -4,14 +4,13 @@ import { BUILTINS, tokensOf, type Token } from './tokens.ts';
 import type { AwkFunction, AwkProgram, Expression, Name, Place, Rule, Statement } from './tree.ts';
 
 /**
- * An awk program as mawk 1.3.4 reads it.
- * @throws Failure in its words
+ * Parses an awk program like mawk 1.3.4.
+ * @throws Failure with mawk's message on a syntax error.
  */
 export function parseAwk(source: string): AwkProgram {
 	return new Parser(tokensOf(`${source}\n`)).program();
 }
 
-/** Operators from the loosest to the tightest, below the ternary; concatenation stands between comparing and adding. */
 const NOT_CHAINED = ['<', '<=', '==', '!=', '>', '>='];
 
 class Parser {
@@ -21,7 +20,7 @@ class Parser {
 	private isInRule = true;
 	private parentheses = 0;
 	private braces = 0;
-	/** Within `print …` a > redirects; in `for (… in …)` no `in` is taken. */
+	/** True while parsing the arguments of `print`, where `>` is a redirection rather than a comparison. */
 	private isPrinting = false;
 	private takesNoIn = false;
 	private readonly functions = new Map<string, AwkFunction>();
@@ -66,7 +65,7 @@ class Parser {
 				: kind === 'end' && this.braces > 0
 					? 'missing }'
 					: 'syntax error at or';
-		// It reads on after the line, and finds that nothing is closed.
+		// After an error on the last line, mawk continues parsing and also reports the unclosed brace.
 		const isLast = kind === 'newline' && this.braces > 0 && this.tokens[this.at + 1]!.kind === 'end';
 		const more = isLast && what.startsWith('syntax') ? `\n${this.nextError()}` : '';
 		throw new Failure(`line ${line}: ${what} near ${near}${more}`, 2);
@@ -149,14 +148,14 @@ class Parser {
 		return { kind: 'block', body };
 	}
 
-	/** After a statement: `;`, a newline, or the } that follows. */
+	/** Consumes the `;` or newline that ends a statement. No terminator is needed before `}`. */
 	private end(): void {
 		if (this.is('}')) return;
 		if (this.token.kind !== 'newline' && !this.is(';')) this.fail();
 		this.at++;
 	}
 
-	/** The statement under an if or a loop. */
+	/** Parses the body of an `if` or a loop. */
 	private inner(): Statement {
 		this.newlines();
 		if (this.take(';')) return { kind: 'block', body: [] };
@@ -383,7 +382,7 @@ class Parser {
 		return { kind: 'binary', operator, left, right: this.concatenation() };
 	}
 
-	/** `command | getline`: to mawk tighter than concatenation. */
+	/** Parses `command | getline`, which mawk binds more tightly than concatenation. */
 	private piped(): Expression {
 		let left = this.postfix();
 		while (this.is('|') && this.tokens[this.at + 1]!.text === 'getline') {
@@ -419,7 +418,7 @@ class Parser {
 	private power(): Expression {
 		const left = this.piped();
 		if (!this.take('^')) return left;
-		// To the right, and with a sign: 2^-1.
+		// `^` is right-associative, and its exponent can have a sign, as in `2^-1`.
 		const right = nest(() => (this.is('-', '+', '!') ? this.unary() : this.power()));
 		return { kind: 'binary', operator: '^', left, right };
 	}
@@ -473,7 +472,7 @@ class Parser {
 		this.fail();
 	}
 
-	/** `$NF`, `$i++` is `($i)++`, `$++i`, `$-1`. */
+	/** Parses the operand of `$`. Postfix operators are excluded, so `$i++` means `($i)++`. */
 	private fieldIndex(): Expression {
 		if (this.is('-', '+', '!')) return this.unary();
 		return this.primary();
@@ -503,7 +502,7 @@ class Parser {
 		this.at--;
 		const items = this.args();
 		if (items.length === 0) this.fail();
-		// In parentheses an expression is a value, no place: ($1)++ is as good as $1++ all the same.
+		// Drop the parentheses around a single expression, so `($1)++` works like `$1++`.
 		return items.length === 1 ? items[0]! : { kind: 'list', items };
 	}
 

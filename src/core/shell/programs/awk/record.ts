@@ -1,7 +1,7 @@
 import { ITEM_SIZE, needMemory } from '../../../sim/limits.ts';
 import { fromOutside, numberOf, awkRegex, textOfValue, type Value } from './values.ts';
 
-/** $0 and its fields; each is made from the other when it is asked for. */
+/** The current record ($0) and its fields. Splitting and joining happen lazily, on access. */
 export class AwkRecord {
 	private whole: Value = '';
 	private fields: Value[] = [];
@@ -9,7 +9,7 @@ export class AwkRecord {
 	private isJoined = true;
 
 	constructor(
-		/** FS, OFS and CONVFMT as they are now. */
+		/** Returns the current value of FS, OFS or CONVFMT. */
 		private readonly setting: (name: 'FS' | 'OFS' | 'CONVFMT') => string
 	) {}
 
@@ -59,7 +59,10 @@ export class AwkRecord {
 		this.isJoined = false;
 	}
 
-	/** FS as it was when the record came would count; it is looked at when the first field is asked for, as mawk does. */
+	/**
+	 * Splits the record on the first field access. Like mawk, it uses the current FS, even if FS changed after the record
+	 * was read.
+	 */
 	private split(): void {
 		if (this.isSplit) return;
 		this.isSplit = true;
@@ -67,7 +70,10 @@ export class AwkRecord {
 	}
 }
 
-/** By blanks, by a character, by an expression; '' takes every character alone. */
+/**
+ * Splits text by awk's rules. The separator is ' ' for whitespace, '' for every character, a single character, or a
+ * regex.
+ */
 export function splitText(text: string, separator: string): string[] {
 	if (text === '') return [];
 	if (separator === ' ') {
