@@ -11,7 +11,7 @@ import type { Stage } from './stage.ts';
 const MOST_ATTEMPTS = 4;
 const GIB = 1024 ** 3;
 
-/** Deploys the stack, again and again if something fails that may be the drill's own fault. */
+/** Deploys the stack. If a failure may be caused by the drill's own assumptions, adjusts the setup and retries. */
 export function* deploy(order: Order, file: StackFile, services: readonly Service[], report: Report): Steps<Stage> {
 	const empty = yield* Copy.at(order.swarm, '');
 	const store = empty.view.bestStore();
@@ -26,7 +26,10 @@ export function* deploy(order: Order, file: StackFile, services: readonly Servic
 	});
 	const amendments: Amendments = { standIns: new Set(), unrouted: new Set() };
 	const size = (): number => amendments.standIns.size + amendments.unrouted.size;
-	/** The next attempt does without these routes, so it can't find them again. */
+	/**
+	 * Findings about broken routes, by service. They're kept across attempts, because the next attempt bypasses these
+	 * routes.
+	 */
 	const badRoutes = new Map<string, Finding>();
 	for (let attempt = 1; ; attempt++) {
 		const setup = new Setup(order, file, services, store, amendments);

@@ -7,17 +7,17 @@ import type { Site } from './sites.ts';
 
 export interface Visit {
 	address: string;
-	/** When it began. */
+	/** Virtual time at which the request started. */
 	t: number;
 	failure: VisitFailure | undefined;
 }
 
 const STRIP = 24;
 const TIMEOUT_MS = 3000;
-/** So many in a row show that a site works. */
+/** Number of consecutive successful requests after which a site counts as working. */
 const IN_A_ROW = 3;
 
-/** The visitors of one test. */
+/** Sends simulated visitors to sites during one test, and records the results of their requests. */
 export class Audience {
 	readonly visits: Visit[] = [];
 	private readonly from: number;
@@ -51,12 +51,15 @@ export class Audience {
 		return last.length === IN_A_ROW && last.every(({ failure }) => !failure);
 	}
 
-	/** Gives the sites some time to recover. @returns whether they have */
+	/** Waits up to `limitMs` for all sites to serve requests again. Returns true if they do. */
 	*recover(limitMs: number): Steps<boolean> {
 		return yield* this.copy.until(() => this.sites.every((site) => this.isServed(site)), limitMs);
 	}
 
-	/** Waits for one more visitor at each site, and then for as long as a proxy may need to notice a change. */
+	/**
+	 * Waits for one more request to each site. If a site is behind a proxy, also waits up to `proxyMs` for the proxy to
+	 * pick up changes.
+	 */
 	*lookAgain(proxyMs: number): Steps<void> {
 		const { now } = this.copy;
 		const hasCome = ({ address }: Site): boolean =>
@@ -73,7 +76,10 @@ export class Audience {
 		return this.visits.filter((visit) => visit.address === address).slice(-IN_A_ROW);
 	}
 
-	/** Stops counting. The visitors keep coming, for whoever goes on from the recording. */
+	/**
+	 * Stops recording requests. The traffic keeps running, so that it's still there if the user continues from the
+	 * recording.
+	 */
 	close(): void {
 		this.stopListening();
 	}

@@ -6,7 +6,10 @@ import { finding, type Finding } from './report.ts';
 import type { Service } from './services.ts';
 import type { Setup } from './setup.ts';
 
-/** Blames `cap_drop` for a task that doesn't work, if its log agrees. */
+/**
+ * Returns a finding about `cap_drop` if the service drops capabilities that its image needs, and the task's log shows a
+ * permission error.
+ */
 export function* lackingCapabilities(
 	copy: Copy,
 	setup: Setup,
@@ -23,7 +26,7 @@ export function* lackingCapabilities(
 		?.trim();
 	if (detail === undefined) return undefined;
 	const facts = { service: name, name: lacking.join(', '), detail };
-	// The real folder may already have the right owner.
+	// A failed chown on a bind mount may be the drill's fault: the user's real folder may already have the right owner.
 	const isOurFolder =
 		detail.includes('chown') && !/SET[UG]ID/.test(facts.name) && data.some(({ type }) => type === 'bind');
 	const folders = setup.assumptions.filter(({ guess }) => isOurFolder && guess === 'path');

@@ -27,14 +27,14 @@ The other commands and options are only in the package for your own computer.
 `;
 const FLAGS = ['--fix', '--diff', '--verbose'];
 /**
- * The virtual time that a small stack takes, however many steps its drill has. Recordings have the next command soon after, so this
- * mustn't grow.
+ * Minimum virtual duration of a drill that runs its tests. Don't increase it: existing recordings type their next
+ * command soon after this time.
  */
 const DRILL_MS = 2000;
 const STEPS_PER_MS = 3;
 const CLEAR_LINE = '\r\x1b[K';
 
-/** A drill that has ended in a world, for the page to show. */
+/** The result of running `swarmlab drill` on a simulated machine, for the page to display. */
 export interface Drilled extends FilePlace {
 	at: number;
 	source: Source;
@@ -44,7 +44,7 @@ export interface Drilled extends FilePlace {
 const lastDrills = new WeakMap<Sim, Drilled>();
 export const lastDrill = (sim: Sim): Drilled | undefined => lastDrills.get(sim);
 
-/** `swarmlab drill` on a simulated machine. */
+/** Runs `swarmlab drill` on a simulated machine, and returns its exit code. */
 export function* drillCommand(sys: Sys, world: World): Process<number> {
 	const has = (flag: string): boolean => sys.argv.includes(flag);
 	const [, command, name, other] = sys.argv.filter((word) => !FLAGS.includes(word));
@@ -90,7 +90,7 @@ export function* drillCommand(sys: Sys, world: World): Process<number> {
 		isVerbose: has('--verbose'),
 		isFixed
 	};
-	// In the page's terminal, dim text has too little contrast, and grey has enough.
+	// Replace dim text with grey, because dim has too little contrast in the page's terminal.
 	const printed = reportText(report, [source], look).replaceAll('\x1b[2m', '\x1b[90m');
 	yield* (has('--diff') ? sys.stderr : sys.stdout).write(printed);
 	if (has('--diff') && patched) yield* sys.stdout.write(unifiedDiff([source], patched.sources));
@@ -102,13 +102,14 @@ function* fail(sys: Sys, message: string): Process<number> {
 	return 2;
 }
 
-/** Takes a drill's steps as virtual time goes by, and shows its progress on a terminal. */
+/** Runs a drill step by step in virtual time, and shows its progress if stderr is a terminal. */
 function* follow(sys: Sys, drilling: Drilling): Process<Report | CannotDrill> {
 	const { sim } = sys.machine;
 	const end = sim.now + DRILL_MS;
 	const terminal = sys.terminal(2);
 	for (let count = 0, shown = ''; ; count++) {
-		// The steps run outside this process, or its limits would count for their worlds.
+		// Run each step from a timer. Otherwise, the simulations that the drill creates would count against this process's
+		// limits.
 		const next = new Deferred<ReturnType<Drilling['next']>>();
 		const timer = sim.after(count % STEPS_PER_MS === 0 ? 1 : 0, () => next.resolve(drilling.next()));
 		try {

@@ -1,4 +1,4 @@
-// Which tasks have which copy of a service's data.
+// Checks whether a service's tasks share their data or each have a separate copy.
 import type { TaskSummary } from '../trace-events.ts';
 import { isWanted } from '../view/task-states.ts';
 import type { Copy } from './copy.ts';
@@ -7,24 +7,28 @@ import { finding, type Finding } from './report.ts';
 import type { DataMount, Service } from './services.ts';
 import type { StackFile } from './stack-file.ts';
 
-/** The same for two tasks if they see the same files there. */
+/** Returns a key for the storage behind a task's mount. Two tasks get the same key if they see the same files. */
 function placeOf(copy: Copy, service: Service, mount: DataMount, task: TaskSummary): string {
 	if (mount.type === 'anonymous') return task.id;
 	const owner = mount.isPerTask ? task.name : '';
 	return `${service.shared.includes(mount) ? '' : copy.nodeOf(task)} ${mount.source} ${owner}`;
 }
 
-/** What only one server may open at a time. */
+/** Returns the mounts that hold database files, which only one server may open at a time. */
 const databaseFiles = ({ image, data, shared }: Service): DataMount[] =>
 	image.database ? [...data, ...shared].filter(({ isCertain }) => isCertain) : [];
 
-/** Finds data that's in several places behind one name, and databases that have more than one server. */
+/**
+ * Reports services whose replicas have separate copies of their data, and database files that more than one server
+ * opens.
+ */
 export function checkCopies(copy: Copy, file: StackFile, services: readonly Service[]): Finding[] {
 	const opened = new Map<string, string>();
 	return services.flatMap((service): Finding[] => {
 		const { name, data, image, mayReplicate } = service;
 		if (service.isJob) return [];
-		// The last task of each slot, since one that finds the files locked keeps failing.
+		// Take the latest task of each slot, even if it failed: a task keeps failing while another server has locked its
+		// files.
 		const placed = copy.tasks(name).filter((task) => task.nodeId !== '' && (isWanted(task) || task.state === 'failed'));
 		const tasks = [...new Map(placed.map((task) => [task.name, task])).values()];
 		for (const mount of databaseFiles(service))
@@ -48,7 +52,10 @@ export function checkCopies(copy: Copy, file: StackFile, services: readonly Serv
 	});
 }
 
-/** Watches for a new task of a database that starts on files which the old one still has open. @returns stops watching */
+/**
+ * Watches for a new database task that starts while the old task still has the same files open.
+ * @returns a function that stops watching and returns the findings
+ */
 export function watchOverlap(copy: Copy, file: StackFile, service: Service): () => Finding[] {
 	const { name } = service;
 	const mounts = databaseFiles(service);
@@ -59,7 +66,7 @@ export function watchOverlap(copy: Copy, file: StackFile, service: Service): () 
 			const live = copy.tasks(name).filter((task) => copy.containerOf(task)?.state === 'running');
 			if (new Set(live.map((task) => `${task.name} ${placeOf(copy, service, mount, task)}`)).size === live.length)
 				continue;
-			// Redis only overwrites the last moments' changes.
+			// For Redis this is only a warning, because an overlap only loses the most recent writes.
 			const level = mount.matters && service.image.database !== 'redis' ? 'error' : 'warning';
 			const line = file.lineOf(name, 'deploy.update_config.order');
 			found = [finding('overlaps', level, line, { service: name, name: nameOfMount(service, mount) })];

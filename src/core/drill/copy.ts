@@ -5,17 +5,17 @@ import { isRunning, runningTasks } from '../view/running.ts';
 import type { Recording } from '../world/recording.ts';
 import { World, type RunResult } from '../world/world.ts';
 
-/** Work that pauses every few milliseconds, so that its caller can do something else, or give up. */
+/** A computation that yields every few milliseconds, so that the caller can do other work or cancel it. */
 export type Steps<T> = Generator<void, T, void>;
 
-/** Virtual time between two looks at the swarm. */
+/** Interval, in virtual ms, at which the drill polls the swarm. */
 export const TICK_MS = 500;
 const COMMAND_MS = 120_000;
 
-/** A copy of the swarm. Whatever is done to it is an input, so its recording has all of it. */
+/** A disposable copy of the swarm to run tests on. Every action is recorded, so that the test can be replayed. */
 export class Copy {
 	readonly view: ClusterView;
-	/** Where commands are typed. */
+	/** Name of the machine on which commands run by default. */
 	manager = '';
 
 	private constructor(
@@ -25,7 +25,7 @@ export class Copy {
 		this.view = world.view;
 	}
 
-	/** Lives through a recording. */
+	/** Creates a swarm by replaying `recording` to its end. */
 	static *at(recording: Recording, stack: string): Steps<Copy> {
 		const copy = new Copy(new World(recording), stack);
 		yield* copy.wait(recording.end - copy.now);
@@ -46,7 +46,7 @@ export class Copy {
 		} while (this.now < end);
 	}
 
-	/** @returns whether it came true in time */
+	/** Waits until `isDone` returns true. Returns false if `limitMs` passes first. */
 	*until(isDone: () => boolean, limitMs: number): Steps<boolean> {
 		const end = this.now + limitMs;
 		while (!isDone()) {
@@ -64,7 +64,7 @@ export class Copy {
 		return result ?? { code: 1, stdout: '', stderr: `still running after ${COMMAND_MS / 1000} seconds: ${line}` };
 	}
 
-	/** A service's name in the swarm. */
+	/** Returns the service's full name, with the stack prefix. */
 	nameOf(service: string): string {
 		return `${this.stack}_${service}`;
 	}
@@ -74,14 +74,14 @@ export class Copy {
 		return [...(this.view.bestStore()?.services.values() ?? [])].find(({ name }) => name === wanted);
 	}
 
-	/** Oldest first. */
+	/** Returns the service's tasks, oldest first. */
 	tasks(service: string): TaskSummary[] {
 		const id = this.service(service)?.id;
 		const all = [...(this.view.bestStore()?.tasks.values() ?? [])];
 		return all.filter(({ serviceId }) => serviceId === id).sort((a, b) => a.createdAt - b.createdAt);
 	}
 
-	/** Those that get requests, and whose containers are really there. */
+	/** Returns the tasks that Swarm lists as running and whose containers really are running. */
 	running(service: string): TaskSummary[] {
 		const containers = runningTasks(this.view);
 		return this.tasks(service).filter((task) => isRunning(task, containers));
@@ -91,7 +91,10 @@ export class Copy {
 		return this.view.machineOfNode(nodeId);
 	}
 
-	/** Swarm doesn't say so if the program exits with 0 when it's stopped. */
+	/**
+	 * Returns true if the task failed its health check. Also checks the container, because Swarm records no error if the
+	 * program exits with 0 when it's stopped.
+	 */
 	isUnhealthy(task: TaskSummary): boolean {
 		return task.err.includes('unhealthy') || this.containerOf(task)?.health === 'unhealthy';
 	}

@@ -15,15 +15,18 @@ export function lineOfMount(file: StackFile, { name, config }: Service, mount: D
 	return file.lineOf(name, index < 0 ? 'image' : `volumes.${index}`);
 }
 
-/** As the file has it, so a relative path stays relative. */
+/** Returns the mount's name as written in the stack file, so a relative path stays relative. */
 export function nameOfMount({ config: { volumes = [] }, written }: Service, mount: DataMount): string {
 	if (mount.type === 'anonymous') return mount.file?.setting ?? mount.target;
 	return sourcesIn(written)[volumes.findIndex(({ target }) => target === mount.target)]!;
 }
 
-/** Leaves a file wherever a service's tasks keep data, and looks for it in the tasks that replace them. */
+/**
+ * Detects data loss: writes a marker file to each of a service's data mounts, and later looks for it in the replacement
+ * tasks.
+ */
 export class Marks {
-	/** The node of each task that has got one, by its name. */
+	/** Maps the name of each marked task to its node. */
 	private readonly nodes = new Map<string, string>();
 	private readonly text: string;
 
@@ -47,11 +50,13 @@ export class Marks {
 			const line = lineOfMount(file, service, mount);
 			const detail = mount.type === 'anonymous' ? (mount.file?.written ?? '') : nodes.get(task.name)!;
 			const facts = { service: service.name, node, name: nameOfMount(service, mount), detail };
-			// Replicas that each have a volume of unknown use may not need what's in it.
+			// With several replicas, only report an error if the volume is known to hold data that the service doesn't
+			// replicate itself.
 			const isLoss = mount.matters && (nodes.size === 1 || (mount.isCertain && !service.mayReplicate));
 			lost.set(mount, finding(CAUSES[mount.type], isLoss ? 'error' : 'warning', line, facts));
 		}
-		// One constraint keeps it with all its volumes, so they're one finding.
+		// Merge the findings for a service's volumes, because one placement constraint fixes them all. Anonymous volumes
+		// are reported separately.
 		const all = [...lost.values()].sort((a, b) => a.level.localeCompare(b.level));
 		return [true, false].flatMap((isAnonymous) => {
 			const [first, ...others] = all.filter(({ cause }) => (cause === 'noVolume') === isAnonymous);
@@ -75,7 +80,7 @@ export class Marks {
 	}
 }
 
-/** Puts something into a database, so that the diagrams show where its data is. The findings don't depend on it. */
+/** Writes sample data to a database, so that the diagrams show where its data is. This doesn't affect the findings. */
 export function* fillDatabase(copy: Copy, service: Service): Steps<void> {
 	const [task] = copy.running(service.name);
 	const line = service.data.length > 0 ? fillingOf(service) : undefined;

@@ -16,20 +16,20 @@ import type { Amendments, Setup } from './setup.ts';
 import { portSites, proxiedPort, routesTo, type Site } from './sites.ts';
 import { MADE_UP, type StackFile } from './stack-file.ts';
 
-/** A program that ends by itself has usually done so by then. */
+/** How long a task must run to count as up. A program that exits by itself usually does so within this time. */
 const STEADY_MS = 8000;
-/** Traefik asks for the services every 15 seconds. */
+/** How long to wait for a site to respond. Must be longer than the 15 seconds between Traefik's polls for services. */
 const ANSWER_MS = 20_000;
 const UNREACHABLE = /host|resolve|connect|ENOTFOUND|EAI_AGAIN|getaddrinfo|bad address|error: 50\d/i;
 
-/** The first test: deploys the stack, waits for it, and finds out where visitors get a page. */
+/** The drill's first test: deploys the stack, waits for it to start, and finds the addresses that serve pages. */
 export class Deployment {
-	/** The services that are running, and where visitors reach them. */
+	/** The services that started successfully. */
 	up: Service[] = [];
 	readonly sites: Site[] = [];
 	readonly assumptions: Assumption[] = [];
 	readonly findings: Finding[] = [];
-	/** What might only have failed because of the drill's own guesses. It's worth another attempt. */
+	/** Setup changes for the next attempt, for failures that the drill's own assumptions may have caused. */
 	readonly amendments: Amendments = { standIns: new Set(), unrouted: new Set() };
 	private audience: Audience | undefined;
 
@@ -123,22 +123,28 @@ export class Deployment {
 		return { ...found('exits', keys, telling(output)), count: Number(/\((\d+)\)/.exec(err)?.[1]) };
 	}
 
-	/** Whether a program may only have failed because the drill has guessed, or because Swarmlab doesn't simulate enough of it. */
+	/**
+	 * Returns true if the failure may be caused by one of the drill's assumptions, or by a feature that Swarmlab doesn't
+	 * simulate.
+	 */
 	private isOurFault(service: Service, output: string, isUnhealthy: boolean): boolean {
 		const { name, image, config } = service;
 		const { madeUp, values } = this.file.variables;
 		if (/does not simulate|doesn't simulate/.test(output)) return true;
 		if (image.knows === 'facts' && /not found|no such file|can't open|cannot find/i.test(output)) return true;
-		// Its program may have been told to use another port.
+		// This image's program isn't simulated, so its health check may fail only here. A connection error isn't excused,
+		// because it may mean a wrong port.
 		if (image.knows === 'facts' && isUnhealthy && !/refused|connect/i.test(output)) return true;
 		if (this.setup.guessed.has(name) && !/(curl|wget|sh)"?: (command |executable file )?not found/.test(output))
 			return true;
-		// No version of a database starts without its password.
+		// Don't blame made-up variables if a required setting, such as a database password, is missing. The service would
+		// fail anyway.
 		const lacksSetting = image.needs.some((names) => !names.some((one) => config.environment?.has(one)));
 		const keys = ['image', 'command', 'entrypoint', 'healthcheck.test', 'user', 'environment'];
 		if (!lacksSetting && variablesIn(this.file, name, ...keys).length > 0) return true;
 		if (UNREACHABLE.test(output) && this.lacksOther(service, output)) return true;
-		// The drill copies files without their owners and modes.
+		// A permission error on a bind mount may be the drill's fault, because it copies files without their owners and
+		// modes.
 		const binds = (config.volumes ?? []).filter(({ type }) => type === 'bind');
 		if (/permission denied/i.test(output) && binds.some(({ target = '' }) => output.includes(target))) return true;
 		if (config.secrets && /certificate|PEM/.test(output)) return true;
@@ -147,7 +153,10 @@ export class Deployment {
 		);
 	}
 
-	/** It names a service that has a finding of its own, that's only a stand-in, or that may be outside the stack. */
+	/**
+	 * Returns true if the service seems to depend on another service that didn't start, was replaced by a stand-in image,
+	 * or is outside the stack.
+	 */
 	private lacksOther(service: Service, output: string): boolean {
 		const settings = settingsOf(service.config);
 		const words = new Set(`${output} ${settings}`.split(/[^\w-]+/));
@@ -171,7 +180,8 @@ export class Deployment {
 				sites: own.length > 0 ? own : proxies.flatMap((proxy) => routesTo(service, proxy)).slice(0, 3)
 			};
 		});
-		// nginx keeps running after all its workers have failed. Apache only complains, and works.
+		// Also check the logs of running web servers, because nginx keeps running after all its workers have failed. Only
+		// `[emerg]` counts, since Apache logs permission errors but still works.
 		for (const { service, sites } of candidates) {
 			if (sites.length > 0 || !service.image.isWeb) continue;
 			const lacking = yield* lackingCapabilities(copy, setup, service, copy.running(service.name)[0]);
@@ -211,7 +221,8 @@ export class Deployment {
 		const facts = { service: name, name: address.replace(/^\d+$/, ':$&'), detail: failure ? visitReason(failure) : '' };
 		const isOwnAnswer = failure && 'who' in failure && failure.who.startsWith(`${setup.stack}_${name}.`);
 		const suspect = [proxy, name].find((one) => setup.guessed.has(one) && !setup.standIns.has(one));
-		// Simulated programs answer with 501 where Swarmlab lacks a feature, such as nginx's FastCGI.
+		// Simulated programs respond with 501 if Swarmlab lacks a feature, such as nginx's FastCGI. In that case, retry
+		// with a stand-in image.
 		const unsimulated = isOwnAnswer || proxy === '' ? name : proxy;
 		if (status === 501 && !setup.standIns.has(unsimulated)) {
 			amendments.standIns.add(unsimulated);
@@ -231,7 +242,7 @@ export class Deployment {
 	}
 }
 
-/** The cause for a message of the scheduler, and the keys that it's about. */
+/** Maps a scheduler error message to the finding's cause and the path of the relevant key in the stack file. */
 export function whyWaiting(message: string, otherwise: Cause): [Cause, keys: string] {
 	if (message.includes('insufficient resources')) return ['noRoom', 'deploy.resources.reservations'];
 	if (message.includes('port already in use')) return ['portTaken', 'ports'];
@@ -239,7 +250,7 @@ export function whyWaiting(message: string, otherwise: Cause): [Cause, keys: str
 	return [otherwise, 'deploy.placement.constraints'];
 }
 
-/** What a task's container or its health check has printed last. */
+/** Returns the output of the task's health check if `isUnhealthy`, and otherwise the end of its container's log. */
 export function* outputOf(copy: Copy, task: TaskSummary, isUnhealthy: boolean): Steps<string> {
 	const id = task.containerId.slice(0, 12);
 	const line = isUnhealthy
@@ -252,6 +263,6 @@ export function* outputOf(copy: Copy, task: TaskSummary, isUnhealthy: boolean): 
 const linesOf = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
 const lastLine = (text: string): string => linesOf(text).at(-1) ?? '';
 
-/** The line of a log that most likely says what's wrong. */
+/** Returns the first log line that looks like an error, or else the last line. */
 const telling = (log: string): string =>
 	linesOf(log).find((line) => /error|fatal|emerg|alert|can't/i.test(line)) ?? lastLine(log);

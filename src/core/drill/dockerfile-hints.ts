@@ -15,8 +15,8 @@ import type { Order } from './order.ts';
 import { valueAt } from './parts.ts';
 
 /**
- * What `HEALTHCHECK`, `EXPOSE` and `VOLUME` say in the Dockerfile that a service's `build` names.
- * @returns nothing if the file is missing or can't be parsed. The image then counts as unknown, which the report says
+ * Reads hints from the `HEALTHCHECK`, `EXPOSE` and `VOLUME` instructions of a service's Dockerfile. Returns no hints if
+ * the file is missing or invalid; the report then lists the image as unknown.
  */
 export function dockerfileHints(build: Yaml, order: Order): Hints {
 	const setting = (key: string, otherwise: string): string => {
@@ -37,7 +37,7 @@ export function dockerfileHints(build: Yaml, order: Order): Hints {
 
 interface Image {
 	stage: string;
-	/** The image from a registry that it goes back to. */
+	/** The registry image that this build stage is ultimately based on. */
 	base: string;
 	config: ContainerConfig;
 	args: Map<string, string>;
@@ -64,7 +64,7 @@ function imagesOf({ args: first, stages }: Dockerfile, given: Variables): Image[
 			const { name, rest } = instruction;
 			const variables = new Map([...args, ...variablesOf(config.Env)]);
 			if (name === 'ARG') declare(instruction, args, variables);
-			// It may need a variable of the base image, which we don't have.
+			// Skip instructions that fail. They may use a variable of the base image, which isn't available here.
 			if (['ENV', 'EXPOSE', 'HEALTHCHECK', 'VOLUME'].includes(name))
 				unlessRefused(() => applyChange({ config, era: DEFAULT_ERA, name, rest, variables, cmdIsSet: false }));
 		}
@@ -76,7 +76,7 @@ function imagesOf({ args: first, stages }: Dockerfile, given: Variables): Image[
 function hintsOf({ base, config: { Healthcheck, ExposedPorts, Volumes } }: Image): Hints {
 	const ports = Object.keys(ExposedPorts ?? {}).flatMap((port) => (port.endsWith('/tcp') ? parseInt(port, 10) : []));
 	const volumes = Object.keys(Volumes ?? {}).filter((path) => path.startsWith('/'));
-	// Docker's official images have no health checks. Any other base can pass one on.
+	// Docker's official images have no health checks, but any other base image might define one.
 	const inheritsNoCheck = base === 'scratch' || (!base.includes('/') && traitsOf(base).knows !== 'nothing');
 	return {
 		...(Healthcheck ? { healthcheck: checkOf(Healthcheck) } : inheritsNoCheck && { healthcheck: false }),

@@ -6,7 +6,10 @@ import type { StackFile } from './stack-file.ts';
 
 const STAND_INS: readonly Guess[] = ['unknownImage', 'unknownJob', 'cannotRun'];
 
-/** The made-up variables under some keys of a service, or in the whole file if there's no such service. */
+/**
+ * Returns the assumptions for the made-up variables used under the given keys of a service. If `service` is '',
+ * searches the whole file.
+ */
 export function variablesIn(file: StackFile, service: string, ...keys: string[]): Assumption[] {
 	const parts =
 		service === '' ? file.writtenAt([]) : keys.map((key) => file.writtenAt(['services', service, ...key.split('.')]));
@@ -16,7 +19,7 @@ export function variablesIn(file: StackFile, service: string, ...keys: string[])
 export const standInOf = ({ assumptions }: Setup, name: string): Assumption[] =>
 	assumptions.filter(({ guess, service }) => service === name && STAND_INS.includes(guess));
 
-/** Adds to each finding the guesses without which it might not be there. */
+/** Returns the findings, each annotated with the assumptions that it depends on. */
 export const doubted = (setup: Setup, findings: readonly Finding[]): Finding[] =>
 	findings.map((found) => {
 		const service = setup.services.find(({ name }) => name === found.service);
@@ -33,18 +36,18 @@ function guessesBehind(found: Finding, service: Service, setup: Setup): Assumpti
 	const tasks = variables('deploy.replicas', 'deploy.mode');
 	const updates = [...tasks, ...variables('deploy.update_config')];
 	const room = [...nodes, ...tasks, ...setup.count];
-	// With a single manager or a single worker, such a constraint pins the service.
+	// A role or `!=` constraint may pin the service to one node if the real swarm has only one manager or one worker.
 	const mayPin = config.deploy?.placement?.constraints?.some((text) => /node\.role|!=/i.test(text));
 	const spread = mayPin ? setup.count : [];
 	const hasVolume = service.data.some(({ type }) => type !== 'anonymous');
 	const size = config.deploy?.resources?.reservations ? setup.size : [];
 	const index = config.volumes?.findIndex(({ source }) => source === found.name) ?? -1;
-	// That's where people mount their file servers.
+	// Paths under /mnt, /media and /net are often network mounts, so they may be shared between the real nodes.
 	const mounted = setup.assumptions.filter(
 		(one) => one.guess === 'path' && one.name === found.name && /^\/(mnt|media|net)\//.test(one.name)
 	);
 	const folder = found.name.startsWith('/') ? [...mounted, ...variables(`volumes.${index}`)] : [];
-	// Its settings may name the folder that does have a volume.
+	// An env file or config that the drill couldn't read may point the program to a folder that does have a volume.
 	const unread = setup.file.assumptions.filter(
 		({ guess }) => setup.guessed.has(name) && (guess === 'envFile' || guess === 'content')
 	);
@@ -65,9 +68,11 @@ function guessesBehind(found: Finding, service: Service, setup: Setup): Assumpti
 		noVolume: hints.data === undefined && config.volumes?.some(({ type }) => type === 'volume') ? unread : [],
 		volumeStays: [...nodes, ...spread],
 		folderStays: [...nodes, ...spread, ...folder],
-		// On one node, a database's replicas would share their files instead, and those without a volume would still be apart.
+		// The node count is irrelevant for replicated databases and for services without a volume. Even on one node, the
+		// former would open the same files, and the latter would have separate data.
 		separateCopies: [...tasks, ...folder, ...(isGlobal || (!image.database && hasVolume) ? spread : [])],
-		// With the label on more nodes, replicas would split their data instead.
+		// If a service's own replicas conflict, placement is irrelevant: on separate nodes, they would split their data
+		// instead.
 		sameFiles: found.detail === name && !mayReplicate ? tasks : [...tasks, ...nodes],
 		onWorker: variables('deploy.placement'),
 		updateWaits: [...room, ...size],

@@ -6,9 +6,10 @@ import { findPatches, type Trial } from './patches/trials.ts';
 import type { Progress, Report } from './report.ts';
 
 /**
- * Drills a stack. It yields every few milliseconds, and whoever has had enough just stops asking. The same order gives the same
- * report, with any number of threads. All late parts of the simulation must be there (sim/late.ts).
- * @throws CannotDrill
+ * Runs the drill on a stack and returns the report. Yields its progress every few milliseconds; to cancel, stop
+ * iterating. The report is deterministic and independent of the number of threads. All lazy modules must already be
+ * loaded.
+ * @throws CannotDrill if the stack exceeds a limit or the swarm can't deploy stacks
  */
 export function* drill(order: Order, threads?: Threads): Generator<Progress, Report, void> {
 	const progress = noProgress(order);
@@ -22,7 +23,7 @@ export function* drill(order: Order, threads?: Threads): Generator<Progress, Rep
 			yield progress;
 		}
 	} catch (error) {
-		// The message of a bug is printed, too.
+		// Unexpected errors get printed too, so redact the user's values from their messages.
 		if (error instanceof Error) error.message = hiding.hide(error.message);
 		throw error;
 	}

@@ -11,17 +11,23 @@ import { servicesOf } from './services.ts';
 import { readStackFile } from './stack-file.ts';
 import type { Stage } from './stage.ts';
 
-/** The batches of one deployment, as several threads share them. Each thread deploys the stack for itself. */
+/** Distributes batches of tests among threads. Each thread deploys its own copy of the stack. */
 export interface Share {
-	/** The number of a batch that nobody has taken yet, from 0. */
+	/** Claims the next batch and returns its zero-based index. */
 	take(): number;
-	/** Passes on the runs of a batch. */
+	/** Publishes the results of a finished batch. */
 	give(batch: number, runs: Run[]): void;
-	/** The batches that others have finished. @param isIdle this thread has none left */
+	/**
+	 * Returns the results of the batches that other threads have finished.
+	 * @param isIdle true if this thread has no more batches to run
+	 */
 	finished(isIdle: boolean): ReadonlyMap<number, Run[]>;
 }
 
-/** Asks other threads for help with a stack. @returns undefined if it isn't worth it */
+/**
+ * Starts other threads on a stack and returns their shared queue, or undefined if using threads isn't worth the
+ * overhead.
+ */
 export type Threads = (sources: Source[], services: number) => Share | undefined;
 
 const TESTS_PER_SERVICE = 3;
@@ -48,9 +54,9 @@ export const hidingFor = (order: Order): Hiding =>
 	);
 
 /**
- * Runs all tests once, and fills in the progress with its report.
- * @returns the deployment, unless Docker refuses the file
- * @throws CannotDrill
+ * Runs all tests once, and writes the results to `progress.report`.
+ * @returns the deployed stack, or undefined if Docker rejects the file
+ * @throws CannotDrill if the stack exceeds a limit or the swarm can't deploy stacks
  */
 export function* examine(
 	order: Order,

@@ -2,7 +2,7 @@ import { linesOf } from './lines.ts';
 import type { Source } from './order.ts';
 import { changesOf } from './patches/diff.ts';
 
-/** A line of a stack file. An added one has no number. */
+/** A line in an excerpt or diff of a stack file. Added lines have no `number`. */
 export interface Row {
 	sign: ' ' | '>' | '+' | '-';
 	number: number | undefined;
@@ -12,10 +12,13 @@ export interface Row {
 const MOST_INNER_LINES = 4;
 
 const isBlank = ({ text }: Row): boolean => /^\s*(#|$)/.test(text);
-/** The items of a list needn't be indented. */
+/** Returns a line's indentation. A leading dash counts as indentation, because YAML list items needn't be indented. */
 const depthOf = ({ text }: Row): number => /^\s*-?/.exec(text)![0].length;
 
-/** The marked rows, with the keys that lead to them. Their neighbours would say less, and they can have passwords. */
+/**
+ * Returns the marked rows and their parent YAML keys. Neighbouring lines are omitted, because they're less useful and
+ * may contain passwords.
+ */
 function withParents(rows: readonly Row[]): Row[] {
 	const shown = new Set<Row>();
 	let parents: Row[] = [];
@@ -28,7 +31,10 @@ function withParents(rows: readonly Row[]): Row[] {
 	return rows.filter((row) => shown.has(row));
 }
 
-/** A line, with its value if that's a short block of settings for the swarm. */
+/**
+ * Returns an excerpt with the given line and its parent keys. For keys such as `ports` or `placement`, includes the
+ * nested lines if there are only a few.
+ */
 export function excerptOf({ text }: Source, line: number): Row[] {
 	const rows = linesOf(text).map((one, i): Row => ({ sign: i + 1 === line ? '>' : ' ', number: i + 1, text: one }));
 	const own = rows[line - 1];
@@ -42,7 +48,7 @@ export function excerptOf({ text }: Source, line: number): Row[] {
 	return [...withParents(rows), ...(isTelling && inner.length <= MOST_INNER_LINES ? inner : [])];
 }
 
-/** What a patch changes in each file. */
+/** Returns the diff rows for each file that a patch changes. */
 export function changedRows(before: readonly Source[], after: readonly Source[]): { name: string; rows: Row[] }[] {
 	return changesOf(before, after, Infinity).map(({ index, hunks }) => {
 		let number = 0;

@@ -3,7 +3,10 @@ import type { Assumption, Cause, Finding, Guess, Report } from './report.ts';
 
 const LONGEST_DETAIL = 240;
 
-/** These facts never quote a value: they're keys, names of variables and nodes, made-up values, and the scheduler's words. */
+/**
+ * Findings and assumptions whose `name` needs no redaction, because it never contains one of the user's values. The
+ * next list does the same for `detail`.
+ */
 const OUR_NAMES: readonly (Cause | Guess)[] = [
 	'variable',
 	'dotEnv',
@@ -24,23 +27,32 @@ const OUR_DETAILS: readonly (Cause | Guess)[] = [
 	'noNode',
 	'updateWaits'
 ];
-/** Their detail is a line of a log, which can have any length. */
+/** Findings whose `detail` is a log line, which may need to be truncated. */
 const LOGGED: readonly (Cause | Guess)[] = ['refused', 'unhealthy', 'exits', 'noCapability'];
 
-/** The host and port to which a proxy's settings send requests. An address with a user or a password doesn't match. */
+/** Matches an upstream host and port in a proxy's configuration. Addresses with credentials don't match. */
 const UPSTREAM =
 	/(?:^|[{;])\s*(?:(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass|server|reverse_proxy)\s+(?:\w+:\/\/)?(?!\S*@)([\w.-]+(?::\d+)?)(?=[\s/;$]|$)/g;
-/** nginx's own words around such a host. Most of its settings have some of them, as in `Host $host`. */
+/**
+ * nginx's error for an unknown upstream. Its words are exempt from redaction, because they also occur in most nginx
+ * configurations, as in `Host $host`.
+ */
 const UPSTREAM_ERROR = 'nginx: [emerg] host not found in upstream /etc/nginx/conf.d/default.conf';
 
-/** Keeps whatever the drill has read outside the stack file out of its report, whatever it's called. */
+/**
+ * Redacts from the report all values that the drill read from outside the stack file, whether or not they look like
+ * secrets.
+ */
 export class Hiding {
-	/** The names of those variables and files. */
+	/** Names of the variables and files whose values are redacted. */
 	readonly sources = new Set<string>();
-	/** Only variables can get into the name of an image, a volume or the like. A program can print anything. */
+	/**
+	 * Masks for the names of images, volumes and so on. These only cover variables, because file contents can't end up in
+	 * a name.
+	 */
 	private readonly inNames: Masks;
 	private readonly inDetails: Masks;
-	/** Words that are no secret, even if they're a part of a value. */
+	/** Words that aren't redacted on their own, even if they're part of a secret value. */
 	private readonly open: Set<string>;
 	private readonly cleaned = new WeakSet<Finding | Assumption>();
 
@@ -59,7 +71,7 @@ export class Hiding {
 	envFile(path: string, text: string): void {
 		const file = this.source(path);
 		for (const line of text.split('\n').filter((one) => !/^\s*#/.test(one))) {
-			// Docker quotes a line that it can't read.
+			// Treat a malformed line as a value too, because Docker quotes it in its error message.
 			const [, name = file, value = line] = /^\s*(?:export\s+)?([\w.-]+)=([^]*)/.exec(line) ?? [];
 			this.inDetails.add(name, value);
 		}
@@ -70,7 +82,10 @@ export class Hiding {
 		this.inDetails.add(name, text);
 	}
 
-	/** A config or a mounted file. Errors about it would be unreadable without its keywords and the everyday words of its comments. */
+	/**
+	 * Registers a config or bind-mounted file for redaction. Its keywords and the ordinary words in its comments stay
+	 * visible, so that errors remain readable.
+	 */
 	settings(path: string, text: string): void {
 		const file = this.source(path);
 		for (const line of text.split('\n')) {
@@ -87,7 +102,10 @@ export class Hiding {
 		return this.inDetails.hide(text);
 	}
 
-	/** Changes what's new in a report. Its recordings need the real values. */
+	/**
+	 * Redacts a report's new findings and assumptions in place. Recordings are left alone, because replays need the real
+	 * values.
+	 */
 	clean({ runs, fileFindings, assumptions }: Report): void {
 		const found = [...runs.flatMap(({ findings }) => findings), ...fileFindings];
 		for (const facts of [...found, ...found.flatMap(({ restsOn = [] }) => restsOn), ...assumptions]) {
@@ -96,13 +114,16 @@ export class Hiding {
 			const what = 'cause' in facts ? facts.cause : facts.guess;
 			if (!OUR_NAMES.includes(what)) facts.name = this.shown(facts.name);
 			if (!OUR_DETAILS.includes(what)) facts.detail = this.hide(facts.detail);
-			// Not before now, since a value that's cut in two is harder to find.
+			// Truncate only after redacting, because a truncated value is harder to recognise.
 			if (LOGGED.includes(what) && facts.detail.length > LONGEST_DETAIL)
 				facts.detail = `${facts.detail.slice(0, LONGEST_DETAIL).trim()}…`;
 		}
 	}
 
-	/** If the password is `postgres`, hiding the image of that name would give it away. */
+	/**
+	 * Redacts a name unless it appears in the stack file. For example, if the password is `postgres`, masking the image
+	 * name `postgres` would reveal it.
+	 */
 	private shown(name: string): string {
 		return this.stackText.includes(name) ? name : this.inNames.hide(name);
 	}

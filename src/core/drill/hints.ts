@@ -1,27 +1,27 @@
 import type { ServiceConfig } from '../docker/compose/types.ts';
 import type { Finding, Kind } from './report.ts';
 
-/** What the owner has told us about a service, under `x-swarmlab` or in its Dockerfile. */
+/** Information that the user provides about a service, under `x-swarmlab` or in its Dockerfile. */
 export interface Hints {
-	/** It's meant to end. */
+	/** True if the service is expected to exit. */
 	job?: boolean;
-	/** Two of its tasks must never run at once. */
+	/** True if the service must never run two tasks at once. */
 	alone?: boolean;
-	/** The previous release still works after a newer one has run, so Swarm may roll back by itself. */
+	/** True if automatic rollback is safe, because the previous release still works after a newer one has run. */
 	rollback?: boolean;
-	/** The image's own health check, where missing times are Docker's defaults; false if it has none. */
+	/** The image's built-in health check, or false if it has none. Omitted durations use Docker's defaults. */
 	healthcheck?: NonNullable<ServiceConfig['healthcheck']> | false;
-	/** From the start of its container until it's listening. */
+	/** Time from container start until the program is listening. */
 	startsMs?: number;
-	/** Paths in the container that hold data. If the owner lists any or none, no others do. */
+	/** Container paths that hold data. If this is set, even to an empty list, no other paths count as data. */
 	data?: readonly string[];
-	/** `VOLUME` and `EXPOSE` of its Dockerfile. */
+	/** The `VOLUME` paths in the service's Dockerfile. */
 	volumes?: readonly string[];
 	ports?: readonly number[];
-	/** The reason for each kind of finding that's accepted. */
+	/** Maps each kind of finding that the user has accepted to the reason they gave. */
 	accept?: ReadonlyMap<Kind, string>;
 }
 
-/** Why a finding is accepted; undefined if it isn't. */
+/** Returns the user's reason for accepting a finding, or undefined if it isn't accepted. */
 export const whyAccepted = (hints: ReadonlyMap<string, Hints>, { service, kind }: Finding): string | undefined =>
 	hints.get(service)?.accept?.get(kind) ?? hints.get('')?.accept?.get(kind);

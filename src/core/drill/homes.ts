@@ -11,15 +11,18 @@ const PLACED_MS = 120_000;
 const localData = ({ data }: Service): DataMount | undefined =>
 	data.find(({ type, matters }) => matters && type !== 'anonymous');
 
-/** The nodes on which the user's swarm has the data of a service with a single task. */
+/**
+ * Returns the nodes that hold a service's data in the user's swarm. Empty unless the service has a single task and
+ * local data.
+ */
 export function homesOf(service: Service, homes: Order['homes'] = []): readonly string[] {
 	const isSingle = !service.isGlobal && !service.isJob && (service.config.deploy?.replicas ?? 1) === 1;
 	return isSingle && localData(service) ? (homes.find((one) => one.service === service.name)?.nodes ?? []) : [];
 }
 
 /**
- * Starts services that have just been deployed where their data is, if their constraints allow it. Swarm leaves a task where it is
- * when a constraint is removed.
+ * Moves newly deployed services to the nodes that hold their data, if their constraints allow it. Uses a temporary
+ * constraint, since Swarm doesn't move a task when a constraint is removed.
  */
 export function* sendHome(copy: Copy, services: readonly Service[], homes: Order['homes']): Steps<void> {
 	for (const service of services) {
@@ -39,7 +42,7 @@ export function* sendHome(copy: Copy, services: readonly Service[], homes: Order
 	}
 }
 
-/** Deploying the file would take these services away from their data. */
+/** Reports the services that the stack file would place on a different node from their existing data. */
 export function awayFromHome(
 	copy: Copy,
 	file: StackFile,
@@ -52,7 +55,7 @@ export function awayFromHome(
 		const [task] = copy.running(name);
 		if (!task || nodes.length === 0 || nodes.includes(copy.nodeOf(task))) return [];
 		const { type, source } = localData(service)!;
-		// A label can still be moved before the deployment, and then the file is right.
+		// A label constraint is only a warning, because the user can still move the label before deploying.
 		const isByLabel = config.deploy?.placement?.constraints?.some((text) => text.includes('node.labels.'));
 		return finding(
 			type === 'bind' ? 'folderStays' : 'volumeStays',

@@ -9,29 +9,35 @@ import { nearestWord } from '../lesson/lesson-error.ts';
 /** What Swarmlab knows about an image. */
 export interface ImageTraits {
 	/**
-	 * 'program': it simulates the program. 'facts': it knows how it starts and stops. 'nothing': somebody's own image.
-	 * 'missing': no registry has it.
+	 * How well Swarmlab supports the image:
+	 * - 'program': its program is simulated.
+	 * - 'facts': only its start and stop behaviour is known.
+	 * - 'nothing': it's an unknown image, such as the user's own.
+	 * - 'missing': no registry has it.
 	 */
 	knows: 'program' | 'facts' | 'nothing' | 'missing';
-	/** From the start of its container until it's listening. */
+	/** Time from container start until the program is listening. */
 	startsMs: number;
 	isWeb: boolean;
 	database: 'postgres' | 'mysql' | 'mongo' | 'redis' | 'other' | undefined;
-	/** It reads routes from the labels of services. */
+	/** True for Traefik 2 or later, which reads its routes from service labels. */
 	isTraefik: boolean;
-	/** Where it keeps its data. */
+	/** Container paths in which the program stores its data. */
 	volumes: readonly string[];
-	/** Those of them for which the simulated image has no `VOLUME`. */
+	/** The paths in `volumes` for which the simulated image declares no `VOLUME`. */
 	inContainer: readonly string[];
-	/** No registry has it, and it isn't a misspelling, so it was probably built on the spot. */
+	/** True if the image was probably built locally: no registry has it, and its name doesn't look like a typo. */
 	isLocal?: boolean;
 	healthcheck?: ImageFacts['healthcheck'];
-	/** For each group of variables of which it needs one, their names. */
+	/** Required environment variables. At least one variable of each group must be set. */
 	needs: readonly (readonly string[])[];
 }
 
 const OTHER_DATABASES = /(^|\/)(elasticsearch(-oss)?|couchdb|couchbase|clickhouse|influxdb|neo4j|solr|minio|consul)$/;
-/** Programs with state for which the catalog has no volume, by the last part of the image's name. */
+/**
+ * Data paths of stateful images for which the catalog lists no volume. The patterns match the last part of the image
+ * name.
+ */
 const STATE: readonly (readonly [name: RegExp, path: string, isDatabase: boolean])[] = [
 	[/^elasticsearch(-oss)?$/, '/usr/share/elasticsearch/data', true],
 	[/^opensearch$/, '/usr/share/opensearch/data', true],
@@ -50,7 +56,7 @@ const STATE: readonly (readonly [name: RegExp, path: string, isDatabase: boolean
 	[/^uptime-kuma$/, '/app/data', false],
 	[/^n8n$/, '/home/node/.n8n', false]
 ];
-/** How long we suppose that an unknown program takes until it's listening. */
+/** Assumed time until an unknown program starts listening. */
 export const UNKNOWN_START_MS = 3000;
 const UNKNOWN: ImageTraits = {
 	knows: 'nothing',
@@ -73,7 +79,10 @@ export function traitsOf(image: string): ImageTraits {
 	return { ...traits, volumes: [path], inContainer: [path], database: isDatabase ? 'other' : undefined };
 }
 
-/** One letter is wrong, or two have changed places. */
+/**
+ * Returns true if `name` looks like a typo of a known image: a common wrong name, one wrong letter, or two swapped
+ * letters.
+ */
 function isMisspelt(name: string): boolean {
 	const names = FACTS.images.map((facts) => facts.name);
 	const letters = (text = ''): string => [...text].sort().join('');
@@ -100,7 +109,7 @@ function catalogTraits(image: string): ImageTraits {
 	return {
 		knows: hasProgram ? 'program' : 'facts',
 		startsMs: (facts.startsSeconds ?? 1) * 1000,
-		// Languages and distributions are whatever their command makes of them.
+		// Base images for languages and distributions can run any command, so assume that they may serve HTTP.
 		isWeb: facts.speaks === 'http' || (facts.speaks === 'none' && !facts.ports),
 		database,
 		isTraefik: name === 'traefik' && !/^v?1\b/.test(tag),

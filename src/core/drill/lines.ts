@@ -2,7 +2,9 @@ import type { Source } from './order.ts';
 
 export const linesOf = (text: string): string[] => text.split(/\r?\n/);
 
-/** A finding's line counts on through all stack files. @returns which file it's in, and its line there */
+/**
+ * Converts a finding's line number, which counts through all stack files in order, to a file and a line in that file.
+ */
 export function placeOfLine(sources: readonly Source[], line: number): { source: Source; line: number } {
 	const [source, ...later] = sources;
 	const count = linesOf(source!.text).length;

@@ -15,7 +15,7 @@ import { finding, hasErrors, type Finding } from './report.ts';
 
 const PATH = `${HOME}/stack`;
 
-/** Checks each stack file, and then all of them together. @returns nothing loaded if Docker would refuse them */
+/** Validates each stack file, and then merges them. `loaded` is omitted if Docker would reject the files. */
 export function loadParts(
 	parts: readonly Part[],
 	surroundings: StackSurroundings
@@ -30,7 +30,7 @@ export function loadParts(
 		);
 	const loaded = load(parts);
 	if (loaded instanceof CliError) {
-		// Each file is fine by itself, so their versions differ.
+		// Each file is valid on its own, so the merge must have failed because their versions differ.
 		const odd = parts.find((part) => load([parts[0]!, part]) instanceof CliError)!;
 		return {
 			findings: [...findings, finding('invalid', 'error', lineFinder([odd])(['version']), { detail: loaded.message })]

@@ -1,10 +1,13 @@
 import { goQuote } from '../formats/go-quote.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;
-/** A shorter value turns up by chance inside other words and numbers. */
+/** Minimum length for masking a value inside another word or number. Shorter values would match by chance. */
 const DISTINCT = 4;
 const SHORTEST_WORD = 3;
-/** So many letters and digits in a row are recognised in a word, even if the value was cut off or has lost its quotes. */
+/**
+ * A word is masked if it shares this many consecutive characters with a value. This catches values that were truncated
+ * or lost their quotes.
+ */
 const STRETCH = 8;
 
 export const wordsOf = (text: string): string[] => text.toLowerCase().match(WORD) ?? [];
@@ -12,16 +15,22 @@ export const wordsOf = (text: string): string[] => text.toLowerCase().match(WORD
 const stretchesOf = (text: string): string[] =>
 	Array.from({ length: text.length - STRETCH + 1 }, (_, i) => text.slice(i, i + STRETCH));
 
-/** Replaces values with `${NAME}`. Shells and parsers take values apart before they complain, so it also looks for their parts. */
+/**
+ * Replaces secret values in a text with `${NAME}`. Also matches fragments, because shells and parsers often quote only
+ * part of a value in their errors.
+ */
 export class Masks {
-	/** Each has the name for a text. */
+	/** Maps each complete value to the name that replaces it. `parts` does the same for fragments. */
 	private readonly wholes = new Map<string, string>();
 	private readonly parts = new Map<string, string>();
 
-	/** @param open words that are no secret, even if they're a part of a value */
+	/** @param open words that aren't masked on their own, even if they're part of a secret value */
 	constructor(private readonly open: ReadonlySet<string>) {}
 
-	/** @param words those that are also hidden when they stand alone */
+	/**
+	 * Registers a value to be masked.
+	 * @param words the words of the value that are also masked when they appear on their own
+	 */
 	add(name: string, value: string, words = wordsOf(value)): void {
 		for (const line of [value, ...value.split('\n')].map((text) => text.trim()))
 			for (const form of [line, goQuote(line).slice(1, -1)])
@@ -41,7 +50,7 @@ export class Masks {
 		for (const [start, end, name] of found.sort((a, b) => a[0] - b[0] || b[1] - a[1])) {
 			if (end <= done) continue;
 			const between = text.slice(done, start);
-			// What's between two parts of a value belongs to it.
+			// Merge nearby fragments of the same value, and the characters between them, into one placeholder.
 			if (name !== last || !/^\S{0,4}$/.test(between)) result += `${between}\${${name}}`;
 			[done, last] = [end, name];
 		}

@@ -9,29 +9,29 @@ export interface Source {
 	text: string;
 }
 
-/** What to drill, and where. */
+/** The input of a drill: the stack files, and the swarm to test them on. */
 export interface Order {
-	/** Of the stack file, without its folder. */
+	/** Name of the stack file, without its folder. */
 	name: string;
 	text: string;
-	/** Further stack files, which are merged into it as with `-c`. */
+	/** Additional stack files to merge into the first, as with repeated `-c` flags. */
 	overrides?: readonly Source[];
-	/** Paths for `read`. Their variables are used instead of those in `.env`, and later ones win. */
+	/** Paths of env files to use instead of `.env`. Later files override earlier ones. */
 	envFiles?: readonly string[];
-	/** The text of a file that the stack file names, by its path as written there; undefined if there's none. */
+	/** Reads a file by its path as written in the stack file. Returns undefined if it doesn't exist. */
 	read(path: string): string | undefined;
 	variable(name: string): string | undefined;
-	/** The drill begins at its end. */
+	/** A recording that sets up the swarm. The drill starts from its final state. */
 	swarm: Recording;
-	/** It's a copy of the user's swarm, so its nodes are the real ones. */
+	/** True if `swarm` is a copy of the user's own swarm, so the drill needn't make assumptions about the nodes. */
 	isOwnSwarm: boolean;
-	/** The user has chosen the number of nodes, so that's no guess. */
+	/** True if the user chose the number of nodes, so it isn't reported as an assumption. */
 	isOwnCount?: boolean;
-	/** The stack's name. Without it, the drill looks for one in the file and on the swarm. */
+	/** The stack's name. If omitted, it's inferred from the file and the swarm. */
 	stack?: string;
-	/** The nodes on which the user's swarm has each service's data today. The one that's in use comes first. */
+	/** For each service, the nodes that hold its data in the user's swarm. The node whose data is in use comes first. */
 	homes?: readonly { service: string; nodes: readonly string[] }[];
-	/** Only looks for findings, which takes less than half the time. */
+	/** If true, reports findings without testing patches, which takes less than half the time. */
 	skipsPatches?: boolean;
 }
 
@@ -46,17 +46,20 @@ export const withSources = (order: Order, [first, ...overrides]: readonly Source
 	overrides
 });
 
-/** Three managers survive the loss of one, and two workers leave a task somewhere to go. */
+/**
+ * The default cluster: three managers, so that one can fail, and two workers, so that a task can move to another
+ * worker.
+ */
 export const USUAL_CLUSTER: ClusterShape = { machines: numberedMachines(3, 2), formed: true, network: DEFAULT_NETWORK };
 
 export function emptySwarm(era: EraId, cluster = USUAL_CLUSTER, seed = 1): Recording {
 	return { version: RECORDING_VERSION, seed, era, cluster, missingImages: [], lesson: '', inputs: [], end: 0 };
 }
 
-/** The drill can't begin. */
+/** Thrown if the drill can't start. */
 export class CannotDrill extends Error {
 	override name = 'CannotDrill';
-	/** @param why the limit that the stack is beyond, or 'swarm' if the swarm can't take stacks */
+	/** @param why the limit that the stack exceeds, or 'swarm' if the swarm can't deploy stacks */
 	constructor(readonly why: keyof DrillLimits | 'swarm') {
 		super(why);
 	}

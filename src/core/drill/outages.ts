@@ -9,20 +9,23 @@ import { hasFailed, isWaiting, settle } from './settle.ts';
 import { hasOwnSite, sitesNeeding } from './sites.ts';
 import { Gaps, type Stage } from './stage.ts';
 
-/** By then, the managers have elected a leader and given up on a silent node. */
+/** Enough time for the managers to elect a leader and mark an unresponsive node as down. */
 const NOTICED_MS = 60_000;
 const ELECTION_MS = 40_000;
 const EVERY_MS = 1500;
 const RECOVER_MS = 6000;
 
-/** Which nodes lose power, and for which services. Each is the node with most of a service's tasks, and they're as few as possible. */
+/**
+ * Chooses the nodes to power off, and maps each to the services that it tests. Prefers the node with most of a
+ * service's tasks, and uses as few nodes as possible.
+ */
 export function nodesToCut(copy: Copy, services: readonly Service[]): Map<string, Service[]> {
 	const cuts = new Map<string, Service[]>();
 	const leader = copy.view.leader()?.machine;
 	const nodesOf = ({ name }: Service): string[] => copy.running(name).map((task) => copy.nodeOf(task));
 	for (const service of [...services].sort((a, b) => nodesOf(a).length - nodesOf(b).length)) {
 		const nodes = nodesOf(service);
-		// It's a test of this service, so another one's only task should rather stay.
+		// Avoid nodes that run another service's only task, because that outage would distort this service's test.
 		const harms = (node: string): boolean =>
 			nodes.length > 1 && services.some((other) => other.runsAlone && nodesOf(other).includes(node));
 		const worth = (node: string): number =>
@@ -36,13 +39,13 @@ export function nodesToCut(copy: Copy, services: readonly Service[]): Map<string
 	return cuts;
 }
 
-/** Watches the services that have tasks on a node while that node fails. */
+/** Observes how services recover from the failure of a node that runs their tasks. */
 class Loss {
 	private readonly marks: Marks[];
 	private readonly replicas: number[];
 	private readonly gaps: Gaps;
 	private readonly from: number;
-	/** All services that have no task anywhere else. */
+	/** The services whose running tasks are all on the failing node. */
 	private readonly onlyThere: Service[];
 
 	constructor(
@@ -60,7 +63,7 @@ class Loss {
 		);
 	}
 
-	/** Waits until Swarm has done what it can. @returns for each service, how long it was down and what that shows */
+	/** Waits until Swarm has recovered as far as it can. Returns each affected service's downtime and findings. */
 	*follow(audience: Audience): Steps<{ seconds: number; findings: Finding[] }[]> {
 		const { stage, node, victims, gaps } = this;
 		const { copy, file } = stage;
@@ -79,7 +82,8 @@ class Loss {
 			const seconds = gaps.seconds(service);
 			const findings = doubted(stage.setup, this.marks[i]!.lost(file));
 			const isBack = copy.running(name).length > 0;
-			// Its tasks elsewhere have failed, or its new ones do, and it isn't the only one that has lost that node.
+			// If this service's tasks are failing and another service ran only on the failed node, assume that this service
+			// depends on it.
 			const other = this.onlyThere.find((one) => one !== service)?.name;
 			const hasFallen = seconds > 0 && copy.tasks(name).some((task) => hasFailed(task) && task.stateAt >= this.from);
 			if (other !== undefined && hasFallen && wasNoticed) {
@@ -97,7 +101,10 @@ class Loss {
 		});
 	}
 
-	/** Nothing moves without a leader. So the node comes back and is drained, to see whether data would follow its tasks. */
+	/**
+	 * Checks for data loss if the outage left the swarm without a leader. No tasks can move in that state, so this
+	 * restarts the node and drains it instead.
+	 */
 	*drain(): Steps<Finding[]> {
 		const { stage, node, victims } = this;
 		const { copy, file, setup } = stage;
@@ -116,7 +123,7 @@ class Loss {
 	}
 }
 
-/** Cuts the power to a node, and leaves it off. @returns a run for each of the services */
+/** Powers off a node, and returns one test run for each of the `victims`. */
 export function* powerCut(stage: Stage, node: string, victims: readonly Service[]): Steps<Run[]> {
 	const { copy, services } = stage;
 	const from = copy.now;
@@ -176,7 +183,7 @@ export function* stopLeader(stage: Stage): Steps<Run> {
 
 type Weakness = [Cause, Level, keys: string];
 
-/** Swarm has repaired it, so it's no error. */
+/** Diagnoses a service's temporary outage. This is at most a warning, because Swarm recovered by itself. */
 function whyDown({ runsAlone }: Service, seconds: number, replicas: number): Weakness | undefined {
 	if (seconds === 0 || runsAlone) return undefined;
 	return replicas === 1 ? ['oneReplica', 'warning', 'deploy.replicas'] : ['oneNode', 'warning', 'deploy.placement'];
@@ -190,10 +197,11 @@ function whyNotBack({ copy, sites }: Stage, service: Service, hasLeader: boolean
 	const keys = whyWaiting(waiting ?? '', 'noNode')[1];
 	if (waiting === undefined && !service.isGlobal)
 		return ['notReplaced', isMissed && config.deploy?.restart_policy ? 'error' : 'warning', 'deploy.restart_policy'];
-	// Its next task won't get an anonymous volume back, even on that node.
+	// Anonymous volumes don't justify pinning the service, because a new task won't get them back even on the same node.
 	if (data.length > 0 && data.every(({ type }) => type === 'anonymous')) return ['nowhereElse', 'warning', keys];
 	if (data.length > 0) return ['staysWithData', 'warning', keys];
-	// It may need that very machine. Only several replicas show that it was meant to survive this.
+	// A service with bind mounts or host ports may be pinned on purpose. Only report an error if it has neither, and has
+	// several replicas.
 	const isTied =
 		config.volumes?.some(({ type }) => type === 'bind') || config.ports?.some(({ mode }) => mode === 'host');
 	return ['nowhereElse', isTied || !isMissed || (config.deploy?.replicas ?? 1) === 1 ? 'warning' : 'error', keys];

@@ -13,13 +13,19 @@ import { Copy, type Steps } from './copy.ts';
 import { emptySwarm, type Order } from './order.ts';
 import { MADE_UP } from './stack-file.ts';
 
-/** How to build a swarm like a learner's. Replaying their session instead would take longer with every minute and every drill in it. */
+/**
+ * Instructions for building a swarm like the learner's. Replaying the learner's session instead would get slower as the
+ * session grows.
+ */
 export interface Blueprint extends Pick<Order, 'swarm' | 'isOwnSwarm' | 'stack' | 'homes'> {
-	/** For a manager of `swarm`. */
+	/** Setup commands to run on a manager. */
 	commands: string[];
 }
 
-/** Without a swarm that has a leader, it's the usual one. @param text of the stack file */
+/**
+ * Returns a blueprint of the learner's swarm, or of the default swarm if theirs has no leader.
+ * @param text the contents of the stack file
+ */
 export function* blueprintOf(world: World, text: string): Process<Blueprint> {
 	const { view } = world;
 	const { era, cluster } = world.recording();
@@ -69,7 +75,10 @@ export function* build({ swarm, commands }: Blueprint): Steps<Recording> {
 const creating = (kind: string, name: string, content: string): string =>
 	`printf %s ${shellQuote(content)} | docker ${kind} create ${shellQuote(name)} -`;
 
-/** The services of the stack that's most like the file. It names at least half of them. */
+/**
+ * Returns the services of the deployed stack that best matches the file. The file must mention at least half of that
+ * stack's services.
+ */
 function deployedFrom(text: string, { services }: StoreView): ServiceSummary[] {
 	const keys = new Set(text.match(/(?<![\w.-])[\w.-]+(?=["']?:)/g));
 	const named = (all: readonly ServiceSummary[]): number => all.filter((one) => keys.has(withoutStack(one))).length;
@@ -80,7 +89,7 @@ function deployedFrom(text: string, { services }: StoreView): ServiceSummary[] {
 	);
 }
 
-/** A volume that's still empty only counts if all of them are. */
+/** Returns the machines that have volumes of the service. Ignores empty volumes, unless all are empty. */
 function homesOf({ name }: ServiceSummary, view: ClusterView): string[] {
 	const volumes = [...view.machines.keys()]
 		.flatMap((machine) => volumesOn(view, machine, []))
@@ -90,7 +99,10 @@ function homesOf({ name }: ServiceSummary, view: ClusterView): string[] {
 	return [...new Set((filled.length > 0 ? filled : volumes).map(({ machine }) => machine))];
 }
 
-/** The view only has their names. If the manager doesn't answer, the drill reports them as missing. */
+/**
+ * Fetches the configs' contents from a manager, because `ClusterView` only has their names. Returns [] if the manager
+ * doesn't respond.
+ */
 function* configsOf(world: World, manager: string): Process<[name: string, content: string][]> {
 	const { engine, isOn } = world.machine(manager);
 	if (!isOn || !engine.isUp) return [];

@@ -1,12 +1,14 @@
 import type { Recording } from '../world/recording.ts';
 
 /**
- * A run that has the user's own values begins by writing their names into this file. That's an input like any other, so it's
- * still there after a reload, an undo, or the way through a link.
+ * Path of a marker file that lists the user's variables and files whose values a test run contains. Writing it is a
+ * recorded input, so the marker survives reloads, undo and shared links.
  */
 export const OWN_VALUES = '/tmp/drill-values.txt';
 
-/** The names of the user's variables and files that are in a recording of the drill; '' for none. */
+/**
+ * Returns the names of the user's variables and files whose values are in a drill recording, or '' if there are none.
+ */
 export function ownValuesIn({ inputs }: Recording): string {
 	for (const input of inputs) if (input.type === 'file' && input.path === OWN_VALUES) return input.text.trim();
 	return '';
