@@ -12,9 +12,8 @@ import { isPredefinedNetwork } from '../wire/predefined-networks.ts';
 const ACCEPTED = ['dangling', 'driver', 'id', 'label', 'name', 'scope', 'type'];
 
 /**
- * Networks of the engine and of the swarm side by side. On a manager the swarm's come first and hide the engine's own
- * view of the same network.
- * Source: moby api/server/router/network/network_routes.go.
+ * Routes for both local and swarm networks. On a manager, listings show the swarm's version of a network instead of the
+ * engine's. Source: moby api/server/router/network/network_routes.go.
  */
 export const networkRoutes: readonly Route[] = [
 	{
@@ -56,11 +55,11 @@ export const networkRoutes: readonly Route[] = [
 		*handler({ backend, era, json: body }) {
 			const request = body<NetworkCreateRequest>();
 			const known = yield* backend.swarm.networks();
-			// The swarm has a `host` and a `bridge` of its own that no list shows.
+			// The swarm has predefined `host` and `bridge` networks, which listings omit, so look them up directly.
 			const hidden = ['host', 'bridge'].includes(request.Name) ? yield* swarmNetwork(backend, request.Name) : undefined;
-			// Overlay networks belong to the swarm, whatever scope was asked for.
+			// Overlay networks belong to the swarm, regardless of the requested scope.
 			const isForSwarm = !request.ConfigOnly && (request.Scope === 'swarm' || request.Driver === 'overlay');
-			// The engine looks at its own networks before it passes the request on. Older ones have to be asked to.
+			// Check for a local network with the same name first. Older engines only do so if CheckDuplicate is set.
 			const checksOwn = isForSwarm && (era.capabilities.strictNetworks || request.CheckDuplicate);
 			const own = checksOwn ? yield* backend.networks.list() : [];
 			const local = own.filter(({ Name, Scope }) => Scope === 'local' && !isPredefinedNetwork(Name));
@@ -110,7 +109,7 @@ export const networkRoutes: readonly Route[] = [
 		*handler({ backend, query }) {
 			const filters = query.filters();
 			const deleted: string[] = [];
-			// The manager says which of the swarm's are in use: those that it does not remove. (daemon/prune.go)
+			// Try to remove each swarm network. The manager refuses if it's in use (moby daemon/prune.go).
 			for (const network of yield* backend.swarm.networks()) {
 				if (network.Ingress || !matchLabels(filters, 'label', network.Labels ?? {})) continue;
 				try {
@@ -136,8 +135,8 @@ function* allNetworks(backend: Backend, isListed: (network: Network) => boolean)
 }
 
 /**
- * Whether the manager lists one of the swarm's networks at all: it has a rule of its own for names and IDs, before that of
- * the engine. Source: moby daemon/cluster/networks.go of each era, GetNetworks.
+ * Applies the manager's name and ID filters to a swarm network. They run before the engine's filters and can be
+ * stricter. Source: moby daemon/cluster/networks.go, GetNetworks.
  */
 function isAskedFor(network: Network, { name = [], id = [] }: Filters, { capabilities }: Era): boolean {
 	const rule = capabilities.swarmNetworkNames;
@@ -149,30 +148,35 @@ function isAskedFor(network: Network, { name = [], id = [] }: Filters, { capabil
 	);
 }
 
-/** Since API 1.28 lists do not say which containers are attached (docs/api/version-history.md). */
+/**
+ * Converts a network to a list entry. Since API 1.28, lists omit the attached containers (docs/api/version-history.md).
+ */
 function inList(network: Network, era: Era): Partial<Network> {
 	const { Peers: _peers, ...rest } = network;
 	const { Containers: containers, ...summary } = rest;
 	return era.capabilities.leanNetworks ? summary : { ...rest, Containers: containers === null ? null : {} };
 }
 
-/** A manager counts the addresses of the whole swarm, and any other engine only its own. */
+/**
+ * Returns a network's address usage. A manager counts addresses across the swarm, and other engines count only local
+ * containers.
+ */
 function* statusOf(backend: Backend, { Id, Scope, IPAM, Containers }: Network): Process<NetworkStatus> {
 	const ofSwarm = Scope === 'swarm' ? yield* backend.swarm.addressesOn(Id) : undefined;
 	return addressUse(IPAM.Config ?? [], ofSwarm ?? Object.values(Containers ?? {}).map((each) => each.IPv4Address));
 }
 
 /**
- * The network that `term` means: full ID, then name, then beginning of an ID; this engine's view (with containers) is
- * preferred unless the swarm's is asked for.
- * @throws ApiError `network x not found`, `network x is ambiguous (2 matches found based on name)`
+ * Finds a network by full ID, name or ID prefix, in that order. Prefers the engine's version of the network, which
+ * includes its containers.
+ * @throws ApiError if there is no match or more than one
  */
 function* findNetwork(backend: Backend, term: string, scope: string, refusal = ambiguousToShow): Process<Network> {
 	const local = (yield* backend.networks.find(term)).filter((n) => scope === '' || n.Scope === scope);
 	const whole = local.find((network) => network.Id === term);
 	if (whole) return whole;
-	// By its ID, or where the swarm's is asked for, a network of the swarm is found even if the engine has one of the name:
-	// so the swarm's own `host` and `bridge`, which no list shows.
+	// An ID match or `scope=swarm` selects the swarm network even if a local network has the same name. This makes the
+	// swarm's unlisted `host` and `bridge` networks reachable.
 	const meant = yield* swarmNetwork(backend, term);
 	if (meant && scope !== 'local' && (scope === 'swarm' || meant.Id.startsWith(term))) {
 		return local.find((network) => network.Id === meant.Id) ?? meant;
@@ -203,7 +207,10 @@ function ambiguous(term: string, count: number, by: string): ApiError {
 	return new ApiError('invalid', `network ${term} is ambiguous (${count} matches found based on ${by})`);
 }
 
-/** Where a network is shown the words are others. Source: moby api/server/router/network, getNetwork. */
+/**
+ * Creates the ambiguity error for `network inspect`, which has its own wording. Source: moby api/server/router/network,
+ * getNetwork.
+ */
 function ambiguousToShow(term: string, count: number, by: string): ApiError {
 	return new ApiError('invalid', `${count} matches found based on ${by}: network ${term} is ambiguous`);
 }
@@ -217,7 +224,10 @@ function checkValues({ dangling = [], type = [] }: Filters): void {
 	if (wrong !== undefined) throw new ApiError('system', `invalid filter: 'type'='${wrong}'`);
 }
 
-/** Source: moby daemon/network/filter.go, FilterNetworks. Names and IDs match by any part of them. */
+/**
+ * Returns true if a network passes all filters. Names and IDs match by substring. Source: moby
+ * daemon/network/filter.go, FilterNetworks.
+ */
 function matches(network: Network, filters: Filters): boolean {
 	return (
 		matchExact(filters, 'driver', network.Driver) &&

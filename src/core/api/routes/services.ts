@@ -83,7 +83,10 @@ export const serviceRoutes: readonly Route[] = [
 	}
 ];
 
-/** Clients before 1.30 leave it to the manager to ask the registry, and say how old they are. */
+/**
+ * Reads the registry options from the headers. For clients before API 1.30, the manager resolves the image digest
+ * itself.
+ */
 function registryOptions({ header }: Call): { registryAuth: string; queryRegistry: boolean } {
 	const clientVersion = header('version');
 	return {
@@ -96,7 +99,7 @@ function* logs(call: Call, kind: 'services' | 'tasks'): ReturnType<Route['handle
 	const { backend, params, query } = call;
 	const options = logOptions(query, 'system');
 	const tail = query.get('tail');
-	// The engine calls it its own mistake.
+	// Docker reports an invalid `tail` as a server error (500).
 	if (tail !== '' && tail !== 'all' && !/^\d+$/.test(tail)) {
 		throw new ApiError('system', 'tail value must be a positive integer or "all"');
 	}

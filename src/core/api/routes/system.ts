@@ -84,7 +84,7 @@ function withoutZeros(kind: UsageOfKind<unknown>, withItems: boolean): Partial<U
 	return Object.fromEntries(Object.entries(kind).filter(([key, value]) => (key === 'Items' ? hasItems : value !== 0)));
 }
 
-/** `Swarm` stands behind the runtimes, where Go's struct has it. */
+/** Adds the swarm info and its warnings. `Swarm` goes after `DefaultRuntime`, to match Go's field order. */
 function withSwarm(info: Omit<SystemInfo, 'Swarm'>, swarm: SystemInfo['Swarm']): SystemInfo {
 	const result: Record<string, unknown> = {};
 	for (const [key, value] of Object.entries(info)) {

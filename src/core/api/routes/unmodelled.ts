@@ -1,7 +1,7 @@
 import { ApiError } from '../error.ts';
 import { json, type Route } from '../route.ts';
 
-/** What is asked of one plugin. Every engine here answers as one without plugins does. */
+/** Routes that operate on one plugin. Simulated engines have no plugins, so these always respond with 404. */
 const OF_A_PLUGIN: readonly [Route['method'], string][] = [
 	['GET', '/plugins/:name*/json'],
 	['DELETE', '/plugins/:name*'],
@@ -10,14 +10,14 @@ const OF_A_PLUGIN: readonly [Route['method'], string][] = [
 	['POST', '/plugins/:name*/set']
 ];
 
-/** Checkpoints are for engines in experimental mode; others say so. */
+/** Checkpoint routes. They require experimental mode, so they always respond with an error. */
 const EXPERIMENTAL: readonly [Route['method'], string][] = [
 	['GET', '/containers/:id*/checkpoints'],
 	['POST', '/containers/:id*/checkpoints'],
 	['DELETE', '/containers/:id*/checkpoints/:checkpoint']
 ];
 
-/** Parts of Docker's API that exist but are not simulated: they say so instead of answering 'page not found'. */
+/** Docker API routes that aren't simulated. They respond with 501 instead of 'page not found'. */
 const PATHS: readonly [Route['method'], string][] = [
 	['POST', '/build/cancel'],
 	['POST', '/session'],

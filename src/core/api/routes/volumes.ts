@@ -4,13 +4,10 @@ import { isOlder } from '../../era/api-version.ts';
 import type { VolumeCreateRequest, VolumeListResponse } from '../wire/volume.ts';
 import type { Process } from '../../sim/process.ts';
 
-/** Cluster volumes came with this version. */
+/** The API version that added cluster volumes. */
 const CLUSTER_VOLUMES = '1.42';
 
-/**
- * An engine's own volumes come first; what it does not know may be one of the swarm's.
- * Source: moby api/server/router/volume.
- */
+/** Volume routes. Lookups try local volumes first, then cluster volumes. Source: moby api/server/router/volume. */
 export const volumeRoutes: readonly Route[] = [
 	{
 		method: 'GET',
@@ -82,7 +79,7 @@ export const volumeRoutes: readonly Route[] = [
 				if (!isNotFound(error)) throw error;
 				missing = error;
 			}
-			// With force an engine does not say whether it had any.
+			// With `force`, a missing local volume isn't reported, so always try the cluster volumes too.
 			if ((missing || force) && (yield* hasClusterVolumes(call))) yield* backend.swarm.removeVolume(name, force);
 			else if (missing) throw missing;
 			return empty(204);
@@ -102,7 +99,7 @@ function* hasClusterVolumes({ backend, version }: Call): Process<boolean> {
 	return !isOlder(version, CLUSTER_VOLUMES) && (yield* isManager(backend));
 }
 
-/** What the swarm cannot tell is a warning: the engine's own volumes are there all the same. Filters are for those alone. */
+/** Appends the cluster volumes, unfiltered, to the local volumes. If listing them fails, adds a warning instead. */
 function* withClusterVolumes({ backend }: Call, own: VolumeListResponse): Process<VolumeListResponse> {
 	try {
 		return { ...own, Volumes: [...(own.Volumes ?? []), ...(yield* backend.swarm.volumes())] };

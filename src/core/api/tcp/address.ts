@@ -1,10 +1,13 @@
 export interface TcpAddress {
-	/** Name or address. */
+	/** Hostname or IP address. */
 	host: string;
 	port: number;
 }
 
-/** 'tcp://192.168.0.42:2375', with or without the scheme; undefined for what is no address. */
+/**
+ * Parses an address like 'tcp://192.168.0.42:2375', where scheme and port are optional. Returns undefined if it's
+ * invalid.
+ */
 export function parseAddress(text: string, defaultPort = 2375): TcpAddress | undefined {
 	const match = /^(?:(?:tcp|http|https):\/\/)?(?:\[([^\]]+)\]|([^:/]+))(?::(\d{1,5}))?\/?$/.exec(text);
 	if (!match) return undefined;

@@ -11,14 +11,14 @@ import { headerOf, headText } from './message.ts';
 
 export interface DialOptions {
 	net: Net;
-	/** Machine that asks. */
+	/** Name of the client's machine. */
 	from: string;
 	address: TcpAddress;
-	/** Who was asked for the name: `lookup nosuch on 192.168.0.1:53` (Go's net.DNSError). */
+	/** Returns the DNS server to name in errors such as `lookup nosuch on 192.168.0.1:53`. */
 	nameServer?: (() => string | undefined) | undefined;
-	/** For the connection to stand. */
+	/** Timeout for establishing the connection. */
 	timeoutMs?: number;
-	/** Programs that run for a long time use their connections again, as Go's http.Transport does, until this ends. */
+	/** If set, idle connections are reused until this scope ends, like in Go's http.Transport. */
 	keepIn?: Scope;
 }
 
@@ -26,8 +26,8 @@ const CONNECT_MS = 30_000;
 const NO_ANSWER: ApiResponse = { status: 0, headers: {}, body: 'EOF' };
 
 /**
- * The API of whoever listens there. Status 0 when there is no answer; then the body, if any, says why in Go's words.
- * Without `keepIn`, each request has its own connection.
+ * Creates a handler that sends API requests over TCP. If the connection fails, the response has status 0, and its body
+ * may contain Go's error message.
  */
 export function dialTcp(options: DialOptions): ApiHandler {
 	const { net, from, address, nameServer, timeoutMs = CONNECT_MS, keepIn } = options;
@@ -38,7 +38,7 @@ export function dialTcp(options: DialOptions): ApiHandler {
 		const kept = idle.take();
 		if (kept) {
 			const response = yield* exchange(kept, request);
-			// Like Go, we only repeat what can't have changed anything.
+			// If the reused connection was closed, retry only GET requests, which are idempotent. Go does the same.
 			if (response || request.method !== 'GET') return response ?? NO_ANSWER;
 		}
 		let connection: Connection;
@@ -55,7 +55,7 @@ export function dialTcp(options: DialOptions): ApiHandler {
 		return (yield* exchange(connection, request)) ?? NO_ANSWER;
 	};
 
-	/** @returns undefined when the other side has closed the connection without an answer */
+	/** Sends a request and reads the response. Returns undefined if the server closes the connection first. */
 	function* exchange(connection: Connection, request: ApiRequest): Process<ApiResponse | undefined> {
 		let isOpen = false;
 		try {
@@ -70,8 +70,8 @@ export function dialTcp(options: DialOptions): ApiHandler {
 }
 
 /**
- * The API behind a Unix socket, for whoever has these files. Status 0 when there is no answer; then the body says why in
- * Go's words. Each request has its own connection.
+ * Creates a handler that sends API requests over a Unix socket. If the connection fails, the response has status 0, and
+ * its body is Go's error message.
  */
 export function dialSocket(files: Files, path: string): ApiHandler {
 	return dialThrough(function* () {
@@ -84,7 +84,10 @@ export function dialSocket(files: Files, path: string): ApiHandler {
 	});
 }
 
-/** The API at the other end of whatever `open` gives for a request: a connection, or why there's none. */
+/**
+ * Creates a handler that opens a new connection for each request.
+ * @param open returns a connection or an error message
+ */
 export function dialThrough(open: (request: ApiRequest) => Process<Connection | string>): ApiHandler {
 	return function* (request) {
 		const connection = yield* open(request);
@@ -100,7 +103,7 @@ export function dialThrough(open: (request: ApiRequest) => Process<Connection | 
 	};
 }
 
-/** Connections that wait for the next request. */
+/** A pool of keep-alive connections. */
 class IdleConnections {
 	private waiting: Connection[] = [];
 
@@ -112,14 +115,14 @@ class IdleConnections {
 		for (const connection of this.waiting.splice(0)) connection.close();
 	}
 
-	/** @returns whether it's kept */
+	/** Adds a connection to the pool. Returns false if pooling is disabled or the scope has ended. */
 	keep(connection: Connection): boolean {
 		if (!this.scope || this.scope.isEnded) return false;
 		this.waiting.push(connection);
 		return true;
 	}
 
-	/** One that the other side hasn't closed. */
+	/** Removes and returns a connection that is still open, or undefined if there is none. */
 	take(): Connection | undefined {
 		for (;;) {
 			const connection = this.waiting.pop();
@@ -163,7 +166,7 @@ function* answer(request: ApiRequest, reader: MessageReader, connection: Connect
 }
 
 function noAnswer(error: NetError, { host, port }: TcpAddress, nameServer: string | undefined): ApiResponse {
-	// What a refused or silent port means is the client's to say.
+	// Omit the body for a refused connection, because each client has its own message for that case.
 	if (error.kind === 'refused') return { status: 0, headers: {} };
 	const why = {
 		reset: 'connection reset by peer',
@@ -177,7 +180,7 @@ function noAnswer(error: NetError, { host, port }: TcpAddress, nameServer: strin
 	return { status: 0, headers: {}, body: `dial ${what}: ${why}` };
 }
 
-/** What follows the head of an answer. */
+/** Reads a streaming response body from a connection. */
 class WireStream implements ApiStream {
 	private readonly frames = new FrameReader();
 	private waiting: StreamChunk[] = [];

@@ -4,7 +4,10 @@ import type { StreamChunk } from '../wire/http.ts';
 const KIND: Readonly<Record<Exclude<StreamChunk['kind'], 'raw'>, number>> = { stdout: 1, stderr: 2, error: 3 };
 const KIND_OF = ['stdout', 'stdout', 'stderr', 'error'] as const;
 
-/** A chunk as the wire has it. Source: moby pkg/stdcopy: kind, three zeros, length (big endian), then the text. */
+/**
+ * Encodes a chunk in Docker's multiplexed format: a stream type byte, three zero bytes, a big-endian length, and the
+ * payload. Source: moby pkg/stdcopy.
+ */
 export function frame({ kind, text }: StreamChunk): string {
 	if (kind === 'raw') return text;
 	const length = byteLength(text);
@@ -12,7 +15,7 @@ export function frame({ kind, text }: StreamChunk): string {
 	return bytes.map(charOf).join('') + text;
 }
 
-/** A byte that is no ASCII travels as sim/stream.ts says. */
+/** Encodes a byte as a character. Non-ASCII bytes become lone surrogates (see sim/stream.ts). */
 function charOf(byte: number): string {
 	return String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte);
 }
@@ -22,7 +25,7 @@ function byteOf(text: string, at: number): number {
 	return code < 0x80 ? code : code - 0xdc00;
 }
 
-/** Takes frames apart; a stream that does not begin with one is raw to its end. */
+/** Splits a multiplexed stream into chunks. A stream that doesn't start with a frame header is treated as raw text. */
 export class FrameReader {
 	private rest = '';
 	private isRaw: boolean | undefined;
@@ -48,7 +51,7 @@ export class FrameReader {
 	}
 }
 
-/** Where `bytes` bytes after `from` end; undefined when there are not so many. */
+/** Returns the string index that is `bytes` UTF-8 bytes after `from`, or undefined if the text is too short. */
 function indexOfByte(text: string, from: number, bytes: number): number | undefined {
 	let at = from;
 	for (let left = bytes; left > 0;) {

@@ -9,21 +9,23 @@ import { frame } from './frame.ts';
 import { headerOf, headText, REASONS } from './message.ts';
 
 /**
- * An API on a TCP port of the simulated network, as HTTP/1.1 in text: for `docker -H tcp://…`, `curl` and whatever
- * else speaks HTTP.
- * @param handlerFor the API for a caller, told the name of its machine
- * @returns stops listening
+ * Serves the API as HTTP/1.1 on a simulated TCP port, for clients such as `docker -H tcp://…` and `curl`.
+ * @param handlerFor returns the handler for a client, given its machine name
+ * @returns a function that stops listening
  */
 export function serveTcp(host: Host, port: number, scope: Scope, handlerFor: (from: string) => ApiHandler): () => void {
 	return host.listen(`tcp/${port}`, scope, (connection) => converse(connection, scope, handlerFor(connection.remote)));
 }
 
-/** The same on a Unix socket. @throws FileError */
+/**
+ * Serves the API on a Unix socket.
+ * @throws FileError
+ */
 export function serveSocket(files: Files, path: string, scope: Scope, handler: ApiHandler): void {
 	listenOnSocket(files, path, scope, (connection) => converse(connection, scope, handler));
 }
 
-/** Answers one client. */
+/** Handles the requests on one connection until it closes. */
 function* converse(connection: Connection, scope: Scope, handler: ApiHandler): Process {
 	const reader = new MessageReader(connection);
 	for (;;) {
@@ -35,7 +37,7 @@ function* converse(connection: Connection, scope: Scope, handler: ApiHandler): P
 			return 0;
 		}
 		const response = yield* handler(request);
-		// The daemon went away before it answered.
+		// Status 0 means that the daemon stopped, so close the connection without a response.
 		if (response.status === 0) return 0;
 		if (response.stream) {
 			yield* carry(connection, scope, reader, response, response.stream);
@@ -69,7 +71,7 @@ function wholeAnswer(request: ApiRequest, { status, headers, body }: ApiResponse
 	return request.method === 'HEAD' ? head : head + text;
 }
 
-/** Logs, events, attach: until either side has had enough. */
+/** Sends a streaming response (logs, events, attach) until either side closes the stream. */
 function* carry(
 	connection: Connection,
 	scope: Scope,

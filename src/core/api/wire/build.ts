@@ -2,41 +2,41 @@ import type { JsonMessage } from './image.ts';
 
 /** The query of POST /build. Its body is the build context, as a tar archive. */
 export interface BuildOptions {
-	/** Where the Dockerfile is in the context. */
+	/** Path of the Dockerfile within the build context. */
 	dockerfile: string;
 	tags: readonly string[];
 	args: ReadonlyMap<string, string>;
 	labels: ReadonlyMap<string, string>;
-	/** '' for the last stage. */
+	/** The stage to build, or '' for the last stage. */
 	target: string;
-	/** Of the containers of RUN; '' for the default. */
+	/** Network mode for RUN instructions, or '' for the default. */
 	network: string;
 	extraHosts: readonly string[];
 	noCache: boolean;
 	pull: boolean;
 	isQuiet: boolean;
-	/** Which containers of the classic builder are removed. */
+	/** Which intermediate containers the classic builder removes. */
 	removes: 'none' | 'successful' | 'all';
 	isBuildKit: boolean;
-	/** X-Registry-Config: the client's logins. */
+	/** The client's registry credentials, from the X-Registry-Config header. */
 	logins: string;
 }
 
-/** Before the name of a Dockerfile that was only put into the context to get it to the engine. */
+/** Filename prefix for a Dockerfile that the client adds to the build context from outside. */
 export const ADDED_DOCKERFILE = '.dockerfile.';
 
 /**
- * What BuildKit tells about a build. The real one sends protocol buffers and needs a session with its client. Ours sends these,
- * as `{"id": "swarmlab.build", "aux": …}`, and works on one step at a time.
+ * A BuildKit progress event, sent as `{"id": "swarmlab.build", "aux": …}`. This replaces real BuildKit's protobuf
+ * messages and client session. Steps run one at a time.
  */
 export type BuildEvent =
 	| { kind: 'begin'; name: string }
-	/** A part of the step that is done: 'exporting layers' */
+	/** A completed sub-step, such as 'exporting layers'. */
 	| { kind: 'part'; name: string; amount?: string; ms: number }
 	| { kind: 'output'; text: string }
 	| { kind: 'warning'; text: string }
 	| { kind: 'end'; isCached?: true; error?: string }
-	/** The lines of the Dockerfile that the following error is about, from 1. */
+	/** The 1-based range of Dockerfile lines that the next error refers to. */
 	| { kind: 'lines'; first: number; last: number };
 
 export type BuildMessage =
@@ -49,7 +49,7 @@ export interface BuildCacheRecord {
 	Type: 'regular';
 	Description: string;
 	InUse: boolean;
-	/** An image has it, too, so removing it frees nothing. */
+	/** True if an image also uses this layer, so pruning it frees no space. */
 	Shared: boolean;
 	Size: number;
 	CreatedAt: string;

@@ -1,6 +1,6 @@
 import type { Driver, Labels, ObjectMeta } from './meta.ts';
 
-/** Data is base64. */
+/** The spec of a swarm config. `Data` is base64-encoded. */
 export interface ConfigSpec {
 	Name: string;
 	Labels: Labels | null;

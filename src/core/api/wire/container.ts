@@ -31,17 +31,17 @@ export interface ContainerSummary {
 	ImageID: string;
 	ImageManifestDescriptor?: Descriptor;
 	Command: string;
-	/** Seconds since 1970 */
+	/** Unix timestamp in seconds. */
 	Created: number;
 	Ports: PortSummary[];
 	SizeRw?: number;
 	SizeRootFs?: number;
 	Labels: Labels;
 	State: ContainerStateName;
-	/** 'Up 6 minutes', 'Exited (0) 3 seconds ago' */
+	/** Human-readable status, such as 'Up 6 minutes' or 'Exited (0) 3 seconds ago'. */
 	Status: string;
 	HostConfig: { NetworkMode?: string };
-	/** From API 1.52. */
+	/** Added in API 1.52. */
 	Health?: { Status: string; FailingStreak: number };
 	NetworkSettings: { Networks: Record<string, EndpointSettings> };
 	Mounts: MountPoint[];
@@ -80,7 +80,7 @@ export interface PortBinding {
 	HostPort: string;
 }
 
-/** The part of it that means something here; the rest is kept and given back as it came. */
+/** A container's host configuration. Only the main fields are typed; other fields are stored and returned unchanged. */
 export interface HostConfig {
 	Binds?: string[] | null;
 	LogConfig?: { Type: string; Config: Record<string, string> | null };
@@ -89,7 +89,7 @@ export interface HostConfig {
 	RestartPolicy?: { Name: string; MaximumRetryCount: number };
 	AutoRemove?: boolean;
 	ConsoleSize?: [number, number];
-	/** Names that the container alone knows on the default bridge: `container:alias`. */
+	/** Legacy links to other containers, as `container:alias`. */
 	Links?: string[] | null;
 	CapAdd?: string[] | null;
 	CapDrop?: string[] | null;
@@ -106,7 +106,7 @@ export interface HostConfig {
 	[other: string]: unknown;
 }
 
-/** POST /containers/create?name= */
+/** Request body of POST /containers/create. */
 export interface ContainerCreateRequest extends Partial<ContainerConfig> {
 	HostConfig?: HostConfig;
 	NetworkingConfig?: { EndpointsConfig?: Record<string, Partial<EndpointSettings> | null> | null } | null;
@@ -117,7 +117,7 @@ export interface ContainerCreateResponse {
 	Warnings: string[];
 }
 
-/** POST /containers/{id}/update */
+/** Request body of POST /containers/{id}/update. */
 export type ContainerUpdateRequest = HostConfig;
 
 export interface HealthState {
@@ -126,7 +126,7 @@ export interface HealthState {
 	Log: { Start: string; End: string; ExitCode: number; Output: string }[] | null;
 }
 
-/** GET /containers/{id}/json */
+/** Response of GET /containers/{id}/json. */
 export interface ContainerInspect {
 	Id: string;
 	Created: string;
@@ -161,7 +161,7 @@ export interface ContainerInspect {
 	ExecIDs: string[] | null;
 	HostConfig: HostConfig;
 	GraphDriver: { Data: Record<string, string> | null; Name: string };
-	/** With containerd's store, this takes the place of `GraphDriver` from API 1.52. */
+	/** Replaces `GraphDriver` from API 1.52 on, if the containerd image store is used. */
 	Storage?: { RootFS: { Snapshot: { Name: string } } };
 	ImageManifestDescriptor?: Descriptor;
 	SizeRw?: number;
@@ -200,11 +200,11 @@ export interface ContainerTopResponse {
 	Titles: string[];
 }
 
-/** X-Docker-Container-Path-Stat of the archive routes, in base64. */
+/** File metadata, sent as base64-encoded JSON in the X-Docker-Container-Path-Stat header. */
 export interface PathStat {
 	name: string;
 	size: number;
-	/** Go's os.FileMode: permissions, and bits for the kind. */
+	/** Permission and file type bits, as in Go's os.FileMode. */
 	mode: number;
 	mtime: string;
 	linkTarget: string;
@@ -212,11 +212,11 @@ export interface PathStat {
 
 export interface FilesystemChange {
 	Path: string;
-	/** 0 modified, 1 added, 2 deleted */
+	/** 0 = modified, 1 = added, 2 = deleted. */
 	Kind: 0 | 1 | 2;
 }
 
-/** POST /containers/{id}/exec */
+/** Request body of POST /containers/{id}/exec. */
 export interface ExecCreateRequest {
 	User?: string;
 	Privileged?: boolean;
@@ -232,7 +232,7 @@ export interface ExecCreateRequest {
 	Cmd?: string[] | null;
 }
 
-/** POST /exec/{id}/start */
+/** Request body of POST /exec/{id}/start. */
 export interface ExecStartRequest {
 	Detach?: boolean;
 	Tty?: boolean;
@@ -258,7 +258,7 @@ export interface ContainerPruneResponse {
 	SpaceReclaimed: number;
 }
 
-/** GET /containers/{id}/stats: one sample. Only the fields that `docker stats` reads are told in types. */
+/** One sample from GET /containers/{id}/stats. Only the fields that `docker stats` reads are typed. */
 export interface ContainerStats {
 	read: string;
 	preread: string;

@@ -1,9 +1,9 @@
 import { entryOf } from '../../sim/table.ts';
 
-/** Ctrl-P Ctrl-Q. */
+/** The default detach sequence, Ctrl-P Ctrl-Q. */
 const DEFAULT_KEYS = '\x10\x11';
 
-/** Keys that are typed with Ctrl and no letters. Source: moby/term ascii.go. */
+/** Control characters other than Ctrl plus a letter, by key name. Source: moby/term ascii.go. */
 const CONTROLS: Readonly<Record<string, string>> = {
 	'ctrl-@': '\x00',
 	'ctrl-[': '\x1b',
@@ -14,7 +14,10 @@ const CONTROLS: Readonly<Record<string, string>> = {
 	del: '\x7f'
 };
 
-/** 'ctrl-a,q' → the characters that a terminal sends; undefined for what names no keys. */
+/**
+ * Converts a key list like 'ctrl-a,q' to the characters that a terminal sends. Returns undefined if a key name is
+ * invalid.
+ */
 export function detachKeys(text: string): string | undefined {
 	if (text === '') return DEFAULT_KEYS;
 	let keys = '';

@@ -1,6 +1,9 @@
 import type { DiskUsage, UsageByKind, UsageOfKind } from './system.ts';
 
-/** The totals that `docker system df` shows. Engines add them up since API 1.52. Source: moby daemon/disk_usage.go. */
+/**
+ * Computes the totals for `docker system df`. From API 1.52 on, the engine includes them in its response. Source: moby
+ * daemon/disk_usage.go.
+ */
 export function usageByKind(usage: DiskUsage): UsageByKind {
 	return {
 		ImageUsage: totals(usage.Images ?? [], usage.LayersSize, ({ Containers, Size, SharedSize }) => ({
@@ -22,7 +25,7 @@ export function usageByKind(usage: DiskUsage): UsageByKind {
 	};
 }
 
-/** @param totalSize where the items share bytes, so that their sizes don't add up */
+/** @param totalSize overrides the sum of the sizes, for items that share storage */
 function totals<Item>(
 	items: Item[],
 	totalSize: number | undefined,

@@ -1,5 +1,5 @@
 /**
- * What `filters={…}` of a list request asks for: for each key the wanted values, sorted. Values of one key are
- * alternatives, keys are joined by AND. (On the wire {"key":{"value":true}}, before 1.10 {"key":["value"]}.)
+ * The filters of a list request: each key maps to a sorted list of values. Values are combined with OR, and keys with
+ * AND. The JSON form is {"key":{"value":true}}, or {"key":["value"]} before Docker 1.10.
  */
 export type Filters = Readonly<Record<string, readonly string[]>>;

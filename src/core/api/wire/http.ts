@@ -1,46 +1,49 @@
 import type { Process } from '../../sim/process.ts';
 
-/** The seam between the command line and an engine: Docker's own HTTP API, as data. */
+/** An HTTP request to the Docker Engine API, as plain data. */
 export interface ApiRequest {
 	method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
-	/** As on the wire, version prefix and query included: '/v1.24/services/web/update?version=12'. */
+	/** The path with version prefix and query, such as '/v1.24/services/web/update?version=12'. */
 	path: string;
 	headers?: Record<string, string>;
-	/** JSON value; text for image load and the like. */
+	/** A JSON value, or a string for raw bodies such as tar archives. */
 	body?: unknown;
 }
 
 export interface ApiResponse {
-	/** HTTP status; 0 when there was no answer: nobody listens, or (body: the client's error text) the daemon went away. */
+	/** The HTTP status, or 0 if the connection failed. In that case, `body` may contain an error message. */
 	status: number;
 	headers: Record<string, string>;
-	/** JSON value; text; undefined for 204 and streams. */
+	/** A JSON value or plain text. Undefined for empty and streaming responses. */
 	body?: unknown;
-	/** logs -f, events, attach, exec, pull: what follows. Multiplexed streams have their kind in the chunk. */
+	/** The body of a streaming response, such as logs, events, attach, exec or pull. */
 	stream?: ApiStream;
 }
 
 export interface StreamChunk {
 	/**
-	 * 'stdout', 'stderr' and the daemon's own 'error' (1, 2 and 3 in the frames of a multiplexed stream: who reads an
-	 * error stops there); 'raw' for a terminal's or JSON lines.
+	 * 'stdout', 'stderr' and 'error' are the frame types 1 to 3 of a multiplexed stream. Clients stop reading at a daemon
+	 * 'error'. 'raw' is unframed data: TTY output or JSON lines.
 	 */
 	kind: 'stdout' | 'stderr' | 'error' | 'raw';
 	text: string;
 }
 
 export interface ApiStream {
-	/** A terminal's bytes: on the wire they are as they are, and not in frames. */
+	/** True if the stream carries TTY output, which is sent without frames. */
 	readonly isTerminal?: boolean;
-	/** Next chunk; undefined when the engine has closed. Waits in virtual time. */
+	/** Waits for the next chunk. Returns undefined at the end of the stream. */
 	read(): Process<StreamChunk | undefined>;
-	/** To the container's stdin (hijacked streams only). */
+	/** Writes to the container's stdin. Only hijacked streams support this. */
 	write(text: string): Process<void>;
-	/** No more stdin. */
+	/** Closes the container's stdin. */
 	closeWrite(): void;
-	/** The client goes away. */
+	/** Closes the stream from the client's side. */
 	close(): void;
 }
 
-/** An engine's API, seen from its unix socket. Never throws but Signal: errors are responses. */
+/**
+ * Handles a Docker API request. Errors are returned as responses; it only throws a Signal if the process is
+ * interrupted.
+ */
 export type ApiHandler = (request: ApiRequest) => Process<ApiResponse>;

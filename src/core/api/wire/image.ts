@@ -4,7 +4,7 @@ import type { Labels } from './meta.ts';
 /** One row of GET /images/json. */
 export interface ImageSummary {
 	Containers: number;
-	/** Seconds since 1970 */
+	/** Unix timestamp in seconds. */
 	Created: number;
 	Id: string;
 	Labels: Labels | null;
@@ -12,16 +12,16 @@ export interface ImageSummary {
 	RepoDigests: string[] | null;
 	RepoTags: string[] | null;
 	SharedSize: number;
-	/** Bytes */
+	/** Size in bytes. */
 	Size: number;
-	/** Only from containerd's store, and the manifests only if they were asked for. */
+	/** Only set with the containerd image store. `Manifests` must also be requested explicitly. */
 	Descriptor?: Descriptor;
 	Manifests?: ManifestSummary[];
-	/** Until API 1.43. */
+	/** Removed in API 1.44. */
 	VirtualSize?: number;
 }
 
-/** GET /images/{name}/json */
+/** Response of GET /images/{name}/json. */
 export interface ImageInspect {
 	Id: string;
 	RepoTags: string[] | null;
@@ -42,7 +42,7 @@ export interface ImageInspect {
 	GraphDriver: { Data: Record<string, string> | null; Name: string };
 	RootFS: { Type: string; Layers?: string[] };
 	Metadata: { LastTagTime?: string };
-	/** Only from containerd's store. */
+	/** Only set with the containerd image store. */
 	Descriptor?: Descriptor;
 }
 
@@ -55,29 +55,29 @@ export interface ImageHistoryItem {
 	Tags: string[] | null;
 }
 
-/** One line of the answer to DELETE /images/{name}. */
+/** One entry in the response of DELETE /images/{name}. */
 export interface ImageDeleteItem {
 	Untagged?: string;
 	Deleted?: string;
 }
 
-/** GET /distribution/{name}/json: what the registry says of an image. */
+/** Response of GET /distribution/{name}/json: an image's metadata from its registry. */
 export interface DistributionInspect {
 	Descriptor: { mediaType: string; digest: string; size: number };
 	Platforms: { architecture: string; os: string; variant?: string; 'os.version'?: string; 'os.features'?: string[] }[];
 }
 
-/** What a new image is made with, beside its files. */
+/** Options for creating an image with `docker commit` or `docker import`. */
 export interface ImageWork {
-	/** '' for no name. */
+	/** The repository name, or '' for an untagged image. */
 	repository: string;
 	tag: string;
 	comment: string;
-	/** Instructions of a Dockerfile. */
+	/** Dockerfile instructions to apply to the image's config. */
 	changes: readonly string[];
 }
 
-/** One line of the stream of POST /images/create. */
+/** One line of a JSON progress stream, such as that of an image pull. */
 export interface JsonMessage {
 	status?: string;
 	id?: string;
@@ -85,9 +85,9 @@ export interface JsonMessage {
 	progressDetail?: { current?: number; total?: number };
 	errorDetail?: { message: string; code?: number };
 	error?: string;
-	/** Of `docker load`: text as it is shown. */
+	/** Text that the client prints verbatim, as in `docker load`. */
 	stream?: string;
-	/** What a push has made. */
+	/** The result of a completed push. */
 	aux?: { Tag: string; Digest: string; Size: number };
 }
 
@@ -96,7 +96,7 @@ export interface ImagePruneResponse {
 	SpaceReclaimed: number;
 }
 
-/** Something in a registry or in containerd's store, by its content. */
+/** An OCI descriptor, which identifies content by its digest. */
 export interface Descriptor {
 	mediaType: string;
 	digest: string;
@@ -104,12 +104,12 @@ export interface Descriptor {
 	platform?: { architecture: string; os: string; variant?: string };
 }
 
-/** One platform of an image. */
+/** The manifest for one platform of an image. */
 export interface ManifestSummary {
 	ID: string;
 	Descriptor: Descriptor;
 	Available: boolean;
-	/** Bytes: as they were downloaded, and together with the unpacked layers. */
+	/** Sizes in bytes. `Content` is the download size, and `Total` adds the unpacked layers. */
 	Size: { Content: number; Total: number };
 	Kind: 'image' | 'attestation' | 'unknown';
 	ImageData?: {

@@ -1,4 +1,4 @@
-/** Shapes shared by all objects of a swarm. Times are RFC 3339 with nanoseconds. */
+/** The version of a swarm object, used to detect conflicting updates. */
 export interface ObjectVersion {
 	Index: number;
 }

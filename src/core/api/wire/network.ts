@@ -21,23 +21,23 @@ export interface NetworkContainer {
 	IPv6Address: string;
 }
 
-/** What the engines know of a service on an overlay. */
+/** A service on an overlay network, as shown by `docker network inspect --verbose`. */
 export interface NetworkService {
-	/** `<nil>` without one. */
+	/** The service's virtual IP, or `<nil>` if it has none. */
 	VIP: string;
 	Ports: string[];
 	LocalLBIndex: number;
 	Tasks: { Name: string; EndpointID: string; EndpointIP: string; Info: Record<string, string> | null }[];
 }
 
-/** GET /networks and /networks/{id}: networks of this engine and of the swarm alike. */
+/** A local or swarm network, as returned by GET /networks and /networks/{id}. */
 export interface Network {
 	Name: string;
 	Id: string;
 	Created: string;
 	Scope: 'local' | 'swarm' | 'global';
 	Driver: string;
-	/** From API 1.48. */
+	/** Added in API 1.48. */
 	EnableIPv4?: boolean;
 	EnableIPv6: boolean;
 	IPAM: Ipam;
@@ -46,15 +46,15 @@ export interface Network {
 	Ingress: boolean;
 	ConfigFrom: { Network: string };
 	ConfigOnly: boolean;
-	/** {} in lists; null for a network of the swarm that is not on this node. */
+	/** The attached containers. Empty in list responses, and null for a swarm network that isn't present on this node. */
 	Containers: Record<string, NetworkContainer> | null;
 	Options: Record<string, string> | null;
 	Labels: Labels | null;
-	/** Engines that are on this overlay, as gossip knows them. */
+	/** The engines on this overlay network, as discovered through gossip. */
 	Peers?: { Name: string; IP: string }[];
-	/** Only with ?verbose=true */
+	/** Only included with `?verbose=true`. */
 	Services?: Record<string, NetworkService>;
-	/** From API 1.52, and not in lists. */
+	/** Added in API 1.52. Omitted in list responses. */
 	Status?: NetworkStatus;
 }
 

@@ -2,12 +2,12 @@ import type { Labels, ObjectMeta } from './meta.ts';
 import type { GenericResource } from './service.ts';
 import type { TlsInfo } from './swarm.ts';
 
-/** POST /nodes/{id}/update */
+/** Request body of POST /nodes/{id}/update. */
 export interface NodeSpec {
 	Name?: string;
 	Labels: Labels | null;
 	Role?: 'worker' | 'manager';
-	/** 1.12.0-rc1 */
+	/** Only used in Docker 1.12.0-rc1. */
 	Membership?: 'accepted' | 'pending' | 'rejected';
 	Availability?: 'active' | 'pause' | 'drain';
 }

@@ -22,15 +22,21 @@ const ALIASES: Readonly<Record<string, { architecture: string; variant?: string 
 /** Source: containerd/platforms database.go, isKnownOS. */
 export const isKnownSystem = (word: string): boolean => SYSTEMS.includes(word);
 
-/** Of Go's names, not of those that others use. Source: containerd/platforms database.go, isKnownArch. */
+/**
+ * Returns true for Go architecture names, but not for aliases like x86_64. Source: containerd/platforms database.go,
+ * isKnownArch.
+ */
 export const isKnownArchitecture = (word: string): boolean => ARCHITECTURES.includes(word);
 
-/** 'aarch64' → Go's name, and the variant that it implies. Source: containerd/platforms database.go, normalizeArch. */
+/**
+ * Normalises an architecture alias like 'aarch64' to Go's name and variant. Source: containerd/platforms database.go,
+ * normalizeArch.
+ */
 export function architectureOf(word: string): { architecture: string; variant?: string } {
 	return entryOf(ALIASES, word) ?? { architecture: word };
 }
 
-/** Go's name of a machine's architecture as uname -m has it. */
+/** Converts the output of `uname -m` to Go's architecture name. */
 export function goArchitecture(machine: string): string {
 	if (machine === 'x86_64') return 'amd64';
 	if (machine === 'aarch64') return 'arm64';

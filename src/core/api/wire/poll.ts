@@ -1,3 +1,3 @@
-/** A client marks the requests that it repeats while it waits, so that they aren't traced. */
+/** Clients set this header on polling requests to keep them out of the trace. */
 export const POLL_HEADER = 'X-Swarmlab-Poll';
 export const POLL = { [POLL_HEADER]: '1' };

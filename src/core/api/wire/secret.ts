@@ -1,6 +1,6 @@
 import type { Driver, Labels, ObjectMeta } from './meta.ts';
 
-/** Data is base64; the API never gives it back. */
+/** The spec of a swarm secret. `Data` is base64-encoded, and the API never returns it. */
 export interface SecretSpec {
 	Name: string;
 	Labels: Labels | null;

@@ -1,6 +1,6 @@
 import type { Driver, Labels, ObjectMeta, ObjectVersion } from './meta.ts';
 
-/** All durations are nanoseconds. Order of the fields is the order of Docker's JSON. */
+/** A service spec, with its fields in the order of Docker's JSON. All durations are in nanoseconds. */
 export interface ServiceSpec {
 	Name: string;
 	Labels: Labels | null;
@@ -8,7 +8,7 @@ export interface ServiceSpec {
 	Mode: ServiceMode;
 	UpdateConfig?: UpdateConfig;
 	RollbackConfig?: UpdateConfig;
-	/** Old place of the networks (until API 1.25). */
+	/** Superseded by `TaskTemplate.Networks` in API 1.25. */
 	Networks?: NetworkAttachmentConfig[];
 	EndpointSpec?: EndpointSpec;
 }
@@ -54,7 +54,7 @@ export interface TaskSpec {
 	Resources?: {
 		Limits?: { NanoCPUs?: number; MemoryBytes?: number; Pids?: number };
 		Reservations?: { NanoCPUs?: number; MemoryBytes?: number; GenericResources?: GenericResource[] };
-		/** From API 1.52. Swap comes on top of the memory limit; -1 is unlimited. */
+		/** Swap allowed in addition to the memory limit, or -1 for unlimited. Added in API 1.52. */
 		SwapBytes?: number;
 		MemorySwappiness?: number;
 	};
@@ -176,7 +176,7 @@ export interface Service extends ObjectMeta {
 		VirtualIPs?: { NetworkID?: string; Addr?: string }[];
 	};
 	UpdateStatus?: UpdateStatus;
-	/** Only with ?status=true */
+	/** Only included with `?status=true`. */
 	ServiceStatus?: { RunningTasks: number; DesiredTasks: number; CompletedTasks: number };
 	JobStatus?: { JobIteration: ObjectVersion; LastExecution?: string };
 }

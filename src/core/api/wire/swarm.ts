@@ -3,7 +3,7 @@ import type { Driver, Labels, ObjectMeta } from './meta.ts';
 export interface SwarmSpec {
 	Name?: string;
 	Labels?: Labels | null;
-	/** 1.12.0: who may join without being asked. */
+	/** Controls which joining nodes are accepted automatically. Only used in Docker 1.12.0-rc1. */
 	AcceptancePolicy?: { Policies: { Role: string; Autoaccept: boolean; Secret?: string | null }[] };
 	Orchestration?: { TaskHistoryRetentionLimit?: number };
 	Raft?: {
@@ -13,10 +13,10 @@ export interface SwarmSpec {
 		ElectionTick?: number;
 		HeartbeatTick?: number;
 	};
-	/** Nanoseconds */
+	/** `HeartbeatPeriod` is in nanoseconds. */
 	Dispatcher?: { HeartbeatPeriod?: number };
 	CAConfig?: {
-		/** Nanoseconds */
+		/** Lifetime of node certificates, in nanoseconds. */
 		NodeCertExpiry?: number;
 		ExternalCAs?: { Protocol: string; URL: string; Options?: Record<string, string>; CACert?: string }[];
 		SigningCACert?: string;
@@ -29,13 +29,13 @@ export interface SwarmSpec {
 
 export interface TlsInfo {
 	TrustRoot?: string;
-	/** base64 */
+	/** Base64-encoded. */
 	CertIssuerSubject?: string;
-	/** base64 */
+	/** Base64-encoded. */
 	CertIssuerPublicKey?: string;
 }
 
-/** The swarm without its secrets: part of `docker info`. */
+/** The swarm's settings without its join tokens, as included in `docker info`. */
 export interface ClusterInfo extends ObjectMeta {
 	ID: string;
 	Spec: SwarmSpec;
@@ -46,13 +46,13 @@ export interface ClusterInfo extends ObjectMeta {
 	DataPathPort: number;
 }
 
-/** GET /swarm */
+/** Response of GET /swarm. */
 export interface Swarm extends ClusterInfo {
-	/** Absent before there were tokens. */
+	/** Absent in Docker 1.12.0-rc1, which had no join tokens. */
 	JoinTokens?: { Worker: string; Manager: string };
 }
 
-/** POST /swarm/init; answered by the node's ID. */
+/** Request body of POST /swarm/init. */
 export interface SwarmInitRequest {
 	ListenAddr?: string;
 	AdvertiseAddr?: string;
@@ -66,7 +66,7 @@ export interface SwarmInitRequest {
 	SubnetSize?: number;
 }
 
-/** POST /swarm/join */
+/** Request body of POST /swarm/join. */
 export interface SwarmJoinRequest {
 	ListenAddr?: string;
 	AdvertiseAddr?: string;
@@ -74,7 +74,7 @@ export interface SwarmJoinRequest {
 	RemoteAddrs?: string[] | null;
 	JoinToken?: string;
 	Availability?: string;
-	/** 1.12.0-rc1: the wish to be a manager, the secret of the acceptance policy, the expected CA. */
+	/** Docker 1.12.0-rc1 uses the following three fields instead of a join token. */
 	Manager?: boolean;
 	Secret?: string;
 	CACertHash?: string;
@@ -84,7 +84,7 @@ export interface UnlockKeyResponse {
 	UnlockKey: string;
 }
 
-/** `Swarm` in GET /info. */
+/** The `Swarm` field in the response of GET /info. */
 export interface SwarmInfo {
 	NodeID: string;
 	NodeAddr: string;
@@ -96,6 +96,6 @@ export interface SwarmInfo {
 	Managers?: number;
 	Cluster?: ClusterInfo;
 	Warnings?: string[];
-	/** 1.12.0-rc1: 'sha256:…' */
+	/** Digest of the root certificate ('sha256:…'). Only used in Docker 1.12.0-rc1. */
 	CACertHash?: string;
 }

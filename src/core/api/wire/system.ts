@@ -5,7 +5,7 @@ import type { GenericResource } from './service.ts';
 import type { SwarmInfo } from './swarm.ts';
 import type { Volume } from './volume.ts';
 
-/** GET /version */
+/** Response of GET /version. */
 export interface VersionResponse {
 	Platform?: { Name: string };
 	Components?: { Name: string; Version: string; Details?: Record<string, string> }[];
@@ -21,7 +21,7 @@ export interface VersionResponse {
 	BuildTime?: string;
 }
 
-/** GET /info, without what the routes add (`Swarm`). Fields by era: see the engine. */
+/** Response of GET /info. The engine adds further fields, depending on its Docker version. */
 export interface SystemInfo {
 	ID: string;
 	Containers: number;
@@ -52,7 +52,10 @@ export interface SystemInfo {
 
 /** One line of GET /events. */
 export interface EventMessage {
-	/** Containers and images only: the action, the ID and the image again, as before API 1.22. */
+	/**
+	 * `status`, `id` and `from` are legacy fields from before API 1.22. They repeat the action, ID and image of container
+	 * and image events.
+	 */
 	status?: string;
 	id?: string;
 	from?: string;
@@ -71,12 +74,12 @@ export interface EventMessage {
 	Action: string;
 	Actor: { ID: string; Attributes: Record<string, string> };
 	scope?: 'local' | 'swarm';
-	/** Seconds since 1970 */
+	/** Unix timestamp in seconds. */
 	time: number;
 	timeNano: number;
 }
 
-/** GET /system/df */
+/** Response of GET /system/df. */
 export interface DiskUsage {
 	LayersSize: number;
 	Images: ImageSummary[] | null;
@@ -94,7 +97,10 @@ export interface UsageOfKind<Item> {
 	TotalSize: number;
 }
 
-/** GET /system/df from API 1.52. Responses leave out what is zero, and the items unless they're verbose. */
+/**
+ * Response of GET /system/df from API 1.52 on. Zero values are omitted, and `Items` is only included in verbose
+ * responses.
+ */
 export interface UsageByKind {
 	ImageUsage: UsageOfKind<ImageSummary>;
 	ContainerUsage: UsageOfKind<ContainerSummary>;

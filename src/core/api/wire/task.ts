@@ -14,7 +14,7 @@ export interface TaskStatus {
 
 export interface NetworkAttachment {
 	Network?: SwarmNetwork;
-	/** CIDR form */
+	/** Addresses in CIDR notation. */
 	Addresses?: string[];
 }
 

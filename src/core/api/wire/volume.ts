@@ -10,7 +10,7 @@ export interface Volume {
 	Scope: string;
 	Status?: Record<string, unknown>;
 	UsageData?: { RefCount: number; Size: number };
-	/** Of volumes that the swarm keeps (CSI). */
+	/** Only set for cluster (CSI) volumes. */
 	ClusterVolume?: ClusterVolume;
 }
 
@@ -33,9 +33,9 @@ export interface Topology {
 export interface ClusterVolumeSpec {
 	Group?: string;
 	AccessMode?: {
-		/** single, multi */
+		/** Either 'single' or 'multi'. */
 		Scope?: string;
-		/** none, readonly, onewriter, all */
+		/** One of 'none', 'readonly', 'onewriter' or 'all'. */
 		Sharing?: string;
 		MountVolume?: { FsType?: string; MountFlags?: string[] | null } | null;
 		BlockVolume?: Record<string, never> | null;
@@ -43,7 +43,7 @@ export interface ClusterVolumeSpec {
 	AccessibilityRequirements?: { Requisite?: Topology[] | null; Preferred?: Topology[] | null } | null;
 	CapacityRange?: { RequiredBytes?: number; LimitBytes?: number } | null;
 	Secrets?: { Key: string; Secret: string }[] | null;
-	/** active, pause, drain */
+	/** One of 'active', 'pause' or 'drain'. */
 	Availability?: string;
 }
 

@@ -24,11 +24,14 @@ import type { Remotes } from './remotes.ts';
 import { Worker } from './worker.ts';
 import { openPorts } from '../open-ports.ts';
 
-/** swarmkit agent/agent.go, session.go */
+/** Timeout for calls to the dispatcher. Source: swarmkit agent/agent.go, session.go. */
 const RPC_TIMEOUT_MS = 5000;
-/** A manager without a leader gives up after the same time; its answer is waited for. */
+/**
+ * Timeout for opening a session. A manager without a leader fails after RPC_TIMEOUT_MS, so wait slightly longer to
+ * receive its error.
+ */
 const SESSION_TIMEOUT_MS = RPC_TIMEOUT_MS + 50;
-/** moby daemon/cluster/cluster.go, swarmRequestTimeout */
+/** Timeout for requests made on behalf of the daemon. Source: moby daemon/cluster/cluster.go, swarmRequestTimeout. */
 const DAEMON_TIMEOUT_MS = 20_000;
 /** How often an agent checks whether its node's description has changed. */
 const DESCRIBE_MS = 20_000;
@@ -39,45 +42,48 @@ const LOGS_NOTE: MessageNote = { kind: 'D', what: 'log lines', noise: true };
 
 export interface AgentOptions {
 	sim: Sim;
-	/** Ends with the daemon, or when the node leaves. */
+	/** The agent's scope, which ends when the daemon stops or the node leaves the swarm. */
 	scope: Scope;
 	net: Net;
 	host: Host;
 	rng: Rng;
 	disk: SwarmDisk;
 	executor: Executor;
-	/** Which of the machine's addresses the managers see. */
+	/** The node's address as the managers see it. Defaults to the host's main address. */
 	address?: string | undefined;
 	nodeId: string;
 	remotes: Remotes;
-	/** A manager on this machine is preferred to all others. */
+	/** Returns true if this machine runs a manager, in which case the agent connects to it. */
 	hasLocalManager(): boolean;
-	/** The node object as the leader has it, and the managers. */
+	/** Called for each session message, with the leader's copy of this node and the current managers. */
 	onSession(node: SwarmNode, managers: ManagerAddress[]): void;
 }
 
 /**
- * The agent of a node: keeps a session with a dispatcher, runs the tasks it is given, reports their states. Loss of the
- * session never stops a container.
+ * A node's agent. It maintains a session with the dispatcher, runs the assigned tasks and reports their status.
+ * Containers keep running if the session is lost.
  *
  * Source: swarmkit agent/agent.go, session.go, reporter.go.
  */
 export class Agent {
-	/** Settled with the first session. */
+	/** Resolves when the first session is established. */
 	readonly ready = new Deferred<void>();
 	readonly worker: Worker;
 	private session:
 		{ id: string; manager: string; over: Deferred<boolean>; scope: Scope; logs: LogPublisher } | undefined;
 	private attempts = 0;
-	/** The description that the current session began with. */
+	/** The node description that was sent when the current session was opened. */
 	private described: NodeDescription | undefined;
-	/** For the log: why the session has ended. */
+	/** The reason to log when the session ends. */
 	private why = '';
 	private beatTimer: Timer | undefined;
 	private readonly beat: Beat;
-	/** With the event that led to it: many states go in one message. */
+	/**
+	 * Statuses that the dispatcher hasn't acknowledged, by task ID. Each records the trace event that caused it, because
+	 * they're sent in batches.
+	 */
 	private readonly unreported = new Map<string, { status: TaskStatus; cause: number }>();
-	/** For the trace: the same for everything that was ever reported, because a new leader may not have heard of it. */
+	/** The trace event that caused each status. Retained after reporting, because a new session resends all statuses. */
 	private readonly causes = new WeakMap<TaskStatus, number>();
 	private isReporting = false;
 
@@ -100,7 +106,10 @@ export class Agent {
 		this.watchDescription();
 	}
 
-	/** A new description reaches the managers with a new session. Checks that can't find a change aren't scheduled. */
+	/**
+	 * Restarts the session when the node description changes, so that the managers receive the new description. SwarmKit
+	 * polls for changes; we only schedule the first poll after a change.
+	 */
 	private watchDescription(): void {
 		const { sim, scope, host, executor } = this.options;
 		const startedAt = sim.now;
@@ -127,7 +136,7 @@ export class Agent {
 		}
 	}
 
-	/** One session from the call to its end; returns whether the dispatcher has taken it. */
+	/** Opens a session and waits for it to end. Returns true if the dispatcher accepted it. */
 	private *runSession(): Process<boolean> {
 		const { sim, scope, net, host, nodeId, remotes } = this.options;
 		this.why = 'timeout';
@@ -136,7 +145,7 @@ export class Agent {
 		sim.trace.remark({ what: 'session', where: host.name, nodeId, manager });
 		if (manager !== host.name && !canShakeHands(host, net.find(manager) ?? host)) {
 			this.why = handshakeError(sim.wallMs, net.find(manager)) ?? this.why;
-			// It tries to connect until the session should stand.
+			// A real agent keeps retrying the TLS handshake until the session times out.
 			yield* sleep(SESSION_TIMEOUT_MS);
 			remotes.observe(manager, false);
 			return false;
@@ -153,9 +162,9 @@ export class Agent {
 		session.scope.after(SESSION_TIMEOUT_MS, () => {
 			if (session.id === '') over.resolve(net.canReach(host.name, manager));
 		});
-		// SwarmKit thinks ill of a manager after every session that ends. If that were all, agents would need longer to find
-		// a new leader than the 9 s measured at most. So a manager that still answers keeps its good name, unless it has lost
-		// its quorum: in a real swarm, agents that were cut off with it were back 3 s after the partition had ended.
+		// Only lower the manager's weight if it's unreachable or has lost its quorum. SwarmKit lowers it after every
+		// session, but that would make our agents reconnect too slowly. On a real swarm, they found a new leader within 9
+		// s, and reconnected 3 s after a partition healed.
 		const isAlive = yield* over.wait();
 		this.session = undefined;
 		session.scope.end();
@@ -212,7 +221,7 @@ export class Agent {
 		this.worker.assign(push.tasks, push.removed, push.complete, push.causes);
 	}
 
-	/** Something of the daemon's that the leader decides, by the connection of the session. */
+	/** Asks the leader to attach a container to a network or detach it, through the current session's manager. */
 	*ask(request: AttachmentRequest): Process<string> {
 		const { net, host } = this.options;
 		const { session } = this;
@@ -233,7 +242,7 @@ export class Agent {
 		if (!session) return;
 		const { net, host, sim } = this.options;
 		if (this.beat.sessionId !== session.id) this.beat.sessionId = session.id;
-		// Nothing is the cause of a heartbeat, but whoever starts the first one goes on with what it was doing.
+		// Heartbeats have no cause in the trace, so clear the current cause while sending.
 		sim.trace.because(0, () => {
 			this.beatTimer = session.scope.after(RPC_TIMEOUT_MS, () =>
 				session.over.resolve(net.canReach(host.name, session.manager))
@@ -284,14 +293,14 @@ export class Agent {
 				}
 			} catch (error) {
 				if (!(error instanceof NetError) && !(error instanceof SwarmError)) throw error;
-				// The session is bad; the next one tells everything again.
+				// End the failed session. The next session resends all statuses.
 				session.over.resolve(error instanceof SwarmError);
 				failed = session;
 				break;
 			}
 		}
 		this.isReporting = false;
-		// A report that nobody answered may have been waited for until after the next session stood.
+		// A new session may have started while the failed report was timing out. If so, report again.
 		if (this.session !== failed && (this.session?.id ?? '') !== '') this.planReport();
 		return 0;
 	}

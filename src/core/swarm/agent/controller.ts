@@ -3,64 +3,79 @@ import type { LogSubscribeOptions } from '../swarm.ts';
 import type { Config, Network, NetworkAttachment, NodeDescription, PortConfig, Secret, Task } from '../objects.ts';
 
 /**
- * What the agent asks of an engine for one task. The engine implements it (core/engine/tasks/controller.ts), the agent
- * calls it one step at a time. All steps are processes: they take virtual time and can be interrupted.
- * Source: swarmkit agent/exec/controller.go.
+ * Runs the container of one task. The engine implements this interface, and the agent calls it one step at a time.
+ * Steps take virtual time and can be interrupted. Source: swarmkit agent/exec/controller.go.
  */
 export interface Controller {
-	/** The task changed while this controller had it (desired state, labels). */
+	/** Called when the task changes, for example when it gets a new desired state. */
 	update(task: Task): void;
-	/** Pulls the image, creates the container. @throws TaskError */
+	/**
+	 * Pulls the image and creates the container.
+	 * @throws TaskError
+	 */
 	prepare(): Process<void>;
-	/** Starts it; with a health check waits until healthy. @throws TaskError */
+	/**
+	 * Starts the container. If it has a health check, waits until it's healthy.
+	 * @throws TaskError
+	 */
 	start(): Process<void>;
-	/** Returns when the container has exited with code 0. @throws TaskError for any other end */
+	/**
+	 * Waits for the container to exit.
+	 * @throws TaskError unless it exits with code 0
+	 */
 	wait(): Process<void>;
-	/** Leaves load balancing, waits, SIGTERM, grace period, SIGKILL. */
+	/**
+	 * Removes the container from load balancing, then stops it with SIGTERM, followed by SIGKILL after the grace period.
+	 */
 	shutdown(): Process<void>;
-	/** Removes the container and what was made for it. */
+	/** Removes the container and its associated resources. */
 	remove(): Process<void>;
-	/** The task's output, once it has started; undefined when it cannot be read (log driver none), or never will be there. */
+	/**
+	 * Waits for the task to start and returns a reader for its logs. Returns undefined if the log driver can't be read or
+	 * the task will never start.
+	 */
 	logs(options: LogSubscribeOptions): Process<LogReader | undefined>;
-	/** What goes into the task's status: container id, exit code, host ports in use. */
+	/** Returns the container details to include in the task's status. */
 	status(): { containerId?: string; pid?: number; exitCode?: number; ports?: PortConfig[] };
 }
 
 /** One line of a task's output. */
 export interface LogLine {
-	/** RFC 3339 */
+	/** Timestamp in RFC 3339 format. */
 	timestamp: string;
 	stream: 'stdout' | 'stderr';
-	/** With its line feed. */
+	/** The line's text, including the trailing newline. */
 	text: string;
-	/** What the log driver was told to add (--log-opt labels, env). */
+	/** Extra attributes selected with `--log-opt labels` or `--log-opt env`. */
 	attributes?: Record<string, string>;
 }
 
 export interface LogReader {
-	/** All lines that are there, at least one; undefined when no more will come. */
+	/** Waits for at least one line and returns all available lines, or undefined at the end of the log. */
 	read(): Process<LogLine[] | undefined>;
 	close(): void;
 }
 
-/** What a machine's engine gives to the swarm agent on it. */
+/** The interface through which a swarm agent uses its local engine. */
 export interface Executor {
 	describe(): NodeDescription;
-	/** Called at the start of a session and whenever something in it changes. */
+	/** Called at the start of a session and whenever the node's assignment changes. */
 	configure(node: NodeAssignment): void;
-	/** Waits for the code of controllers, if that's a late part. */
+	/** Loads the controller implementation, if it's in a lazy module. */
 	load?(): Process<void>;
 	controller(task: Task): Controller;
-	/** Containers of tasks that are not assigned to this node any more (after a restart of the daemon). */
+	/** Removes task containers whose task isn't in `taskIds`. Used to clean up after a daemon restart. */
 	removeStale(taskIds: ReadonlySet<string>): void;
 }
 
-/** What a node learns from its dispatcher besides tasks. Who runs what is not in it: engines gossip that themselves. */
+/**
+ * The data other than tasks that the dispatcher sends to a node. Engines learn about other nodes' tasks through gossip.
+ */
 export interface NodeAssignment {
 	nodeId: string;
-	/** All nodes of the swarm that are not down: the gossip's peers. */
+	/** The gossip peers: all swarm nodes that aren't down. */
 	peers: readonly { nodeId: string; hostname: string; address: string }[];
-	/** Networks that tasks of this node, or the ingress of every node, are attached to. */
+	/** The ingress network and the networks that this node's tasks use. */
 	networks: readonly Network[];
 	secrets: readonly Secret[];
 	configs: readonly Config[];
@@ -69,8 +84,8 @@ export interface NodeAssignment {
 }
 
 /**
- * A task step that failed. Fatal before STARTING makes the task REJECTED, after it FAILED; temporary ones are tried
- * again. `message` is what `docker service ps` shows as ERROR.
+ * Thrown when a controller step fails. Temporary errors are retried. Otherwise, the task becomes REJECTED if it hadn't
+ * reached STARTING, and FAILED if it had. `docker service ps` shows the message.
  */
 export class TaskError extends Error {
 	override name = 'TaskError';
