@@ -1,7 +1,7 @@
 import { easeCubicIn, easeCubicInOut, easeCubicOut, interpolateNumber, line } from 'd3';
 import { tween } from './tween.ts';
 
-/** Durations in real milliseconds, as the tokens --t-mark, --t-cut, --t-hop, --t-max. */
+/** Animation durations, in real ms. They match the CSS variables --t-mark, --t-cut, --t-hop and --t-max. */
 export const TIMES = { mark: 240, cut: 320, hop: 420, max: 600 } as const;
 
 export const EASE = { out: easeCubicOut, in: easeCubicIn, inOut: easeCubicInOut } as const;
@@ -16,7 +16,7 @@ interface Glide extends Point {
 	ms?: number;
 }
 
-/** Keeps an element at a place; when the place changes it slides there. */
+/** Svelte action that positions an element, and slides it whenever the position changes. */
 export function glide(element: SVGElement, place: Glide) {
 	let current: Point = { x: place.x, y: place.y };
 	let target: Point = current;
@@ -41,7 +41,7 @@ export function glide(element: SVGElement, place: Glide) {
 				return;
 			}
 			const [x, y] = [interpolateNumber(current.x, target.x), interpolateNumber(current.y, target.y)];
-			// The markup holds the new place already; until the first frame it must look as before.
+			// Svelte has already rendered the new position, so restore the old position until the animation starts.
 			put();
 			stop();
 			stop = tween({
@@ -65,7 +65,7 @@ export function round(n: number): number {
 	return Math.round(n * 100) / 100;
 }
 
-/** A new mark fades in and rises by 4 px, in its place. */
+/** Svelte action that fades a new element in while moving it up by 4 px. */
 export function appear(element: SVGElement, { moves, delay = 0 }: { moves: boolean; delay?: number }) {
 	if (!moves) return;
 	const step = (t: number): void => {
@@ -76,12 +76,12 @@ export function appear(element: SVGElement, { moves, delay = 0 }: { moves: boole
 	tween({ delay, ms: TIMES.mark, ease: EASE.out, step });
 }
 
-/** For `out:`: a mark that ends fades away where it is. */
+/** Svelte transition that fades an element out. */
 export function leave(_: Element, { moves }: { moves: boolean }) {
 	return { duration: moves ? TIMES.mark : 0, easing: EASE.in, css: (t: number) => `opacity: ${t}` };
 }
 
-/** A line that is drawn from its beginning; for paths with pathLength="1". */
+/** Svelte action that reveals a path gradually, from start to end. The path must have pathLength="1". */
 export function draw(
 	element: SVGElement,
 	{ moves, delay = 0, ms = TIMES.hop }: { moves: boolean; delay?: number; ms?: number }
@@ -109,7 +109,9 @@ interface Upright {
 	y2: number;
 }
 
-/** An upright line that is drawn from its top; its dashes stay as they are. */
+/**
+ * Svelte action that extends a vertical line downwards. It animates the path itself, so it also works for dashed lines.
+ */
 export function drawDown(element: SVGElement, given: Upright) {
 	let { x, y1, y2 } = given;
 	let share = given.moves ? 0 : 1;
@@ -142,7 +144,10 @@ export function drawDown(element: SVGElement, given: Upright) {
 	};
 }
 
-/** Outlines an element for two seconds when its `key` changes: what stands for motion where none is wanted. */
+/**
+ * Svelte action that outlines an element for two seconds when `key` changes. Replaces animations for users who prefer
+ * reduced motion.
+ */
 export function outlineChange(element: SVGElement, given: { key: string; reduced: boolean }) {
 	let { key } = given;
 	let timer: ReturnType<typeof setTimeout> | undefined;

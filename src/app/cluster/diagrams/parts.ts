@@ -1,10 +1,10 @@
 import { Late } from '../../ui/loading/late.svelte.ts';
 
-/** What the Raft diagram only shows on request: the logs, and what each manager believes. */
+/** The optional parts of the Raft diagram: the managers' logs, and each manager's view of the cluster. */
 export const RAFT_DETAILS = new Late(() => import('./raft/raft-details.ts'));
-/** The form of the Replicas diagram for large clusters. */
+/** The grid layout that the Replicas diagram uses for large clusters. */
 export const GRID = new Late(() => import('./replicas/ReplicasGrid.svelte'));
-/** Diagrams as text. */
+/** The component that renders a diagram's text alternative. */
 export const TEXT_TWIN = new Late(() => import('./frame/TextTwin.svelte'));
-/** The images that Replicas only shows on request. */
+/** The Replicas diagram's optional lists of images. */
 export const IMAGES = new Late(() => import('./replicas/image-details.ts'));

@@ -1,7 +1,7 @@
-<!-- @component
-Messages between the managers over time: machines are upright lines, time runs down, and each message is an arrow that slants the
-more the longer it takes. Only what can be seen is drawn. It follows the latest messages until somebody scrolls up. Takes a
-`MessagesViewModel`.
+<!--
+	@component Draws Raft messages as a sequence diagram: machines are vertical lines, time runs downwards, and messages
+	are arrows. Only the visible part is rendered. The diagram scrolls to the latest message unless the user has scrolled
+	up.
 -->
 <script lang="ts">
 	import { onDestroy, onMount, tick, untrack } from 'svelte';
@@ -27,9 +27,11 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	type Props = Pick<DrawnProps<MessagesViewModel>, 'view' | 'size' | 'language' | 'onfocus' | 'onmenu'>;
 	let { view, size, language, onfocus, onmenu }: Props = $props();
 	const uid = $props.id();
-	/** What is drawn above and below what can be seen, for the next turn of the wheel. */
+	/**
+	 * Extra height, in px, that is rendered above and below the viewport, so that scrolling doesn't reveal blank space.
+	 */
 	const SPARE = 240;
-	/** Not scrolled up. */
+	/** The diagram keeps auto-scrolling while it's within this many px of the bottom. */
 	const NEAR_END = 24;
 	const HEAD = 30;
 
@@ -38,7 +40,10 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	let zoom = $state(USUAL_ZOOM);
 	const room = sizeOfPart(600, 300);
 	let { width, height } = $derived(room);
-	/** Until then, arrows would be drawn at a width that's a guess, and scrolling would lay out the page. */
+	/**
+	 * False until the first frame has been painted. Before then, the width is only an estimate, and scrolling would force
+	 * a layout.
+	 */
 	let isLaidOut = $state(!hasPlace());
 	onMount(() =>
 		afterFrame(() => {
@@ -62,13 +67,13 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	let arrows = $derived(arrowsOf(view.messages, scale, xOf));
 	let ticks = $derived(peek ? [] : ticksOf(scale));
 	let bar = $derived(barOf(ZOOMS[zoom]!));
-	/** At the side, it's always the end that is shown. */
+	/** The scroll offset. A thumbnail always shows the latest messages. */
 	let top = $derived((peek ? undefined : scrolledTo) ?? scale.height - height);
 	let from = $derived(top - SPARE);
 	let to = $derived(from + height + 2 * SPARE);
 	const isSeen = (y: number, end = y): boolean => end >= from && y <= to;
 
-	/** The term of each leader, where its line gets thick. */
+	/** Labels with the term number, placed where each machine becomes leader. */
 	let terms = $derived.by(() => {
 		const placed: (Box & { text: string })[] = [];
 		if (size !== 'focus') return placed;
@@ -83,11 +88,14 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		return placed;
 	});
 
-	/** Number of the message with the focus: it stays in the page when it's scrolled away. */
+	/** ID of the focused message. Its arrow stays in the DOM even when it's scrolled out of view. */
 	let focused = $state<number | undefined>();
-	/** The one that had it, until the next one has it. */
+	/** ID of the previously focused message. Its arrow stays in the DOM until the focus has moved on. */
 	let left = $state<number | undefined>();
-	/** Only arrows that are another object are drawn again. */
+	/**
+	 * The arrows of the previous render, by message ID. Unchanged arrows are reused, so that Svelte doesn't render them
+	 * again.
+	 */
 	let last = new Map<number, Arrow>();
 	let shown = $derived.by(() => {
 		if (!isLaidOut) return [];
@@ -98,7 +106,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		last = new Map(next.map((arrow) => [arrow.message.id, arrow]));
 		return next;
 	});
-	/** The event of the message under the pointer or with the focus. */
+	/** Sequence number of the trace event for the hovered or focused message. */
 	let picked = $state<number | undefined>();
 	let told = $derived(picked === undefined ? undefined : arrows.find(({ message }) => message.seq === picked));
 
@@ -107,7 +115,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		return `${tellMessage(arrow.message, language)}${more}`;
 	}
 
-	/** The line of a machine, in pieces. */
+	/** Returns the visible segments of a machine's vertical line, one for each state that the machine was in. */
 	function linesOf({ lives, name }: MessagesViewModel['machines'][number]) {
 		const all = lives.length > 0 ? lives : [{ from: 0, state: 'member' as const, term: 0 }];
 		return all.flatMap((life, i) => {
@@ -119,11 +127,11 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 	}
 
 	let scroller = $state<HTMLElement>();
-	/** Until somebody scrolls up. */
+	/** True while the diagram auto-scrolls to the latest message. Scrolling up turns it off. */
 	let follows = $state(true);
-	/** What somebody points at or has the focus on doesn't run away. */
+	/** Auto-scrolling pauses while a message is hovered or focused. */
 	let isHeld = $derived(focused !== undefined || picked !== undefined);
-	/** What stays where it is when the scale changes: a moment, and how far below the upper edge it is. */
+	/** The scroll anchor: when the scale changes, the time `t` stays `y` px below the top of the viewport. */
 	let anchor = { t: 0, y: 0 };
 
 	function scrolled(): void {
@@ -161,19 +169,25 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		if (!event.ctrlKey || !scroller) return;
 		event.preventDefault();
 		const box = scroller.getBoundingClientRect();
-		// The page may be enlarged.
+		// Convert to the element's own pixels, because the page may be zoomed.
 		const y = ((event.clientY - box.top) * scroller.clientHeight) / Math.max(1, box.height);
 		follows = false;
 		zoomBy(event.deltaY < 0 ? 1 : -1, y);
 	}
 
-	/** Not passive: else the browser would enlarge the whole page. */
+	/**
+	 * Svelte action for zooming with Ctrl+wheel. The listener isn't passive, because it must stop the browser from
+	 * zooming the whole page.
+	 */
 	function zooms(element: HTMLElement) {
 		element.addEventListener('wheel', wheel, { passive: false });
 		return { destroy: () => element.removeEventListener('wheel', wheel) };
 	}
 
-	/** Up and down go through the messages in their order, also through those that aren't drawn yet. */
+	/**
+	 * Handles the zoom and navigation keys. Up and Down step through all messages in order, including messages that
+	 * aren't rendered yet.
+	 */
 	function keys(event: KeyboardEvent): void {
 		if (event.ctrlKey || event.altKey || event.metaKey) return;
 		const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
@@ -208,7 +222,10 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		hold(() => (focused = mark ? Number(mark.dataset['mark']!.slice('message '.length)) : undefined));
 	}
 
-	/** Also told while the page is being changed, if the message with the focus isn't kept any more. */
+	/**
+	 * Clears `focused` when the focus leaves the diagram. Waits for a tick, because focusout also fires during a DOM
+	 * update that removes the focused message.
+	 */
 	function focusout(event: FocusEvent): void {
 		const root = event.currentTarget as Element;
 		void tick().then(() => {
@@ -385,7 +402,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		background: var(--hover);
 	}
 
-	/* As high as all messages, or as high as the place allows. */
+	/* Tall enough for all messages, but shrinks to fit the panel. */
 	.over {
 		position: relative;
 		display: flex;
@@ -397,10 +414,10 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		flex: 1;
 		min-width: 0;
 		overflow: hidden auto;
-		/* Safari has no anchors, so there's nothing to turn off. */
+		/* Safari doesn't support overflow-anchor, but it has no scroll anchoring to disable either. */
 		/* stylelint-disable-next-line plugin/no-unsupported-browser-features */
 		overflow-anchor: none;
-		/* It grows with every message, and nothing around it has to be laid out anew for that. */
+		/* The content grows with every message. Containment avoids laying out the surrounding elements each time. */
 		contain: strict;
 	}
 
@@ -446,7 +463,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		stroke-width: 4;
 	}
 
-	/* Nothing there hears anything. */
+	/* The line of a machine that is offline and can't receive messages. */
 	.off {
 		stroke: var(--ink-3);
 		stroke-width: 1;
@@ -465,7 +482,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		line-height: 1.45;
 	}
 
-	/* In the right corner, there are the page's buttons. */
+	/* Align the footer to the left, because the page's buttons occupy the right corner. */
 	.phone {
 		flex-direction: column;
 		align-items: flex-start;
@@ -486,7 +503,7 @@ more the longer it takes. Only what can be seen is drawn. It follows the latest 
 		color: var(--ink-2);
 	}
 
-	/* The arrows below can still be pointed at. */
+	/* Let pointer events reach the arrows underneath the letters. */
 	.letters {
 		pointer-events: none;
 	}

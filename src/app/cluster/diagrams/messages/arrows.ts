@@ -3,33 +3,33 @@ import { between, takeSpot, type Box } from '../layout/boxes.ts';
 import type { Point } from '../motion.ts';
 import type { TimeScale } from './time-scale.ts';
 
-/** A message as it's drawn. */
+/** The geometry of a message's arrow. */
 export interface Arrow {
 	message: MessageMark;
-	/** Others like it that would lie on top of it. */
+	/** Number of similar messages that were merged into this arrow because they would overlap it. */
 	more: number;
 	from: Point;
-	/** Its tip, or where it got lost. */
+	/** The arrow's tip, or the point at which the message was lost. */
 	to: Point;
-	/** Where its letter is; undefined if there's no room for it. */
+	/** Position of the letter that shows the message's type, or undefined if it doesn't fit. */
 	letter: Point | undefined;
 }
 
-/** Room that a letter needs. */
+/** Width and height of a message's letter icon, in px. */
 const LETTER = 20;
-/** Arrows closer than this can't be told apart. */
+/** Similar arrows that are less than this many px apart are merged. */
 const TOUCHING = 3;
-/** Where on the way the letter may be; the first is best. */
+/** Candidate positions for a message's letter, as fractions of the arrow's length, in order of preference. */
 const PLACES = [0.42, 0.28, 0.6, 0.75];
-/** Half of a machine's line. */
+/** Half the width of a machine's vertical line, in px. */
 const LINE = 3;
-/** How much of its way a lost message goes. */
+/** Length of a lost message's arrow, as a fraction of the full distance. */
 const LOST = 0.55;
 
 /**
- * @param messages oldest first
- * @param xOf where the line of a machine is
- * @returns the arrows from the top down, without letters
+ * Computes the messages' arrows, from top to bottom. Their letters are placed later, by `withLetters`.
+ * @param messages the messages, oldest first
+ * @param xOf returns the x coordinate of a machine's vertical line
  */
 export function arrowsOf(
 	messages: readonly MessageMark[],
@@ -61,16 +61,16 @@ function draw(message: MessageMark, scale: TimeScale, xOf: (machine: string) => 
 }
 
 /**
- * The arrows with their letters, as far as there's room for them.
- * @param labels no letter covers these
+ * Returns copies of the arrows with their letters positioned. Letters that don't fit are omitted.
+ * @param labels areas that the letters must not cover
  */
 export function withLetters(arrows: readonly Arrow[], labels: readonly Box[] = []): Arrow[] {
 	let taken = [...labels];
 	return arrows.map((arrow) => {
 		const { from, to, message } = arrow;
-		// A cross stands where the message got lost, or at the machine that refused it.
+		// Put the cross at the point where the message was lost, or next to the machine that refused it.
 		const places = message.fate === 'lost' ? [1] : message.fate === 'refused' ? [0.9] : PLACES;
-		// The arrows go from the top down, so whatever is above this one is out of the way for good.
+		// Arrows are processed from top to bottom, so boxes above this arrow can't cause any more collisions.
 		taken = taken.filter(({ y, height }) => y + height > from.y - LETTER);
 		const spots = places.map((share) => between(from, to, share));
 		return { ...arrow, letter: takeSpot(spots, { width: LETTER, height: LETTER }, taken) };

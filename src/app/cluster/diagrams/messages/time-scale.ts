@@ -1,13 +1,13 @@
 import { scaleLinear } from 'd3';
 
-/** A stretch without messages, too long to be drawn to scale. */
+/** An interval without messages that is too long to draw to scale. */
 export interface Gap {
 	y: number;
 	height: number;
 	ms: number;
 }
 
-/** Where moments are, from the top down. Between messages that are far apart, time is cut short. */
+/** Maps between times and y coordinates. Long intervals without messages are compressed. */
 export interface TimeScale {
 	height: number;
 	gaps: Gap[];
@@ -15,16 +15,19 @@ export interface TimeScale {
 	timeAt(y: number): number;
 }
 
-/** Pixels for a millisecond, from 60 s to 10 ms on a screen. */
+/** Zoom levels, in pixels per millisecond. One screen covers about 60 s at the first level, and 10 ms at the last. */
 export const ZOOMS: readonly number[] = [0.008, 0.03, 0.1, 0.3, 1, 3, 12, 40];
-/** A message between two machines takes about one millisecond: its arrow can be seen to slant. */
+/** Default index into `ZOOMS`. At this level, a typical message latency of 1 ms gives the arrow a visible slope. */
 export const USUAL_ZOOM = 6;
 
 const MARGIN = 18;
 const LONGEST = 64;
 const GAP = 34;
 
-/** @param moments at which messages are sent or arrive */
+/**
+ * Builds the diagram's vertical time scale.
+ * @param moments the times at which messages are sent or received
+ */
 export function timeScale(moments: readonly number[], pixelsPerMs: number): TimeScale {
 	const times = [...new Set(moments)].sort((a, b) => a - b);
 	const ys: number[] = [];
@@ -37,7 +40,7 @@ export function timeScale(moments: readonly number[], pixelsPerMs: number): Time
 		y += isGap ? GAP : ms * pixelsPerMs;
 		ys.push(y);
 	}
-	// Beyond the first and the last moment, time goes on to scale.
+	// Add a point at each end, so that times outside the range are extrapolated at the normal scale.
 	const scale = scaleLinear(
 		[(times[0] ?? 0) - 1, ...times, (times.at(-1) ?? 0) + 1],
 		[MARGIN - pixelsPerMs, ...ys, y + pixelsPerMs]
@@ -45,7 +48,7 @@ export function timeScale(moments: readonly number[], pixelsPerMs: number): Time
 	return { height: y + MARGIN, gaps, yOf: (t) => (times.length > 0 ? scale(t) : 0), timeAt: (at) => scale.invert(at) };
 }
 
-/** Moments whose time is written beside the picture: after each gap, and at least every TICK pixels. */
+/** Returns the positions of the time labels: one after each gap, and then one every `TICK` pixels. */
 export function ticksOf({ gaps, height, timeAt }: TimeScale): { y: number; t: number }[] {
 	const starts = [MARGIN, ...gaps.map((gap) => gap.y + gap.height)];
 	return starts.flatMap((start, i) => {
@@ -57,7 +60,7 @@ export function ticksOf({ gaps, height, timeAt }: TimeScale): { y: number; t: nu
 
 const TICK = 96;
 
-/** A round time, and the pixels it takes, for the bar that explains the zoom. */
+/** Returns a round duration and its height in px, for the scale bar next to the zoom buttons. */
 export function barOf(pixelsPerMs: number): { ms: number; height: number } {
 	const least = 16 / pixelsPerMs;
 	const power = 10 ** Math.floor(Math.log10(least));

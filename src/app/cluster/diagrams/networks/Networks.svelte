@@ -1,4 +1,6 @@
-<!-- @component Networks, as the page shows them: large, small or as text, from the facts of the cluster. -->
+<!--
+	@component Builds the Networks diagram's view model from the cluster state, and renders it as a drawing or as text.
+-->
 <script lang="ts">
 	import { networksTwin } from '../../../../core/view/networks-twin.ts';
 	import { networksView } from '../../../../core/view/networks.ts';

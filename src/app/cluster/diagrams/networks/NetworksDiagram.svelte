@@ -1,7 +1,6 @@
-<!-- @component
-The swarm's overlay networks, one below the other: each is a line through the nodes, with its containers and their addresses hanging
-from it. Containers on the same line can reach each other, so a split network has a line for each side. Above each line are the services
-with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
+<!--
+	@component Draws each overlay network as a horizontal line across the nodes, with its services above the line and its
+	containers below. Containers on the same line can reach each other, so a partitioned network has one line per side.
 -->
 <script lang="ts">
 	import type { Attached, NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
@@ -20,9 +19,9 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	let { view, size, language, onfocus, onmenu }: DrawnProps<NetworksViewModel> = $props();
 	const uid = $props.id();
 
-	/** More nodes than this don't fit side by side. */
+	/** Maximum number of nodes shown side by side. Larger clusters have one row per node. */
 	const MOST_COLUMNS = 9;
-	/** Of a network on one node, and of nodes in rows. */
+	/** Maximum number of containers shown per network on each node. */
 	const MOST_TASKS = 6;
 	const MOST_ROWS = 12;
 
@@ -33,7 +32,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 	let lines = $derived([...(view.sides.length > 0 ? view.sides : [[]]).keys()]);
 	let hasOwn = $derived(view.networks.some(({ isIngress }) => !isIngress));
 
-	/** The nodes to list for a network: in rows only those that use it. */
+	/** Returns the nodes to show for a network. The row layout omits nodes that have no containers on the network. */
 	function nodesOf({ attached }: NetworkMark): NetworksViewModel['nodes'] {
 		return inRows ? view.nodes.filter(({ key }) => (attached[key] ?? []).length > 0) : view.nodes;
 	}
@@ -304,7 +303,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 		margin: 0.375rem 0 0.3125rem;
 	}
 
-	/* The line goes through every node; only nodes with containers on the network have a stop. */
+	/* The network's line crosses every node, but only nodes with attached containers get a connection point. */
 	.wire {
 		position: relative;
 		height: 8px;
@@ -383,7 +382,7 @@ with their virtual IPs and DNS names. Takes a `NetworksViewModel`.
 		font-size: 0.75rem;
 	}
 
-	/* Below the machine's name. */
+	/* Put the label of the partition's side on its own line, below the machine's name. */
 	.name span {
 		width: 100%;
 		padding-left: 1.375rem;

@@ -1,8 +1,8 @@
 import type { NetworksViewModel } from '../../../../core/view/networks.ts';
 
 /**
- * Which line of an overlay network a machine is on: machines on the same line can reach each other. There's one line, or one
- * for each side while the network is split.
+ * Returns the index of the side of the network partition that a machine is on, or 0 if there's no partition. Each side
+ * is drawn as a separate line.
  */
 export function lineOf({ sides }: Pick<NetworksViewModel, 'sides'>, machine: string): number {
 	return Math.max(

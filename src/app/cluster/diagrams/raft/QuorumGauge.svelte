@@ -1,4 +1,7 @@
-<!-- @component How many managers are needed and how many there are to reach: a cell each, a thick rule behind the needed number. -->
+<!--
+	@component Shows whether the managers have a quorum. Draws one hexagon per manager, and a thick line after the number
+	needed for a quorum.
+-->
 <script lang="ts">
 	import type { Quorum } from '../../../../core/view/raft.ts';
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
@@ -8,7 +11,7 @@
 	let { quorum, place }: { quorum: Quorum; place: GaugePlace } = $props();
 	const R = 8.5;
 	const STEP = 19;
-	/** Those that can be reached come first: the rule stands behind the needed number. */
+	/** Sort reachable managers first, so that the gauge fills up towards the quorum line. */
 	let marks = $derived([...quorum.marks].sort((a, b) => Number(b.reachable) - Number(a.reachable)));
 	let ruleX = $derived(place.cellsX + quorum.needed * STEP + 1);
 	let x = (i: number): number => place.cellsX + R + i * STEP + (i >= quorum.needed ? 9 : 0);

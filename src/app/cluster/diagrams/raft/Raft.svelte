@@ -1,4 +1,4 @@
-<!-- @component Raft, as the page shows it: large, small or as text, from the facts of the cluster. -->
+<!-- @component Builds the Raft diagram's view model from the cluster state, and renders it as a drawing or as text. -->
 <script lang="ts">
 	import { raftView } from '../../../../core/view/raft.ts';
 	import { raftTwin } from '../../../../core/view/twin.ts';
@@ -22,9 +22,9 @@
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
-	/** Entries a picture has room for at most, and a table. */
+	/** Maximum number of log entries shown in the drawing and in the text view. */
 	const SHOWN = { picture: 5, table: 50 } as const;
-	/** Newest entry in view, where it is not the newest there is. */
+	/** Index of the last visible log entry, or undefined to follow the end of the log. */
 	let to = $state<number | undefined>();
 	let view = $derived.by(() => {
 		void version;

@@ -1,4 +1,4 @@
-<!-- @component What each manager holds for true, a row for each; what differs from the leader is set in bold. Takes `RaftViewModel`. -->
+<!-- @component A table with each manager's own view of the cluster. Values that differ from the leader's are bold. -->
 <script lang="ts">
 	import type { RaftViewModel } from '../../../../core/view/raft.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
@@ -106,7 +106,7 @@
 		font-weight: 600;
 	}
 
-	/* Too narrow for columns: each manager gets a block, in which the cells say what they are. */
+	/* In a narrow panel, show each manager as a block of labelled values instead of a table row. */
 	@container (max-width: 36rem) {
 		thead {
 			display: none;

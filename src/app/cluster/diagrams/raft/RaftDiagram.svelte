@@ -1,6 +1,6 @@
-<!-- @component
-The managers on a ring with role, term and timer, messages on their links, the quorum gauge, workers and outsiders as stubs; in a partition the
-sides, named, with the cut between them. On request also the log of each manager, and what it believes. Takes a `RaftViewModel`.
+<!--
+	@component Draws the managers on a ring, with their Raft messages, the quorum gauge and the other machines. During a
+	network partition, each side gets its own frame. Can also show each manager's log and its view of the cluster.
 -->
 <script lang="ts">
 	import type { RaftViewModel } from '../../../../core/view/raft.ts';
@@ -27,7 +27,7 @@ sides, named, with the cut between them. On request also the log of each manager
 	interface Props extends DrawnProps<RaftViewModel> {
 		log?: boolean;
 		beliefs?: boolean;
-		/** Another part of the log is wanted, up to this index; undefined: the newest. */
+		/** Called when the user scrolls the log, with the last index to show, or undefined to follow the end of the log. */
 		onlog?: (to: number | undefined) => void;
 	}
 
@@ -44,7 +44,7 @@ sides, named, with the cut between them. On request also the log of each manager
 		onfocus,
 		onmenu
 	}: Props = $props();
-	/** Height of a row in the table of beliefs. */
+	/** Height of a row in the `RaftBeliefs` table, in px. */
 	const BELIEF = 25;
 	const uid = $props.id();
 	const stage = new Stage();
@@ -66,7 +66,7 @@ sides, named, with the cut between them. On request also the log of each manager
 			hasLog: log
 		})
 	);
-	/** No finer than 30 times a second: the eye needs no more, and an attribute is cheap but not free. */
+	/** Update the election timers at most 30 times per second, which looks smooth and saves DOM updates. */
 	let grain = $derived(33 * Math.max(speed, 0.1));
 	let timerNow = $derived(Math.floor(now / grain) * grain);
 	let textNow = $derived(wholeSeconds(now, speed));
@@ -79,7 +79,10 @@ sides, named, with the cut between them. On request also the log of each manager
 		return [t.sub(leader) ? `${leads}${words.comma}${t.sub(leader)}` : leads, leads, leader.machine];
 	});
 	let cutTag = $derived(view.partition ? t.cut(view.partition.at) : '');
-	/** Its menu can heal the network. */
+	/**
+	 * A machine on the minority side. Clicking the partition's label opens this machine's menu, which can heal the
+	 * partition.
+	 */
 	let cutOff = $derived(view.partition?.sides.find((side) => !side.isMajority)?.machines[0] ?? '');
 </script>
 

@@ -1,4 +1,4 @@
-<!-- @component The connection between two managers. A click opens its menu. -->
+<!-- @component Draws the link between two managers. Clicking the link opens its menu. -->
 <script lang="ts">
 	import { straight } from '../layout/paths.ts';
 	import type { Link } from './raft-links.ts';
@@ -7,13 +7,16 @@
 	let { name, from, to, isBroken, trouble } = $derived(link);
 	let way = $derived(straight([from, to]));
 
-	/** Its mark is no stop of the keyboard, which reaches links by the menus of the machines. */
+	/**
+	 * Svelte action that opens the link's menu on click. There's no key handler, because keyboard users reach links
+	 * through the machines' menus.
+	 */
 	function pressable(node: SVGGElement): { destroy: () => void } {
 		const open = (event: Event): void => {
 			event.preventDefault();
 			onmenu(node);
 		};
-		// Its menu gives the focus back.
+		// Make the link focusable, so that the menu can return the focus to it.
 		node.tabIndex = -1;
 		node.addEventListener('click', open);
 		node.addEventListener('contextmenu', open);

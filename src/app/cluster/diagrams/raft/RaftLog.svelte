@@ -1,7 +1,6 @@
-<!-- @component
-Entries of every manager's log, one row each: solid committed, dashed not yet, struck through overwritten; a thick rule behind the
-last committed one. The last ones, or older ones that were scrolled to. Below it in words who is behind. Takes the log of a
-`RaftViewModel`.
+<!--
+	@component Draws each manager's Raft log as a scrollable row. Committed entries are solid, uncommitted entries are
+	dashed, and overwritten entries are struck through. A thick line marks the commit index.
 -->
 <script lang="ts">
 	import type { RaftViewModel } from '../../../../core/view/raft.ts';
@@ -17,9 +16,12 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 		place: LogPlace;
 		moves: boolean;
 		words: Words;
-		/** Room for a thumb. */
+		/** True to enlarge the buttons for touch screens. */
 		touch: boolean;
-		/** Another part of the log is wanted, up to this index; undefined: the newest. Without it the log stands still. */
+		/**
+		 * Called when the user scrolls the log, with the last index to show, or undefined to follow the end. If omitted,
+		 * the log can't be scrolled.
+		 */
 		onlog?: ((to: number | undefined) => void) | undefined;
 	}
 
@@ -37,7 +39,7 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 	const x = (index: number): number => place.x + place.names + (index - first) * place.pitch;
 	let last = $derived(log.indices.at(-1) ?? 0);
 	let isWhole = $derived(log.indices.length === 0 || (first <= view.log.first && last >= view.log.last));
-	/** Goes by so many entries, negative to older ones. */
+	/** Scrolls the log by a number of entries. Negative values scroll towards older entries. */
 	function scroll(by: number): void {
 		const to = Math.max(Math.min(view.log.last, view.log.first + log.indices.length - 1), last + by);
 		onlog?.(to >= view.log.last ? undefined : to);
@@ -51,7 +53,7 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 	let partWidth = $derived(textWidth(part, 12) + 16);
 	let navWidth = $derived(isWhole || !onlog ? 0 : partWidth + 2 * buttons.width);
 	let legend = $derived(firstThatFits([words.raft.logLegend], place.width - 50 - navWidth, 12));
-	/** The upper edge of a row's cells. */
+	/** Returns the y coordinate of a row's top edge. */
 	const y = (row: number): number => place.y + LOG_HEAD + row * place.rowPitch;
 </script>
 
@@ -247,7 +249,7 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 		stroke-width: 0.7;
 	}
 
-	/* So that the gaps between the cells scroll, too. */
+	/* Capture pointer events between the cells, so that scrolling also works in the gaps. */
 	.ground {
 		fill: none;
 		pointer-events: all;
@@ -320,7 +322,7 @@ last committed one. The last ones, or older ones that were scrolled to. Below it
 		display: inline;
 	}
 
-	/* In a figure, it couldn't be used. */
+	/* Hide the scroll buttons in figures that aren't interactive. */
 	:global(figure [inert]) .nav {
 		display: none;
 	}

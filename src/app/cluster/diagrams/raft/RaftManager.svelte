@@ -1,4 +1,4 @@
-<!-- @component One manager on the ring: its shape, name and term, its election timer, and a line about its role. -->
+<!-- @component Draws one manager with its name, term, role and election timer. -->
 <script lang="ts">
 	import type { RaftManager } from '../../../../core/view/raft.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
@@ -13,11 +13,11 @@
 		radius: number;
 		size: DiagramSize;
 		words: Words;
-		/** Virtual time, no finer than 30 times a second. */
+		/** The current virtual time in ms, updated at most 30 times per second. */
 		now: number;
 		reduced: boolean;
 		hatch: string;
-		/** Room for the line about its role, measured from its middle. */
+		/** Position and maximum width of the role label. `y` is relative to the manager's centre. */
 		label: { y: number; width: number };
 	}
 
@@ -26,7 +26,7 @@
 	let far = $derived(manager.role === 'stopped');
 	let left = $derived(manager.timer ? Math.max(0, manager.timer.from + manager.timer.ms - now) : 0);
 	let share = $derived(manager.timer ? Math.round((left / manager.timer.ms) * 1000) / 10 : 0);
-	/** Of the shape without its colour: what a change of role is seen by. */
+	/** Always draw a hexagon, and use the manager's own Raft role to decide whether it's shown as the leader. */
 	let mark = $derived({ ...manager.mark, shape: 'manager' as const, leader: manager.role === 'leader' });
 	let sub = $derived.by(() => {
 		const text = words.raft.sub(manager);
@@ -34,11 +34,14 @@
 		const rest = words.raft.remaining(Math.ceil(left / 500) * 500);
 		return text ? `${text}, ${rest}` : rest;
 	});
-	/** The largest in which the whole name fits between the upright sides of the hexagon. */
+	/** The largest font size at which the name fits inside the hexagon, or undefined if it doesn't fit at all. */
 	let nameSize = $derived(
 		(peek ? [12, 11] : [14, 13, 12, 11]).find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * r - 4)
 	);
-	/** A strong part and a plain one. A name that doesn't fit into the shape comes first. */
+	/**
+	 * The label shows the role in bold, followed by details. If the name doesn't fit inside the hexagon, the label shows
+	 * the name and role instead.
+	 */
 	let line = $derived.by(() => {
 		const role = words.raft.roleOf(manager);
 		const [strong, plain] = nameSize ? [role, sub] : [manager.machine, role];
@@ -96,7 +99,7 @@
 		font: 400 11px/1 var(--mono);
 	}
 
-	/* In a small shape, it reaches the dashes. */
+	/* Outline the term text, because it overlaps the dashed border of a small hexagon. */
 	.candidate .of-term {
 		paint-order: stroke;
 		stroke: var(--panel);
@@ -106,7 +109,7 @@
 
 	.role {
 		font: 600 12.5px/1 var(--sans);
-		/* Legible on hatching. */
+		/* Outline the text so that it's readable on a hatched background. */
 		paint-order: stroke;
 		stroke: var(--paper);
 		stroke-width: 4px;

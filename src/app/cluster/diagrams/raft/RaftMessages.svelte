@@ -1,6 +1,7 @@
-<!-- @component
-Messages on the links. While time runs each travels once, answers after what they answer; while it stands they lie where they are.
-At ten times the speed and more nothing is drawn, with less motion they stand in the middle of their link.
+<!--
+	@component Draws Raft messages on the links between managers. Messages are animated while the simulation plays, and
+	stand at their current position while it's paused. They're hidden at 10× speed or more. With reduced motion, they
+	appear at the middle of their link.
 -->
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
@@ -16,7 +17,7 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 	interface Props {
 		messages: MessageView[];
 		places: RaftPlaces;
-		/** No message comes to rest here. */
+		/** Areas that stationary messages must not cover. */
 		taken: readonly Box[];
 		now: number;
 		speed: number;
@@ -29,18 +30,21 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 
 	let { messages, places, taken, now, speed, playing, moves, reduced, peek, words }: Props = $props();
 	const LOST_MS = 400;
-	/** When more appends than these come at once, each would be gone before it can be seen. Only the newest ones travel. */
+	/**
+	 * Maximum number of append messages to animate in one batch. Older messages are skipped, because a larger batch would
+	 * move too fast to see.
+	 */
 	const MOST_APPENDS = 48;
 	const finished = new SvelteSet<number>();
 	const crossed = new SvelteSet<number>();
-	/** undefined: the message doesn't travel. */
+	/** Animation timing by message ID. The value is undefined for messages that aren't animated. */
 	const plans = new Map<number, { delay: number; ms: number } | undefined>();
 
 	interface Way {
 		message: MessageView;
 		from: Point;
 		to: Point;
-		/** Where it is lost. */
+		/** The point at which the message stops if it's lost. */
 		end: Point;
 	}
 
@@ -70,14 +74,20 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 			});
 	});
 
-	/** At the cut, if there is one between; else halfway. */
+	/**
+	 * Returns where a lost message stops, as a fraction of its path: at the receiver if that is down, at the partition
+	 * line if it crosses one, and otherwise halfway.
+	 */
 	function lossAt(message: MessageView, { from, to }: { from: Point; to: Point }): number {
 		if (message.why === 'down') return 1;
 		const cut = places.cuts.find(({ x }) => from.x < x !== to.x < x);
 		return cut && to.x !== from.x ? (cut.x - from.x) / (to.x - from.x) : 0.5;
 	}
 
-	/** One cause at a time: what answers a message starts when that has come. All within TIMES.max, or it is cut short. */
+	/**
+	 * Schedules the animations of new messages, and returns the messages to animate. A response starts only after its
+	 * request has arrived. Long chains are sped up to fit into `TIMES.max`.
+	 */
 	function planned(all: Way[]): Way[] {
 		const fresh = all.filter(({ message }) => !plans.has(message.id));
 		if (fresh.length > 0) {
@@ -133,13 +143,19 @@ At ten times the speed and more nothing is drawn, with less motion they stand in
 		for (const id of [...crossed]) if (!known.has(id)) crossed.delete(id);
 	});
 
-	/** How far one that stands has come; never under the shapes at both ends. */
+	/**
+	 * Returns how far a message has travelled, as a fraction of its path. The result is clamped so that the message
+	 * doesn't overlap either manager.
+	 */
 	function shareOf(message: MessageView): number {
 		if (reduced && playing) return 0.5;
 		return Math.min(0.82, Math.max(0.18, (now - message.sentAt) / Math.max(1, message.latencyMs)));
 	}
 
-	/** As long as it is delayed, in px, but no longer than the way it has come. */
+	/**
+	 * Returns the length of a slow message's tail, in px. The tail grows with the latency, but is never longer than the
+	 * distance travelled.
+	 */
 	const tailOf = ({ latencyMs }: MessageView, come: number): number =>
 		latencyMs < 60 ? 0 : Math.min(44, latencyMs / 6, come);
 	const label = (message: MessageView): string =>

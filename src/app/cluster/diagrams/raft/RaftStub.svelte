@@ -1,4 +1,7 @@
-<!-- @component A machine that isn't a manager: a worker, or an outsider with a dashed circle instead of a node's shape. -->
+<!--
+	@component Draws a small label for a machine that isn't a manager. Machines outside the swarm have a dashed circle as
+	their icon.
+-->
 <script lang="ts">
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';

@@ -1,4 +1,7 @@
-<!-- @component What's wrong with the connection between two managers: a cross, or its delay and loss. Drawn above everything else. -->
+<!--
+	@component Marks a fault on the link between two managers: a cross if the link is cut, or a label with its delay and
+	packet loss.
+-->
 <script lang="ts">
 	import type { Link } from './raft-links.ts';
 	import { translate } from '../motion.ts';
@@ -19,7 +22,7 @@
 </g>
 
 <style>
-	/* A click goes to the connection below. */
+	/* Let clicks reach the link underneath. */
 	g {
 		pointer-events: none;
 	}

@@ -1,15 +1,15 @@
 /**
- * Scrolls a log sideways in whole entries: by a wheel or touchpad that goes sideways (upright it scrolls the page as ever),
- * and by a finger.
+ * Converts horizontal wheel and touch gestures into scrolling by whole log entries. Vertical gestures still scroll the
+ * page.
  */
 export class LogScroll {
-	/** Pixels gone that make no whole entry yet. */
+	/** Accumulated scroll distance, in px, that doesn't yet add up to a whole entry. */
 	private rest = 0;
 	private finger: { id: number; x: number } | undefined;
 
 	constructor(
 		private readonly pitch: () => number,
-		/** By so many entries, negative to older ones. */
+		/** Called with the number of entries to scroll by. Negative values scroll towards older entries. */
 		private readonly scroll: (by: number) => void
 	) {}
 

@@ -8,22 +8,25 @@ import { textWidth } from '../layout/text.ts';
 
 /** The connection between two managers. */
 export interface Link {
-	/** Both managers, with a space between them. */
+	/** The names of both managers, separated by a space. */
 	name: string;
 	machine: string;
 	from: Point;
 	to: Point;
-	/** Nothing gets through, because one of the managers isn't there. */
+	/** True if either manager is stopped, or its state is unknown. */
 	isBroken: boolean;
-	/** What's wrong with it. Its text is '' for a cut, and if there's no room. */
+	/** The marker for a fault on this link, if any. `text` is '' if the link is cut or the label doesn't fit. */
 	trouble: (Point & { isCut: boolean; text: string; width: number }) | undefined;
 }
 
 const FAR: ReadonlySet<RaftManager['role']> = new Set(['stopped', 'unknown']);
-/** Where on a link a mark can be; the first is best. */
+/** Candidate positions for a fault marker, as fractions of the link's length, in order of preference. */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8];
 
-/** The links on each side of the network, and the boxes in which nothing else may come to rest. */
+/**
+ * Returns the links between all managers that aren't separated by a partition. `taken` lists the areas that messages
+ * must not cover.
+ */
 export function raftLinks(view: RaftViewModel, places: RaftPlaces, isPeek: boolean): { links: Link[]; taken: Box[] } {
 	const shape = { width: 1.74 * places.radius, height: 1.5 * places.radius };
 	const taken = [...places.managers.values()].flatMap((place) => [boxAround(place, shape), place.label]);
@@ -53,7 +56,7 @@ function placeTrouble(
 	taken: Box[],
 	isPeek: boolean
 ): Link['trouble'] {
-	// Figures are the same in all languages.
+	// These labels only contain numbers and units, so they aren't translated.
 	const figures = [
 		...(delayMs > 0 ? [`+${delayMs} ms`] : []),
 		...(loss > 0 ? [`−${Number((loss * 100).toFixed(1))}%`] : [])
@@ -65,14 +68,20 @@ function placeTrouble(
 	return { ...(spot ?? spots[0]!), isCut, text: spot ? text : '', width };
 }
 
-/** Where a message that stands still is drawn: as near to `share` of its way as there's room. undefined if there's none. */
+/**
+ * Returns a free position for a stationary message, as close as possible to the fraction `share` of its path. Returns
+ * undefined if no position is free.
+ */
 export function restingPlace({ from, to }: Pick<Link, 'from' | 'to'>, share: number, taken: Box[]): Point | undefined {
 	const others = ticks(0, 1, 10).sort((a, b) => Math.abs(a - share) - Math.abs(b - share));
 	const spots = [share, ...others].map((one) => between(from, to, one));
 	return takeSpot(spots, { width: 19, height: 16 }, taken);
 }
 
-/** A message's way between two managers: beside the line, so that the two directions stand 12 px apart. */
+/**
+ * Returns the start and end of a message's path between two managers. The path is shifted sideways by `aside` px, so
+ * that opposite directions don't overlap.
+ */
 export function messageWay(from: Point, to: Point, radius: number, aside = 6): { from: Point; to: Point } {
 	const dx = to.x - from.x;
 	const dy = to.y - from.y;

@@ -3,35 +3,41 @@ import type { Words } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { textWidth, wrap } from '../layout/text.ts';
 
-/** Where the managers' logs lie in the Raft diagram. */
+/** The layout of the managers' logs in the Raft diagram. */
 export interface LogPlace extends Box {
-	/** It's beside the managers, not below them. */
+	/** True if the logs are beside the managers, and false if they're below them. */
 	isBeside: boolean;
 	/** Width of the column with the managers' names. */
 	names: number;
-	/** So many indices. */
+	/** Number of log entries visible in each row. */
 	shown: number;
 	pitch: number;
 	rowPitch: number;
 	cell: Extent;
-	/** The lines below it. */
+	/** Lines of explanatory text below the logs. */
 	notes: string[];
 }
 
-/** A cell has room for twelve letters or more. If that's too wide, fewer entries are shown. */
+/**
+ * Width per log entry, in px. The minimum fits twelve characters, and narrow diagrams show fewer entries instead of
+ * smaller cells.
+ */
 const PITCH = { least: 100, usual: 112, most: 150 };
 const MOST_SHOWN = 5;
 const ROW_PITCH = 37;
-/** The title and the indices. */
+/** Height, in px, of the log's header, which holds the title and the entry indices. */
 export const LOG_HEAD = 40;
-/** What the managers need, and what they'd like to have, with the log beside them. */
+/**
+ * Width, in px, to leave for the managers when the log is beside them: the minimum, the preferred width, and the
+ * preferred width during a partition.
+ */
 const RING_WIDTH = { least: 360, usual: 500, split: 590 };
 
 function namesWidth({ log }: RaftViewModel): number {
 	return 34 + Math.min(110, Math.max(0, ...log.rows.map(({ machine }) => textWidth(machine, 12, 'mono'))));
 }
 
-/** How much of the diagram's width the log takes beside the managers; 0 if it has to go below them. */
+/** Returns the width of the log if it fits beside the managers, or 0 if it must go below them. */
 export function logWidthBeside(view: RaftViewModel, width: number): number {
 	const around = Math.ceil(namesWidth(view)) + 24;
 	const ring = view.partition ? RING_WIDTH.split : RING_WIDTH.usual;
@@ -45,13 +51,14 @@ export function logPlace(view: RaftViewModel, area: Omit<Box, 'height'>, isBesid
 	const shown = Math.max(1, Math.min(MOST_SHOWN, Math.floor((area.width - names) / PITCH.least)));
 	const pitch = Math.min(PITCH.most, (area.width - names) / shown);
 	const notes = wrap(notesOn(view, words).join(words.space), area.width, 12);
-	// The second line comes and goes with every entry, and the diagram's height shouldn't.
+	// Reserve at least two lines for the notes. Otherwise, the diagram's height would jump each time an entry is
+	// replicated.
 	const height = LOG_HEAD + view.log.rows.length * ROW_PITCH + Math.max(2, notes.length) * 16 + 6;
 	const cell = { width: pitch - 6, height: ROW_PITCH - 4 };
 	return { ...area, height, isBeside, names, shown, pitch, rowPitch: ROW_PITCH, cell, notes };
 }
 
-/** What the thick line means, and who is behind. */
+/** Returns the notes below the log, which explain the commit marker and name the managers that are lagging. */
 function notesOn(view: RaftViewModel, { raft }: Words): string[] {
 	if (view.seenBy !== '') return [raft.logRule, raft.logOnly(view.seenBy)];
 	const leader = view.managers.find(({ machine }) => machine === view.leader);
@@ -68,8 +75,8 @@ function notesOn(view: RaftViewModel, { raft }: Words): string[] {
 }
 
 /**
- * An entry's words in the two lines of its cell. The first line begins with the term. If need be, the stack's prefix is left out,
- * then everything but the first word, and at last that, too.
+ * Splits a log entry's label into two lines, leaving space for the term on the first line. A label that is too long
+ * loses its stack prefix, is then cut to its first word, and is finally omitted.
  */
 export function entryLines({ term, label }: Pick<LogMark, 'term' | 'label'>, width: number): [string, string] {
 	const fits = (text: string): boolean => textWidth(text, 11, 'mono') <= width;

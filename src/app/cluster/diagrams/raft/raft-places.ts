@@ -8,38 +8,38 @@ import { placeRing, type ManagerPlace, type RingSize } from './raft-ring.ts';
 import { addStubs, rowWidth, STUB, stubsOf, type StubPlace } from './raft-stubs.ts';
 import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 
-/** Where everything of the Raft diagram lies. */
+/** Positions of all elements of the Raft diagram. */
 export interface RaftPlaces extends Extent {
-	/** Circumradius of a manager. */
+	/** Distance from the centre of a manager's hexagon to its corners, in px. */
 	radius: number;
 	managers: Map<string, ManagerPlace>;
-	/** And outsiders, as far as there's room for them. */
+	/** Positions of workers and of machines outside the swarm, by name. Machines that don't fit are omitted. */
 	workers: Map<string, StubPlace>;
 	sides: SidePlace[];
-	/** Upright cut lines between the sides. */
+	/** The vertical lines that separate the sides of a network partition. */
 	cuts: { x: number; y1: number; y2: number }[];
 	gauge: GaugePlace | undefined;
 	log: LogPlace | undefined;
-	/** Where the words of a small diagram stand. */
+	/** Position of the one-line summary that replaces the quorum gauge in small diagrams. */
 	foot: Point | undefined;
 }
 
 interface SidePlace extends Box {
 	side: Side;
 	tag: string;
-	/** What the side can do: beside its tag, or below it. */
+	/** Positioned lines of text that describe what this side of the partition can still do. */
 	lines: (Point & { text: string })[];
 }
 
-/** Its point is the middle of its left edge. */
+/** The layout of the quorum gauge. `x` and `y` are the middle of its left edge. */
 export interface GaugePlace extends Point {
-	/** From its left edge. */
+	/** Offset of the text from the gauge's left edge, in px. */
 	textX: number;
 	cellsX: number;
-	/** In front of the cells. */
+	/** The label to the left of the gauge's hexagons. */
 	title: string;
 	lines: string[];
-	/** How many managers you can lose, or what the rings mean. */
+	/** Extra lines of text that explain either the fault tolerance or the election timers. */
 	notes: string[];
 }
 
@@ -48,13 +48,13 @@ interface Given extends Extent {
 	hasLog: boolean;
 }
 
-/** From the largest to the smallest: the first one that fits is used. */
+/** Candidate sizes for the ring of managers, largest first. The first size that fits is used. */
 const SIZES: readonly RingSize[] = [
 	{ radius: 36, depth: 76, air: 26 },
 	{ radius: 32, depth: 56, air: 22 },
 	{ radius: 29, depth: 42, air: 8 }
 ];
-/** Below a phone's lesson, with a single line about the quorum. */
+/** The most compact ring size, used on phones when the quorum gauge doesn't fit. */
 const LOWEST: RingSize = { radius: 27, depth: 36, air: 4 };
 const ENLARGED = { from: 560, size: { radius: 46, depth: 170, air: 60 } };
 const SMALL_SIZES: readonly RingSize[] = [30, 26, 22, 18, 14, 10, 7].map((radius) => ({
@@ -65,12 +65,15 @@ const SMALL_SIZES: readonly RingSize[] = [30, 26, 22, 18, 14, 10, 7].map((radius
 
 const MARGIN = 8;
 const LINE = 16;
-/** Wide enough for the longest sentence about the quorum, so that workers beside it stay where they are. */
+/**
+ * Width reserved for the quorum gauge, in px. It fits the longest text, so the workers beside the gauge don't move when
+ * the text changes.
+ */
 const GAUGE_WIDTH = 620;
-/** On a side that's this wide, its sentence fits beside its tag. */
+/** The width, in px, at which one side of a partition can show its title and description on a single line. */
 const ONE_LINE_SIDE = 410;
 
-/** @param given its height is the most that the picture should take */
+/** Lays out the Raft diagram, using the largest ring of managers that fits into `options.height`. */
 export function raftPlaces(view: RaftViewModel, size: DiagramSize, given: Given): RaftPlaces {
 	const isPeek = size === 'peek';
 	const hasLog = given.hasLog && !isPeek && view.managers.length > 0;
@@ -81,7 +84,7 @@ export function raftPlaces(view: RaftViewModel, size: DiagramSize, given: Given)
 		if (places.height <= given.height) break;
 	}
 	if (view.partition && places.height > given.height && heightOfSides(places) <= given.height) {
-		// The sides tell about the quorum, too.
+		// Drop the quorum gauge to save height, because the partition's labels also show which side has a quorum.
 		places = { ...places, gauge: undefined, height: heightOfSides(places) };
 	} else if (size === 'phone' && !view.partition && !hasLog && places.gauge && places.gauge.y + LINE > given.height) {
 		places = placeMachines(view, LOWEST, false, given, true);
@@ -138,7 +141,7 @@ function placeMachines(
 	return places;
 }
 
-/** @returns its height */
+/** Adds a ring of managers to the layout, and returns the ring's height. */
 function addRing(
 	places: RaftPlaces,
 	names: readonly string[],
@@ -151,7 +154,10 @@ function addRing(
 	return height;
 }
 
-/** The quorum, and the workers beside it or below it. In a partition, they're on their sides. */
+/**
+ * Adds the quorum gauge to the layout, with the workers beside or below it. During a partition, `addSides` places the
+ * workers instead.
+ */
 function addFoot(places: RaftPlaces, view: RaftViewModel, { width, words, hasLog }: Given): void {
 	const workers = view.partition ? [] : stubsOf(view, words);
 	const workersWidth = rowWidth(workers);
@@ -173,7 +179,9 @@ function addFoot(places: RaftPlaces, view: RaftViewModel, { width, words, hasLog
 		places.height += addStubs(places.workers, workers, { x: MARGIN, y: places.height, width: width - 2 * MARGIN }) + 4;
 }
 
-/** Each side of a cut network has a frame of its own, from left to right. */
+/**
+ * Adds one frame for each side of a network partition, from left to right, and places that side's machines inside it.
+ */
 function addSides(
 	places: RaftPlaces,
 	view: RaftViewModel,
@@ -205,13 +213,16 @@ function addSides(
 	});
 	const bottom = below + Math.max(...rows) + (isPeek ? 4 : 6);
 	for (const side of places.sides) side.height = bottom - side.y;
-	// The tag of the cut hangs from the frames' lower edge.
+	// Leave space below the frames for the partition's label.
 	places.height = bottom + (isPeek ? margin : 18);
 	places.width = Math.max(places.width, Math.floor(x - gap + margin));
 	places.cuts = places.sides.slice(1).map((side) => ({ x: side.x - gap / 2, y1: 2, y2: places.height - 2 }));
 }
 
-/** Each side gets the least width, and the rest goes to those with more managers. */
+/**
+ * Divides the available width among the sides of a partition. Each side gets the same base width, and the remainder is
+ * weighted by the number of managers.
+ */
 function sideWidths(sides: readonly Side[], room: number, least: number): number[] {
 	const weights = sides.map(({ managers }) => Math.max(0.5, managers.length - 0.5));
 	const all = weights.reduce((sum, weight) => sum + weight, 0);

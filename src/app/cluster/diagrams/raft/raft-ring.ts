@@ -2,28 +2,30 @@ import { max, min, pointRadial, range, scaleLinear } from 'd3';
 import type { Point } from '../motion.ts';
 import { boxAround, type Box } from '../layout/boxes.ts';
 
-/** How large a ring of managers is drawn. */
+/** The dimensions of a ring of managers, in px. */
 export interface RingSize {
-	/** Circumradius of a manager. */
+	/** Distance from the centre of a manager's hexagon to its corners. */
 	radius: number;
-	/** From the highest manager to the lowest, unless they need more. */
+	/**
+	 * Minimum vertical distance between the top and bottom managers. The ring grows taller if the managers would overlap.
+	 */
 	depth: number;
-	/** The least room between two managers. */
+	/** Minimum gap between two managers. */
 	air: number;
 }
 
 export interface ManagerPlace extends Point {
-	/** Room for one line of words, above or below the manager. Its height is 0 in a small diagram. */
+	/** The area for a one-line label above or below the manager. Its height is 0 in thumbnails. */
 	label: Box;
 }
 
-/** A manager's timer and the leader's second outline go around its shape. */
+/** Margin around a manager's hexagon, in px, for the election timer or the leader's second outline. */
 const RIM = 8;
 const LABEL = 18;
 
 /**
- * Places managers clockwise on a ring that's wide and low. Their words are outside the ring, where no link crosses them.
- * @param area the ring hangs from its upper edge
+ * Places managers clockwise on a wide ellipse. Their labels go outside the ellipse, where no link crosses them.
+ * @param area the top left corner and width of the available space
  */
 export function placeRing(
 	count: number,
@@ -55,16 +57,16 @@ export function placeRing(
 	return { managers, height: Math.max(...placed.map(({ y }) => y)) + rim + line - area.y };
 }
 
-/** Measured from the middle of the ring's upper edge. */
+/** A manager's position, relative to the top centre of the ring. */
 interface Spot extends Point {
-	/** Its words are above it. */
+	/** True if the manager's label goes above it instead of below. */
 	isUpper: boolean;
 }
 
-/** undefined if the ring is too narrow for so many managers. */
+/** Returns positions for `count` managers on an ellipse, or undefined if they don't fit into `width`. */
 function onEllipse(count: number, width: number, size: RingSize, rim: number, hasLabels: boolean): Spot[] | undefined {
 	if (count === 1) return [{ x: 0, y: 0, isUpper: false }];
-	// An even number of managers lies flat: two of them share the top.
+	// With an even number of managers, rotate the ring so that two are at the top, which makes it flatter.
 	const circle = range(count).map((i) => pointRadial((Math.PI * (2 * i - (count % 2 === 0 ? 1 : 0))) / count, 1));
 	const margin = Math.max(rim + 2, !hasLabels ? 0 : count <= 4 ? Math.min(90, width / 4) : 52);
 	const reach = Math.min(width / 2 - margin, size.radius * (count + 1.5));
@@ -78,7 +80,10 @@ function onEllipse(count: number, width: number, size: RingSize, rim: number, ha
 	return undefined;
 }
 
-/** A hexagon is narrower than it's high, so managers in one row can be closer. */
+/**
+ * Returns true if no two managers are too close together. Managers in the same row may be closer, because the hexagons
+ * are taller than they're wide.
+ */
 function areApart(spots: readonly Point[], rim: number, air: number): boolean {
 	return spots.every((a, i) =>
 		spots.slice(i + 1).every((b) => {

@@ -5,21 +5,24 @@ import type { Box } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';
 import type { Point } from '../motion.ts';
 
-/** A machine that isn't a manager. */
+/** The label of a machine that isn't a manager. */
 export interface Stub {
 	name: string;
-	/** What it is; '' if there's no room to say so. */
+	/** A short description of the machine's role or state, or '' if it doesn't fit. */
 	note: string;
 }
 
-/** Its point is the middle of its shape. */
+/** The layout of a non-manager's label. `x` and `y` are the centre of its icon. */
 export interface StubPlace extends Point {
 	hasName: boolean;
 	note: string;
 	width: number;
 }
 
-/** `shape` is from its left edge to the middle of its shape, and `name` from there to its name. */
+/**
+ * Dimensions of a non-manager's label, in px. `shape` is the distance from the left edge to the icon's centre, and
+ * `name` from that centre to the text.
+ */
 export const STUB = { row: 26, height: 22, shape: 12, name: 11, space: 6, gap: 6 } as const;
 const MOST_ROWS = 3;
 const NAMELESS = 11;
@@ -36,12 +39,12 @@ function widthOf({ name, note }: Stub): number {
 	return Math.ceil(STUB.shape + STUB.name + texts + STUB.space + 1);
 }
 
-/** What they take in one row. */
+/** Returns the width that the labels need if they're all in one row. */
 export const rowWidth = (stubs: readonly Stub[]): number => sum(stubs, (stub) => widthOf(stub) + STUB.gap);
 
 /**
- * Adds them to `places` in rows. If there are many, they lose their notes and then their names, and those that there's still
- * no room for are left out. @returns their height
+ * Arranges the labels of non-managers in rows, and returns their total height. If they don't fit, it drops their
+ * descriptions, then their names, and finally the excess machines.
  */
 export function addStubs(places: Map<string, StubPlace>, stubs: readonly Stub[], area: Omit<Box, 'height'>): number {
 	const plain = stubs.map(({ name }) => ({ name, note: '' }));

@@ -1,7 +1,4 @@
-<!-- @component
-A node of the grid with its tasks. Its top left corner is at 0,0 of an SVG. Takes a `NodeColumn`; is only drawn again when that has
-changed.
--->
+<!-- @component Draws a node and its tasks in the grid for large clusters, with the top left corner at the origin. -->
 <script lang="ts">
 	import type { NodeColumn } from '../../../../core/view/replicas.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
@@ -19,12 +16,12 @@ changed.
 		column: NodeColumn;
 		width: number;
 		height: number;
-		/** 0: there's no room for a name. */
+		/** Height of the node's header in px, or 0 if there's no space for its name. */
 		head: number;
 		pad: number;
 		cells: readonly Cell[];
 		words: Words;
-		/** Of the picture's patterns. */
+		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 		reduced: boolean;
 	}

@@ -1,4 +1,4 @@
-<!-- @component Tasks in rows: those of a node, or those that wait for one. Takes their cells; only draws those anew that have changed. -->
+<!-- @component Draws rows of task cells: either a node's tasks, or the tasks that aren't assigned yet. -->
 <script lang="ts">
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import TaskCell from '../glyphs/TaskCell.svelte';
@@ -8,7 +8,7 @@
 	interface Props {
 		cells: readonly Cell[];
 		words: Words;
-		/** Of the picture's patterns. */
+		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}
 

@@ -1,4 +1,4 @@
-<!-- @component The name and state of the mark under the pointer or with the focus, beside it. Takes the element that holds the marks. -->
+<!-- @component A tooltip with the name and state of the hovered or focused node or task inside `picture`. -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
@@ -31,7 +31,7 @@
 			at = undefined;
 			return;
 		}
-		// The picture may be enlarged: places in it are in its own pixels.
+		// The diagram may be zoomed, so convert screen coordinates to the diagram's own pixels.
 		const frame = picture.getBoundingClientRect();
 		const scale = frame.width / picture.clientWidth || 1;
 		const box = mark.getBoundingClientRect();
