@@ -2,25 +2,31 @@
 export interface Assignment {
 	/** Name of the class. */
 	class: string;
-	/** Tells it from the class's other assignments; may be ''. */
+	/** Distinguishes this assignment from the class's other assignments. May be empty. */
 	title: string;
-	/** In milliseconds since 1970. */
+	/** The due date, in milliseconds since the Unix epoch. */
 	due: number;
-	/** IDs of its lessons and incidents. */
+	/** IDs of the assigned lessons and incidents. */
 	lessons: readonly string[];
 }
 
-/** A name without what differs when somebody types it again. */
+/** Normalizes a name's case, whitespace and Unicode form, so that names can be compared. */
 export const plainName = (name: string): string => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
 
-/** What makes it the same assignment. A teacher can move the due date and add lessons without making anybody's work void. */
+/**
+ * Returns the key that identifies an assignment. The key leaves out the due date and the lessons, so a teacher can
+ * change them without invalidating submitted work.
+ */
 export const keyOf = (assignment: Assignment): string => [assignment.class, assignment.title].map(plainName).join('\n');
 
-/** The seed that a learner gets for a lesson (FNV-1a). Files that were handed in rely on it, so the result must stay the same. */
+/**
+ * Derives a learner's random seed for a lesson, using FNV-1a. The result must never change, because submitted files are
+ * checked against it.
+ */
 export function assignedSeed(assignment: Assignment, learner: string, lesson: string): number {
 	let sum = 0x811c9dc5;
 	for (const character of [keyOf(assignment), plainName(learner), lesson].join('\n'))
 		sum = Math.imul(sum ^ character.codePointAt(0)!, 16777619);
-	// The lowest bits choose an incident's cause, and are mixed least.
+	// Mix the high bits into the low bits. FNV-1a mixes the low bits poorly, and they select an incident's cause.
 	return (sum ^ (sum >>> 15)) >>> 1;
 }

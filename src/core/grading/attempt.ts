@@ -3,69 +3,82 @@ import { lessonRecording } from '../lesson/lesson-recording.ts';
 import type { Lesson } from '../lesson/lesson-types.ts';
 import { SWARMLAB_VERSION, type Input, type Recording } from '../world/recording.ts';
 
-/** One run of a lesson that's handed in. Undo, restarts and other computers can make several of them. */
+/**
+ * A submitted run of a lesson. A learner can have several attempts, for example after restarting the lesson or
+ * switching computers.
+ */
 export interface Attempt {
 	recording: Recording;
-	/** IDs of the steps that the learner's page has counted. They only count for the teacher if a replay agrees. */
+	/** IDs of the steps that the learner's browser marked as done. They only earn points if a replay confirms them. */
 	done: readonly string[];
-	/** The names of the lesson's edition and of the simulation that have counted them. 0.3.0 didn't say. */
+	/**
+	 * The lesson edition and the simulation version that the attempt was made with. Both are missing in files from 0.3.0.
+	 */
 	edition?: string;
 	simulation?: string;
 }
 
-/** Why a lesson's recordings can't be taken as they are. */
+/** A reason why the recordings of a lesson couldn't be fully verified. */
 export type Doubt =
 	| { kind: 'unreadable' }
-	/** It was made with a seed that isn't this learner's. */
+	/** The recording's seed isn't the seed assigned to this learner. */
 	| { kind: 'seed'; seed: number }
-	/** It begins with other machines, files or images, another history or another Docker than the lesson. */
+	/** The recording's initial state (machines, files, images, history or Docker version) differs from the lesson's. */
 	| { kind: 'machines' }
-	/** It has inputs that nobody can make. */
+	/** The recording contains inputs that a learner couldn't have made. */
 	| { kind: 'inputs' }
-	/** The replay doesn't reach so many of the steps that it should, or not without help. */
+	/**
+	 * The replay didn't confirm all claimed steps as the learner's own work. `steps` is the number of unconfirmed steps.
+	 */
 	| { kind: 'missed'; steps: number }
-	/** The lesson as it was isn't available, and today's doesn't confirm the recording. */
+	/** The recording's lesson edition is unavailable, and the current edition doesn't confirm the recording. */
 	| { kind: 'edition' }
-	/** It was made with another version of the simulation, and this one doesn't confirm it. */
+	/** The recording was made with another version of the simulation, and the current version doesn't confirm it. */
 	| { kind: 'simulation' }
-	/** The recordings ask for far more than the limit of work. `days` is their length in virtual time. */
+	/** The recordings are too long to replay. `days` is their length in virtual time. */
 	| { kind: 'long'; days: number }
-	/** The replay has reached the limit of work. */
+	/** The replay exceeded the limit on simulated events. */
 	| { kind: 'busy' }
-	/** The replay has taken more real time than the teacher has allowed. */
+	/** The replay exceeded the real-time limit set by the teacher. */
 	| { kind: 'slow' }
 	/** The teacher has stopped the replay. */
 	| { kind: 'stopped' }
 	/** The lesson's earlier editions couldn't be loaded. */
 	| { kind: 'offline' }
-	/** Our own code has thrown, or its worker has crashed or hung. */
+	/** The replay threw an exception, or its worker crashed or hung. */
 	| { kind: 'failed'; message: string };
 
-/** What the replays of one learner's lesson have shown. */
+/** The result of replaying one learner's attempts at a lesson. */
 export interface Replayed {
 	/** IDs of the steps that the learner has done by themselves. */
 	done: string[];
-	/** Those of them whose recording shows that the solution was seen first. */
+	/** IDs of the completed steps whose solution the learner viewed first. */
 	assisted: string[];
-	/** IDs of all steps of the edition that was graded. They share the lesson's points. `done` can have others, too. */
+	/**
+	 * IDs of all steps in the graded lesson edition, which share the lesson's points. `done` may also contain steps of
+	 * other editions.
+	 */
 	steps?: string[];
 	doubts: Doubt[];
-	/** What `rhythmOf` returns. */
+	/** Samples of the learner's keystroke timing, used to detect copies. */
 	rhythm: string[];
 }
 
-/** The result of a replay that has shown nothing. */
+/** Returns a replay result with no confirmed steps. */
 export const unconfirmed = (doubt: Doubt): Replayed => ({ done: [], assisted: [], doubts: [doubt], rhythm: [] });
 
-/** The lesson as a learner with this seed gets it. */
+/** Returns the variant of the lesson that a learner with this seed gets. */
 export const seededLesson = (lesson: Lesson, seed: number): Lesson =>
 	variantOf(lesson, lesson.seedFixed ? lesson.seed : seed);
 
-/** Today's ID of a step, which its author may have changed. */
+/** Returns the current ID of a step that may have been renamed. */
 export const stepId = ({ steps }: Pick<Lesson, 'steps'>, step: string): string =>
 	steps.find(({ was }) => was.includes(step))?.id ?? step;
 
-/** The inputs of a recording, on the machines of the teacher's lesson. That's what is graded, and what the teacher watches. */
+/**
+ * Returns a recording that combines the learner's inputs with the initial state of the teacher's lesson. Both grading
+ * and the teacher's playback use this recording.
+ */
 export function onLessonsMachines({ inputs, end }: Recording, lesson: Lesson): Recording {
 	const hasMachine = (input: Input): boolean =>
 		!('machine' in input) || lesson.cluster.machines.some(({ name }) => name === input.machine);

@@ -4,22 +4,25 @@ import { readRecording, type Recording } from '../world/recording.ts';
 import { seededLesson, type Attempt } from './attempt.ts';
 import { editionName, lessonAsItWas, type KeptEdition } from './edition.ts';
 
-/** The other editions of the teacher's lesson, the oldest first. 'unavailable': there are some, but they can't be loaded. */
+/** The other editions of the teacher's lesson, oldest first, or 'unavailable' if they failed to load. */
 export type OtherEditions = readonly KeptEdition[] | 'unavailable';
 
 export interface Chosen {
-	/** The edition that the attempt names, with its seed. */
+	/** The lesson in the attempt's edition, with the attempt's seed applied. */
 	lesson: Lesson;
-	/** Otherwise, today's lesson takes its place. */
+	/** True if the attempt's edition was found. If false, `lesson` is the current edition. */
 	isKnown: boolean;
 	/**
-	 * That lesson with each start that fits the recording, the likeliest first. A learner who goes on after an update has the new
-	 * goals, and the files, Docker and history of the edition that they began with.
+	 * Versions of `lesson` whose initial state matches the recording, most likely first. The initial state can come from
+	 * an older edition, because a learner who continues after an update gets the new goals but keeps the old cluster.
 	 */
 	fitting: Lesson[];
 }
 
-/** Of the attempt, this only takes names and the seed. All lessons are the teacher's. */
+/**
+ * Chooses the lesson edition to grade an attempt with. The lesson's content always comes from the teacher's copies,
+ * never from the attempt.
+ */
 export function chooseEdition(today: Lesson, others: OtherEditions, { edition, recording, done }: Attempt): Chosen {
 	const kept = others === 'unavailable' ? [] : others.toReversed();
 	const all = [today, ...kept.map((one) => lessonAsItWas(one.edition, today))];
@@ -33,7 +36,7 @@ export function chooseEdition(today: Lesson, others: OtherEditions, { edition, r
 		...(missingImages && { missingImages }),
 		...(named.incident && incident && { incident })
 	});
-	// A last try that hasn't reached a goal names no edition.
+	// An attempt with no completed steps doesn't record its edition, so try all editions.
 	const likely = edition === undefined && done.length === 0 ? all : [...new Set([named, ...all])].map(withStartOf);
 	return {
 		lesson: seededLesson(named, recording.seed),
@@ -45,6 +48,6 @@ export function chooseEdition(today: Lesson, others: OtherEditions, { edition, r
 function hasSameStart(recording: Recording, lesson: Lesson): boolean {
 	const start = ({ lesson: id, era, client, commandsTakeTimeFrom, cluster, missingImages }: Recording): string =>
 		JSON.stringify([id, era, client, commandsTakeTimeFrom, cluster, missingImages]);
-	// Reading puts the keys in the same order.
+	// Round-trip through `readRecording`, so that both sides have the same key order.
 	return start(recording) === start(readRecording(JSON.stringify(lessonRecording(lesson))));
 }

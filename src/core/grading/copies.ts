@@ -1,9 +1,12 @@
-// Whose work is it? That only shows when a whole class is compared.
+// Detects copied work by comparing all submissions of a class.
 import { assignedSeed, plainName, type Assignment } from './assignment.ts';
 import { isSameName, likenessOf, wordsOf, type Likeness } from './names.ts';
 import type { Finding, Submission } from './submission.ts';
 
-/** For each submission: the evidence that it's a copy or was copied from, and the questions about whose it is. */
+/**
+ * Compares the submissions with each other. Returns one list of findings per submission: evidence of copying, and open
+ * questions about the author.
+ */
 export function compareClass(
 	assignment: Assignment,
 	lessons: readonly string[],
@@ -14,7 +17,7 @@ export function compareClass(
 	const isSuspect = (one: Submission): boolean =>
 		taken.get(one)!.length > 0 || one.state === 'edited' || foreignSeeds(one).length > 0;
 	return all.map((one) => {
-		// There's no need to say it twice.
+		// Skip the other checks, because the submission is already known to be a copy.
 		if (taken.get(one)!.length > 0) return taken.get(one)!;
 		const shared = [...comparison.twinsOf(one)].map(([other, lesson]): Finding => {
 			const kind = isSuspect(other) && !isSuspect(one) ? 'lent' : mayBeMixedUp(one, other) ? 'overlap' : 'twin';
@@ -39,7 +42,9 @@ class Comparison {
 		this.byListedName = lookup(all, ({ account }) => (account?.name ? [lettersOf(account.name)] : []));
 	}
 
-	/** The others with the same keystrokes, each with a lesson that has them. */
+	/**
+	 * Returns the other submissions that share keystrokes with this submission, each mapped to a lesson where they match.
+	 */
 	twinsOf(one: Submission): Map<Submission, string> {
 		const twins = new Map<Submission, string>();
 		for (const lesson of Object.keys(one.replayed))
@@ -48,7 +53,7 @@ class Comparison {
 		return twins;
 	}
 
-	/** What shows that somebody else in the class has made it. */
+	/** Returns the evidence that a classmate created this submission. */
 	takenFromOthers(one: Submission): Finding[] {
 		const findings = foreignSeeds(one).flatMap(({ lesson, seed }): Finding[] => {
 			const owners = this.bySeed(String(seed));
@@ -70,7 +75,7 @@ class Comparison {
 		return questions;
 	}
 
-	/** The classmate whose file somebody has uploaded as it is. */
+	/** Returns the classmate who created the file, if the submission is an unchanged upload of a classmate's file. */
 	private makerOf(one: Submission): Submission | undefined {
 		if (!one.assignment || !hasOtherName(one)) return undefined;
 		const isUnrelated = likeness(one) === 'unrelated';
@@ -78,7 +83,8 @@ class Comparison {
 			likeness(other) === 'same' || (likeness(other) === 'related' && isUnrelated);
 		const twin = [...this.twinsOf(one).keys()].find((other) => hasSameName(one, other) && fitsBetter(other));
 		if (twin) return twin;
-		// Without the same recording, it could be a namesake's. So it has to be from the classmate's browser, or their only work.
+		// No recording matches, so the two learners may just have the same name. Require more evidence: the file has the
+		// classmate's browser ID, or the classmate submitted no file of their own.
 		return this.namedIn(one).find((other) =>
 			hasSameName(one, other) && other.id
 				? other.id === one.id
@@ -86,7 +92,7 @@ class Comparison {
 		);
 	}
 
-	/** The others whose whole name on the platform is the one in this file. */
+	/** Returns the other submissions whose account name matches the name typed in this file. */
 	private namedIn(one: Submission): Submission[] {
 		const alike = this.byListedName(lettersOf(one.name));
 		return alike.filter((other) => isOther(one, other) && isSameName(one.name, other.account!.name));
@@ -98,8 +104,9 @@ class Comparison {
 }
 
 /**
- * Whether shared keystrokes under one name can be innocent. One learner can have two rows, and on a shared computer, namesakes
- * are offered each other's progress. But two accounts don't upload the very same recording by accident.
+ * Returns true if two submissions with the same name could share keystrokes by accident. One learner may be listed
+ * twice, or two learners with the same name may share a computer. Identical recordings from two accounts are never an
+ * accident.
  */
 function mayBeMixedUp(one: Submission, other: Submission): boolean {
 	if (!hasSameName(one, other)) return false;
@@ -118,7 +125,10 @@ const areTwoAccounts = ({ account: one }: Submission, { account: other }: Submis
 	Boolean(one && other && one.id !== other.id);
 const areTwoNumbers = ({ number: one }: Submission, { number: other }: Submission): boolean =>
 	Boolean(one && other && one !== other);
-/** A teacher can split one account's files into two rows. */
+/**
+ * Returns true if the submissions may be from different learners. A teacher can split one account's files into two
+ * submissions, so account IDs are compared too.
+ */
 const isOther = (one: Submission, other: Submission): boolean =>
 	one !== other && (!one.account || one.account.id !== other.account?.id);
 
@@ -126,7 +136,10 @@ const lettersOf = (name: string): string => [...wordsOf(name).join('')].sort().j
 const labelsOf = ({ name, number }: Submission): string[] =>
 	[name && `name ${plainName(name)}`, number ? `number ${number}` : ''].filter(Boolean);
 
-/** Somebody who clicks on commands has too few keys for a rhythm. Then only the whole recording can be compared. */
+/**
+ * Returns the fingerprints used to detect copies of a lesson. They include hashes of whole recordings, because learners
+ * who click on commands type too little for timing samples.
+ */
 function samplesOf({ name, replayed, hashes }: Submission, lesson: string): string[] {
 	const whole = replayed[lesson] ? (hashes[lesson] ?? []).map((hash) => `${hash} ${plainName(name)}`) : [];
 	return [...(replayed[lesson]?.rhythm ?? []), ...whole].map((sample) => `${lesson} ${sample}`);

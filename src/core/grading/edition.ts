@@ -15,13 +15,13 @@ import { sha256Hex } from '../formats/sha256.ts';
 import { escapeText } from '../formats/html.ts';
 
 /**
- * What grading needs of a lesson. It's the same in all languages, whatever the text and the diagrams are. The folder `editions`
- * has these, so a change to their form needs a new `version` there, and a migration.
+ * The parts of a lesson that affect grading, without text and diagrams. Editions are stored in the `editions` folder,
+ * so a change to this format needs a new `version` and a migration.
  */
 export interface Edition extends Pick<Lesson, 'format' | 'era' | 'cluster' | 'missingImages' | 'goalFiles'> {
 	fixedSeed?: number;
 	steps: EditionStep[];
-	/** `seed` is the one that leaves the project as it's written. */
+	/** The project's word variants, and the seed that selects the original words. */
 	project?: { variants: string[][]; seed: number };
 	incident?: Pick<Incident, 'variants' | 'history'> & {
 		causes: { step: EditionStep; history: Action[]; turn: number }[];
@@ -29,19 +29,22 @@ export interface Edition extends Pick<Lesson, 'format' | 'era' | 'cluster' | 'mi
 }
 
 interface EditionStep extends Pick<Step, 'id' | 'visitors'> {
-	/** Only goals that are checked on a copy have a time limit. */
+	/** The step's goals. `withinMs` is only set in incidents and in steps with tests. */
 	goals: (Pick<Check, 'that' | 'while' | 'holds' | 'test' | 'keep'> & { withinMs?: number })[];
-	/** The solution's commands, which tell whether the page has played the step. */
+	/** The solution's commands, used to detect steps that were played automatically. */
 	commands: Action[];
-	/** Questions that wait for their answer. Afterwards, the goals are checked again. */
+	/**
+	 * Predictions that are resolved after a delay. They affect grading, because the goals are checked again after the
+	 * delay.
+	 */
 	waits?: Pick<Prediction, 'reveal' | 'afterMs'>[];
 }
 
-/** An edition that learners may have had. */
+/** An archived lesson edition that learners may have used. */
 export interface KeptEdition {
 	version: 1;
 	name: string;
-	/** Attempts of that release name no edition, and mean this one. */
+	/** Set on the edition that shipped with 0.3.0, because attempts from that release don't record their edition. */
 	release?: '0.3.0';
 	edition: Edition;
 }
@@ -88,16 +91,19 @@ function editionStep(step: Step, isIncident: boolean): EditionStep {
 	};
 }
 
-/** The page asks whenever it saves. */
+/** Caches the edition hashes, which the page needs on every save. */
 const names = new WeakMap<Lesson, string>();
 
-/** A hash of the lesson's edition. */
+/** Returns a short hash that identifies the lesson's edition. */
 export function editionName(lesson: Lesson): string {
 	if (!names.has(lesson)) names.set(lesson, sha256Hex(JSON.stringify(editionOf(lesson))).slice(0, 10));
 	return names.get(lesson)!;
 }
 
-/** The lesson as it was. Steps that haven't changed have today's text, and the others only have their goals. */
+/**
+ * Rebuilds a lesson from an archived edition. Unchanged steps get the current text, and changed steps only show their
+ * goals.
+ */
 export function lessonAsItWas({ fixedSeed, steps, incident, project, ...start }: Edition, today: Lesson): Lesson {
 	const { incident: todays, goalFiles: _, missingImages: __, project: ___, ...rest } = today;
 	const known = [...today.steps, ...(todays?.causes.map(({ step }) => step) ?? [])];

@@ -2,10 +2,10 @@ import { keyOf, plainName, type Assignment } from './assignment.ts';
 import { compareClass } from './copies.ts';
 import type { Finding, Submission } from './submission.ts';
 
-/** What a lesson or an incident is worth. Its steps share that equally. */
+/** Points for a complete lesson or incident, divided equally among its steps. */
 export const LESSON_POINTS = 10;
 
-/** From the gravest to the best. */
+/** All verdicts, from worst to best. */
 export const VERDICTS = [
 	'copied',
 	'damaged',
@@ -55,24 +55,24 @@ const VERDICT_OF: Readonly<Record<Finding['kind'], Verdict>> = {
 };
 
 export interface LessonMark {
-	/** IDs of the steps that a replay has confirmed, and of those among them whose solution was seen. */
+	/** IDs of the steps that a replay confirmed. `assisted` is the subset whose solution the learner viewed. */
 	done: string[];
 	assisted: string[];
 	/** How many steps the learner's edition of the lesson has. */
 	steps: number;
-	/** Its replay hasn't finished, so the learner may have done more than `done`. */
+	/** True if the replay didn't finish, so `done` may be incomplete. */
 	isCutShort: boolean;
-	/** undefined: not graded yet. */
+	/** The points earned, or undefined if the lesson isn't graded yet. */
 	points: number | undefined;
 }
 
 export interface Mark {
 	verdict: Verdict;
-	/** The gravest first. */
+	/** The findings, most serious first. */
 	findings: Finding[];
-	/** In the order of the graded lessons. */
+	/** One mark per graded lesson, in the same order. */
 	lessons: LessonMark[];
-	/** undefined as long as a lesson isn't graded. */
+	/** The total points, or undefined if any lesson isn't graded yet. */
 	points: number | undefined;
 	outOf: number;
 }
@@ -81,20 +81,23 @@ const rank = (verdict: Verdict): number => VERDICTS.indexOf(verdict);
 const verdictOf = (findings: readonly Finding[]): Verdict =>
 	VERDICTS[Math.min(rank('verified'), ...findings.map(({ kind }) => rank(VERDICT_OF[kind])))]!;
 
-/** Whether the steps that a replay has confirmed give points. */
+/** Returns true if confirmed steps earn points under this verdict. */
 const isCounted = (verdict: Verdict): boolean => rank(verdict) > rank('unverified');
 
-/** Whether a finding says that a replay hasn't finished. */
+/** Returns true if the finding means that a replay didn't finish. */
 export const cutsShort = ({ kind }: Pick<Finding, 'kind'>): boolean => VERDICT_OF[kind] === 'ungraded';
 
-/** Whether nothing in the file can be believed. */
+/** Returns true if the verdict means that the whole file is untrustworthy. */
 export const isRejected = (verdict: Verdict): boolean => rank(verdict) < rank('unverified');
 
-/** Whether its recordings are for this assignment, so that they have to be replayed. */
+/** Returns true if the submission was made for this assignment. */
 export const isFor = (assignment: Assignment, { assignment: own }: Pick<Submission, 'assignment'>): boolean =>
 	own !== undefined && keyOf(own) === keyOf(assignment);
 
-/** The marks of a whole class, in the same order. Some copies only show next to their originals. */
+/**
+ * Returns one mark per submission. The class is graded together, because some copies can only be detected by comparing
+ * submissions.
+ */
 export function marksOf(
 	assignment: Assignment,
 	lessons: readonly GradedLesson[],
@@ -120,7 +123,9 @@ export function marksOf(
 
 type Confirmed = Omit<LessonMark, 'points'>;
 
-/** The mark that the confirmed steps give with this verdict, which may be the teacher's. */
+/**
+ * Calculates the mark for the confirmed steps under the given verdict. Also used when the teacher overrides a verdict.
+ */
 export function withVerdict(
 	{ findings, lessons }: { findings: Finding[]; lessons: Confirmed[] },
 	verdict: Verdict
@@ -157,7 +162,7 @@ function findingsOf(assignment: Assignment, lessons: readonly GradedLesson[], su
 	return findings;
 }
 
-/** The other people whose progress has been loaded into somebody's. */
+/** Returns the names of other learners whose progress was imported into this submission. */
 export function loadedFrom({ name, lessons }: Pick<Submission, 'name' | 'lessons'>): string[] {
 	const names = new Set(Object.values(lessons).flatMap(({ from = [] }) => from));
 	return [...names].filter((other) => other === '' || plainName(other) !== plainName(name));
@@ -172,7 +177,7 @@ function confirmedIn({ id, steps }: GradedLesson, { lessons, replayed }: Submiss
 
 const rounded = (points: number): number => Math.round(points * 100) / 100;
 
-/** What so many of a lesson's steps are worth. */
+/** Returns the points for completing a number of a lesson's steps. */
 export const pointsFor = (steps: number, of: number): number => rounded((steps / of) * LESSON_POINTS);
 
 export const totalOf = (lessons: readonly { points: number }[]): number =>

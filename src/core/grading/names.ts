@@ -1,11 +1,12 @@
-// Compares the names that learners type with those on a platform or a roster. A name is a hint, and never proves who somebody is.
+// Compares the names that learners type with the names on a learning platform or roster. A match is only a hint, not
+// proof of identity.
 import { plainName } from './assignment.ts';
 
-/** What people write on a keyboard without these letters. Unicode doesn't count them as accents. */
+/** ASCII spellings of letters that Unicode normalization doesn't decompose. */
 const LETTERS: Readonly<Record<string, string>> = { ß: 'ss', ø: 'o', æ: 'ae', œ: 'oe', ł: 'l', đ: 'd', ı: 'i' };
 const MOST_LETTERS = 200;
 
-/** Without case and accents. Each Chinese character is a word. */
+/** Splits a name into lowercase words without accents. Each Chinese character counts as a word. */
 export function wordsOf(name: string): string[] {
 	const bare = plainName(name.slice(0, MOST_LETTERS))
 		.normalize('NFD')
@@ -14,7 +15,10 @@ export function wordsOf(name: string): string[] {
 	return bare.match(/\p{sc=Han}|[^\p{sc=Han}\P{L}]+|\d+/gu) ?? [];
 }
 
-/** Whether they have the same words, in any order. Canvas runs them together: limaana. */
+/**
+ * Returns true if two names have the same words, in any order. Spaces may be missing, because Canvas writes "Ana Lima"
+ * as "limaana".
+ */
 export function isSameName(one: string, other: string): boolean {
 	const [fewer, more] = byLength(one, other);
 	const rest = more
@@ -23,18 +27,21 @@ export function isSameName(one: string, other: string): boolean {
 	return plainName(one) === plainName(other) || (fewer.length > 0 && rest.trim() === '');
 }
 
-/** Platforms also have more or fewer given names. */
+/** Like `isSameName`, but allows one name to have extra words, such as a middle name. */
 export function isSamePerson(one: string, other: string): boolean {
 	const [fewer, more] = byLength(one, other);
 	return isSameName(one, other) || (fewer.length > 0 && fewer.every((word) => more.includes(word)));
 }
 
-/** `related`: Mike Chen and Michael Chen. `unknown`: 王伟, 王偉 and Wang Wei can all be one person. */
+/**
+ * How similar two names are. Mike Chen and Michael Chen are `related`. Non-Latin names that don't match are `unknown`,
+ * because 王伟, 王偉 and Wang Wei can be the same person.
+ */
 export type Likeness = 'same' | 'related' | 'unrelated' | 'unknown';
 
 export function likenessOf(typed: string, listed: string): Likeness {
 	if (isSamePerson(typed, listed)) return 'same';
-	// Müller is also written Mueller.
+	// Drop the "e" after a, o and u, so that Mueller matches Müller.
 	const [own = [], other = []] = [typed, listed].map((name) =>
 		wordsOf(name).map((word) => word.replace(/(?<=[aou])e/g, ''))
 	);

@@ -8,25 +8,34 @@ const WHOLE_LINE = /^\x05\x15(?:\x1b\[200~)?([^]*?)(?:\x1b\[201~)?\r$/;
 
 export const isWholeLine = (keys: string): boolean => WHOLE_LINE.test(keys);
 
-/** The switch for visitors is the learner's only way to run something beside the terminals. */
+/**
+ * Returns true if the input is a command that was run automatically. `visitors` commands are excluded, because learners
+ * send them by toggling the simulated visitors.
+ */
 const isRunForLearner = (input: Input): boolean =>
 	input.type === 'run' && !/^visitors [^\s;&|`$<>]+$/.test(input.command);
 
-/** IDs of the steps whose goals the learner has reached by themselves, as far as the inputs can tell. */
+/** Returns the IDs of the steps that the learner completed without automatic help, judging by the recorded inputs. */
 export function ownSteps(lesson: Lesson, inputs: readonly Input[], { steps }: LessonState): string[] {
 	const reachedAt = steps.map(({ done, checks }) => (done ? Math.max(0, ...checks.map(({ at = 0 }) => at)) : Infinity));
 	const played = playedSteps(lesson, inputs, reachedAt);
-	// A goal such as "the service is gone" is true from the start, so steps only count in their order. After an Undo, the learner
-	// goes on with the step in view, which can leave the one before it open.
+	// Count steps only in order, because a goal such as "the service is gone" is already true at the start. Allow a gap
+	// of one step, because Undo can leave the previous step incomplete.
 	const isInOrder = (index: number): boolean =>
 		index < 2 || Math.min(reachedAt[index - 1]!, reachedAt[index - 2]!) <= (reachedAt[index] || Infinity);
 	return steps.filter(({ done }, i) => done && !played.has(i) && isInOrder(i)).map(({ id }) => id);
 }
 
-/** Indexes of the steps that a jump has passed, or whose commands the page has run before their goals were reached. */
+/**
+ * Returns the indexes of the steps that were played automatically, either by jumping to a later step or by running the
+ * solution.
+ */
 function playedSteps(lesson: Lesson, inputs: readonly Input[], reachedAt: readonly number[]): Set<number> {
 	const played = new Set<number>();
-	/** A jump comes before the first key. Steps in it that only have faults or waits look like anybody's. */
+	/**
+	 * Steps entered before the first keystroke. If the learner jumped ahead, all of these steps were played
+	 * automatically, even those without commands.
+	 */
 	const beforeKeys = new Set<number>();
 	let hasTyped = false;
 	let index = -1;
@@ -34,7 +43,7 @@ function playedSteps(lesson: Lesson, inputs: readonly Input[], reachedAt: readon
 		hasTyped ||= input.type === 'key';
 		if (input.type === 'step') {
 			const entered = lesson.steps.findIndex(({ id }) => id === input.step);
-			// An incident's moments look like steps, too.
+			// Ignore unknown IDs, because incidents also record their milestones as `step` inputs.
 			if (entered >= 0) index = entered;
 			if (!hasTyped) beforeKeys.add(index);
 		}
@@ -46,7 +55,10 @@ function playedSteps(lesson: Lesson, inputs: readonly Input[], reachedAt: readon
 	return played;
 }
 
-/** After a jump, the page also types the earlier steps' `export` lines. So a line has to be new in this step. */
+/**
+ * Returns true if the input is a solution command of this step, typed by the page. Commands that also occur in earlier
+ * steps don't count, because the page retypes `export` lines after a jump.
+ */
 function isSolutionLine(input: Input, { steps }: Lesson, index: number): boolean {
 	const line = input.type === 'key' ? WHOLE_LINE.exec(input.data)?.[1]?.replaceAll('\r', '\n') : undefined;
 	if (line === undefined) return false;

@@ -16,31 +16,31 @@ import { SIMULATION_NAME } from './simulation-name.ts';
 import { Stages, type Stage } from './stages.ts';
 import { replayEnd, WORK_LIMIT, type WorkLimit } from './work-limit.ts';
 
-/** Virtual milliseconds between two looks at whether there's anything left to confirm. */
+/** Interval, in virtual ms, at which a replay checks for newly completed steps. */
 const LOOK_MS = 1000;
-/** How much longer a recording of another simulation is played. */
+/** Extra replay time, in virtual ms, for recordings made with another version of the simulation. */
 const GRACE_MS = 30_000;
 
-/** What has changed since an attempt was made, so that it may fail through no fault of the learner's. */
+/** A change since the attempt was recorded that could make an honest attempt fail to replay. */
 type Excuse = 'edition' | 'simulation' | undefined;
-/** What one attempt has shown, with the IDs of its own edition. */
+/** The result of replaying one attempt. Step IDs refer to the attempt's lesson edition. */
 type Found = Pick<Replayed, 'done' | 'assisted' | 'doubts'>;
 
 export interface Replayer {
 	createWorld(beginning: Recording): World;
-	/** Default: `WORK_LIMIT`. */
+	/** Limits how much is simulated. Defaults to `WORK_LIMIT`. */
 	limit?: WorkLimit;
-	/** Whether the real time is up that the teacher has allowed. */
+	/** Returns true once the teacher's real-time limit has passed. */
 	isOverdue?(): boolean;
 	editions?: OtherEditions;
 }
 
 /**
- * Works out what a learner has done in a lesson. Of their recordings, only the inputs are used: machines, files, images and goals
- * are the teacher's, in the edition that each attempt names.
+ * Replays a learner's attempts to find out which steps they completed. Only the inputs are taken from the recordings.
+ * Machines, files, images and goals come from the teacher's lesson.
  * @param written the teacher's lesson
- * @param seed what `assignedSeed` gives this learner
- * @param attempts undefined if they can't be read
+ * @param seed the seed assigned to this learner
+ * @param attempts the learner's attempts, or undefined if they couldn't be parsed
  */
 export function* replayAttempts(
 	written: Lesson,
@@ -57,13 +57,13 @@ export function* replayAttempts(
 	};
 	const { done, assisted, doubts } = result;
 	const todays = (step: string): string => stepId(written, step);
-	/** The steps that attempts claim, each with the excuse if it isn't confirmed. */
+	/** Maps each claimed step to the version change, if any, that could explain a failed replay. */
 	const claimed = new Map<string, Excuse>();
 	const graded: { steps: string[]; isKnown: boolean }[] = [];
 	const { limit = WORK_LIMIT } = replayer;
 	const stages = new Stages((beginning) => replayer.createWorld(beginning));
 	const totalMs = attempts.reduce((sum, one) => sum + (one.done.length > 0 ? replayEnd(one.recording, limit) : 0), 0);
-	/** Why a replay couldn't get to a step, by the step's ID. */
+	/** Maps a step's ID to the reason why the replay stopped before that step. */
 	const cutShort = new Map<string, Doubt>();
 	const exhausted = (): Doubt | undefined => {
 		if (stages.events > limit.events) return { kind: 'busy' };
@@ -73,21 +73,22 @@ export function* replayAttempts(
 		for (const attempt of attempts) {
 			const { recording } = attempt;
 			const { lesson, isKnown, fitting } = chooseEdition(written, replayer.editions ?? [], attempt);
-			// Whether another seed means a copy only shows next to the rest of the class.
+			// Only note a wrong seed here. `compareClass` later checks whether it belongs to a classmate.
 			if (recording.seed !== (lesson.seedFixed ? lesson.seed : seed))
 				doubts.push({ kind: 'seed', seed: recording.seed });
 			if (attempt.done.length === 0) continue;
 			if (isKnown && fitting.length === 0) doubts.push({ kind: 'machines' });
 			const ids = lesson.steps.map(({ id }) => id);
 			graded.push({ steps: ids.map(todays), isKnown });
-			// What the learner's page hasn't counted may have been played in a way that leaves no trace in the inputs.
+			// Only confirm steps that the learner's browser marked as done. Other steps may have been played automatically,
+			// which the inputs don't always show.
 			const counted = attempt.done.map((step) => stepId(lesson, step));
 			const wanted = ids.filter((step) => counted.includes(step) && !done.includes(todays(step)));
 			const own = onLessonsMachines(recording, fitting[0] ?? lesson);
 			const hasChanged = fitting.length > 0 && attempt.simulation !== SIMULATION_NAME;
 			const excuse = !isKnown ? 'edition' : hasChanged ? 'simulation' : undefined;
 			for (const step of wanted) {
-				// No change to the simulation explains a step that the learner has never been at.
+				// A changed simulation only excuses steps that the learner actually opened.
 				const isVisited = indexOf(own.inputs, lesson.incident ? MOMENTS.fixed : step) >= 0;
 				claimed.set(todays(step), isVisited || !isKnown ? excuse : undefined);
 			}
@@ -113,7 +114,8 @@ export function* replayAttempts(
 				stages.closeAll();
 				done.push(...new Set(found.done.map(todays)));
 				assisted.push(...found.assisted.map(todays));
-				// Other machines take another time to start, so early inputs prove nothing there.
+				// Ignore these doubts if the cluster or the version differs. Boot times differ then, so early inputs aren't
+				// evidence of forgery.
 				if (!excuse && fitting.length > 0) doubts.push(...found.doubts);
 			}
 		}
@@ -128,7 +130,7 @@ export function* replayAttempts(
 	} catch (error) {
 		doubts.push({ kind: 'failed', message: String(error) });
 	}
-	// A learner who has worked in several editions gets the one in which they've come furthest.
+	// If the learner used several lesson editions, grade the edition with the largest share of completed steps.
 	const shareOf = (steps: readonly string[]): number =>
 		steps.filter((step) => done.includes(step)).length / steps.length;
 	const best = graded
@@ -136,7 +138,7 @@ export function* replayAttempts(
 		.sort((a, b) => shareOf(a) - shareOf(b))
 		.at(-1);
 	if (!best) return result;
-	// An unknown edition may also have had fewer steps than today's.
+	// Flag an incomplete result if an edition is unknown, because that edition may have had fewer steps.
 	if (shareOf(best) < 1 && graded.some(({ isKnown }) => !isKnown))
 		doubts.push({ kind: replayer.editions === 'unavailable' ? 'offline' : 'edition' });
 	return { ...result, steps: best };
@@ -146,8 +148,8 @@ const indexOf = (inputs: readonly Input[], step: string): number =>
 	inputs.findIndex((input) => input.type === 'step' && input.step === step);
 
 /**
- * It ends as soon as there's nothing left to confirm.
- * @param hasChanged it's another simulation, in which machines may take longer to start, and goals to be reached
+ * Replays one attempt, and stops as soon as all wanted steps are reached.
+ * @param hasChanged true if the attempt was made with another version of the simulation, so timings may differ
  */
 function* replayLesson(
 	lesson: Lesson,
@@ -169,7 +171,7 @@ function* replayLesson(
 	function* confirmUntil(end: number): Play {
 		do {
 			yield* machines.wait(Math.max(0, Math.min(LOOK_MS, end - sim.now)));
-			// It may be stopped at any time.
+			// Record confirmed steps right away, because the caller can stop the replay at any time.
 			if (reached().length > count) {
 				count = reached().length;
 				const own = ownSteps(runner.lesson, world.inputs, runner.state);
@@ -182,7 +184,8 @@ function* replayLesson(
 		} while (sim.now < end && count < wanted.length);
 	}
 
-	// A copy costs another replay of everything. If only the last step's test is left, it can break this world instead.
+	// Tests normally run on a copy of the world, which costs another full replay. If only the last step's test remains,
+	// run it on this world instead.
 	const last = wanted.at(-1)!;
 	const { begun, passed } = testMarks(lesson, last, inputs);
 	const endsWithTest =
@@ -200,7 +203,9 @@ function* replayLesson(
 	yield* confirmUntil(recorded.end + delay + (hasChanged ? GRACE_MS : 0));
 }
 
-/** Whether a step counts as the learner's own work if its tests pass at this virtual time. */
+/**
+ * Returns true if the step would count as the learner's own work, assuming that its tests pass at virtual time `at`.
+ */
 function isOwnOncePassed({ lesson, state }: LessonRunner, id: string, inputs: readonly Input[], at: number): boolean {
 	const steps = state.steps.map((step) =>
 		step.id === id ? { ...step, done: true, checks: step.checks.map((check) => ({ ...check, at })) } : step
@@ -215,7 +220,10 @@ function isOwnOncePassed({ lesson, state }: LessonRunner, id: string, inputs: re
 const hasTests = ({ steps }: Lesson, id: string): boolean =>
 	steps.some((step) => step.id === id && checksOf(step).some(({ test }) => test));
 
-/** The indexes of the inputs at which a step's tests first passed, and at which that try began; -1 if there's none. */
+/**
+ * Returns the indexes of the inputs that mark the start and the end of a step's first successful test run. An index is
+ * -1 if the marker is missing.
+ */
 function testMarks(lesson: Lesson, id: string, inputs: readonly Input[]): { begun: number; passed: number } {
 	let current = '';
 	let begun = -1;
@@ -228,7 +236,7 @@ function testMarks(lesson: Lesson, id: string, inputs: readonly Input[]): { begu
 	return { begun, passed: -1 };
 }
 
-/** A recording says that a copy has passed a step's tests. They're run again, on a copy of the same moment. */
+/** Verifies that a step's tests pass, by replaying to the recorded start of the test and running them again. */
 function* passesTests(lesson: Lesson, id: string, inputs: readonly Input[], stages: Stages): Play<boolean> {
 	if (!hasTests(lesson, id)) return true;
 	const { begun } = testMarks(lesson, id, inputs);
@@ -241,7 +249,10 @@ function* passesTests(lesson: Lesson, id: string, inputs: readonly Input[], stag
 	return failure === undefined;
 }
 
-/** A recording has the incident's history, and says when the fix passed its tests. Neither is believed. */
+/**
+ * Replays an attempt at an incident. The incident's setup and tests are run again, because the recorded ones could be
+ * forged.
+ */
 function* replayIncident(lessons: readonly Lesson[], stages: Stages, inputs: readonly Input[], result: Found): Play {
 	const { id } = lessons[0]!.steps[0]!;
 	const [arrival, fixed] = [indexOf(inputs, id), indexOf(inputs, MOMENTS.fixed)];
@@ -251,14 +262,17 @@ function* replayIncident(lessons: readonly Lesson[], stages: Stages, inputs: rea
 	const delay = Math.max(0, world.sim.now - inputs[arrival]!.t);
 	for (const input of inputs.slice(arrival, fixed + 1)) world.plan({ ...input, t: input.t + delay });
 	yield* machines.wait(inputs[fixed]!.t + delay - world.sim.now);
-	// The tests are inputs, too.
+	// Check this before running the tests, because they add inputs that look like automatic help.
 	const isOwn = ownSteps(lesson, world.inputs, runner.state).includes(id);
 	if (!isOwn || !(yield* testFix(runner, machines)).isFixed) return;
 	result.done.push(id);
 	if (runner.state.moments?.debrief !== undefined) result.assisted.push(id);
 }
 
-/** Plays the history of the lesson that has the recorded one, or else that of the first. */
+/**
+ * Plays each candidate lesson's incident history, and returns the first world whose inputs match the recording. Falls
+ * back to the first candidate.
+ */
 function* afterHistory(
 	lessons: readonly Lesson[],
 	stages: Stages,
@@ -276,6 +290,6 @@ function* afterHistory(
 	return first!;
 }
 
-/** The order of an input's keys depends on who made it. */
+/** Serializes inputs for comparison. Object keys are sorted, because their order varies. */
 const textOf = (inputs: readonly Input[]): string =>
 	JSON.stringify(inputs.filter(({ type }) => type !== 'size').map((input) => Object.entries(input).sort()));

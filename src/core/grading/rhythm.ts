@@ -1,17 +1,22 @@
 import type { Input } from '../world/recording.ts';
 import { isWholeLine } from './own-steps.ts';
 
-/** Shorter pauses come from a key that's held down, or from a clock that stands still. */
+/** Minimum pause between keystrokes. Shorter pauses come from key repeat or a paused clock, and are ignored. */
 const LEAST_MS = 50;
-/** Two people get this many pauses in a row right to the millisecond less than once in a hundred billion times. */
+/**
+ * Number of consecutive pauses in a sample. The chance that two people match all of them to the millisecond is below 1
+ * in 10^11.
+ */
 const PAUSES = 8;
-/** A script or a coarse clock repeats the same few. */
+/**
+ * Minimum number of distinct values in a sample. This excludes scripts and coarse clocks, which repeat a few values.
+ */
 const LEAST_DIFFERENT = 6;
 const SAMPLES = 32;
 
 /**
- * Samples of the pauses between a learner's keys. Recordings that have one in common were typed only once, whatever has been done
- * to their seeds, names and tokens since. They're the first in alphabetical order, so a copy gives the same ones.
+ * Returns samples of the pauses between a learner's keystrokes. A shared sample reveals a copy, even if its seed, name
+ * and tokens were edited. Samples are sorted before the list is truncated, so that a copy yields the same selection.
  */
 export function rhythmOf(recordings: readonly { inputs: readonly Input[] }[]): string[] {
 	const samples = recordings.flatMap(({ inputs }) => {

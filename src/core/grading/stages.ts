@@ -6,24 +6,27 @@ import { WorldMachines } from '../lesson/world-machines.ts';
 import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
 
-/** A crash loop adds 100,000 events to the trace each hour, which would be gigabytes after a weekend. */
+/**
+ * Number of trace events at which a replay discards its trace. A crash loop adds 100,000 events per hour, which would
+ * take gigabytes over a weekend.
+ */
 export const MOST_TRACED = 5000;
 
-/** A world of the teacher's lesson. */
+/** A simulated cluster in which an attempt is replayed. */
 export interface Stage {
 	world: World;
 	runner: LessonRunner;
 	machines: WorldMachines;
 }
 
-/** Makes the worlds for one learner's lesson, counts their work, and keeps them small. */
+/** Creates the worlds for replaying one learner's lesson, counts their events, and limits their memory use. */
 export class Stages {
 	private readonly worlds = new Set<World>();
 	private closedEvents = 0;
 
 	constructor(private readonly createWorld: (beginning: Recording) => World) {}
 
-	/** The events that all worlds have simulated, also the closed ones. */
+	/** Total number of events simulated in all worlds, including closed ones. */
 	get events(): number {
 		let events = this.closedEvents;
 		for (const { sim } of this.worlds) events += sim.steps;
@@ -44,7 +47,10 @@ export class Stages {
 		for (const world of this.worlds) this.close(world);
 	}
 
-	/** Inside the simulation, only the journals read past events. Once they've caught up, the trace can be dropped. */
+	/**
+	 * Discards long traces to save memory. The systemd journals are updated first, because they're the only readers of
+	 * past events.
+	 */
 	trimTraces(): void {
 		for (const { sim, machines } of this.worlds) {
 			if (sim.trace.kept.length < MOST_TRACED) continue;

@@ -1,29 +1,29 @@
 import type { Assignment } from './assignment.ts';
 import type { Doubt, Replayed } from './attempt.ts';
 
-/** What somebody has handed in: who they are, what the file says, and what its replays have shown. */
+/** A learner's submission: their identity, the progress that their file claims, and the replay results. */
 export interface Submission {
-	/** What the teacher's table calls them. */
+	/** The learner's display name in the teacher's table. */
 	learner: string;
-	/** Who has uploaded it, if a learning platform says so. The name is '' under anonymous marking. */
+	/** The uploader's account on the learning platform, if known. The name is empty under anonymous marking. */
 	account?: { id: string; name: string } | undefined;
-	/** The name in the file, from which its seeds follow. */
+	/** The name that the learner typed. The lessons' seeds are derived from it. */
 	name: string;
-	/** The random ID that the browser gave whoever typed that name. */
+	/** A random ID that the browser assigned to the learner. */
 	id: string | undefined;
-	/** Their student number. */
+	/** The learner's student number. */
 	number?: string | undefined;
-	/** In milliseconds since 1970, by the learner's clock. */
+	/** When the file was saved, in milliseconds since the Unix epoch, according to the learner's clock. */
 	savedAt: number;
-	/** `missing`: the upload has no progress file. */
+	/** The integrity of the progress file. `missing` means that the upload contains no such file. */
 	state: 'intact' | 'edited' | 'no checksum' | 'damaged' | 'missing';
-	/** The one that it says it's for; undefined for codes, and for files without recordings. */
+	/** The assignment named in the file. Undefined for progress codes and for files without recordings. */
 	assignment?: Assignment | undefined;
-	/** The ticks, by lesson. `from`: whose progress has been loaded into it. */
+	/** The claimed progress, by lesson ID. `from` names the learners whose progress was imported. */
 	lessons: Readonly<Record<string, { done: readonly string[]; assisted: readonly string[]; from?: readonly string[] }>>;
 	/** A hash of each recording, by lesson. */
 	hashes: Readonly<Record<string, readonly string[]>>;
-	/** By lesson. */
+	/** Replay results, by lesson ID. */
 	replayed: Readonly<Record<string, Replayed>>;
 }
 
@@ -31,25 +31,25 @@ export type Finding =
 	| (Doubt & { lesson: string })
 	| { kind: 'cut' | 'missing' | 'edited' | 'plain' | 'late' }
 	| { kind: 'assignment'; title: string }
-	/** The file is that of somebody else in the class. */
+	/** The uploaded file belongs to a classmate. */
 	| { kind: 'sender'; sender: string; name: string }
-	/** The recording has the seed of somebody else in the class. */
+	/** The recording uses a classmate's seed. */
 	| { kind: 'owner'; lesson: string; name: string }
-	/** `twin`: the same keys at the same moments as in somebody else's. `lent`: the same, but theirs is known to be the copy. */
+	/** The keystroke timing matches a classmate's. The kind is `lent` if the classmate's file is known to be the copy. */
 	| { kind: 'twin' | 'lent'; lesson: string; name: string }
-	/** So many steps have a tick, but no recording. */
+	/** Some steps are marked as done but have no recording. `steps` is their number. */
 	| { kind: 'unrecorded'; lesson: string; steps: number }
-	/** '' among the names: from an edited file. */
+	/** Other learners' progress was imported. An empty name stands for an edited file. */
 	| { kind: 'loaded'; names: string[] }
 	| Question;
 
-/** What only the teacher can know. It costs no points. */
+/** A finding that the teacher has to review. It costs no points. */
 type Question =
-	/** The name in the file isn't the one on the platform. */
+	/** The name in the file differs from the account name on the learning platform. */
 	| { kind: 'otherName'; sender: string; name: string }
-	/** Another row has the same name or student number, and no platform says that they're two people. */
+	/** Another submission has the same name or student number, and may be from the same person. */
 	| { kind: 'namesake'; name: string }
-	/** Another row has the same name in its file, and some of the same keystrokes. */
+	/** Another submission has the same name and some of the same keystrokes. */
 	| { kind: 'overlap'; lesson: string; name: string };
 
 export const isQuestion = ({ kind }: Finding): boolean =>

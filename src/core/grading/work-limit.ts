@@ -1,29 +1,29 @@
-// How much may be simulated for one learner's lesson. None of it depends on the computer that grades.
+// Limits on replaying one learner's lesson. They don't depend on the speed of the grading computer.
 import { DAY_MS, type Recording } from '../world/recording.ts';
 
 export interface WorkLimit {
-	/** Events of the simulation, in all attempts and in the copies that are tested. */
+	/** Maximum number of simulation events, across all attempts and test runs. */
 	events: number;
-	/** Virtual milliseconds of one attempt. */
+	/** Maximum length of one attempt, in virtual ms. */
 	attemptMs: number;
-	/** Virtual milliseconds of all attempts together. */
+	/** Maximum total length of all attempts, in virtual ms. */
 	totalMs: number;
 }
 
 /**
- * 72 hours cost 45 million events in the course's busiest cluster, and 93 million in the lesson that needs the most copies.
- * test/harness/bench/replay-work.ts measures that.
+ * The default limits. For comparison, 72 virtual hours take 45 million events in the course's busiest cluster, and 93
+ * million in the lesson with the most test runs. Measured by test/harness/bench/replay-work.ts.
  */
 export const WORK_LIMIT: WorkLimit = { events: 150_000_000, attemptMs: 7 * DAY_MS, totalMs: 28 * DAY_MS };
 export const NO_WORK_LIMIT: WorkLimit = { events: Infinity, attemptMs: Infinity, totalMs: Infinity };
 
 const FIRST_SITTING_MS = 3 * 3_600_000;
-/** How long a goal can take to be reached after the input that leads to it. */
+/** Virtual time allowed after the last input for goals to be reached. */
 const SETTLING_MS = 10 * 60_000;
 
 /**
- * The virtual time up to which a recording is replayed. One that's too long may have been left open after the work was done, so
- * it's tried without its idle end. If its inputs go on beyond the limit, too, only its first hours are tried.
+ * Returns the virtual time at which to stop replaying. If a recording exceeds the limit, its idle end is cut off. If
+ * it's still too long, only the first few hours are replayed.
  */
 export function replayEnd({ inputs, end }: Recording, { attemptMs }: WorkLimit): number {
 	if (end <= attemptMs) return end;

@@ -4,22 +4,25 @@ import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
 import { Mistakes } from './mistakes.ts';
 import { isMap, readYaml } from './read-yaml.ts';
 
-/** Relative to a lesson's folder. If both have the same name for a piece of advice, the second one counts. */
+/** Paths of the advice files, relative to a lesson's folder. Entries in the second file override those in the first. */
 export const ADVICE_FILES = ['../advice.yaml', 'advice.yaml'] as const;
 
 type Entry = Partial<Record<Language | 'when', string>>;
 
-/** Items of `else` that several goals share, by name. */
+/** Reusable hints for goals' `else` lists, by name. */
 export type Advice = ReadonlyMap<string, Entry>;
 
 const KEYS: readonly string[] = ['when', ...LANGUAGES];
-/** `{file}`, but neither a shell's `${file}` nor a template's `{{end}}`. */
+/** Matches a placeholder such as `{file}`, but not a shell's `${file}` or a template's `{{end}}`. */
 const BLANK = /(?<![{$])\{([a-z]+)\}/g;
 
-/** Whether it's worth looking for the files. */
+/** Returns true if the lesson's source mentions `advice:`. If it doesn't, the advice files needn't be loaded. */
 export const mayUseAdvice = (lesson: string): boolean => /\badvice["']? *:/.test(lesson);
 
-/** Reads advice.yaml. @throws LessonError */
+/**
+ * Parses advice.yaml.
+ * @throws LessonError if the file is invalid
+ */
 export function parseAdvice(text: string, file: string): Advice {
 	const { fail } = new Mistakes(file);
 	const yaml = readYaml(text, fail) ?? {};
@@ -43,7 +46,7 @@ function problemOf(entry: unknown): string | undefined {
 	return LANGUAGES.some((language) => language in entry) ? undefined : noText;
 }
 
-/** The `when` and `say` that an item such as `{ advice: file-missing, file: compose.yaml }` stands for. */
+/** Expands a reference such as `{ advice: file-missing, file: compose.yaml }` into the advice's condition and text. */
 export function adviceFor(
 	{ advice: name, when: ownWhen, ...values }: Record<string, unknown>,
 	advice: Advice,

@@ -8,14 +8,17 @@ import type { ChoiceOrder } from './shown-order.ts';
 import { readTurn } from './turn/read-turn.ts';
 import type { TurnCondition } from './turn/turn.ts';
 
-/** What there is in a step, by type. Each has a row in `BLOCKS` below, and one in app/course/lesson/blocks.ts for its look. */
+/**
+ * The fields of each type of block in a step. Every type also needs an entry in `BLOCKS` below, and a renderer in
+ * app/course/lesson/blocks.ts.
+ */
 export interface Blocks {
 	html: { html: string };
 	command: {
 		command: LessonCommand;
-		/** line in the Markdown file */
+		/** Line number in the Markdown file. */
 		line: number;
-		/** The step expects this command to fail or to be refused, so that isn't the learner's mistake. */
+		/** True if the step expects this command to fail, so a failure isn't reported as the learner's mistake. */
 		isMeantToFail?: true;
 	};
 	/** Sample output of the previous command. */
@@ -28,44 +31,50 @@ export interface Blocks {
 		choices: Choice[];
 		order?: ChoiceOrder;
 		/**
-		 * What gives the answer: the index of the check that has to pass, or a CEL expression; -1 for the next command or
-		 * the step's experiment.
+		 * When to reveal the answer: the index of a goal that has to pass, or a CEL condition. -1 means after the next
+		 * command or the step's experiment.
 		 */
 		reveal: number | string;
-		/** How long to wait after that, in virtual milliseconds: nobody can see at once that nothing happens. */
+		/** Delay before the answer is revealed, in virtual ms. Needed when the right answer is that nothing happens. */
 		afterMs: number;
 	};
 	fault: { text: string; line: number };
 	hint: { html: string };
 	note: { html: string };
-	/** What to remember of the lesson. The page shows it once the last step is done. */
+	/** The lesson's summary, shown once the last step is done. */
 	remember: { html: string };
-	/** A list to print, with a button that downloads the learner's files unless it's only for printing. */
+	/** A printable checklist. Unless `isPrintOnly` is set, it has a button that downloads the learner's files. */
 	checklist: { html: string; isPrintOnly?: true };
-	/** A button that turns the session into a folder for real servers. The text also goes into the folder's README. */
+	/**
+	 * A button that exports the session as a project folder for real servers. The text also goes into the folder's
+	 * README.
+	 */
 	download: { html: string; markdown: string };
-	/** Boxes from left to right, with one row per variant. A list is drawn as a stack of boxes. */
+	/** A static diagram with rows of boxes, drawn from left to right. A nested list is drawn as a stack of boxes. */
 	figure: { caption: string; rows: FigureRow[] };
 	/** A plot that fills up as the learner runs simulated swarms. */
 	experiment: { measure: ExperimentId; caption: string };
-	/** A figure with a cluster of its own behind it. */
+	/** An interactive figure that runs its own simulated cluster. */
 	simulation: { figure: Figure };
 	quiz: Quiz;
-	/** Asks in words for what the next `cards` blocks do. Those are hidden until the learner wants to see them. */
+	/**
+	 * A "Your turn" prompt, which asks the learner to work out a command. The next `cards` blocks hold the answer, and
+	 * stay hidden until the learner reveals them.
+	 */
 	turn: { html: string; cards: number; done: TurnCondition; line: number };
-	/** Lines of a file, which a click opens. */
+	/** A link that opens a file at certain lines. */
 	file: { file: FilePart; line: number };
-	/** A change to a file, which a click makes. */
+	/** A file edit that the learner can apply with a click. */
 	change: { change: FileChange; line: number };
 }
 
-/** What the parser and the linter have to know about a type of block. */
+/** Describes a type of block for the parser and the linter. */
 export interface BlockKind<Fields> {
-	/** Reads the fence with the type's name. undefined: it comes from the text, or from another fence. */
+	/** Parses the code fence named after this block type. Undefined if the type has no fence of its own. */
 	read: ((fence: Fence) => Fields) | undefined;
-	/** What has to be the same in both languages of a lesson: everything but the text. */
+	/** Returns the block's fields that must be identical in all translations. */
 	machine(block: Fields): object;
-	/** How long it takes to do, in minutes. Reading counts extra. */
+	/** Estimated time to complete the block, in minutes, excluding reading time. */
 	minutes: number;
 }
 
@@ -157,7 +166,7 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 	}
 };
 
-/** A block without its text, to compare languages. */
+/** Returns a block without its translatable text, for comparing translations. */
 export function machinePart(block: Block): object {
 	const { machine } = BLOCKS[block.type] as BlockKind<Block>;
 	return { type: block.type, ...machine(block) };

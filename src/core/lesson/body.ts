@@ -12,7 +12,7 @@ import { ScriptFences } from './script/script-fences.ts';
 import { checkTurns, coverCards } from './turn/read-turn.ts';
 import { YamlFences, type Advised } from './yaml-fences.ts';
 
-/** Unless it's the name of a list's item. */
+/** Matches expressions that read a field of `test`, unless `test` is a loop variable as in `exists(test, …)`. */
 const USES_TEST = /^(?![^]*\(test,)[^]*(?<![\w.'"-])test\.(since|served|failed|output|code)\b/;
 
 /** Parses the text after the front matter: steps, prose and fences. */
@@ -22,9 +22,9 @@ export class BodyParser {
 	private readonly yaml: YamlFences;
 	private step: Step | undefined;
 	private readonly ids = new Set<string>();
-	/** Earlier IDs of steps, with the line that names each. */
+	/** Maps each former step ID (from `was`) to the line that declares it. */
 	private readonly formerIds = new Map<string, number>();
-	/** Steps with a fence that couldn't be read. What they lack may be in there. */
+	/** Steps with a fence that failed to parse. They aren't checked for completeness, to avoid follow-up errors. */
 	private readonly unread = new Set<Step | undefined>();
 
 	constructor(
@@ -38,7 +38,10 @@ export class BodyParser {
 		this.yaml = new YamlFences(this.markdown, mistakes, advised, definitions);
 	}
 
-	/** @param isIncident the goals of its first step are reached by the solutions of the others */
+	/**
+	 * Parses the parts and adds the steps to the lesson.
+	 * @param isIncident true if the lesson is an incident, whose first step needs no solution of its own
+	 */
 	parse(parts: readonly Part[], isIncident: boolean): void {
 		for (const part of parts) {
 			if (part.type === 'heading') this.openStep(part.text, part.line);
@@ -74,7 +77,7 @@ export class BodyParser {
 		this.step = {
 			id: id || title,
 			was: this.formerIdsOf(attributes, line),
-			// The title also appears in lists and buttons, which don't format code.
+			// Strip backticks, because the title also appears as plain text in lists and buttons.
 			title: title.replaceAll('`', ''),
 			challenge: /\.challenge\b/.test(attributes),
 			...(/\.setup\b/.test(attributes) && { isSetup: true }),

@@ -1,4 +1,4 @@
-// Ideas that many goals need, as functions for their expressions. docs/lessons/functions.md explains them to authors.
+// Helper functions for goal expressions. They're documented for authors in docs/lessons/functions.md.
 import type { Environment } from '@marcbachmann/cel-js';
 import { spend } from './check-limits.ts';
 import { hasPrinted } from './program-output.ts';
@@ -8,20 +8,26 @@ import type { ServiceFacts, Snapshot } from './snapshot.ts';
 
 export interface Scope extends Snapshot {
 	before: Snapshot;
-	/** Gets the seconds that are left of a wait, and says whether to take it as over. */
+	/**
+	 * Called with the remaining seconds when an expression is waiting for time to pass. Return true to treat the wait as
+	 * finished.
+	 */
 	onWait?(seconds: number): boolean;
 }
 
-/** CEL has both kinds of number. */
+/** A CEL double (number) or int (bigint). */
 type Amount = number | bigint;
 type Patterns = string | string[];
 
 const UNFINISHED = ['updating', 'paused', 'rollback_started', 'rollback_paused'];
 const INTERRUPTED = 130;
-/** A site that fails every other request also serves some, so a shorter streak promises nothing. */
+/** Seconds without a failed request before `servedFor` starts its countdown. Even a flaky site has shorter streaks. */
 const PROMISING_SECONDS = 3;
 
-/** cel-js gives a function nothing but its arguments. */
+/**
+ * The scope of the expression being evaluated. It's a module variable, because cel-js passes no context to custom
+ * functions.
+ */
 let scope: Scope;
 
 export function setScope(next: Scope): void {
@@ -56,7 +62,8 @@ function sameService(name: string): boolean {
 const replaced = (name: string): boolean =>
 	converged(name) && !rolledBack(name) && running(name).every(({ created }) => created >= scope.before.time);
 
-// A deploy that changes nothing clears the state of the last update.
+// Returns true if the service was updated during this step. An unchanged service ID also counts as evidence, because a
+// no-op deploy clears the `completed` status.
 const updated = (name: string): boolean =>
 	replaced(name) && (serviceIn(scope, name)!.update === 'completed' || sameService(name));
 
@@ -112,11 +119,11 @@ function servedFor(seconds: Amount, site?: string | Amount): boolean {
 	const visitors = site === undefined ? scope.visitors : scope.visitors.at[String(site)];
 	if (!visitors?.on || visitors.streak < Math.min(PROMISING_SECONDS, Number(seconds))) return false;
 	const left = Number(seconds) - Math.min(visitors.streak, scope.clock - scope.before.time);
-	// The page still shows an outage until ten visitors in a row have been served.
+	// Keep waiting while the page shows an outage, which it does until ten requests in a row have succeeded.
 	return isOver(visitors.failing ? Math.max(1, left) : left);
 }
 
-/** By signature. A `?` marks a last parameter that can be left out. */
+/** The functions, keyed by CEL signature. A `?` marks an optional last parameter. */
 const FUNCTIONS: Readonly<Record<string, (...values: never[]) => unknown>> = {
 	'converged(string, dyn?): bool': converged,
 	'updated(string): bool': updated,

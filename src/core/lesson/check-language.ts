@@ -5,12 +5,15 @@ import { compilePattern, patternProblem } from './check-pattern.ts';
 import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
 
 /**
- * A compiled expression. It gives undefined if it has no value, for example because a key doesn't exist.
- * @throws ExpressionLimitError
+ * A compiled CEL expression. Returns undefined if evaluation fails, for example because a key doesn't exist.
+ * @throws ExpressionLimitError if evaluation exceeds a limit
  */
 export type Program = (scope: Readonly<Record<string, unknown>>) => unknown;
 
-/** The names that a check can use: the fields of the snapshot, an incident's `test`, and `before`, the snapshot from the start of the step. */
+/**
+ * The variables available in goal expressions. Besides the snapshot's fields, `test` holds test results, and `before`
+ * is the snapshot from the start of the step.
+ */
 export const CHECK_NAMES = [
 	'time',
 	'clock',
@@ -39,7 +42,7 @@ const environment = new Environment({
 for (const name of CHECK_NAMES) environment.registerVariable(name, 'dyn');
 registerFunctions(environment);
 
-/** Authors can't call the functions in here. */
+/** A separate environment for the functions that enforce limits, so that lesson authors can't call them directly. */
 const guardedEnvironment = environment.clone({ limits: { maxDepth: 2 * LESSON_LIMITS.expressionNesting } });
 registerGuards(guardedEnvironment);
 
@@ -52,7 +55,10 @@ const ARITHMETIC: Readonly<Record<string, (a: number, b: number) => number>> = {
 	'%': (a, b) => a % b
 };
 
-/** Figures calculate their results. To CEL, fields are doubles and `1` is an int, so `replicas + 1` would have no value. */
+/**
+ * Extends an environment with a figure's variables and with mixed int/double arithmetic. Plain CEL rejects `replicas +
+ * 1`, because fields are doubles and `1` is an int.
+ */
 function withNames(base: Environment, names: readonly string[]): Environment {
 	if (names.length === 0) return base;
 	const own = base.clone();
@@ -64,8 +70,9 @@ function withNames(base: Environment, names: readonly string[]): Environment {
 }
 
 /**
- * @param names what a figure's expression can use besides the snapshot
- * @throws ExpressionLimitError, or an Error with a one-line message if there's a mistake in the expression
+ * Type-checks and compiles a CEL expression.
+ * @param names additional variables that the expression may use
+ * @throws ExpressionLimitError if the expression is too large, or an Error with a one-line message if it's invalid
  */
 export function compileCheck(expression: string, names: readonly string[] = []): Program {
 	if (expression.length > LESSON_LIMITS.expression)
@@ -93,11 +100,11 @@ export function compileCheck(expression: string, names: readonly string[] = []):
 	};
 }
 
-/** What's wrong with the patterns of an expression that compiles. */
+/** Returns warnings about the regular expressions in a valid CEL expression. */
 export const patternProblemsIn = (expression: string): string[] =>
 	patternsIn(environment.parse(expression).ast).flatMap((pattern) => patternProblem(pattern) ?? []);
 
-/** The patterns of `matches` that are written out. */
+/** Returns the string literals that are passed to `matches` in a syntax tree. */
 function patternsIn(node: unknown): string[] {
 	if (Array.isArray(node)) return node.flatMap(patternsIn);
 	const { op, args } = (node ?? {}) as Partial<ASTNode>;

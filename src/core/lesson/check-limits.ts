@@ -1,28 +1,28 @@
-// cel-js doesn't count its steps, its `matches` uses RegExp, and neither can be replaced. So it evaluates a copy of each
-// expression that calls our functions in those places.
+// Limits the work of CEL expressions. cel-js has no step limit, and its `matches` uses RegExp, which can hang. Neither
+// is configurable, so we rewrite each expression to call our own functions.
 import { EvaluationError, type Environment } from '@marcbachmann/cel-js';
 import { limitIn } from '../sim/limits.ts';
 import { compilePattern } from './check-pattern.ts';
 import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
 
-/** An expression is beyond a limit. The message is for its author. */
+/** Thrown when an expression exceeds a limit. The message is meant for the lesson's author. */
 export class ExpressionLimitError extends Error {
 	override name = 'ExpressionLimitError';
 }
 
-/** The same for any error that stands for a limit. */
+/** Converts any limit error to an `ExpressionLimitError`. Returns undefined for other errors. */
 export function expressionLimitIn(error: unknown): ExpressionLimitError | undefined {
 	if (error instanceof ExpressionLimitError) return error;
 	const limit = limitIn(error);
 	return limit && new ExpressionLimitError(`${limit.message.replace(/^swarmlab: /, '')}.`);
 }
 
-/** A string in CEL. */
+/** Matches a CEL string literal. */
 export const TEXT = /[rR]?[bB]?(?:"""[^]*?"""|'''[^]*?'''|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')/;
 const TOKEN = new RegExp(`${TEXT.source}|//.*|\\.\\s*(\\w+)\\s*\\(|[()[\\]{},]`, 'g');
 const LOOPS = ['all', 'exists', 'exists_one', 'map', 'filter'];
 
-/** @param expression without mistakes */
+/** Rewrites a valid CEL expression so that its loops, bindings and `matches` calls count against the limits. */
 export function guarded(expression: string): string {
 	const open: { isBind: boolean; commas: number }[] = [];
 	return expression.replace(TOKEN, (token, method: string | undefined) => {
@@ -36,10 +36,13 @@ export function guarded(expression: string): string {
 }
 
 let steps = 0;
-/** CEL goes on after errors in `||` and `exists`, so this is kept until the end. */
+/**
+ * The limit error of the current evaluation. It's saved and rethrown at the end, because CEL can swallow errors in `||`
+ * and `exists`.
+ */
 let reached: ExpressionLimitError | undefined;
 
-/** Adds the functions that `guarded` calls. */
+/** Registers the functions that the rewritten expressions call to enforce limits. */
 export function registerGuards(environment: Environment): void {
 	environment.registerFunction('list.counted(): dyn', counted);
 	environment.registerFunction('map.counted(): dyn', counted);
@@ -47,7 +50,10 @@ export function registerGuards(environment: Environment): void {
 	environment.registerFunction('string.matchesInTime(string): bool', matches);
 }
 
-/** Evaluates a guarded expression once. @throws ExpressionLimitError */
+/**
+ * Runs `evaluate` with a fresh step budget.
+ * @throws ExpressionLimitError if the budget is exceeded
+ */
 export function withinLimits(evaluate: () => unknown): unknown {
 	steps = 0;
 	reached = undefined;
@@ -70,7 +76,7 @@ export function spend(more: number): void {
 function counted(value: unknown): unknown {
 	const items: unknown[] = Array.isArray(value) ? value : [];
 	spend(sizeOf(value));
-	// They could double in each loop.
+	// Count nested strings and lists too, because each loop could double their length.
 	for (const item of items) if (typeof item === 'string' || Array.isArray(item)) spend(item.length);
 	return value;
 }

@@ -1,4 +1,4 @@
-// CEL's patterns are in RE2's syntax, and our engine reads JavaScript's.
+// Translates CEL's regular expressions (RE2 syntax) for our regex engine (JavaScript syntax).
 import { regexIfValid, type Regex } from '../formats/regex/regex.ts';
 
 const FLAGS = /^(?:\(\?[ims]+\))+/;
@@ -7,7 +7,7 @@ const NAMED_CLASS = String.raw`\[:\^?[a-z]+:\]`;
 const TOKEN = new RegExp(String.raw`${ESCAPE}|\[\^?\]|\[(?:\\[^]|[^\]\\])*\]|\(\?P<|\(\?[imsU-]+[:)]`, 'g');
 const ESCAPES = new RegExp(ESCAPE, 'g');
 
-/** What JavaScript would silently read as something else, or what only some browsers know, and what to write instead. */
+/** RE2 constructs that JavaScript misinterprets or doesn't support in all browsers, each with advice for the author. */
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
 	[/^\(\?[imsU-]+[:)]/, 'It only takes the flags `(?i)`, `(?m)` and `(?s)`, at the very start of the pattern'],
 	[/^\\A/, 'Use `^`'],
@@ -21,7 +21,10 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
 	[/^\[\^?\]/, 'Escape a `]` in brackets with a backslash']
 ];
 
-/** The pattern of a `matches`; undefined if it's invalid. @throws LimitError */
+/**
+ * Compiles a pattern for `matches`. Returns undefined if the pattern is invalid.
+ * @throws LimitError if the pattern exceeds a limit
+ */
 export function compilePattern(pattern: string): Regex | undefined {
 	const [given = ''] = FLAGS.exec(pattern) ?? [];
 	const flags = [...'ims'].filter((flag) => given.includes(flag)).join('');
@@ -29,7 +32,10 @@ export function compilePattern(pattern: string): Regex | undefined {
 	return regexIfValid(source, flags);
 }
 
-/** Why a pattern won't do what its author expects. Lessons with such a pattern have always opened, so it's only a warning. */
+/**
+ * Returns a warning if a pattern is invalid or uses unsupported syntax. This isn't an error, because existing lessons
+ * with such patterns must still load.
+ */
 export function patternProblem(pattern: string): string | undefined {
 	const tokens = pattern.replace(FLAGS, '').match(TOKEN) ?? [];
 	for (const part of tokens.flatMap((token) => [token, ...(token.match(ESCAPES) ?? [])])) {

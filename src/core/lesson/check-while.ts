@@ -1,11 +1,15 @@
-// A goal's `while` says at which moments the learner's programs and requests count.
+// Implements a goal's `while` condition: the learner's commands and requests only count while the condition is true.
 import type { Snapshot } from './snapshot.ts';
 
 /** The periods of a step in which a condition was true, in virtual seconds. */
 export class Periods {
 	private readonly periods: { from: number; to: number }[] = [];
 
-	/** Records that the condition holds from `trueFrom` on: now (`clock`), at the end of a wait, or never (undefined). */
+	/**
+	 * Records the condition's state at time `clock`.
+	 * @param trueFrom when the condition becomes true: `clock` if it's true now, a later time if it's waiting, or
+	 * undefined if it's false
+	 */
 	record(clock: number, trueFrom: number | undefined): void {
 		if ((this.periods.at(-1)?.from ?? 0) > clock) this.periods.pop();
 		const last = this.periods.at(-1);
@@ -16,7 +20,7 @@ export class Periods {
 		if (trueFrom !== undefined) this.periods.push({ from: trueFrom, to: Infinity });
 	}
 
-	/** The snapshot without the programs and requests that lie outside all periods. */
+	/** Returns a snapshot with only the programs and requests that overlap a recorded period. */
 	restrict(now: Snapshot): Snapshot {
 		const overlaps = (started: number, ended: number): boolean =>
 			this.periods.some(({ from, to }) => (started >= from || ended > from) && started < to);

@@ -20,23 +20,32 @@ function compiledOf(expression: string): Compiled {
 	return known;
 }
 
-/** Whether the expression is true. If a key doesn't exist, such as a service that hasn't been created, it's false. */
+/**
+ * Returns true if the expression evaluates to true. A missing key, such as a service that doesn't exist yet, makes it
+ * false.
+ */
 export function holds(expression: string, now: Snapshot, before: Snapshot): boolean {
 	return evaluate(expression, now, before) === true;
 }
 
-/** The number for a goal that counts something; 0 if there isn't one yet. */
+/** Evaluates a numeric expression. Returns 0 if the result isn't a number. */
 export function count(expression: string, now: Snapshot, before: Snapshot): number {
 	const value = evaluate(expression, now, before);
 	return typeof value === 'bigint' || typeof value === 'number' ? Number(value) : 0;
 }
 
-/** By step, which `before` stands for: the expressions that have reached a limit, and its message. They aren't tried again. */
+/**
+ * Expressions that exceeded a limit, with their error messages. They aren't evaluated again in the same step. Keyed by
+ * the step's initial snapshot.
+ */
 const givenUp = new WeakMap<Snapshot, Map<string, string>>();
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** By step and expression: its last value, and the fields that it has read for it. It holds until one of them is another. */
+/**
+ * Caches each expression's last value, keyed by the step's initial snapshot. An entry is valid until a field that the
+ * expression read changes.
+ */
 const lastValues = new WeakMap<Snapshot, Map<string, { value: unknown; read: { name: string; was: unknown }[] }>>();
 
 function valueOf(expression: string, now: Snapshot, before: Snapshot, onWait: Scope['onWait']): unknown {
@@ -70,14 +79,17 @@ function evaluate(expression: string, now: Snapshot, before: Snapshot, onWait?: 
 
 export interface CheckResult {
 	passed: boolean;
-	/** HTML: why the goal isn't reached yet; '' if the lesson gives no reason. */
+	/** HTML that explains why the goal isn't reached yet. Empty if the lesson gives no reason. */
 	say: string;
 	progress?: { reached: number; wanted: number };
-	/** Only time is missing: the virtual milliseconds at which the goal will be reached if nothing changes. */
+	/** If the goal is only waiting for time to pass, the virtual time in ms at which it will be reached. */
 	waitsUntil?: number;
 }
 
-/** An expression that's false only because a wait isn't over becomes true when all waits are taken as over. */
+/**
+ * Evaluates a condition. If it's false, evaluates it again with all waits treated as finished, to find out whether it
+ * only needs more time.
+ */
 function outcomeOf(expression: string, now: Snapshot, before: Snapshot): Pick<CheckResult, 'passed' | 'waitsUntil'> {
 	let longest = 0;
 	const isTrue = (areOver: boolean): boolean =>
@@ -90,10 +102,13 @@ function outcomeOf(expression: string, now: Snapshot, before: Snapshot): Pick<Ch
 	return { passed, waitsUntil: Math.round((now.clock + longest) * 1000) };
 }
 
-/** By step and condition: when a goal's `while` was true. */
+/** The periods in which each `while` condition was true, keyed by the step's initial snapshot. */
 const periodsOfSteps = new WeakMap<Snapshot, Map<string, Periods>>();
 
-/** The snapshot that a goal's `that` and `progress` read. Each call also records whether the goal's `while` is true now. */
+/**
+ * Returns the snapshot to evaluate a goal against, filtered by the goal's `while` condition. Also records whether that
+ * condition is true now.
+ */
 export function snapshotFor({ while: condition }: Check, now: Snapshot, before: Snapshot): Snapshot {
 	if (condition === undefined) return now;
 	const known = periodsOfSteps.get(before) ?? periodsOfSteps.set(before, new Map()).get(before)!;

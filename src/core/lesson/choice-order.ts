@@ -11,17 +11,19 @@ const TIMES = new Map([
 const AMOUNT =
 	/^(?:(?:about|after|all|in|just|only|still) )*([\d.]+|[a-z]+) ?(?:(ms|s|second|minute|hour|day)s?|%|of them)?$/;
 
-/** The number or duration that a choice consists of, up to its first comma; NaN if it says anything else. */
+/** Parses a choice's text, up to the first comma, as a number or a duration in seconds. Returns NaN for other text. */
 function amountOf(choice: string): number {
 	const words = splitChoice(choice).say.toLowerCase().replaceAll('`', '').split(/, |，/)[0]!;
 	const [, word = '?', unit = ''] = AMOUNT.exec(words) ?? [];
 	return TIMES.get(word) ?? (NUMBERS.includes(word) ? NUMBERS.indexOf(word) : Number(word)) * (SECONDS[unit] ?? 1);
 }
 
-/** The `order` of a question that doesn't state one: numbers and durations go by size. */
+/**
+ * Returns the default order of a question's choices. Numbers and durations are sorted, and other choices are shuffled.
+ */
 export function naturalOrder(rows: readonly unknown[]): 'shuffled' | number[] {
 	const amounts = rows.map((row) => amountOf(String((row as { say?: unknown } | null)?.say ?? row)));
-	// Two choices come either way round in any case.
+	// Don't sort just two choices, because they're always in ascending or descending order.
 	if (amounts.length < 3 || amounts.some(Number.isNaN)) return 'shuffled';
 	return [...amounts.keys()].sort((a, b) => amounts[a]! - amounts[b]!).map((index) => index + 1);
 }
