@@ -1,11 +1,11 @@
 import { memoized } from '../sim/memo.ts';
 
-/** An API version: '1.24'. */
+/** A Docker Engine API version, such as '1.24'. */
 export type ApiVersion = string;
 
 const numbersOf = memoized((version: ApiVersion): readonly number[] => version.split('.').map(Number));
 
-/** '1.9' is older than '1.41'. */
+/** Returns true if version `a` is older than `b`. The comparison is numeric, so '1.9' is older than '1.41'. */
 export function isOlder(a: ApiVersion, b: ApiVersion): boolean {
 	const left = numbersOf(a);
 	const right = numbersOf(b);

@@ -2,162 +2,187 @@ import { ERA_IDS, type EraId } from './era.ts';
 import { asOf, type Dated } from './rows.ts';
 
 interface Capability extends Dated<Capability> {
-	/** For what isn't just there or not. */
+	/** The capability's value. Omitted for boolean capabilities. */
 	readonly value?: unknown;
 }
 
-/** @param was by the last version that had it so */
+/**
+ * Defines a capability that has a value instead of being on or off.
+ * @param was earlier values, keyed by the last Docker version that had each value
+ */
 function valued<Value>(value: Value, was: Readonly<Partial<Record<EraId, Value>>> = {}) {
 	return { value, was: Object.fromEntries(Object.entries(was).map(([last, then]) => [last, { value: then }])) };
 }
 
 /**
- * What versions of Docker do differently. Code asks for it by name (`era.capabilities.jobs`), and only this table knows
- * the versions. The release that brought a change is in brackets where we know it. Sources: docker/cli, moby and
- * swarmkit at the tags of our versions, and what Docker 20.10.24 and 28.2.2 did when we tried it.
+ * Behaviour that differs between Docker versions. Other code checks a capability by name (`era.capabilities.jobs`)
+ * instead of comparing versions. Where known, each comment gives the release that made the change in parentheses.
+ * Sources: docker/cli, moby and swarmkit at the simulated versions' tags, and experiments with Docker 20.10.24 and
+ * 28.2.2.
  */
 const CAPABILITIES = {
-	// The swarm
+	// Swarm
 
-	/** Joining needs a token (1.12.0-rc5). Before, policies accept workers and managers. */
+	/** Joining a swarm requires a token (since 1.12.0-rc5). Earlier versions use acceptance policies. */
 	joinTokens: { since: '1.12.3' },
-	/** The virtual address of a service answers a ping from anywhere on its network (1.13). */
+	/** A service's virtual IP responds to pings from anywhere on its network (since 1.13). */
 	pingableVips: { since: '19.03' },
-	/** Every node has an address of its own on each overlay that its tasks are on (18.09); before, on ingress alone. */
+	/**
+	 * A node gets an IP address on every overlay network that its tasks use (since 18.09). In earlier versions, it only
+	 * gets an address on the ingress network.
+	 */
 	nodeAddresses: { since: '19.03' },
-	/** A subnet that was released is only used again after all others (18.06 to 26.1). */
+	/** A released subnet is only reused after all other subnets have been allocated (18.06 to 26.1). */
 	serialSubnets: { since: '19.03', until: '20.10' },
-	/** A swarm has pools of addresses of its own (18.09). */
+	/** A swarm's default address pools are configurable (since 18.09). */
 	addressPools: { since: '19.03' },
-	/** Services may be jobs; tasks are listed by name (20.10), before by slot. */
+	/** Services can run as jobs, and task lists are sorted by name instead of by slot (since 20.10). */
 	jobs: { since: '20.10' },
-	/** The tasks of a job end when the job is removed. Before, they go on until the next change of leader. */
+	/** Removing a job stops its tasks. In earlier versions, they keep running until the leader changes. */
 	endsRemovedJobs: { since: '28.2' },
 
-	// The engine's API
+	// Engine API
 
-	/** Answers have the engine's API version, and those to a ping aren't cached. 1.12 only names itself. */
+	/**
+	 * Responses include the `Api-Version` header, and ping responses disable caching. Docker 1.12 only sends the `Server`
+	 * header.
+	 */
 	versionHeaders: { since: '19.03' },
-	/** The answer to a ping has the node's role in the swarm, too (23.0). */
+	/** Ping responses include a `Swarm` header with the node's role (since 23.0). */
 	swarmHeader: { since: '28.2' },
-	/** Output that is streamed has a content type of its own. */
+	/** Streamed output uses a dedicated content type. */
 	typedStreams: { since: '28.2' },
-	/** The kind of error for a value that can't be read: the client's mistake, and up to 20.10 the engine's own. */
+	/**
+	 * How the engine classifies an unparsable value: as a client error ('invalid'), or up to 20.10 as a server error
+	 * ('system').
+	 */
 	badValue: valued<'invalid' | 'system'>('invalid', { '20.10': 'system' }),
-	/** Errors begin in lower case. */
+	/** Error messages start with a lowercase letter. */
 	lowerCaseErrors: { since: '28.2' },
-	/** Errors say everything that is wrong, and what would be right. Before, they say the first thing that is wrong. */
+	/** Error messages list all problems and the valid values. Earlier versions only report the first problem. */
 	fullErrors: { since: '28.2' },
-	/** A query with something that the engine doesn't know is refused. Before, that part is ignored. */
+	/** The engine rejects unknown parts of a query. Earlier versions ignore them. */
 	strictQueries: { since: '28.2' },
-	/** Filters that are true or false can be 1 or 0 in every list. */
+	/** All list endpoints accept 1 and 0 as values of boolean filters. */
 	numericFilters: { since: '28.2' },
-	/** JSON has to have the right content type, and nothing may follow it (23.0 for daemon.json). */
+	/** JSON input must have the right content type and no trailing data (since 23.0 for daemon.json). */
 	strictJson: { since: '28.2' },
-	/** How `network ls --filter name=` finds a swarm's network that isn't on the machine itself (`api/routes/networks`). */
+	/**
+	 * How `network ls --filter name=` matches swarm networks that don't exist locally: by substring, whole name or
+	 * prefix.
+	 */
 	swarmNetworkNames: valued<'part' | 'whole' | 'start'>('start', { '20.10': 'whole', '1.12.3': 'part' }),
 
 	// Builds
 
-	/** `docker build` is buildx's and uses BuildKit unless you turn it off, and Dockerfile errors have new words (23.0). */
+	/** `docker build` uses buildx and BuildKit by default, and Dockerfile errors are worded differently (since 23.0). */
 	buildx: { since: '28.2' },
 
 	// Containers
 
-	/** What a new container asks for is checked. 1.12 does it, too, in words that we don't know. */
+	/**
+	 * The engine validates a new container's configuration. Real Docker 1.12 validates it too, but we don't know its
+	 * error messages.
+	 */
 	checksContainers: { since: '19.03' },
 	/** A container can be created on several networks at once (25.0). */
 	manyNetworks: { since: '28.2' },
-	/** All names that a container has on a network are in a list of their own, without its aliases (25.0). */
+	/** A container's names on a network are listed in `DNSNames`, separately from `Aliases` (since 25.0). */
 	dnsNames: { since: '28.2' },
-	/** All users in a container can open ports below 1024 (20.10). Before, only root could. */
+	/** Non-root users in a container can bind ports below 1024 (since 20.10). */
 	lowPorts: { since: '20.10' },
-	/** What a container ends with when the kernel refuses to run its command (runc 1.2). */
+	/** A container's exit code when the kernel refuses to execute its command (changed in runc 1.2). */
 	refusedExecCode: valued(255, { '20.10': 1 }),
-	/** An error about a volume's device says that the volume was being filled, and hides the password (25.0). */
+	/** Errors from mounting a volume's device mention populating the volume, and mask the password (since 25.0). */
 	namesPopulating: { since: '28.2' },
-	/** A volume without a name can be read-only. */
+	/** Anonymous volumes can be read-only. */
 	readOnlyAnonymous: { since: '29' },
 	/** Published ports are open on IPv6, too (20.10). */
 	ipv6Ports: { since: '20.10' },
-	/** The network settings of a container begin with its sandbox. */
+	/** The sandbox fields come first in a container's `NetworkSettings`. */
 	sandboxFirst: { since: '28.2' },
 	/** /etc/hosts has the short forms of IPv6 addresses. */
 	shortHosts: { since: '28.2' },
-	/** On internal networks, Docker's name server says that it doesn't know a name (26.0). Before, it didn't reply. */
+	/**
+	 * How Docker's DNS server handles unknown names on internal networks. It returns a failure since 26.0, and didn't
+	 * respond before.
+	 */
 	internalLookup: valued<'failure' | 'no answer'>('failure', { '20.10': 'no answer' }),
 	/** The memory that the kernel uses for a container can be limited (until 20.10). */
 	kernelMemory: { until: '20.10' },
-	/** The event `die` says how long the container was running. */
+	/** The `die` event includes how long the container ran. */
 	execDuration: { since: '28.2' },
-	/** Lists of containers have their health (29.0). */
+	/** Container lists include the health status (since 29.0). */
 	listsHealth: { since: '29' },
-	/** Logs can be read from a cache when the driver can't (20.10). */
+	/** Logs are read from a local cache if the logging driver doesn't support reading (since 20.10). */
 	cachedLogs: { since: '20.10' },
 
 	// Images
 
-	/** The engine says why it can't pull an image. 1.12 only says that it isn't there. */
+	/** Pull errors include the reason. Docker 1.12 only reports that the image wasn't found. */
 	explainsPulls: { since: '19.03' },
-	/** `docker image inspect` shows the container that the image was made of. */
+	/** `docker image inspect` shows the container that the image was created from. */
 	imageContainers: { until: '20.10' },
-	/** Archives of images have the layout of the Open Container Initiative (25.0). */
+	/** Image archives use the OCI layout (since 25.0). */
 	ociArchives: { since: '28.2' },
-	/** The engine unpacks archives itself. Before, another process does it, and errors say so. */
+	/** The engine unpacks archives in-process. Earlier versions use a subprocess, which their error messages mention. */
 	unpacksItself: { since: '28.2' },
-	/** `--change` takes STOPSIGNAL, too, and errors repeat words as they were typed. */
+	/** `--change` accepts STOPSIGNAL, and its errors preserve the case of an invalid instruction. */
 	buildkitChanges: { since: '28.2' },
-	/** A committed image is an event, `create`; an imported one keeps the whole platform that it was given. */
+	/** Committing an image emits a `create` event, and importing an image preserves the full platform string. */
 	newImageEvents: { since: '28.2' },
-	/** An image can't be tagged with a name that has a digest, not even when the tag is given separately. */
+	/** Tagging rejects a name that contains a digest, even if the tag is passed separately. */
 	strictTags: { since: '28.2' },
 	/** New installations keep images in containerd's store (29.0, `engine/images/containerd-store.ts`). */
 	containerdStore: { since: '29' },
-	/** Errors of certificates begin with `tls:` (Go 1.20). */
+	/** Certificate errors start with `tls:` (since Go 1.20). */
 	tlsErrors: { since: '28.2' },
 
-	// Networks of one machine
+	// Local networks
 
-	/** A new network is checked as a whole before anything is done, and its name must be new (25.0). */
+	/** A new network's whole configuration is validated up front, and its name must be unique (since 25.0). */
 	strictNetworks: { since: '28.2' },
-	/** Lists of networks have no field for their containers (29.0). */
+	/** Network lists omit the `Containers` field (since 29.0). */
 	leanNetworks: { since: '29' },
-	/** What opens a published port. Each has its own words for one that's in use. */
+	/** The component that binds published ports. This determines the error message for a port that is in use. */
 	portBinder: valued<'proxy' | 'driver' | 'allocator'>('allocator', { '28.2': 'driver', '20.10': 'proxy' }),
-	/** Networks get an IPv6 subnet without asking for one. */
+	/** IPv6 subnets are allocated automatically if none is specified. */
 	ipv6Pools: { since: '28.2' },
 
-	// The daemon
+	// Daemon
 
-	/** The daemon's ID is a UUID (23.0). Before, it was made of the daemon's key. */
+	/** The daemon's ID is a UUID (since 23.0). Earlier versions derive it from the daemon's key. */
 	uuidIds: { since: '28.2' },
 	/** daemon.json is checked together with the daemon's flags. */
 	mergedConfig: { since: '28.2' },
-	/** The kernel's control groups that the distribution of the time uses. */
+	/** The cgroup version of the Linux distribution that this Docker version runs on. */
 	cgroups: valued<1 | 2>(2, { '19.03': 1 }),
 	/** The engine can send logs to Logentries. */
 	logentries: { until: '20.10' },
 	/** `docker info` lists IPv6's loopback address among the insecure registries. */
 	insecureIpv6: { since: '29' },
-	/** Of iptables: DOCKER-USER (17.06) and DOCKER-FORWARD (28.0). */
+	/** Docker creates the iptables chains DOCKER-USER (since 17.06) and DOCKER-FORWARD (since 28.0). */
 	userChain: { since: '19.03' },
 	forwardChain: { since: '28.2' },
-	/** `docker info` names the firewall, containerd's socket and the directories for devices; `docker version` the module. */
+	/**
+	 * `docker info` shows the firewall backend, containerd's socket and the device directories. `docker version` shows
+	 * the Go module.
+	 */
 	namesFirewall: { since: '29' },
-	/** `docker info` and `docker version` name the parts of the engine and its host in detail. 1.12 doesn't. */
+	/** `docker info` and `docker version` show details of the engine's components and its host. */
 	detailedInfo: { since: '19.03' },
 
-	// What the client does
+	// Client behaviour
 
-	/** service create/update wait and show progress unless --detach (default from 17.10). */
+	/** `service create` and `service update` wait and show progress, unless `--detach` is set (since 17.10). */
 	progress: { since: '19.03' },
-	/** The client asks the registry for the image's digest and pins it (1.13; by itself from 17.06). */
+	/** A service's image is pinned to its registry digest (since 1.13; done by the client since 17.06). */
 	pinsDigests: { since: '19.03' },
-	/** `service update --image` pins it, too. 29 doesn't ask the registry there, at least up to 29.7. */
+	/** `service update --image` pins the image to its digest. Docker 29 doesn't, at least up to 29.7. */
 	pinsUpdates: { since: '19.03', until: '28.2' },
 	/**
-	 * Compose files need no version, and stack deploy checks the names of images itself (25.0); `newest`: the last 3.x that
-	 * the client knows.
+	 * Compose file support. `newest` is the highest supported minor version of format 3.x. If `versionless` is true, the
+	 * `version` key is optional and `stack deploy` validates image names (since 25.0).
 	 */
 	compose: valued(
 		{ newest: 13, versionless: true },
@@ -173,96 +198,119 @@ const CAPABILITIES = {
 	kubernetes: { since: '19.03', until: '20.10' },
 	/** The client can sign images and check their signatures (until 28). */
 	contentTrust: { until: '28.2' },
-	/** Ctrl-C cancels what the client does; where that can't be canceled, the third one ends the client (28.0). */
+	/**
+	 * Ctrl-C cancels the client's current operation. If the operation can't be canceled, the third Ctrl-C exits the
+	 * client (since 28.0).
+	 */
 	cancels: { since: '28.2' },
-	/** Requests have fields and parameters that nobody gave (until 20.10). */
+	/** The client sends default values for options that the user didn't set (until 20.10). */
 	sendsDefaults: { until: '20.10' },
-	/** Every request that changes a service has the header `version`, not only those to engines that need it. */
+	/** The client sends the `version` header with every service change, even if the engine doesn't need it. */
 	versionHeader: { until: '20.10' },
-	/** Names are sent without the blanks around them, and an empty name is an error (28.0). */
+	/** The client trims whitespace from names and rejects empty names (since 28.0). */
 	trimsNames: { since: '28.2' },
-	/** The client pulls images by their whole names, and waits for services by their IDs. */
+	/** The client pulls images by their fully qualified names, and polls services by ID. */
 	sendsFullNames: { since: '28.2' },
 	/** `docker push` without a tag means `latest` (20.10). Before, it meant all tags. */
 	pushesLatest: { since: '20.10' },
-	/** `docker rm --force` doesn't fail when the container isn't there. */
+	/** `docker rm --force` succeeds if the container doesn't exist. */
 	forgivingForce: { since: '20.10' },
-	/** The client counts the tasks of a service that should run. Before, it shows the number of replicas. */
+	/**
+	 * The client computes a service's desired task count from its tasks. Earlier versions use the replica count in the
+	 * spec.
+	 */
 	countsTasks: { since: '20.10' },
-	/** The client shows how many tasks are running when the engine is too old to say so (until 28). */
+	/** The client counts running tasks itself if the engine is too old to report them (until 28). */
 	addsStatus: { until: '28.2' },
-	/** The client reads addresses, ports, platforms, keys and `DOCKER_API_VERSION` itself before it sends them (29). */
+	/** The client validates addresses, ports, platforms, keys and `DOCKER_API_VERSION` before sending a request. */
 	checksValues: { since: '29' },
-	/** A stack's `restart` is checked like a container's, and its ports are sorted by all their fields (29). */
+	/** In stack files, `restart` is validated like a container's restart policy, and ports are sorted by all fields. */
 	strictStacks: { since: '29' },
-	/** `docker stats` writes each line once, prints nothing for no containers, and ends quietly with Ctrl-C (29). */
+	/** `docker stats` writes each line once, prints nothing if there are no containers, and exits silently on Ctrl-C. */
 	quietStats: { since: '29' },
-	/** Only the layers that no other image has count as reclaimable (29). */
+	/** Only layers that aren't shared with another image count as reclaimable. */
 	reclaimsOwnLayers: { since: '29' },
-	/** The client's privileges of a service include `NoNewPrivileges`. */
+	/** The client's `Privileges` struct for services has a `NoNewPrivileges` field. */
 	noNewPrivileges: { since: '28.2' },
-	/** `docker stats` follows containers as they come and go. */
+	/** `docker stats` updates its list as containers start and stop. */
 	followsStats: { since: '28.2' },
-	/** `docker save` and `docker export` refuse to write over a directory before they ask the engine. */
+	/** `docker save` and `docker export` check that the output path isn't a directory before contacting the engine. */
 	checksOutput: { since: '28.2' },
 
-	// What the client says
+	// Client output
 
-	/** Usage errors begin with what is wrong and end with "Run '… --help'" (28.0). Before, "See '… --help'" comes first. */
+	/**
+	 * Usage errors start with the problem and end with "Run '… --help'" (since 28.0). Earlier versions print "See '…
+	 * --help'" before the usage.
+	 */
 	problemFirst: { since: '28.2' },
-	/** Help screens list common commands and those for the swarm apart, without those that don't work there. */
+	/**
+	 * Help screens have separate sections for common commands and swarm commands, and hide swarm commands that the node
+	 * can't run.
+	 */
 	sortedHelp: { since: '28.2' },
 	/** Help screens have a tab after "Usage:" (until 19.03). */
 	usageTab: { until: '19.03' },
 	/** `docker --help` ends with a link to the guides (20.10). */
 	guidesLink: { since: '20.10' },
-	/** The client says "please". */
+	/** Some of the client's messages contain the word "please". */
 	saysPlease: { until: '20.10' },
-	/** The client itself says `Error: No such service: x` for what isn't there, and prints `Status: …, Code: 1` (until 20.10). */
+	/**
+	 * The client prints its own not-found errors, such as `Error: No such service: x`, and `Status: …, Code: 1` (until
+	 * 20.10).
+	 */
 	namesMissing: { until: '20.10' },
-	/** Errors name the file that a secret or config was read from, and an empty one is an error. */
+	/** Errors include the name of a secret's or config's source file, and empty files are rejected. */
 	namesContent: { since: '28.2' },
-	/** Errors that were printed already are followed by `exit status 1`. */
+	/** The client prints `exit status 1` after errors that it has already reported. */
 	exitStatus: { since: '28.2' },
-	/** `--format json` is a word of its own (23.0). */
+	/** `--format json` selects JSON output instead of being treated as a template (since 23.0). */
 	jsonFormat: { since: '28.2' },
-	/** `docker ps` marks a command that it cuts with an ellipsis (17.06). */
+	/** `docker ps` adds an ellipsis to truncated commands (since 17.06). */
 	marksCuts: { since: '19.03' },
 	/** IPv6 addresses are in brackets (28.0). */
 	ipv6Brackets: { since: '28.2' },
 	/** `docker login` warns of passwords on the command line and of unencrypted files (17.07). */
 	warnsOfPasswords: { since: '19.03' },
-	/** `docker login` explains whose password it uses and how to do without. */
+	/** `docker login` prints longer hints about stored credentials. */
 	explainsLogin: { since: '28.2' },
-	/** `stack deploy` says that it will wait for the tasks some day. */
+	/** `stack deploy` warns that a future release will wait for the tasks by default. */
 	announcesDetach: { since: '28.2' },
-	/** A container that can't be started also breaks off the client's wait for it, which says so. */
+	/** If a container fails to start, the client also logs that waiting for the container was canceled. */
 	brokenWait: { since: '19.03', until: '20.10' },
-	/** `docker version` names the client's context, and `docker info` the version of the control groups. */
+	/** `docker version` shows the client's context, and `docker info` shows the cgroup version. */
 	namesContext: { since: '20.10' },
-	/** What `docker version` says of experimental features; undefined: nothing. */
+	/** The value of `Experimental` in `docker version`, or undefined if the line is omitted. */
 	experimental: valued<boolean | undefined>(undefined, { '20.10': true, '19.03': false }),
-	/** `docker info` leaves out what is empty, shows security options whole, and ends with the engine's error alone. */
+	/**
+	 * `docker info` omits empty fields, prints security options in full, and reports engine errors without wrapping them.
+	 */
 	terseInfo: { since: '28.2' },
-	/** Least width of a column in tables. */
+	/** Minimum width of a table column, in characters. */
 	tableWidth: valued<10 | 20>(10, { '19.03': 20 }),
-	/** Sizes have a blank before their unit ('4.3 MB'), and a second is '1 seconds' (until 1.12). */
+	/** Sizes have a space before the unit ('4.3 MB'), and one second is printed as '1 seconds' (until 1.12). */
 	spacedUnits: { until: '1.12.3' },
-	/** `docker images` shows disk usage and content size by name, and hides images without one (29.0). */
+	/** `docker images` shows disk usage and content size for each name, and hides untagged images (since 29.0). */
 	imagesByName: { since: '29' },
-	/** What comes before the hint for `docker images ls` and the like; undefined: there's no hint. */
+	/**
+	 * The prefix of the "did you mean" hint for mistakes such as `docker images ls`, or undefined if no hint is printed.
+	 */
 	verbHint: valued<string | undefined>('', { '28.2': '\n', '20.10': undefined }),
-	/** The client's events have no `status`, `id` and `from` (29.0). */
+	/** The client omits the `status`, `id` and `from` fields from events (since 29.0). */
 	leanEvents: { since: '29' },
-	/** Errors tell a missing socket from a stopped daemon, and call it "the docker API" (29.0). */
+	/**
+	 * Connection errors refer to "the docker API", and distinguish a missing socket from a stopped daemon (since 29.0).
+	 */
 	namesApi: { since: '29' },
-	/** `docker cp` says how much it copied, and not only how much it sent (29). */
+	/** `docker cp` reports the size of the copied content as well as the transferred size. */
 	tellsContentSize: { since: '29' },
-	/** `docker rename` fails with one line, which has the engine's error in it (29). */
+	/** `docker rename` reports a failure on a single line that wraps the engine's error. */
 	wrapsRename: { since: '29' },
-	/** `service inspect --pretty` has the names of networks. 29 shows their IDs, at least up to 29.7. */
+	/** `service inspect --pretty` shows network names. Docker 29 shows their IDs instead, at least up to 29.7. */
 	namesNetworks: { until: '28.2' },
-	/** Services, nodes and volumes are inspected as the engine sent them, so templates can use the JSON's names (29). */
+	/**
+	 * `inspect` uses the engine's raw JSON for services, nodes and volumes, so templates can use the JSON field names.
+	 */
 	rawInspect: { since: '29' }
 } satisfies Readonly<Record<string, Capability>>;
 

@@ -4,13 +4,13 @@ import type { Capabilities } from './capabilities.ts';
 /** A version of Docker. */
 export type EraId = '1.12.0-rc1' | '1.12.3' | '19.03' | '20.10' | '28.2' | '29';
 
-/** Oldest first: the order `since` and `until` are compared in. */
+/** All simulated Docker versions, oldest first. Version comparisons rely on this order. */
 export const ERA_IDS: readonly EraId[] = ['1.12.0-rc1', '1.12.3', '19.03', '20.10', '28.2', '29'];
 
-/** The version of lessons, scripts and worlds that don't name one. Changing it would change what they print. */
+/** The Docker version for lessons, scripts and worlds that don't specify one. Changing it would change their output. */
 export const DEFAULT_ERA: EraId = '28.2';
 
-/** The newest API version that clients and engines of an era know. */
+/** The highest API version that each Docker version supports. */
 export const API_VERSIONS: Readonly<Record<EraId, ApiVersion>> = {
 	'1.12.0-rc1': '1.24',
 	'1.12.3': '1.24',
@@ -23,19 +23,19 @@ export const API_VERSIONS: Readonly<Record<EraId, ApiVersion>> = {
 export interface Build {
 	version: string;
 	apiVersion: string;
-	/** Oldest API version that an engine answers, or that a client falls back to; '' before there was such a thing. */
+	/** The oldest API version that the engine accepts or the client falls back to. Empty if the build has no minimum. */
 	minApiVersion: string;
 	goVersion: string;
 	gitCommit: string;
-	/** As `docker version` prints it. */
+	/** The build time, as printed by `docker version`. */
 	built: string;
 	os: string;
 	arch: string;
-	/** Who built it, as `docker version` says after "Client:" and "Server:"; '' for nobody. */
+	/** The platform name that `docker version` prints after "Client:" or "Server:". May be empty. */
 	platform: string;
 }
 
-/** A program that comes with the engine, as `docker version` and `docker info` name it. */
+/** The version of a program that ships with the engine, such as containerd or runc. */
 interface Component {
 	version: string;
 	commit: string;
@@ -44,7 +44,7 @@ interface Component {
 export interface Hardware {
 	kernel: string;
 	operatingSystem: string;
-	/** As uname -m */
+	/** The CPU architecture, as printed by `uname -m`. */
 	architecture: string;
 	cpus: number;
 	memoryBytes: number;
@@ -55,26 +55,24 @@ export interface Era {
 	client: Build;
 	engine: Build;
 	components: { containerd: Component; runc: Component; init: Component };
-	/** What the machines of this era are unless the cluster says otherwise. */
+	/** The default hardware of machines. A cluster's configuration can override it. */
 	hardware: Hardware;
 	storage: { driver: string; status: readonly (readonly [string, string])[] };
-	/** Names of the runtimes that `docker info` lists, and their programs. */
+	/** The container runtimes that `docker info` lists, keyed by name. */
 	runtimes: Readonly<Record<string, { path: string }>>;
 	securityOptions: readonly string[] | null;
-	/** Virtual wall clock at time 0 (milliseconds since 1970, UTC). */
+	/** The simulated wall-clock time at which a simulation starts, in Unix milliseconds. */
 	epochMs: number;
 	raft: { heartbeatTick: number; electionTick: number; snapshotInterval: number; logEntriesForSlowFollowers: number };
-	/** Pool of the ingress network. */
+	/** The default subnet of the ingress network. */
 	ingressSubnet: string;
-	/**
-	 * How the client reads its command line: Docker's own flag package with its lists (until 1.12), or cobra.
-	 */
+	/** The client's argument parser: Docker's own mflag package (until 1.12) or cobra. */
 	commandLine: 'mflag' | 'cobra';
-	/** What it does differently than others. */
+	/** Behaviour that differs between Docker versions. */
 	capabilities: Capabilities;
 }
 
-/** Whether `era` is `since` or newer. */
+/** Returns true if Docker version `era` is the same as or newer than `since`. */
 export function atLeast(era: EraId, since: EraId): boolean {
 	return ERA_IDS.indexOf(era) >= ERA_IDS.indexOf(since);
 }

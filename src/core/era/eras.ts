@@ -7,7 +7,7 @@ import { v20_10 } from './v20.10.ts';
 import { v28_2 } from './v28.2.ts';
 import { v29 } from './v29.ts';
 
-/** Versions of Docker that a world can be made of, oldest first. */
+/** All simulated Docker versions, oldest first. */
 export const ERAS: readonly Era[] = [v1_12_0_rc1, v1_12_3, v19_03, v20_10, v28_2, v29];
 
 export function eraOf(id: EraId): Era {
@@ -20,7 +20,7 @@ export function hasEra(id: string): boolean {
 	return ERAS.some((era) => era.id === id);
 }
 
-/** What to tell someone who asked for a version of Docker that isn't in the list. */
+/** Returns the error message for an unsupported Docker version. */
 export function unknownEra(id: string): string {
 	return `Swarmlab can't simulate Docker \`${id}\`. Available versions: ${ERAS.map((era) => era.id).join(', ')}.`;
 }

@@ -1,29 +1,35 @@
 import { isOlder, type ApiVersion } from './api-version.ts';
 import { API_VERSIONS, atLeast, ERA_IDS, type EraId } from './era.ts';
 
-/** The first and the last version of Docker that have something; without them, all versions do. */
+/** The inclusive range of Docker versions that have a feature. An omitted bound means no limit. */
 export interface Dates {
 	readonly since?: EraId;
 	readonly until?: EraId;
-	/** The API version that brought it. Docker versions that only know older ones don't have it. */
+	/** The API version that introduced the feature. Docker versions with an older API don't have it. */
 	readonly api?: ApiVersion;
 }
 
-/** A row of a table: when Docker had it, and what was different about it up to some version. */
+/** A table row, such as a command or flag, whose availability and fields depend on the Docker version. */
 export interface Dated<Row> extends Dates {
-	/** By the last version that had it so. Versions before that had it so, too, unless they say otherwise. */
+	/**
+	 * Field overrides for older Docker versions. Each entry applies to its version and all earlier ones. If entries
+	 * conflict, the oldest applicable entry wins.
+	 */
 	readonly was?: Readonly<Partial<Record<EraId, Partial<Row>>>>;
 }
 
 const NEWEST_FIRST = [...ERA_IDS].reverse();
 
-/** Whether a row is part of an era. */
+/** Returns true if Docker version `era` is within the range. */
 export function isIn(era: EraId, { since, until, api }: Dates): boolean {
 	if (api !== undefined && isOlder(API_VERSIONS[era], api)) return false;
 	return (since === undefined || atLeast(era, since)) && (until === undefined || atLeast(until, era));
 }
 
-/** A row as an era has it; undefined when it doesn't. */
+/**
+ * Returns the row with the overrides for Docker version `era` applied, or undefined if that version doesn't have the
+ * row.
+ */
 export function asOf<Row extends Dated<Row>>(era: EraId, row: Row): Row | undefined {
 	if (!isIn(era, row)) return undefined;
 	const { was } = row;
@@ -31,18 +37,24 @@ export function asOf<Row extends Dated<Row>>(era: EraId, row: Row): Row | undefi
 	return NEWEST_FIRST.reduce((known, last) => (atLeast(last, era) ? { ...known, ...was[last] } : known), row);
 }
 
-/** What an era has of a table. */
+/** Returns the rows that exist in Docker version `era`, with that version's overrides applied. */
 export function rowsOf<Row extends Dated<Row>>(era: EraId, rows: readonly Row[]): Row[] {
 	return rows.map((row) => asOf(era, row)).filter((row) => row !== undefined);
 }
 
-/** What the default version says in an error (`today`), and what the versions of this row say instead. */
+/**
+ * A rule that rewrites an error message for a range of Docker versions. `today` matches the default version's wording,
+ * and `then` is the replacement.
+ */
 export interface Message extends Dates {
 	readonly today: RegExp;
 	readonly then: string | ((found: string, group: string) => string);
 }
 
-/** An error in the words of an era. Newest rows come first, as each begins with what the one before made of it. */
+/**
+ * Rewrites an error message for Docker version `era`. Rules are applied in sequence, so list those for newer versions
+ * first.
+ */
 export function reworded(era: EraId, text: string, messages: readonly Message[]): string {
 	return messages
 		.filter((message) => isIn(era, message))

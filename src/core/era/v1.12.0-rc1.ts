@@ -18,7 +18,7 @@ export const v1_12_0_rc1: Era = {
 	id: '1.12.0-rc1',
 	client: build,
 	engine: build,
-	// Not shown by anything of that time.
+	// Empty, because Docker 1.12 doesn't report component versions.
 	components: {
 		containerd: { version: '', commit: '' },
 		runc: { version: '', commit: '' },

@@ -2,8 +2,8 @@ import { capabilitiesOf } from './capabilities.ts';
 import { API_VERSIONS, type Era } from './era.ts';
 
 /**
- * Docker 1.12.3. Build: as Docker's own package for Ubuntu prints it.
- * Sources of the rest: docker/docker v1.12.3 daemon/cluster/cluster.go (Raft), swarmkit manager/allocator (ingress).
+ * Docker 1.12.3, as in Docker's official Ubuntu package.
+ * Sources: docker/docker v1.12.3 daemon/cluster/cluster.go (Raft), swarmkit manager/allocator (ingress).
  */
 const build = {
 	version: '1.12.3',
@@ -21,7 +21,7 @@ export const v1_12_3: Era = {
 	id: '1.12.3',
 	client: build,
 	engine: build,
-	// Not shown by anything of that time.
+	// Empty, because Docker 1.12 doesn't report component versions.
 	components: {
 		containerd: { version: '', commit: '' },
 		runc: { version: '', commit: '' },

@@ -1,7 +1,7 @@
 import { capabilitiesOf } from './capabilities.ts';
 import { API_VERSIONS, type Era } from './era.ts';
 
-/** Docker 19.03.13. Builds: as Docker's own packages for Ubuntu print them. */
+/** Docker 19.03.13, as in Docker's official Ubuntu packages. */
 const build = {
 	version: '19.03.13',
 	apiVersion: API_VERSIONS['19.03'],

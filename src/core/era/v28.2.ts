@@ -1,7 +1,7 @@
 import { capabilitiesOf } from './capabilities.ts';
 import { API_VERSIONS, type Era } from './era.ts';
 
-/** Docker 28.2.2: the default, held against the real client. */
+/** Docker 28.2.2, the default version. Tests compare its output with the real client's. */
 export const v28_2: Era = {
 	id: '28.2',
 	client: {

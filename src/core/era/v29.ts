@@ -2,7 +2,7 @@ import { capabilitiesOf } from './capabilities.ts';
 import { API_VERSIONS, type Era } from './era.ts';
 import { v28_2 } from './v28.2.ts';
 
-/** Docker 29.5.2 from Docker's own packages, newly installed on the same machines as 28.2. */
+/** A fresh installation of Docker 29.5.2 from the official packages. The hardware is the same as for 28.2. */
 const build = {
 	version: '29.5.2',
 	apiVersion: API_VERSIONS['29'],

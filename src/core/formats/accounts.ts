@@ -2,7 +2,7 @@ import type { Files } from '../sim/files.ts';
 
 export type AccountKind = 'passwd' | 'group';
 
-/** The lines of /etc/passwd or /etc/group, in fields. The name is the first, and the number the third. */
+/** Parses /etc/passwd or /etc/group into rows of fields. Field 0 is the name, and field 2 is the numeric ID. */
 export function accountRows(files: Files, kind: AccountKind): string[][] {
 	const path = `/etc/${kind}`;
 	if (!files.may(path, 'read') || files.isDirectory(path)) return [];
@@ -13,7 +13,7 @@ export function accountRows(files: Files, kind: AccountKind): string[][] {
 		.map((line) => line.split(':'));
 }
 
-/** Finds the names of users or groups by their numbers. */
+/** Returns a function that looks up a user or group name by its numeric ID. */
 export function accountNames(files: Files, kind: AccountKind): (id: number) => string | undefined {
 	const rows = accountRows(files, kind);
 	return (id) => rows.find(([, , number]) => number === String(id))?.[0] ?? (id === 0 ? 'root' : undefined);

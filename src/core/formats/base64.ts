@@ -3,12 +3,12 @@ import { bytesOf, textOf } from '../sim/utf8.ts';
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const DIGIT = new Map([...ALPHABET].map((letter, digit) => [letter, digit]));
 
-/** The UTF-8 bytes of a text in base64; surrogate-escaped bytes (see stream.ts) as they were. */
+/** Encodes a string's UTF-8 bytes as base64. Surrogate escapes (see utf8.ts) are encoded as their original bytes. */
 export function base64(text: string): string {
 	return bytesToBase64(bytesOf(text));
 }
 
-/** Text of base64-coded UTF-8. A byte that is no valid UTF-8 becomes U+DC80…U+DCFF. */
+/** Decodes base64 into a string. Bytes that aren't valid UTF-8 become the surrogates U+DC80 to U+DCFF. */
 export function fromBase64(text: string): string {
 	return textOf(bytesFromBase64(text));
 }
@@ -22,7 +22,7 @@ export function bytesToBase64(bytes: readonly number[]): string {
 	return text;
 }
 
-/** What is no digit of base64 is passed over. */
+/** Decodes base64 into bytes, ignoring characters outside the base64 alphabet. */
 export function bytesFromBase64(text: string): number[] {
 	const bytes: number[] = [];
 	let bits = 0;

@@ -1,4 +1,4 @@
-/** English names, for the many programs that print dates in the C locale. Sunday is day 0, as Date counts. */
+/** Weekday names in the C locale. Sunday is at index 0, as in `Date`. */
 export const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 
 export const MONTHS = [
@@ -16,8 +16,6 @@ export const MONTHS = [
 	'December'
 ];
 
-/** 'Sun' */
 export const SHORT_WEEKDAYS = WEEKDAYS.map((name) => name.slice(0, 3));
 
-/** 'Jan' */
 export const SHORT_MONTHS = MONTHS.map((name) => name.slice(0, 3));

@@ -17,7 +17,7 @@ import { sha256Hex } from './sha256.ts';
 import type { Certificate } from './tls.ts';
 import { textOf } from '../sim/utf8.ts';
 
-/** Reads certificates (RFC 5280) and private keys, real ones as well as those of our openssl. */
+/** Parses X.509 certificates (RFC 5280) and private keys, whether they are real or created by the simulated openssl. */
 export const OID = {
 	rsa: '1.2.840.113549.1.1.1',
 	ec: '1.2.840.10045.2.1',
@@ -25,7 +25,7 @@ export const OID = {
 	basicConstraints: '2.5.29.19'
 } as const;
 
-/** The parts of a name such as "O=Example; CN=shop". */
+/** Maps OIDs to the attribute names used in distinguished names, such as "O=Example; CN=shop". */
 export const NAME_PARTS: ReadonlyMap<string, string> = new Map([
 	['2.5.4.6', 'C'],
 	['2.5.4.8', 'ST'],
@@ -40,7 +40,7 @@ export const NAME_PARTS: ReadonlyMap<string, string> = new Map([
 	['1.2.840.113549.1.9.1', 'emailAddress']
 ]);
 
-/** The tags of the kinds of alternative names. */
+/** The DER tag of each type of subject alternative name. */
 export const ALT_NAME = { email: 0x81, DNS: 0x82, URI: 0x86, IP: 0x87 } as const;
 
 export type Name = readonly (readonly [part: string, value: string])[];
@@ -52,22 +52,22 @@ export interface Extension {
 }
 
 export interface PublicKey {
-	/** An OID */
+	/** The OID of the key algorithm. */
 	algorithm: string;
-	/** The OID of an elliptic curve */
+	/** The OID of the elliptic curve, for EC keys. */
 	curve?: string;
-	/** RSA's modulus and exponent, or a point. */
+	/** The encoded key: the modulus and exponent for RSA, or the curve point for EC. */
 	bits: Bytes;
 }
 
 export interface PrivateKey {
-	/** Without bits if the file doesn't have them: we can't work them out. */
+	/** The matching public key. Its `bits` are empty if the file omits them, because we can't derive them. */
 	publicKey: PublicKey;
 	/** The key in the format of its algorithm (PKCS #1, SEC 1). */
 	bytes: Bytes;
 }
 
-/** All that a certificate says. */
+/** The parsed fields of an X.509 certificate. */
 export interface CertificateFields {
 	version: number;
 	serial: Bytes;
@@ -77,25 +77,25 @@ export interface CertificateFields {
 	until: number;
 	publicKey: PublicKey;
 	extensions: readonly Extension[];
-	/** An OID */
+	/** The OID of the signature algorithm. */
 	signatureAlgorithm: string;
 	signature: Bytes;
 }
 
-/** What a server shows if it's given this file: its first certificate, with the others as the chain. */
+/** Parses a server's PEM file. Returns the first certificate, with the remaining certificates as its chain. */
 export function readCertificate(text: string): Certificate | undefined {
 	const [first, ...chain] = readCertificates(text);
 	return first && { ...first, chain };
 }
 
-/** The certificates of a PEM file, without those that are damaged. */
+/** Parses all certificates in a PEM file, skipping malformed ones. */
 export function readCertificates(text: string): Certificate[] {
 	return pemBlocks(text)
 		.filter(({ label }) => label === 'CERTIFICATE')
 		.flatMap(({ bytes }) => unlessDamaged(() => certificateOf(bytes)) ?? []);
 }
 
-/** The first private key of a PEM file. */
+/** Parses the first private key in a PEM file. */
 export function readPrivateKey(text: string): PrivateKey | 'encrypted' | undefined {
 	const block = pemBlocks(text).find(({ label }) => /^(RSA |EC |ENCRYPTED )?PRIVATE KEY$/.test(label));
 	if (!block) return undefined;
@@ -113,17 +113,20 @@ export function isKeyOf({ publicKey }: PrivateKey, certificate: Certificate): bo
 	return keyIdOf(publicKey) === certificate.keyId;
 }
 
-/** 16 hexadecimal digits that stand for a key. */
+/** Returns a fingerprint of the key, as 16 hexadecimal digits. */
 export function keyIdOf({ bits }: PublicKey): string {
 	return sha256Hex(hexOf(bits)).slice(0, 16);
 }
 
-/** Our signatures aren't mathematics. They have this in them, which names the key and tells them from real ones. */
+/**
+ * Returns the marker that simulated signatures contain instead of real cryptography. It identifies the signing key, and
+ * distinguishes simulated signatures from real ones.
+ */
 export function markOf(keyId: string): string {
 	return keyId + sha256Hex(keyId).slice(0, 16);
 }
 
-/** @throws DerError */
+/** Parses the fields of a DER-encoded certificate. @throws DerError */
 export function fieldsOf(bytes: Bytes): CertificateFields {
 	const [signed, algorithm, signature] = membersOf(elementsOf(bytes)[0]);
 	const fields = membersOf(signed);
@@ -145,7 +148,7 @@ export function fieldsOf(bytes: Bytes): CertificateFields {
 	};
 }
 
-/** @throws DerError */
+/** Parses a distinguished name. @throws DerError */
 export function nameOf(element: Element | undefined): Name {
 	return membersOf(element)
 		.flatMap((set) => membersOf(set, TAG.set))
@@ -155,13 +158,13 @@ export function nameOf(element: Element | undefined): Name {
 		});
 }
 
-/** @throws DerError */
+/** Parses a SubjectPublicKeyInfo structure. @throws DerError */
 export function publicKeyOf(element: Element | undefined): PublicKey {
 	const [algorithm, bits] = membersOf(element);
 	return { ...algorithmOf(algorithm), bits: contentOf(bits, TAG.bits).slice(1) };
 }
 
-/** @throws DerError */
+/** Parses a list of X.509 extensions. @throws DerError */
 export function extensionsOf(list: Element | undefined): Extension[] {
 	return membersOf(list).map((extension) => {
 		const parts = membersOf(extension);
@@ -169,7 +172,7 @@ export function extensionsOf(list: Element | undefined): Extension[] {
 	});
 }
 
-/** @throws DerError */
+/** Parses a DER-encoded certificate into the form used in simulated TLS handshakes. @throws DerError */
 export function certificateOf(bytes: Bytes): Certificate {
 	const { subject, issuer, from, until, publicKey, extensions, signature, version } = fieldsOf(bytes);
 	const members = (oid: string): Element[] => {

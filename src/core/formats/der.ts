@@ -1,6 +1,6 @@
 import { bytesFromBase64, bytesToBase64 } from './base64.ts';
 
-/** ASN.1's binary encoding (X.690), and PEM around it (RFC 7468): as much as certificates and keys need. */
+/** The subset of ASN.1 DER (X.690) and PEM (RFC 7468) that certificates and keys need. */
 export const TAG = {
 	boolean: 0x01,
 	integer: 0x02,
@@ -15,7 +15,7 @@ export const TAG = {
 	time: 0x18,
 	sequence: 0x30,
 	set: 0x31,
-	/** Plus the number of a field that has fields of its own. */
+	/** The base tag of context-specific constructed fields. Add the field number to it. */
 	field: 0xa0
 } as const;
 
@@ -24,7 +24,7 @@ export type Bytes = readonly number[];
 export interface Element {
 	tag: number;
 	content: Bytes;
-	/** With its tag and length. */
+	/** The complete encoding, including the tag and length. */
 	whole: Bytes;
 }
 
@@ -32,7 +32,7 @@ export class DerError extends Error {
 	override name = 'DerError';
 }
 
-/** The elements that follow each other in these bytes. @throws DerError */
+/** Parses a series of consecutive DER elements. @throws DerError */
 export function elementsOf(bytes: Bytes): Element[] {
 	const elements: Element[] = [];
 	for (let at = 0; at < bytes.length;) {
@@ -46,18 +46,21 @@ export function elementsOf(bytes: Bytes): Element[] {
 	return elements;
 }
 
-/** @throws DerError if it's missing or of another type */
+/**
+ * Returns an element's content.
+ * @throws DerError if the element is missing or has a different tag
+ */
 export function contentOf(element: Element | undefined, tag: number): Bytes {
 	if (element?.tag !== tag) throw new DerError();
 	return element.content;
 }
 
-/** The members of a sequence, or of what `tag` says. @throws DerError */
+/** Parses the children of a constructed element, which is a SEQUENCE by default. @throws DerError */
 export function membersOf(element: Element | undefined, tag: number = TAG.sequence): Element[] {
 	return elementsOf(contentOf(element, tag));
 }
 
-/** undefined if `read` finds that its input is damaged. */
+/** Returns the result of `read`, or undefined if it throws a DerError. */
 export function unlessDamaged<T>(read: () => T): T | undefined {
 	try {
 		return read();
@@ -71,7 +74,7 @@ export function numberOf(bytes: Bytes): number {
 	return bytes.reduce((sum, byte) => sum * 256 + byte, 0);
 }
 
-/** '2.5.4.3' @throws DerError */
+/** Decodes an OID into dotted form, such as '2.5.4.3'. @throws DerError */
 export function oidOf(element: Element | undefined): string {
 	const [first = 0, ...rest] = contentOf(element, TAG.oid);
 	const numbers = [Math.floor(first / 40), first % 40];
@@ -111,14 +114,14 @@ export function bytesOfHex(hex: string): number[] {
 }
 
 interface PemBlock {
-	/** 'CERTIFICATE' */
+	/** The label in the BEGIN line, such as 'CERTIFICATE'. */
 	label: string;
 	bytes: Bytes;
-	/** It has the headers of an old kind of encryption. */
+	/** True if the block has the `Proc-Type` header of legacy PEM encryption. */
 	isEncrypted: boolean;
 }
 
-/** Whatever is between the blocks is passed over, as real programs do. */
+/** Parses the blocks of a PEM file. Text between the blocks is ignored. */
 export function pemBlocks(text: string): PemBlock[] {
 	const blocks: PemBlock[] = [];
 	let label: string | undefined;

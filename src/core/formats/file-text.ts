@@ -1,6 +1,6 @@
 import { textOf } from '../sim/utf8.ts';
 
-/** The file isn't text, or it's in an old encoding such as Windows-1252 or GBK, which we can't tell apart. */
+/** Thrown for binary files, and for legacy encodings such as Windows-1252 or GBK, which we can't detect reliably. */
 export class EncodingError extends Error {
 	override name = 'EncodingError';
 	constructor(readonly line: number) {
@@ -9,8 +9,7 @@ export class EncodingError extends Error {
 }
 
 /**
- * Reads the text of a file that a person saved: UTF-8 or UTF-16, with or without a byte order mark. Lines end with \n,
- * whatever the editor wrote.
+ * Decodes a UTF-8 or UTF-16 text file. Strips any byte order mark, and normalizes line endings to \n.
  * @throws EncodingError
  */
 export function fileText(bytes: Uint8Array): string {
@@ -22,18 +21,18 @@ export function fileText(bytes: Uint8Array): string {
 	return lines;
 }
 
-/** With its byte order mark and its own line ends. */
+/** Decodes a UTF-8 or UTF-16 text file, preserving its byte order mark and line endings. */
 export function exactText(bytes: Uint8Array): string {
 	const upper = upperByteOf(bytes);
 	return upper === undefined ? textOf(bytes) : fromUtf16(bytes, upper);
 }
 
-/** 0 for big-endian UTF-16, 1 for little-endian, and undefined for UTF-8. */
+/** Detects the encoding. Returns 0 for big-endian UTF-16, 1 for little-endian UTF-16, and undefined for UTF-8. */
 export const upperByteOf = (bytes: Uint8Array): 0 | 1 | undefined => ([0, 1] as const).find((at) => isUtf16(bytes, at));
 
 /**
- * Whether the text is UTF-16, and each character has its upper byte at `upper` (0 or 1). Without a mark, the first
- * character tells: all our files begin with an ASCII character, as YAML's do (YAML 1.2, section 5.2).
+ * Returns true if the bytes are UTF-16 with the high byte at offset `upper`. If there is no byte order mark, this
+ * assumes that the first character is ASCII, as YAML does (YAML 1.2, section 5.2).
  */
 function isUtf16(bytes: Uint8Array, upper: 0 | 1): boolean {
 	const high = bytes[upper];

@@ -1,36 +1,39 @@
-/** What a program takes, in the manner of getopt(3): 'n:qi?' = -n with a value, -q without, -i with one only if attached. */
+/**
+ * The options that a program accepts. `short` uses a syntax like getopt(3): 'q' takes no value, 'n:' requires a value,
+ * and 'i?' takes an optional attached value.
+ */
 export interface OptionTable {
 	short?: string;
-	/** Long name → letter. */
+	/** Maps each long option to the letter that identifies it. */
 	long?: Readonly<Record<string, string>>;
-	/** Letters of `long` that take a value and aren't short options. */
+	/** The letters of long-only options that require a value. */
 	valued?: string;
-	/** Operands end the options (`xargs`, `env`). */
+	/** If true, option parsing stops at the first operand, as in `xargs` and `env`. */
 	stopsAtOperand?: boolean;
-	/** -5 means -n5 (`head`, `tail`). */
+	/** The option that a bare number sets. For example, 'n' makes `head -5` mean `head -n5`. */
 	numberLetter?: string;
-	/** -1 is an operand (`seq`). */
+	/** If true, negative numbers such as -1 are operands, as in `seq`. */
 	takesNegativeNumbers?: boolean;
-	/** Whether this may be the beginning of a long name. By default, only whole names count. */
+	/** Returns true if `typed` may abbreviate a long option. By default, long options must be spelled out. */
 	abbreviates?: (typed: string) => boolean;
 }
 
 interface Mistake {
 	kind: 'unknown' | 'needs value' | 'takes no value';
-	/** '-x' or '--name'. An unknown long option is as it was typed, with its value. */
+	/** The invalid option, such as '-x' or '--name'. Unknown long options include any '=value' suffix. */
 	option: string;
-	/** The argument that it's a part of. */
+	/** The command-line argument that contains the option. */
 	word: string;
 }
 
 export class Options {
 	readonly given: { letter: string; value: string; hasEquals?: boolean }[] = [];
 	readonly operands: string[] = [];
-	/** How many options came before each operand, up to `--`. */
+	/** For each operand before `--`, the number of options that precede it. */
 	readonly givenBefore: number[] = [];
 	readonly mistakes: Mistake[] = [];
 
-	/** The first option that the table doesn't have. */
+	/** The first unknown option, if any. */
 	get unknown(): string | undefined {
 		return this.mistakes.find(({ kind }) => kind === 'unknown')?.option;
 	}
@@ -39,7 +42,7 @@ export class Options {
 		return this.given.some((option) => option.letter === letter);
 	}
 
-	/** The value given last. */
+	/** Returns the value of the option's last occurrence. */
 	value(letter: string): string | undefined {
 		return this.given.findLast((option) => option.letter === letter)?.value;
 	}
@@ -48,13 +51,16 @@ export class Options {
 		return this.given.filter((option) => option.letter === letter).map((option) => option.value);
 	}
 
-	/** Which of these letters was given last. */
+	/** Returns whichever of the option letters appears last on the command line. */
 	last(letters: string): string | undefined {
 		return this.given.findLast((option) => letters.includes(option.letter))?.letter;
 	}
 }
 
-/** Reads arguments as getopt_long(3) does. It only collects mistakes, because each program has its own words for them. */
+/**
+ * Parses arguments like getopt_long(3). Errors are collected instead of thrown, because each program words them
+ * differently.
+ */
 export function getopt(args: readonly string[], table: OptionTable): Options {
 	const options = new Options();
 	const rest = args.values();

@@ -12,12 +12,12 @@ const UNIT_NS: Readonly<Record<string, number>> = {
 	h: 3.6e12
 };
 
-/** What time.ParseDuration says of a text that is no duration. */
+/** An invalid duration. The message matches Go's time.ParseDuration. */
 export class DurationFault extends Error {
 	override name = 'DurationFault';
 }
 
-/** '1m30s' in nanoseconds. Source: Go, time.ParseDuration. @throws DurationFault `time: unknown unit "x" in duration "1x"` */
+/** Parses a duration such as '1m30s' into nanoseconds, like Go's time.ParseDuration. @throws DurationError */
 export function parseGoDuration(text: string): number {
 	const fault = (what: string): DurationFault => new DurationFault(`time: ${what}duration ${goQuote(text)}`);
 	const sign = text[0] === '-' ? -1 : 1;
@@ -36,12 +36,12 @@ export function parseGoDuration(text: string): number {
 		rest = rest.slice(unit.length);
 		total += Number(number) * ns;
 	}
-	// 64 bits: 292 years.
+	// Go stores durations as int64 nanoseconds, which overflow at about 292 years.
 	if (total >= 2 ** 63) throw fault('invalid ');
 	return sign * Math.round(total);
 }
 
-/** time.Duration.String(): '1m30s', '1.5s', '300ms'. */
+/** Formats nanoseconds like Go's time.Duration.String(), for example '1m30s' or '300ms'. */
 export function formatDuration(ns: number): string {
 	if (ns === 0) return '0s';
 	if (ns < 0) return '-' + formatDuration(-ns);

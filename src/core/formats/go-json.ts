@@ -1,4 +1,7 @@
-/** JSON as Go's encoder writes it. `escapeHtml`: <, > and & become escapes (json.Marshal does, most of Docker does not). */
+/**
+ * Serializes a value like Go's JSON encoder.
+ * @param escapeHtml true to escape <, > and &, as json.Marshal does. Most of Docker turns this off.
+ */
 export function goJson(value: unknown, escapeHtml = false, indent?: string): string {
 	const text = JSON.stringify(value ?? null, undefined, indent) ?? 'null';
 	const safe = text.replace(/[\u2028\u2029]/g, (char) => '\\u' + char.charCodeAt(0).toString(16));

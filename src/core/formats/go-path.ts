@@ -1,8 +1,8 @@
 import { regexIfValid, type Regex } from './regex/regex.ts';
 
 /**
- * A pattern as Go's path.Match has it; undefined for one that is malformed.
- * @param hasDoubleStar `**` stands for any number of directories, as in .dockerignore
+ * Compiles a glob in the syntax of Go's path.Match. Returns undefined if it is malformed.
+ * @param hasDoubleStar true if `**` matches any number of directories, as in .dockerignore
  */
 export function pathPattern(text: string, hasDoubleStar = false): Regex | undefined {
 	let source = '';

@@ -1,8 +1,8 @@
-/** Ages and sizes as Docker words them. Source: docker/go-units. */
+/** Formats durations and sizes the way Docker does. Source: docker/go-units. */
 
 /**
- * 'Less than a second', 'About a minute', '6 minutes' …
- * @param roundsHours false as in 2015, when 90 minutes were 'About an hour'; now they are '2 hours'
+ * Formats an approximate duration, such as 'About a minute' or '6 minutes'.
+ * @param roundsHours false to round hours down, as Docker did in 2015
  */
 export function humanDuration(ms: number, roundsHours = true): string {
 	const seconds = Math.trunc(ms / 1000);
@@ -21,12 +21,12 @@ export function humanDuration(ms: number, roundsHours = true): string {
 	return `${Math.trunc(ms / 3_600_000 / 24 / 365)} years`;
 }
 
-/** '16.2kB', '1.057MB': powers of 1000. */
+/** Formats a size in decimal units, such as '16.2kB'. */
 export function humanSize(bytes: number): string {
 	return scaled(bytes, 1000, ['B', 'kB', 'MB', 'GB', 'TB', 'PB']);
 }
 
-/** '2.1 GiB', '20 MiB': powers of 1024. */
+/** Formats a size in binary units, such as '2.1 GiB'. */
 export function bytesSize(bytes: number): string {
 	return scaled(bytes, 1024, [' B', ' KiB', ' MiB', ' GiB', ' TiB', ' PiB']);
 }

@@ -1,8 +1,8 @@
-/** Whether both hostname(1) and systemd accept a name. */
+/** Returns true if both hostname(1) and systemd accept the name. */
 export const isHostname = (name: string): boolean =>
 	name.length <= 64 && name.split('.').every((label) => /^(?!-)[a-z\d-]+$/i.test(label) && !label.endsWith('-'));
 
-/** The name in a file like /etc/hostname: its first line that isn't empty or a comment. */
+/** Parses a file such as /etc/hostname. Returns the first line that is neither empty nor a comment. */
 export const hostnameIn = (text: string): string => /^[ \t]*([^#\s].*)/m.exec(text)?.[1]!.trim() ?? '';
 
 /** Drops the characters that a hostname can't have, as systemd does. */

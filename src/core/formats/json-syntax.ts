@@ -1,8 +1,8 @@
 import { limitLine, LIMITS } from '../sim/limits.ts';
 
 /**
- * What Go's encoding/json says of a text that is no JSON; undefined when it is JSON.
- * Source: Go encoding/json/scanner.go (wording and places), seen with broken config files.
+ * Returns the syntax error that Go would report for this text, or undefined if it is valid JSON. Source: Go
+ * encoding/json/scanner.go.
  */
 export function jsonFault(text: string): string | undefined {
 	const first = firstJson(text);
@@ -10,8 +10,8 @@ export function jsonFault(text: string): string | undefined {
 }
 
 /**
- * The first value of a text, as json.Decoder reads it: what follows is not looked at.
- * @returns `end` of the value, and what would be said `after` it by who takes a whole text only
+ * Scans the first JSON value in the text, like Go's json.Decoder. In the result, `end` is the offset after the value,
+ * `fault` is its syntax error if any, and `after` is the error for any trailing text.
  */
 export function firstJson(text: string): { fault?: string; end: number; after?: string } {
 	let at = 0;
@@ -149,7 +149,7 @@ function isDigit(char: string | undefined): boolean {
 	return char !== undefined && char >= '0' && char <= '9';
 }
 
-/** Go's own limit on nesting. */
+/** The maximum nesting depth in Go's encoding/json. */
 const GO_DEPTH_MAX = 10_000;
 
 function depthFault(text: string): string {

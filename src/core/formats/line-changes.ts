@@ -1,13 +1,16 @@
 import { needMemory } from '../sim/limits.ts';
 import { work, type Process } from '../sim/process.ts';
 
-/** Lines of the first file that give way to lines of the second, counted from 0 and without the ends. */
+/**
+ * A diff hunk: the lines `from` in the old file are replaced by the lines `to` in the new file. Ranges are zero-based
+ * and exclude their end.
+ */
 export interface Change {
 	from: [start: number, end: number];
 	to: [start: number, end: number];
 }
 
-/** By the longest common subsequence of what's between the equal beginnings and ends. */
+/** Computes a line diff. Skips the common prefix and suffix, and finds the longest common subsequence of the rest. */
 export function* changesBetween(a: readonly string[], b: readonly string[]): Process<Change[]> {
 	let start = 0;
 	while (start < a.length && a[start] === b[start]) start++;

@@ -4,14 +4,21 @@ import { bytesToBase64 } from './base64.ts';
 import { spend } from '../sim/process.ts';
 import { bytesOf } from '../sim/utf8.ts';
 
-/** The hashes of htpasswd files. Only late parts import this, because of its libraries. */
+/**
+ * Password hashes for htpasswd files. Import this only from lazy modules, to keep its libraries out of the main bundle.
+ */
 export const SALT_LETTERS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
-/** Each step doubles bcrypt's work, which is real work for the learner's computer. */
+/**
+ * The highest supported bcrypt cost. The hash really runs on the user's computer, and each increment doubles the time.
+ */
 export const BCRYPT_COST_MAX = 12;
-/** The order in which the bytes of the last digest are written, in groups. */
+/** The order in which MD5 crypt encodes the bytes of the final digest. */
 const ORDER = [[0, 6, 12], [1, 7, 13], [2, 8, 14], [3, 9, 15], [4, 10, 5], [11]];
 
-/** Poul-Henning Kamp's MD5 crypt. @param kind 'apr1' is Apache's variant */
+/**
+ * Hashes a password with Poul-Henning Kamp's MD5 crypt.
+ * @param kind 'apr1' for Apache's variant, or '1' for the original
+ */
 export function md5Crypt(password: string, givenSalt: string, kind: 'apr1' | '1' = 'apr1'): string {
 	const digest = (...parts: number[][]): number[] => [...md5(Uint8Array.from(parts.flat()))];
 	const key = bytesOf(password).slice(0, 256);
@@ -32,7 +39,7 @@ export function md5Crypt(password: string, givenSalt: string, kind: 'apr1' | '1'
 	return `$${kind}$${saltText}$${letters.join('')}`;
 }
 
-/** @param salt 22 of SALT_LETTERS */
+/** Hashes a password with bcrypt. `salt` must be 22 characters from SALT_LETTERS. */
 export function bcrypt(password: string, salt: string, cost: number): string {
 	spend(100 << cost);
 	return hashSync(password, `$2y$${String(cost).padStart(2, '0')}$${salt}`);
@@ -42,7 +49,7 @@ export function shaHash(password: string): string {
 	return `{SHA}${bytesToBase64([...sha1(Uint8Array.from(bytesOf(password)))])}`;
 }
 
-/** @returns undefined if the hash is of a kind that we can't check, or of none */
+/** Checks a password against a hash. Returns undefined if the hash format is invalid or unsupported. */
 export function matchesHash(password: string, hash: string): boolean | undefined {
 	const [, kind, salt = ''] = hash.split('$');
 	if (hash.startsWith('$') && (kind === 'apr1' || kind === '1')) return md5Crypt(password, salt, kind) === hash;

@@ -8,23 +8,23 @@ import { parseHeader, type Header } from './message.ts';
 
 export interface HttpQuestion {
 	method: string;
-	/** '/index.html?x=1' */
+	/** The path and query, such as '/index.html?x=1'. */
 	target: string;
-	/** With Host. Content-Length is added for a body. */
+	/** The request headers, which must include Host. Content-Length is added automatically. */
 	headers: readonly Header[];
 	body?: string;
-	/** 'HTTP/1.1' unless given. */
+	/** The HTTP version. Defaults to 'HTTP/1.1'. */
 	version?: string;
 }
 
 export interface HttpAnswer {
 	status: number;
-	/** As they came. */
+	/** The response headers, in their original order and case. */
 	headers: readonly Header[];
 	body: string;
 }
 
-/** Connects to a name or an address, as a program does that takes the first address it's given. @throws NetError */
+/** Resolves `host` and opens a TCP connection to its first address. @throws NetError */
 export function* dial(
 	{ net, hostname }: Pick<MachineFace, 'net' | 'hostname'>,
 	host: string,
@@ -37,8 +37,9 @@ export function* dial(
 }
 
 /**
- * One request and its whole response. The connection stays open.
- * @returns instead of a response: nothing came, no HTTP came, or the body ended early
+ * Sends one request and reads the whole response, leaving the connection open.
+ * @returns the response, or 'empty' if nothing arrived, 'garbage' if the data wasn't HTTP, or 'short' if the body was
+ * truncated
  * @throws NetError
  */
 export function* askHttp(

@@ -7,59 +7,65 @@ import { memoized } from '../../sim/memo.ts';
 
 export type Header = readonly [name: string, value: string];
 
-/** What comes before the body of a request or a response. */
+/** The start line and headers of an HTTP request or response. */
 export interface Head {
 	first: string;
-	/** The header lines as they came. */
+	/** The raw header lines. */
 	lines: readonly string[];
 	headers: readonly Header[];
 }
 
-/** A longer head ends the connection. It's the limit of Go's servers; others have lower ones. */
+/** Maximum length of the start line and headers. Longer input ends the connection. This matches Go's HTTP server. */
 const HEAD_MAX = 1 << 20;
 const HEAD_END = /\r?\n\r?\n/;
 export const LAST_CHUNK = '0\r\n\r\n';
 
 type OnText = (text: string) => Process<void> | undefined;
-/** undefined if a body is complete. Otherwise the bytes that are known to be missing, which can be 0 between chunks. */
+/**
+ * The number of bytes known to be missing from a truncated body, or undefined if the body is complete. It is 0 if the
+ * body was cut off between chunks.
+ */
 type Missing = number | undefined;
 
 /** Reads HTTP/1.1 messages from a connection (RFC 9112). Scripts often leave out carriage returns, so they're optional. */
 export class MessageReader {
-	/** The other side has closed the connection. */
+	/** True once the peer has closed the connection. */
 	isAtEnd = false;
 	private buffer = '';
 
 	constructor(private readonly source: { read(): Process<string | undefined> }) {}
 
-	/** The next characters, without taking them. There are fewer if the connection ends first. */
+	/** Returns the next `count` characters without consuming them, or fewer if the connection closes first. */
 	*peek(count: number): Process<string> {
 		while (this.buffer.length < count && (yield* this.more()));
 		return this.buffer.slice(0, count);
 	}
 
-	/** @returns undefined if the connection ends first, or the head is too long */
+	/** Reads the start line and headers. Returns undefined if they are too long or the connection closes first. */
 	head(): Process<Head | undefined> {
 		return this.upTo(HEAD_END, parseHead);
 	}
 
-	/** Hands over a body as it arrives. Without a length or chunks, a request has none, and a response's ends with the connection. */
+	/**
+	 * Passes the body to `onText` as it arrives. Without Content-Length or chunked encoding, a request body is empty, and
+	 * a response body lasts until the connection closes.
+	 */
 	streamBody(headers: readonly Header[], kind: 'request' | 'response', onText: OnText): Process<Missing> {
 		if (isChunked(headers)) return this.streamChunks(onText);
 		return this.take(lengthOf(headers) ?? (kind === 'request' ? 0 : Infinity), onText);
 	}
 
-	/** The same, all at once. */
+	/** Reads the whole body into a string. */
 	*body(headers: readonly Header[], kind: 'request' | 'response'): Process<{ text: string; isWhole: boolean }> {
 		let text = '';
 		const missing = yield* this.streamBody(headers, kind, (part) => {
 			text = grown(text, part);
 		});
-		// A chunk can end in the middle of a character.
+		// Rejoin multi-byte characters that were split across chunks.
 		return { text: isChunked(headers) ? joinBytes(text) : text, isWhole: missing === undefined };
 	}
 
-	/** The next chunk of a chunked body; undefined at its end. */
+	/** Reads the next chunk of a chunked body. Returns undefined at the end of the body. */
 	*chunk(): Process<string | undefined> {
 		let text = '';
 		yield* this.streamChunk((part) => {
@@ -68,7 +74,7 @@ export class MessageReader {
 		return text || undefined;
 	}
 
-	/** Whatever comes next; undefined at the end. */
+	/** Returns the buffered text, waiting for data if there is none. Returns undefined once the connection is closed. */
 	*some(): Process<string | undefined> {
 		if (this.buffer === '') yield* this.more();
 		const text = this.buffer;
@@ -97,7 +103,7 @@ export class MessageReader {
 			if (this.buffer === '' && (yield* this.peek(1)) === '') return left === Infinity ? undefined : left;
 			const part = takeBytes(this.buffer, left);
 			if (part === '') {
-				// Only some bytes of the next character belong to it.
+				// The byte count ends inside the next character, so split that character into bytes.
 				this.buffer = this.buffer.replace(/^./su, splitBytes);
 				continue;
 			}
@@ -130,7 +136,7 @@ export class MessageReader {
 	}
 }
 
-// Requests and responses take turns, and each is mostly like the last of its kind.
+// Cache requests and responses separately. They alternate, and each usually repeats the previous message of its kind.
 const requestHead = memoized(splitHead);
 const responseHead = memoized(splitHead);
 const parseHead = (text: string): Head => (text.startsWith('HTTP/') ? responseHead : requestHead)(text);
@@ -146,7 +152,7 @@ export function parseHeader(line: string): Header {
 	return colon < 0 ? [line, ''] : [line.slice(0, colon), line.slice(colon + 1).trim()];
 }
 
-/** @param name in lower case */
+/** Returns the value of the first header called `name`, which must be lowercase. */
 export function headerOf(headers: readonly Header[], name: string): string | undefined {
 	for (const header of headers)
 		if (header[0].length === name.length && header[0].toLowerCase() === name) return header[1];
@@ -157,7 +163,7 @@ export function isChunked(headers: readonly Header[]): boolean {
 	return headerOf(headers, 'transfer-encoding')?.toLowerCase().includes('chunked') ?? false;
 }
 
-/** The bytes of a body, if its headers announce them. */
+/** Returns the Content-Length, or undefined if it is missing or invalid, or if the body is chunked. */
 export function lengthOf(headers: readonly Header[]): number | undefined {
 	const length = headerOf(headers, 'content-length');
 	return length !== undefined && /^\d+$/.test(length) && !isChunked(headers) ? Number(length) : undefined;
@@ -167,7 +173,7 @@ export function chunkOf(text: string): string {
 	return `${byteLength(text).toString(16)}\r\n${text}\r\n`;
 }
 
-/** A whole body in chunked encoding. */
+/** Encodes a complete body with chunked transfer encoding. */
 export function chunkedBody(text: string): string {
 	return (text && chunkOf(text)) + LAST_CHUNK;
 }

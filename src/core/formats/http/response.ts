@@ -4,24 +4,27 @@ import { memoized } from '../../sim/memo.ts';
 
 export interface HttpResponse {
 	status: number;
-	/** Status line and headers as they came. */
+	/** The raw status line and header lines. */
 	lines: string[];
-	/** The lines that have a name. */
+	/** The parsed headers. Lines without a header name are omitted. */
 	headers: readonly Header[];
-	/** Bytes of the body as announced; undefined when unknown. */
+	/** The Content-Length in bytes, or undefined if it is unknown. */
 	length: number | undefined;
 	location: string | undefined;
 	contentType: string | undefined;
-	/** Nothing came; no HTTP came; the body ended early. */
+	/**
+	 * Set on failure: 'empty' if nothing arrived, 'garbage' if the data wasn't HTTP, or 'short' if the body was
+	 * truncated.
+	 */
 	problem?: 'empty' | 'garbage' | 'short';
-	/** Bytes that did not come. */
+	/** The number of bytes missing from a truncated body. */
 	missing?: number;
 }
 
 interface Reading {
-	/** The next piece from the wire; undefined at its end. */
+	/** Reads more data from the connection. Returns undefined once it is closed. */
 	read: () => Process<string | undefined>;
-	/** False for HEAD. */
+	/** False if the response has no body because the request method was HEAD. */
 	hasBody: boolean;
 	onHead?: (head: HttpResponse) => Process<void>;
 	onBody: (text: string, head: HttpResponse) => Process<void> | undefined;
@@ -29,7 +32,10 @@ interface Reading {
 
 const statusIn = memoized((line: string): number => Number(/^HTTP\/\d(?:\.\d)? (\d{3})/.exec(line)?.[1] ?? 0));
 
-/** Reads one HTTP/1.1 response: a body of known length, in chunks, or until the connection ends (RFC 9112, 6.3). */
+/**
+ * Reads one HTTP/1.1 response. The body is delimited by Content-Length, chunked encoding or the end of the connection
+ * (RFC 9112, 6.3).
+ */
 export function* readResponse({ read, hasBody, onHead, onBody }: Reading): Process<HttpResponse> {
 	const reader = new MessageReader({ read });
 	for (;;) {

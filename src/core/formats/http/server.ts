@@ -7,12 +7,12 @@ import { memoized } from '../../sim/memo.ts';
 
 export interface HttpRequest {
 	method: string;
-	/** As sent: '/index.html?x=1' */
+	/** The raw path and query, such as '/index.html?x=1'. */
 	target: string;
 	version: string;
-	/** Names in lower case. */
+	/** The headers, keyed by lowercase name. */
 	headers: ReadonlyMap<string, string>;
-	/** Header lines as they came. */
+	/** The raw header lines. */
 	headerLines: readonly string[];
 	body: string;
 }
@@ -21,9 +21,9 @@ export interface HttpResponse {
 	status: number;
 	headers: readonly (readonly [name: string, value: string])[];
 	body: string;
-	/** The words after the status, if they aren't the usual ones. */
+	/** Overrides the standard reason phrase in the status line. */
 	reason?: string;
-	/** The connection is closed instead. The response only goes to the log. */
+	/** If true, the server logs the response, but closes the connection instead of sending it. */
 	isDropped?: boolean;
 }
 
@@ -64,9 +64,9 @@ export function reason(status: number): string {
 }
 
 /**
- * Serves one connection: HTTP/1.1 with keep-alive, as text. Ends when the client closes.
- * @param respond may take its time, as a process
- * @param log called after each answer: the access log
+ * Serves HTTP/1.1 requests on one keep-alive connection until it closes.
+ * @param respond returns the response, or a process that produces it
+ * @param log writes the access log after each response
  */
 export function* serveHttp(
 	connection: Connection,
@@ -95,7 +95,9 @@ type RequestHead = Omit<HttpRequest, 'headerLines' | 'body'> & { hasBody: boolea
 
 const requests = new WeakMap<Head, RequestHead>();
 
-/** Visitors and health checks send the same head again and again. */
+/**
+ * Parses a request head. The result is cached, because simulated visitors and health checks repeat the same request.
+ */
 function requestIn(head: Head): RequestHead {
 	let request = requests.get(head);
 	if (!request) {
@@ -111,7 +113,7 @@ function requestIn(head: Head): RequestHead {
 function responseText(response: HttpResponse, method: string, isLast: boolean): string {
 	const { status, headers, body } = response;
 	const isEmpty = status === 204 || status === 304;
-	// A proxy passes on the length that it was told for HEAD.
+	// Keep an existing Content-Length, because a proxy forwards the upstream's value for HEAD requests.
 	const hasLength = isEmpty || headerOf(headers, 'content-length') !== undefined;
 	let head = `HTTP/1.1 ${status} ${response.reason ?? reason(status)}\r\n`;
 	for (const [name, value] of headers) head += `${name}: ${value}\r\n`;
@@ -120,13 +122,13 @@ function responseText(response: HttpResponse, method: string, isLast: boolean): 
 	return `${head}\r\n${method === 'HEAD' || isEmpty ? '' : body}`;
 }
 
-/** '/a?b=1' → ['/a', 'b=1'] */
+/** Splits a request target such as '/a?b=1' into its path and query. */
 export function splitTarget(target: string): [path: string, query: string] {
 	const at = target.indexOf('?');
 	return at < 0 ? [target, ''] : [target.slice(0, at), target.slice(at + 1)];
 }
 
-/** 'x-real-ip' → 'X-Real-Ip', as Go writes the names of headers. */
+/** Capitalizes a header name the way Go does: 'x-real-ip' becomes 'X-Real-Ip'. */
 export function canonicalHeader(name: string): string {
 	return name.toLowerCase().replace(/(^|-)[a-z]/g, (start) => start.toUpperCase());
 }
@@ -142,19 +144,19 @@ function timeOfDay(ms: number): string {
 	return `${twoDigits(Math.floor(seconds / 3600))}:${twoDigits(Math.floor(seconds / 60) % 60)}:${twoDigits(seconds % 60)}`;
 }
 
-/** By days since 1970. */
+/** Formats a date, given in days since 1970, for HTTP headers and for access logs. */
 const datesOf = memoized((days: number): { http: string; log: string } => {
 	const at = new Date(days * DAY_MS);
 	const parts = [twoDigits(at.getUTCDate()), SHORT_MONTHS[at.getUTCMonth()], at.getUTCFullYear()];
 	return { http: `${SHORT_WEEKDAYS[at.getUTCDay()]}, ${parts.join(' ')}`, log: parts.join('/') };
 });
 
-/** 'Mon, 16 Jun 2025 09:00:00 GMT' (RFC 9110, 5.6.7) */
+/** Formats an HTTP date, such as 'Mon, 16 Jun 2025 09:00:00 GMT' (RFC 9110, 5.6.7). */
 export function httpDate(ms: number): string {
 	return `${datesOf(Math.floor(ms / DAY_MS)).http} ${timeOfDay(ms)} GMT`;
 }
 
-/** '16/Jun/2025:09:00:00 +0000': the time of the common log format. */
+/** Formats a time in the Common Log Format, such as '16/Jun/2025:09:00:00 +0000'. */
 export function logDate(ms: number): string {
 	return `${datesOf(Math.floor(ms / DAY_MS)).log}:${timeOfDay(ms)} +0000`;
 }

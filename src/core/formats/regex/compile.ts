@@ -1,14 +1,19 @@
 import { LimitError, LIMITS, nest } from '../../sim/limits.ts';
 
 export type Instruction =
-	/** One character, or a place such as `^`. The host's engine tests it, and `ascii` remembers its answers. */
+	/**
+	 * Matches one character or an anchor such as `^`, using a native RegExp. `ascii` caches the results for ASCII
+	 * characters.
+	 */
 	| { op: 'test'; regex: RegExp; ascii: Int8Array | undefined }
-	/** Go on with `first`, and with `second` if that fails. Jumps are relative, so that code can be repeated. */
+	/**
+	 * Jumps by `first`, and backtracks to `second` on failure. Offsets are relative, so that instructions can be copied.
+	 */
 	| { op: 'split'; first: number; second: number }
 	| { op: 'jump'; by: number }
-	/** Remembers the position: for a group, or for `moved`. */
+	/** Saves the current position in a slot, for a capture group or a later `moved` check. */
 	| { op: 'save'; slot: number }
-	/** Fails if a round of a loop has matched nothing. */
+	/** Fails if a loop iteration consumed no input. */
 	| { op: 'moved'; slot: number }
 	| { op: 'reference'; group: number }
 	| { op: 'look'; code: Code; isBehind: boolean; isNegated: boolean };
@@ -17,7 +22,10 @@ export type Code = readonly Instruction[];
 
 export interface Compiled {
 	readonly code: Code;
-	/** Two for the match and for each group, then those of loops. */
+	/**
+	 * The number of position slots: two for the whole match, two per capture group, and one per loop that can match empty
+	 * text.
+	 */
 	readonly slots: number;
 	readonly hasReferences: boolean;
 }
@@ -34,7 +42,10 @@ const BRACKET = String.raw`\[(?:\\[^]|[^\]\\])*\]`;
 const ATOM = new RegExp(`${ESCAPE}|${BRACKET}|[^]`, 'y');
 const UNICODE_ATOM = new RegExp(String.raw`\\[pPu]\{[^}]*\}|${ESCAPE}|${BRACKET}|[^]`, 'yu');
 
-/** Refuses a pattern whose groups are nested too deeply, before the host's parser sees it. @returns the names of its groups, '' for none */
+/**
+ * Returns the names of a pattern's capture groups, with '' for unnamed groups.
+ * @throws LimitError if groups are nested too deeply to pass to the native RegExp parser
+ */
 export function groupsOf(source: string): string[] {
 	const names: string[] = [];
 	let depth = 0;
@@ -47,7 +58,9 @@ export function groupsOf(source: string): string[] {
 	return names;
 }
 
-/** Turns a valid pattern in JavaScript's syntax into instructions. It also knows Perl's `\K`. @throws LimitError */
+/**
+ * Compiles a valid JavaScript regular expression into instructions. Perl's `\K` is also supported. @throws LimitError
+ */
 export function compile(source: string, flags: string, groups: readonly string[]): Compiled {
 	let at = 0;
 	let opened = 0;
