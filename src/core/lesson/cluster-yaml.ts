@@ -11,7 +11,7 @@ import {
 import { SYSTEM_NAMES } from '../world/systems.ts';
 import { unknownKey } from './lesson-error.ts';
 
-/** What to write for a machine's key, by key. */
+/** Describes the valid values of each machine setting, for error messages. */
 const EXPECTED: Readonly<Record<string, string>> = {
 	tcp: 'a port number, such as 2375',
 	labels: 'a list of texts, such as [storage=ssd]',
@@ -31,8 +31,8 @@ const EXPECTED: Readonly<Record<string, string>> = {
 export const CLUSTER_KEYS = ['managers', 'workers', 'machines', 'seed', 'network', 'formed', 'classic'] as const;
 
 /**
- * Reads the machines of a lesson. `{managers: 3, workers: 2}` gives mgr1… and wrk1…; `{machines: {pi6: 24, pi1: 19}}` names
- * them, with the last part of each address.
+ * Parses a lesson's `cluster` setting. `{managers: 3, workers: 2}` creates machines named mgr1, wrk1 and so on.
+ * `{machines: {pi6: 24}}` gives each machine's name and the last octet of its address.
  */
 export function clusterShape(yaml: Record<string, unknown>, fail: (problem: string) => never): ClusterShape {
 	const network = typeof yaml['network'] === 'string' ? yaml['network'] : DEFAULT_NETWORK;

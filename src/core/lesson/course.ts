@@ -5,16 +5,16 @@ import { LessonError, unknownKey } from './lesson-error.ts';
 import type { LessonDefaults } from './parse.ts';
 import { readYaml } from './read-yaml.ts';
 
-/** A part of the route through a course. The chapters that name it belong to it. */
+/** A group of chapters in a course. */
 export interface Stage {
 	id: string;
 	title: Record<Language, string>;
 	summary?: Record<Language, string>;
-	/** Learners aren't led there from the rest of the course. */
+	/** True if the stage isn't part of the course's recommended path. */
 	optional: boolean;
 }
 
-/** What a chapter is based on. */
+/** Credits the source that a chapter is based on. */
 export interface Credit {
 	title: Record<Language, string>;
 	url?: string;
@@ -23,7 +23,7 @@ export interface Credit {
 export interface Chapter {
 	id: string;
 	title: Record<Language, string>;
-	/** What one learns in it, for the start page. */
+	/** A short description of the chapter, shown on the start page. */
 	summary?: Record<Language, string>;
 	stage?: Stage;
 	source?: Credit;
@@ -32,10 +32,10 @@ export interface Chapter {
 
 export interface Course {
 	chapters: Chapter[];
-	/** By lesson ID: the settings that the lesson inherits from its chapter. */
+	/** The settings that each lesson inherits from its chapter, by lesson ID. */
 	defaults: Map<string, LessonDefaults>;
 	glossary: Glossary;
-	/** By lesson ID: the incidents that learners can solve after it, the most fitting one first. */
+	/** The incidents to suggest after each lesson, by lesson ID. The most relevant incident comes first. */
 	incidents?: Map<string, string[]>;
 }
 
@@ -44,10 +44,13 @@ const STAGE_KEYS = ['title', 'summary', 'optional'];
 const SOURCE_KEYS = ['title', 'url'];
 
 type Fields = Record<string, unknown>;
-/** Reports a mistake at the first line that has this key, and this value if one is given. */
+/** Throws an error that points at the first line with the given key and, optionally, value. */
 type Fail = (problem: string, key: string, value?: string) => never;
 
-/** Reads course.yaml: the chapters in order, with their stages and the settings that their lessons inherit. @throws LessonError */
+/**
+ * Parses course.yaml, which lists the chapters, their stages and their lessons' default settings.
+ * @throws LessonError if the file is invalid
+ */
 export function parseCourse(text: string, file: string): Course {
 	const yaml = readYaml(text, (line, problem) => {
 		throw new LessonError(file, line, problem);

@@ -1,4 +1,4 @@
-// `define` in a lesson's settings names parts of expressions. They're written out while the lesson is read.
+// Named expressions from a lesson's `define` setting. They're expanded like macros when the lesson is parsed.
 import { CHECK_NAMES, compileCheck } from './check-language.ts';
 import { ExpressionLimitError, TEXT } from './check-limits.ts';
 import { unknownField } from './fields.ts';
@@ -7,12 +7,12 @@ import { isMap } from './read-yaml.ts';
 
 export type Definitions = ReadonlyMap<string, { parameters: readonly string[]; expression: string }>;
 
-/** A field after a dot is one token, so that it's never taken for a name. */
+/** Tokenizes a CEL expression. `.field` is a single token, so that field names are never expanded as definitions. */
 const TOKEN = new RegExp(String.raw`${TEXT.source}|//.*|\.\s*\w+|\w+|[^]`, 'g');
 const HEAD = /^([a-zA-Z]\w*)(?:\(([a-zA-Z]\w*(?:, *[a-zA-Z]\w*)*)\))?$/;
 const EXAMPLE = 'such as `isUp: services.web.running > 0` or `isOn(node): services.web.on[node] > 0`';
 
-/** Each definition can use those above it. */
+/** Parses the `define` setting. Each definition can use the definitions above it. */
 export function readDefinitions(yaml: unknown, tell: (key: string, problem: string) => void): Definitions {
 	const definitions = new Map<string, { parameters: string[]; expression: string }>();
 	if (yaml !== undefined && !isMap(yaml)) tell('define', `\`define\` takes names with expressions, ${EXAMPLE}.`);
@@ -37,12 +37,15 @@ export function readDefinitions(yaml: unknown, tell: (key: string, problem: stri
 	return definitions;
 }
 
-/** @throws ExpressionLimitError, or an Error if a name has the wrong number of arguments */
+/**
+ * Expands all defined names in an expression.
+ * @throws ExpressionLimitError if the result is too long, or an Error if a call has the wrong number of arguments
+ */
 export function writtenOut(expression: string, definitions: Definitions): string {
 	if (definitions.size === 0) return expression;
 	const tokens = withinLimit(expression).match(TOKEN) ?? [];
 	let next = 0;
-	/** Up to the end of an argument, or else of the expression. */
+	/** Expands tokens up to the end of the current argument or, at the top level, the end of the expression. */
 	const read = (isArgument: boolean): string => {
 		let [text, depth] = ['', 0];
 		while (next < tokens.length && !(isArgument && depth === 0 && ',)'.includes(tokens[next]!))) {
@@ -71,7 +74,10 @@ const filled = (expression: string, parameters: readonly string[], valueOf: (ind
 		parameters.includes(token) ? grouped(valueOf(parameters.indexOf(token))) : token
 	);
 
-/** A path stays as it is, so that its fields can be checked, and so does a text, which may be the name of a file. */
+/**
+ * Wraps an expression in parentheses. Field paths and string literals aren't wrapped, because later passes search for
+ * field and file names.
+ */
 const grouped = (expression: string): string =>
 	/^(?:'[^']*'|"[^"]*"|(?:[\w.]|\['[^']*'\])+)$/.test(expression) ? expression : `(${expression})`;
 

@@ -1,6 +1,6 @@
 /**
- * Reports emphasis that Markdown wouldn't recognise, which would leave the asterisks on the page. That happens if it ends with
- * punctuation and the text continues without a space, as is common in Chinese (CommonMark 0.31, delimiter runs).
+ * Reports emphasis that Markdown would render as literal asterisks. This happens when the emphasis ends with
+ * punctuation and no space follows, which is common in Chinese. Source: CommonMark 0.31, delimiter runs.
  */
 export function checkEmphasis(body: string, firstLine: number, tell: (line: number, problem: string) => void): void {
 	body

@@ -7,7 +7,7 @@ import { programFacts, type ProgramFacts } from './programs.ts';
 import { CLUSTER, isUp, type ClusterFacts, type ServiceFacts } from './snapshot.ts';
 
 const PROGRAMS_KEPT = 1000;
-/** Frequent events that change nothing in `ClusterFacts`. */
+/** Frequent event types that don't affect `ClusterFacts`, and so don't invalidate the cache. */
 const PASSING: ReadonlySet<SeenEvent['type']> = new Set([
 	'net.send',
 	'net.recv',
@@ -20,30 +20,35 @@ const PASSING: ReadonlySet<SeenEvent['type']> = new Set([
 ]);
 
 /**
- * What the learner has done in a step. What happened before the step began, or in another step, is no evidence for its
- * goals. If learners go back to an earlier step and return, they keep what they've done.
+ * Tracks what the learner does in each step, so that a goal only counts actions from its own step. A step's records are
+ * kept if the learner leaves it and returns.
  */
 export class Evidence {
-	/** Programs that have ended, oldest first, with the number of the first event after their start. */
+	/**
+	 * Finished programs, oldest first. `seq` is the sequence number of the first trace event after the program started.
+	 */
 	private readonly ended: { program: ProgramFacts; seq: number }[] = [];
 	/** Ports on which the program in a container listens, by the container's ID. */
 	private readonly ports = new Map<string, Set<number>>();
 	/** When Docker last started or stopped on each machine, in milliseconds. */
 	private readonly changes = new Map<string, { isUp: boolean; at: number }>();
-	/** The visits to each step, as numbers of events: from the first one on, and before the last one. */
+	/**
+	 * For each step, the ranges of trace sequence numbers during which it was active. `from` is exclusive and `to` is
+	 * inclusive.
+	 */
 	private readonly visits = new Map<number, { from: number; to: number }[]>();
 	/** The fewest running tasks of each service since a step began, by step and service. */
 	private readonly lows = new Map<number, Map<string, number>>();
-	/** By step and service: the most tasks that were running, and that were missing. */
+	/** The peak number of running tasks, and the largest drop below that peak, by step and service. */
 	private readonly gaps = new Map<string, { isUpdating: boolean; peak: number; most: number }>();
-	/** Visitors, by step and site. */
+	/** Counts of simulated visitors, by step and site. */
 	private readonly visitors = new Map<string, { served: number; failed: number }>();
 	private step = -1;
-	/** Goals are checked after every visitor, so these are kept until something can have changed them. */
+	/** Cached facts about the cluster. Caching matters because goals are checked after every simulated visitor. */
 	private knownCluster: Partial<ClusterFacts> | undefined;
 	private knownPrograms: ProgramFacts[] | undefined;
 
-	/** @param onEnd is called whenever a program has ended */
+	/** @param onEnd called whenever a program exits or a container starts listening on a port */
 	constructor(
 		private readonly sim: Sim,
 		private readonly view: ClusterView,
@@ -87,7 +92,7 @@ export class Evidence {
 		return this.sim.now;
 	}
 
-	/** The learner has turned to a step: everything from the next event on belongs to it. */
+	/** Makes `step` the current step. All later events are attributed to it. */
 	enter(step: number): void {
 		const now = this.sim.trace.count;
 		const last = this.visits.get(this.step)?.at(-1);
@@ -97,12 +102,12 @@ export class Evidence {
 		this.visits.set(step, [...(this.visits.get(step) ?? []), { from: now, to: Infinity }]);
 	}
 
-	/** Whether something happened in the learner's current step. `seq` is the number of its first event. */
+	/** Returns true if the trace event with this sequence number happened during the current step. */
 	isOfStep(seq: number): boolean {
 		return (this.visits.get(this.step) ?? []).some(({ from, to }) => seq > from && seq <= to);
 	}
 
-	/** Programs that started in this step and have ended, in the order in which they ended. */
+	/** Returns the finished programs that were started in the current step, in the order in which they exited. */
 	programs(): ProgramFacts[] {
 		return (this.knownPrograms ??= this.ended.filter(({ seq }) => this.isOfStep(seq)).map(({ program }) => program));
 	}
@@ -113,8 +118,8 @@ export class Evidence {
 	}
 
 	/**
-	 * Takes note of how many tasks of each service are running now.
-	 * @returns the fewest since the step began; 0 for a service that didn't exist all the time
+	 * Records the current number of running tasks per service.
+	 * @returns each service's minimum since the step began, which is 0 if the service didn't exist the whole time
 	 */
 	fewest(running: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
 		const isFirst = !this.lows.has(this.step);
@@ -125,7 +130,10 @@ export class Evidence {
 		return lows;
 	}
 
-	/** Takes note of how many replicas are missing now. Those that have never run, as after scaling up, don't count. */
+	/**
+	 * Updates and returns the largest number of a service's replicas that were down at once. Replicas that haven't
+	 * started yet, such as after scaling up, don't count.
+	 */
 	mostDown(name: string, { desired, running, update }: ServiceFacts): number {
 		const key = `${this.step} ${name}`;
 		const last = this.gaps.get(key) ?? { isUpdating: false, peak: 0, most: 0 };
@@ -136,7 +144,7 @@ export class Evidence {
 		return most;
 	}
 
-	/** How many visitors of a site got the page in this step, and how many didn't. */
+	/** Returns the counters of served and failed visitors for a site in the current step. */
 	visitsTo(site: string): { served: number; failed: number } {
 		const key = `${this.step} ${site}`;
 		const counts = this.visitors.get(key) ?? { served: 0, failed: 0 };
@@ -144,7 +152,7 @@ export class Evidence {
 		return counts;
 	}
 
-	/** Virtual seconds when Docker last started or stopped on a machine. */
+	/** Returns the virtual time, in seconds, at which Docker last started or stopped on the machine. */
 	since(machine: string): number {
 		return (this.changes.get(machine)?.at ?? 0) / 1000;
 	}
@@ -153,7 +161,10 @@ export class Evidence {
 		return this.ports.get(container)?.has(port) === true;
 	}
 
-	/** Health checks go on for ever, and mustn't push out what the learner has run on a machine. */
+	/**
+	 * Evicts an old program. Programs in containers go first, so that endless health checks don't push out the learner's
+	 * commands.
+	 */
 	private forgetOne(): void {
 		const inside = this.ended.findIndex(({ program }) => program.container !== '');
 		this.ended.splice(inside >= 0 && inside < PROGRAMS_KEPT / 2 ? inside : 0, 1);

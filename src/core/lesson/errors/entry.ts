@@ -18,28 +18,31 @@ export type ErrorTopic = (typeof ERROR_TOPICS)[number];
 export interface ErrorEntry {
 	id: string;
 	topic: ErrorTopic;
-	/** The wording that the example prints, followed by the others. `<name>` stands for one word, and `<…>` for several. */
+	/**
+	 * The known wordings of the error, starting with the wording that the example prints. `<name>` matches one word, and
+	 * `<…>` matches several.
+	 */
 	messages: string[];
-	/** Negative for a message that tells less than others which appear with it. */
+	/** Ranks matching entries. Negative for generic messages that usually accompany a more specific error. */
 	priority: number;
-	/** Address of a public report. */
+	/** URL of a public report of this error. */
 	source: string;
-	/** The first command to run. */
+	/** The first command to run when diagnosing the error. */
 	first: LessonCommand;
-	/** Missing if Swarmlab can't simulate the error. */
+	/** Reproduces the error. Undefined if Swarmlab can't simulate it. */
 	example?: ErrorExample;
 	text: { title: string; causes: string[]; first: string; fix: string };
 }
 
-/** A small cluster that has an error, and the way out of it. */
+/** A small cluster, with commands that reproduce an error and then fix it. */
 export interface ErrorExample {
 	start: Recording;
 	setup: Action[];
-	/** Prints the message after `setup`. */
+	/** The command that prints the error once `setup` has run. */
 	probe: LessonCommand;
 	fix: Action[];
-	/** Succeeds after `fix`. It's the probe, unless that command itself was the mistake. */
+	/** The command that must succeed after `fix`. Defaults to `probe`. */
 	retry: LessonCommand;
-	/** Text that `retry` must print, where its exit code doesn't tell. */
+	/** Text that `retry` must print. Used when the exit code alone doesn't show success. */
 	works: string;
 }

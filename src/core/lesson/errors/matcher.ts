@@ -5,25 +5,28 @@ export type Matchable = Pick<ErrorEntry, 'id' | 'messages' | 'priority'> & { tex
 
 export interface ErrorMatch<Entry> {
 	entry: Entry;
-	/** The wording that fits best. */
+	/** The entry's best-matching message. */
 	message: string;
-	/** The text quotes the message. Otherwise, they only have words in common. */
+	/** True if the text contains the message or a part of it. False for a keyword match. */
 	isQuoted: boolean;
 }
 
-/** Words that don't tell one message from another. */
+/** Words that are too common to distinguish error messages. */
 const COMMON = new Set(
 	'a an and are as at be by container docker error failed for in is it node of on or service swarm that the this to with'.split(
 		' '
 	)
 );
-/** Of a longer text, half of this is read at each end. */
+/** Maximum number of characters to search. For longer text, only the start and the end are searched. */
 const MOST_CHARACTERS = 40_000;
 
-/** The text is a message, contains one, is a part of one, or contains a part of one. */
+/**
+ * Ranks of a match: the text equals the message (exact), contains it (whole), is a part of it (fragment), or shares a
+ * phrase with it (part).
+ */
 const RANK = { exact: 6, whole: 5, fragment: 4, part: 3 };
 
-/** Consecutive words of a message that a text has too. The ends are indexes, and inclusive. */
+/** A sequence of words that occurs in both the message and the text. All fields are inclusive word indexes. */
 interface Run {
 	first: number;
 	last: number;
@@ -31,7 +34,7 @@ interface Run {
 	textLast: number;
 }
 
-/** Finds the entries for a pasted text, or for the output of a command. */
+/** Finds known Docker errors in pasted text or in a command's output. */
 export class ErrorMatcher<Entry extends Matchable> {
 	private readonly wordings: { entry: Entry; message: string; words: MessageWord[] }[];
 
@@ -41,14 +44,14 @@ export class ErrorMatcher<Entry extends Matchable> {
 		);
 	}
 
-	/** The entries that fit, the best one first. If the text quotes no message, those that have all its words. */
+	/** Returns the matching entries, best first. Falls back to a keyword search if the text contains no known message. */
 	find(pasted: string): ErrorMatch<Entry>[] {
 		const quoted = this.quotedIn(pasted, false);
 		const found = quoted.length > 0 ? quoted : this.withKeywords(pasted);
 		return found.filter(({ entry }, i) => found.findIndex((other) => other.entry === entry) === i);
 	}
 
-	/** The best entry of which the output has a whole message. */
+	/** Returns the best entry whose complete message appears in the output. */
 	printedIn(output: string): Entry | undefined {
 		return this.quotedIn(output, true)[0]?.entry;
 	}
@@ -93,7 +96,10 @@ export class ErrorMatcher<Entry extends Matchable> {
 const isWhole = ({ first, last }: Run, words: readonly MessageWord[]): boolean =>
 	first === 0 && last === words.length - 1;
 
-/** For each pair of equal words, the longest run that ends with them. */
+/**
+ * Finds the word sequences that a message and a text share. Returns the longest sequence that ends at each pair of
+ * matching words.
+ */
 function runsOf(words: readonly MessageWord[], text: readonly TextWord[]): Run[] {
 	const runs: Run[] = [];
 	let previous = new Map<number, Run>();
@@ -102,7 +108,7 @@ function runsOf(words: readonly MessageWord[], text: readonly TextWord[]): Run[]
 		text.forEach((own, textLast) => {
 			if (!isSameWord(own, word)) return;
 			let before = previous.get(textLast - 1);
-			// A hundred words are more than any name or path has.
+			// Look back over the words that a placeholder may cover. No name or path has more than 100 words.
 			for (let i = textLast - 2; i >= Math.max(0, textLast - 100) && fitsGap(text[i]!, own, word.gap); i--)
 				if ((previous.get(i)?.first ?? last) < (before?.first ?? last)) before = previous.get(i);
 			const run = { first: before?.first ?? last, last, textFirst: before?.textFirst ?? textLast, textLast };
@@ -114,7 +120,10 @@ function runsOf(words: readonly MessageWord[], text: readonly TextWord[]): Run[]
 	return runs;
 }
 
-/** A number is never completed: exit code 1 isn't the beginning of 137. */
+/**
+ * Compares two words, allowing a truncated word to match as a prefix. Numbers must match exactly, so that exit code 1
+ * doesn't match 137.
+ */
 const isSameWord = ({ text, isCut }: TextWord, word: MessageWord): boolean =>
 	text === word.text || (isCut && /\D/.test(text) && word.text.startsWith(text));
 
@@ -122,8 +131,9 @@ const fitsGap = (before: TextWord, after: TextWord, gap: number): boolean =>
 	gap > 0 && after.field - before.field <= gap + 1 && after.line - before.line <= 1;
 
 /**
- * Whole messages come before parts of messages, and those before messages with a low priority. Among equals, the longest wins.
- * @returns 0 if the run may be a coincidence
+ * Scores a match. Complete messages rank highest, then partial messages, then low-priority messages. Longer matches
+ * break ties.
+ * @returns 0 if the match is short enough to be a coincidence
  */
 function scoreOf(run: Run, words: readonly MessageWord[], text: readonly TextWord[], priority: number): number {
 	const length = run.last - run.first + 1;

@@ -3,7 +3,7 @@ import { TypingMachines } from '../figure/typing-machines.ts';
 import { playActions, playNow, type Played } from '../player.ts';
 import type { ErrorExample } from './entry.ts';
 
-/** Types an example's commands into a new world's terminals, until the error is on the screen. The probe comes last. */
+/** Reproduces an error by typing the example's setup commands, and then its probe, into a new world's terminals. */
 export function causeError({ setup, probe }: ErrorExample, world: World): Played[] {
 	const machines = new TypingMachines(world);
 	playNow(machines.wait(0));

@@ -15,8 +15,8 @@ const KEYS = ['id', 'messages', 'priority', 'source', 'first', ...EXAMPLE_KEYS, 
 const TEXT_KEYS = ['title', 'causes', 'first', 'fix'];
 
 /**
- * Reads the files of lessons/errors, in which `---` separates the entries. An entry without a translation stays English.
- * @throws LessonError
+ * Parses the files in lessons/errors, whose entries are separated by `---`. Untranslated entries fall back to English.
+ * @throws LessonError if an entry is invalid
  */
 export function parseErrorEntries(
 	files: readonly { topic: ErrorTopic; file: string; text: string }[],

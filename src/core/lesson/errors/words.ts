@@ -1,28 +1,37 @@
 // Splits messages and pasted text into words, so that case, quotes, escapes and line breaks don't matter.
 
-/** What Docker puts in front of many messages. */
+/** Generic prefixes that Docker adds to many error messages. */
 const PREFIXES = /error\s+response\s+from\s+daemon|rpc\s+error\s*:\s*code\s*=\s*\w+\s+desc/g;
-/** Colours, and escapes of JSON and HTML. */
+/** Matches ANSI colour codes, JSON escapes and HTML entities. */
 const ESCAPES = /\x1b\[[\d;]*m|\\+u00[\da-f]{2}|&(?:quot|#\d+|#x[\da-f]+);/g;
-/** `â` is how "…" begins if it's read as Latin-1. */
+/**
+ * Matches whitespace, or a word and any ellipsis after it. `â` counts as an ellipsis, because "…" starts with it when
+ * misread as Latin-1.
+ */
 const WORD = /([a-z\d]+(?:_[a-z\d]+)*)(?=([^\w\n]{0,3}?(?:…|\.\.\.|â))?)|\s+/g;
-/** A placeholder, or a command that a message recommends. Whoever searches for that command doesn't want the error. */
+/**
+ * Matches the parts of a message that aren't searched: placeholders and recommended commands. A search for such a
+ * command shouldn't find the error.
+ */
 const VARIABLE = /(<[^>]+>|"docker [^"]+")/;
-/** Most fields that `<…>` can stand for. */
+/** Maximum number of whitespace-separated fields that a `<…>` placeholder can match. */
 const LONGEST_GAP = 14;
 
 export interface TextWord {
 	text: string;
-	/** Number of blank-separated fields before the word. An address or a path has many words, but is one field. */
+	/**
+	 * Index of the whitespace-separated field that contains the word. A path, for example, is one field with several
+	 * words.
+	 */
 	field: number;
 	line: number;
-	/** An ellipsis follows, so the word may be incomplete. */
+	/** True if an ellipsis follows, so the word may be truncated. */
 	isCut: boolean;
 }
 
 export interface MessageWord {
 	text: string;
-	/** How many fields can stand between this word and the one before. */
+	/** Maximum number of fields allowed between the previous word and this word. */
 	gap: number;
 }
 
@@ -35,7 +44,7 @@ export function wordsOfText(text: string): TextWord[] {
 	const words: TextWord[] = [];
 	let [field, line] = [0, 0];
 	for (const [match, word, cut] of plain.matchAll(WORD)) {
-		// "1 node" and "3 nodes" are the same message.
+		// Drop the plural, so that "1 node" and "3 nodes" match the same message.
 		if (word) words.push({ text: word.replace(/^(node|service)s$/, '$1'), field, line, isCut: cut !== undefined });
 		else field++;
 		if (match.includes('\n')) line++;

@@ -3,7 +3,7 @@ import { numberedMachines, DEFAULT_NETWORK } from '../../world/cluster-shape.ts'
 import { RECORDING_VERSION } from '../../world/recording.ts';
 import { World } from '../../world/world.ts';
 
-/** Docker's client gives up on a change after this time. A side without a leader always reaches it. */
+/** Timeout for a write, as in Docker's client. Writes always time out in a partition without a leader. */
 const PATIENCE_MS = 20_000;
 
 /** A temporary swarm that consists only of managers, for measurements. */
@@ -26,7 +26,7 @@ export class Laboratory {
 		});
 	}
 
-	/** Lines up the managers and adds this much network delay between neighbours. */
+	/** Adds network delay as if the managers were arranged in a line, with `ms` between neighbours. */
 	spread(ms: number): void {
 		const { managers, world } = this;
 		managers.forEach((a, i) => {
@@ -34,7 +34,7 @@ export class Laboratory {
 		});
 	}
 
-	/** Loses this share (0..1) of the messages between managers. */
+	/** Drops this fraction (0 to 1) of the Raft messages between managers. */
 	lose(loss: number): void {
 		this.world.net.setKindLoss('raft', loss);
 	}
@@ -47,7 +47,10 @@ export class Laboratory {
 		this.world.sim.runUntil(this.world.sim.now + ms);
 	}
 
-	/** Makes a change through this manager. @returns virtual milliseconds until it was committed, or undefined if it failed */
+	/**
+	 * Writes to the swarm's store through the given manager.
+	 * @returns the commit latency in virtual ms, or undefined if the write failed
+	 */
 	change(manager: string): number | undefined {
 		const { sim } = this.world;
 		const { engine } = this.world.machine(manager);

@@ -2,13 +2,16 @@ import { WRITES, type ExperimentId, type Reading, type Run } from './experiment.
 import { Laboratory } from './laboratory.ts';
 
 const CHANGES = 15;
-/** Not a divisor of a second, so that the changes fall on different points of the managers' clock ticks. */
+/** Pause between writes. It doesn't divide a second evenly, so the writes aren't in phase with Raft's ticks. */
 const BETWEEN_CHANGES_MS = 137;
 const TEN_MINUTES_MS = 600_000;
-/** A leader without a majority steps down after ten seconds, and an election takes another ten to twenty. */
+/**
+ * Time for both sides of a partition to settle. A leader without a quorum steps down after 10 seconds, and an election
+ * takes another 10 to 20.
+ */
 const UNTIL_BOTH_SIDES_KNOW_MS = 45_000;
 
-/** How each experiment is carried out, in one simulated swarm. */
+/** For each experiment, the function that simulates one swarm and returns its measurements. */
 const RUNS: Readonly<Record<ExperimentId, (x: number, parameter: number, seed: number) => number[]>> = {
 	agreement(managers, spreadMs, seed) {
 		const lab = new Laboratory(names(managers), seed);

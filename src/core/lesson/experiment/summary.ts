@@ -1,6 +1,6 @@
 import { EXPERIMENTS, type ExperimentId, type Reading } from './experiment.ts';
 
-/** The results of all runs for one value on the x-axis and one kind of mark. */
+/** Statistics over all runs, for one x value and one data series. */
 export interface Spread {
 	median: number;
 	least: number;
@@ -9,9 +9,9 @@ export interface Spread {
 
 export interface Place {
 	x: number;
-	/** How many runs are finished for this value. */
+	/** Number of finished runs for this x value. */
 	worlds: number;
-	/** One for each kind of mark; empty as long as no run is finished. */
+	/** Statistics for each data series. Empty until a run has finished. */
 	spreads: Spread[];
 }
 
@@ -21,7 +21,7 @@ export interface Summary {
 	most: number;
 }
 
-/** The data for the plot and for the table next to it. */
+/** Aggregates an experiment's measurements for its plot and table. */
 export function summarise(id: ExperimentId, parameter: number, readings: readonly Reading[]): Summary {
 	const { xs, series, most } = EXPERIMENTS[id];
 	const places = xs(parameter).map((x): Place => {

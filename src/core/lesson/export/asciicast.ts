@@ -4,25 +4,25 @@ import type { Titles } from './titles.ts';
 interface Screen {
 	columns: number;
 	rows: number;
-	/** Everything that it has printed lately. */
+	/** The terminal's recent output. */
 	text: string;
 }
 
-/** What a terminal has until somebody opens it. */
+/** The size of a terminal that hasn't been opened yet. */
 const SIZE = { columns: 100, rows: 24 };
-/** Lines of a terminal's past that are printed again when it's shown. */
+/** Number of scrollback lines to reprint when switching to a terminal. */
 const LINES_AGAIN = 200;
-/** Seconds. Players shorten longer pauses. */
+/** Asciicast players shorten pauses to this many seconds. */
 const LONGEST_PAUSE = 2;
 
 /**
- * A session as an asciicast, version 2: https://docs.asciinema.org/manual/asciicast/v2/. It shows the terminal in which
- * somebody is typing, with the times of the simulation.
+ * Converts a session to an asciicast, which always shows the terminal that is being typed in. Timestamps are in virtual
+ * time. Format: https://docs.asciinema.org/manual/asciicast/v2/
  */
 export function asciicastOf({ recording, screens, start }: SessionLog, { title }: Titles): string {
 	const machines = new Map<string, Screen>(recording.cluster.machines.map(({ name }) => [name, { ...SIZE, text: '' }]));
 	const events: [time: number, code: 'o' | 'r', data: string][] = [];
-	/** The first one that somebody uses; nobody misses the prompts of the others. */
+	/** Start with the first terminal that is used. Until then, the others only show a prompt. */
 	let shown =
 		screens.find(({ type }) => type === 'key' || type === 'beside')?.machine ?? recording.cluster.machines[0]!.name;
 	const first = screens.find((event) => event.type === 'size' && event.machine === shown);
@@ -61,7 +61,7 @@ export function asciicastOf({ recording, screens, start }: SessionLog, { title }
 				break;
 			case 'beside': {
 				show();
-				// It comes before the line that somebody may be typing.
+				// Print the background command above the current input line, then restore that line.
 				const line = screen.text.slice(screen.text.lastIndexOf('\n') + 1);
 				const text = `${event.machine}$ ${event.line}\n${event.text}`.replace(/\n*$/, '\n').replace(/\r?\n/g, '\r\n');
 				print(`\r\x1b[K${text}${line}`);

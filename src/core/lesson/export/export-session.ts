@@ -11,11 +11,14 @@ const FORMATS = { sh: shellScriptOf, md: markdownOf, cast: asciicastOf } satisfi
 	(log: SessionLog, titles: Titles) => string
 >;
 
-/** What a session can be saved as: a script for real machines, Markdown, or a recording for asciinema. */
+/** An export format: a shell script for real machines, Markdown, or an asciinema recording. */
 export type ExportForm = keyof typeof FORMATS;
 export const EXPORT_FORMS = Object.keys(FORMATS) as ExportForm[];
 
-/** @param create makes the recording's world */
+/**
+ * Replays a recording and returns it as text in the given format.
+ * @param create creates the world to replay in
+ */
 export function exportSession(
 	recording: Recording,
 	create: (beginning: Recording) => World,

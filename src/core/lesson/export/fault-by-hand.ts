@@ -1,8 +1,8 @@
 import { FaultError, parseFault, type Fault } from '../../world/fault.ts';
 
 /**
- * What to do on real machines to cause a fault, in one sentence.
- * @param leader the machine that led the swarm in the simulation; on real machines, it may be another one
+ * Returns instructions for causing a simulated fault on real machines.
+ * @param leader the swarm's leader in the simulation, which may differ from the real leader
  */
 export function faultByHand(text: string, machines: readonly string[], leader: string): string {
 	let fault: Fault;
@@ -30,7 +30,7 @@ export function faultByHand(text: string, machines: readonly string[], leader: s
 		case 'partition': {
 			const named = new Set(fault.sides.flat());
 			const rest = machines.filter((name) => !named.has(name));
-			// Machines that nobody has named belong to the last side.
+			// Machines that the fault doesn't list belong to the last side of the partition.
 			const sides =
 				fault.sides.length === 1 ? [...fault.sides, rest] : fault.sides.with(-1, [...fault.sides.at(-1)!, ...rest]);
 			return `Split the network, so that these groups of machines can't reach each other: ${sides.map((side) => side.join(', ')).join(' | ')}`;

@@ -2,18 +2,18 @@ import { lineOf } from './effects.ts';
 import type { FileVersion, History, Typed } from './history.ts';
 import { mentions } from './plan.ts';
 
-/** A practice password or hash, which the folder has a placeholder for. */
+/** A password or hash from the simulation, which is replaced by a placeholder in the exported folder. */
 export interface Credential {
-	/** Such as PASSWORD_1. */
+	/** The placeholder's name, such as PASSWORD_1. */
 	name: string;
 	value: string;
-	/** The command that made it up. Running it again makes a new one. */
+	/** The command that generated the value, if any. It can be rerun to generate a fresh value. */
 	source: Typed | undefined;
 }
 
 const VALUE = String.raw`(?<value>(?<=')[^'\n]+(?=')|(?<=")[^"\n]+(?=")|[^\s"'\\|;&<>(),{}[\]]+)`;
 const SECRET_NAME = String.raw`(?:[\w.-]*(?:password|passwd|secret|token|apikey)|(?:[\w.-]*_)?(?:pass|pwd?)|\w+_key|rediscli_auth)`;
-/** What comes before and after a password. */
+/** Patterns that recognize a password by the text before and after it. */
 const CONTEXTS = [
 	[String.raw`(?<![\w./-])(?!--secret)${SECRET_NAME}["']?(?:=|: +| = )`, ''],
 	[String.raw`\w://[\w.-]*:`, '(?=@)'],
@@ -34,15 +34,17 @@ const CONTEXTS = [
 	[String.raw`\$\{${SECRET_NAME}:?-`, '']
 ].map(([before, after]) => new RegExp(`(?<before>${before!}["']?)${VALUE}${after!}`, 'gi'));
 const HASH = /\$\$?(?:2[aby]|apr1|[156])\$[\w$./]{20,}|\{SHA\}[\w+/=]{20,}/g;
-/** Variables, paths, options, templates and placeholders. */
+/** Matches values that aren't passwords: variables, paths, options, templates and placeholders. */
 const NO_PASSWORD = /^(?:[$/~`%#-]|\.+\/|\{\{|SWM(?:TKN|KEY)|(?:true|false|yes|no)$)|\$[({]|__[A-Z]\w+__/;
 
-/** Files that can't be made safe by replacing a word. */
+/**
+ * Returns true if the text contains a private key or a registry login, which placeholders can't make safe to export.
+ */
 export const hasPrivateKey = (text: string): boolean => /PRIVATE KEY-----|"PrivateKey"|"auths"\s*:/.test(text);
 export const escapeRegExp = (text: string): string => text.replace(/[^\w\s]/g, '\\$&');
 const withoutLineEnd = (value: string): string => value.replace(/\\n$/, '');
 
-/** Finds the passwords and hashes of a session by where they're used, and replaces them with placeholders. */
+/** Detects the passwords and hashes in a session from their context, and replaces them with placeholders. */
 export class Credentials {
 	readonly all: Credential[] = [];
 	private readonly commands: Typed[];
@@ -97,7 +99,8 @@ export class Credentials {
 				(_, before: string, value: string) =>
 					before + placeholder(withoutLineEnd(value)) + value.slice(withoutLineEnd(value).length)
 			);
-		// A plain word such as `postgres` is also the name of an image or a user, so it's only replaced where it's a password.
+		// Replace the remaining occurrences of distinctive passwords. Skip plain words such as `postgres`, which may also
+		// be image or user names.
 		for (const { value } of this.all.toSorted((a, b) => b.value.length - a.value.length))
 			if (value.length >= 6 && !/^([a-z]{1,11}|[a-z]+[_-][a-z]+)$/.test(value))
 				hidden = hidden.replace(
@@ -112,7 +115,7 @@ export class Credentials {
 		const source = this.commands.find(
 			({ text, programs }) =>
 				(kind === 'HASH' ? /htpasswd|openssl passwd/.test(text) : isRandom(text)) &&
-				// `docker run` may print the progress of a pull first.
+				// Only compare the last line of output, because `docker run` may print pull progress first.
 				programs.some(
 					({ output }) =>
 						output

@@ -1,4 +1,4 @@
-// What a typed command has done, judging by the programs that it ran.
+// Classifies the effects of a typed command, based on the programs that it ran.
 
 import { absolutePath } from '../../../sim/paths.ts';
 import { onlyLooks } from '../../looks.ts';
@@ -6,14 +6,17 @@ import { INTERRUPTED, isWorkFile, type Program, type Typed } from './history.ts'
 
 const set = (names: string): ReadonlySet<string> => new Set(names.split(/\s+/));
 
-/** Their output only depends on their input, so a file that they write is as good as one from the editor. */
+/** Deterministic file and text tools. Files that they write are treated like files saved in the editor. */
 const EDITORS = set('awk cat chmod cp cut echo grep head mv printf rm sed sort sudo tail tee touch tr');
-/** These change nothing themselves. What they start, and the work files that they write, count separately. */
+/**
+ * Programs with no side effects of their own. Their child processes and the files that they write are tracked
+ * separately.
+ */
 const HARMLESS =
 	set(`apt-cache awk base64 basename bash clear cmp cut date diff dirname echo env envsubst false file find findmnt getent head host
 	hostname id iptables-save jq lsb_release man more mountpoint nano nc nproc od pg_isready printenv printf pwd reset seq sh sha256sum showmount sleep sort ssh
 	stat sudo tail telnet test timeout tr tree true uname uniq vi vim watch wc which whoami xargs xxd`);
-/** These try out a cluster, but don't set one up. */
+/** Matches commands that test or break a cluster, and so don't belong in a setup script. */
 const EXPERIMENTS =
 	/^(fault|undo|visitors|swarmlab|reboot|poweroff|shutdown|p?kill|systemctl reboot|docker (kill|rmi|(\w+ )?prune))( |$)|^rm .*acme\.json/;
 const LOOKS: readonly RegExp[] = [
@@ -31,7 +34,10 @@ const LOOKS: readonly RegExp[] = [
 
 export const lineOf = ({ name, args }: Program): string => [name, ...args].join(' ');
 
-/** Docker goes on with these after Ctrl-C. */
+/**
+ * Returns true if the program took effect. Interrupted deploys and service updates count, because Docker continues them
+ * after Ctrl-C.
+ */
 const hasWorked = ({ name, code }: Program): boolean =>
 	code === 0 || (code === INTERRUPTED && /^docker (stack deploy|service (create|update|scale))$/.test(name));
 
@@ -47,13 +53,13 @@ function isChange(program: Program): boolean {
 	);
 }
 
-/** The programs with which a command has changed something. */
+/** Returns the command's programs that successfully changed something. */
 export const changesOf = ({ programs }: Typed): Program[] => programs.filter((one) => hasWorked(one) && isChange(one));
 
 export const isExperiment = ({ programs }: Typed): boolean =>
 	programs.length > 0 && EXPERIMENTS.test(lineOf(programs[0]!));
 
-/** Whether it redirects output into a file of the system, such as /etc/exports. */
+/** Returns true if the command redirects output into a system file, such as /etc/exports. */
 export function writesSystemFile({ text, cwd }: Typed): boolean {
 	return [...text.split('\n')[0]!.matchAll(/>\s*["']?([\w./-]+)/g)].some(([, target]) => {
 		const path = absolutePath(cwd, target!);
@@ -61,14 +67,14 @@ export function writesSystemFile({ text, cwd }: Typed): boolean {
 	});
 }
 
-/** Whether it only edits work files, with a result that would be the same on any machine. */
+/** Returns true if the command only edits the user's files, and would give the same result on any machine. */
 export const isEdit = (typed: Typed): boolean =>
 	typed.written.length > 0 &&
 	!writesSystemFile(typed) &&
 	!/\/dev\/u?random|\$RANDOM/.test(typed.text) &&
 	typed.programs.every(({ name, args }) => EDITORS.has(name) && !args.some((word) => /^\/(etc|var|usr)\//.test(word)));
 
-/** Whether it prepares machines or the swarm, and so needs no running service. */
+/** Returns true if the program only configures machines or the swarm, and so doesn't depend on a running service. */
 export const isPreparation = (program: Program): boolean =>
 	program.container === '' &&
 	!lineOf(program).includes('/var/lib/docker') &&

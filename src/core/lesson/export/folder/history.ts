@@ -9,7 +9,7 @@ import { programFacts, type ProgramFacts } from '../../programs.ts';
 import { withRealValues, type RealPart } from '../real-values.ts';
 
 export interface FileVersion extends FilePlace {
-	/** undefined if the file was deleted. */
+	/** The file's content, or undefined if the file was deleted. */
 	text: string | undefined;
 	/** Permission bits. */
 	mode: number;
@@ -17,26 +17,26 @@ export interface FileVersion extends FilePlace {
 
 export interface Program extends ProgramFacts {
 	output: string;
-	/** The paths of its requests to Docker that build, tag or push an image. */
+	/** Paths of the program's Docker API requests that build, tag or push an image. */
 	imageRequests: string[];
 }
 
-/** One of the commands that `;`, `&&` and `||` join on a line. */
+/** A command that the learner typed. Commands joined by `;`, `&&` or `||` are recorded separately. */
 export interface Typed {
 	type: 'typed';
 	machine: string;
-	/** Commands with the same shell share variables. */
+	/** Identifies the shell that ran the command. Commands in the same shell share variables. */
 	shell: object;
 	cwd: string;
 	text: string;
 	parts: RealPart[];
 	code: number;
-	/** What it ran, also in scripts, in containers and over SSH. */
+	/** All programs that the command ran, including in scripts, in containers and over SSH. */
 	programs: Program[];
 	written: FileVersion[];
 }
 
-/** A file was saved in an editor, or was there from the start. */
+/** A file that was saved in an editor or provided by the lesson. */
 interface Saved {
 	type: 'saved';
 	file: FileVersion;
@@ -46,14 +46,17 @@ export type History = (Typed | Saved)[];
 
 export const INTERRUPTED = 130;
 const WORK_FOLDERS = [HOME, '/home', '/opt', '/srv', '/tmp'];
-/** These have logins and keys of the simulated machines. */
+/** Matches paths that hold the simulated machines' logins and keys. These files are never exported. */
 const PRIVATE = /\/(\.docker|\.ssh|\.\w+_history|acme\.json[^/]*)(\/|$)/;
 
-/** Whether people keep their own files there. Other files belong to the system. */
+/** Returns true if the path is in a folder for users' files, such as /home or /opt. */
 export const isWorkFile = (path: string): boolean => WORK_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
 export const keyOf = ({ machine, path }: FilePlace): string => `${machine}:${path}`;
 
-/** Replays a recording in its new world, and lists what the learner typed and saved, also in SSH sessions. */
+/**
+ * Replays a recording in a fresh world, and returns the commands that the learner typed and the files that they saved.
+ * Includes SSH sessions.
+ */
 export function historyOf(recording: Recording, world: World): History {
 	const { sim, view } = world;
 	const history: History = [];
@@ -137,7 +140,10 @@ export function historyOf(recording: Recording, world: World): History {
 	return history;
 }
 
-/** Other terminals may be busy at the same time, and containers run programs of their own, such as health checks. */
+/**
+ * Returns true if the typed command started this program. The program could also come from another terminal or from a
+ * health check.
+ */
 function hasStarted({ machine, programs }: Typed, program: Program): boolean {
 	const active = programs.filter(({ code }) => code === INTERRUPTED);
 	if (program.container !== '')
@@ -148,7 +154,7 @@ function hasStarted({ machine, programs }: Typed, program: Program): boolean {
 	return machine === program.machine || active.some(({ name }) => name === 'ssh');
 }
 
-/** A command with its here-documents, which follow the line that it's on. */
+/** Returns a command's source text, including the bodies of its here-documents. */
 function textOf({ source }: ObservedShell, { pos, end }: { pos: number; end: number }): string {
 	let text = source.slice(pos, end);
 	const visit = (node: SyntaxNode): void => {
@@ -167,7 +173,10 @@ function workFiles(world: World): Map<string, FileVersion> {
 	return new Map(files.map((file) => [keyOf(file), file]));
 }
 
-/** The files at or below a path. It reads inodes, because `Files` would charge the running process and change the replay. */
+/**
+ * Returns the files at or below a path. Reads inodes directly, because `Files` counts against the running process's
+ * limits and would change the replay.
+ */
 function filesAt(world: World, { machine, path: top }: FilePlace): FileVersion[] {
 	const below = (inode: Inode | undefined, path: string): FileVersion[] => {
 		if (PRIVATE.test(path)) return [];

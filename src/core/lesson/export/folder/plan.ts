@@ -5,7 +5,7 @@ export interface Command {
 	type: 'command';
 	typed: Typed;
 	changes: Program[];
-	/** The assignments, functions and aliases that it needs from earlier commands. */
+	/** Earlier variable assignments, functions and aliases that this command depends on. */
 	definitions: Typed[];
 }
 
@@ -16,12 +16,12 @@ const DEFINITION =
 const definedBy = ({ text }: Typed): string => /^(?:(?:export|alias|unset|function)\s+)?([\w-]*)/.exec(text)![1]!;
 const wordsIn = (text: string): string[] => text.split(/[^\w.-]+/);
 
-/** Whether a text has the file's name as a word. */
+/** Returns true if the text contains the file's base name as a whole word. */
 export const mentions = (text: string, { path }: FileVersion): boolean =>
 	wordsIn(text).includes(path.replace(/.*\//, ''));
 const fullText = ({ text, programs }: Typed): string => [text, ...programs.map(lineOf)].join('\n');
 
-/** Whether an edit reads a file. It isn't enough that the text that it writes has the file's name. */
+/** Returns true if the command reads the file. Merely printing the file's name doesn't count. */
 const reads = ({ machine, text, programs }: Typed, file: FileVersion): boolean =>
 	file.machine === machine &&
 	(programs.some(
@@ -29,7 +29,7 @@ const reads = ({ machine, text, programs }: Typed, file: FileVersion): boolean =
 	) ||
 		(text.match(/(?<!<)< *[^\s<]+|\br +\S+/g) ?? []).some((input) => mentions(input, file)));
 
-/** Whether it's a Compose file that no command or other file uses, by name or by default. */
+/** Returns true for a Compose file that no command or other file uses, either by name or as the default file. */
 export const isUnusedCompose = (file: FileVersion, actions: readonly Action[]): boolean =>
 	/compose\.ya?ml$/.test(file.path) &&
 	!isUsed(file, actions) &&
@@ -43,8 +43,9 @@ export const isUsed = (file: FileVersion, actions: readonly Action[]): boolean =
 	actions.some((one) => one.type === 'command' && mentions(fullText(one.typed), file));
 
 /**
- * The last version of each file that the learner wrote, and then the commands that changed something.
- * @param credentials the session's passwords and hashes, with the commands that made them up
+ * Plans the setup script: first copy the final version of each of the learner's files, then run the commands that
+ * changed something.
+ * @param credentials the session's passwords and hashes, with the commands that generated them
  */
 export function planOf(
 	history: History,
@@ -52,13 +53,16 @@ export function planOf(
 ): Action[] {
 	const authored = new Map<string, FileVersion>();
 	const deleted = new Set<string>();
-	/** Files that commands make, such as keys. They aren't in the folder, because the commands make them again. */
+	/** Files that commands generate, such as keys. They aren't exported, because the setup script regenerates them. */
 	const generated = new Map<string, FileVersion>();
 	const definitions: Typed[] = [];
 	const actions: Action[] = [];
 
 	const isSource = (typed: Typed): boolean => credentials.some(({ source }) => source === typed);
-	/** Whether an edit puts a file's only password into the learner's own files, where a placeholder can stand for it. */
+	/**
+	 * Returns true if the command pastes the generated password in `from` into the learner's files, where a placeholder
+	 * can replace it.
+	 */
 	const pastesPassword = ({ written }: Typed, from: FileVersion): boolean =>
 		credentials.some(
 			({ value, source }) =>
@@ -72,7 +76,8 @@ export function planOf(
 		if (file.text === undefined) return void deleted.add(key);
 		deleted.delete(key);
 		authored.set(key, file);
-		// An earlier command writes this file or installs its package, so it can't be copied at the start.
+		// Copy generated files and system files at this point, because an earlier command creates them or installs their
+		// package.
 		if (generated.delete(key) || !isWorkFile(file.path)) actions.push({ type: 'copy', file });
 	};
 
@@ -93,12 +98,13 @@ export function planOf(
 		} else if (isEdit(entry) && !usesGenerated) {
 			entry.written.forEach(author);
 		} else {
-			// Containers also write to shared folders while a command is only looking.
+			// Only count writes that the command plausibly made, because containers may write to shared folders at the same
+			// time.
 			const hasWritten = entry.written.some(
 				(file) => mentions(fullText(entry), file) || /> *"?\$|\.sh\b/.test(entry.text)
 			);
 			const hasEffect = changes.length > 0 || hasWritten || writesSystemFile(entry) || isSource(entry);
-			// A script that failed halfway has still done its first half.
+			// Keep a failed command if part of it took effect, such as a script that failed halfway.
 			const counts =
 				entry.code === 0 ||
 				changes.some(
@@ -117,7 +123,7 @@ export function planOf(
 	];
 }
 
-/** The definitions of a command's shell that it names, or that programs inherit. */
+/** Returns the earlier shell definitions that a command depends on, either by name or through the environment. */
 function neededBy(typed: Typed, definitions: readonly Typed[]): Typed[] {
 	const needed: Typed[] = [];
 	const replaced = new Set<string>();

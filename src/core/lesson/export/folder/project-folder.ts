@@ -32,15 +32,15 @@ const pathInFolder = ({ machine, path }: FileVersion): string =>
 const laptopOf = ({ machines }: ClusterShape): string | undefined => machines.find(({ outside }) => outside)?.name;
 
 /**
- * Turns a session into a folder that sets up real servers in the same way.
- * @param create makes the recording's world
+ * Exports a session as a folder of files and scripts that reproduces the setup on real servers.
+ * @param create creates the world to replay in
  */
 export function projectFolder(
 	whole: Recording,
 	create: (beginning: Recording) => World,
 	{ title, notes, words }: FolderTexts
 ): FolderFile[] {
-	// While a learner is watching a failed test, the recording ends with the test's commands.
+	// If the learner is watching a failed test, cut the test's commands off the end of the recording.
 	const recording = whole.inputs.some((input) => isMark(input, 'copy')) ? upToMark(whole, 'copy') : whole;
 	const { cluster } = recording;
 	const { files, lines, leftOut, credentials } = setupOf(
@@ -106,13 +106,16 @@ finish
 		{ path: '.gitignore', text: '/settings.sh\n/work/\n' },
 		...files
 	];
-	// Passwords that nothing uses would leave gaps in the numbers.
+	// Renumber the passwords, because unused passwords leave gaps.
 	const asked = [...settings.map(({ name }) => name), ...remembered].filter((name) => name.startsWith('PASSWORD_'));
 	const renumber = (name: string): string => (asked.includes(name) ? `PASSWORD_${asked.indexOf(name) + 1}` : name);
 	return folder.map((file) => ({ ...file, text: file.text.replace(/(?<=\b|__)PASSWORD_\d+/g, renumber) }));
 }
 
-/** The learner's files and the lines of setup.sh, with placeholders for all practice values. */
+/**
+ * Returns the learner's files and the lines of setup.sh. Simulated addresses, tokens and passwords are replaced with
+ * placeholders.
+ */
 function setupOf(
 	recording: Recording,
 	world: World,
@@ -131,7 +134,8 @@ function setupOf(
 			.replace(/SWMTKN-[\w-]+/g, (token) => (managerTokens.has(token) ? '__MANAGER_TOKEN__' : '__WORKER_TOKEN__'))
 			.replace(/SWMKEY-[\w+/-]+/g, 'YOUR_UNLOCK_KEY');
 		const general = withPlaceholders(credentials.hide(withoutTokens), settings);
-		// The laptop's home folder becomes `work`, so that nothing in the learner's real one is overwritten.
+		// Map the laptop's home folder to `work`, so that the script doesn't overwrite files in the learner's real home
+		// folder.
 		return machine === laptopOf(cluster)
 			? general.replace(
 					/(?<=^|[\s=<>"])(?<!\bssh [^<\n]*)(?:~|\/root|\$HOME)(?=\/(?!\.docker|\.ssh|\.config)|\s|$)/g,
@@ -144,7 +148,7 @@ function setupOf(
 	const leftOut = new Set<string>();
 	const cleanUp: string[] = [];
 	const lines = formingLines(cluster);
-	/** Files that have to wait for a password or a token, by their lines. */
+	/** Files that can't be copied until a password or token exists, keyed by their `copy` line in setup.sh. */
 	const waiting = new Map<string, { target: string; text: string }>();
 	const plan = planOf(history, credentials.all);
 	const actions = shorten(
@@ -179,7 +183,7 @@ function setupOf(
 		} else if (hasPrivateKey(action.typed.text))
 			leftOut.add(commentText(generalize(action.typed.text.split(/\n|-----|\{/)[0]!, '')));
 		else {
-			// A draft may have been sent to a server before its password was made, and scp needs a file to send.
+			// If scp sends a file that is still waiting for its password, copy the file now anyway, or scp would fail.
 			const sent = action.changes.flatMap((one) => (one.name === 'scp' ? one.files : []));
 			for (const [line, { target }] of waiting)
 				if (sent.some((path) => `${target}/`.startsWith(`${path}/`))) lines.push(line);

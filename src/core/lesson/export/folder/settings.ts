@@ -2,11 +2,11 @@ import { addressOf, type ClusterShape } from '../../../world/cluster-shape.ts';
 import { escapeRegExp } from './credentials.ts';
 import type { FolderWords } from './words.ts';
 
-/** Something that's different on real servers. Files and commands have `__NAME__` in its place. */
+/** A value that differs on real servers. Exported files and commands contain `__NAME__` instead. */
 export interface Setting {
 	name: string;
 	comment: string;
-	/** Matches the practice value. */
+	/** Matches the value used in the simulation. */
 	pattern: RegExp;
 }
 
@@ -18,7 +18,7 @@ export const domainOf = ({ machines }: ClusterShape): string | undefined =>
 		.slice(-2)
 		.join('.');
 
-/** The settings that a cluster can need, in the order in which they're replaced. */
+/** Returns all settings that may apply to the cluster, in replacement order. */
 export function settingsOf(cluster: ClusterShape, t: FolderWords['settings']): Setting[] {
 	const servers = cluster.machines.filter(({ outside }) => !outside);
 	const domain = domainOf(cluster);
@@ -48,7 +48,7 @@ export function settingsOf(cluster: ClusterShape, t: FolderWords['settings']): S
 	];
 }
 
-/** Replaces the practice values in a text with placeholders. */
+/** Replaces the simulation's values in a text with placeholders. */
 export function withPlaceholders(text: string, settings: readonly Setting[]): string {
 	return settings.reduce(
 		(result, { name, pattern }) => result.replace(pattern, `__${name}__`),
@@ -56,7 +56,10 @@ export function withPlaceholders(text: string, settings: readonly Setting[]): st
 	);
 }
 
-/** Real addresses aren't consecutive, so `for n in 11 12; do ssh 203.0.113.$n` becomes a loop over whole addresses. */
+/**
+ * Rewrites loops like `for n in 11 12; do ssh 203.0.113.$n` to iterate over full addresses, because real servers may
+ * not share a prefix.
+ */
 function withWholeAddresses(text: string): string {
 	return text.replace(
 		/\bfor (\w+) in ((?:\d+ *)+)([;\n][^]*?\bdone\b)/g,
