@@ -13,11 +13,11 @@ import { AppState } from './page/state/app-state.svelte.ts';
 import { terminalFont } from './panes/xterm/font.ts';
 
 const isEmbedded = document.documentElement.hasAttribute('data-embed');
-// In a learning platform, that knows the learner, and is told how far they get.
+// Set if the site is a SCORM package. The learning platform then identifies the learner and receives their progress.
 const packaged = document.documentElement.dataset['scorm'];
 
-// The font and the terminal are requested before the page is made, not after. Here and below, whatever takes a while has a
-// task of its own, so that keys can get in between.
+// Start loading the font and the terminal before the page is mounted. Each slow startup step runs in its own task, so
+// that keystrokes can be handled in between.
 setTimeout(() => void terminalFont());
 const first = isEmbedded ? undefined : parseRoute(location.hash);
 if (first?.page === 'lesson' || first?.page === 'sandbox') setTimeout(() => void TERMINAL.request().catch(() => {}));
@@ -34,7 +34,7 @@ else {
 		.then((report) => report(begin()));
 }
 
-/** Begins in a task of its own. Programs can use `window.swarmlab` at once. */
+/** Starts the app in a later task, or as soon as a script accesses `window.swarmlab`. */
 function beginSoon(): void {
 	const timer = setTimeout(begin);
 	Object.defineProperty(window, 'swarmlab', {
@@ -75,9 +75,9 @@ function begin(): AppState {
 		app.course.takeEdited(lesson);
 		void app.course.load(lesson.id, lesson.language).then((loaded) => app.walk.takeEdited(loaded!));
 	};
-	// What an author saves is shown without a new page (build/lessons.ts; not in the built page).
+	// In development, show a lesson's edits without reloading the page. The event comes from build/lessons.ts.
 	import.meta.hot?.on('swarmlab:lesson', (lesson: Lesson) => takeEdited(lesson));
-	// The same in the installed package (cli/lessons/preview-built.ts).
+	// The installed package's preview server reports lesson edits with a DOM event (see cli/lessons/preview-built.ts).
 	addEventListener('swarmlab:lesson', (event) => takeEdited((event as CustomEvent<Lesson>).detail));
 	return app;
 }

@@ -1,19 +1,23 @@
-// Some lessons have been released with their machines in two networks, and posts that drive them can use either. A reader's
-// saved cluster can be in either, too. So the addresses in a program's commands are translated to those of the running cluster.
+// Translates IP addresses for lessons that were released with their machines in one network and later moved to another.
+// Blog posts and saved clusters may use either network, so the addresses in commands from the page API are translated
+// to those of the running cluster.
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 
-/** The first three bytes of an address, before its last byte or a variable for it. A subnet such as 10.0.0.1/24 doesn't match. */
+/**
+ * Matches the first three bytes of an IP address, if the last byte or a shell variable follows. A subnet such as
+ * 10.0.0.1/24 doesn't match.
+ */
 const ADDRESS = /(?<![\w.])((?:\d{1,3}\.){3})(?=(\d{1,3})(?!\.?\d|\/\d\d?\b)(:\d)?|[${])/g;
-/** 10.0.0.x is also the range of the ingress network, which is what these commands mean by an address without a port. */
+/** Matches commands in which 10.0.0.x without a port is an address in the ingress network, not a machine's address. */
 const ABOUT_OVERLAYS = /\bdocker +(network|service +inspect|(container +)?exec)\b/;
 
 export class MovedAddresses {
 	private readonly network: string;
-	/** The lesson's network that the cluster isn't in; undefined if the lesson has never moved. */
+	/** The network prefix to translate from, or undefined if the lesson's machines have never moved. */
 	private readonly other: string | undefined;
 	private readonly hosts: readonly number[];
-	/** What a program has typed on each machine since the last control key. */
+	/** The text typed through the API since the last control key, by machine name. */
 	private readonly typed = new Map<string, string>();
 
 	constructor(cluster: ClusterShape | undefined, lesson: Pick<Lesson, 'cluster' | 'formerNetwork'> | undefined) {
@@ -25,7 +29,7 @@ export class MovedAddresses {
 
 	command(text: string): string {
 		const { other, network } = this;
-		// A command with the cluster's own addresses means something else by the other ones.
+		// Don't translate a command that already uses the running cluster's addresses.
 		if (!other || this.replaced(text, network, other) !== text) return text;
 		return text.replace(/(?:\\\n|[^;&\n])+/g, (part) =>
 			this.replaced(part, other, network, other === '10.0.0.' && ABOUT_OVERLAYS.test(part))
@@ -37,7 +41,10 @@ export class MovedAddresses {
 		return this.other ? this.replaced(text, this.network, this.other) : text;
 	}
 
-	/** Translates keys. If an address arrives in pieces, its beginning is taken back with Backspace. */
+	/**
+	 * Translates the addresses in typed text. If an address is split across calls, the part that was already typed is
+	 * corrected with Backspace.
+	 */
 	keys(machine: string, text: string): string {
 		return text.replace(/(\P{Cc}+)|\p{Cc}/gu, (key, printable: string | undefined) => {
 			const before = this.typed.get(machine) ?? '';

@@ -29,7 +29,10 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	};
 	const isHome = (): boolean => app.router.route.page === 'home';
 	let opening: Promise<void> | undefined;
-	/** An address without a fragment used to open a lesson, and programs in other pages rely on it. */
+	/**
+	 * Runs `act`, first opening a lesson if the home page is showing. Scripts in other pages expect a URL without a
+	 * fragment to have a running cluster.
+	 */
 	const inWorld = async <T>(act: () => T | Promise<T>): Promise<T> => {
 		await app.router.arrived();
 		if (isHome())
@@ -37,7 +40,7 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 		await opening;
 		return act();
 	};
-	/** The same for what gives no answer. */
+	/** Like `inWorld`, for actions without a result. Runs synchronously if no lesson has to be opened. */
 	const soon = (act: () => void): void => {
 		if (isHome() || opening) void inWorld(act);
 		else act();

@@ -2,38 +2,42 @@ import type { Recording } from '../../core/world/recording.ts';
 import type { RunResult } from '../simulation/worker/protocol.ts';
 
 /**
- * The page for programs: `window.swarmlab`. Everything speaks of the world in view (the lesson's, or the sandbox's).
- * A name of a machine that does not exist, or a call before there is a world, is an Error that says which.
+ * The scripting API, `window.swarmlab`. All methods act on the displayed cluster (the lesson's or the sandbox's). They
+ * throw if a machine name is unknown or if no cluster is running yet.
  */
 export interface PageApi {
-	/** Settles when the first world has started. */
+	/** Resolves when the first cluster has started. */
 	readonly ready: Promise<void>;
 	/**
-	 * Runs a command line in a shell of its own on a machine, beside its terminal, and settles when it has ended in
-	 * virtual time (so not while paused). Default machine: the one whose terminal is shown.
+	 * Runs a command line in a separate shell on a machine, by default the one whose terminal is shown. Resolves when the
+	 * command exits, which can't happen while the simulation is paused.
 	 */
 	run(command: string, options?: { node?: string }): Promise<RunResult>;
 	/** Types into a terminal, as a person would; '\r' is Enter. */
 	type(text: string, options?: { node?: string }): Promise<void>;
-	/** The text visible in a terminal. */
+	/** Returns the text that is visible in a terminal. */
 	screen(node?: string): string;
-	/** The words after `fault`, such as 'stop mgr1'. @throws what the fault command would print */
+	/**
+	 * Injects a fault.
+	 * @param text the arguments of the `fault` command, such as 'stop mgr1'
+	 * @throws the error that the `fault` command would print
+	 */
 	fault(text: string): Promise<void>;
 	pause(): void;
 	play(): void;
-	/** Virtual seconds for each real one, 0.1–100. */
+	/** Sets the speed in virtual seconds per real second, from 0.1 to 100. */
 	speed(factor: number): void;
-	/** Starts the lesson anew and plays the steps before this one. ID of the step, or its number from 1. */
+	/** Restarts the lesson and plays all steps before `step`, which is a step ID or a 1-based number. */
 	goto(step: string | number): Promise<void>;
-	/** Starts the world in view anew: same machines, same seed, nothing done. */
+	/** Restarts the displayed cluster from scratch, with the same machines and seed. */
 	reset(): Promise<void>;
-	/** What checks see: plain data made of Engine API answers. */
+	/** Returns the cluster state that a lesson's checks see, as plain data built from Engine API responses. */
 	snapshot(): Promise<unknown>;
-	/** Seed, machines and inputs: enough to have the same run again. */
+	/** Returns the seed, machines and inputs, which are enough to reproduce this run. */
 	recording(): Promise<Recording>;
-	/** Hash over the whole trace so far: equal hashes, equal runs. */
+	/** Returns a hash of the whole trace so far. Identical runs have the same hash. */
 	hash(): Promise<string>;
-	/** Virtual milliseconds. */
+	/** The current virtual time, in ms. */
 	readonly now: number;
 }
 

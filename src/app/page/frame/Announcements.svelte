@@ -1,4 +1,4 @@
-<!-- @component What screen readers are told about the cluster and its terminals. -->
+<!-- @component Live regions that announce cluster and terminal events to screen readers. -->
 <script lang="ts">
 	import { isRepair } from '../../../core/view/explain/fault-words.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
@@ -7,7 +7,7 @@
 	let t = $derived(app.settings.t);
 	let session = $derived(app.session);
 
-	// Said once, when the swarm has lost its leader; not for every frame it goes without.
+	// The alert that the swarm has lost its leader. It's announced once, not on every frame.
 	let alarm = $state('');
 	$effect(() => {
 		void session?.facts.version;
@@ -15,7 +15,7 @@
 		alarm = timeline?.hadLeader && !timeline.reign ? t.live.noLeader : '';
 	});
 
-	/** The sandbox's last fault. A lesson announces its own. */
+	/** The announcement of the latest fault in a sandbox. Lessons announce their faults themselves. */
 	let fault = $derived.by(() => {
 		if (app.router.route.page !== 'sandbox' || session?.phase !== 'live') return '';
 		void session.facts.version;
@@ -23,7 +23,7 @@
 		return last ? t.command.caused(isRepair(last.text), last.text) : '';
 	});
 
-	/** Undo and tests stop time for a moment, which isn't worth announcing. */
+	/** Pauses shorter than this aren't announced, because Undo and tests pause the simulation briefly. */
 	const PAUSE_MS = 500;
 	let isInView = $derived(session?.phase === 'live' && ['lesson', 'sandbox'].includes(app.router.route.page));
 	let isPaused = $derived(!session?.playback.isRunning);

@@ -1,4 +1,7 @@
-<!-- @component The page: top bar, and below it a lesson or a sandbox in the layout that fits the window, or one of the other pages. -->
+<!--
+	@component The root component. Shows the top bar and the current page. Lessons and sandboxes get the layout that fits
+	the window.
+-->
 <script lang="ts">
 	import { flushSync } from 'svelte';
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
@@ -44,12 +47,12 @@
 	let hasLesson = $derived(router.route.page === 'lesson' && walk.lesson !== undefined);
 	let views = $derived(viewsFor(session, settings.language));
 	let start = $derived(router.route.page === 'start' ? SANDBOX_START.now : undefined);
-	// The page is drawn bit by bit: the top bar, the terminal's pane, the lesson, the diagrams, the time bar.
+	// Rendering is spread over several tasks, in this order: top bar, terminal pane, lesson, diagrams, time bar.
 	const belowBar = taskAfter();
-	// Whoever comes from another page gets the lesson at once, because the focus goes there.
+	// When the user navigates here from another page, the lesson renders immediately, because it receives the focus.
 	const lessonText = taskAfter(() => belowBar.isDue && (session !== undefined || router.route.page !== 'lesson'));
 	const drawings = taskAfter(() => views !== undefined);
-	// Coming from another page, the diagrams follow in the next task.
+	// After navigation from another page, the diagrams render one task later.
 	const pageBefore = taskBehind(() => router.route.page);
 	let drawnViews = $derived(drawings.isDue && pageBefore.current === router.route.page ? views : undefined);
 	let desk = $derived(isDesk(settings.layout));
@@ -57,7 +60,7 @@
 	// svelte-ignore state_referenced_locally
 	followLearner(app);
 
-	// The learner may need these next.
+	// Preload the modules that the learner is likely to need next.
 	$effect(() => {
 		if (views) void MENUS.now;
 		if (views && !desk) SMALL_SCREEN.request().catch(() => {});
@@ -78,7 +81,7 @@
 
 	$effect(stayAboveKeyboard);
 
-	/** Paper shows the whole lesson, so it is made when it is wanted. */
+	/** True while printing. The print view contains the whole lesson, so it's only rendered on demand. */
 	let printing = $state(matchMedia('print').matches);
 	const print = (on: boolean) => () => flushSync(() => (printing = on));
 	$effect(() => {
@@ -151,7 +154,7 @@
 		min-height: 0;
 	}
 
-	/* At 400 % zoom, the bars would leave no room for anything else. So the page scrolls, and they go out of view. */
+	/* At 400% zoom, fixed bars would fill the window, so let them scroll out of view with the page. */
 	@media screen and (max-width: 639.98px) and (max-height: 399.98px), screen and (max-height: 259.98px) {
 		:global(:root:not([data-keyboard])) .page {
 			overflow-y: auto;

@@ -1,4 +1,4 @@
-<!-- @component All keys of the page, and the switch for those without Alt. -->
+<!-- @component A dialog that lists the keyboard shortcuts, with a checkbox that enables single-key shortcuts. -->
 <script lang="ts">
 	import type { KeysTexts } from '../../../languages/en/keys.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -12,7 +12,7 @@
 </script>
 
 <dialog bind:this={dialog} aria-labelledby="keys-title" onclose={() => (workspace.keysOpen = false)}>
-	<!-- The first button gets the focus, and the browser scrolls to it. -->
+	<!-- The close button is at the top, because the browser focuses the dialog's first button and scrolls to it. -->
 	<header>
 		<h2 id="keys-title">{t.title}</h2>
 		<button class="icon-button" aria-label={t.close} title={t.close} onclick={() => dialog.close()}

@@ -1,4 +1,4 @@
-<!-- @component Rows of a menu that lead to each lesson, under the stages of the route. -->
+<!-- @component One menu row per lesson, grouped by the stages of the course. -->
 <script lang="ts">
 	import { headOf } from '../../course/catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

@@ -1,4 +1,4 @@
-<!-- @component The notes below the top bar: what went wrong, and the offer to go on where the learner left off. -->
+<!-- @component The notices below the top bar: error messages, and the offer to resume a lesson. -->
 <script lang="ts">
 	import { LIVE, liveClass } from '../../class/live/parts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

@@ -1,4 +1,7 @@
-<!-- @component What the top bar's menu holds: other pages, files, the look, and what the cluster was started with. -->
+<!--
+	@component The contents of the top bar's menu: navigation, file actions, appearance settings and a summary of the
+	cluster.
+-->
 <script lang="ts">
 	import { errorsPage } from '../../course/errors/addresses.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
@@ -12,9 +15,9 @@
 	import LessonRows from './LessonRows.svelte';
 
 	interface Props {
-		/** Unless the top bar has a button for it. */
+		/** True if the menu shows the language selector, because the top bar doesn't. */
 		hasLanguage: boolean;
-		/** The learner wants to choose a file. */
+		/** Called to open the file picker. */
 		onopen: () => void;
 	}
 
@@ -31,7 +34,8 @@
 		if (!session || !begun) return '';
 		void session.facts.version;
 		const { machines, formed } = begun.cluster;
-		// Machines are promoted, demoted and leave. While they're starting, they're what was asked for.
+		// Use each machine's current role, since roles can change. A machine that is still starting has its configured
+		// role.
 		const marks = machines.map(({ name, role }) => markOfMachine(session.facts.cluster, name, role));
 		const managers = marks.filter(({ shape }) => shape === 'manager').length;
 		return formed && (session.facts.cluster.machines.size === 0 || marks.every(({ state }) => state !== 'none'))

@@ -1,4 +1,4 @@
-<!-- @component The first stops of the Tab key. They're only visible while they have the focus. -->
+<!-- @component Skip links for keyboard users. They come first in the tab order, and are only visible while focused. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';

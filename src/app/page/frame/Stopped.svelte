@@ -1,4 +1,6 @@
-<!-- @component The simulation has stopped, by a fault of ours: where, the ways to go on, and its recording. -->
+<!--
+	@component The banner shown after the simulation has crashed or hung. Offers to resume it or to save its recording.
+-->
 <script lang="ts">
 	import { canReload } from '../../ui/loading/can-reload.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
@@ -7,18 +9,18 @@
 	import { saveRecording } from '../state/recording-files.ts';
 	import { goOn } from '../state/replay.ts';
 
-	/** `isOver`: it lies over the top of the page, instead of taking room from it. */
+	/** With `isOver`, the banner overlays the page instead of pushing it down. */
 	let { app, isOver = false }: { app: AppState; isOver?: boolean } = $props();
 	let t = $derived(app.settings.t);
 	let session = $derived(app.session);
 	let stopped = $derived(session?.stopped);
-	/** Characters of a command that are shown. */
+	/** Commands are truncated to this many characters. */
 	const LONGEST = 120;
 
 	async function resume(how: 'before' | 'again'): Promise<void> {
 		const own = session!;
 		await goOn(own, how, app);
-		// An embedded lab may have no terminal.
+		// Don't focus the terminal from an overlay banner, because an embedded lab may have no terminal.
 		if (own === session && !own.stopped && !isOver) app.openTerminal(own.terminals.shown);
 	}
 </script>

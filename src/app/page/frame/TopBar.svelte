@@ -1,4 +1,4 @@
-<!-- @component The mark and where one is, then search, share, the language, and one menu for everything else. -->
+<!-- @component The top bar: logo, page title, search, share, language and the main menu. -->
 <script lang="ts">
 	import { ABOUT, LANGUAGES } from '../../../languages/table.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -25,7 +25,7 @@
 		if (page === 'cheat-sheet') return t.cheatSheet;
 		return page === 'start' || page === 'sandbox' ? t.sandbox : (walk.lesson?.title ?? '');
 	});
-	/** Up to this many other languages get a button each. If there are more, they're in the menu. */
+	/** The maximum number of language buttons in the top bar. With more languages, the selector moves into the menu. */
 	const MOST_BUTTONS = 2;
 	let others = $derived(LANGUAGES.filter((language) => language !== settings.language));
 	let hasLanguages = $derived(!phone && others.length <= MOST_BUTTONS);
@@ -75,7 +75,7 @@
 		>
 		{#if app.session}<Share />{/if}
 		{#if hasLanguages}
-			<!-- Keyed by its place, so that the button keeps the focus. -->
+			<!-- Keyed by index, so that the button keeps the focus when the language changes. -->
 			{#each others as language, i (i)}
 				<button class="button ghost" lang={language} title={t.language} onclick={() => void app.setLanguage(language)}
 					>{ABOUT[language].name}</button
@@ -122,7 +122,7 @@
 		background: var(--panel);
 	}
 
-	/* Only the title gives way. */
+	/* The tools never shrink. In a narrow window, only the title does. */
 	.tools {
 		display: flex;
 		flex: none;

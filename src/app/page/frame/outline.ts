@@ -2,22 +2,22 @@ import type { AppState } from '../state/app-state.svelte.ts';
 import { keepEarlyTerminal } from '../../panes/xterm/early/take-over.ts';
 
 /**
- * Mounts the page, and removes what index.html shows before it's there. A lesson's own page comes with the first step
- * (site/lesson-page.ts), which stays in view until the lesson has loaded.
- * @param mount if it throws, the outline is still there, and the script in index.html says what's wrong
+ * Mounts the app and removes the static skeleton of index.html. A prerendered first step (see site/lesson-page.ts)
+ * stays visible until the lesson has loaded.
+ * @param mount mounts the app. If it throws, the skeleton stays, and the script in index.html shows the error.
  */
 export function replaceOutline(place: Element, app: AppState, mount: () => void): void {
 	const outline = [...place.querySelectorAll<HTMLElement>(':scope > *')];
 	const scrolled = followScrolling(place);
 	mount();
-	/** Below the top bar there's a lesson, another page, or a message. */
+	/** Returns true once the app has rendered content below the top bar. */
 	const isDrawn = (): boolean => place.querySelector(':scope > .page > :not(:first-child, [aria-busy])') !== null;
 	const replace = (): void => {
 		for (const element of outline) if (!app.walk.session || !keepEarlyTerminal(element)) element.remove();
 		keepPlace(scrolled(), app);
 	};
 	if (isDrawn() || !outline.some((element) => element.matches('.first'))) return replace();
-	// By this class, the script in index.html knows that the page hasn't started.
+	// Remove this class now, because the script in index.html takes it to mean that the app hasn't started.
 	for (const bar of place.querySelectorAll('.outline-bar')) bar.classList.remove('outline-bar');
 	const observer = new MutationObserver(() => {
 		if (!isDrawn()) return;
@@ -27,7 +27,10 @@ export function replaceOutline(place: Element, app: AppState, mount: () => void)
 	observer.observe(place, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
 }
 
-/** @returns how far the first step is scrolled. Asking the browser later would lay out the new page in the task that has made it. */
+/**
+ * Tracks the scroll position of the prerendered first step, and returns a getter for it. Reading `scrollTop` after
+ * mounting would force a synchronous layout.
+ */
 function followScrolling(place: Element): () => number {
 	let top = 0;
 	for (const text of place.querySelectorAll('.first-text')) {
@@ -37,11 +40,11 @@ function followScrolling(place: Element): () => number {
 	return () => top;
 }
 
-/** Whoever has begun to read goes on at the same place. */
+/** Restores the scroll position of the prerendered text in the mounted lesson. */
 function keepPlace(top: number, { walk: { session } }: AppState): void {
 	const scroller = document.querySelector('#lesson .scroll');
 	if (top === 0 || !scroller || !session) return;
 	scroller.scrollTop = top;
-	// The lesson scrolls there again when its machines have started.
+	// Save the position too, because the lesson restores it once its machines have started.
 	session.notes.scroll = top;
 }

@@ -7,14 +7,14 @@ import { INCIDENT } from '../../course/lesson/parts.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import type { Views } from '../state/common.ts';
 
-/** The start page and the contents. */
+/** The home page and the table of contents. */
 export const COURSE_PAGES = new Late(() => import('../../course/contents/course-pages.ts'));
 export const CLASS_PAGES = new Late(() => import('../../class/ClassPages.svelte'));
 export const CHEAT_SHEET = new Late(() => import('../../course/cheat-sheet/CheatSheet.svelte'));
 export const ERROR_EXAMPLE = new Late(() => import('../../errors/Example.svelte'));
 export const DRILL_PAGE = new Late(() => import('../../tools/drill/DrillPage.svelte'));
 export const SANDBOX_START = new Late(() => import('../../tools/sandbox/Choose.svelte'));
-/** What the top bar's menus hold. */
+/** The contents of the top bar's menus. */
 export const MENUS = new Late(() => import('./menus.ts'));
 export const KEYS_PANEL = new Late(() => import('./KeysPanel.svelte'));
 export const KEYS_WORDS = byLanguage(

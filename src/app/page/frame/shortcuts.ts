@@ -5,12 +5,13 @@ import { openSearch } from '../../course/search/open-search.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { typingToTerminal } from './typing.ts';
 
-// Alt+D, Alt+E and Alt+F stay free for the browser's address bar and menu, and Alt+Space for the window's menu.
+// Maps Alt shortcuts to the panes that they focus. Alt+D, Alt+E, Alt+F and Alt+Space are reserved by the browser or the
+// window manager.
 const ids = { L: 'lesson', G: 'diagram', M: 'time', W: 'explanation' } as const;
 
 type Pane = (typeof ids)[keyof typeof ids];
 
-/** Opens a pane if it's closed, and moves the focus there as soon as it's drawn. */
+/** Opens a pane if it's closed, and focuses it once it has rendered. */
 export function goTo(app: AppState, pane: Pane): void {
 	if (!document.getElementById(pane)) open(app, pane);
 	flushSync();
@@ -33,12 +34,13 @@ function open({ workspace, session }: AppState, pane: Pane): void {
 }
 
 /**
- * Handles the keys that are pressed outside fields. Beside a cluster, shortcuts need Alt, and typing goes to the terminal.
- * @param hasTerminal false if the reader may only watch
+ * Returns the handler for keys pressed outside text fields. While a cluster is shown, shortcuts require Alt, and other
+ * typing goes to the terminal.
+ * @param hasTerminal returns false if there is no terminal to type into
  */
 export function shortcuts(app: AppState, hasTerminal = (): boolean => true): (event: KeyboardEvent) => void {
 	const type = typingToTerminal(app);
-	/** Alt+T was pressed, so the next digit chooses a terminal. */
+	/** True after Alt+T, when the next digit selects a terminal. */
 	let isChoosingTerminal = false;
 	return (event) => {
 		if (!isWriting(event.target) && handle(event)) event.preventDefault();
@@ -95,7 +97,8 @@ export function shortcuts(app: AppState, hasTerminal = (): boolean => true): (ev
 			case ']':
 				if (app.router.route.page !== 'lesson') return false;
 				void app.walk.walkTo(app.walk.step + (key === ']' ? 1 : -1));
-				// What had the focus may belong to the last step. The heading also says where one is.
+				// Focus the heading, because the focused element may disappear with the old step. This also announces the new
+				// step.
 				void tick().then(() => document.querySelector<HTMLElement>('#lesson h1')?.focus({ preventScroll: true }));
 				return true;
 			case 'X':
@@ -155,14 +158,17 @@ const PUNCTUATION: Readonly<Record<string, string>> = {
 	BracketRight: ']'
 };
 
-/** Names a key by its character. With a Mac's Option key or another alphabet, that's the character on a US keyboard. */
+/**
+ * Returns the character that identifies a shortcut key. With a Mac's Option key or a non-Latin layout, uses the key's
+ * character on a US keyboard.
+ */
 export function shortcutName({ key, code, shiftKey, altKey }: KeyboardEvent): string {
 	if (/^[a-z\d,./?[\]]$/i.test(key)) return key.toUpperCase();
 	if (!altKey) return key;
 	return code === 'Slash' && shiftKey ? '?' : (PUNCTUATION[code] ?? code.replace(/^(Key|Digit)/, ''));
 }
 
-/** A field, a terminal, or something that has keys of its own. */
+/** Returns true if `target` handles keys itself, as text fields and terminals do. */
 function isWriting(target: EventTarget | null): boolean {
 	return (
 		target instanceof Element &&
@@ -170,6 +176,6 @@ function isWriting(target: EventTarget | null): boolean {
 	);
 }
 
-/** Ctrl+Z, or ⌘Z; with Shift, it's Redo. */
+/** Returns true for Ctrl+Z or ⌘Z, with or without Shift (Redo). */
 const isUndo = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
 	key.toLowerCase() === 'z' && (ctrlKey || metaKey) && !altKey;

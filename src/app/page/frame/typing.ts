@@ -1,11 +1,14 @@
 import type { AppState } from '../state/app-state.svelte.ts';
 
-/** Keys that go on with a command, but don't begin one. Otherwise, they press buttons or scroll. */
+/** Keys that are only forwarded to the terminal once typing has begun. At other times, they press buttons or scroll. */
 const CONTINUING: Readonly<Record<string, string>> = { ' ': ' ', Enter: '\r', Backspace: '\x7f' };
-/** Milliseconds that a terminal may need to open and take the focus. */
+/** How long a terminal may take to open and receive the focus, in ms. */
 const OPENING_MS = 2000;
 
-/** Sends what's typed outside any field to the active terminal, and moves the focus there. The handler returns whether it took the key. */
+/**
+ * Returns a key handler that forwards typing to the active terminal and focuses it. The handler returns true if it
+ * consumed the key.
+ */
 export function typingToTerminal(app: AppState): (event: KeyboardEvent) => boolean {
 	let continuesUntil = 0;
 	const stop = (): void => void (continuesUntil = 0);

@@ -1,12 +1,13 @@
-/** Path → the first 16 hexadecimal digits of the file's SHA-256. The build and `swarmlab site` write it into each site. */
+/** The contents of a site's files.json. Maps each path to the first 16 hex digits of the file's SHA-256. */
 export type FileList = Readonly<Record<string, string>>;
 
-/** A file with a hash in its name, as our pages name it. */
+/** Matches references to content-hashed files in an HTML page. */
 const NAMED = /(?<="(?:\.\/)?)(?:assets|lessons)\/[\w./-]+-[\w-]{8}\.\w+(?=")/g;
 
 /**
- * Whether a file is good enough although it doesn't have the hash in the list. Hosts such as Cloudflare add scripts to pages
- * and make pictures smaller. Such a page must still be ours, and name only files of this version.
+ * Returns true if a file is usable although its hash differs from the one in files.json. Hosts such as Cloudflare
+ * recompress images and inject scripts into pages. A changed page is accepted if it only references files of this
+ * version.
  * @param type the response's content type
  */
 export function isHarmlessChange(name: string, type: string, content: ArrayBuffer, files: FileList): boolean {
@@ -17,7 +18,7 @@ export function isHarmlessChange(name: string, type: string, content: ArrayBuffe
 	return named ? named.every((file) => file in files) : page.includes('<title>Swarmlab</title>');
 }
 
-/** The server doesn't send the file that the list means. */
+/** Thrown if the server's response doesn't match the file's hash in files.json. */
 export class WrongFileError extends Error {
 	override name = 'WrongFileError';
 

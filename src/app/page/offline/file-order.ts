@@ -1,9 +1,9 @@
 import { LANGUAGES, type Language } from '../../../languages/table.ts';
 
 /**
- * The files that a copy needs, in the order in which it gets them: first the reader's language, so that it works even if the
+ * Returns the files to cache for offline use, in download order. The reader's language comes first, in case the
  * connection is lost halfway.
- * @param page the name of the page that's open
+ * @param page the file name of the open page
  */
 export function filesToStore(names: readonly string[], language: Language, page: string): string[] {
 	const others = LANGUAGES.filter((other) => other !== language);
@@ -11,10 +11,10 @@ export function filesToStore(names: readonly string[], language: Language, page:
 	const turnOf = (name: string): number => {
 		const rest = translated.exec(name)?.[1];
 		if (others.some((other) => rest?.startsWith(`${other}-`))) return 3;
-		// index.html opens every lesson. Their own pages are only needed for bookmarks.
+		// Per-lesson HTML pages have low priority: index.html can open every lesson, so only bookmarks need them.
 		if (name.endsWith('.html')) return name === 'index.html' || name === page ? 0 : 2;
 		return 1;
 	};
-	// Only other sites show the previews of embedded labs.
+	// Skip the previews of embedded labs, which only other sites show.
 	return names.filter((name) => !name.startsWith('embed/')).sort((a, b) => turnOf(a) - turnOf(b));
 }

@@ -8,12 +8,15 @@ import { offer } from './offer.svelte.ts';
 import { OFFLINE_WORDS } from './words.ts';
 
 const CACHES = `swarmlab ${SITE} `;
-/** An entry in a version's cache: tabs that have this version open would rather keep it for now (service-worker.ts). */
+/**
+ * A marker entry in an old version's cache. It makes service-worker.ts keep serving that version to open tabs until the
+ * user updates.
+ */
 const IN_USE = `${SITE}in-use`;
 
 /**
- * Keeps a copy of the site. A reader whose browser is saving data only gets one by asking for it.
- * @param onceStored is called after the first attempt, or when there's none
+ * Caches the site for offline use. If the browser is in data-saver mode, asks the reader first.
+ * @param onceStored called after the first attempt to cache the site, or immediately if none is made
  */
 export function keepSite(app: AppState, onceStored: () => void): void {
 	const { connection } = navigator as { connection?: { saveData?: boolean } };
@@ -31,10 +34,10 @@ export function keepSite(app: AppState, onceStored: () => void): void {
 }
 
 /**
- * Stores the whole site in the browser, one file after another while the page is idle, so that everything works without a
- * network. Looks for a new version then, and whenever the reader comes back to the tab.
+ * Caches the whole site, one file at a time while the page is idle. Checks for a new version now, and whenever the
+ * reader returns to the tab or comes back online.
  *
- * If that fails, the page needs a network, as any other does, and says so.
+ * If caching fails, a notice says that the site won't work offline.
  */
 function keepLatest(app: AppState, onceStored: () => void): void {
 	let offered = '';
@@ -51,7 +54,7 @@ function keepLatest(app: AppState, onceStored: () => void): void {
 				offer(app, { tone: 'plain', title, text, action: { text: action, run: () => void update() } });
 			}
 		} catch (error) {
-			// For whoever runs the site. The next look may find more.
+			// Log the reason for the site's operator. The next check tries again.
 			if (!(error instanceof InterruptedError))
 				console.warn(`Swarmlab can't store a copy for use without a network. ${String(error)}`);
 			if (!hasFailed && !(await hasCopy())) {
@@ -66,7 +69,7 @@ function keepLatest(app: AppState, onceStored: () => void): void {
 	void look().then(onceStored);
 }
 
-/** Says why there's no copy. A reason that will still be there at the next visit is only given once. */
+/** Shows why the site couldn't be cached. A persistent reason is only shown once, not on every visit. */
 function sayWhy(app: AppState, error: unknown): void {
 	const t = OFFLINE_WORDS[app.settings.language];
 	const say = (text: string): void => offer(app, { tone: 'plain', title: t.noCopy, text });
@@ -82,7 +85,10 @@ class InterruptedError extends Error {
 	override name = 'InterruptedError';
 }
 
-/** @throws InterruptedError */
+/**
+ * Downloads a file at low priority.
+ * @throws InterruptedError if the connection fails
+ */
 async function download(url: string, cache: RequestCache): Promise<{ response: Response; content: ArrayBuffer }> {
 	try {
 		const response = await fetch(url, { cache, priority: 'low' });
@@ -92,11 +98,14 @@ async function download(url: string, cache: RequestCache): Promise<{ response: R
 	}
 }
 
-/** @returns the latest version, if all of it is stored and this page belongs to another one */
+/**
+ * Caches the latest version of the site.
+ * @returns the hash of that version if the open page is from a different one, otherwise undefined
+ */
 async function storeLatest(language: Language): Promise<string | undefined> {
 	const { response: list, content } = await download(LIST, 'no-cache');
 	const text = new TextDecoder().decode(content);
-	// Such a host has no service worker either.
+	// A host without files.json has no service worker either.
 	if (!list.ok || !text.startsWith('{')) return undefined;
 	await navigator.serviceWorker.register(`${SITE}service-worker.js`);
 	const files = JSON.parse(text) as FileList;
@@ -106,11 +115,11 @@ async function storeLatest(language: Language): Promise<string | undefined> {
 		try {
 			await fill(cache, files, language);
 		} catch (error) {
-			// Half a version is of no use, and the browser may need the room for the learner's work.
+			// Delete the incomplete cache, because the browser may need the space for the learner's work.
 			if ((error as Error).name === 'QuotaExceededError') await caches.delete(CACHES + version);
 			throw error;
 		}
-		// It comes last, so a version that has it is complete.
+		// Cache files.json last, so that its presence marks the version as complete.
 		await cache.put(LIST, new Response(text, { headers: { 'content-type': 'application/json' } }));
 	}
 	if (ownFiles().every((name) => name in files)) return undefined;
@@ -128,7 +137,7 @@ async function fill(cache: Cache, files: FileList, language: Language): Promise<
 	}
 }
 
-/** Most files are the same in the next version. */
+/** Looks for an identical file in the caches of other versions, since most files don't change between versions. */
 async function reused(url: string, hash: string, versions: readonly Cache[]): Promise<Response | undefined> {
 	for (const cache of versions) {
 		const response = await cache.match(url);
@@ -137,24 +146,30 @@ async function reused(url: string, hash: string, versions: readonly Cache[]): Pr
 	return undefined;
 }
 
-/** @throws WrongFileError if the site is just being updated, or a login page answers in the file's place */
+/**
+ * Downloads a file and verifies its hash.
+ * @throws WrongFileError on a mismatch, for example during a deployment or behind a login page
+ */
 async function fetched(name: string, files: FileList): Promise<Response> {
-	// The page has loaded some of them already.
+	// Try the HTTP cache first, because the page has already loaded some of the files.
 	for (const cache of ['force-cache', 'reload'] as const) {
 		const { response, content } = await download(SITE + encodeURI(name), cache);
 		if (!response.ok) continue;
 		const type = response.headers.get('content-type') ?? '';
 		const isSame = (await digest(content)) === files[name];
 		if (!isSame && !(cache === 'reload' && isHarmlessChange(name, type, content, files))) continue;
-		// Browsers refuse to open a page that was stored after a redirect, so this is a new response.
+		// Build a new response, because browsers refuse to open a cached page that came from a redirect.
 		return new Response(content, { headers: { 'content-type': type } });
 	}
 	throw new WrongFileError(name);
 }
 
-/** What this page's HTML names. The names contain hashes, so no other version has all of them. */
+/**
+ * Returns the files that this page's HTML references. Their names contain hashes, so together they identify the site's
+ * version.
+ */
 function ownFiles(): string[] {
-	// Other scripts are the host's.
+	// Ignore scripts outside assets/, which the host has injected.
 	const scripts = [...document.scripts].flatMap(({ src }) =>
 		src.startsWith(`${SITE}assets/`) ? src.slice(SITE.length) : []
 	);
@@ -162,7 +177,7 @@ function ownFiles(): string[] {
 	return [...scripts, ...lessons];
 }
 
-/** The version that this page belongs to, if it's stored. */
+/** Returns the cache of the site version that this page belongs to, if there is one. */
 async function ownCache(): Promise<Cache | undefined> {
 	const own = ownFiles();
 	for (const cache of await versionCaches()) {
@@ -182,13 +197,13 @@ async function update(): Promise<void> {
 	location.reload();
 }
 
-/** As in files.json. */
+/** Hashes `content` in the format of files.json: the first 16 hex digits of its SHA-256. */
 async function digest(content: BufferSource): Promise<string> {
 	const bytes = new Uint8Array(await crypto.subtle.digest('SHA-256', content)).subarray(0, 8);
 	return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** Safari can't say when it's idle. */
+/** Resolves when the browser is idle. Falls back to a timeout in Safari, which has no requestIdleCallback. */
 function idle(): Promise<unknown> {
 	const { requestIdleCallback } = window as Partial<Window>;
 	return new Promise((resolve) => (requestIdleCallback ? requestIdleCallback(resolve) : setTimeout(resolve, 50)));

@@ -6,13 +6,10 @@ import { PLAYING } from '../../course/autoplay/parts.ts';
 
 const KEEPING = new Late(() => import('./keep-site.ts'));
 
-/** By then, the page and its worker have requested what they need next. */
+/** The delay before offline caching starts, so that the page and its worker can load what they need first. */
 const LATER_MS = 5000;
 
-/**
- * Prepares the site for days without a network, once the visitor is at work. Embedded in another page or packaged for a learning
- * platform, it takes no room in the browser.
- */
+/** Starts caching the site for offline use after a delay. Embedded pages and SCORM packages aren't cached. */
 export function keepSiteLater(app: AppState): void {
 	const isGuest = parent !== window || document.documentElement.dataset['scorm'] !== undefined;
 	setTimeout(() => {
@@ -24,7 +21,10 @@ export function keepSiteLater(app: AppState): void {
 	}, LATER_MS);
 }
 
-/** Paper can't wait for what's printed, and nobody wants to wait for the first popover. By now it's in the browser's storage. */
+/**
+ * Preloads the lesson's remaining lazy modules. Printing can't wait for a module, and the first popover should open
+ * without delay.
+ */
 function loadRest({ router, walk }: AppState): void {
 	if (router.route.page !== 'lesson') return;
 	for (const part of [LESSON_EXTRAS, PLAYING, PRINT, ...partsFor(walk.lesson?.steps ?? [])])

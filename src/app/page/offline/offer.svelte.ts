@@ -1,7 +1,7 @@
 import type { AppState } from '../state/app-state.svelte.ts';
 import type { Note } from '../state/notices.svelte.ts';
 
-/** Shows a note as soon as no other one is shown, until the reader uses or dismisses it. */
+/** Shows a notice whenever no other notice is visible, until the reader uses or dismisses it. */
 export function offer({ notices }: AppState, note: Note): void {
 	let last: unknown;
 	const stop = $effect.root(() => {

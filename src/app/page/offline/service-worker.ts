@@ -1,15 +1,17 @@
 /**
- * Answers the page's requests from what the browser has stored, so that Swarmlab works without a network. It stores nothing
- * itself: keep-site.ts does, in one cache per version of the site.
+ * The service worker, which serves requests from the cache so that Swarmlab works offline. It caches nothing itself:
+ * cache-site.ts fills one cache per version of the site.
  *
- * Pages come from the network whenever there is one, so a site can't get stuck on an old version. All other files that matter
- * have a hash in their name: if one is stored, it's the right one, whichever version asks.
+ * Pages are fetched network-first, so that a site can't get stuck on an old version. Files with a hash in their name
+ * never change, so they're served cache-first.
  */
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
 const CACHES = `swarmlab ${scope} `;
 const HAS_HASH = /^(assets|lessons)\/.*-[\w-]{8}\.\w+$/;
-/** Some networks neither answer nor refuse. */
+/**
+ * How long to wait for the network before serving a cached page. On some networks, requests hang instead of failing.
+ */
 const PATIENCE_MS = 5000;
 
 worker.addEventListener('install', () => void worker.skipWaiting());
@@ -23,7 +25,7 @@ worker.addEventListener('fetch', (event) => {
 	else event.respondWith(fetch(request).catch(async () => (await stored([name])) ?? Response.error()));
 });
 
-/** The path within the site. */
+/** Returns the URL's path relative to the site, or undefined if the URL is outside the site. */
 function nameOf(url: string): string | undefined {
 	return url.startsWith(scope) ? url.slice(scope.length).replace(/[?#].*/, '') : undefined;
 }
@@ -32,7 +34,7 @@ async function openPage(event: FetchEvent, name: string): Promise<Response> {
 	const names = name === '' ? ['index.html'] : [name, `${name}.html`, `${name}/index.html`];
 	const tabs = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });
 	if (tabs.some(({ url }) => url.startsWith(scope))) {
-		// Somebody is working with an older version, and decides when to update.
+		// If an open tab uses an older version, keep serving that version until the user chooses to update.
 		const used = await stored(names, 'in-use');
 		if (used) return used;
 	} else {
@@ -45,7 +47,10 @@ async function openPage(event: FetchEvent, name: string): Promise<Response> {
 	return (await stored(names, 'files.json')) ?? (await stored(names)) ?? fetched;
 }
 
-/** A stored file, from the latest version that has it. @param mark a file that the version must have, too */
+/**
+ * Returns a cached file from the newest site version that has one of `names`.
+ * @param mark if set, only versions that contain this entry are searched
+ */
 async function stored(names: readonly string[], mark?: string): Promise<Response | undefined> {
 	for (const version of (await versions()).reverse()) {
 		const cache = await caches.open(version);
@@ -58,17 +63,17 @@ async function stored(names: readonly string[], mark?: string): Promise<Response
 	return undefined;
 }
 
-/** The names of this site's caches, the oldest first. Other sites on the same host have others. */
+/** Returns the names of this site's caches, oldest first. Excludes other sites on the same host. */
 async function versions(): Promise<string[]> {
 	return (await caches.keys()).filter((key) => key.startsWith(CACHES));
 }
 
 /**
- * Nobody has the site open, so old versions can go. The last but one stays, because the browser or the host may still send its
- * pages for some minutes.
+ * Deletes old versions from the cache. Call only when no tab has the site open. The previous version stays, because the
+ * browser or the host may serve its pages for a few more minutes.
  */
 async function tidyUp(): Promise<void> {
-	// The site was replaced by something else, or by a version that doesn't work like this.
+	// If files.json is gone, the site has been replaced, so unregister the service worker and delete all its caches.
 	const list = await fetch(`${scope}files.json`, { method: 'HEAD', cache: 'no-cache' }).catch(() => undefined);
 	const isGone = list?.status === 404 || list?.status === 410;
 	if (isGone) await worker.registration.unregister();

@@ -1,14 +1,14 @@
 import { parseRoute, writeRoute, type Route } from './route.ts';
 
-/** An embedded lesson has no address to follow: it would fill the history of the page around it. */
+/** True in an embedded lab. It must not change its URL, because that would fill the host page's history. */
 export const isEmbedded = document.documentElement.hasAttribute('data-embed');
 
 /**
- * The page's address. The browser only reports a followed link after everything else that's already due, so until then the
- * page mustn't write an address of its own over it.
+ * Reads and writes the URL fragment. The browser fires `hashchange` asynchronously, so writes are skipped while that
+ * event is pending, to avoid overwriting a link that the user has just followed.
  */
 export class Address {
-	/** The part after the # that the page last followed or wrote. */
+	/** The fragment that the page last handled or wrote. */
 	private known = location.hash;
 
 	get route(): Route {
@@ -22,13 +22,16 @@ export class Address {
 		});
 	}
 
-	/** Settles when the page has been told about the link that was followed last. */
+	/** Resolves once any pending `hashchange` event has fired. */
 	async arrived(): Promise<void> {
 		if (location.hash !== this.known)
 			await new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
 	}
 
-	/** Goes there as a link does. @returns false if the page is there already */
+	/**
+	 * Navigates to `route`, as a link would.
+	 * @returns false if the URL wasn't changed
+	 */
 	go(route: Route): boolean {
 		const hash = writeRoute(route);
 		if (isEmbedded || location.hash === hash) return false;
@@ -36,7 +39,7 @@ export class Address {
 		return true;
 	}
 
-	/** Names what is in view already. */
+	/** Updates the URL to `route` without triggering navigation. */
 	write(route: Route, as: 'push' | 'replace'): void {
 		const hash = writeRoute(route);
 		if (isEmbedded || location.hash !== this.known || location.hash === hash) return;

@@ -2,20 +2,20 @@ import { SOURCE_LANGUAGE, LANGUAGES, type Language } from '../../../languages/ta
 
 const START = '#/from/';
 
-/** Lessons from elsewhere have their address as their ID. No other lesson has a colon in its ID. */
+/** Returns true if the lesson is loaded from another site. The ID of such a lesson is its URL. */
 export function isFromElsewhere(lesson: string): boolean {
 	return /^https?:/.test(lesson);
 }
 
 /**
- * Reads `#/from/https://example.org/my-lesson/en.md`, which can be followed by `#` and the ID of a step. All languages of a
- * lesson have the same ID.
+ * Parses a fragment such as `#/from/https://example.org/my-lesson/en.md`, optionally followed by `#` and a step ID. All
+ * translations of a lesson yield the same lesson ID.
  */
 export function lessonFrom(hash: string): { lesson: string; step: string } | undefined {
 	if (!hash.startsWith(START)) return undefined;
 	try {
 		const address = hash.slice(START.length);
-		// Some programs encode all of it.
+		// Some programs percent-encode the whole URL.
 		const url = new URL(/^https?%3A/i.test(address) ? decodeURIComponent(address) : address);
 		const step = decodeURIComponent(url.hash.slice(1));
 		url.hash = '';
@@ -26,12 +26,12 @@ export function lessonFrom(hash: string): { lesson: string; step: string } | und
 	}
 }
 
-/** The address of such a lesson in this page. */
+/** Returns the URL fragment that opens a step of a remote lesson. */
 export function hashFrom(lesson: string, step: string): string {
 	return START + lesson + (step && `#${encodeURIComponent(step)}`);
 }
 
-/** People copy the address of GitHub's page for a file. The file itself is at another one. */
+/** Converts the URL of a file's page on GitHub, which is what people usually copy, to the URL of the raw file. */
 function rawFile(address: string): string {
 	return address.replace(
 		/^https:\/\/github\.com\/([^/]+\/[^/]+)\/(?:blob|raw)\//,
@@ -39,7 +39,7 @@ function rawFile(address: string): string {
 	);
 }
 
-/** The address of a lesson's file in another language; undefined if the file isn't named after its language. */
+/** Returns the URL of a lesson file's translation, or undefined if the file isn't named after its language. */
 export function translationAt(address: string, language: Language): string | undefined {
 	const name = new RegExp(`/(${LANGUAGES.join('|')})\\.md(?=$|\\?)`);
 	return name.test(address) ? address.replace(name, `/${language}.md`) : undefined;

@@ -1,39 +1,44 @@
 import { isLanguage } from '../../../languages/table.ts';
 import { hashFrom, isFromElsewhere, lessonFrom } from './elsewhere.ts';
 
-/** Where in the page one is; kept in the fragment, so any static host will do. */
+/** A location in the app. Routes are stored in the URL fragment, so that the site works on any static host. */
 export type Route =
-	| { page: 'lesson'; lesson: string; /** ID of the step, '' for the first */ step: string }
-	/** The start page. */
+	| { page: 'lesson'; lesson: string; /** A step ID, or '' for the first step. */ step: string }
 	| { page: 'home' }
-	/** The course. */
+	/** The course's table of contents. */
 	| { page: 'contents' }
-	/** With an entry, it shows that one (course/cheat-sheet/entries.ts). */
+	/** `entry` selects an entry of the cheat sheet (see course/cheat-sheet/entries.ts). */
 	| { page: 'cheat-sheet'; entry?: string }
-	/** For teachers. With a link, for those who join a class (classroom/class-plan.ts). */
+	/** The teacher's page or, with `link`, the page for joining a class (see classroom/class-plan.ts). */
 	| { page: 'class'; link?: string }
 	/** The fire drill for a stack file. */
 	| { page: 'drill' }
-	/** Choosing machines. */
+	/** The form for starting a new sandbox. */
 	| { page: 'start' }
-	/** A session from somebody else (work/links/link.ts). It's replaced by the address of what it becomes. */
+	/** A shared session (see work/links/link.ts). Once it's open, this route is replaced by a lesson or sandbox route. */
 	| { page: 'shared'; link: string }
-	/** One of the sandboxes by its ID; without one, the last. */
+	/** The sandbox with the ID `world`, by default the most recent one. */
 	| { page: 'sandbox'; world?: string };
 
-/** In place of a step, this opens a practice session of the lesson's challenge. No step can have such an ID. */
+/** A reserved step ID that opens the lesson's challenge in a practice session. */
 export const PRACTICE_STEP = '_practice';
 
-/** The lesson whose own page this is (site/lesson-page.ts). It opens if the address doesn't name anything else. */
+/**
+ * The lesson that this HTML page was prerendered for, if any (see site/lesson-page.ts). It opens if the URL has no
+ * route.
+ */
 const ownLesson = typeof document === 'undefined' ? undefined : document.documentElement.dataset['lesson'];
 
 /**
- * Nothing for the start page, `#/lesson/<id>/<step>`, `#/from/<address>#<step>`, `#/contents`, `#/drill`, `#/sandbox`,
- * `#/sandbox/run/<id>`, `#/session/<link>`, `#/class`, `#/class/<link>`, `#/cheat-sheet`, `#/cheat-sheet/<entry>`; anything else
- * is a lesson of no name: the one that was left last, or the first.
+ * Parses a URL fragment. An empty fragment is the home page, and the other forms are:
+ * - `#/lesson/<id>/<step>` and `#/from/<url>#<step>`
+ * - `#/sandbox`, `#/sandbox/run/<id>` and `#/session/<link>`
+ * - `#/contents`, `#/drill`, `#/class[/<link>]` and `#/cheat-sheet[/<entry>]`
+ *
+ * Anything else yields an empty lesson ID, which opens the most recent lesson, or else the first.
  */
 export function parseRoute(hash: string): Route {
-	// Without JavaScript, these choose the language of such a page.
+	// A fragment such as `#zh` isn't a route. It selects the language of a prerendered page when JavaScript is off.
 	if (ownLesson && (hash === '' || isLanguage(hash.slice(1)))) return { page: 'lesson', lesson: ownLesson, step: '' };
 	const elsewhere = lessonFrom(hash);
 	if (elsewhere) return { page: 'lesson', ...elsewhere };

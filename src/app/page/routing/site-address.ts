@@ -1,12 +1,12 @@
 import { writeRoute } from './route.ts';
 
-/** Where the site is, without what only this window has, such as `?deck`. A lesson's own page would only open its lesson. */
+/** Returns the site's base URL for shared links, without the query string or the file name of a lesson's page. */
 export function siteAddress(): string {
-	// The teacher of a live class is at 127.0.0.1, which is of no use to the room.
+	// In a live class, use the address that learners can reach, because the teacher's own page is at 127.0.0.1.
 	const { origin, pathname } = new URL(document.documentElement.dataset['room'] ?? document.baseURI);
 	return origin + pathname.replace(/[^/]*$/, (file) => (file === 'index.html' ? file : ''));
 }
 
-/** What "Bring everyone here" hands out. */
+/** Returns the full URL of a lesson step, for "Bring everyone here". */
 export const stepAddress = (lesson: string, step: string): string =>
 	siteAddress() + writeRoute({ page: 'lesson', lesson, step });

@@ -1,20 +1,20 @@
 /**
- * For a wall or a beamer: `?deck` in the address makes everything larger, by how much the width says; `?deck=150` says it
- * itself, in per cent, 125 to 175.
- * @param usual where the address does not ask for it
+ * Returns the UI's scale factor. For projectors, `?deck` in the URL chooses a larger scale based on the window's width,
+ * and `?deck=150` sets it in percent (125 to 175).
+ * @param usual the scale to use without `?deck`
  */
 export function deckScale(search: string, width: number, usual = 1): number {
 	const wanted = new URLSearchParams(search).get('deck');
-	// A phone must be as wide as the page needs it.
+	// Limit the scale, so that the scaled page is still at least 320 pixels wide on a phone.
 	if (wanted === null) return Math.max(1, Math.min(usual, width / 320));
 	const percent = /^\d{2,3}$/.test(wanted) ? Number(wanted) : width >= 3840 ? 175 : width >= 2560 ? 150 : 125;
 	return Math.min(175, Math.max(125, percent)) / 100;
 }
 
-/** Whether the address asks for it: then others look at this screen, too. */
+/** Returns true if the query string turns on presentation mode. */
 export const isDeck = (search: string): boolean => new URLSearchParams(search).has('deck');
 
-/** The query of an address that asks for it, or doesn't. Other words in it stay as they are. */
+/** Returns the query string with `deck` added or removed. Other parameters are unchanged. */
 export function withDeck(search: string, on: boolean): string {
 	const others = search
 		.slice(1)

@@ -1,8 +1,8 @@
-<!-- @component Keeps the diagram's place until it has loaded. -->
+<!-- @component Reserves space for the diagram until it has loaded. -->
 <script lang="ts">
 	import { useSettings } from '../../settings/settings.svelte.ts';
 
-	let { height }: { /** Pixels, with its bar. Without it, it fills its parent. */ height?: number | undefined } =
+	let { height }: { /** In pixels, including the toolbar. Defaults to the parent's height. */ height?: number | undefined } =
 		$props();
 	const settings = useSettings();
 </script>

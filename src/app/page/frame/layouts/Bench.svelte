@@ -1,4 +1,7 @@
-<!-- @component The diagram, the explanation line, the time bar and the terminal, one above the other. The terminal gets what the others leave. -->
+<!--
+	@component Stacks the diagram, the explanation line, the time bar and the terminal. The terminal takes the remaining
+	height.
+-->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import { taskAfter } from '../../../ui/dom/next-task.svelte.ts';
@@ -10,7 +13,7 @@
 	import type { Panes } from './panes.ts';
 
 	interface Props extends Omit<Panes, 'lesson'> {
-		/** A real swarm has parts of its own, and no time bar. The diagram gets the most pixels that it may take. */
+		/** The panes to render for a real swarm, which has no time bar. `diagram` receives its maximum height in pixels. */
 		real?: { diagram: Snippet<[room: number | undefined]>; explanation: Snippet; terminal: Snippet };
 	}
 
@@ -20,7 +23,7 @@
 	let hasTimeline = $derived(!real && workspace.isOpen('timeline'));
 	let compact = $derived(settings.layout === 'sheet');
 
-	/** Pixels of the bar above the diagram, of the explanation line with its borders, and of the top bar. */
+	/** The heights, in pixels, of the diagram's toolbar, the explanation line (with borders) and the top bar. */
 	const BAR = 40;
 	const LINE = 42;
 	const TOP_BAR = 48;
@@ -28,13 +31,13 @@
 	let linesBox = $state.raw<DOMRectReadOnly>();
 	let terminalBox = $state.raw<DOMRectReadOnly>();
 	let height = $derived(box?.height ?? innerHeight - TOP_BAR);
-	/** What the diagram and the terminal share. */
+	/** The height available to the diagram and the terminal together, in pixels. */
 	let shared = $derived(height - (linesBox ? linesBox.height + 1 : LINE * settings.scale));
 	let highest = $derived(shared - (BAR + LEAST_DIAGRAM) * settings.scale);
 	let chosen = $derived(workspace.enlarged ? undefined : settings.terminalHeight);
-	/** In an incident's debrief, the diagram matters more than the terminal. */
+	/** Halve the terminal's minimum height during an incident's debrief, where the diagram matters more. */
 	let terminalShare = $derived(session.begun?.lesson?.incident && !session.isVeiled ? 0.5 : 1);
-	/** undefined: the diagram fills what's left. */
+	/** The diagram's maximum height in pixels, or undefined if it fills the remaining space. */
 	let room = $derived(
 		workspace.enlarged || chosen
 			? undefined

@@ -1,4 +1,4 @@
-<!-- @component For large windows: the lesson at the left of the diagram and the terminal. -->
+<!-- @component The layout for large windows, with the lesson to the left of the diagram and the terminal. -->
 <script lang="ts">
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Separator from '../../../ui/widgets/Separator.svelte';
@@ -11,7 +11,7 @@
 
 {#if lesson}<div class="lesson" style:width="{settings.sizes.lesson}px">{@render lesson()}</div>{/if}
 <div class="workspace"><Bench {session} {views} /></div>
-<!-- Last in the order of focus; its place is between the two. -->
+<!-- The separator is displayed between the panes, but comes last in the tab order. -->
 {#if lesson}
 	<Separator
 		orientation="vertical"

@@ -1,4 +1,4 @@
-<!-- @component On a phone, the lesson, and below it the terminal or the diagram while there's something to see in it. -->
+<!-- @component The lesson on a phone, with a small preview of the terminal or the diagram below it when needed. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -11,9 +11,9 @@
 
 	interface Props extends Panes {
 		lesson: Snippet;
-		/** The peek's share of the height. */
+		/** The fraction of the height that the preview takes. */
 		share?: number;
-		/** Takes the place of the machines' menus. */
+		/** If set, a click on a machine calls this instead of opening the machine's menu. */
 		onmachine?: ((machine: string) => void) | undefined;
 	}
 
@@ -26,23 +26,23 @@
 
 	let box = $state.raw<DOMRectReadOnly>();
 
-	/** The terminal only shows its last lines, to leave room for a question. The next command brings it back. */
+	/** True while the terminal is shrunk to make space for a question. The next command restores its height. */
 	let isLow = $state(false);
 	$effect(() => {
 		if (session.notes.typed || !peek) isLow = false;
 	});
 
-	/** The last command or fault, if it was in this step. */
+	/** The last command or fault in the current step, if any. */
 	let act = $derived.by(() => {
 		void session.facts.version;
 		const last = session.facts.timeline.moments.at(-1);
 		return last?.kind === 'step' ? undefined : last;
 	});
-	/** The one whose result the learner is finished with. */
+	/** The sequence number of the last command or fault whose result the learner has finished looking at. */
 	let seen: number | undefined;
 	const wentOn = (): void => void (seen = act?.seq);
 
-	/** The end of what the command has printed, while the diagram is in its terminal's place. */
+	/** The last line of the command's output, shown while the diagram replaces the terminal. */
 	let lastLine = $derived.by(() => {
 		const command = act?.kind === 'command' && session.facts.cluster.commands.at(-1);
 		const { terminals } = session;
@@ -52,7 +52,7 @@
 
 	function makeRoom(question: QuestionRoom): void {
 		if (act && act.seq !== seen) return;
-		// Whoever has just asked for a command wants to see it run.
+		// Don't shrink the preview while a command is typed or running, because the learner wants to watch it.
 		if (!peek || session.notes.typed || [...walk.guide.runs.values()].some(({ code }) => code === undefined)) return;
 		if (peek === 'diagram' ? question.isWhole() : question.fits()) return;
 		if (peek === 'terminal' && !isLow) isLow = true;

@@ -1,4 +1,4 @@
-<!-- @component The terminal or the diagram, for windows that are too low for both. -->
+<!-- @component Switches between the terminal and the diagram in windows that are too short for both. -->
 <script lang="ts">
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
@@ -15,7 +15,7 @@
 	);
 
 	function choose(name: 'terminal' | 'diagram'): void {
-		// If the phone is turned now, the text stays in view.
+		// Select the lesson too, so that it stays visible if the phone is rotated.
 		workspace.showLesson();
 		workspace.companion = name;
 	}

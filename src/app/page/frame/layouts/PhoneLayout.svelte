@@ -1,4 +1,4 @@
-<!-- @component For phones: one of the lesson, the terminal and the diagram. Below the lesson, there can be a peek at one of the others. -->
+<!-- @component The layout for phones, with tabs for the lesson, the terminal and the diagram. -->
 <script lang="ts">
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { Area } from '../../../work/saving/desk.ts';
@@ -84,7 +84,7 @@
 		background: var(--honey);
 	}
 
-	/* Above an on-screen keyboard there's only room for the terminal. */
+	/* Hide the tabs while the on-screen keyboard is open, to leave space for the terminal. */
 	:global([data-keyboard]) .bottom {
 		display: none;
 	}

@@ -1,4 +1,7 @@
-<!-- @component For tablets, zoomed windows and phones on their side: the lesson is a sheet that folds, above the rest or at its left. -->
+<!--
+	@component The layout for tablets, zoomed windows and phones in landscape. The lesson is a collapsible sheet at the
+	top or left.
+-->
 <script lang="ts">
 	import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -13,13 +16,15 @@
 	let { session, lesson, views }: Panes = $props();
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.pane);
-	/** A new step unfolds it. */
+	/** True if the lesson sheet is collapsed. Reset whenever the step changes. */
 	let folded = $derived.by(() => {
 		void workspace.step()?.key;
 		return false;
 	});
 
-	/** How high a window has to be for a diagram above a terminal: with the lesson beside them, and above them. */
+	/**
+	 * The minimum window height, in pixels, for showing both the diagram and the terminal, by the position of the lesson.
+	 */
 	const LOWEST = { beside: 560, above: 900 };
 	let hasBoth = $derived.by(() => {
 		const [width, height] = [innerWidth.current ?? 0, innerHeight.current ?? 0];
@@ -110,7 +115,7 @@
 		rotate: 180deg;
 	}
 
-	/* A page that's wider than high, such as a laptop's at 150 % zoom, has the lesson at the side. */
+	/* In a landscape window, such as a laptop's at 150% zoom, put the lesson at the side. */
 	@media (orientation: landscape) {
 		.sheets {
 			flex-direction: row;

@@ -1,4 +1,4 @@
-<!-- @component The bar at the foot of a small screen: Undo and "Skip the wait", or the whole time bar in their place. -->
+<!-- @component The bottom bar on small screens. Shows Undo and "Skip the wait", or the full time bar when expanded. -->
 <script lang="ts">
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import type { Panes } from './panes.ts';
@@ -7,7 +7,7 @@
 	const { workspace } = useApp();
 	let bar: HTMLElement | null;
 
-	/** The button that was pressed is gone, so the one that has taken its place gets the focus. */
+	/** Opening or closing the bar removes the clicked button, so this moves the focus to its replacement. */
 	async function passFocus(event: MouseEvent): Promise<void> {
 		if (!(event.target as Element).closest('.opens, .close')) return;
 		await new Promise(requestAnimationFrame);
@@ -39,7 +39,7 @@
 		padding: 0 0.25rem;
 	}
 
-	/* Above an on-screen keyboard there's only room for the terminal. */
+	/* Hide the bar while the on-screen keyboard is open, to leave space for the terminal. */
 	:global([data-keyboard]) .small-time-bar {
 		display: none;
 	}

@@ -4,10 +4,13 @@ import { quotesOf } from '../../../panes/xterm/talked-about.ts';
 import { isDesk } from '../../settings/layout.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 
-/** Commands that only report their progress. Their result is in the diagram. */
+/** Matches commands that print only progress, so that their result is best seen in the diagram. */
 const ONLY_CHANGES = /^docker (service (create|scale|update|rollback)|node (update|promote|demote))\b[^;|&]*$/;
 
-/** Keeps in view what the learner needs next. That matters most on small screens. Call it while the page is being made. */
+/**
+ * Switches panes automatically to show what the learner needs next, mainly on small screens. Must be called during
+ * component initialisation.
+ */
 export function followLearner(app: AppState): void {
 	followSteps(app);
 	followCommands(app);
@@ -16,17 +19,20 @@ export function followLearner(app: AppState): void {
 	closeUnusedEditor(app);
 }
 
-/** Pixels that a phone needs to show the diagram and enough of the text. */
+/** The minimum phone height, in pixels, for showing the diagram together with enough lesson text. */
 const TALL_PHONE = 740;
 
-/** Whether the step wants the diagram in view from the start. On a low phone, it comes with the first command or fault. */
+/**
+ * Returns true if the current step should open with the diagram visible. On a short phone, the diagram only appears
+ * after the first command or fault.
+ */
 export function beginsWithDiagram({ workspace, settings, walk }: AppState): boolean {
 	if (!workspace.step()?.show.includes('diagram')) return false;
 	const hasRoom = settings.layout !== 'phone' || innerHeight >= TALL_PHONE * settings.scale;
 	return hasRoom || !walk.guide.step.blocks.some(({ type }) => type === 'command' || type === 'fault');
 }
 
-/** A step begins with its text, and with the diagram if it asks for that. */
+/** Shows the lesson text when a step begins, and also the diagram if the step requests it. */
 function followSteps(app: AppState): void {
 	const { workspace, settings, walk } = app;
 	const key = $derived(workspace.step()?.key);
@@ -46,10 +52,13 @@ function followSteps(app: AppState): void {
 	});
 }
 
-/** After a tap on a command, one sees what it prints, or the diagram if the step is about that and there's nothing to read. */
+/**
+ * Shows the terminal when the learner taps a command in the lesson. Switches to the diagram if the step uses it and the
+ * command prints only progress.
+ */
 function followCommands(app: AppState): void {
 	const { workspace, walk } = app;
-	/** Which of the session's commands the typed one will be. */
+	/** The tapped command that is being tracked. `index` is the position that it will have in the session's commands. */
 	let awaited: { index: number; step: string | undefined; hasBegun: boolean; wasStuck?: boolean } | undefined;
 
 	$effect(() => {
@@ -63,7 +72,7 @@ function followCommands(app: AppState): void {
 			workspace.companion = 'terminal';
 			if (workspace.area === 'diagram') workspace.area = 'lesson';
 		});
-		// The lesson is lower now; the button that runs the command mustn't be below its edge.
+		// Opening the terminal has shrunk the lesson pane, so scroll the command's Run button back into view.
 		void tick().then(() => document.querySelector('#lesson .command.typed')?.scrollIntoView({ block: 'nearest' }));
 	});
 
@@ -73,7 +82,7 @@ function followCommands(app: AppState): void {
 		const command = awaited && app.session?.facts.cluster.commands[awaited.index];
 		if (!awaited || !command || awaited.step !== step?.key || !step?.show.includes('diagram')) return;
 		const { playing, waits } = app.session.playback.status;
-		// The terminal says why it's waiting.
+		// A stuck command switches back to the terminal, which explains why the command is waiting.
 		const isStuck = command.code === undefined && (!playing || waits?.hangs[command.machine]);
 		if (command.code || (isStuck && !awaited.wasStuck)) workspace.companion = 'terminal';
 		else if (!awaited.hasBegun && ONLY_CHANGES.test(command.line)) workspace.companion = 'diagram';
@@ -81,7 +90,7 @@ function followCommands(app: AppState): void {
 	});
 }
 
-/** The editor is in the terminal's pane. */
+/** Shows the terminal pane, which contains the editor, whenever a file is opened. */
 function followFiles(app: AppState): void {
 	const { workspace } = app;
 	let seen = { session: app.session, requests: 0 };
@@ -93,7 +102,7 @@ function followFiles(app: AppState): void {
 	});
 }
 
-/** Gives the terminal its room back when the learner turns to a step that changes no file. The editor keeps its tabs. */
+/** Hides the editor when the learner moves to a step that changes no files. The editor keeps its tabs. */
 function closeUnusedEditor(app: AppState): void {
 	const key = $derived(app.workspace.step()?.key);
 	$effect(() => {
@@ -109,7 +118,7 @@ function closeUnusedEditor(app: AppState): void {
 	});
 }
 
-/** A fault prints nothing, so the diagram is the only place to see it. */
+/** Shows the diagram after the learner injects a fault, because faults print nothing in the terminal. */
 function followFaults(app: AppState): void {
 	const { workspace, walk } = app;
 	let seen = Infinity;

@@ -2,11 +2,11 @@ import type { Snippet } from 'svelte';
 import type { ClusterViews } from '../../../cluster/views/parts.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 
-/** What every layout arranges. */
+/** The props of every layout component. */
 export interface Panes {
 	session: Session;
-	/** undefined in a sandbox. */
+	/** Renders the lesson text. Undefined in a sandbox. */
 	lesson: Snippet | undefined;
-	/** undefined until they're to be drawn. They have their place from the start. */
+	/** The diagram components, or undefined until they should be rendered. Layouts reserve space for them meanwhile. */
 	views: ClusterViews | undefined;
 }

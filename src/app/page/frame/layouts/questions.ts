@@ -1,24 +1,24 @@
-/** A question that hasn't been answered. */
+/** The CSS selector for unanswered questions. */
 const QUESTION = '[data-question]';
 
-/** How a question in view gets on with the room that the lesson has. */
+/** Describes how well a visible question fits into the lesson pane. */
 export interface QuestionRoom {
-	/** All its answers are in view. */
+	/** Returns true if all of the question's choices are visible. */
 	isWhole(): boolean;
-	/** They can be scrolled into view together. */
+	/** Returns true if the pane is tall enough to show the whole question. */
 	fits(): boolean;
 }
 
 interface Listener {
-	/** The learner scrolls the text, or turns to a question. */
+	/** Called when the learner scrolls the lesson or clicks on a question. */
 	wentOn?(): void;
 	makeRoom(question: QuestionRoom): void;
 	answered(): void;
 }
 
 /**
- * For `use:`, on what holds the lesson. The first few answers of a question would look like all of them, so it asks for room
- * whenever a question is in view.
+ * A Svelte action for the lesson's container that requests more space whenever a question is visible. Otherwise,
+ * learners might not notice that some choices are cut off.
  */
 export function watchQuestions(place: HTMLElement, listener: Listener) {
 	let hadQuestion = false;
