@@ -1,14 +1,13 @@
 /**
- * Two versions of the standalone Swarm: the first release candidate, and the last before the end of its hub was
- * announced. What differs between them is data here or a row with `dialects`.
- * Source of everything in this folder: docker-archive/classicswarm, v0.1.0-rc1 and v1.2.5.
+ * The two simulated versions of standalone Swarm. Their differences are in the table below, or in rows with a
+ * `dialects` field. Source for this folder: docker-archive/classicswarm, v0.1.0-rc1 and v1.2.5.
  */
 export type Dialect = 'rc1' | '1.2.5';
 
 interface DialectFacts {
-	/** `swarm -v` after 'swarm version '. */
+	/** The version printed by `swarm -v`. */
 	version: string;
-	/** As GET /version says it. */
+	/** The version reported by GET /version. */
 	serverVersion: string;
 	apiVersion: string;
 	gitCommit: string;
@@ -16,7 +15,7 @@ interface DialectFacts {
 	hub: string;
 	defaultStrategy: string;
 	strategies: readonly string[];
-	/** In the order they are applied. */
+	/** Default scheduler filters, in the order they are applied. */
 	filters: readonly string[];
 	heartbeatMs: number;
 }

@@ -1,16 +1,16 @@
-/** What a user did wrong or what befell a cluster, as Swarm words it. */
+/** An error reported to the user, with the same message as in the real Swarm. */
 export class SwarmError extends Error {
 	override name = 'SwarmError';
 	constructor(
 		message: string,
-		/** For the API. */
+		/** HTTP status code of the API response. */
 		readonly status = 500
 	) {
 		super(message);
 	}
 }
 
-/** A mistake that Swarm did not think of: Go ends the program. */
+/** A Go runtime panic that crashes the real `swarm` program. */
 export class GoPanic extends SwarmError {
 	override name = 'GoPanic';
 }

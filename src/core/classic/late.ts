@@ -1,5 +1,5 @@
 import { Late } from '../sim/late.ts';
 import type * as Software from './software.ts';
 
-/** Only worlds that have the standalone Swarm or a discovery service need it. */
+/** Loaded only if the cluster uses standalone Swarm or a discovery service. */
 export const classicSoftware = new Late<typeof Software>('the standalone Swarm');

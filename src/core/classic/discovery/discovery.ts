@@ -13,31 +13,34 @@ import { discoveryUrl, keyTarget, keyTargetRc1, tokenTarget } from './url.ts';
 export interface DiscoveryOptions {
 	dialect: Dialect;
 	net: Net;
-	/** Machine that asks. */
+	/** Name of the machine that sends the requests. */
 	from: string;
 	files: Files;
 	heartbeatMs: number;
-	/** How long a registration lives; undefined for rc1, where it follows from the heartbeat. */
+	/** Time to live of a registration. Undefined for rc1, which derives it from the heartbeat. */
 	ttlMs: number | undefined;
-	/** `kv.path` */
+	/** Value of the `kv.path` discovery option. */
 	path?: string;
 }
 
-/** Where the addresses of a cluster's engines are kept. */
+/** A discovery backend, which stores the addresses of a cluster's engines. */
 export interface Discovery {
-	/** All addresses. @throws SwarmError */
+	/**
+	 * Returns all registered addresses.
+	 * @throws SwarmError
+	 */
 	fetch(): Process<string[]>;
 	/** @throws SwarmError */
 	register(address: string): Process<void>;
-	/** Tells the addresses now and at each change, for ever; what goes wrong goes to `failed`. */
+	/** Calls `onChange` with the current addresses, and again after every change. Errors are passed to `onError`. */
 	watch(told: (addresses: string[]) => void, failed: (message: string) => void): Process<void>;
-	/** For a lock: the store, and the key; undefined where there is none. */
+	/** The store and key used for leader election, or undefined if the backend doesn't support locks. */
 	readonly lock: { store: KeyStoreClient; key: string } | undefined;
 }
 
 const NOT_IMPLEMENTED = 'not implemented in this discovery service';
 
-/** @throws SwarmError for a URL that means nothing */
+/** @throws SwarmError if the URL is invalid or its scheme is unsupported */
 export function openDiscovery(url: string, options: DiscoveryOptions): Discovery {
 	const { dialect } = options;
 	const { scheme, uri } = discoveryUrl(url, dialect);
@@ -119,7 +122,10 @@ function tokenDiscovery({ url, token }: { url: string; token: string }, options:
 	};
 }
 
-/** `swarm create`: a new cluster at the hub. @throws SwarmError */
+/**
+ * Creates a cluster on Docker Hub for `swarm create`, and returns its token.
+ * @throws SwarmError
+ */
 export function* createCluster(url: string, options: Pick<DiscoveryOptions, 'net' | 'from'>): Process<string> {
 	const response = yield* hubClient(url, options)({ method: 'POST', path: '/clusters' });
 	return String(response.body ?? '');
@@ -176,7 +182,7 @@ function keyDiscovery(
 			return (yield* store.list(prefix)).values;
 		},
 		*register(address) {
-			// rc1: keys of etcd lived for one heartbeat and a half, those of the others for ever.
+			// In rc1, etcd keys expire after 1.5 heartbeats. Keys in the other stores never expire.
 			const ttl = dialect === 'rc1' ? (store.kind === 'etcd' ? Math.floor((heartbeatMs * 3) / 2) : undefined) : ttlMs;
 			yield* store.put(`${prefix}${address}`, address, ttl);
 		},

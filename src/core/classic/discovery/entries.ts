@@ -1,12 +1,15 @@
 import { SwarmError } from '../error.ts';
 
-/** A registered engine: all that discovery knows is where its Docker listens. */
+/** The address of a registered engine. */
 export interface Entry {
 	host: string;
 	port: string;
 }
 
-/** As Go's net.SplitHostPort, with the hint that Swarm adds. @throws SwarmError */
+/**
+ * Splits an address like Go's net.SplitHostPort.
+ * @throws SwarmError with Go's message followed by Swarm's hint
+ */
 export function parseEntry(address: string): Entry {
 	const fail = (why: string): never => {
 		throw new SwarmError(
@@ -29,7 +32,10 @@ export function formatEntry({ host, port }: Entry): string {
 	return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-/** Empty ones are skipped. @throws SwarmError */
+/**
+ * Parses the addresses, skipping empty strings.
+ * @throws SwarmError
+ */
 export function createEntries(addresses: readonly string[]): Entry[] {
 	return addresses.filter((address) => address !== '').map(parseEntry);
 }
@@ -44,7 +50,9 @@ export function diffEntries(
 	};
 }
 
-/** `10.0.0.[10:13]:2375`: the first range of an item, ends included, is counted out; a malformed one stays as it is. */
+/**
+ * Expands the first inclusive range in a pattern such as `10.0.0.[10:13]:2375`. A malformed range is left unchanged.
+ */
 export function generate(pattern: string): string[] {
 	const match = /^([^[]*)\[(.*?)\](.*)$/s.exec(pattern);
 	const range = /^(\d+):(\d+)$/.exec(match?.[2] ?? '');
@@ -57,7 +65,7 @@ export function parseNodes(uri: string): Entry[] {
 	return createEntries(uri.split(',').flatMap((item) => generate(item.trim())));
 }
 
-/** Lines of a discovery file: comments to the end of the line, blanks around, ranges. */
+/** Returns the addresses in a discovery file, with comments removed and ranges expanded. */
 export function parseFile(content: string): string[] {
 	return content
 		.split('\n')

@@ -7,14 +7,20 @@ import { SwarmError } from '../error.ts';
 import { consulValue } from '../services/consul.ts';
 import type { KeyStore } from './url.ts';
 
-/** A key/value store on the network, as the discovery and the lock of a manager need it. */
+/** Client for a key-value store, used for discovery and leader election. */
 export interface KeyStoreClient {
 	readonly kind: KeyStore;
-	/** Values below a folder, ascending by key; with `since` it waits for a change after that number. @throws SwarmError */
+	/**
+	 * Returns the values in a folder, sorted by key. If `since` is given, it first waits for a change after that index.
+	 * @throws SwarmError
+	 */
 	list(folder: string, since?: number): Process<{ values: string[]; index: number }>;
 	/** @throws SwarmError */
 	put(key: string, value: string, ttlMs: number | undefined): Process<void>;
-	/** Takes or keeps a lock. @returns whether we hold it now. @throws SwarmError */
+	/**
+	 * Acquires or renews a lock, and returns true on success.
+	 * @throws SwarmError
+	 */
 	acquire(key: string, value: string, ttlMs: number): Process<boolean>;
 	/** @throws SwarmError */
 	get(key: string): Process<string | undefined>;
@@ -34,7 +40,7 @@ export function openStore(kind: KeyStore, endpoints: readonly string[], options:
 	return { consul: consulClient, etcd: etcdClient, zk: zookeeperClient }[kind](ask, options.from);
 }
 
-/** Endpoints in turn, until one answers. */
+/** Returns a request function that tries each endpoint in order until it gets a response. */
 function askAny(kind: KeyStore, endpoints: readonly string[], { net, from }: StoreOptions): Ask {
 	const dials: ApiHandler[] = endpoints.flatMap((endpoint) => {
 		const address = parseAddress(endpoint, PORT[kind]);
@@ -61,7 +67,10 @@ function indexOf(response: ApiResponse, header: string): number {
 
 function consulClient(ask: Ask): KeyStoreClient {
 	const sessions = new Map<string, string>();
-	/** One session for each key that ends; renewed by every further put, made anew when it has ended. */
+	/**
+	 * Returns the Consul session for an expiring key. Renews the existing session, or creates a new one if it has
+	 * expired.
+	 */
 	function* session(key: string, ttlMs: number): Process<string> {
 		const old = sessions.get(key);
 		if (old !== undefined) {

@@ -9,13 +9,13 @@ export interface DiscoveryUrl {
 export const SCHEMES = ['token', 'nodes', 'file', 'consul', 'etcd', 'zk'] as const;
 export type Scheme = (typeof SCHEMES)[number];
 
-/** What has no `://` is a list of nodes. */
+/** Splits a discovery URL into scheme and URI. A URL without `://` is treated as a list of nodes. */
 export function parseUrl(url: string): DiscoveryUrl {
 	const at = url.indexOf('://');
 	return at < 0 ? { scheme: 'nodes', uri: url } : { scheme: url.slice(0, at), uri: url.slice(at + 3) };
 }
 
-/** rc1 gave the text to Go's url.Parse, for which `node1:2375` has the scheme node1. */
+/** Parses a discovery URL like rc1, which uses Go's url.Parse. As a result, `node1:2375` has the scheme `node1`. */
 export function parseUrlRc1(url: string): DiscoveryUrl {
 	const scheme = /^([a-zA-Z][a-zA-Z0-9+.-]*):/.exec(url)?.[1];
 	if (scheme !== undefined && !url.includes('://')) return { scheme, uri: url.slice(scheme.length + 1) };
@@ -30,7 +30,10 @@ export function discoveryUrl(url: string, dialect: Dialect): { scheme: Scheme; u
 	return { scheme: known, uri };
 }
 
-/** `token://<token>` at Docker's hub, or `token://host/path/<token>` at another. @throws SwarmError */
+/**
+ * Returns the server URL and token for `token://<token>` (Docker Hub) or `token://host/path/<token>`.
+ * @throws SwarmError if the token is empty
+ */
 export function tokenTarget(uri: string, dialect: Dialect): { url: string; token: string } {
 	const slash = uri.lastIndexOf('/');
 	const token = uri.slice(slash + 1);
@@ -40,7 +43,7 @@ export function tokenTarget(uri: string, dialect: Dialect): { url: string; token
 
 export interface KeyTarget {
 	endpoints: string[];
-	/** Folder of the registrations, as the store names keys: no slash around. */
+	/** Key prefix under which engines register, without leading or trailing slashes. */
 	nodesPath: string;
 	leaderPath: string;
 }
@@ -58,12 +61,16 @@ export function keyTarget(uri: string, pathOption?: string): KeyTarget {
 
 export type KeyStore = 'consul' | 'etcd' | 'zk';
 
-/** Before 0.3 keys stood right below the prefix, which each backend wrote its own way. @throws SwarmError */
+/**
+ * Returns the endpoints and key prefix for rc1. Before Swarm 0.3, keys were stored directly under the prefix, and each
+ * backend formatted the prefix differently.
+ * @throws SwarmError
+ */
 export function keyTargetRc1(store: KeyStore, uri: string): { endpoints: string[]; prefix: string } {
 	const slash = uri.indexOf('/');
 	if (slash < 0) {
 		if (store === 'consul') throw new SwarmError('missing consul prefix');
-		// The program indexed a slice without looking; what Go prints then.
+		// The real rc1 panics here, because it indexes a slice without checking its length.
 		throw new GoPanic('runtime error: index out of range');
 	}
 	const path = uri.slice(slash + 1);

@@ -8,25 +8,25 @@ import type { Leadership } from './info.ts';
 import type { Query } from './query.ts';
 import { ROUTES } from './routes.ts';
 
-/** One request on its way through a manager. */
+/** Context passed to a route handler for one API request. */
 export interface Call {
 	cluster: Cluster;
 	request: ApiRequest;
-	/** Number of its first event in the trace. */
+	/** Number of the request's `classic.request` trace event. */
 	n: number;
-	/** Machine of the client. */
+	/** Name of the client's machine. */
 	from: string;
-	/** Parts of the path in brackets of the pattern. */
+	/** Capture groups of the route's path pattern. */
 	params: readonly string[];
 	query: Query;
 	leadership: Leadership | undefined;
-	/** Engines of exec instances that were made through this manager. */
+	/** Maps the ID of each exec created through this manager to its engine's address. */
 	execs: Map<string, string>;
 }
 
 export interface Route {
 	methods: string;
-	/** Without version; in brackets what is variable. */
+	/** Matches the request path without its version prefix. Capture groups become `params`. */
 	path: RegExp;
 	dialects?: readonly Dialect[];
 	run(call: Call): Process<ApiResponse>;
@@ -34,9 +34,9 @@ export interface Route {
 
 export interface ApiOptions {
 	cluster: Cluster;
-	/** undefined without replication. */
+	/** Returns the election state, or undefined if replication is disabled. */
 	leadership: () => Leadership | undefined;
-	/** Where a replica sends what is not its own to answer. */
+	/** Returns a connection to the primary, which replicas forward requests to. */
 	primary: () => ApiHandler | undefined;
 	cors: boolean;
 }
@@ -49,10 +49,13 @@ function corsHeaders(dialect: Dialect): Record<string, string> {
 		'Access-Control-Allow-Methods': `GET, POST, DELETE, PUT, OPTIONS${dialect === 'rc1' ? '' : ', HEAD'}`
 	};
 }
-/** What a replica answers itself. */
+/** Paths that a replica handles itself instead of forwarding them to the primary. */
 const LOCAL = /^\/(_ping|info|debug)/;
 
-/** Docker's API in front of a cluster, for a caller on a machine. */
+/**
+ * Creates the manager's Docker API. The returned function takes the client's machine name and returns a request
+ * handler.
+ */
 export function managerApi(options: ApiOptions): (from: string) => ApiHandler {
 	const { cluster, leadership, primary, cors } = options;
 	const { dialect, sim, machine, listens, log } = cluster.parts;

@@ -1,9 +1,9 @@
-/** What overcommitting makes of a machine's memory or CPUs. Source: cluster/engine.go, TotalMemory. */
+/** Applies the overcommit ratio to a machine's memory or CPU count. Source: cluster/engine.go, TotalMemory. */
 export function withOvercommit(value: number, overcommit: number): number {
 	return value + Math.trunc((value * Math.trunc(overcommit * 100)) / 100);
 }
 
-/** `-c N` means N CPUs; an engine knows shares of 1024. */
+/** Converts a CPU count (`-c N`) to the engine's CPU shares, where 1024 is the whole machine. */
 export function sharesOf(cpus: number, hostCpus: number): number {
 	return Math.ceil((cpus * 1024) / hostCpus);
 }
@@ -12,7 +12,10 @@ export function cpusOf(shares: number, hostCpus: number): number {
 	return Math.floor((shares * hostCpus) / 1024);
 }
 
-/** rc1 took 100 for the whole machine, in whole numbers: what asks for less than all of it reads back as nothing. */
+/**
+ * Converts a CPU count to shares like rc1, where 100 is the whole machine. Because of integer division, `cpusOfRc1`
+ * converts anything below 100 back to 0.
+ */
 export function sharesOfRc1(cpus: number, hostCpus: number): number {
 	return Math.trunc((cpus * 100) / hostCpus);
 }
@@ -23,7 +26,7 @@ export function cpusOfRc1(shares: number, hostCpus: number): number {
 
 export type EngineState = 'Pending' | 'Healthy' | 'Unhealthy' | 'Disconnected';
 
-/** 0 to 100. Source: cluster/engine.go, HealthIndicator. */
+/** Returns an engine's health score from 0 to 100. Source: cluster/engine.go, HealthIndicator. */
 export function healthIndicator(state: EngineState, failures: number, retry: number): number {
 	if (state !== 'Healthy' || failures >= retry) return 0;
 	return 100 - Math.trunc((failures * 100) / retry);
@@ -33,7 +36,7 @@ export function stateAfterFailures(state: EngineState, failures: number, retry: 
 	return state === 'Healthy' && failures >= retry ? 'Unhealthy' : state;
 }
 
-/** machine9 before machine10. */
+/** Compares strings in natural order, so that machine9 sorts before machine10. */
 export function naturalCompare(a: string, b: string): number {
 	const left = a.match(/\d+|\D+/g) ?? [];
 	const right = b.match(/\d+|\D+/g) ?? [];
@@ -47,16 +50,19 @@ export function naturalCompare(a: string, b: string): number {
 	return left.length - right.length;
 }
 
-/** Labels of an engine, and what a manager has to say of them. */
+/** The result of parsing an engine's labels. */
 export interface Labels {
 	labels: Record<string, string>;
-	/** Warnings, with WHO for the engine's ID and address. */
+	/** Warning messages. `WHO` is a placeholder for the engine's ID and address. */
 	problems: string[];
-	/** The first that is no `key=value`; 1.2 takes no engine that has one. */
+	/** The first label that isn't formatted as `key=value`. Swarm 1.2 rejects an engine with such a label. */
 	invalid: string | undefined;
 }
 
-/** What constraints can ask for: the engine's own labels and some of what it is. `node` is Swarm's own word. */
+/**
+ * Returns the labels that constraints can match: the engine's labels plus system information such as the kernel
+ * version. The key `node` is reserved.
+ */
 export function labelsOf(
 	info: {
 		Driver?: string;

@@ -1,7 +1,7 @@
 import { bytesSize } from '../../formats/go-units.ts';
 import type { Wish } from '../scheduler/node.ts';
 
-/** What a container asks of its node, as one would type it. */
+/** Formats a container's scheduling requirements in command-line syntax. */
 export function asksOf(wish: Wish): string[] {
 	return [
 		...wish.constraints.map((text) => `constraint:${text}`),

@@ -11,14 +11,14 @@ import { Roster, type EngineEvent } from './roster.ts';
 
 type Listener = (engine: ManagedEngine, message: EventMessage | EngineEvent) => void;
 
-/** The engines behind one manager as one. */
+/** Presents all engines of a manager as a single cluster. */
 export class Cluster {
 	readonly making: Making;
 	private readonly roster: Roster;
 	private readonly eventListeners = new Set<Listener>();
-	/** Clients that listen to /events. */
+	/** Number of clients subscribed to /events. */
 	eventStreams = 0;
-	/** Told after everybody else: the watchdog of a primary. */
+	/** Callback for the primary's watchdog. It runs after all other listeners. */
 	onEngine: ((engine: ManagedEngine, event: EngineEvent) => void) | undefined;
 
 	constructor(readonly parts: ManagerParts) {
@@ -32,14 +32,12 @@ export class Cluster {
 		this.making = new Making(this);
 	}
 
-	/** What discovery says now. */
+	/** Updates the set of engines to match the addresses from discovery. */
 	update(addresses: readonly string[]): void {
 		this.roster.update(addresses);
 	}
 
-	// ── what there is ──────────────────────────────────────────────────────────────────────────────────────────────
-
-	/** Engines that were looked at and taken in; those still pending are only listed. */
+	/** Returns the validated engines, excluding those still pending. */
 	members(): ManagedEngine[] {
 		return this.roster.members();
 	}
@@ -48,10 +46,10 @@ export class Cluster {
 		return this.roster.engines.get(address);
 	}
 
-	/** Engines as `info` lists them. */
+	/** Returns all engines in the order that `docker info` lists them. */
 	listedEngines(): ManagedEngine[] {
 		const all = [...this.roster.engines.values()];
-		// rc1 walked over a map: any order.
+		// rc1 iterates over a Go map, so its order is random.
 		if (this.parts.dialect === 'rc1') return this.parts.rng.fork(`order at ${this.parts.sim.now}`).shuffle(all);
 		return all.sort((a, b) => naturalCompare(shownName(a), shownName(b)) || naturalCompare(a.address, b.address));
 	}
@@ -71,8 +69,9 @@ export class Cluster {
 	}
 
 	/**
-	 * Any engine that fits, for what is no container: 1.2 asks its scheduler, rc1 takes a healthy one by lot.
-	 * Source: RANDOMENGINE (1.2.5), proxyRandom (rc1). @throws SwarmError
+	 * Picks an engine for a request that doesn't target a container. Swarm 1.2 uses the scheduler, and rc1 picks a random
+	 * healthy engine. Source: RANDOMENGINE (1.2.5), proxyRandom (rc1).
+	 * @throws SwarmError
 	 */
 	anyEngine(constraints: readonly string[] = []): ManagedEngine {
 		const { dialect, scheduler, rng } = this.parts;
@@ -91,8 +90,6 @@ export class Cluster {
 		if (!engine) throw error ?? new SwarmError('No nodes available in the cluster');
 		return engine;
 	}
-
-	// ── events ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
 	listen(listener: Listener): () => void {
 		this.eventListeners.add(listener);

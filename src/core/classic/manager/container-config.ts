@@ -12,7 +12,10 @@ const LABEL = {
 } as const;
 type Kind = keyof typeof LABEL;
 
-/** What stood in `-e constraint:…` and the like goes over to labels. Source: cluster/config.go, BuildContainerConfig. */
+/**
+ * Moves scheduling expressions such as `-e constraint:…` from the environment into labels. Source: cluster/config.go,
+ * BuildContainerConfig.
+ */
 export function extractWishes(
 	env: readonly string[],
 	labels: Readonly<Record<string, string>>
@@ -71,7 +74,7 @@ export function reschedulePolicy(labels: Readonly<Record<string, string>>): 'off
 	return policy;
 }
 
-/** The body of POST /containers/create as the scheduler reads it. */
+/** Extracts the scheduling requirements from the body of POST /containers/create. */
 export function wishOf(request: ContainerCreateRequest, dialect: Dialect): Wish {
 	const host = request.HostConfig ?? {};
 	const mode = host.NetworkMode ?? '';

@@ -10,7 +10,7 @@ import { listContainers } from './listings.ts';
 import { demand, forward, need, needHealthy, refreshQuietly, renamed, toContainer, traceForward } from './proxy.ts';
 import { isTrue } from './query.ts';
 
-/** What concerns containers. Source: api/api.go (rc1), api/primary.go and api/handlers.go (1.2.5). */
+/** API routes for containers. Source: api/api.go (rc1), api/primary.go and api/handlers.go (1.2.5). */
 export const CONTAINER_ROUTES: readonly Route[] = [
 	{
 		methods: 'GET',
@@ -59,7 +59,7 @@ function* inspect(call: Call): Process<ApiResponse> {
 	const isRc1 = cluster.parts.dialect === 'rc1';
 	const container = cluster.find(params[0]!);
 	if (!container) {
-		// rc1 answered well, with nothing.
+		// rc1 responds with 200 and an empty body if the container doesn't exist.
 		if (isRc1) return { status: 200, headers: {} };
 		throw new SwarmError(`No such container ${params[0]!}`, 404);
 	}
@@ -77,7 +77,7 @@ function* inspect(call: Call): Process<ApiResponse> {
 		Labels: engine.labels,
 		...(isRc1 ? {} : { Version: engine.version, DeltaDuration: 0 })
 	};
-	// Both versions put the node's address in by replacing text.
+	// Like the real Swarm, insert the node's address by replacing text in the JSON.
 	const text = JSON.stringify(response.body).replaceAll('"HostIp":"0.0.0.0"', `"HostIp":"${engine.ip}"`);
 	return jsonAnswer(200, { ...(JSON.parse(text) as object), Node: node });
 }
@@ -102,7 +102,7 @@ function* rename(call: Call): Process<ApiResponse> {
 	return { status: 204, headers: {} };
 }
 
-/** rc1 took the volumes of no container away. */
+/** Removes a container. rc1 ignores the `v` parameter, so it never removes volumes. */
 function* remove(call: Call): Process<ApiResponse> {
 	const { cluster, params, query } = call;
 	const isRc1 = cluster.parts.dialect === 'rc1';
@@ -116,7 +116,7 @@ function* remove(call: Call): Process<ApiResponse> {
 	return { status: isRc1 ? 200 : 204, headers: {} };
 }
 
-/** The engine of the container makes an image of it. */
+/** Forwards a commit request to the container's engine. */
 function* commit(call: Call): Process<ApiResponse> {
 	const { query, request } = call;
 	const name = query.get('container') ?? '';
@@ -128,14 +128,14 @@ function* commit(call: Call): Process<ApiResponse> {
 	return response;
 }
 
-/** On one engine, which `--build-arg constraint:…` may choose. */
+/** Builds an image on a single engine, which can be selected with `--build-arg constraint:…`. */
 function* build(call: Call): Process<ApiResponse> {
 	const { cluster, query, request } = call;
 	let args: Record<string, string> = {};
 	try {
 		args = JSON.parse(query.get('buildargs') ?? '{}') as Record<string, string>;
 	} catch {
-		// As the source has it: what cannot be read is not there.
+		// Like the real Swarm, ignore malformed build arguments.
 	}
 	const wished = Object.entries(args).map(([key, value]) => `${key}=${value}`);
 	const { labels } = extractWishes(wished, {});

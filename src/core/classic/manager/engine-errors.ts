@@ -2,12 +2,15 @@ import type { ApiRequest, ApiResponse } from '../../api/wire/http.ts';
 import type { Dialect } from '../dialect.ts';
 import { SwarmError } from '../error.ts';
 
-/** Source: engine-api's ErrConnectionFailed, which 1.2.5 speaks with. */
+/** Source: ErrConnectionFailed in engine-api, the client library of Swarm 1.2.5. */
 const NO_DAEMON = 'Cannot connect to the Docker daemon. Is the docker daemon running on this host?';
 
 type Method = ApiRequest['method'];
 
-/** As Go's HTTP client tells that it had no answer: of Go 1.3 (rc1) or 1.5 (1.2.5), which names the system call. */
+/**
+ * Formats a connection error like Go's HTTP client. Go 1.5 (Swarm 1.2.5) includes the system call's name, and Go 1.3
+ * (rc1) doesn't.
+ */
 function goError(dialect: Dialect, method: Method, url: string, { body }: ApiResponse): string {
 	const [, host = ''] = /^http:\/\/([^/]+)/.exec(url) ?? [];
 	const call = dialect === 'rc1' ? '' : 'getsockopt: ';
@@ -15,18 +18,23 @@ function goError(dialect: Dialect, method: Method, url: string, { body }: ApiRes
 	return `${method.charAt(0)}${method.slice(1).toLowerCase()} ${url}: ${told.replace(/(?<=: )connect: /, call)}`;
 }
 
-/** Nobody listens there: `dialTcp` has no words for it. */
+/** True if the connection was refused, which `dialTcp` reports as a response without a body. */
 function isRefused({ body }: ApiResponse): boolean {
 	return body === undefined;
 }
 
-/** Why there was no answer, and whether it counts towards an engine being given up (CheckConnectionErr of 1.2.5). */
+/**
+ * A connection error, and whether it counts towards marking the engine unhealthy. Source: CheckConnectionErr (1.2.5).
+ */
 export interface Unreached {
 	error: SwarmError;
 	counts: boolean;
 }
 
-/** No answer to a manager's own request. Source: dockerclient (rc1), engine-api/client/request.go (1.2.5). */
+/**
+ * Builds the connection error for a request that the manager itself sent. Source: dockerclient (rc1),
+ * engine-api/client/request.go (1.2.5).
+ */
 export function unreachedByManager(
 	dialect: Dialect,
 	address: string,
@@ -44,7 +52,7 @@ export function unreachedByManager(
 	return { error: new SwarmError(`An error occurred trying to connect: ${text}`), counts: false };
 }
 
-/** No answer to a request that was handed on as it came. */
+/** Builds the connection error for a proxied request. */
 export function unreachedByProxy(
 	dialect: Dialect,
 	address: string,
@@ -55,7 +63,7 @@ export function unreachedByProxy(
 	return { error, counts: dialect !== 'rc1' && isRefused(response) };
 }
 
-/** What an engine refused of a manager's own request, in the words of the client library that asked. */
+/** Converts an engine's error response to the error that Swarm's client library would return. */
 export function refusedByEngine(dialect: Dialect, { status, body }: ApiResponse): SwarmError {
 	const said = messageOf(body);
 	if (dialect !== 'rc1') return new SwarmError(`Error response from daemon: ${said.trim()}`);

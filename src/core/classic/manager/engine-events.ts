@@ -3,17 +3,20 @@ import type { EventMessage } from '../../api/wire/system.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
 
-/** What the following of an engine's events needs of the engine. */
+/** The subset of an engine that `monitorEvents` uses. */
 export interface EventSource {
 	readonly isHealthy: boolean;
-	/** GET /events. A refused connection here does not count as a failure (cluster/event_monitor.go). */
+	/**
+	 * Opens the /events stream. A refused connection doesn't count as an engine failure. Source:
+	 * cluster/event_monitor.go.
+	 */
 	openEvents(): Process<ApiStream | undefined>;
-	/** How long to wait before it is tried again when the engine could not be reached. */
+	/** Returns the delay before reconnecting to an unreachable engine. */
 	reconnectMs(): number;
 	takeEvent(message: EventMessage): Process<void>;
 }
 
-/** What happens to containers is known at once; a stream that broke is opened again, until the engine is given up. */
+/** Reads an engine's event stream, and reconnects until the engine becomes unhealthy. */
 export function* monitorEvents(engine: EventSource): Process {
 	for (;;) {
 		let stream: ApiStream | undefined;
@@ -26,7 +29,7 @@ export function* monitorEvents(engine: EventSource): Process {
 			stream?.close();
 		}
 		if (!engine.isHealthy) return 0;
-		// After the end of a stream at once, after a refused connection only when the next refresh is due.
+		// Wait before retrying if the connection failed. If the stream simply ended, reconnect immediately.
 		if (!stream) yield* sleep(engine.reconnectMs());
 		if (!engine.isHealthy) return 0;
 	}

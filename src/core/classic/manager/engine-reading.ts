@@ -9,7 +9,7 @@ import { SWARM_ID_LABEL } from './container-config.ts';
 import type { ManagedEngine } from './engine.ts';
 import type { ManagerParts } from './parts.ts';
 
-/** A container as its engine last told of it. */
+/** The last known state of a container. */
 export interface KnownContainer {
 	id: string;
 	names: readonly string[];
@@ -21,7 +21,6 @@ export interface KnownContainer {
 	info: ContainerInspect;
 }
 
-/** What a manager takes down of an engine. */
 type Specs = Pick<ManagedEngine, 'id' | 'name' | 'cpus' | 'memory' | 'version' | 'labels'>;
 
 /** Source: minSupportedVersion in cluster/engine.go (1.2.5). */
@@ -41,7 +40,7 @@ export function* readSpecs(engine: ManagedEngine, { dialect, log }: ManagerParts
 	}
 	const version = (yield* engine.ask({ method: 'GET', path: '/version' })).body as VersionResponse;
 	const { Driver, KernelVersion, OperatingSystem, ['ExecutionDriver']: ExecutionDriver } = info;
-	// Labels of 1.2.7 and later know the type of the operating system, too.
+	// Omit OSType, because the `ostype` label was only added in Swarm 1.2.7.
 	const { labels, problems, invalid } = labelsOf(
 		{ Driver, KernelVersion, OperatingSystem, ExecutionDriver },
 		info.Labels ?? []
@@ -70,12 +69,12 @@ export function* readSpecs(engine: ManagedEngine, { dialect, log }: ManagerParts
 }
 
 function isTooOld(version: string): boolean {
-	// What is no number counts as none, so a manager's `swarm/1.2.5` is too old.
+	// Non-numeric parts count as 0, so a manager's version (`swarm/1.2.5`) is rejected as too old.
 	const [major = 0, minor = 0] = version.split('.').map((part) => Number(part) || 0);
 	return major < OLDEST[0] || (major === OLDEST[0] && minor < OLDEST[1]);
 }
 
-/** What 1.2 takes down besides: a failure here is no failure of the engine. */
+/** Fetches the engine's networks. Only Swarm 1.2 uses them. */
 export function* readNetworks(engine: ManagedEngine): Process<Network[]> {
 	return ((yield* engine.ask({ method: 'GET', path: '/networks' })).body as Network[] | null) ?? [];
 }
@@ -85,7 +84,7 @@ export function* readVolumes(engine: ManagedEngine): Process<Volume[]> {
 	return Volumes ?? [];
 }
 
-/** All of an engine; one that could not be looked at stays as it was known. */
+/** Fetches all of an engine's containers. If inspecting a container fails, its cached state is used. */
 export function* readContainers(engine: ManagedEngine): Process<Map<string, KnownContainer>> {
 	const list = (yield* engine.ask({ method: 'GET', path: '/containers/json?all=1' })).body as ContainerSummary[];
 	const known = new Map<string, KnownContainer>();
@@ -96,7 +95,7 @@ export function* readContainers(engine: ManagedEngine): Process<Map<string, Know
 	return known;
 }
 
-/** @returns undefined when there is none of that ID any more */
+/** Fetches a container, or returns undefined if it no longer exists. */
 export function* readContainer(engine: ManagedEngine, id: string): Process<KnownContainer | undefined> {
 	const filters = encodeURIComponent(JSON.stringify({ id: [id] }));
 	const path = `/containers/json?all=1&filters=${filters}`;

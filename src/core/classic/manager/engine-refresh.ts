@@ -2,15 +2,15 @@ import { sleep, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
 import type { ManagerParts } from './parts.ts';
 
-/** What the loop needs of an engine. */
+/** The subset of an engine that `refreshLoop` uses. */
 export interface Refreshed {
 	readonly id: string;
 	readonly name: string;
-	/** Whose engine it is. */
+	/** Name of the machine that runs the engine. */
 	readonly machine: string;
 	readonly isHealthy: boolean;
 	readonly areSpecsOld: boolean;
-	/** Until the next time. */
+	/** Returns the delay until the next refresh. */
 	refreshMs(): number;
 	readSpecs(): Process<void>;
 	refreshAll(): Process<void>;
@@ -19,13 +19,14 @@ export interface Refreshed {
 	listenAgain(): void;
 }
 
-/** Every so often all of an engine is looked at anew. Source: refreshLoop in cluster/node.go (rc1), engine.go (1.2.5). */
+/** Periodically refreshes an engine's cached state. Source: refreshLoop in cluster/node.go (rc1), engine.go (1.2.5). */
 export function* refreshLoop(engine: Refreshed, { sim, net, machine, dialect, log }: ManagerParts): Process {
 	const isRc1 = dialect === 'rc1';
 	for (;;) {
 		yield* sleep(engine.refreshMs());
 		const wasHealthy = engine.isHealthy;
-		// Should this one fail, or succeed again, that's because of what happened to the engine's machine.
+		// In the trace, attribute any change of health to the event that made the engine's machine unreachable or
+		// reachable.
 		sim.trace.cause = wasHealthy ? net.whySilent(machine, engine.machine) : net.whyHeard(engine.machine);
 		try {
 			if (!isRc1 && (!wasHealthy || engine.areSpecsOld)) yield* updateSpecs(engine, log);

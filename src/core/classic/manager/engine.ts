@@ -34,21 +34,23 @@ import { refreshLoop } from './engine-refresh.ts';
 import { nodeContainer } from './node-view.ts';
 import type { ManagerParts } from './parts.ts';
 
-/** Version of the API that managers speak with engines. */
+/** API version that the manager uses for requests to engines. */
 const API = '/v1.24';
-/** rc1 asked all engines anew this often. */
+/** Interval at which rc1 refreshes each engine. */
 const REFRESH_RC1_MS = 30_000;
 const SPECS_MS = 300_000;
 const RECONNECT_RC1_MS = 1000;
 const REQUEST_MS: Readonly<Record<Dialect, number>> = { rc1: 10_000, '1.2.5': 30_000 };
 
-/** One Docker engine behind a manager: a cache of what it said, kept fresh over its HTTP API. */
+/** The manager's cached view of one Docker engine, kept up to date through the engine's HTTP API. */
 export class ManagedEngine {
 	id = '';
 	name = '';
 	readonly ip: string;
 	state: EngineState = 'Pending';
-	/** Looked at and taken into the cluster; until then, and while it is anybody's double, it is only listed. */
+	/**
+	 * True once the engine has been validated and added to the cluster. Stays false while another engine has the same ID.
+	 */
 	isMember = false;
 	failures = 0;
 	error = '';
@@ -59,7 +61,7 @@ export class ManagedEngine {
 	updatedAtMs: number;
 	containers = new Map<string, KnownContainer>();
 	images: ImageSummary[] = [];
-	/** Of 1.2 alone. */
+	/** Always empty in rc1, which doesn't support networks. */
 	networks: Network[] = [];
 	volumes: Volume[] = [];
 	readonly machine: string;
@@ -123,7 +125,7 @@ export class ManagedEngine {
 		return [...this.containers.values()].reduce((total, container) => total + of(container), 0);
 	}
 
-	/** As the scheduler sees it, with what is still being created there. */
+	/** Returns the scheduler's view of this engine, including containers that are still being created. */
 	node(pending: readonly { container: NodeContainer; memory: number; cpus: number }[]): SchedulerNode {
 		return {
 			id: this.id,
@@ -139,7 +141,10 @@ export class ManagedEngine {
 		};
 	}
 
-	/** First contact. @throws SwarmError when the engine cannot be one of the cluster */
+	/**
+	 * Loads the engine's specs and state for the first time.
+	 * @throws SwarmError if the engine is unreachable or unsupported
+	 */
 	*connect(): Process<void> {
 		yield* this.readSpecs();
 		yield* this.refreshAll();
@@ -159,8 +164,8 @@ export class ManagedEngine {
 	}
 
 	/**
-	 * An engine is known by its ID: one that answers with another is no longer trusted, until it is taken out of
-	 * discovery and comes back. Source: updateSpecs in cluster/engine.go (1.2.5).
+	 * Checks that the engine's ID hasn't changed. If it has, the engine stays pending until it's removed from discovery
+	 * and added again. Source: updateSpecs in cluster/engine.go (1.2.5).
 	 * @throws SwarmError
 	 */
 	keepsItsId(id: string): void {
@@ -175,21 +180,20 @@ export class ManagedEngine {
 		throw new SwarmError(error);
 	}
 
-	/** Keeps up with the engine from now on. */
+	/** Starts the refresh loop and the event monitor. */
 	follow(): void {
 		this.scope.spawn(refreshLoop(this, this.parts), { name: `refresh ${this.name}` });
 		this.listenAgain();
 	}
 
-	/** No more of it. */
 	forget(): void {
 		this.state = 'Disconnected';
 		this.scope.end();
 	}
 
 	/**
-	 * Any request to the engine, as Swarm's own client sends it.
-	 * @throws SwarmError when there is no answer
+	 * Sends a request to the engine through Swarm's own client.
+	 * @throws SwarmError if the engine is unreachable
 	 */
 	*ask(request: ApiRequest): Process<ApiResponse> {
 		const response = yield* this.send(request);
@@ -200,7 +204,7 @@ export class ManagedEngine {
 		return response;
 	}
 
-	/** The same where nothing but a good answer will do. @throws SwarmError in the words of the client library */
+	/** Like `request`, but also throws a SwarmError if the engine responds with an error status. */
 	*demand(request: ApiRequest): Process<ApiResponse> {
 		const response = yield* this.ask(request);
 		if (response.status >= 400) throw refusedByEngine(this.parts.dialect, response);
@@ -208,12 +212,15 @@ export class ManagedEngine {
 	}
 
 	private *send(request: ApiRequest): Process<ApiResponse> {
-		// A manager looks at its engines all the time.
+		// Mark GET requests as polling, because the manager sends them constantly.
 		const headers = request.method === 'GET' ? { ...request.headers, ...POLL } : (request.headers ?? {});
 		return yield* this.dial({ ...request, headers, path: `${API}${request.path}` });
 	}
 
-	/** A request handed on as it came. @throws SwarmError when there is no answer */
+	/**
+	 * Proxies a request to the engine unchanged.
+	 * @throws SwarmError if the engine is unreachable
+	 */
 	*forward(request: ApiRequest): Process<ApiResponse> {
 		const response = yield* this.dial(request);
 		if (response.status === 0) {
@@ -241,14 +248,17 @@ export class ManagedEngine {
 		this.scope.spawn(monitorEvents(this), { name: `events ${this.name}` });
 	}
 
-	/** rc1 gave an engine up when one refresh failed. */
+	/** Marks the engine as unhealthy. rc1 does this after a single failed refresh. */
 	giveUp(): void {
 		const wasHealthy = this.isHealthy;
 		this.state = 'Unhealthy';
 		if (wasHealthy) this.told.state(this, 'disconnect');
 	}
 
-	/** Source: cluster/engine.go, StartMonitorEvents: the delay of a refresh, longer with every failure. */
+	/**
+	 * Returns the delay before reopening the event stream. In Swarm 1.2, it grows with each failure. Source:
+	 * cluster/engine.go, StartMonitorEvents.
+	 */
 	reconnectMs(): number {
 		return this.parts.dialect === 'rc1' ? RECONNECT_RC1_MS : this.refreshDelay(this.failures);
 	}
@@ -290,7 +300,7 @@ export class ManagedEngine {
 		this.containers = yield* readContainers(this);
 	}
 
-	/** One container has changed, or is new. */
+	/** Updates the cache entry of a single container. */
 	*refreshContainer(id: string): Process<KnownContainer | undefined> {
 		const container = yield* readContainer(this, id);
 		if (container) this.containers.set(id, container);
@@ -298,7 +308,10 @@ export class ManagedEngine {
 		return container;
 	}
 
-	/** What it is. @throws SwarmError */
+	/**
+	 * Updates the engine's ID, name, resources, version and labels.
+	 * @throws SwarmError
+	 */
 	*readSpecs(): Process<void> {
 		Object.assign(this, yield* readSpecs(this, this.parts));
 		this.specsAt = this.parts.sim.now;
@@ -309,7 +322,10 @@ export class ManagedEngine {
 		return Math.round(min * (1 + Math.min(1000, Math.max(0, backoff))) + this.rng.float() * (max - min));
 	}
 
-	/** Any answer makes an engine healthy again (1.2; rc1 did so after a whole refresh). Source: CheckConnectionErr. */
+	/**
+	 * Marks the engine as healthy after any response. rc1 skips this and waits for a full refresh. Source:
+	 * CheckConnectionErr.
+	 */
 	private answered(): void {
 		if (this.parts.dialect === 'rc1') return;
 		this.complain('');

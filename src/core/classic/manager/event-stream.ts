@@ -4,7 +4,7 @@ import type { ManagedEngine } from './engine.ts';
 import { lineStream, type LineStream } from './line-stream.ts';
 import type { EngineEvent } from './roster.ts';
 
-/** Events of all engines, and Swarm's own, each with the node it comes from. */
+/** Merges the events of all engines and of Swarm itself into one stream. Each event is tagged with its node. */
 export function eventStream(cluster: Cluster, untilMs?: number): LineStream {
 	const { dialect, sim, scope } = cluster.parts;
 	cluster.eventStreams++;

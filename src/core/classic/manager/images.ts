@@ -11,7 +11,10 @@ import { lineStream } from './line-stream.ts';
 import { filtersOf, isTrue, type Query } from './query.ts';
 import { parseImage, pullOn } from './pulling.ts';
 
-/** GET /images/json: 1.2 shows an image once, newest first; rc1 once for each engine that has it, whatever one asks for. */
+/**
+ * Handles GET /images/json. Swarm 1.2 lists each image once, newest first. rc1 lists it once per engine, and ignores
+ * name and label filters.
+ */
 export function listImages(cluster: Cluster, query: Query): ImageSummary[] {
 	const filters = filtersOf(query);
 	const nodes = filters['node'];
@@ -47,13 +50,13 @@ function isWanted({ RepoTags, RepoDigests, Labels }: ImageSummary, query: Query,
 	});
 }
 
-/** How many `info` counts: each engine's own. */
+/** Returns the image count for `docker info`. An image is counted once per engine that has it. */
 export function imageCount(cluster: Cluster): number {
 	const none: Query = new Map();
 	return cluster.members().flatMap(({ images }) => images.filter((image) => isWanted(image, none, []))).length;
 }
 
-/** `docker pull` through 1.2: on every engine, each one told by its name. Source: postImagesCreate (1.2.5). */
+/** Pulls an image on every engine, and reports progress by engine name. Source: postImagesCreate (1.2.5). */
 export function pullEverywhere({ cluster, query, request }: Call): ApiResponse {
 	const from = query.get('fromImage') ?? '';
 	const tag = query.get('tag') ?? '';
@@ -81,7 +84,7 @@ export function pullEverywhere({ cluster, query, request }: Call): ApiResponse {
 	return { status: 200, headers: { 'Content-Type': 'application/json' }, stream };
 }
 
-/** `docker rmi` through 1.2: from every engine that has it. Source: RemoveImages (1.2.5). */
+/** Removes an image from every engine that has it. Source: RemoveImages (1.2.5). */
 export function* removeEverywhere({ cluster, params, query }: Call): Process<ApiResponse> {
 	const name = params[0]!;
 	const items: ImageDeleteItem[] = [];
@@ -95,7 +98,7 @@ export function* removeEverywhere({ cluster, params, query }: Call): Process<Api
 	return jsonAnswer(200, items);
 }
 
-/** `docker tag` through 1.2. Source: TagImage (1.2.5). */
+/** Tags an image on every engine that has it. Source: TagImage (1.2.5). */
 export function* tagEverywhere({ cluster, params, query }: Call): Process<ApiResponse> {
 	const name = params[0]!;
 	const engines = cluster.enginesWithImage(name);
@@ -108,7 +111,10 @@ export function* tagEverywhere({ cluster, params, query }: Call): Process<ApiRes
 	return { status: 201, headers: {} };
 }
 
-/** One engine after another; what went wrong is told at the end, with the engine's name before it. @throws SwarmError */
+/**
+ * Runs `work` on each engine in turn, continuing after errors.
+ * @throws SwarmError listing all errors, each prefixed with its engine's name
+ */
 export function* onEach(
 	engines: readonly ManagedEngine[],
 	work: (engine: ManagedEngine) => Process<void>

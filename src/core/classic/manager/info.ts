@@ -7,14 +7,17 @@ import { imageCount } from './images.ts';
 
 type Row = [string, string];
 
-/** Who leads, for `info`: undefined without replication. */
+/** The leader election state of a replicated manager. */
 export interface Leadership {
 	isPrimary: boolean;
-	/** Address of the primary, '' while there is none. */
+	/** Address of the primary, or '' if none is elected. */
 	primary: string;
 }
 
-/** GET /info. Clients of Docker before 1.10 show only DriverStatus, so it came in there with a trick. */
+/**
+ * Handles GET /info. Docker clients before 1.10 don't display SystemStatus, so they get the cluster's status in
+ * DriverStatus instead.
+ */
 export function infoOf(cluster: Cluster, leadership: Leadership | undefined, hasSystemStatus: boolean): unknown {
 	const { parts } = cluster;
 	const engines = cluster.listedEngines();

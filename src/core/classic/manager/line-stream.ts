@@ -1,7 +1,7 @@
 import type { ApiStream, StreamChunk } from '../../api/wire/http.ts';
 import { park, WaitQueue } from '../../sim/process.ts';
 
-/** A stream of JSON lines that its maker pushes into. */
+/** A stream that serializes each pushed value as one line of JSON. */
 export interface LineStream extends ApiStream {
 	push(line: unknown): void;
 	end(): void;

@@ -6,7 +6,7 @@ import type { Cluster } from './cluster.ts';
 import type { KnownContainer } from './engine-reading.ts';
 import { filtersOf, isTrue, type Query } from './query.ts';
 
-/** GET /containers/json: of all engines, newest first. */
+/** Handles GET /containers/json. Lists the containers of all engines, newest first. */
 export function listContainers(cluster: Cluster, query: Query): ContainerSummary[] {
 	const all = cluster
 		.containers()
@@ -14,7 +14,10 @@ export function listContainers(cluster: Cluster, query: Query): ContainerSummary
 	return cluster.parts.dialect === 'rc1' ? listRc1(all, query) : list(cluster, all, query);
 }
 
-/** rc1 knew `all` and nothing else, and showed what its engines last said, on dead ones, too. Source: api/api.go (rc1). */
+/**
+ * Lists containers like rc1, which only supports the `all` parameter and includes containers on dead engines. Source:
+ * api/api.go (rc1).
+ */
 function listRc1(all: readonly KnownContainer[], query: Query): ContainerSummary[] {
 	return all
 		.filter(({ summary }) => query.get('all') === '1' || summary.Status.includes('Up'))
@@ -33,7 +36,7 @@ function list(cluster: Cluster, known: readonly KnownContainer[], query: Query):
 	if (before !== '' && !last) throw new SwarmError(`No such container ${before}`, 404);
 	const isAll = isTrue(query.get('all')) || filters['status']?.includes('exited') === true;
 	let found = known
-		// Without -a: what runs, on engines that answer; and never Swarm itself.
+		// By default, list only running containers on healthy engines, and hide Swarm's own containers.
 		.filter(({ info, engine }) => isAll || last || limit > 0 || (info.State.Running && engine.isHealthy))
 		.filter(({ summary }) => isAll || summary.Image.split(':')[0] !== 'swarm')
 		.filter((container) => Object.entries(filters).every(([key, values]) => fits(container, key, values)));
@@ -75,12 +78,12 @@ function fits(container: KnownContainer, key: string, values: readonly string[])
 	}
 }
 
-/** Docker's own filters: the text itself, or an expression found in it (Args.Match in engine-api). */
+/** True if any filter value equals the text or matches it as a regular expression. Source: Args.Match in engine-api. */
 function matches(values: readonly string[], text: string): boolean {
 	return values.some((value) => value === text || regexIfValid(value)?.test(text));
 }
 
-/** With its node before its name, and the node's address for any. */
+/** Prefixes the container's names with its node's name, and replaces 0.0.0.0 in its ports with the node's address. */
 function namedAndPlaced({ engine, engineName, names, summary }: KnownContainer): ContainerSummary {
 	return {
 		...summary,

@@ -1,15 +1,15 @@
-/** What a container can be found by. */
+/** The fields used to look up a container. */
 export interface Findable {
 	id: string;
-	/** Without the slash. */
+	/** Container names without the leading slash. */
 	names: readonly string[];
-	/** '' for none. */
+	/** The ID assigned by Swarm, or '' if the container has none. */
 	swarmId: string;
 	engineName: string;
 	engineId: string;
 }
 
-/** The name or ID that a user typed. Source: cluster/container.go, Containers.Get (1.2). */
+/** Finds a container by name, ID or unique ID prefix. Source: cluster/container.go, Containers.Get (1.2). */
 export function findContainer<C extends Findable>(containers: readonly C[], term: string): C | undefined {
 	if (term === '') return undefined;
 	const whole = containers.find(({ id }) => id === term || id.slice(0, 12) === term);
@@ -30,13 +30,16 @@ function isNamed({ names, engineId, engineName }: Findable, term: string): boole
 	);
 }
 
-/** rc1: the beginning of an ID, a name, or `node/name`; the first that fits. Source: cluster/cluster.go (rc1). */
+/** Returns the first container that matches by ID prefix, name or `node/name`. Source: cluster/cluster.go (rc1). */
 export function findContainerRc1<C extends Findable>(containers: readonly C[], term: string): C | undefined {
 	if (term === '') return undefined;
 	return containers.find((container) => container.id.startsWith(term) || isNamed(container, term));
 }
 
-/** Whether a name, a tag or the beginning of an ID (three digits or more) means an image. Source: cluster/image.go. */
+/**
+ * True if `term` matches the image's name, tag or ID. An ID prefix needs at least three characters. Source:
+ * cluster/image.go.
+ */
 export function matchesImage(id: string, tags: readonly string[], term: string, matchTag: boolean): boolean {
 	const plainId = id.replace(/^sha256:/, '');
 	if (id === term || (term.length > 2 && (plainId.startsWith(term) || id.startsWith(term)))) return true;

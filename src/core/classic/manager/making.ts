@@ -13,7 +13,7 @@ import type { KnownContainer } from './engine-reading.ts';
 import type { ManagedEngine } from './engine.ts';
 import { pullOn } from './pulling.ts';
 
-/** A container that an engine is still making: it counts already. */
+/** A container that is still being created. Its name and resources are already reserved. */
 interface PendingContainer {
 	name: string;
 	engine: ManagedEngine;
@@ -22,7 +22,10 @@ interface PendingContainer {
 	cpus: number;
 }
 
-/** Containers in the making: a free name, a node, an image there. Source: CreateContainer in cluster/swarm/cluster.go. */
+/**
+ * Creates containers: checks the name, picks a node and pulls the image if needed. Source: CreateContainer in
+ * cluster/swarm/cluster.go.
+ */
 export class Making {
 	private readonly pending = new Set<PendingContainer>();
 	private readonly turns = new WaitQueue();
@@ -30,7 +33,10 @@ export class Making {
 
 	constructor(private readonly cluster: Cluster) {}
 
-	/** rc1 held its scheduler's lock until a container was made, its image pulled or it was removed: one after another. */
+	/**
+	 * Runs `work` under the scheduler lock. Only rc1 holds this lock while it creates or removes a container, including
+	 * any image pull.
+	 */
 	*inTurn<R>(work: Process<R>): Process<R> {
 		if (this.cluster.parts.dialect !== 'rc1') return yield* work;
 		while (this.isBusy) yield* park(this.turns);
@@ -48,7 +54,7 @@ export class Making {
 		if (name === '') return;
 		const { cluster } = this;
 		if (cluster.parts.dialect === 'rc1') {
-			// It looked the name up as any other: the beginning of an ID is taken, too.
+			// rc1 uses its normal container lookup here, so a name that matches an ID prefix also conflicts.
 			const holder = cluster.find(name);
 			if (!holder) return;
 			throw new SwarmError(
@@ -64,7 +70,10 @@ export class Making {
 		);
 	}
 
-	/** Chooses an engine and has it make the container. @throws SwarmError */
+	/**
+	 * Picks an engine and creates the container on it.
+	 * @throws SwarmError
+	 */
 	*create(given: ContainerCreateRequest, name: string, request: number): Process<KnownContainer> {
 		const { parts } = this.cluster;
 		const { dialect, createRetry, log } = parts;
@@ -82,7 +91,7 @@ export class Making {
 			if (!(error instanceof SwarmError)) throw error;
 			failure = error;
 		}
-		// An image that the chosen engine cannot pull may be on another one.
+		// If the image couldn't be pulled, retry on an engine that already has it.
 		const isMissing = /image \S* not found|No such image/.test(failure.message);
 		const canMove = isMissing && !isPinned(config.Labels ?? {});
 		let next = canMove && this.cluster.enginesWithImage(config.Image ?? '').length > 0 ? nearImage(config) : undefined;
@@ -126,7 +135,7 @@ export class Making {
 		}
 	}
 
-	/** A missing image is pulled on the way, without a word. */
+	/** Creates the container on the given engine, silently pulling the image if it's missing. */
 	private *createOn(engine: ManagedEngine, config: ContainerCreateRequest, name: string): Process<KnownContainer> {
 		const { dialect } = this.cluster.parts;
 		const cpus = Number(config.HostConfig?.['CpuShares'] ?? 0);
@@ -175,7 +184,7 @@ export class Making {
 	}
 }
 
-/** rc1 took every 404 for a missing image. */
+/** True if the response means that the image is missing. rc1 assumes this for every 404. */
 function lacksImage({ status, body }: ApiResponse, isRc1: boolean): boolean {
 	return status === 404 && (isRc1 || messageOf(body).includes('No such image'));
 }
@@ -202,7 +211,7 @@ function withLabels(config: ContainerCreateRequest, swarmId: string): ContainerC
 	return { ...config, Env: env, Labels: { ...labels, [SWARM_ID_LABEL]: labels[SWARM_ID_LABEL] ?? swarmId } };
 }
 
-/** Once more, where the image is already. */
+/** Adds an affinity for nodes that already have the image. */
 function nearImage(config: ContainerCreateRequest): ContainerCreateRequest {
 	const { labels } = extractWishes([`affinity:image==${config.Image ?? ''}`], config.Labels ?? {});
 	return { ...config, Labels: labels };
